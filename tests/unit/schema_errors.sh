@@ -64,7 +64,16 @@ commands: {c: {help: c, example: "", send: t}}' "c: token: an argument has"
 refuses 'transactions: {t: {help: T., kind: 1, like: account}}
 commands: {c: {help: c, send: t, args: {TOKEN: {type: asset, help: a}}}}' \
     "c: TOKEN: the type asset is for a field of hash"
-refuses 'commands: {c: {help: c, call: chain.status}}' "c: add " fields columns
+refuses 'commands: {c: {help: c, call: chain.status}}' "c: add " fields columns print
+refuses 'commands: {c: {help: c, call: m, print: f, args: {N: {type: flag, help: n}}}}' \
+    "c: N: a flag is an option"
+refuses 'commands: {c: {help: c, call: m, print: f, chain: none, args: {N: {help: n}}}}' \
+    "c: " "without arguments"
+kinds='transactions: {t: {help: T., kind: 1, fields: {act: {type: u8, values: {a: 1}, help: A.}}}}'
+refuses "$kinds
+commands: {c: {help: c, send: t, args: {}}}" "c: act needs a value"
+refuses "$kinds
+commands: {c: {help: c, send: t, args: {}, set: {act: b}}}" "c: 'b' is not defined"
 
 # The methods of the core refer to the records of the modules that every node has.
 ln -s "$VT_TEST_SRC_DIR/core" core

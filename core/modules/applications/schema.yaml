@@ -102,6 +102,18 @@ api:
         rent_due_ms? grace_end_ms?: integer When the bundle's deposit and its grace period end, if they ever do.
         height: number The height of the state that was read.
 
+commands:
+  app retire:
+    send: app_select
+    default_key: true
+    help: withdraw an application
+    details: >-
+      Its contracts go on as plain contracts without a use fee, and its versions stay provable. `vtchain file erase`
+      takes back the deposits of its files.
+    args:
+      NAME: {read: vt_cli_read_app, help: "the application, or @SUBCHAIN for the one that a subchain's UI template names"}
+    example: shop --key alice
+
 errors:
   no_app_certificate: {code: 123, text: "the sender is not bound to a valid certificate with the role `application`; a registrar binds one with `vtchain certificates grant`"}
   no_application: {code: 124, text: "there is no such application or version, or it is retired"}

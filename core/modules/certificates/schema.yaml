@@ -118,6 +118,12 @@ commands:
     details: Only a registrar may. The roles end when the certificate expires or is revoked.
     example: $(vtchain key address bob) 7d1a54127b222502f5b79b5fb0803061152a44f92b37e23c6527baf665d4da9a --roles seller,auditor --key alice
   roles: {query: participant, help: show the certificate and the roles of an account, example: $(vtchain key address bob)}
+  registrars show:
+    call: chain.registrars
+    print: vt_cli_print_registrars
+    help: show the accounts that may record and revoke node certificates
+    chain: argument
+    example: main
 
 errors:
   not_registrar: {code: 50, text: only the chain's registrars record and revoke certificates}

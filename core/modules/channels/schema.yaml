@@ -49,3 +49,12 @@ api:
         include: tx_channel
         proposed|null: {include: tx_channel, agreed: number The number of governors that approve this pending change.}
         height: number The height of the state that was read.
+
+commands:
+  channel show:
+    call: chain.channel
+    print: vt_cli_print_channel
+    alias: read-policy show
+    help: show a chain's read access policy
+    chain: argument
+    example: trade

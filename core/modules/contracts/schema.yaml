@@ -347,6 +347,45 @@ api:
         next: hex|null The `after` of the next page; null at the end.
         height: number The height of the state that was read.
 
+commands:
+  contract pause:
+    send: manage
+    set: {act: pause}
+    default_key: true
+    help: stop all calls to a contract
+    details: >-
+      Queries still work. The owner's pause applies at once, and the governors' when enough of them have approved it.
+    args: &manage
+      CONTRACT: &contract {read: vt_cli_read_contract, help: "the contract's address, or the folder it was deployed from"}
+      --as-governor: {type: flag, help: approve as one of the chain's governors}
+    example: &example vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa --chain gold --key alice
+  contract resume:
+    send: manage
+    set: {act: resume}
+    default_key: true
+    help: allow calls to a paused contract again
+    details: Only the governors can end their own pause.
+    args: *manage
+    example: *example
+  contract retire:
+    send: manage
+    set: {act: retire}
+    default_key: true
+    help: permanently end a contract and delete its storage
+    details: The owner receives the contract's native assets. Repeat the command with --asset for each other asset.
+    args:
+      CONTRACT: *contract
+      --asset: {type: asset, value: ASSET, help: "another asset to collect: ISSUER/SYMBOL or an id"}
+    example: *example
+  contract seal:
+    send: contract
+    set: {act: seal}
+    default_key: true
+    alias: contract make-immutable
+    help: permanently disable upgrades of a contract
+    args: {CONTRACT: *contract}
+    example: *example
+
 errors:
   no_contract: {code: 72, text: there is no contract at this address}
   no_machine: {code: 73, text: no virtual machine of this chain runs such code}

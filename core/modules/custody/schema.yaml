@@ -402,6 +402,49 @@ queries:
   payouts: {entry: own_payout, scan: [owner], help: "List the withdrawals and sweeps of an account, oldest first."}
   queue: {entry: open_payout, scan: [network], help: List the payouts of a network that have not ended.}
 
+commands:
+  settlement networks:
+    call: custody.networks
+    print: vt_cli_print_networks
+    help: show the outside networks and how far their operators are
+  settlement pause:
+    send: custody_pause
+    set: {cause: by_hand}
+    help: pause an asset's deposits and withdrawals
+    details: It takes one governor, or the threshold of the operators.
+    args:
+      ASSET: &asset {read: vt_cli_read_outside_asset, help: symbol of the outside asset}
+    example: LTC --key alice
+  settlement resume:
+    send: custody_resume
+    help: approve the end of a pause, as a governor
+    args:
+      ASSET: *asset
+      --rescan: {type: count, default: "100", range: 0..10000000, help: outside blocks that the operators read again}
+    example: LTC --key alice
+  settlement cover:
+    send: custody_cover
+    help: make good a paused asset's loss, as a governor
+    details: >-
+      Burns the amount from the sender's balance, and removes it from the vault's books. The operators' logs name the
+      loss.
+    args:
+      ASSET: *asset
+      VAULT: &vault {read: vt_cli_read_vault, help: number of the vault}
+      AMOUNT: {type: amount, help: the loss}
+      --coin: {read: vt_cli_read_coin, value: HEX, help: "the lost coin, on a network with coins"}
+    example: ETH 1 0.5 --key alice
+  settlement sweep:
+    send: custody_sweep
+    help: move a vault's funds into the newest vault, as a governor
+    details: The sender pays the outside fee in the asset. For the newest vault, it merges the 16 largest coins.
+    args:
+      ASSET: *asset
+      VAULT: *vault
+      --max-fee: {field: fee_max, read: vt_cli_read_fee_limit, value: AMOUNT,
+        help: most that the outside fee may be; the asset's withdrawal fee by default}
+    example: LTC 1 --key alice
+
 errors:
   no_network: {code: 151, text: "there is no such outside network, or it has no vault yet; see `vtchain settlement networks`"}
   not_outside: {code: 152, text: "this is not an asset of an outside ledger; see `vtchain settlement reserves`"}

@@ -229,7 +229,7 @@ commands:
   ticker:
     call: exchange.ticker
     help: show a market's best prices and its last 24 hours
-    args:
+    args: &pair
       BASE: {type: asset, help: "symbol, ISSUER/SYMBOL or id"}
       QUOTE: {type: asset, help: the other asset}
     fields: {asset: market.base_symbol, prices in: market.quote_symbol, last: market.last_price, bid: bid, ask: ask,
@@ -245,6 +245,18 @@ commands:
     right: [id, quantity, price, spread, filled]
     empty: no open orders
     example: alice
+  book:
+    call: exchange.depth
+    print: vt_cli_print_book
+    help: show the best 50 prices on each side of a market
+    args: *pair
+    example: BVC BVG
+  trades:
+    call: exchange.trades
+    print: vt_cli_print_trades
+    help: show a market's last 50 trades
+    args: *pair
+    example: BVC BVG
 
 errors:
   bad_pair: {code: 144, text: "a market has two different assets; the quote is the gas asset, or else the one with the lower id"}

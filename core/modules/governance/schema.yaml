@@ -125,6 +125,12 @@ commands:
     right: [height, epoch, member, rule, slashed]
     empty: no offences
     example: trade
+  chain params:
+    call: chain.params
+    print: vt_cli_print_params
+    help: show a chain's rule version, parameters and pending change
+    chain: argument
+    example: main
 
 errors:
   not_governor: {code: 25, text: only a governor may decide this}

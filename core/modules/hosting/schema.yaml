@@ -198,6 +198,15 @@ commands:
     args:
       URL: {invalid: "URL is not http://host:port or https://host:port", help: "its [hosting] url"}
     example: http://127.0.0.1:7201 --key nodes/node1/node.key
+  file erase:
+    send: file_erase
+    help: have the data nodes delete a file, and take back its deposit
+    details: >-
+      Only the owner or the subject may, and the owner gets the deposit. An application with this bundle is suspended.
+      Each copy that was proven in this period costs a period's rent. The file's hash stays on the chain.
+    args:
+      ID: {field: file, read: vt_cli_read_file_id, help: "the file's id, as `file put` prints it"}
+    example: 5b0f6c1d8a3e47f2b9c04d7e61a8f35c2d9e70b4a6c183f5e2d7094b8c6a1f3e --key alice
 
 errors:
   not_data_node: {code: 114, text: "the sender is no registered data node, or is not bound to a valid certificate with the role `data`"}

@@ -94,6 +94,24 @@ commands:
     columns: {CHAIN: name, OWNER: owner, SINCE: since, HERE: here, WHY: why}
     right: [since]
     empty: no chains are registered below this one
+  chain ini:
+    call: subchain.ini
+    print: vt_cli_print_genesis
+    alias: chain genesis
+    help: print the genesis file of a registered subchain
+    details: The file includes the validators, as `tx verify --genesis` and `vtchain light` require.
+    args:
+      NAME: {complete: chain, help: name of the subchain}
+    example: gold
+  chain archive:
+    send: subchain
+    set: {act: archive}
+    help: permanently shut down a subchain that you registered
+    details: Every node stops the subchain once the transaction is final. The stored data is kept.
+    args:
+      NAME: {complete: chain, help: name of the subchain,
+        invalid: "a chain has a name of lowercase letters, digits and hyphens that starts with a letter"}
+    example: gold --key alice
 
 errors:
   chain_exists: {code: 41, text: a chain of this name or id is registered}

@@ -124,6 +124,10 @@ int vt_cli_run_for_each(struct vt_cli *cli);
 /* Fills cli from the command line. Returns 0, or an exit code with the
  * message set. */
 int vt_cli_parse(struct vt_cli *cli, int argc, char **argv);
+/* The same for a command that this program runs itself. Both lists end with
+ * NULL. `plugins` is the value of --plugins, or "" for none. */
+int vt_cli_parse_words(struct vt_cli *cli, const char *const *words,
+                       const char *const *options, const char *plugins);
 void vt_cli_fini(struct vt_cli *cli);
 /* Row of exactly this path of count words; NULL when there is none. */
 const struct vt_cli_command *vt_cli_find(const char *const *words,
@@ -202,6 +206,13 @@ int vt_cli_emit(struct vt_cli *cli, struct vt_json *given);
 int vt_cli_emit_made(struct vt_cli *cli, struct vt_json_maker *m);
 /* Ends m. Returns its value, or NULL with the command's error set. */
 struct vt_json *vt_cli_made(struct vt_cli *cli, struct vt_json_maker *m);
+/* An object with the members of json_members.h, or NULL as above. */
+#define vt_cli_object(cli, ...) vt_cli_object_of(cli, VT_JSON_LIST(__VA_ARGS__))
+struct vt_json *vt_cli_object_of(struct vt_cli *cli,
+                                 const struct vt_json_entry *list);
+/* Such an object as the answer. */
+#define vt_cli_emit_object(cli, ...)                                           \
+    vt_cli_show(cli, vt_cli_object(cli, __VA_ARGS__), NULL)
 /* Emits the value with --json, else passes it to print; frees it. NULL means
  * that the command's error is set already. Returns the exit code. */
 int vt_cli_show(struct vt_cli *cli, struct vt_json *given,

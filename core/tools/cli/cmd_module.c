@@ -6,11 +6,8 @@
 
 #include "base/bytes.h"
 #include "base/typed.h"
-#include "cli/ca/ca.h"
 #include "cli/table.h"
-#include "cli/tx.h"
 #include "cli/tx_proof.h"
-#include "ledger/module.h"
 #include "ledger/query.h"
 #include "net/loop.h"
 
@@ -79,21 +76,12 @@ static int read_key(struct vt_cli *cli, const struct vt_query *query,
 static int ask(struct vt_cli *cli, const struct vt_query *query,
                const struct vt_json *key, int wants_proof, struct vt_json **out)
 {
-    struct vt_json_maker m;
-
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_members(&m, key);
-    if (!query->is_scan) {
-        vt_json_put_bool(&m, "proof", wants_proof);
-    } else {
-        vt_json_put_u64(&m, "count", vt_cli_u64(cli, "count"));
-        if (vt_cli_given(cli, "after")) {
-            vt_json_put_text(&m, "after", vt_cli_text(cli, "after"));
-        }
-    }
     vt_json_free(*out);
-    *out = NULL;
-    return vt_cli_call(cli, query->method, &m, 0, out);
+    return query->is_scan
+               ? vt_cli_query(cli, query->method, out, MEMBERS_OF(key),
+                              PAGE_PARAMS(cli))
+               : vt_cli_query(cli, query->method, out, MEMBERS_OF(key),
+                              AS_BOOL("proof", wants_proof));
 }
 
 static int has_value(const struct vt_json *answer)
@@ -110,7 +98,6 @@ static int print(struct vt_cli *cli, const struct vt_json *answer)
     const size_t most = items ? VT_TABLE_COLUMNS_MAX : FIELDS_MAX;
     struct vt_column columns[FIELDS_MAX] = {{0}};
     size_t count = 0;
-    char date[32];
 
     if (cli->json) {
         return vt_cli_emit(cli, vt_json_hold(answer));
@@ -122,8 +109,7 @@ static int print(struct vt_cli *cli, const struct vt_json *answer)
     (void)(items ? vt_table_array(items, columns, count, "no entries", stdout)
                  : vt_table_fields(first, columns, count, stdout));
     if (!items && vt_json_at(first, "time_ms") != NULL) {
-        vt_cli_date((int64_t)vt_json_u64_or(first, "time_ms", 0), date);
-        (void)printf("The time is %s UTC.\n", date);
+        vt_json_show(first, "The time is {time_ms:date} UTC.\n");
     }
     if (!vt_json_is_null(vt_json_at(answer, "next"))) {
         vt_cli_note(cli, "there are more; continue with --after '%.512s'",
@@ -162,8 +148,8 @@ static int prove(struct vt_cli *cli, const struct vt_query *query,
 int vt_cli_module_query(struct vt_cli *cli, const char *method)
 {
     const struct vt_query *query = vt_query_find(method);
-    struct vt_json *answer = NULL;
-    struct vt_json *key = NULL;
+    SCOPED_JSON answer = NULL;
+    SCOPED_JSON key = NULL;
     int code = read_key(cli, query, &key);
 
     if (code == 0) {
@@ -178,8 +164,6 @@ int vt_cli_module_query(struct vt_cli *cli, const char *method)
                    ? prove(cli, query, key, &answer)
                    : print(cli, answer);
     }
-    vt_json_free(answer);
-    vt_json_free(key);
     return code;
 }
 
@@ -190,8 +174,8 @@ static int verify(struct vt_cli *cli, const struct vt_json *proof,
     const struct vt_query *query = context;
     struct vt_json_maker m;
     const struct vt_describe d = {.json = &m, .rules = setup->rules};
-    struct vt_json *params = NULL;
-    struct vt_json *answer = NULL;
+    SCOPED_JSON params = NULL;
+    SCOPED_JSON answer = NULL;
     struct vt_err err = VT_ERR_INIT;
     struct vt_entry_key key;
     struct vt_hash root;
@@ -218,8 +202,6 @@ static int verify(struct vt_cli *cli, const struct vt_json *proof,
         vt_cli_note(cli, "the proof holds for chain %s", setup->config->name);
         code = print(cli, answer);
     }
-    vt_json_free(answer);
-    vt_json_free(params);
     return code;
 }
 

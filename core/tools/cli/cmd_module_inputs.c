@@ -5,19 +5,12 @@
  */
 #include "cli/cmd_module.h"
 
-#include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/typed.h"
-#include "cli/tx.h"
+#include "cli/send.h"
 #include "ledger/module.h"
 
-struct encoder {
-    struct vt_cli *cli;
-    struct vt_buf payload;
-    const struct vt_field_type *field;
-    const struct vt_cli_input *input;
-    struct vt_cli_asset asset; /* of amounts; without a symbol, the token */
-};
+#define FORM_BYTES_MAX (1u << 20)
 
 /* Returns NULL if the input is left out. */
 static const char *text_of(const struct vt_cli *cli,
@@ -35,154 +28,147 @@ static const char *text_of(const struct vt_cli *cli,
     return text;
 }
 
-/* Appends an integer, length or count, and then the bytes. */
-static int put(struct encoder *e, uint64_t number, struct vt_view bytes)
+static void store_integer(const struct vt_field_type *field, uint64_t number,
+                          void *out)
 {
-    uint8_t encoded[8];
-
-    vt_put_u64(encoded, number);
-    if (e->field->layout != VT_LAYOUT_FIXED &&
-        e->field->layout != VT_LAYOUT_AMOUNT) {
-        (void)vt_buf_put(&e->payload, encoded, e->field->width);
+    if (field->size == sizeof(uint8_t)) {
+        *(uint8_t *)out = (uint8_t)number;
+    } else if (field->size == sizeof(uint16_t)) {
+        *(uint16_t *)out = (uint16_t)number;
+    } else if (field->size == sizeof(uint32_t)) {
+        *(uint32_t *)out = (uint32_t)number;
+    } else {
+        *(uint64_t *)out = number;
     }
-    (void)vt_buf_put(&e->payload, bytes.ptr, bytes.len);
-    return 0;
 }
 
-static int put_zero(struct encoder *e)
-{
-    const struct vt_field_type *f = e->field;
-    const int is_fixed =
-        f->layout == VT_LAYOUT_FIXED || f->layout == VT_LAYOUT_AMOUNT;
-
-    for (size_t left = is_fixed ? f->size : f->width; left > 0; left--) {
-        (void)vt_buf_put_u8(&e->payload, 0);
-    }
-    return 0;
-}
-
-static int put_plain(struct encoder *e, const char *text)
+static int read_plain(struct vt_cli_form *f, const char *text, void *out)
 {
     struct vt_field_value value;
     char hex[2 * VT_HASH_LEN + 1];
     int code;
 
-    if (e->field->layout == VT_LAYOUT_FIXED &&
-        e->field->size == sizeof value.address) {
-        code = vt_cli_address(e->cli, text, &value.address);
-        return code != 0
-                   ? code
-                   : put(e, 0, vt_view_of(value.address.b, e->field->size));
+    if (f->field->layout == VT_LAYOUT_FIXED &&
+        f->field->size == sizeof value.address) {
+        return vt_cli_address(f->cli, text, out);
     }
-    code = vt_cli_module_parse(e->cli, e->field, &text, hex, &value);
-    if (e->input->invalid != NULL && (code != 0 || text[0] == '\0')) {
-        return vt_cli_bad_input(e->cli, "'%.70s': %s", text, e->input->invalid);
+    code = vt_cli_module_parse(f->cli, f->field, &text, hex, &value);
+    if (f->input->invalid != NULL && (code != 0 || text[0] == '\0')) {
+        return vt_cli_bad_input(f->cli, "'%.70s': %s", text, f->input->invalid);
     }
-    return code != 0 ? code : put(e, value.number, value.bytes);
+    if (code != 0) {
+        return code;
+    }
+    if (f->field->layout == VT_LAYOUT_INTEGER) {
+        store_integer(f->field, value.number, out);
+    } else if (f->field->layout == VT_LAYOUT_FIXED) {
+        *(struct vt_hash *)out = value.hash;
+    } else {
+        *(struct vt_view *)out = value.bytes;
+    }
+    return 0;
 }
 
-static int read_gas(struct encoder *e, const char *text, struct vt_amount *out)
+static int read_gas(struct vt_cli_form *f, const char *text, void *out)
 {
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json *status = NULL;
-    const int code = vt_cli_chain_status(e->cli, vt_cli_chain(e->cli), &status);
+    SCOPED_JSON status = vt_cli_ask_chain(f->cli, "chain.status");
     const uint32_t decimals =
         (uint32_t)vt_json_u64_or(status, "gas.decimals", 0);
 
-    vt_json_free(status);
-    if (code == 0 && vt_typed_amount(text, decimals, out, &err) != VT_OK) {
-        return vt_cli_bad_input(e->cli, "%s '%.60s': %s", e->input->name, text,
-                                err.text);
+    if (status == NULL) {
+        return f->cli->exit_code;
     }
-    return code;
+    return vt_typed_amount(text, decimals, out, &err) == VT_OK
+               ? 0
+               : vt_cli_bad_input(f->cli, "%s '%.60s': %s", f->input->name,
+                                  text, err.text);
 }
 
-static int put_amount(struct encoder *e, const char *text)
+static int read_addresses(struct vt_cli_form *f, const char *text, void *out)
 {
-    struct vt_amount amount = {0, 0};
-    uint8_t bytes[16];
-    int code;
+    const uint32_t max = (uint32_t)f->field->max;
+    struct vt_address *list = vt_arena_alloc(&f->arena, max * sizeof *list);
+    uint32_t *count = (void *)((char *)f->record + f->field->count_offset);
 
-    if (e->input->type == VT_INPUT_GAS) {
-        code = read_gas(e, text, &amount);
-    } else if (e->asset.symbol[0] != '\0') {
-        code = vt_cli_amount(e->cli, text, &e->asset, &amount);
-    } else {
-        code = vt_cli_asset_amount(e->cli, NULL, text, NULL, &amount);
+    if (list == NULL) {
+        return vt_cli_no_memory(f->cli);
     }
-    vt_put_u64(bytes, amount.lo);
-    vt_put_u64(bytes + 8, amount.hi);
-    return code != 0 ? code : put(e, 0, vt_view_of(bytes, sizeof bytes));
-}
-
-static int put_addresses(struct encoder *e, const char *text)
-{
-    const uint32_t max = (uint32_t)e->field->max;
-    struct vt_address *list = vt_alloc_array(max, sizeof *list);
-    uint32_t count = 0;
-    int code = list == NULL ? vt_cli_no_memory(e->cli)
-                            : vt_cli_addresses(e->cli, text, "addresses", max,
-                                               list, &count);
-
+    if (vt_cli_addresses(f->cli, text, "addresses", max, list, count) != 0) {
+        return f->cli->exit_code;
+    }
+    *(struct vt_view *)out = vt_view_of(list, *count * sizeof *list);
     /* An unset variable in a script must not empty a list. */
-    if (code == 0 && count == 0) {
-        code = vt_cli_bad_input(e->cli, "%s is empty; %s", e->input->name,
-                                e->input->invalid != NULL ? e->input->invalid
-                                                          : "give an address");
-    }
-    if (code == 0) {
-        code = put(e, count, vt_view_of(list, count * sizeof *list));
-    }
-    vt_free(list);
-    return code;
+    return *count > 0
+               ? 0
+               : vt_cli_bad_input(f->cli, "%s is empty; %s", f->input->name,
+                                  f->input->invalid != NULL
+                                      ? f->input->invalid
+                                      : "give an address");
 }
 
-static int put_input(struct encoder *e, const char *text)
+static int read_input(struct vt_cli_form *f, void *out)
 {
-    struct vt_address address;
+    struct vt_cli *cli = f->cli;
+    const enum vt_cli_input_type type = f->input->type;
+    const char *text;
 
-    switch (e->input->type) {
-    case VT_INPUT_ACCOUNT:
-        return vt_cli_key_or_address(e->cli, text, &address) != 0
-                   ? e->cli->exit_code
-                   : put(e, 0, vt_view_of(address.b, sizeof address.b));
-    case VT_INPUT_ASSET:
-        return vt_cli_asset_get(e->cli, text, &e->asset) != 0
-                   ? e->cli->exit_code
-                   : put(e, 0, vt_view_of(e->asset.id.b, VT_HASH_LEN));
-    case VT_INPUT_AMOUNT:
-    case VT_INPUT_GAS:
-        return put_amount(e, text);
-    case VT_INPUT_ADDRESSES:
-        return put_addresses(e, text);
-    case VT_INPUT_PLAIN:
-        break;
+    if (type == VT_INPUT_FLAG || type == VT_INPUT_COUNT) {
+        store_integer(f->field,
+                      type == VT_INPUT_FLAG
+                          ? (uint64_t)vt_cli_flag(cli, f->input->option)
+                          : vt_cli_u64(cli, f->input->option),
+                      out);
+        return 0;
     }
-    return put_plain(e, text);
+    text = text_of(cli, f->input);
+    if (f->input->read != NULL) {
+        return f->input->read(f, text, out);
+    }
+    if (text == NULL) {
+        return 0;
+    }
+    switch (type) {
+    case VT_INPUT_ACCOUNT:
+        return vt_cli_key_or_address(cli, text, out);
+    case VT_INPUT_ASSET:
+        if (vt_cli_asset_get(cli, text, &f->asset) != 0) {
+            return cli->exit_code;
+        }
+        *(struct vt_hash *)out = f->asset.id;
+        return 0;
+    case VT_INPUT_AMOUNT:
+        return f->asset.symbol[0] != '\0'
+                   ? vt_cli_amount(cli, text, &f->asset, out)
+                   : vt_cli_asset_amount(cli, NULL, text, NULL, out);
+    case VT_INPUT_GAS:
+        return read_gas(f, text, out);
+    case VT_INPUT_ADDRESSES:
+        return read_addresses(f, text, out);
+    default:
+        return read_plain(f, text, out);
+    }
 }
 
 int vt_cli_module_send(struct vt_cli *cli, uint16_t kind,
-                       const struct vt_cli_input *inputs)
+                       const struct vt_cli_input *inputs, void *record)
 {
-    const struct vt_record_type *record = vt_tx_type_find(kind)->record;
-    struct encoder e = {.cli = cli, .payload = VT_BUF_INIT(VT_TX_MAX)};
+    const struct vt_record_type *type = vt_tx_type_find(kind)->record;
+    struct vt_cli_form f = {.cli = cli, .record = record};
+    int code = 0;
 
-    for (uint32_t i = 0; i < record->field_count; i++) {
-        const char *text;
-
-        e.field = &record->fields[i];
-        e.input = inputs;
-        while (e.input->name != NULL &&
-               strcmp(e.input->field, e.field->name) != 0) {
-            e.input++;
+    vt_arena_init(&f.arena, FORM_BYTES_MAX);
+    for (f.input = inputs; f.input->name != NULL && code == 0; f.input++) {
+        f.field = type->fields;
+        while (strcmp(f.field->name, f.input->field) != 0) {
+            f.field++;
         }
-        text = e.input->name == NULL ? NULL : text_of(cli, e.input);
-        if ((text == NULL ? put_zero(&e) : put_input(&e, text)) != 0) {
-            vt_buf_fini(&e.payload);
-            return cli->exit_code;
-        }
+        code = read_input(&f, (char *)record + f.field->offset);
     }
-    return vt_cli_tx_send_encoded(cli, kind, e.payload.failed, &e.payload);
+    code = code != 0 ? code : vt_cli_send(cli, kind, record);
+    vt_arena_fini(&f.arena);
+    vt_json_free(f.context);
+    return code;
 }
 
 static int put_param(struct vt_cli *cli, const struct vt_cli_input *input,
@@ -211,34 +197,35 @@ static int put_param(struct vt_cli *cli, const struct vt_cli_input *input,
 int vt_cli_module_call(struct vt_cli *cli, const struct vt_cli_view *view,
                        const struct vt_cli_input *inputs)
 {
-    struct vt_json *answer = NULL;
+    SCOPED_JSON answer = NULL;
     struct vt_json_maker m;
+    struct vt_json_maker *params = view->has_chain ? &m : NULL;
     int code;
 
-    vt_cli_chain_params(cli, &m);
+    if (view->has_chain) {
+        vt_cli_chain_params(cli, &m);
+    }
     for (; inputs->name != NULL; inputs++) {
         if (put_param(cli, inputs, &m) != 0) {
             (void)vt_json_end(&m, &answer);
-            vt_json_free(answer);
             return cli->exit_code;
         }
     }
-    if (!view->is_scan && view->field_count == 0 && view->rows[0] == '\0') {
-        return vt_cli_show_list(cli, view->method, &m, view->columns,
+    if (!view->is_scan && view->print == NULL && view->field_count == 0 &&
+        view->rows[0] == '\0') {
+        return vt_cli_show_list(cli, view->method, params, view->columns,
                                 view->column_count, view->empty);
     }
-    code = view->is_scan ? vt_cli_scan_all(cli, view->method, &m, &answer)
-                         : vt_cli_call(cli, view->method, &m, 0, &answer);
-    if (code == 0 && cli->json) {
-        return vt_cli_emit(cli, answer);
+    code = view->is_scan ? vt_cli_scan_all(cli, view->method, params, &answer)
+                         : vt_cli_call(cli, view->method, params, 0, &answer);
+    if (code != 0 || cli->json || view->print != NULL) {
+        return code != 0 ? code
+                         : vt_cli_show(cli, vt_json_hold(answer), view->print);
     }
-    if (code == 0 && view->field_count > 0) {
-        (void)vt_table_fields(answer, view->fields, view->field_count, stdout);
-    }
-    if (code == 0 && view->column_count > 0) {
+    (void)vt_table_fields(answer, view->fields, view->field_count, stdout);
+    if (view->column_count > 0) {
         (void)vt_table_array(vt_json_at(answer, view->rows), view->columns,
                              view->column_count, view->empty, stdout);
     }
-    vt_json_free(answer);
-    return code;
+    return VT_EXIT_OK;
 }

@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "base/text.h"
 #include "base/typed.h"
+#include "base/utc.h"
 #include "ledger/describe.h"
 
 #include <dirent.h>
@@ -138,13 +139,17 @@ void vt_shell_quote(const char *text, struct vt_buf *out)
     (void)vt_buf_put_u8(out, '\'');
 }
 
+int vt_json_text_is(const struct vt_json *json, const char *path,
+                    const char *text)
+{
+    return !strcmp(vt_json_text_or(json, path, ""), text);
+}
+
 const struct vt_json *vt_json_named(const struct vt_json *array,
                                     const char *name)
 {
-    for (size_t i = 0; i < vt_json_count(array); i++) {
-        const struct vt_json *one = vt_json_item(array, i);
-
-        if (strcmp(vt_json_text_or(one, "name", ""), name) == 0) {
+    VT_JSON_FOR (one, array) {
+        if (vt_json_text_is(one, "name", name)) {
             return one;
         }
     }
@@ -174,6 +179,11 @@ void vt_sleep_ms(uint64_t ms)
                                    (long)(ms % 1000) * 1000000};
 
     (void)nanosleep(&pause, NULL);
+}
+
+void vt_cli_date(int64_t ms, char out[32])
+{
+    vt_utc_format(ms, ' ', out)[VT_UTC_MINUTES_LEN] = '\0';
 }
 
 void vt_duration_text(uint64_t ms, char out[32])

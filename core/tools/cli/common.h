@@ -7,7 +7,8 @@
 #define VT_CLI_COMMON_H
 
 #include "base/file.h"
-#include "json/json.h"
+#include "cli/json_members.h"
+#include "cli/scoped.h"
 #include "wire/tx.h"
 
 #include <limits.h>
@@ -34,6 +35,8 @@ int vt_read_id(const char *text, struct vt_hash *out);
 /* Reads an account's address as people type it. err may be NULL. */
 vt_status vt_read_account(const char *text, struct vt_address *out,
                           struct vt_err *err);
+/* Writes a time to the minute, in UTC. */
+void vt_cli_date(int64_t ms, char out[32]);
 /* Writes a duration in its largest whole unit, as INI files have it: "7d". */
 void vt_duration_text(uint64_t ms, char out[32]);
 /* vt_typed_word, with the item copied to out and cut to fit. */
@@ -47,6 +50,14 @@ void vt_shell_quote(const char *text, struct vt_buf *out);
 /* Puts an address as a node takes it in a parameter. */
 void vt_json_put_address(struct vt_json_maker *m, const char *key,
                          const struct vt_address *address);
+/* Is this the text at the path? Whatever is no text counts as "". */
+int vt_json_text_is(const struct vt_json *json, const char *path,
+                    const char *text);
+/* Declares `item`, and runs the body for each element of an array or NULL. */
+#define VT_JSON_FOR(item, array)                                               \
+    for (size_t item##_at = 0, item##_runs = 1; item##_runs; item##_runs = 0)  \
+        for (const struct vt_json *(item);                                     \
+             ((item) = vt_json_item(array, item##_at)) != NULL; item##_at++)
 /* The first element of array whose "name" is name, borrowed; or NULL. */
 const struct vt_json *vt_json_named(const struct vt_json *array,
                                     const char *name);

@@ -33,10 +33,8 @@ static int run_on(struct vt_cli *cli, const char *name, struct vt_json_maker *m)
     } else {
         vt_json_open_object(m, NULL);
         vt_json_put_text(m, "chain", name);
-        vt_json_open_object(m, "error");
-        vt_json_put_text(m, "code", cli->code);
-        vt_json_put_text(m, "message", cli->message);
-        vt_json_close(m);
+        vt_json_put_object(m, "error", AS_TEXT("code", cli->code),
+                           AS_TEXT("message", cli->message));
         vt_json_close(m);
     }
     vt_json_free(each.answer);

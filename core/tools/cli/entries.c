@@ -4,8 +4,6 @@
  */
 #include "cli/entries.h"
 
-#include "base/bytes.h"
-
 #include <string.h>
 
 static int bad_page(struct vt_cli *cli)
@@ -23,7 +21,7 @@ static int visit_page(struct vt_cli *cli, const struct vt_json *items,
 
     for (size_t i = 0; i < vt_json_count(items) && code == 0; i++) {
         const struct vt_json *item = vt_json_item(items, i);
-        struct vt_buf bytes = VT_BUF_INIT(VT_STATE_VALUE_MAX);
+        SCOPED_BUF bytes = VT_BUF_INIT(VT_STATE_VALUE_MAX);
         union vt_any_record value;
         struct vt_hash key;
 
@@ -34,7 +32,6 @@ static int visit_page(struct vt_cli *cli, const struct vt_json *items,
         } else {
             code = visit(ctx, &key, &value);
         }
-        vt_buf_fini(&bytes);
     }
     return code;
 }
@@ -49,14 +46,11 @@ int vt_cli_entries(struct vt_cli *cli, enum vt_ledger_kind ledger,
 
     while (has_more && code == 0) {
         const struct vt_hash start = next;
-        struct vt_json *page = NULL;
-        struct vt_json_maker m;
+        SCOPED_JSON page = NULL;
 
-        vt_cli_chain_params(cli, &m);
-        vt_json_put_u64(&m, "ledger", ledger);
-        vt_json_put_u64(&m, "tag", record->tag);
-        vt_json_put_hash(&m, "start", &start);
-        code = vt_cli_call(cli, "state.scan", &m, 0, &page);
+        code = vt_cli_query(
+            cli, "state.scan", &page, AS_NUMBER("ledger", ledger),
+            AS_NUMBER("tag", record->tag), AS_HASH("start", &start));
         has_more = !vt_json_is_null(vt_json_at(page, "next"));
         if (has_more && (vt_json_get_hash(page, "next", &next, NULL) != VT_OK ||
                          memcmp(next.b, start.b, VT_HASH_LEN) <= 0)) {
@@ -66,7 +60,6 @@ int vt_cli_entries(struct vt_cli *cli, enum vt_ledger_kind ledger,
             code =
                 visit_page(cli, vt_json_at(page, "items"), record, visit, ctx);
         }
-        vt_json_free(page);
     }
     return code;
 }

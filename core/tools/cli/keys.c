@@ -16,6 +16,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#define DEFAULT_KEY "alice"
 #define TURN_LOOK_MS 2
 #define TURN_LOOKS 5000
 
@@ -231,4 +232,31 @@ int vt_cli_key_create(struct vt_cli *cli, const char *name,
     vt_secret_free(seed);
     vt_secret_free(password);
     return code;
+}
+
+/* On a development network, alice signs unless --key says otherwise. The user's
+ * own keys are never chosen silently. */
+int vt_cli_default_key(struct vt_cli *cli)
+{
+    char dirs[VT_KEY_DIRS_MAX][PATH_MAX];
+    char path[PATH_MAX + 16];
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_cli_given(cli, "key")) {
+        return 0;
+    }
+    if (vt_path_key_dirs(cli, dirs, &err) > !vt_cli_given(cli, "keys")) {
+        (void)snprintf(path, sizeof path, "%s/" DEFAULT_KEY ".key", dirs[0]);
+        if (access(path, F_OK) == 0) {
+            vt_cli_trace(cli, "signing as " DEFAULT_KEY);
+            return vt_cli_check(
+                cli,
+                vt_options_set(cli->options, "key", DEFAULT_KEY, "--key", &err),
+                &err);
+        }
+    }
+    return vt_cli_usage(cli,
+                        "%s: --key NAME is missing (name or path of the "
+                        "signing key); example: `%s`",
+                        vt_cli_name(cli->command), cli->command->example);
 }

@@ -34,6 +34,10 @@ void vt_cli_key_free(struct vt_cli_key *key);
  */
 int vt_cli_key_turn(struct vt_cli *cli, const char *name);
 
+/* Makes alice the --key on a development network if there is none. Returns 0 or
+ * an exit code. */
+int vt_cli_default_key(struct vt_cli *cli);
+
 /* The bytes of a password, none for NULL. */
 struct vt_view vt_cli_password_view(const struct vt_secret *password);
 /* A new password for a key called name, NULL with --no-password. Returns 0 or

@@ -229,7 +229,7 @@ int vt_cli_call(struct vt_cli *cli, const char *method,
                 struct vt_json **out)
 {
     struct vt_client *client = NULL;
-    struct vt_json *made = NULL;
+    SCOPED_JSON made = NULL;
     struct vt_err err = VT_ERR_INIT;
     uint64_t start_ns = vt_clock_mono_ns();
     vt_status status = params == NULL ? VT_OK : vt_json_end(params, &made);
@@ -257,7 +257,6 @@ int vt_cli_call(struct vt_cli *cli, const char *method,
                      (double)(vt_clock_mono_ns() - start_ns) / 1e6);
         code = status == VT_OK ? 0 : failed_call(cli, method, client, &err);
     }
-    vt_json_free(made);
     return code;
 }
 
@@ -298,6 +297,37 @@ int vt_cli_chain_status(struct vt_cli *cli, const char *chain,
 
     vt_cli_params(chain, &m);
     return vt_cli_call(cli, "chain.status", &m, 0, out);
+}
+
+int vt_cli_chain_id(struct vt_cli *cli, const char *chain, struct vt_hash *out)
+{
+    SCOPED_JSON status = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    const int code = vt_cli_chain_status(cli, chain, &status);
+
+    return code != 0 || vt_json_get_hash(status, "chain_id", out, &err) == VT_OK
+               ? code
+               : vt_cli_bad_answer(cli, "chain.status", &err);
+}
+
+int vt_cli_query_by(struct vt_cli *cli, enum vt_cli_query_kind how,
+                    const char *method, struct vt_json **out,
+                    const struct vt_json_entry *params)
+{
+    SCOPED_JSON answer = NULL;
+    const struct vt_json *result;
+    struct vt_json_maker m;
+    int code;
+
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_list(&m, params);
+    code = how == VT_ASK_SCAN ? vt_cli_scan_all(cli, method, &m, &answer)
+                              : vt_cli_call(cli, method, &m, 0, &answer);
+    result = how == VT_ASK_VALUE ? vt_json_at(answer, "value") : answer;
+    *out = code != 0 || (how == VT_ASK_VALUE && vt_json_is_null(result))
+               ? NULL
+               : vt_json_hold(result);
+    return code;
 }
 
 struct vt_json *vt_cli_ask(struct vt_cli *cli, const char *method,

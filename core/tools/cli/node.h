@@ -64,14 +64,29 @@ void vt_cli_params(const char *chain, struct vt_json_maker *m);
 int vt_cli_chain_status(struct vt_cli *cli, const char *chain,
                         struct vt_json **out);
 
+/* Gives the id of a chain; returns as vt_cli_call. */
+int vt_cli_chain_id(struct vt_cli *cli, const char *chain, struct vt_hash *out);
+
+/* These call a method of the command's chain with the parameters of
+ * json_members.h, and return as vt_cli_call. *out is NULL after an error. A
+ * parameter "chain" names another chain. */
+#define vt_cli_query(cli, method, out, ...)                                    \
+    vt_cli_query_by(cli, VT_ASK_CALL, method, out, VT_JSON_LIST(__VA_ARGS__))
+/* Gives the `value` of a module's look-up, or NULL if there is none. */
+#define vt_cli_look_up(cli, method, out, ...)                                  \
+    vt_cli_query_by(cli, VT_ASK_VALUE, method, out, VT_JSON_LIST(__VA_ARGS__))
+/* Works as vt_cli_scan_all. */
+#define vt_cli_scan(cli, method, out, ...)                                     \
+    vt_cli_query_by(cli, VT_ASK_SCAN, method, out, VT_JSON_LIST(__VA_ARGS__))
+enum vt_cli_query_kind { VT_ASK_CALL, VT_ASK_VALUE, VT_ASK_SCAN };
+int vt_cli_query_by(struct vt_cli *cli, enum vt_cli_query_kind how,
+                    const char *method, struct vt_json **out,
+                    const struct vt_json_entry *params);
+
 /* vt_cli_call for vt_cli_show: returns the answer, or NULL. */
 struct vt_json *vt_cli_ask(struct vt_cli *cli, const char *method,
                            struct vt_json_maker *params);
 /* The same for a method whose only parameter is the command's chain. */
 struct vt_json *vt_cli_ask_chain(struct vt_cli *cli, const char *method);
-/* vt_cli_show_list for such a method. */
-int vt_cli_show_chain_list(struct vt_cli *cli, const char *method,
-                           const struct vt_column *columns, size_t count,
-                           const char *none);
 
 #endif

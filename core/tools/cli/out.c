@@ -73,7 +73,7 @@ void vt_cli_forget_error(struct vt_cli *cli)
 
 int vt_cli_emit(struct vt_cli *cli, struct vt_json *given)
 {
-    struct vt_buf out = VT_BUF_INIT(ANSWER_MAX);
+    SCOPED_BUF out = VT_BUF_INIT(ANSWER_MAX);
     int code = VT_EXIT_OK;
 
     if (cli->each != NULL && given != NULL) {
@@ -87,7 +87,6 @@ int vt_cli_emit(struct vt_cli *cli, struct vt_json *given)
         (void)fwrite(out.data, 1, out.len, stdout);
         (void)putchar('\n');
     }
-    vt_buf_fini(&out);
     vt_json_free(given);
     return code;
 }
@@ -104,6 +103,16 @@ struct vt_json *vt_cli_made(struct vt_cli *cli, struct vt_json_maker *m)
                                 : "out of memory");
     }
     return made;
+}
+
+struct vt_json *vt_cli_object_of(struct vt_cli *cli,
+                                 const struct vt_json_entry *list)
+{
+    struct vt_json_maker m;
+
+    vt_json_begin(&m);
+    vt_json_put_list(&m, list);
+    return vt_cli_made(cli, &m);
 }
 
 int vt_cli_emit_made(struct vt_cli *cli, struct vt_json_maker *m)
@@ -127,16 +136,12 @@ int vt_cli_show(struct vt_cli *cli, struct vt_json *given,
 int vt_cli_show_text(struct vt_cli *cli, const char *key, const char *text)
 {
     const size_t len = strlen(text);
-    struct vt_json_maker m;
 
-    if (!cli->json) {
-        (void)printf("%s%s", text,
-                     len > 0 && text[len - 1] == '\n' ? "" : "\n");
-        return VT_EXIT_OK;
+    if (cli->json) {
+        return vt_cli_emit_object(cli, AS_TEXT(key, text));
     }
-    vt_json_begin(&m);
-    vt_json_put_text(&m, key, text);
-    return vt_cli_emit_made(cli, &m);
+    (void)printf("%s%s", text, len > 0 && text[len - 1] == '\n' ? "" : "\n");
+    return VT_EXIT_OK;
 }
 
 int vt_cli_report(struct vt_cli *cli, int code, struct vt_json_maker *m)
@@ -195,11 +200,9 @@ static void print_error_json(struct vt_cli *cli)
     struct vt_json_maker m;
 
     vt_json_begin(&m);
-    vt_json_open_object(&m, "error");
-    vt_json_put_text(&m, "code", cli->code);
-    vt_json_put_text(&m, "message", cli->message);
-    vt_json_put_members(&m, cli->details);
-    vt_json_close(&m);
+    vt_json_put_object(&m, "error", AS_TEXT("code", cli->code),
+                       AS_TEXT("message", cli->message),
+                       MEMBERS_OF(cli->details));
     if (vt_cli_emit_made(cli, &m) != VT_EXIT_OK) {
         (void)puts("{\"error\":{\"code\":\"failed\",\"message\":\"out of "
                    "memory\"}}");

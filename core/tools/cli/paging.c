@@ -21,30 +21,20 @@ struct listing {
     int is_forward; /* pages continue with `after`, not `before` */
 };
 
-static void put_params(struct vt_json_maker *m, const struct listing *l)
-{
-    vt_json_begin(m);
-    vt_json_put_members(m, l->params);
-}
-
 /* Nodes of earlier releases refuse the parameter `count`. */
 static int has_paging(struct vt_cli *cli, const struct listing *l)
 {
     struct vt_client *client = NULL;
-    struct vt_json *params = NULL;
-    struct vt_json *result = NULL;
-    struct vt_json_maker m;
+    SCOPED_JSON params =
+        vt_json_object(MEMBERS_OF(l->params), AS_NUMBER("count", 0));
+    SCOPED_JSON result = NULL;
     int64_t code = 0;
 
-    put_params(&m, l);
-    vt_json_put_u64(&m, "count", 0);
-    if (vt_json_end(&m, &params) == VT_OK && vt_cli_client(cli, &client) == 0 &&
+    if (params != NULL && vt_cli_client(cli, &client) == 0 &&
         vt_client_call(client, l->method, params, 0, &result, NULL) ==
             VT_E_DENIED) {
         (void)vt_json_get_i64(vt_client_error(client), "code", &code, NULL);
     }
-    vt_json_free(params);
-    vt_json_free(result);
     return code != VT_RPC_PARAMS;
 }
 
@@ -55,11 +45,12 @@ static int fetch_pages(struct vt_cli *cli, const struct listing *l,
     struct vt_json *next = NULL;
 
     for (uint32_t i = 0; i < PAGES_MAX; i++) {
-        struct vt_json *page = NULL;
+        SCOPED_JSON page = NULL;
         struct vt_json_maker m;
         int code;
 
-        put_params(&m, l);
+        vt_json_begin(&m);
+        vt_json_put_members(&m, l->params);
         vt_json_put_u64(&m, "count", PAGE_SIZE);
         if (next != NULL) {
             vt_json_put(&m, l->is_forward ? "after" : "before", next);
@@ -72,7 +63,6 @@ static int fetch_pages(struct vt_cli *cli, const struct listing *l,
         vt_json_put(pages, NULL,
                     vt_json_at(page, l->key[0] == '\0' ? "items" : l->key));
         next = vt_json_hold(vt_json_at(page, "next"));
-        vt_json_free(page);
         if (vt_json_is_null(next)) {
             vt_json_free(next);
             return 0;
@@ -109,8 +99,8 @@ static vt_status join(const struct listing *l, const struct vt_json *pages,
         const struct vt_json *page =
             vt_json_item(pages, l->is_forward ? i : count - 1 - i);
 
-        for (size_t k = 0; k < vt_json_count(page); k++) {
-            vt_json_put(&m, NULL, vt_json_item(page, k));
+        VT_JSON_FOR (item, page) {
+            vt_json_put(&m, NULL, item);
         }
     }
     vt_json_free(*result);
@@ -121,7 +111,7 @@ static vt_status join(const struct listing *l, const struct vt_json *pages,
 static int complete(struct vt_cli *cli, const struct listing *l,
                     struct vt_json **result)
 {
-    struct vt_json *pages = NULL;
+    SCOPED_JSON pages = NULL;
     struct vt_json_maker m;
     int code;
 
@@ -133,7 +123,6 @@ static int complete(struct vt_cli *cli, const struct listing *l,
                                cli, l->method,
                                &(struct vt_err){.text = "a page has no list"});
     }
-    vt_json_free(pages);
     if (code != 0) {
         vt_json_free(*result);
         *result = NULL;
@@ -153,7 +142,8 @@ int vt_cli_call_all(struct vt_cli *cli, const char *method,
         return vt_cli_call(cli, method, params, 0, out);
     }
     (void)vt_json_end(params, &l.params);
-    put_params(&m, &l);
+    vt_json_begin(&m);
+    vt_json_put_members(&m, l.params);
     code = vt_cli_call(cli, method, &m, 0, out);
     /* Only account.get says that it is incomplete, and only it pages forward.
      */
@@ -193,55 +183,34 @@ int vt_cli_show_list(struct vt_cli *cli, const char *method,
     return code;
 }
 
-int vt_cli_show_chain_list(struct vt_cli *cli, const char *method,
-                           const struct vt_column *columns, size_t count,
-                           const char *none)
-{
-    struct vt_json_maker params;
-
-    vt_cli_chain_params(cli, &params);
-    return vt_cli_show_list(cli, method, &params, columns, count, none);
-}
-
 int vt_cli_scan_all(struct vt_cli *cli, const char *method,
                     struct vt_json_maker *params, struct vt_json **out)
 {
-    struct vt_json *fixed = vt_cli_made(cli, params);
-    struct vt_json *page = NULL;
+    SCOPED_JSON fixed = vt_cli_made(cli, params);
+    SCOPED_JSON page = NULL;
     struct vt_json_maker all;
     int code = fixed == NULL ? cli->exit_code : 0;
 
     vt_json_begin_array(&all);
     for (uint32_t i = 0; code == 0; i++) {
-        const char *next = vt_json_text_or(page, "next", NULL);
-        const struct vt_json *items;
-        struct vt_json_maker m;
+        SCOPED_JSON previous = page;
+        const char *next = vt_json_text_or(previous, "next", NULL);
 
+        page = NULL;
         if (i > 0 && next == NULL) {
             break;
         }
-        if (i == SCAN_PAGES_MAX) {
-            code =
-                vt_cli_failed(cli, "there are over %u items; page through %s",
-                              SCAN_PAGE * SCAN_PAGES_MAX, method);
-            break;
-        }
-        vt_json_begin(&m);
-        vt_json_put_members(&m, fixed);
-        vt_json_put_u64(&m, "count", SCAN_PAGE);
-        if (next != NULL) {
-            vt_json_put_text(&m, "after", next);
-        }
-        vt_json_free(page);
-        page = NULL;
-        code = vt_cli_call(cli, method, &m, 0, &page);
-        items = vt_json_at(page, "items");
-        for (size_t k = 0; k < vt_json_count(items); k++) {
-            vt_json_put(&all, NULL, vt_json_item(items, k));
+        code =
+            i == SCAN_PAGES_MAX
+                ? vt_cli_failed(cli, "there are over %u items; page through %s",
+                                SCAN_PAGE * SCAN_PAGES_MAX, method)
+                : vt_cli_query(cli, method, &page, MEMBERS_OF(fixed),
+                               AS_NUMBER("count", SCAN_PAGE),
+                               IF_TEXT("after", next));
+        VT_JSON_FOR (item, vt_json_at(page, "items")) {
+            vt_json_put(&all, NULL, item);
         }
     }
-    vt_json_free(page);
-    vt_json_free(fixed);
     *out = vt_cli_made(cli, &all);
     return code != 0 || *out != NULL ? code : cli->exit_code;
 }

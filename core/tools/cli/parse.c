@@ -372,6 +372,24 @@ int vt_cli_parse(struct vt_cli *cli, int argc, char **argv)
     return check_command(&p);
 }
 
+int vt_cli_parse_words(struct vt_cli *cli, const char *const *words,
+                       const char *const *options, const char *plugins)
+{
+    const char *const last[] = {plugins[0] == '\0' ? NULL : "--plugins",
+                                plugins, NULL};
+    const char *const *lists[] = {words, options, last};
+    const char *argv[VT_CLI_ARGS_MAX] = {"vtchain"};
+    int count = 1;
+
+    for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
+        while (*lists[i] != NULL) {
+            argv[count++] = *lists[i]++;
+        }
+    }
+    /* The parser has the type of main(), but changes no argument. */
+    return vt_cli_parse(cli, count, (char **)(uintptr_t)argv);
+}
+
 void vt_cli_fini(struct vt_cli *cli)
 {
     vt_options_free(cli->options);

@@ -4,7 +4,6 @@
  */
 #include "cli/plugins.h"
 
-#include "base/alloc.h"
 #include "chain/setup.h"
 #include "net/loop.h"
 

@@ -57,13 +57,10 @@ static void print_line(int width, const char *title, struct vt_buf *text)
 
 static void print_decoded(const struct vt_json *run, int width)
 {
-    const struct vt_json *events = vt_json_at(run, "events");
     const struct vt_json *result = vt_json_at(run, "result");
-    struct vt_buf text = VT_BUF_INIT(LINE_MAX_BYTES);
+    SCOPED_BUF text = VT_BUF_INIT(LINE_MAX_BYTES);
 
-    for (size_t i = 0; i < vt_json_count(events); i++) {
-        const struct vt_json *event = vt_json_item(events, i);
-
+    VT_JSON_FOR (event, vt_json_at(run, "events")) {
         if (vt_json_at(event, "fields") != NULL) {
             (void)vt_buf_printf(&text, "%s ",
                                 vt_json_text_or(event, "name", ""));
@@ -78,7 +75,6 @@ static void print_decoded(const struct vt_json *run, int width)
         (void)vt_json_print(result, 0, &text);
         print_line(width, "result", &text);
     }
-    vt_buf_fini(&text);
 }
 
 void vt_cli_print_run(const struct vt_json *answer, const struct vt_json *run,

@@ -4,7 +4,6 @@
  */
 #include "cli/table.h"
 
-#include "base/bytes.h"
 #include "cli/term.h"
 
 #include <string.h>
@@ -40,7 +39,7 @@ void vt_table_cell(struct vt_table *t, const char *text)
 
 const char *vt_json_shown(const struct vt_json *value, char *out, size_t size)
 {
-    struct vt_buf printed = VT_BUF_INIT(CELL_MAX);
+    SCOPED_BUF printed = VT_BUF_INIT(CELL_MAX);
     const char *text = NULL;
     int flag = 0;
 
@@ -53,15 +52,56 @@ const char *vt_json_shown(const struct vt_json *value, char *out, size_t size)
         text = vt_buf_text(&printed);
     }
     (void)vt_text_clean(text, out, size);
-    vt_buf_fini(&printed);
     return out;
+}
+
+void vt_json_expand(const struct vt_json *json, const char *template,
+                    struct vt_buf *out)
+{
+    for (const char *open; (open = strchr(template, '{')) != NULL;
+         template = strchr(open, '}') + 1) {
+        const size_t len = strcspn(open + 1, ":}");
+        const char *format = open + 1 + len;
+        char path[64];
+        char text[PATH_MAX];
+
+        (void)snprintf(path, sizeof path, "%.*s", (int)len, open + 1);
+        if (*format == '}') {
+            (void)vt_json_shown(vt_json_at(json, path), text, sizeof text);
+        } else if (strncmp(format, ":date}", strlen(":date}")) == 0) {
+            vt_cli_date((int64_t)vt_json_u64_or(json, path, 0), text);
+        } else {
+            vt_duration_text(vt_json_u64_or(json, path, 0), text);
+        }
+        (void)vt_buf_printf(out, "%.*s%s", (int)(open - template), template,
+                            text);
+    }
+    (void)vt_buf_printf(out, "%s", template);
+}
+
+void vt_json_show(const struct vt_json *json, const char *template)
+{
+    SCOPED_BUF text = VT_BUF_INIT(TABLE_MAX);
+
+    vt_json_expand(json, template, &text);
+    (void)fputs(vt_buf_text(&text), stdout);
+}
+
+int vt_cli_say(struct vt_cli *cli, struct vt_json *given, const char *template)
+{
+    if (given == NULL || cli->json) {
+        return vt_cli_show(cli, given, NULL);
+    }
+    vt_json_show(given, template);
+    vt_json_free(given);
+    return VT_EXIT_OK;
 }
 
 void vt_table_row(struct vt_table *t, const struct vt_json *row)
 {
     char cell[CELL_MAX];
 
-    for (size_t i = 0; i < t->column_count; i++) {
+    for (size_t i = t->cell_count % t->column_count; i < t->column_count; i++) {
         vt_table_cell(t, vt_json_shown(vt_json_at(row, t->columns[i].path),
                                        cell, sizeof cell));
     }
@@ -129,8 +169,8 @@ vt_status vt_table_array(const struct vt_json *rows,
         return VT_OK;
     }
     vt_table_init(&t, columns, column_count);
-    for (size_t i = 0; i < vt_json_count(rows); i++) {
-        vt_table_row(&t, vt_json_item(rows, i));
+    VT_JSON_FOR (row, rows) {
+        vt_table_row(&t, row);
     }
     status = vt_table_print(&t, 1, to);
     vt_table_fini(&t);
@@ -175,7 +215,7 @@ int vt_cli_show_rows(struct vt_cli *cli, int code, struct vt_json_maker *m,
                      const struct vt_column *columns, size_t count,
                      const char *none)
 {
-    struct vt_json *rows = NULL;
+    SCOPED_JSON rows = NULL;
 
     if (code == 0 && cli->json) {
         return vt_cli_emit_made(cli, m);
@@ -186,6 +226,5 @@ int vt_cli_show_rows(struct vt_cli *cli, int code, struct vt_json_maker *m,
     if (code == 0) {
         (void)vt_table_array(rows, columns, count, none, stdout);
     }
-    vt_json_free(rows);
     return code;
 }

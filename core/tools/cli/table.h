@@ -34,13 +34,22 @@ void vt_table_fini(struct vt_table *table);
 /* Next cell, left to right, row by row; cleaned for a terminal. NULL or "" is
  * shown as "-". */
 void vt_table_cell(struct vt_table *table, const char *text);
-/* One row from a JSON object. */
+/* One row, or the rest of the current one, from a JSON object. */
 void vt_table_row(struct vt_table *table, const struct vt_json *row);
 /* With a heading when titles is set. Returns VT_OK, VT_E_NOMEM. */
 vt_status vt_table_print(const struct vt_table *table, int titles, FILE *to);
 
 /* A JSON value as people read it: yes, 12, text; "-" for null or nothing. */
 const char *vt_json_shown(const struct vt_json *value, char *out, size_t size);
+
+/* Appends a template in which {PATH} stands for that value of the JSON, as
+ * vt_json_shown has it. {PATH:date} and {PATH:duration} show milliseconds. */
+void vt_json_expand(const struct vt_json *json, const char *template,
+                    struct vt_buf *out);
+/* The same to stdout. */
+void vt_json_show(const struct vt_json *json, const char *template);
+/* As vt_cli_show, with a template for the text. */
+int vt_cli_say(struct vt_cli *cli, struct vt_json *given, const char *template);
 
 /* All rows of an array as one table; an array without rows prints `none`. */
 vt_status vt_table_array(const struct vt_json *rows,
@@ -55,6 +64,9 @@ vt_status vt_table_fields(const struct vt_json *object,
 /* As vt_cli_show, with vt_table_fields for the text. */
 int vt_cli_show_fields(struct vt_cli *cli, struct vt_json *given,
                        const struct vt_column *fields, size_t count);
+/* The same for an array of fields and the members of json_members.h. */
+#define vt_cli_show_object(cli, fields, ...)                                   \
+    vt_cli_show_fields(cli, vt_cli_object(cli, __VA_ARGS__), VT_COLUMNS(fields))
 /* Ends the array in m. With code 0 it is the answer: a table, `none` when it is
  * empty, or JSON. Returns code, or that of the answer. */
 int vt_cli_show_rows(struct vt_cli *cli, int code, struct vt_json_maker *m,

@@ -17,6 +17,7 @@ import params
 
 TEMPLATES = Path(__file__).parent / "templates"
 METHODS = Path(__file__).parents[2] / "api" / "methods.yaml"
+COMMANDS = Path(__file__).parents[1] / "cli" / "commands.yaml"
 
 
 def write(path: Path, text: str) -> None:
@@ -36,6 +37,7 @@ def main(output: Path, version: str, *schemas: Path) -> None:
         undefined=jinja2.StrictUndefined)
     environment.filters["quote"] = json.dumps
     environment.globals["modules"] = modules
+    environment.globals["commands"] = model.commands(COMMANDS, modules)
     environment.globals["optional"] = reservations
     environment.globals["sections"] = params.load(
         modules, [reserved.name for reserved in reservations])

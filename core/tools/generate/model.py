@@ -34,7 +34,8 @@ TYPES = {
 PLAIN_TYPES = ("u8", "u16", "u32", "u64", "hash", "address", "text")
 # For each further type of a command's argument: the field or list item that it fills.
 INPUT_TYPES = {"account": "address", "asset": "hash", "amount": "amount",
-               "gas": "amount", "addresses": "address_item"}
+               "gas": "amount", "addresses": "address_item", "flag": "bool",
+               "count": "u32"}
 
 
 class SchemaError(Exception):
@@ -262,17 +263,23 @@ class Input:
     optional: bool = False
     none: str = ""
     invalid: str = ""
+    read: str = ""
+    range: str = ""
+    complete: str = "none"
 
     def __post_init__(self) -> None:
         key = self.name.lstrip("-").replace("-", "_").lower()
         self.option = key if self.name.startswith("--") else ""
         self.field = self.field or key
+        if self.type in ("flag", "count") and not self.option:
+            raise SchemaError(f"a {self.type} is an option; start its name with --")
 
     @staticmethod
     def of(f: Field, may_be_option: bool) -> Input:
         if f.type == "hash":
-            return Input(name="FILE", field=f.name, help="a file, whose SHA-256 is "
-                         "taken, or that hash as 64 hexadecimal digits")
+            return Input(name="FILE", field=f.name, complete="file",
+                         help="a file, whose SHA-256 is taken, or that hash as 64 "
+                         "hexadecimal digits")
         is_option = may_be_option and f.type == "text" and not f.min
         return Input(name=f"--{f.name}" if is_option else f.name.upper(),
                      help=f.help or f.type)
@@ -289,11 +296,16 @@ class Command:
     details: str = ""
     alias: str = ""
     chain: str = "option"
+    chain_name: str = "CHAIN"
+    prefix: str = ""
     send: str = ""
     query: str = ""
     verify: str = ""
     call: str = ""
     args: Spec | None = None
+    set: Spec = field(default_factory=dict)
+    default_key: bool = False
+    print: str = ""
     fields: dict[str, str] = field(default_factory=dict)
     columns: dict[str, str] = field(default_factory=dict)
     right: list[str] = field(default_factory=list)
@@ -301,14 +313,16 @@ class Command:
     empty: str = "no entries"
 
     def __post_init__(self) -> None:
-        self.path = self.name if " " in self.name else f"{self.module.name} {self.name}"
+        self.path = self.name if " " in self.name else self.prefix + self.name
         self.example = f"vtchain {self.alias or self.path} {self.example}".rstrip()
         actions = [a for a in ("send", "query", "verify", "call") if getattr(self, a)]
         if len(actions) != 1:
             raise SchemaError("give exactly one of `send`, `query`, `verify` and "
                               "`call`")
-        if self.chain not in ("option", "argument", "several"):
-            raise SchemaError("`chain` is option, argument or several")
+        if self.chain not in ("option", "argument", "several", "none") or (
+                self.chain == "none" and (self.args or not self.call)):
+            raise SchemaError("`chain` is option, argument or several, or none for a "
+                              "`call` without arguments")
         self.action = actions[0]
         self.inputs = build(Input, self.args or {})
         if self.send:
@@ -328,18 +342,25 @@ class Command:
             self.inputs = [Input.of(f, True) for f in self.tx.members]
         for i in self.inputs:
             f = members[i.field]
+            if i.read:
+                continue
             if i.type == "plain":
                 require_plain([f])
             elif INPUT_TYPES[i.type] != (f.of or f.type):
                 raise SchemaError(f"{i.name}: the type {i.type} is for a field of "
                                   f"{INPUT_TYPES[i.type]}")
-        given = {i.field: i.type for i in self.inputs}
-        order = [given.get(name) for name in members]
+        self.inputs_by_field = sorted(self.inputs,
+                                      key=lambda i: [*members].index(i.field))
+        self.constants = {name: members[name].values[value]
+                          for name, value in self.set.items()}
+        given = [*self.set, *(i.field for i in self.inputs)]
+        order = [i.type for i in self.inputs_by_field]
         if "amount" in order and "asset" in order[order.index("amount"):]:
             raise SchemaError("the field of an asset must precede its amounts")
         for f in self.tx.members:
-            if f.when or f.layout == "record" or (
-                    f.name not in given and (f.min or f.values)):
+            if f.when and self.set.get(self.tx.members[0].name) not in [None, *f.when]:
+                continue
+            if f.name not in given and (f.min or f.values or f.layout == "record"):
                 raise SchemaError(f"{f.name} needs a value; add it to `args`, or "
                                   "write this command by hand")
 
@@ -347,9 +368,9 @@ class Command:
         self.method = self.call
         self.is_scan = any(q.is_scan and q.method == self.call
                            for q in self.module.queries)
-        if not self.fields and not self.columns:
-            raise SchemaError("add `fields` or `columns`")
-        if {i.type for i in self.inputs} - {"plain", "asset", "account"}:
+        if not (self.fields or self.columns or self.print):
+            raise SchemaError("add `fields`, `columns` or `print`")
+        if {i.read or i.type for i in self.inputs} - {"plain", "asset", "account"}:
             raise SchemaError("the arguments of a call are plain, asset or account")
 
     def bind_query(self) -> None:
@@ -363,10 +384,10 @@ class Command:
 
     def shared_options(self) -> list[str]:
         """Names the macros of command_options.h and cmd_module.h that apply."""
-        chain = [] if self.chain == "argument" else ["CHAIN"]
+        chain = [] if self.chain in ("argument", "none") else ["CHAIN"]
         if self.send:
-            return chain + ["ENVELOPE"] + ["ACTION_OPTIONS"] * (
-                "action" in self.tx.flags)
+            key = ["SIGNER" if self.default_key else "KEY", "ENVELOPE_BUT_KEY"]
+            return chain + key + ["ACTION_OPTIONS"] * ("action" in self.tx.flags)
         if self.call:
             return chain + ["KEYS"] * any(i.type == "account" for i in self.inputs)
         if self.verify:
@@ -405,7 +426,8 @@ class Module:
         self.entries = section(Entry, "state")
         self.errors = build(Error, sections.pop("errors", {}))
         self.queries = build(Query, sections.pop("queries", {}), module=self)
-        self.commands = build(Command, sections.pop("commands", {}), module=self)
+        self.commands = build(Command, sections.pop("commands", {}), module=self,
+                              prefix=f"{self.name} ")
         self.all_records = [*self.records, *self.transactions, *self.entries]
         if sections:
             raise SchemaError(f"unknown section {', '.join(sections)}")
@@ -431,6 +453,13 @@ def limits(modules: list[Module]) -> dict[str, int]:
              for name, number in re.findall(r"#define (\w+) (\d+)u",
                                             path.read_text("utf-8"))}
     return found | {name: n for m in modules for name, n in m.limits.items()}
+
+
+def commands(path: Path, modules: list[Module]) -> list[Command]:
+    """Lists the file's commands, which have no module, and those of the modules."""
+    with path.open("rb") as stream:
+        own = build(Command, yaml.load(stream, Loader), module=modules[0])
+    return own + [command for module in modules for command in module.commands]
 
 
 def load(paths: list[Path]) -> list[Module]:

@@ -113,7 +113,7 @@ static vt_status add_manifest(struct plan *p, const char *name)
         {"use_fee", "exit_methods",
          vt_json_text_or(p->json, "exit_methods", ""), 0}};
     const int is_example = p->example[0] != '\0';
-    struct vt_buf example = VT_BUF_INIT(TEXT_MAX);
+    SCOPED_BUF example = VT_BUF_INIT(TEXT_MAX);
     struct vt_buf text = VT_BUF_INIT(TEXT_MAX);
     char path[PATH_MAX + 16];
 
@@ -127,7 +127,6 @@ static vt_status add_manifest(struct plan *p, const char *name)
         (void)vt_buf_printf(&text, "\n[contract.%s]\npath = contracts/%s\n",
                             p->kind, p->kind);
     }
-    vt_buf_fini(&example);
     return add_text(p, VT_MANIFEST_FILE, &text);
 }
 

@@ -4,21 +4,12 @@
  */
 #include "base/bytes.h"
 #include "base/typed.h"
+#include "cli/send.h"
 #include "ledger/rules.h"
 #include "modules/applications/cli/commands.h"
 #include "modules/applications/cli/lookup.h"
 #include "modules/applications/cli/use_fee.h"
 #include "modules/hosting/cli/files.h"
-
-static int ask_prices(struct vt_cli *cli, struct vt_rules *out)
-{
-    struct vt_json *status = NULL;
-    const int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
-
-    vt_cli_fee_rules(status, out);
-    vt_json_free(status);
-    return code;
-}
 
 static int encode_use(struct vt_cli *cli, const struct vt_json *app,
                       uint32_t count, struct vt_buf *payload)
@@ -29,11 +20,13 @@ static int encode_use(struct vt_cli *cli, const struct vt_json *app,
     struct vt_tx_app_pay p = {.name = vt_view_str(name), .count = count};
     struct vt_err err = VT_ERR_INIT;
     struct vt_amount price = {0, 0};
+    SCOPED_JSON status = vt_cli_ask_chain(cli, "chain.status");
     struct vt_rules prices;
 
-    if (ask_prices(cli, &prices) != 0) {
+    if (status == NULL) {
         return cli->exit_code;
     }
+    vt_cli_fee_rules(status, &prices);
     if (vt_typed_amount(most, prices.gas_decimals, &p.fee_max, &err) != VT_OK) {
         return vt_cli_bad_input(cli, "--use-fee '%.60s': %s", most, err.text);
     }
@@ -53,7 +46,7 @@ static int encode_use(struct vt_cli *cli, const struct vt_json *app,
 int vt_cli_use_fee(struct vt_cli *cli, const struct vt_address *contract,
                    struct vt_buf *payload)
 {
-    struct vt_json *app = NULL;
+    SCOPED_JSON app = NULL;
     int code = vt_app_of_contract(cli, contract, &app);
 
     if (code == 0) {
@@ -65,12 +58,10 @@ int vt_cli_use_fee(struct vt_cli *cli, const struct vt_address *contract,
                                  "--use-fee cannot pay for it or for the "
                                  "contracts that it calls");
     }
-    vt_json_free(app);
     return code;
 }
 
-static int encode_rent(struct vt_cli *cli, const struct vt_json *app,
-                       struct vt_buf *payload)
+static int pay_rent(struct vt_cli *cli, const struct vt_json *app)
 {
     struct vt_tx_file_rent p = {.amount = {0, 0}};
     struct vt_hosted_file bundle;
@@ -81,40 +72,34 @@ static int encode_rent(struct vt_cli *cli, const struct vt_json *app,
             0) {
         return cli->exit_code;
     }
-    return vt_tx_file_rent_encode(&p, payload) == VT_OK ? 0
-                                                        : vt_cli_no_memory(cli);
+    return vt_cli_send(cli, VT_TX_FILE_RENT, &p);
 }
 
 int vt_cmd_app_pay(struct vt_cli *cli)
 {
     const int is_rent = vt_cli_given(cli, "rent");
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_json *app = NULL;
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_JSON app = NULL;
     char name[VT_APP_NAME_MAX + 1];
-    int code;
 
     if (is_rent == vt_cli_given(cli, "use_fee") ||
         (is_rent && vt_cli_given(cli, "count"))) {
         return vt_cli_usage(cli, "give either --use-fee MAX, perhaps with "
                                  "--count, or --rent DAYS");
     }
-    code = vt_app_name(cli, name);
-    code = code != 0 ? code : vt_app_status(cli, name, 0, &app);
-    if (code == 0 && vt_app_is(app, "retired")) {
-        code = vt_cli_fail(cli, VT_EXIT_FAILED,
+    if (vt_app_name(cli, name) != 0 || vt_app_status(cli, name, 0, &app) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_app_is(app, "retired")) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED,
                            vt_tx_code_name(VT_TX_NO_APPLICATION),
                            "%s is retired, so there is nothing to pay", name);
-    } else if (code == 0) {
-        code = is_rent
-                   ? encode_rent(cli, app, &payload)
-                   : encode_use(cli, app, (uint32_t)vt_cli_u64(cli, "count"),
-                                &payload);
     }
-    if (code == 0) {
-        code = vt_cli_tx_send(cli, is_rent ? VT_TX_FILE_RENT : VT_TX_APP_PAY,
-                              vt_buf_view(&payload));
+    if (is_rent) {
+        return pay_rent(cli, app);
     }
-    vt_buf_fini(&payload);
-    vt_json_free(app);
-    return code;
+    return encode_use(cli, app, (uint32_t)vt_cli_u64(cli, "count"), &payload) !=
+                   0
+               ? cli->exit_code
+               : vt_cli_tx_send(cli, VT_TX_APP_PAY, vt_buf_view(&payload));
 }

@@ -13,7 +13,6 @@
 #include "identity/certs.h"
 #include "modules/applications/cli/commands.h"
 #include "modules/applications/cli/release.h"
-#include "modules/certificates/certificates.h"
 #include "modules/hosting/cli/data_nodes.h"
 #include "net/loop.h"
 #include "wire/names.h"
@@ -23,7 +22,6 @@
 
 #define DAY_MS INT64_C(86400000)
 #define POLL_MS 100u
-#define WORDS_MAX 24u
 
 /* ---- the certificate ----------------------------------------------------- */
 
@@ -60,7 +58,7 @@ static int bind_certificate(struct vt_target *t,
                                        .roles = info->roles,
                                        .name = vt_view_str(info->subject)};
     struct vt_tx_participant binding = {.roles = vt_view_str("publisher")};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
     int code;
 
     (void)vt_hex_decode(info->id, strlen(info->id), record.id.b, VT_HASH_LEN);
@@ -79,7 +77,6 @@ static int bind_certificate(struct vt_target *t,
         code =
             vt_release_send(t, VT_APP_DEVELOPER, VT_TX_PARTICIPANT, &payload);
     }
-    vt_buf_fini(&payload);
     return code;
 }
 
@@ -153,28 +150,15 @@ static int run_step(struct vt_cli *cli, const struct vt_devnet *net,
                                const struct vt_devnet *net))
 {
     char key[PATH_MAX];
-    const char *argv[WORDS_MAX] = {"vtchain"};
-    const char *const options[] = {"--json",
-                                   "--key",
-                                   key,
-                                   vt_cli_given(cli, "plugins") ? "--plugins"
-                                                                : NULL,
-                                   vt_cli_text(cli, "plugins"),
-                                   NULL};
+    const char *const options[] = {"--json", "--key", key, NULL};
     struct vt_cli_each quiet = {.chain = chain};
     struct vt_cli step;
-    int count = 1;
     int code;
 
     (void)snprintf(key, sizeof key, "%s/keys/" VT_APP_DEVELOPER ".key",
                    net->dir);
-    while (*words != NULL) {
-        argv[count++] = *words++;
-    }
-    for (words = options; *words != NULL; words++) {
-        argv[count++] = *words;
-    }
-    code = vt_cli_parse(&step, count, (char **)(uintptr_t)argv);
+    code =
+        vt_cli_parse_words(&step, words, options, vt_cli_text(cli, "plugins"));
     if (code == 0) {
         step.each = &quiet;
         step.client = cli->client;
@@ -266,10 +250,9 @@ static int await_chain(struct vt_cli *cli)
     const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
 
     for (;;) {
-        struct vt_json *status = NULL;
+        SCOPED_JSON status = NULL;
         const int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
 
-        vt_json_free(status);
         if (code == 0 || vt_clock_mono_ns() >= end_ns) {
             return code;
         }
@@ -308,13 +291,12 @@ static int await_data_nodes(struct vt_cli *cli, uint64_t *count)
     const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
 
     for (;;) {
-        struct vt_json *period = vt_cli_ask_chain(cli, "hosting.period");
+        SCOPED_JSON period = vt_cli_ask_chain(cli, "hosting.period");
 
         if (period == NULL) {
             return cli->exit_code;
         }
         *count = vt_json_u64_or(period, "value.node_count", 0);
-        vt_json_free(period);
         if (*count > 0) {
             return 0;
         }
@@ -333,7 +315,6 @@ static int prepare(struct vt_cli *cli, struct vt_devnet *net)
                                               {"data nodes", "data_nodes", 0}};
     static const char *const add[] = {"data-node", "add", "node.crt", NULL};
     struct vt_client *client = NULL;
-    struct vt_json_maker m;
     uint64_t count = 0;
 
     if (find_network(cli, net) != 0 || vt_cli_client(cli, &client) != 0 ||
@@ -347,11 +328,9 @@ static int prepare(struct vt_cli *cli, struct vt_devnet *net)
         await_data_nodes(cli, &count) != 0) {
         return cli->exit_code;
     }
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "chain", vt_cli_chain(cli));
-    vt_json_put_text(&m, "key", VT_APP_DEVELOPER);
-    vt_json_put_u64(&m, "data_nodes", count);
-    return vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
+    return vt_cli_show_object(cli, fields, AS_TEXT("chain", vt_cli_chain(cli)),
+                              AS_TEXT("key", VT_APP_DEVELOPER),
+                              AS_NUMBER("data_nodes", count));
 }
 
 int vt_cmd_app_prepare(struct vt_cli *cli)

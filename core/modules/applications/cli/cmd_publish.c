@@ -4,6 +4,7 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "cli/hooks.h"
 #include "cli/table.h"
 #include "modules/applications/cli/commands.h"
 #include "modules/applications/cli/release.h"
@@ -100,12 +101,11 @@ struct rollback {
 
 static int choose_version(struct rollback *r)
 {
-    struct vt_json *app = NULL;
+    SCOPED_JSON app = NULL;
     const char *typed = vt_cli_arg(r->cli, 1);
     int code = vt_app_status(r->cli, r->name, 0, &app);
     const uint64_t current = vt_json_u64_or(app, "application.current", 0);
 
-    vt_json_free(app);
     if (code == 0 && typed == NULL && current == 1) {
         code = vt_cli_usage(r->cli,
                             "%s has no version before its current one; name "
@@ -122,16 +122,13 @@ static int choose_version(struct rollback *r)
 static int runs_package(struct rollback *r, const struct vt_code_change *change,
                         int *out)
 {
-    struct vt_json *contract = NULL;
+    SCOPED_JSON contract = NULL;
     struct vt_hash package = {{0}};
-    struct vt_json_maker m;
-    int code;
+    int code = vt_cli_query(r->cli, "contract.get", &contract,
+                            AS_ADDRESS("address", change->contract));
 
-    vt_remote_params(r->cli, change->contract, &m);
-    code = vt_cli_call(r->cli, "contract.get", &m, 0, &contract);
     (void)vt_json_get_hash(contract, "package", &package, NULL);
     *out = vt_hash_eq(&package, &change->package->id);
-    vt_json_free(contract);
     return code;
 }
 
@@ -203,12 +200,11 @@ static int roll_back(struct rollback *r)
     const struct vt_tx_app_select p = {
         vt_view_str(r->name),
         (uint32_t)vt_json_u64_or(r->version, "number", 0)};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
     int code;
 
     (void)vt_tx_app_select_encode(&p, &payload);
     code = vt_release_send(r->target, r->sender, VT_TX_APP_SELECT, &payload);
-    vt_buf_fini(&payload);
     if (code == 0 && (code = restore_all(r, 0)) != 0) {
         vt_cli_note(r->cli, "`vtchain app rollback %s %s` continues this",
                     r->name, vt_json_text_or(r->version, "label", ""));
@@ -238,17 +234,15 @@ int vt_cmd_app_rollback(struct vt_cli *cli)
     return code;
 }
 
-int vt_cmd_app_retire(struct vt_cli *cli)
+int vt_cli_read_app(struct vt_cli_form *form, const char *text, void *out)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    char name[VT_APP_NAME_MAX + 1];
+    char *name = vt_arena_alloc(&form->arena, VT_APP_NAME_MAX + 1);
 
-    if (vt_cli_default_key(cli) != 0 || vt_app_name(cli, name) != 0) {
-        return cli->exit_code;
+    (void)text; /* It is the first argument. */
+    if (name == NULL || vt_app_name(form->cli, name) != 0) {
+        return name == NULL ? vt_cli_no_memory(form->cli)
+                            : form->cli->exit_code;
     }
-    return vt_cli_tx_send_encoded(
-        cli, VT_TX_APP_SELECT,
-        vt_tx_app_select_encode(
-            &(struct vt_tx_app_select){.name = vt_view_str(name)}, &payload),
-        &payload);
+    *(struct vt_view *)out = vt_view_str(name);
+    return 0;
 }

@@ -2,8 +2,6 @@
  *
  * cmd_show.c - app list, show, verify and fetch.
  */
-#include "base/typed.h"
-#include "cli/ca/ca.h"
 #include "cli/cmd_module.h"
 #include "modules/applications/cli/commands.h"
 #include "modules/applications/cli/lookup.h"
@@ -33,46 +31,30 @@ static void print_list(const struct vt_json *page)
 
 int vt_cmd_app_list(struct vt_cli *cli)
 {
-    struct vt_json *page = NULL;
-    struct vt_json *answer;
-    const struct vt_json *items;
+    SCOPED_JSON page = NULL;
     struct vt_json_maker m;
-    int code;
 
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_u64(&m, "count", vt_cli_u64(cli, "count"));
-    if (vt_cli_given(cli, "after")) {
-        vt_json_put_text(&m, "after", vt_cli_text(cli, "after"));
-    }
-    if (vt_cli_call(cli, "applications.list", &m, 0, &page) != 0) {
+    if (vt_cli_query(cli, "applications.list", &page, PAGE_PARAMS(cli)) != 0) {
         return cli->exit_code;
     }
-    items = vt_json_at(page, "items");
     vt_json_begin(&m);
     vt_json_put(&m, "next", vt_json_at(page, "next"));
     vt_json_open_array(&m, "items");
-    code = 0;
-    for (size_t i = 0; i < vt_json_count(items) && code == 0; i++) {
-        struct vt_json *app = NULL;
+    VT_JSON_FOR (item, vt_json_at(page, "items")) {
+        SCOPED_JSON app = NULL;
 
-        code = vt_app_status(
-            cli, vt_json_text_or(vt_json_item(items, i), "name", ""), 0, &app);
-        if (code == 0) {
-            vt_json_put(&m, NULL, app);
+        if (vt_app_status(cli, vt_json_text_or(item, "name", ""), 0, &app) !=
+            0) {
+            vt_json_free(vt_cli_made(cli, &m));
+            return cli->exit_code;
         }
-        vt_json_free(app);
+        vt_json_put(&m, NULL, app);
     }
     if (!vt_json_is_null(vt_json_at(page, "next"))) {
         vt_cli_note(cli, "there are more; continue with --after '%.512s'",
                     vt_json_text_or(page, "next", ""));
     }
-    vt_json_free(page);
-    answer = vt_cli_made(cli, &m);
-    if (code != 0) {
-        vt_json_free(answer);
-        return code;
-    }
-    return vt_cli_show(cli, answer, print_list);
+    return vt_cli_show(cli, vt_cli_made(cli, &m), print_list);
 }
 
 /* ---- show ---------------------------------------------------------------- */
@@ -80,49 +62,44 @@ int vt_cmd_app_list(struct vt_cli *cli)
 /* What the state means, and what ends it. */
 static void put_state(struct vt_json_maker *m, const struct vt_json *app)
 {
-    const char *name = vt_json_text_or(app, "application.name", "");
-    char why[SENTENCE_SIZE] = "active";
-    char cure[SENTENCE_SIZE] = "";
-    char due[32];
-    char end[32];
+    static const char pay[] =
+        "anybody can run `vtchain app pay {application.name} --rent DAYS`";
+    static const struct {
+        const char *state, *why, *cure;
+    } states[] = {
+        {"rent_warning", "active; the rent ends at {rent_due_ms:date} UTC",
+         pay},
+        {"rent_grace",
+         "in its grace period; it is suspended at {grace_end_ms:date} UTC",
+         pay},
+        {"rent_unpaid", "suspended; the rent ended at {rent_due_ms:date} UTC",
+         pay},
+        {"erased", "suspended; its bundle was erased",
+         "the owner runs `vtchain app upgrade` in its folder"},
+        {"no_certificate",
+         "suspended; its certificate has expired or is revoked",
+         "with a new one from a registrar, the owner runs `vtchain app "
+         "upgrade` in its folder"},
+        {"retired", "retired by its owner",
+         "the owner can run `vtchain app rollback {application.name} "
+         "VERSION`"}};
+    const char *meaning =
+        vt_json_is_null(vt_json_at(app, "rent_due_ms"))
+            ? "active"
+            : "active; the rent is paid until {rent_due_ms:date} UTC";
+    SCOPED_BUF why = VT_BUF_INIT(SENTENCE_SIZE);
+    SCOPED_BUF cure = VT_BUF_INIT(SENTENCE_SIZE);
 
-    vt_cli_date((int64_t)vt_json_u64_or(app, "rent_due_ms", 0), due);
-    vt_cli_date((int64_t)vt_json_u64_or(app, "grace_end_ms", 0), end);
-    if (strncmp(vt_json_text_or(app, "state", ""), "rent_", 5) == 0) {
-        (void)snprintf(cure, sizeof cure,
-                       "anybody can run `vtchain app pay %s --rent DAYS`",
-                       name);
+    for (size_t i = 0; i < sizeof states / sizeof *states; i++) {
+        if (vt_app_is(app, states[i].state)) {
+            meaning = states[i].why;
+            vt_json_expand(app, states[i].cure, &cure);
+        }
     }
-    if (vt_app_is(app, "rent_warning")) {
-        (void)snprintf(why, sizeof why, "active; the rent ends at %s UTC", due);
-    } else if (vt_app_is(app, "rent_grace")) {
-        (void)snprintf(why, sizeof why,
-                       "in its grace period; it is suspended at %s UTC", end);
-    } else if (vt_app_is(app, "rent_unpaid")) {
-        (void)snprintf(why, sizeof why, "suspended; the rent ended at %s UTC",
-                       due);
-    } else if (vt_app_is(app, "erased")) {
-        (void)snprintf(why, sizeof why, "suspended; its bundle was erased");
-        (void)snprintf(cure, sizeof cure,
-                       "the owner runs `vtchain app upgrade` in its folder");
-    } else if (vt_app_is(app, "no_certificate")) {
-        (void)snprintf(why, sizeof why,
-                       "suspended; its certificate has expired or is revoked");
-        (void)snprintf(cure, sizeof cure,
-                       "with a new one from a registrar, the owner runs "
-                       "`vtchain app upgrade` in its folder");
-    } else if (vt_app_is(app, "retired")) {
-        (void)snprintf(why, sizeof why, "retired by its owner");
-        (void)snprintf(cure, sizeof cure,
-                       "the owner can run `vtchain app rollback %s VERSION`",
-                       name);
-    } else if (!vt_json_is_null(vt_json_at(app, "rent_due_ms"))) {
-        (void)snprintf(why, sizeof why, "active; the rent is paid until %s UTC",
-                       due);
-    }
-    vt_json_put_text(m, "state_text", why);
-    if (cure[0] != '\0') {
-        vt_json_put_text(m, "cure", cure);
+    vt_json_expand(app, meaning, &why);
+    vt_json_put_text(m, "state_text", vt_buf_text(&why));
+    if (cure.len > 0) {
+        vt_json_put_text(m, "cure", vt_buf_text(&cure));
     }
 }
 
@@ -134,14 +111,13 @@ static int put_versions(struct vt_cli *cli, const struct vt_json *app,
 
     vt_json_open_array(m, "versions");
     for (uint64_t i = 0; i < count && i < VERSIONS_SHOWN && code == 0; i++) {
-        struct vt_json *version = NULL;
+        SCOPED_JSON version = NULL;
 
         code = vt_app_version(cli, vt_json_text_or(app, "application.name", ""),
                               count - i, &version);
         if (code == 0) {
             vt_json_put(m, NULL, version);
         }
-        vt_json_free(version);
     }
     vt_json_close(m);
     return code;
@@ -156,19 +132,13 @@ static void print_version(const struct vt_json *version)
         {"data nodes' %", "provider_share", 0},
         {"exit methods", "exit_methods", 0},
         {"bundle", "bundle", 0}};
-    const struct vt_json *contracts = vt_json_at(version, "contracts");
-    const uint64_t period_ms = vt_json_u64_or(version, "use_period_ms", 0);
-    char text[96] = "one call";
 
     (void)vt_table_fields(version, VT_COLUMNS(fields), stdout);
-    if (period_ms > 0) {
-        vt_duration_text(period_ms, text);
-    }
-    (void)printf("the fee buys   %s\n", text);
-    for (size_t i = 0; i < vt_json_count(contracts); i++) {
-        (void)printf(
-            "contract       %s\n",
-            vt_json_shown(vt_json_item(contracts, i), text, sizeof text));
+    vt_json_show(version, vt_json_u64_or(version, "use_period_ms", 0) > 0
+                              ? "the fee buys   {use_period_ms:duration}\n"
+                              : "the fee buys   one call\n");
+    VT_JSON_FOR (contract, vt_json_at(version, "contracts")) {
+        vt_json_show(contract, "contract       {}\n");
     }
 }
 
@@ -196,7 +166,7 @@ static void print_app(const struct vt_json *app)
 
 static int show_app(struct vt_cli *cli, const char *name)
 {
-    struct vt_json *app = NULL;
+    SCOPED_JSON app = NULL;
     struct vt_json_maker m;
     int code = vt_app_status(cli, name, 0, &app);
 
@@ -208,7 +178,6 @@ static int show_app(struct vt_cli *cli, const char *name)
         code = code != 0 ? vt_cli_report(cli, code, &m)
                          : vt_cli_show(cli, vt_cli_made(cli, &m), print_app);
     }
-    vt_json_free(app);
     return code;
 }
 
@@ -272,7 +241,6 @@ static int extract(struct vt_cli *cli, const struct vt_json *version,
                                               {"folder", "dir", 0},
                                               {"files", "files", 0}};
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json_maker m;
 
     if (vt_project_make_folder(cli, dir) != 0) {
         return cli->exit_code;
@@ -280,19 +248,17 @@ static int extract(struct vt_cli *cli, const struct vt_json *version,
     if (vt_bundle_extract(bundle, dir, &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
     }
-    vt_json_begin(&m);
-    vt_json_put_members(&m, version);
-    vt_json_put_text(&m, "dir", dir);
-    vt_json_put_u64(&m, "files", bundle->count);
-    return vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
+    return vt_cli_show_object(cli, fields, MEMBERS_OF(version),
+                              AS_TEXT("dir", dir),
+                              AS_NUMBER("files", bundle->count));
 }
 
 int vt_cmd_app_fetch(struct vt_cli *cli)
 {
     const int is_source = vt_cli_flag(cli, "source");
     const char *dir = vt_cli_text(cli, "out");
-    struct vt_json *version = NULL;
-    struct vt_json *index = NULL;
+    SCOPED_JSON version = NULL;
+    SCOPED_JSON index = NULL;
     struct vt_bundle bundle = {0};
     char name[VT_APP_NAME_MAX + 1];
     int code;
@@ -307,7 +273,5 @@ int vt_cmd_app_fetch(struct vt_cli *cli)
         code = extract(cli, version, &bundle, dir[0] == '\0' ? name : dir);
     }
     vt_bundle_fini(&bundle);
-    vt_json_free(version);
-    vt_json_free(index);
     return code;
 }

@@ -30,7 +30,6 @@ int vt_app_certify(struct vt_cli *cli, const char *network);
 int vt_cmd_app_publish(struct vt_cli *cli);
 int vt_cmd_app_upgrade(struct vt_cli *cli);
 int vt_cmd_app_rollback(struct vt_cli *cli);
-int vt_cmd_app_retire(struct vt_cli *cli);
 
 /* cmd_show.c */
 int vt_cmd_app_list(struct vt_cli *cli);

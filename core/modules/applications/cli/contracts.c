@@ -54,7 +54,7 @@ static int record_path(const struct vt_release *r,
 static int write_record(const struct vt_release *r,
                         const struct vt_release_contract *c)
 {
-    struct vt_buf text = VT_BUF_INIT(RECORD_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(RECORD_MAX);
     struct vt_err err = VT_ERR_INIT;
     char address[VT_BECH32_TEXT_MAX];
     char package[HEX_SIZE];
@@ -69,7 +69,6 @@ static int write_record(const struct vt_release *r,
         code = vt_cli_check(r->cli, vt_file_replace(path, &text, 0666, &err),
                             &err);
     }
-    vt_buf_fini(&text);
     return code;
 }
 
@@ -77,7 +76,7 @@ static int write_record(const struct vt_release *r,
 static int read_record(const struct vt_release *r,
                        struct vt_release_contract *c)
 {
-    struct vt_json *contract = NULL;
+    SCOPED_JSON contract = NULL;
     struct vt_address address;
     struct vt_address owner;
     char text[RECORD_MAX] = "";
@@ -98,14 +97,12 @@ static int read_record(const struct vt_release *r,
         vt_cli_forget_error(r->cli);
         return 0;
     }
-    if (strcmp(vt_json_text_or(contract, "versions[0].code", ""), package) ==
-            0 &&
+    if (vt_json_text_is(contract, "versions[0].code", package) &&
         vt_address_parse(vt_json_text_or(contract, "owner", ""), &owner,
                          NULL) == VT_OK &&
         vt_address_eq(&owner, &r->owner)) {
         c->address = address;
     }
-    vt_json_free(contract);
     return code;
 }
 
@@ -115,8 +112,8 @@ static int read_published(struct vt_release *r)
 {
     struct vt_cli *cli = r->cli;
     struct vt_bundle bundle = {0};
-    struct vt_json *version = NULL;
-    struct vt_json *index = NULL;
+    SCOPED_JSON version = NULL;
+    SCOPED_JSON index = NULL;
     int code = vt_app_choose(cli, r->manifest.name, NULL, &version);
 
     if (code == 0 && vt_json_count(vt_json_at(version, "contracts")) > 0) {
@@ -134,8 +131,6 @@ static int read_published(struct vt_release *r)
             code = vt_cli_address(cli, address, &c->address);
         }
     }
-    vt_json_free(index);
-    vt_json_free(version);
     vt_bundle_fini(&bundle);
     return code;
 }
@@ -149,12 +144,11 @@ static int needs_bundle(const struct vt_release *r)
 
     for (size_t i = 0; i < count_of(r); i++) {
         lacks |= is_unknown(&r->contracts[i]);
-        for (size_t k = 0; k < vt_json_count(listed); k++) {
+        VT_JSON_FOR (item, listed) {
             struct vt_address address;
 
-            named += vt_address_parse(
-                         vt_json_text_or(vt_json_item(listed, k), "", ""),
-                         &address, NULL) == VT_OK &&
+            named += vt_address_parse(vt_json_text_or(item, "", ""), &address,
+                                      NULL) == VT_OK &&
                      vt_address_eq(&address, &r->contracts[i].address);
         }
     }
@@ -226,8 +220,8 @@ static struct vt_code_change change_of(struct naming *n)
 
 static int choose_step(struct vt_release *r, struct vt_release_contract *c)
 {
-    struct vt_json *contract = NULL;
-    struct vt_json *app = NULL;
+    SCOPED_JSON contract = NULL;
+    SCOPED_JSON app = NULL;
     struct vt_hash package = {{0}};
     const char *name;
     int code;
@@ -246,8 +240,6 @@ static int choose_step(struct vt_release *r, struct vt_release_contract *c)
     (void)vt_json_get_hash(contract, "package", &package, NULL);
     c->step =
         vt_hash_eq(&package, &c->package.id) ? VT_CODE_KEEP : VT_CODE_UPGRADE;
-    vt_json_free(contract);
-    vt_json_free(app);
     return code;
 }
 

@@ -5,7 +5,6 @@
  */
 #include "modules/applications/cli/release.h"
 
-#include "base/bytes.h"
 #include "cli/table.h"
 #include "modules/hosting/cli/files_inside.h"
 
@@ -111,12 +110,11 @@ static void print_costs(const struct vt_json *costs)
     const struct vt_column columns[] = {
         {"COST", "item", 0},
         {vt_json_text_or(costs, "asset", ""), "amount", 1}};
-    const struct vt_json *items = vt_json_at(costs, "items");
     struct vt_table table;
 
     vt_table_init(&table, VT_COLUMNS(columns));
-    for (size_t i = 0; i < vt_json_count(items); i++) {
-        vt_table_row(&table, vt_json_item(items, i));
+    VT_JSON_FOR (item, vt_json_at(costs, "items")) {
+        vt_table_row(&table, item);
     }
     vt_table_cell(&table, "total");
     vt_table_cell(&table, vt_json_text_or(costs, "total", ""));

@@ -86,7 +86,7 @@ static vt_status add_file(void *ctx, const char *path, const struct stat *info,
                           struct vt_err *err)
 {
     const struct adding *a = ctx;
-    struct vt_buf bytes = VT_BUF_INIT(VT_BUNDLE_BYTES_MAX);
+    SCOPED_BUF bytes = VT_BUF_INIT(VT_BUNDLE_BYTES_MAX);
     char name[2 * PATH_MAX];
     vt_status status;
     int error;
@@ -109,7 +109,6 @@ static vt_status add_file(void *ctx, const char *path, const struct stat *info,
                      ? io_error(err, path, error)
                      : vt_bundle_add(a->bundle, name, vt_buf_view(&bytes), err);
     }
-    vt_buf_fini(&bytes);
     return status;
 }
 

@@ -19,8 +19,8 @@
 static int ask_template(struct vt_cli *cli, const char *subchain, char *out,
                         size_t size)
 {
-    struct vt_json *status = NULL;
-    struct vt_json *list = NULL;
+    SCOPED_JSON status = NULL;
+    SCOPED_JSON list = NULL;
     struct vt_json_maker m;
     int code = vt_cli_chain_status(cli, subchain, &status);
     const char *parent = vt_json_text_or(status, "parent", "");
@@ -31,8 +31,6 @@ static int ask_template(struct vt_cli *cli, const char *subchain, char *out,
     }
     (void)snprintf(out, size, "%s",
                    vt_json_text_or(vt_json_named(list, subchain), "ui", ""));
-    vt_json_free(status);
-    vt_json_free(list);
     return code;
 }
 
@@ -98,26 +96,16 @@ static int no_application(struct vt_cli *cli, const char *name)
                        vt_cli_chain(cli), name);
 }
 
-static int ask_by_name(struct vt_cli *cli, const char *method, const char *name,
-                       struct vt_json **out)
-{
-    struct vt_json_maker m;
-
-    *out = NULL;
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_text(&m, "name", name);
-    return vt_cli_call(cli, method, &m, 0, out);
-}
-
 int vt_app_is(const struct vt_json *status, const char *state)
 {
-    return strcmp(vt_json_text_or(status, "state", ""), state) == 0;
+    return vt_json_text_is(status, "state", state);
 }
 
 int vt_app_status(struct vt_cli *cli, const char *name, int may_lack,
                   struct vt_json **out)
 {
-    const int code = ask_by_name(cli, "app.status", name, out);
+    const int code =
+        vt_cli_query(cli, "app.status", out, AS_TEXT("name", name));
 
     return code == 0 && !may_lack && vt_app_is(*out, "unknown")
                ? no_application(cli, name)
@@ -127,22 +115,13 @@ int vt_app_status(struct vt_cli *cli, const char *name, int may_lack,
 int vt_app_of_contract(struct vt_cli *cli, const struct vt_address *contract,
                        struct vt_json **out)
 {
-    struct vt_json *answer = NULL;
-    struct vt_json_maker m;
-    const char *name;
-    int code;
+    SCOPED_JSON entry = NULL;
+    const int code = vt_cli_look_up(cli, "applications.of_contract", &entry,
+                                    AS_ADDRESS("contract", contract));
+    const char *name = vt_json_text_or(entry, "name", NULL);
 
     *out = NULL;
-    vt_cli_chain_params(cli, &m);
-    vt_describe_address(&(struct vt_describe){.json = &m}, "contract",
-                        *contract);
-    code = vt_cli_call(cli, "applications.of_contract", &m, 0, &answer);
-    name = vt_json_text_or(answer, "value.name", NULL);
-    if (name != NULL) {
-        code = vt_app_status(cli, name, 0, out);
-    }
-    vt_json_free(answer);
-    return code;
+    return name != NULL ? vt_app_status(cli, name, 0, out) : code;
 }
 
 /* ---- versions ------------------------------------------------------------ */
@@ -150,28 +129,20 @@ int vt_app_of_contract(struct vt_cli *cli, const struct vt_address *contract,
 int vt_app_version(struct vt_cli *cli, const char *name, uint64_t number,
                    struct vt_json **out)
 {
-    struct vt_json *answer = NULL;
-    struct vt_json_maker m;
-    int code;
+    SCOPED_JSON version = NULL;
 
     *out = NULL;
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_u64(&m, "version", number);
-    vt_json_put_text(&m, "name", name);
-    code = vt_cli_call(cli, "applications.version", &m, 0, &answer);
-    if (code == 0 && vt_json_is_null(vt_json_at(answer, "value"))) {
-        code = vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
+    if (vt_cli_look_up(cli, "applications.version", &version,
+                       AS_NUMBER("version", number),
+                       AS_TEXT("name", name)) != 0) {
+        return cli->exit_code;
+    }
+    if (version == NULL) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
                            "%s has no version %" PRIu64, name, number);
     }
-    if (code == 0) {
-        vt_json_begin(&m);
-        vt_json_put_u64(&m, "number", number);
-        vt_json_put_members(&m, vt_json_at(answer, "value"));
-        *out = vt_cli_made(cli, &m);
-        code = *out == NULL ? cli->exit_code : 0;
-    }
-    vt_json_free(answer);
-    return code;
+    *out = vt_cli_object(cli, AS_NUMBER("number", number), MEMBERS_OF(version));
+    return *out == NULL ? cli->exit_code : 0;
 }
 
 int vt_app_labelled(struct vt_cli *cli, const char *name, uint64_t count,
@@ -181,8 +152,7 @@ int vt_app_labelled(struct vt_cli *cli, const char *name, uint64_t count,
     for (uint64_t number = count; number > 0; number--) {
         const int code = vt_app_version(cli, name, number, out);
 
-        if (code != 0 ||
-            strcmp(vt_json_text_or(*out, "label", ""), label) == 0) {
+        if (code != 0 || vt_json_text_is(*out, "label", label)) {
             return code;
         }
         vt_json_free(*out);
@@ -194,12 +164,12 @@ int vt_app_labelled(struct vt_cli *cli, const char *name, uint64_t count,
 int vt_app_choose(struct vt_cli *cli, const char *name, const char *typed,
                   struct vt_json **out)
 {
-    struct vt_json *answer = NULL;
-    const int code = ask_by_name(cli, "applications.get", name, &answer);
+    SCOPED_JSON answer = NULL;
+    const int code =
+        vt_cli_query(cli, "applications.get", &answer, AS_TEXT("name", name));
     const uint64_t count = vt_json_u64_or(answer, "value.versions", 0);
     uint64_t number = vt_json_u64_or(answer, "value.current", 0);
 
-    vt_json_free(answer);
     *out = NULL;
     if (code != 0 || count == 0) {
         return code != 0 ? code : no_application(cli, name);
@@ -242,7 +212,7 @@ static vt_status append(void *archive, const struct vt_chunk_list *list,
 int vt_app_download(struct vt_cli *cli, const struct vt_json *version,
                     const char *which, struct vt_bundle *out)
 {
-    struct vt_buf archive = VT_BUF_INIT(VT_BUNDLE_BYTES_MAX);
+    SCOPED_BUF archive = VT_BUF_INIT(VT_BUNDLE_BYTES_MAX);
     const struct vt_file_sink sink = {.write = append, .ctx = &archive};
     struct vt_err err = VT_ERR_INIT;
     struct vt_hosted_file file;
@@ -266,7 +236,6 @@ int vt_app_download(struct vt_cli *cli, const struct vt_json *version,
         vt_bundle_unpack(vt_buf_view(&archive), out, &err) != VT_OK) {
         code = bad_bundle(cli, version, which, err.text);
     }
-    vt_buf_fini(&archive);
     return code;
 }
 
@@ -298,9 +267,8 @@ static int has_address(const struct vt_json *contracts, const char *address)
     int found = 0;
 
     for (size_t i = 0; i < vt_json_count(contracts); i++) {
-        found |= strcmp(vt_json_text_or(vt_json_member(contracts, i, NULL),
-                                        "address", ""),
-                        address) == 0;
+        found |= vt_json_text_is(vt_json_member(contracts, i, NULL), "address",
+                                 address);
     }
     return found;
 }

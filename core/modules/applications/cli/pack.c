@@ -4,9 +4,6 @@
  */
 #include "modules/applications/cli/release.h"
 
-#include "base/bytes.h"
-#include "base/typed.h"
-
 #define INDEX_MAX 65536u
 
 void vt_release_put_contracts(const struct vt_release *r,
@@ -29,10 +26,9 @@ void vt_release_put_contracts(const struct vt_release *r,
 static vt_status add_index(const struct vt_release *r, struct vt_bundle *bundle,
                            struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(INDEX_MAX);
-    struct vt_json *index = NULL;
+    SCOPED_BUF text = VT_BUF_INIT(INDEX_MAX);
+    SCOPED_JSON index = NULL;
     struct vt_json_maker m;
-    vt_status status;
 
     vt_json_begin(&m);
     vt_json_put_text(&m, "name", r->manifest.name);
@@ -41,13 +37,10 @@ static vt_status add_index(const struct vt_release *r, struct vt_bundle *bundle,
     vt_json_put_text(&m, "chain", vt_cli_chain(r->cli));
     vt_json_put_text(&m, "chain_id", vt_json_text_or(r->chain, "chain_id", ""));
     vt_release_put_contracts(r, &m);
-    status = vt_json_end(&m, &index) == VT_OK &&
-                     vt_json_print(index, 1, &text) == VT_OK
-                 ? vt_bundle_add(bundle, VT_APP_INDEX, vt_buf_view(&text), err)
-                 : vt_err_set(err, VT_E_NOMEM, "out of memory");
-    vt_json_free(index);
-    vt_buf_fini(&text);
-    return status;
+    return vt_json_end(&m, &index) == VT_OK &&
+                   vt_json_print(index, 1, &text) == VT_OK
+               ? vt_bundle_add(bundle, VT_APP_INDEX, vt_buf_view(&text), err)
+               : vt_err_set(err, VT_E_NOMEM, "out of memory");
 }
 
 /* People write "./web/" too. */

@@ -67,7 +67,7 @@ static int fail_as(struct vt_cli *cli, const struct vt_json *outcome)
 int vt_release_send(struct vt_target *t, const char *sender, uint16_t kind,
                     struct vt_buf *payload)
 {
-    struct vt_json *outcome = NULL;
+    SCOPED_JSON outcome = NULL;
     int code =
         payload->failed != VT_OK
             ? vt_cli_no_memory(t->cli)
@@ -76,7 +76,6 @@ int vt_release_send(struct vt_target *t, const char *sender, uint16_t kind,
     if (code == 0 && !vt_outcome_is_done(outcome)) {
         code = fail_as(t->cli, outcome);
     }
-    vt_json_free(outcome);
     return code;
 }
 
@@ -106,16 +105,14 @@ int vt_release_await_nonce(const struct vt_release *r, uint64_t *out)
     const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
 
     do {
-        struct vt_json *account = NULL;
-        struct vt_json_maker m;
+        SCOPED_JSON account = NULL;
         int is_settled;
         int code;
 
-        vt_remote_params(cli, &r->owner, &m);
-        code = vt_cli_call(cli, "account.get", &m, 0, &account);
+        code = vt_cli_query(cli, "account.get", &account,
+                            AS_ADDRESS("address", &r->owner));
         *out = vt_json_u64_or(account, "nonce", 0);
         is_settled = vt_json_u64_or(account, "next_nonce", UINT64_MAX) == *out;
-        vt_json_free(account);
         if (code != 0 || is_settled) {
             return code;
         }
@@ -158,10 +155,9 @@ static int read_chain(struct vt_release *r)
 static int check_rights(const struct vt_release *r)
 {
     const struct vt_view name = vt_view_str(r->manifest.name);
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_buf actions = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_json *outcome = NULL;
-    struct vt_json_maker m;
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF actions = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_JSON outcome = NULL;
     int code;
 
     (void)vt_tx_app_publish_encode(
@@ -175,17 +171,13 @@ static int check_rights(const struct vt_release *r)
     (void)vt_tx_compound_encode(
         &(struct vt_tx_compound){.actions = vt_buf_view(&actions), .count = 1},
         &payload);
-    vt_cli_chain_params(r->cli, &m);
-    vt_describe_address(&(struct vt_describe){.json = &m}, "caller", r->owner);
-    vt_json_put_hex(&m, "payload", vt_buf_view(&payload));
-    code = vt_cli_call(r->cli, "tx.simulate", &m, 0, &outcome);
-    if (code == 0 && strcmp(vt_json_text_or(outcome, "code", ""),
-                            vt_tx_code_name(VT_TX_NO_HOSTED_FILE)) != 0) {
+    code = vt_cli_query(r->cli, "tx.simulate", &outcome,
+                        AS_ADDRESS("caller", &r->owner),
+                        AS_HEX("payload", vt_buf_view(&payload)));
+    if (code == 0 && !vt_json_text_is(outcome, "code",
+                                      vt_tx_code_name(VT_TX_NO_HOSTED_FILE))) {
         code = fail_as(r->cli, outcome);
     }
-    vt_json_free(outcome);
-    vt_buf_fini(&actions);
-    vt_buf_fini(&payload);
     return code;
 }
 
@@ -204,7 +196,7 @@ static int find_version(struct vt_release *r)
 {
     const struct vt_app_manifest *m = &r->manifest;
     const uint64_t count = vt_json_u64_or(r->app, "application.versions", 0);
-    struct vt_json *version = NULL;
+    SCOPED_JSON version = NULL;
     int code = vt_app_labelled(r->cli, m->name, count, m->version, &version);
 
     if (has_file(version, "bundle", &r->bundle) &&
@@ -222,7 +214,6 @@ static int find_version(struct vt_release *r)
                            "publishes a new version",
                            m->name);
     }
-    vt_json_free(version);
     return code;
 }
 
@@ -279,7 +270,7 @@ static int send_all(struct vt_release *r, struct vt_buf *payload)
 
 int vt_release_run(struct vt_release *r)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
     uint16_t kind;
     int code;
 
@@ -300,7 +291,6 @@ int vt_release_run(struct vt_release *r)
     if (code == 0 && !r->is_dry) {
         code = send_all(r, &payload);
     }
-    vt_buf_fini(&payload);
     return code;
 }
 

@@ -141,16 +141,6 @@ const struct vt_cli_command vt_cli_app_commands[] = {
      .example = "vtchain app pay shop --count 10 --use-fee 5 --key bob",
      .run = vt_cmd_app_pay,
      .flags = VT_CLI_NEEDS_NODE},
-    {.path = "app retire",
-     .summary = "withdraw an application",
-     .details = "Its contracts go on as plain contracts without a use fee, and "
-                "its versions stay provable. `vtchain file erase` takes back "
-                "the deposits of its files.",
-     .args = {APPLICATION},
-     .options = {CHAIN, SIGNER, ENVELOPE_BUT_KEY, ACTION_OPTIONS},
-     .example = "vtchain app retire shop --key alice",
-     .run = vt_cmd_app_retire,
-     .flags = VT_CLI_NEEDS_NODE},
     {.path = "app rollback",
      .summary = "make another version of an application current",
      .details = "Restores that version's terms, web interface and contract "

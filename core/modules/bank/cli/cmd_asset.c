@@ -4,6 +4,7 @@
  */
 #include "base/bytes.h"
 #include "cli/commands.h"
+#include "cli/send.h"
 #include "cli/tx.h"
 #include "modules/bank/bank.h"
 
@@ -25,7 +26,6 @@ static int check_symbol(struct vt_cli *cli, const char *symbol)
 
 static int vt_cmd_asset_register(struct vt_cli *cli)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     const char *symbol = vt_cli_arg(cli, 0);
     const char *name = vt_cli_text(cli, "name");
     struct vt_cli_asset asset = {.decimals =
@@ -48,9 +48,7 @@ static int vt_cmd_asset_register(struct vt_cli *cli)
     }
     reg.symbol = vt_view_str(symbol);
     reg.name = vt_view_str(name);
-    return vt_cli_tx_send_encoded(cli, VT_TX_ASSET_REGISTER,
-                                  vt_tx_asset_register_encode(&reg, &payload),
-                                  &payload);
+    return vt_cli_send(cli, VT_TX_ASSET_REGISTER, &reg);
 }
 
 const struct vt_cli_command vt_cli_asset_commands[] = {

@@ -19,17 +19,12 @@ struct listing {
 
 static int add(struct listing *l, const struct vt_hash *id)
 {
-    struct vt_json *asset = NULL;
-    struct vt_json_maker m;
-    int code;
+    SCOPED_JSON asset = NULL;
+    int code = vt_cli_query(l->cli, "asset.get", &asset, AS_HASH("asset", id));
 
-    vt_cli_chain_params(l->cli, &m);
-    vt_json_put_hash(&m, "asset", id);
-    code = vt_cli_call(l->cli, "asset.get", &m, 0, &asset);
     if (code == 0) {
         vt_json_put(&l->rows, NULL, asset);
     }
-    vt_json_free(asset);
     return code;
 }
 

@@ -5,19 +5,17 @@
 #include "base/bytes.h"
 #include "cli/ca/ca.h"
 #include "cli/commands.h"
+#include "cli/hooks.h"
+#include "cli/send.h"
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "modules/certificates/certificates.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-
-#define ADDRESS_BYTES 96u
 
 static int send_certificate(struct vt_cli *cli, uint8_t state, uint8_t reason)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_certificate p = {.state = state, .reason = reason};
     struct vt_err err = VT_ERR_INIT;
     struct vt_cert_info info;
@@ -31,9 +29,7 @@ static int send_certificate(struct vt_cli *cli, uint8_t state, uint8_t reason)
     p.not_after_ms = info.not_after_ms > 0 ? (uint64_t)info.not_after_ms : 0;
     p.roles = info.roles;
     p.name = vt_view_str(info.subject);
-    code = vt_cli_tx_send_encoded(cli, VT_TX_CERTIFICATE,
-                                  vt_tx_certificate_encode(&p, &payload),
-                                  &payload);
+    code = vt_cli_send(cli, VT_TX_CERTIFICATE, &p);
     if (code == 0 && state == VT_CERTIFICATE_REVOKED &&
         vt_revocation_is_compromise(vt_cli_text(cli, "reason")) &&
         !vt_cli_flag(cli, "dry_run") && !vt_cli_given(cli, "unsigned")) {
@@ -59,33 +55,23 @@ static int vt_cmd_tx_revoke(struct vt_cli *cli)
 
 static void print_addresses(const struct vt_json *list)
 {
-    char text[ADDRESS_BYTES];
-
-    for (size_t i = 0; i < vt_json_count(list); i++) {
-        (void)printf("%s\n",
-                     vt_json_shown(vt_json_item(list, i), text, sizeof text));
+    VT_JSON_FOR (address, list) {
+        vt_json_show(address, "{}\n");
     }
     if (vt_json_count(list) == 0) {
         (void)printf("nobody\n");
     }
 }
 
-static void print_registrars(const struct vt_json *answer)
+void vt_cli_print_registrars(const struct vt_json *answer)
 {
     const struct vt_json *wanted = vt_json_at(answer, "proposed");
 
     print_addresses(vt_json_at(answer, "registrars"));
     if (!vt_json_is_null(wanted)) {
-        (void)printf("\nproposed, %u agreed so far:\n",
-                     (unsigned)vt_json_u64_or(wanted, "agreed", 0));
+        vt_json_show(wanted, "\nproposed, {agreed} agreed so far:\n");
         print_addresses(vt_json_at(wanted, "registrars"));
     }
-}
-
-static int vt_cmd_registrars_show(struct vt_cli *cli)
-{
-    return vt_cli_show(cli, vt_cli_ask_chain(cli, "chain.registrars"),
-                       print_registrars);
 }
 
 const struct vt_cli_command vt_cli_certificate_commands[] = {
@@ -115,12 +101,5 @@ const struct vt_cli_command vt_cli_certificate_commands[] = {
      .example = "vtchain tx revoke nodes/node1/node.crt --key alice --reason "
                 "keyCompromise",
      .run = vt_cmd_tx_revoke,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "registrars show",
-     .summary =
-         "show the accounts that may record and revoke node certificates",
-     .args = {CHAIN_ARG("CHAIN")},
-     .example = "vtchain registrars show main",
-     .run = vt_cmd_registrars_show,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "base/typed.h"
 #include "cli/commands.h"
+#include "cli/hooks.h"
 #include "cli/node.h"
 #include "cli/table.h"
 #include "cli/tx.h"
@@ -51,38 +52,26 @@ static void join(const struct vt_json *names, struct vt_buf *out)
 
 static void print_policy(const struct vt_json *policy)
 {
-    char access[16];
-
-    (void)printf(
-        "access         %s\n",
-        vt_json_shown(vt_json_at(policy, "access"), access, sizeof access));
+    vt_json_show(policy, "access         {access}\n");
     for (int i = 0; i < VT_CHANNEL_LISTS; i++) {
-        struct vt_buf names = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
+        SCOPED_BUF names = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
 
         join(vt_json_at(policy, lists[i]), &names);
         if (names.len > 0) {
             (void)printf("%-14s %s\n", lists[i], vt_buf_text(&names));
         }
-        vt_buf_fini(&names);
     }
 }
 
-static void print_channel(const struct vt_json *channel)
+void vt_cli_print_channel(const struct vt_json *channel)
 {
     const struct vt_json *proposed = vt_json_at(channel, "proposed");
 
     print_policy(channel);
     if (!vt_json_is_null(proposed)) {
-        (void)printf("\nproposed, %u agreed so far:\n",
-                     (unsigned)vt_json_u64_or(proposed, "agreed", 0));
+        vt_json_show(proposed, "\nproposed, {agreed} agreed so far:\n");
         print_policy(proposed);
     }
-}
-
-static int vt_cmd_channel_show(struct vt_cli *cli)
-{
-    return vt_cli_show(cli, vt_cli_ask_chain(cli, "chain.channel"),
-                       print_channel);
 }
 
 /* ---- channel set --------------------------------------------------------- */
@@ -94,14 +83,11 @@ static int make_policy(struct vt_cli *cli, const struct vt_json *now,
     struct vt_buf names[VT_CHANNEL_LISTS];
     struct vt_channel_text text = {.is_escaped = is_escaped};
     struct vt_err err = VT_ERR_INIT;
-    char access[16];
     vt_status status;
 
-    (void)vt_json_shown(vt_json_at(now, "access"), access, sizeof access);
-    text.is_listed =
-        strcmp(vt_cli_given(cli, "access") ? vt_cli_text(cli, "access")
-                                           : access,
-               "listed") == 0;
+    text.is_listed = vt_cli_given(cli, "access")
+                         ? strcmp(vt_cli_text(cli, "access"), "listed") == 0
+                         : vt_json_text_is(now, "access", "listed");
     for (int i = 0; i < VT_CHANNEL_LISTS; i++) {
         vt_buf_init(&names[i], VT_CHANNEL_POLICY_MAX);
         if (vt_cli_given(cli, lists[i])) {
@@ -133,12 +119,11 @@ static int needs_upgrade(const struct vt_buf *payload, struct vt_view *name)
 static int fit_version(struct vt_cli *cli, const struct vt_json *now,
                        struct vt_buf *payload)
 {
-    struct vt_json *status = NULL;
+    SCOPED_JSON status = NULL;
     int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
     const uint64_t version = vt_json_u64_or(status, "rules", 1);
     struct vt_view name;
 
-    vt_json_free(status);
     if (code != 0 || version >= VT_CHANNEL_UTF8_SINCE) {
         return code;
     }
@@ -159,8 +144,8 @@ static int fit_version(struct vt_cli *cli, const struct vt_json *now,
 
 static int vt_cmd_channel_set(struct vt_cli *cli)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
-    struct vt_json *now = vt_cli_ask_chain(cli, "chain.channel");
+    SCOPED_BUF payload = VT_BUF_INIT(VT_CHANNEL_POLICY_MAX);
+    SCOPED_JSON now = vt_cli_ask_chain(cli, "chain.channel");
     int code =
         now == NULL ? cli->exit_code : make_policy(cli, now, 0, &payload);
     struct vt_err doubt = VT_ERR_INIT;
@@ -174,22 +159,12 @@ static int vt_cmd_channel_set(struct vt_cli *cli)
     if (code == 0 && needs_upgrade(&payload, &name)) {
         code = fit_version(cli, now, &payload);
     }
-    vt_json_free(now);
-    if (code == 0) {
-        code = vt_cli_tx_send(cli, VT_TX_CHANNEL, vt_buf_view(&payload));
-    }
-    vt_buf_fini(&payload);
-    return code;
+    return code != 0
+               ? code
+               : vt_cli_tx_send(cli, VT_TX_CHANNEL, vt_buf_view(&payload));
 }
 
 const struct vt_cli_command vt_cli_channel_commands[] = {
-    {.path = "channel show",
-     .alias = "read-policy show",
-     .summary = "show a chain's read access policy",
-     .args = {CHAIN_ARG("CHAIN")},
-     .example = "vtchain read-policy show trade",
-     .run = vt_cmd_channel_show,
-     .flags = VT_CLI_NEEDS_NODE},
     {.path = "channel set",
      .alias = "read-policy set",
      .summary = "change a chain's read access policy",

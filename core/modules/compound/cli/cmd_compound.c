@@ -13,7 +13,6 @@
 #include "modules/compound/compound.h"
 #include "modules/contracts/cli/target.h"
 
-#include <string.h>
 #include <unistd.h>
 
 #define FILE_MAX (1u << 20)
@@ -107,17 +106,13 @@ static int read_file(struct vt_cli *cli, const char *path, struct vt_buf *text,
 
 static int print_added(struct vt_cli *cli, const char *path, uint32_t count)
 {
-    struct vt_json_maker m;
-
     vt_cli_note(cli, "added action %u; `vtchain tx compound %s` sends them all",
                 count, path);
     if (!cli->json) {
         return VT_EXIT_OK;
     }
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "file", path);
-    vt_json_put_u64(&m, "actions", count);
-    return vt_cli_emit_made(cli, &m);
+    return vt_cli_emit_object(cli, AS_TEXT("file", path),
+                              AS_NUMBER("actions", count));
 }
 
 static void put_line(struct vt_buf *text, const char *chain, uint16_t kind,
@@ -138,7 +133,7 @@ static int append(struct vt_cli *cli, const struct vt_cli_send *send)
 {
     const char *path = vt_cli_text(cli, "add_to");
     struct actions a = {.list = VT_BUF_INIT(VT_TX_MAX)};
-    struct vt_buf text = VT_BUF_INIT(FILE_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(FILE_MAX);
     struct vt_err err = VT_ERR_INIT;
     int code = access(path, F_OK) == 0 ? read_file(cli, path, &text, &a) : 0;
 
@@ -152,7 +147,6 @@ static int append(struct vt_cli *cli, const struct vt_cli_send *send)
         code =
             vt_cli_check(cli, vt_file_replace(path, &text, 0644, &err), &err);
     }
-    vt_buf_fini(&text);
     vt_buf_fini(&a.list);
     return code != 0 ? code : print_added(cli, path, a.count);
 }
@@ -161,8 +155,8 @@ static int append(struct vt_cli *cli, const struct vt_cli_send *send)
 
 static int estimate_gas(struct vt_cli *cli, struct vt_cli_send *send)
 {
-    struct vt_buf why = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_json *outcome = NULL;
+    SCOPED_BUF why = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_JSON outcome = NULL;
     struct vt_address caller;
     struct vt_json_maker m;
     int code;
@@ -171,7 +165,7 @@ static int estimate_gas(struct vt_cli *cli, struct vt_cli_send *send)
         return 0; /* Signing says what is wrong with the key. */
     }
     vt_cli_params(send->chain, &m);
-    vt_describe_address(&(struct vt_describe){.json = &m}, "caller", caller);
+    vt_json_put_address(&m, "caller", &caller);
     vt_json_put_hex(&m, "payload", send->payload);
     code = vt_cli_call(cli, "tx.simulate", &m, VT_CLI_RUN_WAIT_MS, &outcome);
     send->gas = vt_cli_gas_estimate(cli, outcome, vt_cli_given(cli, "nonce"));
@@ -182,8 +176,6 @@ static int estimate_gas(struct vt_cli *cli, struct vt_cli_send *send)
             "nothing was sent, because it would fail: %s (%.800s)",
             vt_json_text_or(outcome, "text", ""), vt_buf_text(&why));
     }
-    vt_json_free(outcome);
-    vt_buf_fini(&why);
     return code;
 }
 
@@ -192,7 +184,7 @@ static int send_all(struct vt_cli *cli, struct vt_cli_send send,
 {
     struct vt_tx_compound p = {.actions = vt_buf_view(&a->list),
                                .count = a->count};
-    struct vt_buf payload = VT_BUF_INIT(2 * (size_t)VT_TX_MAX);
+    SCOPED_BUF payload = VT_BUF_INIT(2 * (size_t)VT_TX_MAX);
     int code = 0;
 
     if (vt_cli_given(cli, "sponsor")) {
@@ -206,16 +198,14 @@ static int send_all(struct vt_cli *cli, struct vt_cli_send send,
     if (code == 0 && send.gas == 0) {
         code = estimate_gas(cli, &send);
     }
-    code = code != 0 ? code : vt_cli_tx_send_as(cli, &send);
-    vt_buf_fini(&payload);
-    return code;
+    return code != 0 ? code : vt_cli_tx_send_as(cli, &send);
 }
 
 int vt_cli_metered_send(struct vt_cli *cli, struct vt_cli_send send,
                         uint64_t spare_gas)
 {
     struct actions a = {.list = VT_BUF_INIT(VT_TX_MAX)};
-    struct vt_buf payload = VT_BUF_INIT(2 * (size_t)VT_TX_MAX);
+    SCOPED_BUF payload = VT_BUF_INIT(2 * (size_t)VT_TX_MAX);
     struct vt_cli_send trial = send;
     int code = 0;
 
@@ -229,7 +219,6 @@ int vt_cli_metered_send(struct vt_cli *cli, struct vt_cli_send send,
         code = code != 0 ? code : estimate_gas(cli, &trial);
         send.gas = trial.gas + spare_gas;
     }
-    vt_buf_fini(&payload);
     vt_buf_fini(&a.list);
     return code != 0 ? code : vt_cli_tx_send_as(cli, &send);
 }
@@ -268,7 +257,7 @@ static int cmd_tx_compound(struct vt_cli *cli)
                                      .gas = vt_cli_u64(cli, "gas")};
     const char *path = vt_cli_arg(cli, 0);
     struct actions a = {.list = VT_BUF_INIT(VT_TX_MAX)};
-    struct vt_buf text = VT_BUF_INIT(FILE_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(FILE_MAX);
     int code = read_file(cli, path, &text, &a);
 
     if (code == 0 && a.count == 0) {
@@ -276,7 +265,6 @@ static int cmd_tx_compound(struct vt_cli *cli)
             cli, "%s has no actions; commands add them with --add-to", path);
     }
     code = code != 0 ? code : send_all(cli, send, &a);
-    vt_buf_fini(&text);
     vt_buf_fini(&a.list);
     return code;
 }

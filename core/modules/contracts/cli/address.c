@@ -7,6 +7,7 @@
 #include "base/bech32.h"
 #include "base/bytes.h"
 #include "base/text.h"
+#include "cli/hooks.h"
 #include "cli/node.h"
 #include "modules/contracts/cli/commands.h"
 #include "modules/contracts/cli/sdk.h"
@@ -24,23 +25,22 @@ static int is_project(const char *dir)
 
 static int find_file(struct vt_cli *cli, const char *dir, char out[PATH_MAX])
 {
-    struct vt_json *status = NULL;
-    struct vt_hash id = {{0}};
+    struct vt_hash id;
     char hex[2 * VT_HASH_LEN + 1];
     char name[sizeof hex + 16];
-    const int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
 
-    (void)vt_json_get_hash(status, "chain_id", &id, NULL);
-    vt_json_free(status);
+    if (vt_cli_chain_id(cli, vt_cli_chain(cli), &id) != 0) {
+        return cli->exit_code;
+    }
     vt_hex_encode(id.b, VT_HASH_LEN, hex);
     (void)snprintf(name, sizeof name, "build/%s.address", hex);
-    return code != 0 ? code : vt_sdk_path(cli, out, dir, name);
+    return vt_sdk_path(cli, out, dir, name);
 }
 
 void vt_cli_remember_contract(struct vt_cli *cli, const char *dir,
                               const char *address)
 {
-    struct vt_buf text = VT_BUF_INIT(2 * (size_t)VT_BECH32_TEXT_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(2 * (size_t)VT_BECH32_TEXT_MAX);
     struct vt_err err = VT_ERR_INIT;
     char path[PATH_MAX];
 
@@ -50,7 +50,6 @@ void vt_cli_remember_contract(struct vt_cli *cli, const char *dir,
             vt_cli_note(cli, "the address is not remembered: %s", err.text);
         }
     }
-    vt_buf_fini(&text);
 }
 
 int vt_cli_recall_contract(struct vt_cli *cli)
@@ -58,7 +57,7 @@ int vt_cli_recall_contract(struct vt_cli *cli)
     static char address[VT_BECH32_TEXT_MAX];
     const char *dir = vt_cli_arg(cli, 0);
     struct vt_address parsed;
-    struct vt_buf text = VT_BUF_INIT(PATH_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(PATH_MAX);
     char path[PATH_MAX];
 
     if (vt_address_parse(dir, &parsed, NULL) == VT_OK || !is_project(dir)) {
@@ -69,7 +68,6 @@ int vt_cli_recall_contract(struct vt_cli *cli)
     }
     (void)vt_text_read(path, 0, &text, NULL);
     (void)vt_text_fold(vt_buf_view(&text), address, sizeof address);
-    vt_buf_fini(&text);
     if (address[0] == '\0') {
         return vt_cli_bad_input(cli,
                                 "%s was not deployed to this chain %s: run "
@@ -80,4 +78,13 @@ int vt_cli_recall_contract(struct vt_cli *cli)
     address[strcspn(address, " ")] = '\0';
     cli->args[0] = address;
     return 0;
+}
+
+int vt_cli_read_contract(struct vt_cli_form *form, const char *text, void *out)
+{
+    (void)
+        text; /* It is the first argument, which a folder's address replaces. */
+    return vt_cli_recall_contract(form->cli) != 0
+               ? form->cli->exit_code
+               : vt_cli_address(form->cli, vt_cli_arg(form->cli, 0), out);
 }

@@ -111,7 +111,7 @@ static int expect_value(struct vt_tester *t, const struct vt_type *type,
                         const char *word, struct vt_buf *out)
 {
     const struct vt_word_reader reader = vt_tester_reader(t);
-    struct vt_buf json = VT_BUF_INIT(VT_TEST_TEXT_MAX);
+    SCOPED_BUF json = VT_BUF_INIT(VT_TEST_TEXT_MAX);
     struct vt_err err = VT_ERR_INIT;
     int code = 0;
 
@@ -125,14 +125,13 @@ static int expect_value(struct vt_tester *t, const struct vt_type *type,
                                 "%.*s: %s",
                                 word, VT_VIEW_ARGS(type->text), err.text);
     }
-    vt_buf_fini(&json);
     return code;
 }
 
 static int compare(struct vt_tester *t, const struct vt_type *type,
                    const char *word, struct vt_view actual)
 {
-    struct vt_buf wanted = VT_BUF_INIT(VT_TEST_TEXT_MAX);
+    SCOPED_BUF wanted = VT_BUF_INIT(VT_TEST_TEXT_MAX);
     const int code = expect_value(t, type, word, &wanted);
 
     if (code == 0 && !vt_view_eq(vt_buf_view(&wanted), actual)) {
@@ -140,7 +139,6 @@ static int compare(struct vt_tester *t, const struct vt_type *type,
         put_with_names(t, actual.len > 0 ? actual : vt_view_str("nothing"),
                        &t->got);
     }
-    vt_buf_fini(&wanted);
     return code;
 }
 
@@ -160,7 +158,7 @@ int vt_check_outcome(struct vt_tester *t, const struct vt_step *step,
                      const struct vt_declaration *method,
                      const struct vt_json *outcome)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_TEST_TEXT_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(VT_TEST_TEXT_MAX);
     int code = 0;
 
     if (!vt_outcome_is_done(outcome)) {
@@ -188,7 +186,6 @@ int vt_check_outcome(struct vt_tester *t, const struct vt_step *step,
         (void)vt_buf_printf(&t->expected, "%s",
                             step->result != NULL ? step->result : "success");
     }
-    vt_buf_fini(&text);
     return code;
 }
 
@@ -200,7 +197,7 @@ static int match_event(struct vt_tester *t, const struct vt_step *step,
                        const struct vt_declaration *event, struct vt_view data,
                        int *is_match)
 {
-    struct vt_buf start = VT_BUF_INIT(VT_TEST_TEXT_MAX);
+    SCOPED_BUF start = VT_BUF_INIT(VT_TEST_TEXT_MAX);
     int code = 0;
 
     if (step->count - 1 > event->count) {
@@ -219,7 +216,6 @@ static int match_event(struct vt_tester *t, const struct vt_step *step,
                 memcmp(data.ptr, start.data, start.len) == 0 &&
                 (step->count == 1 || data.ptr[start.len] == ',' ||
                  data.ptr[start.len] == '}');
-    vt_buf_fini(&start);
     return code;
 }
 
@@ -240,7 +236,7 @@ static const struct vt_declaration *declaration_of(struct vt_tester *t,
 static int check_event(struct vt_tester *t, const struct vt_step *step)
 {
     const struct vt_json *events = vt_json_at(t->last_tx, "run.events");
-    struct vt_buf data = VT_BUF_INIT(VT_RUN_DATA_MAX);
+    SCOPED_BUF data = VT_BUF_INIT(VT_RUN_DATA_MAX);
     int is_match = 0;
     int code = 0;
 
@@ -265,7 +261,6 @@ static int check_event(struct vt_tester *t, const struct vt_step *step)
         (void)vt_buf_printf(&t->got, "no events");
     }
     (void)vt_buf_printf(&t->expected, "%s", step->text);
-    vt_buf_fini(&data);
     return code;
 }
 
@@ -277,9 +272,8 @@ static int check_log(struct vt_tester *t, const struct vt_step *step)
         return vt_cli_bad_input(t->target->cli,
                                 "`log` does not work with --on-chain");
     }
-    for (size_t i = 0; i < vt_json_count(logs); i++) {
-        if (strstr(vt_json_text_or(vt_json_item(logs, i), "", ""),
-                   step->excerpt) != NULL) {
+    VT_JSON_FOR (log, logs) {
+        if (strstr(vt_json_text_or(log, "", ""), step->excerpt) != NULL) {
             return 0;
         }
     }
@@ -297,8 +291,8 @@ static int check_storage(struct vt_tester *t, const struct vt_step *step,
     const struct vt_declarations *all = &contract->interface->storage;
     const struct vt_declaration *storage =
         vt_declaration_find(all, vt_view_str(step->words[1]));
-    struct vt_buf text = VT_BUF_INIT(VT_TEST_TEXT_MAX);
-    struct vt_buf value = VT_BUF_INIT(VT_TEST_TEXT_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(VT_TEST_TEXT_MAX);
+    SCOPED_BUF value = VT_BUF_INIT(VT_TEST_TEXT_MAX);
     int code;
 
     if (storage == NULL) {
@@ -323,8 +317,6 @@ static int check_storage(struct vt_tester *t, const struct vt_step *step,
             code = compare(t, &stored, step->result, vt_buf_view(&value));
         }
     }
-    vt_buf_fini(&text);
-    vt_buf_fini(&value);
     return code;
 }
 

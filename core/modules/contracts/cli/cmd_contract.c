@@ -7,23 +7,18 @@
 
 #include <vt/engine.h>
 
-#include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/typed.h"
 #include "cli/node.h"
-#include "cli/paths.h"
+#include "cli/send.h"
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "modules/contracts/cli/package.h"
-#include "modules/contracts/contracts.h"
 
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <unistd.h>
-
-#define DEFAULT_KEY "alice"
 
 /* ---- what goes along ----------------------------------------------------- */
 
@@ -84,12 +79,11 @@ int vt_cli_raw_input(struct vt_cli *cli, size_t first, struct vt_buf *out)
 static size_t count_machines(const struct vt_json *status, int packages,
                              const char **name)
 {
-    const struct vt_json *all = vt_json_at(status, "contracts.engines");
     size_t count = 0;
 
-    for (size_t i = 0; i < vt_json_count(all); i++) {
-        if (vt_json_bool_or(vt_json_item(all, i), "packages", 0) == packages) {
-            *name = vt_json_text_or(vt_json_item(all, i), "bytecode", "");
+    VT_JSON_FOR (item, vt_json_at(status, "contracts.engines")) {
+        if (vt_json_bool_or(item, "packages", 0) == packages) {
+            *name = vt_json_text_or(item, "bytecode", "");
             count++;
         }
     }
@@ -101,7 +95,7 @@ static int choose_bytecode(struct vt_cli *cli, const char *path,
                            char out[VT_BYTECODE_MAX + 1])
 {
     const char *name = vt_cli_text(cli, "bytecode");
-    struct vt_json *status = NULL;
+    SCOPED_JSON status = NULL;
     size_t count = 0;
     int code = 0;
 
@@ -127,7 +121,6 @@ static int choose_bytecode(struct vt_cli *cli, const char *path,
             vt_cli_chain(cli));
     }
     (void)snprintf(out, VT_BYTECODE_MAX + 1, "%s", name);
-    vt_json_free(status);
     return code;
 }
 
@@ -150,139 +143,76 @@ static int read_code(struct vt_cli *cli, const char *path, struct vt_buf *out)
 static int check_code(struct vt_cli *cli, const char *path,
                       const char *bytecode, struct vt_view code)
 {
-    struct vt_json *answer = NULL;
+    SCOPED_JSON answer = NULL;
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json_maker m;
     int is_good = 1;
-    int exit_code;
 
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_text(&m, "bytecode", bytecode);
-    vt_json_put_hex(&m, "code", code);
-    exit_code = vt_cli_call(cli, "contract.check", &m, 0, &answer);
-    if (exit_code != 0) {
-        return strcmp(cli->code, "denied") == 0 ? 0 : exit_code;
+    if (vt_cli_query(cli, "contract.check", &answer,
+                     AS_TEXT("bytecode", bytecode),
+                     AS_HEX("code", code)) != 0) {
+        return strcmp(cli->code, "denied") == 0 ? 0 : cli->exit_code;
     }
     if (vt_json_get_bool(answer, "good", &is_good, &err) != VT_OK) {
-        exit_code = vt_cli_bad_answer(cli, "contract.check", &err);
-    } else if (!is_good) {
-        exit_code = vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_code", "%s: %s",
-                                path, vt_json_text_or(answer, "text", "?"));
+        return vt_cli_bad_answer(cli, "contract.check", &err);
     }
-    vt_json_free(answer);
-    return exit_code;
+    return is_good ? 0
+                   : vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_code", "%s: %s",
+                                 path, vt_json_text_or(answer, "text", "?"));
 }
 
 /* ---- saying it ----------------------------------------------------------- */
 
-static int send(struct vt_cli *cli, const struct vt_tx_contract *p)
-{
-    struct vt_buf payload = VT_BUF_INIT(2 * VT_TX_MAX);
-    const vt_status status = vt_tx_contract_encode(p, &payload);
-    const struct vt_cli_send tx = {
-        .chain = vt_cli_chain(cli),
-        .kind = VT_TX_CONTRACT,
-        .payload = vt_buf_view(&payload),
-        .gas = p->act == VT_CONTRACT_SEAL ? 0 : vt_cli_u64(cli, "gas")};
-    const int code =
-        status == VT_OK ? vt_cli_tx_send_as(cli, &tx) : vt_cli_no_memory(cli);
-
-    vt_buf_fini(&payload);
-    return code;
-}
-
-static int refuse_asset(struct vt_cli *cli)
-{
-    return vt_cli_given(cli, "asset")
-               ? vt_cli_usage(cli, "--asset needs a package; a contract on a "
-                                   "draft VM receives only the token")
-               : 0;
-}
-
-/* Code and call; the file is argument number `file`, NULL-less acts have none.
- */
+/* The input follows argument number `last`, which is the file if the act has
+ * code. */
 static int act(struct vt_cli *cli, enum vt_contract_act what, size_t last)
 {
-    int has_code = what != VT_CONTRACT_CALL;
+    const char *path = vt_cli_arg(cli, last);
+    const char *value = vt_cli_text(cli, "value");
     struct vt_tx_contract p = {.act = what};
-    struct vt_buf code_bytes = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_buf input = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF code = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF input = VT_BUF_INIT(VT_TX_MAX);
     char bytecode[VT_BYTECODE_MAX + 1] = "";
-    int code = what == VT_CONTRACT_PUBLISH
-                   ? 0
-                   : vt_cli_address(cli, vt_cli_arg(cli, 0), &p.contract);
 
-    if (code == 0) {
-        code = refuse_asset(cli);
+    if (what != VT_CONTRACT_PUBLISH &&
+        vt_cli_address(cli, vt_cli_arg(cli, 0), &p.contract) != 0) {
+        return cli->exit_code;
     }
-    if (code == 0 && has_code) {
-        code = choose_bytecode(cli, vt_cli_arg(cli, last), bytecode);
+    if (vt_cli_given(cli, "asset")) {
+        return vt_cli_usage(cli, "--asset needs a package; a contract on a "
+                                 "draft VM receives only the token");
     }
-    if (code == 0 && has_code) {
-        code = read_code(cli, vt_cli_arg(cli, last), &code_bytes);
+    if (what != VT_CONTRACT_CALL &&
+        (choose_bytecode(cli, path, bytecode) != 0 ||
+         read_code(cli, path, &code) != 0 ||
+         check_code(cli, path, bytecode, vt_buf_view(&code)) != 0)) {
+        return cli->exit_code;
     }
-    if (code == 0 && has_code) {
-        code = check_code(cli, vt_cli_arg(cli, last), bytecode,
-                          vt_buf_view(&code_bytes));
+    if (vt_cli_raw_input(cli, last + 1, &input) != 0 ||
+        (strcmp(value, "0") != 0 &&
+         vt_cli_asset_amount(cli, NULL, value, NULL, &p.value) != 0)) {
+        return cli->exit_code;
     }
-    if (code == 0) {
-        code = vt_cli_raw_input(cli, last + 1, &input);
-    }
-    if (code == 0 && strcmp(vt_cli_text(cli, "value"), "0") != 0) {
-        code = vt_cli_asset_amount(cli, NULL, vt_cli_text(cli, "value"), NULL,
-                                   &p.value);
-    }
-    if (code == 0) {
-        p.bytecode = vt_view_str(bytecode);
-        p.code = vt_buf_view(&code_bytes);
-        p.input = vt_buf_view(&input);
-        code = send(cli, &p);
-    }
-    vt_buf_fini(&code_bytes);
-    vt_buf_fini(&input);
-    return code;
+    p.bytecode = vt_view_str(bytecode);
+    p.code = vt_buf_view(&code);
+    p.input = vt_buf_view(&input);
+    return vt_cli_send_as(cli,
+                          (struct vt_cli_send){.kind = VT_TX_CONTRACT,
+                                               .gas = vt_cli_u64(cli, "gas")},
+                          &p);
 }
 
 /* ---- packages or plain code ---------------------------------------------- */
-
-/* On a development network, alice signs unless --key says otherwise. The user's
- * own keys are never chosen silently. */
-int vt_cli_default_key(struct vt_cli *cli)
-{
-    char dirs[VT_KEY_DIRS_MAX][PATH_MAX];
-    char path[PATH_MAX + 16];
-    struct vt_err err = VT_ERR_INIT;
-
-    if (vt_cli_given(cli, "key")) {
-        return 0;
-    }
-    if (vt_path_key_dirs(cli, dirs, &err) > !vt_cli_given(cli, "keys")) {
-        (void)snprintf(path, sizeof path, "%s/" DEFAULT_KEY ".key", dirs[0]);
-        if (access(path, F_OK) == 0) {
-            vt_cli_trace(cli, "signing as " DEFAULT_KEY);
-            return vt_cli_check(
-                cli,
-                vt_options_set(cli->options, "key", DEFAULT_KEY, "--key", &err),
-                &err);
-        }
-    }
-    return vt_cli_usage(cli,
-                        "%s: --key NAME is missing (name or path of the "
-                        "signing key); example: `%s`",
-                        vt_cli_name(cli->command), cli->command->example);
-}
 
 /* The name of a method must not go to a package as raw bytes. */
 static int may_name_method(struct vt_cli *cli)
 {
     const char *word = vt_cli_arg(cli, 1);
-    struct vt_json *status = NULL;
+    SCOPED_JSON status = NULL;
     const char *name;
     const int may = word != NULL && strchr("-0123456789", word[0]) == NULL &&
                     vt_cli_chain_status(cli, vt_cli_chain(cli), &status) == 0 &&
                     count_machines(status, 1, &name) > 0;
 
-    vt_json_free(status);
     return may;
 }
 
@@ -292,21 +222,16 @@ static int route(struct vt_cli *cli,
                  int (*to_package)(struct vt_cli *, const struct vt_json *),
                  int (*to_draft)(struct vt_cli *))
 {
-    struct vt_json *contract = NULL;
-    struct vt_json_maker m;
-    int code;
+    SCOPED_JSON contract = NULL;
+    int code = vt_cli_query(cli, "contract.get", &contract,
+                            AS_TEXT("address", vt_cli_arg(cli, 0)));
 
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_text(&m, "address", vt_cli_arg(cli, 0));
-    code = vt_cli_call(cli, "contract.get", &m, 0, &contract);
     if (code == VT_EXIT_UNREACHABLE || (code != 0 && may_name_method(cli))) {
         return code;
     }
     vt_cli_forget_error(cli);
-    code = vt_json_at(contract, "package") != NULL ? to_package(cli, contract)
+    return vt_json_at(contract, "package") != NULL ? to_package(cli, contract)
                                                    : to_draft(cli);
-    vt_json_free(contract);
-    return code;
 }
 
 int vt_cmd_contract_publish(struct vt_cli *cli)
@@ -324,12 +249,6 @@ int vt_cmd_contract_upgrade(struct vt_cli *cli)
            : vt_cli_is_package(vt_cli_arg(cli, 1))
                ? vt_cmd_package_upgrade(cli)
                : act(cli, VT_CONTRACT_UPGRADE, 1);
-}
-
-int vt_cmd_contract_upload(struct vt_cli *cli)
-{
-    return vt_cli_default_key(cli) != 0 ? cli->exit_code
-                                        : vt_cmd_package_upload(cli);
 }
 
 static int call_draft(struct vt_cli *cli)
@@ -354,51 +273,6 @@ int vt_cmd_contract_prove(struct vt_cli *cli)
                : route(cli, vt_cmd_package_prove, vt_cli_no_named_storage);
 }
 
-/* ---- status -------------------------------------------------------------- */
-
-static int manage(struct vt_cli *cli, enum vt_manage_act what)
-{
-    struct vt_tx_manage p = {.act = what};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_cli_asset asset = {.id = vt_asset_token};
-
-    if (vt_cli_default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0 ||
-        vt_cli_address(cli, vt_cli_arg(cli, 0), &p.contract) != 0 ||
-        (what == VT_MANAGE_RETIRE && vt_cli_given(cli, "asset") &&
-         vt_cli_asset_get(cli, vt_cli_text(cli, "asset"), &asset) != 0)) {
-        return cli->exit_code;
-    }
-    p.asset = asset.id;
-    p.as_governor = what != VT_MANAGE_RETIRE && vt_cli_flag(cli, "as_governor");
-    return vt_cli_tx_send_encoded(cli, VT_TX_MANAGE,
-                                  vt_tx_manage_encode(&p, &payload), &payload);
-}
-
-int vt_cmd_contract_pause(struct vt_cli *cli)
-{
-    return manage(cli, VT_MANAGE_PAUSE);
-}
-
-int vt_cmd_contract_resume(struct vt_cli *cli)
-{
-    return manage(cli, VT_MANAGE_RESUME);
-}
-
-int vt_cmd_contract_retire(struct vt_cli *cli)
-{
-    return manage(cli, VT_MANAGE_RETIRE);
-}
-
-int vt_cmd_contract_seal(struct vt_cli *cli)
-{
-    struct vt_tx_contract p = {.act = VT_CONTRACT_SEAL};
-
-    return vt_cli_default_key(cli) != 0 || vt_cli_recall_contract(cli) != 0 ||
-                   vt_cli_address(cli, vt_cli_arg(cli, 0), &p.contract) != 0
-               ? cli->exit_code
-               : send(cli, &p);
-}
-
 /* ---- asking -------------------------------------------------------------- */
 
 static int ask_draft(struct vt_cli *cli)
@@ -407,28 +281,22 @@ static int ask_draft(struct vt_cli *cli)
                                               {"output", "output", 0},
                                               {"gas used", "gas_used", 0}};
     const char *caller = vt_cli_text(cli, "caller");
-    struct vt_buf input = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF input = VT_BUF_INIT(VT_TX_MAX);
     struct vt_json *answer = NULL;
-    struct vt_json_maker m;
-    int code = vt_cli_given(cli, "value") || vt_cli_given(cli, "asset") ||
-                       vt_cli_given(cli, "key")
-                   ? vt_cli_usage(cli, "a query to a contract on a draft VM "
-                                       "takes no --value, --asset or --key")
-                   : vt_cli_raw_input(cli, 1, &input);
 
-    if (code == 0) {
-        vt_cli_chain_params(cli, &m);
-        vt_json_put_text(&m, "address", vt_cli_arg(cli, 0));
-        vt_json_put_hex(&m, "input", vt_buf_view(&input));
-        vt_json_put_u64(&m, "gas", vt_cli_u64(cli, "gas"));
-        if (caller[0] != '\0') {
-            vt_json_put_text(&m, "caller", caller);
-        }
-        code = vt_cli_call(cli, "contract.ask", &m, 0, &answer);
+    if (vt_cli_given(cli, "value") || vt_cli_given(cli, "asset") ||
+        vt_cli_given(cli, "key")) {
+        return vt_cli_usage(cli, "a query to a contract on a draft VM takes no "
+                                 "--value, --asset or --key");
     }
-    vt_buf_fini(&input);
-    if (code != 0) {
-        return code;
+    if (vt_cli_raw_input(cli, 1, &input) != 0 ||
+        vt_cli_query(cli, "contract.ask", &answer,
+                     AS_TEXT("address", vt_cli_arg(cli, 0)),
+                     AS_HEX("input", vt_buf_view(&input)),
+                     AS_NUMBER("gas", vt_cli_u64(cli, "gas")),
+                     AS_TEXT(caller[0] != '\0' ? "caller" : NULL, caller)) !=
+            0) {
+        return cli->exit_code;
     }
     if (vt_json_u64_or(answer, "outcome", 0) != 0) {
         const char *output = vt_json_text_or(answer, "output", "");
@@ -478,11 +346,10 @@ int vt_cmd_contract_show(struct vt_cli *cli)
         {"owner", "owner", 0},        {"bytecode", "bytecode", 0},
         {"published in", "since", 0}, {"version", "version", 0},
         {"balance", "balance", 0},    {"entry", "entry", 0}};
-    struct vt_json *answer = NULL;
+    SCOPED_JSON answer = NULL;
     const char *entry = vt_cli_text(cli, "entry");
     uint8_t key[32] = {0};
     struct vt_json_maker m;
-    int code;
 
     if ((entry[0] != '\0' && read_key(cli, entry, key) != 0) ||
         vt_cli_recall_contract(cli) != 0) {
@@ -493,15 +360,14 @@ int vt_cmd_contract_show(struct vt_cli *cli)
     if (entry[0] != '\0') {
         vt_json_put_hex(&m, "key", vt_view_of(key, sizeof key));
     }
-    code = vt_cli_call_all(cli, "contract.get", &m, "versions", &answer);
-    if (code == 0 && cli->arg_count > 1) {
-        code = vt_cmd_package_storage(cli, answer);
-    } else if (code == 0 && vt_json_at(answer, "package") != NULL) {
-        code = vt_cmd_package_show(cli, answer);
-    } else if (code == 0) {
-        code =
-            vt_cli_show_fields(cli, vt_json_hold(answer), VT_COLUMNS(fields));
+    if (vt_cli_call_all(cli, "contract.get", &m, "versions", &answer) != 0) {
+        return cli->exit_code;
     }
-    vt_json_free(answer);
-    return code;
+    if (cli->arg_count > 1) {
+        return vt_cmd_package_storage(cli, answer);
+    }
+    return vt_json_at(answer, "package") != NULL
+               ? vt_cmd_package_show(cli, answer)
+               : vt_cli_show_fields(cli, vt_json_hold(answer),
+                                    VT_COLUMNS(fields));
 }

@@ -3,13 +3,15 @@
  * cmd_invoke.c - contract upload, deploy, upgrade, call and query for packages.
  * Whatever can be known to fail is refused before anything is paid.
  */
+#include "modules/compound/compound.h"
+
 #include "base/bytes.h"
 #include "base/typed.h"
 #include "cli/extension.h"
 #include "cli/multisig/multisig.h"
 #include "cli/run.h"
+#include "cli/send.h"
 #include "modules/compound/cli/compound.h"
-#include "modules/compound/compound.h"
 #include "modules/contracts/cli/commands.h"
 #include "modules/contracts/cli/remote.h"
 
@@ -61,7 +63,7 @@ static int end(struct job *j, int code)
 static int no_such_method(struct job *j, const struct vt_interface *interface,
                           const char *name)
 {
-    struct vt_buf names = VT_BUF_INIT(VT_INTERFACE_MAX);
+    SCOPED_BUF names = VT_BUF_INIT(VT_INTERFACE_MAX);
     int code;
 
     vt_names_text(&interface->methods, &names);
@@ -69,7 +71,6 @@ static int no_such_method(struct job *j, const struct vt_interface *interface,
         vt_cli_fail(j->cli, VT_EXIT_BAD_INPUT, "unknown_method",
                     "%.*s has no method '%.60s'; its methods are: %s",
                     VT_VIEW_ARGS(interface->name), name, vt_buf_text(&names));
-    vt_buf_fini(&names);
     return code;
 }
 
@@ -83,8 +84,8 @@ static vt_status check_words(const struct job *j, size_t first,
          status == VT_OK && i < j->method->count && first + i < j->word_count;
          i++) {
         const struct vt_typed_name *param = &j->method->members[i];
-        struct vt_buf json = VT_BUF_INIT(VT_TX_MAX);
-        struct vt_buf checked = VT_BUF_INIT(VT_TX_MAX);
+        SCOPED_BUF json = VT_BUF_INIT(VT_TX_MAX);
+        SCOPED_BUF checked = VT_BUF_INIT(VT_TX_MAX);
 
         vt_word_to_json(&j->reader, param->type, j->words[first + i], &json);
         status = json.failed != VT_OK
@@ -103,8 +104,6 @@ static vt_status check_words(const struct job *j, size_t first,
                                    plain, err);
             (void)vt_err_wrap(err, "argument %.*s", VT_VIEW_ARGS(param->name));
         }
-        vt_buf_fini(&json);
-        vt_buf_fini(&checked);
     }
     return status;
 }
@@ -113,7 +112,7 @@ static int check_input(struct job *j, const struct vt_interface *interface,
                        const char *name, size_t first)
 {
     const struct vt_declaration *found = NULL;
-    struct vt_buf text = VT_BUF_INIT(2 * (size_t)VT_TX_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(2 * (size_t)VT_TX_MAX);
     struct vt_err err = VT_ERR_INIT;
     vt_status status = check_words(j, first, &err);
     int code = 0;
@@ -138,7 +137,6 @@ static int check_input(struct job *j, const struct vt_interface *interface,
                                : "the arguments do not fit into a transaction",
                            vt_buf_text(&text));
     }
-    vt_buf_fini(&text);
     return code;
 }
 
@@ -168,7 +166,7 @@ static int read_call(struct job *j, const struct vt_json *contract)
     if (vt_remote_interface(j->cli, contract, &j->deployed) != 0) {
         return j->cli->exit_code;
     }
-    if (strcmp(vt_json_text_or(contract, "status", ""), "retired") == 0) {
+    if (vt_json_text_is(contract, "status", "retired")) {
         return vt_cli_fail(j->cli, VT_EXIT_FAILED,
                            vt_tx_code_name(VT_TX_RETIRED), "%s",
                            vt_tx_code_text(VT_TX_RETIRED));
@@ -203,11 +201,11 @@ static int read_options(struct job *j, const char *caller)
 
 /* ---- running ------------------------------------------------------------- */
 
-/* Takes the outcome over as the error's details. */
+/* The outcome's run becomes the error's details. */
 static int fail_with(struct vt_cli *cli, const char *code, const char *before,
-                     const char *after, struct vt_json *outcome)
+                     const char *after, const struct vt_json *outcome)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_VM_TEXT_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(VT_VM_TEXT_MAX);
     struct vt_json_maker m;
 
     vt_cli_failure_text(outcome, vt_json_at(outcome, "run"), &text);
@@ -217,14 +215,12 @@ static int fail_with(struct vt_cli *cli, const char *code, const char *before,
     if (vt_json_at(outcome, "run") != NULL) {
         vt_json_put(&m, "run", vt_json_at(outcome, "run"));
     }
-    vt_buf_fini(&text);
-    vt_json_free(outcome);
     return vt_cli_report(cli, VT_EXIT_FAILED, &m);
 }
 
 static int estimate_gas(struct job *j, const char *advice, int is_exact)
 {
-    struct vt_json *outcome = NULL;
+    SCOPED_JSON outcome = NULL;
     int code;
 
     j->call.mode = VT_MODE_SIMULATE;
@@ -235,7 +231,6 @@ static int estimate_gas(struct job *j, const char *advice, int is_exact)
     }
     j->call.gas = vt_cli_gas_estimate(j->cli, outcome, is_exact);
     vt_cli_trace(j->cli, "the estimated gas limit is %" PRIu64, j->call.gas);
-    vt_json_free(outcome);
     return code;
 }
 
@@ -243,15 +238,13 @@ static int estimate_gas(struct job *j, const char *advice, int is_exact)
 static int lacks_pass(struct job *j)
 {
     struct vt_invocation call = j->call;
-    struct vt_json *outcome = NULL;
+    SCOPED_JSON outcome = NULL;
     int lacks;
 
     call.mode = VT_MODE_SIMULATE;
-    lacks =
-        j->chain->ops->invoke(j->chain, &call, &outcome) != 0 ||
-        strcmp(vt_json_text_or(outcome, "run.error.name", ""), "UseFee") == 0;
+    lacks = j->chain->ops->invoke(j->chain, &call, &outcome) != 0 ||
+            vt_json_text_is(outcome, "run.error.name", "UseFee");
     vt_cli_forget_error(j->cli);
-    vt_json_free(outcome);
     return lacks;
 }
 
@@ -259,53 +252,41 @@ static int lacks_pass(struct job *j)
 static int send(struct job *j, const struct vt_action *before)
 {
     struct vt_cli *cli = j->cli;
-    struct vt_buf payload = VT_BUF_INIT(2 * (size_t)VT_TX_MAX);
-    struct vt_json *outcome = NULL;
+    SCOPED_JSON outcome = NULL;
     /* An action in a file may depend on those before it. */
     const int is_deferred =
         vt_cli_makes_action(cli) && vt_cli_given(cli, "add_to");
-    int code =
-        is_deferred || before != NULL || vt_cli_given(cli, "gas")
-            ? 0
-            : estimate_gas(j, "; nothing was sent (--gas sends it anyway)",
-                           vt_cli_given(cli, "nonce"));
+    struct vt_cli_send tx = {
+        .kind = VT_TX_INVOKE,
+        .key = vt_remote_key(j->chain, vt_cli_text(cli, "key")),
+        .outcome = &outcome,
+        .before = before};
+    int code;
 
-    if (code == 0 && vt_tx_invoke_encode(&j->call.payload, &payload) != VT_OK) {
-        code = vt_cli_no_memory(cli);
+    if (!is_deferred && before == NULL && !vt_cli_given(cli, "gas") &&
+        estimate_gas(j, "; nothing was sent (--gas sends it anyway)",
+                     vt_cli_given(cli, "nonce")) != 0) {
+        return cli->exit_code;
     }
-    if (code == 0) {
-        const struct vt_cli_send tx = {
-            .chain = vt_cli_chain(cli),
-            .kind = VT_TX_INVOKE,
-            .payload = vt_buf_view(&payload),
-            .gas = j->call.gas,
-            .key = vt_remote_key(j->chain, vt_cli_text(cli, "key")),
-            .outcome = &outcome,
-            .before = before};
-
-        code = vt_cli_tx_send_as(cli, &tx);
-    }
+    tx.gas = j->call.gas;
+    code = vt_cli_send_as(cli, tx, &j->call.payload);
     if (code == 0 && j->call.payload.act == VT_INVOKE_DEPLOY &&
         vt_json_at(outcome, "contract") != NULL) {
         vt_cli_remember_contract(cli, vt_cli_arg(cli, 0),
                                  vt_json_text_or(outcome, "contract", ""));
     }
-    vt_json_free(outcome);
-    vt_buf_fini(&payload);
     return code;
 }
 
 static int send_with_use_fee(struct job *j, const struct vt_cli_extension *e)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
     int code = e->call_fee.encode(j->cli, &j->call.payload.contract, &payload);
 
-    if (code == 0) {
-        code = send(j, &(struct vt_action){.kind = e->call_fee.kind,
-                                           .payload = vt_buf_view(&payload)});
-    }
-    vt_buf_fini(&payload);
-    return code;
+    return code != 0
+               ? code
+               : send(j, &(struct vt_action){.kind = e->call_fee.kind,
+                                             .payload = vt_buf_view(&payload)});
 }
 
 int vt_cmd_package_call(struct vt_cli *cli, const struct vt_json *contract)
@@ -345,7 +326,7 @@ int vt_cmd_package_ask(struct vt_cli *cli, const struct vt_json *contract)
 {
     const char *caller =
         vt_cli_text(cli, vt_cli_given(cli, "caller") ? "caller" : "key");
-    struct vt_json *outcome = NULL;
+    SCOPED_JSON outcome = NULL;
     struct vt_json_maker m;
     struct job j;
 
@@ -369,7 +350,6 @@ int vt_cmd_package_ask(struct vt_cli *cli, const struct vt_json *contract)
         vt_cli_note(cli, "this was a simulation; `vtchain contract call` makes "
                          "its changes");
     }
-    vt_json_free(outcome);
     return end(&j, vt_cli_show(cli, vt_cli_made(cli, &m), print_answer));
 }
 
@@ -453,20 +433,14 @@ static int judge_upgrade(struct job *j, const struct vt_json *contract)
 
 static int check_upgrade(struct job *j, int is_forced)
 {
-    struct vt_json *contract = NULL;
-    struct vt_json_maker m;
-    int code;
+    SCOPED_JSON contract = NULL;
 
-    vt_remote_params(j->cli, &j->call.payload.contract, &m);
-    code = vt_cli_call(j->cli, "contract.get", &m, 0, &contract);
-    if (code == 0) {
-        code = vt_remote_interface(j->cli, contract, &j->deployed);
+    if (vt_cli_query(j->cli, "contract.get", &contract,
+                     AS_ADDRESS("address", &j->call.payload.contract)) != 0 ||
+        vt_remote_interface(j->cli, contract, &j->deployed) != 0) {
+        return j->cli->exit_code;
     }
-    if (code == 0 && !is_forced) {
-        code = judge_upgrade(j, contract);
-    }
-    vt_json_free(contract);
-    return code;
+    return is_forced ? 0 : judge_upgrade(j, contract);
 }
 
 int vt_cmd_package_upgrade(struct vt_cli *cli)
@@ -486,6 +460,9 @@ int vt_cmd_package_upload(struct vt_cli *cli)
     char id[2 * VT_HASH_LEN + 1];
     struct job j;
 
+    if (vt_cli_default_key(cli) != 0) {
+        return cli->exit_code;
+    }
     if (begin(&j, cli, VT_INVOKE_DEPLOY) != 0 ||
         vt_cli_package_open(cli, vt_cli_arg(cli, 0), VT_REBUILD_IF_CHANGED,
                             &j.package) != 0 ||
@@ -562,7 +539,7 @@ int vt_code_change_send(struct vt_target *t,
                         const struct vt_code_change *change,
                         struct vt_address *out)
 {
-    struct vt_json *outcome = NULL;
+    SCOPED_JSON outcome = NULL;
     struct job j;
     int code = begin_change(&j, t, change);
 
@@ -579,6 +556,5 @@ int vt_code_change_send(struct vt_target *t,
         code = vt_cli_address(
             t->cli, vt_json_text_or(outcome, "run.contract", ""), out);
     }
-    vt_json_free(outcome);
     return end_change(&j, change, code);
 }

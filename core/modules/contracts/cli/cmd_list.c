@@ -49,8 +49,7 @@ static int derive_from_senders(const struct vt_json *txs,
                                const struct vt_hash *key,
                                struct vt_address *out)
 {
-    for (size_t i = 0; i < vt_json_count(txs); i++) {
-        const struct vt_json *tx = vt_json_item(txs, i);
+    VT_JSON_FOR (tx, txs) {
         struct vt_address sender;
 
         if (vt_read_account(vt_json_text_or(tx, "sender", ""), &sender, NULL) ==
@@ -68,21 +67,16 @@ static int find_in_block(struct vt_cli *cli, uint64_t height,
                          const struct vt_hash *key, struct vt_address *out)
 {
     for (uint64_t first = 0, count = 1; count > 0; first += count) {
-        struct vt_json *block = NULL;
-        struct vt_json_maker m;
+        SCOPED_JSON block = NULL;
         int is_found;
 
-        vt_cli_chain_params(cli, &m);
-        vt_json_put_u64(&m, "height", height);
-        vt_json_put_bool(&m, "txs", 1);
-        vt_json_put_u64(&m, "first", first);
-        vt_json_put_u64(&m, "count", TXS_PER_PAGE);
-        if (vt_cli_call(cli, "block.get", &m, 0, &block) != 0) {
+        if (vt_cli_query(cli, "block.get", &block, AS_NUMBER("height", height),
+                         AS_BOOL("txs", 1), AS_NUMBER("first", first),
+                         AS_NUMBER("count", TXS_PER_PAGE)) != 0) {
             return cli->exit_code;
         }
         count = vt_json_count(vt_json_at(block, "txs"));
         is_found = derive_from_senders(vt_json_at(block, "txs"), key, out);
-        vt_json_free(block);
         if (is_found) {
             return 0;
         }
@@ -100,17 +94,15 @@ static int add(void *ctx, const struct vt_hash *key, const void *value)
                                           "version",  "bytecode", "status"};
     const struct vt_contract *contract = value;
     struct listing *l = ctx;
-    struct vt_json *answer = NULL;
+    SCOPED_JSON answer = NULL;
     struct vt_address address;
-    struct vt_json_maker m;
 
     if (!derive_from_owner(&contract->owner, key, &address) &&
         find_in_block(l->cli, contract->since, key, &address) != 0) {
         return l->cli->exit_code;
     }
-    vt_cli_chain_params(l->cli, &m);
-    vt_json_put_address(&m, "address", &address);
-    if (vt_cli_call(l->cli, "contract.get", &m, 0, &answer) != 0) {
+    if (vt_cli_query(l->cli, "contract.get", &answer,
+                     AS_ADDRESS("address", &address)) != 0) {
         return l->cli->exit_code;
     }
     vt_json_open_object(&l->rows, NULL);
@@ -120,7 +112,6 @@ static int add(void *ctx, const struct vt_hash *key, const void *value)
         vt_json_put(&l->rows, members[i], vt_json_at(answer, members[i]));
     }
     vt_json_close(&l->rows);
-    vt_json_free(answer);
     return 0;
 }
 

@@ -8,9 +8,7 @@
 #include "api/show.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "cli/ca/ca.h"
 #include "cli/table.h"
-#include "cli/term.h"
 #include "cli/tx_proof.h"
 #include "ledger/query.h"
 #include "modules/contracts/cli/commands.h"
@@ -30,38 +28,33 @@ static int encode_key(struct vt_target *chain,
     struct vt_cli *cli = chain->cli;
     const struct vt_declaration *storage = vt_declaration_find(
         &interface->storage, vt_view_str(vt_cli_arg(cli, 1)));
-    struct vt_buf text = VT_BUF_INIT(TEXT_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(TEXT_MAX);
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json *parts = NULL;
-    int code = vt_cli_storage_key(chain, interface, &parts);
+    SCOPED_JSON parts = NULL;
 
-    if (code == 0 && vt_json_count(parts) != storage->count) {
-        code = vt_cli_bad_input(cli, "a key of %s has %u parts; give them all",
+    if (vt_cli_storage_key(chain, interface, &parts) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_json_count(parts) != storage->count) {
+        return vt_cli_bad_input(cli, "a key of %s has %u parts; give them all",
                                 vt_cli_arg(cli, 1), storage->count);
     }
-    if (code == 0) {
-        (void)vt_json_print(parts, 0, &text);
-        code =
-            vt_cli_check(cli,
-                         vt_storage_key_encode(chain->rules, storage,
-                                               vt_buf_view(&text), out, &err),
-                         &err);
-    }
-    vt_json_free(parts);
-    vt_buf_fini(&text);
-    return code;
+    (void)vt_json_print(parts, 0, &text);
+    return vt_cli_check(cli,
+                        vt_storage_key_encode(chain->rules, storage,
+                                              vt_buf_view(&text), out, &err),
+                        &err);
 }
 
 static struct vt_json *look_up(struct vt_cli *cli, struct vt_view key,
                                int wants_proof)
 {
-    struct vt_json_maker m;
+    struct vt_json *answer;
 
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_text(&m, "address", vt_cli_arg(cli, 0));
-    vt_json_put_hex(&m, "key", key);
-    vt_json_put_bool(&m, "proof", wants_proof);
-    return vt_cli_ask(cli, LOOK_UP, &m);
+    (void)vt_cli_query(cli, LOOK_UP, &answer,
+                       AS_TEXT("address", vt_cli_arg(cli, 0)),
+                       AS_HEX("key", key), AS_BOOL("proof", wants_proof));
+    return answer;
 }
 
 /* A state is proven by the next block, so a fresh value has no proof at first.
@@ -73,11 +66,11 @@ static struct vt_json *await_proof(struct vt_cli *cli, struct vt_view key,
     const char *value = vt_json_text_or(present, "value.value", "");
     struct vt_json *answer;
 
-    while ((answer = look_up(cli, key, 1)) != NULL &&
-           vt_json_u64_or(answer, "height", 0) <
-               vt_json_u64_or(present, "height", 0) &&
-           (value[0] == '\0' ||
-            strcmp(vt_json_text_or(answer, "value.value", ""), value) != 0)) {
+    while (
+        (answer = look_up(cli, key, 1)) != NULL &&
+        vt_json_u64_or(answer, "height", 0) <
+            vt_json_u64_or(present, "height", 0) &&
+        (value[0] == '\0' || !vt_json_text_is(answer, "value.value", value))) {
         vt_json_free(answer);
         if (vt_clock_mono_ns() >= end_ns) {
             (void)vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
@@ -92,36 +85,26 @@ static struct vt_json *await_proof(struct vt_cli *cli, struct vt_view key,
 
 static int print_proof(struct vt_cli *cli, struct vt_view key)
 {
-    struct vt_json *present = look_up(cli, key, 0);
-    struct vt_json *answer = NULL;
-    struct vt_json *proof = NULL;
-    struct vt_json_maker m;
-    int code = cli->exit_code;
+    SCOPED_JSON present = look_up(cli, key, 0);
+    SCOPED_JSON answer = NULL;
+    SCOPED_JSON proof = NULL;
 
     if (present != NULL && vt_json_is_null(vt_json_at(present, "value"))) {
-        code = vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
                            "the storage %s has no value under this key",
                            vt_cli_arg(cli, 1));
-    } else if (present != NULL) {
-        answer = await_proof(cli, key, present);
-        code = answer == NULL ? cli->exit_code
-                              : vt_cli_state_proof(cli, answer, &proof);
     }
-    if (code == 0) {
-        vt_json_begin(&m);
-        vt_json_put_members(&m, proof);
-        vt_json_put_hex(&m, STORAGE_KEY, key);
-        code = vt_cli_emit(cli, vt_cli_made(cli, &m));
+    answer = present == NULL ? NULL : await_proof(cli, key, present);
+    if (answer == NULL || vt_cli_state_proof(cli, answer, &proof) != 0) {
+        return cli->exit_code;
     }
-    vt_json_free(present);
-    vt_json_free(answer);
-    vt_json_free(proof);
-    return code;
+    return vt_cli_emit(
+        cli, vt_cli_object(cli, MEMBERS_OF(proof), AS_HEX(STORAGE_KEY, key)));
 }
 
 int vt_cmd_package_prove(struct vt_cli *cli, const struct vt_json *contract)
 {
-    struct vt_buf key = VT_BUF_INIT(VT_STORAGE_KEY_MAX);
+    SCOPED_BUF key = VT_BUF_INIT(VT_STORAGE_KEY_MAX);
     struct vt_interface *interface = NULL;
     struct vt_target *chain = NULL;
     int code = vt_remote_interface(cli, contract, &interface);
@@ -132,7 +115,6 @@ int vt_cmd_package_prove(struct vt_cli *cli, const struct vt_json *contract)
     code = code != 0 ? code : vt_remote_open(cli, &chain);
     code = code != 0 ? code : encode_key(chain, interface, &key);
     code = code != 0 ? code : print_proof(cli, vt_buf_view(&key));
-    vt_buf_fini(&key);
     vt_target_close(chain);
     vt_interface_free(interface);
     return code;
@@ -153,7 +135,7 @@ static vt_status check_header(const struct vt_json *file, const char *chain,
                               struct vt_hash *root, struct vt_err *err)
 {
     struct vt_header header = {.time_ms = 0};
-    struct vt_json *rest = NULL;
+    SCOPED_JSON rest = NULL;
     struct vt_json_maker m;
     vt_status status;
 
@@ -178,7 +160,6 @@ static vt_status check_header(const struct vt_json *file, const char *chain,
         status = vt_header_decode(vt_buf_view(&out->header), &header, err);
     }
     out->time_ms = header.time_ms;
-    vt_json_free(rest);
     return status;
 }
 
@@ -233,7 +214,7 @@ static void put_part(struct vt_view part, struct vt_buf *out)
 /* A key is the storage's name and its parts, each followed by a zero byte. */
 static void put_key(struct vt_view key, struct vt_json_maker *m)
 {
-    struct vt_buf text = VT_BUF_INIT(TEXT_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(TEXT_MAX);
     const uint8_t *end = key.ptr + key.len;
     const uint8_t *zero = key.len == 0 ? NULL : memchr(key.ptr, 0, key.len);
     const uint8_t *next;
@@ -251,7 +232,6 @@ static void put_key(struct vt_view key, struct vt_json_maker *m)
     text.len -= text.len > 1;
     (void)vt_buf_put_u8(&text, ']');
     (void)vt_show_value(m, "key", vt_buf_view(&text));
-    vt_buf_fini(&text);
 }
 
 static void print_proven(const struct vt_json *answer)
@@ -261,7 +241,7 @@ static void print_proven(const struct vt_json *answer)
                                               {"storage", "storage", 0},
                                               {"after block", "height", 0},
                                               {"time (UTC)", "time", 0}};
-    struct vt_json *page = NULL;
+    SCOPED_JSON page = NULL;
     struct vt_json_maker m;
 
     (void)vt_table_fields(answer, VT_COLUMNS(fields), stdout);
@@ -272,7 +252,6 @@ static void print_proven(const struct vt_json *answer)
     if (vt_json_end(&m, &page) == VT_OK) {
         vt_cli_print_storage(page);
     }
-    vt_json_free(page);
 }
 
 static int show(struct vt_cli *cli, const struct vt_setup *setup,

@@ -3,6 +3,7 @@
  * cmd_show.c - contract show for packages: the interface, and the storage.
  */
 #include "base/bytes.h"
+#include "cli/cmd_module.h"
 #include "cli/run.h"
 #include "cli/term.h"
 #include "modules/contracts/cli/commands.h"
@@ -16,7 +17,7 @@ static void print_declarations(const char *title,
 {
     static const char *const flags[] = {"view", "payable", "reentrant",
                                         "internal", "enum"};
-    struct vt_buf text = VT_BUF_INIT(TEXT_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(TEXT_MAX);
 
     for (uint32_t i = 0; i < list->count; i++) {
         vt_buf_clear(&text);
@@ -28,12 +29,11 @@ static void print_declarations(const char *title,
         }
         (void)printf("%-7s  %s\n", i == 0 ? title : "", vt_buf_text(&text));
     }
-    vt_buf_fini(&text);
 }
 
 void vt_cli_print_interface(const struct vt_interface *interface)
 {
-    struct vt_buf errors = VT_BUF_INIT(TEXT_MAX);
+    SCOPED_BUF errors = VT_BUF_INIT(TEXT_MAX);
 
     if (interface == NULL) {
         return;
@@ -47,7 +47,6 @@ void vt_cli_print_interface(const struct vt_interface *interface)
         vt_names_text(&interface->errors, &errors);
         (void)printf("errors   %s\n", vt_buf_text(&errors));
     }
-    vt_buf_fini(&errors);
 }
 
 int vt_cmd_package_show(struct vt_cli *cli, const struct vt_json *contract)
@@ -97,10 +96,9 @@ void vt_cli_print_storage(const struct vt_json *page)
 {
     static char clean[TEXT_MAX];
     const struct vt_json *items = vt_json_at(page, "items");
-    struct vt_buf line = VT_BUF_INIT(TEXT_MAX);
+    SCOPED_BUF line = VT_BUF_INIT(TEXT_MAX);
 
-    for (size_t i = 0; i < vt_json_count(items); i++) {
-        const struct vt_json *item = vt_json_item(items, i);
+    VT_JSON_FOR (item, items) {
         const struct vt_json *key = vt_json_at(item, "key");
 
         vt_buf_clear(&line);
@@ -114,7 +112,6 @@ void vt_cli_print_storage(const struct vt_json *page)
     if (vt_json_count(items) == 0) {
         (void)puts("no entries");
     }
-    vt_buf_fini(&line);
 }
 
 int vt_cli_storage_key(struct vt_target *chain,
@@ -125,7 +122,7 @@ int vt_cli_storage_key(struct vt_target *chain,
     struct vt_cli *cli = chain->cli;
     const struct vt_declaration *storage = vt_declaration_find(
         &interface->storage, vt_view_str(vt_cli_arg(cli, 1)));
-    struct vt_buf text = VT_BUF_INIT(TEXT_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(TEXT_MAX);
     struct vt_err err = VT_ERR_INIT;
     int code;
 
@@ -140,33 +137,24 @@ int vt_cli_storage_key(struct vt_target *chain,
         code = vt_cli_check(
             cli, vt_json_parse(vt_buf_view(&text), text.len, key, &err), &err);
     }
-    vt_buf_fini(&text);
     return code;
 }
 
 static int show_page(struct vt_cli *cli, const struct vt_json *prefix)
 {
-    struct vt_json *page;
-    struct vt_json_maker m;
+    SCOPED_JSON page = NULL;
     char next[2 * VT_ENTRY_KEY_MAX + 1];
-    int has_more;
     int code;
 
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_text(&m, "address", vt_cli_arg(cli, 0));
-    vt_json_put_text(&m, "storage", vt_cli_arg(cli, 1));
-    vt_json_put(&m, "prefix", prefix);
-    vt_json_put_u64(&m, "count", vt_cli_u64(cli, "count"));
-    if (vt_cli_given(cli, "after")) {
-        vt_json_put_text(&m, "after", vt_cli_text(cli, "after"));
-    }
-    page = vt_cli_ask(cli, "contract.storage", &m);
-    has_more = !vt_json_is_null(vt_json_at(page, "next"));
-    (void)vt_text_clean(vt_json_text_or(page, "next", ""), next, sizeof next);
-    code = vt_cli_show(cli, page, vt_cli_print_storage);
-    if (has_more) {
+    (void)vt_cli_query(cli, "contract.storage", &page,
+                       AS_TEXT("address", vt_cli_arg(cli, 0)),
+                       AS_TEXT("storage", vt_cli_arg(cli, 1)),
+                       AS_JSON("prefix", prefix), PAGE_PARAMS(cli));
+    code = vt_cli_show(cli, vt_json_hold(page), vt_cli_print_storage);
+    if (!vt_json_is_null(vt_json_at(page, "next"))) {
         (void)fflush(stdout);
-        vt_cli_note(cli, "there are more; continue with --after '%s'", next);
+        vt_cli_note(cli, "there are more; continue with --after '%s'",
+                    vt_json_shown(vt_json_at(page, "next"), next, sizeof next));
     }
     return code;
 }
@@ -181,7 +169,7 @@ int vt_cmd_package_storage(struct vt_cli *cli, const struct vt_json *contract)
 {
     struct vt_interface *interface = NULL;
     struct vt_target *chain = NULL;
-    struct vt_json *prefix = NULL;
+    SCOPED_JSON prefix = NULL;
     int code = vt_remote_interface(cli, contract, &interface);
 
     if (code == 0 && interface == NULL) {
@@ -196,7 +184,6 @@ int vt_cmd_package_storage(struct vt_cli *cli, const struct vt_json *contract)
     if (code == 0) {
         code = show_page(cli, prefix);
     }
-    vt_json_free(prefix);
     vt_target_close(chain);
     vt_interface_free(interface);
     return code;

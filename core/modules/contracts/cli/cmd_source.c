@@ -8,38 +8,27 @@
 #include "modules/contracts/cli/remote.h"
 #include "modules/contracts/cli/sdk.h"
 
-static void print_created(const struct vt_json *project)
-{
-    const char *dir = vt_json_text_or(project, "dir", "");
-
-    (void)printf("created a %s in %s in %s; next:\n"
-                 "  vtchain contract test %s\n"
-                 "  vtchain contract deploy %s\n",
-                 vt_json_text_or(project, "template", ""),
-                 vt_json_text_or(project, "language", ""), dir, dir, dir);
-}
-
 int vt_cmd_contract_new(struct vt_cli *cli)
 {
+    const char *dir = vt_cli_arg(cli, 0);
     const char *language = vt_cli_text(cli, "language");
     const char *template_name = vt_cli_text(cli, "template");
-    struct vt_json_maker m;
-    const int code =
-        vt_project_create(cli, vt_cli_arg(cli, 0), language, template_name);
 
-    if (code != 0) {
-        return code;
+    if (vt_project_create(cli, dir, language, template_name) != 0) {
+        return cli->exit_code;
     }
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "dir", vt_cli_arg(cli, 0));
-    vt_json_put_text(&m, "language", language);
-    vt_json_put_text(&m, "template", template_name);
-    return vt_cli_show(cli, vt_cli_made(cli, &m), print_created);
+    return vt_cli_say(cli,
+                      vt_cli_object(cli, AS_TEXT("dir", dir),
+                                    AS_TEXT("language", language),
+                                    AS_TEXT("template", template_name)),
+                      "created a {template} in {language} in {dir}; next:\n"
+                      "  vtchain contract test {dir}\n"
+                      "  vtchain contract deploy {dir}\n");
 }
 
 static void describe(const struct vt_cli_package *p, struct vt_json_maker *m)
 {
-    struct vt_json *interface = NULL;
+    SCOPED_JSON interface = NULL;
 
     vt_json_begin(m);
     vt_json_put_text(m, "file", p->path);
@@ -52,7 +41,6 @@ static void describe(const struct vt_cli_package *p, struct vt_json_maker *m)
         VT_OK) {
         vt_json_put(m, "interface", interface);
     }
-    vt_json_free(interface);
 }
 
 int vt_cmd_contract_build(struct vt_cli *cli)
@@ -88,7 +76,7 @@ static uint64_t version_with(const struct vt_json *contract, const char *id)
     for (size_t i = vt_json_count(versions); i-- > 0;) {
         const struct vt_json *version = vt_json_item(versions, i);
 
-        if (strcmp(vt_json_text_or(version, "code", ""), id) == 0) {
+        if (vt_json_text_is(version, "code", id)) {
             return vt_json_u64_or(version, "number", 0);
         }
     }
@@ -126,35 +114,28 @@ static int compare(struct vt_cli *cli, const struct vt_json *contract,
                                               {"package", "package", 0},
                                               {"verified", "verified", 0}};
     char id[2 * VT_HASH_LEN + 1];
-    struct vt_json_maker m;
 
     vt_hex_encode(package->id.b, VT_HASH_LEN, id);
-    if (strcmp(vt_json_text_or(contract, "package", ""), id) != 0) {
+    if (!vt_json_text_is(contract, "package", id)) {
         return explain_difference(cli, contract, package, id);
     }
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "contract", vt_json_text_or(contract, "contract", ""));
-    vt_json_put_u64(&m, "version", vt_json_u64_or(contract, "version", 0));
-    vt_json_put_text(&m, "package", id);
-    vt_json_put_bool(&m, "verified", 1);
-    return vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
+    return vt_cli_show_object(
+        cli, fields,
+        AS_TEXT("contract", vt_json_text_or(contract, "contract", "")),
+        AS_NUMBER("version", vt_json_u64_or(contract, "version", 0)),
+        AS_TEXT("package", id), AS_BOOL("verified", 1));
 }
 
 int vt_cmd_contract_verify(struct vt_cli *cli)
 {
     struct vt_cli_package package;
-    struct vt_json *contract = NULL;
-    struct vt_json_maker m;
-    int code = vt_cli_recall_contract(cli);
+    SCOPED_JSON contract = NULL;
+    int code;
 
-    if (code != 0) {
-        return code;
-    }
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_text(&m, "address", vt_cli_arg(cli, 0));
-    code = vt_cli_call(cli, "contract.get", &m, 0, &contract);
-    if (code != 0) {
-        return code;
+    if (vt_cli_recall_contract(cli) != 0 ||
+        vt_cli_query(cli, "contract.get", &contract,
+                     AS_TEXT("address", vt_cli_arg(cli, 0))) != 0) {
+        return cli->exit_code;
     }
     code = vt_cli_package_open(cli, vt_cli_arg(cli, 1), VT_REBUILD_ALWAYS,
                                &package);
@@ -162,6 +143,5 @@ int vt_cmd_contract_verify(struct vt_cli *cli)
         code = compare(cli, contract, &package);
     }
     vt_cli_package_fini(&package);
-    vt_json_free(contract);
     return code;
 }

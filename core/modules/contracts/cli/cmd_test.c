@@ -2,7 +2,6 @@
  *
  * cmd_test.c - contract test: finds the test files, runs them and reports.
  */
-#include "base/bytes.h"
 #include "base/text.h"
 #include "cli/term.h"
 #include "modules/contracts/cli/commands.h"
@@ -35,7 +34,7 @@ struct suite {
 static int add_file(struct suite *s, const char *path)
 {
     struct file *file = vt_arena_alloc(&s->arena, sizeof *file);
-    struct vt_buf text = VT_BUF_INIT(VT_SCRIPT_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(VT_SCRIPT_MAX);
     struct vt_err err = VT_ERR_INIT;
     int code = 0;
 
@@ -53,7 +52,6 @@ static int add_file(struct suite *s, const char *path)
         *s->last = file;
         s->last = &file->next;
     }
-    vt_buf_fini(&text);
     return code;
 }
 
@@ -103,9 +101,8 @@ static void print_logs(const struct vt_tester *t)
 {
     const struct vt_json *logs = vt_json_at(t->last_run, "logs");
 
-    for (size_t i = 0; i < vt_json_count(logs); i++) {
-        print_line("  log       ",
-                   vt_json_text_or(vt_json_item(logs, i), "", ""));
+    VT_JSON_FOR (log, logs) {
+        print_line("  log       ", vt_json_text_or(log, "", ""));
     }
 }
 
@@ -137,11 +134,9 @@ static void report_mismatch(struct suite *s, const struct vt_step *step)
     struct vt_tester *t = &s->tester;
     char place[PATH_MAX + 16];
 
-    vt_json_open_object(&s->report, "failure");
-    vt_json_put_u64(&s->report, "line", step->line);
-    vt_json_put_text(&s->report, "expected", vt_buf_text(&t->expected));
-    vt_json_put_text(&s->report, "got", vt_buf_text(&t->got));
-    vt_json_close(&s->report);
+    vt_json_put_object(&s->report, "failure", AS_NUMBER("line", step->line),
+                       AS_TEXT("expected", vt_buf_text(&t->expected)),
+                       AS_TEXT("got", vt_buf_text(&t->got)));
     if (!s->cli->json) {
         (void)snprintf(place, sizeof place, "%s:%u: ", t->file, step->line);
         print_line(place, step->text);

@@ -2,7 +2,6 @@
  *
  * cmd_trace.c - `vtchain tx trace`: what the contracts of a transaction did.
  */
-#include "base/bytes.h"
 #include "cli/commands.h"
 #include "cli/node.h"
 #include "cli/table.h"
@@ -17,7 +16,7 @@
 /* JSON text, but addresses and other plain words go without quotes. */
 static void print_value(const char *before, const struct vt_json *value)
 {
-    struct vt_buf json = VT_BUF_INIT(SIZE_MAX);
+    SCOPED_BUF json = VT_BUF_INIT(SIZE_MAX);
     const char *text = vt_json_text_or(value, "", "");
     char clean[VALUE_MAX + 1];
 
@@ -31,7 +30,6 @@ static void print_value(const char *before, const struct vt_json *value)
     }
     (void)printf("%s%s%s", before, vt_text_clean(text, clean, sizeof clean),
                  strlen(text) > VALUE_MAX ? "..." : "");
-    vt_buf_fini(&json);
 }
 
 /* A name or a message, unless it is empty. */
@@ -196,9 +194,8 @@ static void print_trace(const struct vt_json *trace)
         : vt_json_at(trace, "run") == NULL
             ? "No contract ran."
             : "No steps were recorded: no code ran, or its VM records none.");
-    for (size_t i = 0; i < vt_json_count(steps); i++) {
-        print_step(vt_json_item(steps, i),
-                   vt_json_u64_or(steps, "[0].depth", 0));
+    VT_JSON_FOR (step, steps) {
+        print_step(step, vt_json_u64_or(steps, "[0].depth", 0));
     }
     if (vt_json_bool_or(trace, "truncated", 0)) {
         (void)printf("The trace ends here, at its size limit.\n");

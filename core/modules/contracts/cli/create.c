@@ -38,7 +38,7 @@ static int copy_folder(struct vt_cli *cli, const char *from, const char *to);
 static void copy_entry(void *ctx, const char *name)
 {
     struct copy *c = ctx;
-    struct vt_buf text = VT_BUF_INIT(FILE_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(FILE_MAX);
     char from[PATH_MAX];
     char to[PATH_MAX];
     int error;
@@ -60,7 +60,6 @@ static void copy_entry(void *ctx, const char *name)
     } else {
         c->code = write_new(c->cli, c->to, name, vt_buf_view(&text));
     }
-    vt_buf_fini(&text);
 }
 
 static int copy_folder(struct vt_cli *cli, const char *from, const char *to)

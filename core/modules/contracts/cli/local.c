@@ -98,7 +98,7 @@ static struct vt_json *next_step(struct vt_view *steps, const char *mark)
 
 static int is_step(const struct vt_json *step, const char *name)
 {
-    return strcmp(vt_json_text_or(step, "step", ""), name) == 0;
+    return vt_json_text_is(step, "step", name);
 }
 
 static int end_outcome(struct local *l, uint32_t code, struct vt_view result,
@@ -237,7 +237,7 @@ static int upload_file(struct local *l, const struct vt_buf *file)
          piece.offset += PIECE_BYTES) {
         const size_t left = piece.size - piece.offset;
         struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-        struct vt_json *outcome = NULL;
+        SCOPED_JSON outcome = NULL;
 
         piece.data = vt_view_of(file->data + piece.offset,
                                 left < PIECE_BYTES ? left : PIECE_BYTES);
@@ -247,7 +247,6 @@ static int upload_file(struct local *l, const struct vt_buf *file)
             code = vt_cli_failed(l->target.cli, "the upload failed: %s",
                                  vt_json_text_or(outcome, "text", ""));
         }
-        vt_json_free(outcome);
     }
     l->block.height = height; /* Heights must not depend on the code's size. */
     return code;
@@ -273,7 +272,7 @@ static int query(struct local *l, const struct vt_invocation *call,
                                                   .height = l->block.height,
                                                   .time_ms = l->block.time_ms,
                                                   .trace = &l->trace};
-    struct vt_buf result = VT_BUF_INIT(VT_RUN_RESULT_MAX);
+    SCOPED_BUF result = VT_BUF_INIT(VT_RUN_RESULT_MAX);
     struct vt_run_result run;
     vt_status status =
         vt_contract_ask(l->target.rules, l->state, &question, &result);
@@ -289,7 +288,6 @@ static int query(struct local *l, const struct vt_invocation *call,
     } else {
         code = ledger_failed(l, status);
     }
-    vt_buf_fini(&result);
     return code;
 }
 
@@ -318,7 +316,7 @@ static int read_storage(struct vt_target *t, const struct vt_address *contract,
                         const struct vt_declaration *storage,
                         struct vt_view key, struct vt_buf *out)
 {
-    struct vt_buf encoded = VT_BUF_INIT(VT_STORAGE_KEY_MAX);
+    SCOPED_BUF encoded = VT_BUF_INIT(VT_STORAGE_KEY_MAX);
     struct vt_err err = VT_ERR_INIT;
     struct vt_view value;
     const int code = vt_cli_check(
@@ -330,7 +328,6 @@ static int read_storage(struct vt_target *t, const struct vt_address *contract,
         value = vt_view_str("null");
     }
     (void)vt_buf_put(out, value.ptr, value.len);
-    vt_buf_fini(&encoded);
     return code;
 }
 
@@ -350,10 +347,9 @@ static int end_wait(struct local *l, struct vt_json **outcome)
 {
     struct vt_view steps = vt_buf_view(&l->trace.steps);
     struct vt_run_result run = {.is_json = vt_view_str("\1")};
-    struct vt_buf output = VT_BUF_INIT(VT_RUN_OUTPUT_MAX);
-    struct vt_buf result = VT_BUF_INIT(VT_RUN_RESULT_MAX);
+    SCOPED_BUF output = VT_BUF_INIT(VT_RUN_OUTPUT_MAX);
+    SCOPED_BUF result = VT_BUF_INIT(VT_RUN_RESULT_MAX);
     struct vt_json *step;
-    int code;
 
     while (result.len == 0 && (step = next_step(&steps, "\"end\"")) != NULL) {
         if (is_step(step, "end") && vt_json_u64_or(step, "depth", 0) == 0 &&
@@ -366,11 +362,8 @@ static int end_wait(struct local *l, struct vt_json **outcome)
         }
         vt_json_free(step);
     }
-    code = end_outcome(l, vt_query_code(run.outcome), vt_buf_view(&result),
+    return end_outcome(l, vt_query_code(run.outcome), vt_buf_view(&result),
                        outcome);
-    vt_buf_fini(&output);
-    vt_buf_fini(&result);
-    return code;
 }
 
 /* Each timer gets a block at its own time, as on a chain that is not busy. */
@@ -414,7 +407,7 @@ static int grant(struct vt_target *t, const struct vt_address *account,
                        .sender = address_of(REGISTRAR)};
     struct local *l = (struct local *)t;
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_json *recorded = NULL;
+    SCOPED_JSON recorded = NULL;
 
     if (roles.len > 0 && !vt_roles_are_good(roles)) {
         return vt_cli_bad_input(t->cli, "a role consists of a-z, 0-9, _ and -");
@@ -424,7 +417,6 @@ static int grant(struct vt_target *t, const struct vt_address *account,
     if (transact(l, tx, &payload, 0, &recorded) != 0) {
         return t->cli->exit_code;
     }
-    vt_json_free(recorded);
     l->block.height--;
     tx.kind = VT_TX_PARTICIPANT;
     (void)vt_tx_participant_encode(&binding, &payload);
@@ -491,7 +483,7 @@ int vt_local_open(struct vt_cli *cli, struct vt_target **out)
         close_local,  find_account, find_asset, upload, invoke, send,
         read_storage, balance,      wait,       grant,  reset};
     struct local *l = vt_alloc(sizeof *l);
-    struct vt_buf text = VT_BUF_INIT(4096);
+    SCOPED_BUF text = VT_BUF_INIT(4096);
     struct vt_err err = VT_ERR_INIT;
     int code;
 
@@ -508,7 +500,6 @@ int vt_local_open(struct vt_cli *cli, struct vt_target **out)
                      &l->setup, &err) != VT_OK) {
         code = vt_cli_failed(cli, "%s", err.text);
     }
-    vt_buf_fini(&text);
     if (code != 0) {
         return code;
     }

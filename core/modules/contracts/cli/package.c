@@ -163,7 +163,7 @@ static int tidy_interface(struct build *b)
 {
     struct vt_interface *interface = NULL;
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json *json = NULL;
+    SCOPED_JSON json = NULL;
 
     if (vt_json_parse(vt_buf_view(&b->interface), INTERFACE_FILE_MAX, &json,
                       &err) == VT_OK) {
@@ -175,7 +175,6 @@ static int tidy_interface(struct build *b)
             vt_interface_parse(vt_buf_view(&b->interface), &interface, &err);
     }
     vt_interface_free(interface);
-    vt_json_free(json);
     return err.code == VT_OK
                ? 0
                : vt_cli_fail(b->cli, VT_EXIT_BAD_INPUT, "build_failed",
@@ -189,22 +188,19 @@ static int write_package(struct build *b, const char *path)
                                .bytecode = vt_view_str(VT_SDK_BYTECODE),
                                .interface = vt_buf_view(&b->interface),
                                .code = vt_buf_view(&b->code)};
-    struct vt_buf bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
+    SCOPED_BUF bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
     struct vt_err err = VT_ERR_INIT;
-    int code;
 
     if (b->runtime.len > 0) {
         vt_hash_plain(b->runtime.data, b->runtime.len, &parts.runtime);
     }
-    code = vt_package_encode(&parts, &bytes) != VT_OK
+    return vt_package_encode(&parts, &bytes) != VT_OK
                ? vt_cli_bad_input(b->cli,
                                   "%s: the code and its interface exceed the "
                                   "%u bytes of a package",
                                   b->project.dir, VT_CODE_FILE_MAX)
                : vt_cli_check(b->cli, vt_file_replace(path, &bytes, 0666, &err),
                               &err);
-    vt_buf_fini(&bytes);
-    return code;
 }
 
 static int update(struct build *b, enum vt_rebuild rebuild, const char *package)

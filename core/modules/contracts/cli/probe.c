@@ -56,7 +56,7 @@ static vt_status request(struct vt_vm_frame *frame, uint32_t operation,
 static int read_interface(struct vt_cli *cli, const char *name,
                           const struct probe *p, struct vt_buf *interface)
 {
-    struct vt_json *json = NULL;
+    SCOPED_JSON json = NULL;
     const char *place;
     int code = 0;
 
@@ -74,7 +74,6 @@ static int read_interface(struct vt_cli *cli, const char *name,
                            "%s: the code does not describe its interface: %s",
                            name, vt_buf_text(p->output));
     }
-    vt_json_free(json);
     return code;
 }
 
@@ -84,7 +83,7 @@ static int ask_interface(struct vt_cli *cli, const char *name,
 {
     static const struct vt_vm_host host = {
         .size = sizeof host, .finish = finish, .request = request};
-    struct vt_buf output = VT_BUF_INIT(VT_VM_TEXT_MAX + 1);
+    SCOPED_BUF output = VT_BUF_INIT(VT_VM_TEXT_MAX + 1);
     struct probe p = {.frame = {.size = sizeof p.frame,
                                 .kind = VT_CALL_PLAIN,
                                 .flags = VT_VM_READ_ONLY | VT_VM_INTERPRET,
@@ -97,7 +96,6 @@ static int ask_interface(struct vt_cli *cli, const char *name,
                         : vt_cli_failed(cli, "the virtual machine failed: %s",
                                         vt_status_text(status));
 
-    vt_buf_fini(&output);
     return exit_code;
 }
 

@@ -6,10 +6,6 @@
 
 #include "api/codes.h"
 #include "base/alloc.h"
-#include "base/bech32.h"
-#include "base/bytes.h"
-#include "cli/multisig/multisig.h"
-#include "cli/paths.h"
 #include "ledger/rules.h"
 
 #define SIGNERS_MAX 32u
@@ -75,7 +71,7 @@ int vt_remote_interface(struct vt_cli *cli, const struct vt_json *contract,
                         struct vt_interface **out)
 {
     const struct vt_json *json = vt_json_at(contract, "interface");
-    struct vt_buf text = VT_BUF_INIT(VT_INTERFACE_MAX + 1);
+    SCOPED_BUF text = VT_BUF_INIT(VT_INTERFACE_MAX + 1);
     struct vt_err err = VT_ERR_INIT;
     int code = 0;
 
@@ -86,7 +82,6 @@ int vt_remote_interface(struct vt_cli *cli, const struct vt_json *contract,
             code = vt_cli_bad_answer(cli, "contract.get", &err);
         }
     }
-    vt_buf_fini(&text);
     return code;
 }
 
@@ -131,15 +126,8 @@ int vt_remote_unlock(struct vt_target *t, const char *name)
 static int make_outcome(struct vt_cli *cli, const char *code, const char *text,
                         const struct vt_json *run, struct vt_json **out)
 {
-    struct vt_json_maker m;
-
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "code", code);
-    vt_json_put_text(&m, "text", text);
-    if (run != NULL) {
-        vt_json_put(&m, "run", run);
-    }
-    *out = vt_cli_made(cli, &m);
+    *out = vt_cli_object(cli, AS_TEXT("code", code), AS_TEXT("text", text),
+                         AS_JSON(run != NULL ? "run" : NULL, run));
     return *out != NULL ? 0 : cli->exit_code;
 }
 
@@ -148,7 +136,7 @@ int vt_remote_submit(struct vt_target *t, const char *sender,
 {
     struct vt_cli *cli = t->cli;
     struct vt_cli_send step = *send;
-    struct vt_json *answer = NULL;
+    SCOPED_JSON answer = NULL;
     int64_t rpc_code = 0;
     int code = vt_remote_unlock(t, sender);
 
@@ -170,7 +158,6 @@ int vt_remote_submit(struct vt_target *t, const char *sender,
                             NULL, outcome);
         vt_cli_forget_error(cli);
     }
-    vt_json_free(answer);
     return code;
 }
 
@@ -200,7 +187,7 @@ static void begin_call(const struct vt_cli *cli,
 static int query(struct vt_cli *cli, const struct vt_invocation *call,
                  struct vt_json **outcome)
 {
-    struct vt_json *run = NULL;
+    SCOPED_JSON run = NULL;
     struct vt_json_maker m;
     int code;
 
@@ -213,7 +200,6 @@ static int query(struct vt_cli *cli, const struct vt_invocation *call,
         code = make_outcome(cli, vt_tx_code_name(receipt),
                             vt_tx_code_text(receipt), run, outcome);
     }
-    vt_json_free(run);
     return code;
 }
 
@@ -237,7 +223,7 @@ static int transact(struct vt_target *t, const struct vt_invocation *call,
                     struct vt_json **outcome)
 {
     struct vt_cli_send tx = {.kind = VT_TX_INVOKE, .gas = call->gas};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_json *simulation = NULL;
     int code = 0;
 
@@ -251,7 +237,6 @@ static int transact(struct vt_target *t, const struct vt_invocation *call,
         tx.payload = vt_buf_view(&payload);
         code = vt_remote_submit(t, call->sender, &tx, outcome);
     }
-    vt_buf_fini(&payload);
     return code;
 }
 
@@ -267,7 +252,7 @@ static int invoke(struct vt_target *t, const struct vt_invocation *call,
 static int put_stored(struct vt_target *t, const struct vt_type *type,
                       const struct vt_json *item, struct vt_buf *out)
 {
-    struct vt_buf text = VT_BUF_INIT(8 * (size_t)VT_STORAGE_VALUE_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(8 * (size_t)VT_STORAGE_VALUE_MAX);
     struct vt_err err = VT_ERR_INIT;
     vt_status status;
 
@@ -279,7 +264,6 @@ static int put_stored(struct vt_target *t, const struct vt_type *type,
         (void)vt_json_print(vt_json_at(item, "value"), 0, &text);
         status = vt_value_check(t->rules, type, vt_buf_view(&text), out, &err);
     }
-    vt_buf_fini(&text);
     return vt_cli_check(t->cli, status, &err);
 }
 
@@ -287,11 +271,10 @@ static int read_storage(struct vt_target *t, const struct vt_address *contract,
                         const struct vt_declaration *storage,
                         struct vt_view key, struct vt_buf *out)
 {
-    struct vt_json *parts = NULL;
-    struct vt_json *page = NULL;
+    SCOPED_JSON parts = NULL;
+    SCOPED_JSON page = NULL;
     struct vt_err err = VT_ERR_INIT;
     struct vt_json_maker m;
-    int code;
 
     if (vt_json_parse(key, key.len, &parts, &err) != VT_OK) {
         return vt_cli_fail_err(t->cli, &err);
@@ -299,32 +282,25 @@ static int read_storage(struct vt_target *t, const struct vt_address *contract,
     vt_remote_params(t->cli, contract, &m);
     vt_json_put_view(&m, "storage", storage->name);
     vt_json_put(&m, "prefix", parts);
-    code = vt_cli_call(t->cli, "contract.storage", &m, 0, &page);
-    if (code == 0) {
-        code =
-            put_stored(t, storage->result, vt_json_at(page, "items[0]"), out);
-    }
-    vt_json_free(parts);
-    vt_json_free(page);
-    return code;
+    return vt_cli_call(t->cli, "contract.storage", &m, 0, &page) != 0
+               ? t->cli->exit_code
+               : put_stored(t, storage->result, vt_json_at(page, "items[0]"),
+                            out);
 }
 
 static int balance(struct vt_target *t, const struct vt_address *owner,
                    const struct vt_cli_asset *asset, struct vt_amount *out)
 {
-    struct vt_json *answer = NULL;
+    SCOPED_JSON answer = NULL;
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json_maker m;
-    int code;
+    int code = vt_cli_query(t->cli, "balance.get", &answer,
+                            AS_ADDRESS("address", owner),
+                            AS_HASH("asset", &asset->id));
 
-    vt_remote_params(t->cli, owner, &m);
-    vt_json_put_hash(&m, "asset", &asset->id);
-    code = vt_cli_call(t->cli, "balance.get", &m, 0, &answer);
     if (code == 0 && vt_json_get_amount(answer, "amount", asset->decimals, out,
                                         &err) != VT_OK) {
         code = vt_cli_bad_answer(t->cli, "balance.get", &err);
     }
-    vt_json_free(answer);
     return code;
 }
 
@@ -349,11 +325,10 @@ static void close_remote(struct vt_target *t)
 
 static int runs_packages(const struct vt_json *status)
 {
-    const struct vt_json *engines = vt_json_at(status, "contracts.engines");
     int found = 0;
 
-    for (size_t i = 0; i < vt_json_count(engines); i++) {
-        found |= vt_json_bool_or(vt_json_item(engines, i), "packages", 0);
+    VT_JSON_FOR (engine, vt_json_at(status, "contracts.engines")) {
+        found |= vt_json_bool_or(engine, "packages", 0);
     }
     return found;
 }
@@ -365,7 +340,7 @@ int vt_remote_open(struct vt_cli *cli, struct vt_target **out)
         invoke,       send,         read_storage, balance,
         wait,         NULL,         NULL};
     struct remote *r = vt_alloc(sizeof *r);
-    struct vt_json *status = NULL;
+    SCOPED_JSON status = NULL;
     int code;
 
     *out = (struct vt_target *)r;
@@ -391,6 +366,5 @@ int vt_remote_open(struct vt_cli *cli, struct vt_target **out)
     r->token.decimals = (uint32_t)vt_json_u64_or(status, "token.decimals", 0);
     r->token.decimals = r->token.decimals > 18 ? 18 : r->token.decimals;
     memcpy(r->token.symbol, r->rules.token_name, sizeof r->token.symbol);
-    vt_json_free(status);
     return code;
 }

@@ -40,8 +40,6 @@
     STRING("bytecode", "NAME",                                                 \
            "bytecode format, if the chain has several draft VMs; see "         \
            "`contracts` in `chain status --json`")
-#define AS_GOVERNOR                                                            \
-    FLAG("as_governor", "approve as one of the chain's governors")
 #define TAKES_INPUT (VT_CLI_NEEDS_NODE | VT_CLI_SIGNED_ARGS)
 
 const struct vt_cli_command vt_cli_contract_commands[] = {
@@ -102,7 +100,7 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
      .args = {FILE_ARG("FILE", "a contract's folder or package")},
      .options = {CHAIN, SIGNER, KEYS, PASSWORD_FILE, TIMEOUT, PLUGINS},
      .example = "vtchain contract upload counter --chain gold --key alice",
-     .run = vt_cmd_contract_upload,
+     .run = vt_cmd_package_upload,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "contract call",
      .summary = "call a contract in a transaction",
@@ -193,44 +191,4 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
                 " counter --chain gold --key alice",
      .run = vt_cmd_contract_upgrade,
      .flags = TAKES_INPUT},
-    {.path = "contract pause",
-     .summary = "stop all calls to a contract",
-     .details = "Queries still work. The owner's pause applies at once, and "
-                "the governors' when enough of them have approved it.",
-     .args = {CONTRACT},
-     .options = {SENDING, AS_GOVERNOR},
-     .example =
-         "vtchain contract pause " EXAMPLE_CONTRACT " --chain gold --key alice",
-     .run = vt_cmd_contract_pause,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "contract resume",
-     .summary = "allow calls to a paused contract again",
-     .details = "Only the governors can end their own pause.",
-     .args = {CONTRACT},
-     .options = {SENDING, AS_GOVERNOR},
-     .example = "vtchain contract resume " EXAMPLE_CONTRACT
-                " --chain gold --key alice",
-     .run = vt_cmd_contract_resume,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "contract retire",
-     .summary = "permanently end a contract and delete its storage",
-     .details = "The owner receives the contract's native assets. Repeat the "
-                "command with --asset for each other asset.",
-     .args = {CONTRACT},
-     .options = {SENDING, STRING("asset", "ASSET",
-                                 "another asset to collect: ISSUER/SYMBOL or "
-                                 "an id")},
-     .example = "vtchain contract retire " EXAMPLE_CONTRACT
-                " --chain gold --key alice",
-     .run = vt_cmd_contract_retire,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "contract seal",
-     .alias = "contract make-immutable",
-     .summary = "permanently disable upgrades of a contract",
-     .args = {CONTRACT},
-     .options = {SENDING},
-     .example = "vtchain contract make-immutable " EXAMPLE_CONTRACT
-                " --chain gold --key alice",
-     .run = vt_cmd_contract_seal,
-     .flags = VT_CLI_NEEDS_NODE},
     {0}};

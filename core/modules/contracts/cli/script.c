@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "base/text.h"
+#include "cli/scoped.h"
 #include "json/json.h"
 
 #include <string.h>
@@ -142,17 +143,15 @@ static vt_status split(struct line *l, struct vt_view text)
 /* One JSON string stands for its content, and anything else for itself. */
 static const char *keep_excerpt(struct line *l, size_t first)
 {
-    struct vt_buf list = VT_BUF_INIT(VT_SCRIPT_MAX + 3);
+    SCOPED_BUF list = VT_BUF_INIT(VT_SCRIPT_MAX + 3);
     const char *text = keep(l, rest_of(l, first));
-    struct vt_json *json = NULL;
+    SCOPED_JSON json = NULL;
 
     if (text[0] == '"' && vt_buf_printf(&list, "[%s]", text) == VT_OK &&
         vt_json_parse(vt_buf_view(&list), list.len, &json, NULL) == VT_OK) {
         text = keep(
             l, vt_view_str(vt_json_text_or(vt_json_item(json, 0), "", text)));
     }
-    vt_json_free(json);
-    vt_buf_fini(&list);
     return text;
 }
 

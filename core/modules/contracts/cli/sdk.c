@@ -181,7 +181,7 @@ static void list_entry(void *ctx, const char *name)
 int vt_project_fingerprint(const struct vt_project *project, const char *root,
                            struct vt_hash *out)
 {
-    struct vt_buf list = VT_BUF_INIT(16u << 20);
+    SCOPED_BUF list = VT_BUF_INIT(16u << 20);
     struct walk sources = {project->dir, 0, &list};
     struct walk sdks = {root, 1, &list};
     const int is_known =
@@ -190,7 +190,6 @@ int vt_project_fingerprint(const struct vt_project *project, const char *root,
         list.failed == VT_OK;
 
     vt_hash_plain(list.data, list.len, out);
-    vt_buf_fini(&list);
     return is_known;
 }
 
@@ -275,7 +274,7 @@ static int judge(struct vt_cli *cli, const struct vt_project *project,
                  int status, const char *output)
 {
     const int code = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
-    struct vt_buf summary = VT_BUF_INIT(2 * (size_t)OUTPUT_MAX);
+    SCOPED_BUF summary = VT_BUF_INIT(2 * (size_t)OUTPUT_MAX);
     const char *said;
 
     show_output(cli, output, code != 0, &summary);
@@ -295,7 +294,6 @@ static int judge(struct vt_cli *cli, const struct vt_project *project,
     } else {
         vt_cli_forget_error(cli);
     }
-    vt_buf_fini(&summary);
     return code == 0 ? 0 : cli->exit_code;
 }
 
@@ -319,7 +317,7 @@ static void offer_runtimes(const char *language)
 int vt_project_compile(struct vt_cli *cli, const struct vt_project *project,
                        const char *root, const char *out_dir)
 {
-    struct vt_buf output = VT_BUF_INIT(OUTPUT_MAX + 1);
+    SCOPED_BUF output = VT_BUF_INIT(OUTPUT_MAX + 1);
     char program[PATH_MAX + 32];
     char source[PATH_MAX];
     char target[PATH_MAX];
@@ -335,11 +333,9 @@ int vt_project_compile(struct vt_cli *cli, const struct vt_project *project,
                    project->language);
     offer_runtimes(project->language);
     code = run_program(argv, &output, &status);
-    code = code == 0 ? judge(cli, project, status, vt_buf_text(&output))
+    return code == 0 ? judge(cli, project, status, vt_buf_text(&output))
                      : vt_cli_fail(cli, VT_EXIT_FAILED, "no_sdk",
                                    "%s cannot be run: %s; install the SDK for "
                                    "%s",
                                    program, strerror(code), project->language);
-    vt_buf_fini(&output);
-    return code;
 }

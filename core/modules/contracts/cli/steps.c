@@ -8,8 +8,6 @@
 #include "base/bytes.h"
 #include "base/typed.h"
 
-#include <stdlib.h>
-
 static void forget_outcomes(struct vt_tester *t)
 {
     vt_json_free(t->last_tx);
@@ -166,7 +164,7 @@ static int invoke(struct vt_tester *t, const struct vt_step *step,
         vt_declaration_find(&interface->methods, vt_view_str(name));
     const size_t first = payload.act == VT_INVOKE_CALL ? 2 : 1;
     struct vt_invocation call = {.sender = sender_of(step), .payload = payload};
-    struct vt_buf input = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF input = VT_BUF_INIT(VT_TX_MAX);
     struct vt_json *outcome = NULL;
     int code;
 
@@ -188,7 +186,6 @@ static int invoke(struct vt_tester *t, const struct vt_step *step,
                ? t->target->ops->invoke(t->target, &call, &outcome)
                : vt_cli_bad_input(t->target->cli, "the arguments do not fit "
                                                   "into a transaction");
-    vt_buf_fini(&input);
     return conclude(t, step, code, method, outcome);
 }
 
@@ -328,7 +325,7 @@ static int let_time_pass(struct vt_tester *t, const struct vt_step *step)
 
 static int grant(struct vt_tester *t, const struct vt_step *step)
 {
-    struct vt_buf roles = VT_BUF_INIT(VT_TEST_TEXT_MAX);
+    SCOPED_BUF roles = VT_BUF_INIT(VT_TEST_TEXT_MAX);
     struct vt_json *outcome = NULL;
     struct vt_address account;
     int code;
@@ -345,7 +342,6 @@ static int grant(struct vt_tester *t, const struct vt_step *step)
         code = t->target->ops->grant(t->target, &account, vt_buf_view(&roles),
                                      &outcome);
     }
-    vt_buf_fini(&roles);
     return conclude(t, step, code, NULL, outcome);
 }
 

@@ -24,41 +24,33 @@ struct upload {
 
 int vt_remote_has_file(struct vt_target *t, const struct vt_hash *id, int *out)
 {
-    struct vt_json *answer = NULL;
-    struct vt_json_maker m;
-    int code;
+    SCOPED_JSON file = NULL;
+    const int code =
+        vt_cli_look_up(t->cli, "contracts.file", &file, AS_HASH("id", id));
 
-    vt_cli_chain_params(t->cli, &m);
-    vt_json_put_hash(&m, "id", id);
-    code = vt_cli_call(t->cli, "contracts.file", &m, 0, &answer);
-    *out = !vt_json_is_null(vt_json_at(answer, "value"));
-    vt_json_free(answer);
+    *out = file != NULL;
     return code;
 }
 
 static int ask_offset(const struct upload *u, uint32_t *out)
 {
     struct vt_cli *cli = u->target->cli;
-    struct vt_json *answer = NULL;
+    SCOPED_JSON begun = NULL;
     struct vt_address sender;
-    struct vt_json_maker m;
     uint64_t received;
-    int code = vt_remote_address(u->target, u->sender, &sender);
 
-    if (code == 0) {
-        vt_cli_chain_params(cli, &m);
-        vt_describe_address(&(struct vt_describe){.json = &m}, "sender",
-                            sender);
-        vt_json_put_hash(&m, "id", &u->id);
-        code = vt_cli_call(cli, "contracts.upload", &m, 0, &answer);
+    if (vt_remote_address(u->target, u->sender, &sender) != 0 ||
+        vt_cli_look_up(cli, "contracts.upload", &begun,
+                       AS_ADDRESS("sender", &sender),
+                       AS_HASH("id", &u->id)) != 0) {
+        return cli->exit_code;
     }
-    received = vt_json_u64_or(answer, "value.received", 0);
+    received = vt_json_u64_or(begun, "received", 0);
     *out = received < u->bytes.len &&
-                   vt_json_u64_or(answer, "value.size", 0) == u->bytes.len
+                   vt_json_u64_or(begun, "size", 0) == u->bytes.len
                ? (uint32_t)received
                : 0;
-    vt_json_free(answer);
-    return code;
+    return 0;
 }
 
 /* A piece has to fit the chain's transactions, and well into its blocks. */
@@ -111,7 +103,7 @@ static int send_pieces(const struct upload *u, struct vt_json **outcome)
 {
     struct vt_cli *cli = u->target->cli;
     struct vt_tx_upload piece = {.file = u->id, .size = (uint32_t)u->bytes.len};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_progress progress;
     size_t most = 0;
     int code = 0;
@@ -139,7 +131,6 @@ static int send_pieces(const struct upload *u, struct vt_json **outcome)
         vt_progress_update(&progress, piece.offset);
     }
     vt_progress_end(&progress);
-    vt_buf_fini(&payload);
     return code;
 }
 
@@ -159,8 +150,9 @@ static int upload_file(const struct upload *u)
         code = send_pieces(u, &outcome);
         is_stored = vt_outcome_is_done(outcome);
         if (code == 0 && !is_stored &&
-            (i == ATTEMPTS || strcmp(vt_json_text_or(outcome, "code", ""),
-                                     vt_tx_code_name(VT_TX_BAD_PIECE)) != 0)) {
+            (i == ATTEMPTS ||
+             !vt_json_text_is(outcome, "code",
+                              vt_tx_code_name(VT_TX_BAD_PIECE)))) {
             code = vt_cli_fail(cli, VT_EXIT_FAILED,
                                vt_json_text_or(outcome, "code", "failed"),
                                "the upload of the %s failed: %s; running the "

@@ -120,7 +120,6 @@ static vt_status start(struct vt_cli_adapter *a, const struct vt_hash *chain_id,
 int vt_cli_adapter_open(struct vt_cli *cli, struct vt_cli_adapter *out)
 {
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json *status = NULL;
     struct vt_secret *seed = NULL;
     struct vt_hash chain_id;
     int has_failed;
@@ -128,9 +127,7 @@ int vt_cli_adapter_open(struct vt_cli *cli, struct vt_cli_adapter *out)
     *out = (struct vt_cli_adapter){.public_key = VT_BUF_INIT(VT_AD_KEY_MAX)};
     has_failed =
         vt_cli_network(cli, vt_cli_arg(cli, 0), 0, &out->network) != 0 ||
-        vt_cli_chain_status(cli, vt_cli_chain(cli), &status) != 0 ||
-        vt_cli_check(cli, vt_json_get_hash(status, "chain_id", &chain_id, &err),
-                     &err) != 0 ||
+        vt_cli_chain_id(cli, vt_cli_chain(cli), &chain_id) != 0 ||
         vt_cli_registry(cli, &out->registry) != 0 ||
         vt_cli_check(cli, load(out, vt_cli_text(cli, "ini"), &err), &err) !=
             0 ||
@@ -138,7 +135,6 @@ int vt_cli_adapter_open(struct vt_cli *cli, struct vt_cli_adapter *out)
                                   &seed) != 0 ||
         vt_cli_check(cli, start(out, &chain_id, seed, &err), &err) != 0;
     vt_secret_free(seed);
-    vt_json_free(status);
     return has_failed ? cli->exit_code : 0;
 }
 

@@ -6,8 +6,6 @@
 #include "base/bytes.h"
 #include "modules/custody/cli/operator.h"
 
-#include <inttypes.h>
-
 #define LOST_COINS_NAMED 10u
 
 static struct vt_amount excess(struct vt_amount a, struct vt_amount b)
@@ -74,17 +72,13 @@ static void name_loss(struct vt_operator *op, struct vt_ad_audit audit,
 static int read_coins(struct vt_operator *op, const struct vt_hash *asset,
                       uint64_t vault, struct vt_tab *out)
 {
-    struct vt_json *coins = NULL;
-    struct vt_json_maker m;
+    SCOPED_JSON coins = NULL;
     int is_read;
 
-    vt_cli_chain_params(op->cli, &m);
-    vt_json_put_hash(&m, "asset", asset);
-    vt_json_put_u64(&m, "vault", vault);
     is_read = vt_operator_check_node(
-        op, vt_cli_scan_all(op->cli, "custody.coins", &m, &coins));
+        op, vt_cli_scan(op->cli, "custody.coins", &coins,
+                        AS_HASH("asset", asset), AS_NUMBER("vault", vault)));
     *out = vt_snapshot_coins(&op->now, coins);
-    vt_json_free(coins);
     return is_read && !op->now.is_malformed;
 }
 
@@ -94,20 +88,18 @@ static int read_taken(struct vt_operator *op, const struct vt_hash *asset,
                       const struct vt_json *before, struct vt_amount *out)
 {
     const uint32_t decimals = (uint32_t)vt_json_u64_or(before, "decimals", 0);
-    struct vt_json *all = NULL;
-    const int is_read = vt_operator_check_node(
-        op, vt_cli_asset_scan(op->cli, "custody.funds", asset, &all));
+    SCOPED_JSON all = NULL;
+    const int is_read =
+        vt_operator_check_node(op, vt_cli_scan(op->cli, "custody.funds", &all,
+                                               AS_HASH("asset", asset)));
 
-    for (size_t i = 0; i < vt_json_count(all); i++) {
-        const struct vt_json *after = vt_json_item(all, i);
-
+    VT_JSON_FOR (after, all) {
         if (vt_json_u64_or(after, "vault", 0) ==
             vt_json_u64_or(before, "vault", 0)) {
             *out = excess(vt_json_amount_or_zero(after, "taken", decimals),
                           vt_json_amount_or_zero(before, "taken", decimals));
         }
     }
-    vt_json_free(all);
     return is_read;
 }
 
@@ -153,19 +145,19 @@ void vt_operator_audit(struct vt_operator *op, const struct vt_json *asset)
         vt_operator_own(op, vt_json_at(asset, "audits"));
     struct vt_tx_report_audit p = {
         .asset = vt_snapshot_hash(&op->now, asset, "asset")};
-    struct vt_json *funds = NULL;
+    SCOPED_JSON funds = NULL;
     int is_counted;
 
     if (last != NULL &&
         op->time_ms < vt_json_u64_or(last, "time_ms", 0) + op->audit_every_ms) {
         return;
     }
-    is_counted = vt_operator_check_node(
-        op, vt_cli_asset_scan(op->cli, "custody.funds", &p.asset, &funds));
+    is_counted =
+        vt_operator_check_node(op, vt_cli_scan(op->cli, "custody.funds", &funds,
+                                               AS_HASH("asset", &p.asset)));
     for (size_t i = 0; is_counted && i < vt_json_count(funds); i++) {
         is_counted = audit_vault(op, asset, vt_json_item(funds, i), &p);
     }
-    vt_json_free(funds);
     if (is_counted) {
         (void)vt_operator_send(
             op, VT_TX_REPORT_AUDIT, &p, "reported that the reserves of %s %s",

@@ -3,6 +3,7 @@
  * cmd_funds.c - deposits and withdrawals, for the owner of an account.
  */
 #include "base/bytes.h"
+#include "cli/send.h"
 #include "modules/custody/cli/lookup.h"
 #include "net/loop.h"
 
@@ -11,18 +12,10 @@
 #define POLL_MS 250u
 
 /* Sends one step of a command without printing its outcome. */
-static int send_quietly(struct vt_cli *cli, uint16_t kind,
-                        struct vt_buf *payload)
+static int send_quietly(struct vt_cli *cli, uint16_t kind, const void *record)
 {
-    const struct vt_cli_send send = {.chain = vt_cli_chain(cli),
-                                     .kind = kind,
-                                     .payload = vt_buf_view(payload),
-                                     .is_step = 1};
-    const int code = payload->failed == VT_OK ? vt_cli_tx_send_as(cli, &send)
-                                              : vt_cli_no_memory(cli);
-
-    vt_buf_fini(payload);
-    return code;
+    return vt_cli_send_as(cli, (struct vt_cli_send){.kind = kind, .is_step = 1},
+                          record);
 }
 
 /* Whether the command only prepares its transaction, or does not wait for it.
@@ -40,19 +33,16 @@ static int has_no_outcome(const struct vt_cli *cli)
 static int ask_address(struct vt_cli *cli, const struct vt_tx_deposit_open *p,
                        const struct vt_json *network, struct vt_json **out)
 {
-    struct vt_json_maker m;
-    int code;
+    SCOPED_JSON slot = NULL;
+    const int code = vt_cli_look_up(cli, "custody.address", &slot,
+                                    AS_NUMBER("network", p->network),
+                                    AS_ADDRESS("account", &p->account));
 
     vt_json_free(*out);
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_u64(&m, "network", p->network);
-    vt_json_put_address(&m, "account", &p->account);
-    code = vt_cli_look_up(cli, "custody.address", &m, out);
-    if (vt_json_u64_or(*out, "vault", 0) <
-        vt_json_u64_or(network, "vault", 1)) {
-        vt_json_free(*out);
-        *out = NULL;
-    }
+    *out =
+        vt_json_u64_or(slot, "vault", 0) < vt_json_u64_or(network, "vault", 1)
+            ? NULL
+            : vt_json_hold(slot);
     return code;
 }
 
@@ -101,8 +91,7 @@ static int show_address(struct vt_cli *cli, const struct vt_json *asset,
     if (memo[0] != '\0') {
         vt_json_put_text(&m, "memo", memo);
         vt_cli_note(cli, "a plain transfer is not credited: %s",
-                    strcmp(vt_json_text_or(network, "ledger.adapter", ""),
-                           "ethereum") != 0
+                    !vt_json_text_is(network, "ledger.adapter", "ethereum")
                         ? "the payment must quote the memo"
                     : token[0] == '\0'
                         ? "call deposit(uint32 MEMO) of this contract"
@@ -116,59 +105,42 @@ static int show_address(struct vt_cli *cli, const struct vt_json *asset,
 static int open_slot(struct vt_cli *cli, const struct vt_json *asset,
                      const struct vt_json *network)
 {
+    const char *who =
+        vt_cli_text(cli, vt_cli_given(cli, "for") ? "for" : "key");
     struct vt_tx_deposit_open p = {
         .network = (uint32_t)vt_json_u64_or(network, "number", 0)};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_json *address = NULL;
-    int code = vt_cli_key_or_address(
-        cli, vt_cli_text(cli, vt_cli_given(cli, "for") ? "for" : "key"),
-        &p.account);
+    SCOPED_JSON address = NULL;
 
-    if (code == 0 && has_no_outcome(cli)) {
-        return vt_cli_tx_send_encoded(cli, VT_TX_DEPOSIT_OPEN,
-                                      vt_tx_deposit_open_encode(&p, &payload),
-                                      &payload);
+    if (vt_cli_key_or_address(cli, who, &p.account) != 0) {
+        return cli->exit_code;
     }
-    code = code != 0 ? code : ask_address(cli, &p, network, &address);
-    if (code == 0 && address == NULL) {
-        (void)vt_tx_deposit_open_encode(&p, &payload);
-        code = send_quietly(cli, VT_TX_DEPOSIT_OPEN, &payload);
+    if (has_no_outcome(cli)) {
+        return vt_cli_send(cli, VT_TX_DEPOSIT_OPEN, &p);
     }
-    code = code != 0 ? code : await_address(cli, &p, network, &address);
-    code = code != 0 ? code : show_address(cli, asset, network, address);
-    vt_json_free(address);
-    return code;
-}
-
-/* The caller frees both answers. */
-static int read_asset(struct vt_cli *cli, const char *name,
-                      struct vt_cli_asset *id, struct vt_json **asset,
-                      struct vt_json **network)
-{
-    const int code = vt_cli_outside_asset(cli, name, id, asset);
-
-    return code != 0
-               ? code
-               : vt_cli_network(cli, NULL,
-                                vt_json_u64_or(*asset, "terms.network", 0),
-                                network);
+    if (ask_address(cli, &p, network, &address) != 0 ||
+        (address == NULL && send_quietly(cli, VT_TX_DEPOSIT_OPEN, &p) != 0) ||
+        await_address(cli, &p, network, &address) != 0) {
+        return cli->exit_code;
+    }
+    return show_address(cli, asset, network, address);
 }
 
 static int cmd_deposit(struct vt_cli *cli)
 {
-    struct vt_json *asset = NULL;
-    struct vt_json *network = NULL;
+    SCOPED_JSON asset = NULL;
+    SCOPED_JSON network = NULL;
     struct vt_cli_asset id;
-    int code = read_asset(cli, vt_cli_arg(cli, 0), &id, &asset, &network);
 
-    if (code == 0 && strcmp(vt_json_text_or(asset, "paused", ""), "no") != 0) {
+    if (vt_cli_outside_asset(cli, vt_cli_arg(cli, 0), &id, &asset) != 0 ||
+        vt_cli_network(cli, NULL, vt_json_u64_or(asset, "terms.network", 0),
+                       &network) != 0) {
+        return cli->exit_code;
+    }
+    if (!vt_json_text_is(asset, "paused", "no")) {
         vt_cli_note(cli, "%s is paused, so a deposit is credited later",
                     id.symbol);
     }
-    code = code != 0 ? code : open_slot(cli, asset, network);
-    vt_json_free(asset);
-    vt_json_free(network);
-    return code;
+    return open_slot(cli, asset, network);
 }
 
 /* ---- withdrawals --------------------------------------------------------- */
@@ -176,29 +148,16 @@ static int cmd_deposit(struct vt_cli *cli)
 static int ask_payout(struct vt_cli *cli, const struct vt_address *owner,
                       uint64_t number, struct vt_json **out)
 {
-    struct vt_json_maker m;
-    int code;
+    int code =
+        vt_cli_look_up(cli, "custody.payout", out, AS_ADDRESS("owner", owner),
+                       AS_NUMBER("number", number));
 
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_address(&m, "owner", owner);
-    vt_json_put_u64(&m, "number", number);
-    code = vt_cli_look_up(cli, "custody.payout", &m, out);
     return code != 0 || *out != NULL
                ? code
                : vt_cli_bad_input(cli,
                                   "this account has no withdrawal %" PRIu64
                                   "; see `vtchain settlement history`",
                                   number);
-}
-
-static int ask_own(struct vt_cli *cli, const char *method, const char *key,
-                   const struct vt_address *account, struct vt_json **out)
-{
-    struct vt_json_maker m;
-
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_address(&m, key, account);
-    return vt_cli_scan_all(cli, method, &m, out);
 }
 
 /* Replaces *payout until it has ended. */
@@ -245,20 +204,19 @@ static int show_withdrawal(struct vt_cli *cli, const char *destination)
                                               {"fee paid", "fee", 0},
                                               {"transaction", "reference", 0}};
     struct vt_json *payout = NULL;
-    struct vt_json *all = NULL;
+    SCOPED_JSON all = NULL;
     struct vt_address owner;
     int is_unpaid;
     int code = vt_cli_key_or_address(cli, vt_cli_text(cli, "key"), &owner);
 
     code = code != 0 ? code
-                     : ask_own(cli, "custody.payouts", "owner", &owner, &all);
+                     : vt_cli_scan(cli, "custody.payouts", &all,
+                                   AS_ADDRESS("owner", &owner));
     for (size_t i = vt_json_count(all); i-- > 0 && payout == NULL;) {
-        if (strcmp(vt_json_text_or(vt_json_item(all, i), "to", ""),
-                   destination) == 0) {
+        if (vt_json_text_is(vt_json_item(all, i), "to", destination)) {
             payout = vt_json_hold(vt_json_item(all, i));
         }
     }
-    vt_json_free(all);
     if (code == 0 && vt_cli_flag(cli, "follow")) {
         code = follow(cli, &owner, &payout);
     }
@@ -269,60 +227,41 @@ static int show_withdrawal(struct vt_cli *cli, const char *destination)
                              "does not show it; do not repeat it, see "
                              "`vtchain settlement history`");
     }
-    is_unpaid = vt_cli_flag(cli, "follow") &&
-                strcmp(vt_json_text_or(payout, "state", ""), "paid") != 0;
+    is_unpaid =
+        vt_cli_flag(cli, "follow") && !vt_json_text_is(payout, "state", "paid");
     code = vt_cli_show_fields(cli, payout, VT_COLUMNS(fields));
     return code == 0 && is_unpaid ? VT_EXIT_FAILED : code;
 }
 
-static int read_withdrawal(struct vt_cli *cli, struct vt_tx_withdraw *p)
-{
-    const char *to = vt_cli_arg(cli, 2);
-    struct vt_json *entry = NULL;
-    struct vt_cli_asset asset;
-    int code = vt_cli_outside_asset(cli, vt_cli_arg(cli, 1), &asset, &entry);
-
-    if (code == 0) {
-        p->asset = asset.id;
-        p->fee_max = vt_json_amount_or_zero(entry, "terms.withdrawal_fee",
-                                            asset.decimals);
-        code = vt_cli_amount(cli, vt_cli_arg(cli, 0), &asset, &p->amount);
-    }
-    if (code == 0 && vt_cli_given(cli, "max_fee")) {
-        code =
-            vt_cli_amount_option(cli, "max_fee", asset.decimals, &p->fee_max);
-    }
-    if (code == 0 && (!vt_trim_copy(to, to + strlen(to), p->destination,
-                                    sizeof p->destination) ||
-                      !vt_outside_text_is_good(vt_view_str(p->destination)))) {
-        code = vt_cli_bad_input(cli, "address '%.130s': %s", to,
-                                vt_tx_code_text(VT_TX_BAD_DESTINATION));
-    }
-    vt_json_free(entry);
-    return code;
-}
-
 static int cmd_withdraw(struct vt_cli *cli)
 {
+    const char *to = vt_cli_arg(cli, 2);
     struct vt_tx_withdraw p = {.destination = ""};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    vt_status encoded;
+    SCOPED_JSON entry = NULL;
+    struct vt_cli_asset asset;
 
-    if (read_withdrawal(cli, &p) != 0) {
+    if (vt_cli_outside_asset(cli, vt_cli_arg(cli, 1), &asset, &entry) != 0 ||
+        vt_cli_amount(cli, vt_cli_arg(cli, 0), &asset, &p.amount) != 0 ||
+        vt_cli_fee_limit(cli, &asset, entry, &p.fee_max) != 0) {
         return cli->exit_code;
     }
-    encoded = vt_tx_withdraw_encode(&p, &payload);
-    if (has_no_outcome(cli)) {
-        return vt_cli_tx_send_encoded(cli, VT_TX_WITHDRAW, encoded, &payload);
+    if (!vt_trim_copy(to, to + strlen(to), p.destination,
+                      sizeof p.destination) ||
+        !vt_outside_text_is_good(vt_view_str(p.destination))) {
+        return vt_cli_bad_input(cli, "address '%.130s': %s", to,
+                                vt_tx_code_text(VT_TX_BAD_DESTINATION));
     }
-    return send_quietly(cli, VT_TX_WITHDRAW, &payload) != 0
+    p.asset = asset.id;
+    if (has_no_outcome(cli)) {
+        return vt_cli_send(cli, VT_TX_WITHDRAW, &p);
+    }
+    return send_quietly(cli, VT_TX_WITHDRAW, &p) != 0
                ? cli->exit_code
                : show_withdrawal(cli, p.destination);
 }
 
 static int cmd_cancel(struct vt_cli *cli)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_withdraw_cancel p;
 
     if (vt_cli_number(cli, "withdrawal", vt_cli_arg(cli, 0), UINT64_MAX,
@@ -332,15 +271,12 @@ static int cmd_cancel(struct vt_cli *cli)
             &p.owner) != 0) {
         return cli->exit_code;
     }
-    return vt_cli_tx_send_encoded(cli, VT_TX_WITHDRAW_CANCEL,
-                                  vt_tx_withdraw_cancel_encode(&p, &payload),
-                                  &payload);
+    return vt_cli_send(cli, VT_TX_WITHDRAW_CANCEL, &p);
 }
 
 static int cmd_raise(struct vt_cli *cli)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_json *payout = NULL;
+    SCOPED_JSON payout = NULL;
     struct vt_tx_withdraw_raise p;
     struct vt_address owner;
     const int has_failed =
@@ -351,12 +287,8 @@ static int cmd_raise(struct vt_cli *cli)
         vt_cli_asset_amount(cli, vt_json_text_or(payout, "asset", ""),
                             vt_cli_arg(cli, 1), &p.asset, &p.fee_max) != 0;
 
-    vt_json_free(payout);
-    return has_failed
-               ? cli->exit_code
-               : vt_cli_tx_send_encoded(
-                     cli, VT_TX_WITHDRAW_RAISE,
-                     vt_tx_withdraw_raise_encode(&p, &payload), &payload);
+    return has_failed ? cli->exit_code
+                      : vt_cli_send(cli, VT_TX_WITHDRAW_RAISE, &p);
 }
 
 /* ---- history ------------------------------------------------------------- */
@@ -383,22 +315,21 @@ static void print_history(const struct vt_json *answer)
 
 static int cmd_history(struct vt_cli *cli)
 {
-    struct vt_json *deposits = NULL;
-    struct vt_json *payouts = NULL;
+    SCOPED_JSON deposits = NULL;
+    SCOPED_JSON payouts = NULL;
     struct vt_address account;
-    struct vt_json_maker m;
 
-    if (vt_cli_key_or_address(cli, vt_cli_arg(cli, 0), &account) == 0 &&
-        ask_own(cli, "custody.deposits", "account", &account, &deposits) == 0 &&
-        ask_own(cli, "custody.payouts", "owner", &account, &payouts) == 0) {
-        vt_json_begin(&m);
-        vt_json_put(&m, "deposits", deposits);
-        vt_json_put(&m, "withdrawals", payouts);
-        (void)vt_cli_show(cli, vt_cli_made(cli, &m), print_history);
+    if (vt_cli_key_or_address(cli, vt_cli_arg(cli, 0), &account) != 0 ||
+        vt_cli_scan(cli, "custody.deposits", &deposits,
+                    AS_ADDRESS("account", &account)) != 0 ||
+        vt_cli_scan(cli, "custody.payouts", &payouts,
+                    AS_ADDRESS("owner", &account)) != 0) {
+        return cli->exit_code;
     }
-    vt_json_free(deposits);
-    vt_json_free(payouts);
-    return cli->exit_code;
+    return vt_cli_show(cli,
+                       vt_cli_object(cli, AS_JSON("deposits", deposits),
+                                     AS_JSON("withdrawals", payouts)),
+                       print_history);
 }
 
 #define NUMBER_ARG ARG("NUMBER", "number of the withdrawal")
@@ -421,7 +352,9 @@ const struct vt_cli_command vt_cli_custody_commands[] = {
      .details = "The recipient gets the amount. The fee comes on top of it.",
      .args = {ARG("AMOUNT", "in whole units"), OUTSIDE_ASSET_ARG,
               ARG("ADDRESS", "the recipient on the outside ledger")},
-     .options = {MAX_FEE,
+     .options = {STRING("max_fee", "AMOUNT",
+                        "most that the outside fee may be; the asset's "
+                        "withdrawal fee by default"),
                  FLAG("follow", "wait for its end, and exit with 1 unless it "
                                 "is paid"),
                  ACTION_OPTIONS, TX_OPTIONS},

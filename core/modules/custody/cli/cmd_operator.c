@@ -39,7 +39,7 @@ static int deploy(struct vt_cli *cli, const struct vt_cli_adapter *adapter,
         .size = VT_UPTO(struct vt_ad_vault, locator),
         .threshold = terms->threshold,
         .keys = {keys, terms->operator_count, sizeof *keys}};
-    struct vt_buf locator = VT_BUF_INIT(VT_AD_ID_MAX);
+    SCOPED_BUF locator = VT_BUF_INIT(VT_AD_ID_MAX);
     struct vt_err err = VT_ERR_INIT;
     char text[2 * VT_AD_ID_MAX + 1];
     struct vt_sink sink;
@@ -59,7 +59,6 @@ static int deploy(struct vt_cli *cli, const struct vt_cli_adapter *adapter,
         status = adapter->table->deploy(adapter->instance, &vault, &sink, &err);
     }
     vt_hex_encode(locator.data, locator.len, text);
-    vt_buf_fini(&locator);
     return status == VT_OK ? vt_cli_show_text(cli, "locator", text)
                            : vt_cli_fail_err(cli, &err);
 }

@@ -3,6 +3,7 @@
  * cmd_setup.c - the governors' commands for networks, vaults and assets.
  */
 #include "base/bytes.h"
+#include "cli/send.h"
 #include "modules/custody/cli/vault_args.h"
 #include "wire/names.h"
 
@@ -93,7 +94,6 @@ static int cmd_network(struct vt_cli *cli)
                                       .from_block =
                                           vt_cli_u64(cli, "from_block")};
     const struct vt_outside_network *n = &p.network;
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     uint8_t versions[4];
 
     if (read_network(cli, versions, &p.network) != 0) {
@@ -106,26 +106,22 @@ static int cmd_network(struct vt_cli *cli)
                  "network` lists; name one with --like, or give --adapter, "
                  "--identity, --model and --depth");
     }
-    return vt_cli_tx_send_encoded(cli, VT_TX_CUSTODY_NETWORK,
-                                  vt_tx_custody_network_encode(&p, &payload),
-                                  &payload);
+    return vt_cli_send(cli, VT_TX_CUSTODY_NETWORK, &p);
 }
 
 static int read_network_number(struct vt_cli *cli, const char *name,
                                uint32_t *out)
 {
-    struct vt_json *network = NULL;
+    SCOPED_JSON network = NULL;
     const int code = vt_cli_network(cli, name, 0, &network);
 
     *out = (uint32_t)vt_json_u64_or(network, "number", 0);
-    vt_json_free(network);
     return code;
 }
 
 static int cmd_vault(struct vt_cli *cli)
 {
     const char *hex = vt_cli_text(cli, "locator");
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     uint8_t locator[VT_OUTSIDE_ID_MAX];
     struct vt_cli_vault_args args;
 
@@ -139,9 +135,7 @@ static int cmd_vault(struct vt_cli *cli)
         return vt_cli_bad_input(cli, "--locator: give what `vtchain settlement "
                                      "deploy` printed");
     }
-    return vt_cli_tx_send_encoded(
-        cli, VT_TX_CUSTODY_VAULT,
-        vt_tx_custody_vault_encode(&args.terms, &payload), &payload);
+    return vt_cli_send(cli, VT_TX_CUSTODY_VAULT, &args.terms);
 }
 
 static int cmd_asset(struct vt_cli *cli)
@@ -149,7 +143,6 @@ static int cmd_asset(struct vt_cli *cli)
     struct vt_tx_custody_asset p = {.symbol = vt_view_str(vt_cli_arg(cli, 0)),
                                     .decimals =
                                         (uint8_t)vt_cli_u64(cli, "decimals")};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
 
     if (!vt_symbol_is_good(p.symbol)) {
         return vt_cli_bad_input(cli,
@@ -175,9 +168,7 @@ static int cmd_asset(struct vt_cli *cli)
             *c = (char)tolower((unsigned char)*c);
         }
     }
-    return vt_cli_tx_send_encoded(cli, VT_TX_CUSTODY_ASSET,
-                                  vt_tx_custody_asset_encode(&p, &payload),
-                                  &payload);
+    return vt_cli_send(cli, VT_TX_CUSTODY_ASSET, &p);
 }
 
 #define MOTION "It applies once enough governors have sent the same. "

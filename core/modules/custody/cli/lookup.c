@@ -7,85 +7,41 @@
 #include "base/typed.h"
 
 #include <inttypes.h>
-#include <string.h>
 
 int vt_cli_network(struct vt_cli *cli, const char *name, uint64_t number,
                    struct vt_json **out)
 {
-    struct vt_json *all = NULL;
-    struct vt_json_maker m;
-    int code;
+    SCOPED_JSON all = NULL;
 
     *out = NULL;
-    vt_cli_chain_params(cli, &m);
-    code = vt_cli_scan_all(cli, "custody.networks", &m, &all);
-    for (size_t i = 0; code == 0 && i < vt_json_count(all); i++) {
-        const struct vt_json *one = vt_json_item(all, i);
-
-        if (name != NULL
-                ? strcmp(vt_json_text_or(one, "ledger.name", ""), name) == 0
-                : vt_json_u64_or(one, "number", 0) == number) {
+    if (vt_cli_scan(cli, "custody.networks", &all, NO_MEMBERS) != 0) {
+        return cli->exit_code;
+    }
+    VT_JSON_FOR (one, all) {
+        if (name != NULL ? vt_json_text_is(one, "ledger.name", name)
+                         : vt_json_u64_or(one, "number", 0) == number) {
             *out = vt_json_hold(one);
+            return 0;
         }
     }
-    vt_json_free(all);
-    return code != 0 || *out != NULL
-               ? code
-               : vt_cli_bad_input(cli,
-                                  "chain %s has no outside network '%.40s'; "
-                                  "see `vtchain settlement networks`",
-                                  vt_cli_chain(cli), name != NULL ? name : "");
-}
-
-int vt_cli_network_scan(struct vt_cli *cli, const char *method,
-                        uint32_t network, struct vt_json **out)
-{
-    struct vt_json_maker m;
-
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_u64(&m, "network", network);
-    return vt_cli_scan_all(cli, method, &m, out);
-}
-
-int vt_cli_asset_scan(struct vt_cli *cli, const char *method,
-                      const struct vt_hash *asset, struct vt_json **out)
-{
-    struct vt_json_maker m;
-
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_hash(&m, "asset", asset);
-    return vt_cli_scan_all(cli, method, &m, out);
-}
-
-int vt_cli_look_up(struct vt_cli *cli, const char *method,
-                   struct vt_json_maker *params, struct vt_json **out)
-{
-    struct vt_json *answer = NULL;
-    const int code = vt_cli_call(cli, method, params, 0, &answer);
-    const struct vt_json *value = vt_json_at(answer, "value");
-
-    *out = vt_json_is_null(value) ? NULL : vt_json_hold(value);
-    vt_json_free(answer);
-    return code;
+    return vt_cli_bad_input(cli,
+                            "chain %s has no outside network '%.40s'; "
+                            "see `vtchain settlement networks`",
+                            vt_cli_chain(cli), name != NULL ? name : "");
 }
 
 int vt_cli_outside_asset(struct vt_cli *cli, const char *name,
                          struct vt_cli_asset *asset, struct vt_json **out)
 {
-    struct vt_json_maker m;
-    int code = vt_cli_asset_get(cli, name, asset);
-
     *out = NULL;
-    if (code != 0) {
-        return code;
+    if (vt_cli_asset_get(cli, name, asset) != 0 ||
+        vt_cli_look_up(cli, "custody.asset", out,
+                       AS_HASH("asset", &asset->id)) != 0) {
+        return cli->exit_code;
     }
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_hash(&m, "asset", &asset->id);
-    code = vt_cli_look_up(cli, "custody.asset", &m, out);
-    return code != 0 || *out != NULL
-               ? code
-               : vt_cli_bad_input(cli, "%s: %s", asset->symbol,
-                                  vt_tx_code_text(VT_TX_NOT_OUTSIDE));
+    return *out != NULL ? 0
+                        : vt_cli_bad_input(cli, "%s: %s", asset->symbol,
+                                           vt_tx_code_text(VT_TX_NOT_OUTSIDE));
 }
 
 int vt_cli_number(struct vt_cli *cli, const char *what, const char *text,
@@ -114,6 +70,16 @@ int vt_cli_amount_option(struct vt_cli *cli, const char *option,
                ? 0
                : vt_cli_bad_input(cli, "%s '%.60s': %s",
                                   vt_cli_dashed(option, name), text, err.text);
+}
+
+int vt_cli_fee_limit(struct vt_cli *cli, const struct vt_cli_asset *asset,
+                     const struct vt_json *entry, struct vt_amount *out)
+{
+    *out =
+        vt_json_amount_or_zero(entry, "terms.withdrawal_fee", asset->decimals);
+    return vt_cli_given(cli, "max_fee")
+               ? vt_cli_amount_option(cli, "max_fee", asset->decimals, out)
+               : 0;
 }
 
 struct vt_amount vt_json_amount_or_zero(const struct vt_json *json,

@@ -15,15 +15,6 @@
 /* A network by its name or, if that is NULL, by its number. */
 int vt_cli_network(struct vt_cli *cli, const char *name, uint64_t number,
                    struct vt_json **out);
-/* All items of a scan whose only parameter is a network's number. */
-int vt_cli_network_scan(struct vt_cli *cli, const char *method,
-                        uint32_t network, struct vt_json **out);
-/* The same for an asset. */
-int vt_cli_asset_scan(struct vt_cli *cli, const char *method,
-                      const struct vt_hash *asset, struct vt_json **out);
-/* The `value` of a look-up, or NULL if there is none. Ends `params`. */
-int vt_cli_look_up(struct vt_cli *cli, const char *method,
-                   struct vt_json_maker *params, struct vt_json **out);
 /* An outside asset by any of its names, and its entry. */
 int vt_cli_outside_asset(struct vt_cli *cli, const char *name,
                          struct vt_cli_asset *asset, struct vt_json **out);
@@ -33,15 +24,14 @@ int vt_cli_number(struct vt_cli *cli, const char *what, const char *text,
 /* An option that holds an amount, which may be zero. */
 int vt_cli_amount_option(struct vt_cli *cli, const char *option,
                          uint32_t decimals, struct vt_amount *out);
+/* --max-fee, or else the withdrawal fee in the asset's entry. */
+int vt_cli_fee_limit(struct vt_cli *cli, const struct vt_cli_asset *asset,
+                     const struct vt_json *entry, struct vt_amount *out);
 /* A node's amount, or zero if the answer has none. */
 struct vt_amount vt_json_amount_or_zero(const struct vt_json *json,
                                         const char *path, uint32_t decimals);
 
 #define NETWORK_ARG ARG("NETWORK", "name of the outside network")
 #define OUTSIDE_ASSET_ARG ARG("ASSET", "symbol of the outside asset")
-#define MAX_FEE                                                                \
-    STRING("max_fee", "AMOUNT",                                                \
-           "most that the outside fee may be; the asset's withdrawal fee by "  \
-           "default")
 
 #endif

@@ -52,15 +52,12 @@ int vt_operator_check_node(struct vt_operator *op, int exit_code)
 static void log_action(const struct vt_operator *op, uint16_t kind,
                        const char *line)
 {
-    struct vt_json_maker m;
-
     if (kind == VT_TX_REPORT_PROGRESS) {
         vt_cli_trace(op->cli, "%s", line);
     } else if (op->cli->json) {
-        vt_json_begin(&m);
-        vt_json_put_text(&m, "kind", vt_tx_kind_name(kind));
-        vt_json_put_text(&m, "action", line);
-        (void)vt_cli_emit_made(op->cli, &m);
+        (void)vt_cli_emit_object(op->cli,
+                                 AS_TEXT("kind", vt_tx_kind_name(kind)),
+                                 AS_TEXT("action", line));
     } else {
         (void)puts(line);
     }
@@ -118,14 +115,13 @@ uint32_t vt_operator_send(struct vt_operator *op, uint16_t kind,
 const struct vt_json *vt_operator_own(const struct vt_operator *op,
                                       const struct vt_json *list)
 {
-    for (size_t i = 0; i < vt_json_count(list); i++) {
+    VT_JSON_FOR (item, list) {
         struct vt_address account;
 
-        if (vt_read_account(
-                vt_json_text_or(vt_json_item(list, i), "account", ""), &account,
-                NULL) == VT_OK &&
+        if (vt_read_account(vt_json_text_or(item, "account", ""), &account,
+                            NULL) == VT_OK &&
             vt_address_eq(&account, &op->adapter.key.file->address)) {
-            return vt_json_item(list, i);
+            return item;
         }
     }
     return NULL;
@@ -145,7 +141,7 @@ uint32_t vt_operator_place(const struct vt_operator *op,
 
 int vt_asset_is_paused(const struct vt_json *asset)
 {
-    return strcmp(vt_json_text_or(asset, "paused", ""), "no") != 0;
+    return !vt_json_text_is(asset, "paused", "no");
 }
 
 static int has_vault(struct vt_operator *op)
@@ -185,9 +181,7 @@ static void report(struct vt_operator *op)
 {
     vt_operator_name_addresses(op);
     vt_operator_scan(op);
-    for (size_t i = 0; i < vt_json_count(op->now.assets); i++) {
-        const struct vt_json *asset = vt_json_item(op->now.assets, i);
-
+    VT_JSON_FOR (asset, op->now.assets) {
         if (vt_json_u64_or(asset, "terms.network", 0) != op->now.number) {
             continue;
         }

@@ -2,7 +2,6 @@
  *
  * pay.c - approves, signs and sends payouts, and sweeps retired vaults.
  */
-#include "base/bytes.h"
 #include "modules/custody/cli/operator.h"
 
 #include <inttypes.h>
@@ -113,7 +112,7 @@ void vt_operator_approve(struct vt_operator *op)
 static void sign(struct vt_operator *op, const struct vt_json *json,
                  const struct vt_ad_payout *payout)
 {
-    struct vt_buf signature = VT_BUF_INIT(VT_AD_SIGNATURE_MAX);
+    SCOPED_BUF signature = VT_BUF_INIT(VT_AD_SIGNATURE_MAX);
     struct vt_err err = VT_ERR_INIT;
     struct vt_sink sink;
 
@@ -131,13 +130,11 @@ static void sign(struct vt_operator *op, const struct vt_json *json,
                                "signed attempt %" PRIu32 " of payout %" PRIu64,
                                p.attempt, p.number);
     }
-    vt_buf_fini(&signature);
 }
 
 static void submit(struct vt_operator *op, const struct vt_json *json,
                    const struct vt_ad_payout *payout)
 {
-    const struct vt_json *signed_by = vt_json_at(json, "signatures");
     const struct vt_json *operators =
         vt_json_at(vt_json_item(op->now.vault_list,
                                 (size_t)(payout->vault - op->now.vaults)),
@@ -151,10 +148,8 @@ static void submit(struct vt_operator *op, const struct vt_json *json,
         const char *account =
             vt_json_text_or(vt_json_item(operators, i), "account", "");
 
-        for (size_t k = 0; k < vt_json_count(signed_by); k++) {
-            const struct vt_json *one = vt_json_item(signed_by, k);
-
-            if (strcmp(vt_json_text_or(one, "account", ""), account) == 0) {
+        VT_JSON_FOR (one, vt_json_at(json, "signatures")) {
+            if (vt_json_text_is(one, "account", account)) {
                 signatures[i] = vt_snapshot_bytes(&op->now, one, "signature");
             }
         }
@@ -196,7 +191,7 @@ static int is_being_swept(const struct vt_operator *op, const char *asset,
 
         if (op->now.payouts[i].to_vault != NULL &&
             vt_json_u64_or(json, "vault", 0) == vault &&
-            strcmp(vt_json_text_or(json, "asset", ""), asset) == 0) {
+            vt_json_text_is(json, "asset", asset)) {
             return 1;
         }
     }
@@ -207,7 +202,7 @@ void vt_operator_sweep(struct vt_operator *op, const struct vt_json *asset)
 {
     struct vt_tx_custody_sweep p = {
         .asset = vt_snapshot_hash(&op->now, asset, "asset")};
-    struct vt_json *funds = NULL;
+    SCOPED_JSON funds = NULL;
 
     if (op->now.vault_count < 2) {
         return;
@@ -217,11 +212,10 @@ void vt_operator_sweep(struct vt_operator *op, const struct vt_json *asset)
             asset, "terms.withdrawal_fee",
             (uint32_t)vt_json_u64_or(asset, "terms.decimals", 0));
     }
-    (void)vt_operator_check_node(
-        op, vt_cli_asset_scan(op->cli, "custody.funds", &p.asset, &funds));
-    for (size_t i = 0; i < vt_json_count(funds); i++) {
-        const struct vt_json *one = vt_json_item(funds, i);
-
+    (void)vt_operator_check_node(op,
+                                 vt_cli_scan(op->cli, "custody.funds", &funds,
+                                             AS_HASH("asset", &p.asset)));
+    VT_JSON_FOR (one, funds) {
         p.vault = (uint32_t)vt_json_u64_or(one, "vault", 0);
         if (p.vault < op->now.vault_count &&
             strcmp(vt_json_text_or(one, "available", "0"), "0") != 0 &&
@@ -232,5 +226,4 @@ void vt_operator_sweep(struct vt_operator *op, const struct vt_json *asset)
                 vt_json_text_or(asset, "terms.symbol", ""), p.vault);
         }
     }
-    vt_json_free(funds);
 }

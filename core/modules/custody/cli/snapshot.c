@@ -79,9 +79,7 @@ struct vt_tab vt_snapshot_coins(struct vt_custody_snapshot *s,
 const struct vt_json *vt_snapshot_asset(const struct vt_custody_snapshot *s,
                                         const char *path, const char *text)
 {
-    for (size_t i = 0; i < vt_json_count(s->assets); i++) {
-        const struct vt_json *asset = vt_json_item(s->assets, i);
-
+    VT_JSON_FOR (asset, s->assets) {
         if (vt_json_u64_or(asset, "terms.network", 0) == s->number &&
             strcmp(vt_json_text_or(asset, path, "?"), text) == 0) {
             return asset;
@@ -151,16 +149,14 @@ static void read_payout(struct vt_custody_snapshot *s,
  * the operator's progress, and names no vault or asset that is unknown. */
 static int ask(struct vt_cli *cli, struct vt_custody_snapshot *s)
 {
-    struct vt_json_maker m;
-
     if (vt_cli_network(cli, NULL, s->number, &s->network) != 0 ||
-        vt_cli_network_scan(cli, "custody.queue", s->number, &s->queue) != 0 ||
-        vt_cli_network_scan(cli, "custody.vaults", s->number, &s->vault_list) !=
-            0) {
+        vt_cli_scan(cli, "custody.queue", &s->queue,
+                    AS_NUMBER("network", s->number)) != 0 ||
+        vt_cli_scan(cli, "custody.vaults", &s->vault_list,
+                    AS_NUMBER("network", s->number)) != 0) {
         return cli->exit_code;
     }
-    vt_cli_chain_params(cli, &m);
-    return vt_cli_scan_all(cli, "custody.assets", &m, &s->assets);
+    return vt_cli_scan(cli, "custody.assets", &s->assets, NO_MEMBERS);
 }
 
 int vt_snapshot_take(struct vt_cli *cli, uint32_t network,
@@ -174,8 +170,7 @@ int vt_snapshot_take(struct vt_cli *cli, uint32_t network,
     if (code != 0) {
         return code;
     }
-    out->has_coins =
-        strcmp(vt_json_text_or(out->network, "ledger.model", ""), "coins") == 0;
+    out->has_coins = vt_json_text_is(out->network, "ledger.model", "coins");
     for (; out->vault_count < vt_json_count(out->vault_list) &&
            out->vault_count < VT_VAULTS_MAX;
          out->vault_count++) {

@@ -2,7 +2,6 @@
  *
  * watch.c - reports deposit addresses, deposits and the outcome of payouts.
  */
-#include "base/bytes.h"
 #include "modules/custody/cli/operator.h"
 
 #include <inttypes.h>
@@ -37,18 +36,15 @@ static void name_address(struct vt_operator *op, const struct vt_json *slot)
 
 void vt_operator_name_addresses(struct vt_operator *op)
 {
-    struct vt_json *page = NULL;
-    struct vt_json_maker m;
+    SCOPED_JSON page = NULL;
 
-    vt_cli_chain_params(op->cli, &m);
-    vt_json_put_u64(&m, "network", op->now.number);
-    vt_json_put_u64(&m, "count", REPORTS_MAX);
     (void)vt_operator_check_node(
-        op, vt_cli_call(op->cli, "custody.new_slots", &m, 0, &page));
-    for (size_t i = 0; i < vt_json_count(vt_json_at(page, "items")); i++) {
-        name_address(op, vt_json_item(vt_json_at(page, "items"), i));
+        op, vt_cli_query(op->cli, "custody.new_slots", &page,
+                         AS_NUMBER("network", op->now.number),
+                         AS_NUMBER("count", REPORTS_MAX)));
+    VT_JSON_FOR (item, vt_json_at(page, "items")) {
+        name_address(op, item);
     }
-    vt_json_free(page);
 }
 
 /* The scan may pass an event once the chain has it, or will never take it. */
@@ -67,19 +63,17 @@ static vt_status report_deposit(struct vt_operator *op,
     const struct vt_json *asset =
         vt_snapshot_asset(&op->now, "terms.token", event->token);
     struct vt_tx_report_deposit p = {.slot = event->slot, .coin = event->id};
-    struct vt_json *slot = NULL;
-    struct vt_json_maker m;
+    SCOPED_JSON slot = NULL;
     char amount[64];
 
     /* Anybody can send any token, and quote any slot. */
     if (asset == NULL || !vt_run_read_amount(event->amount_be, &p.amount)) {
         return VT_OK;
     }
-    vt_cli_chain_params(op->cli, &m);
-    vt_json_put_u64(&m, "network", op->now.number);
-    vt_json_put_u64(&m, "slot", event->slot);
     if (!vt_operator_check_node(
-            op, vt_cli_look_up(op->cli, "custody.slot", &m, &slot))) {
+            op, vt_cli_look_up(op->cli, "custody.slot", &slot,
+                               AS_NUMBER("network", op->now.number),
+                               AS_NUMBER("slot", event->slot)))) {
         return VT_E_STATE;
     }
     if (slot == NULL) {
@@ -87,7 +81,6 @@ static vt_status report_deposit(struct vt_operator *op,
     }
     p.asset = vt_snapshot_hash(&op->now, asset, "asset");
     p.account = vt_snapshot_address(&op->now, slot, "account");
-    vt_json_free(slot);
     (void)snprintf(p.reference, sizeof p.reference, "%s", event->reference);
     vt_amount_format(
         p.amount, (uint32_t)vt_json_u64_or(asset, "terms.decimals", 0), amount);
@@ -136,14 +129,13 @@ static vt_status report_event(void *ctx, const struct vt_ad_event *event)
  * two, an alarm would be a vote to pause again for what is already mended. */
 static int is_position_current(struct vt_operator *op)
 {
-    struct vt_json *network = NULL;
+    SCOPED_JSON network = NULL;
     const int is_current =
         vt_operator_check_node(
             op, vt_cli_network(op->cli, NULL, op->now.number, &network)) &&
         vt_json_u64_or(network, "resets", 0) ==
             vt_json_u64_or(op->now.network, "resets", 0);
 
-    vt_json_free(network);
     return is_current;
 }
 
@@ -158,8 +150,7 @@ static void raise_alarm(struct vt_operator *op, uint64_t height)
                      "is signed until the governors run `vtchain settlement "
                      "resume`",
                      height);
-    for (size_t i = 0; i < vt_json_count(op->now.assets); i++) {
-        const struct vt_json *asset = vt_json_item(op->now.assets, i);
+    VT_JSON_FOR (asset, op->now.assets) {
         const struct vt_tx_custody_pause p = {
             vt_snapshot_hash(&op->now, asset, "asset"),
             VT_PAUSE_REORGANISATION};
@@ -267,14 +258,15 @@ void vt_operator_release(struct vt_operator *op, const struct vt_json *asset)
 {
     const struct vt_hash id = vt_snapshot_hash(&op->now, asset, "asset");
     struct vt_amount released = {0, 0};
-    struct vt_json *delayed = NULL;
+    SCOPED_JSON delayed = NULL;
     uint32_t count = 0;
 
     if (strcmp(vt_json_text_or(asset, "delayed", "0"), "0") == 0) {
         return;
     }
-    (void)vt_operator_check_node(
-        op, vt_cli_asset_scan(op->cli, "custody.delayed", &id, &delayed));
+    (void)vt_operator_check_node(op,
+                                 vt_cli_scan(op->cli, "custody.delayed",
+                                             &delayed, AS_HASH("asset", &id)));
     for (size_t i = 0; i < vt_json_count(delayed) && count < REPORTS_MAX; i++) {
         const struct vt_json *deposit = vt_json_item(delayed, i);
         const struct vt_tx_deposit_release p = {
@@ -287,5 +279,4 @@ void vt_operator_release(struct vt_operator *op, const struct vt_json *asset)
                                    "released deposit %" PRIu64, p.number);
         }
     }
-    vt_json_free(delayed);
 }

@@ -2,8 +2,8 @@
  *
  * cmd_order.c - places orders.
  */
-#include "base/typed.h"
 #include "modules/exchange/cli/commands.h"
+
 #include "net/loop.h"
 
 #include <inttypes.h>
@@ -13,7 +13,7 @@
 static int derive_price(struct vt_cli *cli, struct vt_tx_order *p)
 {
     const int buys = p->side == VT_SIDE_BUY;
-    struct vt_json *ticker = NULL;
+    SCOPED_JSON ticker = NULL;
     struct vt_amount best = {0, 0};
     uint32_t slippage = 0;
     int code = vt_cli_percent(cli, "slippage", VT_SPREAD_MAX, &slippage);
@@ -25,8 +25,9 @@ static int derive_price(struct vt_cli *cli, struct vt_tx_order *p)
                             buys ? "highest" : "lowest");
     }
     code = code != 0 ? code
-                     : vt_cli_market_ask(cli, "exchange.ticker", &p->base,
-                                         &p->quote, &ticker);
+                     : vt_cli_query(cli, "exchange.ticker", &ticker,
+                                    AS_HASH("base", &p->base),
+                                    AS_HASH("quote", &p->quote));
     if (code == 0 &&
         vt_json_get_amount(ticker, buys ? "ask" : "bid", VT_PRICE_DECIMALS,
                            &best, NULL) != VT_OK) {
@@ -39,7 +40,6 @@ static int derive_price(struct vt_cli *cli, struct vt_tx_order *p)
                                                  : VT_BASIS_POINTS - slippage),
                               vt_amount_u64(VT_BASIS_POINTS),
                               buys ? VT_ROUND_UP : VT_ROUND_DOWN);
-    vt_json_free(ticker);
     return code;
 }
 
@@ -84,7 +84,6 @@ static int send_order(struct vt_cli *cli, enum vt_side side)
                                             : VT_ORDER_LIMIT,
         .side = side,
         .expires_ms = life_ms == 0 ? 0 : now_ms + life_ms};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_cli_asset base;
 
     if (p.type == VT_ORDER_PEGGED && is_market) {
@@ -100,8 +99,7 @@ static int send_order(struct vt_cli *cli, enum vt_side side)
     if (p.type != VT_ORDER_MARKET) {
         vt_cli_note(cli, "the order's id is %" PRIu64, p.id);
     }
-    (void)vt_tx_order_encode(&p, &payload);
-    return vt_cli_trade_send(cli, VT_TX_ORDER, &payload, &base);
+    return vt_cli_trade_send(cli, VT_TX_ORDER, &p, &base);
 }
 
 static int cmd_buy(struct vt_cli *cli)

@@ -33,7 +33,6 @@ static int read_payment(struct vt_cli *cli, struct vt_cli_payment *p,
 
 static int cmd_pay(struct vt_cli *cli)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_cli_payment p;
     struct vt_tx_pay tx;
     int code = read_payment(cli, &p, &tx);
@@ -43,8 +42,7 @@ static int cmd_pay(struct vt_cli *cli)
         return code;
     }
     tx.limit = p.limit;
-    (void)vt_tx_pay_encode(&tx, &payload);
-    return vt_cli_trade_send(cli, VT_TX_PAY, &payload, &p.spent);
+    return vt_cli_trade_send(cli, VT_TX_PAY, &tx, &p.spent);
 }
 
 const struct vt_cli_command vt_cli_pay_commands[] = {

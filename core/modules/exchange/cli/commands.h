@@ -13,13 +13,9 @@
 #include "modules/rates/cli/prices.h"
 
 /* Sends an order or a payment with enough gas for a book that moves a little.
- * Works as vt_cli_tx_send_encoded. */
-int vt_cli_trade_send(struct vt_cli *cli, uint16_t kind, struct vt_buf *payload,
+ * Works as vt_cli_send. */
+int vt_cli_trade_send(struct vt_cli *cli, uint16_t kind, const void *record,
                       const struct vt_cli_asset *result_asset);
-/* Calls a method that takes `base` and `quote`. */
-int vt_cli_market_ask(struct vt_cli *cli, const char *method,
-                      const struct vt_hash *base, const struct vt_hash *quote,
-                      struct vt_json **out);
 
 /* payment.c */
 struct vt_cli_payment {

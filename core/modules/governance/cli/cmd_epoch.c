@@ -7,14 +7,11 @@
 #include "base/text.h"
 #include "base/typed.h"
 #include "cli/commands.h"
-#include "cli/table.h"
 #include "cli/tx.h"
 #include "modules/governance/cli/members.h"
 #include "modules/governance/governance.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
 int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out)
 {
@@ -57,7 +54,7 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
 {
     static const struct vt_cli_members none;
     struct vt_cli_members *members = vt_alloc(sizeof *members);
-    struct vt_buf rows = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
+    SCOPED_BUF rows = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
     struct vt_tx_switch p = {.engine = vt_view_str(vt_cli_text(cli, "to"))};
     int code;
 
@@ -83,14 +80,13 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
                  "name, `name = value` pairs, and names without spaces");
     }
     vt_free(members);
-    vt_buf_fini(&rows);
     return code;
 }
 
 /* Whoever asks twice, because it takes long, must not put it off. */
 static int check_instead(struct vt_cli *cli, struct vt_view payload)
 {
-    struct vt_json *status = NULL;
+    SCOPED_JSON status = NULL;
     struct vt_hash digest;
     char hex[65];
     int code;
@@ -101,9 +97,8 @@ static int check_instead(struct vt_cli *cli, struct vt_view payload)
     code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
     vt_tx_switch_digest(payload, &digest);
     vt_hex_encode(digest.b, sizeof digest.b, hex);
-    if (code == 0 &&
-        strcmp(vt_json_text_or(status, "switch.phase", ""), "scheduled") == 0 &&
-        strcmp(vt_json_text_or(status, "switch.digest", ""), hex) != 0) {
+    if (code == 0 && vt_json_text_is(status, "switch.phase", "scheduled") &&
+        !vt_json_text_is(status, "switch.digest", hex)) {
         code = vt_cli_fail(cli, VT_EXIT_FAILED, "switch_busy",
                            "a switch to %s after block %" PRIu64
                            " is already approved: --instead replaces it, "
@@ -111,7 +106,6 @@ static int check_instead(struct vt_cli *cli, struct vt_view payload)
                            vt_json_text_or(status, "switch.to", ""),
                            vt_json_u64_or(status, "switch.at", 0));
     }
-    vt_json_free(status);
     return code;
 }
 
@@ -124,7 +118,7 @@ int vt_cli_switch_send(struct vt_cli *cli, struct vt_view payload)
 
 static int vt_cmd_chain_switch(struct vt_cli *cli)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
     int code;
 
     if (vt_cli_flag(cli, "withdraw")) {
@@ -133,11 +127,8 @@ static int vt_cmd_chain_switch(struct vt_cli *cli)
         code = make_switch(cli, &payload);
         code = code == 0 ? check_instead(cli, vt_buf_view(&payload)) : code;
     }
-    if (code == 0) {
-        code = vt_cli_tx_send(cli, VT_TX_SWITCH, vt_buf_view(&payload));
-    }
-    vt_buf_fini(&payload);
-    return code;
+    return code != 0 ? code
+                     : vt_cli_tx_send(cli, VT_TX_SWITCH, vt_buf_view(&payload));
 }
 
 const struct vt_cli_command vt_cli_switch_commands[] = {

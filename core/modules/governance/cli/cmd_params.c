@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "base/typed.h"
 #include "cli/commands.h"
+#include "cli/hooks.h"
 #include "cli/plugins.h"
 #include "cli/table.h"
 #include "cli/tx.h"
@@ -18,46 +19,21 @@
 #include <string.h>
 #include <strings.h>
 
-static void print_pending(const struct vt_json *pending)
-{
-    const struct vt_json *changes = vt_json_at(pending, "changes");
-    char name[200];
-    char value[200];
-
-    (void)printf("\n%s, to take effect after block %" PRIu64 ":\n",
-                 vt_json_shown(vt_json_at(pending, "phase"), name, sizeof name),
-                 vt_json_u64_or(pending, "at", 0));
-    for (size_t i = 0; i < vt_json_count(changes); i++) {
-        const struct vt_json *row = vt_json_item(changes, i);
-
-        (void)printf(
-            "  %s = %s\n",
-            vt_json_shown(vt_json_at(row, "name"), name, sizeof name),
-            vt_json_shown(vt_json_at(row, "value"), value, sizeof value));
-    }
-}
-
-static int show_params(struct vt_cli *cli)
+void vt_cli_print_params(const struct vt_json *answer)
 {
     static const struct vt_column columns[] = {{"PARAMETER", "name", 0},
                                                {"CHANGEABLE", "governed", 0},
                                                {"VALUE", "value", 0}};
-    struct vt_json *answer = NULL;
-    struct vt_json_maker m;
-    int code;
+    const struct vt_json *pending = vt_json_at(answer, "pending");
 
-    vt_cli_chain_params(cli, &m);
-    code = vt_cli_call(cli, "chain.params", &m, 0, &answer);
-    if (code != 0 || cli->json) {
-        return code != 0 ? code : vt_cli_emit(cli, answer);
+    (void)vt_table_array(vt_json_at(answer, "parameters"), VT_COLUMNS(columns),
+                         "", stdout);
+    if (!vt_json_is_null(pending)) {
+        vt_json_show(pending, "\n{phase}, to take effect after block {at}:\n");
     }
-    (void)vt_table_array(vt_json_at(answer, "parameters"), columns,
-                         sizeof columns / sizeof columns[0], "", stdout);
-    if (!vt_json_is_null(vt_json_at(answer, "pending"))) {
-        print_pending(vt_json_at(answer, "pending"));
+    VT_JSON_FOR (change, vt_json_at(pending, "changes")) {
+        vt_json_show(change, "  {name} = {value}\n");
     }
-    vt_json_free(answer);
-    return VT_EXIT_OK;
 }
 
 /* Returns 1 if `p`, at its height, is the proposal at this path of the status.
@@ -66,14 +42,13 @@ static int is_proposed(const struct vt_json *status, const char *path,
                        struct vt_tx_switch *p)
 {
     const struct vt_json *proposal = vt_json_at(status, path);
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_hash ours;
     struct vt_hash theirs;
 
     p->at = vt_json_u64_or(proposal, "at", 0);
     (void)vt_tx_switch_encode(p, &payload);
     vt_tx_switch_digest(vt_buf_view(&payload), &ours);
-    vt_buf_fini(&payload);
     return vt_json_get_hash(proposal, "digest", &theirs, NULL) == VT_OK &&
            vt_hash_eq(&ours, &theirs);
 }
@@ -83,7 +58,7 @@ static int is_proposed(const struct vt_json *status, const char *path,
 static int propose(struct vt_cli *cli, const struct vt_json *status,
                    const struct vt_buf *text)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_switch p = {.engine = vt_view_str(VT_AMENDMENT_NAME),
                              .options = vt_buf_view(text)};
     const int joins =
@@ -103,7 +78,6 @@ static int propose(struct vt_cli *cli, const struct vt_json *status,
                     "ready; `vtchain chain params %s` shows its progress",
                     p.at, vt_cli_chain(cli));
     }
-    vt_buf_fini(&payload);
     return code;
 }
 
@@ -266,19 +240,12 @@ static int write_text(struct vt_cli *cli, const struct vt_json *status,
 
 static int amend(struct vt_cli *cli, uint64_t version)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
-    struct vt_json *status = NULL;
-    int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+    SCOPED_BUF text = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
+    SCOPED_JSON status = vt_cli_ask_chain(cli, "chain.status");
 
-    if (code == 0) {
-        code = write_text(cli, status, version, &text);
-    }
-    if (code == 0) {
-        code = propose(cli, status, &text);
-    }
-    vt_json_free(status);
-    vt_buf_fini(&text);
-    return code;
+    return status == NULL || write_text(cli, status, version, &text) != 0
+               ? cli->exit_code
+               : propose(cli, status, &text);
 }
 
 static int set(struct vt_cli *cli)
@@ -299,12 +266,6 @@ static int upgrade(struct vt_cli *cli)
         FLAG("instead", "replace a change that is approved already")
 
 const struct vt_cli_command vt_cli_params_commands[] = {
-    {.path = "chain params",
-     .summary = "show a chain's rule version, parameters and pending change",
-     .args = {CHAIN_ARG("CHAIN")},
-     .example = "vtchain chain params main",
-     .run = show_params,
-     .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain upgrade",
      .summary = "raise the rule version of a running chain",
      .details = "Each governor runs the same command. The version takes effect "

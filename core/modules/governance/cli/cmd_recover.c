@@ -16,7 +16,7 @@
 
 static int check_stalled(struct vt_cli *cli)
 {
-    struct vt_json *status = NULL;
+    SCOPED_JSON status = NULL;
     int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
 
     if (code == 0 && vt_json_bool_or(status, "quorum_reachable", 0) &&
@@ -26,7 +26,6 @@ static int check_stalled(struct vt_cli *cli)
                            "remove-validator`, or --force if it cannot go on",
                            vt_cli_chain(cli));
     }
-    vt_json_free(status);
     return code;
 }
 
@@ -52,32 +51,24 @@ static int put_validators(struct vt_cli *cli, struct vt_buf *out)
 
 static int draft(struct vt_cli *cli, const char *path, struct vt_recovery **out)
 {
-    struct vt_buf spec = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF spec = VT_BUF_INIT(VT_TX_MAX);
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json *answer = NULL;
-    struct vt_json_maker m;
-    int code =
-        access(path, F_OK) != 0
-            ? check_stalled(cli)
-            : vt_cli_bad_input(cli,
-                               "%s exists; leave out --validators to sign "
-                               "it, or name a new file",
-                               path);
+    SCOPED_JSON answer = NULL;
 
-    if (code == 0) {
-        code = put_validators(cli, &spec);
+    if (access(path, F_OK) == 0) {
+        return vt_cli_bad_input(
+            cli,
+            "%s exists; leave out --validators to sign it, or name a new file",
+            path);
     }
-    if (code == 0) {
-        vt_cli_chain_params(cli, &m);
-        vt_json_put_hex(&m, "raw", vt_buf_view(&spec));
-        code = vt_cli_call(cli, "chain.draft_recovery", &m, 0, &answer);
+    if (check_stalled(cli) != 0 || put_validators(cli, &spec) != 0 ||
+        vt_cli_query(cli, "chain.draft_recovery", &answer,
+                     AS_HEX("raw", vt_buf_view(&spec))) != 0) {
+        return cli->exit_code;
     }
-    if (code == 0 && vt_recovery_from_json(answer, out, &err) != VT_OK) {
-        code = vt_cli_bad_answer(cli, "chain.draft_recovery", &err);
-    }
-    vt_json_free(answer);
-    vt_buf_fini(&spec);
-    return code;
+    return vt_recovery_from_json(answer, out, &err) == VT_OK
+               ? 0
+               : vt_cli_bad_answer(cli, "chain.draft_recovery", &err);
 }
 
 /* Adds the approval of --key or --approval. A multisig account writes a request
@@ -86,7 +77,7 @@ static int approve(struct vt_cli *cli, struct vt_recovery *r, int *is_request)
 {
     const char *hex = vt_cli_text(cli, "approval");
     const size_t before = r->seal.len;
-    struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF raw = VT_BUF_INIT(VT_TX_MAX);
     struct vt_view added;
     struct vt_tx tx;
     int code = 0;
@@ -101,7 +92,6 @@ static int approve(struct vt_cli *cli, struct vt_recovery *r, int *is_request)
         raw.len = 0;
     }
     (void)vt_buf_put_var(&r->seal, vt_buf_view(&raw));
-    vt_buf_fini(&raw);
     added = vt_view_of(r->seal.data + before, r->seal.len - before);
     return code != 0 || *is_request || vt_recovery_take(r->block, &added, &tx)
                ? code
@@ -113,9 +103,9 @@ static int approve(struct vt_cli *cli, struct vt_recovery *r, int *is_request)
 static int save(struct vt_cli *cli, const char *path,
                 const struct vt_recovery *r)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_RECOVERY_FILE_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(VT_RECOVERY_FILE_MAX);
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json *json = NULL;
+    SCOPED_JSON json = NULL;
     struct vt_json_maker m;
     int code = 0;
 
@@ -128,8 +118,6 @@ static int save(struct vt_cli *cli, const char *path,
     } else if (vt_file_replace(path, &text, 0644, &err) != VT_OK) {
         code = vt_cli_fail_err(cli, &err);
     }
-    vt_json_free(json);
-    vt_buf_fini(&text);
     return code;
 }
 
@@ -137,7 +125,7 @@ static int save(struct vt_cli *cli, const char *path,
 static int show(struct vt_cli *cli, const struct vt_recovery *r)
 {
     const struct vt_header *h = &r->block->header;
-    struct vt_json *json = NULL;
+    SCOPED_JSON json = NULL;
     struct vt_json_maker m;
     struct vt_tx_switch spec;
     struct vt_view rest = vt_recovery_approvals(vt_buf_view(&r->seal));
@@ -154,10 +142,7 @@ static int show(struct vt_cli *cli, const struct vt_recovery *r)
     vt_json_close(&m);
     vt_json_open_array(&m, "approvals");
     while (vt_recovery_take(r->block, &rest, &tx)) {
-        char address[91];
-
-        (void)vt_address_format("vt", &tx.sender, address);
-        vt_json_put_text(&m, NULL, address);
+        vt_json_put_address(&m, NULL, &tx.sender);
     }
     vt_json_close(&m);
     if (cli->json) {
@@ -167,7 +152,6 @@ static int show(struct vt_cli *cli, const struct vt_recovery *r)
         return vt_cli_no_memory(cli);
     }
     vt_cli_tx_members(json, stdout);
-    vt_json_free(json);
     vt_cli_note(cli, "when enough governors have signed, copy the file into "
                      "the folder `recoveries` beside each node's INI file and "
                      "restart the node");

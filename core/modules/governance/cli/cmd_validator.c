@@ -5,11 +5,9 @@
  * resume-voting.
  */
 #include "base/alloc.h"
-#include "base/bytes.h"
 #include "cli/commands.h"
 #include "cli/tx.h"
 #include "modules/governance/cli/members.h"
-#include "modules/governance/governance.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -17,7 +15,7 @@
 static void preview(const struct vt_cli *cli,
                     const struct vt_cli_members *members, uint64_t at)
 {
-    struct vt_buf names = VT_BUF_INIT(65536);
+    SCOPED_BUF names = VT_BUF_INIT(65536);
 
     for (uint32_t i = 0; i < members->count; i++) {
         (void)vt_buf_printf(&names, " %s", members->list[i].name);
@@ -27,16 +25,15 @@ static void preview(const struct vt_cli *cli,
                 ", %u validators will validate %s:%s; the governors must "
                 "approve, and two thirds of these validators must be ready",
                 at + 1, members->count, vt_cli_chain(cli), vt_buf_text(&names));
-    vt_buf_fini(&names);
 }
 
 /* Not an error, because the node may be started later. */
 static void warn_if_absent(struct vt_cli *cli, const char *name)
 {
-    struct vt_json *node = vt_cli_ask(cli, "node.status", NULL);
+    SCOPED_JSON node = vt_cli_ask(cli, "node.status", NULL);
     const struct vt_json *peer = vt_json_named(vt_json_at(node, "peers"), name);
 
-    if (node != NULL && strcmp(vt_json_text_or(node, "name", ""), name) != 0 &&
+    if (node != NULL && !vt_json_text_is(node, "name", name) &&
         !vt_json_bool_or(peer, "connected", 0)) {
         vt_cli_note(
             cli,
@@ -44,7 +41,6 @@ static void warn_if_absent(struct vt_cli *cli, const char *name)
             "is called off if the validators cannot form a quorum",
             name);
     }
-    vt_json_free(node);
 }
 
 static int change(struct vt_cli *cli, int is_new, struct vt_cli_members *now,
@@ -78,7 +74,7 @@ static int run(struct vt_cli *cli, int is_new)
 {
     /* The second list is for the validators of --keys-from. */
     struct vt_cli_members *now = vt_alloc_array(2, sizeof *now);
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
     uint64_t at = 0;
     int code;
 
@@ -104,7 +100,6 @@ static int run(struct vt_cli *cli, int is_new)
         }
         code = vt_cli_tx_send(cli, VT_TX_SWITCH, vt_buf_view(&payload));
     }
-    vt_buf_fini(&payload);
     vt_free(now);
     return code;
 }
@@ -121,23 +116,17 @@ static int vt_cmd_chain_remove_validator(struct vt_cli *cli)
 
 static int vt_cmd_chain_resume_voting(struct vt_cli *cli)
 {
-    struct vt_json_maker m;
-    struct vt_json *answer = NULL;
-    int code;
+    SCOPED_JSON answer = NULL;
 
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_bool(&m, "discard_record", vt_cli_flag(cli, "discard_record"));
-    code = vt_cli_call(cli, "chain.resume_voting", &m, 0, &answer);
-    if (code != 0) {
-        return code;
-    }
-    if (cli->json) {
-        return vt_cli_emit(cli, answer);
+    if (vt_cli_query(cli, "chain.resume_voting", &answer,
+                     AS_BOOL("discard_record",
+                             vt_cli_flag(cli, "discard_record"))) != 0 ||
+        cli->json) {
+        return vt_cli_show(cli, vt_json_hold(answer), NULL);
     }
     (void)printf("voting on %s %s\n", vt_cli_chain(cli),
                  vt_json_bool_or(answer, "resumed", 0) ? "has resumed"
                                                        : "was not paused");
-    vt_json_free(answer);
     return VT_EXIT_OK;
 }
 

@@ -12,7 +12,6 @@
 #include "modules/governance/governance.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* ---- of a running chain -------------------------------------------------- */
@@ -44,7 +43,7 @@ int vt_cli_members_of(struct vt_cli *cli, const char *chain,
                       struct vt_cli_members *out)
 {
     struct vt_json_maker m;
-    struct vt_json *epochs = NULL;
+    SCOPED_JSON epochs = NULL;
     const struct vt_json *last;
     struct vt_err err = VT_ERR_INIT;
     vt_status status = VT_OK;
@@ -65,7 +64,6 @@ int vt_cli_members_of(struct vt_cli *cli, const char *chain,
     if (status != VT_OK) {
         code = vt_cli_bad_answer(cli, "chain.epochs", &err);
     }
-    vt_json_free(epochs);
     return code;
 }
 
@@ -165,7 +163,7 @@ int vt_cli_switch_encode(struct vt_tx_switch p,
                          const struct vt_cli_members *members,
                          struct vt_buf *payload)
 {
-    struct vt_buf list = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF list = VT_BUF_INIT(VT_TX_MAX);
     vt_status status;
 
     for (uint32_t i = 0; i < members->count; i++) {
@@ -182,7 +180,6 @@ int vt_cli_switch_encode(struct vt_tx_switch p,
     p.member_count = members->count;
     p.members = vt_buf_view(&list);
     status = vt_tx_switch_encode(&p, payload);
-    vt_buf_fini(&list);
     return status == VT_OK &&
            vt_tx_switch_decode(vt_buf_view(payload), &p) == VT_OK;
 }

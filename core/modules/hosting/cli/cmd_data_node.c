@@ -4,16 +4,12 @@
  */
 #include "modules/hosting/cli/data_nodes.h"
 
-#include "base/bech32.h"
 #include "base/bytes.h"
 #include "cli/commands.h"
-#include "cli/table.h"
+#include "cli/send.h"
 #include "cli/tx.h"
 #include "config/roles.h"
 #include "identity/certs.h"
-#include "ledger/ledger.h"
-#include "modules/bank/bank.h"
-#include "modules/certificates/certificates.h"
 #include "modules/hosting/cli/files_inside.h"
 
 /* ---- add ----------------------------------------------------------------- */
@@ -69,24 +65,21 @@ static int read_candidate(struct vt_cli *cli, const char *certificate,
 /* Returns the fee for registering, less the account's balance. */
 static struct vt_amount lacking_fee(struct vt_cli *cli,
                                     const struct vt_json *status,
-                                    const char *address)
+                                    const struct vt_address *account)
 {
     const uint32_t decimals =
         (uint32_t)vt_json_u64_or(status, "gas.decimals", 0);
     struct vt_amount lacking = {0, 0};
     struct vt_amount fee = {0, 0};
     struct vt_amount gas = {0, 0};
-    struct vt_json *balance;
-    struct vt_json_maker m;
+    SCOPED_JSON balance = NULL;
 
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_text(&m, "address", address);
-    vt_json_put_hash(&m, "asset", &vt_asset_gas);
-    balance = vt_cli_ask(cli, "balance.get", &m);
+    (void)vt_cli_query(cli, "balance.get", &balance,
+                       AS_ADDRESS("address", account),
+                       AS_HASH("asset", &vt_asset_gas));
     (void)vt_json_get_amount(status, "gas.fee_min", decimals, &fee, NULL);
     (void)vt_json_get_amount(balance, "amount", decimals, &gas, NULL);
     (void)!vt_amount_sub(fee, gas, &lacking);
-    vt_json_free(balance);
     return lacking;
 }
 
@@ -103,62 +96,39 @@ static int send_steps(struct vt_cli *cli, struct vt_cli_key *registrar,
     const struct vt_tx_transfer fee = {.to = c->binding.account,
                                        .asset = vt_asset_gas,
                                        .amount = c->lacking_fee};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    int code = 0;
 
     /* If it is recorded already, this fails and the binding still works. */
-    if (!c->is_bound) {
-        (void)vt_tx_certificate_encode(&record, &payload);
-        code = vt_cli_step(cli, registrar, VT_TX_CERTIFICATE, &payload, 0);
+    if (!c->is_bound &&
+        (vt_cli_send_step(cli, registrar, VT_TX_CERTIFICATE, &record, 0) != 0 ||
+         vt_cli_send_step(cli, registrar, VT_TX_PARTICIPANT, &c->binding,
+                          must_wait) != 0)) {
+        return cli->exit_code;
     }
-    if (code == 0 && !c->is_bound) {
-        (void)vt_tx_participant_encode(&c->binding, &payload);
-        code =
-            vt_cli_step(cli, registrar, VT_TX_PARTICIPANT, &payload, must_wait);
-    }
-    if (code == 0 && !vt_amount_is_zero(fee.amount)) {
-        (void)vt_tx_transfer_encode(&fee, &payload);
-        code = vt_cli_step(cli, registrar, VT_TX_TRANSFER, &payload, must_wait);
-    }
-    return code;
+    return vt_amount_is_zero(fee.amount)
+               ? 0
+               : vt_cli_send_step(cli, registrar, VT_TX_TRANSFER, &fee,
+                                  must_wait);
 }
 
 int vt_cli_data_node_add(struct vt_cli *cli, struct vt_cli_key *registrar,
                          const char *certificate, int must_wait)
 {
-    char address[VT_BECH32_TEXT_MAX];
-    struct vt_json_maker m;
-    struct vt_json *bound = NULL;
-    struct vt_json *status = NULL;
+    SCOPED_JSON bound = NULL;
+    SCOPED_JSON status = NULL;
     struct candidate c = {.is_bound = 0};
-    int code = read_candidate(cli, certificate, &c);
 
-    if (code == 0) {
-        code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+    if (read_candidate(cli, certificate, &c) != 0 ||
+        vt_cli_chain_status(cli, vt_cli_chain(cli), &status) != 0 ||
+        vt_cli_look_up(cli, "certificates.participant", &bound,
+                       AS_ADDRESS("account", &c.binding.account)) != 0) {
+        return cli->exit_code;
     }
-    if (code == 0) {
-        (void)vt_address_format(
-            vt_json_text_or(status, "parent", "")[0] == '\0' ? "vt" : "vs",
-            &c.binding.account, address);
-        vt_cli_chain_params(cli, &m);
-        vt_json_put_text(&m, "account", address);
-        code = vt_cli_call(cli, "certificates.participant", &m, 0, &bound);
-    }
-    if (code == 0) {
-        c.is_bound = strcmp(vt_json_text_or(bound, "value.certificate", ""),
-                            c.info.id) == 0;
-        /* The roles that contracts see stay as they are. */
-        c.binding.roles =
-            vt_view_str(vt_json_text_or(bound, "value.roles", "data"));
-        c.lacking_fee = lacking_fee(cli, status, address);
-        code = cli->exit_code;
-    }
-    if (code == 0) {
-        code = send_steps(cli, registrar, &c, must_wait);
-    }
-    vt_json_free(bound);
-    vt_json_free(status);
-    return code;
+    c.is_bound = vt_json_text_is(bound, "certificate", c.info.id);
+    /* The roles that contracts see stay as they are. */
+    c.binding.roles = vt_view_str(vt_json_text_or(bound, "roles", "data"));
+    c.lacking_fee = lacking_fee(cli, status, &c.binding.account);
+    return cli->exit_code != 0 ? cli->exit_code
+                               : send_steps(cli, registrar, &c, must_wait);
 }
 
 static int cmd_add(struct vt_cli *cli)

@@ -4,8 +4,8 @@
  */
 #include "base/bytes.h"
 #include "base/typed.h"
-#include "cli/ca/ca.h"
 #include "cli/commands.h"
+#include "cli/send.h"
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "modules/hosting/cli/files_inside.h"
@@ -132,27 +132,19 @@ static void print_file(const struct vt_json *file)
 static int show(struct vt_cli *cli, const struct vt_hash *id)
 {
     struct vt_cli_hosting hosting;
-    struct vt_json *answer = NULL;
+    SCOPED_JSON listed = NULL;
     struct vt_hosted_file file;
     struct vt_json_maker m;
-    int code = vt_cli_hosting_ask(cli, &hosting);
 
-    if (code == 0) {
-        vt_cli_chain_params(cli, &m);
-        vt_json_put_hash(&m, "id", id);
-        code = vt_cli_call(cli, "hosting.file", &m, 0, &answer);
+    if (vt_cli_hosting_ask(cli, &hosting) != 0 ||
+        vt_cli_look_up(cli, "hosting.file", &listed, AS_HASH("id", id)) != 0 ||
+        vt_cli_hosted_file_parse(cli, listed, hosting.rules.gas_decimals,
+                                 &file) != 0) {
+        return cli->exit_code;
     }
-    if (code == 0) {
-        code = vt_cli_hosted_file_parse(cli, vt_json_at(answer, "value"),
-                                        hosting.rules.gas_decimals, &file);
-    }
-    if (code == 0) {
-        vt_json_begin(&m);
-        put_file(&m, &hosting, &file, vt_json_at(answer, "value"));
-        code = vt_cli_show(cli, vt_cli_made(cli, &m), print_file);
-    }
-    vt_json_free(answer);
-    return code;
+    vt_json_begin(&m);
+    put_file(&m, &hosting, &file, listed);
+    return vt_cli_show(cli, vt_cli_made(cli, &m), print_file);
 }
 
 static int cmd_file_show(struct vt_cli *cli)
@@ -165,40 +157,12 @@ static int cmd_file_show(struct vt_cli *cli)
 
 /* ---- list ---------------------------------------------------------------- */
 
-struct listing {
-    struct vt_cli *cli;
-    struct vt_cli_hosting hosting;
-    struct vt_address owner, subject; /* of --owner and --subject */
-    struct vt_json_maker rows;
-};
-
-static int put_row(void *ctx, const struct vt_json *item)
-{
-    struct listing *l = ctx;
-    struct vt_hosted_file file;
-    const int code = vt_cli_hosted_file_parse(
-        l->cli, item, l->hosting.rules.gas_decimals, &file);
-
-    if (code == 0 && (file.copies > 0 || vt_cli_flag(l->cli, "erased")) &&
-        (!vt_cli_given(l->cli, "owner") ||
-         vt_address_eq(&l->owner, &file.owner)) &&
-        (!vt_cli_given(l->cli, "subject") ||
-         vt_address_eq(&l->subject, &file.subject))) {
-        vt_json_open_object(&l->rows, NULL);
-        put_file(&l->rows, &l->hosting, &file, item);
-        vt_json_close(&l->rows);
-    }
-    return code;
-}
-
 static int read_account(struct vt_cli *cli, const char *option,
                         struct vt_address *out)
 {
-    const char *name = vt_cli_text(cli, option);
-
-    return !vt_cli_given(cli, option) || vt_cli_signer_address(cli, name, out)
-               ? 0
-               : vt_cli_address(cli, name, out);
+    return vt_cli_given(cli, option)
+               ? vt_cli_key_or_address(cli, vt_cli_text(cli, option), out)
+               : 0;
 }
 
 static int cmd_file_list(struct vt_cli *cli)
@@ -207,17 +171,37 @@ static int cmd_file_list(struct vt_cli *cli)
         {"FILE", "id", 0},         {"BYTES", "size", 1},
         {"COPIES", "copies", 1},   {"HELD", "held", 1},
         {"RENT", "rent.state", 0}, {"PAID UNTIL", "rent.paid_until", 0}};
-    struct listing l = {.cli = cli};
-    int code = vt_cli_hosting_ask(cli, &l.hosting);
+    struct vt_cli_hosting hosting;
+    SCOPED_JSON items = NULL;
+    struct vt_address owner;
+    struct vt_address subject;
+    struct vt_json_maker rows;
+    int code = 0;
 
-    code = code != 0 ? code : read_account(cli, "owner", &l.owner);
-    code = code != 0 ? code : read_account(cli, "subject", &l.subject);
-    vt_json_begin_array(&l.rows);
-    if (code == 0) {
-        code = vt_cli_scan(cli, "hosting.files", put_row, &l);
+    if (vt_cli_hosting_ask(cli, &hosting) != 0 ||
+        read_account(cli, "owner", &owner) != 0 ||
+        read_account(cli, "subject", &subject) != 0 ||
+        vt_cli_scan(cli, "hosting.files", &items, NO_MEMBERS) != 0) {
+        return cli->exit_code;
     }
-    return vt_cli_show_rows(cli, code, &l.rows, VT_COLUMNS(columns),
-                            "no files");
+    vt_json_begin_array(&rows);
+    for (size_t i = 0; code == 0 && i < vt_json_count(items); i++) {
+        const struct vt_json *item = vt_json_item(items, i);
+        struct vt_hosted_file file;
+
+        code = vt_cli_hosted_file_parse(cli, item, hosting.rules.gas_decimals,
+                                        &file);
+        if (code == 0 && (file.copies > 0 || vt_cli_flag(cli, "erased")) &&
+            (!vt_cli_given(cli, "owner") ||
+             vt_address_eq(&owner, &file.owner)) &&
+            (!vt_cli_given(cli, "subject") ||
+             vt_address_eq(&subject, &file.subject))) {
+            vt_json_open_object(&rows, NULL);
+            put_file(&rows, &hosting, &file, item);
+            vt_json_close(&rows);
+        }
+    }
+    return vt_cli_show_rows(cli, code, &rows, VT_COLUMNS(columns), "no files");
 }
 
 /* ---- put and get --------------------------------------------------------- */
@@ -363,7 +347,6 @@ static int rent_to_pay(struct vt_cli *cli, const struct vt_hosted_file *file,
 
 static int cmd_file_rent(struct vt_cli *cli)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_file_rent p = {0};
     struct vt_hosted_file file;
 
@@ -380,21 +363,7 @@ static int cmd_file_rent(struct vt_cli *cli)
     p.file = file.id;
     return rent_to_pay(cli, &file, &p.amount) != 0
                ? cli->exit_code
-               : vt_cli_tx_send_encoded(cli, VT_TX_FILE_RENT,
-                                        vt_tx_file_rent_encode(&p, &payload),
-                                        &payload);
-}
-
-static int cmd_file_erase(struct vt_cli *cli)
-{
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_hosted_file file;
-
-    return vt_cli_file_argument(cli, &file) != 0
-               ? cli->exit_code
-               : vt_cli_tx_send_encoded(
-                     cli, VT_TX_FILE_ERASE,
-                     vt_tx_file_erase_encode(&file.id, &payload), &payload);
+               : vt_cli_send(cli, VT_TX_FILE_RENT, &p);
 }
 
 const struct vt_cli_command vt_cli_file_commands[] = {
@@ -469,16 +438,5 @@ const struct vt_cli_command vt_cli_file_commands[] = {
                         "whole units of the gas asset to add instead")},
      .example = "vtchain file rent " EXAMPLE_FILE_ID " --days 30 --key bob",
      .run = cmd_file_rent,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "file erase",
-     .summary = "have the data nodes delete a file, and take back its deposit",
-     .details = "Only the owner or the subject may, and the owner gets the "
-                "deposit. An application with this bundle is "
-                "suspended. Each copy that was proven in this period "
-                "costs a period's rent. The file's hash stays on the chain.",
-     .args = {FILE_ID_ARG},
-     .options = {TX_OPTIONS, ACTION_OPTIONS},
-     .example = "vtchain file erase " EXAMPLE_FILE_ID " --key alice",
-     .run = cmd_file_erase,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

@@ -4,31 +4,16 @@
  */
 #include "base/bytes.h"
 #include "cli/commands.h"
+#include "cli/send.h"
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "modules/hosting/cli/files_inside.h"
 #include "modules/hosting/cli/private.h"
 
-/* Frees the payload. `key` may be NULL, and is emptied if it signs. */
-static int send_payload(struct vt_cli *cli, struct vt_cli_key *key,
-                        uint16_t kind, struct vt_buf *payload)
-{
-    const struct vt_cli_send send = {.chain = vt_cli_chain(cli),
-                                     .kind = kind,
-                                     .payload = vt_buf_view(payload),
-                                     .key = key};
-    const int code = payload->failed == VT_OK ? vt_cli_tx_send_as(cli, &send)
-                                              : vt_cli_no_memory(cli);
-
-    vt_buf_fini(payload);
-    return code;
-}
-
 /* ---- reader keys --------------------------------------------------------- */
 
 static int cmd_reader_key_publish(struct vt_cli *cli)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_cli_key key = {0};
     struct vt_cli_keyring keyring;
     char hex[2 * VT_HASH_LEN + 1];
@@ -37,8 +22,9 @@ static int cmd_reader_key_publish(struct vt_cli *cli)
 
     vt_cli_keyring_free(&keyring);
     if (code == 0) {
-        (void)vt_tx_reader_key_encode(&self.key, &payload);
-        code = send_payload(cli, &key, VT_TX_READER_KEY, &payload);
+        code = vt_cli_send_as(
+            cli, (struct vt_cli_send){.kind = VT_TX_READER_KEY, .key = &key},
+            &self.key);
     }
     if (code == 0) {
         vt_hex_encode(self.key.b, VT_HASH_LEN, hex);
@@ -53,16 +39,13 @@ static int cmd_reader_key_show(struct vt_cli *cli)
     static const struct vt_column fields[] = {{"account", "account", 0},
                                               {"reader key", "key", 0}};
     struct vt_cli_reader reader;
-    struct vt_json_maker m;
 
     if (vt_cli_reader_parse(cli, vt_cli_arg(cli, 0), &reader) != 0 ||
         vt_cli_reader_find_key(cli, &reader) != 0) {
         return cli->exit_code;
     }
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "account", reader.address);
-    vt_json_put_hash(&m, "key", &reader.key);
-    return vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
+    return vt_cli_show_object(cli, fields, AS_TEXT("account", reader.address),
+                              AS_HASH("key", &reader.key));
 }
 
 /* ---- grants -------------------------------------------------------------- */
@@ -108,10 +91,10 @@ static int send_grant(struct vt_cli *cli, struct vt_cli_key *key,
     const struct vt_tx_read_grant grant = {.file = file->id,
                                            .reader = reader->account,
                                            .wrapped_key = wrapped_key};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
 
-    (void)vt_tx_read_grant_encode(&grant, &payload);
-    return send_payload(cli, key, VT_TX_READ_GRANT, &payload);
+    return vt_cli_send_as(
+        cli, (struct vt_cli_send){.kind = VT_TX_READ_GRANT, .key = key},
+        &grant);
 }
 
 static int cmd_file_grant(struct vt_cli *cli)
@@ -148,7 +131,7 @@ static int cmd_file_grant(struct vt_cli *cli)
 
 static int cmd_file_revoke(struct vt_cli *cli)
 {
-    struct vt_buf grant = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF grant = VT_BUF_INIT(VT_TX_MAX);
     struct vt_cli_reader reader;
     struct vt_hosted_file file = {0};
     int code = read_change(cli, &file, &reader);
@@ -162,7 +145,6 @@ static int cmd_file_revoke(struct vt_cli *cli)
                            "sent; see `vtchain file readers`",
                            reader.address);
     }
-    vt_buf_fini(&grant);
     if (code == 0 && file.copies > 0) {
         vt_cli_note(cli, "data nodes will refuse the reader, but it can still "
                          "decrypt a copy that it has or gets from elsewhere");
@@ -177,28 +159,26 @@ static int cmd_file_readers(struct vt_cli *cli)
     static const struct vt_column columns[] = {{"READER", "reader", 0},
                                                {"OWNER", "owner", 0},
                                                {"SUBJECT", "subject", 0}};
-    struct vt_json *grants = NULL;
+    SCOPED_JSON grants = NULL;
     struct vt_hosted_file file;
     struct vt_json_maker rows;
 
     if (vt_cli_file_argument(cli, &file) != 0 ||
-        vt_cli_grants_list(cli, &file.id, &grants) != 0) {
+        vt_cli_scan(cli, "hosting.grants", &grants,
+                    AS_HASH("file", &file.id)) != 0) {
         return cli->exit_code;
     }
     vt_json_begin_array(&rows);
-    for (size_t i = 0; i < vt_json_count(grants); i++) {
-        const struct vt_json *grant = vt_json_item(grants, i);
+    VT_JSON_FOR (grant, grants) {
         const struct vt_address reader = vt_cli_grant_reader(grant);
 
-        vt_json_open_object(&rows, NULL);
-        vt_json_put_text(&rows, "reader", vt_json_text_or(grant, "reader", ""));
-        vt_json_put_bool(&rows, "owner", vt_address_eq(&reader, &file.owner));
-        vt_json_put_bool(&rows, "subject",
-                         vt_file_has_subject(&file) &&
-                             vt_address_eq(&reader, &file.subject));
-        vt_json_close(&rows);
+        vt_json_put_object(
+            &rows, NULL,
+            AS_TEXT("reader", vt_json_text_or(grant, "reader", "")),
+            AS_BOOL("owner", vt_address_eq(&reader, &file.owner)),
+            AS_BOOL("subject", vt_file_has_subject(&file) &&
+                                   vt_address_eq(&reader, &file.subject)));
     }
-    vt_json_free(grants);
     return vt_cli_show_rows(cli, 0, &rows, VT_COLUMNS(columns),
                             "no grants: the file is not private");
 }

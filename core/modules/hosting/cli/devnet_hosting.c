@@ -6,9 +6,8 @@
 #include "base/bytes.h"
 #include "cli/dev/devnet.h"
 #include "cli/node.h"
-#include "modules/certificates/certificates.h"
+#include "cli/send.h"
 #include "modules/hosting/cli/data_nodes.h"
-#include "modules/hosting/cli/files_inside.h"
 #include "modules/hosting/service/data_service.h"
 
 #include <unistd.h>
@@ -20,16 +19,13 @@ static int have_registrar(struct vt_cli *cli, struct vt_cli_key *key)
 {
     const struct vt_tx_registrars set = {
         1, vt_view_of(&key->file->address, sizeof key->file->address)};
-    struct vt_json *answer = vt_cli_ask_chain(cli, "chain.registrars");
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_JSON answer = vt_cli_ask_chain(cli, "chain.registrars");
     int code = cli->exit_code;
 
     if (answer != NULL &&
         vt_json_count(vt_json_at(answer, "registrars")) == 0) {
-        (void)vt_tx_registrars_encode(&set, &payload);
-        code = vt_cli_step(cli, key, VT_TX_REGISTRARS, &payload, 1);
+        code = vt_cli_send_step(cli, key, VT_TX_REGISTRARS, &set, 1);
     }
-    vt_json_free(answer);
     return code;
 }
 

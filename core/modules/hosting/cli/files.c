@@ -5,6 +5,7 @@
 #include "modules/hosting/cli/files.h"
 
 #include "base/bytes.h"
+#include "cli/hooks.h"
 #include "cli/node.h"
 #include "cli/tx.h"
 #include "modules/hosting/cli/files_inside.h"
@@ -70,27 +71,19 @@ int vt_cli_hosted_file_parse(struct vt_cli *cli, const struct vt_json *json,
 int vt_cli_hosted_file_ask(struct vt_cli *cli, const struct vt_hash *id,
                            uint32_t gas_decimals, struct vt_hosted_file *out)
 {
-    struct vt_json *answer = NULL;
-    struct vt_json_maker m;
-    int code;
+    const struct vt_hash wanted = *id;
+    SCOPED_JSON file = NULL;
+    int code = vt_cli_look_up(cli, "hosting.file", &file, AS_HASH("id", id));
 
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_hash(&m, "id", id);
-    code = vt_cli_call(cli, "hosting.file", &m, 0, &answer);
-    *out = (struct vt_hosted_file){.id = *id};
-    if (code == 0 && !vt_json_is_null(vt_json_at(answer, "value"))) {
-        const struct vt_hash wanted = out->id;
-
-        code = vt_cli_hosted_file_parse(cli, vt_json_at(answer, "value"),
-                                        gas_decimals, out);
-        if (code == 0 && !vt_hash_eq(&wanted, &out->id)) {
-            code = vt_cli_fail(cli, VT_EXIT_FAILED, "bad_proof",
-                               "the node answers with another file; use "
-                               "another node");
-        }
+    *out = (struct vt_hosted_file){.id = wanted};
+    if (file != NULL) {
+        code = vt_cli_hosted_file_parse(cli, file, gas_decimals, out);
     }
-    vt_json_free(answer);
-    return code;
+    return code != 0 || vt_hash_eq(&wanted, &out->id)
+               ? code
+               : vt_cli_fail(
+                     cli, VT_EXIT_FAILED, "bad_proof",
+                     "the node answers with another file; use another node");
 }
 
 int vt_cli_file_argument(struct vt_cli *cli, struct vt_hosted_file *out)
@@ -107,10 +100,20 @@ int vt_cli_file_argument(struct vt_cli *cli, struct vt_hosted_file *out)
                                   text);
 }
 
+int vt_cli_read_file_id(struct vt_cli_form *form, const char *text, void *out)
+{
+    struct vt_hosted_file file;
+    const int code = vt_cli_file_argument(form->cli, &file);
+
+    (void)text; /* It is the first argument. */
+    *(struct vt_hash *)out = file.id;
+    return code;
+}
+
 int vt_cli_file_find(struct vt_cli *cli, const struct vt_hash *id,
                      struct vt_hosted_file *out)
 {
-    struct vt_json *status = NULL;
+    SCOPED_JSON status = NULL;
     char hex[2 * VT_HASH_LEN + 1];
     int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
 
@@ -119,7 +122,6 @@ int vt_cli_file_find(struct vt_cli *cli, const struct vt_hash *id,
         code = vt_cli_hosted_file_ask(
             cli, id, (uint32_t)vt_json_u64_or(status, "gas.decimals", 0), out);
     }
-    vt_json_free(status);
     return code != 0 || out->size > 0
                ? code
                : vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
@@ -148,25 +150,8 @@ static void read_status(const struct vt_json *status,
     out->time_ms = out->time_ms > final_ms ? out->time_ms : final_ms;
 }
 
-int vt_cli_scan(struct vt_cli *cli, const char *method,
-                int (*visit)(void *ctx, const struct vt_json *item), void *ctx)
+static void read_node(const struct vt_json *item, struct vt_cli_hosting *out)
 {
-    struct vt_json *items = NULL;
-    struct vt_json_maker m;
-    int code;
-
-    vt_cli_chain_params(cli, &m);
-    code = vt_cli_scan_all(cli, method, &m, &items);
-    for (size_t i = 0; code == 0 && i < vt_json_count(items); i++) {
-        code = visit(ctx, vt_json_item(items, i));
-    }
-    vt_json_free(items);
-    return code;
-}
-
-static int read_node(void *ctx, const struct vt_json *item)
-{
-    struct vt_cli_hosting *out = ctx;
     struct vt_file_server *node = &out->nodes[out->node_count];
     const char *url = vt_json_text_or(item, "url", "");
 
@@ -176,24 +161,26 @@ static int read_node(void *ctx, const struct vt_json *item)
         (void)snprintf(node->url, sizeof node->url, "%s", url);
         out->node_count++;
     }
-    return 0;
 }
 
 int vt_cli_hosting_ask(struct vt_cli *cli, struct vt_cli_hosting *out)
 {
-    struct vt_json *status = vt_cli_ask_chain(cli, "chain.status");
-    struct vt_json *period =
-        status == NULL ? NULL : vt_cli_ask_chain(cli, "hosting.period");
-    int code;
+    SCOPED_JSON status = vt_cli_ask_chain(cli, "chain.status");
+    SCOPED_JSON period = NULL;
+    SCOPED_JSON nodes = NULL;
 
     memset(out, 0, sizeof *out);
+    if (status == NULL ||
+        vt_cli_look_up(cli, "hosting.period", &period, NO_MEMBERS) != 0 ||
+        vt_cli_scan(cli, "hosting.nodes", &nodes, NO_MEMBERS) != 0) {
+        return cli->exit_code;
+    }
     read_status(status, out);
-    out->period.number = number_at(period, "value.number");
-    code = period == NULL ? cli->exit_code
-                          : vt_cli_scan(cli, "hosting.nodes", read_node, out);
-    vt_json_free(status);
-    vt_json_free(period);
-    return code;
+    out->period.number = number_at(period, "number");
+    VT_JSON_FOR (node, nodes) {
+        read_node(node, out);
+    }
+    return 0;
 }
 
 enum vt_holder_state vt_cli_holder_state(const struct vt_cli_hosting *hosting,

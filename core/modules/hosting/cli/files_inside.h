@@ -11,11 +11,6 @@
 #include "ledger/rules.h"
 #include "modules/hosting/cli/files.h"
 
-/* Passes each item of a module's scan to `visit`, which returns 0 or an exit
- * code. */
-int vt_cli_scan(struct vt_cli *cli, const char *method,
-                int (*visit)(void *ctx, const struct vt_json *item), void *ctx);
-
 /* What a chain says about all of its files. */
 struct vt_cli_hosting {
     struct vt_rules rules; /* only the fees and the gas asset */

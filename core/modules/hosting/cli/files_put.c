@@ -9,6 +9,7 @@
 
 #include "base/bytes.h"
 #include "cli/node.h"
+#include "cli/send.h"
 #include "net/loop.h"
 
 #include <inttypes.h>
@@ -292,7 +293,6 @@ static int pay(struct vt_cli *cli, const struct vt_cli_file_put *put,
                const struct vt_cli_file_quote *quote)
 {
     const struct vt_rules *rules = &quote->rules;
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     char daily[64];
     char deposit[64];
 
@@ -303,8 +303,7 @@ static int pay(struct vt_cli *cli, const struct vt_cli_file_put *put,
                 put->name, quote->store.copies,
                 quote->store.copies == 1 ? "copy" : "copies", daily,
                 rules->gas_name, deposit, rules->gas_name);
-    (void)vt_tx_file_store_encode(&quote->store, &payload);
-    return vt_cli_step(cli, put->key, VT_TX_FILE_STORE, &payload, 1);
+    return vt_cli_send_step(cli, put->key, VT_TX_FILE_STORE, &quote->store, 1);
 }
 
 int vt_cli_file_put(struct vt_cli *cli, const struct vt_cli_file_put *put,

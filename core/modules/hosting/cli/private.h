@@ -36,9 +36,6 @@ int vt_cli_keyring_open(struct vt_cli *cli, struct vt_cli_key *key,
                         struct vt_cli_keyring *out);
 void vt_cli_keyring_free(struct vt_cli_keyring *keyring);
 
-/* Gets a file's grants as a JSON array, which the caller frees. */
-int vt_cli_grants_list(struct vt_cli *cli, const struct vt_hash *file,
-                       struct vt_json **out);
 /* The reader of an item of that array; zero if it is malformed. */
 struct vt_address vt_cli_grant_reader(const struct vt_json *grant);
 /* Appends the reader's grant to *out, or nothing if it has none. */

@@ -7,8 +7,6 @@
 #include "cli/tx.h"
 #include "modules/hosting/cli/private.h"
 
-#define PAGE_GRANTS 200u
-
 _Static_assert(VT_AGE_HEADER_BYTES <= VT_WRAPPED_KEY_MAX, "a grant's size");
 
 /* ---- readers ------------------------------------------------------------- */
@@ -32,24 +30,21 @@ int vt_cli_reader_parse(struct vt_cli *cli, const char *text,
 int vt_cli_reader_find_key(struct vt_cli *cli, struct vt_cli_reader *reader)
 {
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json *answer = NULL;
-    struct vt_json_maker m;
-    int code;
+    SCOPED_JSON entry = NULL;
 
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_text(&m, "account", reader->address);
-    code = vt_cli_call(cli, "hosting.reader_key", &m, 0, &answer);
-    if (code == 0 && vt_json_is_null(vt_json_at(answer, "value"))) {
-        code = vt_cli_fail(cli, VT_EXIT_FAILED, "no_reader_key",
+    if (vt_cli_look_up(cli, "hosting.reader_key", &entry,
+                       AS_TEXT("account", reader->address)) != 0) {
+        return cli->exit_code;
+    }
+    if (entry == NULL) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "no_reader_key",
                            "%s has no reader key; its holder must run `vtchain "
                            "file reader-key publish --chain %s --key NAME`",
                            reader->address, vt_cli_chain(cli));
-    } else if (code == 0 && vt_json_get_hash(answer, "value.key", &reader->key,
-                                             &err) != VT_OK) {
-        code = vt_cli_bad_answer(cli, "hosting.reader_key", &err);
     }
-    vt_json_free(answer);
-    return code;
+    return vt_json_get_hash(entry, "key", &reader->key, &err) == VT_OK
+               ? 0
+               : vt_cli_bad_answer(cli, "hosting.reader_key", &err);
 }
 
 int vt_cli_keyring_open(struct vt_cli *cli, struct vt_cli_key *key,
@@ -97,45 +92,6 @@ void vt_cli_keyring_free(struct vt_cli_keyring *keyring)
 
 /* ---- grants -------------------------------------------------------------- */
 
-static struct vt_json *ask_page(struct vt_cli *cli, const struct vt_hash *file,
-                                const struct vt_json *after)
-{
-    struct vt_json_maker m;
-
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_hash(&m, "file", file);
-    vt_json_put_u64(&m, "count", PAGE_GRANTS);
-    if (after != NULL) {
-        vt_json_put(&m, "after", after);
-    }
-    return vt_cli_ask(cli, "hosting.grants", &m);
-}
-
-int vt_cli_grants_list(struct vt_cli *cli, const struct vt_hash *file,
-                       struct vt_json **out)
-{
-    struct vt_json *page = NULL;
-    struct vt_json_maker all;
-
-    vt_json_begin_array(&all);
-    do {
-        struct vt_json *previous = page;
-
-        page = ask_page(cli, file, vt_json_at(previous, "next"));
-        vt_json_free(previous);
-        for (size_t i = 0; i < vt_json_count(vt_json_at(page, "items")); i++) {
-            vt_json_put(&all, NULL, vt_json_item(vt_json_at(page, "items"), i));
-        }
-    } while (!vt_json_is_null(vt_json_at(page, "next")));
-    *out = vt_cli_made(cli, &all);
-    if (page == NULL) {
-        vt_json_free(*out);
-        *out = NULL;
-    }
-    vt_json_free(page);
-    return *out == NULL ? cli->exit_code : 0;
-}
-
 struct vt_address vt_cli_grant_reader(const struct vt_json *grant)
 {
     struct vt_address reader = {0};
@@ -149,20 +105,15 @@ int vt_cli_grant_find(struct vt_cli *cli, const struct vt_hash *file,
                       const struct vt_cli_reader *reader, struct vt_buf *out)
 {
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json *answer = NULL;
-    struct vt_json_maker m;
-    int code;
+    SCOPED_JSON grant = NULL;
+    const int code =
+        vt_cli_look_up(cli, "hosting.grant", &grant, AS_HASH("file", file),
+                       AS_TEXT("reader", reader->address));
 
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_hash(&m, "file", file);
-    vt_json_put_text(&m, "reader", reader->address);
-    code = vt_cli_call(cli, "hosting.grant", &m, 0, &answer);
-    if (code == 0 && !vt_json_is_null(vt_json_at(answer, "value")) &&
-        vt_json_get_hex(answer, "value.wrapped_key", out, &err) != VT_OK) {
-        code = vt_cli_bad_answer(cli, "hosting.grant", &err);
-    }
-    vt_json_free(answer);
-    return code;
+    return grant == NULL ||
+                   vt_json_get_hex(grant, "wrapped_key", out, &err) == VT_OK
+               ? code
+               : vt_cli_bad_answer(cli, "hosting.grant", &err);
 }
 
 int vt_cli_grant_wrap(struct vt_cli *cli, const struct vt_age_file_key *key,
@@ -208,7 +159,7 @@ int vt_cli_grant_unwrap(struct vt_cli *cli, const struct vt_hosted_file *file,
                         const struct vt_cli_keyring *keyring,
                         struct vt_age_file_key *out)
 {
-    struct vt_buf grant = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF grant = VT_BUF_INIT(VT_TX_MAX);
     int code = vt_cli_grant_find(cli, &file->id, &keyring->self, &grant);
 
     if (code == 0 && grant.len == 0) {
@@ -221,6 +172,5 @@ int vt_cli_grant_unwrap(struct vt_cli *cli, const struct vt_hosted_file *file,
                            "publish`, and ask the owner for a new grant",
                            keyring->self.address);
     }
-    vt_buf_fini(&grant);
     return code;
 }

@@ -6,8 +6,7 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "base/items.h"
-#include "cli/tx.h"
+#include "cli/send.h"
 #include "modules/hosting/cli/files_inside.h"
 #include "modules/hosting/cli/private.h"
 
@@ -102,19 +101,6 @@ static struct vt_hash context_of(const struct vt_hash *chain_id,
     return context;
 }
 
-static int ask_chain_id(struct vt_cli *cli, struct vt_hash *out)
-{
-    struct vt_err err = VT_ERR_INIT;
-    struct vt_json *status = NULL;
-    int code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
-
-    if (code == 0 && vt_json_get_hash(status, "chain_id", out, &err) != VT_OK) {
-        code = vt_cli_bad_answer(cli, "chain.status", &err);
-    }
-    vt_json_free(status);
-    return code;
-}
-
 static int encrypt_source(struct vt_cli *cli, struct vt_cli_file_put *put,
                           struct vt_cli_private_put *p)
 {
@@ -123,7 +109,7 @@ static int encrypt_source(struct vt_cli *cli, struct vt_cli_file_put *put,
     struct vt_hash chain_id;
     struct vt_hash context;
     vt_status status;
-    int code = ask_chain_id(cli, &chain_id);
+    int code = vt_cli_chain_id(cli, vt_cli_chain(cli), &chain_id);
 
     if (code != 0) {
         return code;
@@ -180,14 +166,13 @@ int vt_cli_private_put_begin(struct vt_cli *cli, struct vt_cli_file_put *put,
 static int find_granted(struct vt_cli *cli, const struct vt_cli_private_put *p,
                         const struct vt_hash *file, int *is_granted)
 {
-    struct vt_json *grants = NULL;
-    const int code = vt_cli_grants_list(cli, file, &grants);
+    SCOPED_JSON grants = NULL;
+    const int code =
+        vt_cli_scan(cli, "hosting.grants", &grants, AS_HASH("file", file));
 
-    for (size_t i = 0; i < vt_json_count(grants); i++) {
-        const char *address =
-            vt_json_text_or(vt_json_item(grants, i), "reader", "");
-        const struct vt_address reader =
-            vt_cli_grant_reader(vt_json_item(grants, i));
+    VT_JSON_FOR (grant, grants) {
+        const char *address = vt_json_text_or(grant, "reader", "");
+        const struct vt_address reader = vt_cli_grant_reader(grant);
         const size_t at = index_of(p, &reader);
 
         if (at < p->count) {
@@ -199,7 +184,6 @@ static int find_granted(struct vt_cli *cli, const struct vt_cli_private_put *p,
                         address);
         }
     }
-    vt_json_free(grants);
     return code;
 }
 
@@ -219,12 +203,10 @@ int vt_cli_private_put_grant(struct vt_cli *cli,
             .file = *file,
             .reader = p->readers[i].account,
             .wrapped_key = vt_view_of(p->grants[i].b, VT_AGE_HEADER_BYTES)};
-        struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
 
         if (!is_granted[i]) {
             vt_cli_note(cli, "granting to %s", p->readers[i].address);
-            (void)vt_tx_read_grant_encode(&grant, &payload);
-            code = vt_cli_step(cli, p->key, VT_TX_READ_GRANT, &payload, 1);
+            code = vt_cli_send_step(cli, p->key, VT_TX_READ_GRANT, &grant, 1);
         }
     }
     if (code != 0) {

@@ -4,6 +4,7 @@
  */
 #include "base/bytes.h"
 #include "base/utf8.h"
+#include "cli/send.h"
 #include "modules/exchange/cli/commands.h"
 #include "modules/invoices/schema.h"
 #include "net/loop.h"
@@ -42,16 +43,10 @@ static void put_link(struct vt_cli *cli, const char *merchant,
     }
 }
 
-static void print_created(const struct vt_json *created)
-{
-    (void)puts(vt_json_text_or(created, "link", ""));
-}
-
 static int show_created(struct vt_cli *cli, const struct vt_json *outcome)
 {
-    struct vt_buf link = VT_BUF_INIT(LINK_MAX);
+    SCOPED_BUF link = VT_BUF_INIT(LINK_MAX);
     struct vt_address merchant = {{0}};
-    struct vt_json_maker m;
     char address[91] = "";
 
     (void)vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &merchant);
@@ -61,12 +56,11 @@ static int show_created(struct vt_cli *cli, const struct vt_json *outcome)
                 "the customer pays at this link, or with `vtchain invoices pay "
                 "%s REFERENCE`",
                 address);
-    vt_json_begin(&m);
-    vt_json_put_members(&m, outcome);
-    vt_json_put_text(&m, "merchant", address);
-    vt_json_put_text(&m, "link", vt_buf_text(&link));
-    vt_buf_fini(&link);
-    return vt_cli_show(cli, vt_cli_made(cli, &m), print_created);
+    return vt_cli_say(cli,
+                      vt_cli_object(cli, MEMBERS_OF(outcome),
+                                    AS_TEXT("merchant", address),
+                                    AS_TEXT("link", vt_buf_text(&link))),
+                      "{link}\n");
 }
 
 static int cmd_create(struct vt_cli *cli)
@@ -74,12 +68,9 @@ static int cmd_create(struct vt_cli *cli)
     struct vt_tx_invoice_create p = {.expires_ms =
                                          (uint64_t)vt_clock_wall_ms() +
                                          vt_cli_u64(cli, "expires") / 1000000};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_json *outcome = NULL;
-    struct vt_cli_send send = {.chain = vt_cli_chain(cli),
-                               .kind = VT_TX_INVOICE_CREATE,
-                               .is_step = 1,
-                               .outcome = &outcome};
+    SCOPED_JSON outcome = NULL;
+    const struct vt_cli_send send = {
+        .kind = VT_TX_INVOICE_CREATE, .is_step = 1, .outcome = &outcome};
     int code;
 
     if (read_reference(cli, vt_cli_text(cli, "reference"), &p.reference) != 0 ||
@@ -87,17 +78,8 @@ static int cmd_create(struct vt_cli *cli)
                             &p.asset, &p.amount) != 0) {
         return cli->exit_code;
     }
-    code = vt_tx_invoice_create_encode(&p, &payload) == VT_OK
-               ? 0
-               : vt_cli_no_memory(cli);
-    send.payload = vt_buf_view(&payload);
-    code = code != 0 ? code : vt_cli_tx_send_as(cli, &send);
-    if (outcome != NULL) {
-        code = show_created(cli, outcome);
-    }
-    vt_json_free(outcome);
-    vt_buf_fini(&payload);
-    return code;
+    code = vt_cli_send_as(cli, send, &p);
+    return outcome != NULL ? show_created(cli, outcome) : code;
 }
 
 /* The chain's own refusal, which comes before any quote is asked for. */
@@ -113,38 +95,29 @@ static uint32_t refusal_of(const char *state)
 static int ask_invoice(struct vt_cli *cli, const struct vt_address *merchant,
                        struct vt_cli_payment *p)
 {
-    struct vt_json *found = NULL;
-    struct vt_json_maker m;
+    SCOPED_JSON invoice = NULL;
     uint32_t refusal;
-    int code;
 
-    vt_cli_chain_params(cli, &m);
-    vt_describe_address(&(struct vt_describe){.json = &m}, "merchant",
-                        *merchant);
-    vt_json_put_text(&m, "reference", vt_cli_arg(cli, 1));
-    code = vt_cli_call(cli, "invoices.get", &m, 0, &found);
-    refusal = refusal_of(vt_json_text_or(found, "value.state", ""));
-    if (code == 0 && refusal != VT_TX_DONE) {
-        code = vt_cli_fail(cli, VT_EXIT_FAILED, vt_tx_code_name(refusal),
+    if (vt_cli_look_up(cli, "invoices.get", &invoice,
+                       AS_ADDRESS("merchant", merchant),
+                       AS_TEXT("reference", vt_cli_arg(cli, 1))) != 0) {
+        return cli->exit_code;
+    }
+    refusal = refusal_of(vt_json_text_or(invoice, "state", ""));
+    if (refusal != VT_TX_DONE) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, vt_tx_code_name(refusal),
                            "nothing was sent: %s", vt_tx_code_text(refusal));
     }
-    code =
-        code != 0
-            ? code
-            : vt_cli_asset_get(cli, vt_json_text_or(found, "value.asset", ""),
-                               &p->wanted);
-    code = code != 0
-               ? code
-               : vt_cli_amount(cli, vt_json_text_or(found, "value.amount", ""),
+    return vt_cli_asset_get(cli, vt_json_text_or(invoice, "asset", ""),
+                            &p->wanted) != 0
+               ? cli->exit_code
+               : vt_cli_amount(cli, vt_json_text_or(invoice, "amount", ""),
                                &p->wanted, &p->amount);
-    vt_json_free(found);
-    return code;
 }
 
 static int cmd_pay(struct vt_cli *cli)
 {
     const char *merchant = vt_cli_arg(cli, 0);
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_cli_payment p = {.amount = {0, 0}};
     struct vt_tx_invoice_pay tx;
     int code = 0;
@@ -165,8 +138,7 @@ static int cmd_pay(struct vt_cli *cli)
     tx.asset = p.wanted.id;
     tx.amount = p.amount;
     tx.limit = p.limit;
-    (void)vt_tx_invoice_pay_encode(&tx, &payload);
-    return vt_cli_trade_send(cli, VT_TX_INVOICE_PAY, &payload, &p.spent);
+    return vt_cli_trade_send(cli, VT_TX_INVOICE_PAY, &tx, &p.spent);
 }
 
 const struct vt_cli_command vt_cli_invoice_commands[] = {

@@ -3,19 +3,16 @@
  * cmd_move.c - move send, move finish, move list: assets between two chains of
  * a node. Whoever wants one to arrive carries the proofs; the members vouch.
  */
-#include "base/alloc.h"
-#include "base/bytes.h"
 #include "base/typed.h"
 #include "cli/commands.h"
 #include "cli/node.h"
+#include "cli/send.h"
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "modules/moves/moves.h"
 #include "net/loop.h"
 
 #include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define LOOK_MS 100u
@@ -30,72 +27,38 @@ struct journey {
 
 /* ---- asking -------------------------------------------------------------- */
 
-static int chain_id(struct vt_cli *cli, const char *name, struct vt_hash *out)
-{
-    struct vt_json *status = NULL;
-    struct vt_err err = VT_ERR_INIT;
-    int code = vt_cli_chain_status(cli, name, &status);
-
-    if (code == 0 && vt_json_get_hash(status, "chain_id", out, &err) != VT_OK) {
-        code = vt_cli_bad_answer(cli, "chain.status", &err);
-    }
-    vt_json_free(status);
-    return code;
-}
-
 static int open_journey(struct vt_cli *cli, struct journey *j)
 {
-    int code;
-
-    memset(j, 0, sizeof *j);
-    j->from = vt_cli_text(cli, "chain");
-    j->to = vt_cli_text(cli, "to_chain");
-    code = chain_id(cli, j->from, &j->from_id);
-    return code != 0 ? code : chain_id(cli, j->to, &j->to_id);
+    *j = (struct journey){.from = vt_cli_text(cli, "chain"),
+                          .to = vt_cli_text(cli, "to_chain")};
+    return vt_cli_chain_id(cli, j->from, &j->from_id) != 0
+               ? cli->exit_code
+               : vt_cli_chain_id(cli, j->to, &j->to_id);
 }
 
 /* To one of the chains, about what is under way from or to the other. */
-static void begin_question(const struct journey *j, int is_there,
-                           struct vt_json_maker *m)
-{
-    vt_cli_params(is_there ? j->to : j->from, m);
-    vt_json_put_hash(m, "id", is_there ? &j->from_id : &j->to_id);
-}
+#define ABOUT(j, is_there)                                                     \
+    AS_TEXT("chain", (is_there) ? (j)->to : (j)->from),                        \
+        AS_HASH("id", (is_there) ? &(j)->from_id : &(j)->to_id)
 
 static int ask_flag(struct vt_cli *cli, const struct journey *j, int is_there,
                     uint64_t height, const char *flag, int *out)
 {
-    struct vt_json_maker m;
-    struct vt_json *answer = NULL;
+    SCOPED_JSON answer = NULL;
     struct vt_err err = VT_ERR_INIT;
-    int code;
+    const int code = vt_cli_query(cli, "move.get", &answer, ABOUT(j, is_there),
+                                  AS_NUMBER("number", j->number),
+                                  AS_NUMBER("height", height));
 
-    begin_question(j, is_there, &m);
-    vt_json_put_u64(&m, "number", j->number);
-    vt_json_put_u64(&m, "height", height);
-    code = vt_cli_call(cli, "move.get", &m, 0, &answer);
-    if (code == 0 && vt_json_get_bool(answer, flag, out, &err) != VT_OK) {
-        code = vt_cli_bad_answer(cli, "move.get", &err);
-    }
-    vt_json_free(answer);
-    return code;
-}
-
-static int ask_rows(struct vt_cli *cli, const struct journey *j,
-                    struct vt_json **out)
-{
-    struct vt_json_maker m;
-
-    begin_question(j, 0, &m);
-    return vt_cli_call(cli, "move.list", &m, 0, out);
+    return code != 0 || vt_json_get_bool(answer, flag, out, &err) == VT_OK
+               ? code
+               : vt_cli_bad_answer(cli, "move.get", &err);
 }
 
 /* The row of this number, borrowed from rows; NULL: there is none. */
 static const struct vt_json *row_of(const struct vt_json *rows, uint64_t number)
 {
-    for (size_t i = 0; i < vt_json_count(rows); i++) {
-        const struct vt_json *row = vt_json_item(rows, i);
-
+    VT_JSON_FOR (row, rows) {
         if (vt_json_u64_or(row, "number", UINT64_MAX) == number) {
             return row;
         }
@@ -109,19 +72,13 @@ static const struct vt_json *row_of(const struct vt_json *rows, uint64_t number)
 static int say(struct vt_cli *cli, const char *chain,
                const struct vt_tx_move *p)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    const vt_status status = vt_tx_move_encode(p, &payload);
     const struct vt_cli_send send = {.chain = chain,
                                      .kind = VT_TX_MOVE,
-                                     .payload = vt_buf_view(&payload),
                                      .is_free = p->act == VT_MOVE_CLAIM ||
                                                 p->act == VT_MOVE_RETURN,
                                      .is_step = 1};
-    const int code =
-        status == VT_OK ? vt_cli_tx_send_as(cli, &send) : vt_cli_no_memory(cli);
 
-    vt_buf_fini(&payload);
-    return code;
+    return vt_cli_send_as(cli, send, p);
 }
 
 /* Members vouch for a state that somebody asked to show. The fee is that of any
@@ -135,40 +92,31 @@ static int show(struct vt_cli *cli, const struct journey *j, int is_there)
 }
 
 /* The last step, with a proof of one chain's state on the other, once members
- * vouch for it there. *done: it was taken. */
-static int carry_proof(struct vt_cli *cli, struct journey *j, int is_back,
-                       int *done)
+ * vouch for it there. */
+static int carry_proof(struct vt_cli *cli, struct journey *j, int is_back)
 {
     struct vt_tx_move p = {.act = is_back ? VT_MOVE_RETURN : VT_MOVE_CLAIM,
                            .chain = is_back ? j->to_id : j->from_id,
                            .number = j->number};
-    struct vt_buf proof = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
-    struct vt_json_maker m;
-    struct vt_json *answer = NULL;
+    SCOPED_BUF proof = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
+    SCOPED_JSON answer = NULL;
     struct vt_err err = VT_ERR_INIT;
     int is_vouched = 0;
-    int code;
 
-    begin_question(j, is_back, &m);
-    vt_json_put_u64(&m, "number", j->number);
-    vt_json_put_bool(&m, "arrived", is_back);
-    code = vt_cli_call(cli, "move.proof", &m, 0, &answer);
-    if (code == 0 &&
-        (vt_json_get_u64(answer, "height", &p.height, &err) != VT_OK ||
-         vt_json_get_hex(answer, "proof", &proof, &err) != VT_OK)) {
-        code = vt_cli_bad_answer(cli, "move.proof", &err);
+    if (vt_cli_query(cli, "move.proof", &answer, ABOUT(j, is_back),
+                     AS_NUMBER("number", j->number),
+                     AS_BOOL("arrived", is_back)) != 0) {
+        return cli->exit_code;
     }
-    vt_json_free(answer);
-    if (code == 0) {
-        code = ask_flag(cli, j, !is_back, p.height, "vouched", &is_vouched);
+    if (vt_json_get_u64(answer, "height", &p.height, &err) != VT_OK ||
+        vt_json_get_hex(answer, "proof", &proof, &err) != VT_OK) {
+        return vt_cli_bad_answer(cli, "move.proof", &err);
     }
-    if (code == 0 && is_vouched) {
-        p.proof = vt_buf_view(&proof);
-        code = say(cli, is_back ? j->from : j->to, &p);
-        *done = code == 0;
+    if (ask_flag(cli, j, !is_back, p.height, "vouched", &is_vouched) != 0) {
+        return cli->exit_code;
     }
-    vt_buf_fini(&proof);
-    return code;
+    p.proof = vt_buf_view(&proof);
+    return is_vouched ? say(cli, is_back ? j->from : j->to, &p) : 0;
 }
 
 /* ---- until it is over ---------------------------------------------------- */
@@ -178,7 +126,6 @@ static int look(struct vt_cli *cli, struct journey *j, const char **out)
 {
     struct vt_json *rows = NULL;
     const struct vt_json *row;
-    struct vt_json_maker m;
     struct vt_err err = VT_ERR_INIT;
     int is_over = 0;
     int code = ask_flag(cli, j, 1, 0, "arrived", &is_over);
@@ -187,15 +134,13 @@ static int look(struct vt_cli *cli, struct journey *j, const char **out)
     if (code != 0 || is_over) {
         return code;
     }
-    code = ask_rows(cli, j, &rows);
+    code = vt_cli_query(cli, "move.list", &rows, ABOUT(j, 0));
     row = row_of(rows, j->number);
     if (j->number < vt_json_u64_or(rows, "[0].number", 0)) {
         vt_json_free(rows);
-        rows = NULL;
-        begin_question(j, 0, &m);
-        vt_json_put_u64(&m, "before", j->number + 1);
-        vt_json_put_u64(&m, "count", 1);
-        code = vt_cli_call(cli, "move.list", &m, 0, &rows);
+        code = vt_cli_query(cli, "move.list", &rows, ABOUT(j, 0),
+                            AS_NUMBER("before", j->number + 1),
+                            AS_NUMBER("count", 1));
         row = row_of(vt_json_at(rows, "items"), j->number);
     }
     if (code == 0 && row == NULL) {
@@ -219,14 +164,13 @@ static int step(struct vt_cli *cli, struct journey *j)
 {
     int is_back = (uint64_t)vt_clock_wall_ms() > j->until_ms;
     int *has_asked = is_back ? &j->has_asked_to : &j->has_asked_from;
-    int done = 0;
     int code;
 
     if (is_back && !*has_asked) { /* a block later than its time */
         *has_asked = 1;
         return show(cli, j, 1);
     }
-    code = carry_proof(cli, j, is_back, &done);
+    code = carry_proof(cli, j, is_back);
     if (code != 0 && strcmp(cli->code, "not_found") == 0 && !*has_asked) {
         *has_asked = 1; /* the node was started since */
         return show(cli, j, is_back);
@@ -243,19 +187,12 @@ static int step(struct vt_cli *cli, struct journey *j)
 static int print_end(struct vt_cli *cli, const struct journey *j,
                      const char *end)
 {
-    struct vt_json_maker m;
-
-    if (!cli->json) {
-        (void)printf("%s -> %s, number %" PRIu64 ": %s\n", j->from, j->to,
-                     j->number, end);
-        return VT_EXIT_OK;
-    }
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "chain", j->from);
-    vt_json_put_text(&m, "to_chain", j->to);
-    vt_json_put_u64(&m, "number", j->number);
-    vt_json_put_text(&m, "state", end);
-    return vt_cli_emit_made(cli, &m);
+    return vt_cli_say(cli,
+                      vt_cli_object(cli, AS_TEXT("chain", j->from),
+                                    AS_TEXT("to_chain", j->to),
+                                    AS_NUMBER("number", j->number),
+                                    AS_TEXT("state", end)),
+                      "{chain} -> {to_chain}, number {number}: {state}\n");
 }
 
 static int finish(struct vt_cli *cli, struct journey *j)
@@ -284,25 +221,20 @@ static int finish(struct vt_cli *cli, struct journey *j)
     return code != 0 ? code : print_end(cli, j, end);
 }
 
-static int read_number(struct vt_cli *cli, const char *text, uint64_t *out)
+static int vt_cmd_move_finish(struct vt_cli *cli)
 {
-    return vt_typed_u64(text, out, NULL) == VT_OK
-               ? 0
+    const char *text = vt_cli_arg(cli, 0);
+    struct journey j;
+
+    if (open_journey(cli, &j) != 0) {
+        return cli->exit_code;
+    }
+    return vt_typed_u64(text, &j.number, NULL) == VT_OK
+               ? finish(cli, &j)
                : vt_cli_bad_input(cli,
                                   "'%.40s' is not a transfer number; see "
                                   "`vtchain move list`",
                                   text);
-}
-
-static int vt_cmd_move_finish(struct vt_cli *cli)
-{
-    struct journey j;
-    int code = open_journey(cli, &j);
-
-    if (code == 0) {
-        code = read_number(cli, vt_cli_arg(cli, 0), &j.number);
-    }
-    return code == 0 ? finish(cli, &j) : code;
 }
 
 /* ---- move send ----------------------------------------------------------- */
@@ -310,8 +242,8 @@ static int vt_cmd_move_finish(struct vt_cli *cli)
 /* The newest that is what was sent. */
 static int find_number(struct vt_cli *cli, struct journey *j)
 {
-    struct vt_json *rows = NULL;
-    int code = ask_rows(cli, j, &rows);
+    SCOPED_JSON rows = NULL;
+    int code = vt_cli_query(cli, "move.list", &rows, ABOUT(j, 0));
     int found = 0;
 
     for (size_t i = vt_json_count(rows); i-- > 0 && !found;) {
@@ -322,7 +254,6 @@ static int find_number(struct vt_cli *cli, struct journey *j)
             found = 1;
         }
     }
-    vt_json_free(rows);
     return code != 0 || found
                ? code
                : vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
@@ -380,7 +311,8 @@ static int vt_cmd_move_list(struct vt_cli *cli)
     if (code != 0) {
         return code;
     }
-    begin_question(&j, 0, &m);
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_hash(&m, "id", &j.to_id);
     return vt_cli_show_list(cli, "move.list", &m, VT_COLUMNS(columns),
                             "nothing left this chain for that one");
 }

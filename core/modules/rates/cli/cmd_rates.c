@@ -4,6 +4,7 @@
  */
 #include "base/bytes.h"
 #include "cli/common.h"
+#include "cli/send.h"
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "modules/rates/cli/feed.h"
@@ -37,7 +38,6 @@ static int cmd_feeders(struct vt_cli *cli)
     struct vt_tx_feeders p = {.age_max_ms =
                                   vt_cli_u64(cli, "max_age") / 1000000,
                               .pause_ms = vt_cli_u64(cli, "pause") / 1000000};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
 
     if (read_feeders(cli, feeders, &p.count) != 0 ||
         vt_cli_percent(cli, "max_jump", 1000000, &p.jump_max) != 0) {
@@ -47,8 +47,7 @@ static int cmd_feeders(struct vt_cli *cli)
         return vt_cli_bad_input(cli, "--max-jump must be above zero");
     }
     p.list = vt_view_of(feeders, p.count * sizeof *feeders);
-    return vt_cli_tx_send_encoded(cli, VT_TX_FEEDERS,
-                                  vt_tx_feeders_encode(&p, &payload), &payload);
+    return vt_cli_send(cli, VT_TX_FEEDERS, &p);
 }
 
 static const char *state_of(const struct vt_json *rate)
@@ -67,46 +66,35 @@ static void print_rates(const struct vt_json *answer)
                                                {"STATE", "state", 0},
                                                {"ID", "asset", 0}};
     const struct vt_json *feeders = vt_json_at(answer, "settings.feeders");
-    char shown[128];
 
     (void)vt_table_array(vt_json_at(answer, "rates"), VT_COLUMNS(columns),
                          "no rates", stdout);
     if (vt_json_count(feeders) == 0) {
         (void)puts("no feeders; the governors can run `vtchain rates feeders`");
     }
-    for (size_t i = 0; i < vt_json_count(feeders); i++) {
-        (void)printf("feeder %s\n", vt_json_shown(vt_json_item(feeders, i),
-                                                  shown, sizeof shown));
+    VT_JSON_FOR (feeder, feeders) {
+        vt_json_show(feeder, "feeder {}\n");
     }
 }
 
 static int cmd_list(struct vt_cli *cli)
 {
-    struct vt_json *settings = vt_cli_ask_chain(cli, "rates.feeders");
-    struct vt_json *rates = NULL;
+    SCOPED_JSON settings = vt_cli_ask_chain(cli, "rates.feeders");
+    SCOPED_JSON rates = NULL;
     struct vt_json_maker m;
-    int code = cli->exit_code;
 
-    if (settings != NULL) {
-        vt_cli_chain_params(cli, &m);
-        code = vt_cli_scan_all(cli, "rates.list", &m, &rates);
+    if (settings == NULL ||
+        vt_cli_scan(cli, "rates.list", &rates, NO_MEMBERS) != 0) {
+        return cli->exit_code;
     }
-    if (code == 0) {
-        vt_json_begin(&m);
-        vt_json_put(&m, "settings", vt_json_at(settings, "value"));
-        vt_json_open_array(&m, "rates");
-        for (size_t i = 0; i < vt_json_count(rates); i++) {
-            vt_json_open_object(&m, NULL);
-            vt_json_put_members(&m, vt_json_item(rates, i));
-            vt_json_put_text(&m, "state", state_of(vt_json_item(rates, i)));
-            vt_json_close(&m);
-        }
-        vt_json_close(&m);
-        code = vt_cli_show(cli, vt_cli_made(cli, &m), print_rates);
+    vt_json_begin(&m);
+    vt_json_put(&m, "settings", vt_json_at(settings, "value"));
+    vt_json_open_array(&m, "rates");
+    VT_JSON_FOR (rate, rates) {
+        vt_json_put_object(&m, NULL, MEMBERS_OF(rate),
+                           AS_TEXT("state", state_of(rate)));
     }
-    vt_json_free(settings);
-    vt_json_free(rates);
-    return code;
+    return vt_cli_show(cli, vt_cli_made(cli, &m), print_rates);
 }
 
 /* ---- reporting ----------------------------------------------------------- */
@@ -140,8 +128,7 @@ static int report(struct vt_cli *cli, struct vt_cli_key *key,
                   struct source *sources, struct vt_json_maker *m)
 {
     struct vt_tx_report p = {.time_ms = (uint64_t)vt_clock_wall_ms()};
-    struct vt_buf prices = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF prices = VT_BUF_INIT(VT_TX_MAX);
     int code = 0;
 
     for (struct source *s = sources; s < sources + cli->arg_count; s++) {
@@ -158,12 +145,10 @@ static int report(struct vt_cli *cli, struct vt_cli_key *key,
     }
     p.prices = vt_buf_view(&prices);
     if (p.count > 0) {
-        (void)vt_tx_report_encode(&p, &payload);
-        code = vt_cli_step(cli, key, VT_TX_REPORT, &payload, 1) != 0
+        code = vt_cli_send_step(cli, key, VT_TX_REPORT, &p, 1) != 0
                    ? cli->exit_code
                    : code;
     }
-    vt_buf_fini(&prices);
     return code;
 }
 

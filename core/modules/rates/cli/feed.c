@@ -8,6 +8,7 @@
 #include "api/outside.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "cli/scoped.h"
 #include "json/json.h"
 #include "modules/rates/rates.h"
 
@@ -20,7 +21,7 @@
 /* A string's characters, or any other value as JSON. */
 static void copy_text(const struct vt_json *value, char *out, size_t size)
 {
-    struct vt_buf printed = VT_BUF_INIT(size);
+    SCOPED_BUF printed = VT_BUF_INIT(size);
     const char *text =
         value == NULL ? "absent" : vt_json_text_or(value, "", NULL);
 
@@ -29,13 +30,12 @@ static void copy_text(const struct vt_json *value, char *out, size_t size)
     }
     (void)snprintf(out, size, "%s",
                    text == NULL || strlen(text) >= size ? "too long" : text);
-    vt_buf_fini(&printed);
 }
 
 vt_status vt_feed_parse(struct vt_view document, const char *path,
                         struct vt_amount *price, struct vt_err *err)
 {
-    struct vt_json *json = NULL;
+    SCOPED_JSON json = NULL;
     char text[64];
     char *end;
     double value;
@@ -49,7 +49,6 @@ vt_status vt_feed_parse(struct vt_view document, const char *path,
     }
     copy_text(vt_json_at(json, path), text, sizeof text);
     value = strtod(text, &end);
-    vt_json_free(json);
     if (text[strspn(text, "0123456789.eE+-")] != '\0' || *end != '\0' ||
         !(value >= 1e-11 && value <= 1e20)) {
         return vt_err_set(err, VT_E_INVALID,
@@ -73,7 +72,7 @@ vt_status vt_feed_fetch(const char *source, struct vt_amount *price,
 {
     const char *path = strchr(source, '#');
     const char *start = strstr(source, "://");
-    struct vt_buf answer = VT_BUF_INIT(VT_FEED_BYTES_MAX);
+    SCOPED_BUF answer = VT_BUF_INIT(VT_FEED_BYTES_MAX);
     char url[URL_MAX];
     char host[256];
     struct vt_outside outside = {.hosts = host};
@@ -101,6 +100,5 @@ vt_status vt_feed_fetch(const char *source, struct vt_amount *price,
                      ? vt_feed_parse(vt_buf_view(&answer), path + 1, price, err)
                      : vt_err_set(err, VT_E_IO, "HTTP status %u", http_status);
     }
-    vt_buf_fini(&answer);
     return status == VT_OK ? VT_OK : vt_err_wrap(err, "%s", host);
 }

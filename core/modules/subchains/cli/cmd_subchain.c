@@ -1,17 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_subchain.c - chain create, add-member, remove-member, archive, join,
- * leave, registry: chains below one that runs. Members with a vote are in
- * cmd_validator.c.
+ * cmd_subchain.c - chain create, add-member, remove-member, join and leave:
+ * chains below one that runs. Members with a vote are in cmd_validator.c.
  */
 #include "base/bytes.h"
 #include "base/typed.h"
 #include "chain/setup.h"
 #include "cli/commands.h"
 #include "cli/dev/devnet.h"
+#include "cli/hooks.h"
 #include "cli/multisig/multisig.h"
 #include "cli/plugins.h"
-#include "cli/table.h"
 #include "cli/tx.h"
 #include "config/ini.h"
 #include "modules/contracts/machines.h"
@@ -30,7 +29,7 @@
 /* Appends the rows of a file that all nodes need, in one plain spelling. */
 static int read_shared(struct vt_cli *cli, const char *path, struct vt_buf *out)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_INI_FILE_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(VT_INI_FILE_MAX);
     struct vt_err err = VT_ERR_INIT;
     int code = vt_cli_file_text(cli, path, &text);
 
@@ -38,7 +37,6 @@ static int read_shared(struct vt_cli *cli, const char *path, struct vt_buf *out)
                                             out, &err) != VT_OK) {
         code = vt_cli_fail_err(cli, &err);
     }
-    vt_buf_fini(&text);
     return code;
 }
 
@@ -51,8 +49,8 @@ static int make_ini(struct vt_cli *cli, struct vt_buf *out)
     struct vt_devnet_change changes[] = {
         {"chain", "name", vt_cli_arg(cli, 0), 0},
         {"chain", "parent", vt_cli_chain(cli), 0}};
-    struct vt_buf text = VT_BUF_INIT(INI_MAX);
-    struct vt_buf made = VT_BUF_INIT(INI_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(INI_MAX);
+    SCOPED_BUF made = VT_BUF_INIT(INI_MAX);
     struct vt_err err = VT_ERR_INIT;
     int code = read_shared(cli, vt_cli_text(cli, "ini"), &text);
 
@@ -71,8 +69,6 @@ static int make_ini(struct vt_cli *cli, struct vt_buf *out)
                                made.len, out, &err) != VT_OK) {
         code = vt_cli_fail_err(cli, &err);
     }
-    vt_buf_fini(&text);
-    vt_buf_fini(&made);
     return code;
 }
 
@@ -96,7 +92,7 @@ static void put_plugins(const struct vt_setup *setup, struct vt_buf *out)
 static void put_members(const struct vt_chain_config *config,
                         struct vt_buf *out)
 {
-    struct vt_buf list = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF list = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_switch p = {.member_count = (uint32_t)config->validator_count};
 
     for (size_t i = 0; i < config->validator_count; i++) {
@@ -109,7 +105,6 @@ static void put_members(const struct vt_chain_config *config,
     }
     p.members = vt_buf_view(&list);
     (void)vt_tx_switch_encode(&p, out);
-    vt_buf_fini(&list);
 }
 
 /* "node5, node6" or arguments, one at a time. */
@@ -128,7 +123,7 @@ static void add_guests(const char *text, struct vt_buf *out, uint32_t *count)
 
 static int send(struct vt_cli *cli, struct vt_tx_subchain *p)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_subchain check;
     int code;
 
@@ -144,7 +139,6 @@ static int send(struct vt_cli *cli, struct vt_tx_subchain *p)
     } else {
         code = vt_cli_tx_send(cli, VT_TX_SUBCHAIN, vt_buf_view(&payload));
     }
-    vt_buf_fini(&payload);
     return code;
 }
 
@@ -162,9 +156,8 @@ static int is_decided(const struct vt_json *chains, const char *name)
 {
     const struct vt_json *c = vt_json_named(chains, name);
 
-    return c != NULL &&
-           (strcmp(vt_json_text_or(c, "here", ""), "invited") != 0 ||
-            vt_json_text_or(c, "why", "")[0] != '\0');
+    return c != NULL && (!vt_json_text_is(c, "here", "invited") ||
+                         vt_json_text_or(c, "why", "")[0] != '\0');
 }
 
 /* A final registration is not yet a chain that answers: opening it takes the
@@ -172,31 +165,24 @@ static int is_decided(const struct vt_json *chains, const char *name)
 static int wait_for_node(struct vt_cli *cli)
 {
     uint64_t tries = vt_cli_u64(cli, "timeout") / (POLL_MS * UINT64_C(1000000));
-    struct vt_json_maker m;
-    struct vt_json *chains;
-    int is_done = 0;
-    int code = 0;
 
-    for (; code == 0 && !is_done && tries > 0; tries--) {
-        vt_cli_chain_params(cli, &m);
-        code = vt_cli_call(cli, "subchain.list", &m, 0, &chains);
-        if (code == 0) {
-            is_done = is_decided(chains, vt_cli_arg(cli, 0));
-            vt_json_free(chains);
+    for (; tries > 0; tries--) {
+        SCOPED_JSON chains = vt_cli_ask_chain(cli, "subchain.list");
+
+        if (chains == NULL || is_decided(chains, vt_cli_arg(cli, 0))) {
+            return chains == NULL ? cli->exit_code : 0;
         }
-        if (!is_done) {
-            vt_sleep_ms(POLL_MS);
-        }
+        vt_sleep_ms(POLL_MS);
     }
-    return code;
+    return 0;
 }
 
 static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
                           const struct vt_buf *ini)
 {
-    struct vt_buf plugins = VT_BUF_INIT(VT_SUBCHAIN_PLUGINS_MAX);
-    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_buf guests = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF plugins = VT_BUF_INIT(VT_SUBCHAIN_PLUGINS_MAX);
+    SCOPED_BUF members = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF guests = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_subchain p = {.act = VT_SUBCHAIN_REGISTER,
                                .ui = vt_view_str(vt_cli_text(cli, "ui"))};
     struct vt_err err = VT_ERR_INIT;
@@ -225,15 +211,12 @@ static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
     if (code == 0 && is_awaited(cli)) {
         code = wait_for_node(cli);
     }
-    vt_buf_fini(&plugins);
-    vt_buf_fini(&members);
-    vt_buf_fini(&guests);
     return code;
 }
 
 static int vt_cmd_chain_create(struct vt_cli *cli)
 {
-    struct vt_buf ini = VT_BUF_INIT(VT_SUBCHAIN_INI_MAX);
+    SCOPED_BUF ini = VT_BUF_INIT(VT_SUBCHAIN_INI_MAX);
     struct vt_registry *registry = NULL;
     struct vt_setup *setup = NULL;
     struct vt_err err = VT_ERR_INIT;
@@ -251,24 +234,20 @@ static int vt_cmd_chain_create(struct vt_cli *cli)
     }
     vt_setup_free(setup);
     vt_registry_free(registry);
-    vt_buf_fini(&ini);
     return code;
 }
 
 /* NAME NODE... */
 static int change_guests(struct vt_cli *cli, enum vt_subchain_act act)
 {
-    struct vt_buf guests = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF guests = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_subchain p = {.act = act};
-    int code;
 
     for (size_t i = 1; vt_cli_arg(cli, i) != NULL; i++) {
         add_guests(vt_cli_arg(cli, i), &guests, &p.guest_count);
     }
     p.guests = vt_buf_view(&guests);
-    code = send(cli, &p);
-    vt_buf_fini(&guests);
-    return code;
+    return send(cli, &p);
 }
 
 static int vt_cmd_chain_add_member(struct vt_cli *cli)
@@ -279,13 +258,6 @@ static int vt_cmd_chain_add_member(struct vt_cli *cli)
 static int vt_cmd_chain_remove_member(struct vt_cli *cli)
 {
     return change_guests(cli, VT_SUBCHAIN_DISMISS);
-}
-
-static int vt_cmd_chain_archive(struct vt_cli *cli)
-{
-    struct vt_tx_subchain p = {.act = VT_SUBCHAIN_ARCHIVE};
-
-    return send(cli, &p);
 }
 
 /* ---- this node ----------------------------------------------------------- */
@@ -310,7 +282,7 @@ static int ask_node(struct vt_cli *cli, const char *method,
         return vt_cli_emit(cli, answer);
     }
     (void)printf("%s %s\n", vt_cli_arg(cli, 0),
-                 strcmp(vt_json_text_or(answer, "here", ""), "runs") == 0
+                 vt_json_text_is(answer, "here", "runs")
                      ? "runs on this node"
                      : "does not run on this node any more");
     vt_json_free(answer);
@@ -320,14 +292,10 @@ static int ask_node(struct vt_cli *cli, const char *method,
 static int vt_cmd_chain_join(struct vt_cli *cli)
 {
     const char *path = vt_cli_text(cli, "ini");
-    struct vt_buf ini = VT_BUF_INIT(VT_SUBCHAIN_INI_MAX);
+    SCOPED_BUF ini = VT_BUF_INIT(VT_SUBCHAIN_INI_MAX);
     int code = path[0] == '\0' ? 0 : read_shared(cli, path, &ini);
 
-    if (code == 0) {
-        code = ask_node(cli, "subchain.join", &ini);
-    }
-    vt_buf_fini(&ini);
-    return code;
+    return code != 0 ? code : ask_node(cli, "subchain.join", &ini);
 }
 
 static int vt_cmd_chain_leave(struct vt_cli *cli)
@@ -335,18 +303,9 @@ static int vt_cmd_chain_leave(struct vt_cli *cli)
     return ask_node(cli, "subchain.leave", NULL);
 }
 
-static void print_ini(const struct vt_json *answer)
+void vt_cli_print_genesis(const struct vt_json *answer)
 {
     (void)fputs(vt_json_text_or(answer, "ini", ""), stdout);
-}
-
-static int vt_cmd_chain_ini(struct vt_cli *cli)
-{
-    struct vt_json_maker m;
-
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_text(&m, "name", vt_cli_arg(cli, 0));
-    return vt_cli_show(cli, vt_cli_ask(cli, "subchain.ini", &m), print_ini);
 }
 
 const struct vt_cli_command vt_cli_subchain_commands[] = {
@@ -380,16 +339,6 @@ const struct vt_cli_command vt_cli_subchain_commands[] = {
      .example = "vtchain chain create gold --genesis gold.ini --validators "
                 "'node1; node2; node3; node4' --key alice",
      .run = vt_cmd_chain_create,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "chain ini",
-     .alias = "chain genesis",
-     .summary = "print the genesis file of a registered subchain",
-     .details = "The file includes the validators, as `tx verify --genesis` "
-                "and `vtchain light` require.",
-     .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN}},
-     .options = {CHAIN},
-     .example = "vtchain chain genesis gold",
-     .run = vt_cmd_chain_ini,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain join",
      .summary = "start running a subchain that names this node",
@@ -433,14 +382,5 @@ const struct vt_cli_command vt_cli_subchain_owner_commands[] = {
      .options = {TX_OPTIONS},
      .example = "vtchain chain remove-node gold node5 --key alice",
      .run = vt_cmd_chain_remove_member,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "chain archive",
-     .summary = "permanently shut down a subchain that you registered",
-     .details = "Every node stops the subchain once the transaction is final. "
-                "The stored data is kept.",
-     .args = {{"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN}},
-     .options = {TX_OPTIONS},
-     .example = "vtchain chain archive gold --key alice",
-     .run = vt_cmd_chain_archive,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

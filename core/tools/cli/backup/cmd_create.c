@@ -52,13 +52,10 @@ static vt_status add_chain(struct creation *c, const char *name,
     }
     diff->ctx = NULL;
     vt_progress_end(&progress);
-    vt_json_open_object(&c->answer, NULL);
-    vt_json_put_text(&c->answer, "name", name);
-    vt_json_put_bool(&c->answer, "hosted", chain->is_hosted);
-    vt_json_put_u64(&c->answer, "height", diff->height);
-    vt_json_put_u64(&c->answer, "bytes", diff->bytes);
-    vt_json_put_u64(&c->answer, "changes", diff->changes);
-    vt_json_close(&c->answer);
+    vt_json_put_object(
+        &c->answer, NULL, AS_TEXT("name", name),
+        AS_BOOL("hosted", chain->is_hosted), AS_NUMBER("height", diff->height),
+        AS_NUMBER("bytes", diff->bytes), AS_NUMBER("changes", diff->changes));
     return status;
 }
 
@@ -67,7 +64,7 @@ static vt_status add_chain(struct creation *c, const char *name,
 static vt_status add_stopped(void *ctx, struct vt_stopped_chain *chain,
                              struct vt_err *err)
 {
-    struct vt_buf genesis = VT_BUF_INIT(VT_CHAIN_SHARED_MAX);
+    SCOPED_BUF genesis = VT_BUF_INIT(VT_CHAIN_SHARED_MAX);
     struct vt_dump dump = {0};
     struct vt_diff diff = {.read = vt_diff_read_dump, .source = &dump};
     vt_status status = vt_chain_config_shared_file(chain->ini, &genesis, err);
@@ -86,7 +83,6 @@ static vt_status add_stopped(void *ctx, struct vt_stopped_chain *chain,
         status = add_chain(ctx, chain->name, &about, &diff, err);
     }
     vt_dump_end(&dump);
-    vt_buf_fini(&genesis);
     return status;
 }
 
@@ -110,7 +106,7 @@ static vt_status from_stopped(struct creation *c, struct vt_err *err)
 static vt_status call(struct creation *c, const char *method,
                       struct vt_json_maker *params, struct vt_json **out)
 {
-    struct vt_json *made = vt_cli_made(c->cli, params);
+    SCOPED_JSON made = vt_cli_made(c->cli, params);
     int code = made == NULL;
 
     for (unsigned i = 1; made != NULL; i++) {
@@ -123,7 +119,6 @@ static vt_status call(struct creation *c, const char *method,
         vt_cli_forget_error(c->cli);
         vt_sleep_ms(BUSY_PAUSE_MS);
     }
-    vt_json_free(made);
     return code == 0 ? VT_OK : VT_E_IO;
 }
 
@@ -146,7 +141,7 @@ static vt_status read_remote(void *source, uint32_t space, struct vt_view after,
     vt_buf_clear(page);
     do {
         const size_t offset = page->len;
-        struct vt_json *answer = NULL;
+        SCOPED_JSON answer = NULL;
         struct vt_json_maker m;
 
         session_params(c, &m);
@@ -170,7 +165,6 @@ static vt_status read_remote(void *source, uint32_t space, struct vt_view after,
             status = vt_err_set(err, VT_E_CORRUPT,
                                 "the node sent a page of the wrong length");
         }
-        vt_json_free(answer);
     } while (status == VT_OK && page->len < len);
     return status;
 }
@@ -191,9 +185,9 @@ static void end_session(struct creation *c)
 
 static vt_status add_running(struct creation *c, struct vt_err *err)
 {
-    struct vt_buf genesis = VT_BUF_INIT(VT_CHAIN_SHARED_MAX);
+    SCOPED_BUF genesis = VT_BUF_INIT(VT_CHAIN_SHARED_MAX);
     struct vt_diff diff = {.read = read_remote, .source = c};
-    struct vt_json *answer = NULL;
+    SCOPED_JSON answer = NULL;
     struct vt_json_maker m;
     vt_status status;
 
@@ -213,8 +207,6 @@ static vt_status add_running(struct creation *c, struct vt_err *err)
         status = add_chain(c, c->chain, &about, &diff, err);
         end_session(c);
     }
-    vt_json_free(answer);
-    vt_buf_fini(&genesis);
     return status;
 }
 
@@ -228,9 +220,8 @@ static vt_status check_complete(const struct vt_json *node, struct vt_err *err)
                           "the node may hide chains from this client; use a "
                           "token with *:read+administer, or --chain");
     }
-    for (size_t i = 0; i < vt_json_count(problems); i++) {
-        if (strcmp(vt_json_text_or(vt_json_item(problems, i), "cause", ""),
-                   "chain_closed") == 0) {
+    VT_JSON_FOR (problem, problems) {
+        if (vt_json_text_is(problem, "cause", "chain_closed")) {
             return vt_err_set(err, VT_E_STATE,
                               "a chain of the node is closed; see `vtchain "
                               "doctor`, or name another one with --chain");
@@ -241,7 +232,7 @@ static vt_status check_complete(const struct vt_json *node, struct vt_err *err)
 
 static vt_status from_running(struct creation *c, struct vt_err *err)
 {
-    struct vt_json *node = vt_cli_ask(c->cli, "node.status", NULL);
+    SCOPED_JSON node = vt_cli_ask(c->cli, "node.status", NULL);
     const struct vt_json *chains = NULL;
     vt_status status = node == NULL
                            ? VT_E_IO
@@ -262,7 +253,6 @@ static vt_status from_running(struct creation *c, struct vt_err *err)
             status = add_running(c, err);
         }
     }
-    vt_json_free(node);
     return status == VT_OK && !c->has_begun
                ? vt_report_no_chain(c->cli, "the node", err)
                : status;
@@ -295,7 +285,7 @@ int vt_cmd_backup_create(struct vt_cli *cli)
                                                {"CHANGES", "changes", 1}};
     struct creation c = {.cli = cli};
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json *rows = NULL;
+    SCOPED_JSON rows = NULL;
     struct vt_json_maker m;
     vt_status status;
 
@@ -314,7 +304,6 @@ int vt_cmd_backup_create(struct vt_cli *cli)
     for (size_t i = 0; status == VT_OK && i < vt_json_count(rows); i++) {
         vt_json_put(&m, NULL, vt_json_item(rows, i));
     }
-    vt_json_free(rows);
     if (c.has_begun) {
         vt_backup_fini(&c.writer);
     }

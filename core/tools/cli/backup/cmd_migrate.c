@@ -136,8 +136,8 @@ static vt_status choose_path(struct migration *m, const char *old,
 static vt_status write_draft(struct migration *m, const char *old,
                              struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_INI_FILE_MAX);
-    struct vt_buf draft = VT_BUF_INIT(VT_INI_FILE_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(VT_INI_FILE_MAX);
+    SCOPED_BUF draft = VT_BUF_INIT(VT_INI_FILE_MAX);
     struct stat info;
     int error = stat(old, &info) == 0 ? vt_file_read(old, &text) : errno;
 
@@ -150,8 +150,6 @@ static vt_status write_draft(struct migration *m, const char *old,
                     : vt_file_create(m->draft, vt_buf_view(&draft),
                                      info.st_mode & 0777);
     }
-    vt_buf_fini(&text);
-    vt_buf_fini(&draft);
     return error == 0 ? VT_OK
                       : vt_err_set(err, VT_E_IO,
                                    "%s: %s; --ini-out writes it elsewhere",

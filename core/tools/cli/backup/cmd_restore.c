@@ -5,7 +5,6 @@
  */
 #include "cli/backup/commands.h"
 
-#include "base/bytes.h"
 #include "cli/backup/report.h"
 #include "cli/backup/transfer.h"
 #include "cli/backup/view.h"

@@ -4,7 +4,6 @@
  */
 #include "cli/backup/commands.h"
 
-#include "base/bytes.h"
 #include "base/utc.h"
 #include "cli/backup/report.h"
 #include "cli/backup/view.h"
@@ -14,7 +13,7 @@
 static void put_file(struct vt_json_maker *m, const struct vt_backup_file *file)
 {
     const struct vt_backup_index *index = &file->index;
-    struct vt_buf heights = VT_BUF_INIT(VT_CHAINS_MAX * 64u);
+    SCOPED_BUF heights = VT_BUF_INIT(VT_CHAINS_MAX * 64u);
     char time[VT_UTC_SIZE];
 
     vt_json_put_text(m, "time",
@@ -27,7 +26,6 @@ static void put_file(struct vt_json_maker *m, const struct vt_backup_file *file)
                             index->chains[i].name, index->chains[i].height);
     }
     vt_json_put_text(m, "content", vt_buf_text(&heights));
-    vt_buf_fini(&heights);
 }
 
 int vt_cmd_backup_list(struct vt_cli *cli)
@@ -38,7 +36,7 @@ int vt_cmd_backup_list(struct vt_cli *cli)
         {"BYTES", "bytes", 1},   {"CHAINS", "content", 0},
         {"DAMAGE", "damage", 0}};
     const char *dir = vt_cli_arg(cli, 0);
-    struct vt_buf numbers = VT_BUF_INIT(VT_BACKUP_NUMBER_MAX);
+    SCOPED_BUF numbers = VT_BUF_INIT(VT_BACKUP_NUMBER_MAX);
     struct vt_err err = VT_ERR_INIT;
     const int code =
         vt_cli_check(cli, vt_backup_numbers(dir, &numbers, &err), &err);
@@ -60,7 +58,6 @@ int vt_cmd_backup_list(struct vt_cli *cli)
         vt_json_close(&m);
         vt_backup_close(file);
     }
-    vt_buf_fini(&numbers);
     return vt_cli_show_rows(cli, code, &m, VT_COLUMNS(columns), "no backups");
 }
 

@@ -55,14 +55,13 @@ vt_status vt_backup_numbers(const char *dir, struct vt_buf *out,
 
 vt_status vt_backup_newest(const char *dir, uint64_t *out, struct vt_err *err)
 {
-    struct vt_buf numbers = VT_BUF_INIT(VT_BACKUP_NUMBER_MAX * sizeof *out);
+    SCOPED_BUF numbers = VT_BUF_INIT(VT_BACKUP_NUMBER_MAX * sizeof *out);
     const vt_status status = vt_backup_numbers(dir, &numbers, err);
 
     *out = 0;
     if (status == VT_OK && numbers.len > 0) {
         memcpy(out, numbers.data + numbers.len - sizeof *out, sizeof *out);
     }
-    vt_buf_fini(&numbers);
     return status;
 }
 

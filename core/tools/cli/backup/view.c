@@ -8,6 +8,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "cli/scoped.h"
 
 /* A block is read from two spaces of each layer in turn. */
 #define SLOTS_PER_LAYER 4u
@@ -302,7 +303,7 @@ static vt_status step(struct vt_db_cursor *cur, int32_t direction,
 static vt_status verify(struct vt_db *db, uint32_t depth, struct vt_err *err)
 {
     const struct part *part = (struct part *)db;
-    struct vt_buf bytes = VT_BUF_INIT(VT_DUMP_PAGE_MAX);
+    SCOPED_BUF bytes = VT_BUF_INIT(VT_DUMP_PAGE_MAX);
     vt_status status = VT_OK;
 
     (void)depth;
@@ -316,7 +317,6 @@ static vt_status verify(struct vt_db *db, uint32_t depth, struct vt_err *err)
             }
         }
     }
-    vt_buf_fini(&bytes);
     return status;
 }
 

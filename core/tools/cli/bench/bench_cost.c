@@ -12,7 +12,6 @@
 #include "net/loop.h"
 
 #include <dirent.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -174,7 +173,7 @@ static vt_status read_metrics(const struct vt_devnet_node *node,
                               struct vt_bench_cost *out, struct vt_err *err)
 {
     struct vt_client_args args = {.endpoint = node->api};
-    struct vt_buf text = VT_BUF_INIT(METRICS_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(METRICS_MAX);
     struct vt_client *client;
     vt_status status = vt_client_new(&args, &client, err);
 
@@ -192,7 +191,6 @@ static vt_status read_metrics(const struct vt_devnet_node *node,
             }
         }
     }
-    vt_buf_fini(&text);
     vt_client_free(client);
     return status;
 }

@@ -8,8 +8,6 @@
 #include "base/alloc.h"
 #include "base/status.h"
 
-#include <stdio.h>
-
 static void *flood(void *arg)
 {
     struct vt_bench_flood *f = arg;

@@ -10,7 +10,6 @@
 #include "base/map.h"
 #include "base/status.h"
 #include "cli/keys.h"
-#include "ledger/ledger.h"
 #include "modules/contracts/contracts.h"
 
 #include <string.h>
@@ -38,7 +37,7 @@ static vt_status make_transfer(const struct vt_bench *bench,
                                const struct vt_address *to,
                                struct vt_amount amount, struct vt_buf *out)
 {
-    struct vt_buf body = VT_BUF_INIT(TX_MAX);
+    SCOPED_BUF body = VT_BUF_INIT(TX_MAX);
     struct vt_tx_transfer transfer = {.to = *to, .amount = amount};
     struct vt_tx tx = {.version = VT_TX_VERSION,
                        .chain_id = bench->chain_id,
@@ -68,11 +67,8 @@ static vt_status make_transfer(const struct vt_bench *bench,
             status = from->scheme->sign(from->sk, digest.b, sig, &sig_len);
         }
     }
-    if (status == VT_OK) {
-        status = vt_tx_append_sig(out, vt_view_of(sig, sig_len));
-    }
-    vt_buf_fini(&body);
-    return status;
+    return status == VT_OK ? vt_tx_append_sig(out, vt_view_of(sig, sig_len))
+                           : status;
 }
 
 /* ---- funding ------------------------------------------------------------- */
@@ -81,47 +77,26 @@ static vt_status submit_one(struct vt_client *client, const char *chain,
                             struct vt_view raw, const char *wait,
                             struct vt_err *err)
 {
-    struct vt_json_maker m;
-    struct vt_json *params = NULL;
-    struct vt_json *answer = NULL;
-    vt_status status;
+    SCOPED_JSON params = vt_json_object(
+        AS_TEXT("chain", chain), AS_HEX("raw", raw), AS_TEXT("wait", wait),
+        AS_NUMBER("timeout_ms", READY_MS));
+    SCOPED_JSON answer = NULL;
 
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "chain", chain);
-    vt_json_put_hex(&m, "raw", raw);
-    vt_json_put_text(&m, "wait", wait);
-    vt_json_put_u64(&m, "timeout_ms", READY_MS);
-    status = vt_json_end(&m, &params);
-    if (status == VT_OK) {
-        status =
-            vt_client_call(client, "tx.submit", params, READY_MS, &answer, err);
-    }
-    vt_json_free(params);
-    vt_json_free(answer);
-    return status;
+    return vt_client_call(client, "tx.submit", params, READY_MS, &answer, err);
 }
 
 static vt_status ask_chain(struct vt_bench *bench, struct vt_client *client,
                            uint32_t *decimals, struct vt_err *err)
 {
-    struct vt_json_maker m;
-    struct vt_json *params = NULL;
-    struct vt_json *answer = NULL;
-    vt_status status;
+    SCOPED_JSON params = vt_json_object(AS_TEXT("chain", bench->chain));
+    SCOPED_JSON answer = NULL;
+    vt_status status =
+        vt_client_call(client, "chain.status", params, 0, &answer, err);
 
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "chain", bench->chain);
-    status = vt_json_end(&m, &params);
-    if (status == VT_OK) {
-        status =
-            vt_client_call(client, "chain.status", params, 0, &answer, err);
-    }
     if (status == VT_OK) {
         status = vt_json_get_hash(answer, "chain_id", &bench->chain_id, err);
         *decimals = (uint32_t)vt_json_u64_or(answer, "token.decimals", 0);
     }
-    vt_json_free(params);
-    vt_json_free(answer);
     return status;
 }
 
@@ -155,7 +130,7 @@ static vt_status send_grants(struct vt_bench *bench, struct vt_client *client,
     vt_status status = vt_amount_parse(GRANT, decimals, &grant, err);
 
     for (uint32_t i = 0; i < bench->accounts && status == VT_OK; i++) {
-        struct vt_buf raw = VT_BUF_INIT(TX_MAX);
+        SCOPED_BUF raw = VT_BUF_INIT(TX_MAX);
         int last = i + 1 == bench->accounts;
 
         status =
@@ -165,7 +140,6 @@ static vt_status send_grants(struct vt_bench *bench, struct vt_client *client,
                                 last ? "final" : "received", err);
         }
         from->nonce++;
-        vt_buf_fini(&raw);
     }
     return status;
 }
@@ -278,7 +252,7 @@ vt_status vt_bench_sign_one(struct vt_bench *bench, size_t i)
                         .index = i,
                         .pk = vt_view_of(a->pk, bench->scheme->pk_len),
                         .nonce = i / bench->accounts};
-    struct vt_buf raw = VT_BUF_INIT(TX_MAX);
+    SCOPED_BUF raw = VT_BUF_INIT(TX_MAX);
     struct vt_bench_tx *tx = &bench->txs[i % bench->count];
     struct vt_tx decoded;
     uint8_t *at = bench->bytes + i % bench->count * TX_MAX;
@@ -294,7 +268,6 @@ vt_status vt_bench_sign_one(struct vt_bench *bench, size_t i)
         status = vt_tx_decode(vt_view_of(at, raw.len), &decoded, NULL);
         tx->id = decoded.id;
     }
-    vt_buf_fini(&raw);
     return status;
 }
 

@@ -57,19 +57,6 @@ static void fail(struct vt_bench *bench, const struct vt_err *err)
 
 /* ---- offering ------------------------------------------------------------ */
 
-static struct vt_json *params_of(const struct vt_bench *bench,
-                                 const struct vt_bench_tx *tx)
-{
-    struct vt_json_maker m;
-    struct vt_json *params = NULL;
-
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "chain", bench->chain);
-    vt_json_put_hex(&m, "raw", vt_view_of(tx->raw, tx->len));
-    vt_json_put_text(&m, "wait", "received");
-    return vt_json_end(&m, &params) == VT_OK ? params : NULL;
-}
-
 /* What was refused because the node is full is offered again. */
 static int is_to_repeat(struct vt_bench *bench, const struct vt_json *refusal,
                         uint64_t count)
@@ -94,15 +81,17 @@ static vt_status offer_json(struct vt_bench *bench, struct vt_client *client,
                             int *is_again, struct vt_err *err)
 {
     struct vt_json *params[BATCH];
-    struct vt_json *answers = NULL;
+    SCOPED_JSON answers = NULL;
     vt_status status;
 
     for (size_t i = 0; i < count; i++) {
-        params[i] = params_of(bench, pending[i]);
+        params[i] = vt_json_object(
+            AS_TEXT("chain", bench->chain),
+            AS_HEX("raw", vt_view_of(pending[i]->raw, pending[i]->len)),
+            AS_TEXT("wait", "received"));
     }
     status = vt_client_batch(client, "tx.submit", params, count, &answers, err);
-    for (size_t i = 0; i < vt_json_count(answers); i++) {
-        const struct vt_json *a = vt_json_item(answers, i);
+    VT_JSON_FOR (a, answers) {
         const uint64_t id = vt_json_u64_or(a, "id", BATCH);
 
         if (id < count && vt_json_at(a, "error") != NULL) {
@@ -112,7 +101,6 @@ static vt_status offer_json(struct vt_bench *bench, struct vt_client *client,
     for (size_t i = 0; i < count; i++) {
         vt_json_free(params[i]);
     }
-    vt_json_free(answers);
     return status;
 }
 
@@ -120,9 +108,9 @@ static vt_status offer_binary(struct vt_bench *bench, struct vt_client *client,
                               struct vt_bench_tx *const *pending, size_t count,
                               int *is_again, struct vt_err *err)
 {
-    struct vt_buf body = VT_BUF_INIT(BODY_MAX);
-    struct vt_buf text = VT_BUF_INIT(BODY_MAX);
-    struct vt_json *answer = NULL;
+    SCOPED_BUF body = VT_BUF_INIT(BODY_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(BODY_MAX);
+    SCOPED_JSON answer = NULL;
     const struct vt_json *refused;
     char path[64];
     vt_status status;
@@ -140,8 +128,7 @@ static vt_status offer_binary(struct vt_bench *bench, struct vt_client *client,
                                   vt_buf_text(&text));
     }
     refused = vt_json_at(answer, "refused");
-    for (size_t i = 0; i < vt_json_count(refused); i++) {
-        const struct vt_json *a = vt_json_item(refused, i);
+    VT_JSON_FOR (a, refused) {
         const uint64_t first = vt_json_u64_or(a, "index", count);
         const uint64_t length = vt_json_u64_or(a, "count", 0);
         const int repeats = is_to_repeat(bench, a, length);
@@ -150,9 +137,6 @@ static vt_status offer_binary(struct vt_bench *bench, struct vt_client *client,
             is_again[at] = repeats;
         }
     }
-    vt_json_free(answer);
-    vt_buf_fini(&body);
-    vt_buf_fini(&text);
     return status;
 }
 
@@ -363,25 +347,18 @@ static void note_final(const struct side *side, const struct vt_json *txs,
 static void note_rest(struct side *side, uint64_t height, uint64_t first,
                       uint64_t now)
 {
-    struct vt_json_maker m;
-    struct vt_json *params = NULL;
-    struct vt_json *block = NULL;
+    SCOPED_JSON params = vt_json_object(
+        AS_TEXT("chain", side->bench->chain), AS_NUMBER("height", height),
+        AS_BOOL("txs", 0), AS_NUMBER("first", first));
+    SCOPED_JSON block = NULL;
     struct vt_err err = VT_ERR_INIT;
 
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "chain", side->bench->chain);
-    vt_json_put_u64(&m, "height", height);
-    vt_json_put_bool(&m, "txs", 0);
-    vt_json_put_u64(&m, "first", first);
-    if (vt_json_end(&m, &params) != VT_OK ||
-        vt_client_call(side->asker, "block.get", params, 0, &block, &err) !=
-            VT_OK) {
+    if (vt_client_call(side->asker, "block.get", params, 0, &block, &err) !=
+        VT_OK) {
         fail(side->bench, &err);
     } else {
         note_final(side, vt_json_at(block, "txs"), now);
     }
-    vt_json_free(params);
-    vt_json_free(block);
 }
 
 static int on_final(void *ctx, const char *name, const char *id,

@@ -31,7 +31,7 @@ struct vt_bench_token {
 
 static int set_mode(struct vt_cli *cli, const struct vt_bench *bench)
 {
-    struct vt_buf text = VT_BUF_INIT(1u << 20);
+    SCOPED_BUF text = VT_BUF_INIT(1u << 20);
     struct vt_err err = VT_ERR_INIT;
     char path[PATH_MAX];
     int code;
@@ -44,12 +44,9 @@ static int set_mode(struct vt_cli *cli, const struct vt_bench *bench)
                                   bench->chain);
     (void)vt_buf_printf(&text, "\n[engine." VT_SDK_BYTECODE "]\nmode = %s\n",
                         vt_cli_text(cli, "mode"));
-    if (code == 0) {
-        code =
-            vt_cli_check(cli, vt_file_replace(path, &text, 0600, &err), &err);
-    }
-    vt_buf_fini(&text);
-    return code;
+    return code != 0 ? code
+                     : vt_cli_check(
+                           cli, vt_file_replace(path, &text, 0600, &err), &err);
 }
 
 /* Nodes that share their folder of native code take turns, so that only the
@@ -131,21 +128,16 @@ vt_status vt_bench_token_transfer(const struct vt_bench *bench,
 static int connect_user(struct vt_bench_token *token,
                         const struct vt_bench *bench)
 {
+    static const char *const words[] = {"contract", "upload",        "token",
+                                        "--quiet",  "--timeout=60s", NULL};
     const struct vt_devnet *net = bench->net;
-    const char *const words[] = {
-        "vtchain",   "contract",        "upload",  "token",
-        "--quiet",   "--timeout=60s",   "--chain", bench->chain,
-        "--node",    net->nodes[0].api, "--keys",  token->keys,
-        "--plugins", net->plugins};
-    const size_t count = sizeof words / sizeof *words;
-    char *argv[sizeof words / sizeof *words];
+    const char *const options[] = {
+        "--chain", bench->chain, "--node", net->nodes[0].api,
+        "--keys",  token->keys,  NULL};
     int code;
 
     (void)snprintf(token->keys, sizeof token->keys, "%s/keys", net->dir);
-    /* The parser has the type of main(), but changes no argument. */
-    memcpy((void *)argv, (const void *)words, sizeof argv);
-    code = vt_cli_parse(
-        &token->user, (int)(net->plugins[0] == '\0' ? count - 2 : count), argv);
+    code = vt_cli_parse_words(&token->user, words, options, net->plugins);
     return code != 0 ? code : vt_remote_open(&token->user, &token->chain);
 }
 
@@ -188,7 +180,7 @@ static int give(struct vt_bench_token *token, struct vt_bench *bench,
                              .gas = bench->gas_limit != 0
                                         ? bench->gas_limit
                                         : VT_CONTRACT_BLOCK_GAS};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_json *outcome = NULL;
     int code;
 
@@ -196,7 +188,6 @@ static int give(struct vt_bench_token *token, struct vt_bench *bench,
                                   amount, &payload);
     tx.payload = vt_buf_view(&payload);
     code = vt_remote_submit(token->chain, FUNDER, &tx, waits ? &outcome : NULL);
-    vt_buf_fini(&payload);
     if (bench->gas_limit == 0) {
         bench->gas_limit = 4 * vt_json_u64_or(outcome, "run.gas_used", 0);
     }
@@ -262,18 +253,15 @@ vt_status vt_bench_token_check(struct vt_bench_token *token,
     int code = 0;
 
     for (size_t i = 0; i < bench->count && code == 0; i += step) {
-        struct vt_json *tx = NULL;
-        struct vt_json_maker m;
+        SCOPED_JSON tx = NULL;
 
         if (bench->txs[i].final_ns != 0) {
-            vt_cli_params(bench->chain, &m);
-            vt_json_put_hash(&m, "id", &bench->txs[i].id);
-            code = vt_cli_call(&token->user, "tx.get", &m, 0, &tx);
+            code = vt_cli_query(&token->user, "tx.get", &tx,
+                                AS_HASH("id", &bench->txs[i].id));
             code = require_done(token, code,
                                 vt_json_hold(vt_json_at(tx, "receipt")));
             gas += vt_json_u64_or(tx, "run.gas_used", 0);
             count++;
-            vt_json_free(tx);
         }
     }
     *gas_used = count == 0 ? 0 : gas / count;

@@ -8,10 +8,8 @@
 
 #include "base/alloc.h"
 #include "cli/commands.h"
-#include "cli/plugins.h"
 #include "modules/contracts/cli/sdk.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>

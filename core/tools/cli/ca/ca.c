@@ -4,7 +4,6 @@
  */
 #include "cli/ca/ca.h"
 
-#include "base/utc.h"
 #include "cli/paths.h"
 #include "cli/table.h"
 #include "identity/password.h"
@@ -181,11 +180,6 @@ int vt_cli_ca_node_dir(struct vt_cli *cli, const char *name, char out[PATH_MAX])
 
 /* ---- showing ------------------------------------------------------------- */
 
-void vt_cli_date(int64_t ms, char out[32])
-{
-    vt_utc_format(ms, ' ', out)[VT_UTC_MINUTES_LEN] = '\0';
-}
-
 void vt_cli_ca_put(struct vt_json_maker *m, const struct vt_cert_info *info,
                    const char *dir)
 {
@@ -206,6 +200,14 @@ void vt_cli_ca_put(struct vt_json_maker *m, const struct vt_cert_info *info,
     if (dir != NULL) {
         vt_json_put_text(m, "folder", dir);
     }
+}
+
+void vt_cli_ca_put_row(struct vt_json_maker *m, const struct vt_cert_info *info,
+                       const char *dir)
+{
+    vt_json_open_object(m, NULL);
+    vt_cli_ca_put(m, info, dir);
+    vt_json_close(m);
 }
 
 int vt_cli_ca_show(struct vt_cli *cli, int code, struct vt_json_maker *m,

@@ -51,10 +51,11 @@ int vt_cli_ca_key_password(struct vt_cli *cli, struct vt_secret **out);
  * fields of the object or row that is open. */
 void vt_cli_ca_put(struct vt_json_maker *m, const struct vt_cert_info *info,
                    const char *dir);
-/* vt_cli_show_rows for rows of vt_cli_ca_put. */
+/* The same as an element of the array that m has open. */
+void vt_cli_ca_put_row(struct vt_json_maker *m, const struct vt_cert_info *info,
+                       const char *dir);
+/* vt_cli_show_rows for such rows. */
 int vt_cli_ca_show(struct vt_cli *cli, int code, struct vt_json_maker *m,
                    const char *none);
-/* "2027-01-01 12:00" */
-void vt_cli_date(int64_t ms, char out[32]);
 
 #endif

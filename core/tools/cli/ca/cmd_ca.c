@@ -39,14 +39,11 @@ static int print_authority(struct vt_cli *cli, const char *dir,
                            const char *what)
 {
     char trust[PATH_MAX + 16];
-    struct vt_json_maker m;
 
     (void)snprintf(trust, sizeof trust, "%s/trust.crt", dir);
     if (cli->json) {
-        vt_json_begin(&m);
-        vt_json_put_text(&m, "folder", dir);
-        vt_json_put_text(&m, "trust", trust);
-        return vt_cli_emit_made(cli, &m);
+        return vt_cli_emit_object(cli, AS_TEXT("folder", dir),
+                                  AS_TEXT("trust", trust));
     }
     (void)printf("%s in %s\nnodes trust it by %s\n", what, dir, trust);
     return VT_EXIT_OK;
@@ -136,8 +133,8 @@ static int open_to_sign(struct vt_cli *cli, struct vt_cli_ca *ca)
 static int issue(struct vt_cli *cli, struct vt_cli_ca *ca, const char *name,
                  const struct vt_secret *password, struct vt_json_maker *m)
 {
-    struct vt_buf request = VT_BUF_INIT(VT_REQUEST_MAX);
-    struct vt_buf chain = VT_BUF_INIT(VT_CHAIN_PEM_MAX);
+    SCOPED_BUF request = VT_BUF_INIT(VT_REQUEST_MAX);
+    SCOPED_BUF chain = VT_BUF_INIT(VT_CHAIN_PEM_MAX);
     struct vt_err err = VT_ERR_INIT;
     struct vt_subject subject;
     struct vt_cert_info info;
@@ -168,12 +165,8 @@ static int issue(struct vt_cli *cli, struct vt_cli_ca *ca, const char *name,
         (void)unlink(key); /* it is new, and would block another attempt */
     }
     if (code == 0) {
-        vt_json_open_object(m, NULL);
-        vt_cli_ca_put(m, &info, dir);
-        vt_json_close(m);
+        vt_cli_ca_put_row(m, &info, dir);
     }
-    vt_buf_fini(&request);
-    vt_buf_fini(&chain);
     return code;
 }
 
@@ -317,7 +310,7 @@ static int pick(struct vt_cli *cli, const struct vt_cli_ca *ca,
 static int renew(struct vt_cli *cli, struct vt_cli_ca *ca, const char *word,
                  struct vt_json_maker *m)
 {
-    struct vt_buf chain = VT_BUF_INIT(VT_CHAIN_PEM_MAX);
+    SCOPED_BUF chain = VT_BUF_INIT(VT_CHAIN_PEM_MAX);
     struct vt_err err = VT_ERR_INIT;
     struct picked p = {NULL, 0};
     struct vt_cert_info info;
@@ -335,12 +328,9 @@ static int renew(struct vt_cli *cli, struct vt_cli_ca *ca, const char *word,
         code = vt_cli_fail_err(cli, &err);
     }
     if (code == 0) {
-        vt_json_open_object(m, NULL);
-        vt_cli_ca_put(m, &info, dir);
-        vt_json_close(m);
+        vt_cli_ca_put_row(m, &info, dir);
     }
     vt_free(p.entries);
-    vt_buf_fini(&chain);
     return code;
 }
 
@@ -383,9 +373,7 @@ static int revoke_one(struct vt_cli *cli, struct vt_cli_ca *ca,
                 VT_OK) {
             code = vt_cli_fail_err(cli, &err);
         } else {
-            vt_json_open_object(m, NULL);
-            vt_cli_ca_put(m, &info, NULL);
-            vt_json_close(m);
+            vt_cli_ca_put_row(m, &info, NULL);
             if (info.is_ca) {
                 vt_cli_note(cli,
                             "note: nodes will reject all certificates below "

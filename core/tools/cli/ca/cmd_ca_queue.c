@@ -98,7 +98,7 @@ static int ask_there(struct vt_cli *cli, const char *name, const char *dir,
                                          .token = vt_cli_text(cli, "token"),
                                          .request = vt_buf_text(request)};
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json *answer = NULL;
+    SCOPED_JSON answer = NULL;
     const char *state;
     int code = 0;
 
@@ -112,7 +112,6 @@ static int ask_there(struct vt_cli *cli, const char *name, const char *dir,
     vt_json_put_text(m, "name", name);
     vt_json_put_text(m, "id", vt_json_text_or(answer, "id", ""));
     vt_json_put_text(m, "state", state);
-    vt_json_free(answer);
     return code;
 }
 
@@ -120,7 +119,7 @@ static int request_one(struct vt_cli *cli, const char *name,
                        const struct vt_secret *password,
                        struct vt_json_maker *m)
 {
-    struct vt_buf request = VT_BUF_INIT(VT_REQUEST_MAX);
+    SCOPED_BUF request = VT_BUF_INIT(VT_REQUEST_MAX);
     char dir[PATH_MAX];
     int code = vt_cli_ca_node_dir(cli, name, dir);
 
@@ -135,7 +134,6 @@ static int request_one(struct vt_cli *cli, const char *name,
         vt_json_put_text(m, "folder", dir);
         vt_json_close(m);
     }
-    vt_buf_fini(&request);
     return code;
 }
 
@@ -206,12 +204,11 @@ static int vt_cmd_ca_pending(struct vt_cli *cli)
     for (size_t i = 0; i < count; i++) {
         char roles[VT_ROLES_TEXT];
 
-        vt_json_open_object(&m, NULL);
-        vt_json_put_text(&m, "id", queue[i].id);
-        vt_json_put_text(&m, "name", queue[i].name);
-        vt_json_put_text(&m, "organisation", queue[i].organisation);
-        vt_json_put_text(&m, "roles", vt_roles_format(queue[i].roles, roles));
-        vt_json_close(&m);
+        vt_json_put_object(
+            &m, NULL, AS_TEXT("id", queue[i].id),
+            AS_TEXT("name", queue[i].name),
+            AS_TEXT("organisation", queue[i].organisation),
+            AS_TEXT("roles", vt_roles_format(queue[i].roles, roles)));
     }
     vt_free(queue);
     vt_cli_ca_close(&ca);
@@ -249,7 +246,7 @@ static int find_request(struct vt_cli *cli, const struct vt_cli_ca *ca,
 static int approve(struct vt_cli *cli, struct vt_cli_ca *ca, const char *word,
                    struct vt_json_maker *m)
 {
-    struct vt_buf chain = VT_BUF_INIT(VT_CHAIN_PEM_MAX);
+    SCOPED_BUF chain = VT_BUF_INIT(VT_CHAIN_PEM_MAX);
     struct vt_err err = VT_ERR_INIT;
     struct vt_request asked;
     struct vt_subject subject;
@@ -277,11 +274,8 @@ static int approve(struct vt_cli *cli, struct vt_cli_ca *ca, const char *word,
         code = vt_cli_fail_err(cli, &err);
     }
     if (code == 0) {
-        vt_json_open_object(m, NULL);
-        vt_cli_ca_put(m, &info, dir);
-        vt_json_close(m);
+        vt_cli_ca_put_row(m, &info, dir);
     }
-    vt_buf_fini(&chain);
     return code;
 }
 
@@ -303,7 +297,6 @@ static int vt_cmd_ca_reject(struct vt_cli *cli)
 {
     struct vt_err err = VT_ERR_INIT;
     struct vt_request asked;
-    struct vt_json_maker m;
     struct vt_cli_ca ca;
     int code = vt_cli_ca_open(cli, 0, &ca);
 
@@ -320,10 +313,8 @@ static int vt_cmd_ca_reject(struct vt_cli *cli)
         return code;
     }
     if (cli->json) {
-        vt_json_begin(&m);
-        vt_json_put_text(&m, "id", asked.id);
-        vt_json_put_text(&m, "state", "rejected");
-        return vt_cli_emit_made(cli, &m);
+        return vt_cli_emit_object(cli, AS_TEXT("id", asked.id),
+                                  AS_TEXT("state", "rejected"));
     }
     (void)printf("request %s of %s rejected\n", asked.id, asked.name);
     return VT_EXIT_OK;
@@ -335,7 +326,6 @@ static int vt_cmd_ca_token(struct vt_cli *cli)
 {
     struct vt_err err = VT_ERR_INIT;
     struct vt_subject subject;
-    struct vt_json_maker m;
     struct vt_cli_ca ca;
     char secret[33] = "";
     char pin[VT_PIN_TEXT] = "";
@@ -357,10 +347,8 @@ static int vt_cmd_ca_token(struct vt_cli *cli)
     }
     (void)snprintf(token, sizeof token, "%s:%s", secret, pin);
     if (cli->json) {
-        vt_json_begin(&m);
-        vt_json_put_text(&m, "name", subject.name);
-        vt_json_put_text(&m, "token", token);
-        return vt_cli_emit_made(cli, &m);
+        return vt_cli_emit_object(cli, AS_TEXT("name", subject.name),
+                                  AS_TEXT("token", token));
     }
     (void)printf("%s\n", token);
     vt_cli_note(cli,

@@ -51,7 +51,7 @@ static int seen_before(struct checking *c, const char *path)
 static void report_warnings(struct checking *c,
                             const struct vt_config_file *file)
 {
-    struct vt_buf all = VT_BUF_INIT(TEXT_MAX);
+    SCOPED_BUF all = VT_BUF_INIT(TEXT_MAX);
 
     vt_json_open_array(&c->m, "warnings");
     for (size_t i = 0; i < file->warnings.count; i++) {
@@ -70,7 +70,6 @@ static void report_warnings(struct checking *c,
     if (all.len > 0) {
         vt_json_put_text(&c->m, "warning", vt_buf_text(&all));
     }
-    vt_buf_fini(&all);
 }
 
 static void report(struct checking *c, const struct vt_config_file *file)
@@ -265,19 +264,13 @@ static void put_table(struct vt_json_maker *m, const char *section,
     for (uint32_t i = 0; i < table.count; i++) {
         const struct vt_key *key = VT_AT(struct vt_key, table, i);
 
-        vt_json_open_object(m, NULL);
-        vt_json_put_text(m, "name", key->name);
-        vt_json_put_text(m, "type", vt_value_type_name(key->type));
-        if (key->defval != NULL) {
-            vt_json_put_text(m, "default", key->defval);
-        }
-        if (key->range != NULL) {
-            vt_json_put_text(m, "range", key->range);
-        }
-        vt_json_put_bool(m, "required", (key->flags & VT_KF_REQUIRED) != 0);
-        vt_json_put_bool(m, "consensus", (key->flags & VT_KF_CONSENSUS) != 0);
-        vt_json_put_text(m, "help", key->doc);
-        vt_json_close(m);
+        vt_json_put_object(m, NULL, AS_TEXT("name", key->name),
+                           AS_TEXT("type", vt_value_type_name(key->type)),
+                           IF_TEXT("default", key->defval),
+                           IF_TEXT("range", key->range),
+                           AS_BOOL("required", key->flags & VT_KF_REQUIRED),
+                           AS_BOOL("consensus", key->flags & VT_KF_CONSENSUS),
+                           AS_TEXT("help", key->doc));
     }
     vt_json_close(m);
     vt_json_close(m);
@@ -306,10 +299,10 @@ static int print_defaults(struct vt_cli *cli, struct vt_registry *registry,
 
 static int vt_cmd_config_defaults(struct vt_cli *cli)
 {
-    struct vt_buf text = VT_BUF_INIT(TEXT_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(TEXT_MAX);
     struct vt_registry *registry = NULL;
     struct vt_json_maker m;
-    struct vt_json *made = NULL;
+    SCOPED_JSON made = NULL;
     int code = vt_cli_registry(cli, &registry);
 
     if (code != 0) {
@@ -320,13 +313,11 @@ static int vt_cmd_config_defaults(struct vt_cli *cli)
     vt_registry_free(registry);
     (void)vt_json_end(&m, &made);
     if (code == 0 && cli->json) {
-        code = vt_cli_emit(cli, made);
-        made = NULL;
-    } else if (code == 0) {
+        return vt_cli_emit(cli, vt_json_hold(made));
+    }
+    if (code == 0) {
         (void)fwrite(text.data, 1, text.len, stdout);
     }
-    vt_json_free(made);
-    vt_buf_fini(&text);
     return code;
 }
 
@@ -334,19 +325,16 @@ static int vt_cmd_config_defaults(struct vt_cli *cli)
 
 static void put_entry(void *m, const struct vt_dump_entry *entry)
 {
-    vt_json_open_object(m, NULL);
-    vt_json_put_text(m, "section", entry->section);
-    vt_json_put_text(m, "key", entry->key);
-    vt_json_put_text(m, "value", entry->value);
-    vt_json_put_text(m, "origin", entry->origin);
-    vt_json_close(m);
+    vt_json_put_object(
+        m, NULL, AS_TEXT("section", entry->section), AS_TEXT("key", entry->key),
+        AS_TEXT("value", entry->value), AS_TEXT("origin", entry->origin));
 }
 
 static int dump_file(struct vt_cli *cli, const struct vt_config_file *file)
 {
     const struct vt_dump dump = {file->sections, file->plugins,
                                  file->plugin_count};
-    struct vt_buf text = VT_BUF_INIT(DUMP_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(DUMP_MAX);
     struct vt_json_maker m;
     int code = VT_EXIT_OK;
 
@@ -360,7 +348,6 @@ static int dump_file(struct vt_cli *cli, const struct vt_config_file *file)
     } else {
         code = vt_cli_no_memory(cli);
     }
-    vt_buf_fini(&text);
     return code;
 }
 

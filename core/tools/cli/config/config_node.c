@@ -5,7 +5,6 @@
  */
 #include "cli/config/config_file.h"
 
-#include "api/events/feeds.h"
 #include "base/status.h"
 #include "node/rows.h"
 #include "node/services.h"

@@ -13,12 +13,10 @@
 #include "cli/table.h"
 #include "net/loop.h"
 
-#include <errno.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #define READY_MS 30000u
 #define CONTEXT "dev"
@@ -140,13 +138,10 @@ static void print_network(const struct vt_devnet *net,
 static void print_pages(const struct vt_json *json)
 {
     if (vt_json_at(json, "web") != NULL) {
-        (void)printf("\nOpen in a browser:\n"
-                     "  Explorer      %s\n"
-                     "  Wallet        %s\n"
-                     "  Applications  %s\n",
-                     vt_json_text_or(json, "web.explorer", ""),
-                     vt_json_text_or(json, "web.wallet", ""),
-                     vt_json_text_or(json, "web.apps", ""));
+        vt_json_show(json, "\nOpen in a browser:\n"
+                           "  Explorer      {web.explorer}\n"
+                           "  Wallet        {web.wallet}\n"
+                           "  Applications  {web.apps}\n");
     }
 }
 
@@ -190,22 +185,18 @@ static struct vt_json *describe(struct vt_cli *cli, const struct vt_devnet *net,
     vt_json_close(&m);
     vt_json_open_array(&m, "nodes");
     for (uint32_t i = 0; i < net->node_count; i++) {
-        vt_json_open_object(&m, NULL);
-        vt_json_put_text(&m, "name", net->nodes[i].name);
-        vt_json_put_text(&m, "api", net->nodes[i].api);
-        vt_json_put_u64(&m, "port", net->nodes[i].port);
-        vt_json_put_u64(&m, "pid", (uint64_t)net->nodes[i].pid);
-        vt_json_close(&m);
+        vt_json_put_object(&m, NULL, AS_TEXT("name", net->nodes[i].name),
+                           AS_TEXT("api", net->nodes[i].api),
+                           AS_NUMBER("port", net->nodes[i].port),
+                           AS_NUMBER("pid", (uint64_t)net->nodes[i].pid));
     }
     vt_json_close(&m);
     vt_json_open_array(&m, "accounts");
     for (uint32_t i = 0; i < VT_DEVNET_ACCOUNTS; i++) {
         address_of(net, i, "vt", text);
-        vt_json_open_object(&m, NULL);
-        vt_json_put_text(&m, "name", net->accounts[i].name);
-        vt_json_put_text(&m, "scheme", net->accounts[i].stem);
-        vt_json_put_text(&m, "address", text);
-        vt_json_close(&m);
+        vt_json_put_object(&m, NULL, AS_TEXT("name", net->accounts[i].name),
+                           AS_TEXT("scheme", net->accounts[i].stem),
+                           AS_TEXT("address", text));
     }
     vt_json_close(&m);
     if (net->web.is_on) {

@@ -4,11 +4,9 @@
  */
 #include "cli/dev/devnet.h"
 
-#include "base/bech32.h"
 #include "base/bytes.h"
 #include "base/status.h"
 #include "base/text.h"
-#include "cli/common.h"
 #include "cli/plugins.h"
 #include "identity/certs.h"
 #include "identity/keyfile.h"
@@ -239,13 +237,12 @@ static vt_status choose_ports(const struct vt_devnet_args *args,
  * there is none. */
 static int read_node_ini(const char *path, char out[INI_MAX])
 {
-    struct vt_buf text = VT_BUF_INIT(INI_MAX - 1);
+    SCOPED_BUF text = VT_BUF_INIT(INI_MAX - 1);
     size_t len;
 
     (void)vt_text_read(path, VT_TEXT_ANY_BYTES, &text, NULL);
     memcpy(out, vt_buf_text(&text), text.len);
     out[text.len] = '\0';
-    vt_buf_fini(&text);
     vt_devnet_web_strip(out);
     len = strlen(out);
     while (len > 1 && out[len - 1] == '\n' && out[len - 2] == '\n') {
@@ -270,7 +267,7 @@ static vt_status write_node_ini(const struct vt_devnet *net, uint32_t index,
         {"node", "roles", roles, 0},
     };
     size_t count = sizeof changes / sizeof changes[0];
-    struct vt_buf text = VT_BUF_INIT(INI_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(INI_MAX);
     char old[INI_MAX];
     char path[PATH_MAX];
     vt_status status;
@@ -295,11 +292,7 @@ static vt_status write_node_ini(const struct vt_devnet *net, uint32_t index,
         (void)vt_buf_printf(&text, "%s = ../chains/%s.ini\n",
                             net->chains[i].name, net->chains[i].name);
     }
-    if (status == VT_OK) {
-        status = vt_file_write(path, &text, 0600, err);
-    }
-    vt_buf_fini(&text);
-    return status;
+    return status == VT_OK ? vt_file_write(path, &text, 0600, err) : status;
 }
 
 static vt_status write_inis(const struct vt_devnet_args *args,

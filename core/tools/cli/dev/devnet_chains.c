@@ -245,7 +245,7 @@ static vt_status write_chain(const struct vt_devnet *net, uint32_t index,
         {"chain", "consensus", chain->engine, 0},
     };
     size_t count = 1;
-    struct vt_buf text = VT_BUF_INIT(INI_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(INI_MAX);
     char path[PATH_MAX];
     vt_status status;
 
@@ -271,11 +271,7 @@ static vt_status write_chain(const struct vt_devnet *net, uint32_t index,
                             net->nodes[i].scheme_pk);
     }
     put_genesis(net, example, index == 0, &text);
-    if (status == VT_OK) {
-        status = vt_file_write(path, &text, 0600, err);
-    }
-    vt_buf_fini(&text);
-    return status;
+    return status == VT_OK ? vt_file_write(path, &text, 0600, err) : status;
 }
 
 vt_status vt_devnet_write_chains(const struct vt_devnet *net, int64_t now_ms,

@@ -19,7 +19,7 @@
 static int start(struct vt_devnet_child *child, struct vt_cli *cli,
                  const char *program, const char *const *argv, const char *what)
 {
-    struct vt_buf line = VT_BUF_INIT(ANSWER_MAX);
+    SCOPED_BUF line = VT_BUF_INIT(ANSWER_MAX);
     int ends[2];
     char c;
 
@@ -41,7 +41,6 @@ static int start(struct vt_devnet_child *child, struct vt_cli *cli,
     }
     (void)close(ends[0]);
     (void)vt_json_parse(vt_buf_view(&line), ANSWER_MAX, &child->network, NULL);
-    vt_buf_fini(&line);
     return child->network != NULL && vt_json_at(child->network, "error") == NULL
                ? 0
                : vt_cli_failed(cli, "%s did not start: %s", what,

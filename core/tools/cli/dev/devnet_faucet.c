@@ -7,6 +7,7 @@
  */
 #include "base/bytes.h"
 #include "cli/dev/devnet.h"
+#include "cli/send.h"
 #include "cli/tx.h"
 #include "modules/bank/bank.h"
 
@@ -17,13 +18,11 @@
 
 static int send_funds(struct vt_cli *cli, const struct vt_tx_transfer *transfer)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_cli_key key = {0};
     int code = vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &key);
 
     if (code == 0) {
-        (void)vt_tx_transfer_encode(transfer, &payload);
-        code = vt_cli_step(cli, &key, VT_TX_TRANSFER, &payload, 1);
+        code = vt_cli_send_step(cli, &key, VT_TX_TRANSFER, transfer, 1);
     }
     vt_cli_key_free(&key);
     return code;
@@ -34,27 +33,21 @@ static int send_gas(struct vt_cli *cli, const struct vt_address *from,
                     struct vt_tx_transfer transfer)
 {
     char id[2 * VT_HASH_LEN + 1];
-    char address[91];
-    struct vt_json *answer = NULL;
+    SCOPED_JSON answer = NULL;
     struct vt_amount balance = {0, 0};
     struct vt_cli_asset gas;
-    struct vt_json_maker m;
 
     vt_hex_encode(vt_asset_gas.b, VT_HASH_LEN, id);
     if (vt_cli_asset_get(cli, id, &gas) != 0 ||
         vt_cli_amount(cli, GAS, &gas, &transfer.amount) != 0) {
         return cli->exit_code;
     }
-    (void)vt_address_format("vt", from, address);
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_text(&m, "address", address);
-    vt_json_put_text(&m, "asset", id);
-    if (vt_cli_call(cli, "balance.get", &m, 0, &answer) != 0) {
+    if (vt_cli_query(cli, "balance.get", &answer, AS_ADDRESS("address", from),
+                     AS_TEXT("asset", id)) != 0) {
         return cli->exit_code;
     }
     (void)!vt_amount_parse(vt_json_text_or(answer, "amount", "0"), gas.decimals,
                            &balance, NULL);
-    vt_json_free(answer);
     transfer.asset = gas.id;
     return vt_amount_cmp(balance, transfer.amount) > 0
                ? send_funds(cli, &transfer)

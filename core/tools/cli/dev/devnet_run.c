@@ -14,7 +14,6 @@
 #include <ftw.h>
 #include <signal.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
@@ -127,7 +126,7 @@ static int is_ready(const struct vt_devnet_node *node)
                                   .total_timeout_ms = 1000};
     struct vt_err err = VT_ERR_INIT;
     struct vt_client *client;
-    struct vt_json *status = NULL;
+    SCOPED_JSON status = NULL;
     int ready;
 
     if (vt_client_new(&args, &client, &err) != VT_OK) {
@@ -135,7 +134,6 @@ static int is_ready(const struct vt_devnet_node *node)
     }
     (void)vt_client_call(client, "node.status", NULL, 0, &status, &err);
     ready = vt_json_bool_or(status, "ready", 0);
-    vt_json_free(status);
     vt_client_free(client);
     return ready;
 }

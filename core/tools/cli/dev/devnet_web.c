@@ -7,7 +7,6 @@
  */
 #include "cli/dev/devnet.h"
 
-#include "base/bytes.h"
 #include "base/status.h"
 #include "cli/common.h"
 #include "config/node_config.h"

@@ -125,17 +125,16 @@ static void offer_chains(const struct place *at)
     struct vt_client_args args = {.connect_timeout_ms = CHAIN_TIMEOUT_MS,
                                   .total_timeout_ms = CHAIN_TIMEOUT_MS};
     struct vt_client *client = NULL;
-    struct vt_json *chains = NULL;
+    SCOPED_JSON chains = NULL;
 
     if (vt_cli_connect(at->cli, args, &client) != 0) {
         return;
     }
     if (vt_client_call(client, "chain.list", NULL, 0, &chains, NULL) == VT_OK) {
-        for (size_t i = 0; i < vt_json_count(chains); i++) {
-            offer(at, vt_json_text_or(vt_json_item(chains, i), "name", ""));
+        VT_JSON_FOR (chain, chains) {
+            offer(at, vt_json_text_or(chain, "name", ""));
         }
     }
-    vt_json_free(chains);
     vt_client_free(client);
 }
 

@@ -96,7 +96,7 @@ static int write_help(const struct vt_cli *cli, struct vt_buf *text)
 
 static int vt_cmd_help(struct vt_cli *cli)
 {
-    struct vt_buf text = VT_BUF_INIT(HELP_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(HELP_MAX);
     struct vt_json *json = NULL;
     int code = VT_EXIT_OK;
 
@@ -112,23 +112,19 @@ static int vt_cmd_help(struct vt_cli *cli)
     } else {
         (void)fwrite(text.data, 1, text.len, stdout);
     }
-    vt_buf_fini(&text);
     return code;
 }
 
 static int vt_cmd_version(struct vt_cli *cli)
 {
-    struct vt_json_maker m;
     char abi[16];
 
     (void)snprintf(abi, sizeof abi, "%d.%d", VT_ABI_MAJOR, VT_ABI_MINOR);
     if (cli->json) {
-        vt_json_begin(&m);
-        vt_json_put_text(&m, "version", PACKAGE_VERSION);
-        vt_json_put_text(&m, "abi", abi);
-        vt_json_put_u64(&m, "rules", VT_RULES_NEWEST);
-        vt_json_put_text(&m, "plugins", VT_PLUGINDIR);
-        return vt_cli_emit_made(cli, &m);
+        return vt_cli_emit_object(cli, AS_TEXT("version", PACKAGE_VERSION),
+                                  AS_TEXT("abi", abi),
+                                  AS_NUMBER("rules", VT_RULES_NEWEST),
+                                  AS_TEXT("plugins", VT_PLUGINDIR));
     }
     (void)printf("vtchain %s (plugin ABI %s, rule versions 1 to %u)\n",
                  PACKAGE_VERSION, abi, VT_RULES_NEWEST);

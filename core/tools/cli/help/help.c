@@ -95,7 +95,7 @@ static void put_options(struct vt_buf *out, const char *title,
                         const struct vt_cli_option *options, int colour)
 {
     char left[80];
-    struct vt_buf right = VT_BUF_INIT(VT_HELP_TEXT_MAX);
+    SCOPED_BUF right = VT_BUF_INIT(VT_HELP_TEXT_MAX);
     size_t width = 0;
 
     if (options[0].key.name == NULL) {
@@ -112,7 +112,6 @@ static void put_options(struct vt_buf *out, const char *title,
         vt_help_option_right(&options[i], &right);
         put_row(out, left, width, vt_buf_text(&right));
     }
-    vt_buf_fini(&right);
 }
 
 void vt_help_usage(const struct vt_cli_command *c, struct vt_buf *out)
@@ -232,7 +231,7 @@ static void put_overview(struct vt_buf *out, int colour)
     (void)vt_buf_printf(out, TITLE);
     put_heading(out, "topics and their commands", colour);
     for (const struct vt_help_topic *t = vt_help_topics; t->name != NULL; t++) {
-        struct vt_buf list = VT_BUF_INIT(VT_HELP_TEXT_MAX);
+        SCOPED_BUF list = VT_BUF_INIT(VT_HELP_TEXT_MAX);
         struct vt_cli_words words;
 
         vt_help_topic_words(t, &words);
@@ -241,7 +240,6 @@ static void put_overview(struct vt_buf *out, int colour)
         }
         put_row(out, t->name, TOPIC_WIDTH, t->summary);
         put_row(out, "", TOPIC_WIDTH + 2, vt_buf_text(&list));
-        vt_buf_fini(&list);
     }
     (void)vt_buf_printf(
         out,
@@ -296,26 +294,18 @@ static void json_options(struct vt_json_maker *m,
                          const struct vt_cli_option *options)
 {
     char name[VT_CLI_WORD_SIZE];
+    char alias[VT_CLI_WORD_SIZE];
 
-    for (; options->key.name != NULL; options++) {
-        vt_json_open_object(m, NULL);
-        vt_json_put_text(m, "name", vt_cli_dashed(options->key.name, name));
-        if (options->alias != NULL) {
-            vt_json_put_text(m, "alias", vt_cli_option_name(options, name));
-        }
-        if (options->value != NULL) {
-            vt_json_put_text(m, "value", options->value);
-        }
-        if (options->key.defval != NULL && options->value != NULL) {
-            vt_json_put_text(m, "default", options->key.defval);
-        }
-        if (options->key.range != NULL) {
-            vt_json_put_text(m, "range", options->key.range);
-        }
-        vt_json_put_bool(m, "required",
-                         (options->key.flags & VT_KF_REQUIRED) != 0);
-        vt_json_put_text(m, "help", options->key.doc);
-        vt_json_close(m);
+    for (const struct vt_cli_option *o = options; o->key.name != NULL; o++) {
+        vt_json_put_object(
+            m, NULL, AS_TEXT("name", vt_cli_dashed(o->key.name, name)),
+            AS_TEXT(o->alias != NULL ? "alias" : NULL,
+                    vt_cli_option_name(o, alias)),
+            IF_TEXT("value", o->value),
+            IF_TEXT("default", o->value != NULL ? o->key.defval : NULL),
+            IF_TEXT("range", o->key.range),
+            AS_BOOL("required", o->key.flags & VT_KF_REQUIRED),
+            AS_TEXT("help", o->key.doc));
     }
 }
 
@@ -330,13 +320,11 @@ static void json_command(struct vt_json_maker *m,
     vt_json_put_text(m, "summary", c->summary);
     vt_json_open_array(m, "arguments");
     for (size_t i = 0; c->args[i].name != NULL; i++) {
-        vt_json_open_object(m, NULL);
-        vt_json_put_text(m, "name", c->args[i].name);
-        vt_json_put_bool(m, "optional",
-                         (c->args[i].flags & VT_ARG_OPTIONAL) != 0);
-        vt_json_put_bool(m, "many", (c->args[i].flags & VT_ARG_MANY) != 0);
-        vt_json_put_text(m, "help", c->args[i].help);
-        vt_json_close(m);
+        vt_json_put_object(
+            m, NULL, AS_TEXT("name", c->args[i].name),
+            AS_BOOL("optional", (c->args[i].flags & VT_ARG_OPTIONAL) != 0),
+            AS_BOOL("many", (c->args[i].flags & VT_ARG_MANY) != 0),
+            AS_TEXT("help", c->args[i].help));
     }
     vt_json_close(m);
     vt_json_open_array(m, "options");

@@ -11,7 +11,7 @@
 static void put_options(const struct vt_page *page,
                         const struct vt_cli_option *options)
 {
-    struct vt_buf right = VT_BUF_INIT(VT_HELP_TEXT_MAX);
+    SCOPED_BUF right = VT_BUF_INIT(VT_HELP_TEXT_MAX);
     char left[80];
 
     for (; options->key.name != NULL; options++) {
@@ -19,13 +19,12 @@ static void put_options(const struct vt_page *page,
         vt_help_option_right(options, &right);
         vt_page_term(page, left, vt_buf_text(&right));
     }
-    vt_buf_fini(&right);
 }
 
 static void put_command(const struct vt_page *page,
                         const struct vt_cli_command *c)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_HELP_TEXT_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(VT_HELP_TEXT_MAX);
 
     vt_help_usage(c, &text);
     vt_page_subsection(page, vt_buf_text(&text));
@@ -36,7 +35,6 @@ static void put_command(const struct vt_page *page,
         (void)vt_buf_printf(&text, " Alias: `vtchain %s`.", c->path);
     }
     vt_page_paragraph(page, vt_buf_text(&text));
-    vt_buf_fini(&text);
     if (c->details != NULL) {
         vt_page_paragraph(page, c->details);
     }

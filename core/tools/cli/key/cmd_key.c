@@ -3,14 +3,13 @@
  * cmd_key.c - make, list and show keys. Moving them in and out is in
  * cmd_key_move.c.
  */
-#include "base/bytes.h"
 #include "cli/commands.h"
+
 #include "cli/keys.h"
 #include "cli/multisig/multisig.h"
 #include "cli/paths.h"
 #include "cli/table.h"
 
-#include <errno.h>
 #include <string.h>
 
 static int random_seed(struct vt_cli *cli, const struct vt_signature *scheme,

@@ -7,7 +7,6 @@
 #include "cli/commands.h"
 #include "cli/keys.h"
 #include "identity/mnemonic.h"
-#include "identity/password.h"
 
 #include <string.h>
 #include <unistd.h>

@@ -363,7 +363,7 @@ static int request(struct vt_cli *cli, struct vt_net *net, struct vt_buf *next)
 
 static int run(struct vt_cli *cli, command_fn *command)
 {
-    struct vt_buf next = VT_BUF_INIT(NEXT_MAX);
+    SCOPED_BUF next = VT_BUF_INIT(NEXT_MAX);
     struct vt_net *net = vt_alloc(sizeof *net);
     int code;
 
@@ -385,7 +385,6 @@ static int run(struct vt_cli *cli, command_fn *command)
     }
     vt_registry_free(net->registry);
     vt_free(net);
-    vt_buf_fini(&next);
     return code;
 }
 

@@ -105,7 +105,7 @@ static vt_status write_host_keys(const struct vt_net *net,
                                  struct vt_net_host *host, struct vt_err *err)
 {
     const struct vt_subject subject = subject_of(host);
-    struct vt_buf csr = VT_BUF_INIT(sizeof host->csr - 1);
+    SCOPED_BUF csr = VT_BUF_INIT(sizeof host->csr - 1);
     struct vt_keyfile *key = NULL;
     char path[PATH_MAX];
     vt_status status =
@@ -120,7 +120,6 @@ static vt_status write_host_keys(const struct vt_net *net,
         (void)snprintf(host->csr, sizeof host->csr, "%s", vt_buf_text(&csr));
     }
     vt_keyfile_free(key);
-    vt_buf_fini(&csr);
     return status;
 }
 
@@ -162,7 +161,7 @@ static vt_status write_genesis(const struct vt_net *net,
                                const struct vt_address *governor,
                                struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(GENESIS_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(GENESIS_MAX);
     struct vt_setup *setup = NULL;
     char address[VT_BECH32_TEXT_MAX];
     char path[PATH_MAX];
@@ -202,7 +201,6 @@ static vt_status write_genesis(const struct vt_net *net,
         status = write_file(vt_net_path(net, VT_NET_ADMIN, "main.ini", path),
                             &text, err);
     }
-    vt_buf_fini(&text);
     return status;
 }
 
@@ -322,17 +320,15 @@ static vt_status write_node_ini(const struct vt_net *net,
 static vt_status copy_genesis(const struct vt_net *net, const char *folder,
                               struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(GENESIS_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(GENESIS_MAX);
     char path[PATH_MAX];
     vt_status status = vt_pem_read_text(
         vt_net_path(net, VT_NET_ADMIN, "main.ini", path), &text, err);
 
-    if (status == VT_OK) {
-        status =
-            write_file(vt_net_path(net, folder, "main.ini", path), &text, err);
-    }
-    vt_buf_fini(&text);
-    return status;
+    return status == VT_OK
+               ? write_file(vt_net_path(net, folder, "main.ini", path), &text,
+                            err)
+               : status;
 }
 
 static vt_status copy_grant(const struct vt_net *net, const char *folder,
@@ -358,7 +354,7 @@ vt_status vt_net_write_host(const struct vt_net *net,
                             struct vt_err *err)
 {
     const struct vt_subject subject = subject_of(host);
-    struct vt_buf chain = VT_BUF_INIT(VT_CHAIN_PEM_MAX);
+    SCOPED_BUF chain = VT_BUF_INIT(VT_CHAIN_PEM_MAX);
     struct vt_cert_info info;
     char hosts[VT_NET_HOST_TEXT];
     char path[PATH_MAX];
@@ -379,11 +375,9 @@ vt_status vt_net_write_host(const struct vt_net *net,
                                    valid_ms, &chain, &info, err);
         vt_authority_set_hosts(ca, NULL);
     }
-    if (status == VT_OK) {
-        status =
-            vt_authority_hand_out(ca, vt_net_path(net, host->name, "", path),
-                                  vt_buf_view(&chain), err);
-    }
-    vt_buf_fini(&chain);
-    return status;
+    return status == VT_OK
+               ? vt_authority_hand_out(ca,
+                                       vt_net_path(net, host->name, "", path),
+                                       vt_buf_view(&chain), err)
+               : status;
 }

@@ -8,6 +8,7 @@
 #include "base/hash.h"
 #include "base/status.h"
 #include "base/typed.h"
+#include "cli/scoped.h"
 #include "json/json.h"
 #include "json/json_file.h"
 
@@ -194,19 +195,15 @@ static vt_status parse_file(struct vt_view text, struct vt_json **out,
 static vt_status save_file(const char *path, struct vt_json_maker *m,
                            struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_NET_FILE_MAX);
-    struct vt_json *json = NULL;
-    vt_status status;
+    SCOPED_BUF text = VT_BUF_INIT(VT_NET_FILE_MAX);
+    SCOPED_JSON json = NULL;
 
     vt_json_put_u64(m, "version", FORMAT_VERSION);
-    status = vt_json_end(m, &json) == VT_OK &&
-                     vt_json_print(json, 1, &text) == VT_OK &&
-                     vt_buf_put_u8(&text, '\n') == VT_OK
-                 ? vt_pem_write_text(path, vt_buf_view(&text), err)
-                 : vt_err_set(err, VT_E_NOMEM, "no memory for %.160s", path);
-    vt_json_free(json);
-    vt_buf_fini(&text);
-    return status;
+    return vt_json_end(m, &json) == VT_OK &&
+                   vt_json_print(json, 1, &text) == VT_OK &&
+                   vt_buf_put_u8(&text, '\n') == VT_OK
+               ? vt_pem_write_text(path, vt_buf_view(&text), err)
+               : vt_err_set(err, VT_E_NOMEM, "no memory for %.160s", path);
 }
 
 /* ---- the inventory ------------------------------------------------------- */
@@ -276,8 +273,8 @@ vt_status vt_net_inventory_add(struct vt_net_inventory *inventory,
 vt_status vt_net_inventory_load(const char *path, struct vt_net_inventory *out,
                                 struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_NET_FILE_MAX);
-    struct vt_json *json = NULL;
+    SCOPED_BUF text = VT_BUF_INIT(VT_NET_FILE_MAX);
+    SCOPED_JSON json = NULL;
     const struct vt_json *hosts = NULL;
     vt_status status = vt_pem_read_text(path, &text, err);
 
@@ -298,8 +295,6 @@ vt_status vt_net_inventory_load(const char *path, struct vt_net_inventory *out,
             status = vt_net_inventory_add(out, &host, err);
         }
     }
-    vt_json_free(json);
-    vt_buf_fini(&text);
     return status == VT_OK ? VT_OK
                            : vt_err_wrap(err, "correct or restore %.90s", path);
 }
@@ -340,7 +335,7 @@ static void set_fingerprint(struct vt_net_host *host)
 vt_status vt_net_request_parse(struct vt_view text, struct vt_net_host *out,
                                struct vt_err *err)
 {
-    struct vt_json *json = NULL;
+    SCOPED_JSON json = NULL;
     struct vt_request asked;
     vt_status status = parse_file(text, &json, err);
 
@@ -356,7 +351,6 @@ vt_status vt_net_request_parse(struct vt_view text, struct vt_net_host *out,
                                 "it was edited or damaged; ask for it again");
         }
     }
-    vt_json_free(json);
     if (status != VT_OK) {
         return status;
     }
@@ -370,7 +364,7 @@ vt_status vt_net_request_parse(struct vt_view text, struct vt_net_host *out,
 vt_status vt_net_request_load(const char *path, struct vt_net_host *out,
                               struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_NET_FILE_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(VT_NET_FILE_MAX);
     vt_status status = vt_pem_read_text(path, &text, err);
 
     if (status == VT_OK &&
@@ -378,7 +372,6 @@ vt_status vt_net_request_load(const char *path, struct vt_net_host *out,
         status = vt_err_wrap(
             err, "%.90s is not what `vtchain net request` writes", path);
     }
-    vt_buf_fini(&text);
     return status;
 }
 

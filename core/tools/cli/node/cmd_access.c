@@ -8,7 +8,6 @@
 
 #include "api/auth.h"
 #include "base/bytes.h"
-#include "cli/ca/ca.h"
 #include "cli/table.h"
 #include "net/loop.h"
 

@@ -124,7 +124,7 @@ static void put_peers(const char *list, struct vt_buf *text)
 
 static int write_file(struct vt_cli *cli, const struct light *l)
 {
-    struct vt_buf text = VT_BUF_INIT(INI_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(INI_MAX);
     struct vt_err err = VT_ERR_INIT;
     vt_status status;
 
@@ -140,7 +140,6 @@ static int write_file(struct vt_cli *cli, const struct light *l)
         l->chain, l->genesis);
     put_peers(vt_cli_text(cli, "connect"), &text);
     status = vt_file_write(l->file, &text, 0666, &err);
-    vt_buf_fini(&text);
     return vt_cli_check(cli, status, &err);
 }
 

@@ -8,7 +8,6 @@
 #include "node/node.h"
 
 #include <limits.h>
-#include <string.h>
 
 static int vt_cmd_node(struct vt_cli *cli)
 {

@@ -6,6 +6,7 @@
 
 #include "cli/node.h"
 
+#include <errno.h>
 #include <string.h>
 
 #define PARAMS_MAX (4u << 20)
@@ -14,16 +15,14 @@
 static int read_params(struct vt_cli *cli, const char *given,
                        struct vt_json **out)
 {
-    struct vt_buf text = VT_BUF_INIT(PARAMS_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(PARAMS_MAX);
     struct vt_err err = VT_ERR_INIT;
     int code = 0;
 
     if (strcmp(given, "-") != 0) {
         (void)vt_buf_put(&text, given, strlen(given));
     } else {
-        for (int c; text.failed == VT_OK && (c = getchar()) != EOF;) {
-            (void)vt_buf_put_u8(&text, (uint8_t)c);
-        }
+        text.failed = vt_file_read(NULL, &text) == EFBIG ? VT_E_LIMIT : VT_OK;
     }
     if (text.failed != VT_OK) {
         code = vt_cli_bad_input(cli, "PARAMS may have at most %u bytes",
@@ -36,7 +35,6 @@ static int read_params(struct vt_cli *cli, const char *given,
                                 "as '{\"chain\":\"main\"}'",
                                 err.text, err.text[0] == '\0' ? "" : "; ");
     }
-    vt_buf_fini(&text);
     return code;
 }
 
@@ -50,8 +48,8 @@ static int call(struct vt_cli *cli, const struct vt_json *params,
         vt_json_put_members(&m, params);
     } else {
         vt_json_begin_array(&m);
-        for (size_t i = 0; i < vt_json_count(params); i++) {
-            vt_json_put(&m, NULL, vt_json_item(params, i));
+        VT_JSON_FOR (param, params) {
+            vt_json_put(&m, NULL, param);
         }
     }
     return vt_cli_call(cli, vt_cli_arg(cli, 0), &m, VT_CLI_RUN_WAIT_MS, out);
@@ -59,9 +57,9 @@ static int call(struct vt_cli *cli, const struct vt_json *params,
 
 static int cmd_rpc(struct vt_cli *cli)
 {
-    struct vt_buf text = VT_BUF_INIT(RESULT_MAX);
-    struct vt_json *params = NULL;
-    struct vt_json *result = NULL;
+    SCOPED_BUF text = VT_BUF_INIT(RESULT_MAX);
+    SCOPED_JSON params = NULL;
+    SCOPED_JSON result = NULL;
     int code = read_params(cli, cli->arg_count > 1 ? vt_cli_arg(cli, 1) : "{}",
                            &params);
 
@@ -74,9 +72,6 @@ static int cmd_rpc(struct vt_cli *cli)
     if (code == 0) {
         (void)puts(vt_buf_text(&text));
     }
-    vt_buf_fini(&text);
-    vt_json_free(result);
-    vt_json_free(params);
     return code;
 }
 

@@ -4,10 +4,7 @@
  * as a table while they run, as JSON or as TAP.
  */
 #include "api/outside.h"
-#include "base/bytes.h"
-#include "cli/commands.h"
 #include "cli/plugins.h"
-#include "cli/progress.h"
 #include "cli/term.h"
 #include "conform/conform.h"
 
@@ -17,7 +14,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #define CASE_MAX 8192u
 
@@ -130,7 +126,7 @@ static void put_result(struct show *s, const struct vt_conform_result *r,
 static void keep_case(const struct show *s, const struct vt_conform_result *r)
 {
     struct vt_conform_case c = {.seed = r->seed, .level = s->args->level};
-    struct vt_buf text = VT_BUF_INIT(CASE_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(CASE_MAX);
     char path[PATH_MAX];
 
     if (realpath(s->args->file, path) == NULL) {
@@ -146,12 +142,11 @@ static void keep_case(const struct show *s, const struct vt_conform_result *r)
         vt_file_write(path, &text, 0666, NULL) != VT_OK) {
         vt_cli_note(s->cli, "%s: %s", path, strerror(errno));
     }
-    vt_buf_fini(&text);
 }
 
 static void on_result(void *ctx, const struct vt_conform_result *r)
 {
-    struct vt_buf again = VT_BUF_INIT(CASE_MAX);
+    SCOPED_BUF again = VT_BUF_INIT(CASE_MAX);
     struct show *s = ctx;
 
     s->shown++;
@@ -173,7 +168,6 @@ static void on_result(void *ctx, const struct vt_conform_result *r)
         show_why(r, vt_buf_text(&again), "    ");
     }
     (void)fflush(stdout);
-    vt_buf_fini(&again);
 }
 
 /* ---- one file ------------------------------------------------------------ */
@@ -244,12 +238,11 @@ static int run(struct vt_cli *cli, struct vt_conform_args *args,
                      .args = args,
                      .tap = vt_cli_flag(cli, "tap") && !cli->json,
                      .is_beside = args->options == NULL};
-    struct vt_buf beside = VT_BUF_INIT(VT_CONFORM_OPTIONS_MAX);
+    SCOPED_BUF beside = VT_BUF_INIT(VT_CONFORM_OPTIONS_MAX);
     struct vt_err err = VT_ERR_INIT;
     int code;
 
     if (s.is_beside && vt_conform_options(args->file, &beside, &err) != VT_OK) {
-        vt_buf_fini(&beside);
         return vt_cli_fail_err(cli, &err);
     }
     if (s.is_beside) {
@@ -261,7 +254,6 @@ static int run(struct vt_cli *cli, struct vt_conform_args *args,
     s.m = *m;
     code = try_file(&s);
     *m = s.m;
-    vt_buf_fini(&beside);
     return code;
 }
 

@@ -9,8 +9,6 @@
 #include "cli/table.h"
 #include "plugin/fault_model.h"
 
-#include <string.h>
-
 #define INFO_MAX 1048576u
 
 static void put_module(struct vt_json_maker *m, const struct vt_module *module)
@@ -86,9 +84,8 @@ static int print_list(struct vt_cli *cli, const struct vt_json *rows,
         (void)printf("no plugins; name their folder with --plugins DIR\n");
     }
     vt_table_fini(&table);
-    for (size_t i = 0; i < vt_json_count(rows); i++) {
-        const char *why =
-            vt_json_text_or(vt_json_item(rows, i), "refused", NULL);
+    VT_JSON_FOR (row, rows) {
+        const char *why = vt_json_text_or(row, "refused", NULL);
 
         if (why != NULL) {
             (void)printf("refused: %s\n", why);
@@ -133,17 +130,11 @@ static void put_keys(struct vt_json_maker *m, const struct vt_plugin *d)
     for (uint32_t i = 0; i < d->keys.count; i++) {
         const struct vt_key *key = VT_AT(struct vt_key, d->keys, i);
 
-        vt_json_open_object(m, NULL);
-        vt_json_put_text(m, "name", key->name);
-        if (key->defval != NULL) {
-            vt_json_put_text(m, "default", key->defval);
-        }
-        if (key->range != NULL) {
-            vt_json_put_text(m, "range", key->range);
-        }
-        vt_json_put_bool(m, "consensus", (key->flags & VT_KF_CONSENSUS) != 0);
-        vt_json_put_text(m, "help", key->doc);
-        vt_json_close(m);
+        vt_json_put_object(m, NULL, AS_TEXT("name", key->name),
+                           IF_TEXT("default", key->defval),
+                           IF_TEXT("range", key->range),
+                           AS_BOOL("consensus", key->flags & VT_KF_CONSENSUS),
+                           AS_TEXT("help", key->doc));
     }
     vt_json_close(m);
 }
@@ -154,10 +145,8 @@ static void put_needs(struct vt_json_maker *m, const struct vt_plugin *d)
     for (uint32_t i = 0; i < d->needs.count; i++) {
         const struct vt_need *need = VT_AT(struct vt_need, d->needs, i);
 
-        vt_json_open_object(m, NULL);
-        vt_json_put_text(m, "id", need->id);
-        vt_json_put_bool(m, "optional", need->optional != 0);
-        vt_json_close(m);
+        vt_json_put_object(m, NULL, AS_TEXT("id", need->id),
+                           AS_BOOL("optional", need->optional != 0));
     }
     vt_json_close(m);
 }
@@ -185,7 +174,7 @@ static void put_fault_model(struct vt_json_maker *m,
 
 static int print_info(struct vt_cli *cli, const struct vt_module *module)
 {
-    struct vt_buf text = VT_BUF_INIT(INFO_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(INFO_MAX);
     struct vt_json_maker m;
     char abi[24];
     int code = VT_EXIT_OK;
@@ -214,7 +203,6 @@ static int print_info(struct vt_cli *cli, const struct vt_module *module)
     } else {
         code = vt_cli_no_memory(cli);
     }
-    vt_buf_fini(&text);
     return code;
 }
 

@@ -97,7 +97,7 @@ static int finish(struct finding *f, const struct vt_conform_total *total)
 
 static int vt_cmd_plugin_debug(struct vt_cli *cli)
 {
-    struct vt_buf beside = VT_BUF_INIT(VT_CONFORM_OPTIONS_MAX);
+    SCOPED_BUF beside = VT_BUF_INIT(VT_CONFORM_OPTIONS_MAX);
     struct vt_conform_args args = {.file = vt_cli_arg(cli, 0),
                                    .options = vt_cli_rows(cli),
                                    .level = (uint32_t)vt_cli_u64(cli, "level"),
@@ -113,7 +113,6 @@ static int vt_cmd_plugin_debug(struct vt_cli *cli)
     args.ask = vt_outside_ask_hosts;
     if (!vt_cli_given(cli, "options")) {
         if (vt_conform_options(args.file, &beside, &err) != VT_OK) {
-            vt_buf_fini(&beside);
             return vt_cli_fail_err(cli, &err);
         }
         args.options = vt_buf_text(&beside);
@@ -124,7 +123,6 @@ static int vt_cmd_plugin_debug(struct vt_cli *cli)
                ? finish(&f, &total)
                : vt_cli_fail_err(cli, &err);
     vt_json_put_bool(&f.m, "ok", code == VT_EXIT_OK);
-    vt_buf_fini(&beside);
     return vt_cli_report(cli, code, &f.m);
 }
 

@@ -184,9 +184,9 @@ static vt_status replace(const struct project *p, const char *from,
  */
 static int copy_file(struct project *p, const char *folder, const char *file)
 {
-    struct vt_buf text = VT_BUF_INIT(FILE_MAX);
-    struct vt_buf name = VT_BUF_INIT(PATH_MAX);
-    struct vt_buf out = VT_BUF_INIT(2 * FILE_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(FILE_MAX);
+    SCOPED_BUF name = VT_BUF_INIT(PATH_MAX);
+    SCOPED_BUF out = VT_BUF_INIT(2 * FILE_MAX);
     char path[PATH_MAX];
     int error;
 
@@ -206,9 +206,6 @@ static int copy_file(struct project *p, const char *folder, const char *file)
             p->files++;
         }
     }
-    vt_buf_fini(&text);
-    vt_buf_fini(&name);
-    vt_buf_fini(&out);
     return error == 0 ? 0
                       : vt_cli_failed(p->cli, "%s: %s", path, strerror(error));
 }

@@ -13,7 +13,6 @@
 #include "net/loop.h"
 #include "plugin/manifest.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 /* ---- publisher ----------------------------------------------------------- */
@@ -85,18 +84,15 @@ static int make_manifest(struct vt_cli *cli, const char *path,
 
 static int vt_cmd_plugin_manifest(struct vt_cli *cli)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_MANIFEST_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(VT_MANIFEST_MAX);
     struct vt_manifest manifest;
     int code = make_manifest(cli, vt_cli_arg(cli, 0), &manifest);
 
     if (code == 0 && vt_manifest_encode(&manifest, &text) != VT_OK) {
         code = vt_cli_no_memory(cli);
     }
-    if (code == 0) {
-        code = vt_cli_show_text(cli, "manifest", vt_buf_text(&text));
-    }
-    vt_buf_fini(&text);
-    return code;
+    return code != 0 ? code
+                     : vt_cli_show_text(cli, "manifest", vt_buf_text(&text));
 }
 
 /* A key without password opens at once; else it is asked for. */
@@ -127,7 +123,7 @@ static vt_status write_signed(struct vt_cli *cli, const char *path,
                               struct vt_manifest *manifest,
                               struct vt_publisher *whose, struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_MANIFEST_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(VT_MANIFEST_MAX);
     vt_status status = vt_manifest_encode(manifest, &text);
 
     if (status == VT_OK) {
@@ -138,11 +134,8 @@ static vt_status write_signed(struct vt_cli *cli, const char *path,
         text.len = 0;
         status = vt_manifest_encode(manifest, &text);
     }
-    if (status == VT_OK) {
-        status = vt_pem_write_text(path, vt_buf_view(&text), err);
-    }
-    vt_buf_fini(&text);
-    return status;
+    return status == VT_OK ? vt_pem_write_text(path, vt_buf_view(&text), err)
+                           : status;
 }
 
 static int vt_cmd_plugin_sign(struct vt_cli *cli)
@@ -151,7 +144,6 @@ static int vt_cmd_plugin_sign(struct vt_cli *cli)
     struct vt_manifest manifest;
     struct vt_publisher whose;
     struct vt_err err = VT_ERR_INIT;
-    struct vt_json_maker m;
     char path[PATH_MAX];
     int code;
 
@@ -166,11 +158,9 @@ static int vt_cmd_plugin_sign(struct vt_cli *cli)
         return vt_cli_fail_err(cli, &err);
     }
     if (cli->json) {
-        vt_json_begin(&m);
-        vt_json_put_text(&m, "file", file);
-        vt_json_put_text(&m, "manifest", path);
-        vt_json_put_text(&m, "publisher", whose.name);
-        return vt_cli_emit_made(cli, &m);
+        return vt_cli_emit_object(cli, AS_TEXT("file", file),
+                                  AS_TEXT("manifest", path),
+                                  AS_TEXT("publisher", whose.name));
     }
     (void)printf("%s: signed by %s, keep it beside %s\n", path, whose.name,
                  file);

@@ -2,17 +2,14 @@
  *
  * cmd_sim.c - a whole cluster in this process, from one seed or from many.
  */
-#include "base/bytes.h"
 #include "base/log.h"
 #include "cli/commands.h"
 #include "cli/plugins.h"
 #include "cli/sim/sim_runs.h"
 #include "plugin/crash.h"
 #include "plugin/host.h"
-#include "sim/plot.h"
 
 #include <inttypes.h>
-#include <string.h>
 
 static vt_status scenario_of(const struct vt_cli *cli,
                              const struct vt_sim_plugins *plugins,

@@ -3,10 +3,7 @@
  * cmd_sim_replay.c - runs a scenario or the replay file of a failing seed and
  * compares what comes out with what the file expects.
  */
-#include "base/bytes.h"
-#include "cli/commands.h"
 #include "cli/sim/sim_runs.h"
-#include "sim/plot.h"
 
 #include <string.h>
 
@@ -14,7 +11,7 @@ static int judge(struct vt_cli *cli, const struct vt_sim_scenario *s,
                  const struct vt_sim_result *result,
                  const struct vt_sim_cover *cover)
 {
-    struct vt_buf text = VT_BUF_INIT(16384);
+    SCOPED_BUF text = VT_BUF_INIT(16384);
     uint32_t wrong = vt_sim_scenario_judge(s, result, cover, &text);
     int code = VT_EXIT_OK;
 
@@ -27,7 +24,6 @@ static int judge(struct vt_cli *cli, const struct vt_sim_scenario *s,
     } else if (s->violation[0] != '\0') {
         vt_cli_note(cli, "as expected: %s", result->violation);
     }
-    vt_buf_fini(&text);
     return code;
 }
 

@@ -4,9 +4,7 @@
  * hashes, profiles and sizes preferred that lately showed rules of the engine
  * at work, or an order of them, that had not been seen.
  */
-#include "base/bytes.h"
 #include "base/rng.h"
-#include "cli/commands.h"
 #include "cli/sim/sim_runs.h"
 #include "net/loop.h"
 

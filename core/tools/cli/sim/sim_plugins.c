@@ -5,7 +5,6 @@
  */
 #include "cli/sim/sim_runs.h"
 
-#include "base/bytes.h"
 #include "chain/parts.h"
 #include "cli/plugins.h"
 #include "conform/conform.h"
@@ -97,7 +96,7 @@ vt_status vt_sim_plugins_load(const struct vt_cli *cli,
                               struct vt_registry *registry,
                               struct vt_sim_plugins *out, struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_SIM_ROWS_MAX - 1);
+    SCOPED_BUF text = VT_BUF_INIT(VT_SIM_ROWS_MAX - 1);
     const char *switches = vt_cli_text(cli, "switch");
     const int has_options = vt_cli_given(cli, "options");
     struct vt_sim_switch entry;
@@ -124,7 +123,6 @@ vt_status vt_sim_plugins_load(const struct vt_cli *cli,
     if (vt_cli_flag(cli, "all_faults")) {
         out->faults = VT_FAULTS_ALL;
     }
-    vt_buf_fini(&text);
     return status;
 }
 

@@ -218,13 +218,10 @@ int vt_sim_emit_run(struct vt_cli *cli, const struct vt_sim_scenario *s,
 static vt_status write_scenario(const struct vt_sim_scenario *s,
                                 const char *path, struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(1u << 20);
-    vt_status status;
+    SCOPED_BUF text = VT_BUF_INIT(1u << 20);
 
     vt_sim_scenario_print(s, &text);
-    status = vt_file_write(path, &text, 0666, err);
-    vt_buf_fini(&text);
-    return status;
+    return vt_file_write(path, &text, 0666, err);
 }
 
 static void print_line(void *ctx, const char *line)
@@ -238,18 +235,15 @@ static vt_status write_plot(const struct vt_cli *cli,
                             const struct vt_sim_result *result,
                             struct vt_err *err)
 {
-    struct vt_buf text = VT_BUF_INIT(VT_SIM_PLOT_BYTES_MAX);
+    SCOPED_BUF text = VT_BUF_INIT(VT_SIM_PLOT_BYTES_MAX);
     char title[160];
-    vt_status status;
 
     (void)snprintf(title, sizeof title, "%s, seed %" PRIu64 ": %.100s",
                    args->engine, args->seed,
                    result->violations == 0 ? "no violation"
                                            : result->violation);
     (void)vt_sim_plot_svg(args->plot, title, &text);
-    status = vt_file_write(vt_cli_text(cli, "plot"), &text, 0666, err);
-    vt_buf_fini(&text);
-    return status;
+    return vt_file_write(vt_cli_text(cli, "plot"), &text, 0666, err);
 }
 
 int vt_sim_run_shown(struct vt_cli *cli, const struct vt_sim_args *args,

@@ -3,16 +3,15 @@
  * cmd_chain.c - what a node says about itself, its peers, its chains and their
  * blocks.
  */
-#include "base/bytes.h"
 #include "base/typed.h"
 #include "cli/commands.h"
+#include "cli/hooks.h"
 #include "cli/node.h"
 #include "cli/plugins.h"
 #include "cli/table.h"
 #include "cli/term.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
 static const struct vt_column chain_columns[] = {
@@ -29,6 +28,17 @@ static const struct vt_column peer_columns[] = {
     {"LAST ERROR", "last_error", 0}};
 
 /* ---- status, peers, chain list ------------------------------------------- */
+
+void vt_cli_print_chains(const struct vt_json *answer)
+{
+    (void)vt_table_array(answer, VT_COLUMNS(chain_columns), "no chains",
+                         stdout);
+}
+
+void vt_cli_print_peers(const struct vt_json *answer)
+{
+    (void)vt_table_array(answer, VT_COLUMNS(peer_columns), "no peers", stdout);
+}
 
 static void print_uptime(uint64_t ms)
 {
@@ -56,30 +66,19 @@ static void print_alert(const char *label, const struct vt_json *text)
 /* owner is the node's status or one of its chains. */
 static void print_problems(const struct vt_json *owner)
 {
-    const struct vt_json *problems = vt_json_at(owner, "problems");
-    const struct vt_json *chains = vt_json_at(owner, "chains");
-    char name[128];
-    char message[512];
-    char fix[256];
-
-    for (size_t i = 0; i < vt_json_count(problems); i++) {
-        const struct vt_json *one = vt_json_item(problems, i);
-
-        (void)printf(
-            "%sproblem%s %s: %s\n  fix: %s\n",
-            vt_term_style(stdout, VT_TERM_RED), vt_term_plain(stdout),
-            vt_json_shown(vt_json_at(owner, "name"), name, sizeof name),
-            vt_json_shown(vt_json_at(one, "message"), message, sizeof message),
-            vt_json_shown(vt_json_at(one, "fix"), fix, sizeof fix));
+    VT_JSON_FOR (problem, vt_json_at(owner, "problems")) {
+        (void)printf("%sproblem%s ", vt_term_style(stdout, VT_TERM_RED),
+                     vt_term_plain(stdout));
+        vt_json_show(owner, "{name}: ");
+        vt_json_show(problem, "{message}\n  fix: {fix}\n");
     }
-    for (size_t i = 0; i < vt_json_count(chains); i++) {
-        print_problems(vt_json_item(chains, i));
+    VT_JSON_FOR (chain, vt_json_at(owner, "chains")) {
+        print_problems(chain);
     }
 }
 
 static void print_status(const struct vt_json *status)
 {
-    const struct vt_json *plugins = vt_json_at(status, "plugins");
     const int ready = vt_json_bool_or(status, "ready", 0);
     char name[128];
     char text[400];
@@ -95,21 +94,18 @@ static void print_status(const struct vt_json *status)
     print_uptime(vt_json_u64_or(status, "uptime_ms", 0));
     (void)printf("\n");
     if (!ready && !vt_json_is_null(vt_json_at(status, "reason"))) {
-        (void)printf("reason: %s\n", vt_json_shown(vt_json_at(status, "reason"),
-                                                   text, sizeof text));
+        vt_json_show(status, "reason: {reason}\n");
     }
     print_alert("certificate", vt_json_at(status, "certificate.warning"));
     print_alert("warning:", vt_json_at(status, "certificate.crl_warning"));
     print_problems(status);
-    for (size_t i = 0; i < vt_json_count(plugins); i++) {
-        print_alert("plugin", vt_json_at(vt_json_item(plugins, i), "trouble"));
+    VT_JSON_FOR (plugin, vt_json_at(status, "plugins")) {
+        print_alert("plugin", vt_json_at(plugin, "trouble"));
     }
     (void)printf("\n");
-    (void)vt_table_array(vt_json_at(status, "chains"),
-                         VT_COLUMNS(chain_columns), "no chains", stdout);
+    vt_cli_print_chains(vt_json_at(status, "chains"));
     (void)printf("\n");
-    (void)vt_table_array(vt_json_at(status, "peers"), VT_COLUMNS(peer_columns),
-                         "no peers", stdout);
+    vt_cli_print_peers(vt_json_at(status, "peers"));
 }
 
 static int vt_cmd_status(struct vt_cli *cli)
@@ -118,33 +114,6 @@ static int vt_cmd_status(struct vt_cli *cli)
         return vt_cmd_status_plugins(cli);
     }
     return vt_cli_show(cli, vt_cli_ask(cli, "node.status", NULL), print_status);
-}
-
-static int vt_cmd_peers(struct vt_cli *cli)
-{
-    return vt_cli_show_list(cli, "peer.list", NULL, VT_COLUMNS(peer_columns),
-                            "no peers");
-}
-
-static int vt_cmd_chain_list(struct vt_cli *cli)
-{
-    return vt_cli_show_list(cli, "chain.list", NULL, VT_COLUMNS(chain_columns),
-                            "no chains");
-}
-
-static int vt_cmd_chain_directory(struct vt_cli *cli)
-{
-    static const struct vt_column columns[] = {
-        {"NODE", "name", 0},
-        {"ORGANISATION", "organisation", 0},
-        {"ADDRESS", "address", 0},
-        {"DOES", "roles", 0},
-        {"FROM", "first_height", 1}};
-
-    return vt_cli_show_chain_list(
-        cli, "chain.directory", VT_COLUMNS(columns),
-        "nobody says that it serves the chain: set [api] "
-        "public on its nodes");
 }
 
 /* ---- chain status -------------------------------------------------------- */
@@ -167,7 +136,7 @@ static void print_engine(const struct vt_json *status)
     }
 }
 
-static void print_chain(const struct vt_json *status)
+void vt_cli_print_chain(const struct vt_json *status)
 {
     static const struct vt_column fields[] = {
         {"chain", "name", 0},
@@ -208,18 +177,13 @@ static void print_chain(const struct vt_json *status)
     print_engine(status);
 }
 
-static int vt_cmd_chain_status(struct vt_cli *cli)
-{
-    return vt_cli_show(cli, vt_cli_ask_chain(cli, "chain.status"), print_chain);
-}
-
 /* ---- block show ---------------------------------------------------------- */
 
 /* A height, an id, or the last final block. Returns 0 or an exit code. */
 static int put_block(struct vt_cli *cli, const char *which,
                      struct vt_json_maker *m)
 {
-    struct vt_json *status = NULL;
+    SCOPED_JSON status = NULL;
     struct vt_hash id;
     struct vt_err err = VT_ERR_INIT;
     uint64_t height;
@@ -227,9 +191,8 @@ static int put_block(struct vt_cli *cli, const char *which,
 
     if (which == NULL) {
         code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
-        height = vt_json_u64_or(status, "executed_height", 0);
-        vt_json_free(status);
-        vt_json_put_u64(m, "height", height);
+        vt_json_put_u64(m, "height",
+                        vt_json_u64_or(status, "executed_height", 0));
         return code;
     }
     if (vt_read_id(which, &id)) {
@@ -260,7 +223,6 @@ static void print_block(const struct vt_json *block)
         {"FROM", "sender", 0},    {"TO", "to", 0},
         {"AMOUNT", "amount", 1},  {"", "symbol", 0}};
     const struct vt_json *txs = vt_json_at(block, "txs");
-    char line[80];
 
     (void)vt_table_fields(block, VT_COLUMNS(fields), stdout);
     if (vt_json_at(vt_json_item(txs, 0), "id") != NULL) { /* decoded */
@@ -268,9 +230,8 @@ static void print_block(const struct vt_json *block)
         (void)vt_table_array(txs, VT_COLUMNS(columns), "", stdout);
         return;
     }
-    for (size_t i = 0; i < vt_json_count(txs); i++) {
-        (void)printf("  %s\n",
-                     vt_json_shown(vt_json_item(txs, i), line, sizeof line));
+    VT_JSON_FOR (id, txs) {
+        vt_json_show(id, "  {}\n");
     }
 }
 
@@ -300,24 +261,14 @@ static int on_event(void *ctx, const char *name, const char *id,
                     const struct vt_json *data)
 {
     struct following *f = ctx;
-    struct vt_json_maker m;
-    char text[256];
 
-    if (f->cli->json) {
-        vt_json_begin(&m);
-        vt_json_put_text(&m, "event", name);
-        vt_json_put_text(&m, "id", id);
-        vt_json_put(&m, "data", data);
-        f->code = vt_cli_emit_made(f->cli, &m);
-    } else if (strcmp(name, "evicted") == 0) {
-        (void)printf(
-            "%s %s  %s\n", name, id,
-            vt_json_shown(vt_json_at(data, "reason"), text, sizeof text));
-    } else {
-        (void)printf("%s %s  %" PRIu64 " transactions  %s\n", name, id,
-                     vt_json_u64_or(data, "tx_count", 0),
-                     vt_json_shown(vt_json_at(data, "id"), text, sizeof text));
-    }
+    f->code = vt_cli_say(
+        f->cli,
+        vt_cli_object(f->cli, AS_TEXT("event", name), AS_TEXT("id", id),
+                      AS_JSON("data", data)),
+        strcmp(name, "evicted") == 0
+            ? "{event} {id}  {data.reason}\n"
+            : "{event} {id}  {data.tx_count} transactions  {data.id}\n");
     (void)fflush(stdout);
     f->count++;
     return f->code != 0 || f->count == f->wanted || ferror(stdout) != 0;
@@ -361,30 +312,6 @@ const struct vt_cli_command vt_cli_status_commands[] = {
     {0}};
 
 const struct vt_cli_command vt_cli_chain_commands[] = {
-    {.path = "peers",
-     .summary = "list the peers of a node",
-     .example = "vtchain peers",
-     .run = vt_cmd_peers,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "chain list",
-     .summary = "list the chains of a node",
-     .example = "vtchain chain list",
-     .run = vt_cmd_chain_list,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "chain status",
-     .summary = "show heights, roots and counters of a chain",
-     .args = {CHAIN_ARG("NAME")},
-     .example = "vtchain chain status main",
-     .run = vt_cmd_chain_status,
-     .flags = VT_CLI_NEEDS_NODE},
-    {.path = "chain directory",
-     .summary = "list the nodes that serve a chain, with their addresses",
-     .details = "Each node announces itself every few minutes and signs the "
-                "announcement with its certificate.",
-     .args = {CHAIN_ARG("NAME")},
-     .example = "vtchain chain directory main",
-     .run = vt_cmd_chain_directory,
-     .flags = VT_CLI_NEEDS_NODE},
     {.path = "block show",
      .summary = "show a final block",
      .args = {OPTIONAL_ARG("BLOCK", "height or id; the latest by default")},

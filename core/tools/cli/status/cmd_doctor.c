@@ -299,7 +299,7 @@ static int vt_cmd_doctor(struct vt_cli *cli)
 {
     const char *path = vt_cli_arg(cli, 0);
     struct vt_doctor doctor = {.cli = cli};
-    struct vt_json *findings = NULL;
+    SCOPED_JSON findings = NULL;
     int code;
 
     vt_json_begin_array(&doctor.findings);
@@ -317,7 +317,6 @@ static int vt_cmd_doctor(struct vt_cli *cli)
                        "; on the node's host, `vtchain doctor NODE.ini` says "
                        "why it is down");
     }
-    vt_json_free(findings);
     return code;
 }
 

@@ -3,14 +3,13 @@
  * cmd_monitor.c - `vtchain monitor`: the duties and findings of a node's
  * security monitor.
  */
-#include "cli/ca/ca.h"
 
 #include "cli/commands.h"
+
 #include "cli/node.h"
 #include "cli/table.h"
 #include "cli/term.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #define SHOWN_MAX 20u
@@ -36,41 +35,22 @@ static const struct {
      "blocks verified {blocks_verified}, replayed {blocks_replayed}, invariant "
      "checks {invariant_checks}"}};
 
-static void expand(const char *summary, const struct vt_json *duty,
-                   struct vt_buf *out)
-{
-    const char *open;
-
-    while ((open = strchr(summary, '{')) != NULL) {
-        const int len = (int)strcspn(open + 1, "}");
-        char text[64];
-
-        (void)snprintf(text, sizeof text, "%.*s", len, open + 1);
-        (void)vt_buf_printf(
-            out, "%.*s%s", (int)(open - summary), summary,
-            vt_json_shown(vt_json_at(duty, text), text, sizeof text));
-        summary = open + len + 2;
-    }
-    (void)vt_buf_printf(out, "%s", summary);
-}
-
 static void print_duties(const struct vt_json *status)
 {
     static const struct vt_column columns[] = {
         {"DUTY", "", 0}, {"FINDINGS", "", 1}, {"SO FAR", "", 0}};
-    struct vt_buf summary = VT_BUF_INIT(FIELD_MAX);
+    SCOPED_BUF summary = VT_BUF_INIT(FIELD_MAX);
     struct vt_table table;
     char text[32];
 
-    vt_cli_date((int64_t)vt_json_u64_or(status, "since_ms", 0), text);
-    (void)printf("height %" PRIu64 ", monitored since %s\n\n",
-                 vt_json_u64_or(status, "height", 0), text);
+    vt_json_show(status,
+                 "height {height}, monitored since {since_ms:date}\n\n");
     vt_table_init(&table, VT_COLUMNS(columns));
     for (size_t i = 0; i < sizeof duties / sizeof duties[0]; i++) {
         const struct vt_json *duty = vt_json_at(status, duties[i].name);
 
         vt_buf_clear(&summary);
-        expand(duties[i].summary, duty, &summary);
+        vt_json_expand(duty, duties[i].summary, &summary);
         vt_table_cell(&table, duties[i].title);
         vt_table_cell(&table, vt_json_shown(vt_json_at(duty, "findings"), text,
                                             sizeof text));
@@ -78,7 +58,6 @@ static void print_duties(const struct vt_json *status)
     }
     (void)vt_table_print(&table, 1, stdout);
     vt_table_fini(&table);
-    vt_buf_fini(&summary);
 }
 
 static void print_member(const struct vt_json *finding, const char *before,
@@ -95,7 +74,7 @@ static void print_member(const struct vt_json *finding, const char *before,
 
 static int has_severity(const struct vt_json *finding, const char *severity)
 {
-    return strcmp(vt_json_text_or(finding, "severity", ""), severity) == 0;
+    return vt_json_text_is(finding, "severity", severity);
 }
 
 static void print_finding(const struct vt_json *finding)
@@ -154,9 +133,7 @@ static struct vt_json *combine(struct vt_cli *cli, const struct vt_json *status,
     vt_json_begin(&m);
     vt_json_put(&m, "status", status);
     vt_json_open_array(&m, "findings");
-    for (size_t i = 0; i < vt_json_count(findings); i++) {
-        const struct vt_json *finding = vt_json_item(findings, i);
-
+    VT_JSON_FOR (finding, findings) {
         if (vt_cli_flag(cli, "all") || vt_json_bool_or(finding, "active", 1)) {
             vt_json_put(&m, NULL, finding);
         }
@@ -166,30 +143,25 @@ static struct vt_json *combine(struct vt_cli *cli, const struct vt_json *status,
 
 static int show(struct vt_cli *cli)
 {
-    struct vt_json *status = vt_cli_ask_chain(cli, "monitor.status");
-    struct vt_json *findings = NULL;
-    struct vt_json *both = NULL;
+    SCOPED_JSON status = vt_cli_ask_chain(cli, "monitor.status");
+    SCOPED_JSON findings = NULL;
+    SCOPED_JSON both = NULL;
     struct vt_json_maker params;
 
-    if (status != NULL) {
-        vt_cli_chain_params(cli, &params);
-        if (vt_cli_call_all(cli, "monitor.findings", &params, "", &findings) ==
-            0) {
-            both = combine(cli, status, findings);
-        }
+    if (status == NULL) {
+        return cli->exit_code;
     }
-    if (both != NULL && !cli->json) {
-        print_duties(status);
-        print_findings(vt_json_at(both, "findings"),
-                       vt_cli_flag(cli, "all") ? SIZE_MAX : SHOWN_MAX);
+    vt_cli_chain_params(cli, &params);
+    if (vt_cli_call_all(cli, "monitor.findings", &params, "", &findings) == 0) {
+        both = combine(cli, status, findings);
     }
-    vt_json_free(status);
-    vt_json_free(findings);
-    if (both != NULL && cli->json) {
-        return vt_cli_emit(cli, both);
+    if (both == NULL || cli->json) {
+        return vt_cli_show(cli, vt_json_hold(both), NULL);
     }
-    vt_json_free(both);
-    return cli->exit_code;
+    print_duties(status);
+    print_findings(vt_json_at(both, "findings"),
+                   vt_cli_flag(cli, "all") ? SIZE_MAX : SHOWN_MAX);
+    return VT_EXIT_OK;
 }
 
 struct follower {
@@ -220,13 +192,12 @@ static int follow(struct vt_cli *cli)
     struct follower follower = {.cli = cli};
     struct vt_err err = VT_ERR_INIT;
     /* It fails with the usual errors for an unknown chain or an older node. */
-    struct vt_json *status = vt_cli_ask_chain(cli, "monitor.status");
+    SCOPED_JSON status = vt_cli_ask_chain(cli, "monitor.status");
     vt_status result;
 
     if (status == NULL) {
         return cli->exit_code;
     }
-    vt_json_free(status);
     vt_cli_note(cli, "following the findings of %s; Ctrl-C stops",
                 vt_cli_chain(cli));
     vt_catch_interrupts(0);

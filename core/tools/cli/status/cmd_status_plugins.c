@@ -4,7 +4,6 @@
  * than most.
  */
 #include "base/alloc.h"
-#include "cli/commands.h"
 #include "cli/node.h"
 #include "cli/plugins.h"
 #include "cli/table.h"
@@ -130,7 +129,7 @@ static int print(struct vt_cli *cli, struct vt_json_maker *m, size_t differing)
 
 int vt_cmd_status_plugins(struct vt_cli *cli)
 {
-    struct vt_json *answer = NULL;
+    SCOPED_JSON answer = NULL;
     struct vt_json_maker m;
     struct row *rows;
     size_t differing;
@@ -141,12 +140,10 @@ int vt_cmd_status_plugins(struct vt_cli *cli)
     }
     rows = vt_alloc_array(vt_json_count(answer) + 1, sizeof *rows);
     if (rows == NULL) {
-        vt_json_free(answer);
         return vt_cli_no_memory(cli);
     }
     vt_json_begin_array(&m);
     differing = judge(answer, rows, &m);
     vt_free(rows);
-    vt_json_free(answer);
     return print(cli, &m, differing);
 }

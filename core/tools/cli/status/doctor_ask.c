@@ -35,10 +35,7 @@ static int stops_progress(const char *name)
 static void add_problems(struct vt_doctor *doctor, const struct vt_json *owner,
                          const char *chain)
 {
-    const struct vt_json *problems = vt_json_at(owner, "problems");
-
-    for (size_t i = 0; i < vt_json_count(problems); i++) {
-        const struct vt_json *problem = vt_json_item(problems, i);
+    VT_JSON_FOR (problem, vt_json_at(owner, "problems")) {
         const char *cause = vt_json_text_or(problem, "cause", "");
         const struct vt_finding finding = {cause,
                                            vt_json_text_or(problem, "fix", ""),
@@ -83,8 +80,7 @@ static void check_peers(struct vt_doctor *doctor, const struct vt_json *peers)
         "Give both nodes the same genesis file (`vtchain chain genesis`).",
         NULL, 1};
 
-    for (size_t i = 0; i < vt_json_count(peers); i++) {
-        const struct vt_json *peer = vt_json_item(peers, i);
+    VT_JSON_FOR (peer, peers) {
         const char *name = vt_json_text_or(peer, "name", "?");
         const char *error = vt_json_text_or(peer, "last_error", "");
 
@@ -107,9 +103,8 @@ static void check_plugins(struct vt_doctor *doctor,
         "verify`).",
         NULL, 1};
 
-    for (size_t i = 0; i < vt_json_count(plugins); i++) {
-        const char *why =
-            vt_json_text_or(vt_json_item(plugins, i), "trouble", NULL);
+    VT_JSON_FOR (plugin, plugins) {
+        const char *why = vt_json_text_or(plugin, "trouble", NULL);
 
         if (why != NULL) {
             vt_doctor_add(doctor, distrusted, "plugin %s", why);
@@ -295,7 +290,7 @@ int vt_doctor_ask_node(struct vt_doctor *doctor)
         "Give credentials that may read its chains (--token-file), or list a "
         "chain in [chains].",
         NULL, 0};
-    struct vt_json *node = NULL;
+    SCOPED_JSON node = NULL;
     const struct vt_json *chains;
     const int code = vt_cli_call(doctor->cli, "node.status", NULL, 0, &node);
 
@@ -309,8 +304,8 @@ int vt_doctor_ask_node(struct vt_doctor *doctor)
     check_plugins(doctor, vt_json_at(node, "plugins"));
     check_peers(doctor, vt_json_at(node, "peers"));
     chains = vt_json_at(node, "chains");
-    for (size_t i = 0; i < vt_json_count(chains); i++) {
-        check_chain(doctor, vt_json_item(chains, i));
+    VT_JSON_FOR (chain, chains) {
+        check_chain(doctor, chain);
     }
     if (doctor->errors == 0 && !vt_json_bool_or(node, "ready", 1)) {
         vt_doctor_add(doctor, not_ready, "%s",
@@ -318,6 +313,5 @@ int vt_doctor_ask_node(struct vt_doctor *doctor)
     } else if (doctor->errors == 0 && vt_json_count(chains) == 0) {
         vt_doctor_add(doctor, no_chains, "the node shows no chain");
     }
-    vt_json_free(node);
     return 0;
 }
