@@ -171,6 +171,9 @@ static int recover(struct vt_cli *cli)
                    ? 0
                    : vt_cli_fail_err(cli, &err);
 
+    if (r == NULL) {
+        return code;
+    }
     if (code == 0 && is_draft) {
         code = save(cli, path, r);
     }

@@ -390,11 +390,10 @@ static void *watch_side(void *arg)
     struct vt_client *client = NULL;
 
     if (vt_client_new(&args, &client, &err) != VT_OK ||
-        vt_client_new(&args, &side->asker, &err) != VT_OK) {
-        fail(bench, &err);
-    } else if (vt_client_events(client, bench->chain, "final,halted", on_final,
-                                side, &bench->finish, &err) != VT_OK &&
-               !bench->finish) {
+        vt_client_new(&args, &side->asker, &err) != VT_OK ||
+        (vt_client_events(client, bench->chain, "final,halted", on_final, side,
+                          &bench->finish, &err) != VT_OK &&
+         !bench->finish)) {
         fail(bench, &err);
     }
     vt_client_free(client);
