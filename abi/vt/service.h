@@ -22,8 +22,11 @@
  *                previous one is over, perhaps in the middle of a block. Also
  *                chain_id, tip_height, and first_height, the lowest one to seek
  *   transaction  as in GET /events, with its receipt and its subjects: the
- *                addresses, assets and certificates that tx.list finds it by
+ *                addresses, assets and certificates that tx.list finds it by.
+ *                It and a timer have their accounts, but not their postings
  *   timer        as in GET /events: a call that a contract had scheduled
+ *   posting      as in GET /events; only with VT_SV_POSTINGS. The start then
+ *                has postings_from, the lowest height that has them
  *   balances     some of what the block changed: balances[] of address, asset,
  *                amount and units, and assets[] as in asset.get
  *   block        ends the block; has its header, and tip_height
@@ -39,7 +42,9 @@ VT_BEGIN_DECLS
 
 #define VT_IF_SERVICE "x.service/1"
 
-#define VT_SV_INDEX 1u /* a flag of struct vt_service */
+/* The flags of struct vt_service. The second needs the first, and ABI 1.2. */
+#define VT_SV_INDEX 1u
+#define VT_SV_POSTINGS 2u
 
 struct vt_sv; /* the plugin's own */
 
@@ -90,7 +95,7 @@ struct vt_sv_feed {
  */
 struct vt_service {
     uint32_t size;
-    uint32_t flags; /* 0 or VT_SV_INDEX */
+    uint32_t flags; /* VT_SV_ */
     vt_status (*create)(const struct vt_host *host, const struct vt_cfg *cfg,
                         const struct vt_sv_feed *feed, struct vt_sv **out,
                         struct vt_err *err) VT_INIT;

@@ -78,6 +78,7 @@ struct vt_chain_args {
     const struct vt_recovery *recoveries; /* installed ones, of any chain */
     uint64_t free_bytes;      /* on their disk, for a migration; 0: not known */
     int keeps_history;        /* for vt_chain_history */
+    int keeps_postings;       /* statement.h; the other two imply it */
     int keeps_balances;       /* for vt_chain_balances */
     struct vt_view canonical; /* parameters text, its hash is in headers */
     uint8_t seed[32];         /* for the engine's DRBG and hash tables */

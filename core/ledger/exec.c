@@ -96,6 +96,17 @@ static void read_ahead(struct execution *e)
     vt_ledger_prefetch(e->parent, group, NULL, count);
 }
 
+static void post_gas(struct vt_exec *x, struct vt_party from,
+                     struct vt_party to, struct vt_amount amount,
+                     enum vt_reason reason)
+{
+    vt_store_post(x->store, &(struct vt_posting){.from = from,
+                                                 .to = to,
+                                                 .asset = vt_asset_gas,
+                                                 .amount = amount,
+                                                 .cause.reason = reason});
+}
+
 uint32_t vt_exec_charge(struct vt_exec *x, const struct vt_dispatch *d)
 {
     const struct vt_tx *tx = d->tx;
@@ -122,6 +133,8 @@ uint32_t vt_exec_charge(struct vt_exec *x, const struct vt_dispatch *d)
     (void)!vt_amount_add(x->fees, tx->fee, &x->fees);
     (void)!vt_amount_sub(account.gas, tx->fee, &account.gas);
     vt_account_save(x->store, &x->payer, &account);
+    post_gas(x, vt_party_at(&x->payer, account.gas), VT_FEES, tx->fee,
+             VT_REASON_FEE);
     return VT_TX_DONE;
 }
 
@@ -144,7 +157,10 @@ static void settle_fee(struct vt_exec *x, const struct vt_tx *tx)
         (void)!vt_amount_sub(x->fees, refund, &x->fees);
         (void)!vt_amount_sub(x->receipt.fee, refund, &x->receipt.fee);
         vt_account_save(x->store, &x->payer, &payer);
+        post_gas(x, VT_FEES, vt_party_at(&x->payer, payer.gas), refund,
+                 VT_REASON_FEE_REFUND);
     }
+    post_gas(x, VT_FEES, VT_ESCROW, x->spent, VT_REASON_USE_FEE);
 }
 
 static void add_receipt(struct execution *e)
@@ -180,6 +196,8 @@ vt_status vt_exec_tx(struct vt_exec *x, const struct vt_tx *tx, uint32_t *code)
     if (tx == e->unread) {
         read_ahead(e);
     }
+    x->store->origin = (struct vt_posting_origin){VT_POSTED_BY_TRANSACTION,
+                                                  (uint32_t)e->count};
     vt_dispatch_init(&d, x->rules, tx);
     *code = vt_exec_charge(x, &d);
     if (*code == VT_TX_DONE) {
@@ -247,6 +265,7 @@ vt_status vt_exec_finish(struct vt_exec *x, struct vt_state **out,
 
     vt_lookahead_free(e->lookahead);
     e->lookahead = NULL;
+    x->store->origin = (struct vt_posting_origin){VT_POSTED_BY_BLOCK, 0};
     vt_timers_run(x);
     for (size_t i = vt_ledger_module_count; i-- > 0;) {
         const struct vt_ledger_module *module = &vt_ledger_modules[i];
@@ -276,6 +295,11 @@ void vt_exec_changes(const struct vt_exec *x, enum vt_ledger_kind ledger,
 const struct vt_view *vt_exec_results(const struct vt_exec *x)
 {
     return (const void *)((const struct execution *)x)->results.data;
+}
+
+struct vt_view vt_exec_postings(const struct vt_exec *x)
+{
+    return vt_buf_view(&x->store->postings);
 }
 
 void vt_exec_free(struct vt_exec *x)

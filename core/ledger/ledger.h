@@ -166,6 +166,8 @@ vt_status vt_exec_finish(struct vt_exec *exec, struct vt_state **out,
 /* What the contracts of the block's transactions came to, one for each receipt,
  * empty where none ran; valid until vt_exec_free. */
 const struct vt_view *vt_exec_results(const struct vt_exec *exec);
+/* The block's postings (posting.h); valid until vt_exec_free. */
+struct vt_view vt_exec_postings(const struct vt_exec *exec);
 /* What this block changed in a ledger, for the write-behind stores. */
 void vt_exec_changes(const struct vt_exec *exec, enum vt_ledger_kind ledger,
                      const struct vt_state_change **changes, size_t *count);

@@ -36,6 +36,7 @@ struct vt_cached {
     uint64_t journaled_in; /* a generation */
 };
 
+/* Without an entry, the value's length is that of the list of postings. */
 struct undo {
     struct vt_cached *entry;
     struct value value;
@@ -103,6 +104,7 @@ void vt_store_init(struct vt_ledger_store *store, const struct vt_state *parent,
     *store =
         (struct vt_ledger_store){.parent = parent,
                                  .failed = vt_state_failure(parent),
+                                 .postings = VT_BUF_INIT(VT_POSTINGS_MAX),
                                  .journal = VT_BUF_INIT(MEMORY_MAX),
                                  .encoded = VT_BUF_INIT(VT_STATE_VALUE_MAX),
                                  .generation = 1};
@@ -115,17 +117,18 @@ void vt_store_fini(struct vt_ledger_store *store)
     size_t position = 0;
     void *entry;
 
+    vt_store_commit(store);
+    vt_buf_fini(&store->postings);
+    vt_buf_fini(&store->journal);
     if (store->cache == NULL) {
         return;
     }
-    vt_store_commit(store);
     while (vt_map_next(store->cache, &position, NULL, &entry)) {
         vt_free(((struct vt_cached *)entry)->value.owned);
         vt_state_end_lease(((struct vt_cached *)entry)->lease);
     }
     vt_map_free(store->cache);
     vt_arena_fini(&store->arena);
-    vt_buf_fini(&store->journal);
     vt_buf_fini(&store->encoded);
 }
 
@@ -310,6 +313,25 @@ void vt_store_put(struct vt_ledger_store *store, const struct vt_entry_key *key,
     }
 }
 
+static void append_posting(struct vt_ledger_store *store,
+                           struct vt_posting *posting)
+{
+    posting->origin = store->origin;
+    vt_posting_put(&store->postings, posting);
+    vt_store_fail(store, store->postings.failed);
+}
+
+void vt_store_post(struct vt_ledger_store *store, struct vt_posting *posting)
+{
+    const struct undo undo = {.value.bytes.len = store->postings.len};
+
+    if (!vt_amount_is_zero(posting->amount) &&
+        !vt_store_fail(store,
+                       vt_buf_put(&store->journal, &undo, sizeof undo))) {
+        append_posting(store, posting);
+    }
+}
+
 size_t vt_store_savepoint(struct vt_ledger_store *store)
 {
     store->generation++;
@@ -331,8 +353,12 @@ void vt_store_rollback(struct vt_ledger_store *store, size_t savepoint)
     while (store->journal.len > savepoint) {
         const struct undo undo = pop(store);
 
-        vt_free(undo.entry->value.owned);
-        undo.entry->value = undo.value;
+        if (undo.entry == NULL) {
+            store->postings.len = undo.value.bytes.len;
+        } else {
+            vt_free(undo.entry->value.owned);
+            undo.entry->value = undo.value;
+        }
     }
 }
 
@@ -387,11 +413,16 @@ static int is_current(struct vt_ledger_store *store,
 
 int vt_store_adopt(struct vt_ledger_store *store, struct vt_ledger_store *fork)
 {
+    struct vt_view postings = vt_buf_view(&fork->postings);
+    struct vt_posting posting;
     size_t position = 0;
     void *next;
 
     if (fork->failed != VT_OK || !is_current(store, fork)) {
         return 0;
+    }
+    while (vt_posting_take(&postings, &posting)) {
+        append_posting(store, &posting);
     }
     while (fork->cache != NULL &&
            vt_map_next(fork->cache, &position, NULL, &next)) {
@@ -419,7 +450,8 @@ void vt_store_visit_assets(const struct vt_ledger_store *store,
         const struct vt_cached *entry = next;
 
         if (entry->type->ledger == VT_LEDGER_ASSET && is_changed(entry)) {
-            visit(ctx, entry->type->record, key_of(entry), entry->value.bytes);
+            visit(ctx, entry->type->record, key_of(entry), entry->before,
+                  entry->value.bytes);
         }
     }
 }

@@ -17,6 +17,7 @@
 #define VT_LEDGER_STORE_H
 
 #include "base/arena.h"
+#include "ledger/posting.h"
 #include "ledger/state.h"
 #include "wire/record.h"
 
@@ -53,6 +54,8 @@ vt_status vt_entry_get(const struct vt_state *state,
 struct vt_ledger_store {
     const struct vt_state *parent;
     vt_status failed;
+    struct vt_posting_origin origin; /* of the postings that follow */
+    struct vt_buf postings;          /* the list so far */
     /* The remaining members are private to store.c. */
     const struct vt_ledger_store *base; /* NULL unless it is a fork */
     uint8_t seed[16];
@@ -80,7 +83,11 @@ int vt_store_has(struct vt_ledger_store *store, const struct vt_entry_key *key);
 void vt_store_put(struct vt_ledger_store *store, const struct vt_entry_key *key,
                   const void *value);
 
-/* Savepoints nest, and need no release. A rollback undoes all later writes. */
+/* Records a posting with the store's origin, unless its amount is zero. */
+void vt_store_post(struct vt_ledger_store *store, struct vt_posting *posting);
+
+/* Savepoints nest, and need no release. A rollback undoes all later writes and
+ * postings. */
 size_t vt_store_savepoint(struct vt_ledger_store *store);
 void vt_store_rollback(struct vt_ledger_store *store, size_t savepoint);
 /* Ends a transaction: discards all savepoints and all replaced values. */
@@ -94,8 +101,9 @@ void vt_store_fork(struct vt_ledger_store *fork,
 /* Returns the number of entries that the store has read or written. */
 size_t vt_store_touched(const struct vt_ledger_store *store);
 /* If each of those entries has the value in `store` that the fork first saw,
- * moves the fork's writes there and returns 1. They cannot be rolled back, and
- * end the views of what they replace. Otherwise it writes nothing. */
+ * moves the fork's writes and postings there and returns 1. They cannot be
+ * rolled back, and end the views of what they replace. Otherwise it writes
+ * nothing. */
 int vt_store_adopt(struct vt_ledger_store *store, struct vt_ledger_store *fork);
 
 /* Lists what changed in one ledger. The store owns the array. */
@@ -103,13 +111,14 @@ size_t vt_store_changes(struct vt_ledger_store *store,
                         enum vt_ledger_kind ledger,
                         struct vt_state_change **out);
 /* Calls `visit` for each of those changes in the asset ledger, with its key
- * before hashing. The value of a deleted entry is empty. It only reads, so
+ * before hashing. The value of an absent entry is empty. It only reads, so
  * several threads may call it once the block is finished. */
 typedef void vt_entry_visitor(void *ctx, const struct vt_record_type *record,
-                              struct vt_view key, struct vt_view value);
+                              struct vt_view key, struct vt_view before,
+                              struct vt_view after);
 void vt_store_visit_assets(const struct vt_ledger_store *store,
                            vt_entry_visitor *visit, void *ctx);
-/* The same for all ledgers, with the value before and after the block. */
+/* The same for all ledgers, without the key. */
 typedef void vt_change_visitor(void *ctx, const struct vt_record_type *record,
                                struct vt_view before, struct vt_view after);
 void vt_store_visit_changes(const struct vt_ledger_store *store,

@@ -29,6 +29,8 @@ uint32_t vt_timer_set(struct vt_exec *x, struct vt_timer *timer)
 {
     const struct vt_tx tx = transaction_of(x, timer);
     const struct vt_amount fee = vt_tx_fee_min(x->rules, &tx);
+    struct vt_posting posting = {
+        .asset = vt_asset_gas, .amount = fee, .cause = VT_CAUSE(TIMER_FEE)};
     struct vt_account payer;
     struct vt_dispatch d;
 
@@ -45,10 +47,13 @@ uint32_t vt_timer_set(struct vt_exec *x, struct vt_timer *timer)
         return VT_TX_NO_FUNDS;
     }
     vt_account_save(x->store, &tx.sender, &payer);
+    posting.from = vt_party_at(&tx.sender, payer.gas);
     /* The fee goes through the store, not x->fees, so a rollback returns it. */
     vt_account_load(x->store, &x->block.proposer, &payer);
     (void)!vt_amount_add(payer.gas, fee, &payer.gas);
     vt_account_save(x->store, &x->block.proposer, &payer);
+    posting.to = vt_party_at(&x->block.proposer, payer.gas);
+    vt_store_post(x->store, &posting);
     vt_timer_add(x, timer);
     return VT_TX_DONE;
 }

@@ -224,6 +224,7 @@ vt_status vt_service_configure(struct vt_service_run *run,
         .events = vt_options_text(run->rows.own, OWN_EVENTS),
         .wants_proof = vt_options_u64(run->rows.own, OWN_PROOF) != 0,
         .is_index = (module->service->flags & VT_SV_INDEX) != 0,
+        .indexes_postings = (module->service->flags & VT_SV_POSTINGS) != 0,
         .has_endpoints =
             uses_api(run) && module->extension->endpoints.count > 0};
     status = vt_feed_args_check(&run->feed, err);

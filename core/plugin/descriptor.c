@@ -428,7 +428,8 @@ static int base_is_incomplete(const struct reader *r, const void *table)
 
     (void)r;
     return t->create == NULL || t->destroy == NULL ||
-           (t->flags & ~VT_SV_INDEX) != 0 || (t->flags != 0 && t->put == NULL);
+           (t->flags != 0 && (t->flags & ~VT_SV_POSTINGS) != VT_SV_INDEX) ||
+           (t->flags != 0 && t->put == NULL);
 }
 
 /* The interfaces that this host knows. */

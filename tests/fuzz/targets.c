@@ -95,6 +95,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"backup", vt_fuzz_backup},
     {"grant", vt_fuzz_grant},
     {"page", vt_fuzz_page},
+    {"postings", vt_fuzz_postings},
     {"vote_record", vt_fuzz_vote_record},
     {"manifest", vt_fuzz_manifest},
     {"plugins", vt_fuzz_plugins},

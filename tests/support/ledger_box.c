@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "ledger/module.h"
+#include "modules/bank/changes.h"
 #include "unit/suite.h"
 
 #include <string.h>
@@ -79,6 +80,7 @@ void vt_box_close(struct vt_ledger_box *box)
 
     ck_assert_int_eq(vt_exec_finish(box->exec, &next, &receipts, &count, &root),
                      VT_OK);
+    ck_assert_pstr_eq(vt_bank_audit_postings(box->exec), NULL);
     if (count > 0) {
         box->last = receipts[count - 1];
     }

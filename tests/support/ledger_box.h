@@ -30,7 +30,8 @@ void vt_box_begin(struct vt_ledger_box *box, const char *section,
                   uint32_t count);
 void vt_box_end(struct vt_ledger_box *box);
 void vt_box_open(struct vt_ledger_box *box);
-/* Checks, too, that the changes of each ledger are what its state has. */
+/* Checks, too, that the changes of each ledger are what its state has, and that
+ * the postings explain them. */
 void vt_box_close(struct vt_ledger_box *box);
 /* The code it got. */
 uint32_t vt_box_say(struct vt_ledger_box *box, uint32_t who, uint16_t kind,

@@ -239,7 +239,8 @@ START_TEST(the_invariants_notice_tokens_from_nowhere)
 {
     vt_box_begin(&box, NULL, 0);
     vt_box_open(&box);
-    vt_bank_credit(box.exec, &box.people[1], &vt_asset_token, vt_amount_u64(1));
+    vt_bank_credit(box.exec, &box.people[1], &vt_asset_token, vt_amount_u64(1),
+                   VT_CAUSE(REWARD));
     vt_box_close(&box);
     ck_assert_pstr_eq(vt_ledger_violation(box.rules, box.state),
                       "the token balances do not add up to the supply");
@@ -310,7 +311,8 @@ START_TEST(a_timer_is_prepaid)
     box.rules->version = 2;
     box.rules->fee_min = vt_amount_u64(5);
     vt_box_open(&box);
-    vt_bank_credit(box.exec, &box.people[1], &vt_asset_gas, vt_amount_u64(7));
+    vt_bank_credit(box.exec, &box.people[1], &vt_asset_gas, vt_amount_u64(7),
+                   VT_CAUSE(REWARD));
     ck_assert_uint_eq(pay_later(TIME_OF(9), 1, 2), VT_TX_DONE);
     ck_assert_uint_eq(pay_later(TIME_OF(9), 1, 2), VT_TX_NO_FUNDS);
     ck_assert_uint_eq(account_after_block(1).gas.lo, 2);

@@ -465,7 +465,7 @@ vt_status vt_feed_args_check(const struct vt_feed_args *args,
         return vt_err_set(err, VT_E_INVALID,
                           "service '%s': events '%.60s': they are some of "
                           "final, halted, transaction, participant, finding, "
-                          "timer",
+                          "timer, posting",
                           args->name, args->events);
     }
     if ((args->is_index || args->has_endpoints) &&
@@ -534,8 +534,9 @@ vt_status vt_feed_new(struct vt_feeds *feeds, const struct vt_feed_args *args,
     make_door(feed);
     feed->wish.wants_proof = args->wants_proof;
     if (args->is_index) {
-        feed->wish.wants =
-            VT_WANT_INDEX | VT_WANT_FINAL | VT_WANT_TRANSACTION | VT_WANT_TIMER;
+        feed->wish.wants = VT_WANT_INDEX | VT_WANT_FINAL | VT_WANT_TRANSACTION |
+                           VT_WANT_TIMER |
+                           (args->indexes_postings ? VT_WANT_POSTING : 0u);
         feed->wish.has_from = 1;
     } else {
         feed->wish.wants = vt_wish_types(args->events);

@@ -37,8 +37,9 @@ struct vt_feed_args {
     const char *events; /* as the parameter types of GET /events */
     int wants_proof;
     int is_index; /* VT_SV_INDEX: chains has one name, and events is ignored */
-    int has_endpoints; /* chains has one name, too */
-    int is_of_group;   /* such an instance is called NAME-CHAIN */
+    int indexes_postings; /* VT_SV_POSTINGS */
+    int has_endpoints;    /* chains has one name, too */
+    int is_of_group;      /* such an instance is called NAME-CHAIN */
 };
 
 /* Returns VT_OK, VT_E_INVALID with the cure. Thread: any. */

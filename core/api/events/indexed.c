@@ -7,6 +7,7 @@
 #include "api/events/subs.h"
 #include "api/pruned.h"
 #include "api/show.h"
+#include "api/show_posting.h"
 #include "base/bytes.h"
 #include "ledger/rules.h"
 #include "modules/bank/changes.h"
@@ -24,6 +25,7 @@ static void begin(struct vt_json_maker *m, const struct vt_api_chain *chain,
 void vt_indexed_start(struct vt_api_chain *chain, uint64_t height,
                       struct vt_buf *out)
 {
+    const uint64_t first_posted = vt_api_first_posted(chain);
     struct vt_json_maker m;
     struct vt_snap snap;
     struct vt_retention retention;
@@ -33,6 +35,7 @@ void vt_indexed_start(struct vt_api_chain *chain, uint64_t height,
     begin(&m, chain, height);
     vt_json_put_hash(&m, "chain_id", &chain->id);
     vt_show_u64(&m, "first_height", retention.complete_from);
+    vt_show_u64(&m, "postings_from", first_posted > 1 ? first_posted : 0);
     vt_show_u64(&m, "tip_height", snap.status.executed_height);
     vt_show_line(&m, out);
     vt_api_snap_fini(&snap);

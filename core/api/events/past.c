@@ -8,9 +8,12 @@
 
 #include "api/events/indexed.h"
 #include "api/show.h"
+#include "api/show_posting.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "chain/statement.h"
 #include "ledger/concern.h"
+#include "ledger/timer.h"
 #include "modules/bank/changes.h"
 #include "modules/contracts/contracts.h"
 
@@ -54,6 +57,7 @@ static struct vt_told *told_new(void)
         vt_buf_init(&told->runs, RUNS_MAX);
         vt_buf_init(&told->balances, VT_BANK_CHANGES_MAX);
         vt_buf_init(&told->timers, VT_TIMER_RESULTS_MAX);
+        vt_buf_init(&told->postings, VT_POSTINGS_MAX);
     }
     return told;
 }
@@ -90,6 +94,27 @@ static vt_status read_codes(struct vt_chain *chain, uint32_t wants,
     return status;
 }
 
+/* Only a subscriber of postings needs a journal. An index is told at its start
+ * where that begins, and takes earlier blocks without it. */
+static vt_status read_postings(struct vt_chain *chain, uint32_t wants,
+                               struct vt_told *told)
+{
+    const int wants_events = (wants & VT_WANT_POSTING) != 0;
+    const vt_status status =
+        vt_chain_postings(chain, told->block->header.height, &told->postings);
+
+    if (status == VT_E_UNSUPPORTED || status == VT_E_NOTFOUND) {
+        return wants_events && (wants & VT_WANT_INDEX) == 0 ? VT_E_UNSUPPORTED
+                                                            : VT_OK;
+    }
+    told->has_postings = 1;
+    told->unshown.rest = vt_buf_view(&told->postings);
+    if (wants_events && ends_block(told)) {
+        told->unsent = told->unshown;
+    }
+    return status;
+}
+
 static vt_status read_window(const struct vt_past *p, struct vt_place at,
                              struct vt_told *told)
 {
@@ -101,6 +126,8 @@ static vt_status read_window(const struct vt_past *p, struct vt_place at,
 
     if (status == VT_OK && (p->wants & VT_WANT_TXS) != 0) {
         status = read_codes(chain, p->wants, at.txs, told);
+        status =
+            status == VT_OK ? read_postings(chain, p->wants, told) : status;
     }
     if (status == VT_OK && (p->wants & VT_WANT_TIMER) != 0 &&
         ends_block(told)) {
@@ -120,7 +147,8 @@ static vt_status read_window(const struct vt_past *p, struct vt_place at,
 
 static size_t bytes_in(const struct vt_told *told)
 {
-    size_t bytes = told->runs.len + told->timers.len + told->balances.len;
+    size_t bytes = told->runs.len + told->timers.len + told->balances.len +
+                   told->postings.len;
 
     for (uint32_t i = told->first; i < told->end; i++) {
         bytes += told->block->txs[i].raw.len;
@@ -216,6 +244,23 @@ static void put_subjects(struct vt_json_maker *m, const struct vt_rules *rules,
     vt_json_close(m);
 }
 
+static void put_effects(struct vt_json_maker *m, const struct vt_sub *sub,
+                        const struct vt_state *state,
+                        struct vt_posting_origin origin)
+{
+    const struct vt_describe d = {
+        .json = m, .rules = sub->chain->rules, .state = state};
+    struct vt_told *told = sub->told;
+
+    if (told->has_postings && (sub->wants & VT_WANT_INDEX) == 0) {
+        vt_show_postings_of(&d, told->unshown, origin,
+                            told->block->header.tx_count);
+    }
+    if (told->has_postings) {
+        vt_show_accounts_of(&d, &told->unshown, origin);
+    }
+}
+
 static void show_tx(const struct vt_sub *sub, uint32_t index,
                     struct vt_buf *out)
 {
@@ -235,6 +280,8 @@ static void show_tx(const struct vt_sub *sub, uint32_t index,
                 run_of(told, index - told->first));
     vt_show_tx(&m, "tx", sub->chain->rules, snap.state, tx);
     put_subjects(&m, sub->chain->rules, tx);
+    put_effects(&m, sub, snap.state,
+                (struct vt_posting_origin){VT_POSTED_BY_TRANSACTION, index});
     if ((sub->wants & VT_WANT_INDEX) != 0) {
         vt_show_receipt(&m, sub->chain->rules, receipt);
     }
@@ -280,6 +327,7 @@ static int send_timer(struct vt_sub *sub, const struct vt_timer_result *timer)
     const struct vt_place behind = {told->block->header.height, index + 1};
     struct vt_buf data = VT_BUF_INIT(VT_SHOW_TX_MAX);
     struct vt_json_maker m;
+    struct vt_snap snap;
     int is_there;
 
     if (index < sub->next.txs) {
@@ -289,8 +337,59 @@ static int send_timer(struct vt_sub *sub, const struct vt_timer_result *timer)
     begin_event(&m, sub, index);
     vt_show_u64(&m, "timer", timer->id);
     vt_show_run(&m, "run", sub->chain->rules, timer->run);
+    vt_api_snap(sub->chain, &snap);
+    put_effects(
+        &m, sub, snap.state,
+        (struct vt_posting_origin){VT_POSTED_BY_TIMER, told->timers_taken - 1});
     vt_show_line(&m, &data);
+    vt_api_snap_fini(&snap);
     is_there = send_event(sub, "timer", &data, &behind);
+    vt_buf_fini(&data);
+    return is_there;
+}
+
+static void show_posting(const struct vt_sub *sub, struct vt_buf *out)
+{
+    const struct vt_block *block = sub->told->block;
+    const struct vt_posting_reader *reader = &sub->told->unsent;
+    const struct vt_posting_origin origin = reader->posting.origin;
+    struct vt_json_maker m;
+    struct vt_describe d = {.json = &m, .rules = sub->chain->rules};
+    struct vt_snap snap;
+
+    vt_api_snap(sub->chain, &snap);
+    d.state = snap.state;
+    vt_json_begin(&m);
+    vt_json_put_text(&m, "chain", sub->chain->name);
+    vt_show_posting_block(&d, block->header.height,
+                          (uint64_t)block->header.time_ms,
+                          origin.kind == VT_POSTED_BY_TRANSACTION &&
+                                  origin.index < block->header.tx_count
+                              ? &block->txs[origin.index].id
+                              : NULL);
+    vt_show_posting(&d, &reader->posting, reader->count - 1,
+                    block->header.tx_count, "");
+    vt_show_line(&m, out);
+    vt_api_snap_fini(&snap);
+}
+
+/* The ids of postings leave room for the most timers that a block can have, so
+ * that they do not depend on what else a subscriber wants. */
+static int send_posting(struct vt_sub *sub)
+{
+    const struct vt_header *header = &sub->told->block->header;
+    const struct vt_place behind = {header->height,
+                                    header->tx_count + VT_TIMERS_PER_BLOCK +
+                                        sub->told->unsent.count};
+    struct vt_buf data = VT_BUF_INIT(VT_SHOW_EVENT_MAX);
+    int is_there;
+
+    if (behind.txs <= sub->next.txs) {
+        return 1; /* The subscriber has resumed after this one. */
+    }
+    sub->next = behind;
+    show_posting(sub, &data);
+    is_there = send_event(sub, "posting", &data, &behind);
     vt_buf_fini(&data);
     return is_there;
 }
@@ -343,6 +442,9 @@ static int step(struct vt_sub *sub)
     if (vt_timer_result_take(&told->timers_unsent, &timer)) {
         return send_timer(sub, &timer);
     }
+    if (vt_posting_next(&told->unsent)) {
+        return send_posting(sub);
+    }
     if (told->balances_unsent.len > 0) {
         return send_balances(sub);
     }
@@ -375,6 +477,10 @@ static void on_past(struct vt_hop *hop)
     if (p->status != VT_OK &&
         vt_events_are_pruned(sub->chain, sub->wants, p->at.height)) {
         vt_sub_evict_pruned(sub);
+    } else if (p->status == VT_E_UNSUPPORTED) {
+        vt_sub_evict(
+            sub,
+            "this node has no postings of the next block; ask a coordinator");
     } else if (p->status != VT_OK) {
         vt_sub_evict(sub, "this node cannot read an earlier block");
     } else if (vt_place_cmp(&p->at, &sub->next) == 0) {

@@ -25,6 +25,7 @@ void vt_told_free(struct vt_told *told)
         vt_buf_fini(&told->runs);
         vt_buf_fini(&told->balances);
         vt_buf_fini(&told->timers);
+        vt_buf_fini(&told->postings);
         vt_free(told);
         told = later;
     }

@@ -9,6 +9,7 @@
 #include "api/chains.h"
 #include "api/cursors.h"
 #include "api/events/wish.h"
+#include "ledger/posting.h"
 
 #define VT_BACKLOG_MAX 524288u /* bytes a subscriber may be behind */
 #define VT_BACKLOG_LOW 65536u  /* more is read and made below this */
@@ -43,6 +44,11 @@ struct vt_told {
     struct vt_buf timers; /* their results, also with the last window */
     struct vt_view timers_unsent;
     uint32_t timers_taken;
+    int has_postings;       /* the node has this block's journal */
+    struct vt_buf postings; /* all of the block */
+    /* Those that no transaction or timer has shown yet, and with the last
+     * window, those that have not been an event yet. */
+    struct vt_posting_reader unshown, unsent;
     struct vt_told *later; /* what follows, if it was read ahead; owned */
 };
 

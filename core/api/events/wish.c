@@ -18,6 +18,7 @@ static const struct {
              {"transaction", VT_WANT_TRANSACTION},
              {"participant", VT_WANT_PARTICIPANT},
              {"timer", VT_WANT_TIMER},
+             {"posting", VT_WANT_POSTING},
              {"finding", VT_WANT_FINDING}};
 
 static uint32_t type_of(const char *name, size_t len)
@@ -71,7 +72,7 @@ static const char *read_pair(const char *key, const char *value,
         return wish->wants != 0 || value[0] == '\0'
                    ? NULL
                    : "types: give final, halted, transaction, participant, "
-                     "finding, timer, with commas between";
+                     "finding, timer, posting, with commas between";
     }
     if (strcmp(key, "from") == 0) {
         return read_from(value, wish);

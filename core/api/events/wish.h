@@ -16,8 +16,10 @@ enum vt_want {
     VT_WANT_FINDING = 16,    /* of the monitor */
     VT_WANT_INDEX = 32,      /* the events of VT_SV_INDEX; not over HTTP */
     VT_WANT_TIMER = 64,      /* the calls that contracts have scheduled */
+    VT_WANT_POSTING = 128,
     /* These are read from a block's contents. */
-    VT_WANT_TXS = VT_WANT_TRANSACTION | VT_WANT_PARTICIPANT | VT_WANT_TIMER
+    VT_WANT_TXS = VT_WANT_TRANSACTION | VT_WANT_PARTICIPANT | VT_WANT_TIMER |
+                  VT_WANT_POSTING
 };
 
 struct vt_wish {

@@ -13,6 +13,7 @@
 #include "api/methods/past_state.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/status.h"
 #include "modules/bank/bank.h"
 #include "net/loop.h"
 
@@ -249,12 +250,12 @@ int64_t vt_api_next_time_ms(const struct vt_snap *snap)
                                                : snap->status.final_time_ms;
 }
 
-int vt_api_find_asset(struct vt_call *call, const struct vt_args *args,
-                      const struct vt_state *state, struct vt_hash *id,
-                      struct vt_asset *out)
+vt_status vt_api_name_asset(struct vt_api_chain *chain,
+                            const struct vt_state *state, const char *name,
+                            struct vt_hash *id, struct vt_asset *out,
+                            struct vt_err *err)
 {
-    const struct vt_rules *rules = args->chain->rules;
-    const char *name = args->asset;
+    const struct vt_rules *rules = chain->rules;
 
     if (strcmp(name, vt_rules_asset_name(rules, 0)) == 0) {
         *id = vt_asset_token;
@@ -263,19 +264,31 @@ int vt_api_find_asset(struct vt_call *call, const struct vt_args *args,
     } else if (vt_hex_decode(name, strlen(name), id->b, sizeof id->b) != 0) {
         /* Only the governors name outside assets, so their symbols are safe. */
         vt_asset_id(&vt_address_outside, vt_view_str(name), id);
-        if (!vt_api_asset(args->chain, state, id, out)) {
-            vt_call_fail(
-                call, VT_RPC_NOT_FOUND,
+        if (!vt_api_asset(chain, state, id, out)) {
+            return vt_err_set(
+                err, VT_E_NOTFOUND,
                 "'%.40s' is not the symbol of a native asset (%s or %s) or "
                 "of an outside one; give other assets by their id of 64 "
                 "hexadecimal digits, or on the command line as ISSUER/SYMBOL",
                 name, vt_rules_asset_name(rules, 0),
                 vt_rules_asset_name(rules, 1));
-            return 0;
         }
     }
-    if (!vt_api_asset(args->chain, state, id, out)) {
-        vt_call_fail(call, VT_RPC_NOT_FOUND, "no asset has the id %.64s", name);
+    return vt_api_asset(chain, state, id, out)
+               ? VT_OK
+               : vt_err_set(err, VT_E_NOTFOUND, "no asset has the id %.64s",
+                            name);
+}
+
+int vt_api_find_asset(struct vt_call *call, const struct vt_args *args,
+                      const struct vt_state *state, struct vt_hash *id,
+                      struct vt_asset *out)
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_api_name_asset(args->chain, state, args->asset, id, out, &err) !=
+        VT_OK) {
+        vt_call_fail(call, VT_RPC_NOT_FOUND, "%s", err.text);
         return 0;
     }
     return 1;

@@ -16,6 +16,12 @@ const struct vt_state *vt_api_choose_state(struct vt_call *call,
 /* The time that the next block would have. An idle chain's last block can be
  * old, so what depends on the time is judged by this. */
 int64_t vt_api_next_time_ms(const struct vt_snap *snap);
+/* Looks up an asset by its symbol or id. Returns VT_OK or VT_E_NOTFOUND.
+ * Thread: any. */
+vt_status vt_api_name_asset(struct vt_api_chain *chain,
+                            const struct vt_state *state, const char *name,
+                            struct vt_hash *id, struct vt_asset *out,
+                            struct vt_err *err);
 /* Looks up the parameter `asset`. Returns 0 after it has failed the call. */
 int vt_api_find_asset(struct vt_call *call, const struct vt_args *args,
                       const struct vt_state *state, struct vt_hash *id,

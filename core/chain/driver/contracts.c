@@ -69,7 +69,7 @@ static vt_status execute(struct question *q, struct vt_exec *x)
 
     tx.nonce = sender.nonce;
     tx.fee = vt_tx_fee_min(x->rules, &tx);
-    (void)vt_bank_credit(x, &tx.sender, &vt_asset_gas, tx.fee);
+    (void)vt_bank_credit(x, &tx.sender, &vt_asset_gas, tx.fee, VT_CAUSE(FEE));
     vt_exec_trace(x, &trace);
     if (status == VT_OK) {
         status = vt_exec_tx(x, &tx, &code);

@@ -46,6 +46,16 @@ static vt_status check_block(const struct opening *o, const struct vt_tip *tip)
     return status;
 }
 
+/* Where the blocks are gone, the journal begins with the next one instead. */
+static int can_complete_journal(const struct opening *o)
+{
+    const struct vt_chain_args *args = &o->ctx->args;
+
+    return (args->keeps_history || args->keeps_balances) &&
+           vt_postings_first(args, o->point.tip.height) > o->base->height + 1 &&
+           vt_base_is_replayable(&args->log);
+}
+
 static vt_status check_indexes(struct opening *o)
 {
     const struct vt_chain_args *args = &o->ctx->args;
@@ -59,6 +69,8 @@ static vt_status check_indexes(struct opening *o)
                !vt_balances_reach(store, o->point.tip.height)) {
         why = "a service indexes this chain now, so its blocks are executed "
               "again to record the balances that they changed";
+    } else if (can_complete_journal(o)) {
+        why = "the blocks are executed again to record their postings";
     }
     o->lacks_rows = why != NULL;
     return why == NULL ? VT_OK : vt_err_set(o->err, VT_E_NOTFOUND, "%s", why);

@@ -274,6 +274,31 @@ vt_status vt_chain_balances(const struct vt_chain *chain, uint64_t height,
                : vt_behind_balances(chain->disk.behind, height, out);
 }
 
+vt_status vt_chain_postings(const struct vt_chain *chain, uint64_t height,
+                            struct vt_buf *out)
+{
+    return vt_behind_postings(chain->disk.behind, height, out);
+}
+
+uint64_t vt_chain_first_posted(const struct vt_chain *chain)
+{
+    return vt_behind_first_posted(chain->disk.behind);
+}
+
+vt_status vt_chain_statement(const struct vt_chain *chain,
+                             const struct vt_statement_query *query,
+                             struct vt_statement *out)
+{
+    return vt_behind_statement(chain->disk.behind, query, out);
+}
+
+vt_status vt_chain_next_posted_asset(const struct vt_chain *chain,
+                                     const struct vt_address *address,
+                                     struct vt_hash *asset)
+{
+    return vt_behind_next_asset(chain->disk.behind, address, asset);
+}
+
 vt_status vt_chain_timers(const struct vt_chain *chain, uint64_t height,
                           struct vt_buf *out)
 {

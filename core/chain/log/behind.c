@@ -11,6 +11,7 @@
 #include "chain/log/balances.h"
 #include "chain/log/behind_queue.h"
 #include "chain/log/history.h"
+#include "chain/log/postings.h"
 #include "chain/log/tx_index.h"
 #include "chain/log/wipe.h"
 #include "chain/log/write_scope.h"
@@ -74,6 +75,8 @@ void vt_behind_reset(struct vt_behind *behind,
     forget_all(behind);
     behind->indexed = *point;
     (void)vt_state_ref(point->tip.state);
+    behind->postings_first =
+        vt_postings_first(&behind->ctx->args, point->tip.height);
     note_checkpoint(behind);
     behind->is_paused = 0;
 }
@@ -244,6 +247,10 @@ static void put_indexes(struct vt_writer *w, const struct vt_behind *behind)
         put_height(w, done->block);
         vt_tx_index_put(w, done);
         put_timers(w, done);
+        if (vt_postings_are_kept(&behind->ctx->args)) {
+            vt_postings_put(w, &behind->ctx->args, behind->postings_first,
+                            done->block, vt_exec_postings(done->exec));
+        }
         if (behind->ctx->args.keeps_balances) {
             vt_balances_put(w, done->block->header.height, done->exec);
         }

@@ -15,6 +15,7 @@
 
 #include "chain/log/census.h"
 #include "chain/log/pages.h"
+#include "chain/statement.h"
 
 struct vt_behind;
 
@@ -97,6 +98,17 @@ vt_status vt_behind_balances(const struct vt_behind *behind, uint64_t height,
 /* As vt_chain_timers. */
 vt_status vt_behind_timers(const struct vt_behind *behind, uint64_t height,
                            struct vt_buf *out);
+
+/* As the functions of chain/statement.h. */
+vt_status vt_behind_postings(const struct vt_behind *behind, uint64_t height,
+                             struct vt_buf *out);
+uint64_t vt_behind_first_posted(const struct vt_behind *behind);
+vt_status vt_behind_statement(const struct vt_behind *behind,
+                              const struct vt_statement_query *query,
+                              struct vt_statement *out);
+vt_status vt_behind_next_asset(const struct vt_behind *behind,
+                               const struct vt_address *address,
+                               struct vt_hash *asset);
 
 /* The same from the stores alone. Thread: any. */
 vt_status vt_behind_find_stored(const struct vt_store *ledger,

@@ -115,9 +115,8 @@ vt_status vt_behind_find_stored(const struct vt_store *ledger,
     return status;
 }
 
-/* Returns the execution of a block, or NULL if the stores have it already. */
-static const struct vt_exec *unwritten(const struct vt_behind *behind,
-                                       uint64_t height)
+const struct vt_exec *vt_behind_unwritten(const struct vt_behind *behind,
+                                          uint64_t height)
 {
     VT_LIST_FOR (item, &behind->pending) {
         const struct pending *p = VT_CONTAINER(item, struct pending, list);
@@ -132,7 +131,7 @@ static const struct vt_exec *unwritten(const struct vt_behind *behind,
 vt_status vt_behind_balances(const struct vt_behind *behind, uint64_t height,
                              struct vt_buf *out)
 {
-    const struct vt_exec *exec = unwritten(behind, height);
+    const struct vt_exec *exec = vt_behind_unwritten(behind, height);
 
     if (exec != NULL) {
         vt_bank_list_changes(exec, out);
@@ -145,7 +144,7 @@ vt_status vt_behind_balances(const struct vt_behind *behind, uint64_t height,
 vt_status vt_behind_timers(const struct vt_behind *behind, uint64_t height,
                            struct vt_buf *out)
 {
-    const struct vt_exec *exec = unwritten(behind, height);
+    const struct vt_exec *exec = vt_behind_unwritten(behind, height);
     uint8_t key[8];
     vt_status status;
 

@@ -29,6 +29,8 @@ struct vt_behind {
     struct vt_pages pages;
     /* The last block whose rows are written, with a reference to its state. */
     struct vt_checkpoint indexed;
+    _Atomic uint64_t
+        postings_first; /* the height at which the journal begins */
     uint64_t checkpoint_height, checkpoint_txs;
     /* When a block above the checkpoint was first indexed, or UINT64_MAX. */
     uint64_t waiting_since_ns;
@@ -41,5 +43,9 @@ struct vt_behind {
     int is_paused; /* until the next reset */
     int failed;    /* nothing more is written */
 };
+
+/* Returns the execution of a block, or NULL if the stores have it already. */
+const struct vt_exec *vt_behind_unwritten(const struct vt_behind *behind,
+                                          uint64_t height);
 
 #endif

@@ -17,6 +17,7 @@
 #include "chain/log/journal.h"
 #include "chain/log/logstore.h"
 #include "chain/log/migration.h"
+#include "chain/log/postings.h"
 #include "chain/log/prune_log.h"
 #include "chain/log/prune_rows.h"
 

@@ -74,7 +74,8 @@ static void distribute(struct vt_exec *x, struct vt_app *app,
     (void)!vt_amount_sub(price, share, &rest);
     (void)!vt_amount_add(rest, vt_hosting_share(x, &app->version.bundle, share),
                          &rest);
-    (void)vt_bank_credit(x, &app->entry.owner, &vt_asset_gas, rest);
+    (void)vt_bank_credit(x, &app->entry.owner, &vt_asset_gas, rest,
+                         VT_CAUSE(USE_FEE));
     (void)!vt_amount_add(app->entry.earned, price, &app->entry.earned);
     vt_application_save(x->store, app->entry.name, &app->entry);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * bank.c - balances and supplies.
+ * bank.c - balances, supplies and the block reward.
  */
 #include "modules/bank/bank.h"
 
@@ -149,18 +149,25 @@ struct vt_amount vt_bank_balance(struct vt_exec *x,
     return *load(x, owner, asset, &b);
 }
 
-/* Adds to a balance or subtracts from it. Returns 0 if that is out of range. */
-static int adjust(struct vt_exec *x, const struct vt_address *owner,
+/* Adds to a party's balance or subtracts from it, and notes the result in the
+ * party. Returns 0 if that is out of range. */
+static int adjust(struct vt_exec *x, struct vt_party *party,
                   const struct vt_hash *asset, struct vt_amount amount,
                   int (*operation)(struct vt_amount, struct vt_amount,
                                    struct vt_amount *))
 {
+    const struct vt_address *owner = &party->address;
     struct balance b = {0};
-    struct vt_amount *balance = load(x, owner, asset, &b);
+    struct vt_amount *balance;
 
+    if (party->kind != VT_PARTY_ADDRESS) {
+        return 1;
+    }
+    balance = load(x, owner, asset, &b);
     if (!operation(*balance, amount, balance)) {
         return 0;
     }
+    party->balance = *balance;
     if (vt_asset_is_native(asset)) {
         vt_account_save(x->store, owner, &b.account);
     } else if (vt_amount_is_zero(*balance)) {
@@ -172,18 +179,43 @@ static int adjust(struct vt_exec *x, const struct vt_address *owner,
     return 1;
 }
 
-uint32_t vt_bank_debit(struct vt_exec *x, const struct vt_address *from,
-                       const struct vt_hash *asset, struct vt_amount amount)
+static struct vt_party party_of(const struct vt_address *address)
 {
-    return adjust(x, from, asset, amount, vt_amount_sub) ? VT_TX_DONE
-                                                         : VT_TX_NO_FUNDS;
+    return vt_party_at(address, vt_amount_u64(0));
+}
+
+static uint32_t post(struct vt_exec *x, struct vt_party from,
+                     struct vt_party to, const struct vt_hash *asset,
+                     struct vt_amount amount, struct vt_posting_cause cause)
+{
+    struct vt_posting posting = {.from = from,
+                                 .to = to,
+                                 .asset = *asset,
+                                 .amount = amount,
+                                 .cause = cause};
+
+    if (!adjust(x, &posting.from, asset, amount, vt_amount_sub)) {
+        return VT_TX_NO_FUNDS;
+    }
+    if (!adjust(x, &posting.to, asset, amount, vt_amount_add)) {
+        return VT_TX_OVERFLOW;
+    }
+    vt_store_post(x->store, &posting);
+    return VT_TX_DONE;
+}
+
+uint32_t vt_bank_debit(struct vt_exec *x, const struct vt_address *from,
+                       const struct vt_hash *asset, struct vt_amount amount,
+                       struct vt_posting_cause cause)
+{
+    return post(x, party_of(from), VT_ESCROW, asset, amount, cause);
 }
 
 uint32_t vt_bank_credit(struct vt_exec *x, const struct vt_address *to,
-                        const struct vt_hash *asset, struct vt_amount amount)
+                        const struct vt_hash *asset, struct vt_amount amount,
+                        struct vt_posting_cause cause)
 {
-    return adjust(x, to, asset, amount, vt_amount_add) ? VT_TX_DONE
-                                                       : VT_TX_OVERFLOW;
+    return post(x, VT_ESCROW, party_of(to), asset, amount, cause);
 }
 
 /* Two balances always add up to less than 2^128, but one balance counted twice
@@ -200,23 +232,52 @@ static int covers_twice(struct vt_amount balance, struct vt_amount amount,
 
 uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
                       const struct vt_address *to, const struct vt_hash *asset,
-                      struct vt_amount amount, struct vt_amount *burned)
+                      struct vt_amount amount, struct vt_amount *burned,
+                      struct vt_posting_cause cause)
 {
+    const int burns = burned != NULL && vt_hash_eq(asset, &vt_asset_token);
+    const struct vt_amount burn =
+        burns ? vt_economy_burn(x->rules, amount) : vt_amount_u64(0);
+    struct vt_party sender = party_of(from);
+    uint32_t code;
+
     if (vt_address_eq(from, to) &&
-        !adjust(x, from, asset, amount, covers_twice)) {
+        !adjust(x, &sender, asset, amount, covers_twice)) {
         return VT_TX_OVERFLOW;
     }
-    if (vt_bank_debit(x, from, asset, amount) != VT_TX_DONE) {
+    /* Without the whole amount, neither of its two parts may move. */
+    if (!vt_amount_is_zero(burn) &&
+        vt_amount_cmp(vt_bank_balance(x, from, asset), amount) < 0) {
         return VT_TX_NO_FUNDS;
     }
-    if (burned != NULL && vt_hash_eq(asset, &vt_asset_token)) {
-        *burned = vt_economy_burn(x->rules, amount);
-        if (!vt_amount_is_zero(*burned)) {
-            (void)!vt_amount_sub(amount, *burned, &amount);
-            vt_bank_credit(x, &vt_address_black_hole, asset, *burned);
-        }
+    (void)!vt_amount_sub(amount, burn, &amount);
+    code = post(x, sender, party_of(to), asset, amount, cause);
+    if (code == VT_TX_DONE && burns) {
+        *burned = burn;
     }
-    return vt_bank_credit(x, to, asset, amount);
+    if (code == VT_TX_DONE && !vt_amount_is_zero(burn)) {
+        cause.reason = VT_REASON_BURN;
+        code = post(x, sender, party_of(&vt_address_black_hole), asset, burn,
+                    cause);
+    }
+    return code;
+}
+
+void vt_bank_end_block(struct vt_exec *x)
+{
+    const struct vt_hash *gas = &vt_asset_gas;
+    struct vt_amount reward = vt_economy_emission(
+        x->rules, x->block.parent_time_ms, x->block.time_ms);
+
+    post(x, VT_SUPPLY, VT_FEES, gas, reward, VT_CAUSE(EMISSION));
+    post(x, VT_FEES, VT_ESCROW, gas, x->withheld, VT_CAUSE(REWARD));
+    if (!vt_amount_add(reward, x->fees, &reward) ||
+        !vt_amount_sub(reward, x->withheld, &reward) ||
+        (!vt_amount_is_zero(reward) &&
+         post(x, VT_FEES, party_of(&x->block.proposer), gas, reward,
+              VT_CAUSE(REWARD)) != VT_TX_DONE)) {
+        vt_store_fail(x->store, VT_E_INTERNAL);
+    }
 }
 
 uint32_t vt_bank_register(struct vt_exec *x, const struct vt_hash *id,
@@ -232,7 +293,8 @@ uint32_t vt_bank_register(struct vt_exec *x, const struct vt_hash *id,
 }
 
 uint32_t vt_bank_mint(struct vt_exec *x, const struct vt_address *to,
-                      const struct vt_hash *id, struct vt_amount amount)
+                      const struct vt_hash *id, struct vt_amount amount,
+                      struct vt_posting_cause cause)
 {
     struct vt_asset asset;
 
@@ -247,17 +309,18 @@ uint32_t vt_bank_mint(struct vt_exec *x, const struct vt_address *to,
         return VT_TX_SUPPLY_MAX;
     }
     vt_asset_save(x->store, id, &asset);
-    return vt_bank_credit(x, to, id, amount);
+    return post(x, VT_SUPPLY, party_of(to), id, amount, cause);
 }
 
 uint32_t vt_bank_burn(struct vt_exec *x, const struct vt_address *from,
-                      const struct vt_hash *id, struct vt_amount amount)
+                      const struct vt_hash *id, struct vt_amount amount,
+                      struct vt_posting_cause cause)
 {
     struct vt_asset asset;
 
     if (!vt_asset_load(x->store, id, &asset) ||
         !vt_amount_sub(asset.supply, amount, &asset.supply) ||
-        vt_bank_debit(x, from, id, amount) != VT_TX_DONE) {
+        post(x, party_of(from), VT_SUPPLY, id, amount, cause) != VT_TX_DONE) {
         return VT_TX_NO_FUNDS;
     }
     vt_asset_save(x->store, id, &asset);

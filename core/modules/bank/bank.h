@@ -2,6 +2,7 @@
  *
  * bank.h - balances and assets. Other modules move funds only through it.
  *
+ * Each change of a balance becomes a posting with the given cause.
  * Functions with a context return VT_TX_DONE or an error code. After an error
  * the caller fails its transaction or rolls back. Ownership and threads are as
  * in ledger/module.h.
@@ -40,24 +41,30 @@ struct vt_amount vt_bank_balance(struct vt_exec *x,
                                  const struct vt_address *owner,
                                  const struct vt_hash *asset);
 /* A module that keeps funds in entries of its own takes and returns them with
- * these two, and reports them through its `holdings` hook. */
+ * these two, which post to and from the escrow account. It reports them through
+ * its `holdings` hook. */
 uint32_t vt_bank_debit(struct vt_exec *x, const struct vt_address *from,
-                       const struct vt_hash *asset, struct vt_amount amount);
+                       const struct vt_hash *asset, struct vt_amount amount,
+                       struct vt_posting_cause cause);
 uint32_t vt_bank_credit(struct vt_exec *x, const struct vt_address *to,
-                        const struct vt_hash *asset, struct vt_amount amount);
+                        const struct vt_hash *asset, struct vt_amount amount,
+                        struct vt_posting_cause cause);
 /* With `burned`, the burn rate applies to the token and the burned amount is
  * reported there. With NULL, the whole amount arrives. */
 uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
                       const struct vt_address *to, const struct vt_hash *asset,
-                      struct vt_amount amount, struct vt_amount *burned);
+                      struct vt_amount amount, struct vt_amount *burned,
+                      struct vt_posting_cause cause);
 
 /* Registered assets only. The caller checks that the sender is authorised. */
 uint32_t vt_bank_register(struct vt_exec *x, const struct vt_hash *id,
                           const struct vt_asset *asset);
 uint32_t vt_bank_mint(struct vt_exec *x, const struct vt_address *to,
-                      const struct vt_hash *id, struct vt_amount amount);
+                      const struct vt_hash *id, struct vt_amount amount,
+                      struct vt_posting_cause cause);
 uint32_t vt_bank_burn(struct vt_exec *x, const struct vt_address *from,
-                      const struct vt_hash *id, struct vt_amount amount);
+                      const struct vt_hash *id, struct vt_amount amount,
+                      struct vt_posting_cause cause);
 
 /* What a token transfer of this amount burns. */
 struct vt_amount vt_economy_burn(const struct vt_rules *rules,

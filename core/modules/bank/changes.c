@@ -8,8 +8,8 @@
 #include "modules/bank/internal.h"
 
 struct listing {
-    const struct vt_state *parent;
-    struct vt_buf *out;
+    vt_change_handler *handle;
+    void *ctx;
 };
 
 static void put(struct vt_buf *out, const struct vt_bank_change *change)
@@ -38,49 +38,62 @@ int vt_bank_change_take(struct vt_view *list, struct vt_bank_change *out)
 }
 
 /* The key starts with the owner. A write that changes nothing is left out. */
-static void put_balance(const struct listing *l, struct vt_view key,
-                        const struct vt_hash *asset, struct vt_amount amount)
+static void visit_balance(const struct listing *l, struct vt_view key,
+                          const struct vt_hash *asset, struct vt_view before,
+                          struct vt_view after)
 {
-    struct vt_bank_change change = {.asset = *asset, .amount = amount};
-    struct vt_amount before;
+    const struct vt_amount earlier = vt_bank_holdings(before, asset);
+    struct vt_bank_change change = {.asset = *asset,
+                                    .amount = vt_bank_holdings(after, asset)};
 
     memcpy(&change.owner, key.ptr, VT_ADDRESS_LEN);
-    if (vt_balance_get(l->parent, &change.owner, asset, &before) != VT_OK ||
-        vt_amount_cmp(before, amount) != 0) {
-        put(l->out, &change);
+    if (vt_amount_cmp(earlier, change.amount) != 0) {
+        l->handle(l->ctx, &change, earlier);
     }
 }
 
-/* A deleted entry has an empty value, which holds nothing. */
-static void put_entry(void *ctx, const struct vt_record_type *record,
-                      struct vt_view key, struct vt_view value)
+/* An absent entry has an empty value, which holds nothing. */
+static void visit_entry(void *ctx, const struct vt_record_type *record,
+                        struct vt_view key, struct vt_view before,
+                        struct vt_view after)
 {
     const struct listing *l = ctx;
     struct vt_bank_change change = {.is_supply = 1};
     struct vt_asset asset;
 
     if (record == &vt_account_record) {
-        put_balance(l, key, &vt_asset_token,
-                    vt_bank_holdings(value, &vt_asset_token));
-        put_balance(l, key, &vt_asset_gas,
-                    vt_bank_holdings(value, &vt_asset_gas));
+        visit_balance(l, key, &vt_asset_token, before, after);
+        visit_balance(l, key, &vt_asset_gas, before, after);
     } else if (record == &vt_holding_record) {
         memcpy(&change.asset, key.ptr + VT_ADDRESS_LEN, VT_HASH_LEN);
-        put_balance(l, key, &change.asset,
-                    vt_bank_holdings(value, &change.asset));
+        visit_balance(l, key, &change.asset, before, after);
     } else if (record == &vt_asset_record &&
-               vt_asset_decode(value, &asset) == VT_OK) {
+               vt_asset_decode(after, &asset) == VT_OK) {
         memcpy(&change.asset, key.ptr, VT_HASH_LEN);
         change.amount = asset.supply;
-        put(l->out, &change);
+        l->handle(l->ctx, &change,
+                  vt_asset_decode(before, &asset) == VT_OK ? asset.supply
+                                                           : vt_amount_u64(0));
     }
+}
+
+void vt_bank_visit_changes(const struct vt_exec *x, vt_change_handler *handle,
+                           void *ctx)
+{
+    vt_store_visit_assets(x->store, visit_entry,
+                          &(struct listing){handle, ctx});
+}
+
+static void list_change(void *out, const struct vt_bank_change *change,
+                        struct vt_amount before)
+{
+    (void)before;
+    put(out, change);
 }
 
 void vt_bank_list_changes(const struct vt_exec *x, struct vt_buf *out)
 {
-    struct listing listing = {x->store->parent, out};
-
-    vt_store_visit_assets(x->store, put_entry, &listing);
+    vt_bank_visit_changes(x, list_change, out);
 }
 
 void vt_bank_list_genesis(const struct vt_rules *rules, struct vt_buf *out)
@@ -94,5 +107,27 @@ void vt_bank_list_genesis(const struct vt_rules *rules, struct vt_buf *out)
                                           row->token});
         put(out,
             &(struct vt_bank_change){0, row->address, vt_asset_gas, row->gas});
+    }
+}
+
+static void post_allocation(const struct vt_address *to, struct vt_hash asset,
+                            struct vt_amount amount, struct vt_buf *out)
+{
+    if (!vt_amount_is_zero(amount)) {
+        vt_posting_put(out, &(struct vt_posting){.from = VT_SUPPLY,
+                                                 .to = vt_party_at(to, amount),
+                                                 .asset = asset,
+                                                 .amount = amount,
+                                                 .cause = VT_CAUSE(GENESIS)});
+    }
+}
+
+void vt_bank_post_genesis(const struct vt_rules *rules, struct vt_buf *out)
+{
+    for (size_t i = 0; i < rules->genesis_count; i++) {
+        const struct genesis_row *row = &rules->genesis[i];
+
+        post_allocation(&row->address, vt_asset_token, row->token, out);
+        post_allocation(&row->address, vt_asset_gas, row->gas, out);
     }
 }

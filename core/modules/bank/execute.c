@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * execute.c - transfers, asset registration and issuance, and the block reward.
+ * execute.c - transfers, asset registration and issuance.
  */
 #include "base/bytes.h"
 #include "base/status.h"
@@ -53,7 +53,8 @@ uint32_t vt_transfer_execute(struct vt_exec *x, const struct vt_tx *tx,
         return VT_TX_NO_ASSET;
     }
     return vt_bank_send(x, &tx->sender, &p->to, &p->asset, p->amount,
-                        &x->receipt.burned);
+                        &x->receipt.burned,
+                        (struct vt_posting_cause){VT_REASON_TRANSFER, p->memo});
 }
 
 uint32_t vt_asset_register_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -86,19 +87,5 @@ uint32_t vt_asset_issue_execute(struct vt_exec *x, const struct vt_tx *tx,
         !vt_address_eq(&asset.issuer, &tx->sender)) {
         return VT_TX_NOT_ISSUER;
     }
-    return vt_bank_mint(x, &p->to, &p->asset, p->amount);
-}
-
-void vt_bank_end_block(struct vt_exec *x)
-{
-    struct vt_amount reward = vt_economy_emission(
-        x->rules, x->block.parent_time_ms, x->block.time_ms);
-
-    if (!vt_amount_add(reward, x->fees, &reward) ||
-        !vt_amount_sub(reward, x->withheld, &reward) ||
-        (!vt_amount_is_zero(reward) &&
-         vt_bank_credit(x, &x->block.proposer, &vt_asset_gas, reward) !=
-             VT_TX_DONE)) {
-        vt_store_fail(x->store, VT_E_INTERNAL);
-    }
+    return vt_bank_mint(x, &p->to, &p->asset, p->amount, VT_CAUSE(ISSUE));
 }

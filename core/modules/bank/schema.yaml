@@ -81,6 +81,56 @@ state:
       symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: The symbol.}
       name: {type: string, length: u8, min: 1, max: VT_ASSET_NAME_MAX, help: The display name.}
 
+api:
+  params:
+    from_ms: {type: integer, help: "the beginning of a period, in milliseconds since 1970"}
+    to_ms: {type: integer, help: "the first millisecond after a period"}
+    newest_first: {type: bool, help: true or false}
+    page: {type: place, help: the value of `next` in the previous response}
+    entry_count: {type: integer, wire: count, min: 1, max: 1000, default: 50, help: "the size of a page, 1 to 1000"}
+  methods:
+    account.statement:
+      help: >-
+        Lists the credits and debits of an account in one asset, by default the token, oldest first. Only an indexing
+        node (coordinator) has them.
+      params: address [asset] [from_ms] [to_ms] [newest_first] [page] [entry_count]
+      compute: blocks
+      result:
+        address: address The account.
+        asset: hash The asset id.
+        symbol: text Its symbol.
+        decimals: integer Its decimal places.
+        opening closing: decimal The balance before the oldest and after the newest entry of this page.
+        entries[]:
+          height time_ms: number The block and its time.
+          tx: hash|null The transaction that is the origin.
+          number: number The position among the block's postings.
+          origin: (transaction|timer|block) What caused the posting.
+          index: number|null The `index` of that transaction's or timer's event.
+          reason: name Why the amount moved; see the page on the journal.
+          reference?: text The memo, or the reference of the invoice.
+          from to counterparty: string An address, `supply`, `fees` or `escrow`.
+          asset: hash The asset id.
+          symbol: text Its symbol.
+          amount units: string The amount in whole and in smallest units; negative for a debit.
+          balance: decimal The account's balance after this entry.
+        next: string|null The value of `page` for the next page; null on the last.
+        complete_from: number The first height whose postings this node has. Earlier ones are in the opening balance.
+        complete_from_ms?: number The time from which they are complete, unless that is the first block.
+        height: number The newest executed block.
+    account.assets:
+      help: >-
+        Lists the token, the gas asset and the other assets in which an account has postings, in pages of 100. Only an
+        indexing node (coordinator) has them.
+      params: address [after_asset]
+      compute: blocks
+      result:
+        assets[]:
+          asset: hash The asset id.
+          symbol: text Its symbol.
+          decimals: integer Its decimal places.
+        next: hash|null The value of `after` for the next page; null on the last.
+
 commands:
   asset issue:
     send: asset_issue

@@ -350,7 +350,7 @@ static int set_timer(struct vt_frame *f, struct vt_timer *timer,
     is_set = vt_amount_mul_u64(vt_amount_u64(wake->gas), x->rules->gas_price,
                                &price) &&
              vt_bank_send(x, &timer->sender, &x->block.proposer, &vt_asset_gas,
-                          price, NULL) == VT_TX_DONE &&
+                          price, NULL, VT_CAUSE(TIMER_FEE)) == VT_TX_DONE &&
              vt_timer_set(x, timer) == VT_TX_DONE;
     if (is_set) {
         vt_contract_timer_save(x->store, &timer->sender, wake->id,

@@ -60,7 +60,8 @@ static uint32_t retire(struct vt_exec *x, const struct vt_tx *tx,
 
         if (!vt_amount_is_zero(held)) {
             code = vt_bank_send(x, &p->contract, &tx->sender, assets[i], held,
-                                i == 0 ? &x->receipt.burned : NULL);
+                                i == 0 ? &x->receipt.burned : NULL,
+                                VT_CAUSE(CONTRACT));
         }
     }
     return code;

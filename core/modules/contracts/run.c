@@ -157,7 +157,8 @@ int vt_run_pay(struct vt_run *run, const struct vt_address *from,
     }
     vt_run_count_changes(run, NULL, 3); /* both accounts and the black hole */
     savepoint = vt_store_savepoint(run->x->store);
-    if (vt_bank_send(run->x, from, to, asset, *amount, &burned) != VT_TX_DONE) {
+    if (vt_bank_send(run->x, from, to, asset, *amount, &burned,
+                     VT_CAUSE(CONTRACT)) != VT_TX_DONE) {
         vt_store_rollback(run->x->store, savepoint);
         return 0;
     }

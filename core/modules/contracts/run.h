@@ -25,6 +25,7 @@ struct vt_block_usage {
     struct vt_map *slots;      /* address and key -> struct vt_slot_usage */
     struct vt_arena arena;
     struct vt_buf timer_results; /* see vt_timer_results */
+    uint32_t timer_count;        /* of those results */
     struct vt_meter *meter;      /* of the action that is running, or NULL */
 };
 

@@ -87,6 +87,10 @@ uint32_t vt_wake_execute(struct vt_exec *x, const struct vt_tx *tx,
         return VT_TX_DONE;
     }
     if (vt_contract_job_begin(&job, x, &tx->sender, p->gas)) {
+        const struct vt_posting_origin outer = x->store->origin;
+
+        x->store->origin = (struct vt_posting_origin){
+            VT_POSTED_BY_TIMER, job.run.block->timer_count++};
         job.message.to = tx->sender;
         job.message.input = p->input;
         (void)vt_contract_job_call(&job);
@@ -95,6 +99,7 @@ uint32_t vt_wake_execute(struct vt_exec *x, const struct vt_tx *tx,
         last.output = vt_buf_view(&job.output);
         vt_last_timer_save(x->store, &tx->sender, &last);
         keep_result(&job, p->id);
+        x->store->origin = outer;
     }
     vt_contract_job_end(&job);
     return VT_TX_DONE;

@@ -82,7 +82,8 @@ static uint32_t credit(struct vt_exec *x, struct vt_outside_asset *asset,
     (void)!vt_amount_sub(asset->delayed, deposit->amount, &asset->delayed);
     deposit->state = VT_DEPOSIT_CREDITED;
     /* It cannot overflow, because `held` did not. */
-    return vt_bank_mint(x, &deposit->account, &asset->asset, deposit->amount);
+    return vt_bank_mint(x, &deposit->account, &asset->asset, deposit->amount,
+                        VT_CAUSE(DEPOSIT));
 }
 
 static uint32_t record(struct vt_exec *x, struct vt_custody *c,

@@ -115,7 +115,7 @@ static uint32_t share_fee(struct vt_exec *x, const struct vt_custody *c,
         if (!vt_amount_is_zero(share)) {
             code = vt_bank_send(x, &vt_address_outside,
                                 &c->vault.terms.operators[left - 1].account,
-                                &payout->asset, share, NULL);
+                                &payout->asset, share, NULL, VT_CAUSE(REWARD));
         }
     }
     return code;
@@ -143,8 +143,8 @@ static uint32_t settle(struct vt_exec *x, struct vt_custody *c,
         !vt_amount_sub(vt_payout_funds(payout), gone, &change) ||
         !vt_amount_sub(c->asset.held, gone, &c->asset.held) ||
         (!vt_amount_is_zero(gone) &&
-         vt_bank_burn(x, &vt_address_outside, &payout->asset, gone) !=
-             VT_TX_DONE)) {
+         vt_bank_burn(x, &vt_address_outside, &payout->asset, gone,
+                      VT_CAUSE(WITHDRAWAL)) != VT_TX_DONE)) {
         return VT_TX_BAD_REPORT;
     }
     vt_vault_load(x->store, payout->network,

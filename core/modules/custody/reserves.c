@@ -99,7 +99,7 @@ uint32_t vt_custody_cover_execute(struct vt_exec *x, const struct vt_tx *tx,
     }
     (void)!vt_amount_sub(c.asset.held, p->amount, &c.asset.held);
     vt_outside_asset_save(x->store, &p->asset, &c.asset);
-    return vt_bank_burn(x, &tx->sender, &p->asset, p->amount);
+    return vt_bank_burn(x, &tx->sender, &p->asset, p->amount, VT_CAUSE(REDEEM));
 }
 
 /* What the vaults hold of an asset, by their own entries. */

@@ -11,9 +11,9 @@ static uint32_t move(struct vt_exec *x, const struct vt_address *from,
                      const struct vt_address *to, const struct vt_hash *asset,
                      struct vt_amount amount)
 {
-    return vt_amount_is_zero(amount)
-               ? VT_TX_DONE
-               : vt_bank_send(x, from, to, asset, amount, NULL);
+    return vt_amount_is_zero(amount) ? VT_TX_DONE
+                                     : vt_bank_send(x, from, to, asset, amount,
+                                                    NULL, VT_CAUSE(WITHDRAWAL));
 }
 
 /* What a withdrawal pays out. The funds of a sweep stay in custody. */

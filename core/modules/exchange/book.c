@@ -98,7 +98,7 @@ void vt_order_close(struct vt_exec *x, const struct vt_open_order *order)
     if (!vt_amount_is_zero(order->escrow)) {
         /* The escrow and the balance are parts of one supply. */
         (void)vt_bank_credit(x, &order->owner, vt_order_escrow_asset(order),
-                             order->escrow);
+                             order->escrow, VT_CAUSE(ORDER_REFUND));
     }
 }
 

@@ -93,6 +93,6 @@ uint32_t vt_route_find(struct vt_ledger_store *store, int64_t time_ms,
 /* Does what a `pay` transaction of `payer` does, and sets the result. It needs
  * a running meter. After an error the caller fails its transaction. */
 uint32_t vt_exchange_pay(struct vt_exec *x, const struct vt_address *payer,
-                         const struct vt_tx_pay *p);
+                         const struct vt_tx_pay *p, enum vt_reason reason);
 
 #endif

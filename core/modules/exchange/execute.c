@@ -103,7 +103,7 @@ static uint32_t rest(struct vt_exec *x, const struct vt_tx *tx,
     code = vt_meter_spend(x, VT_GAS_ORDER_WRITE);
     if (code == VT_TX_DONE) {
         code = vt_bank_debit(x, &tx->sender, vt_order_escrow_asset(&order),
-                             order.escrow);
+                             order.escrow, VT_CAUSE(ORDER));
     }
     if (code == VT_TX_DONE) {
         if (market->orders++ == 0) {
@@ -167,7 +167,7 @@ uint32_t vt_order_cancel_execute(struct vt_exec *x, const struct vt_tx *tx,
 }
 
 uint32_t vt_exchange_pay(struct vt_exec *x, const struct vt_address *payer,
-                         const struct vt_tx_pay *p)
+                         const struct vt_tx_pay *p, enum vt_reason reason)
 {
     struct vt_route route;
     uint32_t code = vt_route_find(x->store, x->block.time_ms, &p->limit.asset,
@@ -190,12 +190,14 @@ uint32_t vt_exchange_pay(struct vt_exec *x, const struct vt_address *payer,
     return vt_address_eq(&p->to, payer)
                ? VT_TX_DONE
                : vt_bank_send(x, payer, &p->to, &p->asset, p->amount,
-                              &x->receipt.burned);
+                              &x->receipt.burned,
+                              (struct vt_posting_cause){reason, p->memo});
 }
 
 uint32_t vt_pay_execute(struct vt_exec *x, const struct vt_tx *tx,
                         const struct vt_tx_pay *p)
 {
-    return vt_meter_is_running(x) ? vt_exchange_pay(x, &tx->sender, p)
-                                  : vt_meter_run(x, tx);
+    return vt_meter_is_running(x)
+               ? vt_exchange_pay(x, &tx->sender, p, VT_REASON_PAYMENT)
+               : vt_meter_run(x, tx);
 }

@@ -58,7 +58,8 @@ static void fill_order(struct vt_exec *x, const struct vt_market *market,
         (void)!vt_amount_sub(order.quantity, fill->quantity, &order.quantity);
         (void)!vt_amount_add(order.filled, fill->quantity, &order.filled);
         (void)vt_bank_credit(x, &order.owner, buys ? &order.base : &order.quote,
-                             buys ? fill->quantity : fill->total);
+                             buys ? fill->quantity : fill->total,
+                             VT_CAUSE(TRADE));
     }
     if (!fill->offer.is_void &&
         vt_market_has_value(market, order.quantity, order.price)) {
@@ -79,7 +80,8 @@ uint32_t vt_match_settle(struct vt_exec *x, const struct vt_address *taker,
 
     if (code == VT_TX_DONE && trades) {
         code = vt_bank_debit(x, taker, buys ? &market->quote : &market->base,
-                             buys ? match->total : match->quantity);
+                             buys ? match->total : match->quantity,
+                             VT_CAUSE(TRADE));
     }
     for (uint32_t i = 0; i < match->count && code == VT_TX_DONE; i++) {
         const struct vt_fill *fill = &match->fills[i];
@@ -96,5 +98,6 @@ uint32_t vt_match_settle(struct vt_exec *x, const struct vt_address *taker,
     vt_candles_add(x, match);
     vt_market_save(x->store, &market->base, &market->quote, market);
     return vt_bank_credit(x, taker, buys ? &market->base : &market->quote,
-                          buys ? match->quantity : match->total);
+                          buys ? match->quantity : match->total,
+                          VT_CAUSE(TRADE));
 }

@@ -126,7 +126,8 @@ static uint32_t add_deposit(struct vt_exec *x, const struct vt_address *from,
     const int is_suspended =
         vt_rent_state(x->rules, file, x->block.time_ms) == VT_RENT_SUSPENDED;
 
-    if (vt_bank_debit(x, from, &vt_asset_gas, amount) != VT_TX_DONE) {
+    if (vt_bank_debit(x, from, &vt_asset_gas, amount, VT_CAUSE(RENT)) !=
+        VT_TX_DONE) {
         return VT_TX_NO_FUNDS;
     }
     if (is_suspended && !vt_amount_is_zero(amount)) {
@@ -220,7 +221,8 @@ uint32_t vt_file_erase_execute(struct vt_exec *x, const struct vt_tx *tx,
     }
     vt_rent_collect(x, &file);
     set_copies(x, &file, 0);
-    code = vt_bank_credit(x, &file.owner, &vt_asset_gas, file.deposit);
+    code = vt_bank_credit(x, &file.owner, &vt_asset_gas, file.deposit,
+                          VT_CAUSE(RENT));
     file.deposit = vt_amount_u64(0);
     vt_hosted_file_save(x->store, &file.id, &file);
     return code;

@@ -46,7 +46,8 @@ void vt_rewards_add(struct vt_exec *x, struct vt_amount amount)
 
     (void)!vt_amount_sub(amount, taken, &amount);
     if (!vt_amount_is_zero(amount)) {
-        (void)vt_bank_credit(x, &x->block.proposer, &vt_asset_gas, amount);
+        (void)vt_bank_credit(x, &x->block.proposer, &vt_asset_gas, amount,
+                             VT_CAUSE(REWARD));
     }
 }
 
@@ -81,7 +82,8 @@ static void pay(struct vt_exec *x, struct vt_data_node *node,
 {
     (void)!vt_amount_sub(*from, amount, from);
     if (!vt_amount_is_zero(amount)) {
-        (void)vt_bank_credit(x, &node->account, &vt_asset_gas, amount);
+        (void)vt_bank_credit(x, &node->account, &vt_asset_gas, amount,
+                             VT_CAUSE(REWARD));
     }
     add(&node->earned, amount);
     vt_data_node_save(x->store, &node->account, node);

@@ -133,17 +133,22 @@ uint32_t vt_invoice_cancel_execute(struct vt_exec *x, const struct vt_tx *tx,
 static uint32_t send_funds(struct vt_exec *x, const struct vt_address *payer,
                            const struct vt_tx_invoice_pay *p)
 {
-    const struct vt_tx_pay pay = {
-        .to = p->to, .asset = p->asset, .amount = p->amount, .limit = p->limit};
+    const struct vt_tx_pay pay = {.to = p->to,
+                                  .asset = p->asset,
+                                  .amount = p->amount,
+                                  .limit = p->limit,
+                                  .memo = p->reference};
 
     if (!vt_hash_eq(&p->limit.asset, &p->asset)) {
-        return vt_exchange_pay(x, payer, &pay);
+        return vt_exchange_pay(x, payer, &pay, VT_REASON_INVOICE);
     }
     vt_meter_return(x, p->amount);
     return vt_amount_cmp(p->amount, p->limit.amount) > 0
                ? VT_TX_OVER_LIMIT
                : vt_bank_send(x, payer, &p->to, &p->asset, p->amount,
-                              &x->receipt.burned);
+                              &x->receipt.burned,
+                              (struct vt_posting_cause){VT_REASON_INVOICE,
+                                                        p->reference});
 }
 
 uint32_t vt_invoice_pay_execute(struct vt_exec *x, const struct vt_tx *tx,

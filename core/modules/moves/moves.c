@@ -72,7 +72,7 @@ static uint32_t mint(struct vt_exec *x, const struct vt_hash *chain,
     if (vt_bank_register(x, &id, &asset) == VT_TX_DONE) {
         vt_asset_origin_save(x->store, &id, &origin);
     }
-    return vt_bank_mint(x, to, &id, m->amount);
+    return vt_bank_mint(x, to, &id, m->amount, VT_CAUSE(MOVE));
 }
 
 static uint32_t unlock(struct vt_exec *x, const struct vt_hash *chain,
@@ -81,7 +81,8 @@ static uint32_t unlock(struct vt_exec *x, const struct vt_hash *chain,
     struct vt_address escrow;
 
     vt_moved_escrow(chain, &escrow);
-    return vt_bank_send(x, &escrow, to, &m->asset, m->amount, NULL);
+    return vt_bank_send(x, &escrow, to, &m->asset, m->amount, NULL,
+                        VT_CAUSE(MOVE));
 }
 
 static uint32_t send_out(struct vt_exec *x, const struct vt_tx *tx,
@@ -113,9 +114,10 @@ static uint32_t send_out(struct vt_exec *x, const struct vt_tx *tx,
     vt_moved_save(x->store, &p->chain, number, &m);
     vt_moved_escrow(&p->chain, &escrow);
     return m.flags == VT_MOVED_HOME
-               ? vt_bank_burn(x, &tx->sender, &p->asset, p->amount)
+               ? vt_bank_burn(x, &tx->sender, &p->asset, p->amount,
+                              VT_CAUSE(MOVE))
                : vt_bank_send(x, &tx->sender, &escrow, &p->asset, p->amount,
-                              NULL);
+                              NULL, VT_CAUSE(MOVE));
 }
 
 static uint32_t attest(struct vt_exec *x, const struct vt_tx *tx,

@@ -54,7 +54,8 @@ static struct vt_stake withdraw_unbonded(struct vt_exec *x,
     vt_stake_load(x->store, owner, &stake);
     for (uint32_t i = 0; i < stake.leaving_count; i++) {
         if (stake.leaving[i].free_at <= x->block.height) {
-            vt_bank_credit(x, owner, &vt_asset_token, stake.leaving[i].amount);
+            vt_bank_credit(x, owner, &vt_asset_token, stake.leaving[i].amount,
+                           VT_CAUSE(UNSTAKE));
         } else {
             stake.leaving[kept++] = stake.leaving[i];
         }
@@ -72,10 +73,10 @@ uint32_t vt_staking_permit(struct vt_exec *x, const struct vt_tx *tx)
 uint32_t vt_stake_execute(struct vt_exec *x, const struct vt_tx *tx,
                           const struct vt_amount *p)
 {
-    const uint32_t code =
-        vt_amount_is_zero(*p)
-            ? VT_TX_BAD_AMOUNT
-            : vt_bank_debit(x, &tx->sender, &vt_asset_token, *p);
+    const uint32_t code = vt_amount_is_zero(*p)
+                              ? VT_TX_BAD_AMOUNT
+                              : vt_bank_debit(x, &tx->sender, &vt_asset_token,
+                                              *p, VT_CAUSE(STAKE));
 
     if (code == VT_TX_DONE) {
         struct vt_stake stake = withdraw_unbonded(x, &tx->sender);
@@ -147,7 +148,8 @@ struct vt_amount vt_stake_slash(struct vt_exec *x,
         (void)!vt_amount_add(total, penalty, &total);
     }
     update_stake(x, offender, &stake);
-    vt_bank_credit(x, &vt_address_black_hole, &vt_asset_token, total);
+    vt_bank_credit(x, &vt_address_black_hole, &vt_asset_token, total,
+                   VT_CAUSE(SLASH));
     return total;
 }
 

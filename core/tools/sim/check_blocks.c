@@ -7,6 +7,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "modules/bank/bank.h"
+#include "modules/bank/changes.h"
 #include "modules/governance/governance.h"
 #include "modules/staking/staking.h"
 #include "sim/cluster.h"
@@ -307,6 +308,17 @@ static void check_state(struct sim_node *node)
     }
 }
 
+static void check_postings(struct sim_node *node,
+                           const struct vt_chain_event *event)
+{
+    const char *why = vt_bank_audit_postings(event->exec);
+
+    if (why != NULL) {
+        vt_sim_violation(node->cluster, "I15 state: %s height %" PRIu64 ": %s",
+                         node->name, event->block->header.height, why);
+    }
+}
+
 void vt_sim_check_final(struct sim_node *node,
                         const struct vt_chain_event *event)
 {
@@ -323,6 +335,7 @@ void vt_sim_check_final(struct sim_node *node,
         check_txs(node, event->block, event->receipts);
         vt_sim_check_border(node, event->block);
         check_state(node);
+        check_postings(node, event);
         vt_sim_check_waiting(node);
         if (height % SEAL_EVERY == 1) {
             check_seal(node, event);

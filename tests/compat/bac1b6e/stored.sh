@@ -21,6 +21,14 @@ start_from "$current" 1
 eventually 120 on_node 1 chain status raft || finish
 answers_as_recorded 1 ''
 
+echo "== the journal of the release's blocks adds up to every balance"
+expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/journal.py" "$(api_of 1)" main
+echo "$out"
+for reason in transfer burn fee fee_refund reward issue contract timer_fee order trade \
+    payment invoice stake move deposit withdrawal rent use_fee; do
+    has "$out" " $reason "
+done
+
 echo "== a new node executes every block"
 start_from "$current" 5
 answers_as_recorded 5 "$history|$state"

@@ -77,8 +77,8 @@ static vt_status finish(struct vt_exec *x, struct vt_state **next,
             (void)vt_buf_put_var(out, vt_exec_results(x)[i]);
         }
         (void)vt_buf_put_var(out, vt_timer_results(x));
-        vt_state_fail_read_at(0); /* The list's reads are not the block's. */
         vt_bank_list_changes(x, out);
+        (void)vt_buf_put_var(out, vt_exec_postings(x));
     }
     return status == VT_OK ? out->failed : status;
 }
@@ -278,7 +278,6 @@ START_TEST(a_failed_read_discards_the_block)
         add_count(&b, 1, HEAVY);
         vt_state_fail_read_at(++n);
         status = execute(&b, &speculator, &next, &got);
-        vt_state_fail_read_at(0);
         ck_assert_int_eq(status, vt_state_failure(h.box.state));
         vt_state_unref(next);
         vt_state_unref(h.box.state);

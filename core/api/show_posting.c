@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * show_posting.c - see show_posting.h.
+ */
+#include "api/show_posting.h"
+
+#include "api/pruned.h"
+#include "base/bytes.h"
+#include "chain/statement.h"
+#include "modules/bank/bank.h"
+
+#include <stdio.h>
+
+#define POSTINGS_PER_EVENT 256u
+
+void vt_show_party(const struct vt_describe *d, const char *key,
+                   const struct vt_party *party)
+{
+    if (party->kind == VT_PARTY_ADDRESS) {
+        vt_describe_address(d, key, party->address);
+    } else {
+        vt_describe_name(d, key, vt_party_name(party->kind));
+    }
+}
+
+static void put_signed(const struct vt_describe *d, const char *key,
+                       const char *sign, struct vt_amount amount,
+                       uint32_t decimals)
+{
+    char digits[64];
+    char text[sizeof digits + 1];
+
+    vt_amount_format(amount, decimals, digits);
+    (void)snprintf(text, sizeof text, "%.1s%s", sign, digits);
+    vt_json_put_text(d->json, key, text);
+}
+
+void vt_show_posting(const struct vt_describe *d,
+                     const struct vt_posting *posting, uint32_t number,
+                     uint32_t tx_count, const char *sign)
+{
+    const struct vt_posting_origin origin = posting->origin;
+    struct vt_asset asset;
+    /* An asset is never deleted, and its symbol and decimals never change. */
+    const vt_status status =
+        vt_asset_find(d->rules, d->state, &posting->asset, &asset);
+
+    if (status != VT_OK) {
+        d->json->failed = status;
+        return;
+    }
+    vt_describe_number(d, "number", number);
+    vt_describe_name(d, "origin", vt_posting_origin_name(origin.kind));
+    if (origin.kind == VT_POSTED_BY_BLOCK) {
+        vt_json_put_null(d->json, "index");
+    } else {
+        vt_describe_number(
+            d, "index",
+            origin.index + (origin.kind == VT_POSTED_BY_TIMER ? tx_count : 0));
+    }
+    vt_describe_name(d, "reason", vt_reason_name(posting->cause.reason));
+    if (posting->cause.reference.len > 0) {
+        vt_describe_text(d, "reference", posting->cause.reference);
+    }
+    vt_show_party(d, "from", &posting->from);
+    vt_show_party(d, "to", &posting->to);
+    vt_describe_hash(d, "asset", posting->asset);
+    vt_describe_text(d, "symbol", vt_view_str(asset.symbol));
+    put_signed(d, "amount", sign, posting->amount, asset.decimals);
+    put_signed(d, "units", sign, posting->amount, 0);
+}
+
+void vt_show_posting_block(const struct vt_describe *d, uint64_t height,
+                           uint64_t time_ms, const struct vt_hash *tx)
+{
+    vt_describe_number(d, "height", height);
+    vt_describe_number(d, "time_ms", time_ms);
+    if (tx == NULL) {
+        vt_json_put_null(d->json, "tx");
+    } else {
+        vt_describe_hash(d, "tx", *tx);
+    }
+}
+
+void vt_show_postings_of(const struct vt_describe *d,
+                         struct vt_posting_reader reader,
+                         struct vt_posting_origin origin, uint32_t tx_count)
+{
+    uint32_t count = 0;
+
+    vt_json_open_array(d->json, "postings");
+    while (vt_posting_next_of(&reader, origin)) {
+        if (++count <= POSTINGS_PER_EVENT) {
+            vt_json_open_object(d->json, NULL);
+            vt_show_posting(d, &reader.posting, reader.count - 1, tx_count, "");
+            vt_json_close(d->json);
+        }
+    }
+    vt_json_close(d->json);
+    if (count > POSTINGS_PER_EVENT) {
+        vt_describe_number(d, "postings_omitted", count - POSTINGS_PER_EVENT);
+    }
+}
+
+static void add_account(const struct vt_describe *d, struct vt_buf *shown,
+                        const struct vt_party *party)
+{
+    if (party->kind == VT_PARTY_ADDRESS &&
+        vt_address_find((const void *)shown->data,
+                        (uint32_t)(shown->len / VT_ADDRESS_LEN),
+                        &party->address) == UINT32_MAX) {
+        /* Without memory, an address is only shown again. */
+        (void)vt_buf_put(shown, &party->address, VT_ADDRESS_LEN);
+        vt_describe_address(d, NULL, party->address);
+    }
+}
+
+void vt_show_accounts_of(const struct vt_describe *d,
+                         struct vt_posting_reader *reader,
+                         struct vt_posting_origin origin)
+{
+    struct vt_buf shown = VT_BUF_INIT(SIZE_MAX);
+
+    vt_json_open_array(d->json, "accounts");
+    while (vt_posting_next_of(reader, origin)) {
+        add_account(d, &shown, &reader->posting.from);
+        add_account(d, &shown, &reader->posting.to);
+    }
+    vt_json_close(d->json);
+    vt_buf_fini(&shown);
+}
+
+uint64_t vt_api_first_posted(const struct vt_api_chain *chain)
+{
+    const uint64_t first = vt_chain_first_posted(chain->chain);
+    struct vt_retention retention;
+
+    vt_api_retention(chain, &retention);
+    return retention.ledger_from[VT_LEDGER_ASSET] > first
+               ? retention.ledger_from[VT_LEDGER_ASSET]
+               : first;
+}

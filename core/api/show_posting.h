@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * show_posting.h - postings as JSON, the same in events and in statements. The
+ * functions add members to the open object. Arguments are borrowed, and errors
+ * stay in the JSON maker. Thread: any.
+ */
+#ifndef VT_API_SHOW_POSTING_H
+#define VT_API_SHOW_POSTING_H
+
+#include "api/chains.h"
+#include "ledger/describe.h"
+#include "ledger/posting.h"
+
+/* Adds an address, or the name of one of the ledger's own accounts. */
+void vt_show_party(const struct vt_describe *d, const char *key,
+                   const struct vt_party *party);
+/* `d` needs the state. `tx_count` is that of the posting's block, and `sign`
+ * goes before both forms of the amount. */
+void vt_show_posting(const struct vt_describe *d,
+                     const struct vt_posting *posting, uint32_t number,
+                     uint32_t tx_count, const char *sign);
+/* Adds height, time_ms and tx, which may be NULL. */
+void vt_show_posting_block(const struct vt_describe *d, uint64_t height,
+                           uint64_t time_ms, const struct vt_hash *tx);
+
+/* These two read the postings of a transaction or a timer, as
+ * vt_posting_next_of does. The first adds `postings` and `postings_omitted`.
+ * The second adds `accounts`, the addresses in them, and advances the reader.
+ */
+void vt_show_postings_of(const struct vt_describe *d,
+                         struct vt_posting_reader reader,
+                         struct vt_posting_origin origin, uint32_t tx_count);
+void vt_show_accounts_of(const struct vt_describe *d,
+                         struct vt_posting_reader *reader,
+                         struct vt_posting_origin origin);
+
+/* The first block from which this node has all postings; at least 1. */
+uint64_t vt_api_first_posted(const struct vt_api_chain *chain);
+
+#endif

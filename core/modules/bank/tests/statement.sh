@@ -1,0 +1,127 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck disable=SC2154,SC2317
+#
+# statement.sh - statements add up in every format and for every period, after a
+# crash, on a new coordinator and on one that prunes.
+# shellcheck source=tests/operations/lib.sh
+. "$VT_TEST_SRC_DIR/tests/operations/lib.sh"
+
+# statement NODE ADDRESS ARGUMENT...
+statement()
+{
+    asked=$1
+    shift
+    on_node "$asked" account statement "$@"
+}
+
+summary='"\(.opening) \([.entries[].amount] | join(" ")) \(.closing)"'
+
+make_chain raft 1 2
+set_option "$net/main.ini" chain rules 3
+set_option "$net/main.ini" economy burn_rate 100000
+set_option "$net/main.ini" economy burn_max 1000
+set_option "$net/node1/node.ini" node roles 'consensus, data, coordinator'
+for n in 1 2; do
+    require vtchain ca issue "node$n" --ca "$net/ca" --plain-key --out "$work/issued" \
+        --roles 'consensus, data, coordinator'
+    wear "$n" "$work/issued/node$n"
+done
+start_node 1
+start_node 2
+ready 1 2
+
+echo "== credits, debits and burns, with their references"
+require on_node 1 tx send "$bob" 100 --key alice --memo '=1+1 <b>&'
+require on_node 1 tx send "$carol" 10 --key bob
+require on_node 1 tx send "$bob" 50 --key bob
+expect 1 on_node 1 tx send "$carol" 89 --key bob
+expect 0 statement 1 "$bob" --json
+all='0 99 -9.9 -0.1 -49.5 49.5 -0.5 88.5'
+same "$(json "$summary")" "$all" "bob's statement"
+same "$(json '.entries[0] | [.reason, .counterparty, .reference, .balance] | join(" ")')" \
+    "transfer $alice =1+1 <b>& 99" "the first entry"
+same "$(json '[.entries[].reason] | unique | join(" ")')" "burn transfer" "the reasons"
+second_ms=$(json '.entries[1].time_ms')
+last_ms=$(json '.entries[-1].time_ms')
+first_day=$(json '.entries[0].time_ms / 1000 | floor | strftime("%Y-%m-%d")')
+last_day=$(json '.entries[-1].time_ms / 1000 | floor | strftime("%Y-%m-%d")')
+expect 0 statement 1 "$alice" --json
+same "$(json "$summary")" "1000000 -99 -1 999900" "a genesis balance is the opening one"
+
+echo "== periods"
+# has_period SUMMARY OPTION...
+has_period()
+{
+    wanted_summary=$1
+    shift
+    expect 0 statement 1 "$bob" "$@" --json
+    same "$(json "$summary")" "$wanted_summary" "$*"
+}
+has_period '99 -9.9 -0.1 89' --from "$second_ms" --to "$last_ms"
+has_period '89  89' --from $((second_ms + 1)) --to "$last_ms"
+has_period '0  0' --to 2001-01-31
+has_period '88.5  88.5' --from 2100-01-01
+has_period "$all" --from "$first_day" --to "$last_day"
+has_period '0  0' --to "${first_day}T00:00:00Z"
+expect 4 statement 1 "$bob" --from 2030-02-01 --to 2030-01-31
+has "$err" "must lie after"
+expect 4 statement 1 "$bob" --from 01/02/2030
+has "$err" "ambiguous"
+
+echo "== a reference stays text in every format"
+expect 0 statement 1 "$bob"
+has "$out" "=1+1 <b>&"
+expect 0 statement 1 "$bob" --format csv
+has "$out" ",transfer,$alice,\"'=1+1 <b>&\",,99,99,"
+has "$out" ",closing,,,,,88.5,,$bob,"
+expect 0 statement 1 "$bob" --format html
+has "$out" "<td>=1+1 &#60;b&#62;&#38;</td>"
+
+echo "== an issued asset"
+require on_node 1 asset register GLD --name Gold --decimals 2 --key alice
+require on_node 1 asset issue "$bob" 7.25 "$alice/GLD" --key alice
+require on_node 1 tx send "$carol" 7.25 "$alice/GLD" --key bob
+has_period '0 7.25 -7.25 0' --asset "$alice/GLD"
+same "$(json '.entries[0].counterparty')" supply "the origin of an issue"
+
+echo "== a crash loses no posting and doubles none"
+stop_node KILL 1
+start_node 1
+ready 1
+has_period "$all"
+expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/journal.py" "$(api_of 1)" main
+
+echo "== a node that becomes a coordinator executes its blocks again"
+expect 1 statement 2 "$bob"
+has "$err" "coordinator"
+run curl -s -m 30 "http://$(api_of 2)/events?chain=main&types=posting&from=1"
+has "$out" "no postings of the next block"
+stop_node TERM 2
+set_option "$net/node2/node.ini" node roles 'data, coordinator'
+start_node 2
+ready 2
+in_step main
+expect 0 statement 2 "$bob" --json
+same "$(json "$summary")" "$all" "bob's statement on the new coordinator"
+
+echo "== a node that prunes says where its statement begins"
+stop_node TERM 2
+cp "$net/main.ini" "$net/node2/main.ini"
+set_option "$net/node2/node.ini" chains main main.ini
+set_option "$net/node2/main.ini" chain retain '10 blocks'
+set_option "$net/node2/main.ini" chain retain_archives 0
+start_node 2
+is_pruned()
+{
+    on_node 1 tx send "$carol" 1 --key alice &&
+        statement 2 "$bob" --json | satisfies '.entries == []'
+}
+eventually 120 is_pruned
+require pay_bob 2 200
+expect 0 statement 2 "$bob" --json
+same "$(json "$summary")" "88.5 198 286.5" "the statement after pruning"
+has "$(json .notice)" "no earlier entries"
+expect 1 statement 2 "$bob" --to "$last_ms"
+has "$err" "journal begins at"
+finish
