@@ -194,6 +194,8 @@ LTDL_LIBS=$LIBS
 LIBS=
 AC_SEARCH_LIBS([csv_parse], [csv], [],
   [AC_MSG_ERROR([libcsv not found: install libcsv-dev])])
+AC_SEARCH_LIBS([XML_ParserCreateNS], [expat], [],
+  [AC_MSG_ERROR([Expat not found: install libexpat1-dev])])
 AC_SUBST([CSV_LIBS], [$LIBS])
 LIBS=
 AC_SEARCH_LIBS([zip_file_set_dostime], [zip], [],

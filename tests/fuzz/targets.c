@@ -112,6 +112,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"interface", vt_fuzz_interface},
     {"contract_test", vt_fuzz_contract_test},
     {"csv", vt_fuzz_csv},
+    {"xlsx", vt_fuzz_xlsx},
     {"encrypted", vt_fuzz_encrypted},
     {"mnemonic", vt_fuzz_mnemonic},
     {"chunk_list", vt_fuzz_chunk_list},

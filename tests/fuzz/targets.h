@@ -48,6 +48,7 @@ void vt_fuzz_description(const struct vt_fuzz_target *self,
 
 /* csv.c */
 void vt_fuzz_csv(const struct vt_fuzz_target *self, struct vt_view bytes);
+void vt_fuzz_xlsx(const struct vt_fuzz_target *self, struct vt_view bytes);
 
 /* files.c */
 void vt_fuzz_chunk_list(const struct vt_fuzz_target *self,

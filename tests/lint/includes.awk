@@ -39,7 +39,11 @@ function doors(name)
         return "core/tools/cli/csv/records.c"
     }
     if (name == "zip.h") {
-        return "core/modules/applications/cli/bundle.c"
+        return "core/modules/applications/cli/bundle.c core/tools/cli/csv/package.c " \
+            "tests/support/xlsx.h"
+    }
+    if (name == "expat.h") {
+        return "core/tools/cli/csv/package.c"
     }
     if (name ~ /^webkit2\//) {
         return "core/tools/desktop/"

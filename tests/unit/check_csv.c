@@ -25,7 +25,7 @@ static vt_status read_sheet(struct vt_view raw, struct vt_sheet *sheet,
 
     memset(sheet, 0, sizeof *sheet);
     if (status == VT_OK) {
-        status = vt_sheet_read(vt_buf_view(&text), sheet, err);
+        status = vt_sheet_read(vt_buf_view(&text), NULL, sheet, err);
     }
     vt_buf_fini(&text);
     return status;
@@ -82,8 +82,8 @@ START_TEST(numbers)
         struct vt_amount amount;
         char units[64] = "";
 
-        if (vt_csv_amount(cases[i].cell, cases[i].mark, 2, &amount, &err) ==
-            VT_OK) {
+        if (vt_csv_amount(cases[i].cell, cases[i].mark, "1", 2, &amount,
+                          &err) == VT_OK) {
             vt_amount_format(amount, 0, units);
         }
         ck_assert_msg(cases[i].error != NULL
@@ -94,12 +94,37 @@ START_TEST(numbers)
 }
 END_TEST
 
+START_TEST(products_are_exact)
+{
+    for (unsigned seed = 0; seed < 5000; seed++) {
+        struct vt_rng rng;
+        uint64_t units[2];
+        uint32_t places[2];
+        char factors[2][64];
+        char expected[64];
+        char product[VT_TYPED_SIZE];
+
+        vt_rng_init(&rng, seed);
+        for (size_t i = 0; i < 2; i++) {
+            units[i] =
+                vt_rng_below(&rng, UINT64_C(2) << vt_rng_below(&rng, 31));
+            places[i] = (uint32_t)vt_rng_below(&rng, 9);
+            vt_amount_format(vt_amount_u64(units[i]), places[i], factors[i]);
+        }
+        vt_amount_format(vt_amount_u64(units[0] * units[1]),
+                         places[0] + places[1], expected);
+        ck_assert(vt_csv_multiply(factors[0], factors[1], product));
+        ck_assert_str_eq(product, expected);
+    }
+}
+END_TEST
+
 START_TEST(refusals)
 {
     static const char *const cases[][2] = {
         {"", "1: no header"},
         {"a,1\nb,2\n", "1: no header"},
-        {"PK\3\4", "is a workbook"},
+        {"\xd0\xcf\x11\xe0", "is a workbook"},
         {"to,address,amount\n", "1: the columns 'to' and 'address'"},
         {"to,amount,memo\na,1,\"open\nb,2,c\n",
          "2: cell 3 begins with a quote"},
@@ -334,9 +359,13 @@ END_TEST
 
 int main(void)
 {
-    const TTest *const tests[] = {
-        numbers,       refusals,      limits,
-        typed_by_hand, written_cells, any_way_of_saving_reads_the_same};
+    const TTest *const tests[] = {numbers,
+                                  products_are_exact,
+                                  refusals,
+                                  limits,
+                                  typed_by_hand,
+                                  written_cells,
+                                  any_way_of_saving_reads_the_same};
     Suite *suite = suite_create("csv");
 
     VT_SUITE_ADD(suite, "csv", tests);

@@ -152,35 +152,54 @@ static int compare_own(struct vt_import *im)
                              missing, im->batch);
 }
 
-/* A copy of a file under another name must not pay its rows again. */
+/* A copy of a file under another name must not pay its rows again. Rows that
+ * are only similar do not stop a batch that has begun. */
 static void compare_other(void *ctx, const char *batch)
 {
     struct vt_import *im = ctx;
+    const int is_named_copy = vt_import_is_named_copy(im->batch, batch);
     struct vt_import_journal other;
+    struct vt_map *payments = NULL;
     uint32_t first_line = 0;
     size_t shared = 0;
+    size_t equal = 0;
 
     if (im->cli->exit_code != 0 || strcmp(batch, im->batch) == 0) {
         return;
     }
-    (void)read_journal(im, batch, &other);
+    if (read_journal(im, batch, &other) == 0 &&
+        vt_map_count(im->journal.by_id) == 0 &&
+        (payments = vt_import_index_payments(&other)) == NULL) {
+        (void)vt_cli_no_memory(im->cli);
+    }
     for (size_t i = 0; i < im->row_count && im->cli->exit_code == 0; i++) {
         const struct vt_import_row *row = &im->rows[i];
+        const int is_equal =
+            vt_attempt_counts(vt_import_journal_find(&other, &row->id)) &&
+            !vt_attempt_counts(vt_import_journal_find(&im->journal, &row->id));
 
-        if (vt_attempt_counts(vt_import_journal_find(&other, &row->id)) &&
-            !vt_attempt_counts(
-                vt_import_journal_find(&im->journal, &row->id))) {
+        if (is_equal || (payments != NULL &&
+                         vt_import_resembles(payments, row, is_named_copy))) {
             first_line = shared++ == 0 ? row->record->line : first_line;
+            equal += (size_t)is_equal;
         }
     }
+    vt_map_free(payments);
     vt_import_journal_close(&other);
     if (shared > 0) {
-        (void)vt_cli_fail(im->cli, VT_EXIT_BAD_INPUT, "sent_before",
-                          "batch '%s' has sent %zu of these rows already, the "
-                          "first on line %" PRIu32 ", so nothing was sent now; "
-                          "use --batch '%s' to continue it, or --batch '%s' to "
-                          "pay them again",
-                          batch, shared, first_line, batch, im->batch);
+        (void)vt_cli_fail(
+            im->cli, VT_EXIT_BAD_INPUT, "sent_before",
+            "batch '%s' has sent %zu of these rows already%s, the first on "
+            "line %" PRIu32
+            ", so nothing was sent now; if this file is a copy, "
+            "continue with %s--batch '%s', and if these are new payments, use "
+            "--batch '%s'",
+            batch, shared,
+            equal == shared ? ""
+            : is_named_copy ? ", or others to the same recipients"
+                            : ", apart from their memos",
+            first_line, equal == shared ? "" : "the original and ", batch,
+            im->batch);
     }
 }
 
@@ -188,7 +207,9 @@ int vt_import_compare(struct vt_import *im)
 {
     int error = 0;
 
-    if (compare_own(im) == 0 && !vt_cli_given(im->cli, "batch")) {
+    vt_import_describe_source(im);
+    if (compare_own(im) == 0 && vt_import_compare_period(im) == 0 &&
+        !vt_cli_given(im->cli, "batch")) {
         error = vt_dir_each(im->folder, SUFFIX, compare_other, im);
     }
     return error == 0 || error == ENOENT

@@ -31,9 +31,8 @@ static int is_number(enum vt_type_kind kind)
 }
 
 /* Undoes a spreadsheet's spelling of numbers and truth values. */
-static vt_status put_cell(const struct vt_import *im,
-                          const struct vt_type *type, const char *cell,
-                          struct vt_buf *json, struct vt_err *err)
+static vt_status put_cell(const struct vt_type *type, const char *cell,
+                          char mark, struct vt_buf *json, struct vt_err *err)
 {
     const int is_optional = type->kind == VT_TYPE_OPTIONAL;
     const enum vt_type_kind kind = is_optional ? type->item->kind : type->kind;
@@ -51,8 +50,8 @@ static vt_status put_cell(const struct vt_import *im,
         cell = truth ? "true" : "false";
     } else if (is_number(kind) && strcmp(cell, "null") != 0 &&
                cell[strspn(cell, "-0123456789")] != '\0') {
-        if (vt_csv_number(cell + is_negative, im->decimal_mark,
-                          number + is_negative, err) != VT_OK) {
+        if (vt_csv_number(cell + is_negative, mark, number + is_negative,
+                          err) != VT_OK) {
             return VT_E_INVALID;
         }
         cell = number;
@@ -98,8 +97,10 @@ static void put_arguments(struct vt_import *im, const struct vt_import_row *row,
             method->members[i].type->kind != VT_TYPE_OPTIONAL) {
             (void)vt_err_set(&err, VT_E_INVALID,
                              "the file has no column arg%" PRIu32, i + 1);
-        } else if (put_cell(im, method->members[i].type, cell, &json, &err) ==
-                   VT_OK) {
+        } else if (put_cell(
+                       method->members[i].type, cell,
+                       vt_import_mark(im, row->record, im->sheet.column[field]),
+                       &json, &err) == VT_OK) {
             (void)vt_value_check(im->target->rules, method->members[i].type,
                                  vt_buf_view(&json), input, &err);
         }

@@ -10,6 +10,7 @@
 
 #include <inttypes.h>
 
+#define DIGITS "0123456789"
 /* Room for the envelope around a payload. */
 #define PAYLOAD_MAX (VT_TX_MAX - VT_TX_PK_MAX - VT_TX_SIG_MAX - 128u)
 
@@ -17,7 +18,7 @@ struct checker {
     struct vt_import *im;
     struct vt_map *equal;   /* the last row with each payload */
     struct vt_map *similar; /* the last payment of each amount to an address */
-    size_t section;         /* the first row below the last row of totals */
+    int has_short_rows;     /* so rows may leave out their empty last cells */
 };
 
 /* ---- the file as a whole ------------------------------------------------- */
@@ -33,6 +34,10 @@ static char guess_mark(const struct vt_import *im)
         const char *cell =
             vt_import_cell(im, &im->sheet.rows[i], VT_FIELD_AMOUNT);
 
+        if (vt_csv_detail(&im->sheet.rows[i], im->sheet.column[VT_FIELD_AMOUNT])
+                ->is_number) {
+            continue;
+        }
         if (strchr(cell, ',') != NULL || strstr(cell, "，") != NULL ||
             vt_csv_mark_of(cell) == ',') {
             return '\0';
@@ -44,38 +49,47 @@ static char guess_mark(const struct vt_import *im)
     return guess;
 }
 
-static void check_layout(struct vt_import *im)
+static int is_same_record(const struct vt_csv_record *a,
+                          const struct vt_csv_record *b)
 {
-    const struct vt_sheet *sheet = &im->sheet;
-    struct vt_address address;
+    uint32_t i = 0;
 
-    for (int i = 0; i < (int)sheet->header.count; i++) {
-        if (vt_sheet_field_at(sheet, i) == VT_FIELDS &&
-            sheet->header.cells[i][0] != '\0') {
-            vt_import_warning(im, &sheet->header, VT_FIELDS,
-                              "the column '%.60s' is ignored",
-                              sheet->header.cells[i]);
-        }
+    while (i < a->count && strcmp(a->cells[i], vt_csv_cell(b, (int)i)) == 0) {
+        i++;
     }
-    for (size_t i = 0; i < sheet->title_count; i++) {
-        const struct vt_csv_record *title = &sheet->titles[i];
-
-        if (vt_read_account(vt_import_cell(im, title, VT_FIELD_TO), &address,
-                            NULL) == VT_OK) {
-            vt_import_warning(im, title, VT_FIELDS,
-                              "this row is above the header and is not sent");
-        }
-    }
+    return i == a->count && i == b->count;
 }
 
-static const char *asset_name(const struct vt_import *im,
-                              const struct vt_csv_record *record)
+/* Finds the traces of a table that was pasted twice, or of a broken download.
+ */
+static void check_layout(struct checker *c)
 {
-    const char *cell = vt_import_cell(im, record, VT_FIELD_ASSET);
+    struct vt_import *im = c->im;
+    const struct vt_sheet *sheet = &im->sheet;
+    const struct vt_csv_record *last;
 
-    return cell[0] != '\0'                  ? cell
-           : vt_cli_given(im->cli, "asset") ? vt_cli_text(im->cli, "asset")
-                                            : im->sheet.unit;
+    if (sheet->count == 0) {
+        return;
+    }
+    last = &sheet->rows[sheet->count - 1];
+    for (size_t i = 0; i + 1 < sheet->count; i++) {
+        c->has_short_rows |= sheet->rows[i].width < sheet->header.count;
+    }
+    if (sheet->restart > 0 && sheet->restart < sheet->count &&
+        is_same_record(&sheet->rows[0], &sheet->rows[sheet->restart])) {
+        vt_import_problem(im, &sheet->rows[sheet->restart], VT_FIELDS,
+                          "the table begins again here, so it is either a copy "
+                          "or due twice; delete the copy, or to pay both, the "
+                          "repeated header");
+    }
+    if (sheet->lacks_line_end && sheet->count > 1 && !c->has_short_rows &&
+        last->width < sheet->header.count) {
+        vt_import_problem(
+            im, last, VT_FIELDS,
+            "the file may be cut off, because it ends inside this "
+            "row; if the row is complete, end it with a line break");
+    }
+    c->has_short_rows |= last->width < sheet->header.count;
 }
 
 static enum vt_sheet_field recipient_field(const struct vt_import *im,
@@ -90,117 +104,117 @@ static enum vt_sheet_field recipient_field(const struct vt_import *im,
                : VT_FIELD_TO;
 }
 
-/* ---- rows of totals ------------------------------------------------------ */
+/* ---- one row ------------------------------------------------------------- */
 
-/* Compares the record's amount with the sum of at least `least` rows from
- * number `first` on. Returns 1 if they are equal, 0 if they differ, or -1 if
- * there is nothing to compare. */
-static int is_sum(const struct vt_import *im,
-                  const struct vt_csv_record *record, size_t first,
-                  size_t least)
+/* Could "1,250" or "12,50" have been split into the amount and a memo? A
+ * number in the next cell is suspicious only with a further sign. */
+static int is_split(const struct checker *c, const struct vt_csv_record *record)
 {
-    struct vt_amount sum = {0, 0};
-    struct vt_amount stated;
+    const struct vt_sheet *sheet = &c->im->sheet;
+    const int amount = sheet->column[VT_FIELD_AMOUNT];
+    const enum vt_sheet_field field = vt_sheet_field_at(sheet, amount + 1);
+    const char *cell = vt_csv_cell(record, amount);
+    const char *next = vt_csv_cell(record, amount + 1);
+    const size_t digits = strspn(next, DIGITS);
+    const int is_group = digits == 3 && strlen(cell) <= 3;
 
-    if (im->row_count < first + least) {
-        return -1;
-    }
-    for (size_t i = first; i < im->row_count; i++) {
-        if (im->rows[i].asset != im->rows[first].asset ||
-            !vt_amount_add(sum, im->rows[i].amount, &sum)) {
-            return -1;
-        }
-    }
-    return vt_csv_amount(
-               vt_import_cell(im, record, VT_FIELD_AMOUNT), im->decimal_mark,
-               im->rows[first].asset->asset.decimals, &stated, NULL) != VT_OK
-               ? -1
-               : vt_amount_cmp(sum, stated) == 0;
+    return (field == VT_FIELD_MEMO || field == VT_FIELDS) &&
+           !sheet->is_column_named[amount + 1] && cell[0] != '\0' &&
+           cell[strspn(cell, DIGITS)] == '\0' && (is_group || digits <= 2) &&
+           (c->has_short_rows || strcmp(next, "000") == 0 ||
+            strcmp(next, "00") == 0 ||
+            (is_group && field == VT_FIELD_MEMO &&
+             (next[digits] == '.' || sheet->count == 1)));
 }
 
-/* Returns the column of a label such as "Total", or -1. *is_bare tells whether
- * the record has nothing but an amount and an asset. */
-static int find_label(const struct vt_import *im,
-                      const struct vt_csv_record *record, int *is_bare)
-{
-    const int *column = im->sheet.column;
-    int label = -1;
-
-    *is_bare = 1;
-    for (int i = 0; i < (int)record->count; i++) {
-        if (i != column[VT_FIELD_AMOUNT] && i != column[VT_FIELD_ASSET] &&
-            record->cells[i][0] != '\0') {
-            *is_bare = 0;
-        }
-        if ((label < 0 || label == column[VT_FIELD_MEMO]) &&
-            vt_sheet_is_totals_label(record->cells[i])) {
-            label = i;
-        }
-    }
-    return label;
-}
-
-/* Returns 1 if the record is a row of totals, or may be one. */
-static int skip_totals(struct checker *c, const struct vt_csv_record *record)
+/* An unquoted "12,50" in a comma-separated file shifts the cells after it. */
+static int check_width(const struct checker *c,
+                       const struct vt_csv_record *record)
 {
     struct vt_import *im = c->im;
-    const char *to = vt_import_cell(im, record, recipient_field(im, record));
-    const int has_recipient = to[0] != '\0' && !vt_sheet_is_totals_label(to);
-    int is_bare = 0;
-    const int label = find_label(im, record, &is_bare);
-    const int is_in_memo = label == im->sheet.column[VT_FIELD_MEMO];
-    const size_t least = label < 0 || has_recipient ? 2 : 1;
-    int matches;
+    const struct vt_sheet *sheet = &im->sheet;
+    const int amount = sheet->column[VT_FIELD_AMOUNT];
+    const char *cell = vt_csv_cell(record, amount);
+    const char *next = amount < 0 ? "" : vt_csv_cell(record, amount + 1);
+    const int may_be_split = sheet->separator == ',' && next[0] >= '0' &&
+                             next[0] <= '9' &&
+                             next[strspn(next, DIGITS ".")] == '\0';
 
-    if (vt_import_cell(im, record, VT_FIELD_METHOD)[0] != '\0' ||
-        (label < 0 && !is_bare)) {
-        return 0;
-    }
-    matches = is_sum(im, record, c->section, least);
-    if (matches != 1 && c->section > 0 && is_sum(im, record, 0, least) == 1) {
-        matches = 1;
-    }
-    if (matches != 1 && (label < 0 || (has_recipient && is_in_memo))) {
-        return 0;
-    }
-    c->section = im->row_count;
-    if (has_recipient) {
+    if (record->count > sheet->header.count ||
+        (may_be_split && record->width > sheet->header.width)) {
         vt_import_problem(im, record, VT_FIELDS,
-                          "this looks like a row of totals but has a "
-                          "recipient; remove the recipient, or to pay it, the "
-                          "word '%.20s'",
-                          record->cells[label]);
-    } else {
-        vt_import_warning(im, record, VT_FIELDS,
-                          "this row of totals is not sent%s",
-                          matches == 0 && im->problems.count == 0
-                              ? ", and it is not the sum of the rows above it"
-                              : "");
+                          "the row has more cells than the header; %sgive "
+                          "every column a name",
+                          sheet->separator == '\0'
+                              ? ""
+                              : "put quotes around a cell that contains the "
+                                "separator, or ");
+        return 0;
+    }
+    if (may_be_split && is_split(c, record)) {
+        vt_import_problem(
+            im, record, VT_FIELD_AMOUNT,
+            "the amount is either %.20s,%.20s without its quotes, "
+            "or %.20s; add the quotes, or name the next column "
+            "with --columns",
+            cell, next, cell);
+        return 0;
     }
     return 1;
 }
 
-/* ---- one row ------------------------------------------------------------- */
-
-/* An unquoted "12,50" in a comma-separated file shifts the cells after it. */
-static int check_width(struct vt_import *im, const struct vt_csv_record *record)
+/* Returns 0 for a workbook's row that is left out. */
+static int check_visibility(struct vt_import *im,
+                            const struct vt_csv_record *record)
 {
-    const struct vt_sheet *sheet = &im->sheet;
-    const int amount = sheet->column[VT_FIELD_AMOUNT];
-    const char *next = amount < 0 ? "" : vt_csv_cell(record, amount + 1);
-    const int may_be_split = sheet->separator == ',' && next[0] >= '0' &&
-                             next[0] <= '9' &&
-                             next[strspn(next, "0123456789.")] == '\0';
+    const char *choice = vt_cli_text(im->cli, "hidden_rows");
+    const char *state = record->is_hidden ? "hidden" : "struck out";
 
-    if (record->count <= sheet->header.count &&
-        !(may_be_split && record->width > sheet->header.width)) {
+    if ((!record->is_hidden && !record->is_struck_out) ||
+        strcmp(choice, "pay") == 0) {
         return 1;
     }
-    vt_import_problem(im, record, VT_FIELDS,
-                      "the row has more cells than the header; put quotes "
-                      "around a cell that contains the separator, or give "
-                      "every column a name");
+    if (strcmp(choice, "skip") == 0) {
+        vt_import_warning(im, record, VT_FIELDS,
+                          "this row is %s and is not sent", state);
+    } else {
+        vt_import_problem(im, record, VT_FIELDS,
+                          "this row is %s; it is paid with --hidden-rows pay, "
+                          "and left out with --hidden-rows skip",
+                          state);
+    }
     return 0;
+}
+
+/* A workbook's cell may hold something else than it shows. Returns 0 if a cell
+ * that would be sent has no usable value. */
+static int check_cells(struct vt_import *im, const struct vt_csv_record *record)
+{
+    int is_usable = 1;
+
+    for (int i = 0; record->details != NULL && i < (int)record->count; i++) {
+        const struct vt_csv_detail *detail = &record->details[i];
+        const enum vt_sheet_field field = vt_sheet_field_at(&im->sheet, i);
+
+        if (field == VT_FIELDS ||
+            (field == VT_FIELD_MEMO && !detail->is_unknown)) {
+            continue;
+        }
+        if (detail->doubt != NULL) {
+            vt_import_problem(im, record, field, "'%.60s' %s", record->cells[i],
+                              detail->doubt);
+            is_usable = 0;
+        } else if (detail->shown != NULL &&
+                   !vt_cli_flag(im->cli, "stored_values")) {
+            vt_import_problem(
+                im, record, field,
+                "the cell holds %s, but its format shows %s; "
+                "enter or ROUND the number that is meant, or send "
+                "what it holds with --stored-values",
+                record->cells[i], detail->shown);
+        }
+    }
+    return is_usable;
 }
 
 static int check_parties(struct vt_import *im, struct vt_import_row *row)
@@ -235,23 +249,6 @@ static int check_parties(struct vt_import *im, struct vt_import_row *row)
         return 0;
     }
     return 1;
-}
-
-static void check_amount(struct vt_import *im, struct vt_import_row *row)
-{
-    const struct vt_cli_asset *asset = &row->asset->asset;
-    const char *cell = vt_import_cell(im, row->record, VT_FIELD_AMOUNT);
-    struct vt_err err = VT_ERR_INIT;
-
-    if (cell[0] != '\0' &&
-        vt_csv_amount(cell, im->decimal_mark, asset->decimals, &row->amount,
-                      &err) != VT_OK) {
-        vt_import_problem(im, row->record, VT_FIELD_AMOUNT, "%s", err.text);
-    } else if (row->kind == VT_TX_TRANSFER && vt_amount_is_zero(row->amount)) {
-        vt_import_problem(im, row->record, VT_FIELD_AMOUNT,
-                          "a payment needs an amount above zero; enter it or "
-                          "delete the row");
-    }
 }
 
 static void check_payment(struct vt_import *im, const struct vt_import_row *row,
@@ -347,10 +344,7 @@ static int check_row(struct checker *c, const struct vt_csv_record *record)
     *row = (struct vt_import_row){
         .record = record, .kind = is_call ? VT_TX_INVOKE : VT_TX_TRANSFER};
     has_recipient = check_parties(im, row);
-    code = vt_import_asset(im, record, asset_name(im, record), &row->asset);
-    if (code == 0 && row->asset != NULL) {
-        check_amount(im, row);
-    }
+    code = vt_import_check_funds(im, row);
     if (code == 0 && !is_call) {
         check_payment(im, row, &payload);
     } else if (code == 0 && has_recipient) {
@@ -373,19 +367,31 @@ int vt_import_check(struct vt_import *im)
     int code = 0;
 
     im->rows = vt_alloc_array(im->sheet.count, sizeof *im->rows);
-    if (im->rows == NULL || c.equal == NULL || c.similar == NULL) {
+    im->totals = vt_alloc_array(im->sheet.count, sizeof *im->totals);
+    if (im->rows == NULL || im->totals == NULL || c.equal == NULL ||
+        c.similar == NULL) {
         code = vt_cli_no_memory(im->cli);
     }
     if (im->decimal_mark == '\0') {
         im->decimal_mark = guess_mark(im);
     }
-    check_layout(im);
+    check_layout(&c);
     for (size_t i = 0; i < im->sheet.count && code == 0; i++) {
         const struct vt_csv_record *record = &im->sheet.rows[i];
 
-        if (check_width(im, record) && !skip_totals(&c, record)) {
+        if (check_visibility(im, record) && check_width(&c, record) &&
+            !vt_import_take_total(
+                im, record, im->sheet.column[recipient_field(im, record)]) &&
+            check_cells(im, record)) {
             code = check_row(&c, record);
         }
+    }
+    /* A row with a problem would be missing from the sums. */
+    if (code == 0 && im->problems.count == 0) {
+        vt_import_check_totals(im);
+    }
+    if (code == 0) {
+        vt_import_check_columns(im);
     }
     if (code == 0 && im->row_count == 0 && im->problems.count == 0) {
         vt_import_problem(im, NULL, VT_FIELDS, "there is no row to send");

@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_import.c - tx import: payments and contract calls from a CSV file.
+ * cmd_import.c - tx import: payments and contract calls from a spreadsheet.
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/text.h"
 #include "base/typed.h"
+#include "base/utf8.h"
 #include "cli/commands.h"
 #include "cli/csv/encoding.h"
 #include "cli/csv/import.h"
+#include "cli/csv/number.h"
+#include "cli/csv/workbook.h"
 #include "cli/multisig/multisig.h"
 
 #include <errno.h>
@@ -70,13 +73,46 @@ static void warn_of_guess(struct vt_import *im, const char *text,
                       encoding, (int)strcspn(sample, ",;\t\n\""), sample);
 }
 
+static int refuse_sheet(struct vt_import *im, vt_status status,
+                        const struct vt_err *err)
+{
+    char cause[sizeof err->text];
+
+    vt_utf8_clean(vt_view_str(err->text), cause, sizeof cause);
+    return status == VT_E_NOMEM
+               ? vt_cli_no_memory(im->cli)
+               : vt_cli_bad_input(im->cli, "%s:%s", im->path, cause);
+}
+
+static int read_csv(struct vt_import *im, struct vt_view raw)
+{
+    struct vt_cli *cli = im->cli;
+    struct vt_buf text = VT_BUF_INIT(3 * (size_t)VT_SHEET_BYTES_MAX + 1);
+    struct vt_err err = VT_ERR_INIT;
+    const char *guess = NULL;
+    vt_status status;
+
+    if (vt_cli_given(cli, "sheet")) {
+        (void)vt_cli_usage(cli, "%s is no workbook, so leave out --sheet",
+                           im->path);
+    } else if (vt_csv_decode(im->path, raw, vt_cli_text(cli, "encoding"), &text,
+                             &guess, &err) != VT_OK) {
+        (void)vt_cli_fail_err(cli, &err);
+    } else if ((status = vt_sheet_read(vt_buf_view(&text), &im->columns,
+                                       &im->sheet, &err)) != VT_OK) {
+        (void)refuse_sheet(im, status, &err);
+    } else if (guess != NULL) {
+        warn_of_guess(im, vt_buf_text(&text), guess);
+    }
+    vt_buf_fini(&text);
+    return cli->exit_code;
+}
+
 static int read_file(struct vt_import *im)
 {
     struct vt_cli *cli = im->cli;
     struct vt_buf raw = VT_BUF_INIT(VT_SHEET_BYTES_MAX);
-    struct vt_buf text = VT_BUF_INIT(3 * (size_t)VT_SHEET_BYTES_MAX + 1);
     struct vt_err err = VT_ERR_INIT;
-    const char *guess = NULL;
     const int error = vt_file_read(im->path, &raw);
     vt_status status;
 
@@ -85,21 +121,40 @@ static int read_file(struct vt_import *im)
                                im->path, (unsigned)(VT_SHEET_BYTES_MAX >> 20));
     } else if (error != 0) {
         (void)vt_cli_bad_input(cli, "%s: %s", im->path, strerror(error));
-    } else if (vt_csv_decode(im->path, vt_buf_view(&raw),
-                             vt_cli_text(cli, "encoding"), &text, &guess,
-                             &err) != VT_OK) {
-        (void)vt_cli_fail_err(cli, &err);
-    } else if ((status = vt_sheet_read(vt_buf_view(&text), &im->sheet, &err)) !=
-               VT_OK) {
-        (void)(status == VT_E_NOMEM
-                   ? vt_cli_no_memory(cli)
-                   : vt_cli_bad_input(cli, "%s:%s", im->path, err.text));
-    } else if (guess != NULL) {
-        warn_of_guess(im, vt_buf_text(&text), guess);
+    } else if (!vt_workbook_is(vt_buf_view(&raw))) {
+        (void)read_csv(im, vt_buf_view(&raw));
+    } else if ((status = vt_workbook_read(
+                    vt_buf_view(&raw), vt_cli_text(cli, "sheet"), &im->columns,
+                    &im->sheet, &err)) != VT_OK) {
+        (void)refuse_sheet(im, status, &err);
     }
     vt_buf_fini(&raw);
-    vt_buf_fini(&text);
     return cli->exit_code;
+}
+
+/* The options that say how the file is meant. */
+static int read_options(struct vt_import *im)
+{
+    struct vt_cli *cli = im->cli;
+    const char *decimal = vt_cli_text(cli, "decimal");
+    const char *scale = vt_cli_text(cli, "scale");
+    struct vt_err err = VT_ERR_INIT;
+
+    if (strcmp(decimal, "auto") != 0) {
+        im->decimal_mark = strcmp(decimal, "point") == 0 ? '.' : ',';
+    }
+    if (vt_csv_number(scale, '\0', im->scale, NULL) != VT_OK ||
+        strpbrk(im->scale, "123456789") == NULL) {
+        return vt_cli_usage(
+            cli,
+            "--scale: '%.40s' is not a plain number above zero; "
+            "write 0.01 or 1000, for example, and 1.2500 for 1.250",
+            scale);
+    }
+    return vt_sheet_columns_parse(vt_cli_text(cli, "columns"), &im->columns,
+                                  &err) == VT_OK
+               ? 0
+               : vt_cli_usage(cli, "--columns: %s", err.text);
 }
 
 static int open_key(struct vt_import *im)
@@ -123,14 +178,10 @@ static int open_key(struct vt_import *im)
 static int prepare(struct vt_import *im)
 {
     struct vt_cli *cli = im->cli;
-    const char *decimal = vt_cli_text(cli, "decimal");
     size_t row_problems;
 
-    if (strcmp(decimal, "auto") != 0) {
-        im->decimal_mark = strcmp(decimal, "point") == 0 ? '.' : ',';
-    }
-    if (read_chain(im) != 0 || read_file(im) != 0 || open_key(im) != 0 ||
-        vt_import_check(im) != 0) {
+    if (read_options(im) != 0 || read_chain(im) != 0 || read_file(im) != 0 ||
+        open_key(im) != 0 || vt_import_check(im) != 0) {
         return cli->exit_code;
     }
     row_problems = im->problems.count;
@@ -276,6 +327,7 @@ static void release(struct vt_import *im)
     vt_sheet_fini(&im->sheet);
     vt_arena_fini(&im->arena);
     vt_free(im->pending);
+    vt_free(im->totals);
     vt_free(im->rows);
     vt_free(im);
 }
@@ -310,15 +362,19 @@ static int vt_cmd_tx_import(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_tx_import_commands[] = {
     {.path = "tx import",
-     .summary = "send the payments and contract calls of a CSV file",
+     .summary = "send the payments and contract calls of a spreadsheet",
      .details = "The header names the columns: to, amount, asset and memo, and "
                 "for calls contract, method, arg1, arg2 and so on. The whole "
-                "file is checked before anything is sent. After an "
+                "file is checked before anything is sent, and it is refused "
+                "if it has two readings. After an "
                 "interruption, the same command continues and pays no row "
                 "twice.",
-     .args = {FILE_ARG("FILE", "CSV as a spreadsheet saves it")},
+     .args = {FILE_ARG("FILE", "CSV or an .xlsx workbook")},
      .options =
-         {CHAIN, KEY, KEYS, PASSWORD_FILE,
+         {CHAIN,
+          KEY,
+          KEYS,
+          PASSWORD_FILE,
           FLAG("dry_run", "check the file and show its totals without sending"),
           FLAG("yes", "send without asking for confirmation"),
           PATH("result", "FILE", VT_COMPLETE_FILE,
@@ -328,6 +384,22 @@ const struct vt_cli_command vt_cli_tx_import_commands[] = {
                  "extension by default"),
           FLAG("accept_changes",
                "continue although rows that were sent are changed or gone"),
+          FLAG("same_batch", "continue the batch although the file looks like "
+                             "that of a new period"),
+          STRING(
+              "columns", "LIST",
+              "what the columns are, such as 'amount=Net pay,ignore=Status'"),
+          TEXT("scale", "1", "FACTOR", VT_COMPLETE_NONE,
+               "multiplies each amount, whatever unit the file names: 0.01 for "
+               "cents"),
+          FLAG("ignore_totals",
+               "pay the rows although a control total disagrees"),
+          STRING("sheet", "NAME", "sheet of a workbook that has several"),
+          OPTION("hidden_rows", VT_T_ENUM, 0, "stop", "stop|pay|skip", "CHOICE",
+                 VT_COMPLETE_NONE,
+                 "what to do with a workbook's hidden or struck-out rows"),
+          FLAG("stored_values",
+               "send a workbook's numbers although their format shows others"),
           STRING("asset", "ASSET",
                  "asset of the rows that name none; the token by default"),
           OPTION("decimal", VT_T_ENUM, 0, "auto", "auto|point|comma", "MARK",

@@ -110,10 +110,11 @@ vt_status vt_csv_decode(const char *name, struct vt_view raw,
     vt_status status;
 
     *guess = NULL;
-    if (raw.len >= 4 && (memcmp(raw.ptr, "PK\3\4", 4) == 0 ||
-                         memcmp(raw.ptr, "\xd0\xcf\x11\xe0", 4) == 0)) {
+    if (raw.len >= 4 && memcmp(raw.ptr, "\xd0\xcf\x11\xe0", 4) == 0) {
         return vt_err_set(err, VT_E_INVALID,
-                          "%s: is a workbook; save the sheet as CSV", name);
+                          "%s: is a workbook in the old .xls format or with a "
+                          "password; save it as .xlsx without one, or as CSV",
+                          name);
     }
     if (encoding[0] != '\0') {
         return convert(name, raw, encoding, out, err);

@@ -15,6 +15,7 @@
 #ifndef VT_CLI_CSV_IMPORT_H
 #define VT_CLI_CSV_IMPORT_H
 
+#include "base/typed.h"
 #include "cli/csv/journal.h"
 #include "cli/csv/sheet.h"
 #include "modules/contracts/cli/remote.h"
@@ -28,6 +29,7 @@ struct vt_import_asset {
     struct vt_amount balance;
     struct vt_amount total, due; /* of the file; of its unpaid rows */
     size_t rows;
+    int is_unit_checked, is_unit_refused; /* so that it is said once */
 };
 
 struct vt_import_row {
@@ -40,6 +42,21 @@ struct vt_import_row {
     struct vt_import_asset *asset;
     struct vt_amount amount;
     uint64_t gas; /* of a call; 0 until it is estimated */
+};
+
+/* A control total or count. */
+struct vt_import_total {
+    const struct vt_csv_record *record;
+    size_t position; /* the number of rows above it */
+    enum vt_total_kind {
+        VT_TOTAL_NONE,
+        VT_TOTAL_SUB,
+        VT_TOTAL_PLAIN,
+        VT_TOTAL_GRAND,
+        VT_TOTAL_COUNT
+    } kind;
+    const struct vt_import_asset *asset; /* NULL for all */
+    char figure[64], mark;
 };
 
 struct vt_import_findings {
@@ -75,8 +92,15 @@ struct vt_import {
     struct vt_import_asset *gas;
 
     /* The file. */
+    struct vt_sheet_columns columns;
     struct vt_sheet sheet;
+    struct vt_import_source source;
+    uint64_t saved_ms;
     char decimal_mark; /* 0 if it is unknown */
+    char scale[VT_TYPED_SIZE];
+    const struct vt_import_asset *asset_above; /* the last that a cell named */
+    struct vt_import_total *totals;
+    size_t total_count;
     struct vt_import_row *rows;
     size_t row_count;
     struct vt_import_findings problems, warnings;
@@ -132,6 +156,28 @@ int vt_import_interface(struct vt_import *im, const struct vt_import_row *row,
 
 /* check.c: turns the sheet into rows. */
 int vt_import_check(struct vt_import *im);
+/* units.c: sets the row's asset, which is NULL after a problem, and amount. */
+int vt_import_check_funds(struct vt_import *im, struct vt_import_row *row);
+/* The decimal mark of a cell, or 0; and its amount after --scale. */
+char vt_import_mark(const struct vt_import *im,
+                    const struct vt_csv_record *record, int column);
+vt_status vt_import_amount(const struct vt_import *im,
+                           const struct vt_csv_record *record, int column,
+                           uint32_t decimals, struct vt_amount *out,
+                           struct vt_err *err);
+/* Does free text, as a phrase of words.h, name a scale or another asset than
+ * the row's? And does a phrase that stands for a unit name a scale? */
+int vt_import_is_other_unit(const struct vt_import *im,
+                            const struct vt_import_row *row,
+                            const char *phrase);
+int vt_import_is_scale(const char *phrase);
+/* totals.c: returns 1 if the record is a row of totals, or may be one.
+ * `recipient` is the column of its address. */
+int vt_import_take_total(struct vt_import *im,
+                         const struct vt_csv_record *record, int recipient);
+void vt_import_check_totals(struct vt_import *im);
+/* columns.c: checks the titles, and the columns that are not sent. */
+void vt_import_check_columns(struct vt_import *im);
 /* call.c: appends the payload of a row with a method. */
 int vt_import_check_call(struct vt_import *im, struct vt_import_row *row,
                          struct vt_buf *payload);
@@ -142,6 +188,24 @@ int vt_import_estimate(struct vt_import *im, struct vt_import_row *row);
 int vt_import_open_batch(struct vt_import *im);
 /* Refuses a file that disagrees with what was sent before. */
 int vt_import_compare(struct vt_import *im);
+
+/* period.c: what the journal keeps about the file, and about a row. */
+#define VT_IMPORT_NOTES_SIZE (16 * VT_CSV_COLUMNS_MAX + 1)
+void vt_import_describe_source(struct vt_import *im);
+void vt_import_row_notes(const struct vt_import *im,
+                         const struct vt_import_row *row,
+                         char out[VT_IMPORT_NOTES_SIZE]);
+/* Refuses a file that may repeat the batch's rows for a new period. */
+int vt_import_compare_period(struct vt_import *im);
+
+/* copies.c: returns a set that the caller frees, or NULL without memory. */
+struct vt_map *vt_import_index_payments(
+    const struct vt_import_journal *journal);
+/* Could the row be one of those payments? In a file that is named like a copy,
+ * the recipient is enough. */
+int vt_import_resembles(const struct vt_map *payments,
+                        const struct vt_import_row *row, int is_named_copy);
+int vt_import_is_named_copy(const char *batch, const char *other);
 
 /* settle.c: reads the account, and records the outcome of each pending attempt
  * that has one by now. */

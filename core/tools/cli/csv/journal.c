@@ -32,6 +32,24 @@ void vt_import_row_id(uint16_t kind, struct vt_view payload, uint32_t copy,
     vt_hash_tagged("VTC/import-row/1", parts, 2, out);
 }
 
+static const char *keep_text(struct vt_import_journal *j,
+                             const struct vt_json *record, const char *key)
+{
+    const char *text = vt_json_text_or(record, key, "");
+
+    return vt_arena_dup(&j->arena, text, strlen(text) + 1);
+}
+
+static void apply_source(struct vt_import_source *source,
+                         const struct vt_json *record)
+{
+    source->rows = vt_json_u64_or(record, "source.rows", 0);
+    (void)snprintf(source->path, sizeof source->path, "%s",
+                   vt_json_text_or(record, "source.path", ""));
+    (void)snprintf(source->notes, sizeof source->notes, "%s",
+                   vt_json_text_or(record, "source.notes", ""));
+}
+
 static vt_status apply_attempt(struct vt_import_journal *j,
                                const struct vt_json *record,
                                struct vt_attempt **out)
@@ -42,7 +60,7 @@ static vt_status apply_attempt(struct vt_import_journal *j,
     struct vt_hash id;
     vt_status status;
 
-    if (a == NULL) {
+    if (a == NULL || (a->notes = keep_text(j, record, "notes")) == NULL) {
         return VT_E_NOMEM;
     }
     if (vt_hex_decode(hex, strlen(hex), (uint8_t *)(a + 1), len) != 0 ||
@@ -56,19 +74,14 @@ static vt_status apply_attempt(struct vt_import_journal *j,
     a->signed_height = vt_json_u64_or(record, "signed_height", 0);
     a->time_ms = vt_json_u64_or(record, "time_ms", 0);
     a->fee = a->text = "";
+    if (vt_json_at(record, "source") != NULL) {
+        apply_source(&j->source, record);
+    }
     vt_import_row_id(a->tx.kind, a->tx.payload, a->copy, &a->row);
     a->earlier = vt_map_get(j->by_row, a->row.b);
     *out = a;
     status = vt_map_put(j->by_id, id.b, a, NULL);
     return status != VT_OK ? status : vt_map_put(j->by_row, a->row.b, a, NULL);
-}
-
-static const char *keep_text(struct vt_import_journal *j,
-                             const struct vt_json *record, const char *key)
-{
-    const char *text = vt_json_text_or(record, key, "");
-
-    return vt_arena_dup(&j->arena, text, strlen(text) + 1);
 }
 
 static vt_status apply_outcome(struct vt_import_journal *j,
@@ -235,6 +248,7 @@ static vt_status append(struct vt_import_journal *j, struct vt_json_maker *m,
 
 vt_status vt_import_journal_add(struct vt_import_journal *j,
                                 const struct vt_attempt *given,
+                                const struct vt_import_source *source,
                                 struct vt_view raw, struct vt_attempt **out,
                                 struct vt_err *err)
 {
@@ -255,6 +269,18 @@ vt_status vt_import_journal_add(struct vt_import_journal *j,
     vt_json_put_u64(&m, "copy", given->copy);
     vt_json_put_u64(&m, "signed_height", given->signed_height);
     vt_json_put_u64(&m, "time_ms", given->time_ms);
+    if (given->notes[0] != '\0') {
+        vt_json_put_text(&m, "notes", given->notes);
+    }
+    if (source->rows != j->source.rows ||
+        strcmp(source->path, j->source.path) != 0 ||
+        strcmp(source->notes, j->source.notes) != 0) {
+        vt_json_open_object(&m, "source");
+        vt_json_put_u64(&m, "rows", source->rows);
+        vt_json_put_text(&m, "path", source->path);
+        vt_json_put_text(&m, "notes", source->notes);
+        vt_json_close(&m);
+    }
     vt_json_put_hex(&m, "raw", raw);
     return append(j, &m, out, err);
 }

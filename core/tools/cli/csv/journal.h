@@ -25,6 +25,13 @@ enum vt_attempt_state {
     VT_ATTEMPT_VOID    /* it can never be in a block */
 };
 
+/* The file from which a batch was last sent; period.c explains the notes. */
+struct vt_import_source {
+    uint64_t rows; /* 0 if nothing is known about it */
+    char path[PATH_MAX];
+    char notes[512];
+};
+
 /* One signed transaction for a row. */
 struct vt_attempt {
     struct vt_tx tx;
@@ -32,6 +39,7 @@ struct vt_attempt {
     uint32_t line, copy;
     uint64_t signed_height; /* its nonce was still unused after this block */
     uint64_t time_ms;
+    const char *notes;          /* on the other cells of its row */
     struct vt_attempt *earlier; /* for the same row */
     enum vt_attempt_state state;
     uint64_t height;
@@ -46,6 +54,7 @@ struct vt_import_journal {
     int fd;                /* -1 if nothing is stored */
     struct vt_map *by_id;  /* in the order of signing */
     struct vt_map *by_row; /* the newest attempt */
+    struct vt_import_source source;
     struct vt_buf unsaved;
     size_t size; /* of the complete lines in the file */
     struct vt_arena arena;
@@ -65,10 +74,11 @@ vt_status vt_import_journal_attach(struct vt_import_journal *j,
                                    struct vt_err *err);
 void vt_import_journal_close(struct vt_import_journal *j);
 
-/* Records the signed bytes `raw`, with the line, copy, signed_height and
- * time_ms of `given`. */
+/* Records the signed bytes `raw`, with the line, copy, signed_height,
+ * time_ms and notes of `given`, and their source if that is a new one. */
 vt_status vt_import_journal_add(struct vt_import_journal *j,
                                 const struct vt_attempt *given,
+                                const struct vt_import_source *source,
                                 struct vt_view raw, struct vt_attempt **out,
                                 struct vt_err *err);
 /* Records the state, height, fee and text of `outcome` for an attempt. */

@@ -96,19 +96,74 @@ vt_status vt_csv_number(const char *cell, char mark, char out[VT_TYPED_SIZE],
     return VT_OK;
 }
 
-vt_status vt_csv_amount(const char *cell, char mark, uint32_t decimals,
-                        struct vt_amount *out, struct vt_err *err)
+/* Writes the digits' values, the lowest first, and returns their number. */
+static size_t split(const char *number, uint8_t digits[VT_TYPED_SIZE],
+                    size_t *places)
+{
+    size_t count = 0;
+
+    for (size_t i = strlen(number); i-- > 0;) {
+        if (number[i] == '.') {
+            *places += count;
+        } else {
+            digits[count++] = (uint8_t)(number[i] - '0');
+        }
+    }
+    return count;
+}
+
+int vt_csv_multiply(const char *a, const char *b, char out[VT_TYPED_SIZE])
+{
+    uint8_t left[VT_TYPED_SIZE];
+    uint8_t right[VT_TYPED_SIZE];
+    unsigned product[2 * VT_TYPED_SIZE + 1] = {0};
+    size_t places = 0;
+    const size_t left_count = split(a, left, &places);
+    const size_t right_count = split(b, right, &places);
+    size_t high = left_count + right_count;
+    size_t low = 0;
+
+    for (size_t i = 0; i < left_count; i++) {
+        for (size_t k = 0; k < right_count; k++) {
+            product[i + k] += (unsigned)left[i] * right[k];
+        }
+    }
+    for (size_t i = 0; i < high; i++) {
+        product[i + 1] += product[i] / 10;
+        product[i] %= 10;
+    }
+    while (high > places && product[high] == 0) {
+        high--;
+    }
+    while (low < places && product[low] == 0) {
+        low++;
+    }
+    if (high - low + 3 > VT_TYPED_SIZE) {
+        return 0;
+    }
+    for (size_t i = high + 1; i-- > low;) {
+        *out++ = (char)('0' + product[i]);
+        if (i == places && i > low) {
+            *out++ = '.';
+        }
+    }
+    *out = '\0';
+    return 1;
+}
+
+vt_status vt_csv_amount(const char *cell, char mark, const char *scale,
+                        uint32_t decimals, struct vt_amount *out,
+                        struct vt_err *err)
 {
     char number[VT_TYPED_SIZE];
+    char scaled[VT_TYPED_SIZE];
     const vt_status status = vt_csv_number(cell, mark, number, err);
-    size_t len;
 
     if (status != VT_OK) {
         return status;
     }
-    len = strlen(number);
-    while (strchr(number, '.') != NULL && strchr("0.", number[len - 1])) {
-        number[--len] = '\0';
-    }
-    return vt_amount_parse(number, decimals, out, err);
+    return vt_csv_multiply(number, scale, scaled)
+               ? vt_amount_parse(scaled, decimals, out, err)
+               : vt_err_set(err, VT_E_INVALID, "'%.40s' has too many digits",
+                            cell);
 }

@@ -13,9 +13,13 @@
  * the cause and the cure; an ambiguous number is named with both readings. */
 vt_status vt_csv_number(const char *cell, char mark, char out[VT_TYPED_SIZE],
                         struct vt_err *err);
-/* The same in the smallest units of an asset. */
-vt_status vt_csv_amount(const char *cell, char mark, uint32_t decimals,
-                        struct vt_amount *out, struct vt_err *err);
+/* The same, multiplied by `scale`, in the smallest units of an asset. */
+vt_status vt_csv_amount(const char *cell, char mark, const char *scale,
+                        uint32_t decimals, struct vt_amount *out,
+                        struct vt_err *err);
+/* Writes the exact product of two results of vt_csv_number, without needless
+ * zeros. Returns 0 if it does not fit. */
+int vt_csv_multiply(const char *a, const char *b, char out[VT_TYPED_SIZE]);
 /* Returns the only decimal mark with which the cell is a number, or 0. */
 char vt_csv_mark_of(const char *cell);
 

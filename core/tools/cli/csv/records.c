@@ -38,6 +38,17 @@ const char *vt_csv_cell(const struct vt_csv_record *record, int column)
                : "";
 }
 
+const struct vt_csv_detail *vt_csv_detail(const struct vt_csv_record *record,
+                                          int column)
+{
+    static const struct vt_csv_detail none;
+
+    return record->details != NULL && column >= 0 &&
+                   (uint32_t)column < record->count
+               ? &record->details[column]
+               : &none;
+}
+
 static void on_cell(void *bytes, size_t len, void *ctx)
 {
     struct reader *r = ctx;

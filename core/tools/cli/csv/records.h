@@ -14,15 +14,29 @@
 #define VT_CSV_COLUMNS_MAX 256u /* without the empty ones at the end */
 #define VT_CSV_CELL_MAX 65536u  /* bytes */
 
+/* What a workbook knows about a cell besides its text. */
+struct vt_csv_detail {
+    const char *doubt;  /* NULL, or why the text cannot be taken as a number */
+    const char *shown;  /* NULL, or what its format shows instead */
+    const char *unit;   /* NULL, or the text that its format adds */
+    uint8_t is_number;  /* so it has a decimal point in every locale */
+    uint8_t is_unknown; /* the text is only a placeholder for the value */
+};
+
 struct vt_csv_record {
     uint32_t line;  /* where it begins, from 1 */
     uint32_t count; /* of cells, up to the last one that is not empty */
     uint32_t width; /* of cells as written */
     const char **cells;
+    const struct vt_csv_detail *details; /* NULL in CSV */
+    int is_hidden, is_struck_out;
 };
 
 /* Returns "" for a column that the record does not have, or a negative one. */
 const char *vt_csv_cell(const struct vt_csv_record *record, int column);
+/* Returns empty details for such a column, and in CSV. */
+const struct vt_csv_detail *vt_csv_detail(const struct vt_csv_record *record,
+                                          int column);
 
 struct vt_csv_source {
     struct vt_view text; /* with "\n" line ends and no NUL */

@@ -77,6 +77,10 @@ void vt_import_print_plan(const struct vt_import *im)
 
     (void)fprintf(to, "batch '%s' from %s on chain %s\n", im->batch, im->sender,
                   vt_cli_chain(im->cli));
+    if (strcmp(im->scale, "1") != 0) {
+        (void)fprintf(to, "the file's amounts are multiplied by %s\n",
+                      im->scale);
+    }
     vt_json_begin(&m);
     put_totals(im, &m, "totals");
     if (vt_json_end(&m, &made) == VT_OK) {

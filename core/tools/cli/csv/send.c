@@ -64,7 +64,9 @@ static int sign(const struct vt_import *im, const struct vt_import_row *row,
 static int attempt(struct vt_import *im, const struct vt_import_row *row,
                    uint64_t nonce)
 {
-    const struct vt_attempt given = {.line = row->record->line,
+    char notes[VT_IMPORT_NOTES_SIZE];
+    const struct vt_attempt given = {.notes = notes,
+                                     .line = row->record->line,
                                      .copy = row->copy,
                                      .signed_height = im->account.height,
                                      .time_ms = (uint64_t)time(NULL) * 1000};
@@ -73,9 +75,11 @@ static int attempt(struct vt_import *im, const struct vt_import_row *row,
     struct vt_attempt *a = NULL;
     int code = sign(im, row, nonce, &raw);
 
+    vt_import_row_notes(im, row, notes);
     if (code == 0) {
         code = vt_cli_check(im->cli,
                             vt_import_journal_add(&im->journal, &given,
+                                                  &im->source,
                                                   vt_buf_view(&raw), &a, &err),
                             &err);
     }

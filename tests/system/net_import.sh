@@ -1,0 +1,220 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# net_import.sh - tx import pays what a file means, or stops with both readings.
+# shellcheck source=tests/contracts/lib.sh
+. "$VT_TEST_SRC_DIR/tests/contracts/lib.sh"
+# shellcheck source=tests/system/net_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+
+nodes=1
+make_net
+sed -i 's/^block_interval .*/block_interval = 50ms/' "$net/chains/trade.ini"
+rm -rf "$net/node1/data"
+VTCHAIN_NODE=$(api_of 1)
+export VTCHAIN_NODE
+start_node 1
+ready 1
+mkdir -p "$XDG_DATA_HOME/vtchain"
+cp -Rp "$net/keys" "$XDG_DATA_HOME/vtchain"
+for name in ann ben cat; do
+    vtchain key new $name --no-password --quiet >/dev/null 2>&1
+done
+ann=$(vtchain key address ann)
+ben=$(vtchain key address ben)
+cat=$(vtchain key address cat)
+
+# used by expect
+# shellcheck disable=SC2317
+import()
+{
+    vtchain tx import "$@" --chain trade --key alice --yes
+}
+
+held()
+{
+    vtchain account show "$1" --chain trade --json |
+        jq -r '[.balances[] | select(.symbol == "TRD") | .amount][0] // 0'
+}
+
+# table ROWS: writes f.csv. A bar ends a row, and @a, @b and @c are addresses.
+table()
+{
+    echo "$1" | tr '|' '\n' | sed "s/@a/$ann/g; s/@b/$ben/g; s/@c/$cat/g" >f.csv
+}
+
+# stops ROWS MESSAGE [OPTION...]
+stops()
+{
+    table "$1"
+    message=$2
+    shift 2
+    refused 4 "$message" import f.csv "$@"
+}
+
+# totals FILE TOTALS [OPTION...]
+totals()
+{
+    file=$1
+    sums=$2
+    shift 2
+    expect 0 import "$file" --dry-run --json "$@"
+    same "$(json '[.totals[] | select(.rows > 0) | .total + " " + .symbol] | join(" ")')" \
+        "$sums" "the totals of $file with '$*'"
+}
+
+# means ROWS TOTALS [OPTION...]
+means()
+{
+    table "$1"
+    shift
+    totals f.csv "$@"
+}
+
+echo "== units and scales"
+stops 'to,Amount (cents),asset|@a,1250,TRD' \
+    "1250 on line 2 is 12.5 TRD with --scale 0.01, and 1250 TRD with --scale 1"
+totals f.csv "12.5 TRD" --scale 0.01
+stops '收款地址,金额（万元）|@a,0.03' "is 300 TRD with --scale 10000"
+totals f.csv "300 TRD" --scale 10000
+stops 'to,Amount (TRD) in thousands|@a,2' "2000 TRD"
+stops 'to,Amount (USD),Token|@a,10,TRD' "another unit than TRD"
+totals f.csv "2.5 TRD" --scale 0.25
+stops 'to,Amount (TGAS)|@a,1' "another unit than TRD" --asset TRD
+stops 'to,Amount (bushels)|@a,1' "not an asset" --scale 1
+stops 'to,salary_cents|@a,100' "1 TRD with" --columns amount=salary_cents
+stops '单位：万元|to,amount|@a,1' "10000 TRD"
+stops "Payroll ('000)|to,amount|@a,1" "1000 TRD"
+stops 'Currency:,TGAS|to,amount|@a,1' "another unit than TRD"
+totals f.csv "1 TGAS" --asset TGAS
+stops 'to,amount,unit|@a,1,TRD|@b,1,k' "is the unit of the amount"
+stops 'to,amount,asset,currency|@a,1,TRD,EUR' "is the unit of the amount"
+stops 'to,amount,asset|@a,1,TGAS|@b,2,' "TGAS as above, or the token TRD"
+means 'to,Amount (in TGAS)|@a,1' "1 TGAS"
+means 'to,Amount (net)|@a,1' "1 TRD"
+means '单位：北京分公司|to,Amount (trd),asset,Business unit|@a,1,TRD,Sales' "1 TRD"
+
+echo "== control totals"
+stops 'to,amount|@a,150|@b,20|Total,35' "a total of 35, but its rows add up to 170"
+totals f.csv "170 TRD" --ignore-totals
+stops 'December (total: 35)|to,amount|@a,150' "a total of 35"
+stops 'Control total,35|to,amount|@a,150' "a total of 35"
+stops 'Number of payments: 3|to,amount|@a,1|@b,2' "a count of 3, but its rows number 2"
+stops 'to,amount|Total,35|@a,150' "a total of 35"
+stops 'to,amount|@a,150|Total: 35 TRD,' "a total of 35"
+stops 'to,amount|@a,1|Subtotal,1|@b,2|Total,2' "add up to 3"
+stops 'to,amount,asset|@a,1,TRD|@b,2,TGAS|Total,3,TRD' "add up to 1"
+stops 'to,amount|@a,1|Total,1|@b,2' "below the last total"
+stops 'name,to,amount|a,@a,1|b,@b,2|Total wages,@b,3' "looks like a row of totals"
+means '总金额：3，总笔数：2|to,amount|@a,1|Subtotal,1|@b,2|Subtotal,2|Total,3|Count,2' "3 TRD"
+means 'to,amount|Total,3|@a,1|@b,2' "3 TRD"
+means 'to,amount,asset|@a,1,TRD|@b,2,TGAS|Total,1,TRD|Total,2,TGAS' "2 TGAS 1 TRD"
+means 'to,Amount (cents)|@a,150|@b,50|Total,200' "2 TRD" --scale 0.01
+
+echo "== other columns"
+stops 'to,amount,Status|@a,1,approved|@b,2,pending' "decides whether the row is paid"
+totals f.csv "3 TRD" --columns ignore=status
+stops 'to,amount,Pay?|@a,1,yes|@b,2,' "decides whether"
+stops 'to,amount,Comment|@a,1,|@b,2,cancelled by Eve' "decides whether"
+stops 'to,amount,memo|@a,1,DO NOT PAY' "means that the row is not paid"
+stops 'name,to,amount|# Ann,@a,1' "decides whether"
+stops 'to,amount,Net pay|@a,10,8' "is the amount, or changes it"
+totals f.csv "8 TRD" --columns 'amount=net pay'
+stops 'to,amount,New address|@a,1,@b' "is the recipient or the sender"
+stops 'to,amount,network|@a,1,main' "is another chain"
+stops 'to,amount,Pay date|@a,1,2999-01-01' "is a later day"
+stops '@b,5|to,amount|@a,1' "above the header"
+stops 'to,amount,memo|@a,1,250|@b,2' "either 1,250 without its quotes, or 1"
+stops 'to,amount|@a,1|to,amount|@a,1' "the table begins again"
+printf 'to,amount,asset\n%s,10,TRD\n%s,1' "$ann" "$ben" >f.csv
+refused 4 "may be cut off" import f.csv
+stops 'Who,Wage|@a,1' "--columns"
+totals f.csv "1 TRD" --columns 'to=Who, amount=Wage'
+refused 4 "every name of --columns" import f.csv --columns 'to=Who,amount=Wages'
+refused 2 "FIELD=HEADER" import f.csv --columns 'sum=Wage'
+means 'Tax no.,name,to,amount,memo,paid,status|17,Ann,@a,1,101,no,ok|18,Ben,@b,2,102,,ok' "3 TRD"
+
+echo "== workbooks"
+python3 - "$ann" "$ben" <<'EOF'
+import sys
+import zipfile
+
+
+def text(*cells):
+    return "".join(f'<c t="inlineStr"><is><t>{c}</t></is></c>' for c in cells)
+
+
+def link(kind, target):
+    return (f'<Relationships><Relationship Id="a" Type="r/{kind}" Target="{target}"/>'
+            '<Relationship Type="r/styles" Target="styles.xml"/></Relationships>')
+
+
+for name, row, cell in [
+    ("plain", "", "<c><f>0.1+0.2</f><v>0.30000000000000004</v></c>"),
+    ("hidden", 'hidden="1"', "<c><v>2</v></c>"),
+    ("formula", "", "<c><f>1+1</f></c>"),
+    ("percent", "", '<c s="1"><v>0.5</v></c>'),
+    ("dollars", "", '<c s="2"><v>2</v></c>'),
+]:
+    with zipfile.ZipFile(name + ".xlsx", "w", zipfile.ZIP_DEFLATED) as book:
+        book.writestr("_rels/.rels", link("officeDocument", "book.xml"))
+        book.writestr("_rels/book.xml.rels", link("worksheet", "sheet.xml"))
+        book.writestr("book.xml", '<b><sheets><sheet name="Pay" id="a"/></sheets></b>')
+        book.writestr("styles.xml", '<s><cellXfs><xf/><xf numFmtId="9"/>'
+                      '<xf numFmtId="7"/></cellXfs></s>')
+        book.writestr("sheet.xml", f"""<w><sheetData><row>{text("to", "amount")}</row>
+            <row>{text(sys.argv[1])}<c><v>1.2549999999999999</v></c></row>
+            <row {row}>{text(sys.argv[2])}{cell}</row></sheetData></w>""")
+EOF
+totals plain.xlsx "1.555 TRD" --decimal comma
+refused 4 "hidden.xlsx:3: error: this row is hidden" import hidden.xlsx
+totals hidden.xlsx "1.255 TRD" --hidden-rows skip
+totals hidden.xlsx "3.255 TRD" --hidden-rows pay
+refused 4 "was not calculated" import formula.xlsx
+refused 4 "holds 0.5, but its format shows 50%" import percent.xlsx
+totals percent.xlsx "1.755 TRD" --stored-values
+refused 4 "another unit than TRD" import dollars.xlsx
+head -c 300 plain.xlsx >cut.xlsx
+refused 4 "the workbook is damaged" import cut.xlsx
+same "$(held "$ann") $(held "$ben")" "0 0" "balances after all refusals"
+
+echo "== next month's file of the same name"
+mkdir december january
+# payroll FOLDER ROWS
+payroll()
+{
+    table "$2"
+    mv f.csv "$1/payroll.csv"
+}
+rows='period,to,amount,memo|12,@a,1,Wage 2026-12|12,@b,2,Müller 007'
+payroll december "May|$rows"
+expect 0 import december/payroll.csv
+expect 0 import december/payroll.csv
+has "$err" "sent 2 of these rows"
+cp december/payroll.csv january
+refused 4 "that was from $(pwd -P)/december/payroll.csv" import january/payroll.csv
+touch -d '+30 days' december/payroll.csv
+refused 4 "saved again since" import december/payroll.csv
+payroll december "June|$rows"
+refused 4 "the title is now 'June'" import december/payroll.csv
+payroll december "${rows%|*}"
+refused 4 "had more rows then" import december/payroll.csv
+payroll december "$(echo "$rows" | sed 's/|12/|1/g')|1,@c,4,"
+refused 4 "line 2 now has '1' in the column 'period'" import december/payroll.csv --batch payroll
+has "$err" "pays all 3" "--same-batch pays the other 1"
+expect 0 import december/payroll.csv --same-batch
+same "$(held "$ann") $(held "$cat")" "1 4" "balances of the same batch"
+expect 0 import december/payroll.csv --batch january
+same "$(held "$ann") $(held "$cat")" "2 8" "balances of a new batch"
+
+echo "== a copy that was saved again"
+for row in '@a,1,WAGE  2026-12' '@a,1,Wage Dec-26' '@a,1.00,' '@b,2,MÜLLER 7' '@b,2,M?ller 007'; do
+    stops "to,amount,memo|$row" "apart from their memos"
+done
+means 'to,amount,memo|@a,1,Wage 2027-01' "1 TRD"
+cp f.csv 'payroll (1).csv'
+refused 4 "others to the same recipients" import 'payroll (1).csv'
+totals 'payroll (1).csv' "1 TRD" --batch february
+same "$(held "$ann") $(held "$ben")" "2 4" "balances after the copies"
+
+finish
