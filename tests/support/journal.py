@@ -1,11 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """journal.py ADDRESS CHAIN: compares all that a coordinator says about postings.
 
-The events from the genesis on, the statements in both orders and the balances
-must agree for every account and asset. It prints the reasons that it has seen.
+The events from the genesis on, the statements in both orders, the exports and the
+balances must agree for every account and asset. It prints the reasons that it has seen.
 """
 
+import csv
+import io
 import json
+import subprocess
 import sys
 import urllib.request
 from collections import defaultdict
@@ -108,6 +111,30 @@ def check_account(address, asset, sides, end_ms):
     assert asset in [item["asset"] for item in listed]
 
 
+def check_export(address, accounts, first, last):
+    """The rows that are done must add up to the postings of those blocks."""
+    command = ["vtchain", "tx", "export", address, "--node", NODE, "--chain", CHAIN,
+               "--from", str(first), "--to", str(last)]
+    text = subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout
+    rows = list(csv.DictReader(io.StringIO(text.decode("utf-8-sig"))))
+    natives = {item["symbol"]: item["asset"]
+               for item in call("account.assets", address=address)["assets"][:2]}
+    rest = defaultdict(Decimal)
+    for (party, asset), sides in accounts.items():
+        if party == address:
+            rest[asset] = sum(amount for height, _, amount in sides
+                              if height >= first or first == 1)
+    for row in rows:
+        if row["result"] == "done":
+            amount = Decimal(row["amount"].lstrip("'") or 0)
+            net = amount - Decimal(row["burned"].lstrip("'") or 0)
+            change = net * (row["to"] == address) - amount * (row["from"] == address)
+            rest[natives.get(row["asset"], row["asset"])] -= change
+    assert not any(rest.values()), (address, first, rest)
+    heights = [int(row["height"]) for row in rows]
+    assert heights == sorted(heights), address
+
+
 def main():
     height = call("chain.status")["executed_height"]
     end_ms = call("block.get", height=height)["time_ms"] + 1
@@ -123,6 +150,9 @@ def main():
             check_account(party, asset, sides, end_ms)
         assert party != "fees" or total == 0
         assert party != "escrow" or total >= 0
+    for address in {party for party, _ in accounts} - set(OWN_ACCOUNTS):
+        for first in (1, height // 2 + 1):
+            check_export(address, accounts, first, height)
     reasons = " ".join(sorted({posting["reason"] for posting in postings}))
     print(f"{len(postings)} postings for {reasons} in {len(accounts)} accounts")
 

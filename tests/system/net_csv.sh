@@ -180,6 +180,7 @@ expect 0 trade tx send "$ben" 1234.5678 --key alice --json \
 height=$(json .height)
 expect 0 trade tx export "$ben" --out ben.csv --json
 same "$(json .rows)" 5 "transactions of an account"
+same "$(json .journal)" false "the journal of a node without the index"
 has "$(cat ben.csv)" ",transfer,done,$alice,$ben,2,\"TGAS\",\"TGAS\"," \
     "\"'=1+1\"" ",1234.5678," "\"a;'=b\""
 expect 0 trade tx export --from "$height" --to "$height" --decimal comma
@@ -198,6 +199,7 @@ same "$(cut -d, -f8,9,12 out.txt | xargs)" "to,amount,fee $ann,7,0.001 $ben,8," 
     "the actions of a compound transaction"
 expect 0 trade tx export "$ben" --from "$height"
 same "$(cut -d, -f9 out.txt | xargs)" "amount 8" "one recipient's action"
+has "$err" "may not add up" coordinator
 refused 4 "last final block" trade tx export --to 99999999
 refused 1 "cannot be written" trade tx export --out /dev/full
 
@@ -234,6 +236,11 @@ same "$(held "$cat")" 2.001 "the sum of 2000 payments"
 expect 0 trade tx export "$cat" --out cat.csv --json
 same "$(json .rows) $(cut -d, -f9 cat.csv | sort -u | wc -l)" "2000 2001" \
     "each amount once"
+same "$(json .journal)" true "the journal of an indexing node"
+expect 0 trade tx export "$alice" --from "$height" --to "$height"
+same "$(cut -d, -f5,8,9,12 out.txt | xargs)" \
+    "kind,to,amount,fee transfer,$ann,7,0.001 transfer,$ben,8, fee,fees,0.001," \
+    "a compound transaction from the journal"
 
 echo "== transactions that were signed but never reached a block"
 # The chain is taken back to this height, and the journals lose their outcomes.

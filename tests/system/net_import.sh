@@ -211,6 +211,7 @@ echo "== a copy that was saved again"
 for row in '@a,1,WAGE  2026-12' '@a,1,Wage Dec-26' '@a,1.00,' '@b,2,MÜLLER 7' '@b,2,M?ller 007'; do
     stops "to,amount,memo|$row" "apart from their memos"
 done
+means 'to,amount,memo|@a,1,12 Wage 26' "1 TRD"
 means 'to,amount,memo|@a,1,Wage 2027-01' "1 TRD"
 cp f.csv 'payroll (1).csv'
 refused 4 "others to the same recipients" import 'payroll (1).csv'

@@ -4,256 +4,22 @@
  * page of one block is in memory at a time.
  */
 #include "base/bytes.h"
-#include "base/utc.h"
-#include "base/utf8.h"
 #include "cli/commands.h"
+#include "cli/csv/export.h"
 #include "cli/csv/fetch.h"
-#include "cli/csv/records.h"
 #include "cli/progress.h"
 #include "cli/tx.h"
-#include "modules/bank/bank.h"
+#include "ledger/describe.h"
 
 #include <errno.h>
 #include <inttypes.h>
-#include <time.h>
 
-#define PAGE_TXS_MAX 1000u
 #define HISTORY_PAGE 200u
 #define HEIGHTS_MAX 1000000u /* more are found by reading every block */
 
-struct exporter {
-    struct vt_cli *cli;
-    struct vt_json *status;
-    struct vt_csv_writer writer;
-    const struct vt_address *account; /* NULL for the whole chain */
-    uint64_t from, to, rows;
-    /* The page that is being written. */
-    const struct vt_json *page;
-    uint64_t first;
-    size_t chosen[PAGE_TXS_MAX];
-};
-
-/* ---- rows ---------------------------------------------------------------- */
-
-static void put_time(struct exporter *e)
-{
-    const int64_t ms = (int64_t)vt_json_u64_or(e->page, "time_ms", 0);
-    char text[VT_UTC_SIZE];
-
-    vt_utc_format(ms, ' ', text)[VT_UTC_SECONDS_LEN] = '\0';
-    vt_csv_put_word(&e->writer, text);
-}
-
-/* Anybody can give an issued asset a well-known symbol, so it goes by its id.
- */
-static void put_funds(struct exporter *e, const struct vt_json *tx)
-{
-    const char *value = vt_json_text_or(tx, "value", "");
-    const char *symbol = vt_json_text_or(
-        tx, "symbol",
-        value[0] == '\0' ? "" : vt_json_text_or(e->status, "token.symbol", ""));
-    struct vt_hash asset;
-    const int is_issued =
-        vt_json_get_hash(tx, "asset", &asset, NULL) == VT_OK &&
-        !vt_asset_is_native(&asset);
-
-    vt_csv_put_amount(&e->writer, vt_json_text_or(tx, "amount", value));
-    if (is_issued || symbol[0] == '\0') {
-        vt_csv_put_word(&e->writer, vt_json_text_or(tx, "asset", ""));
-    } else {
-        vt_csv_put_text(&e->writer, symbol);
-    }
-    vt_csv_put_text(&e->writer, symbol);
-}
-
-/* The API gives text that is not printable, such as a line break, in hex. */
-static int read_text(const struct vt_json *tx, const char *key,
-                     const char *hex_key, struct vt_buf *out)
-{
-    int is_text = 1;
-
-    if (vt_json_get_hex(tx, hex_key, out, NULL) != VT_OK) {
-        return vt_buf_printf(out, "%s", vt_json_text_or(tx, key, "")) == VT_OK;
-    }
-    for (size_t at = 0, len = 0; at < out->len && is_text; at += len) {
-        const uint8_t *c = out->data + at;
-
-        len = vt_utf8_len(c, out->len - at);
-        is_text = len > 0 && (vt_utf8_is_plain(vt_view_of(c, len)) ||
-                              *c == '\n' || *c == '\r' || *c == '\t');
-    }
-    if (!is_text) {
-        vt_buf_clear(out);
-        (void)vt_buf_printf(out, "0x%s", vt_json_text_or(tx, hex_key, ""));
-    }
-    return out->failed == VT_OK;
-}
-
-/* Splits ["method",arguments...] as text, since a JSON library rounds numbers.
- */
-static void put_call(struct exporter *e, struct vt_buf *input)
-{
-    const char *text = vt_buf_text(input);
-    char method[80] = "";
-    size_t len = 0;
-
-    if (strncmp(text, "[\"", 2) == 0) {
-        len = strcspn(text + 2, "\"\\");
-    }
-    if (len > 0 && len < sizeof method && text[len + 2] == '"' &&
-        (text[len + 3] == ',' || text[len + 3] == ']')) {
-        const size_t start = len + 2 + (text[len + 3] == ',');
-
-        memcpy(method, text + 2, len);
-        input->data[start] = '[';
-        text += start;
-    }
-    vt_csv_put_text(&e->writer, method);
-    vt_csv_put_text(&e->writer, text);
-}
-
-static const struct vt_json *chosen_tx(const struct exporter *e, size_t index)
-{
-    return vt_json_item(vt_json_at(e->page, "txs"), e->chosen[index]);
-}
-
-static void ask_receipt(void *ctx, size_t index, struct vt_json_maker *params)
-{
-    vt_json_put_text(params, "id",
-                     vt_json_text_or(chosen_tx(ctx, index), "id", ""));
-}
-
-static const char *const titles[] = {
-    "time_utc", "height", "index",  "transaction", "kind",    "result",
-    "from",     "to",     "amount", "asset",       "symbol",  "fee",
-    "burned",   "memo",   "method", "args",        "sponsor", NULL};
-
-/* Returns NULL after the last action. Only a compound transaction has several;
- * any other is its own single action. */
-static const struct vt_json *action_of(const struct vt_json *tx, size_t number)
-{
-    const struct vt_json *actions = vt_json_at(tx, "actions");
-
-    if (vt_json_count(actions) == 0) {
-        return number == 0 ? tx : NULL;
-    }
-    return vt_json_at(vt_json_item(actions, number), "action");
-}
-
-static int is_account(const struct exporter *e, const struct vt_json *object,
-                      const char *key)
-{
-    struct vt_address address;
-
-    return vt_address_parse(vt_json_text_or(object, key, ""), &address, NULL) ==
-               VT_OK &&
-           vt_address_eq(&address, e->account);
-}
-
-static int is_wanted(const struct exporter *e, const struct vt_json *tx,
-                     const struct vt_json *action)
-{
-    return e->account == NULL || is_account(e, tx, "sender") ||
-           is_account(e, tx, "sponsor") || is_account(e, action, "to") ||
-           is_account(e, action, "contract");
-}
-
-/* `costs` is the receipt, or NULL if another row has the fee already. */
-static int write_action(struct exporter *e, const struct vt_json *action,
-                        const struct vt_json *costs)
-{
-    struct vt_csv_writer *w = &e->writer;
-    struct vt_buf memo = VT_BUF_INIT(4 * (size_t)VT_TX_MAX);
-    struct vt_buf input = VT_BUF_INIT(4 * (size_t)VT_TX_MAX);
-    const int is_read = read_text(action, "memo", "memo_hex", &memo) &&
-                        read_text(action, "input", "input_hex", &input);
-
-    vt_csv_put_word(
-        w,
-        vt_json_text_or(action, "to", vt_json_text_or(action, "contract", "")));
-    put_funds(e, action);
-    vt_csv_put_amount(w, vt_json_text_or(costs, "fee", ""));
-    vt_csv_put_amount(w, vt_json_text_or(costs, "burned", ""));
-    vt_csv_put_text(w, vt_buf_text(&memo));
-    put_call(e, &input);
-    vt_buf_fini(&memo);
-    vt_buf_fini(&input);
-    return is_read ? 0 : vt_cli_no_memory(e->cli);
-}
-
-static int write_rows(void *ctx, size_t index, const struct vt_json *answer)
-{
-    struct exporter *e = ctx;
-    struct vt_csv_writer *w = &e->writer;
-    const struct vt_json *tx = chosen_tx(e, index);
-    const struct vt_json *costs = vt_json_at(answer, "receipt");
-    const struct vt_json *action;
-    int code = answer == NULL ? e->cli->exit_code : 0;
-
-    for (size_t i = 0; code == 0 && (action = action_of(tx, i)) != NULL; i++) {
-        if (!is_wanted(e, tx, action)) {
-            continue;
-        }
-        put_time(e);
-        vt_csv_put_u64(w, vt_json_u64_or(e->page, "height", 0));
-        vt_csv_put_u64(w, e->first + e->chosen[index]);
-        vt_csv_put_word(w, vt_json_text_or(tx, "id", ""));
-        vt_csv_put_word(w, vt_json_text_or(action, "kind", ""));
-        vt_csv_put_word(w, vt_json_text_or(answer, "receipt.code", "unknown"));
-        vt_csv_put_word(w, vt_json_text_or(tx, "sender", ""));
-        code = write_action(e, action, costs);
-        vt_csv_put_word(w, vt_json_text_or(tx, "sponsor", ""));
-        vt_csv_end_record(w);
-        costs = NULL;
-        e->rows++;
-    }
-    return code;
-}
-
-static int has_rows(const struct exporter *e, const struct vt_json *tx)
-{
-    const struct vt_json *action;
-
-    for (size_t i = 0; (action = action_of(tx, i)) != NULL; i++) {
-        if (is_wanted(e, tx, action)) {
-            return 1;
-        }
-    }
-    return 0;
-}
-
-static int cannot_write(struct vt_cli *cli)
-{
-    return vt_cli_failed(cli, "the export cannot be written: %s",
-                         strerror(errno));
-}
-
-static int write_page(void *ctx, const struct vt_json *page, uint64_t first)
-{
-    struct exporter *e = ctx;
-    const struct vt_json *txs = vt_json_at(page, "txs");
-    struct vt_bulk fetch = {"tx.get", 0, ask_receipt, write_rows, e};
-    int code;
-
-    if (vt_json_count(txs) > PAGE_TXS_MAX) {
-        return vt_cli_failed(e->cli, "the node lists too many transactions");
-    }
-    e->page = page;
-    e->first = first;
-    for (size_t i = 0; i < vt_json_count(txs); i++) {
-        if (has_rows(e, vt_json_item(txs, i))) {
-            e->chosen[fetch.count++] = i;
-        }
-    }
-    code = vt_bulk_call(e->cli, &fetch);
-    return code == 0 && ferror(e->writer.to) ? cannot_write(e->cli) : code;
-}
-
-/* ---- blocks -------------------------------------------------------------- */
-
 /* Lists the account's blocks in the range, newest first. Returns 0 if the node
  * has no index or the list is too long. */
-static int list_heights(struct exporter *e, struct vt_buf *heights)
+static int list_heights(struct vt_export *e, struct vt_buf *heights)
 {
     char before[64] = "";
     uint64_t last = UINT64_MAX;
@@ -292,9 +58,9 @@ static int list_heights(struct exporter *e, struct vt_buf *heights)
     return heights->failed == VT_OK;
 }
 
-static int write_blocks(struct exporter *e)
+static int write_blocks(struct vt_export *e)
 {
-    const struct vt_walk walk = {e->cli, write_page, e};
+    const struct vt_walk walk = {e->cli, vt_export_page, e};
     struct vt_buf heights = VT_BUF_INIT(8 * (size_t)HEIGHTS_MAX);
     struct vt_progress progress;
     int code = 0;
@@ -311,11 +77,11 @@ static int write_blocks(struct exporter *e)
         code = vt_walk_blocks(&walk, e->from, e->to, NULL);
     }
     vt_buf_fini(&heights);
-    return code;
+    return code != 0 ? code : vt_export_end(e);
 }
 
 /* The client repeats each question at the archives that the node names. */
-static int is_archived(const struct exporter *e, uint64_t last)
+static int is_archived(const struct vt_export *e, uint64_t last)
 {
     const struct vt_json *list = vt_json_at(e->status, "retention.archives");
 
@@ -330,7 +96,7 @@ static int is_archived(const struct exporter *e, uint64_t last)
     return 0;
 }
 
-static int choose_range(struct exporter *e)
+static int choose_range(struct vt_export *e)
 {
     struct vt_cli *cli = e->cli;
     const uint64_t newest = vt_json_u64_or(e->status, "executed_height", 0);
@@ -357,7 +123,36 @@ static int choose_range(struct exporter *e)
     return 0;
 }
 
-static int write_file(struct exporter *e)
+static int open_journal(struct vt_export *e)
+{
+    struct vt_account_postings *p = &e->postings;
+
+    *p = (struct vt_account_postings){
+        .cli = e->cli, .account = e->account, .from = e->from, .to = e->to};
+    if (e->account == NULL || vt_postings_open(p, &e->has_journal) != 0 ||
+        e->has_journal) {
+        return e->cli->exit_code;
+    }
+    vt_cli_note(e->cli, "warning: these rows show what transactions state, and "
+                        "may not add up to the balance");
+    if (p->complete_from > e->from) {
+        vt_cli_note(e->cli,
+                    "this node's journal begins later; --from %" PRIu64
+                    " lists every credit and debit from there on",
+                    p->complete_from);
+    } else if (p->asset_count > 0) {
+        vt_cli_note(e->cli,
+                    "the account has more than %u assets; use `vtchain account "
+                    "statement` for each",
+                    VT_POSTINGS_ASSETS_MAX);
+    } else {
+        vt_cli_note(e->cli, "for every credit and debit, ask an indexing node, "
+                            "whose [node] roles include coordinator");
+    }
+    return 0;
+}
+
+static int write_file(struct vt_export *e)
 {
     struct vt_cli *cli = e->cli;
     const char *path = vt_cli_text(cli, "out");
@@ -369,10 +164,10 @@ static int write_file(struct exporter *e)
     }
     e->writer.has_decimal_comma =
         strcmp(vt_cli_text(cli, "decimal"), "comma") == 0;
-    vt_csv_begin(&e->writer, titles);
+    vt_export_begin(e);
     code = write_blocks(e);
     if (path[0] != '\0' && fclose(e->writer.to) != 0 && code == 0) {
-        code = cannot_write(cli);
+        code = vt_export_cannot_write(cli);
     }
     if (code != 0) {
         vt_cli_note(cli, "the export is incomplete");
@@ -382,7 +177,7 @@ static int write_file(struct exporter *e)
 
 static int vt_cmd_tx_export(struct vt_cli *cli)
 {
-    struct exporter e = {.cli = cli};
+    struct vt_export e = {.cli = cli};
     struct vt_address account;
     struct vt_json_maker m;
     int code = 0;
@@ -395,26 +190,32 @@ static int vt_cmd_tx_export(struct vt_cli *cli)
         code = vt_cli_address(cli, vt_cli_arg(cli, 0), &account);
         e.account = &account;
     }
-    if (code != 0 ||
-        vt_cli_chain_status(cli, vt_cli_chain(cli), &e.status) != 0 ||
-        choose_range(&e) != 0 || write_file(&e) != 0) {
-        vt_json_free(e.status);
+    if (code == 0 &&
+        vt_cli_chain_status(cli, vt_cli_chain(cli), &e.status) == 0 &&
+        choose_range(&e) == 0 && open_journal(&e) == 0) {
+        (void)write_file(&e);
+    }
+    vt_postings_close(&e.postings);
+    vt_json_free(e.status);
+    if (cli->exit_code != 0) {
         return cli->exit_code;
     }
-    vt_json_free(e.status);
     vt_cli_note(cli, "rows: %" PRIu64 ", in blocks %" PRIu64 " to %" PRIu64,
                 e.rows, e.from, e.to);
     vt_json_begin(&m);
     vt_json_put_u64(&m, "rows", e.rows);
     vt_json_put_u64(&m, "from", e.from);
     vt_json_put_u64(&m, "to", e.to);
+    vt_json_put_bool(&m, "journal", e.has_journal);
     return vt_cli_report(cli, 0, &m);
 }
 
 const struct vt_cli_command vt_cli_tx_export_commands[] = {
     {.path = "tx export",
      .summary = "write the transactions of an account or a chain as CSV",
-     .details = "Lists final transactions, the oldest first. Text that a "
+     .details = "Lists final transactions, the oldest first. For an account, "
+                "an indexing node adds every other credit and debit, so that "
+                "the rows add up to its balances. Text that a "
                 "spreadsheet would evaluate or convert gets an apostrophe in "
                 "front, and so does an amount that it would round.",
      .args = {OPTIONAL_ARG("ADDRESS", "sender, recipient or contract; the "

@@ -68,7 +68,8 @@ static uint64_t hash_words(const char *memo)
         const size_t len = digits + word > 0 ? digits + word : 1;
 
         if (digits > 0 || month_of(p, word) != 0) {
-            sum += hash_word(p, len);
+            /* Only numbers that stand together may change places. */
+            sum += hash_word(p, len) * (2 * count + 1);
         } else if ((uint8_t)*p >= 0xc2 && (uint8_t)*p <= 0xcc) {
             p++; /* A Latin letter with an accent has two bytes. */
         } else if (*p != '-') {

@@ -1,0 +1,245 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * postings.c - see postings.h.
+ */
+#include "cli/csv/postings.h"
+
+#include "base/alloc.h"
+#include "ledger/describe.h"
+
+#include <string.h>
+
+#define PAGE_ENTRIES 200u
+
+static void begin_params(const struct vt_account_postings *p,
+                         struct vt_json_maker *m)
+{
+    vt_cli_chain_params(p->cli, m);
+    vt_describe_address(&(struct vt_describe){.json = m}, "address",
+                        *p->account);
+}
+
+static const struct vt_json *peek(const struct vt_asset_cursor *cursor)
+{
+    return vt_json_item(vt_json_at(cursor->page, "entries"), cursor->at);
+}
+
+static int fetch_page(struct vt_account_postings *p,
+                      struct vt_asset_cursor *cursor, const char *asset)
+{
+    const char *next = vt_json_text_or(cursor->page, "next", "");
+    struct vt_json_maker m;
+
+    begin_params(p, &m);
+    vt_json_put_text(&m, "asset", asset);
+    vt_json_put_u64(&m, "from_ms", p->from_ms);
+    vt_json_put_u64(&m, "count", PAGE_ENTRIES);
+    if (next[0] != '\0') {
+        vt_json_put_text(&m, "page", next);
+    }
+    vt_json_free(cursor->page);
+    *cursor = (struct vt_asset_cursor){
+        .page = vt_cli_ask(p->cli, "account.statement", &m)};
+    if (cursor->page == NULL) {
+        return p->cli->exit_code;
+    }
+    if (vt_json_u64_or(cursor->page, "complete_from", 0) > p->complete_from) {
+        p->complete_from = vt_json_u64_or(cursor->page, "complete_from", 0);
+    }
+    return 0;
+}
+
+/* Moves on to an entry in the range, or to the end. Earlier blocks may have the
+ * same time as the first one. */
+static int settle(struct vt_account_postings *p, struct vt_asset_cursor *cursor)
+{
+    int code = 0;
+
+    while (code == 0) {
+        const struct vt_json *entry = peek(cursor);
+
+        if (entry != NULL && vt_json_u64_or(entry, "height", 0) < p->from) {
+            cursor->at++;
+        } else if (entry == NULL && cursor->at > 0 &&
+                   vt_json_text_or(cursor->page, "next", "")[0] != '\0') {
+            code = fetch_page(p, cursor,
+                              vt_json_text_or(cursor->page, "asset", ""));
+        } else {
+            break;
+        }
+    }
+    return code;
+}
+
+static int add_asset(struct vt_account_postings *p, const char *asset)
+{
+    struct vt_asset_cursor *assets = vt_grow(
+        p->assets, sizeof *assets, p->asset_count, &p->asset_capacity, 4);
+    struct vt_asset_cursor *cursor;
+
+    if (assets == NULL) {
+        return vt_cli_no_memory(p->cli);
+    }
+    p->assets = assets;
+    cursor = &assets[p->asset_count++];
+    *cursor = (struct vt_asset_cursor){0};
+    return fetch_page(p, cursor, asset) != 0 ? p->cli->exit_code
+                                             : settle(p, cursor);
+}
+
+static int add_assets(struct vt_account_postings *p)
+{
+    char after[2 * VT_HASH_LEN + 1] = "";
+    int code = 0;
+
+    do {
+        const struct vt_json *assets;
+        struct vt_json_maker m;
+        struct vt_json *page;
+
+        begin_params(p, &m);
+        if (after[0] != '\0') {
+            vt_json_put_text(&m, "after", after);
+        }
+        page = vt_cli_ask(p->cli, "account.assets", &m);
+        if (page == NULL) {
+            return p->cli->exit_code;
+        }
+        assets = vt_json_at(page, "assets");
+        for (size_t i = 0; i < vt_json_count(assets) && code == 0; i++) {
+            code = add_asset(
+                p, vt_json_text_or(vt_json_item(assets, i), "asset", ""));
+        }
+        (void)snprintf(after, sizeof after, "%s",
+                       vt_json_count(assets) == 0
+                           ? ""
+                           : vt_json_text_or(page, "next", ""));
+        vt_json_free(page);
+    } while (code == 0 && after[0] != '\0' &&
+             p->asset_count <= VT_POSTINGS_ASSETS_MAX);
+    return code;
+}
+
+static int find_start(struct vt_account_postings *p)
+{
+    struct vt_json_maker m;
+    struct vt_json *block;
+
+    if (p->from <= 1 || p->from > p->to) {
+        return 0;
+    }
+    vt_cli_chain_params(p->cli, &m);
+    vt_json_put_u64(&m, "height", p->from);
+    vt_json_put_u64(&m, "count", 1);
+    block = vt_cli_ask(p->cli, "block.get", &m);
+    p->from_ms = vt_json_u64_or(block, "time_ms", 0);
+    vt_json_free(block);
+    return p->cli->exit_code;
+}
+
+int vt_postings_open(struct vt_account_postings *p, int *is_open)
+{
+    const int code = find_start(p) != 0 ? p->cli->exit_code : add_assets(p);
+
+    *is_open = code == 0 && p->complete_from <= p->from &&
+               p->asset_count <= VT_POSTINGS_ASSETS_MAX;
+    /* A node without the index refuses the very first question. */
+    if (code != 0 && p->asset_count == 0 && code != VT_EXIT_UNREACHABLE &&
+        strcmp(p->cli->code, "busy") != 0) {
+        vt_cli_forget_error(p->cli);
+    }
+    return p->cli->exit_code;
+}
+
+static void clear_block(struct vt_account_postings *p)
+{
+    while (p->count > 0) {
+        vt_json_free(p->block[--p->count].entry);
+    }
+}
+
+void vt_postings_close(struct vt_account_postings *p)
+{
+    clear_block(p);
+    while (p->asset_count > 0) {
+        vt_json_free(p->assets[--p->asset_count].page);
+    }
+    vt_free(p->assets);
+    vt_free(p->block);
+}
+
+/* Returns the cursor with the earliest entry in the range, or NULL. */
+static struct vt_asset_cursor *earliest(const struct vt_account_postings *p,
+                                        uint64_t *height)
+{
+    struct vt_asset_cursor *found = NULL;
+    uint64_t number = 0;
+
+    *height = UINT64_MAX;
+    for (size_t i = 0; i < p->asset_count; i++) {
+        const struct vt_json *entry = peek(&p->assets[i]);
+        const uint64_t h = vt_json_u64_or(entry, "height", UINT64_MAX);
+        const uint64_t n = vt_json_u64_or(entry, "number", 0);
+
+        if (h <= p->to && (h < *height || (h == *height && n < number))) {
+            found = &p->assets[i];
+            *height = h;
+            number = n;
+        }
+    }
+    return found;
+}
+
+uint64_t vt_postings_next_height(const struct vt_account_postings *p)
+{
+    uint64_t height;
+
+    (void)earliest(p, &height);
+    return height;
+}
+
+/* A statement lists a payment to oneself twice, as a debit and as a credit. */
+static int add_entry(struct vt_account_postings *p,
+                     const struct vt_asset_cursor *cursor)
+{
+    const struct vt_json *entry = peek(cursor);
+    struct vt_block_posting *block;
+
+    if (p->count > 0 &&
+        vt_json_u64_or(p->block[p->count - 1].entry, "number", 0) ==
+            vt_json_u64_or(entry, "number", 0)) {
+        return 0;
+    }
+    if (p->count == VT_POSTINGS_BLOCK_MAX) {
+        return vt_cli_failed(p->cli, "the node lists too many postings");
+    }
+    block = vt_grow(p->block, sizeof *block, p->count, &p->capacity, 16);
+    if (block == NULL) {
+        return vt_cli_no_memory(p->cli);
+    }
+    p->block = block;
+    block[p->count++] = (struct vt_block_posting){
+        .entry = vt_json_hold(entry),
+        .decimals = (uint32_t)vt_json_u64_or(cursor->page, "decimals", 0)};
+    return 0;
+}
+
+int vt_postings_load(struct vt_account_postings *p, uint64_t height)
+{
+    struct vt_asset_cursor *cursor;
+    uint64_t next;
+    int code = 0;
+
+    clear_block(p);
+    p->height = height;
+    while (code == 0 && (cursor = earliest(p, &next)) != NULL &&
+           next <= height) {
+        code = add_entry(p, cursor);
+        cursor->at++;
+        code = code != 0 ? code : settle(p, cursor);
+    }
+    return code == 0 && p->complete_from > p->from
+               ? vt_cli_failed(p->cli, "the node has pruned postings during "
+                                       "the export; use a later --from")
+               : code;
+}

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * postings.h - an account's postings in all assets, block by block. It merges
+ * the node's statements, and keeps one page of each in memory.
+ *
+ * Functions that return int return 0, or an exit code with the command's error
+ * set. Thread: main.
+ */
+#ifndef VT_CLI_CSV_POSTINGS_H
+#define VT_CLI_CSV_POSTINGS_H
+
+#include "cli/node.h"
+
+#define VT_POSTINGS_ASSETS_MAX 4096u
+#define VT_POSTINGS_BLOCK_MAX 1000000u /* of one account in one block */
+
+struct vt_account_postings {
+    struct vt_cli *cli;
+    const struct vt_address *account;
+    uint64_t from, to; /* heights */
+    uint64_t from_ms;
+    uint64_t complete_from; /* the first height of the node's journal */
+
+    struct vt_asset_cursor {
+        struct vt_json *page; /* an answer of account.statement */
+        size_t at;
+    } * assets;
+    size_t asset_count, asset_capacity;
+
+    /* The block that was loaded last, in the order of its postings. */
+    uint64_t height;
+    struct vt_block_posting {
+        struct vt_json *entry;
+        uint32_t decimals;
+        int is_used; /* for the caller */
+    } * block;
+    size_t count, capacity;
+};
+
+/* The caller sets the first four members. *is_open is 0, without an error, if
+ * the node has no journal for all of these blocks. Call vt_postings_close in
+ * any case. */
+int vt_postings_open(struct vt_account_postings *p, int *is_open);
+void vt_postings_close(struct vt_account_postings *p);
+/* Returns the next height that has postings, or UINT64_MAX. */
+uint64_t vt_postings_next_height(const struct vt_account_postings *p);
+/* Replaces `block` with the postings of a height up to that one. */
+int vt_postings_load(struct vt_account_postings *p, uint64_t height);
+
+#endif
