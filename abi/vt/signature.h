@@ -128,7 +128,11 @@ struct vt_signature {
     const char *ruleset; /* "bip340" */
     uint32_t code;       /* enum vt_scheme_code */
     uint32_t security_bits;
-    /* This host accepts seeds and keys up to 64 bytes, signatures up to 256. */
+    /* This host accepts seeds up to 64 bytes, public keys up to 4,096, and
+     * secret keys and signatures up to 8,192. A scheme with a VRF, aggregates
+     * or groups has keys up to 64 bytes and signatures up to 256. A scheme with
+     * public keys or signatures above those sizes needs rule version 3 and
+     * signs only transactions: no votes, multisig parts or file passes. */
     uint32_t seed_len, sk_len, pk_len, sig_max; /* bytes */
     vt_status (*keypair)(const uint8_t *seed, uint8_t *sk, uint8_t *pk) VT_ANY;
     vt_status (*sign)(const uint8_t *sk, const uint8_t msg[32], uint8_t *sig,

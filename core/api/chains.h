@@ -60,9 +60,10 @@ struct vt_api_chain {
     struct vt_snap snap;
     /* The first block that is new to the API; 0 before the first look. */
     uint64_t first_height;
-    struct vt_map *waiters; /* see waiters.h */
-    uint32_t final_waiters; /* of them final, for the block above */
-    int is_closed;          /* takes no more waiters */
+    struct vt_map *waiters;   /* see waiters.h */
+    uint32_t final_waiters;   /* of them final, for the block above */
+    uint64_t first_expiry_ms; /* no waiting request expires earlier */
+    int is_closed;            /* takes no more waiters */
     /* The assets besides the native two that an account may hold. */
     struct vt_map *assets_known; /* in the order in which they were found */
     struct vt_buf asset_ids;     /* the same; in ascending order if is_sorted */

@@ -431,6 +431,7 @@ methods:
       id: hash The transaction id.
       stage: stage The stage that it has reached.
       duplicate?: bool True if the node already had it.
+      repeated?: bool True if another transaction with this request id and intent came first; the result is that one's.
       <<: *placement
       proof?: tx_proof With `proof`, the proof of a stage before `final`.
   tx.get:

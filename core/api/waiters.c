@@ -15,7 +15,7 @@
 
 void vt_waiters_place(const struct vt_tx *tx, uint8_t out[VT_API_PLACE_LEN])
 {
-    memcpy(out, tx->sender.b, VT_ADDRESS_LEN);
+    memcpy(out, vt_tx_queue(tx)->b, VT_ADDRESS_LEN);
     vt_put_u64(out + VT_ADDRESS_LEN, tx->nonce);
 }
 
@@ -48,6 +48,9 @@ int vt_waiters_add(struct vt_submission *s)
                     vt_map_put(chain->waiters, s->place, s, &next) == VT_OK;
     s->next = next;
     chain->final_waiters += s->is_waiting && s->height > 0;
+    if (s->is_request && s->expires_ms < chain->first_expiry_ms) {
+        chain->first_expiry_ms = s->expires_ms;
+    }
     /* Once the lock is released, a timeout on another thread may free `s`. */
     is_waiting = s->is_waiting;
     (void)pthread_mutex_unlock(&chain->lock);
@@ -104,6 +107,12 @@ static void on_place_taken(struct vt_api_chain *chain, struct vt_submission *s,
     char id[2 * VT_HASH_LEN + 1];
 
     vt_hex_encode(by->b, VT_HASH_LEN, id);
+    if (s->is_request) {
+        (void)snprintf(s->text, sizeof s->text, "%s: %s",
+                       vt_tx_code_text(VT_TX_REQUEST_CONFLICT), id);
+        refuse(chain, s, VT_TX_REQUEST_CONFLICT);
+        return;
+    }
     (void)snprintf(s->text, sizeof s->text,
                    "another transaction of this account took nonce %" PRIu64
                    " first: %s",
@@ -140,9 +149,50 @@ static void on_height(struct vt_api_chain *chain, uint64_t height)
     }
 }
 
+/* Ends the wait of the requests that expired before this final block. */
+static void on_time(struct vt_api_chain *chain, uint64_t time_ms)
+{
+    size_t pos = 0;
+    void *value;
+
+    if (time_ms <= chain->first_expiry_ms) {
+        return;
+    }
+    chain->first_expiry_ms = UINT64_MAX;
+    while (vt_map_next(chain->waiters, &pos, NULL, &value)) {
+        struct vt_submission *next = value;
+
+        while (next != NULL) {
+            struct vt_submission *s = next;
+
+            next = s->next;
+            if (!s->is_request || s->height > 0) {
+                continue;
+            }
+            if (s->expires_ms < time_ms) {
+                s->text[0] = '\0';
+                refuse(chain, s, VT_TX_REQUEST_EXPIRED);
+            } else if (s->expires_ms < chain->first_expiry_ms) {
+                chain->first_expiry_ms = s->expires_ms;
+            }
+        }
+    }
+}
+
+static int has_intent(const struct vt_submission *s, const struct vt_tx *tx)
+{
+    struct vt_hash intent;
+
+    vt_tx_intent(tx, &intent);
+    return vt_hash_eq(&intent, &s->intent);
+}
+
 static void on_final_tx(struct vt_api_chain *chain, struct vt_submission *s,
                         const struct vt_chain_event *event, uint32_t index)
 {
+    if (s->is_request && has_intent(s, &event->block->txs[index])) {
+        s->id = event->block->txs[index].id;
+    }
     if (!vt_hash_eq(&s->id, &event->block->txs[index].id)) {
         on_place_taken(chain, s, &event->block->txs[index].id);
         return;
@@ -221,6 +271,7 @@ static void on_landed(struct vt_api_chain *chain)
     while (vt_map_next(chain->waiters, &pos, NULL, &value)) {
         for (struct vt_submission *s = value; s != NULL; s = s->next) {
             s->valid_until = 0;
+            s->expires_ms = UINT64_MAX;
         }
     }
 }
@@ -233,6 +284,7 @@ void vt_api_waiters_on_event(struct vt_api_chain *chain,
         if (event->type == VT_CHAIN_FINAL) {
             on_height(chain, event->block->header.height);
             on_txs(chain, event);
+            on_time(chain, (uint64_t)event->block->header.time_ms);
         } else if (event->type == VT_CHAIN_STAGE) {
             on_txs(chain, event);
         } else if (event->type == VT_CHAIN_HALTED) {

@@ -8,7 +8,7 @@
  * far, or that block is final and durable here; for executed until the one
  * above is, too. It leaves at once, too, when the transaction can never become
  * final, because another one of its sender with its nonce did, or its time is
- * over.
+ * over. Under a request id, any transaction with the same intent ends the wait.
  */
 #ifndef VT_API_WAITERS_H
 #define VT_API_WAITERS_H
@@ -47,6 +47,11 @@ struct vt_submission {
     /* Set before it is sent. */
     uint8_t place[VT_API_PLACE_LEN];
     uint64_t nonce, valid_until;
+    /* With a request id, `id` may become that of another attempt. */
+    int is_request;
+    struct vt_request_name request;
+    struct vt_hash own_id, intent;
+    uint64_t expires_ms;
 
     /* Under the chain's lock. */
     int is_abandoned, is_waiting;

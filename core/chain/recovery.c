@@ -100,6 +100,10 @@ vt_status vt_recovery_verify(const struct vt_block *block, struct vt_view seal,
         uint8_t verdict = VT_BAD;
         vt_status status;
 
+        if (!vt_schemes_accept(schemes, &tx)) {
+            return vt_err_set(err, VT_E_CORRUPT,
+                              "an approval needs a newer rule version");
+        }
         if (index == UINT32_MAX || vt_switch_bit(approved, index)) {
             continue;
         }

@@ -8,6 +8,7 @@
 #include "base/status.h"
 #include "chain/genesis.h"
 #include "chain/params.h"
+#include "ledger/request.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -25,6 +26,20 @@ vt_status vt_setup_options(const struct vt_setup *setup,
                                    out, err);
 }
 
+/* Consensus messages have no room for large keys or signatures. */
+static vt_status check_vote_scheme(const char *stem,
+                                   const struct vt_signature *scheme,
+                                   struct vt_err *err)
+{
+    return vt_tx_sizes_are_large(scheme->pk_len, scheme->sig_max)
+               ? vt_err_set(err, VT_E_INVALID,
+                            "[chain] signatures: the first scheme signs votes, "
+                            "and the keys or signatures of %s are too large "
+                            "for that; list another scheme first",
+                            stem)
+               : VT_OK;
+}
+
 static vt_status load_schemes(struct vt_setup *s, uint32_t first,
                               struct vt_err *err)
 {
@@ -38,6 +53,9 @@ static vt_status load_schemes(struct vt_setup *s, uint32_t first,
 
         status = vt_registry_load(s->parts_args.registry, stem,
                                   VT_KIND_SIGNATURE, &module, err);
+        if (status == VT_OK && i == 0) {
+            status = check_vote_scheme(stem, module->signature, err);
+        }
         if (status == VT_OK && !s->defers_pins) {
             status = vt_setup_permits(s->config, module, err);
         }
@@ -102,6 +120,7 @@ static void set_isolation(struct vt_setup *s)
         s->isolation.step_max_ns = c->isolation_timeout_ns;
         s->isolation.schemes = (const char *const *)c->schemes;
         s->isolation.scheme_count = c->scheme_count;
+        s->isolation.accepts_version_3 = s->schemes.accepts_version_3;
         s->parts_args.isolation = &s->isolation;
     }
 }
@@ -112,6 +131,8 @@ vt_status vt_setup_load_schemes(struct vt_setup *s, uint32_t first,
     s->parts_args.schemes = &s->schemes;
     s->maker = (struct vt_parts_maker){make_parts, amend, s,
                                        s->parts_args.registry, s->defers_pins};
+    s->schemes.accepts_version_3 =
+        s->config->rule_version >= VT_RULES_REQUEST_IDS;
     set_isolation(s);
     return load_schemes(s, first, err);
 }

@@ -104,6 +104,7 @@ struct vt_chain_config {
     uint64_t anchor_depth;  /* blocks on top of one before it is named */
     int is_isolated;        /* the engine has a process of its own */
     uint64_t isolation_memory_bytes, isolation_timeout_ns;
+    uint64_t request_memory_ns;
     /* [economy] */
     char *token_name;        /* "BVC" */
     uint32_t token_decimals; /* 8 */

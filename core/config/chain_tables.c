@@ -69,6 +69,11 @@ static const struct vt_setting chain_keys[] = {
         "0.1"),
     KEY(time_drift_ns, "time_drift", VT_T_DURATION_NS, SAME, "5s", "10ms..10m",
         "How far a block's time may lie ahead of a node's clock.", "0.1"),
+    KEY(request_memory_ns, "request_memory", VT_T_DURATION_NS, SAME, "1d",
+        "10m..365d",
+        "How long the ledger remembers a caller's request key, from rule "
+        "version 3.",
+        "0.3"),
     KEY(log_check_bytes, "log_check", VT_T_BYTES, 0, "256MiB", NULL,
         "How much of the log's newest part is read and checked at start; 0 is "
         "all of it.",

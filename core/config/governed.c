@@ -30,8 +30,8 @@ static const char *const governed[] = {"chain.rules",
                                        "engine."};
 
 /* These join the list in VT_RULES_PLUGINS. */
-static const char *const governed_plugins[] = {"chain.signatures",
-                                               "publishers."};
+static const char *const governed_plugins[] = {
+    "chain.signatures", "chain.request_memory", "publishers."};
 
 static const char *const other_commands[][2] = {
     {"chain.consensus", "chain switch"},

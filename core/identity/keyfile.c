@@ -166,7 +166,8 @@ static vt_status check_args(const struct vt_keyfile_args *args,
     const struct vt_signature *scheme = args->scheme;
 
     if (args->seed.len != scheme->seed_len || args->seed.len == 0 ||
-        args->seed.len > VT_KEY_SEED_MAX || scheme->pk_len > VT_TX_PK_MAX) {
+        args->seed.len > VT_KEY_SEED_MAX ||
+        scheme->pk_len > VT_TX_LARGE_PK_MAX) {
         return vt_err_set(err, VT_E_INVALID,
                           "scheme %s wants a secret of %u bytes, this one has "
                           "%zu",
@@ -186,7 +187,7 @@ static vt_status check_args(const struct vt_keyfile_args *args,
 vt_status vt_keyfile_write(const struct vt_keyfile_args *args,
                            struct vt_err *err)
 {
-    uint8_t pk[VT_TX_PK_MAX] = {0};
+    uint8_t pk[VT_TX_LARGE_PK_MAX] = {0};
     struct vt_secret *text;
     struct vt_secret *sk;
     vt_status status = check_args(args, err);
@@ -224,7 +225,7 @@ vt_status vt_keyfile_write(const struct vt_keyfile_args *args,
 static vt_status draw(const struct vt_signature *scheme, struct vt_secret *seed,
                       struct vt_secret *sk)
 {
-    uint8_t pk[VT_TX_PK_MAX];
+    uint8_t pk[VT_TX_LARGE_PK_MAX];
     vt_status status = VT_E_INVALID;
 
     for (int i = 0; i < SEED_TRIES && status == VT_E_INVALID; i++) {
@@ -243,7 +244,7 @@ vt_status vt_keyfile_new_seed(const struct vt_signature *scheme,
     struct vt_secret *sk = vt_secret_new(scheme->sk_len);
     vt_status status = VT_E_NOMEM;
 
-    if (scheme->pk_len > VT_TX_PK_MAX) {
+    if (scheme->pk_len > VT_TX_LARGE_PK_MAX) {
         status = VT_E_UNSUPPORTED;
     } else if (seed != NULL && sk != NULL) {
         status = draw(scheme, seed, sk);

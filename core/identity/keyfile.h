@@ -24,7 +24,7 @@
 struct vt_keyfile {
     char *path;
     char scheme[VT_KEY_SCHEME_MAX + 1]; /* stem of the signature plugin */
-    uint8_t pk[VT_TX_PK_MAX];
+    uint8_t pk[VT_TX_LARGE_PK_MAX];
     uint32_t pk_len;
     struct vt_address address;
     int is_plain;           /* no password */

@@ -345,7 +345,7 @@ static vt_status make_pair(const struct vt_keyfile *file,
                            const struct vt_secret *seed, struct vt_secret *sk,
                            struct vt_err *err)
 {
-    uint8_t pk[VT_TX_PK_MAX] = {0};
+    uint8_t pk[VT_TX_LARGE_PK_MAX] = {0};
 
     if (seed->len != scheme->seed_len || scheme->pk_len != file->pk_len ||
         scheme->code != file->address.b[0] ||

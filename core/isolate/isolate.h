@@ -24,6 +24,7 @@ struct vt_isolation {
     /* Stems of the chain's signature schemes, for vt.crypto/1; borrowed. */
     const char *const *schemes;
     uint32_t scheme_count;
+    int accepts_version_3; /* as in struct vt_schemes */
 };
 
 struct vt_isolated_args {

@@ -59,7 +59,7 @@ struct order {
     const char *host_name, *chain_name, *log_level;
     enum vt_plugin_kind kind;
     uint64_t memory_max_bytes;
-    uint32_t validate, schemes;
+    uint32_t validate, schemes, accepts_version_3;
 };
 
 static void read_order(struct vt_rd *rd, struct vt_arena *texts,
@@ -74,6 +74,7 @@ static void read_order(struct vt_rd *rd, struct vt_arena *texts,
     out->memory_max_bytes = vt_rd_u64(rd);
     out->validate = vt_rd_u32(rd);
     out->schemes = vt_rd_u32(rd);
+    out->accepts_version_3 = vt_rd_u32(rd);
     rd->failed =
         rd->failed || version == NULL ||
         strcmp(version, PACKAGE_VERSION) != 0 || out->log_level == NULL ||
@@ -117,6 +118,7 @@ static vt_status load_all(struct vt_served *s, struct vt_rd *rd,
         status = vt_module_check_anchors(s->module, err);
         s->module = status == VT_OK ? s->module : NULL;
     }
+    s->schemes.accepts_version_3 = order->accepts_version_3 != 0;
     for (uint32_t i = 0; i < order->schemes && status == VT_OK; i++) {
         const struct vt_module *scheme;
 

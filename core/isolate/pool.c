@@ -87,6 +87,7 @@ static vt_status make_load(struct vt_isolated *s,
     (void)vt_buf_put_u64(&s->load, args->isolation->memory_max_bytes);
     (void)vt_buf_put_u32(&s->load, s->file.validate);
     (void)vt_buf_put_u32(&s->load, args->isolation->scheme_count);
+    (void)vt_buf_put_u32(&s->load, args->isolation->accepts_version_3 != 0);
     put_plugin(&s->load, s->stem, &s->file);
     for (uint32_t i = 0; i < args->isolation->scheme_count && status == VT_OK;
          i++) {

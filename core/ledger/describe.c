@@ -127,6 +127,10 @@ void vt_describe_tx(const struct vt_describe *d, const char *key,
     vt_describe_address(d, "sender", tx->sender);
     vt_describe_number(d, "nonce", tx->nonce);
     vt_describe_number(d, "valid_until", tx->valid_until);
+    if (vt_tx_has_request_id(tx)) {
+        vt_describe_hash(d, "request_id", tx->request_id);
+        vt_describe_number(d, "request_expires_ms", tx->expires_ms);
+    }
     vt_describe_number(d, "gas_limit", tx->gas_limit);
     vt_describe_gas(d, "fee", tx->fee);
     vt_describe_payload(d, tx);

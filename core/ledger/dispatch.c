@@ -6,6 +6,7 @@
 
 #include "base/bytes.h"
 #include "ledger/missing.h"
+#include "ledger/request.h"
 #include "wire/listed.h"
 
 /* A kind of a later rule version must behave exactly like an unknown one. */
@@ -142,23 +143,41 @@ static int is_fee_waived(struct vt_exec *x, const struct vt_dispatch *d)
            d->type->waive_fee(x, d->tx, &d->payload) == VT_TX_DONE;
 }
 
+static uint32_t check_guard(struct vt_exec *x, const struct vt_tx *tx,
+                            const struct vt_account *sender)
+{
+    if (vt_tx_has_request_id(tx)) {
+        /* An admission has no time; the mempool calls vt_request_admit(). */
+        return x->is_admission ? VT_TX_DONE : vt_request_check(x, tx);
+    }
+    if (tx->nonce < sender->nonce) {
+        return VT_TX_REPLAY;
+    }
+    return tx->valid_until != 0 && tx->valid_until < x->block.height
+               ? VT_TX_EXPIRED
+               : VT_TX_DONE;
+}
+
 uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
                                     const struct vt_dispatch *d,
                                     const struct vt_account *sender)
 {
     const struct vt_tx *tx = d->tx;
+    uint32_t code;
 
+    if (tx->version == VT_TX_VERSION_3 &&
+        x->rules->version < VT_RULES_REQUEST_IDS) {
+        return VT_TX_BAD_ENCODING;
+    }
     if (!vt_hash_eq(&tx->chain_id, &x->block.chain_id)) {
         return VT_TX_WRONG_CHAIN;
     }
     if (tx->scheme == 0) {
         return VT_TX_BAD_SCHEME;
     }
-    if (tx->nonce < sender->nonce) {
-        return VT_TX_REPLAY;
-    }
-    if (tx->valid_until != 0 && tx->valid_until < x->block.height) {
-        return VT_TX_EXPIRED;
+    code = check_guard(x, tx, sender);
+    if (code != VT_TX_DONE) {
+        return code;
     }
     /* From here on, the answer depends on the module. */
     if (!d->is_decoded && vt_exec_lacks(x, vt_missing_kind(tx->kind))) {

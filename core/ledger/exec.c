@@ -9,6 +9,7 @@
 #include "ledger/exec_count.h"
 #include "ledger/internal.h"
 #include "ledger/lookahead.h"
+#include "ledger/request.h"
 #include "ledger/timer.h"
 
 #define MEMORY_MAX ((size_t)1 << 30)
@@ -110,12 +111,13 @@ static void post_gas(struct vt_exec *x, struct vt_party from,
 uint32_t vt_exec_charge(struct vt_exec *x, const struct vt_dispatch *d)
 {
     const struct vt_tx *tx = d->tx;
+    const int has_nonce = !vt_tx_has_request_id(tx);
     struct vt_account account;
     uint32_t code;
 
     vt_account_load(x->store, &tx->sender, &account);
     code = vt_dispatch_check_envelope(x, d, &account);
-    if (code == VT_TX_DONE && tx->nonce > account.nonce) {
+    if (code == VT_TX_DONE && has_nonce && tx->nonce > account.nonce) {
         code = VT_TX_NONCE_GAP;
     }
     if (code == VT_TX_DONE && d->type != NULL && d->type->fits != NULL) {
@@ -124,7 +126,7 @@ uint32_t vt_exec_charge(struct vt_exec *x, const struct vt_dispatch *d)
     if (code != VT_TX_DONE) {
         return code;
     }
-    account.nonce++;
+    account.nonce += (uint64_t)has_nonce;
     if (!vt_address_eq(&x->payer, &tx->sender)) {
         vt_account_save(x->store, &tx->sender, &account);
         vt_account_load(x->store, &x->payer, &account);
@@ -210,6 +212,9 @@ vt_status vt_exec_tx(struct vt_exec *x, const struct vt_tx *tx, uint32_t *code)
         if (d.is_decoded && d.type->settle != NULL) {
             (void)d.type->settle(x, tx, &d.payload);
         }
+        if (vt_tx_has_request_id(tx)) {
+            vt_request_remember(x, tx, (uint32_t)e->count);
+        }
         counted.txs++;
         counted.gas += x->receipt.gas_used;
         add_receipt(e);
@@ -266,6 +271,7 @@ vt_status vt_exec_finish(struct vt_exec *x, struct vt_state **out,
     vt_lookahead_free(e->lookahead);
     e->lookahead = NULL;
     x->store->origin = (struct vt_posting_origin){VT_POSTED_BY_BLOCK, 0};
+    vt_requests_forget(x);
     vt_timers_run(x);
     for (size_t i = vt_ledger_module_count; i-- > 0;) {
         const struct vt_ledger_module *module = &vt_ledger_modules[i];

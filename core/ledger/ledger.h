@@ -113,7 +113,7 @@ struct vt_amount vt_tx_gas_price(const struct vt_rules *rules,
                                  const struct vt_tx *tx, uint64_t gas);
 /* Checks that need only the account: chain id, scheme length, nonce not below
  * account, expiry, fee minimum, fee funds. now: the epoch of the next height.
- * Returns the code. */
+ * Returns the code. A request id also needs vt_request_admit(). */
 uint32_t vt_ledger_admit(const struct vt_rules *rules,
                          const struct vt_electorate *now,
                          const struct vt_state *state,

@@ -112,7 +112,7 @@ static int prepay(struct vt_exec *plan, const struct vt_tx *tx)
     struct vt_dispatch d;
 
     vt_account_load(plan->store, &tx->sender, &sender);
-    if (sender.nonce < tx->nonce) {
+    if (!vt_tx_has_request_id(tx) && sender.nonce < tx->nonce) {
         sender.nonce = tx->nonce;
         vt_account_save(plan->store, &tx->sender, &sender);
     }

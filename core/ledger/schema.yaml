@@ -12,6 +12,11 @@ records:
     fields:
       key: {type: bytes, length: u16, max: VT_ENTRY_KEY_MAX, help: The key or a lower bound of keys.}
       child: {type: u64, help: The page below it; 0 in a leaf.}
+  request_name:
+    help: What identifies a request.
+    fields:
+      sender: {type: address, help: The account.}
+      id: {type: hash, help: The request id.}
   counter:
     help: The number of entries in a numbered series.
     fields:
@@ -60,6 +65,38 @@ state:
       kind: {type: u16, help: The transaction kind.}
       payload: {type: bytes, max: VT_TIMER_PAYLOAD_MAX, help: The transaction payload.}
   timer_count: {help: How many timers were set., since: 2, tag: 51, domain: VTC/timers/1, like: counter}
+  request_entry:
+    help: The transaction that ran under a request id. It is deleted some time after `forget_ms`.
+    since: 3
+    tag: 110
+    domain: VTC/request/1
+    key: {sender: address, id: hash}
+    fields:
+      tx: {type: hash, help: The transaction id.}
+      intent: {type: hash, help: The digest of its kind and payload.}
+      height: {type: u64, help: Its block.}
+      index: {type: u32, help: Its position in that block.}
+      code: {type: u32, help: Its receipt code; 0 is success.}
+      fee: {type: amount, format: gas, help: The fee that it paid.}
+      burned: {type: amount, help: The tokens that it burned.}
+      expires_ms: {type: u64, help: Its expiry.}
+      forget_ms: {type: u64, help: The time until which it is remembered at least.}
+      next: {type: record, of: request_name, json: false, help: The next request in its queue; zeros in the last.}
+  request_queue:
+    help: The remembered requests of one guard, oldest first.
+    since: 3
+    tag: 111
+    domain: VTC/requestqueues/1
+    key: {guard: u8}
+    default_zero: true
+    fields:
+      count: {type: u64, help: How many there are.}
+      first: {type: record, of: request_name, help: The oldest.}
+      last: {type: record, of: request_name, help: The newest.}
+      forgotten_ms: {type: u64, help: The latest expiry among those that were deleted.}
+
+queries:
+  request: {entry: request_entry, help: Look up the transaction that ran under a sender's request id.}
 
 errors:
   done: {code: 0, text: done}
@@ -87,3 +124,9 @@ errors:
   gas_limit: {code: 71, text: gas limit is above what a block has}
   node_failure: {code: 80, void: true, text: this node failed to read its state or ran out of memory; try another node}
   needs_upgrade: {code: 81, void: true, text: this kind of transaction needs a newer rule version; see `vtchain chain upgrade`}
+  request_repeated: {code: 90, void: true, text: a transaction with this request id and the same contents has run already}
+  request_conflict: {code: 91, void: true, text: this request id was used for a transaction with other contents}
+  request_expired: {code: 92, void: true, text: the transaction expired before a block included it and will never run}
+  request_forgotten: {code: 93, void: true, text: the transaction expired too long ago for the ledger to know whether it ran}
+  request_too_early: {code: 94, void: true, text: the expiry is too far in the future; check the clock or shorten it}
+  request_pending: {code: 95, void: true, text: a transaction with this request id and other contents is waiting for a block}

@@ -3,8 +3,8 @@
  * ask_history.c - tx.list: each transaction is proven to be where it is said to
  * be, and to name whom it is listed for. What an account sent has consecutive
  * nonces, of which the account's own proof knows the last: one that is left out
- * is noticed. For what others sent there is no such proof, so a second node is
- * asked, and what one of the two leaves out the other proves.
+ * is noticed. For request ids and for what others sent there is no such proof,
+ * so a second node is asked, and what one leaves out the other proves.
  */
 #include "light/inside.h"
 
@@ -49,7 +49,8 @@ static vt_status left_out(struct vt_ask *ask, const struct list *l,
 static vt_status check_own(struct vt_ask *ask, struct list *l,
                            const struct vt_tx *tx)
 {
-    if (l->text == NULL || !vt_address_eq(&tx->sender, &l->address)) {
+    if (l->text == NULL || !vt_address_eq(&tx->sender, &l->address) ||
+        vt_tx_has_request_id(tx)) {
         return VT_OK;
     }
     if (l->has_own && tx->nonce + 1 != l->next_own) {

@@ -264,6 +264,10 @@ struct submit {
     const char *wait; /* for what the data node is to wait */
     uint64_t until_ns;
     char stage[16]; /* as far as the node says */
+    /* Under a request id, proof.id may become that of an earlier attempt. */
+    struct vt_hash own_id, intent;
+    struct vt_address queue;
+    int is_request;
 };
 
 static uint64_t left_ms(const struct submit *s)
@@ -286,6 +290,23 @@ static int is_taken(const struct vt_ask *ask, struct submit *s)
     return 1;
 }
 
+static int is_repeat(const struct submit *s)
+{
+    return !vt_hash_eq(&s->proof.id, &s->own_id);
+}
+
+/* Whether the proven transaction is the submitted one, or does the same under
+ * the same request id. */
+static int is_attempt(const struct submit *s)
+{
+    const struct vt_tx *tx = &s->proof.proven.tx;
+    struct vt_hash intent;
+
+    vt_tx_intent(tx, &intent);
+    return vt_address_eq(vt_tx_queue(tx), &s->queue) &&
+           vt_hash_eq(&intent, &s->intent);
+}
+
 static vt_status ask_submit(struct vt_ask *ask, void *what)
 {
     struct submit *s = what;
@@ -294,6 +315,8 @@ static vt_status ask_submit(struct vt_ask *ask, void *what)
     uint64_t wait_ms = left_ms(s);
     vt_status status;
 
+    proof_fini(&s->proof);
+    s->proof.id = s->own_id;
     vt_ask_params(ask, &m);
     vt_json_put(&m, "raw", vt_json_at(s->params, "raw"));
     vt_json_put_text(&m, "wait", s->wait);
@@ -307,8 +330,10 @@ static vt_status ask_submit(struct vt_ask *ask, void *what)
         (void)snprintf(s->stage, sizeof s->stage, "%s",
                        vt_json_text_or(answer, "stage", ""));
     }
+    if (status == VT_OK && s->is_request) {
+        status = vt_json_get_hash(answer, "id", &s->proof.id, &ask->err);
+    }
     if (status == VT_OK && vt_json_at(answer, "proof") != NULL) {
-        proof_fini(&s->proof);
         s->proof.answer = vt_json_hold(vt_json_at(answer, "proof"));
         if (check(ask, &s->proof) != VT_OK) {
             status = vt_err_wrap(&ask->err, "tx.submit");
@@ -325,9 +350,18 @@ static void tell_submit(struct vt_light *light, const struct submit *s,
     const struct proof *p = &s->proof;
     struct vt_json_maker m;
 
+    if (is_repeat(s) && p->is_proven && !is_attempt(s)) {
+        vt_far_fail(out, VT_RPC_ELSEWHERE,
+                    "a node named an unrelated transaction for this request "
+                    "id; ask a full node");
+        return;
+    }
     vt_json_begin(&m);
     vt_json_put_hash(&m, "id", &p->id);
     vt_json_put_text(&m, "stage", stage);
+    if (is_repeat(s)) {
+        vt_json_put_bool(&m, "repeated", 1);
+    }
     if (p->is_proven && p->proven.stage == 0) {
         put_place(&m, light, &p->proven);
     } else if (p->is_proven) {
@@ -352,7 +386,7 @@ static void tell_time_over(const struct submit *s, struct vt_far_answer *out)
     (void)vt_json_end(&m, &out->data);
 }
 
-static int read_id(const struct vt_json *params, struct vt_hash *out)
+static int read_tx(const struct vt_json *params, struct submit *s)
 {
     struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx tx;
@@ -360,7 +394,10 @@ static int read_id(const struct vt_json *params, struct vt_hash *out)
                vt_tx_decode(vt_buf_view(&raw), &tx, NULL) == VT_OK;
 
     if (good) {
-        *out = tx.id;
+        s->proof.id = s->own_id = tx.id;
+        s->is_request = vt_tx_has_request_id(&tx);
+        s->queue = *vt_tx_queue(&tx);
+        vt_tx_intent(&tx, &s->intent);
     }
     vt_buf_fini(&raw);
     return good;
@@ -389,7 +426,7 @@ void vt_light_tx_submit(struct vt_light *light, const struct vt_json *params,
                                    vt_json_u64_or(params, "timeout_ms", 10000) *
                                        1000000};
 
-    if (!read_id(params, &s.proof.id)) {
+    if (!read_tx(params, &s)) {
         vt_far_fail(out, VT_RPC_REFUSED, "%s",
                     vt_tx_code_text(VT_TX_BAD_ENCODING));
         return;

@@ -260,6 +260,13 @@ static vt_status open_key(struct node *n, struct vt_err *err)
         status = vt_registry_load(n->registry, n->keyfile->scheme,
                                   VT_KIND_SIGNATURE, &module, err);
     }
+    if (status == VT_OK && vt_tx_sizes_are_large(module->signature->pk_len,
+                                                 module->signature->sig_max)) {
+        status = vt_err_set(err, VT_E_INVALID,
+                            "%s: keys of the scheme %s are too large for a "
+                            "node; create one with the chain's first scheme",
+                            n->keyfile->path, n->keyfile->scheme);
+    }
     if (status == VT_OK) {
         status = unlock_key(n, module, err);
     }

@@ -330,12 +330,15 @@ static int signature_is_incomplete(const struct reader *r, const void *table)
 static vt_status check_signature_sizes(const struct reader *r,
                                        const struct vt_signature *t)
 {
+    /* These functions serve validators and multisig accounts. */
+    const int is_plain = t->vrf_len == 0 &&
+                         (t->flags & (VT_SIGF_AGGREGATE | VT_SIGF_GROUP)) == 0;
     const struct {
         const char *name;
         uint32_t bytes, limit;
-    } sizes[] = {{"pk_len", t->pk_len, 64},
-                 {"sig_max", t->sig_max, 256},
-                 {"sk_len", t->sk_len, 64},
+    } sizes[] = {{"pk_len", t->pk_len, is_plain ? 4096 : 64},
+                 {"sig_max", t->sig_max, is_plain ? 8192 : 256},
+                 {"sk_len", t->sk_len, is_plain ? 8192 : 64},
                  {"seed_len", t->seed_len, 64},
                  {"vrf_len", t->vrf_len, 256}};
 

@@ -10,12 +10,22 @@
 #define VT_PLUGIN_HOST_H
 
 #include "plugin/registry.h"
+#include "wire/tx.h"
 
 /* Signature schemes a chain has loaded, for vt.crypto/1 verify. */
 struct vt_schemes {
     const struct vt_signature *scheme[8];
     uint32_t count;
+    /* The rules accept the version-3 envelope. Otherwise it is as invalid as a
+     * wrong signature, also in the proof that a batch is invalid. */
+    int accepts_version_3;
 };
+
+static inline int vt_schemes_accept(const struct vt_schemes *schemes,
+                                    const struct vt_tx *tx)
+{
+    return tx->version != VT_TX_VERSION_3 || schemes->accepts_version_3;
+}
 
 /* NULL when not loaded. */
 const struct vt_signature *vt_schemes_by_code(const struct vt_schemes *schemes,

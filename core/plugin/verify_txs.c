@@ -112,6 +112,11 @@ vt_status vt_txs_verify(const struct vt_schemes *schemes,
     for (uint32_t s = 0; s < schemes->count && status == VT_OK; s++) {
         status = verify_scheme(&g, schemes->scheme[s], txs, count, verdicts);
     }
+    for (size_t i = 0; i < count; i++) {
+        if (!vt_schemes_accept(schemes, txs[i])) {
+            verdicts[i] = VT_BAD;
+        }
+    }
     vt_free(g.items);
     vt_free(g.index);
     vt_free(g.verdicts);

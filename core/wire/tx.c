@@ -16,14 +16,35 @@
 #define TX_TAG "VTC/tx/1"
 #define LEAF_TAG "VTC/txleaf/1"
 
+/* The only form of version 3: the sender is its key's address, and signs the
+ * id. Another form may define all the bytes after it anew. */
+#define FORM_NATIVE 0u
+#define QUEUE_SCHEME 0xffu /* above the code of every signature scheme */
+
+static void put_guard(const struct vt_tx *tx, struct vt_buf *out)
+{
+    if (tx->version == VT_TX_VERSION_3) {
+        (void)vt_buf_put_u8(out, tx->guard);
+    }
+    if (vt_tx_has_request_id(tx)) {
+        (void)vt_buf_put(out, tx->request_id.b, VT_HASH_LEN);
+        (void)vt_buf_put_u64(out, tx->expires_ms);
+    } else {
+        (void)vt_buf_put_u64(out, tx->nonce);
+        (void)vt_buf_put_u64(out, tx->valid_until);
+    }
+}
+
 vt_status vt_tx_encode_unsigned(const struct vt_tx *tx, struct vt_buf *out)
 {
     (void)vt_buf_put_u16(out, tx->version);
+    if (tx->version == VT_TX_VERSION_3) {
+        (void)vt_buf_put_u8(out, FORM_NATIVE);
+    }
     (void)vt_buf_put(out, tx->chain_id.b, 32);
     (void)vt_buf_put_u8(out, tx->scheme);
     (void)vt_buf_put_var(out, tx->pk);
-    (void)vt_buf_put_u64(out, tx->nonce);
-    (void)vt_buf_put_u64(out, tx->valid_until);
+    put_guard(tx, out);
     (void)vt_buf_put_u64(out, tx->gas_limit);
     (void)vt_buf_put_amount(out, tx->fee);
     (void)vt_buf_put_u16(out, tx->kind);
@@ -45,21 +66,101 @@ vt_status vt_tx_append_sig(struct vt_buf *unsigned_bytes, struct vt_view sig)
     return vt_buf_put_var(unsigned_bytes, sig);
 }
 
-static void read_fixed(struct vt_rd *rd, struct vt_tx *tx)
+void vt_request_id_of_key(struct vt_view key, struct vt_hash *out)
 {
-    tx->nonce = vt_rd_u64(rd);
-    tx->valid_until = vt_rd_u64(rd);
+    vt_hash_bytes("VTC/requestkey/1", key.ptr, key.len, out);
+}
+
+void vt_tx_intent(const struct vt_tx *tx, struct vt_hash *out)
+{
+    uint8_t kind[2];
+    const struct vt_view parts[] = {{kind, sizeof kind}, tx->payload};
+
+    vt_put_u16(kind, tx->kind);
+    vt_hash_tagged("VTC/intent/1", parts, 2, out);
+}
+
+static void derive_queue(struct vt_tx *tx)
+{
+    const struct vt_view parts[] = {{tx->sender.b, VT_ADDRESS_LEN},
+                                    {tx->request_id.b, VT_HASH_LEN}};
+    struct vt_hash hash;
+
+    vt_hash_tagged("VTC/requestqueue/1", parts, 2, &hash);
+    tx->request_queue.b[0] = QUEUE_SCHEME;
+    memcpy(tx->request_queue.b + 1, hash.b, VT_ADDRESS_LEN - 1);
+}
+
+static void read_guard(struct vt_rd *rd, struct vt_tx *tx)
+{
+    if (tx->version == VT_TX_VERSION_3) {
+        tx->guard = vt_rd_u8(rd);
+    }
+    if (vt_tx_has_request_id(tx)) {
+        vt_rd_copy(rd, tx->request_id.b, VT_HASH_LEN);
+        tx->expires_ms = vt_rd_u64(rd);
+        tx->nonce = VT_TX_NO_NONCE;
+    } else {
+        tx->nonce = vt_rd_u64(rd);
+        tx->valid_until = vt_rd_u64(rd);
+    }
+}
+
+/* From the chain id to the signature. */
+static void read_fields(struct vt_rd *rd, struct vt_tx *tx)
+{
+    const int is_large = tx->version == VT_TX_VERSION_3;
+    uint32_t pk_max = is_large ? VT_TX_LARGE_PK_MAX : VT_TX_PK_MAX;
+    uint32_t sig_max = is_large ? VT_TX_LARGE_SIG_MAX : VT_TX_SIG_MAX;
+
+    vt_rd_copy(rd, tx->chain_id.b, 32);
+    tx->scheme = vt_rd_u8(rd);
+    if (tx->scheme == VT_SCHEME_LISTED) {
+        pk_max = VT_LISTED_PK_MAX;
+        sig_max = VT_LISTED_SIG_MAX;
+    }
+    tx->pk = vt_rd_var(rd, pk_max);
+    read_guard(rd, tx);
     tx->gas_limit = vt_rd_u64(rd);
     tx->fee = vt_rd_amount(rd);
     tx->kind = vt_rd_u16(rd);
+    tx->payload = vt_rd_var(rd, VT_TX_MAX);
+    tx->sig = vt_rd_var(rd, sig_max);
+}
+
+static vt_status check_fields(const struct vt_tx *tx, struct vt_err *err)
+{
+    struct vt_listed who;
+
+    if (tx->version != VT_TX_VERSION && tx->version != VT_TX_VERSION_3) {
+        return vt_err_set(err, VT_E_CORRUPT,
+                          "transaction version %u is not known",
+                          (unsigned)tx->version);
+    }
+    if (tx->guard > VT_GUARD_REQUEST_KEY) {
+        return vt_err_set(err, VT_E_CORRUPT,
+                          "transaction guard %u is not known: 0 is a nonce, 1 "
+                          "a random id and 2 a request key",
+                          (unsigned)tx->guard);
+    }
+    if (tx->expires_ms > INT64_MAX) {
+        return vt_err_set(err, VT_E_CORRUPT,
+                          "transaction's expiry is not a Unix time in "
+                          "milliseconds below 2^63");
+    }
+    if (tx->scheme == VT_SCHEME_LISTED && !vt_listed_decode(tx->pk, &who)) {
+        return vt_err_set(err, VT_E_CORRUPT,
+                          "transaction's list of keys is not well-formed: 2 to "
+                          "%u of them, in ascending order",
+                          VT_LISTED_KEYS_MAX);
+    }
+    return VT_OK;
 }
 
 vt_status vt_tx_parse(struct vt_view bytes, struct vt_tx *out,
                       struct vt_err *err)
 {
-    struct vt_listed who;
     struct vt_rd rd;
-    int is_listed;
 
     if (bytes.len > VT_TX_MAX) {
         return vt_err_set(err, VT_E_CORRUPT,
@@ -69,31 +170,24 @@ vt_status vt_tx_parse(struct vt_view bytes, struct vt_tx *out,
     memset(out, 0, sizeof *out);
     vt_rd_init(&rd, bytes);
     out->version = vt_rd_u16(&rd);
-    vt_rd_copy(&rd, out->chain_id.b, 32);
-    out->scheme = vt_rd_u8(&rd);
-    is_listed = out->scheme == VT_SCHEME_LISTED;
-    out->pk = vt_rd_var(&rd, is_listed ? VT_LISTED_PK_MAX : VT_TX_PK_MAX);
-    read_fixed(&rd, out);
-    out->payload = vt_rd_var(&rd, VT_TX_MAX);
-    out->sig = vt_rd_var(&rd, is_listed ? VT_LISTED_SIG_MAX : VT_TX_SIG_MAX);
+    if (out->version == VT_TX_VERSION_3 && vt_rd_u8(&rd) != FORM_NATIVE) {
+        return vt_err_set(err, VT_E_CORRUPT,
+                          "transaction has a reserved form; only 0 is known");
+    }
+    read_fields(&rd, out);
     if (!vt_rd_end(&rd)) {
         return vt_err_set(err, VT_E_CORRUPT,
                           "transaction is cut short, has bytes left over or a "
                           "part that is too long");
     }
-    if (out->version != VT_TX_VERSION) {
-        return vt_err_set(err, VT_E_CORRUPT,
-                          "transaction version %u is not known",
-                          (unsigned)out->version);
-    }
-    if (is_listed && !vt_listed_decode(out->pk, &who)) {
-        return vt_err_set(err, VT_E_CORRUPT,
-                          "transaction's list of keys is not well-formed: 2 to "
-                          "%u of them, in ascending order",
-                          VT_LISTED_KEYS_MAX);
+    if (check_fields(out, err) != VT_OK) {
+        return VT_E_CORRUPT;
     }
     out->raw = bytes;
     vt_address_from_key(out->scheme, out->pk, &out->sender);
+    if (vt_tx_has_request_id(out)) {
+        derive_queue(out);
+    }
     return VT_OK;
 }
 

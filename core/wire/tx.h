@@ -16,6 +16,13 @@
 #define VT_TX_VERSION 1u
 #define VT_TX_PK_MAX 64u
 #define VT_TX_SIG_MAX 256u
+/* The envelope of rule version 3, and its limits. There is no version 2. */
+#define VT_TX_VERSION_3 3u
+#define VT_TX_LARGE_PK_MAX 4096u
+#define VT_TX_LARGE_SIG_MAX 8192u
+/* The `nonce` of a transaction with a request id. No account reaches it, and
+ * every JSON reader can represent it. */
+#define VT_TX_NO_NONCE ((UINT64_C(1) << 53) - 1)
 #define VT_SYMBOL_MAX 16u
 #define VT_ADDRESS_LEN 21u
 
@@ -24,14 +31,25 @@ struct vt_address {
     uint8_t b[VT_ADDRESS_LEN];
 };
 
+/* What keeps a transaction from running twice. Version 1 has only nonces. */
+enum vt_tx_guard {
+    VT_GUARD_NONCE = 0,
+    VT_GUARD_RANDOM_ID = 1,  /* remembered until the transaction expires */
+    VT_GUARD_REQUEST_KEY = 2 /* remembered for the chain's `request_memory` */
+};
+
 /* Decoded transaction; views borrow from the encoded bytes. */
 struct vt_tx {
     uint16_t version;
     struct vt_hash chain_id;
     uint8_t scheme; /* enum vt_scheme_code */
+    uint8_t guard;  /* enum vt_tx_guard */
     struct vt_view pk;
     uint64_t nonce;       /* the sender's next, from 0 */
     uint64_t valid_until; /* last height it may be in; 0 = no limit */
+    /* In place of those two, unless the guard is VT_GUARD_NONCE. */
+    struct vt_hash request_id;
+    uint64_t expires_ms; /* last block time it may have */
     uint64_t gas_limit;
     struct vt_amount fee; /* in the gas asset, to the block's producer */
     uint16_t kind;
@@ -42,8 +60,27 @@ struct vt_tx {
                             signature signs */
     struct vt_hash leaf; /* of the whole encoding, for a block's Merkle tree */
     struct vt_address sender;
-    struct vt_view raw; /* whole encoding */
+    struct vt_address request_queue; /* see vt_tx_queue() */
+    struct vt_view raw;              /* whole encoding */
 };
+
+static inline int vt_tx_has_request_id(const struct vt_tx *tx)
+{
+    return tx->guard != VT_GUARD_NONCE;
+}
+
+/* Of all transactions with one queue and one nonce, at most one runs. The queue
+ * is the sender, or for a request id a name that no account has. */
+static inline const struct vt_address *vt_tx_queue(const struct vt_tx *tx)
+{
+    return vt_tx_has_request_id(tx) ? &tx->request_queue : &tx->sender;
+}
+
+/* Whether keys and signatures of these sizes need the version-3 envelope. */
+static inline int vt_tx_sizes_are_large(uint32_t pk_len, uint32_t sig_max)
+{
+    return pk_len > VT_TX_PK_MAX || sig_max > VT_TX_SIG_MAX;
+}
 
 extern const struct vt_hash vt_asset_token; /* all zero */
 extern const struct vt_hash vt_asset_gas;   /* 01 00 00 ... */
@@ -68,6 +105,11 @@ void vt_tx_sign_hash(struct vt_view unsigned_bytes, struct vt_hash *out);
 /* The leaf of an encoding, which need not decode. */
 void vt_tx_leaf(struct vt_view raw, struct vt_hash *out);
 vt_status vt_tx_append_sig(struct vt_buf *unsigned_bytes, struct vt_view sig);
+/* The request id for a caller's key, such as an order number. */
+void vt_request_id_of_key(struct vt_view key, struct vt_hash *out);
+/* The digest of what a transaction does: its kind and payload. A retry may
+ * change the fee, the gas limit and the expiry. */
+void vt_tx_intent(const struct vt_tx *tx, struct vt_hash *out);
 
 static inline int vt_address_eq(const struct vt_address *a,
                                 const struct vt_address *b)

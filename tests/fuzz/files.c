@@ -41,7 +41,8 @@ void vt_fuzz_chunk_list(const struct vt_fuzz_target *self, struct vt_view bytes)
 
 void vt_fuzz_file_pass(const struct vt_fuzz_target *self, struct vt_view bytes)
 {
-    const struct vt_schemes schemes = {{&vt_sim_cheap_sig}, 1};
+    const struct vt_schemes schemes = {.scheme = {&vt_sim_cheap_sig},
+                                       .count = 1};
     const struct vt_hash file = {{1}};
     struct vt_address account;
 

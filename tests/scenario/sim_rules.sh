@@ -24,6 +24,11 @@ for engine in dpos pbft pos pow raft universal; do
     with_faults 'recover@5:2-3, rules economy.burn_rate=500000' --seed 1000
 done
 
+# Under rule version 3, clients also send request ids and repeat them (I22).
+for engine in pbft raft universal; do
+    with_faults same --rules 3 --seed 3000
+done
+
 # The recovery block is also the first block of its epoch.
 engine=pbft
 with_faults 'same, recover:1-2' --seed 2000

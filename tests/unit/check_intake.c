@@ -91,7 +91,7 @@ static void begin(void)
                                             .penalize = penalize};
     static const struct vt_signature scheme = {
         .code = VT_SCHEME_SCHNORR, .pk_len = 32, .verify_many = verify_many};
-    static const struct vt_schemes schemes = {{&scheme}, 1};
+    static const struct vt_schemes schemes = {.scheme = {&scheme}, .count = 1};
     static const struct vt_hooks hooks = {.leave = leave};
 
     memset(&node, 0, sizeof node);

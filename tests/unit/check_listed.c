@@ -85,7 +85,8 @@ static vt_status finish(struct world *w, uint32_t set)
 
 static uint8_t judge(const struct vt_tx *tx)
 {
-    const struct vt_schemes schemes = {{&vt_sim_cheap_sig}, 1};
+    const struct vt_schemes schemes = {.scheme = {&vt_sim_cheap_sig},
+                                       .count = 1};
     uint8_t verdict = 9;
 
     ck_assert_int_eq(vt_txs_verify(&schemes, &tx, 1, &verdict), VT_OK);
@@ -234,7 +235,8 @@ END_TEST
 START_TEST(a_batch_judges_each_by_its_own_signatures)
 {
     enum { COUNT = 6 };
-    const struct vt_schemes schemes = {{&vt_sim_cheap_sig}, 1};
+    const struct vt_schemes schemes = {.scheme = {&vt_sim_cheap_sig},
+                                       .count = 1};
     static struct world w[COUNT];
     const struct vt_tx *txs[COUNT];
     uint8_t verdicts[COUNT];
@@ -252,6 +254,26 @@ START_TEST(a_batch_judges_each_by_its_own_signatures)
         ck_assert_uint_eq(verdicts[i], i % 2 == 0 ? VT_GOOD : VT_BAD);
         drop(&w[i]);
     }
+}
+END_TEST
+
+/* The same verdict decides whether a batch is valid and its author guilty. */
+START_TEST(the_version_3_envelope_is_bad_until_the_rules_accept_it)
+{
+    struct vt_schemes schemes = {.scheme = {&vt_sim_cheap_sig}, .count = 1};
+    struct world w;
+    const struct vt_tx *txs[] = {&w.tx};
+    uint8_t verdict;
+
+    load(&w, 1, 2);
+    ck_assert_int_eq(finish(&w, 1), VT_OK);
+    w.tx.version = VT_TX_VERSION_3;
+    ck_assert_int_eq(vt_txs_verify(&schemes, txs, 1, &verdict), VT_OK);
+    ck_assert_uint_eq(verdict, VT_BAD);
+    schemes.accepts_version_3 = 1;
+    ck_assert_int_eq(vt_txs_verify(&schemes, txs, 1, &verdict), VT_OK);
+    ck_assert_uint_eq(verdict, VT_GOOD);
+    drop(&w);
 }
 END_TEST
 
@@ -325,6 +347,7 @@ int main(void)
         one_key_does_not_sign_for_two,
         another_list_is_another_account,
         a_batch_judges_each_by_its_own_signatures,
+        the_version_3_envelope_is_bad_until_the_rules_accept_it,
         keys_of_a_scheme_that_is_not_loaded_are_bad,
         the_least_fee_is_that_of_all_signatures,
         the_envelope_keeps_its_limits};

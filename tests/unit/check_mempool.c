@@ -509,6 +509,77 @@ START_TEST(another_state_takes_away_what_it_used_up)
 }
 END_TEST
 
+/* ---- request ids --------------------------------------------------------- */
+
+/* A transfer of sender 1. The memo's length stands for the intent. */
+static uint32_t add_request(struct vt_mempool *pool, uint8_t id, uint64_t fee,
+                            size_t memo_len, struct vt_pooled **out)
+{
+    struct made plain;
+    struct made m = {.raw = VT_BUF_INIT(4096)};
+    uint32_t code;
+
+    make(&plain, 1, 0, fee, memo_len);
+    plain.tx.version = VT_TX_VERSION_3;
+    plain.tx.guard = VT_GUARD_REQUEST_KEY;
+    plain.tx.request_id.b[0] = id;
+    plain.tx.expires_ms = UINT64_C(1000) * id;
+    ck_assert_int_eq(vt_tx_encode_unsigned(&plain.tx, &m.raw), VT_OK);
+    ck_assert_int_eq(vt_tx_append_sig(&m.raw, plain.tx.sig), VT_OK);
+    ck_assert_int_eq(vt_tx_decode(vt_buf_view(&m.raw), &m.tx, NULL), VT_OK);
+    code = add(pool, &m, 0, out);
+    vt_buf_fini(&plain.raw);
+    vt_buf_fini(&m.raw);
+    return code;
+}
+
+START_TEST(request_ids_and_nonces_do_not_wait_for_each_other)
+{
+    struct vt_mempool *pool = pool_of(100, 2);
+    struct vt_pooled *first;
+    struct vt_block *block;
+
+    ck_assert_uint_eq(add_new(pool, 1, 1, 5), VT_TX_DONE); /* after a gap */
+    ck_assert_uint_eq(add_request(pool, 1, 5, 0, &first), VT_TX_DONE);
+    ck_assert_uint_eq(add_request(pool, 2, 5, 0, NULL), VT_TX_DONE);
+    ck_assert_uint_eq(add_request(pool, 3, 5, 0, NULL), VT_TX_POOL_SENDER_FULL);
+    ck_assert_uint_eq(vt_mempool_ready(pool), 2);
+    ck_assert_uint_eq(vt_mempool_next_nonce(pool, &first->tx.sender, 0), 0);
+    ck_assert_uint_eq(add_new(pool, 1, 0, 5), VT_TX_DONE);
+    block = block_of(&first, 1);
+    vt_mempool_block_final(pool, block);
+    ck_assert_uint_eq(vt_mempool_ready(pool), 3);
+    ck_assert_uint_eq(add_request(pool, 3, 5, 0, NULL), VT_TX_DONE);
+    vt_mempool_expire(pool, 1, 3000);
+    ck_assert_uint_eq(vt_mempool_ready(pool), 3);
+    vt_mempool_expire(pool, 1, 3001);
+    ck_assert_uint_eq(vt_mempool_ready(pool), 2);
+    vt_block_unref(block);
+    vt_mempool_free(pool);
+}
+END_TEST
+
+START_TEST(one_transaction_waits_under_a_request_id)
+{
+    struct vt_mempool *pool = pool_of(100, 100);
+    struct vt_pooled *first;
+    struct vt_pooled *told;
+    struct vt_block *block;
+
+    ck_assert_uint_eq(add_request(pool, 1, 5, 0, &first), VT_TX_DONE);
+    block = block_of(&first, 1);
+    ck_assert_uint_eq(add_request(pool, 1, 4, 0, &told), VT_TX_POOL_KNOWN);
+    ck_assert_ptr_eq(told, first);
+    ck_assert_uint_eq(add_request(pool, 1, 9, 1, NULL), VT_TX_REQUEST_PENDING);
+    ck_assert_uint_eq(add_request(pool, 1, 6, 0, NULL), VT_TX_DONE);
+    ck_assert_uint_eq(vt_mempool_count(pool), 1);
+    vt_mempool_block_final(pool, block); /* The replaced one ran after all. */
+    ck_assert_uint_eq(vt_mempool_count(pool), 0);
+    vt_block_unref(block);
+    vt_mempool_free(pool);
+}
+END_TEST
+
 static Suite *suite(void)
 {
     const TTest *const rules[] = {
@@ -524,6 +595,8 @@ static Suite *suite(void)
         bytes_of_a_selection_stay_below_the_limit,
         a_live_block_hides_its_transactions_until_it_is_dropped,
         another_state_takes_away_what_it_used_up,
+        request_ids_and_nonces_do_not_wait_for_each_other,
+        one_transaction_waits_under_a_request_id,
     };
     Suite *s = suite_create("core/chain/mempool");
     TCase *model = tcase_create("model");

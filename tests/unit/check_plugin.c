@@ -341,7 +341,8 @@ END_TEST
 START_TEST(random_values_are_there_where_the_scheme_has_them)
 {
     struct vt_signature old = vt_sim_cheap_sig;
-    struct vt_schemes schemes = {{&vt_sim_cheap_sig, &old}, 2};
+    struct vt_schemes schemes = {.scheme = {&vt_sim_cheap_sig, &old},
+                                 .count = 2};
     struct vt_host_args args = {.kind = VT_KIND_CONSENSUS,
                                 .host_name = "t",
                                 .chain_name = "c",

@@ -82,6 +82,7 @@ static void load_samples(void)
             add("handoff", header, "handoff");
         }
     }
+    add_all(wire, "version_3_transactions", "tx", "encoded");
     add_all(wire, "blocks", "header", "encoded_header");
     add_all(wire, "blocks", "block", "encoded");
     add_all(wire, "compact_blocks", "compact", "encoded");

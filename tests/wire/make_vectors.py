@@ -193,14 +193,21 @@ def move(act, **fields):
     return out, shown
 
 
+def guard(tx):
+    """What keeps it from running twice. Only version 3 names a guard."""
+    out = u(tx["guard"], 1) if "guard" in tx else b""
+    if "request_id" in tx:
+        return out + tx["request_id"] + u(tx["expires_ms"], 8)
+    return out + u(tx["nonce"], 8) + u(tx["valid_until"], 8)
+
+
 def unsigned(tx):
     return (
-        u(1, 2)
+        (u(3, 2) + u(tx.get("form", 0), 1) if "guard" in tx else u(1, 2))
         + tx["chain"]
         + u(tx["scheme"], 1)
         + var(tx["public_key"])
-        + u(tx["nonce"], 8)
-        + u(tx["valid_until"], 8)
+        + guard(tx)
         + u(tx["gas_limit"], 8)
         + u(tx["fee"], 16)
         + u(tx["kind"], 2)
@@ -723,6 +730,58 @@ def wrong_texts(text):
     ]
 
 
+def show_version_3(name, key=None, **more):
+    if key is not None:
+        more["request_id"] = tagged("VTC/requestkey/1", key.encode())
+    tx = make_tx(1, transfer(BOB, TOKEN, 1234500000, b""), **more)
+    shown = show_tx(name, tx, guard=tx["guard"])
+    if "request_id" in tx:
+        del shown["nonce"], shown["valid_until"]
+        shown.update(
+            request_id=tx["request_id"].hex(),
+            expires_ms=str(tx["expires_ms"]),
+            intent=tagged("VTC/intent/1", u(tx["kind"], 2), tx["payload"]).hex())
+    if key is not None:
+        shown["request_key"] = key
+    return shown
+
+
+def large(public_key, signature, **more):
+    """The key and signature are filler of these sizes, for a vendor's scheme."""
+    return dict(scheme=64, public_key=filler("key", public_key),
+                signature=filler("signature", signature), **more)
+
+
+def version_3_transactions():
+    soon = 1767225900000
+    return [
+        show_version_3("nonce", guard=0, valid_until=90),
+        show_version_3("random id", guard=1, request_id=filler("id", 32), expires_ms=soon),
+        show_version_3("request key", key="order-1001", guard=2, expires_ms=soon),
+        show_version_3("request key in UTF-8", key="订单 7", guard=2, expires_ms=2**63 - 1),
+        show_version_3("sizes of a passkey", **large(33, 345, guard=0)),
+        show_version_3("sizes of ML-DSA-44", key="order-1002",
+                       **large(1312, 2420, guard=2, expires_ms=soon)),
+    ]
+
+
+def wrong_transactions():
+    request = {"request_id": filler("id", 32), "expires_ms": 1}
+    cases = [
+        ("a reserved form", {"guard": 0, "form": 1}),
+        ("an unknown guard", {"guard": 3, **request}),
+        ("a request id under the guard of nonces", {"guard": 0, **request}),
+        ("a nonce under the guard of request ids", {"guard": 1}),
+        ("an expiry of 2^63", {**request, "guard": 2, "expires_ms": 2**63}),
+        ("a key of 4,097 bytes", large(4097, 64, guard=0)),
+        ("a signature of 8,193 bytes", large(32, 8193, guard=0)),
+        ("a key of 65 bytes in version 1", large(65, 64)),
+        ("a signature of 257 bytes in version 1", large(32, 257)),
+    ]
+    return [{"why": why, "encoded": encode_tx(make_tx(1, b"", **more)).hex()}
+            for why, more in cases]
+
+
 def wire():
     shown, encoded = transactions()
     blocks = [
@@ -754,6 +813,8 @@ def wire():
         ],
         "wrong_addresses": wrong_texts(text),
         "transactions": shown,
+        "version_3_transactions": version_3_transactions(),
+        "wrong_transactions": wrong_transactions(),
         "blocks": blocks,
         "compact_blocks": [
             {"block": i, "encoded": compact(bytes.fromhex(blocks[i]["encoded"]), included).hex()}

@@ -5,6 +5,7 @@
  */
 #include "api/methods.h"
 
+#include "api/pruned.h"
 #include "api/waiters.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -53,12 +54,27 @@ static int is_to_come(struct vt_submission *s, int is_known)
     return 0;
 }
 
+/* `height`, `index` and `receipt` are set. */
+static void note_final(struct vt_submission *s)
+{
+    struct vt_block *above = NULL;
+
+    atomic_store(&s->is_received, 1);
+    atomic_store(&s->stage, VT_API_FINAL);
+    if (s->wanted == VT_API_EXECUTED &&
+        vt_chain_block(s->hop.chain->chain, s->height + 1, &above, NULL) ==
+            VT_OK) {
+        atomic_store(&s->stage, VT_API_EXECUTED);
+    }
+    vt_block_unref(above);
+    s->outcome = VT_SUBMIT_REACHED;
+}
+
 /* It is no news because it is final. Returns 0 when it is not. */
 static int is_done(struct vt_submission *s)
 {
     struct vt_chain *chain = s->hop.chain->chain;
     struct vt_tx_status where;
-    struct vt_block *above = NULL;
 
     if (vt_chain_tx(chain, &s->id, &where) != VT_OK ||
         where.where != VT_TX_FINAL ||
@@ -69,15 +85,83 @@ static int is_done(struct vt_submission *s)
     s->height = where.height;
     s->index = where.index;
     s->receipt = where.receipt;
-    atomic_store(&s->is_received, 1);
-    atomic_store(&s->stage, VT_API_FINAL);
-    if (s->wanted == VT_API_EXECUTED &&
-        vt_chain_block(chain, s->height + 1, &above, NULL) == VT_OK) {
-        atomic_store(&s->stage, VT_API_EXECUTED);
-    }
-    vt_block_unref(above);
-    s->outcome = VT_SUBMIT_REACHED;
+    note_final(s);
     return 1;
+}
+
+static int find_first(struct vt_submission *s, struct vt_request_entry *out)
+{
+    uint64_t height = 0;
+    struct vt_state *state = vt_chain_state(s->hop.chain->chain, &height);
+    const vt_status status =
+        vt_request_entry_get(state, &s->request.sender, &s->request.id, out);
+
+    vt_state_unref(state);
+    return status == VT_OK;
+}
+
+/* The answer is that of the first transaction under this request id. If its
+ * block is pruned, the ledger still has the receipt, but not a call's result.
+ */
+static int is_repeat(struct vt_submission *s)
+{
+    struct vt_request_entry first;
+    char id[2 * VT_HASH_LEN + 1];
+
+    if (!find_first(s, &first)) {
+        return 0;
+    }
+    if (s->code == VT_TX_REQUEST_CONFLICT) {
+        vt_hex_encode(first.tx.b, VT_HASH_LEN, id);
+        (void)snprintf(s->text, sizeof s->text, "%s: %s",
+                       vt_tx_code_text(s->code), id);
+        return 0;
+    }
+    s->id = first.tx;
+    if (!is_done(s)) {
+        s->height = first.height;
+        s->index = first.index;
+        s->receipt = (struct vt_receipt){.tx = first.tx,
+                                         .code = first.code,
+                                         .fee = first.fee,
+                                         .burned = first.burned};
+        note_final(s);
+    }
+    return 1;
+}
+
+/* A node with all receipts knows what the ledger has forgotten. */
+static void consult_history(struct vt_submission *s)
+{
+    struct vt_retention kept;
+    struct vt_tx_status where;
+
+    vt_api_retention(s->hop.chain, &kept);
+    if (kept.complete_from == 0 && kept.first_height <= 1 &&
+        vt_chain_tx(s->hop.chain->chain, &s->id, &where) == VT_OK &&
+        where.where != VT_TX_FINAL) {
+        s->code = VT_TX_REQUEST_EXPIRED;
+        s->text[0] = '\0';
+    }
+}
+
+/* Returns 1 if the refusal only means that the transaction is final. */
+static int has_run(struct vt_submission *s)
+{
+    switch (s->code) {
+    case VT_TX_REPLAY:
+    case VT_TX_EXPIRED:
+        return is_done(s);
+    case VT_TX_REQUEST_REPEATED:
+    case VT_TX_REQUEST_CONFLICT:
+        /* It may have run before its key was forgotten and used again. */
+        return is_done(s) || is_repeat(s);
+    case VT_TX_REQUEST_FORGOTTEN:
+        consult_history(s);
+        return is_done(s);
+    default:
+        return 0;
+    }
 }
 
 static void on_verdict(void *ctx, const struct vt_hash *id, uint32_t code,
@@ -93,8 +177,8 @@ static void on_verdict(void *ctx, const struct vt_hash *id, uint32_t code,
     s->is_duplicate = code != VT_TX_DONE;
     if (code == VT_TX_DONE || code == VT_TX_POOL_KNOWN) {
         must_wait = is_to_come(s, code == VT_TX_POOL_KNOWN);
-    } else if (code == VT_TX_REPLAY || code == VT_TX_EXPIRED) {
-        must_wait = is_done(s) && atomic_load(&s->stage) < (int)s->wanted;
+    } else {
+        must_wait = has_run(s) && atomic_load(&s->stage) < (int)s->wanted;
     }
     if (must_wait && vt_waiters_add(s)) {
         return;
@@ -154,6 +238,9 @@ static void tell_taken(struct vt_submission *s)
     vt_json_put_text(&m, "stage", vt_api_stage_names[atomic_load(&s->stage)]);
     if (s->is_duplicate) {
         vt_json_put_bool(&m, "duplicate", 1);
+    }
+    if (s->is_request && !vt_hash_eq(&s->id, &s->own_id)) {
+        vt_json_put_bool(&m, "repeated", 1);
     }
     if (atomic_load(&s->stage) >= VT_API_FINAL) {
         vt_show_u64(&m, "height", s->height);
@@ -218,7 +305,7 @@ static void tell_refused(struct vt_submission *s)
     vt_json_put_text(&m, "text",
                      s->text[0] == '\0' ? vt_tx_code_text(s->code) : s->text);
     if (!vt_hash_is_zero(&s->id)) {
-        vt_json_put_hash(&m, "id", &s->id);
+        vt_json_put_hash(&m, "id", s->is_request ? &s->own_id : &s->id);
     }
     if (has_lack) {
         vt_json_put_amount(&m, "have", lack.have, lack.asset.decimals);
@@ -298,6 +385,16 @@ static void on_timeout(struct vt_call *call)
     vt_call_end(call, &m);
 }
 
+static void note_request(struct vt_submission *s, struct vt_tx *tx)
+{
+    vt_txs_hash(tx, 1);
+    s->is_request = 1;
+    s->request = (struct vt_request_name){tx->sender, tx->request_id};
+    s->own_id = tx->id;
+    s->expires_ms = tx->expires_ms;
+    vt_tx_intent(tx, &s->intent);
+}
+
 void vt_rpc_tx_submit(struct vt_call *call, struct vt_args *args)
 {
     struct vt_submission job = {.hop = {.ask = ask_submit,
@@ -325,6 +422,9 @@ void vt_rpc_tx_submit(struct vt_call *call, struct vt_args *args)
                          job.place); /* else the chain says what is wrong */
         job.nonce = tx.nonce;
         job.valid_until = tx.valid_until;
+        if (vt_tx_has_request_id(&tx)) {
+            note_request(&job, &tx);
+        }
     }
     call->on_timeout = on_timeout;
     call->timeout_ms = (uint32_t)args->timeout_ms;

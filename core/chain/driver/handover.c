@@ -34,7 +34,8 @@ static void tell_outcome(struct vt_chain *chain)
 {
     struct vt_switch_last last;
 
-    vt_mempool_expire(chain->intake.pool, chain->ctx.tip.height + 1);
+    vt_mempool_expire(chain->intake.pool, chain->ctx.tip.height + 1,
+                      chain->ctx.tip.time_ms);
     if (vt_switch_last_get(chain->ctx.tip.state, &last) != VT_OK) {
         return;
     }

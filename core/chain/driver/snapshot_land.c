@@ -68,7 +68,8 @@ static void stand(struct vt_chain *chain, struct vt_landing *l,
     vt_snapshot_fini(&chain->sync);
     vt_commit_jump(&chain->pipe, &point->tip, l->block);
     vt_mempool_rebase(chain->intake.pool, next_nonce, point->tip.state);
-    vt_mempool_expire(chain->intake.pool, l->height + 1);
+    vt_mempool_expire(chain->intake.pool, l->height + 1, point->tip.time_ms);
+    vt_submit_drop_used_requests(&chain->intake);
 }
 
 static void announce(struct vt_chain *chain)

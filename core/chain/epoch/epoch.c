@@ -303,7 +303,8 @@ static vt_status hash_params(const struct vt_epoch *before, struct vt_epoch *e)
 }
 
 /* A consensus plugin asks its host whether a transaction is badly signed. The
- * answer must not change for earlier epochs, so more schemes need a new host.
+ * answer must not change for earlier epochs, so more schemes or a new envelope
+ * need a new host.
  */
 static vt_status amend(struct vt_epoch *e, const struct vt_tx_switch *spec,
                        struct vt_err *err)
@@ -316,7 +317,9 @@ static vt_status amend(struct vt_epoch *e, const struct vt_tx_switch *spec,
     }
     e->config = e->amended->config;
     e->rules = e->amended->rules;
-    if (e->amended->schemes.count > e->schemes->count) {
+    if (e->amended->schemes.count > e->schemes->count ||
+        e->amended->schemes.accepts_version_3 !=
+            e->schemes->accepts_version_3) {
         e->schemes = &e->amended->schemes;
         e->maker = &e->amended->maker;
         status =

@@ -192,7 +192,8 @@ void vt_gossip_tick(struct vt_intake *in, uint64_t now_ns)
     }
     if (now_ns >= in->regossip_at_ns && vt_mempool_count(in->pool) > 0) {
         in->regossip_at_ns = now_ns + patience(in);
-        vt_mempool_expire(in->pool, in->ctx->tip.height + 1);
+        vt_mempool_expire(in->pool, in->ctx->tip.height + 1,
+                          in->ctx->tip.time_ms);
         say_again(in, now_ns);
     }
 }

@@ -46,6 +46,8 @@ void vt_submit_drop_all(struct vt_intake *in);
  * borrowed until the next change of the intake. */
 const struct vt_tx *vt_intake_find(const struct vt_intake *in,
                                    const uint8_t *short_id);
+/* After a jump to a later state: drops the requests that ran in between. */
+void vt_submit_drop_used_requests(struct vt_intake *in);
 /* Put a dropped block's transactions back. */
 void vt_submit_readd(struct vt_intake *in, const struct vt_block *block);
 /* Adds the transactions of a batch that are still admissible. Their signatures

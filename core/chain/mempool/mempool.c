@@ -7,40 +7,12 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "base/heap.h"
 #include "base/list.h"
-#include "base/map.h"
+#include "chain/mempool/queues.h"
 #include "chain/rules.h"
 #include "wire/compact.h"
 
 #include <string.h>
-
-#define TX_PREFIX 4u /* length word before a transaction in a block */
-
-/* One account with waiting transactions, ordered by nonce. */
-struct sender {
-    struct vt_heap_item by_ready; /* best fee first; inside when ready_count */
-    struct vt_heap_item by_tail;  /* cheapest last transaction first */
-    struct vt_address address;
-    uint64_t base;          /* next nonce of the account */
-    struct vt_pooled **txs; /* ascending nonces */
-    size_t count, cap;
-    size_t ready_first, ready_count, ready_bytes;
-    size_t taken; /* of the ready ones, while a selection runs */
-    uint64_t new_base;
-    struct sender *next_touched, *next_thirsty;
-    int is_touched;
-};
-
-struct vt_mempool {
-    struct vt_mempool_limits limits;
-    struct vt_map *by_id;       /* id -> vt_pooled */
-    struct vt_map *by_short_id; /* -> vt_tx; of two that collide, the newer */
-    struct vt_map *senders;     /* address -> sender */
-    struct vt_heap ready, tails;
-    size_t bytes, ready_count, ready_bytes;
-    size_t ahead_count; /* in live blocks, before the ready ones */
-};
 
 struct vt_mempool *vt_mempool_new(const struct vt_mempool_limits *limits,
                                   const uint8_t seed[16])
@@ -56,9 +28,10 @@ struct vt_mempool *vt_mempool_new(const struct vt_mempool_limits *limits,
     vt_heap_init(&pool->tails, max);
     pool->by_id = vt_map_new(32, max, seed);
     pool->senders = vt_map_new(VT_ADDRESS_LEN, max, seed);
+    pool->requesters = vt_map_new(VT_ADDRESS_LEN, max, seed);
     pool->by_short_id = vt_map_new(VT_SHORT_ID_LEN, max, seed);
     if (pool->by_id == NULL || pool->senders == NULL ||
-        pool->by_short_id == NULL) {
+        pool->requesters == NULL || pool->by_short_id == NULL) {
         vt_mempool_free(pool);
         return NULL;
     }
@@ -69,6 +42,10 @@ static void sender_free(struct vt_mempool *pool, struct sender *s)
 {
     vt_heap_remove(&pool->ready, &s->by_ready);
     vt_heap_remove(&pool->tails, &s->by_tail);
+    if (s->requester != NULL && --s->requester->count == 0) {
+        (void)vt_map_remove(pool->requesters, s->requester->address.b);
+        vt_free(s->requester);
+    }
     vt_free(s->txs);
     vt_free(s);
 }
@@ -93,15 +70,10 @@ void vt_mempool_free(struct vt_mempool *pool)
     vt_map_free(pool->by_id);
     vt_map_free(pool->by_short_id);
     vt_map_free(pool->senders);
+    vt_map_free(pool->requesters);
     vt_heap_fini(&pool->ready);
     vt_heap_fini(&pool->tails);
     vt_free(pool);
-}
-
-/* Fees above 2^64 - 1 smallest units all count as equally good. */
-static uint64_t fee_key(const struct vt_pooled *p)
-{
-    return p->bid.hi != 0 ? UINT64_MAX : p->bid.lo;
 }
 
 /* Count of transactions from `first` on whose nonces follow each other. */
@@ -228,26 +200,67 @@ static void cut(struct vt_mempool *pool, struct sender *s, size_t at, size_t n)
     drop_empty(pool, s);
 }
 
-static struct sender *sender_of(struct vt_mempool *pool,
-                                const struct vt_address *address)
+static struct sender *sender_of(const struct vt_mempool *pool,
+                                const struct vt_tx *tx)
 {
-    return vt_map_get(pool->senders, address->b);
+    return vt_map_get(pool->senders, vt_tx_queue(tx)->b);
+}
+
+/* Counts one more. Returns NULL when out of memory. */
+static struct requester *count_request(struct vt_mempool *pool,
+                                       const struct vt_address *address)
+{
+    struct requester *r = vt_map_get(pool->requesters, address->b);
+
+    if (r == NULL) {
+        r = vt_alloc(sizeof *r);
+        if (r == NULL ||
+            vt_map_put(pool->requesters, address->b, r, NULL) != VT_OK) {
+            vt_free(r);
+            return NULL;
+        }
+        r->address = *address;
+    }
+    r->count++;
+    return r;
 }
 
 static struct sender *sender_new(struct vt_mempool *pool,
-                                 const struct vt_address *address)
+                                 const struct vt_tx *tx)
 {
     struct sender *s = vt_alloc(sizeof *s);
 
     if (s == NULL) {
         return NULL;
     }
-    s->address = *address;
-    if (vt_map_put(pool->senders, address->b, s, NULL) != VT_OK) {
-        vt_free(s);
+    s->address = *vt_tx_queue(tx);
+    if (vt_tx_has_request_id(tx)) {
+        s->requester = count_request(pool, &tx->sender);
+    }
+    if ((vt_tx_has_request_id(tx) && s->requester == NULL) ||
+        vt_map_put(pool->senders, s->address.b, s, NULL) != VT_OK) {
+        sender_free(pool, s);
         return NULL;
     }
     return s;
+}
+
+/* `s` is the transaction's queue, or NULL. */
+static int is_sender_full(const struct vt_mempool *pool, const struct sender *s,
+                          const struct vt_tx *tx)
+{
+    const struct requester *r;
+
+    if (!vt_tx_has_request_id(tx)) {
+        return s != NULL && s->count >= pool->limits.per_sender_max;
+    }
+    r = vt_map_get(pool->requesters, tx->sender.b);
+    return r != NULL && r->count >= pool->limits.per_sender_max;
+}
+
+static uint64_t base_of(const struct vt_mempool_arrival *arrival)
+{
+    return vt_tx_has_request_id(arrival->tx) ? VT_TX_NO_NONCE : arrival->base;
 }
 
 static struct vt_amount bid_of(const struct vt_mempool_arrival *arrival)
@@ -288,8 +301,8 @@ static int is_full(const struct vt_mempool *pool, size_t more)
 static int is_next(const struct sender *s,
                    const struct vt_mempool_arrival *arrival)
 {
-    uint64_t next =
-        s == NULL ? arrival->base : s->base + s->ready_first + s->ready_count;
+    uint64_t next = s == NULL ? base_of(arrival)
+                              : s->base + s->ready_first + s->ready_count;
 
     return arrival->tx->nonce == next;
 }
@@ -304,7 +317,7 @@ static int gives_way(const struct sender *s,
         return 1;
     }
     return vt_amount_cmp(bid_of(arrival), s->txs[s->count - 1]->bid) > 0 &&
-           !vt_address_eq(&s->address, &arrival->tx->sender);
+           !vt_address_eq(&s->address, vt_tx_queue(arrival->tx));
 }
 
 /* Last transactions go until there is room. Returns 1 when there is. */
@@ -327,9 +340,35 @@ static int make_room(struct vt_mempool *pool,
     return 1;
 }
 
-static int is_expired(const struct vt_pooled *p, uint64_t height)
+static int is_expired(const struct vt_pooled *p,
+                      const struct vt_mempool_arrival *now)
 {
-    return p->tx.valid_until != 0 && p->tx.valid_until < height;
+    return vt_tx_has_request_id(&p->tx)
+               ? (int64_t)p->tx.expires_ms < now->final_ms
+               : p->tx.valid_until != 0 && p->tx.valid_until < now->height;
+}
+
+/* Returns VT_TX_DONE if the arrival may take the place of `old`. */
+static uint32_t may_replace(const struct vt_pooled *old,
+                            const struct vt_mempool_arrival *arrival)
+{
+    const struct vt_tx *tx = arrival->tx;
+    const int is_request = vt_tx_has_request_id(tx);
+
+    if (vt_hash_eq(&old->tx.id, &tx->id)) {
+        return VT_TX_POOL_KNOWN;
+    }
+    if (is_expired(old, arrival)) {
+        return VT_TX_DONE;
+    }
+    if (is_request && (old->tx.kind != tx->kind ||
+                       !vt_view_eq(old->tx.payload, tx->payload))) {
+        return VT_TX_REQUEST_PENDING;
+    }
+    if (vt_amount_cmp(bid_of(arrival), old->bid) > 0) {
+        return VT_TX_DONE;
+    }
+    return is_request ? VT_TX_POOL_KNOWN : VT_TX_POOL_UNDERPRICED;
 }
 
 static uint32_t replace(struct vt_mempool *pool, struct sender *s, size_t at,
@@ -338,14 +377,12 @@ static uint32_t replace(struct vt_mempool *pool, struct sender *s, size_t at,
 {
     const struct vt_tx *tx = arrival->tx;
     struct vt_pooled *old = s->txs[at];
+    const uint32_t code = may_replace(old, arrival);
     struct vt_pooled *fresh;
 
-    if (vt_hash_eq(&old->tx.id, &tx->id)) {
-        return VT_TX_POOL_KNOWN;
-    }
-    if (vt_amount_cmp(bid_of(arrival), old->bid) <= 0 &&
-        !is_expired(old, arrival->height)) {
-        return VT_TX_POOL_UNDERPRICED;
+    if (code != VT_TX_DONE) {
+        *out = old;
+        return code;
     }
     if (pool->bytes - old->len + tx->raw.len > pool->limits.bytes_max) {
         return VT_TX_POOL_FULL;
@@ -411,9 +448,9 @@ static uint32_t add_new(struct vt_mempool *pool, struct sender *s, size_t at,
     uint32_t code;
 
     if (s == NULL) {
-        s = sender_new(pool, &arrival->tx->sender);
+        s = sender_new(pool, arrival->tx);
         if (s != NULL) {
-            s->base = arrival->base;
+            s->base = base_of(arrival);
         }
     }
     if (s == NULL || fresh == NULL) {
@@ -435,24 +472,23 @@ static uint32_t add(struct vt_mempool *pool,
                     struct vt_pooled **out)
 {
     const struct vt_tx *tx = arrival->tx;
-    struct sender *s =
-        set_base(pool, sender_of(pool, &tx->sender), arrival->base);
+    struct sender *s = set_base(pool, sender_of(pool, tx), base_of(arrival));
     size_t at;
 
-    if (tx->nonce < arrival->base) {
+    if (tx->nonce < base_of(arrival)) {
         return VT_TX_REPLAY;
     }
     at = s == NULL ? 0 : place_of(s, tx->nonce);
     if (s != NULL && at < s->count && s->txs[at]->tx.nonce == tx->nonce) {
         return replace(pool, s, at, arrival, out);
     }
-    if (s != NULL && s->count >= pool->limits.per_sender_max) {
+    if (is_sender_full(pool, s, tx)) {
         return VT_TX_POOL_SENDER_FULL;
     }
     if (!make_room(pool, arrival, is_next(s, arrival))) {
         return VT_TX_POOL_FULL;
     }
-    s = sender_of(pool, &tx->sender); /* may have been its last one */
+    s = sender_of(pool, tx); /* may have been its last one */
     at = s == NULL ? 0 : place_of(s, tx->nonce);
     return add_new(pool, s, at, arrival, out);
 }
@@ -508,13 +544,13 @@ uint32_t vt_mempool_foresee(const struct vt_mempool *pool,
                             int is_behind)
 {
     const struct vt_tx *tx = arrival->tx;
-    const struct sender *s = vt_map_get(pool->senders, tx->sender.b);
+    const struct sender *s = sender_of(pool, tx);
     struct vt_heap_item *cheapest = vt_heap_top(&pool->tails);
 
     if (s != NULL && place_of(s, tx->nonce) < s->count) {
         return VT_TX_DONE; /* It replaces one, or others wait for it. */
     }
-    if (s != NULL && s->count >= pool->limits.per_sender_max) {
+    if (is_sender_full(pool, s, tx)) {
         return VT_TX_POOL_SENDER_FULL;
     }
     if (is_behind && vt_amount_cmp(bid_of(arrival), bid_to_beat(pool)) <= 0) {
@@ -533,111 +569,6 @@ struct vt_pooled *vt_mempool_get(const struct vt_mempool *pool,
     return vt_map_get(pool->by_id, id->b);
 }
 
-/* Senders, each once, in `touched`. */
-static void touch(struct sender *s, struct sender **touched)
-{
-    if (s != NULL && !s->is_touched) {
-        s->is_touched = 1;
-        s->next_touched = *touched;
-        *touched = s;
-    }
-}
-
-static struct sender *next_touched(struct sender **touched)
-{
-    struct sender *s = *touched;
-
-    if (s != NULL) {
-        *touched = s->next_touched;
-        s->next_touched = NULL;
-        s->is_touched = 0;
-    }
-    return s;
-}
-
-/* ---- choosing ------------------------------------------------------------ */
-
-/* While it runs, a sender stands in the heap with its next one not yet taken.
- */
-struct selection {
-    struct vt_mempool *pool;
-    const struct vt_mempool_wish *wish;
-    struct vt_pooled **out;
-    size_t chosen, bytes;
-    uint64_t gas_left;
-    struct sender *touched;
-    struct sender *thirsty; /* whose next one gas alone kept out */
-};
-
-static uint64_t gas_of(const struct vt_pooled *p)
-{
-    return vt_tx_has_flag(&p->tx, VT_KIND_METERED) ? p->tx.gas_limit : 0;
-}
-
-static void stand(struct vt_mempool *pool, struct sender *s)
-{
-    (void)vt_heap_put(&pool->ready, &s->by_ready,
-                      UINT64_MAX - fee_key(s->txs[s->ready_first + s->taken]));
-}
-
-/* The best of those that stand there, if it fits. */
-static void choose_one(struct selection *sel, struct sender *s)
-{
-    const struct vt_mempool_wish *wish = sel->wish;
-    struct vt_pooled *p = s->txs[s->ready_first + s->taken];
-
-    vt_heap_remove(&sel->pool->ready, &s->by_ready);
-    touch(s, &sel->touched);
-    if ((wish->takes != NULL && !wish->takes(wish->ctx, p)) ||
-        p->len + TX_PREFIX > wish->bytes_max - sel->bytes) {
-        return; /* a smaller one of another sender may still fit */
-    }
-    if (gas_of(p) > sel->gas_left) {
-        s->next_thirsty = sel->thirsty;
-        sel->thirsty = s;
-        return;
-    }
-    sel->out[sel->chosen++] = p;
-    sel->bytes += p->len + TX_PREFIX;
-    sel->gas_left -= gas_of(p);
-    if (++s->taken < s->ready_count) {
-        stand(sel->pool, s);
-    }
-}
-
-static void choose(struct selection *sel)
-{
-    while (sel->chosen < sel->wish->count_max &&
-           vt_heap_top(&sel->pool->ready) != NULL) {
-        choose_one(sel, VT_CONTAINER(vt_heap_top(&sel->pool->ready),
-                                     struct sender, by_ready));
-    }
-}
-
-size_t vt_mempool_select_of(struct vt_mempool *pool,
-                            const struct vt_mempool_wish *wish,
-                            struct vt_pooled **out)
-{
-    struct selection sel = {
-        .pool = pool, .wish = wish, .out = out, .gas_left = wish->gas_max};
-    struct sender *s;
-
-    choose(&sel);
-    /* Calls use less than their limits, as a rule: what room is left may be for
-     * more of them. Those that do not fit stay out when the block is made. */
-    while ((s = sel.thirsty) != NULL) {
-        sel.thirsty = s->next_thirsty;
-        stand(pool, s);
-    }
-    sel.gas_left = UINT64_MAX;
-    choose(&sel);
-    while ((s = next_touched(&sel.touched)) != NULL) {
-        s->taken = 0;
-        stand(pool, s);
-    }
-    return sel.chosen;
-}
-
 /* ---- blocks -------------------------------------------------------------- */
 
 static void mark(struct vt_mempool *pool, const struct vt_block *block, int add)
@@ -650,7 +581,7 @@ static void mark(struct vt_mempool *pool, const struct vt_block *block, int add)
 
         if (p != NULL && (add || p->in_blocks > 0)) {
             p->in_blocks = add ? p->in_blocks + 1 : p->in_blocks - 1;
-            touch(sender_of(pool, &p->tx.sender), &touched);
+            touch(sender_of(pool, &p->tx), &touched);
         }
     }
     while ((s = next_touched(&touched)) != NULL) {
@@ -678,7 +609,7 @@ void vt_mempool_block_final(struct vt_mempool *pool,
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         const struct vt_tx *tx = &block->txs[i];
 
-        s = sender_of(pool, &tx->sender);
+        s = sender_of(pool, tx);
         if (s != NULL && s->new_base <= tx->nonce) {
             s->new_base = tx->nonce + 1;
             touch(s, &touched);
@@ -698,7 +629,7 @@ void vt_mempool_rebase(struct vt_mempool *pool, vt_mempool_nonce_fn next_nonce,
     size_t pos = 0;
 
     while ((p = vt_mempool_next(pool, &pos)) != NULL) {
-        touch(sender_of(pool, &p->tx.sender), &touched);
+        touch(sender_of(pool, &p->tx), &touched);
     }
     while ((s = next_touched(&touched)) != NULL) {
         (void)set_base(pool, s, next_nonce(ctx, &s->address));
@@ -708,7 +639,7 @@ void vt_mempool_rebase(struct vt_mempool *pool, vt_mempool_nonce_fn next_nonce,
 void vt_mempool_remove(struct vt_mempool *pool, const struct vt_hash *id)
 {
     struct vt_pooled *p = vt_mempool_get(pool, id);
-    struct sender *s = p == NULL ? NULL : sender_of(pool, &p->tx.sender);
+    struct sender *s = p == NULL ? NULL : sender_of(pool, &p->tx);
 
     if (s != NULL) {
         cut(pool, s, place_of(s, p->tx.nonce), 1);
@@ -716,23 +647,38 @@ void vt_mempool_remove(struct vt_mempool *pool, const struct vt_hash *id)
 }
 
 /* By id, because removing one may cut others. */
-void vt_mempool_expire(struct vt_mempool *pool, uint64_t height)
+void vt_mempool_remove_if(struct vt_mempool *pool,
+                          vt_mempool_test_fn is_obsolete, const void *ctx)
 {
     size_t count = vt_map_count(pool->by_id);
     struct vt_hash *ids = vt_alloc_array(count + 1, sizeof *ids);
     struct vt_pooled *p;
-    size_t expired = 0;
+    size_t found = 0;
     size_t pos = 0;
 
     while (ids != NULL && (p = vt_mempool_next(pool, &pos)) != NULL) {
-        if (is_expired(p, height) && p->in_blocks == 0) {
-            ids[expired++] = p->tx.id;
+        if (is_obsolete(ctx, p)) {
+            ids[found++] = p->tx.id;
         }
     }
-    for (size_t i = 0; i < expired; i++) {
+    for (size_t i = 0; i < found; i++) {
         vt_mempool_remove(pool, &ids[i]);
     }
     vt_free(ids);
+}
+
+static int has_lapsed(const void *now, const struct vt_pooled *p)
+{
+    return is_expired(p, now) && p->in_blocks == 0;
+}
+
+void vt_mempool_expire(struct vt_mempool *pool, uint64_t height,
+                       int64_t final_ms)
+{
+    const struct vt_mempool_arrival now = {.height = height,
+                                           .final_ms = final_ms};
+
+    vt_mempool_remove_if(pool, has_lapsed, &now);
 }
 
 size_t vt_mempool_count(const struct vt_mempool *pool)

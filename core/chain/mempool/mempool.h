@@ -6,6 +6,7 @@
  * Knows no state and no clock: the caller says what an account's next nonce is.
  * A transaction is ready when every nonce from the account's next one up to its
  * own is here or in a live tentative block, and it is in no such block itself.
+ * One with a request id has a queue of its own, so it waits for no other.
  * Private to core/chain. One thread.
  */
 #ifndef VT_CHAIN_MEMPOOL_MEMPOOL_H
@@ -46,6 +47,7 @@ struct vt_mempool_arrival {
     uint64_t base; /* its sender's next nonce after the last executed block */
     uint64_t now_ns;
     uint64_t height;       /* of the next block */
+    int64_t final_ms;      /* the time of the last executed block */
     uint32_t in_blocks;    /* live tentative blocks that hold it already */
     struct vt_amount back; /* part of its fee that may come back: no bid */
     int needs_no_short_id; /* blocks travel whole; see vt_mempool_find() */
@@ -60,6 +62,11 @@ struct vt_mempool_arrival {
  * Returns VT_TX_DONE with *out, or why not: VT_TX_POOL_KNOWN,
  * VT_TX_POOL_UNDERPRICED, VT_TX_POOL_SENDER_FULL, VT_TX_POOL_FULL,
  * VT_TX_REPLAY.
+ *
+ * A request id takes the place of the nonce, and `base` is ignored. A repeat
+ * that bids no more gives VT_TX_POOL_KNOWN with the waiting one in *out, and
+ * another intent gives VT_TX_REQUEST_PENDING. The limit for one sender applies
+ * to its nonces and to its request ids separately.
  */
 uint32_t vt_mempool_add(struct vt_mempool *pool,
                         const struct vt_mempool_arrival *arrival,
@@ -116,8 +123,14 @@ void vt_mempool_rebase(struct vt_mempool *pool, vt_mempool_nonce_fn next_nonce,
                        const void *ctx);
 /* Can never be in a block any more. */
 void vt_mempool_remove(struct vt_mempool *pool, const struct vt_hash *id);
-/* Those that can be in no block from this height on leave the pool. */
-void vt_mempool_expire(struct vt_mempool *pool, uint64_t height);
+/* Those that can be in no block from this height on, or after this block time,
+ * leave the pool. */
+void vt_mempool_expire(struct vt_mempool *pool, uint64_t height,
+                       int64_t final_ms);
+/* Removes all for which `is_obsolete` returns 1. */
+typedef int (*vt_mempool_test_fn)(const void *ctx, const struct vt_pooled *p);
+void vt_mempool_remove_if(struct vt_mempool *pool,
+                          vt_mempool_test_fn is_obsolete, const void *ctx);
 
 size_t vt_mempool_count(const struct vt_mempool *pool);
 size_t vt_mempool_bytes(const struct vt_mempool *pool);

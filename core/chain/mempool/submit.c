@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/mempool/intake.h"
+#include "ledger/request.h"
 #include "modules/bank/bank.h"
 #include "modules/governance/governance.h"
 #include "wire/compact.h"
@@ -187,8 +188,27 @@ static uint32_t check_scheme(struct vt_intake *in, const struct vt_tx *tx)
                : VT_TX_BAD_SIGNATURE;
 }
 
+/* Returns VT_TX_DONE for a transaction with a nonce. */
+static uint32_t admit_request(const struct vt_intake *in,
+                              const struct vt_tx *tx)
+{
+    struct vt_world *world = in->ctx->args.world;
+
+    return vt_tx_has_request_id(tx) &&
+                   vt_hash_eq(&tx->chain_id, &in->ctx->chain_id)
+               ? vt_request_admit(vt_epochs_rules(in->epochs),
+                                  in->ctx->tip.state, tx, in->ctx->tip.time_ms,
+                                  world->ops->wall_ms(world))
+               : VT_TX_DONE;
+}
+
 static uint32_t admit(const struct vt_intake *in, const struct vt_tx *tx)
 {
+    const uint32_t code = admit_request(in, tx);
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
     return vt_ledger_admit(vt_epochs_rules(in->epochs),
                            &in->epochs->current->electorate, in->ctx->tip.state,
                            &in->ctx->chain_id, in->ctx->tip.height + 1, tx);
@@ -221,7 +241,8 @@ static uint32_t first_look(struct vt_intake *in, const struct vt_tx *tx,
 
     if (code == VT_TX_DONE && known != NULL &&
         vt_view_eq(known->tx.raw, tx->raw)) {
-        code = VT_TX_POOL_KNOWN;
+        code = admit_request(in, tx); /* It may have expired just now. */
+        code = code == VT_TX_DONE ? VT_TX_POOL_KNOWN : code;
     } else if (code == VT_TX_DONE && must_wait_for_disk(in, tx, is_client)) {
         return code; /* it is judged after its signature */
     } else if (code == VT_TX_DONE) {
@@ -255,6 +276,7 @@ static uint32_t add(struct vt_intake *in, const struct vt_tx *tx,
     struct vt_mempool_arrival arrival = {.tx = tx,
                                          .now_ns = vt_ctx_now(in->ctx),
                                          .height = in->ctx->tip.height + 1,
+                                         .final_ms = in->ctx->tip.time_ms,
                                          .back = vt_admission_back(in, tx),
                                          .needs_no_short_id =
                                              in->lanes != NULL};
@@ -273,10 +295,21 @@ void vt_submit_readd(struct vt_intake *in, const struct vt_block *block)
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         struct vt_pooled *p;
 
-        if (vt_mempool_get(in->pool, &block->txs[i].id) == NULL) {
+        if (vt_mempool_get(in->pool, &block->txs[i].id) == NULL &&
+            admit_request(in, &block->txs[i]) == VT_TX_DONE) {
             (void)add(in, &block->txs[i], &p);
         }
     }
+}
+
+static int is_used_request(const void *in, const struct vt_pooled *p)
+{
+    return admit_request(in, &p->tx) != VT_TX_DONE;
+}
+
+void vt_submit_drop_used_requests(struct vt_intake *in)
+{
+    vt_mempool_remove_if(in->pool, is_used_request, in);
 }
 
 /* ---- signatures ---------------------------------------------------------- */
@@ -301,7 +334,7 @@ static void batch_run(struct vt_job *job)
 static void drop_lapsed_waiver(struct vt_intake *in, const struct vt_tx *tx)
 {
     const struct vt_pooled *old =
-        vt_mempool_at(in->pool, &tx->sender, tx->nonce);
+        vt_mempool_at(in->pool, vt_tx_queue(tx), tx->nonce);
 
     if (old != NULL &&
         vt_amount_cmp(old->tx.fee, vt_tx_fee_min(vt_epochs_rules(in->epochs),
@@ -347,7 +380,10 @@ static void settle(const struct batch *b, struct arrival *a, uint8_t verdict)
         (void)explain(in, &a->tx, code, text);
     }
     a->is_accepted = code == VT_TX_DONE;
-    if (!a->is_accepted) {
+    if (code == VT_TX_POOL_KNOWN && a->done != NULL) {
+        /* Under a request id, what waits may be an earlier attempt. */
+        a->done(a->ctx, &p->tx.id, code, text);
+    } else if (!a->is_accepted) {
         reply(a, code, text);
     }
 }
@@ -532,6 +568,12 @@ void vt_submit(struct vt_intake *in, struct vt_view raw, int is_own,
         done(ctx, &nothing, VT_TX_BAD_ENCODING, err.text);
         return;
     }
+    if (!vt_schemes_accept(in->epochs->current->schemes, &tx)) {
+        done(ctx, &nothing, VT_TX_BAD_ENCODING,
+             "transaction version 3 is not known before rule version 3; see "
+             "`vtchain chain upgrade`");
+        return;
+    }
     code = first_look(in, &tx, 1, text);
     if (code == VT_TX_DONE && !is_own) {
         code = vt_admission_check(in, &tx);
@@ -549,7 +591,10 @@ static void arrive_relayed(struct vt_intake *in, const struct vt_tx *tx,
 {
     char text[200] = "";
 
-    if (first_look(in, tx, 0, text) == VT_TX_DONE) {
+    /* The peer is not to blame for a newer envelope: this node may be behind
+     * an upgrade. */
+    if (vt_schemes_accept(in->epochs->current->schemes, tx) &&
+        first_look(in, tx, 0, text) == VT_TX_DONE) {
         arrive(in, tx, peer, is_verified, NULL, NULL);
     }
 }

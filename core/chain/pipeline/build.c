@@ -111,6 +111,19 @@ static vt_status execute(struct build *b)
     return status;
 }
 
+/* A client learns that its request will never run only from a block of a later
+ * time, so an idle chain makes an empty one. */
+static int passes_an_expiry(const struct build *b)
+{
+    for (size_t i = 0; i < b->chosen_count; i++) {
+        if (b->codes[i] == VT_TX_REQUEST_EXPIRED &&
+            (int64_t)b->chosen[i].expires_ms >= b->parent_time_ms) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 static void build_run(struct vt_job *job)
 {
     struct build *b = VT_CONTAINER(job, struct build, job);
@@ -124,7 +137,8 @@ static void build_run(struct vt_job *job)
             fit[count++] = b->chosen[i];
         }
     }
-    if (b->status == VT_OK && count == 0 && !b->allow_empty) {
+    if (b->status == VT_OK && count == 0 && !b->allow_empty &&
+        !passes_an_expiry(b)) {
         b->status = VT_E_NOTFOUND;
     }
     if (b->status == VT_OK) {
@@ -136,14 +150,16 @@ static void build_run(struct vt_job *job)
 /* ---- back on the chain's thread ------------------------------------------ */
 
 /* What did not fit the parent's state can never fit, but for a nonce gap and a
- * block that had no gas left. */
+ * block that had no gas left. What lost its nonce or request id leaves when
+ * the winner is final. */
 static void drop_unfit(struct build *b)
 {
     for (size_t i = 0; i < b->chosen_count; i++) {
         const uint32_t code = b->codes[i];
 
         if (code != VT_TX_DONE && code != VT_TX_NONCE_GAP &&
-            code != VT_TX_BLOCK_GAS && code != VT_TX_REPLAY) {
+            code != VT_TX_BLOCK_GAS && code != VT_TX_REPLAY &&
+            code != VT_TX_REQUEST_REPEATED && code != VT_TX_REQUEST_CONFLICT) {
             vt_mempool_remove(b->pipe->intake->pool, &b->chosen[i].id);
         }
     }

@@ -46,13 +46,34 @@ const char *vt_outcome_text(uint32_t outcome)
                : "failed by its virtual machine's rules";
 }
 
+/* A request id can be used again once it is forgotten, but a transaction id
+ * never runs twice. */
+void vt_contract_address_of_request(const struct vt_hash *tx_id,
+                                    struct vt_address *out)
+{
+    struct vt_hash hash;
+
+    vt_hash_bytes("VTC/contractaddress/2", tx_id->b, VT_HASH_LEN, &hash);
+    out->b[0] = 0;
+    memcpy(out->b + 1, hash.b, VT_ADDRESS_LEN - 1);
+}
+
+static void new_address(const struct vt_tx *tx, struct vt_address *out)
+{
+    if (vt_tx_has_request_id(tx)) {
+        vt_contract_address_of_request(&tx->id, out);
+    } else {
+        vt_contract_address(&tx->sender, tx->nonce, out);
+    }
+}
+
 struct vt_address vt_tx_contract_target(const struct vt_tx *tx,
                                         const struct vt_tx_contract *p)
 {
     struct vt_address target = p->contract;
 
     if (p->act == VT_CONTRACT_PUBLISH) {
-        vt_contract_address(&tx->sender, tx->nonce, &target);
+        new_address(tx, &target);
     }
     return target;
 }
@@ -71,7 +92,7 @@ struct vt_address vt_tx_invoke_target(const struct vt_tx *tx,
     struct vt_address target = p->contract;
 
     if (p->act == VT_INVOKE_DEPLOY) {
-        vt_contract_address(&tx->sender, tx->nonce, &target);
+        new_address(tx, &target);
     }
     return target;
 }

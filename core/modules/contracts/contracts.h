@@ -22,6 +22,9 @@
 /* H("VTC/contractaddress/1", publisher, its nonce); scheme 0 has no keys. */
 void vt_contract_address(const struct vt_address *publisher, uint64_t nonce,
                          struct vt_address *out);
+/* The same for a publisher's transaction that has a request id and no nonce. */
+void vt_contract_address_of_request(const struct vt_hash *tx_id,
+                                    struct vt_address *out);
 /* Id of code: H("VTC/code/1", bytecode as var, code). */
 void vt_code_id(struct vt_view bytecode, struct vt_view code,
                 struct vt_hash *out);

@@ -125,6 +125,10 @@
         OPTION("valid_for", VT_T_UINT, 0, "0", "0..1000000", "BLOCKS",         \
                VT_COMPLETE_NONE,                                               \
                "blocks until the transaction expires; 0 is never"),            \
+        STRING("request_id", "KEY",                                            \
+               "run at most once under this key, such as an order number"),    \
+        DURATION("request_expiry", "5m", "1ms..365d",                          \
+                 "time until a transaction with --request-id expires"),        \
         WAIT, TIMEOUT, PROOF,                                                  \
         FLAG("dry_run", "print the signed transaction without sending it"),    \
         PATH("unsigned", "FILE", VT_COMPLETE_FILE,                             \

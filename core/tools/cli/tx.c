@@ -413,6 +413,12 @@ uint64_t vt_cli_gas_estimate(struct vt_cli *cli, const struct vt_json *outcome,
                             vt_json_u64_or(outcome, "gas_used", 0), salt);
 }
 
+static int uses_request_id(const struct vt_cli *cli,
+                           const struct vt_cli_send *send)
+{
+    return vt_cli_given(cli, "request_id") && !send->is_follow_up;
+}
+
 /* tx has the sender's scheme, key and address. */
 static int fill(struct vt_cli *cli, const struct vt_cli_send *send,
                 struct vt_tx *tx)
@@ -421,7 +427,10 @@ static int fill(struct vt_cli *cli, const struct vt_cli_send *send,
     const uint64_t valid_for = vt_cli_u64(cli, "valid_for");
     int code;
 
-    tx->version = VT_TX_VERSION;
+    if (uses_request_id(cli, send)) {
+        vt_cli_request_id_apply(cli, tx);
+        return ask_chain(cli, send, fee, 0, tx);
+    }
     if (vt_cli_given(cli, "nonce")) {
         tx->nonce = vt_cli_u64(cli, "nonce");
         return ask_chain(cli, send, fee, valid_for, tx);
@@ -449,7 +458,7 @@ static int encode(struct vt_cli *cli, const struct vt_tx *tx,
 int vt_cli_tx_append_signature(struct vt_cli *cli, const struct vt_cli_key *key,
                                struct vt_buf *bytes)
 {
-    uint8_t sig[VT_TX_SIG_MAX];
+    uint8_t sig[VT_TX_LARGE_SIG_MAX];
     uint32_t sig_len = 0;
     struct vt_hash hash;
 
@@ -573,9 +582,10 @@ static int send_in_turn(struct vt_cli *cli, const struct vt_cli_send *send,
                         struct vt_buf *bytes)
 {
     const int is_dry = vt_cli_flag(cli, "dry_run");
-    int turn = is_dry || vt_cli_given(cli, "nonce")
-                   ? -1
-                   : vt_cli_key_turn(cli, vt_cli_text(cli, "key"));
+    int turn =
+        is_dry || vt_cli_given(cli, "nonce") || uses_request_id(cli, send)
+            ? -1
+            : vt_cli_key_turn(cli, vt_cli_text(cli, "key"));
     int code = fill(cli, send, tx);
 
     if (code == 0) {
@@ -613,6 +623,10 @@ static int explain_taken(struct vt_cli *cli, int code)
 
 void vt_cli_tx_set_sender(const struct vt_cli_key *key, struct vt_tx *tx)
 {
+    if (key->scheme != NULL &&
+        vt_tx_sizes_are_large(key->scheme->pk_len, key->scheme->sig_max)) {
+        tx->version = VT_TX_VERSION_3;
+    }
     tx->scheme = key->file->address.b[0];
     tx->pk = vt_view_of(key->file->pk, key->file->pk_len);
     tx->sender = key->file->address;
@@ -663,14 +677,19 @@ int vt_cli_tx_sign(struct vt_cli *cli, struct vt_tx *tx, struct vt_buf *out)
 
 int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send)
 {
-    struct vt_tx tx = {
-        .kind = send->kind, .payload = send->payload, .gas_limit = send->gas};
+    struct vt_tx tx = {.version = VT_TX_VERSION,
+                       .kind = send->kind,
+                       .payload = send->payload,
+                       .gas_limit = send->gas};
     struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
-    int code = send->kind != VT_TX_COMPOUND &&
+    int code = vt_cli_request_id_check(cli);
+
+    if (code == 0) {
+        code = send->kind != VT_TX_COMPOUND &&
                        (send->before != NULL || vt_cli_makes_action(cli))
                    ? vt_cli_action_send(cli, send)
                    : make(cli, send, &tx, &bytes);
-
+    }
     vt_buf_fini(&bytes);
     return code;
 }

@@ -79,6 +79,8 @@ struct vt_cli_send {
     uint64_t gas; /* that a contract may use, and the fee pays for */
     int is_free;  /* it needs no fee */
     int is_step;  /* one of several: its outcome is not printed */
+    /* It continues an earlier transaction, to which --request-id applied. */
+    int is_follow_up;
     /* NULL, or --key decrypted already. vt_cli_tx_send_as empties it. */
     struct vt_cli_key *key;
     /* NULL, or receives a successful outcome, which the caller frees. */
@@ -120,6 +122,15 @@ const char *vt_cli_gas_price(const struct vt_json *status);
 /* `bytes` holds an unsigned transaction. Returns 0 or an exit code. */
 int vt_cli_tx_append_signature(struct vt_cli *cli, const struct vt_cli_key *key,
                                struct vt_buf *bytes);
+
+/* Checks --request-id against the command's other options. Returns 0 or an exit
+ * code. */
+int vt_cli_request_id_check(struct vt_cli *cli);
+/* Gives `tx` the request id and expiry that the options ask for. */
+void vt_cli_request_id_apply(const struct vt_cli *cli, struct vt_tx *tx);
+/* Whether --key has used --request-id on this chain already. Such a repeat must
+ * not be simulated, because the first transaction has changed the state. */
+int vt_cli_request_id_is_used(struct vt_cli *cli, const char *chain);
 
 /* Prints the members of an object made by vt_describe_tx, one on each line. */
 void vt_cli_tx_members(const struct vt_json *tx, FILE *to);

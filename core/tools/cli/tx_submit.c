@@ -44,7 +44,9 @@ static vt_status outcome(const struct vt_json *answer, struct vt_view raw,
     vt_cli_put_run(&m, vt_json_at(answer, "run"));
     put_amount(&m, send, answer);
     vt_json_put_u64(&m, "took_ms", took_ms);
-    vt_json_put_hex(&m, "raw", raw);
+    if (!vt_json_bool_or(answer, "repeated", 0)) { /* or `id` is not theirs */
+        vt_json_put_hex(&m, "raw", raw);
+    }
     return vt_json_end(&m, out);
 }
 
@@ -128,6 +130,13 @@ static int explain_time_over(struct vt_cli *cli, const struct vt_cli_send *send,
     if (strcmp(cli->code, "time_over") != 0 ||
         vt_tx_decode(raw, &tx, &err) != VT_OK) {
         return code;
+    }
+    if (vt_tx_has_request_id(&tx)) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
+                           "not %s after %" PRIu64
+                           " ms, so the outcome is not known yet; run the same "
+                           "command again, which cannot pay twice",
+                           stage, vt_cli_u64(cli, "timeout") / 1000000);
     }
     vt_hex_encode(tx.id.b, sizeof tx.id.b, id);
     return vt_cli_fail(
@@ -218,7 +227,10 @@ int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
         return explain_time_over(cli, send, raw, vt_cli_text(cli, "wait"),
                                  code);
     }
-    if (since_ns == 0 && vt_json_bool_or(answer, "duplicate", 0)) {
+    if (vt_json_bool_or(answer, "repeated", 0)) {
+        vt_cli_note(cli, "an earlier transaction has this request id, so "
+                         "nothing new is executed; this is its outcome");
+    } else if (since_ns == 0 && vt_json_bool_or(answer, "duplicate", 0)) {
         vt_cli_note(cli, "this transaction was submitted before and is not "
                          "executed again; this is its outcome");
     }

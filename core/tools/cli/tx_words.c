@@ -56,6 +56,10 @@ void vt_cli_tx_members(const struct vt_json *tx, FILE *to)
             (void)vt_json_print(value, 0, &json);
             text = vt_buf_text(&json);
         }
+        if (vt_json_at(tx, "request_id") != NULL &&
+            (strcmp(key, "nonce") == 0 || strcmp(key, "valid_until") == 0)) {
+            continue;
+        }
         if (strcmp(key, "units") == 0) {
             print_units(tx, to);
         } else if (label_of(key) != NULL && text[0] != '\0') {

@@ -176,9 +176,9 @@ static vt_status live_scheme(struct vt_life *life)
     const struct vt_signature *table = life->t->module->signature;
     uint8_t seed[64] = {7};
     uint8_t msg[32] = {3};
-    uint8_t sk[64];
-    uint8_t pk[64];
-    uint8_t sig[256];
+    uint8_t sk[8192];
+    uint8_t pk[4096];
+    uint8_t sig[8192];
     uint32_t len = 0;
     uint32_t verdict = VT_BAD;
     uint8_t many = VT_BAD;

@@ -14,8 +14,9 @@
 #include <string.h>
 
 #define BATCH_MAX 64u
-#define KEY_MAX 64u
-#define SIG_MAX 256u
+#define SEED_MAX 64u
+#define KEY_MAX 8192u
+#define SIG_MAX 8192u
 #define RANDOM_TRIES 300u
 
 struct signer {
@@ -32,7 +33,7 @@ static const struct vt_signature *table_of(const struct vt_trial *t)
 /* A seed may give no key, but not always. */
 static void make_key(struct vt_trial *t, struct vt_rng *rng, struct signer *s)
 {
-    uint8_t seed[KEY_MAX];
+    uint8_t seed[SEED_MAX];
     vt_status status = VT_E_INVALID;
 
     for (int i = 0; i < 16 && status != VT_OK; i++) {
@@ -128,7 +129,7 @@ static size_t decode(const char *hex, uint8_t *out)
 
 static void check_answer(struct vt_trial *t, const struct answer *a)
 {
-    uint8_t seed[KEY_MAX];
+    uint8_t seed[SEED_MAX];
     uint8_t sk[KEY_MAX];
     uint8_t have[KEY_MAX];
     uint8_t pk[KEY_MAX];
@@ -177,7 +178,7 @@ static void a_seed_is_one_key(struct vt_trial *t)
     const struct vt_signature *table = table_of(t);
     struct vt_rng rng;
     struct signer s[2];
-    uint8_t seed[KEY_MAX];
+    uint8_t seed[SEED_MAX];
 
     vt_rng_init(&rng, t->args->seed);
     for (uint32_t i = 0; i < RANDOM_TRIES; i++) {
@@ -346,7 +347,8 @@ static void a_bent_signature_is_bad(struct vt_trial *t)
 static void stands_what_is_no_signature(struct vt_trial *t)
 {
     const struct vt_signature *table = table_of(t);
-    uint8_t bytes[SIG_MAX + 8];
+    const size_t random_len = 64 + table->pk_len + table->sig_max;
+    uint8_t bytes[64 + KEY_MAX + SIG_MAX];
     struct vt_rng rng;
     struct signer s;
 
@@ -372,7 +374,7 @@ static void stands_what_is_no_signature(struct vt_trial *t)
         expect_bad(t, vt_view_of(bytes, table->pk_len), bytes,
                    vt_view_of(bytes, s.sig_len), "all the same byte");
     }
-    for (size_t len = 0; len < KEY_MAX; len++) {
+    for (size_t len = 0; len < table->pk_len + 64u; len++) {
         uint32_t verdict = VT_BAD;
 
         if (len != table->pk_len) {
@@ -386,7 +388,7 @@ static void stands_what_is_no_signature(struct vt_trial *t)
         }
     }
     for (uint32_t i = 0; i < 4000 * vt_trial_rounds(t); i++) {
-        vt_rng_fill(&rng, bytes, sizeof bytes);
+        vt_rng_fill(&rng, bytes, random_len);
         expect_bad(t, vt_view_of(bytes, table->pk_len), s.msg,
                    vt_view_of(bytes + 64, s.sig_len), "random bytes");
     }

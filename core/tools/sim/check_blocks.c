@@ -181,6 +181,9 @@ static void check_txs(struct sim_node *node, const struct vt_block *block,
             note_outcome(node, block, i, receipts);
             continue; /* the operator's, and members that are ready */
         }
+        if (tx != NULL && tx->attempts > 0) {
+            vt_sim_request_final(c, tx, &block->txs[i].id);
+        }
         if (tx == NULL) {
             vt_sim_violation(c,
                              "I3 validity: %s height %" PRIu64

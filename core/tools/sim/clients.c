@@ -22,6 +22,7 @@ vt_status vt_sim_clients_new(struct sim_cluster *c)
 {
     const struct vt_sim_plan *plan = c->args->plan;
     uint32_t count = c->args->txs;
+    size_t ids_max;
 
     c->txs_wanted = count;
     c->tx_cap = count;
@@ -31,8 +32,10 @@ vt_status vt_sim_clients_new(struct sim_cluster *c)
                          : 0;
     }
     c->txs = vt_alloc_array(c->tx_cap + 1u, sizeof *c->txs);
-    c->tx_by_id = vt_map_new(32, c->tx_cap + 1u, map_seed);
-    if (c->txs == NULL || c->tx_by_id == NULL) {
+    ids_max = (c->tx_cap + 1u) * VT_SIM_ATTEMPTS_MAX;
+    c->tx_by_id = vt_map_new(32, ids_max, map_seed);
+    c->expired_ids = vt_map_new(32, ids_max, map_seed);
+    if (c->txs == NULL || c->tx_by_id == NULL || c->expired_ids == NULL) {
         return VT_E_NOMEM;
     }
     for (uint32_t i = 0; i < count; i++) {
@@ -55,13 +58,15 @@ static vt_status sign_transfer(struct sim_cluster *c, struct sim_tx *out,
         .amount = vt_amount_u64(1 + vt_rng_below(&c->load, 1000000)),
     };
     struct vt_tx tx = {.version = VT_TX_VERSION,
-                       .nonce = from->next_nonce++,
+                       .nonce = from->next_nonce,
                        .sender = from->address,
                        .kind = VT_TX_TRANSFER};
     vt_status status = c->args->make_tx == NULL
                            ? vt_tx_transfer_encode(&transfer, &body)
                            : c->args->make_tx(&tx, &body);
 
+    out->attempts = (uint32_t)vt_sim_request_begin(c, &tx);
+    from->next_nonce += out->attempts == 0;
     tx.chain_id = c->chain_id;
     tx.payload = vt_buf_view(&body);
     if (status == VT_OK && !vt_sim_sign(c, from, &tx, raw)) {
@@ -98,10 +103,11 @@ static struct sim_tx *make_tx(struct sim_cluster *c, uint32_t client)
 static void on_submitted(void *ctx, const struct vt_hash *id, uint32_t code,
                          const char *text)
 {
-    (void)ctx;
-    (void)id;
-    (void)code; /* refusals are normal: replays of retries, gaps, full pools */
+    /* Refusals are normal: replays of retries, gaps, full pools. */
     (void)text;
+    if (code == VT_TX_REQUEST_EXPIRED) {
+        vt_sim_request_expired(ctx, id);
+    }
 }
 
 static void submit(struct sim_cluster *c, uint32_t slot,
@@ -113,7 +119,7 @@ static void submit(struct sim_cluster *c, uint32_t slot,
     if (node->up && node->paused_until <= c->now_ns) {
         vt_sim_timer_begin(c, &timer);
         vt_chain_submit(node->chain, vt_view_of(tx->raw, tx->len), on_submitted,
-                        c);
+                        node);
         vt_sim_charge(node, vt_sim_timer_end(c, &timer));
     }
 }
@@ -155,6 +161,13 @@ void vt_sim_offer(struct sim_cluster *c, uint64_t which)
     uint64_t wait_ns = RETRY_NS;
     struct sim_tx *tx;
 
+    if (which != UINT64_MAX && c->txs[which].attempts > 0) {
+        /* The client asks about its last attempt, and a second worker makes
+         * another, even if the first is final. */
+        submit_to_member(c, node, &c->txs[which]);
+        vt_sim_request_repeat(c, &c->txs[which]);
+        submit_to_member(c, (node + 1) % c->args->nodes, &c->txs[which]);
+    }
     if (which == UINT64_MAX) {
         tx = make_tx(c, (uint32_t)vt_rng_below(&c->load, c->client_count));
         which = c->tx_count - 1;

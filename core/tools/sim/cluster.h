@@ -181,6 +181,9 @@ struct sim_word {
     struct vt_tx_anchor anchor;
 };
 
+#define VT_SIM_WALL_START_MS INT64_C(1767225600000)
+#define VT_SIM_ATTEMPTS_MAX 16u /* transactions under one request id */
+
 struct sim_tx {
     uint64_t final_height; /* 0: not final anywhere yet */
     uint64_t offered_ns, final_ns;
@@ -188,6 +191,9 @@ struct sim_tx {
     uint32_t len;
     uint8_t *raw;
     struct vt_hash id;
+    /* With a request id: `raw` and `id` are the latest of so many attempts. */
+    uint32_t attempts;
+    struct vt_hash final_id;
 };
 
 struct sim_client {
@@ -264,6 +270,8 @@ struct sim_cluster {
     size_t tx_count, tx_cap; /* made so far */
     size_t txs_wanted, txs_final;
     struct vt_map *tx_by_id; /* id -> struct sim_tx */
+    struct vt_map
+        *expired_ids; /* the same, of what a node said will never run */
     struct {
         struct vt_list list;
         uint64_t bytes;
@@ -384,6 +392,14 @@ void vt_sim_noise(struct sim_node *node);
 /* clients.c */
 vt_status vt_sim_clients_new(struct sim_cluster *c);
 void vt_sim_offer(struct sim_cluster *c, uint64_t which);
+/* requests.c. Gives some transfers a request id, and then returns 1. */
+int vt_sim_request_begin(struct sim_cluster *c, struct vt_tx *tx);
+/* Signs another transaction under the same request id. */
+void vt_sim_request_repeat(struct sim_cluster *c, struct sim_tx *order);
+/* I22, when a node says that `id` will never run, and when it is final. */
+void vt_sim_request_expired(struct sim_node *node, const struct vt_hash *id);
+void vt_sim_request_final(struct sim_cluster *c, struct sim_tx *order,
+                          const struct vt_hash *id);
 void vt_sim_flood(struct sim_cluster *c, const struct vt_sim_group *members,
                   uint64_t count);
 

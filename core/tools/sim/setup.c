@@ -10,6 +10,7 @@
 #include "base/status.h"
 #include "chain/params.h"
 #include "chain/setup.h"
+#include "ledger/request.h"
 #include "sim/cheap_sig.h"
 #include "sim/plot.h"
 
@@ -75,11 +76,12 @@ static vt_status choose_scheme(struct sim_cluster *c, struct vt_err *err)
     }
     c->schemes.scheme[0] = c->scheme;
     c->schemes.count = 1;
+    c->schemes.accepts_version_3 = c->args->rules >= VT_RULES_REQUEST_IDS;
     c->blind_scheme = *c->scheme;
     c->blind_scheme.verify = see_nothing;
     c->blind_scheme.verify_many = see_nothing_of_many;
+    c->blind_schemes = c->schemes;
     c->blind_schemes.scheme[0] = &c->blind_scheme;
-    c->blind_schemes.count = 1;
     c->guess_scheme = *c->scheme;
     c->guess_scheme.vrf_len = GUESS_LEN;
     c->guess_scheme.vrf_prove = guess;
@@ -485,6 +487,7 @@ void vt_sim_teardown(struct sim_cluster *c)
     vt_free(c->clients);
     vt_free(c->parent.words);
     vt_map_free(c->tx_by_id);
+    vt_map_free(c->expired_ids);
     vt_rules_free(c->rules);
     vt_recoveries_free(c->recoveries);
     vt_parts_free(c->parts);

@@ -13,7 +13,6 @@
 #define POOL_NS (UINT64_C(150) * 1000)  /* a batch of signatures */
 #define STORE_NS (UINT64_C(300) * 1000) /* a synced write */
 /* 2026-01-01, any fixed moment */
-#define WALL_START_MS INT64_C(1767225600000)
 
 static struct sim_node *node_of(struct vt_world *world)
 {
@@ -74,7 +73,7 @@ static int64_t world_wall(struct vt_world *world)
     const struct sim_node *node = node_of(world);
 
     /* Every node's wall clock is off by a little of its own. */
-    return WALL_START_MS + (int64_t)(node->cluster->now_ns / VT_SIM_MS) +
+    return VT_SIM_WALL_START_MS + (int64_t)(node->cluster->now_ns / VT_SIM_MS) +
            (int64_t)(node->index % 5) * 3 + node->lot.skew_ms;
 }
 

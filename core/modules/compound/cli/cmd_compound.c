@@ -164,6 +164,9 @@ static int estimate_gas(struct vt_cli *cli, struct vt_cli_send *send)
     if (!vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &caller)) {
         return 0; /* Signing says what is wrong with the key. */
     }
+    if (vt_cli_request_id_is_used(cli, send->chain)) {
+        return 0;
+    }
     vt_cli_params(send->chain, &m);
     vt_json_put_address(&m, "caller", &caller);
     vt_json_put_hex(&m, "payload", send->payload);

@@ -264,6 +264,7 @@ static int send(struct job *j, const struct vt_action *before)
     int code;
 
     if (!is_deferred && before == NULL && !vt_cli_given(cli, "gas") &&
+        !vt_cli_request_id_is_used(cli, vt_cli_chain(cli)) &&
         estimate_gas(j, "; nothing was sent (--gas sends it anyway)",
                      vt_cli_given(cli, "nonce")) != 0) {
         return cli->exit_code;

@@ -51,13 +51,19 @@ static int derive_from_senders(const struct vt_json *txs,
 {
     VT_JSON_FOR (tx, txs) {
         struct vt_address sender;
+        struct vt_hash id;
 
-        if (vt_read_account(vt_json_text_or(tx, "sender", ""), &sender, NULL) ==
-            VT_OK) {
+        if (vt_json_at(tx, "request_id") != NULL &&
+            vt_json_get_hash(tx, "id", &id, NULL) == VT_OK) {
+            vt_contract_address_of_request(&id, out);
+        } else if (vt_read_account(vt_json_text_or(tx, "sender", ""), &sender,
+                                   NULL) == VT_OK) {
             vt_contract_address(&sender, vt_json_u64_or(tx, "nonce", 0), out);
-            if (is_at(out, key)) {
-                return 1;
-            }
+        } else {
+            continue;
+        }
+        if (is_at(out, key)) {
+            return 1;
         }
     }
     return 0;

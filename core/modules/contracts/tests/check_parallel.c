@@ -157,6 +157,35 @@ START_TEST(random_blocks_come_to_the_same)
 }
 END_TEST
 
+/* Few ids, so that many transactions repeat one of their own block. */
+START_TEST(request_ids_come_to_the_same)
+{
+    static struct block b;
+    struct vt_rng rng;
+
+    begin(3, 1);
+    h.box.rules->version = 3;
+    vt_rng_init(&rng, 1);
+    for (uint8_t i = 0; i < 40; i++) {
+        fill_randomly(&b, &rng);
+        for (struct vt_tx *tx = b.txs; tx < b.txs + b.count; tx++) {
+            if (tx->sender.b[1] % 2 == i % 2 || vt_rng_chance(&rng, 1, 8)) {
+                tx->version = VT_TX_VERSION_3;
+                tx->guard = VT_GUARD_RANDOM_ID;
+                tx->nonce = VT_TX_NO_NONCE;
+                tx->request_id =
+                    (struct vt_hash){{i, (uint8_t)vt_rng_below(&rng, 8)}};
+                tx->expires_ms = 1000100 + h.box.height;
+            }
+        }
+        compare(&b);
+    }
+    ck_assert_uint_gt(codes_seen[VT_TX_REQUEST_CONFLICT], 0);
+    ck_assert_uint_gt(adopted, 100);
+    end();
+}
+END_TEST
+
 /* Runs full blocks of calls that change so many different keys. */
 static void count(int blocks, uint8_t keys, uint64_t gas)
 {
@@ -338,6 +367,7 @@ END_TEST
 int main(void)
 {
     const TTest *const tests[] = {independent_calls_of_one_sender_run_once,
+                                  request_ids_come_to_the_same,
                                   conflicts_pause_it_for_a_while,
                                   light_calls_are_only_sampled,
                                   no_call_runs_that_the_block_has_no_gas_for,

@@ -51,7 +51,7 @@ int vt_cli_keyring_open(struct vt_cli *cli, struct vt_cli_key *key,
                         struct vt_cli_keyring *out)
 {
     const char *name = vt_cli_text(cli, "key");
-    uint8_t pk[VT_TX_PK_MAX];
+    uint8_t pk[VT_TX_LARGE_PK_MAX];
     struct vt_secret *seed;
     int has_failed;
 

@@ -28,6 +28,11 @@ vt_status vt_file_pass_make(const struct vt_signer *signer, const char *chain,
     struct vt_hash hash;
     vt_status status;
 
+    if (vt_tx_sizes_are_large(signer->scheme->pk_len,
+                              signer->scheme->sig_max)) {
+        out->text[0] = '\0';
+        return VT_E_UNSUPPORTED;
+    }
     vt_put_u64(bytes, (uint64_t)now_ms + VT_DAY_MS);
     bytes[8] = (uint8_t)signer->scheme->code;
     bytes[9] = (uint8_t)signer->pk.len;

@@ -287,7 +287,8 @@ static int passes(struct vt_view text, const char *chain,
                   const struct vt_hash *file, int64_t now_ms,
                   const struct vt_address *signer)
 {
-    const struct vt_schemes schemes = {{&vt_sim_cheap_sig}, 1};
+    const struct vt_schemes schemes = {.scheme = {&vt_sim_cheap_sig},
+                                       .count = 1};
     struct vt_address account;
 
     return vt_file_pass_check(text, &schemes, chain, file, now_ms, &account) &&

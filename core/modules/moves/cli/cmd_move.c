@@ -76,7 +76,8 @@ static int say(struct vt_cli *cli, const char *chain,
                                      .kind = VT_TX_MOVE,
                                      .is_free = p->act == VT_MOVE_CLAIM ||
                                                 p->act == VT_MOVE_RETURN,
-                                     .is_step = 1};
+                                     .is_step = 1,
+                                     .is_follow_up = p->act != VT_MOVE_SEND};
 
     return vt_cli_send_as(cli, send, p);
 }

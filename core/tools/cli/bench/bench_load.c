@@ -47,7 +47,7 @@ static vt_status make_transfer(const struct vt_bench *bench,
                        .gas_limit = bench->gas_limit,
                        .kind = bench->gas_limit != 0 ? VT_TX_INVOKE
                                                      : VT_TX_TRANSFER};
-    uint8_t sig[256];
+    uint8_t sig[VT_TX_LARGE_SIG_MAX];
     uint32_t sig_len = VT_BENCH_SIG_LEN;
     struct vt_hash digest;
     vt_status status =

@@ -44,6 +44,9 @@ static int take_key(struct vt_cli *cli, struct vt_cli_account *account,
         code = vt_cli_bad_input(
             cli, "key %.60s uses the scheme %s, but the account uses %s", name,
             file->scheme, account->stem);
+    } else if (file->pk_len > VT_TX_PK_MAX) {
+        code = vt_cli_bad_input(
+            cli, "key %.60s is too large for a multisig account", name);
     } else {
         memcpy(out, file->pk, file->pk_len);
         account->count++;

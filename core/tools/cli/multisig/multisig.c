@@ -116,6 +116,13 @@ int vt_cli_account_make(struct vt_cli *cli, struct vt_cli_account *account)
     if (code != 0) {
         return code;
     }
+    if (vt_tx_sizes_are_large(account->scheme->pk_len,
+                              account->scheme->sig_max)) {
+        return vt_cli_bad_input(cli,
+                                "the keys or signatures of %s are too large "
+                                "for a multisig account; use another scheme",
+                                account->stem);
+    }
     if (account->count < 2 || account->count > VT_LISTED_KEYS_MAX) {
         return vt_cli_bad_input(cli, "a multisig account has 2 to %u keys",
                                 VT_LISTED_KEYS_MAX);

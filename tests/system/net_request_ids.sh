@@ -1,0 +1,146 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# net_request_ids.sh - workers that share one key pay each order once, although
+# all amounts are equal, all of them send every order, and a node is killed.
+# Then the other outcomes of a request id.
+# shellcheck source=tests/system/cli_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
+# shellcheck source=tests/system/net_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+
+orders=12
+make_net
+sed -i 's/^roles .*/&, coordinator/' "$net/node1/node.ini"
+mkdir -p "$XDG_DATA_HOME/vtchain"
+cp -Rp "$net/keys" "$XDG_DATA_HOME/vtchain"
+VTCHAIN_NODE=$(api_of 1)
+export VTCHAIN_NODE
+start_all
+ready 1 2 3 4
+expect 0 vtchain key new shop --no-password
+shop=$(vtchain key address shop)
+
+pay()
+{
+    vtchain tx send "$shop" "$@" --key alice --json
+}
+
+# work NODE: sends every order until it has the outcome.
+work()
+{
+    for order in $(seq "$orders"); do
+        until pay 1 --request-id "order-$order" --node "$(api_of "$1")" \
+            --timeout 10s >"answer$1.json" 2>>"worker$1.log"; do
+            load_goes_on || return
+        done
+        jq -r --arg order "$order" '[$order, .id, .stage] | join(" ")' \
+            "answer$1.json" >>"paid$1.txt"
+    done
+}
+
+# used by until_true
+# shellcheck disable=SC2317
+has_paid()
+{
+    [ "$(wc -l <"paid$1.txt")" -ge "$2" ]
+}
+
+# account NAME FILTER
+account()
+{
+    run vtchain account show "$(vtchain key address "$1")" --json
+    json "$2"
+}
+
+for worker in 1 2 3 4; do
+    touch "paid$worker.txt"
+    work "$worker" &
+done
+until_true 60 has_paid 2 3
+stop_node KILL 2
+expect 0 vtchain tx send "$(vtchain key address bob)" 1 --key alice
+start_node 2
+for worker in 1 2 3 4; do
+    until_true 120 has_paid "$worker" "$orders"
+    same "$(cat "paid$worker.txt")" "$(cat paid1.txt)" "reports of worker $worker"
+done
+same "$(grep ' final$' paid1.txt | cut -d ' ' -f 2 | sort -u | wc -l)" "$orders" \
+    "final transactions"
+in_step main
+same "$(account shop '.balances[0].amount')" 11.99988 "twelve payments, less the burn"
+same "$(account alice .nonce)" 1 "nonces used"
+
+# ---- a repeat, and another intent --------------------------------------------
+
+first_id=$(sed -n '1s/^1 \(.*\) final$/\1/p' paid1.txt)
+expect 0 pay 1 --request-id order-1 --fee 0
+same "$(json '[.id, .repeated, .receipt.code] | join(" ")')" "$first_id true done" "a repeat"
+expect 0 vtchain tx send "$shop" 1 --key alice --request-id order-1
+has "$err" "an earlier transaction has this request id"
+expect 1 pay 2 --request-id order-1
+has "$out" request_conflict "$first_id"
+expect 0 vtchain tx show "$first_id" --json
+call_rpc ledger.request "$(json '{chain: "main", sender: .tx.sender, id: .tx.request_id}')"
+same "$(json .result.value.tx)" "$first_id" "the ledger's entry"
+
+# The first transaction has spent what its repeat would need.
+bob=$(vtchain key address bob)
+expect 0 vtchain tx send "$bob" 11 --key shop --request-id order-1
+expect 0 vtchain tx send "$bob" 11 --key shop --request-id order-1 --json
+same "$(json .repeated)" true "a repeat without funds"
+expect 0 vtchain tx send "$bob" 0.9 --key shop --add-to actions.txt
+expect 0 vtchain tx compound actions.txt --key shop --request-id both
+expect 0 vtchain tx compound actions.txt --key shop --request-id both --json
+same "$(json .repeated)" true "a repeat that a simulation would refuse"
+
+# ---- a failure stays one -----------------------------------------------------
+
+expect 1 vtchain tx compound actions.txt --key shop --request-id late --gas 1000000
+has "$err" "without effect"
+expect 0 pay 5
+expect 1 vtchain tx compound actions.txt --key shop --request-id late
+has "$err" "an earlier transaction has this request id" "without effect"
+
+# ---- an expiry, on an idle chain ---------------------------------------------
+
+expect 0 pay 1 --request-id slow --request-expiry 1ms --dry-run
+raw=$(json .raw)
+expect 1 vtchain tx submit "$raw" --json
+has "$out" request_expired
+expect 1 vtchain tx submit "$raw" --json
+has "$out" request_expired
+expect 0 pay 1 --request-id slow
+same "$(json .repeated)" null "an expired attempt leaves its key free"
+
+# ---- a multisig account, and a light node ------------------------------------
+
+expect 0 vtchain key multisig board alice bob --threshold 1
+expect 0 vtchain tx send "$(vtchain key address board)" 2 --key alice
+expect 0 vtchain tx send "$shop" 1 --key board --request-id one --unsigned one.tx
+expect 0 vtchain tx sign one.tx --key bob --out bob.sig
+has "$err" request_id
+expect 0 vtchain tx combine one.tx bob.sig
+expect 0 vtchain tx submit "$out"
+
+in_step main
+light=127.0.0.1:$(reserve_ports)
+"$vtchain" light --connect "$(api_of 1),$(api_of 3)" --genesis "$net/chains/main.ini" \
+    --data light --listen "$light" >light.log 2>&1 &
+until_true 30 vtchain account show "$shop" --node "$light"
+expect 0 pay 1 --request-id order-1 --node "$light"
+same "$(json '[.id, .repeated, .receipt.code] | join(" ")')" "$first_id true done" \
+    "a proven repeat"
+
+# ---- limits ------------------------------------------------------------------
+
+expect 1 pay 1 --request-id far --request-expiry 2d
+has "$out" request_too_early
+expect 2 pay 1 --request-id ''
+expect 2 pay 1 --request-id one --nonce 7
+expect 2 pay 1 --request-id one --add-to more.txt
+expect 2 pay 1 --request-expiry 1m
+same_state main
+# The SDKs' types are generated from this description of the answers.
+expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" "$VTCHAIN_NODE" "$first_id"
+finish
