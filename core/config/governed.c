@@ -84,6 +84,17 @@ int vt_is_governed(uint32_t version, const char *section, const char *key)
     return 0;
 }
 
+/* Transactions change the channel, so the INI is out of date. Older rules have
+ * no request keys, and their list stays as their release gave it. */
+static int is_listed(const struct vt_chain_config *config, const char *section,
+                     const struct vt_key *key)
+{
+    return (key->flags & VT_KF_CONSENSUS) != 0 &&
+           strcmp(section, "channel") != 0 &&
+           (config->rule_version >= VT_RULES_PLUGINS ||
+            !matches("chain.request_memory", section, key->name));
+}
+
 void vt_governed_list(const struct vt_chain_config *config, vt_ini_row_fn fn,
                       void *ctx)
 {
@@ -96,9 +107,7 @@ void vt_governed_list(const struct vt_chain_config *config, vt_ini_row_fn fn,
             const struct vt_config_row *row =
                 vt_sections_row(&config->sections, section, key->name);
 
-            /* Transactions change the channel, so the INI is out of date. */
-            if ((key->flags & VT_KF_CONSENSUS) != 0 &&
-                strcmp(section, "channel") != 0) {
+            if (is_listed(config, section, key)) {
                 (void)fn(ctx, section, key->name,
                          row != NULL ? row->value : key->defval, "", NULL);
             }

@@ -83,6 +83,9 @@ until_true 60 is_in_epoch 1 || { fail "no upgrade"; finish; }
 expect 0 vtchain chain set main chain.signatures=schnorr,roomy chain.request_memory=3d \
     --key alice
 until_true 60 is_in_epoch 2
+expect 0 vtchain chain params main --json
+same "$(json '.parameters[] | select(.name == "chain.request_memory") | .value')" 3d \
+    "the governed memory"
 
 # ---- rule version 3 ----------------------------------------------------------
 
