@@ -91,45 +91,52 @@ static int any_event(const json_t *data, const char *key,
                test, list);
 }
 
-/* A timer has no transaction, and so no kind, sender or receipt. */
-static int accepts_timer(const struct webhook_filter *filter,
-                         const json_t *data)
+/* The event's subjects are what a transaction names, and its accounts are those
+ * whose balances change. A contract also matches when it runs or emits. */
+static int concerns_accounts(const char *list, const json_t *data)
 {
-    const json_t *run = json_object_get(data, "run");
-
-    return (filter->wants_failed ||
-            lists("done", json_object_get(run, "text"))) &&
-           (filter->accounts[0] == '\0' ||
-            lists_address(filter->accounts, json_object_get(run, "contract")) ||
-            any_event(data, "contract", lists_address, filter->accounts));
+    return list[0] == '\0' ||
+           any(json_object_get(data, "subjects"), NULL, lists_address, list) ||
+           any(json_object_get(data, "accounts"), NULL, lists_address, list) ||
+           lists_address(list, json_object_get(json_object_get(data, "run"),
+                                               "contract")) ||
+           any_event(data, "contract", lists_address, list);
 }
 
-static int accepts_transaction(const struct webhook_filter *filter,
-                               const json_t *data)
+static int is_posted_to(const char *list, const json_t *posting)
+{
+    return list[0] == '\0' ||
+           lists_address(list, json_object_get(posting, "from")) ||
+           lists_address(list, json_object_get(posting, "to"));
+}
+
+static int has_kind(const char *kinds, const json_t *data)
 {
     const json_t *tx = json_object_get(data, "tx");
-    const json_t *actions = json_object_get(tx, "actions");
-    const json_t *subjects = json_object_get(data, "subjects");
 
-    return (filter->wants_failed ||
-            lists("done", json_object_get(data, "code"))) &&
-           (filter->kinds[0] == '\0' || lists_kind(filter->kinds, tx) ||
-            any(actions, "action", lists_kind, filter->kinds)) &&
-           (filter->accounts[0] == '\0' ||
-            any(subjects, NULL, lists_address, filter->accounts) ||
-            any_event(data, "contract", lists_address, filter->accounts));
+    return kinds[0] == '\0' || lists_kind(kinds, tx) ||
+           any(json_object_get(tx, "actions"), "action", lists_kind, kinds);
 }
 
 int webhook_filter_accepts(const struct webhook_filter *filter,
                            const char *name, const json_t *data)
 {
     const int is_timer = strcmp(name, "timer") == 0;
+    /* A timer has no transaction, and so no kind or receipt. */
+    const json_t *outcome =
+        is_timer ? json_object_get(json_object_get(data, "run"), "text")
+                 : json_object_get(data, "code");
 
+    /* Any other filter would keep a receiver's books from adding up. */
+    if (strcmp(name, "posting") == 0) {
+        return is_posted_to(filter->accounts, data);
+    }
     if (!is_timer && strcmp(name, "transaction") != 0) {
         return 1;
     }
-    return (is_timer ? accepts_timer(filter, data)
-                     : accepts_transaction(filter, data)) &&
+    return concerns_accounts(filter->accounts, data) &&
+           (filter->wants_failed || lists("done", outcome)) &&
+           (is_timer || has_kind(filter->kinds, data)) &&
            (filter->contract_events[0] == '\0' ||
             any_event(data, "name", lists, filter->contract_events));
 }

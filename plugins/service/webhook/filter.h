@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * filter.h - which transactions the receiver wants. Thread: any.
+ * filter.h - which events the receiver wants. Thread: any.
  */
 #ifndef WEBHOOK_FILTER_H
 #define WEBHOOK_FILTER_H

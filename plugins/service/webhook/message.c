@@ -76,8 +76,34 @@ static void format_time(const json_t *data, char out[TIME_SIZE])
     (void)snprintf(out + len, TIME_SIZE - len, ".%03lldZ", ms % 1000);
 }
 
-/* A transaction or a block gets the same id from every node. An id must not
- * contain a dot, which separates the signed parts. */
+/* Returns the text whose hash identifies an event, or NULL if there is no
+ * memory. It leaves out what depends on a node's release. The time tells a
+ * chain from an earlier one of the same name. The caller frees the text. */
+static char *identity_of(const struct sv_event *event, const json_t *data)
+{
+    json_t *parts;
+    char *text;
+
+    if (strcmp(event->name, "posting") == 0) {
+        parts = json_pack("[OOOO]", json_object_get(data, "chain"),
+                          json_object_get(data, "height"),
+                          json_object_get(data, "number"),
+                          json_object_get(data, "time_ms"));
+    } else if (strcmp(event->name, "timer") == 0) {
+        parts = json_deep_copy(data);
+        (void)json_object_del(parts, "accounts");
+        (void)json_object_del(parts, "postings");
+        (void)json_object_del(parts, "postings_omitted");
+    } else {
+        return strdup(event->data);
+    }
+    text = json_dumps(parts, JSON_COMPACT);
+    json_decref(parts);
+    return text;
+}
+
+/* Every node gives an event the same id. An id must not contain a dot, which
+ * separates the signed parts. */
 static int make_id(const struct sv_event *event, const json_t *data,
                    struct webhook_message *out)
 {
@@ -89,18 +115,20 @@ static int make_id(const struct sv_event *event, const json_t *data,
     const int len = snprintf(out->id, sizeof out->id, "%.20s_%.64s",
                              event->name, hash == NULL ? "" : hash);
     unsigned char digest[SHA256_DIGEST_LENGTH];
+    char *identity;
+    int ok;
 
     if (hash != NULL) {
         return 1;
     }
-    if (SHA256((const unsigned char *)event->data, event->len, digest) ==
-        NULL) {
-        return 0;
-    }
-    for (size_t i = 0; i < ID_BYTES; i++) {
+    identity = identity_of(event, data);
+    ok = identity != NULL &&
+         SHA256((unsigned char *)identity, strlen(identity), digest) != NULL;
+    for (size_t i = 0; ok && i < ID_BYTES; i++) {
         (void)snprintf(out->id + len + 2 * i, 3, "%02x", digest[i]);
     }
-    return 1;
+    free(identity);
+    return ok;
 }
 
 int webhook_message_make(const struct sv_event *event, const json_t *data,

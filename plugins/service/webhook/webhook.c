@@ -49,8 +49,8 @@ static const struct vt_key webhook_keys[] = {
      "comma-separated.",
      "0.1"},
     {"accounts", VT_T_STRING, 0, "", "0..4000",
-     "Only transactions with one of these addresses as sender, sponsor, "
-     "recipient, called contract or emitter of an event.",
+     "Only transactions, timers and postings that name, pay or charge one of "
+     "these addresses, or in which it emits an event.",
      "0.1"},
     {"contract_events", VT_T_STRING, 0, "", "0..4000",
      "Only transactions that emit a contract event with one of these names.",
@@ -206,7 +206,7 @@ static vt_status webhook_create(const struct vt_host *host,
     sv->metric_delivered = sv_worker_counter(
         &sv->worker, "delivered", "Events that the receiver accepted.");
     sv->metric_filtered = sv_worker_counter(
-        &sv->worker, "filtered", "Transactions that the filters left out.");
+        &sv->worker, "filtered", "Events that the filters left out.");
     status = read_options(sv, cfg, err);
     if (status == VT_OK) {
         status = open_endpoint(sv, cfg, err);
@@ -245,7 +245,7 @@ static const struct vt_iface webhook_ifaces[] = {
 static const struct vt_need webhook_needs[] = {SV_WORKER_NEEDS};
 
 VT_PLUGIN_DEFINE(webhook) = {
-    SV_DESCRIPTOR("webhook"),
+    SV_DESCRIPTOR("webhook", 1),
     .ifaces = VT_TAB(webhook_ifaces),
     .needs = VT_TAB(webhook_needs),
     .keys = VT_TAB(webhook_keys),

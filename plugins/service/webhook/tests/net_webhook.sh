@@ -81,6 +81,25 @@ has_no_problem()
     vtchain status --json | jq -e '.problems == []'
 }
 
+# adds_up NAME ADDRESS SINCE: each id counted once, the postings of the token are
+# the change of the balance from SINCE.
+adds_up()
+{
+    jq -es --arg name "$1" --arg who "$2" --argjson change "$(($(units "$2") - $3))" '
+        map(select(.name == $name)) | unique_by(.id) | map(.data | select(.symbol == "BVC")
+            | (.units | tonumber) * ((if .to == $who then 1 else 0 end)
+                - (if .from == $who then 1 else 0 end)))
+        | add == $change' received
+}
+
+# units ADDRESS: its balance of the token, which may exceed the precision of jq.
+units()
+{
+    vtchain account show "$1" --json |
+        jq -r '[.balances[] | select(.symbol == "BVC").amount][0] // "0" | split(".")
+            | .[0] + (.[1] + "00000000")[:8] | sub("^0+(?=.)"; "")'
+}
+
 is_subscribed()
 {
     call_rpc events.cursors '{"chain": "main"}'
@@ -190,6 +209,33 @@ for name in "done" paid; do
     same "$(requests "$name" 204 '.data.run.events[].fields.amount' | xargs)" "5 6" \
         "the events of the timers for $name"
 done
+
+# An account that no transaction names is paid by a contract and by a timer.
+payee=vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp
+had=$(units "$bob")
+stop_node TERM 1
+cp plain.ini "$ini"
+hook all "$ca"
+hook payee "$ca" "events = transaction, timer" "accounts = $payee"
+hook books "$ca" "events = posting" "accounts = $bob, $payee" "kinds = notarize"
+hook copy "$ca" "events = transaction, posting" "accounts = $bob, $payee"
+start_node 1
+soon is_subscribed 14
+send contract call payer forward now --value 4 --key bob
+send contract call payer forwardLater --value 8 --key bob
+send tx send "$alice" 1 --key alice
+send tx send "$bob" 1 --key alice
+send tx send "$bob" 1 --key alice
+soon has_requests payee 204 2
+same "$(requests payee 204 ".type + \" \" + (.data.postings[] |
+    select(.to == \"$payee\").amount | tonumber | round | tostring)" | xargs)" \
+    "chain.transaction 4 chain.timer 8" "the payments to the payee, before their burn"
+soon adds_up books "$payee" 0
+soon adds_up books "$bob" "$had"
+soon adds_up copy "$bob" "$had"
+same "$(requests books 204 "select([.data.from, .data.to] - [\"$bob\", \"$payee\"] | length == 2)")" \
+    "" "postings of other accounts"
+same "$(requests copy 204 | grep posting_)" "$(requests books 204)" "the ids of postings"
 
 # A failure is visible, and holds later events back.
 stop_node TERM 1
