@@ -19,6 +19,14 @@ gold_is()
     on_node 1 chain status gold --json | satisfies "$1"
 }
 
+# in_index SQL: prints the first value of its result.
+in_index()
+{
+    python3 -c 'import sqlite3, sys
+for row in sqlite3.connect("late/index.sqlite", timeout=30).execute(sys.argv[1]):
+    print(row[0])' "$1"
+}
+
 make_chain pbft 2
 prunes "$net/main.ini"
 sed 's/^name .*/name = gold\nparent = main\nanchor_every = 10/; /^node2 = /d
@@ -42,6 +50,16 @@ eventually 120 gold_is '.retention.held == {by: "anchors", height: .first_height
     and .first_height % 10 == 0'
 require on_node 1 chain status gold --json
 anchored=$(json .first_height)
+# Release 0.2.0 wrote an index without these.
+for object in 'VIEW account_entries' 'TABLE postings' 'TABLE indexed_postings'; do
+    require in_index "DROP $object"
+done
 start_node 2
 eventually 120 gold_is ".first_height > $anchored"
+
+echo "== the index of a pruned node begins its postings with its balances"
+eventually 60 logged 2 'opening balances, because this node lacks the oldest'
+same "$(in_index "SELECT count(*) > 0 AND min(units + 0 = (SELECT sum(units)
+    FROM account_entries e WHERE account = address AND e.asset = b.asset))
+    FROM balances b")" 1 "balances that equal the sum of their entries"
 finish

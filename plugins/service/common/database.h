@@ -13,7 +13,7 @@
 
 #include "worker.h"
 
-#define SQL_STATEMENTS_MAX 64u
+#define SQL_STATEMENTS_MAX 96u
 #define SQL_VALUE_SIZE 128u
 #define SQL_COLUMNS_MAX 16
 #define SQL_INSERT_COLUMNS_MAX 17
@@ -49,8 +49,8 @@ struct sql_call {
 
 struct sql_driver {
     const char *name;
-    const char *begin;         /* starts a transaction that writes */
-    const char *const *schema; /* ends with NULL */
+    const char *begin; /* starts a transaction that writes */
+    const char *const *schema, *const *postings_schema; /* end with NULL */
     int (*open)(struct sql_database *db);
     /* May be deferred, with its errors, until a call that wants a value. */
     int (*execute)(struct sql_database *db, const struct sql_call *call);

@@ -435,10 +435,13 @@ static void disconnect(struct sql_database *db)
 
 static const char *const schema[] = {
     SQL_SCHEMA("NUMERIC", "TEXT COLLATE \"C\"", "")};
+static const char *const postings_schema[] = {
+    SQL_POSTINGS_SCHEMA("NUMERIC", "TEXT COLLATE \"C\"", "-")};
 
 const struct sql_driver sql_postgresql = {.name = "PostgreSQL",
                                           .begin = "BEGIN",
                                           .schema = schema,
+                                          .postings_schema = postings_schema,
                                           .open = connect_to_server,
                                           .execute = execute,
                                           .close = disconnect};

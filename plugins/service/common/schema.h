@@ -75,4 +75,36 @@
          "burned " AMOUNT " NOT NULL, emitted " AMOUNT " NOT NULL)"),          \
         NULL
 
+/* The postings have a position of their own, because a database of release
+ * 0.2.0 gets them later than its other rows. That release can still continue
+ * the database, so they need no new schema version. */
+#define SQL_CREATE_POSTINGS_POSITION                                           \
+    "CREATE TABLE IF NOT EXISTS indexed_postings ("                            \
+    "first_height BIGINT NOT NULL PRIMARY KEY, next_height BIGINT)"
+
+#define SQL_ENTRIES(account, counterparty, sign)                               \
+    "SELECT " account " AS account, asset, height, posting_index, origin, "    \
+    "tx_index, reason, reference, reference_hex, " counterparty                \
+    " AS counterparty, " sign "amount AS amount, " sign "units AS units "      \
+    "FROM postings"
+#define SQL_CREDITS SQL_ENTRIES("to_account", "from_account", "")
+#define SQL_DEBITS(MINUS) SQL_ENTRIES("from_account", "to_account", MINUS)
+
+/* MINUS, written before an AMOUNT, negates it without rounding. */
+#define SQL_POSTINGS_SCHEMA(AMOUNT, KEY, MINUS)                                \
+    ("CREATE TABLE postings (height BIGINT NOT NULL, "                         \
+     "posting_index INTEGER NOT NULL, origin TEXT NOT NULL, "                  \
+     "tx_index INTEGER, reason TEXT NOT NULL, reference TEXT, "                \
+     "reference_hex TEXT, from_account " KEY " NOT NULL, "                     \
+     "to_account " KEY " NOT NULL, asset " KEY " NOT NULL, "                   \
+     "amount " AMOUNT " NOT NULL, units " AMOUNT " NOT NULL, "                 \
+     "PRIMARY KEY (height, posting_index))"),                                  \
+        ("CREATE INDEX postings_by_payer "                                     \
+         "ON postings (from_account, asset, height, posting_index)"),          \
+        ("CREATE INDEX postings_by_payee "                                     \
+         "ON postings (to_account, asset, height, posting_index)"),            \
+        ("CREATE VIEW account_entries AS " SQL_CREDITS                         \
+         " UNION ALL " SQL_DEBITS(MINUS)),                                     \
+        "INSERT INTO indexed_postings VALUES (0, NULL)", NULL
+
 #endif

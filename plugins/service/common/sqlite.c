@@ -142,10 +142,13 @@ static void close_file(struct sql_database *db)
 /* SQLite would turn a NUMERIC above 2^63 into floating point. */
 static const char *const schema[] = {
     SQL_SCHEMA("TEXT", "TEXT", " WITHOUT ROWID")};
+static const char *const postings_schema[] = {
+    SQL_POSTINGS_SCHEMA("TEXT", "TEXT", "'-' || ")};
 
 const struct sql_driver sql_sqlite = {.name = "SQLite",
                                       .begin = "BEGIN IMMEDIATE",
                                       .schema = schema,
+                                      .postings_schema = postings_schema,
                                       .open = open_file,
                                       .execute = execute,
                                       .close = close_file};

@@ -74,6 +74,19 @@ void sv_worker_set(const struct sv_worker *w, uint32_t gauge, uint64_t value)
     }
 }
 
+void sv_worker_log(const struct sv_worker *w, const char *format, ...)
+{
+    char line[SV_MESSAGE_SIZE];
+    va_list args;
+
+    va_start(args, format);
+    (void)vsnprintf(line, sizeof line, format, args);
+    va_end(args);
+    if (w->log != NULL) {
+        w->log->put(w->host, VT_LOG_INFO, line, strlen(line));
+    }
+}
+
 /* Publishes w->failure, which is empty after a recovery. */
 static void publish(const struct sv_worker *w)
 {

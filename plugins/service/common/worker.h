@@ -50,10 +50,11 @@ struct sv_worker {
         VT_SVC_METRICS, VT_UPTO(struct vt_svc_metrics, set), 1                 \
     }
 
-/* The members of the descriptor that all these services share. */
-#define SV_DESCRIPTOR(stem)                                                    \
+/* The members of the descriptor that all these services share. `minor` is that
+ * of the oldest plugin ABI that the service works with. */
+#define SV_DESCRIPTOR(stem, minor)                                             \
     .magic = VT_PLUGIN_MAGIC, .size = VT_UPTO(struct vt_plugin, self_test),    \
-    .abi_major = VT_ABI_MAJOR, .abi_minor = 1, .protocol = 1,                  \
+    .abi_major = VT_ABI_MAJOR, .abi_minor = (minor), .protocol = 1,            \
     .id = "org.vtchain." stem, .name = (stem), .version = "0.3.0",             \
     .vendor = "VTChain", .license = "Apache-2.0",                              \
     .url = "https://vtchain.org", .build = ""
@@ -90,6 +91,9 @@ struct sv_event *sv_worker_next(struct sv_worker *w, uint64_t timeout_ms);
 void sv_worker_add(const struct sv_worker *w, uint32_t counter, uint64_t delta);
 void sv_worker_set(const struct sv_worker *w, uint32_t gauge, uint64_t value);
 
+/* Writes a line to the node's log, at the level info. */
+void sv_worker_log(const struct sv_worker *w, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
 /* Shows a failure in the log, the node's status and the metrics. */
 void sv_worker_fail(struct sv_worker *w, const char *message);
 /* Clears the failure and resets the backoff. */

@@ -6,6 +6,9 @@
  * adds whole blocks, and commits the new position with them. Any doubt has one
  * cure: roll back, ask the node for a new subscription, and read the position
  * again when its "start" event arrives.
+ *
+ * Blocks that release 0.2.0 has written are read once more, and get only their
+ * postings and history. No row is deleted for that, so queries keep working.
  */
 #include "indexer.h"
 
@@ -60,10 +63,24 @@ static void resubscribe(struct sql_indexer *x, uint64_t height)
 static void update_gauges(const struct sql_indexer *x)
 {
     const uint64_t next = x->position.next_height;
+    const uint64_t written = x->position.written_height;
 
-    sv_worker_set(&x->worker, x->metric_height, next > 0 ? next - 1 : 0);
+    sv_worker_set(&x->worker, x->metric_height, written > 0 ? written - 1 : 0);
     sv_worker_set(&x->worker, x->metric_lag,
                   x->tip_height >= next ? x->tip_height + 1 - next : 0);
+}
+
+static int is_position(const struct sql_indexer *x,
+                       const struct sql_position *stored)
+{
+    return stored->next_height == x->position.next_height &&
+           stored->written_height == x->position.written_height &&
+           stored->has_postings == x->position.has_postings;
+}
+
+static int lacks_only_postings(const struct sql_position *at)
+{
+    return at->next_height < at->written_height;
 }
 
 /* ---- transactions -------------------------------------------------------- */
@@ -71,7 +88,7 @@ static void update_gauges(const struct sql_indexer *x)
 /* Stops following if an operator or another node has moved the position. */
 static int begin(struct sql_indexer *x)
 {
-    uint64_t stored = 0;
+    struct sql_position stored = {0};
 
     x->is_in_transaction = 1;
     x->began_ms = sv_now_ms();
@@ -79,8 +96,8 @@ static int begin(struct sql_indexer *x)
     if (!sql_position_begin(&x->db, &stored)) {
         return 0;
     }
-    if (stored != x->position.next_height) {
-        resubscribe(x, stored);
+    if (!is_position(x, &stored)) {
+        resubscribe(x, stored.next_height);
     }
     return 1;
 }
@@ -100,7 +117,7 @@ static int is_time_to_commit(const struct sql_indexer *x)
 static int commit(struct sql_indexer *x)
 {
     if (!sql_rows_finish(&x->rows) ||
-        !sql_position_commit(&x->db, x->position.next_height)) {
+        !sql_position_commit(&x->db, &x->position)) {
         return 0;
     }
     sv_worker_add(&x->worker, x->metric_transactions, x->uncommitted_txs);
@@ -113,31 +130,104 @@ static int commit(struct sql_indexer *x)
 
 /* ---- events -------------------------------------------------------------- */
 
-static int on_start(struct sql_indexer *x, struct sql_json data)
+static uint64_t first_with_postings(struct sql_json start)
 {
-    const uint64_t oldest = number_at(data, "first_height");
+    const uint64_t posted = number_at(start, "postings_from");
+    const uint64_t oldest = number_at(start, "first_height");
+
+    return posted > oldest ? posted : oldest;
+}
+
+static int load_position(struct sql_indexer *x, struct sql_json start)
+{
+    const uint64_t available = first_with_postings(start);
     char id[SQL_VALUE_SIZE];
     char name[SQL_VALUE_SIZE];
+    const struct sql_source source = {
+        text_at(start, "chain_id", id), text_at(start, "chain", name),
+        available > x->first_height ? available : x->first_height};
 
-    stop_following(x);
-    if ((x->db.connection == NULL && !x->db.driver->open(&x->db)) ||
-        !sql_position_load(&x->db, text_at(data, "chain_id", id),
-                           text_at(data, "chain", name), &x->position)) {
+    if (!sql_position_load(&x->db, &source, &x->position)) {
         return 0;
     }
-    if (x->position.next_height < oldest) {
+    if (x->position.has_opened) {
+        sv_worker_log(&x->worker,
+                      "the postings begin at block %" PRIu64
+                      " with opening balances, because %s",
+                      x->position.postings_height,
+                      available > 0 ? "this node lacks the oldest ones"
+                                    : "first_height is set");
+    }
+    return 1;
+}
+
+static int check_node_can_continue(struct sql_indexer *x, struct sql_json start)
+{
+    const struct sql_position *at = &x->position;
+    const uint64_t oldest = number_at(start, "first_height");
+    const uint64_t available = first_with_postings(start);
+
+    if (at->written_height < oldest) {
         return sql_fail(&x->db,
                         "the index needs block %" PRIu64 ", but this node "
                         "started from a snapshot and can index from %" PRIu64
                         "; use a node that has all blocks",
-                        x->position.next_height, oldest);
+                        at->written_height, oldest);
+    }
+    if (at->next_height < oldest ||
+        (at->next_height < available && at->postings_height < available)) {
+        return sql_fail(&x->db,
+                        "this node lacks the postings of block %" PRIu64
+                        "; use a node that has them, or begin them anew with "
+                        "`UPDATE indexed_postings SET next_height = NULL`",
+                        at->next_height > at->postings_height
+                            ? at->next_height
+                            : at->postings_height);
+    }
+    return 1;
+}
+
+static int on_start(struct sql_indexer *x, struct sql_json data)
+{
+    stop_following(x);
+    if ((x->db.connection == NULL && !x->db.driver->open(&x->db)) ||
+        !load_position(x, data) || !check_node_can_continue(x, data)) {
+        return 0;
     }
     x->tip_height = number_at(data, "tip_height");
     update_gauges(x);
-    if (number_at(data, "height") == x->position.next_height) {
-        x->is_following = 1;
-    } else {
+    x->is_following = number_at(data, "height") == x->position.next_height;
+    if (!x->is_following) {
         resubscribe(x, x->position.next_height);
+    } else if (lacks_only_postings(&x->position)) {
+        sv_worker_log(&x->worker,
+                      "adding the postings of the stored blocks %" PRIu64
+                      " to %" PRIu64 "; new blocks follow after that",
+                      x->position.next_height, x->position.written_height - 1);
+    }
+    return 1;
+}
+
+/* Loading the position compares the last old block with the chain, or writes
+ * the opening postings. */
+static int end_block(struct sql_indexer *x)
+{
+    struct sql_position *at = &x->position;
+    const int was_old = lacks_only_postings(at);
+    int must_load;
+
+    at->next_height++;
+    at->written_height += (uint64_t)!was_old;
+    must_load =
+        was_old ? !lacks_only_postings(at)
+                : !at->has_postings && at->next_height >= at->postings_height;
+    x->is_in_block = 0;
+    x->block_txs = 0;
+    if ((must_load || is_time_to_commit(x)) && !commit(x)) {
+        return 0;
+    }
+    if (must_load) {
+        resubscribe(x, at->next_height);
     }
     return 1;
 }
@@ -163,18 +253,39 @@ static int on_block(struct sql_indexer *x, const struct sql_event *data,
         return 0;
     }
     (void)text_at(data->header, "id", at->parent);
-    at->next_height++;
     x->tip_height = number_at(data->whole, "tip_height");
-    x->is_in_block = 0;
-    x->block_txs = 0;
-    return !is_time_to_commit(x) || commit(x);
+    return end_block(x);
+}
+
+static int store(struct sql_indexer *x, const char *name,
+                 const struct sql_event *data)
+{
+    const struct sql_position *at = &x->position;
+    const int is_new = !lacks_only_postings(at);
+    const int is_kept = at->next_height >= x->first_height;
+
+    if (strcmp(name, "posting") == 0) {
+        return !at->has_postings || at->next_height < at->postings_height ||
+               sql_store_posting(&x->rows, data);
+    }
+    if (strcmp(name, "block") == 0) {
+        return on_block(x, data, is_new && is_kept);
+    }
+    if (strcmp(name, "balances") == 0) {
+        return !is_new || sql_store_balances(&x->rows, data);
+    }
+    if (strcmp(name, "timer") == 0) {
+        return !is_new || !is_kept || sql_store_events(&x->rows, data);
+    }
+    x->block_txs++;
+    x->uncommitted_txs += (uint64_t)(is_new && is_kept);
+    return !is_kept || (is_new ? sql_store_transaction(&x->rows, data)
+                               : sql_store_history(&x->rows, data));
 }
 
 static int on_part_of_block(struct sql_indexer *x, const char *name,
                             const struct sql_event *data)
 {
-    const int is_stored = x->position.next_height >= x->first_height;
-
     if (!x->is_in_transaction && !begin(x)) {
         return 0;
     }
@@ -186,18 +297,7 @@ static int on_part_of_block(struct sql_indexer *x, const char *name,
                         x->position.next_height);
     }
     x->is_in_block = 1;
-    if (strcmp(name, "block") == 0) {
-        return on_block(x, data, is_stored);
-    }
-    if (strcmp(name, "balances") == 0) {
-        return sql_store_balances(&x->rows, data);
-    }
-    if (strcmp(name, "timer") == 0) {
-        return !is_stored || sql_store_events(&x->rows, data);
-    }
-    x->block_txs++;
-    x->uncommitted_txs += (uint64_t)is_stored;
-    return !is_stored || sql_store_transaction(&x->rows, data);
+    return store(x, name, data);
 }
 
 static int is_wanted(const struct sql_indexer *x, const char *name)
@@ -206,7 +306,7 @@ static int is_wanted(const struct sql_indexer *x, const char *name)
            (x->is_following &&
             (strcmp(name, "transaction") == 0 || strcmp(name, "block") == 0 ||
              strcmp(name, "balances") == 0 || strcmp(name, "timer") == 0 ||
-             strcmp(name, "evicted") == 0));
+             strcmp(name, "posting") == 0 || strcmp(name, "evicted") == 0));
 }
 
 static int on_event(struct sql_indexer *x, const struct sv_event *event)
@@ -232,7 +332,7 @@ static int on_event(struct sql_indexer *x, const struct sv_event *event)
  * commit or a position that was moved back. */
 static int on_idle(struct sql_indexer *x)
 {
-    uint64_t stored = 0;
+    struct sql_position stored = {0};
 
     if (!x->is_following || x->is_in_block) {
         return 1;
@@ -243,9 +343,9 @@ static int on_idle(struct sql_indexer *x)
     if (!sql_position_peek(&x->db, &stored)) {
         return 0;
     }
-    if (stored != x->position.next_height) {
-        resubscribe(x, stored);
-    } else if (stored > x->tip_height) {
+    if (!is_position(x, &stored)) {
+        resubscribe(x, stored.next_height);
+    } else if (stored.next_height > x->tip_height) {
         sv_worker_succeed(&x->worker);
     }
     return 1;

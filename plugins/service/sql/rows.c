@@ -19,14 +19,15 @@
 
 int sql_event_read(struct sql_json text, struct sql_event *out)
 {
-    struct sql_member m[] = {{.key = "height"}, {.key = "index"},
-                             {.key = "tx"},     {.key = "receipt"},
-                             {.key = "run"},    {.key = "subjects"},
-                             {.key = "header"}};
+    struct sql_member m[] = {{.key = "height"},   {.key = "index"},
+                             {.key = "tx"},       {.key = "receipt"},
+                             {.key = "run"},      {.key = "subjects"},
+                             {.key = "accounts"}, {.key = "header"}};
     const int ok = sql_json_pick(text, m, COUNT(m));
 
-    *out = (struct sql_event){text,       m[0].value, m[1].value, m[2].value,
-                              m[3].value, m[4].value, m[5].value, m[6].value};
+    *out = (struct sql_event){text,       m[0].value, m[1].value,
+                              m[2].value, m[3].value, m[4].value,
+                              m[5].value, m[6].value, m[7].value};
     return ok;
 }
 
@@ -313,6 +314,29 @@ void sql_rows_clear(struct sql_rows *rows)
     *rows = (struct sql_rows){.db = rows->db};
 }
 
+/* ---- postings ------------------------------------------------------------ */
+
+int sql_store_posting(struct sql_rows *rows, const struct sql_event *event)
+{
+    static const struct sql_insert into = {
+        "INSERT INTO postings (height, tx_index, posting_index, origin, "
+        "reason, "
+        "reference, reference_hex, from_account, to_account, asset, amount, "
+        "units)",
+        "iiitttttttnn", ""};
+    static const struct field fields[] = {
+        {"number", add_scalar},      {"origin", add_scalar},
+        {"reason", add_scalar},      {"reference", add_text},
+        {"reference_hex", add_text}, {"from", add_scalar},
+        {"to", add_scalar},          {"asset", add_scalar},
+        {"amount", add_amount},      {"units", add_units}};
+    struct row row = {0};
+
+    add_position(&row, event);
+    add_fields(&row, event->whole, fields, COUNT(fields));
+    return insert(rows->db, &into, &row);
+}
+
 /* ---- blocks -------------------------------------------------------------- */
 
 /* clang-format off */
@@ -375,7 +399,8 @@ int sql_store_block(struct sql_rows *rows, const struct sql_event *event)
 
 /* ---- transactions -------------------------------------------------------- */
 
-/* Is this subject also an earlier item? A transaction has few of them. */
+/* Does a subject before this item have the same text? All subjects count for an
+ * item of another list. A transaction has few of them. */
 static int is_repeated(struct sql_json subjects, struct sql_json subject)
 {
     struct sql_json other = {0};
@@ -389,15 +414,18 @@ static int is_repeated(struct sql_json subjects, struct sql_json subject)
     return 0;
 }
 
-static int store_history(struct sql_database *db, const struct sql_event *event)
+/* A block that lacks only its postings has most of these rows already. */
+static int store_history(struct sql_database *db, const struct sql_event *event,
+                         struct sql_json list)
 {
     static const struct sql_insert into = {
-        "INSERT INTO history (height, tx_index, subject)", "iit", ""};
+        "INSERT INTO history (height, tx_index, subject)", "iit",
+        "ON CONFLICT DO NOTHING"};
     struct sql_json subject = {0};
     struct row row = {0};
     int ok = 1;
 
-    while (ok && sql_json_next(event->subjects, &subject)) {
+    while (ok && sql_json_next(list, &subject)) {
         if (!is_repeated(event->subjects, subject)) {
             add_position(&row, event);
             add_scalar(&row, subject);
@@ -405,6 +433,12 @@ static int store_history(struct sql_database *db, const struct sql_event *event)
         }
     }
     return ok;
+}
+
+int sql_store_history(struct sql_rows *rows, const struct sql_event *event)
+{
+    return store_history(rows->db, event, event->subjects) &&
+           store_history(rows->db, event, event->accounts);
 }
 
 int sql_store_events(struct sql_rows *rows, const struct sql_event *event)
@@ -458,6 +492,6 @@ int sql_store_transaction(struct sql_rows *rows, const struct sql_event *event)
     add_json(&row, event->tx);
     add_json(&row, event->run);
     /* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): insert() frees the values */
-    return insert(rows->db, &into, &row) && store_history(rows->db, event) &&
+    return insert(rows->db, &into, &row) && sql_store_history(rows, event) &&
            sql_store_events(rows, event);
 }

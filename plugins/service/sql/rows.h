@@ -16,7 +16,7 @@
 /* The members of an event that rows are made of. */
 struct sql_event {
     struct sql_json whole;
-    struct sql_json height, index, tx, receipt, run, subjects, header;
+    struct sql_json height, index, tx, receipt, run, subjects, accounts, header;
 };
 
 /* Returns 0 if the text is not an object. `out` borrows the text. */
@@ -33,6 +33,10 @@ struct sql_rows {
 /* It must follow the block's other events. */
 int sql_store_block(struct sql_rows *rows, const struct sql_event *event);
 int sql_store_transaction(struct sql_rows *rows, const struct sql_event *event);
+/* Stores a transaction's subjects and accounts, as sql_store_transaction does
+ * too. */
+int sql_store_history(struct sql_rows *rows, const struct sql_event *event);
+int sql_store_posting(struct sql_rows *rows, const struct sql_event *event);
 /* Stores what the call of a transaction or a timer emitted. */
 int sql_store_events(struct sql_rows *rows, const struct sql_event *event);
 int sql_store_balances(struct sql_rows *rows, const struct sql_event *event);

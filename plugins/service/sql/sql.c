@@ -130,7 +130,7 @@ static vt_status sql_put(struct vt_sv *sv, const struct vt_sv_event *event)
 
 static const struct vt_service sql_table = {
     .size = VT_UPTO(struct vt_service, put),
-    .flags = VT_SV_INDEX,
+    .flags = VT_SV_INDEX | VT_SV_POSTINGS,
     .create = sql_create,
     .destroy = sql_destroy,
     .put = sql_put,
@@ -140,7 +140,7 @@ static const struct vt_iface sql_ifaces[] = {{VT_IF_SERVICE, &sql_table}};
 static const struct vt_need sql_needs[] = {SV_WORKER_NEEDS};
 
 VT_PLUGIN_DEFINE(sql) = {
-    SV_DESCRIPTOR("sql"),
+    SV_DESCRIPTOR("sql", 2),
     .ifaces = VT_TAB(sql_ifaces),
     .needs = VT_TAB(sql_needs),
     .keys = VT_TAB(sql_keys),

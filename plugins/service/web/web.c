@@ -205,7 +205,7 @@ static const struct vt_iface web_ifaces[] = {{VT_IF_SERVICE, &web_table}};
 static const struct vt_need web_needs[] = {SV_WORKER_NEEDS};
 
 VT_PLUGIN_DEFINE(web) = {
-    SV_DESCRIPTOR("web"),
+    SV_DESCRIPTOR("web", 1),
     .ifaces = VT_TAB(web_ifaces),
     .needs = VT_TAB(web_needs),
     .keys = VT_TAB(web_keys),

@@ -83,6 +83,14 @@ index_goes_on()
     done
 }
 
+# index_adds_up N DATABASE: it has gained the postings of the release's blocks,
+# which add up to its balances.
+index_adds_up()
+{
+    eventually 60 python3 "$VT_TEST_SRC_DIR/plugins/service/sql/tests/compare.py" \
+        "$(api_of "$1")" "$2" entries
+}
+
 # with_real_clock COMMAND...: compilers and browsers do not run under faketime.
 with_real_clock()
 {

@@ -25,4 +25,5 @@ resume_voting 1 2 4
 require on_node 2 tx send "$(vtchain key address bob)" 1 --key alice --timeout 60s \
     --json
 index_goes_on "$(json .id)" query "$pg_url"
+index_adds_up 2 "$pg_url"
 finish

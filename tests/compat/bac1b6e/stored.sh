@@ -54,6 +54,8 @@ eventually 120 answer_is 1 '.balances[0].amount | tonumber | round == 2' \
     account show "$(cat contracts/trader)"
 transact bob contract call "$(cat contracts/c)" transfer carol 30
 index_goes_on "$(json .id)" sqlite3 -cmd '.timeout 10000' "$index"
+index_adds_up 1 "$index"
+expect 0 logged 1 'adding the postings of the stored blocks 0 to'
 
 payee=$(vtchain key address payee)
 echo "$payee,400" >>payments.csv

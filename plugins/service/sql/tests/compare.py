@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""compare.py API DATABASE [FIRST_HEIGHT]: do the tables equal the chain?
+"""compare.py API DATABASE [FIRST_HEIGHT | entries]: do the tables equal the chain?
 
 The expected rows come from the node's API. The chain `main` must be idle.
-Without a height, only balances and assets are compared.
+Without a height, only balances, assets and the sums of entries are compared.
+With the word `entries`, only those sums are.
 """
+import functools
 import json
 import math
 import sqlite3
@@ -20,6 +22,7 @@ Row = dict[str, Any]
 API, DATABASE = sys.argv[1:3]
 BATCH = 8  # the node reads at most this many blocks at once
 NATIVE = ("00" * 32, "01" + "00" * 31)
+NO_ADDRESSES = ("supply", "fees", "escrow", "opening")
 AMOUNTS = {"fee", "burned", "amount", "units", "supply", "supply_max"}
 DOCUMENTS = {"header", "body", "run", "fields", "topics"}
 getcontext().prec = 80
@@ -91,13 +94,27 @@ def transaction_row(final: Row) -> Row:
                    "id kind sender nonce asset amount memo contract")}
 
 
-def history_rows(final: Row, assets: list[Row]) -> list[Row]:
+def posting_row(posting: Row) -> Row:
+    return {**place(posting), "posting_index": posting["number"],
+            "from_account": posting["from"], "to_account": posting["to"],
+            **pick(posting, "origin reason reference reference_hex asset "
+                   "amount units")}
+
+
+def history_rows(final: Row, assets: list[Row],
+                 postings: list[Row]) -> list[Row]:
     tx = final["tx"]
-    subjects = set(pick(tx, "sender to asset contract").values())
+    subjects = set(pick(tx, "sender to asset contract base quote").values())
+    subjects |= {p[side] for p in postings if p["tx"] == tx["id"]
+                 for side in ("from", "to")}
+    # A move names its recipient in the form of the other chain.
+    local = {p["to"][3:-6]: p["to"] for p in postings}
+    subjects = {local[s[3:-6]] if s and s.startswith("vs1") else s
+                for s in subjects}
     if tx["kind"] == "asset_register":
         subjects |= {a["id"] for a in assets if a["symbol"] == tx["symbol"]}
     return [{**place(final), "subject": subject}
-            for subject in subjects - {None, *NATIVE}]
+            for subject in subjects - {None, *NATIVE, *NO_ADDRESSES}]
 
 
 def event_rows(final: Row) -> list[Row]:
@@ -106,22 +123,23 @@ def event_rows(final: Row) -> list[Row]:
             for i, event in enumerate(final.get("run", {}).get("events", []))]
 
 
-def read_timers(first_height: int, last_height: int) -> list[Row]:
-    timers = []
-    with opener.open(f"http://{API}/events?chain=main&types=timer,final"
+def read_events(name: str, first_height: int, last_height: int) -> list[Row]:
+    events = []
+    with opener.open(f"http://{API}/events?chain=main&types={name},final"
                      f"&from={first_height}") as stream:
         for line in stream:
             if not line.startswith(b"data:"):
                 continue
             data = json.loads(line.removeprefix(b"data:"))
-            if "timer" in data:
-                timers.append(data)
+            if "index" in data:
+                events.append(data)
             elif data["height"] == last_height:
                 break
-    return timers
+    return events
 
 
-def check_totals(blocks: list[Row], finals: list[Row]) -> None:
+def check_totals(blocks: list[Row], finals: list[Row],
+                 postings: list[Row]) -> None:
     """Each row exceeds the previous one by its block's sums."""
     rows = sorted(read_table("totals"), key=lambda row: row["height"])
     assert [r["height"] for r in rows] == [b["height"] for b in blocks]
@@ -129,7 +147,11 @@ def check_totals(blocks: list[Row], finals: list[Row]) -> None:
         own = [with_decimals(f["receipt"]) for f in finals
                if f["height"] == row["height"]]
         fees = float(before["fees"]) + float(sum(r["fee"] for r in own))
-        burned = before["burned"] + sum(r["burned"] for r in own)
+        burns = [p for p in postings if p["reason"] == "burn"
+                 and p["height"] == row["height"]]
+        burned = before["burned"] + sum(Decimal(p["amount"]) for p in burns)
+        assert sum(r["burned"] for r in own) == sum(
+            Decimal(p["amount"]) for p in burns if p["tx"]), row
         assert row["transactions"] == before["transactions"] + len(own), row
         assert math.isclose(row["fees"], fees), (row, fees)
         assert row["burned"] == burned, (row, burned)
@@ -144,14 +166,29 @@ def check_blocks(first_height: int, assets: list[Row]) -> None:
          "header": pick(b, header)} for b in blocks])
     finals = call_each("tx.get", [{"id": i} for b in blocks for i in b["txs"]])
     assert len(finals) == sum(b["tx_count"] for b in blocks)
-    check_totals(blocks, finals)
+    postings = read_events("posting", first_height, blocks[-1]["height"])
+    check_totals(blocks, finals, postings)
     key = ["height", "tx_index"]
     expect_table("transactions", key, [transaction_row(f) for f in finals])
-    expect_table("history", key + ["subject"],
-                 [row for f in finals for row in history_rows(f, assets)])
-    timers = read_timers(first_height, blocks[-1]["height"])
+    expect_table("history", key + ["subject"], [
+        row for f in finals for row in history_rows(f, assets, postings)])
+    openings = [row for row in read_table("postings")
+                if row["height"] < first_height and row["origin"] == "opening"]
+    expect_table("postings", ["height", "posting_index"],
+                 openings + [posting_row(p) for p in postings])
+    timers = read_events("timer", first_height, blocks[-1]["height"])
     expect_table("events", key + ["event_index"],
                  [row for f in finals + timers for row in event_rows(f)])
+
+
+@functools.cache
+def read_escrow() -> Counter[str]:
+    """What orders, stakes and moves hold of each asset."""
+    held: Counter[str] = Counter()
+    for p in read_events("posting", 0, call("block.get")["height"]):
+        sign = (p["to"] == "escrow") - (p["from"] == "escrow")
+        held[p["asset"]] += sign * Decimal(p["amount"])
+    return held
 
 
 def check_balances(assets: list[Row]) -> None:
@@ -166,7 +203,8 @@ def check_balances(assets: list[Row]) -> None:
         totals[row["asset"]] += row["amount"]
     for asset in assets:
         real = with_decimals(call("asset.get", asset=asset["id"]))
-        assert totals[asset["id"]] == real["supply"], (real, totals)
+        rest = real["supply"] - totals[asset["id"]]
+        assert rest == 0 or rest == read_escrow()[asset["id"]], (real, rest)
         if asset["id"] in NATIVE:
             real["supply"] = None
         columns = "symbol name decimals issuer supply supply_max"
@@ -174,6 +212,22 @@ def check_balances(assets: list[Row]) -> None:
     assert set(NATIVE) <= set(decimals)
 
 
-if len(sys.argv) > 3:
-    check_blocks(int(sys.argv[3]), read_table("assets"))
-check_balances(read_table("assets"))
+def check_entries() -> None:
+    """The entries of each address add up to its balance, or to 0 without one."""
+    entries = read_table("account_entries")
+    assert entries
+    for column in ("amount", "units"):
+        sums: Counter[tuple[str, str]] = Counter()
+        for entry in entries:
+            if entry["account"] not in NO_ADDRESSES:
+                sums[entry["account"], entry["asset"]] += entry[column]
+        for row in read_table("balances"):
+            sums[row["address"], row["asset"]] -= row[column]
+        assert not any(sums.values()), {k: v for k, v in sums.items() if v}
+
+
+if sys.argv[3:] != ["entries"]:
+    if len(sys.argv) > 3:
+        check_blocks(int(sys.argv[3]), read_table("assets"))
+    check_balances(read_table("assets"))
+check_entries()

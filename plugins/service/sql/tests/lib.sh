@@ -104,7 +104,8 @@ start_bench()
 # is_current DATABASE: it has node 1's newest block.
 is_current()
 {
-    indexed_height=$(query "$1" 'SELECT next_height - 1 FROM indexed_chain') &&
+    indexed_height=$(query "$1" 'SELECT next_height - 1 FROM indexed_chain
+        WHERE next_height = (SELECT next_height FROM indexed_postings)') &&
         [ "$indexed_height" -eq "$(height_of 1 main)" ]
 }
 
@@ -124,4 +125,12 @@ equals_chain()
         [ "$compared" != "$(height_of 1 main)" ] || break
     done
     fail "$2: ${1%%:*} differs from the chain"
+}
+
+# forget_postings DATABASE: it becomes one that release 0.2.0 could have written.
+forget_postings()
+{
+    query "$1" "DELETE FROM history WHERE subject <> (SELECT sender FROM transactions t
+            WHERE t.height = history.height AND t.tx_index = history.tx_index);
+        DROP VIEW account_entries; DROP TABLE postings; DROP TABLE indexed_postings"
 }

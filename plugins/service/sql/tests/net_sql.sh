@@ -151,6 +151,20 @@ expect 0 vtchain contract call payer emitNul --key bob --gas 1 --wait received
 expect 0 vtchain contract call payer later --key alice
 soon has_timer_events "$lite"
 
+# Money also moves by a timer, by a trade, and to a subchain and back.
+expect 0 vtchain tx send "$alice" 0.01 BVG --key "$net/node1/node.key"
+expect 0 vtchain contract call payer forwardLater --value 2 --key alice --fee 0.005
+expect 0 vtchain exchange sell 2 "$bob/TIN" --for BVC --price 3 --key alice
+expect 0 vtchain exchange buy 1 "$bob/TIN" --with BVC --price 3 --key bob
+expect 0 vtchain chain create branch --ini "$VT_TEST_SRC_DIR/configs/chains/raft.ini" \
+    --members node1 --key alice
+soon vtchain chain status branch
+expect 0 vtchain move send "$bob" 5 --to-chain branch --key alice
+voucher=$(vtchain account show "$bob" --chain branch --json |
+    jq -r '.balances[] | select(.symbol == "BVC").asset')
+expect 0 vtchain move send "$alice" 2 --chain branch --to-chain main --asset "$voucher" \
+    --key bob
+
 # Both are killed under load.
 load "$bob" alice &
 first_load=$!
@@ -180,7 +194,7 @@ both "SELECT memo FROM transactions WHERE memo <> ''" "$injection"
 both "SELECT count(*) FROM transactions WHERE body LIKE '%\"61fffe62\"%'" 1
 both "SELECT count(*) FROM transactions WHERE kind = 'notarize'" 1
 both "SELECT count(*) FROM transactions WHERE code <> 'done'" 1
-both "SELECT count(*), count(fields) FROM events" "5|4"
+both "SELECT count(*), count(fields) FROM events" "6|5"
 both "SELECT count(*) FROM events e JOIN blocks b USING (height)
       WHERE e.tx_index >= b.tx_count" 2
 timers 3 >timers.json
@@ -191,7 +205,15 @@ same "$(timers 2 -H "Last-Event-ID: $first" | jq -sc 'map(.timer)')" '[2,3]' \
     "the timers after $first"
 both "SELECT supply FROM assets WHERE symbol = 'GOLD'" "$largest"
 both "SELECT count(*) FROM balances WHERE address = '$payee'" 1
-both "SELECT count(*) FROM history WHERE subject = '$payee'" 0
+both "SELECT count(*) FROM history WHERE subject = '$payee'" 1
+both "SELECT origin, CAST(round(amount) AS INTEGER) FROM account_entries
+      WHERE account = '$payee' ORDER BY height" "transaction|7
+timer|2"
+for reason in genesis transfer burn fee issue contract order trade move; do
+    both "SELECT DISTINCT reason FROM postings WHERE reason = '$reason'" "$reason"
+done
+both "SELECT DISTINCT reference FROM postings WHERE reference IS NOT NULL" "$injection"
+both "SELECT DISTINCT reference_hex FROM postings WHERE reference_hex <> ''" 61fffe62
 both "SELECT address FROM balances JOIN assets ON id = asset
       WHERE symbol = 'GOLD' ORDER BY units DESC" "$alice
 $bob"
@@ -201,6 +223,7 @@ for database in "$lite" "$pg_url"; do
     run query "$database" 'UPDATE indexed_chain SET next_height = next_height + 1'
     has "$err" next_height_only_moves_back
     query "$database" "UPDATE transactions SET code = 'wrong' WHERE height >= 3;
+        UPDATE postings SET amount = 1 WHERE height >= 3;
         DELETE FROM events; UPDATE balances SET amount = 1 WHERE height >= 3;
         UPDATE indexed_chain SET next_height = 3"
 done
@@ -213,6 +236,41 @@ expect 0 vtchain tx send "$bob" 1 --key alice
 stop_node TERM 1
 same "$node_code" 0 "the exit code of the node"
 signal_postgresql CONT
+
+# A database without postings gets them from the node, and keeps its other rows.
+# With first_height it gets opening postings instead.
+query "$lite" "VACUUM INTO '$work/opened.sqlite'"
+for database in "$lite" "$pg_url" opened.sqlite; do
+    forget_postings "$database"
+done
+query "$lite" "CREATE TRIGGER kept BEFORE DELETE ON transactions
+    BEGIN SELECT raise(ABORT, 'a row is deleted'); END"
+opening=$(query opened.sqlite 'SELECT next_height FROM indexed_chain')
+configure "$pg_url" "opened = sql
+[service.opened]
+first_height = 1
+file = $work/opened.sqlite"
+restart TERM
+expect 0 vtchain tx send "$bob" 1 --key alice
+equals_chain "$lite" "after the postings were added"
+equals_chain "$pg_url" "after the postings were added"
+equals_chain opened.sqlite "with opening postings" ""
+has "$(cat "$log")" "adding the postings of the stored blocks 0 to" \
+    "the postings begin at block $opening with opening balances"
+query opened.sqlite 'UPDATE indexed_chain SET next_height = 3'
+equals_chain opened.sqlite "rebuilt from before its opening postings" ""
+same "$(query opened.sqlite "SELECT DISTINCT height + 1, first_height
+    FROM postings, indexed_postings WHERE reason = 'opening'")" "$opening|$opening" \
+    "the height of the opening postings"
+
+# PostgreSQL begins its postings anew with its balances.
+configure "$pg_url
+first_height = 1"
+restart TERM
+query "$pg_url" 'UPDATE indexed_postings SET next_height = NULL'
+equals_chain "$pg_url" "with opening postings" ""
+same "$(query "$pg_url" "SELECT DISTINCT reason FROM postings WHERE height <
+    (SELECT first_height FROM indexed_postings)")" opening "the older postings"
 
 # What is refused stays untouched, and the other services go on.
 query "$lite" "VACUUM INTO '$work/newer.sqlite'"
