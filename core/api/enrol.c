@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * enrol.c - the registration authority's answers. TLS is in front of it
- * (net/front.h); here is a socket file that only this user may open.
+ * enrol.c - the registration authority's answers.
  */
 #include "api/enrol.h"
 
@@ -11,18 +10,26 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "identity/authority.h"
-#include "net/front.h"
+#include "net/https.h"
 
+#include <event2/util.h>
+
+#include <errno.h>
 #include <stdio.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 #define CLIENTS_MAX 64u
+#define BACKLOG 128
+#define PATH_SIZE 4096u
 #define HEAD_DEADLINE_NS UINT64_C(5000000000)
 #define BODY_MAX 65536u
 
 struct vt_enrol {
     struct vt_enrol_args args;
     struct vt_http *http;
-    struct vt_front *front;
+    struct vt_https *https;
 };
 
 /* ---- one request --------------------------------------------------------- */
@@ -157,21 +164,58 @@ static void on_call(void *ctx, struct vt_http_call *call)
 
 /* ---- life ---------------------------------------------------------------- */
 
+static vt_status load_certificate(const struct vt_enrol_args *args,
+                                  struct vt_https **out, struct vt_err *err)
+{
+    char cert[PATH_SIZE];
+    char key[PATH_SIZE];
+    char ca[PATH_SIZE];
+    const struct vt_cert_files files = {
+        .cert = cert, .key = key, .ca = ca, .password = args->password};
+
+    (void)snprintf(cert, sizeof cert, "%.4000s/serve.crt", args->dir);
+    (void)snprintf(key, sizeof key, "%.4000s/serve.key", args->dir);
+    (void)snprintf(ca, sizeof ca, "%.4000s/trust.crt", args->dir);
+    return vt_https_from_files(&files, out, err);
+}
+
+/* Unlike the API's listener, this one also takes IPv4 clients at [::]. */
+static vt_status open_socket(const char *text, int *out, struct vt_err *err)
+{
+    struct sockaddr_storage address = {0};
+    struct sockaddr *at = (struct sockaddr *)&address;
+    int len = (int)sizeof address;
+    vt_status status;
+    int fd;
+
+    if (evutil_parse_sockaddr_port(text, at, &len) != 0) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "'%.80s' is no address to listen on: 127.0.0.1:7300, "
+                          "[::]:7300",
+                          text);
+    }
+    fd = socket(at->sa_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+    if (fd >= 0 && evutil_make_listen_socket_reuseable(fd) == 0 &&
+        bind(fd, at, (socklen_t)len) == 0 && listen(fd, BACKLOG) == 0) {
+        *out = fd;
+        return VT_OK;
+    }
+    status = vt_err_set(err, VT_E_IO, "cannot listen on %.80s: %s", text,
+                        strerror(errno));
+    if (fd >= 0) {
+        (void)close(fd);
+    }
+    return status;
+}
+
 vt_status vt_enrol_new(const struct vt_enrol_args *args, struct vt_enrol **out,
                        struct vt_err *err)
 {
-    char listen[160];
     struct vt_http_args http = {.base = vt_loop_base(args->loop),
-                                .listen = listen,
                                 .body_max_bytes = BODY_MAX,
                                 .head_deadline_ns = HEAD_DEADLINE_NS,
                                 .clients_max = CLIENTS_MAX,
                                 .on_call = on_call};
-    struct vt_front_args front = {.base = vt_loop_base(args->loop),
-                                  .listen = args->listen,
-                                  .dir = args->dir,
-                                  .password = args->password,
-                                  .clients_max = CLIENTS_MAX};
     struct vt_enrol *e = vt_alloc(sizeof *e);
     vt_status status;
 
@@ -179,12 +223,14 @@ vt_status vt_enrol_new(const struct vt_enrol_args *args, struct vt_enrol **out,
         return vt_err_set(err, VT_E_NOMEM, "no memory for a server");
     }
     e->args = *args;
-    http.ctx = e;
-    (void)snprintf(listen, sizeof listen, "unix:%s/serve.sock", args->dir);
-    status = vt_http_new(&http, &e->http, err);
+    status = load_certificate(args, &e->https, err);
     if (status == VT_OK) {
-        front.target = listen + strlen("unix:");
-        status = vt_front_new(&front, &e->front, err);
+        status = open_socket(args->listen, &http.socket, err);
+    }
+    if (status == VT_OK) {
+        http.https = e->https;
+        http.ctx = e;
+        status = vt_http_new(&http, &e->http, err);
     }
     if (status != VT_OK) {
         vt_enrol_free(e);
@@ -194,11 +240,31 @@ vt_status vt_enrol_new(const struct vt_enrol_args *args, struct vt_enrol **out,
     return VT_OK;
 }
 
+vt_status vt_enrol_check(const struct vt_enrol_args *args, struct vt_err *err)
+{
+    struct vt_https *https = NULL;
+    char cert[PATH_SIZE];
+    vt_status status;
+    int fd = -1;
+
+    (void)snprintf(cert, sizeof cert, "%.4000s/serve.crt", args->dir);
+    status =
+        access(cert, F_OK) == 0 ? load_certificate(args, &https, err) : VT_OK;
+    vt_https_free(https);
+    if (status == VT_OK) {
+        status = open_socket(args->listen, &fd, err);
+    }
+    if (status == VT_OK) {
+        (void)close(fd);
+    }
+    return status;
+}
+
 void vt_enrol_free(struct vt_enrol *e)
 {
     if (e != NULL) {
-        vt_front_free(e->front);
         vt_http_free(e->http);
+        vt_https_free(e->https);
         vt_free(e);
     }
 }

@@ -28,6 +28,9 @@ struct vt_enrol_args {
 vt_status vt_enrol_new(const struct vt_enrol_args *args, struct vt_enrol **out,
                        struct vt_err *err);
 void vt_enrol_free(struct vt_enrol *enrol); /* NULL is fine */
+/* Tries the address, and the certificate if there is one yet. Uses listen, dir
+ * and password, writes nothing, and returns as vt_enrol_new. */
+vt_status vt_enrol_check(const struct vt_enrol_args *args, struct vt_err *err);
 
 struct vt_enrol_order {
     const char *url;     /* https://host:port */

@@ -333,12 +333,18 @@ vt_status vt_http_new(const struct vt_http_args *args, struct vt_http **out,
     vt_status status;
 
     if (http == NULL) {
+        if (args->listen == NULL) {
+            (void)evutil_closesocket(args->socket);
+        }
         return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
     }
     http->args = *args;
-    http->listen.fd = -1;
+    http->listen.fd = args->listen == NULL ? args->socket : -1;
     vt_list_init(&http->conns);
-    status = vt_listen_open(args->listen, args->may_expose, &http->listen, err);
+    status = args->listen == NULL
+                 ? VT_OK
+                 : vt_listen_open(args->listen, args->may_expose, &http->listen,
+                                  err);
     if (status == VT_OK && !start(http)) {
         status = vt_err_set(err, VT_E_NOMEM, "no memory for the API");
     }

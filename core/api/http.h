@@ -24,6 +24,9 @@ struct vt_http_call;
 struct vt_http_args {
     struct event_base *base;
     const char *listen; /* see listen.h */
+    /* If listen is NULL, a listening socket that does not block. The server
+     * closes it, also after an error, and answers only to a loopback Host. */
+    int socket;
     int may_expose;
     struct vt_https *https;      /* borrowed; NULL: plain HTTP */
     const char *hosts, *origins; /* borrowed; see allowlist.h */

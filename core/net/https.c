@@ -285,6 +285,36 @@ vt_status vt_https_new(const struct vt_node_config *config,
     return VT_OK;
 }
 
+vt_status vt_https_from_files(const struct vt_cert_files *files,
+                              struct vt_https **out, struct vt_err *err)
+{
+    struct vt_https *https = vt_alloc(sizeof *https);
+    SSL_CTX *context = new_context(0);
+    struct vt_cert_info info;
+    EVP_PKEY *key = NULL;
+    vt_status status = https == NULL || context == NULL
+                           ? vt_err_set(err, VT_E_NOMEM, "no memory for TLS")
+                           : vt_cert_check_files(files, &info, &key, err);
+
+    if (status == VT_OK &&
+        (SSL_CTX_set_min_proto_version(context, TLS1_3_VERSION) != 1 ||
+         SSL_CTX_use_certificate_chain_file(context, files->cert) != 1 ||
+         SSL_CTX_use_PrivateKey(context, key) != 1)) {
+        status = vt_err_set(err, VT_E_IO, "%.160s: OpenSSL cannot use it",
+                            files->cert);
+    }
+    EVP_PKEY_free(key);
+    ERR_clear_error();
+    if (https == NULL || status != VT_OK) {
+        SSL_CTX_free(context);
+        vt_free(https);
+        return status;
+    }
+    https->context = context;
+    *out = https;
+    return VT_OK;
+}
+
 void vt_https_free(struct vt_https *https)
 {
     if (https != NULL) {

@@ -21,6 +21,11 @@ struct vt_https_session;
  * Borrows config. Returns VT_OK, or an error that names the file. */
 vt_status vt_https_new(const struct vt_node_config *config,
                        struct vt_https **out, struct vt_err *err);
+/* For a server without a node's configuration. It speaks only TLS 1.3, asks for
+ * no client certificate and never reloads its files, so do not refresh it.
+ * Returns VT_OK, or as vt_cert_check_files. */
+vt_status vt_https_from_files(const struct vt_cert_files *files,
+                              struct vt_https **out, struct vt_err *err);
 /* Sessions may be freed afterwards. Accepts NULL. */
 void vt_https_free(struct vt_https *https);
 /* Reloads files that have changed; call it every second. If they are unusable

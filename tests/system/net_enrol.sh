@@ -52,6 +52,16 @@ server=$!
 checks=$((checks + 1))
 until_true 10 answers || fail "no authority: $(cat serve.log)"
 
+# It speaks only TLS 1.3, and keeps its port and its limits.
+expect 35 curl -sk --tls-max 1.2 "https://$authority/"
+expect 0 curl -s "http://$authority/enrol"
+has "$out" "use https://"
+head -c 65537 /dev/zero >large
+expect 0 curl -sk --data-binary @large -H 'Expect: 100-continue' "https://$authority/enrol"
+has "$out" "too large"
+expect 1 vtchain ca serve --check --listen "$authority"
+has "$err" "cannot listen on $authority"
+
 # ---- a token for each ----------------------------------------------------------
 
 ask 1 node2 "$(token_of node1)" got --plain-key

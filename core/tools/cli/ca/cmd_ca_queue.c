@@ -12,7 +12,6 @@
 #include "cli/table.h"
 #include "identity/password.h"
 #include "identity/pem_export.h"
-#include "net/front.h"
 #include "net/loop.h"
 
 #include <signal.h>
@@ -395,16 +394,16 @@ static int run_server(struct vt_cli *cli, struct vt_cli_ca *ca, const char *pin)
     return vt_cli_check(cli, status, &err);
 }
 
-/* Creates neither the server's certificate nor its socket. */
+/* Does not create the server's certificate. */
 static int check_server(struct vt_cli *cli, const struct vt_cli_ca *ca)
 {
-    const struct vt_front_args args = {.listen = vt_cli_text(cli, "listen"),
+    const struct vt_enrol_args args = {.listen = vt_cli_text(cli, "listen"),
                                        .dir = ca->dir,
                                        .password =
                                            vt_cli_password_view(ca->password)};
     struct vt_err err = VT_ERR_INIT;
 
-    if (vt_front_check(&args, &err) != VT_OK) {
+    if (vt_enrol_check(&args, &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
     }
     vt_cli_note(cli,
