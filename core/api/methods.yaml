@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# The JSON-RPC methods. README.md describes the format.
+# The JSON-RPC methods and the events. README.md describes the format.
 
 errors:
   parse: {code: -32700, message: The request is not valid JSON.}
@@ -181,6 +181,16 @@ types:
     asset: hash The asset id.
     symbol: text Its symbol.
     amount: decimal The amount.
+  posting:
+    number: number The position among the block's postings.
+    origin: (transaction|timer|block) What caused the posting.
+    index: number|null The `index` of that transaction's or timer's event.
+    reason: name Why the amount moved; see the page on the journal.
+    reference?: text The memo or the reference of the invoice, if there is one.
+    from to: string An address, `supply`, `fees` or `escrow`.
+    asset: hash The asset id.
+    symbol: text Its symbol.
+    amount units: string The amount in whole and in smallest units. In a statement, a debit is negative.
   subscription:
     cursor event: string The cursor's name and the id of the last acknowledged event.
 
@@ -257,7 +267,7 @@ methods:
           by: string What holds pruning back.
           height: number The block that it keeps.
         archives_needed: number The archives that must hold a block before it is pruned.
-        archives[]:
+        archives[]: &archives
           name: string The node of an archive.
           api: string|null Its API address.
           first_height last_height: number The blocks that it holds.
@@ -609,7 +619,7 @@ methods:
     help: Lists the findings of this node's security monitor, by default the newest 1000.
     paged: true
     compute: loop
-    result[]:
+    result[]: &finding
       number: number Its place in the list; it gets a new one if it is resolved and begins again.
       kind: string A stable name for what was found.
       duty: (types|security|exceptions|compatibility|chain) The duty that found it.
@@ -644,3 +654,77 @@ methods:
     params: height
     compute: loop
     result: subscription[]
+
+events:
+  final:
+    help: A block is final. Its id is `HEIGHT`, and it follows the block's other events.
+    fields:
+      chain: &chain string The name of the chain.
+      height: number The height of the block.
+      id: hash The block id.
+      time_ms: integer Its time.
+      tx_count: number The number of its transactions.
+      txs: hash[] The ids of the first 1000; `block.get` has the rest.
+  halted:
+    help: The chain is halted on this node. A new subscriber gets it at once. It repeats the previous id.
+    fields:
+      chain: *chain
+      height: number The last executed block.
+      text: text The reason.
+  transaction:
+    help: A transaction is final and executed. Its id is `HEIGHT.NUMBER`, counted from 1.
+    fields:
+      <<: &executed
+        chain: *chain
+        height: number The height of the block.
+        index: number The position in the block, from 0. Timers continue the numbers of the transactions.
+        time_ms: integer The time of the block.
+        postings?: posting[] On a node that keeps the journal, the first 256 changes of balances.
+        postings_omitted?: number The number of further postings.
+        accounts?: address[] On such a node, every address that the postings pay or charge.
+      topic: (transaction|participant) Whether the type `participant` selects it.
+      code: string The result as a stable name; `done` is success.
+      tx: transaction The transaction.
+      subjects: string[] The addresses, assets and certificates under which `tx.list` finds it.
+      run?: run The result of a contract call, with its events.
+      proof?: tx_proof With `proof=true`, the proof that it is final.
+  participant:
+    help: >-
+      This type selects only the `transaction` events whose `topic` is `participant`. Those are the kinds `switch`,
+      `ready`, `candidate`, `evidence` and `channel`.
+  finding:
+    help: >-
+      The security monitor has found something. A new subscriber first gets the findings that are active already.
+      It repeats the previous id.
+    fields:
+      <<: *finding
+      chain: *chain
+  timer:
+    help: >-
+      A call that a contract had scheduled has run. Its id is `HEIGHT.NUMBER`, after the block's transactions.
+      It has no proof.
+    fields:
+      <<: *executed
+      timer: number The id of the timer.
+      run: run The result of the call, with its events.
+  posting:
+    help: >-
+      A balance has changed. Its id is `HEIGHT.NUMBER`, after the block's timers. Only a node that keeps the journal
+      has these events.
+    fields:
+      chain: *chain
+      height time_ms: number The block and its time.
+      tx: hash|null The transaction that is the origin.
+      include: posting
+  evicted:
+    help: The node has ended the subscription.
+    always: true
+    fields:
+      chain: *chain
+      last: string The id of the last event that was sent.
+      reason: string Why it has ended.
+      pruned?:
+        chain: *chain
+        height: number The next block, which this node has pruned.
+        first_height: number The height from which its history is complete.
+        archives[]: *archives

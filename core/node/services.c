@@ -4,6 +4,7 @@
  */
 #include "node/services.h"
 
+#include "api/event_types.h"
 #include "api/services/link.h"
 #include "base/log.h"
 #include "base/status.h"
@@ -21,9 +22,7 @@ static const struct vt_key own_keys[] = {
      "instance on each.",
      "0.1"},
     {"events", VT_T_STRING, 0, "transaction", "1..60",
-     "Event types: some of final, halted, transaction, participant, finding, "
-     "timer.",
-     "0.1"},
+     "Event types: some of " VT_EVENT_TYPES ".", "0.1"},
     {"proof", VT_T_BOOL, 0, "off", NULL, "Include each transaction's proof.",
      "0.1"},
     {"rights", VT_T_STRING, 0, "*:read", "1..170",

@@ -152,6 +152,8 @@ expect 0 vtchain contract show vault
 has "$out" "active" "last timer" "put(owner: address, slot: int, text: string)"
 expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --contract \
     "$(api_of 1)" "$id"
+expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --events \
+    "$(api_of 1)" main final transaction timer
 
 echo "== verify, and the examples of the help"
 expect 0 vtchain contract verify "$vault" vault

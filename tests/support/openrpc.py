@@ -4,6 +4,7 @@
     openrpc.py HOST:PORT TX_ID [RECORD]
     openrpc.py --contract HOST:PORT TX_ID
     openrpc.py --exchange HOST:PORT OWNER
+    openrpc.py --events HOST:PORT CHAIN NAME...
 
 TX_ID is a final transaction of the chain `main`. Every method must give a valid
 result, with two exceptions that cover each other. Without RECORD, the methods in
@@ -14,6 +15,9 @@ forgets a cursor and leaves a subchain.
 The methods in NEEDS_PACKAGE are left to the second form, whose TX_ID is a call to
 the contract in tests/contracts/vault. Those in NEEDS_MARKET are left to the third,
 whose OWNER has open orders on the chain `trade`.
+
+The last form validates the chain's events from its first block on, until it has seen
+each NAME. A NAME is an event of the stream, or one that a module adds to a `run`.
 """
 import copy
 import http.client
@@ -56,6 +60,8 @@ class Node:
         self.address = address
         self.document = self.post("rpc.discover", {})["result"]
         self.methods = {m["name"]: m for m in self.document["methods"]}
+        events = self.document["x-events"] + self.document["x-module-events"]
+        self.events = {e["name"]: e["schema"] for e in events if "schema" in e}
         self.results: dict[str, Any] = {}
         self.errors: Json = {}
         self.count = 0
@@ -101,13 +107,15 @@ class Node:
 def check_document(node: Node) -> None:
     """Checks the rules of the OpenRPC 1.3 specification that apply."""
     document = node.document
-    require(set(document) == {"openrpc", "info", "methods", "components"}
+    require(set(document) == {"openrpc", "info", "methods", "components",
+                              "x-events", "x-module-events"}
             and document["openrpc"].startswith("1.3.")
             and set(document["info"]) == {"title", "version"}, "the root is invalid")
     require(len(node.methods) == len(document["methods"]), "a method is repeated")
     for reference in (o for o in objects(document) if "$ref" in o):
         node.resolve(reference)
     schemas = list(document["components"]["schemas"].values())
+    schemas += node.events.values()
     for name, method in node.methods.items():
         params = method["params"]
         required = [p["required"] for p in params]
@@ -120,16 +128,21 @@ def check_document(node: Node) -> None:
     jsonschema.Draft7Validator.check_schema({"allOf": schemas})
 
 
-def check_strictness(node: Node, skip: tuple[str, ...] = ()) -> None:
+def require_strict(node: Node, name: str, schema: Json, value: Any,
+                   skip: tuple[str, ...]) -> None:
     """An undeclared field at any depth, or a missing one, must be noticed."""
+    value = copy.deepcopy(value)
+    for target in {tuple(o): o for o in objects(value, skip)}.values():
+        target["undeclared"] = "x"
+        require(node.problem(schema, value), f"{name} accepts {target}")
+        del target["undeclared"]
+    require(node.problem(schema, {}), f"{name} accepts an empty object")
+
+
+def check_strictness(node: Node, skip: tuple[str, ...] = ()) -> None:
     for name in node.results.keys() - {"rpc.discover"}:
         schema = node.methods[name]["result"]["schema"]
-        result = copy.deepcopy(node.results[name])
-        for target in {tuple(o): o for o in objects(result, skip)}.values():
-            target["undeclared"] = "x"
-            require(node.problem(schema, result), f"{name} accepts {target}")
-            del target["undeclared"]
-        require(node.problem(schema, {}), f"{name} accepts an empty object")
+        require_strict(node, name, schema, node.results[name], skip)
 
 
 def check_pages(node: Node, name: str, params: Json) -> None:
@@ -268,8 +281,52 @@ def check_exchange(address: str, owner: str) -> None:
         require(result and result.get("items", True), f"{name}: {node.errors}")
 
 
+def read_events(node: Node, query: str) -> Iterator[tuple[str, Json]]:
+    """Yields the name and data of each event, and of the modules' events in it."""
+    connection = http.client.HTTPConnection(node.address, timeout=90)
+    connection.request("GET", f"/events?{query}")
+    name = ""
+    deadline = time.monotonic() + 90  # Heartbeats keep a quiet stream open.
+    with connection.getresponse() as stream:
+        require(stream.status == 200, f"{query}: status {stream.status}")
+        for line in stream:
+            key, _, value = line.decode().rstrip("\n").partition(": ")
+            if key == "event":
+                name = value
+            elif key == "data":
+                data = json.loads(value)
+                yield name, data
+                yield from ((event["name"], event["fields"])
+                            for event in data.get("run", {}).get("events", [])
+                            if event.get("name") in node.events)
+                deadline = time.monotonic() + 90
+            elif time.monotonic() > deadline:
+                return
+
+
+def check_events(address: str, chain: str, *names: str) -> None:
+    node = Node(address)
+    # A node without the journal evicts a subscriber of postings.
+    types = [e["name"] for e in node.document["x-events"] if not e["always"]
+             and (e["name"] != "posting" or {"posting", "evicted"} & set(names))]
+    query = f"chain={chain}&types={','.join(types)}&from=1&proof=true"
+    missing = set(names)
+    for name, data in read_events(node, query):
+        require(name in node.events, f"the event {name} is not declared")
+        problem = node.problem(node.events[name], data)
+        require(problem is None, f"{name}: {problem}")
+        if name in missing:
+            require_strict(node, name, node.events[name], data, CONTRACT_VALUES)
+            missing.remove(name)
+        if not missing:
+            return
+    sys.exit(f"{chain} has no event {', '.join(missing)}")
+
+
 if __name__ == "__main__":
-    if sys.argv[1] == "--app":
+    if sys.argv[1] == "--events":
+        check_events(*sys.argv[2:])
+    elif sys.argv[1] == "--app":
         check_app(*sys.argv[2:])
     elif sys.argv[1] == "--exchange":
         check_exchange(*sys.argv[2:])

@@ -238,6 +238,8 @@ in_step main
 same_state main
 expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" "$VTCHAIN_NODE" \
     "$nested"
+expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --events \
+    "$VTCHAIN_NODE" main finding timer
 
 # A restart forgets traces and findings, but the scans find what lasts.
 expect 0 vtchain contract pause "$two" --key alice

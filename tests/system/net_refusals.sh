@@ -34,6 +34,8 @@ expect 0 vtchain tx send "$bob" 1 --key alice --keys "$net/keys" \
     --chain trade --node "$(api_of 1)"
 checks=$((checks + 1))
 until_true 30 is_halted || fail "trade goes on beyond disk_max on node4"
+expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --events \
+    "$(api_of 4)" trade halted
 expect 0 vtchain tx send "$bob" 1 --key alice --keys "$net/keys" \
     --node "$(api_of 4)"
 sed -i '/^disk_max/d' "$net/chains/trade.ini"

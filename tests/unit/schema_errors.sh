@@ -49,6 +49,10 @@ refuses 'transactions: {t: {help: T., kind: 54, like: counter}}' \
     "t: kind 54 is reserved for the module exchange"
 refuses 'api: {methods: {chain.status: {}}}' "chain.status is declared already"
 refuses 'node: [daemon]' "node lists some of"
+refuses 'events: {Sold: {help: S., fields: {n: units N.}}}' "add contracts to"
+refuses 'events: {sold: {help: S., fields: {n: units N.}}}' "sold: " "a name such as"
+refuses 'events: {Sold: {help: S., fields: {n: hash N.}}}' "Sold: n: " "units, address"
+refuses 'events: {Sold: {help: S., fields: {"n?": units N.}}}' "Sold: n?: " "is required"
 refuses 'stat: {}' "unknown section stat"
 entry='state: {e: {help: E., tag: 9, domain: demo, key: {n: u64}, like: counter}}'
 refuses "$entry

@@ -463,9 +463,8 @@ vt_status vt_feed_args_check(const struct vt_feed_args *args,
     }
     if (vt_wish_types(args->events) == 0) {
         return vt_err_set(err, VT_E_INVALID,
-                          "service '%s': events '%.60s': they are some of "
-                          "final, halted, transaction, participant, finding, "
-                          "timer, posting",
+                          "service '%s': events '%.60s': they are some "
+                          "of " VT_EVENT_TYPES,
                           args->name, args->events);
     }
     if ((args->is_index || args->has_endpoints) &&

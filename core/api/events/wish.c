@@ -10,23 +10,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const struct {
-    const char *name;
-    uint32_t bit;
-} types[] = {{"final", VT_WANT_FINAL},
-             {"halted", VT_WANT_HALTED},
-             {"transaction", VT_WANT_TRANSACTION},
-             {"participant", VT_WANT_PARTICIPANT},
-             {"timer", VT_WANT_TIMER},
-             {"posting", VT_WANT_POSTING},
-             {"finding", VT_WANT_FINDING}};
-
 static uint32_t type_of(const char *name, size_t len)
 {
-    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
-        if (strlen(types[i].name) == len &&
-            memcmp(types[i].name, name, len) == 0) {
-            return types[i].bit;
+    const char *types = VT_EVENT_TYPES;
+    const char *type;
+
+    for (uint32_t bit = 1; bit < VT_WANT_UNUSED; bit <<= 1) {
+        if (vt_item_next(&types, &type) == len &&
+            memcmp(type, name, len) == 0) {
+            return bit;
         }
     }
     return 0;
@@ -71,8 +63,7 @@ static const char *read_pair(const char *key, const char *value,
         wish->wants = vt_wish_types(value);
         return wish->wants != 0 || value[0] == '\0'
                    ? NULL
-                   : "types: give final, halted, transaction, participant, "
-                     "finding, timer, posting, with commas between";
+                   : "types: give " VT_EVENT_TYPES ", with commas between";
     }
     if (strcmp(key, "from") == 0) {
         return read_from(value, wish);

@@ -6,21 +6,15 @@
 #define VT_API_EVENTS_WISH_H
 
 #include "api/cursors.h"
+#include "api/event_types.h"
 #include "api/http.h"
 
-enum vt_want {
-    VT_WANT_FINAL = 1,
-    VT_WANT_HALTED = 2,
-    VT_WANT_TRANSACTION = 4, /* all of them */
-    VT_WANT_PARTICIPANT = 8, /* who may take part, and who did wrong */
-    VT_WANT_FINDING = 16,    /* of the monitor */
-    VT_WANT_INDEX = 32,      /* the events of VT_SV_INDEX; not over HTTP */
-    VT_WANT_TIMER = 64,      /* the calls that contracts have scheduled */
-    VT_WANT_POSTING = 128,
-    /* These are read from a block's contents. */
-    VT_WANT_TXS = VT_WANT_TRANSACTION | VT_WANT_PARTICIPANT | VT_WANT_TIMER |
-                  VT_WANT_POSTING
-};
+/* The events of VT_SV_INDEX; not over HTTP. */
+#define VT_WANT_INDEX VT_WANT_UNUSED
+/* These are read from a block's contents. */
+#define VT_WANT_TXS                                                            \
+    (VT_WANT_TRANSACTION | VT_WANT_PARTICIPANT | VT_WANT_TIMER |               \
+     VT_WANT_POSTING)
 
 struct vt_wish {
     char chain[64];

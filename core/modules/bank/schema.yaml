@@ -104,15 +104,8 @@ api:
         entries[]:
           height time_ms: number The block and its time.
           tx: hash|null The transaction that is the origin.
-          number: number The position among the block's postings.
-          origin: (transaction|timer|block) What caused the posting.
-          index: number|null The `index` of that transaction's or timer's event.
-          reason: name Why the amount moved; see the page on the journal.
-          reference?: text The memo, or the reference of the invoice.
-          from to counterparty: string An address, `supply`, `fees` or `escrow`.
-          asset: hash The asset id.
-          symbol: text Its symbol.
-          amount units: string The amount in whole and in smallest units; negative for a debit.
+          include: posting
+          counterparty: string The other party, as in `from` or `to`.
           balance: decimal The account's balance after this entry.
         next: string|null The value of `page` for the next page; null on the last.
         complete_from: number The first height whose postings this node has. Earlier ones are in the opening balance.

@@ -152,6 +152,18 @@ state:
       base_decimals: {type: u8, max: 18, json: false, help: The decimal places of the base asset.}
       quantity: {type: amount, format: decimal, value: "p->quantity, p->base_decimals", help: The amount of the base asset.}
 
+events:
+  Trade:
+    help: An order has traded with a resting one. The event belongs to the market's address.
+    fields:
+      side: (buy|sell) Whether the taker buys or sells the base asset.
+      price: decimal The price of the resting order.
+      quantity: units The amount of the base asset.
+      total: units The amount of the quote asset.
+      taker: address The account that traded.
+      maker: address The owner of the resting order.
+      order: units The id of the resting order, as a string of digits.
+
 queries:
   market: {entry: market, help: Look up a market.}
   markets: {entry: market, scan: [], help: List all markets.}

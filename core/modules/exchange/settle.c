@@ -13,18 +13,17 @@ static uint32_t emit_trade(struct vt_exec *x, const struct vt_address *taker,
 {
     const struct vt_open_order *order = &fill->offer.order;
     char price[64];
-    const struct vt_event_field fields[] = {
-        {"side", .text = match->side == VT_SIDE_BUY ? "buy" : "sell"},
-        {"price", .text = price},
-        {"quantity", .amount = &fill->quantity},
-        {"total", .amount = &fill->total},
-        {"taker", .address = taker},
-        {"maker", .address = &order->owner},
-        {"order", .amount = &(struct vt_amount){order->id, 0}},
-        {0}};
+    const struct vt_trade_event event = {
+        .side = match->side == VT_SIDE_BUY ? "buy" : "sell",
+        .price = price,
+        .quantity = &fill->quantity,
+        .total = &fill->total,
+        .taker = taker,
+        .maker = &order->owner,
+        .order = &(struct vt_amount){order->id, 0}};
 
     vt_amount_format(fill->offer.price, VT_PRICE_DECIMALS, price);
-    return vt_meter_emit(x, &match->market.address, "Trade", fields);
+    return vt_emit_trade(x, &match->market.address, &event);
 }
 
 /* It replaces the oldest trade in place, which needs no ordered index. */

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The JSON-RPC methods and their OpenRPC document; see core/api/README.md."""
+"""The JSON-RPC methods, events and their OpenRPC document; see core/api/README.md."""
 from __future__ import annotations
 
 import re
@@ -146,6 +146,15 @@ class Api:
                 raise SchemaError(f"{place}: {error}") from error
         for query in (query for module in modules for query in module.queries):
             self.add_query(query)
+        try:
+            self.events = build(self.parse_event, spec["events"])
+        except SchemaError as error:
+            raise SchemaError(f"{path}: events: {error}") from error
+        self.event_types = [e["name"] for e in self.events if not e["always"]]
+        self.module_events = [
+            {"name": event.name, "module": module.name, "description": event.help,
+             "schema": self.object(event.fields)}
+            for module in modules for event in module.events]
 
     def add(self, method: Method) -> None:
         """Adds a method, with `chain` and the errors that its access implies."""
@@ -257,9 +266,19 @@ class Api:
         return closed({"properties": {name: schema}, "required": required}, *others)
 
     def object(self, fields: Spec) -> Spec:
-        return closed(*(self.record(self.records[value]) if key == "include"
+        return closed(*(self.fields_of(value) if key == "include"
                         else self.member(key, value)
                         for keys, value in fields.items() for key in keys.split()))
+
+    def fields_of(self, name: str) -> Spec:
+        if name in self.records:
+            return self.record(self.records[name])
+        return dict(self.types[name])
+
+    def parse_event(self, name: str, help: str, fields: Spec | None = None,
+                    always: bool = False) -> Spec:
+        event = {"name": name, "description": help, "always": always}
+        return event | ({"schema": self.object(fields)} if fields else {})
 
     def parse_method(self, params: str = "", paged: bool = False,
                      **spec: Any) -> Method:
@@ -296,4 +315,5 @@ class Api:
         return {"openrpc": "1.3.2",
                 "info": {"title": "VTChain JSON-RPC API", "version": version},
                 "methods": [self.describe(method) for method in self.methods],
+                "x-events": self.events, "x-module-events": self.module_events,
                 "components": {"schemas": formats | self.types, "errors": self.errors}}

@@ -36,6 +36,10 @@ PLAIN_TYPES = ("u8", "u16", "u32", "u64", "hash", "address", "text")
 INPUT_TYPES = {"account": "address", "asset": "hash", "amount": "amount",
                "gas": "amount", "addresses": "address_item", "flag": "bool",
                "count": "u32"}
+# For each type of an event's field: its member in struct vt_event_field, and C type.
+EVENT_TYPES = {"string": ("text", "char"), "decimal": ("text", "char"),
+               "units": ("amount", "struct vt_amount"),
+               "address": ("address", "struct vt_address")}
 
 
 class SchemaError(Exception):
@@ -395,6 +399,28 @@ class Command:
         return ["SCAN_OPTIONS" if self.is_scan else "LOOKUP_OPTIONS"]
 
 
+class Event:
+    """An event that a module adds to the result of an action."""
+
+    def __init__(self, name: str, help: str, fields: Spec) -> None:
+        if not re.fullmatch("[A-Z][A-Za-z0-9]*", name) or not fields:
+            raise SchemaError("an event has a name such as OrderFilled, and fields")
+        self.name, self.help, self.fields = name, help, fields
+        self.c_name = re.sub("(?<=.)([A-Z])", r"_\1", name).lower()
+        self.members = [self.member(key, str(value))
+                        for keys, value in fields.items() for key in keys.split()]
+
+    @staticmethod
+    def member(name: str, value: str) -> Spec:
+        kind, _, text = value.partition(" ")
+        form = "string" if kind.startswith("(") else kind
+        if form not in EVENT_TYPES or not name.isidentifier():
+            raise SchemaError(f"{name}: a field of an event is required, and its type "
+                              f"is {', '.join(EVENT_TYPES)} or (word|word)")
+        slot, c_type = EVENT_TYPES[form]
+        return dict(name=name, type=kind, help=text, slot=slot, c_type=c_type)
+
+
 class Module:
     """One schema file. Its folder gives the module its name."""
 
@@ -424,6 +450,9 @@ class Module:
         self.records = section(Record, "records")
         self.transactions = section(Transaction, "transactions")
         self.entries = section(Entry, "state")
+        self.events = build(Event, sections.pop("events", {}))
+        if self.events and "contracts" not in [self.name, *self.uses]:
+            raise SchemaError("events need the meter; add contracts to `uses`")
         self.errors = build(Error, sections.pop("errors", {}))
         self.queries = build(Query, sections.pop("queries", {}), module=self)
         self.commands = build(Command, sections.pop("commands", {}), module=self,
@@ -436,6 +465,7 @@ class Module:
         """Lists what must be unique: its place, itself and its holder."""
         claims: list[tuple[str, str, object]] = []
         claims += [(t.name, f"kind {t.kind}", t) for t in self.transactions]
+        claims += [(e.name, f"the event {e.c_name}", e) for e in self.events]
         for e in self.entries:
             claims += [(e.name, f"domain {e.domain}", e),
                        (e.name, f"tag {e.tag} of the {e.ledger} ledger", e.shape)]

@@ -91,12 +91,16 @@ start_node 1
 ready 1
 has_period "$all"
 expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/journal.py" "$(api_of 1)" main
+expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --events \
+    "$(api_of 1)" main final transaction posting
 
 echo "== a node that becomes a coordinator executes its blocks again"
 expect 1 statement 2 "$bob"
 has "$err" "coordinator"
 run curl -s -m 30 "http://$(api_of 2)/events?chain=main&types=posting&from=1"
 has "$out" "no postings of the next block"
+expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --events \
+    "$(api_of 2)" main evicted
 stop_node TERM 2
 set_option "$net/node2/node.ini" node roles 'data, coordinator'
 start_node 2

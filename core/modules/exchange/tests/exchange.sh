@@ -104,6 +104,8 @@ refused 1 "paused after a jump" trade pay merchant 2 "$gold" --with "$wool" --ke
 expect 0 trade rates feed TGAS=0.5 --key alice
 refused 1 "give --limit" trade pay merchant 1 TRD --with TGAS --key bob
 expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --exchange "$VTCHAIN_NODE" "$alice"
+expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --events \
+    "$VTCHAIN_NODE" trade Trade
 
 echo "== a contract pays and places orders"
 expect 0 vtchain contract new shop
