@@ -85,6 +85,9 @@ stops 'to,Amount (bushels)|@a,1' "not an asset" --scale 1
 stops 'to,salary_cents|@a,100' "1 TRD with" --columns amount=salary_cents
 stops '单位：万元|to,amount|@a,1' "10000 TRD"
 stops "Payroll ('000)|to,amount|@a,1" "1000 TRD"
+stops 'Amounts x 100|to,amount|@a,1' "100 TRD"
+stops 'Payroll (kTRD)|to,amount|@a,1' "another unit than TRD"
+stops 'Amounts in mTRD|to,amount,asset|@a,1,TRD' "another unit than TRD"
 stops 'Currency:,TGAS|to,amount|@a,1' "another unit than TRD"
 totals f.csv "1 TGAS" --asset TGAS
 stops 'to,amount,unit|@a,1,TRD|@b,1,k' "is the unit of the amount"
@@ -98,6 +101,7 @@ echo "== control totals"
 stops 'to,amount|@a,150|@b,20|Total,35' "a total of 35, but its rows add up to 170"
 totals f.csv "170 TRD" --ignore-totals
 stops 'December (total: 35)|to,amount|@a,150' "a total of 35"
+stops 'Total for December,35|to,amount|@a,150' "a total of 35"
 stops 'Control total,35|to,amount|@a,150' "a total of 35"
 stops 'Number of payments: 3|to,amount|@a,1|@b,2' "a count of 3, but its rows number 2"
 stops 'to,amount|Total,35|@a,150' "a total of 35"
@@ -117,6 +121,13 @@ totals f.csv "3 TRD" --columns ignore=status
 stops 'to,amount,Pay?|@a,1,yes|@b,2,' "decides whether"
 stops 'to,amount,Comment|@a,1,|@b,2,cancelled by Eve' "decides whether"
 stops 'to,amount,memo|@a,1,DO NOT PAY' "means that the row is not paid"
+stops 'to,amount,note,memo|@a,1,was paid in cash,x' "decides whether"
+stops 'to,amount,stage|@a,1,approved|@b,2,waiting' "decides whether"
+stops 'to,amount,type|@a,1,credit|@b,2,debit' "decides whether"
+stops "to,amount,tx|@a,1,$(printf %064d 7)" "decides whether"
+stops 'to,amount,Invoice|@a,1,R7|@a,1,R7' "is a duplicate"
+stops 'Draft|to,amount|@a,1' "means that the file is not paid"
+means 'Token payouts in May|to,amount,Invoice|@a,1,R7|@a,1,R8' "2 TRD"
 stops 'name,to,amount|# Ann,@a,1' "decides whether"
 stops 'to,amount,Net pay|@a,10,8' "is the amount, or changes it"
 totals f.csv "8 TRD" --columns 'amount=net pay'

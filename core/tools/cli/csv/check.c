@@ -300,6 +300,7 @@ static int identify(struct checker *c, struct vt_import_row *row)
     if (twin != NULL || alike != NULL) {
         const struct vt_import_row *other = twin != NULL ? twin : alike;
 
+        row->twin = twin;
         row->copy = twin != NULL ? other->copy + 1 : 0;
         vt_import_warning(c->im, row->record, VT_FIELDS,
                           "this row repeats line %" PRIu32 "%s; both are sent",

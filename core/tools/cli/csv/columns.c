@@ -53,7 +53,7 @@ static const char stops[] =
     "rejected declined duplicate deleted blocked suspended disputed storniert "
     "作废 已作废 取消 已取消 暂缓 暂停 冻结 驳回";
 static const char other_stops[] =
-    "paid done sent settled completed reversed draft terminated inactive "
+    "done sent settled completed reversed draft terminated inactive "
     "received incoming receivable credit-note bezahlt 已付 已付款 已支付 "
     "已发放 "
     "离职 已离职 收入";
@@ -65,8 +65,8 @@ static const char orders[] =
 struct column {
     int index;
     struct vt_phrase title;
-    int is_label; /* as in "Tax no." or "Approved by" */
-    int has_yes;
+    int is_label;              /* as in "Tax no." or "Approved by" */
+    int has_yes, has_approval; /* in any row */
 };
 
 static int is_other_account(const struct vt_import *im, const char *cell,
@@ -86,7 +86,7 @@ static int withholds(const struct vt_import *im, const struct column *c,
     const char *title = c->title.text;
     struct vt_phrase first;
 
-    if (vt_phrase_has(states, title)) {
+    if (c->has_approval || vt_phrase_has(states, title)) {
         (void)vt_phrase_of(vt_csv_cell(im->rows[0].record, c->index), &first);
         return strcmp(phrase, first.text) != 0 ||
                (phrase[0] != '\0' && !vt_phrase_is(ready, phrase));
@@ -100,7 +100,12 @@ static int withholds(const struct vt_import *im, const struct column *c,
                    ? phrase[0] == '\0'
                    : !vt_phrase_is(yes, phrase);
     }
-    return c->has_yes && vt_phrase_is(no, phrase) && phrase[0] != '0';
+    if (vt_phrase_has("transaction tx txid txhash receipt 交易", title) &&
+        strspn(phrase, "0123456789abcdefx") >= 2 * VT_HASH_LEN) {
+        return 1;
+    }
+    return c->has_yes && phrase[0] != '0' &&
+           (vt_phrase_is(no, phrase) || vt_phrase_is("debit dr 借", phrase));
 }
 
 static int is_other_amount(const struct vt_import *im, const struct column *c,
@@ -163,7 +168,16 @@ static const char *other_reading(const struct vt_import *im,
     if (is_other_amount(im, c, row)) {
         return "is the amount, or changes it";
     }
-    if (is_comment || vt_phrase_is(other_stops, phrase.text) ||
+    if (row->twin != NULL && cell[0] != '\0' &&
+        vt_phrase_has("invoice order id no number 单号 编号", c->title.text) &&
+        strcmp(cell, vt_csv_cell(row->twin->record, c->index)) == 0) {
+        return "shows that the row is a duplicate";
+    }
+    if (is_comment ||
+        (vt_phrase_has("paid", phrase.text) &&
+         !vt_phrase_has("be-paid not-paid yet-paid paid-leave paid-time",
+                        phrase.text)) ||
+        vt_phrase_is(other_stops, phrase.text) ||
         vt_phrase_begins(stops, phrase.text) ||
         vt_phrase_has(orders, phrase.text) || withholds(im, c, phrase.text)) {
         return "decides whether the row is paid";
@@ -187,10 +201,11 @@ static void check_ignored(struct vt_import *im, int index)
     struct vt_phrase phrase;
 
     c.is_label = vt_phrase_has(labels, vt_phrase_of(title, &c.title));
-    for (size_t i = 0; i < im->row_count && !c.has_yes; i++) {
-        c.has_yes = vt_phrase_is(
-            "yes y true ja oui 是",
-            vt_phrase_of(vt_csv_cell(im->rows[i].record, index), &phrase));
+    for (size_t i = 0; i < im->row_count; i++) {
+        (void)vt_phrase_of(vt_csv_cell(im->rows[i].record, index), &phrase);
+        c.has_yes |=
+            vt_phrase_is("yes y true ja oui 是 credit cr 贷", phrase.text);
+        c.has_approval |= vt_phrase_is("approved 已批准 已审核", phrase.text);
     }
     for (size_t i = 0; i < im->row_count; i++) {
         const struct vt_csv_record *record = im->rows[i].record;
@@ -223,12 +238,16 @@ static void check_memos(struct vt_import *im, const char *title)
 
         (void)vt_phrase_of(memo, &phrase);
         if (vt_phrase_is(stops, phrase.text) ||
+            vt_phrase_begins("cancelled canceled void on-hold 作废",
+                             phrase.text) ||
+            vt_phrase_has("in-cents in-thousands in-millions", phrase.text) ||
             vt_phrase_has(orders, phrase.text)) {
-            vt_import_problem(im, row->record, VT_FIELD_MEMO,
-                              "either '%.60s' means that the row is not paid, "
-                              "or it is the payment's memo; delete the row, or "
-                              "use --columns 'memo=%.60s'",
-                              memo, title);
+            vt_import_problem(
+                im, row->record, VT_FIELD_MEMO,
+                "either '%.60s' means that the row is not paid as it stands, "
+                "or it is the payment's memo; delete the row, or "
+                "use --columns 'memo=%.60s'",
+                memo, title);
         }
     }
 }
@@ -247,6 +266,7 @@ static void check_title(struct vt_import *im, const struct vt_csv_record *title)
             return;
         }
         if (vt_phrase_has(orders, phrase.text) ||
+            vt_phrase_has("draft entwurf 草稿", phrase.text) ||
             vt_phrase_is(stops, phrase.text)) {
             vt_import_problem(im, title, VT_FIELDS,
                               "either '%.60s' means that the file is not paid, "

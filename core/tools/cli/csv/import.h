@@ -36,6 +36,7 @@ struct vt_import_row {
     const struct vt_csv_record *record;
     struct vt_hash id;
     uint32_t copy;
+    const struct vt_import_row *twin; /* the last equal row above it */
     uint16_t kind;
     struct vt_view payload;
     struct vt_address to;

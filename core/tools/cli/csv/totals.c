@@ -128,6 +128,7 @@ static int find_figure(const struct vt_import *im,
                        struct vt_import_total *out)
 {
     const char *cell = record->cells[column];
+    struct vt_phrase phrase;
     int next = column + 1;
     int is_label = 0;
 
@@ -144,6 +145,11 @@ static int find_figure(const struct vt_import *im,
             continue;
         }
         out->kind = kind_of(cell + at, len, &is_label);
+        /* Any words may follow "Total" if the figure is clearly set apart. */
+        is_label |= at == 0 &&
+                    vt_phrase_begins(totals, vt_phrase_of(cell, &phrase)) &&
+                    (place != column || memchr(cell, ':', len) != NULL) &&
+                    rest[strspn(rest, DIGITS ".,' ")] == '\0';
         if (out->kind != VT_TOTAL_NONE && is_label &&
             strpbrk(rest, DIGITS) != NULL) {
             take_figure(out, strpbrk(rest, DIGITS));

@@ -31,9 +31,9 @@ static const struct {
      "万 萬 wan 10k 10-000"},
     {"1000",
      "thousand thousands 000s 1000s x1000 x-1000 tausend tsd milliers teur "
-     "keur kusd 千元 千円 单位-千",
+     "keur kusd in-1000 in-1-000 1-000s 千元 千円 单位-千",
      "k 000 1000 千"},
-    {"100", "hundreds 百元", "百"},
+    {"100", "hundreds x100 x-100 百元", "百"},
     {"0.1", "单位-角", "角"},
     {"0.01",
      "cents pence pennies centimes centavos rappen hundredths 美分 单位-分",
@@ -48,7 +48,7 @@ static const char currencies[] =
     "日元 "
     "港币 "
     "港元 "
-    "人民币 单位-元 percent 百分比";
+    "人民币 单位-元 percent 百分比 multiplied divided multiply divide";
 
 /* Words beside an amount's name that say nothing about its unit. */
 static const char fillers[] = "in of net required mandatory whole 必填";
@@ -79,10 +79,22 @@ static int names_native(const struct vt_import *im, const char *phrase)
            names_symbol(phrase, im->gas->asset.symbol);
 }
 
+static int names_prefixed(const char *phrase, const char *symbol)
+{
+    char list[4 * VT_PHRASE_SIZE];
+    struct vt_phrase name;
+
+    (void)vt_phrase_of(symbol, &name);
+    (void)snprintf(list, sizeof list, "k%s m%s u%s", name.text, name.text,
+                   name.text);
+    return vt_phrase_has(list, phrase);
+}
+
 int vt_import_is_other_unit(const struct vt_import *im,
                             const struct vt_import_row *row, const char *phrase)
 {
     return scale_in(phrase, 0) != NULL ||
+           names_prefixed(phrase, row->asset->asset.symbol) ||
            (!names_symbol(phrase, row->asset->asset.symbol) &&
             (vt_phrase_has(currencies, phrase) || names_native(im, phrase)));
 }
@@ -119,7 +131,10 @@ static const char *asset_name(const struct vt_import *im,
 char vt_import_mark(const struct vt_import *im,
                     const struct vt_csv_record *record, int column)
 {
-    return vt_csv_detail(record, column)->is_number ? '.' : im->decimal_mark;
+    if (vt_csv_detail(record, column)->is_number) {
+        return '.';
+    }
+    return im->decimal_mark;
 }
 
 vt_status vt_import_amount(const struct vt_import *im,
@@ -251,11 +266,12 @@ static void check_title(struct vt_import *im, const struct vt_import_row *row,
                     strstr(title->cells[i], " '000") != NULL;
     }
     (void)vt_phrase_of(text, &phrase);
-    if (vt_phrase_has("currency asset token denomination amounts-in figures-in "
+    if (vt_phrase_has("currency denomination amount-in amounts-in figures-in "
                       "values-in 币种 货币",
-                      phrase.text)) {
-        is_wrong |= !names_symbol(phrase.text, row->asset->asset.symbol) &&
-                    vt_import_cell(im, row->record, VT_FIELD_ASSET)[0] == '\0';
+                      phrase.text) ||
+        (vt_phrase_begins("asset token", phrase.text) &&
+         strchr(phrase.text, '-') == strrchr(phrase.text, '-'))) {
+        is_wrong |= !names_symbol(phrase.text, row->asset->asset.symbol);
     }
     is_wrong |= vt_phrase_begins("unit units scale", phrase.text) &&
                 scale_in(phrase.text + strcspn(phrase.text, "-"), 1) != NULL;

@@ -48,8 +48,9 @@ const char *vt_phrase_of(const char *text, struct vt_phrase *out)
         const char *p = folded + at;
         const enum kind kind =
             kind_of(vt_utf8_next(vt_view_of(p, strnlen(p, 4)), &len));
-        const int is_hump =
-            at > 0 && isupper((uint8_t)p[0]) && islower((uint8_t)p[-1]);
+        /* A single letter is a prefix, as in "mBVC". */
+        const int is_hump = at > 1 && isupper((uint8_t)p[0]) &&
+                            islower((uint8_t)p[-1]) && isalpha((uint8_t)p[-2]);
 
         if (kind != SEPARATOR && used + len + 1 < sizeof out->text) {
             if (used > 0 && (kind != last || kind == SIGN || is_hump)) {
