@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { formatAmount, GAS, TOKEN } from '@vtchain/client';
+import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { client, session } from './node.js';
 import { useQuery } from './query.js';
@@ -26,6 +27,9 @@ export function assetInfo(chain: string, asset: string): Promise<AssetInfo> {
   return known.get(key)!;
 }
 
+/** Assets by id that were stored earlier, so that `Units` needs no node to show them. */
+export const StoredAssets = createContext<Record<string, AssetInfo | undefined>>({});
+
 interface AssetProps {
   chain: string;
   asset: string;
@@ -51,7 +55,8 @@ export function AssetName({ chain, asset }: AssetProps) {
 
 /** An amount in smallest units, shown in whole units once the asset is known. */
 export function Units({ chain, asset, units }: AssetProps & { units: bigint }) {
-  const info = useAsset(chain, asset);
+  const loaded = useAsset(chain, asset);
+  const info = useContext(StoredAssets)[asset] ?? loaded;
   if (!info) return <>{formatNumber(units)} {t('units')} <Hash value={asset} /></>;
   return <Amount value={formatAmount(units, info.decimals)} symbol={info.symbol} />;
 }

@@ -8,6 +8,7 @@ import { test, until } from './support/index.js';
 import {
   addAccount,
   approve,
+  ask,
   confirm,
   decline,
   go,
@@ -169,25 +170,6 @@ genesis_time = ${Date.now()}\n[economy]\ntoken = CNL\ntoken_supply = 1000
   assert.equal((await status()).switch?.phase, 'scheduled');
   await network.cli('chain', 'archive', 'council', '--key', 'alice');
 });
-
-/** Speaks the protocol by hand, so that it can also send what WalletLink never would. */
-function ask(page: Page, origin: string, request: unknown) {
-  return page.evaluate(
-    ([origin, request]) =>
-      new Promise<Record<string, unknown>>((resolve) => {
-        const page = window as { wallet?: Window };
-        const id = Math.random();
-        const post = () =>
-          page.wallet!.postMessage({ protocol: 'vtchain-wallet/1', id, request }, origin);
-        addEventListener('message', ({ data }) =>
-          data.ready ? post() : data.id === id && resolve(data),
-        );
-        if (page.wallet) post();
-        else page.wallet = open(`${origin}/wallet/#/link`, '_blank', 'popup,width=480,height=760')!;
-      }),
-    [origin, request] as const,
-  );
-}
 
 test('wallet: another page asks for an account and for signatures', async (session) => {
   const { network, page, context } = session;

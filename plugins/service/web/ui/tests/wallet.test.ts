@@ -374,7 +374,10 @@ test('wallet: an equal payment gets no earlier receipt', async ({ network, page,
     await device.keyboard.press('Enter');
     await device.getByRole('dialog').getByText('Pay 5 BVC').waitFor();
   }
-  assert.doesNotMatch((await page.getByRole('dialog').textContent())!, /Valid until|Gas limit/);
+  // The review has the real expiry, and does not pass the salt off as a gas limit.
+  const review = (await page.getByRole('dialog').textContent())!;
+  assert.match(review, /Valid until block\d\d,\d{3}(?![\d,])/);
+  assert.doesNotMatch(review, /Gas limit/);
   await confirm(page, 'Pay 5 BVC');
   await press(other, 'Sign and send');
   await other.getByRole('dialog').getByText(/nonce.*used/i).first().waitFor();

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // A funded wallet for the tests of any page, and a user who answers its requests.
 import type { BrowserContext, Locator, Page } from 'playwright-core';
-import { checkAccessibility, screenshots, until, type Session } from './support/index.js';
+import {
+  checkAccessibility, screenshots, until, type Network, type Session,
+} from './support/index.js';
 
 export const PASSWORD = 'correct horse 电池';
 
@@ -21,6 +23,14 @@ export async function openWallet(
   await choosePassword(page);
   await page.getByRole('button', { name: 'Create the wallet' }).click();
   await page.getByRole('heading', { name: key }).waitFor();
+}
+
+/** Makes a key for `openWallet` that no other test uses, and returns its address. */
+export async function fundedKey(network: Network, name: string, amount: string): Promise<string> {
+  const { address } = await network.cli<{ address: string }>(
+    'key', 'new', network.keyFile(name), '--no-password');
+  await network.cli('tx', 'send', address, amount, '--key', 'alice');
+  return address;
 }
 
 /** Gives the session's profile a wallet, by default with alice, who has funds on every chain. */
@@ -113,4 +123,23 @@ export async function confirm(page: Page, sentence: string, result = 'Final in b
   await press(dialog, 'Sign and send');
   await dialog.getByText(result).waitFor();
   await press(dialog, 'Done');
+}
+
+/** Speaks the protocol by hand, so that it can also send what WalletLink never would. */
+export function ask(page: Page, origin: string, request: unknown) {
+  return page.evaluate(
+    ([origin, request]) =>
+      new Promise<Record<string, unknown>>((resolve) => {
+        const page = window as { wallet?: Window };
+        const id = Math.random();
+        const post = () =>
+          page.wallet!.postMessage({ protocol: 'vtchain-wallet/1', id, request }, origin);
+        addEventListener('message', ({ data }) =>
+          data.ready ? post() : data.id === id && resolve(data),
+        );
+        if (page.wallet) post();
+        else page.wallet = open(`${origin}/wallet/#/link`, '_blank', 'popup,width=480,height=760')!;
+      }),
+    [origin, request] as const,
+  );
 }

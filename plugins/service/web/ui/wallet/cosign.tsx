@@ -16,12 +16,13 @@ import {
 import { keyAccounts, secretOf } from './accounts.js';
 import type { Chain } from './chains.js';
 import { cosigning, startCosigning, type Cosigning } from './cosign-session.js';
+import { send } from './delivery.js';
 import { draftOf, withSignature } from './draft.js';
 import { loadEffects } from './effects.js';
 import { readText, saveFile } from './input.js';
 import { formatFile, parseFile, type Collection, type MultisigFile } from './multisig.js';
 import { FileField, Party, Problem, type ViewProps } from './parts.js';
-import { Sent, useSending } from './review.js';
+import { Progress, useSending } from './pending.js';
 import { t } from './strings.js';
 import { Summary } from './summary.js';
 import { useContents } from './vault.js';
@@ -125,14 +126,16 @@ function Request({
   const { id, policy } = collection;
   const drafts = [draftOf(bytes, chain)];
   const effects = useQuery(() => loadEffects(chain, drafts), [id]);
-  const sending = useSending(chain);
+  const sending = useSending(id);
   const signature = collection.combine();
   const save = () =>
     saveFile(
       `${id.slice(0, 8)}.tx`,
       formatFile({ what: 'transaction', account: policy, unsigned: toHex(bytes) }),
     );
-  const send = () => sending.run(() => ({ id, raw: withSignature({ bytes }, signature!) }));
+  const submit = () =>
+    sending.run(() => send(chain, { id, raw: withSignature({ bytes }, signature!) }, effects.data));
+  const { entry } = sending;
   const progress = { count: collection.signers().length, needed: policy.threshold };
   return (
     <div class="grid top">
@@ -146,9 +149,8 @@ function Request({
           {policy.all && <Notice>{t('twoRounds')}</Notice>}
           <Signers collection={collection} canSign={effects.data !== undefined} />
           <Problem error={sending.error} />
-          {sending.outcome ? (
-            <Sent chain={chain} outcome={sending.outcome.value} />
-          ) : (
+          {entry && <Progress entry={entry} />}
+          {(!entry || entry.state === 'rejected') && (
             <div class="row end">
               <Button icon="download" onClick={save}>
                 {t('saveRequest')}
@@ -157,7 +159,7 @@ function Request({
                 variant="primary"
                 disabled={!signature}
                 isBusy={sending.isBusy}
-                onClick={send}>
+                onClick={submit}>
                 {t('send')}
               </Button>
             </div>

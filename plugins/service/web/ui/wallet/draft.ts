@@ -7,10 +7,11 @@ import {
   schemeCodes,
   toHex,
   type DecodedTransaction,
+  type Envelope,
   type SignedTransaction,
 } from '@vtchain/client';
 import { concat, sized } from '@vtchain/client/bytes';
-import { isMetered, randomSalt } from '@vtchain/client/salt';
+import { isMetered, salted } from '@vtchain/client/salt';
 import { encodeUnsigned } from '@vtchain/client/transaction';
 import { client, decodeAction, type AnyAction } from '../common/index.js';
 import type { LinkTransaction } from '../common/wallet-link.js';
@@ -24,6 +25,8 @@ import type { Account, KeyAccount } from './vault.js';
 
 /** As in the CLI: enough for eight more orders in each of two books that move meanwhile. */
 const SPARE_TRADE_GAS = 8 * 2 * 60_000;
+/** A payment that the wallet sends itself expires after so many blocks. */
+export const VALID_BLOCKS = 10_000;
 
 export type Spender = Exclude<Account, { kind: 'watch' }>;
 
@@ -31,6 +34,8 @@ export type Spender = Exclude<Account, { kind: 'watch' }>;
 export interface Draft {
   bytes: Uint8Array;
   decoded: DecodedTransaction;
+  /** A height at which its nonce was still unused, if the wallet has built it. */
+  height?: number;
 }
 
 export function withSignature({ bytes }: Pick<Draft, 'bytes'>, signature: Uint8Array): string {
@@ -50,11 +55,15 @@ function isFree(action: AnyAction, rules: number): boolean {
   );
 }
 
-/** Gives each transaction the next nonce, a salt, its gas limit and the chain's minimum fee. */
+/**
+ * Gives each transaction the next nonce, a salt, its gas limit and the chain's minimum fee. With
+ * `validFor` it expires after so many blocks, unless it uses gas: its salt then needs that field.
+ */
 export async function prepare(
   chain: Chain,
   account: Spender,
   list: readonly LinkTransaction[],
+  validFor?: number,
 ): Promise<Draft[]> {
   const node = client(chain.name);
   const [status, state] = await Promise.all([
@@ -70,25 +79,24 @@ export async function prepare(
           publicKey: fromHex(account.publicKey),
           signatures: 1,
         };
+  const height = Number(state.height);
   const drafts: Draft[] = [];
   for (const { kind, payload, gasLimit } of list) {
     const nonce = BigInt(state.next_nonce) + BigInt(drafts.length);
-    const build = (gas: number, fee: bigint) =>
-      draftOf(
-        encodeUnsigned(sender, kind, fromHex(payload), {
-          chainId: chain.id,
-          nonce,
-          validUntil: randomSalt(),
-          gasLimit: BigInt(gas),
-          fee,
-        }),
-        chain,
-      );
-    const { decoded } = build(0, 0n);
+    const blank = { chainId: chain.id, nonce, validUntil: 0n, gasLimit: 0n, fee: 0n };
+    const build = (envelope: Envelope) =>
+      draftOf(encodeUnsigned(sender, kind, fromHex(payload), envelope), chain);
+    const { decoded } = build(blank);
     const gas = gasLimit ?? (await estimateGas(chain, decoded));
     const priced = { kind, payload, gas: gas || undefined, signatures: sender.signatures };
     const isWaived = isFree(decoded.action, Number(status.rules));
-    drafts.push(build(gas, isWaived ? 0n : BigInt((await node.call('tx.fee', priced)).units)));
+    const envelope = {
+      ...blank,
+      validUntil: validFor && !isMetered(decoded) ? BigInt(height + validFor) : 0n,
+      gasLimit: BigInt(gas),
+      fee: isWaived ? 0n : BigInt((await node.call('tx.fee', priced)).units),
+    };
+    drafts.push({ ...build(salted(envelope, decoded.action)), height });
   }
   return drafts;
 }

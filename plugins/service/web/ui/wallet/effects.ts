@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Works out what transactions do to the signer's balances.
 import { formatAmount, GAS, parseAmount, TOKEN, type DecodedTransaction } from '@vtchain/client';
-import { assetInfo, client, isNotFound, type AnyAction } from '../common/index.js';
+import { assetInfo, client, isNotFound, type AnyAction, type AssetInfo } from '../common/index.js';
 import { canonical, isSomebody } from './accounts.js';
 import { loadParameters, type Chain } from './chains.js';
 import { actionsOf, type Draft } from './draft.js';
@@ -18,6 +18,8 @@ export interface Sum {
 /** In whole units. */
 export interface Change {
   asset: string;
+  /** Undefined if the chain has no such asset. */
+  info?: AssetInfo;
   before: string;
   after: string;
 }
@@ -76,12 +78,12 @@ async function loadBurn(chain: Chain): Promise<Effects['burnOf']> {
 
 async function loadChange(chain: Chain, address: string, { asset, units }: Sum): Promise<Change> {
   try {
-    const [{ decimals }, { amount }] = await Promise.all([
+    const [info, { amount }] = await Promise.all([
       assetInfo(chain.name, asset),
       client(chain.name).call('balance.get', { address, asset }),
     ]);
-    const after = formatAmount(parseAmount(amount, decimals) - units, decimals);
-    return { asset, before: amount, after };
+    const after = formatAmount(parseAmount(amount, info.decimals) - units, info.decimals);
+    return { asset, info, before: amount, after };
   } catch (error) {
     if (isNotFound(error)) return { asset, before: '0', after: String(-units) };
     throw error;

@@ -23,6 +23,7 @@ import { HistoryView } from './history.js';
 import { asked, isLinked } from './link.js';
 import { Overview } from './overview.js';
 import type { ViewProps } from './parts.js';
+import { PendingList } from './pending.js';
 import { ReceiveView } from './receive.js';
 import { Asker, RequestsView } from './requests.js';
 import { SendView } from './send.js';
@@ -88,6 +89,7 @@ function Unlocked({ wallet }: { wallet: Contents }) {
   }
   return (
     <Frame name={t('wallet')} nav={nav} tools={<Tools wallet={wallet} />} withToken>
+      <PendingList chains={chains.data ?? []} />
       {/* Keys can be backed up without a node. */}
       {name === 'accounts' || name === 'contacts' ? (
         <View account={account} chains={[]} />

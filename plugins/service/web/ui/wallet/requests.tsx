@@ -19,6 +19,7 @@ import {
 import type { LinkRequest, ReadRequest } from '../common/wallet-link.js';
 import { canonical, keyAccounts } from './accounts.js';
 import { pagesOrigin, type Chain } from './chains.js';
+import { recordHandedOver } from './delivery.js';
 import { sign } from './draft.js';
 import { fileFacts } from './file-wording.js';
 import { answer, asked, type Asked } from './link.js';
@@ -105,8 +106,11 @@ function SignRequest({ which, request, account, chain, chains }: SignProps) {
   const willFail = data?.effects.willFail;
   // With a gas limit of its own, a developer may want the failure and its trace on the chain.
   const canSign = data && (!willFail || hasGasLimits);
-  const approve = async () =>
-    answer(which, await Promise.all(data!.drafts.map((draft) => sign(draft, account))));
+  const approve = async () => {
+    const signed = await Promise.all(data!.drafts.map((draft) => sign(draft, account)));
+    await recordHandedOver(chain, signed, data!.effects, which.origin);
+    answer(which, signed);
+  };
   return (
     <>
       <Problem error={error} />

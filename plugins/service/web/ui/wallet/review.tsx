@@ -1,74 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
 // The dialog in which the user reviews, signs and sends one of the wallet's own transactions.
-import {
-  OutcomeUnknownError,
-  type Action,
-  type Outcome,
-  type SignedTransaction,
-} from '@vtchain/client';
+import type { Action } from '@vtchain/client';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import {
-  Button,
-  client,
-  Dialog,
-  formatNumber,
-  href,
-  Loading,
-  navigate,
-  Notice,
-  useQuery,
-  useTask,
-} from '../common/index.js';
+import { Button, Dialog, href, Loading, navigate, useQuery } from '../common/index.js';
 import { encodeAction, type LinkTransaction } from '../common/wallet-link.js';
-import { refresh, type Chain } from './chains.js';
+import type { Chain } from './chains.js';
 import { startCosigning } from './cosign-session.js';
-import { prepare, sign, type Spender } from './draft.js';
+import { checkPending, send } from './delivery.js';
+import { prepare, sign, VALID_BLOCKS, type Spender } from './draft.js';
 import { loadEffects } from './effects.js';
-import { ExplorerLink, Problem } from './parts.js';
+import { Problem } from './parts.js';
+import { Progress, useConflicts, useSending } from './pending.js';
 import { t } from './strings.js';
 import { Summary } from './summary.js';
 
-export async function loadReview(chain: Chain, account: Spender, list: readonly LinkTransaction[]) {
-  const drafts = await prepare(chain, account, list);
+export async function loadReview(
+  chain: Chain,
+  account: Spender,
+  list: readonly LinkTransaction[],
+  validFor?: number,
+) {
+  // The node's next nonce counts only the pending transactions that it has.
+  await checkPending();
+  const drafts = await prepare(chain, account, list, validFor);
   return { drafts, effects: await loadEffects(chain, drafts) };
 }
 
-/** After an unknown outcome it settles the same bytes, so that trying again never pays twice. */
-export function useSending(chain: Chain) {
-  const unsettled = useRef<SignedTransaction>();
-  return useTask(async (make: () => SignedTransaction | Promise<SignedTransaction>) => {
-    try {
-      const transaction = unsettled.current ?? (await make());
-      if (!unsettled.current) await client(chain.name).submit(transaction);
-      return await client(chain.name).wait(transaction);
-    } catch (error) {
-      unsettled.current = error instanceof OutcomeUnknownError ? error.transaction : undefined;
-      throw error;
-    } finally {
-      refresh();
-    }
-  });
-}
-
-export function Sent({ chain, outcome }: { chain: Chain; outcome: Outcome }) {
-  return (
-    <Notice tone="good" title={t('final', { height: formatNumber(outcome.height) })}>
-      <ExplorerLink chain={chain} id={outcome.id}>
-        {t('inExplorer')}
-      </ExplorerLink>
-    </Notice>
-  );
-}
-
 /** It takes the focus from the button that the result has replaced. */
-function DoneButton({ onClick }: { onClick: () => void }) {
+function CloseButton({ label, onClick }: { label: string; onClick: () => void }) {
   const row = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => row.current!.querySelector('button')!.focus(), []);
   return (
     <div class="row end" ref={row}>
       <Button variant="primary" onClick={onClick}>
-        {t('done')}
+        {label}
       </Button>
     </div>
   );
@@ -94,33 +60,44 @@ export function ReviewDialog({
   sequel,
   onClose,
 }: ReviewProps) {
-  const review = useQuery(() => loadReview(chain, account, [encodeAction(action)]), []);
-  const { data } = review;
-  const sending = useSending(chain);
-  const isUnsettled = sending.error instanceof OutcomeUnknownError;
-  const close = () => onClose(sending.outcome !== undefined || sending.isBusy || isUnsettled);
-  if (sending.outcome) {
+  // Several signers may take days, so their transaction does not expire.
+  const validFor = account.kind === 'key' ? VALID_BLOCKS : undefined;
+  const review = useQuery(() => loadReview(chain, account, [encodeAction(action)], validFor), []);
+  // The review is built again when the node comes back, but what was signed must stay.
+  const signed = useRef<typeof review.data>();
+  const data = signed.current ?? review.data;
+  const sending = useSending(data?.drafts[0]!.decoded.id);
+  const { equal } = useConflicts(chain, data?.drafts ?? []);
+  const { entry } = sending;
+  const close = () => onClose(entry ? ['pending', 'final'].includes(entry.state) : sending.isBusy);
+  if (entry) {
+    const isFinal = entry.state === 'final';
     return (
-      <Dialog title={t('sent')} onClose={close}>
-        <Sent chain={chain} outcome={sending.outcome.value} />
-        {sequel}
-        <DoneButton onClick={close} />
+      <Dialog title={t(isFinal ? 'sent' : 'transaction')} onClose={close}>
+        <Progress entry={entry} />
+        {isFinal && sequel}
+        <CloseButton label={t(isFinal ? 'done' : 'close')} onClick={close} />
       </Dialog>
     );
   }
   const proceed = () => {
-    if (account.kind === 'key') return sending.run(() => sign(data!.drafts[0]!, account));
-    startCosigning(account.policy, data!.drafts[0]!.bytes);
+    const draft = data!.drafts[0]!;
+    if (account.kind === 'key') {
+      signed.current = data;
+      return sending.run(async () =>
+        send(chain, await sign(draft, account), data!.effects, draft.height),
+      );
+    }
+    startCosigning(account.policy, draft.bytes);
     navigate(href(['cosign']));
   };
-  const label =
-    account.kind === 'multisig' ? 'collect' : isUnsettled ? 'checkAgain' : 'signAndSend';
-  const canProceed = isUnsettled || (data && !data.effects.willFail && !sending.error);
+  const label = account.kind === 'multisig' ? 'collect' : equal ? 'sendSecond' : 'signAndSend';
+  const canProceed = data && !data.effects.willFail;
   return (
     <Dialog title={t('review')} onClose={close}>
       {data ? <Summary chain={chain} chains={chains} {...data} /> : !review.error && <Loading />}
       {data && note && <p class="muted small">{note}</p>}
-      <Problem error={review.error ?? sending.error} />
+      <Problem error={sending.error ?? review.error} />
       <div class="row end">
         <Button onClick={close}>{t(sending.isBusy || sending.error ? 'close' : 'cancel')}</Button>
         <Button variant="primary" disabled={!canProceed} isBusy={sending.isBusy} onClick={proceed}>

@@ -328,10 +328,72 @@ export const t = catalogue({
   sign: ['Sign', '签名'],
   signAnyway: ['Sign anyway', '仍然签名'],
   signAndSend: ['Sign and send', '签名并发送'],
-  checkAgain: ['Check again', '再次查询'],
+  sendSecond: ['Send a second one', '仍然再发送一笔'],
   sent: ['Sent', '已发送'],
   final: ['Final in block {height}', '已在区块 {height} 最终确认'],
   inExplorer: ['View and prove it in the explorer', '在浏览器中查看并验证'],
+
+  // Pending transactions
+  outbox: ['Your latest transactions', '最近发出的交易'],
+  statePending: ['Pending', '待确认'],
+  stateFinal: ['Final', '已确认'],
+  stateExpired: ['Expired', '已过期'],
+  stateReplaced: ['Replaced', '已被替代'],
+  stateRejected: ['Rejected', '已被拒绝'],
+  pendingHelp: [
+    'The outcome is not known yet. It may still be carried out, so do not pay again.',
+    '结果尚未确定。这笔交易仍可能被执行，请勿重复支付。',
+  ],
+  pendingKept: [
+    'You can close this window. The wallet has stored the transaction and keeps checking it.',
+    '您可以关闭此窗口。钱包已保存这笔交易，并会继续查询结果。',
+  ],
+  pendingOld: [
+    'The wallet no longer sends it by itself. Removing it from this list does not cancel it.',
+    '钱包不再自动重发这笔交易。将其从列表中移除并不会撤销交易。',
+  ],
+  pendingHandedOver: [
+    'You signed it for {origin}, which may still send it. It is not final yet.',
+    '您已为 {origin} 签署这笔交易，该页面仍可能发送。交易尚未最终确认。',
+  ],
+  lastRefusal: ['The node’s last answer: {reason}', '节点最近的应答：{reason}'],
+  failedHelp: [
+    'It failed in block {height}. It has paid its fee and changed nothing else.',
+    '交易在区块 {height} 中执行失败，除手续费外没有产生任何变动。',
+  ],
+  expiredHelp: [
+    'No block included it in time. It has cost nothing and can never be carried out.',
+    '交易未能在有效期内入块，没有产生任何费用，今后也不会被执行。',
+  ],
+  replacedHelp: [
+    'Its nonce was used by another transaction. It has cost nothing and can never be carried out.',
+    '其序号已被另一笔交易使用。这笔交易没有产生任何费用，今后也不会被执行。',
+  ],
+  rejectedHelp: [
+    'The node did not accept it. It has cost nothing, and the wallet will not send it again.',
+    '节点未接受这笔交易。交易没有产生任何费用，钱包也不会重发。',
+  ],
+  sendAgain: ['Send it again', '重新发送'],
+  dismiss: ['Remove from the list', '从列表中移除'],
+  equalPending: ['An equal transaction is still pending', '一笔相同的交易仍待确认'],
+  equalHelp: [
+    'You signed it at {time}. If you sign this one too, both can be carried out.',
+    '您已于 {time} 签署该交易。如果再签署这一笔，两笔都可能被执行。',
+  ],
+  rivalPending: ['A pending transaction has the same nonce', '一笔待确认的交易使用了相同的序号'],
+  rivalHelp: [
+    'You signed it at {time}. Only one of the two can be carried out.',
+    '您已于 {time} 签署该交易。两笔交易中只有一笔能被执行。',
+  ],
+  outboxFull: [
+    'The wallet keeps at most {max} pending transactions. Wait until some are final.',
+    '钱包最多保存 {max} 笔待确认的交易，请等待部分交易确认后再试。',
+  ],
+  notStored: [
+    'The browser could not store the transaction, so nothing was sent. Allow this site to store ' +
+      'data, or free some disk space. ({reason})',
+    '浏览器无法保存这笔交易，因此没有发送。请允许本站点存储数据，或释放磁盘空间。（{reason}）',
+  ],
 
   // Staking
   yourStake: ['Your stake', '我的质押'],

@@ -27,6 +27,7 @@ import { fileWording } from './file-wording.js';
 import { isTrade } from './gateway/flows.js';
 import { wordingOf } from './gateway/wording.js';
 import { AssetId, fill, Money, Party } from './parts.js';
+import { PendingWarning } from './pending.js';
 import { Arguments, sentenceOf } from './sentence.js';
 import { t } from './strings.js';
 
@@ -213,6 +214,7 @@ export function Summary(props: Place & { drafts: readonly Draft[]; effects: Effe
   const hasRefund = drafts.some(({ decoded }) => isMetered(decoded)) && effects.fee > 0n;
   return (
     <div class="stack summary">
+      <PendingWarning chain={chain} drafts={drafts} />
       {actions.length > drafts.length && drafts.length === 1 && (
         <p>{t('atomic', { count: actions.length })}</p>
       )}

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Everything that the wallet remembers, as one encrypted entry of the browser's storage.
+// The wallet's keys, names and settings, as one encrypted entry of the browser's storage.
 import { gcm } from '@noble/ciphers/aes.js';
 import { scryptAsync } from '@noble/hashes/scrypt.js';
 import { randomBytes } from '@noble/hashes/utils.js';
@@ -38,6 +38,8 @@ export interface Contents {
   current: string;
   contacts: Contact[];
   idleMinutes: number;
+  /** Encrypts the outbox, which therefore outlasts a change of the password. Made at first use. */
+  outboxKey?: string;
 }
 
 interface Sealed {

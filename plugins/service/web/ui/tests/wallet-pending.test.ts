@@ -1,0 +1,278 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the wallet says about a payment whose outcome it does not learn at once.
+import assert from 'node:assert/strict';
+import { decodeTransaction, encodePayload, Key, kinds, toHex, TOKEN } from '@vtchain/client';
+import type { BrowserContext, Page } from 'playwright-core';
+import { CONNECTION_ERRORS, test, until, type Session } from './support/index.js';
+import { approve, ask, fundedKey, go, look, openWallet, PASSWORD, press } from './wallet.js';
+
+type Result = Record<string, unknown>;
+
+/** Stands between all tabs and the node. */
+class Wire {
+  /** The bytes of every `tx.submit` that a page has attempted. */
+  readonly submitted: string[] = [];
+  /** The requests of these methods are lost. */
+  dropped = /^$/;
+  /** These methods reach the node, but their answers are lost. */
+  unanswered = /^$/;
+  edits: Record<string, (result: Result) => void> = {};
+  #rounds = 0;
+
+  static async of({ context, allowErrors }: Session): Promise<Wire> {
+    const wire = new Wire();
+    allowErrors(CONNECTION_ERRORS);
+    await wire.#attach(context);
+    return wire;
+  }
+
+  #attach(context: BrowserContext) {
+    return context.route('**/rpc', async (route) => {
+      const { method, params } = route.request().postDataJSON();
+      if (method === 'tx.submit') this.submitted.push(params.raw);
+      if (method === 'tx.get') this.#rounds++;
+      const [edit, isUnanswered] = [this.edits[method], this.unanswered.test(method)];
+      if (this.dropped.test(method)) return route.abort();
+      if (!edit && !isUnanswered) return route.fallback();
+      try {
+        const json = await (await route.fetch()).json();
+        if (json.result) edit?.(json.result);
+        await (isUnanswered ? route.abort() : route.fulfill({ json }));
+      } catch {
+        // The tab has been closed or reloaded meanwhile.
+      }
+    });
+  }
+
+  /** Waits until the wallet has begun and finished a check of its one pending transaction. */
+  async checked(): Promise<void> {
+    const wanted = this.#rounds + 2;
+    await until('the wallet has checked again', () => this.#rounds >= wanted);
+  }
+}
+
+async function unlock(page: Page): Promise<void> {
+  await page.getByLabel('Password').fill(PASSWORD);
+  await press(page, 'Unlock');
+  await page.getByRole('button', { name: 'Lock', exact: true }).waitFor();
+}
+
+async function reload(page: Page): Promise<void> {
+  await page.reload();
+  await unlock(page);
+}
+
+async function review(page: Page, to: string, amount: string): Promise<void> {
+  await go(page, 'Send');
+  await page.getByText('Available:').waitFor();
+  await page.getByLabel('Recipient').fill(to);
+  await page.getByLabel('Amount').fill(amount);
+  await press(page, 'Review');
+  await page.getByRole('dialog').getByText('simulation succeeded').waitFor();
+}
+
+/** Signs the open review, and leaves the payment pending with no attempt under way. */
+async function signAndReload(page: Page, wire: Wire): Promise<void> {
+  const count = wire.submitted.length;
+  await press(page, 'Sign and send');
+  await until('the wallet sends', () => wire.submitted.length > count);
+  await reload(page);
+}
+
+function listed(page: Page, amount: string, state: string) {
+  return page.getByRole('list', { name: 'Your latest transactions' }).getByRole('listitem')
+    .filter({ hasText: `Pay ${amount} BVC`, has: page.getByText(state, { exact: true }) });
+}
+
+/** The keys and values of the outbox, with each byte as a character. */
+function storedOutbox(page: Page): Promise<string[]> {
+  return page.evaluate(async () => {
+    const result = <T>(request: IDBRequest<T>) =>
+      new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)));
+    if ((await indexedDB.databases()).length === 0) return [];
+    const database = await result(indexedDB.open('vtchain.outbox'));
+    const table = database.transaction('transactions').objectStore('transactions');
+    const [keys, values] = await Promise.all([result(table.getAllKeys()), result(table.getAll())]);
+    database.close();
+    return values.map(({ data }, i) => String(keys[i]) + String.fromCharCode(...data));
+  });
+}
+
+test('wallet: a pending payment survives reloads and outages, in every tab', async (session) => {
+  const { network, page, context } = session;
+  const payee = Key.generate().address;
+  await fundedKey(network, 'tenant', '2000');
+  await openWallet(session, 'tenant');
+  const other = await context.newPage();
+  await other.goto(network.urls.wallet);
+  await unlock(other);
+  const wire = await Wire.of(session);
+
+  // The node goes away between the review and the signature.
+  await review(page, payee, '777');
+  wire.dropped = /./;
+  await press(page, 'Sign and send');
+  await page.getByRole('dialog').getByText('do not pay again').waitFor();
+  await look(page, 'sending');
+  await listed(other, '777', 'Pending').waitFor();
+  await reload(page);
+  await page.getByText('The node is not responding').waitFor();
+  await listed(page, '777', 'Pending').waitFor();
+  const raw = wire.submitted[0]!;
+  const [stored] = await storedOutbox(page);
+  for (const hidden of [raw, decodeTransaction(raw).id, 'pending']) {
+    assert.ok(!stored!.includes(hidden));
+  }
+
+  // Now a node takes it, but too few validators are left to make a block.
+  await network.kill('node3', 'node4');
+  await until('the pages are served', async () => (await fetch(network.urls.wallet)).ok);
+  wire.dropped = /^$/;
+  await until('the node has the payment', async () =>
+    (await network.client().call('tx.get', { id: decodeTransaction(raw).id })).where === 'waiting');
+  await go(page, 'Overview');
+  await page.locator('.hero').getByText('1,999.98').waitFor();
+  await look(page, 'pending');
+  await review(other, payee, '778');
+  assert.equal(await other.getByRole('dialog').locator('.notice.warning').count(), 0);
+  await press(other, 'Cancel');
+  await review(other, payee, '777');
+  await other.getByRole('dialog').getByText('An equal transaction is still pending').waitFor();
+  await other.getByRole('button', { name: 'Send a second one' }).waitFor();
+  await look(other, 'equal');
+  await press(other, 'Cancel');
+
+  await network.restart();
+  await listed(page, '777', 'Final').waitFor();
+  await press(listed(other, '777', 'Final'), 'Remove from the list');
+  await page.getByText('Your latest transactions').waitFor({ state: 'detached' });
+  assert.equal(await network.client().balance(payee), '776.99223');
+  assert.deepEqual([...new Set(wire.submitted)], [raw]);
+
+  await press(page, 'Lock');
+  await press(page, 'Forgot the password?');
+  await page.getByLabel('I have my recovery words').check();
+  await press(page, 'Erase the wallet');
+  await until('the outbox is erased', async () => (await storedOutbox(page)).length === 0);
+});
+
+test('wallet: an outcome is reported only when it is certain', async (session) => {
+  const { network, page } = session;
+  const payee = Key.generate().address;
+  await fundedKey(network, 'payer', '100');
+  const elsewhere = (amount: string) =>
+    network.cli('tx', 'send', network.address('bob'), amount, '--key', network.keyFile('payer'));
+  await openWallet(session, 'payer');
+  const wire = await Wire.of(session);
+
+  // The payment is made, but every answer about it is lost.
+  wire.unanswered = /^tx\.(submit|get)$/;
+  await review(page, payee, '1');
+  await signAndReload(page, wire);
+  await until('it is made', async () => (await network.client().balance(payee)) === '0.99999');
+  await wire.checked();
+  await listed(page, '1', 'Pending').waitFor();
+  wire.unanswered = /^$/;
+  await listed(page, '1', 'Final').waitFor();
+
+  // Another device takes the nonce. A node without the old blocks cannot know that.
+  wire.dropped = /^tx\.submit$/;
+  await review(page, payee, '2');
+  await signAndReload(page, wire);
+  await review(page, payee, '2');
+  await page.getByRole('dialog').getByText('Only one of the two').waitFor();
+  await press(page, 'Cancel');
+  await elsewhere('1');
+  wire.edits['chain.status'] = (status) => (status.first_height = 1_000_000);
+  wire.dropped = /^$/;
+  await listed(page, '2', 'Pending').getByText('this is a replay').waitFor();
+  wire.edits = {};
+  await listed(page, '2', 'Replaced').waitFor();
+
+  // The wallet is told of a height that leaves the payment one block.
+  wire.dropped = /^tx\.submit$/;
+  wire.edits['account.get'] = (account) => (account.height = Number(account.height) - 9999);
+  await review(page, payee, '3');
+  wire.edits = {};
+  await signAndReload(page, wire);
+  await network.cli('tx', 'send', network.address('bob'), '1', '--key', 'alice');
+  await listed(page, '3', 'Expired').waitFor();
+  wire.dropped = /^$/;
+
+  // These two follow a payment of another device that takes their funds.
+  wire.edits['account.get'] = (account) => (account.next_nonce = Number(account.nonce) + 1);
+  await review(page, payee, '60');
+  await press(page, 'Sign and send');
+  await until('the node has it', async () => {
+    const { id } = decodeTransaction(wire.submitted.at(-1)!);
+    return (await network.client().call('tx.get', { id })).where === 'waiting';
+  });
+  await press(page.getByRole('dialog').locator('.row'), 'Close');
+  await elsewhere('50');
+  await listed(page, '60', 'Failed').getByText('has paid its fee').waitFor();
+  await review(page, payee, '40');
+  await elsewhere('20');
+  await press(page, 'Sign and send');
+  await page.getByRole('dialog').getByText('Rejected').waitFor();
+  await page.getByRole('dialog').getByText('not enough funds').waitFor();
+  await reload(page);
+  await listed(page, '40', 'Rejected').waitFor();
+  await look(page, 'outcomes');
+  assert.equal(await network.client().balance(payee), '0.99999');
+});
+
+test('wallet: nothing is sent unstored, or unasked after an hour', async (session) => {
+  const { network, page } = session;
+  const payee = Key.generate().address;
+  await page.clock.install();
+  await openWallet(session, 'bob');
+  const wire = await Wire.of(session);
+  await review(page, payee, '4');
+  await page.evaluate(() => {
+    const { put } = IDBObjectStore.prototype;
+    IDBObjectStore.prototype.put = () => {
+      IDBObjectStore.prototype.put = put;
+      throw new DOMException('the disk is full', 'QuotaExceededError');
+    };
+  });
+  await press(page, 'Sign and send');
+  await page.getByText('could not store the transaction, so nothing was sent').waitFor();
+  assert.equal(wire.submitted.length, 0);
+
+  wire.dropped = /^tx\.submit$/;
+  await signAndReload(page, wire);
+  await page.clock.fastForward('01:00:01');
+  await unlock(page);
+  await wire.checked();
+  wire.dropped = /^$/;
+  const attempts = wire.submitted.length;
+  await wire.checked();
+  assert.equal(wire.submitted.length, attempts);
+  await look(page, 'old');
+  await press(listed(page, '4', 'Pending'), 'Send it again');
+  await listed(page, '4', 'Final').waitFor();
+  assert.equal(new Set(wire.submitted).size, 1);
+  assert.equal(await network.client().balance(payee), '3.99996');
+});
+
+test('wallet: what another page got is pending, but only that page sends it', async (session) => {
+  const { network, page, context } = session;
+  await openWallet(session, 'bob');
+  const wire = await Wire.of(session);
+  const shop = await context.newPage();
+  await shop.goto(network.urls.explorer);
+  const payload = { to: Key.generate().address, asset: TOKEN, amount: 600_000_000n, memo: '' };
+  const bytes = encodePayload({ kind: 'transfer', payload });
+  const transactions = [{ kind: kinds.transfer.code, payload: toHex(bytes) }];
+  const request = { method: 'sign', chain: 'main', transactions };
+  const { origin } = new URL(network.urls.wallet);
+  const first = ask(shop, origin, request);
+  assert.doesNotMatch(await approve(context), /pending/);
+  await listed(page, '6', 'Pending').getByText(new URL(shop.url()).origin).waitFor();
+  const second = ask(shop, origin, request);
+  assert.match(await approve(context), /Only one of the two/);
+  await first;
+  await network.client().wait(((await second).result as { id: string; raw: string }[])[0]!);
+  await page.getByText('Your latest transactions').waitFor({ state: 'detached' });
+  assert.deepEqual(wire.submitted, []);
+});

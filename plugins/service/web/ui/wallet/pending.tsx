@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+// Shows the outbox: the progress of one transaction, the list above every view, and the warnings.
+import { decodeTransaction, type DecodedTransaction } from '@vtchain/client';
+import { useLayoutEffect } from 'preact/hooks';
+import {
+  actionTitle,
+  Badge,
+  Button,
+  Card,
+  formatNumber,
+  language,
+  Notice,
+  receiptLabel,
+  Store,
+  StoredAssets,
+  Time,
+  UserText,
+  useStore,
+  useTask,
+  type AnyAction,
+} from '../common/index.js';
+import { clock, prefixOf, type Chain } from './chains.js';
+import { isOld, resend } from './delivery.js';
+import { actionsOf, type Draft } from './draft.js';
+import { wordingOf } from './gateway/wording.js';
+import { changeEntry, outbox, removeEntry, type Entry } from './outbox.js';
+import { ExplorerLink, fill, Party, Problem } from './parts.js';
+import { sentenceOf } from './sentence.js';
+import { t } from './strings.js';
+
+const LOOKS = {
+  pending: { tone: 'warning', label: 'statePending', help: 'pendingHelp' },
+  final: { tone: 'good', label: 'stateFinal', help: 'final' },
+  failed: { tone: 'danger', label: 'failed', help: 'failedHelp' },
+  expired: { tone: 'danger', label: 'stateExpired', help: 'expiredHelp' },
+  replaced: { tone: 'danger', label: 'stateReplaced', help: 'replacedHelp' },
+  rejected: { tone: 'danger', label: 'stateRejected', help: 'rejectedHelp' },
+} as const;
+
+/** The id of the transaction whose progress this window shows, and which its list leaves out. */
+const inProgress = new Store<string | undefined>(undefined);
+
+function decode({ raw, chain }: Entry): DecodedTransaction {
+  return decodeTransaction(raw, prefixOf(chain));
+}
+
+function markSeen(id: string): Promise<boolean> {
+  return changeEntry(id, { isSeen: true }, ({ state }) => state !== 'pending');
+}
+
+/** Runs a task that sends the transaction with this id. `entry` follows it once it is stored. */
+export function useSending(id: string | undefined) {
+  const task = useTask((work: () => Promise<void>) => work());
+  return { ...task, entry: useStore(outbox).find((entry) => entry.id === id) };
+}
+
+function Explanation({ entry }: { entry: Entry }) {
+  const { state, height = 0, handedTo, reason } = entry;
+  // The node's own words are more exact, but they are English.
+  const words = reason?.code && language.value !== 'en' ? receiptLabel(reason.code) : reason?.text;
+  const why = <UserText text={words} />;
+  return (
+    <>
+      <p>
+        {handedTo
+          ? t('pendingHandedOver', { origin: handedTo })
+          : t(LOOKS[state].help, { height: formatNumber(height) })}
+      </p>
+      {reason && <p>{state === 'pending' ? fill(t('lastRefusal'), { reason: why }) : why}</p>}
+    </>
+  );
+}
+
+/** An outcome counts as seen when the user leaves this notice. A reload or a lock keeps it. */
+export function Progress({ entry }: { entry: Entry }) {
+  const { id, chain, state, height } = entry;
+  useLayoutEffect(() => {
+    inProgress.set(id);
+    return () => {
+      const isSettled = outbox.value.some((other) => other.id === id && other.state !== 'pending');
+      const release = () => inProgress.value === id && inProgress.set(undefined);
+      if (isSettled) markSeen(id).then(release, release);
+      else release();
+    };
+  }, [id]);
+  const { tone, label } = LOOKS[state];
+  const title = state === 'final' ? t('final', { height: formatNumber(height!) }) : t(label);
+  return (
+    <Notice tone={state === 'pending' ? 'info' : tone} title={title}>
+      {state !== 'final' && <Explanation entry={entry} />}
+      {state === 'pending' && <p><span class="spinner" /> {t('pendingKept')}</p>}
+      {height !== undefined && <ExplorerLink chain={chain} id={id}>{t('inExplorer')}</ExplorerLink>}
+    </Notice>
+  );
+}
+
+function Sentences({ entry, chains }: { entry: Entry; chains: Chain[] }) {
+  const { chain, assets } = entry;
+  return (
+    <StoredAssets.Provider value={assets}>
+      {actionsOf(chain, decode(entry)).map((action) => (
+        <p>
+          {wordingOf(chain, action)?.sentence ??
+            sentenceOf({ chain, chains, action }) ?? <b>{actionTitle(action)}</b>}
+        </p>
+      ))}
+    </StoredAssets.Provider>
+  );
+}
+
+function Row({ entry, chains }: { entry: Entry; chains: Chain[] }) {
+  const { id, chain, state, signedMs, handedTo, height } = entry;
+  const task = useTask((work: () => Promise<unknown>) => work());
+  const isPending = state === 'pending';
+  const isStuck = isPending && !handedTo && isOld(entry);
+  const dismiss = () => task.run(() => (isPending ? removeEntry(id) : markSeen(id)));
+  return (
+    <li>
+      <div>
+        <Sentences entry={entry} chains={chains} />
+        <div class="muted small">
+          <p>
+            <Party address={decode(entry).sender} /> · {chain.name} · <Time ms={signedMs} />
+          </p>
+          <Explanation entry={entry} />
+          {isStuck && <p>{t('pendingOld')}</p>}
+          {height !== undefined && (
+            <ExplorerLink chain={chain} id={id}>{t('inExplorer')}</ExplorerLink>
+          )}
+        </div>
+        <Problem error={task.error} />
+      </div>
+      <div class="row">
+        <Badge tone={LOOKS[state].tone}>{t(LOOKS[state].label)}</Badge>
+        {isStuck && chains.some((served) => served.id === chain.id) && (
+          <Button onClick={() => task.run(() => resend(entry))}>{t('sendAgain')}</Button>
+        )}
+        {(!isPending || isOld(entry)) && <Button onClick={dismiss}>{t('dismiss')}</Button>}
+      </div>
+    </li>
+  );
+}
+
+/** What is pending in any account, and the outcomes that the user has not seen yet. */
+export function PendingList({ chains }: { chains: Chain[] }) {
+  // Entries grow old without changing.
+  useStore(clock);
+  const shownElsewhere = useStore(inProgress);
+  const entries = useStore(outbox).filter(({ id, isSeen }) => !isSeen && id !== shownElsewhere);
+  return entries.length === 0 ? null : (
+    <Card title={t('outbox')} flush>
+      <ul class="outbox" aria-label={t('outbox')} aria-live="polite">
+        {entries.map((entry) => <Row key={entry.id} entry={entry} chains={chains} />)}
+      </ul>
+    </Card>
+  );
+}
+
+/** A repeated payment may have another memo, deadline or price limit. */
+function intentOf({ kind, payload }: AnyAction): string {
+  const isPayment = 'to' in payload && 'asset' in payload && 'amount' in payload;
+  const intent = isPayment ? [payload.to, payload.asset, payload.amount] : [kind, payload];
+  return JSON.stringify(intent, (_, value) => (typeof value === 'bigint' ? `${value}` : value));
+}
+
+/** A pending transaction that the drafts would repeat, and one that has the nonce of a draft. */
+export function useConflicts(chain: Chain, drafts: readonly Draft[]) {
+  const own = drafts.map(({ decoded }) => decoded);
+  const intentsOf = (tx: DecodedTransaction) =>
+    tx.action.kind === 'upload' ? [] : actionsOf(chain, tx).map(intentOf);
+  const found: { equal?: Entry; rival?: Entry } = {};
+  for (const entry of useStore(outbox)) {
+    if (entry.state !== 'pending' || entry.chain.id !== chain.id) continue;
+    const other = decode(entry);
+    if (other.sender !== own[0]?.sender || own.some(({ id }) => id === entry.id)) continue;
+    const intents = intentsOf(other);
+    if (own.some(({ nonce }) => nonce === other.nonce)) found.rival = entry;
+    else if (own.flatMap(intentsOf).some((one) => intents.includes(one))) found.equal = entry;
+  }
+  return found;
+}
+
+export function PendingWarning({ chain, drafts }: { chain: Chain; drafts: readonly Draft[] }) {
+  const conflicts = useConflicts(chain, drafts);
+  const warning = (kind: keyof typeof conflicts, entry = conflicts[kind]) =>
+    entry && (
+      <Notice tone="warning" title={t(`${kind}Pending`)}>
+        <Sentences entry={entry} chains={[chain]} />
+        <p>{fill(t(`${kind}Help`), { time: <Time ms={entry.signedMs} brief /> })}</p>
+      </Notice>
+    );
+  return <>{warning('equal')}{warning('rival')}</>;
+}
