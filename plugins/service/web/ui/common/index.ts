@@ -11,6 +11,7 @@ export * from './notices.js';
 export * from './query.js';
 export * from './receipts.js';
 export * from './router.js';
+export * from './save.js';
 export * from './store.js';
 export * from './tables.js';
 export * from './terms.js';

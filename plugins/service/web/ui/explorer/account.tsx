@@ -4,8 +4,9 @@ import {
   Address, Amount, AssetName, Card, client, ErrorNotice, Facts, formatNumber, Hash, Heading, href,
   Loaded, Notice, Table, useRoute, UserText,
 } from '../common/index.js';
+import { Statement } from '../common/statement.js';
 import { orNull, PAGE_SIZE, useLive } from './data.js';
-import { useChain } from './live.js';
+import { useChain, useHeight } from './live.js';
 import { Native, ProofMark, ProofNote, type ChainProps, type ViewProps } from './parts.js';
 import { askHoldings, checkHoldings, withProof } from './proofs.js';
 import { t } from './strings.js';
@@ -34,8 +35,19 @@ export function Account({ chain, id }: ViewProps) {
         <Balances chain={chain} address={address} />
         <Standing chain={chain} address={address} />
       </div>
-      <History chain={chain} subject={{ address }} />
+      <AccountHistory chain={chain} address={address} />
     </>
+  );
+}
+
+/** An export of transactions omits what contracts pay, so it only stands in for a statement. */
+export function AccountHistory({ chain, address }: AccountProps) {
+  return (
+    <Statement chain={chain} address={address} refresh={useHeight(chain)}
+      party={(other, full) => <Address value={other} full={full} />}
+      link={(id, label) => <a href={href([chain, 'tx', id])}>{label}</a>}>
+      {(isUnavailable) => <History chain={chain} subject={{ address }} canExport={isUnavailable} />}
+    </Statement>
   );
 }
 

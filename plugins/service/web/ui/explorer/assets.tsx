@@ -73,7 +73,9 @@ export function Asset({ chain, id, tab }: ViewProps) {
           </Card>
           <Sections path={[chain, 'asset', id]} tab={tab} views={{
             holders: () => <Holders chain={chain} asset={answer} />,
-            ...(!isNative && { history: () => <History chain={chain} subject={{ asset: id }} /> }),
+            ...(!isNative && {
+              history: () => <History chain={chain} subject={{ asset: id }} canExport />,
+            }),
           }} />
         </>
       )}</Loaded>

@@ -5,7 +5,8 @@ import {
   Button, client, formatDuration, Heading, href, session, Tabs, useAsset, useRoute, useStore,
 } from '../common/index.js';
 import { Chart, type Point } from './chart.js';
-import { csv, download, utcCell } from './csv.js';
+import { csv, utcCell } from '../common/csv.js';
+import { saveFile } from '../common/save.js';
 import { useIndex, type IndexItems } from './data.js';
 import { isPaused } from './live.js';
 import { Indexed, type ChainProps } from './parts.js';
@@ -36,7 +37,8 @@ export function Charts({ chain }: ChainProps) {
   const query = useIndex(chain, 'series', { span_ms: span, count: INTERVALS });
   const [token, gas] = [useAsset(chain, TOKEN)?.symbol ?? '', useAsset(chain, GAS)?.symbol ?? ''];
   const latency = <Latency chain={chain} />;
-  const save = () => download(`${chain}-totals.csv`, seriesCsv(query.data?.items ?? []));
+  const save = () =>
+    saveFile(`${chain}-totals.csv`, seriesCsv(query.data?.items ?? []), 'text/csv');
   return (
     <>
       <Heading title={t('charts')}>

@@ -8,7 +8,7 @@ import {
   Loaded, navigate, nodeFetch, Notice, Table, Time, useQuery, useRoute, UserText, type FormCall,
 } from '../common/index.js';
 import { WalletLink } from '../common/wallet-link.js';
-import { Balances, useAddress } from './account.js';
+import { AccountHistory, Balances, useAddress } from './account.js';
 import { PAGE_SIZE, useIndex, useLive, usePage } from './data.js';
 import {
   BlockLink, ContractLink, PagedTable, ProofMark, Sections, TransactionLink, useFrom,
@@ -16,7 +16,6 @@ import {
 } from './parts.js';
 import { Source } from './source.js';
 import { stateLabel, t } from './strings.js';
-import { History } from './transactions.js';
 
 const VERSIONS_SHOWN = 50;
 
@@ -72,7 +71,7 @@ export function Contract({ chain, id, tab }: ViewProps) {
               source: () => <Source chain={chain} contract={contract} />,
               storage: () => <Storage chain={chain} contract={contract} />,
               events: () => <Events chain={chain} contract={contract} />,
-              history: () => <History chain={chain} subject={{ address }} />,
+              history: () => <AccountHistory chain={chain} address={address} />,
               versions: () => <Versions chain={chain} contract={contract} />,
             }} />
           </>

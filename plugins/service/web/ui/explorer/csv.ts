@@ -1,15 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// The columns and the protection of cells are those of `vtchain tx export`; see docs/csv.md.
+// A list of transactions with the columns of `vtchain tx export`; see docs/csv.md.
 import { GAS, TOKEN } from '@vtchain/client';
+import { csv, plainCell, textCell, utcCell } from '../common/csv.js';
 import type { TransactionRow } from './data.js';
-
-/** Spreadsheets round a longer number. */
-const DIGITS_MAX = 15;
-/** East Asian spreadsheets accept the full-width signs too. */
-const FORMULA = '[\\s"]*[-=+@＝＋－＠]';
-const INNER_FORMULA = new RegExp(`[;\\t\\r\\n](?=${FORMULA})`, 'g');
-const MONTH = 'jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec';
-const NO_WORD = new RegExp(`^(true$|false$|(${MONTH}).*\\d|[^[\\p{L}])`, 'isu');
 
 const COLUMNS = [
   'time_utc', 'height', 'index', 'transaction', 'kind', 'result', 'from', 'to', 'amount', 'asset',
@@ -17,27 +10,6 @@ const COLUMNS = [
 ];
 
 type Fields = Partial<Record<string, string>>;
-
-/** An apostrophe keeps a spreadsheet from reading text as a formula, a number or a date. */
-export function textCell(text = ''): string {
-  const guarded = (NO_WORD.test(text) ? "'" : '') + text.replace(INNER_FORMULA, "$&'");
-  return text && `"${guarded.replaceAll('"', '""')}"`;
-}
-
-/** For the names, ids and numbers that the node writes. Anything else is treated as text. */
-export function plainCell(value: string | number = ''): string {
-  const text = String(value);
-  if (!/^\d+(\.\d+)?$/.test(text)) return /^\w[\w:. -]*$/.test(text) ? text : textCell(text);
-  return text.replace(/^[0.]+|\./g, '').length > DIGITS_MAX ? `'${text}` : text;
-}
-
-export function utcCell(ms: number): string {
-  return new Date(ms).toISOString().slice(0, 19).replace('T', ' ');
-}
-
-export function csv(rows: readonly (readonly string[])[]): string {
-  return `\ufeff${rows.map((cells) => `${cells.join(',')}\r\n`).join('')}`;
-}
 
 function actionCells(action: Fields, costs: { fee?: string; burned?: string }): string[] {
   const { to, contract, amount, asset, symbol, memo, memo_hex, input = '' } = action;
@@ -64,11 +36,4 @@ export function historyCsv(rows: readonly TransactionRow[]): string {
       plainCell(tx.sponsor ?? ''),
     ]);
   })]);
-}
-
-export function download(name: string, text: string): void {
-  const href = URL.createObjectURL(new Blob([text], { type: 'text/csv' }));
-  Object.assign(document.createElement('a'), { href, download: name }).click();
-  // The browser reads the data after the click has returned.
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }

@@ -4,9 +4,9 @@ import { kinds } from '@vtchain/client/generated/records';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import {
   Address, Amount, Button, Card, ErrorNotice, formatNumber, Heading, href, kindLabel, kindTitle,
-  navigate, Notice, Table, Time, useRoute, UserText, useTask, type Column,
+  navigate, Notice, saveFile, Table, Time, useRoute, UserText, useTask, type Column,
 } from '../common/index.js';
-import { download, historyCsv } from './csv.js';
+import { historyCsv } from './csv.js';
 import { history, useIndex, usePage, type TransactionRow } from './data.js';
 import {
   BlockLink, Indexed, Pager, ResultBadge, TransactionLink, useFrom, type ChainProps,
@@ -97,13 +97,13 @@ export function TransactionTable(
 
 type HistoryProps = ChainProps & { subject: { address: string } | { asset: string } };
 
-export function History({ chain, subject }: HistoryProps) {
+export function History({ chain, subject, canExport }: HistoryProps & { canExport: boolean }) {
   const from = useFrom();
   const query =
     usePage(chain, (signal) => history(chain, subject, { from }, signal), [subject, from]);
   const { button, outcome } = useExport({ chain, subject });
   return (
-    <Card title={t('history')} actions={button} flush>
+    <Card title={t('history')} actions={canExport && button} flush>
       {outcome}
       <Indexed query={query}>{({ items, next }) => (
         <><TransactionTable chain={chain} rows={items} /><Pager next={next} /></>
@@ -126,7 +126,7 @@ function useExport({ chain, subject }: HistoryProps) {
       rows.push(...page.items);
       from = page.next ?? undefined;
     } while (from !== undefined && rows.length < EXPORT_MAX);
-    download(`${chain}-${Object.values(subject)[0]}.csv`, historyCsv(rows.reverse()));
+    saveFile(`${chain}-${Object.values(subject)[0]}.csv`, historyCsv(rows.reverse()), 'text/csv');
     return { isCut: from !== undefined };
   });
   const button = (

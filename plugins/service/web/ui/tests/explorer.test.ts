@@ -3,14 +3,14 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import {
-  Key, toHex, type ApiAccountGetResult, type ApiAssetGetResult, type ApiBalanceGetResult,
+  Key, rpcCodes, toHex, type ApiAccountGetResult, type ApiAssetGetResult, type ApiBalanceGetResult,
   type ApiBlockGetResult, type ApiTxGetResult,
 } from '@vtchain/client';
 import type { Page } from 'playwright-core';
-import { plainCell, textCell } from '../explorer/csv.js';
+import { plainCell, textCell } from '../common/csv.js';
 import { sourceFiles } from '../explorer/package.js';
 import { fill, markup } from './explorer/content.js';
-import { card, falsify, marked, open, pay, shows } from './explorer/helpers.js';
+import { card, falsify, marked, open, pay, refuse, shows } from './explorer/helpers.js';
 import {
   checkAccessibility, CONNECTION_ERRORS, screenshots, test, until,
 } from './support/index.js';
@@ -45,11 +45,20 @@ test('explorer: a payment is found, proven and exported by keyboard', async ({ p
   await shows(card(page, 'Balances'), '1,234.487655 BVC');
   await shows(card(page, 'History'), 'Succeeded');
 
-  const [download] = await Promise.all([page.waitForEvent('download'), tabTo(page, 'Export CSV')]);
+  const saved = async (button: string) => {
+    const [download] = await Promise.all([page.waitForEvent('download'), tabTo(page, button)]);
+    const text = readFileSync(await download.path(), 'utf8');
+    assert.ok(text.includes(`"'=SUM(1;'+2) ""rent"""`));
+    return text;
+  };
+  await saved('Download CSV');
+
+  // Without statements, the transactions can be exported.
+  await refuse(page, /^account\.(assets|statement)$/, rpcCodes.denied);
+  await page.reload();
+  await shows(page, 'role “coordinator”', 'Succeeded');
   await network.cli('tx', 'export', payee, '--out', 'payee.csv');
-  const exported = readFileSync(await download.path(), 'utf8');
-  assert.equal(exported, readFileSync('payee.csv', 'utf8'));
-  assert.ok(exported.includes(`"'=SUM(1;'+2) ""rent"""`));
+  assert.equal(await saved('Export CSV'), readFileSync('payee.csv', 'utf8'));
 });
 
 test('explorer: a pinned chain id is the anchor', async ({ page, network }) => {

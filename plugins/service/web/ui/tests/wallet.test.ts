@@ -166,7 +166,7 @@ test('wallet: create, pay, prove the payment, and restore', async ({ network, pa
   assert.equal(await network.client().balance(second), '120.498795');
 
   await go(page, 'History');
-  await page.getByRole('row', { name: /Rent for March.*Landlord.*−\s?120\.5/ }).waitFor();
+  await page.getByRole('row', { name: /Rent for March.*Landlord.*−120\.498795/ }).waitFor();
   await look(page, 'history');
   await page.goto(proof!);
   await page.getByText('Rent for March').waitFor();
@@ -263,7 +263,10 @@ test('wallet: markup stays text, and mistakes stop a payment', async (session) =
   );
   await page.getByLabel('Account', { exact: true }).selectOption({ label: 'carol' });
   await go(page, 'History');
-  await page.getByRole('row', { name: `${MARKUP} ${MARKUP}` }).waitFor();
+  for (const name of ['Statement', 'Transactions']) {
+    const table = page.getByRole('table', { name });
+    await table.getByRole('row', { name: `${MARKUP} ${MARKUP}` }).waitFor();
+  }
 
   await go(page, 'Send');
   await page.getByLabel('Memo').fill(MARKUP);

@@ -8,6 +8,7 @@ import {
   Heading,
   Loaded,
   Notice,
+  saveFile,
   Table,
   useQuery,
   useStore,
@@ -19,7 +20,7 @@ import { cosigning, startCosigning, type Cosigning } from './cosign-session.js';
 import { send } from './delivery.js';
 import { draftOf, withSignature } from './draft.js';
 import { loadEffects } from './effects.js';
-import { readText, saveFile } from './input.js';
+import { readText } from './input.js';
 import { formatFile, parseFile, type Collection, type MultisigFile } from './multisig.js';
 import { FileField, Party, Problem, type ViewProps } from './parts.js';
 import { Progress, useSending } from './pending.js';

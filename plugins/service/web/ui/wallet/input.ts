@@ -91,11 +91,3 @@ export async function readKeyFile(file: File | undefined, password: string): Pro
 export function stemOf(file: File): string {
   return file.name.replace(/\.[^.]*$/, '').slice(0, 60) || file.name;
 }
-
-export function saveFile(name: string, text: string): void {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob([text], { type: 'application/octet-stream' }));
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-}

@@ -14,12 +14,13 @@ import {
   Hash,
   Heading,
   Notice,
+  saveFile,
   Table,
   UserText,
 } from '../common/index.js';
 import { secretOf } from './accounts.js';
 import { AddAccountDialog } from './add-account.js';
-import { readNewPassword, saveFile } from './input.js';
+import { readNewPassword } from './input.js';
 import { formatFile } from './multisig.js';
 import { AccountKind } from './overview.js';
 import {

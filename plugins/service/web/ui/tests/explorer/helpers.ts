@@ -35,6 +35,15 @@ export async function falsify<T>(page: Page, method: string, edit: (result: T) =
   return () => page.unrouteAll({ behavior: 'ignoreErrors' });
 }
 
+/** Makes the node answer some methods with an error. */
+export async function refuse(page: Page, methods: RegExp, code: number): Promise<void> {
+  await page.route('**/rpc', (route) => {
+    const { id, method } = route.request().postDataJSON();
+    if (!methods.test(method)) return route.fallback();
+    return route.fulfill({ json: { jsonrpc: '2.0', id, error: { code, message: 'refused' } } });
+  });
+}
+
 /** Returns the id of a payment from dave whose receipt a block proves. */
 export async function pay(network: Network, to: string, ...more: string[]): Promise<string> {
   const words = ['tx', 'send', to, ...more, '--key', 'dave', '--wait', 'executed'];
