@@ -5,6 +5,7 @@
 #include "api/show_posting.h"
 
 #include "api/pruned.h"
+#include "api/show.h"
 #include "base/bytes.h"
 #include "chain/statement.h"
 #include "modules/bank/bank.h"
@@ -128,6 +129,31 @@ void vt_show_accounts_of(const struct vt_describe *d,
     }
     vt_json_close(d->json);
     vt_buf_fini(&shown);
+}
+
+void vt_show_posting_event(struct vt_api_chain *chain,
+                           const struct vt_block *block,
+                           const struct vt_posting_reader *reader,
+                           struct vt_buf *out)
+{
+    const struct vt_header *header = &block->header;
+    const struct vt_posting_origin origin = reader->posting.origin;
+    const int has_tx = origin.kind == VT_POSTED_BY_TRANSACTION &&
+                       origin.index < header->tx_count;
+    struct vt_json_maker m;
+    struct vt_describe d = {.json = &m, .rules = chain->rules};
+    struct vt_snap snap;
+
+    vt_api_snap(chain, &snap);
+    d.state = snap.state;
+    vt_json_begin(&m);
+    vt_json_put_text(&m, "chain", chain->name);
+    vt_show_posting_block(&d, header->height, (uint64_t)header->time_ms,
+                          has_tx ? &block->txs[origin.index].id : NULL);
+    vt_show_posting(&d, &reader->posting, reader->count - 1, header->tx_count,
+                    "");
+    vt_show_line(&m, out);
+    vt_api_snap_fini(&snap);
 }
 
 uint64_t vt_api_first_posted(const struct vt_api_chain *chain)

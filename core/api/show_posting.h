@@ -34,6 +34,13 @@ void vt_show_accounts_of(const struct vt_describe *d,
                          struct vt_posting_reader *reader,
                          struct vt_posting_origin origin);
 
+/* Appends the data of the event of the posting that the reader has read last.
+ */
+void vt_show_posting_event(struct vt_api_chain *chain,
+                           const struct vt_block *block,
+                           const struct vt_posting_reader *reader,
+                           struct vt_buf *out);
+
 /* The first block from which this node has all postings; at least 1. */
 uint64_t vt_api_first_posted(const struct vt_api_chain *chain);
 

@@ -348,31 +348,6 @@ static int send_timer(struct vt_sub *sub, const struct vt_timer_result *timer)
     return is_there;
 }
 
-static void show_posting(const struct vt_sub *sub, struct vt_buf *out)
-{
-    const struct vt_block *block = sub->told->block;
-    const struct vt_posting_reader *reader = &sub->told->unsent;
-    const struct vt_posting_origin origin = reader->posting.origin;
-    struct vt_json_maker m;
-    struct vt_describe d = {.json = &m, .rules = sub->chain->rules};
-    struct vt_snap snap;
-
-    vt_api_snap(sub->chain, &snap);
-    d.state = snap.state;
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "chain", sub->chain->name);
-    vt_show_posting_block(&d, block->header.height,
-                          (uint64_t)block->header.time_ms,
-                          origin.kind == VT_POSTED_BY_TRANSACTION &&
-                                  origin.index < block->header.tx_count
-                              ? &block->txs[origin.index].id
-                              : NULL);
-    vt_show_posting(&d, &reader->posting, reader->count - 1,
-                    block->header.tx_count, "");
-    vt_show_line(&m, out);
-    vt_api_snap_fini(&snap);
-}
-
 /* The ids of postings leave room for the most timers that a block can have, so
  * that they do not depend on what else a subscriber wants. */
 static int send_posting(struct vt_sub *sub)
@@ -388,7 +363,8 @@ static int send_posting(struct vt_sub *sub)
         return 1; /* The subscriber has resumed after this one. */
     }
     sub->next = behind;
-    show_posting(sub, &data);
+    vt_show_posting_event(sub->chain, sub->told->block, &sub->told->unsent,
+                          &data);
     is_there = send_event(sub, "posting", &data, &behind);
     vt_buf_fini(&data);
     return is_there;
