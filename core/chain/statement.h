@@ -80,10 +80,17 @@ struct vt_statement {
 vt_status vt_chain_statement(const struct vt_chain *chain,
                              const struct vt_statement_query *query,
                              struct vt_statement *out);
-/* Advances *asset to the next higher id in which the account has a posting.
- * Returns VT_E_NOTFOUND after the last, and VT_E_UNSUPPORTED as above. */
-vt_status vt_chain_next_posted_asset(const struct vt_chain *chain,
-                                     const struct vt_address *address,
-                                     struct vt_hash *asset);
+
+/* The lowest ids above `after` in which an account has a posting, ascending. */
+#define VT_POSTED_ASSETS_MAX 100u
+struct vt_posted_assets {
+    struct vt_hash ids[VT_POSTED_ASSETS_MAX];
+    size_t count;
+};
+/* Returns VT_E_UNSUPPORTED as above. */
+vt_status vt_chain_posted_assets(const struct vt_chain *chain,
+                                 const struct vt_address *address,
+                                 struct vt_hash after,
+                                 struct vt_posted_assets *out);
 
 #endif

@@ -8,6 +8,8 @@
 
 #define PARTY_MAX (1u + VT_ADDRESS_LEN + 16u)
 #define HEAD_MAX (6u + 2 * PARTY_MAX + 1u + VT_HASH_LEN + 16u + 2u)
+_Static_assert(HEAD_MAX + VT_POSTING_REFERENCE_MAX == VT_POSTING_MAX,
+               "the header states the largest posting");
 
 /* Most postings are in a native asset, whose id need not be stored. */
 enum asset_form { TOKEN, GAS, REGISTERED };

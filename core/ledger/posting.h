@@ -12,7 +12,8 @@
 
 #include "wire/tx.h"
 
-#define VT_POSTING_REFERENCE_MAX 256u     /* bytes */
+#define VT_POSTING_REFERENCE_MAX 256u                    /* bytes */
+#define VT_POSTING_MAX (133u + VT_POSTING_REFERENCE_MAX) /* bytes, encoded */
 #define VT_POSTINGS_MAX ((size_t)1 << 30) /* bytes of one block's list */
 
 /* Nodes store the numbers of these three enums, so they only grow at the end.

@@ -22,7 +22,8 @@ nodes=1
 ini=$net/node1/node.ini
 log=$net/node1/node.log
 store=$net/node1/data/main/state-leveldb
-sed -Ei -e "s/(127\.0\.0\.1:)[0-9]{3}/\1$((first_port / 100))/" \
+# A coordinator would execute its log instead, to record the journal.
+sed -Ei -e '/^roles/s/, coordinator//' -e "s/(127\.0\.0\.1:)[0-9]{3}/\1$((first_port / 100))/" \
     -e '/^(pow|pos|dpos|pbft) = /d' -e 's/^accept = auto/accept = off/' "$ini"
 # shellcheck disable=SC2034 # api_of reads it.
 api_1=127.0.0.1:$((first_port + 51))

@@ -292,11 +292,12 @@ vt_status vt_chain_statement(const struct vt_chain *chain,
     return vt_behind_statement(chain->disk.behind, query, out);
 }
 
-vt_status vt_chain_next_posted_asset(const struct vt_chain *chain,
-                                     const struct vt_address *address,
-                                     struct vt_hash *asset)
+vt_status vt_chain_posted_assets(const struct vt_chain *chain,
+                                 const struct vt_address *address,
+                                 struct vt_hash after,
+                                 struct vt_posted_assets *out)
 {
-    return vt_behind_next_asset(chain->disk.behind, address, asset);
+    return vt_behind_posted_assets(chain->disk.behind, address, after, out);
 }
 
 vt_status vt_chain_timers(const struct vt_chain *chain, uint64_t height,

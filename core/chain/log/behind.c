@@ -241,16 +241,20 @@ static void put_indexes(struct vt_writer *w, const struct vt_behind *behind)
 {
     const int keeps_history = behind->ctx->args.keeps_history;
 
+    /* These come first, because they may commit what was put before them. */
+    for (size_t i = 0;
+         i < behind->flying && vt_postings_are_kept(&behind->ctx->args); i++) {
+        const struct vt_behind_block *done = &behind->flight[i]->done;
+
+        vt_postings_put(w, &behind->ctx->args, behind->postings_first,
+                        done->block, vt_exec_postings(done->exec));
+    }
     for (size_t i = 0; i < behind->flying; i++) {
         const struct vt_behind_block *done = &behind->flight[i]->done;
 
         put_height(w, done->block);
         vt_tx_index_put(w, done);
         put_timers(w, done);
-        if (vt_postings_are_kept(&behind->ctx->args)) {
-            vt_postings_put(w, &behind->ctx->args, behind->postings_first,
-                            done->block, vt_exec_postings(done->exec));
-        }
         if (behind->ctx->args.keeps_balances) {
             vt_balances_put(w, done->block->header.height, done->exec);
         }

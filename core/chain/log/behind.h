@@ -106,9 +106,10 @@ uint64_t vt_behind_first_posted(const struct vt_behind *behind);
 vt_status vt_behind_statement(const struct vt_behind *behind,
                               const struct vt_statement_query *query,
                               struct vt_statement *out);
-vt_status vt_behind_next_asset(const struct vt_behind *behind,
-                               const struct vt_address *address,
-                               struct vt_hash *asset);
+vt_status vt_behind_posted_assets(const struct vt_behind *behind,
+                                  const struct vt_address *address,
+                                  struct vt_hash after,
+                                  struct vt_posted_assets *out);
 
 /* The same from the stores alone. Thread: any. */
 vt_status vt_behind_find_stored(const struct vt_store *ledger,

@@ -186,16 +186,40 @@ static int is_party(const struct vt_party *party,
            vt_address_eq(&party->address, address);
 }
 
-vt_status vt_behind_next_asset(const struct vt_behind *behind,
-                               const struct vt_address *address,
-                               struct vt_hash *asset)
+/* A full list loses its highest id. */
+static void insert_asset(struct vt_posted_assets *list,
+                         const struct vt_hash *id)
 {
-    const struct vt_hash after = *asset;
-    vt_status status =
-        behind->ctx->args.keeps_history
-            ? vt_postings_next_asset(store_of(behind), address, asset)
-            : VT_E_UNSUPPORTED;
+    size_t at = 0;
 
+    while (at < list->count && memcmp(&list->ids[at], id, sizeof *id) < 0) {
+        at++;
+    }
+    if (at == VT_POSTED_ASSETS_MAX ||
+        (at < list->count && vt_hash_eq(&list->ids[at], id))) {
+        return;
+    }
+    list->count += list->count < VT_POSTED_ASSETS_MAX;
+    memmove(list->ids + at + 1, list->ids + at,
+            (list->count - at - 1) * sizeof *id);
+    list->ids[at] = *id;
+}
+
+vt_status vt_behind_posted_assets(const struct vt_behind *behind,
+                                  const struct vt_address *address,
+                                  struct vt_hash after,
+                                  struct vt_posted_assets *out)
+{
+    struct vt_hash id = after;
+    vt_status status =
+        behind->ctx->args.keeps_history ? VT_OK : VT_E_UNSUPPORTED;
+
+    out->count = 0;
+    while (status == VT_OK && out->count < VT_POSTED_ASSETS_MAX) {
+        status = vt_postings_next_asset(store_of(behind), address, &id);
+        out->ids[out->count] = id;
+        out->count += status == VT_OK;
+    }
     if (status != VT_OK && status != VT_E_NOTFOUND) {
         return status;
     }
@@ -205,13 +229,10 @@ vt_status vt_behind_next_asset(const struct vt_behind *behind,
 
         while (vt_posting_take(&list, &p)) {
             if ((is_party(&p.from, address) || is_party(&p.to, address)) &&
-                memcmp(p.asset.b, after.b, VT_HASH_LEN) > 0 &&
-                (status != VT_OK ||
-                 memcmp(p.asset.b, asset->b, VT_HASH_LEN) < 0)) {
-                *asset = p.asset;
-                status = VT_OK;
+                memcmp(&p.asset, &after, sizeof after) > 0) {
+                insert_asset(out, &p.asset);
             }
         }
     }
-    return status;
+    return VT_OK;
 }

@@ -12,18 +12,37 @@
  * a backward scan always finds a row. */
 enum row_kind { BLOCK_ROW, ACCOUNT_ROW, RANGE_ROW };
 
-#define BLOCK_KEY_LEN 9u
+/* Every store takes keys of 64 bytes and values of 64 KiB. */
+#define PART_LEN 65536u
+#define TIME_LEN 6u
+#define TIME_MAX ((UINT64_C(1) << 8 * TIME_LEN) - 1)
+/* One block's rows may exceed what a store takes in one transaction. */
+#define COMMIT_BYTES (8u << 20)
+#define BLOCK_KEY_LEN 11u
 #define ADDRESS_PREFIX_LEN (1u + VT_ADDRESS_LEN)
 #define ASSET_PREFIX_LEN (ADDRESS_PREFIX_LEN + VT_HASH_LEN)
-#define ACCOUNT_KEY_LEN (ASSET_PREFIX_LEN + 12u)
+#define ACCOUNT_KEY_LEN (ASSET_PREFIX_LEN + TIME_LEN + 4u)
+#define ENTRY_HEAD_LEN (12u + VT_HASH_LEN)
+#define ENTRY_MAX (ENTRY_HEAD_LEN + VT_POSTING_MAX)
 #define RANGE_LEN 17u
 
 static const uint8_t range_key = RANGE_ROW;
 
-static struct vt_view block_key(uint64_t height, uint8_t out[BLOCK_KEY_LEN])
+static void put_big_endian(uint8_t *out, uint64_t number, size_t len)
+{
+    uint8_t bytes[8];
+
+    vt_put_u64be(bytes, number);
+    memcpy(out, bytes + sizeof bytes - len, len);
+}
+
+/* The key of the part of a list that begins at this offset. */
+static struct vt_view block_key(uint64_t height, size_t offset,
+                                uint8_t out[BLOCK_KEY_LEN])
 {
     out[0] = BLOCK_ROW;
     vt_put_u64be(out + 1, height);
+    put_big_endian(out + 9, offset / PART_LEN, 2);
     return vt_view_of(out, BLOCK_KEY_LEN);
 }
 
@@ -32,21 +51,19 @@ static struct vt_view account_key(const struct vt_address *address,
                                   struct vt_entry_place at,
                                   uint8_t out[ACCOUNT_KEY_LEN])
 {
-    uint8_t line[8];
-
     out[0] = ACCOUNT_ROW;
     memcpy(out + 1, address->b, VT_ADDRESS_LEN);
     memcpy(out + ADDRESS_PREFIX_LEN, asset->b, VT_HASH_LEN);
-    vt_put_u64be(out + ASSET_PREFIX_LEN, at.time_ms);
-    vt_put_u64be(line, at.line);
-    memcpy(out + ASSET_PREFIX_LEN + 8, line + 4, 4);
+    put_big_endian(out + ASSET_PREFIX_LEN,
+                   at.time_ms < TIME_MAX ? at.time_ms : TIME_MAX, TIME_LEN);
+    put_big_endian(out + ASSET_PREFIX_LEN + TIME_LEN, at.line, 4);
     return vt_view_of(out, ACCOUNT_KEY_LEN);
 }
 
 static struct vt_entry_place place_in(struct vt_view key)
 {
     return (struct vt_entry_place){
-        vt_get_u64be(key.ptr + ASSET_PREFIX_LEN),
+        vt_get_u64be(key.ptr + ASSET_PREFIX_LEN) >> 8 * (8 - TIME_LEN),
         (uint32_t)vt_get_u64be(key.ptr + ACCOUNT_KEY_LEN - 8)};
 }
 
@@ -83,20 +100,21 @@ static int next_side(struct sides *s)
     return 1;
 }
 
-static void encode_entry(const struct sides *s, struct vt_buf *out)
+static struct vt_view encode_entry(const struct sides *s,
+                                   uint8_t out[ENTRY_MAX])
 {
     static const struct vt_hash none;
     const struct vt_posting_origin origin = s->posting.origin;
 
-    vt_buf_clear(out);
-    (void)vt_buf_put_u64(out, s->block->header.height);
-    (void)vt_buf_put_u32(out, s->block->header.tx_count);
-    (void)vt_buf_put(out,
-                     origin.kind == VT_POSTED_BY_TRANSACTION
-                         ? &s->block->txs[origin.index].id
-                         : &none,
-                     VT_HASH_LEN);
-    (void)vt_buf_put(out, s->encoded.ptr, s->encoded.len);
+    vt_put_u64(out, s->block->header.height);
+    vt_put_u32(out + 8, s->block->header.tx_count);
+    memcpy(out + 12,
+           origin.kind == VT_POSTED_BY_TRANSACTION
+               ? &s->block->txs[origin.index].id
+               : &none,
+           VT_HASH_LEN);
+    memcpy(out + ENTRY_HEAD_LEN, s->encoded.ptr, s->encoded.len);
+    return vt_view_of(out, ENTRY_HEAD_LEN + s->encoded.len);
 }
 
 static vt_status decode_entry(struct vt_entry_place at, struct vt_view value,
@@ -124,26 +142,36 @@ static vt_status decode_entry(struct vt_entry_place at, struct vt_view value,
 
 /* ---- writing ------------------------------------------------------------- */
 
+/* Writing a row again does no harm, and readers ignore those of blocks that
+ * still wait, so a commit may come between any two. */
+static void put_row(struct vt_writer *w, struct vt_view key,
+                    struct vt_view value)
+{
+    vt_writer_put(w, STATE_POSTINGS, key, value);
+    if (w->bytes >= COMMIT_BYTES) {
+        (void)vt_writer_commit(w, 0);
+    }
+}
+
 void vt_postings_put(struct vt_writer *w, const struct vt_chain_args *args,
                      uint64_t first, const struct vt_block *block,
                      struct vt_view list)
 {
     struct sides s = {.block = block, .rest = list};
-    struct vt_buf value = VT_BUF_INIT(VT_POSTINGS_MAX);
+    uint8_t value[ENTRY_MAX];
     uint8_t key[ACCOUNT_KEY_LEN];
     uint8_t range[RANGE_LEN];
 
-    if (list.len > 0) {
-        vt_writer_put(w, STATE_POSTINGS, block_key(block->header.height, key),
-                      list);
+    for (size_t at = 0; at < list.len; at += PART_LEN) {
+        put_row(w, block_key(block->header.height, at, key),
+                vt_view_of(list.ptr + at, list.len - at < PART_LEN
+                                              ? list.len - at
+                                              : PART_LEN));
     }
     while (args->keeps_history && next_side(&s)) {
-        encode_entry(&s, &value);
-        vt_writer_put_buf(w, STATE_POSTINGS,
-                          account_key(s.address, &s.posting.asset, s.at, key),
-                          &value);
+        put_row(w, account_key(s.address, &s.posting.asset, s.at, key),
+                encode_entry(&s, value));
     }
-    vt_buf_fini(&value);
     vt_put_u64(range, first);
     vt_put_u64(range + 8, block->header.height);
     range[16] = args->keeps_history != 0;
@@ -151,17 +179,29 @@ void vt_postings_put(struct vt_writer *w, const struct vt_chain_args *args,
                   vt_view_of(range, sizeof range));
 }
 
-void vt_postings_delete(struct vt_writer *w, const struct vt_block *block,
-                        struct vt_view list)
+void vt_postings_delete(struct vt_writer *w, const struct vt_chain_args *args,
+                        const struct vt_block *block)
 {
-    struct sides s = {.block = block, .rest = list};
+    struct vt_buf list = VT_BUF_INIT(VT_POSTINGS_MAX);
+    const vt_status status =
+        vt_postings_read(w->store, block->header.height, &list);
+    struct sides s = {.block = block, .rest = vt_buf_view(&list)};
     uint8_t key[ACCOUNT_KEY_LEN];
 
-    while (next_side(&s)) {
+    if (status != VT_OK && w->status == VT_OK) {
+        w->status =
+            vt_err_set(w->err, status, "old postings cannot be read: %s",
+                       vt_status_text(status));
+    }
+    while (args->keeps_history && next_side(&s)) {
         vt_writer_del(w, STATE_POSTINGS,
                       account_key(s.address, &s.posting.asset, s.at, key));
     }
-    vt_writer_del(w, STATE_POSTINGS, block_key(block->header.height, key));
+    for (size_t at = 0; at < list.len; at += PART_LEN) {
+        vt_writer_del(w, STATE_POSTINGS,
+                      block_key(block->header.height, at, key));
+    }
+    vt_buf_fini(&list);
 }
 
 /* ---- reading ------------------------------------------------------------- */
@@ -185,10 +225,16 @@ uint64_t vt_postings_first(const struct vt_chain_args *args, uint64_t height)
 vt_status vt_postings_read(const struct vt_store *store, uint64_t height,
                            struct vt_buf *out)
 {
+    const size_t start = out->len;
     uint8_t key[BLOCK_KEY_LEN];
-    const vt_status status =
-        vt_log_read(store, STATE_POSTINGS, block_key(height, key), out);
+    vt_status status = VT_OK;
 
+    /* Only a full part can have a successor. */
+    for (size_t at = 0; status == VT_OK && out->len == start + at;
+         at += PART_LEN) {
+        status =
+            vt_log_read(store, STATE_POSTINGS, block_key(height, at, key), out);
+    }
     return status == VT_E_NOTFOUND ? VT_OK : status;
 }
 
@@ -204,7 +250,7 @@ vt_status vt_postings_select(const struct vt_block *block, struct vt_view list,
                              struct vt_buf *out)
 {
     struct sides s = {.block = block, .rest = list};
-    struct vt_buf value = VT_BUF_INIT(VT_POSTINGS_MAX);
+    uint8_t value[ENTRY_MAX];
     struct vt_statement_entry entry;
     vt_status status = VT_OK;
 
@@ -212,15 +258,11 @@ vt_status vt_postings_select(const struct vt_block *block, struct vt_view list,
         if (vt_address_eq(s.address, &query->address) &&
             vt_hash_eq(&s.posting.asset, &query->asset) &&
             is_in_period(query, s.at)) {
-            encode_entry(&s, &value);
-            status = value.failed == VT_OK
-                         ? decode_entry(s.at, vt_buf_view(&value), &entry)
-                         : value.failed;
+            status = decode_entry(s.at, encode_entry(&s, value), &entry);
             status = status == VT_OK ? vt_buf_put(out, &entry, sizeof entry)
                                      : status;
         }
     }
-    vt_buf_fini(&value);
     return status;
 }
 

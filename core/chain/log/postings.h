@@ -20,13 +20,13 @@ static inline int vt_postings_are_kept(const struct vt_chain_args *args)
 /* Returns the height from which the store has, up to `height`, all rows that
  * these arguments ask for. Without any, that is height + 1. */
 uint64_t vt_postings_first(const struct vt_chain_args *args, uint64_t height);
-/* Writes the rows of a block, and that they are complete from `first` on. */
+/* Writes the rows of a block, and that they are complete from `first` on. It
+ * may commit the writer. */
 void vt_postings_put(struct vt_writer *w, const struct vt_chain_args *args,
                      uint64_t first, const struct vt_block *block,
                      struct vt_view list);
-/* Deletes a block's list, and the rows by account that `list` leads to. */
-void vt_postings_delete(struct vt_writer *w, const struct vt_block *block,
-                        struct vt_view list);
+void vt_postings_delete(struct vt_writer *w, const struct vt_chain_args *args,
+                        const struct vt_block *block);
 /* Appends the list of a block, which is empty if the store has none. */
 vt_status vt_postings_read(const struct vt_store *store, uint64_t height,
                            struct vt_buf *out);
@@ -40,7 +40,8 @@ vt_status vt_postings_select(const struct vt_block *block, struct vt_view list,
 vt_status vt_postings_scan(const struct vt_store *store,
                            const struct vt_statement_query *query,
                            uint64_t first, uint64_t end, struct vt_buf *out);
-/* As vt_chain_next_posted_asset, for the stored rows. */
+/* Advances *asset to the next higher id in which the account has a stored row.
+ * Returns VT_E_NOTFOUND after the last. */
 vt_status vt_postings_next_asset(const struct vt_store *store,
                                  const struct vt_address *address,
                                  struct vt_hash *asset);

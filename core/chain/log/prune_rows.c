@@ -223,25 +223,6 @@ static int has_ledger(uint32_t ledgers, enum vt_ledger_kind k)
     return (ledgers >> (uint32_t)k & 1u) != 0;
 }
 
-static void delete_postings(struct vt_writer *w,
-                            const struct vt_chain_args *args,
-                            const struct vt_block *block)
-{
-    struct vt_buf list = VT_BUF_INIT(VT_POSTINGS_MAX);
-    const vt_status status =
-        args->keeps_history
-            ? vt_postings_read(w->store, block->header.height, &list)
-            : VT_OK;
-
-    if (status != VT_OK && w->status == VT_OK) {
-        w->status =
-            vt_err_set(w->err, status, "old postings cannot be read: %s",
-                       vt_status_text(status));
-    }
-    vt_postings_delete(w, block, vt_buf_view(&list));
-    vt_buf_fini(&list);
-}
-
 static void delete_rows(struct vt_writer *w, const struct vt_prune_rows *rows,
                         const struct vt_block *block, uint32_t ledgers)
 {
@@ -259,7 +240,7 @@ static void delete_rows(struct vt_writer *w, const struct vt_prune_rows *rows,
     vt_put_u64be(height, block->header.height);
     if (has_ledger(ledgers, VT_LEDGER_ASSET)) {
         vt_writer_del(w, STATE_BALANCES, vt_view_of(height, sizeof height));
-        delete_postings(w, rows->args, block);
+        vt_postings_delete(w, rows->args, block);
     }
     if (has_ledger(ledgers, VT_LEDGER_CONTRACT)) {
         vt_writer_del(w, STATE_TIMERS, vt_view_of(height, sizeof height));

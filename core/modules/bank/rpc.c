@@ -14,8 +14,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define ASSETS_PER_PAGE 100u
-
 static void fail_to_read(struct vt_answer *a, vt_status status)
 {
     if (status == VT_E_UNSUPPORTED) {
@@ -199,8 +197,9 @@ void vt_compute_account_assets(struct vt_answer *a, const struct vt_args *args)
     struct vt_chain *chain = args->chain->chain;
     uint64_t height;
     struct vt_state *state = vt_chain_state(chain, &height);
-    struct vt_hash id = args->after_asset;
-    vt_status status = VT_OK;
+    struct vt_posted_assets page;
+    vt_status status =
+        vt_chain_posted_assets(chain, &args->address, args->after_asset, &page);
 
     a->d.state = state;
     vt_json_open_array(&a->json, "assets");
@@ -208,19 +207,18 @@ void vt_compute_account_assets(struct vt_answer *a, const struct vt_args *args)
         (void)add_asset(&a->d, &vt_asset_token);
         (void)add_asset(&a->d, &vt_asset_gas);
     }
-    for (uint32_t i = 0; i < ASSETS_PER_PAGE && status == VT_OK; i++) {
-        status = vt_chain_next_posted_asset(chain, &args->address, &id);
-        if (status == VT_OK && !vt_asset_is_native(&id)) {
-            status = add_asset(&a->d, &id);
+    for (size_t i = 0; i < page.count && status == VT_OK; i++) {
+        if (!vt_asset_is_native(&page.ids[i])) {
+            status = add_asset(&a->d, &page.ids[i]);
         }
     }
     vt_json_close(&a->json);
-    if (status == VT_OK) {
-        vt_describe_hash(&a->d, "next", id);
-    } else if (status == VT_E_NOTFOUND) {
-        vt_json_put_null(&a->json, "next");
-    } else {
+    if (status != VT_OK) {
         fail_to_read(a, status);
+    } else if (page.count == VT_POSTED_ASSETS_MAX) {
+        vt_describe_hash(&a->d, "next", page.ids[page.count - 1]);
+    } else {
+        vt_json_put_null(&a->json, "next");
     }
     vt_state_unref(state);
 }

@@ -85,6 +85,13 @@ require on_node 1 tx send "$carol" 7.25 "$alice/GLD" --key bob
 has_period '0 7.25 -7.25 0' --asset "$alice/GLD"
 same "$(json '.entries[0].counterparty')" supply "the origin of an issue"
 
+echo "== a block whose postings fill several rows"
+memo=$(printf '%0250d' 0)
+seq 400 | sed "s/.*/$carol,&,$memo/; 1i to,amount,memo" >many.csv
+require on_node 1 tx import many.csv --key alice --yes
+expect 0 statement 1 "$carol" --json
+same "$(json '[.entries[] | select(.reference | length == 250)] | length')" 400 "imported payments"
+
 echo "== a crash loses no posting and doubles none"
 stop_node KILL 1
 start_node 1
