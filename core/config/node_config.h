@@ -145,6 +145,9 @@ vt_status vt_node_config_for_chain(const char *path,
                                    struct vt_err *err);
 void vt_node_config_free(struct vt_node_config *config);
 
+/* Whether [services] has a row. */
+int vt_node_has_service(const struct vt_node_config *config);
+
 /* node_services.c: one row of config->sections. Returns 0 when its section is
  * another's, else 1 and *status. */
 int vt_node_services_take(struct vt_node_config *config,

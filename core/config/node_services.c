@@ -100,3 +100,13 @@ vt_status vt_node_services_check(const struct vt_node_config *c,
     }
     return VT_OK;
 }
+
+int vt_node_has_service(const struct vt_node_config *config)
+{
+    for (size_t i = 0; i < config->service_count; i++) {
+        if (config->services[i].use == VT_USE_SERVICE) {
+            return 1;
+        }
+    }
+    return 0;
+}

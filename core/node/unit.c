@@ -278,8 +278,7 @@ static vt_status open_chain(struct vt_unit *unit, struct vt_err *err)
     }
     args.signer = choose_signer(unit);
     args.keeps_history = unit->args.keeps_history;
-    args.keeps_postings =
-        unit->args.services != NULL && unit->args.services->count > 0;
+    args.keeps_postings = unit->args.keeps_postings;
     args.keeps_balances =
         vt_services_index(unit->args.services, args.config->name);
     args.world = vt_runner_world(unit->runner);

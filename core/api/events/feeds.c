@@ -45,6 +45,7 @@ struct outlet {
     struct vt_list given; /* oldest first */
     size_t bytes;
     uint64_t safe_height; /* the plugin has stored all blocks below it */
+    int lacks_postings;   /* it cannot go on, however often it subscribes */
 };
 
 struct vt_feed {
@@ -191,6 +192,21 @@ static int is_dormant(const struct vt_feed *feed)
     return feed->is_of_group;
 }
 
+/* Returns what the plugin has reported, or else what keeps its events back. */
+static const char *failure_of(const struct vt_feed *feed)
+{
+    for (uint32_t i = 0; i < feed->outlet_count && feed->failure[0] == '\0';
+         i++) {
+        if (feed->outlets[i]->lacks_postings) {
+            return "this node has no postings of its next block; make the node "
+                   "a "
+                   "coordinator, or take `posting` out of its events until it "
+                   "has caught up";
+        }
+    }
+    return feed->failure;
+}
+
 /* The failures of all services are one problem of the node. */
 static void publish_failures(const struct vt_feeds *feeds)
 {
@@ -201,9 +217,9 @@ static void publish_failures(const struct vt_feeds *feeds)
         const size_t len = strlen(text);
 
         (void)pthread_mutex_lock(&feed->lock);
-        if (feed->failure[0] != '\0' && !is_dormant(feed)) {
+        if (failure_of(feed)[0] != '\0' && !is_dormant(feed)) {
             (void)snprintf(text + len, sizeof text - len, "%sservice %s: %s",
-                           len == 0 ? "" : "; ", feed->name, feed->failure);
+                           len == 0 ? "" : "; ", feed->name, failure_of(feed));
         }
         (void)pthread_mutex_unlock(&feed->lock);
     }
@@ -253,10 +269,10 @@ static vt_status give(struct outlet *outlet, const struct vt_event_text *event)
 static vt_status put(void *ctx, const struct vt_event_text *event)
 {
     struct outlet *outlet = ctx;
+    const int is_evicted = strcmp(event->name, "evicted") == 0;
 
-    return strcmp(event->name, "evicted") == 0 && !is_index(outlet->feed)
-               ? VT_OK
-               : give(outlet, event);
+    outlet->lacks_postings = is_evicted && outlet->sub->lacks_postings;
+    return is_evicted && !is_index(outlet->feed) ? VT_OK : give(outlet, event);
 }
 
 static void end(void *ctx)

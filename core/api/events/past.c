@@ -454,6 +454,7 @@ static void on_past(struct vt_hop *hop)
         vt_events_are_pruned(sub->chain, sub->wants, p->at.height)) {
         vt_sub_evict_pruned(sub);
     } else if (p->status == VT_E_UNSUPPORTED) {
+        sub->lacks_postings = 1;
         vt_sub_evict(
             sub,
             "this node has no postings of the next block; ask a coordinator");

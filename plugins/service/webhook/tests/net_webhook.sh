@@ -280,6 +280,19 @@ same "$(grep -c '"status":"401"\|"redirected"' received)" 0 \
     "bad signatures and followed redirects"
 no_breach
 
+echo "== postings that the node did not record are a problem that somebody sees"
+cp plain.ini "$ini"
+start_node 1
+ready 1
+for _ in 1 2 3; do
+    send tx send "$bob" 7 --key alice
+done
+stop_node TERM 1
+hook all "$ca" "events = posting"
+start_node 1
+soon has_problem "service all: this node has no postings of its next block"
+stop_node TERM 1
+
 while read -r key value; do
     cp plain.ini "$ini"
     hook all "$ca"
