@@ -117,6 +117,9 @@ struct vt_client_subscription {
     /* If not 0, the stream breaks after this long without a byte, or if it
      * does not begin within the timeout of a call. */
     uint32_t silence_ms;
+    /* May be NULL. It gets the `ctx` of the events at each keep-alive comment,
+     * and ends the stream by returning non-zero. */
+    int (*on_comment)(void *ctx);
 };
 /* As vt_client_events, with a starting point. */
 vt_status vt_client_subscribe(struct vt_client *client,

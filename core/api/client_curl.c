@@ -317,6 +317,8 @@ struct stream {
     struct vt_client *client;
     struct vt_sse sse;
     vt_client_event_fn fn;
+    int (*on_comment)(void *ctx);
+    int is_within_line; /* whether the last bytes left a line unfinished */
     void *ctx;
     const _Atomic int *stop;
     struct vt_buf refusal; /* body of an answer that is not HTTP 200 */
@@ -352,6 +354,17 @@ static int on_event(void *ctx, const char *name, const char *id,
     return stop;
 }
 
+static void notice_comment(struct stream *s, struct vt_view bytes)
+{
+    const int has_comment = (!s->is_within_line && bytes.ptr[0] == ':') ||
+                            memmem(bytes.ptr, bytes.len, "\n:", 2) != NULL;
+
+    s->is_within_line = bytes.ptr[bytes.len - 1] != '\n';
+    if (has_comment && s->on_comment(s->ctx) != 0) {
+        s->sse.stopped = 1;
+    }
+}
+
 static size_t on_stream(char *bytes, size_t size, size_t count, void *ctx)
 {
     struct stream *s = ctx;
@@ -369,6 +382,10 @@ static size_t on_stream(char *bytes, size_t size, size_t count, void *ctx)
             s->failed = vt_err_set(s->err, status, "%s: an event is too large",
                                    s->client->endpoint);
         }
+    }
+    if (s->on_comment != NULL && view.len > 0 && s->failed == VT_OK &&
+        !s->sse.stopped) {
+        notice_comment(s, view);
     }
     s->deadline_ms = now_ms() + s->silence_ms;
     return s->failed == VT_OK && !s->sse.stopped ? view.len : 0;
@@ -488,6 +505,7 @@ vt_status vt_client_subscribe(struct vt_client *c,
 {
     struct stream s = {.client = c,
                        .fn = fn,
+                       .on_comment = sub->on_comment,
                        .ctx = ctx,
                        .stop = stop,
                        .silence_ms = sub->silence_ms,

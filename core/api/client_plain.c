@@ -11,10 +11,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* "http://host:port"; an IPv6 address stands in brackets. */
-static int split(const char *url, char host[VT_ENDPOINT_MAX], uint16_t *port)
+#define TARGET_MAX 2048u /* the longest request line that a node takes */
+
+/* "host:port"; an IPv6 address stands in brackets. */
+static int split(const char *from, char host[VT_ENDPOINT_MAX], uint16_t *port)
 {
-    const char *from = strchr(url, '/') + 2;
     const char *colon = strrchr(from, ':');
     size_t len;
 
@@ -61,20 +62,27 @@ static vt_status post(struct vt_client *c, const struct vt_request *request,
                       uint32_t wait_ms, struct vt_buf *answer,
                       struct vt_err *err)
 {
+    const char *authority = strchr(c->where.url, '/') + 2;
+    const size_t authority_len = strcspn(authority, "/");
+    char name[sizeof c->where.url];
     char host[VT_ENDPOINT_MAX];
+    char target[TARGET_MAX];
     struct vt_exchange x = {.host = host,
-                            .name = strchr(c->where.url, '/') + 2,
+                            .name = name,
                             .is_tls = c->where.is_tls,
                             .ca_file = c->files[VT_CLIENT_CA],
                             .token = c->token,
-                            .path = request->path,
+                            .path = target,
                             .type = request->type,
                             .body = request->body,
                             .limit_ms = (uint64_t)c->total_timeout_ms + wait_ms,
                             .stop = c->stop,
                             .answer = answer};
 
-    return split(c->where.url, host, &x.port) && vt_exchange_run(&x) == VT_OK
+    (void)snprintf(name, sizeof name, "%.*s", (int)authority_len, authority);
+    (void)snprintf(target, sizeof target, "%s%s", authority + authority_len,
+                   request->path);
+    return split(name, host, &x.port) && vt_exchange_run(&x) == VT_OK
                ? judge(c, &x, err)
                : vt_err_set(err, VT_E_NOMEM, "no memory for a connection");
 }

@@ -16,7 +16,7 @@ static vt_status refuse(const char *text, const char *why, struct vt_err *err)
 {
     return vt_err_set(
         err, VT_E_INVALID,
-        "node '%.60s': %s; give host:port, http[s]://host:port or "
+        "node '%.60s': %s; give host:port, http[s]://host:port[/prefix] or "
         "unix:/path",
         text, why);
 }
@@ -59,6 +59,23 @@ static vt_status parse_unix(const char *text, struct vt_endpoint *out,
     return VT_OK;
 }
 
+/* Dot segments are refused because HTTP libraries resolve them differently. */
+static int is_prefix(const char *path)
+{
+    const char *good = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+                       "0123456789-._~%!$&'()*+;=:@/";
+
+    for (const char *p = strstr(path, "/."); p != NULL;
+         p = strstr(p + 1, "/.")) {
+        const char after = p[p[2] == '.' ? 3 : 2];
+
+        if (after == '/' || after == '\0') {
+            return 0;
+        }
+    }
+    return path[strspn(path, good)] == '\0';
+}
+
 static vt_status parse_host(const char *text, struct vt_endpoint *out,
                             struct vt_err *err)
 {
@@ -67,16 +84,27 @@ static vt_status parse_host(const char *text, struct vt_endpoint *out,
     const char *host = strncmp(text, scheme, strlen(scheme)) == 0
                            ? text + strlen(scheme)
                            : text;
-    size_t len = strlen(host);
+    const size_t len = strcspn(host, "/");
+    const char *prefix = host + len;
+    int prefix_len = (int)strlen(prefix);
     const char *colon;
     unsigned long port;
     size_t digits;
 
     out->is_tls = is_tls;
-    len -= len > 0 && host[len - 1] == '/';
-    if (is_tls && is_host(host, len)) {
-        (void)snprintf(out->url, sizeof out->url, "https://%.*s:443", (int)len,
-                       host);
+    out->is_local = is_loopback(vt_view_of(host, len));
+    while (prefix_len > 0 && prefix[prefix_len - 1] == '/') {
+        prefix_len--;
+    }
+    if (!is_prefix(prefix)) {
+        return refuse(text,
+                      "a path prefix has no spaces, commas, query, fragment or "
+                      "dot segments",
+                      err);
+    }
+    if ((is_tls || (host != text && prefix_len > 0)) && is_host(host, len)) {
+        (void)snprintf(out->url, sizeof out->url, "%s%.*s:%d%.*s", scheme,
+                       (int)len, host, is_tls ? 443 : 80, prefix_len, prefix);
         return VT_OK;
     }
     colon = memrchr(host, ':', len);
@@ -91,8 +119,8 @@ static vt_status parse_host(const char *text, struct vt_endpoint *out,
     if (!is_host(host, (size_t)(colon - host))) {
         return refuse(text, "that is not a host name or an address", err);
     }
-    (void)snprintf(out->url, sizeof out->url, "%s%.*s", scheme, (int)len, host);
-    out->is_local = is_loopback(vt_view_of(host, len));
+    (void)snprintf(out->url, sizeof out->url, "%s%.*s", scheme,
+                   (int)len + prefix_len, host);
     return VT_OK;
 }
 

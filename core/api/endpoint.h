@@ -8,14 +8,15 @@
 #include "base/status.h"
 
 struct vt_endpoint {
-    char url[200];    /* "http://127.0.0.1:7201", no slash at the end */
+    char url[200];    /* "http://host:7201/prefix", no slash at the end */
     char socket[108]; /* path of a unix socket, "" = none */
     int is_tls;
     int is_local; /* loopback or a unix socket */
 };
 
-/* host:port, http://host:port, https://host[:port] or unix:/path. Returns
- * VT_OK, VT_E_INVALID with the text and these forms. */
+/* host:port, http://host:port, https://host[:port] or unix:/path. The first
+ * three may end in a path prefix, and then http:// needs no port either.
+ * Returns VT_OK, VT_E_INVALID with the text and these forms. */
 vt_status vt_endpoint_parse(const char *text, struct vt_endpoint *out,
                             struct vt_err *err);
 

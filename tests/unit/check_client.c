@@ -226,13 +226,18 @@ START_TEST(endpoints_have_three_forms)
         {"http://node-1.example:80/", "http://node-1.example:80"},
         {"https://host:7201", "https://host:7201"},
         {"https://host/", "https://host:443"},
+        {"host:7201/ledger/", "http://host:7201/ledger"},
+        {"http://host/a:1/.b", "http://host:80/a:1/.b"},
+        {"https://[::1]/a/b%20c//", "https://[::1]:443/a/b%20c"},
         {"[::1]:7201", "http://[::1]:7201"},
         {"unix:/run/vt.sock", "http://localhost"}};
     static const char *const bad[] = {
-        "",          "localhost",      ":7201",     "host:",
-        "host:0",    "host:65536",     "host:12x",  "https://a@b:7201",
-        "unix:sock", "http://a/b:1/c", "a b:7201",  "user@host:1",
-        "[::1]",     "host:-1",        "ftp://h:1", "[zz]:1"};
+        "",          "localhost",  ":7201",     "host:",
+        "host:0",    "host:65536", "host:12x",  "https://a@b:7201",
+        "unix:sock", "a/b:1/c",    "a b:7201",  "user@host:1",
+        "[::1]",     "host:-1",    "ftp://h:1", "[zz]:1",
+        "h:1/a b",   "h:1/a?b",    "h:1/a#b",   "h:1/a/..",
+        "h:1/./a",   "http://h/"};
     struct vt_endpoint out;
     struct vt_err err = VT_ERR_INIT;
 

@@ -112,6 +112,9 @@ vtc_client *vtc_client_new(const char *nodes, const char *chain,
     }
     (void)pthread_mutex_init(&client->lock, NULL);
     client->timeout_ms = o->timeout_ms == 0 ? TIMEOUT_MS : o->timeout_ms;
+    client->allows_stale = o->allow_stale != 0;
+    client->on_outage = o->on_outage;
+    client->outage_context = o->outage_context;
     client->accounts = vt_map_new(VT_ADDRESS_LEN, SENDERS_MAX, seed);
     client->strings = vt_secret_new(STRINGS_MAX);
     if (client->accounts == NULL || client->strings == NULL) {

@@ -19,6 +19,7 @@ struct sdk_node {
     struct vt_client_args args;
     struct vt_client *idle[SDK_IDLE_MAX];
     size_t idle_count;
+    uint64_t height, healthy_until_ms;
 };
 
 struct sdk_asset {
@@ -31,12 +32,16 @@ struct vtc_client {
     struct vt_secret *strings; /* copies of the options, tokens among them */
     const char *chain;
     uint32_t timeout_ms;
+    int allows_stale;
+    int (*on_outage)(void *context, const vtc_error *error);
+    void *outage_context;
     size_t node_count;
     _Atomic size_t current; /* the node to ask first */
 
     /* It guards what follows, and is never held during a request. */
     pthread_mutex_t lock;
     struct sdk_node nodes[SDK_NODES_MAX];
+    uint64_t written; /* the last block with a transaction of this client */
     struct vt_hash chain_id;
     int has_chain_id;
     struct vt_map *accounts; /* from addresses to nonces */
@@ -68,13 +73,18 @@ struct sdk_connection {
 
 typedef void sdk_task(struct sdk_connection *connection, void *context,
                       vtc_error *error);
-/* Runs the task on one node after another while it fails as VTC_UNAVAILABLE. A
+/* Runs the task on one healthy node after another while they are unavailable. A
  * node that refuses access is not asked again. What one node does not find, the
  * others are asked for once. A timeout of 0 is that of the client. */
 void sdk_run(vtc_client *client, uint32_t timeout_ms, sdk_task *task,
              void *context, vtc_error *error);
+/* As sdk_run, but it turns to unhealthy nodes after the first round. */
+void sdk_run_leniently(vtc_client *client, sdk_task *task, void *context,
+                       vtc_error *error);
 /* Makes the next run start with another node. */
-void sdk_leave(vtc_client *client, const struct sdk_node *node);
+void sdk_leave(vtc_client *client, struct sdk_node *node);
+int sdk_takes_chain(const char *method);
+uint64_t sdk_now_ms(void);
 void sdk_sleep(uint32_t ms);
 /* As vtc_rpc. */
 struct vt_json *sdk_rpc(vtc_client *client, const char *method,
@@ -86,6 +96,16 @@ struct vt_json *sdk_call(struct sdk_connection *connection, const char *method,
 /* Classifies a failed request of the core's HTTP client. */
 void sdk_fail_request(const struct sdk_connection *connection, vt_status status,
                       const struct vt_err *why, vtc_error *error);
+
+/* ---- health.c ------------------------------------------------------------ */
+
+/* Operators need these methods most when no node is healthy. */
+int sdk_is_diagnostic(const char *method);
+/* Returns whether the node is healthy, and otherwise sets the error. */
+int sdk_check_health(struct sdk_connection *connection, vtc_error *error);
+void sdk_forget_health(vtc_client *client, struct sdk_node *node);
+/* Notes that the node has reported a transaction as final in this block. */
+void sdk_record_write(struct sdk_connection *connection, uint64_t height);
 
 /* ---- client.c ------------------------------------------------------------ */
 

@@ -38,6 +38,7 @@ static void attempt(struct sdk_connection *c, void *context, vtc_error *error)
                          "{\"raw\":\"%s\",\"wait\":\"%s\",\"timeout_ms\":%u}",
                          vtc_tx_raw(tx), d->stage,
                          wait_ms < WAIT_MAX_MS ? wait_ms : WAIT_MAX_MS);
+    sdk_record_write(c, vt_json_u64_or(d->result, "height", 0));
     /* The answer is only to the last copy that libcurl has sent. */
     tx->may_be_held |= vt_client_send_count(c->http) > 1;
     if (error->kind == VTC_REJECTED || error->kind == VTC_RPC) {

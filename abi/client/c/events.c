@@ -8,6 +8,8 @@
 
 #define SILENCE_MAX_MS 40000u /* A node sends a comment every 15 seconds. */
 #define RECONNECT_MS 100u
+/* A busy node is behind for moments, which is no outage. */
+#define GRACE_MS 1000u
 
 struct vtc_subscription {
     vtc_client *client;
@@ -19,7 +21,10 @@ struct vtc_subscription {
     vtc_event_fn *handle;
     void *context;
     int is_done;
-    const struct sdk_node *lost; /* the node whose stream has ended */
+    struct sdk_node *source;  /* the node of the open stream */
+    struct sdk_node *healthy; /* the node that the last check chose */
+    struct sdk_node *lost;    /* the node whose stream has ended */
+    vtc_error outage;         /* the one at which the program has given up */
 };
 
 static void copy_option(vtc_text *out, const char *text, const char *name,
@@ -91,6 +96,42 @@ static int on_event(void *context, const char *type, const char *id,
     return s->is_done;
 }
 
+static void report_outage(vtc_subscription *s, const vtc_error *outage)
+{
+    const vtc_client *client = s->client;
+
+    if (client->on_outage == NULL) {
+        (void)fprintf(stderr,
+                      "a subscription is waiting for a healthy node: %s\n",
+                      outage->message);
+    } else if (client->on_outage(client->outage_context, outage) != 0) {
+        s->outage = *outage;
+        s->is_done = 1;
+    }
+}
+
+static void note_healthy(struct sdk_connection *c, void *context,
+                         vtc_error *error)
+{
+    vtc_subscription *s = context;
+
+    (void)error;
+    s->healthy = c->node;
+}
+
+/* Ends the stream if its node is unhealthy and another one is not. */
+static int on_comment(void *context)
+{
+    vtc_subscription *s = context;
+    vtc_error outage = {0};
+
+    sdk_run(s->client, GRACE_MS, note_healthy, s, &outage);
+    if (outage.kind == VTC_UNAVAILABLE) {
+        report_outage(s, &outage);
+    }
+    return s->is_done || (sdk_ok(&outage) && s->healthy != s->source);
+}
+
 /* Succeeds if the node has opened a stream, however that ends. */
 static void listen_to(struct sdk_connection *c, void *context, vtc_error *error)
 {
@@ -100,14 +141,17 @@ static void listen_to(struct sdk_connection *c, void *context, vtc_error *error)
                                                 .from = s->start,
                                                 .after = s->after.text,
                                                 .with_proofs = s->with_proofs,
-                                                .silence_ms = SILENCE_MAX_MS};
+                                                .silence_ms = SILENCE_MAX_MS,
+                                                .on_comment = on_comment};
     struct vt_err why = VT_ERR_INIT;
-    const vt_status status = s->is_stopped
-                                 ? VT_OK
-                                 : vt_client_subscribe(c->http, &wish, on_event,
-                                                       s, &s->is_stopped, &why);
-    const long http = vt_client_http_status(c->http);
+    vt_status status;
+    long http;
 
+    s->source = c->node;
+    status = s->is_stopped ? VT_OK
+                           : vt_client_subscribe(c->http, &wish, on_event, s,
+                                                 &s->is_stopped, &why);
+    http = vt_client_http_status(c->http);
     s->has_opened |= http == 200;
     if (status == VT_OK) {
         return;
@@ -138,13 +182,21 @@ void vtc_subscription_run(vtc_subscription *subscription, vtc_event_fn *handle,
     s->handle = handle;
     s->context = context;
     s->is_done = 0;
+    s->outage = (vtc_error){0};
     while (sdk_ok(error) && !s->is_done && !s->is_stopped) {
+        vtc_error failure = {0};
+
         s->lost = NULL;
-        sdk_run(s->client, UINT32_MAX, listen_to, s, error);
-        if (s->lost != NULL) {
+        sdk_run_leniently(s->client, listen_to, s, &failure);
+        if (failure.kind == VTC_UNAVAILABLE) {
+            report_outage(s, &failure);
+            sdk_sleep(s->is_done ? 0 : GRACE_MS);
+        } else if (s->lost != NULL) {
             sdk_leave(s->client, s->lost);
             sdk_sleep(RECONNECT_MS);
         }
+        *error = sdk_ok(&failure) || failure.kind == VTC_UNAVAILABLE ? s->outage
+                                                                     : failure;
     }
 }
 

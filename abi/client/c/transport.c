@@ -8,6 +8,7 @@
 #include "base/utf8.h"
 
 #include <errno.h>
+#include <stdatomic.h>
 #include <time.h>
 
 #define BACKOFF_FIRST_MS 100u
@@ -60,7 +61,7 @@ void sdk_fail_request(const struct sdk_connection *c, vt_status status,
     }
 }
 
-static int takes_chain(const char *method)
+int sdk_takes_chain(const char *method)
 {
     const char *const *name = sdk_node_methods;
 
@@ -85,7 +86,7 @@ static void make_call(struct sdk_connection *c, void *context, vtc_error *error)
     vt_status status;
 
     vt_json_begin(&m);
-    if (takes_chain(call->method)) {
+    if (sdk_takes_chain(call->method)) {
         vt_json_put_text(&m, "chain", c->client->chain);
     }
     vt_json_put_members(&m, call->params);
@@ -122,7 +123,11 @@ struct vt_json *sdk_rpc(vtc_client *client, const char *method,
     }
     if (sdk_given(client, "the client", error) &&
         sdk_given(method, "the method", error)) {
-        sdk_run(client, 0, make_call, &call, error);
+        if (sdk_is_diagnostic(method)) {
+            sdk_run_leniently(client, make_call, &call, error);
+        } else {
+            sdk_run(client, 0, make_call, &call, error);
+        }
     }
     return call.result;
 }
@@ -138,9 +143,20 @@ vtc_value *vtc_rpc(vtc_client *client, const char *method, vtc_error *error,
 
 /* ---- retries ------------------------------------------------------------- */
 
-static void run_on(vtc_client *client, struct sdk_node *node, sdk_task *task,
-                   void *context, vtc_error *error)
+struct run {
+    vtc_client *client;
+    sdk_task *task;
+    void *context;
+    int must_check;
+    size_t first, refusals;
+    uint8_t has_refused[SDK_NODES_MAX];
+    vtc_error missing, refusal, failure;
+};
+
+static void run_on(const struct run *run, struct sdk_node *node,
+                   vtc_error *error)
 {
+    vtc_client *client = run->client;
     struct sdk_connection c = {client, node, NULL};
     struct vt_err why = VT_ERR_INIT;
 
@@ -153,7 +169,9 @@ static void run_on(vtc_client *client, struct sdk_node *node, sdk_task *task,
                                      VTC_ACCESS, &why, error)) {
         return;
     }
-    task(&c, context, error);
+    if (!run->must_check || sdk_check_health(&c, error)) {
+        run->task(&c, run->context, error);
+    }
     (void)pthread_mutex_lock(&client->lock);
     if (node->idle_count < SDK_IDLE_MAX) {
         node->idle[node->idle_count++] = c.http;
@@ -162,15 +180,6 @@ static void run_on(vtc_client *client, struct sdk_node *node, sdk_task *task,
     (void)pthread_mutex_unlock(&client->lock);
     vt_client_free(c.http);
 }
-
-struct run {
-    vtc_client *client;
-    sdk_task *task;
-    void *context;
-    size_t first, refusals;
-    uint8_t has_refused[SDK_NODES_MAX];
-    vtc_error missing, refusal, failure;
-};
 
 /* Returns 1 if a node has given the final answer, which may be *error. */
 static int run_round(struct run *run, vtc_error *error)
@@ -184,7 +193,7 @@ static int run_round(struct run *run, vtc_error *error)
         if (run->has_refused[index]) {
             continue;
         }
-        run_on(client, &client->nodes[index], run->task, run->context, &tried);
+        run_on(run, &client->nodes[index], &tried);
         if (tried.kind == VTC_UNAVAILABLE) {
             run->failure = tried;
         } else if (tried.kind == VTC_ACCESS) {
@@ -196,15 +205,18 @@ static int run_round(struct run *run, vtc_error *error)
                    tried.rpc_code == VT_RPC_PRUNED) {
             run->missing = tried;
         } else {
-            client->current = index;
+            /* A long task must not undo a choice that was made meanwhile. */
+            (void)atomic_compare_exchange_strong(&client->current, &run->first,
+                                                 index);
             *error = tried;
             return 1;
         }
+        sdk_forget_health(client, &client->nodes[index]);
     }
     return 0;
 }
 
-static uint64_t now_ms(void)
+uint64_t sdk_now_ms(void)
 {
     struct timespec now;
 
@@ -220,14 +232,16 @@ void sdk_sleep(uint32_t ms)
     }
 }
 
-void sdk_run(vtc_client *client, uint32_t timeout_ms, sdk_task *task,
-             void *context, vtc_error *error)
+static void retry(vtc_client *client, uint32_t timeout_ms, int is_lenient,
+                  sdk_task *task, void *context, vtc_error *error)
 {
     const uint64_t deadline =
-        now_ms() + (timeout_ms == 0 ? client->timeout_ms : timeout_ms);
+        sdk_now_ms() + (timeout_ms == 0 ? client->timeout_ms : timeout_ms);
     struct run run = {.client = client,
                       .task = task,
                       .context = context,
+                      .must_check = !client->allows_stale &&
+                                    !(is_lenient && client->node_count == 1),
                       .first = client->current};
     uint32_t pause = BACKOFF_FIRST_MS;
 
@@ -236,7 +250,10 @@ void sdk_run(vtc_client *client, uint32_t timeout_ms, sdk_task *task,
 
         if (!sdk_ok(&run.missing)) {
             *error = run.missing;
-        } else if (run.refusals == client->node_count || now_ms() >= deadline) {
+        } else if (is_lenient && run.must_check) {
+            run.must_check = 0;
+        } else if (run.refusals == client->node_count ||
+                   sdk_now_ms() >= deadline) {
             *error = run.refusals > 0 ? run.refusal : run.failure;
         } else {
             (void)vt_random(&jitter, sizeof jitter);
@@ -246,7 +263,20 @@ void sdk_run(vtc_client *client, uint32_t timeout_ms, sdk_task *task,
     }
 }
 
-void sdk_leave(vtc_client *client, const struct sdk_node *node)
+void sdk_run(vtc_client *client, uint32_t timeout_ms, sdk_task *task,
+             void *context, vtc_error *error)
 {
+    retry(client, timeout_ms, 0, task, context, error);
+}
+
+void sdk_run_leniently(vtc_client *client, sdk_task *task, void *context,
+                       vtc_error *error)
+{
+    retry(client, 0, 1, task, context, error);
+}
+
+void sdk_leave(vtc_client *client, struct sdk_node *node)
+{
+    sdk_forget_health(client, node);
     client->current = (size_t)(node - client->nodes + 1) % client->node_count;
 }

@@ -164,11 +164,19 @@ typedef struct {
     const char *certificate_file, *key_file, *key_password_file;
     uint32_t timeout_ms;         /* How long a step is retried: 30 seconds. */
     uint32_t request_timeout_ms; /* How long one node may take: 10 seconds. */
-    void *reserved[8];
+    /* If not 0, answers from nodes that are behind or cut off are accepted. */
+    uintptr_t allow_stale;
+    /* A subscription calls it repeatedly, on the thread of its run, while it
+     * finds no healthy node. Unless it returns 0, the run ends with that error,
+     * which is borrowed. The default writes a line to standard error. */
+    int (*on_outage)(void *context, const vtc_error *error);
+    void *outage_context;
+    void *reserved[5];
 } vtc_client_options;
 
 /* `nodes` lists up to 32 addresses, separated by commas, of the forms
- * [http[s]://]HOST:PORT and unix:/PATH. This connects to none of them yet. */
+ * [http[s]://]HOST:PORT[/PREFIX] and unix:/PATH. This connects to none of them
+ * yet. */
 vtc_client *vtc_client_new(const char *nodes, const char *chain,
                            const vtc_client_options *options, vtc_error *error);
 void vtc_client_free(vtc_client *client);

@@ -109,12 +109,12 @@ class Relay:
     batch or a single one. Without `has_batches`, the node seems to lack their route.
     """
 
-    def __init__(self, target, loses, has_batches=True):
+    def __init__(self, target, loses, has_batches=True, listener=None):
         self.route = b"POST /submit/" if has_batches else b"POST /absent/"
         host, port = target.split(":")
         self.target, self.loses, self.submissions = (host, int(port)), loses, 0
         self.lock = threading.Lock()
-        self.listener = socket.create_server(("127.0.0.1", 0), backlog=128)
+        self.listener = listener or socket.create_server(("127.0.0.1", 0), backlog=128)
         self.address = "127.0.0.1:%d" % self.listener.getsockname()[1]
         threading.Thread(target=self.accept, daemon=True).start()
 

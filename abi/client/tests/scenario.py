@@ -19,6 +19,7 @@ from decimal import Decimal
 from pathlib import Path
 
 import pruned
+from gateway import Gateway
 from lagging import lagging_node
 from network import BUILD, Network, Relay, configure, vtchain, wait_until
 
@@ -240,6 +241,22 @@ class Scenario:
         same(self.sdk.fails("RpcError", "rpc", method="block.get",
                             params={"height": 10**9})["code"], "-32001n")
 
+    def python_takes_issuers_and_integers(self) -> None:
+        if not sys.argv[2].endswith(".py"):
+            return
+        gold = f"{self.alice}/GOLD"
+        vtchain("asset", "issue", self.alice, "5", gold, "--key", ALICE,
+                "--chain", "trade", "--node", self.nodes[WITNESS])
+        decimals = vtchain("asset", "show", gold, "--chain", "trade",
+                           "--node", self.nodes[WITNESS])["decimals"]
+        replies = self.pay("2", "1n", "-1n", True, asset=gold)
+        same([reply.get("error") for reply in replies],
+             [None, None, "InputError", "InputError"])
+        same(Decimal(self.sdk.ok("balance", address=self.carol, asset=gold)),
+             2 + Decimal(10) ** -decimals)
+        for wrong in (f"{self.alice}/", "alice/GOLD"):
+            self.sdk.fails("InputError", "balance", address=self.carol, asset=wrong)
+
     def an_unknown_outcome_is_settled_once(self):
         before = self.balance(self.carol)
         rival = self.dry_run("tx", "send", self.carol, "70")
@@ -312,6 +329,84 @@ class Scenario:
             same(self.sdk.ok("rpc", method="chain.status", params={})["name"], "trade")
         self.connect(chain_id="00" * 32)
         same(self.pay("1")[0]["error"], "AccessError")
+
+    def an_unhealthy_node_is_left(self) -> None:
+        node = self.nodes[WITNESS]
+        read = {"address": self.carol, "asset": "TRD"}
+        for status, says in [({"quorum_reachable": False}, "quorum"),
+                             ({"caught_up": False}, "caught up"),
+                             ({"halted": True}, "halted")]:
+            sick = Gateway(node, **status)
+            self.connect(sick.url, node)
+            self.sdk.ok("balance", **read)
+            self.connect(sick.url, Gateway(node, **status).url, timeout_ms=1)
+            self.sdk.fails("UnavailableError", "balance", says, **read)
+            self.sdk.ok("rpc", method="chain.status", params={})
+            same(set(sick.methods), {"chain.status"})
+        self.connect(sick.url, allow_stale=True)
+        same(Decimal(self.sdk.ok("balance", **read)), self.balance(self.carol))
+
+    def reads_include_the_own_writes(self) -> None:
+        node = self.nodes[WITNESS]
+        read = {"address": self.carol, "asset": "TRD"}
+        first, second = Gateway(node), Gateway(node)
+        self.connect(first.url, second.url, timeout_ms=1, request_timeout_ms=60_000)
+        wait_until("the witness is healthy",
+                   lambda: "result" in self.sdk.ask("balance", **read))
+        height = int(self.pay("1")[0]["result"]["height"][:-1])
+        assert first.connections < len(first.methods), "no connection was reused"
+        first.status = second.status = {"executed_height": height - 1}
+        second.methods.clear()
+        # "Not found" makes the client turn to the next node.
+        self.sdk.fails("RpcError", "rpc", method="block.get", params={"height": 10**9})
+        self.sdk.fails("UnavailableError", "balance", f"to block {height}", **read)
+        second.status = {"executed_height": height}
+        wait_until("the second node answers",
+                   lambda: "result" in self.sdk.ask("balance", **read))
+        same([m for m in second.methods if m != "chain.status"], ["balance.get"])
+
+    def a_subscription_leaves_a_cut_off_node(self) -> None:
+        node, outage = self.nodes[WITNESS], Path("outage")
+        self.connect()
+        paid = self.pay("1")[0]["result"]
+        cut_off = Gateway(node)
+        with socket.socket() as spare:
+            # It refuses connections until the relay takes it over.
+            spare.bind(("127.0.0.1", 0))
+            self.connect(cut_off.url, "127.0.0.1:%d" % spare.getsockname()[1])
+            self.sdk.ok("subscribe", start=int(paid["height"][:-1]), count=1)
+            wait_until("the stream is open", lambda: cut_off.streams)
+            cut_off.status = {"quorum_reachable": False}
+            wait_until("the program hears of the outage",
+                       lambda: "127.0.0.1" in outage.read_text())
+            same(cut_off.streams, 1)
+            spare.listen()
+            Relay(node, lambda _: False, listener=spare.dup())
+        same(self.sdk.ok("collect")[0]["tx"], paid["id"])
+
+    def the_command_line_chooses_a_healthy_node(self) -> None:
+        node = self.nodes[WITNESS]
+        sick, good = Gateway(node, quorum_reachable=False), Gateway(node)
+
+        def command(*words: str, nodes: str) -> list[str]:
+            return [str(BUILD / "vtchain"), *words, "--chain", "trade", "--node", nodes]
+
+        for nodes, code, says in [(f"{sick.url},{good.url}", 0, ""),
+                                  (f"{sick.url},", 3, "no listed node is healthy"),
+                                  (sick.url, 0, "may be out of date")]:
+            same(set(sick.methods) - {"chain.status"}, set())
+            done = subprocess.run(command("account", "show", self.carol, nodes=nodes),
+                                  capture_output=True, text=True)
+            assert done.returncode == code and says in done.stderr, done
+        events = subprocess.Popen(
+            command("events", "--count", "1", "--types", "transaction", "--json",
+                    nodes=f"{good.url},{node}"), stdout=subprocess.PIPE)
+        self.network.processes.append(events)
+        wait_until("the stream is open", lambda: good.streams)
+        self.connect()
+        paid = self.pay("1")[0]["result"]
+        good.status = {"caught_up": False}
+        same(json.loads(events.communicate()[0])["data"]["tx"]["id"], paid["id"])
 
     def contracts_are_called_by_interface(self):
         self.connect()
@@ -580,8 +675,11 @@ class Scenario:
     STEPS = (records_match_the_node, addresses_and_amounts_are_strict,
              key_files_work_both_ways, signatures_match_the_node, the_readme_pays,
              a_rejection_leaves_no_gap, any_kind_can_be_sent,
+             python_takes_issuers_and_integers,
              an_unknown_outcome_is_settled_once, many_are_submitted_at_once,
-             a_silent_node_is_left, contracts_are_called_by_interface,
+             a_silent_node_is_left, an_unhealthy_node_is_left,
+             reads_include_the_own_writes, a_subscription_leaves_a_cut_off_node,
+             the_command_line_chooses_a_healthy_node, contracts_are_called_by_interface,
              actions_are_atomic, a_sponsor_pays_fees_and_charges,
              an_equal_payment_gets_no_earlier_receipt, the_command_line_salts_too,
              the_salt_never_raises_the_fee, markets_and_invoices_are_reached,

@@ -13,7 +13,8 @@
 const struct vt_cli_option vt_cli_globals[] = {
     FLAG("json", "print one JSON value on stdout, also for errors"),
     STRING("node", "ENDPOINT",
-           "node to ask: [https://]host:port, unix:/path or the name of a "
+           "node to ask: [https://]host:port[/prefix], a list of those with "
+           "commas, unix:/path or the name of a "
            "context; "
            "VTCHAIN_NODE, the current context or 127.0.0.1:7201 by default"),
     PATH("token_file", "FILE", VT_COMPLETE_FILE,

@@ -6,15 +6,20 @@
 
 #include "api/codes.h"
 #include "api/endpoint.h"
+#include "base/items.h"
 #include "cli/contexts.h"
 #include "net/loop.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #define DEFAULT_NODE "127.0.0.1:7201"
 #define RATE_LIMIT_RETRIES 3
+/* A busy node is behind for moments, so it is asked a few times. */
+#define PROBES_MAX 5
+#define PROBE_PAUSE_US 100000
 
 static int copy_endpoint(struct vt_cli *cli, const char *text,
                          char out[VT_ENDPOINT_MAX])
@@ -91,6 +96,128 @@ static int is_same_node(const char *a, const char *b)
            strcmp(one.url, other.url) == 0;
 }
 
+static int is_list(const char *nodes)
+{
+    return strchr(nodes, ',') != NULL && strncmp(nodes, "unix:", 5) != 0;
+}
+
+static int next_node(const char **nodes, char out[VT_ENDPOINT_MAX])
+{
+    const char *item = "";
+    const size_t len = vt_item_next(nodes, &item);
+
+    (void)snprintf(out, VT_ENDPOINT_MAX, "%.*s", (int)len, item);
+    return len > 0;
+}
+
+static int is_among(const char *node, const char *nodes)
+{
+    char listed[VT_ENDPOINT_MAX];
+
+    if (!is_list(nodes)) {
+        return is_same_node(node, nodes);
+    }
+    while (next_node(&nodes, listed)) {
+        if (is_same_node(node, listed)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+int vt_cli_has_node_list(struct vt_cli *cli)
+{
+    struct vt_context context = {.name = ""};
+
+    return choose_node(cli, &context) == 0 && is_list(context.node);
+}
+
+/* Returns NULL for a healthy node. */
+static const char *trouble_of(const struct vt_json *status)
+{
+    if (vt_json_bool_or(status, "halted", 0)) {
+        return "its chain is halted";
+    }
+    if (!vt_json_bool_or(status, "quorum_reachable", 1)) {
+        return "it cannot reach a quorum of validators";
+    }
+    return vt_json_bool_or(status, "caught_up", 1) ? NULL
+                                                   : "it has not caught up yet";
+}
+
+vt_status vt_cli_check_health(struct vt_client *client, const char *chain,
+                              struct vt_err *err)
+{
+    SCOPED_JSON params = NULL;
+    struct vt_json_maker m;
+
+    vt_cli_params(chain, &m);
+    if (vt_json_end(&m, &params) != VT_OK) {
+        return VT_OK; /* The command's own call reports the bad name. */
+    }
+    for (int probes = 1;; probes++) {
+        SCOPED_JSON status = NULL;
+        int64_t code = 0;
+        const vt_status asked =
+            vt_client_call(client, "chain.status", params, 0, &status, err);
+
+        if (asked != VT_OK) {
+            (void)vt_json_get_i64(vt_client_error(client), "code", &code, NULL);
+            /* The caller may have only the right to submit. */
+            return code == VT_RPC_DENIED || code == VT_RPC_NOT_FOUND ? VT_OK
+                                                                     : asked;
+        }
+        if (trouble_of(status) == NULL) {
+            return VT_OK;
+        }
+        if (probes == PROBES_MAX || vt_json_bool_or(status, "halted", 0) ||
+            !vt_json_bool_or(status, "quorum_reachable", 1)) {
+            return vt_err_set(err, VT_E_STATE, "%s: %s",
+                              vt_client_endpoint(client), trouble_of(status));
+        }
+        (void)usleep(PROBE_PAUSE_US);
+    }
+}
+
+/* Commands that are about no particular chain judge a node by the main one. */
+static const char *chain_to_check(const struct vt_cli *cli)
+{
+    const int has_chain = cli->each != NULL ||
+                          (cli->command->args[0].flags & VT_ARG_CHAIN) != 0 ||
+                          vt_options_index(cli->options, "chain") >= 0;
+
+    return has_chain && vt_cli_chain(cli) != NULL ? vt_cli_chain(cli) : "main";
+}
+
+static int connect_to_healthy(struct vt_cli *cli, struct vt_client_args args,
+                              struct vt_client **out)
+{
+    const char *nodes = args.endpoint;
+    char node[VT_ENDPOINT_MAX];
+    struct vt_err err = VT_ERR_INIT;
+
+    args.endpoint = node;
+    while (next_node(&nodes, node)) {
+        struct vt_client *client = NULL;
+        const int code =
+            vt_cli_check(cli, vt_client_new(&args, &client, &err), &err);
+
+        if (code != 0) {
+            return code;
+        }
+        if (vt_cli_check_health(client, chain_to_check(cli), &err) == VT_OK) {
+            *out = client;
+            return 0;
+        }
+        vt_client_free(client);
+        vt_cli_trace(cli, "passing over %s", err.text);
+    }
+    return vt_cli_fail(cli, VT_EXIT_UNREACHABLE, "unreachable",
+                       "no listed node is healthy; name one alone to ask it "
+                       "anyway. The last was: %s",
+                       err.text);
+}
+
 int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
                    struct vt_client **out)
 {
@@ -120,8 +247,11 @@ int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
     }
     /* Unlike a certificate, a token can be reused by whoever is shown it. */
     if (args.endpoint != context.node &&
-        !is_same_node(args.endpoint, context.node)) {
+        !is_among(args.endpoint, context.node)) {
         args.token = args.files[VT_CLIENT_TOKEN] = NULL;
+    }
+    if (args.endpoint == context.node && is_list(context.node)) {
+        return connect_to_healthy(cli, args, out);
     }
     return vt_cli_check(cli, vt_client_new(&args, out, &err), &err);
 }
@@ -224,6 +354,23 @@ static int failed_call(struct vt_cli *cli, const char *method,
     }
 }
 
+/* A node that is named alone is asked in any state, so its answers get a
+ * warning. */
+static void warn_if_stale(struct vt_cli *cli, const char *chain)
+{
+    static _Atomic int has_checked;
+    struct vt_err err = VT_ERR_INIT;
+
+    if (chain == NULL || cli->quiet || cli->json || has_checked) {
+        return;
+    }
+    has_checked = 1;
+    if (vt_cli_check_health(cli->client, chain, &err) == VT_E_STATE) {
+        vt_cli_note(cli, "warning: %s, so its answers may be out of date",
+                    err.text);
+    }
+}
+
 int vt_cli_call(struct vt_cli *cli, const char *method,
                 struct vt_json_maker *params, uint32_t wait_ms,
                 struct vt_json **out)
@@ -256,6 +403,9 @@ int vt_cli_call(struct vt_cli *cli, const char *method,
                      method, vt_status_text(status),
                      (double)(vt_clock_mono_ns() - start_ns) / 1e6);
         code = status == VT_OK ? 0 : failed_call(cli, method, client, &err);
+    }
+    if (code == 0) {
+        warn_if_stale(cli, vt_json_text_or(made, "chain", NULL));
     }
     return code;
 }

@@ -13,9 +13,16 @@
  * current context or 127.0.0.1:7201, with the credentials meant for it and the
  * timeouts in args. Returns 0 and *out (vt_client_free it), or an exit code.
  * With args.endpoint it is a client of that node, which gets the token only if
- * it is the same one. */
+ * it is among them. Of a list of addresses it takes the first healthy node. */
 int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
                    struct vt_client **out);
+
+int vt_cli_has_node_list(struct vt_cli *cli);
+
+/* Returns VT_OK, VT_E_STATE if the node is halted, cut off or behind on this
+ * chain, or the failure of the request. */
+vt_status vt_cli_check_health(struct vt_client *client, const char *chain,
+                              struct vt_err *err);
 
 /* Made at the first call; freed by vt_cli_fini. *out is borrowed. */
 int vt_cli_client(struct vt_cli *cli, struct vt_client **out);

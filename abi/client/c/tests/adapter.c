@@ -138,9 +138,21 @@ static json_t *op_verify_account(json_t *r, vtc_error *e)
 
 /* ---- transactions -------------------------------------------------------- */
 
+static int note_outage(void *path, const vtc_error *error)
+{
+    FILE *file = fopen(path, "w");
+
+    require(file != NULL && fputs(error->message, file) >= 0);
+    return fclose(file);
+}
+
 static json_t *op_connect(json_t *r, vtc_error *e)
 {
+    static char outage_path[] = "outage";
     const vtc_client_options options = {
+        .allow_stale = json_is_true(json_object_get(r, "allow_stale")),
+        .on_outage = note_outage,
+        .outage_context = outage_path,
         .token = text(r, "token"),
         .chain_id = text(r, "chain_id"),
         .ca_file = text(r, "ca"),

@@ -33,8 +33,10 @@ internal sealed class Delivery(Transport transport, SignedTransaction transactio
         _mayBeHeld = true;
         try
         {
-            return await node.TxSubmitAsync(transaction.Raw, stage, waitMs,
+            var result = await node.TxSubmitAsync(transaction.Raw, stage, waitMs,
                 cancellationToken: cancellationToken).ConfigureAwait(false);
+            transport.Health.RecordWrite(node, result.Height ?? 0);
+            return result;
         }
         catch (AccessException)
         {

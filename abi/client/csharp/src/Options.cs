@@ -35,6 +35,16 @@ public sealed class ClientOptions
     /// <summary>How long one node may take for one request.</summary>
     public TimeSpan RequestTimeout { get; init; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>Also accepts answers from nodes that are behind or cut off.</summary>
+    public bool AllowStale { get; init; }
+
+    /// <summary>
+    /// A subscription calls it repeatedly while it finds no healthy node, and ends if it throws.
+    /// The default writes a line to standard error.
+    /// </summary>
+    public Action<UnavailableException> OnOutage { get; init; } = error =>
+        Console.Error.WriteLine($"a subscription is waiting for a healthy node: {error.Message}");
+
     /// <summary>Changes the HTTP handler before its first use, for example to set a proxy.</summary>
     public Action<SocketsHttpHandler>? ConfigureHandler { get; init; }
 }

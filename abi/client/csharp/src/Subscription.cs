@@ -26,6 +26,8 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
     // A node sends a comment every 15 seconds.
     private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(40);
     private static readonly TimeSpan ReconnectPause = TimeSpan.FromMilliseconds(100);
+    // A busy node is behind for moments, which is no outage.
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<string, EventType> _types =
         types.Distinct().ToDictionary(type => type.ToString().ToLowerInvariant());
@@ -40,14 +42,29 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
             throw new InputException($"'{_after}' is not the id of an event, such as 12.1");
         while (true)
         {
-            var (node, lines) = await transport.RunAsync(
-                node => node.WithinAsync(node.Options.RequestTimeout,
-                    limit => ConnectAsync(node, limit), cancellationToken),
-                Timeout.InfiniteTimeSpan, cancellationToken).ConfigureAwait(false);
+            var opened = await RunAsync(node => node.WithinAsync(node.Options.RequestTimeout,
+                limit => ConnectAsync(node, limit), cancellationToken),
+                null, true, cancellationToken).ConfigureAwait(false);
+            if (opened is not ({ } node, { } lines))
+            {
+                await Task.Delay(Grace, cancellationToken).ConfigureAwait(false);
+                continue;
+            }
+            var hasMoved = false;
             try
             {
-                while (await NextAsync(node, lines, cancellationToken).ConfigureAwait(false) is { } next)
+                while (!hasMoved)
                 {
+                    var (next, isComment) = await NextAsync(node, lines, cancellationToken)
+                        .ConfigureAwait(false);
+                    if (isComment)
+                    {
+                        hasMoved = await RunAsync(healthy => Task.FromResult(healthy != node), Grace,
+                            false, cancellationToken).ConfigureAwait(false);
+                        continue;
+                    }
+                    if (next is null)
+                        break;
                     _after = next.Type == EventType.Halted ? _after : next.Id;
                     yield return next;
                 }
@@ -56,8 +73,24 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
             {
                 await lines.CompleteAsync().ConfigureAwait(false);
             }
-            transport.Leave(node);
+            if (!hasMoved)
+                transport.Leave(node);
             await Task.Delay(ReconnectPause, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    // Returns the default value after it has reported an outage.
+    private async Task<T?> RunAsync<T>(Func<Connection, Task<T>> task, TimeSpan? limit, bool isLenient,
+        CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await transport.RunAsync(task, limit, isLenient, cancellationToken).ConfigureAwait(false);
+        }
+        catch (UnavailableException error)
+        {
+            transport.OnOutage(error);
+            return default;
         }
     }
 
@@ -75,9 +108,9 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
             await response.Content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false)));
     }
 
-    // Returns null when the node has failed. SseParser would hide the comments that show that a
+    // Returns neither when the node has failed. SseParser would hide the comments that show that a
     // node is alive, and takes no limit on an event's size. A node's fields are one line each.
-    private async Task<ChainEvent?> NextAsync(Connection node, PipeReader lines,
+    private async Task<(ChainEvent? Event, bool IsComment)> NextAsync(Connection node, PipeReader lines,
         CancellationToken cancellationToken)
     {
         var (name, id, data) = ("", "", "");
@@ -99,7 +132,9 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
                         data = value;
                         break;
                     case [""] when _types.TryGetValue(name, out var type):
-                        return new(type, id, JsonElement.Parse(data));
+                        return (new(type, id, JsonElement.Parse(data)), false);
+                    case ["", _] when name.Length == 0:
+                        return (null, true);
                     case [""]:
                         (name, id, data) = ("", "", "");
                         break;
@@ -108,7 +143,7 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
         }
         catch (Exception error) when (error is UnavailableException or JsonException)
         {
-            return null;
+            return (null, false);
         }
     }
 

@@ -14,33 +14,42 @@ internal sealed class Transport : RpcMethods, IDisposable
     private readonly HttpClient _http;
     private readonly Connection[] _nodes;
     private readonly TimeSpan _timeout;
+    private readonly bool _allowStale;
     private volatile int _current;
 
     public Transport(IEnumerable<NodeAddress> nodes, ClientOptions options)
     {
         if (options.RequestTimeout.TotalDays is <= 0 or > 1)
             throw new InputException("RequestTimeout must be positive, and at most a day");
-        _timeout = options.Timeout;
+        (_timeout, _allowStale, OnOutage) = (options.Timeout, options.AllowStale, options.OnOutage);
         _http = new(CreateHandler(options)) { Timeout = Timeout.InfiniteTimeSpan };
         _nodes = [.. nodes.Select(node => new Connection(_http, node, options))];
         if (_nodes.Length == 0)
             throw new InputException("give the address of at least one node");
     }
 
+    public Health Health { get; } = new();
+
+    public Action<UnavailableException> OnOutage { get; }
+
     public override Task<T> CallAsync<T>(string method,
         IReadOnlyDictionary<string, object?> parameters, CancellationToken cancellationToken = default) =>
-        RunAsync(node => node.CallAsync<T>(method, parameters, cancellationToken), cancellationToken);
+        RunAsync(node => node.CallAsync<T>(method, parameters, cancellationToken), null,
+            IsDiagnostic(method), cancellationToken);
 
     public Task<T> RunAsync<T>(Func<Connection, Task<T>> task, CancellationToken cancellationToken) =>
-        RunAsync(task, _timeout, cancellationToken);
+        RunAsync(task, null, false, cancellationToken);
 
     /// <summary>
-    /// Runs a task on one node after another while they are unavailable. A node that refuses
+    /// Runs a task on one healthy node after another while they are unavailable. A node that refuses
     /// access is not asked again in this run. What one does not find, the others are asked for once.
+    /// A lenient run turns to unhealthy nodes after the first round.
     /// </summary>
-    public async Task<T> RunAsync<T>(Func<Connection, Task<T>> task, TimeSpan timeout,
+    public async Task<T> RunAsync<T>(Func<Connection, Task<T>> task, TimeSpan? limit, bool isLenient,
         CancellationToken cancellationToken)
     {
+        var timeout = limit ?? _timeout;
+        var mustCheck = !_allowStale && !(isLenient && _nodes.Length == 1);
         var (clock, first) = (Stopwatch.StartNew(), _current);
         List<Connection> nodes = [.. _nodes[first..], .. _nodes[..first]];
         VTChainException? missing = null, refusal = null, failure = null;
@@ -51,6 +60,8 @@ internal sealed class Transport : RpcMethods, IDisposable
                 cancellationToken.ThrowIfCancellationRequested();
                 try
                 {
+                    if (mustCheck)
+                        await Health.CheckAsync(node, cancellationToken).ConfigureAwait(false);
                     var result = await task(node).ConfigureAwait(false);
                     _current = Array.IndexOf(_nodes, node);
                     return result;
@@ -69,6 +80,12 @@ internal sealed class Transport : RpcMethods, IDisposable
                 {
                     missing = error;
                 }
+                Health.Forget(node);
+            }
+            if (isLenient && mustCheck && missing is null)
+            {
+                mustCheck = false;
+                continue;
             }
             var isLate = timeout != Timeout.InfiniteTimeSpan && clock.Elapsed >= timeout;
             if (missing is not null || nodes.Count == 0 || isLate)
@@ -79,9 +96,18 @@ internal sealed class Transport : RpcMethods, IDisposable
     }
 
     /// <summary>Makes the next run start with another node.</summary>
-    public void Leave(Connection node) => _current = (Array.IndexOf(_nodes, node) + 1) % _nodes.Length;
+    public void Leave(Connection node)
+    {
+        Health.Forget(node);
+        _current = (Array.IndexOf(_nodes, node) + 1) % _nodes.Length;
+    }
 
     public void Dispose() => _http.Dispose();
+
+    // Operators need these methods most when no node is healthy.
+    private static bool IsDiagnostic(string method) => MethodsWithoutChain.Contains(method) ||
+        method.Split('.') is ["chain", "status" or "draft_recovery" or "resume_voting"]
+            or ["backup" or "events" or "monitor", _];
 
     private static SocketsHttpHandler CreateHandler(ClientOptions options)
     {

@@ -120,6 +120,8 @@ sealed class Adapter
         {
             Chain = Text("chain"),
             ChainId = (string?)_request["chain_id"],
+            AllowStale = _request["allow_stale"] is not null,
+            OnOutage = error => File.WriteAllText("outage", error.Message),
             Token = (string?)_request["token"],
             TrustedCertificates = _request["ca"] is null
                 ? null : [X509CertificateLoader.LoadCertificateFromFile(Text("ca"))],

@@ -78,7 +78,9 @@ static class Checks
         var submitted = new List<string>();
         using var node = new FakeNode((_, request) =>
         {
-            submitted.Add($"{request!["params"]!["raw"]}");
+            if (request!["params"]!["raw"] is not { } raw)
+                return """{"result": {"caught_up": true}}""";
+            submitted.Add($"{raw}");
             stop.Cancel();
             return "";
         });
@@ -113,7 +115,7 @@ static class Checks
         static string Event(string id) => $"event: transaction\nid: {id}\ndata: {{\"text\": \"a: {id}\"}}\n";
         using var first = new FakeNode((_, _) => $"id: 4\n\n:\n\n{Event("5.1")}\n{Event("5.2")}");
         using var second = new FakeNode((head, _) => Event(head.Contains("Last-Event-ID: 5.1\n") ? "5.2" : "0") + "\n");
-        using var client = new ChainClient([first.Url, second.Url]);
+        using var client = new ChainClient([first.Url, second.Url], new() { AllowStale = true });
         using var stop = new CancellationTokenSource();
         await using var events = client.SubscribeAsync([EventType.Transaction], 5).GetAsyncEnumerator(stop.Token);
         foreach (var id in new[] { "5.1", "5.2" })
@@ -143,7 +145,7 @@ static class Checks
                  "output": "{{{Convert.ToHexString(Encoding.UTF8.GetBytes(Canonical))}}}"}}
                 """;
         });
-        using var client = new ChainClient([node.Url]);
+        using var client = new ChainClient([node.Url], new() { AllowStale = true });
         var contract = await Contract.AtAsync(client, Somebody);
         var sample = new Sample(-7, UInt128.MaxValue, -9, -12.50m, [0, 255], State.Closed, null);
         var result = await contract.ViewAsync("echo", [sample]);

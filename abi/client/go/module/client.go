@@ -56,6 +56,11 @@ type Config struct {
 	Timeout time.Duration
 	// RequestTimeout is how long a node has for an answer; 10 seconds by default.
 	RequestTimeout time.Duration
+	// AllowStale also accepts answers from nodes that are behind or cut off.
+	AllowStale bool
+	// A subscription calls OnOutage repeatedly while it finds no healthy node; cancel
+	// its context to end it. The default is a warning through log/slog.
+	OnOutage func(error)
 }
 
 // A Client believes its nodes. It is safe for concurrent use.
@@ -66,6 +71,7 @@ type Client struct {
 	http     *http.Client
 	failover failover
 	timeout  time.Duration
+	onOutage func(error)
 	chainID  atomic.Pointer[Hash]
 	nonces   sync.Map // Address to *nonces
 	assets   sync.Map // string to api.AssetGetResult
@@ -90,6 +96,7 @@ func New(config Config) (*Client, error) {
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}
 	c.RPC.Caller = c
+	c.failover.allowStale, c.onOutage = config.AllowStale, config.OnOutage
 	if config.ChainID != nil {
 		id := *config.ChainID
 		c.chainID.Store(&id)
@@ -120,7 +127,7 @@ func (c *Client) Call(ctx context.Context, method string, params, result any) er
 	if target := reflect.ValueOf(result); target.Kind() != reflect.Pointer || target.IsNil() {
 		return badInput("the result of %s needs a pointer, not %T", method, result)
 	}
-	return c.failover.run(ctx, c.timeout, func(n *node) error {
+	return c.failover.retry(ctx, c.timeout, isDiagnostic(method), func(n *node) error {
 		return n.Call(ctx, method, params, result)
 	})
 }

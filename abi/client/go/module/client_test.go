@@ -110,6 +110,8 @@ func TestEventsResumeAfterTheLastWholeEvent(t *testing.T) {
 	c := serve(t, func(w http.ResponseWriter, r *http.Request) {
 		const final = "event: final\nid: %d\ndata: {\"height\": %[1]d}\n"
 		switch after := r.Header.Get("Last-Event-ID"); {
+		case r.URL.Path == "/rpc":
+			fmt.Fprint(w, `{"result": {"caught_up": true}}`)
 		case connections.Add(1) == 1:
 			fmt.Fprintf(w, "id: 4\n\n: comment\n\n"+final+"\n", 5)
 			fmt.Fprintf(w, final, 99)

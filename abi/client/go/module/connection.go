@@ -27,6 +27,7 @@ type node struct {
 	url, token, chain string
 	http              *http.Client
 	timeout           time.Duration
+	verdict           verdict
 }
 
 func newNode(address, token string) (*node, error) {

@@ -45,6 +45,9 @@ func (c *Client) deliver(ctx context.Context, tx SignedTransaction, stage api.St
 		// The node must answer before the request times out.
 		waitMs := uint64(min(n.timeout.Milliseconds()/2+1, 60_000))
 		result, err = n.rpc().TxSubmit(ctx, api.TxSubmitParams{Raw: tx.Raw, Wait: stage, TimeoutMs: waitMs})
+		if err == nil && result.Height != nil {
+			c.failover.health.recordWrite(n, uint64(*result.Height))
+		}
 		rejected := as[RejectedError](err)
 		if as[AccessError](err) != nil {
 			mayBeHeld = wasSentBefore

@@ -9,7 +9,7 @@ import (
 	"encoding/json"
 	"io"
 	"iter"
-	"math"
+	"log/slog"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -23,6 +23,8 @@ const (
 	// A node sends a comment every 15 seconds.
 	silenceMax     = 40 * time.Second
 	reconnectPause = 100 * time.Millisecond
+	// A busy node is behind for moments, which is no outage.
+	grace = time.Second
 )
 
 // An EventType selects events.
@@ -89,23 +91,49 @@ func (c *Client) Events(ctx context.Context, subscription Subscription) iter.Seq
 		err := c.pinStart(ctx, &s.Position)
 		for err == nil {
 			var events *eventStream
-			err = c.failover.run(ctx, math.MaxInt64, func(n *node) (err error) {
+			err = c.failover.retry(ctx, c.timeout, true, func(n *node) (err error) {
 				events, err = n.subscribe(ctx, s)
 				return err
 			})
+			if c.reportOutage(err) {
+				sleep(ctx, grace)
+				err = nil
+				continue
+			}
 			if err != nil {
 				break
 			}
-			if !events.relay(&s.Position, yield) {
+			hasMoved := false
+			mustMove := func() bool {
+				c.reportOutage(c.failover.run(ctx, grace, func(healthy *node) error {
+					hasMoved = healthy != events.node
+					return nil
+				}))
+				return hasMoved
+			}
+			if !events.relay(&s.Position, yield, mustMove) {
 				return
 			}
-			if ctx.Err() == nil {
+			if ctx.Err() == nil && !hasMoved {
 				c.failover.leave(events.node)
 			}
 			sleep(ctx, reconnectPause)
 		}
 		yield(Event{}, err)
 	}
+}
+
+// reportOutage tells the program if the error means that no node is healthy.
+func (c *Client) reportOutage(err error) bool {
+	switch {
+	case as[UnavailableError](err) == nil:
+		return false
+	case c.onOutage != nil:
+		c.onOutage(err)
+	default:
+		slog.Warn("a subscription is waiting for a healthy node", "error", err)
+	}
+	return true
 }
 
 // pinStart replaces "the next block" by a height, which a reconnection cannot move.
@@ -160,14 +188,17 @@ func (s *eventStream) Read(buffer []byte) (int, error) {
 }
 
 // relay yields events until the stream fails, and then closes it. It returns false if
-// the consumer has stopped.
-func (s *eventStream) relay(position *Position, yield func(Event, error) bool) bool {
+// the consumer has stopped. At each keep-alive comment, mustMove may end the stream.
+func (s *eventStream) relay(position *Position, yield func(Event, error) bool, mustMove func() bool) bool {
 	defer s.cancel()
 	defer s.body.Close()
 	lines := bufio.NewScanner(s)
 	lines.Buffer(nil, responseMax)
 	fields := map[string]string{}
 	for lines.Scan() && s.ctx.Err() == nil {
+		if bytes.HasPrefix(lines.Bytes(), []byte(":")) && mustMove() {
+			break
+		}
 		name, value, _ := bytes.Cut(lines.Bytes(), []byte(":"))
 		switch string(name) {
 		case "event", "id", "data":

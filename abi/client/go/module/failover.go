@@ -22,13 +22,21 @@ const (
 type failover struct {
 	nodes []*node
 	// current is the index of the node to ask first.
-	current atomic.Int32
+	current    atomic.Int32
+	health     health
+	allowStale bool
 }
 
-// run runs task on one node after another while it fails with an UnavailableError.
+// run runs task on one healthy node after another while they are unavailable.
 // A node that refuses access is not asked again in this run. What one node does not
 // find, the others are asked for once.
 func (f *failover) run(ctx context.Context, timeout time.Duration, task func(*node) error) error {
+	return f.retry(ctx, timeout, false, task)
+}
+
+// retry is like run, but a lenient one turns to unhealthy nodes after the first round.
+func (f *failover) retry(ctx context.Context, timeout time.Duration, isLenient bool, task func(*node) error) error {
+	mustCheck := !f.allowStale && !(isLenient && len(f.nodes) == 1)
 	began, first := time.Now(), f.current.Load()
 	nodes := slices.Concat(f.nodes[first:], f.nodes[:first])
 	var missing, refusal, failure error
@@ -38,7 +46,14 @@ func (f *failover) run(ctx context.Context, timeout time.Duration, task func(*no
 			if ctx.Err() != nil {
 				return ctx.Err()
 			}
-			switch err := task(n); {
+			var err error
+			if mustCheck {
+				err = f.health.check(ctx, n)
+			}
+			if err == nil {
+				err = task(n)
+			}
+			switch {
 			case err == nil:
 				f.current.Store(int32(slices.Index(f.nodes, n)))
 				return nil
@@ -51,8 +66,13 @@ func (f *failover) run(ctx context.Context, timeout time.Duration, task func(*no
 			default:
 				return err
 			}
+			f.health.forget(n)
 		}
 		nodes = remaining
+		if isLenient && mustCheck && missing == nil {
+			mustCheck = false
+			continue
+		}
 		if missing != nil || len(nodes) == 0 || time.Since(began) >= timeout {
 			return cmp.Or(ctx.Err(), missing, refusal, failure)
 		}
@@ -62,6 +82,7 @@ func (f *failover) run(ctx context.Context, timeout time.Duration, task func(*no
 
 // leave makes the next run start with another node.
 func (f *failover) leave(n *node) {
+	f.health.forget(n)
 	f.current.Store(int32((slices.Index(f.nodes, n) + 1) % len(f.nodes)))
 }
 

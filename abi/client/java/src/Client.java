@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
@@ -156,6 +157,10 @@ public final class Client implements AutoCloseable {
         private SSLContext tls;
         private Duration timeout = Duration.ofSeconds(30);
         private Duration requestTimeout = Duration.ofSeconds(10);
+        private boolean allowsStale;
+        private Consumer<UnavailableException> onOutage = error ->
+                System.getLogger("vtchain.client").log(System.Logger.Level.WARNING,
+                        "a subscription is waiting for a healthy node: " + error.getMessage());
 
         private Builder() {}
 
@@ -209,6 +214,21 @@ public final class Client implements AutoCloseable {
             return this;
         }
 
+        /** Also accepts answers from nodes that are behind or cut off. */
+        public Builder allowStale(boolean isAllowed) {
+            allowsStale = isAllowed;
+            return this;
+        }
+
+        /**
+         * A subscription calls the handler repeatedly while it finds no healthy node, and passes
+         * its exceptions on to the reader. The default is a warning through {@link System.Logger}.
+         */
+        public Builder onOutage(Consumer<UnavailableException> handler) {
+            onOutage = Objects.requireNonNull(handler);
+            return this;
+        }
+
         /** Checks the settings. The first request opens a connection. */
         public Client build() {
             if (ownTokens.isEmpty()) {
@@ -219,7 +239,7 @@ public final class Client implements AutoCloseable {
             var nodes = new ArrayList<Connection>();
             ownTokens.forEach((url, own) -> nodes.add(
                     new Connection(url, own != null ? own : token, chain, requestTimeout, http)));
-            return new Client(new Transport(nodes, timeout), chainId);
+            return new Client(new Transport(nodes, timeout, allowsStale, onOutage), chainId);
         }
     }
 }

@@ -27,7 +27,13 @@ final class Delivery {
 
     Api.TxSubmitResult run(Transport transport, Duration timeout) {
         try {
-            return transport.run(timeout, this::attempt);
+            return transport.run(timeout, node -> {
+                Api.TxSubmitResult result = attempt(node);
+                if (result.height() != null) {
+                    transport.health.recordWrite(node, result.height());
+                }
+                return result;
+            });
         } catch (VTChainException error) {
             throw mayBeHeld
                     ? new OutcomeUnknownException(transaction, error.getMessage(), error) : error;

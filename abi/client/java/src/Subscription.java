@@ -21,6 +21,8 @@ import java.util.function.Function;
 public final class Subscription<T> implements Iterator<T>, Iterable<T>, AutoCloseable {
     /** A node sends a comment every 15 seconds. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(40);
+    /** A busy node is behind for moments, which is no outage. */
+    private static final Duration GRACE = Duration.ofSeconds(1);
 
     private final Transport transport;
     private final Map<String, Event.Kind> kinds = new LinkedHashMap<>();
@@ -29,6 +31,7 @@ public final class Subscription<T> implements Iterator<T>, Iterable<T>, AutoClos
     private String lastId;
     private Connection node;
     private T pending;
+    private boolean hasMoved;
     private volatile Response response;
     private volatile boolean isClosed;
 
@@ -86,19 +89,13 @@ public final class Subscription<T> implements Iterator<T>, Iterable<T>, AutoClos
     private void advance() {
         Response source = response;
         if (source == null) {
-            response = transport.run(Transport.FOREVER, candidate -> {
-                node = candidate;
-                return isClosed ? null : candidate.events(query, lastId);
-            });
-            if (isClosed) {
-                disconnect();
-            }
+            connect();
             return;
         }
         Event event = read(source);
         if (event == null) {
             disconnect();
-            if (isOpen()) {
+            if (isOpen() && !hasMoved) {
                 transport.leave(node);
             }
             return;
@@ -109,7 +106,32 @@ public final class Subscription<T> implements Iterator<T>, Iterable<T>, AutoClos
         pending = select.apply(event).orElse(null);
     }
 
-    /** Returns the next wanted event, or null if the stream has ended or is malformed. */
+    private void connect() {
+        hasMoved = false;
+        try {
+            response = transport.run(null, true, candidate -> {
+                node = candidate;
+                return isClosed ? null : candidate.events(query, lastId);
+            });
+        } catch (UnavailableException error) {
+            transport.reportOutage(error);
+            transport.sleep(GRACE.toMillis());
+        }
+        if (isClosed) {
+            disconnect();
+        }
+    }
+
+    private boolean mustMove() {
+        try {
+            hasMoved = transport.run(GRACE, healthy -> healthy != node);
+        } catch (UnavailableException error) {
+            transport.reportOutage(error);
+        }
+        return hasMoved;
+    }
+
+    /** Returns the next wanted event, or null if the stream is over, malformed or to be left. */
     private Event read(Response source) {
         var fields = new HashMap<String, String>();
         try {
@@ -117,6 +139,8 @@ public final class Subscription<T> implements Iterator<T>, Iterable<T>, AutoClos
                 String[] field = line.split(":", 2);
                 if (field.length == 2 && List.of("event", "id", "data").contains(field[0])) {
                     fields.put(field[0], field[1].strip());
+                } else if (line.startsWith(":") && mustMove()) {
+                    return null;
                 } else if (line.isBlank()) {
                     if (kinds.containsKey(fields.get("event"))) {
                         return toEvent(fields);

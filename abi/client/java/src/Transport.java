@@ -4,44 +4,55 @@ package vtchain.client;
 import com.google.gson.JsonObject;
 import java.lang.reflect.Type;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Retries and failover among the nodes of one chain. */
 final class Transport implements Request.Caller {
-    static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
-
     private static final long BACKOFF_FIRST_MS = 100;
     private static final long BACKOFF_MAX_MS = 2000;
 
+    final Health health = new Health();
+
     private final List<Connection> nodes;
     private final Duration defaultTimeout;
+    private final boolean allowsStale;
+    private final Consumer<UnavailableException> onOutage;
     private volatile int current;
     private volatile boolean isClosed;
 
-    Transport(List<Connection> nodes, Duration defaultTimeout) {
+    Transport(List<Connection> nodes, Duration defaultTimeout, boolean allowsStale,
+            Consumer<UnavailableException> onOutage) {
+        this.allowsStale = allowsStale;
+        this.onOutage = onOutage;
         this.nodes = nodes;
         this.defaultTimeout = defaultTimeout;
     }
 
     @Override
     public <T> T call(String method, JsonObject params, Type type) {
-        return run(null, node -> node.call(method, params, type));
+        return run(null, Health.isDiagnostic(method), node -> node.call(method, params, type));
     }
 
     /**
-     * Runs a task on one node after another while it throws UnavailableException. A node that
+     * Runs a task on one healthy node after another while they are unavailable. A node that
      * refuses access is not asked again in this run. What one node does not find, the others are
      * asked for once.
      *
      * @param timeout Null for the client's.
      */
     <T> T run(Duration timeout, Function<Connection, T> task) {
+        return run(timeout, false, task);
+    }
+
+    /** A lenient run turns to unhealthy nodes after the first round. */
+    <T> T run(Duration timeout, boolean isLenient, Function<Connection, T> task) {
+        boolean mustCheck = !allowsStale && !(isLenient && nodes.size() == 1);
         long start = System.nanoTime();
         Duration limit = Objects.requireNonNullElse(timeout, defaultTimeout);
         var candidates = new ArrayList<>(nodes);
@@ -53,6 +64,9 @@ final class Transport implements Request.Caller {
             for (Connection node : List.copyOf(candidates)) {
                 checkRunning();
                 try {
+                    if (mustCheck) {
+                        health.check(node);
+                    }
                     T result = task.apply(node);
                     current = nodes.indexOf(node);
                     return result;
@@ -69,9 +83,14 @@ final class Transport implements Request.Caller {
                     }
                     missing = error;
                 }
+                health.forget(node);
             }
             if (missing != null) {
                 throw missing;
+            }
+            if (isLenient && mustCheck) {
+                mustCheck = false;
+                continue;
             }
             if (candidates.isEmpty()
                     || Duration.ofNanos(System.nanoTime() - start).compareTo(limit) >= 0) {
@@ -83,8 +102,15 @@ final class Transport implements Request.Caller {
 
     /** Makes the next run start with another node, after a short pause. */
     void leave(Connection node) {
+        health.forget(node);
         current = (nodes.indexOf(node) + 1) % nodes.size();
         sleep(BACKOFF_FIRST_MS);
+    }
+
+    /** Tells the program that a subscription has no healthy node. */
+    void reportOutage(UnavailableException error) {
+        checkRunning();
+        onOutage.accept(error);
     }
 
     boolean isClosed() {
@@ -96,7 +122,7 @@ final class Transport implements Request.Caller {
         nodes.forEach(Connection::close);
     }
 
-    private void sleep(long milliseconds) {
+    void sleep(long milliseconds) {
         checkRunning();
         try {
             Thread.sleep(milliseconds);

@@ -8,6 +8,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -227,7 +228,13 @@ public final class Adapter {
         } else if (args.has("ca")) {
             builder.tls(Tls.trusting(args.path("ca")));
         }
-        client = builder.build();
+        client = builder.allowStale(args.has("allow_stale")).onOutage(outage -> {
+            try {
+                Files.writeString(Path.of("outage"), outage.getMessage());
+            } catch (IOException error) {
+                throw new UncheckedIOException(error);
+            }
+        }).build();
         return null;
     }
 

@@ -210,7 +210,7 @@ public final class Checks {
         Thread sender = Thread.currentThread();
         for (boolean interrupts : List.of(false, true)) {
             Client client = Client.builder().nodes(url).timeout(Duration.ofDays(1))
-                    .requestTimeout(Duration.ofDays(1)).build();
+                    .requestTimeout(Duration.ofDays(1)).allowStale(true).build();
             Runnable submit = () -> client.submit(PAYMENT, Api.Stage.FINAL);
             Runnable stop = interrupts ? sender::interrupt : client::close;
             reply = (exchange, request) -> {
@@ -226,7 +226,7 @@ public final class Checks {
 
     private static Client client() {
         return Client.builder().nodes(url).timeout(Duration.ZERO)
-                .requestTimeout(Duration.ofMinutes(5)).build();
+                .requestTimeout(Duration.ofMinutes(5)).allowStale(true).build();
     }
 
     private static void answer(String result) {

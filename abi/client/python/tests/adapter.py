@@ -89,6 +89,7 @@ class Operations:
         if certificate:
             tls.load_cert_chain(certificate, certificate_key)
         self.client = vt.Client(tls=tls, timeout=timeout_ms / 1000,
+                                on_outage=lambda e: Path("outage").write_text(str(e)),
                                 request_timeout=request_timeout_ms / 1000, **options)
 
     def rpc(self, method, params):
@@ -97,10 +98,11 @@ class Operations:
     def balance(self, address, asset):
         return self.client.balance(address, asset)
 
-    def pay(self, key, to, amounts, **options):
+    def pay(self, key, to, amounts, asset=vt.TOKEN, **options):
         signer, options = vt.Key.load(key), self.options(**options)
         return [*self.pool.map(lambda amount: attempt(
-            self.client.transfer, signer, to, amount, options=options), amounts)]
+            self.client.transfer, signer, to, amount, asset=asset, options=options),
+            amounts)]
 
     def send(self, key, raw, sponsor=None):
         return self.client.send(vt.Key.load(key), vt.decode_transaction(raw).payload,

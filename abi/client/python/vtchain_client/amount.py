@@ -3,11 +3,23 @@
 import re
 from decimal import Decimal
 
+from .address import parse_address
 from .errors import InputError
+from .wire import tagged_hash
 
 # The asset ids of every chain's token, and of the asset that pays fees.
 TOKEN = "00" * 32
 GAS = "01" + "00" * 31
+
+
+def asset_parameter(asset: str) -> str:
+    """Turns ISSUER/SYMBOL into the id, because a node knows only native symbols."""
+    issuer, slash, symbol = asset.partition("/")
+    if not slash:
+        return asset
+    if not symbol:
+        raise InputError(f"{asset!r} lacks a symbol; give ISSUER/SYMBOL")
+    return tagged_hash("VTC/asset/1", parse_address(issuer), symbol.encode()).hex()
 
 
 def parse_amount(amount: str | Decimal, decimals: int) -> int:

@@ -7,7 +7,7 @@ from decimal import Decimal
 from functools import partial
 from typing import Any, Literal
 
-from .amount import TOKEN, parse_amount
+from .amount import TOKEN, asset_parameter, parse_amount
 from .api import ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods
 from .batch import deliver_many
 from .codec import encode_record
@@ -15,15 +15,16 @@ from .compound import compound
 from .connection import Connection, Endpoint
 from .delivery import deliver
 from .errors import (AccessError, ContractError, ExecutionError, InputError,
-                     OutcomeUnknownError, VTChainError)
+                     OutcomeUnknownError, UnavailableError, VTChainError)
 from .events import Event, EventType, subscribe
+from .health import is_diagnostic
 from .key import Signer, sender_of
 from .layout import Payload
 from .nonces import Nonces
 from .records import TxCompound, TxTransfer
 from .salt import salted, salted_estimate
 from .transaction import Envelope, SignedTransaction, sign_transaction
-from .transport import Transport
+from .transport import Transport, log_outage
 
 # "executed" also waits for the block that proves the receipt.
 Finality = Literal["final", "executed"]
@@ -63,46 +64,70 @@ class Client:
     def __init__(self, nodes: Sequence[str | Endpoint], chain: str = "main", *,
                  token: str | None = None, tls: ssl.SSLContext | None = None,
                  chain_id: str | None = None, timeout: float = 30,
-                 request_timeout: float = 10) -> None:
+                 request_timeout: float = 10, allow_stale: bool = False,
+                 on_outage: Callable[[UnavailableError], object] = log_outage) -> None:
         """A step retries for `timeout` seconds, and leaves a node that is silent for
-        `request_timeout`. With `chain_id`, the client signs only for that chain."""
+        `request_timeout`. With `chain_id`, the client signs only for that chain.
+
+        `allow_stale` also accepts answers from nodes that are behind or cut off. A
+        subscription calls `on_outage` repeatedly while it finds no healthy node, and
+        ends if that raises an exception.
+        """
         if isinstance(nodes, str) or not nodes:
             raise InputError("give the addresses of one or more nodes as a list")
         endpoints = [Endpoint(n, token) if isinstance(n, str) else n for n in nodes]
         self._transport = Transport(
-            [Connection(e, chain, request_timeout, tls) for e in endpoints], timeout)
+            [Connection(e, chain, request_timeout, tls) for e in endpoints], timeout,
+            allow_stale, on_outage)
         self._chain_id = chain_id and chain_id.lower()
         self._nonces: dict[str, Nonces] = {}
         self._assets: dict[str, tuple[str, int]] = {}
         self.rpc = Methods(self.call)
 
+    def close(self) -> None:
+        """Closes the idle connections. A later call opens a new one."""
+        self._transport.close()
+
     def call(self, method: str, params: dict[str, Any]) -> Any:
         """Calls any method with retries and failover; `rpc` has typed functions."""
         return self._transport.run(partial(Connection.call, method=method,
-                                           params=params))
+                                           params=params),
+                                   is_lenient=is_diagnostic(method))
 
     def balance(self, address: str, asset: str = TOKEN) -> Decimal:
         """Returns a balance in whole units."""
-        return Decimal(self.rpc.balance_get(address=address, asset=asset)["amount"])
+        found = self.rpc.balance_get(address=address, asset=asset_parameter(asset))
+        return Decimal(found["amount"])
 
-    def units(self, amount: str | Decimal, asset: str = TOKEN) -> tuple[str, int]:
-        """Returns the asset's id, and the amount in its smallest units."""
+    def units(self, amount: str | Decimal | int,
+              asset: str = TOKEN) -> tuple[str, int]:
+        """Returns the asset's id, and the amount in its smallest units.
+
+        An `int` is in smallest units already.
+        """
         if asset not in self._assets:
-            found = self.rpc.asset_get(asset=asset)
+            found = self.rpc.asset_get(asset=asset_parameter(asset))
             self._assets[asset] = found["id"], int(found["decimals"])
         asset_id, decimals = self._assets[asset]
+        if isinstance(amount, int):
+            if isinstance(amount, bool) or amount < 0:
+                raise InputError(f"{amount!r} is not a number of smallest units")
+            return asset_id, amount
         return asset_id, parse_amount(amount, decimals)
 
-    def payment(self, to: str, amount: str | Decimal, *, asset: str = TOKEN,
+    def payment(self, to: str, amount: str | Decimal | int, *, asset: str = TOKEN,
                 memo: str = "") -> TxTransfer:
         """Returns the action of `transfer`, for `send`."""
         asset, units = self.units(amount, asset)
         return TxTransfer(to=to, asset=asset, amount=units, memo=memo)
 
-    def transfer(self, signer: Signer, to: str, amount: str | Decimal, *,
+    def transfer(self, signer: Signer, to: str, amount: str | Decimal | int, *,
                  asset: str = TOKEN, memo: str = "",
                  options: SendOptions = SendOptions()) -> Outcome:
-        """Pays whole units of an asset, given by its id or as a native symbol."""
+        """Pays whole units, or with an `int` smallest units.
+
+        The asset is an id, a native symbol or ISSUER/SYMBOL.
+        """
         payload = self.payment(to, amount, asset=asset, memo=memo)
         return self.send(signer, payload, options)
 

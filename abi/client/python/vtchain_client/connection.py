@@ -3,6 +3,7 @@
 import json
 import re
 import ssl
+import weakref
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
@@ -14,6 +15,7 @@ from .api import NODE_METHODS, Methods, RpcCode
 from .archives import follow
 from .errors import (AccessError, InputError, RejectedError, RpcError,
                      UnavailableError, VTChainError)
+from .pool import Pool
 
 # Twice the largest response of a node.
 RESPONSE_MAX = 16 << 20
@@ -43,6 +45,8 @@ class Connection:
         except ValueError:
             raise InputError("the address of a node is a URL such as "
                              "https://node1.example:7201") from None
+        self.pool = Pool()
+        weakref.finalize(self, self.pool.close)
         self._path = parts.path.rstrip("/")
         self._tls, self._given_tls = None, tls
         if parts.scheme == "https":
@@ -82,9 +86,14 @@ class Connection:
     @contextmanager
     def open(self, path: str, body: bytes | None, headers: dict[str, str],
              silence: float) -> Iterator[HTTPResponse]:
-        """Also translates the failures of reading the response."""
-        http = (HTTPSConnection(self._host, self._port, context=self._tls)
-                if self._tls else HTTPConnection(self._host, self._port))
+        """Also translates the failures of reading the response.
+
+        It never repeats a request, because `deliver` must know of every copy.
+        """
+        http = self.pool.take() or (
+            HTTPSConnection(self._host, self._port, context=self._tls)
+            if self._tls else HTTPConnection(self._host, self._port))
+        is_reusable = False
         http.timeout = self.timeout
         try:
             http.request("POST" if body else "GET", self._path + path, body,
@@ -95,12 +104,16 @@ class Connection:
                     raise self._refusal(response)
                 socket.settimeout(silence)
                 yield response
+                is_reusable = body is not None and response.isclosed()
         except ssl.SSLCertVerificationError as error:
             raise AccessError(f"{self.url}: TLS failed: {error}") from error
         except (OSError, HTTPException) as error:
             raise self.unavailable(error) from error
         finally:
-            http.close()
+            if is_reusable:
+                self.pool.keep(http)
+            else:
+                http.close()
 
     def parse(self, text: bytes) -> Any:
         try:

@@ -53,7 +53,7 @@ class Contract:
 
     @staticmethod
     def deploy(client: Client, signer: Signer, package: bytes, *args: Any,
-               runtime: bytes | None = None, amount: str | Decimal = "0",
+               runtime: bytes | None = None, amount: str | Decimal | int = "0",
                asset: str = TOKEN, options: SendOptions = SendOptions()) -> "Contract":
         """Uploads a package from `vtchain contract build`, and runs its `init`."""
         if options.sponsor is not None:
@@ -84,7 +84,7 @@ class Contract:
             raise ExecutionError(run["text"], code)
         return self._result(declared, run)
 
-    def action(self, method: str, *args: Any, amount: str | Decimal = "0",
+    def action(self, method: str, *args: Any, amount: str | Decimal | int = "0",
                asset: str = TOKEN) -> TxInvoke:
         """Returns the action of `call`, for `Client.send`."""
         self._method(method)
@@ -93,7 +93,7 @@ class Contract:
                         input=encode_input(method, args))
 
     def call(self, signer: Signer, method: str, *args: Any,
-             amount: str | Decimal = "0", asset: str = TOKEN,
+             amount: str | Decimal | int = "0", asset: str = TOKEN,
              options: SendOptions = SendOptions()) -> CallResult:
         """Runs a method in a transaction. Without a gas limit it simulates first."""
         payload = self.action(method, *args, amount=amount, asset=asset)

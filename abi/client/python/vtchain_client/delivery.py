@@ -21,9 +21,11 @@ def deliver(transport: Transport, transaction: SignedTransaction, stage: ApiStag
         nonlocal may_be_held
         was_sent_before, may_be_held = may_be_held, True
         try:
-            return node.rpc.tx_submit(
+            result = node.rpc.tx_submit(
                 raw=transaction.raw, wait=stage,
                 timeout_ms=min(int(node.timeout * 500) + 1, 60_000))
+            transport.health.record_write(node, int(result.get("height", 0)))
+            return result
         except AccessError:
             may_be_held = was_sent_before
             raise

@@ -1,9 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """A subscription that survives the loss of nodes."""
-import math
 import time
 from collections.abc import Generator, Iterator, Sequence
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, closing, suppress
 from dataclasses import dataclass
 from http.client import HTTPResponse
 from typing import Any, Literal
@@ -17,6 +16,8 @@ EventType = Literal["final", "transaction", "timer", "halted"]
 # A node sends a comment every 15 seconds.
 SILENCE_MAX = 40.0
 RECONNECT = 0.1
+# A busy node is behind for moments, which is no outage.
+GRACE = 1.0
 
 
 @dataclass(frozen=True)
@@ -38,23 +39,51 @@ def subscribe(transport: Transport, types: Sequence[EventType], start: int,
         return node, stack.enter_context(node.open(path, None, headers, SILENCE_MAX))
 
     while True:
-        with suppress(UnavailableError), ExitStack() as stack:
-            node, response = transport.run(connect, math.inf)
-            for event in _read(node, response):
-                if event.type in types:
+        stack = ExitStack()
+        try:
+            node, response = transport.run(connect, is_lenient=True)
+        except UnavailableError as error:
+            transport.on_outage(error)
+            time.sleep(GRACE)
+            continue
+        has_moved = False
+        with closing(_read(node, response, stack)) as events:
+            for event in events:
+                if event is None:
+                    if has_moved := _has_better_node(transport, node):
+                        break
+                elif event.type in types:
                     after = after if event.type == "halted" else event.id
                     yield event
-        transport.leave(node)
+        if not has_moved:
+            transport.leave(node)
         time.sleep(RECONNECT)
 
 
-def _read(node: Connection, response: HTTPResponse) -> Iterator[Event]:
-    """Splits a node's server-sent events, whose fields are one line each."""
+def _has_better_node(transport: Transport, node: Connection) -> bool:
+    try:
+        return transport.run(lambda healthy: healthy is not node, GRACE)
+    except UnavailableError as error:
+        transport.on_outage(error)
+        return False
+
+
+def _read(node: Connection, response: HTTPResponse,
+          stack: ExitStack) -> Generator[Event | None, None, None]:
+    """Ends when the stream fails, and closes it."""
+    with suppress(UnavailableError), stack:
+        yield from _split(node, response)
+
+
+def _split(node: Connection, response: HTTPResponse) -> Iterator[Event | None]:
+    """Splits server-sent events, whose fields are one line each. None is a comment."""
     fields = {b"event": b"", b"id": b"", b"data": b""}
     while (line := response.readline(RESPONSE_MAX)).endswith(b"\n"):
         name, _, value = line.partition(b":")
         if name in fields:
             fields[name] = value.strip()
+        elif not name:
+            yield None
         elif line == b"\n" and fields[b"data"]:
             kind, place, data = fields.values()
             fields = dict.fromkeys(fields, b"")

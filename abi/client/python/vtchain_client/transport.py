@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Retries and failover among the nodes of one chain."""
+import logging
 import random
 import time
 from collections.abc import Callable, Sequence
@@ -9,6 +10,7 @@ from typing import TypeVar
 from .api import RpcCode
 from .connection import Connection
 from .errors import AccessError, RpcError, UnavailableError, VTChainError
+from .health import Health
 
 T = TypeVar("T")
 BACKOFF_FIRST = 0.1
@@ -16,23 +18,36 @@ BACKOFF_MAX = 2.0
 MISSING = (RpcCode.NOT_FOUND, RpcCode.ELSEWHERE, RpcCode.PRUNED)
 
 
+def log_outage(error: UnavailableError) -> None:
+    logging.getLogger("vtchain_client").warning(
+        "a subscription is waiting for a healthy node: %s", error)
+
+
 class Transport:
-    def __init__(self, nodes: Sequence[Connection], timeout: float) -> None:
+    def __init__(self, nodes: Sequence[Connection], timeout: float, allow_stale: bool,
+                 on_outage: Callable[[UnavailableError], object]) -> None:
+        self.health, self.on_outage = Health(), on_outage
+        self._allow_stale = allow_stale
         self._nodes, self._timeout, self._current = nodes, timeout, 0
 
-    def run(self, task: Callable[[Connection], T], timeout: float | None = None) -> T:
-        """Runs `task` on one node after another while it raises UnavailableError.
+    def run(self, task: Callable[[Connection], T], timeout: float | None = None,
+            is_lenient: bool = False) -> T:
+        """Runs `task` on one healthy node after another while they are unavailable.
 
         A node that refuses access is not asked again in this run. What one node does
-        not find, the others are asked for once.
+        not find, the others are asked for once. A lenient run turns to unhealthy
+        nodes after the first round.
         """
         deadline = time.monotonic() + (self._timeout if timeout is None else timeout)
         nodes = [*self._nodes[self._current:], *self._nodes[:self._current]]
         refusal: VTChainError | None = None
+        must_check = not (self._allow_stale or is_lenient and len(nodes) == 1)
         for rounds in count():
             missing = None
             for node in list(nodes):
                 try:
+                    if must_check:
+                        self.health.check(node)
                     result = task(node)
                     self._current = self._nodes.index(node)
                     return result
@@ -45,6 +60,10 @@ class Transport:
                     if error.code not in MISSING:
                         raise
                     missing = error
+                self.health.forget(node)
+            if is_lenient and must_check and not missing:
+                must_check = False
+                continue
             if missing or not nodes or time.monotonic() >= deadline:
                 break
             pause = min(BACKOFF_FIRST * 2 ** min(rounds, 10), BACKOFF_MAX)
@@ -53,4 +72,9 @@ class Transport:
 
     def leave(self, node: Connection) -> None:
         """Makes the next run start with another node."""
+        self.health.forget(node)
         self._current = (self._nodes.index(node) + 1) % len(self._nodes)
+
+    def close(self) -> None:
+        for node in self._nodes:
+            node.pool.close()

@@ -28,7 +28,10 @@ export async function deliver(
     const timeout_ms = Math.min(Math.ceil(node.timeoutMs / 2), 60_000);
     mayBeHeld = true;
     try {
-      return await node.call('tx.submit', { raw: transaction.raw, wait: stage, timeout_ms });
+      const params = { raw: transaction.raw, wait: stage, timeout_ms };
+      const result = await node.call('tx.submit', params);
+      transport.health.recordWrite(node, Number(result.height ?? 0));
+      return result;
     } catch (error) {
       if ([RejectedError, AccessError, RpcError].some((type) => error instanceof type)) {
         mayBeHeld = wasSentBefore;

@@ -7,6 +7,8 @@ import { sleep, type Transport } from './transport.js';
 /** A node sends a comment every 15 seconds. */
 const SILENCE_MAX_MS = 40_000;
 const RECONNECT_MS = 100;
+/** A busy node is behind for moments, which is no outage. */
+const GRACE_MS = 1000;
 
 interface Placed {
   chain: string;
@@ -63,20 +65,47 @@ export async function* subscribe<T extends EventType>(
     await chunks.next();
     return { node, chunks };
   };
+  const report = (error: unknown) => transport.reportOutage(error);
+  const findHealthy = () => transport
+    .run((node) => Promise.resolve(node.endpoint), { signal, timeoutMs: GRACE_MS }).catch(report);
   for (;;) {
-    const { node, chunks } = await transport.run(open, { signal, timeoutMs: Infinity });
-    try {
-      for await (const { event, id = '', data = '' } of messages(node, chunks)) {
-        if (!types.includes(event as T)) continue;
-        const parsed = { type: event, id, data: node.parse(data) } as ChainEvent<T>;
-        if (event !== 'halted') after = id;
-        yield parsed;
-      }
-    } catch (error) {
-      if (!(error instanceof UnavailableError)) throw error;
+    const stream = await transport.run(open, { signal }, true).catch(report);
+    if (!stream) {
+      await sleep(GRACE_MS, signal);
+      continue;
     }
-    transport.leave(node);
+    const { node, chunks } = stream;
+    let hasMoved = false;
+    for await (const event of events(node, chunks, types)) {
+      if (!event) {
+        hasMoved = ((await findHealthy()) ?? node.endpoint) !== node.endpoint;
+        if (hasMoved) break;
+        continue;
+      }
+      if (event.type !== 'halted') after = event.id;
+      yield event;
+    }
+    if (!hasMoved) transport.leave(node);
     await sleep(RECONNECT_MS, signal);
+  }
+}
+
+/** Yields the wanted events, and null for each keep-alive comment, until the stream fails. */
+async function* events<T extends EventType>(
+  node: Connection,
+  chunks: AsyncIterable<string>,
+  types: readonly T[],
+): AsyncGenerator<ChainEvent<T> | null, void> {
+  try {
+    for await (const { event, id = '', data = '', isComment } of messages(node, chunks)) {
+      if (types.includes(event as T)) {
+        yield { type: event, id, data: node.parse(data) } as ChainEvent<T>;
+      } else if (isComment) {
+        yield null;
+      }
+    }
+  } catch (error) {
+    if (!(error instanceof UnavailableError)) throw error;
   }
 }
 
@@ -93,7 +122,7 @@ async function* messages(node: Connection, chunks: AsyncIterable<string>) {
         const [, name, value] = /^(event|id|data): ?(.*)$/s.exec(line) ?? [];
         if (name) fields[name as keyof typeof fields] = value;
       }
-      yield fields;
+      yield { ...fields, isComment: block.startsWith(':') };
     }
   }
 }

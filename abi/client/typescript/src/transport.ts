@@ -2,13 +2,14 @@
 import { Connection, parseEndpoint, type Endpoint, type Fetch } from './connection.js';
 import { AccessError, InputError, ProofError, RpcError, UnavailableError } from './errors.js';
 import { rpcCodes } from './generated/api.js';
+import { Health } from './health.js';
 
 const BACKOFF_FIRST_MS = 50;
 const BACKOFF_MAX_MS = 2000;
 const MISSING: number[] = [rpcCodes.not_found, rpcCodes.elsewhere, rpcCodes.pruned];
 
 export interface ConnectOptions {
-  /** The nodes in order of preference. The client stays with one until it fails. */
+  /** The nodes in order of preference. The client stays with one while it is healthy. */
   nodes: readonly (string | Endpoint)[];
   /** The chain's name; 'main' by default. */
   chain?: string;
@@ -20,6 +21,13 @@ export interface ConnectOptions {
   timeoutMs?: number;
   /** How long one node may take for one request; 10,000 by default. */
   requestTimeoutMs?: number;
+  /** Also accepts answers from nodes that are behind or cut off. */
+  allowStale?: boolean;
+  /**
+   * A subscription calls it repeatedly while it finds no healthy node, and ends if it throws.
+   * The default is a warning on the console.
+   */
+  onOutage?: (error: UnavailableError) => void;
 }
 
 export interface CallOptions {
@@ -43,6 +51,7 @@ export function sleep(ms: number, signal?: AbortSignal): Promise<void> {
 
 /** Retries and failover among the nodes of one chain. */
 export class Transport {
+  readonly health = new Health();
   readonly #endpoints: Endpoint[];
   readonly #options: ConnectOptions;
   #current = 0;
@@ -58,23 +67,31 @@ export class Transport {
   }
 
   /**
-   * Runs `task` on one node after another while it throws an UnavailableError. A node that
+   * Runs `task` on one healthy node after another while they are unavailable. A node that
    * refuses access or gives a false proof is not asked again in this run. What one node does not
-   * find, the others are asked for once.
+   * find, the others are asked for once. A lenient run turns to unhealthy nodes after the first
+   * round.
    */
-  async run<T>(task: (node: Connection) => Promise<T>, options: CallOptions = {}): Promise<T> {
+  async run<T>(
+    task: (node: Connection) => Promise<T>,
+    options: CallOptions = {},
+    isLenient = false,
+  ): Promise<T> {
     const { signal, timeoutMs = this.#options.timeoutMs ?? 30_000 } = options;
     const deadline = performance.now() + timeoutMs;
     const count = this.#endpoints.length;
     const excluded = new Map<Endpoint, Error>();
     let missing: RpcError | undefined;
     let index = this.#current;
+    let mustCheck = !(this.#options.allowStale || (isLenient && count === 1));
     for (let attempt = 1; ; attempt++, index = (index + 1) % count) {
       const endpoint = this.#endpoints[index]!;
       let failure = excluded.get(endpoint);
       try {
         if (!failure) {
-          const result = await task(this.#connect(endpoint, signal));
+          const node = this.#connect(endpoint, signal);
+          if (mustCheck) await this.health.check(node);
+          const result = await task(node);
           this.#current = index;
           return result;
         }
@@ -87,8 +104,13 @@ export class Transport {
           throw error;
         }
         failure = error;
+        this.health.forget(endpoint);
       }
       if (missing && attempt >= count) throw missing;
+      if (isLenient && mustCheck && attempt === count) {
+        mustCheck = false;
+        continue;
+      }
       // Every node gets its turn, however long the others took.
       if (excluded.size === count || (attempt >= count && performance.now() >= deadline)) {
         throw [...excluded.values()][0] ?? failure;
@@ -102,9 +124,17 @@ export class Transport {
 
   /** Makes the next run start with another node. */
   leave(node: Connection): void {
+    this.health.forget(node.endpoint);
     if (this.#endpoints[this.#current] === node.endpoint) {
       this.#current = (this.#current + 1) % this.#endpoints.length;
     }
+  }
+
+  /** Tells the program that a subscription has no healthy node. Other errors are thrown. */
+  reportOutage(error: unknown): undefined {
+    if (!(error instanceof UnavailableError)) throw error;
+    if (this.#options.onOutage) this.#options.onOutage(error);
+    else console.warn(`a subscription is waiting for a healthy node: ${error.message}`);
   }
 
   #connect(endpoint: Endpoint, signal?: AbortSignal): Connection {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Connects the shared scenario to this SDK; abi/client/README.md describes the protocol.
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import * as vt from '@vtchain/client/node';
 
@@ -66,6 +66,7 @@ const operations = {
     client = new vt.Client({
       nodes, chain, token, fetch: ca && vt.tlsFetch(tls), chainId: rest.chain_id,
       timeoutMs: rest.timeout_ms, requestTimeoutMs: rest.request_timeout_ms,
+      allowStale: rest.allow_stale, onOutage: ({ message }) => writeFileSync('outage', message),
     });
   },
   rpc: ({ method, params }) => client.call(method, params),

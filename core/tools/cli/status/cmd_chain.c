@@ -13,6 +13,7 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <unistd.h>
 
 static const struct vt_column chain_columns[] = {
     {"CHAIN", "name", 0},    {"ENGINE", "engine", 0},   {"PARENT", "parent", 0},
@@ -251,10 +252,15 @@ static int vt_cmd_block_show(struct vt_cli *cli)
 
 /* ---- events -------------------------------------------------------------- */
 
+#define SILENCE_MAX_MS 40000u /* A node sends a comment every 15 seconds. */
+#define RECONNECT_US 100000
+
 struct following {
     struct vt_cli *cli;
     uint64_t count, wanted;
     int code;
+    int has_list, must_move;
+    char last_id[48];
 };
 
 static int on_event(void *ctx, const char *name, const char *id,
@@ -271,7 +277,59 @@ static int on_event(void *ctx, const char *name, const char *id,
             : "{event} {id}  {data.tx_count} transactions  {data.id}\n");
     (void)fflush(stdout);
     f->count++;
+    (void)snprintf(f->last_id, sizeof f->last_id, "%s", id);
     return f->code != 0 || f->count == f->wanted || ferror(stdout) != 0;
+}
+
+/* A node that is cut off still sends these comments. */
+static int on_comment(void *ctx)
+{
+    struct following *f = ctx;
+    const struct vt_client_args same = {.endpoint =
+                                            vt_client_endpoint(f->cli->client)};
+    struct vt_client *asker = NULL;
+    struct vt_err err = VT_ERR_INIT;
+
+    f->code = vt_cli_connect(f->cli, same, &asker);
+    if (f->code == 0 &&
+        vt_cli_check_health(asker, vt_cli_chain(f->cli), &err) != VT_OK) {
+        f->must_move = f->has_list;
+        (void)fprintf(stderr, "warning: %s, so events may be late\n", err.text);
+    }
+    vt_client_free(asker);
+    return f->code != 0 || f->must_move;
+}
+
+/* With a list of nodes, it continues on a healthy one after the last event. */
+static vt_status follow(struct following *f, struct vt_err *err)
+{
+    struct vt_cli *cli = f->cli;
+    struct vt_client_subscription wish = {.chain = vt_cli_chain(cli),
+                                          .types = vt_cli_text(cli, "types"),
+                                          .after = f->last_id,
+                                          .on_comment = on_comment};
+    struct vt_client *client = cli->client;
+    SCOPED_JSON start = NULL;
+
+    if (f->has_list) {
+        f->code = vt_cli_chain_status(cli, wish.chain, &start);
+        wish.from = vt_json_u64_or(start, "final_height", 0) + 1;
+        wish.silence_ms = SILENCE_MAX_MS;
+    }
+    while (f->code == 0) {
+        const vt_status status = vt_client_subscribe(client, &wish, on_event, f,
+                                                     &vt_interrupted, err);
+
+        if (!f->must_move && !(f->has_list && status == VT_E_IO)) {
+            return status;
+        }
+        f->must_move = 0;
+        vt_client_free(cli->client);
+        cli->client = NULL;
+        (void)usleep(RECONNECT_US);
+        f->code = vt_cli_client(cli, &client);
+    }
+    return VT_OK;
 }
 
 static int vt_cmd_events(struct vt_cli *cli)
@@ -286,9 +344,8 @@ static int vt_cmd_events(struct vt_cli *cli)
         return code;
     }
     vt_catch_interrupts(0);
-    status = vt_client_events(client, vt_cli_text(cli, "chain"),
-                              vt_cli_text(cli, "types"), on_event, &f,
-                              &vt_interrupted, &err);
+    f.has_list = vt_cli_has_node_list(cli);
+    status = follow(&f, &err);
     if (status == VT_OK || f.code != 0) {
         return f.code;
     }

@@ -35,6 +35,7 @@ type request struct {
 	Actions                                      []request
 	Params, Proof                                json.RawMessage
 
+	AllowStale       bool          `json:"allow_stale"`
 	CertificateKey   string        `json:"certificate_key"`
 	ChainID          *client.Hash  `json:"chain_id"`
 	GasLimit         *uint64       `json:"gas_limit"`
@@ -166,8 +167,9 @@ func newKey(r request) any {
 
 func connect(r request) any {
 	config := client.Config{
-		Nodes: r.Nodes, Chain: r.Chain, ChainID: r.ChainID, Token: r.Token,
-		Timeout: r.TimeoutMs * time.Millisecond, RequestTimeout: r.RequestTimeoutMs * time.Millisecond,
+		Nodes: r.Nodes, Chain: r.Chain, ChainID: r.ChainID, Token: r.Token, AllowStale: r.AllowStale,
+		OnOutage: func(err error) { check(os.WriteFile("outage", []byte(err.Error()), 0o600)) },
+		Timeout:  r.TimeoutMs * time.Millisecond, RequestTimeout: r.RequestTimeoutMs * time.Millisecond,
 	}
 	config.TLS = client.Must(client.LoadTLS(r.CA, r.Certificate, r.CertificateKey))
 	chain = client.Must(client.New(config))

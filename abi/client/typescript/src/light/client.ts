@@ -60,11 +60,16 @@ export class LightClient {
 
   /** Yields every final header from the height `from` on. */
   async *headers(from: number, signal?: AbortSignal): AsyncGenerator<Header, void> {
-    const patient = { signal, timeoutMs: Infinity };
+    const report = (error: unknown) => this.#transport.reportOutage(error);
     let height = from;
     // The events are not trusted; they only tell when to ask.
     for await (const { data } of subscribe(this.#transport, ['final'], { from, signal })) {
-      while (height <= data.height) yield await this.header(height++, patient);
+      while (height <= data.height) {
+        const header = await this.header(height, { signal }).catch(report);
+        if (!header) continue;
+        height++;
+        yield header;
+      }
     }
   }
 

@@ -65,7 +65,11 @@ export const nodeFetch: Fetch = async (url, init) => {
 
 /** The options for a `Client` or a `LightClient` that talks to the page's own node. */
 export function connectOptions(chain: string): ClientOptions {
-  return { nodes: [location.origin], chain, token: token.value || undefined, fetch: nodeFetch };
+  return {
+    nodes: [location.origin], chain, token: token.value || undefined, fetch: nodeFetch,
+    // A page has no other node, must show a chain that has stopped, and reports outages itself.
+    allowStale: true, onOutage: () => undefined,
+  };
 }
 
 /** Returns the shared client of a chain. Do not keep it: a new token makes a new client. */
