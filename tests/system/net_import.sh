@@ -82,6 +82,13 @@ stops 'to,Amount (USD),Token|@a,10,TRD' "another unit than TRD"
 totals f.csv "2.5 TRD" --scale 0.25
 stops 'to,Amount (TGAS)|@a,1' "another unit than TRD" --asset TRD
 stops 'to,Amount (bushels)|@a,1' "not an asset" --scale 1
+for unit in 'USDT cents' 'thousand XYZ' 'XYZ万' kUSD 'USDT per TRD' 'TRD or TGAS'; do
+    stops "to,Amount ($unit)|@a,200" "give it with --asset"
+    refused 4 "'$unit' is not an asset" import f.csv --scale 0.01
+    totals f.csv "2 TGAS" --scale 0.01 --asset TGAS
+done
+means 'to,Amount (in ten thousands of TRD)|@a,0.01' "100 TRD" --scale 10000
+means 'to,Amount (TGAS cents)|@a,200' "2 TGAS" --scale 0.01
 stops 'to,salary_cents|@a,100' "1 TRD with" --columns amount=salary_cents
 stops '单位：万元|to,amount|@a,1' "10000 TRD"
 stops "Payroll ('000)|to,amount|@a,1" "1000 TRD"
@@ -166,15 +173,20 @@ for name, row, cell in [
     ("formula", "", "<c><f>1+1</f></c>"),
     ("percent", "", '<c s="1"><v>0.5</v></c>'),
     ("dollars", "", '<c s="2"><v>2</v></c>'),
+    ("mixed", "", '<c s="2"><v>2</v></c>'),
+    ("euros", "", '<c s="3"><v>2</v></c>'),
 ]:
+    first = '<c s="3"><v>1</v></c>' if name in ("mixed", "euros") else (
+        "<c><v>1.2549999999999999</v></c>")
     with zipfile.ZipFile(name + ".xlsx", "w", zipfile.ZIP_DEFLATED) as book:
         book.writestr("_rels/.rels", link("officeDocument", "book.xml"))
         book.writestr("_rels/book.xml.rels", link("worksheet", "sheet.xml"))
         book.writestr("book.xml", '<b><sheets><sheet name="Pay" id="a"/></sheets></b>')
-        book.writestr("styles.xml", '<s><cellXfs><xf/><xf numFmtId="9"/>'
-                      '<xf numFmtId="7"/></cellXfs></s>')
+        book.writestr("styles.xml", '<s><numFmts><numFmt numFmtId="164" formatCode="€0.00"/>'
+                      '</numFmts><cellXfs><xf/><xf numFmtId="9"/>'
+                      '<xf numFmtId="7"/><xf numFmtId="164"/></cellXfs></s>')
         book.writestr("sheet.xml", f"""<w><sheetData><row>{text("to", "amount")}</row>
-            <row>{text(sys.argv[1])}<c><v>1.2549999999999999</v></c></row>
+            <row>{text(sys.argv[1])}{first}</row>
             <row {row}>{text(sys.argv[2])}{cell}</row></sheetData></w>""")
 EOF
 totals plain.xlsx "1.555 TRD" --decimal comma
@@ -185,6 +197,9 @@ refused 4 "was not calculated" import formula.xlsx
 refused 4 "holds 0.5, but its format shows 50%" import percent.xlsx
 totals percent.xlsx "1.755 TRD" --stored-values
 refused 4 "another unit than TRD" import dollars.xlsx
+totals dollars.xlsx "6.51 TRD" --scale 2
+totals euros.xlsx "6 TRD" --scale 2
+refused 4 "formatted in '\$', but that on line 2 in '€'" import mixed.xlsx --scale 2
 head -c 300 plain.xlsx >cut.xlsx
 refused 4 "the workbook is damaged" import cut.xlsx
 same "$(held "$ann") $(held "$ben")" "0 0" "balances after all refusals"

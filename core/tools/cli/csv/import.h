@@ -29,7 +29,8 @@ struct vt_import_asset {
     struct vt_amount balance;
     struct vt_amount total, due; /* of the file; of its unpaid rows */
     size_t rows;
-    int is_unit_checked, is_unit_refused; /* so that it is said once */
+    int is_unit_checked, is_unit_refused;    /* so that it is said once */
+    const struct vt_csv_record *unit_record; /* the first with a unit format */
 };
 
 struct vt_import_row {

@@ -88,7 +88,8 @@ int vt_import_asset(struct vt_import *im, const struct vt_csv_record *record,
     if (found->problem != NULL) {
         vt_import_problem(im, record, VT_FIELD_ASSET,
                           "'%.100s' is not an asset of this chain; write %s, "
-                          "%s, ISSUER/SYMBOL or an asset's id",
+                          "%s, ISSUER/SYMBOL or an asset's id in the asset "
+                          "column, or give it with --asset",
                           name, vt_json_text_or(im->status, "token.symbol", ""),
                           vt_json_text_or(im->status, "gas.symbol", ""));
     }

@@ -72,6 +72,26 @@ static int names_symbol(const char *phrase, const char *symbol)
     return vt_phrase_has(vt_phrase_of(symbol, &wanted), phrase);
 }
 
+/* Does the unit consist only of fillers, scales and the symbol? */
+static int names_only(const char *unit, const char *symbol)
+{
+    struct vt_phrase phrase;
+    struct vt_phrase name;
+    struct vt_phrase rest;
+
+    (void)vt_phrase_of(unit, &phrase);
+    (void)vt_phrase_of(unit, &rest);
+    vt_phrase_strike(vt_phrase_of(symbol, &name), phrase.text, &rest);
+    vt_phrase_strike(fillers, phrase.text, &rest);
+    for (size_t i = 0; i < sizeof scales / sizeof *scales; i++) {
+        vt_phrase_strike(scales[i].words, phrase.text, &rest);
+        vt_phrase_strike(scales[i].short_words, phrase.text, &rest);
+    }
+    /* These scales name a currency in the same word. */
+    return rest.text[strspn(rest.text, "-")] == '\0' &&
+           !vt_phrase_has("teur keur kusd 美分", phrase.text);
+}
+
 static int names_native(const struct vt_import *im, const char *phrase)
 {
     return names_symbol(phrase,
@@ -110,20 +130,21 @@ static const char *asset_name(const struct vt_import *im,
                               const struct vt_csv_record *record)
 {
     const char *cell = vt_import_cell(im, record, VT_FIELD_ASSET);
+    const char *gas = im->gas->asset.symbol;
     struct vt_phrase unit;
 
     if (cell[0] != '\0' || vt_cli_given(im->cli, "asset")) {
         return cell[0] != '\0' ? cell : vt_cli_text(im->cli, "asset");
     }
-    if (names_symbol(vt_phrase_of(im->sheet.unit, &unit),
-                     im->gas->asset.symbol) &&
-        strchr(im->sheet.unit, '/') == NULL) {
-        return im->gas->asset.symbol;
+    (void)vt_phrase_of(im->sheet.unit, &unit);
+    if (unit.text[0] != '\0' && strchr(im->sheet.unit, '/') != NULL) {
+        return im->sheet.unit;
     }
-    return vt_phrase_has_only(fillers, unit.text) ||
-                   (strchr(im->sheet.unit, '/') == NULL &&
-                    (scale_in(unit.text, 1) != NULL ||
-                     names_native(im, unit.text)))
+    if (names_symbol(unit.text, gas) && names_only(im->sheet.unit, gas)) {
+        return gas;
+    }
+    return names_only(im->sheet.unit,
+                      vt_json_text_or(im->status, "token.symbol", ""))
                ? ""
                : im->sheet.unit;
 }
@@ -308,6 +329,35 @@ static void check_units(struct vt_import *im, const struct vt_import_row *row)
     }
 }
 
+/* One --scale cannot be the rate of two units. */
+static void check_same_unit(struct vt_import *im,
+                            const struct vt_import_row *row)
+{
+    const int column = im->sheet.column[VT_FIELD_AMOUNT];
+    const struct vt_csv_detail *detail = vt_csv_detail(row->record, column);
+    struct vt_import_asset *asset = row->asset;
+    const char *first;
+
+    /* A format that only shows thousands leaves the stored number alone. */
+    if (detail->unit == NULL || detail->unit[0] == '\0' ||
+        (detail->shown != NULL && names_only(detail->unit, ""))) {
+        return;
+    }
+    if (asset->unit_record == NULL) {
+        asset->unit_record = row->record;
+    }
+    first = vt_csv_detail(asset->unit_record, column)->unit;
+    if (!asset->is_unit_refused && strcmp(first, detail->unit) != 0) {
+        asset->is_unit_refused = 1;
+        vt_import_problem(im, row->record, VT_FIELD_AMOUNT,
+                          "this amount is formatted in '%s', but that on line "
+                          "%" PRIu32
+                          " in '%s', and --scale is one rate for all "
+                          "rows; use one format, or a file for each unit",
+                          detail->unit, asset->unit_record->line, first);
+    }
+}
+
 /* People, and merged cells, leave out what is the same as in the row above. */
 static void check_ditto(struct vt_import *im, const struct vt_import_row *row)
 {
@@ -340,6 +390,8 @@ int vt_import_check_funds(struct vt_import *im, struct vt_import_row *row)
     }
     if (has_amount && !vt_cli_given(im->cli, "scale")) {
         check_units(im, row);
+    } else if (has_amount) {
+        check_same_unit(im, row);
     }
     if (has_amount &&
         vt_import_amount(im, record, column, row->asset->asset.decimals,

@@ -84,9 +84,12 @@ int vt_phrase_is(const char *list, const char *phrase)
     return is_listed(list, phrase, strlen(phrase));
 }
 
-/* Compares each entry with the phrase at the positions below `end`. */
-static int find(const char *list, const char *phrase, size_t end)
+/* Compares each entry with the phrase at the positions below `end`. Strikes
+ * out every match in `copy`, unless that is NULL. */
+static int find(const char *list, const char *phrase, size_t end, char *copy)
 {
+    int is_found = 0;
+
     while (*list != '\0') {
         const size_t len = strcspn(list, " ");
         const int is_chinese = (uint8_t)list[0] >= 0xe3;
@@ -97,22 +100,32 @@ static int find(const char *list, const char *phrase, size_t end)
             if (*p == *list && strncmp(p, list, len) == 0 &&
                 (is_chinese || ((at == 0 || p[-1] == '-') &&
                                 (p[len] == '-' || p[len] == '\0')))) {
-                return 1;
+                if (copy == NULL) {
+                    return 1;
+                }
+                memset(copy + at, '-', len);
+                is_found = 1;
             }
         }
         list += len + (list[len] == ' ');
     }
-    return 0;
+    return is_found;
 }
 
 int vt_phrase_has(const char *list, const char *phrase)
 {
-    return find(list, phrase, strlen(phrase));
+    return find(list, phrase, strlen(phrase), NULL);
 }
 
 int vt_phrase_begins(const char *list, const char *phrase)
 {
-    return find(list, phrase, 1);
+    return find(list, phrase, 1, NULL);
+}
+
+void vt_phrase_strike(const char *list, const char *phrase,
+                      struct vt_phrase *copy)
+{
+    (void)find(list, phrase, strlen(phrase), copy->text);
 }
 
 int vt_phrase_has_only(const char *list, const char *phrase)

@@ -26,5 +26,9 @@ int vt_phrase_has(const char *list, const char *phrase);
 int vt_phrase_begins(const char *list, const char *phrase);
 /* Is each of its words an entry? That is true of an empty phrase. */
 int vt_phrase_has_only(const char *list, const char *phrase);
+/* Overwrites each entry that the phrase contains with hyphens in `copy`, which
+ * began as a copy of the phrase. Entries may overlap. */
+void vt_phrase_strike(const char *list, const char *phrase,
+                      struct vt_phrase *copy);
 
 #endif
