@@ -7,7 +7,7 @@
  *   1.1  vt_consensus declares a fault model; 1.0 hosts ignore it. engine/1,
  *        settlement/1, the services native/1 and net/1, and VT_PF_NATIVE_CODE.
  *        x.service/1 gains failure reports and VT_SV_INDEX.
- *   1.2  service/1.
+ *   1.2  service/1, and VT_SV_POSTINGS.
  *
  * R1, R8 and such are the rules for plugins, see README.md one folder up.
  *
