@@ -21,7 +21,7 @@ static const struct vt_key own_keys[] = {
      "index, or a service with methods or routes, takes one chain, or * for an "
      "instance on each.",
      "0.1"},
-    {"events", VT_T_STRING, 0, "transaction", "1..60",
+    {"events", VT_T_STRING, 0, "transaction", "1..100",
      "Event types: some of " VT_EVENT_TYPES ".", "0.1"},
     {"proof", VT_T_BOOL, 0, "off", NULL, "Include each transaction's proof.",
      "0.1"},
