@@ -52,17 +52,24 @@ uint32_t vt_request_check(struct vt_exec *x, const struct vt_tx *tx)
 }
 
 /* The absence of its id proves that it never ran, unless the ledger has deleted
- * a request that expired as late. */
-static uint32_t judge_expired(const struct vt_state *state,
-                              const struct vt_tx *tx)
+ * a request that expired as late. Under a key, an earlier attempt may have run
+ * in its place, so a late question gets no answer that invites another one. */
+static uint32_t judge_expired(const struct vt_rules *rules,
+                              const struct vt_state *state,
+                              const struct vt_tx *tx, uint64_t final_ms)
 {
+    const int is_late =
+        tx->guard == VT_GUARD_REQUEST_KEY &&
+        final_ms - tx->expires_ms > rules->request_memory_ms / 2;
     struct vt_request_queue queue;
 
     if (vt_request_queue_get(state, tx->guard, &queue) != VT_OK) {
         return VT_TX_NODE_FAILURE;
     }
-    return tx->expires_ms > queue.forgotten_ms ? VT_TX_REQUEST_EXPIRED
-                                               : VT_TX_REQUEST_FORGOTTEN;
+    return tx->expires_ms > queue.forgotten_ms &&
+                   (!is_late || queue.forgotten_ms == 0)
+               ? VT_TX_REQUEST_EXPIRED
+               : VT_TX_REQUEST_FORGOTTEN;
 }
 
 uint32_t vt_request_admit(const struct vt_rules *rules,
@@ -77,7 +84,7 @@ uint32_t vt_request_admit(const struct vt_rules *rules,
         return status == VT_OK ? judge_repeat(&first, tx) : VT_TX_NODE_FAILURE;
     }
     if (tx->expires_ms < unsigned_ms(final_ms)) {
-        return judge_expired(state, tx);
+        return judge_expired(rules, state, tx, unsigned_ms(final_ms));
     }
     return is_too_early(rules, tx, now_ms > final_ms ? now_ms : final_ms)
                ? VT_TX_REQUEST_TOO_EARLY

@@ -223,6 +223,24 @@ START_TEST(what_has_run_is_never_called_expired)
 }
 END_TEST
 
+START_TEST(a_retry_of_a_forgotten_key_is_not_called_expired)
+{
+    const uint64_t first = now_ms() + 99;
+    const uint64_t retry = first + 60000;
+
+    ck_assert_uint_eq(run_in_block(order(VT_GUARD_REQUEST_KEY, 1, 7, first)),
+                      VT_TX_DONE);
+    ck_assert_uint_eq(admit(order(VT_GUARD_REQUEST_KEY, 1, 7, retry)),
+                      VT_TX_REQUEST_REPEATED);
+    pass(DAY_MS + 1);
+    pass(1);
+    ck_assert_uint_eq(admit(order(VT_GUARD_REQUEST_KEY, 1, 7, retry)),
+                      VT_TX_REQUEST_FORGOTTEN);
+    ck_assert_uint_eq(admit(order(VT_GUARD_REQUEST_KEY, 2, 7, now_ms() - 1)),
+                      VT_TX_REQUEST_EXPIRED);
+}
+END_TEST
+
 /* Each block brings more ids than its end deletes. */
 START_TEST(the_state_stays_flat_under_load)
 {
@@ -269,15 +287,17 @@ END_TEST
 
 int main(void)
 {
-    const TTest *const tests[] = {one_transaction_runs_for_each_sender_and_id,
-                                  a_failure_uses_up_its_id,
-                                  a_void_attempt_leaves_its_id_free,
-                                  the_expiry_is_bounded_on_both_sides,
-                                  older_rules_do_not_know_the_envelope,
-                                  a_key_is_remembered_for_the_governed_time,
-                                  what_has_run_is_never_called_expired,
-                                  the_state_stays_flat_under_load,
-                                  each_deployment_has_its_own_address};
+    const TTest *const tests[] = {
+        one_transaction_runs_for_each_sender_and_id,
+        a_failure_uses_up_its_id,
+        a_void_attempt_leaves_its_id_free,
+        the_expiry_is_bounded_on_both_sides,
+        older_rules_do_not_know_the_envelope,
+        a_key_is_remembered_for_the_governed_time,
+        what_has_run_is_never_called_expired,
+        a_retry_of_a_forgotten_key_is_not_called_expired,
+        the_state_stays_flat_under_load,
+        each_deployment_has_its_own_address};
     Suite *suite = suite_create("core/ledger request ids");
     TCase *tcase = tcase_create("request ids");
 

@@ -130,14 +130,18 @@ static int is_repeat(struct vt_submission *s)
     return 1;
 }
 
-/* A node with all receipts knows what the ledger has forgotten. */
+/* A node with all receipts knows what the ledger has forgotten, but not which
+ * other attempts had the same key. */
 static void consult_history(struct vt_submission *s)
 {
     struct vt_retention kept;
     struct vt_tx_status where;
+    struct vt_tx tx;
 
     vt_api_retention(s->hop.chain, &kept);
-    if (kept.complete_from == 0 && kept.first_height <= 1 &&
+    if (vt_tx_parse(vt_view_of(s->raw, s->raw_len), &tx, NULL) == VT_OK &&
+        tx.guard == VT_GUARD_RANDOM_ID && kept.complete_from == 0 &&
+        kept.first_height <= 1 &&
         vt_chain_tx(s->hop.chain->chain, &s->id, &where) == VT_OK &&
         where.where != VT_TX_FINAL) {
         s->code = VT_TX_REQUEST_EXPIRED;
