@@ -56,6 +56,9 @@ async function takeReceipt(id: string, answer: Omit<ApiTxGetResult, 'where'>): P
 
 /** A node without the blocks since the signing calls even an executed transaction a replay. */
 async function hasBlocksSince({ chain, signedHeight }: Entry): Promise<boolean> {
+  // A light node says that it has every block, whatever its data nodes have pruned.
+  const { roles } = await client(chain.name).call('node.status', {}, ONCE);
+  if (roles.includes('ordinary')) return false;
   const { first_height, retention } = await client(chain.name).call('chain.status', {}, ONCE);
   return Math.max(Number(first_height), Number(retention?.complete_from ?? 0)) <= signedHeight + 1;
 }
