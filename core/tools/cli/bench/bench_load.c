@@ -102,6 +102,15 @@ static vt_status ask_chain(struct vt_bench *bench, struct vt_client *client,
 
 vt_status vt_bench_make_senders(struct vt_bench *bench, struct vt_err *err)
 {
+    const struct vt_signature *scheme = bench->scheme;
+
+    if (scheme->sk_len > sizeof bench->senders->sk ||
+        scheme->pk_len > sizeof bench->senders->pk ||
+        scheme->sig_max > VT_TX_SIG_MAX) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "the benchmark takes only schemes with keys of at "
+                          "most 64 bytes and signatures of at most 256");
+    }
     bench->accounts = bench->accounts == 0 ? VT_BENCH_SENDERS : bench->accounts;
     bench->senders = vt_alloc_array(bench->accounts, sizeof *bench->senders);
     if (bench->senders == NULL) {
