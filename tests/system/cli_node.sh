@@ -199,11 +199,12 @@ expect 0 vtchain ca issue node1 --plain-key --out nodes
 vtchain help --json | jq -r '.commands[] | select(.needs_node) | .example' |
     without_modules >examples
 # (a chain has one switch at a time, and that is the example of `chain switch`;
-# governance.sh, recovery.sh, compound.sh, tests/contracts and the tests of
-# settlement run the commands that need a real chain)
+# governance.sh, recovery.sh, compound.sh, statement.sh, tests/contracts and the
+# tests of settlement run the commands that need a real chain)
 sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     /-validator /s/$/ --dry-run/
     /tx compound /d
+    /account statement /d
     /\(asset\|contract\) list/d
     /^vtchain settlement /{/ \(list\|proof\)/!d}
     /^vtchain \(file\|data-node\) /d
