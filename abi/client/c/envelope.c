@@ -41,6 +41,11 @@ struct vt_json *sdk_describe_tx(const struct vt_tx *tx, vtc_error *error)
     vt_json_put_hash(&m, "chain_id", &tx->chain_id);
     sdk_put_number(&m, "nonce", tx->nonce);
     sdk_put_number(&m, "valid_until", tx->valid_until);
+    if (vt_tx_has_request_id(tx)) {
+        vt_json_put_hash(&m, "request_id", &tx->request_id);
+        vt_json_put_bool(&m, "is_keyed", tx->guard == VT_GUARD_REQUEST_KEY);
+        sdk_put_number(&m, "expires_ms", tx->expires_ms);
+    }
     sdk_put_number(&m, "gas_limit", tx->gas_limit);
     vt_json_put_amount(&m, "fee", tx->fee, 0);
     if (payload != NULL) {

@@ -144,7 +144,8 @@ vtc_text vtc_key_file_address(const char *path, vtc_error *error);
 /* Decodes a signed transaction to {id, sender, chain_id, nonce, valid_until,
  * gas_limit, fee, kind, payload}, without verifying its signature. `fee` is in
  * smallest units. A payload that this release cannot decode stays hexadecimal,
- * and its kind a number. */
+ * and its kind a number. A transaction with a request id also has {request_id,
+ * is_keyed, expires_ms}, and the placeholder nonce 2^53 - 1. */
 vtc_value *vtc_decode_transaction(const char *raw, vtc_error *error);
 /* Signs such an object without a node, and returns {id, raw}. */
 vtc_value *vtc_sign_transaction(const vtc_key *key, vtc_error *error,

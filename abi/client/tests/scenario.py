@@ -206,6 +206,33 @@ class Scenario:
                 signed = self.sdk.ok("sign", key="vector.key", raw=row["encoded"])
                 same(signed["id"], row["id"])
 
+    def envelopes_are_decoded_strictly(self):
+        for row in WIRE["transactions"] + WIRE["version_3_transactions"]:
+            tx, sender, *fields = self.sdk.ok("decode", raw=row["encoded"])
+            same(tx, row["id"])
+            same(self.sdk.ok("address", text=sender), "0x" + row["sender"])
+            expected = [row.get("nonce", 2**53 - 1), row.get("valid_until", 0),
+                        row["fee"]]
+            if row.get("guard"):
+                expected += [row["request_id"], row["guard"] == 2, row["expires_ms"]]
+            same([str(field).removesuffix("n") for field in fields],
+                 [*map(str, expected)])
+        wrong = [row["encoded"] for row in WIRE["wrong_transactions"]]
+        row = WIRE["version_3_transactions"][1]
+        raw, payload = row["encoded"], row["payload"]
+        wrong += [raw[:end] for end in range(2, len(raw), 2)]
+        wrong += [raw + "00", "02" + raw[2:]]
+
+        def grown_to(size):
+            length = size - (len(raw) - len(payload)) // 2
+            before, after = raw.split(payload)
+            sized = length.to_bytes(4, "little") + bytes(length)
+            return before[:-8] + sized.hex() + after
+
+        self.sdk.ok("decode", raw=grown_to(65_536))
+        for encoded in wrong + [grown_to(65_537)]:
+            self.sdk.fails("InputError", "decode", raw=encoded)
+
     def the_readme_pays(self):
         readme, file, command = sys.argv[1:4]
         example = re.search(r"```(?!sh)\w+\n(.*?)```", Path(readme).read_text(), re.S)
@@ -576,7 +603,11 @@ class Scenario:
 
     def proofs_are_checked(self):
         paid = self.pay("1", "2", "3", wait="executed")[1]["result"]["id"]
-        for tx, code in [(self.call_id, "run_reverted"), (paid, "done")]:
+        ordered = vtchain("tx", "send", self.carol, "1", "--request-id", "order-1001",
+                          "--key", ALICE, "--chain", "trade", "--wait", "executed",
+                          "--node", self.nodes[WITNESS])["id"]
+        for tx, code in [(self.call_id, "run_reverted"), (ordered, "done"),
+                         (paid, "done")]:
             proof = self.rpc("tx.proof", id=tx)
             block = self.rpc("block.get", height=proof["height"] + 1)
             same(self.sdk.ok("verify_transaction", proof=proof, block=block["id"]),
@@ -673,7 +704,8 @@ class Scenario:
         same(self.sdk.ok("collect"), expected[10:])
 
     STEPS = (records_match_the_node, addresses_and_amounts_are_strict,
-             key_files_work_both_ways, signatures_match_the_node, the_readme_pays,
+             key_files_work_both_ways, signatures_match_the_node,
+             envelopes_are_decoded_strictly, the_readme_pays,
              a_rejection_leaves_no_gap, any_kind_can_be_sent,
              python_takes_issuers_and_integers,
              an_unknown_outcome_is_settled_once, many_are_submitted_at_once,

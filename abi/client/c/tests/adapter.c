@@ -105,6 +105,22 @@ static json_t *op_new_key(json_t *r, vtc_error *e)
     return json_string(vtc_key_address(key).text);
 }
 
+static json_t *op_decode(json_t *r, vtc_error *e)
+{
+    static const char *const names[] = {
+        "id",  "sender",     "nonce",    "valid_until",
+        "fee", "request_id", "is_keyed", "expires_ms"};
+    json_t *tx = from_value(vtc_decode_transaction(text(r, "raw"), e), e);
+    json_t *fields = json_array();
+
+    /* Appending a member that is absent does nothing. */
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        (void)json_array_append(fields, json_object_get(tx, names[i]));
+    }
+    json_decref(tx);
+    return fields;
+}
+
 static json_t *op_sign(json_t *r, vtc_error *e)
 {
     VTC_AUTO(vtc_key) key = vtc_key_load(text(r, "key"), NULL, e);
@@ -491,6 +507,7 @@ static const struct {
                   {"amount", op_amount},
                   {"load_key", op_load_key},
                   {"new_key", op_new_key},
+                  {"decode", op_decode},
                   {"sign", op_sign},
                   {"verify_transaction", op_verify_transaction},
                   {"verify_account", op_verify_account},

@@ -10,13 +10,29 @@ public sealed record Envelope(
 /// <summary>Two hexadecimal strings, which can be stored and sent again after a restart.</summary>
 public sealed record SignedTransaction(string Id, string Raw);
 
+/// <summary>What protects a transaction of version 3 against replay in place of a nonce.</summary>
+/// <param name="Id">32 bytes in hexadecimal.</param>
+/// <param name="IsKeyed">Whether the id is the hash of a key that the sender chose, or else random.</param>
+/// <param name="ExpiresMs">The last block time that the transaction may have, in Unix milliseconds.</param>
+public sealed record TransactionRequestId(string Id, bool IsKeyed, long ExpiresMs);
+
 /// <summary>A decoded transaction. Signing and decoding need no node.</summary>
 /// <param name="Payload">It is null if this release cannot decode the bytes.</param>
 public sealed record Transaction(string Id, string Sender, Envelope Envelope, ushort Kind,
     ReadOnlyMemory<byte> PayloadBytes, Payload? Payload)
 {
     private const ushort Version = 1;
+    private const ushort Version3 = 3;
+    private const int Version3SizeMax = 65_536;
+    private const byte MultisigScheme = 3;
+    private const byte GuardNonce = 0;
+    private const byte GuardRequestKey = 2;
+    // What the node reports as the nonce of a transaction with a request id.
+    private const ulong NoNonce = (1UL << 53) - 1;
     private const string Domain = "VTC/tx/1";
+
+    /// <summary>If it is not null, the envelope has the placeholder nonce 2^53 - 1.</summary>
+    public TransactionRequestId? RequestId { get; init; }
 
     public static async Task<SignedTransaction> SignAsync(ISigner signer, Payload payload,
         Envelope envelope, CancellationToken cancellationToken = default)
@@ -45,17 +61,55 @@ public sealed record Transaction(string Id, string Sender, Envelope Envelope, us
     public static Transaction Decode(string raw, string prefix = "vt") =>
         Reader.Run(Wire.FromHex(raw), prefix, r =>
         {
-            if (r.Number(new(2)) != Version)
-                throw new InputException("the transaction has an unknown version");
+            var isVersion3 = ReadIsVersion3(r);
             var chainId = r.Hash();
-            var scheme = (SignatureScheme)(byte)r.Number(new(1));
-            var sender = Addresses.Of(scheme, r.Bytes(Layout.Sized), prefix);
-            var envelope = new Envelope(chainId, r.UInt64(), r.UInt64(), r.UInt64(), r.Number(new(16)));
+            var scheme = (byte)r.Number(new(1));
+            var (keyMax, signatureMax) =
+                scheme == MultisigScheme ? (1027, 4130) : isVersion3 ? (4096, 8192) : (64, 256);
+            var sender = Addresses.Of((SignatureScheme)scheme, ReadAtMost(r, keyMax, "public key"), prefix);
+            var requestId = isVersion3 ? ReadRequestId(r) : null;
+            var (nonce, validUntil) = requestId is null ? (r.UInt64(), r.UInt64()) : (NoNonce, 0UL);
+            var envelope = new Envelope(chainId, nonce, validUntil, r.UInt64(), r.Number(new(16)));
             var (kind, data) = ((ushort)r.Number(new(2)), r.Bytes(Layout.Sized));
             var id = Wire.Hex(Wire.TaggedHash(Domain, r.Consumed));
-            r.Bytes(Layout.Sized);
-            return new Transaction(id, sender, envelope, kind, data, TryDecode(kind, data, prefix));
+            ReadAtMost(r, signatureMax, "signature");
+            if (isVersion3 && r.Consumed.Length > Version3SizeMax)
+                throw new InputException($"the transaction has more than {Version3SizeMax} bytes");
+            return new Transaction(id, sender, envelope, kind, data, TryDecode(kind, data, prefix))
+            {
+                RequestId = requestId,
+            };
         });
+
+    private static bool ReadIsVersion3(Reader r)
+    {
+        var version = r.Number(new(2));
+        if (version == Version)
+            return false;
+        if (version != Version3)
+            throw new InputException("the transaction has an unknown version");
+        if (r.Number(new(1)) != 0)
+            throw new InputException("the transaction has a reserved form");
+        return true;
+    }
+
+    private static byte[] ReadAtMost(Reader r, int max, string what)
+    {
+        var data = r.Bytes(Layout.Sized);
+        return data.Length <= max ? data : throw new InputException($"the {what} has more than {max} bytes");
+    }
+
+    private static TransactionRequestId? ReadRequestId(Reader r)
+    {
+        var guard = (byte)r.Number(new(1));
+        if (guard == GuardNonce)
+            return null;
+        if (guard > GuardRequestKey)
+            throw new InputException("the transaction has an unknown guard");
+        var (id, expiry) = (r.Hash(), r.UInt64());
+        return expiry <= long.MaxValue ? new(id, guard == GuardRequestKey, (long)expiry)
+            : throw new InputException("the expiry is not below 2^63");
+    }
 
     // A block may hold a transaction of a newer kind, or one that failed with `bad_payload`.
     private static Payload? TryDecode(ushort kind, byte[] data, string prefix)

@@ -42,6 +42,7 @@ sealed class Adapter
             "amount" => Amount((byte)request["decimals"]!),
             "load_key" => Key.Load(Text("file"), (string?)request["password"]).Address,
             "new_key" => NewKey(),
+            "decode" => Fields(Decoded()),
             "sign" => await Transaction.SignAsync(Signer(), Decoded().Payload!, Decoded().Envelope),
             "connect" => Connect(),
             "rpc" => await RpcAsync(),
@@ -79,6 +80,12 @@ sealed class Adapter
     string Text(string name) => (string)_request[name]!;
 
     Key Signer() => Key.Load(Text("key"));
+
+    static object[] Fields(Transaction tx)
+    {
+        object[] fields = [tx.Id, tx.Sender, tx.Envelope.Nonce, tx.Envelope.ValidUntil, tx.Envelope.Fee];
+        return tx.RequestId is { } found ? [.. fields, found.Id, found.IsKeyed, found.ExpiresMs] : fields;
+    }
 
     Transaction Decoded() => Transaction.Decode(Text("raw"));
 

@@ -12,7 +12,25 @@ import (
 	"vtchain/client/records"
 )
 
-const transactionVersion = 1
+const (
+	transactionVersion  = 1
+	transactionVersion3 = 3
+	version3SizeMax     = 65536
+	multisigScheme      = 3
+	guardNonce          = 0
+	guardRequestKey     = 2
+	// noNonce is what the node reports as the nonce of a transaction with a request id.
+	noNonce = 1<<53 - 1
+)
+
+// A RequestID protects a transaction of version 3 against replay in place of a nonce.
+type RequestID struct {
+	ID Hash
+	// Keyed says that ID is the hash of a key that the sender chose. Otherwise it is random.
+	Keyed bool
+	// ExpiresMs is the last block time that the transaction may have, in Unix milliseconds.
+	ExpiresMs int64
+}
 
 // An Envelope is what a transaction has besides its sender and its payload.
 type Envelope struct {
@@ -67,23 +85,81 @@ func SignTransaction(signer Signer, payload records.Payload, envelope Envelope) 
 }
 
 // DecodeTransaction decodes the bytes of a transaction. It does not verify the signature.
+// One with a request id has the placeholder Nonce 2^53 - 1; see [DecodeRequestID].
 func DecodeTransaction(raw []byte) (*DecodedTransaction, error) {
-	r := wire.Reader{Rest: raw}
-	if r.Uint(2) != transactionVersion {
-		return nil, badInput("the transaction has an unknown version")
-	}
-	tx := new(DecodedTransaction)
-	tx.ChainID = r.Hash()
-	tx.Sender = AddressOf(Scheme(r.Uint(1)), r.Sized())
-	tx.Nonce, tx.ValidUntil, tx.GasLimit, tx.Fee = r.Uint(8), r.Uint(8), r.Uint(8), r.Amount()
-	tx.Kind, tx.PayloadBytes = uint16(r.Uint(2)), r.Sized()
-	tx.ID = wire.TaggedHash("VTC/tx/1", raw[:len(raw)-len(r.Rest)])
-	r.Sized()
-	if err := r.End(); err != nil {
-		return nil, badInput("the transaction is malformed: %w", err)
+	tx, _, err := decodeEnvelope(raw)
+	if err != nil {
+		return nil, err
 	}
 	if payload := records.NewPayload(tx.Kind); payload != nil && records.Decode(tx.PayloadBytes, payload) == nil {
 		tx.Payload = payload
 	}
 	return tx, nil
+}
+
+// DecodeRequestID returns the request id in the bytes of a transaction, or nil if it has a nonce.
+func DecodeRequestID(raw []byte) (*RequestID, error) {
+	_, request, err := decodeEnvelope(raw)
+	return request, err
+}
+
+func decodeEnvelope(raw []byte) (tx *DecodedTransaction, request *RequestID, err error) {
+	r := wire.Reader{Rest: raw}
+	version := r.Uint(2)
+	keyMax, signatureMax := 64, 256
+	switch {
+	case version == transactionVersion:
+	case version != transactionVersion3:
+		return nil, nil, badInput("the transaction has an unknown version")
+	case r.Uint(1) != 0:
+		return nil, nil, badInput("the transaction has a reserved form")
+	case len(raw) > version3SizeMax:
+		return nil, nil, badInput("the transaction has more than %d bytes", version3SizeMax)
+	default:
+		keyMax, signatureMax = 4096, 8192
+	}
+	tx = new(DecodedTransaction)
+	tx.ChainID = r.Hash()
+	scheme, key := Scheme(r.Uint(1)), r.Sized()
+	if scheme == multisigScheme {
+		keyMax, signatureMax = 1027, 4130
+	}
+	if len(key) > keyMax {
+		return nil, nil, badInput("the public key has more than %d bytes", keyMax)
+	}
+	tx.Sender = AddressOf(scheme, key)
+	if version == transactionVersion3 {
+		if request, err = readRequestID(&r); err != nil {
+			return nil, nil, err
+		}
+	}
+	tx.Nonce = noNonce
+	if request == nil {
+		tx.Nonce, tx.ValidUntil = r.Uint(8), r.Uint(8)
+	}
+	tx.GasLimit, tx.Fee = r.Uint(8), r.Amount()
+	tx.Kind, tx.PayloadBytes = uint16(r.Uint(2)), r.Sized()
+	tx.ID = wire.TaggedHash("VTC/tx/1", raw[:len(raw)-len(r.Rest)])
+	if len(r.Sized()) > signatureMax {
+		return nil, nil, badInput("the signature has more than %d bytes", signatureMax)
+	}
+	if err := r.End(); err != nil {
+		return nil, nil, badInput("the transaction is malformed: %w", err)
+	}
+	return tx, request, nil
+}
+
+func readRequestID(r *wire.Reader) (*RequestID, error) {
+	guard := r.Uint(1)
+	if guard == guardNonce {
+		return nil, nil
+	}
+	if guard > guardRequestKey {
+		return nil, badInput("the transaction has an unknown guard")
+	}
+	request := &RequestID{r.Hash(), guard == guardRequestKey, int64(r.Uint(8))}
+	if request.ExpiresMs < 0 {
+		return nil, badInput("the expiry is not below 2^63")
+	}
+	return request, nil
 }

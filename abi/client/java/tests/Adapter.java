@@ -148,6 +148,7 @@ public final class Adapter {
             case "amount" -> amount(args.text("text"), (int) args.number("decimals"));
             case "load_key" -> Key.load(args.path("file"), args.password()).address();
             case "new_key" -> newKey(args);
+            case "decode" -> decode(args.text("raw"));
             case "sign" -> sign(args.key(), args.transaction());
             case "connect" -> connect(args);
             case "rpc" -> rpc(args.text("method"), args.json().getAsJsonObject("params"));
@@ -204,6 +205,16 @@ public final class Adapter {
         Key key = Key.generate(Scheme.valueOf(args.text("scheme").toUpperCase(Locale.ROOT)));
         key.save(args.path("file"), args.password());
         return key.address();
+    }
+
+    private static Object decode(String raw) {
+        var tx = SignedTransaction.decode(raw);
+        Stream<Object> fields = Stream.of(tx.id(), tx.sender(),
+                Long.toUnsignedString(tx.envelope().nonce()),
+                Long.toUnsignedString(tx.envelope().validUntil()), tx.envelope().fee());
+        Stream<Object> request = SignedTransaction.decodeRequestId(raw).stream()
+                .flatMap(found -> Stream.of(found.id(), found.isKeyed(), found.expiresMs()));
+        return Stream.concat(fields, request).toList();
     }
 
     private static Object sign(Key key, SignedTransaction.Decoded decoded) {

@@ -79,6 +79,12 @@ class Operations:
         key.save(file, password)
         return key.address
 
+    def decode(self, raw):
+        tx = vt.decode_transaction(raw)
+        request = vars(tx.request_id).values() if tx.request_id else ()
+        return [tx.id, tx.sender, tx.envelope.nonce, tx.envelope.valid_until,
+                tx.envelope.fee, *request]
+
     def sign(self, key, raw):
         decoded = vt.decode_transaction(raw)
         return vt.sign_transaction(vt.Key.load(key), decoded.payload, decoded.envelope)

@@ -29,6 +29,7 @@ export * from './proof.js';
 export { randomSalt } from './salt.js';
 export {
   decodeTransaction, encodePayload, signTransaction,
-  type Action, type DecodedTransaction, type Envelope, type Kind, type SignedTransaction,
+  type Action, type DecodedTransaction, type Envelope, type Kind, type RequestId,
+  type SignedTransaction,
 } from './transaction.js';
 export type { CallOptions, ConnectOptions } from './transport.js';

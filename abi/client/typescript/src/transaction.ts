@@ -7,6 +7,13 @@ import { kinds, type Payloads, type Records } from './generated/records.js';
 import { schemeCodes, type Signer } from './key.js';
 
 const VERSION = 1;
+const VERSION_3 = 3;
+const VERSION_3_SIZE_MAX = 65_536;
+const MULTISIG_SCHEME = 3;
+const GUARD_NONCE = 0;
+const GUARD_REQUEST_KEY = 2;
+/** What the node reports as the nonce of a transaction with a request id. */
+const NO_NONCE = 2n ** 53n - 1n;
 
 export type Kind = keyof Payloads;
 
@@ -30,7 +37,19 @@ export interface SignedTransaction {
   raw: string;
 }
 
+/** What protects a transaction of version 3 against replay in place of a nonce. */
+export interface RequestId {
+  /** 32 bytes in hexadecimal. */
+  id: string;
+  /** Whether the id is the hash of a key that the sender chose. Otherwise it is random. */
+  isKeyed: boolean;
+  /** The last block time that the transaction may have, in Unix milliseconds. */
+  expiresMs: bigint;
+}
+
 export interface DecodedTransaction extends Envelope {
+  /** If it is present, `nonce` is the placeholder 2^53 - 1 and `validUntil` is 0. */
+  requestId?: RequestId;
   id: string;
   sender: string;
   /** The kind is a number if this release cannot decode the payload. */
@@ -79,20 +98,53 @@ export function encodeUnsigned(
 /** Decodes the bytes of a signed transaction. It does not verify the signature. */
 export function decodeTransaction(raw: string, prefix?: Prefix): DecodedTransaction {
   const reader = new Reader(fromHex(raw));
-  if (reader.number(2) !== VERSION) throw new InputError('the transaction has an unknown version');
+  const isVersion3 = readVersion(reader) === VERSION_3;
+  const chainId = reader.hash();
+  const scheme = reader.number(1);
+  const [keyMax, signatureMax]: [number, number] =
+    scheme === MULTISIG_SCHEME ? [1027, 4130] : isVersion3 ? [4096, 8192] : [64, 256];
   const fields = {
-    chainId: reader.hash(),
-    sender: addressOf(reader.number(1), reader.sized(), prefix),
-    nonce: reader.bigint(8),
-    validUntil: reader.bigint(8),
+    chainId,
+    sender: addressOf(scheme, readAtMost(reader, keyMax, 'public key'), prefix),
+    ...readGuard(reader, isVersion3 ? reader.number(1) : GUARD_NONCE),
     gasLimit: reader.bigint(8),
     fee: reader.bigint(16),
     action: decodeAction(reader.number(2), reader.sized(), prefix),
     id: toHex(taggedHash('VTC/tx/1', reader.source.subarray(0, reader.offset))),
   };
-  reader.sized();
+  readAtMost(reader, signatureMax, 'signature');
   reader.end();
   return fields;
+}
+
+function readVersion(reader: Reader): number {
+  const version = reader.number(2);
+  if (version === VERSION) return version;
+  if (version !== VERSION_3) throw new InputError('the transaction has an unknown version');
+  if (reader.number(1) !== 0) throw new InputError('the transaction has a reserved form');
+  if (reader.source.length > VERSION_3_SIZE_MAX) {
+    throw new InputError(`the transaction has more than ${VERSION_3_SIZE_MAX} bytes`);
+  }
+  return version;
+}
+
+function readAtMost(reader: Reader, max: number, what: string): Uint8Array {
+  const bytes = reader.sized();
+  if (bytes.length > max) throw new InputError(`the ${what} has more than ${max} bytes`);
+  return bytes;
+}
+
+function readGuard(
+  reader: Reader,
+  guard: number,
+): Pick<DecodedTransaction, 'nonce' | 'validUntil' | 'requestId'> {
+  if (guard === GUARD_NONCE) return { nonce: reader.bigint(8), validUntil: reader.bigint(8) };
+  if (guard > GUARD_REQUEST_KEY) throw new InputError('the transaction has an unknown guard');
+  const id = reader.hash();
+  const expiresMs = reader.bigint(8);
+  if (expiresMs >= 2n ** 63n) throw new InputError('the expiry is not below 2^63');
+  const requestId = { id, isKeyed: guard === GUARD_REQUEST_KEY, expiresMs };
+  return { nonce: NO_NONCE, validUntil: 0n, requestId };
 }
 
 function decodeAction(code: number, payload: Uint8Array, prefix?: Prefix) {

@@ -57,6 +57,11 @@ const operations = {
     await vt.saveKey(file, key, password);
     return key.address;
   },
+  decode({ raw }) {
+    const { id, sender, nonce, validUntil, fee, requestId: found } = vt.decodeTransaction(raw);
+    const request = found ? [found.id, found.isKeyed, found.expiresMs] : [];
+    return [id, sender, nonce, validUntil, fee, ...request];
+  },
   async sign({ key, raw }) {
     const decoded = vt.decodeTransaction(raw);
     return vt.signTransaction(await vt.loadKey(key), decoded.action, decoded);

@@ -99,6 +99,14 @@ var operations = map[string]func(request) any{
 	},
 	"load_key": func(r request) any { return client.Must(client.LoadKey(r.File, r.Password)).Address() },
 	"new_key":  newKey,
+	"decode": func(r request) any {
+		tx := client.Must(client.DecodeTransaction(r.Raw))
+		fields := []any{tx.ID, tx.Sender, tx.Nonce, tx.ValidUntil, tx.Fee}
+		if found := client.Must(client.DecodeRequestID(r.Raw)); found != nil {
+			fields = append(fields, found.ID, found.Keyed, found.ExpiresMs)
+		}
+		return fields
+	},
 	"sign": func(r request) any {
 		decoded := client.Must(client.DecodeTransaction(r.Raw))
 		return client.Must(client.SignTransaction(r.signer(), decoded.Payload, decoded.Envelope))

@@ -123,6 +123,7 @@ export const t = catalogue({
   gasUsed: ['Gas used', 'Gas 用量'],
   gasLimit: ['Gas limit', 'Gas 上限'],
   nonce: ['Nonce', '交易序号'],
+  requestId: ['Request ID', '请求 ID'],
   validUntil: ['Valid until block', '有效期至区块'],
   events: ['Events', '事件'],
   event: ['Event', '事件'],

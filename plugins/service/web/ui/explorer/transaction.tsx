@@ -105,7 +105,7 @@ function Details({ chain, found, prefix }: ChainProps & { found: Found; prefix: 
       </Card>
     );
   }
-  const { action, sender, nonce, validUntil, gasLimit, fee } = decoded;
+  const { action, sender, nonce, validUntil, requestId, gasLimit, fee } = decoded;
   return (
     <Card title={actionTitle(action)} actions={<ProofMark chain={chain} verdict={verdict} />}>
       <Facts items={[
@@ -124,7 +124,9 @@ function Details({ chain, found, prefix }: ChainProps & { found: Found; prefix: 
         receipt && [t('burned'), <Native chain={chain} value={receipt.burned} />],
         receipt?.gas_used !== undefined && [t('gasUsed'), formatNumber(receipt.gas_used)],
         isMetered({ action }) && [t('gasLimit'), formatNumber(gasLimit)],
-        [t('nonce'), formatNumber(nonce)],
+        requestId ? [t('requestId'), <Hash value={requestId.id} full />]
+          : [t('nonce'), formatNumber(nonce)],
+        requestId && [t('expires'), <Time ms={requestId.expiresMs} />],
         expires(validUntil) && [t('validUntil'), formatNumber(validUntil)],
       ]} />
       <ProofNote verdict={verdict} />

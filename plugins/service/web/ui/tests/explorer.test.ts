@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import {
@@ -59,6 +60,16 @@ test('explorer: a payment is found, proven and exported by keyboard', async ({ p
   await shows(page, 'role “coordinator”', 'Succeeded');
   await network.cli('tx', 'export', payee, '--out', 'payee.csv');
   assert.equal(await saved('Export CSV'), readFileSync('payee.csv', 'utf8'));
+});
+
+test('explorer: a request id is shown in place of the nonce', async ({ page, network }) => {
+  const id = await pay(network, network.address('bob'), '1', '--request-id', 'order-1001');
+  await open(page, network, `main/tx/${id}`);
+  await marked(page, 'Payment', 'Proven');
+  const tag = createHash('sha256').update('VTC/requestkey/1').digest();
+  const hash = createHash('sha256').update(tag).update(tag).update('order-1001').digest('hex');
+  await shows(card(page, 'Payment'), 'Request ID', hash, 'Expires');
+  assert.equal(await card(page, 'Payment').getByText('Nonce').count(), 0);
 });
 
 test('explorer: a pinned chain id is the anchor', async ({ page, network }) => {

@@ -44,7 +44,10 @@ export function withSignature({ bytes }: Pick<Draft, 'bytes'>, signature: Uint8A
 
 export function draftOf(bytes: Uint8Array, chain?: Chain): Draft {
   const raw = withSignature({ bytes }, new Uint8Array());
-  return { bytes, decoded: decodeTransaction(raw, chain && prefixOf(chain)) };
+  const decoded = decodeTransaction(raw, chain && prefixOf(chain));
+  // The wallet learns the outcome of a transaction from its nonce.
+  if (decoded.requestId) throw new InputError(t('hasRequestId'));
+  return { bytes, decoded };
 }
 
 /** `tx.fee` does not know the transactions for which a chain waives the fee. */

@@ -319,6 +319,10 @@ export const t = catalogue({
   gasLimit: ['Gas limit', '燃料上限'],
   validUntil: ['Valid until block', '有效至区块'],
   catchingUp: ['The node is still catching up. Try again shortly.', '节点仍在同步，请稍后重试。'],
+  hasRequestId: [
+    'This transaction has a request ID, which the wallet cannot sign. Use the command line.',
+    '此交易带有请求 ID，钱包无法为其签名。请使用命令行。',
+  ],
   needsGasLimit: [
     'The node cannot simulate this transaction, so the page must name a gas limit.',
     '节点无法模拟这笔交易，请求方须指定燃料上限。',
