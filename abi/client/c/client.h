@@ -81,6 +81,9 @@ void sdk_run(vtc_client *client, uint32_t timeout_ms, sdk_task *task,
 /* As sdk_run, but it turns to unhealthy nodes after the first round. */
 void sdk_run_leniently(vtc_client *client, sdk_task *task, void *context,
                        vtc_error *error);
+/* As sdk_run, for a task that submits transactions. */
+void sdk_run_submission(vtc_client *client, uint32_t timeout_ms, sdk_task *task,
+                        void *context, vtc_error *error);
 /* Makes the next run start with another node. */
 void sdk_leave(vtc_client *client, struct sdk_node *node);
 int sdk_takes_chain(const char *method);
@@ -101,8 +104,13 @@ void sdk_fail_request(const struct sdk_connection *connection, vt_status status,
 
 /* Operators need these methods most when no node is healthy. */
 int sdk_is_diagnostic(const char *method);
-/* Returns whether the node is healthy, and otherwise sets the error. */
-int sdk_check_health(struct sdk_connection *connection, vtc_error *error);
+/* Tells the program that no node is healthy, and returns its answer. */
+int sdk_report_outage(const vtc_client *client, const vtc_error *outage);
+/* Returns whether the node is healthy, and otherwise sets the error. A client's
+ * only node passes with a report, but a read still needs the client's writes.
+ */
+int sdk_check_health(struct sdk_connection *connection, int is_submission,
+                     vtc_error *error);
 void sdk_forget_health(vtc_client *client, struct sdk_node *node);
 /* Notes that the node has reported a transaction as final in this block. */
 void sdk_record_write(struct sdk_connection *connection, uint64_t height);

@@ -73,7 +73,7 @@ struct vt_json *sdk_deliver(vtc_tx *tx, const char *stage, uint32_t timeout_ms,
     if (!sdk_ok(error)) {
         return NULL;
     }
-    sdk_run(tx->client, timeout_ms, attempt, &d, error);
+    sdk_run_submission(tx->client, timeout_ms, attempt, &d, error);
     if (!sdk_ok(error) && tx->may_be_held) {
         sdk_fail_unknown(tx, error);
     }

@@ -98,13 +98,7 @@ static int on_event(void *context, const char *type, const char *id,
 
 static void report_outage(vtc_subscription *s, const vtc_error *outage)
 {
-    const vtc_client *client = s->client;
-
-    if (client->on_outage == NULL) {
-        (void)fprintf(stderr,
-                      "a subscription is waiting for a healthy node: %s\n",
-                      outage->message);
-    } else if (client->on_outage(client->outage_context, outage) != 0) {
+    if (sdk_report_outage(s->client, outage) != 0) {
         s->outage = *outage;
         s->is_done = 1;
     }

@@ -6,6 +6,7 @@
 #include "client.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 
 #define VERDICT_MS 2000u
 
@@ -26,8 +27,18 @@ int sdk_is_diagnostic(const char *method)
     return !sdk_takes_chain(method);
 }
 
+int sdk_report_outage(const vtc_client *client, const vtc_error *outage)
+{
+    if (client->on_outage != NULL) {
+        return client->on_outage(client->outage_context, outage);
+    }
+    (void)fprintf(stderr, "no node is healthy: %s\n", outage->message);
+    return 0;
+}
+
+/* Returns the node's height. *fault says why its chain is not current. */
 static uint64_t probe(struct sdk_connection *c, uint64_t written,
-                      vtc_error *error)
+                      vtc_error *fault, vtc_error *error)
 {
     const char *node = c->node->args.endpoint;
     vtc_error failure = {0};
@@ -41,13 +52,16 @@ static uint64_t probe(struct sdk_connection *c, uint64_t written,
     if (!sdk_ok(&failure)) {
         *error = failure;
     } else if (vt_json_bool_or(status, "halted", 0)) {
-        sdk_fail(error, VTC_UNAVAILABLE, "%s: its chain is halted", node);
+        sdk_fail(fault, VTC_UNAVAILABLE, "%s: its chain is halted", node);
     } else if (!vt_json_bool_or(status, "quorum_reachable", 1)) {
-        sdk_fail(error, VTC_UNAVAILABLE,
+        sdk_fail(fault, VTC_UNAVAILABLE,
                  "%s: it cannot reach a quorum of validators", node);
     } else if (!vt_json_bool_or(status, "caught_up", 1)) {
-        sdk_fail(error, VTC_UNAVAILABLE, "%s: it has not caught up yet", node);
-    } else if (height < written) {
+        sdk_fail(fault, VTC_UNAVAILABLE, "%s: it has not caught up yet", node);
+    }
+    if (!sdk_ok(fault) && c->client->node_count > 1) {
+        *error = *fault;
+    } else if (sdk_ok(error) && height < written) {
         sdk_fail(error, VTC_UNAVAILABLE,
                  "%s: it is at block %" PRIu64
                  ", but this client has written to block %" PRIu64,
@@ -65,21 +79,28 @@ static void store(vtc_client *client, struct sdk_node *node, uint64_t height,
     (void)pthread_mutex_unlock(&client->lock);
 }
 
-int sdk_check_health(struct sdk_connection *c, vtc_error *error)
+int sdk_check_health(struct sdk_connection *c, int is_submission,
+                     vtc_error *error)
 {
     uint64_t written;
     int is_known;
 
     (void)pthread_mutex_lock(&c->client->lock);
-    written = c->client->written;
+    written =
+        is_submission && c->client->node_count == 1 ? 0 : c->client->written;
     is_known =
         c->node->height >= written && sdk_now_ms() < c->node->healthy_until_ms;
     (void)pthread_mutex_unlock(&c->client->lock);
     if (!is_known) {
-        const uint64_t height = probe(c, written, error);
+        vtc_error fault = {0};
+        const uint64_t height = probe(c, written, &fault, error);
 
         store(c->client, c->node, height,
               sdk_ok(error) ? sdk_now_ms() + VERDICT_MS : 0);
+        if (sdk_ok(error) && !sdk_ok(&fault) &&
+            sdk_report_outage(c->client, &fault) != 0) {
+            *error = fault;
+        }
     }
     return sdk_ok(error);
 }

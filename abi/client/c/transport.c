@@ -143,10 +143,13 @@ vtc_value *vtc_rpc(vtc_client *client, const char *method, vtc_error *error,
 
 /* ---- retries ------------------------------------------------------------- */
 
+enum mode { STRICT, LENIENT, SUBMISSION };
+
 struct run {
     vtc_client *client;
     sdk_task *task;
     void *context;
+    enum mode mode;
     int must_check;
     size_t first, refusals;
     uint8_t has_refused[SDK_NODES_MAX];
@@ -169,7 +172,8 @@ static void run_on(const struct run *run, struct sdk_node *node,
                                      VTC_ACCESS, &why, error)) {
         return;
     }
-    if (!run->must_check || sdk_check_health(&c, error)) {
+    if (!run->must_check ||
+        sdk_check_health(&c, run->mode == SUBMISSION, error)) {
         run->task(&c, run->context, error);
     }
     (void)pthread_mutex_lock(&client->lock);
@@ -211,7 +215,9 @@ static int run_round(struct run *run, vtc_error *error)
             *error = tried;
             return 1;
         }
-        sdk_forget_health(client, &client->nodes[index]);
+        if (client->node_count > 1 || sdk_ok(&run->missing)) {
+            sdk_forget_health(client, &client->nodes[index]);
+        }
     }
     return 0;
 }
@@ -232,7 +238,7 @@ void sdk_sleep(uint32_t ms)
     }
 }
 
-static void retry(vtc_client *client, uint32_t timeout_ms, int is_lenient,
+static void retry(vtc_client *client, uint32_t timeout_ms, enum mode mode,
                   sdk_task *task, void *context, vtc_error *error)
 {
     const uint64_t deadline =
@@ -240,8 +246,10 @@ static void retry(vtc_client *client, uint32_t timeout_ms, int is_lenient,
     struct run run = {.client = client,
                       .task = task,
                       .context = context,
-                      .must_check = !client->allows_stale &&
-                                    !(is_lenient && client->node_count == 1),
+                      .mode = mode,
+                      .must_check =
+                          !client->allows_stale &&
+                          !(mode == LENIENT && client->node_count == 1),
                       .first = client->current};
     uint32_t pause = BACKOFF_FIRST_MS;
 
@@ -250,7 +258,7 @@ static void retry(vtc_client *client, uint32_t timeout_ms, int is_lenient,
 
         if (!sdk_ok(&run.missing)) {
             *error = run.missing;
-        } else if (is_lenient && run.must_check) {
+        } else if (mode == LENIENT && run.must_check) {
             run.must_check = 0;
         } else if (run.refusals == client->node_count ||
                    sdk_now_ms() >= deadline) {
@@ -266,13 +274,19 @@ static void retry(vtc_client *client, uint32_t timeout_ms, int is_lenient,
 void sdk_run(vtc_client *client, uint32_t timeout_ms, sdk_task *task,
              void *context, vtc_error *error)
 {
-    retry(client, timeout_ms, 0, task, context, error);
+    retry(client, timeout_ms, STRICT, task, context, error);
 }
 
 void sdk_run_leniently(vtc_client *client, sdk_task *task, void *context,
                        vtc_error *error)
 {
-    retry(client, 0, 1, task, context, error);
+    retry(client, 0, LENIENT, task, context, error);
+}
+
+void sdk_run_submission(vtc_client *client, uint32_t timeout_ms, sdk_task *task,
+                        void *context, vtc_error *error)
+{
+    retry(client, timeout_ms, SUBMISSION, task, context, error);
 }
 
 void sdk_leave(vtc_client *client, struct sdk_node *node)

@@ -169,7 +169,9 @@ typedef struct {
     uintptr_t allow_stale;
     /* A subscription calls it repeatedly, on the thread of its run, while it
      * finds no healthy node. Unless it returns 0, the run ends with that error,
-     * which is borrowed. The default writes a line to standard error. */
+     * which is borrowed. If the only node is unhealthy, a call reports that
+     * here, on its own thread, and goes ahead if the answer is 0. The default
+     * writes a line to standard error. */
     int (*on_outage)(void *context, const vtc_error *error);
     void *outage_context;
     void *reserved[5];

@@ -33,12 +33,15 @@ class Gateway:
                     super().handle()
 
             def do_POST(self) -> None:
-                assert self.path == PREFIX + "/rpc", self.path
+                assert self.path in (PREFIX + "/rpc", PREFIX + "/submit/trade")
+                path = self.path.removeprefix(PREFIX)
                 request = self.rfile.read(int(self.headers["Content-Length"]))
                 with closing(http.client.HTTPConnection(target, timeout=60)) as node:
-                    node.request("POST", "/rpc", request)
+                    node.request("POST", path, request,
+                                 {"Content-Type": self.headers["Content-Type"]})
                     reply = json.load(node.getresponse())
-                gateway.methods.append(method := json.loads(request)["method"])
+                method = json.loads(request)["method"] if path == "/rpc" else path
+                gateway.methods.append(method)
                 if method == "chain.status" and "result" in reply:
                     reply["result"] |= gateway.status
                 body = json.dumps(reply).encode()

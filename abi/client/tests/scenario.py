@@ -35,6 +35,9 @@ FEE = Decimal("0.001") + CHARGE
 WITNESS = 2
 # The offset of the nonce in a transaction with a key of 32 bytes.
 NONCE_AT = 71
+# What an unhealthy node has in its status, and what a client says about it.
+FAULTS = [({"quorum_reachable": False}, "quorum"), ({"caught_up": False}, "caught up"),
+          ({"halted": True}, "halted")]
 
 
 def same(actual, expected):
@@ -360,9 +363,7 @@ class Scenario:
     def an_unhealthy_node_is_left(self) -> None:
         node = self.nodes[WITNESS]
         read = {"address": self.carol, "asset": "TRD"}
-        for status, says in [({"quorum_reachable": False}, "quorum"),
-                             ({"caught_up": False}, "caught up"),
-                             ({"halted": True}, "halted")]:
+        for status, says in FAULTS:
             sick = Gateway(node, **status)
             self.connect(sick.url, node)
             self.sdk.ok("balance", **read)
@@ -370,8 +371,41 @@ class Scenario:
             self.sdk.fails("UnavailableError", "balance", says, **read)
             self.sdk.ok("rpc", method="chain.status", params={})
             same(set(sick.methods), {"chain.status"})
-        self.connect(sick.url, allow_stale=True)
+        self.connect(sick.url, Gateway(node, **status).url, allow_stale=True)
         same(Decimal(self.sdk.ok("balance", **read)), self.balance(self.carol))
+
+    def the_only_node_answers_in_any_state(self) -> None:
+        read, outage = {"address": self.carol, "asset": "TRD"}, Path("outage")
+
+        def is_reported() -> bool:
+            """Reads, and requires a report if and only if the node was checked."""
+            outage.unlink(missing_ok=True)
+            sick.methods.clear()
+            same(Decimal(self.sdk.ok("balance", **read)), self.balance(self.carol))
+            self.sdk.fails("RpcError", "rpc", method="block.get",
+                           params={"height": 10**9})
+            same(outage.exists(), "chain.status" in sick.methods)
+            return outage.exists()
+
+        for status, says in FAULTS:
+            sick = Gateway(self.nodes[WITNESS], **status)
+            self.connect(sick.url, timeout_ms=1, request_timeout_ms=60_000)
+            assert is_reported() and says in outage.read_text()
+            wait_until("a verdict serves several calls", lambda: not is_reported())
+            height = int(self.pay("1")[0]["result"]["height"][:-1])
+        sick.status["executed_height"] = height - 1
+        wait_until("the verdict has expired",
+                   lambda: "error" in self.sdk.ask("balance", **read))
+        self.sdk.fails("UnavailableError", "balance", f"to block {height}", **read)
+        # Only reads wait for the client's writes.
+        outage.unlink(missing_ok=True)
+        [signed] = self.sign_many(1)
+        same(self.submit_many([signed]), [None])
+        same(self.sdk.ok("wait", **signed)["id"], signed["id"])
+        assert "halted" in outage.read_text()
+        del sick.status["executed_height"]
+        same(Decimal(self.sdk.ok("balance", **read)), self.balance(self.carol))
+        outage.unlink()
 
     def reads_include_the_own_writes(self) -> None:
         node = self.nodes[WITNESS]
@@ -710,6 +744,7 @@ class Scenario:
              python_takes_issuers_and_integers,
              an_unknown_outcome_is_settled_once, many_are_submitted_at_once,
              a_silent_node_is_left, an_unhealthy_node_is_left,
+             the_only_node_answers_in_any_state,
              reads_include_the_own_writes, a_subscription_leaves_a_cut_off_node,
              the_command_line_chooses_a_healthy_node, contracts_are_called_by_interface,
              actions_are_atomic, a_sponsor_pays_fees_and_charges,

@@ -26,7 +26,7 @@ internal sealed class Batch
         foreach (var batch in Split(transactions))
         {
             var taken = new bool[batch._transactions.Count];
-            failure ??= await ErrorOfAsync(async () => taken = await transport.RunAsync(
+            failure ??= await ErrorOfAsync(async () => taken = await transport.SubmitAsync(
                 node => batch.OfferAsync(node, cancellationToken), cancellationToken)
                 .ConfigureAwait(false)).ConfigureAwait(false);
             foreach (var (transaction, isTaken) in batch._transactions.Zip(taken))

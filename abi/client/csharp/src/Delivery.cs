@@ -15,7 +15,7 @@ internal sealed class Delivery(Transport transport, SignedTransaction transactio
     {
         try
         {
-            return await transport.RunAsync(node => AttemptAsync(node, stage, cancellationToken),
+            return await transport.SubmitAsync(node => AttemptAsync(node, stage, cancellationToken),
                 cancellationToken).ConfigureAwait(false);
         }
         // A cancellation counts too: its caller could take it for a payment that was not made.

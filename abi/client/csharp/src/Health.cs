@@ -18,20 +18,31 @@ internal sealed class Health
         [property: JsonPropertyName("quorum_reachable")] bool HasQuorum = true,
         [property: JsonPropertyName("caught_up")] bool HasCaughtUp = true);
 
-    /// <summary>Throws an <see cref="UnavailableException"/> unless the node is healthy.</summary>
-    public async Task CheckAsync(Connection node, CancellationToken cancellationToken)
+    /// <summary>
+    /// Throws an <see cref="UnavailableException"/> unless the node is healthy. With <c>warn</c>, an
+    /// unhealthy node passes, and each new verdict on it is reported; then only a read needs the
+    /// client's writes.
+    /// </summary>
+    public async Task CheckAsync(Connection node, bool isSubmission, Action<UnavailableException>? warn,
+        CancellationToken cancellationToken)
     {
         ulong written;
         lock (_lock)
         {
-            written = _written;
+            written = warn is not null && isSubmission ? 0 : _written;
             if (_verdicts.TryGetValue(node, out var known) && known.Height >= written &&
                 Environment.TickCount64 < known.Expiry)
                 return;
         }
-        var height = await ProbeAsync(node, written, cancellationToken).ConfigureAwait(false);
+        var (height, fault) = await ProbeAsync(node, written, cancellationToken).ConfigureAwait(false);
+        if (fault is not null && warn is null)
+            throw node.Unavailable(fault);
+        if (height < written)
+            throw node.Unavailable($"it is at block {height}, but this client has written to block {written}");
         lock (_lock)
             _verdicts[node] = (height, Environment.TickCount64 + VerdictMs);
+        if (fault is not null)
+            warn?.Invoke(node.Unavailable(fault));
     }
 
     public void Forget(Connection node)
@@ -51,26 +62,24 @@ internal sealed class Health
         }
     }
 
-    private static async Task<ulong> ProbeAsync(Connection node, ulong written,
+    private static async Task<(ulong Height, string? Fault)> ProbeAsync(Connection node, ulong written,
         CancellationToken cancellationToken)
     {
         try
         {
             var status = await node.CallAsync<Status>("chain.status",
                 new Dictionary<string, object?>(), cancellationToken).ConfigureAwait(false);
-            return status switch
+            return (status.Height, status switch
             {
-                { IsHalted: true } => throw node.Unavailable("its chain is halted"),
-                { HasQuorum: false } => throw node.Unavailable("it cannot reach a quorum of validators"),
-                { HasCaughtUp: false } => throw node.Unavailable("it has not caught up yet"),
-                _ when status.Height < written => throw node.Unavailable(
-                    $"it is at block {status.Height}, but this client has written to block {written}"),
-                _ => status.Height,
-            };
+                { IsHalted: true } => "its chain is halted",
+                { HasQuorum: false } => "it cannot reach a quorum of validators",
+                { HasCaughtUp: false } => "it has not caught up yet",
+                _ => null,
+            });
         }
         catch (VTChainException error) when (error is AccessException or RpcException)
         {
-            return written; // The client may have only the right to submit.
+            return (written, null); // The client may have only the right to submit.
         }
     }
 }

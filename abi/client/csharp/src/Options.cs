@@ -40,10 +40,11 @@ public sealed class ClientOptions
 
     /// <summary>
     /// A subscription calls it repeatedly while it finds no healthy node, and ends if it throws.
+    /// If the only node is unhealthy, a call reports that here and goes ahead.
     /// The default writes a line to standard error.
     /// </summary>
     public Action<UnavailableException> OnOutage { get; init; } = error =>
-        Console.Error.WriteLine($"a subscription is waiting for a healthy node: {error.Message}");
+        Console.Error.WriteLine($"no node is healthy: {error.Message}");
 
     /// <summary>Changes the HTTP handler before its first use, for example to set a proxy.</summary>
     public Action<SocketsHttpHandler>? ConfigureHandler { get; init; }

@@ -45,11 +45,21 @@ internal sealed class Transport : RpcMethods, IDisposable
     /// access is not asked again in this run. What one does not find, the others are asked for once.
     /// A lenient run turns to unhealthy nodes after the first round.
     /// </summary>
-    public async Task<T> RunAsync<T>(Func<Connection, Task<T>> task, TimeSpan? limit, bool isLenient,
-        CancellationToken cancellationToken)
+    public Task<T> RunAsync<T>(Func<Connection, Task<T>> task, TimeSpan? limit, bool isLenient,
+        CancellationToken cancellationToken) =>
+        RetryAsync(task, limit, isLenient, false, cancellationToken);
+
+    /// <summary>Runs a task that submits transactions.</summary>
+    public Task<T> SubmitAsync<T>(Func<Connection, Task<T>> task, CancellationToken cancellationToken) =>
+        RetryAsync(task, null, false, true, cancellationToken);
+
+    private async Task<T> RetryAsync<T>(Func<Connection, Task<T>> task, TimeSpan? limit, bool isLenient,
+        bool isSubmission, CancellationToken cancellationToken)
     {
         var timeout = limit ?? _timeout;
-        var mustCheck = !_allowStale && !(isLenient && _nodes.Length == 1);
+        var isAlone = _nodes.Length == 1;
+        var mustCheck = !_allowStale && !(isLenient && isAlone);
+        var warn = isAlone ? OnOutage : null;
         var (clock, first) = (Stopwatch.StartNew(), _current);
         List<Connection> nodes = [.. _nodes[first..], .. _nodes[..first]];
         VTChainException? missing = null, refusal = null, failure = null;
@@ -61,7 +71,8 @@ internal sealed class Transport : RpcMethods, IDisposable
                 try
                 {
                     if (mustCheck)
-                        await Health.CheckAsync(node, cancellationToken).ConfigureAwait(false);
+                        await Health.CheckAsync(node, isSubmission, warn, cancellationToken)
+                            .ConfigureAwait(false);
                     var result = await task(node).ConfigureAwait(false);
                     _current = Array.IndexOf(_nodes, node);
                     return result;
@@ -80,7 +91,8 @@ internal sealed class Transport : RpcMethods, IDisposable
                 {
                     missing = error;
                 }
-                Health.Forget(node);
+                if (!isAlone || missing is null)
+                    Health.Forget(node);
             }
             if (isLenient && mustCheck && missing is null)
             {

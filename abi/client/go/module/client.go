@@ -59,7 +59,8 @@ type Config struct {
 	// AllowStale also accepts answers from nodes that are behind or cut off.
 	AllowStale bool
 	// A subscription calls OnOutage repeatedly while it finds no healthy node; cancel
-	// its context to end it. The default is a warning through log/slog.
+	// its context to end it. If the only node is unhealthy, a call reports that here
+	// and goes ahead. The default is a warning through log/slog.
 	OnOutage func(error)
 }
 
@@ -71,7 +72,6 @@ type Client struct {
 	http     *http.Client
 	failover failover
 	timeout  time.Duration
-	onOutage func(error)
 	chainID  atomic.Pointer[Hash]
 	nonces   sync.Map // Address to *nonces
 	assets   sync.Map // string to api.AssetGetResult
@@ -96,7 +96,7 @@ func New(config Config) (*Client, error) {
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}
 	c.RPC.Caller = c
-	c.failover.allowStale, c.onOutage = config.AllowStale, config.OnOutage
+	c.failover.allowStale, c.failover.onOutage = config.AllowStale, config.OnOutage
 	if config.ChainID != nil {
 		id := *config.ChainID
 		c.chainID.Store(&id)

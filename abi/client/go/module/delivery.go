@@ -39,7 +39,7 @@ func (c *Client) Wait(ctx context.Context, tx SignedTransaction, options ...Send
 // Once any node may hold them, only a proven rejection is a known outcome.
 func (c *Client) deliver(ctx context.Context, tx SignedTransaction, stage api.Stage, mayBeHeld bool) (api.TxSubmitResult, error) {
 	var result api.TxSubmitResult
-	err := c.failover.run(ctx, c.timeout, func(n *node) (err error) {
+	err := c.failover.submit(ctx, c.timeout, func(n *node) (err error) {
 		wasSentBefore := mayBeHeld
 		mayBeHeld = true
 		// The node must answer before the request times out.

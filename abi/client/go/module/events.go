@@ -9,7 +9,6 @@ import (
 	"encoding/json"
 	"io"
 	"iter"
-	"log/slog"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -125,14 +124,10 @@ func (c *Client) Events(ctx context.Context, subscription Subscription) iter.Seq
 
 // reportOutage tells the program if the error means that no node is healthy.
 func (c *Client) reportOutage(err error) bool {
-	switch {
-	case as[UnavailableError](err) == nil:
+	if as[UnavailableError](err) == nil {
 		return false
-	case c.onOutage != nil:
-		c.onOutage(err)
-	default:
-		slog.Warn("a subscription is waiting for a healthy node", "error", err)
 	}
+	c.failover.warn(err)
 	return true
 }
 

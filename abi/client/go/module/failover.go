@@ -5,6 +5,7 @@ package client
 import (
 	"cmp"
 	"context"
+	"log/slog"
 	"math/rand/v2"
 	"slices"
 	"sync/atomic"
@@ -25,6 +26,16 @@ type failover struct {
 	current    atomic.Int32
 	health     health
 	allowStale bool
+	onOutage   func(error)
+}
+
+// warn tells the program that no node is healthy.
+func (f *failover) warn(err error) {
+	if f.onOutage != nil {
+		f.onOutage(err)
+	} else {
+		slog.Warn("no node is healthy", "error", err)
+	}
 }
 
 // run runs task on one healthy node after another while they are unavailable.
@@ -36,7 +47,21 @@ func (f *failover) run(ctx context.Context, timeout time.Duration, task func(*no
 
 // retry is like run, but a lenient one turns to unhealthy nodes after the first round.
 func (f *failover) retry(ctx context.Context, timeout time.Duration, isLenient bool, task func(*node) error) error {
-	mustCheck := !f.allowStale && !(isLenient && len(f.nodes) == 1)
+	return f.loop(ctx, timeout, isLenient, false, task)
+}
+
+// submit is like run, for a task that submits transactions.
+func (f *failover) submit(ctx context.Context, timeout time.Duration, task func(*node) error) error {
+	return f.loop(ctx, timeout, false, true, task)
+}
+
+func (f *failover) loop(ctx context.Context, timeout time.Duration, isLenient, isSubmission bool, task func(*node) error) error {
+	isAlone := len(f.nodes) == 1
+	mustCheck := !f.allowStale && !(isLenient && isAlone)
+	var warn func(error)
+	if isAlone {
+		warn = f.warn
+	}
 	began, first := time.Now(), f.current.Load()
 	nodes := slices.Concat(f.nodes[first:], f.nodes[:first])
 	var missing, refusal, failure error
@@ -48,7 +73,7 @@ func (f *failover) retry(ctx context.Context, timeout time.Duration, isLenient b
 			}
 			var err error
 			if mustCheck {
-				err = f.health.check(ctx, n)
+				err = f.health.check(ctx, n, isSubmission, warn)
 			}
 			if err == nil {
 				err = task(n)
@@ -66,7 +91,9 @@ func (f *failover) retry(ctx context.Context, timeout time.Duration, isLenient b
 			default:
 				return err
 			}
-			f.health.forget(n)
+			if !isAlone || missing == nil {
+				f.health.forget(n)
+			}
 		}
 		nodes = remaining
 		if isLenient && mustCheck && missing == nil {

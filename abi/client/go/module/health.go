@@ -33,19 +33,33 @@ type verdict struct {
 	expiry time.Time
 }
 
-// check returns an UnavailableError unless the node is healthy.
-func (h *health) check(ctx context.Context, n *node) error {
+// check returns an UnavailableError unless the node is healthy. With warn, an unhealthy
+// node passes, and each new verdict on it is reported; then only a read needs the
+// client's writes.
+func (h *health) check(ctx context.Context, n *node, isSubmission bool, warn func(error)) error {
 	h.lock.Lock()
 	written, known := h.written, n.verdict
 	h.lock.Unlock()
+	if warn != nil && isSubmission {
+		written = 0
+	}
 	if known.height >= written && time.Now().Before(known.expiry) {
 		return nil
 	}
-	height, err := probe(ctx, n, written)
-	if err == nil {
-		h.store(n, verdict{height, time.Now().Add(verdictLifetime)})
+	height, fault, err := probe(ctx, n, written)
+	switch {
+	case err != nil:
+		return err
+	case fault != "" && warn == nil:
+		return n.unavailable(fault)
+	case height < written:
+		return n.unavailable(fmt.Sprintf("it is at block %d, but this client has written to block %d", height, written))
 	}
-	return err
+	h.store(n, verdict{height, time.Now().Add(verdictLifetime)})
+	if fault != "" {
+		warn(n.unavailable(fault))
+	}
+	return nil
 }
 
 func (h *health) forget(n *node) { h.store(n, verdict{}) }
@@ -63,7 +77,7 @@ func (h *health) recordWrite(n *node, height uint64) {
 	h.written, n.verdict.height = max(h.written, height), max(n.verdict.height, height)
 }
 
-func probe(ctx context.Context, n *node, written uint64) (uint64, error) {
+func probe(ctx context.Context, n *node, written uint64) (height uint64, fault string, err error) {
 	status := struct {
 		Height    api.Number `json:"executed_height"`
 		Halted    bool       `json:"halted"`
@@ -72,17 +86,15 @@ func probe(ctx context.Context, n *node, written uint64) (uint64, error) {
 	}{HasQuorum: true, CaughtUp: true}
 	switch err := n.Call(ctx, "chain.status", nil, &status); {
 	case as[AccessError](err) != nil || as[RPCError](err) != nil:
-		return written, nil // The client may have only the right to submit.
+		return written, "", nil // The client may have only the right to submit.
 	case err != nil:
-		return 0, err
+		return 0, "", err
 	case status.Halted:
-		return 0, n.unavailable("its chain is halted")
+		fault = "its chain is halted"
 	case !status.HasQuorum:
-		return 0, n.unavailable("it cannot reach a quorum of validators")
+		fault = "it cannot reach a quorum of validators"
 	case !status.CaughtUp:
-		return 0, n.unavailable("it has not caught up yet")
-	case uint64(status.Height) < written:
-		return 0, n.unavailable(fmt.Sprintf("it is at block %d, but this client has written to block %d", status.Height, written))
+		fault = "it has not caught up yet"
 	}
-	return uint64(status.Height), nil
+	return uint64(status.Height), fault, nil
 }

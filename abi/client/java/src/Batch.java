@@ -62,7 +62,7 @@ final class Batch {
     private void run(Transport transport, List<Optional<VTChainException>> results) {
         try {
             if (failure == null) {
-                taken = transport.run(null, this::offer);
+                taken = transport.submit(null, this::offer);
             }
         } catch (VTChainException error) {
             failure = error;

@@ -160,7 +160,7 @@ public final class Client implements AutoCloseable {
         private boolean allowsStale;
         private Consumer<UnavailableException> onOutage = error ->
                 System.getLogger("vtchain.client").log(System.Logger.Level.WARNING,
-                        "a subscription is waiting for a healthy node: " + error.getMessage());
+                        "no node is healthy: " + error.getMessage());
 
         private Builder() {}
 
@@ -222,7 +222,8 @@ public final class Client implements AutoCloseable {
 
         /**
          * A subscription calls the handler repeatedly while it finds no healthy node, and passes
-         * its exceptions on to the reader. The default is a warning through {@link System.Logger}.
+         * its exceptions on to the reader. If the only node is unhealthy, a call reports that to
+         * the handler and goes ahead. The default is a warning through {@link System.Logger}.
          */
         public Builder onOutage(Consumer<UnavailableException> handler) {
             onOutage = Objects.requireNonNull(handler);

@@ -27,7 +27,7 @@ final class Delivery {
 
     Api.TxSubmitResult run(Transport transport, Duration timeout) {
         try {
-            return transport.run(timeout, node -> {
+            return transport.submit(timeout, node -> {
                 Api.TxSubmitResult result = attempt(node);
                 if (result.height() != null) {
                     transport.health.recordWrite(node, result.height());

@@ -6,6 +6,7 @@ import com.google.gson.annotations.SerializedName;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Decides whether a node may answer: it is current and has the client's writes. */
@@ -15,6 +16,8 @@ final class Health {
             "chain\\.(status|draft_recovery|resume_voting)|(backup|events|monitor)\\..*");
 
     private record Verdict(long height, long madeAt) {}
+
+    private record Finding(long height, String fault) {}
 
     private record Status(@SerializedName("executed_height") long height, boolean halted,
             @SerializedName("quorum_reachable") Boolean hasQuorum,
@@ -28,13 +31,28 @@ final class Health {
         return Rpc.NODE_METHODS.contains(method) || DIAGNOSTIC.matcher(method).matches();
     }
 
-    /** Throws UnavailableException unless the node is healthy. */
-    void check(Connection node) {
-        long needed = written.get();
+    /**
+     * Throws UnavailableException unless the node is healthy. If {@code warn} is not null, an
+     * unhealthy node passes, and each new verdict on it is reported; then only a read needs the
+     * client's writes.
+     */
+    void check(Connection node, boolean isSubmission, Consumer<UnavailableException> warn) {
+        long needed = warn != null && isSubmission ? 0 : written.get();
         Verdict known = verdicts.get(node);
         if (known == null || known.height() < needed
                 || System.nanoTime() - known.madeAt() >= VERDICT_NANOS) {
-            verdicts.put(node, new Verdict(probe(node, needed), System.nanoTime()));
+            Finding found = probe(node, needed);
+            if (found.fault() != null && warn == null) {
+                throw node.unavailable(found.fault(), null);
+            }
+            if (found.height() < needed) {
+                throw node.unavailable("it is at block " + found.height()
+                        + ", but this client has written to block " + needed, null);
+            }
+            verdicts.put(node, new Verdict(found.height(), System.nanoTime()));
+            if (found.fault() != null) {
+                warn.accept(node.unavailable(found.fault(), null));
+            }
         }
     }
 
@@ -49,26 +67,22 @@ final class Health {
         written.accumulateAndGet(height, Math::max);
     }
 
-    private static long probe(Connection node, long needed) {
+    private static Finding probe(Connection node, long needed) {
         Status status;
         try {
             status = node.call("chain.status", new JsonObject(), Status.class);
         } catch (AccessException | RpcException refused) {
-            return needed; // The client may have only the right to submit.
+            return new Finding(needed, null); // The client may have only the right to submit.
         }
         if (status.halted()) {
-            throw node.unavailable("its chain is halted", null);
+            return new Finding(status.height(), "its chain is halted");
         }
         if (Boolean.FALSE.equals(status.hasQuorum())) {
-            throw node.unavailable("it cannot reach a quorum of validators", null);
+            return new Finding(status.height(), "it cannot reach a quorum of validators");
         }
         if (Boolean.FALSE.equals(status.hasCaughtUp())) {
-            throw node.unavailable("it has not caught up yet", null);
+            return new Finding(status.height(), "it has not caught up yet");
         }
-        if (status.height() < needed) {
-            throw node.unavailable("it is at block " + status.height()
-                    + ", but this client has written to block " + needed, null);
-        }
-        return status.height();
+        return new Finding(status.height(), null);
     }
 }

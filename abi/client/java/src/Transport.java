@@ -52,7 +52,18 @@ final class Transport implements Request.Caller {
 
     /** A lenient run turns to unhealthy nodes after the first round. */
     <T> T run(Duration timeout, boolean isLenient, Function<Connection, T> task) {
-        boolean mustCheck = !allowsStale && !(isLenient && nodes.size() == 1);
+        return retry(timeout, isLenient, false, task);
+    }
+
+    /** Runs a task that submits transactions. */
+    <T> T submit(Duration timeout, Function<Connection, T> task) {
+        return retry(timeout, false, true, task);
+    }
+
+    private <T> T retry(Duration timeout, boolean isLenient, boolean isSubmission,
+            Function<Connection, T> task) {
+        boolean isAlone = nodes.size() == 1;
+        boolean mustCheck = !allowsStale && !(isLenient && isAlone);
         long start = System.nanoTime();
         Duration limit = Objects.requireNonNullElse(timeout, defaultTimeout);
         var candidates = new ArrayList<>(nodes);
@@ -65,7 +76,7 @@ final class Transport implements Request.Caller {
                 checkRunning();
                 try {
                     if (mustCheck) {
-                        health.check(node);
+                        health.check(node, isSubmission, isAlone ? onOutage : null);
                     }
                     T result = task.apply(node);
                     current = nodes.indexOf(node);
@@ -83,7 +94,9 @@ final class Transport implements Request.Caller {
                     }
                     missing = error;
                 }
-                health.forget(node);
+                if (!isAlone || missing == null) {
+                    health.forget(node);
+                }
             }
             if (missing != null) {
                 throw missing;

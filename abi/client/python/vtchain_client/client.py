@@ -71,7 +71,8 @@ class Client:
 
         `allow_stale` also accepts answers from nodes that are behind or cut off. A
         subscription calls `on_outage` repeatedly while it finds no healthy node, and
-        ends if that raises an exception.
+        ends if that raises an exception. If the only node is unhealthy, a call reports
+        that to `on_outage` and goes ahead.
         """
         if isinstance(nodes, str) or not nodes:
             raise InputError("give the addresses of one or more nodes as a list")

@@ -38,7 +38,7 @@ def deliver(transport: Transport, transaction: SignedTransaction, stage: ApiStag
             raise
 
     try:
-        return transport.run(attempt, timeout)
+        return transport.run(attempt, timeout, is_submission=True)
     except VTChainError as error:
         if may_be_held:
             raise OutcomeUnknownError(transaction, error) from error

@@ -3,10 +3,11 @@
 import re
 import threading
 import time
+from collections.abc import Callable
 
 from .api import NODE_METHODS
 from .connection import Connection
-from .errors import AccessError, RpcError
+from .errors import AccessError, RpcError, UnavailableError
 
 VERDICT_SECONDS = 2.0
 DIAGNOSTIC = r"chain\.(status|draft_recovery|resume_voting)$|(backup|events|monitor)\."
@@ -24,15 +25,27 @@ class Health:
         # The height of each healthy node, and when that verdict expires.
         self._verdicts: dict[Connection, tuple[int, float]] = {}
 
-    def check(self, node: Connection) -> None:
-        """Raises UnavailableError unless the node is healthy."""
+    def check(self, node: Connection, is_submission: bool,
+              warn: Callable[[UnavailableError], object] | None) -> None:
+        """Raises UnavailableError unless the node is healthy.
+
+        With `warn`, an unhealthy node passes, and each new verdict on it is reported;
+        then only a read needs the client's writes.
+        """
         with self._lock:
-            written = self._written
+            written = 0 if warn is not None and is_submission else self._written
             height, expiry = self._verdicts.get(node, (-1, 0))
         if height < written or time.monotonic() >= expiry:
-            height = _probe(node, written)
+            height, fault = _probe(node, written)
+            if fault and warn is None:
+                raise node.unavailable(fault)
+            if height < written:
+                raise node.unavailable(f"it is at block {height}, but this client has "
+                                       f"written to block {written}")
             with self._lock:
                 self._verdicts[node] = height, time.monotonic() + VERDICT_SECONDS
+            if fault and warn is not None:
+                warn(node.unavailable(fault))
 
     def forget(self, node: Connection) -> None:
         with self._lock:
@@ -46,19 +59,16 @@ class Health:
             self._verdicts[node] = max(known, height), expiry
 
 
-def _probe(node: Connection, written: int) -> int:
+def _probe(node: Connection, written: int) -> tuple[int, str | None]:
     try:
         status = node.call("chain.status", {})
     except (AccessError, RpcError):
-        return written  # The client may have only the right to submit.
+        return written, None  # The client may have only the right to submit.
     height = int(status.get("executed_height", 0))
     if status.get("halted"):
-        raise node.unavailable("its chain is halted")
+        return height, "its chain is halted"
     if not status.get("quorum_reachable", True):
-        raise node.unavailable("it cannot reach a quorum of validators")
+        return height, "it cannot reach a quorum of validators"
     if not status.get("caught_up", True):
-        raise node.unavailable("it has not caught up yet")
-    if height < written:
-        raise node.unavailable(f"it is at block {height}, but this client has "
-                               f"written to block {written}")
-    return height
+        return height, "it has not caught up yet"
+    return height, None

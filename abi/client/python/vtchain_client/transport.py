@@ -19,8 +19,7 @@ MISSING = (RpcCode.NOT_FOUND, RpcCode.ELSEWHERE, RpcCode.PRUNED)
 
 
 def log_outage(error: UnavailableError) -> None:
-    logging.getLogger("vtchain_client").warning(
-        "a subscription is waiting for a healthy node: %s", error)
+    logging.getLogger("vtchain_client").warning("no node is healthy: %s", error)
 
 
 class Transport:
@@ -31,7 +30,7 @@ class Transport:
         self._nodes, self._timeout, self._current = nodes, timeout, 0
 
     def run(self, task: Callable[[Connection], T], timeout: float | None = None,
-            is_lenient: bool = False) -> T:
+            is_lenient: bool = False, is_submission: bool = False) -> T:
         """Runs `task` on one healthy node after another while they are unavailable.
 
         A node that refuses access is not asked again in this run. What one node does
@@ -41,13 +40,15 @@ class Transport:
         deadline = time.monotonic() + (self._timeout if timeout is None else timeout)
         nodes = [*self._nodes[self._current:], *self._nodes[:self._current]]
         refusal: VTChainError | None = None
-        must_check = not (self._allow_stale or is_lenient and len(nodes) == 1)
+        is_alone = len(nodes) == 1
+        must_check = not (self._allow_stale or is_lenient and is_alone)
+        warn = self.on_outage if is_alone else None
         for rounds in count():
             missing = None
             for node in list(nodes):
                 try:
                     if must_check:
-                        self.health.check(node)
+                        self.health.check(node, is_submission, warn)
                     result = task(node)
                     self._current = self._nodes.index(node)
                     return result
@@ -60,7 +61,8 @@ class Transport:
                     if error.code not in MISSING:
                         raise
                     missing = error
-                self.health.forget(node)
+                if not (is_alone and missing):
+                    self.health.forget(node)
             if is_lenient and must_check and not missing:
                 must_check = False
                 continue

@@ -89,7 +89,7 @@ export async function deliverMany(
       .then(() => undefined, (error) => error instanceof RejectedError ? error : fail(error));
   };
   for (const batch of split(transactions)) {
-    if (!failure) await transport.run((node) => batch.offer(node), options).catch(fail);
+    if (!failure) await transport.submit((node) => batch.offer(node), options).catch(fail);
     for (const [index, transaction] of batch.transactions.entries()) {
       results.push(batch.taken[index] ? undefined : await settle(transaction, batch.mayBeHeld));
     }

@@ -48,7 +48,7 @@ export async function deliver(
     }
   };
   try {
-    return await transport.run(attempt, options);
+    return await transport.submit(attempt, options);
   } catch (error) {
     throw mayBeHeld ? new OutcomeUnknownError(transaction, error) : error;
   }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { Connection, Endpoint } from './connection.js';
-import { AccessError, RpcError } from './errors.js';
+import { AccessError, RpcError, type UnavailableError } from './errors.js';
 import { nodeMethods } from './generated/api.js';
 
 const VERDICT_MS = 2000;
@@ -16,12 +16,26 @@ export class Health {
   readonly #verdicts = new Map<Endpoint, { height: number; expiry: number }>();
   #written = 0;
 
-  /** Throws an UnavailableError unless the node is healthy. */
-  async check(node: Connection): Promise<void> {
+  /**
+   * Throws an UnavailableError unless the node is healthy. With `warn`, an unhealthy node passes,
+   * and each new verdict on it is reported; then only a read needs the client's writes.
+   */
+  async check(
+    node: Connection,
+    isSubmission: boolean,
+    warn?: (outage: UnavailableError) => void,
+  ): Promise<void> {
+    const written = warn && isSubmission ? 0 : this.#written;
     const known = this.#verdicts.get(node.endpoint);
-    if (known && known.height >= this.#written && performance.now() < known.expiry) return;
-    const height = await probe(node, this.#written);
+    if (known && known.height >= written && performance.now() < known.expiry) return;
+    const { height, fault } = await probe(node, written);
+    if (fault && !warn) throw node.unavailable(fault);
+    if (height < written) {
+      throw node.unavailable(
+        `it is at block ${height}, but this client has written to block ${written}`);
+    }
     this.#verdicts.set(node.endpoint, { height, expiry: performance.now() + VERDICT_MS });
+    if (fault) warn?.(node.unavailable(fault));
   }
 
   forget(endpoint: Endpoint): void {
@@ -36,22 +50,23 @@ export class Health {
   }
 }
 
-async function probe(node: Connection, written: number): Promise<number> {
+async function probe(
+  node: Connection,
+  written: number,
+): Promise<{ height: number; fault?: string }> {
   let status;
   try {
     status = await node.call('chain.status', {});
   } catch (error) {
     // The client may have only the right to submit.
-    if (error instanceof AccessError || error instanceof RpcError) return written;
+    if (error instanceof AccessError || error instanceof RpcError) return { height: written };
     throw error;
   }
   const height = Number(status.executed_height ?? 0);
-  if (status.halted) throw node.unavailable('its chain is halted');
+  if (status.halted) return { height, fault: 'its chain is halted' };
   if (status.quorum_reachable === false) {
-    throw node.unavailable('it cannot reach a quorum of validators');
+    return { height, fault: 'it cannot reach a quorum of validators' };
   }
-  if (status.caught_up === false) throw node.unavailable('it has not caught up yet');
-  if (height >= written) return height;
-  throw node.unavailable(
-    `it is at block ${height}, but this client has written to block ${written}`);
+  if (status.caught_up === false) return { height, fault: 'it has not caught up yet' };
+  return { height };
 }

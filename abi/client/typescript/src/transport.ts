@@ -25,7 +25,8 @@ export interface ConnectOptions {
   allowStale?: boolean;
   /**
    * A subscription calls it repeatedly while it finds no healthy node, and ends if it throws.
-   * The default is a warning on the console.
+   * If the only node is unhealthy, a call reports that here and goes ahead. The default is a
+   * warning on the console.
    */
   onOutage?: (error: UnavailableError) => void;
 }
@@ -76,6 +77,7 @@ export class Transport {
     task: (node: Connection) => Promise<T>,
     options: CallOptions = {},
     isLenient = false,
+    isSubmission = false,
   ): Promise<T> {
     const { signal, timeoutMs = this.#options.timeoutMs ?? 30_000 } = options;
     const deadline = performance.now() + timeoutMs;
@@ -84,13 +86,14 @@ export class Transport {
     let missing: RpcError | undefined;
     let index = this.#current;
     let mustCheck = !(this.#options.allowStale || (isLenient && count === 1));
+    const warn = count === 1 ? (outage: Error) => this.reportOutage(outage) : undefined;
     for (let attempt = 1; ; attempt++, index = (index + 1) % count) {
       const endpoint = this.#endpoints[index]!;
       let failure = excluded.get(endpoint);
       try {
         if (!failure) {
           const node = this.#connect(endpoint, signal);
-          if (mustCheck) await this.health.check(node);
+          if (mustCheck) await this.health.check(node, isSubmission, warn);
           const result = await task(node);
           this.#current = index;
           return result;
@@ -104,7 +107,7 @@ export class Transport {
           throw error;
         }
         failure = error;
-        this.health.forget(endpoint);
+        if (count > 1 || !missing) this.health.forget(endpoint);
       }
       if (missing && attempt >= count) throw missing;
       if (isLenient && mustCheck && attempt === count) {
@@ -122,6 +125,11 @@ export class Transport {
     }
   }
 
+  /** Runs a task that submits transactions. */
+  submit<T>(task: (node: Connection) => Promise<T>, options?: CallOptions): Promise<T> {
+    return this.run(task, options, false, true);
+  }
+
   /** Makes the next run start with another node. */
   leave(node: Connection): void {
     this.health.forget(node.endpoint);
@@ -130,11 +138,11 @@ export class Transport {
     }
   }
 
-  /** Tells the program that a subscription has no healthy node. Other errors are thrown. */
+  /** Tells the program that no node is healthy. Other errors are thrown. */
   reportOutage(error: unknown): undefined {
     if (!(error instanceof UnavailableError)) throw error;
     if (this.#options.onOutage) this.#options.onOutage(error);
-    else console.warn(`a subscription is waiting for a healthy node: ${error.message}`);
+    else console.warn(`no node is healthy: ${error.message}`);
   }
 
   #connect(endpoint: Endpoint, signal?: AbortSignal): Connection {
