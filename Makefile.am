@@ -56,6 +56,16 @@ include docs/docs.am
 include packaging/packaging.am
 include abi/client/c/c.am
 
+# Automake passes DISTFILES to the shell in one argument, which Linux limits to
+# 128 KiB. So the sources are left out of that list and copied on their own.
+AUTOMAKE_OPTIONS = -Wno-override
+DISTFILES = $(DIST_COMMON) $(EXTRA_DIST)
+dist-hook: dist-sources
+.PHONY: dist-sources
+dist-sources:
+	@out=`cd '$(distdir)' && pwd` && cd '$(srcdir)' && \
+	  printf '%s\n' $(DIST_SOURCES) | sort -u | xargs cp -fp --parents -t "$$out"
+
 # libtool's .la files are of no use to a loader that takes stems; without them
 # libtool cannot uninstall, so ours are removed by name, vendors' stay. What is
 # inside of the programs needs no file.
