@@ -164,13 +164,15 @@ void vt_request_remember(struct vt_exec *x, const struct vt_tx *tx,
 
 void vt_requests_forget(struct vt_exec *x)
 {
+    static const uint8_t guards[] = {VT_GUARD_RANDOM_ID, VT_GUARD_REQUEST_KEY};
     struct vt_request_queue queue;
 
     if (x->rules->version < VT_RULES_REQUEST_IDS) {
         return;
     }
-    for (uint8_t guard = VT_GUARD_RANDOM_ID; guard <= VT_GUARD_REQUEST_KEY;
-         guard++) {
+    for (size_t i = 0; i < sizeof guards; i++) {
+        const uint8_t guard = guards[i];
+
         vt_request_queue_load(x->store, guard, &queue);
         if (forget_due(x, &queue, VT_REQUESTS_FORGOTTEN_PER_BLOCK) > 0) {
             vt_request_queue_save(x->store, guard, &queue);

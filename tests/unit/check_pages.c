@@ -736,7 +736,7 @@ START_TEST(a_changed_cut_or_missing_page_is_found)
     for (unsigned round = 0; round < 90; round++) {
         struct row row = {below(w, 60), VT_BUF_INIT(64), VT_BUF_INIT(SIZE_MAX)};
         struct vt_view key;
-        uint8_t bit = round % 3 == 0 ? (uint8_t)(1u << below(w, 8)) : 0;
+        uint8_t bit = (uint8_t)(round % 3 == 0 ? 1u << below(w, 8) : 0);
         size_t at;
 
         REQUIRE(vt_log_walk(out.store, STATE_PAGE, vt_view_of(NULL, 0),

@@ -394,6 +394,7 @@ int sql_store_block(struct sql_rows *rows, const struct sql_event *event)
 
     add_fields(&row, event->header, fields, COUNT(fields));
     add_json(&row, event->header);
+    /* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): insert() empties the row */
     return insert(rows->db, &into, &row) && store_totals(rows, event);
 }
 
