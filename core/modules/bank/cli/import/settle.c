@@ -10,9 +10,9 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/utf8.h"
-#include "cli/csv/fetch.h"
-#include "cli/csv/import.h"
+#include "cli/fetch.h"
 #include "cli/run.h"
+#include "modules/bank/cli/import/import.h"
 
 #include <inttypes.h>
 

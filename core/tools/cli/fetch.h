@@ -5,8 +5,8 @@
  * Functions and callbacks return 0, or an exit code with the command's error
  * set. JSON that a callback gets is borrowed until it returns. Thread: main.
  */
-#ifndef VT_CLI_CSV_FETCH_H
-#define VT_CLI_CSV_FETCH_H
+#ifndef VT_CLI_FETCH_H
+#define VT_CLI_FETCH_H
 
 #include "cli/node.h"
 

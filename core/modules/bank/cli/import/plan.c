@@ -3,7 +3,7 @@
  * plan.c - works out which rows are still due, and whether the account can pay
  * for them.
  */
-#include "cli/csv/import.h"
+#include "modules/bank/cli/import/import.h"
 
 #include "cli/progress.h"
 #include "ledger/dispatch.h"

@@ -7,10 +7,10 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "cli/csv/fetch.h"
-#include "cli/csv/import.h"
+#include "cli/fetch.h"
 #include "cli/progress.h"
 #include "modules/bank/bank.h"
+#include "modules/bank/cli/import/import.h"
 #include "net/loop.h"
 
 #include <inttypes.h>

@@ -3,7 +3,7 @@
  * journal.c - see journal.h. Records are applied by the same code when they are
  * made and when they are read again.
  */
-#include "cli/csv/journal.h"
+#include "modules/bank/cli/import/journal.h"
 
 #include "base/bytes.h"
 #include "base/file.h"

@@ -3,9 +3,9 @@
  * report.c - the totals of an import, and the result of each row.
  */
 #include "base/bytes.h"
-#include "cli/csv/import.h"
 #include "cli/table.h"
 #include "modules/bank/bank.h"
+#include "modules/bank/cli/import/import.h"
 
 struct vt_import_counts vt_import_count(const struct vt_import *im)
 {

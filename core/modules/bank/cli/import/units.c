@@ -4,9 +4,9 @@
  * anything but whole units of that asset, unless --scale converts it.
  */
 #include "base/bytes.h"
-#include "cli/csv/import.h"
 #include "cli/csv/number.h"
 #include "cli/csv/words.h"
+#include "modules/bank/cli/import/import.h"
 
 #include <inttypes.h>
 #include <strings.h>

@@ -5,11 +5,11 @@
  */
 #include "base/bytes.h"
 #include "cli/commands.h"
-#include "cli/csv/export.h"
-#include "cli/csv/fetch.h"
+#include "cli/fetch.h"
 #include "cli/progress.h"
 #include "cli/tx.h"
 #include "ledger/describe.h"
+#include "modules/bank/cli/export/export.h"
 
 #include <errno.h>
 #include <inttypes.h>

@@ -12,12 +12,12 @@
  * set. A fault of the file is no such error: it is added to the findings, so
  * that one run reports them all. Thread: main.
  */
-#ifndef VT_CLI_CSV_IMPORT_H
-#define VT_CLI_CSV_IMPORT_H
+#ifndef VT_MODULES_BANK_CLI_IMPORT_IMPORT_H
+#define VT_MODULES_BANK_CLI_IMPORT_IMPORT_H
 
 #include "base/typed.h"
-#include "cli/csv/journal.h"
 #include "cli/csv/sheet.h"
+#include "modules/bank/cli/import/journal.h"
 #include "modules/contracts/cli/remote.h"
 
 #define VT_IMPORT_NAMES_MAX 256u     /* assets, and contracts, of one file */

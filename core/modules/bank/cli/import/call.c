@@ -4,9 +4,9 @@
  * interface, and estimates its gas.
  */
 #include "base/bytes.h"
-#include "cli/csv/import.h"
 #include "cli/csv/number.h"
 #include "cli/run.h"
+#include "modules/bank/cli/import/import.h"
 
 #include <inttypes.h>
 

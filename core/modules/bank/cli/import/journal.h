@@ -7,8 +7,8 @@
  * A journal owns its attempts. Functions that can fail return VT_OK, or a
  * status with err set. Thread: one at a time.
  */
-#ifndef VT_CLI_CSV_JOURNAL_H
-#define VT_CLI_CSV_JOURNAL_H
+#ifndef VT_MODULES_BANK_CLI_IMPORT_JOURNAL_H
+#define VT_MODULES_BANK_CLI_IMPORT_JOURNAL_H
 
 #include "base/arena.h"
 #include "base/map.h"

@@ -4,7 +4,7 @@
  */
 #include "base/bytes.h"
 #include "base/utf8.h"
-#include "cli/csv/import.h"
+#include "modules/bank/cli/import/import.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -4,9 +4,9 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "cli/csv/import.h"
 #include "cli/csv/number.h"
 #include "modules/bank/bank.h"
+#include "modules/bank/cli/import/import.h"
 
 #include <inttypes.h>
 

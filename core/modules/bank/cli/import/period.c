@@ -10,8 +10,8 @@
 #include "base/bytes.h"
 #include "base/utf8.h"
 #include "cli/ca/ca.h"
-#include "cli/csv/import.h"
 #include "cli/csv/words.h"
+#include "modules/bank/cli/import/import.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

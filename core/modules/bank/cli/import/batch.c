@@ -6,9 +6,9 @@
 #include "base/bytes.h"
 #include "base/utf8.h"
 #include "cli/ca/ca.h"
-#include "cli/csv/import.h"
 #include "cli/paths.h"
 #include "modules/bank/bank.h"
+#include "modules/bank/cli/import/import.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -6,8 +6,8 @@
  * Functions that return int return 0, or an exit code with the command's error
  * set. Thread: main.
  */
-#ifndef VT_CLI_CSV_POSTINGS_H
-#define VT_CLI_CSV_POSTINGS_H
+#ifndef VT_MODULES_BANK_CLI_EXPORT_POSTINGS_H
+#define VT_MODULES_BANK_CLI_EXPORT_POSTINGS_H
 
 #include "cli/node.h"
 

@@ -9,10 +9,10 @@
 #include "base/utf8.h"
 #include "cli/commands.h"
 #include "cli/csv/encoding.h"
-#include "cli/csv/import.h"
 #include "cli/csv/number.h"
 #include "cli/csv/workbook.h"
 #include "cli/multisig/multisig.h"
+#include "modules/bank/cli/import/import.h"
 
 #include <errno.h>
 #include <sys/stat.h>

@@ -2,7 +2,7 @@
  *
  * names.c - looks up the assets and contracts that a file names, once each.
  */
-#include "cli/csv/import.h"
+#include "modules/bank/cli/import/import.h"
 
 #include <strings.h>
 

@@ -2,12 +2,12 @@
  *
  * export.c - see export.h.
  */
-#include "cli/csv/export.h"
+#include "modules/bank/cli/export/export.h"
 
 #include "base/bytes.h"
 #include "base/utc.h"
 #include "base/utf8.h"
-#include "cli/csv/fetch.h"
+#include "cli/fetch.h"
 #include "modules/bank/bank.h"
 
 #include <errno.h>

@@ -9,11 +9,11 @@
  * Functions that return int return 0, or an exit code with the command's error
  * set. Thread: main.
  */
-#ifndef VT_CLI_CSV_EXPORT_H
-#define VT_CLI_CSV_EXPORT_H
+#ifndef VT_MODULES_BANK_CLI_EXPORT_EXPORT_H
+#define VT_MODULES_BANK_CLI_EXPORT_EXPORT_H
 
-#include "cli/csv/postings.h"
 #include "cli/csv/records.h"
+#include "modules/bank/cli/export/postings.h"
 
 #define VT_EXPORT_PAGE_MAX 1000u /* transactions */
 

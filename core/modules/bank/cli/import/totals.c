@@ -4,9 +4,9 @@
  * total and count of a file with its rows.
  */
 #include "base/bytes.h"
-#include "cli/csv/import.h"
 #include "cli/csv/number.h"
 #include "cli/csv/words.h"
+#include "modules/bank/cli/import/import.h"
 
 #include <ctype.h>
 #include <inttypes.h>

@@ -6,8 +6,8 @@
  */
 #include "base/bytes.h"
 #include "base/typed.h"
-#include "cli/csv/import.h"
 #include "cli/csv/words.h"
+#include "modules/bank/cli/import/import.h"
 
 #include <strings.h>
 #include <time.h>

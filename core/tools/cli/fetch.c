@@ -2,7 +2,7 @@
  *
  * fetch.c - see fetch.h.
  */
-#include "cli/csv/fetch.h"
+#include "cli/fetch.h"
 
 #include "cli/progress.h"
 

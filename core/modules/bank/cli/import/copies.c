@@ -7,9 +7,9 @@
  * each row asks for those that it could have had before it was saved again.
  */
 #include "base/bytes.h"
-#include "cli/csv/import.h"
 #include "cli/csv/words.h"
 #include "modules/bank/bank.h"
+#include "modules/bank/cli/import/import.h"
 
 #include <ctype.h>
 #include <stdlib.h>

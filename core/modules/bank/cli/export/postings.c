@@ -2,7 +2,7 @@
  *
  * postings.c - see postings.h.
  */
-#include "cli/csv/postings.h"
+#include "modules/bank/cli/export/postings.h"
 
 #include "base/alloc.h"
 #include "ledger/describe.h"
