@@ -11,7 +11,7 @@ import {
 import { subscribe, type ChainEvent, type EventOptions, type EventType } from './events.js';
 import type { ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods } from './generated/api.js';
 import { kinds } from './generated/records.js';
-import { isDiagnostic } from './health.js';
+import { useOf } from './health.js';
 import { schemeCodes, type Signer } from './key.js';
 import { Nonces } from './nonces.js';
 import { salted, saltedEstimate } from './salt.js';
@@ -79,7 +79,7 @@ export class Client {
     params: Methods[M]['params'],
     options?: CallOptions,
   ): Promise<Methods[M]['result']> {
-    return this.#transport.run((node) => node.call(method, params), options, isDiagnostic(method));
+    return this.#transport.run((node) => node.call(method, params), options, useOf(method));
   }
 
   /** Returns a balance in whole units. */

@@ -67,9 +67,10 @@ export async function* subscribe<T extends EventType>(
   };
   const report = (error: unknown) => transport.reportOutage(error);
   const findHealthy = () => transport
-    .run((node) => Promise.resolve(node.endpoint), { signal, timeoutMs: GRACE_MS }).catch(report);
+    .run((node) => Promise.resolve(node.endpoint), { signal, timeoutMs: GRACE_MS }, 'search')
+    .catch(report);
   for (;;) {
-    const stream = await transport.run(open, { signal }, true).catch(report);
+    const stream = await transport.run(open, { signal }, 'diagnostic').catch(report);
     if (!stream) {
       await sleep(GRACE_MS, signal);
       continue;

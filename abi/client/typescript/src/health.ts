@@ -6,36 +6,76 @@ import { nodeMethods } from './generated/api.js';
 const VERDICT_MS = 2000;
 const DIAGNOSTIC = /^(chain\.(status|draft_recovery|resume_voting)$|(backup|events|monitor)\.)/;
 
-/** Operators need these methods most when no node is healthy. */
-export function isDiagnostic(method: string): boolean {
-  return nodeMethods.includes(method) || DIAGNOSTIC.test(method);
+/** Operators need the diagnostic methods most when no node is healthy. */
+export function useOf(method: string): Use {
+  return nodeMethods.includes(method) || DIAGNOSTIC.test(method) ? 'diagnostic' : 'read';
 }
 
-/** Decides whether a node may answer: it is current and has the client's writes. */
+/**
+ * What a node is needed for. A diagnostic call and the search for a better node have their own
+ * ways to go on when no node is healthy.
+ */
+export type Use = 'read' | 'submission' | 'diagnostic' | 'search';
+
+interface State {
+  height: number;
+  fault?: string;
+}
+
+interface Verdict extends State {
+  expiry: number;
+  /** Whether the node was chosen because none was healthy. */
+  isFallback?: boolean;
+}
+
+/** Decides which nodes may answer: those that are current and have the client's writes. */
 export class Health {
-  readonly #verdicts = new Map<Endpoint, { height: number; expiry: number }>();
+  readonly #verdicts = new Map<Endpoint, Verdict>();
   #written = 0;
 
+  constructor(private readonly warn: (outage: UnavailableError) => void) {}
+
   /**
-   * Throws an UnavailableError unless the node is healthy. With `warn`, an unhealthy node passes,
-   * and each new verdict on it is reported; then only a read needs the client's writes.
+   * Yields the healthy nodes, checking each when its turn comes, and passes the others to `fail`.
+   * If none is healthy, it yields those that answered, the highest first, and warns about each.
+   * Even then, a read needs the client's writes.
    */
-  async check(
-    node: Connection,
-    isSubmission: boolean,
-    warn?: (outage: UnavailableError) => void,
-  ): Promise<void> {
-    const written = warn && isSubmission ? 0 : this.#written;
-    const known = this.#verdicts.get(node.endpoint);
-    if (known && known.height >= written && performance.now() < known.expiry) return;
-    const { height, fault } = await probe(node, written);
-    if (fault && !warn) throw node.unavailable(fault);
-    if (height < written) {
-      throw node.unavailable(
-        `it is at block ${height}, but this client has written to block ${written}`);
+  async *select(
+    nodes: readonly Connection[],
+    use: Use,
+    fail: (node: Connection, error: unknown) => void,
+  ): AsyncGenerator<Connection, void> {
+    const written = this.#written;
+    const mayFallBack = use === 'read' || use === 'submission';
+    const isHealthy = ({ height, fault }: Verdict) => height >= written && !fault;
+    const isUsable = ({ height }: Verdict) =>
+      mayFallBack && (use === 'submission' || height >= written);
+    const passes = (verdict: Verdict) =>
+      isHealthy(verdict) || (verdict.isFallback && isUsable(verdict));
+    const fallbacks: (Verdict & { node: Connection })[] = [];
+    let isAnyHealthy = false;
+    for (const node of nodes) {
+      let verdict = this.#verdicts.get(node.endpoint);
+      if (!verdict || !passes(verdict) || performance.now() >= verdict.expiry) {
+        const found = await probe(node, written).catch((error) => fail(node, error));
+        if (!found) continue;
+        this.#verdicts.set(node.endpoint, verdict = fresh(found));
+      }
+      isAnyHealthy ||= isHealthy(verdict);
+      if (passes(verdict)) {
+        yield node;
+        continue;
+      }
+      if (isUsable(verdict)) fallbacks.push({ ...verdict, node });
+      fail(node, node.unavailable(verdict.height >= written ? verdict.fault!
+        : `it is at block ${verdict.height}, but this client has written to block ${written}`));
     }
-    this.#verdicts.set(node.endpoint, { height, expiry: performance.now() + VERDICT_MS });
-    if (fault) warn?.(node.unavailable(fault));
+    if (isAnyHealthy) return;
+    for (const { node, height, fault } of fallbacks.sort((a, b) => b.height - a.height)) {
+      if (fault) this.warn(node.unavailable(fault));
+      this.#verdicts.set(node.endpoint, { ...fresh({ height, fault }), isFallback: true });
+      yield node;
+    }
   }
 
   forget(endpoint: Endpoint): void {
@@ -50,10 +90,11 @@ export class Health {
   }
 }
 
-async function probe(
-  node: Connection,
-  written: number,
-): Promise<{ height: number; fault?: string }> {
+function fresh(state: State): Verdict {
+  return { ...state, expiry: performance.now() + VERDICT_MS };
+}
+
+async function probe(node: Connection, written: number): Promise<State> {
   let status;
   try {
     status = await node.call('chain.status', {});

@@ -2,7 +2,7 @@
 import { Connection, parseEndpoint, type Endpoint, type Fetch } from './connection.js';
 import { AccessError, InputError, ProofError, RpcError, UnavailableError } from './errors.js';
 import { rpcCodes } from './generated/api.js';
-import { Health } from './health.js';
+import { Health, type Use } from './health.js';
 
 const BACKOFF_FIRST_MS = 50;
 const BACKOFF_MAX_MS = 2000;
@@ -25,8 +25,8 @@ export interface ConnectOptions {
   allowStale?: boolean;
   /**
    * A subscription calls it repeatedly while it finds no healthy node, and ends if it throws.
-   * If the only node is unhealthy, a call reports that here and goes ahead. The default is a
-   * warning on the console.
+   * If no node is healthy, a call reports that here and goes ahead. The default is a warning on
+   * the console.
    */
   onOutage?: (error: UnavailableError) => void;
 }
@@ -50,9 +50,37 @@ export function sleep(ms: number, signal?: AbortSignal): Promise<void> {
   });
 }
 
+/** What has gone wrong in one run. */
+class Failures {
+  readonly excluded = new Map<Endpoint, Error>();
+  missing?: RpcError;
+  #last?: Error;
+
+  constructor(private readonly nodeCount: number, private readonly deadline: number) {}
+
+  /** Throws the error if asking another node cannot help. */
+  add(endpoint: Endpoint, error: unknown): void {
+    if (error instanceof AccessError || error instanceof ProofError) {
+      this.excluded.set(endpoint, error);
+    } else if (error instanceof RpcError && MISSING.includes(error.code)) {
+      this.missing = error;
+    } else if (!(error instanceof UnavailableError)) {
+      throw error;
+    }
+    this.#last = error;
+  }
+
+  throwIfFinal(): void {
+    if (this.missing) throw this.missing;
+    if (this.excluded.size === this.nodeCount || performance.now() >= this.deadline) {
+      throw [...this.excluded.values()][0] ?? this.#last!;
+    }
+  }
+}
+
 /** Retries and failover among the nodes of one chain. */
 export class Transport {
-  readonly health = new Health();
+  readonly health = new Health((outage) => this.reportOutage(outage));
   readonly #endpoints: Endpoint[];
   readonly #options: ConnectOptions;
   #current = 0;
@@ -70,64 +98,50 @@ export class Transport {
   /**
    * Runs `task` on one healthy node after another while they are unavailable. A node that
    * refuses access or gives a false proof is not asked again in this run. What one node does not
-   * find, the others are asked for once. A lenient run turns to unhealthy nodes after the first
-   * round.
+   * find, the others are asked for once. A diagnostic run checks no node after the first round.
    */
   async run<T>(
     task: (node: Connection) => Promise<T>,
     options: CallOptions = {},
-    isLenient = false,
-    isSubmission = false,
+    use: Use = 'read',
   ): Promise<T> {
     const { signal, timeoutMs = this.#options.timeoutMs ?? 30_000 } = options;
-    const deadline = performance.now() + timeoutMs;
-    const count = this.#endpoints.length;
-    const excluded = new Map<Endpoint, Error>();
-    let missing: RpcError | undefined;
-    let index = this.#current;
-    let mustCheck = !(this.#options.allowStale || (isLenient && count === 1));
-    const warn = count === 1 ? (outage: Error) => this.reportOutage(outage) : undefined;
-    for (let attempt = 1; ; attempt++, index = (index + 1) % count) {
-      const endpoint = this.#endpoints[index]!;
-      let failure = excluded.get(endpoint);
-      try {
-        if (!failure) {
-          const node = this.#connect(endpoint, signal);
-          if (mustCheck) await this.health.check(node, isSubmission, warn);
+    const failures = new Failures(this.#endpoints.length, performance.now() + timeoutMs);
+    const isAlone = this.#endpoints.length === 1;
+    const order = [...this.#endpoints.slice(this.#current),
+      ...this.#endpoints.slice(0, this.#current)];
+    // A search has no better node to wait for if there is only one.
+    if (use === 'search' && isAlone) use = 'read';
+    for (let round = 1; ; round++) {
+      const fail = ({ endpoint }: Connection, error: unknown) => {
+        failures.add(endpoint, error);
+        if (!isAlone || !failures.missing) this.health.forget(endpoint);
+        // Every node gets its turn, however long the others took.
+        if (round > 1 && use !== 'diagnostic') failures.throwIfFinal();
+      };
+      const nodes = order.filter((endpoint) => !failures.excluded.has(endpoint))
+        .map((endpoint) => this.#connect(endpoint, signal));
+      const mustCheck =
+        !this.#options.allowStale && !(use === 'diagnostic' && (isAlone || round > 1));
+      for await (const node of mustCheck ? this.health.select(nodes, use, fail) : nodes) {
+        try {
           const result = await task(node);
-          this.#current = index;
+          this.#current = this.#endpoints.indexOf(node.endpoint);
           return result;
+        } catch (error) {
+          fail(node, error);
         }
-      } catch (error) {
-        if (error instanceof AccessError || error instanceof ProofError) {
-          excluded.set(endpoint, error);
-        } else if (error instanceof RpcError && MISSING.includes(error.code)) {
-          missing = error;
-        } else if (!(error instanceof UnavailableError)) {
-          throw error;
-        }
-        failure = error;
-        if (count > 1 || !missing) this.health.forget(endpoint);
       }
-      if (missing && attempt >= count) throw missing;
-      if (isLenient && mustCheck && attempt === count) {
-        mustCheck = false;
-        continue;
-      }
-      // Every node gets its turn, however long the others took.
-      if (excluded.size === count || (attempt >= count && performance.now() >= deadline)) {
-        throw [...excluded.values()][0] ?? failure;
-      }
-      if (attempt % count === 0) {
-        const pause = Math.min(BACKOFF_FIRST_MS * 2 ** (attempt / count), BACKOFF_MAX_MS);
-        await sleep(pause * (0.5 + Math.random() / 2), signal);
-      }
+      if (use === 'diagnostic' && mustCheck && !failures.missing) continue;
+      failures.throwIfFinal();
+      const pause = Math.min(BACKOFF_FIRST_MS * 2 ** round, BACKOFF_MAX_MS);
+      await sleep(pause * (0.5 + Math.random() / 2), signal);
     }
   }
 
   /** Runs a task that submits transactions. */
   submit<T>(task: (node: Connection) => Promise<T>, options?: CallOptions): Promise<T> {
-    return this.run(task, options, false, true);
+    return this.run(task, options, 'submission');
   }
 
   /** Makes the next run start with another node. */

@@ -94,10 +94,9 @@ export class Network {
     return `${this.dir}/keys/${name}.key`;
   }
 
-  /** A client that bypasses the web service. A chain without a quorum needs `allowStale`. */
-  client(chain = 'main', { allowStale = false } = {}): Client {
-    const nodes = this.nodes.map(({ api }) => api);
-    return new Client({ nodes, chain, allowStale, timeoutMs: PATIENCE_MS });
+  /** A client that bypasses the web service. */
+  client(chain = 'main'): Client {
+    return new Client({ nodes: this.nodes.map(({ api }) => api), chain, timeoutMs: PATIENCE_MS });
   }
 
   /** Runs `vtchain WORDS --json` against node1, where `--key alice` works. */
