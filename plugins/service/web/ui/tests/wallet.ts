@@ -58,12 +58,15 @@ export async function walletWindow(context: BrowserContext): Promise<Page> {
 
 async function decide(context: BrowserContext, button: string): Promise<string> {
   const wallet = await walletWindow(context);
-  // A trial waits until the review is complete and the button is enabled.
-  await wallet.locator(button).click({ trial: true });
-  const shown = await wallet.locator('main').innerText();
-  const pressed = await wallet.locator(button).elementHandle();
-  await pressed!.click();
-  await pressed!.waitForElementState('hidden');
+  // The buttons are replaced when the review is complete, which "Decline" need not wait for.
+  const { shown, pressed } = await until(`${button} is pressed`, async () => {
+    await wallet.locator(button).click({ trial: true });
+    const shown = await wallet.locator('main').innerText();
+    const pressed = (await wallet.locator(button).elementHandle())!;
+    await pressed.click();
+    return { shown, pressed };
+  });
+  await pressed.waitForElementState('hidden');
   return shown;
 }
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import { inspect } from 'node:util';
 import { chromium } from 'playwright-core';
 import { Network } from './network.js';
 import { runSession, type Session } from './session.js';
@@ -30,10 +31,11 @@ export async function runTests(): Promise<number> {
     ...process.env.VT_SETTLEMENT ? ['--settlement'] : [],
     ...process.env.VT_APP ? ['--app', process.env.VT_APP] : [],
   ]);
-  let failures = 0;
+  const failures: string[] = [];
   process.once('SIGTERM', () => void network.stop().then(() => process.exit(1)));
   // A promise that a failed test leaves behind must not end the others.
-  process.on('unhandledRejection', (error) => console.log(`unhandled ${++failures}:`, error));
+  process.on('unhandledRejection', (error) =>
+    failures.push(`FAIL: unhandled\n${inspect(error)}`));
   try {
     const browser = await launch();
     for (const { name, body } of chosen) {
@@ -42,8 +44,8 @@ export async function runTests(): Promise<number> {
         await runSession(browser, network, body);
         console.log(`ok: ${name} (${((performance.now() - start) / 1000).toFixed(1)} s)`);
       } catch (error) {
-        failures++;
-        console.log(`FAIL: ${name}\n`, error);
+        failures.push(`FAIL: ${name}\n${inspect(error)}`);
+        console.log(failures.at(-1));
       }
       await network.restart();
     }
@@ -51,6 +53,8 @@ export async function runTests(): Promise<number> {
   } finally {
     await network.stop();
   }
-  console.log(`${chosen.length} tests, ${failures} failed`);
-  return failures > 0 || chosen.length === 0 ? 1 : 0;
+  // A report shows only the end of a log.
+  for (const failure of failures) console.log(failure);
+  console.log(`${chosen.length} tests, ${failures.length} failed`);
+  return failures.length > 0 || chosen.length === 0 ? 1 : 0;
 }
