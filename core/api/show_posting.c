@@ -7,15 +7,13 @@
 #include "api/pruned.h"
 #include "api/show.h"
 #include "base/bytes.h"
-#include "chain/statement.h"
-#include "modules/bank/bank.h"
 
 #include <stdio.h>
 
 #define POSTINGS_PER_EVENT 256u
 
-void vt_show_party(const struct vt_describe *d, const char *key,
-                   const struct vt_party *party)
+static void put_party(const struct vt_describe *d, const char *key,
+                      const struct vt_party *party)
 {
     if (party->kind == VT_PARTY_ADDRESS) {
         vt_describe_address(d, key, party->address);
@@ -36,20 +34,14 @@ static void put_signed(const struct vt_describe *d, const char *key,
     vt_json_put_text(d->json, key, text);
 }
 
-void vt_show_posting(const struct vt_describe *d,
-                     const struct vt_posting *posting, uint32_t number,
-                     uint32_t tx_count, const char *sign)
+/* `sign` goes before both forms of the amount. */
+static void put_posting(const struct vt_describe *d,
+                        const struct vt_posting *posting,
+                        const struct vt_asset *asset, uint32_t number,
+                        uint32_t tx_count, const char *sign)
 {
     const struct vt_posting_origin origin = posting->origin;
-    struct vt_asset asset;
-    /* An asset is never deleted, and its symbol and decimals never change. */
-    const vt_status status =
-        vt_asset_find(d->rules, d->state, &posting->asset, &asset);
 
-    if (status != VT_OK) {
-        d->json->failed = status;
-        return;
-    }
     vt_describe_number(d, "number", number);
     vt_describe_name(d, "origin", vt_posting_origin_name(origin.kind));
     if (origin.kind == VT_POSTED_BY_BLOCK) {
@@ -63,16 +55,34 @@ void vt_show_posting(const struct vt_describe *d,
     if (posting->cause.reference.len > 0) {
         vt_describe_text(d, "reference", posting->cause.reference);
     }
-    vt_show_party(d, "from", &posting->from);
-    vt_show_party(d, "to", &posting->to);
+    put_party(d, "from", &posting->from);
+    put_party(d, "to", &posting->to);
     vt_describe_hash(d, "asset", posting->asset);
-    vt_describe_text(d, "symbol", vt_view_str(asset.symbol));
-    put_signed(d, "amount", sign, posting->amount, asset.decimals);
+    vt_describe_text(d, "symbol", vt_view_str(asset->symbol));
+    put_signed(d, "amount", sign, posting->amount, asset->decimals);
     put_signed(d, "units", sign, posting->amount, 0);
 }
 
-void vt_show_posting_block(const struct vt_describe *d, uint64_t height,
-                           uint64_t time_ms, const struct vt_hash *tx)
+/* Adds the posting that the reader has read last. */
+static void put_read_posting(const struct vt_describe *d,
+                             const struct vt_posting_reader *reader,
+                             uint32_t tx_count)
+{
+    struct vt_asset asset;
+    /* An asset is never deleted, and its symbol and decimals never change. */
+    const vt_status status =
+        vt_asset_find(d->rules, d->state, &reader->posting.asset, &asset);
+
+    if (status == VT_OK) {
+        put_posting(d, &reader->posting, &asset, reader->count - 1, tx_count,
+                    "");
+    } else {
+        d->json->failed = status;
+    }
+}
+
+static void put_block(const struct vt_describe *d, uint64_t height,
+                      uint64_t time_ms, const struct vt_hash *tx)
 {
     vt_describe_number(d, "height", height);
     vt_describe_number(d, "time_ms", time_ms);
@@ -81,6 +91,24 @@ void vt_show_posting_block(const struct vt_describe *d, uint64_t height,
     } else {
         vt_describe_hash(d, "tx", *tx);
     }
+}
+
+void vt_show_statement_entry(const struct vt_describe *d,
+                             const struct vt_statement_entry *entry,
+                             const struct vt_asset *asset)
+{
+    const int is_credit = vt_entry_is_credit(entry);
+    struct vt_posting posting = entry->posting;
+
+    posting.cause.reference.ptr = entry->reference;
+    vt_json_open_object(d->json, NULL);
+    put_block(d, entry->height, entry->at.time_ms,
+              vt_hash_is_zero(&entry->tx) ? NULL : &entry->tx);
+    put_posting(d, &posting, asset, entry->at.line / 2, entry->tx_count,
+                is_credit ? "" : "-");
+    put_party(d, "counterparty", is_credit ? &posting.from : &posting.to);
+    vt_describe_decimal(d, "balance", vt_entry_balance(entry), asset->decimals);
+    vt_json_close(d->json);
 }
 
 void vt_show_postings_of(const struct vt_describe *d,
@@ -93,7 +121,7 @@ void vt_show_postings_of(const struct vt_describe *d,
     while (vt_posting_next_of(&reader, origin)) {
         if (++count <= POSTINGS_PER_EVENT) {
             vt_json_open_object(d->json, NULL);
-            vt_show_posting(d, &reader.posting, reader.count - 1, tx_count, "");
+            put_read_posting(d, &reader, tx_count);
             vt_json_close(d->json);
         }
     }
@@ -148,10 +176,9 @@ void vt_show_posting_event(struct vt_api_chain *chain,
     d.state = snap.state;
     vt_json_begin(&m);
     vt_json_put_text(&m, "chain", chain->name);
-    vt_show_posting_block(&d, header->height, (uint64_t)header->time_ms,
-                          has_tx ? &block->txs[origin.index].id : NULL);
-    vt_show_posting(&d, &reader->posting, reader->count - 1, header->tx_count,
-                    "");
+    put_block(&d, header->height, (uint64_t)header->time_ms,
+              has_tx ? &block->txs[origin.index].id : NULL);
+    put_read_posting(&d, reader, header->tx_count);
     vt_show_line(&m, out);
     vt_api_snap_fini(&snap);
 }

@@ -8,20 +8,14 @@
 #define VT_API_SHOW_POSTING_H
 
 #include "api/chains.h"
+#include "chain/statement.h"
 #include "ledger/describe.h"
-#include "ledger/posting.h"
+#include "modules/bank/bank.h"
 
-/* Adds an address, or the name of one of the ledger's own accounts. */
-void vt_show_party(const struct vt_describe *d, const char *key,
-                   const struct vt_party *party);
-/* `d` needs the state. `tx_count` is that of the posting's block, and `sign`
- * goes before both forms of the amount. */
-void vt_show_posting(const struct vt_describe *d,
-                     const struct vt_posting *posting, uint32_t number,
-                     uint32_t tx_count, const char *sign);
-/* Adds height, time_ms and tx, which may be NULL. */
-void vt_show_posting_block(const struct vt_describe *d, uint64_t height,
-                           uint64_t time_ms, const struct vt_hash *tx);
+/* Adds an item to the open array. `d` needs no state. */
+void vt_show_statement_entry(const struct vt_describe *d,
+                             const struct vt_statement_entry *entry,
+                             const struct vt_asset *asset);
 
 /* These two read the postings of a transaction or a timer, as
  * vt_posting_next_of does. The first adds `postings` and `postings_omitted`.

@@ -47,30 +47,51 @@ vt_status vt_merkle_root(const struct vt_hash *leaves, size_t count,
     return VT_OK;
 }
 
-vt_status vt_merkle_path(const struct vt_hash *leaves, size_t count,
-                         size_t index, struct vt_hash *out, size_t *out_count)
+vt_status vt_merkle_paths(const struct vt_hash *leaves, size_t count,
+                          struct vt_merkle_branch *branches,
+                          size_t branch_count)
 {
     struct vt_hash *level;
 
-    *out_count = 0;
-    if (index >= count) {
-        return VT_E_INVALID;
+    for (size_t i = 0; i < branch_count; i++) {
+        branches[i].count = 0;
+        if (branches[i].index >= count) {
+            return VT_E_INVALID;
+        }
     }
     level = vt_memdup(leaves, count * sizeof *leaves);
     if (level == NULL) {
         return VT_E_NOMEM;
     }
-    while (count > 1) {
-        size_t sibling = index ^ 1u;
+    for (size_t depth = 0; count > 1; depth++) {
+        for (size_t i = 0; i < branch_count; i++) {
+            const size_t sibling = (branches[i].index >> depth) ^ 1u;
 
-        if (sibling < count) {
-            out[(*out_count)++] = level[sibling];
+            if (sibling < count) {
+                branches[i].path[branches[i].count++] = level[sibling];
+            }
         }
         count = rise(level, count);
-        index /= 2;
     }
     vt_free(level);
     return VT_OK;
+}
+
+vt_status vt_merkle_path(const struct vt_hash *leaves, size_t count,
+                         size_t index, struct vt_hash *out, size_t *out_count)
+{
+    struct vt_merkle_branch branch = {.index = index};
+    const vt_status status = vt_merkle_paths(leaves, count, &branch, 1);
+
+    *out_count = branch.count;
+    memcpy(out, branch.path, branch.count * sizeof *out);
+    return status;
+}
+
+void vt_merkle_node(const struct vt_hash *left, const struct vt_hash *right,
+                    struct vt_hash *out)
+{
+    vt_hash_pair(NODE_TAG, left, right, out);
 }
 
 int vt_merkle_check(const struct vt_hash *leaf, uint64_t index, uint64_t count,

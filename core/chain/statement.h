@@ -59,6 +59,18 @@ static inline struct vt_amount vt_entry_balance(
                                      : entry->posting.from.balance;
 }
 
+static inline struct vt_amount vt_entry_balance_before(
+    const struct vt_statement_entry *entry)
+{
+    const struct vt_posting *posting = &entry->posting;
+    struct vt_amount balance = vt_entry_balance(entry);
+
+    /* A true entry stays in range. */
+    (void)!(vt_entry_is_credit(entry) ? vt_amount_sub : vt_amount_add)(
+        balance, posting->amount, &balance);
+    return balance;
+}
+
 struct vt_statement_query {
     struct vt_address address;
     struct vt_hash asset;
@@ -80,6 +92,13 @@ struct vt_statement {
 vt_status vt_chain_statement(const struct vt_chain *chain,
                              const struct vt_statement_query *query,
                              struct vt_statement *out);
+
+/* A block's number in the posting tree, and its path when that has `blocks`
+ * leaves (ledger/posting_tree.h). Returns VT_E_UNSUPPORTED as above, and
+ * VT_E_NOTFOUND or VT_E_INVALID if the node or that tree lacks a leaf. */
+vt_status vt_chain_posting_path(const struct vt_chain *chain, uint64_t height,
+                                uint64_t blocks, uint64_t *number,
+                                struct vt_merkle_branch *out);
 
 /* The lowest ids above `after` in which an account has a posting, ascending. */
 #define VT_POSTED_ASSETS_MAX 100u

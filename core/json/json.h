@@ -89,6 +89,8 @@ const struct vt_json *vt_json_item(const struct vt_json *json, size_t index);
 /* Member of an object by position, in order; key may be NULL. */
 const struct vt_json *vt_json_member(const struct vt_json *json, size_t index,
                                      const char **out_key);
+/* The order of members does not matter. NULL equals nothing. */
+int vt_json_equal(const struct vt_json *a, const struct vt_json *b);
 int vt_json_is_object(const struct vt_json *json);
 int vt_json_is_array(const struct vt_json *json);
 int vt_json_is_null(const struct vt_json *json); /* also when json is NULL */

@@ -177,6 +177,11 @@ const struct vt_json *vt_json_member(const struct vt_json *json, size_t index,
     return vt_json_wrap(json_object_iter_value(iter));
 }
 
+int vt_json_equal(const struct vt_json *a, const struct vt_json *b)
+{
+    return json_equal(vt_json_node(a), vt_json_node(b));
+}
+
 int vt_json_is_object(const struct vt_json *json)
 {
     return json_is_object(vt_json_node(json));

@@ -9,6 +9,7 @@
 #include "ledger/exec_count.h"
 #include "ledger/internal.h"
 #include "ledger/lookahead.h"
+#include "ledger/posting_tree.h"
 #include "ledger/request.h"
 #include "ledger/timer.h"
 
@@ -32,6 +33,8 @@ struct execution {
     struct vt_arena arena;
     struct vt_state_change *changes[VT_LEDGER_COUNT];
     size_t change_count[VT_LEDGER_COUNT];
+    int has_step;
+    struct vt_posting_step step;
 };
 
 vt_status vt_exec_new(const struct vt_rules *rules, struct vt_state *parent,
@@ -280,6 +283,8 @@ vt_status vt_exec_finish(struct vt_exec *x, struct vt_state **out,
             module->end_block(x);
         }
     }
+    e->has_step = vt_posting_tree_commit(x, (const void *)e->receipts.data,
+                                         (uint32_t)e->count, &e->step);
     if (x->store->failed == VT_OK) {
         vt_store_fail(x->store, receipts_root(e, root));
     }
@@ -306,6 +311,13 @@ const struct vt_view *vt_exec_results(const struct vt_exec *x)
 struct vt_view vt_exec_postings(const struct vt_exec *x)
 {
     return vt_buf_view(&x->store->postings);
+}
+
+const struct vt_posting_step *vt_exec_posting_step(const struct vt_exec *x)
+{
+    const struct execution *e = (const struct execution *)x;
+
+    return e->has_step ? &e->step : NULL;
 }
 
 void vt_exec_free(struct vt_exec *x)

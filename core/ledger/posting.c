@@ -10,6 +10,8 @@
 #define HEAD_MAX (6u + 2 * PARTY_MAX + 1u + VT_HASH_LEN + 16u + 2u)
 _Static_assert(HEAD_MAX + VT_POSTING_REFERENCE_MAX == VT_POSTING_MAX,
                "the header states the largest posting");
+_Static_assert(6u + 2u + 1u + 16u + 2u == VT_POSTING_MIN,
+               "the header states the smallest posting");
 
 /* Most postings are in a native asset, whose id need not be stored. */
 enum asset_form { TOKEN, GAS, REGISTERED };

@@ -3,9 +3,9 @@
  * posting.h - one movement of an amount from one account to another. Every
  * change of a balance is a posting; docs/journal.md explains them.
  *
- * No root and no receipt depends on postings, so blocks of every rule version
- * yield them. Arguments are borrowed, and errors stay in the buffer.
- * Thread: any.
+ * Blocks of every rule version yield them, and from version 3 the state commits
+ * to their bytes (posting_tree.h). Arguments are borrowed, and errors stay in
+ * the buffer. Thread: any.
  */
 #ifndef VT_LEDGER_POSTING_H
 #define VT_LEDGER_POSTING_H
@@ -13,11 +13,12 @@
 #include "wire/tx.h"
 
 #define VT_POSTING_REFERENCE_MAX 256u                    /* bytes */
+#define VT_POSTING_MIN 27u                               /* bytes, encoded */
 #define VT_POSTING_MAX (133u + VT_POSTING_REFERENCE_MAX) /* bytes, encoded */
 #define VT_POSTINGS_MAX ((size_t)1 << 30) /* bytes of one block's list */
 
-/* Nodes store the numbers of these three enums, so they only grow at the end.
- */
+/* Roots depend on the numbers of these three enums, so they only grow at the
+ * end. */
 enum vt_party_kind {
     VT_PARTY_ADDRESS,
     VT_PARTY_SUPPLY, /* issues come from it, and redemptions go to it */
@@ -76,6 +77,13 @@ static inline struct vt_party vt_party_at(const struct vt_address *address,
                                           struct vt_amount balance)
 {
     return (struct vt_party){VT_PARTY_ADDRESS, *address, balance};
+}
+
+static inline int vt_party_is(const struct vt_party *party,
+                              const struct vt_address *address)
+{
+    return party->kind == VT_PARTY_ADDRESS &&
+           vt_address_eq(&party->address, address);
 }
 
 struct vt_posting_origin {

@@ -17,6 +17,10 @@ records:
     fields:
       sender: {type: address, help: The account.}
       id: {type: hash, help: The request id.}
+  tree_peak:
+    help: The root of a perfect subtree.
+    fields:
+      hash: {type: hash, help: The hash.}
   counter:
     help: The number of entries in a numbered series.
     fields:
@@ -94,6 +98,17 @@ state:
       first: {type: record, of: request_name, help: The oldest.}
       last: {type: record, of: request_name, help: The newest.}
       forgotten_ms: {type: u64, help: The latest expiry among those that were deleted.}
+  posting_tree:
+    help: The commitment to all postings, a Merkle tree with a leaf for each block that has any.
+    since: 3
+    tag: 112
+    domain: VTC/postingtree/1
+    default_zero: true
+    valid: p->peak_count == (uint32_t)__builtin_popcountll(p->blocks)
+    fields:
+      first_height: {type: u64, help: The block of its first leaf.}
+      blocks: {type: u64, help: How many leaves it has.}
+      peaks: {type: array, of: tree_peak, count: peak_count, length: u8, max: 64, help: "One for each set bit of `blocks`, the largest subtree first."}
 
 queries:
   request: {entry: request_entry, help: Look up the transaction that ran under a sender's request id.}

@@ -96,6 +96,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"grant", vt_fuzz_grant},
     {"page", vt_fuzz_page},
     {"postings", vt_fuzz_postings},
+    {"statement", vt_fuzz_statement},
     {"vote_record", vt_fuzz_vote_record},
     {"manifest", vt_fuzz_manifest},
     {"plugins", vt_fuzz_plugins},

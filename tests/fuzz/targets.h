@@ -98,6 +98,7 @@ void vt_fuzz_http_head(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_backup(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_grant(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_postings(const struct vt_fuzz_target *self, struct vt_view bytes);
+void vt_fuzz_statement(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_vote_record(const struct vt_fuzz_target *self,
                          struct vt_view bytes);
 void vt_fuzz_ini(const struct vt_fuzz_target *self, struct vt_view bytes);

@@ -90,7 +90,8 @@ END
 # net_multisig.sh and net_proof.sh; contracts need a runtime: tests/contracts)
 jq -r '.commands[] | select(.needs_node | not) | .example' table.json |
     without_modules | grep -v -e 'tx sign' -e 'tx combine' -e 'tx verify' \
-    -e 'contract build' -e 'contract test' -e 'contract verify-proof' >examples
+    -e 'contract build' -e 'contract test' -e 'contract verify-proof' \
+    -e 'account verify-statement' >examples
 [ "$(wc -l <examples)" -ge 14 ] || fail "few examples: $(cat examples)"
 while read -r example; do
     expect 0 sh -c "$example"

@@ -292,6 +292,14 @@ vt_status vt_chain_statement(const struct vt_chain *chain,
     return vt_behind_statement(chain->disk.behind, query, out);
 }
 
+vt_status vt_chain_posting_path(const struct vt_chain *chain, uint64_t height,
+                                uint64_t blocks, uint64_t *number,
+                                struct vt_merkle_branch *out)
+{
+    return vt_behind_posting_path(chain->disk.behind, height, blocks, number,
+                                  out);
+}
+
 vt_status vt_chain_posted_assets(const struct vt_chain *chain,
                                  const struct vt_address *address,
                                  struct vt_hash after,

@@ -11,6 +11,7 @@
 #include "chain/log/balances.h"
 #include "chain/log/behind_queue.h"
 #include "chain/log/history.h"
+#include "chain/log/posting_steps.h"
 #include "chain/log/postings.h"
 #include "chain/log/tx_index.h"
 #include "chain/log/wipe.h"
@@ -255,6 +256,9 @@ static void put_indexes(struct vt_writer *w, const struct vt_behind *behind)
         put_height(w, done->block);
         vt_tx_index_put(w, done);
         put_timers(w, done);
+        if (keeps_history) {
+            vt_posting_step_put(w, done);
+        }
         if (behind->ctx->args.keeps_balances) {
             vt_balances_put(w, done->block->header.height, done->exec);
         }

@@ -110,6 +110,10 @@ vt_status vt_behind_posted_assets(const struct vt_behind *behind,
                                   const struct vt_address *address,
                                   struct vt_hash after,
                                   struct vt_posted_assets *out);
+vt_status vt_behind_posting_path(const struct vt_behind *behind,
+                                 uint64_t height, uint64_t blocks,
+                                 uint64_t *number,
+                                 struct vt_merkle_branch *out);
 
 /* The same from the stores alone. Thread: any. */
 vt_status vt_behind_find_stored(const struct vt_store *ledger,

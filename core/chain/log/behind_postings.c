@@ -111,17 +111,6 @@ static vt_status collect(const struct vt_behind *behind,
                : status;
 }
 
-static struct vt_amount balance_before(const struct vt_statement_entry *entry)
-{
-    const struct vt_posting *posting = &entry->posting;
-    struct vt_amount balance = vt_entry_balance(entry);
-
-    /* The balance was in range before the posting, too. */
-    (void)!(vt_entry_is_credit(entry) ? vt_amount_sub : vt_amount_add)(
-        balance, posting->amount, &balance);
-    return balance;
-}
-
 /* In a period without entries, the balance is the one that the next entry
  * finds, or else today's. This needs none of the past, which may be pruned. */
 static vt_status idle_balance(const struct vt_behind *behind,
@@ -137,7 +126,7 @@ static vt_status idle_balance(const struct vt_behind *behind,
     vt_status status = collect(behind, &next, &found);
 
     if (status == VT_OK && found.len > 0) {
-        *out = balance_before((const void *)found.data);
+        *out = vt_entry_balance_before((const void *)found.data);
     } else if (status == VT_OK) {
         status = vt_balance_get(behind->ctx->tip.state, &query->address,
                                 &query->asset, out);
@@ -172,19 +161,13 @@ vt_status vt_behind_statement(const struct vt_behind *behind,
     out->count = out->entries.len / ENTRY_SIZE - (size_t)out->has_more;
     first = (const void *)out->entries.data;
     last = first + out->count - 1;
-    out->opening = balance_before(query->is_newest_first ? last : first);
+    out->opening =
+        vt_entry_balance_before(query->is_newest_first ? last : first);
     out->closing = vt_entry_balance(query->is_newest_first ? first : last);
     return VT_OK;
 }
 
 /* ---- an account's assets ------------------------------------------------- */
-
-static int is_party(const struct vt_party *party,
-                    const struct vt_address *address)
-{
-    return party->kind == VT_PARTY_ADDRESS &&
-           vt_address_eq(&party->address, address);
-}
 
 /* A full list loses its highest id. */
 static void insert_asset(struct vt_posted_assets *list,
@@ -228,7 +211,8 @@ vt_status vt_behind_posted_assets(const struct vt_behind *behind,
         struct vt_posting p;
 
         while (vt_posting_take(&list, &p)) {
-            if ((is_party(&p.from, address) || is_party(&p.to, address)) &&
+            if ((vt_party_is(&p.from, address) ||
+                 vt_party_is(&p.to, address)) &&
                 memcmp(&p.asset, &after, sizeof after) > 0) {
                 insert_asset(out, &p.asset);
             }

@@ -9,6 +9,7 @@
 #include "base/status.h"
 #include "chain/log/behind_space.h"
 #include "chain/log/history.h"
+#include "chain/log/posting_steps.h"
 #include "chain/log/postings.h"
 
 #include <string.h>
@@ -241,6 +242,9 @@ static void delete_rows(struct vt_writer *w, const struct vt_prune_rows *rows,
     if (has_ledger(ledgers, VT_LEDGER_ASSET)) {
         vt_writer_del(w, STATE_BALANCES, vt_view_of(height, sizeof height));
         vt_postings_delete(w, rows->args, block);
+        if (rows->args->keeps_history) {
+            vt_posting_step_delete(w, block->header.height);
+        }
     }
     if (has_ledger(ledgers, VT_LEDGER_CONTRACT)) {
         vt_writer_del(w, STATE_TIMERS, vt_view_of(height, sizeof height));

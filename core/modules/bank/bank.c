@@ -41,6 +41,16 @@ void vt_asset_native(const struct vt_rules *rules, const struct vt_hash *id,
     memcpy(out->name, out->symbol, VT_SYMBOL_MAX);
 }
 
+void vt_balance_key(const struct vt_address *address,
+                    const struct vt_hash *asset, struct vt_hash *out)
+{
+    if (vt_asset_is_native(asset)) {
+        vt_account_key(address, out);
+    } else {
+        vt_holding_key(address, asset, out);
+    }
+}
+
 vt_status vt_asset_find(const struct vt_rules *rules,
                         const struct vt_state *state, const struct vt_hash *id,
                         struct vt_asset *out)

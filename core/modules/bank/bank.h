@@ -33,6 +33,9 @@ vt_status vt_asset_find(const struct vt_rules *rules,
 vt_status vt_balance_get(const struct vt_state *state,
                          const struct vt_address *address,
                          const struct vt_hash *asset, struct vt_amount *out);
+/* The key of the entry that holds such a balance. */
+void vt_balance_key(const struct vt_address *address,
+                    const struct vt_hash *asset, struct vt_hash *out);
 
 /* Reads a native or registered asset. Returns 0 if there is none. */
 int vt_bank_asset(struct vt_exec *x, const struct vt_hash *id,

@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc.c - account.statement and account.assets, which read the journal.
+ * rpc.c - the methods that read the journal and prove its postings.
  */
 #include "api/methods.h"
 #include "api/methods/rpc_account.h"
 #include "api/show_posting.h"
+#include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
 #include "base/utc.h"
 #include "chain/statement.h"
+#include "ledger/posting_tree.h"
 #include "modules/bank/bank.h"
 
 #include <inttypes.h>
@@ -34,6 +36,22 @@ static void put_asset(const struct vt_describe *d, const struct vt_hash *id,
     vt_describe_number(d, "decimals", asset->decimals);
 }
 
+/* Returns 0 after it has failed the answer. */
+static int find_asset(struct vt_answer *a, const struct vt_args *args,
+                      const struct vt_state *state, struct vt_hash *id,
+                      struct vt_asset *out)
+{
+    const char *name =
+        args->has_asset ? args->asset : vt_rules_asset_name(a->d.rules, 0);
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_api_name_asset(args->chain, state, name, id, out, &err) != VT_OK) {
+        vt_answer_fail(a, VT_RPC_NOT_FOUND, "%s", err.text);
+        return 0;
+    }
+    return 1;
+}
+
 /* ---- account.statement --------------------------------------------------- */
 
 /* `page` is the border between two pages, in either order. */
@@ -56,38 +74,21 @@ static struct vt_statement_query query_of(const struct vt_args *args)
     return query;
 }
 
-static void put_entry(const struct vt_describe *d,
-                      const struct vt_statement_entry *entry, uint32_t decimals)
-{
-    const int is_credit = vt_entry_is_credit(entry);
-    struct vt_posting posting = entry->posting;
-
-    posting.cause.reference.ptr = entry->reference;
-    vt_json_open_object(d->json, NULL);
-    vt_show_posting_block(d, entry->height, entry->at.time_ms,
-                          vt_hash_is_zero(&entry->tx) ? NULL : &entry->tx);
-    vt_show_posting(d, &posting, entry->at.line / 2, entry->tx_count,
-                    is_credit ? "" : "-");
-    vt_show_party(d, "counterparty", is_credit ? &posting.from : &posting.to);
-    vt_describe_decimal(d, "balance", vt_entry_balance(entry), decimals);
-    vt_json_close(d->json);
-}
-
 static void put_page(const struct vt_describe *d,
                      const struct vt_statement *page, int is_newest_first,
-                     uint32_t decimals)
+                     const struct vt_asset *asset)
 {
     const struct vt_statement_entry *entries = (const void *)page->entries.data;
     struct vt_entry_place border;
     char next[40];
 
-    vt_describe_decimal(d, "opening", page->opening, decimals);
+    vt_describe_decimal(d, "opening", page->opening, asset->decimals);
     vt_json_open_array(d->json, "entries");
     for (size_t i = 0; i < page->count; i++) {
-        put_entry(d, &entries[i], decimals);
+        vt_show_statement_entry(d, &entries[i], asset);
     }
     vt_json_close(d->json);
-    vt_describe_decimal(d, "closing", page->closing, decimals);
+    vt_describe_decimal(d, "closing", page->closing, asset->decimals);
     if (!page->has_more) {
         vt_json_put_null(d->json, "next");
         return;
@@ -135,10 +136,7 @@ static void put_beginning(struct vt_answer *a, const struct vt_args *args,
 static void answer_statement(struct vt_answer *a, const struct vt_args *args,
                              uint64_t height)
 {
-    const char *name =
-        args->has_asset ? args->asset : vt_rules_asset_name(a->d.rules, 0);
     struct vt_statement_query query = query_of(args);
-    struct vt_err err = VT_ERR_INIT;
     struct vt_statement page;
     struct vt_asset asset;
     vt_status status;
@@ -149,16 +147,14 @@ static void answer_statement(struct vt_answer *a, const struct vt_args *args,
                        "must be the 'next' of the same period");
         return;
     }
-    if (vt_api_name_asset(args->chain, a->d.state, name, &query.asset, &asset,
-                          &err) != VT_OK) {
-        vt_answer_fail(a, VT_RPC_NOT_FOUND, "%s", err.text);
+    if (!find_asset(a, args, a->d.state, &query.asset, &asset)) {
         return;
     }
     status = vt_chain_statement(args->chain->chain, &query, &page);
     if (status == VT_OK) {
         vt_describe_address(&a->d, "address", args->address);
         put_asset(&a->d, &query.asset, &asset);
-        put_page(&a->d, &page, query.is_newest_first, asset.decimals);
+        put_page(&a->d, &page, query.is_newest_first, &asset);
         put_beginning(a, args, height);
         vt_describe_number(&a->d, "height", height);
     } else {
@@ -175,6 +171,213 @@ void vt_compute_account_statement(struct vt_answer *a,
 
     a->d.state = state;
     answer_statement(a, args, height);
+    vt_state_unref(state);
+}
+
+/* ---- account.anchor ------------------------------------------------------ */
+
+static void put_entry_proof(struct vt_answer *a, const char *name,
+                            const struct vt_state *state,
+                            const struct vt_hash *key)
+{
+    struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
+
+    if (vt_state_prove(state, VT_LEDGER_ASSET, key, &proof) != VT_OK) {
+        vt_answer_fail(a, VT_RPC_INTERNAL, "the state cannot be read");
+    }
+    vt_describe_hex(&a->d, name, vt_buf_view(&proof));
+    vt_buf_fini(&proof);
+}
+
+static void answer_anchor(struct vt_answer *a, const struct vt_args *args,
+                          const struct vt_snap *snap)
+{
+    struct vt_posting_tree tree;
+    struct vt_asset asset;
+    struct vt_hash id;
+    struct vt_hash key;
+
+    if (!find_asset(a, args, snap->state, &id, &asset)) {
+        return;
+    }
+    if (vt_posting_tree_get(snap->below, &tree) != VT_OK) {
+        vt_answer_fail(a, VT_RPC_INTERNAL, "the state cannot be read");
+        return;
+    }
+    vt_describe_number(&a->d, "height", snap->tip->header.exec_height);
+    vt_describe_number(&a->d, "time_ms", (uint64_t)snap->tip->header.time_ms);
+    vt_describe_number(&a->d, "first_height", tree.first_height);
+    vt_describe_number(&a->d, "leaves", tree.blocks);
+    vt_posting_tree_key(&key);
+    vt_show_state_proof(&a->json, snap, VT_LEDGER_LOG, &key);
+    vt_balance_key(&args->address, &id, &key);
+    put_entry_proof(a, "balance_proof", snap->below, &key);
+    vt_asset_key(&id, &key);
+    put_entry_proof(a, "asset_proof", snap->below, &key);
+}
+
+void vt_compute_account_anchor(struct vt_answer *a, const struct vt_args *args)
+{
+    struct vt_snap snap;
+    uint64_t height;
+
+    vt_api_snap(args->chain, &snap);
+    if (vt_api_choose_state(a->call, &snap, 1, &height) != NULL) {
+        answer_anchor(a, args, &snap);
+    }
+    vt_api_snap_fini(&snap);
+}
+
+/* ---- account.prove_postings ---------------------------------------------- */
+
+#define PROVEN_MAX 100u /* as `page_size` allows */
+
+struct proven_postings {
+    struct vt_block *block;
+    struct vt_buf list, leaves;
+    uint64_t leaf;
+    struct vt_merkle_branch to_peak;
+    size_t count;
+    struct vt_merkle_branch branches[PROVEN_MAX];
+    struct vt_view bytes[PROVEN_MAX];
+    struct vt_hash txs[PROVEN_MAX];
+};
+
+static const struct vt_hash *id_in_block(const void *block, uint32_t index)
+{
+    return &((const struct vt_block *)block)->txs[index].id;
+}
+
+static void choose_postings(struct proven_postings *p,
+                            const struct vt_args *args,
+                            const struct vt_hash *asset)
+{
+    struct vt_posting_reader reader = {.rest = vt_buf_view(&p->list)};
+    const struct vt_posting *posting = &reader.posting;
+
+    for (const uint8_t *start = reader.rest.ptr;
+         p->count < args->page_size && vt_posting_next(&reader);
+         start = reader.rest.ptr) {
+        if (reader.count <= args->first ||
+            !vt_hash_eq(&posting->asset, asset) ||
+            (!vt_party_is(&posting->from, &args->address) &&
+             !vt_party_is(&posting->to, &args->address))) {
+            continue;
+        }
+        if (posting->origin.kind == VT_POSTED_BY_TRANSACTION) {
+            p->txs[p->count] = *id_in_block(p->block, posting->origin.index);
+        }
+        p->branches[p->count].index = reader.count - 1;
+        p->bytes[p->count++] =
+            vt_view_of(start, (size_t)(reader.rest.ptr - start));
+    }
+}
+
+static vt_status prove_postings(struct proven_postings *p,
+                                const struct vt_args *args,
+                                const struct vt_hash *asset,
+                                struct vt_hash *root)
+{
+    struct vt_chain *chain = args->chain->chain;
+    vt_status status = vt_chain_posting_path(chain, args->height, args->leaves,
+                                             &p->leaf, &p->to_peak);
+
+    if (status == VT_OK) {
+        status = vt_chain_block(chain, args->height, &p->block, NULL);
+    }
+    if (status == VT_OK) {
+        status = vt_chain_postings(chain, args->height, &p->list);
+    }
+    if (status == VT_OK) {
+        choose_postings(p, args, asset);
+        status = vt_posting_leaves(vt_buf_view(&p->list), id_in_block, p->block,
+                                   &p->leaves);
+    }
+    if (status == VT_OK) {
+        status = p->leaves.len > 0
+                     ? vt_merkle_paths((const void *)p->leaves.data,
+                                       p->leaves.len / VT_HASH_LEN, p->branches,
+                                       p->count)
+                     : VT_E_NOTFOUND;
+    }
+    return status == VT_OK ? vt_merkle_root((const void *)p->leaves.data,
+                                            p->leaves.len / VT_HASH_LEN, root)
+                           : status;
+}
+
+static void put_path(const struct vt_describe *d,
+                     const struct vt_merkle_branch *branch)
+{
+    vt_describe_hex(d, "path",
+                    vt_view_of(branch->path, branch->count * VT_HASH_LEN));
+}
+
+static void put_proven(const struct vt_describe *d,
+                       const struct proven_postings *p, struct vt_hash root)
+{
+    const struct vt_header *header = &p->block->header;
+
+    vt_describe_number(d, "height", header->height);
+    vt_describe_number(d, "time_ms", (uint64_t)header->time_ms);
+    vt_describe_number(d, "tx_count", header->tx_count);
+    vt_describe_number(d, "posting_count", p->leaves.len / VT_HASH_LEN);
+    vt_describe_hash(d, "root", root);
+    vt_describe_number(d, "leaf", p->leaf);
+    put_path(d, &p->to_peak);
+    vt_json_open_array(d->json, "postings");
+    for (size_t i = 0; i < p->count; i++) {
+        vt_json_open_object(d->json, NULL);
+        vt_describe_number(d, "number", p->branches[i].index);
+        vt_describe_hash(d, "tx", p->txs[i]);
+        vt_describe_hex(d, "bytes", p->bytes[i]);
+        put_path(d, &p->branches[i]);
+        vt_json_close(d->json);
+    }
+    vt_json_close(d->json);
+}
+
+static void answer_postings(struct vt_answer *a, const struct vt_args *args,
+                            const struct vt_hash *asset)
+{
+    struct proven_postings *p = vt_alloc(sizeof *p);
+    struct vt_hash root;
+    vt_status status;
+
+    if (p == NULL) {
+        fail_to_read(a, VT_E_NOMEM);
+        return;
+    }
+    vt_buf_init(&p->list, VT_POSTINGS_MAX);
+    vt_buf_init(&p->leaves, SIZE_MAX);
+    status = prove_postings(p, args, asset, &root);
+    if (status == VT_OK) {
+        put_proven(&a->d, p, root);
+    } else if (status == VT_E_NOTFOUND || status == VT_E_INVALID) {
+        vt_answer_fail(a, VT_RPC_NOT_FOUND,
+                       "this node cannot prove postings of block %" PRIu64
+                       ": it has none, is pruned, is older than rule version "
+                       "3, or is not among these leaves",
+                       args->height);
+    } else {
+        fail_to_read(a, status);
+    }
+    vt_block_unref(p->block);
+    vt_buf_fini(&p->list);
+    vt_buf_fini(&p->leaves);
+    vt_free(p);
+}
+
+void vt_compute_account_prove_postings(struct vt_answer *a,
+                                       const struct vt_args *args)
+{
+    uint64_t height;
+    struct vt_state *state = vt_chain_state(args->chain->chain, &height);
+    struct vt_asset asset;
+    struct vt_hash id;
+
+    if (find_asset(a, args, state, &id, &asset)) {
+        answer_postings(a, args, &id);
+    }
     vt_state_unref(state);
 }
 

@@ -88,6 +88,7 @@ api:
     newest_first: {type: bool, help: true or false}
     page: {type: place, help: the value of `next` in the previous response}
     entry_count: {type: integer, wire: count, min: 1, max: 1000, default: 50, help: "the size of a page, 1 to 1000"}
+    leaves: {type: integer, min: 1, help: the value of `leaves` in the result of account.anchor}
   methods:
     account.statement:
       help: >-
@@ -111,6 +112,34 @@ api:
         complete_from: number The first height whose postings this node has. Earlier ones are in the opening balance.
         complete_from_ms?: number The time from which they are complete, unless that is the first block.
         height: number The newest executed block.
+    account.anchor:
+      help: >-
+        Proves an account's balance, its asset and the posting tree, all against the newest header. The proof of a
+        statement rests on these.
+      params: address [asset]
+      compute: loop
+      result:
+        height: number The height of the state that is proven.
+        time_ms: number The time of the header. That state has all earlier postings.
+        first_height leaves: number The first block in the posting tree, and the number of its leaves.
+        key: hash The key of the posting tree.
+        proof header: hex Its proof, and the header of the next block.
+        balance_proof asset_proof: hex The proofs of the entries for the balance and the asset; a native asset has no entry.
+    account.prove_postings:
+      help: >-
+        Proves an account's postings in one asset and one block, beginning with the posting numbered `first`. Only an
+        indexing node (coordinator) can.
+      params: address [asset] height leaves [first] [page_size]
+      compute: blocks
+      result:
+        height time_ms tx_count posting_count: number What the posting tree records of the block.
+        root: hash The root of its postings.
+        leaf: number Its position in the posting tree.
+        path: hex The hashes from there to its peak.
+        postings[]:
+          number: number The position among the block's postings.
+          tx: hash The transaction that is its origin, or zeros.
+          bytes path: hex Its encoding, and the hashes from there to `root`.
     account.assets:
       help: >-
         Lists the token, the gas asset and the other assets in which an account has postings, in pages of 100. Only an

@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_statement.c - account statement: joins the pages of a period, and checks
- * that they add up.
+ * cmd_statement.c - account statement, which joins the pages of a period and
+ * checks that they add up, and account verify-statement.
  */
 #include "base/typed.h"
 #include "cli/commands.h"
 #include "cli/progress.h"
+#include "cli/scoped.h"
 #include "cli/tx.h"
+#include "cli/tx_proof.h"
+#include "modules/bank/cli/statement_check.h"
 #include "modules/bank/cli/statement_formats.h"
+#include "modules/bank/cli/statement_proof.h"
 
 #include <string.h>
 
@@ -23,7 +27,9 @@ struct reading {
     int64_t from_ms, to_ms;
     struct vt_json_maker out;
     struct vt_cli_asset asset;
-    uint64_t height;          /* when the first page was read */
+    unsigned entries_max;
+    uint64_t
+        height; /* that a proof has, or else when the first page was read */
     struct vt_amount balance; /* after the entries so far */
     uint64_t count;
     char next[48]; /* empty before the first page and after the last */
@@ -92,15 +98,17 @@ static int ask_page(const struct reading *r, struct vt_json **out)
 
 static void begin_statement(struct reading *r, const struct vt_json *page)
 {
-    static const char *const copied[] = {"address",  "asset",  "symbol",
-                                         "decimals", "height", "complete_from",
-                                         "opening"};
+    static const char *const copied[] = {
+        "address", "asset", "symbol", "decimals", "complete_from", "opening"};
     const int64_t first_ms =
         (int64_t)vt_json_u64_or(page, "complete_from_ms", 0);
     const int is_cut = first_ms > 0 && first_ms > r->from_ms;
 
-    r->height = vt_json_u64_or(page, "height", 0);
+    if (r->height == 0) {
+        r->height = vt_json_u64_or(page, "height", 0);
+    }
     vt_json_put_text(&r->out, "chain", vt_cli_chain(r->cli));
+    vt_json_put_u64(&r->out, "height", r->height);
     for (size_t i = 0; i < sizeof copied / sizeof copied[0]; i++) {
         vt_json_put(&r->out, copied[i], vt_json_at(page, copied[i]));
     }
@@ -159,11 +167,11 @@ static int add_page(struct reading *r, const struct vt_json *page)
             r->cli, "the node's entries do not add up; it may have pruned some "
                     "meanwhile, so try again, or ask another node");
     }
-    return r->count > ENTRIES_MAX
+    return r->count > r->entries_max
                ? vt_cli_failed(r->cli,
                                "the period has more than %u entries; choose a "
                                "shorter one with --from and --to",
-                               ENTRIES_MAX)
+                               r->entries_max)
                : 0;
 }
 
@@ -195,10 +203,13 @@ static struct vt_json *read_statement(struct reading *r)
     return vt_cli_made(r->cli, &r->out);
 }
 
-static int print_statement(struct vt_cli *cli, const struct vt_json *statement)
+static int show_statement(struct vt_cli *cli, const struct vt_json *statement)
 {
     const char *format = vt_cli_text(cli, "format");
 
+    if (cli->json) {
+        return vt_cli_emit(cli, vt_json_hold(statement));
+    }
     if (strcmp(format, "csv") == 0) {
         vt_statement_print_csv(
             statement, strcmp(vt_cli_text(cli, "decimal"), "comma") == 0);
@@ -210,17 +221,51 @@ static int print_statement(struct vt_cli *cli, const struct vt_json *statement)
     return 0;
 }
 
+/* The period ends at the newest header, if it would go on beyond that. */
+static int print_proof(struct reading *r)
+{
+    SCOPED_JSON anchor = NULL;
+    SCOPED_JSON statement = NULL;
+    struct vt_json *file = NULL;
+    int64_t end_ms;
+
+    if (vt_statement_anchor(r->cli, &r->asset.id, &anchor) != 0) {
+        return r->cli->exit_code;
+    }
+    end_ms = (int64_t)vt_json_u64_or(anchor, "time_ms", 0);
+    r->height = vt_json_u64_or(anchor, "height", 0);
+    r->from_ms = r->from_ms > 0 ? r->from_ms : NO_TIME;
+    r->to_ms = r->to_ms != NO_TIME && r->to_ms < end_ms ? r->to_ms : end_ms;
+    r->entries_max = VT_PROVEN_ENTRIES_MAX;
+    if (r->from_ms >= r->to_ms) {
+        return vt_cli_fail(r->cli, VT_EXIT_FAILED, "no_proof",
+                           "the period begins after the newest block, so "
+                           "nothing proves it yet; begin it earlier");
+    }
+    statement = read_statement(r);
+    return statement == NULL ||
+                   vt_statement_prove(r->cli, statement, anchor, &file) != 0
+               ? r->cli->exit_code
+               : vt_cli_emit(r->cli, file);
+}
+
+static int check_format(struct vt_cli *cli, int wants_proof)
+{
+    return (cli->json || wants_proof) && vt_cli_given(cli, "format")
+               ? vt_cli_usage(cli, "give either %s or --format",
+                              cli->json ? "--json" : "--proof")
+               : 0;
+}
+
 static int vt_cmd_account_statement(struct vt_cli *cli)
 {
-    struct reading r = {.cli = cli};
+    const int wants_proof = vt_cli_flag(cli, "proof");
+    struct reading r = {.cli = cli, .entries_max = ENTRIES_MAX};
+    SCOPED_JSON statement = NULL;
     struct vt_address address;
-    struct vt_json *statement;
-    int code;
 
-    if (cli->json && vt_cli_given(cli, "format")) {
-        return vt_cli_usage(cli, "give either --json or --format");
-    }
-    if (vt_cli_address(cli, vt_cli_arg(cli, 0), &address) != 0 ||
+    if (check_format(cli, wants_proof) != 0 ||
+        vt_cli_address(cli, vt_cli_arg(cli, 0), &address) != 0 ||
         read_period(&r) != 0 ||
         vt_cli_asset_get(cli,
                          vt_cli_given(cli, "asset") ? vt_cli_text(cli, "asset")
@@ -228,24 +273,69 @@ static int vt_cmd_account_statement(struct vt_cli *cli)
                          &r.asset) != 0) {
         return cli->exit_code;
     }
+    if (wants_proof) {
+        return print_proof(&r);
+    }
     statement = read_statement(&r);
-    if (statement == NULL) {
-        return cli->exit_code;
-    }
-    if (cli->json) {
-        return vt_cli_emit(cli, statement);
-    }
-    code = print_statement(cli, statement);
-    vt_json_free(statement);
-    return code;
+    return statement == NULL ? cli->exit_code : show_statement(cli, statement);
 }
+
+static int verify(struct vt_cli *cli, const struct vt_json *file,
+                  const struct vt_setup *setup, struct vt_follow *follow,
+                  const void *context)
+{
+    struct vt_statement_ground ground = {.chain = setup->config->name,
+                                         .rules = setup->rules};
+    SCOPED_BUF bytes = VT_BUF_INIT(VT_HEADER_MAX);
+    SCOPED_JSON statement = NULL;
+    const struct vt_json *state = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_header header;
+
+    (void)context;
+    if (vt_json_get_object(file, "proof.state", &state, &err) != VT_OK) {
+        return vt_cli_bad_input(cli,
+                                "%s is no statement with a proof; make one "
+                                "with `vtchain account statement --proof`",
+                                vt_cli_arg(cli, 0));
+    }
+    if (vt_state_proof_header(state, ground.chain, follow, &ground.height,
+                              &ground.state_root, &err) == VT_OK &&
+        vt_json_get_hex(state, "header", &bytes, &err) == VT_OK &&
+        vt_header_decode(vt_buf_view(&bytes), &header, &err) == VT_OK) {
+        ground.time_ms = (uint64_t)header.time_ms;
+        (void)vt_statement_check(file, &ground, &statement, &err);
+    }
+    if (statement == NULL) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "bad_proof",
+                           "%s: the proof does not hold: %s",
+                           vt_cli_arg(cli, 0), err.text);
+    }
+    vt_cli_note(cli, "the proof holds for chain %s", ground.chain);
+    return show_statement(cli, statement);
+}
+
+static int vt_cmd_account_verify_statement(struct vt_cli *cli)
+{
+    return check_format(cli, 0) != 0 ? cli->exit_code
+                                     : vt_cli_verify(cli, verify, NULL);
+}
+
+#define FORMAT                                                                 \
+    OPTION("format", VT_T_ENUM, 0, "text", "text|csv|html", "FORMAT",          \
+           VT_COMPLETE_NONE, "html is a page for printing")
+#define DECIMAL                                                                \
+    OPTION("decimal", VT_T_ENUM, 0, "point", "point|comma", "MARK",            \
+           VT_COMPLETE_NONE,                                                   \
+           "decimal mark in CSV; with a comma, semicolons separate the cells")
 
 const struct vt_cli_command vt_cli_statement_commands[] = {
     {.path = "account statement",
      .summary = "list the credits and debits of an address, with its balances",
-     .details = "Lists every change of one balance, the oldest first, at most "
-                "100,000. Times without a zone are UTC. "
-                "Needs an indexing node: `coordinator` in [node] roles.",
+     .details =
+         "Lists every change of one balance, the oldest first: at most "
+         "100,000, or 10,000 with --proof. Times without a zone are UTC. "
+         "Needs an indexing node: `coordinator` in [node] roles.",
      .args = {ARG("ADDRESS", "vt1... or vs1...")},
      .options = {CHAIN,
                  STRING("asset", "ASSET",
@@ -255,15 +345,24 @@ const struct vt_cli_command vt_cli_statement_commands[] = {
                         "the period begins"),
                  STRING("to", "DATE",
                         "last day, or the time at which the period ends"),
-                 OPTION("format", VT_T_ENUM, 0, "text", "text|csv|html",
-                        "FORMAT", VT_COMPLETE_NONE,
-                        "html is a page for printing"),
-                 OPTION("decimal", VT_T_ENUM, 0, "point", "point|comma", "MARK",
-                        VT_COMPLETE_NONE,
-                        "decimal mark in CSV; with a comma, semicolons "
-                        "separate the cells")},
+                 FORMAT, DECIMAL,
+                 FLAG("proof", "print JSON with a proof, for `account "
+                               "verify-statement`"),
+                 TIMEOUT},
      .example =
          "vtchain account statement " EXAMPLE_ADDRESS " --from 2020-01-01",
      .run = vt_cmd_account_statement,
      .flags = VT_CLI_NEEDS_NODE},
+    {.path = "account verify-statement",
+     .summary =
+         "verify a statement from `account statement --proof` and show it",
+     .details =
+         "Works offline. It proves each entry, and that the entries lead "
+         "from the opening to the closing balance. Only entries that "
+         "cancel each other exactly could have been left out.",
+     .args = {FILE_ARG("FILE", "the statement, - for standard input")},
+     .options = {GENESIS, FORMAT, DECIMAL, RECOVERIES, PLUGINS},
+     .example = "vtchain account verify-statement statement.json --genesis "
+                "main.ini",
+     .run = vt_cmd_account_verify_statement},
     {0}};

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck disable=SC2154,SC2317
 #
-# statement.sh - statements add up in every format and for every period, after a
-# crash, on a new coordinator and on one that prunes.
+# statement.sh - statements add up and are proven in every format and for every
+# period, after a crash, on a new coordinator and on one that prunes.
 # shellcheck source=tests/operations/lib.sh
 . "$VT_TEST_SRC_DIR/tests/operations/lib.sh"
 
@@ -15,10 +15,17 @@ statement()
     on_node "$asked" account statement "$@"
 }
 
+# proven NODE ADDRESS ARGUMENT...: the statement as an auditor's check shows it.
+proven()
+{
+    statement "$@" --proof >proof.json &&
+        vtchain account verify-statement proof.json --genesis "$net/main.ini" --json
+}
+
 summary='"\(.opening) \([.entries[].amount] | join(" ")) \(.closing)"'
 
 make_chain raft 1 2
-set_option "$net/main.ini" chain rules 3
+set_option "$net/main.ini" chain rules 2
 set_option "$net/main.ini" economy burn_rate 100000
 set_option "$net/main.ini" economy burn_max 1000
 set_option "$net/node1/node.ini" node roles 'consensus, data, coordinator'
@@ -30,6 +37,17 @@ done
 start_node 1
 start_node 2
 ready 1 2
+
+echo "== proofs begin with rule version 3"
+require on_node 1 tx send "$carol" 1 --key carol
+expect 1 statement 1 "$carol" --proof
+has "$err" "rule version 3" "chain upgrade"
+require on_node 1 chain upgrade main --rules 3 --key alice
+has_new_rules()
+{
+    on_node 1 chain status main --json | satisfies '.rules == 3'
+}
+eventually 120 has_new_rules
 
 echo "== credits, debits and burns, with their references"
 require on_node 1 tx send "$bob" 100 --key alice --memo '=1+1 <b>&'
@@ -57,6 +75,11 @@ has_period()
     shift
     expect 0 statement 1 "$bob" "$@" --json
     same "$(json "$summary")" "$wanted_summary" "$*"
+    case $* in *2100*) return ;; esac
+    entries=$(json .entries)
+    expect 0 proven 1 "$bob" "$@"
+    same "$(json "$summary")" "$wanted_summary" "$* with a proof"
+    same "$(json .entries)" "$entries" "the proven entries"
 }
 has_period '99 -9.9 -0.1 89' --from "$second_ms" --to "$last_ms"
 has_period '89  89' --from $((second_ms + 1)) --to "$last_ms"
@@ -68,6 +91,23 @@ expect 4 statement 1 "$bob" --from 2030-02-01 --to 2030-01-31
 has "$err" "must lie after"
 expect 4 statement 1 "$bob" --from 01/02/2030
 has "$err" "ambiguous"
+
+echo "== proofs"
+expect 0 proven 1 "$bob" --from "$second_ms" --to "$last_ms"
+expect 0 python3 "$VT_TEST_SRC_DIR/core/modules/bank/tests/forgeries.py" \
+    proof.json "$net/main.ini"
+expect 0 vtchain account verify-statement proof.json --genesis "$net/main.ini" --format csv
+has "$out" ",closing,,,,,89,,$bob,"
+expect 0 proven 1 "$alice"
+same "$(json "$summary")" "1000000 -99 -1 999900" "the genesis file proves an opening balance"
+expect 1 statement 1 "$bob" --from 2100-01-01 --proof
+has "$err" "after the newest block"
+expect 1 statement 1 "$carol" --proof
+has "$err" "older than rule version 3" "begin with --from $((second_ms + 1))"
+expect 0 proven 1 "$carol" --from $((second_ms + 1))
+statement 1 "$bob" --json >plain.json
+expect 4 vtchain account verify-statement plain.json --genesis "$net/main.ini"
+has "$err" "--proof"
 
 echo "== a reference stays text in every format"
 expect 0 statement 1 "$bob"
@@ -91,6 +131,8 @@ seq 400 | sed "s/.*/$carol,&,$memo/; 1i to,amount,memo" >many.csv
 require on_node 1 tx import many.csv --key alice --yes
 expect 0 statement 1 "$carol" --json
 same "$(json '[.entries[] | select(.reference | length == 250)] | length')" 400 "imported payments"
+expect 0 proven 1 "$carol" --from $((second_ms + 1))
+same "$(json '[.entries[] | select(.reference | length == 250)] | length')" 400 "proven payments"
 
 echo "== a crash loses no posting and doubles none"
 stop_node KILL 1
@@ -115,6 +157,7 @@ ready 2
 in_step main
 expect 0 statement 2 "$bob" --json
 same "$(json "$summary")" "$all" "bob's statement on the new coordinator"
+expect 0 proven 2 "$bob"
 
 echo "== a node that prunes says where its statement begins"
 stop_node TERM 2
@@ -133,6 +176,12 @@ require pay_bob 2 200
 expect 0 statement 2 "$bob" --json
 same "$(json "$summary")" "88.5 198 286.5" "the statement after pruning"
 has "$(json .notice)" "no earlier entries"
+paid_ms=$(json '.entries[0].time_ms')
+expect 1 statement 2 "$bob" --proof
+has "$err" "pruned" "begin with --from $((paid_ms + 1))"
+require pay_bob 2 100
+expect 0 proven 2 "$bob" --from $((paid_ms + 1))
+same "$(json "$summary")" "286.5 99 385.5" "the proof after pruning"
 expect 1 statement 2 "$bob" --to "$last_ms"
 has "$err" "journal begins at"
 finish
