@@ -145,7 +145,8 @@ static int load_position(struct sql_indexer *x, struct sql_json start)
     char name[SQL_VALUE_SIZE];
     const struct sql_source source = {
         text_at(start, "chain_id", id), text_at(start, "chain", name),
-        available > x->first_height ? available : x->first_height};
+        available > x->first_height ? available : x->first_height,
+        number_at(start, "tip_height")};
 
     if (!sql_position_load(&x->db, &source, &x->position)) {
         return 0;

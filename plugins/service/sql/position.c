@@ -135,13 +135,21 @@ static int create_or_check(struct sql_database *db, const char *chain_id,
                      id, chain_id));
 }
 
-static int create_postings(struct sql_database *db)
+/* Release 0.2.0 may have left a rebuild unfinished, and kept no trace of where
+ * it ends. So its balances count as whole only at the node's newest block. */
+static int create_postings(struct sql_database *db, uint64_t tip_height)
 {
     char exists[SQL_VALUE_SIZE];
+    char text[HEIGHT_SIZE];
 
     return sql_run(db, SQL_CREATE_POSTINGS_POSITION, NULL, 0) &&
            sql_query(db, "SELECT 1 FROM indexed_postings", exists) &&
-           (exists[0] != '\0' || run_each(db, db->driver->postings_schema));
+           (exists[0] != '\0' ||
+            (run_each(db, db->driver->postings_schema) &&
+             SQL_RUN(db,
+                     "UPDATE indexed_postings SET first_height = $1 WHERE "
+                     "(SELECT next_height FROM indexed_chain) > 0",
+                     text_of((int64_t)tip_height + 1, text))));
 }
 
 #define DELETE_AHEAD(table)                                                    \
@@ -237,7 +245,8 @@ int sql_position_load(struct sql_database *db, const struct sql_source *source,
     *out = (struct sql_position){0};
     return sql_run(db, db->driver->begin, NULL, 0) &&
            create_or_check(db, source->chain_id, source->chain_name) &&
-           lock(db, out) && create_postings(db) && rewind_tables(db) &&
+           lock(db, out) && create_postings(db, source->tip_height) &&
+           rewind_tables(db) &&
            load_postings(db, source->postings_height, out) &&
            (out->next_height < out->written_height ||
             sql_query(db,

@@ -25,6 +25,7 @@ struct sql_position {
 struct sql_source {
     const char *chain_id, *chain_name;
     uint64_t postings_height; /* the first block whose postings can be stored */
+    uint64_t tip_height;
 };
 
 /* Creates missing tables, refuses a database of another chain or schema

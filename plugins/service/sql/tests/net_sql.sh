@@ -238,14 +238,17 @@ same "$node_code" 0 "the exit code of the node"
 signal_postgresql CONT
 
 # A database without postings gets them from the node, and keeps its other rows.
-# With first_height it gets opening postings instead.
+# With first_height it gets opening postings instead, even amid a rebuild.
 query "$lite" "VACUUM INTO '$work/opened.sqlite'"
 for database in "$lite" "$pg_url" opened.sqlite; do
     forget_postings "$database"
 done
 query "$lite" "CREATE TRIGGER kept BEFORE DELETE ON transactions
     BEGIN SELECT raise(ABORT, 'a row is deleted'); END"
-opening=$(query opened.sqlite 'SELECT next_height FROM indexed_chain')
+for table in blocks transactions history events balances assets totals; do
+    query opened.sqlite "DELETE FROM $table WHERE height >= 3"
+done
+query opened.sqlite 'UPDATE indexed_chain SET next_height = 3, stored_height = 2'
 configure "$pg_url" "opened = sql
 [service.opened]
 first_height = 1
@@ -255,6 +258,7 @@ expect 0 vtchain tx send "$bob" 1 --key alice
 equals_chain "$lite" "after the postings were added"
 equals_chain "$pg_url" "after the postings were added"
 equals_chain opened.sqlite "with opening postings" ""
+opening=$(query opened.sqlite 'SELECT first_height FROM indexed_postings')
 has "$(cat "$log")" "adding the postings of the stored blocks 0 to" \
     "the postings begin at block $opening with opening balances"
 query opened.sqlite 'UPDATE indexed_chain SET next_height = 3'
