@@ -136,7 +136,8 @@ def check_export(address, accounts, first, last):
 
 
 def main():
-    height = call("chain.status")["executed_height"]
+    gas = call("asset.get", asset=call("chain.status")["gas"]["symbol"])
+    height = gas["height"]
     end_ms = call("block.get", height=height)["time_ms"] + 1
     postings = read_postings(height)
     accounts = defaultdict(list)
@@ -150,6 +151,8 @@ def main():
             check_account(party, asset, sides, end_ms)
         assert party != "fees" or total == 0
         assert party != "escrow" or total >= 0
+    issued = -sum(amount for _, _, amount in accounts["supply", gas["id"]])
+    assert issued == Decimal(gas["supply"]), (issued, gas)
     for address in {party for party, _ in accounts} - set(OWN_ACCOUNTS):
         for first in (1, height // 2 + 1):
             check_export(address, accounts, first, height)
