@@ -45,7 +45,9 @@ struct outlet {
     struct vt_list given; /* oldest first */
     size_t bytes;
     uint64_t safe_height; /* the plugin has stored all blocks below it */
-    int lacks_postings;   /* it cannot go on, however often it subscribes */
+    /* Evictions without an event in between, and the reason for the last. */
+    uint32_t evictions;
+    char eviction[128];
 };
 
 struct vt_feed {
@@ -192,16 +194,14 @@ static int is_dormant(const struct vt_feed *feed)
     return feed->is_of_group;
 }
 
-/* Returns what the plugin has reported, or else what keeps its events back. */
+/* Returns what the plugin has reported, or else why subscribing again has not
+ * brought it any further. */
 static const char *failure_of(const struct vt_feed *feed)
 {
     for (uint32_t i = 0; i < feed->outlet_count && feed->failure[0] == '\0';
          i++) {
-        if (feed->outlets[i]->lacks_postings) {
-            return "this node has no postings of its next block; make the node "
-                   "a "
-                   "coordinator, or take `posting` out of its events until it "
-                   "has caught up";
+        if (feed->outlets[i]->evictions > 1) {
+            return feed->outlets[i]->eviction;
         }
     }
     return feed->failure;
@@ -271,7 +271,11 @@ static vt_status put(void *ctx, const struct vt_event_text *event)
     struct outlet *outlet = ctx;
     const int is_evicted = strcmp(event->name, "evicted") == 0;
 
-    outlet->lacks_postings = is_evicted && outlet->sub->lacks_postings;
+    outlet->evictions = is_evicted ? outlet->evictions + 1 : 0;
+    if (is_evicted) {
+        (void)snprintf(outlet->eviction, sizeof outlet->eviction, "%s",
+                       outlet->sub->eviction);
+    }
     return is_evicted && !is_index(outlet->feed) ? VT_OK : give(outlet, event);
 }
 

@@ -454,10 +454,8 @@ static void on_past(struct vt_hop *hop)
         vt_events_are_pruned(sub->chain, sub->wants, p->at.height)) {
         vt_sub_evict_pruned(sub);
     } else if (p->status == VT_E_UNSUPPORTED) {
-        sub->lacks_postings = 1;
-        vt_sub_evict(
-            sub,
-            "this node has no postings of the next block; ask a coordinator");
+        vt_sub_evict(sub, "this node has no postings of the next block; use a "
+                          "coordinator, or leave out the type `posting`");
     } else if (p->status != VT_OK) {
         vt_sub_evict(sub, "this node cannot read an earlier block");
     } else if (vt_place_cmp(&p->at, &sub->next) == 0) {

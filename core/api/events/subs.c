@@ -52,6 +52,7 @@ static void evict(struct vt_sub *sub, const char *why, int is_pruned)
     struct vt_event_text event = {.name = "evicted", .id = id};
     struct vt_json_maker m;
 
+    sub->eviction = why;
     vt_place_id(&sub->sent, id);
     vt_json_begin(&m);
     vt_json_put_text(&m, "chain", sub->chain->name);

@@ -75,7 +75,7 @@ struct vt_sub {
     void *ctx;
     uint32_t wants; /* VT_WANT_ bits */
     int wants_proof;
-    int lacks_postings;     /* that is why it is being evicted */
+    const char *eviction;   /* the reason, while it is being evicted */
     struct vt_place next;   /* the first it has not got */
     struct vt_place sent;   /* behind the last event it was sent */
     struct vt_hop *reading; /* on its way to the chain's thread and back */

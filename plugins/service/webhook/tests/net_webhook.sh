@@ -290,7 +290,7 @@ done
 stop_node TERM 1
 hook all "$ca" "events = posting"
 start_node 1
-soon has_problem "service all: this node has no postings of its next block"
+soon has_problem "service all: this node has no postings of the next block"
 stop_node TERM 1
 
 while read -r key value; do
