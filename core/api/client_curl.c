@@ -265,6 +265,18 @@ static vt_status post(struct vt_client *c, const struct vt_request *request,
     return code == CURLE_OK ? VT_OK : unreachable(c, code, err);
 }
 
+uint64_t vt_client_date_ms(const struct vt_client *c)
+{
+    struct curl_header *date;
+    time_t seconds = 0;
+
+    if (curl_easy_header(c->handle, "Date", 0, CURLH_HEADER, -1, &date) ==
+        CURLHE_OK) {
+        seconds = curl_getdate(date->value, NULL);
+    }
+    return seconds > 0 ? (uint64_t)seconds * 1000 : 0;
+}
+
 static void close_curl(struct vt_client *c)
 {
     curl_easy_cleanup(c->handle);

@@ -15,11 +15,17 @@
 #define SDK_IDLE_MAX 8u /* connections that are kept open to one node */
 #define SDK_ASSETS_MAX 32u
 
+struct sdk_verdict {
+    uint64_t height, until_ms;
+    const char *fault; /* why the node's chain is not current, or NULL */
+    int is_fallback;   /* It is not healthy, but will do if no other node is. */
+};
+
 struct sdk_node {
     struct vt_client_args args;
     struct vt_client *idle[SDK_IDLE_MAX];
     size_t idle_count;
-    uint64_t height, healthy_until_ms;
+    struct sdk_verdict verdict;
 };
 
 struct sdk_asset {
@@ -71,19 +77,22 @@ struct sdk_connection {
     struct vt_client *http;
 };
 
+/* What a node is needed for. */
+enum sdk_use {
+    SDK_READ,
+    SDK_SUBMISSION,
+    SDK_DIAGNOSIS, /* checks no node after the first round */
+    SDK_SEARCH     /* accepts only a healthy node */
+};
+
 typedef void sdk_task(struct sdk_connection *connection, void *context,
                       vtc_error *error);
 /* Runs the task on one healthy node after another while they are unavailable. A
  * node that refuses access is not asked again. What one node does not find, the
- * others are asked for once. A timeout of 0 is that of the client. */
-void sdk_run(vtc_client *client, uint32_t timeout_ms, sdk_task *task,
-             void *context, vtc_error *error);
-/* As sdk_run, but it turns to unhealthy nodes after the first round. */
-void sdk_run_leniently(vtc_client *client, sdk_task *task, void *context,
-                       vtc_error *error);
-/* As sdk_run, for a task that submits transactions. */
-void sdk_run_submission(vtc_client *client, uint32_t timeout_ms, sdk_task *task,
-                        void *context, vtc_error *error);
+ * others are asked for once. If none is healthy, it turns to those that answer.
+ * A timeout of 0 is that of the client. */
+void sdk_run(vtc_client *client, enum sdk_use use, uint32_t timeout_ms,
+             sdk_task *task, void *context, vtc_error *error);
 /* Makes the next run start with another node. */
 void sdk_leave(vtc_client *client, struct sdk_node *node);
 int sdk_takes_chain(const char *method);
@@ -92,7 +101,10 @@ void sdk_sleep(uint32_t ms);
 /* As vtc_rpc. */
 struct vt_json *sdk_rpc(vtc_client *client, const char *method,
                         const struct vt_json *params, vtc_error *error);
-/* Calls one node once. */
+/* These two call one node once. */
+struct vt_json *sdk_call_with(struct sdk_connection *connection,
+                              const char *method, const struct vt_json *params,
+                              vtc_error *error);
 struct vt_json *sdk_call(struct sdk_connection *connection, const char *method,
                          vtc_error *error, const char *format, ...)
     VTC_FORMAT(4);
@@ -106,11 +118,13 @@ void sdk_fail_request(const struct sdk_connection *connection, vt_status status,
 int sdk_is_diagnostic(const char *method);
 /* Tells the program that no node is healthy, and returns its answer. */
 int sdk_report_outage(const vtc_client *client, const vtc_error *outage);
-/* Returns whether the node is healthy, and otherwise sets the error. A client's
- * only node passes with a report, but a read still needs the client's writes.
- */
-int sdk_check_health(struct sdk_connection *connection, int is_submission,
-                     vtc_error *error);
+/* Sets the error unless the node is healthy, or was chosen as the fallback a
+ * moment ago. Even on a fallback, a read needs the client's writes. */
+struct sdk_verdict sdk_check_health(struct sdk_connection *connection,
+                                    enum sdk_use use, vtc_error *error);
+/* Lets a node pass the checks of the next moments, although it is unhealthy. */
+void sdk_choose_fallback(vtc_client *client, struct sdk_node *node,
+                         struct sdk_verdict verdict);
 void sdk_forget_health(vtc_client *client, struct sdk_node *node);
 /* Notes that the node has reported a transaction as final in this block. */
 void sdk_record_write(struct sdk_connection *connection, uint64_t height);
@@ -142,6 +156,28 @@ void sdk_nonce_reserve(vtc_client *client, struct sdk_nonce *nonce,
 void sdk_nonce_release(vtc_client *client, struct sdk_nonce *nonce,
                        int is_final);
 void sdk_account_free(struct sdk_account *account);
+
+/* ---- draft.c ------------------------------------------------------------- */
+
+/* A transaction that still lacks its signature. */
+struct sdk_draft {
+    vtc_tx *tx;
+    const vtc_key *key;
+    const vtc_send_options *options;
+    int needs_nonce; /* unless the options have a request id */
+    int is_repeat;   /* The request id is known to be used. */
+    struct vt_tx envelope;
+    struct vt_buf payload, hex;
+    uint64_t gas_decimals;
+};
+
+/* Checks the options, and settles the payload, the gas limit and the fee. Call
+ * sdk_draft_end afterwards, also after an error. */
+void sdk_draft_begin(struct sdk_draft *draft, vtc_error *error);
+/* Fills in the rest for one attempt, and returns whether it has. The nonce is
+ * the next one according to a node, and is only read with `needs_nonce`. */
+int sdk_draft_complete(struct sdk_draft *draft, vtc_error *error);
+void sdk_draft_end(struct sdk_draft *draft);
 
 /* ---- actions.c and delivery.c -------------------------------------------- */
 

@@ -19,13 +19,40 @@ static int has_code(const vtc_error *error, const char *one, const char *other)
     return strcmp(error->code, one) == 0 || strcmp(error->code, other) == 0;
 }
 
-/* A node that began with a snapshot calls even an executed one a replay. */
+/* A light node reports a `first_height` of 0, whatever its data nodes have
+ * pruned. */
+static int is_full_node(struct sdk_connection *c)
+{
+    vtc_error ignored = {0};
+    SDK_JSON status = sdk_call(c, "node.status", &ignored, "{}");
+    const struct vt_json *roles = vt_json_at(status, "roles");
+
+    for (size_t i = 0; i < vt_json_count(roles); i++) {
+        if (strcmp(vt_json_text_or(vt_json_item(roles, i), "", ""),
+                   "ordinary") == 0) {
+            return 0;
+        }
+    }
+    return roles != NULL;
+}
+
+/* A node without all blocks calls even an executed transaction a replay. */
 static int has_all_blocks(struct sdk_connection *c)
 {
     vtc_error ignored = {0};
     SDK_JSON status = sdk_call(c, "chain.status", &ignored, "{}");
+    const uint64_t first = vt_json_u64_or(status, "first_height", UINT64_MAX);
 
-    return vt_json_u64_or(status, "first_height", UINT64_MAX) <= 1;
+    return vt_json_u64_or(status, "retention.complete_from", 0) <= 1 &&
+           (first == 1 || (first == 0 && is_full_node(c)));
+}
+
+/* After these, no block has the transaction, and none can have it. */
+static int is_rejected_for_good(struct sdk_connection *c,
+                                const vtc_error *error)
+{
+    return has_code(error, "request_conflict", "request_expired") ||
+           (has_code(error, "replay", "expired") && has_all_blocks(c));
 }
 
 static void attempt(struct sdk_connection *c, void *context, vtc_error *error)
@@ -42,9 +69,10 @@ static void attempt(struct sdk_connection *c, void *context, vtc_error *error)
     /* The answer is only to the last copy that libcurl has sent. */
     tx->may_be_held |= vt_client_send_count(c->http) > 1;
     if (error->kind == VTC_REJECTED || error->kind == VTC_RPC) {
-        /* After these, no block can include the transaction any more. */
-        if (tx->may_be_held && has_code(error, "replay", "expired") &&
-            has_all_blocks(c)) {
+        /* Another attempt with this request id may run, or may have run. */
+        tx->may_be_held |=
+            has_code(error, "request_pending", "request_forgotten");
+        if (tx->may_be_held && is_rejected_for_good(c, error)) {
             tx->may_be_held = 0;
         }
         /* These pass when the sender's earlier transactions are final. */
@@ -73,7 +101,7 @@ struct vt_json *sdk_deliver(vtc_tx *tx, const char *stage, uint32_t timeout_ms,
     if (!sdk_ok(error)) {
         return NULL;
     }
-    sdk_run_submission(tx->client, timeout_ms, attempt, &d, error);
+    sdk_run(tx->client, SDK_SUBMISSION, timeout_ms, attempt, &d, error);
     if (!sdk_ok(error) && tx->may_be_held) {
         sdk_fail_unknown(tx, error);
     }

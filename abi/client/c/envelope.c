@@ -4,15 +4,41 @@
  */
 #include "internal.h"
 
+#include "base/utf8.h"
 #include "wire/salt.h"
+
+#define REQUEST_KEY_MAX 256u
+
+void sdk_random(void *out, size_t size, vtc_error *error)
+{
+    if (sdk_ok(error) && vt_random(out, size) != VT_OK) {
+        sdk_fail(error, VTC_SYSTEM, "the system gives no random numbers");
+    }
+}
+
+void sdk_set_request_key(struct vt_tx *tx, const char *key, vtc_error *error)
+{
+    const struct vt_view text = vt_view_str(key);
+    size_t valid = 0;
+
+    for (size_t step = 1; step > 0 && valid < text.len; valid += step) {
+        step = vt_utf8_len(text.ptr + valid, text.len - valid);
+    }
+    if (text.len == 0 || text.len > REQUEST_KEY_MAX || valid < text.len) {
+        sdk_fail(error, VTC_INPUT,
+                 "the request id has %zu bytes; give 1 to %u bytes of UTF-8, "
+                 "such as an order number",
+                 text.len, REQUEST_KEY_MAX);
+    }
+    tx->guard = VT_GUARD_REQUEST_KEY;
+    vt_request_id_of_key(text, &tx->request_id);
+}
 
 uint64_t vtc_random_salt(vtc_error *error)
 {
     uint64_t bits = 0;
 
-    if (sdk_ok(error) && vt_random(&bits, sizeof bits) != VT_OK) {
-        sdk_fail(error, VTC_SYSTEM, "the system gives no random numbers");
-    }
+    sdk_random(&bits, sizeof bits, error);
     return sdk_ok(error) ? vt_salt_from_bits(bits) : 0;
 }
 
@@ -38,6 +64,7 @@ struct vt_json *sdk_describe_tx(const struct vt_tx *tx, vtc_error *error)
     vt_json_begin(&m);
     vt_json_put_hash(&m, "id", &tx->id);
     vt_json_put_text(&m, "sender", sdk_address_text(&tx->sender).text);
+    vt_json_put_u64(&m, "version", tx->version);
     vt_json_put_hash(&m, "chain_id", &tx->chain_id);
     sdk_put_number(&m, "nonce", tx->nonce);
     sdk_put_number(&m, "valid_until", tx->valid_until);
@@ -76,6 +103,47 @@ static void read_number(const struct vt_json *json, const char *name,
     }
 }
 
+static void read_request(const struct vt_json *json, struct vt_tx *tx,
+                         vtc_error *error)
+{
+    const uint64_t nonce = vt_json_u64_or(json, "nonce", 0);
+
+    if (vt_json_at(json, "request_key") != NULL) {
+        sdk_set_request_key(tx, vt_json_text_or(json, "request_key", ""),
+                            error);
+    } else {
+        tx->guard = vt_json_bool_or(json, "is_keyed", 0) ? VT_GUARD_REQUEST_KEY
+                                                         : VT_GUARD_RANDOM_ID;
+        (void)sdk_parse_hash(vt_json_text_or(json, "request_id", NULL),
+                             "'request_id'", &tx->request_id, error);
+    }
+    read_number(json, "expires_ms", &tx->expires_ms, error);
+    (void)sdk_get_number(json, "valid_until", &tx->valid_until);
+    if (tx->expires_ms > INT64_MAX) {
+        sdk_fail(error, VTC_INPUT, "'expires_ms' must be below 2^63");
+    } else if (tx->valid_until != 0 ||
+               (nonce != 0 && nonce != VT_TX_NO_NONCE)) {
+        sdk_fail(
+            error, VTC_INPUT,
+            "a request id replaces 'nonce' and 'valid_until'; leave them out");
+    }
+}
+
+static void read_guard(const struct vt_json *json, struct vt_tx *tx,
+                       vtc_error *error)
+{
+    if (vt_json_u64_or(json, "version", 0) == VT_TX_VERSION_3) {
+        tx->version = VT_TX_VERSION_3;
+    }
+    if (vt_json_at(json, "request_key") != NULL ||
+        vt_json_at(json, "request_id") != NULL) {
+        read_request(json, tx, error);
+    } else {
+        read_number(json, "nonce", &tx->nonce, error);
+        read_number(json, "valid_until", &tx->valid_until, error);
+    }
+}
+
 static void read_payload(const struct vt_json *json, struct vt_tx *tx,
                          struct vt_buf *payload, vtc_error *error)
 {
@@ -95,6 +163,20 @@ static void read_payload(const struct vt_json *json, struct vt_tx *tx,
     }
 }
 
+void sdk_read_envelope(const struct vt_json *json, struct vt_tx *tx,
+                       struct vt_buf *payload, vtc_error *error)
+{
+    (void)sdk_parse_hash(vt_json_text_or(json, "chain_id", NULL), "'chain_id'",
+                         &tx->chain_id, error);
+    read_guard(json, tx, error);
+    read_number(json, "gas_limit", &tx->gas_limit, error);
+    if (vt_json_get_amount(json, "fee", 0, &tx->fee, NULL) != VT_OK) {
+        sdk_fail(error, VTC_INPUT, "'fee' must be a string of smallest units");
+    }
+    read_payload(json, tx, payload, error);
+    tx->payload = vt_buf_view(payload);
+}
+
 vtc_value *vtc_sign_transaction(const vtc_key *key, vtc_error *error,
                                 const char *format, ...)
 {
@@ -105,19 +187,10 @@ vtc_value *vtc_sign_transaction(const vtc_key *key, vtc_error *error,
     struct vt_json_maker m;
 
     SDK_FORMAT_ARGUMENTS(json, error, format);
-    (void)sdk_parse_hash(vt_json_text_or(json, "chain_id", NULL), "'chain_id'",
-                         &tx.chain_id, error);
-    read_number(json, "nonce", &tx.nonce, error);
-    read_number(json, "valid_until", &tx.valid_until, error);
-    read_number(json, "gas_limit", &tx.gas_limit, error);
-    if (vt_json_get_amount(json, "fee", 0, &tx.fee, NULL) != VT_OK) {
-        sdk_fail(error, VTC_INPUT, "'fee' must be a string of smallest units");
-    }
-    read_payload(json, &tx, &payload, error);
+    sdk_read_envelope(json, &tx, &payload, error);
     if (!sdk_given(key, "the key", error)) {
         return NULL;
     }
-    tx.payload = vt_buf_view(&payload);
     sdk_sign(key, &tx, &raw, error);
     vt_json_begin(&m);
     vt_json_put_hash(&m, "id", &tx.id);

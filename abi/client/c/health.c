@@ -36,78 +36,86 @@ int sdk_report_outage(const vtc_client *client, const vtc_error *outage)
     return 0;
 }
 
-/* Returns the node's height. *fault says why its chain is not current. */
-static uint64_t probe(struct sdk_connection *c, uint64_t written,
-                      vtc_error *fault, vtc_error *error)
+static struct sdk_verdict probe(struct sdk_connection *c, uint64_t written,
+                                vtc_error *error)
 {
-    const char *node = c->node->args.endpoint;
     vtc_error failure = {0};
     SDK_JSON status = sdk_call(c, "chain.status", &failure, "{}");
-    uint64_t height = 0;
+    struct sdk_verdict found = {0};
 
+    (void)sdk_get_number(status, "executed_height", &found.height);
     if (failure.kind == VTC_ACCESS || failure.kind == VTC_RPC) {
-        return written; /* The client may have only the right to submit. */
-    }
-    (void)sdk_get_number(status, "executed_height", &height);
-    if (!sdk_ok(&failure)) {
+        found.height =
+            written; /* The client may have only the right to submit. */
+    } else if (!sdk_ok(&failure)) {
         *error = failure;
     } else if (vt_json_bool_or(status, "halted", 0)) {
-        sdk_fail(fault, VTC_UNAVAILABLE, "%s: its chain is halted", node);
+        found.fault = "its chain is halted";
     } else if (!vt_json_bool_or(status, "quorum_reachable", 1)) {
-        sdk_fail(fault, VTC_UNAVAILABLE,
-                 "%s: it cannot reach a quorum of validators", node);
+        found.fault = "it cannot reach a quorum of validators";
     } else if (!vt_json_bool_or(status, "caught_up", 1)) {
-        sdk_fail(fault, VTC_UNAVAILABLE, "%s: it has not caught up yet", node);
+        found.fault = "it has not caught up yet";
     }
-    if (!sdk_ok(fault) && c->client->node_count > 1) {
-        *error = *fault;
-    } else if (sdk_ok(error) && height < written) {
-        sdk_fail(error, VTC_UNAVAILABLE,
-                 "%s: it is at block %" PRIu64
-                 ", but this client has written to block %" PRIu64,
-                 node, height, written);
-    }
-    return height;
+    return found;
 }
 
-static void store(vtc_client *client, struct sdk_node *node, uint64_t height,
-                  uint64_t until_ms)
+static void store(vtc_client *client, struct sdk_node *node,
+                  struct sdk_verdict verdict, uint64_t until_ms)
 {
+    verdict.until_ms = until_ms;
     (void)pthread_mutex_lock(&client->lock);
-    node->height = height;
-    node->healthy_until_ms = until_ms;
+    node->verdict = verdict;
     (void)pthread_mutex_unlock(&client->lock);
 }
 
-int sdk_check_health(struct sdk_connection *c, int is_submission,
-                     vtc_error *error)
+static int may_fall_back(enum sdk_use use, uint64_t height, uint64_t written)
 {
+    return use == SDK_SUBMISSION || (use == SDK_READ && height >= written);
+}
+
+struct sdk_verdict sdk_check_health(struct sdk_connection *c, enum sdk_use use,
+                                    vtc_error *error)
+{
+    const char *node = c->node->args.endpoint;
+    struct sdk_verdict v;
     uint64_t written;
-    int is_known;
 
     (void)pthread_mutex_lock(&c->client->lock);
-    written =
-        is_submission && c->client->node_count == 1 ? 0 : c->client->written;
-    is_known =
-        c->node->height >= written && sdk_now_ms() < c->node->healthy_until_ms;
+    written = c->client->written;
+    v = c->node->verdict;
     (void)pthread_mutex_unlock(&c->client->lock);
-    if (!is_known) {
-        vtc_error fault = {0};
-        const uint64_t height = probe(c, written, &fault, error);
-
-        store(c->client, c->node, height,
-              sdk_ok(error) ? sdk_now_ms() + VERDICT_MS : 0);
-        if (sdk_ok(error) && !sdk_ok(&fault) &&
-            sdk_report_outage(c->client, &fault) != 0) {
-            *error = fault;
-        }
+    if (sdk_now_ms() < v.until_ms &&
+        (v.is_fallback ? may_fall_back(use, v.height, written)
+                       : v.height >= written)) {
+        return v;
     }
-    return sdk_ok(error);
+    v = probe(c, written, error);
+    if (!sdk_ok(error)) {
+        return v;
+    }
+    if (v.height < written) {
+        sdk_fail(error, VTC_UNAVAILABLE,
+                 "%s: it is at block %" PRIu64
+                 ", but this client has written to block %" PRIu64,
+                 node, v.height, written);
+    } else if (v.fault != NULL) {
+        sdk_fail(error, VTC_UNAVAILABLE, "%s: %s", node, v.fault);
+    } else {
+        store(c->client, c->node, v, sdk_now_ms() + VERDICT_MS);
+    }
+    v.is_fallback = !sdk_ok(error) && may_fall_back(use, v.height, written);
+    return v;
+}
+
+void sdk_choose_fallback(vtc_client *client, struct sdk_node *node,
+                         struct sdk_verdict verdict)
+{
+    store(client, node, verdict, sdk_now_ms() + VERDICT_MS);
 }
 
 void sdk_forget_health(vtc_client *client, struct sdk_node *node)
 {
-    store(client, node, 0, 0);
+    store(client, node, (struct sdk_verdict){0}, 0);
 }
 
 void sdk_record_write(struct sdk_connection *c, uint64_t height)
@@ -116,8 +124,8 @@ void sdk_record_write(struct sdk_connection *c, uint64_t height)
     if (height > c->client->written) {
         c->client->written = height;
     }
-    if (height > c->node->height) {
-        c->node->height = height;
+    if (height > c->node->verdict.height) {
+        c->node->verdict.height = height;
     }
     (void)pthread_mutex_unlock(&c->client->lock);
 }

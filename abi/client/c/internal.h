@@ -12,6 +12,7 @@
 #include "json/json.h"
 #include "schema.h"
 #include "vtchain-client.h"
+#include "wire/listed.h"
 
 /* ---- error.c ------------------------------------------------------------- */
 
@@ -137,10 +138,57 @@ struct vt_json *sdk_decode(const struct sdk_record *record,
 
 /* ---- key.c and envelope.c ------------------------------------------------ */
 
-const struct vt_address *sdk_key_sender(const vtc_key *key);
-/* Fills the empty buffer `raw`, and sets the version, the key and the id. */
+#define SDK_SIGNATURE_LEN 64u
+
+struct vtc_key {
+    const struct vt_signature *scheme;
+    const char *scheme_name;
+    uint8_t public_key[VT_LISTED_PK_MAX];
+    struct vt_address address;
+    struct vt_secret *seed, *secret; /* NULL for an external key */
+    vtc_sign_fn *sign;
+    void *context;
+    /* Of a multisig account, whose public key is the list of its members: */
+    size_t list_len;
+    uint32_t signers; /* Bit i says that members[i] signs. */
+    const vtc_key *members[VT_LISTED_KEYS_MAX];
+};
+
+/* Bit i of `signers` says that of[i] holds the signature of member i. */
+struct sdk_signatures {
+    uint32_t signers;
+    uint8_t of[VT_LISTED_KEYS_MAX][SDK_SIGNATURE_LEN];
+};
+
+vtc_key *sdk_key_new(const char *scheme, vtc_error *error);
+/* Derives what the key still lacks. After an error it frees the key. */
+vtc_key *sdk_key_complete(vtc_key *key, vtc_error *error);
+/* The result borrows from the account. */
+struct vt_listed sdk_key_list(const vtc_key *account);
+/* The key must not be that of a multisig account. */
+void sdk_sign_digest(const vtc_key *key, const struct vt_hash *digest,
+                     uint8_t out[SDK_SIGNATURE_LEN], vtc_error *error);
+/* These two complete the unsigned transaction in `raw`. */
+void sdk_append_signature(struct vt_buf *raw, struct vt_view signature,
+                          vtc_error *error);
+void sdk_append_signatures(const vtc_key *account,
+                           const struct sdk_signatures *given,
+                           struct vt_buf *raw, vtc_error *error);
+/* Sets the scheme and the public key, which borrows from `key`. */
+void sdk_key_describe(const vtc_key *key, struct vt_tx *tx);
+/* Fills the empty buffer `raw`, and sets the key, the id and, unless it is set,
+ * the version. */
+void sdk_encode_unsigned(const vtc_key *key, struct vt_tx *tx,
+                         struct vt_buf *raw, vtc_error *error);
+/* The same, with the signature. */
 void sdk_sign(const vtc_key *key, struct vt_tx *tx, struct vt_buf *raw,
               vtc_error *error);
+void sdk_random(void *out, size_t size, vtc_error *error);
+/* Checks a caller's key, and sets the guard and the request id. */
+void sdk_set_request_key(struct vt_tx *tx, const char *key, vtc_error *error);
+/* Reads the argument of vtc_sign_transaction. *tx borrows from `payload`. */
+void sdk_read_envelope(const struct vt_json *json, struct vt_tx *tx,
+                       struct vt_buf *payload, vtc_error *error);
 /* *out borrows from `raw`, which this fills. */
 int sdk_parse_tx(const char *text, struct vt_buf *raw, struct vt_tx *out,
                  vtc_error *error);

@@ -9,21 +9,10 @@
 
 #include "identity/keyfile.h"
 
-#define SIGNATURE_LEN 64u
-
 extern const struct vt_plugin VT_PLUGIN_SYMBOL(schnorr);
 extern const struct vt_plugin VT_PLUGIN_SYMBOL(ed25519);
 
-struct vtc_key {
-    const struct vt_signature *scheme;
-    uint8_t public_key[VT_TX_PK_MAX];
-    struct vt_address address;
-    struct vt_secret *seed, *secret; /* NULL for an external key */
-    vtc_sign_fn *sign;
-    void *context;
-};
-
-static vtc_key *new_key(const char *scheme, vtc_error *error)
+vtc_key *sdk_key_new(const char *scheme, vtc_error *error)
 {
     static const struct vt_plugin *const plugins[] = {
         &VT_PLUGIN_SYMBOL(schnorr), &VT_PLUGIN_SYMBOL(ed25519), NULL};
@@ -39,6 +28,7 @@ static vtc_key *new_key(const char *scheme, vtc_error *error)
 
         if (key != NULL) {
             key->scheme = interface->table;
+            key->scheme_name = plugins[i]->name;
             return key;
         }
     }
@@ -49,11 +39,24 @@ static vtc_key *new_key(const char *scheme, vtc_error *error)
 
 static struct vt_view public_key_of(const vtc_key *key)
 {
-    return vt_view_of(key->public_key, key->scheme->pk_len);
+    return vt_view_of(key->public_key,
+                      key->list_len > 0 ? key->list_len : key->scheme->pk_len);
 }
 
-/* Derives what the key still lacks. After an error it frees the key. */
-static vtc_key *complete(vtc_key *key, vtc_error *error)
+static uint8_t code_of(const vtc_key *key)
+{
+    return (uint8_t)(key->list_len > 0 ? VT_SCHEME_LISTED : key->scheme->code);
+}
+
+struct vt_listed sdk_key_list(const vtc_key *account)
+{
+    struct vt_listed who = {0};
+
+    (void)vt_listed_decode(public_key_of(account), &who);
+    return who;
+}
+
+vtc_key *sdk_key_complete(vtc_key *key, vtc_error *error)
 {
     if (sdk_ok(error) && key->seed != NULL) {
         key->secret = vt_secret_new(key->scheme->sk_len);
@@ -68,22 +71,21 @@ static vtc_key *complete(vtc_key *key, vtc_error *error)
         vtc_key_free(key);
         return NULL;
     }
-    vt_address_from_key((uint8_t)key->scheme->code, public_key_of(key),
-                        &key->address);
+    vt_address_from_key(code_of(key), public_key_of(key), &key->address);
     return key;
 }
 
 vtc_key *vtc_key_generate(const char *scheme, vtc_error *error)
 {
     struct vt_err why = VT_ERR_INIT;
-    vtc_key *key = new_key(scheme, error);
+    vtc_key *key = sdk_key_new(scheme, error);
 
     if (key == NULL) {
         return NULL;
     }
     (void)sdk_check(vt_keyfile_new_seed(key->scheme, &key->seed, &why),
                     VTC_SYSTEM, &why, error);
-    return complete(key, error);
+    return sdk_key_complete(key, error);
 }
 
 static struct vt_keyfile *read_file(const char *path, vtc_error *error)
@@ -107,7 +109,7 @@ vtc_key *vtc_key_load(const char *path, const char *password, vtc_error *error)
 {
     struct vt_err why = VT_ERR_INIT;
     struct vt_keyfile *file = read_file(path, error);
-    vtc_key *key = file == NULL ? NULL : new_key(file->scheme, error);
+    vtc_key *key = file == NULL ? NULL : sdk_key_new(file->scheme, error);
 
     if (key != NULL && !file->is_plain && password == NULL) {
         sdk_fail(error, VTC_INPUT, "%s is encrypted; give its password", path);
@@ -117,7 +119,7 @@ vtc_key *vtc_key_load(const char *path, const char *password, vtc_error *error)
                         VTC_INPUT, &why, error);
     }
     vt_keyfile_free(file);
-    return key == NULL ? NULL : complete(key, error);
+    return key == NULL ? NULL : sdk_key_complete(key, error);
 }
 
 void vtc_key_save(const vtc_key *key, const char *path, const char *password,
@@ -142,7 +144,7 @@ void vtc_key_save(const vtc_key *key, const char *path, const char *password,
 vtc_key *vtc_key_external(const char *scheme, const char *public_key,
                           vtc_sign_fn *sign, void *context, vtc_error *error)
 {
-    vtc_key *key = new_key(scheme, error);
+    vtc_key *key = sdk_key_new(scheme, error);
     struct vt_hash bytes;
 
     if (key == NULL) {
@@ -156,7 +158,7 @@ vtc_key *vtc_key_external(const char *scheme, const char *public_key,
     }
     key->sign = sign;
     key->context = context;
-    return complete(key, error);
+    return sdk_key_complete(key, error);
 }
 
 void vtc_key_free(vtc_key *key)
@@ -173,6 +175,16 @@ vtc_text vtc_key_address(const vtc_key *key)
     return key == NULL ? (vtc_text){""} : sdk_address_text(&key->address);
 }
 
+vtc_text vtc_key_public(const vtc_key *key)
+{
+    vtc_text out = {""};
+
+    if (key != NULL && key->list_len == 0) {
+        vt_hex_encode(key->public_key, key->scheme->pk_len, out.text);
+    }
+    return out;
+}
+
 vtc_text vtc_key_file_address(const char *path, vtc_error *error)
 {
     struct vt_keyfile *file = read_file(path, error);
@@ -183,34 +195,93 @@ vtc_text vtc_key_file_address(const char *path, vtc_error *error)
     return address;
 }
 
-const struct vt_address *sdk_key_sender(const vtc_key *key)
+void sdk_key_describe(const vtc_key *key, struct vt_tx *tx)
 {
-    return &key->address;
+    tx->scheme = code_of(key);
+    tx->pk = public_key_of(key);
+}
+
+static void check_size(const struct vt_buf *raw, vtc_error *error)
+{
+    if (raw->failed == VT_E_LIMIT) {
+        sdk_fail(error, VTC_INPUT, "the transaction exceeds %u bytes",
+                 VT_TX_MAX);
+    }
+    (void)sdk_check(raw->failed, VTC_SYSTEM, NULL, error);
+}
+
+void sdk_encode_unsigned(const vtc_key *key, struct vt_tx *tx,
+                         struct vt_buf *raw, vtc_error *error)
+{
+    if (tx->version == 0) {
+        tx->version =
+            vt_tx_has_request_id(tx) ? VT_TX_VERSION_3 : VT_TX_VERSION;
+    }
+    sdk_key_describe(key, tx);
+    (void)vt_tx_encode_unsigned(tx, raw);
+    vt_tx_sign_hash(vt_buf_view(raw), &tx->id);
+    check_size(raw, error);
+}
+
+void sdk_sign_digest(const vtc_key *key, const struct vt_hash *digest,
+                     uint8_t out[SDK_SIGNATURE_LEN], vtc_error *error)
+{
+    uint32_t len = SDK_SIGNATURE_LEN;
+
+    if (!sdk_ok(error)) {
+        return;
+    }
+    if (key->secret != NULL) {
+        (void)sdk_check(
+            key->scheme->sign(key->secret->bytes, digest->b, out, &len),
+            VTC_SYSTEM, NULL, error);
+    } else if (key->sign(key->context, digest->b, out) != 0) {
+        sdk_fail(error, VTC_INPUT, "the external key did not sign");
+    }
+}
+
+void sdk_append_signature(struct vt_buf *raw, struct vt_view signature,
+                          vtc_error *error)
+{
+    (void)vt_tx_append_sig(raw, signature);
+    check_size(raw, error);
+}
+
+void sdk_append_signatures(const vtc_key *account,
+                           const struct sdk_signatures *given,
+                           struct vt_buf *raw, vtc_error *error)
+{
+    const struct vt_listed who = sdk_key_list(account);
+    SDK_BUF joined = VT_BUF_INIT(VT_LISTED_SIG_MAX);
+    struct vt_listed_sigs list = {0};
+
+    for (uint32_t i = 0; i < who.count; i++) {
+        if (((given->signers >> i) & 1u) != 0) {
+            list.sig[i] = vt_view_of(given->of[i], SDK_SIGNATURE_LEN);
+        }
+    }
+    if (sdk_check(vt_listed_sigs_encode(&who, &list, &joined), VTC_INPUT, NULL,
+                  error)) {
+        sdk_append_signature(raw, vt_buf_view(&joined), error);
+    }
 }
 
 void sdk_sign(const vtc_key *key, struct vt_tx *tx, struct vt_buf *raw,
               vtc_error *error)
 {
-    uint8_t signature[VT_TX_SIG_MAX] = {0};
-    uint32_t len = SIGNATURE_LEN;
+    struct sdk_signatures made = {.signers = key->signers};
 
-    tx->version = VT_TX_VERSION;
-    tx->scheme = (uint8_t)key->scheme->code;
-    tx->pk = public_key_of(key);
-    (void)vt_tx_encode_unsigned(tx, raw);
-    vt_tx_sign_hash(vt_buf_view(raw), &tx->id);
-    if (raw->failed != VT_OK) {
-        /* Reported below. */
-    } else if (key->secret != NULL) {
-        (void)sdk_check(
-            key->scheme->sign(key->secret->bytes, tx->id.b, signature, &len),
-            VTC_SYSTEM, NULL, error);
-    } else if (key->sign(key->context, tx->id.b, signature) != 0) {
-        sdk_fail(error, VTC_INPUT, "the external key did not sign");
+    sdk_encode_unsigned(key, tx, raw, error);
+    if (key->list_len == 0) {
+        sdk_sign_digest(key, &tx->id, made.of[0], error);
+        sdk_append_signature(raw, vt_view_of(made.of[0], SDK_SIGNATURE_LEN),
+                             error);
+        return;
     }
-    if (vt_tx_append_sig(raw, vt_view_of(signature, len)) == VT_E_LIMIT) {
-        sdk_fail(error, VTC_INPUT, "the transaction exceeds %u bytes",
-                 VT_TX_MAX);
+    for (uint32_t i = 0; i < VT_LISTED_KEYS_MAX; i++) {
+        if (((key->signers >> i) & 1u) != 0) {
+            sdk_sign_digest(key->members[i], &tx->id, made.of[i], error);
+        }
     }
-    (void)sdk_check(raw->failed, VTC_SYSTEM, NULL, error);
+    sdk_append_signatures(key, &made, raw, error);
 }

@@ -101,16 +101,23 @@ static void make_call(struct sdk_connection *c, void *context, vtc_error *error)
     }
 }
 
+struct vt_json *sdk_call_with(struct sdk_connection *connection,
+                              const char *method, const struct vt_json *params,
+                              vtc_error *error)
+{
+    struct call call = {method, params, NULL};
+
+    make_call(connection, &call, error);
+    return call.result;
+}
+
 struct vt_json *sdk_call(struct sdk_connection *connection, const char *method,
                          vtc_error *error, const char *format, ...)
 {
     SDK_JSON params = NULL;
-    struct call call = {.method = method};
 
     SDK_FORMAT_ARGUMENTS(params, error, format);
-    call.params = params;
-    make_call(connection, &call, error);
-    return call.result;
+    return sdk_call_with(connection, method, params, error);
 }
 
 struct vt_json *sdk_rpc(vtc_client *client, const char *method,
@@ -123,11 +130,8 @@ struct vt_json *sdk_rpc(vtc_client *client, const char *method,
     }
     if (sdk_given(client, "the client", error) &&
         sdk_given(method, "the method", error)) {
-        if (sdk_is_diagnostic(method)) {
-            sdk_run_leniently(client, make_call, &call, error);
-        } else {
-            sdk_run(client, 0, make_call, &call, error);
-        }
+        sdk_run(client, sdk_is_diagnostic(method) ? SDK_DIAGNOSIS : SDK_READ, 0,
+                make_call, &call, error);
     }
     return call.result;
 }
@@ -143,20 +147,37 @@ vtc_value *vtc_rpc(vtc_client *client, const char *method, vtc_error *error,
 
 /* ---- retries ------------------------------------------------------------- */
 
-enum mode { STRICT, LENIENT, SUBMISSION };
-
 struct run {
     vtc_client *client;
     sdk_task *task;
     void *context;
-    enum mode mode;
+    enum sdk_use use;
     int must_check;
     size_t first, refusals;
     uint8_t has_refused[SDK_NODES_MAX];
     vtc_error missing, refusal, failure;
+    /* Of the current round: */
+    struct sdk_verdict fallbacks[SDK_NODES_MAX];
+    int is_any_healthy;
 };
 
-static void run_on(const struct run *run, struct sdk_node *node,
+static void check_and_run(struct run *run, struct sdk_connection *c,
+                          int must_check, vtc_error *error)
+{
+    struct sdk_verdict verdict = {0};
+
+    if (must_check) {
+        verdict = sdk_check_health(c, run->use, error);
+    }
+    if (!sdk_ok(error)) {
+        run->fallbacks[c->node - run->client->nodes] = verdict;
+        return;
+    }
+    run->task(c, run->context, error);
+    run->is_any_healthy |= !verdict.is_fallback && error->kind != VTC_ACCESS;
+}
+
+static void run_on(struct run *run, struct sdk_node *node, int must_check,
                    vtc_error *error)
 {
     vtc_client *client = run->client;
@@ -172,10 +193,7 @@ static void run_on(const struct run *run, struct sdk_node *node,
                                      VTC_ACCESS, &why, error)) {
         return;
     }
-    if (!run->must_check ||
-        sdk_check_health(&c, run->mode == SUBMISSION, error)) {
-        run->task(&c, run->context, error);
-    }
+    check_and_run(run, &c, must_check, error);
     (void)pthread_mutex_lock(&client->lock);
     if (node->idle_count < SDK_IDLE_MAX) {
         node->idle[node->idle_count++] = c.http;
@@ -185,41 +203,90 @@ static void run_on(const struct run *run, struct sdk_node *node,
     vt_client_free(c.http);
 }
 
-/* Returns 1 if a node has given the final answer, which may be *error. */
-static int run_round(struct run *run, vtc_error *error)
+/* These three return 1 if the answer is final. It may be *error. */
+static int ask_node(struct run *run, size_t index, int must_check,
+                    vtc_error *error)
+{
+    vtc_client *client = run->client;
+    vtc_error tried = {0};
+
+    run_on(run, &client->nodes[index], must_check, &tried);
+    if (tried.kind == VTC_UNAVAILABLE) {
+        run->failure = tried;
+    } else if (tried.kind == VTC_ACCESS) {
+        run->refusal = tried;
+        run->has_refused[index] = 1;
+        run->refusals++;
+    } else if (tried.rpc_code == VT_RPC_NOT_FOUND ||
+               tried.rpc_code == VT_RPC_ELSEWHERE ||
+               tried.rpc_code == VT_RPC_PRUNED) {
+        run->missing = tried;
+    } else {
+        /* A long task must not undo a choice that was made meanwhile. */
+        (void)atomic_compare_exchange_strong(&client->current, &run->first,
+                                             index);
+        *error = tried;
+        return 1;
+    }
+    if (client->node_count > 1 || sdk_ok(&run->missing)) {
+        sdk_forget_health(client, &client->nodes[index]);
+    }
+    return 0;
+}
+
+/* Asks the unhealthy nodes that have answered, the highest first. */
+static int ask_fallbacks(struct run *run, vtc_error *error)
 {
     vtc_client *client = run->client;
 
-    for (size_t i = 0; i < client->node_count; i++) {
-        const size_t index = (run->first + i) % client->node_count;
-        vtc_error tried = {0};
+    for (int is_first = 1;; is_first = 0) {
+        struct sdk_verdict *best = NULL;
+        vtc_error outage = {0};
+        size_t index;
 
-        if (run->has_refused[index]) {
-            continue;
+        for (size_t i = 0; i < client->node_count; i++) {
+            struct sdk_verdict *v =
+                &run->fallbacks[(run->first + i) % client->node_count];
+
+            if (v->is_fallback && (best == NULL || v->height > best->height)) {
+                best = v;
+            }
         }
-        run_on(run, &client->nodes[index], &tried);
-        if (tried.kind == VTC_UNAVAILABLE) {
-            run->failure = tried;
-        } else if (tried.kind == VTC_ACCESS) {
-            run->refusal = tried;
-            run->has_refused[index] = 1;
-            run->refusals++;
-        } else if (tried.rpc_code == VT_RPC_NOT_FOUND ||
-                   tried.rpc_code == VT_RPC_ELSEWHERE ||
-                   tried.rpc_code == VT_RPC_PRUNED) {
-            run->missing = tried;
-        } else {
-            /* A long task must not undo a choice that was made meanwhile. */
-            (void)atomic_compare_exchange_strong(&client->current, &run->first,
-                                                 index);
-            *error = tried;
+        if (best == NULL) {
+            return 0;
+        }
+        index = (size_t)(best - run->fallbacks);
+        if (is_first && best->fault != NULL) {
+            sdk_fail(&outage, VTC_UNAVAILABLE, "%s: %s",
+                     client->nodes[index].args.endpoint, best->fault);
+            if (sdk_report_outage(client, &outage) != 0) {
+                run->failure = outage;
+                return 0;
+            }
+        }
+        sdk_choose_fallback(client, &client->nodes[index], *best);
+        best->is_fallback = 0;
+        if (ask_node(run, index, 0, error)) {
             return 1;
         }
-        if (client->node_count > 1 || sdk_ok(&run->missing)) {
-            sdk_forget_health(client, &client->nodes[index]);
+    }
+}
+
+static int run_round(struct run *run, vtc_error *error)
+{
+    const size_t count = run->client->node_count;
+
+    memset(run->fallbacks, 0, sizeof run->fallbacks);
+    run->is_any_healthy = 0;
+    for (size_t i = 0; i < count; i++) {
+        const size_t index = (run->first + i) % count;
+
+        if (!run->has_refused[index] &&
+            ask_node(run, index, run->must_check, error)) {
+            return 1;
         }
     }
-    return 0;
+    return !run->is_any_healthy && ask_fallbacks(run, error);
 }
 
 uint64_t sdk_now_ms(void)
@@ -238,18 +305,19 @@ void sdk_sleep(uint32_t ms)
     }
 }
 
-static void retry(vtc_client *client, uint32_t timeout_ms, enum mode mode,
-                  sdk_task *task, void *context, vtc_error *error)
+void sdk_run(vtc_client *client, enum sdk_use use, uint32_t timeout_ms,
+             sdk_task *task, void *context, vtc_error *error)
 {
     const uint64_t deadline =
         sdk_now_ms() + (timeout_ms == 0 ? client->timeout_ms : timeout_ms);
+    const int is_alone = client->node_count == 1;
     struct run run = {.client = client,
                       .task = task,
                       .context = context,
-                      .mode = mode,
-                      .must_check =
-                          !client->allows_stale &&
-                          !(mode == LENIENT && client->node_count == 1),
+                      /* There is no better node to wait for. */
+                      .use = use == SDK_SEARCH && is_alone ? SDK_READ : use,
+                      .must_check = !client->allows_stale &&
+                                    !(use == SDK_DIAGNOSIS && is_alone),
                       .first = client->current};
     uint32_t pause = BACKOFF_FIRST_MS;
 
@@ -258,7 +326,7 @@ static void retry(vtc_client *client, uint32_t timeout_ms, enum mode mode,
 
         if (!sdk_ok(&run.missing)) {
             *error = run.missing;
-        } else if (mode == LENIENT && run.must_check) {
+        } else if (use == SDK_DIAGNOSIS && run.must_check) {
             run.must_check = 0;
         } else if (run.refusals == client->node_count ||
                    sdk_now_ms() >= deadline) {
@@ -269,24 +337,6 @@ static void retry(vtc_client *client, uint32_t timeout_ms, enum mode mode,
             pause = 2 * pause < BACKOFF_MAX_MS ? 2 * pause : BACKOFF_MAX_MS;
         }
     }
-}
-
-void sdk_run(vtc_client *client, uint32_t timeout_ms, sdk_task *task,
-             void *context, vtc_error *error)
-{
-    retry(client, timeout_ms, STRICT, task, context, error);
-}
-
-void sdk_run_leniently(vtc_client *client, sdk_task *task, void *context,
-                       vtc_error *error)
-{
-    retry(client, 0, LENIENT, task, context, error);
-}
-
-void sdk_run_submission(vtc_client *client, uint32_t timeout_ms, sdk_task *task,
-                        void *context, vtc_error *error)
-{
-    retry(client, timeout_ms, SUBMISSION, task, context, error);
 }
 
 void sdk_leave(vtc_client *client, struct sdk_node *node)

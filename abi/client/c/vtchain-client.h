@@ -138,16 +138,20 @@ vtc_key *vtc_key_external(const char *scheme, const char *public_key,
 /* Wipes the secret. */
 void vtc_key_free(vtc_key *key);
 vtc_text vtc_key_address(const vtc_key *key);
+/* It is empty for the key of a multisig account. */
+vtc_text vtc_key_public(const vtc_key *key);
 /* Needs no password. */
 vtc_text vtc_key_file_address(const char *path, vtc_error *error);
 
-/* Decodes a signed transaction to {id, sender, chain_id, nonce, valid_until,
- * gas_limit, fee, kind, payload}, without verifying its signature. `fee` is in
- * smallest units. A payload that this release cannot decode stays hexadecimal,
- * and its kind a number. A transaction with a request id also has {request_id,
- * is_keyed, expires_ms}, and the placeholder nonce 2^53 - 1. */
+/* Decodes a signed transaction to {id, sender, version, chain_id, nonce,
+ * valid_until, gas_limit, fee, kind, payload}, without verifying its signature.
+ * `fee` is in smallest units. A payload that this release cannot decode stays
+ * hexadecimal, and its kind a number. A transaction with a request id also has
+ * {request_id, is_keyed, expires_ms}, and the placeholder nonce 2^53 - 1. */
 vtc_value *vtc_decode_transaction(const char *raw, vtc_error *error);
-/* Signs such an object without a node, and returns {id, raw}. */
+/* Signs such an object without a node, and returns {id, raw}. `version` is
+ * optional. In place of `nonce` and `valid_until` it may have `expires_ms`,
+ * with your key as `request_key` or with 32 random bytes as `request_id`. */
 vtc_value *vtc_sign_transaction(const vtc_key *key, vtc_error *error,
                                 const char *format, ...) VTC_FORMAT(3);
 /* Returns a random height that no chain reaches. As `valid_until`, it gives
@@ -169,7 +173,7 @@ typedef struct {
     uintptr_t allow_stale;
     /* A subscription calls it repeatedly, on the thread of its run, while it
      * finds no healthy node. Unless it returns 0, the run ends with that error,
-     * which is borrowed. If the only node is unhealthy, a call reports that
+     * which is borrowed. If no node is healthy, a call reports that
      * here, on its own thread, and goes ahead if the answer is 0. The default
      * writes a line to standard error. */
     int (*on_outage)(void *context, const vtc_error *error);
@@ -189,6 +193,23 @@ vtc_value *vtc_rpc(vtc_client *client, const char *method, vtc_error *error,
                    const char *format, ...) VTC_FORMAT(4);
 vtc_text vtc_balance(vtc_client *client, const char *address, const char *asset,
                      vtc_error *error);
+
+typedef struct {
+    const char *asset;
+    uint64_t from_ms, to_ms; /* The period excludes `to_ms`; Unix time. */
+    uint32_t page_size;      /* Entries in each request: 1000, and no more. */
+    void *reserved[8];
+} vtc_statement_options;
+
+/* `entry` is borrowed. Unless it returns 0, the statement ends with VTC_INPUT.
+ */
+typedef int vtc_entry_fn(void *context, const vtc_value *entry);
+/* Passes every credit and debit of an account to `visit`, which may be NULL,
+ * oldest first. Returns {opening, closing, complete_from}. One of the client's
+ * nodes must be a coordinator. */
+vtc_value *vtc_statement(vtc_client *client, const char *address,
+                         const vtc_statement_options *options,
+                         vtc_entry_fn *visit, void *context, vtc_error *error);
 
 /* ---- transactions -------------------------------------------------------- */
 
@@ -211,7 +232,7 @@ typedef struct {
     const char *fee_max; /* A higher fee is VTC_INPUT, and is not signed. */
     const char *sponsor; /* The account that has offered to pay the fee. */
     uint64_t gas_limit;  /* The default comes from a simulation. */
-    uint64_t valid_for;  /* It expires after this many blocks. */
+    uint64_t valid_for;  /* Blocks until it expires; implies `ordered`. */
     uint32_t timeout_ms; /* Overrides that of the client. */
     int wait_for_proof;  /* Also waits for the block that proves the receipt. */
     /* Runs before any node sees the transaction: store vtc_tx_raw here to
@@ -219,12 +240,22 @@ typedef struct {
      * nothing is sent. It must not send with the same key. */
     int (*on_signed)(void *context, const vtc_tx *tx);
     void *context;
-    void *reserved[8];
+    /* Your name for the order, 1 to 256 bytes. The chain runs at most one
+     * transaction for each sender and name while it remembers the name, which
+     * is a day by default. A repeat has the first outcome. It needs rule
+     * version 3, where the default is a random id. */
+    const char *request_id;
+    /* How long a request may wait for a block: 5 minutes. With a random id, the
+     * limit is 10. */
+    uintptr_t request_expiry_ms;
+    uintptr_t ordered; /* If not 0, it has a nonce instead of a request id. */
+    void *reserved[5];
 } vtc_send_options;
 
-/* Signs the transaction, submits it and waits until it is final. It is signed
- * at most once: another call submits the same bytes and needs no key, so it is
- * always safe to repeat. */
+/* Signs the transaction, submits it and waits until it is final. Another call
+ * submits the same bytes and needs no key, so it is always safe to repeat. Only
+ * with `request_id` does the first call sign again, if an attempt has expired
+ * and the timeout has not passed. */
 void vtc_tx_send(vtc_tx *tx, const vtc_key *key,
                  const vtc_send_options *options, vtc_error *error);
 /* Makes and sends one transfer of the token. It returns the transaction also if
@@ -235,8 +266,10 @@ vtc_tx *vtc_pay(vtc_client *client, const vtc_key *key, const char *to,
 /* These return NULL until it is signed. */
 const char *vtc_tx_id(const vtc_tx *tx);
 const char *vtc_tx_raw(const vtc_tx *tx);
-/* Returns {id, height, index, receipt, run} once it is final, even if it has
- * failed, and NULL before. A call's result is at "run.result". */
+/* Returns {id, height, index, receipt, run, repeated} once it is final, even if
+ * it has failed, and NULL before. A call's result is at "run.result". If
+ * `repeated` is true, all this describes the earlier transaction with that
+ * request id, and `run` is absent if the node has pruned its block. */
 const vtc_value *vtc_tx_outcome(const vtc_tx *tx);
 
 /* Submits signed transactions that no node has seen yet, in binary batches, and
@@ -245,6 +278,41 @@ const vtc_value *vtc_tx_outcome(const vtc_tx *tx);
  * VTC_OK or VTC_REJECTED. If it sets `error`, nothing was sent or filled. */
 void vtc_submit_many(vtc_client *client, const char *const *raws, size_t count,
                      vtc_error *results, vtc_error *error);
+
+/* ---- multisig accounts --------------------------------------------------- */
+
+/* An account, a proposal and a signature are the JSON of the files that the
+ * command line and the wallet use. A file has at most 256 KiB, and saving never
+ * overwrites one. Accounts whose keys sign as one (MuSig2) are refused. */
+vtc_value *vtc_multisig_load(const char *path, vtc_error *error);
+void vtc_multisig_save(const vtc_value *file, const char *path,
+                       vtc_error *error);
+/* Any `threshold` of these 2 to 16 keys can sign for the account. */
+vtc_value *vtc_multisig_account(const char *scheme, unsigned threshold,
+                                const char *const *public_keys, size_t count,
+                                vtc_error *error);
+vtc_text vtc_multisig_address(const vtc_value *account, vtc_error *error);
+/* Returns a key that signs for the account with enough of its members, which
+ * must outlive it. */
+vtc_key *vtc_multisig_key(const vtc_value *account,
+                          const vtc_key *const *members, size_t count,
+                          vtc_error *error);
+
+/* Returns the proposal of what vtc_tx_send would sign. Without `request_id`, it
+ * takes the account's next nonce. */
+vtc_value *vtc_tx_propose(vtc_tx *tx, const vtc_value *account,
+                          const vtc_send_options *options, vtc_error *error);
+/* The same without a node; `format` is that of vtc_sign_transaction. */
+vtc_value *vtc_multisig_propose(const vtc_value *account, vtc_error *error,
+                                const char *format, ...) VTC_FORMAT(3);
+/* As vtc_decode_transaction. Show the result to a member before it signs. */
+vtc_value *vtc_multisig_decode(const vtc_value *proposal, vtc_error *error);
+vtc_value *vtc_multisig_sign(const vtc_value *proposal, const vtc_key *member,
+                             vtc_error *error);
+/* Verifies each signature, and returns {id, raw} for vtc_tx_restore. */
+vtc_value *vtc_multisig_combine(const vtc_value *proposal,
+                                const vtc_value *const *signatures,
+                                size_t count, vtc_error *error);
 
 /* ---- contracts ----------------------------------------------------------- */
 

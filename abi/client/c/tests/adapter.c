@@ -9,7 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define CLIENTS_MAX 64
+#define CLIENTS_MAX 128
+#define MEMBERS_MAX 16
 #define PAYMENTS_MAX 64
 #define SUBMISSIONS_MAX 2048
 #define FILE_MAX (4 << 20)
@@ -201,6 +202,26 @@ static json_t *op_balance(json_t *r, vtc_error *e)
         vtc_balance(client, text(r, "address"), text(r, "asset"), e).text);
 }
 
+static int note_amount(void *amounts, const vtc_value *entry)
+{
+    return json_array_append_new(amounts,
+                                 json_string(vtc_value_text(entry, "amount")));
+}
+
+static json_t *op_statement(json_t *r, vtc_error *e)
+{
+    const vtc_statement_options options = {.asset = text(r, "asset"),
+                                           .page_size = number(r, "page_size")};
+    json_t *amounts = json_array();
+    VTC_AUTO(vtc_value) whole = NULL;
+
+    whole = vtc_statement(client, text(r, "address"), &options, note_amount,
+                          amounts, e);
+    return json_pack("{s:s?,s:s?,s:o}", "opening",
+                     vtc_value_text(whole, "opening"), "closing",
+                     vtc_value_text(whole, "closing"), "amounts", amounts);
+}
+
 static int remember(void *context, const vtc_tx *tx)
 {
     json_t *kept =
@@ -218,6 +239,16 @@ static json_t *op_last_signed(json_t *r, vtc_error *e)
     return json_incref(last_signed);
 }
 
+/* Leaves out what describes the node's last answer, not the transaction. */
+static json_t *outcome_of(const vtc_tx *tx, vtc_error *e)
+{
+    json_t *outcome = from_borrowed(vtc_tx_outcome(tx), e);
+
+    (void)json_object_del(outcome, "stage");
+    (void)json_object_del(outcome, "duplicate");
+    return outcome;
+}
+
 /* Returns the outcome. */
 static json_t *send_tx(vtc_tx *tx, const json_t *r, vtc_error *e)
 {
@@ -228,12 +259,15 @@ static json_t *send_tx(vtc_tx *tx, const json_t *r, vtc_error *e)
         .sponsor = text(r, "sponsor"),
         .gas_limit = number(r, "gas_limit"),
         .valid_for = number(r, "valid_for"),
+        .request_id = text(r, "request_id"),
+        .request_expiry_ms = number(r, "request_expiry_ms"),
+        .ordered = json_is_true(json_object_get(r, "ordered")),
         .wait_for_proof = stage != NULL && strcmp(stage, "executed") == 0,
         .on_signed = remember};
     VTC_AUTO(vtc_key) key = file ? vtc_key_load(file, NULL, e) : NULL;
 
     vtc_tx_send(tx, key, &options, e);
-    return from_borrowed(vtc_tx_outcome(tx), e);
+    return outcome_of(tx, e);
 }
 
 struct payment {
@@ -249,7 +283,8 @@ static void *pay(void *context)
     VTC_AUTO(vtc_tx) tx = vtc_tx_new(client, &e);
     json_t *outcome;
 
-    vtc_tx_transfer(tx, text(p->request, "to"), p->amount, NULL, NULL, &e);
+    vtc_tx_transfer(tx, text(p->request, "to"), p->amount, NULL,
+                    text(p->request, "memo"), &e);
     outcome = send_tx(tx, p->request, &e);
     return reply(outcome, &e, tx);
 }
@@ -313,6 +348,81 @@ static json_t *op_submit_many(json_t *r, vtc_error *e)
         json_array_append_new(replies, reply(NULL, &results[i], tx));
     }
     return replies;
+}
+
+/* ---- multisig accounts --------------------------------------------------- */
+
+static const char *item(const json_t *r, const char *list, size_t index)
+{
+    return json_string_value(json_array_get(json_object_get(r, list), index));
+}
+
+static json_t *op_multisig_address(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_value) account = vtc_multisig_load(text(r, "account"), e);
+
+    return json_string(vtc_multisig_address(account, e).text);
+}
+
+static json_t *op_multisig_propose(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_value) account = vtc_multisig_load(text(r, "account"), e);
+    VTC_AUTO(vtc_tx) tx = vtc_tx_new(client, e);
+    VTC_AUTO(vtc_value) proposal = NULL;
+
+    vtc_tx_transfer(tx, text(r, "to"), text(r, "amount"), NULL, NULL, e);
+    proposal = vtc_tx_propose(tx, account, NULL, e);
+    vtc_multisig_save(proposal, text(r, "out"), e);
+    return NULL;
+}
+
+static json_t *op_multisig_sign(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_value) proposal = vtc_multisig_load(text(r, "file"), e);
+    VTC_AUTO(vtc_key) key = vtc_key_load(text(r, "key"), NULL, e);
+    VTC_AUTO(vtc_value) signature = vtc_multisig_sign(proposal, key, e);
+
+    vtc_multisig_save(signature, text(r, "out"), e);
+    return NULL;
+}
+
+static json_t *op_multisig_send(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_value) proposal = vtc_multisig_load(item(r, "files", 0), e);
+    VTC_AUTO(vtc_value) combined = NULL;
+    VTC_AUTO(vtc_tx) tx = NULL;
+    vtc_value *signatures[MEMBERS_MAX] = {0};
+    size_t count = 0;
+
+    for (; count < MEMBERS_MAX && item(r, "files", count + 1); count++) {
+        signatures[count] = vtc_multisig_load(item(r, "files", count + 1), e);
+    }
+    combined = vtc_multisig_combine(
+        proposal, (const vtc_value *const *)signatures, count, e);
+    while (count > 0) {
+        vtc_value_free(signatures[--count]);
+    }
+    tx = vtc_tx_restore(client, vtc_value_text(combined, "raw"), e);
+    return send_tx(tx, r, e);
+}
+
+static json_t *op_multisig_pay(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_value) account = vtc_multisig_load(text(r, "account"), e);
+    VTC_AUTO(vtc_tx) tx = NULL;
+    vtc_key *members[MEMBERS_MAX] = {0}, *key;
+    size_t count = 0;
+
+    for (; count < MEMBERS_MAX && item(r, "keys", count); count++) {
+        members[count] = vtc_key_load(item(r, "keys", count), NULL, e);
+    }
+    key = vtc_multisig_key(account, (const vtc_key *const *)members, count, e);
+    tx = vtc_pay(client, key, text(r, "to"), text(r, "amount"), NULL, e);
+    vtc_key_free(key);
+    while (count > 0) {
+        vtc_key_free(members[--count]);
+    }
+    return outcome_of(tx, e);
 }
 
 /* ---- contracts ----------------------------------------------------------- */
@@ -514,11 +624,17 @@ static const struct {
                   {"connect", op_connect},
                   {"rpc", op_rpc},
                   {"balance", op_balance},
+                  {"statement", op_statement},
                   {"last_signed", op_last_signed},
                   {"pay", op_pay},
                   {"send", op_send},
                   {"wait", op_wait},
                   {"submit_many", op_submit_many},
+                  {"multisig_address", op_multisig_address},
+                  {"multisig_propose", op_multisig_propose},
+                  {"multisig_sign", op_multisig_sign},
+                  {"multisig_send", op_multisig_send},
+                  {"multisig_pay", op_multisig_pay},
                   {"deploy", op_deploy},
                   {"view", op_view},
                   {"call", op_call},

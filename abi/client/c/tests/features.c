@@ -294,6 +294,37 @@ static void a_rejected_copy_proves_nothing(void)
     (void)close(listener);
 }
 
+/* Whoever signs, the bytes are the same. */
+static void a_multisig_account_signs_offline(void)
+{
+#define REQUEST                                                                \
+    "{\"chain_id\":\"" HASH "\",\"request_key\":\"a\",\"expires_ms\":7,"       \
+    "\"gas_limit\":0,\"fee\":\"5\",\"kind\":999,\"payload\":\"00\"}"
+    VTC_AUTO(vtc_key) one = vtc_key_generate("ed25519", &e);
+    VTC_AUTO(vtc_key) two = vtc_key_generate("ed25519", &e);
+    const vtc_text keys[] = {vtc_key_public(one), vtc_key_public(two)};
+    const char *const list[] = {keys[0].text, keys[1].text};
+    const vtc_key *const members[] = {two};
+    VTC_AUTO(vtc_value) made = vtc_multisig_account("ed25519", 1, list, 2, &e);
+    VTC_AUTO(vtc_key) signer = vtc_multisig_key(made, members, 1, &e);
+    VTC_AUTO(vtc_value) direct = vtc_sign_transaction(signer, &e, REQUEST);
+    VTC_AUTO(vtc_value) proposal = vtc_multisig_propose(made, &e, REQUEST);
+    VTC_AUTO(vtc_value) shown = vtc_multisig_decode(proposal, &e);
+    VTC_AUTO(vtc_value) part = vtc_multisig_sign(proposal, two, &e);
+    const vtc_value *const parts[] = {part};
+    VTC_AUTO(vtc_value) joined = vtc_multisig_combine(proposal, parts, 1, &e);
+
+    CHECK(is_text(joined, "raw", vtc_value_text(direct, "raw")));
+    CHECK(is_text(shown, "sender", vtc_multisig_address(made, &e).text));
+    CHECK(vtc_value_int(shown, "is_keyed", 0) == 1);
+    CHECK(vtc_value_int(shown, "expires_ms", 0) == 7);
+    (void)vtc_multisig_sign(proposal, signer, &e);
+    FAILED(VTC_INPUT, "a member's public key");
+    vtc_multisig_save(made, "made.account", &e);
+    vtc_multisig_save(made, "made.account", &e);
+    FAILED(VTC_INPUT, "exists");
+}
+
 int main(void)
 {
     json_malloc_t allocate = NULL;
@@ -305,6 +336,7 @@ int main(void)
     formats_keep_their_structure();
     bad_input_is_named();
     an_external_key_signs();
+    a_multisig_account_signs_offline();
     a_transaction_is_paid_once();
     a_subscription_continues_and_stops();
     a_rejected_copy_proves_nothing();

@@ -27,7 +27,7 @@ func (c *Client) SubmitMany(ctx context.Context, txs []SignedTransaction) []erro
 	for len(results) < len(txs) {
 		b := newBatch(txs[len(results):])
 		if failure == nil {
-			failure = c.failover.submit(ctx, c.timeout, func(n *node) error { return b.offer(ctx, n) })
+			failure = c.failover.retry(ctx, c.timeout, forSubmission, func(n *node) error { return b.offer(ctx, n) })
 		}
 		for i, tx := range b.txs {
 			var err error

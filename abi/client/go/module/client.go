@@ -59,7 +59,7 @@ type Config struct {
 	// AllowStale also accepts answers from nodes that are behind or cut off.
 	AllowStale bool
 	// A subscription calls OnOutage repeatedly while it finds no healthy node; cancel
-	// its context to end it. If the only node is unhealthy, a call reports that here
+	// its context to end it. If no node is healthy, a call reports that here
 	// and goes ahead. The default is a warning through log/slog.
 	OnOutage func(error)
 }
@@ -75,6 +75,8 @@ type Client struct {
 	chainID  atomic.Pointer[Hash]
 	nonces   sync.Map // Address to *nonces
 	assets   sync.Map // string to api.AssetGetResult
+	// hasOldRules remembers that the chain takes no request ids, which saves asking twice.
+	hasOldRules atomic.Bool
 }
 
 // New checks the configuration. It does not connect yet.
@@ -127,7 +129,7 @@ func (c *Client) Call(ctx context.Context, method string, params, result any) er
 	if target := reflect.ValueOf(result); target.Kind() != reflect.Pointer || target.IsNil() {
 		return badInput("the result of %s needs a pointer, not %T", method, result)
 	}
-	return c.failover.retry(ctx, c.timeout, isDiagnostic(method), func(n *node) error {
+	return c.failover.retry(ctx, c.timeout, useOf(method), func(n *node) error {
 		return n.Call(ctx, method, params, result)
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"reflect"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -33,6 +34,7 @@ func fakeNode(t *testing.T, firstHeight int, submit func() string) *Client {
 	results := map[string]string{
 		"chain.status": fmt.Sprintf(`{"first_height": %d}`, firstHeight),
 		"account.get":  `{"next_nonce": "18446744073709551614"}`,
+		"node.status":  `{"roles": ["ordinary"]}`,
 		"tx.fee":       `{"units": "77"}`,
 	}
 	return serve(t, func(w http.ResponseWriter, r *http.Request) {
@@ -49,6 +51,39 @@ func fakeNode(t *testing.T, firstHeight int, submit func() string) *Client {
 }
 
 func testKey() *Key { return Must(NewKey(Ed25519, [32]byte{0xab, 0xcd})) }
+
+func testAccount() *MultisigAccount {
+	return Must(NewMultisigAccount(Ed25519, 1, testKey().PublicKey(), Must(NewKey(Ed25519, [32]byte{1})).PublicKey()))
+}
+
+func TestAProposalAndASignerMakeTheSameBytes(t *testing.T) {
+	account, payload := testAccount(), &records.TxNotarize{}
+	for _, envelope := range []Envelope{
+		{Nonce: 4}, {Nonce: 4, Version3: true},
+		{Nonce: noNonce, Version3: true, RequestID: Must(KeyedRequestID("a", time.UnixMilli(7)))},
+	} {
+		proposal := Must(NewProposal(account, payload, envelope))
+		combined := Must(proposal.Combine(Must(proposal.Sign(testKey()))))
+		direct := Must(SignTransaction(Must(account.Signer(testKey())), payload, envelope))
+		shown := proposal.Transaction.Envelope
+		if shown.Fee = nil; !slices.Equal(combined.Raw, direct.Raw) || !reflect.DeepEqual(shown, envelope) {
+			t.Errorf("%+v gave %+v, %x and %x", envelope, shown, combined.Raw, direct.Raw)
+		}
+	}
+}
+
+func TestTheExpiryFollowsTheClockOfTheNode(t *testing.T) {
+	for _, now := range []time.Time{time.Now().Add(-time.Hour), time.Now().Add(time.Hour)} {
+		c := serve(t, func(w http.ResponseWriter, r *http.Request) {
+			w.Header().Set("Date", now.UTC().Format(http.TimeFormat))
+			fmt.Fprint(w, `{"result": {"rules": 3}}`)
+		})
+		proposal := Must(c.Propose(t.Context(), testAccount(), &records.TxNotarize{}, WithFee("1"), WithRequestID("a")))
+		if left := time.UnixMilli(proposal.Transaction.RequestID.ExpiresMs).Sub(now); left < 4*time.Minute || left > 30*time.Minute {
+			t.Errorf("it expires %v after the node's time", left)
+		}
+	}
+}
 
 func TestCancellationAfterSubmissionIsAnUnknownOutcome(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
@@ -93,7 +128,8 @@ func TestOnlyAProvenRejectionEndsAWait(t *testing.T) {
 		code        string
 		firstHeight int
 		isKnown     bool
-	}{{"replay", 1, true}, {"expired", 1, true}, {"replay", 500, false}, {"no_funds", 1, false}} {
+	}{{"replay", 1, true}, {"expired", 1, true}, {"replay", 500, false}, {"no_funds", 1, false},
+		{"replay", 0, false}, {"request_expired", 500, true}, {"request_conflict", 500, true}, {"request_forgotten", 1, false}} {
 		c := fakeNode(t, test.firstHeight, func() string {
 			return fmt.Sprintf(`"error": {"code": %d, "data": {"code": %q}}`, api.CodeRefused, test.code)
 		})

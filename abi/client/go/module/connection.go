@@ -14,6 +14,7 @@ import (
 	"net/url"
 	"reflect"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"vtchain/client/api"
@@ -28,6 +29,8 @@ type node struct {
 	http              *http.Client
 	timeout           time.Duration
 	verdict           verdict
+	// clockLead is by how many milliseconds the node's clock is ahead of ours.
+	clockLead atomic.Int64
 }
 
 func newNode(address, token string) (*node, error) {
@@ -145,6 +148,7 @@ func (n *node) open(ctx context.Context, verb, path string, header http.Header, 
 	if err != nil {
 		return nil, n.unavailable(as[url.Error](err).Err)
 	}
+	n.readClock(response.Header)
 	status := response.StatusCode
 	if status == http.StatusOK {
 		return response.Body, nil
@@ -157,6 +161,18 @@ func (n *node) open(ctx context.Context, verb, path string, header http.Header, 
 	}
 	return nil, &AccessError{n.url, reason}
 }
+
+// readClock takes the node's time from the field Date. That has whole seconds, so our own
+// clock counts as right if it is within that second.
+func (n *node) readClock(header http.Header) {
+	if date, err := http.ParseTime(header.Get("Date")); err == nil {
+		lead := date.UnixMilli() - time.Now().UnixMilli()
+		n.clockLead.Store(min(max(0, lead), lead+999))
+	}
+}
+
+// now returns the time on the node's clock, or on ours if a proxy has removed the field Date.
+func (n *node) now() time.Time { return time.UnixMilli(time.Now().UnixMilli() + n.clockLead.Load()) }
 
 func (n *node) unavailable(reason any) error {
 	return &UnavailableError{n.url, fmt.Sprint(reason)}

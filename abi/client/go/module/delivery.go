@@ -5,6 +5,7 @@ package client
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"vtchain/client/api"
 )
@@ -32,14 +33,14 @@ func (c *Client) Wait(ctx context.Context, tx SignedTransaction, options ...Send
 	if err := failureOf(receipt.Code, receipt.Text, result.Run, receipt); err != nil {
 		return nil, err
 	}
-	return &Outcome{result.ID, uint64(*result.Height), uint64(*result.Index), *receipt, result.Run}, nil
+	return &Outcome{result.ID, uint64(*result.Height), uint64(*result.Index), *receipt, result.Run, result.Repeated}, nil
 }
 
 // deliver submits the same bytes again and again; the chain executes them at most once.
 // Once any node may hold them, only a proven rejection is a known outcome.
 func (c *Client) deliver(ctx context.Context, tx SignedTransaction, stage api.Stage, mayBeHeld bool) (api.TxSubmitResult, error) {
 	var result api.TxSubmitResult
-	err := c.failover.submit(ctx, c.timeout, func(n *node) (err error) {
+	err := c.failover.retry(ctx, c.timeout, forSubmission, func(n *node) (err error) {
 		wasSentBefore := mayBeHeld
 		mayBeHeld = true
 		// The node must answer before the request times out.
@@ -48,13 +49,13 @@ func (c *Client) deliver(ctx context.Context, tx SignedTransaction, stage api.St
 		if err == nil && result.Height != nil {
 			c.failover.health.recordWrite(n, uint64(*result.Height))
 		}
-		rejected := as[RejectedError](err)
 		if as[AccessError](err) != nil {
 			mayBeHeld = wasSentBefore
-		} else if rejected != nil || as[RPCError](err) != nil {
-			mayBeHeld = wasSentBefore && !isRejectedForGood(ctx, n, rejected)
+		} else if as[RejectedError](err) != nil || as[RPCError](err) != nil {
+			code := rejectionCode(err)
+			mayBeHeld = isUndecided(code) || wasSentBefore && !isRejectedForGood(ctx, n, code)
 			// Another node may hold what this one rejects.
-			if mayBeHeld || isRejectedForNow(rejected) {
+			if mayBeHeld || isRejectedForNow(code) {
 				return n.unavailable(err)
 			}
 		}
@@ -66,18 +67,37 @@ func (c *Client) deliver(ctx context.Context, tx SignedTransaction, stage api.St
 	return result, err
 }
 
-// isRejectedForNow reports a rejection that passes when the sender's earlier
-// transactions are final.
-func isRejectedForNow(e *RejectedError) bool {
-	return e != nil && (e.Code == "pool_sender_full" || e.Code == "nonce_gap")
+// rejectionCode returns the code of a rejection, or "" for any other error.
+func rejectionCode(err error) string {
+	if rejected := as[RejectedError](err); rejected != nil {
+		return rejected.Code
+	}
+	return ""
 }
 
+// isUndecided reports that another attempt with this request id may run, or may have run.
+func isUndecided(code string) bool { return code == "request_pending" || code == "request_forgotten" }
+
+// isRejectedForNow reports a rejection that passes when the sender's earlier
+// transactions are final.
+func isRejectedForNow(code string) bool { return code == "pool_sender_full" || code == "nonce_gap" }
+
 // isRejectedForGood reports that no block has the transaction, and none can have it.
-func isRejectedForGood(ctx context.Context, n *node, e *RejectedError) bool {
-	if e == nil || e.Code != "replay" && e.Code != "expired" {
+func isRejectedForGood(ctx context.Context, n *node, code string) bool {
+	return code == "request_conflict" || code == "request_expired" ||
+		(code == "replay" || code == "expired") && hasAllBlocks(ctx, n)
+}
+
+// A node without all blocks calls even an executed transaction a replay.
+func hasAllBlocks(ctx context.Context, n *node) bool {
+	status, err := n.rpc().ChainStatus(ctx)
+	if err != nil || status.FirstHeight > 1 || status.Retention != nil && status.Retention.CompleteFrom > 1 {
 		return false
 	}
-	// A node that began with a snapshot calls even an executed transaction a replay.
-	status, err := n.rpc().ChainStatus(ctx)
-	return err == nil && status.FirstHeight <= 1
+	if status.FirstHeight == 1 {
+		return true
+	}
+	// A light node reports 0, whatever its data nodes have pruned.
+	var about struct{ Roles []string }
+	return n.Call(ctx, "node.status", nil, &about) == nil && !slices.Contains(about.Roles, "ordinary")
 }

@@ -10,6 +10,7 @@ import (
 	"fmt"
 
 	"vtchain/client/api"
+	"vtchain/client/internal/wire"
 	"vtchain/client/records"
 )
 
@@ -34,6 +35,9 @@ type Deployment struct {
 func (c *Client) Deploy(ctx context.Context, signer Signer, d Deployment, options ...SendOption) (*Contract, error) {
 	if collect(options).sponsor != (Address{}) {
 		return nil, badInput("a deployment cannot have a sponsor")
+	}
+	if _, err := collect(options).keyedRequest(); err != nil {
+		return nil, err
 	}
 	var file records.Package
 	err := records.Decode(d.Package, &file)
@@ -65,10 +69,15 @@ func (c *Client) Deploy(ctx context.Context, signer Signer, d Deployment, option
 	if err != nil {
 		return nil, err
 	}
-	if outcome.Run == nil {
+	switch {
+	case outcome.Run != nil:
+		contract.Address = outcome.Run.Contract
+	case outcome.Repeated:
+		digest := wire.TaggedHash("VTC/contractaddress/2", outcome.ID[:])
+		copy(contract.Address[1:], digest[:])
+	default:
 		return nil, fmt.Errorf("transaction %v has deployed the contract, but %w", outcome.ID, errNoRun)
 	}
-	contract.Address = outcome.Run.Contract
 	return contract, nil
 }
 

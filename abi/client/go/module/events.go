@@ -90,7 +90,7 @@ func (c *Client) Events(ctx context.Context, subscription Subscription) iter.Seq
 		err := c.pinStart(ctx, &s.Position)
 		for err == nil {
 			var events *eventStream
-			err = c.failover.retry(ctx, c.timeout, true, func(n *node) (err error) {
+			err = c.failover.retry(ctx, c.timeout, forDiagnosis, func(n *node) (err error) {
 				events, err = n.subscribe(ctx, s)
 				return err
 			})
@@ -104,7 +104,7 @@ func (c *Client) Events(ctx context.Context, subscription Subscription) iter.Seq
 			}
 			hasMoved := false
 			mustMove := func() bool {
-				c.reportOutage(c.failover.run(ctx, grace, func(healthy *node) error {
+				c.reportOutage(c.failover.retry(ctx, grace, forSearch, func(healthy *node) error {
 					hasMoved = healthy != events.node
 					return nil
 				}))

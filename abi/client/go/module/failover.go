@@ -38,73 +38,112 @@ func (f *failover) warn(err error) {
 	}
 }
 
-// run runs task on one healthy node after another while they are unavailable.
+// run retries a task that reads.
+func (f *failover) run(ctx context.Context, timeout time.Duration, task func(*node) error) error {
+	return f.retry(ctx, timeout, forRead, task)
+}
+
+// retry runs task on one healthy node after another while they are unavailable.
 // A node that refuses access is not asked again in this run. What one node does not
 // find, the others are asked for once.
-func (f *failover) run(ctx context.Context, timeout time.Duration, task func(*node) error) error {
-	return f.retry(ctx, timeout, false, task)
-}
-
-// retry is like run, but a lenient one turns to unhealthy nodes after the first round.
-func (f *failover) retry(ctx context.Context, timeout time.Duration, isLenient bool, task func(*node) error) error {
-	return f.loop(ctx, timeout, isLenient, false, task)
-}
-
-// submit is like run, for a task that submits transactions.
-func (f *failover) submit(ctx context.Context, timeout time.Duration, task func(*node) error) error {
-	return f.loop(ctx, timeout, false, true, task)
-}
-
-func (f *failover) loop(ctx context.Context, timeout time.Duration, isLenient, isSubmission bool, task func(*node) error) error {
+func (f *failover) retry(ctx context.Context, timeout time.Duration, purpose use, task func(*node) error) error {
 	isAlone := len(f.nodes) == 1
-	mustCheck := !f.allowStale && !(isLenient && isAlone)
-	var warn func(error)
-	if isAlone {
-		warn = f.warn
+	if purpose == forSearch && isAlone {
+		purpose = forRead // There is no better node to wait for.
 	}
 	began, first := time.Now(), f.current.Load()
-	nodes := slices.Concat(f.nodes[first:], f.nodes[:first])
-	var missing, refusal, failure error
-	for pause := backoffFirst; ; pause = min(2*pause, backoffMax) {
-		var remaining []*node
-		for _, n := range nodes {
-			if ctx.Err() != nil {
-				return ctx.Err()
-			}
-			var err error
-			if mustCheck {
-				err = f.health.check(ctx, n, isSubmission, warn)
-			}
-			if err == nil {
-				err = task(n)
-			}
-			switch {
-			case err == nil:
-				f.current.Store(int32(slices.Index(f.nodes, n)))
-				return nil
-			case as[UnavailableError](err) != nil:
-				failure, remaining = err, append(remaining, n)
-			case as[AccessError](err) != nil:
-				refusal = err
-			case isMissing(err):
-				missing = err
-			default:
-				return err
-			}
-			if !isAlone || missing == nil {
-				f.health.forget(n)
-			}
-		}
-		nodes = remaining
-		if isLenient && mustCheck && missing == nil {
-			mustCheck = false
+	r := retries{
+		failover: f, purpose: purpose, task: task, nodes: slices.Concat(f.nodes[first:], f.nodes[:first]),
+		mustCheck: !f.allowStale && !(purpose == forDiagnosis && isAlone),
+	}
+	for pause := backoffFirst; !r.round(ctx); pause = min(2*pause, backoffMax) {
+		if purpose == forDiagnosis && r.mustCheck && r.missing == nil {
+			r.mustCheck = false
 			continue
 		}
-		if missing != nil || len(nodes) == 0 || time.Since(began) >= timeout {
-			return cmp.Or(ctx.Err(), missing, refusal, failure)
+		if r.missing != nil || len(r.nodes) == 0 || time.Since(began) >= timeout {
+			return cmp.Or(ctx.Err(), r.missing, r.refusal, r.failure)
 		}
 		sleep(ctx, pause/2+rand.N(pause/2))
 	}
+	return r.answer
+}
+
+// retries is the state of one call of [failover.retry].
+type retries struct {
+	*failover
+	purpose   use
+	task      func(*node) error
+	nodes     []*node
+	mustCheck bool
+
+	answer, missing, refusal, failure error
+}
+
+// round asks each node once, and reports whether r.answer is final. If none is healthy,
+// it turns to those that answered, the highest first.
+func (r *retries) round(ctx context.Context) bool {
+	type fallback struct {
+		node *node
+		verdict
+	}
+	var fallbacks []fallback
+	isAnyHealthy := false
+	for _, n := range slices.Clone(r.nodes) {
+		if r.answer = ctx.Err(); r.answer != nil {
+			return true
+		}
+		var found verdict
+		var err error
+		if r.mustCheck {
+			found, err = r.health.check(ctx, n, r.purpose)
+		}
+		if err == nil {
+			err = r.task(n)
+			isAnyHealthy = isAnyHealthy || !found.isFallback && as[AccessError](err) == nil
+		} else if found.isFallback {
+			fallbacks = append(fallbacks, fallback{n, found})
+		}
+		if r.settle(n, err) {
+			return true
+		}
+	}
+	if isAnyHealthy {
+		return false
+	}
+	slices.SortStableFunc(fallbacks, func(a, b fallback) int { return cmp.Compare(b.height, a.height) })
+	for i, f := range fallbacks {
+		r.health.store(f.node, f.verdict.renewed())
+		if i == 0 && f.fault != "" {
+			r.warn(f.node.unavailable(f.fault))
+		}
+		if r.answer = ctx.Err(); r.answer != nil || r.settle(f.node, r.task(f.node)) {
+			return true
+		}
+	}
+	return false
+}
+
+// settle notes the result of one node, and reports whether it is final.
+func (r *retries) settle(n *node, err error) bool {
+	switch {
+	case as[UnavailableError](err) != nil:
+		r.failure = err
+	case as[AccessError](err) != nil:
+		r.refusal = err
+		r.nodes = slices.DeleteFunc(r.nodes, func(other *node) bool { return other == n })
+	case isMissing(err):
+		r.missing = err
+	default:
+		if r.answer = err; err == nil {
+			r.current.Store(int32(slices.Index(r.failover.nodes, n)))
+		}
+		return true
+	}
+	if len(r.failover.nodes) > 1 || r.missing == nil {
+		r.health.forget(n)
+	}
+	return false
 }
 
 // leave makes the next run start with another node.

@@ -44,6 +44,13 @@ func checkParsers(t *testing.T, data []byte) {
 	if header, err := DecodeHeader(data); (header == nil) == (err == nil) {
 		t.Errorf("the header %x gave %v and %v", data, header, err)
 	}
+	if file, err := ParseMultisig[MultisigFile](data); err == nil {
+		if again, err := ParseMultisig[MultisigFile](FormatMultisig(file)); err != nil || !reflect.DeepEqual(again, file) {
+			t.Errorf("%q became %v, %v", data, again, err)
+		}
+	} else if as[InputError](err) == nil {
+		t.Errorf("%q: got %#v", data, err)
+	}
 	if tx, err := DecodeTransaction(data); err == nil && tx.Payload != nil &&
 		reflect.TypeOf(tx.Payload) != reflect.TypeOf(records.NewPayload(tx.Kind)) {
 		t.Errorf("%x has a %T", data, tx.Payload)
@@ -53,7 +60,10 @@ func checkParsers(t *testing.T, data []byte) {
 func seeds() [][]byte {
 	key := testKey()
 	compound := Must(records.Compound(key.Address(), &records.TxNotarize{Note: "a"}, &records.TxTransfer{}))
+	account := testAccount()
+	proposal := Must(NewProposal(account, compound, Envelope{RequestID: &RequestID{}}))
 	return [][]byte{
+		FormatMultisig(account), FormatMultisig(proposal), FormatMultisig(Must(proposal.Sign(key))),
 		Must(records.Encode(compound)), Must(SignTransaction(key, compound, Envelope{})).Raw,
 		[]byte(key.ExportUnencrypted()), []byte(key.Address().String()), []byte("12.50"), make([]byte, 70),
 	}

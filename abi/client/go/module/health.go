@@ -16,9 +16,24 @@ const verdictLifetime = 2 * time.Second
 
 var diagnostic = regexp.MustCompile(`^(chain\.(status|draft_recovery|resume_voting)$|(backup|events|monitor)\.)`)
 
-// isDiagnostic reports the methods that operators need most when no node is healthy.
-func isDiagnostic(method string) bool {
-	return !api.TakesChain(method) || diagnostic.MatchString(method)
+// A use is what a node is needed for.
+type use int
+
+const (
+	forRead use = iota
+	forSubmission
+	// forDiagnosis checks no node after the first round.
+	forDiagnosis
+	// forSearch accepts only a healthy node.
+	forSearch
+)
+
+// useOf singles out the methods that operators need most when no node is healthy.
+func useOf(method string) use {
+	if !api.TakesChain(method) || diagnostic.MatchString(method) {
+		return forDiagnosis
+	}
+	return forRead
 }
 
 // health decides whether a node may answer: it is current and has the client's writes.
@@ -31,35 +46,41 @@ type health struct {
 type verdict struct {
 	height uint64
 	expiry time.Time
+	// fault says why the node's chain is not current.
+	fault string
+	// isFallback means that the node is not healthy, but will do if no other is.
+	isFallback bool
 }
 
-// check returns an UnavailableError unless the node is healthy. With warn, an unhealthy
-// node passes, and each new verdict on it is reported; then only a read needs the
-// client's writes.
-func (h *health) check(ctx context.Context, n *node, isSubmission bool, warn func(error)) error {
+func (v verdict) renewed() verdict {
+	v.expiry = time.Now().Add(verdictLifetime)
+	return v
+}
+
+// check returns an UnavailableError unless the node is healthy, or was chosen as the
+// fallback a moment ago. Even on a fallback, a read needs the client's writes.
+func (h *health) check(ctx context.Context, n *node, purpose use) (verdict, error) {
 	h.lock.Lock()
 	written, known := h.written, n.verdict
 	h.lock.Unlock()
-	if warn != nil && isSubmission {
-		written = 0
-	}
-	if known.height >= written && time.Now().Before(known.expiry) {
-		return nil
+	willDo := func(v verdict) bool { return purpose == forSubmission || purpose == forRead && v.height >= written }
+	if time.Now().Before(known.expiry) &&
+		(known.isFallback && willDo(known) || !known.isFallback && known.height >= written) {
+		return known, nil
 	}
 	height, fault, err := probe(ctx, n, written)
+	found := verdict{height: height, fault: fault}
 	switch {
 	case err != nil:
-		return err
-	case fault != "" && warn == nil:
-		return n.unavailable(fault)
+		return found, err
 	case height < written:
-		return n.unavailable(fmt.Sprintf("it is at block %d, but this client has written to block %d", height, written))
+		fault = fmt.Sprintf("it is at block %d, but this client has written to block %d", height, written)
+	case fault == "":
+		h.store(n, found.renewed())
+		return found, nil
 	}
-	h.store(n, verdict{height, time.Now().Add(verdictLifetime)})
-	if fault != "" {
-		warn(n.unavailable(fault))
-	}
-	return nil
+	found.isFallback = willDo(found)
+	return found, n.unavailable(fault)
 }
 
 func (h *health) forget(n *node) { h.store(n, verdict{}) }

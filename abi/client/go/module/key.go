@@ -37,9 +37,25 @@ func AddressOf(scheme Scheme, publicKey []byte) Address {
 	return address
 }
 
-func senderOf(signer Signer) Address {
-	return AddressOf(signer.Scheme(), signer.PublicKey())
+// An identity is what stands for the sender in a transaction.
+type identity struct {
+	scheme    Scheme
+	publicKey []byte
 }
+
+func identityOf(signer Signer) identity { return identity{signer.Scheme(), signer.PublicKey()} }
+
+func (i identity) address() Address { return AddressOf(i.scheme, i.publicKey) }
+
+// threshold returns how many members of a multisig account sign, or 0 for a single key.
+func (i identity) threshold() uint64 {
+	if i.scheme != multisigScheme || len(i.publicKey) < 2 {
+		return 0
+	}
+	return uint64(i.publicKey[1])
+}
+
+func senderOf(signer Signer) Address { return identityOf(signer).address() }
 
 // A Key is a key pair. It is safe for concurrent use.
 type Key struct {

@@ -136,12 +136,14 @@ func (k *Key) SaveUnencrypted(path string) error {
 	return createPrivate(path, k.ExportUnencrypted())
 }
 
-func createPrivate(path, text string) error {
-	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+func createPrivate(path, text string) error { return createFile(path, []byte(text), 0o600) }
+
+func createFile(path string, content []byte, mode os.FileMode) error {
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	if err != nil {
 		return &InputError{Err: err}
 	}
-	_, err = file.WriteString(text)
+	_, err = file.Write(content)
 	if err = errors.Join(err, file.Sync(), file.Close()); err != nil {
 		return errors.Join(err, os.Remove(path))
 	}

@@ -2,7 +2,11 @@
 
 package client
 
-import "vtchain/client/api"
+import (
+	"time"
+
+	"vtchain/client/api"
+)
 
 // A SendOption changes how a transaction is signed or awaited.
 type SendOption func(*sendOptions)
@@ -14,6 +18,10 @@ type sendOptions struct {
 	sponsor  Address
 	validFor uint64
 	onSigned func(SignedTransaction) error
+
+	requestKey    *string
+	requestExpiry time.Duration
+	isOrdered     bool
 }
 
 func collect(options []SendOption) sendOptions {
@@ -35,7 +43,21 @@ func WithGasLimit(gas uint64) SendOption { return func(o *sendOptions) { o.gasLi
 // WithSponsor names an account that has offered to pay the fee.
 func WithSponsor(sponsor Address) SendOption { return func(o *sendOptions) { o.sponsor = sponsor } }
 
-// ValidFor lets the transaction expire after a number of blocks. By default it never does.
+// WithRequestID names the order with a key of 1 to 256 bytes. The chain runs at most one
+// transaction for each sender and key while it remembers the key, which is a day by default.
+// A repeat returns the first outcome. It needs rule version 3.
+func WithRequestID(key string) SendOption { return func(o *sendOptions) { o.requestKey = &key } }
+
+// RequestExpiry is how long a transaction with a request id may wait for a block: 5 minutes
+// by default, and at most 10 minutes for a random id.
+func RequestExpiry(expiry time.Duration) SendOption {
+	return func(o *sendOptions) { o.requestExpiry = expiry }
+}
+
+// Ordered uses the account's next nonce instead of a request id.
+func Ordered() SendOption { return func(o *sendOptions) { o.isOrdered = true } }
+
+// ValidFor uses a nonce, and lets the transaction expire after a number of blocks.
 func ValidFor(blocks uint32) SendOption {
 	return func(o *sendOptions) { o.validFor = uint64(blocks) }
 }
@@ -45,6 +67,7 @@ func UntilExecuted() SendOption { return func(o *sendOptions) { o.stage = api.St
 
 // OnSigned runs store before any node sees the transaction. Store it there to survive a
 // crash. If store fails, nothing is sent. It must not send with the same key.
+// With [WithRequestID], it runs again if an attempt expires and another one is signed.
 func OnSigned(store func(SignedTransaction) error) SendOption {
 	return func(o *sendOptions) { o.onSigned = store }
 }

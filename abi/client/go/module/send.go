@@ -4,7 +4,7 @@ package client
 
 import (
 	"context"
-	"fmt"
+	"time"
 
 	"vtchain/client/api"
 	"vtchain/client/records"
@@ -18,6 +18,9 @@ type Outcome struct {
 	Receipt api.Receipt `json:"receipt"`
 	// Run is set for a contract's and for a compound transaction.
 	Run *api.Run `json:"run"`
+	// Repeated means that an earlier transaction with this request id had run. The other
+	// fields describe that one; Run is nil if the node has pruned its block.
+	Repeated bool `json:"repeated"`
 }
 
 // A Payment is a transfer in whole units.
@@ -52,7 +55,8 @@ func (c *Client) Transfer(ctx context.Context, signer Signer, payment Payment, o
 	return c.Send(ctx, signer, payload, options...)
 }
 
-// Send signs a transaction of any kind, exactly once, and waits until it is final.
+// Send signs a transaction of any kind, and waits until it is final. It runs at most once.
+// From rule version 3 on, it has a random request id unless an option asks for a key or a nonce.
 func (c *Client) Send(ctx context.Context, signer Signer, payload records.Payload, options ...SendOption) (*Outcome, error) {
 	if collect(options).sponsor != (Address{}) {
 		return c.SendAll(ctx, signer, []records.Payload{payload}, options...)
@@ -69,28 +73,45 @@ func (c *Client) SendAll(ctx context.Context, signer Signer, actions []records.P
 	return c.send(ctx, signer, payload, options)
 }
 
-// A draft is a transaction that still lacks its envelope.
-type draft struct {
-	sendOptions
-	signer  Signer
-	payload records.Payload
-	encoded []byte
-}
-
 func (c *Client) send(ctx context.Context, signer Signer, payload records.Payload, options []SendOption) (*Outcome, error) {
-	encoded, err := records.Encode(payload)
+	d, err := c.newDraft(ctx, identityOf(signer), payload, options)
 	if err != nil {
 		return nil, err
 	}
-	d := draft{collect(options), signer, payload, encoded}
-	if d.gasLimit == nil {
-		if d.gasLimit, err = c.estimateGas(ctx, d); err != nil {
-			return nil, err
+	for began := time.Now(); ; sleep(ctx, backoffFirst) {
+		outcome, err := c.attempt(ctx, signer, d, options)
+		// Expired bytes never run, and the key keeps all other attempts from running twice.
+		if d.keyed == nil || rejectionCode(err) != "request_expired" || time.Since(began) >= c.timeout {
+			return outcome, err
 		}
 	}
+}
+
+// attempt signs once, and waits for the outcome.
+func (c *Client) attempt(ctx context.Context, signer Signer, d draft, options []SendOption) (*Outcome, error) {
+	if d.needsNonce() || d.keyed == nil && c.hasOldRules.Load() {
+		return c.attemptInTurn(ctx, signer, d, options)
+	}
+	envelope, err := c.envelopeFor(ctx, d)
+	if err != nil {
+		return nil, err
+	}
+	if envelope.RequestID == nil {
+		// The nonce is only valid if it was read in the account's turn.
+		return c.attemptInTurn(ctx, signer, d, options)
+	}
+	tx, err := c.signAndSubmit(ctx, signer, d, envelope)
+	if err != nil {
+		return nil, err
+	}
+	return c.Wait(ctx, tx, options...)
+}
+
+func (c *Client) attemptInTurn(ctx context.Context, signer Signer, d draft, options []SendOption) (*Outcome, error) {
+	d.isOrdered = true
 	stored, _ := c.nonces.LoadOrStore(senderOf(signer), newNonces())
 	account := stored.(*nonces)
-	tx, nonce, err := c.enterMempool(ctx, account, d)
+	tx, nonce, err := c.enterMempool(ctx, account, signer, d)
 	if err != nil {
 		return nil, err
 	}
@@ -99,46 +120,16 @@ func (c *Client) send(ctx context.Context, signer Signer, payload records.Payloa
 	return outcome, err
 }
 
-// estimateGas simulates the kinds that run packages. The others need no gas.
-func (c *Client) estimateGas(ctx context.Context, d draft) (*uint64, error) {
-	var trial api.TxSimulateResult
-	var err error
-	sender := senderOf(d.signer)
-	switch payload := d.payload.(type) {
-	case *records.TxCompound:
-		trial, err = c.RPC.TxSimulate(ctx, api.TxSimulateParams{Caller: sender, Payload: d.encoded})
-	case *records.TxInvoke:
-		params := api.ContractSimulateParams{
-			Address: payload.Contract, Package: payload.Code, Caller: &sender,
-			Input: api.Hex(payload.Input), Asset: payload.Asset.String(),
-		}
-		if payload.Amount != nil {
-			params.Units = payload.Amount.String()
-		}
-		err = c.Call(ctx, "contract.simulate", params, &trial)
-	default:
-		return new(uint64), nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	return saltedEstimate(trial, d.validFor), failureOf(trial.Code, trial.Text, trial.Run, nil)
-}
-
 // enterMempool signs and submits in the account's turn. Only on success is the nonce
 // still reserved.
-func (c *Client) enterMempool(ctx context.Context, account *nonces, d draft) (tx SignedTransaction, nonce uint64, err error) {
+func (c *Client) enterMempool(ctx context.Context, account *nonces, signer Signer, d draft) (tx SignedTransaction, nonce uint64, err error) {
 	select {
 	case account.turn <- struct{}{}:
 		defer func() { <-account.turn }()
 	case <-ctx.Done():
 		return tx, 0, ctx.Err()
 	}
-	var envelope Envelope
-	err = c.failover.run(ctx, c.timeout, func(n *node) (err error) {
-		envelope, err = c.prepare(ctx, n, d)
-		return err
-	})
+	envelope, err := c.envelopeFor(ctx, d)
 	if err != nil {
 		return tx, 0, err
 	}
@@ -150,50 +141,19 @@ func (c *Client) enterMempool(ctx context.Context, account *nonces, d draft) (tx
 			account.release(envelope.Nonce, false)
 		}
 	}()
-	if tx, err = SignTransaction(d.signer, d.payload, envelope); err == nil && d.onSigned != nil {
-		err = d.onSigned(tx)
-	}
-	if err == nil {
-		_, err = c.Submit(ctx, tx, api.StageReceived)
-	}
+	tx, err = c.signAndSubmit(ctx, signer, d, envelope)
 	isReceived = err == nil
 	return tx, envelope.Nonce, err
 }
 
-// prepare returns the envelope, with the next nonce according to one node.
-func (c *Client) prepare(ctx context.Context, n *node, d draft) (Envelope, error) {
-	status, err := n.rpc().ChainStatus(ctx)
-	if err != nil {
-		return Envelope{}, err
+func (c *Client) signAndSubmit(ctx context.Context, signer Signer, d draft, envelope Envelope) (SignedTransaction, error) {
+	tx, err := SignTransaction(signer, d.payload, envelope)
+	if err == nil && d.onSigned != nil {
+		err = d.onSigned(tx)
 	}
-	id := status.ChainID
-	if c.chainID.CompareAndSwap(nil, &id); id != *c.chainID.Load() {
-		return Envelope{}, &AccessError{n.url, fmt.Sprintf("it serves the chain %v, not %v", id, c.chainID.Load())}
+	if err == nil {
+		// No refusal may hide that an earlier attempt has run.
+		_, err = c.deliver(ctx, tx, api.StageReceived, d.isRepeat)
 	}
-	account, err := n.rpc().AccountGet(ctx, api.AccountGetParams{Address: senderOf(d.signer), Count: api.Uint64(1)})
-	if err != nil {
-		return Envelope{}, err
-	}
-	if account.NextNonce == nil {
-		return Envelope{}, n.unavailable("it has not caught up yet")
-	}
-	envelope := Envelope{ChainID: id, Nonce: uint64(*account.NextNonce), GasLimit: *d.gasLimit}
-	if d.validFor > 0 {
-		envelope.ValidUntil = uint64(status.FinalHeight) + d.validFor
-	}
-	envelope = envelope.salted(d)
-	if d.fee != nil {
-		envelope.Fee, err = ParseAmount(*d.fee, uint8(status.Gas.Decimals))
-		return envelope, err
-	}
-	price, err := n.rpc().TxFee(ctx, api.TxFeeParams{
-		Kind: uint64(records.KindOf(d.payload)), Payload: d.encoded, Gas: d.gasLimit,
-	})
-	if err != nil {
-		return Envelope{}, err
-	}
-	if envelope.Fee, err = ParseAmount(price.Units, 0); err != nil {
-		return Envelope{}, n.unavailable("its fee is malformed")
-	}
-	return envelope, nil
+	return tx, err
 }

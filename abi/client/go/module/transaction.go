@@ -18,19 +18,11 @@ const (
 	version3SizeMax     = 65536
 	multisigScheme      = 3
 	guardNonce          = 0
+	guardRandomID       = 1
 	guardRequestKey     = 2
 	// noNonce is what the node reports as the nonce of a transaction with a request id.
 	noNonce = 1<<53 - 1
 )
-
-// A RequestID protects a transaction of version 3 against replay in place of a nonce.
-type RequestID struct {
-	ID Hash
-	// Keyed says that ID is the hash of a key that the sender chose. Otherwise it is random.
-	Keyed bool
-	// ExpiresMs is the last block time that the transaction may have, in Unix milliseconds.
-	ExpiresMs int64
-}
 
 // An Envelope is what a transaction has besides its sender and its payload.
 type Envelope struct {
@@ -41,6 +33,10 @@ type Envelope struct {
 	GasLimit   uint64
 	// Fee is in smallest units of the gas asset.
 	Fee *big.Int
+	// RequestID replaces Nonce and ValidUntil. It needs rule version 3.
+	RequestID *RequestID
+	// Version3 chooses the encoding of rule version 3 for a transaction with a nonce too.
+	Version3 bool
 }
 
 // A SignedTransaction can be stored as JSON and sent again after a restart.
@@ -62,20 +58,10 @@ type DecodedTransaction struct {
 
 // SignTransaction signs without a node. [Client.Send] fills in the envelope for you.
 func SignTransaction(signer Signer, payload records.Payload, envelope Envelope) (SignedTransaction, error) {
-	data, err := records.Encode(payload)
+	body, err := encodeUnsigned(identityOf(signer), payload, envelope)
 	if err != nil {
 		return SignedTransaction{}, err
 	}
-	fee, err := wire.Amount(envelope.Fee)
-	if err != nil {
-		return SignedTransaction{}, badInput("fee: %w", err)
-	}
-	body := slices.Concat(
-		wire.Uint(transactionVersion, 2), envelope.ChainID[:],
-		wire.Uint(uint64(signer.Scheme()), 1), wire.Sized(signer.PublicKey()),
-		wire.Uint(envelope.Nonce, 8), wire.Uint(envelope.ValidUntil, 8),
-		wire.Uint(envelope.GasLimit, 8), fee,
-		wire.Uint(uint64(records.KindOf(payload)), 2), wire.Sized(data))
 	id := wire.TaggedHash("VTC/tx/1", body)
 	signature, err := signer.Sign(id)
 	if err != nil {
@@ -84,8 +70,50 @@ func SignTransaction(signer Signer, payload records.Payload, envelope Envelope) 
 	return SignedTransaction{id, append(body, wire.Sized(signature)...)}, nil
 }
 
+func encodeUnsigned(sender identity, payload records.Payload, envelope Envelope) ([]byte, error) {
+	data, err := records.Encode(payload)
+	if err != nil {
+		return nil, err
+	}
+	fee, err := wire.Amount(envelope.Fee)
+	if err != nil {
+		return nil, badInput("fee: %w", err)
+	}
+	guard, err := envelope.encodeGuard()
+	if err != nil {
+		return nil, err
+	}
+	version := wire.Uint(transactionVersion, 2)
+	if envelope.Version3 || envelope.RequestID != nil {
+		const form = 0
+		version = append(wire.Uint(transactionVersion3, 2), form)
+	}
+	return slices.Concat(
+		version, envelope.ChainID[:], wire.Uint(uint64(sender.scheme), 1), wire.Sized(sender.publicKey),
+		guard, wire.Uint(envelope.GasLimit, 8), fee,
+		wire.Uint(uint64(records.KindOf(payload)), 2), wire.Sized(data)), nil
+}
+
+func (e Envelope) encodeGuard() ([]byte, error) {
+	nonce := slices.Concat(wire.Uint(e.Nonce, 8), wire.Uint(e.ValidUntil, 8))
+	request, guard := e.RequestID, byte(guardRandomID)
+	switch {
+	case request == nil && e.Version3:
+		return append([]byte{guardNonce}, nonce...), nil
+	case request == nil:
+		return nonce, nil
+	case e.ValidUntil != 0 || e.Nonce != 0 && e.Nonce != noNonce:
+		return nil, badInput("a request id replaces Nonce and ValidUntil; leave them zero")
+	case request.ExpiresMs < 0:
+		return nil, badInput("the request id expires before 1970; set its expiry")
+	case request.Keyed:
+		guard = guardRequestKey
+	}
+	return slices.Concat([]byte{guard}, request.ID[:], wire.Uint(uint64(request.ExpiresMs), 8)), nil
+}
+
 // DecodeTransaction decodes the bytes of a transaction. It does not verify the signature.
-// One with a request id has the placeholder Nonce 2^53 - 1; see [DecodeRequestID].
+// One with a request id has the placeholder Nonce 2^53 - 1.
 func DecodeTransaction(raw []byte) (*DecodedTransaction, error) {
 	tx, _, err := decodeEnvelope(raw)
 	if err != nil {
@@ -133,7 +161,7 @@ func decodeEnvelope(raw []byte) (tx *DecodedTransaction, request *RequestID, err
 			return nil, nil, err
 		}
 	}
-	tx.Nonce = noNonce
+	tx.Nonce, tx.RequestID, tx.Version3 = noNonce, request, version == transactionVersion3
 	if request == nil {
 		tx.Nonce, tx.ValidUntil = r.Uint(8), r.Uint(8)
 	}

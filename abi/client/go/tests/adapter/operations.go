@@ -21,7 +21,7 @@ import (
 type request struct {
 	Op, Bytes, Text, File, Password, Scheme, Key string
 	Chain, Token, CA, Certificate, Method, Wait  string
-	Asset, Amount, Package, Runtime, After       string
+	Asset, Amount, Package, Runtime, After, Memo string
 	Record, Count                                int
 	Decimals                                     uint8
 	Start                                        uint64
@@ -35,6 +35,12 @@ type request struct {
 	Actions                                      []request
 	Params, Proof                                json.RawMessage
 
+	Account, Out     string
+	Keys, Files      []string
+	Ordered          bool
+	RequestID        *string       `json:"request_id"`
+	RequestExpiryMs  time.Duration `json:"request_expiry_ms"`
+	PageSize         uint64        `json:"page_size"`
 	AllowStale       bool          `json:"allow_stale"`
 	CertificateKey   string        `json:"certificate_key"`
 	ChainID          *client.Hash  `json:"chain_id"`
@@ -55,6 +61,10 @@ func (r request) signer() *client.Key { return client.Must(client.LoadKey(r.Key,
 
 func (r request) contract() *client.Contract { return client.Must(chain.Contract(ctx, r.Contract)) }
 
+func (r request) account() *client.MultisigAccount {
+	return client.Must(client.LoadMultisig[*client.MultisigAccount](r.Account))
+}
+
 func (r request) args() []any { return fromNeutral(r.Args).([]any) }
 
 func (r request) invocation() client.Invocation {
@@ -64,7 +74,14 @@ func (r request) invocation() client.Invocation {
 func (r request) options() []client.SendOption {
 	options := []client.SendOption{
 		client.WithSponsor(r.Sponsor),
+		client.RequestExpiry(r.RequestExpiryMs * time.Millisecond),
 		client.OnSigned(func(tx client.SignedTransaction) error { lastSigned.Store(&tx); return nil }),
+	}
+	if r.RequestID != nil {
+		options = append(options, client.WithRequestID(*r.RequestID))
+	}
+	if r.Ordered {
+		options = append(options, client.Ordered())
 	}
 	if r.Fee != nil {
 		options = append(options, client.WithFee(*r.Fee))
@@ -111,10 +128,24 @@ var operations = map[string]func(request) any{
 		decoded := client.Must(client.DecodeTransaction(r.Raw))
 		return client.Must(client.SignTransaction(r.signer(), decoded.Payload, decoded.Envelope))
 	},
-	"connect": connect,
-	"rpc":     callByName,
-	"balance": func(r request) any { return client.Must(chain.Balance(ctx, r.Address, r.Asset)) },
-	"pay":     pay,
+	"connect":          connect,
+	"rpc":              callByName,
+	"balance":          func(r request) any { return client.Must(chain.Balance(ctx, r.Address, r.Asset)) },
+	"pay":              pay,
+	"statement":        statement,
+	"multisig_address": func(r request) any { return r.account().Address() },
+	"multisig_propose": func(r request) any {
+		payment := client.Must(chain.Payment(ctx, client.Payment{To: r.To, Amount: r.Amount}))
+		check(client.SaveMultisig(r.Out, client.Must(chain.Propose(ctx, r.account(), payment))))
+		return nil
+	},
+	"multisig_sign": func(r request) any {
+		proposal := client.Must(client.LoadMultisig[*client.Proposal](r.File))
+		check(client.SaveMultisig(r.Out, client.Must(proposal.Sign(r.signer()))))
+		return nil
+	},
+	"multisig_send": multisigSend,
+	"multisig_pay":  multisigPay,
 	"send": func(r request) any {
 		payload := client.Must(client.DecodeTransaction(r.Raw)).Payload
 		return client.Must(chain.Send(ctx, r.signer(), payload, r.options()...))
@@ -134,7 +165,7 @@ var operations = map[string]func(request) any{
 	"deploy": func(r request) any {
 		return client.Must(chain.Deploy(ctx, r.signer(), client.Deployment{
 			Package: client.Must(os.ReadFile(r.Package)), Runtime: client.Must(os.ReadFile(r.Runtime)), Args: r.args(),
-		})).Address
+		}, r.options()...)).Address
 	},
 	"view": func(r request) any { return client.Must(r.contract().View(ctx, r.Method, r.args()...)) },
 	"call": func(r request) any {
@@ -210,12 +241,41 @@ func pay(r request) any {
 		go func() {
 			defer payments.Done()
 			answers[i] = attempt(func() any {
-				return client.Must(chain.Transfer(ctx, signer, client.Payment{To: r.To, Amount: amount}, r.options()...))
+				payment := client.Payment{To: r.To, Amount: amount, Memo: r.Memo}
+				return client.Must(chain.Transfer(ctx, signer, payment, r.options()...))
 			})
 		}()
 	}
 	payments.Wait()
 	return answers
+}
+
+func statement(r request) any {
+	var amounts []string
+	query := client.StatementQuery{Asset: r.Asset, PageSize: r.PageSize}
+	whole := client.Must(chain.Statement(ctx, r.Address, query, func(entry client.StatementEntry) error {
+		amounts = append(amounts, entry.Amount)
+		return nil
+	}))
+	return object{{"opening", whole.Opening}, {"closing", whole.Closing}, {"amounts", amounts}}
+}
+
+func multisigSend(r request) any {
+	proposal := client.Must(client.LoadMultisig[*client.Proposal](r.Files[0]))
+	var signatures []*client.Signature
+	for _, file := range r.Files[1:] {
+		signatures = append(signatures, client.Must(client.LoadMultisig[*client.Signature](file)))
+	}
+	return client.Must(chain.Wait(ctx, client.Must(proposal.Combine(signatures...))))
+}
+
+func multisigPay(r request) any {
+	var members []client.Signer
+	for _, file := range r.Keys {
+		members = append(members, client.Must(client.LoadKey(file, "")))
+	}
+	signer := client.Must(r.account().Signer(members...))
+	return client.Must(chain.Transfer(ctx, signer, client.Payment{To: r.To, Amount: r.Amount}))
 }
 
 func compound(r request) any {

@@ -64,3 +64,19 @@ func Sign(secret *[32]byte, digest [32]byte) ([]byte, error) {
 	}
 	return signature, nil
 }
+
+// CheckPublicKey fails unless the bytes are an x-only public key.
+func CheckPublicKey(public [32]byte) error {
+	var point C.secp256k1_xonly_pubkey
+	if C.secp256k1_xonly_pubkey_parse(sharedContext(), &point, pointer(public[:])) == 0 {
+		return errors.New("these bytes are not a public key of the scheme schnorr")
+	}
+	return nil
+}
+
+// Verify reports whether the signature is that of the key for this digest.
+func Verify(public, digest [32]byte, signature [64]byte) bool {
+	var point C.secp256k1_xonly_pubkey
+	return C.secp256k1_xonly_pubkey_parse(sharedContext(), &point, pointer(public[:])) == 1 &&
+		C.secp256k1_schnorrsig_verify(sharedContext(), pointer(signature[:]), pointer(digest[:]), 32, &point) == 1
+}

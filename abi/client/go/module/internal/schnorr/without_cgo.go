@@ -14,3 +14,9 @@ func PublicKey(*[32]byte) ([]byte, error) { return nil, errNoCgo }
 
 // Sign fails, because libsecp256k1 is not linked.
 func Sign(*[32]byte, [32]byte) ([]byte, error) { return nil, errNoCgo }
+
+// CheckPublicKey fails, because libsecp256k1 is not linked.
+func CheckPublicKey([32]byte) error { return errNoCgo }
+
+// Verify accepts nothing, because libsecp256k1 is not linked.
+func Verify(_, _ [32]byte, _ [64]byte) bool { return false }

@@ -1,0 +1,316 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * draft.c - from actions to an envelope: payload, gas limit, fee, and a request
+ * id or a nonce.
+ */
+#include "client.h"
+
+#include "modules/compound/schema.h"
+#include "wire/salt.h"
+
+#include <inttypes.h>
+#include <time.h>
+
+#define REQUEST_RULES 3u /* the first rule version with request ids */
+#define REQUEST_EXPIRY_MS 300000u
+
+/* One action without a sponsor is a transaction of its own kind. */
+static void make_payload(struct sdk_draft *d, vtc_error *error)
+{
+    struct vt_tx_compound compound = {.count = d->tx->count,
+                                      .actions = vt_buf_view(&d->tx->actions)};
+    struct vt_view rest = compound.actions;
+    struct vt_action action;
+
+    if (d->options->sponsor != NULL) {
+        (void)sdk_parse_address(d->options->sponsor, &compound.sponsor, error);
+    }
+    while (vt_action_take(&rest, &action)) {
+        const struct sdk_record *record = sdk_record_of_kind(action.kind);
+
+        if (compound.count == 1 && d->options->sponsor == NULL) {
+            d->envelope.kind = action.kind;
+            d->envelope.payload = action.payload;
+            return;
+        }
+        if ((record->flags & VT_KIND_ACTION) == 0) {
+            sdk_fail(error, VTC_INPUT,
+                     "'%s' must be a transaction of its own, without a sponsor",
+                     record->type->name);
+        }
+    }
+    if (vt_tx_compound_encode(&compound, &d->payload) == VT_E_LIMIT) {
+        sdk_fail(error, VTC_INPUT, "the transaction exceeds %u bytes",
+                 VT_TX_MAX);
+    }
+    (void)sdk_check(d->payload.failed, VTC_SYSTEM, NULL, error);
+    d->envelope.kind = VT_TX_COMPOUND;
+    d->envelope.payload = vt_buf_view(&d->payload);
+}
+
+static struct vt_json *simulate_invoke(struct sdk_connection *c,
+                                       const struct sdk_draft *d,
+                                       const char *caller, vtc_error *error)
+{
+    SDK_JSON params = NULL;
+    struct vt_tx_invoke invoke;
+    struct vt_json_maker m;
+
+    (void)vt_tx_invoke_decode(d->envelope.payload, &invoke);
+    vt_json_begin(&m);
+    if (invoke.act != VT_INVOKE_CALL) {
+        vt_json_put_hash(&m, "package", &invoke.code);
+    }
+    if (invoke.act != VT_INVOKE_DEPLOY) {
+        vt_json_put_text(&m, "address",
+                         sdk_address_text(&invoke.contract).text);
+    }
+    vt_json_put_text(&m, "caller", caller);
+    vt_json_put_hex(&m, "input", invoke.input);
+    vt_json_put_hash(&m, "asset", &invoke.asset);
+    vt_json_put_amount(&m, "units", invoke.amount, 0);
+    params = sdk_end(&m, error);
+    return sdk_call_with(c, "contract.simulate", params, error);
+}
+
+static void simulate(struct sdk_connection *c, struct sdk_draft *d,
+                     vtc_error *error)
+{
+    const vtc_text caller = vtc_key_address(d->key);
+    SDK_JSON trial =
+        d->envelope.kind == VT_TX_INVOKE
+            ? simulate_invoke(c, d, caller.text, error)
+            : sdk_call(c, "tx.simulate", error,
+                       "{\"caller\":\"%s\",\"payload\":\"%s\"}", caller.text,
+                       sdk_hex(d->envelope.payload, &d->hex, error));
+    const char *code;
+    uint64_t used;
+
+    if (trial == NULL) {
+        return;
+    }
+    code = vt_json_text_or(trial, "code", "");
+    if (strcmp(code, "done") != 0) {
+        sdk_fail_run(error, vt_json_at(trial, "run"), code,
+                     vt_json_text_or(trial, "text", code));
+    } else if (!sdk_get_number(trial, "gas_estimate", &d->envelope.gas_limit)) {
+        sdk_fail(error, VTC_UNAVAILABLE, "the node did not estimate the gas");
+    } else if (d->options->valid_for != 0 &&
+               sdk_get_number(trial, "gas_used", &used)) {
+        d->envelope.gas_limit = vt_salt_estimate(d->envelope.gas_limit, used,
+                                                 vtc_random_salt(error));
+    }
+}
+
+/* A transaction that would fail is not sent, and so costs nothing. But a repeat
+ * may fail only because the first attempt has run. It runs nothing, so it needs
+ * no gas, and its submission returns the first outcome. */
+static void estimate_gas(struct sdk_connection *c, void *context,
+                         vtc_error *error)
+{
+    struct sdk_draft *d = context;
+    vtc_error lookup = {0};
+    SDK_JSON found = NULL;
+
+    simulate(c, d, error);
+    if (sdk_ok(error) || error->kind == VTC_UNAVAILABLE ||
+        d->options->request_id == NULL) {
+        return;
+    }
+    found = sdk_call(c, "ledger.request", &lookup,
+                     "{\"sender\":\"%s\",\"id\":\"%s\"}",
+                     vtc_key_address(d->key).text,
+                     sdk_hash_text(&d->envelope.request_id).text);
+    d->is_repeat = vt_json_at(found, "value.tx") != NULL;
+    if (d->is_repeat || (!sdk_ok(&lookup) && lookup.kind != VTC_RPC)) {
+        *error = lookup;
+    }
+}
+
+static void ask_fee(struct sdk_draft *d, vtc_error *error)
+{
+    VTC_AUTO(vtc_value) quote = NULL;
+
+    sdk_key_describe(d->key, &d->envelope);
+    quote =
+        vtc_rpc(d->tx->client, "tx.fee", error,
+                "{\"kind\":%d,\"payload\":\"%s\",\"gas\":%" PRIu64
+                ",\"signatures\":%u}",
+                d->envelope.kind, sdk_hex(d->envelope.payload, &d->hex, error),
+                d->envelope.gas_limit, vt_tx_sig_count(&d->envelope));
+    if (vt_json_get_amount(sdk_json(quote), "units", 0, &d->envelope.fee,
+                           NULL) != VT_OK) {
+        sdk_fail(error, VTC_UNAVAILABLE, "the node did not state a fee");
+    }
+}
+
+static int needs_nonce(const vtc_send_options *o)
+{
+    return o->ordered != 0 || o->valid_for != 0;
+}
+
+void sdk_draft_begin(struct sdk_draft *d, vtc_error *error)
+{
+    const vtc_send_options *o = d->options;
+
+    d->payload = (struct vt_buf)VT_BUF_INIT(VT_TX_MAX);
+    if (d->tx->is_incomplete) {
+        sdk_fail(error, VTC_INPUT,
+                 "an action could not be added; make a new transaction");
+    } else if (d->tx->count == 0) {
+        sdk_fail(error, VTC_INPUT, "the count of actions must be at least 1");
+    } else if (o->request_id != NULL && needs_nonce(o)) {
+        sdk_fail(error, VTC_INPUT,
+                 "a request id replaces the nonce, so it excludes ordered and "
+                 "valid_for; use request_expiry_ms to limit the time");
+    } else if (o->request_id != NULL) {
+        sdk_set_request_key(&d->envelope, o->request_id, error);
+    }
+    if (!sdk_given(d->key, "the key", error)) {
+        return;
+    }
+    d->needs_nonce |= needs_nonce(o);
+    make_payload(d, error);
+    d->envelope.gas_limit = o->gas_limit;
+    if (o->gas_limit == 0 && (d->envelope.kind == VT_TX_INVOKE ||
+                              d->envelope.kind == VT_TX_COMPOUND)) {
+        sdk_run(d->tx->client, SDK_READ, 0, estimate_gas, d, error);
+    }
+    if (o->fee == NULL) {
+        ask_fee(d, error);
+    }
+}
+
+void sdk_draft_end(struct sdk_draft *d)
+{
+    vt_buf_fini(&d->payload);
+    vt_buf_fini(&d->hex);
+}
+
+/* The first id that a client sees is the only one that it signs for. */
+static int is_our_chain(vtc_client *client, const struct vt_hash *id)
+{
+    int is_same;
+
+    (void)pthread_mutex_lock(&client->lock);
+    if (!client->has_chain_id) {
+        client->chain_id = *id;
+        client->has_chain_id = 1;
+    }
+    is_same = vt_hash_eq(&client->chain_id, id);
+    (void)pthread_mutex_unlock(&client->lock);
+    return is_same;
+}
+
+/* The field Date has whole seconds, so our own clock counts as right if it is
+ * within that second, or if a proxy has removed the field. The last block of an
+ * idle chain is old, so its time is only a lower bound. */
+static uint64_t node_time_ms(const struct sdk_connection *c,
+                             const struct vt_json *status)
+{
+    const uint64_t date = vt_client_date_ms(c->http);
+    const uint64_t final = vt_json_u64_or(status, "final_time_ms", 0);
+    struct timespec own;
+    uint64_t now;
+
+    (void)clock_gettime(CLOCK_REALTIME, &own);
+    now = (uint64_t)own.tv_sec * 1000 + (uint64_t)own.tv_nsec / 1000000;
+    if (date != 0 && now / 1000 != date / 1000) {
+        now = now < date ? date : date + 999;
+    }
+    return now > final ? now : final;
+}
+
+static void choose_request(const struct sdk_connection *c, struct sdk_draft *d,
+                           const struct vt_json *status, vtc_error *error)
+{
+    const vtc_send_options *o = d->options;
+    const uint64_t rules = vt_json_u64_or(status, "rules", 1);
+    struct vt_tx *envelope = &d->envelope;
+
+    if (o->request_id != NULL && rules < REQUEST_RULES) {
+        sdk_fail(error, VTC_INPUT,
+                 "a request id needs rule version %u, but the chain has "
+                 "version %" PRIu64 "; have its governors upgrade the rules, "
+                 "or send without a request id",
+                 REQUEST_RULES, rules);
+    } else if (o->request_id == NULL &&
+               (d->needs_nonce || rules < REQUEST_RULES)) {
+        envelope->guard = VT_GUARD_NONCE;
+        return;
+    } else if (o->request_id == NULL) {
+        envelope->guard = VT_GUARD_RANDOM_ID;
+        sdk_random(&envelope->request_id, sizeof envelope->request_id, error);
+    }
+    envelope->expires_ms = node_time_ms(c, status);
+    if (o->request_expiry_ms > (uint64_t)INT64_MAX - envelope->expires_ms) {
+        sdk_fail(error, VTC_INPUT, "request_expiry_ms is too large");
+    }
+    envelope->expires_ms +=
+        o->request_expiry_ms == 0 ? REQUEST_EXPIRY_MS : o->request_expiry_ms;
+}
+
+static void ask_nonce(struct sdk_connection *c, struct sdk_draft *d,
+                      uint64_t height, vtc_error *error)
+{
+    const uint64_t valid_for = d->options->valid_for;
+    const int is_metered =
+        (sdk_record_of_kind(d->envelope.kind)->flags & VT_KIND_METERED) != 0;
+    SDK_JSON account =
+        sdk_call(c, "account.get", error, "{\"address\":\"%s\",\"count\":1}",
+                 vtc_key_address(d->key).text);
+
+    if (!sdk_get_number(account, "next_nonce", &d->envelope.nonce)) {
+        sdk_fail(error, VTC_UNAVAILABLE, "%s has not caught up yet",
+                 c->node->args.endpoint);
+        return;
+    }
+    d->envelope.valid_until = valid_for == 0 || valid_for > UINT64_MAX - height
+                                  ? 0
+                                  : height + valid_for;
+    vt_salt_apply(&d->envelope, vtc_random_salt(error), is_metered);
+}
+
+static void ask_chain(struct sdk_connection *c, void *context, vtc_error *error)
+{
+    struct sdk_draft *d = context;
+    struct vt_hash *id = &d->envelope.chain_id;
+    SDK_JSON status = sdk_call(c, "chain.status", error, "{}");
+    uint64_t height = 0;
+
+    if (vt_json_get_hash(status, "chain_id", id, NULL) != VT_OK ||
+        !sdk_get_number(status, "final_height", &height) ||
+        !sdk_get_number(status, "gas.decimals", &d->gas_decimals)) {
+        sdk_fail(error, VTC_UNAVAILABLE, "%s did not describe the chain",
+                 c->node->args.endpoint);
+    } else if (!is_our_chain(c->client, id)) {
+        sdk_fail(error, VTC_ACCESS, "%s serves another chain, whose id is %s",
+                 c->node->args.endpoint, sdk_hash_text(id).text);
+    } else {
+        choose_request(c, d, status, error);
+    }
+    if (d->needs_nonce && d->options->request_id == NULL) {
+        ask_nonce(c, d, height, error);
+    }
+}
+
+int sdk_draft_complete(struct sdk_draft *d, vtc_error *error)
+{
+    const vtc_send_options *o = d->options;
+    struct vt_amount most;
+    vtc_text fee;
+
+    sdk_run(d->tx->client, SDK_READ, o->timeout_ms, ask_chain, d, error);
+    if (o->fee != NULL) {
+        (void)sdk_parse_amount(o->fee, d->gas_decimals, &d->envelope.fee,
+                               error);
+    }
+    if (o->fee_max != NULL &&
+        sdk_parse_amount(o->fee_max, d->gas_decimals, &most, error) &&
+        vt_amount_cmp(d->envelope.fee, most) > 0) {
+        vt_amount_format(d->envelope.fee, (uint32_t)d->gas_decimals, fee.text);
+        sdk_fail(error, VTC_INPUT, "the fee is %s, but fee_max is %s", fee.text,
+                 o->fee_max);
+    }
+    return sdk_ok(error);
+}

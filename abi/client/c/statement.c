@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * statement.c - joins the pages of an account's statement.
+ */
+#include "client.h"
+
+#define PAGE_MAX 1000u
+
+struct paging {
+    const char *address;
+    const vtc_statement_options *options;
+    struct vt_json *last; /* the newest page, or NULL */
+};
+
+static struct vt_json *make_params(const struct paging *p, vtc_error *error)
+{
+    const vtc_statement_options *o = p->options;
+    struct vt_json_maker m;
+
+    vt_json_begin(&m);
+    vt_json_put_text(&m, "address", p->address);
+    vt_json_put_u64(&m, "count", o->page_size == 0 ? PAGE_MAX : o->page_size);
+    sdk_put_number(&m, "from_ms", o->from_ms);
+    if (o->to_ms != 0) {
+        sdk_put_number(&m, "to_ms", o->to_ms);
+    }
+    if (o->asset != NULL) {
+        vt_json_put_text(&m, "asset", o->asset);
+    }
+    if (p->last != NULL) {
+        vt_json_put(&m, "page", vt_json_at(p->last, "next"));
+    }
+    return sdk_end(&m, error);
+}
+
+static int is_same_text(const struct vt_json *a, const char *path_a,
+                        const struct vt_json *b, const char *path_b)
+{
+    return strcmp(vt_json_text_or(a, path_a, ""),
+                  vt_json_text_or(b, path_b, "")) == 0;
+}
+
+static void ask_page(struct sdk_connection *c, void *context, vtc_error *error)
+{
+    struct paging *p = context;
+    SDK_JSON params = make_params(p, error);
+    SDK_JSON page = sdk_call_with(c, "account.statement", params, error);
+
+    /* Another node may have pruned what the last one had. */
+    if (p->last != NULL &&
+        (!is_same_text(page, "opening", p->last, "closing") ||
+         is_same_text(page, "next", p->last, "next"))) {
+        sdk_fail(error, VTC_UNAVAILABLE,
+                 "%s: its statement does not continue the previous page",
+                 c->node->args.endpoint);
+    }
+    if (sdk_ok(error)) {
+        vt_json_free(p->last);
+        p->last = vt_json_hold(page);
+    }
+}
+
+/* Returns whether to go on with another page. */
+static int visit_page(const struct vt_json *page, vtc_entry_fn *visit,
+                      void *context, vtc_error *error)
+{
+    const struct vt_json *entries = vt_json_at(page, "entries");
+
+    for (size_t i = 0; i < vt_json_count(entries) && sdk_ok(error); i++) {
+        if (visit != NULL &&
+            visit(context, sdk_borrowed(vt_json_item(entries, i))) != 0) {
+            sdk_fail(error, VTC_INPUT,
+                     "the function for entries has ended the statement");
+        }
+    }
+    return sdk_ok(error) && vt_json_text_or(page, "next", NULL) != NULL;
+}
+
+vtc_value *vtc_statement(vtc_client *client, const char *address,
+                         const vtc_statement_options *options,
+                         vtc_entry_fn *visit, void *context, vtc_error *error)
+{
+    static const vtc_statement_options defaults;
+    struct paging p = {address, options == NULL ? &defaults : options, NULL};
+    SDK_JSON first = NULL;
+    struct vt_address parsed;
+    struct vt_json_maker m;
+
+    if (!sdk_given(client, "the client", error) ||
+        !sdk_parse_address(address, &parsed, error)) {
+        return NULL;
+    }
+    sdk_run(client, SDK_READ, 0, ask_page, &p, error);
+    first = vt_json_hold(p.last);
+    while (visit_page(p.last, visit, context, error)) {
+        sdk_run(client, SDK_READ, 0, ask_page, &p, error);
+    }
+    vt_json_begin(&m);
+    vt_json_put(&m, "opening", vt_json_at(first, "opening"));
+    vt_json_put(&m, "closing", vt_json_at(p.last, "closing"));
+    vt_json_put(&m, "complete_from", vt_json_at(first, "complete_from"));
+    vt_json_free(p.last);
+    return sdk_owned(sdk_end(&m, error));
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package client
+
+import (
+	"cmp"
+	"time"
+	"unicode/utf8"
+
+	"vtchain/client/api"
+	"vtchain/client/internal/wire"
+)
+
+const (
+	// requestRules is the first rule version with request ids.
+	requestRules         = 3
+	requestKeyMax        = 256
+	requestExpiryDefault = 5 * time.Minute
+)
+
+// A RequestID protects a transaction of version 3 against replay in place of a nonce.
+type RequestID struct {
+	ID Hash
+	// Keyed says that ID is the hash of a key that the sender chose. Otherwise it is random.
+	Keyed bool
+	// ExpiresMs is the last block time that the transaction may have, in Unix milliseconds.
+	ExpiresMs int64
+}
+
+// KeyedRequestID returns the request id for a key of 1 to 256 bytes, such as an order number.
+func KeyedRequestID(key string, expires time.Time) (*RequestID, error) {
+	if len(key) == 0 || len(key) > requestKeyMax || !utf8.ValidString(key) {
+		return nil, badInput("the request id has %d bytes; give 1 to %d bytes of UTF-8, such as an order number",
+			len(key), requestKeyMax)
+	}
+	return &RequestID{wire.TaggedHash("VTC/requestkey/1", []byte(key)), true, expires.UnixMilli()}, nil
+}
+
+// RandomRequestID returns a new request id, which must expire within 10 minutes of its block.
+func RandomRequestID(expires time.Time) *RequestID {
+	return &RequestID{Hash(randomBytes(len(Hash{}))), false, expires.UnixMilli()}
+}
+
+// keyedRequest checks the options, and returns the caller's request id without an expiry, or nil.
+func (o sendOptions) keyedRequest() (*RequestID, error) {
+	switch {
+	case o.requestExpiry < 0:
+		return nil, badInput("the expiry of a request cannot be negative")
+	case o.requestKey == nil:
+		return nil, nil
+	case o.needsNonce():
+		return nil, badInput("a request id replaces the nonce, so it excludes Ordered and ValidFor; " +
+			"use RequestExpiry to limit the time")
+	}
+	return KeyedRequestID(*o.requestKey, time.Time{})
+}
+
+func (o sendOptions) needsNonce() bool { return o.isOrdered || o.validFor > 0 }
+
+// chooseRequest returns the request id of the next attempt, or nil if it needs a nonce.
+func (d draft) chooseRequest(n *node, status api.ChainStatusResult) (*RequestID, error) {
+	// The last block of an idle chain is old, so its time is only a lower bound.
+	now := time.UnixMilli(max(status.FinalTimeMs, n.now().UnixMilli()))
+	expires := now.Add(cmp.Or(d.requestExpiry, requestExpiryDefault))
+	switch {
+	case d.keyed != nil && status.Rules < requestRules:
+		return nil, badInput("a request id needs rule version %d, but the chain has version %d; "+
+			"have its governors upgrade the rules, or send without a request id", requestRules, max(status.Rules, 1))
+	case d.keyed != nil:
+		return &RequestID{d.keyed.ID, true, expires.UnixMilli()}, nil
+	case status.Rules < requestRules || d.needsNonce():
+		return nil, nil
+	}
+	return RandomRequestID(expires), nil
+}
