@@ -4,21 +4,28 @@ import http.client
 import json
 import threading
 import time
+from collections.abc import Callable
 from contextlib import closing, suppress
+from email.utils import formatdate
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
 PREFIX = "/a/ledger"
+REFUSED = -32000
 
 
 class Gateway:
     """Its event streams have only keep-alive comments, like those of a cut-off node.
 
     `status` replaces members of chain.status, and `methods` lists the calls so far.
+    `on_submit` gets the bytes of each tx.submit in hexadecimal, and may return the code
+    of a refusal to give in the node's place. `clock_offset` shifts the node's clock.
     """
 
     def __init__(self, target: str, **status: Any) -> None:
         self.status = status
+        self.on_submit: Callable[[str], str | None] = lambda _: None
+        self.clock_offset = 0.0
         self.methods: list[str] = []
         self.connections = self.streams = 0
         gateway = self
@@ -36,19 +43,30 @@ class Gateway:
                 assert self.path in (PREFIX + "/rpc", PREFIX + "/submit/trade")
                 path = self.path.removeprefix(PREFIX)
                 request = self.rfile.read(int(self.headers["Content-Length"]))
-                with closing(http.client.HTTPConnection(target, timeout=60)) as node:
-                    node.request("POST", path, request,
-                                 {"Content-Type": self.headers["Content-Type"]})
-                    reply = json.load(node.getresponse())
-                method = json.loads(request)["method"] if path == "/rpc" else path
+                call = json.loads(request) if path == "/rpc" else {"method": path}
+                method = call["method"]
+                if method == "tx.submit" and (
+                        code := gateway.on_submit(call["params"]["raw"])):
+                    error = {"code": REFUSED, "message": code, "data": {"code": code}}
+                    reply = {"jsonrpc": "2.0", "id": call["id"], "error": error}
+                else:
+                    reply = self.forward(path, request)
                 gateway.methods.append(method)
                 if method == "chain.status" and "result" in reply:
                     reply["result"] |= gateway.status
                 body = json.dumps(reply).encode()
                 self.send_response_only(200)
+                self.send_header("Date", formatdate(time.time() + gateway.clock_offset,
+                                                    usegmt=True))
                 self.send_header("Content-Length", str(len(body)))
                 self.end_headers()
                 self.wfile.write(body)
+
+            def forward(self, path: str, request: bytes) -> Any:
+                with closing(http.client.HTTPConnection(target, timeout=60)) as node:
+                    node.request("POST", path, request,
+                                 {"Content-Type": self.headers["Content-Type"]})
+                    return json.load(node.getresponse())
 
             def do_GET(self) -> None:
                 assert self.path.startswith(PREFIX + "/events?"), self.path

@@ -54,6 +54,8 @@ class Network:
         port = int(subprocess.check_output([reserve, str(os.getpid())]))
         made = vtchain("dev", "--no-web", "--keep", "net", "--for=1ms",
                        "--engines", "wasm", "--port", port)
+        # The reserved range has room for the ports of a fifth node.
+        self.light_address = f"127.0.0.1:{port + 104}"
         self.addresses = [node["api"] for node in made["nodes"]]
         self.accounts = {row["name"]: row["address"] for row in made["accounts"]}
         subprocess.run("rm -rf net/node*/data net/node*/*.votes", shell=True,
@@ -78,15 +80,29 @@ class Network:
         if error:
             subprocess.run("tail -n 5 net/node*/node.log", shell=True)
 
+    def launch(self, node):
+        with open(f"net/node{node + 1}/node.log", "a") as log:
+            return subprocess.Popen(
+                [BUILD / "vtchain", "node", f"net/node{node + 1}/node.ini"],
+                stdout=log, stderr=log)
+
     def start(self):
-        for number in range(1, 5):
-            with open(f"net/node{number}/node.log", "a") as log:
-                self.processes.append(subprocess.Popen(
-                    [BUILD / "vtchain", "node", f"net/node{number}/node.ini"],
-                    stdout=log, stderr=log))
+        self.processes += map(self.launch, range(4))
         for node in range(3):
             wait_until(f"node{node + 1} is ready",
                        lambda: self.post(node, "node.status", {})["ready"])
+
+    def start_light(self, source):
+        """Starts a light node of the main chain, and returns its address."""
+        with open("light.log", "a") as log:
+            self.processes.append(subprocess.Popen(
+                [BUILD / "vtchain", "light", "--connect", self.addresses[source],
+                 "--genesis", "net/chains/main.ini", "--listen", self.light_address,
+                 "--data", "light"], stdout=log, stderr=log))
+        self.addresses.append(self.light_address)
+        wait_until("the light node is ready",
+                   lambda: self.post(-1, "node.status", {})["ready"])
+        return self.light_address
 
     def kill(self, node):
         self.processes[node].kill()

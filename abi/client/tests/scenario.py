@@ -13,12 +13,12 @@ import shutil
 import socket
 import subprocess
 import sys
-import threading
 import time
 from decimal import Decimal
 from pathlib import Path
 
 import pruned
+from driver import Adapter
 from gateway import Gateway
 from lagging import lagging_node
 from network import BUILD, Network, Relay, configure, vtchain, wait_until
@@ -35,6 +35,9 @@ FEE = Decimal("0.001") + CHARGE
 WITNESS = 2
 # The offset of the nonce in a transaction with a key of 32 bytes.
 NONCE_AT = 71
+# The offsets of the guard and the expiry in such a transaction of version 3.
+GUARD_AT, EXPIRY_AT = 72, 105
+NONCE, RANDOM_ID, REQUEST_KEY = range(3)
 # What an unhealthy node has in its status, and what a client says about it.
 FAULTS = [({"quorum_reachable": False}, "quorum"), ({"caught_up": False}, "caught up"),
           ({"halted": True}, "halted")]
@@ -64,38 +67,12 @@ def flip(text, position):
     return f"{text[:position]}{int(text[position], 16) ^ 1:x}{text[position + 1:]}"
 
 
-class Adapter:
-    def __init__(self, command):
-        self.process = subprocess.Popen(shlex.split(command), encoding="utf-8",
-                                        stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+def guard_of(raw: str) -> int:
+    return bytes.fromhex(raw)[GUARD_AT] if raw.startswith("03") else NONCE
 
-    def ask(self, op, **args):
-        print(json.dumps({"op": op, **args}), file=self.process.stdin, flush=True)
-        return json.loads(self.process.stdout.readline())
 
-    def ask_all(self, op, requests):
-        """Writes ahead, because thousands of round trips would take seconds."""
-        def write():
-            self.process.stdin.writelines(
-                json.dumps({"op": op, **args}) + "\n" for args in requests)
-            self.process.stdin.flush()
-
-        writer = threading.Thread(target=write, daemon=True)
-        writer.start()
-        replies = [json.loads(self.process.stdout.readline()) for _ in requests]
-        writer.join()
-        return replies
-
-    def ok(self, op, **args):
-        reply = self.ask(op, **args)
-        assert "result" in reply, f"{op} {args}: {reply}"
-        return reply["result"]
-
-    def fails(self, error, op, says="", **args):
-        reply = self.ask(op, **args)
-        assert reply.get("error") == error and says in reply["message"], (
-            f"{op} {args}: expected {error} '{says}', got {reply}")
-        return reply
+def expiry_of(raw: str) -> int:
+    return int.from_bytes(bytes.fromhex(raw)[EXPIRY_AT:][:8], "little")
 
 
 class Scenario:
@@ -125,6 +102,18 @@ class Scenario:
 
     def pay(self, *amounts, key=ALICE, **options):
         return self.sdk.ok("pay", key=key, to=self.carol, amounts=amounts, **options)
+
+    def paid(self, amount, **options):
+        [reply] = self.pay(amount, **options)
+        assert "result" in reply, f"{options}: {reply}"
+        return reply["result"]
+
+    def last_raw(self):
+        return self.sdk.ok("last_signed")["raw"]
+
+    def cli(self, *args, key=ALICE):
+        return vtchain(*args, "--key", key, "--chain", "trade",
+                       "--node", self.nodes[WITNESS])
 
     def dry_run(self, *args, key=ALICE):
         return vtchain(*args, "--key", key, "--chain", "trade", "--dry-run",
@@ -204,7 +193,11 @@ class Scenario:
         Path("vector.secret").chmod(0o600)
         vtchain("key", "import", "./vector.key", "--secret-file", "vector.secret",
                 "--no-password")
-        for row in WIRE["transactions"]:
+        raw = self.dry_run("tx", "send", self.carol, "1", "--request-id", "订单",
+                           key=ERIN)["raw"]
+        same(self.sdk.ok("sign", key=ERIN, raw=raw)["raw"], raw)
+        requests = [row for row in WIRE["version_3_transactions"] if row["guard"]]
+        for row in WIRE["transactions"] + requests:
             if row["public_key"] == WIRE["key"]["public"]:
                 signed = self.sdk.ok("sign", key="vector.key", raw=row["encoded"])
                 same(signed["id"], row["id"])
@@ -251,7 +244,7 @@ class Scenario:
 
     def a_rejection_leaves_no_gap(self):
         self.connect()
-        first, refused, last = self.pay("1", "9999999", "2", key=ERIN)
+        first, refused, last = self.pay("1", "9999999", "2", key=ERIN, ordered=True)
         same((refused["error"], refused["code"]), ("RejectedError", "no_funds"))
         same(first["result"]["receipt"]["code"], "done")
         same(Decimal(last["result"]["receipt"]["fee"]), FEE)
@@ -261,13 +254,14 @@ class Scenario:
 
     def any_kind_can_be_sent(self):
         raw = self.dry_run("asset", "register", "GOLD", "--name", "Gold")["raw"]
-        self.sdk.ok("send", key=ALICE, raw=raw)
-        failed = self.sdk.fails("ExecutionError", "send", key=ALICE, raw=raw)
+        send = {"key": ALICE, "raw": raw, "ordered": True}
+        self.sdk.ok("send", **send)
+        failed = self.sdk.fails("ExecutionError", "send", **send)
         same((failed["code"], self.nonce()), ("asset_exists", 2))
         # Another program may use the key in between.
         vtchain("notary", "add", "ab" * 32, "--key", ALICE, "--chain", "trade",
                 "--node", self.nodes[WITNESS])
-        same(self.pay("1")[0]["result"]["receipt"]["code"], "done")
+        same(self.paid("1", ordered=True)["receipt"]["code"], "done")
         same(self.sdk.fails("RpcError", "rpc", method="block.get",
                             params={"height": 10**9})["code"], "-32001n")
 
@@ -293,7 +287,7 @@ class Scenario:
         self.connect(Relay(self.nodes[0], lambda _: True).address, timeout_ms=200)
         wait_until("node1 has caught up", lambda: self.nonce() == self.network.post(
             0, "account.get", {"chain": "trade", "address": self.alice})["nonce"])
-        [lost] = self.pay("7")
+        [lost] = self.pay("7", ordered=True)
         same(lost["error"], "OutcomeUnknownError")
         same(lost["transaction"], self.sdk.ok("last_signed"))
         self.connect()
@@ -367,12 +361,39 @@ class Scenario:
             sick = Gateway(node, **status)
             self.connect(sick.url, node)
             self.sdk.ok("balance", **read)
-            self.connect(sick.url, Gateway(node, **status).url, timeout_ms=1)
-            self.sdk.fails("UnavailableError", "balance", says, **read)
-            self.sdk.ok("rpc", method="chain.status", params={})
             same(set(sick.methods), {"chain.status"})
-        self.connect(sick.url, Gateway(node, **status).url, allow_stale=True)
-        same(Decimal(self.sdk.ok("balance", **read)), self.balance(self.carol))
+
+    def the_highest_unhealthy_node_answers(self) -> None:
+        node, outage = self.nodes[WITNESS], Path("outage")
+        read = {"address": self.carol, "asset": "TRD"}
+
+        def answers(gateway: Gateway) -> bool:
+            gateway.methods.clear()
+            same(Decimal(self.sdk.ok("balance", **read)), self.balance(self.carol))
+            return "balance.get" in gateway.methods
+
+        for status, says in FAULTS:
+            low = Gateway(node, **status, executed_height=1)
+            high = Gateway(node, **status)
+            outage.unlink(missing_ok=True)
+            self.connect(low.url, high.url, timeout_ms=1, request_timeout_ms=60_000)
+            assert answers(high) and says in outage.read_text()
+            same(set(low.methods), {"chain.status"})
+        height = int(self.paid("1")["height"][:-1])
+        high.status["executed_height"] = height - 1
+        # "Not found" ends the verdict early.
+        self.sdk.ask("rpc", method="block.get", params={"height": 10**9})
+        wait_until("no node has the client's write",
+                   lambda: self.sdk.ask("balance", **read).get("error")
+                   == "UnavailableError")
+        del high.status["executed_height"]
+        low.status = {}
+        wait_until("the healthy node answers",
+                   lambda: "result" in self.sdk.ask("balance", **read) and answers(low))
+        outage.unlink()
+        assert answers(low) and not outage.exists()
+        self.connect(high.url, Gateway(node, **status).url, allow_stale=True)
+        assert answers(high) and not outage.exists()
 
     def the_only_node_answers_in_any_state(self) -> None:
         read, outage = {"address": self.carol, "asset": "TRD"}, Path("outage")
@@ -477,12 +498,14 @@ class Scenario:
         vtchain("contract", "build", "probe")
         [package] = Path("probe/build").glob("*.vtc")
         runtime = Path(os.environ["VTCHAIN_RUNTIME_DIR"], "javascript/quickjs.wasm")
-        address = self.sdk.ok("deploy", key=ALICE, package=str(package),
-                              runtime=str(runtime), args=["40n"])
+        deploy = {"key": ALICE, "package": str(package), "runtime": str(runtime),
+                  "args": ["40n"], "request_id": "deployment"}
+        address = self.sdk.ok("deploy", **deploy)
+        same(self.sdk.ok("deploy", **deploy), address)
         add = {"key": ALICE, "contract": address, "method": "add"}
         events = [{"name": "Added", "fields": {"step": "2n", "paid": "15000n"}}]
-        same(self.sdk.ok("call", **add, args=["2n"], amount="1.5"),
-             {"result": "42n", "events": events})
+        called = self.sdk.ok("call", **add, args=["2n"], amount="1.5")
+        same((called["result"], called["events"]), ("42n", events))
         same(self.balance(address), Decimal("1.5"))
         same(self.sdk.ok("contract_event", contract=address, start=start), events)
         # The contract pays for its timer, whose event then comes without a receipt.
@@ -502,7 +525,7 @@ class Scenario:
         nonce = self.nonce()
         for limit, used in [(None, 0), (10**8, 1)]:
             failed = self.sdk.fails("ContractError", "call", "at most 100", **add,
-                                    args=["101n"], gas_limit=limit)
+                                    args=["101n"], gas_limit=limit, ordered=True)
             same((failed["reason"], self.nonce()), ("TooMuch", nonce + used))
         same(self.sdk.fails("ContractError", "view", contract=address, method="echo",
                             args=["1n"])["reason"], "TypeError")
@@ -517,7 +540,7 @@ class Scenario:
         before, nonce = self.balance(self.carol), self.nonce()
         pay = {"to": self.carol, "amount": "2"}
         add = {"contract": self.probe, "method": "add"}
-        self.settle(self.sdk.ok("compound", key=ALICE,
+        self.settle(self.sdk.ok("compound", key=ALICE, ordered=True,
                                 actions=[pay, add | {"args": ["3n"]}, pay]))
         same(self.sdk.fails("ContractError", "compound", key=ALICE, actions=[
             pay, add | {"args": ["101n"]}])["reason"], "TooMuch")
@@ -565,9 +588,9 @@ class Scenario:
             before = self.balance(self.carol)
             with lagging_node(self.nodes[WITNESS]) as node:
                 self.connect(node)
-                [first] = self.pay("5", **options)
+                [first] = self.pay("5", ordered=True, **options)
                 self.connect(node)
-                [second] = self.pay("5", **options)
+                [second] = self.pay("5", ordered=True, **options)
             assert "result" in first, f"{options}: {first}"
             assert second.get("code") == "replay", f"{options}: {second}"
             # The salt costs nothing.
@@ -608,6 +631,241 @@ class Scenario:
                                     capture_output=True, text=True)
         assert second.returncode == 1 and "replay" in second.stderr, second
 
+    def the_options_choose_the_guard(self) -> None:
+        self.connect()
+        nonce = self.nonce()
+        for options, guard in [({}, RANDOM_ID), ({"ordered": True}, NONCE),
+                               ({"request_id": "x" * 256}, REQUEST_KEY),
+                               ({"valid_for": 999}, NONCE)]:
+            same(self.paid("1", **options)["repeated"], False)
+            same(guard_of(self.last_raw()), guard)
+        same(self.nonce(), nonce + 2)
+        for wrong in ({"request_id": ""}, {"request_id": "密" * 86},
+                      {"request_id": "a", "ordered": True},
+                      {"request_id": "a", "valid_for": 9}):
+            [reply] = self.pay("1", **wrong)
+            assert reply.get("error") == "InputError", f"{wrong}: {reply}"
+
+    def older_rules_get_nonces(self) -> None:
+        self.sdk.ok("connect", nodes=[self.nodes[WITNESS]], chain="scratch")
+        [refused] = self.pay("1", request_id="order")
+        assert refused.get("error") == "InputError", refused
+        assert "rule version" in refused["message"], refused
+        same([reply.get("error") for reply in self.pay("1", "1")], [None, None])
+        same(self.rpc("account.get", "scratch", address=self.alice)["nonce"], 2)
+
+    def a_request_is_paid_once(self) -> None:
+        self.connect()
+        before = self.balance(self.carol)
+        order = {"request_id": "订单 1", "memo": "one"}
+        first = self.paid("2", **order)
+        for asynchronous in (False, True):
+            again = self.paid("2", **order, request_expiry_ms=60_000,
+                              asynchronous=asynchronous)
+            same(again, first | {"repeated": True})
+            for amount, memo in [("3", "one"), ("2", "two")]:
+                [other] = self.pay(amount, **order | {"memo": memo},
+                                   asynchronous=asynchronous)
+                same((other.get("error"), other.get("code")),
+                     ("RejectedError", "request_conflict"))
+        by_cli = self.cli("tx", "send", self.carol, "2", "--memo", "one",
+                          "--request-id", order["request_id"])
+        same((by_cli["id"], by_cli["repeated"]), (first["id"], True))
+        # A refusal does not use the key up, and concurrent attempts are one payment.
+        same(self.pay("9999999", request_id="two")[0].get("code"), "no_funds")
+        same(len({r["result"]["id"] for r in self.pay(*"111", request_id="two")}), 1)
+        # Without a key, equal payments are separate, whatever answers are lost.
+        self.connect(Relay(self.nodes[WITNESS], lambda number: number <= 3).address)
+        replies = self.pay(*"1111", asynchronous=True)
+        same(len({reply["result"]["id"] for reply in replies}), 4)
+        same(self.balance(self.carol) - before, 7)
+
+    def a_repeat_reports_the_first_attempt(self) -> None:
+        """The first attempts spend everything, so that new ones would fail."""
+        self.connect()
+        key = "spender.key"
+        spender = self.sdk.ok("new_key", file=key, scheme="ed25519", password=None)
+        self.cli("tx", "send", spender, "3")
+        self.cli("tx", "send", spender, "20", "TGAS")
+        add = {"key": key, "contract": self.probe, "method": "add"}
+        call = add | {"args": ["0n"], "amount": "1", "request_id": "call"}
+        failing = add | {"args": ["101n"], "request_id": "failing"}
+        compound = {"key": key, "request_id": "compound",
+                    "actions": [{"to": self.carol, "amount": "1"}]}
+        called = self.sdk.ok("call", **call)
+        combined = self.sdk.ok("compound", **compound)
+        self.sdk.fails("ContractError", "call", **failing, gas_limit=10**8)
+        paid = self.paid("1", key=key, request_id="payment")
+        self.cli("tx", "send", self.alice, self.balance(spender, "TGAS") - FEE, "TGAS",
+                 key=f"./{key}")
+        same((self.balance(spender), self.balance(spender, "TGAS")), (0, 0))
+
+        later = {"request_expiry_ms": 60_000}
+        again = self.sdk.ok("call", **call, **later)
+        same((again["result"], again["events"]), (called["result"], called["events"]))
+        same(self.sdk.ok("compound", **compound, **later),
+             combined | {"repeated": True})
+        same(self.paid("1", key=key, request_id="payment", **later),
+             paid | {"repeated": True})
+        same(self.sdk.fails("ContractError", "call", **failing, **later)["reason"],
+             "TooMuch")
+        # With an unused key, a failed simulation is just that.
+        same(self.sdk.fails("ContractError", "compound",
+                            **compound | {"request_id": "new"})["code"], "no_funds")
+
+        raw = self.dry_run("asset", "register", "GOLD", "--name", "Gold")["raw"]
+        gas_after = []
+        for options in ({}, later):
+            same(self.sdk.fails("ExecutionError", "send", key=ALICE, raw=raw, **options,
+                                request_id="gold")["code"], "asset_exists")
+            gas_after.append(self.balance(self.alice, "TGAS"))
+        same(*gas_after)
+
+    def requests_expire_by_the_time_of_the_chain(self) -> None:
+        before, gateway = self.balance(self.carol), Gateway(self.nodes[WITNESS])
+        attempts: list[str] = []
+
+        def delay_the_first(raw: str) -> None:
+            attempts.append(raw)
+            if len(attempts) == 1:
+                time.sleep(max(0, expiry_of(raw) / 1000 - time.time()) + 0.01)
+
+        gateway.on_submit = delay_the_first
+        self.connect(gateway.url, timeout_ms=90_000)
+        assert not self.paid("1", request_id="late", request_expiry_ms=1500)["repeated"]
+        assert expiry_of(attempts[-1]) > expiry_of(attempts[0]), "it did not sign again"
+
+        raw = self.dry_run("tx", "send", self.carol, "1", "--request-id", "old")["raw"]
+        expiry = raw[2 * EXPIRY_AT:][:16]
+        past = expiry_of(attempts[0]).to_bytes(8, "little").hex()
+        stale = self.sdk.ok("sign", key=ALICE, raw=raw.replace(expiry, past))
+        same(self.sdk.fails("RejectedError", "wait", **stale)["code"],
+             "request_expired")
+
+        # To the client, the node is two minutes ahead.
+        ahead_ms = int(time.time() * 1000) + 120_000
+        gateway.status, gateway.clock_offset = {"final_time_ms": ahead_ms}, 120
+        self.connect(gateway.url)
+        self.paid("1")
+        assert 298_000 <= expiry_of(attempts[-1]) - ahead_ms < 400_000, attempts[-1]
+        # The chain has been idle for a day.
+        gateway.status["final_time_ms"] -= 86_400_000
+        gateway.clock_offset = 0
+        gateway.on_submit = lambda _: gateway.status.clear()
+        self.connect(gateway.url)
+        self.paid("1")
+        same(self.balance(self.carol) - before, 3)
+
+    def an_open_request_is_never_called_rejected(self) -> None:
+        before, node = self.balance(self.carol), self.nodes[WITNESS]
+        hurried = {"timeout_ms": 1, "request_timeout_ms": 60_000}
+        gateway = Gateway(node)
+        for code in ("request_pending", "request_forgotten"):
+            gateway.on_submit = lambda _: code
+            self.connect(gateway.url, **hurried)
+            [reply] = self.pay("1", request_id="open")
+            same(reply.get("error"), "OutcomeUnknownError")
+        # One node takes it and its answer is lost; the next one refuses it.
+        gateway.on_submit = lambda _: "no_fee_funds"
+        for options in ({}, {"request_id": "open", "asynchronous": True}):
+            self.connect(Relay(node, lambda _: True).address, gateway.url, **hurried)
+            [lost] = self.pay("1", **options)
+            same(lost.get("error"), "OutcomeUnknownError")
+            self.connect()
+            same(self.sdk.ok("wait", **lost["transaction"])["id"],
+                 lost["transaction"]["id"])
+        same(self.balance(self.carol) - before, 2)
+
+    def a_light_node_proves_no_replay(self) -> None:
+        pay = ["tx", "send", self.carol, "--key", ALICE, "--node", self.nodes[WITNESS]]
+        rival = vtchain(*pay, "1", "--dry-run")
+        vtchain(*pay, "2")
+        light = self.network.start_light(WITNESS)
+        for node, error in [(light, "OutcomeUnknownError"),
+                            (self.nodes[WITNESS], "RejectedError")]:
+            self.sdk.ok("connect", nodes=[node], chain="main", timeout_ms=1,
+                        request_timeout_ms=60_000)
+            self.sdk.fails(error, "wait", id=rival["id"], raw=rival["raw"])
+
+    def multisig_files_work_both_ways(self) -> None:
+        self.connect()
+        before, account = self.balance(self.carol), "./board.account"
+        bob, carol, dave = (f"net/keys/{name}.key" for name in ("bob", "carol", "dave"))
+        board = vtchain("key", "multisig", account, ALICE, bob, carol,
+                        "--threshold", 2)["address"]
+        same(self.sdk.ok("multisig_address", account=account), board)
+        self.cli("tx", "send", board, "10")
+        self.cli("tx", "send", board, "1", "TGAS")
+
+        self.sdk.ok("multisig_propose", account=account, to=self.carol, amount="1",
+                    out="sdk.tx")
+        self.sdk.ok("multisig_sign", file="sdk.tx", key=carol, out="sdk-carol.part")
+        vtchain("tx", "sign", "sdk.tx", "--key", ALICE, "--out", "sdk-alice.part")
+        combined = vtchain("tx", "combine", "sdk.tx", "sdk-carol.part",
+                           "sdk-alice.part")
+        vtchain("tx", "submit", combined["raw"], "--chain", "trade",
+                "--node", self.nodes[WITNESS])
+
+        self.cli("tx", "send", self.carol, "2", "--unsigned", "cli.tx",
+                 "--request-id", "board 1", key=account)
+        for name, key in [("alice", ALICE), ("carol", carol)]:
+            self.sdk.ok("multisig_sign", file="cli.tx", key=key, out=f"{name}.part")
+        vtchain("tx", "sign", "cli.tx", "--key", bob, "--out", "bob.part")
+        part = json.loads(Path("bob.part").read_text())
+        Path("forged.part").write_text(
+            json.dumps(part | {"signature": flip(part["signature"], 100)}))
+        for wrong in ([], ["alice.part"], ["sdk-carol.part"], ["forged.part"]):
+            self.sdk.fails("InputError", "multisig_send",
+                           files=["cli.tx", "alice.part", *wrong])
+        self.sdk.fails("InputError", "multisig_sign", file="cli.tx", key=dave, out="x")
+        self.sdk.ok("multisig_send",
+                    files=["cli.tx", "carol.part", "bob.part", "alice.part"])
+
+        pay = {"account": account, "to": self.carol, "amount": "4"}
+        for keys in ([bob], [bob, bob], [bob, dave]):
+            self.sdk.fails("InputError", "multisig_pay", **pay, keys=keys)
+        paid = self.sdk.ok("multisig_pay", **pay, keys=[carol, ALICE, bob])
+        same(Decimal(paid["receipt"]["fee"]), 2 * FEE - CHARGE)
+        same((self.balance(self.carol) - before, self.balance(board)), (7, 3))
+        self.board = board
+
+    def bad_multisig_files_are_refused(self) -> None:
+        text, bad = Path("board.account").read_text(), Path("bad.json")
+        good = json.loads(text)
+        keys = good["account"]["keys"]
+        changes = [{"threshold": 0}, {"threshold": 4}, {"threshold": "two"},
+                   {"keys": keys[:1], "threshold": 1}, {"keys": keys + keys[:1]},
+                   {"keys": keys + ["ab"]}, {"keys": None}, {"scheme": "rsa"}]
+        texts = [json.dumps(good | {"account": good["account"] | c}) for c in changes]
+        texts += [json.dumps(good | {"format": "other"}), text + " " * (2 << 20), "[]",
+                  *(text[:end] for end in range(0, len(text) - 2, 41))]
+        for damaged in texts:
+            bad.write_text(damaged)
+            reply = self.sdk.ask("multisig_address", account=str(bad))
+            assert reply.get("error") == "InputError", f"{damaged[:500]}: {reply}"
+        # The bytes must be those of the account that the file shows to its signer.
+        proposal = json.loads(Path("cli.tx").read_text())
+        bad.write_text(json.dumps(proposal).replace('"threshold": 2', '"threshold": 3'))
+        self.sdk.fails("InputError", "multisig_sign", file=str(bad), key=ALICE, out="x")
+
+    def statements_are_complete(self) -> None:
+        def read(**query):
+            found = self.sdk.ok("statement", **query)
+            return [*map(Decimal, (found["opening"], *found["amounts"],
+                                   found["closing"]))]
+
+        height = self.rpc("chain.status")["final_height"]
+        wait_until("the coordinator has caught up", lambda: height <= self.network.post(
+            0, "chain.status", {"chain": "trade"})["executed_height"])
+        self.connect(self.nodes[WITNESS], self.nodes[0])
+        for size in (1, 3, 4):
+            same(read(address=self.board, page_size=size), [0, 10, -1, -2, -4, 3])
+        fee = 2 * FEE - CHARGE
+        same(read(address=self.board, asset="TGAS"), [0, 1, *[-fee] * 3, 1 - 3 * fee])
+        same(read(address=self.network.accounts["bob"]), [2_000_000] * 2)
+        self.connect()
+        assert "coordinator" in self.sdk.ask("statement", address=self.board)["message"]
+
     def markets_and_invoices_are_reached(self):
         def send(key, *command):
             raw = self.dry_run(*command, key=key)["raw"]
@@ -616,14 +874,10 @@ class Scenario:
         def ask(method, **params):
             return self.sdk.ok("rpc", method=method, params=params)
 
-        def cli(*command):
-            vtchain(*command, "--key", ALICE, "--chain", "trade",
-                    "--node", self.nodes[WITNESS])
-
         merchant = self.network.accounts["erin"]
-        cli("exchange", "sell", "3", "TRD", "--for", "TGAS", "--price", "0.5")
+        self.cli("exchange", "sell", "3", "TRD", "--for", "TGAS", "--price", "0.5")
         send(ERIN, "invoices", "create", "1", "TRD", "--reference", "订单 7")
-        cli("invoices", "pay", merchant, "订单 7", "--with", "TGAS")
+        self.cli("invoices", "pay", merchant, "订单 7", "--with", "TGAS")
         invoice = ask("invoices.get", merchant=merchant, reference="订单 7")["value"]
         same((invoice["state"], Decimal(invoice["amount"])), ("paid", 1))
         pair = {"base": "TRD", "quote": "TGAS"}
@@ -710,7 +964,7 @@ class Scenario:
         start = self.rpc("chain.status")["final_height"] + 1
         self.connect(*self.nodes[:3])
         self.sdk.ok("subscribe", start=start, count=count + 1)
-        self.settle(self.pay("1")[0]["result"])
+        self.settle(self.paid("1", ordered=True))
 
         def kill_midway(number):
             if number == 20:
@@ -720,7 +974,7 @@ class Scenario:
         relays = [Relay(self.nodes[0], lambda number: number >= 5),
                   Relay(self.nodes[0], kill_midway)]
         self.connect(*(relay.address for relay in relays), *self.nodes[1:3])
-        replies = self.pay(*["1"] * count)
+        replies = self.pay(*["1"] * count, ordered=True)
         assert all("result" in reply for reply in replies), replies
         assert self.network.processes[0].poll() is not None, "no node was killed"
         self.settle(*(reply["result"] for reply in replies))
@@ -744,12 +998,18 @@ class Scenario:
              python_takes_issuers_and_integers,
              an_unknown_outcome_is_settled_once, many_are_submitted_at_once,
              a_silent_node_is_left, an_unhealthy_node_is_left,
-             the_only_node_answers_in_any_state,
+             the_highest_unhealthy_node_answers, the_only_node_answers_in_any_state,
              reads_include_the_own_writes, a_subscription_leaves_a_cut_off_node,
              the_command_line_chooses_a_healthy_node, contracts_are_called_by_interface,
              actions_are_atomic, a_sponsor_pays_fees_and_charges,
              an_equal_payment_gets_no_earlier_receipt, the_command_line_salts_too,
-             the_salt_never_raises_the_fee, markets_and_invoices_are_reached,
+             the_salt_never_raises_the_fee, the_options_choose_the_guard,
+             older_rules_get_nonces, a_request_is_paid_once,
+             a_repeat_reports_the_first_attempt,
+             requests_expire_by_the_time_of_the_chain,
+             an_open_request_is_never_called_rejected, a_light_node_proves_no_replay,
+             multisig_files_work_both_ways, bad_multisig_files_are_refused,
+             statements_are_complete, markets_and_invoices_are_reached,
              proofs_are_checked, tls_and_tokens_are_honoured, archives_are_followed,
              a_killed_node_costs_nothing)
 
@@ -773,6 +1033,7 @@ def main():
         serve_tls("net/node4/node.ini")
         # The file has smallest units, of which the gas asset has 10^8 to one.
         configure("net/chains/trade.ini", "fees", transfer=int(CHARGE * 10**8))
+        configure("net/chains/scratch.ini", "chain", rules=2)
         network.start()
         sdk = Adapter(sys.argv[4])
         network.processes.append(sdk.process)

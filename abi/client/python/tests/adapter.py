@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Connects the shared scenario to this SDK; abi/client/README.md has the protocol."""
+import asyncio
 import json
 import re
 import ssl
@@ -56,9 +57,9 @@ def attempt(work, *args, **named):
 class Operations:
     pool = ThreadPoolExecutor(64)
 
-    def options(self, **options):
+    def options(self, request_expiry_ms=300_000, **options):
         return vt.SendOptions(on_signed=lambda tx: setattr(self, "signed", tx),
-                              **options)
+                              request_expiry=request_expiry_ms / 1000, **options)
 
     def record(self, record, bytes):
         value = vt.decode_record([*RECORDS.values()][record], bytes)
@@ -104,15 +105,56 @@ class Operations:
     def balance(self, address, asset):
         return self.client.balance(address, asset)
 
-    def pay(self, key, to, amounts, asset=vt.TOKEN, **options):
-        signer, options = vt.Key.load(key), self.options(**options)
-        return [*self.pool.map(lambda amount: attempt(
-            self.client.transfer, signer, to, amount, asset=asset, options=options),
-            amounts)]
+    def pay(self, key, to, amounts, asset=vt.TOKEN, memo="", asynchronous=False,
+            **options):
+        signer = vt.Key.load(key)
 
-    def send(self, key, raw, sponsor=None):
+        def transfer(client, amount):
+            return client.transfer(signer, to, amount, asset=asset, memo=memo,
+                                   options=self.options(**options))
+
+        async def settle(client, amount):
+            try:
+                return {"result": await transfer(client, amount)}
+            except vt.VTChainError as error:
+                return describe(error)
+
+        async def gather():
+            client = vt.AsyncClient(self.client)
+            return await asyncio.gather(*(settle(client, a) for a in amounts))
+
+        if asynchronous:
+            return asyncio.run(gather())
+        return [*self.pool.map(lambda amount: attempt(transfer, self.client, amount),
+                               amounts)]
+
+    def send(self, key, raw, **options):
         return self.client.send(vt.Key.load(key), vt.decode_transaction(raw).payload,
-                                vt.SendOptions(sponsor=sponsor))
+                                self.options(**options))
+
+    def statement(self, **query):
+        found = self.client.statement(**query)
+        return {"amounts": [entry["amount"] for entry in found],
+                "opening": found.opening, "closing": found.closing}
+
+    def multisig_address(self, account):
+        return vt.MultisigAccount.load(account).address
+
+    def multisig_propose(self, account, to, amount, out):
+        self.client.propose(vt.MultisigAccount.load(account),
+                            self.client.payment(to, amount)).save(out)
+
+    def multisig_sign(self, file, key, out):
+        vt.Proposal.load(file).sign(vt.Key.load(key)).save(out)
+
+    def multisig_send(self, files):
+        signatures = map(vt.Signature.load, files[1:])
+        return self.client.wait(vt.Proposal.load(files[0]).combine(signatures))
+
+    def multisig_pay(self, account, keys, to, amount):
+        signer = vt.MultisigSigner(vt.MultisigAccount.load(account),
+                                   map(vt.Key.load, keys))
+        return self.client.transfer(signer, to, amount)
 
     def last_signed(self):
         return self.signed
@@ -125,10 +167,10 @@ class Operations:
         return [describe(error) if error else {"result": None}
                 for error in self.client.submit_many(signed)]
 
-    def deploy(self, key, package, runtime, args):
+    def deploy(self, key, package, runtime, args, **options):
         return vt.Contract.deploy(
             self.client, vt.Key.load(key), Path(package).read_bytes(), *args,
-            runtime=Path(runtime).read_bytes()).address
+            runtime=Path(runtime).read_bytes(), options=self.options(**options)).address
 
     def view(self, contract, method, args):
         return vt.Contract.at(self.client, contract).view(method, *args)
@@ -139,14 +181,14 @@ class Operations:
             options=self.options(**options))
         return {"result": done.result, "events": done.events}
 
-    def compound(self, key, actions, sponsor=None):
+    def compound(self, key, actions, **options):
         def action(to=None, amount="0", contract=None, method=None, args=()):
             if to:
                 return self.client.payment(to, amount)
             return vt.Contract.at(self.client, contract).action(method, *args)
 
         return self.client.send(vt.Key.load(key), [action(**a) for a in actions],
-                                self.options(sponsor=sponsor))
+                                self.options(**options))
 
     def contract_event(self, contract, start):
         return next(vt.Contract.at(self.client, contract).events(start=start))[1]

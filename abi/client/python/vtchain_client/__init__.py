@@ -2,6 +2,7 @@
 """The VTChain client. `records` and `api` have the types of the schemas."""
 from .address import address_of, format_address, parse_address
 from .amount import GAS, TOKEN, format_amount, parse_amount
+from .asynchronous import AsyncClient, AsyncContract
 from .client import Client, Outcome, SendOptions
 from .codec import decode_record, encode_record, entry_key
 from .connection import Endpoint
@@ -11,16 +12,20 @@ from .errors import (AccessError, ContractError, ExecutionError, InputError,
                      UnavailableError, VTChainError)
 from .events import Event
 from .key import Key, Signer
+from .multisig import MultisigAccount, MultisigSigner, Proposal, Signature
 from .proof import Header, decode_header, verify_entry, verify_transaction
 from .salt import random_salt
-from .transaction import (Envelope, SignedTransaction, decode_transaction,
+from .statement import Statement
+from .transaction import (Envelope, RequestId, SignedTransaction, decode_transaction,
                           sign_transaction)
 
 __all__ = [
-    "AccessError", "CallResult", "Client", "Contract", "ContractError",
-    "ContractEvent", "Endpoint", "Envelope", "Event", "ExecutionError", "GAS",
-    "Header", "InputError", "Key", "Outcome", "OutcomeUnknownError", "ProofError",
-    "RejectedError", "RpcError", "SendOptions", "SignedTransaction", "Signer",
+    "AccessError", "AsyncClient", "AsyncContract", "CallResult", "Client", "Contract",
+    "ContractError", "ContractEvent", "Endpoint", "Envelope", "Event",
+    "ExecutionError", "GAS", "Header", "InputError", "Key", "MultisigAccount",
+    "MultisigSigner", "Outcome", "OutcomeUnknownError", "ProofError", "Proposal",
+    "RejectedError", "RequestId", "RpcError", "SendOptions", "Signature",
+    "SignedTransaction", "Signer", "Statement",
     "TOKEN", "UnavailableError", "VTChainError", "address_of", "decode_header",
     "decode_record", "decode_transaction", "encode_record", "entry_key",
     "format_address", "format_amount", "parse_address", "parse_amount",

@@ -1,33 +1,44 @@
 # SPDX-License-Identifier: Apache-2.0
 """The client of one chain."""
+import math
 import ssl
+import time
 from collections.abc import Callable, Generator, Iterable, Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
 from decimal import Decimal
 from functools import partial
 from typing import Any, Literal
 
 from .amount import TOKEN, asset_parameter, parse_amount
-from .api import ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods
+from .api import (ApiContractSimulateResult, ApiReceipt, ApiRun, ApiStage,
+                  ApiTxSimulateResult, ApiTxSubmitResult, Methods)
 from .batch import deliver_many
 from .codec import encode_record
 from .compound import compound
 from .connection import Connection, Endpoint
 from .delivery import deliver
 from .errors import (AccessError, ContractError, ExecutionError, InputError,
-                     OutcomeUnknownError, UnavailableError, VTChainError)
+                     OutcomeUnknownError, RejectedError, RpcError, UnavailableError,
+                     VTChainError)
 from .events import Event, EventType, subscribe
 from .health import is_diagnostic
-from .key import Signer, sender_of
+from .key import AnySigner, Sender, sender_of
 from .layout import Payload
+from .multisig import MultisigAccount, Proposal
 from .nonces import Nonces
 from .records import TxCompound, TxTransfer
 from .salt import salted, salted_estimate
-from .transaction import Envelope, SignedTransaction, sign_transaction
+from .statement import Statement
+from .transaction import (Envelope, RequestId, SignedTransaction, hash_request_key,
+                          sign_transaction)
 from .transport import Transport, log_outage
 
 # "executed" also waits for the block that proves the receipt.
 Finality = Literal["final", "executed"]
+Simulation = Callable[[Connection], ApiContractSimulateResult | ApiTxSimulateResult]
+# The first rule version that has request ids.
+REQUEST_RULES = 3
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -45,6 +56,21 @@ class SendOptions:
     timeout: float | None = None
     # Runs before any node sees the transaction. Store it here to survive a crash.
     on_signed: Callable[[SignedTransaction], object] | None = None
+    # Your name for the order. The chain runs one transaction for each sender and name.
+    request_id: str | None = None
+    # How many seconds an attempt with a request id may wait for a block.
+    request_expiry: float = 300
+    # Uses the account's next nonce instead of a random request id.
+    ordered: bool = False
+
+    def __post_init__(self) -> None:
+        if not 0 < self.request_expiry < math.inf:
+            raise InputError("`request_expiry` must be a positive number of seconds")
+        if self.request_id is not None:
+            hash_request_key(self.request_id)
+            if self.ordered or self.valid_for:
+                raise InputError("`request_id` replaces `ordered` and `valid_for`; "
+                                 "use `request_expiry` to limit the time")
 
 
 @dataclass(frozen=True)
@@ -56,6 +82,8 @@ class Outcome:
     index: int
     receipt: ApiReceipt
     run: ApiRun | None
+    # Whether an earlier attempt with this request id ran. It is the one described.
+    repeated: bool = False
 
 
 class Client:
@@ -71,7 +99,7 @@ class Client:
 
         `allow_stale` also accepts answers from nodes that are behind or cut off. A
         subscription calls `on_outage` repeatedly while it finds no healthy node, and
-        ends if that raises an exception. If the only node is unhealthy, a call reports
+        ends if that raises an exception. If no node is healthy, a call reports
         that to `on_outage` and goes ahead.
         """
         if isinstance(nodes, str) or not nodes:
@@ -81,6 +109,8 @@ class Client:
             [Connection(e, chain, request_timeout, tls) for e in endpoints], timeout,
             allow_stale, on_outage)
         self._chain_id = chain_id and chain_id.lower()
+        # The rule version that a node reported last.
+        self._rules = REQUEST_RULES
         self._nonces: dict[str, Nonces] = {}
         self._assets: dict[str, tuple[str, int]] = {}
         self.rpc = Methods(self.call)
@@ -122,7 +152,7 @@ class Client:
         asset, units = self.units(amount, asset)
         return TxTransfer(to=to, asset=asset, amount=units, memo=memo)
 
-    def transfer(self, signer: Signer, to: str, amount: str | Decimal | int, *,
+    def transfer(self, signer: AnySigner, to: str, amount: str | Decimal | int, *,
                  asset: str = TOKEN, memo: str = "",
                  options: SendOptions = SendOptions()) -> Outcome:
         """Pays whole units, or with an `int` smallest units.
@@ -132,44 +162,34 @@ class Client:
         payload = self.payment(to, amount, asset=asset, memo=memo)
         return self.send(signer, payload, options)
 
-    def send(self, signer: Signer, payload: Payload | Sequence[Payload],
+    def send(self, signer: AnySigner, payload: Payload | Sequence[Payload],
              options: SendOptions = SendOptions()) -> Outcome:
-        """Signs a transaction of any kind, exactly once, and waits for finality.
+        """Sends a transaction of any kind, at most once, and waits for finality.
 
         A list of actions becomes one transaction, in which all succeed or none does.
         """
-        sender = sender_of(signer)
-        if not isinstance(payload, Payload):
-            payload = compound(payload, options.sponsor)
-        elif options.sponsor is not None:
-            payload = compound([payload], options.sponsor)
-        if isinstance(payload, TxCompound) and options.gas_limit is None:
-            trial = self.rpc.tx_simulate(caller=sender,
-                                         payload=encode_record(payload).hex())
-            gas_limit = salted_estimate(trial, options.valid_for)
-            options = replace(options, gas_limit=gas_limit)
-        nonces = self._nonces.setdefault(sender, Nonces())
-        with nonces.turn:
-            envelope = self._transport.run(
-                partial(self._prepare, sender=sender, payload=payload, options=options),
-                options.timeout)
-            nonce = nonces.reserve(envelope.nonce)
-            try:
-                transaction = sign_transaction(signer, payload,
-                                               replace(envelope, nonce=nonce))
-                if options.on_signed:
-                    options.on_signed(transaction)
-                self.submit(transaction, "received", options.timeout)
-            except BaseException:
-                nonces.release(nonce, False)
-                raise
-        try:
-            outcome = self.wait(transaction, options.wait, options.timeout)
-        except BaseException as error:
-            nonces.release(nonce, isinstance(error, ExecutionError))
-            raise
-        nonces.release(nonce, True)
-        return outcome
+        return self._send(signer, payload, options)
+
+    def propose(self, account: MultisigAccount, payload: Payload | Sequence[Payload],
+                options: SendOptions = SendOptions()) -> Proposal:
+        """Prepares what `send` would sign, for the members of the account to sign.
+
+        Unless the options have a request id, it takes the account's next nonce.
+        """
+        options = replace(options, ordered=options.request_id is None)
+        payload, options, _ = self._complete(account, payload, options)
+        return Proposal.create(account, payload,
+                               self._envelope(account, payload, options))
+
+    def statement(self, address: str, asset: str = TOKEN, *,
+                  start: datetime | None = None, end: datetime | None = None,
+                  page_size: int | None = None) -> Statement:
+        """Lists the credits and debits from `start` until before `end`.
+
+        One of the nodes must be a coordinator.
+        """
+        return Statement(self.rpc, address, asset_parameter(asset), start, end,
+                         page_size)
 
     def submit(self, transaction: SignedTransaction, stage: ApiStage = "received",
                timeout: float | None = None) -> ApiTxSubmitResult:
@@ -188,7 +208,11 @@ class Client:
     def wait(self, transaction: SignedTransaction, stage: Finality = "final",
              timeout: float | None = None) -> Outcome:
         """Settles a transaction that may have been sent. It is safe to repeat."""
-        result = deliver(self._transport, transaction, stage, True, timeout)
+        return self._settle(transaction, stage, True, timeout)
+
+    def _settle(self, transaction: SignedTransaction, stage: Finality,
+                may_be_held: bool, timeout: float | None) -> Outcome:
+        result = deliver(self._transport, transaction, stage, may_be_held, timeout)
         # A light node reports a receipt only when the next block has proven it.
         if not result.get("receipt"):
             result = deliver(self._transport, transaction, "executed", True, timeout)
@@ -200,7 +224,7 @@ class Client:
         if receipt["code"] != "done":
             raise ExecutionError(receipt["text"], receipt["code"], receipt)
         return Outcome(result["id"], int(result["height"]), int(result["index"]),
-                       receipt, run)
+                       receipt, run, result.get("repeated", False))
 
     def events(self, types: Sequence[EventType], *, start: int | None = None,
                after: str | None = None,
@@ -214,23 +238,140 @@ class Client:
             start = int(self.rpc.chain_status()["final_height"]) + 1
         return subscribe(self._transport, types, start, after, proof)
 
-    def _prepare(self, node: Connection, sender: str, payload: Payload,
+    def _send(self, signer: AnySigner, actions: Payload | Sequence[Payload],
+              options: SendOptions, simulate: Simulation | None = None) -> Outcome:
+        payload, options, has_run = self._complete(signer, actions, options, simulate)
+        deadline = time.monotonic() + (self._transport.timeout
+                                       if options.timeout is None else options.timeout)
+        while options.request_id is not None or _may_skip_nonce(options, self._rules):
+            envelope = self._envelope(signer, payload, options)
+            if not envelope.request_id:
+                break
+            transaction = _sign(signer, payload, envelope, options)
+            try:
+                return self._settle(transaction, options.wait, has_run, options.timeout)
+            except RejectedError as error:
+                if (error.code != "request_expired" or options.request_id is None
+                        or time.monotonic() >= deadline):
+                    raise
+        return self._send_in_order(signer, payload, replace(options, ordered=True))
+
+    def _send_in_order(self, signer: AnySigner, payload: Payload,
+                       options: SendOptions) -> Outcome:
+        nonces = self._nonces.setdefault(sender_of(signer), Nonces())
+        with nonces.turn:
+            envelope = self._envelope(signer, payload, options)
+            nonce = nonces.reserve(envelope.nonce)
+            try:
+                transaction = _sign(signer, payload, replace(envelope, nonce=nonce),
+                                    options)
+                self.submit(transaction, "received", options.timeout)
+            except BaseException:
+                nonces.release(nonce, False)
+                raise
+        try:
+            outcome = self.wait(transaction, options.wait, options.timeout)
+        except BaseException as error:
+            nonces.release(nonce, isinstance(error, ExecutionError))
+            raise
+        nonces.release(nonce, True)
+        return outcome
+
+    def _complete(self, sender: Sender, payload: Payload | Sequence[Payload],
+                  options: SendOptions, simulate: Simulation | None = None
+                  ) -> tuple[Payload, SendOptions, bool]:
+        """Returns one payload, the options with its gas limit, and whether the request
+        id is known to be used."""
+        caller = sender_of(sender)
+        if not isinstance(payload, Payload):
+            payload = compound(payload, options.sponsor)
+        elif options.sponsor is not None:
+            payload = compound([payload], options.sponsor)
+        if isinstance(payload, TxCompound):
+            simulate = partial(_simulate_compound, caller=caller, payload=payload)
+        if simulate is None or options.gas_limit is not None:
+            return payload, options, False
+        gas = self._transport.run(partial(_estimate, simulate=simulate, caller=caller,
+                                          options=options))
+        return payload, replace(options, gas_limit=gas), gas is None
+
+    def _envelope(self, sender: Sender, payload: Payload,
+                  options: SendOptions) -> Envelope:
+        return self._transport.run(
+            partial(self._prepare, sender=sender, payload=payload, options=options),
+            options.timeout)
+
+    def _prepare(self, node: Connection, sender: Sender, payload: Payload,
                  options: SendOptions) -> Envelope:
-        """Returns the envelope, with the next nonce according to this node."""
+        """Returns an envelope with a request id, or else with the next nonce."""
         status = node.rpc.chain_status()
         self._chain_id = self._chain_id or status["chain_id"]
         if status["chain_id"] != self._chain_id:
             raise AccessError(f"{node.url} serves the chain {status['chain_id']}, "
                               f"not {self._chain_id}")
-        nonce = node.rpc.account_get(address=sender, count=1)["next_nonce"]
-        if nonce is None:
-            raise node.unavailable("it has not caught up yet")
+        rules = self._rules = int(status.get("rules", 1))
+        if options.request_id is not None and rules < REQUEST_RULES:
+            raise InputError(
+                f"request ids need rule version {REQUEST_RULES}, but the chain "
+                f"{node.chain} has {rules}; leave out the request id, or have the "
+                "governors run `vtchain chain upgrade`")
         gas_limit = options.gas_limit or 0
         if options.fee is None:
-            fee = int(node.rpc.tx_fee(kind=payload.KIND, gas=gas_limit or None,
-                                      payload=encode_record(payload).hex())["units"])
+            fee = _minimum_fee(node, sender, payload, gas_limit)
         else:
             fee = parse_amount(options.fee, int(status["gas"]["decimals"]))
+        if _may_skip_nonce(options, rules):
+            # The last block of an idle chain is old, and our own clock may be wrong.
+            now_ms = max(int(status["final_time_ms"]), node.clock_ms())
+            expires_ms = now_ms + math.ceil(options.request_expiry * 1000)
+            request = (RequestId.random(expires_ms) if options.request_id is None
+                       else RequestId.of_key(options.request_id, expires_ms))
+            return Envelope(status["chain_id"], 0, 0, gas_limit, fee, request)
+        nonce = node.rpc.account_get(address=sender_of(sender), count=1)["next_nonce"]
+        if nonce is None:
+            raise node.unavailable("it has not caught up yet")
         last = options.valid_for and int(status["final_height"]) + options.valid_for
         envelope = Envelope(status["chain_id"], int(nonce), last, gas_limit, fee)
         return salted(envelope, payload)
+
+
+def _may_skip_nonce(options: SendOptions, rules: int) -> bool:
+    return rules >= REQUEST_RULES and not (options.ordered or options.valid_for)
+
+
+def _sign(signer: AnySigner, payload: Payload, envelope: Envelope,
+          options: SendOptions) -> SignedTransaction:
+    transaction = sign_transaction(signer, payload, envelope)
+    if options.on_signed:
+        options.on_signed(transaction)
+    return transaction
+
+
+def _minimum_fee(node: Connection, sender: Sender, payload: Payload, gas: int) -> int:
+    # The second byte of a list of keys is its threshold.
+    signatures = sender.public_key[1] if sender.scheme == "multisig" else None
+    return int(node.rpc.tx_fee(kind=payload.KIND, payload=encode_record(payload).hex(),
+                               gas=gas or None, signatures=signatures)["units"])
+
+
+def _simulate_compound(node: Connection, caller: str,
+                       payload: Payload) -> ApiTxSimulateResult:
+    return node.rpc.tx_simulate(caller=caller, payload=encode_record(payload).hex())
+
+
+def _estimate(node: Connection, simulate: Simulation, caller: str,
+              options: SendOptions) -> int | None:
+    """Returns None if the simulation fails but the request id is used already.
+
+    The first attempt may be what makes it fail, so the same node is asked for both.
+    """
+    try:
+        return salted_estimate(simulate(node), options.valid_for)
+    except (ExecutionError, RejectedError, RpcError):
+        if options.request_id is None or int(
+                node.rpc.chain_status().get("rules", 1)) < REQUEST_RULES:
+            raise
+        if not node.rpc.ledger_request(
+                sender=caller, id=hash_request_key(options.request_id))["value"]:
+            raise
+        return None

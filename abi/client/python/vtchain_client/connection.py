@@ -3,10 +3,12 @@
 import json
 import re
 import ssl
+import time
 import weakref
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass, field
+from email.utils import parsedate_to_datetime
 from http.client import HTTPConnection, HTTPException, HTTPResponse, HTTPSConnection
 from typing import Any
 from urllib.parse import urlsplit
@@ -46,6 +48,7 @@ class Connection:
             raise InputError("the address of a node is a URL such as "
                              "https://node1.example:7201") from None
         self.pool = Pool()
+        self._date: str | None = None
         weakref.finalize(self, self.pool.close)
         self._path = parts.path.rstrip("/")
         self._tls, self._given_tls = None, tls
@@ -81,6 +84,7 @@ class Connection:
     def post(self, path: str, body: bytes, media: str = "application/json") -> Any:
         """Returns the JSON of the response."""
         with self.open(path, body, {"Content-Type": media}, self.timeout) as response:
+            self._date = response.getheader("Date")
             return self.parse(response.read(RESPONSE_MAX))
 
     @contextmanager
@@ -114,6 +118,12 @@ class Connection:
                 self.pool.keep(http)
             else:
                 http.close()
+
+    def clock_ms(self) -> int:
+        """Returns the node's time at its last answer, or ours if a proxy hides it."""
+        with suppress(ValueError, OverflowError):
+            return int(parsedate_to_datetime(self._date or "").timestamp() * 1000)
+        return int(time.time() * 1000)
 
     def parse(self, text: bytes) -> Any:
         try:

@@ -3,20 +3,21 @@
 import hashlib
 import json
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
-from .address import parse_address
+from .address import format_address, parse_address
 from .amount import TOKEN
-from .api import ApiRun
+from .api import ApiContractSimulateResult, ApiRun, RpcCode
 from .client import Client, Outcome, SendOptions
 from .codec import decode_record
-from .errors import ContractError, ExecutionError, InputError, RejectedError
+from .connection import Connection
+from .errors import ContractError, ExecutionError, InputError, RejectedError, RpcError
 from .interface import Interface, decode_fields, decode_value, encode_input, find
-from .key import Signer, sender_of
+from .key import AnySigner, sender_of
 from .records import Package, TxInvoke, TxUpload
-from .salt import salted_estimate
+from .wire import tagged_hash
 
 PIECE_BYTES = 48 << 10
 PIECE_BYTES_MIN = 256
@@ -52,7 +53,7 @@ class Contract:
         return Contract(client, found["contract"], interface)
 
     @staticmethod
-    def deploy(client: Client, signer: Signer, package: bytes, *args: Any,
+    def deploy(client: Client, signer: AnySigner, package: bytes, *args: Any,
                runtime: bytes | None = None, amount: str | Decimal | int = "0",
                asset: str = TOKEN, options: SendOptions = SendOptions()) -> "Contract":
         """Uploads a package from `vtchain contract build`, and runs its `init`."""
@@ -68,8 +69,12 @@ class Contract:
             upload(client, signer, runtime)
         payload = TxInvoke(act="deploy", code=upload(client, signer, package),
                            asset=asset, amount=units, input=text)
-        _, run = _invoke(client, signer, payload, options)
-        return Contract(client, run["contract"], interface)
+        outcome = _invoke(client, signer, payload, options)
+        if outcome.run:
+            return Contract(client, outcome.run["contract"], interface)
+        # The block of a repeated request may be pruned.
+        digest = tagged_hash("VTC/contractaddress/2", bytes.fromhex(outcome.id))
+        return Contract.at(client, format_address(b"\0" + digest[:20]))
 
     def view(self, method: str, *args: Any, caller: str | None = None) -> Any:
         """Runs a view on a node, without a transaction."""
@@ -92,12 +97,16 @@ class Contract:
         return TxInvoke(act="call", contract=self.address, asset=asset, amount=units,
                         input=encode_input(method, args))
 
-    def call(self, signer: Signer, method: str, *args: Any,
+    def call(self, signer: AnySigner, method: str, *args: Any,
              amount: str | Decimal | int = "0", asset: str = TOKEN,
              options: SendOptions = SendOptions()) -> CallResult:
         """Runs a method in a transaction. Without a gas limit it simulates first."""
         payload = self.action(method, *args, amount=amount, asset=asset)
-        outcome, run = _invoke(self.client, signer, payload, options)
+        outcome = _invoke(self.client, signer, payload, options)
+        if not (run := outcome.run):
+            raise RpcError(f"the call succeeded in transaction {outcome.id}, but this "
+                           "node has pruned its result; ask an archive for it",
+                           RpcCode.PRUNED, {"id": outcome.id})
         result = self._result(self._method(method), run)
         return CallResult(result, self.events_of(run), outcome)
 
@@ -133,22 +142,19 @@ class Contract:
         return decode_value(self.interface, method["returns"], value)
 
 
-def _invoke(client: Client, signer: Signer, payload: TxInvoke,
-            options: SendOptions) -> tuple[Outcome, ApiRun]:
-    # With a sponsor it becomes a compound transaction, which `send` simulates.
-    if options.gas_limit is None and options.sponsor is None:
+def _invoke(client: Client, signer: AnySigner, payload: TxInvoke,
+            options: SendOptions) -> Outcome:
+    def simulate(node: Connection) -> ApiContractSimulateResult:
         assert isinstance(payload.input, str)
-        trial = client.rpc.contract_simulate(
+        return node.rpc.contract_simulate(
             address=payload.contract, package=payload.code, caller=sender_of(signer),
             input=payload.input.encode().hex(), asset=payload.asset,
             units=str(payload.amount))
-        options = replace(options, gas_limit=salted_estimate(trial, options.valid_for))
-    outcome = client.send(signer, payload, options)
-    assert outcome.run is not None
-    return outcome, outcome.run
+
+    return client._send(signer, payload, options, simulate)
 
 
-def upload(client: Client, signer: Signer, data: bytes) -> str:
+def upload(client: Client, signer: AnySigner, data: bytes) -> str:
     """Stores a package or a runtime, or resumes doing so, and returns its id."""
     file = hashlib.sha256(data).hexdigest()
     if client.rpc.contracts_file(id=file)["value"]:

@@ -11,6 +11,10 @@ from .transport import Transport
 TEMPORARY = ("pool_sender_full", "nonce_gap")
 # Rejections after which no block can include the transaction any more.
 PERMANENT = ("replay", "expired")
+# The same for a request id. The state proves these, so any node can tell.
+SETTLED = ("request_conflict", "request_expired")
+# Rejections that leave open whether an attempt under this request id runs.
+UNSETTLED = ("request_pending", "request_forgotten")
 
 
 def deliver(transport: Transport, transaction: SignedTransaction, stage: ApiStage,
@@ -30,8 +34,9 @@ def deliver(transport: Transport, transaction: SignedTransaction, stage: ApiStag
             may_be_held = was_sent_before
             raise
         except (RejectedError, RpcError) as error:
-            may_be_held = was_sent_before and not (
-                error.code in PERMANENT and _has_all_blocks(node))
+            may_be_held = error.code in UNSETTLED or was_sent_before and not (
+                error.code in SETTLED
+                or error.code in PERMANENT and _has_all_blocks(node))
             # Another node may hold what this one rejects.
             if may_be_held or error.code in TEMPORARY:
                 raise node.unavailable(error) from error
@@ -46,5 +51,10 @@ def deliver(transport: Transport, transaction: SignedTransaction, stage: ApiStag
 
 
 def _has_all_blocks(node: Connection) -> bool:
-    """A node that began with a snapshot calls even an executed one a replay."""
-    return int(node.rpc.chain_status()["first_height"]) <= 1
+    """Any other node calls even an executed transaction a replay."""
+    status = node.rpc.chain_status()
+    retention = status.get("retention")
+    if int(status["first_height"]) > 1 or retention and int(retention["complete_from"]):
+        return False
+    # A light node reports the first height 0, although it has no blocks.
+    return "ordinary" not in node.rpc.node_status()["roles"]

@@ -10,7 +10,7 @@ from urllib.parse import urlencode
 
 from .connection import RESPONSE_MAX, Connection
 from .errors import UnavailableError
-from .transport import Transport
+from .transport import Transport, is_cancelled
 
 EventType = Literal["final", "transaction", "timer", "halted"]
 # A node sends a comment every 15 seconds.
@@ -38,17 +38,21 @@ def subscribe(transport: Transport, types: Sequence[EventType], start: int,
         headers = {"Last-Event-ID": after} if after else {}
         return node, stack.enter_context(node.open(path, None, headers, SILENCE_MAX))
 
-    while True:
+    while not is_cancelled():
         stack = ExitStack()
         try:
             node, response = transport.run(connect, is_lenient=True)
         except UnavailableError as error:
+            if is_cancelled():
+                return
             transport.on_outage(error)
             time.sleep(GRACE)
             continue
         has_moved = False
         with closing(_read(node, response, stack)) as events:
             for event in events:
+                if is_cancelled():
+                    return
                 if event is None:
                     if has_moved := _has_better_node(transport, node):
                         break
@@ -62,7 +66,7 @@ def subscribe(transport: Transport, types: Sequence[EventType], start: int,
 
 def _has_better_node(transport: Transport, node: Connection) -> bool:
     try:
-        return transport.run(lambda healthy: healthy is not node, GRACE)
+        return transport.run(lambda healthy: healthy is not node, GRACE, is_strict=True)
     except UnavailableError as error:
         transport.on_outage(error)
         return False

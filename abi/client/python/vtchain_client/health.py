@@ -18,6 +18,14 @@ def is_diagnostic(method: str) -> bool:
     return method in NODE_METHODS or re.match(DIAGNOSTIC, method) is not None
 
 
+class Unhealthy(Exception):
+    """The node answers, but may be out of date. It never leaves the transport."""
+
+    def __init__(self, reason: UnavailableError, height: int) -> None:
+        super().__init__(reason)
+        self.reason, self.height = reason, height
+
+
 class Health:
     def __init__(self) -> None:
         self._lock = threading.Lock()
@@ -27,7 +35,7 @@ class Health:
 
     def check(self, node: Connection, is_submission: bool,
               warn: Callable[[UnavailableError], object] | None) -> None:
-        """Raises UnavailableError unless the node is healthy.
+        """Raises Unhealthy or UnavailableError unless the node is healthy.
 
         With `warn`, an unhealthy node passes, and each new verdict on it is reported;
         then only a read needs the client's writes.
@@ -38,7 +46,7 @@ class Health:
         if height < written or time.monotonic() >= expiry:
             height, fault = _probe(node, written)
             if fault and warn is None:
-                raise node.unavailable(fault)
+                raise Unhealthy(node.unavailable(fault), height)
             if height < written:
                 raise node.unavailable(f"it is at block {height}, but this client has "
                                        f"written to block {written}")

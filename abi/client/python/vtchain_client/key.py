@@ -16,7 +16,7 @@ from .address import address_of
 from .errors import InputError
 
 Scheme = Literal["schnorr", "ed25519"]
-SCHEME_CODES = {"schnorr": 1, "ed25519": 2}
+SCHEME_CODES = {"schnorr": 1, "ed25519": 2, "multisig": 3}
 
 HEADING = "; VTChain key: whoever can open it can spend. Keep a copy elsewhere."
 ENCRYPTED = "scrypt-aes-256-gcm"
@@ -29,6 +29,22 @@ KEY_FILE = re.compile(
     r"secret = (?P<secret>[0-9a-f]{64})\n(?(salt)tag = (?P<tag>[0-9a-f]{32})\n)")
 
 
+class Sender(Protocol):
+    """The public identity of an account with one key or several."""
+
+    @property
+    def scheme(self) -> Scheme | Literal["multisig"]: ...
+
+    @property
+    def public_key(self) -> bytes: ...
+
+
+class AnySigner(Sender, Protocol):
+    """A `Signer` or a `MultisigSigner`."""
+
+    def sign(self, digest: bytes) -> bytes: ...
+
+
 class Signer(Protocol):
     """Whatever can sign for an account: a Key, or your own bridge to an HSM."""
 
@@ -39,7 +55,7 @@ class Signer(Protocol):
         """Signs the 32 bytes of a transaction's id."""
 
 
-def sender_of(signer: Signer) -> str:
+def sender_of(signer: Sender) -> str:
     return address_of(SCHEME_CODES[signer.scheme], signer.public_key)
 
 

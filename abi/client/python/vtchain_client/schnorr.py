@@ -36,6 +36,25 @@ def _call(function: str, size: int, *arguments: bytes | None) -> bytes:
     return output.raw
 
 
+def _parse(key: bytes) -> bytes | None:
+    library, context = _library()
+    point = ctypes.create_string_buffer(64)
+    is_valid = len(key) == 32 and library.secp256k1_xonly_pubkey_parse(context, point,
+                                                                       key)
+    return point.raw if is_valid else None
+
+
+def is_public_key(key: bytes) -> bool:
+    return _parse(key) is not None
+
+
+def verify(key: bytes, digest: bytes, signature: bytes) -> bool:
+    library, context = _library()
+    point = _parse(key)
+    return bool(point and len(signature) == 64 and library.secp256k1_schnorrsig_verify(
+        context, signature, digest, ctypes.c_size_t(len(digest)), point))
+
+
 def public_key(secret: bytes) -> bytes:
     pair = _call("keypair_create", KEYPAIR_SIZE, secret)
     point = _call("keypair_xonly_pub", 64, None, pair)

@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Signing and decoding transactions without a node."""
+import secrets
 from contextlib import suppress
 from dataclasses import dataclass
 
 from .address import address_of
 from .codec import decode_record, encode_record
 from .errors import InputError
-from .key import SCHEME_CODES, Signer
+from .key import SCHEME_CODES, AnySigner, Sender
 from .layout import Payload
 from .records import KINDS
 from .wire import Reader, from_hex, sized, tagged_hash, uint
@@ -16,28 +17,11 @@ _VERSION_3 = 3
 _VERSION_3_SIZE_MAX = 65_536
 _MULTISIG_SCHEME = 3
 _GUARD_NONCE = 0
+_GUARD_RANDOM_ID = 1
 _GUARD_REQUEST_KEY = 2
+_REQUEST_KEY_MAX = 256
 # What the node reports as the nonce of a transaction with a request id.
 _NO_NONCE = 2**53 - 1
-
-
-@dataclass(frozen=True)
-class Envelope:
-    chain_id: str
-    nonce: int
-    # The last height that may include it; 0 for any.
-    valid_until: int
-    gas_limit: int
-    # In smallest units of the gas asset.
-    fee: int
-
-
-@dataclass(frozen=True)
-class SignedTransaction:
-    """Two hexadecimal strings, which can be stored and sent again after a restart."""
-
-    id: str
-    raw: str
 
 
 @dataclass(frozen=True)
@@ -50,6 +34,44 @@ class RequestId:
     is_keyed: bool
     # The last block time that the transaction may have, in Unix milliseconds.
     expires_ms: int
+
+    @staticmethod
+    def of_key(key: str, expires_ms: int) -> "RequestId":
+        """The key is your name for the order, such as its number."""
+        return RequestId(hash_request_key(key), True, expires_ms)
+
+    @staticmethod
+    def random(expires_ms: int) -> "RequestId":
+        return RequestId(secrets.token_hex(32), False, expires_ms)
+
+
+def hash_request_key(key: object) -> str:
+    with suppress(UnicodeError):
+        if isinstance(key, str) and 0 < len(key.encode()) <= _REQUEST_KEY_MAX:
+            return tagged_hash("VTC/requestkey/1", key.encode()).hex()
+    raise InputError(f"a request id is a text of 1 to {_REQUEST_KEY_MAX} bytes in "
+                     "UTF-8, such as an order number")
+
+
+@dataclass(frozen=True)
+class Envelope:
+    chain_id: str
+    nonce: int
+    # The last height that may include it; 0 for any.
+    valid_until: int
+    gas_limit: int
+    # In smallest units of the gas asset.
+    fee: int
+    # It needs rule version 3, and takes the place of `nonce` and `valid_until`.
+    request_id: RequestId | None = None
+
+
+@dataclass(frozen=True)
+class SignedTransaction:
+    """Two hexadecimal strings, which can be stored and sent again after a restart."""
+
+    id: str
+    raw: str
 
 
 @dataclass(frozen=True)
@@ -64,16 +86,30 @@ class DecodedTransaction:
     request_id: RequestId | None = None
 
 
-def sign_transaction(signer: Signer, payload: Payload,
+def sign_transaction(signer: AnySigner, payload: Payload,
                      envelope: Envelope) -> SignedTransaction:
-    body = b"".join((
-        uint(VERSION, 2), from_hex(envelope.chain_id, 32),
-        uint(SCHEME_CODES[signer.scheme], 1), sized(signer.public_key),
-        uint(envelope.nonce, 8), uint(envelope.valid_until, 8),
-        uint(envelope.gas_limit, 8), uint(envelope.fee, 16),
-        uint(payload.KIND, 2), sized(encode_record(payload))))
+    body = encode_unsigned(signer, payload, envelope)
     digest = tagged_hash("VTC/tx/1", body)
     return SignedTransaction(digest.hex(), (body + sized(signer.sign(digest))).hex())
+
+
+def encode_unsigned(sender: Sender, payload: Payload, envelope: Envelope) -> bytes:
+    if request := envelope.request_id:
+        if envelope.nonce not in (0, _NO_NONCE) or envelope.valid_until:
+            raise InputError("a request id replaces `nonce` and `valid_until`; "
+                             "set both to 0")
+        _check_expiry(request)
+        head = uint(_VERSION_3, 2) + b"\0"
+        guard = (uint(_GUARD_REQUEST_KEY if request.is_keyed else _GUARD_RANDOM_ID, 1)
+                 + from_hex(request.id, 32) + uint(request.expires_ms, 8))
+    else:
+        head = uint(VERSION, 2)
+        guard = uint(envelope.nonce, 8) + uint(envelope.valid_until, 8)
+    return b"".join((
+        head, from_hex(envelope.chain_id, 32),
+        uint(SCHEME_CODES[sender.scheme], 1), sized(sender.public_key), guard,
+        uint(envelope.gas_limit, 8), uint(envelope.fee, 16),
+        uint(payload.KIND, 2), sized(encode_record(payload))))
 
 
 def decode_transaction(raw: str, prefix: str = "vt") -> DecodedTransaction:
@@ -86,7 +122,8 @@ def decode_transaction(raw: str, prefix: str = "vt") -> DecodedTransaction:
     sender = address_of(scheme, _read_at_most(reader, key_max, "public key"), prefix)
     request_id = _read_request_id(reader) if is_version_3 else None
     nonce, until = (_NO_NONCE, 0) if request_id else map(reader.number, (8, 8))
-    envelope = Envelope(chain_id, nonce, until, reader.number(8), reader.number(16))
+    envelope = Envelope(chain_id, nonce, until, reader.number(8), reader.number(16),
+                        request_id)
     kind, data = reader.number(2), reader.sized()
     digest = tagged_hash("VTC/tx/1", reader.source[:reader.offset])
     _read_at_most(reader, signature_max, "signature")
@@ -125,6 +162,10 @@ def _read_request_id(reader: Reader) -> RequestId | None:
     if guard > _GUARD_REQUEST_KEY:
         raise InputError("the transaction has an unknown guard")
     found = RequestId(reader.hash(), guard == _GUARD_REQUEST_KEY, reader.number(8))
-    if found.expires_ms >= 2**63:
-        raise InputError("the expiry is not below 2^63")
+    _check_expiry(found)
     return found
+
+
+def _check_expiry(request: RequestId) -> None:
+    if request.expires_ms >= 2**63:
+        raise InputError("the expiry is not below 2^63")

@@ -2,20 +2,29 @@
 """Retries and failover among the nodes of one chain."""
 import logging
 import random
+import threading
 import time
 from collections.abc import Callable, Sequence
+from contextvars import ContextVar
 from itertools import count
 from typing import TypeVar
 
 from .api import RpcCode
 from .connection import Connection
 from .errors import AccessError, RpcError, UnavailableError, VTChainError
-from .health import Health
+from .health import Health, Unhealthy
 
 T = TypeVar("T")
 BACKOFF_FIRST = 0.1
 BACKOFF_MAX = 2.0
 MISSING = (RpcCode.NOT_FOUND, RpcCode.ELSEWHERE, RpcCode.PRUNED)
+# The asynchronous API sets this event when nobody awaits the call any more.
+CANCELLED: ContextVar[threading.Event] = ContextVar("cancelled")
+
+
+def is_cancelled() -> bool:
+    event = CANCELLED.get(None)
+    return event is not None and event.is_set()
 
 
 def log_outage(error: UnavailableError) -> None:
@@ -27,31 +36,43 @@ class Transport:
                  on_outage: Callable[[UnavailableError], object]) -> None:
         self.health, self.on_outage = Health(), on_outage
         self._allow_stale = allow_stale
-        self._nodes, self._timeout, self._current = nodes, timeout, 0
+        self._nodes, self.timeout, self._current = nodes, timeout, 0
 
     def run(self, task: Callable[[Connection], T], timeout: float | None = None,
-            is_lenient: bool = False, is_submission: bool = False) -> T:
+            is_lenient: bool = False, is_submission: bool = False,
+            is_strict: bool = False) -> T:
         """Runs `task` on one healthy node after another while they are unavailable.
 
         A node that refuses access is not asked again in this run. What one node does
-        not find, the others are asked for once. A lenient run turns to unhealthy
-        nodes after the first round.
+        not find, the others are asked for once. After a round without a healthy node,
+        the run reports an outage and uses the unhealthy ones, highest first. A lenient
+        run does so without a report, and a strict one does not use them.
         """
-        deadline = time.monotonic() + (self._timeout if timeout is None else timeout)
+        deadline = time.monotonic() + (self.timeout if timeout is None else timeout)
         nodes = [*self._nodes[self._current:], *self._nodes[:self._current]]
         refusal: VTChainError | None = None
         is_alone = len(nodes) == 1
         must_check = not (self._allow_stale or is_lenient and is_alone)
-        warn = self.on_outage if is_alone else None
         for rounds in count():
             missing = None
-            for node in list(nodes):
+            # The nodes of this round, each with whether it may be unhealthy.
+            turns = [(node, is_alone) for node in nodes]
+            unhealthy: dict[Connection, int] = {}
+            may_fall_back = not (is_lenient or is_strict)
+            while turns:
+                if is_cancelled():
+                    raise UnavailableError("the call was cancelled")
+                node, is_tolerated = turns.pop(0)
                 try:
                     if must_check:
-                        self.health.check(node, is_submission, warn)
+                        self.health.check(node, is_submission,
+                                          self.on_outage if is_tolerated else None)
+                    may_fall_back = False
                     result = task(node)
                     self._current = self._nodes.index(node)
                     return result
+                except Unhealthy as error:
+                    failure, unhealthy[node] = error.reason, error.height
                 except UnavailableError as error:
                     failure = error
                 except AccessError as error:
@@ -63,6 +84,10 @@ class Transport:
                     missing = error
                 if not (is_alone and missing):
                     self.health.forget(node)
+                if not turns and may_fall_back:
+                    may_fall_back = False
+                    turns = [(other, True) for other in
+                             sorted(unhealthy, key=lambda other: -unhealthy[other])]
             if is_lenient and must_check and not missing:
                 must_check = False
                 continue
