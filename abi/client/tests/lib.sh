@@ -26,8 +26,21 @@ need()
 }
 
 # run_scenario README EXAMPLE_FILE EXAMPLE_COMMAND ADAPTER_COMMAND
+#
+# If VT_ADAPTER_LAUNCHER names a file, this only writes a script there that starts
+# the adapter, and keeps the folder that the adapter is installed in.
 run_scenario()
 {
+    if [ -n "${VT_ADAPTER_LAUNCHER:-}" ]; then
+        cat >"$VT_ADAPTER_LAUNCHER" <<END
+#!/bin/sh
+export PYTHONPATH='${PYTHONPATH:-}' LD_LIBRARY_PATH='${LD_LIBRARY_PATH:-}'
+cd '$PWD' && exec $4
+END
+        chmod +x "$VT_ADAPTER_LAUNCHER"
+        trap - EXIT
+        return
+    fi
     for VTCHAIN_RUNTIME_DIR in "$VT_TEST_BUILD_DIR" "$VT_TEST_SRC_DIR"; do
         VTCHAIN_RUNTIME_DIR=$VTCHAIN_RUNTIME_DIR/abi/contract
         [ -f "$VTCHAIN_RUNTIME_DIR/javascript/quickjs.wasm" ] || continue

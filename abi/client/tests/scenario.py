@@ -866,6 +866,11 @@ class Scenario:
         self.connect()
         assert "coordinator" in self.sdk.ask("statement", address=self.board)["message"]
 
+    def python_passes_its_own_checks(self) -> None:
+        if sys.argv[2].endswith(".py"):
+            subprocess.run([sys.executable, HERE.parent / "python/tests/checks.py",
+                            self.nodes[WITNESS], self.nodes[0], self.probe], check=True)
+
     def markets_and_invoices_are_reached(self):
         def send(key, *command):
             raw = self.dry_run(*command, key=key)["raw"]
@@ -1009,7 +1014,8 @@ class Scenario:
              requests_expire_by_the_time_of_the_chain,
              an_open_request_is_never_called_rejected, a_light_node_proves_no_replay,
              multisig_files_work_both_ways, bad_multisig_files_are_refused,
-             statements_are_complete, markets_and_invoices_are_reached,
+             statements_are_complete, python_passes_its_own_checks,
+             markets_and_invoices_are_reached,
              proofs_are_checked, tls_and_tokens_are_honoured, archives_are_followed,
              a_killed_node_costs_nothing)
 

@@ -4,7 +4,7 @@ import logging
 import random
 import threading
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextvars import ContextVar
 from itertools import count
 from typing import TypeVar
@@ -55,26 +55,18 @@ class Transport:
         must_check = not (self._allow_stale or is_lenient and is_alone)
         for rounds in count():
             missing = None
-            # The nodes of this round, each with whether it may be unhealthy.
-            turns = [(node, is_alone) for node in nodes]
-            unhealthy: dict[Connection, int] = {}
-            may_fall_back = not (is_lenient or is_strict)
-            while turns:
+            failures: list[UnavailableError] = []
+            for node in (self._check_each(list(nodes), failures, is_submission,
+                                          not (is_lenient or is_strict))
+                         if must_check else list(nodes)):
                 if is_cancelled():
                     raise UnavailableError("the call was cancelled")
-                node, is_tolerated = turns.pop(0)
                 try:
-                    if must_check:
-                        self.health.check(node, is_submission,
-                                          self.on_outage if is_tolerated else None)
-                    may_fall_back = False
                     result = task(node)
                     self._current = self._nodes.index(node)
                     return result
-                except Unhealthy as error:
-                    failure, unhealthy[node] = error.reason, error.height
                 except UnavailableError as error:
-                    failure = error
+                    failures.append(error)
                 except AccessError as error:
                     refusal = error
                     nodes.remove(node)
@@ -84,18 +76,40 @@ class Transport:
                     missing = error
                 if not (is_alone and missing):
                     self.health.forget(node)
-                if not turns and may_fall_back:
-                    may_fall_back = False
-                    turns = [(other, True) for other in
-                             sorted(unhealthy, key=lambda other: -unhealthy[other])]
             if is_lenient and must_check and not missing:
                 must_check = False
                 continue
-            if missing or not nodes or time.monotonic() >= deadline:
+            if missing or not nodes or time.monotonic() >= deadline or is_cancelled():
                 break
             pause = min(BACKOFF_FIRST * 2 ** min(rounds, 10), BACKOFF_MAX)
             time.sleep(pause * random.uniform(0.5, 1))
-        raise missing or refusal or failure
+        raise missing or refusal or failures[-1]
+
+    def _check_each(self, nodes: list[Connection], failures: list[UnavailableError],
+                    is_submission: bool, may_fall_back: bool) -> Iterator[Connection]:
+        """Yields the nodes that may answer, and adds to `failures` for the others."""
+        # Each node with whether it may be unhealthy.
+        turns = [(node, len(self._nodes) == 1) for node in nodes]
+        heights: dict[Connection, int] = {}
+        while turns:
+            node, is_tolerated = turns.pop(0)
+            try:
+                self.health.check(node, is_submission,
+                                  self.on_outage if is_tolerated else None)
+            except Unhealthy as error:
+                failures.append(error.reason)
+                heights[node] = error.height
+                self.health.forget(node)
+            except UnavailableError as error:
+                failures.append(error)
+                self.health.forget(node)
+            else:
+                may_fall_back = False
+                yield node
+            if not turns and may_fall_back:
+                may_fall_back = False
+                turns = [(other, True) for other in
+                         sorted(heights, key=lambda other: -heights[other])]
 
     def leave(self, node: Connection) -> None:
         """Makes the next run start with another node."""

@@ -1,0 +1,96 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Usage: checks.py NODE COORDINATOR CONTRACT
+
+What the adapter's protocol cannot express. The shared scenario runs it beside its
+network, with the address of its contract.
+"""
+import asyncio
+import random
+import sys
+import threading
+from contextlib import suppress
+from datetime import datetime, timedelta, timezone
+from decimal import Decimal
+
+import vtchain_client as vt
+
+NODE, COORDINATOR, CONTRACT = sys.argv[1:]
+ALICE = vt.Key.load("net/keys/alice.key")
+PAYEE = vt.Key.generate().address
+client = vt.Client([NODE], "trade")
+
+
+async def a_cancelled_payment_is_settled_later(asynchronous: vt.AsyncClient) -> None:
+    stored: asyncio.Queue[vt.SignedTransaction] = asyncio.Queue()
+    may_go_on, threads = asyncio.Event(), set(threading.enumerate())
+
+    async def store(transaction: vt.SignedTransaction) -> None:
+        stored.put_nowait(transaction)
+        await may_go_on.wait()
+
+    payment = asyncio.create_task(asynchronous.transfer(
+        ALICE, PAYEE, "1", options=vt.SendOptions(on_signed=store)))
+    transaction = await stored.get()
+    payment.cancel()
+    await asyncio.wait([payment])
+    assert payment.cancelled()
+    may_go_on.set()
+    for thread in set(threading.enumerate()) - threads:
+        await asyncio.to_thread(thread.join)
+    assert client.rpc.tx_get(id=transaction.id)["where"] == "unknown"
+    assert (await asynchronous.wait(transaction)).id == transaction.id
+    assert await asynchronous.balance(PAYEE) == 1
+
+
+async def contracts_and_events_are_awaited(asynchronous: vt.AsyncClient) -> None:
+    start = (await asynchronous.call("chain.status", {}))["final_height"] + 1
+    probe = await asynchronous.contract(CONTRACT)
+    before = await probe.view("get")
+    (_, events), event, called = await asyncio.gather(
+        anext(probe.events(start=start)),
+        anext(asynchronous.events(["transaction"], start=start)),
+        probe.call(ALICE, "add", 2))
+    assert (called.result, called.events) == (before + 2, events)
+    assert event.data["tx"]["id"] == called.outcome.id
+
+
+def a_statement_covers_its_period() -> None:
+    client = vt.Client([COORDINATOR], "trade")
+    for amount in ("2", "4"):
+        client.transfer(ALICE, PAYEE, amount)
+    whole = client.statement(PAYEE, page_size=1)
+    assert (whole.opening, whole.closing) == (0, 7) and whole.complete_from <= 1
+    epoch = datetime.fromtimestamp(0, timezone.utc)
+    _, start, end = (epoch + timedelta(milliseconds=e["time_ms"]) for e in whole)
+    part = client.statement(PAYEE, start=start, end=end)
+    assert [Decimal(entry["amount"]) for entry in part] == [2]
+    assert (part.opening, part.closing) == (1, 3)
+
+
+def damaged_multisig_files_are_input_errors() -> None:
+    rng = random.Random(1)
+    for scheme in ("schnorr", "ed25519"):
+        keys = [vt.Key(rng.randbytes(32), scheme) for _ in range(3)]
+        account = vt.MultisigAccount([key.public_key for key in keys], 2, scheme)
+        client.transfer(ALICE, account.address, "1")
+        client.transfer(ALICE, account.address, "1", asset=vt.GAS)
+        proposal = client.propose(account, client.payment(PAYEE, "1"))
+        signatures = [proposal.sign(key) for key in keys]
+        client.wait(proposal.combine(signatures))
+        for file in (account, proposal, signatures[0]):
+            text = file.export()
+            assert file.parse(text).export() == text
+            for _ in range(300):
+                at, insert = rng.randrange(len(text)), rng.choice('"[{0af,-. é\0')
+                with suppress(vt.InputError):
+                    file.parse(text[:at] + insert + text[at + rng.randrange(3):])
+
+
+async def main() -> None:
+    await a_cancelled_payment_is_settled_later(vt.AsyncClient(client))
+    await contracts_and_events_are_awaited(vt.AsyncClient(client))
+
+
+asyncio.run(main())
+a_statement_covers_its_period()
+damaged_multisig_files_are_input_errors()
