@@ -72,8 +72,16 @@ public final class Addresses {
     }
 
     static String of(int scheme, Bytes publicKey) {
-        Bytes digest = Hashes.tagged("VTC/address/1", new Bytes(new byte[] {(byte) scheme}),
-                publicKey);
+        return ofDigest(scheme,
+                Hashes.tagged("VTC/address/1", new Bytes(new byte[] {(byte) scheme}), publicKey));
+    }
+
+    /** Returns the address of the contract that a transaction with a request id has deployed. */
+    static String ofContract(String transactionId) {
+        return ofDigest(0, Hashes.tagged("VTC/contractaddress/2", Hashes.parse(transactionId)));
+    }
+
+    private static String ofDigest(int scheme, Bytes digest) {
         var data = ByteBuffer.allocate(SIZE).put((byte) scheme).put(digest.data, 0, SIZE - 1);
         return format(new Bytes(data.array()));
     }

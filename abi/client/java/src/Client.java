@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
@@ -24,6 +25,7 @@ public final class Client implements AutoCloseable {
     private final Transport transport;
     private final Sender sender;
     private final Rpc rpc;
+    private final Executor threads = AsyncClient.newPool();
     private final Map<String, Api.AssetGetResult> assets = new ConcurrentHashMap<>();
 
     private Client(Transport transport, String chainId) {
@@ -72,7 +74,10 @@ public final class Client implements AutoCloseable {
         return send(signer, payload, SendOptions.DEFAULT);
     }
 
-    /** Signs a transaction of any kind, exactly once, and waits for finality. */
+    /**
+     * Sends a transaction of any kind, and waits for finality. From rule version 3 on, it has a
+     * request id unless the options ask for a nonce.
+     */
     public Outcome send(Signer signer, Payload payload, SendOptions options) {
         return sender.send(signer, payload, options);
     }
@@ -84,6 +89,14 @@ public final class Client implements AutoCloseable {
     /** Sends actions as one compound transaction. They all take effect, or none does. */
     public Outcome send(Signer signer, List<? extends Payload> actions, SendOptions options) {
         return send(signer, Sender.compound(actions), options);
+    }
+
+    /**
+     * Prepares a transaction for the members of an account to sign. It has the account's next
+     * nonce, unless the options have a request id.
+     */
+    public Proposal propose(MultisigAccount account, Payload payload, SendOptions options) {
+        return sender.propose(account, payload, options);
     }
 
     /** Submits a transaction that no node has seen yet, and returns when it reaches a stage. */
@@ -110,6 +123,21 @@ public final class Client implements AutoCloseable {
      */
     public Outcome await(SignedTransaction transaction, SendOptions options) {
         return sender.await(transaction, options);
+    }
+
+    /** Opens the statement of an account. One of the nodes must be a coordinator. */
+    public Statement statement(String address, StatementOptions options) {
+        return Statement.open(transport, address, options);
+    }
+
+    /** Returns this client's methods with futures. At most 64 run at a time, and the rest wait. */
+    public AsyncClient async() {
+        return async(threads);
+    }
+
+    /** The same on your own threads, such as virtual ones. Each call blocks one while it runs. */
+    public AsyncClient async(Executor executor) {
+        return new AsyncClient(this, executor);
     }
 
     /** Subscribes to the events of one or more types. The caller closes the subscription. */
@@ -222,8 +250,8 @@ public final class Client implements AutoCloseable {
 
         /**
          * A subscription calls the handler repeatedly while it finds no healthy node, and passes
-         * its exceptions on to the reader. If the only node is unhealthy, a call reports that to
-         * the handler and goes ahead. The default is a warning through {@link System.Logger}.
+         * its exceptions on to the reader. If no node is healthy, a call reports that to the
+         * handler and goes ahead. The default is a warning through {@link System.Logger}.
          */
         public Builder onOutage(Consumer<UnavailableException> handler) {
             onOutage = Objects.requireNonNull(handler);

@@ -16,6 +16,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -35,6 +38,8 @@ final class Connection implements Request.Caller {
     private final HttpClient http;
     private final Set<Response> responses = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
+    /** The node's clock in its last response, in Unix seconds; 0 if that had none. */
+    private volatile long dateSeconds;
 
     Connection(String address, String token, String chain, Duration timeout, HttpClient http) {
         this.url = (address.contains("://") ? address : "http://" + address).replaceAll("/+$", "");
@@ -64,6 +69,16 @@ final class Connection implements Request.Caller {
 
     Duration timeout() {
         return timeout;
+    }
+
+    /**
+     * Returns the node's time at its last response, or else ours. The header has whole seconds, so
+     * the milliseconds are ours; they keep two attempts under one key apart.
+     */
+    long clockMs() {
+        long own = System.currentTimeMillis();
+        long seconds = dateSeconds;
+        return seconds == 0 ? own : seconds * 1000 + own % 1000;
     }
 
     @Override
@@ -164,6 +179,7 @@ final class Connection implements Request.Caller {
         }
         int status = reply.statusCode();
         if (status == 200) {
+            dateSeconds = reply.headers().firstValue("Date").map(Connection::parseDate).orElse(0L);
             return response;
         }
         try (response) {
@@ -204,6 +220,14 @@ final class Connection implements Request.Caller {
                     Api.ErrorCode.INTERNAL -> unavailable(error.message(), null);
             default -> new RpcException(error.message(), error.code(), error.data());
         };
+    }
+
+    private static long parseDate(String text) {
+        try {
+            return ZonedDateTime.parse(text, DateTimeFormatter.RFC_1123_DATE_TIME).toEpochSecond();
+        } catch (DateTimeParseException malformed) {
+            return 0;
+        }
     }
 
     /** Its error does not repeat the URL, which may hold a password. */

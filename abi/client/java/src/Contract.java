@@ -74,7 +74,10 @@ public final class Contract {
         String input = hasInit ? ContractInterface.input("init", args) : "";
         var payload = Ledger.TxInvoke.ofDeploy(
                 Uploads.upload(client, signer, code), Amounts.TOKEN, BigInteger.ZERO, input);
-        String address = client.send(signer, payload, options).run().contract();
+        Outcome outcome = client.send(signer, payload, options);
+        // A node may have pruned the run of a repeated deployment, whose id gives the address.
+        String address = outcome.repeated() && outcome.run() == null
+                ? Addresses.ofContract(outcome.id()) : runOf(outcome).contract();
         return new Contract(client, address, declared, Terms.DEFAULT);
     }
 
@@ -102,7 +105,7 @@ public final class Contract {
     /** Runs a method in a transaction, and waits for finality. */
     public CallResult call(Signer signer, String method, Object... args) {
         Outcome outcome = client.send(signer, action(method, args), terms.options());
-        return new CallResult(result(method, outcome.run()), eventsOf(outcome.run()), outcome);
+        return new CallResult(result(method, runOf(outcome)), eventsOf(outcome.run()), outcome);
     }
 
     /** Describes a call, to be sent as one of several actions. */
@@ -159,7 +162,7 @@ public final class Contract {
             throw new InputException(name + " is no view, so it needs a signer");
         }
         Api.Run run = isView ? ask(signer == null ? null : signer.address(), name, args)
-                : client.send(signer, action(name, args), terms.options()).run();
+                : runOf(client.send(signer, action(name, args), terms.options()));
         return method.getReturnType() == void.class ? null
                 : ContractInterface.convert(jsonOf(run.output()), method.getGenericReturnType());
     }
@@ -189,6 +192,14 @@ public final class Contract {
         String name = data.get(0).getAsString();
         return new Emitted(name, declared.decodeFields(
                 ContractInterface.find(declared.events(), name), data.get(1).getAsJsonObject()));
+    }
+
+    private static Api.Run runOf(Outcome outcome) {
+        if (outcome.run() == null) {
+            throw new RpcException("transaction " + outcome.id() + " has succeeded, but the node no"
+                    + " longer has its result; ask an archive", Api.ErrorCode.PRUNED, null);
+        }
+        return outcome.run();
     }
 
     private static JsonElement jsonOf(String hex) {

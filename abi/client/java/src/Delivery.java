@@ -2,6 +2,7 @@
 package vtchain.client;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -11,8 +12,12 @@ import java.util.Set;
 final class Delivery {
     /** Rejections that pass when the sender's earlier transactions are final. */
     private static final Set<String> TEMPORARY = Set.of("pool_sender_full", "nonce_gap");
-    /** Rejections after which no block can include the transaction any more. */
+    /** Rejections that the ledger's record of request ids proves. */
+    private static final Set<String> PROVEN = Set.of("request_expired", "request_conflict");
+    /** Rejections of a nonce that only a node with the whole history can prove. */
     private static final Set<String> PERMANENT = Set.of("replay", "expired");
+    /** Rejections which say that an attempt under this request id may run, or may have run. */
+    private static final Set<String> UNDECIDED = Set.of("request_pending", "request_forgotten");
     private static final long WAIT_MAX_MS = 60_000;
 
     private final SignedTransaction transaction;
@@ -51,7 +56,7 @@ final class Delivery {
             throw error;
         } catch (RejectedException | RpcException error) {
             String code = error instanceof RejectedException rejection ? rejection.code() : "";
-            mayBeHeld = wasSentBefore && !(PERMANENT.contains(code) && hasAllBlocks(node));
+            mayBeHeld = UNDECIDED.contains(code) || wasSentBefore && !isProven(code, node);
             // Another node may hold what this one rejects.
             if (mayBeHeld || TEMPORARY.contains(code)) {
                 throw node.unavailable(error.getMessage(), error);
@@ -60,8 +65,18 @@ final class Delivery {
         }
     }
 
-    /** A node that began with a snapshot calls even an executed transaction a replay. */
+    private static boolean isProven(String code, Connection node) {
+        return PROVEN.contains(code) || PERMANENT.contains(code) && hasAllBlocks(node);
+    }
+
+    /**
+     * A node that lacks old blocks or receipts calls even an executed transaction a replay. A light
+     * node has none, although its first height is 0.
+     */
     private static boolean hasAllBlocks(Connection node) {
-        return node.rpc().chainStatus().send().firstHeight() <= 1;
+        Api.ChainStatusResult chain = node.rpc().chainStatus().send();
+        return chain.firstHeight() <= 1
+                && (chain.retention() == null || chain.retention().completeFrom() <= 1)
+                && !List.of("ordinary").equals(node.rpc().nodeStatus().send().roles());
     }
 }

@@ -2,6 +2,7 @@
 package vtchain.client;
 
 import com.sun.jna.NativeLibrary;
+import com.sun.jna.NativeLong;
 import com.sun.jna.Pointer;
 import java.util.Arrays;
 
@@ -46,6 +47,15 @@ final class Schnorr {
                 call("schnorrsig_sign32", SIGNATURE_SIZE, digest.data, pair, Hashes.ZERO.data);
         Arrays.fill(pair, (byte) 0);
         return new Bytes(signature);
+    }
+
+    static boolean verify(Bytes publicKey, Bytes digest, Bytes signature) {
+        Schnorr schnorr = load();
+        var point = new byte[POINT_SIZE];
+        return signature.size() == SIGNATURE_SIZE
+                && schnorr.succeeds("xonly_pubkey_parse", schnorr.context, point, publicKey.data)
+                && schnorr.succeeds("schnorrsig_verify", schnorr.context, signature.data,
+                        digest.data, new NativeLong(digest.size()), point);
     }
 
     /** Loads the library for the first Schnorr key, so that Ed25519 keys do without it. */

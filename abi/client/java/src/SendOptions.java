@@ -10,11 +10,16 @@ import java.util.function.Consumer;
 public final class SendOptions implements Cloneable {
     public static final SendOptions DEFAULT = new SendOptions();
 
+    private static final long EXPIRY_DAYS_MAX = 36_500;
+
     // Null means that the client or the chain decides. Only a fresh copy is ever written to.
     BigDecimal fee;
     Long gasLimit;
     String sponsor;
     Duration timeout;
+    String requestId;
+    Duration requestExpiry = Duration.ofMinutes(5);
+    boolean isOrdered;
     long validFor;
     Api.Stage stage = Api.Stage.FINAL;
     Consumer<SignedTransaction> onSigned = transaction -> {};
@@ -42,7 +47,30 @@ public final class SendOptions implements Cloneable {
         return copy(options -> options.timeout = limit);
     }
 
-    /** The transaction expires after this many blocks. By default it never does. */
+    /**
+     * The chain runs at most one transaction of the sender under this key, such as an order number.
+     * It has 1 to 256 bytes of UTF-8, and needs rule version 3.
+     */
+    public SendOptions withRequestId(String key) {
+        SignedTransaction.hashKey(key);
+        return copy(options -> options.requestId = key);
+    }
+
+    /** How long a transaction with a request id may wait for a block; 5 minutes by default. */
+    public SendOptions withRequestExpiry(Duration limit) {
+        if (limit.compareTo(Duration.ofMillis(1)) < 0 || limit.toDays() > EXPIRY_DAYS_MAX) {
+            throw new InputException(
+                    "the request expiry must be from 1 ms to " + EXPIRY_DAYS_MAX + " days");
+        }
+        return copy(options -> options.requestExpiry = limit);
+    }
+
+    /** Uses the account's next nonce instead of a random request id. */
+    public SendOptions withOrdered() {
+        return copy(options -> options.isOrdered = true);
+    }
+
+    /** The transaction has a nonce, and expires after this many blocks. */
     public SendOptions withValidFor(long blocks) {
         if (blocks < 0) {
             throw new InputException("a transaction cannot be valid for " + blocks + " blocks");
@@ -55,15 +83,26 @@ public final class SendOptions implements Cloneable {
         return copy(options -> options.stage = Api.Stage.EXECUTED);
     }
 
-    /** The listener runs before any node sees the transaction. Store it to survive a crash. */
+    /**
+     * The listener runs before any node sees the transaction. Store it to survive a crash. It runs
+     * again if an attempt under a request id has expired.
+     */
     public SendOptions withOnSigned(Consumer<SignedTransaction> listener) {
         return copy(options -> options.onSigned = Objects.requireNonNull(listener));
+    }
+
+    boolean wantsNonce() {
+        return isOrdered || validFor != 0;
     }
 
     private SendOptions copy(Consumer<SendOptions> change) {
         try {
             var copy = (SendOptions) clone();
             change.accept(copy);
+            if (copy.requestId != null && copy.wantsNonce()) {
+                throw new InputException("a request id replaces the nonce, so it excludes ordered"
+                        + " and validFor; limit its time with the request expiry");
+            }
             return copy;
         } catch (CloneNotSupportedException error) {
             throw new AssertionError(error);

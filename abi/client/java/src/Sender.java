@@ -5,12 +5,43 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import vtchain.client.SignedTransaction.RequestId;
 
-/** Prices and signs a transaction, exactly once, and follows it to its outcome. */
+/** Prices a transaction, chooses a request id or a nonce, and follows it to its outcome. */
 final class Sender {
-    private record Account(Api.ChainStatusResult chain, long nextNonce) {}
+    private static final long RULES_OF_REQUEST_IDS = 3;
+    private static final long RESIGN_PAUSE_MS = 100;
+
+    /** What a node says about its chain, and the time there. */
+    private record Chain(Api.ChainStatusResult status, long nowMs) {}
+
+    /** Everything but the guard. The quote is null if the options have a fee. */
+    private record Draft(Payload payload, SendOptions options, long gas, BigInteger quote,
+            boolean isRepeat) {
+        BigInteger fee(Chain chain) {
+            return quote != null ? quote
+                    : Amounts.toUnits(options.fee, (int) chain.status().gas().decimals());
+        }
+
+        Envelope withRequestId(Chain chain) {
+            long expiresMs = chain.nowMs() + options.requestExpiry.toMillis();
+            return new Envelope(chain.status().chainId(), options.requestId == null
+                    ? RequestId.random(expiresMs) : RequestId.ofKey(options.requestId, expiresMs),
+                    gas, fee(chain));
+        }
+
+        Envelope withNonce(Chain chain, long nonce) {
+            Api.ChainStatusResult status = chain.status();
+            long validUntil = options.validFor == 0 ? 0 : status.finalHeight() + options.validFor;
+            return Salt.apply(
+                    new Envelope(status.chainId(), nonce, validUntil, gas, fee(chain)), payload);
+        }
+    }
+
+    private record Account(Chain chain, long nextNonce) {}
 
     private record Submitted(SignedTransaction transaction, long nonce) {}
 
@@ -29,18 +60,57 @@ final class Sender {
     }
 
     Outcome send(Signer signer, Payload action, SendOptions options) {
-        Payload payload = options.sponsor == null ? action : sponsored(action, options.sponsor);
-        String data = payload.encode().toString();
-        String sender = signer.address();
-        long gas = options.gasLimit != null ? options.gasLimit : estimate(sender, payload, options);
-        Nonces nonces = accounts.computeIfAbsent(sender, address -> new Nonces());
-        BigInteger quote = options.fee != null ? null : transport.run(options.timeout, node ->
-                node.rpc().txFee(payload.transactionKind(), data).gas(gas).send().units());
-        Submitted submitted =
-                nonces.inTurn(() -> signAndSubmit(signer, payload, gas, quote, nonces, options));
+        Draft draft = draft(signer.address(), MultisigAccount.signaturesOf(signer), action, options);
+        if (!options.wantsNonce()) {
+            Chain chain = askChain(options);
+            if (chain.status().rules() >= RULES_OF_REQUEST_IDS) {
+                return sendWithRequestId(signer, draft, chain);
+            }
+        }
+        return sendWithNonce(signer, draft);
+    }
+
+    /** Signatures take time to collect, so it has a nonce unless the options have a request id. */
+    Proposal propose(MultisigAccount account, Payload action, SendOptions options) {
+        Draft draft = draft(account.address(), account.threshold(), action, options);
+        if (options.requestId != null) {
+            return Proposal.of(account, draft.payload(), draft.withRequestId(askChain(options)));
+        }
+        Account found = transport.run(options.timeout, node -> lookUp(node, account.address()));
+        return Proposal.of(
+                account, draft.payload(), draft.withNonce(found.chain(), found.nextNonce()));
+    }
+
+    Outcome await(SignedTransaction transaction, SendOptions options) {
+        return settle(transaction, options, true);
+    }
+
+    private Outcome sendWithRequestId(Signer signer, Draft draft, Chain first) {
+        SendOptions options = draft.options();
+        long start = System.nanoTime();
+        for (Chain chain = first; ; chain = askChain(options)) {
+            var transaction =
+                    SignedTransaction.sign(signer, draft.payload(), draft.withRequestId(chain));
+            options.onSigned.accept(transaction);
+            try {
+                return settle(transaction, options, draft.isRepeat());
+            } catch (RejectedException error) {
+                // Only a key makes a second signature safe.
+                if (options.requestId == null || !error.code().equals("request_expired")
+                        || transport.isOver(start, options.timeout)) {
+                    throw error;
+                }
+            }
+            transport.sleep(RESIGN_PAUSE_MS);
+        }
+    }
+
+    private Outcome sendWithNonce(Signer signer, Draft draft) {
+        Nonces nonces = accounts.computeIfAbsent(signer.address(), address -> new Nonces());
+        Submitted submitted = nonces.inTurn(() -> signAndSubmit(signer, draft, nonces));
         boolean isFinal = false;
         try {
-            Outcome outcome = await(submitted.transaction(), options);
+            Outcome outcome = await(submitted.transaction(), draft.options());
             isFinal = true;
             return outcome;
         } catch (ExecutionException error) {
@@ -51,8 +121,9 @@ final class Sender {
         }
     }
 
-    Outcome await(SignedTransaction transaction, SendOptions options) {
-        var result = new Delivery(transaction, options.stage, true).run(transport, options.timeout);
+    private Outcome settle(SignedTransaction transaction, SendOptions options, boolean mayBeHeld) {
+        var result =
+                new Delivery(transaction, options.stage, mayBeHeld).run(transport, options.timeout);
         // A light node reports a receipt only when the next block has proven it.
         if (result.receipt() == null) {
             result = new Delivery(transaction, Api.Stage.EXECUTED, true)
@@ -63,7 +134,8 @@ final class Sender {
             throw new OutcomeUnknownException(transaction, "the node gave no receipt", null);
         }
         ExecutionException.check(receipt.code(), receipt.text(), result.run(), receipt);
-        return new Outcome(result.id(), result.height(), result.index(), receipt, result.run());
+        return new Outcome(result.id(), result.height(), result.index(), receipt, result.run(),
+                Boolean.TRUE.equals(result.repeated()));
     }
 
     private static Ledger.Action action(Payload payload) {
@@ -80,38 +152,66 @@ final class Sender {
         return new Ledger.TxCompound(sponsor, compound.actions());
     }
 
-    /** A transaction that would fail is reported here, where that costs nothing. */
-    private long estimate(String sender, Payload payload, SendOptions options) {
-        if (payload instanceof Ledger.TxCompound) {
-            var trial = transport.run(options.timeout,
-                    node -> node.rpc().txSimulate(sender, payload.encode().toString()).send());
-            ExecutionException.check(trial.code(), trial.text(), trial.run(), null);
-            return Salt.estimate(trial.gasEstimate(), trial.gasUsed(), options.validFor);
-        }
-        if (payload instanceof Ledger.TxInvoke call) {
-            var trial = transport.run(options.timeout, node -> node.rpc().contractSimulate()
-                    .address(call.contract()).package_(call.code()).caller(sender)
-                    .input(Bytes.fromText(call.input()).toString())
-                    .asset(call.asset()).units(call.amount().toString()).send());
-            ExecutionException.check(trial.code(), trial.text(), trial.run(), null);
-            return Salt.estimate(trial.gasEstimate(), trial.gasUsed(), options.validFor);
-        }
-        return 0;
+    private Draft draft(String sender, int signatures, Payload action, SendOptions options) {
+        Payload payload = options.sponsor == null ? action : sponsored(action, options.sponsor);
+        String data = payload.encode().toString();
+        OptionalLong limit = options.gasLimit != null
+                ? OptionalLong.of(options.gasLimit) : estimate(sender, payload, options);
+        long gas = limit.orElse(0);
+        BigInteger quote = options.fee != null ? null : transport.run(options.timeout, node -> {
+            var request = node.rpc().txFee(payload.transactionKind(), data).gas(gas);
+            return (signatures == 1 ? request : request.signatures(signatures)).send().units();
+        });
+        return new Draft(payload, options, gas, quote, limit.isEmpty());
     }
 
-    private Submitted signAndSubmit(Signer signer, Payload payload, long gas, BigInteger quote,
-            Nonces nonces, SendOptions options) {
+    /**
+     * A transaction that would fail is reported here, where that costs nothing. A repeat may fail
+     * only because its first attempt has run; then the result is empty, and tx.submit will tell.
+     */
+    private OptionalLong estimate(String sender, Payload payload, SendOptions options) {
+        if (!(payload instanceof Ledger.TxCompound || payload instanceof Ledger.TxInvoke)) {
+            return OptionalLong.of(0);
+        }
+        return transport.run(options.timeout, node -> {
+            try {
+                return OptionalLong.of(simulate(node, sender, payload, options.validFor));
+            } catch (ExecutionException | RejectedException | RpcException error) {
+                if (options.requestId == null || !isUsed(node, sender, options)) {
+                    throw error;
+                }
+                return OptionalLong.empty();
+            }
+        });
+    }
+
+    private static long simulate(Connection node, String sender, Payload payload, long validFor) {
+        if (payload instanceof Ledger.TxInvoke call) {
+            var trial = node.rpc().contractSimulate()
+                    .address(call.contract()).package_(call.code()).caller(sender)
+                    .input(Bytes.fromText(call.input()).toString())
+                    .asset(call.asset()).units(call.amount().toString()).send();
+            ExecutionException.check(trial.code(), trial.text(), trial.run(), null);
+            return Salt.estimate(trial.gasEstimate(), trial.gasUsed(), validFor);
+        }
+        var trial = node.rpc().txSimulate(sender, payload.encode().toString()).send();
+        ExecutionException.check(trial.code(), trial.text(), trial.run(), null);
+        return Salt.estimate(trial.gasEstimate(), trial.gasUsed(), validFor);
+    }
+
+    private boolean isUsed(Connection node, String sender, SendOptions options) {
+        checkRules(askChain(node), options);
+        String id = SignedTransaction.hashKey(options.requestId);
+        return node.rpc().ledgerRequest(sender, id).send().value() != null;
+    }
+
+    private Submitted signAndSubmit(Signer signer, Draft draft, Nonces nonces) {
+        SendOptions options = draft.options();
         Account account = transport.run(options.timeout, node -> lookUp(node, signer.address()));
-        Api.ChainStatusResult chain = account.chain();
-        BigInteger fee = options.fee == null
-                ? quote
-                : Amounts.toUnits(options.fee, (int) chain.gas().decimals());
-        long validUntil = options.validFor == 0 ? 0 : chain.finalHeight() + options.validFor;
         long nonce = nonces.reserve(account.nextNonce());
         try {
-            var envelope = new Envelope(chain.chainId(), nonce, validUntil, gas, fee);
             var transaction = SignedTransaction.sign(
-                    signer, payload, Salt.apply(envelope, payload));
+                    signer, draft.payload(), draft.withNonce(account.chain(), nonce));
             options.onSigned.accept(transaction);
             new Delivery(transaction, Api.Stage.RECEIVED, false).run(transport, options.timeout);
             return new Submitted(transaction, nonce);
@@ -122,15 +222,35 @@ final class Sender {
     }
 
     private Account lookUp(Connection node, String sender) {
-        Api.ChainStatusResult chain = node.rpc().chainStatus().send();
-        chainId.compareAndSet(null, chain.chainId());
-        if (!Objects.equals(chain.chainId(), chainId.get())) {
-            throw node.refusal("it serves the chain " + chain.chainId() + ", not " + chainId, null);
-        }
+        Chain chain = askChain(node);
         Long nonce = node.rpc().accountGet(sender).count(1).send().nextNonce();
         if (nonce == null) {
             throw node.unavailable("it has not caught up yet", null);
         }
         return new Account(chain, nonce);
+    }
+
+    private Chain askChain(SendOptions options) {
+        Chain chain = transport.run(options.timeout, this::askChain);
+        checkRules(chain, options);
+        return chain;
+    }
+
+    /** The last block of an idle chain is old, so its time alone would not do for an expiry. */
+    private Chain askChain(Connection node) {
+        Api.ChainStatusResult chain = node.rpc().chainStatus().send();
+        chainId.compareAndSet(null, chain.chainId());
+        if (!Objects.equals(chain.chainId(), chainId.get())) {
+            throw node.refusal("it serves the chain " + chain.chainId() + ", not " + chainId, null);
+        }
+        return new Chain(chain, Math.max(node.clockMs(), chain.finalTimeMs()));
+    }
+
+    private static void checkRules(Chain chain, SendOptions options) {
+        long rules = chain.status().rules();
+        if (options.requestId != null && rules < RULES_OF_REQUEST_IDS) {
+            throw new InputException("a request id needs rule version 3, but this chain has version "
+                    + rules + "; send without one, or have the governors run `vtchain chain upgrade`");
+        }
     }
 }

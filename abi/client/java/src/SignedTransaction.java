@@ -9,11 +9,10 @@ public record SignedTransaction(String id, String raw) implements Serializable {
     private static final int VERSION = 1;
     private static final int VERSION_3 = 3;
     private static final int VERSION_3_SIZE_MAX = 65_536;
-    private static final int MULTISIG_SCHEME = 3;
     private static final int GUARD_NONCE = 0;
+    private static final int GUARD_RANDOM_ID = 1;
     private static final int GUARD_REQUEST_KEY = 2;
-    /** What the node reports as the nonce of a transaction with a request id. */
-    private static final long NO_NONCE = (1L << 53) - 1;
+    private static final int KEY_SIZE_MAX = 256;
     private static final String DOMAIN = "VTC/tx/1";
 
     /** The content of a transaction. */
@@ -26,31 +25,80 @@ public record SignedTransaction(String id, String raw) implements Serializable {
      * @param isKeyed Whether the id is the hash of a key that the sender chose, or else random.
      * @param expiresMs The last block time that the transaction may have, in Unix milliseconds.
      */
-    public record RequestId(String id, boolean isKeyed, long expiresMs) {}
+    public record RequestId(String id, boolean isKeyed, long expiresMs) {
+        /** The key is the sender's name for an order, and has 1 to 256 bytes of UTF-8. */
+        public static RequestId ofKey(String key, long expiresMs) {
+            return new RequestId(hashKey(key), true, expiresMs);
+        }
 
-    private record Content(Decoded decoded, Optional<RequestId> requestId) {}
+        public static RequestId random(long expiresMs) {
+            return new RequestId(KeyFile.random(Hashes.SIZE).toString(), false, expiresMs);
+        }
+    }
 
     /** Signs without a node. */
     public static SignedTransaction sign(Signer signer, Payload payload, Envelope envelope) {
+        Bytes body = unsigned(signer.schemeCode(), signer.publicKey(), payload, envelope);
+        return assemble(body, signer.sign(idOf(body)));
+    }
+
+    /** Encodes everything before the signature. */
+    static Bytes unsigned(int scheme, Bytes publicKey, Payload payload, Envelope envelope) {
         Bytes data = payload.encode();
-        Bytes body = Writer.encode("transaction", out -> {
-            out.number(VERSION, 2);
+        boolean isVersion3 = envelope.version() == VERSION_3;
+        if (!isVersion3 && (envelope.version() != VERSION || envelope.requestId() != null)) {
+            throw new InputException("an envelope has version 1 or 3, and only 3 has a request id");
+        }
+        return Writer.encode("transaction", out -> {
+            out.number(envelope.version(), 2);
+            if (isVersion3) {
+                out.number(0, 1);
+            }
             out.at("chain_id", envelope.chainId()).hash(envelope.chainId());
-            out.number(signer.scheme().code, 1);
-            out.bytes(signer.publicKey(), Limits.SIZED);
-            out.number(envelope.nonce(), 8);
-            out.number(envelope.validUntil(), 8);
+            out.number(scheme, 1);
+            out.bytes(publicKey, Limits.SIZED);
+            writeGuard(out, envelope);
             out.number(envelope.gasLimit(), 8);
             out.at("fee", envelope.fee()).amount(envelope.fee(), Limits.AMOUNT);
             out.at("payload", data).number(payload.transactionKind(), 2);
             out.bytes(data, Limits.SIZED);
         });
-        Bytes id = Hashes.tagged(DOMAIN, body);
-        Bytes signature = signer.sign(id);
-        return new SignedTransaction(id.toString(), Writer.encode("signature", out -> {
-            out.raw(body);
+    }
+
+    static Bytes idOf(Bytes unsigned) {
+        return Hashes.tagged(DOMAIN, unsigned);
+    }
+
+    static SignedTransaction assemble(Bytes unsigned, Bytes signature) {
+        return new SignedTransaction(idOf(unsigned).toString(), Writer.encode("signature", out -> {
+            out.raw(unsigned);
             out.bytes(signature, Limits.SIZED);
         }).toString());
+    }
+
+    static String hashKey(String key) {
+        Bytes data = Bytes.fromText(key);
+        if (data.size() == 0 || data.size() > KEY_SIZE_MAX) {
+            throw new InputException("the request id has " + data.size()
+                    + " bytes; give a key of 1 to " + KEY_SIZE_MAX + ", such as an order number");
+        }
+        return Hashes.tagged("VTC/requestkey/1", data).toString();
+    }
+
+    private static void writeGuard(Writer out, Envelope envelope) {
+        RequestId request = envelope.requestId();
+        if (request != null) {
+            out.number(request.isKeyed() ? GUARD_REQUEST_KEY : GUARD_RANDOM_ID, 1);
+            out.at("request_id", request.id()).hash(request.id());
+            out.at("expires_ms", request)
+                    .number(request.expiresMs(), new Limits(8, 0, Long.MAX_VALUE));
+            return;
+        }
+        if (envelope.version() == VERSION_3) {
+            out.number(GUARD_NONCE, 1);
+        }
+        out.number(envelope.nonce(), 8);
+        out.number(envelope.validUntil(), 8);
     }
 
     /**
@@ -58,33 +106,33 @@ public record SignedTransaction(String id, String raw) implements Serializable {
      * {@linkplain #decodeRequestId request id} has the placeholder nonce 2^53 - 1.
      */
     public static Decoded decode(String raw) {
-        return read(Bytes.fromHex(raw)).decoded();
+        return read(Bytes.fromHex(raw));
     }
 
     /** Reads the request id of a transaction. The result is empty if it has a nonce. */
     public static Optional<RequestId> decodeRequestId(String raw) {
-        return read(Bytes.fromHex(raw)).requestId();
+        return Optional.ofNullable(decode(raw).envelope().requestId());
     }
 
-    private static Content read(Bytes raw) {
+    private static Decoded read(Bytes raw) {
         return Reader.decode("transaction", raw, in -> {
             boolean isVersion3 = readVersion(in, raw.size()) == VERSION_3;
             String chainId = in.hash();
             int scheme = (int) in.number(1);
-            boolean isMultisig = scheme == MULTISIG_SCHEME;
+            boolean isMultisig = scheme == MultisigAccount.SCHEME;
             var keyLimits = new Limits(4, 0, isMultisig ? 1027 : isVersion3 ? 4096 : 64);
             var signatureLimits = new Limits(4, 0, isMultisig ? 4130 : isVersion3 ? 8192 : 256);
             String sender = Addresses.of(scheme, in.bytes(keyLimits));
             Optional<RequestId> requestId = isVersion3 ? readRequestId(in) : Optional.empty();
-            long nonce = requestId.isPresent() ? NO_NONCE : in.number(8);
+            long nonce = requestId.isPresent() ? Envelope.NO_NONCE : in.number(8);
             long validUntil = requestId.isPresent() ? 0 : in.number(8);
-            var envelope = new Envelope(
-                    chainId, nonce, validUntil, in.number(8), in.amount(Limits.AMOUNT));
+            var envelope = new Envelope(chainId, nonce, validUntil, in.number(8),
+                    in.amount(Limits.AMOUNT), isVersion3 ? VERSION_3 : VERSION,
+                    requestId.orElse(null));
             var payload = new Payload.Raw((int) in.number(2), in.bytes(Limits.SIZED));
-            Bytes id = Hashes.tagged(DOMAIN, in.consumed());
+            Bytes id = idOf(in.consumed());
             in.at("signature").bytes(signatureLimits);
-            return new Content(
-                    new Decoded(id.toString(), sender, envelope, typed(payload)), requestId);
+            return new Decoded(id.toString(), sender, envelope, typed(payload));
         });
     }
 

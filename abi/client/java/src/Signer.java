@@ -10,8 +10,13 @@ public interface Signer {
     /** Signs the 32 bytes of a transaction's id. */
     Bytes sign(Bytes digest);
 
+    /** Returns the code of the account's scheme, which differs for a {@link MultisigAccount}. */
+    default int schemeCode() {
+        return scheme().code;
+    }
+
     /** Returns the {@code vt1...} form, which subchains accept too. */
     default String address() {
-        return Addresses.of(scheme().code, publicKey());
+        return Addresses.of(schemeCode(), publicKey());
     }
 }

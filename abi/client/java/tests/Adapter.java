@@ -15,6 +15,7 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -37,13 +39,17 @@ import vtchain.client.EventOptions;
 import vtchain.client.Json;
 import vtchain.client.Key;
 import vtchain.client.Ledger;
+import vtchain.client.MemberSignature;
+import vtchain.client.MultisigAccount;
 import vtchain.client.Payload;
 import vtchain.client.Proofs;
+import vtchain.client.Proposal;
 import vtchain.client.Request;
 import vtchain.client.Rpc;
 import vtchain.client.Scheme;
 import vtchain.client.SendOptions;
 import vtchain.client.SignedTransaction;
+import vtchain.client.StatementOptions;
 import vtchain.client.Tls;
 import vtchain.client.Uploads;
 import vtchain.client.VTChainException;
@@ -79,6 +85,14 @@ public final class Adapter {
 
         Key key() {
             return Key.load(text("key"));
+        }
+
+        MultisigAccount account() {
+            return MultisigAccount.load(path("account"));
+        }
+
+        boolean flag(String name) {
+            return has(name) && json.get(name).getAsBoolean();
         }
 
         SignedTransaction.Decoded transaction() {
@@ -157,6 +171,15 @@ public final class Adapter {
             case "send" -> client.send(args.key(), args.transaction().payload(), options(args));
             case "compound" -> client.send(
                     args.key(), args.list("actions").map(this::action).toList(), options(args));
+            case "statement" -> statement(args);
+            case "multisig_address" -> args.account().address();
+            case "multisig_propose" -> multisigPropose(args);
+            case "multisig_sign" -> multisigSign(args);
+            case "multisig_send" -> multisigSend(
+                    args.list("files").map(file -> Path.of(file.getAsString())).toList());
+            case "multisig_pay" -> client.send(args.account().signer(args.list("keys")
+                    .map(file -> Key.load(file.getAsString())).toList()),
+                    payment(args), options(args));
             case "last_signed" -> signed;
             case "wait" -> client.await(new SignedTransaction(args.text("id"), args.text("raw")));
             case "submit_many" -> submitMany(args);
@@ -267,6 +290,15 @@ public final class Adapter {
         if (args.has("valid_for")) {
             options = options.withValidFor(args.number("valid_for"));
         }
+        if (args.has("request_id")) {
+            options = options.withRequestId(args.text("request_id"));
+        }
+        if (args.has("request_expiry_ms")) {
+            options = options.withRequestExpiry(Duration.ofMillis(args.number("request_expiry_ms")));
+        }
+        if (args.flag("ordered")) {
+            options = options.withOrdered();
+        }
         if (args.has("gas_limit")) {
             options = options.withGasLimit(args.number("gas_limit"));
         }
@@ -276,17 +308,54 @@ public final class Adapter {
         return "executed".equals(args.text("wait")) ? options.withProvenReceipt() : options;
     }
 
-    private Payload payment(String to, String amount) {
-        return client.payment(to, Amounts.parse(amount), Amounts.TOKEN, "");
+    private Payload payment(Args args) {
+        return client.payment(args.text("to"), Amounts.parse(args.text("amount")), Amounts.TOKEN, "");
     }
 
     private Object pay(Args args) {
         Key key = args.key();
         var payments = args.list("amounts").map(amount -> CompletableFuture.supplyAsync(
-                () -> attempt(() -> client.send(
-                        key, payment(args.text("to"), amount.getAsString()), options(args))),
+                () -> attempt(() -> pay(key, Amounts.parse(amount.getAsString()), args)),
                 pool)).toList();
         return payments.stream().map(CompletableFuture::join).toList();
+    }
+
+    private Object pay(Key key, BigDecimal amount, Args args) {
+        String to = args.text("to");
+        String memo = args.has("memo") ? args.text("memo") : "";
+        if (!args.flag("asynchronous")) {
+            return client.send(key, client.payment(to, amount, Amounts.TOKEN, memo), options(args));
+        }
+        try {
+            return client.async().transfer(key, to, amount, Amounts.TOKEN, memo, options(args)).join();
+        } catch (CompletionException error) {
+            throw error.getCause() instanceof VTChainException known ? known : error;
+        }
+    }
+
+    private Object statement(Args args) {
+        var options = StatementOptions.DEFAULT.withAsset(args.text("asset"));
+        var statement = client.statement(args.text("address"), args.has("page_size")
+                ? options.withPageSize((int) args.number("page_size")) : options);
+        var amounts = new ArrayList<String>();
+        statement.forEach(entry -> amounts.add(entry.amount()));
+        return Map.of(
+                "opening", statement.opening(), "closing", statement.closing(), "amounts", amounts);
+    }
+
+    private Object multisigPropose(Args args) {
+        client.propose(args.account(), payment(args), options(args)).save(args.path("out"));
+        return null;
+    }
+
+    private static Object multisigSign(Args args) {
+        Proposal.load(args.path("file")).sign(args.key()).save(args.path("out"));
+        return null;
+    }
+
+    private Object multisigSend(List<Path> files) {
+        var signatures = files.stream().skip(1).map(MemberSignature::load).toList();
+        return client.await(Proposal.load(files.get(0)).combine(signatures));
     }
 
     private Object submitMany(Args args) {
@@ -302,7 +371,7 @@ public final class Adapter {
 
     private Payload action(JsonElement action) {
         var args = new Args(action.getAsJsonObject());
-        return args.has("to") ? payment(args.text("to"), args.text("amount"))
+        return args.has("to") ? payment(args)
                 : contract(args).action(args.text("method"), args.values());
     }
 
