@@ -60,6 +60,10 @@ public static class Addresses
 
     internal static string Of(ISigner signer) => Of(signer.Scheme, signer.PublicKey.Span);
 
+    /// <summary>Returns the address of the contract that a transaction with a request id has deployed.</summary>
+    internal static string OfContract(string transactionId) =>
+        Format([0, .. Wire.TaggedHash("VTC/contractaddress/2", Wire.FromHex(transactionId))[..(Size - 1)]]);
+
     private static IEnumerable<int> Groups(BigInteger number, int count) =>
         Enumerable.Range(1, count).Select(i => (int)(number >> 5 * (count - i) & 31));
 

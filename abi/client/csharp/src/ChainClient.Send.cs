@@ -1,17 +1,55 @@
 // SPDX-License-Identifier: Apache-2.0
 using System.Collections.Concurrent;
+using System.Diagnostics;
 
 namespace VTChain.Client;
 
-// The way of a transaction: gas, fee, nonce, one signature, delivery and outcome.
+// The way of a transaction: gas, fee, a request id or a nonce, signature, delivery and outcome.
 public sealed partial class ChainClient
 {
+    private const ulong RulesOfRequestIds = 3;
+
     private static readonly string NoSponsor = Addresses.Format(new byte[Addresses.Size]);
+    private static readonly TimeSpan ResignPause = TimeSpan.FromMilliseconds(100);
 
     private readonly ConcurrentDictionary<string, Nonces> _nonces = new();
     private string? _chainId;
 
-    /// <summary>Signs a transaction of any kind, exactly once, and waits for finality.</summary>
+    // What a node says about its chain, and the time there.
+    private sealed record Chain(ApiChainStatusResult Status, long NowMs);
+
+    // Everything but the guard.
+    private sealed record Draft(Payload Payload, SendOptions Options, ulong Gas, UInt128 Fee, bool IsRepeat)
+    {
+        public Envelope WithRequestId(Chain chain)
+        {
+            var expiresMs = chain.NowMs + (long)Options.RequestExpiry.TotalMilliseconds;
+            var requestId = Options.RequestId is { } key
+                ? TransactionRequestId.OfKey(key, expiresMs) : TransactionRequestId.Random(expiresMs);
+            return Envelope.Of(chain.Status.ChainId, requestId, Gas, Fee);
+        }
+
+        public Envelope WithNonce(Chain chain, ulong nonce)
+        {
+            var validUntil = Options.ValidFor == 0 ? 0 : chain.Status.FinalHeight + Options.ValidFor;
+            return Salt.Apply(new(chain.Status.ChainId, nonce, validUntil, Gas, Fee), Payload);
+        }
+
+        public async Task<SignedTransaction> SignAsync(ISigner signer, Envelope envelope,
+            CancellationToken cancellationToken)
+        {
+            var transaction = await Transaction.SignAsync(signer, Payload, envelope, cancellationToken)
+                .ConfigureAwait(false);
+            if (Options.OnSigned is { } onSigned)
+                await onSigned(transaction).ConfigureAwait(false);
+            return transaction;
+        }
+    }
+
+    /// <summary>
+    /// Sends a transaction of any kind, and waits for finality. From rule version 3 on, it has a request
+    /// id unless the options ask for a nonce.
+    /// </summary>
     /// <exception cref="RejectedException">The chain did not take it.</exception>
     /// <exception cref="ExecutionException">It failed, in a block or in the simulation.</exception>
     /// <exception cref="OutcomeUnknownException">It may still execute, even if you cancelled.</exception>
@@ -19,27 +57,15 @@ public sealed partial class ChainClient
     public async Task<Outcome> SendAsync(ISigner signer, Payload payload, SendOptions? options = null,
         CancellationToken cancellationToken = default)
     {
-        options ??= new();
-        if (options.Sponsor is { } sponsor)
-            payload = new TxCompound { Sponsor = sponsor, Actions = ActionsOf(payload) };
-        var sender = Addresses.Of(signer);
-        var (gas, fee) = await PriceAsync(sender, payload, options, cancellationToken)
-            .ConfigureAwait(false);
-        var nonces = _nonces.GetOrAdd(sender, _ => new());
-        var (nonce, transaction) = await EnterPoolAsync(nonces, signer, payload, gas, fee, options,
-            cancellationToken).ConfigureAwait(false);
-        try
+        var draft = await DraftAsync(Addresses.Of(signer), MultisigAccount.SignaturesOf(signer), payload,
+            options ?? new(), cancellationToken).ConfigureAwait(false);
+        if (!draft.Options.WantsNonce)
         {
-            var outcome = await WaitAsync(transaction, options.Wait, cancellationToken)
-                .ConfigureAwait(false);
-            nonces.Release(nonce, isFinal: true);
-            return outcome;
+            var chain = await AskChainAsync(draft.Options, cancellationToken).ConfigureAwait(false);
+            if (chain.Status.Rules >= RulesOfRequestIds)
+                return await SendWithRequestIdAsync(signer, draft, chain, cancellationToken).ConfigureAwait(false);
         }
-        catch (Exception error)
-        {
-            nonces.Release(nonce, isFinal: error is ExecutionException);
-            throw;
-        }
+        return await SendWithNonceAsync(signer, draft, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Sends up to 64 actions in one transaction: all take effect, or none does.</summary>
@@ -48,6 +74,24 @@ public sealed partial class ChainClient
         SendOptions? options = null, CancellationToken cancellationToken = default) =>
         SendAsync(signer, new TxCompound { Sponsor = NoSponsor, Actions = [.. actions.SelectMany(ActionsOf)] },
             options, cancellationToken);
+
+    /// <summary>
+    /// Prepares a transaction for the members of an account to sign. Signatures take time to collect, so
+    /// it has the account's next nonce unless the options have a request id.
+    /// </summary>
+    public async Task<Proposal> ProposeAsync(MultisigAccount account, Payload payload,
+        SendOptions? options = null, CancellationToken cancellationToken = default)
+    {
+        var draft = await DraftAsync(account.Address, account.Threshold, payload, options ?? new(),
+            cancellationToken).ConfigureAwait(false);
+        if (draft.Options.RequestId is not null)
+        {
+            return Proposal.Create(account, draft.Payload,
+                draft.WithRequestId(await AskChainAsync(draft.Options, cancellationToken).ConfigureAwait(false)));
+        }
+        var (chain, nonce) = await AskNonceAsync(account.Address, cancellationToken).ConfigureAwait(false);
+        return Proposal.Create(account, draft.Payload, draft.WithNonce(chain, nonce));
+    }
 
     /// <summary>Submits a transaction that no node has seen yet, and returns at a stage.</summary>
     public Task<ApiTxSubmitResult> SubmitAsync(SignedTransaction transaction,
@@ -65,10 +109,14 @@ public sealed partial class ChainClient
         Batch.DeliverAsync(_transport, transactions, cancellationToken);
 
     /// <summary>Settles a transaction that may have been sent. It is safe to repeat.</summary>
-    public async Task<Outcome> WaitAsync(SignedTransaction transaction,
-        Finality finality = Finality.Final, CancellationToken cancellationToken = default)
+    public Task<Outcome> WaitAsync(SignedTransaction transaction,
+        Finality finality = Finality.Final, CancellationToken cancellationToken = default) =>
+        SettleAsync(transaction, finality, mayBeHeld: true, cancellationToken);
+
+    private async Task<Outcome> SettleAsync(SignedTransaction transaction, Finality finality, bool mayBeHeld,
+        CancellationToken cancellationToken)
     {
-        var delivery = new Delivery(_transport, transaction, mayBeHeld: true);
+        var delivery = new Delivery(_transport, transaction, mayBeHeld);
         var stage = finality == Finality.Final ? ApiStage.Final : ApiStage.Executed;
         var result = await delivery.RunAsync(stage, cancellationToken).ConfigureAwait(false);
         // A light node reports a receipt only when the next block has proven it.
@@ -77,7 +125,7 @@ public sealed partial class ChainClient
         if (result is not { Receipt: { } receipt, Height: { } height, Index: { } index })
             throw new OutcomeUnknownException(transaction, new VTChainException("the node gave no receipt"));
         ExecutionException.ThrowIfFailed(receipt.Code, receipt.Text, result.Run, receipt);
-        return new(result.Id, height, index, receipt, result.Run);
+        return new(result.Id, height, index, receipt, result.Run) { Repeated = result.Repeated == true };
     }
 
     private static IReadOnlyList<ActionRecord> ActionsOf(Payload payload) => payload switch
@@ -89,60 +137,120 @@ public sealed partial class ChainClient
             $"this {payload.GetType().Name} must be a transaction of its own, without a sponsor"),
     };
 
-    private async Task<(ulong Gas, UInt128 Fee)> PriceAsync(string sender, Payload payload,
-        SendOptions options, CancellationToken cancellationToken)
-    {
-        var encoded = Wire.Hex(payload.Encode());
-        var gas = options.GasLimit ??
-            await EstimateGasAsync(sender, payload, options.ValidFor, cancellationToken)
-                .ConfigureAwait(false);
-        if (options.Fee is { } fee)
-            return (gas, (await ToUnitsAsync(fee, GasAsset, cancellationToken).ConfigureAwait(false)).Units);
-        var least = await Rpc.TxFeeAsync(payload.TransactionKind, encoded,
-            gas == 0 ? null : long.CreateSaturating(gas), cancellationToken: cancellationToken).ConfigureAwait(false);
-        return (gas, BigDecimal.Parse(least.Units).ToUnits(0));
-    }
-
-    private async Task<ulong> EstimateGasAsync(string sender, Payload payload, ulong validFor,
+    private async Task<Outcome> SendWithRequestIdAsync(ISigner signer, Draft draft, Chain chain,
         CancellationToken cancellationToken)
     {
-        if (payload is TxCompound)
+        var clock = Stopwatch.StartNew();
+        while (true)
         {
-            var trial = await Rpc.TxSimulateAsync(sender, Wire.Hex(payload.Encode()),
-                cancellationToken: cancellationToken).ConfigureAwait(false);
-            ExecutionException.ThrowIfFailed(trial.Code, trial.Text, trial.Run);
-            return Salt.Estimate(trial.GasEstimate, trial.GasUsed, validFor);
+            var transaction = await draft.SignAsync(signer, draft.WithRequestId(chain), cancellationToken)
+                .ConfigureAwait(false);
+            try
+            {
+                return await SettleAsync(transaction, draft.Options.Wait, draft.IsRepeat, cancellationToken)
+                    .ConfigureAwait(false);
+            }
+            // Only a key makes a second signature safe.
+            catch (RejectedException error) when (error.Code == "request_expired" &&
+                draft.Options.RequestId is not null && !_transport.IsOver(clock))
+            {
+                await Task.Delay(ResignPause, cancellationToken).ConfigureAwait(false);
+                chain = await AskChainAsync(draft.Options, cancellationToken).ConfigureAwait(false);
+            }
         }
+    }
+
+    private async Task<Outcome> SendWithNonceAsync(ISigner signer, Draft draft,
+        CancellationToken cancellationToken)
+    {
+        var nonces = _nonces.GetOrAdd(Addresses.Of(signer), _ => new());
+        var (nonce, transaction) = await EnterPoolAsync(nonces, signer, draft, cancellationToken)
+            .ConfigureAwait(false);
+        try
+        {
+            var outcome = await WaitAsync(transaction, draft.Options.Wait, cancellationToken)
+                .ConfigureAwait(false);
+            nonces.Release(nonce, isFinal: true);
+            return outcome;
+        }
+        catch (Exception error)
+        {
+            nonces.Release(nonce, isFinal: error is ExecutionException);
+            throw;
+        }
+    }
+
+    private async Task<Draft> DraftAsync(string sender, int signatures, Payload payload,
+        SendOptions options, CancellationToken cancellationToken)
+    {
+        options.Check();
+        if (options.Sponsor is { } sponsor)
+            payload = new TxCompound { Sponsor = sponsor, Actions = ActionsOf(payload) };
+        var encoded = Wire.Hex(payload.Encode());
+        var gas = options.GasLimit ?? (payload is not (TxCompound or TxInvoke) ? 0
+            : await _transport.RunAsync(node => EstimateGasAsync(node, sender, payload, options, cancellationToken),
+                cancellationToken).ConfigureAwait(false));
+        var draft = new Draft(payload, options, gas ?? 0, 0, IsRepeat: gas is null);
+        if (options.Fee is { } fee)
+            return draft with { Fee = (await ToUnitsAsync(fee, GasAsset, cancellationToken).ConfigureAwait(false)).Units };
+        var least = await Rpc.TxFeeAsync(payload.TransactionKind, encoded,
+            draft.Gas == 0 ? null : long.CreateSaturating(draft.Gas), signatures == 1 ? null : signatures,
+            cancellationToken).ConfigureAwait(false);
+        return draft with { Fee = BigDecimal.Parse(least.Units).ToUnits(0) };
+    }
+
+    // A repeat may fail only because its first attempt has run. Then the result is null, and tx.submit
+    // will tell.
+    private async Task<ulong?> EstimateGasAsync(Connection node, string sender, Payload payload,
+        SendOptions options, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await SimulateAsync(node, sender, payload, options.ValidFor, cancellationToken)
+                .ConfigureAwait(false);
+        }
+        catch (VTChainException error)
+            when (options.RequestId is { } key && error is ExecutionException or RejectedException or RpcException)
+        {
+            CheckRules(await AskChainAsync(node, cancellationToken).ConfigureAwait(false), options);
+            var first = await node.LedgerRequestAsync(sender, TransactionRequestId.HashKey(key),
+                cancellationToken: cancellationToken).ConfigureAwait(false);
+            if (first.Value is null)
+                throw;
+            return null;
+        }
+    }
+
+    private static async Task<ulong> SimulateAsync(Connection node, string sender, Payload payload,
+        ulong validFor, CancellationToken cancellationToken)
+    {
         if (payload is TxInvoke invoke)
         {
-            var trial = await Rpc.ContractSimulateAsync(invoke.Contract, invoke.Code, caller: sender,
+            var call = await node.ContractSimulateAsync(invoke.Contract, invoke.Code, caller: sender,
                 input: Wire.Hex(invoke.Input.Bytes.Span), asset: invoke.Asset, units: $"{invoke.Amount}",
                 cancellationToken: cancellationToken).ConfigureAwait(false);
-            ExecutionException.ThrowIfFailed(trial.Code, trial.Text, trial.Run);
-            return Salt.Estimate(trial.GasEstimate, trial.GasUsed, validFor);
+            ExecutionException.ThrowIfFailed(call.Code, call.Text, call.Run);
+            return Salt.Estimate(call.GasEstimate, call.GasUsed, validFor);
         }
-        return 0;
+        var trial = await node.TxSimulateAsync(sender, Wire.Hex(payload.Encode()),
+            cancellationToken: cancellationToken).ConfigureAwait(false);
+        ExecutionException.ThrowIfFailed(trial.Code, trial.Text, trial.Run);
+        return Salt.Estimate(trial.GasEstimate, trial.GasUsed, validFor);
     }
 
     // The nonce stays reserved if a node has taken the transaction.
     private async Task<(ulong Nonce, SignedTransaction Transaction)> EnterPoolAsync(Nonces nonces,
-        ISigner signer, Payload payload, ulong gas, UInt128 fee, SendOptions options,
-        CancellationToken cancellationToken)
+        ISigner signer, Draft draft, CancellationToken cancellationToken)
     {
         ulong? nonce = null;
         await nonces.Turn.WaitAsync(cancellationToken).ConfigureAwait(false);
         try
         {
-            var (status, reported) = await _transport.RunAsync(
-                node => AskNonceAsync(node, Addresses.Of(signer), cancellationToken),
-                cancellationToken).ConfigureAwait(false);
-            nonce = nonces.Reserve(reported);
-            var validUntil = options.ValidFor == 0 ? 0 : status.FinalHeight + options.ValidFor;
-            var envelope = Salt.Apply(new(status.ChainId, nonce.Value, validUntil, gas, fee), payload);
-            var transaction = await Transaction.SignAsync(signer, payload, envelope, cancellationToken)
+            var (chain, reported) = await AskNonceAsync(Addresses.Of(signer), cancellationToken)
                 .ConfigureAwait(false);
-            if (options.OnSigned is { } onSigned)
-                await onSigned(transaction).ConfigureAwait(false);
+            nonce = nonces.Reserve(reported);
+            var transaction = await draft.SignAsync(signer, draft.WithNonce(chain, nonce.Value), cancellationToken)
+                .ConfigureAwait(false);
             await SubmitAsync(transaction, ApiStage.Received, cancellationToken).ConfigureAwait(false);
             return (nonce.Value, transaction);
         }
@@ -157,15 +265,40 @@ public sealed partial class ChainClient
         }
     }
 
-    private async Task<(ApiChainStatusResult, ulong)> AskNonceAsync(Connection node, string sender,
-        CancellationToken cancellationToken)
+    private Task<(Chain, ulong)> AskNonceAsync(string sender, CancellationToken cancellationToken) =>
+        _transport.RunAsync(async node =>
+        {
+            var chain = await AskChainAsync(node, cancellationToken).ConfigureAwait(false);
+            var account = await node.AccountGetAsync(sender, count: 1,
+                cancellationToken: cancellationToken).ConfigureAwait(false);
+            return (chain, account.NextNonce ?? throw node.Unavailable("it has not caught up yet"));
+        }, cancellationToken);
+
+    private async Task<Chain> AskChainAsync(SendOptions options, CancellationToken cancellationToken)
+    {
+        var chain = await _transport.RunAsync(node => AskChainAsync(node, cancellationToken), cancellationToken)
+            .ConfigureAwait(false);
+        CheckRules(chain, options);
+        return chain;
+    }
+
+    // The last block of an idle chain is old, so its time alone would not do for an expiry.
+    private async Task<Chain> AskChainAsync(Connection node, CancellationToken cancellationToken)
     {
         var status = await node.ChainStatusAsync(cancellationToken).ConfigureAwait(false);
         Interlocked.CompareExchange(ref _chainId, status.ChainId, null);
         if (status.ChainId != _chainId)
             throw new AccessException($"{node.Url} serves the chain {status.ChainId}, not {_chainId}");
-        var account = await node.AccountGetAsync(sender, count: 1,
-            cancellationToken: cancellationToken).ConfigureAwait(false);
-        return (status, account.NextNonce ?? throw node.Unavailable("it has not caught up yet"));
+        return new(status, Math.Max(node.ClockMs, status.FinalTimeMs));
+    }
+
+    private static void CheckRules(Chain chain, SendOptions options)
+    {
+        if (options.RequestId is not null && chain.Status.Rules < RulesOfRequestIds)
+        {
+            throw new InputException(
+                $"a request id needs rule version 3, but this chain has version {chain.Status.Rules}; " +
+                "send without one, or have the governors run `vtchain chain upgrade`");
+        }
     }
 }

@@ -5,7 +5,11 @@ using System.Runtime.CompilerServices;
 namespace VTChain.Client;
 
 /// <summary>A transaction that is final and has succeeded.</summary>
-public sealed record Outcome(string Id, ulong Height, ulong Index, ApiReceipt Receipt, ApiRun? Run);
+public sealed record Outcome(string Id, ulong Height, ulong Index, ApiReceipt Receipt, ApiRun? Run)
+{
+    /// <summary>Whether this describes an earlier transaction with the same request id.</summary>
+    public bool Repeated { get; init; }
+}
 
 /// <summary>
 /// The client of one chain. It believes its nodes. Share one among all threads and tasks of a
@@ -71,6 +75,11 @@ public sealed partial class ChainClient : IDisposable
             .ConfigureAwait(false);
         return await SendAsync(signer, transfer, options, cancellationToken).ConfigureAwait(false);
     }
+
+    /// <summary>Opens the statement of an account. One of the nodes must be a coordinator.</summary>
+    public Task<Statement> GetStatementAsync(string address, StatementOptions? options = null,
+        CancellationToken cancellationToken = default) =>
+        Statement.OpenAsync(_transport, address, options ?? new(), cancellationToken);
 
     /// <summary>Yields each event once and in order, across reconnections and failovers.</summary>
     /// <param name="start">The first height; by default, the next when the enumeration begins.</param>

@@ -16,6 +16,8 @@ internal sealed partial class Connection : RpcMethods
 
     private readonly HttpClient _http;
     private readonly AuthenticationHeaderValue? _authorization;
+    // The node's clock in its last response, in Unix seconds; 0 if that had none.
+    private long _dateSeconds;
 
     public Connection(HttpClient http, NodeAddress node, ClientOptions options)
     {
@@ -37,6 +39,19 @@ internal sealed partial class Connection : RpcMethods
     public string Url { get; }
 
     public ClientOptions Options { get; }
+
+    /// <summary>
+    /// The node's time at its last response, or else ours. The header has whole seconds, so the
+    /// milliseconds are ours; they keep two attempts under one key apart.
+    /// </summary>
+    public long ClockMs
+    {
+        get
+        {
+            var (own, seconds) = (DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(), Volatile.Read(ref _dateSeconds));
+            return seconds == 0 ? own : (seconds * 1000) + (own % 1000);
+        }
+    }
 
     public override async Task<T> CallAsync<T>(string method,
         IReadOnlyDictionary<string, object?> parameters, CancellationToken cancellationToken = default)
@@ -75,6 +90,7 @@ internal sealed partial class Connection : RpcMethods
             using var request = new HttpRequestMessage(HttpMethod.Post, Url + path);
             request.Content = new ByteArrayContent(body) { Headers = { ContentType = new(mediaType) } };
             using var response = await SendAsync(request, limit).ConfigureAwait(false);
+            Volatile.Write(ref _dateSeconds, response.Headers.Date?.ToUnixTimeSeconds() ?? 0);
             await response.Content.LoadIntoBufferAsync(ResponseSizeMax, limit).ConfigureAwait(false);
             return JsonElement.Parse(
                 await response.Content.ReadAsByteArrayAsync(limit).ConfigureAwait(false));

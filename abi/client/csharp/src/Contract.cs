@@ -45,6 +45,7 @@ public sealed class Contract
         string asset = ChainClient.TokenAsset, SendOptions? options = null,
         CancellationToken cancellationToken = default)
     {
+        options?.Check();
         if (options?.Sponsor is not null)
             throw new InputException("a deployment cannot have a sponsor");
         var text = ChainRecord.Decode<PackageRecord>(package).Interface.Bytes;
@@ -60,7 +61,10 @@ public sealed class Contract
         var outcome = await client.SendAsync(signer,
             new TxInvoke { Act = TxInvokeAct.Deploy, Code = code, Asset = id, Amount = units, Input = input },
             options, cancellationToken).ConfigureAwait(false);
-        return new(client, RunOf(outcome).Contract, declared);
+        // A node may have pruned the run of a repeated deployment, whose id gives the address.
+        return new(client,
+            outcome is { Repeated: true, Run: null } ? Addresses.OfContract(outcome.Id) : RunOf(outcome).Contract,
+            declared);
     }
 
     /// <summary>Stores a package or a runtime, or resumes doing so, and returns its id.</summary>
@@ -157,6 +161,7 @@ public sealed class Contract
         }
     }
 
-    private static ApiRun RunOf(Outcome outcome) => outcome.Run ?? throw new VTChainException(
-        $"transaction {outcome.Id} has succeeded, but the node gave no result of a contract");
+    private static ApiRun RunOf(Outcome outcome) => outcome.Run ?? throw new RpcException(
+        $"transaction {outcome.Id} has succeeded, but the node has no result of a contract for it; " +
+        "if it is pruned, ask an archive", RpcCode.Pruned, null);
 }

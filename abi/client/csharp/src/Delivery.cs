@@ -46,9 +46,9 @@ internal sealed class Delivery(Transport transport, SignedTransaction transactio
         catch (VTChainException error) when (error is RejectedException or RpcException)
         {
             var code = (error as RejectedException)?.Code;
-            // After these rejections, no block can include the transaction any more.
-            _mayBeHeld = wasSentBefore && !(code is "replay" or "expired" &&
-                await HasAllBlocksAsync(node, cancellationToken).ConfigureAwait(false));
+            // These two say that an attempt under this request id may run, or may have run.
+            _mayBeHeld = code is "request_pending" or "request_forgotten" ||
+                (wasSentBefore && !await IsProvenAsync(code, node, cancellationToken).ConfigureAwait(false));
             // Another node may hold what this one rejects, and the other two rejections pass
             // when the sender's earlier transactions are final.
             if (_mayBeHeld || code is "pool_sender_full" or "nonce_gap")
@@ -57,8 +57,17 @@ internal sealed class Delivery(Transport transport, SignedTransaction transactio
         }
     }
 
-    // A node that began with a snapshot calls even an executed transaction a replay.
+    // Whether the rejection shows that no block has included the transaction, or can.
+    private static async Task<bool> IsProvenAsync(string? code, Connection node,
+        CancellationToken cancellationToken) =>
+        code is "request_expired" or "request_conflict" ||
+        (code is "replay" or "expired" && await HasAllBlocksAsync(node, cancellationToken).ConfigureAwait(false));
+
+    // A node that lacks old blocks or receipts calls even an executed transaction a replay. A light
+    // node has none, although its first height is 0.
     private static async Task<bool> HasAllBlocksAsync(Connection node,
         CancellationToken cancellationToken) =>
-        (await node.ChainStatusAsync(cancellationToken).ConfigureAwait(false)).FirstHeight <= 1;
+        await node.ChainStatusAsync(cancellationToken).ConfigureAwait(false)
+            is { FirstHeight: <= 1, Retention: null or { CompleteFrom: <= 1 } } &&
+        (await node.NodeStatusAsync(cancellationToken).ConfigureAwait(false)).Roles is not ["ordinary"];
 }

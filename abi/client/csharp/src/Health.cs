@@ -1,7 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
+using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
 
 namespace VTChain.Client;
+
+/// <summary>What a check has found. The fault is null if the node's status names none.</summary>
+internal sealed record Verdict(Connection Node, ulong Height, string? Fault, long Expiry)
+{
+    // The copies of a verdict share it.
+    private readonly StrongBox<bool> _isReported = new();
+
+    /// <summary>Returns true once for each check.</summary>
+    public bool TryReport() => !Interlocked.Exchange(ref _isReported.Value, true);
+}
 
 /// <summary>Decides whether a node may answer: it is current and has the client's writes.</summary>
 internal sealed class Health
@@ -9,7 +20,7 @@ internal sealed class Health
     private const long VerdictMs = 2000;
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<Connection, (ulong Height, long Expiry)> _verdicts = [];
+    private readonly Dictionary<Connection, Verdict> _verdicts = [];
     private ulong _written;
 
     private sealed record Status(
@@ -18,31 +29,28 @@ internal sealed class Health
         [property: JsonPropertyName("quorum_reachable")] bool HasQuorum = true,
         [property: JsonPropertyName("caught_up")] bool HasCaughtUp = true);
 
-    /// <summary>
-    /// Throws an <see cref="UnavailableException"/> unless the node is healthy. With <c>warn</c>, an
-    /// unhealthy node passes, and each new verdict on it is reported; then only a read needs the
-    /// client's writes.
-    /// </summary>
-    public async Task CheckAsync(Connection node, bool isSubmission, Action<UnavailableException>? warn,
-        CancellationToken cancellationToken)
+    /// <summary>The last block in which this client has seen a transaction of its own.</summary>
+    public ulong Written
     {
-        ulong written;
+        get
+        {
+            lock (_lock)
+                return _written;
+        }
+    }
+
+    /// <summary>Returns a recent verdict, or asks the node.</summary>
+    public async Task<Verdict> CheckAsync(Connection node, CancellationToken cancellationToken)
+    {
         lock (_lock)
         {
-            written = warn is not null && isSubmission ? 0 : _written;
-            if (_verdicts.TryGetValue(node, out var known) && known.Height >= written &&
+            if (_verdicts.TryGetValue(node, out var known) && known.Height >= _written &&
                 Environment.TickCount64 < known.Expiry)
-                return;
+                return known;
         }
-        var (height, fault) = await ProbeAsync(node, written, cancellationToken).ConfigureAwait(false);
-        if (fault is not null && warn is null)
-            throw node.Unavailable(fault);
-        if (height < written)
-            throw node.Unavailable($"it is at block {height}, but this client has written to block {written}");
+        var (height, fault) = await ProbeAsync(node, Written, cancellationToken).ConfigureAwait(false);
         lock (_lock)
-            _verdicts[node] = (height, Environment.TickCount64 + VerdictMs);
-        if (fault is not null)
-            warn?.Invoke(node.Unavailable(fault));
+            return _verdicts[node] = new(node, height, fault, Environment.TickCount64 + VerdictMs);
     }
 
     public void Forget(Connection node)
@@ -58,7 +66,7 @@ internal sealed class Health
         {
             _written = Math.Max(_written, height);
             if (_verdicts.TryGetValue(node, out var known))
-                _verdicts[node] = (Math.Max(known.Height, height), known.Expiry);
+                _verdicts[node] = known with { Height = Math.Max(known.Height, height) };
         }
     }
 

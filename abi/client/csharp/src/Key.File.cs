@@ -101,7 +101,7 @@ public sealed partial class Key
         }
     }
 
-    private static bool IsAboutFile(Exception error) =>
+    internal static bool IsAboutFile(Exception error) =>
         error is IOException or UnauthorizedAccessException or ArgumentException or InputException;
 
     private static AesGcm Cipher(byte[] salt, string password) =>

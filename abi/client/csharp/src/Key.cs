@@ -8,6 +8,8 @@ public enum SignatureScheme
 {
     Schnorr = 1,
     Ed25519 = 2,
+    /// <summary>That of a <see cref="MultisigAccount"/>. No single key has it.</summary>
+    Multisig = 3,
 }
 
 /// <summary>What signs for an account: a <see cref="Key"/>, or your bridge to an HSM.</summary>

@@ -65,6 +65,21 @@ internal static partial class Native
         return signature;
     }
 
+    /// <summary>The key and the digest have 32 bytes.</summary>
+    public static bool Verify(SignatureScheme scheme, byte[] publicKey, byte[] digest, byte[] signature)
+    {
+        if (signature.Length != 64)
+            return false;
+        if (scheme == SignatureScheme.Ed25519)
+        {
+            Require(sodium_init() >= 0);
+            return crypto_sign_ed25519_verify_detached(signature, digest, (ulong)digest.Length, publicKey) == 0;
+        }
+        var point = new byte[64];
+        return secp256k1_xonly_pubkey_parse(Context.Value, point, publicKey) == 1 &&
+            secp256k1_schnorrsig_verify(Context.Value, signature, digest, (nuint)digest.Length, point) == 1;
+    }
+
     public static byte[] Scrypt(byte[] password, byte[] salt, ulong n, uint r, uint p)
     {
         var key = new byte[32];
@@ -113,8 +128,20 @@ internal static partial class Native
     private static partial int secp256k1_schnorrsig_sign32(nint context, Span<byte> signature,
         ReadOnlySpan<byte> digest, ReadOnlySpan<byte> pair, ReadOnlySpan<byte> auxiliary);
 
+    [LibraryImport(Secp256k1)]
+    private static partial int secp256k1_xonly_pubkey_parse(
+        nint context, Span<byte> point, ReadOnlySpan<byte> input);
+
+    [LibraryImport(Secp256k1)]
+    private static partial int secp256k1_schnorrsig_verify(nint context, ReadOnlySpan<byte> signature,
+        ReadOnlySpan<byte> message, nuint messageSize, ReadOnlySpan<byte> point);
+
     [LibraryImport(Sodium)]
     private static partial int sodium_init();
+
+    [LibraryImport(Sodium)]
+    private static partial int crypto_sign_ed25519_verify_detached(ReadOnlySpan<byte> signature,
+        ReadOnlySpan<byte> message, ulong messageSize, ReadOnlySpan<byte> publicKey);
 
     [LibraryImport(Sodium)]
     private static partial int crypto_sign_ed25519_seed_keypair(

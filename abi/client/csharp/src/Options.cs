@@ -40,7 +40,7 @@ public sealed class ClientOptions
 
     /// <summary>
     /// A subscription calls it repeatedly while it finds no healthy node, and ends if it throws.
-    /// If the only node is unhealthy, a call reports that here and goes ahead.
+    /// If no node is healthy, a call reports that here and goes ahead.
     /// The default writes a line to standard error.
     /// </summary>
     public Action<UnavailableException> OnOutage { get; init; } = error =>
@@ -71,9 +71,40 @@ public sealed record SendOptions
     /// <summary>The address of an account that has offered to pay the fee.</summary>
     public string? Sponsor { get; init; }
 
-    /// <summary>The transaction expires after this many blocks; by default it never does.</summary>
+    /// <summary>
+    /// The chain runs at most one transaction of the sender under this key, such as an order number.
+    /// It has 1 to 256 bytes of UTF-8, and needs rule version 3.
+    /// </summary>
+    public string? RequestId { get; init; }
+
+    /// <summary>How long a transaction with a request id may wait for a block.</summary>
+    public TimeSpan RequestExpiry { get; init; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>Uses the account's next nonce instead of a random request id.</summary>
+    public bool Ordered { get; init; }
+
+    /// <summary>Unless it is 0, the transaction has a nonce and expires after this many blocks.</summary>
     public uint ValidFor { get; init; }
 
-    /// <summary>Runs before any node sees the transaction. Store it here to survive a crash.</summary>
+    /// <summary>
+    /// Runs before any node sees the transaction. Store it here to survive a crash. It runs again if
+    /// an attempt under a request id has expired.
+    /// </summary>
     public Func<SignedTransaction, Task>? OnSigned { get; init; }
+
+    internal bool WantsNonce => Ordered || ValidFor != 0;
+
+    internal void Check()
+    {
+        if (RequestExpiry.TotalMilliseconds < 1)
+            throw new InputException("RequestExpiry must be at least 1 ms");
+        if (RequestId is null)
+            return;
+        TransactionRequestId.HashKey(RequestId);
+        if (WantsNonce)
+        {
+            throw new InputException("a request id replaces the nonce, so it excludes ordered and " +
+                "ValidFor; limit its time with RequestExpiry");
+        }
+    }
 }

@@ -44,7 +44,7 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
         {
             var opened = await RunAsync(node => node.WithinAsync(node.Options.RequestTimeout,
                 limit => ConnectAsync(node, limit), cancellationToken),
-                null, true, cancellationToken).ConfigureAwait(false);
+                null, Use.Diagnostic, cancellationToken).ConfigureAwait(false);
             if (opened is not ({ } node, { } lines))
             {
                 await Task.Delay(Grace, cancellationToken).ConfigureAwait(false);
@@ -60,7 +60,7 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
                     if (isComment)
                     {
                         hasMoved = await RunAsync(healthy => Task.FromResult(healthy != node), Grace,
-                            false, cancellationToken).ConfigureAwait(false);
+                            Use.Search, cancellationToken).ConfigureAwait(false);
                         continue;
                     }
                     if (next is null)
@@ -80,12 +80,12 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
     }
 
     // Returns the default value after it has reported an outage.
-    private async Task<T?> RunAsync<T>(Func<Connection, Task<T>> task, TimeSpan? limit, bool isLenient,
+    private async Task<T?> RunAsync<T>(Func<Connection, Task<T>> task, TimeSpan? limit, Use use,
         CancellationToken cancellationToken)
     {
         try
         {
-            return await transport.RunAsync(task, limit, isLenient, cancellationToken).ConfigureAwait(false);
+            return await transport.RunAsync(task, limit, use, cancellationToken).ConfigureAwait(false);
         }
         catch (UnavailableException error)
         {

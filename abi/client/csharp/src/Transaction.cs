@@ -1,11 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
+using System.Security.Cryptography;
+
 namespace VTChain.Client;
 
 /// <summary>What a transaction has besides its sender and its payload.</summary>
 /// <param name="ValidUntil">The last height that may include it; 0 for any.</param>
 /// <param name="Fee">In smallest units of the gas asset.</param>
 public sealed record Envelope(
-    string ChainId, ulong Nonce, ulong ValidUntil, ulong GasLimit, UInt128 Fee);
+    string ChainId, ulong Nonce, ulong ValidUntil, ulong GasLimit, UInt128 Fee)
+{
+    // What the node reports as the nonce of a transaction with a request id.
+    internal const ulong NoNonce = (1UL << 53) - 1;
+
+    /// <summary>1, which every chain accepts, or 3, which needs rule version 3.</summary>
+    public ushort Version { get; init; } = 1;
+
+    /// <summary>In version 3, it replaces the nonce and the last height.</summary>
+    public TransactionRequestId? RequestId { get; init; }
+
+    /// <summary>Makes an envelope of version 3 with a request id.</summary>
+    public static Envelope Of(string chainId, TransactionRequestId requestId, ulong gasLimit, UInt128 fee) =>
+        new(chainId, NoNonce, 0, gasLimit, fee) { Version = 3, RequestId = requestId };
+}
 
 /// <summary>Two hexadecimal strings, which can be stored and sent again after a restart.</summary>
 public sealed record SignedTransaction(string Id, string Raw);
@@ -14,7 +30,25 @@ public sealed record SignedTransaction(string Id, string Raw);
 /// <param name="Id">32 bytes in hexadecimal.</param>
 /// <param name="IsKeyed">Whether the id is the hash of a key that the sender chose, or else random.</param>
 /// <param name="ExpiresMs">The last block time that the transaction may have, in Unix milliseconds.</param>
-public sealed record TransactionRequestId(string Id, bool IsKeyed, long ExpiresMs);
+public sealed record TransactionRequestId(string Id, bool IsKeyed, long ExpiresMs)
+{
+    private const int KeySizeMax = 256;
+
+    /// <param name="key">The sender's name for an order, in 1 to 256 bytes of UTF-8.</param>
+    public static TransactionRequestId OfKey(string key, long expiresMs) => new(HashKey(key), true, expiresMs);
+
+    public static TransactionRequestId Random(long expiresMs) =>
+        new(Wire.Hex(RandomNumberGenerator.GetBytes(Wire.HashSize)), false, expiresMs);
+
+    internal static string HashKey(string key)
+    {
+        var data = Wire.Utf8(key);
+        return data.Length is > 0 and <= KeySizeMax
+            ? Wire.Hex(Wire.TaggedHash("VTC/requestkey/1", data))
+            : throw new InputException(
+                $"the request id has {data.Length} bytes; give a key of 1 to {KeySizeMax}, such as an order number");
+    }
+}
 
 /// <summary>A decoded transaction. Signing and decoding need no node.</summary>
 /// <param name="Payload">It is null if this release cannot decode the bytes.</param>
@@ -24,11 +58,9 @@ public sealed record Transaction(string Id, string Sender, Envelope Envelope, us
     private const ushort Version = 1;
     private const ushort Version3 = 3;
     private const int Version3SizeMax = 65_536;
-    private const byte MultisigScheme = 3;
     private const byte GuardNonce = 0;
+    private const byte GuardRandomId = 1;
     private const byte GuardRequestKey = 2;
-    // What the node reports as the nonce of a transaction with a request id.
-    private const ulong NoNonce = (1UL << 53) - 1;
     private const string Domain = "VTC/tx/1";
 
     /// <summary>If it is not null, the envelope has the placeholder nonce 2^53 - 1.</summary>
@@ -37,23 +69,9 @@ public sealed record Transaction(string Id, string Sender, Envelope Envelope, us
     public static async Task<SignedTransaction> SignAsync(ISigner signer, Payload payload,
         Envelope envelope, CancellationToken cancellationToken = default)
     {
-        var body = Writer.Run(w =>
-        {
-            w.Number(Version, new(2));
-            w.Hash(envelope.ChainId);
-            w.Number((byte)signer.Scheme, new(1));
-            w.Bytes(signer.PublicKey.Span, Layout.Sized);
-            w.Number(envelope.Nonce, new(8));
-            w.Number(envelope.ValidUntil, new(8));
-            w.Number(envelope.GasLimit, new(8));
-            w.Number(envelope.Fee, new(16));
-            w.Number(payload.TransactionKind, new(2));
-            w.Bytes(payload.Encode(), Layout.Sized);
-        });
+        var body = EncodeUnsigned(signer.Scheme, signer.PublicKey, payload, envelope);
         var id = Wire.TaggedHash(Domain, body);
-        var signature = await signer.SignAsync(id, cancellationToken).ConfigureAwait(false);
-        return new(Wire.Hex(id),
-            Wire.Hex([.. body, .. Writer.Run(w => w.Bytes(signature, Layout.Sized))]));
+        return Assemble(body, await signer.SignAsync(id, cancellationToken).ConfigureAwait(false));
     }
 
     /// <summary>Decodes a transaction from hexadecimal. It does not verify the signature.</summary>
@@ -63,13 +81,17 @@ public sealed record Transaction(string Id, string Sender, Envelope Envelope, us
         {
             var isVersion3 = ReadIsVersion3(r);
             var chainId = r.Hash();
-            var scheme = (byte)r.Number(new(1));
+            var scheme = (SignatureScheme)(byte)r.Number(new(1));
             var (keyMax, signatureMax) =
-                scheme == MultisigScheme ? (1027, 4130) : isVersion3 ? (4096, 8192) : (64, 256);
-            var sender = Addresses.Of((SignatureScheme)scheme, ReadAtMost(r, keyMax, "public key"), prefix);
+                scheme == SignatureScheme.Multisig ? (1027, 4130) : isVersion3 ? (4096, 8192) : (64, 256);
+            var sender = Addresses.Of(scheme, ReadAtMost(r, keyMax, "public key"), prefix);
             var requestId = isVersion3 ? ReadRequestId(r) : null;
-            var (nonce, validUntil) = requestId is null ? (r.UInt64(), r.UInt64()) : (NoNonce, 0UL);
-            var envelope = new Envelope(chainId, nonce, validUntil, r.UInt64(), r.Number(new(16)));
+            var (nonce, validUntil) = requestId is null ? (r.UInt64(), r.UInt64()) : (Envelope.NoNonce, 0UL);
+            var envelope = new Envelope(chainId, nonce, validUntil, r.UInt64(), r.Number(new(16)))
+            {
+                Version = isVersion3 ? Version3 : Version,
+                RequestId = requestId,
+            };
             var (kind, data) = ((ushort)r.Number(new(2)), r.Bytes(Layout.Sized));
             var id = Wire.Hex(Wire.TaggedHash(Domain, r.Consumed));
             ReadAtMost(r, signatureMax, "signature");
@@ -80,6 +102,44 @@ public sealed record Transaction(string Id, string Sender, Envelope Envelope, us
                 RequestId = requestId,
             };
         });
+
+    /// <summary>Encodes everything before the signature.</summary>
+    internal static byte[] EncodeUnsigned(SignatureScheme scheme, ReadOnlyMemory<byte> publicKey,
+        Payload payload, Envelope envelope) => Writer.Run(w =>
+        {
+            if (envelope is not ({ Version: Version3 } or { Version: Version, RequestId: null }))
+                throw new InputException("an envelope has version 1 or 3, and only 3 has a request id");
+            w.Number(envelope.Version, new(2));
+            if (envelope.Version == Version3)
+                w.Number(0, new(1));
+            w.Hash(envelope.ChainId);
+            w.Number((byte)scheme, new(1));
+            w.Bytes(publicKey.Span, Layout.Sized);
+            WriteGuard(w, envelope);
+            w.Number(envelope.GasLimit, new(8));
+            w.Number(envelope.Fee, new(16));
+            w.Number(payload.TransactionKind, new(2));
+            w.Bytes(payload.Encode(), Layout.Sized);
+        });
+
+    internal static SignedTransaction Assemble(byte[] unsigned, byte[] signature) =>
+        new(Wire.Hex(Wire.TaggedHash(Domain, unsigned)),
+            Wire.Hex([.. unsigned, .. Writer.Run(w => w.Bytes(signature, Layout.Sized))]));
+
+    private static void WriteGuard(Writer w, Envelope envelope)
+    {
+        if (envelope.RequestId is { } request)
+        {
+            w.Number(request.IsKeyed ? GuardRequestKey : GuardRandomId, new(1));
+            w.Hash(request.Id);
+            w.Number((ulong)request.ExpiresMs, new(8, Max: long.MaxValue), "expiry");
+            return;
+        }
+        if (envelope.Version == Version3)
+            w.Number(GuardNonce, new(1));
+        w.Number(envelope.Nonce, new(8));
+        w.Number(envelope.ValidUntil, new(8));
+    }
 
     private static bool ReadIsVersion3(Reader r)
     {

@@ -5,6 +5,19 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace VTChain.Client;
 
+/// <summary>What a run is for, which decides how it goes on when no node is healthy.</summary>
+internal enum Use
+{
+    /// <summary>It warns, and takes a node that has the client's writes.</summary>
+    Read,
+    /// <summary>It warns, and takes any node.</summary>
+    Submission,
+    /// <summary>It takes any node without a warning.</summary>
+    Diagnostic,
+    /// <summary>It waits for a healthy node.</summary>
+    Search,
+}
+
 /// <summary>Retries and failover among the nodes of one chain.</summary>
 internal sealed class Transport : RpcMethods, IDisposable
 {
@@ -35,77 +48,44 @@ internal sealed class Transport : RpcMethods, IDisposable
     public override Task<T> CallAsync<T>(string method,
         IReadOnlyDictionary<string, object?> parameters, CancellationToken cancellationToken = default) =>
         RunAsync(node => node.CallAsync<T>(method, parameters, cancellationToken), null,
-            IsDiagnostic(method), cancellationToken);
+            IsDiagnostic(method) ? Use.Diagnostic : Use.Read, cancellationToken);
 
     public Task<T> RunAsync<T>(Func<Connection, Task<T>> task, CancellationToken cancellationToken) =>
-        RunAsync(task, null, false, cancellationToken);
+        RunAsync(task, null, Use.Read, cancellationToken);
 
     /// <summary>
     /// Runs a task on one healthy node after another while they are unavailable. A node that refuses
     /// access is not asked again in this run. What one does not find, the others are asked for once.
-    /// A lenient run turns to unhealthy nodes after the first round.
     /// </summary>
-    public Task<T> RunAsync<T>(Func<Connection, Task<T>> task, TimeSpan? limit, bool isLenient,
-        CancellationToken cancellationToken) =>
-        RetryAsync(task, limit, isLenient, false, cancellationToken);
-
-    /// <summary>Runs a task that submits transactions.</summary>
-    public Task<T> SubmitAsync<T>(Func<Connection, Task<T>> task, CancellationToken cancellationToken) =>
-        RetryAsync(task, null, false, true, cancellationToken);
-
-    private async Task<T> RetryAsync<T>(Func<Connection, Task<T>> task, TimeSpan? limit, bool isLenient,
-        bool isSubmission, CancellationToken cancellationToken)
+    public async Task<T> RunAsync<T>(Func<Connection, Task<T>> task, TimeSpan? limit, Use use,
+        CancellationToken cancellationToken)
     {
-        var timeout = limit ?? _timeout;
-        var isAlone = _nodes.Length == 1;
-        var mustCheck = !_allowStale && !(isLenient && isAlone);
-        var warn = isAlone ? OnOutage : null;
+        var mustCheck = !_allowStale && !(use == Use.Diagnostic && _nodes.Length == 1);
         var (clock, first) = (Stopwatch.StartNew(), _current);
-        List<Connection> nodes = [.. _nodes[first..], .. _nodes[..first]];
-        VTChainException? missing = null, refusal = null, failure = null;
+        var run = new Run<T>(this, [.. _nodes[first..], .. _nodes[..first]], use, task, cancellationToken);
         for (var pause = FirstPauseSeconds; ; pause = Math.Min(2 * pause, LongestPauseSeconds))
         {
-            foreach (var node in nodes.ToArray())
-            {
-                cancellationToken.ThrowIfCancellationRequested();
-                try
-                {
-                    if (mustCheck)
-                        await Health.CheckAsync(node, isSubmission, warn, cancellationToken)
-                            .ConfigureAwait(false);
-                    var result = await task(node).ConfigureAwait(false);
-                    _current = Array.IndexOf(_nodes, node);
-                    return result;
-                }
-                catch (UnavailableException error)
-                {
-                    failure = error;
-                }
-                catch (AccessException error)
-                {
-                    refusal = error;
-                    nodes.Remove(node);
-                }
-                catch (RpcException error)
-                    when (error.Code is RpcCode.NotFound or RpcCode.Elsewhere or RpcCode.Pruned)
-                {
-                    missing = error;
-                }
-                if (!isAlone || missing is null)
-                    Health.Forget(node);
-            }
-            if (isLenient && mustCheck && missing is null)
+            if (await (mustCheck ? run.AskHealthyFirstAsync() : run.AskAnyAsync()).ConfigureAwait(false))
+                return run.Result;
+            if (use == Use.Diagnostic && mustCheck && run.Missing is null)
             {
                 mustCheck = false;
                 continue;
             }
-            var isLate = timeout != Timeout.InfiniteTimeSpan && clock.Elapsed >= timeout;
-            if (missing is not null || nodes.Count == 0 || isLate)
-                throw missing ?? refusal ?? failure!;
+            if (run.IsHopeless || IsOver(clock, limit))
+                throw run.Error;
             var jittered = TimeSpan.FromSeconds(pause * (1 + Random.Shared.NextDouble()) / 2);
             await Task.Delay(jittered, cancellationToken).ConfigureAwait(false);
         }
     }
+
+    /// <summary>Runs a task that submits transactions.</summary>
+    public Task<T> SubmitAsync<T>(Func<Connection, Task<T>> task, CancellationToken cancellationToken) =>
+        RunAsync(task, null, Use.Submission, cancellationToken);
+
+    /// <summary>Tells whether a limit, or else the client's timeout, has passed.</summary>
+    public bool IsOver(Stopwatch clock, TimeSpan? limit = null) =>
+        (limit ?? _timeout) != Timeout.InfiniteTimeSpan && clock.Elapsed >= (limit ?? _timeout);
 
     /// <summary>Makes the next run start with another node.</summary>
     public void Leave(Connection node)
@@ -151,5 +131,108 @@ internal sealed class Transport : RpcMethods, IDisposable
         }
         options.ConfigureHandler?.Invoke(handler);
         return handler;
+    }
+
+    /// <summary>The rounds of one task. Each of its methods returns whether it has succeeded.</summary>
+    private sealed class Run<T>(Transport transport, List<Connection> nodes, Use use,
+        Func<Connection, Task<T>> task, CancellationToken cancellationToken)
+    {
+        private VTChainException? _refusal, _failure;
+
+        public T Result { get; private set; } = default!;
+
+        public RpcException? Missing { get; private set; }
+
+        public bool IsHopeless => Missing is not null || nodes.Count == 0;
+
+        public VTChainException Error => Missing ?? _refusal ?? _failure!;
+
+        public Task<bool> AskAnyAsync() => AttemptEachAsync([.. nodes], AskAsync);
+
+        public async Task<bool> AskHealthyFirstAsync()
+        {
+            var (written, isAnyHealthy) = (transport.Health.Written, false);
+            Dictionary<Connection, Verdict> unhealthy = [];
+            if (await AttemptEachAsync([.. nodes], AskIfHealthyAsync).ConfigureAwait(false))
+                return true;
+            if (isAnyHealthy || use is not (Use.Read or Use.Submission))
+            {
+                foreach (var node in unhealthy.Keys)
+                    transport.Health.Forget(node);
+                return false;
+            }
+            var usable = unhealthy.Values.Where(verdict => use == Use.Submission || verdict.Height >= written)
+                .OrderByDescending(verdict => verdict.Height).Select(verdict => verdict.Node);
+            return await AttemptEachAsync(usable, node => WarnAndAskAsync(unhealthy[node])).ConfigureAwait(false);
+
+            async Task<bool> AskIfHealthyAsync(Connection node)
+            {
+                var verdict = await transport.Health.CheckAsync(node, cancellationToken).ConfigureAwait(false);
+                var fault = verdict.Height >= written ? verdict.Fault
+                    : $"it is at block {verdict.Height}, but this client has written to block {written}";
+                if (fault is not null)
+                {
+                    (unhealthy[node], _failure) = (verdict, node.Unavailable(fault));
+                    return false;
+                }
+                isAnyHealthy = true;
+                return await AskAsync(node).ConfigureAwait(false);
+            }
+        }
+
+        private Task<bool> WarnAndAskAsync(Verdict verdict)
+        {
+            try
+            {
+                if (verdict.Fault is { } fault && verdict.TryReport())
+                    transport.OnOutage(verdict.Node.Unavailable(fault));
+            }
+            catch
+            {
+                // A handler that throws refuses the node, so the next call must ask it again.
+                transport.Health.Forget(verdict.Node);
+                throw;
+            }
+            return AskAsync(verdict.Node);
+        }
+
+        private async Task<bool> AskAsync(Connection node)
+        {
+            Result = await task(node).ConfigureAwait(false);
+            transport._current = Array.IndexOf(transport._nodes, node);
+            return true;
+        }
+
+        // Notes the failures after which another node may help.
+        private async Task<bool> AttemptEachAsync(IEnumerable<Connection> turns, Func<Connection, Task<bool>> step)
+        {
+            foreach (var node in turns)
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                try
+                {
+                    if (await step(node).ConfigureAwait(false))
+                        return true;
+                    continue;
+                }
+                catch (UnavailableException error)
+                {
+                    _failure = error;
+                }
+                catch (AccessException error)
+                {
+                    _refusal = error;
+                    nodes.Remove(node);
+                }
+                catch (RpcException error)
+                    when (error.Code is RpcCode.NotFound or RpcCode.Elsewhere or RpcCode.Pruned)
+                {
+                    Missing = error;
+                }
+                if (transport._nodes.Length > 1 || Missing is null)
+                    transport.Health.Forget(node);
+            }
+            return false;
+        }
     }
 }

@@ -51,6 +51,14 @@ sealed class Adapter
             "send" => await _client.SendAsync(Signer(), Decoded().Payload!, Options()),
             "compound" => await _client.SendAsync(Signer(),
                 await Task.WhenAll(request["actions"]!.AsArray().Select(ActionAsync!)), Options()),
+            "statement" => await StatementAsync(),
+            "multisig_address" => Account().Address,
+            "multisig_propose" => WriteOut((await _client.ProposeAsync(Account(), await ActionAsync(request), Options())).Save),
+            "multisig_sign" => WriteOut((await Proposal.Load(Text("file")).SignAsync(Signer())).Save),
+            "multisig_send" => await _client.WaitAsync(
+                Proposal.Load(Texts("files")[0]).Combine(Texts("files")[1..].Select(MemberSignature.Load))),
+            "multisig_pay" => await _client.SendAsync(Account().CreateSigner(Texts("keys").Select(file => Key.Load(file))),
+                await ActionAsync(request), Options()),
             "last_signed" => _signed,
             "wait" => await _client.WaitAsync(new(Text("id"), Text("raw"))),
             "submit_many" => await Task.WhenAll((await _client.SubmitManyAsync(
@@ -58,7 +66,7 @@ sealed class Adapter
                     tx => new SignedTransaction((string)tx!["id"]!, (string)tx["raw"]!))))
                 .Select(error => AttemptAsync(() => error is null ? Task.FromResult<object?>(null) : throw error))),
             "deploy" => (await Contract.DeployAsync(_client, Signer(), File.ReadAllBytes(Text("package")),
-                Arguments(request), File.ReadAllBytes(Text("runtime")))).Address,
+                Arguments(request), File.ReadAllBytes(Text("runtime")), options: Options())).Address,
             "view" => (await (await AtAsync(request)).ViewAsync(Text("method"), Arguments(request))).ToObject(),
             "call" => await CallAsync(),
             "contract_event" =>
@@ -79,6 +87,23 @@ sealed class Adapter
 
     string Text(string name) => (string)_request[name]!;
 
+    string[] Texts(string name) => [.. _request[name]!.AsArray().Select(item => $"{item}")];
+
+    MultisigAccount Account() => MultisigAccount.Load(Text("account"));
+
+    object? WriteOut(Action<string> save)
+    {
+        save(Text("out"));
+        return null;
+    }
+
+    async Task<object> StatementAsync()
+    {
+        var statement = await _client.GetStatementAsync(Text("address"),
+            new() { Asset = (string?)_request["asset"], PageSize = (int?)_request["page_size"] ?? 1000 });
+        return new { statement.Opening, statement.Closing, amounts = await statement.Select(e => e.Amount).ToListAsync() };
+    }
+
     Key Signer() => Key.Load(Text("key"));
 
     static object[] Fields(Transaction tx)
@@ -97,6 +122,9 @@ sealed class Adapter
         Fee = _request["fee"] is null ? default(BigDecimal?) : BigDecimal.Parse(Text("fee")),
         GasLimit = (ulong?)_request["gas_limit"],
         ValidFor = (uint?)_request["valid_for"] ?? 0,
+        RequestId = (string?)_request["request_id"],
+        RequestExpiry = TimeSpan.FromMilliseconds((long?)_request["request_expiry_ms"] ?? 300_000),
+        Ordered = (bool?)_request["ordered"] ?? false,
         Sponsor = (string?)_request["sponsor"],
         OnSigned = transaction => Task.FromResult(_signed = transaction),
     };
@@ -158,7 +186,8 @@ sealed class Adapter
     string Param(string name) => (string)_request["params"]![name]!;
 
     Task<object[]> PayAsync(Key signer) => Task.WhenAll(_request["amounts"]!.AsArray().Select(amount =>
-        AttemptAsync(() => _client.TransferAsync(signer, Text("to"), BigDecimal.Parse($"{amount}"), options: Options()))));
+        AttemptAsync(() => _client.TransferAsync(signer, Text("to"), BigDecimal.Parse($"{amount}"),
+            memo: (string?)_request["memo"] ?? "", options: Options()))));
 
     async Task<ActionPayload> ActionAsync(JsonNode action) => action["to"] is { } to
         ? await _client.PrepareTransferAsync($"{to}", BigDecimal.Parse($"{action["amount"]}"))
