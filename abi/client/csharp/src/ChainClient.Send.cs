@@ -192,7 +192,10 @@ public sealed partial class ChainClient
                 cancellationToken).ConfigureAwait(false));
         var draft = new Draft(payload, options, gas ?? 0, 0, IsRepeat: gas is null);
         if (options.Fee is { } fee)
-            return draft with { Fee = (await ToUnitsAsync(fee, GasAsset, cancellationToken).ConfigureAwait(false)).Units };
+        {
+            var (_, units) = await ToUnitsAsync(fee, GasAsset, cancellationToken).ConfigureAwait(false);
+            return draft with { Fee = units };
+        }
         var least = await Rpc.TxFeeAsync(payload.TransactionKind, encoded,
             draft.Gas == 0 ? null : long.CreateSaturating(draft.Gas), signatures == 1 ? null : signatures,
             cancellationToken).ConfigureAwait(false);

@@ -68,6 +68,6 @@ internal sealed class Delivery(Transport transport, SignedTransaction transactio
     private static async Task<bool> HasAllBlocksAsync(Connection node,
         CancellationToken cancellationToken) =>
         await node.ChainStatusAsync(cancellationToken).ConfigureAwait(false)
-            is { FirstHeight: <= 1, Retention: null or { CompleteFrom: <= 1 } } &&
-        (await node.NodeStatusAsync(cancellationToken).ConfigureAwait(false)).Roles is not ["ordinary"];
+            is { FirstHeight: <= 1, Retention: null or { CompleteFrom: 0 } } &&
+        !(await node.NodeStatusAsync(cancellationToken).ConfigureAwait(false)).Roles.Contains("ordinary");
 }

@@ -101,7 +101,8 @@ public sealed class MultisigAccount
         };
         var found = new MultisigAccount(
             MultisigFile.Get<string[]>(account, "keys"), MultisigFile.Get<int>(account, "threshold"), scheme);
-        if (account.Member("address") is { } address && Addresses.Format(Addresses.Parse($"{address}")) != found.Address)
+        if (account.Member("address") is { } address &&
+            Addresses.Format(Addresses.Parse($"{address}")) != found.Address)
             throw new InputException("its address is not that of its keys and threshold");
         return found;
     }

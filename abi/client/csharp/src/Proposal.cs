@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 namespace VTChain.Client;
 
-/// <summary>One member's signature of a proposal, in the file format of <c>vtchain tx sign</c> and the wallet.</summary>
+/// <summary>A member's signature, in the file format of <c>vtchain tx sign</c> and the wallet.</summary>
 /// <param name="Id">The id of the transaction.</param>
 /// <param name="Key">The member's public key. Like the signature, it is hexadecimal.</param>
 public sealed record MemberSignature(string Id, string Key, string Signature)
@@ -74,8 +74,8 @@ public sealed class Proposal
     }
 
     /// <summary>Returns the text of its file.</summary>
-    public string Export() =>
-        MultisigFile.Export("transaction", new() { ["account"] = Account.ToJson(), ["unsigned"] = Wire.Hex(_unsigned) });
+    public string Export() => MultisigFile.Export("transaction",
+        new() { ["account"] = Account.ToJson(), ["unsigned"] = Wire.Hex(_unsigned) });
 
     /// <summary>It never overwrites a file.</summary>
     public void Save(string path) => MultisigFile.Save(path, Export());

@@ -10,6 +10,14 @@ static class Fuzz
         var key = new Key(Enumerable.Repeat<byte>(7, 32).ToArray());
         var offer = new TxSponsor { Budget = 9, FeeMax = 1, AccountMax = 2, Role = "a", Contracts = [key.Address] };
         var signed = await Transaction.SignAsync(key, offer, new(ChainClient.TokenAsset, 1, 2, 3, 4));
+        Key[] members = [.. new byte[] { 7, 8 }.Select(b => new Key([.. Enumerable.Repeat(b, 32)], SignatureScheme.Ed25519))];
+        var account = new MultisigAccount(members.Select(m => Convert.ToHexString(m.PublicKey.Span)), 1, SignatureScheme.Ed25519);
+        var envelope = Envelope.Of(ChainClient.TokenAsset, TransactionRequestId.OfKey("order", 5), 3, 4);
+        var proposal = Proposal.Create(account, offer, envelope);
+        var signature = await proposal.SignAsync(members[1]);
+        var joint = await Transaction.SignAsync(account.CreateSigner(members[1..]), offer, envelope);
+        Checks.Same((proposal.Combine([signature]), proposal.Transaction.Envelope), (joint, envelope));
+        Checks.Same(MultisigAccount.Parse(account.Export()).Address, account.Address);
         for (var round = 0; round < rounds; round++)
         {
             Try(Encoding.UTF8.GetBytes(key.Export(null)), data =>
@@ -28,6 +36,10 @@ static class Fuzz
                 if (read.Payload is not null)
                     Checks.Same(Convert.ToHexString(read.Payload.Encode()), Convert.ToHexString(read.PayloadBytes.Span));
             });
+            Try(Encoding.UTF8.GetBytes(proposal.Export()), data =>
+                Checks.Same(Proposal.Parse(Encoding.UTF8.GetString(data)).Combine([signature]), joint));
+            Try(Encoding.UTF8.GetBytes(signature.Export()), data =>
+                Checks.Same(proposal.Combine([MemberSignature.Parse(Encoding.UTF8.GetString(data))]), joint));
             var type = ChainRecord.Types[random.Next(ChainRecord.Types.Count)];
             Try(random.GetItems<byte>([0, 0, 0, 0, 1], random.Next(120)), data =>
                 Checks.Same(Convert.ToHexString(ChainRecord.Decode(type, data).Encode()), Convert.ToHexString(data)));

@@ -98,8 +98,8 @@ public final class AsyncClient {
     }
 
     /**
-     * Passes each event to the handler, on a thread of its own. The future completes when the client
-     * is closed or the handler throws, and cancelling it closes the subscription.
+     * Passes each event to the handler, on a thread of its own. The future completes when the
+     * client is closed or the handler throws, and cancelling it closes the subscription.
      *
      * @param subscribe For example {@code blocking -> blocking.events(options, kind)}.
      */

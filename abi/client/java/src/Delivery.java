@@ -2,7 +2,6 @@
 package vtchain.client;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -76,7 +75,7 @@ final class Delivery {
     private static boolean hasAllBlocks(Connection node) {
         Api.ChainStatusResult chain = node.rpc().chainStatus().send();
         return chain.firstHeight() <= 1
-                && (chain.retention() == null || chain.retention().completeFrom() <= 1)
-                && !List.of("ordinary").equals(node.rpc().nodeStatus().send().roles());
+                && (chain.retention() == null || chain.retention().completeFrom() == 0)
+                && !node.rpc().nodeStatus().send().roles().contains("ordinary");
     }
 }

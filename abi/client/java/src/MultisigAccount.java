@@ -162,11 +162,11 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys) {
         return switch (scheme) {
             case SCHNORR -> Schnorr.verify(key, digest, signature);
             case ED25519 -> signature.size() == Ed25519.SIGNATURE_SIZE
-                    && Ed25519.verify(signature.data, 0, key.data, 0, digest.data, 0, digest.size());
+                    && Ed25519.verify(signature.data, 0, key.data, 0, digest.data, 0, Hashes.SIZE);
         };
     }
 
-    /** Makes the account's signature of exactly {@code threshold} signatures, given by key index. */
+    /** Joins exactly {@code threshold} of the signatures, which are given by key index. */
     Bytes combine(SortedMap<Integer, Bytes> signatures) {
         checkCount(signatures.size());
         List<Map.Entry<Integer, Bytes>> chosen =
@@ -179,8 +179,8 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys) {
 
     private void checkCount(int count) {
         if (count < threshold) {
-            throw new InputException(
-                    threshold + " of " + keys.size() + " keys must sign, but only " + count + " did");
+            throw new InputException(threshold + " of " + keys.size()
+                    + " keys must sign, but only " + count + " did");
         }
     }
 }

@@ -8,7 +8,8 @@ import java.util.TreeMap;
 
 /**
  * An unsigned transaction of a {@link MultisigAccount}, in the file format of the wallet and of
- * {@code vtchain tx send --unsigned}. It is immutable, and its methods throw {@link InputException}.
+ * {@code vtchain tx send --unsigned}. It is immutable, and its methods throw
+ * {@link InputException}.
  */
 public final class Proposal {
     private final MultisigAccount account;

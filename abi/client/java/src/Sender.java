@@ -60,7 +60,8 @@ final class Sender {
     }
 
     Outcome send(Signer signer, Payload action, SendOptions options) {
-        Draft draft = draft(signer.address(), MultisigAccount.signaturesOf(signer), action, options);
+        Draft draft =
+                draft(signer.address(), MultisigAccount.signaturesOf(signer), action, options);
         if (!options.wantsNonce()) {
             Chain chain = askChain(options);
             if (chain.status().rules() >= RULES_OF_REQUEST_IDS) {
@@ -249,8 +250,9 @@ final class Sender {
     private static void checkRules(Chain chain, SendOptions options) {
         long rules = chain.status().rules();
         if (options.requestId != null && rules < RULES_OF_REQUEST_IDS) {
-            throw new InputException("a request id needs rule version 3, but this chain has version "
-                    + rules + "; send without one, or have the governors run `vtchain chain upgrade`");
+            throw new InputException("a request id needs rule version 3, but this chain has"
+                    + " version " + rules + "; send without one, or have the governors run"
+                    + " `vtchain chain upgrade`");
         }
     }
 }

@@ -19,8 +19,8 @@ public final class Statement implements Iterable<Api.AccountStatementResultEntri
     private final Api.AccountStatementResult end;
     private final Api.AccountStatementResult first;
 
-    private Statement(
-            Transport transport, Function<Connection, Rpc.AccountStatement> request, Connection node) {
+    private Statement(Transport transport, Function<Connection, Rpc.AccountStatement> request,
+            Connection node) {
         this.transport = transport;
         this.request = request;
         this.end = request.apply(node).newestFirst(true).count(1).send();
@@ -68,8 +68,8 @@ public final class Statement implements Iterable<Api.AccountStatementResultEntri
         return transport.run(null, node -> {
             var next = request.apply(node).page(page.next()).send();
             if (next.height() < end.height() || next.opening().compareTo(page.closing()) != 0) {
-                throw node.unavailable(
-                        "it lacks entries of this statement, as it is behind or has pruned them", null);
+                throw node.unavailable("it lacks entries of this statement,"
+                        + " as it is behind or has pruned them", null);
             }
             return next;
         });

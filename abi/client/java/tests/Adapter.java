@@ -294,7 +294,8 @@ public final class Adapter {
             options = options.withRequestId(args.text("request_id"));
         }
         if (args.has("request_expiry_ms")) {
-            options = options.withRequestExpiry(Duration.ofMillis(args.number("request_expiry_ms")));
+            options =
+                    options.withRequestExpiry(Duration.ofMillis(args.number("request_expiry_ms")));
         }
         if (args.flag("ordered")) {
             options = options.withOrdered();
@@ -309,7 +310,8 @@ public final class Adapter {
     }
 
     private Payload payment(Args args) {
-        return client.payment(args.text("to"), Amounts.parse(args.text("amount")), Amounts.TOKEN, "");
+        return client.payment(
+                args.text("to"), Amounts.parse(args.text("amount")), Amounts.TOKEN, "");
     }
 
     private Object pay(Args args) {
@@ -327,7 +329,8 @@ public final class Adapter {
             return client.send(key, client.payment(to, amount, Amounts.TOKEN, memo), options(args));
         }
         try {
-            return client.async().transfer(key, to, amount, Amounts.TOKEN, memo, options(args)).join();
+            return client.async().transfer(key, to, amount, Amounts.TOKEN, memo, options(args))
+                    .join();
         } catch (CompletionException error) {
             throw error.getCause() instanceof VTChainException known ? known : error;
         }

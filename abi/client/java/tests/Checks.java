@@ -12,6 +12,7 @@ import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
 import vtchain.client.Amounts;
 import vtchain.client.Api;
 import vtchain.client.Bytes;
@@ -31,8 +33,13 @@ import vtchain.client.InputException;
 import vtchain.client.Json;
 import vtchain.client.Key;
 import vtchain.client.Ledger;
+import vtchain.client.MemberSignature;
+import vtchain.client.MultisigAccount;
 import vtchain.client.OutcomeUnknownException;
+import vtchain.client.Payload;
+import vtchain.client.Proposal;
 import vtchain.client.Scheme;
+import vtchain.client.SendOptions;
 import vtchain.client.SignedTransaction;
 import vtchain.client.UnavailableException;
 import vtchain.client.VTChainException;
@@ -81,6 +88,10 @@ public final class Checks {
             interfacesAreBound();
             subscriptionsResumeAndClose();
             aStoppedSubmissionIsUnknown();
+            aCancelledFutureHasSentNothing();
+            futuresDeliverEvents();
+            envelopesSurviveDecoding();
+            damagedMultisigFilesSignNothingElse();
         } finally {
             server.stop(0);
         }
@@ -222,6 +233,85 @@ public final class Checks {
             fails(UnavailableException.class, interrupts ? "interrupted" : "closed", submit);
             same(Thread.interrupted(), interrupts);
         }
+    }
+
+    private static void aCancelledFutureHasSentNothing() throws InterruptedException {
+        var submitted = new LinkedBlockingQueue<JsonObject>();
+        reply = (exchange, request) -> {
+            switch (request.get("method").getAsString()) {
+                case "tx.submit" -> submitted.add(request);
+                case "tx.fee" -> finish(exchange, "{'units': '1'}");
+                default -> finish(exchange, "{'rules': 3, 'chain_id': '" + Amounts.TOKEN + "'}");
+            }
+        };
+        try (Client client = client()) {
+            Payload payment = SignedTransaction.decode(PAYMENT.raw()).payload();
+            var queue = new ArrayList<Runnable>();
+            var waiting = client.async(queue::add).send(KEY, payment, SendOptions.DEFAULT);
+            same(waiting.cancel(true), true);
+            queue.get(0).run();
+            same(submitted.size(), 0);
+
+            var running = client.async().send(KEY, payment, SendOptions.DEFAULT);
+            String raw = submitted.take().getAsJsonObject("params").get("raw").getAsString();
+            same(running.cancel(true), false);
+            var unknown = (OutcomeUnknownException) running.handle((done, error) -> error).join();
+            same(unknown.transaction().raw(), raw);
+        }
+    }
+
+    private static void futuresDeliverEvents() throws InterruptedException {
+        reply = (exchange, request) -> write(exchange, "event: final\nid: 7\ndata: {}\n\n");
+        try (Client client = client()) {
+            var ids = new LinkedBlockingQueue<String>();
+            var reading = client.async().events(
+                    blocking -> blocking.events(EventOptions.fromHeight(1), Event.Kind.FINAL),
+                    event -> ids.add(event.id()));
+            same(ids.take(), "7");
+            reading.cancel(true);
+            same(reading.join(), null);
+        }
+    }
+
+    private static void envelopesSurviveDecoding() {
+        Payload payment = SignedTransaction.decode(PAYMENT.raw()).payload();
+        var key = SignedTransaction.RequestId.ofKey("order-1001", Long.MAX_VALUE);
+        same(key.id(), "9bc187bb457f847b8ff86967689b846ee7e2c08b69282b585ba64323fafa16f3");
+        for (Envelope envelope : List.of(new Envelope(Amounts.TOKEN, key, 5, BigInteger.ONE),
+                new Envelope(Amounts.TOKEN, 7, 90, 5, BigInteger.ONE, 3, null))) {
+            String raw = SignedTransaction.sign(KEY, payment, envelope).raw();
+            same(SignedTransaction.decode(raw).envelope(), envelope);
+        }
+        fails(InputException.class, "only 3 has a request id", () -> SignedTransaction.sign(
+                KEY, payment, new Envelope(Amounts.TOKEN, 0, 0, 0, BigInteger.ONE, 1, key)));
+    }
+
+    private static void damagedMultisigFilesSignNothingElse() {
+        var random = new Random(1);
+        var keys = Stream.of("07", "08")
+                .map(digits -> new Key(Scheme.ED25519, Bytes.fromHex(digits.repeat(32)))).toList();
+        var account =
+                new MultisigAccount(Scheme.ED25519, 1, keys.stream().map(Key::publicKey).toList());
+        same(MultisigAccount.parse(account.export()), account);
+        var payment = SignedTransaction.decode(PAYMENT.raw());
+        var proposal = Proposal.of(account, payment.payload(), payment.envelope());
+        MemberSignature signature = proposal.sign(keys.get(1));
+        var signed = SignedTransaction.sign(
+                account.signer(keys.subList(1, 2)), payment.payload(), payment.envelope());
+        same(proposal.combine(List.of(signature)), signed);
+        int refused = 0;
+        for (int i = 0; i < 1000; i++) {
+            char[][] files = {proposal.export().toCharArray(), signature.export().toCharArray()};
+            files[i % 2][random.nextInt(files[i % 2].length)] =
+                    "01f\"{[,-".charAt(random.nextInt(8));
+            try {
+                same(Proposal.parse(new String(files[0]))
+                        .combine(List.of(MemberSignature.parse(new String(files[1])))), signed);
+            } catch (InputException error) {
+                refused++;
+            }
+        }
+        same(refused > 0 && refused < 1000, true);
     }
 
     private static Client client() {
