@@ -294,6 +294,30 @@ static void a_rejected_copy_proves_nothing(void)
     (void)close(listener);
 }
 
+/* A signature fits only its own proposal, whatever else a damaged one says. */
+static void damage_is_noticed(const vtc_value *proposal, const vtc_value *part,
+                              const char *raw)
+{
+    char *text = vtc_value_json(proposal, &e);
+    unsigned seed = 1;
+
+    CHECK(text != NULL);
+    for (size_t at = 0; text[at] != '\0'; at++) {
+        const char original = text[at];
+        vtc_error error = {0};
+        VTC_AUTO(vtc_value) damaged = NULL;
+        VTC_AUTO(vtc_value) joined = NULL;
+
+        seed = seed * 1103515245u + 12345u;
+        text[at] = "0123456789abcdef\"[{ "[(seed >> 16) % 20];
+        damaged = vtc_value_new(&error, "%s", text);
+        joined = vtc_multisig_combine(damaged, &part, 1, &error);
+        CHECK(error.kind == VTC_INPUT || is_text(joined, "raw", raw));
+        text[at] = original;
+    }
+    free(text);
+}
+
 /* Whoever signs, the bytes are the same. */
 static void a_multisig_account_signs_offline(void)
 {
@@ -318,6 +342,7 @@ static void a_multisig_account_signs_offline(void)
     CHECK(is_text(shown, "sender", vtc_multisig_address(made, &e).text));
     CHECK(vtc_value_int(shown, "is_keyed", 0) == 1);
     CHECK(vtc_value_int(shown, "expires_ms", 0) == 7);
+    damage_is_noticed(proposal, part, vtc_value_text(direct, "raw"));
     (void)vtc_multisig_sign(proposal, signer, &e);
     FAILED(VTC_INPUT, "a member's public key");
     vtc_multisig_save(made, "made.account", &e);
