@@ -691,7 +691,7 @@ class Scenario:
         call = add | {"args": ["0n"], "amount": "1", "request_id": "call"}
         failing = add | {"args": ["101n"], "request_id": "failing"}
         compound = {"key": key, "request_id": "compound",
-                    "actions": [{"to": self.carol, "amount": "1"}]}
+                    "actions": [{"to": self.carol, "amount": "0.5"}] * 2}
         called = self.sdk.ok("call", **call)
         combined = self.sdk.ok("compound", **compound)
         self.sdk.fails("ContractError", "call", **failing, gas_limit=10**8)
