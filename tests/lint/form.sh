@@ -10,7 +10,7 @@ lint_text_files | grep -v -e '\.xml$' -e '\.abi$' -e '\.png$' -e '\.patch$' \
 lint_awk "$lint_tmp/list" '
 /\r$/ { report("line ends in CRLF") }
 /[ \t]\r?$/ { report("trailing blank") }
-/\t/ && FILENAME !~ /(\.am|\.go|go\.mod|Makefile|\/rules)$/ { report("tab: indent with 4 spaces") }
+/\t/ && FILENAME !~ /(\.am|\.go|go\.tmpl|go\.mod|Makefile|\/rules)$/ { report("tab: indent with 4 spaces") }
 ' >"$lint_tmp/found"
 lint_c >"$lint_tmp/c"
 lint_awk "$lint_tmp/c" '

@@ -91,7 +91,7 @@ END
 jq -r '.commands[] | select(.needs_node | not) | .example' table.json |
     without_modules | grep -v -e 'tx sign' -e 'tx combine' -e 'tx verify' \
     -e 'contract build' -e 'contract test' -e 'contract verify-proof' \
-    -e 'account verify-statement' >examples
+    -e 'contract bindings' -e 'account verify-statement' >examples
 [ "$(wc -l <examples)" -ge 14 ] || fail "few examples: $(cat examples)"
 while read -r example; do
     expect 0 sh -c "$example"

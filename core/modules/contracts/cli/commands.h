@@ -16,6 +16,9 @@ int vt_cmd_contract_new(struct vt_cli *cli);
 int vt_cmd_contract_build(struct vt_cli *cli);
 int vt_cmd_contract_verify(struct vt_cli *cli);
 
+/* bindings/cmd_bindings.c */
+int vt_cmd_contract_bindings(struct vt_cli *cli);
+
 /* cmd_proof.c */
 int vt_cmd_package_prove(struct vt_cli *cli, const struct vt_json *contract);
 int vt_cmd_contract_verify_proof(struct vt_cli *cli);

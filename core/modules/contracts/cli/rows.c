@@ -3,6 +3,7 @@
  * rows.c - the contract commands' arguments, options and help.
  */
 #include "cli/commands.h"
+#include "modules/contracts/cli/bindings/bindings.h"
 #include "modules/contracts/cli/commands.h"
 #include "modules/contracts/cli/sdk.h"
 
@@ -65,6 +66,27 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
      .options = {PLUGINS},
      .example = "vtchain contract build counter",
      .run = vt_cmd_contract_build},
+    {.path = "contract bindings",
+     .summary = "write a typed client of a contract for a client SDK",
+     .details = "Writes one source file with the contract's methods, records, "
+                "enums and events. It asks a node only if CONTRACT is an "
+                "address. Write the file again when the interface changes.",
+     .args = {{"CONTRACT",
+               "a contract's folder, package, interface in JSON or address; "
+               "the current folder by default",
+               VT_ARG_OPTIONAL, VT_COMPLETE_FILE}},
+     .options = {OPTION("language", VT_T_ENUM, VT_KF_REQUIRED, NULL,
+                        VT_BINDING_LANGUAGES, "NAME", VT_COMPLETE_NONE,
+                        "language of the client"),
+                 PATH("out", "FILE", VT_COMPLETE_FILE,
+                      "write to this file, or into this folder, instead of "
+                      "standard output"),
+                 STRING("package", "NAME",
+                        "package in Java and Go, or namespace in C#; it comes "
+                        "from the contract's name by default"),
+                 CHAIN, PLUGINS},
+     .example = "vtchain contract bindings counter --language python",
+     .run = vt_cmd_contract_bindings},
     {.path = "contract test",
      .summary = "run a contract's tests, without a node",
      .details = "Runs the *.test files in DIR and DIR/tests on a ledger inside "
