@@ -275,7 +275,11 @@ vt_status vt_exec_finish(struct vt_exec *x, struct vt_state **out,
     e->lookahead = NULL;
     x->store->origin = (struct vt_posting_origin){VT_POSTED_BY_BLOCK, 0};
     vt_requests_forget(x);
-    vt_timers_run(x);
+    /* A recovery block has its parent's time, by which postings are ordered. */
+    if (x->block.recovery.len == 0 ||
+        x->rules->version < VT_RULES_POSTING_TREE) {
+        vt_timers_run(x);
+    }
     for (size_t i = vt_ledger_module_count; i-- > 0;) {
         const struct vt_ledger_module *module = &vt_ledger_modules[i];
 

@@ -279,6 +279,22 @@ static struct vt_account account_after_block(size_t who)
     return account;
 }
 
+START_TEST(timers_wait_for_the_block_after_a_recovery_from_version_3)
+{
+    for (uint32_t version = 2; version <= 3; version++) {
+        vt_box_begin(&box, NULL, 0);
+        box.rules->version = version;
+        vt_box_open(&box);
+        ck_assert_uint_eq(pay_later(TIME_OF(1), 0, 1), VT_TX_DONE);
+        box.exec->block.recovery = vt_view_str("a switch");
+        ck_assert_uint_eq(account_after_block(1).token.lo, version == 2);
+        ck_assert_uint_eq(account_after_block(1).token.lo, 1);
+        vt_box_close(&box);
+        vt_box_end(&box);
+    }
+}
+END_TEST
+
 START_TEST(timers_run_once_in_order_and_within_the_block_limit)
 {
     vt_box_begin(&box, NULL, 0);
@@ -519,6 +535,7 @@ int main(void)
         an_overlong_key_fails_the_store,
         the_invariants_notice_tokens_from_nowhere,
         timers_run_once_in_order_and_within_the_block_limit,
+        timers_wait_for_the_block_after_a_recovery_from_version_3,
         a_timer_is_prepaid,
         a_query_pages_within_its_prefix_and_reports_failed_reads,
         a_number_must_fit_its_field,
