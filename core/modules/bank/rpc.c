@@ -290,15 +290,15 @@ static vt_status prove_postings(struct proven_postings *p,
     }
     if (status == VT_OK) {
         choose_postings(p, args, asset);
-        status = vt_posting_leaves(vt_buf_view(&p->list), id_in_block, p->block,
-                                   &p->leaves);
+        status = p->count > 0
+                     ? vt_posting_leaves(vt_buf_view(&p->list), id_in_block,
+                                         p->block, &p->leaves)
+                     : VT_E_NOTFOUND;
     }
     if (status == VT_OK) {
-        status = p->leaves.len > 0
-                     ? vt_merkle_paths((const void *)p->leaves.data,
-                                       p->leaves.len / VT_HASH_LEN, p->branches,
-                                       p->count)
-                     : VT_E_NOTFOUND;
+        status =
+            vt_merkle_paths((const void *)p->leaves.data,
+                            p->leaves.len / VT_HASH_LEN, p->branches, p->count);
     }
     return status == VT_OK ? vt_merkle_root((const void *)p->leaves.data,
                                             p->leaves.len / VT_HASH_LEN, root)
@@ -355,7 +355,8 @@ static void answer_postings(struct vt_answer *a, const struct vt_args *args,
     } else if (status == VT_E_NOTFOUND || status == VT_E_INVALID) {
         vt_answer_fail(a, VT_RPC_NOT_FOUND,
                        "this node cannot prove postings of block %" PRIu64
-                       ": it has none, is pruned, is older than rule version "
+                       ": it has none of this account, is pruned, is older "
+                       "than rule version "
                        "3, or is not among these leaves",
                        args->height);
     } else {

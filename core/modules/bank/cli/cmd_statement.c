@@ -229,7 +229,7 @@ static int print_proof(struct reading *r)
     struct vt_json *file = NULL;
     int64_t end_ms;
 
-    if (vt_statement_anchor(r->cli, &r->asset.id, &anchor) != 0) {
+    if (vt_statement_anchor(r->cli, &r->asset.id, r->to_ms, &anchor) != 0) {
         return r->cli->exit_code;
     }
     end_ms = (int64_t)vt_json_u64_or(anchor, "time_ms", 0);

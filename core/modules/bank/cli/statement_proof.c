@@ -23,7 +23,7 @@ static uint64_t number_at(const struct vt_json *json, const char *path)
 }
 
 int vt_statement_anchor(struct vt_cli *cli, const struct vt_hash *asset,
-                        struct vt_json **out)
+                        int64_t to_ms, struct vt_json **out)
 {
     const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
     const char *address = vt_cli_arg(cli, 0);
@@ -31,21 +31,21 @@ int vt_statement_anchor(struct vt_cli *cli, const struct vt_hash *asset,
     int code =
         vt_cli_query(cli, "account.statement", &newest,
                      AS_TEXT("address", address), AS_HASH("asset", asset),
+                     AS_NUMBER(to_ms < 0 ? NULL : "to_ms", (uint64_t)to_ms),
                      AS_BOOL("newest_first", 1), AS_NUMBER("count", 1));
+    /* A state is proven by the next block, which an idle chain makes only after
+     * a transaction. */
+    const uint64_t awaited =
+        vt_json_text_is(newest, "entries[0].origin", "transaction")
+            ? number_at(newest, "entries[0].height")
+            : 0;
 
-    /* A state is proven by the next block. */
     while (code == 0 &&
            (code = vt_cli_query(cli, "account.anchor", out,
                                 AS_TEXT("address", address),
                                 AS_HASH("asset", asset))) == 0 &&
-           number_at(*out, "height") < number_at(newest, "entries[0].height")) {
+           number_at(*out, "height") < awaited && vt_clock_mono_ns() < end_ns) {
         vt_json_free(*out);
-        *out = NULL;
-        if (vt_clock_mono_ns() >= end_ns) {
-            return vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
-                               "no final block proves the newest entry yet; "
-                               "try again after the next block");
-        }
         vt_sleep_ms(POLL_MS);
     }
     return code;

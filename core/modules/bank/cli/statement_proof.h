@@ -12,9 +12,10 @@
 /* So many fit into a file that a verifier reads. */
 #define VT_PROVEN_ENTRIES_MAX 10000u
 
-/* Gives a result of account.anchor that covers the account's newest entry. */
+/* Gives a result of account.anchor. It waits for one that covers the account's
+ * newest transaction before `to_ms`, which is negative for no limit. */
 int vt_statement_anchor(struct vt_cli *cli, const struct vt_hash *asset,
-                        struct vt_json **out);
+                        int64_t to_ms, struct vt_json **out);
 /* Gives the file for a statement that ends no later than the anchor. */
 int vt_statement_prove(struct vt_cli *cli, const struct vt_json *statement,
                        const struct vt_json *anchor, struct vt_json **out);
