@@ -270,13 +270,17 @@ static vt_status put(void *ctx, const struct vt_event_text *event)
 {
     struct outlet *outlet = ctx;
     const int is_evicted = strcmp(event->name, "evicted") == 0;
+    const vt_status status =
+        is_evicted && !is_index(outlet->feed) ? VT_OK : give(outlet, event);
 
-    outlet->evictions = is_evicted ? outlet->evictions + 1 : 0;
     if (is_evicted) {
+        outlet->evictions++;
         (void)snprintf(outlet->eviction, sizeof outlet->eviction, "%s",
                        outlet->sub->eviction);
+    } else if (status == VT_OK) {
+        outlet->evictions = 0;
     }
-    return is_evicted && !is_index(outlet->feed) ? VT_OK : give(outlet, event);
+    return status;
 }
 
 static void end(void *ctx)
@@ -337,13 +341,22 @@ static vt_status give_start(struct outlet *outlet, struct vt_api_chain *chain)
     return status;
 }
 
+/* It is 0 until the API has looked at the chain, and so knows its heights. */
+static uint64_t first_new_height(struct vt_api_chain *chain)
+{
+    uint64_t height;
+
+    (void)pthread_mutex_lock(&chain->lock);
+    height = chain->first_height;
+    (void)pthread_mutex_unlock(&chain->lock);
+    return height;
+}
+
 /* A service subscribes at a tick of the clock. Without a cursor, it would miss
  * the blocks before that tick. Returns 0 if it has to wait for the next one. */
 static int start_with_chain(struct vt_api_chain *chain, struct vt_wish *wish)
 {
-    (void)pthread_mutex_lock(&chain->lock);
-    wish->from = (struct vt_place){chain->first_height, 0};
-    (void)pthread_mutex_unlock(&chain->lock);
+    wish->from = (struct vt_place){first_new_height(chain), 0};
     wish->has_from = 1;
     return wish->from.height != 0;
 }
@@ -363,7 +376,8 @@ static void subscribe(struct vt_feed *feed, struct vt_api_chain *chain)
         outlet->bytes >= VT_BACKLOG_LOW) {
         return;
     }
-    if (is_index(feed) && give_start(outlet, chain) != VT_OK) {
+    if (is_index(feed) &&
+        (first_new_height(chain) == 0 || give_start(outlet, chain) != VT_OK)) {
         return;
     }
     if (!is_index(feed) && outlet->sub == NULL &&

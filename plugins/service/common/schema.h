@@ -80,7 +80,8 @@
  * the database, so they need no new schema version. */
 #define SQL_CREATE_POSTINGS_POSITION                                           \
     "CREATE TABLE IF NOT EXISTS indexed_postings ("                            \
-    "first_height BIGINT NOT NULL PRIMARY KEY, next_height BIGINT)"
+    "first_height BIGINT NOT NULL PRIMARY KEY, next_height BIGINT, "           \
+    "rebuilt_height BIGINT NOT NULL)"
 
 #define SQL_ENTRIES(account, counterparty, sign)                               \
     "SELECT " account " AS account, asset, height, posting_index, origin, "    \
@@ -105,6 +106,6 @@
          "ON postings (to_account, asset, height, posting_index)"),            \
         ("CREATE VIEW account_entries AS " SQL_CREDITS                         \
          " UNION ALL " SQL_DEBITS(MINUS)),                                     \
-        "INSERT INTO indexed_postings VALUES (0, NULL)", NULL
+        "INSERT INTO indexed_postings VALUES (0, NULL, 0)", NULL
 
 #endif

@@ -147,7 +147,7 @@ static int create_postings(struct sql_database *db, uint64_t tip_height)
            (exists[0] != '\0' ||
             (run_each(db, db->driver->postings_schema) &&
              SQL_RUN(db,
-                     "UPDATE indexed_postings SET first_height = $1 WHERE "
+                     "UPDATE indexed_postings SET rebuilt_height = $1 WHERE "
                      "(SELECT next_height FROM indexed_chain) > 0",
                      text_of((int64_t)tip_height + 1, text))));
 }
@@ -170,11 +170,11 @@ static int rewind_tables(struct sql_database *db)
         DELETE_AHEAD("balances"),
         DELETE_AHEAD("assets"),
         DELETE_AHEAD("totals"),
-        ("UPDATE indexed_postings SET first_height = stored_height + 1 "
-         "FROM indexed_chain WHERE indexed_postings.next_height IS NULL "
-         "AND first_height <= stored_height"),
-        ("UPDATE indexed_postings SET first_height = 0, next_height = NULL "
-         "WHERE (SELECT next_height FROM indexed_chain) = 0"),
+        ("UPDATE indexed_postings SET rebuilt_height = stored_height + 1 "
+         "FROM indexed_chain WHERE rebuilt_height <= stored_height"),
+        ("UPDATE indexed_postings SET first_height = 0, next_height = NULL, "
+         "rebuilt_height = 0 WHERE (SELECT next_height FROM indexed_chain) = "
+         "0"),
         NULL};
     char was_moved[SQL_VALUE_SIZE];
 
@@ -216,11 +216,14 @@ static int load_postings(struct sql_database *db, uint64_t source_height,
                          struct sql_position *at)
 {
     char text[HEIGHT_SIZE];
+    uint64_t rebuilt;
     uint64_t kept;
 
     if (!read_postings_position(db, at) ||
         !read_height(db, "SELECT first_height FROM indexed_postings",
-                     &at->postings_height)) {
+                     &at->postings_height) ||
+        !read_height(db, "SELECT rebuilt_height FROM indexed_postings",
+                     &rebuilt)) {
         return 0;
     }
     kept = at->has_postings ? larger(at->next_height, at->postings_height) : 0;
@@ -234,7 +237,8 @@ static int load_postings(struct sql_database *db, uint64_t source_height,
     if (source_height == 0) {
         return begin_postings(db, 0, at);
     }
-    at->postings_height = larger(at->postings_height, source_height);
+    at->postings_height =
+        larger(larger(at->postings_height, source_height), rebuilt);
     return at->written_height < at->postings_height ||
            begin_postings(db, at->written_height, at);
 }

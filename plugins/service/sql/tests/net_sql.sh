@@ -263,6 +263,8 @@ has "$(cat "$log")" "adding the postings of the stored blocks 0 to" \
     "the postings begin at block $opening with opening balances"
 query opened.sqlite 'UPDATE indexed_chain SET next_height = 3'
 equals_chain opened.sqlite "rebuilt from before its opening postings" ""
+same "$(query opened.sqlite "SELECT rebuilt_height >= $opening FROM indexed_postings")" 1 \
+    "the end of a rebuild is remembered"
 same "$(query opened.sqlite "SELECT DISTINCT height + 1, first_height
     FROM postings, indexed_postings WHERE reason = 'opening'")" "$opening|$opening" \
     "the height of the opening postings"
