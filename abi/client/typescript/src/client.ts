@@ -1,22 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
-import { addressOf } from './address.js';
 import { parseAmount, TOKEN } from './amount.js';
 import { deliverMany } from './batch.js';
 import { toHex } from './bytes.js';
 import { compound } from './compound.js';
 import { deliver } from './delivery.js';
 import {
-  AccessError, ContractError, ExecutionError, OutcomeUnknownError, type VTChainError,
+  checkSendOptions, Envelopes, IS_REPEAT, timeOf, withGasLimit, type Plan,
+} from './envelopes.js';
+import {
+  ContractError, ExecutionError, OutcomeUnknownError, RejectedError, type VTChainError,
 } from './errors.js';
 import { subscribe, type ChainEvent, type EventOptions, type EventType } from './events.js';
 import type { ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods } from './generated/api.js';
-import { kinds } from './generated/records.js';
 import { useOf } from './health.js';
-import { schemeCodes, type Signer } from './key.js';
+import { senderOf, type AnySigner, type Sender } from './key.js';
+import type { MultisigAccount } from './multisig.js';
 import { Nonces } from './nonces.js';
-import { salted, saltedEstimate } from './salt.js';
+import { Proposal } from './proposal.js';
+import { loadStatement, type Statement, type StatementOptions } from './statement.js';
 import {
-  encodePayload, signTransaction, type Action, type Envelope, type SignedTransaction,
+  encodePayload, signTransaction, type Action, type SignedTransaction,
 } from './transaction.js';
 import { Transport, type CallOptions, type ConnectOptions } from './transport.js';
 
@@ -37,7 +40,16 @@ export interface SendOptions extends WaitOptions {
   gasLimit?: number;
   /** The address of an account that has offered to pay the fee. */
   sponsor?: string;
-  /** The transaction expires after this many blocks; by default it never does. */
+  /**
+   * Your name for this order, in 1 to 256 bytes. While the ledger remembers it, sending it again
+   * runs nothing and gives the first outcome. It needs rule version 3.
+   */
+  requestId?: string;
+  /** How many milliseconds a transaction with a request id may wait; 300,000 by default. */
+  requestExpiry?: number;
+  /** Uses the account's next nonce. From rule version 3 on, the default is a random request id. */
+  ordered?: boolean;
+  /** Uses a nonce, and expires after this many blocks. Otherwise a nonce never expires. */
   validFor?: number;
   /** Runs before any node sees the transaction. Store it here to survive a crash. */
   onSigned?: (transaction: SignedTransaction) => void | Promise<void>;
@@ -59,6 +71,8 @@ export interface Outcome {
   index: number;
   receipt: ApiReceipt;
   run?: ApiRun;
+  /** True if an earlier transaction with this `requestId` ran. The rest then describes that one. */
+  repeated?: boolean;
 }
 
 /** A client of one chain. It believes its nodes; a LightClient verifies their answers. */
@@ -66,11 +80,11 @@ export class Client {
   readonly #transport: Transport;
   readonly #nonces = new Map<string, Nonces>();
   readonly #assets = new Map<string, Promise<{ id: string; decimals: number }>>();
-  #chainId?: string;
+  readonly #envelopes: Envelopes;
 
   constructor(options: ClientOptions) {
     this.#transport = new Transport(options);
-    this.#chainId = options.chainId?.toLowerCase();
+    this.#envelopes = new Envelopes(this.#transport, options.chainId?.toLowerCase());
   }
 
   /** Calls any method of the API, with retries and failover. */
@@ -85,6 +99,17 @@ export class Client {
   /** Returns a balance in whole units. */
   async balance(address: string, asset = TOKEN): Promise<string> {
     return (await this.call('balance.get', { address, asset })).amount;
+  }
+
+  /** Returns an account's credits and debits in one asset, from a node that is a coordinator. */
+  statement(address: string, options: StatementOptions = {}): Promise<Statement> {
+    return loadStatement(this.#transport, address, options);
+  }
+
+  /** Returns a node's time in Unix milliseconds, from which to count a request id's expiry. */
+  time(options?: CallOptions): Promise<number> {
+    return this.#transport.run(
+      async (node) => timeOf(node, await node.call('chain.status', {})), options);
   }
 
   /** Resolves an asset, and converts an amount of it from whole to smallest units. */
@@ -105,51 +130,37 @@ export class Client {
     return { kind: 'transfer', payload: { to, ...(await this.units(amount, asset)), memo } };
   }
 
-  async transfer(signer: Signer, payment: Payment, options?: SendOptions): Promise<Outcome> {
+  async transfer(signer: AnySigner, payment: Payment, options?: SendOptions): Promise<Outcome> {
     return this.send(signer, await this.payment(payment), options);
   }
 
   /**
-   * Signs a transaction of any kind, exactly once, and waits until it is final. A list of
-   * actions becomes one transaction, in which all succeed or none does.
+   * Signs a transaction of any kind, which runs at most once, and waits until it is final. A list
+   * of actions becomes one transaction, in which all succeed or none does.
    */
   async send(
-    signer: Signer,
+    signer: AnySigner,
     what: Action | readonly Action[],
     options: SendOptions = {},
   ): Promise<Outcome> {
-    const sender = addressOf(schemeCodes[signer.scheme], signer.publicKey);
-    const { sponsor } = options;
-    const isPlain = 'kind' in what && sponsor === undefined;
-    const action = isPlain ? what : compound([what].flat(), sponsor);
-    if (action.kind === 'compound' && options.gasLimit === undefined) {
-      const params = { caller: sender, payload: toHex(encodePayload(action)) };
-      const trial = await this.call('tx.simulate', params, options);
-      options = { ...options, gasLimit: saltedEstimate(trial, options.validFor) };
-    }
-    const nonces = this.#nonces.get(sender) ?? new Nonces();
-    this.#nonces.set(sender, nonces);
-    const { nonce, transaction } = await nonces.inTurn(async () => {
-      const envelope = await this.#prepare(sender, action, options);
-      const nonce = nonces.reserve(envelope.nonce);
-      try {
-        const transaction = await signTransaction(signer, action, { ...envelope, nonce });
-        await options.onSigned?.(transaction);
-        await this.submit(transaction, 'received', options);
-        return { nonce, transaction };
-      } catch (error) {
-        nonces.release(nonce, false);
-        throw error;
-      }
-    });
-    try {
-      const outcome = await this.wait(transaction, options);
-      nonces.release(nonce, true);
-      return outcome;
-    } catch (error) {
-      nonces.release(nonce, error instanceof ExecutionError);
-      throw error;
-    }
+    const sender = senderOf(signer);
+    const { action, plan } = await this.#plan(sender, what, options);
+    const wantsNonce = plan.ordered || plan.validFor;
+    return plan.requestId !== undefined || (!wantsNonce && (await this.#envelopes.acceptsIds(plan)))
+      ? this.#sendWithRequestId(signer, action, plan) : this.#sendWithNonce(signer, action, plan);
+  }
+
+  /** Returns a transaction for the members to sign. Without `requestId` it has the next nonce. */
+  async propose(
+    account: MultisigAccount,
+    what: Action | readonly Action[],
+    options: Omit<SendOptions, 'wait' | 'onSigned'> = {},
+  ): Promise<Proposal> {
+    const { action, plan } = await this.#plan(account.sender, what, options);
+    const envelope = plan.requestId === undefined
+      ? await this.#envelopes.withNonce(account.sender, action, plan)
+      : await this.#envelopes.withRequestId(account.sender, action, plan);
+    return Proposal.create(account, action, envelope);
   }
 
   /** Submits a transaction that no node has seen yet, and returns at `stage`. */
@@ -185,7 +196,8 @@ export class Client {
     if (!receipt) throw new OutcomeUnknownError(transaction, 'the node gave no receipt');
     if (run?.error) throw new ContractError(run.error, receipt.code, receipt);
     if (receipt.code !== 'done') throw new ExecutionError(receipt.text, receipt.code, receipt);
-    return { id, height: Number(height), index: Number(index), receipt, run };
+    const repeated = result.repeated === true;
+    return { id, height: Number(height), index: Number(index), receipt, run, repeated };
   }
 
   /** Yields each event once and in order, across reconnections and failovers. */
@@ -196,33 +208,65 @@ export class Client {
     return subscribe(this.#transport, types, options);
   }
 
-  /** Returns the envelope, with the next nonce according to one node. */
-  #prepare(address: string, action: Action, options: SendOptions): Promise<Envelope> {
-    const { fee, gasLimit = 0, validFor } = options;
+  /** Joins the actions, and finds the gas limit of a compound transaction. */
+  async #plan(sender: Sender, what: Action | readonly Action[], options: Plan) {
+    checkSendOptions(options);
+    const { sponsor } = options;
+    const isPlain = 'kind' in what && sponsor === undefined;
+    const action = isPlain ? what : compound([what].flat(), sponsor);
     const payload = toHex(encodePayload(action));
-    const priced = { kind: kinds[action.kind].code, payload, gas: gasLimit || undefined };
-    return this.#transport.run(async (node) => {
-      const [status, account, price] = await Promise.all([
-        node.call('chain.status', {}),
-        node.call('account.get', { address, count: 1 }),
-        fee ?? node.call('tx.fee', priced),
-      ]);
-      this.#chainId ??= status.chain_id;
-      if (status.chain_id !== this.#chainId) {
-        throw new AccessError(
-          `${node.endpoint.url} serves the chain ${status.chain_id}, not ${this.#chainId}`);
+    if (action.kind !== 'compound' || options.gasLimit !== undefined) {
+      return { action, plan: options };
+    }
+    const simulation = this.call('tx.simulate', { caller: sender.address, payload }, options);
+    return { action, plan: await withGasLimit(this, sender.address, simulation, options) };
+  }
+
+  /** Only a caller's key makes it safe to sign again after an attempt has expired. */
+  async #sendWithRequestId(signer: AnySigner, action: Action, plan: Plan): Promise<Outcome> {
+    const deadline = this.#transport.deadline(plan);
+    for (;;) {
+      const envelope = await this.#envelopes.withRequestId(senderOf(signer), action, plan);
+      const transaction = await signTransaction(signer, action, envelope);
+      await plan.onSigned?.(transaction);
+      try {
+        // A node that is behind may refuse a known repeat, which must not count as a rejection.
+        const first = !plan[IS_REPEAT] && (await this.submit(transaction, 'received', plan));
+        const outcome = await this.wait(transaction, plan);
+        const isTwin = first && first.repeated && first.id === outcome.id;
+        return isTwin ? { ...outcome, repeated: true } : outcome;
+      } catch (error) {
+        const hasExpired = error instanceof RejectedError && error.code === 'request_expired';
+        const maySignAgain = envelope.requestId.isKeyed && performance.now() < deadline;
+        if (!hasExpired || !maySignAgain) throw error;
       }
-      if (account.next_nonce === null) throw node.unavailable('it has not caught up yet');
-      const envelope = {
-        chainId: status.chain_id,
-        nonce: BigInt(account.next_nonce),
-        validUntil: validFor ? BigInt(status.final_height) + BigInt(validFor) : 0n,
-        gasLimit: BigInt(gasLimit),
-        fee: typeof price === 'object'
-          ? BigInt(price.units)
-          : parseAmount(price, Number(status.gas.decimals)),
-      };
-      return salted(envelope, action);
-    }, options);
+    }
+  }
+
+  async #sendWithNonce(signer: AnySigner, action: Action, options: SendOptions): Promise<Outcome> {
+    const sender = senderOf(signer);
+    const nonces = this.#nonces.get(sender.address) ?? new Nonces();
+    this.#nonces.set(sender.address, nonces);
+    const { nonce, transaction } = await nonces.inTurn(async () => {
+      const envelope = await this.#envelopes.withNonce(sender, action, options);
+      const nonce = nonces.reserve(envelope.nonce);
+      try {
+        const transaction = await signTransaction(signer, action, { ...envelope, nonce });
+        await options.onSigned?.(transaction);
+        await this.submit(transaction, 'received', options);
+        return { nonce, transaction };
+      } catch (error) {
+        nonces.release(nonce, false);
+        throw error;
+      }
+    });
+    try {
+      const outcome = await this.wait(transaction, options);
+      nonces.release(nonce, true);
+      return outcome;
+    } catch (error) {
+      nonces.release(nonce, error instanceof ExecutionError);
+      throw error;
+    }
   }
 }

@@ -42,6 +42,9 @@ export function parseEndpoint({ url, token }: Endpoint): Endpoint {
 
 /** Requests to one node, without retries. */
 export class Connection {
+  /** How far the node's clock is ahead of this machine's, according to its last response. */
+  #skewMs = 0;
+
   constructor(
     readonly endpoint: Endpoint,
     readonly chain: string,
@@ -126,6 +129,7 @@ export class Connection {
       this.signal?.throwIfAborted();
       const request = { ...init, headers, signal, redirect: 'error' } as const;
       const response = await limited(this.fetch(url + path, request));
+      this.#noteClock(response);
       reader = response.body!.getReader();
       const next = async () => {
         const { value } = await limited(reader!.read());
@@ -144,6 +148,17 @@ export class Connection {
       this.signal?.removeEventListener('abort', abort);
       abort();
     }
+  }
+
+  /** Returns the node's time in Unix milliseconds, or this machine's if no response had a date. */
+  now(): number {
+    return Date.now() + this.#skewMs;
+  }
+
+  #noteClock({ headers }: Response): void {
+    // The header has whole seconds, so a smaller difference says nothing.
+    const seconds = Math.trunc((Date.parse(headers?.get('Date') ?? '') - Date.now()) / 1000);
+    if (!Number.isNaN(seconds)) this.#skewMs = seconds * 1000;
   }
 
   parse<T>(text: string): T {

@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 import { sha256 } from '@noble/hashes/sha2.js';
-import { addressOf, formatAddress, parseAddress } from './address.js';
+import { formatAddress, parseAddress } from './address.js';
 import { fromHex, toHex, utf8 } from './bytes.js';
 import type { Client, Outcome, SendOptions } from './client.js';
 import { decodeRecord } from './codec.js';
-import { ContractError, ExecutionError, InputError, RejectedError } from './errors.js';
+import { checkSendOptions, withGasLimit } from './envelopes.js';
+import { ContractError, ExecutionError, InputError, RejectedError, RpcError } from './errors.js';
 import type { EventOptions } from './events.js';
-import type { ApiRun } from './generated/api.js';
+import { rpcCodes, type ApiRun } from './generated/api.js';
 import type { TxInvoke } from './generated/records.js';
 import {
   decodeFields, decodeValue, encodeInput, encodeStorageKey,
   type Arguments, type ContractEvent, type Interface, type Method, type MethodName, type Result,
 } from './interface.js';
-import { schemeCodes, type Signer } from './key.js';
-import { saltedEstimate } from './salt.js';
+import { senderOf, type AnySigner } from './key.js';
+import { deployedAddress } from './requests.js';
 import type { Action } from './transaction.js';
 
 const PIECE_BYTES = 48 << 10;
@@ -48,11 +49,12 @@ export class Contract<const I extends Interface = Interface> {
   /** Uploads a package from `vtchain contract build`, deploys it and runs `init`. */
   static async deploy(
     client: Client,
-    signer: Signer,
+    signer: AnySigner,
     file: Uint8Array,
     options: DeployOptions = {},
   ): Promise<Contract> {
-    const { args = [], runtime } = options;
+    const { args = [], runtime, signal } = options;
+    checkSendOptions(options);
     if (options.sponsor !== undefined) throw new InputError('a deployment cannot have a sponsor');
     const declared = decodeRecord('package', file).interface;
     if (typeof declared !== 'string' || !declared) {
@@ -61,10 +63,12 @@ export class Contract<const I extends Interface = Interface> {
     const description = JSON.parse(declared) as Interface;
     const hasInit = description.methods?.some(({ name }) => name === 'init');
     const input = hasInit || args.length > 0 ? encodeInput('init', args) : '';
-    if (runtime) await upload(client, signer, runtime, options.signal);
-    const code = await upload(client, signer, file, options.signal);
-    const { run } = await invoke(client, signer, { act: 'deploy', code, input }, options);
-    return new Contract(client, run!.contract, description);
+    if (runtime) await upload(client, signer, runtime, signal, options.ordered);
+    const code = await upload(client, signer, file, signal, options.ordered);
+    const outcome = await invoke(client, signer, { act: 'deploy', code, input }, options);
+    const address = outcome.repeated && !outcome.run
+      ? deployedAddress(outcome.id) : runOf(outcome).contract;
+    return new Contract(client, address, description);
   }
 
   /** Runs a view on a node, without a transaction. */
@@ -95,7 +99,7 @@ export class Contract<const I extends Interface = Interface> {
 
   /** Runs a method in a transaction. Without `gasLimit` it simulates the call first. */
   async call<N extends MethodName<I>>(
-    signer: Signer,
+    signer: AnySigner,
     method: N,
     args: Arguments<I, N>,
     options: InvokeOptions = {},
@@ -103,7 +107,8 @@ export class Contract<const I extends Interface = Interface> {
     const declared = this.#method(method);
     const call = { act: 'call', contract: this.address, input: encodeInput(method, args) } as const;
     const outcome = await invoke(this.client, signer, call, options);
-    const result = this.#result(declared, outcome.run!) as Result<I, N>;
+    const run = declared.returns ? runOf(outcome) : outcome.run!;
+    const result = this.#result(declared, run) as Result<I, N>;
     return { ...outcome, result, events: this.eventsOf(outcome.run) };
   }
 
@@ -150,6 +155,13 @@ export class Contract<const I extends Interface = Interface> {
   }
 }
 
+/** A node that has pruned the block still knows the receipt of a repeat, but not its result. */
+function runOf(outcome: Outcome): ApiRun {
+  if (outcome.run) return outcome.run;
+  throw new RpcError(`transaction ${outcome.id} has succeeded in block ${outcome.height}, but ` +
+    'the node does not have its result; ask one that keeps this block', rpcCodes.pruned, outcome);
+}
+
 function parseJson(hex: string): unknown {
   return JSON.parse(new TextDecoder().decode(fromHex(hex)));
 }
@@ -160,36 +172,38 @@ function failureCode({ outcome }: ApiRun) {
 
 async function invoke(
   client: Client,
-  signer: Signer,
+  signer: AnySigner,
   call: { input: string } & ({ act: 'deploy'; code: string } | { act: 'call'; contract: string }),
   options: InvokeOptions,
 ): Promise<Outcome> {
+  checkSendOptions(options);
   const funds = await client.units(options.amount ?? '0', options.asset);
   const payload: TxInvoke = { ...call, ...funds };
-  let { gasLimit } = options;
   // With a sponsor it becomes a compound transaction, which `send` simulates.
-  if (gasLimit === undefined && options.sponsor === undefined) {
-    gasLimit = saltedEstimate(await client.call('contract.simulate', {
+  if (options.gasLimit === undefined && options.sponsor === undefined) {
+    const caller = senderOf(signer).address;
+    options = await withGasLimit(client, caller, client.call('contract.simulate', {
       ...(call.act === 'call' ? { address: call.contract } : { package: call.code }),
-      caller: addressOf(schemeCodes[signer.scheme], signer.publicKey),
+      caller,
       input: toHex(utf8(call.input)),
       asset: payload.asset,
       units: String(payload.amount),
-    }, options), options.validFor);
+    }, options), options);
   }
-  return client.send(signer, { kind: 'invoke', payload }, { ...options, gasLimit });
+  return client.send(signer, { kind: 'invoke', payload }, options);
 }
 
 /** Stores a package or a runtime on the chain, and returns its id. It resumes an upload. */
 export async function upload(
   client: Client,
-  signer: Signer,
+  signer: AnySigner,
   bytes: Uint8Array,
   signal?: AbortSignal,
+  ordered = false,
 ): Promise<string> {
   const id = toHex(sha256(bytes));
   if ((await client.call('contracts.file', { id }, { signal })).value) return id;
-  const sender = addressOf(schemeCodes[signer.scheme], signer.publicKey);
+  const sender = senderOf(signer).address;
   const { value: begun } = await client.call('contracts.upload', { sender, id }, { signal });
   let offset = Number(begun?.received ?? 0);
   let pieceBytes = PIECE_BYTES;
@@ -197,7 +211,7 @@ export async function upload(
     const data = bytes.subarray(offset, offset + pieceBytes);
     try {
       const payload = { file: id, size: bytes.length, offset, data };
-      await client.send(signer, { kind: 'upload', payload }, { signal });
+      await client.send(signer, { kind: 'upload', payload }, { signal, ordered });
       offset += data.length;
     } catch (error) {
       // The chain may limit transactions to less than the usual size.

@@ -4,13 +4,17 @@ import {
   AccessError, OutcomeUnknownError, RejectedError, RpcError, type ReceiptCode,
 } from './errors.js';
 import type { ApiStage, ApiTxSubmitResult } from './generated/api.js';
-import type { SignedTransaction } from './transaction.js';
+import { decodeTransaction, type SignedTransaction } from './transaction.js';
 import type { CallOptions, Transport } from './transport.js';
 
 /** Rejections that pass when the sender's earlier transactions are final. */
 const TEMPORARY: ReceiptCode[] = ['pool_sender_full', 'nonce_gap'];
 /** Rejections after which no block can include the transaction any more. */
 const PERMANENT: ReceiptCode[] = ['replay', 'expired'];
+/** The same, but the ledger's memory of request ids proves them on any node. */
+const PROVEN: ReceiptCode[] = ['request_expired', 'request_conflict'];
+/** Rejections which say that an attempt under this request id may run, or may have run. */
+const UNDECIDED: ReceiptCode[] = ['request_pending', 'request_forgotten'];
 
 /**
  * Submits the same bytes until a node reports `stage`; the chain executes them at most once.
@@ -31,7 +35,10 @@ export async function deliver(
       const params = { raw: transaction.raw, wait: stage, timeout_ms };
       const result = await node.call('tx.submit', params);
       transport.health.recordWrite(node, Number(result.height ?? 0));
-      return result;
+      // Two attempts with one key and one expiry have the same bytes.
+      const isTwin = !wasSentBefore && result.duplicate && result.id === transaction.id &&
+        decodeTransaction(transaction.raw).requestId?.isKeyed;
+      return isTwin ? { ...result, repeated: true } : result;
     } catch (error) {
       if ([RejectedError, AccessError, RpcError].some((type) => error instanceof type)) {
         mayBeHeld = wasSentBefore;
@@ -39,7 +46,9 @@ export async function deliver(
       // A node that lacks the chain must not end the wait for the others.
       if (mayBeHeld && error instanceof RpcError) throw node.unavailable(error.message, error);
       if (!(error instanceof RejectedError)) throw error;
-      if (mayBeHeld && PERMANENT.includes(error.code) && (await hasAllBlocks(node))) {
+      if (UNDECIDED.includes(error.code)) mayBeHeld = true;
+      if (PROVEN.includes(error.code)) mayBeHeld = false;
+      if (mayBeHeld && PERMANENT.includes(error.code) && (await hasBlocksFrom(node, 1))) {
         mayBeHeld = false;
       }
       // Another node may hold what this one rejects.
@@ -54,7 +63,13 @@ export async function deliver(
   }
 }
 
-/** A node that began with a snapshot calls a transaction a replay even if it was executed. */
-async function hasAllBlocks(node: Connection): Promise<boolean> {
-  return Number((await node.call('chain.status', {})).first_height) <= 1;
+/** A node without the old blocks calls a transaction a replay even if it was executed. */
+export async function hasBlocksFrom(
+  node: Pick<Connection, 'call'>,
+  height: number,
+): Promise<boolean> {
+  // A light node says that it has every block, whatever its data nodes have pruned.
+  if ((await node.call('node.status', {})).roles.includes('ordinary')) return false;
+  const { first_height, retention } = await node.call('chain.status', {});
+  return Math.max(Number(first_height), Number(retention?.complete_from ?? 0)) <= height;
 }

@@ -95,6 +95,23 @@ export class FileError extends InputError {
   }
 }
 
+export type MultisigReason =
+  | 'BadScheme' | 'BadMembers' | 'BadKey' | 'BadThreshold' | 'Damaged' | 'WrongFile'
+  | 'OtherSender' | 'OtherTransaction' | 'ForeignKey' | 'BadSignature' | 'TooFew' | 'TwoRounds';
+
+/** A multisig account, file or signature is wrong. `facts` has the numbers for a translation. */
+export class MultisigError extends InputError {
+  override name = 'MultisigError';
+
+  constructor(
+    readonly reason: MultisigReason,
+    message: string,
+    readonly facts: Record<string, number> = {},
+  ) {
+    super(message);
+  }
+}
+
 /** A proof does not hold. */
 export class ProofError extends VTChainError {
   override name = 'ProofError';

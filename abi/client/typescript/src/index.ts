@@ -8,9 +8,9 @@ export { compound, gasEstimate } from './compound.js';
 export type { Endpoint, Fetch } from './connection.js';
 export * from './contract.js';
 export {
-  AccessError, ContractError, ExecutionError, FileError, InputError, OutcomeUnknownError,
-  ProofError, RejectedError, RpcError, UnavailableError, VTChainError,
-  type FileReason, type ReceiptCode,
+  AccessError, ContractError, ExecutionError, FileError, InputError, MultisigError,
+  OutcomeUnknownError, ProofError, RejectedError, RpcError, UnavailableError, VTChainError,
+  type FileReason, type MultisigReason, type ReceiptCode,
 } from './errors.js';
 export type { ChainEvent, EventData, EventOptions, EventType } from './events.js';
 export * from './files.js';
@@ -24,12 +24,19 @@ export * from './light/client.js';
 export type { Checkpoint, Epoch, Validator } from './light/epoch.js';
 export { fetchGenesis, parseGenesis, type Genesis } from './light/genesis.js';
 export * from './light/verifier.js';
+export {
+  formatMultisigFile, MultisigAccount, parseMultisigFile,
+  type Contribution, type MultisigFile, type MultisigPolicy,
+} from './multisig.js';
 export * from './private-files.js';
 export * from './proof.js';
+export { Proposal } from './proposal.js';
+export { deployedAddress, keyedRequest, randomRequest } from './requests.js';
 export { randomSalt } from './salt.js';
+export type { Statement, StatementEntry, StatementOptions } from './statement.js';
 export {
   decodeTransaction, encodePayload, signTransaction,
-  type Action, type DecodedTransaction, type Envelope, type Kind, type RequestId,
-  type SignedTransaction,
+  type Action, type DecodedTransaction, type Envelope, type Kind, type RequestEnvelope,
+  type RequestId, type SignedTransaction,
 } from './transaction.js';
 export type { CallOptions, ConnectOptions } from './transport.js';

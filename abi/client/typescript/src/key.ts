@@ -12,6 +12,8 @@ import { InputError } from './errors.js';
 
 export const schemeCodes = { schnorr: 1, ed25519: 2 } as const;
 export type Scheme = keyof typeof schemeCodes;
+/** The scheme of an account for which any k of n listed keys sign. */
+export const MULTISIG_SCHEME = 3;
 
 const curves = { schnorr, ed25519 };
 
@@ -21,6 +23,28 @@ export interface Signer {
   readonly publicKey: Uint8Array;
   /** Signs the 32 bytes of a transaction's id. */
   sign(hash: Uint8Array): Uint8Array | Promise<Uint8Array>;
+}
+
+/** What stands for an account in its transactions. */
+export interface Sender {
+  readonly scheme: number;
+  readonly publicKey: Uint8Array;
+  readonly address: string;
+  /** How many signatures the fee must cover. */
+  readonly signatures: number;
+}
+
+/** Signs for an account of several keys; `MultisigAccount.signer` makes one. */
+export interface MultisigSigner extends Pick<Signer, 'sign'> {
+  readonly sender: Sender;
+}
+
+export type AnySigner = Signer | MultisigSigner;
+
+export function senderOf(signer: Omit<Signer, 'sign'> | Pick<MultisigSigner, 'sender'>): Sender {
+  if (!('scheme' in signer)) return signer.sender;
+  const [scheme, publicKey] = [schemeCodes[signer.scheme], signer.publicKey];
+  return { scheme, publicKey, address: addressOf(scheme, publicKey), signatures: 1 };
 }
 
 export function verifySignature(

@@ -53,7 +53,8 @@ export function tlsFetch(tls: Pick<AgentOptions, 'ca' | 'cert' | 'key' | 'passph
       const outgoing = request(url, options, (incoming) => {
         try {
           const body = Readable.toWeb(incoming) as ReadableStream;
-          resolve(new Response(body, { status: incoming.statusCode }));
+          const headers = { Date: incoming.headers.date ?? '' };
+          resolve(new Response(body, { status: incoming.statusCode, headers }));
         } catch (error) {
           outgoing.destroy(error as Error);
         }

@@ -4,13 +4,13 @@ import { concat, fromHex, Reader, sized, taggedHash, toHex, uint } from './bytes
 import { decodeRecord, encodeRecord } from './codec.js';
 import { InputError } from './errors.js';
 import { kinds, type Payloads, type Records } from './generated/records.js';
-import { schemeCodes, type Signer } from './key.js';
+import { MULTISIG_SCHEME, senderOf, type AnySigner } from './key.js';
 
 const VERSION = 1;
 const VERSION_3 = 3;
 const VERSION_3_SIZE_MAX = 65_536;
-const MULTISIG_SCHEME = 3;
 const GUARD_NONCE = 0;
+const GUARD_RANDOM_ID = 1;
 const GUARD_REQUEST_KEY = 2;
 /** What the node reports as the nonce of a transaction with a request id. */
 const NO_NONCE = 2n ** 53n - 1n;
@@ -28,7 +28,14 @@ export interface Envelope {
   gasLimit: bigint;
   /** In smallest units of the gas asset. */
   fee: bigint;
+  /** If it is present, it replaces `nonce` and `validUntil`. It needs rule version 3. */
+  requestId?: RequestId;
+  /** Asks for the wire format of version 3 even with a nonce. It needs rule version 3. */
+  version?: 3;
 }
+
+/** An envelope that has a request id, and so needs no nonce. */
+export type RequestEnvelope = Omit<Envelope, 'nonce' | 'validUntil'> & { requestId: RequestId };
 
 /** Two strings, so that it can be stored as JSON and sent again after a restart. */
 export interface SignedTransaction {
@@ -63,15 +70,34 @@ export function encodePayload({ kind, payload }: Action): Uint8Array {
 
 /** Signs without a node. `Client.send` fills in the envelope for you. */
 export async function signTransaction(
-  signer: Signer,
+  signer: AnySigner,
   action: Action,
-  envelope: Envelope,
+  envelope: Envelope | RequestEnvelope,
 ): Promise<SignedTransaction> {
   const payload = encodePayload(action);
-  const sender = { scheme: schemeCodes[signer.scheme], publicKey: signer.publicKey };
-  const body = encodeUnsigned(sender, kinds[action.kind].code, payload, envelope);
+  const body = encodeUnsigned(senderOf(signer), kinds[action.kind].code, payload, envelope);
   const id = taggedHash('VTC/tx/1', body);
-  return { id: toHex(id), raw: toHex(concat(body, sized(await signer.sign(id)))) };
+  return { id: toHex(id), raw: withSignature(body, await signer.sign(id)) };
+}
+
+/** Returns `SignedTransaction.raw`. */
+export function withSignature(unsigned: Uint8Array, signature: Uint8Array): string {
+  return toHex(concat(unsigned, sized(signature)));
+}
+
+function encodeGuard(envelope: Envelope | RequestEnvelope): Uint8Array {
+  const { requestId, version, nonce, validUntil } = envelope as Envelope;
+  if (!requestId) {
+    const guard = Uint8Array.from(version === VERSION_3 ? [GUARD_NONCE] : []);
+    return concat(guard, uint(nonce, 8), uint(validUntil, 8));
+  }
+  const { id, isKeyed, expiresMs } = requestId;
+  if ((nonce ?? NO_NONCE) !== NO_NONCE || validUntil) {
+    throw new InputError('a request id replaces the nonce, so leave out nonce and validUntil');
+  }
+  if (expiresMs >= 2n ** 63n) throw new InputError('the expiry is not below 2^63');
+  const guard = uint(isKeyed ? GUARD_REQUEST_KEY : GUARD_RANDOM_ID, 1);
+  return concat(guard, fromHex(id, 32), uint(expiresMs, 8));
 }
 
 /** Returns the bytes before the signature. The sender may be an account of several keys. */
@@ -79,15 +105,15 @@ export function encodeUnsigned(
   sender: { scheme: number; publicKey: Uint8Array },
   kind: number,
   payload: Uint8Array,
-  envelope: Envelope,
+  envelope: Envelope | RequestEnvelope,
 ): Uint8Array {
+  const isVersion3 = envelope.requestId || envelope.version === VERSION_3;
   return concat(
-    uint(VERSION, 2),
+    isVersion3 ? concat(uint(VERSION_3, 2), uint(0, 1)) : uint(VERSION, 2),
     fromHex(envelope.chainId, 32),
     uint(sender.scheme, 1),
     sized(sender.publicKey),
-    uint(envelope.nonce, 8),
-    uint(envelope.validUntil, 8),
+    encodeGuard(envelope),
     uint(envelope.gasLimit, 8),
     uint(envelope.fee, 16),
     uint(kind, 2),
@@ -105,6 +131,7 @@ export function decodeTransaction(raw: string, prefix?: Prefix): DecodedTransact
     scheme === MULTISIG_SCHEME ? [1027, 4130] : isVersion3 ? [4096, 8192] : [64, 256];
   const fields = {
     chainId,
+    ...(isVersion3 && { version: VERSION_3 } as const),
     sender: addressOf(scheme, readAtMost(reader, keyMax, 'public key'), prefix),
     ...readGuard(reader, isVersion3 ? reader.number(1) : GUARD_NONCE),
     gasLimit: reader.bigint(8),

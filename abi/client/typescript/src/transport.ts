@@ -105,8 +105,8 @@ export class Transport {
     options: CallOptions = {},
     use: Use = 'read',
   ): Promise<T> {
-    const { signal, timeoutMs = this.#options.timeoutMs ?? 30_000 } = options;
-    const failures = new Failures(this.#endpoints.length, performance.now() + timeoutMs);
+    const { signal } = options;
+    const failures = new Failures(this.#endpoints.length, this.deadline(options));
     const isAlone = this.#endpoints.length === 1;
     const order = [...this.#endpoints.slice(this.#current),
       ...this.#endpoints.slice(0, this.#current)];
@@ -137,6 +137,11 @@ export class Transport {
       const pause = Math.min(BACKOFF_FIRST_MS * 2 ** round, BACKOFF_MAX_MS);
       await sleep(pause * (0.5 + Math.random() / 2), signal);
     }
+  }
+
+  /** Returns the `performance.now()` at which a step that begins now stops retrying. */
+  deadline({ timeoutMs = this.#options.timeoutMs ?? 30_000 }: CallOptions): number {
+    return performance.now() + timeoutMs;
   }
 
   /** Runs a task that submits transactions. */

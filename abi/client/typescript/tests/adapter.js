@@ -20,7 +20,20 @@ function toNeutral(_, value) {
   return value instanceof Uint8Array ? `0x${vt.toHex(value)}` : value;
 }
 
-function describe({ name, message, code, reason, transaction }) {
+const text = (path) => readFileSync(path, 'utf8');
+const loadAccount = (path) => vt.MultisigAccount.parse(text(path));
+
+function sendOptions({ fee, wait, sponsor, ordered, ...request }) {
+  return {
+    fee, wait, sponsor, ordered, onSigned, gasLimit: request.gas_limit ?? undefined,
+    validFor: request.valid_for, requestId: request.request_id ?? undefined,
+    requestExpiry: request.request_expiry_ms,
+  };
+}
+
+function describe(error) {
+  const { name, message, code, reason, transaction } = error;
+  if (error instanceof vt.InputError) return { error: 'InputError', message };
   return { error: name, message, code, reason, transaction };
 }
 
@@ -76,35 +89,55 @@ const operations = {
   },
   rpc: ({ method, params }) => client.call(method, params),
   balance: ({ address, asset }) => client.balance(address, asset),
-  async pay({ key, to, amounts, fee, wait, sponsor, gas_limit, valid_for }) {
-    const options = { fee, wait, sponsor, gasLimit: gas_limit, validFor: valid_for, onSigned };
+  async pay({ key, to, amounts, memo, ...rest }) {
     const signer = await vt.loadKey(key);
     return Promise.all(amounts.map((amount) =>
-      attempt(() => client.transfer(signer, { to, amount }, options))));
+      attempt(() => client.transfer(signer, { to, amount, memo }, sendOptions(rest)))));
   },
-  send: async ({ key, raw, sponsor }) =>
-    client.send(await vt.loadKey(key), vt.decodeTransaction(raw).action, { sponsor }),
+  send: async ({ key, raw, ...rest }) =>
+    client.send(await vt.loadKey(key), vt.decodeTransaction(raw).action, sendOptions(rest)),
+  async statement({ address, asset, page_size }) {
+    const statement = await client.statement(address, { asset, pageSize: page_size });
+    const amounts = [];
+    for await (const { amount } of statement) amounts.push(amount);
+    return { opening: statement.opening, closing: statement.closing, amounts };
+  },
+  multisig_address: ({ account }) => loadAccount(account).address,
+  async multisig_propose({ account, to, amount, out, ...rest }) {
+    const action = await client.payment({ to, amount });
+    const proposal = await client.propose(loadAccount(account), action, sendOptions(rest));
+    writeFileSync(out, proposal.export());
+  },
+  async multisig_sign({ file, key, out }) {
+    writeFileSync(out, await vt.Proposal.parse(text(file)).sign(await vt.loadKey(key)));
+  },
+  multisig_send: ({ files }) => client.wait(vt.Proposal.parse(...files.map(text)).signed()),
+  async multisig_pay({ account, keys, to, amount, ...rest }) {
+    const members = await Promise.all(keys.map((key) => vt.loadKey(key)));
+    return client.transfer(loadAccount(account).signer(members), { to, amount }, sendOptions(rest));
+  },
   last_signed: () => lastSigned,
   wait: ({ id, raw }) => client.wait({ id, raw }),
   submit_many: async ({ transactions }) => (await client.submitMany(transactions))
     .map((error) => error ? describe(error) : { result: null }),
-  async deploy({ key, package: file, runtime, args }) {
-    const options = { args, runtime: read(runtime) };
+  async deploy({ key, package: file, runtime, args, ...rest }) {
+    const options = { ...sendOptions(rest), args, runtime: read(runtime) };
     return (await vt.Contract.deploy(client, await vt.loadKey(key), read(file), options)).address;
   },
   view: async ({ contract, method, args }) =>
     (await vt.Contract.at(client, contract)).view(method, args),
-  async call({ key, contract, method, args, amount, gas_limit, sponsor }) {
+  async call({ key, contract, method, args, amount, ...rest }) {
     const target = await vt.Contract.at(client, contract);
-    const options = { amount, gasLimit: gas_limit ?? undefined, sponsor, onSigned };
-    const { result, events } = await target.call(await vt.loadKey(key), method, args, options);
-    return { result, events };
+    const options = { ...sendOptions(rest), amount };
+    const { result, events, repeated } =
+      await target.call(await vt.loadKey(key), method, args, options);
+    return { result, events, repeated };
   },
-  async compound({ key, actions, sponsor }) {
+  async compound({ key, actions, ...rest }) {
     const list = await Promise.all(actions.map(async ({ to, amount, contract, method, args }) =>
       to ? client.payment({ to, amount })
         : (await vt.Contract.at(client, contract)).action(method, args)));
-    return client.send(await vt.loadKey(key), list, { sponsor, onSigned });
+    return client.send(await vt.loadKey(key), list, sendOptions(rest));
   },
   async contract_event({ contract, start }) {
     const target = await vt.Contract.at(client, contract);

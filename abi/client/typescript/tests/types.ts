@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // This file is only compiled. It fails if a type is wrong, or so loose that a mistake passes.
-import { Contract, type Client, type Key, type LightClient } from '@vtchain/client';
+import {
+  Contract, keyedRequest, signTransaction,
+  type Client, type Key, type LightClient, type MultisigAccount,
+} from '@vtchain/client';
 
 const shop = {
   name: 'Shop',
@@ -28,6 +31,18 @@ export async function contracts(client: Client, key: Key) {
   await contract.view('orders', ['1']);
   const untyped = await Contract.at(client, key.address);
   (await untyped.call(key, 'anything', [1n, 'a'])).events satisfies { name: string }[];
+}
+
+export async function requests(client: Client, key: Key, board: MultisigAccount) {
+  const action = await client.payment({ to: key.address, amount: '1' });
+  await client.send(board.signer([key]), action, { requestId: 'order-1' });
+  const common = { chainId: '', gasLimit: 0n, fee: 0n };
+  await signTransaction(key, action, { ...common, requestId: keyedRequest('order-1', 0) });
+  // @ts-expect-error An envelope needs a nonce or a request id.
+  await signTransaction(key, action, common);
+  // @ts-expect-error An account cannot sign without its members' keys.
+  await client.send(board, action);
+  for await (const { amount } of await client.statement(key.address)) amount satisfies string;
 }
 
 export async function schemas(client: Client, light: LightClient, key: Key) {

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+// Fills in the envelope of a transaction from the caller's options and one node's answers.
+import { parseAmount } from './amount.js';
+import { toHex } from './bytes.js';
+import type { Client, SendOptions } from './client.js';
+import type { Connection } from './connection.js';
+import { AccessError, InputError } from './errors.js';
+import type { ApiChainStatusResult, ApiTxSimulateResult } from './generated/api.js';
+import { kinds } from './generated/records.js';
+import type { Sender } from './key.js';
+import { hashOfKey, keyedRequest, randomRequest, REQUEST_ID_RULES } from './requests.js';
+import { salted, saltedEstimate } from './salt.js';
+import { encodePayload, type Action, type Envelope, type RequestEnvelope } from './transaction.js';
+import type { Transport } from './transport.js';
+
+const EXPIRY_MS = 300_000;
+
+/** Marks the options of a transaction whose key the ledger is known to have. */
+export const IS_REPEAT = Symbol('the key has been used');
+
+export type Plan = SendOptions & { [IS_REPEAT]?: boolean };
+
+/** Refuses options that contradict each other, before anything is sent. */
+export function checkSendOptions(options: SendOptions): void {
+  const { requestId, requestExpiry = EXPIRY_MS, ordered, validFor } = options;
+  if (!Number.isSafeInteger(requestExpiry) || requestExpiry <= 0) {
+    throw new InputError('requestExpiry must be a positive whole number of milliseconds');
+  }
+  if (requestId === undefined) return;
+  hashOfKey(requestId);
+  if (ordered || validFor) {
+    throw new InputError('a request id replaces the nonce, so leave out ordered and validFor; ' +
+      'requestExpiry limits the time');
+  }
+}
+
+/**
+ * Adds the gas limit that a simulation suggests. A repeat often fails its simulation because of
+ * what the first attempt did. It runs nothing, so it goes ahead without gas.
+ */
+export async function withGasLimit(
+  client: Client,
+  sender: string,
+  simulation: Promise<ApiTxSimulateResult>,
+  options: SendOptions,
+): Promise<Plan> {
+  try {
+    return { ...options, gasLimit: saltedEstimate(await simulation, options.validFor) };
+  } catch (error) {
+    if (options.requestId === undefined) throw error;
+    const id = hashOfKey(options.requestId);
+    if (!(await client.call('ledger.request', { sender, id }, options)).value) throw error;
+    return { ...options, gasLimit: 0, [IS_REPEAT]: true };
+  }
+}
+
+/** The time of an idle chain stands still, and this machine's clock may be wrong. */
+export function timeOf(node: Connection, status: ApiChainStatusResult): number {
+  return Math.max(node.now(), Number(status.final_time_ms));
+}
+
+export class Envelopes {
+  /** Whether a node has said that the chain accepts them. A rule version never goes down. */
+  #hasRequestIds = false;
+  #question?: Promise<unknown>;
+
+  constructor(private readonly transport: Transport, private chainId?: string) {}
+
+  /** Returns a salted envelope with the next nonce according to one node. */
+  withNonce(sender: Sender, action: Action, options: SendOptions): Promise<Envelope> {
+    const { validFor } = options;
+    return this.transport.run(async (node) => {
+      const [{ status, common }, account] = await Promise.all([
+        this.#quote(node, sender, action, options),
+        node.call('account.get', { address: sender.address, count: 1 }),
+      ]);
+      if (account.next_nonce === null) throw node.unavailable('it has not caught up yet');
+      const validUntil = validFor ? BigInt(status.final_height) + BigInt(validFor) : 0n;
+      return salted({ ...common, nonce: BigInt(account.next_nonce), validUntil }, action);
+    }, options);
+  }
+
+  /** Returns an envelope with the caller's key, or else with a random id. */
+  withRequestId(sender: Sender, action: Action, options: SendOptions): Promise<RequestEnvelope> {
+    const { requestId: key, requestExpiry = EXPIRY_MS } = options;
+    return this.transport.run(async (node) => {
+      const { status, common } = await this.#quote(node, sender, action, options);
+      if (!this.#hasRequestIds) {
+        throw new InputError(`request ids need rule version ${REQUEST_ID_RULES}, but the chain ` +
+          `has ${status.rules ?? 1}; leave out requestId, or have the governors run ` +
+          '`vtchain chain upgrade`');
+      }
+      const expiresMs = timeOf(node, status) + requestExpiry;
+      const requestId = key === undefined ? randomRequest(expiresMs) : keyedRequest(key, expiresMs);
+      return { ...common, requestId };
+    }, options);
+  }
+
+  /** Whether the chain accepts request ids. Concurrent callers share a request, and keep order. */
+  async acceptsIds({ signal, timeoutMs }: SendOptions): Promise<boolean> {
+    if (this.#hasRequestIds) return true;
+    const ask = () => this.transport.run((node) => this.#status(node), { signal, timeoutMs });
+    // One caller's signal or timeout must not end the wait of another.
+    if (signal || timeoutMs !== undefined) await ask();
+    else await (this.#question ??= ask().finally(() => this.#question = undefined));
+    return this.#hasRequestIds;
+  }
+
+  async #status(node: Connection): Promise<ApiChainStatusResult> {
+    const status = await node.call('chain.status', {});
+    this.chainId ??= status.chain_id;
+    if (status.chain_id !== this.chainId) {
+      throw new AccessError(
+        `${node.endpoint.url} serves the chain ${status.chain_id}, not ${this.chainId}`);
+    }
+    this.#hasRequestIds ||= Number(status.rules) >= REQUEST_ID_RULES;
+    return status;
+  }
+
+  async #quote(node: Connection, sender: Sender, action: Action, options: SendOptions) {
+    const { gasLimit = 0 } = options;
+    const [status, price] = await Promise.all([
+      this.#status(node),
+      options.fee ?? node.call('tx.fee', {
+        kind: kinds[action.kind].code,
+        payload: toHex(encodePayload(action)),
+        gas: gasLimit || undefined,
+        signatures: sender.signatures > 1 ? sender.signatures : undefined,
+      }),
+    ]);
+    const fee = typeof price === 'object'
+      ? BigInt(price.units) : parseAmount(price, Number(status.gas.decimals));
+    return { status, common: { chainId: status.chain_id, gasLimit: BigInt(gasLimit), fee } };
+  }
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// Request ids, with which a chain runs at most one transaction for each sender and id.
+import { randomBytes } from '@noble/hashes/utils.js';
+import { formatAddress } from './address.js';
+import { concat, fromHex, taggedHash, toHex, uint, utf8 } from './bytes.js';
+import { InputError } from './errors.js';
+import { randomSalt } from './salt.js';
+import type { RequestId } from './transaction.js';
+
+/** The first rule version that accepts request ids. */
+export const REQUEST_ID_RULES = 3;
+const KEY_BYTES_MAX = 256;
+
+/** Returns the id that the ledger keeps for a caller's key. */
+export function hashOfKey(key: string): string {
+  // Encoding would turn every lone surrogate into U+FFFD, and so merge different keys.
+  if (typeof key !== 'string' || /\p{Surrogate}/u.test(key)) {
+    throw new InputError('a request id must be a string of whole Unicode characters');
+  }
+  const bytes = utf8(key);
+  if (bytes.length === 0 || bytes.length > KEY_BYTES_MAX) {
+    throw new InputError(`the request id has ${bytes.length} bytes; give a key of 1 to ` +
+      `${KEY_BYTES_MAX}, such as an order number`);
+  }
+  return toHex(taggedHash('VTC/requestkey/1', bytes));
+}
+
+/** Returns `Envelope.requestId` for your own key, such as an order number. */
+export function keyedRequest(key: string, expiresMs: number | bigint): RequestId {
+  return { id: hashOfKey(key), isKeyed: true, expiresMs: BigInt(expiresMs) };
+}
+
+/** Returns a new `Envelope.requestId`. It may expire at most ten minutes after its block. */
+export function randomRequest(expiresMs: number | bigint): RequestId {
+  // Node.js 18 lacks this global. An id must be unique, but need not be secret.
+  const id = globalThis.crypto
+    ? randomBytes(32) : concat(...Array.from({ length: 4 }, () => uint(randomSalt(), 8)));
+  return { id: toHex(id), isKeyed: false, expiresMs: BigInt(expiresMs) };
+}
+
+/** Returns the address of the contract that a transaction with a request id deploys. */
+export function deployedAddress(transactionId: string): string {
+  const hash = taggedHash('VTC/contractaddress/2', fromHex(transactionId, 32));
+  return formatAddress(concat(Uint8Array.of(0), hash.subarray(0, 20)));
+}

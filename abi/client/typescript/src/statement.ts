@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+import type { Connection } from './connection.js';
+import { RpcError } from './errors.js';
+import { rpcCodes, type ApiAccountStatementResult, type Methods } from './generated/api.js';
+import type { CallOptions, Transport } from './transport.js';
+
+export type StatementEntry = ApiAccountStatementResult['entries'][number];
+
+export interface StatementOptions extends CallOptions {
+  /** An id, or the symbol of the token or the gas asset; the token by default. */
+  asset?: string;
+  /** The beginning of the period, as a date or in Unix milliseconds. */
+  from?: Date | number;
+  /** The first moment after the period. */
+  to?: Date | number;
+  /** How many entries one request fetches; 1,000 by default and at most. */
+  pageSize?: number;
+}
+
+/** Yields the entries that lead from `opening` to `closing`, oldest first, and no later ones. */
+export interface Statement extends AsyncIterable<StatementEntry> {
+  /** The balances before and after the period, in whole units. */
+  opening: string;
+  closing: string;
+  /** The first height whose postings the node has. Earlier ones are in `opening`. */
+  completeFrom: number;
+}
+
+type Params = Methods['account.statement']['params'];
+
+async function ask(node: Connection, params: Params): Promise<ApiAccountStatementResult> {
+  try {
+    return await node.call('account.statement', params);
+  } catch (error) {
+    // Another listed node may run a release that has statements.
+    if (!(error instanceof RpcError) || error.code !== rpcCodes.method) throw error;
+    throw new RpcError(`${node.endpoint.url} has no statements; use a coordinator of release ` +
+      '0.3.0 or later', rpcCodes.elsewhere, error.data);
+  }
+}
+
+function isSame(a: StatementEntry, b: StatementEntry | undefined): boolean {
+  return a.height === b?.height && a.number === b.number;
+}
+
+export async function loadStatement(
+  transport: Transport,
+  address: string,
+  options: StatementOptions,
+): Promise<Statement> {
+  const { asset, from, to, pageSize: count = 1000 } = options;
+  const period = { address, asset, from_ms: from?.valueOf(), to_ms: to?.valueOf(), count };
+  // The newest entry is fixed first, because the account may go on paying meanwhile.
+  const [newest, first] = await transport.run(async (node) => [
+    await ask(node, { ...period, newest_first: true, count: 1 }),
+    await ask(node, period),
+  ], options);
+  const last = newest.entries[0];
+  const nextPage = (page: string) => transport.run(async (node) => {
+    const answer = await ask(node, { ...period, page });
+    const endsEarly = !answer.next && !answer.entries.some((entry) => isSame(entry, last));
+    if (endsEarly || Number(answer.complete_from) > Number(first.complete_from)) {
+      throw node.unavailable('it lacks entries of this statement');
+    }
+    return answer;
+  }, options);
+  return {
+    opening: first.opening,
+    closing: last ? newest.closing : first.opening,
+    completeFrom: Number(first.complete_from),
+    async *[Symbol.asyncIterator]() {
+      for (let page = first; last; page = await nextPage(page.next!)) {
+        for (const entry of page.entries) {
+          yield entry;
+          if (isSame(entry, last)) return;
+        }
+      }
+    },
+  };
+}
