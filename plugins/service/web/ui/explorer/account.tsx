@@ -83,7 +83,7 @@ export function Balances({ chain, address }: AccountProps) {
                 <Amount value={amount} symbol={symbol} />,
               ] as const),
               balances.length === 0 && [t('assets'), <span class="muted">{t('none')}</span>],
-              [t('sentCount'), formatNumber(nonce)],
+              [t('nonce'), formatNumber(nonce)],
             ]} />
           </div>
           {next && <a href={href(path, { after: next })}>{t('moreAssets')}</a>}

@@ -149,7 +149,6 @@ export const t = catalogue({
   // Accounts and assets
   balances: ['Balances', '余额'],
   balance: ['Balance', '余额'],
-  sentCount: ['Transactions sent', '已发送交易数'],
   moreAssets: ['More assets', '更多资产'],
   isContract: ['This address is a contract', '该地址是合约'],
   openContract: ['Show its methods and source', '查看其方法和源代码'],

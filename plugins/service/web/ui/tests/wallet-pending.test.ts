@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the wallet says about a payment whose outcome it does not learn at once.
 import assert from 'node:assert/strict';
-import { decodeTransaction, encodePayload, Key, kinds, toHex, TOKEN } from '@vtchain/client';
+import {
+  decodeTransaction, encodePayload, Key, kinds, rpcCodes, toHex, TOKEN,
+} from '@vtchain/client';
 import type { BrowserContext, Page } from 'playwright-core';
 import { CONNECTION_ERRORS, test, until, type Session } from './support/index.js';
 import { approve, ask, fundedKey, go, look, openWallet, PASSWORD, press } from './wallet.js';
@@ -17,6 +19,12 @@ class Wire {
   /** These methods reach the node, but their answers are lost. */
   unanswered = /^$/;
   edits: Record<string, (result: Result) => void> = {};
+  /** The chain seems to have this rule version. */
+  rules?: number;
+  /** The chain's time and the node's clock seem to be so far behind. */
+  lagMs = 0;
+  /** The node seems to refuse every transaction with this code. */
+  refusal?: string;
   #rounds = 0;
 
   static async of({ context, allowErrors }: Session): Promise<Wire> {
@@ -33,11 +41,22 @@ class Wire {
       if (method === 'tx.get') this.#rounds++;
       const [edit, isUnanswered] = [this.edits[method], this.unanswered.test(method)];
       if (this.dropped.test(method)) return route.abort();
-      if (!edit && !isUnanswered) return route.fallback();
+      if (method === 'tx.submit' && this.refusal) {
+        const code = this.refusal;
+        const error = { code: rpcCodes.refused, message: code, data: { code } };
+        return route.fulfill({ json: { error } });
+      }
+      const isStatus = method === 'chain.status';
+      if (!edit && !isUnanswered && !isStatus) return route.fallback();
       try {
         const json = await (await route.fetch()).json();
+        if (json.result && isStatus) {
+          json.result.rules = this.rules ?? json.result.rules;
+          json.result.final_time_ms -= this.lagMs;
+        }
         if (json.result) edit?.(json.result);
-        await (isUnanswered ? route.abort() : route.fulfill({ json }));
+        const headers = { Date: new Date(Date.now() - this.lagMs).toUTCString() };
+        await (isUnanswered ? route.abort() : route.fulfill({ json, headers }));
       } catch {
         // The tab has been closed or reloaded meanwhile.
       }
@@ -119,6 +138,7 @@ test('wallet: a pending payment survives reloads and outages, in every tab', asy
   await page.getByText('The node is not responding').waitFor();
   await listed(page, '777', 'Pending').waitFor();
   const raw = wire.submitted[0]!;
+  assert.equal(decodeTransaction(raw).requestId?.isKeyed, false);
   const [stored] = await storedOutbox(page);
   for (const hidden of [raw, decodeTransaction(raw).id, 'pending']) {
     assert.ok(!stored!.includes(hidden));
@@ -156,7 +176,43 @@ test('wallet: a pending payment survives reloads and outages, in every tab', asy
   await until('the outbox is erased', async () => (await storedOutbox(page)).length === 0);
 });
 
-test('wallet: an outcome is reported only when it is certain', async (session) => {
+test('wallet: a request id is called expired only when that is certain', async (session) => {
+  const { network, page } = session;
+  const payee = Key.generate().address;
+  await openWallet(session, 'bob');
+  const wire = await Wire.of(session);
+
+  // The payment is made, but every answer about it is lost.
+  wire.unanswered = /^tx\.(submit|get)$/;
+  await review(page, payee, '1');
+  await signAndReload(page, wire);
+  await until('it is made', async () => (await network.client().balance(payee)) === '0.99999');
+  await wire.checked();
+  await listed(page, '1', 'Pending').waitFor();
+  wire.unanswered = /^$/;
+  await listed(page, '1', 'Final').waitFor();
+
+  // The expiry counts from the node's clock, which seems an hour behind.
+  wire.dropped = /^tx\.submit$/;
+  wire.lagMs = 3_600_000;
+  await review(page, payee, '2');
+  await signAndReload(page, wire);
+  wire.lagMs = 0;
+  wire.dropped = /^$/;
+  await listed(page, '2', 'Expired').waitFor();
+
+  // A light node cannot tell whether a forgotten request ran, but one with every block can.
+  wire.refusal = 'request_forgotten';
+  wire.edits['node.status'] = (status) => (status.roles = ['ordinary']);
+  await review(page, payee, '3');
+  await signAndReload(page, wire);
+  await listed(page, '3', 'Pending').getByText('request_forgotten').waitFor();
+  wire.edits = {};
+  await listed(page, '3', 'Expired').waitFor();
+  assert.equal(await network.client().balance(payee), '0.99999');
+});
+
+test('wallet: the outcome of a nonce is reported only when it is certain', async (session) => {
   const { network, page } = session;
   const payee = Key.generate().address;
   await fundedKey(network, 'payer', '100');
@@ -164,6 +220,7 @@ test('wallet: an outcome is reported only when it is certain', async (session) =
     network.cli('tx', 'send', network.address('bob'), amount, '--key', network.keyFile('payer'));
   await openWallet(session, 'payer');
   const wire = await Wire.of(session);
+  wire.rules = 2;
 
   // The payment is made, but every answer about it is lost.
   wire.unanswered = /^tx\.(submit|get)$/;
@@ -186,6 +243,11 @@ test('wallet: an outcome is reported only when it is certain', async (session) =
   wire.edits['chain.status'] = (status) => (status.first_height = 1_000_000);
   wire.dropped = /^$/;
   await listed(page, '2', 'Pending').getByText('this is a replay').waitFor();
+  // Nor can a light node, which claims to have them all.
+  wire.edits['node.status'] = (status) => (status.roles = ['ordinary']);
+  delete wire.edits['chain.status'];
+  await wire.checked();
+  await listed(page, '2', 'Pending').waitFor();
   wire.edits = {};
   await listed(page, '2', 'Replaced').waitFor();
 
@@ -227,7 +289,12 @@ test('wallet: nothing is sent unstored, or unasked after an hour', async (sessio
   await page.clock.install();
   await openWallet(session, 'bob');
   const wire = await Wire.of(session);
+  wire.rules = 2;
   await review(page, payee, '4');
+  // The review has the real expiry, and does not pass the salt off as a gas limit.
+  const shown = (await page.getByRole('dialog').textContent())!;
+  assert.match(shown, /Valid until block\d\d,\d{3}(?![\d,])/);
+  assert.doesNotMatch(shown, /Gas limit/);
   await page.evaluate(() => {
     const { put } = IDBObjectStore.prototype;
     IDBObjectStore.prototype.put = () => {

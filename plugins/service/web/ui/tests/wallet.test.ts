@@ -367,7 +367,7 @@ genesis_time = ${Date.now()}\nblock_interval = 100ms\n[economy]\ntoken = GLD\nto
 test('wallet: an equal payment gets no earlier receipt', async ({ network, page, newPage }) => {
   const { address } = Key.generate();
   const other = await newPage();
-  // Both reviews are open before either is signed, so they have the same nonce.
+  // Both reviews are open before either is signed, so they differ only in their request ids.
   for (const device of [page, other]) {
     await openWallet({ network, page: device });
     await go(device, 'Send');
@@ -377,12 +377,11 @@ test('wallet: an equal payment gets no earlier receipt', async ({ network, page,
     await device.keyboard.press('Enter');
     await device.getByRole('dialog').getByText('Pay 5 BVC').waitFor();
   }
-  // The review has the real expiry, and does not pass the salt off as a gas limit.
   const review = (await page.getByRole('dialog').textContent())!;
-  assert.match(review, /Valid until block\d\d,\d{3}(?![\d,])/);
-  assert.doesNotMatch(review, /Gas limit/);
-  await confirm(page, 'Pay 5 BVC');
-  await press(other, 'Sign and send');
-  await other.getByRole('dialog').getByText(/nonce.*used/i).first().waitFor();
-  assert.equal(await network.client().balance(address), '4.99995');
+  assert.match(review, /Request ID[0-9a-f]{64}Valid until/);
+  assert.doesNotMatch(review, /Nonce|Gas limit/);
+  await page.getByText('Technical details').click();
+  await screenshots(page, 'wallet-request-id');
+  for (const device of [page, other]) await confirm(device, 'Pay 5 BVC');
+  assert.equal(await network.client().balance(address), '9.9999');
 });

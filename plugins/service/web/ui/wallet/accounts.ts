@@ -74,19 +74,21 @@ export function addAccount(account: Account, { select = true } = {}): void {
   });
 }
 
+async function isUsed(chain: string, address: string): Promise<boolean> {
+  const { nonce, balances } = await client(chain).call('account.get', { address });
+  if (Number(nonce) > 0 || balances.some(({ amount }) => Number(amount) > 0)) return true;
+  // The nonce does not count request ids. Only an indexing node has the history.
+  const history = await client(chain).call('tx.list', { address, count: 1 }).catch(() => undefined);
+  return Boolean(history?.txs.length);
+}
+
 /** Adds the later accounts of the words that some chain knows. */
 export async function discoverAccounts(words: string): Promise<void> {
   const chains = await client().call('chain.list', {});
   for (let index = 1, gap = 0; gap < GAP_MAX; index++, gap++) {
     const account = await wordsAccount(words, index);
-    const states = await Promise.all(
-      chains.map(({ name }) => client(name).call('account.get', { address: account.address })),
-    );
-    const isUsed = states.some(
-      ({ nonce, balances }) =>
-        Number(nonce) > 0 || balances.some(({ amount }) => Number(amount) > 0),
-    );
-    if (isUsed && contents.value?.words === words) {
+    const uses = await Promise.all(chains.map(({ name }) => isUsed(name, account.address)));
+    if (uses.includes(true) && contents.value?.words === words) {
       addAccount(account, { select: false });
       gap = -1;
     }

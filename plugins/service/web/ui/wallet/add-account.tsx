@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The ways to add an account.
-import { InputError, type Scheme } from '@vtchain/client';
+import { MultisigAccount, type Scheme } from '@vtchain/client';
 import { useState } from 'preact/hooks';
 import { Checkbox, Dialog, Field } from '../common/index.js';
 import { addAccount, keyAccount, keyAccounts, nextIndex, wordsAccount } from './accounts.js';
 import { fold, readAddress, readKeyFile, readText, stemOf } from './input.js';
-import { makePolicy, parseFile, policyAddress, type Policy } from './multisig.js';
 import { FileField, NameField, TaskForm, useFields } from './parts.js';
 import { t } from './strings.js';
 import { useContents, type Account, type Contents } from './vault.js';
@@ -15,12 +14,12 @@ type Typed = Record<
   string
 >;
 
-function multisigAccount(name: string, policy: Policy): Account {
-  return { kind: 'multisig', name, policy, address: policyAddress(policy) };
+function multisigAccount(name: string, { policy, address }: MultisigAccount): Account {
+  return { kind: 'multisig', name, policy, address };
 }
 
 /** A line is a public key, or the name of one of the wallet's own keys. */
-function readPolicy(wallet: Contents, typed: Typed, all: boolean): Policy {
+function readMultisig(wallet: Contents, typed: Typed, all: boolean): MultisigAccount {
   const keys = typed.keys
     .split(/[\n,，;；]/)
     .map(fold)
@@ -30,7 +29,7 @@ function readPolicy(wallet: Contents, typed: Typed, all: boolean): Policy {
         keyAccounts(wallet).find(({ name }) => fold(name) === line)?.publicKey ??
         line.toLowerCase().replace(/^0x/, ''),
     );
-  return makePolicy({
+  return new MultisigAccount({
     scheme: typed.scheme as Scheme,
     all,
     threshold: Number(fold(typed.threshold)),
@@ -54,12 +53,9 @@ async function makeAccount(
     case 'watch':
       return { kind: 'watch', name, address: readAddress(typed.address) };
     case 'multisig':
-      return multisigAccount(name, readPolicy(wallet, typed, all));
-    default: {
-      const content = parseFile(await readText(file));
-      if (!('account' in content)) throw new InputError(t('notAccountFile'));
-      return multisigAccount(fileName, content.account);
-    }
+      return multisigAccount(name, readMultisig(wallet, typed, all));
+    default:
+      return multisigAccount(fileName, MultisigAccount.parse(await readText(file)));
   }
 }
 

@@ -1,6 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Collects the signatures of a multi-signature transaction, from files and from own keys.
-import { addressOf, fromHex, InputError, schemeCodes, toHex } from '@vtchain/client';
+import {
+  addressOf,
+  formatMultisigFile,
+  fromHex,
+  InputError,
+  parseMultisigFile,
+  schemeCodes,
+  type MultisigFile,
+} from '@vtchain/client';
 import {
   Badge,
   Button,
@@ -16,13 +24,13 @@ import {
 } from '../common/index.js';
 import { keyAccounts, secretOf } from './accounts.js';
 import type { Chain } from './chains.js';
-import { cosigning, startCosigning, type Cosigning } from './cosign-session.js';
+import { cosigning, startCosigning } from './cosign-session.js';
 import { send } from './delivery.js';
-import { draftOf, withSignature } from './draft.js';
+import { draftOf } from './draft.js';
 import { loadEffects } from './effects.js';
 import { readText } from './input.js';
-import { formatFile, parseFile, type Collection, type MultisigFile } from './multisig.js';
-import { FileField, Party, Problem, type ViewProps } from './parts.js';
+import type { Collection } from './multisig.js';
+import { explain, FileField, Party, Problem, type ViewProps } from './parts.js';
 import { Progress, useSending } from './pending.js';
 import { t } from './strings.js';
 import { Summary } from './summary.js';
@@ -38,7 +46,7 @@ function naming<T>(file: File, work: () => T): T {
   try {
     return work();
   } catch (error) {
-    throw error instanceof InputError ? new InputError(`${file.name}: ${error.message}`) : error;
+    throw error instanceof InputError ? new InputError(`${file.name}: ${explain(error)}`) : error;
   }
 }
 
@@ -55,7 +63,7 @@ async function addFiles(files: File[]): Promise<void> {
   const read = await Promise.all(
     files.map(async (file) => {
       const text = await readText(file);
-      return { file, content: naming(file, () => parseFile(text)) };
+      return { file, content: naming(file, () => parseMultisigFile(text)) };
     }),
   );
   read.sort((a, b) => ORDER.indexOf(a.content.what) - ORDER.indexOf(b.content.what));
@@ -63,7 +71,7 @@ async function addFiles(files: File[]): Promise<void> {
 }
 
 function Signers({ collection, canSign }: { collection: Collection; canSign: boolean }) {
-  const { policy, id } = collection;
+  const { account: { policy }, id } = collection;
   const own = keyAccounts(useContents()).map(({ address }) => address);
   const rows = policy.keys.map((key) => ({
     key,
@@ -71,7 +79,7 @@ function Signers({ collection, canSign }: { collection: Collection; canSign: boo
     given: collection.from(key),
   }));
   const signing = useTask(async (address: string) => {
-    collection.contribute(secretOf(address));
+    await collection.contribute(secretOf(address));
     changed();
   });
   const status = ({ key, given }: (typeof rows)[0]) =>
@@ -89,7 +97,7 @@ function Signers({ collection, canSign }: { collection: Collection; canSign: boo
     return (
       <div class="row end">
         {given && (
-          <Button icon="download" onClick={() => saveFile(name, formatFile(given))}>
+          <Button icon="download" onClick={() => saveFile(name, formatMultisigFile(given))}>
             {t('save')}
           </Button>
         )}
@@ -118,24 +126,14 @@ function Signers({ collection, canSign }: { collection: Collection; canSign: boo
   );
 }
 
-function Request({
-  bytes,
-  collection,
-  chain,
-  chains,
-}: Cosigning & { chain: Chain; chains: Chain[] }) {
-  const { id, policy } = collection;
-  const drafts = [draftOf(bytes, chain)];
+function Request(props: { collection: Collection; chain: Chain; chains: Chain[] }) {
+  const { collection, chain, chains } = props;
+  const { account: { policy }, id } = collection;
+  const drafts = [draftOf(collection.unsigned, chain)];
   const effects = useQuery(() => loadEffects(chain, drafts), [id]);
   const sending = useSending(id);
-  const signature = collection.combine();
-  const save = () =>
-    saveFile(
-      `${id.slice(0, 8)}.tx`,
-      formatFile({ what: 'transaction', account: policy, unsigned: toHex(bytes) }),
-    );
-  const submit = () =>
-    sending.run(() => send(chain, { id, raw: withSignature({ bytes }, signature!) }, effects.data));
+  const save = () => saveFile(`${id.slice(0, 8)}.tx`, collection.export());
+  const submit = () => sending.run(() => send(chain, collection.signed(), effects.data));
   const { entry } = sending;
   const progress = { count: collection.signers().length, needed: policy.threshold };
   return (
@@ -158,7 +156,7 @@ function Request({
               </Button>
               <Button
                 variant="primary"
-                disabled={!signature}
+                disabled={!collection.isComplete}
                 isBusy={sending.isBusy}
                 onClick={submit}>
                 {t('send')}
@@ -174,7 +172,7 @@ function Request({
 export function CosignView({ chains }: ViewProps) {
   const session = useStore(cosigning);
   const adding = useTask(addFiles);
-  const chainId = session && draftOf(session.bytes).decoded.chainId;
+  const chainId = session?.collection.transaction.chainId;
   const chain = chains.find(({ id }) => id === chainId);
   return (
     <>

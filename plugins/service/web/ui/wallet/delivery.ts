@@ -5,20 +5,31 @@ import {
   decodeTransaction,
   OutcomeUnknownError,
   RejectedError,
-  type ApiTxGetResult,
+  type ApiTxSubmitResult,
   type SignedTransaction,
 } from '@vtchain/client';
+import { hasBlocksFrom } from '@vtchain/client/delivery';
 import { messageOf } from '@vtchain/client/errors';
 import { expires } from '@vtchain/client/salt';
 import { client, isAway } from '../common/index.js';
 import { clock, refresh, type Chain } from './chains.js';
 import type { Effects } from './effects.js';
-import { addEntries, changeEntry, loadOutbox, outbox, removeEntry, type Entry } from './outbox.js';
+import {
+  addEntries,
+  changeEntry,
+  loadOutbox,
+  outbox,
+  removeEntry,
+  type Entry,
+  type State,
+} from './outbox.js';
 
-/** An idle chain makes no blocks, so a payment may still be valid when nobody expects it. */
+/** An idle chain makes no blocks, so a nonce may still be valid when nobody expects it. */
 const RESEND_MS = 3_600_000;
 /** The next round is the retry. */
 const ONCE = { timeoutMs: 0 };
+/** Refusals whose meaning the next round finds out. */
+const STALE: string[] = ['replay', 'request_expired', 'request_conflict'];
 
 /** The transactions whose first attempt this window is making. */
 const underWay = new Set<string>();
@@ -27,6 +38,11 @@ let roundsOpen = 0;
 
 export function isOld({ signedMs }: Entry): boolean {
   return Date.now() - signedMs > RESEND_MS;
+}
+
+/** A request id expires by the clock, so sending it again surprises nobody. */
+export function needsConsent(entry: Entry): boolean {
+  return isOld(entry) && !decodeTransaction(entry.raw).requestId;
 }
 
 function entryOf(chain: Chain, signed: SignedTransaction, effects?: Effects): Entry {
@@ -44,23 +60,29 @@ async function settle(id: string, change: Partial<Entry>): Promise<void> {
 }
 
 /** Settles the entry if the node's answer has a receipt, and returns whether it has. */
-async function takeReceipt(id: string, answer: Omit<ApiTxGetResult, 'where'>): Promise<boolean> {
+async function takeReceipt(id: string, answer: Partial<ApiTxSubmitResult>): Promise<boolean> {
   const { receipt, run } = answer;
   if (!receipt) return false;
   const height = Number(answer.height);
   const text = run?.error ? `${run.error.name}: ${run.error.message}` : receipt.text;
   const failure = { state: 'failed', reason: { code: receipt.code, text } } as const;
-  await settle(id, { height, ...(receipt.code === 'done' ? { state: 'final' } : failure) });
+  const result = receipt.code === 'done' ? ({ state: 'final' } as const) : failure;
+  await settle(id, { height, executedId: answer.repeated ? answer.id : undefined, ...result });
   return true;
 }
 
-/** A node without the blocks since the signing calls even an executed transaction a replay. */
-async function hasBlocksSince({ chain, signedHeight }: Entry): Promise<boolean> {
-  // A light node says that it has every block, whatever its data nodes have pruned.
-  const { roles } = await client(chain.name).call('node.status', {}, ONCE);
-  if (roles.includes('ordinary')) return false;
-  const { first_height, retention } = await client(chain.name).call('chain.status', {}, ONCE);
-  return Math.max(Number(first_height), Number(retention?.complete_from ?? 0)) <= signedHeight + 1;
+/** What a refusal proves. A node without the blocks since the signing may have missed a run. */
+async function stateAfter(entry: Entry, code: string): Promise<State> {
+  if (code === 'request_expired') return 'expired';
+  if (code === 'request_conflict') return 'replaced';
+  // Under a key, another attempt may have run in its place.
+  const isForgotten =
+    code === 'request_forgotten' && !decodeTransaction(entry.raw).requestId?.isKeyed;
+  if (code !== 'replay' && !isForgotten) return 'pending';
+  const node = client(entry.chain.name);
+  const call: typeof node.call = (method, params) => node.call(method, params, ONCE);
+  if (!(await hasBlocksFrom({ call }, entry.signedHeight + 1))) return 'pending';
+  return isForgotten ? 'expired' : 'replaced';
 }
 
 /** Submits the stored bytes again. Another node may have what this one refuses. */
@@ -74,28 +96,31 @@ export async function resend(entry: Entry): Promise<void> {
     }
   } catch (error) {
     if (!(error instanceof RejectedError)) throw error;
-    const isReplaced = error.code === 'replay' && (await hasBlocksSince(entry));
-    if (isReplaced) await settle(id, { state: 'replaced' });
+    const state = await stateAfter(entry, error.code);
+    if (state !== 'pending') await settle(id, { state });
     else await changeEntry(id, { reason: reasonOf(error) });
   }
 }
 
-/** Each conclusion rests on the nonce and height of one answer, because the node may change. */
+/** Both conclusions rest on the nonce and height of one answer, because the node may change. */
+async function checkNonce({ raw, chain }: Entry): Promise<'used' | 'expired' | undefined> {
+  const { sender, nonce, validUntil, requestId } = decodeTransaction(raw);
+  if (requestId) return undefined;
+  const account = await client(chain.name).call('account.get', { address: sender, count: 1 }, ONCE);
+  if (BigInt(account.nonce) > nonce) return 'used';
+  return expires(validUntil) && BigInt(account.height) >= validUntil ? 'expired' : undefined;
+}
+
 async function check(entry: Entry): Promise<void> {
-  const { id, raw, chain, handedTo } = entry;
-  const node = client(chain.name);
-  const { sender, nonce, validUntil } = decodeTransaction(raw);
-  const account = await node.call('account.get', { address: sender, count: 1 }, ONCE);
-  const isNonceUsed = BigInt(account.nonce) > nonce;
-  if (handedTo) return isNonceUsed ? removeEntry(id) : undefined;
-  if (!isNonceUsed && expires(validUntil) && BigInt(account.height) >= validUntil) {
-    return settle(id, { state: 'expired' });
-  }
+  const { id, chain, handedTo } = entry;
+  const nonce = await checkNonce(entry);
+  if (handedTo) return nonce === 'used' ? removeEntry(id) : undefined;
+  if (nonce === 'expired') return settle(id, { state: 'expired' });
   // A node that prunes may answer with an error.
-  const known = await node.call('tx.get', { id }, ONCE).catch(() => undefined);
+  const known = await client(chain.name).call('tx.get', { id }, ONCE).catch(() => undefined);
   if (known && (await takeReceipt(id, known))) return;
   // With a used nonce nothing can be paid, and the node's answer tells who has used it.
-  if (isNonceUsed || (known?.where !== 'waiting' && !isOld(entry))) await resend(entry);
+  if (nonce === 'used' || (known?.where !== 'waiting' && !needsConsent(entry))) await resend(entry);
 }
 
 async function checkAll(): Promise<void> {
@@ -121,8 +146,8 @@ async function sendFirst({ id, raw, chain }: Entry): Promise<void> {
   try {
     await node.submit({ id, raw });
   } catch (error) {
-    const isReplay = error instanceof RejectedError && error.code === 'replay';
-    if (error instanceof OutcomeUnknownError || isReplay) return;
+    const isStale = error instanceof RejectedError && STALE.includes(error.code);
+    if (error instanceof OutcomeUnknownError || isStale) return;
     const isOnlyAttempt = ({ state, wasResent }: Entry) => state === 'pending' && !wasResent;
     await changeEntry(id, { state: 'rejected', reason: reasonOf(error) }, isOnlyAttempt);
     return;

@@ -4,29 +4,32 @@ import {
   decodeTransaction,
   fromHex,
   InputError,
-  schemeCodes,
-  toHex,
+  MultisigAccount,
+  randomRequest,
+  senderOf,
   type DecodedTransaction,
   type Envelope,
+  type RequestEnvelope,
   type SignedTransaction,
 } from '@vtchain/client';
-import { concat, sized } from '@vtchain/client/bytes';
+import { REQUEST_ID_RULES } from '@vtchain/client/requests';
 import { isMetered, salted } from '@vtchain/client/salt';
-import { encodeUnsigned } from '@vtchain/client/transaction';
+import { encodeUnsigned, withSignature } from '@vtchain/client/transaction';
 import { client, decodeAction, type AnyAction } from '../common/index.js';
 import type { LinkTransaction } from '../common/wallet-link.js';
 import { signerOf } from './accounts.js';
 import { prefixOf, type Chain } from './chains.js';
 import { isTrade } from './gateway/flows.js';
-import { senderOf } from './multisig.js';
 import { simulate } from './simulate.js';
 import { t } from './strings.js';
 import type { Account, KeyAccount } from './vault.js';
 
 /** As in the CLI: enough for eight more orders in each of two books that move meanwhile. */
 const SPARE_TRADE_GAS = 8 * 2 * 60_000;
-/** A payment that the wallet sends itself expires after so many blocks. */
-export const VALID_BLOCKS = 10_000;
+/** What the wallet sends at once expires after this time. A chain allows ten minutes. */
+export const LIFETIME_MS = 9 * 60_000;
+/** On a chain without request ids, it expires after so many blocks. */
+const VALID_BLOCKS = 10_000;
 
 export type Spender = Exclude<Account, { kind: 'watch' }>;
 
@@ -34,20 +37,13 @@ export type Spender = Exclude<Account, { kind: 'watch' }>;
 export interface Draft {
   bytes: Uint8Array;
   decoded: DecodedTransaction;
-  /** A height at which its nonce was still unused, if the wallet has built it. */
+  /** No block up to this height has it. It is known if the wallet has built the draft. */
   height?: number;
 }
 
-export function withSignature({ bytes }: Pick<Draft, 'bytes'>, signature: Uint8Array): string {
-  return toHex(concat(bytes, sized(signature)));
-}
-
-export function draftOf(bytes: Uint8Array, chain?: Chain): Draft {
-  const raw = withSignature({ bytes }, new Uint8Array());
-  const decoded = decodeTransaction(raw, chain && prefixOf(chain));
-  // The wallet learns the outcome of a transaction from its nonce.
-  if (decoded.requestId) throw new InputError(t('hasRequestId'));
-  return { bytes, decoded };
+export function draftOf(bytes: Uint8Array, chain: Chain): Draft {
+  const raw = withSignature(bytes, new Uint8Array());
+  return { bytes, decoded: decodeTransaction(raw, prefixOf(chain)) };
 }
 
 /** `tx.fee` does not know the transactions for which a chain waives the fee. */
@@ -59,14 +55,15 @@ function isFree(action: AnyAction, rules: number): boolean {
 }
 
 /**
- * Gives each transaction the next nonce, a salt, its gas limit and the chain's minimum fee. With
- * `validFor` it expires after so many blocks, unless it uses gas: its salt then needs that field.
+ * Gives each transaction its gas limit, the chain's minimum fee, and the next nonce with a salt.
+ * One that `isSentAtOnce` gets a random request id instead. On a chain without those it expires by
+ * height, unless it uses gas: its salt then needs that field.
  */
 export async function prepare(
   chain: Chain,
   account: Spender,
   list: readonly LinkTransaction[],
-  validFor?: number,
+  isSentAtOnce = false,
 ): Promise<Draft[]> {
   const node = client(chain.name);
   const [status, state] = await Promise.all([
@@ -75,31 +72,25 @@ export async function prepare(
   ]);
   if (state.next_nonce === null) throw new InputError(t('catchingUp'));
   const sender =
-    account.kind === 'multisig'
-      ? senderOf(account.policy)
-      : {
-          scheme: schemeCodes[account.scheme],
-          publicKey: fromHex(account.publicKey),
-          signatures: 1,
-        };
+    senderOf(account.kind === 'multisig' ? new MultisigAccount(account.policy) : signerOf(account));
+  const rules = Number(status.rules);
+  const expiresMs = isSentAtOnce && rules >= REQUEST_ID_RULES && (await node.time()) + LIFETIME_MS;
   const height = Number(state.height);
   const drafts: Draft[] = [];
   for (const { kind, payload, gasLimit } of list) {
     const nonce = BigInt(state.next_nonce) + BigInt(drafts.length);
-    const blank = { chainId: chain.id, nonce, validUntil: 0n, gasLimit: 0n, fee: 0n };
-    const build = (envelope: Envelope) =>
+    const build = (envelope: Envelope | RequestEnvelope) =>
       draftOf(encodeUnsigned(sender, kind, fromHex(payload), envelope), chain);
-    const { decoded } = build(blank);
+    const { decoded } = build({ chainId: chain.id, nonce, validUntil: 0n, gasLimit: 0n, fee: 0n });
     const gas = gasLimit ?? (await estimateGas(chain, decoded));
     const priced = { kind, payload, gas: gas || undefined, signatures: sender.signatures };
-    const isWaived = isFree(decoded.action, Number(status.rules));
-    const envelope = {
-      ...blank,
-      validUntil: validFor && !isMetered(decoded) ? BigInt(height + validFor) : 0n,
-      gasLimit: BigInt(gas),
-      fee: isWaived ? 0n : BigInt((await node.call('tx.fee', priced)).units),
-    };
-    drafts.push({ ...build(salted(envelope, decoded.action)), height });
+    const fee = isFree(decoded.action, rules) ? 0 : (await node.call('tx.fee', priced)).units;
+    const common = { chainId: chain.id, gasLimit: BigInt(gas), fee: BigInt(fee) };
+    const validUntil = isSentAtOnce && !isMetered(decoded) ? BigInt(height + VALID_BLOCKS) : 0n;
+    const envelope = expiresMs
+      ? { ...common, requestId: randomRequest(expiresMs) }
+      : salted({ ...common, nonce, validUntil }, decoded.action);
+    drafts.push({ ...build(envelope), height });
   }
   return drafts;
 }
@@ -123,5 +114,5 @@ export function actionsOf(chain: Chain, { action }: DecodedTransaction): AnyActi
 
 export async function sign(draft: Draft, account: KeyAccount): Promise<SignedTransaction> {
   const { id } = draft.decoded;
-  return { id, raw: withSignature(draft, await signerOf(account).sign(fromHex(id))) };
+  return { id, raw: withSignature(draft.bytes, await signerOf(account).sign(fromHex(id))) };
 }

@@ -33,6 +33,8 @@ export interface Entry extends SignedTransaction {
   wasResent?: boolean;
   /** The block that has it. */
   height?: number;
+  /** The earlier transaction with the same request id that ran in its place. */
+  executedId?: string;
   /** Why it failed or was last refused: a receipt's code if there is one, and the node's words. */
   reason?: { code?: string; text: string };
   /** The user has seen the outcome. */

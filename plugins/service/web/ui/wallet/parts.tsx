@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Small pieces that several views of the wallet share.
-import { GAS, InputError, TOKEN } from '@vtchain/client';
-import { messageOf } from '@vtchain/client/errors';
+import { GAS, InputError, MultisigError, TOKEN } from '@vtchain/client';
 import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import {
@@ -26,6 +25,7 @@ import { nameOf } from './accounts.js';
 import { pagesOrigin, type Chain } from './chains.js';
 import type { Sum } from './effects.js';
 import { reservedAssets } from './gateway/data.js';
+import { explainMultisigError } from './multisig.js';
 import { t } from './strings.js';
 import { useContents, type Account } from './vault.js';
 
@@ -52,12 +52,16 @@ export function useFields<K extends string>(initial: Record<K, string>) {
   return [values, bind, () => setValues(initial)] as const;
 }
 
+export function explain(error: InputError): string {
+  return error instanceof MultisigError ? explainMultisigError(error) : error.message;
+}
+
 /** The wallet's own input errors are whole, translated sentences and need no title. */
 export function Problem({ error }: { error: unknown }) {
   if (!(error instanceof InputError)) return <ErrorNotice error={error} />;
   return (
     <Notice tone="danger">
-      <UserText text={messageOf(error)} />
+      <UserText text={explain(error)} />
     </Notice>
   );
 }

@@ -20,7 +20,7 @@ import {
   type AnyAction,
 } from '../common/index.js';
 import { clock, prefixOf, type Chain } from './chains.js';
-import { isOld, resend } from './delivery.js';
+import { isOld, needsConsent, resend } from './delivery.js';
 import { actionsOf, type Draft } from './draft.js';
 import { wordingOf } from './gateway/wording.js';
 import { changeEntry, outbox, removeEntry, type Entry } from './outbox.js';
@@ -71,9 +71,14 @@ function Explanation({ entry }: { entry: Entry }) {
   );
 }
 
+function BlockLink({ entry: { id, executedId = id, chain, height } }: { entry: Entry }) {
+  if (height === undefined) return null;
+  return <ExplorerLink chain={chain} id={executedId}>{t('inExplorer')}</ExplorerLink>;
+}
+
 /** An outcome counts as seen when the user leaves this notice. A reload or a lock keeps it. */
 export function Progress({ entry }: { entry: Entry }) {
-  const { id, chain, state, height } = entry;
+  const { id, state, height } = entry;
   useLayoutEffect(() => {
     inProgress.set(id);
     return () => {
@@ -89,7 +94,7 @@ export function Progress({ entry }: { entry: Entry }) {
     <Notice tone={state === 'pending' ? 'info' : tone} title={title}>
       {state !== 'final' && <Explanation entry={entry} />}
       {state === 'pending' && <p><span class="spinner" /> {t('pendingKept')}</p>}
-      {height !== undefined && <ExplorerLink chain={chain} id={id}>{t('inExplorer')}</ExplorerLink>}
+      <BlockLink entry={entry} />
     </Notice>
   );
 }
@@ -109,10 +114,10 @@ function Sentences({ entry, chains }: { entry: Entry; chains: Chain[] }) {
 }
 
 function Row({ entry, chains }: { entry: Entry; chains: Chain[] }) {
-  const { id, chain, state, signedMs, handedTo, height } = entry;
+  const { id, chain, state, signedMs, handedTo } = entry;
   const task = useTask((work: () => Promise<unknown>) => work());
   const isPending = state === 'pending';
-  const isStuck = isPending && !handedTo && isOld(entry);
+  const isStuck = isPending && !handedTo && needsConsent(entry);
   const dismiss = () => task.run(() => (isPending ? removeEntry(id) : markSeen(id)));
   return (
     <li>
@@ -124,9 +129,7 @@ function Row({ entry, chains }: { entry: Entry; chains: Chain[] }) {
           </p>
           <Explanation entry={entry} />
           {isStuck && <p>{t('pendingOld')}</p>}
-          {height !== undefined && (
-            <ExplorerLink chain={chain} id={id}>{t('inExplorer')}</ExplorerLink>
-          )}
+          <BlockLink entry={entry} />
         </div>
         <Problem error={task.error} />
       </div>
@@ -163,7 +166,11 @@ function intentOf({ kind, payload }: AnyAction): string {
   return JSON.stringify(intent, (_, value) => (typeof value === 'bigint' ? `${value}` : value));
 }
 
-/** A pending transaction that the drafts would repeat, and one that has the nonce of a draft. */
+function guardOf({ requestId, nonce }: DecodedTransaction): string | bigint {
+  return requestId?.id ?? nonce;
+}
+
+/** A pending transaction that the drafts would repeat, and one that excludes a draft. */
 export function useConflicts(chain: Chain, drafts: readonly Draft[]) {
   const own = drafts.map(({ decoded }) => decoded);
   const intentsOf = (tx: DecodedTransaction) =>
@@ -174,7 +181,7 @@ export function useConflicts(chain: Chain, drafts: readonly Draft[]) {
     const other = decode(entry);
     if (other.sender !== own[0]?.sender || own.some(({ id }) => id === entry.id)) continue;
     const intents = intentsOf(other);
-    if (own.some(({ nonce }) => nonce === other.nonce)) found.rival = entry;
+    if (own.some((tx) => guardOf(tx) === guardOf(other))) found.rival = entry;
     else if (own.flatMap(intentsOf).some((one) => intents.includes(one))) found.equal = entry;
   }
   return found;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // The dialog in which the user reviews, signs and sends one of the wallet's own transactions.
-import type { Action } from '@vtchain/client';
+import { MultisigAccount, type Action } from '@vtchain/client';
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { Button, Dialog, href, Loading, navigate, useQuery } from '../common/index.js';
 import { encodeAction, type LinkTransaction } from '../common/wallet-link.js';
 import type { Chain } from './chains.js';
 import { startCosigning } from './cosign-session.js';
 import { checkPending, send } from './delivery.js';
-import { prepare, sign, VALID_BLOCKS, type Spender } from './draft.js';
+import { LIFETIME_MS, prepare, sign, type Spender } from './draft.js';
 import { loadEffects } from './effects.js';
 import { Problem } from './parts.js';
 import { Progress, useConflicts, useSending } from './pending.js';
@@ -19,11 +19,11 @@ export async function loadReview(
   chain: Chain,
   account: Spender,
   list: readonly LinkTransaction[],
-  validFor?: number,
+  isSentAtOnce = false,
 ) {
   // The node's next nonce counts only the pending transactions that it has.
   await checkPending();
-  const drafts = await prepare(chain, account, list, validFor);
+  const drafts = await prepare(chain, account, list, isSentAtOnce);
   return { drafts, effects: await loadEffects(chain, drafts) };
 }
 
@@ -61,10 +61,15 @@ export function ReviewDialog({
   onClose,
 }: ReviewProps) {
   // Several signers may take days, so their transaction does not expire.
-  const validFor = account.kind === 'key' ? VALID_BLOCKS : undefined;
-  const review = useQuery(() => loadReview(chain, account, [encodeAction(action)], validFor), []);
+  const isKey = account.kind === 'key';
+  const review = useQuery(() => loadReview(chain, account, [encodeAction(action)], isKey), []);
   // The review is built again when the node comes back, but what was signed must stay.
   const signed = useRef<typeof review.data>();
+  // A request id expires, so a review that stays open gets a new one.
+  useEffect(() => {
+    const timer = setInterval(() => signed.current || review.reload(), LIFETIME_MS / 2);
+    return () => clearInterval(timer);
+  }, []);
   const data = signed.current ?? review.data;
   const sending = useSending(data?.drafts[0]!.decoded.id);
   const { equal } = useConflicts(chain, data?.drafts ?? []);
@@ -88,7 +93,7 @@ export function ReviewDialog({
         send(chain, await sign(draft, account), data!.effects, draft.height),
       );
     }
-    startCosigning(account.policy, draft.bytes);
+    startCosigning(new MultisigAccount(account.policy), draft.bytes);
     navigate(href(['cosign']));
   };
   const label = account.kind === 'multisig' ? 'collect' : equal ? 'sendSecond' : 'signAndSend';

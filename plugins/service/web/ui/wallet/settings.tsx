@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The list of accounts, and the wallet's security.
-import { InputError, Key } from '@vtchain/client';
+import { InputError, Key, MultisigAccount } from '@vtchain/client';
 import { useState } from 'preact/hooks';
 import {
   Address,
@@ -21,7 +21,6 @@ import {
 import { secretOf } from './accounts.js';
 import { AddAccountDialog } from './add-account.js';
 import { readNewPassword } from './input.js';
-import { formatFile } from './multisig.js';
 import { AccountKind } from './overview.js';
 import {
   NameField,
@@ -101,7 +100,7 @@ function AccountDialog({ account, onClose }: DialogProps & { account: Account })
   };
   const policy = account.kind === 'multisig' ? account.policy : undefined;
   const savePolicy = () =>
-    saveFile(`${account.name}.account`, formatFile({ what: 'account', account: policy! }));
+    saveFile(`${account.name}.account`, new MultisigAccount(policy!).export());
   return (
     <Dialog title={t('account')} onClose={onClose}>
       <TaskForm

@@ -316,13 +316,11 @@ export const t = catalogue({
   details: ['Technical details', '技术详情'],
   transaction: ['Transaction', '交易'],
   nonce: ['Nonce', '序号'],
+  requestId: ['Request ID', '请求 ID'],
+  validUntilTime: ['Valid until', '有效期至'],
   gasLimit: ['Gas limit', '燃料上限'],
   validUntil: ['Valid until block', '有效至区块'],
   catchingUp: ['The node is still catching up. Try again shortly.', '节点仍在同步，请稍后重试。'],
-  hasRequestId: [
-    'This transaction has a request ID, which the wallet cannot sign. Use the command line.',
-    '此交易带有请求 ID，钱包无法为其签名。请使用命令行。',
-  ],
   needsGasLimit: [
     'The node cannot simulate this transaction, so the page must name a gas limit.',
     '节点无法模拟这笔交易，请求方须指定燃料上限。',
@@ -368,8 +366,9 @@ export const t = catalogue({
     '交易未能在有效期内入块，没有产生任何费用，今后也不会被执行。',
   ],
   replacedHelp: [
-    'Its nonce was used by another transaction. It has cost nothing and can never be carried out.',
-    '其序号已被另一笔交易使用。这笔交易没有产生任何费用，今后也不会被执行。',
+    'Its nonce or request ID was used by another transaction. It has cost nothing and can never ' +
+      'be carried out.',
+    '其序号或请求 ID 已被另一笔交易使用。这笔交易没有产生任何费用，今后也不会被执行。',
   ],
   rejectedHelp: [
     'The node did not accept it. It has cost nothing, and the wallet will not send it again.',
@@ -382,7 +381,10 @@ export const t = catalogue({
     'You signed it at {time}. If you sign this one too, both can be carried out.',
     '您已于 {time} 签署该交易。如果再签署这一笔，两笔都可能被执行。',
   ],
-  rivalPending: ['A pending transaction has the same nonce', '一笔待确认的交易使用了相同的序号'],
+  rivalPending: [
+    'A pending transaction has the same nonce or request ID',
+    '一笔待确认的交易使用了相同的序号或请求 ID',
+  ],
   rivalHelp: [
     'You signed it at {time}. Only one of the two can be carried out.',
     '您已于 {time} 签署该交易。两笔交易中只有一笔能被执行。',

@@ -185,12 +185,15 @@ function Details({ chain, drafts }: { chain: Chain; drafts: readonly Draft[] }) 
   return (
     <details>
       <summary>{t('details')}</summary>
-      {drafts.map(({ decoded: { id, nonce, gasLimit, validUntil, action } }) => (
+      {drafts.map(({ decoded: { id, nonce, requestId, gasLimit, validUntil, action } }) => (
         <div class="action">
           <Facts
             items={[
               [t('transaction'), <code>{id}</code>],
-              [t('nonce'), formatNumber(nonce)],
+              requestId
+                ? [t('requestId'), <code>{requestId.id}</code>]
+                : [t('nonce'), formatNumber(nonce)],
+              requestId && [t('validUntilTime'), <Time ms={requestId.expiresMs} />],
               isMetered({ action }) && [t('gasLimit'), formatNumber(gasLimit)],
               expires(validUntil) && [t('validUntil'), formatNumber(validUntil)],
             ]}

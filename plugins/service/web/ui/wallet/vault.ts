@@ -3,10 +3,9 @@
 import { gcm } from '@noble/ciphers/aes.js';
 import { scryptAsync } from '@noble/hashes/scrypt.js';
 import { randomBytes } from '@noble/hashes/utils.js';
-import { fromHex, InputError, toHex, type Scheme } from '@vtchain/client';
+import { fromHex, InputError, toHex, type MultisigPolicy, type Scheme } from '@vtchain/client';
 import { utf8 } from '@vtchain/client/bytes';
 import { Store, useStore } from '../common/index.js';
-import type { Policy } from './multisig.js';
 import { t } from './strings.js';
 
 const ENTRY = 'vtchain.wallet';
@@ -29,7 +28,9 @@ export interface KeyAccount extends Contact {
 }
 
 export type Account =
-  KeyAccount | (Contact & { kind: 'watch' }) | (Contact & { kind: 'multisig'; policy: Policy });
+  | KeyAccount
+  | (Contact & { kind: 'watch' })
+  | (Contact & { kind: 'multisig'; policy: MultisigPolicy });
 
 export interface Contents {
   words?: string;
