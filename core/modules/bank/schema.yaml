@@ -129,7 +129,7 @@ api:
       help: >-
         Proves an account's postings in one asset and one block, beginning with the posting numbered `first`. Only an
         indexing node (coordinator) can.
-      params: address [asset] height leaves [first] [page_size]
+      params: address height leaves [asset] [first] [page_size]
       compute: blocks
       result:
         height time_ms tx_count posting_count: number What the posting tree records of the block.
