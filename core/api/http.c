@@ -256,7 +256,8 @@ static void add_cors_fields(struct vt_http_call *call)
         return;
     }
     vt_http_add_field(call, "Access-Control-Allow-Origin", origin);
-    vt_http_add_field(call, "Access-Control-Expose-Headers", "Retry-After");
+    vt_http_add_field(call, "Access-Control-Expose-Headers",
+                      "Retry-After, Date");
     vt_http_add_field(call, "Vary", "Origin");
     /* Only sites listed by name may use what a browser sends by itself. */
     if (strchr(call->conn->http->rules.origins, '*') == NULL) {
