@@ -89,8 +89,7 @@ const struct vt_json *vt_client_error(const struct vt_client *client);
 /* The HTTP status of the last call; 0 if there was no response. */
 long vt_client_http_status(const struct vt_client *client);
 /* How often the last request was sent. libcurl repeats one by itself when a
- * reused connection closes. This and the next two are not for a plain client.
- */
+ * reused connection closes. The next two are not for a plain client. */
 unsigned vt_client_send_count(const struct vt_client *client);
 /* The field Date of the last response, in Unix ms; 0 if it had none. */
 uint64_t vt_client_date_ms(const struct vt_client *client);

@@ -36,6 +36,7 @@ static vt_status judge(struct vt_client *c, const struct vt_exchange *x,
                        struct vt_err *err)
 {
     c->http_status = x->status;
+    c->send_count = (unsigned)x->was_sent;
     if (x->is_overlong && x->answer->failed == VT_OK) {
         x->answer->failed = VT_E_LIMIT;
     }

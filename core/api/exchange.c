@@ -58,6 +58,14 @@ static void on_trouble(enum evhttp_request_error error, void *ctx)
     r->x->is_overlong = error == EVREQ_HTTP_DATA_TOO_LONG;
 }
 
+/* libevent writes a request only when the connection stands. */
+static void on_output(struct evbuffer *output,
+                      const struct evbuffer_cb_info *change, void *exchange)
+{
+    (void)output;
+    ((struct vt_exchange *)exchange)->was_sent |= change->n_added > 0;
+}
+
 static void on_tick(evutil_socket_t fd, short what, void *ctx)
 {
     const struct running *r = ctx;
@@ -161,7 +169,10 @@ static int begin(struct running *r)
         r->dns = new_resolver(r);
         r->connection = new_connection(r);
     }
-    if (r->connection != NULL) {
+    if (r->connection != NULL &&
+        evbuffer_add_cb(bufferevent_get_output(
+                            evhttp_connection_get_bufferevent(r->connection)),
+                        on_output, r->x) != NULL) {
         request = evhttp_request_new(on_answer, r);
     }
     if (request == NULL || !watch(r)) {

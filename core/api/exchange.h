@@ -27,6 +27,7 @@ struct vt_exchange {
     struct vt_buf *answer;   /* its max is how long the answer may be */
     /* what became of it */
     int status;       /* of HTTP; 0: no answer came */
+    int was_sent;     /* the server may have got the request */
     int is_over;      /* else time was */
     int is_overlong;  /* it would not fit */
     char trouble[80]; /* with the server's certificate; "" */

@@ -268,6 +268,7 @@ struct submit {
     struct vt_hash own_id, intent;
     struct vt_address queue;
     int is_request;
+    int may_be_held; /* by a node that gave no usable answer */
 };
 
 static uint64_t left_ms(const struct submit *s)
@@ -340,6 +341,8 @@ static vt_status ask_submit(struct vt_ask *ask, void *what)
         }
     }
     vt_json_free(answer);
+    s->may_be_held |=
+        status != VT_E_DENIED && vt_client_send_count(ask->client) > 0;
     return status;
 }
 
@@ -433,6 +436,11 @@ void vt_light_tx_submit(struct vt_light *light, const struct vt_json *params,
     }
     if (vt_sources_ask(light, ask_submit, &s, out) != VT_OK &&
         !is_there_anyway(light, &s)) {
+        /* Another node's refusal would invite a second payment. */
+        if (s.may_be_held && out->code == VT_RPC_REFUSED) {
+            (void)snprintf(s.stage, sizeof s.stage, "sent");
+            tell_time_over(&s, out);
+        }
         return;
     }
     vt_far_forget(out);

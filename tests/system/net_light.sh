@@ -164,6 +164,20 @@ checks=$((checks + 1))
 ! says "gave an invalid response" || fail "an honest node is blamed: $(cat light.log)"
 stop_light
 
+# ---- a refusal after a lost answer --------------------------------------------
+echo lose >relay.mode
+start_light "$relay,$(api_of 2)"
+run vtchain tx send "$carol" 999999999999 --key alice --keys "$net/keys" --timeout 2s --json
+same "$(json .error.code)" time_over "the first node may hold it: $out"
+stop_light
+stop_node TERM 4
+start_light "$(api_of 4),$(api_of 2)"
+expect 1 vtchain tx send "$carol" 999999999999 --key alice --keys "$net/keys"
+has "$err" "not enough funds"
+stop_light
+start_node 4
+ready 4
+
 # ---- an old block ------------------------------------------------------------
 echo honest >relay.mode
 start_light "$relay,$(api_of 2)"

@@ -9,6 +9,7 @@ changes what comes back.
                         value or proof (that part of a look-up is changed),
                         stale (what was said once is said again) or slow (a
                         list waits while there is FILE.held, for 3 s at most)
+                        or lose (tx.submit gets no answer)
 """
 import http.server
 import json
@@ -70,6 +71,8 @@ def answer(call, body):
 class Relay(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
         body = self.rfile.read(int(self.headers['Content-Length']))
+        if mode() == 'lose' and b'tx.submit' in body:
+            return
         text = json.dumps(answer(json.loads(body), body)).encode()
         self.send_response(200)
         self.send_header('Content-Type', 'application/json')

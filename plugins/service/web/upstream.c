@@ -32,6 +32,7 @@ struct web_fetch {
     int status; /* of the newest complete answer */
     int is_streaming;
     int may_follow;
+    int was_lost; /* a node may have got the request, but did not answer */
     struct web_trail trail;
     size_t hops;           /* archives asked so far */
     struct evbuffer *best; /* the error to give if none has the answer */
@@ -260,11 +261,30 @@ static int follow(struct web_fetch *f)
     return 0;
 }
 
-/* Repeating a call at another node is safe: a transaction executes once. */
+static int has_sent_request(const struct web_fetch *f)
+{
+    long size = 0;
+
+    (void)curl_easy_getinfo(f->curl, CURLINFO_REQUEST_SIZE, &size);
+    return size > 0;
+}
+
+static int has_refusal(const struct web_fetch *f)
+{
+    static const char code[] = "\"code\":-32000";
+
+    return evbuffer_search(f->body, code, sizeof code - 1, NULL).pos >= 0;
+}
+
+/* Repeating a call at another node is safe: a transaction executes once. But
+ * that node's refusal would invite a second payment while the first node may
+ * hold this one, so it counts as no answer. */
 static void on_transfer_done(struct web_fetch *f, CURLcode result)
 {
     if (result == CURLE_OK) {
-        f->status = status_of(f);
+        f->status = f->was_lost && has_refusal(f) ? 0 : status_of(f);
+    } else {
+        f->was_lost |= has_sent_request(f);
     }
     if (f->may_follow && follow(f)) {
         return;

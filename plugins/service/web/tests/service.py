@@ -304,6 +304,14 @@ class MockNode(http.server.BaseHTTPRequestHandler):
         else:
             self.wfile.write(json.dumps(dict(self.headers)).encode())
 
+    def do_POST(self) -> None:
+        """Node a loses its answer to the method `lost`, and all else is refused."""
+        call = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        if call["method"] != "lost" or self.connection.getsockname() != "a":
+            self.send_response(200)
+            self.end_headers()
+            self.wfile.write(b'{"jsonrpc":"2.0","id":1,"error":{"code":-32000}}')
+
     def log_message(self, *_: Any) -> None:
         pass
 
@@ -324,6 +332,12 @@ class Proxy(Case):
         self.addCleanup(node.server.shutdown)
         token = {"Authorization": f"Bearer {pruned.TOKEN}"}
         pruned.check(lambda _, method: str(site.call(method, token)), node)
+
+    def test_no_refusal_is_passed_on_after_a_lost_answer(self) -> None:
+        self.start_mocks()
+        site = self.site(PORT + 4)
+        self.assertEqual(site.ask("/rpc", body=b'{"method":"refused"}').status, 200)
+        self.assertEqual(site.ask("/rpc", body=b'{"method":"lost"}').status, 502)
 
     def test_without_a_node_it_says_so(self) -> None:
         site = self.site(PORT + 4)
