@@ -24,6 +24,23 @@ judge()
     "$host" "$level" "$@" 2>&1 || failed=$((failed + 1))
 }
 
+# judge_in_old HOST FILE...: the host of ABI 1.0 times a plugin's loading by the
+# wall clock, so a busy machine fails that test. Today's host has the same limit
+# in processor time.
+judge_in_old()
+{
+    tried=$((tried + 1))
+    host=$1
+    shift
+    "$host" "$level" "$@" 2>&1 |
+        sed 's/^FAIL\( .*: is_loaded_quickly .*: takes [0-9]* ms to load\)/late\1/' |
+        tee "$tmp/report"
+    complete=$(grep -c ': [1-9][0-9]* passed, [01] failed, [0-9]* skipped$' "$tmp/report")
+    if [ "$complete" != $# ] || grep -q '^FAIL' "$tmp/report"; then
+        failed=$((failed + 1))
+    fi
+}
+
 # judge_defective FILE TEST...: today's suite must find these defects and no other.
 # In any host, the Universal plugin of ABI 1.0 crashes as an observer, and its
 # views and those of PBFT end before a slow block is executed.
@@ -84,7 +101,7 @@ for binaries in "$dir/old/"*-"$(uname -m)".tar.gz; do
         [ -d "$src/plugins/service/$stem" ] ||
             [ -d "$src/plugins/settlement/$stem" ] || set -- "$@" "$file"
     done
-    judge "$old/host" "$@"
+    judge_in_old "$old/host" "$@"
 done
 if [ "$tried" -eq 0 ]; then
     echo "no binaries of earlier versions for $(uname -m)"

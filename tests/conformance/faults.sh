@@ -136,6 +136,11 @@ caught shelf STATS stats_are_lines_of_name_value_unit R42
 plant sums -DFAULT_LARGE $good_link
 expect 1 vtchain plugin check sums.so
 has "$out$err" "sig_max = 1024" "at most 256 bytes"
+# A pause, such as a busy machine causes, is not the plugin's processor time.
+plant sums -DPAUSE $good_link
+expect 0 vtchain plugin check --conformance sums.so --test is_loaded_quickly
+has "$out" " 1 passed, 0 failed"
+caught sums SLOW is_loaded_quickly R60
 caught sums RANDOM signs_the_same_way_twice R43
 caught sums BATCH a_batch_judges_like_one R43
 caught sums LOOSE a_bent_signature_is_bad R43

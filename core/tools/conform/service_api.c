@@ -12,12 +12,7 @@
 #include <time.h>
 
 #define ERROR_DENIED (-32005)
-#define BLOCKING_MS 2000u /* generous, because the machine may be busy */
-
-static uint64_t now_ms(void)
-{
-    return vt_trial_mono_ns(NULL) / 1000000;
-}
+#define BLOCKING_MS 2000u
 
 /* Returns the mock with its lock held. */
 static struct vt_mock_api *enter(const struct vt_sv_api *abi, uint64_t request)
@@ -110,7 +105,7 @@ static void send_request(struct vt_mock_api *api, uint32_t index,
     const struct timespec pause = {0, 200000};
     const struct vt_sv_endpoint *e =
         VT_AT(struct vt_sv_endpoint, api->table->endpoints, index);
-    const uint64_t began_ms = now_ms();
+    const uint64_t began_ms = vt_trial_own_ms();
     struct vt_sv_request request = {
         .size = VT_UPTO(struct vt_sv_request, body),
         .endpoint = index,
@@ -126,12 +121,12 @@ static void send_request(struct vt_mock_api *api, uint32_t index,
     api->open = e;
     (void)pthread_mutex_unlock(&api->lock);
     status = api->table->serve(api->sv, &request);
-    VT_EXPECT(api->t, now_ms() - began_ms < BLOCKING_MS,
+    VT_EXPECT(api->t, vt_trial_own_ms() < began_ms + BLOCKING_MS,
               "%s blocks the API's thread; respond from another one", e->name);
     while (status == VT_OK && awaits && is_open(api)) {
-        VT_EXPECT(api->t, now_ms() - began_ms < vt_endpoint_timeout_ms(e),
-                  "%s does not respond to '%s' within its timeout", e->name,
-                  input);
+        VT_EXPECT(
+            api->t, vt_trial_own_ms() < began_ms + vt_endpoint_timeout_ms(e),
+            "%s does not respond to '%s' within its timeout", e->name, input);
         complete_calls(api);
         (void)nanosleep(&pause, NULL);
     }

@@ -12,8 +12,10 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
-#define SCAN_MS_MAX 100u
+#define LOAD_CPU_MS_MAX 100u
+#define LOAD_DEADLINE_MS 10000u /* for a plugin that waits for something */
 
 /* It stays open: each test has a process of its own. */
 static const struct vt_elf *open_file(struct vt_trial *t)
@@ -360,19 +362,32 @@ static void can_be_loaded(struct vt_trial *t)
     vt_trial_load(t);
 }
 
+static uint64_t processor_ms(void)
+{
+    struct timespec used;
+
+    (void)clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &used);
+    return (uint64_t)used.tv_sec * 1000 + (uint64_t)used.tv_nsec / 1000000;
+}
+
 static void is_loaded_quickly(struct vt_trial *t)
 {
-    uint64_t start = vt_trial_mono_ns(NULL);
-    uint64_t took_ms;
+    const uint64_t deadline_ms = vt_trial_own_ms() + LOAD_DEADLINE_MS;
+    const uint64_t before_ms = processor_ms();
+    uint64_t used_ms;
 
     vt_trial_load(t);
-    took_ms = (vt_trial_mono_ns(NULL) - start) / 1000000;
+    used_ms = processor_ms() - before_ms;
     if (vt_trial_is_instrumented()) {
         vt_trial_skip(t, "this program is built with a sanitizer");
     }
-    VT_EXPECT(t, took_ms <= SCAN_MS_MAX,
-              "takes %" PRIu64 " ms to load and test itself, at most %u",
-              took_ms, SCAN_MS_MAX);
+    VT_EXPECT(t, used_ms <= LOAD_CPU_MS_MAX,
+              "takes %" PRIu64
+              " ms of processor time to load and test itself, at most %u",
+              used_ms, LOAD_CPU_MS_MAX);
+    VT_EXPECT(t, vt_trial_own_ms() <= deadline_ms,
+              "waits for more than %u ms while it loads and tests itself",
+              LOAD_DEADLINE_MS);
 }
 
 static int is_version(const char *text)

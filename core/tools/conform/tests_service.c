@@ -19,20 +19,22 @@
 #define LARGE 65536u
 #define LIVES 50u
 
-static uint64_t ms_since(uint64_t begin_ns)
+static uint64_t ms_since(uint64_t begin_ms)
 {
-    return (vt_trial_mono_ns(NULL) - begin_ns) / 1000000;
+    const uint64_t now_ms = vt_trial_own_ms();
+
+    return now_ms > begin_ms ? now_ms - begin_ms : 0;
 }
 
 static void never_waits_for_the_other_system(struct vt_trial *t)
 {
     struct vt_courier c;
-    uint64_t begin = vt_trial_mono_ns(NULL);
+    uint64_t begin = vt_trial_own_ms();
 
     vt_courier_begin(&c, t, NULL);
     VT_EXPECT(t, ms_since(begin) < PATIENCE_MS, "create takes %" PRIu64 " ms",
               ms_since(begin));
-    begin = vt_trial_mono_ns(NULL);
+    begin = vt_trial_own_ms();
     for (uint32_t i = 0; i < EVENTS; i++) {
         (void)vt_courier_put(&c, 200);
     }

@@ -15,6 +15,7 @@
 #include "plugin/loans.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <ftw.h>
 #include <malloc.h>
 #include <signal.h>
@@ -404,6 +405,22 @@ uint64_t vt_trial_mono_ns(void *ctx)
     (void)ctx;
     (void)clock_gettime(CLOCK_MONOTONIC, &now);
     return (uint64_t)now.tv_sec * UINT64_C(1000000000) + (uint64_t)now.tv_nsec;
+}
+
+uint64_t vt_trial_own_ms(void)
+{
+    const int fd = open("/proc/thread-self/schedstat", O_RDONLY | O_CLOEXEC);
+    char text[80] = ""; /* "RUNNING_NS WAITING_NS TIMES" */
+    const char *waiting = NULL;
+
+    if (fd >= 0) {
+        waiting =
+            read(fd, text, sizeof text - 1) > 0 ? strchr(text, ' ') : NULL;
+        (void)close(fd);
+    }
+    return (vt_trial_mono_ns(NULL) -
+            (waiting == NULL ? 0 : strtoull(waiting, NULL, 10))) /
+           1000000;
 }
 
 static void judge(const struct vt_trial *t, int status, char *text,

@@ -131,6 +131,9 @@ void vt_trial_remove(const char *path);
 /* The monotonic clock, also as struct vt_host_args wants one: ctx is nothing.
  */
 uint64_t vt_trial_mono_ns(void *ctx);
+/* The monotonic clock in milliseconds, less the time for which the calling
+ * thread has waited for a processor. A busy machine does not speed it up. */
+uint64_t vt_trial_own_ms(void);
 /* 1 at level 5, more above: how often to repeat what chance decides. */
 uint32_t vt_trial_rounds(const struct vt_trial *t);
 /* Was the program made with a sanitizer, which changes what can be seen? */

@@ -7,6 +7,7 @@
 #include <vt/vt.h>
 
 #include <string.h>
+#include <time.h>
 
 #define LEN 32u
 
@@ -257,6 +258,20 @@ static const struct vt_signature table = {
 };
 static const struct vt_iface ifaces[] = {{VT_IF_SIGNATURE, &table}};
 
+#if defined(FAULT_SLOW) || defined(PAUSE)
+static vt_status self_test(const struct vt_host *host, struct vt_err *err)
+{
+    (void)host, (void)err;
+#ifdef PAUSE
+    (void)nanosleep(&(struct timespec){0, 200000000}, NULL);
+#else
+    for (const clock_t start = clock(); clock() - start < CLOCKS_PER_SEC / 5;) {
+    }
+#endif
+    return VT_OK;
+}
+#endif
+
 VT_PLUGIN_DEFINE(sums) = {
     .magic = VT_PLUGIN_MAGIC,
     .size = VT_UPTO(struct vt_plugin, self_test),
@@ -272,4 +287,7 @@ VT_PLUGIN_DEFINE(sums) = {
     .url = "https://vtchain.org",
     .build = "",
     .ifaces = VT_TAB(ifaces),
+#if defined(FAULT_SLOW) || defined(PAUSE)
+    .self_test = self_test,
+#endif
 };
