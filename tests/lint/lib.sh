@@ -97,6 +97,7 @@ lint_scripts()
         case $file in
         *.sh) echo "$file" ;;
         *.c | *.h | *.md | *.am | *.ac | *.m4 | *.ini | */corpus/*) ;;
+        *.ts | *.tsx | *.js | *.py | *.go | *.java | *.cs | *.rs | *.json) ;;
         *)
             if head -c 24 "$file" | grep -aqE '^#!.*[/ ](ba|da)?sh'; then
                 echo "$file"

@@ -75,6 +75,30 @@ printf '#!/usr/bin/env bash\ncd somewhere\n' >tree/core/tool
 expect 1 "$lint/shellcheck.sh"
 has "$out" core/tool:2:
 
+# A script is judged by what its library really sets, reads and ends with.
+cat >tree/core/library.sh <<'END'
+# shellcheck shell=sh disable=SC2034,SC2154,SC2016
+leave()
+{
+    result="$(cat "$option" '$quoted')" # $commented
+    exit 0
+}
+END
+cat >tree/core/tool <<'END'
+#!/bin/sh
+# shellcheck source=core/library.sh
+. "$TOP/core/library.sh"
+option=1 quoted=1 commented=1
+echo "$result $missing"
+leave
+echo late
+END
+expect 1 "$lint/shellcheck.sh"
+same "$(grep -c . out.txt)" 4 "findings in: $out"
+has "$out" 'quoted appears unused' 'commented appears unused' \
+    'missing is referenced' 'core/tool:7:1: note: Command appears to be unreachable'
+rm tree/core/library.sh
+
 mv tree/core/old.* tree/moved
 expect 0 "$lint/clang-tidy.sh"
 expect 0 "$lint/python.sh"
