@@ -46,8 +46,9 @@ offer()
         at=$(next_node "$at")
         sleep 0.1
     done
-    id=$(printf %s "$raw" | jq -r .id)
-    raw=$(printf %s "$raw" | jq -r .raw)
+    both=$(printf %s "$raw" | jq -r '"\(.id) \(.raw)"')
+    id=${both% *}
+    raw=${both#* }
     echo "$id" >>"offered.$1"
 }
 
@@ -253,14 +254,13 @@ same_state trade
 height=$(cut -d' ' -f1 rest)
 
 # ask NODE FILE: calls of JSON-RPC, one a line; answers a line each. In batches
-# of 8, because so many blocks are read at a time.
+# of 8, because so many blocks are read at a time; one curl sends them all.
 ask()
 {
-    jq -cs 'range(0; length; 8) as $i | .[$i:$i + 8]' "$2" |
-        while read -r batch; do
-            printf %s "$batch" | curl -sS --data-binary @- \
-                -H 'Content-Type: application/json' "http://$(api_of "$1")/rpc"
-        done | jq -c '.[]'
+    jq -rs --arg url "http://$(api_of "$1")/rpc" '[range(0; length; 8) as $i |
+        "url = \($url)\nheader = \"Content-Type: application/json\"\n" +
+        "data-binary = \(.[$i:$i + 8] | tojson | tojson)"] | join("\nnext\n")' "$2" |
+        curl -sS --config - | jq -c '.[]'
 }
 
 cat offered.* | sort >offered

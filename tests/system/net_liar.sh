@@ -27,14 +27,14 @@ bend()
     sed -i -e "s|^static const struct vt_iface ifaces.*|#include \"liar.c\"\n&|" \
         -e 's/{{VT_IF_CONSENSUS, &engine_table}}/{{VT_IF_CONSENSUS, \&liar_table}}/' \
         "$dir/$1.c"
-    common=
-    [ "$1" = pbft ] || common=$(echo source/plugins/consensus/common/bft/*.c)
-    # flags and files in one word
+    # The build's archive supplies the engine's other files.
+    archive=$VT_TEST_BUILD_DIR/plugins/consensus/$1/.libs/lib$1_c.a
+    # the compiler may come with flags
     # shellcheck disable=SC2086
     run ${VT_TEST_CC:-cc} -std=c11 -O1 -Wall -Wextra -Werror -shared -fPIC \
         -D"$2" -I"$VT_TEST_SRC_DIR/abi" -Isource/plugins/consensus -I"$dir" \
         -I"$VT_TEST_SRC_DIR/tests/system" -fvisibility=hidden \
-        -Wl,-z,now,-z,nodelete -o "liar/$1.so" "$dir"/*.c $common
+        -Wl,-z,now,-z,nodelete -o "liar/$1.so" "$dir/$1.c" "$archive"
     same "$code" 0 "compiling a liar of $1: $err"
 }
 
