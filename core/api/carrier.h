@@ -5,7 +5,8 @@
  *
  * client_curl.c does so for the command, with all that a person may type;
  * client_plain.c for a process that must stay small, as libcurl and what it
- * brings take 7 MiB.
+ * brings take 7 MiB. client_lazy.c begins like the second and becomes the
+ * first.
  */
 #ifndef VT_API_CARRIER_H
 #define VT_API_CARRIER_H
@@ -16,6 +17,11 @@
 #define VT_CLIENT_TOKEN_MAX                                                    \
     4096U /* a proxy's tokens may be longer than ours                          \
            */
+
+#define VT_CLIENT_CLOSED "it closed the connection without an answer"
+#define VT_CLIENT_LATE "it did not answer in time, the node hangs or is busy"
+
+struct vt_exchange;
 
 struct vt_request {
     const char *path, *type;
@@ -29,6 +35,7 @@ struct vt_carrier {
     vt_status (*post)(struct vt_client *client,
                       const struct vt_request *request, uint32_t wait_ms,
                       struct vt_buf *answer, struct vt_err *err);
+    /* Frees the handle; it is not called without one. */
     void (*close)(struct vt_client *client);
     /* Makes a client for an archive. NULL if archives are not followed. */
     vt_status (*open_other)(const struct vt_client_args *args,
@@ -50,6 +57,7 @@ struct vt_client {
     uint64_t last_id;
     long http_status;
     unsigned send_count;
+    unsigned lazy_count; /* requests that were sent without libcurl */
     int certificate_failed, is_embedded;
     char detail[256];       /* libcurl's last error message */
     struct vt_json *answer; /* of the last refused call */
@@ -66,6 +74,14 @@ void vt_client_drop_credentials(struct vt_client *client);
 vt_status vt_client_make(const struct vt_client_args *args,
                          const struct vt_carrier *carrier,
                          struct vt_client **out, struct vt_err *err);
+/* client_curl.c. Makes libcurl the client's carrier, if it is not yet. Returns
+ * VT_OK, VT_E_IO, VT_E_NOMEM. */
+vt_status vt_client_use_curl(struct vt_client *client, struct vt_err *err);
+/* client_plain.c. Sends the request, and leaves the outcome in *exchange, whose
+ * `answer` the caller has set. Returns as vt_exchange_run. */
+vt_status vt_client_exchange(struct vt_client *client,
+                             const struct vt_request *request, uint32_t wait_ms,
+                             struct vt_exchange *exchange);
 /* As vt_client_call, but asks only this node. */
 vt_status vt_client_ask(struct vt_client *client, const char *method,
                         const struct vt_json *params, uint32_t wait_ms,
@@ -78,6 +94,9 @@ vt_status vt_client_follow(struct vt_client *client, const char *method,
 /* Nobody answered, and why. Returns VT_E_IO. */
 vt_status vt_client_unreachable(const struct vt_client *client,
                                 const char *cause, struct vt_err *err);
+/* The answer is not HTTP. Returns VT_E_CORRUPT. */
+vt_status vt_client_not_http(const struct vt_client *client,
+                             struct vt_err *err);
 /* What came is longer than answer_max, or found no memory. Returns it. */
 vt_status vt_client_overlong(const struct vt_client *client,
                              const struct vt_buf *answer, struct vt_err *err);

@@ -56,7 +56,9 @@ void vt_client_free(struct vt_client *c)
     if (c == NULL) {
         return;
     }
-    c->carrier->close(c);
+    if (c->handle != NULL) {
+        c->carrier->close(c);
+    }
     vt_client_drop_credentials(c);
     vt_json_free(c->answer);
     vt_free(c);
@@ -95,6 +97,14 @@ vt_status vt_client_unreachable(const struct vt_client *c, const char *cause,
         c->is_embedded
             ? ""
             : "; start one with `vtchain dev` or name another with --node");
+}
+
+vt_status vt_client_not_http(const struct vt_client *c, struct vt_err *err)
+{
+    return vt_err_set(err, VT_E_CORRUPT,
+                      "%s does not speak HTTP: is it a node's API? See "
+                      "[api] listen in its INI",
+                      c->endpoint);
 }
 
 vt_status vt_client_overlong(const struct vt_client *c,

@@ -38,9 +38,13 @@ struct vt_client_args {
 
 /* Connects nothing yet. Returns VT_OK; VT_E_INVALID for an endpoint that is
  * none, an unusable file, or a token that would cross a network without TLS;
- * VT_E_NOMEM. */
+ * VT_E_IO without libcurl; VT_E_NOMEM. */
 vt_status vt_client_new(const struct vt_client_args *args,
                         struct vt_client **out, struct vt_err *err);
+/* The same for a short command. Its first small requests to 127.0.0.1 do not
+ * wait for libcurl to be loaded. */
+vt_status vt_client_new_lazy(const struct vt_client_args *args,
+                             struct vt_client **out, struct vt_err *err);
 /* The same without libcurl, for calls and requests: not get and events. The
  * endpoint must be host:port. */
 vt_status vt_client_new_plain(const struct vt_client_args *args,
@@ -89,7 +93,8 @@ const struct vt_json *vt_client_error(const struct vt_client *client);
 /* The HTTP status of the last call; 0 if there was no response. */
 long vt_client_http_status(const struct vt_client *client);
 /* How often the last request was sent. libcurl repeats one by itself when a
- * reused connection closes. The next two are not for a plain client. */
+ * reused connection closes. The next two are not for a plain client, and the
+ * date is not for a lazy one. */
 unsigned vt_client_send_count(const struct vt_client *client);
 /* The field Date of the last response, in Unix ms; 0 if it had none. */
 uint64_t vt_client_date_ms(const struct vt_client *client);

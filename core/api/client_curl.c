@@ -8,8 +8,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "net/foreign_tls.h"
-
-#include <curl/curl.h>
+#include "net/libcurl.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -148,8 +147,7 @@ static const char *timeout_cause(const struct vt_client *c, char *text,
         (void)snprintf(text, size, "no connection within %u ms",
                        c->connect_timeout_ms);
     } else {
-        (void)snprintf(text, size,
-                       "it did not answer in time, the node hangs or is busy");
+        (void)snprintf(text, size, VT_CLIENT_LATE);
     }
     return text;
 }
@@ -210,14 +208,11 @@ static vt_status unreachable(struct vt_client *c, CURLcode code,
     case CURLE_RECV_ERROR:
     case CURLE_SEND_ERROR:
     case CURLE_PARTIAL_FILE:
-        cause = "it closed the connection without an answer";
+        cause = VT_CLIENT_CLOSED;
         break;
     case CURLE_UNSUPPORTED_PROTOCOL:
     case CURLE_WEIRD_SERVER_REPLY:
-        return vt_err_set(err, VT_E_CORRUPT,
-                          "%s does not speak HTTP: is it a node's API? See "
-                          "[api] listen in its INI",
-                          c->endpoint);
+        return vt_client_not_http(c, err);
     default:
         cause = curl_easy_strerror(code);
         break;
@@ -270,8 +265,9 @@ uint64_t vt_client_date_ms(const struct vt_client *c)
     struct curl_header *date;
     time_t seconds = 0;
 
-    if (curl_easy_header(c->handle, "Date", 0, CURLH_HEADER, -1, &date) ==
-        CURLHE_OK) {
+    if (c->handle != NULL &&
+        curl_easy_header(c->handle, "Date", 0, CURLH_HEADER, -1, &date) ==
+            CURLHE_OK) {
         seconds = curl_getdate(date->value, NULL);
     }
     return seconds > 0 ? (uint64_t)seconds * 1000 : 0;
@@ -284,28 +280,33 @@ static void close_curl(struct vt_client *c)
 
 static const struct vt_carrier curl_carrier = {post, close_curl, vt_client_new};
 
-static CURLcode global_status;
-
-static void init_curl(void)
+vt_status vt_client_use_curl(struct vt_client *c, struct vt_err *err)
 {
-    global_status = curl_global_init(CURL_GLOBAL_DEFAULT);
+    const vt_status status = vt_libcurl_load(err);
+
+    if (status != VT_OK || c->handle != NULL) {
+        return status;
+    }
+    c->handle = curl_easy_init();
+    if (c->handle == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for a connection");
+    }
+    c->carrier = &curl_carrier;
+    return VT_OK;
 }
 
 vt_status vt_client_new(const struct vt_client_args *args,
                         struct vt_client **out, struct vt_err *err)
 {
-    static pthread_once_t once = PTHREAD_ONCE_INIT;
     struct vt_client *c = NULL;
     vt_status status = vt_client_make(args, &curl_carrier, &c, err);
 
-    if (status != VT_OK) {
-        return status;
+    if (status == VT_OK) {
+        status = vt_client_use_curl(c, err);
     }
-    (void)pthread_once(&once, init_curl);
-    c->handle = global_status == CURLE_OK ? curl_easy_init() : NULL;
-    if (c->handle == NULL) {
+    if (status != VT_OK) {
         vt_client_free(c);
-        return vt_err_set(err, VT_E_NOMEM, "no memory for a connection");
+        return status;
     }
     *out = c;
     return VT_OK;
@@ -315,7 +316,7 @@ vt_status vt_client_get(struct vt_client *c, const char *path,
                         struct vt_buf *out, struct vt_err *err)
 {
     const struct vt_request request = {.path = path, .type = ""};
-    const vt_status status = post(c, &request, 0, out, err);
+    const vt_status status = c->carrier->post(c, &request, 0, out, err);
 
     return status != VT_OK || c->http_status == 200
                ? status
@@ -526,8 +527,11 @@ vt_status vt_client_subscribe(struct vt_client *c,
                        .err = err};
     char url[URL_MAX];
     struct curl_slist *headers = NULL;
-    vt_status status = make_url(c, sub, url, err);
+    vt_status status = vt_client_use_curl(c, err);
 
+    if (status == VT_OK) {
+        status = make_url(c, sub, url, err);
+    }
     if (status == VT_OK) {
         status = make_headers(sub->after, &headers, err);
     }

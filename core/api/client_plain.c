@@ -32,14 +32,9 @@ static int split(const char *from, char host[VT_ENDPOINT_MAX], uint16_t *port)
     return 1;
 }
 
-static vt_status judge(struct vt_client *c, const struct vt_exchange *x,
+static vt_status judge(const struct vt_client *c, const struct vt_exchange *x,
                        struct vt_err *err)
 {
-    c->http_status = x->status;
-    c->send_count = (unsigned)x->was_sent;
-    if (x->is_overlong && x->answer->failed == VT_OK) {
-        x->answer->failed = VT_E_LIMIT;
-    }
     if (x->answer->failed != VT_OK) {
         return vt_client_overlong(c, x->answer, err);
     }
@@ -59,41 +54,54 @@ static vt_status judge(struct vt_client *c, const struct vt_exchange *x,
         err);
 }
 
-static vt_status post(struct vt_client *c, const struct vt_request *request,
-                      uint32_t wait_ms, struct vt_buf *answer,
-                      struct vt_err *err)
+vt_status vt_client_exchange(struct vt_client *c,
+                             const struct vt_request *request, uint32_t wait_ms,
+                             struct vt_exchange *x)
 {
     const char *authority = strchr(c->where.url, '/') + 2;
     const size_t authority_len = strcspn(authority, "/");
     char name[sizeof c->where.url];
     char host[VT_ENDPOINT_MAX];
     char target[TARGET_MAX];
-    struct vt_exchange x = {.host = host,
-                            .name = name,
-                            .is_tls = c->where.is_tls,
-                            .ca_file = c->files[VT_CLIENT_CA],
-                            .token = c->token,
-                            .path = target,
-                            .type = request->type,
-                            .body = request->body,
-                            .limit_ms = (uint64_t)c->total_timeout_ms + wait_ms,
-                            .stop = c->stop,
-                            .answer = answer};
+    vt_status status;
 
+    *x = (struct vt_exchange){.host = host,
+                              .name = name,
+                              .is_tls = c->where.is_tls,
+                              .ca_file = c->files[VT_CLIENT_CA],
+                              .token = c->token,
+                              .path = target,
+                              .type = request->type,
+                              .body = request->body,
+                              .limit_ms =
+                                  (uint64_t)c->total_timeout_ms + wait_ms,
+                              .stop = c->stop,
+                              .answer = x->answer};
     (void)snprintf(name, sizeof name, "%.*s", (int)authority_len, authority);
     (void)snprintf(target, sizeof target, "%s%s", authority + authority_len,
                    request->path);
-    return split(name, host, &x.port) && vt_exchange_run(&x) == VT_OK
+    status = split(name, host, &x->port) ? vt_exchange_run(x) : VT_E_NOMEM;
+    x->host = x->name = x->path = NULL;
+    c->http_status = x->status;
+    c->send_count = (unsigned)x->was_sent;
+    if (x->is_overlong && x->answer->failed == VT_OK) {
+        x->answer->failed = VT_E_LIMIT;
+    }
+    return status;
+}
+
+static vt_status post(struct vt_client *c, const struct vt_request *request,
+                      uint32_t wait_ms, struct vt_buf *answer,
+                      struct vt_err *err)
+{
+    struct vt_exchange x = {.answer = answer};
+
+    return vt_client_exchange(c, request, wait_ms, &x) == VT_OK
                ? judge(c, &x, err)
                : vt_err_set(err, VT_E_NOMEM, "no memory for a connection");
 }
 
-static void close_nothing(struct vt_client *c)
-{
-    (void)c;
-}
-
-static const struct vt_carrier plain_carrier = {post, close_nothing, NULL};
+static const struct vt_carrier plain_carrier = {post, NULL, NULL};
 
 vt_status vt_client_new_plain(const struct vt_client_args *args,
                               struct vt_client **out, struct vt_err *err)

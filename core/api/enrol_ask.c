@@ -6,8 +6,7 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
-
-#include <curl/curl.h>
+#include "net/libcurl.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -117,6 +116,10 @@ vt_status vt_enrol_ask(const struct vt_enrol_order *order, struct vt_json **out,
                           "enrolling at a CA needs --from https://HOST:PORT "
                           "and the whole --token that `vtchain ca token` "
                           "printed");
+    }
+    status = vt_libcurl_load(err);
+    if (status != VT_OK) {
+        return status;
     }
     (void)snprintf(pin, sizeof pin, "sha256//%s", colon + 1);
     (void)snprintf(url, sizeof url, "%s/enrol", order->url);

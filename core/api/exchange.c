@@ -56,6 +56,8 @@ static void on_trouble(enum evhttp_request_error error, void *ctx)
     const struct running *r = ctx;
 
     r->x->is_overlong = error == EVREQ_HTTP_DATA_TOO_LONG;
+    r->x->is_malformed = error == EVREQ_HTTP_INVALID_HEADER;
+    r->x->is_late = error == EVREQ_HTTP_TIMEOUT;
 }
 
 /* libevent writes a request only when the connection stands. */

@@ -30,6 +30,8 @@ struct vt_exchange {
     int was_sent;     /* the server may have got the request */
     int is_over;      /* else time was */
     int is_overlong;  /* it would not fit */
+    int is_malformed; /* the answer is not HTTP */
+    int is_late;      /* it is over because the server was silent */
     char trouble[80]; /* with the server's certificate; "" */
 };
 

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * s3.c - a bucket on an S3 server: PutObject and ranged GetObject, signed by
- * libcurl. The library is loaded on demand, because it would add 7 MiB to every
- * vtchaind, and most of them never speak S3.
+ * libcurl.
  */
 #include "archive/bucket.h"
 
@@ -11,15 +10,12 @@
 #include "base/bytes.h"
 #include "base/hash.h"
 #include "base/status.h"
+#include "net/libcurl.h"
 
-#include <curl/curl.h>
-
-#include <dlfcn.h>
 #include <inttypes.h>
 #include <pthread.h>
 #include <stdio.h>
 
-#define LIBRARY "libcurl.so.4"
 /* 7.87 signs the payload hash that it is given */
 #define LIBRARY_MIN 0x075700u
 #define IDLE_MAX 4u
@@ -28,21 +24,6 @@
 #define STALL_BYTES_PER_S 1024L
 #define REFUSAL_MAX 1024u
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-
-static struct {
-    CURLcode (*global_init)(long flags);
-    curl_version_info_data *(*version_info)(CURLversion age);
-    CURL *(*init)(void);
-    void (*reset)(CURL *curl);
-    void (*cleanup)(CURL *curl);
-    CURLcode (*set)(CURL *curl, CURLoption option, ...);
-    CURLcode (*get)(CURL *curl, CURLINFO info, ...);
-    CURLcode (*perform)(CURL *curl);
-    const char *(*error_text)(CURLcode code);
-    struct curl_slist *(*append)(struct curl_slist *list, const char *line);
-    void (*free_list)(struct curl_slist *list);
-    int is_loaded;
-} lib;
 
 struct s3 {
     struct vt_bucket bucket;
@@ -67,37 +48,6 @@ struct request {
     size_t refusal_len;
 };
 
-static void load_library(void)
-{
-    const struct {
-        const char *name;
-        void *to;
-    } symbols[] = {{"curl_global_init", &lib.global_init},
-                   {"curl_version_info", &lib.version_info},
-                   {"curl_easy_init", &lib.init},
-                   {"curl_easy_reset", &lib.reset},
-                   {"curl_easy_cleanup", &lib.cleanup},
-                   {"curl_easy_setopt", &lib.set},
-                   {"curl_easy_getinfo", &lib.get},
-                   {"curl_easy_perform", &lib.perform},
-                   {"curl_easy_strerror", &lib.error_text},
-                   {"curl_slist_append", &lib.append},
-                   {"curl_slist_free_all", &lib.free_list}};
-    void *library = dlopen(LIBRARY, RTLD_NOW | RTLD_LOCAL);
-
-    for (size_t i = 0; i < sizeof symbols / sizeof symbols[0]; i++) {
-        void *symbol = library == NULL ? NULL : dlsym(library, symbols[i].name);
-
-        if (symbol == NULL) {
-            return;
-        }
-        memcpy(symbols[i].to, (const void *)&symbol, sizeof symbol);
-    }
-    lib.is_loaded =
-        lib.global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK &&
-        lib.version_info(CURLVERSION_NOW)->version_num >= LIBRARY_MIN;
-}
-
 /* ---- one request --------------------------------------------------------- */
 
 static size_t on_body(char *bytes, size_t size, size_t len, void *arg)
@@ -106,7 +56,7 @@ static size_t on_body(char *bytes, size_t size, size_t len, void *arg)
     const size_t left = REFUSAL_MAX - r->refusal_len;
 
     (void)size;
-    (void)lib.get(r->curl, CURLINFO_RESPONSE_CODE, &r->status);
+    (void)curl_easy_getinfo(r->curl, CURLINFO_RESPONSE_CODE, &r->status);
     if (r->out == NULL || r->status / 100 != 2) {
         memcpy(r->refusal + r->refusal_len, bytes, len < left ? len : left);
         r->refusal_len += len < left ? len : left;
@@ -134,14 +84,14 @@ static int add_header(struct request *r, const char *name, const char *value)
     struct curl_slist *longer;
 
     (void)snprintf(line, sizeof line, "%s: %s", name, value);
-    longer = lib.append(r->headers, line);
+    longer = curl_slist_append(r->headers, line);
     vt_wipe(line, sizeof line);
     r->headers = longer == NULL ? r->headers : longer;
     return longer != NULL;
 }
 
 #define SET(option, value)                                                     \
-    (lib.set(r->curl, CURLOPT_##option, value) == CURLE_OK)
+    (curl_easy_setopt(r->curl, CURLOPT_##option, value) == CURLE_OK)
 
 /* The server checks the payload against the signed hash. */
 static int sign(struct request *r, const struct vt_s3_credentials *keys)
@@ -201,19 +151,19 @@ static CURL *take_handle(struct s3 *s3)
         curl = s3->idle[--s3->idle_count];
     }
     (void)pthread_mutex_unlock(&s3->lock);
-    return curl == NULL ? lib.init() : curl;
+    return curl == NULL ? curl_easy_init() : curl;
 }
 
 static void return_handle(struct s3 *s3, CURL *curl)
 {
-    lib.reset(curl);
+    curl_easy_reset(curl);
     (void)pthread_mutex_lock(&s3->lock);
     if (s3->idle_count < IDLE_MAX) {
         s3->idle[s3->idle_count++] = curl;
         curl = NULL;
     }
     (void)pthread_mutex_unlock(&s3->lock);
-    lib.cleanup(curl);
+    curl_easy_cleanup(curl);
 }
 
 /* They are read for each request, so that they can be rotated. */
@@ -241,21 +191,21 @@ static vt_status perform(struct request *r, struct vt_err *err)
 
     r->curl = status == VT_OK ? take_handle(r->s3) : NULL;
     if (r->curl != NULL && configure(r, &keys)) {
-        code = lib.perform(r->curl);
-        (void)lib.get(r->curl, CURLINFO_RESPONSE_CODE, &r->status);
+        code = curl_easy_perform(r->curl);
+        (void)curl_easy_getinfo(r->curl, CURLINFO_RESPONSE_CODE, &r->status);
     }
     vt_wipe(&keys, sizeof keys);
     if (r->curl != NULL) {
         return_handle(r->s3, r->curl);
     }
-    lib.free_list(r->headers);
+    curl_slist_free_all(r->headers);
     if (status != VT_OK) {
         return VT_E_IO;
     }
     return code == CURLE_OK
                ? VT_OK
                : vt_err_set(err, VT_E_IO, "%s: %s: %s", r->s3->config->s3,
-                            lib.error_text(code), r->name);
+                            curl_easy_strerror(code), r->name);
 }
 
 /* Only the code is reported, because the rest may repeat the credentials. */
@@ -311,7 +261,7 @@ static void close_s3(struct vt_bucket *bucket)
     struct s3 *s3 = (struct s3 *)bucket;
 
     while (s3->idle_count > 0) {
-        lib.cleanup(s3->idle[--s3->idle_count]);
+        curl_easy_cleanup(s3->idle[--s3->idle_count]);
     }
     (void)pthread_mutex_destroy(&s3->lock);
     vt_free(s3);
@@ -357,16 +307,15 @@ vt_status vt_s3_new(const struct vt_archive_config *config,
                     const _Atomic int *stop, struct vt_bucket **out,
                     struct vt_err *err)
 {
-    static pthread_once_t once = PTHREAD_ONCE_INIT;
     struct s3 *s3;
 
     if (check_options(config, err) != VT_OK) {
         return VT_E_INVALID;
     }
-    (void)pthread_once(&once, load_library);
-    if (!lib.is_loaded) {
+    if (vt_libcurl_load(NULL) != VT_OK ||
+        curl_version_info(CURLVERSION_NOW)->version_num < LIBRARY_MIN) {
         return vt_err_set(err, VT_E_INVALID,
-                          "[archive] s3 needs " LIBRARY
+                          "[archive] s3 needs " VT_LIBCURL_FILE
                           " of release 7.87 or later; install it");
     }
     s3 = vt_alloc(sizeof *s3);

@@ -44,6 +44,8 @@ BuildRequires:  python3dist(markdown-it-py)
 BuildRequires:  python3dist(pygments)
 BuildRequires:  systemd-rpm-macros
 Provides:       vtchain-abi-%{abi_major} = %{abi_major}.%{abi_minor}
+# It is loaded on demand, so rpm does not find this dependency.
+Requires:       libcurl%{?_isa} >= 7.85
 Recommends:     vtchain-contract-sdk
 Recommends:     vtchain-plugins
 Recommends:     vtchain-plugin-service-sql

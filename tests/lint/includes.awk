@@ -30,7 +30,7 @@ function doors(name)
         return "core/plugin/"
     }
     if (name == "dlfcn.h") {
-        return "core/plugin/ core/archive/s3.c"
+        return "core/plugin/ core/net/libcurl.c"
     }
     if (name == "zstd.h") {
         return "core/archive/object.c"
@@ -59,7 +59,7 @@ function doors(name)
         return "core/json/ plugins/service/ plugins/settlement/"
     }
     if (name ~ /^curl\//) {
-        return "core/api/ core/archive/s3.c plugins/service/webhook/ " \
+        return "core/net/libcurl.h plugins/service/webhook/ " \
             "plugins/service/web/upstream.c"
     }
     if (name == "libpq-fe.h") {

@@ -13,6 +13,7 @@
 #include "unit/fake_http.h"
 
 #include <arpa/inet.h>
+#include <dlfcn.h>
 #include <netinet/in.h>
 #include <signal.h>
 #include <stdio.h>
@@ -28,6 +29,7 @@
 
 static struct fake_http *server;
 static struct vt_client *client;
+static int is_lazy;
 
 static void answer(void *ctx, const char *line, const char *body,
                    struct vt_buf *out)
@@ -81,7 +83,9 @@ static void connect_to(const char *endpoint)
                                   .answer_max_bytes = 2048};
     struct vt_err err = VT_ERR_INIT;
 
-    ck_assert_msg(vt_client_new(&args, &client, &err) == VT_OK, "%s", err.text);
+    ck_assert_msg((is_lazy ? vt_client_new_lazy : vt_client_new)(&args, &client,
+                                                                 &err) == VT_OK,
+                  "%s", err.text);
 }
 
 static void set_up(void)
@@ -90,6 +94,12 @@ static void set_up(void)
     server = fake_http_start(NULL, answer, NULL);
     ck_assert_ptr_nonnull(server);
     connect_to(fake_http_endpoint(server));
+}
+
+static void set_up_lazy(void)
+{
+    is_lazy = 1;
+    set_up();
 }
 
 static void tear_down(void)
@@ -216,6 +226,23 @@ START_TEST(proxies_of_the_environment_are_not_asked)
     ck_assert_int_eq(vt_client_call(client, "echo", NULL, 0, &result, &err),
                      VT_OK);
     vt_json_free(result);
+}
+END_TEST
+
+START_TEST(libcurl_is_loaded_for_the_seventeenth_request)
+{
+    for (int count = 1; count <= 17; count++) {
+        struct vt_buf body = VT_BUF_INIT(64);
+
+        ck_assert_int_eq(
+            vt_client_request(client, "/none", vt_view_str(""), &body, NULL),
+            VT_OK);
+        ck_assert_int_eq(vt_client_http_status(client), 405);
+        ck_assert_str_eq(vt_buf_text(&body), "no");
+        ck_assert_int_eq(dlopen("libcurl.so.4", RTLD_NOW | RTLD_NOLOAD) != NULL,
+                         count == 17);
+        vt_buf_fini(&body);
+    }
 }
 END_TEST
 
@@ -381,11 +408,16 @@ int main(void)
                                  an_endless_line_is_refused};
     Suite *suite = suite_create("client");
     TCase *tcase = tcase_create("server");
+    TCase *lazy = tcase_create("lazy");
 
     tcase_add_checked_fixture(tcase, set_up, tear_down);
+    tcase_add_checked_fixture(lazy, set_up_lazy, tear_down);
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         tcase_add_test(tcase, tests[i]);
+        tcase_add_test(lazy, tests[i]);
     }
+    tcase_add_test(lazy, libcurl_is_loaded_for_the_seventeenth_request);
+    suite_add_tcase(suite, lazy);
     suite_add_tcase(suite, tcase);
     VT_SUITE_ADD(suite, "pure", pure);
     return vt_suite_run(suite);

@@ -200,7 +200,7 @@ static int connect_to_healthy(struct vt_cli *cli, struct vt_client_args args,
     while (next_node(&nodes, node)) {
         struct vt_client *client = NULL;
         const int code =
-            vt_cli_check(cli, vt_client_new(&args, &client, &err), &err);
+            vt_cli_check(cli, vt_client_new_lazy(&args, &client, &err), &err);
 
         if (code != 0) {
             return code;
@@ -253,7 +253,7 @@ int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
     if (args.endpoint == context.node && is_list(context.node)) {
         return connect_to_healthy(cli, args, out);
     }
-    return vt_cli_check(cli, vt_client_new(&args, out, &err), &err);
+    return vt_cli_check(cli, vt_client_new_lazy(&args, out, &err), &err);
 }
 
 int vt_cli_client(struct vt_cli *cli, struct vt_client **out)
