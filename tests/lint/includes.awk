@@ -40,7 +40,7 @@ function doors(name)
     }
     if (name == "zip.h") {
         return "core/modules/applications/cli/bundle.c core/tools/cli/csv/package.c " \
-            "tests/support/xlsx.h"
+            "core/tools/cli/zip_memory.h tests/support/xlsx.h"
     }
     if (name == "expat.h") {
         return "core/tools/cli/csv/package.c"

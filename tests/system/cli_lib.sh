@@ -128,6 +128,19 @@ json()
             else .[0] | ($1) end" out.txt 2>&1
 }
 
+# repeats COMMAND...: runs it twice with --json under a new $request_id. The
+# second answer, which stays in $out, must report the first transaction.
+repeats()
+{
+    repeat_count=$((${repeat_count:-0} + 1))
+    request_id=repeat-$repeat_count
+    expect 0 "$@" --request-id "$request_id" --json
+    same "$(json .repeated)" null "the first run of $*"
+    first_result=$(json '[.id, .number] | tostring')
+    expect 0 "$@" --request-id "$request_id" --json
+    same "$(json '"\(.repeated) \([.id, .number])"')" "true $first_result" "the repeat of $*"
+}
+
 # The examples of a module's commands run in that module's own tests.
 without_modules()
 {

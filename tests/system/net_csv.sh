@@ -2,32 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # net_csv.sh - tx import and tx export on one real node.
-# shellcheck source=tests/contracts/lib.sh
-. "$VT_TEST_SRC_DIR/tests/contracts/lib.sh"
-# shellcheck source=tests/system/net_lib.sh
-. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+# shellcheck source=tests/system/import_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/import_lib.sh"
 
 build_vault
-nodes=1
 net_vms=wasm
-make_net
-sed -i 's/^block_interval .*/block_interval = 50ms/' "$net/chains/trade.ini"
-printf '\n[engine.wasm]\nmode = dynamic\n' >>"$net/chains/trade.ini"
-rm -rf "$net/node1/data"
-VTCHAIN_NODE=$(api_of 1)
-export VTCHAIN_NODE
-start_node 1
-ready 1
-mkdir -p "$XDG_DATA_HOME/vtchain"
-cp -Rp "$net/keys" "$XDG_DATA_HOME/vtchain"
-for name in ann ben cat dan eve; do
-    vtchain key new $name --no-password --quiet >/dev/null 2>&1
-done
-address()
-{
-    vtchain account show "$(vtchain key address "$1")" --chain trade --json |
-        jq -r .address
-}
+start_trade '[engine.wasm]' 'mode = dynamic'
 alice=$(address alice)
 ann=$(address ann)
 ben=$(address ben)
@@ -35,41 +15,10 @@ cat=$(address cat)
 dan=$(address dan)
 eve=$(address eve)
 
-# Unlike main, this chain has fees and gives alice gas.
-trade()
+# How many transactions the chain has.
+sent()
 {
-    vtchain "$@" --chain trade
-}
-
-# used by expect
-# shellcheck disable=SC2317
-import()
-{
-    trade tx import "$@" --key alice --yes
-}
-
-# held ADDRESS: its balance of the gas asset.
-held()
-{
-    trade account show "$1" --json |
-        jq -r '[.balances[] | select(.symbol == "TGAS") | .amount][0] // 0'
-}
-
-nonce()
-{
-    trade account show "$alice" --json | jq .nonce
-}
-
-journal()
-{
-    echo "$XDG_DATA_HOME"/vtchain/imports/*/*/"$1.jsonl"
-}
-
-# payments ADDRESS COUNT: a file in which row N pays N millionths.
-payments()
-{
-    echo 'to,amount,asset'
-    seq "$2" | awk -v to="$1" '{ printf "%s,0.%06d,TGAS\n", to, $1 }'
+    vtchain chain status trade --json | jq .txs_total
 }
 
 echo "== every problem is reported, and nothing is sent"
@@ -83,7 +32,7 @@ $ann,1,GOLD,,
 $ann,12,50,,,,
 $ann,99999999999,,,
 EOF
-before=$(nonce)
+before=$(sent)
 refused 4 "bad.csv has 7 problems; nothing was sent" import bad.csv
 has "$err" "bad.csv:1: warning: the column 'department' is ignored" \
     "bad.csv:2: error: column A (to): " \
@@ -119,7 +68,7 @@ has "$err" "read as GB18030, as in '十二月工资'" \
     "wages.csv:8: warning: this row of totals is not sent"
 refused 2 "add --yes" trade tx import wages.csv --key alice
 refused 2 "would overwrite" import wages.csv --result ./wages.csv
-same "$(nonce)" "$before" "the nonce before anything is sent"
+same "$(sent)" "$before" "transactions before anything is sent"
 expect 0 import wages.csv --result result.csv --json
 same "$(json '[.done, .totals[0].total] | join(" ")')" "3 5.5" "the summary"
 same "$(held "$ann") $(held "$ben")" "1.5 4" "balances"
@@ -129,14 +78,14 @@ echo "== the same rows are not paid again, however they are saved"
 printf 'Memo\tAsset\tTo\tAmount\n=1+1\ttgas\t%s\t2.00\n=1+1\tTGAS\t%s\t2
 "第一行\n第二行"\tTGAS\t%s\t1.5\n' "$ben" "$ben" "$ann" >again.txt
 iconv -f UTF-8 -t UTF-16 again.txt >wages.csv
-expect 0 import wages.csv
+expect 0 import wages.csv --same-batch
 has "$out" "every row is done"
 cp wages.csv copy.csv
 refused 4 "batch 'wages' has sent 3 of these rows" import copy.csv
 sed 's/1\.5/1.6/' again.txt >wages.csv
 refused 4 "the former line 4 is changed or gone, but it was sent to $ann" \
     import wages.csv
-same "$(nonce)" $((before + 3)) "the nonce after repeated imports"
+same "$(sent)" $((before + 3)) "transactions after repeated imports"
 expect 0 import wages.csv --accept-changes
 expect 0 import copy.csv --batch january
 same "$(held "$ann") $(held "$ben")" "4.6 8" "balances after deliberate repeats"
@@ -170,9 +119,24 @@ has "$err" "calls.csv:5: error: the transaction failed with Refused: no"
 same "$(cut -d, -f2 result.csv | xargs)" "status done done done failed" "results"
 expect 0 trade contract show "$vault" notes --json
 has "$out" '1000' 'a, \"b\"' '@c'
-before=$(nonce)
+before=$(sent)
 refused 1 "1 of the rows failed" import calls.csv
-same "$(nonce)" $((before + 1)) "only the failed call is tried again"
+same "$(sent)" $((before + 1)) "only the failed call is tried again"
+
+echo "== under a key, calls keep their order and a failure stays one"
+cat >keyed.csv <<EOF
+contract,method,arg1,arg2,arg3,gas
+$vault,put,$dan,7,first,
+$vault,refuse,no,,,500000000
+$vault,put,$dan,7,second,500000000
+EOF
+refused 1 "a new --request-id" import keyed.csv --request-id keyed --result result.csv
+same "$(sed 1d result.csv | cut -d, -f9 | sort -nuc && cut -d, -f2 result.csv | xargs)" \
+    "status done failed done" "each call in a later block"
+before=$(sent)
+rm "$(journal keyed)"
+refused 1 "failed with Refused: no" import keyed.csv --request-id keyed
+same "$(sent)" "$before" "transactions of a repeat"
 
 echo "== export"
 expect 0 trade tx send "$ben" 1234.5678 --key alice --json \
@@ -223,7 +187,8 @@ printf '{"id":"cut off' >>"$(journal many)"
 recorded=$(grep -c '"done"' "$(journal many)")
 # Sorting the rows the other way must not matter either.
 payments "$cat" 2000 | sort -r -t, -k2 >many.csv
-vtchain tx import many.csv --chain trade --key alice --yes --json >second.log 2>&1 &
+vtchain tx import many.csv --chain trade --key alice --yes --same-batch --json \
+    >second.log 2>&1 &
 second=$!
 until_true 60 has_outcomes "$recorded" || fail "$(cat second.log)"
 stop_node KILL 1
@@ -252,9 +217,11 @@ ready 1
 payments "$dan" 3 >taken.csv
 payments "$eve" 3 >late.csv
 payments "$ben" 3 >gap.csv
-expect 0 import taken.csv
-expect 0 import gap.csv
+payments "$(address bob)" 3 >ids.csv
+expect 0 import taken.csv --valid-for 100000
+expect 0 import gap.csv --valid-for 100000
 expect 0 import late.csv --valid-for 4
+expect 0 import ids.csv
 last=$(height_of 1 trade)
 stop_node TERM 1
 rm -r "$net/node1/data"
@@ -262,17 +229,18 @@ mv saved "$net/node1/data"
 start_node 1
 ready 1
 refused 1 "the node lacks transactions" import taken.csv
+refused 1 "the node lacks transactions" import ids.csv
 sed -i "/\"state\"/d; s/\(signed_height\":\)[0-9]*/\1$height/" \
-    "$(journal taken)" "$(journal gap)" "$(journal late)"
+    "$(journal taken)" "$(journal gap)" "$(journal late)" "$(journal ids)"
 
 # Another command uses the first nonce. The row that is signed again then takes
 # the first nonce of the next batch, whose second row leaves the file.
 expect 0 trade tx send "$ann" 1 --key alice
-expect 0 import taken.csv --verbose
+expect 0 import taken.csv --valid-for 100000 --verbose
 has "$err" "another transaction used its nonce"
 same "$(held "$dan")" 0.000006 "payments after a nonce was taken"
 sed -i 2,3d gap.csv
-expect 0 import gap.csv --fee 0.5
+expect 0 import gap.csv --fee 0.5 --same-batch
 has "$err" "the former line 3 is changed or gone, but it may have been sent"
 same "$(held "$ben")" 8.000003 "the payment behind a gap, with a higher fee"
 
@@ -282,6 +250,9 @@ done
 expect 0 import late.csv --verbose
 has "$err" "it expired"
 same "$(held "$eve")" 0.000006 "payments after they expired"
+before=$(sent)
+expect 0 import ids.csv --fee 0.5
+same "$(sent)" $((before + 3)) "request ids that are signed again for a higher fee"
 
 sed -i '1s/"raw":"../"raw":"/' "$(journal late)"
 refused 1 "line 1 is damaged" import late.csv

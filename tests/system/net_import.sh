@@ -2,40 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # net_import.sh - tx import pays what a file means, or stops with both readings.
-# shellcheck source=tests/contracts/lib.sh
-. "$VT_TEST_SRC_DIR/tests/contracts/lib.sh"
-# shellcheck source=tests/system/net_lib.sh
-. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+# shellcheck source=tests/system/import_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/import_lib.sh"
 
-nodes=1
-make_net
-sed -i 's/^block_interval .*/block_interval = 50ms/' "$net/chains/trade.ini"
-rm -rf "$net/node1/data"
-VTCHAIN_NODE=$(api_of 1)
-export VTCHAIN_NODE
-start_node 1
-ready 1
-mkdir -p "$XDG_DATA_HOME/vtchain"
-cp -Rp "$net/keys" "$XDG_DATA_HOME/vtchain"
-for name in ann ben cat; do
-    vtchain key new $name --no-password --quiet >/dev/null 2>&1
-done
+held_symbol=TRD
+start_trade '[chain]' 'mempool_per_sender = 40'
 ann=$(vtchain key address ann)
 ben=$(vtchain key address ben)
 cat=$(vtchain key address cat)
-
-# used by expect
-# shellcheck disable=SC2317
-import()
-{
-    vtchain tx import "$@" --chain trade --key alice --yes
-}
-
-held()
-{
-    vtchain account show "$1" --chain trade --json |
-        jq -r '[.balances[] | select(.symbol == "TRD") | .amount][0] // 0'
-}
 
 # table ROWS: writes f.csv. A bar ends a row, and @a, @b and @c are addresses.
 table()
@@ -87,6 +61,17 @@ for unit in 'USDT cents' 'thousand XYZ' 'XYZ万' kUSD 'USDT per TRD' 'TRD or TGA
     refused 4 "'$unit' is not an asset" import f.csv --scale 0.01
     totals f.csv "2 TGAS" --scale 0.01 --asset TGAS
 done
+for rows in 'to,USD cents' 'to,XYZ cents' 'to,TGAS cents' 'to,kTGAS'; do
+    stops "$rows|@a,200" "may name another currency: line 2 is paid in that currency, or in TRD" \
+        --scale 0.01 --columns "amount=${rows#to,}"
+    totals f.csv "2 TGAS" --scale 0.01 --columns "amount=${rows#to,}" --asset TGAS
+done
+for rows in 'Amounts in TGAS cents|to,amount' 'Currency:,XYZ|to,amount' \
+    'Payroll in €|to,Amount (cents)' '单位：美元|to,amount' 'to,amount,All in USD'; do
+    stops "$rows|@a,200" "may name another currency" --scale 0.01
+    totals f.csv "2 TRD" --scale 0.01 --asset TRD
+done
+means 'ACME payroll|Amounts in TRD cents|to,amount|@a,200' "2 TRD" --scale 0.01
 means 'to,Amount (in ten thousands of TRD)|@a,0.01' "100 TRD" --scale 10000
 means 'to,Amount (TGAS cents)|@a,200' "2 TGAS" --scale 0.01
 stops 'to,salary_cents|@a,100' "1 TRD with" --columns amount=salary_cents
@@ -197,9 +182,11 @@ refused 4 "was not calculated" import formula.xlsx
 refused 4 "holds 0.5, but its format shows 50%" import percent.xlsx
 totals percent.xlsx "1.755 TRD" --stored-values
 refused 4 "another unit than TRD" import dollars.xlsx
-totals dollars.xlsx "6.51 TRD" --scale 2
-totals euros.xlsx "6 TRD" --scale 2
-refused 4 "formatted in '\$', but that on line 2 in '€'" import mixed.xlsx --scale 2
+refused 4 "may name another currency" import dollars.xlsx --scale 2
+totals dollars.xlsx "6.51 TRD" --scale 2 --asset TRD
+totals euros.xlsx "6 TRD" --scale 2 --asset TRD
+refused 4 "formatted in '\$', but that on line 2 in '€'" import mixed.xlsx --scale 2 \
+    --asset TRD
 head -c 300 plain.xlsx >cut.xlsx
 refused 4 "the workbook is damaged" import cut.xlsx
 same "$(held "$ann") $(held "$ben")" "0 0" "balances after all refusals"
@@ -219,12 +206,18 @@ expect 0 import december/payroll.csv
 has "$err" "sent 2 of these rows"
 cp december/payroll.csv january
 refused 4 "that was from $(pwd -P)/december/payroll.csv" import january/payroll.csv
-touch -d '+30 days' december/payroll.csv
+payroll december "May|$rows"
 refused 4 "saved again since" import december/payroll.csv
+has "$err" "pays all 2" "--same-batch pays the other 0"
+payroll december "May|$rows|12,@c,4,"
+refused 4 "saved again since" import december/payroll.csv
+has "$err" "pays all 3" "--same-batch pays the other 1"
+touch -d '+30 days' december/payroll.csv
+refused 4 "saved again since" import december/payroll.csv --accept-changes
 payroll december "June|$rows"
 refused 4 "the title is now 'June'" import december/payroll.csv
 payroll december "${rows%|*}"
-refused 4 "had more rows then" import december/payroll.csv
+refused 4 "saved again since" import december/payroll.csv
 payroll december "$(echo "$rows" | sed 's/|12/|1/g')|1,@c,4,"
 refused 4 "line 2 now has '1' in the column 'period'" import december/payroll.csv --batch payroll
 has "$err" "pays all 3" "--same-batch pays the other 1"
@@ -243,5 +236,61 @@ cp f.csv 'payroll (1).csv'
 refused 4 "others to the same recipients" import 'payroll (1).csv'
 totals 'payroll (1).csv' "1 TRD" --batch february
 same "$(held "$ann") $(held "$ben")" "2 4" "balances after the copies"
+
+echo "== two machines pay one batch, beside another user of the key"
+held_symbol=TGAS
+dan=$(address dan)
+eve=$(address eve)
+# elsewhere FOLDER ARGUMENT...: imports with the journals of another machine.
+# shellcheck disable=SC2317
+elsewhere()
+{
+    folder=$1
+    shift
+    (XDG_DATA_HOME=$PWD/$folder && import "$@" --keys "$net/keys")
+}
+payments "$dan" 200 >one.csv
+sort -r -t, -k2 one.csv >other.csv
+elsewhere first one.csv --request-id 2027/01 --result first.csv >first.log 2>&1 &
+first=$!
+trade tx send "$ann" 1 --key alice --keys "$net/keys" >/dev/null &
+payer=$!
+expect 0 elsewhere second other.csv --request-id 2027/01 --result second.csv
+wait $first || fail "$(cat first.log)"
+wait $payer || fail "the other user of the key"
+same "$(held "$dan")" 0.0201 "the sum of 200 payments"
+same "$(cut -d, -f2- first.csv | sort)" "$(cut -d, -f2- second.csv | sort)" "both reports"
+expect 0 trade tx show "$(sed -n 2p second.csv | cut -d, -f8)" --json
+same "$(json .tx.amount)" 0.0002 "a reported transaction"
+
+echo "== without the journal, nothing is paid again and another file conflicts"
+expect 0 elsewhere third one.csv --request-id 2027/01 --json
+same "$(json .done_before)" 200 "rows that the ledger remembers"
+for edit in 's/0.000200/0.0003/' "2s/$dan/$eve/" 2d 201d "\$a$dan,0.0000001,TGAS"; do
+    sed "$edit" one.csv >changed.csv
+    refused 1 "this --request-id has sent" elsewhere fourth changed.csv --request-id 2027/01
+    refused 1 "this --request-id has sent" \
+        elsewhere third changed.csv --request-id 2027/01 --accept-changes
+done
+same "$(held "$dan") $(held "$eve")" "0.0201 0" "balances after the conflicts"
+refused 2 "leave out --batch" import one.csv --request-id a --batch b
+refused 2 "began without --request-id" import one.csv --request-id january
+refused 2 "replaces --nonce and --valid-for" import one.csv --request-id a --valid-for 9
+
+echo "== rows that expire are signed again, also in a later run"
+payments "$eve" 3 >slow.csv
+for batch in --batch=slow --request-id=keyed; do
+    refused 1 "same command again" import slow.csv $batch --request-expiry 1ms --timeout 1ms
+    expect 0 import slow.csv $batch
+done
+same "$(held "$eve")" 0.000012 "two batches that expired"
+grep -q '"it expired"' "$(journal slow)" || fail "no row of slow.csv expired"
+refused 2 "began with --request-id" import slow.csv --batch keyed
+
+echo "== a late resumption reads what the ledger may have forgotten"
+sed -i '2,$d; s/"time_ms":[0-9]*/"time_ms":1/' "$(journal keyed)"
+expect 0 import slow.csv --request-id keyed --verbose
+has "$err" "tx.proof"
+same "$(held "$eve")" 0.000012 "the balance after a late resumption"
 
 finish

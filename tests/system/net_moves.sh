@@ -61,9 +61,18 @@ expect 0 vtchain asset list --chain gold --node "$(api_of 1)" --json
 same "$(json '.[2:][] | .id + " " + .supply')" "$asset 5" "the moved asset in the list"
 
 # and back, a part of it
-expect 0 vtchain move send "$alice" 2 --chain gold --to-chain main \
-    --asset "$asset" --key bob --keys "$net/keys" --node "$(api_of 1)" --json
+# shellcheck disable=SC2317
+send_home()
+{
+    vtchain move send "$@" --chain gold --to-chain main --asset "$asset" \
+        --key bob --keys "$net/keys" --node "$(api_of 1)"
+}
+repeats send_home "$alice" 2
 same "$(json .state)" arrived "the way home: $out"
+expect 1 send_home "$alice" 1 --request-id "$request_id"
+has "$err" "other contents"
+expect 1 send_home "$bob" 2 --request-id "$request_id"
+has "$err" "other contents"
 same "$(owns gold "$bob" BVC)" 3 "what is left on gold"
 same "$(jq -n "$before - $(owns main "$alice" BVC)")" 3 "what alice lacks"
 

@@ -161,7 +161,7 @@ commands:
     args:
       TO: {help: recipient's address}
       AMOUNT: {type: amount, help: "in whole units, such as 12.5"}
-      ASSET: {type: asset, help: "id, or ISSUER/SYMBOL"}
+      ASSET: {type: asset, read: vt_cli_read_issued_asset, help: "id, or ISSUER/SYMBOL"}
     example: vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp 100 "$(vtchain key address alice)/GOLD" --key alice
   asset show:
     call: asset.get

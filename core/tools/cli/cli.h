@@ -96,6 +96,14 @@ struct vt_cli_each {
     struct vt_json *answer;
 };
 
+/* What request_id.c knows about this invocation. */
+struct vt_cli_attempt {
+    const char *step;    /* the name of the next one, or NULL */
+    struct vt_hash sent; /* the last request id that was signed */
+    struct vt_buf first; /* the last result of vt_cli_request_first */
+    int has_missed, is_repeated;
+};
+
 /* One invocation. What only some commands need is passed as a parameter. */
 struct vt_cli {
     const struct vt_cli_command *command; /* NULL until parsed */
@@ -110,6 +118,7 @@ struct vt_cli {
     struct vt_json *details;  /* more about the error, an object or NULL */
     struct vt_cli_each *each; /* NULL unless --chain names several */
     struct vt_client *client;
+    struct vt_cli_attempt request;
 };
 
 /* ---- each.c -------------------------------------------------------------- */

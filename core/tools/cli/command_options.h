@@ -113,6 +113,11 @@
 #define ACTION_OPTIONS                                                         \
     SPONSOR, PATH("add_to", "FILE", VT_COMPLETE_FILE,                          \
                   "add it to this file for `tx compound` without sending it")
+#define REQUEST_ID                                                             \
+    STRING("request_id", "KEY",                                                \
+           "run at most once under this key, such as an order number"),        \
+        DURATION("request_expiry", "5m", "1ms..365d",                          \
+                 "time until a transaction with --request-id expires")
 /* The envelope of a transaction. */
 #define TX_OPTIONS CHAIN, ENVELOPE
 #define ENVELOPE KEY, ENVELOPE_BUT_KEY
@@ -125,11 +130,7 @@
         OPTION("valid_for", VT_T_UINT, 0, "0", "0..1000000", "BLOCKS",         \
                VT_COMPLETE_NONE,                                               \
                "blocks until the transaction expires; 0 is never"),            \
-        STRING("request_id", "KEY",                                            \
-               "run at most once under this key, such as an order number"),    \
-        DURATION("request_expiry", "5m", "1ms..365d",                          \
-                 "time until a transaction with --request-id expires"),        \
-        WAIT, TIMEOUT, PROOF,                                                  \
+        REQUEST_ID, WAIT, TIMEOUT, PROOF,                                      \
         FLAG("dry_run", "print the signed transaction without sending it"),    \
         PATH("unsigned", "FILE", VT_COMPLETE_FILE,                             \
              "for a multisig account: write the transaction to a new file "    \

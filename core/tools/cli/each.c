@@ -6,6 +6,7 @@
 #include "cli/cli.h"
 
 #include "cli/node.h"
+#include "cli/request_id.h"
 #include "cli/table.h"
 
 #include <stdio.h>
@@ -27,7 +28,7 @@ static int run_on(struct vt_cli *cli, const char *name, struct vt_json_maker *m)
 
     cli->each = &each;
     cli->code[0] = '\0';
-    code = cli->command->run(cli);
+    code = vt_cli_run(cli);
     if (code == VT_EXIT_OK && each.answer != NULL) {
         vt_json_put(m, NULL, each.answer);
     } else {

@@ -4,6 +4,7 @@
  */
 #include "cli/cli.h"
 
+#include "cli/request_id.h"
 #include "cli/term.h"
 #include "plugin/registry.h"
 
@@ -18,7 +19,7 @@ int main(int argc, char **argv)
     if (code == 0) {
         vt_term_init(vt_cli_flag(&cli, "no_color"));
         code = vt_cli_is_for_each(&cli) ? vt_cli_run_for_each(&cli)
-                                        : cli.command->run(&cli);
+                                        : vt_cli_run(&cli);
     }
     cli.exit_code = code;
     code = vt_cli_finish(&cli);

@@ -76,6 +76,12 @@ int vt_cli_emit(struct vt_cli *cli, struct vt_json *given)
     SCOPED_BUF out = VT_BUF_INIT(ANSWER_MAX);
     int code = VT_EXIT_OK;
 
+    if (cli->request.is_repeated && given != NULL &&
+        vt_json_at(given, "repeated") == NULL) {
+        SCOPED_JSON plain = given;
+
+        given = vt_cli_object(cli, MEMBERS_OF(plain), AS_BOOL("repeated", 1));
+    }
     if (cli->each != NULL && given != NULL) {
         vt_json_free(cli->each->answer);
         cli->each->answer = given;

@@ -428,7 +428,7 @@ static int fill(struct vt_cli *cli, const struct vt_cli_send *send,
     int code;
 
     if (uses_request_id(cli, send)) {
-        vt_cli_request_id_apply(cli, tx);
+        vt_cli_request_id_apply(cli, VT_CLI_MAIN_STEP, tx);
         return ask_chain(cli, send, fee, 0, tx);
     }
     if (vt_cli_given(cli, "nonce")) {
@@ -694,6 +694,29 @@ int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send)
     return code;
 }
 
+static int step_by_request(struct vt_cli *cli, const struct vt_cli_send *send,
+                           struct vt_tx *tx, struct vt_json **answer)
+{
+    const char *step = cli->request.step;
+    SCOPED_BUF bytes = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_JSON outcome = NULL;
+
+    vt_cli_name_step(cli, NULL);
+    vt_cli_request_id_apply(cli, step, tx);
+    if (ask_chain(cli, send, "", 0, tx) != 0 || encode(cli, tx, &bytes) != 0 ||
+        vt_cli_tx_append_signature(cli, send->key, &bytes) != 0 ||
+        vt_cli_tx_await(cli, send, vt_buf_view(&bytes), &outcome) != 0) {
+        return cli->exit_code;
+    }
+    if (step != NULL && strcmp(step, VT_CLI_MAIN_STEP) == 0) {
+        vt_cli_note_repeat(cli, outcome);
+    }
+    if (answer != NULL) {
+        *answer = vt_json_hold(outcome);
+    }
+    return 0;
+}
+
 int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
                    struct vt_json **answer)
 {
@@ -702,10 +725,17 @@ int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
                        .payload = send->payload,
                        .gas_limit = send->gas};
     struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
-    int turn = vt_cli_key_turn(cli, send->key->file->path);
     int has_failed;
+    int turn;
 
+    if (vt_cli_request_id_check(cli) != 0) {
+        return cli->exit_code;
+    }
     vt_cli_tx_set_sender(send->key, &tx);
+    if (vt_cli_has_request_id(cli)) {
+        return step_by_request(cli, send, &tx, answer);
+    }
+    turn = vt_cli_key_turn(cli, send->key->file->path);
     has_failed = await_nonce(cli, send, &tx) != 0 ||
                  ask_chain(cli, send, "", 0, &tx) != 0 ||
                  vt_cli_tx_make_unique(cli, &tx) != 0;

@@ -8,6 +8,7 @@
 
 #include "cli/keys.h"
 #include "cli/node.h"
+#include "cli/request_id.h"
 #include "wire/tx.h"
 
 /* What the node says about an asset: asset.get. */
@@ -95,9 +96,10 @@ struct vt_cli_send {
 /* Works and returns as vt_cli_tx_send. */
 int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send);
 /* Signs with send->key and submits with the next nonce and the minimum fee. Of
- * the command's options it reads only --timeout. With `answer` it waits until
- * the transaction is final, and gives the result of tx.submit, which the caller
- * frees. Returns 0 or an exit code. */
+ * the command's options it reads only --timeout and --request-id. With `answer`
+ * it waits until the transaction is final, and gives the result of tx.submit,
+ * which the caller frees. It always waits under a request id, because those
+ * have no order. Returns 0 or an exit code. */
 int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
                    struct vt_json **answer);
 
@@ -123,14 +125,10 @@ const char *vt_cli_gas_price(const struct vt_json *status);
 int vt_cli_tx_append_signature(struct vt_cli *cli, const struct vt_cli_key *key,
                                struct vt_buf *bytes);
 
-/* Checks --request-id against the command's other options. Returns 0 or an exit
- * code. */
-int vt_cli_request_id_check(struct vt_cli *cli);
-/* Gives `tx` the request id and expiry that the options ask for. */
-void vt_cli_request_id_apply(const struct vt_cli *cli, struct vt_tx *tx);
-/* Whether --key has used --request-id on this chain already. Such a repeat must
- * not be simulated, because the first transaction has changed the state. */
-int vt_cli_request_id_is_used(struct vt_cli *cli, const char *chain);
+/* Reads a final transaction of the command's chain into `raw`, from which *out
+ * borrows. Returns 0 or an exit code. */
+int vt_cli_tx_fetch(struct vt_cli *cli, const struct vt_hash *id,
+                    struct vt_buf *raw, struct vt_tx *out);
 
 /* Prints the members of an object made by vt_describe_tx, one on each line. */
 void vt_cli_tx_members(const struct vt_json *tx, FILE *to);

@@ -228,14 +228,14 @@ int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
                                  code);
     }
     if (vt_json_bool_or(answer, "repeated", 0)) {
-        vt_cli_note(cli, "an earlier transaction has this request id, so "
-                         "nothing new is executed; this is its outcome");
+        vt_cli_note_repeat(cli, answer);
     } else if (since_ns == 0 && vt_json_bool_or(answer, "duplicate", 0)) {
         vt_cli_note(cli, "this transaction was submitted before and is not "
                          "executed again; this is its outcome");
     }
     if (vt_cli_flag(cli, "proof") &&
         strcmp(vt_json_text_or(answer, "receipt.code", "done"), "done") == 0) {
+        cli->request.is_repeated = 0; /* A proof has no other members. */
         code = prove(cli, send, answer);
         vt_json_free(answer);
         return code;
@@ -247,6 +247,22 @@ int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
     }
     vt_json_free(answer);
     return judge(cli, send, result);
+}
+
+int vt_cli_tx_fetch(struct vt_cli *cli, const struct vt_hash *id,
+                    struct vt_buf *raw, struct vt_tx *out)
+{
+    struct vt_err err = VT_ERR_INIT;
+    SCOPED_JSON proof = NULL;
+
+    if (vt_cli_query(cli, "tx.proof", &proof, AS_HASH("id", id)) != 0) {
+        return cli->exit_code;
+    }
+    vt_buf_clear(raw);
+    return vt_json_get_hex(proof, "tx", raw, &err) == VT_OK &&
+                   vt_tx_decode(vt_buf_view(raw), out, &err) == VT_OK
+               ? 0
+               : vt_cli_bad_answer(cli, "tx.proof", &err);
 }
 
 int vt_cli_step(struct vt_cli *cli, struct vt_cli_key *key, uint16_t kind,

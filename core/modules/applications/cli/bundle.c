@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "base/utf8.h"
+#include "cli/zip_memory.h"
 
 #include <zip.h>
 
@@ -294,20 +295,13 @@ static vt_status read_file(zip_t *zip, zip_uint64_t at, struct vt_bundle *out,
 static vt_status open_archive(struct vt_view archive, int flags, zip_t **out,
                               struct vt_err *err)
 {
-    zip_source_t *memory =
-        zip_source_buffer_create(archive.ptr, archive.len, 0, NULL);
-    vt_status status = VT_OK;
-    zip_error_t error;
+    struct vt_err why = VT_ERR_INIT;
 
-    zip_error_init(&error);
-    *out = zip_open_from_source(memory, ZIP_RDONLY | flags, &error);
-    if (*out == NULL) {
-        status = vt_err_set(err, VT_E_INVALID, "it is no valid ZIP archive: %s",
-                            zip_error_strerror(&error));
-        zip_source_free(memory);
-    }
-    zip_error_fini(&error);
-    return status;
+    *out = vt_zip_open(archive, flags, &why);
+    return *out != NULL
+               ? VT_OK
+               : vt_err_set(err, VT_E_INVALID, "it is no valid ZIP archive: %s",
+                            why.text);
 }
 
 vt_status vt_bundle_unpack(struct vt_view archive, struct vt_bundle *out,

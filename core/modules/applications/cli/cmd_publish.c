@@ -46,8 +46,10 @@ static int show_release(const struct vt_release *r)
     if (has_result && r->source.archive.len > 0) {
         vt_json_put_hash(&m, "source", &r->source.id);
     }
-    if (r->costs == NULL) {
+    if (r->costs == NULL && !r->cli->request.is_repeated) {
         vt_cli_note(r->cli, "this version is current already");
+    }
+    if (r->costs == NULL) {
         vt_json_put_null(&m, "costs");
     } else {
         vt_json_put(&m, "costs", r->costs);
@@ -97,6 +99,7 @@ struct rollback {
     char name[VT_APP_NAME_MAX + 1];
     struct vt_json *version, *index;
     struct vt_bundle bundle;
+    int is_overtaken; /* It is a repeat, and another version is current now. */
 };
 
 static int choose_version(struct rollback *r)
@@ -105,7 +108,17 @@ static int choose_version(struct rollback *r)
     const char *typed = vt_cli_arg(r->cli, 1);
     int code = vt_app_status(r->cli, r->name, 0, &app);
     const uint64_t current = vt_json_u64_or(app, "application.current", 0);
+    struct vt_tx_app_select first;
 
+    if (code == 0 &&
+        vt_cli_request_first(r->cli, VT_CLI_MAIN_STEP, VT_TX_APP_SELECT,
+                             &first) &&
+        vt_view_eq(first.name, vt_view_str(r->name))) {
+        r->is_overtaken = first.version != current;
+        if (typed == NULL) {
+            return vt_app_version(r->cli, r->name, first.version, &r->version);
+        }
+    }
     if (code == 0 && typed == NULL && current == 1) {
         code = vt_cli_usage(r->cli,
                             "%s has no version before its current one; name "
@@ -222,7 +235,8 @@ int vt_cmd_app_rollback(struct vt_cli *cli)
     r.sender = vt_cli_text(cli, "key");
     if (code != 0 || vt_app_name(cli, r.name) != 0 || choose_version(&r) != 0 ||
         vt_remote_open(cli, &r.target) != 0 ||
-        (!vt_cli_flag(cli, "keep_contracts") && check_code(&r) != 0)) {
+        (!vt_cli_flag(cli, "keep_contracts") && !r.is_overtaken &&
+         check_code(&r) != 0)) {
         code = cli->exit_code;
     } else {
         code = roll_back(&r);

@@ -303,11 +303,28 @@ int vt_release_plan_contracts(struct vt_release *r)
 
 /* ---- sending ------------------------------------------------------------- */
 
+/* Lets a command that is interrupted find its contract again. Under a request
+ * id, the repeated deployment gives the address instead. */
+static int record_ahead(struct vt_release *r, struct vt_release_contract *c)
+{
+    uint64_t nonce = 0;
+
+    if (vt_cli_has_request_id(r->cli)) {
+        return 0;
+    }
+    if (vt_release_await_nonce(r, &nonce) != 0) {
+        return r->cli->exit_code;
+    }
+    vt_contract_address(&r->owner, nonce, &c->address);
+    return write_record(r, c);
+}
+
 static int send_one(struct vt_release *r, struct vt_release_contract *c)
 {
     struct naming naming = {r, c};
     const struct vt_code_change change = change_of(&naming);
-    uint64_t nonce = 0;
+    char step[RECORD_MAX];
+    int code;
 
     vt_cli_note(r->cli, "%s contract %s",
                 c->step == VT_CODE_DEPLOY ? "deploying" : "upgrading",
@@ -315,17 +332,13 @@ static int send_one(struct vt_release *r, struct vt_release_contract *c)
     if (vt_remote_upload(r->target, r->sender, &c->package) != 0) {
         return r->cli->exit_code;
     }
-    if (c->step == VT_CODE_UPGRADE) {
-        return vt_code_change_send(r->target, &change, &c->address);
-    }
-    if (vt_release_await_nonce(r, &nonce) != 0) {
-        return r->cli->exit_code;
-    }
-    vt_contract_address(&r->owner, nonce, &c->address);
-    return write_record(r, c) != 0 ||
-                   vt_code_change_send(r->target, &change, &c->address) != 0
-               ? r->cli->exit_code
-               : write_record(r, c);
+    (void)snprintf(step, sizeof step, "contract %s", c->row->name);
+    vt_cli_name_step(r->cli, step);
+    code = c->step == VT_CODE_DEPLOY ? record_ahead(r, c) : 0;
+    code =
+        code != 0 ? code : vt_code_change_send(r->target, &change, &c->address);
+    vt_cli_name_step(r->cli, NULL);
+    return code != 0 || c->step == VT_CODE_UPGRADE ? code : write_record(r, c);
 }
 
 int vt_release_send_contracts(struct vt_release *r, enum vt_code_step step)

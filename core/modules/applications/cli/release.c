@@ -68,11 +68,12 @@ int vt_release_send(struct vt_target *t, const char *sender, uint16_t kind,
                     struct vt_buf *payload)
 {
     SCOPED_JSON outcome = NULL;
-    int code =
-        payload->failed != VT_OK
-            ? vt_cli_no_memory(t->cli)
-            : t->ops->send(t, sender, kind, vt_buf_view(payload), &outcome);
+    int code;
 
+    vt_cli_name_step(t->cli, VT_CLI_MAIN_STEP);
+    code = payload->failed != VT_OK
+               ? vt_cli_no_memory(t->cli)
+               : t->ops->send(t, sender, kind, vt_buf_view(payload), &outcome);
     if (code == 0 && !vt_outcome_is_done(outcome)) {
         code = fail_as(t->cli, outcome);
     }
@@ -239,6 +240,7 @@ static int store(struct vt_release *r, const char *name,
     const struct vt_file_source source = vt_file_source_of(&bytes);
     const struct vt_cli_file_put put = {
         .name = name,
+        .step = name,
         .source = &source,
         .copies = (uint32_t)r->manifest.copies,
         .days = r->manifest.days,
@@ -268,9 +270,28 @@ static int send_all(struct vt_release *r, struct vt_buf *payload)
     return 0;
 }
 
+/* Only the last transaction is sent, so that a conflict changes nothing. */
+static int repeat(struct vt_release *r, struct vt_buf *payload)
+{
+    const uint64_t number = r->number;
+    struct vt_tx_app_publish first;
+    uint16_t kind;
+
+    if (vt_cli_request_first(r->cli, VT_CLI_MAIN_STEP, VT_TX_APP_PUBLISH,
+                             &first)) {
+        r->number = 0;
+    }
+    kind = encode_last(r, payload);
+    r->number = number;
+    return vt_release_send(r->target, r->sender, kind, payload);
+}
+
 int vt_release_run(struct vt_release *r)
 {
     SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
+    /* Asked first, so that what is read below includes the first attempt. */
+    const int is_repeat =
+        !r->is_dry && vt_cli_request_id_is_used(r->cli, vt_cli_chain(r->cli));
     uint16_t kind;
     int code;
 
@@ -279,6 +300,9 @@ int vt_release_run(struct vt_release *r)
         vt_release_plan_contracts(r) != 0 || vt_release_pack(r) != 0 ||
         find_version(r) != 0) {
         return r->cli->exit_code;
+    }
+    if (is_repeat) {
+        return repeat(r, &payload);
     }
     if (is_up_to_date(r)) {
         return 0;

@@ -16,7 +16,7 @@
     ARG("NAME", "the application, or @SUBCHAIN for the one that a subchain's " \
                 "UI template names")
 #define APP_VERSION(help) OPTIONAL_ARG("VERSION", "a label or a number; " help)
-#define STEPS CHAIN, SIGNER, KEYS, PASSWORD_FILE, TIMEOUT, PLUGINS
+#define STEPS CHAIN, SIGNER, KEYS, PASSWORD_FILE, REQUEST_ID, TIMEOUT, PLUGINS
 #define RELEASE STEPS, FLAG("dry_run", "show the costs, and send nothing")
 
 const struct vt_cli_command vt_cli_app_commands[] = {

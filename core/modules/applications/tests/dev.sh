@@ -72,7 +72,12 @@ cp -R copy/contracts/counter copy/contracts/second
 sed -i "s/^    get: .*/&\n    init: '(first: address, n: int)',/
     s/^  get() {/  init(first, n) { this.count.set(n); }\n&/" copy/contracts/second/*.js
 printf '[contract.second]\npath = contracts/second\ninit = counter 7\n' >>copy/app.ini
-expect 0 vtchain app publish copy --json
+# The second run has lost the records of its deployments, as on another machine.
+expect 0 vtchain app publish copy --request-id copy --json
+published=$(json '.contracts | tostring')
+rm -r copy/build
+expect 0 vtchain app publish copy --request-id copy --json
+same "$(json '"\(.repeated) \(.contracts)"')" "true $published" "a repeated publication"
 expect 0 vtchain contract query "$(json .contracts.second.address)" get --json
 same "$(json .result)" 7 "the argument of init"
 
@@ -89,6 +94,9 @@ refused 1 "'web/app.json' is in the bundle twice" vtchain app fetch twice
 refused 1 "'web/zeros' takes the bundle past" vtchain app fetch large
 refused 1 "lists other contracts than the chain" vtchain app fetch index
 same "$(find . -name escaped -o -name escape -o -name link)" "" "files that were written"
+
+echo "== a relative height is repeated"
+repeats vtchain chain set main fees.transfer=1 --at +100000 --key alice
 
 echo "== a subchain's UI template names an application"
 cp "$VT_TEST_SRC_DIR/configs/chains/scratch.ini" gold.ini

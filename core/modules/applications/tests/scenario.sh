@@ -112,8 +112,8 @@ refused 1 "--use-fee MAX" vtchain contract call "$counter" add 1 --key bob
 refused 1 "above --use-fee" vtchain contract call "$counter" add 1 --key bob --use-fee 0.4
 expect 0 vtchain sponsor set 10 --contracts "$counter" --key carol
 budget=$(gas_of "$carol")
-expect 0 vtchain contract call "$counter" add 5 --key newcomer --use-fee 2 \
-    --sponsor "$carol" --json
+repeats vtchain contract call "$counter" add 5 --key newcomer --use-fee 2 \
+    --sponsor "$carol"
 same "$(json '"\(.result) \(.receipt.fee)"')" "5 0.50001" "the result and the fee"
 same $((budget - $(gas_of "$carol"))) 50001000 "what the sponsor paid"
 same "$(gas_of "$newcomer")" 0 "the user's balance"
@@ -130,6 +130,7 @@ refused 1 "change \`version\`" vtchain app upgrade shop --key alice
 sed -i 's/^version .*/version = 2.0.0/' shop/app.ini
 refused 1 "app upgrade" vtchain app publish shop --key alice
 rm -r shop/build # Another machine learns the addresses from the bundle.
+repeats vtchain app upgrade shop --key alice
 example 'app upgrade'
 add_one()
 {
@@ -144,7 +145,7 @@ has "$out" "$bundle"
 refused 1 "does not hold" vtchain app verify shop 2 proof.json --genesis main.ini
 example 'app retire'
 state_is retired
-expect 0 vtchain app rollback shop --key alice --json
+repeats vtchain app rollback shop --key alice
 same "$(json .label)" 2.0.0 "the version after a retirement"
 example 'app rollback'
 add_one 9 "the old code is back"

@@ -4,6 +4,7 @@
  */
 #include "base/bytes.h"
 #include "cli/commands.h"
+#include "cli/hooks.h"
 #include "cli/send.h"
 #include "cli/tx.h"
 #include "modules/bank/bank.h"
@@ -49,6 +50,24 @@ static int vt_cmd_asset_register(struct vt_cli *cli)
     reg.symbol = vt_view_str(symbol);
     reg.name = vt_view_str(name);
     return vt_cli_send(cli, VT_TX_ASSET_REGISTER, &reg);
+}
+
+int vt_cli_read_issued_asset(struct vt_cli_form *form, const char *text,
+                             void *out)
+{
+    if (vt_cli_asset_get(form->cli, text, &form->asset) != 0) {
+        return form->cli->exit_code;
+    }
+    *(struct vt_hash *)out = form->asset.id;
+    return !vt_asset_is_native(&form->asset.id)
+               ? 0
+               : vt_cli_fail(form->cli, VT_EXIT_FAILED,
+                             vt_tx_code_name(VT_TX_NOT_ISSUER),
+                             "%s is a native asset of the chain, so no account "
+                             "can issue it; pay with `vtchain tx send`, or "
+                             "create your own asset with `vtchain asset "
+                             "register` and name it as ISSUER/SYMBOL",
+                             form->asset.symbol);
 }
 
 const struct vt_cli_command vt_cli_asset_commands[] = {

@@ -235,12 +235,19 @@ static int estimate_gas(struct job *j, const char *advice, int is_exact)
 }
 
 /* A pass that the caller has bought already makes a payment unnecessary. */
-static int lacks_pass(struct job *j)
+static int lacks_pass(struct job *j, uint16_t fee_kind)
 {
+    union vt_any_record first;
     struct vt_invocation call = j->call;
     SCOPED_JSON outcome = NULL;
     int lacks;
 
+    if (vt_cli_request_first(j->cli, VT_CLI_MAIN_STEP, fee_kind, &first)) {
+        return 1;
+    }
+    if (vt_cli_request_id_is_used(j->cli, vt_cli_chain(j->cli))) {
+        return 0;
+    }
     call.mode = VT_MODE_SIMULATE;
     lacks = j->chain->ops->invoke(j->chain, &call, &outcome) != 0 ||
             vt_json_text_is(outcome, "run.error.name", "UseFee");
@@ -307,7 +314,7 @@ int vt_cmd_package_call(struct vt_cli *cli, const struct vt_json *contract)
 
         if (e->call_fee.option != NULL &&
             vt_cli_given(cli, e->call_fee.option) &&
-            (vt_cli_given(cli, "add_to") || lacks_pass(&j))) {
+            (vt_cli_given(cli, "add_to") || lacks_pass(&j, e->call_fee.kind))) {
             return end(&j, send_with_use_fee(&j, e));
         }
     }

@@ -120,7 +120,8 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
          "pieces pay the minimum fee. A package that no contract uses is "
          "deleted after a day.",
      .args = {FILE_ARG("FILE", "a contract's folder or package")},
-     .options = {CHAIN, SIGNER, KEYS, PASSWORD_FILE, TIMEOUT, PLUGINS},
+     .options = {CHAIN, SIGNER, KEYS, PASSWORD_FILE, REQUEST_ID, TIMEOUT,
+                 PLUGINS},
      .example = "vtchain contract upload counter --chain gold --key alice",
      .run = vt_cmd_package_upload,
      .flags = VT_CLI_NEEDS_NODE},

@@ -237,6 +237,7 @@ static int cmd_withdraw(struct vt_cli *cli)
 {
     const char *to = vt_cli_arg(cli, 2);
     struct vt_tx_withdraw p = {.destination = ""};
+    struct vt_tx_withdraw first;
     SCOPED_JSON entry = NULL;
     struct vt_cli_asset asset;
 
@@ -252,6 +253,10 @@ static int cmd_withdraw(struct vt_cli *cli)
                                 vt_tx_code_text(VT_TX_BAD_DESTINATION));
     }
     p.asset = asset.id;
+    if (!vt_cli_given(cli, "max_fee") &&
+        vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_WITHDRAW, &first)) {
+        p.fee_max = first.fee_max;
+    }
     if (has_no_outcome(cli)) {
         return vt_cli_send(cli, VT_TX_WITHDRAW, &p);
     }

@@ -85,7 +85,15 @@ static int send_order(struct vt_cli *cli, enum vt_side side)
         .side = side,
         .expires_ms = life_ms == 0 ? 0 : now_ms + life_ms};
     struct vt_cli_asset base;
+    struct vt_tx_order first;
+    const int is_repeat =
+        vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_ORDER, &first);
 
+    if (is_repeat) {
+        p.id = vt_cli_given(cli, "id") ? p.id : first.id;
+        p.expires_ms = life_ms == 0 ? 0 : first.expires_ms;
+        p.price = first.price;
+    }
     if (p.type == VT_ORDER_PEGGED && is_market) {
         return vt_cli_usage(cli, "give either --spread or --market");
     }
@@ -93,7 +101,8 @@ static int send_order(struct vt_cli *cli, enum vt_side side)
         vt_cli_percent(cli, "spread", VT_SPREAD_MAX, &p.spread) != 0 ||
         (has_price
              ? vt_cli_price(cli, "--price", vt_cli_text(cli, "price"), &p.price)
-             : derive_price(cli, &p)) != 0) {
+         : is_repeat ? 0
+                     : derive_price(cli, &p)) != 0) {
         return cli->exit_code;
     }
     if (p.type != VT_ORDER_MARKET) {

@@ -33,10 +33,15 @@ static int read_payment(struct vt_cli *cli, struct vt_cli_payment *p,
 
 static int cmd_pay(struct vt_cli *cli)
 {
-    struct vt_cli_payment p;
+    struct vt_cli_payment p = {.first_limit = NULL};
+    struct vt_tx_pay first;
     struct vt_tx_pay tx;
     int code = read_payment(cli, &p, &tx);
 
+    if (code == 0 &&
+        vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_PAY, &first)) {
+        p.first_limit = &first.limit;
+    }
     code = code != 0 ? code : vt_cli_payment_agree(cli, &p);
     if (code != 0 || vt_cli_flag(cli, "quote")) {
         return code;

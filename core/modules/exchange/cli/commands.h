@@ -22,6 +22,7 @@ struct vt_cli_payment {
     struct vt_cli_asset wanted, spent;
     struct vt_amount amount; /* of `wanted` */
     struct vt_pay_limit limit;
+    const struct vt_pay_limit *first_limit; /* NULL unless this is a repeat */
 };
 /* Gets a quote, sets p->limit by PAYMENT_OPTIONS and asks for confirmation.
  * With --quote it prints the quote instead, and the command must end. */

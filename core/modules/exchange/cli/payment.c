@@ -122,12 +122,17 @@ static int confirm(struct vt_cli *cli, const struct vt_cli_payment *p,
 int vt_cli_payment_agree(struct vt_cli *cli, struct vt_cli_payment *p)
 {
     struct vt_json *quote = NULL;
-    int code = ask_quote(cli, p, &quote);
+    int code;
 
+    p->limit.asset = p->spent.id;
+    if (p->first_limit != NULL && !vt_cli_flag(cli, "quote")) {
+        p->limit.amount = p->first_limit->amount;
+        return vt_cli_given(cli, "limit") ? choose_limit(cli, p, NULL) : 0;
+    }
+    code = ask_quote(cli, p, &quote);
     if (code == 0 && vt_cli_flag(cli, "quote")) {
         return vt_cli_show(cli, quote, print_quote);
     }
-    p->limit.asset = p->spent.id;
     code = code != 0 ? code : choose_limit(cli, p, quote);
     code = code != 0 ? code : confirm(cli, p, quote);
     vt_json_free(quote);

@@ -43,8 +43,8 @@ expect 0 trade tx show "$sent" --json
 same "$(json '.tx | [.id, .order_id, .quantity, .price] | join(" ")')" "$sent 8 5 2.6" "an order as JSON"
 expect 0 trade exchange buy 4 TRD --with TGAS --price 2.7 --key bob --json
 same "$(json '.events[0].fields | .price + " " + .total')" "2.5 1000000000" "a trade"
-expect 0 trade exchange buy 1 TRD --with TGAS --price 2 --expires 1h --key bob
-expect 0 trade exchange buy 7 TRD --with TGAS --key bob --json
+repeats trade exchange buy 1 TRD --with TGAS --price 2 --expires 1h --key bob
+repeats trade exchange buy 7 TRD --with TGAS --key bob
 same "$(json '.traded + " " + .symbol')" "6 TRD" "a market order stops at its slippage"
 expect 0 trade exchange book TGAS TRD --json
 same "$(json '[.bids[], .asks[] | .price + "x" + .quantity] | join(" ")')" "2x1 2.6x5" "the book"
@@ -92,7 +92,7 @@ kill "$server"
 expect 0 trade pay merchant 2 "$gold" --with "$wool" --quote --key bob --json
 same "$(json '.cost + " " + .cost_at_rate')" "40.61 40" "the quote"
 refused 1 "more than its limit" trade pay merchant 2 "$gold" --with "$wool" --limit 40.60 --key bob
-expect 0 trade pay merchant 2 "$gold" --with "$wool" --memo "invoice 1" --key bob
+expect 0 trade pay merchant 2 "$gold" --with "$wool" --memo "invoice 1" --key bob --request-id 1
 has "$err" "2 GOLD cost 40.61 WOOL"
 has "$(echo "$out" | tr -s ' \n' ' ')" "spent 40.61 asset WOOL"
 same "$(echo "$out" | grep -c "^result\|^event")" 0 "lines in smallest units"
@@ -101,7 +101,11 @@ expect 0 trade rates feed "$gold=50" --key alice
 expect 0 trade rates list --json
 same "$(json '.rates[] | select(.symbol == "GOLD") | .state')" paused "after a jump"
 refused 1 "paused after a jump" trade pay merchant 2 "$gold" --with "$wool" --key bob
-expect 0 trade rates feed TGAS=0.5 --key alice
+expect 0 trade pay merchant 2 "$gold" --with "$wool" --memo "invoice 1" --key bob --request-id 1 --json
+same "$(json '"\(.repeated) \(.spent)"')" "true 40.61" "a repeat without a quote"
+refused 1 request_conflict trade pay merchant 3 "$gold" --with "$wool" --memo "invoice 1" --key bob --request-id 1
+refused 1 "TRD is a native asset" trade asset issue "$alice" 1 TRD --key alice
+repeats trade rates feed TGAS=0.5 --key alice
 refused 1 "give --limit" trade pay merchant 1 TRD --with TGAS --key bob
 expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --exchange "$VTCHAIN_NODE" "$alice"
 expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --events \

@@ -19,6 +19,7 @@ int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out)
     struct vt_err err = VT_ERR_INIT;
     struct vt_json *status = NULL;
     char folded[VT_TYPED_SIZE];
+    struct vt_tx_switch first;
     int code = 0;
 
     if (!vt_text_fold(vt_view_str(at), folded, sizeof folded) ||
@@ -27,7 +28,10 @@ int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out)
             cli, "--%s '%.40s': give a height, or +N from now on%s", option, at,
             vt_ambiguity(&err));
     }
-    if (folded[0] == '+') {
+    if (folded[0] == '+' &&
+        vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_SWITCH, &first)) {
+        *out = first.at;
+    } else if (folded[0] == '+') {
         code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
         *out += vt_json_u64_or(status, "head_height", 0);
         vt_json_free(status);

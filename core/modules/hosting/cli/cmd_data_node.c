@@ -166,7 +166,7 @@ const struct vt_cli_command vt_cli_data_node_commands[] = {
                  STRING("account", "ADDRESS",
                         "the node's account; by default that of node.key "
                         "beside the certificate"),
-                 TIMEOUT, PLUGINS},
+                 REQUEST_ID, TIMEOUT, PLUGINS},
      .example = "vtchain data-node add nodes/node1/node.crt --key alice",
      .run = cmd_add,
      .flags = VT_CLI_NEEDS_NODE},

@@ -244,7 +244,8 @@ static int cmd_file_put(struct vt_cli *cli)
                                   .source = &source,
                                   .copies = (uint32_t)vt_cli_u64(cli, "copies"),
                                   .days = vt_cli_u64(cli, "days"),
-                                  .key = &key};
+                                  .key = &key,
+                                  .step = VT_CLI_MAIN_STEP};
     struct vt_err err = VT_ERR_INIT;
     struct vt_cli_hosting hosting;
     struct vt_hosted_file file;
@@ -386,6 +387,7 @@ const struct vt_cli_command vt_cli_file_commands[] = {
                  TEXT("subject", "", "ACCOUNT", VT_COMPLETE_KEY,
                       "encrypt it for the owner and the person whom it is "
                       "about, who alone chooses other readers"),
+                 REQUEST_ID,
                  FLAG("dry_run", "print the id and the rent, and send nothing"),
                  DURATION("timeout", "30s", "1ms..60s",
                           "how long to wait for the next copy"),

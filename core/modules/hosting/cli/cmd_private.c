@@ -88,10 +88,17 @@ static int send_grant(struct vt_cli *cli, struct vt_cli_key *key,
                       const struct vt_cli_reader *reader,
                       struct vt_view wrapped_key)
 {
-    const struct vt_tx_read_grant grant = {.file = file->id,
-                                           .reader = reader->account,
-                                           .wrapped_key = wrapped_key};
+    struct vt_tx_read_grant grant = {.file = file->id,
+                                     .reader = reader->account,
+                                     .wrapped_key = wrapped_key};
+    struct vt_tx_read_grant first;
 
+    /* Each wrapping is random. An empty key revokes. */
+    if (wrapped_key.len > 0 &&
+        vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_READ_GRANT, &first) &&
+        first.wrapped_key.len > 0) {
+        grant.wrapped_key = first.wrapped_key;
+    }
     return vt_cli_send_as(
         cli, (struct vt_cli_send){.kind = VT_TX_READ_GRANT, .key = key},
         &grant);

@@ -21,11 +21,13 @@ struct vt_cli_file_put {
     int is_private;  /* the source is encrypted */
     struct vt_address subject; /* of a private file; zero for none */
     struct vt_cli_key *key;    /* of the owner, decrypted; it stays usable */
+    const char *step;          /* of file_store, as in request_id.h */
 };
 
 /* Hashes the file, sends file_store, uploads, and waits until the copies exist.
  * A second run resumes, and pays only what is missing. Of the command's options
- * it reads --timeout. *out is the file as the chain then lists it. */
+ * it reads --timeout and --request-id. *out is the file as the chain then lists
+ * it. */
 int vt_cli_file_put(struct vt_cli *cli, const struct vt_cli_file_put *put,
                     struct vt_hosted_file *out);
 

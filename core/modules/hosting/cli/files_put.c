@@ -261,24 +261,51 @@ int vt_cli_file_quote(struct vt_cli *cli, const struct vt_cli_file_put *put,
     return 0;
 }
 
+/* The first attempt also paid what was owed then, up to the time of grace. */
+static int repeats_rent(struct vt_cli *cli, const struct vt_rules *rules,
+                        struct vt_amount daily, uint64_t days,
+                        struct vt_amount *out)
+{
+    struct vt_amount least = {0, 0};
+    struct vt_amount most = {0, 0};
+    struct vt_tx_file_rent first;
+
+    (void)!vt_amount_mul_u64(daily, days, &least);
+    (void)!vt_amount_mul_div(daily,
+                             days * VT_DAY_MS + (uint64_t)rules->fees.grace_ms,
+                             VT_DAY_MS, &most);
+    if (!vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_FILE_RENT, &first) ||
+        vt_amount_cmp(first.amount, least) < 0 ||
+        vt_amount_cmp(first.amount, most) > 0) {
+        return 0;
+    }
+    *out = first.amount;
+    return 1;
+}
+
 /* The chain takes the days of grace at the price that applies now. */
 int vt_cli_file_rent(struct vt_cli *cli, const struct vt_hosted_file *file,
                      uint64_t days, struct vt_amount *out)
 {
     struct vt_cli_hosting hosting;
+    struct vt_amount daily;
     int64_t owed_ms;
 
     if (vt_cli_hosting_ask(cli, &hosting) != 0) {
         return cli->exit_code;
+    }
+    daily =
+        vt_amount_u64(vt_rent_daily(&hosting.rules, file->size, file->copies));
+    if (repeats_rent(cli, &hosting.rules, daily, days, out)) {
+        return 0;
     }
     owed_ms = hosting.time_ms - vt_rent_due_ms(file);
     owed_ms = owed_ms < hosting.rules.fees.grace_ms
                   ? owed_ms
                   : hosting.rules.fees.grace_ms;
     (void)!vt_amount_mul_div(
-        vt_amount_u64(vt_rent_daily(&hosting.rules, file->size, file->copies)),
-        days * VT_DAY_MS + (uint64_t)(owed_ms > 0 ? owed_ms : 0), VT_DAY_MS,
-        out);
+        daily, days * VT_DAY_MS + (uint64_t)(owed_ms > 0 ? owed_ms : 0),
+        VT_DAY_MS, out);
     /* Any payment makes a new price of zero apply. */
     if (vt_amount_is_zero(*out) && file->daily_rent > 0) {
         *out = vt_amount_u64(1);
@@ -287,6 +314,13 @@ int vt_cli_file_rent(struct vt_cli *cli, const struct vt_hosted_file *file,
                ? vt_cli_failed(cli, "no rent is due: the chain asks for none, "
                                     "or the file was erased; nothing was sent")
                : 0;
+}
+
+static int send_store(struct vt_cli *cli, const struct vt_cli_file_put *put,
+                      const struct vt_tx_file_store *store)
+{
+    vt_cli_name_step(cli, put->step);
+    return vt_cli_send_step(cli, put->key, VT_TX_FILE_STORE, store, 1);
 }
 
 static int pay(struct vt_cli *cli, const struct vt_cli_file_put *put,
@@ -303,13 +337,14 @@ static int pay(struct vt_cli *cli, const struct vt_cli_file_put *put,
                 put->name, quote->store.copies,
                 quote->store.copies == 1 ? "copy" : "copies", daily,
                 rules->gas_name, deposit, rules->gas_name);
-    return vt_cli_send_step(cli, put->key, VT_TX_FILE_STORE, &quote->store, 1);
+    return send_store(cli, put, &quote->store);
 }
 
 int vt_cli_file_put(struct vt_cli *cli, const struct vt_cli_file_put *put,
                     struct vt_hosted_file *out)
 {
     struct vt_cli_file_quote quote;
+    struct vt_tx_file_store first;
     struct vt_chunk_list list;
     int code = vt_cli_file_hash(cli, put->name, put->source, &list);
 
@@ -317,7 +352,13 @@ int vt_cli_file_put(struct vt_cli *cli, const struct vt_cli_file_put *put,
         return code;
     }
     code = vt_cli_file_quote(cli, put, &list, &quote);
-    if (code == 0 && !quote.is_paid) {
+    if (code == 0 &&
+        vt_cli_request_first(cli, put->step, VT_TX_FILE_STORE, &first)) {
+        quote.store.deposit = first.deposit;
+        quote.store.copies =
+            put->copies > 0 ? quote.store.copies : first.copies;
+        code = send_store(cli, put, &quote.store);
+    } else if (code == 0 && !quote.is_paid) {
         code = pay(cli, put, &quote);
     }
     if (code == 0) {

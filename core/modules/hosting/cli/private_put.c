@@ -203,9 +203,13 @@ int vt_cli_private_put_grant(struct vt_cli *cli,
             .file = *file,
             .reader = p->readers[i].account,
             .wrapped_key = vt_view_of(p->grants[i].b, VT_AGE_HEADER_BYTES)};
+        struct vt_tx_read_grant first;
 
-        if (!is_granted[i]) {
+        /* A repeat must not restore a grant that was revoked since. */
+        if (!is_granted[i] && !vt_cli_request_first(cli, p->readers[i].address,
+                                                    VT_TX_READ_GRANT, &first)) {
             vt_cli_note(cli, "granting to %s", p->readers[i].address);
+            vt_cli_name_step(cli, p->readers[i].address);
             code = vt_cli_send_step(cli, p->key, VT_TX_READ_GRANT, &grant, 1);
         }
     }

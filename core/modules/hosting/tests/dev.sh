@@ -52,8 +52,10 @@ expect 0 vtchain file list --owner bob --json
 same "$(json length)" 0 "bob's files"
 
 # A subchain has no registrars at first, and this one has a minimum fee.
-expect 0 vtchain file put report.pdf --chain trade --key bob --json
+repeats vtchain file put report.pdf --chain trade --key bob
 same "$(json .held)" 2 "copies on trade"
+expect 1 vtchain file put copy.pdf --copies 1 --chain trade --key bob --request-id "$request_id"
+has "$err" "other contents"
 
 # ---- downloads -----------------------------------------------------------------
 served()

@@ -166,7 +166,7 @@ expect 0 vtchain sponsor set 10 --key alice
 expect 0 vtchain file reader-key publish --key lender --password-file password \
     --sponsor "$alice"
 refused 1 not_file_owner file grant "$id" lender --key bob
-expect 0 vtchain file grant "$id" "$lender" --key alice
+repeats vtchain file grant "$id" "$lender" --key alice
 expect 0 vtchain file get "$id" lender.copy --key lender --password-file password
 expect 0 cmp record lender.copy
 

@@ -71,12 +71,17 @@ static int cmd_create(struct vt_cli *cli)
     SCOPED_JSON outcome = NULL;
     const struct vt_cli_send send = {
         .kind = VT_TX_INVOICE_CREATE, .is_step = 1, .outcome = &outcome};
+    struct vt_tx_invoice_create first;
     int code;
 
     if (read_reference(cli, vt_cli_text(cli, "reference"), &p.reference) != 0 ||
         vt_cli_asset_amount(cli, vt_cli_arg(cli, 1), vt_cli_arg(cli, 0),
                             &p.asset, &p.amount) != 0) {
         return cli->exit_code;
+    }
+    if (vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_INVOICE_CREATE,
+                             &first)) {
+        p.expires_ms = first.expires_ms;
     }
     code = vt_cli_send_as(cli, send, &p);
     return outcome != NULL ? show_created(cli, outcome) : code;
@@ -104,7 +109,10 @@ static int ask_invoice(struct vt_cli *cli, const struct vt_address *merchant,
         return cli->exit_code;
     }
     refusal = refusal_of(vt_json_text_or(invoice, "state", ""));
-    if (refusal != VT_TX_DONE) {
+    /* The ledger answers a repeat, whose first attempt has paid the invoice. */
+    if (refusal != VT_TX_DONE &&
+        (invoice == NULL ||
+         !vt_cli_request_id_is_used(cli, vt_cli_chain(cli)))) {
         return vt_cli_fail(cli, VT_EXIT_FAILED, vt_tx_code_name(refusal),
                            "nothing was sent: %s", vt_tx_code_text(refusal));
     }
@@ -119,6 +127,7 @@ static int cmd_pay(struct vt_cli *cli)
 {
     const char *merchant = vt_cli_arg(cli, 0);
     struct vt_cli_payment p = {.amount = {0, 0}};
+    struct vt_tx_invoice_pay first;
     struct vt_tx_invoice_pay tx;
     int code = 0;
 
@@ -130,6 +139,10 @@ static int cmd_pay(struct vt_cli *cli)
     p.spent = p.wanted;
     if (vt_cli_given(cli, "with")) {
         code = vt_cli_asset_get(cli, vt_cli_text(cli, "with"), &p.spent);
+    }
+    if (code == 0 && vt_cli_request_first(cli, VT_CLI_MAIN_STEP,
+                                          VT_TX_INVOICE_PAY, &first)) {
+        p.first_limit = &first.limit;
     }
     code = code != 0 ? code : vt_cli_payment_agree(cli, &p);
     if (code != 0 || vt_cli_flag(cli, "quote")) {

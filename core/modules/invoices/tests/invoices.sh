@@ -35,7 +35,7 @@ refused 1 "no invoice" invoices pay alice other --key bob
 refused 1 "no quote" invoices pay alice '订 #1.' --with TGAS --key bob
 expect 0 vtchain exchange sell 10 TRD --for TGAS --price 0.5 --chain trade --key alice
 refused 1 "more than its limit" invoices pay alice '订 #1.' --with TGAS --limit 1.9 --key bob
-expect 0 invoices pay alice '订 #1.' --with TGAS --key bob --json
+repeats invoices pay alice '订 #1.' --with TGAS --key bob
 same "$(json '.spent + " " + .symbol')" "2 TGAS" "the cost"
 expect 0 is_in paid '订 #1.'
 refused 1 "paid already" invoices pay alice '订 #1.' --key bob
@@ -54,4 +54,14 @@ while read -r example; do
 done <examples
 expect 0 invoices list "$alice" --json
 same "$(json '[.items[] | .state] | join(" ")')" "paid cancelled expired paid" "the list"
+
+echo "== workers that create one invoice at the same time"
+invoices create 2 TRD --reference twice --request-id twice --key alice --json >rival.json &
+rival=$!
+expect 0 invoices create 2 TRD --reference twice --request-id twice --key alice --json
+wait $rival || fail "$(cat rival.json)"
+same "$(json .id)" "$(jq -r .id rival.json)" "their transactions"
+refused 1 request_conflict invoices create 3 TRD --reference twice --request-id twice --key alice
+repeats invoices create 2 TRD --reference again --key alice
+
 finish

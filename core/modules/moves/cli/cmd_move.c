@@ -265,6 +265,7 @@ static int find_number(struct vt_cli *cli, struct journey *j)
 static int leave(struct vt_cli *cli, struct journey *j)
 {
     struct vt_tx_move p = {.act = VT_MOVE_SEND, .chain = j->to_id};
+    struct vt_tx_move first;
     int code = vt_cli_address(cli, vt_cli_arg(cli, 0), &p.to);
 
     if (code == 0) {
@@ -273,7 +274,10 @@ static int leave(struct vt_cli *cli, struct journey *j)
     }
     if (code == 0) {
         j->until_ms =
-            (uint64_t)vt_clock_wall_ms() + vt_cli_u64(cli, "within") / 1000000;
+            vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_MOVE, &first)
+                ? first.until_ms
+                : (uint64_t)vt_clock_wall_ms() +
+                      vt_cli_u64(cli, "within") / 1000000;
         p.until_ms = j->until_ms;
         code = say(cli, j->from, &p);
     }

@@ -129,12 +129,20 @@ static int report(struct vt_cli *cli, struct vt_cli_key *key,
 {
     struct vt_tx_report p = {.time_ms = (uint64_t)vt_clock_wall_ms()};
     SCOPED_BUF prices = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_report first = {.count = 0};
     int code = 0;
 
+    if (vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_REPORT, &first)) {
+        p.time_ms = first.time_ms;
+    }
     for (struct source *s = sources; s < sources + cli->arg_count; s++) {
         struct vt_err err = VT_ERR_INIT;
+        struct vt_asset_price reported;
 
-        if (s->url != NULL && vt_feed_fetch(s->url, &s->price, &err) != VT_OK) {
+        if (vt_asset_price_take(&first.prices, &reported) && s->url != NULL) {
+            s->price = reported.price;
+        } else if (s->url != NULL &&
+                   vt_feed_fetch(s->url, &s->price, &err) != VT_OK) {
             code = vt_cli_failed(cli, "%s: %s", s->asset.symbol, err.text);
             continue;
         }
@@ -144,7 +152,9 @@ static int report(struct vt_cli *cli, struct vt_cli_key *key,
         p.count++;
     }
     p.prices = vt_buf_view(&prices);
-    if (p.count > 0) {
+    /* Under a request id, a partial report could never be completed. */
+    if (p.count > 0 && (code == 0 || !vt_cli_has_request_id(cli))) {
+        vt_cli_name_step(cli, VT_CLI_MAIN_STEP);
         code = vt_cli_send_step(cli, key, VT_TX_REPORT, &p, 1) != 0
                    ? cli->exit_code
                    : code;
@@ -189,6 +199,10 @@ static int cmd_feed(struct vt_cli *cli)
                                   VT_REPORT_PRICES_MAX)
                    : 0;
 
+    if (every_ms != 0 && vt_cli_has_request_id(cli)) {
+        return vt_cli_usage(
+            cli, "--request-id names one report, so leave out --every");
+    }
     for (size_t i = 0; i < cli->arg_count && code == 0; i++) {
         code = read_source(cli, vt_cli_arg(cli, i), &sources[i]);
     }
@@ -243,7 +257,7 @@ const struct vt_cli_command vt_cli_rates_commands[] = {
      .args = {ARGS("SOURCE", "ASSET=PRICE or ASSET=URL#PATH")},
      .options = {DURATION("every", "0s", "0s..1d",
                           "report again after this long, until interrupted"),
-                 CHAIN, KEY, KEYS, PASSWORD_FILE, TIMEOUT, PLUGINS},
+                 CHAIN, KEY, KEYS, PASSWORD_FILE, REQUEST_ID, TIMEOUT, PLUGINS},
      .example = "vtchain rates feed BVC=0.5 BVG=0.2 --key alice",
      .run = cmd_feed,
      .flags = VT_CLI_NEEDS_NODE},

@@ -5,6 +5,7 @@
 #include "cli/csv/package.h"
 
 #include "base/bytes.h"
+#include "cli/zip_memory.h"
 
 #include <expat.h>
 #include <zip.h>
@@ -190,22 +191,13 @@ vt_status vt_package_read(struct vt_package *package, const char *part,
 vt_status vt_package_open(struct vt_view archive, struct vt_package *out,
                           struct vt_err *err)
 {
-    zip_source_t *memory =
-        zip_source_buffer_create(archive.ptr, archive.len, 0, NULL);
-    vt_status status = VT_OK;
-    zip_error_t error;
+    struct vt_err why = VT_ERR_INIT;
 
-    zip_error_init(&error);
-    *out = (struct vt_package){
-        .zip = zip_open_from_source(memory, ZIP_RDONLY, &error)};
-    if (out->zip == NULL) {
-        status =
-            vt_err_set(err, VT_E_INVALID, "the workbook is damaged (%s); " CURE,
-                       zip_error_strerror(&error));
-        zip_source_free(memory);
-    }
-    zip_error_fini(&error);
-    return status;
+    *out = (struct vt_package){.zip = vt_zip_open(archive, 0, &why)};
+    return out->zip != NULL
+               ? VT_OK
+               : vt_err_set(err, VT_E_INVALID,
+                            "the workbook is damaged (%s); " CURE, why.text);
 }
 
 void vt_package_close(struct vt_package *package)

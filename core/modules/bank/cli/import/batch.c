@@ -18,11 +18,38 @@
 #define SUFFIX ".jsonl"
 #define BATCH_MAX 200u /* bytes of a name */
 
+static int is_good_name(const char *name, size_t len)
+{
+    return len > 0 && len <= BATCH_MAX && name[0] != '.' &&
+           strchr(name, '/') == NULL && vt_utf8_is_plain(vt_view_of(name, len));
+}
+
+static int name_after_key(struct vt_import *im)
+{
+    const char *key = vt_cli_text(im->cli, "request_id");
+    struct vt_hash id;
+
+    if (vt_cli_given(im->cli, "batch")) {
+        return vt_cli_usage(
+            im->cli, "--request-id names the batch, so leave out --batch");
+    }
+    if (is_good_name(key, strlen(key))) {
+        (void)snprintf(im->batch, sizeof im->batch, "%s", key);
+    } else {
+        vt_cli_request_id_of(im->cli, VT_CLI_MAIN_STEP, &id);
+        vt_hex_encode(id.b, VT_HASH_LEN, im->batch);
+    }
+    return 0;
+}
+
 static int choose_name(struct vt_import *im)
 {
     const char *name = vt_cli_text(im->cli, "batch");
     size_t len = strlen(name);
 
+    if (vt_cli_has_request_id(im->cli)) {
+        return name_after_key(im);
+    }
     if (!vt_cli_given(im->cli, "batch")) {
         const char *slash = strrchr(im->path, '/');
         const char *dot;
@@ -32,8 +59,7 @@ static int choose_name(struct vt_import *im)
         dot = strrchr(name, '.');
         len = dot == NULL ? strlen(name) : (size_t)(dot - name);
     }
-    if (len == 0 || len > BATCH_MAX || name[0] == '.' ||
-        strchr(name, '/') != NULL || !vt_utf8_is_plain(vt_view_of(name, len))) {
+    if (!is_good_name(name, len)) {
         return vt_cli_usage(im->cli,
                             "'%.60s' cannot name a batch; give --batch a name "
                             "of 1 to %u bytes of UTF-8, without a slash or a "
@@ -83,6 +109,23 @@ static int lock_folder(struct vt_import *im)
                : vt_cli_failed(im->cli, "%s: %s", im->folder, strerror(errno));
 }
 
+/* Another machine with the key would not see rows that were sent without it. */
+static int check_key(struct vt_import *im)
+{
+    size_t at = 0;
+    const struct vt_attempt *first = vt_import_journal_next(&im->journal, &at);
+    const int had_key =
+        first != NULL && first->tx.guard == VT_GUARD_REQUEST_KEY;
+
+    return first == NULL || had_key == vt_cli_has_request_id(im->cli)
+               ? 0
+               : vt_cli_usage(
+                     im->cli,
+                     "batch '%s' began %s --request-id; continue it "
+                     "in the same way, or choose another name for new payments",
+                     im->batch, had_key ? "with" : "without");
+}
+
 int vt_import_open_batch(struct vt_import *im)
 {
     struct vt_err err = VT_ERR_INIT;
@@ -99,7 +142,8 @@ int vt_import_open_batch(struct vt_import *im)
         (!vt_cli_flag(im->cli, "dry_run") && lock_folder(im) != 0)) {
         return im->cli->exit_code;
     }
-    return read_journal(im, im->batch, &im->journal);
+    return read_journal(im, im->batch, &im->journal) != 0 ? im->cli->exit_code
+                                                          : check_key(im);
 }
 
 static void report_missing(struct vt_import *im, const struct vt_attempt *a,
@@ -114,7 +158,7 @@ static void report_missing(struct vt_import *im, const struct vt_attempt *a,
         vt_tx_transfer_decode(a->tx.payload, &transfer) == VT_OK) {
         vt_import_address(im, &transfer.to, to);
     }
-    vt_hex_encode(a->tx.id.b, VT_HASH_LEN, id);
+    vt_hex_encode(a->ran.b, VT_HASH_LEN, id);
     vt_cli_date((int64_t)a->time_ms, date);
     vt_import_note(
         im, is_accepted ? &im->warnings : &im->problems, NULL, VT_FIELDS,
@@ -209,7 +253,7 @@ int vt_import_compare(struct vt_import *im)
 
     vt_import_describe_source(im);
     if (compare_own(im) == 0 && vt_import_compare_period(im) == 0 &&
-        !vt_cli_given(im->cli, "batch")) {
+        !vt_import_is_named(im)) {
         error = vt_dir_each(im->folder, SUFFIX, compare_other, im);
     }
     return error == 0 || error == ENOENT

@@ -12,6 +12,7 @@
 #include "cli/csv/number.h"
 #include "cli/csv/workbook.h"
 #include "cli/multisig/multisig.h"
+#include "ledger/request.h"
 #include "modules/bank/cli/import/import.h"
 
 #include <errno.h>
@@ -116,6 +117,7 @@ static int read_file(struct vt_import *im)
     const int error = vt_file_read(im->path, &raw);
     vt_status status;
 
+    vt_hash_plain(raw.data, raw.len, &im->digest);
     if (error == EFBIG) {
         (void)vt_cli_bad_input(cli, "%s: is larger than %u MiB; split it",
                                im->path, (unsigned)(VT_SHEET_BYTES_MAX >> 20));
@@ -174,6 +176,30 @@ static int open_key(struct vt_import *im)
     return 0;
 }
 
+/* Nonces keep calls in order without waiting for a block between them, and
+ * only they have an expiry in blocks. */
+static int choose_guard(struct vt_import *im)
+{
+    struct vt_cli *cli = im->cli;
+    const int has_ids =
+        vt_json_u64_or(im->status, "rules", 1) >= VT_RULES_REQUEST_IDS;
+
+    if (!vt_cli_has_request_id(cli)) {
+        im->guard = has_ids && !vt_import_has_calls(im) &&
+                            vt_cli_u64(cli, "valid_for") == 0
+                        ? VT_GUARD_RANDOM_ID
+                        : VT_GUARD_NONCE;
+        return 0;
+    }
+    im->guard = VT_GUARD_REQUEST_KEY;
+    return has_ids ? vt_cli_request_id_check(cli)
+                   : vt_cli_usage(
+                         cli,
+                         "--request-id needs rule version %u, which chain %s "
+                         "does not have yet; name the batch with --batch",
+                         VT_RULES_REQUEST_IDS, vt_cli_chain(cli));
+}
+
 /* Everything up to the question; nothing is sent. */
 static int prepare(struct vt_import *im)
 {
@@ -181,12 +207,16 @@ static int prepare(struct vt_import *im)
     size_t row_problems;
 
     if (read_options(im) != 0 || read_chain(im) != 0 || read_file(im) != 0 ||
-        open_key(im) != 0 || vt_import_check(im) != 0) {
+        open_key(im) != 0 || vt_import_check(im) != 0 ||
+        choose_guard(im) != 0) {
         return cli->exit_code;
     }
     row_problems = im->problems.count;
     /* A row with a problem would seem to be missing from the file. */
-    if (vt_import_open_batch(im) != 0 || vt_import_plan(im) != 0 ||
+    if (vt_import_open_batch(im) != 0 ||
+        (row_problems == 0 && im->guard == VT_GUARD_REQUEST_KEY &&
+         vt_import_assign_ids(im) != 0) ||
+        vt_import_plan(im) != 0 ||
         (row_problems == 0 && vt_import_compare(im) != 0)) {
         return cli->exit_code;
     }
@@ -239,6 +269,9 @@ static int send_rows(struct vt_import *im)
         (void)printf("rows: %zu done, %zu failed, %zu pending, %zu unsent\n",
                      counts.done, counts.failed, counts.pending, counts.unsent);
     }
+    if (code != 0 && strcmp(cli->code, "request_conflict") == 0) {
+        return code;
+    }
     if (code != 0) {
         memcpy(name, cli->code, sizeof name);
         return vt_cli_fail(cli, code, name,
@@ -251,8 +284,12 @@ static int send_rows(struct vt_import *im)
                ? 0
                : vt_cli_fail(cli, VT_EXIT_FAILED, "rows_failed",
                              "%zu of the rows failed and had no effect but "
-                             "their fees; the same command tries them again",
-                             counts.failed);
+                             "their fees; %s",
+                             counts.failed,
+                             im->guard == VT_GUARD_REQUEST_KEY
+                                 ? "send them in a file of their own with a "
+                                   "new --request-id"
+                                 : "the same command tries them again");
 }
 
 static int open_result(struct vt_import *im, FILE **out)
@@ -277,6 +314,18 @@ static int open_result(struct vt_import *im, FILE **out)
                                            strerror(errno));
 }
 
+/* The ledger forgets the outcomes that the settling has found. */
+static int save_outcomes(struct vt_import *im)
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    return im->journal.unsaved.len == 0 ||
+                   (vt_import_journal_attach(&im->journal, &err) == VT_OK &&
+                    vt_import_journal_save(&im->journal, &err) == VT_OK)
+               ? 0
+               : vt_cli_fail_err(im->cli, &err);
+}
+
 static int execute(struct vt_import *im)
 {
     struct vt_cli *cli = im->cli;
@@ -292,10 +341,15 @@ static int execute(struct vt_import *im)
     }
     if (sends) {
         (void)send_rows(im);
-    } else if (!cli->json) {
-        (void)puts(is_finished ? "nothing was sent, because every row is done; "
-                                 "--batch with a new name pays them again"
-                               : "nothing was sent, because of --dry-run");
+    } else if (!vt_cli_flag(cli, "dry_run")) {
+        (void)save_outcomes(im);
+    }
+    if (!cli->json && is_finished) {
+        (void)printf("nothing was sent, because every row is done; %s with a "
+                     "new name pays them again\n",
+                     vt_import_batch_option(im));
+    } else if (!cli->json && !sends) {
+        (void)puts("nothing was sent, because of --dry-run");
     }
     if (result != NULL) {
         int has_failed;
@@ -326,6 +380,8 @@ static void release(struct vt_import *im)
     vt_json_free(im->status);
     vt_sheet_fini(&im->sheet);
     vt_arena_fini(&im->arena);
+    vt_map_free(im->by_request);
+    vt_free(im->places);
     vt_free(im->pending);
     vt_free(im->totals);
     vt_free(im->rows);
@@ -382,6 +438,12 @@ const struct vt_cli_command vt_cli_tx_import_commands[] = {
           STRING("batch", "NAME",
                  "each row is paid once per batch; the file's name without its "
                  "extension by default"),
+          STRING("request_id", "KEY",
+                 "name the batch on the chain, so that other machines do not "
+                 "pay it again"),
+          DURATION(
+              "request_expiry", "5m", "1ms..5m",
+              "time until a row with a request id expires and is signed again"),
           FLAG("accept_changes",
                "continue although rows that were sent are changed or gone"),
           FLAG("same_batch", "continue the batch although the file looks like "
@@ -411,8 +473,7 @@ const struct vt_cli_command vt_cli_tx_import_commands[] = {
                  "fee of each row before gas; the chain's minimum by default"),
           OPTION("valid_for", VT_T_UINT, 0, "0", "0..1000000", "BLOCKS",
                  VT_COMPLETE_NONE,
-                 "blocks until a transaction expires and is signed again; 0 is "
-                 "never"),
+                 "use nonces, and sign a row again after this many blocks"),
           DURATION("timeout", "60s", "1ms..24h",
                    "how long to wait while no transaction becomes final"),
           PLUGINS},

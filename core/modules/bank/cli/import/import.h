@@ -5,8 +5,9 @@
  *     check -> batch -> settle -> plan -> confirm -> send -> report
  *
  * No row is paid twice because of two rules. A transaction is in the journal
- * before a node sees it. And a row gets a transaction with another nonce only
- * when all its earlier ones have failed or provably cannot be executed.
+ * before a node sees it. And a row gets a transaction with another nonce or
+ * request id only when all its earlier ones have failed or provably cannot be
+ * executed.
  *
  * Functions that return int return 0, or an exit code with the command's error
  * set. A fault of the file is no such error: it is added to the findings, so
@@ -17,12 +18,14 @@
 
 #include "base/typed.h"
 #include "cli/csv/sheet.h"
+#include "cli/fetch.h"
 #include "modules/bank/cli/import/journal.h"
 #include "modules/contracts/cli/remote.h"
 
 #define VT_IMPORT_NAMES_MAX 256u     /* assets, and contracts, of one file */
 #define VT_IMPORT_FINDINGS_MAX 1000u /* that are listed, of each kind */
 #define VT_IMPORT_WINDOW 512u        /* transactions in flight */
+#define VT_IMPORT_FAILURE_SIZE 400u
 
 struct vt_import_asset {
     struct vt_cli_asset asset;
@@ -36,6 +39,7 @@ struct vt_import_asset {
 struct vt_import_row {
     const struct vt_csv_record *record;
     struct vt_hash id;
+    struct vt_hash request_id; /* with --request-id */
     uint32_t copy;
     const struct vt_import_row *twin; /* the last equal row above it */
     uint16_t kind;
@@ -97,6 +101,7 @@ struct vt_import {
     struct vt_sheet_columns columns;
     struct vt_sheet sheet;
     struct vt_import_source source;
+    struct vt_hash digest; /* of its bytes */
     uint64_t saved_ms;
     char decimal_mark; /* 0 if it is unknown */
     char scale[VT_TYPED_SIZE];
@@ -125,7 +130,17 @@ struct vt_import {
     struct vt_attempt **pending; /* in the order of signing */
     size_t pending_count, pending_capacity;
     size_t done_before, final_count;
+    size_t failed_for_good; /* rows whose failure has used up their key */
     struct vt_amount fees_due;
+
+    /* Request ids. */
+    enum vt_tx_guard guard;        /* of new attempts */
+    uint64_t final_height, now_ms; /* at the last settling */
+    uint64_t next_inquiry;         /* the height that may bring news */
+    struct vt_import_row **places; /* with --request-id, the order of sending */
+    struct vt_map *by_request;     /* with it, the row of each id */
+    uint64_t memory_ms;            /* chain.request_memory */
+    uint64_t known_height, known_ms; /* the journal has what ran up to here */
 };
 
 static inline const char *vt_import_cell(const struct vt_import *im,
@@ -133,6 +148,28 @@ static inline const char *vt_import_cell(const struct vt_import *im,
                                          enum vt_sheet_field field)
 {
     return vt_csv_cell(record, im->sheet.column[field]);
+}
+
+static inline int vt_import_has_calls(const struct vt_import *im)
+{
+    for (size_t i = 0; i < im->row_count; i++) {
+        if (im->rows[i].kind != VT_TX_TRANSFER) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* The option that names the batch. */
+static inline const char *vt_import_batch_option(const struct vt_import *im)
+{
+    return vt_cli_has_request_id(im->cli) ? "--request-id" : "--batch";
+}
+
+/* Has the user named the batch, so that the file's name does not matter? */
+static inline int vt_import_is_named(const struct vt_import *im)
+{
+    return vt_cli_has_request_id(im->cli) || vt_cli_given(im->cli, "batch");
 }
 
 /* findings.c. `field` is VT_FIELDS for the whole row, and `record` is NULL for
@@ -213,6 +250,31 @@ int vt_import_is_named_copy(const char *batch, const char *other);
  * that has one by now. */
 int vt_import_settle(struct vt_import *im);
 int vt_import_add_pending(struct vt_import *im, struct vt_attempt *attempt);
+int vt_import_record(struct vt_import *im, struct vt_attempt *a,
+                     const struct vt_attempt *outcome);
+int vt_import_record_void(struct vt_import *im, struct vt_attempt *a,
+                          const char *reason);
+/* Returns 1 if an answer of tx.get or tx.submit has a receipt. *out then
+ * borrows from the answer and from `text`. */
+int vt_import_read_outcome(const struct vt_json *answer, struct vt_attempt *out,
+                           char text[VT_IMPORT_FAILURE_SIZE]);
+int vt_import_is_sender_of(const struct vt_import *im,
+                           const struct vt_json *tx);
+
+/* requests.c: the part of settling that concerns request ids. */
+int vt_import_settle_requests(struct vt_import *im);
+/* Records what an answer of ledger.request, which may be NULL, tells. */
+int vt_import_take_entry(struct vt_import *im, const struct vt_hash *request_id,
+                         const struct vt_json *answer);
+
+/* keyed.c: gives each row its request id under --request-id. */
+int vt_import_assign_ids(struct vt_import *im);
+/* Records the rows that ran under the key, and refuses another file. */
+int vt_import_look_up_rows(struct vt_import *im);
+/* Fails because transaction `first` has the place of `row`, which may be NULL.
+ */
+int vt_import_conflict(struct vt_import *im, const struct vt_import_row *row,
+                       const struct vt_hash *first);
 
 /* plan.c: settles, then adds up what is due and compares it with the funds. */
 int vt_import_plan(struct vt_import *im);
@@ -221,6 +283,12 @@ struct vt_amount vt_import_fee(const struct vt_import *im,
 
 /* send.c: returns when every row has an outcome. */
 int vt_import_send(struct vt_import *im);
+/* Adds an attempt to the journal. `guard` has its version, and its nonce or its
+ * request id and expiry. */
+int vt_import_sign(struct vt_import *im, const struct vt_import_row *row,
+                   const struct vt_tx *guard,
+                   const struct vt_import_source *source,
+                   struct vt_attempt **out);
 
 /* report.c */
 struct vt_import_counts {

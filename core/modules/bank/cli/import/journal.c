@@ -48,6 +48,8 @@ static void apply_source(struct vt_import_source *source,
                    vt_json_text_or(record, "source.path", ""));
     (void)snprintf(source->notes, sizeof source->notes, "%s",
                    vt_json_text_or(record, "source.notes", ""));
+    (void)snprintf(source->stamp, sizeof source->stamp, "%s",
+                   vt_json_text_or(record, "source.stamp", ""));
 }
 
 static vt_status apply_attempt(struct vt_import_journal *j,
@@ -74,6 +76,7 @@ static vt_status apply_attempt(struct vt_import_journal *j,
     a->signed_height = vt_json_u64_or(record, "signed_height", 0);
     a->time_ms = vt_json_u64_or(record, "time_ms", 0);
     a->fee = a->text = "";
+    a->ran = id;
     if (vt_json_at(record, "source") != NULL) {
         apply_source(&j->source, record);
     }
@@ -99,10 +102,15 @@ static vt_status apply_outcome(struct vt_import_journal *j,
     if (vt_json_get_hash(record, "id", &id, NULL) == VT_OK) {
         a = vt_map_get(j->by_id, id.b);
     }
+    if (vt_json_at(record, "ran") != NULL &&
+        vt_json_get_hash(record, "ran", &id, NULL) != VT_OK) {
+        return VT_E_INVALID;
+    }
     for (int s = VT_ATTEMPT_DONE; a != NULL && s <= VT_ATTEMPT_VOID; s++) {
         if (strcmp(state, states[s]) == 0) {
             a->state = (enum vt_attempt_state)s;
             a->height = vt_json_u64_or(record, "height", 0);
+            a->ran = id;
             a->fee = fee;
             a->text = text;
             return VT_OK;
@@ -274,11 +282,13 @@ vt_status vt_import_journal_add(struct vt_import_journal *j,
     }
     if (source->rows != j->source.rows ||
         strcmp(source->path, j->source.path) != 0 ||
+        strcmp(source->stamp, j->source.stamp) != 0 ||
         strcmp(source->notes, j->source.notes) != 0) {
         vt_json_open_object(&m, "source");
         vt_json_put_u64(&m, "rows", source->rows);
         vt_json_put_text(&m, "path", source->path);
         vt_json_put_text(&m, "notes", source->notes);
+        vt_json_put_text(&m, "stamp", source->stamp);
         vt_json_close(&m);
     }
     vt_json_put_hex(&m, "raw", raw);
@@ -295,6 +305,10 @@ vt_status vt_import_journal_settle(struct vt_import_journal *j,
     vt_json_begin(&m);
     vt_json_put_hash(&m, "id", &attempt->tx.id);
     vt_json_put_text(&m, "state", states[outcome->state]);
+    if (!vt_hash_is_zero(&outcome->ran) &&
+        !vt_hash_eq(&outcome->ran, &attempt->tx.id)) {
+        vt_json_put_hash(&m, "ran", &outcome->ran);
+    }
     vt_json_put_u64(&m, "height", outcome->height);
     vt_json_put_text(&m, "fee", outcome->fee);
     vt_json_put_text(&m, "text", outcome->text);

@@ -30,6 +30,7 @@ struct vt_import_source {
     uint64_t rows; /* 0 if nothing is known about it */
     char path[PATH_MAX];
     char notes[512];
+    char stamp[2 * VT_HASH_LEN + 1]; /* changes whenever the file is saved */
 };
 
 /* One signed transaction for a row. */
@@ -37,11 +38,12 @@ struct vt_attempt {
     struct vt_tx tx;
     struct vt_hash row;
     uint32_t line, copy;
-    uint64_t signed_height; /* its nonce was still unused after this block */
+    uint64_t signed_height; /* its nonce or id was unused after this block */
     uint64_t time_ms;
     const char *notes;          /* on the other cells of its row */
     struct vt_attempt *earlier; /* for the same row */
     enum vt_attempt_state state;
+    struct vt_hash ran; /* its own id, or that of an equal one in its place */
     uint64_t height;
     const char *fee, *text; /* as paid; the reason for a failure */
     /* These two are not stored. */
@@ -81,7 +83,8 @@ vt_status vt_import_journal_add(struct vt_import_journal *j,
                                 const struct vt_import_source *source,
                                 struct vt_view raw, struct vt_attempt **out,
                                 struct vt_err *err);
-/* Records the state, height, fee and text of `outcome` for an attempt. */
+/* Records the state, height, fee and text of `outcome` for an attempt, and
+ * `ran` unless that is zero. */
 vt_status vt_import_journal_settle(struct vt_import_journal *j,
                                    struct vt_attempt *attempt,
                                    const struct vt_attempt *outcome,

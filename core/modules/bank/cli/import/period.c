@@ -3,9 +3,10 @@
  * period.c - tells a batch's own file from next month's file of the same name.
  *
  * Both have the same payments, so the journal also keeps what surrounds them:
- * the file's path, and notes on its titles and on each row's other columns. A
- * note is a hash of a column's name and one of its value. Only columns that
- * both files have are compared. Journals of 0.2.0 have none of this.
+ * the file's path and stamp, and notes on its titles and on each row's other
+ * columns. A note is a hash of a column's name and one of its value. Only
+ * columns that both files have are compared. Journals of 0.2.0 have none of
+ * this.
  */
 #include "base/bytes.h"
 #include "base/utf8.h"
@@ -21,7 +22,8 @@
 #define HASH_DIGITS 8u
 #define NOTE_LEN (2 * HASH_DIGITS)
 #define HOUR_MS UINT64_C(3600000)
-/* A file that changes later than this is no longer taken for a correction. */
+/* After this long, --accept-changes no longer shows that a file is a
+ * correction. */
 #define FINISHED_MS (12 * HOUR_MS)
 #define UNFINISHED_MS (5 * 24 * HOUR_MS)
 
@@ -109,6 +111,20 @@ static const char *heading(const struct vt_import *im, size_t index,
     return joined;
 }
 
+/* The next period's file may have the very same bytes. */
+static void put_stamp(struct vt_import *im, const struct stat *info)
+{
+    uint8_t saved[16];
+    const struct vt_view parts[] = {{im->digest.b, VT_HASH_LEN},
+                                    {saved, sizeof saved}};
+    struct vt_hash stamp;
+
+    vt_put_u64(saved, (uint64_t)info->st_mtim.tv_sec);
+    vt_put_u64(saved + 8, (uint64_t)info->st_mtim.tv_nsec);
+    vt_hash_tagged("VTC/import-stamp/1", parts, 2, &stamp);
+    vt_hex_encode(stamp.b, VT_HASH_LEN, im->source.stamp);
+}
+
 void vt_import_describe_source(struct vt_import *im)
 {
     char joined[VT_PHRASE_SIZE];
@@ -116,11 +132,12 @@ void vt_import_describe_source(struct vt_import *im)
     char path[PATH_MAX];
     const char *value;
     const char *name;
-    struct stat info;
+    struct stat info = {0};
 
     im->source.rows = im->row_count;
-    if (stat(im->path, &info) == 0 && S_ISREG(info.st_mode) &&
-        realpath(im->path, path) != NULL) {
+    (void)stat(im->path, &info);
+    put_stamp(im, &info);
+    if (S_ISREG(info.st_mode) && realpath(im->path, path) != NULL) {
         vt_utf8_clean(vt_view_str(path), im->source.path,
                       sizeof im->source.path);
         im->saved_ms = info.st_mtime < 0 ? 0 : (uint64_t)info.st_mtime * 1000;
@@ -194,6 +211,9 @@ static void compare_files(const struct vt_import *im, struct history *h)
     const int is_finished = h->done >= former->rows;
     const uint64_t now_ms = (uint64_t)time(NULL) * 1000;
     const uint64_t latest_ms = im->saved_ms > now_ms ? im->saved_ms : now_ms;
+    const int is_correction =
+        vt_cli_flag(im->cli, "accept_changes") &&
+        latest_ms <= h->last_ms + (is_finished ? FINISHED_MS : UNFINISHED_MS);
     struct stat info;
 
     /* An unfinished batch may move to another folder or machine. */
@@ -201,15 +221,9 @@ static void compare_files(const struct vt_import *im, struct history *h)
         (is_finished || stat(former->path, &info) == 0)) {
         (void)snprintf(h->sign, sizeof h->sign, "that was from %s",
                        former->path);
-    } else if ((im->saved_ms > h->last_ms || im->row_count != former->rows) &&
-               latest_ms >
-                   h->last_ms + (is_finished ? FINISHED_MS : UNFINISHED_MS)) {
+    } else if (strcmp(im->source.stamp, former->stamp) != 0 && !is_correction) {
         (void)snprintf(h->sign, sizeof h->sign,
                        "the file has been saved again since");
-    } else if (is_finished && im->done_before == im->row_count &&
-               im->row_count < former->rows &&
-               !vt_cli_flag(im->cli, "accept_changes")) {
-        (void)snprintf(h->sign, sizeof h->sign, "the file had more rows then");
     }
 }
 
@@ -229,7 +243,7 @@ int vt_import_compare_period(struct vt_import *im)
         return 0;
     }
     if (h.sign[0] == '\0' && im->journal.source.rows > 0 &&
-        !vt_cli_given(im->cli, "batch")) {
+        !vt_import_is_named(im)) {
         compare_files(im, &h);
     }
     vt_cli_date((int64_t)h.last_ms, date);
@@ -237,17 +251,17 @@ int vt_import_compare_period(struct vt_import *im)
         vt_import_warning(im, NULL, VT_FIELDS,
                           "batch '%s' sent %zu of these rows by %s UTC, and "
                           "they are not paid again; for a new period, use "
-                          "--batch with a new name",
-                          im->batch, h.sent, date);
+                          "%s with a new name",
+                          im->batch, h.sent, date, vt_import_batch_option(im));
         return 0;
     }
     vt_utf8_clean(vt_view_str(h.sign), sign, sizeof sign);
-    return vt_cli_fail(
-        im->cli, VT_EXIT_BAD_INPUT, "other_period",
-        "batch '%s' sent %zu of these %zu rows by %s UTC, but "
-        "%s, so nothing was sent now; if this is a new "
-        "period, --batch with a new name pays all %zu, and if it "
-        "is the same, --same-batch pays the other %zu",
-        im->batch, h.sent, im->row_count, date, sign, im->row_count,
-        im->row_count - h.sent);
+    return vt_cli_fail(im->cli, VT_EXIT_BAD_INPUT, "other_period",
+                       "batch '%s' sent %zu of these %zu rows by %s UTC, but "
+                       "%s, so nothing was sent now; if this is a new "
+                       "period, %s with a new name pays all %zu, and if it "
+                       "is the same, --same-batch pays the other %zu",
+                       im->batch, h.sent, im->row_count, date, sign,
+                       vt_import_batch_option(im), im->row_count,
+                       im->row_count - h.sent);
 }

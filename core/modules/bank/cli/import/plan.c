@@ -53,8 +53,44 @@ static int read_balances(struct vt_import *im)
     return code;
 }
 
+struct wanted {
+    const struct vt_hash *id;
+    int is_found;
+};
+
+static int find_in_page(void *ctx, const struct vt_json *page, uint64_t first)
+{
+    struct wanted *w = ctx;
+
+    (void)first;
+    VT_JSON_FOR (tx, vt_json_at(page, "txs")) {
+        struct vt_hash id;
+
+        w->is_found |= vt_json_get_hash(tx, "id", &id, NULL) == VT_OK &&
+                       vt_hash_eq(&id, w->id);
+    }
+    return 0;
+}
+
+/* Does the node lack this final attempt? A pruned block tells nothing. */
+static int lacks(struct vt_import *im, const struct vt_attempt *a)
+{
+    struct wanted w = {&a->ran, 0};
+    const struct vt_walk walk = {im->cli, find_in_page, &w};
+
+    if (a->height > im->account.height) {
+        return 1;
+    }
+    if (vt_walk_block(&walk, a->height) != 0) {
+        vt_cli_forget_error(im->cli);
+        return 0;
+    }
+    return !w.is_found;
+}
+
 static int resume(struct vt_import *im)
 {
+    const struct vt_attempt *last_request = NULL;
     uint64_t nonces_used = 0;
     struct vt_attempt *a;
     int code = 0;
@@ -69,6 +105,12 @@ static int resume(struct vt_import *im)
          code == 0 && (a = vt_import_journal_next(&im->journal, &at));) {
         if (a->state == VT_ATTEMPT_PENDING) {
             code = vt_import_add_pending(im, a);
+        } else if (a->state != VT_ATTEMPT_VOID &&
+                   vt_tx_has_request_id(&a->tx)) {
+            last_request =
+                last_request == NULL || a->height > last_request->height
+                    ? a
+                    : last_request;
         } else if (a->state != VT_ATTEMPT_VOID && a->tx.nonce >= nonces_used) {
             nonces_used = a->tx.nonce + 1;
         }
@@ -76,13 +118,15 @@ static int resume(struct vt_import *im)
     if (code != 0 || vt_import_settle(im) != 0) {
         return im->cli->exit_code;
     }
-    return im->account.nonce >= nonces_used
-               ? 0
-               : vt_cli_fail(im->cli, VT_EXIT_FAILED, "node_behind",
-                             "the node lacks transactions that batch '%s' saw "
-                             "in final blocks; use another node, or if the "
-                             "chain was started anew, --batch with a new name",
-                             im->batch);
+    if (im->account.nonce >= nonces_used &&
+        (last_request == NULL || !lacks(im, last_request))) {
+        return im->by_request == NULL ? 0 : vt_import_look_up_rows(im);
+    }
+    return vt_cli_fail(im->cli, VT_EXIT_FAILED, "node_behind",
+                       "the node lacks transactions that batch '%s' saw "
+                       "in final blocks; use another node, or if the "
+                       "chain was started anew, %s with a new name",
+                       im->batch, vt_import_batch_option(im));
 }
 
 /* The gas asset is short if its payments and all fees exceed the balance. */
@@ -122,6 +166,11 @@ static int add_row(struct vt_import *im, struct vt_import_row *row)
     row->asset->total = plus(row->asset->total, row->amount);
     if (a != NULL && a->state == VT_ATTEMPT_DONE) {
         im->done_before++;
+        return 0;
+    }
+    if (a != NULL && a->state == VT_ATTEMPT_FAILED &&
+        im->guard == VT_GUARD_REQUEST_KEY) {
+        im->failed_for_good++;
         return 0;
     }
     if (row->kind == VT_TX_INVOKE && row->gas == 0) {

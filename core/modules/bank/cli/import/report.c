@@ -90,7 +90,7 @@ void vt_import_print_plan(const struct vt_import *im)
     vt_json_free(made);
     (void)fprintf(to, "rows: %zu in the file, %zu done before, %zu to send\n",
                   im->row_count, im->done_before,
-                  im->row_count - im->done_before);
+                  im->row_count - im->done_before - im->failed_for_good);
     (void)fflush(to);
 }
 
@@ -128,7 +128,7 @@ static void write_row(const struct vt_import *im,
     vt_csv_put_text(w, vt_import_cell(im, row->record, VT_FIELD_METHOD));
     text[0] = '\0';
     if (a != NULL) {
-        vt_hex_encode(a->tx.id.b, VT_HASH_LEN, text);
+        vt_hex_encode(a->ran.b, VT_HASH_LEN, text);
     }
     vt_csv_put_word(w, text);
     if (a != NULL && a->state != VT_ATTEMPT_PENDING) {

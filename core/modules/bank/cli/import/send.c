@@ -37,22 +37,29 @@ struct sender {
 
 /* ---- signing ------------------------------------------------------------- */
 
-static int sign(const struct vt_import *im, const struct vt_import_row *row,
-                uint64_t nonce, struct vt_buf *raw)
+static struct vt_tx nonce_guard(const struct vt_import *im, uint64_t nonce)
 {
     const uint64_t valid_for = vt_cli_u64(im->cli, "valid_for");
-    struct vt_tx tx = {.version = VT_TX_VERSION,
-                       .chain_id = im->chain_id,
-                       .nonce = nonce,
-                       .valid_until =
-                           valid_for == 0 ? 0 : im->account.height + valid_for,
-                       .gas_limit = row->gas,
-                       .fee = vt_import_fee(im, row),
-                       .kind = row->kind,
-                       .payload = row->payload};
 
+    return (struct vt_tx){
+        .version = VT_TX_VERSION,
+        .nonce = nonce,
+        .valid_until = valid_for == 0 ? 0 : im->account.height + valid_for};
+}
+
+static int sign(const struct vt_import *im, const struct vt_import_row *row,
+                const struct vt_tx *guard, struct vt_buf *raw)
+{
+    struct vt_tx tx = *guard;
+
+    tx.chain_id = im->chain_id;
+    tx.gas_limit = row->gas;
+    tx.fee = vt_import_fee(im, row);
+    tx.kind = row->kind;
+    tx.payload = row->payload;
     vt_cli_tx_set_sender(&im->key, &tx);
-    if (vt_cli_tx_make_unique(im->cli, &tx) == 0 &&
+    if ((vt_tx_has_request_id(&tx) ||
+         vt_cli_tx_make_unique(im->cli, &tx) == 0) &&
         vt_tx_encode_unsigned(&tx, raw) == VT_OK &&
         vt_cli_tx_append_signature(im->cli, &im->key, raw) == 0) {
         return 0;
@@ -61,34 +68,43 @@ static int sign(const struct vt_import *im, const struct vt_import_row *row,
                          im->key.file->path);
 }
 
-static int attempt(struct vt_import *im, const struct vt_import_row *row,
-                   uint64_t nonce)
+int vt_import_sign(struct vt_import *im, const struct vt_import_row *row,
+                   const struct vt_tx *guard,
+                   const struct vt_import_source *source,
+                   struct vt_attempt **out)
 {
     char notes[VT_IMPORT_NOTES_SIZE];
-    const struct vt_attempt given = {.notes = notes,
-                                     .line = row->record->line,
-                                     .copy = row->copy,
-                                     .signed_height = im->account.height,
-                                     .time_ms = (uint64_t)time(NULL) * 1000};
-    struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
+    const int is_keyed = guard->guard == VT_GUARD_REQUEST_KEY;
+    const struct vt_attempt given = {
+        .notes = notes,
+        .line = row->record->line,
+        .copy = row->copy,
+        .signed_height = is_keyed ? im->known_height : im->account.height,
+        .time_ms = is_keyed ? im->known_ms : (uint64_t)time(NULL) * 1000};
+    SCOPED_BUF raw = VT_BUF_INIT(VT_TX_MAX);
     struct vt_err err = VT_ERR_INIT;
-    struct vt_attempt *a = NULL;
-    int code = sign(im, row, nonce, &raw);
 
+    if (sign(im, row, guard, &raw) != 0) {
+        return im->cli->exit_code;
+    }
     vt_import_row_notes(im, row, notes);
-    if (code == 0) {
-        code = vt_cli_check(im->cli,
-                            vt_import_journal_add(&im->journal, &given,
-                                                  &im->source,
-                                                  vt_buf_view(&raw), &a, &err),
-                            &err);
+    if (vt_import_journal_add(&im->journal, &given, source, vt_buf_view(&raw),
+                              out, &err) != VT_OK) {
+        return vt_cli_fail_err(im->cli, &err);
     }
-    if (code == 0 && a != NULL) {
-        a->is_wanted = 1;
-        code = vt_import_add_pending(im, a);
-    }
-    vt_buf_fini(&raw);
-    return code;
+    (*out)->is_wanted = 1;
+    return 0;
+}
+
+static int attempt(struct vt_import *im, const struct vt_import_row *row,
+                   struct vt_tx guard)
+{
+    struct vt_attempt *a = NULL;
+
+    im->next_inquiry = 0;
+    return vt_import_sign(im, row, &guard, &im->source, &a) != 0
+               ? im->cli->exit_code
+               : vt_import_add_pending(im, a);
 }
 
 /* An attempt whose row has left the file is never submitted again, so its nonce
@@ -98,15 +114,55 @@ static int holds_nonce(const struct vt_import *im, uint64_t from, uint64_t to)
     for (size_t i = 0; i < im->pending_count; i++) {
         const struct vt_attempt *a = im->pending[i];
 
-        if (a->is_wanted && a->tx.nonce >= from && a->tx.nonce <= to) {
+        if (a->is_wanted && !vt_tx_has_request_id(&a->tx) &&
+            a->tx.nonce >= from && a->tx.nonce <= to) {
             return 1;
         }
     }
     return 0;
 }
 
-/* If the fee has risen, a row is signed again for the same nonce. At most one
- * of the two transactions can be executed. */
+static int attempt_anew(struct vt_import *im, const struct vt_import_row *row,
+                        uint64_t *nonce)
+{
+    struct vt_tx guard = {.version = VT_TX_VERSION_3,
+                          .guard = (uint8_t)im->guard,
+                          .request_id = row->request_id,
+                          .expires_ms =
+                              im->now_ms +
+                              vt_cli_u64(im->cli, "request_expiry") / 1000000};
+
+    if (im->guard == VT_GUARD_NONCE) {
+        while (holds_nonce(im, *nonce, *nonce)) {
+            ++*nonce;
+        }
+        guard = nonce_guard(im, (*nonce)++);
+    } else if (im->guard == VT_GUARD_RANDOM_ID &&
+               vt_random(guard.request_id.b, VT_HASH_LEN) != VT_OK) {
+        return vt_cli_failed(im->cli, "the system gives no random numbers");
+    }
+    return attempt(im, row, guard);
+}
+
+static struct vt_tx guard_of(const struct vt_import *im, const struct vt_tx *tx)
+{
+    return !vt_tx_has_request_id(tx)
+               ? nonce_guard(im, tx->nonce)
+               : (struct vt_tx){.version = tx->version,
+                                .guard = tx->guard,
+                                .request_id = tx->request_id,
+                                .expires_ms = tx->expires_ms};
+}
+
+/* Request ids have no order, so a call is in flight alone. */
+static int goes_alone(const struct vt_import *im,
+                      const struct vt_import_row *row)
+{
+    return im->guard != VT_GUARD_NONCE && row->kind != VT_TX_TRANSFER;
+}
+
+/* If the fee has risen, a row is signed again for the same nonce or id. At most
+ * one of the two transactions can be executed. */
 static int is_underpaid(const struct vt_import *im,
                         const struct vt_import_row *row,
                         const struct vt_attempt *a)
@@ -131,18 +187,19 @@ static int fill_window(struct sender *s)
         struct vt_attempt *a =
             vt_import_journal_find(&im->journal, &job.row->id);
 
+        if (open > 0 &&
+            (goes_alone(im, job.row) || goes_alone(im, s->jobs[i - 1].row))) {
+            break;
+        }
         if (a == NULL || a == job.old_failure) {
-            while (holds_nonce(im, nonce, nonce)) {
-                nonce++;
-            }
-            code = attempt(im, job.row, nonce++);
+            code = attempt_anew(im, job.row, &nonce);
         } else if (a->state != VT_ATTEMPT_PENDING) {
             memmove(&s->jobs[s->first + 1], &s->jobs[s->first],
                     open * sizeof job);
             s->first++;
             continue;
         } else if (is_underpaid(im, job.row, a)) {
-            code = attempt(im, job.row, a->tx.nonce);
+            code = attempt(im, job.row, guard_of(im, &a->tx));
         }
         open++;
         a = vt_import_journal_find(&im->journal, &job.row->id);
@@ -163,11 +220,16 @@ static int is_among(const char *code, const char *const *list)
     return *list != NULL;
 }
 
-/* Does the error say that the transaction lost its nonce or its time? The
+/* Does the error say that the transaction lost its nonce, id or time? The
  * settling then finds the proof of that. */
 static int was_overtaken(const struct vt_cli *cli)
 {
-    static const char *const codes[] = {"replay", "expired", "pool_underpriced",
+    static const char *const codes[] = {"replay",
+                                        "expired",
+                                        "pool_underpriced",
+                                        "request_expired",
+                                        "request_forgotten",
+                                        "request_conflict",
                                         NULL};
 
     return is_among(cli->code, codes);
@@ -198,6 +260,7 @@ static int take_verdict(void *ctx, size_t index, const struct vt_json *answer)
     if (answer != NULL || was_overtaken(cli)) {
         vt_cli_forget_error(cli);
         s->outgoing[index]->is_submitted = 1;
+        s->im->next_inquiry = 0;
         return 0;
     }
     memcpy(code, cli->code, sizeof code);
@@ -215,6 +278,7 @@ static int close_gap(struct vt_import *im)
     const struct vt_tx_transfer transfer = {.to = im->key.file->address,
                                             .asset = vt_asset_gas,
                                             .amount = vt_amount_u64(1)};
+    const struct vt_tx guard = nonce_guard(im, gap);
     struct vt_import_row row = {.kind = VT_TX_TRANSFER};
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
@@ -227,7 +291,7 @@ static int close_gap(struct vt_import *im)
         return vt_cli_no_memory(im->cli);
     }
     row.payload = vt_buf_view(&payload);
-    if (sign(im, &row, gap, &raw) == 0) {
+    if (sign(im, &row, &guard, &raw) == 0) {
         vt_cli_chain_params(im->cli, &m);
         vt_json_put_hex(&m, "raw", vt_buf_view(&raw));
         vt_json_free(vt_cli_ask(im->cli, "tx.submit", &m));
@@ -248,7 +312,9 @@ static int run_round(struct sender *s)
     struct vt_import *im = s->im;
     struct vt_bulk fetch = {"tx.submit", 0, ask_submit, take_verdict, s};
     struct vt_err err = VT_ERR_INIT;
-    const int turn = vt_cli_key_turn(im->cli, im->key.file->path);
+    const int turn = im->guard != VT_GUARD_NONCE
+                         ? -1
+                         : vt_cli_key_turn(im->cli, im->key.file->path);
     int code = vt_import_settle(im);
 
     if (code == 0) {
@@ -322,7 +388,8 @@ static void add_jobs(struct sender *s, int are_pending)
     const struct vt_import *im = s->im;
 
     for (size_t i = 0; i < im->row_count; i++) {
-        const struct vt_import_row *row = &im->rows[i];
+        const struct vt_import_row *row =
+            im->places != NULL ? im->places[i] : &im->rows[i];
         const struct vt_attempt *now =
             vt_import_journal_find(&im->journal, &row->id);
         const struct vt_attempt *a = vt_map_get(im->journal.by_row, row->id.b);
@@ -331,7 +398,8 @@ static void add_jobs(struct sender *s, int are_pending)
             a = a->earlier;
         }
         if (are_pending ? now != NULL && now->state == VT_ATTEMPT_PENDING
-                        : !vt_attempt_counts(now)) {
+            : im->guard == VT_GUARD_REQUEST_KEY ? now == NULL
+                                                : !vt_attempt_counts(now)) {
             s->jobs[s->count++] = (struct job){row, a};
         }
     }

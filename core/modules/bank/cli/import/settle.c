@@ -5,13 +5,14 @@
  * That a node does not know a transaction proves nothing: the node may be
  * behind, or may have started from a snapshot. An attempt is void only if it
  * expired with its nonce unused, or if a final block shows another transaction
- * with that nonce.
+ * with that nonce. requests.c does the same for request ids.
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/utf8.h"
 #include "cli/fetch.h"
 #include "cli/run.h"
+#include "ledger/request.h"
 #include "modules/bank/cli/import/import.h"
 
 #include <inttypes.h>
@@ -69,8 +70,8 @@ static int read_account(struct vt_import *im)
     return code;
 }
 
-static int record(struct vt_import *im, struct vt_attempt *a,
-                  const struct vt_attempt *outcome)
+int vt_import_record(struct vt_import *im, struct vt_attempt *a,
+                     const struct vt_attempt *outcome)
 {
     struct vt_err err = VT_ERR_INIT;
 
@@ -80,15 +81,14 @@ static int record(struct vt_import *im, struct vt_attempt *a,
         &err);
 }
 
-static int record_void(struct vt_import *im, struct vt_attempt *a,
-                       const char *reason)
+int vt_import_record_void(struct vt_import *im, struct vt_attempt *a,
+                          const char *reason)
 {
     const struct vt_attempt outcome = {
         .state = VT_ATTEMPT_VOID, .fee = "", .text = reason};
 
-    vt_cli_trace(im->cli, "line %" PRIu32 ", nonce %" PRIu64 ": %s", a->line,
-                 a->tx.nonce, reason);
-    return record(im, a, &outcome);
+    vt_cli_trace(im->cli, "line %" PRIu32 ": %s", a->line, reason);
+    return vt_import_record(im, a, &outcome);
 }
 
 static void ask_receipt(void *ctx, size_t index, struct vt_json_maker *params)
@@ -98,15 +98,32 @@ static void ask_receipt(void *ctx, size_t index, struct vt_json_maker *params)
     vt_json_put_hash(params, "id", &q->used[index]->tx.id);
 }
 
+int vt_import_read_outcome(const struct vt_json *answer, struct vt_attempt *out,
+                           char text[VT_IMPORT_FAILURE_SIZE])
+{
+    const struct vt_json *receipt = vt_json_at(answer, "receipt");
+    SCOPED_BUF cause = VT_BUF_INIT(VT_VM_TEXT_MAX);
+
+    if (vt_json_text_or(receipt, "code", NULL) == NULL) {
+        return 0;
+    }
+    out->state =
+        vt_outcome_is_done(receipt) ? VT_ATTEMPT_DONE : VT_ATTEMPT_FAILED;
+    out->height = vt_json_u64_or(answer, "height", 0);
+    out->fee = vt_json_text_or(receipt, "fee", "");
+    out->text = text;
+    if (out->state == VT_ATTEMPT_FAILED) {
+        vt_cli_failure_text(receipt, vt_json_at(answer, "run"), &cause);
+    }
+    vt_utf8_clean(vt_buf_view(&cause), text, VT_IMPORT_FAILURE_SIZE);
+    return 1;
+}
+
 static int take_receipt(void *ctx, size_t index, const struct vt_json *answer)
 {
     struct inquiry *q = ctx;
-    const struct vt_json *receipt = vt_json_at(answer, "receipt");
-    char text[400] = "";
-    struct vt_attempt outcome = {.state = VT_ATTEMPT_DONE,
-                                 .height = vt_json_u64_or(answer, "height", 0),
-                                 .fee = vt_json_text_or(receipt, "fee", ""),
-                                 .text = text};
+    struct vt_attempt outcome = {.state = VT_ATTEMPT_PENDING};
+    char text[VT_IMPORT_FAILURE_SIZE];
 
     if (answer == NULL) {
         return q->im->cli->exit_code;
@@ -114,18 +131,18 @@ static int take_receipt(void *ctx, size_t index, const struct vt_json *answer)
     if (strcmp(vt_json_text_or(answer, "where", ""), "unknown") == 0) {
         q->used[q->unknown_count++] = q->used[index];
     }
-    if (vt_json_text_or(receipt, "code", NULL) == NULL) {
-        return 0;
-    }
-    if (!vt_outcome_is_done(receipt)) {
-        struct vt_buf cause = VT_BUF_INIT(VT_VM_TEXT_MAX);
+    return vt_import_read_outcome(answer, &outcome, text)
+               ? vt_import_record(q->im, q->used[index], &outcome)
+               : 0;
+}
 
-        vt_cli_failure_text(receipt, vt_json_at(answer, "run"), &cause);
-        vt_utf8_clean(vt_buf_view(&cause), text, sizeof text);
-        vt_buf_fini(&cause);
-        outcome.state = VT_ATTEMPT_FAILED;
-    }
-    return record(q->im, q->used[index], &outcome);
+int vt_import_is_sender_of(const struct vt_import *im, const struct vt_json *tx)
+{
+    struct vt_address sender;
+
+    return vt_address_parse(vt_json_text_or(tx, "sender", ""), &sender, NULL) ==
+               VT_OK &&
+           vt_address_eq(&sender, &im->key.file->address);
 }
 
 /* `tx` is a final transaction of the sender. An attempt that turns out to be
@@ -146,8 +163,8 @@ static int explain_nonce(struct inquiry *q, const struct vt_json *tx)
             q->used[i] = q->used[--q->unknown_count];
             code = vt_hash_eq(&id, &a->tx.id)
                        ? 0
-                       : record_void(q->im, a,
-                                     "another transaction used its nonce");
+                       : vt_import_record_void(
+                             q->im, a, "another transaction used its nonce");
         }
     }
     q->is_explained = q->unknown_count == 0;
@@ -163,11 +180,8 @@ static int search_page(void *ctx, const struct vt_json *page, uint64_t first)
     (void)first;
     for (size_t i = 0; i < vt_json_count(txs) && code == 0; i++) {
         const struct vt_json *tx = vt_json_item(txs, i);
-        struct vt_address sender;
 
-        if (vt_address_parse(vt_json_text_or(tx, "sender", ""), &sender,
-                             NULL) == VT_OK &&
-            vt_address_eq(&sender, &q->im->key.file->address)) {
+        if (vt_import_is_sender_of(q->im, tx)) {
             code = explain_nonce(q, tx);
         }
     }
@@ -211,7 +225,7 @@ static int inquire(struct inquiry *q)
             q->used[q->used_count++] = a;
         } else if (a->tx.valid_until != 0 &&
                    a->tx.valid_until <= im->account.height) {
-            code = record_void(im, a, "it expired");
+            code = vt_import_record_void(im, a, "it expired");
         }
     }
     fetch.count = q->used_count;
@@ -231,6 +245,10 @@ int vt_import_settle(struct vt_import *im)
 
     if (code == 0 && q.used != NULL) {
         code = inquire(&q);
+    }
+    if (code == 0 &&
+        vt_json_u64_or(im->status, "rules", 1) >= VT_RULES_REQUEST_IDS) {
+        code = vt_import_settle_requests(im);
     }
     for (size_t i = 0; i < im->pending_count; i++) {
         if (im->pending[i]->state == VT_ATTEMPT_PENDING) {

@@ -48,7 +48,14 @@ static const char currencies[] =
     "日元 "
     "港币 "
     "港元 "
-    "人民币 单位-元 percent 百分比 multiplied divided multiply divide";
+    "人民币 单位-元";
+/* These name a scale and a currency in one word. */
+static const char scaled_currencies[] = "teur keur meur kusd musd 美分";
+static const char operations[] =
+    "percent 百分比 multiplied divided multiply divide";
+/* What follows these in a title is a unit. */
+static const char unit_labels[] =
+    "currency denomination amount-in amounts-in figures-in values-in 币种 货币";
 
 /* Words beside an amount's name that say nothing about its unit. */
 static const char fillers[] = "in of net required mandatory whole 必填";
@@ -87,9 +94,8 @@ static int names_only(const char *unit, const char *symbol)
         vt_phrase_strike(scales[i].words, phrase.text, &rest);
         vt_phrase_strike(scales[i].short_words, phrase.text, &rest);
     }
-    /* These scales name a currency in the same word. */
     return rest.text[strspn(rest.text, "-")] == '\0' &&
-           !vt_phrase_has("teur keur kusd 美分", phrase.text);
+           !vt_phrase_has(scaled_currencies, phrase.text);
 }
 
 static int names_native(const struct vt_import *im, const char *phrase)
@@ -116,7 +122,8 @@ int vt_import_is_other_unit(const struct vt_import *im,
     return scale_in(phrase, 0) != NULL ||
            names_prefixed(phrase, row->asset->asset.symbol) ||
            (!names_symbol(phrase, row->asset->asset.symbol) &&
-            (vt_phrase_has(currencies, phrase) || names_native(im, phrase)));
+            (vt_phrase_has(currencies, phrase) ||
+             vt_phrase_has(operations, phrase) || names_native(im, phrase)));
 }
 
 int vt_import_is_scale(const char *phrase)
@@ -270,26 +277,34 @@ static void check_header(struct vt_import *im, const struct vt_import_row *row)
     }
 }
 
+#define TITLE_SIZE (VT_PHRASE_SIZE / 2)
+
+static const char *join(const struct vt_csv_record *title, char out[TITLE_SIZE])
+{
+    out[0] = '\0';
+    for (size_t i = 0; i < title->count; i++) {
+        const size_t used = strlen(out);
+
+        (void)snprintf(out + used, TITLE_SIZE - used, "%s%s",
+                       used > 0 ? " " : "", title->cells[i]);
+    }
+    return out;
+}
+
 static void check_title(struct vt_import *im, const struct vt_import_row *row,
                         const struct vt_csv_record *title)
 {
-    char text[VT_PHRASE_SIZE / 2] = "";
+    char text[TITLE_SIZE];
     struct vt_phrase phrase;
     int is_wrong = 0;
 
     for (size_t i = 0; i < title->count; i++) {
-        const size_t used = strlen(text);
-
-        (void)snprintf(text + used, sizeof text - used, "%s%s",
-                       used > 0 ? " " : "", title->cells[i]);
         is_wrong |= has_scale_in_brackets(title->cells[i]) ||
                     strstr(title->cells[i], "'000") == title->cells[i] ||
                     strstr(title->cells[i], " '000") != NULL;
     }
-    (void)vt_phrase_of(text, &phrase);
-    if (vt_phrase_has("currency denomination amount-in amounts-in figures-in "
-                      "values-in 币种 货币",
-                      phrase.text) ||
+    (void)vt_phrase_of(join(title, text), &phrase);
+    if (vt_phrase_has(unit_labels, phrase.text) ||
         (vt_phrase_begins("asset token", phrase.text) &&
          strchr(phrase.text, '-') == strrchr(phrase.text, '-'))) {
         is_wrong |= !names_symbol(phrase.text, row->asset->asset.symbol);
@@ -326,6 +341,100 @@ static void check_units(struct vt_import *im, const struct vt_import_row *row)
          !vt_import_is_scale(vt_phrase_of(unit, &phrase))) &&
         is_foreign(im, row, unit)) {
         refuse(im, row, row->record, VT_FIELD_AMOUNT, unit);
+    }
+}
+
+/* ---- currencies under --scale -------------------------------------------- */
+
+/* Is a word of 3 to 5 capitals, such as XYZ, left after the known ones? A text
+ * that is all in capitals tells nothing. */
+static int has_ticker(const char *text, const char *symbol)
+{
+    static const char capitals[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+    char word[8];
+
+    if (strpbrk(text, "abcdefghijklmnopqrstuvwxyz") == NULL) {
+        return 0;
+    }
+    for (size_t len = 0; (text = strpbrk(text + len, capitals)) != NULL;) {
+        len = strspn(text, capitals);
+        (void)snprintf(word, sizeof word, "%.*s", len > 5 ? 0 : (int)len, text);
+        if (len >= 3 && !names_only(word, symbol)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* `is_unit` says that the text is about the unit, so that any symbol counts. */
+static void check_currency(struct vt_import *im,
+                           const struct vt_import_row *row,
+                           const struct vt_csv_record *place,
+                           enum vt_sheet_field field, const char *text,
+                           int is_unit)
+{
+    const char *symbol = row->asset->asset.symbol;
+    struct vt_phrase phrase;
+    struct vt_phrase name;
+    struct vt_phrase rest;
+
+    (void)vt_phrase_of(text, &phrase);
+    rest = phrase;
+    vt_phrase_strike(vt_phrase_of(symbol, &name), phrase.text, &rest);
+    is_unit |= vt_phrase_has(unit_labels, phrase.text) ||
+               scale_in(phrase.text, 0) != NULL ||
+               vt_phrase_begins("asset token unit units 单位", phrase.text);
+    if (row->asset->is_unit_refused ||
+        !(vt_phrase_has(currencies, rest.text) ||
+          vt_phrase_has(scaled_currencies, rest.text) ||
+          names_native(im, rest.text) ||
+          (row->asset != im->gas &&
+           names_prefixed(rest.text, im->gas->asset.symbol)) ||
+          (is_unit && has_ticker(text, symbol)))) {
+        return;
+    }
+    row->asset->is_unit_refused = 1;
+    vt_import_problem(im, place, field,
+                      "'%.80s' may name another currency: line %" PRIu32
+                      " is paid in that currency, or in %s with --scale as its "
+                      "rate; name the asset to pay with --asset",
+                      text, row->record->line, symbol);
+}
+
+/* --scale gives the factor, but not which asset is paid. */
+static void check_currencies(struct vt_import *im,
+                             const struct vt_import_row *row)
+{
+    const struct vt_sheet *sheet = &im->sheet;
+    const char *format =
+        vt_csv_detail(row->record, sheet->column[VT_FIELD_AMOUNT])->unit;
+    char text[TITLE_SIZE];
+
+    if (vt_cli_given(im->cli, "asset") ||
+        vt_import_cell(im, row->record, VT_FIELD_ASSET)[0] != '\0') {
+        return;
+    }
+    if (format != NULL) {
+        check_currency(im, row, row->record, VT_FIELD_AMOUNT, format, 1);
+    }
+    if (row->asset->is_unit_checked) {
+        return;
+    }
+    row->asset->is_unit_checked = 1;
+    for (int i = 0; i < (int)sheet->header.count; i++) {
+        const enum vt_sheet_field field = vt_sheet_field_at(sheet, i);
+
+        if (field == VT_FIELD_AMOUNT || field == VT_FIELD_ASSET ||
+            (field == VT_FIELDS && !sheet->is_column_named[i] &&
+             vt_csv_cell(row->record, i)[0] == '\0')) {
+            check_currency(im, row, &sheet->header, field,
+                           sheet->header.cells[i], field == VT_FIELD_AMOUNT);
+        }
+    }
+    check_currency(im, row, NULL, VT_FIELDS, sheet->name, 0);
+    for (size_t i = 0; i < sheet->title_count; i++) {
+        check_currency(im, row, &sheet->titles[i], VT_FIELDS,
+                       join(&sheet->titles[i], text), 0);
     }
 }
 
@@ -392,6 +501,7 @@ int vt_import_check_funds(struct vt_import *im, struct vt_import_row *row)
         check_units(im, row);
     } else if (has_amount) {
         check_same_unit(im, row);
+        check_currencies(im, row);
     }
     if (has_amount &&
         vt_import_amount(im, record, column, row->asset->asset.decimals,

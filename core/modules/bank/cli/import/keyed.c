@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * keyed.c - the request ids of an import with --request-id.
+ *
+ * A row's id derives from the key and the row's place, not from its content,
+ * so that the ledger refuses a changed row. Payments take their places in
+ * sorted order, which makes the order of the file irrelevant. A file with calls
+ * keeps its own order.
+ */
+#include "base/alloc.h"
+#include "base/bytes.h"
+#include "config/value.h"
+#include "modules/bank/cli/import/import.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#define MEMORY_MIN_MS 600000u /* that chain.request_memory allows */
+
+static void id_of_place(const struct vt_import *im, size_t place,
+                        struct vt_hash *out)
+{
+    char step[32];
+
+    (void)snprintf(step, sizeof step, "row %zu", place + 1);
+    vt_cli_request_id_of(im->cli, step, out);
+}
+
+static int by_payload(const void *first, const void *second)
+{
+    const struct vt_import_row *a = *(struct vt_import_row *const *)first;
+    const struct vt_import_row *b = *(struct vt_import_row *const *)second;
+    const size_t len =
+        a->payload.len < b->payload.len ? a->payload.len : b->payload.len;
+    const int order = memcmp(a->payload.ptr, b->payload.ptr, len);
+
+    /* No transfer's encoding begins that of another. */
+    return order != 0 ? order : (a->copy > b->copy) - (a->copy < b->copy);
+}
+
+/* A light client does not serve the parameters. Assuming the shortest memory
+ * only makes the import read blocks sooner. */
+static uint64_t read_memory_ms(struct vt_cli *cli)
+{
+    SCOPED_JSON answer = vt_cli_ask_chain(cli, "chain.params");
+    const struct vt_json *row =
+        vt_json_named(vt_json_at(answer, "parameters"), "chain.request_memory");
+    struct vt_err err = VT_ERR_INIT;
+    int64_t ns = 0;
+
+    vt_cli_forget_error(cli);
+    return vt_value_number(VT_T_DURATION_NS, NULL,
+                           vt_json_text_or(row, "value", ""), &ns,
+                           &err) == VT_OK
+               ? (uint64_t)ns / 1000000
+               : MEMORY_MIN_MS;
+}
+
+int vt_import_assign_ids(struct vt_import *im)
+{
+    static const uint8_t seed[16]; /* The keys are hashes already. */
+    size_t at = 0;
+    const struct vt_attempt *first = vt_import_journal_next(&im->journal, &at);
+
+    im->places = vt_alloc_array(im->row_count, sizeof(struct vt_import_row *));
+    im->by_request = vt_map_new(VT_HASH_LEN, VT_JOURNAL_ATTEMPTS_MAX, seed);
+    if (im->places == NULL || im->by_request == NULL) {
+        return vt_cli_no_memory(im->cli);
+    }
+    for (size_t i = 0; i < im->row_count; i++) {
+        im->places[i] = &im->rows[i];
+    }
+    if (!vt_import_has_calls(im)) {
+        qsort(im->places, im->row_count, sizeof(struct vt_import_row *),
+              by_payload);
+    }
+    for (size_t i = 0; i < im->row_count; i++) {
+        struct vt_import_row *row = im->places[i];
+
+        id_of_place(im, i, &row->request_id);
+        if (vt_map_put(im->by_request, row->request_id.b, row, NULL) != VT_OK) {
+            return vt_cli_no_memory(im->cli);
+        }
+    }
+    if (first != NULL) {
+        im->known_height = first->signed_height;
+        im->known_ms = first->time_ms;
+    }
+    im->memory_ms = read_memory_ms(im->cli);
+    return 0;
+}
+
+int vt_import_conflict(struct vt_import *im, const struct vt_import_row *row,
+                       const struct vt_hash *first)
+{
+    char id[2 * VT_HASH_LEN + 1];
+    char what[64] = "a row that the file lacks";
+
+    vt_hex_encode(first->b, VT_HASH_LEN, id);
+    if (row != NULL) {
+        (void)snprintf(what, sizeof what,
+                       "another row in place of line %" PRIu32,
+                       row->record->line);
+    }
+    return vt_cli_fail(im->cli, VT_EXIT_FAILED, "request_conflict",
+                       "%s: this --request-id has sent %s, as transaction %s; "
+                       "continue with the original file, and pay new or "
+                       "changed rows in a file of their own with a new key",
+                       im->path, what, id);
+}
+
+static void ask_place(void *ctx, size_t index, struct vt_json_maker *params)
+{
+    const struct vt_import *im = ctx;
+    struct vt_hash id;
+
+    id_of_place(im, index, &id);
+    vt_json_put_text(params, "sender", im->sender);
+    vt_json_put_hash(params, "id", &id);
+}
+
+static int take_place(void *ctx, size_t index, const struct vt_json *answer)
+{
+    struct vt_import *im = ctx;
+    struct vt_hash first;
+
+    if (index < im->row_count) {
+        return vt_import_take_entry(im, &im->places[index]->request_id, answer);
+    }
+    return vt_json_get_hash(answer, "value.tx", &first, NULL) == VT_OK
+               ? vt_import_conflict(im, NULL, &first)
+               : im->cli->exit_code;
+}
+
+/* A longer file may have paid one of these rows in a later place. Places are
+ * sent in order, so then it has also used one within a window of the end. */
+int vt_import_look_up_rows(struct vt_import *im)
+{
+    const struct vt_bulk places = {"ledger.request",
+                                   im->row_count + VT_IMPORT_WINDOW, ask_place,
+                                   take_place, im};
+    const struct vt_attempt *a;
+
+    /* The journal remembers for longer than the ledger. */
+    for (size_t at = 0; (a = vt_import_journal_next(&im->journal, &at));) {
+        const struct vt_import_row *row =
+            vt_map_get(im->by_request, a->tx.request_id.b);
+
+        if (a->state != VT_ATTEMPT_VOID &&
+            (row == NULL || !vt_hash_eq(&row->id, &a->row))) {
+            return vt_import_conflict(im, row, &a->ran);
+        }
+    }
+    return vt_bulk_call(im->cli, &places);
+}

@@ -1,0 +1,211 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * request_id.c - see request_id.h.
+ */
+#include "cli/request_id.h"
+
+#include "base/bytes.h"
+#include "cli/tx.h"
+#include "ledger/module.h"
+#include "modules/compound/compound.h"
+#include "net/loop.h"
+
+#define KEY_MAX 256u
+#define POLL_MS 100u
+#define RUNS_MAX 4 /* Each step of a command can lose the race. */
+
+static int is_given(const struct vt_cli *cli, const char *option)
+{
+    return cli->options != NULL &&
+           vt_options_index(cli->options, option) >= 0 &&
+           vt_cli_given(cli, option);
+}
+
+int vt_cli_has_request_id(const struct vt_cli *cli)
+{
+    return is_given(cli, "request_id");
+}
+
+int vt_cli_request_id_check(struct vt_cli *cli)
+{
+    size_t len;
+
+    if (!vt_cli_has_request_id(cli)) {
+        return is_given(cli, "request_expiry")
+                   ? vt_cli_usage(cli, "--request-expiry needs --request-id")
+                   : 0;
+    }
+    len = strlen(vt_cli_text(cli, "request_id"));
+    if (len == 0 || len > KEY_MAX) {
+        return vt_cli_usage(cli,
+                            "--request-id has %zu bytes; give a key of 1 to "
+                            "%u, such as an order number",
+                            len, KEY_MAX);
+    }
+    if (is_given(cli, "nonce") || is_given(cli, "valid_for")) {
+        return vt_cli_usage(cli, "--request-id replaces --nonce and "
+                                 "--valid-for; use --request-expiry to limit "
+                                 "the time");
+    }
+    if (is_given(cli, "add_to")) {
+        return vt_cli_usage(cli, "give --request-id to `tx compound`, which "
+                                 "sends the file of --add-to");
+    }
+    return 0;
+}
+
+void vt_cli_request_id_of(const struct vt_cli *cli, const char *step,
+                          struct vt_hash *out)
+{
+    struct vt_hash key;
+    const struct vt_view parts[] = {{key.b, VT_HASH_LEN}, vt_view_str(step)};
+
+    vt_request_id_of_key(vt_view_str(vt_cli_text(cli, "request_id")), &key);
+    if (strcmp(step, VT_CLI_MAIN_STEP) == 0) {
+        *out = key;
+    } else {
+        vt_hash_tagged("VTC/requeststep/1", parts, 2, out);
+    }
+}
+
+void vt_cli_name_step(struct vt_cli *cli, const char *step)
+{
+    cli->request.step = step;
+}
+
+void vt_cli_request_id_apply(struct vt_cli *cli, const char *step,
+                             struct vt_tx *tx)
+{
+    char content[2 * VT_HASH_LEN + 1];
+    struct vt_hash intent;
+
+    vt_tx_intent(tx, &intent);
+    vt_hex_encode(intent.b, VT_HASH_LEN, content);
+    vt_cli_request_id_of(cli, step != NULL ? step : content, &tx->request_id);
+    cli->request.sent = tx->request_id;
+    tx->version = VT_TX_VERSION_3;
+    tx->guard = VT_GUARD_REQUEST_KEY;
+    tx->expires_ms = (uint64_t)vt_clock_wall_ms() +
+                     vt_cli_u64(cli, "request_expiry") / 1000000;
+}
+
+/* ---- repeats ------------------------------------------------------------- */
+
+/* Gives the transaction that ran under a request id of --key. */
+static int find_run(struct vt_cli *cli, const char *chain,
+                    const struct vt_hash *id, struct vt_hash *out)
+{
+    SCOPED_JSON entry = NULL;
+    struct vt_address sender;
+
+    if (vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender) &&
+        vt_cli_look_up(cli, "ledger.request", &entry, AS_TEXT("chain", chain),
+                       AS_ADDRESS("sender", &sender), AS_HASH("id", id)) != 0) {
+        vt_cli_forget_error(cli); /* The next call reports it. */
+    }
+    return vt_json_get_hash(entry, "tx", out, NULL) == VT_OK;
+}
+
+static int find_step(struct vt_cli *cli, const char *chain, const char *step,
+                     struct vt_hash *out)
+{
+    struct vt_hash id;
+
+    if (!vt_cli_has_request_id(cli)) {
+        return 0;
+    }
+    vt_cli_request_id_of(cli, step, &id);
+    return find_run(cli, chain, &id, out);
+}
+
+int vt_cli_request_id_is_used(struct vt_cli *cli, const char *chain)
+{
+    struct vt_hash first;
+
+    return find_step(cli, chain, VT_CLI_MAIN_STEP, &first);
+}
+
+/* --sponsor and --use-fee make an action of the payload. */
+static int decode_kind(const struct vt_tx *tx, uint16_t kind, void *record)
+{
+    struct vt_action action = {.kind = tx->kind, .payload = tx->payload};
+    struct vt_tx_compound compound = {.count = 0};
+
+    if (tx->kind == VT_TX_COMPOUND) {
+        (void)vt_tx_compound_decode(tx->payload, &compound);
+    }
+    while (action.kind != kind) {
+        if (!vt_action_take(&compound.actions, &action)) {
+            return 0;
+        }
+    }
+    return vt_record_decode(vt_tx_type_find(kind)->record, action.payload,
+                            record) == VT_OK;
+}
+
+int vt_cli_request_first(struct vt_cli *cli, const char *step, uint16_t kind,
+                         void *record)
+{
+    struct vt_hash id;
+    struct vt_tx tx;
+
+    if (!vt_cli_has_request_id(cli)) {
+        return 0;
+    }
+    if (!find_step(cli, vt_cli_chain(cli), step, &id)) {
+        cli->request.has_missed = 1;
+        return 0;
+    }
+    if (vt_cli_tx_fetch(cli, &id, &cli->request.first, &tx) != 0) {
+        vt_cli_forget_error(cli);
+        vt_cli_note(cli, "this node cannot show the first transaction with "
+                         "this request id, so a repeat may end as a conflict");
+        return 0;
+    }
+    return decode_kind(&tx, kind, record);
+}
+
+void vt_cli_note_repeat(struct vt_cli *cli, const struct vt_json *answer)
+{
+    if (vt_json_bool_or(answer, "repeated", 0)) {
+        cli->request.is_repeated = 1;
+        vt_cli_note(cli, "an earlier transaction has this request id, so "
+                         "nothing new is executed; this is its outcome");
+    }
+}
+
+static int await_rival(struct vt_cli *cli)
+{
+    const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
+    struct vt_hash first;
+
+    vt_cli_forget_error(cli);
+    while (!find_run(cli, vt_cli_chain(cli), &cli->request.sent, &first)) {
+        if (vt_clock_mono_ns() >= end_ns) {
+            return vt_cli_fail(cli, VT_EXIT_FAILED, "request_pending",
+                               "another attempt with this request id is "
+                               "waiting, so the outcome is not known yet; run "
+                               "the same command again");
+        }
+        vt_sleep_ms(POLL_MS);
+    }
+    return 0;
+}
+
+int vt_cli_run(struct vt_cli *cli)
+{
+    int code = 0;
+
+    for (int run = 1; code == 0; run++) {
+        cli->request = (struct vt_cli_attempt){.first = VT_BUF_INIT(VT_TX_MAX)};
+        code = cli->command->run(cli);
+        vt_buf_fini(&cli->request.first);
+        if (code == 0 || run == RUNS_MAX || !cli->request.has_missed ||
+            (strcmp(cli->code, "request_conflict") != 0 &&
+             strcmp(cli->code, "request_pending") != 0)) {
+            break;
+        }
+        code = await_rival(cli);
+    }
+    return code;
+}

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * request_id.h - the option --request-id of the commands that send.
+ *
+ * A command's main transaction has the id of the key itself. Its other steps
+ * have ids that derive from the key and their names, or else their contents.
+ * Every function accepts a command without the option. Thread: main.
+ */
+#ifndef VT_CLI_REQUEST_ID_H
+#define VT_CLI_REQUEST_ID_H
+
+#include "cli/cli.h"
+#include "wire/tx.h"
+
+#define VT_CLI_MAIN_STEP ""
+
+int vt_cli_has_request_id(const struct vt_cli *cli);
+/* Checks --request-id against the command's other options. Returns 0 or an exit
+ * code. */
+int vt_cli_request_id_check(struct vt_cli *cli);
+void vt_cli_request_id_of(const struct vt_cli *cli, const char *step,
+                          struct vt_hash *out);
+/* Names the next transaction of vt_cli_tx_step. The name is borrowed until
+ * then. */
+void vt_cli_name_step(struct vt_cli *cli, const char *step);
+/* Gives `tx` its request id and expiry. A NULL step is named after `tx`. */
+void vt_cli_request_id_apply(struct vt_cli *cli, const char *step,
+                             struct vt_tx *tx);
+/* Whether --key has used --request-id on this chain already. Such a repeat must
+ * not be simulated, because the first transaction has changed the state. */
+int vt_cli_request_id_is_used(struct vt_cli *cli, const char *chain);
+
+/*
+ * If this step has run already, and is of this kind or has such an action,
+ * decodes that payload into the kind's struct and returns 1. Its views are
+ * valid until the next call.
+ *
+ * A repeat copies from it whatever it would take from the clock, a price or
+ * chance. The ledger then compares the rest, which is what the user typed.
+ */
+int vt_cli_request_first(struct vt_cli *cli, const char *step, uint16_t kind,
+                         void *record);
+/* Makes the command say that its result is that of an earlier transaction, if
+ * this answer of tx.submit says so. */
+void vt_cli_note_repeat(struct vt_cli *cli, const struct vt_json *answer);
+
+/* Runs the parsed command. If another attempt got in first after
+ * vt_cli_request_first had found none, waits for it and runs the command again.
+ * Returns the exit code. */
+int vt_cli_run(struct vt_cli *cli);
+
+#endif
