@@ -88,7 +88,7 @@ api:
     newest_first: {type: bool, help: true or false}
     page: {type: place, help: the value of `next` in the previous response}
     entry_count: {type: integer, wire: count, min: 1, max: 1000, default: 50, help: "the size of a page, 1 to 1000"}
-    leaves: {type: integer, min: 1, help: the value of `leaves` in the result of account.anchor}
+    leaves: {type: integer, help: the value of `leaves` in the result of account.anchor}
   methods:
     account.statement:
       help: >-
