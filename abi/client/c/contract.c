@@ -7,7 +7,11 @@
 
 #include "modules/contracts/schema.h"
 
+#include <stdio.h>
+
 #define PIECE_BYTES ((size_t)48 << 10)
+/* How often other uploads of the same file and sender may set ours back. */
+#define SETBACKS_MAX 32u
 
 struct vtc_contract {
     vtc_client *client;
@@ -238,17 +242,28 @@ vtc_value *vtc_contract_events(const vtc_contract *contract,
 static uint64_t uploaded_bytes(vtc_client *client, const vtc_key *key,
                                const char *id, size_t size, vtc_error *error)
 {
-    VTC_AUTO(vtc_value)
-    whole = vtc_rpc(client, "contracts.file", error, "{\"id\":\"%s\"}", id);
     VTC_AUTO(vtc_value) begun = NULL;
+    VTC_AUTO(vtc_value) whole = NULL;
 
-    if (!vt_json_is_null(vt_json_at(sdk_json(whole), "value"))) {
-        return size;
-    }
+    /* In this order, an upload that ends in between is not started again. */
     begun = vtc_rpc(client, "contracts.upload", error,
                     "{\"sender\":\"%s\",\"id\":\"%s\"}",
                     vtc_key_address(key).text, id);
+    whole = vtc_rpc(client, "contracts.file", error, "{\"id\":\"%s\"}", id);
+    if (!vt_json_is_null(vt_json_at(sdk_json(whole), "value"))) {
+        return size;
+    }
     return vt_json_u64_or(sdk_json(begun), "value.received", 0);
+}
+
+static void count_setback(int is_setback, unsigned *count, vtc_error *error)
+{
+    if (sdk_ok(error) && is_setback && ++*count > SETBACKS_MAX) {
+        sdk_fail(
+            error, VTC_REJECTED,
+            "other uploads with this key keep restarting the file; try again");
+        (void)snprintf(error->code, sizeof error->code, "bad_piece");
+    }
 }
 
 vtc_text vtc_upload(vtc_client *client, const vtc_key *key, const void *file,
@@ -256,6 +271,7 @@ vtc_text vtc_upload(vtc_client *client, const vtc_key *key, const void *file,
 {
     struct vt_tx_upload piece = {.size = (uint32_t)size};
     size_t piece_max = PIECE_BYTES;
+    unsigned setbacks = 0;
     uint64_t done;
     vtc_text id;
 
@@ -285,6 +301,12 @@ vtc_text vtc_upload(vtc_client *client, const vtc_key *key, const void *file,
             piece_max / 2 >= VT_CODE_PIECE_MIN) {
             piece_max /= 2;
             *error = (vtc_error){0};
+        } else if (error->kind == VTC_EXECUTION &&
+                   strcmp(error->code, "bad_piece") == 0) {
+            /* Another program with this key is uploading the same file. */
+            *error = (vtc_error){0};
+            done = uploaded_bytes(client, key, id.text, size, error);
+            count_setback(done <= piece.offset, &setbacks, error);
         } else {
             done += piece.data.len;
         }

@@ -221,11 +221,29 @@ static uint64_t node_time_ms(const struct sdk_connection *c,
     return now > final ? now : final;
 }
 
+static int is_metered(const struct vt_tx *envelope)
+{
+    return (sdk_record_of_kind(envelope->kind)->flags & VT_KIND_METERED) != 0;
+}
+
+/* Tells attempts with one key apart. */
+static void salt_request(struct vt_tx *envelope, uint64_t expiry_ms,
+                         vtc_error *error)
+{
+    if (is_metered(envelope)) {
+        envelope->expires_ms -= vtc_random_salt(error) % (expiry_ms / 10 + 1);
+    } else {
+        envelope->gas_limit = vtc_random_salt(error);
+    }
+}
+
 static void choose_request(const struct sdk_connection *c, struct sdk_draft *d,
                            const struct vt_json *status, vtc_error *error)
 {
     const vtc_send_options *o = d->options;
     const uint64_t rules = vt_json_u64_or(status, "rules", 1);
+    const uint64_t expiry_ms =
+        o->request_expiry_ms == 0 ? REQUEST_EXPIRY_MS : o->request_expiry_ms;
     struct vt_tx *envelope = &d->envelope;
 
     if (o->request_id != NULL && rules < REQUEST_RULES) {
@@ -246,16 +264,16 @@ static void choose_request(const struct sdk_connection *c, struct sdk_draft *d,
     if (o->request_expiry_ms > (uint64_t)INT64_MAX - envelope->expires_ms) {
         sdk_fail(error, VTC_INPUT, "request_expiry_ms is too large");
     }
-    envelope->expires_ms +=
-        o->request_expiry_ms == 0 ? REQUEST_EXPIRY_MS : o->request_expiry_ms;
+    envelope->expires_ms += expiry_ms;
+    if (o->request_id != NULL && sdk_ok(error)) {
+        salt_request(envelope, expiry_ms, error);
+    }
 }
 
 static void ask_nonce(struct sdk_connection *c, struct sdk_draft *d,
                       uint64_t height, vtc_error *error)
 {
     const uint64_t valid_for = d->options->valid_for;
-    const int is_metered =
-        (sdk_record_of_kind(d->envelope.kind)->flags & VT_KIND_METERED) != 0;
     SDK_JSON account =
         sdk_call(c, "account.get", error, "{\"address\":\"%s\",\"count\":1}",
                  vtc_key_address(d->key).text);
@@ -268,7 +286,8 @@ static void ask_nonce(struct sdk_connection *c, struct sdk_draft *d,
     d->envelope.valid_until = valid_for == 0 || valid_for > UINT64_MAX - height
                                   ? 0
                                   : height + valid_for;
-    vt_salt_apply(&d->envelope, vtc_random_salt(error), is_metered);
+    vt_salt_apply(&d->envelope, vtc_random_salt(error),
+                  is_metered(&d->envelope));
 }
 
 static void ask_chain(struct sdk_connection *c, void *context, vtc_error *error)

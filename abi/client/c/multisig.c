@@ -99,12 +99,30 @@ static int check_file(const vtc_value *file, const char *what, vtc_error *error)
     return sdk_ok(error);
 }
 
+/* A file must not show one account and be for another. */
+static int has_address(const struct vt_json *account, const vtc_key *key,
+                       vtc_error *error)
+{
+    struct vt_address stated;
+
+    if (vt_json_at(account, "address") != NULL &&
+        sdk_parse_address(vt_json_text_or(account, "address", ""), &stated,
+                          error) &&
+        !vt_address_eq(&stated, &key->address)) {
+        sdk_fail(
+            error, VTC_INPUT,
+            "the address in the file is not that of its keys and threshold");
+    }
+    return sdk_ok(error);
+}
+
 /* Takes the account of an account file or of a proposal. */
 static vtc_key *account_of(const vtc_value *file, vtc_error *error)
 {
     const struct vt_json *account = vt_json_at(sdk_json(file), "account");
     const struct vt_json *list = vt_json_at(account, "keys");
     const char *keys[VT_LISTED_KEYS_MAX];
+    vtc_key *key;
 
     if (check_file(file, NULL, error) && !vt_json_is_array(list)) {
         sdk_fail(error, VTC_INPUT, "the file has no list 'account.keys'");
@@ -116,9 +134,14 @@ static vtc_key *account_of(const vtc_value *file, vtc_error *error)
     for (size_t i = 0; i < VT_LISTED_KEYS_MAX; i++) {
         keys[i] = vt_json_text_or(vt_json_item(list, i), "", "");
     }
-    return new_account(vt_json_text_or(account, "scheme", NULL),
-                       vt_json_u64_or(account, "threshold", 0), keys,
-                       vt_json_count(list), error);
+    key = new_account(vt_json_text_or(account, "scheme", NULL),
+                      vt_json_u64_or(account, "threshold", 0), keys,
+                      vt_json_count(list), error);
+    if (key != NULL && !has_address(account, key, error)) {
+        vtc_key_free(key);
+        return NULL;
+    }
+    return key;
 }
 
 static void begin_file(struct vt_json_maker *m, const char *what)

@@ -20,11 +20,14 @@ class Gateway:
     `status` replaces members of chain.status, and `methods` lists the calls so far.
     `on_submit` gets the bytes of each tx.submit in hexadecimal, and may return the code
     of a refusal to give in the node's place. `clock_offset` shifts the node's clock.
+    `on_statement` gets the parameters and the result of each account.statement, and may
+    change the result.
     """
 
     def __init__(self, target: str, **status: Any) -> None:
         self.status = status
         self.on_submit: Callable[[str], str | None] = lambda _: None
+        self.on_statement: Callable[[Any, Any], object] = lambda _, __: None
         self.clock_offset = 0.0
         self.methods: list[str] = []
         self.connections = self.streams = 0
@@ -54,6 +57,8 @@ class Gateway:
                 gateway.methods.append(method)
                 if method == "chain.status" and "result" in reply:
                     reply["result"] |= gateway.status
+                if method == "account.statement" and "result" in reply:
+                    gateway.on_statement(call["params"], reply["result"])
                 body = json.dumps(reply).encode()
                 self.send_response_only(200)
                 self.send_header("Date", formatdate(time.time() + gateway.clock_offset,

@@ -14,6 +14,7 @@ import socket
 import subprocess
 import sys
 import time
+from concurrent.futures import ThreadPoolExecutor
 from decimal import Decimal
 from pathlib import Path
 
@@ -38,6 +39,8 @@ NONCE_AT = 71
 # The offsets of the guard and the expiry in such a transaction of version 3.
 GUARD_AT, EXPIRY_AT = 72, 105
 NONCE, RANDOM_ID, REQUEST_KEY = range(3)
+# The opening balance, the entries and the closing balance of the multisig account.
+BOARD_STATEMENT = [0, 10, -1, -2, -4, 3]
 # What an unhealthy node has in its status, and what a client says about it.
 FAULTS = [({"quorum_reachable": False}, "quorum"), ({"caught_up": False}, "caught up"),
           ({"halted": True}, "halted")]
@@ -500,7 +503,15 @@ class Scenario:
         runtime = Path(os.environ["VTCHAIN_RUNTIME_DIR"], "javascript/quickjs.wasm")
         deploy = {"key": ALICE, "package": str(package), "runtime": str(runtime),
                   "args": ["40n"], "request_id": "deployment"}
-        address = self.sdk.ok("deploy", **deploy)
+        # Two workers upload the runtime's pieces at once, and deploy one contract.
+        other = Adapter(sys.argv[4])
+        self.network.processes.append(other.process)
+        other.ok("connect", nodes=[self.nodes[WITNESS]], chain="trade")
+        with ThreadPoolExecutor() as pool:
+            address, twin = pool.map(lambda sdk: sdk.ok("deploy", **deploy),
+                                     [self.sdk, other])
+        other.process.stdin.close()
+        same((twin, other.process.wait(60)), (address, 0))
         same(self.sdk.ok("deploy", **deploy), address)
         add = {"key": ALICE, "contract": address, "method": "add"}
         events = [{"name": "Added", "fields": {"step": "2n", "paid": "15000n"}}]
@@ -680,6 +691,19 @@ class Scenario:
         same(len({reply["result"]["id"] for reply in replies}), 4)
         same(self.balance(self.carol) - before, 7)
 
+    def attempts_at_one_moment_differ(self) -> None:
+        """The clock stands still, so only the salt can give the attempts their ids."""
+        ahead_ms = int(time.time() * 1000) + 120_000
+        self.connect(Gateway(self.nodes[WITNESS], final_time_ms=ahead_ms).url)
+        same([self.paid("1", request_id="twin")["repeated"] for _ in range(2)],
+             [False, True])
+        expiries = set()
+        for _ in range(3):
+            self.sdk.ok("call", key=ALICE, contract=self.probe, method="add",
+                        args=["0n"], gas_limit=10**8, request_id="twin call")
+            expiries.add(expiry_of(self.sdk.ok("last_signed")["raw"]) - ahead_ms)
+        assert len(expiries) > 1 and min(expiries) >= 270_000, expiries
+
     def a_repeat_reports_the_first_attempt(self) -> None:
         """The first attempts spend everything, so that new ones would fail."""
         self.connect()
@@ -836,6 +860,20 @@ class Scenario:
         changes = [{"threshold": 0}, {"threshold": 4}, {"threshold": "two"},
                    {"keys": keys[:1], "threshold": 1}, {"keys": keys + keys[:1]},
                    {"keys": keys + ["ab"]}, {"keys": None}, {"scheme": "rsa"}]
+        # No point of secp256k1 has the x 5, and none of Ed25519 has the y 2.
+        changes += [{"address": self.alice}, {"address": "nobody"},
+                    {"keys": keys + [f"{5:064x}"]}]
+        edwards = {"scheme": "ed25519", "keys": [
+            vtchain("key", "new", f"./member{number}.key", "--scheme", "ed25519",
+                    "--no-password")["public_key"] for number in range(3)]}
+        # The C SDK checks keys as the node does, which leaves this to verification.
+        if not sys.argv[2].endswith(".c"):
+            changes.append(edwards | {"keys": edwards["keys"] + ["02" + "00" * 31]})
+        # A stated address would give every other change away.
+        del good["account"]["address"]
+        for change in {}, edwards:
+            bad.write_text(json.dumps(good | {"account": good["account"] | change}))
+            self.sdk.ok("multisig_address", account=str(bad))
         texts = [json.dumps(good | {"account": good["account"] | c}) for c in changes]
         texts += [json.dumps(good | {"format": "other"}), text + " " * (2 << 20), "[]",
                   *(text[:end] for end in range(0, len(text) - 2, 41))]
@@ -848,23 +886,68 @@ class Scenario:
         bad.write_text(json.dumps(proposal).replace('"threshold": 2', '"threshold": 3'))
         self.sdk.fails("InputError", "multisig_sign", file=str(bad), key=ALICE, out="x")
 
-    def statements_are_complete(self) -> None:
-        def read(**query):
-            found = self.sdk.ok("statement", **query)
-            return [*map(Decimal, (found["opening"], *found["amounts"],
-                                   found["closing"]))]
+    def statement(self, **query: object) -> list[Decimal]:
+        found = self.sdk.ok("statement", **{"address": self.board} | query)
+        return [*map(Decimal, (found["opening"], *found["amounts"], found["closing"]))]
 
+    def await_the_coordinator(self) -> None:
         height = self.rpc("chain.status")["final_height"]
         wait_until("the coordinator has caught up", lambda: height <= self.network.post(
             0, "chain.status", {"chain": "trade"})["executed_height"])
+
+    def statements_are_complete(self) -> None:
+        self.await_the_coordinator()
         self.connect(self.nodes[WITNESS], self.nodes[0])
         for size in (1, 3, 4):
-            same(read(address=self.board, page_size=size), [0, 10, -1, -2, -4, 3])
+            same(self.statement(page_size=size), BOARD_STATEMENT)
         fee = 2 * FEE - CHARGE
-        same(read(address=self.board, asset="TGAS"), [0, 1, *[-fee] * 3, 1 - 3 * fee])
-        same(read(address=self.network.accounts["bob"]), [2_000_000] * 2)
+        same(self.statement(asset="TGAS"), [0, 1, *[-fee] * 3, 1 - 3 * fee])
+        same(self.statement(address=self.network.accounts["bob"]), [2_000_000] * 2)
+        whole = self.network.post(0, "account.statement",
+                                  {"chain": "trade", "address": self.board})
+        _, second, _, fourth = (int(entry["time_ms"]) for entry in whole["entries"])
+        for period, expected in [
+                ({"from_ms": second}, [10, -1, -2, -4, 3]),
+                ({"to_ms": fourth}, [0, 10, -1, -2, 7]),
+                ({"from_ms": second, "to_ms": fourth}, [10, -1, -2, 7]),
+                ({"from_ms": second + 1, "to_ms": second + 1}, [9, 9])]:
+            same(self.statement(page_size=1, **period), expected)
         self.connect()
         assert "coordinator" in self.sdk.ask("statement", address=self.board)["message"]
+
+    def statements_survive_changes_between_pages(self) -> None:
+        gateway = Gateway(self.nodes[0])
+        first_height = int(self.network.post(0, "account.statement", {
+            "chain": "trade", "address": self.board})["entries"][0]["height"])
+
+        def read_with(change: dict[str, object], *others: str) -> None:
+            changed = []
+
+            def change_later_pages(params: dict[str, object],
+                                   page: dict[str, object]) -> None:
+                if params.get("page"):
+                    page |= change
+                    changed.append(page)
+
+            gateway.on_statement = change_later_pages
+            self.connect(gateway.url, *others)
+            same(self.statement(page_size=1), BOARD_STATEMENT)
+            assert changed, "the client did not ask the first node"
+
+        for fault in ({"height": first_height}, {"opening": "11"},
+                      {"complete_from": first_height + 1}):
+            read_with(fault | {"entries": [], "next": None}, self.nodes[0])
+        # Pruning does no harm up to the block of the last entry that was read.
+        read_with({"complete_from": first_height})
+
+        def pay_meanwhile(*_: object) -> None:
+            gateway.on_statement = lambda *_: None
+            self.cli("tx", "send", self.board, "5")
+            self.await_the_coordinator()
+
+        gateway.on_statement = pay_meanwhile
+        same(self.statement(page_size=1), BOARD_STATEMENT)
+        same(self.statement(), [*BOARD_STATEMENT[:-1], 5, 8])
 
     def python_passes_its_own_checks(self) -> None:
         if sys.argv[2].endswith(".py"):
@@ -1010,12 +1093,12 @@ class Scenario:
              an_equal_payment_gets_no_earlier_receipt, the_command_line_salts_too,
              the_salt_never_raises_the_fee, the_options_choose_the_guard,
              older_rules_get_nonces, a_request_is_paid_once,
-             a_repeat_reports_the_first_attempt,
+             attempts_at_one_moment_differ, a_repeat_reports_the_first_attempt,
              requests_expire_by_the_time_of_the_chain,
              an_open_request_is_never_called_rejected, a_light_node_proves_no_replay,
              multisig_files_work_both_ways, bad_multisig_files_are_refused,
-             statements_are_complete, python_passes_its_own_checks,
-             markets_and_invoices_are_reached,
+             statements_are_complete, statements_survive_changes_between_pages,
+             python_passes_its_own_checks, markets_and_invoices_are_reached,
              proofs_are_checked, tls_and_tokens_are_honoured, archives_are_followed,
              a_killed_node_costs_nothing)
 

@@ -208,9 +208,16 @@ static int note_amount(void *amounts, const vtc_value *entry)
                                  json_string(vtc_value_text(entry, "amount")));
 }
 
+static uint64_t time_ms(const json_t *r, const char *key)
+{
+    return (uint64_t)json_integer_value(json_object_get(r, key));
+}
+
 static json_t *op_statement(json_t *r, vtc_error *e)
 {
     const vtc_statement_options options = {.asset = text(r, "asset"),
+                                           .from_ms = time_ms(r, "from_ms"),
+                                           .to_ms = time_ms(r, "to_ms"),
                                            .page_size = number(r, "page_size")};
     json_t *amounts = json_array();
     VTC_AUTO(vtc_value) whole = NULL;

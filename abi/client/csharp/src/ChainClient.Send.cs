@@ -23,10 +23,15 @@ public sealed partial class ChainClient
     {
         public Envelope WithRequestId(Chain chain)
         {
-            var expiresMs = chain.NowMs + (long)Options.RequestExpiry.TotalMilliseconds;
-            var requestId = Options.RequestId is { } key
-                ? TransactionRequestId.OfKey(key, expiresMs) : TransactionRequestId.Random(expiresMs);
-            return Envelope.Of(chain.Status.ChainId, requestId, Gas, Fee);
+            var expiryMs = (long)Options.RequestExpiry.TotalMilliseconds;
+            var (chainId, expiresMs) = (chain.Status.ChainId, chain.NowMs + expiryMs);
+            if (Options.RequestId is not { } key)
+                return Envelope.Of(chainId, TransactionRequestId.Random(expiresMs), Gas, Fee);
+            // A salt tells attempts with one key apart.
+            var salt = Salt.Random();
+            if (Payload.IsMetered)
+                expiresMs -= (long)salt % ((expiryMs / 10) + 1);
+            return Envelope.Of(chainId, TransactionRequestId.OfKey(key, expiresMs), Payload.IsMetered ? Gas : salt, Fee);
         }
 
         public Envelope WithNonce(Chain chain, ulong nonce)

@@ -14,6 +14,8 @@ public sealed class Contract
 {
     private const int PieceSize = 48 << 10;
     private const int PieceSizeMin = 256;
+    // How often other uploads of the same file and sender may set ours back.
+    private const int SetbacksMax = 32;
 
     private readonly ChainClient _client;
     private readonly ContractInterface _interface;
@@ -72,13 +74,19 @@ public sealed class Contract
         CancellationToken cancellationToken = default)
     {
         var file = Wire.Hex(SHA256.HashData(data));
-        var stored = await client.Rpc.ContractsFileAsync(file,
-            cancellationToken: cancellationToken).ConfigureAwait(false);
-        if (stored.Value is not null)
-            return file;
-        var begun = await client.Rpc.ContractsUploadAsync(Addresses.Of(signer), file,
-            cancellationToken: cancellationToken).ConfigureAwait(false);
-        for (int offset = (int)(begun.Value?.Received ?? 0), size = PieceSize; offset < data.Length;)
+
+        async Task<int> UploadedBytesAsync()
+        {
+            // In this order, an upload that ends in between is not started again.
+            var begun = await client.Rpc.ContractsUploadAsync(Addresses.Of(signer), file,
+                cancellationToken: cancellationToken).ConfigureAwait(false);
+            var stored = await client.Rpc.ContractsFileAsync(file,
+                cancellationToken: cancellationToken).ConfigureAwait(false);
+            return stored.Value is null ? (int)(begun.Value?.Received ?? 0) : data.Length;
+        }
+
+        var offset = await UploadedBytesAsync().ConfigureAwait(false);
+        for (int size = PieceSize, setbacks = 0; offset < data.Length;)
         {
             var piece = data[offset..Math.Min(offset + size, data.Length)];
             try
@@ -92,6 +100,17 @@ public sealed class Contract
             catch (RejectedException error) when (error.Code == "too_large" && size > PieceSizeMin)
             {
                 size = Math.Max(size / 2, PieceSizeMin);
+            }
+            // Another program with this key is uploading the same file.
+            catch (ExecutionException error) when (error.Code == "bad_piece")
+            {
+                var tried = offset;
+                offset = await UploadedBytesAsync().ConfigureAwait(false);
+                if (offset <= tried && ++setbacks > SetbacksMax)
+                {
+                    throw new RejectedException(
+                        "other uploads with this key keep restarting the file; try again", error.Code, null);
+                }
             }
         }
         return file;

@@ -39,6 +39,8 @@ public sealed class MultisigAccount
             throw new InputException($"the scheme of the keys is Schnorr or Ed25519, not {scheme}");
         if (_keys.Length is < 2 or > KeysMax || _keys.Distinct().Count() < _keys.Length)
             throw new InputException($"an account needs 2 to {KeysMax} different keys");
+        if (_keys.FirstOrDefault(key => !Native.IsPublicKey(scheme, Wire.FromHex(key))) is { } invalid)
+            throw new InputException($"{invalid} is not a valid {scheme} key");
         if (threshold < 1 || threshold > _keys.Length)
             throw new InputException($"the threshold is {threshold}, but must be from 1 to {_keys.Length}");
         (Scheme, Threshold) = (scheme, threshold);

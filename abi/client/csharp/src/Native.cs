@@ -65,6 +65,15 @@ internal static partial class Native
         return signature;
     }
 
+    /// <summary>The key has 32 bytes.</summary>
+    public static bool IsPublicKey(SignatureScheme scheme, byte[] key)
+    {
+        if (scheme != SignatureScheme.Ed25519)
+            return secp256k1_xonly_pubkey_parse(Context.Value, new byte[64], key) == 1;
+        Require(sodium_init() >= 0);
+        return crypto_core_ed25519_is_valid_point(key) == 1;
+    }
+
     /// <summary>The key and the digest have 32 bytes.</summary>
     public static bool Verify(SignatureScheme scheme, byte[] publicKey, byte[] digest, byte[] signature)
     {
@@ -138,6 +147,9 @@ internal static partial class Native
 
     [LibraryImport(Sodium)]
     private static partial int sodium_init();
+
+    [LibraryImport(Sodium)]
+    private static partial int crypto_core_ed25519_is_valid_point(ReadOnlySpan<byte> point);
 
     [LibraryImport(Sodium)]
     private static partial int crypto_sign_ed25519_verify_detached(ReadOnlySpan<byte> signature,

@@ -57,7 +57,7 @@ public sealed class Statement : IAsyncEnumerable<ApiAccountStatementResultEntrie
         {
             foreach (var entry in page.Entries)
             {
-                if (entry.Height > _end.Height)
+                if (entry.Height > LastHeight(_end))
                     yield break;
                 yield return entry;
             }
@@ -75,11 +75,15 @@ public sealed class Statement : IAsyncEnumerable<ApiAccountStatementResultEntrie
             return new Statement(transport, query, first, end);
         }, cancellationToken);
 
+    private static ulong LastHeight(ApiAccountStatementResult page) =>
+        page.Entries.Count == 0 ? 0 : page.Entries[^1].Height;
+
     private Task<ApiAccountStatementResult> AfterAsync(ApiAccountStatementResult page,
         CancellationToken cancellationToken) => _transport.RunAsync(async node =>
         {
             var next = await _query.AskAsync(node, page.Next, isEnd: false, cancellationToken).ConfigureAwait(false);
-            return next.Height >= _end.Height && next.Opening == page.Closing ? next
+            return next.Height >= Math.Max(_end.Height, LastHeight(_end)) && next.Opening == page.Closing &&
+                next.CompleteFrom <= LastHeight(page) ? next
                 : throw node.Unavailable("it lacks entries of this statement, as it is behind or has pruned them");
         }, cancellationToken);
 }

@@ -130,6 +130,8 @@ public sealed record Transaction(string Id, string Sender, Envelope Envelope, us
     {
         if (envelope.RequestId is { } request)
         {
+            if (envelope is not { Nonce: 0 or Envelope.NoNonce, ValidUntil: 0 })
+                throw new InputException("a request id replaces the nonce and ValidUntil; leave them 0");
             w.Number(request.IsKeyed ? GuardRequestKey : GuardRandomId, new(1));
             w.Hash(request.Id);
             w.Number((ulong)request.ExpiresMs, new(8, Max: long.MaxValue), "expiry");

@@ -99,8 +99,15 @@ sealed class Adapter
 
     async Task<object> StatementAsync()
     {
-        var statement = await _client.GetStatementAsync(Text("address"),
-            new() { Asset = (string?)_request["asset"], PageSize = (int?)_request["page_size"] ?? 1000 });
+        DateTimeOffset? Time(string name) =>
+            (long?)_request[name] is { } ms ? DateTimeOffset.FromUnixTimeMilliseconds(ms) : null;
+        var statement = await _client.GetStatementAsync(Text("address"), new()
+        {
+            Asset = (string?)_request["asset"],
+            From = Time("from_ms"),
+            To = Time("to_ms"),
+            PageSize = (int?)_request["page_size"] ?? 1000,
+        });
         return new { statement.Opening, statement.Closing, amounts = await statement.Select(e => e.Amount).ToListAsync() };
     }
 

@@ -69,6 +69,12 @@ static class Checks
         await Fails<InputException>("tx_sponsor.contracts: the elements must be sorted",
             new TxSponsor { Budget = 1, FeeMax = 0, AccountMax = 0, Contracts = [Somebody, Somebody] }.Encode);
         await Fails<InputException>("surrogate", () => (Utf8Text)"\ud83d");
+        var keyed = Envelope.Of(asset, TransactionRequestId.OfKey("order", 1), 0, 1);
+        foreach (var both in new[] { keyed with { Nonce = 7 }, keyed with { ValidUntil = 90 } })
+        {
+            await Fails<InputException>("replaces the nonce", () => Transaction.SignAsync(
+                Key.Generate(), new TxTransfer { To = Somebody, Asset = asset, Amount = 1 }, both));
+        }
         Same(new NodeAddress("https://node1.example", "secret").ToString(), "https://node1.example");
     }
 

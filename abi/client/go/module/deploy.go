@@ -17,6 +17,8 @@ import (
 const (
 	pieceBytes    = 48 << 10
 	pieceBytesMin = 256
+	// setbacksMax is how often other uploads of the same file and sender may set ours back.
+	setbacksMax = 32
 )
 
 // A Deployment is a new contract.
@@ -84,32 +86,53 @@ func (c *Client) Deploy(ctx context.Context, signer Signer, d Deployment, option
 // Upload stores a package or a runtime on the chain, or resumes doing so, and returns its id.
 func (c *Client) Upload(ctx context.Context, signer Signer, data []byte) (Hash, error) {
 	id := Hash(sha256.Sum256(data))
-	stored, err := c.RPC.ContractsFile(ctx, api.ContractsFileParams{ID: id})
-	if err != nil || stored.Value != nil {
-		return id, err
-	}
-	begun, err := c.RPC.ContractsUpload(ctx, api.ContractsUploadParams{Sender: senderOf(signer), ID: id})
+	offset, err := c.uploadedBytes(ctx, signer, id, len(data))
 	if err != nil {
 		return id, err
 	}
-	offset, size := 0, pieceBytes
-	if begun.Value != nil {
-		offset = int(min(uint64(begun.Value.Received), uint64(len(data))))
-	}
+	size, setbacks := pieceBytes, 0
 	for offset < len(data) {
 		piece := data[offset:min(offset+size, len(data))]
 		_, err := c.Send(ctx, signer, &records.TxUpload{
 			File: id, Size: uint32(len(data)), Offset: uint32(offset), Data: piece,
 		})
-		switch rejected := as[RejectedError](err); {
+		switch rejected, failed := as[RejectedError](err), as[ExecutionError](err); {
 		case err == nil:
 			offset += len(piece)
 		case rejected != nil && rejected.Code == "too_large" && size > pieceBytesMin:
 			// The chain limits transactions to less than the usual size.
 			size = max(size/2, pieceBytesMin)
+		case failed != nil && failed.Code == "bad_piece":
+			// Another program with this key is uploading the same file.
+			tried := offset
+			if offset, err = c.uploadedBytes(ctx, signer, id, len(data)); err != nil {
+				return id, err
+			}
+			if offset <= tried {
+				setbacks++
+			}
+			if setbacks > setbacksMax {
+				return id, &RejectedError{Code: failed.Code, Message: "other uploads with this key keep restarting the file; try again"}
+			}
 		default:
 			return id, err
 		}
 	}
 	return id, nil
+}
+
+func (c *Client) uploadedBytes(ctx context.Context, signer Signer, id Hash, size int) (int, error) {
+	// In this order, an upload that ends in between is not started again.
+	begun, err := c.RPC.ContractsUpload(ctx, api.ContractsUploadParams{Sender: senderOf(signer), ID: id})
+	if err != nil {
+		return 0, err
+	}
+	stored, err := c.RPC.ContractsFile(ctx, api.ContractsFileParams{ID: id})
+	switch {
+	case stored.Value != nil:
+		return size, err
+	case begun.Value != nil:
+		return int(min(uint64(begun.Value.Received), uint64(size))), err
+	}
+	return 0, err
 }

@@ -111,6 +111,8 @@ func (c *Client) prepare(ctx context.Context, n *node, d draft) (Envelope, error
 			envelope.ValidUntil = uint64(status.FinalHeight) + d.validFor
 		}
 		envelope = envelope.salted(d)
+	} else if envelope.RequestID.Keyed {
+		envelope.saltRequest(d)
 	}
 	if d.fee != nil {
 		envelope.Fee, err = ParseAmount(*d.fee, uint8(status.Gas.Decimals))

@@ -7,6 +7,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"maps"
+	"math/big"
 	"slices"
 
 	"vtchain/client/api"
@@ -49,6 +50,8 @@ func NewMultisigAccount(scheme Scheme, threshold int, publicKeys ...[]byte) (*Mu
 			if err := schnorr.CheckPublicKey([32]byte(key)); err != nil {
 				return nil, badInput("key %d of the account: %w", i+1, err)
 			}
+		} else if !isOnEd25519(key) {
+			return nil, badInput("key %d of the account is not a point of Ed25519", i+1)
 		}
 		place, isListed := slices.BinarySearchFunc(a.keys, key, bytes.Compare)
 		if isListed {
@@ -57,6 +60,21 @@ func NewMultisigAccount(scheme Scheme, threshold int, publicKeys ...[]byte) (*Mu
 		a.keys = slices.Insert(a.keys, place, slices.Clone(key))
 	}
 	return a, nil
+}
+
+// isOnEd25519 says what the standard library cannot: by RFC 8032, 5.1.3, the curve must have an
+// x for the key's y.
+func isOnEd25519(key []byte) bool {
+	digits := slices.Clone(key)
+	slices.Reverse(digits)
+	digits[0] &= 0x7f
+	y, one := new(big.Int).SetBytes(digits), big.NewInt(1)
+	p := new(big.Int).Sub(new(big.Int).Lsh(one, 255), big.NewInt(19))
+	yy := new(big.Int).Mul(y, y)
+	// This is x squared, multiplied by a square that clears its denominators.
+	square := new(big.Int).Mul(yy, big.NewInt(-121665))
+	square.Add(square, big.NewInt(121666)).Mul(square, big.NewInt(121666)).Mul(square, yy.Sub(yy, one))
+	return y.Cmp(p) < 0 && big.Jacobi(square.Mod(square, p), p) == 1
 }
 
 // Address returns the account's address.

@@ -37,11 +37,12 @@ type accountFields struct {
 	All       bool      `json:"all"`
 	Threshold int       `json:"threshold"`
 	Keys      []api.Hex `json:"keys"`
-	Address   string    `json:"address"`
+	Address   *Address  `json:"address"`
 }
 
 func (a *MultisigAccount) fields() multisigFields {
-	account := &accountFields{Scheme: schemeNames[a.scheme], Threshold: a.threshold, Address: a.Address().String()}
+	address := a.Address()
+	account := &accountFields{Scheme: schemeNames[a.scheme], Threshold: a.threshold, Address: &address}
 	for _, key := range a.keys {
 		account.Keys = append(account.Keys, key)
 	}
@@ -69,7 +70,11 @@ func (f *accountFields) decode() (*MultisigAccount, error) {
 	}
 	for scheme, name := range schemeNames {
 		if name == f.Scheme {
-			return NewMultisigAccount(scheme, f.Threshold, keys...)
+			account, err := NewMultisigAccount(scheme, f.Threshold, keys...)
+			if err == nil && f.Address != nil && *f.Address != account.Address() {
+				return nil, badInput("its address is not that of its keys and threshold")
+			}
+			return account, err
 		}
 	}
 	return nil, badInput("the scheme is schnorr or ed25519, not %.20q", f.Scheme)

@@ -3,6 +3,7 @@
 package client
 
 import (
+	"cmp"
 	"crypto/rand"
 	"encoding/binary"
 
@@ -31,6 +32,16 @@ func (e Envelope) salted(d draft) Envelope {
 		e.GasLimit = salt
 	}
 	return e
+}
+
+// saltRequest tells attempts with one key apart.
+func (e *Envelope) saltRequest(d draft) {
+	if !records.IsMetered(d.payload) {
+		e.GasLimit = RandomSalt()
+		return
+	}
+	expiryMs := cmp.Or(d.requestExpiry, requestExpiryDefault).Milliseconds()
+	e.RequestID.ExpiresMs -= int64(RandomSalt()) % (expiryMs/10 + 1)
 }
 
 func saltedEstimate(trial api.TxSimulateResult, validFor uint64) *uint64 {

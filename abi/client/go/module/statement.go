@@ -32,31 +32,30 @@ type Statement struct {
 	CompleteFrom uint64
 }
 
-// Statement passes every entry of an account to visit, oldest first, and stops at its first
-// error. One of the client's nodes must be a coordinator.
+// Statement passes to visit the entries that lead from the opening to the closing balance,
+// oldest first, and no later ones. It stops at the first error of visit. One of the client's
+// nodes must be a coordinator.
 func (c *Client) Statement(ctx context.Context, address Address, query StatementQuery, visit func(StatementEntry) error) (*Statement, error) {
 	params := api.AccountStatementParams{
 		Address: address, Asset: query.Asset, Count: cmp.Or(query.PageSize, statementPageMax),
 		FromMs: unixMs(query.From), ToMs: unixMs(query.To),
 	}
-	var whole *Statement
-	for {
-		var page api.AccountStatementResult
-		err := c.failover.run(ctx, c.timeout, func(n *node) (err error) {
+	var end, page api.AccountStatementResult
+	err := c.failover.run(ctx, c.timeout, func(n *node) (err error) {
+		// The end is fixed first, because the account may go on paying meanwhile.
+		newest := params
+		newest.NewestFirst, newest.Count = true, 1
+		if end, err = n.rpc().AccountStatement(ctx, newest); err == nil {
 			page, err = n.rpc().AccountStatement(ctx, params)
-			// Another node may have pruned what the last one had.
-			if err == nil && whole != nil &&
-				(page.Opening != whole.Closing || page.Next != nil && *page.Next == params.Page) {
-				return n.unavailable("its statement does not continue the previous page")
-			}
-			return err
-		})
-		if err != nil {
-			return nil, err
 		}
-		whole = cmp.Or(whole, &Statement{Opening: page.Opening, CompleteFrom: uint64(page.CompleteFrom)})
-		whole.Closing = page.Closing
+		return err
+	})
+	whole := &Statement{page.Opening, end.Closing, uint64(page.CompleteFrom)}
+	for err == nil {
 		for _, entry := range page.Entries {
+			if uint64(entry.Height) > lastHeight(end) {
+				return whole, nil
+			}
 			if err := visit(entry); err != nil {
 				return nil, err
 			}
@@ -64,8 +63,29 @@ func (c *Client) Statement(ctx context.Context, address Address, query Statement
 		if page.Next == nil {
 			return whole, nil
 		}
+		previous := page
 		params.Page = *page.Next
+		err = c.failover.run(ctx, c.timeout, func(n *node) (err error) {
+			if page, err = n.rpc().AccountStatement(ctx, params); err == nil && !continues(page, previous, end) {
+				return n.unavailable("it lacks entries of this statement, as it is behind or has pruned them")
+			}
+			return err
+		})
 	}
+	return nil, err
+}
+
+func continues(page, previous, end api.AccountStatementResult) bool {
+	return uint64(page.Height) >= max(uint64(end.Height), lastHeight(end)) &&
+		page.Opening == previous.Closing && uint64(page.CompleteFrom) <= lastHeight(previous) &&
+		(page.Next == nil || *page.Next != *previous.Next)
+}
+
+func lastHeight(page api.AccountStatementResult) uint64 {
+	if len(page.Entries) == 0 {
+		return 0
+	}
+	return uint64(page.Entries[len(page.Entries)-1].Height)
 }
 
 func unixMs(moment time.Time) *uint64 {

@@ -61,6 +61,13 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys) {
         if (keys.stream().anyMatch(key -> key.size() != KEY_SIZE)) {
             throw new InputException("each public key must have " + KEY_SIZE + " bytes");
         }
+        for (Bytes key : keys) {
+            if (!(scheme == Scheme.SCHNORR
+                    ? Schnorr.isPublicKey(key) : Ed25519.validatePublicKeyPartial(key.data, 0))) {
+                throw new InputException(key + " is not a valid "
+                        + scheme.name().toLowerCase(Locale.ROOT) + " key");
+            }
+        }
         if (threshold < 1 || threshold > keys.size()) {
             throw new InputException(
                     "the threshold is " + threshold + ", but must be from 1 to " + keys.size());

@@ -49,6 +49,12 @@ final class Schnorr {
         return new Bytes(signature);
     }
 
+    static boolean isPublicKey(Bytes key) {
+        Schnorr schnorr = load();
+        return schnorr.succeeds(
+                "xonly_pubkey_parse", schnorr.context, new byte[POINT_SIZE], key.data);
+    }
+
     static boolean verify(Bytes publicKey, Bytes digest, Bytes signature) {
         Schnorr schnorr = load();
         var point = new byte[POINT_SIZE];

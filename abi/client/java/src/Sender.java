@@ -27,10 +27,18 @@ final class Sender {
         }
 
         Envelope withRequestId(Chain chain) {
-            long expiresMs = chain.nowMs() + options.requestExpiry.toMillis();
-            return new Envelope(chain.status().chainId(), options.requestId == null
-                    ? RequestId.random(expiresMs) : RequestId.ofKey(options.requestId, expiresMs),
-                    gas, fee(chain));
+            long expiryMs = options.requestExpiry.toMillis();
+            long expiresMs = chain.nowMs() + expiryMs;
+            String chainId = chain.status().chainId();
+            if (options.requestId == null) {
+                return new Envelope(chainId, RequestId.random(expiresMs), gas, fee(chain));
+            }
+            // A salt tells attempts with one key apart.
+            boolean isMetered = Ledger.isMetered(payload.transactionKind());
+            long salt = Salt.random();
+            var request = RequestId.ofKey(
+                    options.requestId, expiresMs - (isMetered ? salt % (expiryMs / 10 + 1) : 0));
+            return new Envelope(chainId, request, isMetered ? gas : salt, fee(chain));
         }
 
         Envelope withNonce(Chain chain, long nonce) {

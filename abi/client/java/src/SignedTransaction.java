@@ -88,6 +88,11 @@ public record SignedTransaction(String id, String raw) implements Serializable {
     private static void writeGuard(Writer out, Envelope envelope) {
         RequestId request = envelope.requestId();
         if (request != null) {
+            if (envelope.validUntil() != 0
+                    || envelope.nonce() != 0 && envelope.nonce() != Envelope.NO_NONCE) {
+                throw new InputException(
+                        "a request id replaces the nonce and validUntil; leave them 0");
+            }
             out.number(request.isKeyed() ? GUARD_REQUEST_KEY : GUARD_RANDOM_ID, 1);
             out.at("request_id", request.id()).hash(request.id());
             out.at("expires_ms", request)

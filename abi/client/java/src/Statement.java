@@ -57,17 +57,23 @@ public final class Statement implements Iterable<Api.AccountStatementResultEntri
     public Iterator<Api.AccountStatementResultEntriesItem> iterator() {
         return Stream.iterate(first, Objects::nonNull, this::after)
                 .flatMap(page -> page.entries().stream())
-                .filter(entry -> entry.height() <= end.height()).iterator();
+                .filter(entry -> entry.height() <= lastHeight(end)).iterator();
+    }
+
+    private static long lastHeight(Api.AccountStatementResult page) {
+        var entries = page.entries();
+        return entries.isEmpty() ? 0 : entries.get(entries.size() - 1).height();
     }
 
     private Api.AccountStatementResult after(Api.AccountStatementResult page) {
-        if (page.next() == null
-                || page.entries().stream().anyMatch(entry -> entry.height() > end.height())) {
+        if (page.next() == null || lastHeight(page) > lastHeight(end)) {
             return null;
         }
         return transport.run(null, node -> {
             var next = request.apply(node).page(page.next()).send();
-            if (next.height() < end.height() || next.opening().compareTo(page.closing()) != 0) {
+            if (next.height() < Math.max(end.height(), lastHeight(end))
+                    || next.opening().compareTo(page.closing()) != 0
+                    || next.completeFrom() > lastHeight(page)) {
                 throw node.unavailable("it lacks entries of this statement,"
                         + " as it is behind or has pruned them", null);
             }

@@ -5,17 +5,16 @@ package vtchain.client;
 public final class Uploads {
     private static final int PIECE_BYTES = 48 << 10;
     private static final int PIECE_BYTES_MIN = 256;
+    /** How often other uploads of the same file and sender may set ours back. */
+    private static final int SETBACKS_MAX = 32;
 
     private Uploads() {}
 
     /** Stores a package or a runtime, or resumes doing so, and returns its id. */
     public static String upload(Client client, Signer signer, Bytes data) {
         String id = Hashes.sha256(data).toString();
-        if (client.rpc().contractsFile(id).send().value() != null) {
-            return id;
-        }
-        Api.CodeUpload begun = client.rpc().contractsUpload(signer.address(), id).send().value();
-        int offset = begun == null ? 0 : (int) begun.received();
+        int offset = uploadedBytes(client, signer, id, data.size());
+        int setbacks = 0;
         int size = PIECE_BYTES;
         while (offset < data.size()) {
             Bytes piece = data.slice(offset, Math.min(offset + size, data.size()));
@@ -28,8 +27,28 @@ public final class Uploads {
                     throw error;
                 }
                 size = Math.max(size / 2, PIECE_BYTES_MIN);
+            } catch (ExecutionException error) {
+                if (!error.code().equals("bad_piece")) {
+                    throw error;
+                }
+                // Another program with this key is uploading the same file.
+                int tried = offset;
+                offset = uploadedBytes(client, signer, id, data.size());
+                if (offset <= tried && ++setbacks > SETBACKS_MAX) {
+                    throw new RejectedException("other uploads with this key keep restarting the"
+                            + " file; try again", error.code(), null);
+                }
             }
         }
         return id;
+    }
+
+    private static int uploadedBytes(Client client, Signer signer, String id, int size) {
+        // In this order, an upload that ends in between is not started again.
+        Api.CodeUpload begun = client.rpc().contractsUpload(signer.address(), id).send().value();
+        if (client.rpc().contractsFile(id).send().value() != null) {
+            return size;
+        }
+        return begun == null ? 0 : (int) begun.received();
     }
 }

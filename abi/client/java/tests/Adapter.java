@@ -15,6 +15,7 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -337,7 +338,9 @@ public final class Adapter {
     }
 
     private Object statement(Args args) {
-        var options = StatementOptions.DEFAULT.withAsset(args.text("asset"));
+        var options = StatementOptions.DEFAULT.withAsset(args.text("asset")).withPeriod(
+                args.has("from_ms") ? Instant.ofEpochMilli(args.number("from_ms")) : null,
+                args.has("to_ms") ? Instant.ofEpochMilli(args.number("to_ms")) : null);
         var statement = client.statement(args.text("address"), args.has("page_size")
                 ? options.withPageSize((int) args.number("page_size")) : options);
         var amounts = new ArrayList<String>();

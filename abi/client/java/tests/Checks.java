@@ -284,6 +284,11 @@ public final class Checks {
         }
         fails(InputException.class, "only 3 has a request id", () -> SignedTransaction.sign(
                 KEY, payment, new Envelope(Amounts.TOKEN, 0, 0, 0, BigInteger.ONE, 1, key)));
+        for (Envelope both : List.of(new Envelope(Amounts.TOKEN, 7, 0, 0, BigInteger.ONE, 3, key),
+                new Envelope(Amounts.TOKEN, 0, 90, 0, BigInteger.ONE, 3, key))) {
+            fails(InputException.class, "replaces the nonce",
+                    () -> SignedTransaction.sign(KEY, payment, both));
+        }
     }
 
     private static void damagedMultisigFilesSignNothingElse() {

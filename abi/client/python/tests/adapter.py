@@ -7,6 +7,7 @@ import ssl
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import is_dataclass
+from datetime import datetime, timezone
 from decimal import Decimal
 from itertools import islice
 from pathlib import Path
@@ -132,8 +133,10 @@ class Operations:
         return self.client.send(vt.Key.load(key), vt.decode_transaction(raw).payload,
                                 self.options(**options))
 
-    def statement(self, **query):
-        found = self.client.statement(**query)
+    def statement(self, from_ms=None, to_ms=None, **query):
+        start, end = (ms and datetime.fromtimestamp(ms / 1000, timezone.utc)
+                      for ms in (from_ms, to_ms))
+        found = self.client.statement(**query, start=start, end=end)
         return {"amounts": [entry["amount"] for entry in found],
                 "opening": found.opening, "closing": found.closing}
 

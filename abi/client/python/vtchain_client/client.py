@@ -28,7 +28,7 @@ from .layout import Payload
 from .multisig import MultisigAccount, Proposal
 from .nonces import Nonces
 from .records import TxCompound, TxTransfer
-from .salt import salted, salted_estimate
+from .salt import salted, salted_estimate, salted_request
 from .statement import Statement
 from .transaction import (Envelope, RequestId, SignedTransaction, hash_request_key,
                           sign_transaction)
@@ -188,7 +188,7 @@ class Client:
 
         One of the nodes must be a coordinator.
         """
-        return Statement(self.rpc, address, asset_parameter(asset), start, end,
+        return Statement(self._transport, address, asset_parameter(asset), start, end,
                          page_size)
 
     def submit(self, transaction: SignedTransaction, stage: ApiStage = "received",
@@ -323,9 +323,12 @@ class Client:
         if _may_skip_nonce(options, rules):
             # The last block of an idle chain is old, and our own clock may be wrong.
             now_ms = max(int(status["final_time_ms"]), node.clock_ms())
-            expires_ms = now_ms + math.ceil(options.request_expiry * 1000)
-            request = (RequestId.random(expires_ms) if options.request_id is None
-                       else RequestId.of_key(options.request_id, expires_ms))
+            expiry_ms = math.ceil(options.request_expiry * 1000)
+            if options.request_id is None:
+                request = RequestId.random(now_ms + expiry_ms)
+            else:
+                gas_limit, expiry_ms = salted_request(payload, gas_limit, expiry_ms)
+                request = RequestId.of_key(options.request_id, now_ms + expiry_ms)
             return Envelope(status["chain_id"], 0, 0, gas_limit, fee, request)
         nonce = node.rpc.account_get(address=sender_of(sender), count=1)["next_nonce"]
         if nonce is None:

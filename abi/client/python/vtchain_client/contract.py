@@ -3,7 +3,7 @@
 import hashlib
 import json
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import Any
 
@@ -17,10 +17,13 @@ from .errors import ContractError, ExecutionError, InputError, RejectedError, Rp
 from .interface import Interface, decode_fields, decode_value, encode_input, find
 from .key import AnySigner, sender_of
 from .records import Package, TxInvoke, TxUpload
+from .transaction import SignedTransaction, decode_transaction
 from .wire import tagged_hash
 
 PIECE_BYTES = 48 << 10
 PIECE_BYTES_MIN = 256
+# How often other uploads of the same file and sender may set ours back.
+SETBACKS_MAX = 32
 # The receipt code of a call's outcome, if it is not "run_failed".
 FAILURES = {1: "run_reverted", 2: "run_no_gas"}
 
@@ -69,10 +72,22 @@ class Contract:
             upload(client, signer, runtime)
         payload = TxInvoke(act="deploy", code=upload(client, signer, package),
                            asset=asset, amount=units, input=text)
-        outcome = _invoke(client, signer, payload, options)
+        attempts: list[SignedTransaction] = []
+
+        def on_signed(transaction: SignedTransaction) -> None:
+            attempts.append(transaction)
+            if options.on_signed:
+                options.on_signed(transaction)
+
+        outcome = _invoke(client, signer, payload,
+                          replace(options, on_signed=on_signed))
         if outcome.run:
             return Contract(client, outcome.run["contract"], interface)
-        # The block of a repeated request may be pruned.
+        # Only with a request id does the address follow from the transaction's id.
+        if decode_transaction(attempts[-1].raw).request_id is None:
+            raise RpcError(f"transaction {outcome.id} has deployed the contract, but "
+                           "this node lacks its address; ask an archive for it",
+                           RpcCode.PRUNED, {"id": outcome.id})
         digest = tagged_hash("VTC/contractaddress/2", bytes.fromhex(outcome.id))
         return Contract.at(client, format_address(b"\0" + digest[:20]))
 
@@ -157,10 +172,15 @@ def _invoke(client: Client, signer: AnySigner, payload: TxInvoke,
 def upload(client: Client, signer: AnySigner, data: bytes) -> str:
     """Stores a package or a runtime, or resumes doing so, and returns its id."""
     file = hashlib.sha256(data).hexdigest()
-    if client.rpc.contracts_file(id=file)["value"]:
-        return file
-    begun = client.rpc.contracts_upload(sender=sender_of(signer), id=file)["value"]
-    offset, size = int(begun["received"]) if begun else 0, PIECE_BYTES
+
+    def uploaded_bytes() -> int:
+        # In this order, an upload that ends in between is not started again.
+        begun = client.rpc.contracts_upload(sender=sender_of(signer), id=file)["value"]
+        if client.rpc.contracts_file(id=file)["value"]:
+            return len(data)
+        return int(begun["received"]) if begun else 0
+
+    offset, size, setbacks = uploaded_bytes(), PIECE_BYTES, 0
     while piece := data[offset:offset + size]:
         try:
             client.send(signer, TxUpload(file=file, size=len(data), offset=offset,
@@ -171,4 +191,13 @@ def upload(client: Client, signer: AnySigner, data: bytes) -> str:
             if error.code != "too_large" or size == PIECE_BYTES_MIN:
                 raise
             size = max(size // 2, PIECE_BYTES_MIN)
+        except ExecutionError as error:
+            if error.code != "bad_piece":
+                raise
+            # Another program with this key is uploading the same file.
+            tried, offset = offset, uploaded_bytes()
+            setbacks += offset <= tried
+            if setbacks > SETBACKS_MAX:
+                raise RejectedError("other uploads with this key keep restarting the "
+                                    "file; try again", error.code, None) from error
     return file

@@ -10,6 +10,7 @@ from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
 from . import schnorr
+from .address import parse_address
 from .errors import InputError
 from .key import SCHEME_CODES, Scheme, Signer, sender_of
 from .layout import Payload
@@ -28,6 +29,14 @@ def _member(fields: object, name: str, kind: type[T]) -> T:
     if type(value) is not kind:
         raise InputError(f"'{name}' is missing, or its type is not {kind.__name__}")
     return value
+
+
+def _is_on_ed25519(key: bytes) -> bool:
+    """The library cannot tell. By RFC 8032, 5.1.3, the curve must have an x for y."""
+    p, y = 2**255 - 19, int.from_bytes(key, "little") % 2**255
+    # This is x squared, multiplied by a square that clears its denominators.
+    square = 121666 * (y * y - 1) * (121666 - 121665 * y * y)
+    return y < p and pow(square, (p - 1) // 2, p) == 1
 
 
 class _File:
@@ -93,9 +102,9 @@ class MultisigAccount(_File):
             raise InputError(f"a multisig account has 2 to {KEYS_MAX} different keys")
         if not 1 <= threshold <= len(self.keys):
             raise InputError(f"the threshold must be from 1 to {len(self.keys)}")
+        is_point = schnorr.is_public_key if key_scheme == "schnorr" else _is_on_ed25519
         for key in self.keys:
-            if len(key) != 32 or (key_scheme == "schnorr"
-                                  and not schnorr.is_public_key(key)):
+            if len(key) != 32 or not is_point(key):
                 raise InputError(f"{key[:32].hex()} is not a valid {key_scheme} key")
         head = bytes([SCHEME_CODES[key_scheme], threshold, len(self.keys)])
         self.public_key = head + b"".join(self.keys)
@@ -108,8 +117,12 @@ class MultisigAccount(_File):
             raise InputError("the keys of this account sign as one (MuSig2); use the "
                              "command line or the wallet for it")
         _member(account, "scheme", str)
-        return cls(map(from_hex, _member(account, "keys", list)),
-                   _member(account, "threshold", int), account["scheme"])
+        found = cls(map(from_hex, _member(account, "keys", list)),
+                    _member(account, "threshold", int), account["scheme"])
+        stated = account.get("address", found.address)
+        if parse_address(stated) != parse_address(found.address):
+            raise InputError("its address is not that of its keys and threshold")
+        return found
 
     def _fields(self) -> dict[str, Any]:
         return {"account": {"scheme": self.key_scheme, "all": False,

@@ -26,6 +26,13 @@ def salted(envelope: Envelope, payload: Payload) -> Envelope:
     return envelope
 
 
+def salted_request(payload: Payload, gas_limit: int, expiry_ms: int) -> tuple[int, int]:
+    """Returns a gas limit and an expiry that tell attempts with one key apart."""
+    if "metered" not in payload.FLAGS:
+        return random_salt(), expiry_ms
+    return gas_limit, expiry_ms - random_salt() % (expiry_ms // 10 + 1)
+
+
 def salted_estimate(trial: ApiContractSimulateResult | ApiTxSimulateResult,
                     valid_for: int) -> int:
     gas = gas_estimate(trial)

@@ -5,40 +5,63 @@ from datetime import datetime
 from decimal import Decimal
 from functools import partial
 
-from .api import ApiAccountStatementResultEntriesItem, Methods
+from .api import ApiAccountStatementResult, ApiAccountStatementResultEntriesItem
+from .connection import Connection
 from .errors import InputError
+from .transport import Transport
+
+Page = ApiAccountStatementResult
 
 
 class Statement:
-    """Iterating over it yields every entry, oldest first. Amounts are whole units."""
+    """Iterating over it yields the entries that lead from `opening` to `closing`,
+    oldest first, and no later ones. Amounts are whole units."""
 
-    def __init__(self, rpc: Methods, address: str, asset: str, start: datetime | None,
-                 end: datetime | None, page_size: int | None) -> None:
-        self._read = partial(rpc.account_statement, address=address, asset=asset,
-                             from_ms=_unix_ms(start), to_ms=_unix_ms(end),
-                             count=page_size)
-        self._first = self._read()
-        self._closing: str | None = None
+    def __init__(self, transport: Transport, address: str, asset: str,
+                 start: datetime | None, end: datetime | None,
+                 page_size: int | None) -> None:
+        from_ms, to_ms = _unix_ms(start), _unix_ms(end)
+
+        def read(node: Connection, page: str | None = None,
+                 is_end: bool = False) -> Page:
+            return node.rpc.account_statement(
+                address=address, asset=asset, from_ms=from_ms, to_ms=to_ms, page=page,
+                newest_first=is_end, count=1 if is_end else page_size)
+
+        self._transport, self._read = transport, read
+        # The end is fixed first, because the account may go on paying meanwhile.
+        newest, self._first = transport.run(
+            lambda node: (read(node, is_end=True), read(node)))
+        self._last_height = _last_height(newest)
+        self._node_height = max(int(newest["height"]), self._last_height)
         self.opening = Decimal(self._first["opening"])
+        self.closing = Decimal(newest["closing"])
         # Whatever happened before this height is in the opening balance.
         self.complete_from = int(self._first["complete_from"])
 
     def __iter__(self) -> Iterator[ApiAccountStatementResultEntriesItem]:
         page = self._first
-        while page["next"] is not None:
-            yield from page["entries"]
-            page = self._read(page=page["next"])
-        self._closing = page["closing"]
-        yield from page["entries"]
+        while True:
+            for entry in page["entries"]:
+                if int(entry["height"]) > self._last_height:
+                    return
+                yield entry
+            if page["next"] is None:
+                return
+            page = self._transport.run(partial(self._read_after, previous=page))
 
-    @property
-    def closing(self) -> Decimal:
-        """It reads all pages, unless an iteration has reached the last one."""
-        if self._closing is None:
-            for _ in self:
-                pass
-        assert self._closing is not None
-        return Decimal(self._closing)
+    def _read_after(self, node: Connection, previous: Page) -> Page:
+        page = self._read(node, previous["next"])
+        if (int(page["height"]) < self._node_height
+                or page["opening"] != previous["closing"]
+                or int(page["complete_from"]) > _last_height(previous)):
+            raise node.unavailable("it lacks entries of this statement, as it is "
+                                   "behind or has pruned them")
+        return page
+
+
+def _last_height(page: Page) -> int:
+    return int(page["entries"][-1]["height"]) if page["entries"] else 0
 
 
 def _unix_ms(moment: datetime | None) -> int | None:

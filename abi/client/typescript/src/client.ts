@@ -5,7 +5,8 @@ import { toHex } from './bytes.js';
 import { compound } from './compound.js';
 import { deliver } from './delivery.js';
 import {
-  checkSendOptions, Envelopes, IS_REPEAT, timeOf, withGasLimit, type Plan,
+  checkSendOptions, Envelopes, ESTIMATE, IS_REPEAT, timeOf, withGasLimit,
+  type Plan, type Simulation,
 } from './envelopes.js';
 import {
   ContractError, ExecutionError, OutcomeUnknownError, RejectedError, type VTChainError,
@@ -218,8 +219,13 @@ export class Client {
     if (action.kind !== 'compound' || options.gasLimit !== undefined) {
       return { action, plan: options };
     }
-    const simulation = this.call('tx.simulate', { caller: sender.address, payload }, options);
-    return { action, plan: await withGasLimit(this, sender.address, simulation, options) };
+    const caller = sender.address;
+    const simulate: Simulation = (node) => node.call('tx.simulate', { caller, payload });
+    return { action, plan: await this[ESTIMATE](caller, simulate, options) };
+  }
+
+  [ESTIMATE](sender: string, simulate: Simulation, options: SendOptions): Promise<Plan> {
+    return withGasLimit(this.#transport, sender, simulate, options);
   }
 
   /** Only a caller's key makes it safe to sign again after an attempt has expired. */

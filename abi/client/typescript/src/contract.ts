@@ -4,7 +4,7 @@ import { formatAddress, parseAddress } from './address.js';
 import { fromHex, toHex, utf8 } from './bytes.js';
 import type { Client, Outcome, SendOptions } from './client.js';
 import { decodeRecord } from './codec.js';
-import { checkSendOptions, withGasLimit } from './envelopes.js';
+import { checkSendOptions, ESTIMATE } from './envelopes.js';
 import { ContractError, ExecutionError, InputError, RejectedError, RpcError } from './errors.js';
 import type { EventOptions } from './events.js';
 import { rpcCodes, type ApiRun } from './generated/api.js';
@@ -19,6 +19,8 @@ import type { Action } from './transaction.js';
 
 const PIECE_BYTES = 48 << 10;
 const PIECE_BYTES_MIN = 256;
+/** How often other uploads of the same file and sender may set ours back. */
+const SETBACKS_MAX = 32;
 
 export interface Funds {
   /** What to send with the call, in whole units. */
@@ -182,13 +184,13 @@ async function invoke(
   // With a sponsor it becomes a compound transaction, which `send` simulates.
   if (options.gasLimit === undefined && options.sponsor === undefined) {
     const caller = senderOf(signer).address;
-    options = await withGasLimit(client, caller, client.call('contract.simulate', {
+    options = await client[ESTIMATE](caller, (node) => node.call('contract.simulate', {
       ...(call.act === 'call' ? { address: call.contract } : { package: call.code }),
       caller,
       input: toHex(utf8(call.input)),
       asset: payload.asset,
       units: String(payload.amount),
-    }, options), options);
+    }), options);
   }
   return client.send(signer, { kind: 'invoke', payload }, options);
 }
@@ -202,10 +204,15 @@ export async function upload(
   ordered = false,
 ): Promise<string> {
   const id = toHex(sha256(bytes));
-  if ((await client.call('contracts.file', { id }, { signal })).value) return id;
   const sender = senderOf(signer).address;
-  const { value: begun } = await client.call('contracts.upload', { sender, id }, { signal });
-  let offset = Number(begun?.received ?? 0);
+  const uploadedBytes = async () => {
+    // In this order, an upload that ends in between is not started again.
+    const { value: begun } = await client.call('contracts.upload', { sender, id }, { signal });
+    const { value: stored } = await client.call('contracts.file', { id }, { signal });
+    return stored ? bytes.length : Number(begun?.received ?? 0);
+  };
+  let offset = await uploadedBytes();
+  let setbacks = 0;
   let pieceBytes = PIECE_BYTES;
   while (offset < bytes.length) {
     const data = bytes.subarray(offset, offset + pieceBytes);
@@ -214,6 +221,14 @@ export async function upload(
       await client.send(signer, { kind: 'upload', payload }, { signal, ordered });
       offset += data.length;
     } catch (error) {
+      // Another program with this key is uploading the same file.
+      if (error instanceof ExecutionError && error.code === 'bad_piece') {
+        const tried = offset;
+        offset = await uploadedBytes();
+        if (offset > tried || ++setbacks <= SETBACKS_MAX) continue;
+        throw new RejectedError(
+          'other uploads with this key keep restarting the file; try again', error.code);
+      }
       // The chain may limit transactions to less than the usual size.
       const isTooLarge = error instanceof RejectedError && error.code === 'too_large';
       if (!isTooLarge || pieceBytes === PIECE_BYTES_MIN) throw error;

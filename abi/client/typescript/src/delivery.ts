@@ -4,7 +4,7 @@ import {
   AccessError, OutcomeUnknownError, RejectedError, RpcError, type ReceiptCode,
 } from './errors.js';
 import type { ApiStage, ApiTxSubmitResult } from './generated/api.js';
-import { decodeTransaction, type SignedTransaction } from './transaction.js';
+import type { SignedTransaction } from './transaction.js';
 import type { CallOptions, Transport } from './transport.js';
 
 /** Rejections that pass when the sender's earlier transactions are final. */
@@ -35,10 +35,7 @@ export async function deliver(
       const params = { raw: transaction.raw, wait: stage, timeout_ms };
       const result = await node.call('tx.submit', params);
       transport.health.recordWrite(node, Number(result.height ?? 0));
-      // Two attempts with one key and one expiry have the same bytes.
-      const isTwin = !wasSentBefore && result.duplicate && result.id === transaction.id &&
-        decodeTransaction(transaction.raw).requestId?.isKeyed;
-      return isTwin ? { ...result, repeated: true } : result;
+      return result;
     } catch (error) {
       if ([RejectedError, AccessError, RpcError].some((type) => error instanceof type)) {
         mayBeHeld = wasSentBefore;

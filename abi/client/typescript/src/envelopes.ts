@@ -2,14 +2,14 @@
 // Fills in the envelope of a transaction from the caller's options and one node's answers.
 import { parseAmount } from './amount.js';
 import { toHex } from './bytes.js';
-import type { Client, SendOptions } from './client.js';
+import type { SendOptions } from './client.js';
 import type { Connection } from './connection.js';
-import { AccessError, InputError } from './errors.js';
+import { AccessError, ExecutionError, InputError, RejectedError, RpcError } from './errors.js';
 import type { ApiChainStatusResult, ApiTxSimulateResult } from './generated/api.js';
 import { kinds } from './generated/records.js';
 import type { Sender } from './key.js';
 import { hashOfKey, keyedRequest, randomRequest, REQUEST_ID_RULES } from './requests.js';
-import { salted, saltedEstimate } from './salt.js';
+import { isMetered, randomSalt, salted, saltedEstimate } from './salt.js';
 import { encodePayload, type Action, type Envelope, type RequestEnvelope } from './transaction.js';
 import type { Transport } from './transport.js';
 
@@ -17,6 +17,11 @@ const EXPIRY_MS = 300_000;
 
 /** Marks the options of a transaction whose key the ledger is known to have. */
 export const IS_REPEAT = Symbol('the key has been used');
+
+/** Names the client's method for `withGasLimit`, which is not part of the package's API. */
+export const ESTIMATE = Symbol('estimates the gas');
+
+export type Simulation = (node: Connection) => Promise<ApiTxSimulateResult>;
 
 export type Plan = SendOptions & { [IS_REPEAT]?: boolean };
 
@@ -38,20 +43,24 @@ export function checkSendOptions(options: SendOptions): void {
  * Adds the gas limit that a simulation suggests. A repeat often fails its simulation because of
  * what the first attempt did. It runs nothing, so it goes ahead without gas.
  */
-export async function withGasLimit(
-  client: Client,
+export function withGasLimit(
+  transport: Transport,
   sender: string,
-  simulation: Promise<ApiTxSimulateResult>,
+  simulate: Simulation,
   options: SendOptions,
 ): Promise<Plan> {
-  try {
-    return { ...options, gasLimit: saltedEstimate(await simulation, options.validFor) };
-  } catch (error) {
-    if (options.requestId === undefined) throw error;
-    const id = hashOfKey(options.requestId);
-    if (!(await client.call('ledger.request', { sender, id }, options)).value) throw error;
-    return { ...options, gasLimit: 0, [IS_REPEAT]: true };
-  }
+  return transport.run(async (node): Promise<Plan> => {
+    try {
+      return { ...options, gasLimit: saltedEstimate(await simulate(node), options.validFor) };
+    } catch (error) {
+      const isAnswer = [ExecutionError, RejectedError, RpcError].some((t) => error instanceof t);
+      if (options.requestId === undefined || !isAnswer) throw error;
+      // Another node may not have executed the first attempt yet.
+      const id = hashOfKey(options.requestId);
+      if (!(await node.call('ledger.request', { sender, id })).value) throw error;
+      return { ...options, gasLimit: 0, [IS_REPEAT]: true };
+    }
+  }, options);
 }
 
 /** The time of an idle chain stands still, and this machine's clock may be wrong. */
@@ -91,8 +100,14 @@ export class Envelopes {
           '`vtchain chain upgrade`');
       }
       const expiresMs = timeOf(node, status) + requestExpiry;
-      const requestId = key === undefined ? randomRequest(expiresMs) : keyedRequest(key, expiresMs);
-      return { ...common, requestId };
+      if (key === undefined) return { ...common, requestId: randomRequest(expiresMs) };
+      // A salt tells attempts with one key apart.
+      const salt = randomSalt();
+      if (!isMetered({ action })) {
+        return { ...common, gasLimit: salt, requestId: keyedRequest(key, expiresMs) };
+      }
+      const earlyMs = Number(salt) % (Math.floor(requestExpiry / 10) + 1);
+      return { ...common, requestId: keyedRequest(key, expiresMs - earlyMs) };
     }, options);
   }
 

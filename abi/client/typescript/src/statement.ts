@@ -39,8 +39,8 @@ async function ask(node: Connection, params: Params): Promise<ApiAccountStatemen
   }
 }
 
-function isSame(a: StatementEntry, b: StatementEntry | undefined): boolean {
-  return a.height === b?.height && a.number === b.number;
+function lastHeight(page: ApiAccountStatementResult): number {
+  return Number(page.entries.at(-1)?.height ?? 0);
 }
 
 export async function loadStatement(
@@ -55,25 +55,28 @@ export async function loadStatement(
     await ask(node, { ...period, newest_first: true, count: 1 }),
     await ask(node, period),
   ], options);
-  const last = newest.entries[0];
-  const nextPage = (page: string) => transport.run(async (node) => {
-    const answer = await ask(node, { ...period, page });
-    const endsEarly = !answer.next && !answer.entries.some((entry) => isSame(entry, last));
-    if (endsEarly || Number(answer.complete_from) > Number(first.complete_from)) {
-      throw node.unavailable('it lacks entries of this statement');
-    }
-    return answer;
-  }, options);
+  const end = lastHeight(newest);
+  const pageAfter = (previous: ApiAccountStatementResult, next: string) =>
+    transport.run(async (node) => {
+      const page = await ask(node, { ...period, page: next });
+      if (Number(page.height) < Math.max(Number(newest.height), end) ||
+        page.opening !== previous.closing || Number(page.complete_from) > lastHeight(previous)) {
+        throw node.unavailable(
+          'it lacks entries of this statement, as it is behind or has pruned them');
+      }
+      return page;
+    }, options);
   return {
     opening: first.opening,
-    closing: last ? newest.closing : first.opening,
+    closing: newest.closing,
     completeFrom: Number(first.complete_from),
     async *[Symbol.asyncIterator]() {
-      for (let page = first; last; page = await nextPage(page.next!)) {
+      for (let page = first; ; page = await pageAfter(page, page.next)) {
         for (const entry of page.entries) {
+          if (Number(entry.height) > end) return;
           yield entry;
-          if (isSame(entry, last)) return;
         }
+        if (!page.next) return;
       }
     },
   };

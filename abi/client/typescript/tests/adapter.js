@@ -96,8 +96,8 @@ const operations = {
   },
   send: async ({ key, raw, ...rest }) =>
     client.send(await vt.loadKey(key), vt.decodeTransaction(raw).action, sendOptions(rest)),
-  async statement({ address, asset, page_size }) {
-    const statement = await client.statement(address, { asset, pageSize: page_size });
+  async statement({ address, asset, from_ms: from, to_ms: to, page_size: pageSize }) {
+    const statement = await client.statement(address, { asset, from, to, pageSize });
     const amounts = [];
     for await (const { amount } of statement) amounts.push(amount);
     return { opening: statement.opening, closing: statement.closing, amounts };

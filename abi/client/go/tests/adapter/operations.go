@@ -41,6 +41,8 @@ type request struct {
 	RequestID        *string       `json:"request_id"`
 	RequestExpiryMs  time.Duration `json:"request_expiry_ms"`
 	PageSize         uint64        `json:"page_size"`
+	FromMs           int64         `json:"from_ms"`
+	ToMs             int64         `json:"to_ms"`
 	AllowStale       bool          `json:"allow_stale"`
 	CertificateKey   string        `json:"certificate_key"`
 	ChainID          *client.Hash  `json:"chain_id"`
@@ -252,7 +254,10 @@ func pay(r request) any {
 
 func statement(r request) any {
 	var amounts []string
-	query := client.StatementQuery{Asset: r.Asset, PageSize: r.PageSize}
+	query := client.StatementQuery{Asset: r.Asset, PageSize: r.PageSize, From: time.UnixMilli(r.FromMs)}
+	if r.ToMs != 0 {
+		query.To = time.UnixMilli(r.ToMs)
+	}
 	whole := client.Must(chain.Statement(ctx, r.Address, query, func(entry client.StatementEntry) error {
 		amounts = append(amounts, entry.Amount)
 		return nil
