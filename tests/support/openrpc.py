@@ -191,6 +191,17 @@ def sample(param: Json, samples: Json) -> Any:
          if word in text), "00"))
 
 
+def sample_posting(node: Node, samples: Json) -> Json:
+    """Names the postings of the sample payment, once a header proves them."""
+    height = node.call("tx.get", {"chain": "main", "id": samples["id"]})["height"]
+    account = {"chain": "main", "address": samples["address"]}
+    deadline = time.monotonic() + 60
+    while ((anchor := node.call("account.anchor", account))["height"] < height
+           and time.monotonic() < deadline):
+        time.sleep(0.1)
+    return {"height": height, "leaves": anchor["leaves"]}
+
+
 def main(address: str, tx_id: str, record: str = "") -> None:
     node = Node(address)
     check_document(node)
@@ -213,6 +224,8 @@ def main(address: str, tx_id: str, record: str = "") -> None:
             params["session"] = node.call("backup.begin", {"chain": "main"})["session"]
         if name == "tx.list":
             params["address"] = samples["address"]
+        if name == "account.prove_postings":
+            params |= sample_posting(node, samples)
         if name == "chain.draft_recovery":
             params["raw"] = "00" * 20  # A switch that changes nothing.
             deadline = time.monotonic() + 60  # It waits for a quiet moment.

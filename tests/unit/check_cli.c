@@ -22,13 +22,21 @@
 
 /* ---- the table ----------------------------------------------------------- */
 
+static char *first_choice(const struct vt_key *key, char out[VT_CLI_WORD_SIZE])
+{
+    (void)snprintf(out, VT_CLI_WORD_SIZE, "%.*s", (int)strcspn(key->range, "|"),
+                   key->range);
+    return out;
+}
+
 /* The row's own path as a command line, with an argument for each it wants. */
 static int parse_row(struct vt_cli *cli, const struct vt_cli_command *c)
 {
     static char words[128];
     char *argv[48] = {(char[]){"vtchain"}};
     static char value[] = "1";
-    static char names[16][VT_CLI_WORD_SIZE];
+    static char names[VT_CLI_ROW_OPTIONS_MAX][VT_CLI_WORD_SIZE];
+    static char choices[VT_CLI_ROW_OPTIONS_MAX][VT_CLI_WORD_SIZE];
     int argc = 1;
     char *rest = words;
     char *word;
@@ -44,7 +52,9 @@ static int parse_row(struct vt_cli *cli, const struct vt_cli_command *c)
         if ((c->options[i].key.flags & VT_KF_REQUIRED) != 0) {
             (void)vt_cli_option_name(&c->options[i], names[i]);
             argv[argc++] = names[i];
-            argv[argc++] = value;
+            argv[argc++] = c->options[i].key.type == VT_T_ENUM
+                               ? first_choice(&c->options[i].key, choices[i])
+                               : value;
         }
     }
     return vt_cli_parse(cli, argc, argv);
