@@ -194,6 +194,17 @@ static struct vt_party party_of(const struct vt_address *address)
     return vt_party_at(address, vt_amount_u64(0));
 }
 
+/* Completes a posting whose sender has paid already. */
+static uint32_t deliver(struct vt_exec *x, struct vt_posting *posting)
+{
+    if (!adjust(x, &posting->to, &posting->asset, posting->amount,
+                vt_amount_add)) {
+        return VT_TX_OVERFLOW;
+    }
+    vt_store_post(x->store, posting);
+    return VT_TX_DONE;
+}
+
 static uint32_t post(struct vt_exec *x, struct vt_party from,
                      struct vt_party to, const struct vt_hash *asset,
                      struct vt_amount amount, struct vt_posting_cause cause)
@@ -204,14 +215,9 @@ static uint32_t post(struct vt_exec *x, struct vt_party from,
                                  .amount = amount,
                                  .cause = cause};
 
-    if (!adjust(x, &posting.from, asset, amount, vt_amount_sub)) {
-        return VT_TX_NO_FUNDS;
-    }
-    if (!adjust(x, &posting.to, asset, amount, vt_amount_add)) {
-        return VT_TX_OVERFLOW;
-    }
-    vt_store_post(x->store, &posting);
-    return VT_TX_DONE;
+    return adjust(x, &posting.from, asset, amount, vt_amount_sub)
+               ? deliver(x, &posting)
+               : VT_TX_NO_FUNDS;
 }
 
 uint32_t vt_bank_debit(struct vt_exec *x, const struct vt_address *from,
@@ -248,29 +254,40 @@ uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
     const int burns = burned != NULL && vt_hash_eq(asset, &vt_asset_token);
     const struct vt_amount burn =
         burns ? vt_economy_burn(x->rules, amount) : vt_amount_u64(0);
-    struct vt_party sender = party_of(from);
-    uint32_t code;
+    const int is_to_itself = vt_address_eq(from, to);
+    struct vt_posting p = {.from = party_of(from),
+                           .to = party_of(to),
+                           .asset = *asset,
+                           .cause = cause};
+    struct vt_amount rest;
 
-    if (vt_address_eq(from, to) &&
-        !adjust(x, &sender, asset, amount, covers_twice)) {
+    if (is_to_itself && !adjust(x, &p.from, asset, amount, covers_twice)) {
         return VT_TX_OVERFLOW;
     }
-    /* Without the whole amount, neither of its two parts may move. */
-    if (!vt_amount_is_zero(burn) &&
-        vt_amount_cmp(vt_bank_balance(x, from, asset), amount) < 0) {
+    /* The sender pays both parts at once, but each posting shows the balances
+     * as if the burn came second. */
+    if (!adjust(x, &p.from, asset, amount, vt_amount_sub)) {
         return VT_TX_NO_FUNDS;
     }
-    (void)!vt_amount_sub(amount, burn, &amount);
-    code = post(x, sender, party_of(to), asset, amount, cause);
-    if (code == VT_TX_DONE && burns) {
+    rest = p.from.balance;
+    (void)!vt_amount_sub(amount, burn, &p.amount);
+    (void)!vt_amount_add(rest, burn, &p.from.balance);
+    if (!adjust(x, &p.to, asset, p.amount, vt_amount_add)) {
+        return VT_TX_OVERFLOW;
+    }
+    if (is_to_itself) {
+        rest = p.to.balance;
+        (void)!vt_amount_add(rest, burn, &p.to.balance);
+    }
+    vt_store_post(x->store, &p);
+    if (burns) {
         *burned = burn;
     }
-    if (code == VT_TX_DONE && !vt_amount_is_zero(burn)) {
-        cause.reason = VT_REASON_BURN;
-        code = post(x, sender, party_of(&vt_address_black_hole), asset, burn,
-                    cause);
-    }
-    return code;
+    p.from.balance = rest;
+    p.to = party_of(&vt_address_black_hole);
+    p.amount = burn;
+    p.cause.reason = VT_REASON_BURN;
+    return vt_amount_is_zero(burn) ? VT_TX_DONE : deliver(x, &p);
 }
 
 void vt_bank_end_block(struct vt_exec *x)
