@@ -94,6 +94,17 @@ static vt_status read_codes(struct vt_chain *chain, uint32_t wants,
     return status;
 }
 
+/* The events of transactions and timers show their postings, too. */
+static int shows_postings(uint32_t wants, const struct vt_told *told)
+{
+    for (uint32_t i = told->first; i < told->end; i++) {
+        if (is_wanted(wants, &told->block->txs[i])) {
+            return 1;
+        }
+    }
+    return told->timers.len > 0 || (wants & VT_WANT_POSTING) != 0;
+}
+
 /* Only a subscriber of postings needs a journal. An index is told at its start
  * where that begins, and takes earlier blocks without it. */
 static vt_status read_postings(struct vt_chain *chain, uint32_t wants,
@@ -108,10 +119,6 @@ static vt_status read_postings(struct vt_chain *chain, uint32_t wants,
                                                             : VT_OK;
     }
     told->has_postings = 1;
-    told->unshown.rest = vt_buf_view(&told->postings);
-    if (wants_events && ends_block(told)) {
-        told->unsent = told->unshown;
-    }
     return status;
 }
 
@@ -126,13 +133,15 @@ static vt_status read_window(const struct vt_past *p, struct vt_place at,
 
     if (status == VT_OK && (p->wants & VT_WANT_TXS) != 0) {
         status = read_codes(chain, p->wants, at.txs, told);
-        status =
-            status == VT_OK ? read_postings(chain, p->wants, told) : status;
     }
     if (status == VT_OK && (p->wants & VT_WANT_TIMER) != 0 &&
         ends_block(told)) {
         status = vt_chain_timers(chain, at.height, &told->timers);
         told->timers_unsent = vt_buf_view(&told->timers);
+    }
+    if (status == VT_OK && !told->has_postings &&
+        shows_postings(p->wants, told)) {
+        status = read_postings(chain, p->wants, told);
     }
     if (status == VT_OK && (p->wants & VT_WANT_INDEX) != 0 &&
         ends_block(told)) {
@@ -174,7 +183,11 @@ static void read_ahead(const struct vt_past *p)
 
         bytes += bytes_in(last);
         later = bytes < AHEAD_BYTES && at.height <= newest ? told_new() : NULL;
-        if (later == NULL || read_window(p, at, later) != VT_OK) {
+        if (later == NULL) {
+            return;
+        }
+        later->has_postings = last->has_postings && !ends_block(last);
+        if (read_window(p, at, later) != VT_OK) {
             vt_told_free(later);
             return;
         }
@@ -244,25 +257,24 @@ static void put_subjects(struct vt_json_maker *m, const struct vt_rules *rules,
     vt_json_close(m);
 }
 
-static void put_effects(struct vt_json_maker *m, const struct vt_sub *sub,
+static void put_effects(struct vt_json_maker *m, struct vt_sub *sub,
                         const struct vt_state *state,
                         struct vt_posting_origin origin)
 {
     const struct vt_describe d = {
         .json = m, .rules = sub->chain->rules, .state = state};
-    struct vt_told *told = sub->told;
+    const struct vt_told *told = sub->told;
 
     if (told->has_postings && (sub->wants & VT_WANT_INDEX) == 0) {
-        vt_show_postings_of(&d, told->unshown, origin,
+        vt_show_postings_of(&d, sub->unshown, origin,
                             told->block->header.tx_count);
     }
     if (told->has_postings) {
-        vt_show_accounts_of(&d, &told->unshown, origin);
+        vt_show_accounts_of(&d, &sub->unshown, origin);
     }
 }
 
-static void show_tx(const struct vt_sub *sub, uint32_t index,
-                    struct vt_buf *out)
+static void show_tx(struct vt_sub *sub, uint32_t index, struct vt_buf *out)
 {
     const struct vt_told *told = sub->told;
     const struct vt_tx *tx = &told->block->txs[index];
@@ -353,9 +365,9 @@ static int send_timer(struct vt_sub *sub, const struct vt_timer_result *timer)
 static int send_posting(struct vt_sub *sub)
 {
     const struct vt_header *header = &sub->told->block->header;
-    const struct vt_place behind = {header->height,
-                                    header->tx_count + VT_TIMERS_PER_BLOCK +
-                                        sub->told->unsent.count};
+    const struct vt_place behind = {header->height, header->tx_count +
+                                                        VT_TIMERS_PER_BLOCK +
+                                                        sub->unsent.count};
     struct vt_buf data = VT_BUF_INIT(VT_SHOW_EVENT_MAX);
     int is_there;
 
@@ -363,8 +375,7 @@ static int send_posting(struct vt_sub *sub)
         return 1; /* The subscriber has resumed after this one. */
     }
     sub->next = behind;
-    vt_show_posting_event(sub->chain, sub->told->block, &sub->told->unsent,
-                          &data);
+    vt_show_posting_event(sub->chain, sub->told->block, &sub->unsent, &data);
     is_there = send_event(sub, "posting", &data, &behind);
     vt_buf_fini(&data);
     return is_there;
@@ -401,6 +412,16 @@ static int send_block(struct vt_sub *sub)
     return is_there;
 }
 
+/* Moves a list to the subscriber, and frees the one that it had. */
+static void take_postings(struct vt_sub *sub, struct vt_buf *list)
+{
+    vt_buf_fini(&sub->postings);
+    sub->postings = *list;
+    vt_buf_init(list, VT_POSTINGS_MAX);
+    sub->unshown = sub->unsent =
+        (struct vt_posting_reader){.rest = vt_buf_view(&sub->postings)};
+}
+
 /* The next event of the block at hand. Returns 1 when the subscriber is still
  * there. */
 static int step(struct vt_sub *sub)
@@ -410,6 +431,9 @@ static int step(struct vt_sub *sub)
     const int has_txs = (sub->wants & VT_WANT_TXS) != 0;
     struct vt_timer_result timer;
 
+    if (told->postings.len > 0) {
+        take_postings(sub, &told->postings);
+    }
     if (has_txs && index < told->end) {
         sub->next.txs++;
         return !is_wanted(sub->wants, &told->block->txs[index]) ||
@@ -418,7 +442,8 @@ static int step(struct vt_sub *sub)
     if (vt_timer_result_take(&told->timers_unsent, &timer)) {
         return send_timer(sub, &timer);
     }
-    if (vt_posting_next(&told->unsent)) {
+    if ((sub->wants & VT_WANT_POSTING) != 0 && ends_block(told) &&
+        vt_posting_next(&sub->unsent)) {
         return send_posting(sub);
     }
     if (told->balances_unsent.len > 0) {
@@ -431,6 +456,7 @@ static int step(struct vt_sub *sub)
     if (!has_txs || ends_block(told)) {
         sub->next.height++;
         sub->next.txs = 0;
+        take_postings(sub, &told->postings); /* It is empty by now. */
     }
     sub->told = told->later;
     told->later = NULL;
@@ -486,6 +512,7 @@ static void read_next(struct vt_sub *sub)
                         .told = told_new()};
 
     if (p.told != NULL) {
+        p.told->has_postings = sub->postings.len > 0;
         (void)vt_hop_send(&sub->chain->route, &p.hop, sizeof p);
     }
 }

@@ -39,6 +39,7 @@ void vt_sub_free(struct vt_sub *sub)
         vt_hop_forget(sub->reading);
     }
     vt_told_free(sub->told);
+    vt_buf_fini(&sub->postings);
     vt_list_remove(&sub->list);
     atomic_fetch_sub(&sub->chain->subscribers, 1);
     vt_metric_set(events->metric_count, --events->count);

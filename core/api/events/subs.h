@@ -44,12 +44,9 @@ struct vt_told {
     struct vt_buf timers; /* their results, also with the last window */
     struct vt_view timers_unsent;
     uint32_t timers_taken;
-    int has_postings;       /* the node has this block's journal */
-    struct vt_buf postings; /* all of the block */
-    /* Those that no transaction or timer has shown yet, and with the last
-     * window, those that have not been an event yet. */
-    struct vt_posting_reader unshown, unsent;
-    struct vt_told *later; /* what follows, if it was read ahead; owned */
+    int has_postings;       /* this window or an earlier one has read them */
+    struct vt_buf postings; /* until the subscriber takes them over */
+    struct vt_told *later;  /* what follows, if it was read ahead; owned */
 };
 
 /* An event: data is JSON in one line. */
@@ -80,6 +77,10 @@ struct vt_sub {
     struct vt_place sent;   /* behind the last event it was sent */
     struct vt_hop *reading; /* on its way to the chain's thread and back */
     struct vt_told *told;   /* a block of which it gets event after event */
+    struct vt_buf postings; /* all of that block, for all its windows */
+    /* Those that no transaction or timer has shown yet, and those that have not
+     * been an event yet. */
+    struct vt_posting_reader unshown, unsent;
     size_t missed;    /* bytes of live events since it took one of the past */
     uint64_t finding; /* the number of the last one that it got */
     struct vt_cursor *cursor; /* NULL: it remembers by itself */
