@@ -4,26 +4,28 @@
  */
 #include "chain/log/postings.h"
 
+#include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/sort.h"
 #include "base/status.h"
 #include "chain/log/behind_space.h"
+#include "chain/log/posting_parts.h"
 
 /* The first byte of a key. The range comes last, so that the seek which begins
  * a backward scan always finds a row. */
 enum row_kind { BLOCK_ROW, ACCOUNT_ROW, RANGE_ROW };
 
-/* Every store takes keys of 64 bytes and values of 64 KiB. */
-#define PART_LEN 65536u
+#define ROW_LINES_MAX 256u
 #define TIME_LEN 6u
 #define TIME_MAX ((UINT64_C(1) << 8 * TIME_LEN) - 1)
 /* One block's rows may exceed what a store takes in one transaction. */
 #define COMMIT_BYTES (8u << 20)
-#define BLOCK_KEY_LEN 11u
+#define BLOCK_KEY_LEN 13u
 #define ADDRESS_PREFIX_LEN (1u + VT_ADDRESS_LEN)
 #define ASSET_PREFIX_LEN (ADDRESS_PREFIX_LEN + VT_HASH_LEN)
 #define ACCOUNT_KEY_LEN (ASSET_PREFIX_LEN + TIME_LEN + 4u)
-#define ENTRY_HEAD_LEN (12u + VT_HASH_LEN)
-#define ENTRY_MAX (ENTRY_HEAD_LEN + VT_POSTING_MAX)
+#define ROW_HEAD_LEN 12u
+#define LINE_LEN 4u
 #define RANGE_LEN 17u
 
 static const uint8_t range_key = RANGE_ROW;
@@ -36,13 +38,12 @@ static void put_big_endian(uint8_t *out, uint64_t number, size_t len)
     memcpy(out, bytes + sizeof bytes - len, len);
 }
 
-/* The key of the part of a list that begins at this offset. */
-static struct vt_view block_key(uint64_t height, size_t offset,
+static struct vt_view block_key(uint64_t height, uint32_t part,
                                 uint8_t out[BLOCK_KEY_LEN])
 {
     out[0] = BLOCK_ROW;
     vt_put_u64be(out + 1, height);
-    put_big_endian(out + 9, offset / PART_LEN, 2);
+    put_big_endian(out + 9, part, 4);
     return vt_view_of(out, BLOCK_KEY_LEN);
 }
 
@@ -69,15 +70,17 @@ static struct vt_entry_place place_in(struct vt_view key)
 
 /* ---- the sides of a block's postings that belong to addresses ------------ */
 
+struct side {
+    struct vt_address address;
+    struct vt_hash asset;
+    uint32_t line;
+};
+
 struct sides {
-    const struct vt_block *block;
     struct vt_view rest;
     uint32_t lines; /* passed so far */
-    /* The current side. */
     struct vt_posting posting;
-    struct vt_view encoded;
-    struct vt_entry_place at;
-    const struct vt_address *address;
+    struct side current;
 };
 
 static int next_side(struct sides *s)
@@ -85,59 +88,136 @@ static int next_side(struct sides *s)
     const struct vt_party *party;
 
     do {
-        if (s->lines % 2 == 0) {
-            s->encoded = s->rest;
-            if (!vt_posting_take(&s->rest, &s->posting)) {
-                return 0;
-            }
-            s->encoded.len -= s->rest.len;
+        if (s->lines % 2 == 0 && !vt_posting_take(&s->rest, &s->posting)) {
+            return 0;
         }
-        party = s->lines % 2 == 0 ? &s->posting.from : &s->posting.to;
-        s->at = (struct vt_entry_place){(uint64_t)s->block->header.time_ms,
-                                        s->lines++};
+        party = s->lines++ % 2 == 0 ? &s->posting.from : &s->posting.to;
     } while (party->kind != VT_PARTY_ADDRESS);
-    s->address = &party->address;
+    s->current = (struct side){party->address, s->posting.asset, s->lines - 1};
     return 1;
 }
 
-static struct vt_view encode_entry(const struct sides *s,
-                                   uint8_t out[ENTRY_MAX])
+static int is_same_account(const struct side *a, const struct side *b)
 {
-    static const struct vt_hash none;
-    const struct vt_posting_origin origin = s->posting.origin;
-
-    vt_put_u64(out, s->block->header.height);
-    vt_put_u32(out + 8, s->block->header.tx_count);
-    memcpy(out + 12,
-           origin.kind == VT_POSTED_BY_TRANSACTION
-               ? &s->block->txs[origin.index].id
-               : &none,
-           VT_HASH_LEN);
-    memcpy(out + ENTRY_HEAD_LEN, s->encoded.ptr, s->encoded.len);
-    return vt_view_of(out, ENTRY_HEAD_LEN + s->encoded.len);
+    return vt_address_eq(&a->address, &b->address) &&
+           vt_hash_eq(&a->asset, &b->asset);
 }
 
-static vt_status decode_entry(struct vt_entry_place at, struct vt_view value,
-                              struct vt_statement_entry *out)
+/* Returns the indexes of the sides in the low halves of numbers, so that an
+ * account's sides are together and in order, or NULL without memory. Two
+ * accounts with the same high half only get more and shorter rows. */
+static uint64_t *group_sides(const struct side *sides, size_t count)
 {
-    struct vt_view *reference = &out->posting.cause.reference;
-    struct vt_view rest;
-    struct vt_rd rd;
+    uint64_t *order = vt_alloc_array(count, sizeof *order);
 
-    *out = (struct vt_statement_entry){.at = at};
-    vt_rd_init(&rd, value);
-    out->height = vt_rd_u64(&rd);
-    out->tx_count = vt_rd_u32(&rd);
-    vt_rd_copy(&rd, out->tx.b, VT_HASH_LEN);
-    rest = vt_view_of(rd.ptr, rd.left);
-    if (rd.failed || !vt_posting_take(&rest, &out->posting) || rest.len > 0) {
-        return VT_E_CORRUPT;
+    for (size_t i = 0; order != NULL && i < count; i++) {
+        const uint64_t group = vt_get_u64be(sides[i].address.b + 1) >> 40 << 8 |
+                               sides[i].asset.b[0];
+
+        order[i] = group << 32 | i;
     }
-    if (reference->len > 0) {
-        memcpy(out->reference, reference->ptr, reference->len);
+    if (order != NULL && vt_sort_u64(order, count) != VT_OK) {
+        vt_free(order);
+        return NULL;
     }
-    reference->ptr = NULL;
-    return VT_OK;
+    return order;
+}
+
+static void fail_to_index(struct vt_writer *w, vt_status status)
+{
+    if (status != VT_OK && w->status == VT_OK) {
+        w->status = vt_err_set(w->err, status,
+                               "the postings of a block cannot be read: %s",
+                               vt_status_text(status));
+    }
+}
+
+typedef void row_visitor(struct vt_writer *w, struct vt_view key,
+                         struct vt_view value);
+
+/* A row has lines of one account and asset, and the last of them in its key. */
+static void visit_groups(struct vt_writer *w, const struct vt_header *header,
+                         const struct side *sides, size_t count,
+                         row_visitor *visit)
+{
+    uint64_t *order = group_sides(sides, count);
+    uint8_t value[ROW_HEAD_LEN + ROW_LINES_MAX * LINE_LEN];
+    uint8_t key[ACCOUNT_KEY_LEN];
+    size_t len = ROW_HEAD_LEN;
+
+    fail_to_index(w, order == NULL ? VT_E_NOMEM : VT_OK);
+    vt_put_u64(value, header->height);
+    vt_put_u32(value + 8, header->tx_count);
+    for (size_t i = 0; order != NULL && i < count; i++) {
+        const struct side *side = &sides[(uint32_t)order[i]];
+        const struct vt_entry_place at = {(uint64_t)header->time_ms,
+                                          side->line};
+
+        vt_put_u32(value + len, side->line);
+        len += LINE_LEN;
+        if (len == sizeof value || i + 1 == count ||
+            !is_same_account(side, &sides[(uint32_t)order[i + 1]])) {
+            visit(w, account_key(&side->address, &side->asset, at, key),
+                  vt_view_of(value, len));
+            len = ROW_HEAD_LEN;
+        }
+    }
+    vt_free(order);
+}
+
+/* Visits the rows by account of a block. */
+static void visit_rows(struct vt_writer *w, const struct vt_header *header,
+                       struct vt_view list, row_visitor *visit)
+{
+    struct vt_buf all = VT_BUF_INIT(SIZE_MAX);
+    struct sides s = {.rest = list};
+
+    while (next_side(&s)) {
+        (void)vt_buf_put(&all, &s.current, sizeof s.current);
+    }
+    fail_to_index(w, all.failed);
+    if (all.len > 0) {
+        visit_groups(w, header, (const void *)all.data,
+                     all.len / sizeof s.current, visit);
+    }
+    vt_buf_fini(&all);
+}
+
+/* ---- a block's list ------------------------------------------------------ */
+
+static vt_status append_part(struct vt_view part, struct vt_buf *list)
+{
+    struct vt_part_reader reader;
+
+    vt_part_open(&reader, part);
+    while (vt_part_next(&reader)) {
+        vt_posting_put(list, &reader.posting);
+    }
+    return reader.rd.failed ? VT_E_CORRUPT : list->failed;
+}
+
+/* Appends a block's list, and counts its parts. */
+static vt_status read_parts(const struct vt_store *store, uint64_t height,
+                            struct vt_buf *out, uint32_t *count)
+{
+    struct vt_err err = VT_ERR_INIT;
+    uint8_t key[BLOCK_KEY_LEN];
+    struct vt_view part;
+    struct vt_db_tx *tx;
+    vt_status status = store->table->begin(store->db, VT_TX_RO, &tx, &err);
+
+    *count = 0;
+    if (status != VT_OK) {
+        return status;
+    }
+    while (status == VT_OK) {
+        status = store->table->get(tx, STATE_POSTINGS,
+                                   block_key(height, *count, key), &part);
+        status = status == VT_OK ? append_part(part, out) : status;
+        *count += status == VT_OK;
+    }
+    store->table->abort(tx);
+    return status == VT_E_NOTFOUND ? VT_OK : status;
 }
 
 /* ---- writing ------------------------------------------------------------- */
@@ -157,20 +237,19 @@ void vt_postings_put(struct vt_writer *w, const struct vt_chain_args *args,
                      uint64_t first, const struct vt_block *block,
                      struct vt_view list)
 {
-    struct sides s = {.block = block, .rest = list};
-    uint8_t value[ENTRY_MAX];
-    uint8_t key[ACCOUNT_KEY_LEN];
+    const struct vt_tx *txs = args->keeps_history ? block->txs : NULL;
+    struct vt_view rest = list;
+    uint8_t part[VT_PART_MAX];
+    uint8_t key[BLOCK_KEY_LEN];
     uint8_t range[RANGE_LEN];
+    size_t len;
 
-    for (size_t at = 0; at < list.len; at += PART_LEN) {
-        put_row(w, block_key(block->header.height, at, key),
-                vt_view_of(list.ptr + at, list.len - at < PART_LEN
-                                              ? list.len - at
-                                              : PART_LEN));
+    for (uint32_t i = 0; (len = vt_part_encode(&rest, txs, part)) > 0; i++) {
+        put_row(w, block_key(block->header.height, i, key),
+                vt_view_of(part, len));
     }
-    while (args->keeps_history && next_side(&s)) {
-        put_row(w, account_key(s.address, &s.posting.asset, s.at, key),
-                encode_entry(&s, value));
+    if (args->keeps_history) {
+        visit_rows(w, &block->header, list, put_row);
     }
     vt_put_u64(range, first);
     vt_put_u64(range + 8, block->header.height);
@@ -179,27 +258,27 @@ void vt_postings_put(struct vt_writer *w, const struct vt_chain_args *args,
                   vt_view_of(range, sizeof range));
 }
 
+static void delete_row(struct vt_writer *w, struct vt_view key,
+                       struct vt_view value)
+{
+    (void)value;
+    vt_writer_del(w, STATE_POSTINGS, key);
+}
+
 void vt_postings_delete(struct vt_writer *w, const struct vt_chain_args *args,
                         const struct vt_block *block)
 {
     struct vt_buf list = VT_BUF_INIT(VT_POSTINGS_MAX);
-    const vt_status status =
-        vt_postings_read(w->store, block->header.height, &list);
-    struct sides s = {.block = block, .rest = vt_buf_view(&list)};
-    uint8_t key[ACCOUNT_KEY_LEN];
+    uint8_t key[BLOCK_KEY_LEN];
+    uint32_t parts;
 
-    if (status != VT_OK && w->status == VT_OK) {
-        w->status =
-            vt_err_set(w->err, status, "old postings cannot be read: %s",
-                       vt_status_text(status));
+    fail_to_index(w, read_parts(w->store, block->header.height, &list, &parts));
+    if (args->keeps_history) {
+        visit_rows(w, &block->header, vt_buf_view(&list), delete_row);
     }
-    while (args->keeps_history && next_side(&s)) {
+    for (uint32_t i = 0; i < parts; i++) {
         vt_writer_del(w, STATE_POSTINGS,
-                      account_key(s.address, &s.posting.asset, s.at, key));
-    }
-    for (size_t at = 0; at < list.len; at += PART_LEN) {
-        vt_writer_del(w, STATE_POSTINGS,
-                      block_key(block->header.height, at, key));
+                      block_key(block->header.height, i, key));
     }
     vt_buf_fini(&list);
 }
@@ -225,17 +304,9 @@ uint64_t vt_postings_first(const struct vt_chain_args *args, uint64_t height)
 vt_status vt_postings_read(const struct vt_store *store, uint64_t height,
                            struct vt_buf *out)
 {
-    const size_t start = out->len;
-    uint8_t key[BLOCK_KEY_LEN];
-    vt_status status = VT_OK;
+    uint32_t parts;
 
-    /* Only a full part can have a successor. */
-    for (size_t at = 0; status == VT_OK && out->len == start + at;
-         at += PART_LEN) {
-        status =
-            vt_log_read(store, STATE_POSTINGS, block_key(height, at, key), out);
-    }
-    return status == VT_E_NOTFOUND ? VT_OK : status;
+    return read_parts(store, height, out, &parts);
 }
 
 static int is_in_period(const struct vt_statement_query *query,
@@ -245,22 +316,41 @@ static int is_in_period(const struct vt_statement_query *query,
            vt_entry_is_before(at, query->to);
 }
 
+/* The entry's reference still points into a list. */
+static vt_status add_entry(struct vt_statement_entry *entry, struct vt_buf *out)
+{
+    struct vt_view *reference = &entry->posting.cause.reference;
+
+    if (reference->len > 0) {
+        memcpy(entry->reference, reference->ptr, reference->len);
+    }
+    reference->ptr = NULL;
+    return vt_buf_put(out, entry, sizeof *entry);
+}
+
 vt_status vt_postings_select(const struct vt_block *block, struct vt_view list,
                              const struct vt_statement_query *query,
                              struct vt_buf *out)
 {
-    struct sides s = {.block = block, .rest = list};
-    uint8_t value[ENTRY_MAX];
-    struct vt_statement_entry entry;
+    const struct side wanted = {query->address, query->asset, 0};
+    struct sides s = {.rest = list};
     vt_status status = VT_OK;
 
     while (status == VT_OK && next_side(&s)) {
-        if (vt_address_eq(s.address, &query->address) &&
-            vt_hash_eq(&s.posting.asset, &query->asset) &&
-            is_in_period(query, s.at)) {
-            status = decode_entry(s.at, encode_entry(&s, value), &entry);
-            status = status == VT_OK ? vt_buf_put(out, &entry, sizeof entry)
-                                     : status;
+        const struct vt_entry_place at = {(uint64_t)block->header.time_ms,
+                                          s.current.line};
+
+        if (is_same_account(&s.current, &wanted) && is_in_period(query, at)) {
+            struct vt_statement_entry entry = {.at = at,
+                                               .height = block->header.height,
+                                               .tx_count =
+                                                   block->header.tx_count,
+                                               .posting = s.posting};
+
+            if (s.posting.origin.kind == VT_POSTED_BY_TRANSACTION) {
+                entry.tx = block->txs[s.posting.origin.index].id;
+            }
+            status = add_entry(&entry, out);
         }
     }
     return status;
@@ -306,36 +396,111 @@ static int has_prefix(const struct cursor *c, const uint8_t *key, size_t len)
     return c->key.len == ACCOUNT_KEY_LEN && memcmp(c->key.ptr, key, len) == 0;
 }
 
+struct scan {
+    struct cursor cursor;
+    const struct vt_statement_query *query;
+    uint64_t first, end; /* heights */
+    size_t count;
+    int is_past_period;
+    /* The part that was read last, because neighbours often share it. */
+    uint8_t part_key[BLOCK_KEY_LEN];
+    struct vt_view part;
+};
+
+static vt_status load_part(struct scan *s, uint64_t height, uint32_t number)
+{
+    uint8_t bytes[BLOCK_KEY_LEN];
+    const struct vt_view key = block_key(height, number, bytes);
+    vt_status status;
+
+    if (s->part.len > 0 && memcmp(s->part_key, bytes, key.len) == 0) {
+        return VT_OK;
+    }
+    memcpy(s->part_key, bytes, key.len);
+    status = s->cursor.table->get(s->cursor.tx, STATE_POSTINGS, key, &s->part);
+    return status == VT_E_NOTFOUND ? VT_E_CORRUPT : status;
+}
+
+/* Reads the posting and the transaction id of an entry's height and line. */
+static vt_status read_entry(struct scan *s, struct vt_statement_entry *entry)
+{
+    const uint32_t number = entry->at.line / 2;
+    const vt_status status =
+        load_part(s, entry->height, number / VT_PART_POSTINGS);
+    struct vt_part_reader reader;
+
+    if (status != VT_OK) {
+        return status;
+    }
+    vt_part_open(&reader, s->part);
+    do {
+        if (!vt_part_next(&reader)) {
+            return VT_E_CORRUPT;
+        }
+    } while (reader.count <= number % VT_PART_POSTINGS);
+    entry->posting = reader.posting;
+    if (reader.tx != NULL) {
+        memcpy(entry->tx.b, reader.tx, VT_HASH_LEN);
+    }
+    return VT_OK;
+}
+
+/* Appends those entries of the cursor's row that the query asks for. */
+static vt_status scan_row(struct scan *s, struct vt_buf *out)
+{
+    const struct vt_statement_query *query = s->query;
+    const struct vt_view row = s->cursor.value;
+    const size_t lines = (row.len - ROW_HEAD_LEN) / LINE_LEN;
+    vt_status status = row.len > ROW_HEAD_LEN ? VT_OK : VT_E_CORRUPT;
+
+    for (size_t i = 0; status == VT_OK && i < lines && s->count < query->max;
+         i++) {
+        const size_t index = query->is_newest_first ? lines - 1 - i : i;
+        struct vt_statement_entry entry = {
+            .at = {place_in(s->cursor.key).time_ms,
+                   vt_get_u32(row.ptr + ROW_HEAD_LEN + index * LINE_LEN)},
+            .height = vt_get_u64(row.ptr),
+            .tx_count = vt_get_u32(row.ptr + 8)};
+
+        s->is_past_period = query->is_newest_first
+                                ? vt_entry_is_before(entry.at, query->from)
+                                : !vt_entry_is_before(entry.at, query->to);
+        if (is_in_period(query, entry.at) && entry.height >= s->first &&
+            entry.height < s->end) {
+            status = read_entry(s, &entry);
+            status = status == VT_OK ? add_entry(&entry, out) : status;
+            s->count++;
+        }
+    }
+    return status;
+}
+
 vt_status vt_postings_scan(const struct vt_store *store,
                            const struct vt_statement_query *query,
                            uint64_t first, uint64_t end, struct vt_buf *out)
 {
     const int32_t direction = query->is_newest_first ? -1 : 1;
+    struct scan s = {.query = query, .first = first, .end = end};
+    struct cursor *c = &s.cursor;
     uint8_t key[ACCOUNT_KEY_LEN];
-    struct vt_statement_entry entry;
-    struct cursor c;
-    size_t count = 0;
     vt_status status =
-        open_at(&c, store,
+        open_at(c, store,
                 account_key(&query->address, &query->asset,
                             direction < 0 ? query->to : query->from, key));
 
-    if (status == VT_OK && direction < 0) {
-        status = c.table->step(c.handle, direction, &c.key, &c.value);
+    /* A row of this account that ends after the period may begin within it. */
+    if (status == VT_OK && direction < 0 &&
+        !has_prefix(c, key, ASSET_PREFIX_LEN)) {
+        status = c->table->step(c->handle, direction, &c->key, &c->value);
     }
-    while (status == VT_OK && count < query->max &&
-           has_prefix(&c, key, ASSET_PREFIX_LEN) &&
-           is_in_period(query, place_in(c.key))) {
-        status = decode_entry(place_in(c.key), c.value, &entry);
-        if (status == VT_OK && entry.height >= first && entry.height < end) {
-            status = vt_buf_put(out, &entry, sizeof entry);
-            count++;
-        }
+    while (status == VT_OK && s.count < query->max && !s.is_past_period &&
+           has_prefix(c, key, ASSET_PREFIX_LEN)) {
+        status = scan_row(&s, out);
         if (status == VT_OK) {
-            status = c.table->step(c.handle, direction, &c.key, &c.value);
+            status = c->table->step(c->handle, direction, &c->key, &c->value);
         }
     }
-    close_cursor(&c);
+    close_cursor(c);
     return status == VT_E_NOTFOUND ? VT_OK : status;
 }
 
