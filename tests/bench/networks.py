@@ -61,6 +61,13 @@ def stop_process(process, seconds=30):
         process.wait()
 
 
+def cpu_seconds(pid: int) -> float:
+    """The user and system time of all threads of a process."""
+    with open(f"/proc/{pid}/stat", encoding="ascii") as stat:
+        fields = stat.read().rsplit(")", 1)[1].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+
 class Tool:
     """The command, with --json, answered as objects."""
 
@@ -181,15 +188,15 @@ def members_of(folder, count):
 
 
 class Network:
-    """Nodes with a subchain, and no load."""
+    """Nodes without load. Unless the engine is empty, they get a subchain with it."""
 
     def __init__(self, tool, engine, rows, deadline, nodes=4):
         self.tool = tool
-        self.chain = engine
+        self.chain = engine or "main"
         self.dir = tempfile.mkdtemp(prefix="vt-bench-")
         self.again = {}
-        self.process = tool.start("dev", "--no-web", "--keep", self.dir, "--chain",
-                                  f"{engine}={engine}", "--set", rows,
+        subchain = ["--chain", f"{engine}={engine}", "--set", rows] if engine else []
+        self.process = tool.start("dev", "--no-web", "--keep", self.dir, *subchain,
                                   "--nodes", str(nodes))
         try:
             self.about = self.read(deadline.cut(60))

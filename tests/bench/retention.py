@@ -5,7 +5,6 @@ transfers among a fixed number of accounts. At the end the first one is proven."
 import argparse
 import json
 import os
-import re
 import subprocess
 import sys
 import tempfile
@@ -17,7 +16,7 @@ from pathlib import Path
 from engines_svg import PALE, text
 from networks import (Failed, Tool, call, members_of, say, status,
                       stop_process, wait_for)
-from transfers import Key, Transfers, id_of, submit
+from transfers import Transfers, id_of, read_key, submit
 
 MIB = 1 << 20
 GROWTH_MAX = 1.25
@@ -100,9 +99,7 @@ class Run:
     def load(self, count: int, rate: int) -> str:
         """Returns the id of the first transfer."""
         transfers = Transfers(self.status()["chain_id"], ACCOUNTS)
-        alice = (self.net / "keys/alice.key").read_text()
-        funding = transfers.funding(
-            Key(int(re.findall(r"secret = (\w+)", alice)[0], 16)), count)
+        funding = transfers.funding(read_key(self.net / "keys/alice.key"), count)
         submit(self.api, funding)
         self.await_final(ACCOUNTS)
         due = time.monotonic()

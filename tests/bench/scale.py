@@ -29,7 +29,8 @@ import time
 from pathlib import Path
 
 import scale_svg
-from networks import Failed, Tool, members_of, say, status, stop_process, wait_for
+from networks import (Failed, Tool, cpu_seconds, members_of, say, status,
+                      stop_process, wait_for)
 
 WINDOW = 2048  # payments that may be under way
 TURN = 10_000  # payments
@@ -118,9 +119,7 @@ class Node:
             stop_process(self.process)
 
     def cpu_seconds(self) -> float:
-        stat = Path(f"/proc/{self.process.pid}/stat").read_text("ascii")
-        fields = stat.rsplit(")", 1)[1].split()
-        return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+        return cpu_seconds(self.process.pid)
 
     def counter(self, file: str, name: str) -> int:
         text = Path(f"/proc/{self.process.pid}/{file}").read_text("ascii")

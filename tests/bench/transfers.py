@@ -10,9 +10,12 @@ import http.client
 import itertools
 import json
 import random
+import re
 import struct
+import time
 from collections.abc import Iterable, Iterator
 from contextlib import closing
+from pathlib import Path
 
 from cryptography.hazmat.primitives.asymmetric import ec
 
@@ -26,6 +29,9 @@ SCHNORR = 1
 TRANSFER = 1
 # The layout is in core/wire/README.md. There is no fee, and no memo.
 UNSIGNED = struct.Struct("<H32sBI32sQ32xHI21s32xQ12x")
+UNSIGNED_REQUEST = struct.Struct("<Hx32sBI32sB32sQ24xHI21s32xQ12x")
+REQUEST_KEY = 2
+REQUEST_EXPIRY_SECONDS = 3600
 PAYLOAD_LEN = 73
 SIGNATURE_LEN = struct.pack("<I", 64)
 
@@ -49,21 +55,35 @@ class Key:
         self.sent = 0
 
 
+def read_key(path: Path) -> Key:
+    """Reads a key file without a password."""
+    return Key(int(re.findall(r"secret = (\w+)", path.read_text())[0], 16))
+
+
 class Transfers:
     """Transfers between uniformly random ones of a fixed set of accounts."""
 
-    def __init__(self, chain_id: str, accounts: int) -> None:
+    def __init__(self, chain_id: str, accounts: int,
+                 has_request_ids: bool = False) -> None:
         self.chain_id = bytes.fromhex(chain_id)
+        self.has_request_ids = has_request_ids
         self.random = random.Random(30)
         keys = [Key(self.random.randrange(1, ORDER))
                 for _ in range(accounts + NONCES)]
         self.accounts = keys[:accounts]
         self.nonces = itertools.cycle(keys[accounts:])
 
+    def encode(self, sender: Key, to: Key, amount: int) -> bytes:
+        head = (self.chain_id, SCHNORR, 32, sender.public)
+        payload = (TRANSFER, PAYLOAD_LEN, to.address, amount)
+        if not self.has_request_ids:
+            return UNSIGNED.pack(1, *head, sender.sent, *payload)
+        return UNSIGNED_REQUEST.pack(
+            3, *head, REQUEST_KEY, hashlib.sha256(b"%d" % sender.sent).digest(),
+            int(time.time() + REQUEST_EXPIRY_SECONDS) * 1000, *payload)
+
     def sign(self, sender: Key, to: Key, amount: int) -> bytes:
-        body = UNSIGNED.pack(1, self.chain_id, SCHNORR, 32, sender.public,
-                             sender.sent, TRANSFER, PAYLOAD_LEN, to.address,
-                             amount)
+        body = self.encode(sender, to, amount)
         sender.sent += 1
         nonce = next(self.nonces)
         challenge = hashlib.sha256(
@@ -75,10 +95,11 @@ class Transfers:
     def funding(self, funder: Key, amount: int) -> list[bytes]:
         return [self.sign(funder, to, amount) for to in self.accounts]
 
-    def payments(self, count: int) -> Iterator[bytes]:
-        senders = self.random.choices(self.accounts, k=count)
+    def payments(self, count: int, amount: int = 1,
+                 among: slice = slice(None)) -> Iterator[bytes]:
+        senders = self.random.choices(self.accounts[among], k=count)
         for sender, to in zip(senders, self.random.choices(self.accounts, k=count)):
-            yield self.sign(sender, to, 1)
+            yield self.sign(sender, to, amount)
 
 
 def id_of(transfer: bytes) -> str:
