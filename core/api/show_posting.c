@@ -159,15 +159,25 @@ void vt_show_accounts_of(const struct vt_describe *d,
     vt_buf_fini(&shown);
 }
 
-void vt_show_posting_event(struct vt_api_chain *chain,
+void vt_show_block_posting(const struct vt_describe *d,
                            const struct vt_block *block,
-                           const struct vt_posting_reader *reader,
-                           struct vt_buf *out)
+                           const struct vt_posting_reader *reader)
 {
     const struct vt_header *header = &block->header;
     const struct vt_posting_origin origin = reader->posting.origin;
     const int has_tx = origin.kind == VT_POSTED_BY_TRANSACTION &&
                        origin.index < header->tx_count;
+
+    put_block(d, header->height, (uint64_t)header->time_ms,
+              has_tx ? &block->txs[origin.index].id : NULL);
+    put_read_posting(d, reader, header->tx_count);
+}
+
+void vt_show_posting_event(struct vt_api_chain *chain,
+                           const struct vt_block *block,
+                           const struct vt_posting_reader *reader,
+                           struct vt_buf *out)
+{
     struct vt_json_maker m;
     struct vt_describe d = {.json = &m, .rules = chain->rules};
     struct vt_snap snap;
@@ -176,9 +186,7 @@ void vt_show_posting_event(struct vt_api_chain *chain,
     d.state = snap.state;
     vt_json_begin(&m);
     vt_json_put_text(&m, "chain", chain->name);
-    put_block(&d, header->height, (uint64_t)header->time_ms,
-              has_tx ? &block->txs[origin.index].id : NULL);
-    put_read_posting(&d, reader, header->tx_count);
+    vt_show_block_posting(&d, block, reader);
     vt_show_line(&m, out);
     vt_api_snap_fini(&snap);
 }

@@ -28,6 +28,11 @@ void vt_show_accounts_of(const struct vt_describe *d,
                          struct vt_posting_reader *reader,
                          struct vt_posting_origin origin);
 
+/* Adds the posting that the reader has read last, with its block and its
+ * transaction. `d` needs the state. */
+void vt_show_block_posting(const struct vt_describe *d,
+                           const struct vt_block *block,
+                           const struct vt_posting_reader *reader);
 /* Appends the data of the event of the posting that the reader has read last.
  */
 void vt_show_posting_event(struct vt_api_chain *chain,

@@ -423,7 +423,8 @@ static vt_status make_units(struct node *n, struct vt_err *err)
     if (n->pool == NULL || n->low_pool == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for worker threads");
     }
-    args.unit.keeps_postings = vt_node_has_service(n->config);
+    args.unit.keeps_postings =
+        (roles & VT_ROLE_DATA) != 0 || vt_node_has_service(n->config);
     args.unit.services = &n->services;
     args.unit.may_wait = !n->run.check_only;
     args.unit.is_dry_run = n->run.check_only;

@@ -38,7 +38,7 @@ struct vt_unit_args {
     int may_wait;       /* without disk space or descriptors, begin closed */
     int is_dry_run;     /* data_dir is a copy, and nothing else may change */
     int keeps_history;  /* a coordinator's chains */
-    int keeps_postings; /* the node has a service */
+    int keeps_postings; /* a data node, or one with a service */
     const struct vt_services *services; /* may be NULL */
     const struct vt_monitor_config *monitor;
     const struct vt_node_config *node; /* for its archive; may be NULL */

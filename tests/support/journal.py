@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
-"""journal.py ADDRESS CHAIN: compares all that a coordinator says about postings.
+"""journal.py ADDRESS CHAIN [DATA_NODE]: compares all that a coordinator says about
+postings.
 
 The events from the genesis on, the statements in both orders, the exports and the
 balances must agree for every account and asset. It prints the reasons that it has seen.
+A data node, which has no index, must write the same exports.
 """
 
 import csv
@@ -15,7 +17,7 @@ from collections import defaultdict
 from decimal import Decimal, getcontext
 
 getcontext().prec = 80
-NODE, CHAIN = sys.argv[1:]
+NODE, CHAIN, *DATA_NODES = sys.argv[1:]
 OWN_ACCOUNTS = ("supply", "fees", "escrow")
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
@@ -111,11 +113,28 @@ def check_account(address, asset, sides, end_ms):
     assert asset in [item["asset"] for item in listed]
 
 
+def check_search(address, postings, height):
+    found, page = [], "0.0"
+    while page is not None and int(page.partition(".")[0]) <= height:
+        result = call("account.postings", address=address, page=page, count=61)
+        found += [entry for entry in result["entries"] if entry["height"] <= height]
+        page = result["next"]
+    wanted = [p for p in postings if address in (p["from"], p["to"])]
+    assert [entry | {"chain": CHAIN, "decimals": 0} for entry in found] == [
+        p | {"decimals": 0} for p in wanted], address
+
+
+def export(node, address, first, last):
+    command = ["vtchain", "tx", "export", address, "--node", node, "--chain", CHAIN,
+               "--from", str(first), "--to", str(last)]
+    return subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout
+
+
 def check_export(address, accounts, first, last):
     """The rows that are done must add up to the postings of those blocks."""
-    command = ["vtchain", "tx", "export", address, "--node", NODE, "--chain", CHAIN,
-               "--from", str(first), "--to", str(last)]
-    text = subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout
+    text = export(NODE, address, first, last)
+    for node in DATA_NODES:
+        assert export(node, address, first, last) == text, (node, address, first)
     rows = list(csv.DictReader(io.StringIO(text.decode("utf-8-sig"))))
     natives = {item["symbol"]: item["asset"]
                for item in call("account.assets", address=address)["assets"][:2]}
@@ -154,6 +173,7 @@ def main():
     issued = -sum(amount for _, _, amount in accounts["supply", gas["id"]])
     assert issued == Decimal(gas["supply"]), (issued, gas)
     for address in {party for party, _ in accounts} - set(OWN_ACCOUNTS):
+        check_search(address, postings, height)
         for first in (1, height // 2 + 1):
             check_export(address, accounts, first, height)
     reasons = " ".join(sorted({posting["reason"] for posting in postings}))

@@ -144,7 +144,7 @@ expect 0 trade tx send "$ben" 1234.5678 --key alice --json \
 height=$(json .height)
 expect 0 trade tx export "$ben" --out ben.csv --json
 same "$(json .rows)" 5 "transactions of an account"
-same "$(json .journal)" false "the journal of a node without the index"
+same "$(json .journal)" true "the journal of a data node"
 has "$(cat ben.csv)" ",transfer,done,$alice,$ben,2,\"TGAS\",\"TGAS\"," \
     "\"'=1+1\"" ",1234.5678," "\"a;'=b\""
 expect 0 trade tx export --from "$height" --to "$height" --decimal comma
@@ -163,7 +163,6 @@ same "$(cut -d, -f8,9,12 out.txt | xargs)" "to,amount,fee $ann,7,0.001 $ben,8," 
     "the actions of a compound transaction"
 expect 0 trade tx export "$ben" --from "$height"
 same "$(cut -d, -f9 out.txt | xargs)" "amount 8" "one recipient's action"
-has "$err" "may not add up" coordinator
 refused 4 "last final block" trade tx export --to 99999999
 refused 1 "cannot be written" trade tx export --out /dev/full
 

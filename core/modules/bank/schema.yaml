@@ -140,6 +140,21 @@ api:
           number: number The position among the block's postings.
           tx: hash The transaction that is its origin, or zeros.
           bytes path: hex Its encoding, and the hashes from there to `root`.
+    account.postings:
+      help: >-
+        Lists the postings of an account in all assets, oldest first, on any node that keeps the journal. It needs no
+        index, but reads every block's postings, so a page may be short or empty although more follow. A `page` of
+        `HEIGHT.0` begins at that block.
+      params: address [page] [entry_count]
+      compute: blocks
+      result:
+        entries[]:
+          height time_ms: number The block and its time.
+          tx: hash|null The transaction that is the origin.
+          include: posting
+          decimals: integer The decimal places of the asset.
+        next: string|null The value of `page` for the next page; null after the newest executed block.
+        complete_from: number The first height whose postings this node has.
     account.assets:
       help: >-
         Lists the token, the gas asset and the other assets in which an account has postings, in pages of 100. Only an

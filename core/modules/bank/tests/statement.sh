@@ -24,11 +24,12 @@ proven()
 
 summary='"\(.opening) \([.entries[].amount] | join(" ")) \(.closing)"'
 
-make_chain raft 1 2
+make_chain raft 1 3
 set_option "$net/main.ini" chain rules 2
 set_option "$net/main.ini" economy burn_rate 100000
 set_option "$net/main.ini" economy burn_max 1000
 set_option "$net/node1/node.ini" node roles 'consensus, data, coordinator'
+set_option "$net/node2/node.ini" node roles consensus
 for n in 1 2; do
     require vtchain ca issue "node$n" --ca "$net/ca" --plain-key --out "$work/issued" \
         --roles 'consensus, data, coordinator'
@@ -36,7 +37,8 @@ for n in 1 2; do
 done
 start_node 1
 start_node 2
-ready 1 2
+start_node 3
+ready 1 2 3
 
 echo "== proofs begin with rule version 3"
 require on_node 1 tx send "$carol" 1 --key carol
@@ -142,9 +144,17 @@ stop_node KILL 1
 start_node 1
 ready 1
 has_period "$all"
-expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/journal.py" "$(api_of 1)" main
+in_step main
+expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/journal.py" "$(api_of 1)" main "$(api_of 3)"
 expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --events \
     "$(api_of 1)" main final transaction posting
+
+echo "== without the journal, an export shows what transactions state"
+expect 0 on_node 2 tx export "$bob" --out bob.csv --json
+same "$(json .journal)" false "the journal of a validator that is no data node"
+expect 0 on_node 2 tx export "$bob"
+has "$err" "may not add up" "data or coordinator"
+has "$out" ",transfer,done,$alice,$bob,100,"
 
 echo "== a node that becomes a coordinator executes its blocks again"
 expect 1 statement 2 "$bob"

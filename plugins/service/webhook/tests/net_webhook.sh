@@ -282,6 +282,7 @@ no_breach
 
 echo "== postings that the node did not record are a problem that somebody sees"
 cp plain.ini "$ini"
+sed -i 's/^roles .*/roles = consensus/' "$ini"
 start_node 1
 ready 1
 for _ in 1 2 3; do

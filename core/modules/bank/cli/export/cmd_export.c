@@ -140,14 +140,10 @@ static int open_journal(struct vt_export *e)
                     "this node's journal begins later; --from %" PRIu64
                     " lists every credit and debit from there on",
                     p->complete_from);
-    } else if (p->asset_count > 0) {
-        vt_cli_note(e->cli,
-                    "the account has more than %u assets; use `vtchain account "
-                    "statement` for each",
-                    VT_POSTINGS_ASSETS_MAX);
     } else {
-        vt_cli_note(e->cli, "for every credit and debit, ask an indexing node, "
-                            "whose [node] roles include coordinator");
+        vt_cli_note(e->cli,
+                    "for every credit and debit, ask a node of this release "
+                    "whose [node] roles include data or coordinator");
     }
     return 0;
 }
@@ -213,11 +209,12 @@ static int vt_cmd_tx_export(struct vt_cli *cli)
 const struct vt_cli_command vt_cli_tx_export_commands[] = {
     {.path = "tx export",
      .summary = "write the transactions of an account or a chain as CSV",
-     .details = "Lists final transactions, the oldest first. For an account, "
-                "an indexing node adds every other credit and debit, so that "
-                "the rows add up to its balances. Text that a "
-                "spreadsheet would evaluate or convert gets an apostrophe in "
-                "front, and so does an amount that it would round.",
+     .details =
+         "Lists final transactions, the oldest first. For an account, "
+         "a node with the journal adds every other credit and debit, so that "
+         "the rows add up to its balances. Text that a "
+         "spreadsheet would evaluate or convert gets an apostrophe in "
+         "front, and so does an amount that it would round.",
      .args = {OPTIONAL_ARG("ADDRESS", "sender, recipient or contract; the "
                                       "whole chain by default")},
      .options = {CHAIN,

@@ -172,7 +172,11 @@ static int write_posting(struct vt_export *e, struct vt_block_posting *posting)
     const int is_read = read_text(entry, "reference", "reference_hex", &memo);
 
     posting->is_used = 1;
-    put_time(e, entry);
+    if (e->postings.height == 0) {
+        vt_csv_put_word(w, "");
+    } else {
+        put_time(e, entry);
+    }
     vt_csv_put_u64(w, e->postings.height);
     if (index == UINT64_MAX) {
         vt_csv_put_word(w, "");
@@ -459,7 +463,7 @@ int vt_export_page(void *ctx, const struct vt_json *page, uint64_t first)
 void vt_export_begin(struct vt_export *e)
 {
     vt_csv_begin(&e->writer, titles);
-    if (e->has_journal && e->from == 1) {
+    if (e->has_journal && !e->postings.is_searching && e->from == 1) {
         write_genesis(e);
     }
 }

@@ -7,9 +7,12 @@
 #include "base/alloc.h"
 #include "ledger/describe.h"
 
+#include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define PAGE_ENTRIES 200u
+#define ASSETS_MAX 4096u /* whose statements are merged */
 
 static void begin_params(const struct vt_account_postings *p,
                          struct vt_json_maker *m)
@@ -24,22 +27,34 @@ static const struct vt_json *peek(const struct vt_asset_cursor *cursor)
     return vt_json_item(vt_json_at(cursor->page, "entries"), cursor->at);
 }
 
+/* The genesis file's allocations belong to a range that begins at block 1. */
+static uint64_t first_height(const struct vt_account_postings *p)
+{
+    return p->from == 1 ? 0 : p->from;
+}
+
 static int fetch_page(struct vt_account_postings *p,
                       struct vt_asset_cursor *cursor, const char *asset)
 {
     const char *next = vt_json_text_or(cursor->page, "next", "");
     struct vt_json_maker m;
+    char start[32];
 
     begin_params(p, &m);
-    vt_json_put_text(&m, "asset", asset);
-    vt_json_put_u64(&m, "from_ms", p->from_ms);
+    if (!p->is_searching) {
+        vt_json_put_text(&m, "asset", asset);
+        vt_json_put_u64(&m, "from_ms", p->from_ms);
+    }
     vt_json_put_u64(&m, "count", PAGE_ENTRIES);
-    if (next[0] != '\0') {
-        vt_json_put_text(&m, "page", next);
+    (void)snprintf(start, sizeof start, "%" PRIu64 ".0", first_height(p));
+    if (next[0] != '\0' || p->is_searching) {
+        vt_json_put_text(&m, "page", next[0] != '\0' ? next : start);
     }
     vt_json_free(cursor->page);
     *cursor = (struct vt_asset_cursor){
-        .page = vt_cli_ask(p->cli, "account.statement", &m)};
+        .page = vt_cli_ask(
+            p->cli, p->is_searching ? "account.postings" : "account.statement",
+            &m)};
     if (cursor->page == NULL) {
         return p->cli->exit_code;
     }
@@ -47,6 +62,17 @@ static int fetch_page(struct vt_account_postings *p,
         p->complete_from = vt_json_u64_or(cursor->page, "complete_from", 0);
     }
     return 0;
+}
+
+/* A search has empty pages too, and its `next` begins with a height. */
+static int has_next_page(const struct vt_account_postings *p,
+                         const struct vt_asset_cursor *cursor)
+{
+    const char *next = vt_json_text_or(cursor->page, "next", "");
+
+    return next[0] != '\0' && p->complete_from <= p->from &&
+           (p->is_searching ? strtoull(next, NULL, 10) <= p->to
+                            : cursor->at > 0);
 }
 
 /* Moves on to an entry in the range, or to the end. Earlier blocks may have the
@@ -58,10 +84,10 @@ static int settle(struct vt_account_postings *p, struct vt_asset_cursor *cursor)
     while (code == 0) {
         const struct vt_json *entry = peek(cursor);
 
-        if (entry != NULL && vt_json_u64_or(entry, "height", 0) < p->from) {
+        if (entry != NULL &&
+            vt_json_u64_or(entry, "height", 0) < first_height(p)) {
             cursor->at++;
-        } else if (entry == NULL && cursor->at > 0 &&
-                   vt_json_text_or(cursor->page, "next", "")[0] != '\0') {
+        } else if (entry == NULL && has_next_page(p, cursor)) {
             code = fetch_page(p, cursor,
                               vt_json_text_or(cursor->page, "asset", ""));
         } else {
@@ -115,8 +141,7 @@ static int add_assets(struct vt_account_postings *p)
                            ? ""
                            : vt_json_text_or(page, "next", ""));
         vt_json_free(page);
-    } while (code == 0 && after[0] != '\0' &&
-             p->asset_count <= VT_POSTINGS_ASSETS_MAX);
+    } while (code == 0 && after[0] != '\0' && p->asset_count <= ASSETS_MAX);
     return code;
 }
 
@@ -137,17 +162,41 @@ static int find_start(struct vt_account_postings *p)
     return p->cli->exit_code;
 }
 
+/* A node without the index or the journal refuses the very first question.
+ * Returns whether that has happened, and then clears the error. */
+static int forget_refusal(struct vt_cli *cli)
+{
+    const int is_refused = cli->exit_code != 0 &&
+                           cli->exit_code != VT_EXIT_UNREACHABLE &&
+                           strcmp(cli->code, "busy") != 0;
+
+    if (is_refused) {
+        vt_cli_forget_error(cli);
+    }
+    return is_refused;
+}
+
+static void clear_assets(struct vt_account_postings *p)
+{
+    while (p->asset_count > 0) {
+        vt_json_free(p->assets[--p->asset_count].page);
+    }
+}
+
 int vt_postings_open(struct vt_account_postings *p, int *is_open)
 {
-    const int code = find_start(p) != 0 ? p->cli->exit_code : add_assets(p);
+    int code = find_start(p) != 0 ? p->cli->exit_code : add_assets(p);
 
-    *is_open = code == 0 && p->complete_from <= p->from &&
-               p->asset_count <= VT_POSTINGS_ASSETS_MAX;
-    /* A node without the index refuses the very first question. */
-    if (code != 0 && p->asset_count == 0 && code != VT_EXIT_UNREACHABLE &&
-        strcmp(p->cli->code, "busy") != 0) {
-        vt_cli_forget_error(p->cli);
+    if (p->asset_count == 0 ? forget_refusal(p->cli)
+                            : code == 0 && p->asset_count > ASSETS_MAX) {
+        clear_assets(p);
+        p->is_searching = 1;
+        code = add_asset(p, "");
+        if (p->complete_from == 0) {
+            (void)forget_refusal(p->cli);
+        }
     }
+    *is_open = code == 0 && p->complete_from <= p->from;
     return p->cli->exit_code;
 }
 
@@ -161,9 +210,7 @@ static void clear_block(struct vt_account_postings *p)
 void vt_postings_close(struct vt_account_postings *p)
 {
     clear_block(p);
-    while (p->asset_count > 0) {
-        vt_json_free(p->assets[--p->asset_count].page);
-    }
+    clear_assets(p);
     vt_free(p->assets);
     vt_free(p->block);
 }
@@ -220,7 +267,8 @@ static int add_entry(struct vt_account_postings *p,
     p->block = block;
     block[p->count++] = (struct vt_block_posting){
         .entry = vt_json_hold(entry),
-        .decimals = (uint32_t)vt_json_u64_or(cursor->page, "decimals", 0)};
+        .decimals = (uint32_t)vt_json_u64_or(
+            p->is_searching ? entry : cursor->page, "decimals", 0)};
     return 0;
 }
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * postings.h - an account's postings in all assets, block by block. It merges
- * the node's statements, and keeps one page of each in memory.
+ * the node's statements, and keeps one page of each in memory. Where that is
+ * not possible, it lets the node search its journal instead.
  *
  * Functions that return int return 0, or an exit code with the command's error
  * set. Thread: main.
@@ -11,7 +12,6 @@
 
 #include "cli/node.h"
 
-#define VT_POSTINGS_ASSETS_MAX 4096u
 #define VT_POSTINGS_BLOCK_MAX 1000000u /* of one account in one block */
 
 struct vt_account_postings {
@@ -20,9 +20,10 @@ struct vt_account_postings {
     uint64_t from, to; /* heights */
     uint64_t from_ms;
     uint64_t complete_from; /* the first height of the node's journal */
+    int is_searching;       /* one cursor then has all assets */
 
     struct vt_asset_cursor {
-        struct vt_json *page; /* an answer of account.statement */
+        struct vt_json *page; /* of account.statement or account.postings */
         size_t at;
     } * assets;
     size_t asset_count, asset_capacity;
