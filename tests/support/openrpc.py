@@ -192,14 +192,15 @@ def sample(param: Json, samples: Json) -> Any:
 
 
 def sample_posting(node: Node, samples: Json) -> Json:
-    """Names the postings of the sample payment, once a header proves them."""
-    height = node.call("tx.get", {"chain": "main", "id": samples["id"]})["height"]
-    account = {"chain": "main", "address": samples["address"]}
-    deadline = time.monotonic() + 60
-    while ((anchor := node.call("account.anchor", account))["height"] < height
-           and time.monotonic() < deadline):
-        time.sleep(0.1)
-    return {"height": height, "leaves": anchor["leaves"]}
+    """Names a posting that a header proves: the first reward of a proposer."""
+    for height in range(1, 10):
+        block = node.call("block.get", {"chain": "main", "height": height})
+        account = {"chain": "main", "address": block["proposer"],
+                   "asset": samples["asset"]}
+        for entry in node.call("account.statement", account)["entries"]:
+            leaves = node.call("account.anchor", account)["leaves"]
+            return account | {"height": entry["height"], "leaves": leaves}
+    return {}
 
 
 def main(address: str, tx_id: str, record: str = "") -> None:
