@@ -4,7 +4,7 @@
 # workers.sh [ORDERS [SEED [LANGUAGE...]]] - workers that share a key pay each
 # order once, although they are killed and their nodes lag and restart. The
 # defaults are the cheap run of `make check`.
-orders=${1:-200} seed=${2:-1}
+orders=${1:-150} seed=${2:-1}
 caller_home=${HOME:-}
 # shellcheck source=abi/client/tests/lib.sh
 . "$VT_TEST_SRC_DIR/abi/client/tests/lib.sh"

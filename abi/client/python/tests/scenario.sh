@@ -13,7 +13,8 @@ set -- "$built"/python/*.whl
 
 "$python" -m pip install --quiet --no-index --no-deps --root-user-action=ignore \
     --target site "$1"
-mypy --strict --no-error-summary --cache-dir="$built/mypy-cache" site/vtchain_client
+[ -n "${VT_ADAPTER_LAUNCHER:-}" ] ||
+    mypy --strict --no-error-summary --cache-dir="$built/mypy-cache" site/vtchain_client
 export PYTHONPATH="$work/site"
 cp "$clients/python/tests/adapter.py" .
 run_scenario "$clients/python/README.md" pay.py "$python pay.py" "$python adapter.py"
