@@ -56,6 +56,7 @@ struct vt_client {
     struct vt_err tls_problem; /* why certificate or key were not converted */
     uint64_t last_id;
     long http_status;
+    uint64_t date_ms; /* the last response's field Date; 0 without one */
     unsigned send_count;
     unsigned lazy_count; /* requests that were sent without libcurl */
     int certificate_failed, is_embedded;

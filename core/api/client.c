@@ -9,6 +9,7 @@
 #include "base/status.h"
 
 #include <stdio.h>
+#include <time.h>
 
 #define CONNECT_TIMEOUT_MS 3000u
 #define TOTAL_TIMEOUT_MS 10000u
@@ -72,6 +73,22 @@ const char *vt_client_endpoint(const struct vt_client *c)
 const struct vt_json *vt_client_error(const struct vt_client *c)
 {
     return vt_json_at(c->answer, "error");
+}
+
+/* The field Date has whole seconds, so our own clock counts as right if it is
+ * within that second, or if a proxy has removed the field. The last block of an
+ * idle chain is old, so its time is only a lower bound. */
+uint64_t vt_client_time_ms(const struct vt_client *c, uint64_t final_ms)
+{
+    struct timespec own;
+    uint64_t now;
+
+    (void)clock_gettime(CLOCK_REALTIME, &own);
+    now = (uint64_t)own.tv_sec * 1000 + (uint64_t)own.tv_nsec / 1000000;
+    if (c->date_ms != 0 && now / 1000 != c->date_ms / 1000) {
+        now = now < c->date_ms ? c->date_ms : c->date_ms + 999;
+    }
+    return now > final_ms ? now : final_ms;
 }
 
 long vt_client_http_status(const struct vt_client *c)

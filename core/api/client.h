@@ -93,12 +93,13 @@ const struct vt_json *vt_client_error(const struct vt_client *client);
 /* The HTTP status of the last call; 0 if there was no response. */
 long vt_client_http_status(const struct vt_client *client);
 /* How often the last request was sent. libcurl repeats one by itself when a
- * reused connection closes. The next two are not for a plain client, and the
- * date is not for a lazy one. */
+ * reused connection closes. */
 unsigned vt_client_send_count(const struct vt_client *client);
-/* The field Date of the last response, in Unix ms; 0 if it had none. */
-uint64_t vt_client_date_ms(const struct vt_client *client);
-/* Whether the last request failed for a certificate, the node's or ours. */
+/* The node's time in Unix ms, right after a call: the later of that response's
+ * field Date and `final_ms`, the time of the node's last block. */
+uint64_t vt_client_time_ms(const struct vt_client *client, uint64_t final_ms);
+/* Whether the last request failed for a certificate, the node's or ours. Not
+ * for a plain client. */
 int vt_client_certificate_failed(const struct vt_client *client);
 
 /* One event: its name ("final"), id (height as text), JSON. Non-zero from it

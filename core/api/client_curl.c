@@ -227,6 +227,18 @@ static size_t on_answer(char *bytes, size_t size, size_t count, void *ctx)
     return vt_buf_put(ctx, bytes, size * count) == VT_OK ? size * count : 0;
 }
 
+static uint64_t read_date_ms(const struct vt_client *c)
+{
+    struct curl_header *date;
+    time_t seconds = 0;
+
+    if (curl_easy_header(c->handle, "Date", 0, CURLH_HEADER, -1, &date) ==
+        CURLHE_OK) {
+        seconds = curl_getdate(date->value, NULL);
+    }
+    return seconds > 0 ? (uint64_t)seconds * 1000 : 0;
+}
+
 static vt_status post(struct vt_client *c, const struct vt_request *request,
                       uint32_t wait_ms, struct vt_buf *answer,
                       struct vt_err *err)
@@ -254,23 +266,11 @@ static vt_status post(struct vt_client *c, const struct vt_request *request,
     code = curl_easy_perform(c->handle);
     curl_slist_free_all(headers);
     (void)curl_easy_getinfo(c->handle, CURLINFO_RESPONSE_CODE, &c->http_status);
+    c->date_ms = read_date_ms(c);
     if (answer->failed != VT_OK) {
         return vt_client_overlong(c, answer, err);
     }
     return code == CURLE_OK ? VT_OK : unreachable(c, code, err);
-}
-
-uint64_t vt_client_date_ms(const struct vt_client *c)
-{
-    struct curl_header *date;
-    time_t seconds = 0;
-
-    if (c->handle != NULL &&
-        curl_easy_header(c->handle, "Date", 0, CURLH_HEADER, -1, &date) ==
-            CURLHE_OK) {
-        seconds = curl_getdate(date->value, NULL);
-    }
-    return seconds > 0 ? (uint64_t)seconds * 1000 : 0;
 }
 
 static void close_curl(struct vt_client *c)

@@ -48,9 +48,10 @@ static vt_status post(struct vt_client *c, const struct vt_request *request,
     struct vt_exchange x = {.answer = answer};
     vt_status status;
 
-    /* If nothing could be sent, libcurl tries again and finds the cause. */
+    /* If connecting fails at once, libcurl tries again and finds the cause. */
     if (is_simple(c, request) &&
-        vt_client_exchange(c, request, wait_ms, &x) == VT_OK && x.was_sent) {
+        vt_client_exchange(c, request, wait_ms, &x) == VT_OK &&
+        (x.was_sent || x.is_late)) {
         c->lazy_count++;
         return judge(c, &x, err);
     }

@@ -75,6 +75,7 @@ vt_status vt_client_exchange(struct vt_client *c,
                               .body = request->body,
                               .limit_ms =
                                   (uint64_t)c->total_timeout_ms + wait_ms,
+                              .connect_ms = c->connect_timeout_ms,
                               .stop = c->stop,
                               .answer = x->answer};
     (void)snprintf(name, sizeof name, "%.*s", (int)authority_len, authority);
@@ -83,6 +84,7 @@ vt_status vt_client_exchange(struct vt_client *c,
     status = split(name, host, &x->port) ? vt_exchange_run(x) : VT_E_NOMEM;
     x->host = x->name = x->path = NULL;
     c->http_status = x->status;
+    c->date_ms = x->date_ms;
     c->send_count = (unsigned)x->was_sent;
     if (x->is_overlong && x->answer->failed == VT_OK) {
         x->answer->failed = VT_E_LIMIT;

@@ -16,6 +16,7 @@
 #include <pthread.h>
 #include <stdio.h>
 #include <sys/socket.h>
+#include <time.h>
 
 #define HEAD_MAX 16384
 #define DESCRIPTORS_NEEDED 12u /* six, and a margin for other threads */
@@ -25,9 +26,23 @@ struct running {
     struct event_base *base;
     /* NULL: host is a number, or the C library has to look it up and blocks */
     struct evdns_base *dns;
-    struct event *tick;
+    struct event *tick, *connect_limit;
     struct evhttp_connection *connection;
 };
+
+static uint64_t read_date_ms(struct evhttp_request *request)
+{
+    const char *date =
+        evhttp_find_header(evhttp_request_get_input_headers(request), "Date");
+    struct tm parts = {0};
+    time_t seconds = 0;
+
+    if (date != NULL &&
+        strptime(date, "%a, %d %b %Y %H:%M:%S GMT", &parts) != NULL) {
+        seconds = timegm(&parts);
+    }
+    return seconds > 0 ? (uint64_t)seconds * 1000 : 0;
+}
 
 /* request is NULL when the connection ended without an answer. */
 static void on_answer(struct evhttp_request *request, void *ctx)
@@ -43,6 +58,7 @@ static void on_answer(struct evhttp_request *request, void *ctx)
         return;
     }
     r->x->status = evhttp_request_get_response_code(request);
+    r->x->date_ms = read_date_ms(request);
     body = evhttp_request_get_input_buffer(request);
     len = evbuffer_get_length(body);
     room = vt_buf_grow(r->x->answer, len);
@@ -77,6 +93,31 @@ static void on_tick(evutil_socket_t fd, short what, void *ctx)
     if (*r->x->stop != 0) {
         (void)event_base_loopbreak(r->base);
     }
+}
+
+static void on_connect_limit(evutil_socket_t fd, short what, void *ctx)
+{
+    const struct running *r = ctx;
+
+    (void)fd;
+    (void)what;
+    if (!r->x->was_sent) {
+        r->x->is_late = 1;
+        (void)event_base_loopbreak(r->base);
+    }
+}
+
+static int limit_connecting(struct running *r)
+{
+    const uint32_t ms = r->x->connect_ms;
+    const struct timeval limit = {(time_t)(ms / 1000),
+                                  (suseconds_t)(ms % 1000) * 1000};
+
+    if (ms == 0) {
+        return 1;
+    }
+    r->connect_limit = evtimer_new(r->base, on_connect_limit, r);
+    return r->connect_limit != NULL && event_add(r->connect_limit, &limit) == 0;
 }
 
 /* Looks now and then whether the caller still wants the answer. */
@@ -177,7 +218,7 @@ static int begin(struct running *r)
                         on_output, r->x) != NULL) {
         request = evhttp_request_new(on_answer, r);
     }
-    if (request == NULL || !watch(r)) {
+    if (request == NULL || !watch(r) || !limit_connecting(r)) {
         if (request != NULL) {
             evhttp_request_free(request);
         }
@@ -218,6 +259,9 @@ vt_status vt_exchange_run(struct vt_exchange *exchange)
     }
     if (r.tick != NULL) {
         event_free(r.tick);
+    }
+    if (r.connect_limit != NULL) {
+        event_free(r.connect_limit);
     }
     if (r.dns != NULL) {
         evdns_base_free(r.dns, 1);

@@ -23,10 +23,12 @@ struct vt_exchange {
     const char *token;         /* bearer token; NULL or "": none */
     const char *authorization; /* that header, without a token; NULL or "" */
     uint64_t limit_ms;
+    uint32_t connect_ms;     /* the part of it for connecting; 0: all */
     const _Atomic int *stop; /* not 0: nobody waits any more; or NULL */
     struct vt_buf *answer;   /* its max is how long the answer may be */
     /* what became of it */
     int status;       /* of HTTP; 0: no answer came */
+    uint64_t date_ms; /* the answer's field Date; 0 without one */
     int was_sent;     /* the server may have got the request */
     int is_over;      /* else time was */
     int is_overlong;  /* it would not fit */

@@ -39,6 +39,16 @@ def raise_and_cancel():
     assert (entry()["state"], chain.balance("alice", "COIN")) == ("cancelled", 12)
 
 
+def repeat_a_withdrawal():
+    """The repeat reports its own payout, although an equal one is newer."""
+    command = ("settlement", "withdraw", "1", "COIN", node.call("getnewaddress"))
+    numbers = [chain.run(*command, "--request-id", order, key="alice")["number"]
+               for order in ("one", "two", "one")]
+    assert numbers[0] == numbers[2] != numbers[1], numbers
+    for number in numbers[:2]:
+        chain.run("settlement", "cancel", number, key="alice")
+
+
 def refuse_mistakes():
     operate = ("settlement", "operate", network.name, "--once", "--ini")
     good = network.ini("op1")
@@ -73,6 +83,7 @@ with Chain() as chain:
     for operator in OPERATORS:
         network.kill(operator)
     raise_and_cancel()
+    repeat_a_withdrawal()
     refuse_mistakes()
     for operator in OPERATORS:
         network.start(operator)

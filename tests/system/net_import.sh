@@ -288,9 +288,25 @@ grep -q '"it expired"' "$(journal slow)" || fail "no row of slow.csv expired"
 refused 2 "began with --request-id" import slow.csv --batch keyed
 
 echo "== a late resumption reads what the ledger may have forgotten"
-sed -i '2,$d; s/"time_ms":[0-9]*/"time_ms":1/' "$(journal keyed)"
+# Six minutes are enough, because the chain's memory may have been raised since.
+sed -i '2,$d; s/"time_ms":[0-9]*/"time_ms":'$(($(date +%s) - 360))'000/' "$(journal keyed)"
 expect 0 import slow.csv --request-id keyed --verbose
 has "$err" "tx.proof"
 same "$(held "$eve")" 0.000012 "the balance after a late resumption"
+
+echo "== a refusal that nothing proves does not make a row be paid again"
+python3 "$VT_TEST_SRC_DIR/tests/system/relay.py" "$VTCHAIN_NODE" relay &
+until_true 30 test -s relay || fail "no relay"
+payments "$(address cat)" 1 >killed.csv
+expect 0 import killed.csv
+sed -i '2,$d' "$(journal killed)"
+echo forget >relay.mode
+expect 0 import killed.csv --node "$(cat relay)"
+same "$(jq -r '.state // "signed"' "$(journal killed)" | xargs)" "signed done" "the journal"
+
+echo "== the expiry counts from the node's time"
+echo ahead >relay.mode
+payments "$ben" 1 >ahead.csv
+refused 1 request_too_early import ahead.csv --node "$(cat relay)"
 
 finish

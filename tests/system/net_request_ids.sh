@@ -132,6 +132,42 @@ expect 0 pay 1 --request-id order-1 --node "$light"
 same "$(json '[.id, .repeated, .receipt.code] | join(" ")')" "$first_id true done" \
     "a proven repeat"
 
+# ---- a node that invents the first transaction -------------------------------
+
+python3 "$VT_TEST_SRC_DIR/tests/system/relay.py" "$VTCHAIN_NODE" relay &
+until_true 30 test -s relay || fail "no relay"
+relay=$(cat relay)
+echo first >relay.mode
+
+# offer COPIED CHAIN KEY REQUEST_ID [FILTER]: does a repeat copy the height from
+# such a transaction, which the jq filter has changed?
+offer()
+{
+    expect 0 vtchain chain switch "$2" --to raft --at 777777 --key "$3" --request-id "$4" \
+        --dry-run --json
+    json "${5:-.}" >relay.first
+    expect 0 vtchain chain switch main --to raft --at +5 --key alice --request-id switch \
+        --dry-run --json --node "$relay"
+    # These are the bytes of 777777.
+    same "$(json '.raw | contains("31de0b0000000000")')" "$1" "the height is copied from '$*'"
+}
+offer true main alice switch
+offer false main bob switch
+offer false main alice other
+offer false trade alice switch
+offer false main alice switch '.id = "00" * 32'
+offer false main alice switch '.raw |= .[:-16] + "00" * 8'
+
+# ---- a node with another time ------------------------------------------------
+
+echo ahead >relay.mode
+# With that hour, the expiry is more than a day away. Only the second name
+# makes the command use libcurl.
+for node in "$relay" "localhost:${relay#*:}"; do
+    expect 1 pay 1 --request-id clock --request-expiry 1410m --node "$node"
+    has "$out" request_too_early
+done
+
 # ---- limits ------------------------------------------------------------------
 
 expect 1 pay 1 --request-id far --request-expiry 2d

@@ -9,7 +9,11 @@ changes what comes back.
                         value or proof (that part of a look-up is changed),
                         stale (what was said once is said again) or slow (a
                         list waits while there is FILE.held, for 3 s at most)
-                        or lose (tx.submit gets no answer)
+                        or lose (tx.submit gets no answer) or first (every
+                        request id has run as FILE.first, which has `id` and
+                        `raw`) or forget (an hour has passed, no request id is
+                        remembered, and all have expired) or ahead (its clock
+                        is an hour ahead)
 """
 import http.server
 import json
@@ -46,7 +50,23 @@ def change(how, call, answer):
         result['value'] = {'note': 'forged'}
     if how == 'proof' and result and 'value' in result:
         result['proof'] = result['proof'][:-2] + '00'
+    if how == 'forget' and call['method'] == 'chain.status':
+        result['final_time_ms'] = int(result['final_time_ms']) + 3600 * 1000
     return answer
+
+
+def invent(how, call):
+    """The members of an answer for which the real node is not asked."""
+    method = call['method']
+    if how == 'first' and method in ('ledger.request', 'tx.proof'):
+        first = json.load(open(file + '.first'))
+        return {'result': {'value': {'tx': first['id']}, 'tx': first['raw']}}
+    if how == 'forget' and method == 'ledger.request':
+        return {'result': {'value': None}}
+    if how == 'forget' and method == 'tx.submit':
+        return {'error': {'code': -32000, 'message': 'expired',
+                          'data': {'code': 'request_expired'}}}
+    return None
 
 
 def hold():
@@ -56,12 +76,17 @@ def hold():
             time.sleep(0.05)
 
 
-def answer(call, body):
+def answer(call):
+    if isinstance(call, list):
+        return [answer(one) for one in call]
     how = mode()
+    invented = invent(how, call)
+    if invented:
+        return dict(invented, jsonrpc='2.0', id=call.get('id'))
     key = json.dumps([call['method'], call.get('params')], sort_keys=True)
     if how == 'stale' and key in old:
         return dict(old[key], id=call.get('id'))
-    given = ask(body)
+    given = ask(json.dumps(call).encode())
     old[key] = given
     if how == 'slow' and call['method'] == 'tx.list':
         hold()
@@ -73,12 +98,15 @@ class Relay(http.server.BaseHTTPRequestHandler):
         body = self.rfile.read(int(self.headers['Content-Length']))
         if mode() == 'lose' and b'tx.submit' in body:
             return
-        text = json.dumps(answer(json.loads(body), body)).encode()
+        text = json.dumps(answer(json.loads(body))).encode()
         self.send_response(200)
         self.send_header('Content-Type', 'application/json')
         self.send_header('Content-Length', str(len(text)))
         self.end_headers()
         self.wfile.write(text)
+
+    def date_time_string(self, timestamp=None):
+        return super().date_time_string(time.time() + 3600 * (mode() == 'ahead'))
 
     def log_message(self, *_):
         pass

@@ -202,23 +202,11 @@ static int is_our_chain(vtc_client *client, const struct vt_hash *id)
     return is_same;
 }
 
-/* The field Date has whole seconds, so our own clock counts as right if it is
- * within that second, or if a proxy has removed the field. The last block of an
- * idle chain is old, so its time is only a lower bound. */
 static uint64_t node_time_ms(const struct sdk_connection *c,
                              const struct vt_json *status)
 {
-    const uint64_t date = vt_client_date_ms(c->http);
-    const uint64_t final = vt_json_u64_or(status, "final_time_ms", 0);
-    struct timespec own;
-    uint64_t now;
-
-    (void)clock_gettime(CLOCK_REALTIME, &own);
-    now = (uint64_t)own.tv_sec * 1000 + (uint64_t)own.tv_nsec / 1000000;
-    if (date != 0 && now / 1000 != date / 1000) {
-        now = now < date ? date : date + 999;
-    }
-    return now > final ? now : final;
+    return vt_client_time_ms(c->http,
+                             vt_json_u64_or(status, "final_time_ms", 0));
 }
 
 static int is_metered(const struct vt_tx *envelope)

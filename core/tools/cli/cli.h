@@ -98,10 +98,11 @@ struct vt_cli_each {
 
 /* What request_id.c knows about this invocation. */
 struct vt_cli_attempt {
-    const char *step;    /* the name of the next one, or NULL */
-    struct vt_hash sent; /* the last request id that was signed */
-    struct vt_buf first; /* the last result of vt_cli_request_first */
-    int has_missed, is_repeated;
+    const char *step;           /* the name of the next one, or NULL */
+    struct vt_hash sent;        /* the last request id that was signed */
+    struct vt_buf first;        /* the last result of vt_cli_request_first */
+    struct vt_hash first_chain; /* its chain id, if has_first */
+    int has_first, has_missed, is_repeated;
 };
 
 /* One invocation. What only some commands need is passed as a parameter. */

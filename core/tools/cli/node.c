@@ -449,6 +449,13 @@ int vt_cli_chain_status(struct vt_cli *cli, const char *chain,
     return vt_cli_call(cli, "chain.status", &m, 0, out);
 }
 
+uint64_t vt_cli_node_time_ms(const struct vt_cli *cli,
+                             const struct vt_json *status)
+{
+    return vt_client_time_ms(cli->client,
+                             vt_json_u64_or(status, "final_time_ms", 0));
+}
+
 int vt_cli_chain_id(struct vt_cli *cli, const char *chain, struct vt_hash *out)
 {
     SCOPED_JSON status = NULL;

@@ -71,6 +71,11 @@ void vt_cli_params(const char *chain, struct vt_json_maker *m);
 int vt_cli_chain_status(struct vt_cli *cli, const char *chain,
                         struct vt_json **out);
 
+/* The node's time in Unix ms, by the answer of chain.status that the last call
+ * gave. It does not depend on this machine's clock being right. */
+uint64_t vt_cli_node_time_ms(const struct vt_cli *cli,
+                             const struct vt_json *status);
+
 /* Gives the id of a chain; returns as vt_cli_call. */
 int vt_cli_chain_id(struct vt_cli *cli, const char *chain, struct vt_hash *out);
 

@@ -5,10 +5,14 @@
 #include "cli/request_id.h"
 
 #include "base/bytes.h"
+#include "cli/multisig/multisig.h"
+#include "cli/paths.h"
+#include "cli/plugins.h"
 #include "cli/tx.h"
 #include "ledger/module.h"
 #include "modules/compound/compound.h"
 #include "net/loop.h"
+#include "plugin/host.h"
 
 #define KEY_MAX 256u
 #define POLL_MS 100u
@@ -85,8 +89,20 @@ void vt_cli_request_id_apply(struct vt_cli *cli, const char *step,
     cli->request.sent = tx->request_id;
     tx->version = VT_TX_VERSION_3;
     tx->guard = VT_GUARD_REQUEST_KEY;
-    tx->expires_ms = (uint64_t)vt_clock_wall_ms() +
+}
+
+int vt_cli_request_complete(struct vt_cli *cli, const char *chain,
+                            const struct vt_json *status, struct vt_tx *tx)
+{
+    tx->expires_ms = vt_cli_node_time_ms(cli, status) +
                      vt_cli_u64(cli, "request_expiry") / 1000000;
+    /* Otherwise values that were signed for one chain could reach another. */
+    if (cli->request.has_first && strcmp(chain, vt_cli_chain(cli)) == 0 &&
+        !vt_hash_eq(&tx->chain_id, &cli->request.first_chain)) {
+        return vt_cli_failed(
+            cli, "the node gave two ids for chain %s; use another node", chain);
+    }
+    return 0;
 }
 
 /* ---- repeats ------------------------------------------------------------- */
@@ -143,6 +159,50 @@ static int decode_kind(const struct vt_tx *tx, uint16_t kind, void *record)
                             record) == VT_OK;
 }
 
+/* The signature plugin of --key, or NULL. */
+static const struct vt_signature *signer_scheme(struct vt_cli *cli)
+{
+    const char *name = vt_cli_text(cli, "key");
+    const struct vt_signature *scheme = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_cli_account account;
+    struct vt_keyfile *file = NULL;
+    char path[PATH_MAX];
+
+    if (vt_path_key(cli, name, path, &err) == VT_OK &&
+        vt_keyfile_read(path, &file, &err) == VT_OK) {
+        (void)vt_cli_scheme(cli, file->scheme, &scheme);
+        vt_keyfile_free(file);
+    } else if (vt_cli_account_read(cli, name, &account) == 0) {
+        scheme = account.scheme;
+    }
+    return scheme;
+}
+
+/* The key will sign values from `tx`, so the node's word is not enough. */
+static int is_own_step(struct vt_cli *cli, const char *step,
+                       const struct vt_tx *tx)
+{
+    const struct vt_schemes schemes = {
+        .scheme = {signer_scheme(cli)}, .count = 1, .accepts_version_3 = 1};
+    struct vt_address sender;
+    struct vt_hash request_id;
+    struct vt_hash chain_id;
+    uint8_t verdict = VT_BAD;
+
+    vt_cli_request_id_of(cli, step, &request_id);
+    return schemes.scheme[0] != NULL && tx->guard == VT_GUARD_REQUEST_KEY &&
+           vt_hash_eq(&tx->request_id, &request_id) &&
+           vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender) &&
+           vt_address_eq(&tx->sender, &sender) &&
+           vt_cli_chain_id(cli, vt_cli_chain(cli), &chain_id) == 0 &&
+           vt_hash_eq(&tx->chain_id, &chain_id) &&
+           (!cli->request.has_first ||
+            vt_hash_eq(&chain_id, &cli->request.first_chain)) &&
+           vt_txs_verify(&schemes, &tx, 1, &verdict) == VT_OK &&
+           verdict == VT_GOOD;
+}
+
 int vt_cli_request_first(struct vt_cli *cli, const char *step, uint16_t kind,
                          void *record)
 {
@@ -156,12 +216,15 @@ int vt_cli_request_first(struct vt_cli *cli, const char *step, uint16_t kind,
         cli->request.has_missed = 1;
         return 0;
     }
-    if (vt_cli_tx_fetch(cli, &id, &cli->request.first, &tx) != 0) {
+    if (vt_cli_tx_fetch(cli, &id, &cli->request.first, &tx) != 0 ||
+        !is_own_step(cli, step, &tx)) {
         vt_cli_forget_error(cli);
         vt_cli_note(cli, "this node cannot show the first transaction with "
                          "this request id, so a repeat may end as a conflict");
         return 0;
     }
+    cli->request.first_chain = tx.chain_id;
+    cli->request.has_first = 1;
     return decode_kind(&tx, kind, record);
 }
 

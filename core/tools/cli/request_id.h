@@ -23,9 +23,13 @@ void vt_cli_request_id_of(const struct vt_cli *cli, const char *step,
 /* Names the next transaction of vt_cli_tx_step. The name is borrowed until
  * then. */
 void vt_cli_name_step(struct vt_cli *cli, const char *step);
-/* Gives `tx` its request id and expiry. A NULL step is named after `tx`. */
+/* Gives `tx` its request id. A NULL step is named after `tx`. */
 void vt_cli_request_id_apply(struct vt_cli *cli, const char *step,
                              struct vt_tx *tx);
+/* Gives `tx`, which has its chain id, the expiry. `status` is the answer of the
+ * last call. Returns 0 or an exit code. */
+int vt_cli_request_complete(struct vt_cli *cli, const char *chain,
+                            const struct vt_json *status, struct vt_tx *tx);
 /* Whether --key has used --request-id on this chain already. Such a repeat must
  * not be simulated, because the first transaction has changed the state. */
 int vt_cli_request_id_is_used(struct vt_cli *cli, const char *chain);
@@ -33,7 +37,9 @@ int vt_cli_request_id_is_used(struct vt_cli *cli, const char *chain);
 /*
  * If this step has run already, and is of this kind or has such an action,
  * decodes that payload into the kind's struct and returns 1. Its views are
- * valid until the next call.
+ * valid until the next call. It ignores a transaction that --key has not signed
+ * for this step and chain. The step may have failed, so the caller still sends
+ * it, and the ledger answers with the first outcome.
  *
  * A repeat copies from it whatever it would take from the clock, a price or
  * chance. The ledger then compares the rest, which is what the user typed.

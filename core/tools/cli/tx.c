@@ -333,6 +333,9 @@ static int ask_chain(struct vt_cli *cli, const struct vt_cli_send *send,
         code = vt_cli_bad_answer(cli, "chain.status", &err);
     }
     tx->valid_until = valid_for == 0 ? 0 : height + valid_for;
+    if (code == 0 && vt_tx_has_request_id(tx)) {
+        code = vt_cli_request_complete(cli, send->chain, status, tx);
+    }
     if (code == 0 && !send->is_free) {
         code = choose_fee(cli, status, fee,
                           decimals > 18 ? 18 : (uint32_t)decimals, tx);

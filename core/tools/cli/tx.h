@@ -126,7 +126,8 @@ int vt_cli_tx_append_signature(struct vt_cli *cli, const struct vt_cli_key *key,
                                struct vt_buf *bytes);
 
 /* Reads a final transaction of the command's chain into `raw`, from which *out
- * borrows. Returns 0 or an exit code. */
+ * borrows. It checks the id, but not the signature. Returns 0 or an exit code.
+ */
 int vt_cli_tx_fetch(struct vt_cli *cli, const struct vt_hash *id,
                     struct vt_buf *raw, struct vt_tx *out);
 

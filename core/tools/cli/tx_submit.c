@@ -259,10 +259,15 @@ int vt_cli_tx_fetch(struct vt_cli *cli, const struct vt_hash *id,
         return cli->exit_code;
     }
     vt_buf_clear(raw);
-    return vt_json_get_hex(proof, "tx", raw, &err) == VT_OK &&
-                   vt_tx_decode(vt_buf_view(raw), out, &err) == VT_OK
-               ? 0
-               : vt_cli_bad_answer(cli, "tx.proof", &err);
+    if (vt_json_get_hex(proof, "tx", raw, &err) != VT_OK ||
+        vt_tx_decode(vt_buf_view(raw), out, &err) != VT_OK) {
+        return vt_cli_bad_answer(cli, "tx.proof", &err);
+    }
+    if (!vt_hash_eq(&out->id, id)) {
+        (void)vt_err_set(&err, VT_E_CORRUPT, "it has another transaction");
+        return vt_cli_bad_answer(cli, "tx.proof", &err);
+    }
+    return 0;
 }
 
 int vt_cli_step(struct vt_cli *cli, struct vt_cli_key *key, uint16_t kind,

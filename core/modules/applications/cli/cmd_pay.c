@@ -31,8 +31,10 @@ static int encode_use(struct vt_cli *cli, const struct vt_json *app,
         return vt_cli_bad_input(cli, "--use-fee '%.60s': %s", most, err.text);
     }
     (void)vt_amount_parse(each, prices.gas_decimals, &price, NULL);
-    if (!vt_amount_mul_u64(price, count, &price) ||
-        vt_amount_cmp(price, p.fee_max) > 0) {
+    /* The ledger answers a repeat, whose first attempt paid an older price. */
+    if ((!vt_amount_mul_u64(price, count, &price) ||
+         vt_amount_cmp(price, p.fee_max) > 0) &&
+        !vt_cli_request_id_is_used(cli, vt_cli_chain(cli))) {
         return vt_cli_fail(cli, VT_EXIT_FAILED,
                            vt_tx_code_name(VT_TX_USE_FEE_TOO_HIGH),
                            "%s asks for %u times %s, which is above --use-fee "
@@ -90,7 +92,8 @@ int vt_cmd_app_pay(struct vt_cli *cli)
     if (vt_app_name(cli, name) != 0 || vt_app_status(cli, name, 0, &app) != 0) {
         return cli->exit_code;
     }
-    if (vt_app_is(app, "retired")) {
+    if (vt_app_is(app, "retired") &&
+        !vt_cli_request_id_is_used(cli, vt_cli_chain(cli))) {
         return vt_cli_fail(cli, VT_EXIT_FAILED,
                            vt_tx_code_name(VT_TX_NO_APPLICATION),
                            "%s is retired, so there is nothing to pay", name);

@@ -192,8 +192,47 @@ static int follow(struct vt_cli *cli, const struct vt_address *owner,
     return code;
 }
 
-/* Shows the sender's newest withdrawal to this address. */
-static int show_withdrawal(struct vt_cli *cli, const char *destination)
+/* A payout does not name its transaction, but has the time of that block. Gives
+ * the newest that fits, and how many do. */
+static size_t find_payout(struct vt_cli *cli, const struct vt_address *owner,
+                          const struct vt_tx_withdraw *p, uint64_t height,
+                          struct vt_json **out)
+{
+    SCOPED_JSON block = NULL;
+    SCOPED_JSON all = NULL;
+    size_t count = 0;
+
+    if (vt_cli_query(cli, "block.get", &block, AS_NUMBER("height", height)) !=
+            0 ||
+        vt_cli_scan(cli, "custody.payouts", &all, AS_ADDRESS("owner", owner)) !=
+            0) {
+        return 0;
+    }
+    VT_JSON_FOR (payout, all) {
+        const uint32_t decimals =
+            (uint32_t)vt_json_u64_or(payout, "decimals", 0);
+        struct vt_amount amount;
+        struct vt_hash asset;
+
+        if (vt_json_u64_or(payout, "requested_ms", 0) ==
+                vt_json_u64_or(block, "time_ms", 0) &&
+            vt_json_text_is(payout, "to", p->destination) &&
+            vt_json_get_hash(payout, "asset", &asset, NULL) == VT_OK &&
+            vt_hash_eq(&asset, &p->asset) &&
+            vt_json_get_amount(payout, "amount", decimals, &amount, NULL) ==
+                VT_OK &&
+            vt_amount_cmp(amount, p->amount) == 0) {
+            vt_json_free(*out);
+            *out = vt_json_hold(payout);
+            count++;
+        }
+    }
+    return count;
+}
+
+/* Shows the withdrawal that the block at `height` has made of `p`. */
+static int show_withdrawal(struct vt_cli *cli, const struct vt_tx_withdraw *p,
+                           uint64_t height)
 {
     static const struct vt_column fields[] = {{"withdrawal", "number", 0},
                                               {"state", "state", 0},
@@ -204,20 +243,19 @@ static int show_withdrawal(struct vt_cli *cli, const char *destination)
                                               {"fee paid", "fee", 0},
                                               {"transaction", "reference", 0}};
     struct vt_json *payout = NULL;
-    SCOPED_JSON all = NULL;
     struct vt_address owner;
     int is_unpaid;
     int code = vt_cli_key_or_address(cli, vt_cli_text(cli, "key"), &owner);
 
-    code = code != 0 ? code
-                     : vt_cli_scan(cli, "custody.payouts", &all,
-                                   AS_ADDRESS("owner", &owner));
-    for (size_t i = vt_json_count(all); i-- > 0 && payout == NULL;) {
-        if (vt_json_text_is(vt_json_item(all, i), "to", destination)) {
-            payout = vt_json_hold(vt_json_item(all, i));
-        }
+    if (code == 0 && find_payout(cli, &owner, p, height, &payout) > 1 &&
+        vt_cli_has_request_id(cli)) {
+        vt_json_free(payout);
+        return vt_cli_fail(
+            cli, VT_EXIT_FAILED, "outcome_unknown",
+            "the withdrawal is on the chain, but its block has an equal one, "
+            "so its number is not known; see `vtchain settlement history`");
     }
-    if (code == 0 && vt_cli_flag(cli, "follow")) {
+    if (payout != NULL && vt_cli_flag(cli, "follow")) {
         code = follow(cli, &owner, &payout);
     }
     if (code != 0 || payout == NULL) {
@@ -238,6 +276,9 @@ static int cmd_withdraw(struct vt_cli *cli)
     const char *to = vt_cli_arg(cli, 2);
     struct vt_tx_withdraw p = {.destination = ""};
     struct vt_tx_withdraw first;
+    SCOPED_JSON outcome = NULL;
+    const struct vt_cli_send send = {
+        .kind = VT_TX_WITHDRAW, .is_step = 1, .outcome = &outcome};
     SCOPED_JSON entry = NULL;
     struct vt_cli_asset asset;
 
@@ -260,9 +301,9 @@ static int cmd_withdraw(struct vt_cli *cli)
     if (has_no_outcome(cli)) {
         return vt_cli_send(cli, VT_TX_WITHDRAW, &p);
     }
-    return send_quietly(cli, VT_TX_WITHDRAW, &p) != 0
+    return vt_cli_send_as(cli, send, &p) != 0
                ? cli->exit_code
-               : show_withdrawal(cli, p.destination);
+               : show_withdrawal(cli, &p, vt_json_u64_or(outcome, "height", 0));
 }
 
 static int cmd_cancel(struct vt_cli *cli)

@@ -261,11 +261,18 @@ int vt_cli_file_quote(struct vt_cli *cli, const struct vt_cli_file_put *put,
     return 0;
 }
 
-/* The first attempt also paid what was owed then, up to the time of grace. */
-static int repeats_rent(struct vt_cli *cli, const struct vt_rules *rules,
-                        struct vt_amount daily, uint64_t days,
+/* The first attempt also paid what was owed then, up to the time of grace. If
+ * it did, the file is now paid for at most `days`, give or take rounding. */
+static int repeats_rent(struct vt_cli *cli,
+                        const struct vt_cli_hosting *hosting,
+                        const struct vt_hosted_file *file, uint64_t days,
                         struct vt_amount *out)
 {
+    const struct vt_rules *rules = &hosting->rules;
+    const struct vt_amount daily =
+        vt_amount_u64(vt_rent_daily(rules, file->size, file->copies));
+    const int may_have_owed = vt_rent_due_ms(file) - hosting->time_ms <=
+                              (int64_t)(days * VT_DAY_MS + VT_DAY_MS / 24);
     struct vt_amount least = {0, 0};
     struct vt_amount most = {0, 0};
     struct vt_tx_file_rent first;
@@ -276,7 +283,7 @@ static int repeats_rent(struct vt_cli *cli, const struct vt_rules *rules,
                              VT_DAY_MS, &most);
     if (!vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_FILE_RENT, &first) ||
         vt_amount_cmp(first.amount, least) < 0 ||
-        vt_amount_cmp(first.amount, most) > 0) {
+        vt_amount_cmp(first.amount, may_have_owed ? most : least) > 0) {
         return 0;
     }
     *out = first.amount;
@@ -296,7 +303,7 @@ int vt_cli_file_rent(struct vt_cli *cli, const struct vt_hosted_file *file,
     }
     daily =
         vt_amount_u64(vt_rent_daily(&hosting.rules, file->size, file->copies));
-    if (repeats_rent(cli, &hosting.rules, daily, days, out)) {
+    if (repeats_rent(cli, &hosting, file, days, out)) {
         return 0;
     }
     owed_ms = hosting.time_ms - vt_rent_due_ms(file);

@@ -199,23 +199,33 @@ int vt_cli_private_put_grant(struct vt_cli *cli,
     }
     code = find_granted(cli, p, file, is_granted);
     for (size_t i = 0; i < p->count && code == 0; i++) {
-        const struct vt_tx_read_grant grant = {
+        struct vt_tx_read_grant grant = {
             .file = *file,
             .reader = p->readers[i].account,
             .wrapped_key = vt_view_of(p->grants[i].b, VT_AGE_HEADER_BYTES)};
         struct vt_tx_read_grant first;
 
-        /* A repeat must not restore a grant that was revoked since. */
-        if (!is_granted[i] && !vt_cli_request_first(cli, p->readers[i].address,
-                                                    VT_TX_READ_GRANT, &first)) {
-            vt_cli_note(cli, "granting to %s", p->readers[i].address);
-            vt_cli_name_step(cli, p->readers[i].address);
-            code = vt_cli_send_step(cli, p->key, VT_TX_READ_GRANT, &grant, 1);
+        if (is_granted[i]) {
+            continue;
         }
+        /* The ledger answers a repeat with the first outcome, so a failure is
+         * reported, and a grant that was revoked since is not restored. */
+        if (vt_cli_request_first(cli, p->readers[i].address, VT_TX_READ_GRANT,
+                                 &first)) {
+            grant.wrapped_key = first.wrapped_key;
+        } else {
+            vt_cli_note(cli, "granting to %s", p->readers[i].address);
+        }
+        vt_cli_name_step(cli, p->readers[i].address);
+        code = vt_cli_send_step(cli, p->key, VT_TX_READ_GRANT, &grant, 1);
     }
     if (code != 0) {
-        vt_cli_note(cli, "the file is stored, but grants are missing; repeat "
-                         "the command to send them");
+        vt_cli_note(cli,
+                    "the file is stored, but grants are missing; repeat "
+                    "the command to send them%s",
+                    vt_cli_has_request_id(cli)
+                        ? ", with a new --request-id if one failed in its block"
+                        : "");
     }
     return code;
 }

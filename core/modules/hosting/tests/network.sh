@@ -60,7 +60,9 @@ has "$err" "no data node delivers chunk 0"
 # The owner uploads it again, and pays nothing for that.
 expect 0 vtchain file put single --days 10 --key alice
 same "$(grep -c depositing err.txt)" 0 "deposits on repeating a put"
-expect 0 vtchain file rent "$single" --days 5 --key alice
+repeats vtchain file rent "$single" --days 5 --key alice
+expect 1 vtchain file rent "$single" --days 4 --key alice --request-id "$request_id"
+has "$err" "other contents"
 expect 0 vtchain file show "$single" --json
 same "$(json '.rent.deposit | tonumber * 1e5 | round')" 15 "days of deposit"
 

@@ -216,6 +216,15 @@ same "$(readers)" "$(sorted "$alice" "$lender")" "readers after revoking"
 example 'file grant'
 expect 0 sh -c "vtchain file get $id - --key bob | cmp - record"
 
+# A repeat does not restore a grant that was revoked since.
+echo keyed >keyed
+expect 0 vtchain file put keyed --readers bob --key alice --request-id keyed --json
+keyed=$(json .id)
+expect 0 vtchain file revoke "$keyed" bob --key alice
+expect 0 vtchain file put keyed --readers bob --key alice --request-id keyed
+refused 1 no_grant file get "$keyed" denied --key bob
+expect 0 vtchain file erase "$keyed" --key alice
+
 # ---- a file about a person -----------------------------------------------------
 refused 2 usage file put next --subject bob --readers lender --key alice
 refused 1 no_reader_key file put next --subject carol --key alice

@@ -241,19 +241,33 @@ static int vt_cmd_move_finish(struct vt_cli *cli)
 /* ---- move send ----------------------------------------------------------- */
 
 /* The newest that is what was sent. */
-static int find_number(struct vt_cli *cli, struct journey *j)
+static int pick_number(const struct vt_json *rows, struct journey *j)
 {
-    SCOPED_JSON rows = NULL;
-    int code = vt_cli_query(cli, "move.list", &rows, ABOUT(j, 0));
-    int found = 0;
-
-    for (size_t i = vt_json_count(rows); i-- > 0 && !found;) {
+    for (size_t i = vt_json_count(rows); i-- > 0;) {
         const struct vt_json *row = vt_json_item(rows, i);
 
         if (vt_json_u64_or(row, "until_ms", 0) == j->until_ms) {
             j->number = vt_json_u64_or(row, "number", 0);
-            found = 1;
+            return 1;
         }
+    }
+    return 0;
+}
+
+static int find_number(struct vt_cli *cli, struct journey *j)
+{
+    SCOPED_JSON newest = NULL;
+    SCOPED_JSON all = NULL;
+    struct vt_json_maker m;
+    int code = vt_cli_query(cli, "move.list", &newest, ABOUT(j, 0));
+    int found = pick_number(newest, j);
+
+    /* A late repeat may be behind the newest page. */
+    if (code == 0 && !found) {
+        vt_cli_params(j->from, &m);
+        vt_json_put_hash(&m, "id", &j->to_id);
+        code = vt_cli_call_all(cli, "move.list", &m, "", &all);
+        found = pick_number(all, j);
     }
     return code != 0 || found
                ? code

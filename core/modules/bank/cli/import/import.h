@@ -139,7 +139,6 @@ struct vt_import {
     uint64_t next_inquiry;         /* the height that may bring news */
     struct vt_import_row **places; /* with --request-id, the order of sending */
     struct vt_map *by_request;     /* with it, the row of each id */
-    uint64_t memory_ms;            /* chain.request_memory */
     uint64_t known_height, known_ms; /* the journal has what ran up to here */
 };
 

@@ -9,13 +9,10 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "config/value.h"
 #include "modules/bank/cli/import/import.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
-
-#define MEMORY_MIN_MS 600000u /* that chain.request_memory allows */
 
 static void id_of_place(const struct vt_import *im, size_t place,
                         struct vt_hash *out)
@@ -36,24 +33,6 @@ static int by_payload(const void *first, const void *second)
 
     /* No transfer's encoding begins that of another. */
     return order != 0 ? order : (a->copy > b->copy) - (a->copy < b->copy);
-}
-
-/* A light client does not serve the parameters. Assuming the shortest memory
- * only makes the import read blocks sooner. */
-static uint64_t read_memory_ms(struct vt_cli *cli)
-{
-    SCOPED_JSON answer = vt_cli_ask_chain(cli, "chain.params");
-    const struct vt_json *row =
-        vt_json_named(vt_json_at(answer, "parameters"), "chain.request_memory");
-    struct vt_err err = VT_ERR_INIT;
-    int64_t ns = 0;
-
-    vt_cli_forget_error(cli);
-    return vt_value_number(VT_T_DURATION_NS, NULL,
-                           vt_json_text_or(row, "value", ""), &ns,
-                           &err) == VT_OK
-               ? (uint64_t)ns / 1000000
-               : MEMORY_MIN_MS;
 }
 
 int vt_import_assign_ids(struct vt_import *im)
@@ -86,7 +65,6 @@ int vt_import_assign_ids(struct vt_import *im)
         im->known_height = first->signed_height;
         im->known_ms = first->time_ms;
     }
-    im->memory_ms = read_memory_ms(im->cli);
     return 0;
 }
 

@@ -9,10 +9,12 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "ledger/ledger.h"
+#include "ledger/request.h"
 #include "modules/bank/cli/import/import.h"
-#include "net/loop.h"
 
 #include <inttypes.h>
+
+#define MEMORY_MIN_MS 600000u /* that chain.request_memory allows */
 
 /* The transaction that ran under a request id. */
 struct run {
@@ -202,10 +204,12 @@ static int has_open_rows(const struct vt_import *im)
 
 /* Another machine may pay a row at any time. The ledger refuses a second
  * payment only while it remembers the first, so the blocks are read before half
- * of that time has passed. An attempt expires within the other half. */
+ * of that time has passed. An attempt expires within the other half. An entry
+ * keeps the memory of its own day, so only the smallest possible one is safe.
+ */
 static int catch_up(struct vt_import *im)
 {
-    if (im->known_ms != 0 && im->now_ms <= im->known_ms + im->memory_ms / 2) {
+    if (im->known_ms != 0 && im->now_ms <= im->known_ms + MEMORY_MIN_MS / 2) {
         return 0;
     }
     if (im->known_ms != 0 && has_open_rows(im) &&
@@ -223,6 +227,8 @@ struct inquiry {
     struct vt_import *im;
     struct vt_attempt **asked;
     size_t count;
+    uint64_t state_height; /* the lowest that an entry was read at */
+    uint64_t looked_up_ms; /* The entries are from no later block. */
     int has_forgotten;
 };
 
@@ -253,7 +259,9 @@ static void ask_entry(void *ctx, size_t index, struct vt_json_maker *params)
 static int take_entry(void *ctx, size_t index, const struct vt_json *answer)
 {
     struct inquiry *q = ctx;
+    const uint64_t height = vt_json_u64_or(answer, "height", UINT64_MAX);
 
+    q->state_height = height < q->state_height ? height : q->state_height;
     return vt_import_take_entry(q->im, &q->asked[index]->tx.request_id, answer);
 }
 
@@ -281,13 +289,17 @@ static int take_verdict(void *ctx, size_t index, const struct vt_json *answer)
                    ? take_run(q->im, &run)
                    : 0;
     }
-    if (strcmp(cli->code, "request_expired") == 0) {
+    /* A refusal has no proof. It only confirms the look-up, which found no
+     * entry while the ledger had to have one. */
+    if (strcmp(cli->code, "request_expired") == 0 &&
+        q->looked_up_ms <= a->tx.expires_ms + VT_REQUEST_GRACE_MS) {
         vt_cli_forget_error(cli);
         return a->state == VT_ATTEMPT_PENDING
                    ? vt_import_record_void(q->im, a, "it expired")
                    : 0;
     }
-    if (strcmp(cli->code, "request_forgotten") == 0) {
+    if (strcmp(cli->code, "request_expired") == 0 ||
+        strcmp(cli->code, "request_forgotten") == 0) {
         vt_cli_forget_error(cli);
         q->has_forgotten = 1;
     }
@@ -316,6 +328,29 @@ static int search_forgotten(struct inquiry *q)
     return code;
 }
 
+/* Keeps the attempts that had expired when their entries were read. The state
+ * that a light client can prove may be older than its last block. */
+static int keep_expired(struct inquiry *q, uint64_t final_ms)
+{
+    struct vt_cli *cli = q->im->cli;
+    SCOPED_JSON next = NULL;
+    SCOPED_JSON status = NULL;
+
+    keep_pending(q, final_ms);
+    if (q->count == 0) {
+        return 0;
+    }
+    if (q->state_height < q->im->final_height &&
+        vt_cli_query(cli, "block.get", &next,
+                     AS_NUMBER("height", q->state_height + 1)) != 0) {
+        return cli->exit_code;
+    }
+    keep_pending(q, vt_json_u64_or(next, "time_ms", final_ms));
+    status = vt_cli_ask_chain(cli, "chain.status");
+    q->looked_up_ms = vt_json_u64_or(status, "final_time_ms", UINT64_MAX);
+    return cli->exit_code;
+}
+
 static int inquire(struct inquiry *q, uint64_t final_ms)
 {
     struct vt_bulk entries = {"ledger.request", 0, ask_entry, take_entry, q};
@@ -323,10 +358,10 @@ static int inquire(struct inquiry *q, uint64_t final_ms)
     struct vt_cli *cli = q->im->cli;
 
     entries.count = q->count;
-    if (vt_bulk_call(cli, &entries) != 0) {
+    q->state_height = UINT64_MAX;
+    if (vt_bulk_call(cli, &entries) != 0 || keep_expired(q, final_ms) != 0) {
         return cli->exit_code;
     }
-    keep_pending(q, final_ms);
     verdicts.count = q->count;
     if (vt_bulk_call(cli, &verdicts) != 0) {
         return cli->exit_code;
@@ -336,7 +371,6 @@ static int inquire(struct inquiry *q, uint64_t final_ms)
 
 static int read_clock(struct vt_import *im, uint64_t *final_ms)
 {
-    const uint64_t wall_ms = (uint64_t)vt_clock_wall_ms();
     struct vt_err err = VT_ERR_INIT;
     SCOPED_JSON status = vt_cli_ask_chain(im->cli, "chain.status");
 
@@ -344,7 +378,7 @@ static int read_clock(struct vt_import *im, uint64_t *final_ms)
         return im->cli->exit_code;
     }
     *final_ms = vt_json_u64_or(status, "final_time_ms", 0);
-    im->now_ms = wall_ms > *final_ms ? wall_ms : *final_ms;
+    im->now_ms = vt_cli_node_time_ms(im->cli, status);
     return vt_json_get_u64(status, "executed_height", &im->final_height,
                            &err) == VT_OK
                ? 0
