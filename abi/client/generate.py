@@ -90,7 +90,7 @@ def context(schemas: list[Path]) -> Spec:
         "transactions": [tx for module in modules for tx in module.transactions],
         "entries": entries,
         "keys": {e.name: {"ledger": LEDGERS.index(e.ledger), "domain": e.domain,
-                          "ordered": e.ordered,
+                          "ordered": e.ordered, "prefix": e.key_prefix,
                           "parts": [field_layout(part, limits) for part in e.parts]}
                  for e in entries},
         "lookups": [q for module in modules for q in module.queries if not q.is_scan],

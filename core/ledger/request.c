@@ -6,6 +6,10 @@
  * which costs no writes beyond the entries themselves. Only its head is ever
  * deleted, so an entry may wait for an older one with a later expiry. That
  * delay is at most the longest lifetime of its guard.
+ *
+ * An entry's place in the tree begins as its id does, and clients begin a
+ * random id with its expiry. So a block's entries share most of their path,
+ * which costs less than half as much as scattered ones.
  */
 #include "ledger/request.h"
 
@@ -96,13 +100,17 @@ uint32_t vt_request_admit(const struct vt_rules *rules,
 static uint32_t forget_due(struct vt_exec *x, struct vt_request_queue *queue,
                            uint32_t most)
 {
+    const uint64_t now_ms = unsigned_ms(x->block.parent_time_ms);
     struct vt_request_entry oldest;
     uint32_t count = 0;
 
-    while (count < most && queue->count > 0 &&
+    while (count < most && queue->count > 0 && queue->due_ms < now_ms &&
            vt_request_entry_load(x->store, &queue->first.sender,
-                                 &queue->first.id, &oldest) &&
-           oldest.forget_ms < unsigned_ms(x->block.parent_time_ms)) {
+                                 &queue->first.id, &oldest)) {
+        if (oldest.forget_ms >= now_ms) {
+            queue->due_ms = oldest.forget_ms;
+            break;
+        }
         vt_request_entry_delete(x->store, &queue->first.sender,
                                 &queue->first.id);
         if (oldest.expires_ms > queue->forgotten_ms) {

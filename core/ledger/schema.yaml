@@ -75,6 +75,7 @@ state:
     tag: 110
     domain: VTC/request/1
     key: {sender: address, id: hash}
+    key_prefix: 4
     fields:
       tx: {type: hash, help: The transaction id.}
       intent: {type: hash, help: The digest of its kind and payload.}
@@ -97,6 +98,7 @@ state:
       count: {type: u64, help: How many there are.}
       first: {type: record, of: request_name, help: The oldest.}
       last: {type: record, of: request_name, help: The newest.}
+      due_ms: {type: u64, help: Nothing is deleted until after this time.}
       forgotten_ms: {type: u64, help: The latest expiry among those that were deleted.}
   posting_tree:
     help: The commitment to all postings, a Merkle tree with a leaf for each block that has any.

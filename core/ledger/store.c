@@ -73,6 +73,10 @@ void vt_entry_key_hash(const struct vt_entry_key *key, struct vt_hash *out)
     } else {
         vt_hash_bytes(key->type->domain, key->bytes, key->len, out);
     }
+    if (key->type->key_prefix > 0 && key->len >= VT_HASH_LEN) {
+        memcpy(out->b, key->bytes + key->len - VT_HASH_LEN,
+               key->type->key_prefix);
+    }
 }
 
 vt_status vt_entry_get(const struct vt_state *state,

@@ -27,3 +27,10 @@ uint64_t vt_salt_estimate(uint64_t estimate, uint64_t used, uint64_t salt)
                ? estimate - salt % GAS_RANGE % ((estimate - used) / 4 + 1)
                : estimate;
 }
+
+void vt_request_id_add_expiry(struct vt_tx *tx)
+{
+    for (unsigned i = 0; i < 4; i++) {
+        tx->request_id.b[i] = (uint8_t)(tx->expires_ms >> 8 * (3 - i));
+    }
+}

@@ -27,4 +27,8 @@ void vt_salt_apply(struct vt_tx *tx, uint64_t salt, int is_metered);
  * its gas limit. A limit that the user has chosen must stay as it is. */
 uint64_t vt_salt_estimate(uint64_t estimate, uint64_t used, uint64_t salt);
 
+/* Begins a random request id with the low 32 bits of its expiry, so that the
+ * ids of one block lie together in the state tree. */
+void vt_request_id_add_expiry(struct vt_tx *tx);
+
 #endif

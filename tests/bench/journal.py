@@ -23,7 +23,7 @@ from pathlib import Path
 from networks import (Deadline, Failed, Network, Tool, call, cpu_seconds, say,
                       status, wait_for)
 from report_measure import tool_of
-from transfers import Transfers, read_key, submit
+from transfers import NONCE, RANDOM_ID, REQUEST_KEY, Transfers, read_key, submit
 
 PATIENCE = 600  # seconds
 ACCOUNTS = 256
@@ -63,12 +63,12 @@ class Trial:
     """A development network with funded accounts. Its first node is a coordinator."""
 
     def __init__(self, stack: contextlib.ExitStack, tool: Tool, nodes: int,
-                 accounts: int, has_request_ids: bool = False) -> None:
+                 accounts: int, guard: int = NONCE) -> None:
         self.network = stack.enter_context(contextlib.closing(
             Network(tool, "", "", Deadline(PATIENCE), nodes)))
         self.apis = [node["api"] for node in self.network.nodes]
         self.transfers = Transfers(status(self.apis[0], "main")["chain_id"], accounts,
-                                   has_request_ids)
+                                   guard)
         alice = read_key(Path(self.network.dir, "keys/alice.key"))
         funding = self.transfers.funding(alice, 1000 * AMOUNT)
         self.sent = 0
@@ -115,12 +115,14 @@ def measure_transfers(stack: contextlib.ExitStack, tool: Tool,
     release = stack.enter_context(contextlib.closing(tool_of(args.release)))
     trials = [Trial(stack, release, 4, args.accounts),
               Trial(stack, tool, 4, args.accounts),
-              Trial(stack, tool, 4, args.accounts, has_request_ids=True)]
-    old, nonces, ids = (us / TURN for us in take_turns(
+              Trial(stack, tool, 4, args.accounts, RANDOM_ID),
+              Trial(stack, tool, 4, args.accounts, REQUEST_KEY)]
+    old, nonces, ids, keys = (us / TURN for us in take_turns(
         trials, Trial(stack, tool, 4, args.accounts), args.transfers // TURN,
         lambda trial: trial.pay(TURN)))
     return [Row("CPU per transfer, over release 0.2.0's", "µs", nonces, old, 1.1),
-            Row("the same with request ids, over nonces", "µs", ids, nonces, 1.2)]
+            Row("the same with random ids, over nonces", "µs", ids, nonces, 1.2),
+            Row("the same with callers' keys, over nonces", "µs", keys, nonces, 1.2)]
 
 
 def measure_state(_stack: contextlib.ExitStack, _tool: Tool,

@@ -30,8 +30,8 @@ TRANSFER = 1
 # The layout is in core/wire/README.md. There is no fee, and no memo.
 UNSIGNED = struct.Struct("<H32sBI32sQ32xHI21s32xQ12x")
 UNSIGNED_REQUEST = struct.Struct("<Hx32sBI32sB32sQ24xHI21s32xQ12x")
-REQUEST_KEY = 2
-REQUEST_EXPIRY_SECONDS = 3600
+NONCE, RANDOM_ID, REQUEST_KEY = range(3)
+REQUEST_EXPIRY_SECONDS = 20  # short, so that a run also pays for deleting ids
 PAYLOAD_LEN = 73
 SIGNATURE_LEN = struct.pack("<I", 64)
 
@@ -63,10 +63,9 @@ def read_key(path: Path) -> Key:
 class Transfers:
     """Transfers between uniformly random ones of a fixed set of accounts."""
 
-    def __init__(self, chain_id: str, accounts: int,
-                 has_request_ids: bool = False) -> None:
+    def __init__(self, chain_id: str, accounts: int, guard: int = NONCE) -> None:
         self.chain_id = bytes.fromhex(chain_id)
-        self.has_request_ids = has_request_ids
+        self.guard = guard
         self.random = random.Random(30)
         keys = [Key(self.random.randrange(1, ORDER))
                 for _ in range(accounts + NONCES)]
@@ -76,11 +75,14 @@ class Transfers:
     def encode(self, sender: Key, to: Key, amount: int) -> bytes:
         head = (self.chain_id, SCHNORR, 32, sender.public)
         payload = (TRANSFER, PAYLOAD_LEN, to.address, amount)
-        if not self.has_request_ids:
+        if self.guard == NONCE:
             return UNSIGNED.pack(1, *head, sender.sent, *payload)
-        return UNSIGNED_REQUEST.pack(
-            3, *head, REQUEST_KEY, hashlib.sha256(b"%d" % sender.sent).digest(),
-            int(time.time() + REQUEST_EXPIRY_SECONDS) * 1000, *payload)
+        expires_ms = int((time.time() + REQUEST_EXPIRY_SECONDS) * 1000)
+        request_id = self.random.randbytes(32)
+        if self.guard == RANDOM_ID:
+            request_id = (expires_ms % 2**32).to_bytes(4, "big") + request_id[4:]
+        return UNSIGNED_REQUEST.pack(3, *head, self.guard, request_id, expires_ms,
+                                     *payload)
 
     def sign(self, sender: Key, to: Key, amount: int) -> bytes:
         body = self.encode(sender, to, amount)

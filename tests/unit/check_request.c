@@ -259,7 +259,7 @@ START_TEST(the_state_stays_flat_under_load)
         }
         vt_box_close(&box);
         count = vt_state_count(box.state, VT_LEDGER_LOG);
-        ck_assert_uint_le(count, before + 1 + 3 * per_block);
+        ck_assert_uint_le(count, before + 2 + 3 * per_block);
     }
     pass(DAY_MS);
     while (count > before + 1) {

@@ -253,7 +253,9 @@ static void choose_request(const struct sdk_connection *c, struct sdk_draft *d,
         sdk_fail(error, VTC_INPUT, "request_expiry_ms is too large");
     }
     envelope->expires_ms += expiry_ms;
-    if (o->request_id != NULL && sdk_ok(error)) {
+    if (o->request_id == NULL) {
+        vt_request_id_add_expiry(envelope);
+    } else if (sdk_ok(error)) {
         salt_request(envelope, expiry_ms, error);
     }
 }

@@ -287,6 +287,10 @@ void sdk_entry_key(const struct sdk_record *entry, const struct vt_json *key,
     }
     if (sdk_ok(error) && entry->domain != NULL) {
         vt_hash_bytes(entry->domain, bytes.data, bytes.len, out);
+        if (entry->key_prefix > 0) {
+            memcpy(out->b, bytes.data + bytes.len - sizeof out->b,
+                   entry->key_prefix);
+        }
     } else if (sdk_ok(error) && bytes.len == sizeof out->b) {
         memcpy(out->b, bytes.data, sizeof out->b);
     }

@@ -28,6 +28,7 @@ struct sdk_record {
     enum vt_ledger_kind ledger;
     const char *domain;
     int is_ordered;
+    size_t key_prefix;
 };
 
 extern const struct sdk_record sdk_records[];

@@ -691,6 +691,16 @@ class Scenario:
         same(len({reply["result"]["id"] for reply in replies}), 4)
         same(self.balance(self.carol) - before, 7)
 
+    def a_random_id_begins_with_its_expiry_and_is_proven(self) -> None:
+        self.connect()
+        tx = self.rpc("tx.get", id=self.paid("1")["id"])["tx"]
+        same(tx["request_id"][:8], f"{tx['request_expires_ms'] % 2**32:08x}")
+        name = {"sender": tx["sender"], "id": tx["request_id"], "proof": True}
+        wait_until("a proof", lambda: self.rpc("ledger.request", **name)["value"])
+        found = self.rpc("ledger.request", **name)
+        same(self.sdk.ok("verify_request", address=tx["sender"], id=tx["request_id"],
+                         proof=found["proof"], root=found["state_root"]), tx["id"])
+
     def attempts_at_one_moment_differ(self) -> None:
         """The clock stands still, so only the salt can give the attempts their ids."""
         ahead_ms = int(time.time() * 1000) + 120_000
@@ -1093,6 +1103,7 @@ class Scenario:
              an_equal_payment_gets_no_earlier_receipt, the_command_line_salts_too,
              the_salt_never_raises_the_fee, the_options_choose_the_guard,
              older_rules_get_nonces, a_request_is_paid_once,
+             a_random_id_begins_with_its_expiry_and_is_proven,
              attempts_at_one_moment_differ, a_repeat_reports_the_first_attempt,
              requests_expire_by_the_time_of_the_chain,
              an_open_request_is_never_called_rejected, a_light_node_proves_no_replay,

@@ -201,6 +201,7 @@ class Entry(Record):
     default_zero: bool = False
     ordered: bool = False
     in_index: bool = False
+    key_prefix: int = 0
 
     def __post_init__(self) -> None:
         super().__post_init__()
@@ -212,6 +213,10 @@ class Entry(Record):
                               or any(part.borrows for part in self.parts)):
             raise SchemaError("`in_index` is for an `ordered` entry outside the asset "
                               "ledger whose key has a fixed length")
+        if self.key_prefix and (self.key_prefix not in range(5) or not self.domain
+                                or [*self.key.values()][-1:] != ["hash"]):
+            raise SchemaError("`key_prefix` is at most 4, and needs a `domain` and a "
+                              "key that ends with a hash")
         self.parameters = [part.parameter(part.name) for part in self.parts]
 
 

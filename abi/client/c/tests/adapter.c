@@ -153,6 +153,16 @@ static json_t *op_verify_account(json_t *r, vtc_error *e)
     return found ? json_sprintf("%sn", vtc_value_text(found, "token")) : NULL;
 }
 
+static json_t *op_verify_request(json_t *r, vtc_error *e)
+{
+    VTC_AUTO(vtc_value) found = NULL;
+
+    found = vtc_verify_entry("request_entry", text(r, "proof"), text(r, "root"),
+                             e, "{\"sender\":\"%s\",\"id\":\"%s\"}",
+                             text(r, "address"), text(r, "id"));
+    return found ? json_string(vtc_value_text(found, "tx")) : NULL;
+}
+
 /* ---- transactions -------------------------------------------------------- */
 
 static int note_outage(void *path, const vtc_error *error)
@@ -628,6 +638,7 @@ static const struct {
                   {"sign", op_sign},
                   {"verify_transaction", op_verify_transaction},
                   {"verify_account", op_verify_account},
+                  {"verify_request", op_verify_request},
                   {"connect", op_connect},
                   {"rpc", op_rpc},
                   {"balance", op_balance},

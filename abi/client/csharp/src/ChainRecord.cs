@@ -39,8 +39,14 @@ public abstract class ActionPayload : Payload;
 /// <summary>The place of an entry in the state. The entry's <c>KeyOf</c> makes it.</summary>
 public sealed class EntryKey<T> where T : ChainRecord
 {
-    internal EntryKey(int ledger, string? domain, byte[] parts) =>
+    internal EntryKey(int ledger, string? domain, int prefix, byte[] parts)
+    {
         (Ledger, Path) = (ledger, domain is null ? parts : Wire.TaggedHash(domain, parts));
+        if (prefix > 0)
+        {
+            Array.Copy(parts, parts.Length - Wire.HashSize, Path, 0, prefix);
+        }
+    }
 
     internal int Ledger { get; }
 

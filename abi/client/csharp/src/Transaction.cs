@@ -37,8 +37,9 @@ public sealed record TransactionRequestId(string Id, bool IsKeyed, long ExpiresM
     /// <param name="key">The sender's name for an order, in 1 to 256 bytes of UTF-8.</param>
     public static TransactionRequestId OfKey(string key, long expiresMs) => new(HashKey(key), true, expiresMs);
 
+    /// <summary>It begins with its expiry, which saves the nodes work.</summary>
     public static TransactionRequestId Random(long expiresMs) =>
-        new(Wire.Hex(RandomNumberGenerator.GetBytes(Wire.HashSize)), false, expiresMs);
+        new($"{(uint)expiresMs:x8}{Wire.Hex(RandomNumberGenerator.GetBytes(Wire.HashSize - 4))}", false, expiresMs);
 
     internal static string HashKey(string key)
     {

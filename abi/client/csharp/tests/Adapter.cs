@@ -76,6 +76,8 @@ sealed class Adapter
             "verify_transaction" => VerifyTransaction(),
             "verify_account" =>
                 Proofs.VerifyEntry(AccountEntry.KeyOf(Text("address")), Text("proof"), Text("root"))?.Token,
+            "verify_request" =>
+                Proofs.VerifyEntry(RequestEntry.KeyOf(Text("address"), Text("id")), Text("proof"), Text("root"))?.Tx,
             var other => throw new NotSupportedException(other),
         };
     }

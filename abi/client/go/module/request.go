@@ -3,6 +3,7 @@
 package client
 
 import (
+	"encoding/binary"
 	"cmp"
 	"time"
 	"unicode/utf8"
@@ -38,7 +39,9 @@ func KeyedRequestID(key string, expires time.Time) (*RequestID, error) {
 
 // RandomRequestID returns a new request id, which must expire within 10 minutes of its block.
 func RandomRequestID(expires time.Time) *RequestID {
-	return &RequestID{Hash(randomBytes(len(Hash{}))), false, expires.UnixMilli()}
+	id := Hash(randomBytes(len(Hash{})))
+	binary.BigEndian.PutUint32(id[:], uint32(expires.UnixMilli())) // This saves the nodes work.
+	return &RequestID{id, false, expires.UnixMilli()}
 }
 
 // keyedRequest checks the options, and returns the caller's request id without an expiry, or nil.

@@ -37,6 +37,16 @@ final class Hashes {
         return new Bytes(digest.digest());
     }
 
+    /** The tagged hash of an entry's key, but for {@code prefix} bytes of its last part. */
+    static Bytes place(String tag, int prefix, Bytes key) {
+        byte[] place = tagged(tag, key).toArray();
+        if (prefix > 0) {
+            byte[] parts = key.toArray();
+            System.arraycopy(parts, parts.length - SIZE, place, 0, prefix);
+        }
+        return new Bytes(place);
+    }
+
     private static MessageDigest newDigest() {
         try {
             return MessageDigest.getInstance("SHA-256");

@@ -31,8 +31,10 @@ public record SignedTransaction(String id, String raw) implements Serializable {
             return new RequestId(hashKey(key), true, expiresMs);
         }
 
+        /** It begins with its expiry, which saves the nodes work. */
         public static RequestId random(long expiresMs) {
-            return new RequestId(KeyFile.random(Hashes.SIZE).toString(), false, expiresMs);
+            String id = "%08x%s".formatted((int) expiresMs, KeyFile.random(Hashes.SIZE - 4));
+            return new RequestId(id, false, expiresMs);
         }
     }
 

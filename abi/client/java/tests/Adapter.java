@@ -194,6 +194,7 @@ public final class Adapter {
             case "collect" -> collected.join();
             case "verify_transaction" -> verifyTransaction(args);
             case "verify_account" -> verifyAccount(args);
+            case "verify_request" -> verifyRequest(args);
             default -> throw new IllegalArgumentException(args.text("op"));
         };
     }
@@ -427,6 +428,12 @@ public final class Adapter {
         var key = Ledger.Account.entryKey(args.text("address"));
         return Proofs.verifyEntry(key, args.text("proof"), args.text("root"))
                 .map(Ledger.Account::token).orElse(null);
+    }
+
+    private static Object verifyRequest(Args args) {
+        var key = Ledger.RequestEntry.entryKey(args.text("address"), args.text("id"));
+        return Proofs.verifyEntry(key, args.text("proof"), args.text("root"))
+                .map(Ledger.RequestEntry::tx).orElse(null);
     }
 
     private static Object verifyTransaction(Args args) {

@@ -212,6 +212,10 @@ class Operations:
         account = vt.verify_entry(Account, {"address": address}, proof, root)
         return account and account.token
 
+    def verify_request(self, address, id, proof, root):
+        key = {"sender": address, "id": id}
+        return vt.verify_entry(RECORDS["request_entry"], key, proof, root).tx
+
 
 operations = Operations()
 for line in sys.stdin:

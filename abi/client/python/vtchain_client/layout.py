@@ -44,4 +44,5 @@ class Entry(Record):
     LEDGER: ClassVar[int]
     DOMAIN: ClassVar[str | None]
     ORDERED: ClassVar[bool]
+    PREFIX: ClassVar[int]
     KEY: ClassVar[Sequence[Field]]

@@ -42,7 +42,9 @@ class RequestId:
 
     @staticmethod
     def random(expires_ms: int) -> "RequestId":
-        return RequestId(secrets.token_hex(32), False, expires_ms)
+        """It begins with its expiry, which saves the nodes work."""
+        return RequestId(f"{expires_ms % 2**32:08x}{secrets.token_hex(28)}", False,
+                         expires_ms)
 
 
 def hash_request_key(key: object) -> str:

@@ -27,5 +27,7 @@ export interface KeyLayout {
   ledger: number;
   domain: string | null;
   ordered: boolean;
+  /** So many bytes of the last part replace the first ones of the hash. */
+  prefix: number;
   parts: Field[];
 }

@@ -35,6 +35,8 @@ export function randomRequest(expiresMs: number | bigint): RequestId {
   // Node.js 18 lacks this global. An id must be unique, but need not be secret.
   const id = globalThis.crypto
     ? randomBytes(32) : concat(...Array.from({ length: 4 }, () => uint(randomSalt(), 8)));
+  // Beginning with the expiry saves the nodes work.
+  id.set(uint(BigInt.asUintN(32, BigInt(expiresMs)), 4).reverse());
   return { id: toHex(id), isKeyed: false, expiresMs: BigInt(expiresMs) };
 }
 

@@ -153,6 +153,8 @@ const operations = {
   },
   verify_account: ({ address, proof, root }) =>
     vt.verifyEntry('account', { address }, proof, root)?.token,
+  verify_request: ({ address, id, proof, root }) =>
+    vt.verifyEntry('request_entry', { sender: address, id }, proof, root)?.tx,
 };
 
 for await (const line of createInterface({ input: process.stdin })) {

@@ -84,6 +84,12 @@ type Key[E any] struct {
 	Path   Hash
 }
 
+// withPrefix replaces the first bytes of an entry's place.
+func withPrefix(prefix []byte, place [32]byte) [32]byte {
+	copy(place[:], prefix)
+	return place
+}
+
 // keyNumber encodes a part of a key. Ordered entries sort by their big-endian numbers.
 func keyNumber(value uint64, width int, isOrdered bool) []byte {
 	data := wire.Uint(value, width)

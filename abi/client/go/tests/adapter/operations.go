@@ -193,6 +193,10 @@ var operations = map[string]func(request) any{
 		}
 		return account.Token
 	},
+	"verify_request": func(r request) any {
+		key := records.KeyOfRequestEntry(r.Address, r.ID)
+		return client.Must(client.VerifyEntry(key, unmarshal[api.Hex](r.Proof), r.Root)).Tx
+	},
 }
 
 func newKey(r request) any {

@@ -12,6 +12,7 @@
 #include "modules/bank/bank.h"
 #include "modules/bank/cli/import/import.h"
 #include "net/loop.h"
+#include "wire/salt.h"
 
 #include <inttypes.h>
 #include <time.h>
@@ -137,9 +138,11 @@ static int attempt_anew(struct vt_import *im, const struct vt_import_row *row,
             ++*nonce;
         }
         guard = nonce_guard(im, (*nonce)++);
-    } else if (im->guard == VT_GUARD_RANDOM_ID &&
-               vt_random(guard.request_id.b, VT_HASH_LEN) != VT_OK) {
-        return vt_cli_failed(im->cli, "the system gives no random numbers");
+    } else if (im->guard == VT_GUARD_RANDOM_ID) {
+        if (vt_random(guard.request_id.b, VT_HASH_LEN) != VT_OK) {
+            return vt_cli_failed(im->cli, "the system gives no random numbers");
+        }
+        vt_request_id_add_expiry(&guard);
     }
     return attempt(im, row, guard);
 }
