@@ -16,11 +16,22 @@ static int is_invisible(uint32_t c)
            (c >= 0x2066 && c <= 0x2069) || c == 0xfeff;
 }
 
+/* A tab or a line break. */
+static int is_break(uint32_t c)
+{
+    return (c >= '\t' && c <= '\r') || c == 0x85 || c == 0x2028 || c == 0x2029;
+}
+
+static int is_digit(char c)
+{
+    return c >= '0' && c <= '9';
+}
+
 static int is_blank(uint32_t c)
 {
-    return c == ' ' || (c >= '\t' && c <= '\r') || c == 0x85 || c == 0xa0 ||
-           (c >= 0x2000 && c <= 0x200a) || c == 0x2028 || c == 0x2029 ||
-           c == 0x202f || c == 0x205f || c == 0x3000;
+    return c == ' ' || is_break(c) || c == 0xa0 ||
+           (c >= 0x2000 && c <= 0x200a) || c == 0x202f || c == 0x205f ||
+           c == 0x3000;
 }
 
 size_t vt_text_space(struct vt_view text)
@@ -102,6 +113,7 @@ int vt_text_fold(struct vt_view text, char *out, size_t size)
 {
     const struct vt_view bare = vt_text_trim(vt_text_unquote(text));
     size_t used = 0;
+    size_t break_at = 0; /* of the last break that followed a digit */
 
     out[0] = '\0';
     for (size_t at = 0, len = 0; at < bare.len; at += len) {
@@ -115,6 +127,13 @@ int vt_text_fold(struct vt_view text, char *out, size_t size)
         }
         memcpy(out + used, ascii != '\0' ? (const void *)&ascii : bare.ptr + at,
                count);
+        /* As a space, it would join two numbers like groups of digits. */
+        if (is_break(c) && used > 0 && is_digit(out[used - 1])) {
+            break_at = used;
+        } else if (count > 0 && break_at > 0 && break_at == used - 1 &&
+                   is_digit(out[used])) {
+            out[break_at] = '\t';
+        }
         used += count;
         out[used] = '\0';
     }

@@ -153,7 +153,8 @@ vt_status vt_typed_time(const char *text, int64_t *out, struct vt_err *err)
     if (vt_typed_i64(text, &ms, NULL) != VT_OK &&
         vt_text_fold(vt_view_str(text), folded, sizeof folded) &&
         read_date(&p, &d) && days_of(&d) >= 0) {
-        if (skip(&p, "T") || (skip(&p, " ") && strspn(p, DIGITS) > 0)) {
+        if (skip(&p, "T") ||
+            ((skip(&p, " ") || skip(&p, "\t")) && strspn(p, DIGITS) > 0)) {
             clock = read_clock(&p);
         }
         if (clock >= 0 && read_zone(p, &zone)) {

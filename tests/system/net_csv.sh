@@ -256,4 +256,20 @@ same "$(sent)" $((before + 3)) "request ids that are signed again for a higher f
 sed -i '1s/"raw":"../"raw":"/' "$(journal late)"
 refused 1 "line 1 is damaged" import late.csv
 
+echo "== a call has the canonical form, and stays a repeat after the contract's end"
+# shellcheck disable=SC2317
+put()
+{
+    trade contract call "$vault" put ann "$1" 'say "ä"' --key alice --request-id put --json
+}
+expect 0 put 1,000
+first=$(json .id)
+expect 0 trade tx export "$vault"
+has "$out" "[\"\"$ann\"\",1000,\"\"say \\\"\"ä\\\"\"\"\"]"
+expect 0 trade contract retire "$vault" --key alice
+expect 0 put 1000
+same "$(json .id) $(json .repeated)" "$first true" "the repeated call"
+expect 1 put 1001
+same "$(json .error.code)" request_conflict "another call under the key"
+
 finish

@@ -280,7 +280,8 @@ refused 2 "replaces --nonce and --valid-for" import one.csv --request-id a --val
 echo "== rows that expire are signed again, also in a later run"
 payments "$eve" 3 >slow.csv
 for batch in --batch=slow --request-id=keyed; do
-    refused 1 "same command again" import slow.csv $batch --request-expiry 1ms --timeout 1ms
+    [ $batch = --batch=slow ] || set -- --new-batch
+    refused 1 "same command again" import slow.csv $batch "$@" --request-expiry 1ms --timeout 1ms
     expect 0 import slow.csv $batch
 done
 same "$(held "$eve")" 0.000012 "two batches that expired"
@@ -293,6 +294,55 @@ sed -i '2,$d; s/"time_ms":[0-9]*/"time_ms":'$(($(date +%s) - 360))'000/' "$(jour
 expect 0 import slow.csv --request-id keyed --verbose
 has "$err" "tx.proof"
 same "$(held "$eve")" 0.000012 "the balance after a late resumption"
+
+echo "== a new key does not pay the rows of another batch unasked"
+# follow TEXT: imports wage.csv with the option that the refusal has after TEXT.
+follow()
+{
+    advice=$(echo "$err" | sed -n "s/.*$1 \(--[a-z-]*\) '\([^']*\)'.*/\1=\2/p")
+    expect 0 import wage.csv "$advice"
+}
+printf 'to,amount,asset\n%s,0.01,TGAS\n%s,0.02,TGAS\n' "$eve" "$eve" >wage.csv
+expect 0 import wage.csv --request-id first
+refused 4 "batch 'first' has sent 2" import wage.csv
+follow "continue with"
+refused 4 "add --new-batch" import wage.csv --request-id First
+follow "continue with"
+refused 2 "began with --request-id" import wage.csv --batch first
+follow "with only"
+same "$(held "$eve")" 0.030012 "the balance after following the advice"
+rm "$(journal first)"
+expect 0 import wage.csv
+refused 4 "batch 'wage' has sent 2" import wage.csv --request-id second
+follow "continue with"
+sed -i 's/"time_ms":[0-9]*/"time_ms":1000/' "$(journal wage)"
+expect 0 import wage.csv --request-id second --dry-run
+sed -i '$d' "$(journal wage)"
+refused 4 "add --new-batch" import wage.csv --request-id second
+expect 0 import wage.csv --request-id second --new-batch
+same "$(held "$eve")" 0.090012 "the balance after three batches"
+refused 2 "needs --request-id" import wage.csv --new-batch
+
+echo "== two numbers in one cell"
+printf 'to,amount\n%s,"50\n450"\n%s,"120\t300.50"\n' "$eve" "$eve" >lines.csv
+refused 4 "has 2 problems" import lines.csv
+has "$err" "may hold two numbers"
+python3 - "$eve" <<'END'
+import sys, zipfile
+def cell(runs):
+    return f"<c t='inlineStr'><is>{runs}</is></c>"
+def links(kind, target):
+    return f"<Relationships><Relationship Id='a' Type='r/{kind}' Target='{target}'/></Relationships>"
+with zipfile.ZipFile("struck.xlsx", "w") as book:
+    book.writestr("_rels/.rels", links("officeDocument", "book.xml"))
+    book.writestr("_rels/book.xml.rels", links("worksheet", "a.xml"))
+    book.writestr("book.xml", "<workbook><sheets><sheet name='a' id='a'/></sheets></workbook>")
+    book.writestr("a.xml", "<worksheet><sheetData><row>" + cell("<t>to</t>") + cell("<t>amount</t>")
+                  + "</row><row>" + cell(f"<t>{sys.argv[1]}</t>")
+                  + cell("<r><rPr><strike/></rPr><t>5</t></r><r><t>4</t></r>")
+                  + "</row></sheetData></worksheet>")
+END
+refused 4 "either '54' or '4'" import struck.xlsx --hidden-rows pay
 
 echo "== a refusal that nothing proves does not make a row be paid again"
 python3 "$VT_TEST_SRC_DIR/tests/system/relay.py" "$VTCHAIN_NODE" relay &

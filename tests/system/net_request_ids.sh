@@ -119,7 +119,12 @@ expect 0 vtchain key multisig board alice bob --threshold 1
 expect 0 vtchain tx send "$(vtchain key address board)" 2 --key alice
 expect 0 vtchain tx send "$shop" 1 --key board --request-id one --unsigned one.tx
 expect 0 vtchain tx sign one.tx --key bob --out bob.sig
-has "$err" request_id
+has "$err" request_id "expires 2"
+expect 1 vtchain tx send "$shop" 1 --key board --request-id two --request-expiry 2d --unsigned two.tx
+has "$err" "at most 1d"
+expect 0 vtchain tx send "$shop" 1 --key board --request-id two --request-expiry 1ms --unsigned two.tx
+expect 0 vtchain tx sign two.tx --key bob --out two.sig
+has "$err" "the transaction has expired"
 expect 0 vtchain tx combine one.tx bob.sig
 expect 0 vtchain tx submit "$out"
 

@@ -32,9 +32,11 @@ static vt_status read_book(const char *workbook, const char *first,
 {
     const struct vt_view parts[VT_XLSX_PARTS] = {
         vt_view_str(first),
-        vt_view_str("<sst><si><t> plain </t></si><si><r><t>工</t></r><r><t>资"
-                    "_x000D_\n_x005F_x0041_</t></r><rPh><t>gong</t></rPh></si>"
-                    "</sst>"),
+        vt_view_str(
+            "<sst><si><t> plain </t></si><si><r><t>工</t></r><r><t>资"
+            "_x000D_\n_x005F_x0041_</t></r><rPh><t>gong</t></rPh></si>"
+            "<si><r><rPr><strike/></rPr><t>50</t></r><r><t> 450</t></r></si>"
+            "</sst>"),
         vt_view_str("<styleSheet><numFmts><numFmt numFmtId='164' "
                     "formatCode='#,##0,'/></numFmts><fonts><font/><font>"
                     "<strike/></font></fonts><cellStyleXfs><xf numFmtId='9'/>"
@@ -170,6 +172,35 @@ START_TEST(cells)
 }
 END_TEST
 
+#define RUN(font, text) "<r>" font "<t>" text "</t></r>"
+#define STRUCK "<rPr><strike/></rPr>"
+#define RICH(style, runs)                                                      \
+    "<row><c s='" style "' t='inlineStr'><is>" runs "</is></c></row>"
+
+START_TEST(struck_out_parts)
+{
+    static const struct {
+        const char *sheet, *rest;
+        int is_struck_out;
+    } cases[] = {
+        {SHEET("<row><c t='s'><v>2</v></c></row>"), "450", 0},
+        {SHEET(RICH("0", RUN(STRUCK, "50") RUN("", "450"))), "450", 0},
+        {SHEET(RICH("0", RUN("", "450") RUN(STRUCK, "\n50"))), "450", 0},
+        {SHEET(RICH("2", RUN("", "50") RUN("<rPr/>", "450"))), "450", 1},
+        {SHEET(RICH("0", RUN(STRUCK, "50") RUN("", " "))), NULL, 1},
+        {SHEET(
+             RICH("0", RUN("<rPr><strike val='0'/></rPr>", "5") RUN("", "0"))),
+         NULL, 0}};
+
+    for (size_t i = 0; i < COUNT(cases); i++) {
+        ck_assert_int_eq(read_book(ONE_SHEET, cases[i].sheet, "", ""), VT_OK);
+        ck_assert_pstr_eq(sheet.rows[0].details[0].rest, cases[i].rest);
+        ck_assert_int_eq(sheet.rows[0].is_struck_out, cases[i].is_struck_out);
+    }
+    vt_sheet_fini(&sheet);
+}
+END_TEST
+
 START_TEST(sheets)
 {
     static const char may[] = SHEET("<row>" TEXT("may") "</row>");
@@ -196,7 +227,7 @@ START_TEST(damage)
         {SHEET("<row r='1'/>"), "damaged"},
         {SHEET("<row><c r='B2'/><c r='A2'/></row>"), "2: the row"},
         {SHEET("<row><c r='A3'/></row>"), "damaged"},
-        {SHEET("<row><c t='s'><v>2</v></c></row>"), "damaged"},
+        {SHEET("<row><c t='s'><v>3</v></c></row>"), "damaged"},
         {SHEET("<row><c s='3'/></row>"), "damaged"},
         {SHEET("<row><c r='IW2'><v>1</v></c></row>"), "at most 256 columns"}};
 
@@ -249,6 +280,7 @@ int main(void)
     const TTest *const tests[] = {numbers_and_formats,
                                   every_typed_number_comes_back,
                                   cells,
+                                  struck_out_parts,
                                   sheets,
                                   damage,
                                   bombs};

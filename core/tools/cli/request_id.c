@@ -9,6 +9,7 @@
 #include "cli/paths.h"
 #include "cli/plugins.h"
 #include "cli/tx.h"
+#include "config/value.h"
 #include "ledger/module.h"
 #include "modules/compound/compound.h"
 #include "net/loop.h"
@@ -91,9 +92,38 @@ void vt_cli_request_id_apply(struct vt_cli *cli, const char *step,
     tx->guard = VT_GUARD_REQUEST_KEY;
 }
 
+/* The chain would say so only when all signatures have been collected. */
+static int check_expiry(struct vt_cli *cli, const char *chain)
+{
+    SCOPED_JSON params = NULL;
+    const char *limit;
+    int64_t limit_ns = 0;
+
+    if (vt_cli_query(cli, "chain.params", &params, AS_TEXT("chain", chain)) !=
+        0) {
+        vt_cli_forget_error(cli); /* The chain still checks it. */
+        return 0;
+    }
+    limit = vt_json_text_or(
+        vt_json_named(vt_json_at(params, "parameters"), "chain.request_memory"),
+        "value", "");
+    return vt_value_number(VT_T_DURATION_NS, NULL, limit, &limit_ns, NULL) !=
+                       VT_OK ||
+                   vt_cli_u64(cli, "request_expiry") <= (uint64_t)limit_ns
+               ? 0
+               : vt_cli_fail(cli, VT_EXIT_FAILED, "request_too_early",
+                             "chain %s allows a --request-expiry of at most "
+                             "%.30s; shorten it, or have the governors raise "
+                             "chain.request_memory",
+                             chain, limit);
+}
+
 int vt_cli_request_complete(struct vt_cli *cli, const char *chain,
                             const struct vt_json *status, struct vt_tx *tx)
 {
+    if (is_given(cli, "request_expiry") && check_expiry(cli, chain) != 0) {
+        return cli->exit_code;
+    }
     tx->expires_ms = vt_cli_node_time_ms(cli, status) +
                      vt_cli_u64(cli, "request_expiry") / 1000000;
     /* Otherwise values that were signed for one chain could reach another. */

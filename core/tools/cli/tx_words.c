@@ -5,9 +5,11 @@
  * units.
  */
 #include "base/bytes.h"
+#include "base/utc.h"
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "ledger/describe.h"
+#include "net/loop.h"
 
 #include <string.h>
 
@@ -44,6 +46,7 @@ static void print_units(const struct vt_json *tx, FILE *to)
 void vt_cli_tx_members(const struct vt_json *tx, FILE *to)
 {
     struct vt_buf json = VT_BUF_INIT(8 * (size_t)VT_TX_MAX);
+    char expiry[VT_UTC_SIZE];
 
     for (size_t i = 0; i < vt_json_count(tx); i++) {
         const char *key;
@@ -62,6 +65,11 @@ void vt_cli_tx_members(const struct vt_json *tx, FILE *to)
         }
         if (strcmp(key, "units") == 0) {
             print_units(tx, to);
+        } else if (strcmp(key, "request_expires_ms") == 0 &&
+                   vt_utc_format(
+                       (int64_t)vt_json_u64_or(tx, key, UINT64_MAX >> 1), 'T',
+                       expiry)[0] != '\0') {
+            (void)fprintf(to, "  expires %s\n", expiry);
         } else if (label_of(key) != NULL && text[0] != '\0') {
             (void)fprintf(to, "  %-7s %s%s\n", label_of(key), text,
                           strstr(key, "_units") != NULL ? " smallest units"
@@ -84,6 +92,12 @@ void vt_cli_tx_tell(const struct vt_cli *cli, const struct vt_tx *tx)
         vt_cli_note(cli, "you sign a transaction of kind %s for chain %s",
                     vt_json_text_or(made, "tx.kind", "unknown"), chain);
         vt_cli_tx_members(vt_json_at(made, "tx"), stderr);
+    }
+    if (vt_tx_has_request_id(tx) &&
+        tx->expires_ms < (uint64_t)vt_clock_wall_ms()) {
+        vt_cli_note(cli, "warning: by this machine's clock the transaction has "
+                         "expired, so the chain will refuse it; ask for a new "
+                         "one with a longer --request-expiry");
     }
     vt_json_free(made);
 }

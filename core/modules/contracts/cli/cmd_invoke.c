@@ -179,6 +179,37 @@ static int read_call(struct job *j, const struct vt_json *contract)
                : no_such_method(j, j->deployed, "");
 }
 
+/* Since the first call under this request id, the contract may have been
+ * retired or have got another interface. */
+static int read_call_or_repeat(struct job *j, const struct vt_json *contract)
+{
+    struct vt_cli *cli = j->cli;
+    struct vt_tx_invoke first;
+
+    if (!vt_cli_request_id_is_used(cli, vt_cli_chain(cli))) {
+        return read_call(j, contract);
+    }
+    if (!vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_INVOKE, &first)) {
+        first.input = vt_view_str("");
+    }
+    if (vt_words_spell(&j->reader, j->words + 1, j->word_count - 1,
+                       first.input)) {
+        (void)vt_buf_put(&j->input, first.input.ptr, first.input.len);
+        j->call.payload.input = vt_buf_view(&j->input);
+        return j->input.failed == VT_OK ? 0 : vt_cli_no_memory(cli);
+    }
+    return !vt_json_text_is(contract, "status", "retired")
+               ? read_call(j, contract)
+               : vt_cli_fail(
+                     cli, VT_EXIT_FAILED, "request_conflict",
+                     "a transaction has run under this --request-id, "
+                     "and the contract is retired; its outcome is shown "
+                     "only for arguments that are written as it has "
+                     "them: '%.*s'",
+                     (int)(first.input.len < 400 ? first.input.len : 400),
+                     (const char *)first.input.ptr);
+}
+
 static int read_options(struct job *j, const char *caller)
 {
     struct vt_cli *cli = j->cli;
@@ -301,7 +332,8 @@ int vt_cmd_package_call(struct vt_cli *cli, const struct vt_json *contract)
 {
     struct job j;
 
-    if (begin(&j, cli, VT_INVOKE_CALL) != 0 || read_call(&j, contract) != 0 ||
+    if (begin(&j, cli, VT_INVOKE_CALL) != 0 ||
+        read_call_or_repeat(&j, contract) != 0 ||
         read_options(&j, vt_cli_text(cli, "key")) != 0) {
         return end(&j, cli->exit_code);
     }

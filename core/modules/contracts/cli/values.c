@@ -9,7 +9,9 @@
 #include "base/bytes.h"
 #include "base/text.h"
 #include "base/typed.h"
+#include "cli/scoped.h"
 #include "json/json.h"
+#include "modules/contracts/value.h"
 
 #include <stdio.h>
 
@@ -64,9 +66,10 @@ static int put_named(const struct vt_word_reader *reader, struct vt_view text,
 static const struct vt_type *field_type(const struct vt_type *record,
                                         struct vt_view name)
 {
-    for (uint32_t i = 0;
-         is_kind(record, VT_TYPE_RECORD) && i < record->declaration->count;
-         i++) {
+    if (record == NULL || record->kind != VT_TYPE_RECORD) {
+        return NULL;
+    }
+    for (uint32_t i = 0; i < record->declaration->count; i++) {
         if (vt_view_eq(record->declaration->members[i].name, name)) {
             return required(record->declaration->members[i].type);
         }
@@ -205,6 +208,103 @@ void vt_words_to_json(const struct vt_word_reader *reader, const char *first,
     }
     (void)vt_buf_put_u8(out, ']');
 }
+
+/* ---- comparing without an interface -------------------------------------- */
+
+static int is_same_scalar(const struct vt_word_reader *reader,
+                          const struct vt_token *typed,
+                          const struct vt_token *sent)
+{
+    SCOPED_BUF a = VT_BUF_INIT(VT_TOKENS_TEXT_MAX);
+    SCOPED_BUF b = VT_BUF_INIT(VT_TOKENS_TEXT_MAX);
+    struct vt_address meant;
+    struct vt_address address;
+
+    if ((typed->kind == VT_TOKEN_NULL) != (sent->kind == VT_TOKEN_NULL)) {
+        return 0;
+    }
+    vt_token_put_text(typed, &a);
+    vt_token_put_text(sent, &b);
+    return a.failed == VT_OK && b.failed == VT_OK &&
+           (vt_view_eq(vt_buf_view(&a), vt_buf_view(&b)) ||
+            (vt_address_parse(vt_buf_text(&b), &address, NULL) == VT_OK &&
+             (vt_address_parse(vt_buf_text(&a), &meant, NULL) == VT_OK ||
+              reader->find(reader->ctx, vt_buf_text(&a), &meant)) &&
+             vt_address_eq(&meant, &address)));
+}
+
+/* Walks both values in order. A record may leave out fields that are null.
+ * VT_TOKENS_DEPTH_MAX limits the recursion. */
+/* NOLINTNEXTLINE(misc-no-recursion) */
+static int is_same_value(const struct vt_word_reader *reader,
+                         const struct vt_token *typed,
+                         const struct vt_token *sent)
+{
+    const struct vt_token *item = sent + 1;
+    const struct vt_token *given = typed + 1;
+    const int is_record = sent->kind == VT_TOKEN_OBJECT;
+    uint32_t found = 0;
+
+    if (typed->kind < VT_TOKEN_ARRAY && sent->kind < VT_TOKEN_ARRAY) {
+        return is_same_scalar(reader, typed, sent);
+    }
+    for (uint32_t i = 0; typed->kind == sent->kind && i < sent->count; i++) {
+        if (found < typed->count &&
+            (!is_record || vt_view_eq(given->text, item->text))) {
+            if (!is_same_value(reader, given + is_record, item + is_record)) {
+                return 0;
+            }
+            given = vt_token_next(given + is_record);
+            found++;
+        } else if (!is_record || item[1].kind != VT_TOKEN_NULL) {
+            return 0;
+        }
+        item = vt_token_next(item + is_record);
+    }
+    return typed->kind == sent->kind && found == typed->count;
+}
+
+static int spells(const struct vt_word_reader *reader,
+                  const struct vt_type *type, const char *word,
+                  const struct vt_token *sent)
+{
+    SCOPED_BUF json = VT_BUF_INIT(VT_TOKENS_TEXT_MAX);
+    SCOPED_BUF tokens = VT_TOKENS_INIT;
+    const struct vt_token *typed;
+
+    vt_word_to_json(reader, type, word, &json);
+    return vt_tokens_parse(vt_buf_view(&json), &tokens, &typed, NULL) ==
+               VT_OK &&
+           is_same_value(reader, typed, sent);
+}
+
+int vt_words_spell(const struct vt_word_reader *reader,
+                   const char *const *words, size_t count, struct vt_view input)
+{
+    SCOPED_BUF tokens = VT_TOKENS_INIT;
+    const struct vt_token *root;
+    const struct vt_token *sent;
+
+    if (vt_tokens_parse(input, &tokens, &root, NULL) != VT_OK ||
+        root->kind != VT_TOKEN_ARRAY || root->count < count) {
+        return 0;
+    }
+    sent = root + 1;
+    for (size_t i = 0; i < root->count; i++, sent = vt_token_next(sent)) {
+        const int is_same =
+            i >= count ? sent->kind == VT_TOKEN_NULL
+                       : spells(reader, &vt_plain_types[VT_TYPE_STRING],
+                                words[i], sent) ||
+                             spells(reader, NULL, words[i], sent);
+
+        if (!is_same) {
+            return 0;
+        }
+    }
+    return 1;
+}
+
+/* ---- descriptions -------------------------------------------------------- */
 
 void vt_signature_text(const struct vt_declaration *declaration,
                        struct vt_buf *out)

@@ -33,6 +33,12 @@ void vt_words_to_json(const struct vt_word_reader *reader, const char *first,
                       const char *const *words, size_t count,
                       struct vt_buf *out);
 
+/* Do the words, a method and its arguments, spell this canonical input? It
+ * needs no interface, so a number must have the same digits. */
+int vt_words_spell(const struct vt_word_reader *reader,
+                   const char *const *words, size_t count,
+                   struct vt_view input);
+
 /* Writes "transfer(to: address, amount: amount) -> bool". */
 void vt_signature_text(const struct vt_declaration *declaration,
                        struct vt_buf *out);

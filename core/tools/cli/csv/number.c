@@ -58,6 +58,12 @@ char vt_csv_mark_of(const char *cell)
 
 static vt_status explain(const char *cell, struct vt_err *err)
 {
+    if (strpbrk(cell, "\t\n") != NULL) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "the cell has a line break or a tab after '%.*s', so "
+                          "it may hold two numbers; keep one, on one line",
+                          (int)strcspn(cell, "\t\n"), cell);
+    }
     if (vt_typed_has_exponent(cell)) {
         return vt_err_set(err, VT_E_INVALID,
                           "'%.40s' is in scientific notation, so the "

@@ -19,6 +19,7 @@ struct vt_csv_detail {
     const char *doubt;  /* NULL, or why the text cannot be taken as a number */
     const char *shown;  /* NULL, or what its format shows instead */
     const char *unit;   /* NULL, or the text that its format adds */
+    const char *rest;   /* NULL, or the text without its struck-out part */
     uint8_t is_number;  /* so it has a decimal point in every locale */
     uint8_t is_unknown; /* the text is only a placeholder for the value */
 };

@@ -30,7 +30,7 @@ struct book {
 
     struct vt_workbook_tables tables;
     size_t string_capacity, style_capacity;
-    struct vt_buf text;
+    struct vt_string_reader text;
     const char *codes[VT_WORKBOOK_STYLES_MAX]; /* by the id of a format */
     uint8_t is_font_struck[VT_WORKBOOK_STYLES_MAX];
     size_t font_count;
@@ -150,11 +150,10 @@ static vt_status begin_string(void *ctx, const char *name, const char *parent,
 {
     struct book *b = ctx;
 
-    (void)parent;
-    (void)attributes;
     if (is(name, "si")) {
-        vt_buf_clear(&b->text);
+        vt_string_reader_clear(&b->text);
     }
+    vt_string_reader_start(&b->text, name, parent, attributes);
     return VT_OK;
 }
 
@@ -164,7 +163,7 @@ static vt_status add_to_string(void *ctx, const char *name, const char *parent,
     struct book *b = ctx;
 
     return !vt_worksheet_is_string(name, parent) ||
-                   vt_buf_put(&b->text, piece.ptr, piece.len) == VT_OK
+                   vt_string_reader_add(&b->text, piece) == VT_OK
                ? VT_OK
                : too_large(b, "texts");
 }
@@ -173,7 +172,8 @@ static vt_status end_string(void *ctx, const char *name)
 {
     struct book *b = ctx;
     struct vt_workbook_tables *t = &b->tables;
-    const char **strings;
+    struct vt_cell_string *strings;
+    vt_status status;
 
     if (!is(name, "si")) {
         return VT_OK;
@@ -187,9 +187,10 @@ static vt_status end_string(void *ctx, const char *name)
         return VT_E_NOMEM;
     }
     t->strings = strings;
-    strings[t->string_count] = vt_worksheet_string(&b->text, &b->sheet->arena);
-    vt_buf_clear(&b->text);
-    return strings[t->string_count++] == NULL ? VT_E_NOMEM : VT_OK;
+    status = vt_string_reader_take(&b->text, &b->sheet->arena,
+                                   &strings[t->string_count++]);
+    vt_string_reader_clear(&b->text);
+    return status;
 }
 
 /* ---- styles -------------------------------------------------------------- */
@@ -283,20 +284,20 @@ static vt_status find_value(void *ctx, const char *name, const char *parent,
 
 static vt_status refuse_choice(struct book *b, const char *cause)
 {
-    vt_buf_clear(&b->text);
+    vt_buf_clear(&b->text.text);
     for (size_t i = 0; i < b->tab_count; i++) {
         if (b->tabs[i].has_values) {
-            (void)vt_buf_printf(&b->text, "%s'%s'%s",
-                                b->text.len > 0 ? ", " : "", b->tabs[i].name,
-                                b->tabs[i].is_hidden ? " (hidden)" : "");
+            (void)vt_buf_printf(
+                &b->text.text, "%s'%s'%s", b->text.text.len > 0 ? ", " : "",
+                b->tabs[i].name, b->tabs[i].is_hidden ? " (hidden)" : "");
         }
     }
-    return b->text.len == 0
+    return b->text.text.len == 0
                ? vt_err_set(b->err, VT_E_INVALID,
                             "the workbook has no sheet with values")
                : vt_err_set(b->err, VT_E_INVALID,
                             "%s; give --sheet one of %.150s", cause,
-                            vt_buf_text(&b->text));
+                            vt_buf_text(&b->text.text));
 }
 
 static vt_status choose(struct book *b, const char *name,
@@ -348,7 +349,7 @@ vt_status vt_workbook_read(struct vt_view raw, const char *name,
     }
     b->sheet = out;
     b->err = &cause;
-    vt_buf_init(&b->text, VT_CSV_CELL_MAX + 1);
+    vt_string_reader_init(&b->text);
     status = vt_package_open(raw, &b->package, &cause);
     status = status != VT_OK ? status : find_parts(b);
     status = status != VT_OK ? status : choose(b, name, &tab);
@@ -359,7 +360,7 @@ vt_status vt_workbook_read(struct vt_view raw, const char *name,
                                    &line, &cause);
     }
     vt_package_close(&b->package);
-    vt_buf_fini(&b->text);
+    vt_string_reader_fini(&b->text);
     vt_free(b->tables.strings);
     vt_free(b->tables.styles);
     vt_free(b);

@@ -28,7 +28,7 @@ struct reader {
     char type[16];
     const struct vt_cell_style *style;
     int is_formula;
-    struct vt_buf value;
+    struct vt_string_reader value;
 };
 
 int vt_worksheet_is_string(const char *name, const char *parent)
@@ -45,7 +45,7 @@ static int escaped_byte(const char *p)
                : 0;
 }
 
-const char *vt_worksheet_string(struct vt_buf *raw, struct vt_arena *arena)
+static const char *copy_string(struct vt_buf *raw, struct vt_arena *arena)
 {
     const char *p = vt_buf_text(raw);
     char *copy = vt_arena_alloc(arena, raw->len + 1);
@@ -72,6 +72,71 @@ const char *vt_worksheet_string(struct vt_buf *raw, struct vt_arena *arena)
     copy += (const char *)trimmed.ptr - copy;
     copy[trimmed.len] = '\0';
     return copy;
+}
+
+void vt_string_reader_init(struct vt_string_reader *s)
+{
+    vt_buf_init(&s->text, VT_CSV_CELL_MAX + 1);
+    vt_buf_init(&s->rest[0], VT_CSV_CELL_MAX + 1);
+    vt_buf_init(&s->rest[1], VT_CSV_CELL_MAX + 1);
+    s->run = VT_RUN_OF_CELL;
+}
+
+void vt_string_reader_clear(struct vt_string_reader *s)
+{
+    vt_buf_clear(&s->text);
+    vt_buf_clear(&s->rest[0]);
+    vt_buf_clear(&s->rest[1]);
+    s->run = VT_RUN_OF_CELL;
+}
+
+void vt_string_reader_fini(struct vt_string_reader *s)
+{
+    vt_buf_fini(&s->text);
+    vt_buf_fini(&s->rest[0]);
+    vt_buf_fini(&s->rest[1]);
+}
+
+void vt_string_reader_start(struct vt_string_reader *s, const char *name,
+                            const char *parent, const char **attributes)
+{
+    if (strcmp(name, "r") == 0) {
+        s->run = VT_RUN_OF_CELL;
+    } else if (strcmp(name, "rPr") == 0) {
+        s->run = VT_RUN_PLAIN;
+    } else if (strcmp(name, "strike") == 0 && strcmp(parent, "rPr") == 0 &&
+               (vt_xml_attribute(attributes, "val")[0] == '\0' ||
+                vt_xml_is_set(attributes, "val"))) {
+        s->run = VT_RUN_STRUCK_OUT;
+    }
+}
+
+vt_status vt_string_reader_add(struct vt_string_reader *s, struct vt_view piece)
+{
+    vt_status status = vt_buf_put(&s->text, piece.ptr, piece.len);
+
+    if (status == VT_OK && s->run != VT_RUN_STRUCK_OUT) {
+        status = vt_buf_put(&s->rest[0], piece.ptr, piece.len);
+    }
+    if (status == VT_OK && s->run == VT_RUN_PLAIN) {
+        status = vt_buf_put(&s->rest[1], piece.ptr, piece.len);
+    }
+    return status;
+}
+
+vt_status vt_string_reader_take(struct vt_string_reader *s,
+                                struct vt_arena *arena,
+                                struct vt_cell_string *out)
+{
+    out->text = copy_string(&s->text, arena);
+    for (size_t i = 0; i < 2; i++) {
+        out->rest[i] = s->rest[i].len == s->text.len ? out->text
+                       : s->rest[i].len == 0         ? ""
+                                             : copy_string(&s->rest[i], arena);
+    }
+    return out->text == NULL || out->rest[0] == NULL || out->rest[1] == NULL
+               ? VT_E_NOMEM
+               : VT_OK;
 }
 
 static vt_status fail(struct reader *r, const char *cause)
@@ -121,7 +186,7 @@ static vt_status begin_cell(struct reader *r, const char **attributes)
     r->is_formula = 0;
     (void)snprintf(r->type, sizeof r->type, "%s",
                    vt_xml_attribute(attributes, "t"));
-    vt_buf_clear(&r->value);
+    vt_string_reader_clear(&r->value);
     return VT_OK;
 }
 
@@ -135,7 +200,7 @@ static const char *read_number(struct reader *r, struct vt_csv_detail *detail)
     const struct vt_cell_format *format = &r->style->format;
     struct vt_cell_number number;
 
-    vt_cell_number(vt_buf_text(&r->value), format, r->is_formula,
+    vt_cell_number(vt_buf_text(&r->value.text), format, r->is_formula,
                    r->tables->is_1904, &number);
     detail->is_number = 1;
     detail->doubt = number.doubt;
@@ -148,11 +213,24 @@ static const char *read_number(struct reader *r, struct vt_csv_detail *detail)
     return keep(r, number.text);
 }
 
+static const char *read_string(struct reader *r,
+                               const struct vt_cell_string *string,
+                               struct vt_csv_detail *detail)
+{
+    const char *rest = string->rest[r->style->is_struck_out != 0];
+
+    if (strcmp(rest, string->text) != 0) {
+        r->record.is_struck_out |= rest[0] == '\0';
+        detail->rest = rest[0] == '\0' ? NULL : rest;
+    }
+    return string->text;
+}
+
 /* Sets *text to NULL if there is no memory. */
 static vt_status read_value(struct reader *r, const char **text,
                             struct vt_csv_detail *detail)
 {
-    const char *value = vt_buf_text(&r->value);
+    const char *value = vt_buf_text(&r->value.text);
     const int is_text = strcmp(r->type, "str") == 0;
 
     if (r->is_formula &&
@@ -168,13 +246,20 @@ static vt_status read_value(struct reader *r, const char **text,
         if (vt_xml_index(value) >= r->tables->string_count) {
             return damaged(r);
         }
-        *text = r->tables->strings[vt_xml_index(value)];
+        *text =
+            read_string(r, &r->tables->strings[vt_xml_index(value)], detail);
     } else if (strcmp(r->type, "b") == 0) {
         *text = value[0] == '1' || value[0] == 't' ? "TRUE" : "FALSE";
     } else if (r->type[0] == '\0' || strcmp(r->type, "n") == 0) {
         *text = read_number(r, detail);
     } else {
-        *text = vt_worksheet_string(&r->value, &r->sheet->arena);
+        struct vt_cell_string string;
+
+        if (vt_string_reader_take(&r->value, &r->sheet->arena, &string) !=
+            VT_OK) {
+            return VT_E_NOMEM;
+        }
+        *text = read_string(r, &string, detail);
         if (strcmp(r->type, "e") == 0) {
             detail->is_unknown = 1;
             detail->doubt = "is an error; correct the cell's formula";
@@ -189,7 +274,7 @@ static vt_status end_cell(struct reader *r)
     const char *text = NULL;
     const vt_status status = read_value(r, &text, &detail);
 
-    vt_buf_clear(&r->value);
+    vt_string_reader_clear(&r->value);
     r->is_formula = 0;
     if (status != VT_OK || text == NULL || text[0] == '\0') {
         return status == VT_OK && text == NULL ? VT_E_NOMEM : status;
@@ -282,6 +367,7 @@ static vt_status on_start(void *ctx, const char *name, const char *parent,
     if (strcmp(name, "row") == 0 && strcmp(parent, "sheetData") == 0) {
         return begin_row(r, attributes);
     }
+    vt_string_reader_start(&r->value, name, parent, attributes);
     if (strcmp(name, "f") == 0 && strcmp(parent, "c") == 0) {
         r->is_formula = 1;
     } else if (strcmp(name, "col") == 0 && strcmp(parent, "cols") == 0 &&
@@ -309,7 +395,7 @@ static vt_status on_text(void *ctx, const char *name, const char *parent,
                              ? vt_worksheet_is_string(name, parent)
                              : strcmp(name, "v") == 0;
 
-    return !is_value || vt_buf_put(&r->value, piece.ptr, piece.len) == VT_OK
+    return !is_value || vt_string_reader_add(&r->value, piece) == VT_OK
                ? VT_OK
                : too_large(r);
 }
@@ -320,15 +406,13 @@ vt_status vt_worksheet_read(struct vt_package *package, const char *part,
                             struct vt_err *err)
 {
     static const struct vt_xml_visitor visitor = {on_start, on_end, on_text};
-    struct reader r = {.tables = tables,
-                       .sheet = out,
-                       .err = err,
-                       .fault_line = line,
-                       .value = VT_BUF_INIT(VT_CSV_CELL_MAX + 1)};
+    struct reader r = {
+        .tables = tables, .sheet = out, .err = err, .fault_line = line};
     vt_status status;
 
     *line = 0;
+    vt_string_reader_init(&r.value);
     status = vt_package_read(package, part, &visitor, &r, err);
-    vt_buf_fini(&r.value);
+    vt_string_reader_fini(&r.value);
     return status == VT_OK && out->header.count == 0 ? VT_E_NOTFOUND : status;
 }

@@ -16,9 +16,22 @@ struct vt_cell_style {
     int is_struck_out;
 };
 
+/* A string whose runs may have fonts of their own. The others have the font of
+ * the cell, so what is not struck out depends on that font. */
+struct vt_cell_string {
+    const char *text;
+    const char *rest[2]; /* by is_struck_out of the cell's style */
+};
+
+/* Collects such a string from the XML events. */
+struct vt_string_reader {
+    struct vt_buf text, rest[2];
+    enum { VT_RUN_OF_CELL, VT_RUN_PLAIN, VT_RUN_STRUCK_OUT } run;
+};
+
 /* What the sheets of a workbook share. */
 struct vt_workbook_tables {
-    const char **strings;
+    struct vt_cell_string *strings;
     size_t string_count;
     struct vt_cell_style *styles;
     size_t style_count;
@@ -34,9 +47,20 @@ vt_status vt_worksheet_read(struct vt_package *package, const char *part,
                             struct vt_sheet *out, uint32_t *line,
                             struct vt_err *err);
 
-/* Copies a string of the format to the arena, trimmed, with "\n" line ends and
- * without its _xHHHH_ escapes. Returns NULL if the arena is full. */
-const char *vt_worksheet_string(struct vt_buf *raw, struct vt_arena *arena);
+void vt_string_reader_init(struct vt_string_reader *s);
+void vt_string_reader_clear(struct vt_string_reader *s);
+void vt_string_reader_fini(struct vt_string_reader *s);
+/* Takes the start of any element. */
+void vt_string_reader_start(struct vt_string_reader *s, const char *name,
+                            const char *parent, const char **attributes);
+/* Fails if the string is longer than a cell may be. */
+vt_status vt_string_reader_add(struct vt_string_reader *s,
+                               struct vt_view piece);
+/* Copies the string to the arena, trimmed, with "\n" line ends and without its
+ * _xHHHH_ escapes. Returns VT_OK, or VT_E_NOMEM if the arena is full. */
+vt_status vt_string_reader_take(struct vt_string_reader *s,
+                                struct vt_arena *arena,
+                                struct vt_cell_string *out);
 /* Is this the text of a string, and not its phonetic guide? */
 int vt_worksheet_is_string(const char *name, const char *parent);
 

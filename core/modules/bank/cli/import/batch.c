@@ -14,9 +14,14 @@
 #include <fcntl.h>
 #include <inttypes.h>
 #include <sys/file.h>
+#include <time.h>
 
 #define SUFFIX ".jsonl"
 #define BATCH_MAX 200u /* bytes of a name */
+/* After this long, a new key may repeat a finished batch, as weekly wages do.
+ */
+#define RECENT_MS (UINT64_C(5) * 24 * 3600 * 1000)
+#define OPTION_SIZE (NAME_MAX + 32)
 
 static int is_good_name(const char *name, size_t len)
 {
@@ -109,21 +114,44 @@ static int lock_folder(struct vt_import *im)
                : vt_cli_failed(im->cli, "%s: %s", im->folder, strerror(errno));
 }
 
+static int has_key(const struct vt_import_journal *journal)
+{
+    size_t at = 0;
+    const struct vt_attempt *first = vt_import_journal_next(journal, &at);
+
+    return first != NULL && first->tx.guard == VT_GUARD_REQUEST_KEY;
+}
+
+/* Writes the option that continues a batch. */
+static void option_of(const char *batch, int is_keyed, char out[OPTION_SIZE])
+{
+    struct vt_hash id;
+
+    /* name_after_key may have kept only the hash of the key. */
+    if (is_keyed &&
+        vt_hex_decode(batch, strlen(batch), id.b, VT_HASH_LEN) == 0) {
+        (void)snprintf(out, OPTION_SIZE, "the --request-id that it began with");
+    } else {
+        (void)snprintf(out, OPTION_SIZE, "%s '%s'",
+                       is_keyed ? "--request-id" : "--batch", batch);
+    }
+}
+
 /* Another machine with the key would not see rows that were sent without it. */
 static int check_key(struct vt_import *im)
 {
-    size_t at = 0;
-    const struct vt_attempt *first = vt_import_journal_next(&im->journal, &at);
-    const int had_key =
-        first != NULL && first->tx.guard == VT_GUARD_REQUEST_KEY;
+    const int had_key = has_key(&im->journal);
+    char option[OPTION_SIZE];
 
-    return first == NULL || had_key == vt_cli_has_request_id(im->cli)
+    option_of(im->batch, had_key, option);
+    return vt_map_count(im->journal.by_id) == 0 ||
+                   had_key == vt_cli_has_request_id(im->cli)
                ? 0
                : vt_cli_usage(
                      im->cli,
                      "batch '%s' began %s --request-id; continue it "
-                     "in the same way, or choose another name for new payments",
-                     im->batch, had_key ? "with" : "without");
+                     "with only %s, or choose another name for new payments",
+                     im->batch, had_key ? "with" : "without", option);
 }
 
 int vt_import_open_batch(struct vt_import *im)
@@ -196,23 +224,75 @@ static int compare_own(struct vt_import *im)
                              missing, im->batch);
 }
 
-/* A copy of a file under another name must not pay its rows again. Rows that
- * are only similar do not stop a batch that has begun. */
+static int is_recent_or_unfinished(const struct vt_import_journal *journal)
+{
+    const uint64_t now_ms = (uint64_t)time(NULL) * 1000;
+    const struct vt_attempt *a;
+    uint64_t done = 0;
+
+    for (size_t at = 0; (a = vt_import_journal_next(journal, &at));) {
+        if (a->time_ms + RECENT_MS > now_ms || a->state == VT_ATTEMPT_PENDING) {
+            return 1;
+        }
+        done += a->state == VT_ATTEMPT_DONE;
+    }
+    return done < journal->source.rows;
+}
+
+/* What another batch has in common with the file. */
+struct overlap {
+    const char *batch;
+    int is_keyed, is_named_copy;
+    size_t shared, equal;
+    uint32_t first_line;
+};
+
+static void refuse_overlap(struct vt_import *im, const struct overlap *o)
+{
+    const int is_equal = o->equal == o->shared;
+    const int is_keyed = vt_cli_has_request_id(im->cli);
+    char to_continue[OPTION_SIZE];
+    char to_begin[OPTION_SIZE] = "--new-batch";
+
+    option_of(o->batch, o->is_keyed, to_continue);
+    if (!is_keyed) {
+        option_of(im->batch, 0, to_begin);
+    }
+    (void)vt_cli_fail(
+        im->cli, VT_EXIT_BAD_INPUT, "sent_before",
+        "batch '%s' has sent %zu of these rows already%s, the first on "
+        "line %" PRIu32 ", so nothing was sent now; if %s, "
+        "continue with %s%s%s, and if these are new payments, %s %s",
+        o->batch, o->shared,
+        is_equal           ? ""
+        : o->is_named_copy ? ", or others to the same recipients"
+                           : ", apart from their memos",
+        o->first_line, is_keyed ? "this is that batch" : "this file is a copy",
+        is_equal ? "" : "the original and ", to_continue,
+        is_keyed ? " in place of this key" : "", is_keyed ? "add" : "use",
+        to_begin);
+}
+
+/* A copy of a file under another name or key must not pay its rows again. Rows
+ * that are only similar do not stop a batch that has begun. */
 static void compare_other(void *ctx, const char *batch)
 {
     struct vt_import *im = ctx;
-    const int is_named_copy = vt_import_is_named_copy(im->batch, batch);
+    struct overlap o = {.batch = batch,
+                        .is_named_copy =
+                            vt_import_is_named_copy(im->batch, batch)};
     struct vt_import_journal other;
     struct vt_map *payments = NULL;
-    uint32_t first_line = 0;
-    size_t shared = 0;
-    size_t equal = 0;
 
     if (im->cli->exit_code != 0 || strcmp(batch, im->batch) == 0) {
         return;
     }
-    if (read_journal(im, batch, &other) == 0 &&
-        vt_map_count(im->journal.by_id) == 0 &&
+    if (read_journal(im, batch, &other) != 0 ||
+        (vt_cli_has_request_id(im->cli) && !is_recent_or_unfinished(&other))) {
+        vt_import_journal_close(&other);
+        return;
+    }
+    if (vt_map_count(im->journal.by_id) == 0 &&
         (payments = vt_import_index_payments(&other)) == NULL) {
         (void)vt_cli_no_memory(im->cli);
     }
@@ -223,28 +303,27 @@ static void compare_other(void *ctx, const char *batch)
             !vt_attempt_counts(vt_import_journal_find(&im->journal, &row->id));
 
         if (is_equal || (payments != NULL &&
-                         vt_import_resembles(payments, row, is_named_copy))) {
-            first_line = shared++ == 0 ? row->record->line : first_line;
-            equal += (size_t)is_equal;
+                         vt_import_resembles(payments, row, o.is_named_copy))) {
+            o.first_line = o.shared++ == 0 ? row->record->line : o.first_line;
+            o.equal += (size_t)is_equal;
         }
     }
+    o.is_keyed = has_key(&other);
     vt_map_free(payments);
     vt_import_journal_close(&other);
-    if (shared > 0) {
-        (void)vt_cli_fail(
-            im->cli, VT_EXIT_BAD_INPUT, "sent_before",
-            "batch '%s' has sent %zu of these rows already%s, the first on "
-            "line %" PRIu32
-            ", so nothing was sent now; if this file is a copy, "
-            "continue with %s--batch '%s', and if these are new payments, use "
-            "--batch '%s'",
-            batch, shared,
-            equal == shared ? ""
-            : is_named_copy ? ", or others to the same recipients"
-                            : ", apart from their memos",
-            first_line, equal == shared ? "" : "the original and ", batch,
-            im->batch);
+    if (o.shared > 0) {
+        refuse_overlap(im, &o);
     }
+}
+
+/* A key alone does not say that its batch is new: people add one to make a
+ * retry safe. */
+static int may_repeat_other(const struct vt_import *im)
+{
+    return vt_cli_has_request_id(im->cli)
+               ? !vt_cli_flag(im->cli, "new_batch") &&
+                     vt_map_count(im->journal.by_id) == 0
+               : !vt_cli_given(im->cli, "batch");
 }
 
 int vt_import_compare(struct vt_import *im)
@@ -253,7 +332,7 @@ int vt_import_compare(struct vt_import *im)
 
     vt_import_describe_source(im);
     if (compare_own(im) == 0 && vt_import_compare_period(im) == 0 &&
-        !vt_import_is_named(im)) {
+        may_repeat_other(im)) {
         error = vt_dir_each(im->folder, SUFFIX, compare_other, im);
     }
     return error == 0 || error == ENOENT

@@ -163,6 +163,31 @@ static int check_width(const struct checker *c,
     return 1;
 }
 
+/* Returns 0 if only a part of a cell that is sent is struck out. */
+static int check_corrections(struct vt_import *im,
+                             const struct vt_csv_record *record)
+{
+    const size_t problems = im->problems.count;
+
+    if (record->is_hidden &&
+        strcmp(vt_cli_text(im->cli, "hidden_rows"), "skip") == 0) {
+        return 1;
+    }
+    for (int i = 0; i < (int)record->count; i++) {
+        const char *rest = vt_csv_detail(record, i)->rest;
+        const enum vt_sheet_field field = vt_sheet_field_at(&im->sheet, i);
+
+        if (rest != NULL && field != VT_FIELDS) {
+            vt_import_problem(im, record, field,
+                              "a part of the cell is struck out, so it is "
+                              "either '%.100s' or '%.100s'; delete that part, "
+                              "or remove the line through it",
+                              record->cells[i], rest);
+        }
+    }
+    return im->problems.count == problems;
+}
+
 /* Returns 0 for a workbook's row that is left out. */
 static int check_visibility(struct vt_import *im,
                             const struct vt_csv_record *record)
@@ -377,10 +402,12 @@ int vt_import_check(struct vt_import *im)
         im->decimal_mark = guess_mark(im);
     }
     check_layout(&c);
+    (void)check_corrections(im, &im->sheet.header);
     for (size_t i = 0; i < im->sheet.count && code == 0; i++) {
         const struct vt_csv_record *record = &im->sheet.rows[i];
 
-        if (check_visibility(im, record) && check_width(&c, record) &&
+        if (check_corrections(im, record) && check_visibility(im, record) &&
+            check_width(&c, record) &&
             !vt_import_take_total(
                 im, record, im->sheet.column[recipient_field(im, record)]) &&
             check_cells(im, record)) {

@@ -185,6 +185,10 @@ static int choose_guard(struct vt_import *im)
         vt_json_u64_or(im->status, "rules", 1) >= VT_RULES_REQUEST_IDS;
 
     if (!vt_cli_has_request_id(cli)) {
+        if (vt_cli_flag(cli, "new_batch")) {
+            return vt_cli_usage(cli, "--new-batch needs --request-id; without "
+                                     "a key, give --batch a new name");
+        }
         im->guard = has_ids && !vt_import_has_calls(im) &&
                             vt_cli_u64(cli, "valid_for") == 0
                         ? VT_GUARD_RANDOM_ID
@@ -444,6 +448,8 @@ const struct vt_cli_command vt_cli_tx_import_commands[] = {
           DURATION(
               "request_expiry", "5m", "1ms..5m",
               "time until a row with a request id expires and is signed again"),
+          FLAG("new_batch", "pay under a new --request-id although another "
+                            "batch has sent the same rows"),
           FLAG("accept_changes",
                "continue although rows that were sent are changed or gone"),
           FLAG("same_batch", "continue the batch although the file looks like "

@@ -159,10 +159,11 @@ static inline int vt_import_has_calls(const struct vt_import *im)
     return 0;
 }
 
-/* The option that names the batch. */
+/* The options that begin another batch with the same rows. */
 static inline const char *vt_import_batch_option(const struct vt_import *im)
 {
-    return vt_cli_has_request_id(im->cli) ? "--request-id" : "--batch";
+    return vt_cli_has_request_id(im->cli) ? "--new-batch and --request-id"
+                                          : "--batch";
 }
 
 /* Has the user named the batch, so that the file's name does not matter? */

@@ -274,6 +274,7 @@ test('wallet: markup stays text, and mistakes stop a payment', async (session) =
     [`${network.address('bob').slice(0, -1)}b`, '1', 'not a valid address'],
     [MARKUP, '1,5', 'Enter an amount above zero'],
     [MARKUP, '0.000000001', 'This asset has 8 decimal places'],
+    [MARKUP, '5 4', 'Enter an amount above zero'],
     [MARKUP, '999,000,000', 'The balance does not cover'],
   ]) {
     await page.getByLabel('Recipient').fill(to!);

@@ -33,6 +33,11 @@ export function readRecipient(text: string): string {
 
 /** A comma only groups thousands, as it does in English and in Chinese. */
 export function readAmount(text: string, decimals: number): bigint {
+  // Dropping any other gap between digits would join two numbers.
+  const spaced = text.normalize('NFKC').replace(/\p{Cf}/gu, '').trim();
+  if (/\d\s+\d/.test(spaced) && !/^[1-9]\d{0,2}( \d{3})+([.。]\d+)?$/.test(spaced)) {
+    throw new InputError(t('badAmount'));
+  }
   const folded = fold(text).replace('。', '.').replace(/^\./, '0.');
   if (!/^(\d{1,30}|[1-9]\d{0,2}(,\d{3}){1,9})(\.\d{1,39})?$/.test(folded)) {
     throw new InputError(t('badAmount'));
