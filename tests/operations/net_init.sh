@@ -37,6 +37,10 @@ expect 2 vtchain net init --out refused
 expect 4 vtchain net add --hosts a --out refused
 has "$err" "vtchain net init"
 
+require vtchain net init --out books --hosts a=127.0.0.1 --coordinator
+has "$(cat books/a/node.ini)" "roles = consensus, data, coordinator"
+expect 0 vtchain node books/a/node.ini --check
+
 # These folders are only inspected; no node dials their addresses.
 require vtchain net init --out forms --json \
     --hosts 'a.example, 192.0.2.1:9000,east=[2001:db8::1]:9000:8443'

@@ -97,8 +97,10 @@ static vt_status new_key(const struct vt_net *net, const char *path,
 
 static struct vt_subject subject_of(const struct vt_net_host *host)
 {
-    return (struct vt_subject){host->name, host->organisation,
-                               VT_ROLE_CONSENSUS | VT_ROLE_DATA};
+    return (struct vt_subject){
+        host->name, host->organisation,
+        VT_ROLE_CONSENSUS | VT_ROLE_DATA |
+            (host->is_coordinator ? VT_ROLE_COORDINATOR : 0u)};
 }
 
 static vt_status write_host_keys(const struct vt_net *net,
@@ -286,14 +288,14 @@ static vt_status write_node_ini(const struct vt_net *net,
         &text,
         "; Paths are relative to this file, so the folder can be moved.\n"
         "; `vtchain config defaults node network api` lists every option.\n"
-        "\n[node]\nname = %s\nroles = consensus, data\n"
+        "\n[node]\nname = %s\nroles = consensus, data%s\n"
         "data = data\nkey = node.key\n"
         "\n[network]\nlisten = %s:%u\nca = ca.crt\ncrl = crl.pem\n"
         "certificate = node.crt\ncertificate_key = tls.key\n"
         "\n[api]\nlisten = %s:%u\nexpose = on\nrate = 1000\n"
         "certificate = api.crt\ncertificate_key = tls.key\n",
-        host->name, listen_address(host), host->port, listen_address(host),
-        host->api_port);
+        host->name, host->is_coordinator ? ", coordinator" : "",
+        listen_address(host), host->port, listen_address(host), host->api_port);
     if (host->type == VT_HOST_DNS) {
         (void)vt_buf_printf(&text, "hosts = %s\n", host->address);
     }

@@ -27,6 +27,7 @@ struct vt_net_host {
     char organisation[VT_CERT_NAME_TEXT];
     char csr[2048];       /* for tls.key, PEM */
     char fingerprint[33]; /* of its request; "" if we generate its keys */
+    int is_coordinator;   /* set only for a new host */
 };
 
 struct vt_net_inventory {
