@@ -3,6 +3,8 @@
  * cmd_statement.c - account statement, which joins the pages of a period and
  * checks that they add up, and account verify-statement.
  */
+#include "base/bytes.h"
+#include "base/text.h"
 #include "base/typed.h"
 #include "cli/commands.h"
 #include "cli/progress.h"
@@ -13,11 +15,14 @@
 #include "modules/bank/cli/statement_formats.h"
 #include "modules/bank/cli/statement_proof.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #define PAGE_ENTRIES 500u
 #define ENTRIES_MAX 100000u /* all are in memory until the last is checked */
 #define DAY_MS INT64_C(86400000)
+/* Less is a year, a day without hyphens or a Unix time in seconds. */
+#define EARLIEST_MS INT64_C(100000000000)
 #define NO_TIME (-1)
 #define TOKEN_ID                                                               \
     "0000000000000000000000000000000000000000000000000000000000000000"
@@ -37,21 +42,42 @@ struct reading {
 
 static int read_time(struct vt_cli *cli, const char *option, int64_t *out)
 {
+    const char *text = vt_cli_text(cli, option);
     struct vt_err err = VT_ERR_INIT;
+    int64_t number;
 
     *out = NO_TIME;
-    return !vt_cli_given(cli, option) ||
-                   vt_typed_time(vt_cli_text(cli, option), out, &err) == VT_OK
+    if (!vt_cli_given(cli, option)) {
+        return 0;
+    }
+    if (vt_typed_i64(text, &number, NULL) == VT_OK && number > 0 &&
+        number < EARLIEST_MS) {
+        return vt_cli_bad_input(cli,
+                                "--%s: a number counts milliseconds, so '%s' "
+                                "is long ago; write a day as 2030-01-31",
+                                option, text);
+    }
+    return vt_typed_time(text, out, &err) == VT_OK
                ? 0
                : vt_cli_bad_input(cli, "--%s: %s%s", option, err.text,
                                   vt_ambiguity(&err));
 }
 
-/* A time has a colon, and a plain number counts milliseconds. */
+/* A plain number counts milliseconds. A time of day has a colon, and unlike a
+ * zone no sign before it. */
 static int is_day(const char *text)
 {
-    return strchr(text, ':') == NULL &&
-           text[strspn(text, "0123456789 ")] != '\0';
+    char folded[VT_TYPED_SIZE] = "";
+    const char *at;
+    int64_t number;
+
+    (void)vt_text_fold(vt_view_str(text), folded, sizeof folded);
+    at = strchr(folded, ':');
+    while (at != NULL && at > folded && isdigit((unsigned char)at[-1])) {
+        at--;
+    }
+    return at == NULL ? vt_typed_i64(text, &number, NULL) != VT_OK
+                      : at > folded && (at[-1] == '+' || at[-1] == '-');
 }
 
 static int read_period(struct reading *r)

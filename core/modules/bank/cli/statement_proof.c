@@ -102,7 +102,8 @@ static int prove_entry(struct proving *p, const struct vt_json *entry,
 static int refuse_opening(const struct proving *p)
 {
     const struct vt_json *entries = vt_json_at(p->statement, "entries");
-    char cure[80] = "choose a later period";
+    char cure[120] = "ask a node with more history, or prove only the balance, "
+                     "with `vtchain account show --proof`";
 
     for (size_t i = vt_json_count(entries);
          i-- > 0 && is_committed(p, vt_json_item(entries, i));) {

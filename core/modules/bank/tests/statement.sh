@@ -93,6 +93,12 @@ expect 4 statement 1 "$bob" --from 2030-02-01 --to 2030-01-31
 has "$err" "must lie after"
 expect 4 statement 1 "$bob" --from 01/02/2030
 has "$err" "ambiguous"
+for number in 2030 20300131 1900000000; do
+    expect 4 statement 1 "$bob" --to "$number"
+    has "$err" "counts milliseconds"
+done
+expect 0 statement 1 "$bob" --to 2030-01-31+08:00 --json
+same "$(json '.to_ms / 1000 | todate')" 2030-01-31T16:00:00Z "the end of a day in a zone"
 
 echo "== proofs"
 expect 0 proven 1 "$bob" --from "$second_ms" --to "$last_ms"
