@@ -191,4 +191,9 @@ void sdk_fail_unknown(const vtc_tx *tx, vtc_error *error);
 struct vt_json *sdk_deliver(vtc_tx *tx, const char *stage, uint32_t timeout_ms,
                             vtc_error *error);
 
+/* Appends ["method", argument...] in canonical form. It may ask a node. */
+void sdk_put_input(vtc_client *client, const struct vt_json *interface,
+                   const char *method, const struct vt_json *args,
+                   struct vt_buf *out, vtc_error *error);
+
 #endif

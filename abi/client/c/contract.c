@@ -33,7 +33,14 @@ vtc_contract *vtc_contract_at(vtc_client *client, const char *address,
     found = vtc_rpc(client, "contract.get", error,
                     "{\"address\":\"%s\",\"count\":1}", address);
     interface = vt_json_at(sdk_json(found), "interface");
-    if (!vt_json_is_object(interface)) {
+    if (strcmp(vt_json_text_or(sdk_json(found), "status", ""), "retired") ==
+        0) {
+        sdk_fail(error, VTC_INPUT,
+                 "the contract %s is retired, so it has no interface; to learn "
+                 "the outcome of an earlier call, look its request id up with "
+                 "the method ledger.request",
+                 address);
+    } else if (!vt_json_is_object(interface)) {
         sdk_fail(error, VTC_INPUT, "the contract %s has no interface", address);
     }
     contract = sdk_alloc(sizeof *contract, error);
@@ -78,13 +85,10 @@ static int has_method(const struct vt_json *interface, const char *method,
 }
 
 /* Writes ["method", argument...]. */
-static void put_input(const struct vt_json *interface, const char *method,
-                      const struct vt_json *args, struct vt_buf *out,
-                      vtc_error *error)
+static void put_input(vtc_client *client, const struct vt_json *interface,
+                      const char *method, const struct vt_json *args,
+                      struct vt_buf *out, vtc_error *error)
 {
-    SDK_JSON input = NULL;
-    struct vt_json_maker m;
-
     if (!vt_json_is_array(args)) {
         sdk_fail(error, VTC_INPUT, "the arguments must be an array");
     }
@@ -92,13 +96,8 @@ static void put_input(const struct vt_json *interface, const char *method,
         !has_method(interface, method, error)) {
         return;
     }
-    vt_json_begin_array(&m);
-    vt_json_put_text(&m, NULL, method);
-    for (size_t i = 0; i < vt_json_count(args); i++) {
-        vt_json_put(&m, NULL, vt_json_item(args, i));
-    }
-    input = sdk_end(&m, error);
-    if (input != NULL && vt_json_print(input, 0, out) == VT_E_LIMIT) {
+    sdk_put_input(client, interface, method, args, out, error);
+    if (out->failed == VT_E_LIMIT) {
         sdk_fail(error, VTC_INPUT, "the arguments exceed %zu bytes", out->max);
     }
     (void)sdk_check(out->failed, VTC_SYSTEM, NULL, error);
@@ -136,7 +135,8 @@ vtc_value *vtc_contract_view(const vtc_contract *contract, const char *method,
         return NULL;
     }
     SDK_FORMAT_ARGUMENTS(args, error, format);
-    put_input(contract->interface, method, args, &input, error);
+    put_input(contract->client, contract->interface, method, args, &input,
+              error);
     vt_json_begin(&m);
     vt_json_put_text(&m, "address", sdk_address_text(&contract->address).text);
     vt_json_put_hex(&m, "input", vt_buf_view(&input));
@@ -168,7 +168,8 @@ void vtc_tx_call(vtc_tx *tx, const vtc_contract *contract, const char *method,
 
     SDK_FORMAT_ARGUMENTS(args, error, format);
     if (sdk_given(contract, "the contract", error)) {
-        put_input(contract->interface, method, args, &input, error);
+        put_input(contract->client, contract->interface, method, args, &input,
+                  error);
         invoke.contract = contract->address;
         invoke.input = vt_buf_view(&input);
     }
@@ -205,9 +206,10 @@ void vtc_tx_deploy(vtc_tx *tx, const void *package, size_t size,
         interface = interface_of(vt_view_of(package, size), error);
         vt_hash_plain(package, size, &invoke.code);
     }
-    if (has_method(interface, "init", &no_init) || !vt_json_is_array(args) ||
-        vt_json_count(args) > 0) {
-        put_input(interface, "init", args, &input, error);
+    if (sdk_given(tx, "the transaction", error) &&
+        (has_method(interface, "init", &no_init) || !vt_json_is_array(args) ||
+         vt_json_count(args) > 0)) {
+        put_input(tx->client, interface, "init", args, &input, error);
     }
     invoke.input = vt_buf_view(&input);
     add_invoke(tx, &invoke, amount, asset, error);

@@ -9,10 +9,13 @@
 #include "wire/salt.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <time.h>
 
 #define REQUEST_RULES 3u /* the first rule version with request ids */
 #define REQUEST_EXPIRY_MS 300000u
+/* The limit for a random id, and the least that a chain may set for a key. */
+#define EXPIRY_ALWAYS_MS 600000u
 
 /* One action without a sponsor is a transaction of its own kind. */
 static void make_payload(struct sdk_draft *d, vtc_error *error)
@@ -225,7 +228,63 @@ static void salt_request(struct vt_tx *envelope, uint64_t expiry_ms,
     }
 }
 
-static void choose_request(const struct sdk_connection *c, struct sdk_draft *d,
+/* Returns UINT64_MAX for a text that is no duration. */
+static uint64_t duration_ms(const char *text)
+{
+    static const struct {
+        const char *name;
+        uint64_t ms;
+    } units[] = {
+        {"ms", 1}, {"s", 1000}, {"m", 60000}, {"h", 3600000}, {"d", 86400000}};
+    char *unit;
+    const uint64_t count = strtoull(text, &unit, 10);
+
+    for (size_t i = 0; i < sizeof units / sizeof *units; i++) {
+        if (strcmp(unit, units[i].name) == 0) {
+            return count * units[i].ms;
+        }
+    }
+    return UINT64_MAX;
+}
+
+/* The chain would refuse such an expiry only after everyone has signed. */
+static void check_expiry(struct sdk_connection *c, const vtc_send_options *o,
+                         vtc_error *error)
+{
+    SDK_JSON found = NULL;
+    const struct vt_json *all;
+    vtc_error lookup = {0};
+
+    if (o->request_expiry_ms <= EXPIRY_ALWAYS_MS || !sdk_ok(error)) {
+        return;
+    }
+    if (o->request_id == NULL) {
+        sdk_fail(error, VTC_INPUT,
+                 "the expiry may be at most 10 minutes; for more, give a "
+                 "request id");
+        return;
+    }
+    found = sdk_call(c, "chain.params", &lookup, "{}");
+    /* A light node may not know the limit. */
+    if (lookup.kind != VTC_RPC) {
+        *error = lookup;
+    }
+    all = vt_json_at(found, "parameters");
+    for (size_t i = 0; i < vt_json_count(all); i++) {
+        const char *name = vt_json_text_or(vt_json_item(all, i), "name", "");
+        const char *limit = vt_json_text_or(vt_json_item(all, i), "value", "");
+
+        if (strcmp(name, "chain.request_memory") == 0 &&
+            o->request_expiry_ms > duration_ms(limit)) {
+            sdk_fail(error, VTC_INPUT,
+                     "the expiry may be at most %.40s, which is "
+                     "chain.request_memory",
+                     limit);
+        }
+    }
+}
+
+static void choose_request(struct sdk_connection *c, struct sdk_draft *d,
                            const struct vt_json *status, vtc_error *error)
 {
     const vtc_send_options *o = d->options;
@@ -252,6 +311,7 @@ static void choose_request(const struct sdk_connection *c, struct sdk_draft *d,
     if (o->request_expiry_ms > (uint64_t)INT64_MAX - envelope->expires_ms) {
         sdk_fail(error, VTC_INPUT, "request_expiry_ms is too large");
     }
+    check_expiry(c, o, error);
     envelope->expires_ms += expiry_ms;
     if (o->request_id == NULL) {
         vt_request_id_add_expiry(envelope);

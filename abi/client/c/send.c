@@ -4,7 +4,8 @@
  */
 #include "client.h"
 
-#define RESIGN_PAUSE_MS 100u
+#define RESIGN_PAUSE_FIRST_MS 100u
+#define RESIGN_PAUSE_MAX_MS 2000u
 
 static void sign(struct sdk_draft *d, vtc_error *error)
 {
@@ -124,6 +125,7 @@ static void send_first(struct sdk_draft *d, vtc_error *error)
     const uint64_t deadline =
         sdk_now_ms() +
         (o->timeout_ms == 0 ? d->tx->client->timeout_ms : o->timeout_ms);
+    uint32_t pause = RESIGN_PAUSE_FIRST_MS;
 
     attempt(d, error);
     while (o->request_id != NULL && error->kind == VTC_REJECTED &&
@@ -131,7 +133,10 @@ static void send_first(struct sdk_draft *d, vtc_error *error)
            sdk_now_ms() < deadline) {
         *error = (vtc_error){0};
         vt_buf_fini(&d->tx->raw);
-        sdk_sleep(RESIGN_PAUSE_MS);
+        /* Each expired attempt makes an idle chain produce a block. */
+        sdk_sleep(pause);
+        pause =
+            2 * pause < RESIGN_PAUSE_MAX_MS ? 2 * pause : RESIGN_PAUSE_MAX_MS;
         attempt(d, error);
     }
 }

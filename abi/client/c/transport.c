@@ -305,6 +305,15 @@ void sdk_sleep(uint32_t ms)
     }
 }
 
+/* A node that is no coordinator is not at fault while one that may be is down.
+ */
+static int is_refusal_decisive(const struct run *run)
+{
+    return run->refusals > 0 &&
+           (run->refusals == run->client->node_count || sdk_ok(&run->failure) ||
+            strstr(run->refusal.message, "keeps no statements") == NULL);
+}
+
 void sdk_run(vtc_client *client, enum sdk_use use, uint32_t timeout_ms,
              sdk_task *task, void *context, vtc_error *error)
 {
@@ -330,7 +339,7 @@ void sdk_run(vtc_client *client, enum sdk_use use, uint32_t timeout_ms,
             run.must_check = 0;
         } else if (run.refusals == client->node_count ||
                    sdk_now_ms() >= deadline) {
-            *error = run.refusals > 0 ? run.refusal : run.failure;
+            *error = is_refusal_decisive(&run) ? run.refusal : run.failure;
         } else {
             (void)vt_random(&jitter, sizeof jitter);
             sdk_sleep(pause - jitter % (pause / 2));

@@ -17,6 +17,7 @@ export default class Probe {
     init: '(start: int)',
     add: 'payable (step: int) -> int',
     later: '() -> int',
+    take: '(sample: Sample, assets: asset[], decimals: decimal[], last: int?) -> int',
     get: 'view () -> int',
     echo: 'view (sample: Sample) -> Sample',
   };
@@ -37,6 +38,10 @@ export default class Probe {
 
   later() {
     return chain.schedule(chain.time + 1n, 'add', [0n], 5000000n);
+  }
+
+  take() {
+    return 0n;
   }
 
   get() {

@@ -651,11 +651,22 @@ class Scenario:
             same(self.paid("1", **options)["repeated"], False)
             same(guard_of(self.last_raw()), guard)
         same(self.nonce(), nonce + 2)
+        self.paid("1", request_id="patient", request_expiry_ms=80_000_000)
         for wrong in ({"request_id": ""}, {"request_id": "密" * 86},
                       {"request_id": "a", "ordered": True},
-                      {"request_id": "a", "valid_for": 9}):
+                      {"request_id": "a", "valid_for": 9},
+                      {"request_expiry_ms": 600_001},
+                      {"request_id": "a", "request_expiry_ms": 86_400_001}):
             [reply] = self.pay("1", **wrong)
             assert reply.get("error") == "InputError", f"{wrong}: {reply}"
+
+    def javascript_refuses_a_misspelt_request_id(self) -> None:
+        if "adapter.js" not in sys.argv[4]:
+            return
+        for name in ("request_id", "requestID", "idempotencyKey", "Idempotency-Key"):
+            [reply] = self.pay("1", stray={name: "a"})
+            assert reply.get("error") == "InputError", f"{name}: {reply}"
+        self.paid("1", stray={"requester": "a"})
 
     def older_rules_get_nonces(self) -> None:
         self.sdk.ok("connect", nodes=[self.nodes[WITNESS]], chain="scratch")
@@ -924,6 +935,11 @@ class Scenario:
             same(self.statement(page_size=1, **period), expected)
         self.connect()
         assert "coordinator" in self.sdk.ask("statement", address=self.board)["message"]
+        with socket.socket() as closed:
+            closed.bind(("127.0.0.1", 0))
+            dead = f"127.0.0.1:{closed.getsockname()[1]}"
+            self.connect(f"http://{dead}", self.nodes[WITNESS], timeout_ms=300)
+            self.sdk.fails("UnavailableError", "statement", dead, address=self.board)
 
     def statements_survive_changes_between_pages(self) -> None:
         gateway = Gateway(self.nodes[0])
@@ -1056,6 +1072,38 @@ class Scenario:
 
         pruned.check(ask)
 
+    def arguments_are_canonical(self) -> None:
+        """Otherwise one call under one key would be a conflict between clients."""
+        self.connect()
+        sample = {"list": [f"{1 - 2**53}n", f"{2**53}n", "-0"], "state": "open",
+                  "holder": self.alice.upper(), "data": "00FF", "price": "-01.50",
+                  "text": "\"ä\u2028\n\x1f\x7f\\n</😀", "huge": "-5n", "funds": "6n",
+                  "large": "007", "small": "-7n", "flag": False}
+        self.sdk.ok("call", key=ALICE, contract=self.probe, method="take", args=[
+            sample, [None, "01" + "00" * 31, "AB" * 32, "TRD"], ["-0.00", "3n"]])
+        plain = sample | {"list": [], "huge": 0, "funds": 0, "small": 0}
+        holder = self.rpc("contract.ask", address=self.probe, method="echo",
+                          args=[plain])["result"]["holder"]
+        expected = (
+            '["take",{"flag":false,"small":-7,"large":7,"funds":"6","huge":"-5",'
+            '"price":"-1.50","text":"\\"ä\u2028\\u000a\\u001f\x7f\\\\n</😀",'
+            f'"data":"00ff","holder":"{holder}","state":"open",'
+            f'"list":[{1 - 2**53},"{2**53}",0],"note":null}},'
+            f'["TRD","TGAS","{"ab" * 32}","TRD"],["0.00","3"],null]')
+        raw = bytes.fromhex(self.last_raw())
+        assert expected.encode() in raw, raw
+        # The node writes the same.
+        record = expected[len('["take",'):expected.index("}") + 1]
+        echoed = self.rpc("contract.ask", address=self.probe,
+                          input=f'["echo",{record}]'.encode().hex())
+        same(bytes.fromhex(echoed["output"]).decode(), record)
+
+    def a_retired_contract_is_named(self) -> None:
+        self.connect()
+        self.cli("contract", "retire", self.probe)
+        self.sdk.fails("InputError", "call", "is retired", key=ALICE,
+                       contract=self.probe, method="later", args=[])
+
     def a_killed_node_costs_nothing(self):
         count, nonce = 40, self.nonce()
         before = self.balance(self.carol), self.balance(self.alice, "TGAS")
@@ -1102,6 +1150,7 @@ class Scenario:
              actions_are_atomic, a_sponsor_pays_fees_and_charges,
              an_equal_payment_gets_no_earlier_receipt, the_command_line_salts_too,
              the_salt_never_raises_the_fee, the_options_choose_the_guard,
+             javascript_refuses_a_misspelt_request_id,
              older_rules_get_nonces, a_request_is_paid_once,
              a_random_id_begins_with_its_expiry_and_is_proven,
              attempts_at_one_moment_differ, a_repeat_reports_the_first_attempt,
@@ -1110,8 +1159,9 @@ class Scenario:
              multisig_files_work_both_ways, bad_multisig_files_are_refused,
              statements_are_complete, statements_survive_changes_between_pages,
              python_passes_its_own_checks, markets_and_invoices_are_reached,
+             arguments_are_canonical,
              proofs_are_checked, tls_and_tokens_are_honoured, archives_are_followed,
-             a_killed_node_costs_nothing)
+             a_retired_contract_is_named, a_killed_node_costs_nothing)
 
 
 def serve_tls(config):

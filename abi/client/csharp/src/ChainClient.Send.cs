@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Globalization;
 
 namespace VTChain.Client;
 
@@ -8,9 +9,12 @@ namespace VTChain.Client;
 public sealed partial class ChainClient
 {
     private const ulong RulesOfRequestIds = 3;
+    private const int ResignPauseFirstMs = 100;
+    private const int ResignPauseMaxMs = 2000;
 
     private static readonly string NoSponsor = Addresses.Format(new byte[Addresses.Size]);
-    private static readonly TimeSpan ResignPause = TimeSpan.FromMilliseconds(100);
+    // The limit for a random id, and the least that a chain may set for a key.
+    private static readonly TimeSpan ExpiryAlways = TimeSpan.FromMinutes(10);
 
     private readonly ConcurrentDictionary<string, Nonces> _nonces = new();
     private string? _chainId;
@@ -91,6 +95,7 @@ public sealed partial class ChainClient
             cancellationToken).ConfigureAwait(false);
         if (draft.Options.RequestId is not null)
         {
+            await CheckExpiryAsync(draft.Options, cancellationToken).ConfigureAwait(false);
             return Proposal.Create(account, draft.Payload,
                 draft.WithRequestId(await AskChainAsync(draft.Options, cancellationToken).ConfigureAwait(false)));
         }
@@ -145,8 +150,9 @@ public sealed partial class ChainClient
     private async Task<Outcome> SendWithRequestIdAsync(ISigner signer, Draft draft, Chain chain,
         CancellationToken cancellationToken)
     {
+        await CheckExpiryAsync(draft.Options, cancellationToken).ConfigureAwait(false);
         var clock = Stopwatch.StartNew();
-        while (true)
+        for (var pause = ResignPauseFirstMs; ; pause = Math.Min(2 * pause, ResignPauseMaxMs))
         {
             var transaction = await draft.SignAsync(signer, draft.WithRequestId(chain), cancellationToken)
                 .ConfigureAwait(false);
@@ -159,9 +165,44 @@ public sealed partial class ChainClient
             catch (RejectedException error) when (error.Code == "request_expired" &&
                 draft.Options.RequestId is not null && !_transport.IsOver(clock))
             {
-                await Task.Delay(ResignPause, cancellationToken).ConfigureAwait(false);
+                // Each expired attempt makes an idle chain produce a block.
+                await Task.Delay(pause, cancellationToken).ConfigureAwait(false);
                 chain = await AskChainAsync(draft.Options, cancellationToken).ConfigureAwait(false);
             }
+        }
+    }
+
+    // The chain would refuse such an expiry only after everyone has signed.
+    private async Task CheckExpiryAsync(SendOptions options, CancellationToken cancellationToken)
+    {
+        if (options.RequestExpiry <= ExpiryAlways)
+            return;
+        if (options.RequestId is null)
+            throw new InputException("RequestExpiry may be at most 10 minutes; for more, give a RequestId");
+        string limit;
+        try
+        {
+            var found = await Rpc.ChainParamsAsync(cancellationToken).ConfigureAwait(false);
+            limit = found.Parameters.FirstOrDefault(one => one.Name == "chain.request_memory")?.Value ?? "";
+        }
+        // A light node may not know the limit.
+        catch (RpcException)
+        {
+            return;
+        }
+        var (digits, unitMs) = limit switch
+        {
+            [.. var count, 'm', 's'] => (count, 1),
+            [.. var count, 's'] => (count, 1000),
+            [.. var count, 'm'] => (count, 60_000),
+            [.. var count, 'h'] => (count, 3_600_000),
+            [.. var count, 'd'] => (count, 86_400_000),
+            _ => ("", 0),
+        };
+        if (double.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number) &&
+            options.RequestExpiry.TotalMilliseconds > number * unitMs)
+        {
+            throw new InputException($"RequestExpiry may be at most {limit}, which is chain.request_memory");
         }
     }
 

@@ -34,6 +34,11 @@ public sealed class Contract
     {
         var found = await client.Rpc.ContractGetAsync(address, count: 1,
             cancellationToken: cancellationToken).ConfigureAwait(false);
+        if ($"{found.Status}".Equals("retired", StringComparison.OrdinalIgnoreCase))
+        {
+            throw new InputException($"the contract {address} is retired, so it has no interface; to learn the " +
+                "outcome of an earlier call, look its request id up with the method ledger.request");
+        }
         return found.Interface is { ValueKind: JsonValueKind.Object } declared
             ? new(client, found.Contract, new(declared))
             : throw new InputException($"the contract {address} has no interface");
@@ -55,7 +60,9 @@ public sealed class Contract
             throw new InputException("the package has no interface");
         var declared = new ContractInterface(ContractJson.Convert(() => JsonElement.Parse(text.Span)));
         var hasInit = arguments?.Count > 0 || declared.Find("methods", "init") is not null;
-        var input = hasInit ? ContractJson.Input("init", arguments) : default;
+        var input = hasInit
+            ? await CanonicalInput.WriteAsync(client, declared, "init", arguments, cancellationToken).ConfigureAwait(false)
+            : default;
         var (id, units) = await client.ToUnitsAsync(amount, asset, cancellationToken).ConfigureAwait(false);
         if (runtime is not null)
             await UploadAsync(client, signer, runtime, cancellationToken).ConfigureAwait(false);
@@ -136,7 +143,8 @@ public sealed class Contract
         CancellationToken cancellationToken = default)
     {
         _interface.Method(method);
-        var input = ContractJson.Input(method, arguments);
+        var input = await CanonicalInput.WriteAsync(_client, _interface, method, arguments, cancellationToken)
+            .ConfigureAwait(false);
         var (id, units) = await _client.ToUnitsAsync(amount, asset, cancellationToken).ConfigureAwait(false);
         return new() { Act = TxInvokeAct.Call, Contract = Address, Asset = id, Amount = units, Input = input };
     }

@@ -54,7 +54,7 @@ internal sealed class ContractInterface(JsonElement json)
         return new(name, new(fields, () => DecodeFields(Find("events", name), fields)));
     }
 
-    private static IEnumerable<JsonElement> Items(JsonElement? parent, string section) =>
+    public static IEnumerable<JsonElement> Items(JsonElement? parent, string section) =>
         parent?.Member(section)?.EnumerateArray() ?? Enumerable.Empty<JsonElement>();
 
     private static JsonElement? Find(JsonElement? parent, string section, string name) =>

@@ -145,7 +145,11 @@ internal sealed class Transport : RpcMethods, IDisposable
 
         public bool IsHopeless => Missing is not null || nodes.Count == 0;
 
-        public VTChainException Error => Missing ?? _refusal ?? _failure!;
+        public VTChainException Error => Missing ?? (IsCoordinatorDown ? null : _refusal) ?? _failure!;
+
+        // A node that is no coordinator is not at fault while one that may be is down.
+        private bool IsCoordinatorDown => nodes.Count > 0 && _failure is not null &&
+            _refusal?.Message.Contains("keeps no statements", StringComparison.Ordinal) == true;
 
         public Task<bool> AskAnyAsync() => AttemptEachAsync([.. nodes], AskAsync);
 

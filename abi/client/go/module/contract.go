@@ -66,6 +66,10 @@ func (c *Client) Contract(ctx context.Context, address Address) (*Contract, erro
 	if err != nil {
 		return nil, err
 	}
+	if found.Status == "retired" {
+		return nil, badInput("the contract %v is retired, so it has no interface; to learn the outcome of "+
+			"an earlier call, look its request id up with the method ledger.request", address)
+	}
 	contract := &Contract{Client: c, Address: address}
 	if json.Unmarshal(found.Interface, &contract.Interface) != nil || contract.Interface.Name == "" {
 		return nil, badInput("the contract %v has no interface", address)
@@ -99,7 +103,7 @@ func (c *Contract) ViewAs(ctx context.Context, caller Address, method string, ar
 
 // Action returns the action of [Contract.Call], for [Client.SendAll].
 func (c *Contract) Action(ctx context.Context, call Invocation) (*records.TxInvoke, error) {
-	input, err := c.input(call.Method, call.Args)
+	input, err := c.canonicalInput(ctx, call.Method, call.Args)
 	if err != nil {
 		return nil, err
 	}

@@ -52,7 +52,7 @@ func (c *Client) Deploy(ctx context.Context, signer Signer, d Deployment, option
 	}
 	payload := &records.TxInvoke{Act: records.TxInvokeActDeploy, Code: new(Hash)}
 	if _, hasInit := find(contract.Interface.Methods, "init"); hasInit || len(d.Args) > 0 {
-		if payload.Input, err = contract.input("init", d.Args); err != nil {
+		if payload.Input, err = contract.canonicalInput(ctx, "init", d.Args); err != nil {
 			return nil, err
 		}
 	}

@@ -111,6 +111,8 @@ func (c *Client) prepare(ctx context.Context, n *node, d draft) (Envelope, error
 			envelope.ValidUntil = uint64(status.FinalHeight) + d.validFor
 		}
 		envelope = envelope.salted(d)
+	} else if err := d.checkExpiry(ctx, n); err != nil {
+		return Envelope{}, err
 	} else if envelope.RequestID.Keyed {
 		envelope.saltRequest(d)
 	}

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -62,6 +63,11 @@ func (f *failover) retry(ctx context.Context, timeout time.Duration, purpose use
 			continue
 		}
 		if r.missing != nil || len(r.nodes) == 0 || time.Since(began) >= timeout {
+			// A node that is no coordinator is not at fault while one that may be is down.
+			if len(r.nodes) > 0 && r.failure != nil && r.refusal != nil &&
+				strings.Contains(r.refusal.Error(), "keeps no statements") {
+				r.refusal = nil
+			}
 			return cmp.Or(ctx.Err(), r.missing, r.refusal, r.failure)
 		}
 		sleep(ctx, pause/2+rand.N(pause/2))

@@ -3,8 +3,11 @@
 package client
 
 import (
-	"encoding/binary"
 	"cmp"
+	"context"
+	"encoding/binary"
+	"strconv"
+	"strings"
 	"time"
 	"unicode/utf8"
 
@@ -17,6 +20,8 @@ const (
 	requestRules         = 3
 	requestKeyMax        = 256
 	requestExpiryDefault = 5 * time.Minute
+	// requestExpiryAlways is the limit for a random id, and the least that a chain may set for a key.
+	requestExpiryAlways = 10 * time.Minute
 )
 
 // A RequestID protects a transaction of version 3 against replay in place of a nonce.
@@ -75,4 +80,31 @@ func (d draft) chooseRequest(n *node, status api.ChainStatusResult) (*RequestID,
 		return nil, nil
 	}
 	return RandomRequestID(expires), nil
+}
+
+// checkExpiry refuses what the chain would refuse only after everyone has signed.
+func (d draft) checkExpiry(ctx context.Context, n *node) error {
+	if d.requestExpiry <= requestExpiryAlways {
+		return nil
+	}
+	if d.keyed == nil {
+		return badInput("the expiry may be at most 10 minutes; for more, give a request id")
+	}
+	found, err := n.rpc().ChainParams(ctx)
+	if as[RPCError](err) != nil {
+		return nil // A light node may not know the limit.
+	}
+	for _, parameter := range found.Parameters {
+		if parameter.Name != "chain.request_memory" {
+			continue
+		}
+		limit, _ := time.ParseDuration(parameter.Value)
+		if days, err := strconv.Atoi(strings.TrimSuffix(parameter.Value, "d")); err == nil {
+			limit = time.Duration(days) * 24 * time.Hour
+		}
+		if limit > 0 && d.requestExpiry > limit {
+			return badInput("the expiry may be at most %s, which is chain.request_memory", parameter.Value)
+		}
+	}
+	return err
 }

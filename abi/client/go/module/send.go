@@ -78,12 +78,14 @@ func (c *Client) send(ctx context.Context, signer Signer, payload records.Payloa
 	if err != nil {
 		return nil, err
 	}
-	for began := time.Now(); ; sleep(ctx, backoffFirst) {
+	for began, pause := time.Now(), backoffFirst; ; pause = min(2*pause, backoffMax) {
 		outcome, err := c.attempt(ctx, signer, d, options)
 		// Expired bytes never run, and the key keeps all other attempts from running twice.
 		if d.keyed == nil || rejectionCode(err) != "request_expired" || time.Since(began) >= c.timeout {
 			return outcome, err
 		}
+		// Each expired attempt makes an idle chain produce a block.
+		sleep(ctx, pause)
 	}
 }
 

@@ -51,6 +51,11 @@ public final class Contract {
     /** Fetches the interface from the chain. */
     public static Contract at(Client client, String address) {
         Api.ContractGetResult found = client.rpc().contractGet(address).count(1).send();
+        if ("retired".equalsIgnoreCase(String.valueOf(found.status()))) {
+            throw new InputException("the contract " + address + " is retired, so it has no"
+                    + " interface; to learn the outcome of an earlier call, look its request id up"
+                    + " with the method ledger.request");
+        }
         if (!(found.interface_() instanceof JsonObject declared)) {
             throw new InputException("the contract " + address + " has no interface");
         }
@@ -71,7 +76,7 @@ public final class Contract {
         ContractInterface declared = Json.parse(text, ContractInterface.class);
         boolean hasInit =
                 args.length > 0 || ContractInterface.find(declared.methods(), "init").isPresent();
-        String input = hasInit ? ContractInterface.input("init", args) : "";
+        String input = hasInit ? CanonicalInput.of(client, declared, "init", args) : "";
         var payload = Ledger.TxInvoke.ofDeploy(
                 Uploads.upload(client, signer, code), Amounts.TOKEN, BigInteger.ZERO, input);
         Outcome outcome = client.send(signer, payload, options);
@@ -110,7 +115,8 @@ public final class Contract {
 
     /** Describes a call, to be sent as one of several actions. */
     public Ledger.TxInvoke action(String method, Object... args) {
-        return Ledger.TxInvoke.ofCall(address, terms.asset(), terms.amount(), input(method, args));
+        return Ledger.TxInvoke.ofCall(address, terms.asset(), terms.amount(),
+                CanonicalInput.of(client, declared, declared.method(method).name(), args));
     }
 
     /**

@@ -26,7 +26,8 @@ record ContractInterface(String name, List<Declaration> types, List<Declaration>
     record Field(String name, String type) {}
 
     /** A type, a method or an event. */
-    record Declaration(String name, List<Field> fields, String returns, boolean view) {}
+    record Declaration(
+            String name, List<Field> fields, List<Field> params, String returns, boolean view) {}
 
     private static final Gson GSON = new GsonBuilder().serializeNulls().disableHtmlEscaping()
             .registerTypeAdapter(long.class, (JsonDeserializer<Long>) ContractInterface::readLong)

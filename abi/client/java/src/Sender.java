@@ -8,12 +8,20 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import vtchain.client.SignedTransaction.RequestId;
 
 /** Prices a transaction, chooses a request id or a nonce, and follows it to its outcome. */
 final class Sender {
     private static final long RULES_OF_REQUEST_IDS = 3;
-    private static final long RESIGN_PAUSE_MS = 100;
+    private static final long RESIGN_PAUSE_FIRST_MS = 100;
+    private static final long RESIGN_PAUSE_MAX_MS = 2000;
+    /** The limit for a random id, and the least that a chain may set for a key. */
+    private static final long EXPIRY_ALWAYS_MS = 600_000;
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,11})(ms|[smhd])");
+    private static final Map<String, Long> UNIT_MS =
+            Map.of("ms", 1L, "s", 1000L, "m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
 
     /** What a node says about its chain, and the time there. */
     private record Chain(Api.ChainStatusResult status, long nowMs) {}
@@ -83,6 +91,7 @@ final class Sender {
     Proposal propose(MultisigAccount account, Payload action, SendOptions options) {
         Draft draft = draft(account.address(), account.threshold(), action, options);
         if (options.requestId != null) {
+            checkExpiry(options);
             return Proposal.of(account, draft.payload(), draft.withRequestId(askChain(options)));
         }
         Account found = transport.run(options.timeout, node -> lookUp(node, account.address()));
@@ -96,7 +105,9 @@ final class Sender {
 
     private Outcome sendWithRequestId(Signer signer, Draft draft, Chain first) {
         SendOptions options = draft.options();
+        checkExpiry(options);
         long start = System.nanoTime();
+        long pause = RESIGN_PAUSE_FIRST_MS;
         for (Chain chain = first; ; chain = askChain(options)) {
             var transaction =
                     SignedTransaction.sign(signer, draft.payload(), draft.withRequestId(chain));
@@ -110,7 +121,38 @@ final class Sender {
                     throw error;
                 }
             }
-            transport.sleep(RESIGN_PAUSE_MS);
+            // Each expired attempt makes an idle chain produce a block.
+            transport.sleep(pause);
+            pause = Math.min(2 * pause, RESIGN_PAUSE_MAX_MS);
+        }
+    }
+
+    /** The chain would refuse such an expiry only after everyone has signed. */
+    private void checkExpiry(SendOptions options) {
+        long expiryMs = options.requestExpiry.toMillis();
+        if (expiryMs <= EXPIRY_ALWAYS_MS) {
+            return;
+        }
+        if (options.requestId == null) {
+            throw new InputException(
+                    "the expiry may be at most 10 minutes; for more, give a request id");
+        }
+        Matcher limit = DURATION.matcher(requestMemory(options));
+        if (limit.matches()
+                && expiryMs > Long.parseLong(limit.group(1)) * UNIT_MS.get(limit.group(2))) {
+            throw new InputException("the expiry may be at most " + limit.group()
+                    + ", which is chain.request_memory");
+        }
+    }
+
+    private String requestMemory(SendOptions options) {
+        try {
+            return transport.run(options.timeout, node -> node.rpc().chainParams().send())
+                    .parameters().stream().filter(one -> one.name().equals("chain.request_memory"))
+                    .map(Api.Parameter::value).findAny().orElse("");
+        } catch (RpcException error) {
+            // A light node may not know the limit.
+            return "";
         }
     }
 

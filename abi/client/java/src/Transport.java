@@ -86,7 +86,7 @@ final class Transport implements Request.Caller {
                 continue;
             }
             if (run.candidates.isEmpty() || isOver(start, timeout)) {
-                throw run.refusal != null ? run.refusal : run.failure;
+                throw run.error();
             }
             sleep(ThreadLocalRandom.current().nextLong(pause / 2, pause));
         }
@@ -150,6 +150,12 @@ final class Transport implements Request.Caller {
             this.use = use;
             this.task = task;
             Collections.rotate(candidates, -current);
+        }
+
+        /** A node that is no coordinator is not at fault while one that may be is down. */
+        VTChainException error() {
+            return refusal == null || failure != null && !candidates.isEmpty()
+                    && refusal.getMessage().contains("keeps no statements") ? failure : refusal;
         }
 
         boolean askAny() {

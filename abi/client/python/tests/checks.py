@@ -66,6 +66,14 @@ def a_statement_covers_its_period() -> None:
     assert [Decimal(entry["amount"]) for entry in part] == [2]
     assert (part.opening, part.closing) == (1, 3)
 
+    async def amounts() -> list[Decimal]:
+        found = await vt.AsyncClient(client).statement(PAYEE, start=epoch.date())
+        return [Decimal(entry["amount"]) async for entry in found]
+
+    assert asyncio.run(amounts()) == [1, 2, 4]
+    client.transfer(ALICE, PAYEE, "1",
+                    options=vt.SendOptions(request_expiry=timedelta(minutes=1)))
+
 
 def damaged_multisig_files_are_input_errors() -> None:
     rng = random.Random(1)

@@ -8,16 +8,19 @@ import threading
 from collections.abc import AsyncGenerator, Callable, Iterator, Sequence
 from concurrent.futures import Future
 from dataclasses import dataclass, replace
+from datetime import date
 from decimal import Decimal
 from functools import partial
 from typing import Any, ParamSpec, TypeVar
 
 from .amount import TOKEN
+from .api import ApiAccountStatementResultEntriesItem
 from .client import Client, Finality, Outcome, SendOptions
 from .contract import CallResult, Contract, ContractEvent
 from .events import Event, EventType
 from .key import AnySigner
 from .layout import Payload
+from .statement import Statement
 from .transaction import SignedTransaction
 from .transport import CANCELLED
 
@@ -114,6 +117,12 @@ class AsyncClient:
         return _iterate(partial(self.client.events, types, start=start, after=after,
                                 proof=proof))
 
+    async def statement(self, address: str, asset: str = TOKEN, *,
+                        start: date | None = None, end: date | None = None,
+                        page_size: int | None = None) -> "AsyncStatement":
+        return AsyncStatement(await self.run(self.client.statement, address, asset,
+                                             start=start, end=end, page_size=page_size))
+
     async def contract(self, address: str) -> "AsyncContract":
         return AsyncContract(self, await self.run(Contract.at, self.client, address))
 
@@ -124,6 +133,18 @@ class AsyncClient:
         return AsyncContract(self, await self.run(
             Contract.deploy, self.client, signer, package, *args, runtime=runtime,
             amount=amount, asset=asset, options=_awaiting_callback(options)))
+
+
+class AsyncStatement:
+    """A `Statement` for `async for`."""
+
+    def __init__(self, statement: Statement) -> None:
+        self._statement = statement
+        self.opening, self.closing = statement.opening, statement.closing
+        self.complete_from = statement.complete_from
+
+    def __aiter__(self) -> AsyncGenerator[ApiAccountStatementResultEntriesItem, None]:
+        return _iterate(self._statement.__iter__)
 
 
 @dataclass(frozen=True)

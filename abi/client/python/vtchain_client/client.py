@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """The client of one chain."""
 import math
+import re
 import ssl
 import time
 from collections.abc import Callable, Generator, Iterable, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import date, timedelta
 from decimal import Decimal
 from functools import partial
 from typing import Any, Literal
@@ -39,6 +40,20 @@ Finality = Literal["final", "executed"]
 Simulation = Callable[[Connection], ApiContractSimulateResult | ApiTxSimulateResult]
 # The first rule version that has request ids.
 REQUEST_RULES = 3
+# The limit of a random id's expiry, and the least that a chain may set for a key.
+EXPIRY_ALWAYS_MS = 600_000
+UNIT_MS = {"ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
+RESIGN_PAUSE_FIRST = 0.1
+RESIGN_PAUSE_MAX = 2.0
+
+
+def _expiry_ms(options: "SendOptions") -> int:
+    expiry = options.request_expiry
+    seconds = expiry.total_seconds() if isinstance(expiry, timedelta) else expiry
+    if not isinstance(seconds, (int, float, Decimal)) or not 0 < seconds < math.inf:
+        raise InputError("`request_expiry` must be a positive number of seconds, or a "
+                         "positive timedelta")
+    return math.ceil(seconds * 1000)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -59,13 +74,12 @@ class SendOptions:
     # Your name for the order. The chain runs one transaction for each sender and name.
     request_id: str | None = None
     # How many seconds an attempt with a request id may wait for a block.
-    request_expiry: float = 300
+    request_expiry: float | timedelta = 300
     # Uses the account's next nonce instead of a random request id.
     ordered: bool = False
 
     def __post_init__(self) -> None:
-        if not 0 < self.request_expiry < math.inf:
-            raise InputError("`request_expiry` must be a positive number of seconds")
+        _expiry_ms(self)
         if self.request_id is not None:
             hash_request_key(self.request_id)
             if self.ordered or self.valid_for:
@@ -182,11 +196,11 @@ class Client:
                                self._envelope(account, payload, options))
 
     def statement(self, address: str, asset: str = TOKEN, *,
-                  start: datetime | None = None, end: datetime | None = None,
+                  start: date | None = None, end: date | None = None,
                   page_size: int | None = None) -> Statement:
         """Lists the credits and debits from `start` until before `end`.
 
-        One of the nodes must be a coordinator.
+        A date stands for its beginning in UTC. One of the nodes must be a coordinator.
         """
         return Statement(self._transport, address, asset_parameter(asset), start, end,
                          page_size)
@@ -243,6 +257,7 @@ class Client:
         payload, options, has_run = self._complete(signer, actions, options, simulate)
         deadline = time.monotonic() + (self._transport.timeout
                                        if options.timeout is None else options.timeout)
+        pause = RESIGN_PAUSE_FIRST
         while options.request_id is not None or _may_skip_nonce(options, self._rules):
             envelope = self._envelope(signer, payload, options)
             if not envelope.request_id:
@@ -254,6 +269,9 @@ class Client:
                 if (error.code != "request_expired" or options.request_id is None
                         or time.monotonic() >= deadline):
                     raise
+            # Each expired attempt makes an idle chain produce a block.
+            time.sleep(pause)
+            pause = min(2 * pause, RESIGN_PAUSE_MAX)
         return self._send_in_order(signer, payload, replace(options, ordered=True))
 
     def _send_in_order(self, signer: AnySigner, payload: Payload,
@@ -323,7 +341,8 @@ class Client:
         if _may_skip_nonce(options, rules):
             # The last block of an idle chain is old, and our own clock may be wrong.
             now_ms = max(int(status["final_time_ms"]), node.clock_ms())
-            expiry_ms = math.ceil(options.request_expiry * 1000)
+            expiry_ms = _expiry_ms(options)
+            _check_expiry(node, expiry_ms, options.request_id is not None)
             if options.request_id is None:
                 request = RequestId.random(now_ms + expiry_ms)
             else:
@@ -336,6 +355,24 @@ class Client:
         last = options.valid_for and int(status["final_height"]) + options.valid_for
         envelope = Envelope(status["chain_id"], int(nonce), last, gas_limit, fee)
         return salted(envelope, payload)
+
+
+def _check_expiry(node: Connection, expiry_ms: int, is_keyed: bool) -> None:
+    """The chain would refuse such an expiry only after everyone has signed."""
+    if expiry_ms <= EXPIRY_ALWAYS_MS:
+        return
+    if not is_keyed:
+        raise InputError("`request_expiry` may be at most 10 minutes; for more, give a "
+                         "`request_id`")
+    try:
+        values = {p["name"]: p["value"] for p in node.rpc.chain_params()["parameters"]}
+    except RpcError:
+        # A light node may not know the limit.
+        return
+    limit = re.fullmatch(r"(\d+)(ms|[smhd])", values.get("chain.request_memory", ""))
+    if limit and expiry_ms > int(limit[1]) * UNIT_MS[limit[2]]:
+        raise InputError(f"`request_expiry` may be at most {limit[0]}, which is "
+                         "chain.request_memory")
 
 
 def _may_skip_nonce(options: SendOptions, rules: int) -> bool:

@@ -10,6 +10,7 @@ from typing import Any
 from .address import format_address, parse_address
 from .amount import TOKEN
 from .api import ApiContractSimulateResult, ApiRun, RpcCode
+from .canonical import canonical_input
 from .client import Client, Outcome, SendOptions
 from .codec import decode_record
 from .connection import Connection
@@ -51,6 +52,11 @@ class Contract:
     def at(client: Client, address: str) -> "Contract":
         """Fetches the interface from the chain."""
         found = client.rpc.contract_get(address=address, count=1)
+        if found.get("status") == "retired":
+            raise InputError(
+                f"the contract {address} is retired, so it has no interface; to learn "
+                "the outcome of an earlier call, look its request id up with the "
+                "method ledger.request")
         if not isinstance(interface := found.get("interface"), dict):
             raise InputError(f"the contract {address} has no interface")
         return Contract(client, found["contract"], interface)
@@ -66,7 +72,8 @@ class Contract:
             raise InputError("the package has no interface")
         interface = json.loads(declared)
         has_init = args or find(interface, "methods", "init")
-        text = encode_input("init", args) if has_init else ""
+        text = (canonical_input(interface, "init", args, client.rpc.chain_status)
+                if has_init else "")
         asset, units = client.units(amount, asset)
         if runtime:
             upload(client, signer, runtime)
@@ -110,7 +117,8 @@ class Contract:
         self._method(method)
         asset, units = self.client.units(amount, asset)
         return TxInvoke(act="call", contract=self.address, asset=asset, amount=units,
-                        input=encode_input(method, args))
+                        input=canonical_input(self.interface, method, args,
+                                              self.client.rpc.chain_status))
 
     def call(self, signer: AnySigner, method: str, *args: Any,
              amount: str | Decimal | int = "0", asset: str = TOKEN,

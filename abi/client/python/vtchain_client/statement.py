@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The credits and debits of an account, read page by page."""
 from collections.abc import Iterator
-from datetime import datetime
+from datetime import date, datetime, time, timezone
 from decimal import Decimal
 from functools import partial
 
@@ -18,7 +18,7 @@ class Statement:
     oldest first, and no later ones. Amounts are whole units."""
 
     def __init__(self, transport: Transport, address: str, asset: str,
-                 start: datetime | None, end: datetime | None,
+                 start: date | None, end: date | None,
                  page_size: int | None) -> None:
         from_ms, to_ms = _unix_ms(start), _unix_ms(end)
 
@@ -64,9 +64,13 @@ def _last_height(page: Page) -> int:
     return int(page["entries"][-1]["height"]) if page["entries"] else 0
 
 
-def _unix_ms(moment: datetime | None) -> int | None:
+def _unix_ms(moment: date | None) -> int | None:
     if moment is None:
         return None
+    if not isinstance(moment, date):
+        raise InputError(f"{moment!r} is neither a date nor a datetime")
+    if not isinstance(moment, datetime):
+        moment = datetime.combine(moment, time(), timezone.utc)
     if moment.utcoffset() is None:
         raise InputError(f"{moment} has no time zone; give one, such as timezone.utc")
     return round(moment.timestamp() * 1000)

@@ -31,6 +31,11 @@ def log_outage(error: UnavailableError) -> None:
     logging.getLogger("vtchain_client").warning("no node is healthy: %s", error)
 
 
+def _cause(refusal: VTChainError | None, is_any_down: bool) -> VTChainError | None:
+    """A node that is no coordinator is not at fault while one that may be is down."""
+    return None if is_any_down and "keeps no statements" in str(refusal) else refusal
+
+
 class Transport:
     def __init__(self, nodes: Sequence[Connection], timeout: float, allow_stale: bool,
                  on_outage: Callable[[UnavailableError], object]) -> None:
@@ -83,7 +88,7 @@ class Transport:
                 break
             pause = min(BACKOFF_FIRST * 2 ** min(rounds, 10), BACKOFF_MAX)
             time.sleep(pause * random.uniform(0.5, 1))
-        raise missing or refusal or failures[-1]
+        raise missing or _cause(refusal, bool(nodes and failures)) or failures[-1]
 
     def _check_each(self, nodes: list[Connection], failures: list[UnavailableError],
                     is_submission: bool, may_fall_back: bool) -> Iterator[Connection]:

@@ -18,11 +18,15 @@ import { senderOf, type AnySigner, type Sender } from './key.js';
 import type { MultisigAccount } from './multisig.js';
 import { Nonces } from './nonces.js';
 import { Proposal } from './proposal.js';
+import { refuseStrayRequestId } from './requests.js';
 import { loadStatement, type Statement, type StatementOptions } from './statement.js';
 import {
   encodePayload, signTransaction, type Action, type SignedTransaction,
 } from './transaction.js';
-import { Transport, type CallOptions, type ConnectOptions } from './transport.js';
+import { sleep, Transport, type CallOptions, type ConnectOptions } from './transport.js';
+
+const RESIGN_PAUSE_FIRST_MS = 100;
+const RESIGN_PAUSE_MAX_MS = 2000;
 
 export interface ClientOptions extends ConnectOptions {
   /** If given, the client signs only for the chain with this id. */
@@ -127,7 +131,9 @@ export class Client {
   }
 
   /** Returns the action of `transfer`, for `send`. */
-  async payment({ to, amount, asset, memo = '' }: Payment): Promise<Action> {
+  async payment(payment: Payment): Promise<Action> {
+    refuseStrayRequestId(payment, 'the payment');
+    const { to, amount, asset, memo = '' } = payment;
     return { kind: 'transfer', payload: { to, ...(await this.units(amount, asset)), memo } };
   }
 
@@ -212,6 +218,10 @@ export class Client {
   /** Joins the actions, and finds the gas limit of a compound transaction. */
   async #plan(sender: Sender, what: Action | readonly Action[], options: Plan) {
     checkSendOptions(options);
+    for (const one of [what].flat()) {
+      refuseStrayRequestId(one, 'an action');
+      refuseStrayRequestId(one.payload, 'a payload');
+    }
     const { sponsor } = options;
     const isPlain = 'kind' in what && sponsor === undefined;
     const action = isPlain ? what : compound([what].flat(), sponsor);
@@ -231,7 +241,7 @@ export class Client {
   /** Only a caller's key makes it safe to sign again after an attempt has expired. */
   async #sendWithRequestId(signer: AnySigner, action: Action, plan: Plan): Promise<Outcome> {
     const deadline = this.#transport.deadline(plan);
-    for (;;) {
+    for (let pause = RESIGN_PAUSE_FIRST_MS; ; pause = Math.min(2 * pause, RESIGN_PAUSE_MAX_MS)) {
       const envelope = await this.#envelopes.withRequestId(senderOf(signer), action, plan);
       const transaction = await signTransaction(signer, action, envelope);
       await plan.onSigned?.(transaction);
@@ -246,6 +256,8 @@ export class Client {
         const maySignAgain = envelope.requestId.isKeyed && performance.now() < deadline;
         if (!hasExpired || !maySignAgain) throw error;
       }
+      // Each expired attempt makes an idle chain produce a block.
+      await sleep(pause, plan.signal);
     }
   }
 

@@ -2,6 +2,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { formatAddress, parseAddress } from './address.js';
 import { fromHex, toHex, utf8 } from './bytes.js';
+import { canonicalInput } from './canonical.js';
 import type { Client, Outcome, SendOptions } from './client.js';
 import { decodeRecord } from './codec.js';
 import { checkSendOptions, ESTIMATE } from './envelopes.js';
@@ -14,7 +15,7 @@ import {
   type Arguments, type ContractEvent, type Interface, type Method, type MethodName, type Result,
 } from './interface.js';
 import { senderOf, type AnySigner } from './key.js';
-import { deployedAddress } from './requests.js';
+import { deployedAddress, refuseStrayRequestId } from './requests.js';
 import type { Action } from './transaction.js';
 
 const PIECE_BYTES = 48 << 10;
@@ -44,6 +45,10 @@ export class Contract<const I extends Interface = Interface> {
   /** Fetches the interface from the chain. */
   static async at(client: Client, address: string): Promise<Contract> {
     const found = await client.call('contract.get', { address, count: 1 });
+    if (found.status === 'retired') {
+      throw new InputError(`the contract ${address} is retired, so it has no interface; to learn ` +
+        'the outcome of an earlier call, look its request id up with the method ledger.request');
+    }
     if (!found.interface) throw new InputError(`the contract ${address} has no interface`);
     return new Contract(client, found.contract, found.interface as unknown as Interface);
   }
@@ -64,7 +69,8 @@ export class Contract<const I extends Interface = Interface> {
     }
     const description = JSON.parse(declared) as Interface;
     const hasInit = description.methods?.some(({ name }) => name === 'init');
-    const input = hasInit || args.length > 0 ? encodeInput('init', args) : '';
+    const input = hasInit || args.length > 0
+      ? await inputOf(client, description, 'init', args) : '';
     if (runtime) await upload(client, signer, runtime, signal, options.ordered);
     const code = await upload(client, signer, file, signal, options.ordered);
     const outcome = await invoke(client, signer, { act: 'deploy', code, input }, options);
@@ -92,10 +98,13 @@ export class Contract<const I extends Interface = Interface> {
   async action<N extends MethodName<I>>(
     method: N,
     args: Arguments<I, N>,
-    { amount = '0', asset }: Funds = {},
+    funds: Funds = {},
   ): Promise<Action> {
+    refuseStrayRequestId(funds, 'an action');
+    const { amount = '0', asset } = funds;
     this.#method(method);
-    const call = { act: 'call', contract: this.address, input: encodeInput(method, args) } as const;
+    const input = await inputOf(this.client, this.description, method, args);
+    const call = { act: 'call', contract: this.address, input } as const;
     return { kind: 'invoke', payload: { ...call, ...(await this.client.units(amount, asset)) } };
   }
 
@@ -107,7 +116,8 @@ export class Contract<const I extends Interface = Interface> {
     options: InvokeOptions = {},
   ): Promise<Outcome & { result: Result<I, N>; events: ContractEvent<I>[] }> {
     const declared = this.#method(method);
-    const call = { act: 'call', contract: this.address, input: encodeInput(method, args) } as const;
+    const input = await inputOf(this.client, this.description, method, args);
+    const call = { act: 'call', contract: this.address, input } as const;
     const outcome = await invoke(this.client, signer, call, options);
     const run = declared.returns ? runOf(outcome) : outcome.run!;
     const result = this.#result(declared, run) as Result<I, N>;
@@ -155,6 +165,10 @@ export class Contract<const I extends Interface = Interface> {
   #result({ returns }: Method, run: ApiRun): unknown {
     return returns ? decodeValue(this.description, returns, parseJson(run.output)) : null;
   }
+}
+
+function inputOf(client: Client, description: Interface, method: string, args: readonly unknown[]) {
+  return canonicalInput(description, method, args, () => client.call('chain.status', {}));
 }
 
 /** A node that has pruned the block still knows the receipt of a repeat, but not its result. */

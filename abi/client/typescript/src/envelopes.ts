@@ -8,12 +8,17 @@ import { AccessError, ExecutionError, InputError, RejectedError, RpcError } from
 import type { ApiChainStatusResult, ApiTxSimulateResult } from './generated/api.js';
 import { kinds } from './generated/records.js';
 import type { Sender } from './key.js';
-import { hashOfKey, keyedRequest, randomRequest, REQUEST_ID_RULES } from './requests.js';
+import {
+  hashOfKey, keyedRequest, randomRequest, refuseStrayRequestId, REQUEST_ID_RULES,
+} from './requests.js';
 import { isMetered, randomSalt, salted, saltedEstimate } from './salt.js';
 import { encodePayload, type Action, type Envelope, type RequestEnvelope } from './transaction.js';
 import type { Transport } from './transport.js';
 
 const EXPIRY_MS = 300_000;
+/** The limit for a random id, and the least that a chain may set for a key. */
+const EXPIRY_ALWAYS_MS = 600_000;
+const UNIT_MS: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
 /** Marks the options of a transaction whose key the ledger is known to have. */
 export const IS_REPEAT = Symbol('the key has been used');
@@ -27,6 +32,7 @@ export type Plan = SendOptions & { [IS_REPEAT]?: boolean };
 
 /** Refuses options that contradict each other, before anything is sent. */
 export function checkSendOptions(options: SendOptions): void {
+  refuseStrayRequestId(options, 'the options', 'requestId');
   const { requestId, requestExpiry = EXPIRY_MS, ordered, validFor } = options;
   if (!Number.isSafeInteger(requestExpiry) || requestExpiry <= 0) {
     throw new InputError('requestExpiry must be a positive whole number of milliseconds');
@@ -61,6 +67,23 @@ export function withGasLimit(
       return { ...options, gasLimit: 0, [IS_REPEAT]: true };
     }
   }, options);
+}
+
+/** The chain would refuse such an expiry only after everyone has signed. */
+async function checkExpiry(node: Connection, expiryMs: number, isKeyed: boolean): Promise<void> {
+  if (expiryMs <= EXPIRY_ALWAYS_MS) return;
+  if (!isKeyed) {
+    throw new InputError('requestExpiry may be at most 10 minutes; for more, give a requestId');
+  }
+  const found = await node.call('chain.params', {}).catch((error) => {
+    // A light node may not know the limit.
+    if (!(error instanceof RpcError)) throw error;
+  });
+  const limit = found?.parameters.find(({ name }) => name === 'chain.request_memory')?.value ?? '';
+  const [, count, unit] = /^(\d+)(ms|[smhd])$/.exec(limit) ?? [];
+  if (unit && expiryMs > Number(count) * UNIT_MS[unit]!) {
+    throw new InputError(`requestExpiry may be at most ${limit}, which is chain.request_memory`);
+  }
 }
 
 /** The time of an idle chain stands still, and this machine's clock may be wrong. */
@@ -99,6 +122,7 @@ export class Envelopes {
           `has ${status.rules ?? 1}; leave out requestId, or have the governors run ` +
           '`vtchain chain upgrade`');
       }
+      await checkExpiry(node, requestExpiry, key !== undefined);
       const expiresMs = timeOf(node, status) + requestExpiry;
       if (key === undefined) return { ...common, requestId: randomRequest(expiresMs) };
       // A salt tells attempts with one key apart.

@@ -11,6 +11,21 @@ import type { RequestId } from './transaction.js';
 export const REQUEST_ID_RULES = 3;
 const KEY_BYTES_MAX = 256;
 
+/** Returns the name of a member that looks like a request id, other than `except`. */
+export function findRequestId(given: unknown, except?: string): string | undefined {
+  return Object.entries(Object(given) as object).find(([name, value]) =>
+    name !== except && value !== undefined &&
+    /^(req(uest)?|idempoten(cy|ce|t))(id|key|token)$/i.test(name.replace(/[_-]/g, '')))?.[0];
+}
+
+/** Ignoring a misspelt or misplaced request id would let a repeat pay again. */
+export function refuseStrayRequestId(given: unknown, place: string, except?: string): void {
+  const name = findRequestId(given, except);
+  if (name === undefined) return;
+  throw new InputError(`'${name}' in ${place} would not prevent a second payment; give ` +
+    'requestId in the options, as in client.transfer(key, payment, { requestId })');
+}
+
 /** Returns the id that the ledger keeps for a caller's key. */
 export function hashOfKey(key: string): string {
   // Encoding would turn every lone surrogate into U+FFFD, and so merge different keys.

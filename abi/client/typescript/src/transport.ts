@@ -55,6 +55,7 @@ class Failures {
   readonly excluded = new Map<Endpoint, Error>();
   missing?: RpcError;
   #last?: Error;
+  #outage?: UnavailableError;
 
   constructor(private readonly nodeCount: number, private readonly deadline: number) {}
 
@@ -64,7 +65,9 @@ class Failures {
       this.excluded.set(endpoint, error);
     } else if (error instanceof RpcError && MISSING.includes(error.code)) {
       this.missing = error;
-    } else if (!(error instanceof UnavailableError)) {
+    } else if (error instanceof UnavailableError) {
+      this.#outage = error;
+    } else {
       throw error;
     }
     this.#last = error;
@@ -73,7 +76,11 @@ class Failures {
   throwIfFinal(): void {
     if (this.missing) throw this.missing;
     if (this.excluded.size === this.nodeCount || performance.now() >= this.deadline) {
-      throw [...this.excluded.values()][0] ?? this.#last!;
+      // A node that is no coordinator is not at fault while the one that may be is down.
+      const isAnyDown = this.excluded.size < this.nodeCount;
+      const refusal = [...this.excluded.values()]
+        .find(({ message }) => !(isAnyDown && message.includes('keeps no statements')));
+      throw refusal ?? this.#outage ?? this.#last!;
     }
   }
 }

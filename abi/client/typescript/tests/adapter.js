@@ -25,6 +25,7 @@ const loadAccount = (path) => vt.MultisigAccount.parse(text(path));
 
 function sendOptions({ fee, wait, sponsor, ordered, ...request }) {
   return {
+    ...request.stray,
     fee, wait, sponsor, ordered, onSigned, gasLimit: request.gas_limit ?? undefined,
     validFor: request.valid_for, requestId: request.request_id ?? undefined,
     requestExpiry: request.request_expiry_ms,

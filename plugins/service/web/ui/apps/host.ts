@@ -6,6 +6,7 @@ import {
 } from '@vtchain/client';
 import { messageOf } from '@vtchain/client/errors';
 import { encodeInput } from '@vtchain/client/interface';
+import { findRequestId } from '@vtchain/client/requests';
 import { assetInfo } from '../common/assets.js';
 import { theme } from '../common/frame.js';
 import { language } from '../common/language.js';
@@ -89,6 +90,11 @@ export class Host {
       return (await this.#contract(name)).view(text(method, 'method'), argumentsOf(args), options);
     },
     call: async (name, method, args, options) => {
+      const stray = findRequestId(options);
+      if (stray) {
+        throw new InputError(`a page cannot give '${stray}', so it would not prevent a second ` +
+          'call; leave it out, and let the contract refuse a repeat');
+      }
       const { amount, asset, sponsor, check } = Object(options) as Record<string, unknown>;
       const contract = await this.#contract(name);
       return this.signing.call(contract, text(method, 'method'), argumentsOf(args), {
