@@ -988,6 +988,7 @@ class Scenario:
         def ask(method, **params):
             return self.sdk.ok("rpc", method=method, params=params)
 
+        self.connect()
         merchant = self.network.accounts["erin"]
         self.cli("exchange", "sell", "3", "TRD", "--for", "TGAS", "--price", "0.5")
         send(ERIN, "invoices", "create", "1", "TRD", "--reference", "订单 7")
