@@ -294,8 +294,6 @@ static void look_far(struct vt_api_chain *chain)
 struct refresh {
     struct vt_hop hop;
     int is_attached; /* before, and then after this look */
-    struct vt_amount gas_supply;
-    int64_t gas_time_ms;
 };
 
 static void on_asset(void *chain, const struct vt_hash *id)
@@ -314,9 +312,8 @@ static int look_again(struct vt_hop *hop)
     }
     vt_api_look(chain, NULL);
     if (!r->is_attached) {
-        r->is_attached = vt_chain_census(chain->chain, &r->gas_supply, on_asset,
-                                         chain) == VT_OK;
-        r->gas_time_ms = chain->snap.status.final_time_ms;
+        r->is_attached =
+            vt_chain_census(chain->chain, on_asset, chain) == VT_OK;
     }
     return 1;
 }
@@ -326,8 +323,6 @@ static void looked(struct vt_hop *hop)
     const struct refresh *r = (const struct refresh *)hop;
 
     if (!hop->chain->is_attached && r->is_attached) {
-        hop->chain->gas_supply = r->gas_supply;
-        hop->chain->gas_time_ms = r->gas_time_ms;
         hop->chain->is_attached = 1;
     }
 }

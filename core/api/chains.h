@@ -49,10 +49,7 @@ struct vt_api_chain {
     struct vt_hash id;
     uint32_t block_reads, replays;
     uint32_t is_refreshing; /* a look is under way */
-    /* supply of the gas asset at one moment of the chain's time */
-    struct vt_amount gas_supply;
-    int64_t gas_time_ms;
-    int is_attached; /* the two above are known */
+    int is_attached;        /* the assets that accounts hold are known */
     _Atomic uint32_t subscribers;
 
     pthread_mutex_t lock;  /* of all below */

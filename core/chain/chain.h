@@ -378,10 +378,9 @@ struct vt_state *vt_chain_state(const struct vt_chain *chain,
  * NULL: none since the start. Thread: chain. */
 struct vt_state *vt_chain_shown(const struct vt_chain *chain,
                                 uint64_t *out_height);
-/* Gets the gas in all accounts of that state, and calls on_asset at least once
- * for each issued asset that has been held. Walks no ledger. Returns VT_OK,
- * VT_E_CORRUPT, VT_E_IO. */
-vt_status vt_chain_census(const struct vt_chain *chain, struct vt_amount *gas,
+/* Calls on_asset at least once for each issued asset that has been held. Walks
+ * no ledger. Returns VT_OK, VT_E_CORRUPT, VT_E_IO. */
+vt_status vt_chain_census(const struct vt_chain *chain,
                           void (*on_asset)(void *ctx, const struct vt_hash *id),
                           void *ctx);
 /* The newest state that a header holds the root of: the one below the newest

@@ -464,16 +464,13 @@ static vt_status get_asset(struct vt_ask *ask, void *what)
 
 /* All of the token is there from the beginning; gas grows with the time in
  * headers. Returns 1 when the sum is right. */
-static int gas_supply(struct vt_light *light, struct vt_amount *out)
+static struct vt_amount gas_supply(struct vt_light *light)
 {
     const int64_t genesis_ms = light->setup->config->genesis_time_ms;
     struct vt_head head = {.time_ms = genesis_ms};
 
     (void)vt_heads_get(light, NULL, &head);
-    return vt_amount_add(
-        light->genesis_gas,
-        vt_economy_emission(light->setup->rules, genesis_ms, head.time_ms),
-        out);
+    return vt_economy_gas_supply(light->setup->rules, head.time_ms);
 }
 
 void vt_light_asset_get(struct vt_light *light, const struct vt_json *params,
@@ -487,10 +484,8 @@ void vt_light_asset_get(struct vt_light *light, const struct vt_json *params,
     }
     if (vt_asset_is_native(&a.id)) {
         vt_asset_native(light->setup->rules, &a.id, &a.asset);
-        if (vt_hash_eq(&a.id, &vt_asset_gas) &&
-            !gas_supply(light, &a.asset.supply)) {
-            vt_far_fail(out, VT_RPC_INTERNAL, "the supply cannot be counted");
-            return;
+        if (vt_hash_eq(&a.id, &vt_asset_gas)) {
+            a.asset.supply = gas_supply(light);
         }
     } else if (vt_sources_ask(light, get_asset, &a, out) != VT_OK) {
         return;

@@ -169,7 +169,6 @@ struct vt_light {
     struct vt_setup *setup;
     struct vt_proof_ground ground;
     struct vt_hash params;
-    struct vt_amount genesis_gas; /* what there was of it in the beginning */
 
     pthread_mutex_t follow_lock; /* of the three below */
     struct vt_follow *follow;

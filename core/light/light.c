@@ -222,16 +222,8 @@ static vt_status begin_at_genesis(struct vt_light *light, struct vt_err *err)
 {
     struct vt_setup *s = light->setup;
     const struct vt_chain_args chain = vt_setup_chain_args(s);
-    struct vt_state *state = NULL;
     vt_status status = vt_follow_new(&chain, &light->follow, err);
 
-    if (status == VT_OK) {
-        status = vt_rules_genesis(s->rules, &state, err);
-    }
-    if (status == VT_OK) {
-        status = vt_ledger_total(state, &vt_asset_gas, &light->genesis_gas);
-    }
-    vt_state_unref(state);
     if (status != VT_OK) {
         return status;
     }

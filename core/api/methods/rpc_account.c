@@ -348,30 +348,6 @@ void vt_rpc_balance_get(struct vt_call *call, struct vt_args *args)
 
 /* ---- asset.get ----------------------------------------------------------- */
 
-/* Of the native assets: the token's is fixed, the gas asset's grows with time
- * from what it was when the chain was attached. */
-static int native_supply(const struct vt_api_chain *chain,
-                         const struct vt_snap *snap, int gas,
-                         struct vt_asset *asset)
-{
-    const char *text =
-        gas ? chain->config->gas_supply : chain->config->token_supply;
-    struct vt_amount minted;
-
-    if (vt_amount_parse(text, asset->decimals, &asset->supply_max, NULL) !=
-        VT_OK) {
-        return 0;
-    }
-    asset->supply = asset->supply_max;
-    if (!gas) {
-        return 1;
-    }
-    minted = vt_economy_emission(chain->rules, chain->gas_time_ms,
-                                 snap->status.final_time_ms);
-    return chain->is_attached &&
-           vt_amount_add(chain->gas_supply, minted, &asset->supply);
-}
-
 void vt_rpc_asset_get(struct vt_call *call, struct vt_args *args)
 {
     const struct vt_snap *snap = args->snap;
@@ -382,17 +358,16 @@ void vt_rpc_asset_get(struct vt_call *call, struct vt_args *args)
     struct vt_asset asset;
     struct vt_hash id;
     struct vt_hash key;
-    int gas;
-    int is_native;
 
     if (state == NULL || !vt_api_find_asset(call, args, state, &id, &asset)) {
         return;
     }
-    gas = vt_hash_eq(&id, &vt_asset_gas);
-    is_native = gas || vt_hash_eq(&id, &vt_asset_token);
-    if (is_native && !native_supply(args->chain, snap, gas, &asset)) {
-        vt_call_fail(call, VT_RPC_BUSY, "the supply is being counted");
-        return;
+    if (vt_asset_is_native(&id)) {
+        vt_asset_native(args->chain->rules, &id, &asset);
+    }
+    if (vt_hash_eq(&id, &vt_asset_gas)) {
+        asset.supply = vt_economy_gas_supply(args->chain->rules,
+                                             snap->status.final_time_ms);
     }
     vt_call_begin_object(call, &m);
     vt_show_asset(&m, args->chain->rules, &id, &asset);

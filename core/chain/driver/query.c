@@ -321,15 +321,13 @@ struct vt_state *vt_chain_state(const struct vt_chain *chain,
     return vt_state_reader(chain->ctx.tip.state);
 }
 
-vt_status vt_chain_census(const struct vt_chain *chain, struct vt_amount *gas,
+vt_status vt_chain_census(const struct vt_chain *chain,
                           void (*on_asset)(void *ctx, const struct vt_hash *id),
                           void *ctx)
 {
     struct vt_census census = {.on_asset = on_asset, .ctx = ctx};
-    const vt_status status = vt_behind_census(chain->disk.behind, &census);
 
-    *gas = census.gas;
-    return status;
+    return vt_behind_census(chain->disk.behind, &census);
 }
 
 struct vt_state *vt_chain_proven(const struct vt_chain *chain,

@@ -76,6 +76,9 @@ struct vt_amount vt_economy_burn(const struct vt_rules *rules,
  * emission curve, so the blocks add up to the supply exactly. */
 struct vt_amount vt_economy_emission(const struct vt_rules *rules,
                                      int64_t parent_time_ms, int64_t time_ms);
+/* All gas that exists after a block of this time, in accounts and in escrow. */
+struct vt_amount vt_economy_gas_supply(const struct vt_rules *rules,
+                                       int64_t time_ms);
 
 /* A `history` of the schema: the asset that the sender registers. */
 void vt_concerns_new_asset(const struct vt_concerns *d, struct vt_view symbol);

@@ -56,3 +56,15 @@ struct vt_amount vt_economy_emission(const struct vt_rules *rules,
 
     return vt_amount_sub(now, before, &out) ? out : vt_amount_u64(0);
 }
+
+struct vt_amount vt_economy_gas_supply(const struct vt_rules *rules,
+                                       int64_t time_ms)
+{
+    struct vt_amount supply;
+
+    /* The emission is a part of the limit, so both steps stay in range. */
+    (void)!vt_amount_sub(rules->gas_supply, rules->gas_minted, &supply);
+    (void)!vt_amount_add(supply, minted_by(rules, slot_at(rules, time_ms)),
+                         &supply);
+    return supply;
+}

@@ -106,13 +106,9 @@ static vt_status check_governors(const struct vt_rules *before,
 static vt_status check_fee(const struct vt_rules *after, int64_t time_ms,
                            struct vt_err *err)
 {
-    struct vt_amount existing;
+    const struct vt_amount existing = vt_economy_gas_supply(after, time_ms);
     char text[64];
 
-    (void)!vt_amount_sub(after->gas_supply, after->gas_minted, &existing);
-    (void)!vt_amount_add(
-        existing, vt_economy_emission(after, after->genesis_time_ms, time_ms),
-        &existing);
     vt_amount_format(existing, 0, text);
     return vt_amount_cmp(after->fee_min, existing) <= 0
                ? VT_OK
