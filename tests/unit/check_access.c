@@ -43,7 +43,7 @@ static const char *sample_of(const char *param)
         {"number", "1"},       {"kind", "1"},      {"session", "1"},
         {"space", "1"},        {"raw", "\"00\""},  {"code", "\"00\""},
         {"payload", "\"00\""}, {"event", "\"1\""}, {"ledger", "0"},
-        {"tag", "1"},          {"height", "1"}};
+        {"tag", "1"},          {"height", "1"},    {"leaves", "1"}};
 
     for (size_t i = 0; i < sizeof samples / sizeof samples[0]; i++) {
         if (strcmp(param, samples[i][0]) == 0) {

@@ -262,7 +262,7 @@ START_TEST(the_state_stays_flat_under_load)
         ck_assert_uint_le(count, before + 2 + 3 * per_block);
     }
     pass(DAY_MS);
-    while (count > before + 1) {
+    while (count > before + 2) { /* The queue and the posting tree stay. */
         const uint64_t last = vt_state_count(box.state, VT_LEDGER_LOG);
 
         pass(1);

@@ -108,9 +108,17 @@ expect 0 vtchain account verify-statement proof.json --genesis "$net/main.ini" -
 has "$out" ",closing,,,,,89,,$bob,"
 expect 0 proven 1 "$alice"
 same "$(json "$summary")" "1000000 -99 -1 999900" "the genesis file proves an opening balance"
+# No block follows the one that pays the newest reward.
 proposer=$(on_node 1 block show 1 --json | jq -r .proposer)
-expect 0 proven 1 "$proposer" --asset BVG --from $((second_ms + 1))
-has "$(json '[.entries[].reason] | unique | join(" ")')" reward
+has_rewards()
+{
+    on_node 1 tx send "$carol" 1 --key alice &&
+        statement 1 "$proposer" --asset BVG --from "$second_ms" --json >rewards.json &&
+        satisfies '.entries | length > 2' <rewards.json
+}
+eventually 120 has_rewards
+expect 0 proven 1 "$proposer" --asset BVG --from "$(jq '.entries[0].time_ms + 1' rewards.json)"
+same "$(json '.entries[0].reason')" reward "a proven reward"
 expect 1 statement 1 "$bob" --from 2100-01-01 --proof
 has "$err" "after the newest block"
 expect 1 statement 1 "$carol" --proof
