@@ -5,6 +5,7 @@
 #ifndef VT_CLI_ZIP_MEMORY_H
 #define VT_CLI_ZIP_MEMORY_H
 
+#include "base/bytes.h"
 #include "base/status.h"
 
 #include <zip.h>
