@@ -83,6 +83,11 @@ vt_status vt_client_use_curl(struct vt_client *client, struct vt_err *err);
 vt_status vt_client_exchange(struct vt_client *client,
                              const struct vt_request *request, uint32_t wait_ms,
                              struct vt_exchange *exchange);
+/* client_plain.c. Returns VT_OK if the exchange got an answer, or else an error
+ * with the cause. An answer that is not HTTP counts as none. */
+vt_status vt_client_judge(const struct vt_client *client,
+                          const struct vt_exchange *exchange,
+                          struct vt_err *err);
 /* As vt_client_call, but asks only this node. */
 vt_status vt_client_ask(struct vt_client *client, const char *method,
                         const struct vt_json *params, uint32_t wait_ms,

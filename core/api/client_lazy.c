@@ -25,22 +25,6 @@ static int is_simple(const struct vt_client *c,
            strncmp(c->where.url, LOOPBACK, strlen(LOOPBACK)) == 0;
 }
 
-static vt_status judge(const struct vt_client *c, const struct vt_exchange *x,
-                       struct vt_err *err)
-{
-    if (x->answer->failed != VT_OK) {
-        return vt_client_overlong(c, x->answer, err);
-    }
-    if (x->status > 0) {
-        return VT_OK;
-    }
-    if (x->is_malformed) {
-        return vt_client_not_http(c, err);
-    }
-    return vt_client_unreachable(
-        c, x->is_over && !x->is_late ? VT_CLIENT_CLOSED : VT_CLIENT_LATE, err);
-}
-
 static vt_status post(struct vt_client *c, const struct vt_request *request,
                       uint32_t wait_ms, struct vt_buf *answer,
                       struct vt_err *err)
@@ -53,7 +37,8 @@ static vt_status post(struct vt_client *c, const struct vt_request *request,
         vt_client_exchange(c, request, wait_ms, &x) == VT_OK &&
         (x.was_sent || x.is_late)) {
         c->lazy_count++;
-        return judge(c, &x, err);
+        return x.is_malformed ? vt_client_not_http(c, err)
+                              : vt_client_judge(c, &x, err);
     }
     status = vt_client_use_curl(c, err);
     return status == VT_OK ? c->carrier->post(c, request, wait_ms, answer, err)

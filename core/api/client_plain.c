@@ -32,8 +32,8 @@ static int split(const char *from, char host[VT_ENDPOINT_MAX], uint16_t *port)
     return 1;
 }
 
-static vt_status judge(const struct vt_client *c, const struct vt_exchange *x,
-                       struct vt_err *err)
+vt_status vt_client_judge(const struct vt_client *c,
+                          const struct vt_exchange *x, struct vt_err *err)
 {
     if (x->answer->failed != VT_OK) {
         return vt_client_overlong(c, x->answer, err);
@@ -47,11 +47,11 @@ static vt_status judge(const struct vt_client *c, const struct vt_exchange *x,
             "the certificate of %s is refused: %s; see [network] ca",
             c->endpoint, x->trouble);
     }
+    if (!x->is_over || x->is_late) {
+        return vt_client_unreachable(c, VT_CLIENT_LATE, err);
+    }
     return vt_client_unreachable(
-        c,
-        x->is_over ? "no connection, or it was closed without an answer"
-                   : "it did not answer in time",
-        err);
+        c, x->was_sent ? VT_CLIENT_CLOSED : "no connection", err);
 }
 
 vt_status vt_client_exchange(struct vt_client *c,
@@ -99,7 +99,7 @@ static vt_status post(struct vt_client *c, const struct vt_request *request,
     struct vt_exchange x = {.answer = answer};
 
     return vt_client_exchange(c, request, wait_ms, &x) == VT_OK
-               ? judge(c, &x, err)
+               ? vt_client_judge(c, &x, err)
                : vt_err_set(err, VT_E_NOMEM, "no memory for a connection");
 }
 
