@@ -52,14 +52,15 @@ vt_status vt_merkle_root(const struct vt_hash *leaves, size_t count,
 /* Path for leaf index: at most 64 hashes into out; *out_count. */
 vt_status vt_merkle_path(const struct vt_hash *leaves, size_t count,
                          size_t index, struct vt_hash *out, size_t *out_count);
-/* The same for several leaves, in one pass. The caller sets each index. */
+/* The same for several leaves, in one pass that also gives the root. The
+ * caller sets each index. */
 struct vt_merkle_branch {
     size_t index, count;
     struct vt_hash path[64];
 };
 vt_status vt_merkle_paths(const struct vt_hash *leaves, size_t count,
                           struct vt_merkle_branch *branches,
-                          size_t branch_count);
+                          size_t branch_count, struct vt_hash *root);
 /* The parent of two nodes; `out` may be one of them. */
 void vt_merkle_node(const struct vt_hash *left, const struct vt_hash *right,
                     struct vt_hash *out);

@@ -29,35 +29,24 @@ static size_t rise(struct vt_hash *level, size_t count)
 vt_status vt_merkle_root(const struct vt_hash *leaves, size_t count,
                          struct vt_hash *out)
 {
-    struct vt_hash *level;
-
-    memset(out, 0, sizeof *out);
-    if (count == 0) {
-        return VT_OK;
-    }
-    level = vt_memdup(leaves, count * sizeof *leaves);
-    if (level == NULL) {
-        return VT_E_NOMEM;
-    }
-    while (count > 1) {
-        count = rise(level, count);
-    }
-    *out = level[0];
-    vt_free(level);
-    return VT_OK;
+    return vt_merkle_paths(leaves, count, NULL, 0, out);
 }
 
 vt_status vt_merkle_paths(const struct vt_hash *leaves, size_t count,
                           struct vt_merkle_branch *branches,
-                          size_t branch_count)
+                          size_t branch_count, struct vt_hash *root)
 {
     struct vt_hash *level;
 
+    memset(root, 0, sizeof *root);
     for (size_t i = 0; i < branch_count; i++) {
         branches[i].count = 0;
         if (branches[i].index >= count) {
             return VT_E_INVALID;
         }
+    }
+    if (count == 0) {
+        return VT_OK;
     }
     level = vt_memdup(leaves, count * sizeof *leaves);
     if (level == NULL) {
@@ -73,6 +62,7 @@ vt_status vt_merkle_paths(const struct vt_hash *leaves, size_t count,
         }
         count = rise(level, count);
     }
+    *root = level[0];
     vt_free(level);
     return VT_OK;
 }
@@ -81,7 +71,8 @@ vt_status vt_merkle_path(const struct vt_hash *leaves, size_t count,
                          size_t index, struct vt_hash *out, size_t *out_count)
 {
     struct vt_merkle_branch branch = {.index = index};
-    const vt_status status = vt_merkle_paths(leaves, count, &branch, 1);
+    struct vt_hash root;
+    const vt_status status = vt_merkle_paths(leaves, count, &branch, 1, &root);
 
     *out_count = branch.count;
     memcpy(out, branch.path, branch.count * sizeof *out);

@@ -295,13 +295,9 @@ static vt_status prove_postings(struct proven_postings *p,
                                          p->block, &p->leaves)
                      : VT_E_NOTFOUND;
     }
-    if (status == VT_OK) {
-        status =
-            vt_merkle_paths((const void *)p->leaves.data,
-                            p->leaves.len / VT_HASH_LEN, p->branches, p->count);
-    }
-    return status == VT_OK ? vt_merkle_root((const void *)p->leaves.data,
-                                            p->leaves.len / VT_HASH_LEN, root)
+    return status == VT_OK ? vt_merkle_paths((const void *)p->leaves.data,
+                                             p->leaves.len / VT_HASH_LEN,
+                                             p->branches, p->count, root)
                            : status;
 }
 
