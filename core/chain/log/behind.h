@@ -119,7 +119,7 @@ vt_status vt_behind_posting_path(const struct vt_behind *behind,
 vt_status vt_behind_find_stored(const struct vt_store *ledger,
                                 const struct vt_hash *id, uint64_t *out_height);
 
-/* Sets the gas of the newest state and reports the assets. */
+/* Reports the assets that have been held, up to the newest state. */
 vt_status vt_behind_census(const struct vt_behind *behind,
                            struct vt_census *census);
 

@@ -162,7 +162,6 @@ vt_status vt_behind_timers(const struct vt_behind *behind, uint64_t height,
 vt_status vt_behind_census(const struct vt_behind *behind,
                            struct vt_census *census)
 {
-    census->gas = behind->indexed.gas;
     VT_LIST_FOR (item, &behind->pending) {
         vt_census_count_block(
             census, VT_CONTAINER(item, struct pending, list)->done.exec);

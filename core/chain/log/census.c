@@ -20,28 +20,15 @@ static void count_asset(struct vt_census *census,
     }
 }
 
-/* The supply of gas is bounded, so the sum cannot overflow. */
-void vt_census_count(struct vt_census *census, struct vt_view before,
-                     struct vt_view after)
+void vt_census_count(struct vt_census *census, struct vt_view entry)
 {
-    struct vt_account account;
-
-    if (before.len > 0 && vt_account_decode(before, &account) == VT_OK) {
-        (void)!vt_amount_sub(census->gas, account.gas, &census->gas);
-    }
-    if (after.len > 0 && vt_account_decode(after, &account) == VT_OK) {
-        (void)!vt_amount_add(census->gas, account.gas, &census->gas);
-    } else if (before.len == 0) {
-        count_asset(census, NULL, after);
-    }
+    count_asset(census, NULL, entry);
 }
 
 static void count_change(void *ctx, const struct vt_record_type *record,
                          struct vt_view before, struct vt_view after)
 {
-    if (record == &vt_account_record) {
-        vt_census_count(ctx, before, after);
-    } else if (before.len == 0) {
+    if (before.len == 0) {
         count_asset(ctx, record, after);
     }
 }

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * census.h - two facts about the whole asset ledger, kept up to date so that a
- * start need not walk it: the gas in all accounts, and which assets have been
- * held. Private to core/chain. Thread: any.
+ * census.h - which assets have been held, kept up to date so that a start need
+ * not walk the asset ledger. Private to core/chain. Thread: any.
  */
 #ifndef VT_CHAIN_LOG_CENSUS_H
 #define VT_CHAIN_LOG_CENSUS_H
@@ -10,14 +9,13 @@
 #include "chain/log/logstore.h"
 
 struct vt_census {
-    struct vt_amount gas;
+    struct vt_amount gas;                                  /* unused */
     void (*on_asset)(void *ctx, const struct vt_hash *id); /* may repeat one */
     void *ctx;
 };
 
-/* Counts one change of the asset ledger. An absent value is empty. */
-void vt_census_count(struct vt_census *census, struct vt_view before,
-                     struct vt_view after);
+/* Counts a new entry of the asset ledger. */
+void vt_census_count(struct vt_census *census, struct vt_view entry);
 /* Counts all changes of a finished block. */
 void vt_census_count_block(struct vt_census *census,
                            const struct vt_exec *exec);

@@ -43,7 +43,7 @@ vt_status vt_checkpoint_read(const struct vt_store *ledger,
     vt_rd_copy(&rd, out->state_root.b, 32);
     vt_rd_copy(&rd, out->tip.receipts_root.b, 32);
     out->tip.txs_total = vt_rd_u64(&rd);
-    out->gas = vt_rd_amount(&rd);
+    (void)vt_rd_amount(&rd); /* Release 0.2.0 kept the sum of all gas here. */
     vt_rd_copy(&rd, out->head, sizeof out->head);
     vt_buf_fini(&value);
     return status;
@@ -62,7 +62,7 @@ void vt_checkpoint_put(struct vt_writer *w, const struct vt_checkpoint *point)
     (void)vt_buf_put(&value, root.b, 32);
     (void)vt_buf_put(&value, tip->receipts_root.b, 32);
     (void)vt_buf_put_u64(&value, tip->txs_total);
-    (void)vt_buf_put_amount(&value, point->gas);
+    (void)vt_buf_put_amount(&value, vt_amount_u64(0));
     vt_state_put_head(tip->state, &value);
     vt_writer_put_buf(w, STATE_META, vt_view_str(CHECKPOINT_KEY), &value);
     vt_buf_fini(&value);

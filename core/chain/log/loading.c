@@ -39,12 +39,11 @@ static vt_status count_chunk(struct vt_loading *l)
     struct vt_writer w = {.store = &l->pages->ledger[VT_LEDGER_ASSET],
                           .refusal = STATE_REFUSAL,
                           .err = l->err};
-    struct vt_census census = {l->point->gas, vt_census_put_asset, &w};
+    struct vt_census census = {.on_asset = vt_census_put_asset, .ctx = &w};
 
     for (size_t i = 0; i < l->count && l->kind == VT_LEDGER_ASSET; i++) {
-        vt_census_count(&census, vt_view_of(NULL, 0), l->changes[i].value);
+        vt_census_count(&census, l->changes[i].value);
     }
-    l->point->gas = census.gas;
     return vt_writer_commit(&w, 0);
 }
 
