@@ -47,6 +47,9 @@ vt_status vt_typed_size(const char *text, int64_t *out, struct vt_err *err);
  * 1970. Without a zone it is UTC, so that all machines agree. A plain number
  * counts as milliseconds. */
 vt_status vt_typed_time(const char *text, int64_t *out, struct vt_err *err);
+/* The same. *is_day says whether the text is a date without a time of day. */
+vt_status vt_typed_day_or_time(const char *text, int64_t *out, int *is_day,
+                               struct vt_err *err);
 
 /* Hexadecimal bytes, perhaps after "0x" and with spaces, line ends or colons
  * between them. If len is NULL there must be exactly `size` bytes, otherwise at

@@ -141,7 +141,8 @@ static int read_zone(const char *p, int *minutes)
     return hours >= 0 && hours <= 14 && rest >= 0 && rest < 60 && *p == '\0';
 }
 
-vt_status vt_typed_time(const char *text, int64_t *out, struct vt_err *err)
+vt_status vt_typed_day_or_time(const char *text, int64_t *out, int *is_day,
+                               struct vt_err *err)
 {
     char folded[VT_TYPED_SIZE];
     const char *p = folded;
@@ -150,12 +151,15 @@ vt_status vt_typed_time(const char *text, int64_t *out, struct vt_err *err)
     int clock = 0;
     int zone = 0;
 
+    *is_day = 0;
     if (vt_typed_i64(text, &ms, NULL) != VT_OK &&
         vt_text_fold(vt_view_str(text), folded, sizeof folded) &&
         read_date(&p, &d) && days_of(&d) >= 0) {
         if (skip(&p, "T") ||
             ((skip(&p, " ") || skip(&p, "\t")) && strspn(p, DIGITS) > 0)) {
             clock = read_clock(&p);
+        } else {
+            *is_day = 1;
         }
         if (clock >= 0 && read_zone(p, &zone)) {
             ms = days_of(&d) * 86400000 + clock - zone * INT64_C(60000);
@@ -176,4 +180,11 @@ vt_status vt_typed_time(const char *text, int64_t *out, struct vt_err *err)
     }
     *out = ms;
     return VT_OK;
+}
+
+vt_status vt_typed_time(const char *text, int64_t *out, struct vt_err *err)
+{
+    int is_day;
+
+    return vt_typed_day_or_time(text, out, &is_day, err);
 }

@@ -317,8 +317,8 @@ void vt_tx_proven_fini(struct vt_tx_proven *proven)
 }
 
 vt_status vt_state_proof_header(const struct vt_json *proof, const char *name,
-                                struct vt_follow *follow, uint64_t *height,
-                                struct vt_hash *state_root, struct vt_err *err)
+                                struct vt_follow *follow, struct vt_header *out,
+                                struct vt_err *err)
 {
     static const char *const names[] = {
         "vtchain_proof", "chain", "chain_id", "epoch", "borders",
@@ -333,8 +333,8 @@ vt_status vt_state_proof_header(const struct vt_json *proof, const char *name,
     if (status == VT_OK) {
         status = read_sealed(proof, 0, follow, &s, err);
     }
-    *height = s.header.exec_height;
-    *state_root = s.header.state_root;
+    *out = s.header;
+    out->payload = out->handoff = vt_view_of(NULL, 0);
     sealed_fini(&s);
     return status;
 }

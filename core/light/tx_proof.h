@@ -55,10 +55,10 @@ void vt_tx_proven_fini(struct vt_tx_proven *proven);
 
 /* The proof of a state entry has vtchain_proof, chain, chain_id, epoch and
  * borders as above, a header, its seal, and a look-up's key and proof. Checks
- * all but the last two, and returns as above. The state is that after block
- * *height. */
+ * all but the last two, and returns as above. *out is that header without its
+ * payload and handoff; its state_root is that after block exec_height. */
 vt_status vt_state_proof_header(const struct vt_json *proof, const char *name,
-                                struct vt_follow *follow, uint64_t *height,
-                                struct vt_hash *state_root, struct vt_err *err);
+                                struct vt_follow *follow, struct vt_header *out,
+                                struct vt_err *err);
 
 #endif

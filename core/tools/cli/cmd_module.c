@@ -178,20 +178,19 @@ static int verify(struct vt_cli *cli, const struct vt_json *proof,
     SCOPED_JSON answer = NULL;
     struct vt_err err = VT_ERR_INIT;
     struct vt_entry_key key;
-    struct vt_hash root;
-    uint64_t height = 0;
+    struct vt_header header = {.exec_height = 0};
     int code = read_key(cli, query, &params);
 
     vt_json_begin(&m);
-    if (code == 0 &&
-        (vt_query_key(query, params, &key, &err) != VT_OK ||
-         vt_state_proof_header(proof, setup->config->name, follow, &height,
-                               &root, &err) != VT_OK ||
-         vt_query_verify(query, &key, proof, &root, &d, &err) != VT_OK)) {
+    if (code == 0 && (vt_query_key(query, params, &key, &err) != VT_OK ||
+                      vt_state_proof_header(proof, setup->config->name, follow,
+                                            &header, &err) != VT_OK ||
+                      vt_query_verify(query, &key, proof, &header.state_root,
+                                      &d, &err) != VT_OK)) {
         code = vt_cli_fail(cli, VT_EXIT_FAILED, "bad_proof",
                            "the proof does not hold: %s", err.text);
     }
-    vt_json_put_u64(&m, "height", height);
+    vt_json_put_u64(&m, "height", header.exec_height);
     if (vt_json_end(&m, &answer) != VT_OK && code == 0) {
         code = vt_cli_no_memory(cli);
     } else if (code == 0 && !has_value(answer)) {

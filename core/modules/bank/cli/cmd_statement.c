@@ -4,18 +4,17 @@
  * checks that they add up, and account verify-statement.
  */
 #include "base/bytes.h"
-#include "base/text.h"
 #include "base/typed.h"
 #include "cli/commands.h"
 #include "cli/progress.h"
 #include "cli/scoped.h"
 #include "cli/tx.h"
 #include "cli/tx_proof.h"
+#include "modules/bank/cli/export/postings.h"
 #include "modules/bank/cli/statement_check.h"
 #include "modules/bank/cli/statement_formats.h"
 #include "modules/bank/cli/statement_proof.h"
 
-#include <ctype.h>
 #include <string.h>
 
 #define PAGE_ENTRIES 500u
@@ -29,6 +28,7 @@
 
 struct reading {
     struct vt_cli *cli;
+    struct vt_address address;
     int64_t from_ms, to_ms;
     struct vt_json_maker out;
     struct vt_cli_asset asset;
@@ -37,10 +37,11 @@ struct reading {
         height; /* that a proof has, or else when the first page was read */
     struct vt_amount balance; /* after the entries so far */
     uint64_t count;
-    char next[48]; /* empty before the first page and after the last */
+    int has_more; /* 0 before the first page and after the last */
 };
 
-static int read_time(struct vt_cli *cli, const char *option, int64_t *out)
+static int read_time(struct vt_cli *cli, const char *option, int64_t *out,
+                     int *is_day)
 {
     const char *text = vt_cli_text(cli, option);
     struct vt_err err = VT_ERR_INIT;
@@ -57,39 +58,22 @@ static int read_time(struct vt_cli *cli, const char *option, int64_t *out)
                                 "is long ago; write a day as 2030-01-31",
                                 option, text);
     }
-    return vt_typed_time(text, out, &err) == VT_OK
+    return vt_typed_day_or_time(text, out, is_day, &err) == VT_OK
                ? 0
                : vt_cli_bad_input(cli, "--%s: %s%s", option, err.text,
                                   vt_ambiguity(&err));
 }
 
-/* A plain number counts milliseconds. A time of day has a colon, and unlike a
- * zone no sign before it. */
-static int is_day(const char *text)
-{
-    char folded[VT_TYPED_SIZE] = "";
-    const char *at;
-    int64_t number;
-
-    (void)vt_text_fold(vt_view_str(text), folded, sizeof folded);
-    at = strchr(folded, ':');
-    while (at != NULL && at > folded && isdigit((unsigned char)at[-1])) {
-        at--;
-    }
-    return at == NULL ? vt_typed_i64(text, &number, NULL) != VT_OK
-                      : at > folded && (at[-1] == '+' || at[-1] == '-');
-}
-
 static int read_period(struct reading *r)
 {
-    const char *to = vt_cli_text(r->cli, "to");
+    int is_day = 0;
 
-    if (read_time(r->cli, "from", &r->from_ms) != 0 ||
-        read_time(r->cli, "to", &r->to_ms) != 0) {
+    if (read_time(r->cli, "from", &r->from_ms, &is_day) != 0 ||
+        read_time(r->cli, "to", &r->to_ms, &is_day) != 0) {
         return r->cli->exit_code;
     }
     /* A day without a time belongs to the period, as on a bank's statement. */
-    if (r->to_ms != NO_TIME && is_day(to)) {
+    if (r->to_ms != NO_TIME && is_day) {
         r->to_ms += DAY_MS;
     }
     return r->to_ms != NO_TIME && r->to_ms <= r->from_ms
@@ -103,23 +87,6 @@ static void put_time(struct vt_json_maker *m, const char *key, int64_t time_ms)
     if (time_ms != NO_TIME) {
         vt_json_put_i64(m, key, time_ms);
     }
-}
-
-static int ask_page(const struct reading *r, struct vt_json **out)
-{
-    struct vt_cli *cli = r->cli;
-    struct vt_json_maker m;
-
-    vt_cli_chain_params(cli, &m);
-    vt_json_put_text(&m, "address", vt_cli_arg(cli, 0));
-    put_time(&m, "from_ms", r->from_ms);
-    put_time(&m, "to_ms", r->to_ms);
-    vt_json_put_u64(&m, "count", PAGE_ENTRIES);
-    if (r->next[0] != '\0') {
-        vt_json_put_text(&m, "page", r->next);
-    }
-    vt_json_put_hash(&m, "asset", &r->asset.id);
-    return vt_cli_call(cli, "account.statement", &m, 0, out);
 }
 
 static void begin_statement(struct reading *r, const struct vt_json *page)
@@ -169,19 +136,18 @@ static int add_page(struct reading *r, const struct vt_json *page)
     int adds_up = vt_json_get_amount(page, "opening", r->asset.decimals,
                                      &opening, NULL) == VT_OK;
 
-    if (r->next[0] == '\0') {
+    if (!r->has_more) {
         begin_statement(r, page);
         r->balance = opening;
     }
     adds_up = adds_up && vt_amount_cmp(opening, r->balance) == 0;
-    (void)snprintf(r->next, sizeof r->next, "%s",
-                   vt_json_text_or(page, "next", ""));
+    r->has_more = vt_json_text_or(page, "next", "")[0] != '\0';
     for (size_t i = 0; i < vt_json_count(entries) && adds_up; i++) {
         const struct vt_json *entry = vt_json_item(entries, i);
 
         /* A busy account would otherwise have no last page. */
         if (vt_json_u64_or(entry, "height", 0) > r->height) {
-            r->next[0] = '\0';
+            r->has_more = 0;
             break;
         }
         adds_up = follows(r, entry);
@@ -204,20 +170,25 @@ static int add_page(struct reading *r, const struct vt_json *page)
 /* Returns NULL with the command's error set. */
 static struct vt_json *read_statement(struct reading *r)
 {
+    char asset[2 * VT_HASH_LEN + 1];
+    const struct vt_entries_query query = {.account = &r->address,
+                                           .asset = asset,
+                                           .from_ms = r->from_ms,
+                                           .to_ms = r->to_ms,
+                                           .count = PAGE_ENTRIES};
+    SCOPED_JSON page = NULL;
     struct vt_json *statement = NULL;
     struct vt_progress progress;
     int code;
 
+    vt_hex_encode(r->asset.id.b, VT_HASH_LEN, asset);
     vt_json_begin(&r->out);
     vt_progress_begin(&progress, r->cli, "reading", 0, "entries");
     do {
-        struct vt_json *page = NULL;
-
-        code = ask_page(r, &page);
+        code = vt_entries_turn_page(r->cli, &query, &page);
         code = code != 0 ? code : add_page(r, page);
-        vt_json_free(page);
         vt_progress_update(&progress, r->count);
-    } while (code == 0 && r->next[0] != '\0');
+    } while (code == 0 && r->has_more);
     vt_progress_end(&progress);
     if (code != 0) {
         (void)vt_json_end(&r->out, &statement);
@@ -288,10 +259,9 @@ static int vt_cmd_account_statement(struct vt_cli *cli)
     const int wants_proof = vt_cli_flag(cli, "proof");
     struct reading r = {.cli = cli, .entries_max = ENTRIES_MAX};
     SCOPED_JSON statement = NULL;
-    struct vt_address address;
 
     if (check_format(cli, wants_proof) != 0 ||
-        vt_cli_address(cli, vt_cli_arg(cli, 0), &address) != 0 ||
+        vt_cli_address(cli, vt_cli_arg(cli, 0), &r.address) != 0 ||
         read_period(&r) != 0 ||
         vt_cli_asset_get(cli,
                          vt_cli_given(cli, "asset") ? vt_cli_text(cli, "asset")
@@ -312,11 +282,9 @@ static int verify(struct vt_cli *cli, const struct vt_json *file,
 {
     struct vt_statement_ground ground = {.chain = setup->config->name,
                                          .rules = setup->rules};
-    SCOPED_BUF bytes = VT_BUF_INIT(VT_HEADER_MAX);
     SCOPED_JSON statement = NULL;
     const struct vt_json *state = NULL;
     struct vt_err err = VT_ERR_INIT;
-    struct vt_header header;
 
     (void)context;
     if (vt_json_get_object(file, "proof.state", &state, &err) != VT_OK) {
@@ -325,11 +293,8 @@ static int verify(struct vt_cli *cli, const struct vt_json *file,
                                 "with `vtchain account statement --proof`",
                                 vt_cli_arg(cli, 0));
     }
-    if (vt_state_proof_header(state, ground.chain, follow, &ground.height,
-                              &ground.state_root, &err) == VT_OK &&
-        vt_json_get_hex(state, "header", &bytes, &err) == VT_OK &&
-        vt_header_decode(vt_buf_view(&bytes), &header, &err) == VT_OK) {
-        ground.time_ms = (uint64_t)header.time_ms;
+    if (vt_state_proof_header(state, ground.chain, follow, &ground.header,
+                              &err) == VT_OK) {
         (void)vt_statement_check(file, &ground, &statement, &err);
     }
     if (statement == NULL) {

@@ -49,7 +49,7 @@ static vt_status read_entry(struct check *c, const struct vt_json *file,
     if (vt_json_get_hex(file, path, &proof, c->err) != VT_OK) {
         return VT_E_CORRUPT;
     }
-    return vt_state_check_proof(&c->ground->state_root, ledger, key,
+    return vt_state_check_proof(&c->ground->header.state_root, ledger, key,
                                 vt_buf_view(&proof), &exists,
                                 &value) == VT_OK &&
                    (!exists || vt_record_decode(record, value, out) == VT_OK)
@@ -270,7 +270,8 @@ static vt_status read_subject(struct check *c, const struct vt_json *file)
         return VT_E_CORRUPT;
     }
     c->from_ms = vt_json_u64_or(file, "from_ms", 0);
-    return c->from_ms < c->to_ms && c->to_ms <= c->ground->time_ms
+    return c->from_ms < c->to_ms &&
+                   c->to_ms <= (uint64_t)c->ground->header.time_ms
                ? read_asset(c, file)
                : REFUSE(c, "the period is empty, or ends after the header");
 }
@@ -306,7 +307,7 @@ static vt_status make_statement(const struct check *c,
     vt_describe_hash(&d, "asset", c->id);
     vt_describe_text(&d, "symbol", vt_view_str(c->asset.symbol));
     vt_describe_number(&d, "decimals", c->asset.decimals);
-    vt_describe_number(&d, "height", c->ground->height);
+    vt_describe_number(&d, "height", c->ground->header.exec_height);
     vt_describe_decimal(&d, "opening", c->opening, c->asset.decimals);
     if (c->from_ms > 0) {
         vt_describe_number(&d, "from_ms", c->from_ms);

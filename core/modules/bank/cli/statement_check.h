@@ -15,9 +15,7 @@
 struct vt_statement_ground {
     const char *chain;
     const struct vt_rules *rules;
-    struct vt_hash state_root;
-    uint64_t height; /* of that state */
-    uint64_t time_ms;
+    struct vt_header header;
 };
 
 /* Returns VT_OK and the statement without its proof, which the caller frees, or

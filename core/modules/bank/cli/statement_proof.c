@@ -99,22 +99,27 @@ static int prove_entry(struct proving *p, const struct vt_json *entry,
 }
 
 /* The earliest period with a proof begins after the first committed entry. */
-static int refuse_opening(const struct proving *p)
+static int refuse_opening(const struct proving *p, int is_pruned)
 {
     const struct vt_json *entries = vt_json_at(p->statement, "entries");
-    char cure[120] = "ask a node with more history, or prove only the balance, "
-                     "with `vtchain account show --proof`";
+    char cure[200] =
+        "prove only the balance, with `vtchain account show --proof`, "
+        "or a period that begins after the account's next credit or debit";
 
     for (size_t i = vt_json_count(entries);
          i-- > 0 && is_committed(p, vt_json_item(entries, i));) {
         (void)snprintf(cure, sizeof cure, "begin with --from %" PRIu64,
                        number_at(vt_json_item(entries, i), "time_ms") + 1);
     }
-    return vt_cli_fail(p->cli, VT_EXIT_FAILED, "no_proof",
-                       "the period begins with a balance or with entries that "
-                       "have no proof, because this node has pruned them or "
-                       "they are older than rule version 3; %s",
-                       cure);
+    return vt_cli_fail(
+        p->cli, VT_EXIT_FAILED, "no_proof",
+        "the opening balance has no proof, because %s%s",
+        is_pruned
+            ? "that needs the account's entries before the period, and this "
+              "node has pruned them; name a coordinator that retains more "
+              "with --node, or "
+            : "the account's nearest entry is older than rule version 3; ",
+        cure);
 }
 
 /* Without an earlier entry, the genesis file proves the opening balance. */
@@ -132,12 +137,12 @@ static int prove_opening(struct proving *p)
     before = vt_json_at(page, "entries[0]");
     if (before != NULL) {
         return is_committed(p, before) ? prove_entry(p, before, 1)
-                                       : refuse_opening(p);
+                                       : refuse_opening(p, 0);
     }
-    return number_at(page, "complete_from") > 1 ||
-                   (first != NULL && !is_committed(p, first))
-               ? refuse_opening(p)
-               : 0;
+    if (number_at(page, "complete_from") > 1) {
+        return refuse_opening(p, 1);
+    }
+    return first != NULL && !is_committed(p, first) ? refuse_opening(p, 0) : 0;
 }
 
 static int prove_entries(struct proving *p)
@@ -173,7 +178,7 @@ static int prove_closing(struct proving *p)
         return 0;
     }
     return is_committed(p, after) ? prove_entry(p, after, 1)
-                                  : refuse_opening(p);
+                                  : refuse_opening(p, 0);
 }
 
 static struct vt_json *make_file(const struct proving *p,
@@ -214,7 +219,7 @@ int vt_statement_prove(struct vt_cli *cli, const struct vt_json *statement,
                            "upgrade`");
     }
     if (vt_json_at(statement, "notice") != NULL) {
-        return refuse_opening(&p);
+        return refuse_opening(&p, 1);
     }
     vt_json_begin_array(&p.blocks);
     code = prove_opening(&p);

@@ -99,6 +99,8 @@ for number in 2030 20300131 1900000000; do
 done
 expect 0 statement 1 "$bob" --to 2030-01-31+08:00 --json
 same "$(json '.to_ms / 1000 | todate')" 2030-01-31T16:00:00Z "the end of a day in a zone"
+expect 0 statement 1 "$bob" --to 2030-01-31T1800 --json
+same "$(json '.to_ms / 1000 | todate')" 2030-01-31T18:00:00Z "a time without a colon"
 
 echo "== proofs"
 expect 0 proven 1 "$bob" --from "$second_ms" --to "$last_ms"
@@ -199,6 +201,8 @@ is_pruned()
         statement 2 "$bob" --json | satisfies '.entries == []'
 }
 eventually 120 is_pruned
+expect 1 statement 2 "$bob" --proof
+has "$err" "has pruned" "retains more with --node" "next credit or debit"
 require pay_bob 2 200
 expect 0 statement 2 "$bob" --json
 same "$(json "$summary")" "88.5 198 286.5" "the statement after pruning"

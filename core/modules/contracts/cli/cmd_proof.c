@@ -124,17 +124,15 @@ int vt_cmd_package_prove(struct vt_cli *cli, const struct vt_json *contract)
 
 struct proven {
     struct vt_address contract;
-    struct vt_buf key, path, header;
+    struct vt_buf key, path;
     struct vt_view value; /* borrows from `path` */
-    uint64_t height;
-    int64_t time_ms;
+    struct vt_header header;
 };
 
 static vt_status check_header(const struct vt_json *file, const char *chain,
-                              struct vt_follow *follow, struct proven *out,
-                              struct vt_hash *root, struct vt_err *err)
+                              struct vt_follow *follow, struct vt_header *out,
+                              struct vt_err *err)
 {
-    struct vt_header header = {.time_ms = 0};
     SCOPED_JSON rest = NULL;
     struct vt_json_maker m;
     vt_status status;
@@ -149,22 +147,12 @@ static vt_status check_header(const struct vt_json *file, const char *chain,
         }
     }
     status = vt_json_end(&m, &rest);
-    if (status == VT_OK) {
-        status =
-            vt_state_proof_header(rest, chain, follow, &out->height, root, err);
-    }
-    if (status == VT_OK) {
-        status = vt_json_get_hex(file, "header", &out->header, err);
-    }
-    if (status == VT_OK) {
-        status = vt_header_decode(vt_buf_view(&out->header), &header, err);
-    }
-    out->time_ms = header.time_ms;
-    return status;
+    return status == VT_OK
+               ? vt_state_proof_header(rest, chain, follow, out, err)
+               : status;
 }
 
-static vt_status check_entry(const struct vt_json *file,
-                             const struct vt_hash *root, struct proven *out,
+static vt_status check_entry(const struct vt_json *file, struct proven *out,
                              struct vt_err *err)
 {
     const struct vt_entry_type *type = vt_query_find(LOOK_UP)->entry;
@@ -183,7 +171,7 @@ static vt_status check_entry(const struct vt_json *file,
         return vt_err_set(err, VT_E_CORRUPT,
                           "it is for another contract or another key");
     }
-    if (vt_state_check_proof(root, type->ledger, &place,
+    if (vt_state_check_proof(&out->header.state_root, type->ledger, &place,
                              vt_buf_view(&out->path), &exists,
                              &bytes) != VT_OK ||
         !exists ||
@@ -260,7 +248,7 @@ static int show(struct vt_cli *cli, const struct vt_setup *setup,
     struct vt_json_maker m;
     char date[32];
 
-    vt_cli_date(proven->time_ms, date);
+    vt_cli_date(proven->header.time_ms, date);
     vt_json_begin(&m);
     vt_json_put_text(&m, "chain", setup->config->name);
     vt_show_address(&m, "contract", setup->rules, &proven->contract);
@@ -269,8 +257,8 @@ static int show(struct vt_cli *cli, const struct vt_setup *setup,
     if (!vt_show_value(&m, "value", proven->value)) {
         vt_json_put_hex(&m, "value_hex", proven->value);
     }
-    vt_json_put_u64(&m, "height", proven->height);
-    vt_json_put_i64(&m, "time_ms", proven->time_ms);
+    vt_json_put_u64(&m, "height", proven->header.exec_height);
+    vt_json_put_i64(&m, "time_ms", proven->header.time_ms);
     vt_json_put_text(&m, "time", date);
     vt_cli_note(cli, "the proof holds for chain %s", setup->config->name);
     return vt_cli_show(cli, vt_cli_made(cli, &m), print_proven);
@@ -282,20 +270,17 @@ static int verify(struct vt_cli *cli, const struct vt_json *file,
 {
     struct proven proven = {.contract = *(const struct vt_address *)contract,
                             .key = VT_BUF_INIT(VT_STORAGE_KEY_MAX),
-                            .path = VT_BUF_INIT(VT_PROOF_MAX),
-                            .header = VT_BUF_INIT(VT_HEADER_MAX)};
+                            .path = VT_BUF_INIT(VT_PROOF_MAX)};
     struct vt_err err = VT_ERR_INIT;
-    struct vt_hash root;
-    const int code = check_header(file, setup->config->name, follow, &proven,
-                                  &root, &err) == VT_OK &&
-                             check_entry(file, &root, &proven, &err) == VT_OK
+    const int code = check_header(file, setup->config->name, follow,
+                                  &proven.header, &err) == VT_OK &&
+                             check_entry(file, &proven, &err) == VT_OK
                          ? show(cli, setup, &proven)
                          : vt_cli_fail(cli, VT_EXIT_FAILED, "bad_proof",
                                        "the proof does not hold: %s", err.text);
 
     vt_buf_fini(&proven.key);
     vt_buf_fini(&proven.path);
-    vt_buf_fini(&proven.header);
     return code;
 }
 

@@ -5,7 +5,7 @@
 #include "modules/bank/cli/export/postings.h"
 
 #include "base/alloc.h"
-#include "ledger/describe.h"
+#include "cli/scoped.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -14,12 +14,23 @@
 #define PAGE_ENTRIES 200u
 #define ASSETS_MAX 4096u /* whose statements are merged */
 
-static void begin_params(const struct vt_account_postings *p,
-                         struct vt_json_maker *m)
+int vt_entries_turn_page(struct vt_cli *cli, const struct vt_entries_query *q,
+                         struct vt_json **page)
 {
-    vt_cli_chain_params(p->cli, m);
-    vt_describe_address(&(struct vt_describe){.json = m}, "address",
-                        *p->account);
+    SCOPED_JSON previous = *page;
+    const int is_search = q->asset == NULL;
+    char start[32] = "";
+    const char *next =
+        vt_json_text_or(previous, "next", is_search ? start : NULL);
+
+    (void)snprintf(start, sizeof start, "%" PRIu64 ".0", q->first_height);
+    return vt_cli_query(
+        cli, is_search ? "account.postings" : "account.statement", page,
+        AS_ADDRESS("address", q->account), IF_TEXT("asset", q->asset),
+        AS_NUMBER(is_search || q->from_ms < 0 ? NULL : "from_ms",
+                  (uint64_t)q->from_ms),
+        AS_NUMBER(q->to_ms < 0 ? NULL : "to_ms", (uint64_t)q->to_ms),
+        AS_NUMBER("count", q->count), IF_TEXT("page", next));
 }
 
 static const struct vt_json *peek(const struct vt_asset_cursor *cursor)
@@ -36,26 +47,16 @@ static uint64_t first_height(const struct vt_account_postings *p)
 static int fetch_page(struct vt_account_postings *p,
                       struct vt_asset_cursor *cursor, const char *asset)
 {
-    const char *next = vt_json_text_or(cursor->page, "next", "");
-    struct vt_json_maker m;
-    char start[32];
+    const struct vt_entries_query query = {.account = p->account,
+                                           .asset =
+                                               p->is_searching ? NULL : asset,
+                                           .from_ms = (int64_t)p->from_ms,
+                                           .to_ms = -1,
+                                           .first_height = first_height(p),
+                                           .count = PAGE_ENTRIES};
 
-    begin_params(p, &m);
-    if (!p->is_searching) {
-        vt_json_put_text(&m, "asset", asset);
-        vt_json_put_u64(&m, "from_ms", p->from_ms);
-    }
-    vt_json_put_u64(&m, "count", PAGE_ENTRIES);
-    (void)snprintf(start, sizeof start, "%" PRIu64 ".0", first_height(p));
-    if (next[0] != '\0' || p->is_searching) {
-        vt_json_put_text(&m, "page", next[0] != '\0' ? next : start);
-    }
-    vt_json_free(cursor->page);
-    *cursor = (struct vt_asset_cursor){
-        .page = vt_cli_ask(
-            p->cli, p->is_searching ? "account.postings" : "account.statement",
-            &m)};
-    if (cursor->page == NULL) {
+    cursor->at = 0;
+    if (vt_entries_turn_page(p->cli, &query, &cursor->page) != 0) {
         return p->cli->exit_code;
     }
     if (vt_json_u64_or(cursor->page, "complete_from", 0) > p->complete_from) {
@@ -120,15 +121,12 @@ static int add_assets(struct vt_account_postings *p)
 
     do {
         const struct vt_json *assets;
-        struct vt_json_maker m;
-        struct vt_json *page;
+        SCOPED_JSON page = NULL;
 
-        begin_params(p, &m);
-        if (after[0] != '\0') {
-            vt_json_put_text(&m, "after", after);
-        }
-        page = vt_cli_ask(p->cli, "account.assets", &m);
-        if (page == NULL) {
+        if (vt_cli_query(p->cli, "account.assets", &page,
+                         AS_ADDRESS("address", p->account),
+                         AS_TEXT(after[0] != '\0' ? "after" : NULL, after)) !=
+            0) {
             return p->cli->exit_code;
         }
         assets = vt_json_at(page, "assets");
@@ -140,25 +138,20 @@ static int add_assets(struct vt_account_postings *p)
                        vt_json_count(assets) == 0
                            ? ""
                            : vt_json_text_or(page, "next", ""));
-        vt_json_free(page);
     } while (code == 0 && after[0] != '\0' && p->asset_count <= ASSETS_MAX);
     return code;
 }
 
 static int find_start(struct vt_account_postings *p)
 {
-    struct vt_json_maker m;
-    struct vt_json *block;
+    SCOPED_JSON block = NULL;
 
     if (p->from <= 1 || p->from > p->to) {
         return 0;
     }
-    vt_cli_chain_params(p->cli, &m);
-    vt_json_put_u64(&m, "height", p->from);
-    vt_json_put_u64(&m, "count", 1);
-    block = vt_cli_ask(p->cli, "block.get", &m);
+    (void)vt_cli_query(p->cli, "block.get", &block,
+                       AS_NUMBER("height", p->from), AS_NUMBER("count", 1));
     p->from_ms = vt_json_u64_or(block, "time_ms", 0);
-    vt_json_free(block);
     return p->cli->exit_code;
 }
 

@@ -14,6 +14,19 @@
 
 #define VT_POSTINGS_BLOCK_MAX 1000000u /* of one account in one block */
 
+struct vt_entries_query {
+    const struct vt_address *account;
+    const char *asset;      /* NULL searches the journal for all assets */
+    int64_t from_ms, to_ms; /* of a statement; negative for no limit */
+    uint64_t first_height;  /* of a search */
+    unsigned count;         /* of entries in a page */
+};
+
+/* Replaces *page with the next one, or with the first if it is NULL. The caller
+ * frees the last. After an error *page is NULL. */
+int vt_entries_turn_page(struct vt_cli *cli, const struct vt_entries_query *q,
+                         struct vt_json **page);
+
 struct vt_account_postings {
     struct vt_cli *cli;
     const struct vt_address *account;
