@@ -7,6 +7,7 @@
 #include "archive/inside.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/queue.h"
 #include "base/status.h"
 #include "chain/stored.h"
 #include "wire/archive_note.h"
@@ -74,7 +75,6 @@ vt_status vt_archive_new(const struct vt_archive_args *args,
 {
     const struct vt_archive_config *config = &args->config->archive;
     struct vt_bucket *bucket = NULL;
-    pthread_condattr_t monotonic;
     struct vt_archive *a;
 
     *out = NULL;
@@ -95,10 +95,7 @@ vt_status vt_archive_new(const struct vt_archive_args *args,
     }
     vt_catalog_init(&a->catalog, bucket, vt_chain_id(args->chain));
     (void)pthread_mutex_init(&a->lock, NULL);
-    (void)pthread_condattr_init(&monotonic);
-    (void)pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);
-    (void)pthread_cond_init(&a->wake, &monotonic);
-    (void)pthread_condattr_destroy(&monotonic);
+    vt_cond_init(&a->wake);
     /* Nothing is pruned before the archive says what it has. */
     (void)vt_chain_hold(args->chain, VT_ARCHIVER_HOLD, 0);
     *out = a;

@@ -8,6 +8,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <ftw.h>
 #include <libgen.h>
 #include <limits.h>
 #include <stdio.h>
@@ -148,4 +149,18 @@ vt_status vt_dir_make(const char *path, struct vt_err *err)
     return error == 0 || error == EEXIST
                ? VT_OK
                : vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(error));
+}
+
+static int remove_one(const char *path, const struct stat *st, int type,
+                      struct FTW *ftw)
+{
+    (void)st;
+    (void)type;
+    (void)ftw;
+    return remove(path);
+}
+
+void vt_dir_remove(const char *path)
+{
+    (void)nftw(path, remove_one, 16, FTW_DEPTH | FTW_PHYS);
 }

@@ -28,5 +28,8 @@ vt_status vt_file_replace(const char *path, const struct vt_buf *text,
 int vt_parent_sync(const char *path);
 /* Makes a private folder durably unless it exists. Returns VT_OK or VT_E_IO. */
 vt_status vt_dir_make(const char *path, struct vt_err *err);
+/* Removes a file, or a folder with all that is in it, as far as possible. It
+ * follows no links. */
+void vt_dir_remove(const char *path);
 
 #endif

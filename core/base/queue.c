@@ -18,20 +18,26 @@ struct vt_queue {
     int closed;
 };
 
+void vt_cond_init(pthread_cond_t *cond)
+{
+    pthread_condattr_t attr;
+
+    (void)pthread_condattr_init(&attr);
+    (void)pthread_condattr_setclock(&attr, CLOCK_MONOTONIC);
+    (void)pthread_cond_init(cond, &attr);
+    (void)pthread_condattr_destroy(&attr);
+}
+
 struct vt_queue *vt_queue_new(size_t max)
 {
     struct vt_queue *queue = vt_alloc(sizeof *queue);
-    pthread_condattr_t attr;
 
     if (queue == NULL) {
         return NULL;
     }
     queue->max = max;
     (void)pthread_mutex_init(&queue->lock, NULL);
-    (void)pthread_condattr_init(&attr);
-    (void)pthread_condattr_setclock(&attr, CLOCK_MONOTONIC);
-    (void)pthread_cond_init(&queue->filled, &attr);
-    (void)pthread_condattr_destroy(&attr);
+    vt_cond_init(&queue->filled);
     return queue;
 }
 

@@ -7,6 +7,12 @@
 
 #include <vt/types.h>
 
+#include <pthread.h>
+
+/* Initializes a condition whose timed waits use the monotonic clock, as those
+ * of a queue do. The caller destroys it. */
+void vt_cond_init(pthread_cond_t *cond);
+
 struct vt_queue;
 
 VT_MUST_USE struct vt_queue *vt_queue_new(size_t max);

@@ -8,6 +8,7 @@
 #include "monitor/monitor.h"
 
 #include "base/alloc.h"
+#include "base/queue.h"
 #include "base/status.h"
 #include "modules/contracts/interface.h"
 #include "monitor/inside.h"
@@ -261,18 +262,6 @@ struct vt_findings *vt_monitor_findings(const struct vt_monitor *m)
     return m->findings;
 }
 
-static void init_sync(struct vt_monitor *m)
-{
-    pthread_condattr_t attributes;
-
-    (void)pthread_mutex_init(&m->lock, NULL);
-    (void)pthread_condattr_init(&attributes);
-    (void)pthread_condattr_setclock(&attributes, CLOCK_MONOTONIC);
-    (void)pthread_cond_init(&m->wake, &attributes);
-    (void)pthread_condattr_destroy(&attributes);
-    vt_list_init(&m->requests);
-}
-
 vt_status vt_monitor_new(const struct vt_monitor_config *config,
                          struct vt_chain *chain, struct vt_runner *runner,
                          struct vt_monitor **out, struct vt_err *err)
@@ -285,7 +274,9 @@ vt_status vt_monitor_new(const struct vt_monitor_config *config,
         return vt_err_set(err, VT_E_NOMEM, "no memory for the monitor");
     }
     vt_chain_get_status(chain, &status);
-    init_sync(m);
+    (void)pthread_mutex_init(&m->lock, NULL);
+    vt_cond_init(&m->wake);
+    vt_list_init(&m->requests);
     m->config = *config;
     m->chain = chain;
     m->runner = runner;

@@ -6,6 +6,7 @@
 #include "net/inbox.h"
 
 #include "base/alloc.h"
+#include "base/queue.h"
 #include "plugin/host.h"
 
 #include <assert.h>
@@ -19,7 +20,6 @@ vt_status vt_inbox_init(struct vt_inbox *inbox, uint32_t max,
     static const char *const reasons[] = {"full", "bulk", "share", "stopping"};
     uint32_t *const handles[] = {&inbox->drop_full, &inbox->drop_bulk,
                                  &inbox->drop_share, &inbox->drop_closed};
-    pthread_condattr_t attr;
     char labels[96];
 
     memset(inbox, 0, sizeof *inbox);
@@ -36,10 +36,7 @@ vt_status vt_inbox_init(struct vt_inbox *inbox, uint32_t max,
             i < VT_MEMBERS_MAX ? i : VT_PEER_OBSERVER + (i - VT_MEMBERS_MAX);
     }
     (void)pthread_mutex_init(&inbox->lock, NULL);
-    (void)pthread_condattr_init(&attr);
-    (void)pthread_condattr_setclock(&attr, CLOCK_MONOTONIC);
-    (void)pthread_cond_init(&inbox->filled, &attr);
-    (void)pthread_condattr_destroy(&attr);
+    vt_cond_init(&inbox->filled);
     for (size_t i = 0; i < sizeof reasons / sizeof reasons[0]; i++) {
         (void)snprintf(labels, sizeof labels, "chain=\"%s\",reason=\"%s\"",
                        chain_name, reasons[i]);

@@ -38,7 +38,5 @@ int vt_disk_probe(const char *dir);
 /* After a failed fsync Linux keeps unwritten pages as if they were on the disk.
  * Dropping them lets the recovery of a closed store see what really is. */
 void vt_disk_drop_cache(const char *dir);
-/* Removes a folder with all that is in it, as far as possible. */
-void vt_disk_remove(const char *dir);
 
 #endif

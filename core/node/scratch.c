@@ -4,6 +4,7 @@
  */
 #include "node/scratch.h"
 
+#include "base/file.h"
 #include "base/log.h"
 #include "base/status.h"
 #include "node/disk.h"
@@ -45,7 +46,7 @@ static _Noreturn void remove_when_closed(const char *dir, const int ends[2])
     (void)sigprocmask(SIG_BLOCK, &all, NULL);
     (void)close(ends[1]);
     if (read(ends[0], &byte, 1) == 0) {
-        vt_disk_remove(dir);
+        vt_dir_remove(dir);
     }
     _exit(EXIT_SUCCESS);
 }

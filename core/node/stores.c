@@ -90,7 +90,7 @@ static vt_status set_aside(const char *chain, const char *dir,
            "rebuilt from the log: %s",
            chain, dir, err->text);
     (void)snprintf(to, sizeof to, "%s.damaged", dir);
-    vt_disk_remove(to);
+    vt_dir_remove(to);
     return rename(dir, to) == 0
                ? VT_OK
                : vt_err_set(err, VT_E_IO, "%s: %s", dir, strerror(errno));

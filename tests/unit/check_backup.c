@@ -49,7 +49,7 @@ static void tear_down(void)
 {
     vt_sim_disk_free(disks[0]);
     vt_sim_disk_free(disks[1]);
-    vt_disk_remove(dir);
+    vt_dir_remove(dir);
 }
 
 /* Keys ascend with their number, and every other one is a prefix of the next.

@@ -296,16 +296,6 @@ int vt_api_find_asset(struct vt_call *call, const struct vt_args *args,
 
 /* ---- balance.get --------------------------------------------------------- */
 
-static void balance_key(const struct vt_address *address,
-                        const struct vt_hash *id, struct vt_hash *out)
-{
-    if (vt_hash_eq(id, &vt_asset_token) || vt_hash_eq(id, &vt_asset_gas)) {
-        vt_account_key(address, out); /* native ones are in the account */
-    } else {
-        vt_holding_key(address, id, out);
-    }
-}
-
 static void answer_balance(struct vt_call *call, struct vt_args *args)
 {
     const struct vt_snap *snap = args->snap;
@@ -331,7 +321,7 @@ static void answer_balance(struct vt_call *call, struct vt_args *args)
     vt_json_put_amount(&m, "amount", amount, asset.decimals);
     vt_show_state_root(&m, state, height);
     if (args->proof) {
-        balance_key(&args->address, &id, &key);
+        vt_balance_key(&args->address, &id, &key);
         vt_show_state_proof(&m, snap, VT_LEDGER_ASSET, &key);
     }
     vt_call_end(call, &m);

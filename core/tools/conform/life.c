@@ -6,6 +6,7 @@
 #include "conform/life.h"
 
 #include "base/bytes.h"
+#include "base/file.h"
 #include "base/status.h"
 #include "conform/cell.h"
 #include "conform/custodian.h"
@@ -32,7 +33,7 @@ void vt_life_begin(struct vt_life *life, struct vt_trial *t,
 static void empty_folder(struct vt_life *life)
 {
     if (life->dir[0] != '\0') {
-        vt_trial_remove(life->dir);
+        vt_dir_remove(life->dir);
         VT_EXPECT(life->t, mkdir(life->dir, 0755) == 0, "no folder %s",
                   life->dir);
     }

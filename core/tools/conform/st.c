@@ -5,6 +5,7 @@
 #include "conform/st.h"
 
 #include "base/bytes.h"
+#include "base/file.h"
 #include "base/status.h"
 
 #include <stdio.h>
@@ -68,7 +69,7 @@ static void tear_down(void)
                 "%llu breaches of the contract seen by the validating host",
                 (unsigned long long)vt_validate_violations());
     *strrchr(vt_st.dir, '/') = '\0';
-    vt_trial_remove(vt_st.dir);
+    vt_dir_remove(vt_st.dir);
 }
 
 void vt_st_renew(void)

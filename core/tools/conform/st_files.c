@@ -395,7 +395,7 @@ static void copy_store(const char *from, const char *to)
     char target[400];
     DIR *d;
 
-    vt_trial_remove(to);
+    vt_dir_remove(to);
     EXPECT_EQ(mkdir(to, 0755), 0);
     d = opendir(from);
     EXPECT_SOME(d);

@@ -6,6 +6,7 @@
 #include "conform/trial.h"
 
 #include "base/alloc.h"
+#include "base/file.h"
 #include "base/log.h"
 #include "base/status.h"
 #include "config/ini.h"
@@ -16,7 +17,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <ftw.h>
 #include <malloc.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -437,20 +437,6 @@ static void judge(const struct vt_trial *t, int status, char *text,
     (void)snprintf(text, VT_TRIAL_TEXT, "%s", t->page->text);
 }
 
-static int remove_one(const char *path, const struct stat *st, int type,
-                      struct FTW *ftw)
-{
-    (void)st;
-    (void)type;
-    (void)ftw;
-    return remove(path);
-}
-
-void vt_trial_remove(const char *path)
-{
-    (void)nftw(path, remove_one, 16, FTW_DEPTH | FTW_PHYS);
-}
-
 static vt_status make_work(struct vt_trial *t)
 {
     const char *where = getenv("TMPDIR");
@@ -484,7 +470,7 @@ vt_status vt_trial_run(struct vt_trial *t, char text[VT_TRIAL_TEXT + 256],
         judge(t, status, text, r);
     }
     (void)close(t->output);
-    vt_trial_remove(t->work);
+    vt_dir_remove(t->work);
     r->text = text;
     r->took_ms = (vt_trial_mono_ns(NULL) - start) / 1000000;
     return child > 0 ? VT_OK : VT_E_NOMEM;

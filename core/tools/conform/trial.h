@@ -126,8 +126,6 @@ void *vt_trial_shared(struct vt_trial *t, size_t size);
 /* Runs test in a child; fills r's outcome and text (VT_TRIAL_TEXT bytes). */
 vt_status vt_trial_run(struct vt_trial *t, char text[VT_TRIAL_TEXT + 256],
                        struct vt_conform_result *r);
-/* Removes a file or a folder with all in it; nothing there is fine. */
-void vt_trial_remove(const char *path);
 /* The monotonic clock, also as struct vt_host_args wants one: ctx is nothing.
  */
 uint64_t vt_trial_mono_ns(void *ctx);

@@ -26,13 +26,6 @@ struct search {
     size_t bytes;
 };
 
-static int is_party(const struct vt_party *party,
-                    const struct vt_address *address)
-{
-    return party->kind == VT_PARTY_ADDRESS &&
-           vt_address_eq(&party->address, address);
-}
-
 static vt_status put_entry(const struct vt_describe *d,
                            const struct vt_block *block,
                            const struct vt_posting_reader *reader)
@@ -60,8 +53,8 @@ static vt_status search_block(struct search *s)
     while (status == VT_OK && s->found < s->args->entry_count &&
            vt_posting_next(&reader)) {
         if (reader.count > s->number &&
-            (is_party(&reader.posting.from, &s->args->address) ||
-             is_party(&reader.posting.to, &s->args->address))) {
+            (vt_party_is(&reader.posting.from, &s->args->address) ||
+             vt_party_is(&reader.posting.to, &s->args->address))) {
             if (block == NULL) {
                 status = vt_chain_block(chain, s->height, &block, NULL);
             }

@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/file.h"
 #include "base/log.h"
+#include "base/queue.h"
 #include "base/status.h"
 #include "modules/hosting/service/data_chain.h"
 #include "net/loop.h"
@@ -305,17 +306,6 @@ static vt_status check_options(const struct vt_data_settings *settings,
     return VT_OK;
 }
 
-static void init_lock(struct vt_data_service *service)
-{
-    pthread_condattr_t monotonic;
-
-    (void)pthread_condattr_init(&monotonic);
-    (void)pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);
-    (void)pthread_cond_init(&service->woken, &monotonic);
-    (void)pthread_condattr_destroy(&monotonic);
-    (void)pthread_mutex_init(&service->lock, NULL);
-}
-
 static vt_status create(const struct vt_node_config *config,
                         const struct vt_signer *signer, void **out,
                         struct vt_err *err)
@@ -344,7 +334,8 @@ static vt_status create(const struct vt_node_config *config,
     if (service == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for the data service");
     }
-    init_lock(service);
+    vt_cond_init(&service->woken);
+    (void)pthread_mutex_init(&service->lock, NULL);
     service->config = config;
     service->signer = *signer;
     vt_address_from_key((uint8_t)signer->scheme->code, signer->pk,

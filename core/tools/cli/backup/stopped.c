@@ -5,6 +5,7 @@
 #include "cli/backup/stopped.h"
 
 #include "base/bytes.h"
+#include "base/file.h"
 #include "base/log.h"
 #include "cli/backup/report.h"
 #include "cli/plugins.h"
@@ -138,7 +139,7 @@ void vt_stopped_chain_fini(struct vt_stopped_chain *chain)
 {
     vt_stores_fini(&chain->stores);
     vt_setup_free(chain->setup);
-    vt_disk_remove(chain->staging);
+    vt_dir_remove(chain->staging);
 }
 
 int vt_stopped_is_volatile(const struct vt_setup *setup, uint32_t index)
@@ -260,7 +261,7 @@ int vt_stopped_has(const struct vt_stopped_chain *chain, const char *pattern)
 vt_status vt_stopped_stage(const struct vt_stopped_chain *chain,
                            struct vt_err *err)
 {
-    vt_disk_remove(chain->staging);
+    vt_dir_remove(chain->staging);
     if (vt_dir_make(chain->dir, err) != VT_OK) {
         return VT_E_IO;
     }

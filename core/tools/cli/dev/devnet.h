@@ -100,8 +100,6 @@ vt_status vt_devnet_wait_ready(struct vt_devnet *net, uint32_t timeout_ms,
 int vt_devnet_reap(struct vt_devnet *net);
 /* SIGTERM, then SIGKILL after five seconds. */
 void vt_devnet_stop(struct vt_devnet *net);
-/* Removes the folder with all in it. */
-void vt_devnet_remove_tree(const char *dir);
 /* Writes a new key file for a signature plugin; password.ptr may be NULL. */
 vt_status vt_devnet_new_key(struct vt_registry *registry, const char *path,
                             const char *stem, struct vt_view password,

@@ -4,6 +4,7 @@
  */
 #include "cli/cli.h"
 
+#include "base/file.h"
 #include "cli/dev/devnet.h"
 #include "cli/plugins.h"
 #include "net/loop.h"
@@ -76,7 +77,7 @@ int vt_cli_devnet_run(struct vt_cli *cli, const char *stem,
                    ? run(cli, &net, args.registry)
                    : vt_cli_fail_err(cli, &err);
         if (vt_cli_text(cli, "keep")[0] == '\0') {
-            vt_devnet_remove_tree(net.dir);
+            vt_dir_remove(net.dir);
         }
     }
     vt_registry_free(args.registry);

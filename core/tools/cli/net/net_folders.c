@@ -7,6 +7,7 @@
 #include "api/grants.h"
 #include "base/bech32.h"
 #include "base/bytes.h"
+#include "base/file.h"
 #include "chain/setup.h"
 #include "cli/dev/devnet.h"
 #include "cli/extension.h"
@@ -65,7 +66,7 @@ void vt_net_undo(struct vt_net *net)
     char path[PATH_MAX];
 
     while (net->created_count > 0) {
-        vt_devnet_remove_tree(
+        vt_dir_remove(
             vt_net_path(net, net->created[--net->created_count], "", path));
     }
 }

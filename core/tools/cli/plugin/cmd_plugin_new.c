@@ -6,6 +6,7 @@
 #include "cli/commands.h"
 
 #include "cli/plugins.h"
+#include "plugin/loader.h"
 #include "plugin/registry.h"
 
 #include <ctype.h>
@@ -18,7 +19,6 @@
 #include <unistd.h>
 
 #define FILE_MAX 262144u
-#define STEM_MAX 32u
 #define TEXT_MAX 120u
 
 #define KIND 0
@@ -33,7 +33,7 @@ struct project {
     struct vt_cli *cli;
     const char *kind, *name, *dir;
     char kit[PATH_MAX];
-    char upper[STEM_MAX + 1];
+    char upper[VT_STEM_MAX + 1];
     char id[TEXT_MAX + 1], license[TEXT_MAX + 1]; /* by default */
     char first[TEXT_MAX + 40];
     struct word words[7]; /* the longer ones first */
@@ -42,14 +42,6 @@ struct project {
 };
 
 /* ---- what was asked for -------------------------------------------------- */
-
-static int is_stem(const char *name)
-{
-    size_t len = strlen(name);
-
-    return len > 0 && len <= STEM_MAX && name[0] >= 'a' && name[0] <= 'z' &&
-           strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_") == len;
-}
 
 /* Goes into strings of C, into make files and Markdown. */
 static int is_plain(const char *text)
@@ -86,7 +78,7 @@ static int read_wishes(struct project *p)
     const char *license =
         vt_cli_given(cli, "license") ? vt_cli_text(cli, "license") : p->license;
 
-    if (!is_stem(p->name)) {
+    if (!vt_stem_valid(p->name)) {
         return bad_input(cli, "NAME", p->name,
                          "use 1 to 32 lowercase letters, digits and _, "
                          "starting with a letter");
