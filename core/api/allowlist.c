@@ -98,20 +98,6 @@ vt_status vt_allowlists_check(const struct vt_node_config *config,
     return VT_OK;
 }
 
-int vt_allowlist_has(const char *list, struct vt_view entry)
-{
-    char listed[ENTRY_SIZE];
-
-    while (next_entry(&list, listed)) {
-        if (strcmp(listed, "*") == 0 ||
-            (strlen(listed) == entry.len &&
-             strncasecmp(listed, (const char *)entry.ptr, entry.len) == 0)) {
-            return 1;
-        }
-    }
-    return 0;
-}
-
 static struct in6_addr peer_of(int fd)
 {
     struct sockaddr_storage peer = {0};

@@ -6,18 +6,13 @@
 #ifndef VT_API_ALLOWLIST_H
 #define VT_API_ALLOWLIST_H
 
-#include <vt/types.h>
-
-#define VT_ADDRESS_TEXT 46U /* an IP address and a NUL */
-#define VT_ORIGIN_MAX 255U
+#include "../../plugins/common/http/head.h"
 
 struct vt_node_config;
 
 /* Returns VT_OK, or VT_E_INVALID for an entry that could never match. */
 vt_status vt_allowlists_check(const struct vt_node_config *config,
                               struct vt_err *err);
-/* Whether the list has "*" or, ignoring case, this entry. */
-int vt_allowlist_has(const char *list, struct vt_view entry);
 /* The address that a client's calls are counted under: that of the socket's
  * peer, or forwarded_for if the peer is one of proxies. A unix socket's peer
  * counts as 127.0.0.1, and an IPv6 client as its /64 network. */

@@ -11,8 +11,8 @@
 
 #include "api/chains.h"
 #include "api/grants.h"
-#include "api/http.h"
 #include "api/rate.h"
+#include "api/server.h"
 #include "config/node_config.h"
 #include "identity/certs.h"
 

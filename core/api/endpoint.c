@@ -4,8 +4,8 @@
  */
 #include "api/endpoint.h"
 
+#include "../../plugins/common/http/head.h"
 #include "api/client.h"
-#include "api/head.h"
 #include "base/bytes.h"
 
 #include <stdio.h>

@@ -4,7 +4,7 @@
  */
 #include "api/enrol.h"
 
-#include "api/http.h"
+#include "api/server.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/log.h"

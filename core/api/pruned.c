@@ -4,7 +4,7 @@
  */
 #include "api/pruned.h"
 
-#include "api/http.h"
+#include "api/server.h"
 #include "api/show.h"
 
 #include <inttypes.h>

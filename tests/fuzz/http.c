@@ -2,9 +2,10 @@
  *
  * http.c - fuzz target of the strict readers of HTTP heads and chunked bodies.
  */
-#include "api/chunked.h"
-#include "api/head.h"
+#include "../../plugins/common/http/chunked.h"
 #include "api/submit_batch.h"
+#include "base/alloc.h"
+#include "base/buf.h"
 #include "base/bytes.h"
 #include "fuzz/targets.h"
 
@@ -120,17 +121,17 @@ static void decode_chunks(struct vt_view bytes)
     size_t used = 0;
     size_t at = 0;
 
-    vt_chunked_init(&whole, (size_t)rules.body_max_bytes);
-    vt_chunked_init(&pieces, (size_t)rules.body_max_bytes);
+    vt_chunked_init(&whole, (size_t)rules.body_max_bytes, vt_realloc);
+    vt_chunked_init(&pieces, (size_t)rules.body_max_bytes, vt_realloc);
     status = vt_chunked_feed(&whole, bytes, &used, &fault);
     for (size_t one = 0; at < bytes.len && other == VT_E_STATE; at += one) {
         other = vt_chunked_feed(&pieces, vt_view_of(bytes.ptr + at, 1), &one,
                                 &again);
     }
-    vt_fuzz_must(
-        status == other && used == at && fault.text == again.text &&
-            vt_view_eq(vt_buf_view(&whole.body), vt_buf_view(&pieces.body)),
-        "a body decodes the same in one piece and byte by byte");
+    vt_fuzz_must(status == other && used == at && fault.text == again.text &&
+                     vt_view_eq(vt_http_buf_view(&whole.body),
+                                vt_http_buf_view(&pieces.body)),
+                 "a body decodes the same in one piece and byte by byte");
     vt_fuzz_must(whole.body.len <= whole.announced &&
                      whole.announced <= rules.body_max_bytes,
                  "a chunked body is not above the limit");

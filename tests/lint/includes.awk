@@ -53,7 +53,7 @@ function doors(name)
     }
     if (name == "event2/http.h" || name == "event2/http_struct.h" ||
         name == "event2/keyvalq_struct.h") {
-        return "core/api/ plugins/service/web/ core/tools/cli/web_server.c"
+        return "core/api/ plugins/service/web/query.c"
     }
     if (name == "jansson.h") {
         return "core/json/ plugins/service/ plugins/settlement/"
@@ -69,7 +69,8 @@ function doors(name)
         return "plugins/service/common/"
     }
     if (name ~ /^event2\//) {
-        return "core/net/ core/api/ plugins/service/web/ core/tools/cli/web_server.c"
+        return "core/net/ core/api/ core/tools/cli/web_server.c " \
+            "plugins/common/http/ plugins/service/web/"
     }
     if (name == "openssl/ssl.h") {
         return "core/net/"

@@ -186,6 +186,7 @@ plant optional-modules.sh core/api/x.c add core/api/x.c '#include "modules/rates
 plant optional-modules.sh core/config/x.c add core/config/x.c 'const char *section = "hosting";'
 plant optional-modules.sh core/modules/x/schema.yaml add core/modules/x/schema.yaml 'uses: [bank, custody]'
 plant library-doors.sh core/wire/tx.c insert core/wire/tx.c 6 '#include <openssl/evp.h>'
+plant include-walls.sh plugins/common/http/x.c add plugins/common/http/x.c '#include "base/buf.h"'
 plant library-doors.sh core/api/x.c add core/api/x.c '#include <ltdl.h>'
 plant library-doors.sh plugins/storage/x/x.c add plugins/storage/x/x.c '#include <secp256k1.h>'
 plant links.sh docs/README.md add docs/README.md '[gone](gone.md)'

@@ -6,7 +6,7 @@
 #ifndef VT_TESTS_SUPPORT_HTTP_PROBE_H
 #define VT_TESTS_SUPPORT_HTTP_PROBE_H
 
-#include "api/http.h"
+#include "api/server.h"
 
 /* Paths of the server: /echo answers the body (or "empty"), /big?n=N answers N
  * bytes, /later answers after 100 ms, /stream streams `n` lines at once and

@@ -2,6 +2,7 @@
  *
  * check_access.c - rights on every API method, grant files and rate limits.
  */
+#include "api/allowlist.h"
 #include "api/methods.h"
 #include "base/bytes.h"
 #include "base/rng.h"

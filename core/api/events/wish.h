@@ -7,7 +7,7 @@
 
 #include "api/cursors.h"
 #include "api/event_types.h"
-#include "api/http.h"
+#include "api/server.h"
 
 /* The events of VT_SV_INDEX; not over HTTP. */
 #define VT_WANT_INDEX VT_WANT_UNUSED

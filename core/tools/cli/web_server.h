@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * web_server.h - how `app dev` and `ide` use the HTTP server of api/http.h. It
- * listens on 127.0.0.1, and refuses requests whose Host or Origin is not its
+ * web_server.h - how `app dev` and `ide` use the HTTP server of api/server.h.
+ * It listens on 127.0.0.1, and refuses requests whose Host or Origin is not its
  * own, so that other sites in the developer's browser cannot use it.
  * Thread: main.
  */
 #ifndef VT_CLI_WEB_SERVER_H
 #define VT_CLI_WEB_SERVER_H
 
-#include "api/http.h"
+#include "api/server.h"
 #include "cli/cli.h"
 
 enum vt_web_status {

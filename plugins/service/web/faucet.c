@@ -25,11 +25,11 @@ static int is_wish(const char *wish)
 
 /* A symbolic link appears together with its text or not at all, and only if no
  * other request waits. Nobody follows it. */
-void web_faucet_ask(struct evhttp_request *request, const char *path,
+void web_faucet_ask(struct vt_http_call *request, const char *path,
                     const char *wish)
 {
     if (!is_wish(wish)) {
-        web_refuse(request, HTTP_BADREQUEST,
+        web_refuse(request, WEB_BAD_REQUEST,
                    "the path is /faucet/CHAIN/ADDRESS");
     } else if (symlink(wish, path) == 0) {
         web_reply(request, HTTP_ACCEPTED_FOR_LATER, WEB_JSON, NULL);
@@ -37,7 +37,7 @@ void web_faucet_ask(struct evhttp_request *request, const char *path,
         web_refuse(request, HTTP_TOO_MANY_REQUESTS,
                    "another request waits for vtchain dev; try again");
     } else {
-        web_refuse(request, HTTP_INTERNAL,
+        web_refuse(request, WEB_INTERNAL,
                    "the path of the option faucet cannot be created");
     }
 }

@@ -11,7 +11,7 @@
 #define WEB_FAUCET_PREFIX "/faucet/"
 
 /* Takes the request over, and leaves `wish`, its CHAIN/ADDRESS, at `path`. */
-void web_faucet_ask(struct evhttp_request *request, const char *path,
+void web_faucet_ask(struct vt_http_call *request, const char *path,
                     const char *wish);
 
 #endif

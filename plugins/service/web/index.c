@@ -33,7 +33,7 @@ struct web_index {
 
 struct job {
     struct web_index *index;
-    struct evhttp_request *request;
+    struct vt_http_call *request;
     struct web_query query;
     char chain_id[SQL_VALUE_SIZE];
     json_t *answer; /* or NULL, with a status and an error */
@@ -61,13 +61,13 @@ static void run_job(struct web_catalogue *catalogue, struct job *job)
     struct sql_database *db = web_catalogue_find(catalogue, job->chain_id);
 
     if (db == NULL) {
-        job->status = HTTP_NOTFOUND;
+        job->status = WEB_NOT_FOUND;
         job->error = "this chain has no index here; add the service sql for it";
         job->answer =
             job->query.statement == NULL ? json_pack("{s:n}", "height") : NULL;
         return;
     }
-    job->status = HTTP_SERVUNAVAIL;
+    job->status = WEB_UNAVAILABLE;
     job->error = "the index cannot be read; the node's log says why";
     if (db->connection != NULL) {
         job->answer = web_query_run(&job->query, db);
@@ -109,6 +109,23 @@ static int append(const char *text, size_t len, void *buffer)
     return evbuffer_add(buffer, text, len);
 }
 
+static void send_answer(struct job *job)
+{
+    struct evbuffer *body = evbuffer_new();
+
+    if (body != NULL &&
+        json_dump_callback(job->answer, append, body,
+                           JSON_COMPACT | JSON_REAL_PRECISION(15)) == 0) {
+        web_reply(job->request, WEB_OK, WEB_JSON, body);
+    } else {
+        web_refuse(job->request, WEB_UNAVAILABLE, "out of memory");
+    }
+    if (body != NULL) {
+        evbuffer_free(body);
+    }
+    free_job(job);
+}
+
 static void answer_jobs(evutil_socket_t fd, short what, void *unused)
 {
     struct job *job;
@@ -118,13 +135,9 @@ static void answer_jobs(evutil_socket_t fd, short what, void *unused)
     while ((job = receive_job(fd)) != NULL) {
         if (job->answer == NULL) {
             refuse(job, job->status, job->error);
-            continue;
+        } else {
+            send_answer(job);
         }
-        (void)json_dump_callback(job->answer, append,
-                                 evhttp_request_get_output_buffer(job->request),
-                                 JSON_COMPACT | JSON_REAL_PRECISION(15));
-        web_reply(job->request, HTTP_OK, WEB_JSON, NULL);
-        free_job(job);
     }
 }
 
@@ -138,13 +151,13 @@ static void judge(struct job *job, const json_t *reply)
     if (id != NULL && id[0] != '\0') {
         (void)snprintf(job->chain_id, sizeof job->chain_id, "%s", id);
         if (!send_job(job->index->todo[WRITE_END], job)) {
-            refuse(job, HTTP_SERVUNAVAIL, "the service is stopping");
+            refuse(job, WEB_UNAVAILABLE, "the service is stopping");
         }
     } else if (code == RPC_NOT_FOUND || code == RPC_DENIED) {
         refuse(job, WEB_FORBIDDEN,
                "the node has no such chain, or reading it needs a token");
     } else {
-        refuse(job, HTTP_SERVUNAVAIL, "the node is busy; try again");
+        refuse(job, WEB_UNAVAILABLE, "the node is busy; try again");
     }
 }
 
@@ -153,7 +166,7 @@ static void on_chain_status(void *ctx, const struct web_answer *answer)
     struct job *job = ctx;
     json_t *reply;
 
-    if (answer->status != HTTP_OK) {
+    if (answer->status != WEB_OK) {
         web_proxy_relay(job->request, answer);
         free_job(job);
         return;
@@ -183,7 +196,8 @@ static int ask_node(struct job *job)
     return web_fetch_start(job->index->upstream, &args) != NULL;
 }
 
-void web_index_serve(struct web_index *index, struct evhttp_request *request)
+void web_index_serve(struct web_index *index, struct vt_http_call *request,
+                     const char *query)
 {
     struct job *job = index->is_running && index->job_count < JOBS_MAX
                           ? calloc(1, sizeof *job)
@@ -191,20 +205,18 @@ void web_index_serve(struct web_index *index, struct evhttp_request *request)
     const char *flaw;
 
     if (job == NULL) {
-        web_refuse(request, HTTP_SERVUNAVAIL,
+        web_refuse(request, WEB_UNAVAILABLE,
                    "too many queries wait; try again");
         return;
     }
     index->job_count++;
     job->index = index;
     job->request = request;
-    flaw = web_query_parse(evhttp_request_get_uri(request) +
-                               strlen(WEB_INDEX_PREFIX),
-                           &job->query);
+    flaw = web_query_parse(query, &job->query);
     if (flaw != NULL) {
-        refuse(job, HTTP_BADREQUEST, flaw);
+        refuse(job, WEB_BAD_REQUEST, flaw);
     } else if (!ask_node(job)) {
-        refuse(job, HTTP_SERVUNAVAIL, "out of memory");
+        refuse(job, WEB_UNAVAILABLE, "out of memory");
     }
 }
 

@@ -31,7 +31,8 @@ vt_status web_index_new(const struct web_index_args *args,
 int web_index_start(struct web_index *index);
 /* Ends the requests that wait. The worker must be stopping. NULL is fine. */
 void web_index_free(struct web_index *index);
-/* Takes the request over. */
-void web_index_serve(struct web_index *index, struct evhttp_request *request);
+/* Takes the request over. `query` is its target after the prefix. */
+void web_index_serve(struct web_index *index, struct vt_http_call *request,
+                     const char *query);
 
 #endif

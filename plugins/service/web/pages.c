@@ -62,9 +62,10 @@ static int is_safe(const char *path)
            strstr(path, "/.") == NULL;
 }
 
-static int accepts_gzip(struct evhttp_request *request)
+static int accepts_gzip(struct vt_http_call *request)
 {
-    const char *list = web_header(request, "Accept-Encoding");
+    char value[WEB_HEADER_SIZE];
+    const char *list = web_header(request, "Accept-Encoding", value);
     const char *rest = list == NULL ? NULL : strstr(list, "gzip");
 
     if (rest == NULL) {
@@ -94,9 +95,10 @@ static int open_file(const char *folder, const char *name, const char *suffix,
 
 /* Browsers ask each time, so an upgrade shows at once. Packages fix a file's
  * modification time, which is why the tag uses the time of its inode. */
-static int is_cached(struct evhttp_request *request, const struct stat *about)
+static int is_cached(struct vt_http_call *request, const struct stat *about)
 {
-    const char *known = web_header(request, "If-None-Match");
+    char value[WEB_HEADER_SIZE];
+    const char *known = web_header(request, "If-None-Match", value);
     char tag[64];
 
     (void)snprintf(tag, sizeof tag, "\"%llx-%llx-%lx\"",
@@ -109,24 +111,22 @@ static int is_cached(struct evhttp_request *request, const struct stat *about)
     return known != NULL && strstr(known, tag) != NULL;
 }
 
-static void send_file(struct evhttp_request *request, int fd, off_t size)
+static void send_file(struct vt_http_call *request, int fd, size_t size)
 {
-    struct evbuffer *body = evhttp_request_get_output_buffer(request);
-    char length[24];
-    int got = 1;
+    const size_t wanted = vt_http_method(request) == VT_HTTP_HEAD ? 0 : size;
+    uint8_t *bytes = malloc(wanted + 1);
+    size_t len = 0;
+    ssize_t got = 0;
 
-    while (evhttp_request_get_command(request) == EVHTTP_REQ_GET && got > 0 &&
-           evbuffer_get_length(body) < (size_t)size) {
-        got = evbuffer_read(body, fd, -1);
+    while (bytes != NULL && len < wanted &&
+           (got = read(fd, bytes + len, wanted - len)) > 0) {
+        len += (size_t)got;
     }
-    if (evhttp_request_get_command(request) == EVHTTP_REQ_HEAD) {
-        (void)snprintf(length, sizeof length, "%lld", (long long)size);
-        web_add_header(request, "Content-Length", length);
-    }
-    evhttp_send_reply(request, got > 0 ? HTTP_OK : HTTP_INTERNAL, NULL, NULL);
+    vt_http_send(request, len == wanted ? WEB_OK : WEB_INTERNAL, NULL,
+                 (struct vt_view){bytes, len == wanted ? size : 0}, bytes);
 }
 
-void web_pages_serve(struct evhttp_request *request, const char *folder,
+void web_pages_serve(struct vt_http_call *request, const char *folder,
                      const char *path)
 {
     char name[PATH_BYTES_MAX + sizeof "/index.html"];
@@ -134,7 +134,7 @@ void web_pages_serve(struct evhttp_request *request, const char *folder,
     int fd = -1;
 
     if (!is_safe(path)) {
-        web_refuse(request, HTTP_NOTFOUND, "there is no such file");
+        web_refuse(request, WEB_NOT_FOUND, "there is no such file");
         return;
     }
     (void)snprintf(name, sizeof name, "%s%s", path,
@@ -147,7 +147,7 @@ void web_pages_serve(struct evhttp_request *request, const char *folder,
         fd = open_file(folder, name, "", &about);
     }
     if (fd < 0) {
-        web_refuse(request, HTTP_NOTFOUND,
+        web_refuse(request, WEB_NOT_FOUND,
                    "there is no such file in the folder of the option pages");
         return;
     }
@@ -155,9 +155,10 @@ void web_pages_serve(struct evhttp_request *request, const char *folder,
                  strcmp(name, SANDBOX_PATH) == 0 ? sandbox_policy
                                                  : page_policy);
     if (is_cached(request, &about)) {
-        evhttp_send_reply(request, HTTP_NOTMODIFIED, NULL, NULL);
+        vt_http_send(request, WEB_NOT_MODIFIED, NULL, (struct vt_view){0},
+                     NULL);
     } else {
-        send_file(request, fd, about.st_size);
+        send_file(request, fd, (size_t)about.st_size);
     }
     (void)close(fd);
 }

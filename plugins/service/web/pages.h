@@ -8,7 +8,7 @@
 #include "reply.h"
 
 /* Answers with the file for path, which is "/PAGE/...", below folder. */
-void web_pages_serve(struct evhttp_request *request, const char *folder,
+void web_pages_serve(struct vt_http_call *request, const char *folder,
                      const char *path);
 
 #endif

@@ -4,18 +4,14 @@
  */
 #include "proxy.h"
 
-#include <event2/bufferevent.h>
-
 #include <stdlib.h>
 
-#define UNSENT_MAX                                                             \
-    ((size_t)256 << 10) /* of a stream, before the node waits                  \
-                         */
-#define WRITE_TIMEOUT_S 30
+/* The unsent bytes of a stream at which the node has to wait. */
+#define UNSENT_MAX ((size_t)256 << 10)
 
 /* ---- calls and files ----------------------------------------------------- */
 
-void web_proxy_relay(struct evhttp_request *request,
+void web_proxy_relay(struct vt_http_call *request,
                      const struct web_answer *answer)
 {
     if (answer->status == 0) {
@@ -32,40 +28,36 @@ static void on_answer(void *request, const struct web_answer *answer)
     web_proxy_relay(request, answer);
 }
 
-static void pass_on(struct web_upstream *upstream,
-                    struct evhttp_request *request, struct web_fetch_args args)
+static void pass_on(struct web_upstream *upstream, struct vt_http_call *request,
+                    struct web_fetch_args args)
 {
-    struct evbuffer *input = evhttp_request_get_input_buffer(request);
+    const struct vt_view body = vt_http_body(request);
 
     if (args.body_type != NULL) {
-        const char *body = (const char *)evbuffer_pullup(input, -1);
-
-        args.body = body == NULL ? "" : body;
-        args.body_len = body == NULL ? 0 : evbuffer_get_length(input);
+        args.body = body.len == 0 ? "" : (const char *)body.ptr;
+        args.body_len = body.len;
     }
     args.browser = args.ctx = request;
     args.on_end = on_answer;
     if (web_fetch_start(upstream, &args) == NULL) {
-        web_refuse(request, HTTP_SERVUNAVAIL, "out of memory");
+        web_refuse(request, WEB_UNAVAILABLE, "out of memory");
     }
 }
 
-void web_proxy_call(struct web_upstream *upstream,
-                    struct evhttp_request *request)
+void web_proxy_call(struct web_upstream *upstream, struct vt_http_call *request)
 {
     pass_on(upstream, request,
             (struct web_fetch_args){.target = "/rpc", .body_type = WEB_JSON});
 }
 
-void web_proxy_file(struct web_upstream *upstream,
-                    struct evhttp_request *request)
+void web_proxy_file(struct web_upstream *upstream, struct vt_http_call *request,
+                    const char *target)
 {
-    const int is_upload =
-        evhttp_request_get_command(request) == EVHTTP_REQ_POST;
+    const int is_upload = vt_http_method(request) == VT_HTTP_POST;
 
     pass_on(upstream, request,
             (struct web_fetch_args){
-                .target = evhttp_request_get_uri(request),
+                .target = target,
                 .body_type = is_upload ? "application/octet-stream" : NULL,
                 .wants_success = 1});
 }
@@ -73,92 +65,77 @@ void web_proxy_file(struct web_upstream *upstream,
 /* ---- event streams ------------------------------------------------------- */
 
 struct stream {
-    struct evhttp_request *request;
-    struct evhttp_connection *connection; /* NULL before the first byte */
+    struct vt_http_call *request;
     struct web_fetch *fetch;
+    int has_begun, is_paused;
 };
 
-static void on_browser_left(struct evhttp_connection *connection, void *stream)
+/* This frees one of the node's few subscriptions at once. */
+static void on_browser_left(void *stream)
 {
     struct stream *s = stream;
 
-    (void)connection;
     web_fetch_cancel(s->fetch);
-    /* evhttp frees only a request that is still attached. */
-    if (evhttp_request_get_connection(s->request) == NULL) {
-        evhttp_request_free(s->request);
-    }
+    vt_http_end(s->request);
     free(s);
+}
+
+/* The server also calls this from within vt_http_put. */
+static void on_sent(void *stream)
+{
+    struct stream *s = stream;
+
+    if (s->is_paused) {
+        s->is_paused = 0;
+        web_fetch_resume(s->fetch);
+    }
 }
 
 static void begin_stream(struct stream *s)
 {
-    static const struct timeval patience = {WRITE_TIMEOUT_S, 0};
-    struct bufferevent *socket;
-
-    s->connection = evhttp_request_get_connection(s->request);
-    web_describe(s->request, "text/event-stream", WEB_POLICY_INERT);
+    web_describe(s->request, VT_HTTP_EVENTS_TYPE, WEB_POLICY_INERT);
     web_add_header(s->request, "Cache-Control", "no-store");
     web_add_header(s->request, "X-Accel-Buffering", "no");
-    web_add_header(s->request, "Connection", "close");
-    evhttp_send_reply_start(s->request, HTTP_OK, NULL);
-    evhttp_connection_set_closecb(s->connection, on_browser_left, s);
-    /* Only reading shows at once that the browser has left, which frees one of
-     * the node's few subscriptions. */
-    socket = evhttp_connection_get_bufferevent(s->connection);
-    (void)bufferevent_set_timeouts(socket, NULL, &patience);
-    bufferevent_setwatermark(socket, EV_READ, 0, 1);
-    (void)bufferevent_enable(socket, EV_READ);
-}
-
-static void on_sent(struct evhttp_connection *connection, void *stream)
-{
-    const struct stream *s = stream;
-
-    (void)connection;
-    web_fetch_resume(s->fetch);
+    if (!vt_http_head(s->request)->wants_close) { /* else the server adds it */
+        web_add_header(s->request, "Connection", "close");
+    }
+    (void)vt_http_stream(s->request, NULL, on_sent, s);
+    s->has_begun = 1;
 }
 
 static enum web_flow on_stream_data(void *stream, const char *data, size_t len)
 {
     struct stream *s = stream;
-    struct evbuffer *piece = evhttp_request_get_output_buffer(s->request);
+    const struct vt_view piece = {(const uint8_t *)data, len};
 
-    if (evhttp_request_get_connection(s->request) == NULL) {
-        return WEB_ABORT; /* The browser left before the first byte. */
-    }
-    if (s->connection == NULL) {
+    if (!s->has_begun) {
         begin_stream(s);
     }
-    if (evbuffer_get_length(bufferevent_get_output(
-            evhttp_connection_get_bufferevent(s->connection))) > UNSENT_MAX) {
+    if (vt_http_backlog(s->request) > UNSENT_MAX) {
+        s->is_paused = 1;
         return WEB_PAUSE;
     }
-    (void)evbuffer_add(piece, data, len);
-    evhttp_send_reply_chunk_with_cb(s->request, piece, on_sent, s);
-    return WEB_TAKEN;
+    return vt_http_put(s->request, piece) == VT_OK ? WEB_TAKEN : WEB_ABORT;
 }
 
 static void on_stream_end(void *stream, const struct web_answer *answer)
 {
     struct stream *s = stream;
 
-    if (s->connection == NULL) {
-        web_proxy_relay(s->request, answer);
+    if (s->has_begun) {
+        vt_http_end(s->request);
     } else {
-        evhttp_connection_set_closecb(s->connection, NULL, NULL);
-        evhttp_send_reply_end(s->request);
+        web_proxy_relay(s->request, answer);
     }
     free(s);
 }
 
 void web_proxy_events(struct web_upstream *upstream,
-                      struct evhttp_request *request)
+                      struct vt_http_call *request, const char *target)
 {
     struct stream *s = calloc(1, sizeof *s);
     const struct web_fetch_args args = {.browser = request,
-                                        .target =
-                                            evhttp_request_get_uri(request),
+                                        .target = target,
                                         .on_data = on_stream_data,
                                         .on_end = on_stream_end,
                                         .ctx = s};
@@ -169,6 +146,8 @@ void web_proxy_events(struct web_upstream *upstream,
     }
     if (s == NULL || s->fetch == NULL) {
         free(s);
-        web_refuse(request, HTTP_SERVUNAVAIL, "out of memory");
+        web_refuse(request, WEB_UNAVAILABLE, "out of memory");
+    } else {
+        vt_http_on_gone(request, on_browser_left, s);
     }
 }

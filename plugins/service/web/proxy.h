@@ -10,13 +10,13 @@
 #include "upstream.h"
 
 void web_proxy_call(struct web_upstream *upstream,
-                    struct evhttp_request *request);
-void web_proxy_file(struct web_upstream *upstream,
-                    struct evhttp_request *request);
+                    struct vt_http_call *request);
+void web_proxy_file(struct web_upstream *upstream, struct vt_http_call *request,
+                    const char *target);
 void web_proxy_events(struct web_upstream *upstream,
-                      struct evhttp_request *request);
+                      struct vt_http_call *request, const char *target);
 /* Sends a node's answer as it is, or 502 if there is none. */
-void web_proxy_relay(struct evhttp_request *request,
+void web_proxy_relay(struct vt_http_call *request,
                      const struct web_answer *answer);
 
 #endif

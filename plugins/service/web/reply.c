@@ -5,27 +5,33 @@
 #include "reply.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #define HTTP_TEMPORARY_REDIRECT 307
 #define LOCATION_SIZE 4096
+#define REFUSAL_SIZE 512
 
-const char *web_header(struct evhttp_request *request, const char *name)
+const char *web_header(const struct vt_http_call *request, const char *name,
+                       char out[WEB_HEADER_SIZE])
 {
-    return evhttp_find_header(evhttp_request_get_input_headers(request), name);
+    const struct vt_view value = vt_http_field(request, name);
+
+    (void)snprintf(out, WEB_HEADER_SIZE, "%.*s", (int)value.len,
+                   (const char *)value.ptr);
+    return value.len == 0 ? NULL : out;
 }
 
-void web_add_header(struct evhttp_request *request, const char *name,
+void web_add_header(struct vt_http_call *request, const char *name,
                     const char *value)
 {
     if (value != NULL) {
-        (void)evhttp_add_header(evhttp_request_get_output_headers(request),
-                                name, value);
+        vt_http_add_field(request, name, value);
     }
 }
 
 /* There is no Cross-Origin-Opener-Policy, because it would cut a page off from
  * the wallet's window. */
-void web_describe(struct evhttp_request *request, const char *type,
+void web_describe(struct vt_http_call *request, const char *type,
                   const char *policy)
 {
     web_add_header(request, "Content-Type", type);
@@ -37,37 +43,47 @@ void web_describe(struct evhttp_request *request, const char *type,
                    "camera=(), microphone=(), geolocation=(), payment=()");
 }
 
-void web_reply(struct evhttp_request *request, int status, const char *type,
-               struct evbuffer *body)
+static void send_data(struct vt_http_call *request, int status,
+                      const char *type, const void *bytes, size_t len)
 {
     web_describe(request, type, WEB_POLICY_INERT);
     web_add_header(request, "Cache-Control", "no-store");
     web_add_header(request, "Cross-Origin-Resource-Policy", "same-origin");
-    if (evhttp_request_get_command(request) == EVHTTP_REQ_HEAD) {
-        /* evhttp would send the body. */
-        (void)evbuffer_drain(evhttp_request_get_output_buffer(request),
-                             (size_t)-1);
-        body = NULL;
-    }
-    evhttp_send_reply(request, status, NULL, body);
+    vt_http_send(request, status, NULL, (struct vt_view){bytes, len}, NULL);
 }
 
-void web_refuse(struct evhttp_request *request, int status, const char *text)
+void web_reply(struct vt_http_call *request, int status, const char *type,
+               struct evbuffer *body)
 {
-    struct evbuffer *body = evhttp_request_get_output_buffer(request);
+    const size_t len = body == NULL ? 0 : evbuffer_get_length(body);
+    const void *bytes = len == 0 ? (const void *)"" : evbuffer_pullup(body, -1);
 
-    (void)evbuffer_add_printf(body, "{\"error\":\"");
-    for (; *text != '\0'; text++) {
+    send_data(request, bytes == NULL ? WEB_UNAVAILABLE : status, type, bytes,
+              bytes == NULL ? 0 : len);
+}
+
+void web_reply_text(struct vt_http_call *request, int status, const char *type,
+                    const char *text)
+{
+    send_data(request, status, type, text, strlen(text));
+}
+
+void web_refuse(struct vt_http_call *request, int status, const char *text)
+{
+    char body[REFUSAL_SIZE] = "{\"error\":\"";
+    size_t len = strlen(body);
+
+    for (; *text != '\0' && len < sizeof body - sizeof "\"}\n"; text++) {
         const int is_plain =
             *text >= ' ' && *text <= '~' && *text != '"' && *text != '\\';
 
-        (void)evbuffer_add(body, is_plain ? text : "?", 1);
+        body[len++] = *(is_plain ? text : "?");
     }
-    (void)evbuffer_add_printf(body, "\"}\n");
-    web_reply(request, status, WEB_JSON, NULL);
+    (void)snprintf(body + len, sizeof body - len, "\"}\n");
+    web_reply_text(request, status, WEB_JSON, body);
 }
 
-void web_redirect(struct evhttp_request *request, const char *origin,
+void web_redirect(struct vt_http_call *request, const char *origin,
                   const char *path)
 {
     char location[LOCATION_SIZE];

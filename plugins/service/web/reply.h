@@ -8,30 +8,46 @@
 #ifndef WEB_REPLY_H
 #define WEB_REPLY_H
 
+#include "../../common/http/http.h"
+
 #include <event2/buffer.h>
-#include <event2/http.h>
 
 #define WEB_JSON "application/json"
-#define WEB_FORBIDDEN 403
-#define WEB_BAD_GATEWAY 502
+#define WEB_HEADER_SIZE 4096U
+
+enum {
+    WEB_OK = 200,
+    WEB_NOT_MODIFIED = 304,
+    WEB_BAD_REQUEST = 400,
+    WEB_FORBIDDEN = 403,
+    WEB_NOT_FOUND = 404,
+    WEB_BAD_METHOD = 405,
+    WEB_INTERNAL = 500,
+    WEB_NOT_IMPLEMENTED = 501,
+    WEB_BAD_GATEWAY = 502,
+    WEB_UNAVAILABLE = 503
+};
 
 /* The policy of everything that is not a page: it may do nothing. */
 #define WEB_POLICY_INERT "default-src 'none'; frame-ancestors 'none'; sandbox"
 
-/* Returns a header of the request, or NULL. */
-const char *web_header(struct evhttp_request *request, const char *name);
+/* Copies what fits of a request's header. Returns out, or NULL without one. */
+const char *web_header(const struct vt_http_call *request, const char *name,
+                       char out[WEB_HEADER_SIZE]);
 /* Adds a header to the answer, unless value is NULL. */
-void web_add_header(struct evhttp_request *request, const char *name,
+void web_add_header(struct vt_http_call *request, const char *name,
                     const char *value);
 /* Adds the media type, the content security policy and the common headers. */
-void web_describe(struct evhttp_request *request, const char *type,
+void web_describe(struct vt_http_call *request, const char *type,
                   const char *policy);
-/* Sends data that must not be cached, and empties body. */
-void web_reply(struct evhttp_request *request, int status, const char *type,
+/* Sends data that must not be cached. Both type and body may be NULL. */
+void web_reply(struct vt_http_call *request, int status, const char *type,
                struct evbuffer *body);
+void web_reply_text(struct vt_http_call *request, int status, const char *type,
+                    const char *text);
 /* Sends {"error": text}. */
-void web_refuse(struct evhttp_request *request, int status, const char *text);
-void web_redirect(struct evhttp_request *request, const char *origin,
+void web_refuse(struct vt_http_call *request, int status, const char *text);
+void web_redirect(struct vt_http_call *request, const char *origin,
                   const char *path);
 
 #endif

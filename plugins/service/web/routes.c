@@ -12,9 +12,6 @@
 #include <string.h>
 #include <strings.h>
 
-#define TARGET_MAX 2048u
-#define HTTP_URI_TOO_LONG 414
-
 static const struct {
     const char *path;
     enum web_site site;
@@ -28,7 +25,7 @@ static int starts_with(const char *text, const char *prefix)
 }
 
 static void serve_page(const struct web_routes *routes, enum web_site site,
-                       struct evhttp_request *request, const char *path)
+                       struct vt_http_call *request, const char *path)
 {
     if (strcmp(path, "/") == 0) {
         web_redirect(request, routes->origins[site], pages[site].path);
@@ -48,26 +45,28 @@ static void serve_page(const struct web_routes *routes, enum web_site site,
             return;
         }
     }
-    web_refuse(request, HTTP_NOTFOUND, "there is no such page");
+    web_refuse(request, WEB_NOT_FOUND, "there is no such page");
 }
 
 static void serve_config(const struct web_routes *routes,
-                         struct evhttp_request *request)
+                         struct vt_http_call *request)
 {
-    (void)evbuffer_add_printf(
-        evhttp_request_get_output_buffer(request),
-        "{\"origin\":\"%s\",\"wallet_origin\":\"%s\"%s}\n",
-        routes->origins[WEB_MAIN], routes->origins[WEB_WALLET],
-        routes->faucet[0] == '\0' ? "" : ",\"faucet\":true");
-    web_reply(request, HTTP_OK, WEB_JSON, NULL);
+    char text[3 * WEB_ORIGIN_SIZE];
+
+    (void)snprintf(text, sizeof text,
+                   "{\"origin\":\"%s\",\"wallet_origin\":\"%s\"%s}\n",
+                   routes->origins[WEB_MAIN], routes->origins[WEB_WALLET],
+                   routes->faucet[0] == '\0' ? "" : ",\"faucet\":true");
+    web_reply_text(request, WEB_OK, WEB_JSON, text);
 }
 
 /* Other sites and sandboxed applications must not reach the node through the
  * user's browser. Programs send neither header. */
-static int is_own_page(const char *origin, struct evhttp_request *request)
+static int is_own_page(const char *origin, struct vt_http_call *request)
 {
-    const char *sender = web_header(request, "Origin");
-    const char *relation = web_header(request, "Sec-Fetch-Site");
+    char values[2][WEB_HEADER_SIZE];
+    const char *sender = web_header(request, "Origin", values[0]);
+    const char *relation = web_header(request, "Sec-Fetch-Site", values[1]);
 
     return (sender == NULL || strcmp(sender, origin) == 0) &&
            (relation == NULL || strcmp(relation, "same-origin") == 0 ||
@@ -75,9 +74,10 @@ static int is_own_page(const char *origin, struct evhttp_request *request)
 }
 
 static void serve(const struct web_routes *routes, enum web_site site,
-                  struct evhttp_request *request, const char *path)
+                  struct vt_http_call *request, const char *target,
+                  const char *path)
 {
-    const enum evhttp_cmd_type method = evhttp_request_get_command(request);
+    const enum vt_http_method method = vt_http_method(request);
     const int is_call = strcmp(path, "/rpc") == 0;
     const int is_stream = strcmp(path, "/events") == 0;
     const int is_query = starts_with(path, WEB_INDEX_PREFIX);
@@ -86,10 +86,14 @@ static void serve(const struct web_routes *routes, enum web_site site,
                           starts_with(path, WEB_FAUCET_PREFIX);
     const int needs_post = is_call || is_faucet;
 
-    if ((!is_file && needs_post != (method == EVHTTP_REQ_POST)) ||
-        (is_stream && method != EVHTTP_REQ_GET)) {
+    if (method != VT_HTTP_GET && method != VT_HTTP_HEAD &&
+        method != VT_HTTP_POST) {
+        web_refuse(request, WEB_NOT_IMPLEMENTED,
+                   "only GET, HEAD and POST are served");
+    } else if ((!is_file && needs_post != (method == VT_HTTP_POST)) ||
+               (is_stream && method != VT_HTTP_GET)) {
         web_add_header(request, "Allow", needs_post ? "POST" : "GET");
-        web_refuse(request, HTTP_BADMETHOD,
+        web_refuse(request, WEB_BAD_METHOD,
                    "use POST for /rpc and uploads, and else GET");
     } else if (strcmp(path, "/config.json") == 0) {
         serve_config(routes, request);
@@ -101,44 +105,34 @@ static void serve(const struct web_routes *routes, enum web_site site,
     } else if (is_call) {
         web_proxy_call(routes->upstream, request);
     } else if (is_stream) {
-        web_proxy_events(routes->upstream, request);
+        web_proxy_events(routes->upstream, request, target);
     } else if (is_faucet) {
         web_faucet_ask(request, routes->faucet,
                        path + strlen(WEB_FAUCET_PREFIX));
     } else if (is_query) {
-        web_index_serve(routes->index, request);
+        web_index_serve(routes->index, request,
+                        target + strlen(WEB_INDEX_PREFIX));
     } else {
-        web_proxy_file(routes->upstream, request);
+        web_proxy_file(routes->upstream, request, target);
     }
-}
-
-static int is_plain_target(const char *target)
-{
-    const char *at = target;
-
-    while (*at > ' ' && *at <= '~' && *at != '#') {
-        at++;
-    }
-    return target[0] == '/' && *at == '\0';
 }
 
 void web_route(const struct web_routes *routes, enum web_site site,
-               struct evhttp_request *request)
+               struct vt_http_call *request)
 {
     const char *origin = routes->origins[site];
-    const char *host = web_header(request, "Host");
-    const char *target = evhttp_request_get_uri(request);
-    char path[TARGET_MAX + 1];
+    const struct vt_view given = vt_http_head(request)->target;
+    char host[WEB_HEADER_SIZE];
+    char target[VT_HEAD_LINE_MAX];
+    char path[VT_HEAD_LINE_MAX];
 
-    if (strlen(target) > TARGET_MAX) {
-        web_refuse(request, HTTP_URI_TOO_LONG, "the URL exceeds 2048 bytes");
-    } else if (host == NULL || !is_plain_target(target)) {
-        web_refuse(request, HTTP_BADREQUEST,
-                   "give a Host, and a path in ASCII");
-    } else if (strcasecmp(host, strstr(origin, "://") + 3) == 0) {
+    (void)web_header(request, "Host", host);
+    (void)snprintf(target, sizeof target, "%.*s", (int)given.len,
+                   (const char *)given.ptr);
+    if (strcasecmp(host, strstr(origin, "://") + 3) == 0) {
         (void)snprintf(path, sizeof path, "%.*s", (int)strcspn(target, "?"),
                        target);
-        serve(routes, site, request, path);
+        serve(routes, site, request, target, path);
     } else if (starts_with(host, "localhost:") &&
                starts_with(origin, "http://")) {
         /* Under a second name the wallet would have a second, empty storage. */

@@ -25,6 +25,6 @@ struct web_routes {
 
 /* Takes the request over. */
 void web_route(const struct web_routes *routes, enum web_site site,
-               struct evhttp_request *request);
+               struct vt_http_call *request);
 
 #endif

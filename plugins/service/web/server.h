@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * server.h - the two listening sockets, their connections and their loop.
+ * server.h - the two listening sockets, their HTTP servers and their loop.
  */
 #ifndef WEB_SERVER_H
 #define WEB_SERVER_H
@@ -9,22 +9,13 @@
 
 #include <netinet/in.h>
 
-#define WEB_CONNECTIONS_MAX 256u
-
 struct web_server;
 
 struct web_listener {
     struct web_server *server;
     struct sockaddr_in address;
-    struct evhttp *http;
-    struct evhttp_bound_socket *socket; /* NULL while the port is not ours */
-};
-
-struct web_connection {
-    struct web_server *server;
-    struct bufferevent *socket; /* a reference; NULL in a free slot */
-    size_t received;            /* bytes of a request that is not complete */
-    unsigned ticks;             /* since the first of those bytes */
+    int socket;
+    struct vt_gate *gate; /* NULL, and no socket, while the port is not ours */
 };
 
 /* The owner zeroes it and fills the first group of members, with the routes'
@@ -39,9 +30,6 @@ struct web_server {
     int is_started;
     int stop_fd;
     struct event *on_stop, *on_tick;
-    struct web_connection connections[WEB_CONNECTIONS_MAX];
-    size_t connection_count;
-    size_t received; /* by all connections together */
 };
 
 /* Listens as soon as the ports are free, and serves on the worker's thread.

@@ -77,7 +77,7 @@ static size_t on_body(char *data, size_t size, size_t len, void *fetch)
     struct web_fetch *f = fetch;
 
     (void)size;
-    if (f->args.on_data != NULL && status_of(f) == HTTP_OK) {
+    if (f->args.on_data != NULL && status_of(f) == WEB_OK) {
         const enum web_flow flow = f->args.on_data(f->args.ctx, data, len);
 
         f->is_streaming = 1;
@@ -115,10 +115,12 @@ static int add_headers(struct web_fetch *f)
 {
     static const char *const passed[] = {"Authorization", "Accept",
                                          "Last-Event-ID", "X-Forwarded-For"};
+    char value[WEB_HEADER_SIZE];
     int ok = add_own_headers(f);
 
     for (size_t i = 0; ok && i < sizeof passed / sizeof *passed; i++) {
-        ok = add_line(f, passed[i], web_header(f->args.browser, passed[i]));
+        ok = add_line(f, passed[i],
+                      web_header(f->args.browser, passed[i], value));
     }
     return ok;
 }
@@ -239,8 +241,8 @@ static int ask_archive(struct web_fetch *f)
 static int follow(struct web_fetch *f)
 {
     const enum web_verdict verdict =
-        f->status == HTTP_OK ? web_trail_add(&f->trail, address_of(f), f->body)
-                             : WEB_NO_ANSWER;
+        f->status == WEB_OK ? web_trail_add(&f->trail, address_of(f), f->body)
+                            : WEB_NO_ANSWER;
 
     if (verdict == WEB_RESULT || f->trail.count == 0) {
         return 0;
@@ -257,7 +259,7 @@ static int follow(struct web_fetch *f)
     }
     (void)evbuffer_drain(f->body, ANSWER_MAX);
     (void)evbuffer_add_buffer(f->body, f->best);
-    f->status = HTTP_OK;
+    f->status = WEB_OK;
     return 0;
 }
 
@@ -290,7 +292,7 @@ static void on_transfer_done(struct web_fetch *f, CURLcode result)
         return;
     }
     if (!f->is_streaming && f->node + 1 < f->upstream->node_count &&
-        (f->status == 0 || (f->args.wants_success && f->status != HTTP_OK))) {
+        (f->status == 0 || (f->args.wants_success && f->status != WEB_OK))) {
         (void)curl_multi_remove_handle(f->upstream->multi, f->curl);
         f->node++;
         if (ask_node(f)) {

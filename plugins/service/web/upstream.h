@@ -31,10 +31,10 @@ struct web_answer {
 };
 
 struct web_fetch_args {
-    struct evhttp_request *browser; /* whose headers are passed on */
-    const char *target;             /* path and query */
-    const char *body;               /* to post, or NULL for GET */
-    const char *body_type;          /* its media type */
+    struct vt_http_call *browser; /* whose headers are passed on */
+    const char *target;           /* path and query */
+    const char *body;             /* to post, or NULL for GET */
+    const char *body_type;        /* its media type */
     size_t body_len;
     int wants_success; /* any other status moves on to the next node */
     /* Optional. It gets each piece of a body with status 200. */

@@ -11,7 +11,6 @@ import sys
 import threading
 import time
 import unittest
-from contextlib import ExitStack, closing, suppress
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
@@ -22,6 +21,12 @@ from client import EXPLORER_BYTES_MAX, Site
 API_PORT, PORT = int(sys.argv[1].split(":")[1]), int(sys.argv[2])
 TOKEN = {"Authorization": "Bearer " + Path("token").read_text().strip()}
 CONNECTIONS_MAX = 256
+BODY_MAX = 4 << 20
+
+
+def read_all(client: socket.socket) -> bytes:
+    with client.makefile("rb") as stream:
+        return stream.read()
 
 
 class Case(unittest.TestCase):
@@ -86,52 +91,98 @@ class Pages(Case):
         self.assertEqual(answer.json()["wallet_origin"],
                          "https://wallet.example")
 
-    def test_further_connections_wait(self) -> None:
-        with ExitStack() as stack:
-            sites = [stack.enter_context(closing(Site(PORT + 2).connection))
-                     for _ in range(CONNECTIONS_MAX + 1)]
-            for site in sites:
-                site.request("GET", "/config.json")
-            for site in sites[:-1]:
-                site.getresponse().read()
-            sites[0].request("GET", "/config.json")
-            sites[0].getresponse().read()
-            sites[-1].sock.setblocking(False)
-            self.assertRaises(BlockingIOError, sites[-1].sock.recv, 1)
-            sites[-1].sock.settimeout(60)
-            sites[0].close()
-            self.assertEqual(sites[-1].getresponse().status, 200)
+    def test_only_three_methods_are_served(self) -> None:
+        for method in "PUT", "DELETE", "OPTIONS":
+            for path in "/explorer/", "/files/a":
+                self.assertEqual(self.main.ask(path, method=method).status, 501)
+
+    def test_a_redirect_repeats_a_long_target(self) -> None:
+        target = "/explorer/?" + "x" * 2000
+        answer = self.main.ask(target, {"Host": f"localhost:{PORT}"})
+        self.assertEqual(answer.headers["Location"], self.main.origin + target)
+
+
+class Limits(Case):
+    """The API, the explorer's port and the wallet's port have the same ones."""
+    PORTS = API_PORT, PORT, PORT + 1
+
+    def send(self, port: int, request: str) -> socket.socket:
+        """HOST in the request stands for the Host field."""
+        client = socket.create_connection(("127.0.0.1", port), 60)
+        self.addCleanup(client.close)
+        client.sendall(request.replace("HOST", f"Host: 127.0.0.1:{port}").encode())
+        return client
+
+    def assert_refused(self, clients: list[socket.socket], status: int) -> None:
+        """All get the same answer, and then the end of the connection."""
+        answers = {read_all(client) for client in clients}
+        self.assertEqual(len(answers), 1, answers)
+        self.assertEqual(answers.pop()[:12], b"HTTP/1.1 %d" % status)
+
+    def test_large_and_malformed_requests_are_refused(self) -> None:
+        get, post = "GET / HTTP/1.1\r\nHOST\r\n", "POST /rpc HTTP/1.1\r\nHOST\r\n"
+        chunked = post + "Transfer-Encoding: chunked\r\n"
+        for status, request in (
+                (414, "GET /" + "x" * 2048),
+                (431, get + "X: " + "x" * (16 << 10)),
+                (431, get + "X: x\r\n" * 64),
+                (413, post + f"Content-Length: {BODY_MAX + 1}\r\n\r\n"),
+                (413, chunked + f"\r\n{BODY_MAX + 1:x}\r\n"),
+                (400, chunked + "Content-Length: 1\r\n\r\n"),
+                (400, get + "HOST\r\n\r\n"),
+                (400, get + " folded\r\n\r\n"),
+                (505, "GET / HTTP/2.0\r\nHOST\r\n\r\n")):
+            with self.subTest(request[:80]):
+                self.assert_refused(
+                    [self.send(port, request) for port in self.PORTS], status)
 
     def test_a_request_that_drips_is_cut(self) -> None:
         self.assertEqual(self.main.ask("/config.json").status, 200)
-        with socket.create_connection(("127.0.0.1", PORT), 60) as slow:
-            slow.sendall(b"GET /config.json HTTP/1.1\r\nX-Drip: ")
-            for _ in range(1000):  # far fewer bytes than a head may have
-                if select.select([slow], [], [], 0.1)[0]:
-                    break
-                slow.sendall(b"x")
-            slow.setblocking(False)
-            with suppress(ConnectionResetError):
-                self.assertEqual(slow.recv(1), b"")
+        bodies = [self.send(port, "POST /rpc HTTP/1.1\r\nHOST\r\n"
+                            "Content-Length: 2\r\n\r\n{") for port in self.PORTS]
+        heads = [self.send(port, "GET / HTTP/1.1\r\nX: ") for port in self.PORTS]
+        dripping = set(heads)
+        for _ in range(1000):  # far fewer bytes than a head may have
+            dripping -= set(select.select(dripping, [], [], 0.1)[0])
+            if not dripping:
+                break
+            for client in dripping:
+                client.sendall(b"x")
+        self.assertFalse(dripping)
+        self.assert_refused(heads, 408)
+        self.assert_refused(bodies, 408)
         # An idle connection has no such deadline.
         self.assertEqual(self.main.ask("/config.json").status, 200)
 
     def test_incomplete_bodies_have_a_common_limit(self) -> None:
-        size = 4 << 20
-        head = (f"POST /none HTTP/1.1\r\nHost: 127.0.0.1:{PORT}\r\n"
-                f"Content-Length: {size}\r\n\r\n").encode()
-        with ExitStack() as stack:
-            clients = [stack.enter_context(
-                socket.create_connection(("127.0.0.1", PORT), 60))
-                for _ in range(9)]
-            for client in clients:
-                with suppress(ConnectionError):
-                    client.sendall(head + bytes(size - 1))
-            closed = select.select(clients, [], [], 20)[0]
-            self.assertEqual(len(closed), 1)
-            kept = next(c for c in clients if c not in closed)
-            kept.sendall(b"x")
-            self.assertEqual(kept.recv(12), b"HTTP/1.1 405")
+        head = ("POST /none HTTP/1.1\r\nHOST\r\nExpect: 100-continue\r\n"
+                f"Content-Length: {BODY_MAX}\r\n\r\n")
+        refused = []
+        for port in self.PORTS:
+            for _ in range(8):
+                kept = self.send(port, head)
+                self.assertEqual(kept.recv(100), b"HTTP/1.1 100 Continue\r\n\r\n")
+            refused.append(self.send(port, head))
+            self.assertTrue(select.select(refused[-1:], [], [], 60)[0])
+        self.assert_refused(refused, 503)
+        kept.sendall(bytes(BODY_MAX))
+        self.assertEqual(kept.recv(12), b"HTTP/1.1 405")
+
+    def test_one_connection_too_many_is_refused(self) -> None:
+        request = "HEAD /config.json HTTP/1.1\r\nHOST\r\n\r\n"
+        for _ in range(CONNECTIONS_MAX):
+            kept = self.send(PORT + 2, request)
+            self.assertEqual(kept.recv(12), b"HTTP/1.1 200")
+        self.assert_refused([self.send(PORT + 2, request)], 503)
+        self.assertEqual(self.site(PORT + 3).ask("/config.json").status, 200)
+
+    def test_a_body_may_be_chunked_or_missing(self) -> None:
+        post = "POST /rpc HTTP/1.1\r\nHOST\r\nConnection: close\r\n"
+        call = '{"jsonrpc":"2.0","id":1,"method":"chain.status","params":["main"]}'
+        chunks = "".join(f"1\r\n{c}\r\n" for c in call) + "0\r\n\r\n"
+        self.assertIn(b'"result"', read_all(self.send(
+            PORT, post + "Transfer-Encoding: chunked\r\n\r\n" + chunks)))
+        self.assertIn(b"-32700", read_all(self.send(PORT, post + "\r\n")))
 
 
 class Rights(Case):
@@ -357,6 +408,16 @@ class Proxy(Case):
         self.start_mocks()
         lines = self.site(PORT + 4).ask("/events?long").body.split()
         self.assertTrue(list(map(int, lines)) == list(range(MockNode.LINES)))
+
+    def test_a_stream_has_no_chunks_in_http_1_0(self) -> None:
+        self.start_mocks()
+        # The timeout is below the 30 s after which the server closes in any case.
+        with socket.create_connection(("127.0.0.1", PORT + 4), 25) as proxy:
+            proxy.sendall(b"GET /events HTTP/1.0\r\n"
+                          b"Host: 127.0.0.1:%d\r\n\r\n" % (PORT + 4))
+            head, body = read_all(proxy).split(b"\r\n\r\n")
+        self.assertEqual(head.count(b"Connection: close"), 1)
+        self.assertEqual(json.loads(body)["VTChain-Exposed"], "1")
 
     def test_a_subscription_ends_with_its_browser(self) -> None:
         self.start_mocks()

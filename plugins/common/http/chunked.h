@@ -4,11 +4,11 @@
  * section 7.1). Extensions and trailer fields are validated and discarded.
  * It does no I/O. Thread: any, one decoder by one thread at a time.
  */
-#ifndef VT_API_CHUNKED_H
-#define VT_API_CHUNKED_H
+#ifndef VT_HTTP_CHUNKED_H
+#define VT_HTTP_CHUNKED_H
 
-#include "api/head.h"
-#include "base/buf.h"
+#include "buf.h"
+#include "head.h"
 
 #define VT_CHUNK_DIGITS_MAX 16U /* of a chunk size, with leading zeros */
 /* Bytes of all extensions and trailer fields of one body. */
@@ -24,13 +24,15 @@ enum vt_chunked_state {
 
 struct vt_chunked {
     enum vt_chunked_state state;
-    struct vt_buf body; /* decoded so far */
-    size_t announced;   /* the sum of the chunk sizes, at most body.max */
-    struct vt_buf line; /* the incomplete line */
+    struct vt_http_buf body; /* decoded so far */
+    size_t announced;        /* the sum of the chunk sizes, at most body_max */
+    size_t body_max;
+    struct vt_http_buf line; /* the incomplete line */
     size_t metadata_len;
 };
 
-void vt_chunked_init(struct vt_chunked *decoder, size_t body_max);
+void vt_chunked_init(struct vt_chunked *decoder, size_t body_max,
+                     vt_http_realloc *resize);
 /* Frees the body. Also accepts a zeroed or already finished decoder. */
 void vt_chunked_fini(struct vt_chunked *decoder);
 

@@ -3,22 +3,32 @@
  * gate.c - the listener, its connections, their clocks and their end. What
  * comes in is in gate_in.c, and what goes out in http.c.
  */
-#include "api/gate.h"
+#include "gate.h"
 
-#include "api/gate_conn.h"
-#include "base/alloc.h"
-#include "base/log.h"
-#include "base/status.h"
-#include "net/https.h"
-#include "plugin/host.h"
+#include "gate_conn.h"
 
 #include <event2/buffer.h>
 #include <event2/event.h>
 #include <event2/listener.h>
 
+#include <errno.h>
+#include <string.h>
 #include <sys/socket.h>
 
 #define RETRY_S 1
+
+static void *new_zeroed(const struct vt_gate_args *args, size_t size)
+{
+    void *block = args->resize(NULL, size);
+
+    return block == NULL ? NULL : memset(block, 0, size);
+}
+
+void vt_gate_notify(const struct vt_gate *http, enum vt_gate_notice what,
+                    int value)
+{
+    http->args.on_notice(http->args.ctx, what, value);
+}
 
 void vt_gate_timer(struct vt_gate_conn *conn, uint64_t ns)
 {
@@ -38,7 +48,7 @@ static void forget_request(struct vt_gate_conn *conn)
     conn->http->body_bytes -= conn->body_len;
     conn->body_len = 0;
     vt_chunked_fini(&conn->chunks);
-    vt_buf_fini(&conn->head_bytes);
+    vt_http_buf_fini(&conn->head_bytes);
     conn->head = (struct vt_head){.method = VT_HTTP_GET};
     conn->scan = (struct vt_head_scan){0};
     conn->call = NULL;
@@ -73,7 +83,8 @@ static void start_linger(struct vt_gate_conn *conn)
 {
     conn->state = VT_CONN_LINGER;
     if (conn->client.tls != NULL) {
-        vt_https_shutdown(conn->client.tls, bufferevent_getfd(conn->socket));
+        conn->http->args.tls->shutdown(conn->client.tls,
+                                       bufferevent_getfd(conn->socket));
     }
     /* no more from us, but the client shall be able to read it: closing with
      * unread input would reset the connection */
@@ -127,6 +138,10 @@ void vt_gate_done(struct vt_gate_conn *conn, enum vt_gate_state next)
     forget_request(conn);
     conn->state = next;
     vt_gate_timer_ms(conn, VT_GATE_FLUSH_MS);
+    if (next == VT_CONN_FLUSH &&
+        evbuffer_get_length(bufferevent_get_output(conn->socket)) == 0) {
+        on_flushed(conn); /* an HTTP/1.0 stream ends without further bytes */
+    }
     vt_gate_write(conn);
     /* Neither the next request nor the end of the input cuts an answer short.
      */
@@ -169,7 +184,7 @@ static void on_timer(evutil_socket_t fd, short what, void *ctx)
 /* ---- connections --------------------------------------------------------- */
 
 /* on_retry tries again, instead of the loop at once and for ever. */
-static void pause_accepting(const struct vt_http *http)
+static void pause_accepting(const struct vt_gate *http)
 {
     const struct timeval pause = {RETRY_S, 0};
 
@@ -177,10 +192,10 @@ static void pause_accepting(const struct vt_http *http)
     (void)event_add(http->retry, &pause);
 }
 
-static void accept_if_room(struct vt_http *http)
+static void accept_if_room(struct vt_gate *http)
 {
     if (http->spare == NULL) {
-        http->spare = vt_alloc(sizeof *http->spare);
+        http->spare = new_zeroed(&http->args, sizeof *http->spare);
     }
     if (http->spare != NULL &&
         http->clients < http->args.clients_max + VT_GATE_TURNED_AWAY_MAX) {
@@ -192,7 +207,7 @@ static void accept_if_room(struct vt_http *http)
 
 static void conn_free(struct vt_gate_conn *conn)
 {
-    struct vt_http *http = conn->http;
+    struct vt_gate *http = conn->http;
     struct vt_http_call *call = conn->call;
     struct evbuffer *out = bufferevent_get_output(conn->socket);
 
@@ -209,10 +224,13 @@ static void conn_free(struct vt_gate_conn *conn)
     if (conn->timer != NULL) {
         event_free(conn->timer);
     }
-    vt_https_session_free(conn->client.tls);
-    vt_list_remove(&conn->entry);
-    vt_free_secret(conn, sizeof *conn);
-    vt_metric_set(http->metric_clients, --http->clients);
+    if (conn->client.tls != NULL) {
+        http->args.tls->free(conn->client.tls);
+    }
+    LIST_REMOVE(conn, entry);
+    explicit_bzero(conn, sizeof *conn); /* it may hold a token */
+    free(conn);
+    vt_gate_notify(http, VT_GATE_CLIENTS, (int)--http->clients);
     accept_if_room(http);
 }
 
@@ -227,11 +245,11 @@ static void on_end(struct bufferevent *socket, short what, void *ctx)
 /* Returns 0 if out of memory. */
 static int conn_start(struct vt_gate_conn *conn)
 {
-    const struct vt_http_args *args = &conn->http->args;
+    const struct vt_gate_args *args = &conn->http->args;
     const struct timeval stall = {(time_t)(args->stall_ms / 1000),
                                   (suseconds_t)(args->stall_ms % 1000 * 1000)};
 
-    vt_buf_init(&conn->head_bytes, VT_HEAD_MAX + 1);
+    conn->head_bytes.resize = args->resize;
     conn->timer = evtimer_new(args->base, on_timer, conn);
     if (conn->timer == NULL ||
         evbuffer_add_cb(bufferevent_get_output(conn->socket), on_output,
@@ -254,7 +272,7 @@ static int conn_start(struct vt_gate_conn *conn)
 static void on_accept(struct evconnlistener *listener, evutil_socket_t fd,
                       struct sockaddr *address, int address_len, void *ctx)
 {
-    struct vt_http *http = ctx;
+    struct vt_gate *http = ctx;
     struct vt_gate_conn *conn = http->spare;
 
     (void)listener;
@@ -268,8 +286,8 @@ static void on_accept(struct evconnlistener *listener, evutil_socket_t fd,
     }
     http->spare = NULL;
     conn->http = http;
-    vt_list_append(&http->conns, &conn->entry);
-    vt_metric_set(http->metric_clients, ++http->clients);
+    LIST_INSERT_HEAD(&http->conns, conn, entry);
+    vt_gate_notify(http, VT_GATE_CLIENTS, (int)++http->clients);
     accept_if_room(http);
     if (!conn_start(conn)) {
         conn_free(conn);
@@ -289,36 +307,22 @@ static void on_retry(evutil_socket_t fd, short what, void *ctx)
 static void on_accept_error(struct evconnlistener *listener, void *ctx)
 {
     (void)listener;
-    vt_log("api", VT_LOG_WARN,
-           "cannot accept a client: %s; see ulimit -n and [api] clients",
-           evutil_socket_error_to_string(EVUTIL_SOCKET_ERROR()));
+    vt_gate_notify(ctx, VT_GATE_CANNOT_ACCEPT, errno);
     pause_accepting(ctx);
 }
 
 /* Returns 0 if out of memory. */
-static int start(struct vt_http *http)
+static int start(struct vt_gate *http)
 {
-    struct vt_http_args *args = &http->args;
+    struct vt_gate_args *args = &http->args;
 
     args->stall_ms = args->stall_ms == 0 ? VT_GATE_STALL_MS : args->stall_ms;
     args->answer_ms =
         args->answer_ms == 0 ? VT_GATE_ANSWER_MS : args->answer_ms;
-    http->rules =
-        (struct vt_head_rules){.host = http->listen.host,
-                               .hosts = args->hosts,
-                               .origins = args->origins,
-                               .is_tls = args->https != NULL,
-                               .is_exposed = args->may_expose,
-                               .is_for_pages = args->is_for_pages,
-                               .body_max_bytes = args->body_max_bytes};
-    http->metric_clients =
-        vt_metric_gauge("api_clients", NULL, "Connections to the API.");
-    http->metric_refused = vt_metric_counter(
-        "api_refused_total", NULL, "Requests the gate of the API turned down.");
-    http->spare = vt_alloc(sizeof *http->spare);
+    http->spare = new_zeroed(&http->args, sizeof *http->spare);
     http->retry = evtimer_new(args->base, on_retry, http);
-    http->listener = evconnlistener_new(
-        args->base, on_accept, http, LEV_OPT_CLOSE_ON_EXEC, 0, http->listen.fd);
+    http->listener = evconnlistener_new(args->base, on_accept, http,
+                                        LEV_OPT_CLOSE_ON_EXEC, 0, args->socket);
     if (http->spare == NULL || http->retry == NULL || http->listener == NULL) {
         return 0;
     }
@@ -326,43 +330,28 @@ static int start(struct vt_http *http)
     return 1;
 }
 
-vt_status vt_http_new(const struct vt_http_args *args, struct vt_http **out,
-                      struct vt_err *err)
+struct vt_gate *vt_gate_new(const struct vt_gate_args *args)
 {
-    struct vt_http *http = vt_alloc(sizeof *http);
-    vt_status status;
+    struct vt_gate *http = new_zeroed(args, sizeof *http);
 
     if (http == NULL) {
-        if (args->listen == NULL) {
-            (void)evutil_closesocket(args->socket);
-        }
-        return vt_err_set(err, VT_E_NOMEM, "no memory for the API");
+        return NULL;
     }
     http->args = *args;
-    http->listen.fd = args->listen == NULL ? args->socket : -1;
-    vt_list_init(&http->conns);
-    status = args->listen == NULL
-                 ? VT_OK
-                 : vt_listen_open(args->listen, args->may_expose, &http->listen,
-                                  err);
-    if (status == VT_OK && !start(http)) {
-        status = vt_err_set(err, VT_E_NOMEM, "no memory for the API");
+    if (!start(http)) {
+        vt_gate_free(http);
+        return NULL;
     }
-    if (status != VT_OK) {
-        vt_http_free(http);
-        return status;
-    }
-    *out = http;
-    return VT_OK;
+    return http;
 }
 
-void vt_http_free(struct vt_http *http)
+void vt_gate_free(struct vt_gate *http)
 {
     if (http == NULL) {
         return;
     }
-    while (!vt_list_empty(&http->conns)) {
-        conn_free(VT_CONTAINER(http->conns.next, struct vt_gate_conn, entry));
+    while (!LIST_EMPTY(&http->conns)) {
+        conn_free(LIST_FIRST(&http->conns));
     }
     if (http->listener != NULL) {
         evconnlistener_free(http->listener);
@@ -370,17 +359,11 @@ void vt_http_free(struct vt_http *http)
     if (http->retry != NULL) {
         event_free(http->retry);
     }
-    vt_listen_close(&http->listen);
-    vt_free(http->spare);
-    vt_free(http);
+    free(http->spare);
+    free(http);
 }
 
-const char *vt_http_endpoint(const struct vt_http *http)
-{
-    return http->listen.endpoint;
-}
-
-size_t vt_http_backlogs(const struct vt_http *http)
+size_t vt_gate_backlogs(const struct vt_gate *http)
 {
     return http->backlogs;
 }

@@ -2,11 +2,9 @@
  *
  * head.c - request line, fields, and what must not be among them.
  */
-#include "api/head.h"
+#include "head.h"
 
-#include "api/allowlist.h"
-#include "api/cursors.h"
-#include "base/bytes.h"
+#include "view.h"
 
 #include <string.h>
 #include <strings.h>
@@ -348,7 +346,7 @@ static vt_status on_event_id(struct reading *r, struct vt_view value)
         return refuse(r->fault, 400, "Last-Event-ID is given twice");
     }
     if (value.len > 0 &&
-        (!all(value, is_of_event_id) || value.len > VT_EVENT_ID_MAX)) {
+        (!all(value, is_of_event_id) || value.len > VT_HEAD_EVENT_ID_MAX)) {
         return refuse(r->fault, 400, "Last-Event-ID is not an event id");
     }
     r->out->last_event_id = value;
@@ -457,7 +455,8 @@ static vt_status check_framing(const struct reading *r)
     if (r->has_coding && (r->out->is_http10 || !r->out->is_chunked)) {
         return refuse(r->fault, 400, "a transfer coding that is not known");
     }
-    if (r->out->method == VT_HTTP_POST && !r->has_length && !r->has_coding) {
+    if (r->out->method == VT_HTTP_POST && !r->has_length && !r->has_coding &&
+        !r->rules->is_for_pages) {
         return refuse(r->fault, 411,
                       "a POST needs Content-Length or a chunked body");
     }

@@ -3,12 +3,12 @@
  * chunked.c - see chunked.h. The grammar is applied strictly, because a proxy
  * that finds another end of the body would let a second request through.
  */
-#include "api/chunked.h"
-
-#include "base/bytes.h"
+#include "chunked.h"
 
 #include <stdlib.h>
 #include <string.h>
+
+#define LINE_BYTES_MAX (VT_CHUNK_DIGITS_MAX + VT_CHUNK_METADATA_MAX + 1)
 
 static const struct vt_head_fault malformed_line = {
     400, "a line of the chunked body has a control character or lacks CRLF"};
@@ -95,7 +95,7 @@ static const struct vt_head_fault *read_size(struct vt_chunked *decoder,
         return &malformed_size;
     }
     size = strtoull(line, NULL, 16);
-    if (size > decoder->body.max - decoder->announced) {
+    if (size > decoder->body_max - decoder->announced) {
         return &large_body;
     }
     decoder->announced += (size_t)size;
@@ -119,7 +119,7 @@ static const struct vt_head_fault *read_trailer(struct vt_chunked *decoder,
 static const struct vt_head_fault *end_line(struct vt_chunked *decoder)
 {
     const struct vt_head_fault *fault = NULL;
-    struct vt_buf *line = &decoder->line;
+    struct vt_http_buf *line = &decoder->line;
 
     line->data[line->len - 1] = '\0'; /* replaces the CR */
     if (decoder->state == VT_CHUNKED_SIZE) {
@@ -129,15 +129,16 @@ static const struct vt_head_fault *end_line(struct vt_chunked *decoder)
     } else {
         decoder->state = VT_CHUNKED_SIZE;
     }
-    vt_buf_clear(line);
+    line->len = 0;
     return fault;
 }
 
 static const struct vt_head_fault *add_to_line(struct vt_chunked *decoder,
                                                uint8_t byte)
 {
-    struct vt_buf *line = &decoder->line;
+    struct vt_http_buf *line = &decoder->line;
     const int follows_cr = line->len > 0 && line->data[line->len - 1] == '\r';
+    uint8_t *room;
 
     if (follows_cr) {
         return byte == '\n' ? end_line(decoder) : &malformed_line;
@@ -148,10 +149,15 @@ static const struct vt_head_fault *add_to_line(struct vt_chunked *decoder,
     if (decoder->state == VT_CHUNKED_DATA_END && byte != '\r') {
         return &overlong_chunk;
     }
-    if (line->len == line->max) {
+    if (line->len == LINE_BYTES_MAX) {
         return &large_metadata;
     }
-    return vt_buf_put_u8(line, byte) == VT_OK ? NULL : &no_memory;
+    room = vt_http_buf_grow(line, 1);
+    if (room == NULL) {
+        return &no_memory;
+    }
+    *room = byte;
+    return NULL;
 }
 
 /* ---- the body ------------------------------------------------------------ */
@@ -162,10 +168,12 @@ static const struct vt_head_fault *add_data(struct vt_chunked *decoder,
     const size_t missing = decoder->announced - decoder->body.len;
     const size_t left = bytes.len - *used;
     const size_t len = left < missing ? left : missing;
+    uint8_t *room = vt_http_buf_grow(&decoder->body, len);
 
-    if (vt_buf_put(&decoder->body, bytes.ptr + *used, len) != VT_OK) {
+    if (room == NULL) {
         return &no_memory;
     }
+    memcpy(room, bytes.ptr + *used, len);
     *used += len;
     if (len == missing) {
         decoder->state = VT_CHUNKED_DATA_END;
@@ -173,18 +181,19 @@ static const struct vt_head_fault *add_data(struct vt_chunked *decoder,
     return NULL;
 }
 
-void vt_chunked_init(struct vt_chunked *decoder, size_t body_max)
+void vt_chunked_init(struct vt_chunked *decoder, size_t body_max,
+                     vt_http_realloc *resize)
 {
-    *decoder = (struct vt_chunked){
-        .state = VT_CHUNKED_SIZE,
-        .body = VT_BUF_INIT(body_max),
-        .line = VT_BUF_INIT(VT_CHUNK_DIGITS_MAX + VT_CHUNK_METADATA_MAX + 1)};
+    *decoder = (struct vt_chunked){.state = VT_CHUNKED_SIZE,
+                                   .body = {.resize = resize},
+                                   .body_max = body_max,
+                                   .line = {.resize = resize}};
 }
 
 void vt_chunked_fini(struct vt_chunked *decoder)
 {
-    vt_buf_fini(&decoder->body);
-    vt_buf_fini(&decoder->line);
+    vt_http_buf_fini(&decoder->body);
+    vt_http_buf_fini(&decoder->line);
 }
 
 vt_status vt_chunked_feed(struct vt_chunked *decoder, struct vt_view bytes,

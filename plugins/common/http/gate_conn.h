@@ -5,18 +5,17 @@
  *   HEAD -> BODY -> BUSY -> FLUSH -> IDLE -> HEAD ...
  *      any of them -> LINGER -> closed
  */
-#ifndef VT_API_GATE_CONN_H
-#define VT_API_GATE_CONN_H
+#ifndef VT_HTTP_GATE_CONN_H
+#define VT_HTTP_GATE_CONN_H
 
-#include "api/chunked.h"
-#include "api/cursors.h"
-#include "api/http.h"
-#include "api/listen.h"
-#include "base/list.h"
+#include "chunked.h"
+#include "http.h"
 
 #include <event2/bufferevent.h>
 
-#define VT_GATE_FIELDS_SIZE 2048u
+#include <sys/queue.h>
+
+#define VT_GATE_FIELDS_SIZE 4096u /* a redirect repeats the target */
 
 enum vt_gate_state {
     VT_CONN_HEAD,
@@ -29,8 +28,8 @@ enum vt_gate_state {
 };
 
 struct vt_gate_conn {
-    struct vt_list entry;
-    struct vt_http *http;
+    LIST_ENTRY(vt_gate_conn) entry;
+    struct vt_gate *http;
     struct bufferevent *socket;
     struct event *timer;
     enum vt_gate_state state;
@@ -39,9 +38,9 @@ struct vt_gate_conn {
     int must_close;
     /* the current request */
     struct vt_head_scan scan;
-    struct vt_buf head_bytes;
+    struct vt_http_buf head_bytes;
     struct vt_head head; /* points into head_bytes */
-    char last_event_id[VT_EVENT_ID_MAX + 1];
+    char last_event_id[VT_HEAD_EVENT_ID_MAX + 1];
     uint64_t body_len; /* counted in http->body_bytes while not 0 */
     uint64_t body_began_ns;
     struct vt_chunked chunks;  /* also holds a body that came in one piece */
@@ -50,18 +49,15 @@ struct vt_gate_conn {
     void *ctx;
 };
 
-struct vt_http {
-    struct vt_http_args args;
-    struct vt_listen listen;
-    struct vt_head_rules rules;
+struct vt_gate {
+    struct vt_gate_args args;
     struct evconnlistener *listener;
     struct event *retry; /* accepting again after a shortage */
-    struct vt_list conns;
+    LIST_HEAD(, vt_gate_conn) conns;
     struct vt_gate_conn *spare; /* for the next client, who waits without it */
     uint32_t clients;
     uint64_t body_bytes;
     size_t backlogs;
-    uint32_t metric_clients, metric_refused;
 };
 
 /* It may outlive both its connection and the server. */
@@ -84,8 +80,9 @@ struct evbuffer *vt_gate_decrypt(struct vt_gate_conn *conn,
                                  struct evbuffer *in);
 /* Queues bytes for the client. Returns VT_OK or VT_E_IO. */
 vt_status vt_gate_send(struct vt_gate_conn *conn, struct vt_view bytes);
-/* The same, but it may take the buffer's memory instead of copying it. */
-vt_status vt_gate_send_buf(struct vt_gate_conn *conn, struct vt_buf *bytes);
+/* The same, but `owned` is as for vt_http_send, also after an error. */
+vt_status vt_gate_send_owned(struct vt_gate_conn *conn, struct vt_view bytes,
+                             void *owned);
 
 /* http.c: hands the complete request to the server's owner. */
 void vt_gate_dispatch(struct vt_gate_conn *conn);
@@ -93,6 +90,8 @@ void vt_gate_dispatch(struct vt_gate_conn *conn);
 void vt_gate_refuse(struct vt_gate_conn *conn, int status, const char *text);
 
 /* gate.c */
+void vt_gate_notify(const struct vt_gate *http, enum vt_gate_notice what,
+                    int value);
 void vt_gate_timer(struct vt_gate_conn *conn, uint64_t ns);
 void vt_gate_timer_ms(struct vt_gate_conn *conn, uint32_t ms);
 /* Writes without waiting for the socket to say that it can; what it does not

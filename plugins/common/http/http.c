@@ -2,17 +2,16 @@
  *
  * http.c - a call: what its request says, and the bytes of its answer.
  */
-#include "api/http.h"
+#include "http.h"
 
-#include "api/gate_conn.h"
-#include "base/alloc.h"
-#include "base/bytes.h"
-#include "plugin/host.h"
+#include "gate_conn.h"
+#include "view.h"
 
 #include <event2/buffer.h>
 #include <event2/event.h>
 
 #include <ctype.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -23,13 +22,16 @@
 
 void vt_gate_dispatch(struct vt_gate_conn *conn)
 {
-    struct vt_http_call *call = vt_alloc(sizeof *call);
+    struct vt_http_call *call = conn->http->args.resize(NULL, sizeof *call);
 
     if (call == NULL) {
         vt_gate_refuse(conn, 503, "no memory for a request");
         return;
     }
     call->conn = conn;
+    call->on_gone = NULL;
+    call->fields[0] = '\0';
+    call->fields_len = 0;
     conn->call = call;
     if (conn->client.is_over_limit) {
         vt_http_answer_later(call, 503, VT_GATE_FULL_TEXT);
@@ -50,7 +52,7 @@ enum vt_http_method vt_http_method(const struct vt_http_call *call)
 
 struct vt_view vt_http_field(const struct vt_http_call *call, const char *name)
 {
-    return vt_head_field(vt_buf_view(&call->conn->head_bytes), name);
+    return vt_head_field(vt_http_buf_view(&call->conn->head_bytes), name);
 }
 
 const struct vt_gate_client *vt_http_client(const struct vt_http_call *call)
@@ -146,7 +148,7 @@ vt_status vt_http_query(const struct vt_http_call *call, size_t index,
 
 struct vt_view vt_http_body(struct vt_http_call *call)
 {
-    return vt_buf_view(&call->conn->chunks.body);
+    return vt_http_buf_view(&call->conn->chunks.body);
 }
 
 const char *vt_http_last_event(const struct vt_http_call *call)
@@ -174,6 +176,8 @@ static const char *reason_of(int status)
                  {201, "Created"},
                  {202, "Accepted"},
                  {204, "No Content"},
+                 {304, "Not Modified"},
+                 {307, "Temporary Redirect"},
                  {400, "Bad Request"},
                  {401, "Unauthorized"},
                  {403, "Forbidden"},
@@ -210,8 +214,8 @@ static const char *reason_of(int status)
 
 static const char *methods_of(const struct vt_gate_conn *conn)
 {
-    return conn->http->rules.is_for_pages ? VT_HTTP_METHODS ", PUT, DELETE"
-                                          : VT_HTTP_METHODS;
+    return conn->http->args.rules.is_for_pages ? VT_HTTP_METHODS ", PUT, DELETE"
+                                               : VT_HTTP_METHODS;
 }
 
 void vt_gate_refuse(struct vt_gate_conn *conn, int status, const char *text)
@@ -230,7 +234,7 @@ void vt_gate_refuse(struct vt_gate_conn *conn, int status, const char *text)
                    status, reason_of(status), strlen(text) + 1,
                    status == 503 ? "Retry-After: 1\r\n" : extra,
                    has_body ? text : "", has_body ? "\n" : "");
-    vt_metric_add(conn->http->metric_refused, 1);
+    vt_gate_notify(conn->http, VT_GATE_REFUSED, status);
     if (vt_gate_send(conn, vt_view_str(answer)) != VT_OK) {
         vt_gate_cut(conn);
     }
@@ -260,7 +264,7 @@ static void add_cors_fields(struct vt_http_call *call)
                       "Retry-After, Date");
     vt_http_add_field(call, "Vary", "Origin");
     /* Only sites listed by name may use what a browser sends by itself. */
-    if (strchr(call->conn->http->rules.origins, '*') == NULL) {
+    if (strchr(call->conn->http->args.rules.origins, '*') == NULL) {
         vt_http_add_field(call, "Access-Control-Allow-Credentials", "true");
     }
     if (vt_http_method(call) == VT_HTTP_OPTIONS) {
@@ -271,19 +275,15 @@ static void add_cors_fields(struct vt_http_call *call)
     }
 }
 
-static void add_common_fields(struct vt_http_call *call, int status,
-                              const char *type)
+static void add_api_fields(struct vt_http_call *call, int status,
+                           const char *type)
 {
-    char date[LINE_SIZE];
-
-    (void)evutil_date_rfc1123(date, sizeof date, NULL);
-    vt_http_add_field(call, "Date", date);
     vt_http_add_field(call, "Cache-Control", "no-store");
     if (status != 204) {
         vt_http_add_field(call, "Content-Type", type);
     }
     /* An application's preview has files whose type only the browser knows. */
-    if (status != 204 && !call->conn->http->rules.is_for_pages) {
+    if (status != 204 && !call->conn->http->args.rules.is_for_pages) {
         vt_http_add_field(call, "X-Content-Type-Options", "nosniff");
     }
     if (status == 405 || status == 204) {
@@ -295,6 +295,18 @@ static void add_common_fields(struct vt_http_call *call, int status,
     }
     if (status == 503 || status == 429) {
         vt_http_add_field(call, "Retry-After", "1");
+    }
+}
+
+static void add_common_fields(struct vt_http_call *call, int status,
+                              const char *type)
+{
+    char date[LINE_SIZE];
+
+    (void)evutil_date_rfc1123(date, sizeof date, NULL);
+    vt_http_add_field(call, "Date", date);
+    if (type != NULL) {
+        add_api_fields(call, status, type);
     }
     if (call->conn->must_close) {
         vt_http_add_field(call, "Connection", "close");
@@ -324,64 +336,85 @@ static void end_call(struct vt_http_call *call)
         vt_gate_done(conn, conn->state == VT_CONN_BUSY ? VT_CONN_FLUSH
                                                        : VT_CONN_LINGER);
     }
-    vt_free(call);
+    free(call);
 }
 
-static void send_answer(struct vt_http_call *call, int status, const char *type,
-                        struct vt_buf *body)
+/* Returns whether a body must follow. */
+static int begin_answer(struct vt_http_call *call, int status, const char *type,
+                        size_t len)
 {
-    const size_t backlogs = call->conn->http->backlogs + body->len;
+    const int has_body = status != 204 && status != 304;
     char length[LINE_SIZE];
 
-    if (body->failed != VT_OK ||
-        (body->len > VT_HTTP_SHORT_MAX && backlogs > VT_HTTP_BACKLOGS_MAX)) {
+    if (len > VT_HTTP_SHORT_MAX &&
+        call->conn->http->backlogs + len > VT_HTTP_BACKLOGS_MAX) {
         status = 503;
-        vt_buf_clear(body);
+        len = 0;
     }
-    if (status != 204) {
-        (void)snprintf(length, sizeof length, "%zu", body->len);
+    if (has_body) {
+        (void)snprintf(length, sizeof length, "%zu", len);
         vt_http_add_field(call, "Content-Length", length);
     }
     send_head(call, status, type);
-    if (call->conn->state == VT_CONN_BUSY && status != 204 &&
-        vt_http_method(call) != VT_HTTP_HEAD &&
-        vt_gate_send_buf(call->conn, body) != VT_OK) {
-        vt_gate_cut(call->conn);
-    }
+    return call->conn->state == VT_CONN_BUSY && has_body && len > 0 &&
+           vt_http_method(call) != VT_HTTP_HEAD;
 }
 
-void vt_http_answer(struct vt_http_call *call, int status, const char *type,
-                    struct vt_buf *body)
+void vt_http_send(struct vt_http_call *call, int status, const char *type,
+                  struct vt_view body, void *owned)
 {
-    if (call->conn != NULL) {
-        send_answer(call, status, type, body);
+    if (call->conn == NULL || !begin_answer(call, status, type, body.len)) {
+        free(owned);
+    } else if (vt_gate_send_owned(call->conn, body, owned) != VT_OK) {
+        vt_gate_cut(call->conn);
     }
-    vt_buf_fini(body);
     end_call(call);
+}
+
+static void answer_printf(struct vt_http_call *call, int status,
+                          const char *type, const char *format, ...)
+    __attribute__((format(printf, 4, 5)));
+
+static void answer_printf(struct vt_http_call *call, int status,
+                          const char *type, const char *format, ...)
+{
+    char *text = NULL;
+    va_list args;
+    int len;
+
+    va_start(args, format);
+    len = vsnprintf(NULL, 0, format, args);
+    va_end(args);
+    if (call->conn != NULL && (unsigned)len <= VT_HTTP_SHORT_MAX) {
+        text = call->conn->http->args.resize(NULL, (size_t)len + 1);
+    }
+    if (text == NULL) {
+        vt_http_send(call, 503, type, vt_view_str(""), NULL);
+        return;
+    }
+    va_start(args, format);
+    (void)vsnprintf(text, (size_t)len + 1, format, args);
+    va_end(args);
+    vt_http_send(call, status, type, vt_view_str(text), text);
 }
 
 void vt_http_answer_text(struct vt_http_call *call, int status,
                          const char *text)
 {
-    struct vt_buf body = VT_BUF_INIT(VT_HTTP_SHORT_MAX);
-
-    (void)vt_buf_printf(&body, "%s\n", text);
-    vt_http_answer(call, status, "text/plain; charset=utf-8", &body);
+    answer_printf(call, status, "text/plain; charset=utf-8", "%s\n", text);
 }
 
 void vt_http_answer_later(struct vt_http_call *call, int status,
                           const char *text)
 {
-    struct vt_buf body = VT_BUF_INIT(VT_HTTP_SHORT_MAX);
-
     if (call->conn == NULL || !vt_http_client(call)->wants_events ||
         !vt_view_eq(vt_http_path(call), vt_view_str(VT_HTTP_EVENTS_PATH))) {
         vt_http_answer_text(call, status, text);
         return;
     }
     /* No empty line follows: it would clear the client's last event id. */
-    (void)vt_buf_printf(&body, ": %d %s\nretry: 1000\n", status, text);
-    vt_http_answer(call, 200, VT_HTTP_EVENTS_TYPE, &body);
+    answer_printf(call, 200, VT_HTTP_EVENTS_TYPE, ": %d %s\nretry: 1000\n",
+                  status, text);
 }
 
 /* ---- streams ------------------------------------------------------------- */
@@ -402,10 +435,11 @@ vt_status vt_http_stream(struct vt_http_call *call, const char *type,
     if (conn == NULL) {
         return VT_E_STATE;
     }
-    if (conn->head.is_http10) {
+    if (!conn->head.is_http10) {
+        vt_http_add_field(call, "Transfer-Encoding", "chunked");
+    } else if (!conn->http->args.rules.is_for_pages) {
         return VT_E_UNSUPPORTED;
     }
-    vt_http_add_field(call, "Transfer-Encoding", "chunked");
     send_head(call, 200, type);
     (void)event_del(conn->timer);
     conn->on_drained = on_drained;
@@ -418,17 +452,27 @@ vt_status vt_http_stream(struct vt_http_call *call, const char *type,
  * the stream can still say why it ends. */
 static vt_status send_chunk(struct vt_gate_conn *conn, struct vt_view bytes)
 {
-    struct vt_buf chunk = VT_BUF_INIT(LINE_SIZE + bytes.len);
-    vt_status status;
+    char *chunk = conn->http->args.resize(NULL, LINE_SIZE + bytes.len);
+    struct vt_view sent = bytes; /* HTTP/1.0 has no chunks */
+    vt_status status = VT_OK;
 
-    (void)vt_buf_printf(&chunk, "%zx\r\n", bytes.len);
-    (void)vt_buf_put(&chunk, bytes.ptr, bytes.len);
-    status = vt_buf_put(&chunk, "\r\n", 2);
-    if (status == VT_OK && vt_gate_send(conn, vt_buf_view(&chunk)) != VT_OK) {
+    if (chunk == NULL) {
+        return VT_E_NOMEM;
+    }
+    if (!conn->head.is_http10) {
+        size_t len = (size_t)snprintf(chunk, LINE_SIZE, "%zx\r\n", bytes.len);
+
+        memcpy(chunk + len, bytes.ptr, bytes.len);
+        len += bytes.len;
+        chunk[len++] = '\r';
+        chunk[len++] = '\n';
+        sent = vt_view_of(chunk, len);
+    }
+    if (vt_gate_send(conn, sent) != VT_OK) {
         vt_gate_cut(conn);
         status = VT_E_IO;
     }
-    vt_buf_fini(&chunk);
+    free(chunk);
     return status;
 }
 

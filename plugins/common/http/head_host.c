@@ -2,10 +2,9 @@
  *
  * head_host.c - who is asked, and who asks: Host and Origin.
  */
-#include "api/head.h"
+#include "head.h"
 
-#include "api/allowlist.h"
-#include "base/bytes.h"
+#include "view.h"
 
 #include <arpa/inet.h>
 #include <string.h>
@@ -63,6 +62,21 @@ static int is_literal(const char *name)
 
     return inet_pton(AF_INET, name, &address) == 1 ||
            inet_pton(AF_INET6, name, &address) == 1;
+}
+
+int vt_allowlist_has(const char *list, struct vt_view entry)
+{
+    while (list != NULL && *list != '\0') {
+        const size_t len = strcspn(list, ", ");
+
+        if ((len == 1 && *list == '*') ||
+            (len > 0 && len == entry.len &&
+             strncasecmp(list, (const char *)entry.ptr, len) == 0)) {
+            return 1;
+        }
+        list += len + (list[len] != '\0');
+    }
+    return 0;
 }
 
 vt_status vt_head_check_host(struct vt_view host,

@@ -3,11 +3,7 @@
  * gate_tls.c - TLS between a client's socket and the gate. The socket's buffers
  * hold ciphertext, so the gate's deadlines and backlog limits apply unchanged.
  */
-#include "api/gate_conn.h"
-
-#include "base/alloc.h"
-#include "base/bytes.h"
-#include "net/https.h"
+#include "gate_conn.h"
 
 #include <event2/buffer.h>
 
@@ -22,7 +18,7 @@ static void start_session(struct vt_gate_conn *conn, struct evbuffer *in)
         vt_gate_refuse(conn, 400, "this port speaks TLS; use https://");
         return;
     }
-    conn->client.tls = vt_https_accept(conn->http->args.https);
+    conn->client.tls = conn->http->args.tls->accept(conn->http->args.https);
     if (conn->client.tls == NULL) {
         vt_gate_cut(conn);
     }
@@ -32,7 +28,7 @@ struct evbuffer *vt_gate_decrypt(struct vt_gate_conn *conn, struct evbuffer *in)
 {
     struct evbuffer *plain;
 
-    if (conn->http->args.https == NULL || evbuffer_get_length(in) == 0) {
+    if (!conn->http->args.rules.is_tls || evbuffer_get_length(in) == 0) {
         return in;
     }
     if (conn->client.tls == NULL && conn->state != VT_CONN_LINGER) {
@@ -41,8 +37,8 @@ struct evbuffer *vt_gate_decrypt(struct vt_gate_conn *conn, struct evbuffer *in)
     if (conn->state == VT_CONN_LINGER) {
         return in; /* to be discarded */
     }
-    plain = vt_https_decrypt(conn->client.tls, in,
-                             bufferevent_get_output(conn->socket));
+    plain = conn->http->args.tls->decrypt(conn->client.tls, in,
+                                          bufferevent_get_output(conn->socket));
     vt_gate_write(conn);
     if (plain == NULL) {
         vt_gate_cut(conn);
@@ -56,7 +52,7 @@ vt_status vt_gate_send(struct vt_gate_conn *conn, struct vt_view bytes)
     struct evbuffer *wire = bufferevent_get_output(conn->socket);
 
     if (conn->client.tls != NULL) {
-        return vt_https_encrypt(conn->client.tls, bytes, wire);
+        return conn->http->args.tls->encrypt(conn->client.tls, bytes, wire);
     }
     return evbuffer_add(wire, bytes.ptr, bytes.len) == 0 ? VT_OK : VT_E_IO;
 }
@@ -65,22 +61,21 @@ static void free_bytes(const void *bytes, size_t len, void *ctx)
 {
     (void)bytes;
     (void)len;
-    vt_free(ctx);
+    free(ctx);
 }
 
-vt_status vt_gate_send_buf(struct vt_gate_conn *conn, struct vt_buf *bytes)
+vt_status vt_gate_send_owned(struct vt_gate_conn *conn, struct vt_view bytes,
+                             void *owned)
 {
-    if (bytes->len == 0) {
-        return VT_OK;
+    vt_status status = VT_E_IO;
+
+    if (conn->client.tls != NULL || owned == NULL) {
+        status = vt_gate_send(conn, bytes);
+    } else if (evbuffer_add_reference(bufferevent_get_output(conn->socket),
+                                      bytes.ptr, bytes.len, free_bytes,
+                                      owned) == 0) {
+        return VT_OK; /* the bytes are evbuffer's now */
     }
-    if (conn->client.tls != NULL) {
-        return vt_gate_send(conn, vt_buf_view(bytes));
-    }
-    if (evbuffer_add_reference(bufferevent_get_output(conn->socket),
-                               bytes->data, bytes->len, free_bytes,
-                               bytes->data) != 0) {
-        return VT_E_IO;
-    }
-    vt_buf_init(bytes, bytes->max); /* the bytes are evbuffer's now */
-    return VT_OK;
+    free(owned);
+    return status;
 }

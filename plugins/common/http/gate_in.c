@@ -2,16 +2,25 @@
  *
  * gate_in.c - a request from its first byte until it is whole.
  */
-#include "api/gate_conn.h"
+#include "gate_conn.h"
 
-#include "base/bytes.h"
-#include "net/loop.h"
+#include "view.h"
 
 #include <event2/buffer.h>
 #include <event2/event.h>
 
+#include <time.h>
+
 #define TOO_MANY_BODIES "too many requests at a time"
 #define NO_MEMORY "no memory for a request"
+
+static uint64_t now_ns(void)
+{
+    struct timespec now = {0};
+
+    (void)clock_gettime(CLOCK_MONOTONIC, &now);
+    return (uint64_t)now.tv_sec * 1000000000u + (uint64_t)now.tv_nsec;
+}
 
 static void throw_away(struct vt_gate_conn *conn, struct evbuffer *in)
 {
@@ -64,7 +73,7 @@ static void hand_over(struct vt_gate_conn *conn, struct evbuffer *in)
         return;
     }
     if (len > 0) {
-        room = vt_buf_grow(&conn->chunks.body, len);
+        room = vt_http_buf_grow(&conn->chunks.body, len);
         if (room == NULL) {
             vt_gate_refuse(conn, 503, NO_MEMORY);
             return;
@@ -85,13 +94,13 @@ static void hand_over(struct vt_gate_conn *conn, struct evbuffer *in)
  * bytes. Returns 0 if the bodies of all clients leave no room. */
 static int reserve_body(struct vt_gate_conn *conn, uint64_t len)
 {
-    struct vt_http *http = conn->http;
+    struct vt_gate *http = conn->http;
     const uint64_t total = http->body_bytes - conn->body_len + len;
-    const uint64_t spent_ns = vt_clock_mono_ns() - conn->body_began_ns;
+    const uint64_t spent_ns = now_ns() - conn->body_began_ns;
     const uint64_t allowed_ns =
         http->args.head_deadline_ns + len * 1000000000u / VT_GATE_BODY_RATE;
 
-    if (total > http->rules.body_max_bytes * VT_GATE_BODIES) {
+    if (total > http->args.rules.body_max_bytes * VT_GATE_BODIES) {
         return 0;
     }
     http->body_bytes = total;
@@ -136,12 +145,12 @@ static void on_body(struct vt_gate_conn *conn, struct evbuffer *in)
 
 static void on_whole_head(struct vt_gate_conn *conn, struct evbuffer *in)
 {
-    const struct vt_head_rules *rules = &conn->http->rules;
+    const struct vt_head_rules *rules = &conn->http->args.rules;
     struct vt_head_fault fault = {400, ""};
     struct vt_head *head = &conn->head;
 
-    if (vt_head_parse(vt_buf_view(&conn->head_bytes), rules, head, &fault) !=
-        VT_OK) {
+    if (vt_head_parse(vt_http_buf_view(&conn->head_bytes), rules, head,
+                      &fault) != VT_OK) {
         vt_gate_refuse(conn, fault.status, fault.text);
         return;
     }
@@ -151,12 +160,13 @@ static void on_whole_head(struct vt_gate_conn *conn, struct evbuffer *in)
         vt_gate_refuse(conn, 503, VT_GATE_FULL_TEXT);
         return;
     }
-    conn->body_began_ns = vt_clock_mono_ns();
+    conn->body_began_ns = now_ns();
     if (!reserve_body(conn, head->content_length)) {
         vt_gate_refuse(conn, 503, TOO_MANY_BODIES);
         return;
     }
-    vt_chunked_init(&conn->chunks, (size_t)rules->body_max_bytes);
+    vt_chunked_init(&conn->chunks, (size_t)rules->body_max_bytes,
+                    conn->http->args.resize);
     conn->must_close = head->wants_close || conn->client.is_over_limit;
     conn->state = VT_CONN_BODY;
     on_body(conn, in);
@@ -191,10 +201,10 @@ static void on_head(struct vt_gate_conn *conn, struct evbuffer *in)
     }
     if (status != VT_OK) {
         vt_gate_refuse(conn, fault.status, fault.text);
-    } else if (vt_buf_put(&conn->head_bytes, bytes, head_len) != VT_OK) {
+    } else if (vt_http_buf_grow(&conn->head_bytes, head_len) == NULL) {
         vt_gate_refuse(conn, 503, NO_MEMORY);
     } else {
-        (void)evbuffer_drain(in, head_len);
+        (void)evbuffer_remove(in, conn->head_bytes.data, head_len);
         on_whole_head(conn, in);
     }
 }

@@ -6,14 +6,17 @@
  * choice, the narrow one: what two readers could understand differently is
  * refused. Pure: no sockets, no clock, nothing allocated. Thread: any.
  */
-#ifndef VT_API_HEAD_H
-#define VT_API_HEAD_H
+#ifndef VT_HTTP_HEAD_H
+#define VT_HTTP_HEAD_H
 
 #include <vt/types.h>
 
 #define VT_HEAD_MAX 16384u     /* bytes of a whole head */
 #define VT_HEAD_LINE_MAX 2048u /* bytes of the request line */
 #define VT_HEAD_FIELDS_MAX 64u
+#define VT_HEAD_EVENT_ID_MAX 26U
+#define VT_ORIGIN_MAX 255U
+#define VT_ADDRESS_TEXT 46U /* an IP address and a NUL */
 
 /* Why a request is refused: an HTTP status and words for its sender. */
 struct vt_head_fault {
@@ -53,11 +56,12 @@ struct vt_head_rules {
     const char *host; /* as configured, without port; "" for a socket */
     int is_exposed;   /* answers to any literal address */
     uint64_t body_max_bytes;
-    const char *hosts, *origins; /* see allowlist.h */
+    const char *hosts, *origins; /* see vt_allowlist_has */
     int is_tls;
-    /* The server shows pages to a browser. It also takes PUT, DELETE and the
-     * characters that browsers leave unencoded in a target. Its handler must
-     * check Host and Origin, because the rule differs from path to path. */
+    /* The server shows pages to a browser. It also takes PUT, DELETE, a POST
+     * without a length and the characters that browsers leave unencoded in a
+     * target, and it streams to HTTP/1.0 clients. Its handler must check Host
+     * and Origin, because the rule differs from path to path. */
     int is_for_pages;
 };
 
@@ -97,5 +101,8 @@ vt_status vt_head_check_host(struct vt_view host,
 vt_status vt_head_check_origin(struct vt_view origin, struct vt_view host,
                                const struct vt_head_rules *rules,
                                struct vt_head_fault *fault);
+/* Whether the list has "*" or, ignoring case, this entry. Commas or spaces
+ * separate the entries, and a NULL list is empty. */
+int vt_allowlist_has(const char *list, struct vt_view entry);
 
 #endif
