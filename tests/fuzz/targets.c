@@ -110,6 +110,9 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"typed", vt_fuzz_typed},
     {"effects", vt_fuzz_effects},
     {"client", vt_fuzz_client},
+#ifdef VT_FUZZ_MULTISIG
+    {"multisig", vt_fuzz_multisig},
+#endif
     {"interface", vt_fuzz_interface},
     {"contract_test", vt_fuzz_contract_test},
     {"csv", vt_fuzz_csv},

@@ -29,6 +29,9 @@ char *vt_fuzz_text(struct vt_view bytes);
 /* client.c */
 void vt_fuzz_client(const struct vt_fuzz_target *self, struct vt_view bytes);
 
+/* multisig.c */
+void vt_fuzz_multisig(const struct vt_fuzz_target *self, struct vt_view bytes);
+
 /* interface.c */
 void vt_fuzz_interface(const struct vt_fuzz_target *self, struct vt_view bytes);
 
