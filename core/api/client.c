@@ -8,8 +8,11 @@
 #include "base/alloc.h"
 #include "base/status.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <time.h>
+
+#define NODE_LEAD_MAX_MS 7200000u
 
 #define CONNECT_TIMEOUT_MS 3000u
 #define TOTAL_TIMEOUT_MS 10000u
@@ -75,20 +78,38 @@ const struct vt_json *vt_client_error(const struct vt_client *c)
     return vt_json_at(c->answer, "error");
 }
 
+static uint64_t own_time_ms(void)
+{
+    struct timespec own;
+
+    (void)clock_gettime(CLOCK_REALTIME, &own);
+    return (uint64_t)own.tv_sec * 1000 + (uint64_t)own.tv_nsec / 1000000;
+}
+
 /* The field Date has whole seconds, so our own clock counts as right if it is
  * within that second, or if a proxy has removed the field. The last block of an
  * idle chain is old, so its time is only a lower bound. */
 uint64_t vt_client_time_ms(const struct vt_client *c, uint64_t final_ms)
 {
-    struct timespec own;
-    uint64_t now;
+    uint64_t now = own_time_ms();
 
-    (void)clock_gettime(CLOCK_REALTIME, &own);
-    now = (uint64_t)own.tv_sec * 1000 + (uint64_t)own.tv_nsec / 1000000;
     if (c->date_ms != 0 && now / 1000 != c->date_ms / 1000) {
         now = now < c->date_ms ? c->date_ms : c->date_ms + 999;
     }
     return now > final_ms ? now : final_ms;
+}
+
+vt_status vt_client_check_time(uint64_t node_ms, struct vt_err *err)
+{
+    const uint64_t own_ms = own_time_ms();
+
+    return node_ms <= own_ms + NODE_LEAD_MAX_MS
+               ? VT_OK
+               : vt_err_set(err, VT_E_DENIED,
+                            "the node's time is %" PRIu64 " minutes ahead of "
+                            "this machine's, and an expiry allows for 120; "
+                            "correct this machine's clock, or use another node",
+                            (node_ms - own_ms) / 60000);
 }
 
 long vt_client_http_status(const struct vt_client *c)

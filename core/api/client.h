@@ -98,6 +98,10 @@ unsigned vt_client_send_count(const struct vt_client *client);
 /* The node's time in Unix ms, right after a call: the later of that response's
  * field Date and `final_ms`, the time of the node's last block. */
 uint64_t vt_client_time_ms(const struct vt_client *client, uint64_t final_ms);
+/* Whether an expiry may count from `node_ms`. A node far ahead of this machine
+ * could keep the transaction until the ledger has forgotten its key. Returns
+ * VT_OK, or VT_E_DENIED with the cause and the cure in `err`. */
+vt_status vt_client_check_time(uint64_t node_ms, struct vt_err *err);
 /* Whether the last request failed for a certificate, the node's or ours. Not
  * for a plain client. */
 int vt_client_certificate_failed(const struct vt_client *client);

@@ -266,7 +266,8 @@ same "$(json .tx.amount)" 0.0002 "a reported transaction"
 echo "== without the journal, nothing is paid again and another file conflicts"
 expect 0 elsewhere third one.csv --request-id 2027/01 --json
 same "$(json .done_before)" 200 "rows that the ledger remembers"
-for edit in 's/0.000200/0.0003/' "2s/$dan/$eve/" 2d 201d "\$a$dan,0.0000001,TGAS"; do
+for edit in 's/0.000200/0.0003/' "2s/$dan/$eve/" 2d 201d "\$a$dan,0.0000001,TGAS" \
+    "\$a$dan,0.00065535,TGAS"; do
     sed "$edit" one.csv >changed.csv
     refused 1 "this --request-id has sent" elsewhere fourth changed.csv --request-id 2027/01
     refused 1 "this --request-id has sent" \
@@ -358,5 +359,40 @@ echo "== the expiry counts from the node's time"
 echo ahead >relay.mode
 payments "$ben" 1 >ahead.csv
 refused 1 request_too_early import ahead.csv --node "$(cat relay)"
+
+echo "== so do the journal's times and the five days"
+same "$(jq '.time_ms > (now + 1800) * 1000' "$(journal ahead)")" true "the journal's time"
+sed -i 's/"time_ms":[0-9]*/"time_ms":'$(($(date +%s) - 5 * 86400 + 1800))'000/' \
+    "$(journal killed)"
+cp killed.csv weekly.csv
+refused 4 "batch 'killed' has sent 1" import weekly.csv --request-id weekly --dry-run
+expect 0 import weekly.csv --request-id weekly --dry-run --node "$(cat relay)"
+
+echo "== a node that is far ahead gets no expiry"
+echo future >relay.mode
+refused 1 "minutes ahead of this machine's" import weekly.csv --request-id weekly \
+    --node "$(cat relay)"
+
+echo "== of two files that begin under one key at once, only one goes on"
+# race AMOUNT...: the rows of race.csv, which sort as their amounts do.
+race()
+{
+    echo to,amount,asset >race.csv
+    printf "$ben,0.0000000%s,TGAS\n" "$@" >>race.csv
+}
+race 2 4
+expect 0 elsewhere winner race.csv --request-id race
+# Each has the winner's last row in a later place, and sees the key as unused.
+for first in 1 2; do
+    race $first 3 4
+    echo race >relay.mode
+    refused 1 "this --request-id has sent" \
+        elsewhere loser$first race.csv --request-id race --node "$(cat relay)"
+    same "$(jq -s 'map(select(.raw)) | length' loser$first/vtchain/imports/*/*/race.jsonl)" 1 \
+        "rows that the other file has signed"
+done
+race 2 4
+expect 0 elsewhere loser2 race.csv --request-id race --json
+same "$(json .done_before) $(held "$ben")" "2 0.00000006" "the winner's rows, paid once"
 
 finish

@@ -173,6 +173,11 @@ for node in "$relay" "localhost:${relay#*:}"; do
     has "$out" request_too_early
 done
 
+echo future >relay.mode
+expect 1 pay 1 --request-id clock --node "$relay"
+has "$out" clock_skew "minutes ahead of this machine's"
+expect 0 pay 1 --node "$relay" --dry-run
+
 # ---- limits ------------------------------------------------------------------
 
 expect 1 pay 1 --request-id far --request-expiry 2d

@@ -13,7 +13,9 @@ changes what comes back.
                         request id has run as FILE.first, which has `id` and
                         `raw`) or forget (an hour has passed, no request id is
                         remembered, and all have expired) or ahead (its clock
-                        is an hour ahead)
+                        is an hour ahead) or future (three hours) or race (no
+                        request id is used until tx.submit, which makes it
+                        honest)
 """
 import http.server
 import json
@@ -61,7 +63,10 @@ def invent(how, call):
     if how == 'first' and method in ('ledger.request', 'tx.proof'):
         first = json.load(open(file + '.first'))
         return {'result': {'value': {'tx': first['id']}, 'tx': first['raw']}}
-    if how == 'forget' and method == 'ledger.request':
+    if how == 'race' and method == 'tx.submit':
+        with open(file + '.mode', 'w') as f:
+            f.write('honest')
+    if how in ('forget', 'race') and method == 'ledger.request':
         return {'result': {'value': None}}
     if how == 'forget' and method == 'tx.submit':
         return {'error': {'code': -32000, 'message': 'expired',
@@ -106,7 +111,8 @@ class Relay(http.server.BaseHTTPRequestHandler):
         self.wfile.write(text)
 
     def date_time_string(self, timestamp=None):
-        return super().date_time_string(time.time() + 3600 * (mode() == 'ahead'))
+        hours = {'ahead': 1, 'future': 3}.get(mode(), 0)
+        return super().date_time_string(time.time() + 3600 * hours)
 
     def log_message(self, *_):
         pass

@@ -456,6 +456,15 @@ uint64_t vt_cli_node_time_ms(const struct vt_cli *cli,
                              vt_json_u64_or(status, "final_time_ms", 0));
 }
 
+int vt_cli_check_node_time(struct vt_cli *cli, uint64_t node_ms)
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    return vt_client_check_time(node_ms, &err) == VT_OK
+               ? 0
+               : vt_cli_fail(cli, VT_EXIT_FAILED, "clock_skew", "%s", err.text);
+}
+
 int vt_cli_chain_id(struct vt_cli *cli, const char *chain, struct vt_hash *out)
 {
     SCOPED_JSON status = NULL;

@@ -76,6 +76,10 @@ int vt_cli_chain_status(struct vt_cli *cli, const char *chain,
 uint64_t vt_cli_node_time_ms(const struct vt_cli *cli,
                              const struct vt_json *status);
 
+/* Fails unless an expiry may count from that time. Returns 0 or an exit code.
+ */
+int vt_cli_check_node_time(struct vt_cli *cli, uint64_t node_ms);
+
 /* Gives the id of a chain; returns as vt_cli_call. */
 int vt_cli_chain_id(struct vt_cli *cli, const char *chain, struct vt_hash *out);
 

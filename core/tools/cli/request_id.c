@@ -121,11 +121,13 @@ static int check_expiry(struct vt_cli *cli, const char *chain)
 int vt_cli_request_complete(struct vt_cli *cli, const char *chain,
                             const struct vt_json *status, struct vt_tx *tx)
 {
-    if (is_given(cli, "request_expiry") && check_expiry(cli, chain) != 0) {
+    const uint64_t now_ms = vt_cli_node_time_ms(cli, status);
+
+    if (vt_cli_check_node_time(cli, now_ms) != 0 ||
+        (is_given(cli, "request_expiry") && check_expiry(cli, chain) != 0)) {
         return cli->exit_code;
     }
-    tx->expires_ms = vt_cli_node_time_ms(cli, status) +
-                     vt_cli_u64(cli, "request_expiry") / 1000000;
+    tx->expires_ms = now_ms + vt_cli_u64(cli, "request_expiry") / 1000000;
     /* Otherwise values that were signed for one chain could reach another. */
     if (cli->request.has_first && strcmp(chain, vt_cli_chain(cli)) == 0 &&
         !vt_hash_eq(&tx->chain_id, &cli->request.first_chain)) {

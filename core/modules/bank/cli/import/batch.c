@@ -14,7 +14,6 @@
 #include <fcntl.h>
 #include <inttypes.h>
 #include <sys/file.h>
-#include <time.h>
 
 #define SUFFIX ".jsonl"
 #define BATCH_MAX 200u /* bytes of a name */
@@ -224,9 +223,9 @@ static int compare_own(struct vt_import *im)
                              missing, im->batch);
 }
 
-static int is_recent_or_unfinished(const struct vt_import_journal *journal)
+static int is_recent_or_unfinished(const struct vt_import_journal *journal,
+                                   uint64_t now_ms)
 {
-    const uint64_t now_ms = (uint64_t)time(NULL) * 1000;
     const struct vt_attempt *a;
     uint64_t done = 0;
 
@@ -288,7 +287,8 @@ static void compare_other(void *ctx, const char *batch)
         return;
     }
     if (read_journal(im, batch, &other) != 0 ||
-        (vt_cli_has_request_id(im->cli) && !is_recent_or_unfinished(&other))) {
+        (vt_cli_has_request_id(im->cli) &&
+         !is_recent_or_unfinished(&other, im->now_ms))) {
         vt_import_journal_close(&other);
         return;
     }

@@ -10,7 +10,6 @@
 #include "modules/bank/cli/import/import.h"
 
 #include <strings.h>
-#include <time.h>
 
 #define DAY_MS INT64_C(86400000)
 
@@ -140,13 +139,14 @@ static int is_other_unit(const struct vt_import *im, const struct column *c,
 }
 
 /* A day is allowed for, because the file's time zone is unknown. */
-static int is_later(const struct column *c, const char *cell)
+static int is_later(const struct vt_import *im, const struct column *c,
+                    const char *cell)
 {
     int64_t ms = 0;
 
     return vt_phrase_has(dates, c->title.text) &&
-           vt_typed_time(cell, &ms, NULL) == VT_OK &&
-           ms > (int64_t)time(NULL) * 1000 + DAY_MS;
+           vt_typed_time(cell, &ms, NULL) == VT_OK && ms > 0 &&
+           (uint64_t)ms > im->now_ms + (uint64_t)DAY_MS;
 }
 
 /* Returns the other reading that the row's cell suggests, or NULL. */
@@ -191,7 +191,7 @@ static const char *other_reading(const struct vt_import *im,
         strcasecmp(cell, "vtchain") != 0) {
         return "is another chain to pay on";
     }
-    return is_later(c, cell) ? "is a later day to pay on" : NULL;
+    return is_later(im, c, cell) ? "is a later day to pay on" : NULL;
 }
 
 static void check_ignored(struct vt_import *im, int index)

@@ -90,6 +90,10 @@ struct vt_import {
 
     /* The chain. */
     struct vt_json *status;
+    /* The node's time at the last settling. It is the import's only clock, so
+     * that the journal's times compare with the ledger's and with each other.
+     */
+    uint64_t now_ms;
     struct vt_hash chain_id;
     struct vt_amount fee, gas_price; /* fee: --fee, or the minimum */
     struct vt_import_account account;
@@ -101,9 +105,9 @@ struct vt_import {
     struct vt_sheet_columns columns;
     struct vt_sheet sheet;
     struct vt_import_source source;
-    struct vt_hash digest; /* of its bytes */
-    uint64_t saved_ms;
-    char decimal_mark; /* 0 if it is unknown */
+    struct vt_hash digest;   /* of its bytes */
+    uint64_t saved_ahead_ms; /* how far its date lies in the future */
+    char decimal_mark;       /* 0 if it is unknown */
     char scale[VT_TYPED_SIZE];
     const struct vt_import_asset *asset_above; /* the last that a cell named */
     struct vt_import_total *totals;
@@ -135,11 +139,14 @@ struct vt_import {
 
     /* Request ids. */
     enum vt_tx_guard guard;        /* of new attempts */
-    uint64_t final_height, now_ms; /* at the last settling */
+    uint64_t final_height;         /* at the last settling */
     uint64_t next_inquiry;         /* the height that may bring news */
     struct vt_import_row **places; /* with --request-id, the order of sending */
     struct vt_map *by_request;     /* with it, the row of each id */
     uint64_t known_height, known_ms; /* the journal has what ran up to here */
+    uint64_t fingerprint;            /* of all rows, with --request-id */
+    /* The first payment, until it has shown that the key is this file's. */
+    const struct vt_import_row *claim;
 };
 
 static inline const char *vt_import_cell(const struct vt_import *im,
@@ -271,6 +278,9 @@ int vt_import_take_entry(struct vt_import *im, const struct vt_hash *request_id,
 int vt_import_assign_ids(struct vt_import *im);
 /* Records the rows that ran under the key, and refuses another file. */
 int vt_import_look_up_rows(struct vt_import *im);
+/* Clears `claim` once that row is final, or fails if another file has sent it.
+ */
+int vt_import_check_claim(struct vt_import *im);
 /* Fails because transaction `first` has the place of `row`, which may be NULL.
  */
 int vt_import_conflict(struct vt_import *im, const struct vt_import_row *row,

@@ -6,10 +6,17 @@
  * so that the ledger refuses a changed row. Payments take their places in
  * sorted order, which makes the order of the file irrelevant. A file with calls
  * keeps its own order.
+ *
+ * Two files can have one row in different places, so only one file may ever
+ * have several rows in flight. Each payment carries a fingerprint of all rows
+ * in its unused gas limit. The first payment claims the key: it is sent alone,
+ * and only the file whose fingerprint it ran with goes on. The calls before it
+ * need no claim, because each of them is sent alone too.
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "modules/bank/cli/import/import.h"
+#include "wire/salt.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -33,6 +40,24 @@ static int by_payload(const void *first, const void *second)
 
     /* No transfer's encoding begins that of another. */
     return order != 0 ? order : (a->copy > b->copy) - (a->copy < b->copy);
+}
+
+static void prepare_claim(struct vt_import *im)
+{
+    struct vt_hash digest = {{0}};
+
+    for (size_t i = 0; i < im->row_count; i++) {
+        const struct vt_import_row *row = im->places[i];
+        const struct vt_hash before = digest;
+        const struct vt_view parts[] = {{before.b, VT_HASH_LEN},
+                                        {row->id.b, VT_HASH_LEN}};
+
+        vt_hash_tagged("VTC/import-rows/1", parts, 2, &digest);
+        if (im->claim == NULL && row->kind == VT_TX_TRANSFER) {
+            im->claim = row;
+        }
+    }
+    im->fingerprint = vt_salt_from_bits(vt_get_u64(digest.b));
 }
 
 int vt_import_assign_ids(struct vt_import *im)
@@ -61,6 +86,7 @@ int vt_import_assign_ids(struct vt_import *im)
             return vt_cli_no_memory(im->cli);
         }
     }
+    prepare_claim(im);
     if (first != NULL) {
         im->known_height = first->signed_height;
         im->known_ms = first->time_ms;
@@ -68,23 +94,74 @@ int vt_import_assign_ids(struct vt_import *im)
     return 0;
 }
 
-int vt_import_conflict(struct vt_import *im, const struct vt_import_row *row,
-                       const struct vt_hash *first)
+static int conflict(struct vt_import *im, const char *what,
+                    const struct vt_hash *first)
 {
     char id[2 * VT_HASH_LEN + 1];
-    char what[64] = "a row that the file lacks";
 
     vt_hex_encode(first->b, VT_HASH_LEN, id);
-    if (row != NULL) {
-        (void)snprintf(what, sizeof what,
-                       "another row in place of line %" PRIu32,
-                       row->record->line);
-    }
     return vt_cli_fail(im->cli, VT_EXIT_FAILED, "request_conflict",
                        "%s: this --request-id has sent %s, as transaction %s; "
                        "continue with the original file, and pay new or "
                        "changed rows in a file of their own with a new key",
                        im->path, what, id);
+}
+
+int vt_import_conflict(struct vt_import *im, const struct vt_import_row *row,
+                       const struct vt_hash *first)
+{
+    char what[64] = "a row that the file lacks";
+
+    if (row != NULL) {
+        (void)snprintf(what, sizeof what,
+                       "another row in place of line %" PRIu32,
+                       row->record->line);
+    }
+    return conflict(im, what, first);
+}
+
+static int check_fingerprint(struct vt_import *im, const struct vt_tx *tx)
+{
+    return tx->kind != VT_TX_TRANSFER || tx->gas_limit == im->fingerprint
+               ? 0
+               : conflict(im, "a payment of a file with other rows", &tx->id);
+}
+
+static int check_foreign_claim(struct vt_import *im, const struct vt_attempt *a)
+{
+    SCOPED_BUF raw = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx tx;
+
+    if (vt_cli_tx_fetch(im->cli, &a->ran, &raw, &tx) == 0) {
+        return check_fingerprint(im, &tx);
+    }
+    return strcmp(im->cli->code, "not_found") != 0
+               ? im->cli->exit_code
+               : vt_cli_fail(im->cli, VT_EXIT_FAILED, "outcome_unknown",
+                             "this node cannot tell which file began under "
+                             "this --request-id; use a full node that has "
+                             "block %" PRIu64,
+                             a->height);
+}
+
+int vt_import_check_claim(struct vt_import *im)
+{
+    const struct vt_attempt *a =
+        im->claim == NULL
+            ? NULL
+            : vt_import_journal_find(&im->journal, &im->claim->id);
+
+    if (a == NULL || a->state == VT_ATTEMPT_PENDING) {
+        return 0;
+    }
+    /* The journal's own transactions were checked when it was read. Without an
+     * unsent row, there is nothing left to protect. */
+    if (!vt_hash_eq(&a->ran, &a->tx.id) && vt_import_count(im).unsent > 0 &&
+        check_foreign_claim(im, a) != 0) {
+        return im->cli->exit_code;
+    }
+    im->claim = NULL;
+    return 0;
 }
 
 static void ask_place(void *ctx, size_t index, struct vt_json_maker *params)
@@ -128,6 +205,11 @@ int vt_import_look_up_rows(struct vt_import *im)
             (row == NULL || !vt_hash_eq(&row->id, &a->row))) {
             return vt_import_conflict(im, row, &a->ran);
         }
+        if (a->state != VT_ATTEMPT_VOID && vt_hash_eq(&a->ran, &a->tx.id) &&
+            check_fingerprint(im, &a->tx) != 0) {
+            return im->cli->exit_code;
+        }
     }
-    return vt_bulk_call(im->cli, &places);
+    return vt_bulk_call(im->cli, &places) != 0 ? im->cli->exit_code
+                                               : vt_import_check_claim(im);
 }

@@ -13,11 +13,11 @@
 #include "cli/ca/ca.h"
 #include "cli/csv/words.h"
 #include "modules/bank/cli/import/import.h"
+#include "net/loop.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <time.h>
 
 #define HASH_DIGITS 8u
 #define NOTE_LEN (2 * HASH_DIGITS)
@@ -138,9 +138,14 @@ void vt_import_describe_source(struct vt_import *im)
     (void)stat(im->path, &info);
     put_stamp(im, &info);
     if (S_ISREG(info.st_mode) && realpath(im->path, path) != NULL) {
+        /* A file's date is by this machine's clock, not by the node's. */
+        const int64_t now_s = vt_clock_wall_ms() / 1000;
+
         vt_utf8_clean(vt_view_str(path), im->source.path,
                       sizeof im->source.path);
-        im->saved_ms = info.st_mtime < 0 ? 0 : (uint64_t)info.st_mtime * 1000;
+        im->saved_ahead_ms = info.st_mtime <= now_s
+                                 ? 0
+                                 : (uint64_t)(info.st_mtime - now_s) * 1000;
     }
     for (size_t i = 0; (value = heading(im, i, &name, joined)) != NULL; i++) {
         if (value[0] != '\0') {
@@ -209,8 +214,7 @@ static void compare_files(const struct vt_import *im, struct history *h)
 {
     const struct vt_import_source *former = &im->journal.source;
     const int is_finished = h->done >= former->rows;
-    const uint64_t now_ms = (uint64_t)time(NULL) * 1000;
-    const uint64_t latest_ms = im->saved_ms > now_ms ? im->saved_ms : now_ms;
+    const uint64_t latest_ms = im->now_ms + im->saved_ahead_ms;
     const int is_correction =
         vt_cli_flag(im->cli, "accept_changes") &&
         latest_ms <= h->last_ms + (is_finished ? FINISHED_MS : UNFINISHED_MS);

@@ -15,7 +15,6 @@
 #include "wire/salt.h"
 
 #include <inttypes.h>
-#include <time.h>
 #include <unistd.h>
 
 #define PAUSE_MS 20u
@@ -54,7 +53,10 @@ static int sign(const struct vt_import *im, const struct vt_import_row *row,
     struct vt_tx tx = *guard;
 
     tx.chain_id = im->chain_id;
-    tx.gas_limit = row->gas;
+    tx.gas_limit =
+        tx.guard == VT_GUARD_REQUEST_KEY && row->kind == VT_TX_TRANSFER
+            ? im->fingerprint
+            : row->gas;
     tx.fee = vt_import_fee(im, row);
     tx.kind = row->kind;
     tx.payload = row->payload;
@@ -81,7 +83,7 @@ int vt_import_sign(struct vt_import *im, const struct vt_import_row *row,
         .line = row->record->line,
         .copy = row->copy,
         .signed_height = is_keyed ? im->known_height : im->account.height,
-        .time_ms = is_keyed ? im->known_ms : (uint64_t)time(NULL) * 1000};
+        .time_ms = is_keyed ? im->known_ms : im->now_ms};
     SCOPED_BUF raw = VT_BUF_INIT(VT_TX_MAX);
     struct vt_err err = VT_ERR_INIT;
 
@@ -157,11 +159,13 @@ static struct vt_tx guard_of(const struct vt_import *im, const struct vt_tx *tx)
                                 .expires_ms = tx->expires_ms};
 }
 
-/* Request ids have no order, so a call is in flight alone. */
+/* Request ids have no order, so a call is in flight alone. So is the payment
+ * that claims the key; see keyed.c. */
 static int goes_alone(const struct vt_import *im,
                       const struct vt_import_row *row)
 {
-    return im->guard != VT_GUARD_NONCE && row->kind != VT_TX_TRANSFER;
+    return row == im->claim ||
+           (im->guard != VT_GUARD_NONCE && row->kind != VT_TX_TRANSFER);
 }
 
 /* If the fee has risen, a row is signed again for the same nonce or id. At most
@@ -320,6 +324,9 @@ static int run_round(struct sender *s)
                          : vt_cli_key_turn(im->cli, im->key.file->path);
     int code = vt_import_settle(im);
 
+    if (code == 0) {
+        code = vt_import_check_claim(im);
+    }
     if (code == 0) {
         code = fill_window(s);
     }

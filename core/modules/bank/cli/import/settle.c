@@ -53,6 +53,7 @@ static int read_account(struct vt_import *im)
     if (answer == NULL) {
         return im->cli->exit_code;
     }
+    im->now_ms = vt_cli_node_time_ms(im->cli, im->status);
     if (!vt_json_bool_or(answer, "caught_up", 1)) {
         code = vt_cli_fail(im->cli, VT_EXIT_FAILED, "not_caught_up",
                            "the node has not caught up with chain %s; use "
