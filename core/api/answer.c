@@ -26,6 +26,19 @@ void vt_answer_fail(struct vt_answer *a, enum vt_rpc_code code, const char *fmt,
     va_end(list);
 }
 
+static void send_failure(struct vt_call *call, const struct vt_answer *a)
+{
+    struct vt_json_maker m;
+
+    if (a->reason == NULL) {
+        vt_call_fail(call, a->code, "%s", a->message);
+        return;
+    }
+    vt_call_begin_fail(call, &m, a->code, a->message);
+    vt_json_put_text(&m, "reason", a->reason);
+    vt_call_end(call, &m);
+}
+
 uint64_t vt_answer_page(struct vt_answer *a, uint64_t total)
 {
     vt_paging_select(&a->page, total);
@@ -73,7 +86,7 @@ static void compute(const struct vt_computed *query, const struct vt_args *args,
 static void respond(struct vt_call *call, struct vt_answer *a)
 {
     if (a->code != 0) {
-        vt_call_fail(call, a->code, "%s", a->message);
+        send_failure(call, a);
     } else {
         vt_call_end(call, &a->json);
     }

@@ -22,6 +22,8 @@ struct vt_answer {
     /* NULL on the chain's thread. On the loop, a query may also fail through
      * the call, and must then return. */
     struct vt_call *call;
+    /* A static name for `data.reason` of a failure, or NULL. */
+    const char *reason;
 
     /* The rest is private. */
     struct vt_ledger_store store;

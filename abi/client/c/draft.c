@@ -206,10 +206,16 @@ static int is_our_chain(vtc_client *client, const struct vt_hash *id)
 }
 
 static uint64_t node_time_ms(const struct sdk_connection *c,
-                             const struct vt_json *status)
+                             const struct vt_json *status, vtc_error *error)
 {
-    return vt_client_time_ms(c->http,
-                             vt_json_u64_or(status, "final_time_ms", 0));
+    const uint64_t now_ms =
+        vt_client_time_ms(c->http, vt_json_u64_or(status, "final_time_ms", 0));
+    struct vt_err why = VT_ERR_INIT;
+
+    if (vt_client_check_time(now_ms, &why) != VT_OK) {
+        sdk_fail(error, VTC_ACCESS, "%s: %s", c->node->args.endpoint, why.text);
+    }
+    return now_ms;
 }
 
 static int is_metered(const struct vt_tx *envelope)
@@ -307,7 +313,7 @@ static void choose_request(struct sdk_connection *c, struct sdk_draft *d,
         envelope->guard = VT_GUARD_RANDOM_ID;
         sdk_random(&envelope->request_id, sizeof envelope->request_id, error);
     }
-    envelope->expires_ms = node_time_ms(c, status);
+    envelope->expires_ms = node_time_ms(c, status, error);
     if (o->request_expiry_ms > (uint64_t)INT64_MAX - envelope->expires_ms) {
         sdk_fail(error, VTC_INPUT, "request_expiry_ms is too large");
     }

@@ -29,6 +29,8 @@ static void fail_rpc(const struct sdk_connection *c, vtc_error *error)
         break;
     case VT_RPC_DENIED:
         sdk_fail(error, VTC_ACCESS, "%s", message);
+        vt_utf8_clean(vt_view_str(vt_json_text_or(answer, "data.reason", "")),
+                      error->reason, sizeof error->reason);
         break;
     case VT_RPC_BUSY:
     case VT_RPC_TIME_OVER:
@@ -311,7 +313,7 @@ static int is_refusal_decisive(const struct run *run)
 {
     return run->refusals > 0 &&
            (run->refusals == run->client->node_count || sdk_ok(&run->failure) ||
-            strstr(run->refusal.message, "keeps no statements") == NULL);
+            strcmp(run->refusal.reason, "no_statements") != 0);
 }
 
 void sdk_run(vtc_client *client, enum sdk_use use, uint32_t timeout_ms,

@@ -58,7 +58,7 @@ typedef enum {
     VTC_OK,
     VTC_INPUT,           /* An argument or a key file is malformed. */
     VTC_UNAVAILABLE,     /* No node answered, and none has the transaction. */
-    VTC_ACCESS,          /* Credentials, certificate or chain id are wrong. */
+    VTC_ACCESS,          /* Wrong credentials, certificate, chain or time. */
     VTC_REJECTED,        /* The chain did not take the transaction. */
     VTC_OUTCOME_UNKNOWN, /* It may still execute: send the same vtc_tx again. */
     VTC_EXECUTION,       /* A transaction, a simulation or a view failed. */
@@ -72,7 +72,7 @@ typedef struct {
     vtc_error_kind kind;
     int rpc_code;    /* The JSON-RPC code of VTC_RPC. */
     char code[64];   /* The receipt code, such as "no_funds", or empty. */
-    char reason[64]; /* The name of the error of VTC_CONTRACT. */
+    char reason[64]; /* A contract's error, or why a node denied access. */
     char message[512];
 } vtc_error;
 

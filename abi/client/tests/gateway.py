@@ -21,7 +21,7 @@ class Gateway:
     `on_submit` gets the bytes of each tx.submit in hexadecimal, and may return the code
     of a refusal to give in the node's place. `clock_offset` shifts the node's clock.
     `on_statement` gets the parameters and the result of each account.statement, and may
-    change the result.
+    change the result. `error_message` replaces the message of the node's errors.
     """
 
     def __init__(self, target: str, **status: Any) -> None:
@@ -29,6 +29,7 @@ class Gateway:
         self.on_submit: Callable[[str], str | None] = lambda _: None
         self.on_statement: Callable[[Any, Any], object] = lambda _, __: None
         self.clock_offset = 0.0
+        self.error_message = ""
         self.methods: list[str] = []
         self.connections = self.streams = 0
         gateway = self
@@ -59,6 +60,8 @@ class Gateway:
                     reply["result"] |= gateway.status
                 if method == "account.statement" and "result" in reply:
                     gateway.on_statement(call["params"], reply["result"])
+                if gateway.error_message and "error" in reply:
+                    reply["error"]["message"] = gateway.error_message
                 body = json.dumps(reply).encode()
                 self.send_response_only(200)
                 self.send_header("Date", formatdate(time.time() + gateway.clock_offset,

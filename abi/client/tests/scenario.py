@@ -801,6 +801,37 @@ class Scenario:
         self.paid("1")
         same(self.balance(self.carol) - before, 3)
 
+    def a_node_far_ahead_gets_no_expiry(self) -> None:
+        node, lead = self.nodes[WITNESS], 3 * 3600
+        by_clock = Gateway(node)
+        by_clock.clock_offset = lead
+        by_block = Gateway(node, final_time_ms=int(time.time() + lead) * 1000)
+        for gateway, options in [(by_clock, {"request_id": "ahead"}), (by_block, {})]:
+            self.connect(gateway.url)
+            [reply] = self.pay("1", **options)
+            same(reply.get("error"), "AccessError")
+            assert "minutes ahead of this machine's" in reply["message"], reply
+            assert "tx.submit" not in gateway.methods
+        self.connect(by_clock.url, node)
+        self.paid("1", request_id="ahead")
+        assert expiry_of(self.last_raw()) <= (time.time() + 301) * 1000
+        # A nonce needs no time, and an hour is within the tolerance.
+        self.connect(by_clock.url)
+        self.paid("1", ordered=True)
+        by_clock.clock_offset = 3600
+        self.connect(by_clock.url)
+        assert self.paid("1", request_id="ahead")["repeated"]
+
+    def an_overlong_expiry_is_named(self) -> None:
+        """Such bytes become valid later, so they must not count as rejected."""
+        raw = self.dry_run("tx", "send", self.carol, "1", "--request-id", "far")["raw"]
+        far = (expiry_of(raw) + 2 * 86_400_000).to_bytes(8, "little").hex()
+        signed = self.sdk.ok("sign", key=ALICE,
+                             raw=raw.replace(raw[2 * EXPIRY_AT:][:16], far))
+        self.connect(timeout_ms=1, request_timeout_ms=60_000)
+        self.sdk.fails("OutcomeUnknownError", "wait",
+                       "cannot run until that is at most 86400 s", **signed)
+
     def an_open_request_is_never_called_rejected(self) -> None:
         before, node = self.balance(self.carol), self.nodes[WITNESS]
         hurried = {"timeout_ms": 1, "request_timeout_ms": 60_000}
@@ -907,6 +938,32 @@ class Scenario:
         bad.write_text(json.dumps(proposal).replace('"threshold": 2', '"threshold": 3'))
         self.sdk.fails("InputError", "multisig_sign", file=str(bad), key=ALICE, out="x")
 
+    def damaged_multisig_files_are_refused_or_read_rightly(self) -> None:
+        rng, bad, out = random.Random(1), Path("bad.json"), Path("bad.part")
+        proposal = json.loads(Path("cli.tx").read_text())
+        signed_id = json.loads(Path("alice.part").read_text())["id"]
+        address = self.sdk.ok("multisig_address", account="board.account")
+
+        def ask(name: str, op: str, **args: object) -> dict[str, object] | None:
+            text = Path(name).read_text()
+            at, insert = rng.randrange(len(text)), rng.choice(["", *'"[{0a,-.é\0'])
+            damaged = text[:at] + insert + text[at + rng.randrange(2):]
+            bad.write_bytes(damaged.encode())
+            reply = self.sdk.ask(op, **args)
+            assert reply.get("error") in (None, "InputError"), (damaged, reply)
+            return None if "error" in reply else reply
+
+        for _ in range(100):
+            if reply := ask("board.account", "multisig_address", account=str(bad)):
+                same(reply["result"], address)
+            out.unlink(missing_ok=True)
+            if ask("cli.tx", "multisig_sign", file=str(bad), key=ALICE, out=str(out)):
+                same(json.loads(out.read_text())["id"] == signed_id,
+                     proposal["unsigned"].encode() in bad.read_bytes())
+            # No damage turns one member's signature into that of a second one.
+            assert not ask("alice.part", "multisig_send",
+                           files=["cli.tx", "alice.part", str(bad)])
+
     def statement(self, **query: object) -> list[Decimal]:
         found = self.sdk.ok("statement", **{"address": self.board} | query)
         return [*map(Decimal, (found["opening"], *found["amounts"], found["closing"]))]
@@ -938,7 +995,9 @@ class Scenario:
         with socket.socket() as closed:
             closed.bind(("127.0.0.1", 0))
             dead = f"127.0.0.1:{closed.getsockname()[1]}"
-            self.connect(f"http://{dead}", self.nodes[WITNESS], timeout_ms=300)
+            reworded = Gateway(self.nodes[WITNESS])
+            reworded.error_message = "only the reason tells"
+            self.connect(f"http://{dead}", reworded.url, timeout_ms=300)
             self.sdk.fails("UnavailableError", "statement", dead, address=self.board)
 
     def statements_survive_changes_between_pages(self) -> None:
@@ -1093,11 +1152,12 @@ class Scenario:
             f'["TRD","TGAS","{"ab" * 32}","TRD"],["0.00","3"],null]')
         raw = bytes.fromhex(self.last_raw())
         assert expected.encode() in raw, raw
-        # The node writes the same.
+        # The node writes the same, and the contract sees the scale of a decimal.
         record = expected[len('["take",'):expected.index("}") + 1]
-        echoed = self.rpc("contract.ask", address=self.probe,
-                          input=f'["echo",{record}]'.encode().hex())
-        same(bytes.fromhex(echoed["output"]).decode(), record)
+        for given in record, record.replace("-1.50", "-1.5"):
+            echoed = self.rpc("contract.ask", address=self.probe,
+                              input=f'["echo",{given}]'.encode().hex())
+            same(bytes.fromhex(echoed["output"]).decode(), given)
 
     def a_retired_contract_is_named(self) -> None:
         self.connect()
@@ -1156,8 +1216,10 @@ class Scenario:
              a_random_id_begins_with_its_expiry_and_is_proven,
              attempts_at_one_moment_differ, a_repeat_reports_the_first_attempt,
              requests_expire_by_the_time_of_the_chain,
+             a_node_far_ahead_gets_no_expiry, an_overlong_expiry_is_named,
              an_open_request_is_never_called_rejected, a_light_node_proves_no_replay,
              multisig_files_work_both_ways, bad_multisig_files_are_refused,
+             damaged_multisig_files_are_refused_or_read_rightly,
              statements_are_complete, statements_survive_changes_between_pages,
              python_passes_its_own_checks, markets_and_invoices_are_reached,
              arguments_are_canonical,

@@ -9,8 +9,10 @@
 #include "api/waiters.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "ledger/request.h"
 #include "modules/bank/bank.h"
 #include "modules/contracts/contracts.h"
+#include "net/loop.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -292,6 +294,27 @@ static int find_shortage(struct vt_submission *s, const struct vt_state *state,
            vt_api_asset(chain, state, &id, &out->asset);
 }
 
+/* A client that waits for such bytes can only report an unknown outcome, so the
+ * text must say why they neither run nor expire. */
+static void explain_too_early(struct vt_submission *s)
+{
+    const uint64_t now_ms = (uint64_t)vt_clock_wall_ms();
+    struct vt_tx tx;
+
+    if (vt_tx_decode(vt_view_of(s->raw, s->raw_len), &tx, NULL) == VT_OK &&
+        tx.expires_ms > now_ms) {
+        const uint64_t limit_ms = tx.guard == VT_GUARD_REQUEST_KEY
+                                      ? s->hop.chain->rules->request_memory_ms
+                                      : VT_RANDOM_ID_LIFETIME_MS;
+
+        (void)snprintf(s->text, sizeof s->text,
+                       "the expiry is %" PRIu64 " s away, and the transaction "
+                       "cannot run until that is at most %" PRIu64 " s; check "
+                       "the clocks or shorten it",
+                       (tx.expires_ms - now_ms + 999) / 1000, limit_ms / 1000);
+    }
+}
+
 static void tell_refused(struct vt_submission *s)
 {
     struct vt_call *call = s->hop.call;
@@ -300,6 +323,9 @@ static void tell_refused(struct vt_submission *s)
     struct shortage lack;
     int has_lack;
 
+    if (s->code == VT_TX_REQUEST_TOO_EARLY) {
+        explain_too_early(s);
+    }
     vt_api_snap(s->hop.chain, &snap);
     has_lack = find_shortage(s, snap.state, &lack);
     vt_call_begin_fail(

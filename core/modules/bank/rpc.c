@@ -19,6 +19,7 @@
 static void fail_to_read(struct vt_answer *a, vt_status status)
 {
     if (status == VT_E_UNSUPPORTED) {
+        a->reason = "no_statements";
         vt_answer_fail(a, VT_RPC_DENIED,
                        "this node keeps no statements; use an indexing node, "
                        "whose [node] roles include coordinator");

@@ -11,6 +11,8 @@ public sealed partial class ChainClient
     private const ulong RulesOfRequestIds = 3;
     private const int ResignPauseFirstMs = 100;
     private const int ResignPauseMaxMs = 2000;
+    // A node further ahead could keep a transaction until the ledger has forgotten its key.
+    private const long NodeLeadMaxMs = 7_200_000;
 
     private static readonly string NoSponsor = Addresses.Format(new byte[Addresses.Size]);
     // The limit for a random id, and the least that a chain may set for a key.
@@ -325,9 +327,22 @@ public sealed partial class ChainClient
 
     private async Task<Chain> AskChainAsync(SendOptions options, CancellationToken cancellationToken)
     {
-        var chain = await _transport.RunAsync(node => AskChainAsync(node, cancellationToken), cancellationToken)
-            .ConfigureAwait(false);
+        var chain = await _transport.RunAsync(node => AskChainForExpiryAsync(node, cancellationToken),
+            cancellationToken).ConfigureAwait(false);
         CheckRules(chain, options);
+        return chain;
+    }
+
+    private async Task<Chain> AskChainForExpiryAsync(Connection node, CancellationToken cancellationToken)
+    {
+        var chain = await AskChainAsync(node, cancellationToken).ConfigureAwait(false);
+        var leadMs = chain.NowMs - DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
+        if (leadMs > NodeLeadMaxMs && chain.Status.Rules >= RulesOfRequestIds)
+        {
+            throw new AccessException(
+                $"{node.Url}: the node's time is {leadMs / 60_000} minutes ahead of this machine's, and an " +
+                "expiry allows for 120; correct this machine's clock, or use another node");
+        }
         return chain;
     }
 

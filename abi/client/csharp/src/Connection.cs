@@ -154,7 +154,7 @@ internal sealed partial class Connection : RpcMethods
         {
             RpcCode.Refused =>
                 new RejectedException(message, data?.Member("code")?.As<string>() ?? "", data),
-            RpcCode.Denied => new AccessException(message),
+            RpcCode.Denied => new AccessException(message, new RpcException(message, RpcCode.Denied, data)),
             RpcCode.Busy or RpcCode.TimeOver or RpcCode.Halted or RpcCode.Internal or null =>
                 Unavailable(message),
             RpcCode code => new RpcException(message, code, data),

@@ -149,7 +149,8 @@ internal sealed class Transport : RpcMethods, IDisposable
 
         // A node that is no coordinator is not at fault while one that may be is down.
         private bool IsCoordinatorDown => nodes.Count > 0 && _failure is not null &&
-            _refusal?.Message.Contains("keeps no statements", StringComparison.Ordinal) == true;
+            _refusal?.InnerException is RpcException answer &&
+            answer.Details?.Member("reason")?.ToString() == "no_statements";
 
         public Task<bool> AskAnyAsync() => AttemptEachAsync([.. nodes], AskAsync);
 

@@ -185,6 +185,10 @@ func (n *node) classify(e *RPCError) error {
 		_ = json.Unmarshal(e.Data, &data) // Without data, the code stays empty.
 		return &RejectedError{data.Code, e.Message, e.Data}
 	case api.CodeDenied:
+		var data struct{ Reason string }
+		if json.Unmarshal(e.Data, &data) == nil && data.Reason == "no_statements" {
+			return &noStatementsError{AccessError{n.url, e.Message}}
+		}
 		return &AccessError{n.url, e.Message}
 	case api.CodeBusy, api.CodeTimeOver, api.CodeHalted, api.CodeInternal:
 		return n.unavailable(e.Message)

@@ -32,10 +32,15 @@ type UnavailableError struct {
 func (e *UnavailableError) Error() string { return e.Node + ": " + e.Reason }
 
 // An AccessError means that the node refused the credentials or the request, that TLS
-// does not trust it, or that it serves another chain.
+// does not trust it, that it serves another chain, or that its time is far ahead.
 type AccessError struct{ Node, Reason string }
 
 func (e *AccessError) Error() string { return e.Node + ": " + e.Reason }
+
+// A noStatementsError is the AccessError of a node that is no coordinator.
+type noStatementsError struct{ AccessError }
+
+func (e *noStatementsError) Unwrap() error { return &e.AccessError }
 
 // An RPCError is a JSON-RPC error that has no type of its own.
 type RPCError struct {

@@ -8,7 +8,6 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -64,8 +63,7 @@ func (f *failover) retry(ctx context.Context, timeout time.Duration, purpose use
 		}
 		if r.missing != nil || len(r.nodes) == 0 || time.Since(began) >= timeout {
 			// A node that is no coordinator is not at fault while one that may be is down.
-			if len(r.nodes) > 0 && r.failure != nil && r.refusal != nil &&
-				strings.Contains(r.refusal.Error(), "keeps no statements") {
+			if len(r.nodes) > 0 && r.failure != nil && as[noStatementsError](r.refusal) != nil {
 				r.refusal = nil
 			}
 			return cmp.Or(ctx.Err(), r.missing, r.refusal, r.failure)

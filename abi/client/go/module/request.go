@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/binary"
+	"fmt"
 	"strconv"
 	"strings"
 	"time"
@@ -22,6 +23,8 @@ const (
 	requestExpiryDefault = 5 * time.Minute
 	// requestExpiryAlways is the limit for a random id, and the least that a chain may set for a key.
 	requestExpiryAlways = 10 * time.Minute
+	// A node further ahead could keep a transaction until the ledger has forgotten its key.
+	nodeLeadMax = 2 * time.Hour
 )
 
 // A RequestID protects a transaction of version 3 against replay in place of a nonce.
@@ -74,10 +77,13 @@ func (d draft) chooseRequest(n *node, status api.ChainStatusResult) (*RequestID,
 	case d.keyed != nil && status.Rules < requestRules:
 		return nil, badInput("a request id needs rule version %d, but the chain has version %d; "+
 			"have its governors upgrade the rules, or send without a request id", requestRules, max(status.Rules, 1))
+	case d.keyed == nil && (status.Rules < requestRules || d.needsNonce()):
+		return nil, nil
+	case time.Until(now) > nodeLeadMax:
+		return nil, &AccessError{n.url, fmt.Sprintf("the node's time is %d minutes ahead of this machine's, and "+
+			"an expiry allows for 120; correct this machine's clock, or use another node", time.Until(now)/time.Minute)}
 	case d.keyed != nil:
 		return &RequestID{d.keyed.ID, true, expires.UnixMilli()}, nil
-	case status.Rules < requestRules || d.needsNonce():
-		return nil, nil
 	}
 	return RandomRequestID(expires), nil
 }

@@ -215,7 +215,8 @@ final class Connection implements Request.Caller {
                     error.data() instanceof JsonObject data
                             && data.get("code") instanceof JsonPrimitive code
                             ? code.getAsString() : "", error.data());
-            case Api.ErrorCode.DENIED -> refusal(error.message(), null);
+            case Api.ErrorCode.DENIED -> refusal(error.message(),
+                    new RpcException(error.message(), error.code(), error.data()));
             case Api.ErrorCode.BUSY, Api.ErrorCode.TIME_OVER, Api.ErrorCode.HALTED,
                     Api.ErrorCode.INTERNAL -> unavailable(error.message(), null);
             default -> new RpcException(error.message(), error.code(), error.data());

@@ -19,6 +19,8 @@ final class Sender {
     private static final long RESIGN_PAUSE_MAX_MS = 2000;
     /** The limit for a random id, and the least that a chain may set for a key. */
     private static final long EXPIRY_ALWAYS_MS = 600_000;
+    /** A node further ahead could keep a transaction until the ledger has forgotten its key. */
+    private static final long NODE_LEAD_MAX_MS = 7_200_000;
     private static final Pattern DURATION = Pattern.compile("(\\d{1,11})(ms|[smhd])");
     private static final Map<String, Long> UNIT_MS =
             Map.of("ms", 1L, "s", 1000L, "m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
@@ -282,8 +284,19 @@ final class Sender {
     }
 
     private Chain askChain(SendOptions options) {
-        Chain chain = transport.run(options.timeout, this::askChain);
+        Chain chain = transport.run(options.timeout, this::askChainForExpiry);
         checkRules(chain, options);
+        return chain;
+    }
+
+    private Chain askChainForExpiry(Connection node) {
+        Chain chain = askChain(node);
+        long leadMs = chain.nowMs() - System.currentTimeMillis();
+        if (leadMs > NODE_LEAD_MAX_MS && chain.status().rules() >= RULES_OF_REQUEST_IDS) {
+            throw node.refusal("the node's time is " + leadMs / 60_000 + " minutes ahead of this"
+                    + " machine's, and an expiry allows for 120; correct this machine's clock,"
+                    + " or use another node", null);
+        }
         return chain;
     }
 

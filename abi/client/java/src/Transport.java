@@ -155,7 +155,7 @@ final class Transport implements Request.Caller {
         /** A node that is no coordinator is not at fault while one that may be is down. */
         VTChainException error() {
             return refusal == null || failure != null && !candidates.isEmpty()
-                    && refusal.getMessage().contains("keeps no statements") ? failure : refusal;
+                    && refusal.isForLackOfStatements() ? failure : refusal;
         }
 
         boolean askAny() {

@@ -42,6 +42,8 @@ Simulation = Callable[[Connection], ApiContractSimulateResult | ApiTxSimulateRes
 REQUEST_RULES = 3
 # The limit of a random id's expiry, and the least that a chain may set for a key.
 EXPIRY_ALWAYS_MS = 600_000
+# A node further ahead could keep a transaction until the ledger has forgotten its key.
+NODE_LEAD_MAX_MS = 7_200_000
 UNIT_MS = {"ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
 RESIGN_PAUSE_FIRST = 0.1
 RESIGN_PAUSE_MAX = 2.0
@@ -339,8 +341,7 @@ class Client:
         else:
             fee = parse_amount(options.fee, int(status["gas"]["decimals"]))
         if _may_skip_nonce(options, rules):
-            # The last block of an idle chain is old, and our own clock may be wrong.
-            now_ms = max(int(status["final_time_ms"]), node.clock_ms())
+            now_ms = _time_ms(node, int(status["final_time_ms"]))
             expiry_ms = _expiry_ms(options)
             _check_expiry(node, expiry_ms, options.request_id is not None)
             if options.request_id is None:
@@ -355,6 +356,17 @@ class Client:
         last = options.valid_for and int(status["final_height"]) + options.valid_for
         envelope = Envelope(status["chain_id"], int(nonce), last, gas_limit, fee)
         return salted(envelope, payload)
+
+
+def _time_ms(node: Connection, final_time_ms: int) -> int:
+    """The last block of an idle chain is old, and our own clock may be wrong."""
+    now_ms = max(final_time_ms, node.clock_ms())
+    if (lead_ms := now_ms - time.time_ns() // 10**6) > NODE_LEAD_MAX_MS:
+        raise AccessError(
+            f"{node.url}: the node's time is {lead_ms // 60_000} minutes ahead of this "
+            "machine's, and an expiry allows for 120; correct this machine's clock, "
+            "or use another node")
+    return now_ms
 
 
 def _check_expiry(node: Connection, expiry_ms: int, is_keyed: bool) -> None:

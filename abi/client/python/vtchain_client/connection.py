@@ -145,7 +145,9 @@ class Connection:
         if code == RpcCode.REFUSED:
             return RejectedError(message, (data or {}).get("code", ""), data)
         if code == RpcCode.DENIED:
-            return AccessError(message)
+            denial = AccessError(message)
+            denial.reason = data.get("reason") if isinstance(data, dict) else None
+            return denial
         if code in TRANSIENT:
             return self.unavailable(message)
         return RpcError(message, code, data)

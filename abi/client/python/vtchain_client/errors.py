@@ -24,6 +24,9 @@ class UnavailableError(VTChainError):
 class AccessError(VTChainError):
     """The node refused the credentials or the request, or is not trusted by TLS."""
 
+    # The node's `data.reason`, such as "no_statements", if it gave one.
+    reason: str | None = None
+
 
 class RpcError(VTChainError):
     """A JSON-RPC error that has no class of its own; see `api.RpcCode`."""

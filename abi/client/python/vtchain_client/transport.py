@@ -33,7 +33,8 @@ def log_outage(error: UnavailableError) -> None:
 
 def _cause(refusal: VTChainError | None, is_any_down: bool) -> VTChainError | None:
     """A node that is no coordinator is not at fault while one that may be is down."""
-    return None if is_any_down and "keeps no statements" in str(refusal) else refusal
+    is_excused = isinstance(refusal, AccessError) and refusal.reason == "no_statements"
+    return None if is_any_down and is_excused else refusal
 
 
 class Transport:

@@ -111,7 +111,10 @@ export class Client {
     return loadStatement(this.#transport, address, options);
   }
 
-  /** Returns a node's time in Unix milliseconds, from which to count a request id's expiry. */
+  /**
+   * Returns a node's time in Unix milliseconds, from which to count a request id's expiry.
+   * One that is more than two hours ahead of this machine's is an AccessError.
+   */
   time(options?: CallOptions): Promise<number> {
     return this.#transport.run(
       async (node) => timeOf(node, await node.call('chain.status', {})), options);

@@ -18,6 +18,8 @@ import type { Transport } from './transport.js';
 const EXPIRY_MS = 300_000;
 /** The limit for a random id, and the least that a chain may set for a key. */
 const EXPIRY_ALWAYS_MS = 600_000;
+/** A node further ahead could keep a transaction until the ledger has forgotten its key. */
+const NODE_LEAD_MAX_MS = 7_200_000;
 const UNIT_MS: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
 /** Marks the options of a transaction whose key the ledger is known to have. */
@@ -88,7 +90,12 @@ async function checkExpiry(node: Connection, expiryMs: number, isKeyed: boolean)
 
 /** The time of an idle chain stands still, and this machine's clock may be wrong. */
 export function timeOf(node: Connection, status: ApiChainStatusResult): number {
-  return Math.max(node.now(), Number(status.final_time_ms));
+  const nowMs = Math.max(node.now(), Number(status.final_time_ms));
+  const leadMs = nowMs - Date.now();
+  if (leadMs <= NODE_LEAD_MAX_MS) return nowMs;
+  throw new AccessError(`${node.endpoint.url}: the node's time is ${Math.floor(leadMs / 60_000)} ` +
+    "minutes ahead of this machine's, and an expiry allows for 120; correct this machine's " +
+    'clock, or use another node');
 }
 
 export class Envelopes {

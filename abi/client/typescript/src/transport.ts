@@ -50,6 +50,11 @@ export function sleep(ms: number, signal?: AbortSignal): Promise<void> {
   });
 }
 
+function lacksStatements({ cause }: Error): boolean {
+  return cause instanceof RpcError &&
+    (cause.data as { reason?: string } | undefined)?.reason === 'no_statements';
+}
+
 /** What has gone wrong in one run. */
 class Failures {
   readonly excluded = new Map<Endpoint, Error>();
@@ -79,7 +84,7 @@ class Failures {
       // A node that is no coordinator is not at fault while the one that may be is down.
       const isAnyDown = this.excluded.size < this.nodeCount;
       const refusal = [...this.excluded.values()]
-        .find(({ message }) => !(isAnyDown && message.includes('keeps no statements')));
+        .find((error) => !(isAnyDown && lacksStatements(error)));
       throw refusal ?? this.#outage ?? this.#last!;
     }
   }

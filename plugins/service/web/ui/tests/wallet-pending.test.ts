@@ -210,6 +210,15 @@ test('wallet: a request id is called expired only when that is certain', async (
   wire.edits = {};
   await listed(page, '3', 'Expired').waitFor();
   assert.equal(await network.client().balance(payee), '0.99999');
+
+  // Nothing is offered for signing if the node is far ahead.
+  wire.lagMs = -3 * 3_600_000;
+  await go(page, 'Send');
+  await page.getByText('Available:').waitFor();
+  await page.getByLabel('Recipient').fill(payee);
+  await page.getByLabel('Amount').fill('4');
+  await press(page, 'Review');
+  await page.getByText("minutes ahead of this machine's").waitFor();
 });
 
 test('wallet: the outcome of a nonce is reported only when it is certain', async (session) => {
