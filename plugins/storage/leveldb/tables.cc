@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * A LevelDB environment that reads tables with pread. It is in C++ because
- * LevelDB's C interface cannot define an environment.
+ * A LevelDB environment that reads tables with pread, and writes them in large
+ * pieces. It is in C++ because LevelDB's C interface cannot define one.
  */
 #include "tables.h"
 
@@ -12,6 +12,7 @@
 #include <cerrno>
 #include <cstring>
 #include <fcntl.h>
+#include <memory>
 #include <string>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -68,6 +69,49 @@ class TableFile final : public leveldb::RandomAccessFile
     const int fd_;
 };
 
+/* LevelDB flushes a table after each block of 4 KiB, although nothing reads it
+ * before it is synced and closed. Both of those write what is buffered. */
+class BufferedTable final : public leveldb::WritableFile
+{
+  public:
+    /* Takes over the file. */
+    explicit BufferedTable(leveldb::WritableFile *file) : file_(file)
+    {
+    }
+
+    Status Append(const Slice &data) override
+    {
+        return file_->Append(data);
+    }
+
+    Status Flush() override
+    {
+        return Status::OK();
+    }
+
+    Status Sync() override
+    {
+        return file_->Sync();
+    }
+
+    Status Close() override
+    {
+        return file_->Close();
+    }
+
+  private:
+    const std::unique_ptr<leveldb::WritableFile> file_;
+};
+
+bool is_table(const std::string &path)
+{
+    const std::string suffix = ".ldb";
+
+    return path.size() > suffix.size() &&
+           path.compare(path.size() - suffix.size(), suffix.size(), suffix) ==
+               0;
+}
+
 class UnmappedEnv final : public leveldb::EnvWrapper
 {
   public:
@@ -90,6 +134,17 @@ class UnmappedEnv final : public leveldb::EnvWrapper
         }
         *result = new TableFile(path, fd);
         return Status::OK();
+    }
+
+    Status NewWritableFile(const std::string &path,
+                           leveldb::WritableFile **result) override
+    {
+        Status status = EnvWrapper::NewWritableFile(path, result);
+
+        if (status.ok() && is_table(path)) {
+            *result = new BufferedTable(*result);
+        }
+        return status;
     }
 };
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * Makes LevelDB read its table files instead of mapping them.
+ * Makes LevelDB read its table files instead of mapping them, and write them
+ * with fewer system calls.
  *
  * LevelDB never caches an uncompressed block of a mapped file, and every page
  * that it touches there stays in the resident set of the process. With pread,
