@@ -229,12 +229,25 @@ static int has_key(const struct vt_cached *entry,
            memcmp(key_of(entry).ptr, key->bytes, key->len) == 0;
 }
 
+/* A transaction comes back to the same few entries, and finds them here without
+ * hashing their keys. Keys that share a slot only take the usual way. */
+static struct vt_cached **recent_slot(struct vt_ledger_store *store,
+                                      const struct vt_entry_key *key)
+{
+    const size_t slots = sizeof store->recent / sizeof store->recent[0];
+    const size_t sample =
+        key->len == 0 ? 0 : key->bytes[key->len / 4] + key->bytes[key->len - 1];
+
+    return &store->recent[(key->type->id + sample) % slots];
+}
+
 /* Returns NULL if the store has failed. */
 static struct vt_cached *find(struct vt_ledger_store *store,
                               const struct vt_entry_key *key)
 {
     struct cache_key short_key = {.type = key->type->id,
                                   .len = (uint16_t)key->len};
+    struct vt_cached **recent = recent_slot(store, key);
 
     if (store->cache == NULL) {
         store->cache =
@@ -243,20 +256,19 @@ static struct vt_cached *find(struct vt_ledger_store *store,
     if (vt_store_fail(store, store->cache == NULL ? VT_E_NOMEM : VT_OK)) {
         return NULL;
     }
-    /* A write usually follows the read of the same entry. */
-    if (store->recent != NULL && has_key(store->recent, key)) {
-        return store->recent;
+    if (*recent != NULL && has_key(*recent, key)) {
+        return *recent;
     }
     if (key->len <= sizeof short_key.bytes) {
         memcpy(short_key.bytes.b, key->bytes, key->len);
     } else {
         vt_entry_key_hash(key, &short_key.bytes);
     }
-    store->recent = vt_map_get(store->cache, &short_key);
-    if (store->recent == NULL) {
-        store->recent = fetch(store, key, &short_key);
+    *recent = vt_map_get(store->cache, &short_key);
+    if (*recent == NULL) {
+        *recent = fetch(store, key, &short_key);
     }
-    return store->recent;
+    return *recent;
 }
 
 int vt_store_get(struct vt_ledger_store *store, const struct vt_entry_key *key,

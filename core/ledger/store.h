@@ -61,7 +61,7 @@ struct vt_ledger_store {
     const struct vt_ledger_store *base; /* NULL unless it is a fork */
     uint8_t seed[16];
     struct vt_map *cache;
-    struct vt_cached *recent;
+    struct vt_cached *recent[32];
     struct vt_arena arena;
     struct vt_buf journal, encoded;
     uint64_t generation;

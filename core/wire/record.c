@@ -115,10 +115,16 @@ static int read_record(const struct vt_record_type *type, struct vt_rd *rd,
 
 static uint64_t read_number(struct vt_rd *rd, size_t width)
 {
-    uint8_t bytes[8] = {0};
+    const struct vt_view bytes = vt_rd_bytes(rd, width);
+    uint64_t number = 0;
 
-    vt_rd_copy(rd, bytes, width);
-    return vt_get_u64(bytes);
+    if (bytes.len == sizeof number) {
+        return vt_get_u64(bytes.ptr);
+    }
+    for (size_t i = bytes.len; i > 0; i--) {
+        number = number << 8 | bytes.ptr[i - 1];
+    }
+    return number;
 }
 
 static int read_integer(const struct vt_field_type *f, struct vt_rd *rd,

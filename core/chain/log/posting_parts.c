@@ -36,20 +36,22 @@ static void put_bytes(struct encoder *e, const void *bytes, size_t len)
     }
 }
 
+static size_t significant_bytes(uint64_t number)
+{
+    return number == 0 ? 0 : 8 - (size_t)__builtin_clzll(number) / 8;
+}
+
+/* Writes all 16 bytes, which is faster than a loop whose length varies. What
+ * follows overwrites the high zeros, and VT_PART_MAX has room for the last. */
 static void put_number(struct encoder *e, struct vt_amount number)
 {
-    uint8_t *len = e->at++;
-    uint64_t rest = number.lo;
+    const size_t len = number.hi != 0 ? 8 + significant_bytes(number.hi)
+                                      : significant_bytes(number.lo);
 
-    if (number.hi != 0) {
-        vt_put_u64(e->at, number.lo);
-        e->at += sizeof number.lo;
-        rest = number.hi;
-    }
-    for (; rest != 0; rest >>= 8) {
-        *e->at++ = (uint8_t)rest;
-    }
-    *len = (uint8_t)(e->at - len - 1);
+    e->at[0] = (uint8_t)len;
+    vt_put_u64(e->at + 1, number.lo);
+    vt_put_u64(e->at + 9, number.hi);
+    e->at += 1 + len;
 }
 
 static void put_party(struct encoder *e, const struct vt_party *party)

@@ -15,8 +15,10 @@
 /* A statement reads a part for each entry, so a part is about as large as what
  * a store reads at once. */
 #define VT_PART_POSTINGS 64u
-/* A posting gains at most an id, and the lengths of its numbers. */
-#define VT_PART_MAX (VT_PART_POSTINGS * (VT_POSTING_MAX + VT_HASH_LEN + 5u))
+/* A posting gains at most an id, and the lengths of its numbers. The encoder
+ * also writes up to 16 bytes past the end. */
+#define VT_PART_MAX                                                            \
+    (VT_PART_POSTINGS * (VT_POSTING_MAX + VT_HASH_LEN + 5u) + 16u)
 
 /* Takes the next part from a list, and returns its length, or 0 at the end.
  * Unless `txs` is NULL, it has the block's transactions, whose ids are stored.
