@@ -420,12 +420,17 @@ int vt_writer_begin(struct vt_writer *w)
     return w->status == VT_OK;
 }
 
-static void note(struct vt_writer *w, vt_status status)
+void vt_writer_fail(struct vt_writer *w, vt_status status, const char *what)
 {
     if (w->status == VT_OK && status != VT_OK) {
-        w->status = vt_err_set(w->err, status, "%s: %s", w->refusal,
-                               vt_status_text(status));
+        w->status =
+            vt_err_set(w->err, status, "%s: %s", what, vt_status_text(status));
     }
+}
+
+static void note(struct vt_writer *w, vt_status status)
+{
+    vt_writer_fail(w, status, w->refusal);
 }
 
 void vt_writer_put(struct vt_writer *w, uint32_t space, struct vt_view key,

@@ -119,6 +119,8 @@ void vt_writer_put(struct vt_writer *w, uint32_t space, struct vt_view key,
 void vt_writer_put_buf(struct vt_writer *w, uint32_t space, struct vt_view key,
                        const struct vt_buf *value);
 void vt_writer_del(struct vt_writer *w, uint32_t space, struct vt_view key);
+/* Fails with this status unless it is VT_OK. `what` begins the error. */
+void vt_writer_fail(struct vt_writer *w, vt_status status, const char *what);
 /* Records that the blocks below this height are pruned. */
 void vt_log_put_first(struct vt_writer *w, uint64_t height);
 /* Commits, or aborts after a failure. Returns status. */

@@ -6,14 +6,14 @@
 #include "chain/log/posting_steps.h"
 
 #include "base/bytes.h"
-#include "base/status.h"
 #include "chain/log/behind_queue.h"
 #include "ledger/posting_tree.h"
 
-/* The first byte of a key; the lower ones belong to postings.c. */
+/* The first byte of a key; the lower ones are in posting_rows.h. */
 enum row_kind { NUMBER_BY_HEIGHT = 16, STEP_BY_NUMBER };
 
 #define KEY_LEN 9u
+#define FAILURE "the posting tree's rows"
 #define STEP_MAX (sizeof(struct vt_posting_step))
 
 static struct vt_view key_of(enum row_kind kind, uint64_t number,
@@ -22,14 +22,6 @@ static struct vt_view key_of(enum row_kind kind, uint64_t number,
     out[0] = (uint8_t)kind;
     vt_put_u64be(out + 1, number);
     return vt_view_of(out, KEY_LEN);
-}
-
-static void fail_unless_ok(struct vt_writer *w, vt_status status)
-{
-    if (status != VT_OK && w->status == VT_OK) {
-        w->status = vt_err_set(w->err, status, "the posting tree's rows: %s",
-                               vt_status_text(status));
-    }
 }
 
 void vt_posting_step_put(struct vt_writer *w,
@@ -48,7 +40,7 @@ void vt_posting_step_put(struct vt_writer *w,
                   key_of(NUMBER_BY_HEIGHT, done->block->header.height, key),
                   vt_view_of(number, sizeof number));
     (void)vt_buf_put(&value, step->leaf.b, VT_HASH_LEN);
-    fail_unless_ok(w, vt_posting_tree_encode(&step->before, &value));
+    vt_writer_fail(w, vt_posting_tree_encode(&step->before, &value), FAILURE);
     vt_writer_put(w, STATE_POSTINGS,
                   key_of(STEP_BY_NUMBER, step->before.blocks, key),
                   vt_buf_view(&value));
@@ -81,7 +73,7 @@ void vt_posting_step_delete(struct vt_writer *w, uint64_t height)
         vt_writer_del(w, STATE_POSTINGS, key_of(STEP_BY_NUMBER, number, key));
         vt_writer_del(w, STATE_POSTINGS, key_of(NUMBER_BY_HEIGHT, height, key));
     } else if (status != VT_E_NOTFOUND) {
-        fail_unless_ok(w, status);
+        vt_writer_fail(w, status, FAILURE);
     }
 }
 
