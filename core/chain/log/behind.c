@@ -275,7 +275,7 @@ static vt_status write_flight(struct vt_behind *behind)
     struct vt_writer w = {.store = &behind->pages.ledger[VT_LEDGER_ASSET],
                           .refusal = STATE_REFUSAL,
                           .err = &behind->err};
-    struct vt_census census = {behind->next.gas, vt_census_put_asset, &w};
+    struct vt_census census = {vt_census_put_asset, &w};
 
     if (behind->flying > 0) {
         put_indexes(&w, behind);
@@ -283,7 +283,6 @@ static vt_status write_flight(struct vt_behind *behind)
     for (size_t i = 0; i < behind->flying; i++) {
         vt_census_count_block(&census, behind->flight[i]->done.exec);
     }
-    behind->next.gas = census.gas;
     return vt_writer_commit(&w, 0) == VT_OK
                ? vt_pages_write(&behind->pages, &behind->next, behind->scope,
                                 &behind->err)

@@ -9,7 +9,6 @@
 #include "chain/log/logstore.h"
 
 struct vt_census {
-    struct vt_amount gas;                                  /* unused */
     void (*on_asset)(void *ctx, const struct vt_hash *id); /* may repeat one */
     void *ctx;
 };

@@ -14,7 +14,6 @@
 struct vt_checkpoint {
     struct vt_tip tip; /* its state is NULL unless a function says otherwise */
     struct vt_hash state_root;
-    struct vt_amount gas; /* unused */
     uint8_t head[VT_STATE_HEAD_LEN];
 };
 
