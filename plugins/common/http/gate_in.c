@@ -12,6 +12,7 @@
 #include <time.h>
 
 #define TOO_MANY_BODIES "too many requests at a time"
+#define SHORT_BODY_DIVISOR 64u /* of the largest size */
 #define NO_MEMORY "no memory for a request"
 
 static uint64_t now_ns(void)
@@ -82,25 +83,30 @@ static void hand_over(struct vt_gate_conn *conn, struct evbuffer *in)
     }
     conn->state = VT_CONN_BUSY;
     vt_gate_timer_ms(conn, conn->http->args.answer_ms);
-    vt_gate_dispatch(conn);
-    /* A client may close its half after a body and still wait for the answer,
-     * so the end of its input must not be seen yet. */
-    if (conn->state == VT_CONN_BUSY && conn->head.method == VT_HTTP_POST) {
+    /* A client may close its half and still wait for the answer, so the end of
+     * its input must not be seen yet. A page's client thus also keeps its place
+     * until the work that it has started is over. */
+    if (conn->head.method == VT_HTTP_POST ||
+        conn->http->args.rules.is_for_pages) {
         (void)bufferevent_disable(conn->socket, EV_READ);
     }
+    vt_gate_dispatch(conn);
 }
 
 /* Grants memory and time for a body that is now known to have at least `len`
- * bytes. Returns 0 if the bodies of all clients leave no room. */
+ * bytes. Returns 0 if the bodies of all clients leave no room. A short one is
+ * always taken, so that a few stalled uploads cannot stop ordinary calls. */
 static int reserve_body(struct vt_gate_conn *conn, uint64_t len)
 {
     struct vt_gate *http = conn->http;
+    const uint64_t largest = http->args.rules.body_max_bytes;
     const uint64_t total = http->body_bytes - conn->body_len + len;
     const uint64_t spent_ns = now_ns() - conn->body_began_ns;
     const uint64_t allowed_ns =
         http->args.head_deadline_ns + len * 1000000000u / VT_GATE_BODY_RATE;
 
-    if (total > http->args.rules.body_max_bytes * VT_GATE_BODIES) {
+    if (len > largest / SHORT_BODY_DIVISOR &&
+        total > largest * VT_GATE_BODIES) {
         return 0;
     }
     http->body_bytes = total;

@@ -442,6 +442,9 @@ vt_status vt_http_stream(struct vt_http_call *call, const char *type,
     }
     send_head(call, 200, type);
     (void)event_del(conn->timer);
+    if (conn->head.method != VT_HTTP_POST) { /* to notice that it has left */
+        (void)bufferevent_enable(conn->socket, EV_READ);
+    }
     conn->on_drained = on_drained;
     conn->ctx = ctx;
     vt_gate_write(conn);

@@ -165,6 +165,9 @@ class Limits(Case):
             refused.append(self.send(port, head))
             self.assertTrue(select.select(refused[-1:], [], [], 60)[0])
         self.assert_refused(refused, 503)
+        short = "POST /rpc HTTP/1.1\r\nHOST\r\nContent-Length: 2\r\n\r\n{}"
+        for port in self.PORTS:
+            self.assertNotEqual(self.send(port, short).recv(12), b"HTTP/1.1 503")
         kept.sendall(bytes(BODY_MAX))
         self.assertEqual(kept.recv(12), b"HTTP/1.1 405")
 
@@ -175,6 +178,11 @@ class Limits(Case):
             self.assertEqual(kept.recv(12), b"HTTP/1.1 200")
         self.assert_refused([self.send(PORT + 2, request)], 503)
         self.assertEqual(self.site(PORT + 3).ask("/config.json").status, 200)
+
+    def test_a_client_that_closes_its_half_gets_its_answer(self) -> None:
+        client = self.send(PORT, f"GET /files/main/{'0' * 64}/0 HTTP/1.1\r\nHOST\r\n\r\n")
+        client.shutdown(socket.SHUT_WR)
+        self.assertEqual(client.recv(12), b"HTTP/1.1 404")
 
     def test_a_body_may_be_chunked_or_missing(self) -> None:
         post = "POST /rpc HTTP/1.1\r\nHOST\r\nConnection: close\r\n"
