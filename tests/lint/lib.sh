@@ -22,7 +22,7 @@ trap 'exit 130' INT TERM
 lint_all_files()
 {
     if [ -n "${VT_LINT_FILES:-}" ]; then
-        echo "$VT_LINT_FILES" | tr ' ' '\n'
+        echo "$VT_LINT_FILES" | tr ' ' '\n' | sed '/^$/d'
         return
     fi
     inside=

@@ -180,7 +180,8 @@ class Limits(Case):
         self.assertEqual(self.site(PORT + 3).ask("/config.json").status, 200)
 
     def test_a_client_that_closes_its_half_gets_its_answer(self) -> None:
-        client = self.send(PORT, f"GET /files/main/{'0' * 64}/0 HTTP/1.1\r\nHOST\r\n\r\n")
+        path = f"/files/main/{'0' * 64}/0"
+        client = self.send(PORT, f"GET {path} HTTP/1.1\r\nHOST\r\n\r\n")
         client.shutdown(socket.SHUT_WR)
         self.assertEqual(client.recv(12), b"HTTP/1.1 404")
 
