@@ -43,7 +43,7 @@ static int adds_up(const struct vt_json *statement)
 void vt_fuzz_statement(const struct vt_fuzz_target *self, struct vt_view bytes)
 {
     struct vt_statement_ground ground = {
-        .chain = "main", .rules = &rules, .time_ms = UINT64_MAX};
+        .chain = "main", .rules = &rules, .header.time_ms = INT64_MAX};
     SCOPED_BUF proof = VT_BUF_INIT(VT_PROOF_MAX);
     struct vt_err err = VT_ERR_INIT;
     SCOPED_JSON statement = NULL;
@@ -52,10 +52,11 @@ void vt_fuzz_statement(const struct vt_fuzz_target *self, struct vt_view bytes)
     (void)self;
     if (vt_json_parse(bytes, bytes.len, &file, NULL) != VT_OK ||
         vt_json_get_hex(file, "proof.state.proof", &proof, NULL) != VT_OK ||
-        vt_state_proof_root(vt_buf_view(&proof), &ground.state_root) != VT_OK) {
+        vt_state_proof_root(vt_buf_view(&proof), &ground.header.state_root) !=
+            VT_OK) {
         return;
     }
-    ground.height = vt_json_u64_or(file, "height", 0);
+    ground.header.height = vt_json_u64_or(file, "height", 0);
     if (vt_statement_check(file, &ground, &statement, &err) == VT_OK) {
         vt_fuzz_must(adds_up(statement), "a proven statement adds up");
     } else {
