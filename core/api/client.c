@@ -345,6 +345,7 @@ vt_status vt_client_batch(struct vt_client *c, const char *method,
             status = not_rpc(c, why.text, err);
         } else if (!vt_json_is_array(*out)) {
             vt_json_free(*out);
+            *out = NULL;
             status = not_rpc(c, "the request was a batch", err);
         }
     }

@@ -94,6 +94,7 @@ static vt_status read_answer(const char *url, CURLcode code,
     if (error != NULL) {
         (void)vt_err_set(err, VT_E_DENIED, "%s", error);
         vt_json_free(*out);
+        *out = NULL;
         return VT_E_DENIED;
     }
     return VT_OK;
