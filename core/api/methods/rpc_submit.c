@@ -9,6 +9,7 @@
 #include "api/waiters.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/status.h"
 #include "ledger/request.h"
 #include "modules/bank/bank.h"
 #include "modules/contracts/contracts.h"
@@ -77,11 +78,20 @@ static int is_done(struct vt_submission *s)
 {
     struct vt_chain *chain = s->hop.chain->chain;
     struct vt_tx_status where;
+    vt_status status = vt_chain_tx(chain, &s->id, &where);
 
-    if (vt_chain_tx(chain, &s->id, &where) != VT_OK ||
-        where.where != VT_TX_FINAL ||
-        (!vt_hash_is_zero(&where.receipt.result) &&
-         vt_chain_run_result(chain, &s->id, &s->run) != VT_OK)) {
+    if (status == VT_OK && !vt_hash_is_zero(&where.receipt.result)) {
+        status = vt_chain_run_result(chain, &s->id, &s->run);
+    }
+    /* A client takes these refusals as proof, and signs the payment again. */
+    if (status != VT_OK &&
+        (s->code == VT_TX_REPLAY || s->code == VT_TX_EXPIRED)) {
+        s->code = VT_TX_POOL_FULL;
+        (void)snprintf(s->text, sizeof s->text,
+                       "this node cannot look up whether it has run: %s",
+                       vt_status_text(status));
+    }
+    if (status != VT_OK || where.where != VT_TX_FINAL) {
         return 0;
     }
     s->height = where.height;
