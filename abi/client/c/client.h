@@ -114,8 +114,7 @@ void sdk_fail_request(const struct sdk_connection *connection, vt_status status,
 
 /* ---- health.c ------------------------------------------------------------ */
 
-/* Operators need these methods most when no node is healthy. */
-int sdk_is_diagnostic(const char *method);
+enum sdk_use sdk_use_of(vtc_client *client, const char *method);
 /* Tells the program that no node is healthy, and returns its answer. */
 int sdk_report_outage(const vtc_client *client, const vtc_error *outage);
 /* Sets the error unless the node is healthy, or was chosen as the fallback a
@@ -169,6 +168,8 @@ struct sdk_draft {
     struct vt_tx envelope;
     struct vt_buf payload, hex;
     uint64_t gas_decimals;
+    int has_request_ids;      /* The chain has the rule version for them. */
+    uint64_t resend_until_ms; /* Until then, one may replace a lost nonce. */
 };
 
 /* Checks the options, and settles the payload, the gas limit and the fee. Call

@@ -299,6 +299,7 @@ static void choose_request(struct sdk_connection *c, struct sdk_draft *d,
         o->request_expiry_ms == 0 ? REQUEST_EXPIRY_MS : o->request_expiry_ms;
     struct vt_tx *envelope = &d->envelope;
 
+    d->has_request_ids = rules >= REQUEST_RULES;
     if (o->request_id != NULL && rules < REQUEST_RULES) {
         sdk_fail(error, VTC_INPUT,
                  "a request id needs rule version %u, but the chain has "

@@ -10,7 +10,8 @@
 
 #define VERDICT_MS 2000u
 
-int sdk_is_diagnostic(const char *method)
+/* Operators need these methods most when no node is healthy. */
+static int is_diagnostic(const char *method)
 {
     static const char *const starts[] = {"chain.status",
                                          "chain.draft_recovery",
@@ -25,6 +26,22 @@ int sdk_is_diagnostic(const char *method)
         }
     }
     return !sdk_takes_chain(method);
+}
+
+enum sdk_use sdk_use_of(vtc_client *client, const char *method)
+{
+    const int is_lookup =
+        strcmp(method, "tx.get") == 0 || strcmp(method, "tx.proof") == 0;
+    uint64_t written;
+
+    if (is_diagnostic(method)) {
+        return SDK_DIAGNOSIS;
+    }
+    (void)pthread_mutex_lock(&client->lock);
+    written = client->written;
+    (void)pthread_mutex_unlock(&client->lock);
+    /* Until it has written, a lookup takes the nodes as a submission does. */
+    return is_lookup && written == 0 ? SDK_SUBMISSION : SDK_READ;
 }
 
 int sdk_report_outage(const vtc_client *client, const vtc_error *outage)

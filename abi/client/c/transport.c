@@ -132,8 +132,7 @@ struct vt_json *sdk_rpc(vtc_client *client, const char *method,
     }
     if (sdk_given(client, "the client", error) &&
         sdk_given(method, "the method", error)) {
-        sdk_run(client, sdk_is_diagnostic(method) ? SDK_DIAGNOSIS : SDK_READ, 0,
-                make_call, &call, error);
+        sdk_run(client, sdk_use_of(client, method), 0, make_call, &call, error);
     }
     return call.result;
 }
@@ -322,19 +321,23 @@ void sdk_run(vtc_client *client, enum sdk_use use, uint32_t timeout_ms,
     const uint64_t deadline =
         sdk_now_ms() + (timeout_ms == 0 ? client->timeout_ms : timeout_ms);
     const int is_alone = client->node_count == 1;
+    /* The only node gets a submission in any state, so a first check would
+     * delay it. */
+    const int is_direct =
+        is_alone && (use == SDK_DIAGNOSIS || use == SDK_SUBMISSION);
     struct run run = {.client = client,
                       .task = task,
                       .context = context,
                       /* There is no better node to wait for. */
                       .use = use == SDK_SEARCH && is_alone ? SDK_READ : use,
-                      .must_check = !client->allows_stale &&
-                                    !(use == SDK_DIAGNOSIS && is_alone),
+                      .must_check = !client->allows_stale && !is_direct,
                       .first = client->current};
     uint32_t pause = BACKOFF_FIRST_MS;
 
     while (sdk_ok(error) && !run_round(&run, error)) {
         uint16_t jitter = 0;
 
+        run.must_check |= use == SDK_SUBMISSION && !client->allows_stale;
         if (!sdk_ok(&run.missing)) {
             *error = run.missing;
         } else if (use == SDK_DIAGNOSIS && run.must_check) {

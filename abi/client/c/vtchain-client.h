@@ -243,19 +243,23 @@ typedef struct {
     /* Your name for the order, 1 to 256 bytes. The chain runs at most one
      * transaction for each sender and name while it remembers the name, which
      * is a day by default. A repeat has the first outcome. It needs rule
-     * version 3, where the default is a random id. */
+     * version 3. */
     const char *request_id;
-    /* How long a request may wait for a block: 5 minutes. With a random id, the
-     * limit is 10. */
+    /* How long a request may wait for a block: 5 minutes. Without
+     * `request_id`, it asks for a random id instead of a nonce, and may be at
+     * most 10 minutes. */
     uintptr_t request_expiry_ms;
-    uintptr_t ordered; /* If not 0, it has a nonce instead of a request id. */
+    /* If not 0, it fails if another writer takes the nonce, instead of being
+     * sent with a random request id. */
+    uintptr_t ordered;
     void *reserved[5];
 } vtc_send_options;
 
 /* Signs the transaction, submits it and waits until it is final. Another call
- * submits the same bytes and needs no key, so it is always safe to repeat. Only
- * with `request_id` does the first call sign again, if an attempt has expired
- * and the timeout has not passed. */
+ * submits the same bytes and needs no key, so it is always safe to repeat.
+ * Within its timeout, the first call signs again, and calls `on_signed` again,
+ * if an attempt with `request_id` has expired, or, from rule version 3 on, if
+ * another writer has taken the nonce. */
 void vtc_tx_send(vtc_tx *tx, const vtc_key *key,
                  const vtc_send_options *options, vtc_error *error);
 /* Makes and sends one transfer of the token. It returns the transaction also if

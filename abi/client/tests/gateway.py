@@ -19,13 +19,15 @@ class Gateway:
 
     `status` replaces members of chain.status, and `methods` lists the calls so far.
     `on_submit` gets the bytes of each tx.submit in hexadecimal, and may return the code
-    of a refusal to give in the node's place. `clock_offset` shifts the node's clock.
+    of a refusal to give in the node's place; an OSError in it closes the connection.
+    `account` replaces members of account.get. `clock_offset` shifts the node's clock.
     `on_statement` gets the parameters and the result of each account.statement, and may
     change the result. `error_message` replaces the message of the node's errors.
     """
 
     def __init__(self, target: str, **status: Any) -> None:
         self.status = status
+        self.account: dict[str, Any] = {}
         self.on_submit: Callable[[str], str | None] = lambda _: None
         self.on_statement: Callable[[Any, Any], object] = lambda _, __: None
         self.clock_offset = 0.0
@@ -58,6 +60,8 @@ class Gateway:
                 gateway.methods.append(method)
                 if method == "chain.status" and "result" in reply:
                     reply["result"] |= gateway.status
+                if method == "account.get" and "result" in reply:
+                    reply["result"] |= gateway.account
                 if method == "account.statement" and "result" in reply:
                     gateway.on_statement(call["params"], reply["result"])
                 if gateway.error_message and "error" in reply:

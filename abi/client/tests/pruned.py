@@ -24,23 +24,18 @@ Ask = Callable[[str, str], str]
 
 
 class Node:
-    """Gives one answer to every call, and notes each call's Authorization header.
-
-    It leaves out a client's check of its health, unless `method` is that very call.
-    """
+    """Gives one answer to every call, and notes each call's Authorization header."""
 
     def __init__(self, answer: dict[str, Any], unix_path: str = "",
                  tls: bool = False) -> None:
         self.answer = answer
-        self.method = "tx.get"
         self.tokens: list[str | None] = []
         node = self
 
         class Handler(BaseHTTPRequestHandler):
             def do_POST(self) -> None:
                 call = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-                if call["method"] != "chain.status" or node.method == "chain.status":
-                    node.tokens.append(self.headers["Authorization"])
+                node.tokens.append(self.headers["Authorization"])
                 body = json.dumps({"jsonrpc": "2.0", "id": call["id"], **node.answer})
                 self.send_response(200)
                 self.send_header("Content-Type", "application/json")
@@ -84,7 +79,7 @@ def check(ask: Ask, origin: Node | None = None) -> None:
     node = origin or Node({})
 
     def expect(words: str, answer: dict[str, Any], method: str = "tx.get") -> None:
-        node.answer, node.method, node.tokens = answer, method, []
+        node.answer, node.tokens = answer, []
         outcome = ask(node.url, method)
         assert words in outcome, f"no {words!r} in {outcome!r}"
         assert node.tokens == [f"Bearer {TOKEN}"], node.tokens

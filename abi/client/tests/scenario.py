@@ -14,9 +14,12 @@ import socket
 import subprocess
 import sys
 import time
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from decimal import Decimal
 from pathlib import Path
+from typing import Any
 
 import pruned
 from driver import Adapter
@@ -39,6 +42,7 @@ NONCE_AT = 71
 # The offsets of the guard and the expiry in such a transaction of version 3.
 GUARD_AT, EXPIRY_AT = 72, 105
 NONCE, RANDOM_ID, REQUEST_KEY = range(3)
+WITH_RANDOM_ID = {"request_expiry_ms": 300_000}
 # The opening balance, the entries and the closing balance of the multisig account.
 BOARD_STATEMENT = [0, 10, -1, -2, -4, 3]
 # What an unhealthy node has in its status, and what a client says about it.
@@ -247,7 +251,7 @@ class Scenario:
 
     def a_rejection_leaves_no_gap(self):
         self.connect()
-        first, refused, last = self.pay("1", "9999999", "2", key=ERIN, ordered=True)
+        first, refused, last = self.pay("1", "9999999", "2", key=ERIN)
         same((refused["error"], refused["code"]), ("RejectedError", "no_funds"))
         same(first["result"]["receipt"]["code"], "done")
         same(Decimal(last["result"]["receipt"]["fee"]), FEE)
@@ -257,14 +261,14 @@ class Scenario:
 
     def any_kind_can_be_sent(self):
         raw = self.dry_run("asset", "register", "GOLD", "--name", "Gold")["raw"]
-        send = {"key": ALICE, "raw": raw, "ordered": True}
+        send = {"key": ALICE, "raw": raw}
         self.sdk.ok("send", **send)
         failed = self.sdk.fails("ExecutionError", "send", **send)
         same((failed["code"], self.nonce()), ("asset_exists", 2))
         # Another program may use the key in between.
         vtchain("notary", "add", "ab" * 32, "--key", ALICE, "--chain", "trade",
                 "--node", self.nodes[WITNESS])
-        same(self.paid("1", ordered=True)["receipt"]["code"], "done")
+        same(self.paid("1")["receipt"]["code"], "done")
         same(self.sdk.fails("RpcError", "rpc", method="block.get",
                             params={"height": 10**9})["code"], "-32001n")
 
@@ -290,7 +294,7 @@ class Scenario:
         self.connect(Relay(self.nodes[0], lambda _: True).address, timeout_ms=200)
         wait_until("node1 has caught up", lambda: self.nonce() == self.network.post(
             0, "account.get", {"chain": "trade", "address": self.alice})["nonce"])
-        [lost] = self.pay("7", ordered=True)
+        [lost] = self.pay("7")
         same(lost["error"], "OutcomeUnknownError")
         same(lost["transaction"], self.sdk.ok("last_signed"))
         self.connect()
@@ -421,14 +425,23 @@ class Scenario:
         wait_until("the verdict has expired",
                    lambda: "error" in self.sdk.ask("balance", **read))
         self.sdk.fails("UnavailableError", "balance", f"to block {height}", **read)
+        self.sdk.fails("UnavailableError", "rpc", f"to block {height}", method="tx.get",
+                       params={"id": pruned.TX})
         # Only reads wait for the client's writes.
-        outage.unlink(missing_ok=True)
+        sick.methods.clear()
         [signed] = self.sign_many(1)
         same(self.submit_many([signed]), [None])
         same(self.sdk.ok("wait", **signed)["id"], signed["id"])
-        assert "halted" in outage.read_text()
+        assert "chain.status" not in sick.methods, sick.methods
         del sick.status["executed_height"]
         same(Decimal(self.sdk.ok("balance", **read)), self.balance(self.carol))
+        # The node is checked once a submission has failed.
+        outage.unlink(missing_ok=True)
+        refusals = ["pool_sender_full"]
+        sick.on_submit = lambda _: refusals.pop() if refusals else None
+        self.connect(sick.url)
+        same(self.sdk.ok("wait", **signed)["id"], signed["id"])
+        assert "halted" in outage.read_text()
         outage.unlink()
 
     def reads_include_the_own_writes(self) -> None:
@@ -536,7 +549,7 @@ class Scenario:
         nonce = self.nonce()
         for limit, used in [(None, 0), (10**8, 1)]:
             failed = self.sdk.fails("ContractError", "call", "at most 100", **add,
-                                    args=["101n"], gas_limit=limit, ordered=True)
+                                    args=["101n"], gas_limit=limit)
             same((failed["reason"], self.nonce()), ("TooMuch", nonce + used))
         same(self.sdk.fails("ContractError", "view", contract=address, method="echo",
                             args=["1n"])["reason"], "TypeError")
@@ -551,7 +564,7 @@ class Scenario:
         before, nonce = self.balance(self.carol), self.nonce()
         pay = {"to": self.carol, "amount": "2"}
         add = {"contract": self.probe, "method": "add"}
-        self.settle(self.sdk.ok("compound", key=ALICE, ordered=True,
+        self.settle(self.sdk.ok("compound", key=ALICE,
                                 actions=[pay, add | {"args": ["3n"]}, pay]))
         same(self.sdk.fails("ContractError", "compound", key=ALICE, actions=[
             pay, add | {"args": ["101n"]}])["reason"], "TooMuch")
@@ -645,12 +658,13 @@ class Scenario:
     def the_options_choose_the_guard(self) -> None:
         self.connect()
         nonce = self.nonce()
-        for options, guard in [({}, RANDOM_ID), ({"ordered": True}, NONCE),
+        for options, guard in [({}, NONCE), (WITH_RANDOM_ID, RANDOM_ID),
+                               (WITH_RANDOM_ID | {"ordered": True}, NONCE),
                                ({"request_id": "x" * 256}, REQUEST_KEY),
                                ({"valid_for": 999}, NONCE)]:
             same(self.paid("1", **options)["repeated"], False)
             same(guard_of(self.last_raw()), guard)
-        same(self.nonce(), nonce + 2)
+        same(self.nonce(), nonce + 3)
         self.paid("1", request_id="patient", request_expiry_ms=80_000_000)
         for wrong in ({"request_id": ""}, {"request_id": "密" * 86},
                       {"request_id": "a", "ordered": True},
@@ -674,7 +688,135 @@ class Scenario:
         assert refused.get("error") == "InputError", refused
         assert "rule version" in refused["message"], refused
         same([reply.get("error") for reply in self.pay("1", "1")], [None, None])
-        same(self.rpc("account.get", "scratch", address=self.alice)["nonce"], 2)
+        self.paid("1", **WITH_RANDOM_ID)
+        same(self.rpc("account.get", "scratch", address=self.alice)["nonce"], 3)
+
+    def contend(self, interfere: Callable[[str, int], str | None],
+                status: dict[str, Any] | None = None, gap: int = 0,
+                timeout_ms: int = 90_000, **options: Any) -> tuple[str, list[int]]:
+        """Pays once, while `interfere` gets each submission and its number.
+
+        Returns "done" or the error, and the guard of each transaction that was sent.
+        """
+        before, sent = self.balance(self.carol), []
+
+        def on_submit(raw: str) -> str | None:
+            sent.append(raw)
+            return interfere(raw, len(sent))
+
+        gateways = [Gateway(self.nodes[WITNESS], **status or {}) for _ in range(2)]
+        for gateway in gateways:
+            gateway.on_submit = on_submit
+            gateway.account = {"next_nonce": self.nonce() + gap}
+        self.connect(*(gateway.url for gateway in gateways), timeout_ms=timeout_ms,
+                     request_timeout_ms=60_000)
+        [reply] = self.pay("1", **options)
+        signed = self.sdk.ok("last_signed")
+        same(signed["raw"], sent[-1])
+        if "result" in reply:
+            same(reply["result"]["id"], signed["id"])
+            same(self.balance(self.carol) - before, 1)
+        # Whatever was replaced can never run, even if somebody submits it again.
+        self.connect()
+        for raw in set(sent) - {sent[-1]}:
+            replaced = self.sdk.ok("decode", raw=raw)[0]
+            same(self.sdk.fails("RejectedError", "wait", id=replaced, raw=raw)["code"],
+                 "replay")
+        result = reply["code"] if reply.get("error") == "RejectedError" else reply.get(
+            "error", "done")
+        return result, [*map(guard_of, dict.fromkeys(sent))]
+
+    def take_the_nonce(self, _: str, number: int) -> None:
+        if number == 1:
+            self.cli("tx", "send", self.network.accounts["erin"], "1")
+
+    def take_the_nonce_and_hang_up(self, raw: str, number: int) -> None:
+        self.take_the_nonce(raw, number)
+        if number == 1:
+            raise ConnectionResetError
+
+    def a_lost_nonce_is_replaced_by_a_random_id(self) -> None:
+        resent = "done", [NONCE, RANDOM_ID]
+        same(self.contend(self.take_the_nonce), resent)
+        same(self.contend(self.take_the_nonce, asynchronous=True), resent)
+        same(self.contend(self.take_the_nonce_and_hang_up), resent)
+        # No history is needed to know that bytes which nobody had have not run.
+        same(self.contend(self.take_the_nonce, {"first_height": 2}), resent)
+
+        def wait_then_run(raw: str, number: int) -> str | None:
+            self.take_the_nonce(raw, number - 1)
+            return "pool_underpriced" if number == 1 else None
+
+        same(self.contend(wait_then_run), resent)
+
+        def refuse_both(raw: str, number: int) -> str:
+            self.take_the_nonce(raw, number)
+            return "replay"
+
+        same(self.contend(refuse_both), ("replay", [NONCE, RANDOM_ID]))
+        for options in ({"ordered": True}, {"valid_for": 99}, {"status": {"rules": 2}}):
+            same(self.contend(self.take_the_nonce, **options), ("replay", [NONCE]))
+
+    def an_undecided_nonce_is_not_replaced(self) -> None:
+        before = self.balance(self.carol)
+
+        def run_but(*answers: str) -> Callable[[str, int], str | None]:
+            """The payment runs, whatever the client is told."""
+            def interfere(raw: str, number: int) -> str | None:
+                self.rpc("tx.submit", raw=raw, wait="final", timeout_ms=50_000)
+                answer = answers[min(number, len(answers)) - 1]
+                if answer == "lost":
+                    raise ConnectionResetError
+                return answer or None
+            return interfere
+
+        for answer in ("lost", "pool_underpriced"):
+            same(self.contend(run_but(answer, "")), ("done", [NONCE]))
+        pruned_node = {"status": {"first_height": 2}, "timeout_ms": 600}
+        same(self.contend(run_but("lost", "replay"), **pruned_node),
+             ("OutcomeUnknownError", [NONCE]))
+        same(self.contend(run_but("", "replay"), wait="executed", **pruned_node),
+             ("OutcomeUnknownError", [NONCE]))
+        same(self.contend(lambda *_: "pool_underpriced", timeout_ms=300),
+             ("pool_underpriced", [NONCE]))
+        same(self.balance(self.carol) - before, 4)
+
+    def rivals_in_the_mempools_cost_no_second_payment(self) -> None:
+        """Either transaction may win, and `contend` checks the balance."""
+        erin, before = self.network.accounts["erin"], self.balance(self.carol)
+
+        def submit(node: int, raw: str) -> None:
+            # The other transaction may have reached this node first.
+            with suppress(AssertionError):
+                self.network.post(node, "tx.submit", {"chain": "trade", "raw": raw})
+
+        for node, fee in [(0, FEE), (WITNESS, 2 * FEE)]:
+            # Both wait behind a gap until the client has submitted its own.
+            filler = self.dry_run("tx", "send", erin, "1")["raw"]
+            rival = self.dry_run("tx", "send", erin, "2", "--fee", fee,
+                                 "--nonce", self.nonce() + 1)["raw"]
+
+            def interfere(raw: str, number: int) -> None:
+                if number == 1:
+                    # Two nodes get them at once, and one node gets the rival last.
+                    with ThreadPoolExecutor(len({WITNESS, node})) as pool:
+                        list(pool.map(submit, [WITNESS, node], [raw, rival]))
+                    submit(node, filler)
+
+            same(self.contend(interfere, gap=1)[0], "done")
+        # Programs that share a key and use different nodes all succeed.
+        other = Adapter(sys.argv[4])
+        self.network.processes.append(other.process)
+        other.ok("connect", nodes=[self.nodes[0]], chain="trade", timeout_ms=90_000)
+        self.connect(timeout_ms=90_000)
+        with ThreadPoolExecutor() as pool:
+            replies = sum(pool.map(lambda sdk: sdk.ok(
+                "pay", key=ALICE, to=self.carol, amounts=["1"] * 10),
+                [self.sdk, other]), [])
+        other.process.stdin.close()
+        assert all("result" in reply for reply in replies), replies
+        self.settle(*(reply["result"] for reply in replies))
+        same((self.balance(self.carol) - before, other.process.wait(60)), (22, 0))
 
     def a_request_is_paid_once(self) -> None:
         self.connect()
@@ -704,7 +846,7 @@ class Scenario:
 
     def a_random_id_begins_with_its_expiry_and_is_proven(self) -> None:
         self.connect()
-        tx = self.rpc("tx.get", id=self.paid("1")["id"])["tx"]
+        tx = self.rpc("tx.get", id=self.paid("1", **WITH_RANDOM_ID)["id"])["tx"]
         same(tx["request_id"][:8], f"{tx['request_expires_ms'] % 2**32:08x}")
         name = {"sender": tx["sender"], "id": tx["request_id"], "proof": True}
         wait_until("a proof", lambda: self.rpc("ledger.request", **name)["value"])
@@ -791,14 +933,14 @@ class Scenario:
         ahead_ms = int(time.time() * 1000) + 120_000
         gateway.status, gateway.clock_offset = {"final_time_ms": ahead_ms}, 120
         self.connect(gateway.url)
-        self.paid("1")
+        self.paid("1", request_id="early")
         assert 298_000 <= expiry_of(attempts[-1]) - ahead_ms < 400_000, attempts[-1]
         # The chain has been idle for a day.
         gateway.status["final_time_ms"] -= 86_400_000
         gateway.clock_offset = 0
         gateway.on_submit = lambda _: gateway.status.clear()
         self.connect(gateway.url)
-        self.paid("1")
+        self.paid("1", **WITH_RANDOM_ID)
         same(self.balance(self.carol) - before, 3)
 
     def a_node_far_ahead_gets_no_expiry(self) -> None:
@@ -806,7 +948,8 @@ class Scenario:
         by_clock = Gateway(node)
         by_clock.clock_offset = lead
         by_block = Gateway(node, final_time_ms=int(time.time() + lead) * 1000)
-        for gateway, options in [(by_clock, {"request_id": "ahead"}), (by_block, {})]:
+        for gateway, options in [(by_clock, {"request_id": "ahead"}),
+                                 (by_block, WITH_RANDOM_ID)]:
             self.connect(gateway.url)
             [reply] = self.pay("1", **options)
             same(reply.get("error"), "AccessError")
@@ -817,7 +960,7 @@ class Scenario:
         assert expiry_of(self.last_raw()) <= (time.time() + 301) * 1000
         # A nonce needs no time, and an hour is within the tolerance.
         self.connect(by_clock.url)
-        self.paid("1", ordered=True)
+        self.paid("1")
         by_clock.clock_offset = 3600
         self.connect(by_clock.url)
         assert self.paid("1", request_id="ahead")["repeated"]
@@ -843,14 +986,15 @@ class Scenario:
             same(reply.get("error"), "OutcomeUnknownError")
         # One node takes it and its answer is lost; the next one refuses it.
         gateway.on_submit = lambda _: "no_fee_funds"
-        for options in ({}, {"request_id": "open", "asynchronous": True}):
+        for options in ({}, WITH_RANDOM_ID,
+                        {"request_id": "open", "asynchronous": True}):
             self.connect(Relay(node, lambda _: True).address, gateway.url, **hurried)
             [lost] = self.pay("1", **options)
             same(lost.get("error"), "OutcomeUnknownError")
             self.connect()
             same(self.sdk.ok("wait", **lost["transaction"])["id"],
                  lost["transaction"]["id"])
-        same(self.balance(self.carol) - before, 2)
+        same(self.balance(self.carol) - before, 3)
 
     def a_light_node_proves_no_replay(self) -> None:
         pay = ["tx", "send", self.carol, "--key", ALICE, "--node", self.nodes[WITNESS]]
@@ -1171,7 +1315,7 @@ class Scenario:
         start = self.rpc("chain.status")["final_height"] + 1
         self.connect(*self.nodes[:3])
         self.sdk.ok("subscribe", start=start, count=count + 1)
-        self.settle(self.paid("1", ordered=True))
+        self.settle(self.paid("1"))
 
         def kill_midway(number):
             if number == 20:
@@ -1181,7 +1325,7 @@ class Scenario:
         relays = [Relay(self.nodes[0], lambda number: number >= 5),
                   Relay(self.nodes[0], kill_midway)]
         self.connect(*(relay.address for relay in relays), *self.nodes[1:3])
-        replies = self.pay(*["1"] * count, ordered=True)
+        replies = self.pay(*["1"] * count)
         assert all("result" in reply for reply in replies), replies
         assert self.network.processes[0].poll() is not None, "no node was killed"
         self.settle(*(reply["result"] for reply in replies))
@@ -1212,7 +1356,9 @@ class Scenario:
              an_equal_payment_gets_no_earlier_receipt, the_command_line_salts_too,
              the_salt_never_raises_the_fee, the_options_choose_the_guard,
              javascript_refuses_a_misspelt_request_id,
-             older_rules_get_nonces, a_request_is_paid_once,
+             older_rules_get_nonces, a_lost_nonce_is_replaced_by_a_random_id,
+             an_undecided_nonce_is_not_replaced,
+             rivals_in_the_mempools_cost_no_second_payment, a_request_is_paid_once,
              a_random_id_begins_with_its_expiry_and_is_proven,
              attempts_at_one_moment_differ, a_repeat_reports_the_first_attempt,
              requests_expire_by_the_time_of_the_chain,

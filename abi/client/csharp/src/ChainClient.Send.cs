@@ -20,6 +20,8 @@ public sealed partial class ChainClient
 
     private readonly ConcurrentDictionary<string, Nonces> _nonces = new();
     private string? _chainId;
+    // According to the node that answered last.
+    private volatile bool _hasRequestIds;
 
     // What a node says about its chain, and the time there.
     private sealed record Chain(ApiChainStatusResult Status, long NowMs);
@@ -29,7 +31,7 @@ public sealed partial class ChainClient
     {
         public Envelope WithRequestId(Chain chain)
         {
-            var expiryMs = (long)Options.RequestExpiry.TotalMilliseconds;
+            var expiryMs = (long)Options.Expiry.TotalMilliseconds;
             var (chainId, expiresMs) = (chain.Status.ChainId, chain.NowMs + expiryMs);
             if (Options.RequestId is not { } key)
                 return Envelope.Of(chainId, TransactionRequestId.Random(expiresMs), Gas, Fee);
@@ -58,8 +60,8 @@ public sealed partial class ChainClient
     }
 
     /// <summary>
-    /// Sends a transaction of any kind, and waits for finality. From rule version 3 on, it has a request
-    /// id unless the options ask for a nonce.
+    /// Sends a transaction of any kind, and waits for finality. By default it has the next nonce. If another
+    /// writer takes that, it is signed again with a random request id, provided that the chain has rule version 3.
     /// </summary>
     /// <exception cref="RejectedException">The chain did not take it.</exception>
     /// <exception cref="ExecutionException">It failed, in a block or in the simulation.</exception>
@@ -70,13 +72,26 @@ public sealed partial class ChainClient
     {
         var draft = await DraftAsync(Addresses.Of(signer), MultisigAccount.SignaturesOf(signer), payload,
             options ?? new(), cancellationToken).ConfigureAwait(false);
+        if (draft.Options is { WantsNonce: false, RequestId: null, RequestExpiry: null })
+        {
+            var clock = Stopwatch.StartNew();
+            bool MayResend() => _hasRequestIds && !_transport.IsOver(clock);
+            try
+            {
+                return await SendWithNonceAsync(signer, draft, MayResend, cancellationToken).ConfigureAwait(false);
+            }
+            catch (RejectedException error) when (error.Code == "replay" && MayResend())
+            {
+                // Only this rejection proves that it never ran and never can.
+            }
+        }
         if (!draft.Options.WantsNonce)
         {
             var chain = await AskChainAsync(draft.Options, cancellationToken).ConfigureAwait(false);
             if (chain.Status.Rules >= RulesOfRequestIds)
                 return await SendWithRequestIdAsync(signer, draft, chain, cancellationToken).ConfigureAwait(false);
         }
-        return await SendWithNonceAsync(signer, draft, cancellationToken).ConfigureAwait(false);
+        return await SendWithNonceAsync(signer, draft, () => false, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Sends up to 64 actions in one transaction: all take effect, or none does.</summary>
@@ -177,7 +192,7 @@ public sealed partial class ChainClient
     // The chain would refuse such an expiry only after everyone has signed.
     private async Task CheckExpiryAsync(SendOptions options, CancellationToken cancellationToken)
     {
-        if (options.RequestExpiry <= ExpiryAlways)
+        if (options.Expiry <= ExpiryAlways)
             return;
         if (options.RequestId is null)
             throw new InputException("RequestExpiry may be at most 10 minutes; for more, give a RequestId");
@@ -202,17 +217,17 @@ public sealed partial class ChainClient
             _ => ("", 0),
         };
         if (double.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number) &&
-            options.RequestExpiry.TotalMilliseconds > number * unitMs)
+            options.Expiry.TotalMilliseconds > number * unitMs)
         {
             throw new InputException($"RequestExpiry may be at most {limit}, which is chain.request_memory");
         }
     }
 
-    private async Task<Outcome> SendWithNonceAsync(ISigner signer, Draft draft,
+    private async Task<Outcome> SendWithNonceAsync(ISigner signer, Draft draft, Func<bool> mayResend,
         CancellationToken cancellationToken)
     {
         var nonces = _nonces.GetOrAdd(Addresses.Of(signer), _ => new());
-        var (nonce, transaction) = await EnterPoolAsync(nonces, signer, draft, cancellationToken)
+        var (nonce, transaction) = await EnterPoolAsync(nonces, signer, draft, mayResend, cancellationToken)
             .ConfigureAwait(false);
         try
         {
@@ -291,7 +306,7 @@ public sealed partial class ChainClient
 
     // The nonce stays reserved if a node has taken the transaction.
     private async Task<(ulong Nonce, SignedTransaction Transaction)> EnterPoolAsync(Nonces nonces,
-        ISigner signer, Draft draft, CancellationToken cancellationToken)
+        ISigner signer, Draft draft, Func<bool> mayResend, CancellationToken cancellationToken)
     {
         ulong? nonce = null;
         await nonces.Turn.WaitAsync(cancellationToken).ConfigureAwait(false);
@@ -302,7 +317,7 @@ public sealed partial class ChainClient
             nonce = nonces.Reserve(reported);
             var transaction = await draft.SignAsync(signer, draft.WithNonce(chain, nonce.Value), cancellationToken)
                 .ConfigureAwait(false);
-            await SubmitAsync(transaction, ApiStage.Received, cancellationToken).ConfigureAwait(false);
+            await ContestAsync(transaction, mayResend, cancellationToken).ConfigureAwait(false);
             return (nonce.Value, transaction);
         }
         catch when (nonce is not null)
@@ -313,6 +328,24 @@ public sealed partial class ChainClient
         finally
         {
             nonces.Turn.Release();
+        }
+    }
+
+    // Submits until the nonce is decided; a rival that waits may never run.
+    private async Task ContestAsync(SignedTransaction transaction, Func<bool> mayResend,
+        CancellationToken cancellationToken)
+    {
+        for (var pause = ResignPauseFirstMs; ; pause = Math.Min(2 * pause, ResignPauseMaxMs))
+        {
+            try
+            {
+                await SubmitAsync(transaction, ApiStage.Received, cancellationToken).ConfigureAwait(false);
+                return;
+            }
+            catch (RejectedException error) when (error.Code == "pool_underpriced" && mayResend())
+            {
+                await Task.Delay(pause, cancellationToken).ConfigureAwait(false);
+            }
         }
     }
 
@@ -353,6 +386,7 @@ public sealed partial class ChainClient
         Interlocked.CompareExchange(ref _chainId, status.ChainId, null);
         if (status.ChainId != _chainId)
             throw new AccessException($"{node.Url} serves the chain {status.ChainId}, not {_chainId}");
+        _hasRequestIds = status.Rules >= RulesOfRequestIds;
         return new(status, Math.Max(node.ClockMs, status.FinalTimeMs));
     }
 

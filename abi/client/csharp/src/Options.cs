@@ -77,10 +77,13 @@ public sealed record SendOptions
     /// </summary>
     public string? RequestId { get; init; }
 
-    /// <summary>How long a transaction with a request id may wait for a block.</summary>
-    public TimeSpan RequestExpiry { get; init; } = TimeSpan.FromMinutes(5);
+    /// <summary>
+    /// How long a transaction with a request id may wait for a block; 5 minutes by default. Without
+    /// <see cref="RequestId"/>, it asks for a random id instead of a nonce.
+    /// </summary>
+    public TimeSpan? RequestExpiry { get; init; }
 
-    /// <summary>Uses the account's next nonce instead of a random request id.</summary>
+    /// <summary>Fails if another writer takes the nonce, instead of sending with a random request id.</summary>
     public bool Ordered { get; init; }
 
     /// <summary>Unless it is 0, the transaction has a nonce and expires after this many blocks.</summary>
@@ -88,15 +91,17 @@ public sealed record SendOptions
 
     /// <summary>
     /// Runs before any node sees the transaction. Store it here to survive a crash. It runs again if
-    /// an attempt under a request id has expired.
+    /// that one can never run and another one is signed.
     /// </summary>
     public Func<SignedTransaction, Task>? OnSigned { get; init; }
+
+    internal TimeSpan Expiry => RequestExpiry ?? TimeSpan.FromMinutes(5);
 
     internal bool WantsNonce => Ordered || ValidFor != 0;
 
     internal void Check()
     {
-        if (RequestExpiry.TotalMilliseconds < 1)
+        if (Expiry.TotalMilliseconds < 1)
             throw new InputException("RequestExpiry must be at least 1 ms");
         if (RequestId is null)
             return;

@@ -47,8 +47,8 @@ internal sealed class Transport : RpcMethods, IDisposable
 
     public override Task<T> CallAsync<T>(string method,
         IReadOnlyDictionary<string, object?> parameters, CancellationToken cancellationToken = default) =>
-        RunAsync(node => node.CallAsync<T>(method, parameters, cancellationToken), null,
-            IsDiagnostic(method) ? Use.Diagnostic : Use.Read, cancellationToken);
+        RunAsync(node => node.CallAsync<T>(method, parameters, cancellationToken), null, UseOf(method),
+            cancellationToken);
 
     public Task<T> RunAsync<T>(Func<Connection, Task<T>> task, CancellationToken cancellationToken) =>
         RunAsync(task, null, Use.Read, cancellationToken);
@@ -61,12 +61,15 @@ internal sealed class Transport : RpcMethods, IDisposable
         CancellationToken cancellationToken)
     {
         var mustCheck = !_allowStale && !(use == Use.Diagnostic && _nodes.Length == 1);
+        // The only node gets a submission in any state, so a first check would delay it.
+        var isDirect = use == Use.Submission && _nodes.Length == 1;
         var (clock, first) = (Stopwatch.StartNew(), _current);
         var run = new Run<T>(this, [.. _nodes[first..], .. _nodes[..first]], use, task, cancellationToken);
         for (var pause = FirstPauseSeconds; ; pause = Math.Min(2 * pause, LongestPauseSeconds))
         {
-            if (await (mustCheck ? run.AskHealthyFirstAsync() : run.AskAnyAsync()).ConfigureAwait(false))
+            if (await (mustCheck && !isDirect ? run.AskHealthyFirstAsync() : run.AskAnyAsync()).ConfigureAwait(false))
                 return run.Result;
+            isDirect = false;
             if (use == Use.Diagnostic && mustCheck && run.Missing is null)
             {
                 mustCheck = false;
@@ -95,6 +98,10 @@ internal sealed class Transport : RpcMethods, IDisposable
     }
 
     public void Dispose() => _http.Dispose();
+
+    // Until the client has written, a lookup takes the nodes as a submission does.
+    private Use UseOf(string method) => IsDiagnostic(method) ? Use.Diagnostic
+        : method is "tx.get" or "tx.proof" && Health.Written == 0 ? Use.Submission : Use.Read;
 
     // Operators need these methods most when no node is healthy.
     private static bool IsDiagnostic(string method) => MethodsWithoutChain.Contains(method) ||

@@ -132,7 +132,7 @@ sealed class Adapter
         GasLimit = (ulong?)_request["gas_limit"],
         ValidFor = (uint?)_request["valid_for"] ?? 0,
         RequestId = (string?)_request["request_id"],
-        RequestExpiry = TimeSpan.FromMilliseconds((long?)_request["request_expiry_ms"] ?? 300_000),
+        RequestExpiry = (long?)_request["request_expiry_ms"] is { } expiry ? TimeSpan.FromMilliseconds(expiry) : null,
         Ordered = (bool?)_request["ordered"] ?? false,
         Sponsor = (string?)_request["sponsor"],
         OnSigned = transaction => Task.FromResult(_signed = transaction),

@@ -84,9 +84,7 @@ static class Checks
         var submitted = new List<string>();
         using var node = new FakeNode((_, request) =>
         {
-            if (request!["params"]!["raw"] is not { } raw)
-                return """{"result": {"caught_up": true}}""";
-            submitted.Add($"{raw}");
+            submitted.Add($"{request!["params"]!["raw"]}");
             stop.Cancel();
             return "";
         });

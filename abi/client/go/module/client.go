@@ -129,7 +129,7 @@ func (c *Client) Call(ctx context.Context, method string, params, result any) er
 	if target := reflect.ValueOf(result); target.Kind() != reflect.Pointer || target.IsNil() {
 		return badInput("the result of %s needs a pointer, not %T", method, result)
 	}
-	return c.failover.retry(ctx, c.timeout, useOf(method), func(n *node) error {
+	return c.failover.retry(ctx, c.timeout, c.failover.health.useOf(method), func(n *node) error {
 		return n.Call(ctx, method, params, result)
 	})
 }

@@ -19,6 +19,8 @@ type draft struct {
 	keyed   *RequestID
 	// isRepeat means that the key is known to be used.
 	isRepeat bool
+	// mayResend, if set, reports whether a random id may still replace a lost nonce.
+	mayResend func() bool
 }
 
 // newDraft checks the options and settles the gas limit.

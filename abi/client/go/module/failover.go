@@ -54,9 +54,13 @@ func (f *failover) retry(ctx context.Context, timeout time.Duration, purpose use
 	began, first := time.Now(), f.current.Load()
 	r := retries{
 		failover: f, purpose: purpose, task: task, nodes: slices.Concat(f.nodes[first:], f.nodes[:first]),
-		mustCheck: !f.allowStale && !(purpose == forDiagnosis && isAlone),
+		// The only node gets a submission in any state, so a first check would delay it.
+		mustCheck: !f.allowStale && !(isAlone && (purpose == forDiagnosis || purpose == forSubmission)),
 	}
 	for pause := backoffFirst; !r.round(ctx); pause = min(2*pause, backoffMax) {
+		if purpose == forSubmission {
+			r.mustCheck = !f.allowStale
+		}
 		if purpose == forDiagnosis && r.mustCheck && r.missing == nil {
 			r.mustCheck = false
 			continue

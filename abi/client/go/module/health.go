@@ -28,10 +28,16 @@ const (
 	forSearch
 )
 
-// useOf singles out the methods that operators need most when no node is healthy.
-func useOf(method string) use {
+func (h *health) useOf(method string) use {
+	// Operators need these methods most when no node is healthy.
 	if !api.TakesChain(method) || diagnostic.MatchString(method) {
 		return forDiagnosis
+	}
+	h.lock.Lock()
+	defer h.lock.Unlock()
+	// Until the client has written, a lookup takes the nodes as a submission does.
+	if (method == "tx.get" || method == "tx.proof") && h.written == 0 {
+		return forSubmission
 	}
 	return forRead
 }

@@ -49,12 +49,13 @@ func WithSponsor(sponsor Address) SendOption { return func(o *sendOptions) { o.s
 func WithRequestID(key string) SendOption { return func(o *sendOptions) { o.requestKey = &key } }
 
 // RequestExpiry is how long a transaction with a request id may wait for a block: 5 minutes
-// by default, and at most 10 minutes for a random id.
+// by default. Without [WithRequestID], it asks for a random id instead of a nonce, and may be
+// at most 10 minutes.
 func RequestExpiry(expiry time.Duration) SendOption {
 	return func(o *sendOptions) { o.requestExpiry = expiry }
 }
 
-// Ordered uses the account's next nonce instead of a request id.
+// Ordered fails if another writer takes the nonce, instead of sending with a random request id.
 func Ordered() SendOption { return func(o *sendOptions) { o.isOrdered = true } }
 
 // ValidFor uses a nonce, and lets the transaction expire after a number of blocks.
@@ -67,7 +68,7 @@ func UntilExecuted() SendOption { return func(o *sendOptions) { o.stage = api.St
 
 // OnSigned runs store before any node sees the transaction. Store it there to survive a
 // crash. If store fails, nothing is sent. It must not send with the same key.
-// With [WithRequestID], it runs again if an attempt expires and another one is signed.
+// It runs again if that transaction can never run and another one is signed.
 func OnSigned(store func(SignedTransaction) error) SendOption {
 	return func(o *sendOptions) { o.onSigned = store }
 }

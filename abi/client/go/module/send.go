@@ -56,7 +56,8 @@ func (c *Client) Transfer(ctx context.Context, signer Signer, payment Payment, o
 }
 
 // Send signs a transaction of any kind, and waits until it is final. It runs at most once.
-// From rule version 3 on, it has a random request id unless an option asks for a key or a nonce.
+// By default it has the next nonce. If another writer takes that, it is signed again with a
+// random request id, provided that the chain has rule version 3.
 func (c *Client) Send(ctx context.Context, signer Signer, payload records.Payload, options ...SendOption) (*Outcome, error) {
 	if collect(options).sponsor != (Address{}) {
 		return c.SendAll(ctx, signer, []records.Payload{payload}, options...)
@@ -78,7 +79,17 @@ func (c *Client) send(ctx context.Context, signer Signer, payload records.Payloa
 	if err != nil {
 		return nil, err
 	}
-	for began, pause := time.Now(), backoffFirst; ; pause = min(2*pause, backoffMax) {
+	began := time.Now()
+	if d.keyed == nil && d.requestExpiry == 0 && !d.needsNonce() {
+		first := d
+		first.mayResend = func() bool { return !c.hasOldRules.Load() && time.Since(began) < c.timeout }
+		outcome, err := c.attemptInTurn(ctx, signer, first, options)
+		// Only this rejection proves that it never ran and never can.
+		if rejectionCode(err) != "replay" || !first.mayResend() {
+			return outcome, err
+		}
+	}
+	for pause := backoffFirst; ; pause = min(2*pause, backoffMax) {
 		outcome, err := c.attempt(ctx, signer, d, options)
 		// Expired bytes never run, and the key keeps all other attempts from running twice.
 		if d.keyed == nil || rejectionCode(err) != "request_expired" || time.Since(began) >= c.timeout {
@@ -153,9 +164,16 @@ func (c *Client) signAndSubmit(ctx context.Context, signer Signer, d draft, enve
 	if err == nil && d.onSigned != nil {
 		err = d.onSigned(tx)
 	}
-	if err == nil {
+	if err != nil {
+		return tx, err
+	}
+	for pause := backoffFirst; ; pause = min(2*pause, backoffMax) {
 		// No refusal may hide that an earlier attempt has run.
 		_, err = c.deliver(ctx, tx, api.StageReceived, d.isRepeat)
+		// A rival that waits may never run, so the nonce is not decided yet.
+		if rejectionCode(err) != "pool_underpriced" || d.mayResend == nil || !d.mayResend() {
+			return tx, err
+		}
+		sleep(ctx, pause)
 	}
-	return tx, err
 }

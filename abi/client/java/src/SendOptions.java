@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 public final class SendOptions implements Cloneable {
     public static final SendOptions DEFAULT = new SendOptions();
 
+    private static final long EXPIRY_DEFAULT_MS = 300_000;
     private static final long EXPIRY_DAYS_MAX = 36_500;
 
     // Null means that the client or the chain decides. Only a fresh copy is ever written to.
@@ -18,7 +19,7 @@ public final class SendOptions implements Cloneable {
     String sponsor;
     Duration timeout;
     String requestId;
-    Duration requestExpiry = Duration.ofMinutes(5);
+    Duration requestExpiry;
     boolean isOrdered;
     long validFor;
     Api.Stage stage = Api.Stage.FINAL;
@@ -56,7 +57,10 @@ public final class SendOptions implements Cloneable {
         return copy(options -> options.requestId = key);
     }
 
-    /** How long a transaction with a request id may wait for a block; 5 minutes by default. */
+    /**
+     * How long a transaction with a request id may wait for a block; 5 minutes by default. Without
+     * {@link #withRequestId}, it asks for a random id instead of a nonce.
+     */
     public SendOptions withRequestExpiry(Duration limit) {
         if (limit.compareTo(Duration.ofMillis(1)) < 0 || limit.toDays() > EXPIRY_DAYS_MAX) {
             throw new InputException(
@@ -65,7 +69,7 @@ public final class SendOptions implements Cloneable {
         return copy(options -> options.requestExpiry = limit);
     }
 
-    /** Uses the account's next nonce instead of a random request id. */
+    /** Fails if another writer takes the nonce, instead of sending with a random request id. */
     public SendOptions withOrdered() {
         return copy(options -> options.isOrdered = true);
     }
@@ -85,10 +89,14 @@ public final class SendOptions implements Cloneable {
 
     /**
      * The listener runs before any node sees the transaction. Store it to survive a crash. It runs
-     * again if an attempt under a request id has expired.
+     * again if that transaction can never run and another one is signed.
      */
     public SendOptions withOnSigned(Consumer<SignedTransaction> listener) {
         return copy(options -> options.onSigned = Objects.requireNonNull(listener));
+    }
+
+    long expiryMs() {
+        return requestExpiry == null ? EXPIRY_DEFAULT_MS : requestExpiry.toMillis();
     }
 
     boolean wantsNonce() {

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import vtchain.client.SignedTransaction.RequestId;
@@ -37,7 +38,7 @@ final class Sender {
         }
 
         Envelope withRequestId(Chain chain) {
-            long expiryMs = options.requestExpiry.toMillis();
+            long expiryMs = options.expiryMs();
             long expiresMs = chain.nowMs() + expiryMs;
             String chainId = chain.status().chainId();
             if (options.requestId == null) {
@@ -67,6 +68,8 @@ final class Sender {
     private final Map<String, Nonces> accounts = new ConcurrentHashMap<>();
     /** Null until the first node has answered, unless the user gave it. */
     private final AtomicReference<String> chainId;
+    /** The rule version that a node reported last. */
+    private volatile long lastRules;
 
     Sender(Transport transport, String chainId) {
         this.transport = transport;
@@ -80,13 +83,26 @@ final class Sender {
     Outcome send(Signer signer, Payload action, SendOptions options) {
         Draft draft =
                 draft(signer.address(), MultisigAccount.signaturesOf(signer), action, options);
-        if (!options.wantsNonce()) {
-            Chain chain = askChain(options);
-            if (chain.status().rules() >= RULES_OF_REQUEST_IDS) {
-                return sendWithRequestId(signer, draft, chain);
+        if (options.wantsNonce()) {
+            return sendWithNonce(signer, draft, () -> false);
+        }
+        if (options.requestId == null && options.requestExpiry == null) {
+            long start = System.nanoTime();
+            BooleanSupplier mayResend = () ->
+                    lastRules >= RULES_OF_REQUEST_IDS && !transport.isOver(start, options.timeout);
+            try {
+                return sendWithNonce(signer, draft, mayResend);
+            } catch (RejectedException error) {
+                // Only this rejection proves that it never ran and never can.
+                if (!error.code().equals("replay") || !mayResend.getAsBoolean()) {
+                    throw error;
+                }
             }
         }
-        return sendWithNonce(signer, draft);
+        Chain chain = askChain(options);
+        return chain.status().rules() >= RULES_OF_REQUEST_IDS
+                ? sendWithRequestId(signer, draft, chain)
+                : sendWithNonce(signer, draft, () -> false);
     }
 
     /** Signatures take time to collect, so it has a nonce unless the options have a request id. */
@@ -131,7 +147,7 @@ final class Sender {
 
     /** The chain would refuse such an expiry only after everyone has signed. */
     private void checkExpiry(SendOptions options) {
-        long expiryMs = options.requestExpiry.toMillis();
+        long expiryMs = options.expiryMs();
         if (expiryMs <= EXPIRY_ALWAYS_MS) {
             return;
         }
@@ -158,9 +174,9 @@ final class Sender {
         }
     }
 
-    private Outcome sendWithNonce(Signer signer, Draft draft) {
+    private Outcome sendWithNonce(Signer signer, Draft draft, BooleanSupplier mayResend) {
         Nonces nonces = accounts.computeIfAbsent(signer.address(), address -> new Nonces());
-        Submitted submitted = nonces.inTurn(() -> signAndSubmit(signer, draft, nonces));
+        Submitted submitted = nonces.inTurn(() -> signAndSubmit(signer, draft, nonces, mayResend));
         boolean isFinal = false;
         try {
             Outcome outcome = await(submitted.transaction(), draft.options());
@@ -258,7 +274,8 @@ final class Sender {
         return node.rpc().ledgerRequest(sender, id).send().value() != null;
     }
 
-    private Submitted signAndSubmit(Signer signer, Draft draft, Nonces nonces) {
+    private Submitted signAndSubmit(
+            Signer signer, Draft draft, Nonces nonces, BooleanSupplier mayResend) {
         SendOptions options = draft.options();
         Account account = transport.run(options.timeout, node -> lookUp(node, signer.address()));
         long nonce = nonces.reserve(account.nextNonce());
@@ -266,11 +283,30 @@ final class Sender {
             var transaction = SignedTransaction.sign(
                     signer, draft.payload(), draft.withNonce(account.chain(), nonce));
             options.onSigned.accept(transaction);
-            new Delivery(transaction, Api.Stage.RECEIVED, false).run(transport, options.timeout);
+            contest(transaction, options, mayResend);
             return new Submitted(transaction, nonce);
         } catch (Throwable error) {
             nonces.release(nonce, false);
             throw error;
+        }
+    }
+
+    /** Submits until the nonce is decided; a rival that waits may never run. */
+    private void contest(
+            SignedTransaction transaction, SendOptions options, BooleanSupplier mayResend) {
+        var delivery = new Delivery(transaction, Api.Stage.RECEIVED, false);
+        long pause = RESIGN_PAUSE_FIRST_MS;
+        while (true) {
+            try {
+                delivery.run(transport, options.timeout);
+                return;
+            } catch (RejectedException error) {
+                if (!error.code().equals("pool_underpriced") || !mayResend.getAsBoolean()) {
+                    throw error;
+                }
+            }
+            transport.sleep(pause);
+            pause = Math.min(2 * pause, RESIGN_PAUSE_MAX_MS);
         }
     }
 
@@ -307,6 +343,7 @@ final class Sender {
         if (!Objects.equals(chain.chainId(), chainId.get())) {
             throw node.refusal("it serves the chain " + chain.chainId() + ", not " + chainId, null);
         }
+        lastRules = chain.rules();
         return new Chain(chain, Math.max(node.clockMs(), chain.finalTimeMs()));
     }
 

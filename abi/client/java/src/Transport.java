@@ -50,7 +50,10 @@ final class Transport implements Request.Caller {
 
     @Override
     public <T> T call(String method, JsonObject params, Type type) {
-        Use use = Health.isDiagnostic(method) ? Use.DIAGNOSTIC : Use.READ;
+        // Until the client has written, a lookup takes the nodes as a submission does.
+        boolean isLookup = List.of("tx.get", "tx.proof").contains(method) && health.written() == 0;
+        Use use = Health.isDiagnostic(method) ? Use.DIAGNOSTIC
+                : isLookup ? Use.SUBMISSION : Use.READ;
         return run(null, use, node -> node.call(method, params, type));
     }
 
@@ -72,12 +75,15 @@ final class Transport implements Request.Caller {
 
     <T> T run(Duration timeout, Use use, Function<Connection, T> task) {
         boolean mustCheck = !allowsStale && !(use == Use.DIAGNOSTIC && nodes.size() == 1);
+        // The only node gets a submission in any state, so a first check would delay it.
+        boolean isDirect = use == Use.SUBMISSION && nodes.size() == 1;
         long start = System.nanoTime();
         var run = new Run<>(use, task);
         for (long pause = BACKOFF_FIRST_MS; ; pause = Math.min(2 * pause, BACKOFF_MAX_MS)) {
-            if (mustCheck ? run.askHealthyFirst() : run.askAny()) {
+            if (mustCheck && !isDirect ? run.askHealthyFirst() : run.askAny()) {
                 return run.result;
             }
+            isDirect = false;
             if (run.missing != null) {
                 throw run.missing;
             }

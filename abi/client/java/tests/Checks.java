@@ -221,7 +221,7 @@ public final class Checks {
         Thread sender = Thread.currentThread();
         for (boolean interrupts : List.of(false, true)) {
             Client client = Client.builder().nodes(url).timeout(Duration.ofDays(1))
-                    .requestTimeout(Duration.ofDays(1)).allowStale(true).build();
+                    .requestTimeout(Duration.ofDays(1)).build();
             Runnable submit = () -> client.submit(PAYMENT, Api.Stage.FINAL);
             Runnable stop = interrupts ? sender::interrupt : client::close;
             reply = (exchange, request) -> {
@@ -241,6 +241,7 @@ public final class Checks {
             switch (request.get("method").getAsString()) {
                 case "tx.submit" -> submitted.add(request);
                 case "tx.fee" -> finish(exchange, "{'units': '1'}");
+                case "account.get" -> finish(exchange, "{'next_nonce': 0}");
                 default -> finish(exchange, "{'rules': 3, 'chain_id': '" + Amounts.TOKEN + "'}");
             }
         };

@@ -58,9 +58,10 @@ def attempt(work, *args, **named):
 class Operations:
     pool = ThreadPoolExecutor(64)
 
-    def options(self, request_expiry_ms=300_000, **options):
+    def options(self, request_expiry_ms=None, **options):
+        expiry = request_expiry_ms and request_expiry_ms / 1000
         return vt.SendOptions(on_signed=lambda tx: setattr(self, "signed", tx),
-                              request_expiry=request_expiry_ms / 1000, **options)
+                              request_expiry=expiry, **options)
 
     def record(self, record, bytes):
         value = vt.decode_record([*RECORDS.values()][record], bytes)

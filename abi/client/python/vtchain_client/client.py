@@ -45,12 +45,14 @@ EXPIRY_ALWAYS_MS = 600_000
 # A node further ahead could keep a transaction until the ledger has forgotten its key.
 NODE_LEAD_MAX_MS = 7_200_000
 UNIT_MS = {"ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
+EXPIRY_DEFAULT = 300
 RESIGN_PAUSE_FIRST = 0.1
 RESIGN_PAUSE_MAX = 2.0
 
 
 def _expiry_ms(options: "SendOptions") -> int:
-    expiry = options.request_expiry
+    given = options.request_expiry
+    expiry = EXPIRY_DEFAULT if given is None else given
     seconds = expiry.total_seconds() if isinstance(expiry, timedelta) else expiry
     if not isinstance(seconds, (int, float, Decimal)) or not 0 < seconds < math.inf:
         raise InputError("`request_expiry` must be a positive number of seconds, or a "
@@ -72,12 +74,14 @@ class SendOptions:
     # Overrides the client's `timeout`.
     timeout: float | None = None
     # Runs before any node sees the transaction. Store it here to survive a crash.
+    # It runs again if that one can never run and another one is signed.
     on_signed: Callable[[SignedTransaction], object] | None = None
     # Your name for the order. The chain runs one transaction for each sender and name.
     request_id: str | None = None
-    # How many seconds an attempt with a request id may wait for a block.
-    request_expiry: float | timedelta = 300
-    # Uses the account's next nonce instead of a random request id.
+    # How many seconds an attempt with a request id may wait for a block; 300 by
+    # default. Without `request_id`, it asks for a random id instead of a nonce.
+    request_expiry: float | timedelta | None = None
+    # Fails if another writer takes the nonce, instead of sending with a random id.
     ordered: bool = False
 
     def __post_init__(self) -> None:
@@ -137,9 +141,10 @@ class Client:
 
     def call(self, method: str, params: dict[str, Any]) -> Any:
         """Calls any method with retries and failover; `rpc` has typed functions."""
-        return self._transport.run(partial(Connection.call, method=method,
-                                           params=params),
-                                   is_lenient=is_diagnostic(method))
+        return self._transport.run(
+            partial(Connection.call, method=method, params=params),
+            is_lenient=is_diagnostic(method),
+            is_submission=self._transport.health.is_plain_lookup(method))
 
     def balance(self, address: str, asset: str = TOKEN) -> Decimal:
         """Returns a balance in whole units."""
@@ -259,6 +264,17 @@ class Client:
         payload, options, has_run = self._complete(signer, actions, options, simulate)
         deadline = time.monotonic() + (self._transport.timeout
                                        if options.timeout is None else options.timeout)
+
+        def may_resend() -> bool:
+            return _may_skip_nonce(options, self._rules) and time.monotonic() < deadline
+
+        if options.request_id is None and options.request_expiry is None:
+            try:
+                return self._send_in_order(signer, payload, options, may_resend)
+            except RejectedError as error:
+                # Only this rejection proves that it never ran and never can.
+                if error.code != "replay" or not may_resend():
+                    raise
         pause = RESIGN_PAUSE_FIRST
         while options.request_id is not None or _may_skip_nonce(options, self._rules):
             envelope = self._envelope(signer, payload, options)
@@ -274,10 +290,11 @@ class Client:
             # Each expired attempt makes an idle chain produce a block.
             time.sleep(pause)
             pause = min(2 * pause, RESIGN_PAUSE_MAX)
-        return self._send_in_order(signer, payload, replace(options, ordered=True))
+        return self._send_in_order(signer, payload, options, lambda: False)
 
-    def _send_in_order(self, signer: AnySigner, payload: Payload,
-                       options: SendOptions) -> Outcome:
+    def _send_in_order(self, signer: AnySigner, payload: Payload, options: SendOptions,
+                       may_resend: Callable[[], bool]) -> Outcome:
+        options = replace(options, ordered=True)
         nonces = self._nonces.setdefault(sender_of(signer), Nonces())
         with nonces.turn:
             envelope = self._envelope(signer, payload, options)
@@ -285,7 +302,7 @@ class Client:
             try:
                 transaction = _sign(signer, payload, replace(envelope, nonce=nonce),
                                     options)
-                self.submit(transaction, "received", options.timeout)
+                self._contest(transaction, options.timeout, may_resend)
             except BaseException:
                 nonces.release(nonce, False)
                 raise
@@ -296,6 +313,20 @@ class Client:
             raise
         nonces.release(nonce, True)
         return outcome
+
+    def _contest(self, transaction: SignedTransaction, timeout: float | None,
+                 may_resend: Callable[[], bool]) -> None:
+        """Submits until the nonce is decided; a rival that waits may never run."""
+        pause = RESIGN_PAUSE_FIRST
+        while True:
+            try:
+                self.submit(transaction, "received", timeout)
+                return
+            except RejectedError as error:
+                if error.code != "pool_underpriced" or not may_resend():
+                    raise
+            time.sleep(pause)
+            pause = min(2 * pause, RESIGN_PAUSE_MAX)
 
     def _complete(self, sender: Sender, payload: Payload | Sequence[Payload],
                   options: SendOptions, simulate: Simulation | None = None

@@ -55,6 +55,10 @@ class Health:
             if fault and warn is not None:
                 warn(node.unavailable(fault))
 
+    def is_plain_lookup(self, method: str) -> bool:
+        """Until the client has written, it takes the nodes as a submission does."""
+        return method in ("tx.get", "tx.proof") and self._written == 0
+
     def forget(self, node: Connection) -> None:
         with self._lock:
             self._verdicts.pop(node, None)

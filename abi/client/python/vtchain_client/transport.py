@@ -62,9 +62,11 @@ class Transport:
         for rounds in count():
             missing = None
             failures: list[UnavailableError] = []
+            # The only node gets a submission in any state, so a check would delay it.
+            is_direct = is_submission and is_alone and rounds == 0
             for node in (self._check_each(list(nodes), failures, is_submission,
                                           not (is_lenient or is_strict))
-                         if must_check else list(nodes)):
+                         if must_check and not is_direct else list(nodes)):
                 if is_cancelled():
                     raise UnavailableError("the call was cancelled")
                 try:

@@ -13,7 +13,6 @@ import {
 } from './errors.js';
 import { subscribe, type ChainEvent, type EventOptions, type EventType } from './events.js';
 import type { ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods } from './generated/api.js';
-import { useOf } from './health.js';
 import { senderOf, type AnySigner, type Sender } from './key.js';
 import type { MultisigAccount } from './multisig.js';
 import { Nonces } from './nonces.js';
@@ -50,13 +49,19 @@ export interface SendOptions extends WaitOptions {
    * runs nothing and gives the first outcome. It needs rule version 3.
    */
   requestId?: string;
-  /** How many milliseconds a transaction with a request id may wait; 300,000 by default. */
+  /**
+   * How many milliseconds a transaction with a request id may wait; 300,000 by default. Without
+   * `requestId`, it asks for a random id instead of a nonce.
+   */
   requestExpiry?: number;
-  /** Uses the account's next nonce. From rule version 3 on, the default is a random request id. */
+  /** Fails if another writer takes the nonce, instead of sending with a random request id. */
   ordered?: boolean;
   /** Uses a nonce, and expires after this many blocks. Otherwise a nonce never expires. */
   validFor?: number;
-  /** Runs before any node sees the transaction. Store it here to survive a crash. */
+  /**
+   * Runs before any node sees the transaction. Store it here to survive a crash. It runs again if
+   * that one can never run and another one is signed.
+   */
   onSigned?: (transaction: SignedTransaction) => void | Promise<void>;
 }
 
@@ -80,6 +85,10 @@ export interface Outcome {
   repeated?: boolean;
 }
 
+function isRejection(error: unknown, code: RejectedError['code']): boolean {
+  return error instanceof RejectedError && error.code === code;
+}
+
 /** A client of one chain. It believes its nodes; a LightClient verifies their answers. */
 export class Client {
   readonly #transport: Transport;
@@ -98,7 +107,8 @@ export class Client {
     params: Methods[M]['params'],
     options?: CallOptions,
   ): Promise<Methods[M]['result']> {
-    return this.#transport.run((node) => node.call(method, params), options, useOf(method));
+    const use = this.#transport.health.useOf(method);
+    return this.#transport.run((node) => node.call(method, params), options, use);
   }
 
   /** Returns a balance in whole units. */
@@ -155,8 +165,18 @@ export class Client {
   ): Promise<Outcome> {
     const sender = senderOf(signer);
     const { action, plan } = await this.#plan(sender, what, options);
-    const wantsNonce = plan.ordered || plan.validFor;
-    return plan.requestId !== undefined || (!wantsNonce && (await this.#envelopes.acceptsIds(plan)))
+    if (plan.ordered || plan.validFor) return this.#sendWithNonce(signer, action, plan);
+    if (plan.requestId === undefined && plan.requestExpiry === undefined) {
+      const deadline = this.#transport.deadline(plan);
+      const mayResend = () => this.#envelopes.hasRequestIds && performance.now() < deadline;
+      try {
+        return await this.#sendWithNonce(signer, action, plan, mayResend);
+      } catch (error) {
+        // Only this rejection proves that it never ran and never can.
+        if (!isRejection(error, 'replay') || !mayResend()) throw error;
+      }
+    }
+    return plan.requestId !== undefined || (await this.#envelopes.acceptsIds(plan))
       ? this.#sendWithRequestId(signer, action, plan) : this.#sendWithNonce(signer, action, plan);
   }
 
@@ -255,16 +275,32 @@ export class Client {
         const isTwin = first && first.repeated && first.id === outcome.id;
         return isTwin ? { ...outcome, repeated: true } : outcome;
       } catch (error) {
-        const hasExpired = error instanceof RejectedError && error.code === 'request_expired';
         const maySignAgain = envelope.requestId.isKeyed && performance.now() < deadline;
-        if (!hasExpired || !maySignAgain) throw error;
+        if (!isRejection(error, 'request_expired') || !maySignAgain) throw error;
       }
       // Each expired attempt makes an idle chain produce a block.
       await sleep(pause, plan.signal);
     }
   }
 
-  async #sendWithNonce(signer: AnySigner, action: Action, options: SendOptions): Promise<Outcome> {
+  /** Submits until the nonce is decided; a rival that waits may never run. */
+  async #contest(transaction: SignedTransaction, options: CallOptions, mayResend: () => boolean) {
+    for (let pause = RESIGN_PAUSE_FIRST_MS; ; pause = Math.min(2 * pause, RESIGN_PAUSE_MAX_MS)) {
+      try {
+        return await this.submit(transaction, 'received', options);
+      } catch (error) {
+        if (!isRejection(error, 'pool_underpriced') || !mayResend()) throw error;
+      }
+      await sleep(pause, options.signal);
+    }
+  }
+
+  async #sendWithNonce(
+    signer: AnySigner,
+    action: Action,
+    options: SendOptions,
+    mayResend = () => false,
+  ): Promise<Outcome> {
     const sender = senderOf(signer);
     const nonces = this.#nonces.get(sender.address) ?? new Nonces();
     this.#nonces.set(sender.address, nonces);
@@ -274,7 +310,7 @@ export class Client {
       try {
         const transaction = await signTransaction(signer, action, { ...envelope, nonce });
         await options.onSigned?.(transaction);
-        await this.submit(transaction, 'received', options);
+        await this.#contest(transaction, options, mayResend);
         return { nonce, transaction };
       } catch (error) {
         nonces.release(nonce, false);

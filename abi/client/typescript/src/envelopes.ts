@@ -100,7 +100,7 @@ export function timeOf(node: Connection, status: ApiChainStatusResult): number {
 
 export class Envelopes {
   /** Whether a node has said that the chain accepts them. A rule version never goes down. */
-  #hasRequestIds = false;
+  hasRequestIds = false;
   #question?: Promise<unknown>;
 
   constructor(private readonly transport: Transport, private chainId?: string) {}
@@ -124,7 +124,7 @@ export class Envelopes {
     const { requestId: key, requestExpiry = EXPIRY_MS } = options;
     return this.transport.run(async (node) => {
       const { status, common } = await this.#quote(node, sender, action, options);
-      if (!this.#hasRequestIds) {
+      if (!this.hasRequestIds) {
         throw new InputError(`request ids need rule version ${REQUEST_ID_RULES}, but the chain ` +
           `has ${status.rules ?? 1}; leave out requestId, or have the governors run ` +
           '`vtchain chain upgrade`');
@@ -144,12 +144,12 @@ export class Envelopes {
 
   /** Whether the chain accepts request ids. Concurrent callers share a request, and keep order. */
   async acceptsIds({ signal, timeoutMs }: SendOptions): Promise<boolean> {
-    if (this.#hasRequestIds) return true;
+    if (this.hasRequestIds) return true;
     const ask = () => this.transport.run((node) => this.#status(node), { signal, timeoutMs });
     // One caller's signal or timeout must not end the wait of another.
     if (signal || timeoutMs !== undefined) await ask();
     else await (this.#question ??= ask().finally(() => this.#question = undefined));
-    return this.#hasRequestIds;
+    return this.hasRequestIds;
   }
 
   async #status(node: Connection): Promise<ApiChainStatusResult> {
@@ -159,7 +159,7 @@ export class Envelopes {
       throw new AccessError(
         `${node.endpoint.url} serves the chain ${status.chain_id}, not ${this.chainId}`);
     }
-    this.#hasRequestIds ||= Number(status.rules) >= REQUEST_ID_RULES;
+    this.hasRequestIds ||= Number(status.rules) >= REQUEST_ID_RULES;
     return status;
   }
 

@@ -6,7 +6,6 @@ import { CHUNK_BYTES, chunkList, fileId, rootOf, split } from './chunks.js';
 import type { Connection } from './connection.js';
 import { checkProof, FileError, InputError, RpcError, UnavailableError } from './errors.js';
 import type { ApiHostedFile, Methods } from './generated/api.js';
-import { useOf } from './health.js';
 import type { Action } from './transaction.js';
 import { sleep, Transport, type CallOptions, type ConnectOptions } from './transport.js';
 
@@ -58,7 +57,8 @@ export class FileClient {
 
   /** Calls any method of the API, like `Client.call`. */
   call<M extends keyof Methods>(method: M, params: Methods[M]['params'], options?: CallOptions) {
-    return this.#transport.run((node) => node.call(method, params), options, useOf(method));
+    const use = this.#transport.health.useOf(method);
+    return this.#transport.run((node) => node.call(method, params), options, use);
   }
 
   /** Looks a file up, also an erased one. Its owner and size are checked against the id. */

@@ -6,11 +6,6 @@ import { nodeMethods } from './generated/api.js';
 const VERDICT_MS = 2000;
 const DIAGNOSTIC = /^(chain\.(status|draft_recovery|resume_voting)$|(backup|events|monitor)\.)/;
 
-/** Operators need the diagnostic methods most when no node is healthy. */
-export function useOf(method: string): Use {
-  return nodeMethods.includes(method) || DIAGNOSTIC.test(method) ? 'diagnostic' : 'read';
-}
-
 /**
  * What a node is needed for. A diagnostic call and the search for a better node have their own
  * ways to go on when no node is healthy.
@@ -76,6 +71,13 @@ export class Health {
       this.#verdicts.set(node.endpoint, { ...fresh({ height, fault }), isFallback: true });
       yield node;
     }
+  }
+
+  useOf(method: string): Use {
+    // Operators need these methods most when no node is healthy.
+    if (nodeMethods.includes(method) || DIAGNOSTIC.test(method)) return 'diagnostic';
+    // Until the client has written, a lookup takes the nodes as a submission does.
+    return ['tx.get', 'tx.proof'].includes(method) && this.#written === 0 ? 'submission' : 'read';
   }
 
   forget(endpoint: Endpoint): void {

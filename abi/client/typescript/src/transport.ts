@@ -133,8 +133,10 @@ export class Transport {
       };
       const nodes = order.filter((endpoint) => !failures.excluded.has(endpoint))
         .map((endpoint) => this.#connect(endpoint, signal));
+      // The only node gets a submission in any state, so a check would delay it.
+      const isDirect = use === 'submission' && isAlone && round === 1;
       const mustCheck =
-        !this.#options.allowStale && !(use === 'diagnostic' && (isAlone || round > 1));
+        !this.#options.allowStale && !isDirect && !(use === 'diagnostic' && (isAlone || round > 1));
       for await (const node of mustCheck ? this.health.select(nodes, use, fail) : nodes) {
         try {
           const result = await task(node);
