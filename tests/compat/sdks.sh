@@ -13,10 +13,14 @@ HOME=$caller_home
 unset MAKEFLAGS MAKELEVEL
 
 # A scenario's script takes the SDK from VT_TEST_BUILD_DIR, and its Python part
-# takes the nodes from there. This interpreter gives that part our nodes.
+# takes the nodes and the vectors from there. This interpreter gives that part
+# our nodes, and the vectors of the SDK's build, which has the same records.
+vectors=abi/client/tests/vectors
+mkdir -p "mixed/${vectors%/*}"
+ln -s "$current/vtchain" mixed
 cat >python <<END
 #!/bin/sh
-export VT_TEST_BUILD_DIR='$current'
+export VT_TEST_BUILD_DIR='$work/mixed'
 exec '${VT_TEST_PYTHON:-python3}' "\$@"
 END
 chmod +x python
@@ -35,7 +39,8 @@ for language; do
         echo "== $language with the SDK of $build"
         target=client-$language
         [ "$language" != c ] || target=all
-        require make -s -C "$build" runtimes "$target"
+        require make -s -C "$build" runtimes "$target" "$vectors"
+        ln -sf "$build/$vectors" "mixed/$vectors"
         expect 0 env VT_TEST_SRC_DIR="$sources" VT_TEST_BUILD_DIR="$build" \
             VT_TEST_PYTHON="$work/python" "$sources/abi/client/$language/tests/scenario.sh"
     done
