@@ -77,6 +77,14 @@ deciders()
         fail "not '$*' decide gold: $(registered 1 gold .members)"
 }
 
+# node4_is ROLE: on gold, as node4 itself knows it.
+# shellcheck disable=SC2317 # It is called through expect and until_true.
+node4_is()
+{
+    [ "$(vtchain chain list --node "$(api_of 4)" --json |
+        jq -r '.[] | select(.name == "gold") | .role')" = "$1" ]
+}
+
 # node4 wants to be asked, and has no Raft yet
 make_net
 sed -i 's/^accept = auto/accept = ask/' "$net/node4/node.ini"
@@ -138,13 +146,13 @@ for name in gold swift; do
     here_is runs "$name" 4
 done
 serves gold 4 1 2 3
-same "$(vtchain chain list --node "$(api_of 4)" --json |
-    jq -r '.[] | select(.name == "gold") | .role')" observer "role of node4"
+expect 0 node4_is observer
 
 # who decides a chain may change, too
 as alice 4 0 chain add-validator gold node4 --fee 0.001
 has "$err" "4 validators will validate gold: node1 node2 node3 node4"
 deciders node1 node2 node3 node4
+expect 0 until_true 60 node4_is member
 as alice 4 4 chain remove-validator gold node5 --fee 0.001
 has "$err" "node5 is not a validator"
 as alice 4 0 chain remove-validator gold node4 --fee 0.001
