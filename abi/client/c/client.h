@@ -65,6 +65,7 @@ struct vtc_tx {
     vtc_text id;
     struct vt_buf raw; /* hexadecimal, with its NUL */
     int may_be_held;   /* whether some node may have it */
+    int was_held;      /* the same, but no proven rejection clears it */
     struct vt_json *outcome;
 };
 

@@ -68,6 +68,7 @@ static void attempt(struct sdk_connection *c, void *context, vtc_error *error)
     sdk_record_write(c, vt_json_u64_or(d->result, "height", 0));
     /* The answer is only to the last copy that libcurl has sent. */
     tx->may_be_held |= vt_client_send_count(c->http) > 1;
+    tx->was_held |= tx->may_be_held;
     if (error->kind == VTC_REJECTED || error->kind == VTC_RPC) {
         /* Another attempt with this request id may run, or may have run. */
         tx->may_be_held |=

@@ -77,9 +77,11 @@ static int is_rejected(const vtc_error *error, const char *code)
     return error->kind == VTC_REJECTED && strcmp(error->code, code) == 0;
 }
 
+/* What a node has had may have been cancelled on purpose. */
 static int may_resend(const struct sdk_draft *d)
 {
-    return d->has_request_ids && sdk_now_ms() < d->resend_until_ms;
+    return d->has_request_ids && !d->tx->was_held &&
+           sdk_now_ms() < d->resend_until_ms;
 }
 
 static void back_off(uint32_t *pause)
@@ -149,14 +151,13 @@ static void attempt(struct sdk_draft *d, vtc_error *error)
 }
 
 /* Returns 1, with the draft as it was and no error, if the transaction is to be
- * signed again because another writer has taken its nonce. */
+ * signed again because another writer had its nonce first. */
 static int try_nonce(struct sdk_draft *d, uint64_t deadline, vtc_error *error)
 {
     const struct vt_tx before = d->envelope;
 
     d->resend_until_ms = deadline;
     send_with_nonce(d, error);
-    /* Only this rejection proves that it never ran and never can. */
     if (!is_rejected(error, "replay") || !may_resend(d)) {
         return 0;
     }

@@ -249,8 +249,8 @@ typedef struct {
      * `request_id`, it asks for a random id instead of a nonce, and may be at
      * most 10 minutes. */
     uintptr_t request_expiry_ms;
-    /* If not 0, it fails if another writer takes the nonce, instead of being
-     * sent with a random request id. */
+    /* If not 0, it fails if another writer has the nonce first, instead of
+     * being sent with a random request id. */
     uintptr_t ordered;
     void *reserved[5];
 } vtc_send_options;
@@ -259,7 +259,7 @@ typedef struct {
  * submits the same bytes and needs no key, so it is always safe to repeat.
  * Within its timeout, the first call signs again, and calls `on_signed` again,
  * if an attempt with `request_id` has expired, or, from rule version 3 on, if
- * another writer has taken the nonce. */
+ * another writer had the nonce first, so that no node took the bytes. */
 void vtc_tx_send(vtc_tx *tx, const vtc_key *key,
                  const vtc_send_options *options, vtc_error *error);
 /* Makes and sends one transfer of the token. It returns the transaction also if

@@ -716,6 +716,8 @@ class Scenario:
         if "result" in reply:
             same(reply["result"]["id"], signed["id"])
             same(self.balance(self.carol) - before, 1)
+        elif reply["error"] == "RejectedError":
+            same(self.balance(self.carol), before)
         # Whatever was replaced can never run, even if somebody submits it again.
         self.connect()
         for raw in set(sent) - {sent[-1]}:
@@ -739,7 +741,6 @@ class Scenario:
         resent = "done", [NONCE, RANDOM_ID]
         same(self.contend(self.take_the_nonce), resent)
         same(self.contend(self.take_the_nonce, asynchronous=True), resent)
-        same(self.contend(self.take_the_nonce_and_hang_up), resent)
         # No history is needed to know that bytes which nobody had have not run.
         same(self.contend(self.take_the_nonce, {"first_height": 2}), resent)
 
@@ -775,48 +776,85 @@ class Scenario:
         pruned_node = {"status": {"first_height": 2}, "timeout_ms": 600}
         same(self.contend(run_but("lost", "replay"), **pruned_node),
              ("OutcomeUnknownError", [NONCE]))
+        # A lost answer is remembered through later refusals.
+        doubts = "lost", "pool_underpriced", "replay"
+        same(self.contend(run_but(*doubts), **pruned_node),
+             ("OutcomeUnknownError", [NONCE]))
+        same(self.contend(run_but("pool_underpriced", *doubts, ""),
+                          {"first_height": 2}), ("done", [NONCE]))
         same(self.contend(run_but("", "replay"), wait="executed", **pruned_node),
              ("OutcomeUnknownError", [NONCE]))
         same(self.contend(lambda *_: "pool_underpriced", timeout_ms=300),
              ("pool_underpriced", [NONCE]))
-        same(self.balance(self.carol) - before, 4)
+        same(self.balance(self.carol) - before, 6)
+
+    def a_cancelled_payment_is_not_made(self) -> None:
+        rejected = "replay", [NONCE]
+        same(self.contend(self.take_the_nonce_and_hang_up), rejected)
+
+        def hang_up_between_refusals(raw: str, number: int) -> str | None:
+            self.take_the_nonce_and_hang_up(raw, number - 1)
+            return "pool_underpriced" if number in (1, 3) else None
+
+        same(self.contend(hang_up_between_refusals), rejected)
+        for options in ({}, {"asynchronous": True}):
+            filler, rival = self.filler_and_rival(2 * FEE)
+
+            def displace(_: str, number: int) -> None:
+                if number == 2:
+                    self.submit_to(WITNESS, rival)
+                    self.submit_to(WITNESS, filler)
+
+            same(self.contend(displace, gap=1, **options), rejected)
+
+    def filler_and_rival(self, fee: Decimal) -> tuple[str, str]:
+        """The rival, and a payment with its nonce, wait until the filler is sent."""
+        send = "tx", "send", self.network.accounts["erin"]
+        rival = self.dry_run(*send, "2", "--fee", fee, "--nonce", self.nonce() + 1)
+        return self.dry_run(*send, "1")["raw"], rival["raw"]
+
+    def submit_to(self, node: int, raw: str) -> None:
+        # A competing transaction may have reached this node first.
+        with suppress(AssertionError):
+            self.network.post(node, "tx.submit", {"chain": "trade", "raw": raw})
 
     def rivals_in_the_mempools_cost_no_second_payment(self) -> None:
-        """Either transaction may win, and `contend` checks the balance."""
-        erin, before = self.network.accounts["erin"], self.balance(self.carol)
+        filler, rival = self.filler_and_rival(FEE)
 
-        def submit(node: int, raw: str) -> None:
-            # The other transaction may have reached this node first.
-            with suppress(AssertionError):
-                self.network.post(node, "tx.submit", {"chain": "trade", "raw": raw})
+        def come_first(_: str, number: int) -> None:
+            if number <= 2:
+                self.submit_to(WITNESS, rival if number == 1 else filler)
 
-        for node, fee in [(0, FEE), (WITNESS, 2 * FEE)]:
-            # Both wait behind a gap until the client has submitted its own.
-            filler = self.dry_run("tx", "send", erin, "1")["raw"]
-            rival = self.dry_run("tx", "send", erin, "2", "--fee", fee,
-                                 "--nonce", self.nonce() + 1)["raw"]
+        same(self.contend(come_first, gap=1), ("done", [NONCE, RANDOM_ID]))
+        filler, rival = self.filler_and_rival(FEE)
 
-            def interfere(raw: str, number: int) -> None:
-                if number == 1:
-                    # Two nodes get them at once, and one node gets the rival last.
-                    with ThreadPoolExecutor(len({WITNESS, node})) as pool:
-                        list(pool.map(submit, [WITNESS, node], [raw, rival]))
-                    submit(node, filler)
+        def race(raw: str, number: int) -> None:
+            if number == 1:
+                with ThreadPoolExecutor() as pool:
+                    list(pool.map(self.submit_to, [WITNESS, 0], [raw, rival]))
+                self.submit_to(0, filler)
 
-            same(self.contend(interfere, gap=1)[0], "done")
-        # Programs that share a key and use different nodes all succeed.
+        # Either transaction may win, and `contend` checks the balance.
+        assert self.contend(race, gap=1) in [
+            ("done", [NONCE]), ("done", [NONCE, RANDOM_ID]), ("replay", [NONCE])]
+        self.share_a_key(WITNESS)
+        self.share_a_key(0, **WITH_RANDOM_ID)
+
+    def share_a_key(self, node: int, **options: Any) -> None:
+        """Two programs pay at once, through the witness and `node`, and all succeed."""
+        before = self.balance(self.carol)
         other = Adapter(sys.argv[4])
         self.network.processes.append(other.process)
-        other.ok("connect", nodes=[self.nodes[0]], chain="trade", timeout_ms=90_000)
+        other.ok("connect", nodes=[self.nodes[node]], chain="trade", timeout_ms=90_000)
         self.connect(timeout_ms=90_000)
         with ThreadPoolExecutor() as pool:
             replies = sum(pool.map(lambda sdk: sdk.ok(
-                "pay", key=ALICE, to=self.carol, amounts=["1"] * 10),
+                "pay", key=ALICE, to=self.carol, amounts=["1"] * 10, **options),
                 [self.sdk, other]), [])
         other.process.stdin.close()
         assert all("result" in reply for reply in replies), replies
         self.settle(*(reply["result"] for reply in replies))
-        same((self.balance(self.carol) - before, other.process.wait(60)), (22, 0))
+        same((self.balance(self.carol) - before, other.process.wait(60)), (20, 0))
 
     def a_request_is_paid_once(self) -> None:
         self.connect()
@@ -1357,7 +1395,7 @@ class Scenario:
              the_salt_never_raises_the_fee, the_options_choose_the_guard,
              javascript_refuses_a_misspelt_request_id,
              older_rules_get_nonces, a_lost_nonce_is_replaced_by_a_random_id,
-             an_undecided_nonce_is_not_replaced,
+             an_undecided_nonce_is_not_replaced, a_cancelled_payment_is_not_made,
              rivals_in_the_mempools_cost_no_second_payment, a_request_is_paid_once,
              a_random_id_begins_with_its_expiry_and_is_proven,
              attempts_at_one_moment_differ, a_repeat_reports_the_first_attempt,

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define CLIENTS_MAX 128
+#define CLIENTS_MAX 256
 #define MEMBERS_MAX 16
 #define PAYMENTS_MAX 64
 #define SUBMISSIONS_MAX 2048

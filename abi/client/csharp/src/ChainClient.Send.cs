@@ -26,6 +26,11 @@ public sealed partial class ChainClient
     // What a node says about its chain, and the time there.
     private sealed record Chain(ApiChainStatusResult Status, long NowMs);
 
+    // Another transaction has used the nonce, and no node can have had this one.
+    private sealed class NonceLostException : Exception
+    {
+    }
+
     // Everything but the guard.
     private sealed record Draft(Payload Payload, SendOptions Options, ulong Gas, UInt128 Fee, bool IsRepeat)
     {
@@ -61,7 +66,8 @@ public sealed partial class ChainClient
 
     /// <summary>
     /// Sends a transaction of any kind, and waits for finality. By default it has the next nonce. If another
-    /// writer takes that, it is signed again with a random request id, provided that the chain has rule version 3.
+    /// writer has that first, so that no node takes the transaction, it is signed again with a random request id.
+    /// That needs rule version 3.
     /// </summary>
     /// <exception cref="RejectedException">The chain did not take it.</exception>
     /// <exception cref="ExecutionException">It failed, in a block or in the simulation.</exception>
@@ -80,9 +86,9 @@ public sealed partial class ChainClient
             {
                 return await SendWithNonceAsync(signer, draft, MayResend, cancellationToken).ConfigureAwait(false);
             }
-            catch (RejectedException error) when (error.Code == "replay" && MayResend())
+            catch (NonceLostException)
             {
-                // Only this rejection proves that it never ran and never can.
+                // The second attempt has a random id.
             }
         }
         if (!draft.Options.WantsNonce)
@@ -335,15 +341,20 @@ public sealed partial class ChainClient
     private async Task ContestAsync(SignedTransaction transaction, Func<bool> mayResend,
         CancellationToken cancellationToken)
     {
+        var delivery = new Delivery(_transport, transaction, mayBeHeld: false);
         for (var pause = ResignPauseFirstMs; ; pause = Math.Min(2 * pause, ResignPauseMaxMs))
         {
             try
             {
-                await SubmitAsync(transaction, ApiStage.Received, cancellationToken).ConfigureAwait(false);
+                await delivery.RunAsync(ApiStage.Received, cancellationToken).ConfigureAwait(false);
                 return;
             }
-            catch (RejectedException error) when (error.Code == "pool_underpriced" && mayResend())
+            // What a node has had may have been cancelled on purpose.
+            catch (RejectedException error)
+                when (error.Code is "replay" or "pool_underpriced" && !delivery.WasHeld && mayResend())
             {
+                if (error.Code == "replay")
+                    throw new NonceLostException();
                 await Task.Delay(pause, cancellationToken).ConfigureAwait(false);
             }
         }

@@ -83,7 +83,7 @@ public sealed record SendOptions
     /// </summary>
     public TimeSpan? RequestExpiry { get; init; }
 
-    /// <summary>Fails if another writer takes the nonce, instead of sending with a random request id.</summary>
+    /// <summary>Fails if another writer has the nonce first, instead of sending with a random request id.</summary>
     public bool Ordered { get; init; }
 
     /// <summary>Unless it is 0, the transaction has a nonce and expires after this many blocks.</summary>

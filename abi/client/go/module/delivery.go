@@ -39,9 +39,17 @@ func (c *Client) Wait(ctx context.Context, tx SignedTransaction, options ...Send
 // deliver submits the same bytes again and again; the chain executes them at most once.
 // Once any node may hold them, only a proven rejection is a known outcome.
 func (c *Client) deliver(ctx context.Context, tx SignedTransaction, stage api.Stage, mayBeHeld bool) (api.TxSubmitResult, error) {
+	return c.deliverTracked(ctx, tx, stage, &mayBeHeld)
+}
+
+// deliverTracked sets wasHeld when it submits bytes that a node may have already. Not even a
+// proven rejection clears it.
+func (c *Client) deliverTracked(ctx context.Context, tx SignedTransaction, stage api.Stage, wasHeld *bool) (api.TxSubmitResult, error) {
 	var result api.TxSubmitResult
+	mayBeHeld := *wasHeld
 	err := c.failover.retry(ctx, c.timeout, forSubmission, func(n *node) (err error) {
 		wasSentBefore := mayBeHeld
+		*wasHeld = *wasHeld || wasSentBefore
 		mayBeHeld = true
 		// The node must answer before the request times out.
 		waitMs := uint64(min(n.timeout.Milliseconds()/2+1, 60_000))

@@ -55,7 +55,7 @@ func RequestExpiry(expiry time.Duration) SendOption {
 	return func(o *sendOptions) { o.requestExpiry = expiry }
 }
 
-// Ordered fails if another writer takes the nonce, instead of sending with a random request id.
+// Ordered fails if another writer has the nonce first, instead of sending with a random request id.
 func Ordered() SendOption { return func(o *sendOptions) { o.isOrdered = true } }
 
 // ValidFor uses a nonce, and lets the transaction expire after a number of blocks.

@@ -4,11 +4,15 @@ package client
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"vtchain/client/api"
 	"vtchain/client/records"
 )
+
+// errNonceLost never reaches the caller, because the transaction is then signed again.
+var errNonceLost = errors.New("another transaction has used the nonce, and no node can have had this one")
 
 // An Outcome is a transaction that is final and has succeeded.
 type Outcome struct {
@@ -56,8 +60,8 @@ func (c *Client) Transfer(ctx context.Context, signer Signer, payment Payment, o
 }
 
 // Send signs a transaction of any kind, and waits until it is final. It runs at most once.
-// By default it has the next nonce. If another writer takes that, it is signed again with a
-// random request id, provided that the chain has rule version 3.
+// By default it has the next nonce. If another writer has that first, so that no node takes the
+// transaction, it is signed again with a random request id. That needs rule version 3.
 func (c *Client) Send(ctx context.Context, signer Signer, payload records.Payload, options ...SendOption) (*Outcome, error) {
 	if collect(options).sponsor != (Address{}) {
 		return c.SendAll(ctx, signer, []records.Payload{payload}, options...)
@@ -84,8 +88,7 @@ func (c *Client) send(ctx context.Context, signer Signer, payload records.Payloa
 		first := d
 		first.mayResend = func() bool { return !c.hasOldRules.Load() && time.Since(began) < c.timeout }
 		outcome, err := c.attemptInTurn(ctx, signer, first, options)
-		// Only this rejection proves that it never ran and never can.
-		if rejectionCode(err) != "replay" || !first.mayResend() {
+		if !errors.Is(err, errNonceLost) {
 			return outcome, err
 		}
 	}
@@ -167,11 +170,19 @@ func (c *Client) signAndSubmit(ctx context.Context, signer Signer, d draft, enve
 	if err != nil {
 		return tx, err
 	}
+	// No refusal may hide that an earlier attempt has run.
+	wasHeld := d.isRepeat
 	for pause := backoffFirst; ; pause = min(2*pause, backoffMax) {
-		// No refusal may hide that an earlier attempt has run.
-		_, err = c.deliver(ctx, tx, api.StageReceived, d.isRepeat)
+		_, err = c.deliverTracked(ctx, tx, api.StageReceived, &wasHeld)
+		// What a node has had may have been cancelled on purpose.
+		if wasHeld || d.mayResend == nil || !d.mayResend() {
+			return tx, err
+		}
+		if rejectionCode(err) == "replay" {
+			return tx, errNonceLost
+		}
 		// A rival that waits may never run, so the nonce is not decided yet.
-		if rejectionCode(err) != "pool_underpriced" || d.mayResend == nil || !d.mayResend() {
+		if rejectionCode(err) != "pool_underpriced" {
 			return tx, err
 		}
 		sleep(ctx, pause)

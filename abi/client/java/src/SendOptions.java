@@ -69,7 +69,7 @@ public final class SendOptions implements Cloneable {
         return copy(options -> options.requestExpiry = limit);
     }
 
-    /** Fails if another writer takes the nonce, instead of sending with a random request id. */
+    /** Fails if another writer has the nonce first, instead of sending with a random request id. */
     public SendOptions withOrdered() {
         return copy(options -> options.isOrdered = true);
     }

@@ -64,6 +64,11 @@ final class Sender {
 
     private record Submitted(SignedTransaction transaction, long nonce) {}
 
+    /** Another transaction has used the nonce, and no node can have had this one. */
+    private static final class NonceLost extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
     private final Transport transport;
     private final Map<String, Nonces> accounts = new ConcurrentHashMap<>();
     /** Null until the first node has answered, unless the user gave it. */
@@ -92,11 +97,8 @@ final class Sender {
                     lastRules >= RULES_OF_REQUEST_IDS && !transport.isOver(start, options.timeout);
             try {
                 return sendWithNonce(signer, draft, mayResend);
-            } catch (RejectedException error) {
-                // Only this rejection proves that it never ran and never can.
-                if (!error.code().equals("replay") || !mayResend.getAsBoolean()) {
-                    throw error;
-                }
+            } catch (NonceLost lost) {
+                // The second attempt has a random id.
             }
         }
         Chain chain = askChain(options);
@@ -301,7 +303,14 @@ final class Sender {
                 delivery.run(transport, options.timeout);
                 return;
             } catch (RejectedException error) {
-                if (!error.code().equals("pool_underpriced") || !mayResend.getAsBoolean()) {
+                // What a node has had may have been cancelled on purpose.
+                if (delivery.wasHeld() || !mayResend.getAsBoolean()) {
+                    throw error;
+                }
+                if (error.code().equals("replay")) {
+                    throw new NonceLost();
+                }
+                if (!error.code().equals("pool_underpriced")) {
                     throw error;
                 }
             }

@@ -5,6 +5,7 @@ import re
 import ssl
 import time
 from collections.abc import Callable, Generator, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from decimal import Decimal
@@ -50,6 +51,10 @@ RESIGN_PAUSE_FIRST = 0.1
 RESIGN_PAUSE_MAX = 2.0
 
 
+class _NonceLost(Exception):
+    """Another transaction has used the nonce, and no node can have had this one."""
+
+
 def _expiry_ms(options: "SendOptions") -> int:
     given = options.request_expiry
     expiry = EXPIRY_DEFAULT if given is None else given
@@ -81,7 +86,7 @@ class SendOptions:
     # How many seconds an attempt with a request id may wait for a block; 300 by
     # default. Without `request_id`, it asks for a random id instead of a nonce.
     request_expiry: float | timedelta | None = None
-    # Fails if another writer takes the nonce, instead of sending with a random id.
+    # Fails if another writer has the nonce first, instead of sending with a random id.
     ordered: bool = False
 
     def __post_init__(self) -> None:
@@ -269,12 +274,8 @@ class Client:
             return _may_skip_nonce(options, self._rules) and time.monotonic() < deadline
 
         if options.request_id is None and options.request_expiry is None:
-            try:
+            with suppress(_NonceLost):
                 return self._send_in_order(signer, payload, options, may_resend)
-            except RejectedError as error:
-                # Only this rejection proves that it never ran and never can.
-                if error.code != "replay" or not may_resend():
-                    raise
         pause = RESIGN_PAUSE_FIRST
         while options.request_id is not None or _may_skip_nonce(options, self._rules):
             envelope = self._envelope(signer, payload, options)
@@ -317,13 +318,24 @@ class Client:
     def _contest(self, transaction: SignedTransaction, timeout: float | None,
                  may_resend: Callable[[], bool]) -> None:
         """Submits until the nonce is decided; a rival that waits may never run."""
-        pause = RESIGN_PAUSE_FIRST
+        pause, was_held = RESIGN_PAUSE_FIRST, False
+
+        def on_held() -> None:
+            nonlocal was_held
+            was_held = True
+
         while True:
             try:
-                self.submit(transaction, "received", timeout)
+                deliver(self._transport, transaction, "received", was_held, timeout,
+                        on_held)
                 return
             except RejectedError as error:
-                if error.code != "pool_underpriced" or not may_resend():
+                # What a node has had may have been cancelled on purpose.
+                if was_held or not may_resend():
+                    raise
+                if error.code == "replay":
+                    raise _NonceLost from error
+                if error.code != "pool_underpriced":
                     raise
             time.sleep(pause)
             pause = min(2 * pause, RESIGN_PAUSE_MAX)

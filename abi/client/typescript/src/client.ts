@@ -54,7 +54,7 @@ export interface SendOptions extends WaitOptions {
    * `requestId`, it asks for a random id instead of a nonce.
    */
   requestExpiry?: number;
-  /** Fails if another writer takes the nonce, instead of sending with a random request id. */
+  /** Fails if another writer has the nonce first, instead of sending with a random request id. */
   ordered?: boolean;
   /** Uses a nonce, and expires after this many blocks. Otherwise a nonce never expires. */
   validFor?: number;
@@ -84,6 +84,9 @@ export interface Outcome {
   /** True if an earlier transaction with this `requestId` ran. The rest then describes that one. */
   repeated?: boolean;
 }
+
+/** Another transaction has used the nonce, and no node can have had this one. */
+class NonceLost extends Error {}
 
 function isRejection(error: unknown, code: RejectedError['code']): boolean {
   return error instanceof RejectedError && error.code === code;
@@ -172,8 +175,7 @@ export class Client {
       try {
         return await this.#sendWithNonce(signer, action, plan, mayResend);
       } catch (error) {
-        // Only this rejection proves that it never ran and never can.
-        if (!isRejection(error, 'replay') || !mayResend()) throw error;
+        if (!(error instanceof NonceLost)) throw error;
       }
     }
     return plan.requestId !== undefined || (await this.#envelopes.acceptsIds(plan))
@@ -285,11 +287,16 @@ export class Client {
 
   /** Submits until the nonce is decided; a rival that waits may never run. */
   async #contest(transaction: SignedTransaction, options: CallOptions, mayResend: () => boolean) {
+    let wasHeld = false;
+    const onHeld = () => { wasHeld = true; };
     for (let pause = RESIGN_PAUSE_FIRST_MS; ; pause = Math.min(2 * pause, RESIGN_PAUSE_MAX_MS)) {
       try {
-        return await this.submit(transaction, 'received', options);
+        return await deliver(this.#transport, transaction, 'received', wasHeld, options, onHeld);
       } catch (error) {
-        if (!isRejection(error, 'pool_underpriced') || !mayResend()) throw error;
+        // What a node has had may have been cancelled on purpose.
+        if (wasHeld || !mayResend()) throw error;
+        if (isRejection(error, 'replay')) throw new NonceLost();
+        if (!isRejection(error, 'pool_underpriced')) throw error;
       }
       await sleep(pause, options.signal);
     }
