@@ -8,7 +8,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "modules/governance/governance.h"
+#include "chain/attest.h"
 #include "modules/moves/moves.h"
 
 #include <string.h>
@@ -28,81 +28,36 @@ static void arrive(void *arg)
     vt_free(note);
 }
 
-static void post(const struct vt_unit *unit, const struct vt_tx_move *p)
+static void post(const struct vt_unit *unit, const struct vt_buf *payload)
 {
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    struct note *note = NULL;
+    struct note *note =
+        payload->failed == VT_OK ? vt_alloc(sizeof *note + payload->len) : NULL;
 
-    if (vt_tx_move_encode(p, &payload) == VT_OK) {
-        note = vt_alloc(sizeof *note + payload.len);
-    }
     if (note != NULL) {
         note->to = vt_unit_chain(unit);
-        note->len = payload.len;
-        memcpy(note->payload, payload.data, payload.len);
+        note->len = payload->len;
+        memcpy(note->payload, payload->data, payload->len);
         if (vt_runner_post(vt_unit_runner(unit), arrive, note) != VT_OK) {
             vt_free(note);
         }
     }
-    vt_buf_fini(&payload);
-}
-
-/* What a chain is now. Thread: its own. */
-static void describe(const struct vt_chain *chain, struct vt_tx_move *out)
-{
-    struct vt_chain_status status;
-    struct vt_state *state;
-
-    memset(out, 0, sizeof *out);
-    out->act = VT_MOVE_VOUCH;
-    out->chain = *vt_chain_id(chain);
-    vt_chain_get_status(chain, &status);
-    out->time_ms = (uint64_t)status.final_time_ms;
-    state = vt_chain_state(chain, &out->height);
-    vt_state_root(state, &out->state);
-    vt_state_unref(state);
 }
 
 static void on_final(struct vt_unit *const *units, size_t count,
                      const struct vt_chain_event *event)
 {
-    struct vt_tx_move p = {.height = 0};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
 
     for (size_t i = 0; i < count; i++) {
         if (vt_block_asks_vouch(event->block,
                                 vt_chain_id(vt_unit_chain(units[i])))) {
-            if (p.height == 0) {
-                describe(event->chain, &p);
+            if (payload.len == 0) {
+                vt_attest_state(event->chain, &payload);
             }
-            post(units[i], &p);
+            post(units[i], &payload);
         }
     }
-}
-
-/* ---- other members ------------------------------------------------------- */
-
-static vt_status put_members(const struct vt_chain *chain, struct vt_buf *out)
-{
-    struct vt_buf list = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_tx_switch p = {.at = 0};
-    struct vt_epoch_info info = {.member_count = 0};
-    vt_status status;
-
-    for (uint64_t epoch = 0; vt_chain_epoch(chain, epoch, &info) == VT_OK;) {
-        epoch++;
-    }
-    for (uint32_t i = 0; i < info.member_count; i++) {
-        const struct vt_switch_member m = {vt_view_str(info.member_names[i]),
-                                           info.member_keys[i],
-                                           info.member_weights[i]};
-
-        (void)vt_switch_member_encode(&m, &list);
-    }
-    p.member_count = info.member_count;
-    p.members = vt_buf_view(&list);
-    status = list.failed != VT_OK ? list.failed : vt_tx_switch_encode(&p, out);
-    vt_buf_fini(&list);
-    return status;
+    vt_buf_fini(&payload);
 }
 
 /* The parent knows a subchain's members from its registration. */
@@ -110,20 +65,16 @@ static void on_epoch(struct vt_unit *const *units, size_t count,
                      const struct vt_chain *chain)
 {
     const char *parent = vt_chain_conf(chain)->parent;
-    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_tx_move p;
 
-    for (size_t i = 0; i < count; i++) {
-        if (parent[0] == '\0' || strcmp(vt_unit_name(units[i]), parent) != 0) {
-            continue;
-        }
-        describe(chain, &p);
-        if (put_members(chain, &members) == VT_OK) {
-            p.members = vt_buf_view(&members);
-            post(units[i], &p);
+    for (size_t i = 0; i < count && parent[0] != '\0'; i++) {
+        if (strcmp(vt_unit_name(units[i]), parent) == 0) {
+            struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+
+            vt_attest_validators(chain, &payload);
+            post(units[i], &payload);
+            vt_buf_fini(&payload);
         }
     }
-    vt_buf_fini(&members);
 }
 
 void vt_moves_event(struct vt_unit *const *units, size_t count,

@@ -9,7 +9,7 @@
 # Contracts and their SDKs see nothing of the node. The C client library sits on
 # top of the core, like the command line, but sees only what a client needs; its
 # public header sees nothing of it. Tests see everything.
-# The folder cli/ of a module belongs to the command line, not to the rules.
+# The folders cli/ and sim/ of a module belong to those tools, not to the rules.
 # Its rpc.c, monitor.c and other folders are the layer "service", above the API.
 . "$(dirname "$0")/lib.sh"
 
@@ -97,8 +97,8 @@ function in_core(name, line,    part, room)
     split(FILENAME, part, "/")
     if (part[2] == "tools") {
         part[2] = part[3]
-    } else if (part[2] == "modules" && part[4] == "cli") {
-        part[2] = "cli"
+    } else if (part[2] == "modules" && part[4] ~ /^(cli|sim)$/) {
+        part[2] = part[4]
     }
     if (line !~ /"/ || name == "config.h") {
         return
@@ -122,6 +122,8 @@ function in_core(name, line,    part, room)
     room = substr(name, 1, index(name, "/") - 1)
     if (name ~ /^modules\/[a-z]+\/cli\//) {
         room = "cli"
+    } else if (name ~ /^modules\/[a-z]+\/sim\//) {
+        room = "sim"
     } else if (name ~ /^modules\/[a-z]+\/[a-z]+\//) {
         room = "service"
     }

@@ -177,7 +177,8 @@ static void check_txs(struct sim_node *node, const struct vt_block *block,
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         struct sim_tx *tx = vt_map_get(c->tx_by_id, block->txs[i].id.b);
 
-        if (tx == NULL && block->txs[i].kind != VT_TX_TRANSFER) {
+        if (tx == NULL && (block->txs[i].kind != VT_TX_TRANSFER ||
+                           c->args->on_event != NULL)) {
             note_outcome(node, block, i, receipts);
             continue; /* the operator's, and members that are ready */
         }

@@ -259,6 +259,7 @@ struct sim_cluster {
     struct vt_signature guess_scheme; /* its random values are noise */
     struct vt_chain_config *config;
     struct vt_rules *rules;
+    struct vt_setup *machines; /* only its virtual machines are its own */
     struct vt_parts_args parts_args;
     struct vt_parts *parts; /* of the first epoch */
     struct vt_buf canonical;
@@ -307,6 +308,9 @@ static inline int vt_sim_is_wrong(const struct sim_node *node)
 {
     return node->rules != NULL;
 }
+
+/* sim.c: runs or postpones the first event of a queue that is not empty. */
+void vt_sim_next_event(struct sim_cluster *c);
 
 /* setup.c */
 vt_status vt_sim_setup(struct sim_cluster *c, struct vt_err *err);

@@ -70,7 +70,7 @@ vt_status vt_sim_faults_begin(struct sim_cluster *c)
     c->is_watched = vt_sim_plan_watches(plan);
     c->is_traced = c->args->trace != NULL || c->args->cover != NULL ||
                    c->is_watched || !vt_sim_is_empty(&selfish) ||
-                   vt_sim_runs_raft(c, 0) ||
+                   vt_sim_runs_raft(c, 0) || c->args->on_event != NULL ||
                    (c->args->switches != NULL &&
                     strstr(c->args->switches, "raft") != NULL);
     (void)vt_sim_post(c, SIM_CALM, VT_SIM_NOBODY, plan->calm_ns, 0);

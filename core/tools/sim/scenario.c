@@ -300,9 +300,9 @@ static vt_status set_expect(struct vt_sim_scenario *s, const char *key,
     return vt_err_set(err, VT_E_INVALID, "[expect] has no key \"%s\"", key);
 }
 
-static vt_status take_row(void *ctx, const char *section, const char *key,
-                          const char *value, const char *where,
-                          struct vt_err *err)
+vt_status vt_sim_scenario_row(void *ctx, const char *section, const char *key,
+                              const char *value, const char *where,
+                              struct vt_err *err)
 {
     struct vt_sim_scenario *s = ctx;
     vt_status status;
@@ -328,7 +328,7 @@ vt_status vt_sim_scenario_read(const char *path, struct vt_sim_scenario *out,
                                struct vt_err *err)
 {
     vt_sim_scenario_init(out);
-    return vt_ini_read(path, take_row, out, err);
+    return vt_ini_read(path, vt_sim_scenario_row, out, err);
 }
 
 /* ---- printing ------------------------------------------------------------ */

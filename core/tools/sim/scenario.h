@@ -52,6 +52,10 @@ void vt_sim_scenario_fini(struct vt_sim_scenario *s);
  * path and line. */
 vt_status vt_sim_scenario_read(const char *path, struct vt_sim_scenario *out,
                                struct vt_err *err);
+/* Reads one row into the scenario `ctx`, as a vt_ini_row_fn. */
+vt_status vt_sim_scenario_row(void *ctx, const char *section, const char *key,
+                              const char *value, const char *where,
+                              struct vt_err *err);
 /* Text that reads back as the same run. */
 void vt_sim_scenario_print(const struct vt_sim_scenario *s, struct vt_buf *out);
 /* Borrows everything from s. */

@@ -283,15 +283,27 @@ static void config_text(struct sim_cluster *c, struct vt_buf *out)
         (void)vt_address_format("vt", &c->clients[i].address, text);
         (void)vt_buf_printf(out, "%s = 1000000 BVC\n", text);
     }
-    for (uint32_t i = 0; c->args->configure_client && i < c->client_count;
-         i++) {
-        (void)vt_address_format("vt", &c->clients[i].address, text);
-        c->args->configure_client(i, text, out);
-    }
     if (c->args->options != NULL) {
         (void)vt_buf_printf(out, "[consensus.%s]\n%s\n", c->args->engine,
                             c->args->options);
     }
+}
+
+static vt_status make_rules(struct sim_cluster *c, struct vt_err *err)
+{
+    const vt_status status = vt_rules_new(c->config, &c->rules, err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    c->machines = vt_alloc(sizeof *c->machines);
+    if (c->machines == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for a cluster");
+    }
+    c->machines->config = c->config;
+    c->machines->rules = c->rules;
+    c->machines->parts_args = c->parts_args;
+    return vt_setup_load_machines(c->machines, err);
 }
 
 static vt_status make_config(struct sim_cluster *c, struct vt_err *err)
@@ -299,11 +311,16 @@ static vt_status make_config(struct sim_cluster *c, struct vt_err *err)
     struct vt_buf text = VT_BUF_INIT(CONFIG_MAX);
     struct vt_params_args params = {.consensus = c->module,
                                     .schemes = &c->scheme};
+    const struct vt_options *machine_options[VT_ENGINES_MAX];
     struct vt_options *options = NULL;
     char section[64];
     vt_status status;
 
-    config_text(c, &text);
+    if (c->args->write_config != NULL) {
+        c->args->write_config(c->args->ctx, c, &text);
+    } else {
+        config_text(c, &text);
+    }
     (void)snprintf(section, sizeof section, "consensus.%s", c->args->engine);
     status = text.failed != VT_OK
                  ? vt_err_set(err, text.failed, "configuration too long")
@@ -314,6 +331,9 @@ static vt_status make_config(struct sim_cluster *c, struct vt_err *err)
                                          c->module->desc.keys, &options, err);
     }
     if (status == VT_OK) {
+        status = make_rules(c, err);
+    }
+    if (status == VT_OK) {
         status = vt_chain_config_finish(c->config, err);
     }
     if (status == VT_OK) {
@@ -321,13 +341,15 @@ static vt_status make_config(struct sim_cluster *c, struct vt_err *err)
             vt_parts_of(&c->parts_args, c->module, options, &c->parts, err);
     }
     if (status == VT_OK) {
+        for (uint32_t i = 0; i < VT_ENGINES_MAX; i++) {
+            machine_options[i] = c->machines->machine[i].options;
+        }
+        params.machines = c->machines->machines;
+        params.machine_options = machine_options;
         params.config = c->config;
         params.consensus_options = c->parts->options;
         vt_buf_init(&c->canonical, VT_PARAMS_MAX);
         status = vt_params_text(&params, &c->canonical);
-    }
-    if (status == VT_OK) {
-        status = vt_rules_new(c->config, &c->rules, err);
     }
     vt_buf_fini(&text);
     return status;
@@ -489,6 +511,10 @@ void vt_sim_teardown(struct sim_cluster *c)
     vt_map_free(c->tx_by_id);
     vt_map_free(c->expired_ids);
     vt_rules_free(c->rules);
+    if (c->machines != NULL) {
+        vt_setup_free_machines(c->machines);
+        vt_free(c->machines);
+    }
     vt_recoveries_free(c->recoveries);
     vt_parts_free(c->parts);
     vt_chain_config_free(c->config);

@@ -34,25 +34,30 @@ static int is_postponed(struct sim_cluster *c, struct sim_event *ev)
     return 1;
 }
 
+void vt_sim_next_event(struct sim_cluster *c)
+{
+    struct vt_heap_item *top = vt_heap_top(&c->queue);
+    struct sim_event *ev = VT_CONTAINER(top, struct sim_event, item);
+
+    if (!is_postponed(c, ev)) {
+        vt_heap_remove(&c->queue, top);
+        c->now_ns = top->at;
+        c->result->events++;
+        vt_sim_take_turn(c, ev);
+    }
+}
+
 static void run_events(struct sim_cluster *c)
 {
     while (c->result->events < c->args->steps && !c->failed &&
            c->result->violations == 0 && !vt_sim_done(c)) {
-        struct vt_heap_item *top = vt_heap_top(&c->queue);
-        struct sim_event *ev;
+        const struct vt_heap_item *top = vt_heap_top(&c->queue);
 
         if (top == NULL || top->at > c->deadline_ns) {
             c->now_ns = c->deadline_ns;
             return;
         }
-        ev = VT_CONTAINER(top, struct sim_event, item);
-        if (is_postponed(c, ev)) {
-            continue;
-        }
-        vt_heap_remove(&c->queue, top);
-        c->now_ns = top->at;
-        c->result->events++;
-        vt_sim_take_turn(c, ev);
+        vt_sim_next_event(c);
         if (c->args->progress != NULL &&
             c->result->events % PROGRESS_EVENTS == 0) {
             c->result->virtual_ms = c->now_ns / VT_SIM_MS;

@@ -32,7 +32,10 @@ uint64_t vt_sim_cover_seen(const struct vt_sim_cover *cover, const char *label);
 
 #define VT_SIM_CORES_MAX 64u
 
+struct sim_cluster;
+struct sim_node;
 struct vt_buf;
+struct vt_chain_event;
 struct vt_tx;
 
 struct vt_sim_args {
@@ -80,9 +83,13 @@ struct vt_sim_args {
     /* Optional: makes a client's transaction in place of a transfer. It gets
      * the sender and the nonce, and sets the kind, the gas and the payload. */
     vt_status (*make_tx)(struct vt_tx *tx, struct vt_buf *payload);
-    /* Appends sections to the chain's INI for each client; may be NULL. */
-    void (*configure_client)(uint32_t index, const char *address,
-                             struct vt_buf *ini);
+    /* Both or neither, with `ctx`: the cluster is one chain of a ledger
+     * simulation, which writes its INI, sends its transactions and connects it
+     * to the other chains. */
+    void (*write_config)(void *ctx, const struct sim_cluster *c,
+                         struct vt_buf *ini);
+    void (*on_event)(void *ctx, struct sim_node *node,
+                     const struct vt_chain_event *event);
     /* Called every few events with the counters so far; may be NULL. */
     void (*progress)(void *ctx, const struct vt_sim_result *so_far);
     void *progress_ctx;

@@ -150,6 +150,9 @@ static void hear(struct sim_node *node, const struct vt_chain_event *event)
 {
     struct sim_cluster *c = node->cluster;
 
+    if (c->args->on_event != NULL) {
+        c->args->on_event(c->args->ctx, node, event);
+    }
     switch (event->type) {
     case VT_CHAIN_FINAL:
         vt_sim_check_final(node, event);
@@ -175,7 +178,9 @@ static void hear(struct sim_node *node, const struct vt_chain_event *event)
         vt_sim_check_stage(node, event);
         break;
     case VT_CHAIN_ANCHOR:
-        vt_sim_parent_post(node, &event->anchor);
+        if (c->args->on_event == NULL) {
+            vt_sim_parent_post(node, &event->anchor);
+        }
         (void)vt_sim_escapes(node);
         break;
     case VT_CHAIN_ALARM:

@@ -3,13 +3,12 @@
  * simulate.c - runs the life of contracts in the simulator. Each node adds the
  * VM by a rule upgrade, so it has a cache of its own, which a crash empties.
  *
- * Usage: simulate MODULE.wasm CONSENSUS OPTIONS SEEDS [applications]
+ * Usage: simulate MODULE.wasm CONSENSUS OPTIONS SEEDS
  */
 #include "base/bytes.h"
 #include "base/file.h"
 #include "base/log.h"
 #include "base/status.h"
-#include "modules/applications/tests/workload.h"
 #include "modules/compound/compound.h"
 #include "modules/contracts/contracts.h"
 #include "modules/sponsor/sponsor.h"
@@ -88,17 +87,11 @@ static vt_status make_tx(struct vt_tx *tx, struct vt_buf *payload)
     return step == 4 ? repeat(tx, payload) : payload->failed;
 }
 
-static vt_status make_app_tx(struct vt_tx *tx, struct vt_buf *payload)
-{
-    return vt_app_workload(vt_buf_view(&package), tx, payload);
-}
-
 static vt_status run_seed(struct vt_registry *registry, char **argv,
                           uint64_t seed, struct vt_hash *trace,
                           struct vt_err *err)
 {
     const struct vt_sim_switches faults = {50, 20, 50, 3, 2, 0};
-    const int has_apps = argv[5] != NULL;
     struct vt_sim_result result;
     struct vt_sim_scenario s;
     struct vt_sim_args args;
@@ -108,16 +101,14 @@ static vt_status run_seed(struct vt_registry *registry, char **argv,
     (void)snprintf(s.engine, sizeof s.engine, "%s", argv[2]);
     (void)snprintf(s.options, sizeof s.options, "%s", argv[3]);
     (void)snprintf(s.switches, sizeof s.switches,
-                   "rules chain.engines=wasm%s, same",
-                   has_apps ? VT_APP_WORKLOAD_RULES : "");
+                   "rules chain.engines=wasm, same");
     s.seed = seed;
-    s.txs = has_apps ? 72 : 48;
+    s.txs = 48;
     s.accounts = 3;
     s.snapshot_lag = seed % 2 == 0 ? 0 : 4;
     status = vt_sim_profile_plan("usual", &faults, s.nodes, seed, &s.plan, err);
     vt_sim_scenario_args(&s, registry, &args);
-    args.make_tx = has_apps ? make_app_tx : make_tx;
-    args.configure_client = has_apps ? vt_app_workload_client : NULL;
+    args.make_tx = make_tx;
     if (status == VT_OK) {
         status = vt_sim_run(&args, &result, err);
     }
@@ -166,7 +157,7 @@ int main(int argc, char **argv)
     while (status == VT_OK && seed < strtoull(argv[4], NULL, 10)) {
         status = run_seed(registry, argv, ++seed, &trace, &err);
     }
-    if (status == VT_OK && argc == 5 && (adopted == 0 || discarded == 0)) {
+    if (status == VT_OK && (adopted == 0 || discarded == 0)) {
         status = vt_err_set(&err, VT_E_STATE, "speculation was not exercised");
     }
     vt_hex_encode(trace.b, sizeof trace.b, hex);

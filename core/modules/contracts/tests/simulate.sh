@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # simulate.sh - contracts are uploaded, deployed, called, woken by timers,
-# upgraded and retired under faults, on every consensus plugin, and applications
-# are hosted, published and paid for. SEEDS=N runs more.
+# upgraded and retired under faults, on every consensus plugin.
+# SEEDS=N runs more.
 # shellcheck source=tests/scenario/sim_lib.sh
 . "$VT_TEST_SRC_DIR/tests/scenario/sim_lib.sh"
 
@@ -16,7 +16,5 @@ expect 0 wat2wasm "$VT_TEST_SRC_DIR/$here/journal.wat" -o journal.wasm
 for engine in dpos pbft pos pow raft universal; do
     expect 0 "$VT_TEST_BUILD_DIR/$here/simulate" journal.wasm "$engine" \
         "$(quick "$engine")" "${SEEDS:-4}"
-    expect 0 "$VT_TEST_BUILD_DIR/$here/simulate" journal.wasm "$engine" \
-        "$(quick "$engine")" "${SEEDS:-2}" applications
 done
 finish

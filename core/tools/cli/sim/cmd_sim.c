@@ -8,6 +8,7 @@
 #include "cli/sim/sim_runs.h"
 #include "plugin/crash.h"
 #include "plugin/host.h"
+#include "sim/ledger/run.h"
 
 #include <inttypes.h>
 
@@ -170,7 +171,9 @@ static int run_as_asked(struct vt_cli *cli, struct vt_registry *registry)
     struct vt_sim_plugins plugins;
 
     if (vt_cli_text(cli, "replay")[0] != '\0') {
-        return vt_cmd_sim_replay(cli, registry);
+        return vt_lsim_is_scenario(vt_cli_text(cli, "replay"))
+                   ? vt_cmd_sim_workload_replay(cli, registry)
+                   : vt_cmd_sim_replay(cli, registry);
     }
     if (vt_cli_flag(cli, "shrink")) {
         return vt_cli_usage(
@@ -180,6 +183,9 @@ static int run_as_asked(struct vt_cli *cli, struct vt_registry *registry)
         return vt_cli_fail_err(cli, &err);
     }
     vt_sim_note_faults(cli, &plugins);
+    if (vt_cli_given(cli, "workload")) {
+        return vt_cmd_sim_workload(cli, registry, &plugins);
+    }
     if (vt_cli_u64(cli, "soak") > 0) {
         return vt_cmd_sim_soak(cli, registry, &plugins);
     }
@@ -242,7 +248,11 @@ const struct vt_cli_command vt_cli_sim_commands[] =
                   "folder for the replay files of failing seeds"),
            COUNT("steps", "2000000", "1..1000000000",
                  "maximum number of events in a run"),
-           COUNT("txs", "40", "0..100000", "transactions to submit"),
+           COUNT("txs", "40", "0..100000",
+                 "transactions to submit, or steps of a workload (120)"),
+           STRING("workload", "LIST",
+                  "simulate the whole ledger with these modules or generators, "
+                  "such as `all` or `bank,moves,-move-out`; `list` shows them"),
            TEXT("profile", "usual", "NAME", VT_COMPLETE_NONE,
                 "fault profile: calm, usual, network, disk, machine, slow, "
                 "byzantine, twins, storm or restore"),

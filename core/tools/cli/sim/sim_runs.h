@@ -75,6 +75,12 @@ void vt_sim_label(struct vt_sim_totals *t, struct vt_progress *progress);
 /* The first failure and the seeds, as the command's error. */
 int vt_sim_tell_failed(struct vt_cli *cli, const struct vt_sim_totals *t);
 
+/* cmd_sim_workload.c */
+int vt_cmd_sim_workload(struct vt_cli *cli, struct vt_registry *registry,
+                        const struct vt_sim_plugins *plugins);
+int vt_cmd_sim_workload_replay(struct vt_cli *cli,
+                               struct vt_registry *registry);
+
 /* cmd_sim_replay.c, cmd_sim_soak.c */
 int vt_cmd_sim_replay(struct vt_cli *cli, struct vt_registry *registry);
 int vt_cmd_sim_soak(struct vt_cli *cli, struct vt_registry *registry,

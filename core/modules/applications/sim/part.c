@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * part.c - applications and use fees in the ledger simulation. Bob has one
+ * application on each chain, made of his file and his newest till.
+ */
+#include "modules/applications/schema.h"
+
+#include "modules/certificates/sim/part.h"
+#include "modules/contracts/sim/part.h"
+#include "modules/hosting/sim/part.h"
+
+#define PROVIDER_SHARE 30u /* per cent */
+
+struct model {
+    uint64_t fees[VT_LSIM_STEPS_MAX + 1]; /* by version */
+    uint32_t versions, current;
+};
+
+static const char name[] = "shop";
+
+static struct model *model_of(struct vt_lsim_chain *c)
+{
+    return vt_lsim_data(c, &vt_applications_sim);
+}
+
+static void publish_with(struct vt_lsim_chain *c, uint32_t fee, int is_step)
+{
+    const struct vt_address till = vt_till_of(c, VT_BOB);
+    const struct vt_tx_app_publish p = {
+        .name = vt_view_str(name),
+        .label = vt_view_str(name),
+        .title = vt_view_str(name),
+        .bundle = vt_lsim_hosted_file(c, VT_BOB),
+        .use_fee = vt_amount_u64(fee),
+        .use_period_ms = vt_lsim_number(c, "period"),
+        .provider_share = PROVIDER_SHARE,
+        .exit_methods = vt_view_str(vt_lsim_is(c, "exit", "yes") ? "run" : ""),
+        .contract_count = 1,
+        .contracts = {till.b, VT_ADDRESS_LEN}};
+
+    vt_lsim_certify(c, VT_BOB);
+    (void)(is_step ? vt_lsim_offer : vt_lsim_send)(c, VT_BOB, VT_TX_APP_PUBLISH,
+                                                   &p);
+}
+
+static void publish(struct vt_lsim_chain *c)
+{
+    publish_with(c, vt_lsim_number(c, "fee"), 1);
+}
+
+static void select_version(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_app_select p = {vt_view_str(name),
+                                       vt_lsim_number(c, "version")};
+
+    (void)vt_lsim_offer(c, VT_BOB, VT_TX_APP_SELECT, &p);
+}
+
+static void pay(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_app_pay p = {vt_view_str(name),
+                                    vt_lsim_number(c, "count"),
+                                    vt_lsim_amount(c, "limit")};
+
+    if (model_of(c)->versions == 0) {
+        publish_with(c, 101, 0);
+    }
+    (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_APP_PAY, &p);
+}
+
+const struct vt_lsim_generator vt_app_publish_generators[] = {
+    {"publish-app", "fee:0|101|999 period:0|2000 exit:yes|no", .run = publish,
+     .rarity = 1},
+    {0}};
+const struct vt_lsim_generator vt_app_select_generators[] = {
+    {"select-app", "version:0|1|1|2", .run = select_version, .rarity = 1}, {0}};
+const struct vt_lsim_generator vt_app_pay_generators[] = {
+    {"pay-app", "by:user count:1|3 limit:5000|5000|150", .run = pay}, {0}};
+
+/* The price is a part of the sender's fee. */
+static void predict_payment(struct vt_lsim_chain *c,
+                            const struct vt_tx_app_pay *p)
+{
+    const uint64_t price = model_of(c)->fees[model_of(c)->current] * p->count;
+
+    if (price > p->fee_max.lo) {
+        vt_lsim_violation(c, "beyond the signed use fee: on %s", c->name);
+    }
+    vt_lsim_book(c, NULL, &c->actors[VT_BOB], &vt_asset_gas, price);
+    vt_lsim_may_spend(c, &c->actors[VT_BOB], &vt_asset_gas,
+                      price * PROVIDER_SHARE / 100);
+}
+
+static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
+{
+    struct model *m = model_of(c);
+
+    if ((o->kind == VT_TX_APP_PUBLISH || o->kind == VT_TX_APP_SELECT) &&
+        !vt_address_eq(&o->tx->sender, &c->actors[VT_BOB])) {
+        vt_lsim_violation(c,
+                          "unauthorised: a stranger changed the application "
+                          "on %s",
+                          c->name);
+    } else if (o->kind == VT_TX_APP_PUBLISH) {
+        const struct vt_tx_app_publish *p = o->payload;
+
+        m->current = ++m->versions;
+        m->fees[m->current] = p->use_fee.lo;
+    } else if (o->kind == VT_TX_APP_SELECT) {
+        const struct vt_tx_app_select *p = o->payload;
+
+        m->current = p->version;
+    } else if (o->kind == VT_TX_APP_PAY) {
+        predict_payment(c, o->payload);
+    }
+}
+
+/* Retiring frees the till from the use fee and from a suspension. */
+static void drain(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_app_select p = {vt_view_str(name), 0};
+
+    if (model_of(c)->current != 0) {
+        (void)vt_lsim_send(c, VT_BOB, VT_TX_APP_SELECT, &p);
+    }
+}
+
+const struct vt_lsim_part vt_applications_sim = {
+    .data_size = sizeof(struct model),
+    .ini = "[fees]\napplication = 11\n",
+    .predict = predict,
+    .drain = drain};

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * part.h - the contracts of the ledger simulation, for other parts. The rules
+ * of sim/ledger/part.h apply.
+ *
+ * A till keeps deposits, and passes any request of docs/contract-abi.md on to
+ * the ledger. It checks nothing; the simulated users take only what is theirs.
+ */
+#ifndef VT_MODULES_CONTRACTS_SIM_PART_H
+#define VT_MODULES_CONTRACTS_SIM_PART_H
+
+#include "modules/contracts/contracts.h"
+#include "sim/parts.h"
+
+/* An operation is the letter 'a' plus its number. */
+#define VT_TILL_PUT "e"
+#define VT_TILL_TRANSFER "j"
+#define VT_TILL_CALL "k"
+#define VT_TILL_SCHEDULE "m"
+
+/* Appends the package of a till. Each version is another file. */
+void vt_till_package(uint32_t version, struct vt_buf *out);
+/* A call for this operation and its arguments, in which an apostrophe stands
+ * for a quotation mark, and a backquote for an apostrophe. The input is a text
+ * of vt_lsim_text(). */
+struct vt_tx_invoke vt_till_call(struct vt_lsim_chain *c,
+                                 struct vt_address till, const char *request);
+/* These return a text of vt_lsim_text(). */
+const char *vt_till_address_text(struct vt_lsim_chain *c,
+                                 const struct vt_address *address);
+const char *vt_till_asset_text(struct vt_lsim_chain *c,
+                               const struct vt_hash *asset);
+
+/* The owner's newest till. If there is none, this waits and deploys one. */
+struct vt_address vt_till_of(struct vt_lsim_chain *c, enum vt_lsim_actor owner);
+/* Whether the model holds that the governors have paused this contract. */
+int vt_till_is_frozen(struct vt_lsim_chain *c,
+                      const struct vt_address *address);
+/* The same for a contract that has been retired. */
+int vt_till_is_retired(struct vt_lsim_chain *c,
+                       const struct vt_address *address);
+
+#endif

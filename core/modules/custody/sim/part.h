@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * part.h - shared by the files of custody's part of the ledger simulation. The
+ * rules of sim/ledger/part.h apply.
+ *
+ * Each chain has one outside network of coins, with the asset OUT. Erin and
+ * Frank are a quorum of its three operators, and report the truth.
+ */
+#ifndef VT_MODULES_CUSTODY_SIM_PART_H
+#define VT_MODULES_CUSTODY_SIM_PART_H
+
+#include "modules/custody/custody.h"
+#include "sim/parts.h"
+
+#define VT_LSIM_NETWORK 1u
+#define VT_LSIM_QUORUM 2u
+
+struct vt_hash vt_lsim_outside_asset(void);
+/* The name of a new coin, as a text of vt_lsim_text(). */
+struct vt_view vt_lsim_new_coin(struct vt_lsim_chain *c);
+/* Waits, and has a quorum of the operators send this. With `is_step`, the last
+ * of them offers it. */
+void vt_lsim_operate(struct vt_lsim_chain *c, uint16_t kind,
+                     const void *payload, int is_step);
+/* Waits, and makes a deposit unless the user has some of the asset. */
+void vt_lsim_provide_outside_funds(struct vt_lsim_chain *c,
+                                   enum vt_lsim_actor user);
+
+/* payouts.c: their share of the part's hooks */
+void vt_lsim_predict_payout(struct vt_lsim_chain *c,
+                            const struct vt_lsim_outcome *o);
+void vt_lsim_check_payouts(struct vt_lsim_chain *c);
+void vt_lsim_end_payouts(struct vt_lsim_chain *c);
+
+#endif

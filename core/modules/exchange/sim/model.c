@@ -1,0 +1,294 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * model.c - the exchange in the model of the ledger simulation. It books the
+ * trades that events report, and holds each to the terms that both sides
+ * signed. tests/check_model.c checks which orders are matched.
+ */
+#include "modules/bank/bank.h"
+
+#include "modules/contracts/sim/part.h"
+#include "modules/exchange/sim/part.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#define ORDERS_MAX 200u /* of all users together */
+
+struct order {
+    struct vt_address owner;
+    struct vt_tx_order terms; /* with the open quantity; zero frees the place */
+};
+
+struct model {
+    struct order orders[ORDERS_MAX];
+    struct order *taker; /* placed by the current transaction */
+};
+
+struct trade {
+    struct vt_market market;
+    struct vt_address taker, maker;
+    uint64_t quantity, total, order;
+    int buys; /* the taker */
+};
+
+static struct model *model_of(struct vt_lsim_chain *c)
+{
+    return vt_lsim_data(c, &vt_exchange_sim);
+}
+
+/* Without an owner, finds a free place. Returns NULL if there is none. */
+static struct order *find(struct vt_lsim_chain *c,
+                          const struct vt_address *owner, uint64_t id)
+{
+    struct order *orders = model_of(c)->orders;
+
+    for (struct order *o = orders; o < orders + ORDERS_MAX; o++) {
+        if (o->terms.quantity.lo == 0
+                ? owner == NULL
+                : owner != NULL && vt_address_eq(&o->owner, owner) &&
+                      o->terms.id == id) {
+            return o;
+        }
+    }
+    return NULL;
+}
+
+/* Compares a total with the exact product of a quantity and a price. */
+static int compare_total(const struct vt_market *market, uint64_t total,
+                         uint64_t quantity, struct vt_amount price)
+{
+    struct vt_amount scaled = vt_amount_u64(total);
+
+    for (uint32_t i = market->quote_decimals;
+         i < VT_PRICE_DECIMALS + market->base_decimals; i++) {
+        (void)!vt_amount_mul_u64(scaled, 10, &scaled);
+    }
+    (void)!vt_amount_mul_u64(price, quantity, &price);
+    return vt_amount_cmp(scaled, price);
+}
+
+/* ---- events -------------------------------------------------------------- */
+
+static const char *field(struct vt_lsim_chain *c, struct vt_view json,
+                         const char *name)
+{
+    const char *key = vt_lsim_text(c, "\"%s\":", name);
+    const char *value = strstr(
+        vt_lsim_text(c, "%.*s", (int)json.len, (const char *)json.ptr), key);
+
+    value = value == NULL ? "" : value + strlen(key);
+    value += value[0] == '"';
+    return vt_lsim_text(c, "%.*s", (int)strcspn(value, "\",}"), value);
+}
+
+static int take_trade(struct vt_lsim_chain *c, struct vt_view *events,
+                      struct trade *out)
+{
+    struct vt_run_event event;
+    struct vt_scan scan;
+
+    while (vt_run_event_take(events, &event)) {
+        vt_market_seek(&vt_asset_token, &vt_asset_token, 0, &scan);
+        while (vt_market_next(c->store, &scan, &out->market)) {
+            if (!vt_address_eq(&out->market.address, &event.contract)) {
+                continue;
+            }
+            out->buys = strcmp(field(c, event.data, "side"), "buy") == 0;
+            out->quantity =
+                strtoull(field(c, event.data, "quantity"), NULL, 10);
+            out->total = strtoull(field(c, event.data, "total"), NULL, 10);
+            out->order = strtoull(field(c, event.data, "order"), NULL, 10);
+            return vt_address_parse(field(c, event.data, "taker"), &out->taker,
+                                    NULL) == VT_OK &&
+                   vt_address_parse(field(c, event.data, "maker"), &out->maker,
+                                    NULL) == VT_OK;
+        }
+    }
+    return 0;
+}
+
+static struct vt_view events_of(const struct vt_lsim_outcome *o)
+{
+    struct vt_run_result result;
+
+    (void)vt_run_result_decode(o->result, &result);
+    return result.events;
+}
+
+/* ---- predictions --------------------------------------------------------- */
+
+static void fill(struct vt_lsim_chain *c, struct order *o,
+                 const struct trade *t)
+{
+    int excess;
+
+    if (o == NULL) {
+        return; /* a payment, or the order of a contract */
+    }
+    excess = compare_total(&t->market, t->total, t->quantity, o->terms.price);
+    if ((o->terms.side == VT_SIDE_BUY ? excess > 0 : excess < 0) ||
+        t->quantity > o->terms.quantity.lo) {
+        vt_lsim_violation(c,
+                          "beyond the signed limit: %s %s %" PRIu64
+                          " %s for %" PRIu64 " %s on %s",
+                          vt_lsim_account_name(c, &o->owner),
+                          o->terms.side == VT_SIDE_BUY ? "bought" : "sold",
+                          t->quantity, vt_lsim_asset_name(c, &t->market.base),
+                          t->total, vt_lsim_asset_name(c, &t->market.quote),
+                          c->name);
+    }
+    o->terms.quantity.lo -= t->quantity;
+}
+
+static void predict_trade(struct vt_lsim_chain *c, const struct trade *t)
+{
+    const struct vt_address *buyer = t->buys ? &t->taker : &t->maker;
+    const struct vt_address *seller = t->buys ? &t->maker : &t->taker;
+
+    if (vt_till_is_frozen(c, &t->maker)) {
+        vt_lsim_violation(c,
+                          "frozen contract traded: %" PRIu64
+                          " %s left %s on %s during the governors' pause",
+                          t->quantity, vt_lsim_asset_name(c, &t->market.base),
+                          vt_lsim_account_name(c, &t->maker), c->name);
+    }
+    vt_lsim_book(c, seller, buyer, &t->market.base, t->quantity);
+    vt_lsim_book(c, buyer, seller, &t->market.quote, t->total);
+    fill(c, model_of(c)->taker, t);
+    fill(c, find(c, &t->maker, t->order), t);
+}
+
+void vt_lsim_predict_payment(struct vt_lsim_chain *c,
+                             const struct vt_lsim_outcome *o,
+                             const struct vt_tx_pay *p)
+{
+    const int converts = !vt_hash_eq(&p->limit.asset, &p->asset);
+    uint64_t spent = converts ? 0 : p->amount.lo;
+    struct vt_view events = events_of(o);
+    struct trade t;
+
+    while (converts && take_trade(c, &events, &t)) {
+        if (vt_hash_eq(t.buys ? &t.market.quote : &t.market.base,
+                       &p->limit.asset)) {
+            spent += t.buys ? t.total : t.quantity;
+        }
+    }
+    if (spent > p->limit.amount.lo) {
+        vt_lsim_violation(
+            c, "beyond the limit of a payment: %s spent %" PRIu64 " on %s",
+            vt_lsim_account_name(c, &o->tx->sender), spent, c->name);
+    }
+    if (!converts || !vt_address_eq(&p->to, &o->tx->sender)) {
+        (void)vt_lsim_pay(c, &o->tx->sender, &p->to, &p->asset, p->amount.lo);
+    }
+}
+
+static void forget(struct order *o)
+{
+    if (o != NULL) {
+        o->terms.quantity = vt_amount_u64(0);
+    }
+}
+
+/* An action is predicted before its compound transaction, which has the events.
+ */
+static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
+{
+    struct model *m = model_of(c);
+    struct vt_view events = events_of(o);
+    struct trade t;
+
+    if (o->kind == VT_TX_ORDER) {
+        const struct vt_tx_order *p = o->payload;
+
+        forget(find(c, &o->tx->sender, p->id));
+        m->taker = find(c, NULL, 0);
+        if (m->taker != NULL) {
+            *m->taker = (struct order){o->tx->sender, *p};
+        }
+    } else if (o->kind == VT_TX_ORDER_CANCEL) {
+        forget(find(c, &o->tx->sender, *(const uint64_t *)o->payload));
+    } else if (o->kind == VT_TX_PAY) {
+        vt_lsim_predict_payment(c, o, o->payload);
+    }
+    if (o->kind == 0 || o->receipt == NULL) {
+        return;
+    }
+    while (take_trade(c, &events, &t)) {
+        predict_trade(c, &t);
+    }
+    if (m->taker != NULL && m->taker->terms.type == VT_ORDER_MARKET) {
+        forget(m->taker);
+    }
+    m->taker = NULL;
+}
+
+/* ---- checks -------------------------------------------------------------- */
+
+static void check_escrow(struct vt_lsim_chain *c, const struct vt_open_order *o)
+{
+    const int buys = o->side == VT_SIDE_BUY;
+    struct vt_market market;
+
+    vt_market_load(c->store, &o->base, &o->quote, &market);
+    if (buys
+            ? compare_total(&market, o->escrow.lo, o->quantity.lo, o->price) < 0
+            : o->escrow.lo != o->quantity.lo) {
+        vt_lsim_violation(
+            c, "wrong escrow of an order: order %" PRIu64 " of %s on %s", o->id,
+            vt_lsim_account_name(c, &o->owner), c->name);
+    }
+    vt_lsim_hold(c, (struct vt_lsim_claim){
+                        o->owner, buys ? o->quote : o->base, o->escrow.lo,
+                        vt_till_is_retired(c, &o->owner)
+                            ? "an order of a retired contract"
+                            : "an order",
+                        vt_lsim_text(c, "order %" PRIu64, o->id)});
+}
+
+/* An order may vanish when it expires, is worth less than one unit, or is
+ * pegged to a rate beyond its limit. */
+static void check_rest(struct vt_lsim_chain *c, struct order *o)
+{
+    const struct vt_tx_order *p = &o->terms;
+    struct vt_open_order open;
+    struct vt_market market;
+
+    vt_market_load(c->store, &p->base, &p->quote, &market);
+    if (!vt_open_order_load(c->store, &o->owner, p->id, &open) &&
+        (p->type == VT_ORDER_PEGGED ||
+         (p->expires_ms != 0 && p->expires_ms <= c->time_ms) ||
+         compare_total(&market, 1, p->quantity.lo, p->price) > 0)) {
+        forget(o);
+    } else if (open.quantity.lo != p->quantity.lo) {
+        vt_lsim_violation(c,
+                          "order cut short: %" PRIu64 " %s of %s's limit order "
+                          "on %s have neither traded nor stayed in the book",
+                          p->quantity.lo - open.quantity.lo,
+                          vt_lsim_asset_name(c, &p->base),
+                          vt_lsim_account_name(c, &o->owner), c->name);
+    }
+}
+
+static void check(struct vt_lsim_chain *c)
+{
+    struct order *orders = model_of(c)->orders;
+    struct vt_open_order open;
+    struct vt_scan scan;
+
+    vt_open_order_seek(&vt_address_black_hole, 0, 0, &scan);
+    while (vt_open_order_next(c->store, &scan, &open)) {
+        check_escrow(c, &open);
+    }
+    for (struct order *o = orders; o < orders + ORDERS_MAX; o++) {
+        if (o->terms.quantity.lo > 0) {
+            check_rest(c, o);
+        }
+    }
+}
+
+const struct vt_lsim_part vt_exchange_sim = {.data_size = sizeof(struct model),
+                                             .predict = predict,
+                                             .check = check,
+                                             .drain = vt_lsim_cancel_orders};

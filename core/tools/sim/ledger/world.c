@@ -1,0 +1,548 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * world.c - the clusters of a parent and its subchains in one virtual time.
+ * Node N of every cluster has the same key and stands for one process, which
+ * carries attestations and anchors between its chains as core/node does.
+ */
+#include "sim/ledger/world.h"
+
+#include "base/alloc.h"
+#include "base/status.h"
+#include "chain/attest.h"
+#include "modules/moves/moves.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#define TICK_NS (20 * VT_SIM_MS)
+#define OUTAGE_MAX_NS (120000 * VT_SIM_MS)
+#define NOTES_MAX (1u << 20)
+
+const char *const vt_lsim_chain_names[] = {"main", "gold", "silver"};
+const char *const vt_lsim_actor_names[] = {"alice", "bob",   "carol", "dave",
+                                           "erin",  "frank", "grace"};
+static const char *const symbols[VT_LSIM_CHAINS_MAX][2] = {
+    {"BVC", "BVG"}, {"GLD", "GLG"}, {"SLV", "SLG"}};
+
+enum note_kind { NOTE_ATTESTATION, NOTE_ANCHOR_UP, NOTE_ANCHOR_DOWN };
+
+/* `len` bytes of a payload follow it. */
+struct note {
+    enum note_kind kind;
+    uint32_t chain, slot;
+    struct vt_address sender;
+    struct vt_tx_anchor anchor;
+    size_t len;
+};
+
+/* ---- messages ------------------------------------------------------------ */
+
+void vt_lsim_say(struct lsim_world *w, const char *fmt, ...)
+{
+    char line[512];
+    va_list args;
+    int used;
+
+    if (w->args->trace == NULL) {
+        return;
+    }
+    used =
+        snprintf(line, sizeof line, "%6" PRIu64 " ms  ", w->now_ns / VT_SIM_MS);
+    va_start(args, fmt);
+    (void)vsnprintf(line + used, sizeof line - (size_t)used, fmt, args);
+    va_end(args);
+    w->args->trace(w->args->ctx, line);
+}
+
+void vt_lsim_violation(struct vt_lsim_chain *c, const char *fmt, ...)
+{
+    struct lsim_world *w = vt_lsim_inside(c)->world;
+    va_list args;
+
+    if (!vt_lsim_is_over(w)) {
+        va_start(args, fmt);
+        (void)vsnprintf(w->result->violation, sizeof w->result->violation, fmt,
+                        args);
+        va_end(args);
+        vt_lsim_say(w, "VIOLATION %s", w->result->violation);
+    }
+}
+
+const char *vt_lsim_text(struct vt_lsim_chain *c, const char *fmt, ...)
+{
+    struct lsim_world *w = vt_lsim_inside(c)->world;
+    char *text = w->texts[w->text_count++ % LSIM_TEXTS];
+    va_list args;
+
+    va_start(args, fmt);
+    (void)vsnprintf(text, sizeof w->texts[0], fmt, args);
+    va_end(args);
+    return text;
+}
+
+static void trace_cluster(void *ctx, const char *line)
+{
+    const struct lsim_chain *c = ctx;
+
+    vt_lsim_say(c->world, "    %s: %s", c->shown.name, strstr(line, "ms") + 4);
+}
+
+/* ---- between the chains of a node ---------------------------------------- */
+
+static void attest(struct lsim_chain *to, const struct sim_node *node,
+                   void (*describe)(const struct vt_chain *, struct vt_buf *))
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct note note = {.chain = to->index, .slot = node->index};
+
+    describe(node->chain, &payload);
+    note.len = payload.len;
+    (void)vt_buf_put(&to->world->notes, &note, sizeof note);
+    (void)vt_buf_put(&to->world->notes, payload.data, payload.len);
+    vt_buf_fini(&payload);
+}
+
+static void pass_anchors_down(struct lsim_chain *to,
+                              const struct sim_node *node,
+                              const struct vt_block *block)
+{
+    for (uint32_t i = 0; i < block->header.tx_count; i++) {
+        const struct vt_tx *tx = &block->txs[i];
+        struct note note = {.kind = NOTE_ANCHOR_DOWN,
+                            .chain = to->index,
+                            .slot = node->index,
+                            .sender = tx->sender};
+
+        if (tx->kind == VT_TX_ANCHOR &&
+            vt_tx_anchor_decode(tx->payload, &note.anchor) == VT_OK &&
+            vt_hash_eq(&note.anchor.chain, &to->shown.id)) {
+            (void)vt_buf_put(&to->world->notes, &note, sizeof note);
+        }
+    }
+}
+
+static void on_event(void *ctx, struct sim_node *node,
+                     const struct vt_chain_event *event)
+{
+    struct lsim_chain *c = ctx;
+    struct lsim_world *w = c->world;
+
+    if (event->type == VT_CHAIN_FINAL) {
+        for (uint32_t i = 0; i < w->chain_count; i++) {
+            if (vt_block_asks_vouch(event->block, &w->chains[i].shown.id)) {
+                attest(&w->chains[i], node, vt_attest_state);
+            }
+            if (c->index == 0 && i > 0) {
+                pass_anchors_down(&w->chains[i], node, event->block);
+            }
+        }
+    } else if (event->type == VT_CHAIN_EPOCH && c->index > 0) {
+        attest(&w->chains[0], node, vt_attest_validators);
+    } else if (event->type == VT_CHAIN_ANCHOR) {
+        const struct note note = {.kind = NOTE_ANCHOR_UP,
+                                  .slot = node->index,
+                                  .anchor = event->anchor};
+
+        (void)vt_buf_put(&w->notes, &note, sizeof note);
+    }
+}
+
+static void deliver(struct lsim_world *w, const struct note *note,
+                    struct vt_view payload)
+{
+    const struct lsim_chain *c = &w->chains[note->chain];
+    const struct sim_node *node = &c->cluster.nodes[note->slot];
+
+    if (!node->up || c->shown.is_closed) {
+        return;
+    }
+    switch (note->kind) {
+    case NOTE_ATTESTATION:
+        vt_chain_vouch(node->chain, payload);
+        break;
+    case NOTE_ANCHOR_UP:
+        vt_chain_post_anchor(node->chain, &note->anchor);
+        break;
+    case NOTE_ANCHOR_DOWN:
+        vt_chain_anchored(node->chain, &note->sender, &note->anchor);
+        break;
+    }
+}
+
+/* A delivery may cause new notes, which wait for the next event. */
+static void deliver_notes(struct lsim_world *w)
+{
+    struct vt_buf notes = w->notes;
+    struct vt_rd rd;
+
+    w->failed = w->failed == VT_OK ? notes.failed : w->failed;
+    vt_buf_init(&w->notes, NOTES_MAX);
+    vt_rd_init(&rd, vt_buf_view(&notes));
+    while (rd.left > 0 && w->failed == VT_OK) {
+        struct note note = {0};
+
+        vt_rd_copy(&rd, &note, sizeof note);
+        deliver(w, &note, vt_rd_bytes(&rd, note.len));
+    }
+    vt_buf_fini(&notes);
+}
+
+/* ---- time ---------------------------------------------------------------- */
+
+static void set_time(struct lsim_world *w, uint64_t now_ns)
+{
+    w->now_ns = now_ns > w->now_ns ? now_ns : w->now_ns;
+    for (uint32_t i = 0; i < w->chain_count; i++) {
+        w->chains[i].cluster.now_ns = w->now_ns;
+    }
+}
+
+static void take_verdict(struct lsim_chain *c)
+{
+    if (c->cluster.failed || c->cluster.hopeless_hashes > 0) {
+        c->world->failed = VT_E_LIMIT;
+    } else if (c->result.violations > 0) {
+        vt_lsim_violation(&c->shown, "%.170s, on %s", c->result.violation,
+                          c->shown.name);
+    }
+}
+
+static void run_until(struct lsim_world *w, uint64_t until_ns)
+{
+    while (!vt_lsim_is_over(w)) {
+        struct lsim_chain *next = NULL;
+        uint64_t at_ns = until_ns;
+
+        for (uint32_t i = 0; i < w->chain_count; i++) {
+            struct lsim_chain *c = &w->chains[i];
+            const struct vt_heap_item *top = vt_heap_top(&c->cluster.queue);
+
+            if (!c->shown.is_closed && top != NULL && top->at < at_ns) {
+                next = c;
+                at_ns = top->at;
+            }
+        }
+        set_time(w, at_ns);
+        if (next == NULL) {
+            return;
+        }
+        vt_sim_next_event(&next->cluster);
+        if (w->notes.len > 0) {
+            deliver_notes(w);
+        }
+        take_verdict(next);
+    }
+}
+
+static uint64_t executed_height(const struct sim_node *node)
+{
+    uint64_t height = 0;
+
+    vt_state_unref(vt_chain_state(node->chain, &height));
+    return height;
+}
+
+int vt_lsim_is_current(const struct lsim_chain *c, const struct sim_node *node)
+{
+    return node->up && !vt_sim_is_liar(node) &&
+           executed_height(node) >= c->shown.height;
+}
+
+/* Returns the node that is furthest ahead, or NULL if none can be read. */
+static struct sim_node *find_reader(const struct lsim_chain *c)
+{
+    struct sim_node *best = NULL;
+
+    for (uint32_t i = 0; i < c->shown.nodes; i++) {
+        struct sim_node *node = &c->cluster.nodes[i];
+
+        if (vt_lsim_is_current(c, node) &&
+            executed_height(node) == node->final_height &&
+            node->first_height <= c->shown.height + 1 &&
+            (best == NULL || node->final_height > best->final_height)) {
+            best = node;
+        }
+    }
+    return best;
+}
+
+static void release_states(struct lsim_world *w)
+{
+    for (uint32_t i = 0; i < w->chain_count; i++) {
+        struct lsim_chain *c = &w->chains[i];
+
+        if (c->state != NULL && !c->shown.is_closed) {
+            vt_store_fini(&c->store);
+            vt_state_unref(c->state);
+            c->state = NULL;
+        }
+    }
+}
+
+/* Without a reader the run is over, and parts see an empty state. */
+static void read_state(struct lsim_chain *c, const struct sim_node *reader)
+{
+    uint64_t height = c->shown.height;
+
+    c->state = reader == NULL ? vt_state_new()
+                              : vt_chain_state(reader->chain, &height);
+    c->shown.rules =
+        reader == NULL ? c->cluster.rules : vt_chain_rules(reader->chain);
+    vt_store_init(&c->store, c->state, c->shown.id.b);
+    if (reader != NULL) {
+        c->shown.validators = reader->validators;
+        vt_lsim_model_follow(c, reader->chain, height);
+    }
+}
+
+static struct lsim_chain *find_unreadable(struct lsim_world *w)
+{
+    for (uint32_t i = 0; i < w->chain_count; i++) {
+        if (w->chains[i].state == NULL && find_reader(&w->chains[i]) == NULL) {
+            return &w->chains[i];
+        }
+    }
+    return NULL;
+}
+
+static void read_states(struct lsim_world *w)
+{
+    const uint64_t give_up_ns = w->now_ns + OUTAGE_MAX_NS;
+    struct lsim_chain *c;
+
+    while (!vt_lsim_is_over(w) && (c = find_unreadable(w)) != NULL) {
+        run_until(w, w->now_ns + TICK_NS);
+        if (w->now_ns > give_up_ns) {
+            vt_lsim_violation(&c->shown, "outage: no node of %s comes back",
+                              c->shown.name);
+        }
+    }
+    for (uint32_t i = 0; i < w->chain_count; i++) {
+        if (w->chains[i].state == NULL) {
+            read_state(&w->chains[i], find_reader(&w->chains[i]));
+        }
+    }
+}
+
+void vt_lsim_tick(struct lsim_world *w)
+{
+    release_states(w);
+    run_until(w, w->now_ns + TICK_NS);
+    read_states(w);
+    vt_lsim_clients_tick(w);
+}
+
+int vt_lsim_wait(struct vt_lsim_chain *c, uint64_t ms)
+{
+    struct lsim_world *w = vt_lsim_inside(c)->world;
+    const uint64_t until_ns = w->now_ns + ms * VT_SIM_MS;
+
+    while (!vt_lsim_is_over(w) && w->now_ns < until_ns) {
+        vt_lsim_tick(w);
+    }
+    return !vt_lsim_is_over(w);
+}
+
+uint64_t vt_lsim_now_ms(const struct vt_lsim_chain *c)
+{
+    const struct lsim_chain *inside = (const void *)c;
+
+    return (uint64_t)VT_SIM_WALL_START_MS + inside->world->now_ns / VT_SIM_MS;
+}
+
+/* ---- start and end ------------------------------------------------------- */
+
+static void write_people(const struct lsim_chain *c, struct vt_buf *ini)
+{
+    const struct sim_cluster *cluster = &c->cluster;
+    char text[160];
+
+    for (uint32_t i = 0; i < VT_LSIM_ACTORS; i++) {
+        (void)vt_address_format("vt", &cluster->clients[i].address, text);
+        (void)vt_buf_printf(ini, "[genesis]\n%s = 1000000 %s\n%s = 10000 %s\n",
+                            text, symbols[c->index][0], text,
+                            symbols[c->index][1]);
+        if (i < c->shown.governors) {
+            (void)vt_buf_printf(ini, "[governors]\n%s = %s\n",
+                                vt_lsim_actor_names[i], text);
+        }
+        if (i == VT_ALICE) {
+            (void)vt_buf_printf(ini, "[registrars]\nalice = %s\n", text);
+        }
+    }
+    for (uint32_t i = 0; i < c->args.nodes; i++) {
+        const struct vt_view pk = cluster->nodes[i].signer.pk;
+        struct vt_address address;
+
+        /* Validators pay for their anchors. */
+        vt_address_from_key((uint8_t)cluster->scheme->code, pk, &address);
+        (void)vt_address_format("vt", &address, text);
+        (void)vt_buf_printf(ini, "[genesis]\n%s = 1 %s\n", text,
+                            symbols[c->index][1]);
+        vt_hex_encode(pk.ptr, pk.len, text);
+        if (i < c->args.nodes - c->args.observers) {
+            (void)vt_buf_printf(ini, "[validators]\nn%u = %s\n", i, text);
+        }
+    }
+}
+
+static void write_config(void *ctx, const struct sim_cluster *cluster,
+                         struct vt_buf *ini)
+{
+    const struct lsim_chain *c = ctx;
+
+    (void)vt_buf_printf(
+        ini,
+        "[chain]\nname = %s\nconsensus = %s\nsignatures = %s\nrules = %u\n"
+        "storage = memory\nlog_storage = memory\nstate_cache = %s\n"
+        "genesis_time = %" PRId64 "\nblock_interval = 50ms\nfee_min = 10\n"
+        "snapshot_lag = %u\n%s"
+        "[economy]\ntoken = %s\ngas = %s\ntoken_decimals = 2\n"
+        "token_supply = %u\nburn_rate = 100000\nburn_max = 100\n",
+        c->shown.name, c->args.engine, cluster->scheme->scheme, c->args.rules,
+        c->args.seed % 4 == 0 ? "16KiB" : "64MiB", VT_SIM_WALL_START_MS,
+        c->args.snapshot_lag,
+        c->index == 0 ? "" : "parent = main\nanchor_every = 50\n",
+        symbols[c->index][0], symbols[c->index][1], VT_LSIM_ACTORS * 1000000u);
+    write_people(c, ini);
+    for (size_t i = 0; vt_lsim_parts[i] != NULL; i++) {
+        if (vt_lsim_parts[i]->ini != NULL) {
+            (void)vt_buf_printf(ini, "%s", vt_lsim_parts[i]->ini);
+        }
+    }
+    (void)vt_buf_printf(ini, "[consensus.%s]\n%s\n", c->args.engine,
+                        c->args.options);
+}
+
+static void set_args(struct lsim_chain *c)
+{
+    const struct vt_sim_scenario *s = &c->world->scenario->sim;
+    const struct vt_lsim_args *args = c->world->args;
+
+    c->args = (struct vt_sim_args){
+        .registry = args->registry,
+        .engine = s->engine,
+        .options = s->options,
+        .nodes = s->nodes,
+        .observers = c->index > 0, /* the spare node of a subchain */
+        .seed = s->seed,
+        .plan = &s->plan,
+        .snapshot_lag = s->snapshot_lag,
+        .rules = VT_RULES_NEWEST,
+        .accounts = VT_LSIM_ACTORS,
+        .real_crypto = s->real_crypto,
+        .trace = args->traces_nodes ? trace_cluster : NULL,
+        .ctx = c,
+        .write_config = write_config,
+        .on_event = on_event};
+    c->cluster.args = &c->args;
+    c->cluster.result = &c->result;
+}
+
+static vt_status start_chain(struct lsim_world *w, struct vt_err *err)
+{
+    struct lsim_chain *c = &w->chains[w->chain_count];
+    vt_status status;
+
+    c->world = w;
+    c->index = w->chain_count++;
+    c->shown = (struct vt_lsim_chain){
+        .name = vt_lsim_chain_names[c->index],
+        .parent = c->index == 0 ? NULL : &w->chains[0].shown,
+        .governors = c->index == 0 ? 3 : 1,
+        .nodes = w->scenario->sim.nodes,
+        .store = &c->store,
+        .time_ms = (uint64_t)VT_SIM_WALL_START_MS,
+        .fate = "a subchain"};
+    set_args(c);
+    status = vt_sim_setup(&c->cluster, err);
+    for (size_t i = 0; vt_lsim_parts[i] != NULL && status == VT_OK; i++) {
+        c->data[i] = vt_alloc(vt_lsim_parts[i]->data_size + 1);
+        if (c->data[i] == NULL) {
+            status = vt_err_set(err, VT_E_NOMEM, "no memory for the model");
+        }
+    }
+    if (status != VT_OK) {
+        return status;
+    }
+    /* The clients here have deadlines of their own. */
+    c->cluster.deadline_ns = UINT64_MAX;
+    c->cluster.operators[0] = c->cluster.clients[VT_ALICE];
+    c->shown.id = c->cluster.chain_id;
+    c->burn_rate = c->cluster.config->burn_ppm_x10;
+    (void)snprintf(c->consensus, sizeof c->consensus, "%s", c->args.engine);
+    vt_lsim_add_asset(&c->shown, &vt_asset_token, symbols[c->index][0], NULL);
+    vt_lsim_add_asset(&c->shown, &vt_asset_gas, symbols[c->index][1], NULL);
+    vt_lsim_model_start(c);
+    return VT_OK;
+}
+
+vt_status vt_lsim_world_start(struct lsim_world *w, struct vt_err *err)
+{
+    vt_buf_init(&w->notes, NOTES_MAX);
+    while (w->failed == VT_OK && w->chain_count <= w->scenario->subchains) {
+        w->failed = start_chain(w, err);
+    }
+    if (w->failed != VT_OK) {
+        return w->failed;
+    }
+    read_states(w);
+    return VT_OK;
+}
+
+static void end_chain(struct lsim_chain *c)
+{
+    struct vt_lsim_result *result = c->world->result;
+    uint8_t trace[VT_HASH_LEN + 8];
+
+    if (!vt_lsim_is_over(c->world)) {
+        vt_sim_check_end(&c->cluster);
+        take_verdict(c);
+    }
+    memcpy(trace, result->trace_hash.b, VT_HASH_LEN);
+    vt_put_u64(trace + VT_HASH_LEN, c->cluster.trace);
+    vt_hash_plain(trace, sizeof trace, &result->trace_hash);
+    result->events += c->result.events;
+    result->blocks += c->shown.height;
+    result->calls_adopted += c->result.calls_adopted;
+    result->calls_discarded += c->result.calls_discarded;
+    if (c->state != NULL) {
+        vt_store_fini(&c->store);
+        vt_state_unref(c->state);
+    }
+    vt_sim_teardown(&c->cluster);
+    for (size_t i = 0; vt_lsim_parts[i] != NULL; i++) {
+        vt_free(c->data[i]);
+    }
+}
+
+void vt_lsim_world_end(struct lsim_world *w)
+{
+    w->result->virtual_ms = w->now_ns / VT_SIM_MS;
+    for (uint32_t i = 0; i < w->chain_count; i++) {
+        end_chain(&w->chains[i]);
+    }
+    for (uint32_t i = 0; i < LSIM_PENDING_MAX; i++) {
+        vt_buf_fini(&w->pending[i].raw);
+    }
+    vt_buf_fini(&w->notes);
+}
+
+void *vt_lsim_data(struct vt_lsim_chain *c, const struct vt_lsim_part *part)
+{
+    size_t i = 0;
+
+    while (vt_lsim_parts[i] != part) {
+        i++;
+    }
+    return vt_lsim_inside(c)->data[i];
+}
+
+struct vt_lsim_chain *vt_lsim_chain_at(struct vt_lsim_chain *c, uint32_t index)
+{
+    struct lsim_world *w = vt_lsim_inside(c)->world;
+
+    return index < w->chain_count ? &w->chains[index].shown : NULL;
+}

@@ -1,0 +1,146 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * world.h - the inside of a ledger simulation. Private to this folder.
+ */
+#ifndef VT_SIM_LEDGER_WORLD_H
+#define VT_SIM_LEDGER_WORLD_H
+
+#include "ledger/module.h"
+#include "sim/cluster.h"
+#include "sim/ledger/run.h"
+
+#define LSIM_ACCOUNTS_MAX 24u
+#define LSIM_VOTES_MAX (2 * VT_LSIM_STEPS_MAX)
+#define LSIM_PENDING_MAX 64u
+#define LSIM_TEXTS 8u
+/* What each user has at genesis, in smallest units. */
+#define LSIM_TOKENS INT64_C(100000000)
+#define LSIM_GAS INT64_C(1000000000000)
+
+struct lsim_funds {
+    int64_t total, held, may_spend;
+};
+
+struct lsim_account {
+    struct vt_address address;
+    char name[32];
+    struct lsim_funds funds[VT_LSIM_ASSETS_MAX];
+};
+
+struct lsim_vote {
+    uint64_t subject, payload; /* digests; subject 0 marks a free place */
+    struct vt_address sender;
+};
+
+struct lsim_chain {
+    struct vt_lsim_chain shown; /* first, so that the pointers convert */
+    struct lsim_world *world;
+    uint32_t index;
+    struct vt_sim_args args;
+    struct vt_sim_result result;
+    struct sim_cluster cluster;
+    char consensus[64]; /* of the current epoch */
+    /* A state must not outlive its node, so it is released while events run. */
+    struct vt_state *state;
+    struct vt_ledger_store store;
+    void *data[VT_LEDGER_MODULES_MAX];
+    uint64_t burn_rate;
+    struct lsim_account accounts[LSIM_ACCOUNTS_MAX];
+    uint32_t account_count;
+    struct lsim_vote votes[LSIM_VOTES_MAX];
+};
+
+/* A transaction that a client keeps submitting. */
+struct lsim_pending {
+    struct lsim_chain *chain; /* NULL marks a free place */
+    struct vt_buf raw;
+    struct vt_tx tx; /* borrows from `raw` */
+    uint32_t code, refusal;
+    uint64_t retry_ns, give_up_ns;
+};
+
+struct lsim_world {
+    struct vt_lsim_scenario *scenario;
+    const struct vt_lsim_args *args;
+    struct vt_lsim_result *result;
+    struct lsim_chain chains[VT_LSIM_CHAINS_MAX];
+    uint32_t chain_count;
+    uint64_t now_ns;
+    vt_status failed;    /* the run is void */
+    struct vt_buf notes; /* from one chain of a node to another */
+    struct lsim_pending pending[LSIM_PENDING_MAX];
+    uint64_t request_count, submission_count;
+    const struct vt_lsim_step *step; /* the current one */
+    enum vt_lsim_twist twist;        /* until an offer has used it */
+    char stranded[200];              /* the first claim of the last check */
+    char texts[LSIM_TEXTS][400];
+    uint32_t text_count;
+};
+
+/* Draws the steps of a seed. */
+struct lsim_dealer {
+    struct vt_rng rng;
+    struct vt_lsim_selection enabled;
+    struct vt_lsim_step last;
+};
+
+/* One NAME:TYPE of a generator. */
+struct lsim_parameter {
+    struct vt_view name, type;
+};
+
+extern const char *const vt_lsim_chain_names[VT_LSIM_CHAINS_MAX];
+extern const char *const vt_lsim_actor_names[VT_LSIM_ACTORS];
+
+static inline struct lsim_chain *vt_lsim_inside(struct vt_lsim_chain *c)
+{
+    return (struct lsim_chain *)(void *)c;
+}
+
+static inline int vt_lsim_is_over(const struct lsim_world *w)
+{
+    return w->failed != VT_OK || w->result->violation[0] != '\0';
+}
+
+/* world.c */
+vt_status vt_lsim_world_start(struct lsim_world *w, struct vt_err *err);
+/* Checks the clusters for the last time, and frees them. */
+void vt_lsim_world_end(struct lsim_world *w);
+/* Lets a moment pass, and brings the model up to date. */
+void vt_lsim_tick(struct lsim_world *w);
+/* Whether clients can trust this node and it has all blocks that they know. */
+int vt_lsim_is_current(const struct lsim_chain *c, const struct sim_node *node);
+void vt_lsim_say(struct lsim_world *w, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* clients.c */
+void vt_lsim_clients_tick(struct lsim_world *w);
+void vt_lsim_clients_see(struct lsim_chain *c, const struct vt_tx *tx,
+                         uint32_t code);
+/* Returns NULL for a kind that this build lacks. */
+struct vt_lsim_count *vt_lsim_count_of(struct lsim_world *w, uint16_t kind);
+
+/* model.c */
+void vt_lsim_model_start(struct lsim_chain *c);
+/* Feeds the model with the node's blocks up to this height. */
+void vt_lsim_model_follow(struct lsim_chain *c, struct vt_chain *node,
+                          uint64_t height);
+/* Compares the model with every chain's state, and sets w->stranded. */
+void vt_lsim_model_check(struct lsim_world *w);
+
+/* steps.c */
+int vt_lsim_parameter_at(const struct vt_lsim_generator *generator,
+                         uint32_t index, struct lsim_parameter *out);
+/* Cuts the next piece off a list. Returns 0 at its end. */
+int vt_lsim_take(struct vt_view *list, char separator, struct vt_view *out);
+void vt_lsim_step_print(const struct vt_lsim_step *step, struct vt_buf *out);
+
+/* generate.c */
+/* Also sets the scenario's number of subchains. */
+void vt_lsim_dealer_init(struct lsim_dealer *d, struct vt_lsim_scenario *s,
+                         const struct vt_lsim_selection *selection);
+/* Returns 0 if no generator fits any chain. */
+int vt_lsim_deal(struct lsim_dealer *d, struct lsim_world *w,
+                 struct vt_lsim_step *out);
+
+#endif

@@ -1,0 +1,93 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# sim_ledger.sh - the simulation of the whole ledger: its known faults, seeds
+# without them on every consensus plugin, shrinking, and bad input. SEEDS=N runs
+# more seeds.
+# shellcheck source=tests/system/cli_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
+
+if [ ! -f "$VT_TEST_PLUGIN_DIR/wasm.so" ]; then
+    echo "needs the plugin wasm"
+    exit 77
+fi
+
+# These expose the known faults of docs/simulator.md.
+faulty='archive end-elections expect-attestation fractional-order make-immutable
+pay-keyless recover register-lookalike replace-dead-validator small-orders
+till-order vote-feeder vote-pause vote-registrar'
+
+# A build may lack optional modules.
+vtchain sim --workload list 2>/dev/null | awk '{ print $2 }' >generators
+sound=all
+for name in $faulty; do
+    if grep -qx "$name" generators; then
+        sound=$sound,-$name
+    fi
+done
+
+for file in "$VT_TEST_SRC_DIR"/tests/scenario/ledger/*.ini; do
+    if awk '$1 == "step" { print $4 }' "$file" | grep -qvxFf generators; then
+        echo "skipped, because its module is left out: $file"
+        continue
+    fi
+    expect 0 vtchain sim --replay "$file" --json
+    same "$(json '.findings[0].violation // "none"')" \
+        "$(sed -n 's/^violation = //p' "$file")" "the violation of $file"
+done
+
+# seeds COUNT OPTIONS...
+seeds()
+{
+    count=$1
+    shift
+    expect 0 vtchain sim --seeds "${SEEDS:-$count}" --json "$@"
+    same "$(json .violations)" 0 "violations with $*"
+}
+
+first=1
+for engine in dpos pbft pos raft universal; do
+    seeds 2 --workload "$sound" --consensus "$engine" --seed "$first"
+    first=$((first + 2))
+done
+seeds 1 --workload "$sound" --consensus pow --txs 20
+seeds 1 --workload "$sound" --nodes 5 --profile storm --snapshot-lag 4
+
+# Each optional module alone: all its kinds succeed, and some fail.
+vtchain sim --workload list --json >list.json
+for module in applications custody exchange hosting invoices rates; do
+    kinds=$(jq -c --arg m "$module" \
+        '[.[] | select(.module == $m).kind] | unique' list.json)
+    [ "$kinds" != '[]' ] || continue
+    seeds 8 --workload "$module${sound#all}" --consensus raft
+    same "$(json "[${kinds}[] as \$k | select(.kinds[\$k].done == 0) | \$k] | join(\" \")")" \
+        '' "kinds of $module that never succeeded"
+    same "$(json "[.kinds[${kinds}[]].failed] | add > 0")" true "failures in $module"
+done
+
+seeds 2 --workload call-at-once,deposit,set-timer --txs 30
+same "$(json '.calls_adopted > 0 and .calls_discarded > 0')" true 'speculation'
+hash=$(json .trace_hash)
+seeds 2 --workload call-at-once,deposit,set-timer --txs 30
+same "$(json .trace_hash)" "$hash" 'the trace hash of the same seeds'
+
+# A failure is shrunk to the step that it needs, and its file replays.
+mkdir kept
+expect 1 vtchain sim --workload transfer,pay-keyless --seeds 3 --keep kept
+set -- kept/*.ini
+same "$(grep -c '^step = ' "$1") $(grep -c '^at = ' "$1")" '1 0' 'steps and faults'
+expect 0 vtchain sim --replay "$1"
+sed 's/^violation = .*/violation = none/' "$1" >mended.ini
+expect 1 vtchain sim --replay mended.ini
+has "$err" 'expected no violation, but found stranded in a keyless account'
+
+sed 's/ by=[a-z]*/ by=nobody/' "$1" >bad.ini
+expect 4 vtchain sim --replay bad.ini
+has "$err" 'argument 1 of pay-keyless must be by=user'
+expect 4 vtchain sim --workload all,-nothing
+has "$err" 'is no module or generator'
+expect 4 vtchain sim --workload all --txs 201
+has "$err" 'at most 200 steps'
+expect 2 vtchain sim --workload all --switch raft
+has "$err" 'does not apply to a workload'
+finish
