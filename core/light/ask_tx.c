@@ -285,6 +285,7 @@ static int is_taken(const struct vt_ask *ask, struct submit *s)
     const char *stage = vt_json_text_or(error, "data.stage", "");
 
     if (stage[0] == '\0' || strcmp(stage, "sent") == 0) {
+        s->may_be_held |= stage[0] != '\0'; /* It has yet to look at it. */
         return 0;
     }
     (void)snprintf(s->stage, sizeof s->stage, "%s", stage);
@@ -341,8 +342,9 @@ static vt_status ask_submit(struct vt_ask *ask, void *what)
         }
     }
     vt_json_free(answer);
+    /* A refusal speaks only for the last copy that was sent. */
     s->may_be_held |=
-        status != VT_E_DENIED && vt_client_send_count(ask->client) > 0;
+        vt_client_send_count(ask->client) > (status == VT_E_DENIED ? 1 : 0);
     return status;
 }
 
@@ -436,8 +438,9 @@ void vt_light_tx_submit(struct vt_light *light, const struct vt_json *params,
     }
     if (vt_sources_ask(light, ask_submit, &s, out) != VT_OK &&
         !is_there_anyway(light, &s)) {
-        /* Another node's refusal would invite a second payment. */
-        if (s.may_be_held && out->code == VT_RPC_REFUSED) {
+        /* Another node's refusal would invite a second payment. Only "busy"
+         * leaves the outcome open, and it says what is wrong with each node. */
+        if (s.may_be_held && out->code != VT_RPC_BUSY) {
             (void)snprintf(s.stage, sizeof s.stage, "sent");
             tell_time_over(&s, out);
         }

@@ -170,6 +170,11 @@ start_light "$relay,$(api_of 2)"
 run vtchain tx send "$carol" 999999999999 --key alice --keys "$net/keys" --timeout 2s --json
 same "$(json .error.code)" time_over "the first node may hold it: $out"
 stop_light
+echo stall >relay.mode
+start_light "$(api_of 2),$relay"
+run vtchain tx send "$carol" 999999999999 --key alice --keys "$net/keys" --timeout 2s --json
+same "$(json .error.code)" time_over "the second node may yet take it: $out"
+stop_light
 stop_node TERM 4
 start_light "$(api_of 4),$(api_of 2)"
 expect 1 vtchain tx send "$carol" 999999999999 --key alice --keys "$net/keys"

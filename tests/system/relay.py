@@ -15,7 +15,7 @@ changes what comes back.
                         remembered, and all have expired) or ahead (its clock
                         is an hour ahead) or future (three hours) or race (no
                         request id is used until tx.submit, which makes it
-                        honest)
+                        honest) or stall (tx.submit gets no further than `sent`)
 """
 import http.server
 import json
@@ -86,6 +86,9 @@ def answer(call):
         return [answer(one) for one in call]
     how = mode()
     invented = invent(how, call)
+    if how == 'stall' and call['method'] == 'tx.submit':
+        invented = {'error': {'code': -32003, 'message': 'not in time',
+                              'data': {'stage': 'sent'}}}
     if invented:
         return dict(invented, jsonrpc='2.0', id=call.get('id'))
     key = json.dumps([call['method'], call.get('params')], sort_keys=True)

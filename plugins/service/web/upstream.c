@@ -20,6 +20,7 @@
 #define CALL_TIMEOUT_S 70L /* tx.submit may wait a minute for a stage */
 #define ARCHIVE_TIMEOUT_S 15L
 #define UNIX_PREFIX "unix:"
+#define SUBMIT "\"tx.submit\""
 
 struct web_fetch {
     LIST_ENTRY(web_fetch) link;
@@ -32,7 +33,8 @@ struct web_fetch {
     int status; /* of the newest complete answer */
     int is_streaming;
     int may_follow;
-    int was_lost; /* a node may have got the request, but did not answer */
+    int is_submission;
+    unsigned unanswered; /* copies of the request that a node may have got */
     struct web_trail trail;
     size_t hops;           /* archives asked so far */
     struct evbuffer *best; /* the error to give if none has the answer */
@@ -125,6 +127,17 @@ static int add_headers(struct web_fetch *f)
     return ok;
 }
 
+/* libcurl sends a request again by itself if a reused connection breaks. */
+static int on_send(void *fetch, char *peer, char *local, int peer_port,
+                   int local_port)
+{
+    struct web_fetch *f = fetch;
+
+    (void)peer, (void)local, (void)peer_port, (void)local_port;
+    f->unanswered++;
+    return CURL_PREREQFUNC_OK;
+}
+
 #define SET(option, value)                                                     \
     (curl_easy_setopt(f->curl, CURLOPT_##option, value) == CURLE_OK)
 
@@ -136,6 +149,7 @@ static int configure(struct web_fetch *f)
     return SET(PRIVATE, f) && SET(NOSIGNAL, 1L) && SET(PROXY, "") &&
            SET(PATH_AS_IS, 1L) && SET(HTTPHEADER, f->headers) &&
            SET(HEADERFUNCTION, on_header) && SET(HEADERDATA, f) &&
+           SET(PREREQFUNCTION, on_send) && SET(PREREQDATA, f) &&
            SET(WRITEFUNCTION, on_body) && SET(WRITEDATA, f) &&
            SET(CONNECTTIMEOUT, CONNECT_TIMEOUT_S) && SET(TCP_KEEPALIVE, 1L) &&
            SET(TIMEOUT, args->on_data == NULL ? CALL_TIMEOUT_S : 0L) &&
@@ -178,6 +192,9 @@ struct web_fetch *web_fetch_start(struct web_upstream *upstream,
     f->args = *args;
     f->may_follow =
         args->body != NULL && web_is_followed(args->body, args->body_len);
+    f->is_submission =
+        args->body != NULL &&
+        memmem(args->body, args->body_len, SUBMIT, strlen(SUBMIT)) != NULL;
     f->curl = curl_easy_init();
     f->body = evbuffer_new();
     if (f->curl == NULL || f->body == NULL || !add_headers(f) ||
@@ -263,30 +280,24 @@ static int follow(struct web_fetch *f)
     return 0;
 }
 
-static int has_sent_request(const struct web_fetch *f)
+/* The code of every JSON-RPC error begins like this. */
+static int has_error(const struct web_fetch *f)
 {
-    long size = 0;
+    static const char code[] = "\"code\":-32";
 
-    (void)curl_easy_getinfo(f->curl, CURLINFO_REQUEST_SIZE, &size);
-    return size > 0;
-}
-
-static int has_refusal(const struct web_fetch *f)
-{
-    static const char code[] = "\"code\":-32000";
-
-    return evbuffer_search(f->body, code, sizeof code - 1, NULL).pos >= 0;
+    return status_of(f) != WEB_OK ||
+           evbuffer_search(f->body, code, sizeof code - 1, NULL).pos >= 0;
 }
 
 /* Repeating a call at another node is safe: a transaction executes once. But
- * that node's refusal would invite a second payment while the first node may
+ * that node's error would invite a second payment while the first node may
  * hold this one, so it counts as no answer. */
 static void on_transfer_done(struct web_fetch *f, CURLcode result)
 {
     if (result == CURLE_OK) {
-        f->status = f->was_lost && has_refusal(f) ? 0 : status_of(f);
-    } else {
-        f->was_lost |= has_sent_request(f);
+        const int may_be_held = --f->unanswered > 0 && f->is_submission;
+
+        f->status = may_be_held && has_error(f) ? 0 : status_of(f);
     }
     if (f->may_follow && follow(f)) {
         return;

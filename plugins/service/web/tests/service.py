@@ -365,12 +365,12 @@ class MockNode(http.server.BaseHTTPRequestHandler):
             self.wfile.write(json.dumps(dict(self.headers)).encode())
 
     def do_POST(self) -> None:
-        """Node a loses its answer to the method `lost`, and all else is refused."""
+        """Node a may lose its answer. The others are the error that is asked for."""
         call = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        if call["method"] != "lost" or self.connection.getsockname() != "a":
-            self.send_response(200)
+        if not call["lose"] or self.connection.getsockname() != "a":
+            self.send_response(call["status"])
             self.end_headers()
-            self.wfile.write(b'{"jsonrpc":"2.0","id":1,"error":{"code":-32000}}')
+            self.wfile.write(b'{"id":1,"error":{"code":%d}}' % call["code"])
 
     def log_message(self, *_: Any) -> None:
         pass
@@ -396,8 +396,14 @@ class Proxy(Case):
     def test_no_refusal_is_passed_on_after_a_lost_answer(self) -> None:
         self.start_mocks()
         site = self.site(PORT + 4)
-        self.assertEqual(site.ask("/rpc", body=b'{"method":"refused"}').status, 200)
-        self.assertEqual(site.ask("/rpc", body=b'{"method":"lost"}').status, 502)
+        for status, code in (200, -32000), (200, -32001), (200, -32006), (403, 0):
+            for method, lose, expected in (("tx.submit", False, status),
+                                           ("tx.submit", True, 502),
+                                           ("chain.status", True, status)):
+                call = {"method": method, "lose": lose, "status": status, "code": code}
+                with self.subTest(call):
+                    answer = site.ask("/rpc", body=json.dumps(call).encode())
+                    self.assertEqual(answer.status, expected)
 
     def test_without_a_node_it_says_so(self) -> None:
         site = self.site(PORT + 4)
