@@ -156,7 +156,8 @@ static int try_nonce(struct sdk_draft *d, uint64_t deadline, vtc_error *error)
 {
     const struct vt_tx before = d->envelope;
 
-    d->resend_until_ms = deadline;
+    /* The caller may keep only the first transaction that on_signed gets. */
+    d->resend_until_ms = d->options->on_signed == NULL ? deadline : 0;
     send_with_nonce(d, error);
     if (!is_rejected(error, "replay") || !may_resend(d)) {
         return 0;

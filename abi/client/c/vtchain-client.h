@@ -237,7 +237,8 @@ typedef struct {
     int wait_for_proof;  /* Also waits for the block that proves the receipt. */
     /* Runs before any node sees the transaction: store vtc_tx_raw here to
      * survive a crash. Unless it returns 0, the signature is dropped and
-     * nothing is sent. It must not send with the same key. */
+     * nothing is sent. It must not send with the same key. With it, a lost
+     * nonce fails as it does with `ordered`. */
     int (*on_signed)(void *context, const vtc_tx *tx);
     void *context;
     /* Your name for the order, 1 to 256 bytes. The chain runs at most one
@@ -258,8 +259,9 @@ typedef struct {
 /* Signs the transaction, submits it and waits until it is final. Another call
  * submits the same bytes and needs no key, so it is always safe to repeat.
  * Within its timeout, the first call signs again, and calls `on_signed` again,
- * if an attempt with `request_id` has expired, or, from rule version 3 on, if
- * another writer had the nonce first, so that no node took the bytes. */
+ * if an attempt with `request_id` has expired. From rule version 3 on, and only
+ * without `on_signed`, it also signs again if another writer had the nonce
+ * first, so that no node took the bytes. */
 void vtc_tx_send(vtc_tx *tx, const vtc_key *key,
                  const vtc_send_options *options, vtc_error *error);
 /* Makes and sends one transfer of the token. It returns the transaction also if

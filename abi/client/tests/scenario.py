@@ -526,6 +526,7 @@ class Scenario:
         other.process.stdin.close()
         same((twin, other.process.wait(60)), (address, 0))
         same(self.sdk.ok("deploy", **deploy), address)
+        self.deployment = deploy | {"request_id": None}
         add = {"key": ALICE, "contract": address, "method": "add"}
         events = [{"name": "Added", "fields": {"step": "2n", "paid": "15000n"}}]
         called = self.sdk.ok("call", **add, args=["2n"], amount="1.5")
@@ -693,7 +694,8 @@ class Scenario:
 
     def contend(self, interfere: Callable[[str, int], str | None],
                 status: dict[str, Any] | None = None, gap: int = 0,
-                timeout_ms: int = 90_000, **options: Any) -> tuple[str, list[int]]:
+                timeout_ms: int = 90_000, unobserved: bool = True,
+                **options: Any) -> tuple[str, list[int]]:
         """Pays once, while `interfere` gets each submission and its number.
 
         Returns "done" or the error, and the guard of each transaction that was sent.
@@ -710,11 +712,12 @@ class Scenario:
             gateway.account = {"next_nonce": self.nonce() + gap}
         self.connect(*(gateway.url for gateway in gateways), timeout_ms=timeout_ms,
                      request_timeout_ms=60_000)
-        [reply] = self.pay("1", **options)
-        signed = self.sdk.ok("last_signed")
-        same(signed["raw"], sent[-1])
+        [reply] = self.pay("1", unobserved=unobserved, **options)
+        if not unobserved:
+            # The callback's last transaction is the first one, and the only one.
+            same({self.last_raw()}, set(sent))
         if "result" in reply:
-            same(reply["result"]["id"], signed["id"])
+            same(reply["result"]["id"], self.sdk.ok("decode", raw=sent[-1])[0])
             same(self.balance(self.carol) - before, 1)
         elif reply["error"] == "RejectedError":
             same(self.balance(self.carol), before)
@@ -757,6 +760,32 @@ class Scenario:
         same(self.contend(refuse_both), ("replay", [NONCE, RANDOM_ID]))
         for options in ({"ordered": True}, {"valid_for": 99}, {"status": {"rules": 2}}):
             same(self.contend(self.take_the_nonce, **options), ("replay", [NONCE]))
+
+    def a_callback_gets_one_transaction(self) -> None:
+        for options in ({}, {"asynchronous": True}):
+            same(self.contend(self.take_the_nonce, unobserved=False, **options),
+                 ("replay", [NONCE]))
+
+        def count_submissions(**options: Any) -> int:
+            refused: list[str] = []
+            same(self.contend(lambda raw, _: refused.append(raw) or "pool_underpriced",
+                              **options), ("pool_underpriced", [NONCE]))
+            return len(refused)
+
+        same(count_submissions(unobserved=False), count_submissions(ordered=True))
+
+    def a_deployment_is_signed_again_too(self) -> None:
+        """An SDK's own use of the callback does not count as the caller's."""
+        gateway, guards = Gateway(self.nodes[WITNESS]), []
+
+        def on_submit(raw: str) -> None:
+            guards.append(guard_of(raw))
+            self.take_the_nonce(raw, len(guards))
+
+        gateway.on_submit = on_submit
+        self.connect(gateway.url, timeout_ms=90_000, request_timeout_ms=60_000)
+        self.sdk.ok("deploy", **self.deployment, unobserved=True)
+        same([*dict.fromkeys(guards)], [NONCE, RANDOM_ID])
 
     def an_undecided_nonce_is_not_replaced(self) -> None:
         before = self.balance(self.carol)
@@ -837,7 +866,7 @@ class Scenario:
         # Either transaction may win, and `contend` checks the balance.
         assert self.contend(race, gap=1) in [
             ("done", [NONCE]), ("done", [NONCE, RANDOM_ID]), ("replay", [NONCE])]
-        self.share_a_key(WITNESS)
+        self.share_a_key(WITNESS, unobserved=True)
         self.share_a_key(0, **WITH_RANDOM_ID)
 
     def share_a_key(self, node: int, **options: Any) -> None:
@@ -1395,6 +1424,7 @@ class Scenario:
              the_salt_never_raises_the_fee, the_options_choose_the_guard,
              javascript_refuses_a_misspelt_request_id,
              older_rules_get_nonces, a_lost_nonce_is_replaced_by_a_random_id,
+             a_callback_gets_one_transaction, a_deployment_is_signed_again_too,
              an_undecided_nonce_is_not_replaced, a_cancelled_payment_is_not_made,
              rivals_in_the_mempools_cost_no_second_payment, a_request_is_paid_once,
              a_random_id_begins_with_its_expiry_and_is_proven,

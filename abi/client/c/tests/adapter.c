@@ -280,7 +280,8 @@ static json_t *send_tx(vtc_tx *tx, const json_t *r, vtc_error *e)
         .request_expiry_ms = number(r, "request_expiry_ms"),
         .ordered = json_is_true(json_object_get(r, "ordered")),
         .wait_for_proof = stage != NULL && strcmp(stage, "executed") == 0,
-        .on_signed = remember};
+        .on_signed =
+            json_is_true(json_object_get(r, "unobserved")) ? NULL : remember};
     VTC_AUTO(vtc_key) key = file ? vtc_key_load(file, NULL, e) : NULL;
 
     vtc_tx_send(tx, key, &options, e);

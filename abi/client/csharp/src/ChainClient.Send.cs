@@ -67,7 +67,7 @@ public sealed partial class ChainClient
     /// <summary>
     /// Sends a transaction of any kind, and waits for finality. By default it has the next nonce. If another
     /// writer has that first, so that no node takes the transaction, it is signed again with a random request id.
-    /// That needs rule version 3.
+    /// That needs rule version 3, and <see cref="SendOptions.OnSigned"/> turns it off.
     /// </summary>
     /// <exception cref="RejectedException">The chain did not take it.</exception>
     /// <exception cref="ExecutionException">It failed, in a block or in the simulation.</exception>
@@ -81,7 +81,8 @@ public sealed partial class ChainClient
         if (draft.Options is { WantsNonce: false, RequestId: null, RequestExpiry: null })
         {
             var clock = Stopwatch.StartNew();
-            bool MayResend() => _hasRequestIds && !_transport.IsOver(clock);
+            // The caller may keep only the first transaction that OnSigned gets.
+            bool MayResend() => draft.Options.OnSigned is null && _hasRequestIds && !_transport.IsOver(clock);
             try
             {
                 return await SendWithNonceAsync(signer, draft, MayResend, cancellationToken).ConfigureAwait(false);

@@ -90,8 +90,9 @@ public sealed record SendOptions
     public uint ValidFor { get; init; }
 
     /// <summary>
-    /// Runs before any node sees the transaction. Store it here to survive a crash. It runs again if
-    /// that one can never run and another one is signed.
+    /// Runs before any node sees the transaction. Store it here to survive a crash. With it, a lost
+    /// nonce fails as it does with <see cref="Ordered"/>. It runs again only if an attempt with
+    /// <see cref="RequestId"/> expires and another one is signed.
     /// </summary>
     public Func<SignedTransaction, Task>? OnSigned { get; init; }
 

@@ -135,7 +135,7 @@ sealed class Adapter
         RequestExpiry = (long?)_request["request_expiry_ms"] is { } expiry ? TimeSpan.FromMilliseconds(expiry) : null,
         Ordered = (bool?)_request["ordered"] ?? false,
         Sponsor = (string?)_request["sponsor"],
-        OnSigned = transaction => Task.FromResult(_signed = transaction),
+        OnSigned = (bool?)_request["unobserved"] == true ? null : transaction => Task.FromResult(_signed = transaction),
     };
 
     object Record()

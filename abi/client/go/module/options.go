@@ -68,7 +68,8 @@ func UntilExecuted() SendOption { return func(o *sendOptions) { o.stage = api.St
 
 // OnSigned runs store before any node sees the transaction. Store it there to survive a
 // crash. If store fails, nothing is sent. It must not send with the same key.
-// It runs again if that transaction can never run and another one is signed.
+// With it, a lost nonce fails as it does with [Ordered]. It runs again only if an attempt
+// with [WithRequestID] expires and another one is signed.
 func OnSigned(store func(SignedTransaction) error) SendOption {
 	return func(o *sendOptions) { o.onSigned = store }
 }

@@ -61,7 +61,8 @@ func (c *Client) Transfer(ctx context.Context, signer Signer, payment Payment, o
 
 // Send signs a transaction of any kind, and waits until it is final. It runs at most once.
 // By default it has the next nonce. If another writer has that first, so that no node takes the
-// transaction, it is signed again with a random request id. That needs rule version 3.
+// transaction, it is signed again with a random request id. That needs rule version 3, and
+// [OnSigned] turns it off.
 func (c *Client) Send(ctx context.Context, signer Signer, payload records.Payload, options ...SendOption) (*Outcome, error) {
 	if collect(options).sponsor != (Address{}) {
 		return c.SendAll(ctx, signer, []records.Payload{payload}, options...)
@@ -86,7 +87,10 @@ func (c *Client) send(ctx context.Context, signer Signer, payload records.Payloa
 	began := time.Now()
 	if d.keyed == nil && d.requestExpiry == 0 && !d.needsNonce() {
 		first := d
-		first.mayResend = func() bool { return !c.hasOldRules.Load() && time.Since(began) < c.timeout }
+		first.mayResend = func() bool {
+			// The caller may keep only the first transaction that OnSigned gets.
+			return d.onSigned == nil && !c.hasOldRules.Load() && time.Since(began) < c.timeout
+		}
 		outcome, err := c.attemptInTurn(ctx, signer, first, options)
 		if !errors.Is(err, errNonceLost) {
 			return outcome, err

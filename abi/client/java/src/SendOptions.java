@@ -23,7 +23,7 @@ public final class SendOptions implements Cloneable {
     boolean isOrdered;
     long validFor;
     Api.Stage stage = Api.Stage.FINAL;
-    Consumer<SignedTransaction> onSigned = transaction -> {};
+    Consumer<SignedTransaction> onSigned;
 
     private SendOptions() {}
 
@@ -88,11 +88,18 @@ public final class SendOptions implements Cloneable {
     }
 
     /**
-     * The listener runs before any node sees the transaction. Store it to survive a crash. It runs
-     * again if that transaction can never run and another one is signed.
+     * The listener runs before any node sees the transaction. Store it to survive a crash. With it,
+     * a lost nonce fails as it does with {@link #withOrdered}. It runs again only if an attempt
+     * with {@link #withRequestId} expires and another one is signed.
      */
     public SendOptions withOnSigned(Consumer<SignedTransaction> listener) {
         return copy(options -> options.onSigned = Objects.requireNonNull(listener));
+    }
+
+    void reportSigned(SignedTransaction transaction) {
+        if (onSigned != null) {
+            onSigned.accept(transaction);
+        }
     }
 
     long expiryMs() {

@@ -93,8 +93,10 @@ final class Sender {
         }
         if (options.requestId == null && options.requestExpiry == null) {
             long start = System.nanoTime();
-            BooleanSupplier mayResend = () ->
-                    lastRules >= RULES_OF_REQUEST_IDS && !transport.isOver(start, options.timeout);
+            // The caller may keep only the first transaction that the listener gets.
+            BooleanSupplier mayResend = () -> options.onSigned == null
+                    && lastRules >= RULES_OF_REQUEST_IDS
+                    && !transport.isOver(start, options.timeout);
             try {
                 return sendWithNonce(signer, draft, mayResend);
             } catch (NonceLost lost) {
@@ -131,7 +133,7 @@ final class Sender {
         for (Chain chain = first; ; chain = askChain(options)) {
             var transaction =
                     SignedTransaction.sign(signer, draft.payload(), draft.withRequestId(chain));
-            options.onSigned.accept(transaction);
+            options.reportSigned(transaction);
             try {
                 return settle(transaction, options, draft.isRepeat());
             } catch (RejectedException error) {
@@ -284,7 +286,7 @@ final class Sender {
         try {
             var transaction = SignedTransaction.sign(
                     signer, draft.payload(), draft.withNonce(account.chain(), nonce));
-            options.onSigned.accept(transaction);
+            options.reportSigned(transaction);
             contest(transaction, options, mayResend);
             return new Submitted(transaction, nonce);
         } catch (Throwable error) {

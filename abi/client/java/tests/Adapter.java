@@ -285,7 +285,10 @@ public final class Adapter {
     }
 
     private SendOptions options(Args args) {
-        SendOptions options = SendOptions.DEFAULT.withOnSigned(transaction -> signed = transaction);
+        SendOptions options = SendOptions.DEFAULT;
+        if (!"true".equals(args.text("unobserved"))) {
+            options = options.withOnSigned(transaction -> signed = transaction);
+        }
         if (args.has("fee")) {
             options = options.withFee(Amounts.parse(args.text("fee")));
         }

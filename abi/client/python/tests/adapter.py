@@ -58,10 +58,10 @@ def attempt(work, *args, **named):
 class Operations:
     pool = ThreadPoolExecutor(64)
 
-    def options(self, request_expiry_ms=None, **options):
+    def options(self, request_expiry_ms=None, unobserved=False, **options):
         expiry = request_expiry_ms and request_expiry_ms / 1000
-        return vt.SendOptions(on_signed=lambda tx: setattr(self, "signed", tx),
-                              request_expiry=expiry, **options)
+        on_signed = None if unobserved else lambda tx: setattr(self, "signed", tx)
+        return vt.SendOptions(on_signed=on_signed, request_expiry=expiry, **options)
 
     def record(self, record, bytes):
         value = vt.decode_record([*RECORDS.values()][record], bytes)

@@ -79,7 +79,8 @@ class SendOptions:
     # Overrides the client's `timeout`.
     timeout: float | None = None
     # Runs before any node sees the transaction. Store it here to survive a crash.
-    # It runs again if that one can never run and another one is signed.
+    # With it, a lost nonce fails as it does with `ordered`. It runs again only if an
+    # attempt with `request_id` expires and another one is signed.
     on_signed: Callable[[SignedTransaction], object] | None = None
     # Your name for the order. The chain runs one transaction for each sender and name.
     request_id: str | None = None
@@ -265,13 +266,20 @@ class Client:
         return subscribe(self._transport, types, start, after, proof)
 
     def _send(self, signer: AnySigner, actions: Payload | Sequence[Payload],
-              options: SendOptions, simulate: Simulation | None = None) -> Outcome:
+              options: SendOptions, simulate: Simulation | None = None,
+              attempts: list[SignedTransaction] | None = None) -> Outcome:
+        """Appends each transaction that it signs to `attempts`."""
+        # The caller may keep only the first transaction that `on_signed` gets.
+        may_replace = options.on_signed is None
+        if attempts is not None:
+            options = _recording(options, attempts)
         payload, options, has_run = self._complete(signer, actions, options, simulate)
         deadline = time.monotonic() + (self._transport.timeout
                                        if options.timeout is None else options.timeout)
 
         def may_resend() -> bool:
-            return _may_skip_nonce(options, self._rules) and time.monotonic() < deadline
+            return (may_replace and _may_skip_nonce(options, self._rules)
+                    and time.monotonic() < deadline)
 
         if options.request_id is None and options.request_expiry is None:
             with suppress(_NonceLost):
@@ -432,6 +440,15 @@ def _check_expiry(node: Connection, expiry_ms: int, is_keyed: bool) -> None:
 
 def _may_skip_nonce(options: SendOptions, rules: int) -> bool:
     return rules >= REQUEST_RULES and not (options.ordered or options.valid_for)
+
+
+def _recording(options: SendOptions, attempts: list[SignedTransaction]) -> SendOptions:
+    def on_signed(transaction: SignedTransaction) -> None:
+        attempts.append(transaction)
+        if options.on_signed:
+            options.on_signed(transaction)
+
+    return replace(options, on_signed=on_signed)
 
 
 def _sign(signer: AnySigner, payload: Payload, envelope: Envelope,

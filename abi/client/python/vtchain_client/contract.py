@@ -3,7 +3,7 @@
 import hashlib
 import json
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
@@ -80,14 +80,7 @@ class Contract:
         payload = TxInvoke(act="deploy", code=upload(client, signer, package),
                            asset=asset, amount=units, input=text)
         attempts: list[SignedTransaction] = []
-
-        def on_signed(transaction: SignedTransaction) -> None:
-            attempts.append(transaction)
-            if options.on_signed:
-                options.on_signed(transaction)
-
-        outcome = _invoke(client, signer, payload,
-                          replace(options, on_signed=on_signed))
+        outcome = _invoke(client, signer, payload, options, attempts)
         if outcome.run:
             return Contract(client, outcome.run["contract"], interface)
         # Only with a request id does the address follow from the transaction's id.
@@ -165,8 +158,8 @@ class Contract:
         return decode_value(self.interface, method["returns"], value)
 
 
-def _invoke(client: Client, signer: AnySigner, payload: TxInvoke,
-            options: SendOptions) -> Outcome:
+def _invoke(client: Client, signer: AnySigner, payload: TxInvoke, options: SendOptions,
+            attempts: list[SignedTransaction] | None = None) -> Outcome:
     def simulate(node: Connection) -> ApiContractSimulateResult:
         assert isinstance(payload.input, str)
         return node.rpc.contract_simulate(
@@ -174,7 +167,7 @@ def _invoke(client: Client, signer: AnySigner, payload: TxInvoke,
             input=payload.input.encode().hex(), asset=payload.asset,
             units=str(payload.amount))
 
-    return client._send(signer, payload, options, simulate)
+    return client._send(signer, payload, options, simulate, attempts)
 
 
 def upload(client: Client, signer: AnySigner, data: bytes) -> str:

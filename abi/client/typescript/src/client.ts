@@ -59,8 +59,9 @@ export interface SendOptions extends WaitOptions {
   /** Uses a nonce, and expires after this many blocks. Otherwise a nonce never expires. */
   validFor?: number;
   /**
-   * Runs before any node sees the transaction. Store it here to survive a crash. It runs again if
-   * that one can never run and another one is signed.
+   * Runs before any node sees the transaction. Store it here to survive a crash. With it, a lost
+   * nonce fails as it does with `ordered`. It runs again only if an attempt with `requestId`
+   * expires and another one is signed.
    */
   onSigned?: (transaction: SignedTransaction) => void | Promise<void>;
 }
@@ -171,7 +172,9 @@ export class Client {
     if (plan.ordered || plan.validFor) return this.#sendWithNonce(signer, action, plan);
     if (plan.requestId === undefined && plan.requestExpiry === undefined) {
       const deadline = this.#transport.deadline(plan);
-      const mayResend = () => this.#envelopes.hasRequestIds && performance.now() < deadline;
+      // The caller may keep only the first transaction that onSigned gets.
+      const mayResend = () =>
+        !plan.onSigned && this.#envelopes.hasRequestIds && performance.now() < deadline;
       try {
         return await this.#sendWithNonce(signer, action, plan, mayResend);
       } catch (error) {

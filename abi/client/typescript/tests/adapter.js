@@ -26,9 +26,9 @@ const loadAccount = (path) => vt.MultisigAccount.parse(text(path));
 function sendOptions({ fee, wait, sponsor, ordered, ...request }) {
   return {
     ...request.stray,
-    fee, wait, sponsor, ordered, onSigned, gasLimit: request.gas_limit ?? undefined,
+    fee, wait, sponsor, ordered, gasLimit: request.gas_limit ?? undefined,
     validFor: request.valid_for, requestId: request.request_id ?? undefined,
-    requestExpiry: request.request_expiry_ms,
+    requestExpiry: request.request_expiry_ms, onSigned: request.unobserved ? undefined : onSigned,
   };
 }
 

@@ -38,6 +38,7 @@ type request struct {
 	Account, Out     string
 	Keys, Files      []string
 	Ordered          bool
+	Unobserved       bool
 	RequestID        *string       `json:"request_id"`
 	RequestExpiryMs  time.Duration `json:"request_expiry_ms"`
 	PageSize         uint64        `json:"page_size"`
@@ -77,7 +78,10 @@ func (r request) options() []client.SendOption {
 	options := []client.SendOption{
 		client.WithSponsor(r.Sponsor),
 		client.RequestExpiry(r.RequestExpiryMs * time.Millisecond),
-		client.OnSigned(func(tx client.SignedTransaction) error { lastSigned.Store(&tx); return nil }),
+	}
+	if !r.Unobserved {
+		remember := func(tx client.SignedTransaction) error { lastSigned.Store(&tx); return nil }
+		options = append(options, client.OnSigned(remember))
 	}
 	if r.RequestID != nil {
 		options = append(options, client.WithRequestID(*r.RequestID))
