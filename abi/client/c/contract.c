@@ -303,9 +303,12 @@ vtc_text vtc_upload(vtc_client *client, const vtc_key *key, const void *file,
             piece_max / 2 >= VT_CODE_PIECE_MIN) {
             piece_max /= 2;
             *error = (vtc_error){0};
-        } else if (error->kind == VTC_EXECUTION &&
-                   strcmp(error->code, "bad_piece") == 0) {
-            /* Another program with this key is uploading the same file. */
+        } else if ((error->kind == VTC_EXECUTION &&
+                    strcmp(error->code, "bad_piece") == 0) ||
+                   (error->kind == VTC_REJECTED &&
+                    strcmp(error->code, "replay") == 0)) {
+            /* Another program with this key has sent a piece or used the nonce.
+             */
             *error = (vtc_error){0};
             done = uploaded_bytes(client, key, id.text, size, error);
             count_setback(done <= piece.offset, &setbacks, error);

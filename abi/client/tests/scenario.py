@@ -519,7 +519,10 @@ class Scenario:
         # Two workers upload the runtime's pieces at once, and deploy one contract.
         other = Adapter(sys.argv[4])
         self.network.processes.append(other.process)
-        other.ok("connect", nodes=[self.nodes[WITNESS]], chain="trade")
+        # One of them has both attempts at its first piece rejected, and resumes.
+        gateway, refusals = Gateway(self.nodes[WITNESS]), ["replay"] * 2
+        gateway.on_submit = lambda _: refusals.pop() if refusals else None
+        other.ok("connect", nodes=[gateway.url], chain="trade")
         with ThreadPoolExecutor() as pool:
             address, twin = pool.map(lambda sdk: sdk.ok("deploy", **deploy),
                                      [self.sdk, other])

@@ -108,15 +108,16 @@ public sealed class Contract
             {
                 size = Math.Max(size / 2, PieceSizeMin);
             }
-            // Another program with this key is uploading the same file.
-            catch (ExecutionException error) when (error.Code == "bad_piece")
+            // Another program with this key has sent a piece or used the nonce.
+            catch (Exception error)
+                when (error is ExecutionException { Code: "bad_piece" } or RejectedException { Code: "replay" })
             {
                 var tried = offset;
                 offset = await UploadedBytesAsync().ConfigureAwait(false);
                 if (offset <= tried && ++setbacks > SetbacksMax)
                 {
                     throw new RejectedException(
-                        "other uploads with this key keep restarting the file; try again", error.Code, null);
+                        "other uploads with this key keep restarting the file; try again", "bad_piece", null);
                 }
             }
         }

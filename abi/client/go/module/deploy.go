@@ -102,8 +102,8 @@ func (c *Client) Upload(ctx context.Context, signer Signer, data []byte) (Hash, 
 		case rejected != nil && rejected.Code == "too_large" && size > pieceBytesMin:
 			// The chain limits transactions to less than the usual size.
 			size = max(size/2, pieceBytesMin)
-		case failed != nil && failed.Code == "bad_piece":
-			// Another program with this key is uploading the same file.
+		case failed != nil && failed.Code == "bad_piece", rejected != nil && rejected.Code == "replay":
+			// Another program with this key has sent a piece or used the nonce.
 			tried := offset
 			if offset, err = c.uploadedBytes(ctx, signer, id, len(data)); err != nil {
 				return id, err
@@ -112,7 +112,7 @@ func (c *Client) Upload(ctx context.Context, signer Signer, data []byte) (Hash, 
 				setbacks++
 			}
 			if setbacks > setbacksMax {
-				return id, &RejectedError{Code: failed.Code, Message: "other uploads with this key keep restarting the file; try again"}
+				return id, &RejectedError{Code: "bad_piece", Message: "other uploads with this key keep restarting the file; try again"}
 			}
 		default:
 			return id, err

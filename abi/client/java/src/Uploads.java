@@ -21,23 +21,27 @@ public final class Uploads {
             try {
                 client.send(signer, new Ledger.TxUpload(id, data.size(), offset, piece));
                 offset += piece.size();
+                continue;
             } catch (RejectedException error) {
                 // The chain may limit transactions to less than the usual size.
-                if (!error.code().equals("too_large") || size == PIECE_BYTES_MIN) {
+                if (error.code().equals("too_large") && size > PIECE_BYTES_MIN) {
+                    size = Math.max(size / 2, PIECE_BYTES_MIN);
+                    continue;
+                }
+                if (!error.code().equals("replay")) {
                     throw error;
                 }
-                size = Math.max(size / 2, PIECE_BYTES_MIN);
             } catch (ExecutionException error) {
                 if (!error.code().equals("bad_piece")) {
                     throw error;
                 }
-                // Another program with this key is uploading the same file.
-                int tried = offset;
-                offset = uploadedBytes(client, signer, id, data.size());
-                if (offset <= tried && ++setbacks > SETBACKS_MAX) {
-                    throw new RejectedException("other uploads with this key keep restarting the"
-                            + " file; try again", error.code(), null);
-                }
+            }
+            // Another program with this key has sent a piece or used the nonce.
+            int tried = offset;
+            offset = uploadedBytes(client, signer, id, data.size());
+            if (offset <= tried && ++setbacks > SETBACKS_MAX) {
+                throw new RejectedException("other uploads with this key keep restarting the"
+                        + " file; try again", "bad_piece", null);
             }
         }
         return id;

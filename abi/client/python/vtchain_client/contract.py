@@ -187,18 +187,18 @@ def upload(client: Client, signer: AnySigner, data: bytes) -> str:
             client.send(signer, TxUpload(file=file, size=len(data), offset=offset,
                                          data=piece))
             offset += len(piece)
-        except RejectedError as error:
+        except (RejectedError, ExecutionError) as error:
             # The chain may limit transactions to less than the usual size.
-            if error.code != "too_large" or size == PIECE_BYTES_MIN:
+            if (isinstance(error, RejectedError) and error.code == "too_large"
+                    and size > PIECE_BYTES_MIN):
+                size = max(size // 2, PIECE_BYTES_MIN)
+                continue
+            if error.code not in ("bad_piece", "replay"):
                 raise
-            size = max(size // 2, PIECE_BYTES_MIN)
-        except ExecutionError as error:
-            if error.code != "bad_piece":
-                raise
-            # Another program with this key is uploading the same file.
+            # Another program with this key has sent a piece or used the nonce.
             tried, offset = offset, uploaded_bytes()
             setbacks += offset <= tried
             if setbacks > SETBACKS_MAX:
                 raise RejectedError("other uploads with this key keep restarting the "
-                                    "file; try again", error.code, None) from error
+                                    "file; try again", "bad_piece", None) from error
     return file

@@ -235,13 +235,14 @@ export async function upload(
       await client.send(signer, { kind: 'upload', payload }, { signal, ordered });
       offset += data.length;
     } catch (error) {
-      // Another program with this key is uploading the same file.
-      if (error instanceof ExecutionError && error.code === 'bad_piece') {
+      // Another program with this key has sent a piece or used the nonce.
+      if ((error instanceof ExecutionError && error.code === 'bad_piece') ||
+          (error instanceof RejectedError && error.code === 'replay')) {
         const tried = offset;
         offset = await uploadedBytes();
         if (offset > tried || ++setbacks <= SETBACKS_MAX) continue;
         throw new RejectedError(
-          'other uploads with this key keep restarting the file; try again', error.code);
+          'other uploads with this key keep restarting the file; try again', 'bad_piece');
       }
       // The chain may limit transactions to less than the usual size.
       const isTooLarge = error instanceof RejectedError && error.code === 'too_large';
