@@ -325,7 +325,13 @@ size_t vt_ide_finish_jobs(struct vt_ide *ide, uint64_t now_ns)
             running++;
             continue;
         }
-        reply_with_output(job, status);
+        if (now_ns == UINT64_MAX && !WIFEXITED(status)) {
+            vt_web_refuse(job->exchange, VT_WEB_UNAVAILABLE, "stopped",
+                          "the IDE was stopped while the command ran; start it "
+                          "again and check what the command has done");
+        } else {
+            reply_with_output(job, status);
+        }
         (void)close(job->output);
         job->pid = 0;
     }

@@ -256,7 +256,8 @@ ideTest('the factory makes described records on a new subchain', async (session,
     document.body.append(text);`);
   await app.getByText('out of reach').waitFor();
   await click(page, 'Publish a new version');
-  await see(page, '1.0.1');
+  // The editor shows this number too, before anything is published.
+  await page.getByRole('heading', { name: /1\.0\.1$/ }).waitFor();
 });
 
 ideTest('the factory publishes a template on an existing chain', async ({ page }, _, url) => {
