@@ -19,7 +19,8 @@ till-order vote-feeder vote-pause vote-registrar'
 
 # A build may lack optional modules.
 vtchain sim --workload list 2>/dev/null | awk '{ print $2 }' >generators
-sound=all
+vtchain sim --workload list --json >list.json
+sound=
 for name in $faulty; do
     if grep -qx "$name" generators; then
         sound=$sound,-$name
@@ -34,6 +35,7 @@ for file in "$VT_TEST_SRC_DIR"/tests/scenario/ledger/*.ini; do
     expect 0 vtchain sim --replay "$file" --json
     same "$(json '.findings[0].violation // "none"')" \
         "$(sed -n 's/^violation = //p' "$file")" "the violation of $file"
+    cat out.txt >>results.json
 done
 
 # seeds COUNT OPTIONS...
@@ -43,27 +45,57 @@ seeds()
     shift
     expect 0 vtchain sim --seeds "${SEEDS:-$count}" --json "$@"
     same "$(json .violations)" 0 "violations with $*"
+    cat out.txt >>results.json
 }
 
-first=1
-for engine in dpos pbft pos raft universal; do
-    seeds 2 --workload "$sound" --consensus "$engine" --seed "$first"
-    first=$((first + 2))
-done
-seeds 1 --workload "$sound" --consensus pow --txs 20
-seeds 1 --workload "$sound" --nodes 5 --profile storm --snapshot-lag 4
-
-# Each optional module alone: all its kinds succeed, and some fail.
-vtchain sim --workload list --json >list.json
+optional=
 for module in applications custody exchange hosting invoices rates; do
-    kinds=$(jq -c --arg m "$module" \
-        '[.[] | select(.module == $m).kind] | unique' list.json)
-    [ "$kinds" != '[]' ] || continue
-    seeds 8 --workload "$module${sound#all}" --consensus raft
-    same "$(json "[${kinds}[] as \$k | select(.kinds[\$k].done == 0) | \$k] | join(\" \")")" \
-        '' "kinds of $module that never succeeded"
-    same "$(json "[.kinds[${kinds}[]].failed] | add > 0")" true "failures in $module"
+    if jq -e --arg m "$module" 'any(.module == $m)' list.json >/dev/null; then
+        optional="$optional $module"
+    fi
 done
+
+# with_crashes OPTIONS...: one run in which each optional module does something.
+with_crashes()
+{
+    seeds 1 --crashes 3 "$@"
+    for module in $optional; do
+        kinds=$(jq -c --arg m "$module" 'map(select(.module == $m).kind)' list.json)
+        same "$(json "[.kinds[${kinds}[]].done] | add > 0")" true "$module with $*"
+    done
+}
+
+# Four consecutive seeds give each generator each suffix.
+seed=1
+for engine in dpos pbft pos raft universal; do
+    with_crashes --workload "+all$sound" --consensus "$engine" --seed "$seed" \
+        --snapshot-lag $((seed % 2 * 4))
+    seeds 1 --workload "all$sound" --consensus "$engine" --seed "$seed"
+    seed=$((seed + 1))
+done
+seeds 1 --workload "all$sound" --nodes 5 --profile storm --snapshot-lag 4
+# Mining is expensive, so this run leaves out most other modules.
+list=+transfer
+for module in $optional; do
+    list=$list,+$module
+done
+with_crashes --workload "$list$sound" --consensus pow --txs 80
+
+# A module alone has the steps to reach its rarer outcomes.
+for module in $optional; do
+    seeds 4 --workload "+$module$sound" --consensus raft
+done
+
+# kinds_without COUNTER EXCEPTIONS: the kinds for which it is zero over all runs.
+kinds_without()
+{
+    jq -cs --arg counter "$1" --argjson exceptions "$2" '
+        [.[].kinds | to_entries[]] | group_by(.key) |
+        map(select(map(.value[$counter]) | add == 0)[0].key) - $exceptions' results.json
+}
+# Only validators send valid evidence, and only if one of them equivocates.
+same "$(kinds_without 'done' '["evidence"]')" '[]' 'kinds that never succeeded'
+same "$(kinds_without failed '[]')" '[]' 'kinds that never failed'
 
 seeds 2 --workload call-at-once,deposit,set-timer --txs 30
 same "$(json '.calls_adopted > 0 and .calls_discarded > 0')" true 'speculation'
@@ -80,6 +112,10 @@ expect 0 vtchain sim --replay "$1"
 sed 's/^violation = .*/violation = none/' "$1" >mended.ini
 expect 1 vtchain sim --replay mended.ini
 has "$err" 'expected no violation, but found stranded in a keyless account'
+
+# The seed and the violation are reported even if no scenario can be written.
+expect 1 vtchain sim --workload all --seed 7 --steps 100 --keep missing/folder
+has "$err" 'seed 7: endless run: ' 'its scenario was not saved'
 
 sed 's/ by=[a-z]*/ by=nobody/' "$1" >bad.ini
 expect 4 vtchain sim --replay bad.ini

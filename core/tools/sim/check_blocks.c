@@ -180,7 +180,9 @@ static void check_txs(struct sim_node *node, const struct vt_block *block,
         if (tx == NULL && (block->txs[i].kind != VT_TX_TRANSFER ||
                            c->args->on_event != NULL)) {
             note_outcome(node, block, i, receipts);
-            continue; /* the operator's, and members that are ready */
+            /* The operator's, a ready member's, or one that ledger/model.c
+             * checks. */
+            continue;
         }
         if (tx != NULL && tx->attempts > 0) {
             vt_sim_request_final(c, tx, &block->txs[i].id);

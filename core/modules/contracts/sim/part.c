@@ -396,7 +396,8 @@ static struct till *owned_till(struct vt_lsim_chain *c,
     return till;
 }
 
-/* The manual gives the balances to the owner, so the deposits end. */
+/* The manual gives all balances to the owner, so the depositors' claims become
+ * the owner's, which check_till() reports. */
 static void predict_retire(struct vt_lsim_chain *c, struct till *till,
                            const struct vt_hash *other)
 {
@@ -488,12 +489,37 @@ static void check_till(struct vt_lsim_chain *c, struct till *till)
                                           c->is_closed ? c->fate : kind, name});
         }
     }
+    for (uint32_t i = 0; till->is_retired && i < c->asset_count; i++) {
+        struct vt_amount left;
+
+        (void)vt_balance_get(c->store->parent, &till->address, &c->assets[i].id,
+                             &left);
+        vt_lsim_debt(c,
+                     (struct vt_lsim_claim){
+                         c->actors[till->owner], c->assets[i].id, left.lo,
+                         c->is_closed ? c->fate : "a retired contract", name});
+    }
 }
 
 static void check(struct vt_lsim_chain *c)
 {
     for (uint32_t i = 0; i < model_of(c)->count; i++) {
         check_till(c, &model_of(c)->tills[i]);
+    }
+}
+
+/* The owner repeats the retirement for each asset that is left. */
+static void collect(struct vt_lsim_chain *c, const struct till *till)
+{
+    for (uint32_t i = 0; i < c->asset_count; i++) {
+        const struct vt_tx_manage p = {.act = VT_MANAGE_RETIRE,
+                                       .contract = till->address,
+                                       .asset = c->assets[i].id};
+
+        if (vt_lsim_balance(c, &till->address, &p.asset) > 0) {
+            vt_lsim_refresh(c); /* The model needs the till's balances. */
+            (void)vt_lsim_send(c, till->owner, VT_TX_MANAGE, &p);
+        }
     }
 }
 
@@ -506,6 +532,10 @@ static void drain(struct vt_lsim_chain *c)
         struct vt_tx_manage p = {
             .act = VT_MANAGE_RESUME, .contract = t->address, .as_governor = 1};
 
+        if (t->is_retired) {
+            collect(c, t);
+            continue;
+        }
         if (t->is_frozen) {
             (void)vt_lsim_decide(c, VT_TX_MANAGE, &p);
         }

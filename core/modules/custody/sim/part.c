@@ -8,10 +8,6 @@
 
 #define FIRST_DEPOSIT 400u
 
-struct model {
-    uint32_t coins;
-};
-
 struct vt_hash vt_lsim_outside_asset(void)
 {
     struct vt_hash id;
@@ -22,7 +18,7 @@ struct vt_hash vt_lsim_outside_asset(void)
 
 struct vt_view vt_lsim_new_coin(struct vt_lsim_chain *c)
 {
-    struct model *m = vt_lsim_data(c, &vt_custody_sim);
+    struct vt_lsim_custody *m = vt_lsim_data(c, &vt_custody_sim);
 
     return vt_view_str(vt_lsim_text(c, "coin %u", ++m->coins));
 }
@@ -292,7 +288,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         const struct vt_tx_custody_cover *p = o->payload;
 
         vt_lsim_book(c, &o->tx->sender, NULL, &id, p->amount.lo);
-    } else if (o->kind == VT_TX_REPORT_PAYOUT) {
+    } else {
         vt_lsim_predict_payout(c, o);
     }
 }
@@ -330,7 +326,8 @@ static void drain(struct vt_lsim_chain *c)
     vt_lsim_end_payouts(c);
 }
 
-const struct vt_lsim_part vt_custody_sim = {.data_size = sizeof(struct model),
+const struct vt_lsim_part vt_custody_sim = {.data_size =
+                                                sizeof(struct vt_lsim_custody),
                                             .predict = predict,
                                             .check = check,
                                             .drain = drain};

@@ -15,6 +15,20 @@
 #define VT_LSIM_NETWORK 1u
 #define VT_LSIM_QUORUM 2u
 
+/* What the owner of a payout has signed. A sweep has no amount, because its
+ * funds are not its sender's. */
+struct vt_lsim_payout {
+    struct vt_address owner;
+    uint64_t amount, fee_max;
+};
+
+/* The part's data. */
+struct vt_lsim_custody {
+    uint32_t coins, payout_count;
+    /* By number, from 1. A step asks for at most one. */
+    struct vt_lsim_payout payouts[VT_LSIM_STEPS_MAX + 1];
+};
+
 struct vt_hash vt_lsim_outside_asset(void);
 /* The name of a new coin, as a text of vt_lsim_text(). */
 struct vt_view vt_lsim_new_coin(struct vt_lsim_chain *c);

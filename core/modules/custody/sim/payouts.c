@@ -152,29 +152,60 @@ const struct vt_lsim_generator vt_report_payout_generators[] = {
      .run = report_oldest},
     {0}};
 
-/* The funds of a sweep are not its sender's. */
-static uint64_t principal(const struct vt_payout *payout)
+/* Returns an empty entry for a number that nobody has asked for. */
+static struct vt_lsim_payout *signed_terms(struct vt_lsim_chain *c,
+                                           uint64_t number)
 {
-    return payout->to_vault == 0 ? payout->amount.lo : 0;
+    struct vt_lsim_custody *m = vt_lsim_data(c, &vt_custody_sim);
+
+    return &m->payouts[number <= m->payout_count ? number : 0];
+}
+
+static void predict_report(struct vt_lsim_chain *c, const struct vt_tx *tx,
+                           const struct vt_tx_report_payout *p)
+{
+    const struct vt_lsim_payout *terms = signed_terms(c, p->number);
+    const struct vt_hash id = vt_lsim_outside_asset();
+
+    if (!vt_lsim_tally(c, tx, vt_lsim_text(c, "payout %" PRIu64, p->number),
+                       VT_LSIM_QUORUM) ||
+        !p->is_paid) {
+        return;
+    }
+    if (p->cost.lo > terms->fee_max) {
+        vt_lsim_violation(c, "beyond the signed outside fee: on %s", c->name);
+    }
+    vt_lsim_book(c, &terms->owner, NULL, &id, terms->amount + p->cost.lo);
 }
 
 void vt_lsim_predict_payout(struct vt_lsim_chain *c,
                             const struct vt_lsim_outcome *o)
 {
-    const struct vt_tx_report_payout *p = o->payload;
-    struct vt_payout payout;
+    struct vt_lsim_custody *m = vt_lsim_data(c, &vt_custody_sim);
 
-    if (!vt_lsim_tally(c, o->tx, vt_lsim_text(c, "payout %" PRIu64, p->number),
-                       VT_LSIM_QUORUM) ||
-        !p->is_paid) {
-        return;
+    if (o->kind == VT_TX_WITHDRAW) {
+        const struct vt_tx_withdraw *p = o->payload;
+
+        m->payouts[++m->payout_count] =
+            (struct vt_lsim_payout){o->tx->sender, p->amount.lo, p->fee_max.lo};
+    } else if (o->kind == VT_TX_CUSTODY_SWEEP) {
+        const struct vt_tx_custody_sweep *p = o->payload;
+
+        m->payouts[++m->payout_count] =
+            (struct vt_lsim_payout){o->tx->sender, 0, p->fee_max.lo};
+    } else if (o->kind == VT_TX_WITHDRAW_RAISE) {
+        const struct vt_tx_withdraw_raise *p = o->payload;
+        struct vt_lsim_payout *terms = signed_terms(c, p->number);
+
+        if (!vt_address_eq(&terms->owner, &o->tx->sender)) {
+            vt_lsim_violation(
+                c, "unauthorised: a stranger raised an outside fee on %s",
+                c->name);
+        }
+        terms->fee_max = p->fee_max.lo;
+    } else if (o->kind == VT_TX_REPORT_PAYOUT) {
+        predict_report(c, o->tx, o->payload);
     }
-    vt_own_payout_load(c->store, &p->owner, p->number, &payout);
-    if (p->cost.lo > payout.fee_max.lo) {
-        vt_lsim_violation(c, "beyond the signed outside fee: on %s", c->name);
-    }
-    vt_lsim_book(c, &p->owner, NULL, &payout.asset,
-                 principal(&payout) + p->cost.lo);
 }
 
 void vt_lsim_check_payouts(struct vt_lsim_chain *c)
@@ -185,8 +216,17 @@ void vt_lsim_check_payouts(struct vt_lsim_chain *c)
 
     (void)vt_balance_get(c->store->parent, &vt_address_outside, &id, &locked);
     while (find_open(c, payout.number + 1, &payout)) {
-        const uint64_t amount = principal(&payout) + payout.fee_max.lo;
+        const struct vt_lsim_payout *terms = signed_terms(c, payout.number);
+        const uint64_t amount = terms->amount + terms->fee_max;
 
+        if (!vt_address_eq(&payout.owner, &terms->owner) ||
+            payout.fee_max.lo != terms->fee_max ||
+            (terms->amount > 0 && payout.amount.lo != terms->amount)) {
+            vt_lsim_violation(c,
+                              "wrong payout: number %" PRIu64
+                              " on %s is not what was signed",
+                              payout.number, c->name);
+        }
         locked.lo -= amount;
         vt_lsim_hold(c, (struct vt_lsim_claim){
                             payout.owner, id, amount, "a withdrawal",

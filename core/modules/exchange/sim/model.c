@@ -23,6 +23,11 @@ struct order {
 struct model {
     struct order orders[ORDERS_MAX];
     struct order *taker; /* placed by the current transaction */
+    /* A converting payment, until the events of its transaction are known. */
+    struct vt_tx_pay payment;
+    int has_payment;
+    int has_rates;
+    int has_new_rates, has_matched; /* since the last check */
 };
 
 struct trade {
@@ -119,15 +124,15 @@ static struct vt_view events_of(const struct vt_lsim_outcome *o)
 /* ---- predictions --------------------------------------------------------- */
 
 static void fill(struct vt_lsim_chain *c, struct order *o,
-                 const struct trade *t)
+                 const struct trade *t, int buys)
 {
-    int excess;
+    const int excess =
+        compare_total(&t->market, t->total, t->quantity, o->terms.price);
 
-    if (o == NULL) {
-        return; /* a payment, or the order of a contract */
-    }
-    excess = compare_total(&t->market, t->total, t->quantity, o->terms.price);
-    if ((o->terms.side == VT_SIDE_BUY ? excess > 0 : excess < 0) ||
+    if (!vt_hash_eq(&o->terms.base, &t->market.base) ||
+        !vt_hash_eq(&o->terms.quote, &t->market.quote) ||
+        (o->terms.side == VT_SIDE_BUY) != buys ||
+        (o->terms.side == VT_SIDE_BUY ? excess > 0 : excess < 0) ||
         t->quantity > o->terms.quantity.lo) {
         vt_lsim_violation(c,
                           "beyond the signed limit: %s %s %" PRIu64
@@ -145,6 +150,7 @@ static void predict_trade(struct vt_lsim_chain *c, const struct trade *t)
 {
     const struct vt_address *buyer = t->buys ? &t->taker : &t->maker;
     const struct vt_address *seller = t->buys ? &t->maker : &t->taker;
+    struct order *resting = find(c, &t->maker, t->order);
 
     if (vt_till_is_frozen(c, &t->maker)) {
         vt_lsim_violation(c,
@@ -155,8 +161,63 @@ static void predict_trade(struct vt_lsim_chain *c, const struct trade *t)
     }
     vt_lsim_book(c, seller, buyer, &t->market.base, t->quantity);
     vt_lsim_book(c, buyer, seller, &t->market.quote, t->total);
-    fill(c, model_of(c)->taker, t);
-    fill(c, find(c, &t->maker, t->order), t);
+    /* Payments have no order, and those of contracts are not modelled. */
+    if (model_of(c)->taker != NULL) {
+        fill(c, model_of(c)->taker, t, t->buys);
+    }
+    if (resting != NULL) {
+        fill(c, resting, t, !t->buys);
+    } else if (vt_address_find(c->actors, VT_LSIM_ACTORS, &t->maker) !=
+               UINT32_MAX) {
+        vt_lsim_violation(
+            c, "trade without an order: %s has no order %" PRIu64 " on %s",
+            vt_lsim_account_name(c, &t->maker), t->order, c->name);
+    }
+}
+
+static void check_limit(struct vt_lsim_chain *c, const struct vt_tx *tx,
+                        const struct vt_tx_pay *p, uint64_t spent)
+{
+    if (spent > p->limit.amount.lo) {
+        vt_lsim_violation(
+            c, "beyond the limit of a payment: %s spent %" PRIu64 " on %s",
+            vt_lsim_account_name(c, &tx->sender), spent, c->name);
+    }
+}
+
+/* The trades must buy the whole amount, also for a payment to oneself. */
+static void check_conversion(struct vt_lsim_chain *c,
+                             const struct vt_lsim_outcome *o)
+{
+    struct model *m = model_of(c);
+    const struct vt_tx_pay *p = &m->payment;
+    struct vt_view events = events_of(o);
+    uint64_t spent = 0;
+    uint64_t bought = 0;
+    struct trade t;
+
+    if (!m->has_payment || o->receipt == NULL) {
+        return;
+    }
+    m->has_payment = 0;
+    while (take_trade(c, &events, &t)) {
+        if (vt_hash_eq(t.buys ? &t.market.quote : &t.market.base,
+                       &p->limit.asset)) {
+            spent += t.buys ? t.total : t.quantity;
+        }
+        if (vt_hash_eq(t.buys ? &t.market.base : &t.market.quote, &p->asset)) {
+            bought += t.buys ? t.quantity : t.total;
+        }
+    }
+    check_limit(c, o->tx, p, spent);
+    if (bought < p->amount.lo) {
+        vt_lsim_violation(c,
+                          "payment falls short: %s bought %" PRIu64
+                          " of %" PRIu64 " %s on %s",
+                          vt_lsim_account_name(c, &o->tx->sender), bought,
+                          p->amount.lo, vt_lsim_asset_name(c, &p->asset),
+                          c->name);
+    }
 }
 
 void vt_lsim_predict_payment(struct vt_lsim_chain *c,
@@ -164,20 +225,15 @@ void vt_lsim_predict_payment(struct vt_lsim_chain *c,
                              const struct vt_tx_pay *p)
 {
     const int converts = !vt_hash_eq(&p->limit.asset, &p->asset);
-    uint64_t spent = converts ? 0 : p->amount.lo;
-    struct vt_view events = events_of(o);
-    struct trade t;
+    struct model *m = model_of(c);
 
-    while (converts && take_trade(c, &events, &t)) {
-        if (vt_hash_eq(t.buys ? &t.market.quote : &t.market.base,
-                       &p->limit.asset)) {
-            spent += t.buys ? t.total : t.quantity;
-        }
-    }
-    if (spent > p->limit.amount.lo) {
-        vt_lsim_violation(
-            c, "beyond the limit of a payment: %s spent %" PRIu64 " on %s",
-            vt_lsim_account_name(c, &o->tx->sender), spent, c->name);
+    if (converts) {
+        m->payment = (struct vt_tx_pay){
+            .asset = p->asset, .amount = p->amount, .limit = p->limit};
+        m->has_payment = m->has_matched = 1;
+        check_conversion(c, o);
+    } else {
+        check_limit(c, o->tx, p, p->amount.lo);
     }
     if (!converts || !vt_address_eq(&p->to, &o->tx->sender)) {
         (void)vt_lsim_pay(c, &o->tx->sender, &p->to, &p->asset, p->amount.lo);
@@ -212,9 +268,13 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     } else if (o->kind == VT_TX_PAY) {
         vt_lsim_predict_payment(c, o, o->payload);
     }
+    m->has_matched |= o->kind == VT_TX_ORDER || o->kind == VT_TX_INVOKE;
+    m->has_rates |= o->kind == VT_TX_REPORT;
+    m->has_new_rates |= o->kind == VT_TX_REPORT || o->kind == VT_TX_FEEDERS;
     if (o->kind == 0 || o->receipt == NULL) {
         return;
     }
+    check_conversion(c, o);
     while (take_trade(c, &events, &t)) {
         predict_trade(c, &t);
     }
@@ -247,8 +307,27 @@ static void check_escrow(struct vt_lsim_chain *c, const struct vt_open_order *o)
                         vt_lsim_text(c, "order %" PRIu64, o->id)});
 }
 
-/* An order may vanish when it expires, is worth less than one unit, or is
- * pegged to a rate beyond its limit. */
+/* A match removes a pegged order that the rate has taken beyond its limit, or
+ * made worthless. The rate of that moment is unknown if it has changed since.
+ */
+static int may_be_void(struct vt_lsim_chain *c, const struct vt_market *market,
+                       const struct vt_tx_order *p)
+{
+    const struct model *m = model_of(c);
+    const int buys = p->side == VT_SIDE_BUY;
+    const struct vt_amount price = vt_price_scale(
+        vt_rate_between(c->store, &p->base, &p->quote, (int64_t)c->time_ms),
+        vt_amount_u64(buys ? VT_BASIS_POINTS - p->spread
+                           : VT_BASIS_POINTS + p->spread),
+        vt_amount_u64(VT_BASIS_POINTS), buys ? VT_ROUND_DOWN : VT_ROUND_UP);
+    const int excess = vt_amount_cmp(price, p->price);
+
+    return m->has_matched && m->has_rates &&
+           (m->has_new_rates || (buys ? excess > 0 : excess < 0) ||
+            compare_total(market, 1, p->quantity.lo, price) > 0);
+}
+
+/* An order may also vanish when it expires or is worth less than one unit. */
 static void check_rest(struct vt_lsim_chain *c, struct order *o)
 {
     const struct vt_tx_order *p = &o->terms;
@@ -257,7 +336,7 @@ static void check_rest(struct vt_lsim_chain *c, struct order *o)
 
     vt_market_load(c->store, &p->base, &p->quote, &market);
     if (!vt_open_order_load(c->store, &o->owner, p->id, &open) &&
-        (p->type == VT_ORDER_PEGGED ||
+        ((p->type == VT_ORDER_PEGGED && may_be_void(c, &market, p)) ||
          (p->expires_ms != 0 && p->expires_ms <= c->time_ms) ||
          compare_total(&market, 1, p->quantity.lo, p->price) > 0)) {
         forget(o);
@@ -286,6 +365,7 @@ static void check(struct vt_lsim_chain *c)
             check_rest(c, o);
         }
     }
+    model_of(c)->has_new_rates = model_of(c)->has_matched = 0;
 }
 
 const struct vt_lsim_part vt_exchange_sim = {.data_size = sizeof(struct model),

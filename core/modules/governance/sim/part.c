@@ -7,24 +7,159 @@
 
 #include "sim/parts.h"
 
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
 #define LEAD 150u /* blocks: the freeze, and time for the votes */
 #define POLL_MS 200u
 #define POLLS_MAX 600u
 
+/* The switch that a majority has approved, until its epoch begins. */
+struct decision {
+    uint64_t at; /* 0 if there is none */
+    struct vt_hash digest;
+    /* Each is empty or zero if the switch keeps it. */
+    char consensus[VT_SWITCH_ENGINE_MAX + 1];
+    char amendment[128];
+    struct vt_hash validators;
+};
+
+struct model {
+    struct decision decided;
+    uint64_t recovered_epoch; /* It begins without a vote. */
+};
+
+static struct model *model_of(struct vt_lsim_chain *c)
+{
+    return vt_lsim_data(c, &vt_governance_sim);
+}
+
+/* ---- the model ----------------------------------------------------------- */
+
+static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
+{
+    struct decision *d = &model_of(c)->decided;
+    const struct vt_tx_switch *p = o->payload;
+
+    if (o->kind != VT_TX_SWITCH ||
+        !vt_lsim_tally_governors(c, o->tx, "a switch")) {
+        return;
+    }
+    *d = (struct decision){.at = p->at};
+    vt_tx_switch_digest(o->tx->payload, &d->digest);
+    if (vt_view_eq(p->engine, vt_view_str(VT_AMENDMENT_NAME))) {
+        (void)snprintf(d->amendment, sizeof d->amendment, "%.*s",
+                       (int)p->options.len, (const char *)p->options.ptr);
+    } else if (p->engine.len > 0) {
+        memcpy(d->consensus, p->engine.ptr, p->engine.len);
+    }
+    if (p->member_count > 0) {
+        vt_hash_plain(p->members.ptr, p->members.len, &d->validators);
+    }
+}
+
+/* Returns `before` unless the decision sets this row, given as "\nKEY=". */
+static uint64_t amended(const struct decision *d, const char *row,
+                        uint64_t before)
+{
+    const char *found = strstr(d->amendment, row);
+
+    return found == NULL ? before : strtoull(found + strlen(row), NULL, 10);
+}
+
+static int is_in_effect(struct vt_lsim_chain *c, const struct decision *d)
+{
+    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_hash validators;
+
+    vt_lsim_put_validators(c, c->validators, &members);
+    vt_hash_plain(members.data, members.len, &validators);
+    vt_buf_fini(&members);
+    return (d->consensus[0] == '\0' ||
+            strcmp(d->consensus, c->consensus) == 0) &&
+           (vt_hash_is_zero(&d->validators) ||
+            vt_hash_eq(&d->validators, &validators)) &&
+           amended(d, "\nfee_min=", c->fee_min) == c->fee_min;
+}
+
+static void begin_epoch(struct vt_lsim_chain *c)
+{
+    struct model *m = model_of(c);
+
+    if (c->epoch == m->recovered_epoch) {
+        /* The operators have decided it. */
+    } else if (m->decided.at == 0 || c->height != m->decided.at + 1) {
+        vt_lsim_violation(c,
+                          "switch without a majority: epoch %" PRIu64
+                          " of %s begins at height %" PRIu64,
+                          c->epoch, c->name, c->height);
+    } else if (!is_in_effect(c, &m->decided)) {
+        vt_lsim_violation(c,
+                          "switch without effect: epoch %" PRIu64
+                          " of %s is not what the majority chose",
+                          c->epoch, c->name);
+    } else {
+        c->burn_rate = amended(&m->decided, "\nburn_rate=", c->burn_rate);
+    }
+    m->decided.at = 0;
+}
+
+/* A chain makes no blocks for a switch that is only proposed. */
+static int load_scheduled(struct vt_lsim_chain *c, struct vt_switch *out)
+{
+    return vt_switch_load(c->store, out) && out->phase != VT_SWITCH_PROPOSED;
+}
+
+/* A switch is cancelled if too few validators are ready in time. */
+static void check(struct vt_lsim_chain *c)
+{
+    struct decision *d = &model_of(c)->decided;
+    struct vt_switch_last last;
+    struct vt_switch pending;
+
+    if (load_scheduled(c, &pending)) {
+        if (d->at == 0 || !vt_hash_eq(&pending.digest, &d->digest)) {
+            vt_lsim_violation(
+                c, "switch without a majority: %s has scheduled one", c->name);
+        }
+    } else if (vt_switch_last_load(c->store, &last) &&
+               last.outcome == VT_SWITCH_NOT_READY &&
+               vt_hash_eq(&last.digest, &d->digest) &&
+               3 * last.ready <= 2 * last.total) {
+        d->at = 0;
+    } else if (d->at != 0 && c->height != d->at) {
+        vt_lsim_violation(
+            c, "switch without effect: %s ignores the one at height %" PRIu64,
+            c->name, d->at);
+    }
+}
+
+/* ---- generators ---------------------------------------------------------- */
+
 /* Waits for the first block of the next epoch, if one is on its way. */
 static void await_switch(struct vt_lsim_chain *c)
 {
+    const struct vt_tx_transfer filler = {
+        .to = c->actors[VT_ERIN], .asset = vt_asset_gas, .amount = {1, 0}};
     struct vt_epoch_entry next;
     struct vt_switch pending;
 
     vt_lsim_settle(c);
-    for (uint32_t i = 0; i < POLLS_MAX && !c->is_closed; i++) {
-        if ((!vt_switch_load(c->store, &pending) &&
-             !vt_epoch_entry_load(c->store, c->epoch + 1, &next)) ||
-            !vt_lsim_wait(c, POLL_MS)) {
+    for (uint32_t i = 0; !c->is_closed && load_scheduled(c, &pending); i++) {
+        if (i == POLLS_MAX) {
+            vt_lsim_violation(c, "switch stalls: %s stays in epoch %" PRIu64,
+                              c->name, c->epoch);
+        }
+        if (!vt_lsim_wait(c, POLL_MS)) {
             return;
         }
     }
+    /* Some plugins make that block only for a transaction. */
+    if (vt_epoch_entry_load(c->store, c->epoch + 1, &next)) {
+        (void)vt_lsim_send(c, VT_GRACE, VT_TX_TRANSFER, &filler);
+    }
+    check(c); /* The next switch overwrites this one's outcome. */
 }
 
 /* Other steps go on while the chain approaches the switch. */
@@ -111,8 +246,11 @@ static void recover(struct vt_lsim_chain *c)
     if (c->height == 0) { /* A recovery needs a block to stand on. */
         (void)vt_lsim_send(c, VT_ALICE, VT_TX_TRANSFER, &first);
     }
+    model_of(c)->recovered_epoch = c->epoch + 1;
     if (c->validators.first == 0 && vt_lsim_recover(c)) {
         c->fate = "a recovered subchain";
+    } else {
+        model_of(c)->recovered_epoch = 0;
     }
 }
 
@@ -147,12 +285,9 @@ const struct vt_lsim_generator vt_switch_generators[] = {
 const struct vt_lsim_generator vt_ready_generators[] = {
     {"forge-ready", "by:user", .run = forge_ready, .rarity = 2}, {0}};
 
-static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
-{
-    if (o->kind == VT_TX_SWITCH) {
-        (void)vt_lsim_tally_governors(c, o->tx, "a switch");
-    }
-}
-
-const struct vt_lsim_part vt_governance_sim = {.predict = predict,
+const struct vt_lsim_part vt_governance_sim = {.data_size =
+                                                   sizeof(struct model),
+                                               .predict = predict,
+                                               .begin_epoch = begin_epoch,
+                                               .check = check,
                                                .drain = await_switch};

@@ -16,6 +16,7 @@
 #define POLLS_MAX 100u
 /* A validator sends a lost attestation again after fewer blocks than these. */
 #define RETRY_BLOCKS 70u
+#define CLOSED_RELAYS_MAX 6u /* of one step, in each direction */
 
 struct move {
     struct vt_lsim_chain *to_chain;
@@ -29,6 +30,9 @@ struct model {
     struct move moves[MOVES_MAX];
     uint32_t count;
     int is_draining;
+    /* Of a subchain: the latest time that a validator has attested to it about
+     * its parent, and to the parent about it. */
+    uint64_t parent_attested_ms, own_attested_ms;
 };
 
 static struct model *model_of(struct vt_lsim_chain *c)
@@ -214,6 +218,7 @@ static void move_out(struct vt_lsim_chain *c)
 
 static void ask_refunds(struct vt_lsim_chain *c)
 {
+    vt_lsim_settle(c); /* A move may be on its way into a block. */
     refund_all(c, c->parent);
     refund_all(c->parent, c);
 }
@@ -226,6 +231,40 @@ static void claim_again(struct vt_lsim_chain *c)
 
     post_proof(&in, VT_MOVE_CLAIM, 0);
     post_proof(&out, VT_MOVE_CLAIM, 0);
+}
+
+/* Claims the newest moves that have arrived or were refunded, or asks for their
+ * refund, with a fresh proof. */
+static void relay_closed(struct vt_lsim_chain *from, struct vt_lsim_chain *to,
+                         enum vt_move_act act)
+{
+    const struct model *m = model_of(from);
+    struct need n = {.from = act == VT_MOVE_CLAIM ? from : to,
+                     .to = act == VT_MOVE_CLAIM ? to : from};
+    uint32_t count = 0;
+
+    n.height = n.from->height + 1;
+    for (uint32_t i = m->count; i-- > 0 && count < CLOSED_RELAYS_MAX;) {
+        if (m->moves[i].is_open || m->moves[i].to_chain != to) {
+            continue;
+        }
+        if (count++ == 0) {
+            ask_for_attestation(&n);
+            (void)await_attestation(&n);
+        }
+        post_proof(&n, act, m->moves[i].number);
+    }
+    vt_lsim_settle(n.to);
+}
+
+/* Only a claim before the deadline, or a refund after it, could pay twice. */
+static void repeat_moves(struct vt_lsim_chain *c)
+{
+    relay_closed(c->parent, c, VT_MOVE_CLAIM);
+    relay_closed(c, c->parent, VT_MOVE_CLAIM);
+    (void)vt_lsim_wait(c, vt_lsim_number(c, "ms"));
+    relay_closed(c->parent, c, VT_MOVE_RETURN);
+    relay_closed(c, c->parent, VT_MOVE_RETURN);
 }
 
 /* The faults are over before the last request, so one must be answered. */
@@ -268,7 +307,7 @@ static void forge_attestation(struct vt_lsim_chain *c)
     }
 }
 
-#define TERMS " amount:amount ms:30000|30000|30000|300"
+#define TERMS " amount:amount ms:30000|30000|3000|300"
 const struct vt_lsim_generator vt_move_generators[] = {
     {"move-in", "by:user to:user asset:parent-asset" TERMS, move_in,
      VT_ON_SUBCHAIN, 0},
@@ -276,6 +315,7 @@ const struct vt_lsim_generator vt_move_generators[] = {
      0},
     {"ask-refunds", "", ask_refunds, VT_ON_SUBCHAIN, 3},
     {"claim-again", "", claim_again, VT_ON_SUBCHAIN, 3},
+    {"repeat-moves", "ms:0|3000", repeat_moves, VT_ON_SUBCHAIN, 3},
     {"expect-attestation", "times:1|1|1|60", expect_attestation, VT_ON_SUBCHAIN,
      3},
     {"forge-attestation", "by:user", forge_attestation, VT_ON_SUBCHAIN, 6},
@@ -379,6 +419,28 @@ static void predict_arrival(struct vt_lsim_chain *c, const struct move *v)
     }
 }
 
+/* The latest time of `other` that has been attested to `c`. */
+static uint64_t *attested_ms(struct vt_lsim_chain *c,
+                             struct vt_lsim_chain *other)
+{
+    return c->parent != NULL ? &model_of(c)->parent_attested_ms
+                             : &model_of(other)->own_attested_ms;
+}
+
+static void predict_refund(struct vt_lsim_chain *c, const struct move *v)
+{
+    const struct vt_address escrow = escrow_for(v->to_chain);
+
+    if (*attested_ms(c, v->to_chain) <= v->until_ms) {
+        vt_lsim_violation(c,
+                          "early refund: move %" PRIu64
+                          " from %s could still arrive on %s",
+                          v->number, c->name, v->to_chain->name);
+    }
+    vt_lsim_book(c, goes_home(v) ? NULL : &escrow, &v->sender, &v->asset->id,
+                 v->amount);
+}
+
 static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 {
     const struct vt_tx_move *p = o->payload;
@@ -401,10 +463,9 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         predict_arrival(c, v);
     } else if (p->act == VT_MOVE_RETURN &&
                (v = end_move(c, other, p->number)) != NULL) {
-        const struct vt_address escrow = escrow_for(other);
-
-        vt_lsim_book(c, goes_home(v) ? NULL : &escrow, &v->sender,
-                     &v->asset->id, v->amount);
+        predict_refund(c, v);
+    } else if (p->act == VT_MOVE_VOUCH && p->time_ms > *attested_ms(c, other)) {
+        *attested_ms(c, other) = p->time_ms;
     }
 }
 
@@ -449,8 +510,11 @@ static void check(struct vt_lsim_chain *c)
 
     for (const struct vt_lsim_asset *a = c->assets;
          a < c->assets + c->asset_count; a++) {
-        for (uint32_t user = 0; a->origin != NULL && user < VT_LSIM_USERS;
-             user++) {
+        /* Users keep the asset of a closed chain, which has no home to go to.
+         */
+        const int is_abroad = a->origin != NULL && !a->origin->chain->is_closed;
+
+        for (uint32_t user = 0; is_abroad && user < VT_LSIM_USERS; user++) {
             struct vt_amount balance;
 
             (void)vt_balance_get(c->store->parent, &c->actors[user], &a->id,

@@ -252,7 +252,8 @@ const struct vt_cli_command vt_cli_sim_commands[] =
                  "transactions to submit, or steps of a workload (120)"),
            STRING("workload", "LIST",
                   "simulate the whole ledger with these modules or generators, "
-                  "such as `all` or `bank,moves,-move-out`; `list` shows them"),
+                  "such as `all` or `bank,moves,-move-out`; with `+all`, every "
+                  "seed uses all of them; `list` shows them"),
            TEXT("profile", "usual", "NAME", VT_COMPLETE_NONE,
                 "fault profile: calm, usual, network, disk, machine, slow, "
                 "byzantine, twins, storm or restore"),

@@ -22,6 +22,7 @@ struct finding {
     uint64_t seed, count;
     char violation[200];
     char path[512]; /* "" if no scenario was saved */
+    struct vt_err why_unsaved;
 };
 
 struct campaign {
@@ -144,8 +145,9 @@ static vt_status run(struct campaign *k, int keeps_failure)
     if (status == VT_OK && k->last.violation[0] != '\0') {
         f = add_violation(k);
     }
-    if (f != NULL && keeps_failure) {
-        status = keep(k, f->path);
+    if (f != NULL && keeps_failure && keep(k, f->path) != VT_OK) {
+        f->path[0] = '\0';
+        f->why_unsaved = k->err;
     }
     k->runs++;
     (void)snprintf(k->label, sizeof k->label,
@@ -179,6 +181,9 @@ static void print_totals(const struct campaign *k, const char *hash)
         if (f->path[0] != '\0') {
             (void)printf("  in %" PRIu64 " of the runs; shrunk into %s\n",
                          f->count, f->path);
+        } else if (f->why_unsaved.text[0] != '\0') {
+            (void)printf("  in %" PRIu64 " of the runs; not saved: %s\n",
+                         f->count, f->why_unsaved.text);
         }
     }
 }
@@ -269,9 +274,26 @@ static vt_status run_seed(struct campaign *k,
         s->txs = vt_cli_given(k->cli, "txs") ? s->txs : STEPS;
         vt_lsim_adapt_faults(s);
         status = run(k, 1);
+        if (status != VT_OK) {
+            (void)vt_err_wrap(&k->err, "seed %" PRIu64, seed);
+        }
     }
     vt_sim_scenario_fini(s);
     return status;
+}
+
+static int fail_with(struct campaign *k, const struct finding *f)
+{
+    if (f->path[0] == '\0') {
+        return vt_cli_fail(k->cli, VT_EXIT_FAILED, "violation",
+                           "seed %" PRIu64
+                           ": %s; its scenario was not saved: %s",
+                           f->seed, f->violation, f->why_unsaved.text);
+    }
+    return vt_cli_fail(k->cli, VT_EXIT_FAILED, "violation",
+                       "seed %" PRIu64 ": %s; vtchain sim --replay %s --trace "
+                       "shows the steps",
+                       f->seed, f->violation, f->path);
 }
 
 static int run_seeds(struct campaign *k, const struct vt_sim_plugins *plugins)
@@ -287,16 +309,12 @@ static int run_seeds(struct campaign *k, const struct vt_sim_plugins *plugins)
     }
     vt_progress_end(&k->progress);
     if (status != VT_OK) {
-        return vt_cli_fail_err(k->cli, &k->err);
+        const int code = vt_cli_fail_err(k->cli, &k->err);
+
+        return k->violations == 0 ? code : report(k, code);
     }
-    if (k->violations == 0) {
-        return report(k, VT_EXIT_OK);
-    }
-    return report(k, vt_cli_fail(k->cli, VT_EXIT_FAILED, "violation",
-                                 "seed %" PRIu64 ": %s; vtchain sim --replay "
-                                 "%s --trace shows the steps",
-                                 k->findings[0].seed, k->findings[0].violation,
-                                 k->findings[0].path));
+    return report(k,
+                  k->violations == 0 ? VT_EXIT_OK : fail_with(k, k->findings));
 }
 
 int vt_cmd_sim_workload(struct vt_cli *cli, struct vt_registry *registry,
@@ -306,8 +324,7 @@ int vt_cmd_sim_workload(struct vt_cli *cli, struct vt_registry *registry,
         {"soak", "soak"},         {"switch", "switch"},
         {"rules", "rules"},       {"anchors", "anchors"},
         {"slowdown", "slowdown"}, {"min_gas", "min-gas"},
-        {"plot", "plot"},         {"observers", "non-validators"},
-        {"steps", "steps"}};
+        {"plot", "plot"},         {"observers", "non-validators"}};
     struct campaign *k;
     int code;
 

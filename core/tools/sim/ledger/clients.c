@@ -57,6 +57,32 @@ static void on_submitted(void *ctx, const struct vt_hash *id, uint32_t code,
     }
 }
 
+/* Takes the fields of `tx`, which may borrow from the bytes that it replaces.
+ */
+static void sign(struct lsim_pending *p, struct vt_tx tx)
+{
+    struct sim_cluster *cluster = &p->chain->cluster;
+    struct vt_buf old = p->raw;
+
+    vt_buf_init(&p->raw, VT_TX_MAX);
+    if (!vt_sim_sign(cluster, &cluster->clients[p->sender], &tx, &p->raw) ||
+        vt_tx_decode(vt_buf_view(&p->raw), &p->tx, NULL) != VT_OK) {
+        p->chain->world->failed = VT_E_INTERNAL;
+    }
+    vt_buf_fini(&old);
+}
+
+/* Each retry of a request is another transaction, and only one may run. */
+static void vary(struct lsim_pending *p)
+{
+    struct vt_tx tx = p->tx;
+
+    if (vt_tx_has_request_id(&tx)) {
+        tx.fee.lo++;
+        sign(p, tx);
+    }
+}
+
 static void submit(struct lsim_world *w, struct lsim_pending *p)
 {
     const struct lsim_chain *c = p->chain;
@@ -66,6 +92,9 @@ static void submit(struct lsim_world *w, struct lsim_pending *p)
             &c->cluster.nodes[w->submission_count++ % c->shown.nodes];
 
         if (vt_lsim_is_current(c, node) && node->paused_until <= w->now_ns) {
+            if (p->retry_ns != 0) {
+                vary(p);
+            }
             p->retry_ns = w->now_ns + RETRY_NS;
             vt_chain_submit(node->chain, vt_buf_view(&p->raw), on_submitted, w);
             return;
@@ -76,10 +105,16 @@ static void submit(struct lsim_world *w, struct lsim_pending *p)
 void vt_lsim_clients_see(struct lsim_chain *c, const struct vt_tx *tx,
                          uint32_t code)
 {
-    struct lsim_pending *p = find(c->world, &tx->id);
+    for (uint32_t i = 0; i < LSIM_PENDING_MAX; i++) {
+        struct lsim_pending *p = &c->world->pending[i];
 
-    if (p != NULL) {
-        p->code = code;
+        if (is_open(p) &&
+            (vt_tx_has_request_id(tx) && vt_tx_has_request_id(&p->tx)
+                 ? vt_hash_eq(&p->tx.request_id, &tx->request_id)
+                 : vt_hash_eq(&p->tx.id, &tx->id))) {
+            p->code = code;
+            return;
+        }
     }
 }
 
@@ -182,13 +217,13 @@ static uint32_t transmit(struct lsim_chain *c, enum vt_lsim_actor sender,
     vt_buf_fini(&p->raw);
     *p = (struct lsim_pending){.chain = c,
                                .raw = VT_BUF_INIT(VT_TX_MAX),
+                               .sender = sender,
                                .code = VT_LSIM_NO_OUTCOME,
                                .give_up_ns =
                                    (w->now_ns > calm_ns ? w->now_ns : calm_ns) +
                                    PATIENCE_NS};
-    if (!vt_sim_sign(&c->cluster, &c->cluster.clients[sender], &tx, &p->raw) ||
-        vt_tx_decode(vt_buf_view(&p->raw), &p->tx, NULL) != VT_OK) {
-        w->failed = VT_E_INTERNAL;
+    sign(p, tx);
+    if (w->failed != VT_OK) {
         return VT_LSIM_NO_OUTCOME;
     }
     submit(w, p);

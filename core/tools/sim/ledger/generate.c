@@ -19,22 +19,38 @@ static void select_all(struct vt_lsim_selection *out)
         for (const struct vt_lsim_generator *g = vt_lsim_kinds[i].generators;
              g->name != NULL && out->count < VT_LSIM_GENERATORS_MAX; g++) {
             out->items[out->count].generator = g;
+            out->items[out->count].is_certain = 0;
             out->items[out->count++].kind = &vt_lsim_kinds[i];
         }
     }
 }
 
+enum choice { LEFT_OUT, POSSIBLE, CERTAIN };
+
+/* Cuts off the sign. */
+static enum choice take_choice(struct vt_view *name)
+{
+    const int sign = name->len > 0 ? name->ptr[0] : 0;
+
+    if (sign != '-' && sign != '+') {
+        return POSSIBLE;
+    }
+    *name = vt_view_of(name->ptr + 1, name->len - 1);
+    return sign == '+' ? CERTAIN : LEFT_OUT;
+}
+
 /* Returns 0 if nothing has that name. */
 static int mark(const struct vt_lsim_selection *all, struct vt_view name,
-                uint8_t is_chosen, uint8_t *marks)
+                enum choice *marks)
 {
+    const enum choice choice = take_choice(&name);
     int is_known = 0;
 
     for (uint32_t i = 0; i < all->count; i++) {
         if (vt_view_eq(name, vt_view_str("all")) ||
             vt_view_eq(name, vt_view_str(all->items[i].kind->module)) ||
             vt_view_eq(name, vt_view_str(all->items[i].generator->name))) {
-            marks[i] = is_chosen;
+            marks[i] = choice;
             is_known = 1;
         }
     }
@@ -44,17 +60,14 @@ static int mark(const struct vt_lsim_selection *all, struct vt_view name,
 vt_status vt_lsim_select(const char *list, struct vt_lsim_selection *out,
                          struct vt_err *err)
 {
-    uint8_t marks[VT_LSIM_GENERATORS_MAX] = {0};
+    enum choice marks[VT_LSIM_GENERATORS_MAX] = {LEFT_OUT};
     struct vt_view rest = vt_view_str(list);
     struct vt_view name;
     uint32_t kept = 0;
 
     select_all(out);
     while (vt_lsim_take(&rest, ',', &name)) {
-        const size_t sign = name.len > 0 && name.ptr[0] == '-';
-
-        if (!mark(out, vt_view_of(name.ptr + sign, name.len - sign), sign == 0,
-                  marks)) {
+        if (!mark(out, name, marks)) {
             return vt_err_set(err, VT_E_INVALID,
                               "--workload: `%.*s` is no module or generator of "
                               "this build; `--workload list` shows them",
@@ -62,7 +75,8 @@ vt_status vt_lsim_select(const char *list, struct vt_lsim_selection *out,
         }
     }
     for (uint32_t i = 0; i < out->count; i++) {
-        if (marks[i]) {
+        if (marks[i] != LEFT_OUT) {
+            out->items[i].is_certain = marks[i] == CERTAIN;
             out->items[kept++] = out->items[i];
         }
     }
@@ -109,7 +123,15 @@ void vt_lsim_dealer_init(struct lsim_dealer *d, struct vt_lsim_scenario *s,
             if (i == 0 || !is_same_module(selection, i - 1, i)) {
                 has_module = vt_rng_chance(&d->rng, sixteenths, 16);
             }
-            if (has_module && vt_rng_chance(&d->rng, 3, 4)) {
+            if (selection->items[i].is_certain) {
+                /* Consecutive seeds give it each twist in turn. */
+                d->opening[d->opening_count++] = (struct vt_lsim_step){
+                    .generator = selection->items[i].generator,
+                    .twist =
+                        (enum vt_lsim_twist)((s->sim.seed + i) % VT_TWISTS)};
+            }
+            if (selection->items[i].is_certain ||
+                (has_module && vt_rng_chance(&d->rng, 3, 4))) {
                 d->enabled.items[d->enabled.count++] = selection->items[i];
                 needs_subchain |=
                     selection->items[i].generator->scope == VT_ON_SUBCHAIN;
@@ -206,6 +228,16 @@ static int fits(const struct lsim_world *w, const struct vt_lsim_step *step)
                (step->chain == 0 ? VT_ON_SUBCHAIN : VT_ON_PARENT);
 }
 
+static void take_opening_step(struct lsim_dealer *d, struct vt_lsim_step *out)
+{
+    struct vt_lsim_step *step =
+        &d->opening[vt_rng_below(&d->rng, d->opening_count)];
+
+    *out = *step;
+    out->chain = out->generator->scope == VT_ON_SUBCHAIN;
+    *step = d->opening[--d->opening_count];
+}
+
 /* Steps come in bursts of one generator on one chain, so that they collide. */
 int vt_lsim_deal(struct lsim_dealer *d, struct lsim_world *w,
                  struct vt_lsim_step *out)
@@ -216,6 +248,10 @@ int vt_lsim_deal(struct lsim_dealer *d, struct lsim_world *w,
     do {
         if (draws++ == DRAWS_MAX) {
             return 0;
+        }
+        if (d->opening_count > 0) {
+            take_opening_step(d, out);
+            continue;
         }
         *out = (struct vt_lsim_step){
             d->last.generator, d->last.chain, draw_twist(&d->rng), {{0}}};

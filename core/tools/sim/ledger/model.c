@@ -137,7 +137,7 @@ uint64_t vt_lsim_pay(struct vt_lsim_chain *c, const struct vt_address *from,
     uint64_t burn = 0;
 
     if (vt_hash_eq(asset, &vt_asset_token)) {
-        burn = amount * vt_lsim_inside(c)->burn_rate / BURN_RATE_SCALE;
+        burn = amount * c->burn_rate / BURN_RATE_SCALE;
         burn = burn < BURN_MAX ? burn : BURN_MAX;
     }
     vt_lsim_book(c, from, &vt_address_black_hole, asset, burn);
@@ -243,6 +243,38 @@ void vt_lsim_predict_action(struct vt_lsim_chain *c, const struct vt_tx *tx)
     predict(c, (struct vt_lsim_outcome){.kind = tx->kind, .tx = tx});
 }
 
+/* Returns 0 if the key was in the set already. */
+static int add_once(struct lsim_chain *c, struct vt_map *set, const void *key)
+{
+    void *old = NULL;
+
+    if (vt_map_put(set, key, c, &old) != VT_OK) {
+        c->world->failed = VT_E_LIMIT;
+    }
+    return old == NULL;
+}
+
+/* The clients never use a request id for a second request. */
+static void check_once(struct lsim_chain *c, const struct vt_tx *tx)
+{
+    uint8_t request[VT_ADDRESS_LEN + VT_HASH_LEN];
+    const char *fault = NULL;
+
+    memcpy(request, tx->sender.b, VT_ADDRESS_LEN);
+    memcpy(request + VT_ADDRESS_LEN, tx->request_id.b, VT_HASH_LEN);
+    if (!add_once(c, c->final_ids, tx->id.b)) {
+        fault = "I4 integrity: a transaction";
+    } else if (vt_tx_has_request_id(tx) &&
+               !add_once(c, c->final_requests, request)) {
+        fault = "I22 request ids: a request";
+    }
+    if (fault != NULL) {
+        vt_lsim_violation(&c->shown,
+                          "%s is final again at height %" PRIu64 " of %s",
+                          fault, c->shown.height, c->shown.name);
+    }
+}
+
 static void follow_tx(struct lsim_chain *c, struct vt_chain *node,
                       const struct vt_tx *tx)
 {
@@ -289,10 +321,16 @@ static void begin_epoch(struct lsim_chain *c, const struct vt_chain *node,
 
     vt_chain_get_status(node, &status);
     c->shown.epoch = epoch;
-    c->burn_rate = status.config->burn_ppm_x10;
-    (void)snprintf(c->consensus, sizeof c->consensus, "%s", status.engine_stem);
+    c->shown.fee_min = vt_rules_fee_min(status.rules).lo;
+    (void)snprintf(c->shown.consensus, sizeof c->shown.consensus, "%s",
+                   status.engine_stem);
     vt_lsim_say(c->world, "  %s %" PRIu64 ": epoch %" PRIu64 " with %s",
-                c->shown.name, c->shown.height, epoch, c->consensus);
+                c->shown.name, c->shown.height, epoch, c->shown.consensus);
+    for (size_t i = 0; vt_lsim_parts[i] != NULL; i++) {
+        if (vt_lsim_parts[i]->begin_epoch != NULL) {
+            vt_lsim_parts[i]->begin_epoch(&c->shown);
+        }
+    }
 }
 
 void vt_lsim_model_follow(struct lsim_chain *c, struct vt_chain *node,
@@ -311,6 +349,7 @@ void vt_lsim_model_follow(struct lsim_chain *c, struct vt_chain *node,
             begin_epoch(c, node, block->header.epoch);
         }
         for (uint32_t i = 0; i < block->header.tx_count; i++) {
+            check_once(c, &block->txs[i]);
             follow_tx(c, node, &block->txs[i]);
         }
         vt_block_unref(block);
@@ -319,18 +358,15 @@ void vt_lsim_model_follow(struct lsim_chain *c, struct vt_chain *node,
 
 /* ---- checks -------------------------------------------------------------- */
 
-/* The assets of a closed chain have ended with it, wherever they lie. */
+/* What a closed chain has issued and still holds has ended with it. */
 void vt_lsim_debt(struct vt_lsim_chain *c, struct vt_lsim_claim claim)
 {
     struct lsim_world *w = vt_lsim_inside(c)->world;
     const struct vt_lsim_asset *asset = vt_lsim_find_asset(c, &claim.asset);
     const char *owner = vt_lsim_account_name(c, &claim.owner);
 
-    while (asset != NULL && asset->origin != NULL) {
-        asset = asset->origin;
-    }
     if (claim.amount > 0 && owner != NULL && asset != NULL &&
-        !asset->chain->is_closed && w->stranded[0] == '\0') {
+        (!c->is_closed || asset->origin != NULL) && w->stranded[0] == '\0') {
         (void)snprintf(
             w->stranded, sizeof w->stranded,
             "stranded in %s: %s cannot get back %" PRIu64 " %s from %s on %s",

@@ -52,8 +52,7 @@ int vt_lsim_has_first_node(struct vt_lsim_chain *c)
 
 int vt_lsim_can_spare_first_node(struct vt_lsim_chain *c)
 {
-    return c->validators.count >=
-           (strcmp(vt_lsim_inside(c)->consensus, "raft") == 0 ? 3u : 4u);
+    return c->validators.count >= (strcmp(c->consensus, "raft") == 0 ? 3u : 4u);
 }
 
 static int has_current_survivor(const struct lsim_chain *c)

@@ -52,14 +52,17 @@ struct vt_lsim_chain {
     uint32_t governors, nodes;
     /* As of the newest block that the model has seen. */
     struct vt_ledger_store *store;
-    const struct vt_rules *rules;
+    const struct vt_rules *rules; /* but these are those of the genesis */
     uint64_t height, epoch, time_ms;
     struct vt_sim_range validators;
+    char consensus[64];
+    uint64_t fee_min; /* known from the second epoch on */
     struct vt_lsim_asset assets[VT_LSIM_ASSETS_MAX];
     uint32_t asset_count;
-    /* Parts set these two. */
-    int is_closed;    /* its nodes have stopped for good */
-    const char *fate; /* for messages, such as "an archived subchain" */
+    /* Parts set these three. */
+    uint64_t burn_rate; /* as [economy] burn_rate */
+    int is_closed;      /* its nodes have stopped for good */
+    const char *fate;   /* for messages, such as "an archived subchain" */
 };
 
 /* A transaction of a final block, or one of its actions. */
@@ -93,6 +96,8 @@ struct vt_lsim_part {
     /* Updates the model for every transaction, of whatever module. The store
      * may be some blocks ahead of it. Must not wait. */
     void (*predict)(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o);
+    /* Before the transactions of a later epoch's first block. Must not wait. */
+    void (*begin_epoch)(struct vt_lsim_chain *c);
     /* After each step: reports holds and debts, and checks invariants. Must not
      * wait. */
     void (*check)(struct vt_lsim_chain *c);

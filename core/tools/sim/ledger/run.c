@@ -171,6 +171,8 @@ vt_status vt_lsim_run(struct vt_lsim_scenario *s,
     }
     if (!vt_lsim_is_over(w)) {
         drain(w);
+        vt_lsim_await_nodes(w);
+        vt_lsim_model_check(w);
     }
     vt_lsim_world_end(w);
     if (status == VT_OK && w->failed != VT_OK) {

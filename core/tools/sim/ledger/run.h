@@ -44,6 +44,7 @@ struct vt_lsim_selection {
     struct {
         const struct vt_lsim_generator *generator;
         const struct vt_lsim_kind *kind;
+        int is_certain; /* Every seed uses it. */
     } items[VT_LSIM_GENERATORS_MAX];
 };
 
@@ -71,7 +72,8 @@ struct vt_lsim_result {
 };
 
 /* Reads a list of `all`, modules and generators, with commas between them. A
- * minus sign takes one away. Returns VT_OK or VT_E_INVALID. */
+ * minus sign takes one away, and a plus sign makes it certain. Returns VT_OK or
+ * VT_E_INVALID. */
 vt_status vt_lsim_select(const char *list, struct vt_lsim_selection *out,
                          struct vt_err *err);
 /* Adapts the faults that a profile has drawn for a single chain. */

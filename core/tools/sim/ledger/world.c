@@ -19,6 +19,7 @@
 #define TICK_NS (20 * VT_SIM_MS)
 #define OUTAGE_MAX_NS (120000 * VT_SIM_MS)
 #define NOTES_MAX (1u << 20)
+#define FINAL_TXS_MAX (1u << 20) /* on one chain */
 
 const char *const vt_lsim_chain_names[] = {"main", "gold", "silver"};
 const char *const vt_lsim_actor_names[] = {"alice", "bob",   "carol", "dave",
@@ -206,33 +207,44 @@ static void take_verdict(struct lsim_chain *c)
     } else if (c->result.violations > 0) {
         vt_lsim_violation(&c->shown, "%.170s, on %s", c->result.violation,
                           c->shown.name);
+    } else if (c->result.events > c->world->scenario->sim.steps) {
+        vt_lsim_violation(&c->shown,
+                          "endless run: %s takes more than %" PRIu64
+                          " events; if it makes progress, raise --steps",
+                          c->shown.name, c->world->scenario->sim.steps);
     }
+}
+
+/* Returns 0, at that time, if no event comes before `until_ns`. */
+static int run_event(struct lsim_world *w, uint64_t until_ns)
+{
+    struct lsim_chain *next = NULL;
+    uint64_t at_ns = until_ns;
+
+    for (uint32_t i = 0; i < w->chain_count; i++) {
+        struct lsim_chain *c = &w->chains[i];
+        const struct vt_heap_item *top = vt_heap_top(&c->cluster.queue);
+
+        if (!c->shown.is_closed && top != NULL && top->at < at_ns) {
+            next = c;
+            at_ns = top->at;
+        }
+    }
+    set_time(w, at_ns);
+    if (next == NULL) {
+        return 0;
+    }
+    vt_sim_next_event(&next->cluster);
+    if (w->notes.len > 0) {
+        deliver_notes(w);
+    }
+    take_verdict(next);
+    return 1;
 }
 
 static void run_until(struct lsim_world *w, uint64_t until_ns)
 {
-    while (!vt_lsim_is_over(w)) {
-        struct lsim_chain *next = NULL;
-        uint64_t at_ns = until_ns;
-
-        for (uint32_t i = 0; i < w->chain_count; i++) {
-            struct lsim_chain *c = &w->chains[i];
-            const struct vt_heap_item *top = vt_heap_top(&c->cluster.queue);
-
-            if (!c->shown.is_closed && top != NULL && top->at < at_ns) {
-                next = c;
-                at_ns = top->at;
-            }
-        }
-        set_time(w, at_ns);
-        if (next == NULL) {
-            return;
-        }
-        vt_sim_next_event(&next->cluster);
-        if (w->notes.len > 0) {
-            deliver_notes(w);
-        }
-        take_verdict(next);
+    while (!vt_lsim_is_over(w) && run_event(w, until_ns)) {
     }
 }
 
@@ -345,6 +357,66 @@ int vt_lsim_wait(struct vt_lsim_chain *c, uint64_t ms)
     return !vt_lsim_is_over(w);
 }
 
+static struct vt_hash root_of(const struct sim_node *node)
+{
+    uint64_t height = 0;
+    struct vt_state *state = vt_chain_state(node->chain, &height);
+    struct vt_hash root;
+
+    vt_state_root(state, &root);
+    vt_state_unref(state);
+    return root;
+}
+
+/* Returns a correct node that lacks the newest final state, or NULL. */
+static const struct sim_node *find_straggler(const struct lsim_chain *c)
+{
+    const size_t count = c->cluster.truth_count;
+    const uint64_t height = count == 0 ? 0 : count - 1;
+    struct vt_hash first = {{0}};
+
+    for (uint32_t i = 0; i < c->shown.nodes && !c->shown.is_closed; i++) {
+        const struct sim_node *node = &c->cluster.nodes[i];
+        struct vt_hash root;
+
+        if (node->is_lost || vt_sim_is_liar(node)) {
+            continue;
+        }
+        if (!node->up || node->final_height != height ||
+            executed_height(node) != height) {
+            return node;
+        }
+        root = root_of(node);
+        first = vt_hash_is_zero(&first) ? root : first;
+        if (!vt_hash_eq(&root, &first)) {
+            return node;
+        }
+    }
+    return NULL;
+}
+
+/* A chain that keeps making blocks is level only between some of its events. */
+void vt_lsim_await_nodes(struct lsim_world *w)
+{
+    release_states(w);
+    for (struct lsim_chain *c = w->chains; c < w->chains + w->chain_count;
+         c++) {
+        const uint64_t give_up_ns = w->now_ns + OUTAGE_MAX_NS;
+        const struct sim_node *node;
+
+        while (!vt_lsim_is_over(w) && (node = find_straggler(c)) != NULL) {
+            if (!run_event(w, give_up_ns)) {
+                vt_lsim_violation(
+                    &c->shown, "I12 liveness: %s of %s %s at height %" PRIu64,
+                    node->name, c->shown.name,
+                    node->up ? "lacks the newest state" : "stays down",
+                    node->final_height);
+            }
+        }
+    }
+    read_states(w);
+}
+
 uint64_t vt_lsim_now_ms(const struct vt_lsim_chain *c)
 {
     const struct lsim_chain *inside = (const void *)c;
@@ -400,12 +472,13 @@ static void write_config(void *ctx, const struct sim_cluster *cluster,
         "genesis_time = %" PRId64 "\nblock_interval = 50ms\nfee_min = 10\n"
         "snapshot_lag = %u\n%s"
         "[economy]\ntoken = %s\ngas = %s\ntoken_decimals = 2\n"
-        "token_supply = %u\nburn_rate = 100000\nburn_max = 100\n",
+        "token_supply = %u\nburn_rate = %u\nburn_max = 100\n",
         c->shown.name, c->args.engine, cluster->scheme->scheme, c->args.rules,
         c->args.seed % 4 == 0 ? "16KiB" : "64MiB", VT_SIM_WALL_START_MS,
         c->args.snapshot_lag,
         c->index == 0 ? "" : "parent = main\nanchor_every = 50\n",
-        symbols[c->index][0], symbols[c->index][1], VT_LSIM_ACTORS * 1000000u);
+        symbols[c->index][0], symbols[c->index][1], VT_LSIM_ACTORS * 1000000u,
+        LSIM_BURN_RATE);
     write_people(c, ini);
     for (size_t i = 0; vt_lsim_parts[i] != NULL; i++) {
         if (vt_lsim_parts[i]->ini != NULL) {
@@ -443,6 +516,7 @@ static void set_args(struct lsim_chain *c)
 
 static vt_status start_chain(struct lsim_world *w, struct vt_err *err)
 {
+    static const uint8_t map_seed[16] = {0};
     struct lsim_chain *c = &w->chains[w->chain_count];
     vt_status status;
 
@@ -455,24 +529,29 @@ static vt_status start_chain(struct lsim_world *w, struct vt_err *err)
         .nodes = w->scenario->sim.nodes,
         .store = &c->store,
         .time_ms = (uint64_t)VT_SIM_WALL_START_MS,
+        .burn_rate = LSIM_BURN_RATE,
         .fate = "a subchain"};
+    c->final_ids = vt_map_new(VT_HASH_LEN, FINAL_TXS_MAX, map_seed);
+    c->final_requests =
+        vt_map_new(VT_ADDRESS_LEN + VT_HASH_LEN, FINAL_TXS_MAX, map_seed);
     set_args(c);
     status = vt_sim_setup(&c->cluster, err);
     for (size_t i = 0; vt_lsim_parts[i] != NULL && status == VT_OK; i++) {
         c->data[i] = vt_alloc(vt_lsim_parts[i]->data_size + 1);
-        if (c->data[i] == NULL) {
+        if (c->data[i] == NULL || c->final_ids == NULL ||
+            c->final_requests == NULL) {
             status = vt_err_set(err, VT_E_NOMEM, "no memory for the model");
         }
     }
     if (status != VT_OK) {
         return status;
     }
-    /* The clients here have deadlines of their own. */
+    /* The clients and vt_lsim_await_nodes() have deadlines of their own. */
     c->cluster.deadline_ns = UINT64_MAX;
     c->cluster.operators[0] = c->cluster.clients[VT_ALICE];
     c->shown.id = c->cluster.chain_id;
-    c->burn_rate = c->cluster.config->burn_ppm_x10;
-    (void)snprintf(c->consensus, sizeof c->consensus, "%s", c->args.engine);
+    (void)snprintf(c->shown.consensus, sizeof c->shown.consensus, "%s",
+                   c->args.engine);
     vt_lsim_add_asset(&c->shown, &vt_asset_token, symbols[c->index][0], NULL);
     vt_lsim_add_asset(&c->shown, &vt_asset_gas, symbols[c->index][1], NULL);
     vt_lsim_model_start(c);
@@ -513,6 +592,8 @@ static void end_chain(struct lsim_chain *c)
         vt_state_unref(c->state);
     }
     vt_sim_teardown(&c->cluster);
+    vt_map_free(c->final_ids);
+    vt_map_free(c->final_requests);
     for (size_t i = 0; vt_lsim_parts[i] != NULL; i++) {
         vt_free(c->data[i]);
     }

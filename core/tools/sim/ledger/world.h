@@ -16,6 +16,7 @@
 /* What each user has at genesis, in smallest units. */
 #define LSIM_TOKENS INT64_C(100000000)
 #define LSIM_GAS INT64_C(1000000000000)
+#define LSIM_BURN_RATE 100000u /* at genesis */
 
 struct lsim_funds {
     int64_t total, held, may_spend;
@@ -39,12 +40,12 @@ struct lsim_chain {
     struct vt_sim_args args;
     struct vt_sim_result result;
     struct sim_cluster cluster;
-    char consensus[64]; /* of the current epoch */
     /* A state must not outlive its node, so it is released while events run. */
     struct vt_state *state;
     struct vt_ledger_store store;
     void *data[VT_LEDGER_MODULES_MAX];
-    uint64_t burn_rate;
+    /* Sets of what was final: ids, and senders with their request ids. */
+    struct vt_map *final_ids, *final_requests;
     struct lsim_account accounts[LSIM_ACCOUNTS_MAX];
     uint32_t account_count;
     struct lsim_vote votes[LSIM_VOTES_MAX];
@@ -55,6 +56,7 @@ struct lsim_pending {
     struct lsim_chain *chain; /* NULL marks a free place */
     struct vt_buf raw;
     struct vt_tx tx; /* borrows from `raw` */
+    enum vt_lsim_actor sender;
     uint32_t code, refusal;
     uint64_t retry_ns, give_up_ns;
 };
@@ -82,6 +84,9 @@ struct lsim_dealer {
     struct vt_rng rng;
     struct vt_lsim_selection enabled;
     struct vt_lsim_step last;
+    /* The certain generators that have had no step yet. */
+    struct vt_lsim_step opening[VT_LSIM_GENERATORS_MAX];
+    uint32_t opening_count;
 };
 
 /* One NAME:TYPE of a generator. */
@@ -104,6 +109,8 @@ static inline int vt_lsim_is_over(const struct lsim_world *w)
 
 /* world.c */
 vt_status vt_lsim_world_start(struct lsim_world *w, struct vt_err *err);
+/* Waits until the correct nodes of each chain are up, and have one state. */
+void vt_lsim_await_nodes(struct lsim_world *w);
 /* Checks the clusters for the last time, and frees them. */
 void vt_lsim_world_end(struct lsim_world *w);
 /* Lets a moment pass, and brings the model up to date. */
