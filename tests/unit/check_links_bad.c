@@ -477,7 +477,8 @@ START_TEST(a_peer_that_does_not_read_holds_up_nobody)
     struct test_chain *from = &nodes[0].chains[0];
 
     prepare_one();
-    nodes[0].links->tune.dead_ms = 300;
+    /* The queues must fill before the link is closed, also in a slow build. */
+    nodes[0].links->tune.dead_ms = 2000;
     nodes[0].links->tune.ping_ms = 100;
     node_start(&nodes[0]);
     start_honest();
