@@ -348,6 +348,19 @@ static vt_status ask_submit(struct vt_ask *ask, void *what)
     return status;
 }
 
+/* Turns an error into an unknown outcome, because any other error would invite
+ * a second payment. The message still says what went wrong. */
+static void leave_open(struct vt_far_answer *out, const char *stage)
+{
+    struct vt_json_maker m;
+
+    vt_far_forget(out);
+    out->code = VT_RPC_TIME_OVER;
+    vt_json_begin(&m);
+    vt_json_put_text(&m, "stage", stage);
+    (void)vt_json_end(&m, &out->data);
+}
+
 /* An answer of tx.submit by what was proven; received is the node's word. */
 static void tell_submit(struct vt_light *light, const struct submit *s,
                         const char *stage, struct vt_far_answer *out)
@@ -359,6 +372,7 @@ static void tell_submit(struct vt_light *light, const struct submit *s,
         vt_far_fail(out, VT_RPC_ELSEWHERE,
                     "a node named an unrelated transaction for this request "
                     "id; ask a full node");
+        leave_open(out, "sent");
         return;
     }
     vt_json_begin(&m);
@@ -379,16 +393,12 @@ static void tell_time_over(const struct submit *s, struct vt_far_answer *out)
 {
     const struct proof *p = &s->proof;
     const char *stage = p->is_proven ? p->proven.stage_name : s->stage;
-    struct vt_json_maker m;
 
-    vt_far_forget(out);
     vt_far_fail(out, VT_RPC_TIME_OVER, "%s",
                 strcmp(stage, "final") == 0
                     ? "final, but nothing proves yet what it did"
                     : "not final in time");
-    vt_json_begin(&m);
-    vt_json_put_text(&m, "stage", stage);
-    (void)vt_json_end(&m, &out->data);
+    leave_open(out, stage);
 }
 
 static int read_tx(const struct vt_json *params, struct submit *s)
@@ -438,11 +448,8 @@ void vt_light_tx_submit(struct vt_light *light, const struct vt_json *params,
     }
     if (vt_sources_ask(light, ask_submit, &s, out) != VT_OK &&
         !is_there_anyway(light, &s)) {
-        /* Another node's refusal would invite a second payment. Only "busy"
-         * leaves the outcome open, and it says what is wrong with each node. */
-        if (s.may_be_held && out->code != VT_RPC_BUSY) {
-            (void)snprintf(s.stage, sizeof s.stage, "sent");
-            tell_time_over(&s, out);
+        if (s.may_be_held) {
+            leave_open(out, "sent");
         }
         return;
     }

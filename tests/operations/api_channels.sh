@@ -70,8 +70,12 @@ set_option "$light" api grants "$net/node1/grants"
 start_node 2
 eventually 60 bob_owns 2 5
 
-# The governors close the main chain.
-require with_token admin channel set main --key alice --access listed
+# The governors close the main chain. The light node withholds the outcome of
+# that very transaction from an anonymous sender, and does not call it a failure.
+require with_token admin channel set main --key alice --access listed --dry-run --json
+closing='{"chain":"main","wait":"final","timeout_ms":50000,"raw":"'$(json .raw)'"}'
+withheld=$(url=http://$(api_of 2) && rpc tx.submit "$closing")
+has "$withheld" -32003 '"stage":"sent"' "may read its outcome"
 has "$(url=http://$(api_of 2) && rpc block.get '{"chain":"main"}')" "no chain"
 expect 1 anonymous account show "$bob"
 expect 0 on_node 2 tx send "$bob" 1 --key alice --token-file admin.token --json

@@ -170,6 +170,15 @@ start_light "$relay,$(api_of 2)"
 run vtchain tx send "$carol" 999999999999 --key alice --keys "$net/keys" --timeout 2s --json
 same "$(json .error.code)" time_over "the first node may hold it: $out"
 stop_light
+start_light "$relay"
+run vtchain tx send "$carol" 1 --key alice --keys "$net/keys" --timeout 2s --json
+same "$(json .error.code)" time_over "the only node may hold it: $out"
+has "$(json .error.message)" "may have the transaction" "$relay" "vtchain tx wait"
+stop_light
+echo busy >relay.mode
+run vtchain tx send "$alice" 1 --key alice --keys "$net/keys" --node "$relay" --json
+same "$(json .error.code)" time_over "a busy node has received it: $out"
+expect 0 vtchain tx wait --node "$(api_of 2)" "$(json .error.message | grep -oE '[0-9a-f]{64}')"
 echo stall >relay.mode
 start_light "$(api_of 2),$relay"
 run vtchain tx send "$carol" 999999999999 --key alice --keys "$net/keys" --timeout 2s --json

@@ -16,6 +16,7 @@ changes what comes back.
                         is an hour ahead) or future (three hours) or race (no
                         request id is used until tx.submit, which makes it
                         honest) or stall (tx.submit gets no further than `sent`)
+                        or busy (tx.submit is busy unless it waits for `received`)
 """
 import http.server
 import json
@@ -68,6 +69,8 @@ def invent(how, call):
             f.write('honest')
     if how in ('forget', 'race') and method == 'ledger.request':
         return {'result': {'value': None}}
+    if how == 'busy' and method == 'tx.submit' and call['params']['wait'] != 'received':
+        return {'error': {'code': -32002, 'message': 'too many wait'}}
     if how == 'forget' and method == 'tx.submit':
         return {'error': {'code': -32000, 'message': 'expired',
                           'data': {'code': 'request_expired'}}}

@@ -14,6 +14,7 @@ struct far_hop {
     const char *method; /* of the table of methods */
     struct vt_json *params;
     struct vt_far_answer answer;
+    int is_submission;
     int needs_open; /* see vt_caller_needs_open */
     vt_status policy;
 };
@@ -29,12 +30,32 @@ static int ask_far(struct vt_hop *hop)
     return 1;
 }
 
+/* The caller may not read the answer, but any other error would tell it that
+ * no node has the transaction. */
+static void withhold_outcome(struct vt_call *call)
+{
+    struct vt_json_maker m;
+
+    vt_call_begin_fail(call, &m, VT_RPC_TIME_OVER,
+                       "the transaction was passed on, but no full node "
+                       "confirms that you may read its outcome; ask again with "
+                       "a token for this chain");
+    vt_json_put_text(&m, "stage", "sent");
+    vt_call_end(call, &m);
+}
+
 static void tell_far(struct vt_hop *hop)
 {
     const struct far_hop *f = (struct far_hop *)hop;
     const struct vt_far_answer *a = &f->answer;
     struct vt_json_maker m;
 
+    /* After "busy", no node has the transaction. */
+    if (f->policy != VT_OK && f->is_submission &&
+        (a->result != NULL || a->code != VT_RPC_BUSY)) {
+        withhold_outcome(hop->call);
+        return;
+    }
     if (f->policy == VT_E_DENIED) {
         vt_call_fail_no_chain(hop->call, hop->chain->name);
         return;
@@ -71,6 +92,7 @@ void vt_rpc_far(struct vt_call *call, const struct vt_args *args)
         .hop = {.ask = ask_far, .tell = tell_far, .release = free_far},
         .method = args->method->name,
         .params = vt_json_hold(args->json),
+        .is_submission = args->method->fn == vt_rpc_tx_submit,
         .needs_open =
             vt_caller_needs_open(&call->batch->caller, args->chain->name)};
 

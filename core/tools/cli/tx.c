@@ -708,7 +708,7 @@ static int step_by_request(struct vt_cli *cli, const struct vt_cli_send *send,
     vt_cli_request_id_apply(cli, step, tx);
     if (ask_chain(cli, send, "", 0, tx) != 0 || encode(cli, tx, &bytes) != 0 ||
         vt_cli_tx_append_signature(cli, send->key, &bytes) != 0 ||
-        vt_cli_tx_await(cli, send, vt_buf_view(&bytes), &outcome) != 0) {
+        vt_cli_tx_await(cli, send, vt_buf_view(&bytes), 0, &outcome) != 0) {
         return cli->exit_code;
     }
     if (step != NULL && strcmp(step, VT_CLI_MAIN_STEP) == 0) {
@@ -748,7 +748,7 @@ int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
         vt_cli_tx_hand_in(cli, send, vt_buf_view(&bytes), "final") != 0;
     end_turn(&turn);
     if (!has_failed && answer != NULL) {
-        has_failed = vt_cli_tx_await(cli, send, vt_buf_view(&bytes), answer);
+        has_failed = vt_cli_tx_await(cli, send, vt_buf_view(&bytes), 1, answer);
     }
     vt_buf_fini(&bytes);
     return has_failed ? cli->exit_code : 0;

@@ -143,9 +143,11 @@ int vt_cli_tx_print(struct vt_cli *cli, struct vt_view raw);
  * stage that the command wants, for the message after a timeout. */
 int vt_cli_tx_hand_in(struct vt_cli *cli, const struct vt_cli_send *send,
                       struct vt_view raw, const char *goal);
-/* Waits until bytes that were handed in are final. *answer is as above. */
+/* Waits until the bytes are final; was_received says that a node has taken them
+ * already. *answer is as above. */
 int vt_cli_tx_await(struct vt_cli *cli, const struct vt_cli_send *send,
-                    struct vt_view raw, struct vt_json **answer);
+                    struct vt_view raw, int was_received,
+                    struct vt_json **answer);
 /* Submit finished bytes, perhaps once more, and print the outcome. since_ns is
  * when this command handed them in (vt_clock_mono_ns), or 0. Returns the exit
  * code. */

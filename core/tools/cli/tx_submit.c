@@ -119,34 +119,48 @@ static int judge(struct vt_cli *cli, const struct vt_cli_send *send,
     return VT_EXIT_OK;
 }
 
+/* Once a node has the transaction, being turned away says nothing about it. */
+static int is_undecided(const struct vt_cli *cli, int was_received)
+{
+    return strcmp(cli->code, "time_over") == 0 ||
+           (was_received && (strcmp(cli->code, "busy") == 0 ||
+                             strcmp(cli->code, "not_found") == 0));
+}
+
 /* Not final in time is no refusal: say how to go on. */
 static int explain_time_over(struct vt_cli *cli, const struct vt_cli_send *send,
-                             struct vt_view raw, const char *stage, int code)
+                             struct vt_view raw, const char *stage,
+                             int was_received, int code)
 {
+    const char *reached =
+        vt_json_text_or(cli->details, "node.data.stage", "sent");
+    const int is_held = strcmp(reached, "sent") != 0;
+    const char *detail =
+        is_held ? reached
+                : vt_json_text_or(cli->details, "node.message", reached);
     struct vt_tx tx;
     struct vt_err err = VT_ERR_INIT;
     char id[65];
 
-    if (strcmp(cli->code, "time_over") != 0 ||
+    if (!is_undecided(cli, was_received) ||
         vt_tx_decode(raw, &tx, &err) != VT_OK) {
         return code;
     }
     if (vt_tx_has_request_id(&tx)) {
         return vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
                            "not %s after %" PRIu64
-                           " ms, so the outcome is not known yet; run the same "
-                           "command again, which cannot pay twice",
-                           stage, vt_cli_u64(cli, "timeout") / 1000000);
+                           " ms (%.512s), so the outcome is not known yet; run "
+                           "the same command again, which cannot pay twice",
+                           stage, vt_cli_u64(cli, "timeout") / 1000000, detail);
     }
     vt_hex_encode(tx.id.b, sizeof tx.id.b, id);
     return vt_cli_fail(
         cli, VT_EXIT_FAILED, "time_over",
         "not %s after %" PRIu64
-        " ms, but the node has the transaction (%s); keep waiting with "
+        " ms, but the node %s the transaction (%.512s); keep waiting with "
         "`vtchain tx wait --chain %s %s`",
         stage, vt_cli_u64(cli, "timeout") / 1000000,
-        vt_json_text_or(cli->details, "node.data.stage", "stage unknown"),
-        send->chain, id);
+        is_held ? "has" : "may have", detail, send->chain, id);
 }
 
 /* The proof in place of the outcome: the one that came along, or from final on
@@ -203,15 +217,18 @@ int vt_cli_tx_hand_in(struct vt_cli *cli, const struct vt_cli_send *send,
             vt_json_text_or(answer, "id", "?"));
     }
     vt_json_free(answer);
-    return code == 0 ? 0 : explain_time_over(cli, send, raw, goal, code);
+    return code == 0 ? 0 : explain_time_over(cli, send, raw, goal, 0, code);
 }
 
 int vt_cli_tx_await(struct vt_cli *cli, const struct vt_cli_send *send,
-                    struct vt_view raw, struct vt_json **answer)
+                    struct vt_view raw, int was_received,
+                    struct vt_json **answer)
 {
     const int code = submit(cli, send, raw, "final", 0, answer);
 
-    return code == 0 ? 0 : explain_time_over(cli, send, raw, "final", code);
+    return code == 0
+               ? 0
+               : explain_time_over(cli, send, raw, "final", was_received, code);
 }
 
 int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
@@ -225,7 +242,7 @@ int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
 
     if (code != 0) {
         return explain_time_over(cli, send, raw, vt_cli_text(cli, "wait"),
-                                 code);
+                                 since_ns != 0, code);
     }
     if (vt_json_bool_or(answer, "repeated", 0)) {
         vt_cli_note_repeat(cli, answer);
