@@ -47,12 +47,24 @@ static int has_all_blocks(struct sdk_connection *c)
            (first == 1 || (first == 0 && is_full_node(c)));
 }
 
+/* A gateway may have changed to this node after another one gave the
+ * rejection. */
+static int is_unknown(struct sdk_connection *c, const vtc_tx *tx)
+{
+    vtc_error ignored = {0};
+    SDK_JSON found =
+        sdk_call(c, "tx.get", &ignored, "{\"id\":\"%s\"}", tx->id.text);
+
+    return strcmp(vt_json_text_or(found, "where", ""), "unknown") == 0;
+}
+
 /* After these, no block has the transaction, and none can have it. */
-static int is_rejected_for_good(struct sdk_connection *c,
+static int is_rejected_for_good(struct sdk_connection *c, const vtc_tx *tx,
                                 const vtc_error *error)
 {
     return has_code(error, "request_conflict", "request_expired") ||
-           (has_code(error, "replay", "expired") && has_all_blocks(c));
+           (has_code(error, "replay", "expired") && has_all_blocks(c) &&
+            is_unknown(c, tx));
 }
 
 static void attempt(struct sdk_connection *c, void *context, vtc_error *error)
@@ -73,7 +85,7 @@ static void attempt(struct sdk_connection *c, void *context, vtc_error *error)
         /* Another attempt with this request id may run, or may have run. */
         tx->may_be_held |=
             has_code(error, "request_pending", "request_forgotten");
-        if (tx->may_be_held && is_rejected_for_good(c, error)) {
+        if (tx->may_be_held && is_rejected_for_good(c, tx, error)) {
             tx->may_be_held = 0;
         }
         /* These pass when the sender's earlier transactions are final. */

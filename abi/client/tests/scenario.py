@@ -694,6 +694,13 @@ class Scenario:
         same([reply.get("error") for reply in self.pay("1", "1")], [None, None])
         self.paid("1", **WITH_RANDOM_ID)
         same(self.rpc("account.get", "scratch", address=self.alice)["nonce"], 3)
+        # A client that outlives an upgrade notices it.
+        gateway = Gateway(self.nodes[WITNESS])
+        self.connect(gateway.url)
+        for rules, guard in ((2, NONCE), (3, RANDOM_ID)):
+            gateway.status = {"rules": rules}
+            self.paid("1", **WITH_RANDOM_ID)
+            same(guard_of(self.last_raw()), guard)
 
     def contend(self, interfere: Callable[[str, int], str | None],
                 status: dict[str, Any] | None = None, gap: int = 0,
@@ -805,6 +812,8 @@ class Scenario:
 
         for answer in ("lost", "pool_underpriced"):
             same(self.contend(run_but(answer, "")), ("done", [NONCE]))
+        # Behind one gateway, a pruned node refuses and a full one answers the rest.
+        same(self.contend(run_but("lost", "replay", "")), ("done", [NONCE]))
         pruned_node = {"status": {"first_height": 2}, "timeout_ms": 600}
         same(self.contend(run_but("lost", "replay"), **pruned_node),
              ("OutcomeUnknownError", [NONCE]))
@@ -818,7 +827,7 @@ class Scenario:
              ("OutcomeUnknownError", [NONCE]))
         same(self.contend(lambda *_: "pool_underpriced", timeout_ms=300),
              ("pool_underpriced", [NONCE]))
-        same(self.balance(self.carol) - before, 6)
+        same(self.balance(self.carol) - before, 7)
 
     def a_cancelled_payment_is_not_made(self) -> None:
         rejected = "replay", [NONCE]

@@ -61,11 +61,13 @@ internal sealed class Delivery(Transport transport, SignedTransaction transactio
         }
     }
 
-    // Whether the rejection shows that no block has included the transaction, or can.
-    private static async Task<bool> IsProvenAsync(string? code, Connection node,
+    // Whether the rejection shows that no block has included the transaction, or can. A gateway may
+    // have changed nodes since the rejection, so the transaction is looked up as well.
+    private async Task<bool> IsProvenAsync(string? code, Connection node,
         CancellationToken cancellationToken) =>
         code is "request_expired" or "request_conflict" ||
-        (code is "replay" or "expired" && await HasAllBlocksAsync(node, cancellationToken).ConfigureAwait(false));
+        (code is "replay" or "expired" && await HasAllBlocksAsync(node, cancellationToken).ConfigureAwait(false) &&
+            await node.TxGetAsync(transaction.Id, cancellationToken).ConfigureAwait(false) is { Where: "unknown" });
 
     // A node that lacks old blocks or receipts calls even an executed transaction a replay. A light
     // node has none, although its first height is 0.

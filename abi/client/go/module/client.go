@@ -75,7 +75,7 @@ type Client struct {
 	chainID  atomic.Pointer[Hash]
 	nonces   sync.Map // Address to *nonces
 	assets   sync.Map // string to api.AssetGetResult
-	// hasOldRules remembers that the chain takes no request ids, which saves asking twice.
+	// hasOldRules tells whether the chain took no request ids when the last envelope was made.
 	hasOldRules atomic.Bool
 }
 

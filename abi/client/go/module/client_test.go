@@ -36,6 +36,7 @@ func fakeNode(t *testing.T, firstHeight int, submit func() string) *Client {
 		"account.get":  `{"next_nonce": "18446744073709551614"}`,
 		"node.status":  `{"roles": ["ordinary"]}`,
 		"tx.fee":       `{"units": "77"}`,
+		"tx.get":       `{"where": "unknown"}`,
 	}
 	return serve(t, func(w http.ResponseWriter, r *http.Request) {
 		var request struct{ Method string }

@@ -61,7 +61,7 @@ func (c *Client) deliverTracked(ctx context.Context, tx SignedTransaction, stage
 			mayBeHeld = wasSentBefore
 		} else if as[RejectedError](err) != nil || as[RPCError](err) != nil {
 			code := rejectionCode(err)
-			mayBeHeld = isUndecided(code) || wasSentBefore && !isRejectedForGood(ctx, n, code)
+			mayBeHeld = isUndecided(code) || wasSentBefore && !isRejectedForGood(ctx, n, tx, code)
 			// Another node may hold what this one rejects.
 			if mayBeHeld || isRejectedForNow(code) {
 				return n.unavailable(err)
@@ -91,9 +91,15 @@ func isUndecided(code string) bool { return code == "request_pending" || code ==
 func isRejectedForNow(code string) bool { return code == "pool_sender_full" || code == "nonce_gap" }
 
 // isRejectedForGood reports that no block has the transaction, and none can have it.
-func isRejectedForGood(ctx context.Context, n *node, code string) bool {
+func isRejectedForGood(ctx context.Context, n *node, tx SignedTransaction, code string) bool {
 	return code == "request_conflict" || code == "request_expired" ||
-		(code == "replay" || code == "expired") && hasAllBlocks(ctx, n)
+		(code == "replay" || code == "expired") && hasAllBlocks(ctx, n) && isUnknown(ctx, n, tx)
+}
+
+// A gateway may have changed to this node after another one gave the rejection.
+func isUnknown(ctx context.Context, n *node, tx SignedTransaction) bool {
+	found, err := n.rpc().TxGet(ctx, api.TxGetParams{ID: tx.ID})
+	return err == nil && found.Where == "unknown"
 }
 
 // A node without all blocks calls even an executed transaction a replay.

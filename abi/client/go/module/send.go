@@ -109,7 +109,7 @@ func (c *Client) send(ctx context.Context, signer Signer, payload records.Payloa
 
 // attempt signs once, and waits for the outcome.
 func (c *Client) attempt(ctx context.Context, signer Signer, d draft, options []SendOption) (*Outcome, error) {
-	if d.needsNonce() || d.keyed == nil && c.hasOldRules.Load() {
+	if d.needsNonce() {
 		return c.attemptInTurn(ctx, signer, d, options)
 	}
 	envelope, err := c.envelopeFor(ctx, d)

@@ -71,8 +71,10 @@ final class Delivery {
         }
     }
 
-    private static boolean isProven(String code, Connection node) {
-        return PROVEN.contains(code) || PERMANENT.contains(code) && hasAllBlocks(node);
+    /** A gateway may have changed nodes since the rejection, so the transaction is looked up. */
+    private boolean isProven(String code, Connection node) {
+        return PROVEN.contains(code) || PERMANENT.contains(code) && hasAllBlocks(node)
+                && "unknown".equals(node.rpc().txGet(transaction.id()).send().where());
     }
 
     /**

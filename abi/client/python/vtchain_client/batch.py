@@ -91,7 +91,7 @@ def deliver_many(transport: Transport, transactions: Iterable[SignedTransaction]
     for batch in list(split(transactions)):
         try:
             if not failure:
-                transport.run(batch.offer, timeout, is_submission=True)
+                transport.run(batch.offer, timeout, may_skip_check=True)
         except VTChainError as error:
             failure = error
         results += [None if is_taken else settle(transaction, batch.may_be_held)

@@ -150,7 +150,7 @@ class Client:
         return self._transport.run(
             partial(Connection.call, method=method, params=params),
             is_lenient=is_diagnostic(method),
-            is_submission=self._transport.health.is_plain_lookup(method))
+            may_skip_check=self._transport.health.is_plain_lookup(method))
 
     def balance(self, address: str, asset: str = TOKEN) -> Decimal:
         """Returns a balance in whole units."""
@@ -285,10 +285,7 @@ class Client:
             with suppress(_NonceLost):
                 return self._send_in_order(signer, payload, options, may_resend)
         pause = RESIGN_PAUSE_FIRST
-        while options.request_id is not None or _may_skip_nonce(options, self._rules):
-            envelope = self._envelope(signer, payload, options)
-            if not envelope.request_id:
-                break
+        while (envelope := self._envelope(signer, payload, options)).request_id:
             transaction = _sign(signer, payload, envelope, options)
             try:
                 return self._settle(transaction, options.wait, has_run, options.timeout)

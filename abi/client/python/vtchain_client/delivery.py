@@ -44,14 +44,16 @@ def deliver(transport: Transport, transaction: SignedTransaction, stage: ApiStag
         except (RejectedError, RpcError) as error:
             may_be_held = error.code in UNSETTLED or was_sent_before and not (
                 error.code in SETTLED
-                or error.code in PERMANENT and _has_all_blocks(node))
+                or error.code in PERMANENT and _has_all_blocks(node)
+                # A gateway may have changed nodes since the rejection.
+                and node.rpc.tx_get(id=transaction.id)["where"] == "unknown")
             # Another node may hold what this one rejects.
             if may_be_held or error.code in TEMPORARY:
                 raise node.unavailable(error) from error
             raise
 
     try:
-        return transport.run(attempt, timeout, is_submission=True)
+        return transport.run(attempt, timeout, may_skip_check=True)
     except VTChainError as error:
         if may_be_held:
             raise OutcomeUnknownError(transaction, error) from error

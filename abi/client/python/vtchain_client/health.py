@@ -33,15 +33,15 @@ class Health:
         # The height of each healthy node, and when that verdict expires.
         self._verdicts: dict[Connection, tuple[int, float]] = {}
 
-    def check(self, node: Connection, is_submission: bool,
+    def check(self, node: Connection, may_skip_check: bool,
               warn: Callable[[UnavailableError], object] | None) -> None:
         """Raises Unhealthy or UnavailableError unless the node is healthy.
 
         With `warn`, an unhealthy node passes, and each new verdict on it is reported;
-        then only a read needs the client's writes.
+        with `may_skip_check` as well, it need not have the client's writes.
         """
         with self._lock:
-            written = 0 if warn is not None and is_submission else self._written
+            written = 0 if warn is not None and may_skip_check else self._written
             height, expiry = self._verdicts.get(node, (-1, 0))
         if height < written or time.monotonic() >= expiry:
             height, fault = _probe(node, written)
@@ -56,7 +56,7 @@ class Health:
                 warn(node.unavailable(fault))
 
     def is_plain_lookup(self, method: str) -> bool:
-        """Until the client has written, it takes the nodes as a submission does."""
+        """Until the client has written, a node in any state can answer a lookup."""
         return method in ("tx.get", "tx.proof") and self._written == 0
 
     def forget(self, node: Connection) -> None:

@@ -45,7 +45,7 @@ class Transport:
         self._nodes, self.timeout, self._current = nodes, timeout, 0
 
     def run(self, task: Callable[[Connection], T], timeout: float | None = None,
-            is_lenient: bool = False, is_submission: bool = False,
+            is_lenient: bool = False, may_skip_check: bool = False,
             is_strict: bool = False) -> T:
         """Runs `task` on one healthy node after another while they are unavailable.
 
@@ -53,6 +53,8 @@ class Transport:
         not find, the others are asked for once. After a round without a healthy node,
         the run reports an outage and uses the unhealthy ones, highest first. A lenient
         run does so without a report, and a strict one does not use them.
+        `may_skip_check` suits a task that is right on a node in any state, such as a
+        submission: the only node gets it at once, even without the client's writes.
         """
         deadline = time.monotonic() + (self.timeout if timeout is None else timeout)
         nodes = [*self._nodes[self._current:], *self._nodes[:self._current]]
@@ -62,9 +64,8 @@ class Transport:
         for rounds in count():
             missing = None
             failures: list[UnavailableError] = []
-            # The only node gets a submission in any state, so a check would delay it.
-            is_direct = is_submission and is_alone and rounds == 0
-            for node in (self._check_each(list(nodes), failures, is_submission,
+            is_direct = may_skip_check and is_alone and rounds == 0
+            for node in (self._check_each(list(nodes), failures, may_skip_check,
                                           not (is_lenient or is_strict))
                          if must_check and not is_direct else list(nodes)):
                 if is_cancelled():
@@ -94,7 +95,7 @@ class Transport:
         raise missing or _cause(refusal, bool(nodes and failures)) or failures[-1]
 
     def _check_each(self, nodes: list[Connection], failures: list[UnavailableError],
-                    is_submission: bool, may_fall_back: bool) -> Iterator[Connection]:
+                    may_skip_check: bool, may_fall_back: bool) -> Iterator[Connection]:
         """Yields the nodes that may answer, and adds to `failures` for the others."""
         # Each node with whether it may be unhealthy.
         turns = [(node, len(self._nodes) == 1) for node in nodes]
@@ -102,7 +103,7 @@ class Transport:
         while turns:
             node, is_tolerated = turns.pop(0)
             try:
-                self.health.check(node, is_submission,
+                self.health.check(node, may_skip_check,
                                   self.on_outage if is_tolerated else None)
             except Unhealthy as error:
                 failures.append(error.reason)

@@ -49,7 +49,8 @@ export async function deliver(
       if (UNDECIDED.includes(error.code)) mayBeHeld = true;
       if (PROVEN.includes(error.code)) mayBeHeld = false;
       if (mayBeHeld && PERMANENT.includes(error.code) && (await hasBlocksFrom(node, 1))) {
-        mayBeHeld = false;
+        // A gateway may have changed to this node after another one gave the rejection.
+        mayBeHeld = (await node.call('tx.get', { id: transaction.id })).where !== 'unknown';
       }
       // Another node may hold what this one rejects.
       if (mayBeHeld || TEMPORARY.includes(error.code)) throw node.unavailable(error.message, error);
