@@ -174,11 +174,11 @@ static int serve(struct vt_ide *ide)
         return ide->cli->exit_code;
     }
     for (; !vt_interrupted && now_ns < end_ns; now_ns = vt_clock_mono_ns()) {
-        vt_web_server_turn(&ide->server, vt_ide_finish_jobs(ide, now_ns) > 0
+        vt_web_server_turn(&ide->server, vt_ide_finish_jobs(ide, now_ns, 0) > 0
                                              ? BUSY_TURN_MS
                                              : IDLE_TURN_MS);
     }
-    (void)vt_ide_finish_jobs(ide, UINT64_MAX);
+    (void)vt_ide_finish_jobs(ide, now_ns, 1);
     vt_cli_forget_error(ide->cli);
     return 0;
 }

@@ -46,7 +46,7 @@ void vt_ide_refuse_path(struct vt_http_call *exchange, const char *path,
 void vt_ide_start_job(struct vt_ide *ide, struct vt_http_call *exchange,
                       const struct vt_json *call);
 /* Replies for the jobs that have ended, and stops those whose deadline is not
- * after now_ns. Returns how many still run. */
-size_t vt_ide_finish_jobs(struct vt_ide *ide, uint64_t now_ns);
+ * after now_ns, or all if the IDE is stopping. Returns how many still run. */
+size_t vt_ide_finish_jobs(struct vt_ide *ide, uint64_t now_ns, int is_stopping);
 
 #endif

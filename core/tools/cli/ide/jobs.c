@@ -305,13 +305,13 @@ static void reply_with_output(const struct vt_ide_job *job, int status)
     vt_buf_fini(&output);
 }
 
-size_t vt_ide_finish_jobs(struct vt_ide *ide, uint64_t now_ns)
+size_t vt_ide_finish_jobs(struct vt_ide *ide, uint64_t now_ns, int is_stopping)
 {
     size_t running = 0;
 
     for (size_t i = 0; i < VT_IDE_JOBS_MAX; i++) {
         struct vt_ide_job *job = &ide->jobs[i];
-        const int is_late = now_ns >= job->deadline_ns;
+        const int is_late = is_stopping || now_ns >= job->deadline_ns;
         int status = 0;
 
         if (job->pid == 0) {
@@ -325,7 +325,7 @@ size_t vt_ide_finish_jobs(struct vt_ide *ide, uint64_t now_ns)
             running++;
             continue;
         }
-        if (now_ns == UINT64_MAX && !WIFEXITED(status)) {
+        if (is_stopping && !WIFEXITED(status)) {
             vt_web_refuse(job->exchange, VT_WEB_UNAVAILABLE, "stopped",
                           "the IDE was stopped while the command ran; start it "
                           "again and check what the command has done");
