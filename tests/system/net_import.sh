@@ -368,8 +368,12 @@ cp killed.csv weekly.csv
 refused 4 "batch 'killed' has sent 1" import weekly.csv --request-id weekly --dry-run
 expect 0 import weekly.csv --request-id weekly --dry-run --node "$(cat relay)"
 
-echo "== a node that is far ahead gets no expiry"
+echo "== a node that is far ahead gets no expiry, and does not date the journal"
 echo future >relay.mode
+printf 'to,amount,asset\n%s,0.00000077,TGAS\n' "$cat" >future.csv
+expect 0 import future.csv --valid-for 99 --node "$(cat relay)"
+same "$(jq -s 'map(.time_ms // empty) | max | . > 0 and . < (now + 1800) * 1000' \
+    "$(journal future)")" true "the journal's time with nonces"
 refused 1 "minutes ahead of this machine's" import weekly.csv --request-id weekly \
     --node "$(cat relay)"
 

@@ -35,7 +35,7 @@ static int read_chain(struct vt_import *im)
                         &im->gas) != 0) {
         return cli->exit_code;
     }
-    im->now_ms = vt_cli_node_time_ms(cli, im->status);
+    vt_import_read_time(im, im->status);
     fee_min = vt_json_text_or(im->status, "gas.fee_min", "0");
     decimals = im->gas == NULL ? 0 : im->gas->asset.decimals;
     if (im->gas == NULL ||

@@ -256,6 +256,9 @@ int vt_import_is_named_copy(const char *batch, const char *other);
 /* settle.c: reads the account, and records the outcome of each pending attempt
  * that has one by now. */
 int vt_import_settle(struct vt_import *im);
+/* Sets now_ms to the node's time. If that is too far ahead to be trusted with
+ * the journal's times and a file's dates, this machine's clock replaces it. */
+void vt_import_read_time(struct vt_import *im, const struct vt_json *status);
 int vt_import_add_pending(struct vt_import *im, struct vt_attempt *attempt);
 int vt_import_record(struct vt_import *im, struct vt_attempt *a,
                      const struct vt_attempt *outcome);

@@ -16,6 +16,7 @@
 #include "modules/bank/cli/import/import.h"
 
 #include <inttypes.h>
+#include <time.h>
 
 struct inquiry {
     struct vt_import *im;
@@ -39,6 +40,16 @@ int vt_import_add_pending(struct vt_import *im, struct vt_attempt *attempt)
     return 0;
 }
 
+void vt_import_read_time(struct vt_import *im, const struct vt_json *status)
+{
+    const uint64_t node_ms = vt_cli_node_time_ms(im->cli, status);
+    struct vt_err err = VT_ERR_INIT;
+
+    im->now_ms = vt_client_check_time(node_ms, &err) == VT_OK
+                     ? node_ms
+                     : (uint64_t)time(NULL) * 1000;
+}
+
 static int read_account(struct vt_import *im)
 {
     struct vt_import_account *account = &im->account;
@@ -53,7 +64,7 @@ static int read_account(struct vt_import *im)
     if (answer == NULL) {
         return im->cli->exit_code;
     }
-    im->now_ms = vt_cli_node_time_ms(im->cli, im->status);
+    vt_import_read_time(im, im->status);
     if (!vt_json_bool_or(answer, "caught_up", 1)) {
         code = vt_cli_fail(im->cli, VT_EXIT_FAILED, "not_caught_up",
                            "the node has not caught up with chain %s; use "
