@@ -96,6 +96,34 @@ expect 0 vtchain tx send "$bob" 11 --key pair --keys ann --unsigned other.tx
 expect 4 vtchain tx combine other.tx ann.sig cas.sig
 has "$err" "another transaction"
 
+# A damaged file is refused with a reason, or gives the very same transaction.
+mkdir damaged
+python3 - <<'END'
+import random
+from pathlib import Path
+
+rng = random.Random(1)
+for name in ("pay.tx", "ann.sig"):
+    text = Path(name).read_text()
+    for number in range(40):
+        at, insert = rng.randrange(len(text)), rng.choice(["", *'"[{0a,-.\xe9\0'])
+        damaged = text[:at] + insert + text[at + rng.randrange(2):]
+        Path(f"damaged/{number}-{name}").write_bytes(damaged.encode())
+END
+expect 0 vtchain tx combine pay.tx ann.sig cas.sig --json
+intact=$(json .raw)
+for file in damaged/*; do
+    case $file in
+    *.tx) run vtchain tx combine "$file" ann.sig cas.sig --json ;;
+    *) run vtchain tx combine pay.tx "$file" cas.sig --json ;;
+    esac
+    if [ "$code" = 0 ]; then
+        same "$(json .raw)" "$intact" "the transaction from $file"
+    else
+        same "$code $(json '.error.message | length > 0')" "4 true" "$file: $out"
+    fi
+done
+
 before=$(balance "$bob")
 expect 0 vtchain tx combine pay.tx ann.sig cas.sig
 raw=$out
