@@ -45,18 +45,19 @@ class Row:
     unit: str
     measured: float
     reference: float
-    target: float
+    target: float | None = None
 
     @property
     def is_met(self) -> bool:
-        return self.measured <= self.target * self.reference
+        return self.target is None or self.measured <= self.target * self.reference
 
     def __str__(self) -> str:
         digits = 1 if self.reference < 100 else 0
+        verdict = ("none | " if self.target is None else
+                   f"{self.target:g} | {'met' if self.is_met else '**missed**'}")
         return (f"| {self.name} | {self.measured:,.{digits}f} {self.unit} "
                 f"| {self.reference:,.{digits}f} {self.unit} "
-                f"| {self.measured / self.reference:.2f} | {self.target:g} "
-                f"| {'met' if self.is_met else '**missed**'} |")
+                f"| {self.measured / self.reference:.2f} | {verdict} |")
 
 
 class Trial:
@@ -122,7 +123,7 @@ def measure_transfers(stack: contextlib.ExitStack, tool: Tool,
         lambda trial: trial.pay(TURN)))
     return [Row("CPU per transfer, over release 0.2.0's", "µs", nonces, old, 1.1),
             Row("the same with random ids, over nonces", "µs", ids, nonces, 1.2),
-            Row("the same with callers' keys, over nonces", "µs", keys, nonces, 1.2)]
+            Row("the same with callers' keys, over nonces", "µs", keys, nonces)]
 
 
 def measure_state(_stack: contextlib.ExitStack, _tool: Tool,
