@@ -226,7 +226,7 @@ vt_status vt_api_add_chain(struct vt_api *api, const char *name,
     c->chain = chain;
     c->monitor = monitor;
     c->archive = archive;
-    c->rules = vt_chain_rules(chain);
+    c->rules = c->genesis_rules = vt_chain_rules(chain);
     c->config = vt_chain_conf(chain);
     c->id = *vt_chain_id(chain);
     return publish(api, c);
@@ -241,7 +241,7 @@ vt_status vt_api_add_far(struct vt_api *api, const struct vt_far_args *args,
     if (status != VT_OK) {
         return status;
     }
-    chain->rules = args->rules;
+    chain->rules = chain->genesis_rules = args->rules;
     chain->config = args->config;
     chain->id = *chain_id;
     chain->far = args->table;

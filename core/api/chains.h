@@ -45,6 +45,7 @@ struct vt_api_chain {
     _Atomic int far_is_open;       /* its channel policy, as last reported */
     uint64_t revocations_imported; /* see auth.c */
     const struct vt_rules *_Atomic rules; /* of the epoch last seen */
+    const struct vt_rules *genesis_rules;
     const struct vt_chain_config *config;
     struct vt_hash id;
     uint32_t block_reads, replays;

@@ -59,6 +59,12 @@ static inline struct vt_amount vt_entry_balance(
                                      : entry->posting.from.balance;
 }
 
+static inline uint64_t vt_entry_sequence(const struct vt_statement_entry *entry)
+{
+    return vt_entry_is_credit(entry) ? entry->posting.to.sequence
+                                     : entry->posting.from.sequence;
+}
+
 static inline struct vt_amount vt_entry_balance_before(
     const struct vt_statement_entry *entry)
 {

@@ -4,17 +4,60 @@
  */
 #include "ledger/posting.h"
 
-#include "base/bytes.h"
-
-#define PARTY_MAX (1u + VT_ADDRESS_LEN + 16u)
-#define HEAD_MAX (6u + 2 * PARTY_MAX + 1u + VT_HASH_LEN + 16u + 2u)
+#define AMOUNT_LEN 16u
+#define PARTY_MAX (1u + VT_ADDRESS_LEN + 17u + 9u)
+#define HEAD_MAX (7u + 2 * PARTY_MAX + 1u + VT_HASH_LEN + 17u + 3u)
 _Static_assert(HEAD_MAX + VT_POSTING_REFERENCE_MAX == VT_POSTING_MAX,
                "the header states the largest posting");
-_Static_assert(6u + 2u + 1u + 16u + 2u == VT_POSTING_MIN,
-               "the header states the smallest posting");
 
 /* Most postings are in a native asset, whose id need not be stored. */
 enum asset_form { TOKEN, GAS, REGISTERED };
+
+static size_t significant_bytes(uint64_t number)
+{
+    return number == 0 ? 0 : 8 - (size_t)__builtin_clzll(number) / 8;
+}
+
+/* Writing all 16 bytes is faster than a loop whose length varies. */
+uint8_t *vt_posting_put_number(uint8_t *at, struct vt_amount number)
+{
+    const size_t len = number.hi != 0 ? 8 + significant_bytes(number.hi)
+                                      : significant_bytes(number.lo);
+
+    at[0] = (uint8_t)len;
+    vt_put_u64(at + 1, number.lo);
+    vt_put_u64(at + 9, number.hi);
+    return at + 1 + len;
+}
+
+struct vt_amount vt_posting_take_amount(struct vt_rd *rd)
+{
+    const struct vt_view bytes = vt_rd_bytes(rd, vt_rd_u8(rd));
+    uint8_t padded[AMOUNT_LEN] = {0};
+
+    if (bytes.len == 0) {
+        return vt_amount_u64(0);
+    }
+    if (bytes.len > AMOUNT_LEN || bytes.ptr[bytes.len - 1] == 0) {
+        rd->failed = 1;
+        return vt_amount_u64(0);
+    }
+    /* Most numbers take one load, if enough bytes follow them. */
+    if (bytes.len <= 8 && rd->left >= 8 - bytes.len) {
+        return vt_amount_u64(vt_get_u64(bytes.ptr) &
+                             UINT64_MAX >> 8 * (8 - bytes.len));
+    }
+    memcpy(padded, bytes.ptr, bytes.len);
+    return (struct vt_amount){vt_get_u64(padded), vt_get_u64(padded + 8)};
+}
+
+uint64_t vt_posting_take_up_to(struct vt_rd *rd, uint64_t most)
+{
+    const struct vt_amount number = vt_posting_take_amount(rd);
+
+    rd->failed |= number.hi != 0 || number.lo > most;
+    return rd->failed ? 0 : number.lo;
+}
 
 static uint8_t *put_party(uint8_t *at, const struct vt_party *party)
 {
@@ -23,8 +66,8 @@ static uint8_t *put_party(uint8_t *at, const struct vt_party *party)
         return at;
     }
     memcpy(at, party->address.b, VT_ADDRESS_LEN);
-    vt_amount_put(party->balance, at + VT_ADDRESS_LEN);
-    return at + PARTY_MAX - 1;
+    at = vt_posting_put_number(at + VT_ADDRESS_LEN, party->balance);
+    return vt_posting_put_number(at, vt_amount_u64(party->sequence));
 }
 
 static enum asset_form form_of(const struct vt_hash *asset)
@@ -47,21 +90,21 @@ static uint8_t *put_asset(uint8_t *at, const struct vt_hash *asset)
 void vt_posting_put(struct vt_buf *list, const struct vt_posting *posting)
 {
     struct vt_view reference = posting->cause.reference;
-    uint8_t head[HEAD_MAX];
-    uint8_t *at = head + 6;
+    uint8_t head[HEAD_MAX + AMOUNT_LEN];
+    uint8_t *at = head;
 
     if (reference.len > VT_POSTING_REFERENCE_MAX) {
         reference.len = VT_POSTING_REFERENCE_MAX;
     }
-    head[0] = (uint8_t)posting->origin.kind;
-    vt_put_u32(head + 1, posting->origin.index);
-    head[5] = (uint8_t)posting->cause.reason;
+    *at++ = (uint8_t)posting->origin.kind;
+    at = vt_posting_put_number(at, vt_amount_u64(posting->origin.index));
+    *at++ = (uint8_t)posting->cause.reason;
     at = put_party(at, &posting->from);
     at = put_party(at, &posting->to);
     at = put_asset(at, &posting->asset);
-    vt_amount_put(posting->amount, at);
-    vt_put_u16(at + 16, (uint16_t)reference.len);
-    (void)vt_buf_put(list, head, (size_t)(at + 18 - head));
+    at = vt_posting_put_number(at, posting->amount);
+    at = vt_posting_put_number(at, vt_amount_u64(reference.len));
+    (void)vt_buf_put(list, head, (size_t)(at - head));
     (void)vt_buf_put(list, reference.ptr, reference.len);
 }
 
@@ -78,7 +121,8 @@ static void take_party(struct vt_rd *rd, struct vt_party *out)
     *out = (struct vt_party){.kind = take_below(rd, VT_PARTY_KINDS)};
     if (out->kind == VT_PARTY_ADDRESS) {
         vt_rd_copy(rd, out->address.b, VT_ADDRESS_LEN);
-        out->balance = vt_rd_amount(rd);
+        out->balance = vt_posting_take_amount(rd);
+        out->sequence = vt_posting_take_up_to(rd, UINT64_MAX);
     }
 }
 
@@ -89,7 +133,7 @@ int vt_posting_take(struct vt_view *list, struct vt_posting *out)
 
     vt_rd_init(&rd, *list);
     out->origin.kind = take_below(&rd, VT_POSTING_ORIGINS);
-    out->origin.index = vt_rd_u32(&rd);
+    out->origin.index = (uint32_t)vt_posting_take_up_to(&rd, UINT32_MAX);
     out->cause.reason = take_below(&rd, VT_REASONS);
     take_party(&rd, &out->from);
     take_party(&rd, &out->to);
@@ -99,9 +143,10 @@ int vt_posting_take(struct vt_view *list, struct vt_posting *out)
         vt_rd_copy(&rd, out->asset.b, VT_HASH_LEN);
         rd.failed |= form_of(&out->asset) != REGISTERED;
     }
-    out->amount = vt_rd_amount(&rd);
-    out->cause.reference = vt_rd_bytes(&rd, vt_rd_u16(&rd));
-    if (rd.failed || out->cause.reference.len > VT_POSTING_REFERENCE_MAX) {
+    out->amount = vt_posting_take_amount(&rd);
+    out->cause.reference = vt_rd_bytes(
+        &rd, (size_t)vt_posting_take_up_to(&rd, VT_POSTING_REFERENCE_MAX));
+    if (rd.failed) {
         return 0;
     }
     *list = vt_view_of(rd.ptr, rd.left);

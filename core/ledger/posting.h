@@ -10,11 +10,11 @@
 #ifndef VT_LEDGER_POSTING_H
 #define VT_LEDGER_POSTING_H
 
+#include "base/bytes.h"
 #include "wire/tx.h"
 
 #define VT_POSTING_REFERENCE_MAX 256u                    /* bytes */
-#define VT_POSTING_MIN 27u                               /* bytes, encoded */
-#define VT_POSTING_MAX (133u + VT_POSTING_REFERENCE_MAX) /* bytes, encoded */
+#define VT_POSTING_MAX (156u + VT_POSTING_REFERENCE_MAX) /* bytes, encoded */
 #define VT_POSTINGS_MAX ((size_t)1 << 30) /* bytes of one block's list */
 
 /* Roots depend on the numbers of these three enums, so they only grow at the
@@ -64,9 +64,12 @@ enum vt_reason {
 
 struct vt_party {
     enum vt_party_kind kind;
-    /* These two are set only for VT_PARTY_ADDRESS. */
+    /* These are set only for VT_PARTY_ADDRESS. */
     struct vt_address address;
     struct vt_amount balance; /* right after this side of the posting */
+    /* Counts the debits and credits of that balance from 1. It is 0 until the
+     * block ends (posting_count.h), and before rule version 3. */
+    uint64_t sequence;
 };
 
 #define VT_SUPPLY ((struct vt_party){.kind = VT_PARTY_SUPPLY})
@@ -76,7 +79,7 @@ struct vt_party {
 static inline struct vt_party vt_party_at(const struct vt_address *address,
                                           struct vt_amount balance)
 {
-    return (struct vt_party){VT_PARTY_ADDRESS, *address, balance};
+    return (struct vt_party){VT_PARTY_ADDRESS, *address, balance, 0};
 }
 
 static inline int vt_party_is(const struct vt_party *party,
@@ -106,6 +109,13 @@ struct vt_posting {
     struct vt_amount amount; /* above zero */
     struct vt_posting_cause cause;
 };
+
+/* A number is a length and that many little-endian bytes, of which the last is
+ * not zero. Writing needs room for 17 bytes, and returns the number's end.
+ * Taking fails the reader at another form, or at a number above `most`. */
+uint8_t *vt_posting_put_number(uint8_t *at, struct vt_amount number);
+struct vt_amount vt_posting_take_amount(struct vt_rd *rd);
+uint64_t vt_posting_take_up_to(struct vt_rd *rd, uint64_t most);
 
 /* Appends a posting to a list. A longer reference is cut to the limit. */
 void vt_posting_put(struct vt_buf *list, const struct vt_posting *posting);

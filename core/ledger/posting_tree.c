@@ -8,6 +8,7 @@
 #include "base/hash_batch.h"
 #include "ledger/internal.h"
 #include "ledger/module.h"
+#include "ledger/posting_count.h"
 
 #define POSTING_TAG "VTC/posting/1"
 
@@ -33,29 +34,28 @@ vt_status vt_posting_leaves(struct vt_view list, vt_tx_id_at *id_at,
                             const void *txs, struct vt_buf *out)
 {
     static const struct vt_hash no_tx;
-    const size_t start = out->len;
-    /* The batch writes its results late, so the buffer must not move. */
-    struct vt_hash *leaves =
-        (void *)vt_buf_grow(out, list.len / VT_POSTING_MIN * sizeof *leaves);
+    struct vt_hash leaves[64];
     struct vt_view rest = list;
     struct vt_hash_batch batch;
     struct vt_posting posting;
-    size_t count = 0;
+    const size_t room = sizeof leaves / sizeof leaves[0];
+    size_t count;
 
-    if (leaves == NULL) {
-        return out->failed;
-    }
     vt_hash_batch_init(&batch, POSTING_TAG);
-    for (; vt_posting_take(&rest, &posting); list = rest) {
-        add_leaf(&batch,
-                 posting.origin.kind == VT_POSTED_BY_TRANSACTION
-                     ? id_at(txs, posting.origin.index)
-                     : &no_tx,
-                 vt_view_of(list.ptr, list.len - rest.len), &leaves[count++]);
-    }
-    vt_hash_batch_flush(&batch);
-    out->len = start + count * sizeof *leaves;
-    return VT_OK;
+    do {
+        for (count = 0; count < room && vt_posting_take(&rest, &posting);
+             list = rest) {
+            add_leaf(&batch,
+                     posting.origin.kind == VT_POSTED_BY_TRANSACTION
+                         ? id_at(txs, posting.origin.index)
+                         : &no_tx,
+                     vt_view_of(list.ptr, list.len - rest.len),
+                     &leaves[count++]);
+        }
+        vt_hash_batch_flush(&batch);
+        (void)vt_buf_put(out, leaves, count * sizeof leaves[0]);
+    } while (count == room);
+    return out->failed;
 }
 
 void vt_posted_block_leaf(const struct vt_posted_block *block,
@@ -69,6 +69,15 @@ void vt_posted_block_leaf(const struct vt_posted_block *block,
     vt_put_u32(bytes + 20, block->posting_count);
     memcpy(bytes + 24, block->root.b, VT_HASH_LEN);
     vt_hash_bytes("VTC/postedblock/1", bytes, sizeof bytes, out);
+}
+
+uint64_t vt_posting_tree_since(const struct vt_posting_tree *tree,
+                               const struct vt_rules *genesis)
+{
+    if (genesis->version >= VT_RULES_POSTING_TREE) {
+        return 0;
+    }
+    return tree->blocks > 0 ? tree->since_ms : UINT64_MAX;
 }
 
 /* The root of the subtree with 2^level leaves that ends with a step's leaf. */
@@ -106,16 +115,17 @@ int vt_posting_tree_commit(struct vt_exec *x, const struct vt_receipt *receipts,
     struct vt_posted_block block = {.height = x->block.height,
                                     .time_ms = (uint64_t)x->block.time_ms,
                                     .tx_count = tx_count};
-    const struct vt_view list = vt_exec_postings(x);
     struct vt_buf leaves = VT_BUF_INIT(SIZE_MAX);
     struct vt_posting_tree tree;
 
-    if (x->rules->version < VT_RULES_POSTING_TREE || list.len == 0 ||
-        x->store->failed != VT_OK) {
+    if (x->rules->version < VT_RULES_POSTING_TREE ||
+        vt_exec_postings(x).len == 0 || x->store->failed != VT_OK) {
         return 0;
     }
+    vt_postings_number(x->store);
     vt_store_fail(x->store,
-                  vt_posting_leaves(list, id_in_receipt, receipts, &leaves));
+                  vt_posting_leaves(vt_exec_postings(x), id_in_receipt,
+                                    receipts, &leaves));
     block.posting_count = (uint32_t)(leaves.len / VT_HASH_LEN);
     vt_store_fail(x->store, vt_merkle_root((const void *)leaves.data,
                                            block.posting_count, &block.root));
@@ -125,6 +135,8 @@ int vt_posting_tree_commit(struct vt_exec *x, const struct vt_receipt *receipts,
     vt_posting_tree_grow(out, &tree);
     if (tree.blocks == 1) {
         tree.first_height = block.height;
+        /* The parent may have followed older rules. */
+        tree.since_ms = (uint64_t)x->block.parent_time_ms + 1;
     }
     vt_posting_tree_save(x->store, &tree);
     return 1;

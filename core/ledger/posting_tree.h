@@ -39,11 +39,16 @@ vt_status vt_posting_leaves(struct vt_view list, vt_tx_id_at *id_at,
 void vt_posted_block_leaf(const struct vt_posted_block *block,
                           struct vt_hash *out);
 
+/* The time from which the tree has all postings of a chain that began with
+ * these rules. */
+uint64_t vt_posting_tree_since(const struct vt_posting_tree *tree,
+                               const struct vt_rules *genesis);
+
 /* Adds a step's leaf to its tree. */
 void vt_posting_tree_grow(const struct vt_posting_step *step,
                           struct vt_posting_tree *out);
-/* Ends an execution: adds its postings, if any, to the tree in its store. Then
- * it returns 1 and *out. Errors stay in the store. */
+/* Ends an execution: numbers its postings, if any, and adds them to the tree in
+ * its store. Then it returns 1 and *out. Errors stay in the store. */
 int vt_posting_tree_commit(struct vt_exec *x, const struct vt_receipt *receipts,
                            uint32_t tx_count, struct vt_posting_step *out);
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 help: The kernel keeps accounts, charges fees, and provides ordered collections and timers.
-limits: {VT_INDEX_PAGE_MAX: 32, VT_TIMER_PAYLOAD_MAX: 1024, VT_TIMERS_PER_BLOCK: 256}
+limits: {VT_INDEX_PAGE_MAX: 32, VT_TIMER_PAYLOAD_MAX: 1024, VT_TIMERS_PER_BLOCK: 256, VT_BUCKET_MAX: 20}
 
 records:
   address_item:
@@ -21,6 +21,12 @@ records:
     help: The root of a perfect subtree.
     fields:
       hash: {type: hash, help: The hash.}
+  posting_counter:
+    help: How many debits and credits a balance has had under rule version 3.
+    fields:
+      high: {type: u64, help: The upper half of the balance's name.}
+      low: {type: u64, help: The lower half.}
+      postings: {type: u64, help: The last sequence number.}
   counter:
     help: The number of entries in a numbered series.
     fields:
@@ -109,8 +115,19 @@ state:
     valid: p->peak_count == (uint32_t)__builtin_popcountll(p->blocks)
     fields:
       first_height: {type: u64, help: The block of its first leaf.}
+      since_ms: {type: u64, help: It has all postings from this time on.}
       blocks: {type: u64, help: How many leaves it has.}
       peaks: {type: array, of: tree_peak, count: peak_count, length: u8, max: 64, help: "One for each set bit of `blocks`, the largest subtree first."}
+  counter_bucket:
+    help: A node of the trie of posting counters. Its key is the first `depth` pairs of bits of their names.
+    since: 3
+    tag: 113
+    domain: VTC/counterbucket/1
+    key: {depth: u8, high: u64, low: u64}
+    valid: '!p->is_split || p->count == 0'
+    fields:
+      is_split: {type: bool, help: Whether the counters are in the four nodes below.}
+      counters: {type: array, of: posting_counter, count: count, length: u8, max: VT_BUCKET_MAX, help: The counters in the order of their names.}
 
 queries:
   request: {entry: request_entry, help: Look up the transaction that ran under a sender's request id.}

@@ -6,8 +6,6 @@
 
 #include "base/bytes.h"
 
-#define AMOUNT_LEN 16u
-
 /* The bits of a posting's first byte. */
 enum {
     ORIGIN_BITS = 3,
@@ -36,22 +34,9 @@ static void put_bytes(struct encoder *e, const void *bytes, size_t len)
     }
 }
 
-static size_t significant_bytes(uint64_t number)
-{
-    return number == 0 ? 0 : 8 - (size_t)__builtin_clzll(number) / 8;
-}
-
-/* Writes all 16 bytes, which is faster than a loop whose length varies. What
- * follows overwrites the high zeros, and VT_PART_MAX has room for the last. */
 static void put_number(struct encoder *e, struct vt_amount number)
 {
-    const size_t len = number.hi != 0 ? 8 + significant_bytes(number.hi)
-                                      : significant_bytes(number.lo);
-
-    e->at[0] = (uint8_t)len;
-    vt_put_u64(e->at + 1, number.lo);
-    vt_put_u64(e->at + 9, number.hi);
-    e->at += 1 + len;
+    e->at = vt_posting_put_number(e->at, number);
 }
 
 static void put_party(struct encoder *e, const struct vt_party *party)
@@ -73,6 +58,7 @@ static void put_party(struct encoder *e, const struct vt_party *party)
         put_bytes(e, party->address.b, VT_ADDRESS_LEN);
     }
     put_number(e, party->balance);
+    put_number(e, vt_amount_u64(party->sequence));
 }
 
 static void put_posting(struct encoder *e, const struct vt_posting *posting,
@@ -120,27 +106,6 @@ size_t vt_part_encode(struct vt_view *list, const struct vt_tx *txs,
 
 /* ---- reading ------------------------------------------------------------- */
 
-static struct vt_amount take_amount(struct vt_rd *rd)
-{
-    const struct vt_view bytes = vt_rd_bytes(rd, vt_rd_u8(rd));
-    struct vt_amount amount = vt_amount_u64(0);
-
-    rd->failed |= bytes.len > AMOUNT_LEN;
-    for (size_t i = 0; i < bytes.len && !rd->failed; i++) {
-        *(i < 8 ? &amount.lo : &amount.hi) |= (uint64_t)bytes.ptr[i]
-                                              << 8 * (i % 8);
-    }
-    return amount;
-}
-
-static uint32_t take_up_to(struct vt_rd *rd, uint32_t most)
-{
-    const struct vt_amount number = take_amount(rd);
-
-    rd->failed |= number.hi != 0 || number.lo > most;
-    return rd->failed ? 0 : (uint32_t)number.lo;
-}
-
 static void take_party(struct vt_part_reader *r, struct vt_party *out)
 {
     const uint32_t tag = vt_rd_u8(&r->rd);
@@ -159,7 +124,8 @@ static void take_party(struct vt_part_reader *r, struct vt_party *out)
     r->rd.failed |= number >= r->address_count;
     if (!r->rd.failed) {
         memcpy(out->address.b, r->addresses[number], VT_ADDRESS_LEN);
-        out->balance = take_amount(&r->rd);
+        out->balance = vt_posting_take_amount(&r->rd);
+        out->sequence = vt_posting_take_up_to(&r->rd, UINT64_MAX);
     }
 }
 
@@ -183,7 +149,7 @@ int vt_part_next(struct vt_part_reader *reader)
     }
     flags = vt_rd_u8(rd);
     out->origin.kind = flags & ORIGIN_BITS;
-    out->origin.index = take_up_to(rd, UINT32_MAX);
+    out->origin.index = (uint32_t)vt_posting_take_up_to(rd, UINT32_MAX);
     if ((flags & HAS_TX) != 0) {
         reader->tx = vt_rd_bytes(rd, VT_HASH_LEN).ptr;
     } else if (out->origin.kind != VT_POSTED_BY_TRANSACTION) {
@@ -197,9 +163,9 @@ int vt_part_next(struct vt_part_reader *reader)
     if ((flags & HAS_ASSET) != 0) {
         vt_rd_copy(rd, out->asset.b, VT_HASH_LEN);
     }
-    out->amount = take_amount(rd);
-    out->cause.reference =
-        vt_rd_bytes(rd, take_up_to(rd, VT_POSTING_REFERENCE_MAX));
+    out->amount = vt_posting_take_amount(rd);
+    out->cause.reference = vt_rd_bytes(
+        rd, (size_t)vt_posting_take_up_to(rd, VT_POSTING_REFERENCE_MAX));
     rd->failed |= flags > ALL_BITS || reason >= VT_REASONS ||
                   (flags & ORIGIN_BITS) >= VT_POSTING_ORIGINS;
     reader->count++;

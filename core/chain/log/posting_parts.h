@@ -2,8 +2,7 @@
  *
  * posting_parts.h - the stored form of a block's postings: parts that can each
  * be read alone. A store that compacts writes every byte several times, so a
- * part leaves out high zero bytes and repeated addresses. README.md has the
- * bytes.
+ * part leaves out repeated addresses. README.md has the bytes.
  *
  * Private to core/chain. Arguments are borrowed. Thread: any.
  */
@@ -15,10 +14,9 @@
 /* A statement reads a part for each entry, so a part is about as large as what
  * a store reads at once. */
 #define VT_PART_POSTINGS 64u
-/* A posting gains at most an id, and the lengths of its numbers. The encoder
- * also writes up to 16 bytes past the end. */
-#define VT_PART_MAX                                                            \
-    (VT_PART_POSTINGS * (VT_POSTING_MAX + VT_HASH_LEN + 5u) + 16u)
+/* A posting gains at most an id. The encoder also writes up to 16 bytes past
+ * the end. */
+#define VT_PART_MAX (VT_PART_POSTINGS * (VT_POSTING_MAX + VT_HASH_LEN) + 16u)
 
 /* Takes the next part from a list, and returns its length, or 0 at the end.
  * Unless `txs` is NULL, it has the block's transactions, whose ids are stored.

@@ -5,6 +5,8 @@
 #include "base/arena.h"
 #include "base/map.h"
 #include "ledger/module.h"
+#include "ledger/posting_count.h"
+#include "ledger/posting_tree.h"
 #include "modules/bank/changes.h"
 
 #define MEMORY_MAX ((size_t)1 << 30)
@@ -19,10 +21,13 @@ struct account_key {
 struct sums {
     struct vt_amount debits, credits; /* modulo 2^128 */
     struct vt_amount balance;         /* of an address, after the last one */
+    uint64_t sequence;                /* the same */
     int has_changed;                  /* according to the state */
 };
 
 struct audit {
+    const struct vt_exec *x;
+    struct vt_ledger_store before; /* reads the parent state */
     struct vt_map *accounts;
     struct vt_arena arena;
     const char *why;
@@ -59,6 +64,24 @@ static struct sums *sums_of(struct audit *a, const struct account_key *key,
     return sums;
 }
 
+static void follow_sequence(struct audit *a, const struct account_key *key,
+                            struct sums *sums, uint64_t sequence)
+{
+    uint64_t expected = 0;
+
+    if (key->kind == VT_PARTY_ADDRESS &&
+        a->x->rules->version >= VT_RULES_POSTING_TREE) {
+        expected = 1 + (sums->sequence > 0
+                            ? sums->sequence
+                            : vt_balance_count_load(&a->before, &key->address,
+                                                    &key->asset));
+    }
+    if (sequence != expected) {
+        a->why = "a posting's sequence number does not follow the previous one";
+    }
+    sums->sequence = sequence;
+}
+
 static void add_side(struct audit *a, const struct vt_posting *posting,
                      int is_credit)
 {
@@ -78,6 +101,7 @@ static void add_side(struct audit *a, const struct vt_posting *posting,
         !is_balanced(sums->balance, credit, party->balance, debit)) {
         a->why = "a posting's balance does not follow from the previous one";
     }
+    follow_sequence(a, &key, sums, party->sequence);
     sums->balance = party->balance;
     sums->debits = wrapping_sum(sums->debits, debit);
     sums->credits = wrapping_sum(sums->credits, credit);
@@ -114,15 +138,22 @@ static int is_in_state(const struct account_key *key)
            (key->kind != VT_PARTY_SUPPLY || !vt_asset_is_native(&key->asset));
 }
 
-static void check_unchanged(struct audit *a)
+static void check_totals(struct audit *a)
 {
     size_t position = 0;
     const void *key;
     void *value;
 
     while (vt_map_next(a->accounts, &position, &key, &value)) {
+        const struct account_key *account = key;
         const struct sums *sums = value;
 
+        if (sums->sequence > 0 &&
+            sums->sequence != vt_balance_count_load(a->x->store,
+                                                    &account->address,
+                                                    &account->asset)) {
+            a->why = "a balance's counter is not its last sequence number";
+        }
         if (!sums->has_changed && is_in_state(key) &&
             vt_amount_cmp(sums->debits, sums->credits) != 0) {
             a->why = "the postings change an account that stayed as it was";
@@ -132,7 +163,8 @@ static void check_unchanged(struct audit *a)
 
 const char *vt_bank_audit_postings(const struct vt_exec *x)
 {
-    struct audit a = {.accounts = vt_map_new(sizeof(struct account_key),
+    struct audit a = {.x = x,
+                      .accounts = vt_map_new(sizeof(struct account_key),
                                              UINT32_C(1) << 23, x->block.seed)};
     struct vt_view list = vt_exec_postings(x);
     struct vt_posting posting;
@@ -141,12 +173,14 @@ const char *vt_bank_audit_postings(const struct vt_exec *x)
         return "there is no memory to audit the postings";
     }
     vt_arena_init(&a.arena, MEMORY_MAX);
+    vt_store_init(&a.before, x->store->parent, x->block.seed);
     while (vt_posting_take(&list, &posting)) {
         add_side(&a, &posting, 0);
         add_side(&a, &posting, 1);
     }
     vt_bank_visit_changes(x, compare, &a);
-    check_unchanged(&a);
+    check_totals(&a);
+    vt_store_fini(&a.before);
     vt_map_free(a.accounts);
     vt_arena_fini(&a.arena);
     return a.why;

@@ -10,6 +10,7 @@
 #include "base/status.h"
 #include "base/utc.h"
 #include "chain/statement.h"
+#include "ledger/posting_count.h"
 #include "ledger/posting_tree.h"
 #include "modules/bank/bank.h"
 
@@ -190,6 +191,19 @@ static void put_entry_proof(struct vt_answer *a, const char *name,
     vt_buf_fini(&proof);
 }
 
+static void put_count_proof(struct vt_answer *a, const struct vt_state *state,
+                            const struct vt_address *owner,
+                            const struct vt_hash *asset)
+{
+    struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
+
+    if (vt_balance_count_prove(state, owner, asset, &proof) != VT_OK) {
+        vt_answer_fail(a, VT_RPC_INTERNAL, "the state cannot be read");
+    }
+    vt_describe_hex(&a->d, "count_proof", vt_buf_view(&proof));
+    vt_buf_fini(&proof);
+}
+
 static void answer_anchor(struct vt_answer *a, const struct vt_args *args,
                           const struct vt_snap *snap)
 {
@@ -209,10 +223,14 @@ static void answer_anchor(struct vt_answer *a, const struct vt_args *args,
     vt_describe_number(&a->d, "time_ms", (uint64_t)snap->tip->header.time_ms);
     vt_describe_number(&a->d, "first_height", tree.first_height);
     vt_describe_number(&a->d, "leaves", tree.blocks);
+    vt_describe_number(
+        &a->d, "since_ms",
+        vt_posting_tree_since(&tree, args->chain->genesis_rules));
     vt_posting_tree_key(&key);
     vt_show_state_proof(&a->json, snap, VT_LEDGER_LOG, &key);
     vt_balance_key(&args->address, &id, &key);
     put_entry_proof(a, "balance_proof", snap->below, &key);
+    put_count_proof(a, snap->below, &args->address, &id);
     vt_asset_key(&id, &key);
     put_entry_proof(a, "asset_proof", snap->below, &key);
 }

@@ -114,17 +114,18 @@ api:
         height: number The newest executed block.
     account.anchor:
       help: >-
-        Proves an account's balance, its asset and the posting tree, all against the newest header. The proof of a
-        statement rests on these.
+        Proves an account's balance, the count of its postings, its asset and the posting tree, all against the newest
+        header. The proof of a statement rests on these.
       params: address [asset]
       compute: loop
       result:
         height: number The height of the state that is proven.
         time_ms: number The time of the header. That state has all earlier postings.
         first_height leaves: number The first block in the posting tree, and the number of its leaves.
+        since_ms: number The time from which the tree has all postings; 0 if the chain began with rule version 3, and 2^64 - 1 while an upgraded chain has no tree.
         key: hash The key of the posting tree.
         proof header: hex Its proof, and the header of the next block.
-        balance_proof asset_proof: hex The proofs of the entries for the balance and the asset; a native asset has no entry.
+        balance_proof count_proof asset_proof: hex The proofs of the entries for the balance, the count and the asset; a native asset has no entry.
     account.prove_postings:
       help: >-
         Proves an account's postings in one asset and one block, beginning with the posting numbered `first`. Only an

@@ -348,9 +348,8 @@ const struct vt_cli_command vt_cli_statement_commands[] = {
      .summary =
          "verify a statement from `account statement --proof` and show it",
      .details =
-         "Works offline. It proves each entry, and that the entries lead "
-         "from the opening to the closing balance. Only entries that "
-         "cancel each other exactly could have been left out.",
+         "Works offline. It proves both balances and each entry, and that no "
+         "entry of the period is missing.",
      .args = {FILE_ARG("FILE", "the statement, - for standard input")},
      .options = {GENESIS, FORMAT, DECIMAL, RECOVERIES, PLUGINS},
      .example = "vtchain account verify-statement statement.json --genesis "

@@ -9,8 +9,9 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "cli/scoped.h"
+#include "ledger/posting_count.h"
 #include "ledger/posting_tree.h"
-#include "modules/bank/changes.h"
+#include "modules/bank/bank.h"
 
 #include <inttypes.h>
 
@@ -27,7 +28,8 @@ struct check {
 
     /* How far the postings have been read. */
     struct vt_entry_place last;
-    int is_past_period;
+    uint64_t sequence; /* of the last entry; 0 before the first */
+    int has_earlier, is_past_period;
     struct vt_amount opening, balance;
     struct vt_json_maker entries;
 };
@@ -93,51 +95,50 @@ static vt_status read_balance(struct check *c, const struct vt_json *file,
     return status;
 }
 
-static vt_status read_genesis_balance(struct check *c)
+static vt_status read_count(struct check *c, const struct vt_json *file,
+                            uint64_t *out)
 {
-    SCOPED_BUF list = VT_BUF_INIT(VT_POSTINGS_MAX);
-    struct vt_posting posting;
-    struct vt_view rest;
+    SCOPED_BUF proof = VT_BUF_INIT(VT_PROOF_MAX);
 
-    vt_bank_post_genesis(c->ground->rules, &list);
-    for (rest = vt_buf_view(&list); vt_posting_take(&rest, &posting);) {
-        if (vt_party_is(&posting.to, &c->address) &&
-            vt_hash_eq(&posting.asset, &c->id)) {
-            c->opening = c->balance = posting.to.balance;
-        }
+    if (vt_json_get_hex(file, "proof.count", &proof, c->err) != VT_OK) {
+        return VT_E_CORRUPT;
     }
-    return list.failed == VT_OK ? VT_OK : REFUSE(c, "out of memory");
+    return vt_balance_count_check(&c->ground->header.state_root, &c->address,
+                                  &c->id, vt_buf_view(&proof), out) == VT_OK
+               ? VT_OK
+               : REFUSE(c, "proof.count does not lead to the state root");
 }
 
 /* ---- postings ------------------------------------------------------------ */
 
-/* An entry before the period sets the opening balance in place of the genesis
- * file. From there each balance must lead to the next, up to the first entry
- * after the period. */
+/* The entries have consecutive numbers, which begin before the period or at 1.
+ * So none is missing between them, whatever their amounts. */
 static vt_status add_entry(struct check *c,
                            const struct vt_statement_entry *entry)
 {
     const struct vt_describe d = {.json = &c->entries,
                                   .rules = c->ground->rules};
+    const int is_earlier = entry->at.time_ms < c->from_ms;
 
     if (!vt_entry_is_before(c->last, entry->at)) {
         return REFUSE(c, "a posting of block %" PRIu64 " is out of order",
                       entry->height);
     }
-    c->last = entry->at;
-    if (entry->at.time_ms < c->from_ms) {
-        c->opening = c->balance = vt_entry_balance(entry);
-        return VT_OK;
-    }
-    if (c->is_past_period) {
-        return VT_OK;
-    }
-    if (vt_amount_cmp(vt_entry_balance_before(entry), c->balance) != 0) {
+    if (vt_entry_sequence(entry) != c->sequence + 1 &&
+        (c->sequence > 0 || !is_earlier)) {
         return REFUSE(c, "entries are missing before one of block %" PRIu64,
                       entry->height);
     }
+    if (is_earlier) {
+        c->has_earlier = 1;
+        c->opening = c->balance = vt_entry_balance(entry);
+    } else if (c->sequence == 0) {
+        c->opening = c->balance = vt_entry_balance_before(entry);
+    }
+    c->last = entry->at;
+    c->sequence = vt_entry_sequence(entry);
     c->is_past_period = entry->at.time_ms >= c->to_ms;
-    if (!c->is_past_period) {
+    if (!is_earlier && !c->is_past_period) {
         c->balance = vt_entry_balance(entry);
         vt_show_statement_entry(&d, entry, &c->asset);
     }
@@ -280,16 +281,24 @@ static vt_status follow_balances(struct check *c, const struct vt_json *file)
 {
     struct vt_amount latest;
     struct vt_hash key;
+    uint64_t count;
 
     vt_posting_tree_key(&key);
     if (read_subject(c, file) != VT_OK ||
         read_entry(c, file, "proof.state.proof", VT_LEDGER_LOG, &key,
                    &vt_posting_tree_record, &c->tree) != VT_OK ||
         read_balance(c, file, &latest) != VT_OK ||
-        read_genesis_balance(c) != VT_OK || add_blocks(c, file) != VT_OK) {
+        read_count(c, file, &count) != VT_OK || add_blocks(c, file) != VT_OK) {
         return VT_E_CORRUPT;
     }
-    return c->is_past_period || vt_amount_cmp(c->balance, latest) == 0
+    if (!c->has_earlier &&
+        c->from_ms < vt_posting_tree_since(&c->tree, c->ground->rules)) {
+        return REFUSE(c, "the period begins before rule version 3");
+    }
+    if (c->sequence == 0) {
+        c->opening = c->balance = latest;
+    }
+    return c->is_past_period || c->sequence == count
                ? VT_OK
                : REFUSE(c, "entries are missing at the end");
 }

@@ -65,8 +65,7 @@ struct proving {
 
 static int is_committed(const struct proving *p, const struct vt_json *entry)
 {
-    return number_at(p->anchor, "leaves") > 0 &&
-           number_at(entry, "height") >= number_at(p->anchor, "first_height");
+    return number_at(entry, "height") >= number_at(p->anchor, "first_height");
 }
 
 /* Proves an entry, and with it up to `count` - 1 further ones of its block. */
@@ -99,7 +98,7 @@ static int prove_entry(struct proving *p, const struct vt_json *entry,
 }
 
 /* The earliest period with a proof begins after the first committed entry. */
-static int refuse_opening(const struct proving *p, int is_pruned)
+static int refuse_pruned(const struct proving *p)
 {
     const struct vt_json *entries = vt_json_at(p->statement, "entries");
     char cure[200] =
@@ -113,19 +112,15 @@ static int refuse_opening(const struct proving *p, int is_pruned)
     }
     return vt_cli_fail(
         p->cli, VT_EXIT_FAILED, "no_proof",
-        "the opening balance has no proof, because %s%s",
-        is_pruned
-            ? "that needs the account's entries before the period, and this "
-              "node has pruned them; name a coordinator that retains more "
-              "with --node, or "
-            : "the account's nearest entry is older than rule version 3; ",
+        "the opening balance has no proof, because that needs the account's "
+        "entries before the period, and this node has pruned them; name a "
+        "coordinator that retains more with --node, or %s",
         cure);
 }
 
-/* Without an earlier entry, the genesis file proves the opening balance. */
+/* Without an earlier entry under rule version 3, the numbers begin at 1. */
 static int prove_opening(struct proving *p)
 {
-    const struct vt_json *first = vt_json_at(p->statement, "entries[0]");
     const struct vt_json *before;
     SCOPED_JSON page = NULL;
 
@@ -136,13 +131,12 @@ static int prove_opening(struct proving *p)
     }
     before = vt_json_at(page, "entries[0]");
     if (before != NULL) {
-        return is_committed(p, before) ? prove_entry(p, before, 1)
-                                       : refuse_opening(p, 0);
+        return is_committed(p, before) ? prove_entry(p, before, 1) : 0;
     }
-    if (number_at(page, "complete_from") > 1) {
-        return refuse_opening(p, 1);
-    }
-    return first != NULL && !is_committed(p, first) ? refuse_opening(p, 0) : 0;
+    return number_at(page, "complete_from") >
+                   number_at(p->anchor, "first_height")
+               ? refuse_pruned(p)
+               : 0;
 }
 
 static int prove_entries(struct proving *p)
@@ -177,8 +171,7 @@ static int prove_closing(struct proving *p)
         number_at(after, "height") > number_at(p->anchor, "height")) {
         return 0;
     }
-    return is_committed(p, after) ? prove_entry(p, after, 1)
-                                  : refuse_opening(p, 0);
+    return prove_entry(p, after, 1);
 }
 
 static struct vt_json *make_file(const struct proving *p,
@@ -199,6 +192,7 @@ static struct vt_json *make_file(const struct proving *p,
     vt_json_put_object(
         &m, "proof", AS_JSON("state", state),
         AS_JSON("balance", vt_json_at(p->anchor, "balance_proof")),
+        AS_JSON("count", vt_json_at(p->anchor, "count_proof")),
         AS_JSON("asset", vt_json_at(p->anchor, "asset_proof")),
         AS_JSON("blocks", blocks));
     return vt_cli_made(p->cli, &m);
@@ -219,7 +213,14 @@ int vt_statement_prove(struct vt_cli *cli, const struct vt_json *statement,
                            "upgrade`");
     }
     if (vt_json_at(statement, "notice") != NULL) {
-        return refuse_opening(&p, 1);
+        return refuse_pruned(&p);
+    }
+    if (number_at(statement, "from_ms") < number_at(anchor, "since_ms")) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "no_proof",
+                           "the period begins before rule version 3, and older "
+                           "blocks do not commit to their postings; begin with "
+                           "--from %" PRIu64,
+                           number_at(anchor, "since_ms"));
     }
     vt_json_begin_array(&p.blocks);
     code = prove_opening(&p);

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""forgeries.py FILE GENESIS: a proven statement holds, and no altered one does.
+"""forgeries.py MODE FILE GENESIS: a proven statement holds, and no altered one does.
 
-The statement needs an entry on each side of its period, and two or more in it.
+With the mode `fields`, it needs an entry on each side of its period, and two or more
+in it. With `pairs`, it has the amounts of AMOUNTS, each in a block of its own.
 """
 
 import copy
@@ -12,7 +13,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-FILE, GENESIS = sys.argv[1:]
+AMOUNTS = ["20", "-20", "100", "50", "-50", "7", "5", "-5"]
+MODE, FILE, GENESIS = sys.argv[1:]
 TRUE = json.loads(Path(FILE).read_text())
 
 
@@ -96,21 +98,60 @@ def without_last_entry(statement):
     del statement["proof"]["blocks"][-2]["postings"][-1]
 
 
+def check_fields():
+    # These may change without making the statement false, or belong to other proofs.
+    free = [("from_ms",), ("to_ms",), ("proof", "asset"), ("proof", "state", "key")]
+    # Entries have the same fields, and so have blocks.
+    for place, value in values(TRUE):
+        if place not in free and not any(isinstance(k, int) and k for k in place):
+            refused(place, lambda s: replace(s, place, altered(value)))
+    refused("first", without_first_entry, "missing before")
+    refused("last", without_last_entry, "missing before")
+    refused("no opening", lambda s: s["proof"]["blocks"].pop(0), "missing before")
+    refused("no closing", lambda s: s["proof"]["blocks"].pop(), "missing at the end")
+    refused("twice", lambda s: s["proof"]["blocks"].insert(1, s["proof"]["blocks"][1]),
+            "out of order")
+    refused("earlier", lambda s: s.pop("from_ms"))
+    refused("future", lambda s: s.update(to_ms=2 ** 50), "ends after")
+    refused("remark", lambda s: s.update(notice="audited"), "does not prove")
+
+
+def excerpt(shown, start, end):
+    """Keeps the postings `shown`, which add up, for a period of entries[start:end]."""
+    def edit(statement):
+        entries, blocks = statement["entries"], statement["proof"]["blocks"]
+
+        def balance_before(index):
+            return ["0", *(entries[i]["balance"] for i in shown if i < index)][-1]
+
+        if start > 0:
+            statement["from_ms"] = entries[start]["time_ms"]
+        if end < len(entries):
+            statement["to_ms"] = entries[end]["time_ms"]
+        statement.update(opening=balance_before(start), closing=balance_before(end),
+                         entries=[entries[i] for i in shown if start <= i < end])
+        statement["proof"]["blocks"] = [blocks[i] for i in shown]
+    return edit
+
+
+def check_pairs():
+    assert [entry["amount"] for entry in TRUE["entries"]] == AMOUNTS, TRUE["entries"]
+    for what, shown, pair, start, end, reason in [
+            ("in the middle", range(1, 7), (3, 4), 2, 6, "missing before"),
+            ("across the start", range(2, 7), (3, 4), 4, 6, "missing before"),
+            ("across the end", range(1, 6), (3, 4), 2, 4, "missing before"),
+            ("the oldest", range(4), (0, 1), 0, 3, "missing before"),
+            ("the newest", range(4, 8), (6, 7), 5, 8, "missing at the end"),
+            ("the newest, across the end", range(4, 8), (6, 7), 5, 7,
+             "missing at the end")]:
+        honest = copy.deepcopy(TRUE)
+        excerpt(shown, start, end)(honest)
+        assert verify(honest).returncode == 0, what
+        refused(what, excerpt([i for i in shown if i not in pair], start, end), reason)
+    refused("all", excerpt([], 0, 8), "missing at the end")
+
+
 check_hashes()
-shown = json.loads(verify(TRUE).stdout)
-assert shown == {key: TRUE[key] for key in TRUE if key != "proof"}, shown
-# These may change without making the statement false, or are other proofs' concern.
-FREE = [("from_ms",), ("to_ms",), ("proof", "asset"), ("proof", "state", "key")]
-# Entries have the same fields, and so have blocks.
-for place, value in values(TRUE):
-    if place not in FREE and not any(isinstance(key, int) and key for key in place):
-        refused(place, lambda s: replace(s, place, altered(value)))
-refused("first", without_first_entry, "missing before")
-refused("last", without_last_entry, "missing before")
-refused("no opening", lambda s: s["proof"]["blocks"].pop(0), "missing before")
-refused("no closing", lambda s: s["proof"]["blocks"].pop(), "missing at the end")
-refused("twice", lambda s: s["proof"]["blocks"].insert(1, s["proof"]["blocks"][1]),
-        "out of order")
-refused("earlier", lambda s: s.pop("from_ms"))
-refused("future", lambda s: s.update(to_ms=2 ** 50), "ends after")
-refused("remark", lambda s: s.update(notice="audited"), "does not prove")
+checked = json.loads(verify(TRUE).stdout)
+assert checked == {key: TRUE[key] for key in TRUE if key != "proof"}, checked
+{"fields": check_fields, "pairs": check_pairs}[MODE]()

@@ -64,10 +64,12 @@ same "$(json '.entries[0] | [.reason, .counterparty, .reference, .balance] | joi
 same "$(json '[.entries[].reason] | unique | join(" ")')" "burn transfer" "the reasons"
 second_ms=$(json '.entries[1].time_ms')
 last_ms=$(json '.entries[-1].time_ms')
-first_day=$(json '.entries[0].time_ms / 1000 | floor | strftime("%Y-%m-%d")')
-last_day=$(json '.entries[-1].time_ms / 1000 | floor | strftime("%Y-%m-%d")')
 expect 0 statement 1 "$alice" --json
 same "$(json "$summary")" "1000000 -99 -1 999900" "a genesis balance is the opening one"
+
+expect 1 statement 1 "$bob" --proof
+has "$err" "before rule version 3"
+since_ms=$(echo "$err" | sed -n 's/.*begin with --from \([0-9]*\).*/\1/p')
 
 echo "== periods"
 # has_period SUMMARY OPTION...
@@ -77,7 +79,11 @@ has_period()
     shift
     expect 0 statement 1 "$bob" "$@" --json
     same "$(json "$summary")" "$wanted_summary" "$*"
-    case $* in *2100*) return ;; esac
+    case $* in
+        *2100*) return ;;
+        *--from* | *--to*) ;;
+        *) set -- --from "$since_ms" "$@" ;;
+    esac
     entries=$(json .entries)
     expect 0 proven 1 "$bob" "$@"
     same "$(json "$summary")" "$wanted_summary" "$* with a proof"
@@ -85,10 +91,9 @@ has_period()
 }
 has_period '99 -9.9 -0.1 89' --from "$second_ms" --to "$last_ms"
 has_period '89  89' --from $((second_ms + 1)) --to "$last_ms"
-has_period '0  0' --to 2001-01-31
+has_period '0  0' --from "$since_ms" --to $((since_ms + 1))
 has_period '88.5  88.5' --from 2100-01-01
-has_period "$all" --from "$first_day" --to "$last_day"
-has_period '0  0' --to "${first_day}T00:00:00Z"
+has_period "$all"
 expect 4 statement 1 "$bob" --from 2030-02-01 --to 2030-01-31
 has "$err" "must lie after"
 expect 4 statement 1 "$bob" --from 01/02/2030
@@ -105,11 +110,11 @@ same "$(json '.to_ms / 1000 | todate')" 2030-01-31T18:00:00Z "a time without a c
 echo "== proofs"
 expect 0 proven 1 "$bob" --from "$second_ms" --to "$last_ms"
 expect 0 python3 "$VT_TEST_SRC_DIR/core/modules/bank/tests/forgeries.py" \
-    proof.json "$net/main.ini"
+    fields proof.json "$net/main.ini"
 expect 0 vtchain account verify-statement proof.json --genesis "$net/main.ini" --format csv
 has "$out" ",closing,,,,,89,,$bob,"
-expect 0 proven 1 "$alice"
-same "$(json "$summary")" "1000000 -99 -1 999900" "the genesis file proves an opening balance"
+expect 0 proven 1 "$alice" --from "$since_ms"
+same "$(json "$summary")" "1000000 -99 -1 999900" "the first entry proves an opening balance"
 # No block follows the one that pays the newest reward.
 proposer=$(on_node 1 block show 1 --json | jq -r .proposer)
 has_rewards()
@@ -123,9 +128,12 @@ expect 0 proven 1 "$proposer" --asset BVG --from "$(jq '.entries[0].time_ms + 1'
 same "$(json '.entries[0].reason')" reward "a proven reward"
 expect 1 statement 1 "$bob" --from 2100-01-01 --proof
 has "$err" "after the newest block"
-expect 1 statement 1 "$carol" --proof
-has "$err" "older than rule version 3" "begin with --from $((second_ms + 1))"
-expect 0 proven 1 "$carol" --from $((second_ms + 1))
+expect 0 proven 1 "$carol" --from "$since_ms"
+same "$(json .opening)" "$(statement 1 "$carol" --from "$since_ms" --json | jq -r .opening)" \
+    "a proof from the upgrade on, after older entries"
+jq 'del(.from_ms)' proof.json >earlier.json
+expect 1 vtchain account verify-statement earlier.json --genesis "$net/main.ini"
+has "$err" "before rule version 3"
 statement 1 "$bob" --json >plain.json
 expect 4 vtchain account verify-statement plain.json --genesis "$net/main.ini"
 has "$err" "--proof"
@@ -186,7 +194,7 @@ ready 2
 in_step main
 expect 0 statement 2 "$bob" --json
 same "$(json "$summary")" "$all" "bob's statement on the new coordinator"
-expect 0 proven 2 "$bob"
+expect 0 proven 2 "$bob" --from "$since_ms"
 
 echo "== a node that prunes says where its statement begins"
 stop_node TERM 2
@@ -215,4 +223,32 @@ expect 0 proven 2 "$bob" --from $((paid_ms + 1))
 same "$(json "$summary")" "286.5 99 385.5" "the proof after pruning"
 expect 1 statement 2 "$bob" --to "$last_ms"
 has "$err" "journal begins at"
+
+echo "== entries that cancel each other cannot be left out"
+make_chain raft 1
+set_option "$net/main.ini" chain rules 3
+set_option "$net/node1/node.ini" node roles 'consensus, data, coordinator'
+require vtchain ca issue node1 --ca "$net/ca" --plain-key --out "$work/issued-again" \
+    --roles 'consensus, data, coordinator'
+wear 1 "$work/issued-again/node1"
+start_node 1
+ready 1
+for amount in 20 -20 100 50 -50 7 5 -5; do
+    case $amount in
+        -*) require on_node 1 tx send "$alice" "${amount#-}" --key bob ;;
+        *) require on_node 1 tx send "$bob" "$amount" --key alice ;;
+    esac
+done
+expect 0 proven 1 "$bob"
+first_day=$(json '.entries[0].time_ms / 1000 | floor | strftime("%Y-%m-%d")')
+last_day=$(json '.entries[-1].time_ms / 1000 | floor | strftime("%Y-%m-%d")')
+expect 0 python3 "$VT_TEST_SRC_DIR/core/modules/bank/tests/forgeries.py" \
+    pairs proof.json "$net/main.ini"
+
+echo "== a chain that began with rule version 3 proves any period"
+has_period '0  0' --to 2001-01-31
+has_period '0 20 -20 100 50 -50 7 5 -5 107' --from "$first_day" --to "$last_day"
+has_period '0  0' --to "${first_day}T00:00:00Z"
+expect 0 proven 1 "$carol"
+same "$(json "$summary")" "1000000  1000000" "a genesis balance without entries"
 finish
