@@ -64,7 +64,8 @@ static void keep_client(struct vt_gate_conn *conn, const struct vt_head *head)
 /* The complete body is in `in`, or in the decoder. */
 static void hand_over(struct vt_gate_conn *conn, struct evbuffer *in)
 {
-    const size_t len = conn->head.content_length;
+    /* reserve_body() has limited it. */
+    const size_t len = (size_t)conn->head.content_length;
     uint8_t *room;
 
     if (evbuffer_get_length(in) > len) {
