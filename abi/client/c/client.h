@@ -116,6 +116,8 @@ void sdk_fail_request(const struct sdk_connection *connection, vt_status status,
 /* ---- health.c ------------------------------------------------------------ */
 
 enum sdk_use sdk_use_of(vtc_client *client, const char *method);
+/* Returns why a node with this chain.status is not healthy, or NULL. */
+const char *sdk_fault_of(const struct vt_json *status);
 /* Tells the program that no node is healthy, and returns its answer. */
 int sdk_report_outage(const vtc_client *client, const vtc_error *outage);
 /* Sets the error unless the node is healthy, or was chosen as the fallback a
@@ -145,9 +147,11 @@ struct sdk_nonce {
 };
 
 /* Waits until no other thread is submitting for this account, so that a
- * rejection leaves no gap that would block later transactions. */
+ * rejection leaves no gap that would block later transactions. After
+ * `timeout_ms` it fails with VTC_UNAVAILABLE. */
 int sdk_nonce_begin_turn(vtc_client *client, const struct vt_address *sender,
-                         struct sdk_nonce *nonce, vtc_error *error);
+                         uint32_t timeout_ms, struct sdk_nonce *nonce,
+                         vtc_error *error);
 void sdk_nonce_end_turn(struct sdk_nonce *nonce);
 /* Reserves the lowest free nonce, given the next one according to a node. */
 void sdk_nonce_reserve(vtc_client *client, struct sdk_nonce *nonce,

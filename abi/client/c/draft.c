@@ -168,6 +168,11 @@ void sdk_draft_begin(struct sdk_draft *d, vtc_error *error)
                  "valid_for; use request_expiry_ms to limit the time");
     } else if (o->request_id != NULL) {
         sdk_set_request_key(&d->envelope, o->request_id, error);
+    } else if (o->request_expiry_ms != 0 &&
+               (d->needs_nonce || needs_nonce(o))) {
+        sdk_fail(error, VTC_INPUT,
+                 "ordered, valid_for and a proposal without a request id use a "
+                 "nonce, so leave out request_expiry_ms");
     }
     if (!sdk_given(d->key, "the key", error)) {
         return;
@@ -328,7 +333,7 @@ static void choose_request(struct sdk_connection *c, struct sdk_draft *d,
 }
 
 static void ask_nonce(struct sdk_connection *c, struct sdk_draft *d,
-                      uint64_t height, vtc_error *error)
+                      uint64_t height, const char *fault, vtc_error *error)
 {
     const uint64_t valid_for = d->options->valid_for;
     SDK_JSON account =
@@ -336,8 +341,8 @@ static void ask_nonce(struct sdk_connection *c, struct sdk_draft *d,
                  vtc_key_address(d->key).text);
 
     if (!sdk_get_number(account, "next_nonce", &d->envelope.nonce)) {
-        sdk_fail(error, VTC_UNAVAILABLE, "%s has not caught up yet",
-                 c->node->args.endpoint);
+        sdk_fail(error, VTC_UNAVAILABLE, "%s: %s", c->node->args.endpoint,
+                 fault != NULL ? fault : "it has not caught up yet");
         return;
     }
     d->envelope.valid_until = valid_for == 0 || valid_for > UINT64_MAX - height
@@ -366,7 +371,7 @@ static void ask_chain(struct sdk_connection *c, void *context, vtc_error *error)
         choose_request(c, d, status, error);
     }
     if (d->needs_nonce && d->options->request_id == NULL) {
-        ask_nonce(c, d, height, error);
+        ask_nonce(c, d, height, sdk_fault_of(status), error);
     }
 }
 

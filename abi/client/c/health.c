@@ -53,6 +53,18 @@ int sdk_report_outage(const vtc_client *client, const vtc_error *outage)
     return 0;
 }
 
+const char *sdk_fault_of(const struct vt_json *status)
+{
+    if (vt_json_bool_or(status, "halted", 0)) {
+        return "its chain is halted";
+    }
+    if (!vt_json_bool_or(status, "quorum_reachable", 1)) {
+        return "it cannot reach a quorum of validators";
+    }
+    return vt_json_bool_or(status, "caught_up", 1) ? NULL
+                                                   : "it has not caught up yet";
+}
+
 static struct sdk_verdict probe(struct sdk_connection *c, uint64_t written,
                                 vtc_error *error)
 {
@@ -66,12 +78,8 @@ static struct sdk_verdict probe(struct sdk_connection *c, uint64_t written,
             written; /* The client may have only the right to submit. */
     } else if (!sdk_ok(&failure)) {
         *error = failure;
-    } else if (vt_json_bool_or(status, "halted", 0)) {
-        found.fault = "its chain is halted";
-    } else if (!vt_json_bool_or(status, "quorum_reachable", 1)) {
-        found.fault = "it cannot reach a quorum of validators";
-    } else if (!vt_json_bool_or(status, "caught_up", 1)) {
-        found.fault = "it has not caught up yet";
+    } else {
+        found.fault = sdk_fault_of(status);
     }
     return found;
 }

@@ -4,6 +4,8 @@
  */
 #include "client.h"
 
+#include <time.h>
+
 struct sdk_account {
     pthread_mutex_t turn;
     /* The client's lock guards these two. */
@@ -35,8 +37,21 @@ static struct sdk_account *add_account(vtc_client *client,
     return account;
 }
 
+static int lock_within(pthread_mutex_t *mutex, uint32_t timeout_ms)
+{
+    struct timespec end;
+    uint64_t ns;
+
+    (void)clock_gettime(CLOCK_REALTIME, &end);
+    ns = (uint64_t)end.tv_nsec + (uint64_t)timeout_ms * 1000000;
+    end.tv_sec += (time_t)(ns / 1000000000);
+    end.tv_nsec = (long)(ns % 1000000000);
+    return pthread_mutex_timedlock(mutex, &end) == 0;
+}
+
 int sdk_nonce_begin_turn(vtc_client *client, const struct vt_address *sender,
-                         struct sdk_nonce *nonce, vtc_error *error)
+                         uint32_t timeout_ms, struct sdk_nonce *nonce,
+                         vtc_error *error)
 {
     if (!sdk_ok(error)) {
         return 0;
@@ -50,7 +65,12 @@ int sdk_nonce_begin_turn(vtc_client *client, const struct vt_address *sender,
     if (nonce->account == NULL) {
         return 0;
     }
-    (void)pthread_mutex_lock(&nonce->account->turn);
+    if (!lock_within(&nonce->account->turn, timeout_ms)) {
+        sdk_fail(error, VTC_UNAVAILABLE,
+                 "the timeout passed behind earlier transactions of this key, "
+                 "so this one was not signed; send it again");
+        return 0;
+    }
     return 1;
 }
 

@@ -105,13 +105,20 @@ static void contest(struct sdk_draft *d, vtc_error *error)
     }
 }
 
+static uint32_t timeout_of(const struct sdk_draft *d)
+{
+    return d->options->timeout_ms == 0 ? d->tx->client->timeout_ms
+                                       : d->options->timeout_ms;
+}
+
 static void send_with_nonce(struct sdk_draft *d, vtc_error *error)
 {
     const vtc_send_options *o = d->options;
     vtc_client *client = d->tx->client;
     struct sdk_nonce nonce = {NULL, NULL, 0};
 
-    if (!sdk_nonce_begin_turn(client, &d->key->address, &nonce, error)) {
+    if (!sdk_nonce_begin_turn(client, &d->key->address, timeout_of(d), &nonce,
+                              error)) {
         return;
     }
     d->needs_nonce = 1;
@@ -175,9 +182,7 @@ static int try_nonce(struct sdk_draft *d, uint64_t deadline, vtc_error *error)
 static void send_first(struct sdk_draft *d, vtc_error *error)
 {
     const vtc_send_options *o = d->options;
-    const uint64_t deadline =
-        sdk_now_ms() +
-        (o->timeout_ms == 0 ? d->tx->client->timeout_ms : o->timeout_ms);
+    const uint64_t deadline = sdk_now_ms() + timeout_of(d);
     uint32_t pause = RESIGN_PAUSE_FIRST_MS;
 
     if (o->request_id == NULL && o->request_expiry_ms == 0 && !d->needs_nonce &&

@@ -238,7 +238,9 @@ typedef struct {
     /* Runs before any node sees the transaction: store vtc_tx_raw here to
      * survive a crash. Unless it returns 0, the signature is dropped and
      * nothing is sent. It must not send with the same key. With it, a lost
-     * nonce fails as it does with `ordered`. */
+     * nonce fails as it does with `ordered`. Without `request_id`, delete the
+     * stored copy of a rejected transaction before you send the order again,
+     * or restoring and sending that copy could pay it a second time. */
     int (*on_signed)(void *context, const vtc_tx *tx);
     void *context;
     /* Your name for the order, 1 to 256 bytes. The chain runs at most one
@@ -257,7 +259,8 @@ typedef struct {
 } vtc_send_options;
 
 /* Signs the transaction, submits it and waits until it is final. Another call
- * submits the same bytes and needs no key, so it is always safe to repeat.
+ * submits the same bytes and needs no key. They run at most once, but may run
+ * then even if a node has rejected them earlier.
  * Within its timeout, the first call signs again, and calls `on_signed` again,
  * if an attempt with `request_id` has expired. From rule version 3 on, and only
  * without `on_signed`, it also signs again if another writer had the nonce

@@ -506,6 +506,28 @@ class Scenario:
         good.status = {"caught_up": False}
         same(json.loads(events.communicate()[0])["data"]["tx"]["id"], paid["id"])
 
+    def the_command_line_admits_a_lost_answer(self) -> None:
+        gateway, sent = Gateway(self.nodes[WITNESS]), []
+
+        def hang_up(raw: str) -> None:
+            sent.append(raw)
+            raise ConnectionResetError
+
+        def error_of(node: str, *words: str) -> str:
+            done = subprocess.run(
+                [BUILD / "vtchain", "tx", *words, "--chain", "trade", "--node", node],
+                capture_output=True, text=True)
+            assert done.returncode == 3, done
+            return done.stderr
+
+        gateway.on_submit = hang_up
+        for more in ((), ("--request-id", "lost")):
+            said = error_of(gateway.url, "send", self.carol, "1", "--key", ALICE, *more)
+            lost = self.sdk.ok("decode", raw=sent[-1])[0]
+            assert "not known yet" in said and f"--chain trade {lost}" in said, said
+        assert "not known" not in error_of("unix:" + str(Path("absent").resolve()),
+                                           "submit", sent[0])
+
     def contracts_are_called_by_interface(self):
         self.connect()
         start = self.rpc("chain.status")["final_height"] + 1
@@ -663,7 +685,7 @@ class Scenario:
         self.connect()
         nonce = self.nonce()
         for options, guard in [({}, NONCE), (WITH_RANDOM_ID, RANDOM_ID),
-                               (WITH_RANDOM_ID | {"ordered": True}, NONCE),
+                               ({"ordered": True}, NONCE),
                                ({"request_id": "x" * 256}, REQUEST_KEY),
                                ({"valid_for": 999}, NONCE)]:
             same(self.paid("1", **options)["repeated"], False)
@@ -673,18 +695,36 @@ class Scenario:
         for wrong in ({"request_id": ""}, {"request_id": "密" * 86},
                       {"request_id": "a", "ordered": True},
                       {"request_id": "a", "valid_for": 9},
+                      WITH_RANDOM_ID | {"ordered": True},
+                      WITH_RANDOM_ID | {"valid_for": 9},
                       {"request_expiry_ms": 600_001},
                       {"request_id": "a", "request_expiry_ms": 86_400_001}):
             [reply] = self.pay("1", **wrong)
             assert reply.get("error") == "InputError", f"{wrong}: {reply}"
 
-    def javascript_refuses_a_misspelt_request_id(self) -> None:
+    def javascript_refuses_misspelt_options(self) -> None:
         if "adapter.js" not in sys.argv[4]:
             return
-        for name in ("request_id", "requestID", "idempotencyKey", "Idempotency-Key"):
+        for name in ("request_id", "requestID", "idempotencyKey", "Idempotency-Key",
+                     "onsigned", "valid_for", "timeout"):
             [reply] = self.pay("1", stray={name: "a"})
             assert reply.get("error") == "InputError", f"{name}: {reply}"
+        for options in ("order-7", 7, None, ["order-7"]):
+            [reply] = self.pay("1", instead=options)
+            assert reply.get("error") == "InputError", f"{options}: {reply}"
         self.paid("1", stray={"requester": "a"})
+
+    def a_queued_send_keeps_its_timeout(self) -> None:
+        stuck = Gateway(self.nodes[WITNESS], quorum_reachable=False, caught_up=False)
+        stuck.account = {"next_nonce": None}
+        self.connect(stuck.url, timeout_ms=500, request_timeout_ms=60_000)
+        replies = self.pay(*"11111")
+        same({reply.get("error") for reply in replies}, {"UnavailableError"})
+        # Whoever gets the turn names the node's fault, and the others give up.
+        same({(" quorum " in reply["message"], "not signed" in reply["message"])
+              for reply in replies}, {(True, False), (False, True)})
+        assert "tx.submit" not in stuck.methods, stuck.methods
+        Path("outage").unlink()
 
     def older_rules_get_nonces(self) -> None:
         self.sdk.ok("connect", nodes=[self.nodes[WITNESS]], chain="scratch")
@@ -1430,11 +1470,12 @@ class Scenario:
              a_silent_node_is_left, an_unhealthy_node_is_left,
              the_highest_unhealthy_node_answers, the_only_node_answers_in_any_state,
              reads_include_the_own_writes, a_subscription_leaves_a_cut_off_node,
-             the_command_line_chooses_a_healthy_node, contracts_are_called_by_interface,
+             the_command_line_chooses_a_healthy_node,
+             the_command_line_admits_a_lost_answer, contracts_are_called_by_interface,
              actions_are_atomic, a_sponsor_pays_fees_and_charges,
              an_equal_payment_gets_no_earlier_receipt, the_command_line_salts_too,
              the_salt_never_raises_the_fee, the_options_choose_the_guard,
-             javascript_refuses_a_misspelt_request_id,
+             javascript_refuses_misspelt_options, a_queued_send_keeps_its_timeout,
              older_rules_get_nonces, a_lost_nonce_is_replaced_by_a_random_id,
              a_callback_gets_one_transaction, a_deployment_is_signed_again_too,
              an_undecided_nonce_is_not_replaced, a_cancelled_payment_is_not_made,

@@ -127,10 +127,29 @@ static int is_undecided(const struct vt_cli *cli, int was_received)
                              strcmp(cli->code, "not_found") == 0));
 }
 
-/* Not final in time is no refusal: say how to go on. */
-static int explain_time_over(struct vt_cli *cli, const struct vt_cli_send *send,
-                             struct vt_view raw, const char *stage,
-                             int was_received, int code)
+static int has_lost_answer(const struct vt_cli *cli, int was_received)
+{
+    return strcmp(cli->code, "unreachable") == 0 &&
+           (was_received ||
+            (cli->client != NULL && vt_client_send_count(cli->client) > 0));
+}
+
+/* Scripts know this failure by its code, so only the text says more. */
+static int explain_lost_answer(struct vt_cli *cli,
+                               const struct vt_cli_send *send, const char *id)
+{
+    return vt_cli_fail(
+        cli, VT_EXIT_UNREACHABLE, "unreachable",
+        "the node may have transaction %s, so its outcome is not known yet; "
+        "before you send a new one, look it up with `vtchain tx wait --chain "
+        "%s %s`. The answer was lost: %.512s",
+        id, send->chain, id, cli->message);
+}
+
+/* Neither a timeout nor a lost answer is a refusal: say how to go on. */
+static int explain_failure(struct vt_cli *cli, const struct vt_cli_send *send,
+                           struct vt_view raw, const char *stage,
+                           int was_received, int code)
 {
     const char *reached =
         vt_json_text_or(cli->details, "node.data.stage", "sent");
@@ -142,8 +161,14 @@ static int explain_time_over(struct vt_cli *cli, const struct vt_cli_send *send,
     struct vt_err err = VT_ERR_INIT;
     char id[65];
 
-    if (!is_undecided(cli, was_received) ||
-        vt_tx_decode(raw, &tx, &err) != VT_OK) {
+    if (vt_tx_decode(raw, &tx, &err) != VT_OK) {
+        return code;
+    }
+    vt_hex_encode(tx.id.b, sizeof tx.id.b, id);
+    if (has_lost_answer(cli, was_received)) {
+        return explain_lost_answer(cli, send, id);
+    }
+    if (!is_undecided(cli, was_received)) {
         return code;
     }
     if (vt_tx_has_request_id(&tx)) {
@@ -153,7 +178,6 @@ static int explain_time_over(struct vt_cli *cli, const struct vt_cli_send *send,
                            "the same command again, which cannot pay twice",
                            stage, vt_cli_u64(cli, "timeout") / 1000000, detail);
     }
-    vt_hex_encode(tx.id.b, sizeof tx.id.b, id);
     return vt_cli_fail(
         cli, VT_EXIT_FAILED, "time_over",
         "not %s after %" PRIu64
@@ -217,7 +241,7 @@ int vt_cli_tx_hand_in(struct vt_cli *cli, const struct vt_cli_send *send,
             vt_json_text_or(answer, "id", "?"));
     }
     vt_json_free(answer);
-    return code == 0 ? 0 : explain_time_over(cli, send, raw, goal, 0, code);
+    return code == 0 ? 0 : explain_failure(cli, send, raw, goal, 0, code);
 }
 
 int vt_cli_tx_await(struct vt_cli *cli, const struct vt_cli_send *send,
@@ -228,7 +252,7 @@ int vt_cli_tx_await(struct vt_cli *cli, const struct vt_cli_send *send,
 
     return code == 0
                ? 0
-               : explain_time_over(cli, send, raw, "final", was_received, code);
+               : explain_failure(cli, send, raw, "final", was_received, code);
 }
 
 int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
@@ -241,8 +265,8 @@ int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
                       vt_cli_flag(cli, "proof"), &answer);
 
     if (code != 0) {
-        return explain_time_over(cli, send, raw, vt_cli_text(cli, "wait"),
-                                 since_ns != 0, code);
+        return explain_failure(cli, send, raw, vt_cli_text(cli, "wait"),
+                               since_ns != 0, code);
     }
     if (vt_json_bool_or(answer, "repeated", 0)) {
         vt_cli_note_repeat(cli, answer);

@@ -123,6 +123,8 @@ public sealed partial class ChainClient
             return Proposal.Create(account, draft.Payload,
                 draft.WithRequestId(await AskChainAsync(draft.Options, cancellationToken).ConfigureAwait(false)));
         }
+        if (draft.Options.RequestExpiry is not null)
+            throw new InputException("a proposal without a RequestId has a nonce, so leave out RequestExpiry");
         var (chain, nonce) = await AskNonceAsync(account.Address, cancellationToken).ConfigureAwait(false);
         return Proposal.Create(account, draft.Payload, draft.WithNonce(chain, nonce));
     }
@@ -142,7 +144,10 @@ public sealed partial class ChainClient
         IEnumerable<SignedTransaction> transactions, CancellationToken cancellationToken = default) =>
         Batch.DeliverAsync(_transport, transactions, cancellationToken);
 
-    /// <summary>Settles a transaction that may have been sent. It is safe to repeat.</summary>
+    /// <summary>
+    /// Submits a transaction that may have been sent, and waits for its outcome. These bytes run at most
+    /// once, but may run now even if a node has rejected them earlier.
+    /// </summary>
     public Task<Outcome> WaitAsync(SignedTransaction transaction,
         Finality finality = Finality.Final, CancellationToken cancellationToken = default) =>
         SettleAsync(transaction, finality, mayBeHeld: true, cancellationToken);
@@ -316,7 +321,11 @@ public sealed partial class ChainClient
         ISigner signer, Draft draft, Func<bool> mayResend, CancellationToken cancellationToken)
     {
         ulong? nonce = null;
-        await nonces.Turn.WaitAsync(cancellationToken).ConfigureAwait(false);
+        if (!await nonces.Turn.WaitAsync(_transport.TimeoutMs, cancellationToken).ConfigureAwait(false))
+        {
+            throw new UnavailableException("the timeout passed behind earlier transactions of this key, " +
+                "so this one was not signed; send it again");
+        }
         try
         {
             var (chain, reported) = await AskNonceAsync(Addresses.Of(signer), cancellationToken)
@@ -367,7 +376,8 @@ public sealed partial class ChainClient
             var chain = await AskChainAsync(node, cancellationToken).ConfigureAwait(false);
             var account = await node.AccountGetAsync(sender, count: 1,
                 cancellationToken: cancellationToken).ConfigureAwait(false);
-            return (chain, account.NextNonce ?? throw node.Unavailable("it has not caught up yet"));
+            return (chain, account.NextNonce ?? throw node.Unavailable(
+                Health.FaultOf(chain.Status.Halted, chain.Status.QuorumReachable, hasCaughtUp: false)!));
         }, cancellationToken);
 
     private async Task<Chain> AskChainAsync(SendOptions options, CancellationToken cancellationToken)

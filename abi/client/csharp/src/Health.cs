@@ -70,6 +70,12 @@ internal sealed class Health
         }
     }
 
+    /// <summary>Returns why such a node is not healthy, or null.</summary>
+    public static string? FaultOf(bool? isHalted, bool? hasQuorum, bool? hasCaughtUp) =>
+        isHalted == true ? "its chain is halted"
+        : hasQuorum == false ? "it cannot reach a quorum of validators"
+        : hasCaughtUp == false ? "it has not caught up yet" : null;
+
     private static async Task<(ulong Height, string? Fault)> ProbeAsync(Connection node, ulong written,
         CancellationToken cancellationToken)
     {
@@ -77,13 +83,7 @@ internal sealed class Health
         {
             var status = await node.CallAsync<Status>("chain.status",
                 new Dictionary<string, object?>(), cancellationToken).ConfigureAwait(false);
-            return (status.Height, status switch
-            {
-                { IsHalted: true } => "its chain is halted",
-                { HasQuorum: false } => "it cannot reach a quorum of validators",
-                { HasCaughtUp: false } => "it has not caught up yet",
-                _ => null,
-            });
+            return (status.Height, FaultOf(status.IsHalted, status.HasQuorum, status.HasCaughtUp));
         }
         catch (VTChainException error) when (error is AccessException or RpcException)
         {

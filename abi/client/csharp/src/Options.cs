@@ -92,7 +92,9 @@ public sealed record SendOptions
     /// <summary>
     /// Runs before any node sees the transaction. Store it here to survive a crash. With it, a lost
     /// nonce fails as it does with <see cref="Ordered"/>. It runs again only if an attempt with
-    /// <see cref="RequestId"/> expires and another one is signed.
+    /// <see cref="RequestId"/> expires and another one is signed. Without a request id, delete the stored
+    /// copy of a rejected transaction before you send the order again, or
+    /// <see cref="ChainClient.WaitAsync"/> could pay it a second time.
     /// </summary>
     public Func<SignedTransaction, Task>? OnSigned { get; init; }
 
@@ -104,6 +106,11 @@ public sealed record SendOptions
     {
         if (Expiry.TotalMilliseconds < 1)
             throw new InputException("RequestExpiry must be at least 1 ms");
+        if (RequestExpiry is not null && WantsNonce)
+        {
+            throw new InputException(
+                "Ordered and ValidFor use a nonce, so leave out RequestExpiry; ValidFor limits the blocks");
+        }
         if (RequestId is null)
             return;
         TransactionRequestId.HashKey(RequestId);

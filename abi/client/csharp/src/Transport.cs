@@ -86,6 +86,10 @@ internal sealed class Transport : RpcMethods, IDisposable
     public Task<T> SubmitAsync<T>(Func<Connection, Task<T>> task, CancellationToken cancellationToken) =>
         RunAsync(task, null, Use.Submission, cancellationToken);
 
+    /// <summary>The client's timeout, in the range that a wait accepts.</summary>
+    public int TimeoutMs => _timeout == Timeout.InfiniteTimeSpan
+        ? Timeout.Infinite : (int)Math.Clamp(_timeout.TotalMilliseconds, 0, int.MaxValue);
+
     /// <summary>Tells whether a limit, or else the client's timeout, has passed.</summary>
     public bool IsOver(Stopwatch clock, TimeSpan? limit = null) =>
         (limit ?? _timeout) != Timeout.InfiniteTimeSpan && clock.Elapsed >= (limit ?? _timeout);

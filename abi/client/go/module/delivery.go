@@ -15,7 +15,8 @@ func (c *Client) Submit(ctx context.Context, tx SignedTransaction, stage api.Sta
 	return c.deliver(ctx, tx, stage, false)
 }
 
-// Wait settles a transaction that may have been sent, and is always safe to repeat.
+// Wait submits a transaction that may have been sent, and waits for its outcome. These bytes
+// run at most once, but may run now even if a node has rejected them earlier.
 // Of the options, only [UntilExecuted] applies.
 func (c *Client) Wait(ctx context.Context, tx SignedTransaction, options ...SendOption) (*Outcome, error) {
 	result, err := c.deliver(ctx, tx, collect(options).stage, true)

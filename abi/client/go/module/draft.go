@@ -106,7 +106,7 @@ func (c *Client) prepare(ctx context.Context, n *node, d draft) (Envelope, error
 		return Envelope{}, err
 	}
 	if envelope.RequestID == nil {
-		if envelope.Nonce, err = n.nextNonce(ctx, d.sender.address()); err != nil {
+		if envelope.Nonce, err = n.nextNonce(ctx, d.sender.address(), status); err != nil {
 			return Envelope{}, err
 		}
 		if d.validFor > 0 {
@@ -135,13 +135,13 @@ func (c *Client) prepare(ctx context.Context, n *node, d draft) (Envelope, error
 	return envelope, nil
 }
 
-func (n *node) nextNonce(ctx context.Context, sender Address) (uint64, error) {
+func (n *node) nextNonce(ctx context.Context, sender Address, status api.ChainStatusResult) (uint64, error) {
 	account, err := n.rpc().AccountGet(ctx, api.AccountGetParams{Address: sender, Count: api.Uint64(1)})
 	if err != nil {
 		return 0, err
 	}
 	if account.NextNonce == nil {
-		return 0, n.unavailable("it has not caught up yet")
+		return 0, n.unavailable(faultOf(status.Halted, status.QuorumReachable, false))
 	}
 	return uint64(*account.NextNonce), nil
 }

@@ -23,13 +23,18 @@ func badInput(format string, args ...any) error {
 // An UnavailableError means that no node answered in time. If a transaction was being
 // sent, no node has it.
 type UnavailableError struct {
-	// Node is the URL of the last node that was asked.
+	// Node is the URL of the last node that was asked, if any was.
 	Node string
 	// Reason is text, so that errors.As cannot mistake a passing failure for a final one.
 	Reason string
 }
 
-func (e *UnavailableError) Error() string { return e.Node + ": " + e.Reason }
+func (e *UnavailableError) Error() string {
+	if e.Node == "" {
+		return e.Reason
+	}
+	return e.Node + ": " + e.Reason
+}
 
 // An AccessError means that the node refused the credentials or the request, that TLS
 // does not trust it, that it serves another chain, or that its time is far ahead.

@@ -116,12 +116,19 @@ func probe(ctx context.Context, n *node, written uint64) (height uint64, fault s
 		return written, "", nil // The client may have only the right to submit.
 	case err != nil:
 		return 0, "", err
-	case status.Halted:
-		fault = "its chain is halted"
-	case !status.HasQuorum:
-		fault = "it cannot reach a quorum of validators"
-	case !status.CaughtUp:
-		fault = "it has not caught up yet"
 	}
-	return uint64(status.Height), fault, nil
+	return uint64(status.Height), faultOf(status.Halted, status.HasQuorum, status.CaughtUp), nil
+}
+
+// faultOf returns why such a node is not healthy, or "".
+func faultOf(isHalted, hasQuorum, hasCaughtUp bool) string {
+	switch {
+	case isHalted:
+		return "its chain is halted"
+	case !hasQuorum:
+		return "it cannot reach a quorum of validators"
+	case !hasCaughtUp:
+		return "it has not caught up yet"
+	}
+	return ""
 }

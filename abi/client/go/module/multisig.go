@@ -207,6 +207,9 @@ func (c *Client) Propose(ctx context.Context, account *MultisigAccount, payload 
 		return nil, err
 	}
 	d.isOrdered = d.keyed == nil
+	if d.isOrdered && d.requestExpiry != 0 {
+		return nil, badInput("a proposal without a request id has a nonce, so leave out RequestExpiry")
+	}
 	envelope, err := c.envelopeFor(ctx, d)
 	if err != nil {
 		return nil, err

@@ -2,7 +2,11 @@
 
 package client
 
-import "sync"
+import (
+	"context"
+	"sync"
+	"time"
+)
 
 // nonces hands out the nonces of one account to any number of goroutines.
 type nonces struct {
@@ -18,6 +22,25 @@ type nonces struct {
 
 func newNonces() *nonces {
 	return &nonces{turn: make(chan struct{}, 1), inFlight: map[uint64]bool{}}
+}
+
+// beginTurn fills the channel turn, unless it returns an error.
+func (n *nonces) beginTurn(ctx context.Context, timeout time.Duration) error {
+	// A free turn wins even against the shortest timeout.
+	select {
+	case n.turn <- struct{}{}:
+		return nil
+	default:
+	}
+	select {
+	case n.turn <- struct{}{}:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-time.After(timeout):
+		return &UnavailableError{Reason: "the timeout passed behind earlier transactions of this key, " +
+			"so this one was not signed; send it again"}
+	}
 }
 
 // reserve reserves the lowest free nonce, given the next one according to a node.

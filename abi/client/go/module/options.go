@@ -69,7 +69,9 @@ func UntilExecuted() SendOption { return func(o *sendOptions) { o.stage = api.St
 // OnSigned runs store before any node sees the transaction. Store it there to survive a
 // crash. If store fails, nothing is sent. It must not send with the same key.
 // With it, a lost nonce fails as it does with [Ordered]. It runs again only if an attempt
-// with [WithRequestID] expires and another one is signed.
+// with [WithRequestID] expires and another one is signed. Without a request id, delete the
+// stored copy of a rejected transaction before you send the order again, or [Client.Wait]
+// could pay it a second time.
 func OnSigned(store func(SignedTransaction) error) SendOption {
 	return func(o *sendOptions) { o.onSigned = store }
 }

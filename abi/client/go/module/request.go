@@ -57,6 +57,8 @@ func (o sendOptions) keyedRequest() (*RequestID, error) {
 	switch {
 	case o.requestExpiry < 0:
 		return nil, badInput("the expiry of a request cannot be negative")
+	case o.requestExpiry != 0 && o.needsNonce():
+		return nil, badInput("Ordered and ValidFor use a nonce, so leave out RequestExpiry; ValidFor limits the blocks")
 	case o.requestKey == nil:
 		return nil, nil
 	case o.needsNonce():

@@ -143,12 +143,10 @@ func (c *Client) attemptInTurn(ctx context.Context, signer Signer, d draft, opti
 // enterMempool signs and submits in the account's turn. Only on success is the nonce
 // still reserved.
 func (c *Client) enterMempool(ctx context.Context, account *nonces, signer Signer, d draft) (tx SignedTransaction, nonce uint64, err error) {
-	select {
-	case account.turn <- struct{}{}:
-		defer func() { <-account.turn }()
-	case <-ctx.Done():
-		return tx, 0, ctx.Err()
+	if err := account.beginTurn(ctx, c.timeout); err != nil {
+		return tx, 0, err
 	}
+	defer func() { <-account.turn }()
 	envelope, err := c.envelopeFor(ctx, d)
 	if err != nil {
 		return tx, 0, err

@@ -118,7 +118,8 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Settles a transaction that may have been sent. It is safe to repeat. Of the options, it uses
+     * Submits a transaction that may have been sent, and waits for its outcome. These bytes run at
+     * most once, but may run now even if a node has rejected them earlier. Of the options, it uses
      * the timeout and {@link SendOptions#withProvenReceipt}.
      */
     public Outcome await(SignedTransaction transaction, SendOptions options) {

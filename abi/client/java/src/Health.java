@@ -69,15 +69,18 @@ final class Health {
         } catch (AccessException | RpcException refused) {
             return new Verdict(node, needed, null); // The client may only have the right to submit.
         }
-        if (status.halted()) {
-            return new Verdict(node, status.height(), "its chain is halted");
+        return new Verdict(node, status.height(),
+                faultOf(status.halted(), status.hasQuorum(), status.hasCaughtUp()));
+    }
+
+    /** Returns why such a node is not healthy, or null. */
+    static String faultOf(boolean isHalted, Boolean hasQuorum, Boolean hasCaughtUp) {
+        if (isHalted) {
+            return "its chain is halted";
         }
-        if (Boolean.FALSE.equals(status.hasQuorum())) {
-            return new Verdict(node, status.height(), "it cannot reach a quorum of validators");
+        if (Boolean.FALSE.equals(hasQuorum)) {
+            return "it cannot reach a quorum of validators";
         }
-        if (Boolean.FALSE.equals(status.hasCaughtUp())) {
-            return new Verdict(node, status.height(), "it has not caught up yet");
-        }
-        return new Verdict(node, status.height(), null);
+        return Boolean.FALSE.equals(hasCaughtUp) ? "it has not caught up yet" : null;
     }
 }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.client;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -18,9 +20,12 @@ final class Nonces {
     /** Every lower nonce is final, whatever a lagging node says. */
     private long floor;
 
-    <T> T inTurn(Supplier<T> task) {
+    <T> T inTurn(Duration timeout, Supplier<T> task) {
         try {
-            turn.lockInterruptibly();
+            if (!turn.tryLock(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS)) {
+                throw new UnavailableException("the timeout passed behind earlier transactions of"
+                        + " this key, so this one was not signed; send it again", null);
+            }
         } catch (InterruptedException error) {
             Thread.currentThread().interrupt();
             throw new UnavailableException("the thread was interrupted", error);

@@ -90,7 +90,9 @@ public final class SendOptions implements Cloneable {
     /**
      * The listener runs before any node sees the transaction. Store it to survive a crash. With it,
      * a lost nonce fails as it does with {@link #withOrdered}. It runs again only if an attempt
-     * with {@link #withRequestId} expires and another one is signed.
+     * with {@link #withRequestId} expires and another one is signed. Without a request id, delete
+     * the stored copy of a rejected transaction before you send the order again, or
+     * {@link Client#await} could pay it a second time.
      */
     public SendOptions withOnSigned(Consumer<SignedTransaction> listener) {
         return copy(options -> options.onSigned = Objects.requireNonNull(listener));
@@ -117,6 +119,10 @@ public final class SendOptions implements Cloneable {
             if (copy.requestId != null && copy.wantsNonce()) {
                 throw new InputException("a request id replaces the nonce, so it excludes ordered"
                         + " and validFor; limit its time with the request expiry");
+            }
+            if (copy.requestExpiry != null && copy.wantsNonce()) {
+                throw new InputException("ordered and validFor use a nonce, so leave out the"
+                        + " request expiry; validFor limits the blocks");
             }
             return copy;
         } catch (CloneNotSupportedException error) {

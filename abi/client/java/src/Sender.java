@@ -116,6 +116,10 @@ final class Sender {
             checkExpiry(options);
             return Proposal.of(account, draft.payload(), draft.withRequestId(askChain(options)));
         }
+        if (options.requestExpiry != null) {
+            throw new InputException(
+                    "a proposal without a request id has a nonce, so leave out the request expiry");
+        }
         Account found = transport.run(options.timeout, node -> lookUp(node, account.address()));
         return Proposal.of(
                 account, draft.payload(), draft.withNonce(found.chain(), found.nextNonce()));
@@ -180,7 +184,8 @@ final class Sender {
 
     private Outcome sendWithNonce(Signer signer, Draft draft, BooleanSupplier mayResend) {
         Nonces nonces = accounts.computeIfAbsent(signer.address(), address -> new Nonces());
-        Submitted submitted = nonces.inTurn(() -> signAndSubmit(signer, draft, nonces, mayResend));
+        Submitted submitted = nonces.inTurn(transport.limit(draft.options().timeout),
+                () -> signAndSubmit(signer, draft, nonces, mayResend));
         boolean isFinal = false;
         try {
             Outcome outcome = await(submitted.transaction(), draft.options());
@@ -325,7 +330,9 @@ final class Sender {
         Chain chain = askChain(node);
         Long nonce = node.rpc().accountGet(sender).count(1).send().nextNonce();
         if (nonce == null) {
-            throw node.unavailable("it has not caught up yet", null);
+            Api.ChainStatusResult status = chain.status();
+            throw node.unavailable(
+                    Health.faultOf(status.halted(), status.quorumReachable(), false), null);
         }
         return new Account(chain, nonce);
     }

@@ -100,8 +100,12 @@ final class Transport implements Request.Caller {
 
     /** Tells whether a timeout, or else the client's, has passed since {@code System.nanoTime}. */
     boolean isOver(long start, Duration timeout) {
-        return Duration.ofNanos(System.nanoTime() - start)
-                .compareTo(Objects.requireNonNullElse(timeout, defaultTimeout)) >= 0;
+        return Duration.ofNanos(System.nanoTime() - start).compareTo(limit(timeout)) >= 0;
+    }
+
+    /** Returns a call's own timeout, or else the client's. */
+    Duration limit(Duration timeout) {
+        return Objects.requireNonNullElse(timeout, defaultTimeout);
     }
 
     /** Makes the next run start with another node, after a short pause. */

@@ -54,6 +54,22 @@ async def contracts_and_events_are_awaited(asynchronous: vt.AsyncClient) -> None
     assert event.data["tx"]["id"] == called.outcome.id
 
 
+def a_blocking_client_refuses_to_skip_a_coroutine() -> None:
+    async def store(_: vt.SignedTransaction) -> None:
+        pass
+
+    before = client.rpc.account_get(address=ALICE.address)["next_nonce"]
+    for options in (vt.SendOptions(on_signed=store),
+                    vt.SendOptions(on_signed=lambda transaction: store(transaction))):
+        try:
+            client.transfer(ALICE, PAYEE, "1", options=options)
+        except vt.InputError as error:
+            assert "AsyncClient" in str(error), error
+        else:
+            raise AssertionError("it has paid")
+    assert client.rpc.account_get(address=ALICE.address)["next_nonce"] == before
+
+
 def a_statement_covers_its_period() -> None:
     client = vt.Client([COORDINATOR], "trade")
     for amount in ("2", "4"):
@@ -100,5 +116,6 @@ async def main() -> None:
 
 
 asyncio.run(main())
+a_blocking_client_refuses_to_skip_a_coroutine()
 a_statement_covers_its_period()
 damaged_multisig_files_are_input_errors()

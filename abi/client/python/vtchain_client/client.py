@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The client of one chain."""
+import inspect
 import math
 import re
 import ssl
@@ -24,7 +25,7 @@ from .errors import (AccessError, ContractError, ExecutionError, InputError,
                      OutcomeUnknownError, RejectedError, RpcError, UnavailableError,
                      VTChainError)
 from .events import Event, EventType, subscribe
-from .health import is_diagnostic
+from .health import fault_of, is_diagnostic
 from .key import AnySigner, Sender, sender_of
 from .layout import Payload
 from .multisig import MultisigAccount, Proposal
@@ -49,6 +50,8 @@ UNIT_MS = {"ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
 EXPIRY_DEFAULT = 300
 RESIGN_PAUSE_FIRST = 0.1
 RESIGN_PAUSE_MAX = 2.0
+CANNOT_AWAIT = ("a Client cannot await `on_signed`, so the transaction was not sent; "
+                "give a plain function, or use AsyncClient")
 
 
 class _NonceLost(Exception):
@@ -80,7 +83,9 @@ class SendOptions:
     timeout: float | None = None
     # Runs before any node sees the transaction. Store it here to survive a crash.
     # With it, a lost nonce fails as it does with `ordered`. It runs again only if an
-    # attempt with `request_id` expires and another one is signed.
+    # attempt with `request_id` expires and another one is signed. Unless you give
+    # `request_id`, delete the stored copy of a rejected transaction before you send the
+    # order again, or `wait` could pay it a second time.
     on_signed: Callable[[SignedTransaction], object] | None = None
     # Your name for the order. The chain runs one transaction for each sender and name.
     request_id: str | None = None
@@ -92,6 +97,9 @@ class SendOptions:
 
     def __post_init__(self) -> None:
         _expiry_ms(self)
+        if self.request_expiry is not None and (self.ordered or self.valid_for):
+            raise InputError("`ordered` and `valid_for` use a nonce, so leave out "
+                             "`request_expiry`; `valid_for` limits the blocks")
         if self.request_id is not None:
             hash_request_key(self.request_id)
             if self.ordered or self.valid_for:
@@ -203,6 +211,9 @@ class Client:
 
         Unless the options have a request id, it takes the account's next nonce.
         """
+        if options.request_id is None and options.request_expiry is not None:
+            raise InputError("a proposal without `request_id` has a nonce, so leave "
+                             "out `request_expiry`")
         options = replace(options, ordered=options.request_id is None)
         payload, options, _ = self._complete(account, payload, options)
         return Proposal.create(account, payload,
@@ -234,7 +245,10 @@ class Client:
 
     def wait(self, transaction: SignedTransaction, stage: Finality = "final",
              timeout: float | None = None) -> Outcome:
-        """Settles a transaction that may have been sent. It is safe to repeat."""
+        """Submits a transaction that may have been sent, and waits for its outcome.
+
+        These bytes run at most once, but may run now even if a node has rejected them.
+        """
         return self._settle(transaction, stage, True, timeout)
 
     def _settle(self, transaction: SignedTransaction, stage: Finality,
@@ -269,13 +283,13 @@ class Client:
               options: SendOptions, simulate: Simulation | None = None,
               attempts: list[SignedTransaction] | None = None) -> Outcome:
         """Appends each transaction that it signs to `attempts`."""
+        check_callback(options)
         # The caller may keep only the first transaction that `on_signed` gets.
         may_replace = options.on_signed is None
         if attempts is not None:
             options = _recording(options, attempts)
         payload, options, has_run = self._complete(signer, actions, options, simulate)
-        deadline = time.monotonic() + (self._transport.timeout
-                                       if options.timeout is None else options.timeout)
+        deadline = time.monotonic() + self._timeout(options)
 
         def may_resend() -> bool:
             return (may_replace and _may_skip_nonce(options, self._rules)
@@ -298,11 +312,14 @@ class Client:
             pause = min(2 * pause, RESIGN_PAUSE_MAX)
         return self._send_in_order(signer, payload, options, lambda: False)
 
+    def _timeout(self, options: SendOptions) -> float:
+        return self._transport.timeout if options.timeout is None else options.timeout
+
     def _send_in_order(self, signer: AnySigner, payload: Payload, options: SendOptions,
                        may_resend: Callable[[], bool]) -> Outcome:
-        options = replace(options, ordered=True)
+        options = replace(options, ordered=True, request_expiry=None)
         nonces = self._nonces.setdefault(sender_of(signer), Nonces())
-        with nonces.turn:
+        with nonces.turn(self._timeout(options)):
             envelope = self._envelope(signer, payload, options)
             nonce = nonces.reserve(envelope.nonce)
             try:
@@ -400,7 +417,7 @@ class Client:
             return Envelope(status["chain_id"], 0, 0, gas_limit, fee, request)
         nonce = node.rpc.account_get(address=sender_of(sender), count=1)["next_nonce"]
         if nonce is None:
-            raise node.unavailable("it has not caught up yet")
+            raise node.unavailable(fault_of(status) or "it has not caught up yet")
         last = options.valid_for and int(status["final_height"]) + options.valid_for
         envelope = Envelope(status["chain_id"], int(nonce), last, gas_limit, fee)
         return salted(envelope, payload)
@@ -439,11 +456,15 @@ def _may_skip_nonce(options: SendOptions, rules: int) -> bool:
     return rules >= REQUEST_RULES and not (options.ordered or options.valid_for)
 
 
+def check_callback(options: SendOptions) -> None:
+    if inspect.iscoroutinefunction(options.on_signed):
+        raise InputError(CANNOT_AWAIT)
+
+
 def _recording(options: SendOptions, attempts: list[SignedTransaction]) -> SendOptions:
-    def on_signed(transaction: SignedTransaction) -> None:
+    def on_signed(transaction: SignedTransaction) -> object:
         attempts.append(transaction)
-        if options.on_signed:
-            options.on_signed(transaction)
+        return options.on_signed(transaction) if options.on_signed else None
 
     return replace(options, on_signed=on_signed)
 
@@ -451,8 +472,11 @@ def _recording(options: SendOptions, attempts: list[SignedTransaction]) -> SendO
 def _sign(signer: AnySigner, payload: Payload, envelope: Envelope,
           options: SendOptions) -> SignedTransaction:
     transaction = sign_transaction(signer, payload, envelope)
-    if options.on_signed:
-        options.on_signed(transaction)
+    if options.on_signed and inspect.isawaitable(
+            result := options.on_signed(transaction)):
+        if inspect.iscoroutine(result):
+            result.close()
+        raise InputError(CANNOT_AWAIT)
     return transaction
 
 

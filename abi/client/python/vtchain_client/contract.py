@@ -11,7 +11,7 @@ from .address import format_address, parse_address
 from .amount import TOKEN
 from .api import ApiContractSimulateResult, ApiRun, RpcCode
 from .canonical import canonical_input
-from .client import Client, Outcome, SendOptions
+from .client import Client, Outcome, SendOptions, check_callback
 from .codec import decode_record
 from .connection import Connection
 from .errors import ContractError, ExecutionError, InputError, RejectedError, RpcError
@@ -66,6 +66,7 @@ class Contract:
                runtime: bytes | None = None, amount: str | Decimal | int = "0",
                asset: str = TOKEN, options: SendOptions = SendOptions()) -> "Contract":
         """Uploads a package from `vtchain contract build`, and runs its `init`."""
+        check_callback(options)
         if options.sponsor is not None:
             raise InputError("a deployment cannot have a sponsor")
         if not (declared := decode_record(Package, package).interface):

@@ -3,7 +3,7 @@
 import re
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 
 from .api import NODE_METHODS
 from .connection import Connection
@@ -76,11 +76,15 @@ def _probe(node: Connection, written: int) -> tuple[int, str | None]:
         status = node.call("chain.status", {})
     except (AccessError, RpcError):
         return written, None  # The client may have only the right to submit.
-    height = int(status.get("executed_height", 0))
+    return int(status.get("executed_height", 0)), fault_of(status)
+
+
+def fault_of(status: Mapping[str, object]) -> str | None:
+    """Returns why a node with this status is not healthy, if it is not."""
     if status.get("halted"):
-        return height, "its chain is halted"
+        return "its chain is halted"
     if not status.get("quorum_reachable", True):
-        return height, "it cannot reach a quorum of validators"
+        return "it cannot reach a quorum of validators"
     if not status.get("caught_up", True):
-        return height, "it has not caught up yet"
-    return height, None
+        return "it has not caught up yet"
+    return None

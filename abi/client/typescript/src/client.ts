@@ -9,7 +9,7 @@ import {
   type Plan, type Simulation,
 } from './envelopes.js';
 import {
-  ContractError, ExecutionError, OutcomeUnknownError, RejectedError, type VTChainError,
+  ContractError, ExecutionError, InputError, OutcomeUnknownError, RejectedError, type VTChainError,
 } from './errors.js';
 import { subscribe, type ChainEvent, type EventOptions, type EventType } from './events.js';
 import type { ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods } from './generated/api.js';
@@ -61,7 +61,8 @@ export interface SendOptions extends WaitOptions {
   /**
    * Runs before any node sees the transaction. Store it here to survive a crash. With it, a lost
    * nonce fails as it does with `ordered`. It runs again only if an attempt with `requestId`
-   * expires and another one is signed.
+   * expires and another one is signed. Unless you give `requestId`, delete the stored copy of a
+   * rejected transaction before you send the order again, or `wait` could pay it a second time.
    */
   onSigned?: (transaction: SignedTransaction) => void | Promise<void>;
 }
@@ -192,6 +193,9 @@ export class Client {
     options: Omit<SendOptions, 'wait' | 'onSigned'> = {},
   ): Promise<Proposal> {
     const { action, plan } = await this.#plan(account.sender, what, options);
+    if (plan.requestId === undefined && plan.requestExpiry !== undefined) {
+      throw new InputError('a proposal without requestId has a nonce, so leave out requestExpiry');
+    }
     const envelope = plan.requestId === undefined
       ? await this.#envelopes.withNonce(account.sender, action, plan)
       : await this.#envelopes.withRequestId(account.sender, action, plan);
@@ -219,7 +223,10 @@ export class Client {
     return deliverMany(this.#transport, transactions, options);
   }
 
-  /** Settles a transaction that may have been sent before. Repeating this is always safe. */
+  /**
+   * Submits a transaction that may have been sent before, and waits for its outcome. These bytes
+   * run at most once, but may run now even if a node has rejected them earlier.
+   */
   async wait(transaction: SignedTransaction, options: WaitOptions = {}): Promise<Outcome> {
     const { wait = 'final' } = options;
     let result = await deliver(this.#transport, transaction, wait, true, options);
@@ -314,7 +321,8 @@ export class Client {
     const sender = senderOf(signer);
     const nonces = this.#nonces.get(sender.address) ?? new Nonces();
     this.#nonces.set(sender.address, nonces);
-    const { nonce, transaction } = await nonces.inTurn(async () => {
+    const deadline = this.#transport.deadline(options);
+    const { nonce, transaction } = await nonces.inTurn(deadline, async () => {
       const envelope = await this.#envelopes.withNonce(sender, action, options);
       const nonce = nonces.reserve(envelope.nonce);
       try {

@@ -60,8 +60,8 @@ export class Contract<const I extends Interface = Interface> {
     file: Uint8Array,
     options: DeployOptions = {},
   ): Promise<Contract> {
+    checkSendOptions(options, ['amount', 'asset', 'args', 'runtime']);
     const { args = [], runtime, signal } = options;
-    checkSendOptions(options);
     if (options.sponsor !== undefined) throw new InputError('a deployment cannot have a sponsor');
     const declared = decodeRecord('package', file).interface;
     if (typeof declared !== 'string' || !declared) {
@@ -192,7 +192,7 @@ async function invoke(
   call: { input: string } & ({ act: 'deploy'; code: string } | { act: 'call'; contract: string }),
   options: InvokeOptions,
 ): Promise<Outcome> {
-  checkSendOptions(options);
+  checkSendOptions(options, ['amount', 'asset']);
   const funds = await client.units(options.amount ?? '0', options.asset);
   const payload: TxInvoke = { ...call, ...funds };
   // With a sponsor it becomes a compound transaction, which `send` simulates.

@@ -7,6 +7,7 @@ import type { Connection } from './connection.js';
 import { AccessError, ExecutionError, InputError, RejectedError, RpcError } from './errors.js';
 import type { ApiChainStatusResult, ApiTxSimulateResult } from './generated/api.js';
 import { kinds } from './generated/records.js';
+import { faultOf } from './health.js';
 import type { Sender } from './key.js';
 import {
   hashOfKey, keyedRequest, randomRequest, refuseStrayRequestId, REQUEST_ID_RULES,
@@ -32,12 +33,36 @@ export type Simulation = (node: Connection) => Promise<ApiTxSimulateResult>;
 
 export type Plan = SendOptions & { [IS_REPEAT]?: boolean };
 
-/** Refuses options that contradict each other, before anything is sent. */
-export function checkSendOptions(options: SendOptions): void {
+const OPTION_NAMES = Object.keys({
+  fee: 0, gasLimit: 0, onSigned: 0, ordered: 0, requestExpiry: 0, requestId: 0, signal: 0,
+  sponsor: 0, timeoutMs: 0, validFor: 0, wait: 0,
+} satisfies Record<keyof SendOptions, 0>);
+
+/** Other unknown members pass, because programs may keep their own data in the options. */
+function refuseMisspeltOptions(options: object, known: readonly string[]): void {
+  for (const [name, value] of Object.entries(options)) {
+    if (value === undefined || known.includes(name)) continue;
+    const plain = name.replace(/[_-]/g, '').toLowerCase().replace(/^timeout$/, 'timeoutms');
+    const meant = known.find((one) => one.toLowerCase() === plain);
+    if (meant) throw new InputError(`the option '${name}' would be ignored; write ${meant}`);
+  }
+}
+
+/** Refuses options that are misspelt or contradict each other, before anything is sent. */
+export function checkSendOptions(options: SendOptions, moreNames: readonly string[] = []): void {
+  if (typeof options !== 'object' || options === null || Array.isArray(options)) {
+    throw new InputError('the options must be an object, as in ' +
+      'client.transfer(key, payment, { requestId })');
+  }
   refuseStrayRequestId(options, 'the options', 'requestId');
+  refuseMisspeltOptions(options, [...OPTION_NAMES, ...moreNames]);
   const { requestId, requestExpiry = EXPIRY_MS, ordered, validFor } = options;
   if (!Number.isSafeInteger(requestExpiry) || requestExpiry <= 0) {
     throw new InputError('requestExpiry must be a positive whole number of milliseconds');
+  }
+  if (options.requestExpiry !== undefined && (ordered || validFor)) {
+    throw new InputError('ordered and validFor use a nonce, so leave out requestExpiry; ' +
+      'validFor limits the blocks');
   }
   if (requestId === undefined) return;
   hashOfKey(requestId);
@@ -113,7 +138,9 @@ export class Envelopes {
         this.#quote(node, sender, action, options),
         node.call('account.get', { address: sender.address, count: 1 }),
       ]);
-      if (account.next_nonce === null) throw node.unavailable('it has not caught up yet');
+      if (account.next_nonce === null) {
+        throw node.unavailable(faultOf(status) ?? 'it has not caught up yet');
+      }
       const validUntil = validFor ? BigInt(status.final_height) + BigInt(validFor) : 0n;
       return salted({ ...common, nonce: BigInt(account.next_nonce), validUntil }, action);
     }, options);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { Connection, Endpoint } from './connection.js';
 import { AccessError, RpcError, type UnavailableError } from './errors.js';
-import { nodeMethods } from './generated/api.js';
+import { nodeMethods, type ApiChainStatusResult } from './generated/api.js';
 
 const VERDICT_MS = 2000;
 const DIAGNOSTIC = /^(chain\.(status|draft_recovery|resume_voting)$|(backup|events|monitor)\.)/;
@@ -105,11 +105,12 @@ async function probe(node: Connection, written: number): Promise<State> {
     if (error instanceof AccessError || error instanceof RpcError) return { height: written };
     throw error;
   }
-  const height = Number(status.executed_height ?? 0);
-  if (status.halted) return { height, fault: 'its chain is halted' };
-  if (status.quorum_reachable === false) {
-    return { height, fault: 'it cannot reach a quorum of validators' };
-  }
-  if (status.caught_up === false) return { height, fault: 'it has not caught up yet' };
-  return { height };
+  return { height: Number(status.executed_height ?? 0), fault: faultOf(status) };
+}
+
+/** Returns why a node with this status is not healthy, if it is not. */
+export function faultOf(status: ApiChainStatusResult): string | undefined {
+  if (status.halted) return 'its chain is halted';
+  if (status.quorum_reachable === false) return 'it cannot reach a quorum of validators';
+  return status.caught_up === false ? 'it has not caught up yet' : undefined;
 }

@@ -1,4 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+import { UnavailableError } from './errors.js';
+
+/** A timer with a longer delay would fire at once. */
+const DELAY_MAX_MS = 2 ** 31 - 1;
 
 /** The nonces of one account, for any number of concurrent senders in this process. */
 export class Nonces {
@@ -10,12 +14,21 @@ export class Nonces {
 
   /**
    * Runs `admit` after all earlier ones have ended. A rejected transaction then leaves no gap
-   * that would block its successors.
+   * that would block its successors. If they last until `deadline`, `admit` never runs.
    */
-  inTurn<T>(admit: () => Promise<T>): Promise<T> {
-    const result = this.#queue.then(admit);
-    this.#queue = result.catch(() => undefined);
-    return result;
+  inTurn<T>(deadline: number, admit: () => Promise<T>): Promise<T> {
+    return new Promise((resolve, reject) => {
+      let isLate = false;
+      const timer = setTimeout(() => {
+        isLate = true;
+        reject(new UnavailableError('the timeout passed behind earlier transactions of this key, ' +
+          'so this one was not signed; send it again'));
+      }, Math.max(0, Math.min(deadline - performance.now(), DELAY_MAX_MS)));
+      this.#queue = this.#queue.then(() => {
+        clearTimeout(timer);
+        return isLate ? undefined : admit().then(resolve, reject);
+      });
+    });
   }
 
   /** Reserves the lowest free nonce, given the next one according to a node. */

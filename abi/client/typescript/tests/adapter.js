@@ -24,6 +24,7 @@ const text = (path) => readFileSync(path, 'utf8');
 const loadAccount = (path) => vt.MultisigAccount.parse(text(path));
 
 function sendOptions({ fee, wait, sponsor, ordered, ...request }) {
+  if ('instead' in request) return request.instead;
   return {
     ...request.stray,
     fee, wait, sponsor, ordered, gasLimit: request.gas_limit ?? undefined,
