@@ -142,17 +142,21 @@ int sdk_units(vtc_client *client, const char *amount, const char *asset,
 /* One sender's use of an account, from its turn until its outcome. */
 struct sdk_nonce {
     struct sdk_account *account;
-    struct sdk_nonce *next;
+    struct sdk_nonce *next;   /* among those in flight */
+    struct sdk_nonce *behind; /* in the queue for the turn */
+    pthread_cond_t is_first;
     uint64_t number;
 };
 
 /* Waits until no other thread is submitting for this account, so that a
- * rejection leaves no gap that would block later transactions. After
- * `timeout_ms` it fails with VTC_UNAVAILABLE. */
+ * rejection leaves no gap that would block later transactions. It fails with
+ * VTC_UNAVAILABLE once it has waited `timeout_ms` without any turn ending with
+ * `is_taken`, which means that a node has taken the transaction. */
 int sdk_nonce_begin_turn(vtc_client *client, const struct vt_address *sender,
                          uint32_t timeout_ms, struct sdk_nonce *nonce,
                          vtc_error *error);
-void sdk_nonce_end_turn(struct sdk_nonce *nonce);
+void sdk_nonce_end_turn(vtc_client *client, struct sdk_nonce *nonce,
+                        int is_taken);
 /* Reserves the lowest free nonce, given the next one according to a node. */
 void sdk_nonce_reserve(vtc_client *client, struct sdk_nonce *nonce,
                        uint64_t reported);

@@ -115,7 +115,7 @@ static void send_with_nonce(struct sdk_draft *d, vtc_error *error)
 {
     const vtc_send_options *o = d->options;
     vtc_client *client = d->tx->client;
-    struct sdk_nonce nonce = {NULL, NULL, 0};
+    struct sdk_nonce nonce = {.account = NULL};
 
     if (!sdk_nonce_begin_turn(client, &d->key->address, timeout_of(d), &nonce,
                               error)) {
@@ -131,10 +131,10 @@ static void send_with_nonce(struct sdk_draft *d, vtc_error *error)
     if (!sdk_ok(error)) {
         /* The next sender must find the nonce free. */
         sdk_nonce_release(client, &nonce, 0);
-        sdk_nonce_end_turn(&nonce);
+        sdk_nonce_end_turn(client, &nonce, 0);
         return;
     }
-    sdk_nonce_end_turn(&nonce);
+    sdk_nonce_end_turn(client, &nonce, 1);
     await_outcome(d->tx, o, error);
     sdk_nonce_release(client, &nonce, d->tx->outcome != NULL);
 }

@@ -726,6 +726,28 @@ class Scenario:
         assert "tx.submit" not in stuck.methods, stuck.methods
         Path("outage").unlink()
 
+    def a_moving_queue_outlasts_the_timeout(self) -> None:
+        slow, seen = Gateway(self.nodes[WITNESS]), set()
+
+        def delay(raw: str) -> None:
+            if raw not in seen:
+                seen.add(raw)
+                time.sleep(0.3)
+
+        slow.on_submit = delay
+        before = self.balance(self.carol)
+        # The last payment queues for at least 15 delays, or 4.5 seconds.
+        self.connect(slow.url, timeout_ms=3500, request_timeout_ms=60_000)
+        replies = self.pay(*["0.01"] * 16)
+        self.connect()
+        for reply in replies:
+            # On a busy machine, finality may take longer than this timeout.
+            if reply.get("error") == "OutcomeUnknownError":
+                reply = self.sdk.ask("wait", **reply["transaction"])
+            assert "result" in reply, reply
+            self.settle(reply["result"])
+        same((len(seen), self.balance(self.carol) - before), (16, Decimal("0.16")))
+
     def older_rules_get_nonces(self) -> None:
         self.sdk.ok("connect", nodes=[self.nodes[WITNESS]], chain="scratch")
         [refused] = self.pay("1", request_id="order")
@@ -1476,6 +1498,7 @@ class Scenario:
              an_equal_payment_gets_no_earlier_receipt, the_command_line_salts_too,
              the_salt_never_raises_the_fee, the_options_choose_the_guard,
              javascript_refuses_misspelt_options, a_queued_send_keeps_its_timeout,
+             a_moving_queue_outlasts_the_timeout,
              older_rules_get_nonces, a_lost_nonce_is_replaced_by_a_random_id,
              a_callback_gets_one_transaction, a_deployment_is_signed_again_too,
              an_undecided_nonce_is_not_replaced, a_cancelled_payment_is_not_made,

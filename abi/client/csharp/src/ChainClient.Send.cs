@@ -321,11 +321,7 @@ public sealed partial class ChainClient
         ISigner signer, Draft draft, Func<bool> mayResend, CancellationToken cancellationToken)
     {
         ulong? nonce = null;
-        if (!await nonces.Turn.WaitAsync(_transport.TimeoutMs, cancellationToken).ConfigureAwait(false))
-        {
-            throw new UnavailableException("the timeout passed behind earlier transactions of this key, " +
-                "so this one was not signed; send it again");
-        }
+        await nonces.BeginTurnAsync(_transport.TimeoutMs, cancellationToken).ConfigureAwait(false);
         try
         {
             var (chain, reported) = await AskNonceAsync(Addresses.Of(signer), cancellationToken)
@@ -334,6 +330,7 @@ public sealed partial class ChainClient
             var transaction = await draft.SignAsync(signer, draft.WithNonce(chain, nonce.Value), cancellationToken)
                 .ConfigureAwait(false);
             await ContestAsync(transaction, mayResend, cancellationToken).ConfigureAwait(false);
+            nonces.MarkTaken();
             return (nonce.Value, transaction);
         }
         catch when (nonce is not null)
@@ -343,7 +340,7 @@ public sealed partial class ChainClient
         }
         finally
         {
-            nonces.Turn.Release();
+            nonces.EndTurn();
         }
     }
 

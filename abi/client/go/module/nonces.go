@@ -18,13 +18,16 @@ type nonces struct {
 	inFlight map[uint64]bool
 	// Every nonce below floor is final, whatever a lagging node says.
 	floor uint64
+	// When a node last took a transaction in its turn.
+	takenAt time.Time
 }
 
 func newNonces() *nonces {
 	return &nonces{turn: make(chan struct{}, 1), inFlight: map[uint64]bool{}}
 }
 
-// beginTurn fills the channel turn, unless it returns an error.
+// beginTurn fills the channel turn, unless it returns an error. It gives up once it has
+// waited for timeout without a call of markTaken.
 func (n *nonces) beginTurn(ctx context.Context, timeout time.Duration) error {
 	// A free turn wins even against the shortest timeout.
 	select {
@@ -32,15 +35,37 @@ func (n *nonces) beginTurn(ctx context.Context, timeout time.Duration) error {
 		return nil
 	default:
 	}
+	// Another goroutine watches the time, because a repeated select would lose its place in the queue.
+	waiting, stop := context.WithCancel(ctx)
+	defer stop()
+	go func() {
+		defer stop()
+		for left := timeout; left > 0 && waiting.Err() == nil; left = timeout - n.sinceTaken() {
+			sleep(waiting, left)
+		}
+	}()
 	select {
 	case n.turn <- struct{}{}:
 		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-time.After(timeout):
-		return &UnavailableError{Reason: "the timeout passed behind earlier transactions of this key, " +
-			"so this one was not signed; send it again"}
+	case <-waiting.Done():
 	}
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	return &UnavailableError{Reason: "no node took an earlier transaction of this key within the timeout, " +
+		"so this one was not signed; send it again"}
+}
+
+func (n *nonces) markTaken() {
+	n.mutex.Lock()
+	defer n.mutex.Unlock()
+	n.takenAt = time.Now()
+}
+
+func (n *nonces) sinceTaken() time.Duration {
+	n.mutex.Lock()
+	defer n.mutex.Unlock()
+	return time.Since(n.takenAt)
 }
 
 // reserve reserves the lowest free nonce, given the next one according to a node.

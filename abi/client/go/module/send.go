@@ -155,7 +155,9 @@ func (c *Client) enterMempool(ctx context.Context, account *nonces, signer Signe
 	// A deferred release also covers a panic in the signer or the callback.
 	isReceived := false
 	defer func() {
-		if !isReceived {
+		if isReceived {
+			account.markTaken()
+		} else {
 			account.release(envelope.Nonce, false)
 		}
 	}()

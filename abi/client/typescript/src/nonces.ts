@@ -11,22 +11,36 @@ export class Nonces {
   /** Every lower nonce is final, whatever a lagging node says. */
   #floor = 0n;
   #queue: Promise<unknown> = Promise.resolve();
+  /** When a node last took a transaction of the queue. */
+  #takenAt = performance.now();
 
   /**
    * Runs `admit` after all earlier ones have ended. A rejected transaction then leaves no gap
-   * that would block its successors. If they last until `deadline`, `admit` never runs.
+   * that would block its successors. `admit` resolves once a node has taken its transaction. It
+   * never runs if `deadline` passes first, which each earlier success moves as if this call had
+   * been made then.
    */
   inTurn<T>(deadline: number, admit: () => Promise<T>): Promise<T> {
+    const timeoutMs = deadline - performance.now();
     return new Promise((resolve, reject) => {
       let isLate = false;
-      const timer = setTimeout(() => {
-        isLate = true;
-        reject(new UnavailableError('the timeout passed behind earlier transactions of this key, ' +
-          'so this one was not signed; send it again'));
-      }, Math.max(0, Math.min(deadline - performance.now(), DELAY_MAX_MS)));
+      let timer: ReturnType<typeof setTimeout>;
+      const watch = (leftMs: number) => {
+        timer = setTimeout(() => {
+          const rest = Math.max(deadline, this.#takenAt + timeoutMs) - performance.now();
+          if (rest > 0) return watch(rest);
+          isLate = true;
+          reject(new UnavailableError('no node took an earlier transaction of this key within ' +
+            'the timeout, so this one was not signed; send it again'));
+        }, Math.max(0, Math.min(leftMs, DELAY_MAX_MS)));
+      };
+      watch(timeoutMs);
       this.#queue = this.#queue.then(() => {
         clearTimeout(timer);
-        return isLate ? undefined : admit().then(resolve, reject);
+        return isLate ? undefined : admit().then((result) => {
+          this.#takenAt = performance.now();
+          resolve(result);
+        }, reject);
       });
     });
   }
