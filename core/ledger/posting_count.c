@@ -13,6 +13,7 @@
 
 #define TALLIES_MAX (UINT32_C(1) << 23)
 #define MEMORY_MAX ((size_t)1 << 30)
+#define RECENT_MAX 256u
 #define DIGIT_BITS 2
 #define DIGITS (1u << DIGIT_BITS)
 #define DEPTH_MAX (128 / DIGIT_BITS)
@@ -195,44 +196,64 @@ vt_status vt_balance_count_check(const struct vt_hash *root,
 
 /* ---- numbering a block --------------------------------------------------- */
 
-struct balance {
-    struct vt_address owner;
-    struct vt_hash asset;
-};
-
 /* A tally is the counter of a balance that the block changes. It first counts
  * the block's own debits and credits, and then begins at the stored number. */
-struct numbering {
-    struct vt_ledger_store *store;
-    struct vt_map *by_balance;
-    struct vt_buf tallies; /* pointers, one for each balance */
-    struct vt_buf sides;   /* pointers, one for each debit and credit */
-    struct vt_arena arena;
+struct recent {
+    struct vt_address owner;
+    struct vt_hash asset;
+    struct vt_posting_counter *tally;
 };
 
-static void count_side(struct numbering *n, const struct vt_party *party,
-                       const struct vt_hash *asset)
+struct numbering {
+    struct vt_ledger_store *store;
+    struct vt_map *by_name;
+    struct vt_buf tallies; /* pointers, one for each name */
+    struct vt_buf sides;   /* pointers, two for each posting */
+    struct vt_arena arena;
+    struct recent recent[RECENT_MAX]; /* saves hashing the same name again */
+};
+
+/* Balances whose names collide share a tally, so that no two tallies sort as
+ * equal. Returns NULL if memory runs out. */
+static struct vt_posting_counter *tally_of(struct numbering *n,
+                                           struct vt_posting_counter counter)
 {
-    const struct balance balance = {party->address, *asset};
-    struct vt_posting_counter *tally;
+    const uint64_t name[] = {counter.high, counter.low};
+    struct vt_posting_counter *tally = vt_map_get(n->by_name, name);
+
+    if (tally != NULL) {
+        return tally;
+    }
+    tally = vt_arena_alloc(&n->arena, sizeof *tally);
+    if (tally == NULL || vt_map_put(n->by_name, name, tally, NULL) != VT_OK ||
+        vt_buf_put(&n->tallies, &tally, sizeof(void *)) != VT_OK) {
+        vt_store_fail(n->store, VT_E_NOMEM);
+        return NULL;
+    }
+    *tally = counter;
+    return tally;
+}
+
+/* Returns NULL for an account of the ledger. */
+static struct vt_posting_counter *count_side(struct numbering *n,
+                                             const struct vt_party *party,
+                                             const struct vt_hash *asset)
+{
+    const struct vt_address *owner = &party->address;
+    struct recent *r = &n->recent[(owner->b[1] ^ asset->b[0]) % RECENT_MAX];
 
     if (party->kind != VT_PARTY_ADDRESS) {
-        return;
+        return NULL;
     }
-    tally = vt_map_get(n->by_balance, &balance);
-    if (tally == NULL) {
-        tally = vt_arena_alloc(&n->arena, sizeof *tally);
-        if (tally == NULL ||
-            vt_map_put(n->by_balance, &balance, tally, NULL) != VT_OK) {
-            vt_store_fail(n->store, VT_E_NOMEM);
-            return;
-        }
-        *tally = counter_of(&party->address, asset);
-        vt_store_fail(n->store,
-                      vt_buf_put(&n->tallies, &tally, sizeof(void *)));
+    if (r->tally == NULL || !vt_address_eq(&r->owner, owner) ||
+        !vt_hash_eq(&r->asset, asset)) {
+        *r = (struct recent){*owner, *asset,
+                             tally_of(n, counter_of(owner, asset))};
     }
-    tally->postings++;
-    vt_store_fail(n->store, vt_buf_put(&n->sides, &tally, sizeof(void *)));
+    if (r->tally != NULL) {
+        r->tally->postings++;
+    }
+    return r->tally;
 }
 
 static int compare_tallies(const void *a, const void *b)
@@ -293,13 +314,10 @@ static void number_sides(struct vt_ledger_store *store,
     struct vt_view rest = vt_buf_view(&store->postings);
     struct vt_posting posting;
 
-    while (vt_posting_take(&rest, &posting)) {
-        if (posting.from.kind == VT_PARTY_ADDRESS) {
-            posting.from.sequence = ++(*sides++)->postings;
-        }
-        if (posting.to.kind == VT_PARTY_ADDRESS) {
-            posting.to.sequence = ++(*sides++)->postings;
-        }
+    (void)vt_buf_reserve(&numbered, rest.len + rest.len / 8);
+    for (; vt_posting_take(&rest, &posting); sides += 2) {
+        posting.from.sequence = sides[0] == NULL ? 0 : ++sides[0]->postings;
+        posting.to.sequence = sides[1] == NULL ? 0 : ++sides[1]->postings;
         vt_posting_put(&numbered, &posting);
     }
     vt_store_fail(store, numbered.failed);
@@ -309,29 +327,31 @@ static void number_sides(struct vt_ledger_store *store,
 
 void vt_postings_number(struct vt_ledger_store *store)
 {
-    struct numbering n = {.store = store,
-                          .by_balance = vt_map_new(sizeof(struct balance),
-                                                   TALLIES_MAX, store->seed),
-                          .tallies = VT_BUF_INIT(MEMORY_MAX),
-                          .sides = VT_BUF_INIT(MEMORY_MAX)};
+    struct numbering n = {
+        .store = store,
+        .by_name = vt_map_new(2 * sizeof(uint64_t), TALLIES_MAX, store->seed),
+        .tallies = VT_BUF_INIT(MEMORY_MAX),
+        .sides = VT_BUF_INIT(MEMORY_MAX)};
     struct vt_view rest = vt_buf_view(&store->postings);
+    struct vt_posting_counter *sides[2];
     struct vt_posting posting;
 
-    if (n.by_balance == NULL) {
+    if (n.by_name == NULL) {
         vt_store_fail(store, VT_E_NOMEM);
         return;
     }
     vt_arena_init(&n.arena, MEMORY_MAX);
     while (vt_posting_take(&rest, &posting)) {
-        count_side(&n, &posting.from, &posting.asset);
-        count_side(&n, &posting.to, &posting.asset);
+        sides[0] = count_side(&n, &posting.from, &posting.asset);
+        sides[1] = count_side(&n, &posting.to, &posting.asset);
+        (void)vt_buf_put(&n.sides, sides, sizeof sides);
     }
-    if (n.sides.len > 0 && store->failed == VT_OK) {
+    if (!vt_store_fail(store, n.sides.failed) && n.tallies.len > 0) {
         add_tallies(store, (void *)n.tallies.data,
                     n.tallies.len / sizeof(void *));
         number_sides(store, (void *)n.sides.data);
     }
-    vt_map_free(n.by_balance);
+    vt_map_free(n.by_name);
     vt_buf_fini(&n.tallies);
     vt_buf_fini(&n.sides);
     vt_arena_fini(&n.arena);
