@@ -167,16 +167,18 @@ struct vt_amount vt_amount_get(const uint8_t in[16])
 
 vt_status vt_buf_put_amount(struct vt_buf *buf, struct vt_amount a)
 {
-    uint8_t bytes[16];
+    uint8_t *at = vt_buf_grow(buf, 16);
 
-    vt_amount_put(a, bytes);
-    return vt_buf_put(buf, bytes, sizeof bytes);
+    if (at == NULL) {
+        return buf->failed;
+    }
+    vt_amount_put(a, at);
+    return VT_OK;
 }
 
 struct vt_amount vt_rd_amount(struct vt_rd *rd)
 {
-    uint8_t bytes[16] = {0};
+    const struct vt_view bytes = vt_rd_bytes(rd, 16);
 
-    vt_rd_copy(rd, bytes, sizeof bytes);
-    return vt_amount_get(bytes);
+    return bytes.len == 0 ? vt_amount_u64(0) : vt_amount_get(bytes.ptr);
 }

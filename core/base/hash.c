@@ -21,17 +21,18 @@
 
 #define SHORT_MAX (2 * SHA256_CBLOCK - VT_SHA256_PADDING_MIN)
 #define TAGS_MAX 64u
+#define TAG_GUESSES 509u
 #define TAG_TEXT_MAX 48u
 
 struct tag_state {
     char tag[TAG_TEXT_MAX]; /* a copy: a plugin may reuse its buffer */
-    const char *at;         /* where it was seen last, to look there first */
     SHA256_CTX midstate;
 };
 
 static _Thread_local struct {
     struct tag_state tags[TAGS_MAX];
     size_t count;
+    uint8_t by_address[TAG_GUESSES]; /* a guess of the index in `tags` */
 } known;
 
 static _Thread_local uint64_t block_count;
@@ -56,14 +57,14 @@ static void start_tag(const char *tag, SHA256_CTX *out)
 
 static const struct tag_state *find_tag(const char *tag)
 {
-    for (size_t i = 0; i < known.count; i++) {
-        if (known.tags[i].at == tag && strcmp(known.tags[i].tag, tag) == 0) {
-            return &known.tags[i];
-        }
+    uint8_t *guess = &known.by_address[(uintptr_t)tag % TAG_GUESSES];
+
+    if (*guess < known.count && strcmp(known.tags[*guess].tag, tag) == 0) {
+        return &known.tags[*guess];
     }
-    for (size_t i = 0; i < known.count; i++) {
+    for (uint8_t i = 0; i < known.count; i++) {
         if (strcmp(known.tags[i].tag, tag) == 0) {
-            known.tags[i].at = tag;
+            *guess = i;
             return &known.tags[i];
         }
     }
@@ -84,7 +85,6 @@ static void midstate(const char *tag, SHA256_CTX *out)
 
         memcpy(fresh->tag, tag, strlen(tag) + 1);
         fresh->midstate = *out;
-        fresh->at = tag;
     }
 }
 
@@ -98,8 +98,8 @@ void vt_hash_begin_blocks(const char *tag, size_t blocks, uint32_t out[8])
 }
 
 /* Ends the hash of a message of at most SHORT_MAX bytes, which lies at the
- * start of `blocks` before zeros. Most hashes are that short, and need
- * neither OpenSSL's buffering nor its wiping. */
+ * start of `blocks` before zeros. Most hashes are that short, and do not
+ * need OpenSSL's buffering. */
 static void end_short(SHA256_CTX *work, uint8_t blocks[2 * SHA256_CBLOCK],
                       size_t len, struct vt_hash *out)
 {
@@ -117,37 +117,51 @@ static void end_short(SHA256_CTX *work, uint8_t blocks[2 * SHA256_CBLOCK],
     }
 }
 
+/* Ends the hash of a message of which `work` has the first `len` bytes. */
+static void end_long(SHA256_CTX *work, size_t len, const struct vt_view *rest,
+                     size_t count, struct vt_hash *out)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (rest[i].len > 0) {
+            (void)SHA256_Update(work, rest[i].ptr, rest[i].len);
+            len += rest[i].len;
+        }
+    }
+    len += VT_SHA256_PADDING_MIN;
+    block_count += (len + SHA256_CBLOCK - 1) / SHA256_CBLOCK;
+    (void)SHA256_Final(out->b, work);
+}
+
 void vt_hash_tagged(const char *tag, const struct vt_view *parts, size_t count,
                     struct vt_hash *out)
 {
+    uint8_t blocks[2 * SHA256_CBLOCK] = {0};
     SHA256_CTX work;
-    size_t len = VT_SHA256_PADDING_MIN;
+    size_t len = 0;
+    size_t i = 0;
 
     midstate(tag, &work);
-    for (size_t i = 0; i < count; i++) {
+    for (; i < count && parts[i].len <= SHORT_MAX - len; i++) {
         if (parts[i].len > 0) {
-            (void)SHA256_Update(&work, parts[i].ptr, parts[i].len);
+            memcpy(blocks + len, parts[i].ptr, parts[i].len);
             len += parts[i].len;
         }
     }
-    block_count += (len + SHA256_CBLOCK - 1) / SHA256_CBLOCK;
-    (void)SHA256_Final(out->b, &work);
+    if (i == count) {
+        end_short(&work, blocks, len, out);
+    } else {
+        (void)SHA256_Update(&work, blocks, len);
+        end_long(&work, len, parts + i, count - i, out);
+    }
+    vt_wipe(blocks, len); /* A part may be a secret. */
 }
 
 void vt_hash_bytes(const char *tag, const void *bytes, size_t len,
                    struct vt_hash *out)
 {
-    struct vt_view part = vt_view_of(bytes, len);
-    uint8_t blocks[2 * SHA256_CBLOCK] = {0};
-    SHA256_CTX work;
+    const struct vt_view part = vt_view_of(bytes, len);
 
-    if (len == 0 || len > SHORT_MAX) {
-        vt_hash_tagged(tag, &part, 1, out);
-        return;
-    }
-    memcpy(blocks, bytes, len);
-    midstate(tag, &work);
-    end_short(&work, blocks, len, out);
+    vt_hash_tagged(tag, &part, 1, out);
 }
 
 void vt_hash_pair(const char *tag, const struct vt_hash *left,

@@ -18,37 +18,84 @@ static size_t significant_bytes(uint64_t number)
     return number == 0 ? 0 : 8 - (size_t)__builtin_clzll(number) / 8;
 }
 
-/* Writing all 16 bytes is faster than a loop whose length varies. */
+/* Writing whole words is faster than a loop whose length varies. */
 uint8_t *vt_posting_put_number(uint8_t *at, struct vt_amount number)
 {
-    const size_t len = number.hi != 0 ? 8 + significant_bytes(number.hi)
-                                      : significant_bytes(number.lo);
+    size_t len = significant_bytes(number.lo);
 
-    at[0] = (uint8_t)len;
     vt_put_u64(at + 1, number.lo);
-    vt_put_u64(at + 9, number.hi);
+    if (number.hi != 0) {
+        vt_put_u64(at + 9, number.hi);
+        len = 8 + significant_bytes(number.hi);
+    }
+    at[0] = (uint8_t)len;
     return at + 1 + len;
+}
+
+/* Each block's postings are read several times, so this reader checks no
+ * bounds. It reads whole words, up to a number's length beyond what it takes.
+ */
+struct cursor {
+    const uint8_t *at;
+    int is_bad;
+};
+
+/* Returns the bytes, or a padded copy if they are fewer than `size`. */
+static const uint8_t *padded(struct vt_view bytes, uint8_t *copy, size_t size)
+{
+    if (bytes.len >= size) {
+        return bytes.ptr;
+    }
+    memset(copy, 0, size);
+    return bytes.len == 0 ? copy : memcpy(copy, bytes.ptr, bytes.len);
+}
+
+static inline uint8_t take_below(struct cursor *c, unsigned limit)
+{
+    const uint8_t number = *c->at++;
+
+    c->is_bad |= number >= limit;
+    return number < limit ? number : 0;
+}
+
+static inline uint64_t take_word(struct cursor *c, size_t len)
+{
+    const uint64_t word = vt_get_u64(c->at);
+
+    c->at += len;
+    return len == 0 ? 0 : word & UINT64_MAX >> 8 * (8 - len);
+}
+
+static inline void take_amount(struct cursor *c, struct vt_amount *out)
+{
+    const size_t len = take_below(c, AMOUNT_LEN + 1);
+
+    out->lo = take_word(c, len < 8 ? len : 8);
+    out->hi = len <= 8 ? 0 : take_word(c, len - 8);
+    c->is_bad |= len > 0 && c->at[-1] == 0;
+}
+
+static inline uint64_t take_up_to(struct cursor *c, uint64_t most)
+{
+    struct vt_amount number;
+
+    take_amount(c, &number);
+    c->is_bad |= number.hi != 0 || number.lo > most;
+    return number.lo;
 }
 
 struct vt_amount vt_posting_take_amount(struct vt_rd *rd)
 {
-    const struct vt_view bytes = vt_rd_bytes(rd, vt_rd_u8(rd));
-    uint8_t padded[AMOUNT_LEN] = {0};
+    uint8_t copy[1 + AMOUNT_LEN];
+    const uint8_t *first =
+        padded(vt_view_of(rd->ptr, rd->left), copy, sizeof copy);
+    struct cursor c = {first, 0};
+    struct vt_amount number;
 
-    if (bytes.len == 0) {
-        return vt_amount_u64(0);
-    }
-    if (bytes.len > AMOUNT_LEN || bytes.ptr[bytes.len - 1] == 0) {
-        rd->failed = 1;
-        return vt_amount_u64(0);
-    }
-    /* Most numbers take one load, if enough bytes follow them. */
-    if (bytes.len <= 8 && rd->left >= 8 - bytes.len) {
-        return vt_amount_u64(vt_get_u64(bytes.ptr) &
-                             UINT64_MAX >> 8 * (8 - bytes.len));
-    }
-    memcpy(padded, bytes.ptr, bytes.len);
-    return (struct vt_amount){vt_get_u64(padded), vt_get_u64(padded + 8)};
+    take_amount(&c, &number);
+    rd->failed |= c.is_bad;
+    (void)vt_rd_bytes(rd, (size_t)(c.at - first));
+    return rd->failed ? vt_amount_u64(0) : number;
 }
 
 uint64_t vt_posting_take_up_to(struct vt_rd *rd, uint64_t most)
@@ -105,51 +152,57 @@ void vt_posting_put(struct vt_buf *list, const struct vt_posting *posting)
     at = vt_posting_put_number(at, posting->amount);
     at = vt_posting_put_number(at, vt_amount_u64(reference.len));
     (void)vt_buf_put(list, head, (size_t)(at - head));
-    (void)vt_buf_put(list, reference.ptr, reference.len);
+    if (reference.len > 0) {
+        (void)vt_buf_put(list, reference.ptr, reference.len);
+    }
 }
 
-static uint8_t take_below(struct vt_rd *rd, unsigned limit)
+static inline void take_party(struct cursor *c, struct vt_party *out)
 {
-    const uint8_t number = vt_rd_u8(rd);
-
-    rd->failed |= number >= limit;
-    return number < limit ? number : 0;
-}
-
-static void take_party(struct vt_rd *rd, struct vt_party *out)
-{
-    *out = (struct vt_party){.kind = take_below(rd, VT_PARTY_KINDS)};
+    *out = (struct vt_party){.kind = take_below(c, VT_PARTY_KINDS)};
     if (out->kind == VT_PARTY_ADDRESS) {
-        vt_rd_copy(rd, out->address.b, VT_ADDRESS_LEN);
-        out->balance = vt_posting_take_amount(rd);
-        out->sequence = vt_posting_take_up_to(rd, UINT64_MAX);
+        memcpy(out->address.b, c->at, VT_ADDRESS_LEN);
+        c->at += VT_ADDRESS_LEN;
+        take_amount(c, &out->balance);
+        out->sequence = take_up_to(c, UINT64_MAX);
+    }
+}
+
+static inline void take_asset(struct cursor *c, struct vt_hash *out)
+{
+    const uint8_t form = take_below(c, REGISTERED + 1);
+
+    *out = form == GAS ? vt_asset_gas : vt_asset_token;
+    if (form == REGISTERED) {
+        memcpy(out->b, c->at, VT_HASH_LEN);
+        c->at += VT_HASH_LEN;
+        c->is_bad |= form_of(out) != REGISTERED;
     }
 }
 
 int vt_posting_take(struct vt_view *list, struct vt_posting *out)
 {
-    struct vt_rd rd;
-    uint8_t form;
+    /* A malformed posting may have seven numbers of the greatest length. */
+    uint8_t copy[HEAD_MAX + 7 * AMOUNT_LEN];
+    const uint8_t *first = padded(*list, copy, sizeof copy);
+    struct cursor c = {first, 0};
+    size_t head, reference;
 
-    vt_rd_init(&rd, *list);
-    out->origin.kind = take_below(&rd, VT_POSTING_ORIGINS);
-    out->origin.index = (uint32_t)vt_posting_take_up_to(&rd, UINT32_MAX);
-    out->cause.reason = take_below(&rd, VT_REASONS);
-    take_party(&rd, &out->from);
-    take_party(&rd, &out->to);
-    form = take_below(&rd, REGISTERED + 1);
-    out->asset = form == GAS ? vt_asset_gas : vt_asset_token;
-    if (form == REGISTERED) {
-        vt_rd_copy(&rd, out->asset.b, VT_HASH_LEN);
-        rd.failed |= form_of(&out->asset) != REGISTERED;
-    }
-    out->amount = vt_posting_take_amount(&rd);
-    out->cause.reference = vt_rd_bytes(
-        &rd, (size_t)vt_posting_take_up_to(&rd, VT_POSTING_REFERENCE_MAX));
-    if (rd.failed) {
+    out->origin.kind = take_below(&c, VT_POSTING_ORIGINS);
+    out->origin.index = (uint32_t)take_up_to(&c, UINT32_MAX);
+    out->cause.reason = take_below(&c, VT_REASONS);
+    take_party(&c, &out->from);
+    take_party(&c, &out->to);
+    take_asset(&c, &out->asset);
+    take_amount(&c, &out->amount);
+    reference = (size_t)take_up_to(&c, VT_POSTING_REFERENCE_MAX);
+    head = (size_t)(c.at - first);
+    if (c.is_bad || head + reference > list->len) {
         return 0;
     }
-    *list = vt_view_of(rd.ptr, rd.left);
+    out->cause.reference = vt_view_of(list->ptr + head, reference);
+    *list =
+        vt_view_of(list->ptr + head + reference, list->len - head - reference);
     return 1;
 }
 
