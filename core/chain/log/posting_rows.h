@@ -9,9 +9,11 @@
 #include "base/bytes.h"
 #include "chain/statement.h"
 
-/* The first byte of a key. The range comes last, so that the seek which begins
- * a backward scan always finds a row. */
-enum row_kind { BLOCK_ROW, ACCOUNT_ROW, RANGE_ROW };
+/* The first byte of a key. The range follows the accounts, so that the seek
+ * which begins a backward scan always finds a row. The blocks come last of all
+ * keys, newest first. Old ones then lie outside the span of keys that a commit
+ * writes, and a store that merges sorted files leaves them alone. */
+enum row_kind { ACCOUNT_ROW, RANGE_ROW, BLOCK_ROW = 32 };
 
 #define TIME_LEN 6u
 #define TIME_MAX ((UINT64_C(1) << 8 * TIME_LEN) - 1)
@@ -34,7 +36,7 @@ static inline struct vt_view block_key(uint64_t height, uint32_t part,
                                        uint8_t out[BLOCK_KEY_LEN])
 {
     out[0] = BLOCK_ROW;
-    vt_put_u64be(out + 1, height);
+    vt_put_u64be(out + 1, ~height);
     put_big_endian(out + 9, part, 4);
     return vt_view_of(out, BLOCK_KEY_LEN);
 }

@@ -27,7 +27,7 @@ enum {
 static const struct vt_key leveldb_keys[] = {
     {"cache", VT_T_BYTES, 0, "8MiB", "0..64GiB",
      "Size of LevelDB's block cache, allocated on demand.", "0.1"},
-    {"write_buffer", VT_T_BYTES, 0, "4MiB", "64KiB..1GiB",
+    {"write_buffer", VT_T_BYTES, 0, "8MiB", "64KiB..1GiB",
      "Memory for changes before they become a table; up to twice that is in "
      "use while one is written.",
      "0.1"},
