@@ -63,8 +63,14 @@ struct vt_page {
     uint64_t id; /* 0: only in memory, with a reference to each linked page */
     struct vt_page *next;
     struct vt_list list;
+#if UINTPTR_MAX == UINT32_MAX
+    uint32_t padding[3];
+#endif
     struct vt_node root[];
 };
+/* A cache then evicts the same pages on every processor, so that a seed of the
+ * simulator gives the same run. */
+_Static_assert(sizeof(struct vt_page) == 40, "one size for all word sizes");
 
 /* Copies a subtree into a new page. Returns one reference, or NULL. */
 struct vt_page *vt_page_new(uint64_t id, const struct vt_node *root);
