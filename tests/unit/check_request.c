@@ -259,10 +259,11 @@ START_TEST(the_state_stays_flat_under_load)
         }
         vt_box_close(&box);
         count = vt_state_count(box.state, VT_LEDGER_LOG);
-        ck_assert_uint_le(count, before + 2 + 3 * per_block);
+        ck_assert_uint_le(count, before + 3 + 3 * per_block);
     }
     pass(DAY_MS);
-    while (count > before + 2) { /* The queue and the posting tree stay. */
+    /* The queue, the posting tree and the bucket of its counters stay. */
+    while (count > before + 3) {
         const uint64_t last = vt_state_count(box.state, VT_LEDGER_LOG);
 
         pass(1);
