@@ -307,7 +307,7 @@ vt_status vt_tree_update(struct vt_tree tree, enum vt_ledger_kind ledger,
     vt_status status;
 
     memset(out, 0, sizeof *out);
-    update(&u, tree.root, changes, count, 0);
+    update(&u, tree.root, changes, changes == NULL ? 0 : count, 0);
     vt_nodes_hash(&u.nodes, 0);
     if (u.nodes.failed == VT_OK && u.nodes.len > 0 &&
         vt_node_link(vt_nodes_at(&u.nodes, 0)) == NULL) {

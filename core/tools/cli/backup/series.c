@@ -218,9 +218,10 @@ static vt_status open_previous(const char *dir, struct vt_series *series,
     vt_status status;
 
     if (series->count == VT_SERIES_MAX) {
-        return vt_err_set(err, VT_E_CORRUPT,
-                          "%s: a series has more than %u backups", dir,
-                          VT_SERIES_MAX);
+        (void)vt_err_set(err, VT_E_CORRUPT,
+                         "%s: a series has more than %u backups", dir,
+                         VT_SERIES_MAX);
+        return VT_E_CORRUPT;
     }
     series->count++;
     status = vt_backup_open(dir, later->number - 1, file, err);
@@ -228,10 +229,11 @@ static vt_status open_previous(const char *dir, struct vt_series *series,
         status = vt_err_set(err, VT_E_CORRUPT, "%s has been replaced",
                             (*file)->path);
     }
-    return status == VT_OK
-               ? VT_OK
-               : vt_err_wrap(err, "backup %" PRIu64 " needs the one before it",
-                             later->number);
+    if (status != VT_OK) {
+        (void)vt_err_wrap(err, "backup %" PRIu64 " needs the one before it",
+                          later->number);
+    }
+    return status;
 }
 
 vt_status vt_series_open(const char *dir, uint64_t number,

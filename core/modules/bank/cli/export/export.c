@@ -126,7 +126,8 @@ static int is_account(const struct vt_export *e, const struct vt_json *object,
 {
     struct vt_address address;
 
-    return vt_address_parse(vt_json_text_or(object, key, ""), &address, NULL) ==
+    return e->account != NULL &&
+           vt_address_parse(vt_json_text_or(object, key, ""), &address, NULL) ==
                VT_OK &&
            vt_address_eq(&address, e->account);
 }
