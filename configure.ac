@@ -211,6 +211,8 @@ AC_SUBST([SYS_LIBS])
 
 # Programs with plugins inside are for places where files are few: they take
 # libraries as archives. TLS stays shared, because its mends must arrive.
+# So does what plugins link, because an archive may not fit into a .so file.
+AC_SUBST([JANSSON_SHARED_LIBS], [$JANSSON_LIBS])
 AS_IF([test -n "$with_builtin_plugins"],
   [VT_ARCHIVES([EVENT_LIBS])
    VT_ARCHIVES([INIH_LIBS])
