@@ -179,6 +179,11 @@ echo busy >relay.mode
 run vtchain tx send "$alice" 1 --key alice --keys "$net/keys" --node "$relay" --json
 same "$(json .error.code)" time_over "a busy node has received it: $out"
 expect 0 vtchain tx wait --node "$(api_of 2)" "$(json .error.message | grep -oE '[0-9a-f]{64}')"
+echo behind >relay.mode
+run vtchain tx send "$alice" 1 --key alice --keys "$net/keys" --node "$relay" --json
+same "$(json .error.code)" nonce_gap "another node refuses what one has received: $out"
+has "$(json .error.message)" "not known yet"
+expect 0 vtchain tx wait --node "$(api_of 2)" "$(json .error.message | grep -oE '[0-9a-f]{64}' | head -n 1)"
 echo stall >relay.mode
 start_light "$(api_of 2),$relay"
 run vtchain tx send "$carol" 999999999999 --key alice --keys "$net/keys" --timeout 2s --json

@@ -17,6 +17,7 @@ changes what comes back.
                         request id is used until tx.submit, which makes it
                         honest) or stall (tx.submit gets no further than `sent`)
                         or busy (tx.submit is busy unless it waits for `received`)
+                        or behind (the same, but it refuses the nonce)
 """
 import http.server
 import json
@@ -69,6 +70,9 @@ def invent(how, call):
             f.write('honest')
     if how in ('forget', 'race') and method == 'ledger.request':
         return {'result': {'value': None}}
+    if how == 'behind' and method == 'tx.submit' and call['params']['wait'] != 'received':
+        return {'error': {'code': -32000, 'message': 'nonce is ahead of the account',
+                          'data': {'code': 'nonce_gap'}}}
     if how == 'busy' and method == 'tx.submit' and call['params']['wait'] != 'received':
         return {'error': {'code': -32002, 'message': 'too many wait'}}
     if how == 'forget' and method == 'tx.submit':

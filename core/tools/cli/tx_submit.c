@@ -134,16 +134,28 @@ static int has_lost_answer(const struct vt_cli *cli, int was_received)
             (cli->client != NULL && vt_client_send_count(cli->client) > 0));
 }
 
-/* Scripts know this failure by its code, so only the text says more. */
-static int explain_lost_answer(struct vt_cli *cli,
-                               const struct vt_cli_send *send, const char *id)
+/* These prove that no later block can have the transaction. */
+static int is_refused_for_good(const char *code)
 {
+    return strcmp(code, "replay") == 0 || strcmp(code, "expired") == 0 ||
+           strcmp(code, "request_expired") == 0 ||
+           strcmp(code, "request_conflict") == 0;
+}
+
+/* Scripts know these failures by their codes, so only the text says more. */
+static int explain_open_outcome(struct vt_cli *cli,
+                                const struct vt_cli_send *send, const char *id,
+                                const char *cause)
+{
+    char code[sizeof cli->code];
+
+    memcpy(code, cli->code, sizeof code);
     return vt_cli_fail(
-        cli, VT_EXIT_UNREACHABLE, "unreachable",
+        cli, cli->exit_code, code,
         "the node may have transaction %s, so its outcome is not known yet; "
         "before you send a new one, look it up with `vtchain tx wait --chain "
-        "%s %s`. The answer was lost: %.512s",
-        id, send->chain, id, cli->message);
+        "%s %s`. %s: %.512s",
+        id, send->chain, id, cause, cli->message);
 }
 
 /* Neither a timeout nor a lost answer is a refusal: say how to go on. */
@@ -166,10 +178,13 @@ static int explain_failure(struct vt_cli *cli, const struct vt_cli_send *send,
     }
     vt_hex_encode(tx.id.b, sizeof tx.id.b, id);
     if (has_lost_answer(cli, was_received)) {
-        return explain_lost_answer(cli, send, id);
+        return explain_open_outcome(cli, send, id, "The answer was lost");
     }
     if (!is_undecided(cli, was_received)) {
-        return code;
+        return was_received && !is_refused_for_good(cli->code)
+                   ? explain_open_outcome(cli, send, id,
+                                          "It took it, but then said")
+                   : code;
     }
     if (vt_tx_has_request_id(&tx)) {
         return vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
