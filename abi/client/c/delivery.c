@@ -43,7 +43,8 @@ static int has_all_blocks(struct sdk_connection *c)
     SDK_JSON status = sdk_call(c, "chain.status", &ignored, "{}");
     const uint64_t first = vt_json_u64_or(status, "first_height", UINT64_MAX);
 
-    return vt_json_u64_or(status, "retention.complete_from", 0) <= 1 &&
+    return vt_json_bool_or(status, "caught_up", 1) &&
+           vt_json_u64_or(status, "retention.complete_from", 0) <= 1 &&
            (first == 1 || (first == 0 && is_full_node(c)));
 }
 

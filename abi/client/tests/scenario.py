@@ -879,6 +879,9 @@ class Scenario:
         pruned_node = {"status": {"first_height": 2}, "timeout_ms": 600}
         same(self.contend(run_but("lost", "replay"), **pruned_node),
              ("OutcomeUnknownError", [NONCE]))
+        # A node that is still catching up does not know the transaction either.
+        same(self.contend(run_but("lost", "replay"), {"caught_up": False},
+                          timeout_ms=600), ("OutcomeUnknownError", [NONCE]))
         # A lost answer is remembered through later refusals.
         doubts = "lost", "pool_underpriced", "replay"
         same(self.contend(run_but(*doubts), **pruned_node),
@@ -889,7 +892,7 @@ class Scenario:
              ("OutcomeUnknownError", [NONCE]))
         same(self.contend(lambda *_: "pool_underpriced", timeout_ms=300),
              ("pool_underpriced", [NONCE]))
-        same(self.balance(self.carol) - before, 7)
+        same(self.balance(self.carol) - before, 8)
 
     def a_cancelled_payment_is_not_made(self) -> None:
         rejected = "replay", [NONCE]

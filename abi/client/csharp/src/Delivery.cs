@@ -74,6 +74,6 @@ internal sealed class Delivery(Transport transport, SignedTransaction transactio
     private static async Task<bool> HasAllBlocksAsync(Connection node,
         CancellationToken cancellationToken) =>
         await node.ChainStatusAsync(cancellationToken).ConfigureAwait(false)
-            is { FirstHeight: <= 1, Retention: null or { CompleteFrom: 0 } } &&
+            is { CaughtUp: true, FirstHeight: <= 1, Retention: null or { CompleteFrom: 0 } } &&
         !(await node.NodeStatusAsync(cancellationToken).ConfigureAwait(false)).Roles.Contains("ordinary");
 }

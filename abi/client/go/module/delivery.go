@@ -106,7 +106,10 @@ func isUnknown(ctx context.Context, n *node, tx SignedTransaction) bool {
 // A node without all blocks calls even an executed transaction a replay.
 func hasAllBlocks(ctx context.Context, n *node) bool {
 	status, err := n.rpc().ChainStatus(ctx)
-	if err != nil || status.FirstHeight > 1 || status.Retention != nil && status.Retention.CompleteFrom > 1 {
+	if err != nil || !status.CaughtUp {
+		return false
+	}
+	if status.FirstHeight > 1 || status.Retention != nil && status.Retention.CompleteFrom > 1 {
 		return false
 	}
 	if status.FirstHeight == 1 {

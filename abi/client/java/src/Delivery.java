@@ -83,7 +83,7 @@ final class Delivery {
      */
     private static boolean hasAllBlocks(Connection node) {
         Api.ChainStatusResult chain = node.rpc().chainStatus().send();
-        return chain.firstHeight() <= 1
+        return chain.caughtUp() && chain.firstHeight() <= 1
                 && (chain.retention() == null || chain.retention().completeFrom() == 0)
                 && !node.rpc().nodeStatus().send().roles().contains("ordinary");
     }

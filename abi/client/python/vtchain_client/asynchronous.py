@@ -74,9 +74,10 @@ def _awaiting_callback(options: SendOptions) -> SendOptions:
 class AsyncClient:
     """The methods of `Client` as coroutines, for one event loop.
 
-    At most `concurrency` calls run at a time, besides subscriptions. Cancelling a call
-    leaves its outcome unknown: repeat it with the same request id, or pass the
-    transaction from `on_signed`, which may be a coroutine function, to `wait`.
+    At most `concurrency` calls run at a time, besides subscriptions. The others wait
+    unsigned, and their timeouts begin when they run. Cancelling a call leaves its
+    outcome unknown: repeat it with the same request id, or pass the transaction from
+    `on_signed`, which may be a coroutine function, to `wait`.
     """
 
     def __init__(self, client: Client, concurrency: int = 64) -> None:

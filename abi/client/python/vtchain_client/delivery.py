@@ -64,6 +64,8 @@ def _has_all_blocks(node: Connection) -> bool:
     """Any other node calls even an executed transaction a replay."""
     status = node.rpc.chain_status()
     retention = status.get("retention")
+    if not status.get("caught_up", True):
+        return False
     if int(status["first_height"]) > 1 or retention and int(retention["complete_from"]):
         return False
     # A light node reports the first height 0, although it has no blocks.

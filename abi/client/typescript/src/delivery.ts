@@ -71,6 +71,7 @@ export async function hasBlocksFrom(
 ): Promise<boolean> {
   // A light node says that it has every block, whatever its data nodes have pruned.
   if ((await node.call('node.status', {})).roles.includes('ordinary')) return false;
-  const { first_height, retention } = await node.call('chain.status', {});
+  const { caught_up, first_height, retention } = await node.call('chain.status', {});
+  if (caught_up === false) return false;
   return Math.max(Number(first_height), Number(retention?.complete_from ?? 0)) <= height;
 }
