@@ -32,7 +32,7 @@ func serve(t *testing.T, handler http.HandlerFunc) *Client {
 // its answer to "tx.submit".
 func fakeNode(t *testing.T, firstHeight int, submit func() string) *Client {
 	results := map[string]string{
-		"chain.status": fmt.Sprintf(`{"first_height": %d}`, firstHeight),
+		"chain.status": fmt.Sprintf(`{"first_height": %d, "caught_up": true}`, firstHeight),
 		"account.get":  `{"next_nonce": "18446744073709551614"}`,
 		"node.status":  `{"roles": ["ordinary"]}`,
 		"tx.fee":       `{"units": "77"}`,
