@@ -14,9 +14,9 @@
 #include "cli/run.h"
 #include "ledger/request.h"
 #include "modules/bank/cli/import/import.h"
+#include "net/loop.h"
 
 #include <inttypes.h>
-#include <time.h>
 
 struct inquiry {
     struct vt_import *im;
@@ -47,7 +47,7 @@ void vt_import_read_time(struct vt_import *im, const struct vt_json *status)
 
     im->now_ms = vt_client_check_time(node_ms, &err) == VT_OK
                      ? node_ms
-                     : (uint64_t)time(NULL) * 1000;
+                     : (uint64_t)vt_clock_wall_ms();
 }
 
 static int read_account(struct vt_import *im)
