@@ -12,6 +12,7 @@
 #define VT_LEDGER_MODULE_H
 
 #include "ledger/concern.h"
+#include "ledger/ending.h"
 #include "ledger/rules.h"
 
 #define VT_LEDGER_MODULES_MAX 32u
@@ -130,6 +131,8 @@ struct vt_ledger_module {
     vt_configure_hook *configure;
     vt_prefetch_hook *prefetch;
     vt_end_block_hook *end_block;
+    vt_standing_hook *standing; /* ending.h describes these two */
+    vt_notice_hook *notice;
     vt_guard_call_hook *guard_call;
     vt_release_hook *release;
     vt_merge_hook *merge;

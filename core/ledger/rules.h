@@ -37,6 +37,7 @@ struct vt_rules {
     uint32_t approvals; /* 0: more than half of the governors */
     int is_subchain;    /* nothing is registered below it */
     uint64_t freeze;    /* heights before the end where a switch is settled */
+    int has_other_schemes; /* see vt_schemes_have_other */
     char settlements[161]; /* [chain] settlements, as written */
     struct election_rules election;
     struct fee_rules fees;

@@ -154,6 +154,7 @@ errors:
   pool_underpriced: {code: 22, text: replacement needs a higher fee}
   too_large: {code: 23, text: transaction is too large}
   black_hole: {code: 24, text: sender is the black-hole address}
+  dead_recipient: {code: 235, text: "the recipient has no key and no contract, or is a retired contract, so the payment would be lost; check the address"}
   block_gas: {code: 70, void: true, text: the block has no gas left for it}
   gas_limit: {code: 71, text: gas limit is above what a block has}
   node_failure: {code: 80, void: true, text: this node failed to read its state or ran out of memory; try another node}

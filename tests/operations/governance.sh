@@ -56,6 +56,15 @@ has "$err" "rule version 2 already"
 expect 1 on_node 1 chain upgrade main --rules 1 --key alice
 has "$err" "cannot be lowered"
 
+echo "== warnings of what these rules lose"
+keyless=vt1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqysfc409
+expect 0 on_node 1 tx send "$keyless" 1 --key alice --dry-run --json
+has "$err" "warning: on chain main, the recipient has no key and no contract"
+expect 0 on_node 1 tx send "$bob" 1 --key alice --dry-run
+same "$(echo "$err" | grep -c warning)" 0 "warnings of an ordinary payment"
+expect 0 on_node 1 chain set main election.every=0 chain.fee_min=1 --key alice --dry-run
+has "$err" "nobody can withdraw stake" "vtchain chain upgrade"
+
 echo "== refusals"
 refused "nobody could pay" chain.fee_min=900000000000000000
 refused "there are 1 [governors]" chain.approvals=2

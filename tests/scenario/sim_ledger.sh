@@ -13,9 +13,9 @@ if [ ! -f "$VT_TEST_PLUGIN_DIR/wasm.so" ]; then
 fi
 
 # These expose the known faults of docs/simulator.md.
-faulty='archive end-elections expect-attestation fractional-order make-immutable
-pay-keyless recover register-lookalike replace-dead-validator small-orders
-till-order vote-feeder vote-pause vote-registrar'
+faulty='archive expect-attestation fractional-order
+recover register-lookalike replace-dead-validator small-orders
+vote-feeder vote-pause vote-registrar'
 
 # A build may lack optional modules.
 vtchain sim --workload list 2>/dev/null | awk '{ print $2 }' >generators
@@ -105,7 +105,7 @@ same "$(json .trace_hash)" "$hash" 'the trace hash of the same seeds'
 
 # A failure is shrunk to the step that it needs, and its file replays.
 mkdir kept
-expect 1 vtchain sim --workload transfer,pay-keyless --seeds 3 --keep kept
+expect 1 vtchain sim --workload transfer,planted-burn --seeds 3 --keep kept
 set -- kept/*.ini
 same "$(grep -c '^step = ' "$1") $(grep -c '^at = ' "$1")" '1 0' 'steps and faults'
 expect 0 vtchain sim --replay "$1"
@@ -119,7 +119,7 @@ has "$err" 'seed 7: endless run: ' 'its scenario was not saved'
 
 sed 's/ by=[a-z]*/ by=nobody/' "$1" >bad.ini
 expect 4 vtchain sim --replay bad.ini
-has "$err" 'argument 1 of pay-keyless must be by=user'
+has "$err" 'argument 1 of planted-burn must be by=user'
 expect 4 vtchain sim --workload all,-nothing
 has "$err" 'is no module or generator'
 expect 4 vtchain sim --workload all --txs 201

@@ -12,6 +12,7 @@
 #include "base/status.h"
 #include "chain/chain.h"
 #include "ledger/ledger.h"
+#include "ledger/rules.h"
 #include "modules/bank/bank.h"
 #include "modules/governance/governance.h"
 #include "modules/moves/moves.h"
@@ -389,6 +390,29 @@ START_TEST(what_is_late_comes_back_and_does_not_arrive)
 }
 END_TEST
 
+START_TEST(what_nobody_could_spend_comes_back_from_version_3)
+{
+    struct side *main_side = &sides[MAIN];
+    struct side *gold = &sides[GOLD];
+    struct vt_tx_move p = {.act = VT_MOVE_SEND,
+                           .to = vt_address_outside,
+                           .amount = vt_amount_u64(7),
+                           .until_ms = main_side->now_ms + 20};
+
+    main_side->rules->version = gold->rules->version = 3;
+    ck_assert_uint_eq(move(main_side, ALICE, p), VT_TX_DEAD_RECIPIENT);
+    p.to = (struct vt_address){{0, 7}}; /* It might be a contract there. */
+    ck_assert_uint_eq(move(main_side, ALICE, p), VT_TX_DONE);
+    (void)vouch(main_side, 4);
+    ck_assert_uint_eq(claim(gold, 0), VT_TX_MOVE_UNDELIVERABLE);
+    gold->now_ms += 30;
+    ck_assert_uint_eq(claim(gold, 0), VT_TX_MOVE_LATE);
+    (void)vouch(gold, 4);
+    ck_assert_uint_eq(give_back(main_side, 0), VT_TX_DONE);
+    ck_assert_uint_eq(owns(main_side, ALICE, &vt_asset_token), SUPPLY);
+}
+END_TEST
+
 START_TEST(what_arrived_does_not_come_back)
 {
     struct side *main_side = &sides[MAIN];
@@ -574,6 +598,7 @@ int main(void)
         nothing_arrives_twice_or_without_a_quorum,
         an_arrival_concerns_who_gets_it,
         what_is_late_comes_back_and_does_not_arrive,
+        what_nobody_could_spend_comes_back_from_version_3,
         what_arrived_does_not_come_back,
         a_chain_that_lies_gets_what_was_locked_for_it_and_no_more,
     };

@@ -7,6 +7,7 @@
 #include "modules/applications/internal.h"
 #include "modules/bank/bank.h"
 #include "modules/certificates/certificates.h"
+#include "modules/contracts/contracts.h"
 #include "modules/hosting/hosting.h"
 
 enum vt_app_state vt_app_find(struct vt_ledger_store *store,
@@ -80,6 +81,20 @@ static void distribute(struct vt_exec *x, struct vt_app *app,
     vt_application_save(x->store, app->entry.name, &app->entry);
 }
 
+static int has_only_retired_contracts(struct vt_exec *x,
+                                      const struct vt_app *app)
+{
+    struct vt_view list = app->version.contracts;
+    struct vt_address contract;
+
+    while (vt_address_item_take(&list, &contract)) {
+        if (vt_exec_check_recipient(x, &contract) == VT_TX_DONE) {
+            return 0;
+        }
+    }
+    return app->version.contract_count > 0;
+}
+
 uint32_t vt_app_pay_execute(struct vt_exec *x, const struct vt_tx *tx,
                             const struct vt_tx_app_pay *p)
 {
@@ -92,6 +107,9 @@ uint32_t vt_app_pay_execute(struct vt_exec *x, const struct vt_tx *tx,
     if (state >= VT_APP_RENT_UNPAID) {
         return state == VT_APP_RETIRED ? VT_TX_NO_APPLICATION
                                        : VT_TX_APP_SUSPENDED;
+    }
+    if (has_only_retired_contracts(x, &app)) {
+        return VT_TX_RETIRED;
     }
     if (!vt_amount_mul_u64(app.version.use_fee, p->count, &price) ||
         vt_amount_cmp(price, p->fee_max) > 0) {
@@ -137,6 +155,17 @@ static int use_pass(struct vt_exec *x, const struct vt_address *account,
     return 1;
 }
 
+/* Erasing the bundle is the publisher's choice, and must not be a way to pause
+ * a contract that it has given up. */
+static int outlives_bundle(struct vt_exec *x, const struct vt_address *address)
+{
+    struct vt_contract contract;
+
+    return x->rules->version >= VT_RULES_ENDINGS &&
+           vt_contract_load(x->store, address, &contract) &&
+           vt_address_eq(&contract.owner, &vt_address_black_hole);
+}
+
 const struct vt_refusal *vt_applications_guard_call(
     struct vt_exec *x, const struct vt_address *caller,
     const struct vt_address *callee, struct vt_view method)
@@ -161,7 +190,8 @@ const struct vt_refusal *vt_applications_guard_call(
         return NULL;
     }
     state = find(x, name, &app);
-    if (vt_list_has_name(app.version.exit_methods, method)) {
+    if (vt_list_has_name(app.version.exit_methods, method) ||
+        (state == VT_APP_ERASED && outlives_bundle(x, callee))) {
         return NULL;
     }
     if (state >= VT_APP_RENT_UNPAID) {

@@ -261,6 +261,9 @@ uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
                            .cause = cause};
     struct vt_amount rest;
 
+    if (burned != NULL && vt_exec_check_recipient(x, to) != VT_TX_DONE) {
+        return VT_TX_DEAD_RECIPIENT;
+    }
     if (is_to_itself && !adjust(x, &p.from, asset, amount, covers_twice)) {
         return VT_TX_OVERFLOW;
     }

@@ -87,5 +87,7 @@ uint32_t vt_asset_issue_execute(struct vt_exec *x, const struct vt_tx *tx,
         !vt_address_eq(&asset.issuer, &tx->sender)) {
         return VT_TX_NOT_ISSUER;
     }
-    return vt_bank_mint(x, &p->to, &p->asset, p->amount, VT_CAUSE(ISSUE));
+    return vt_exec_check_recipient(x, &p->to) != VT_TX_DONE
+               ? VT_TX_DEAD_RECIPIENT
+               : vt_bank_mint(x, &p->to, &p->asset, p->amount, VT_CAUSE(ISSUE));
 }

@@ -113,6 +113,10 @@ static uint32_t act(struct vt_contract_job *job, const struct vt_tx *tx,
     if (code == VT_TX_DONE && p->act == VT_CONTRACT_UPGRADE) {
         return d.is_package ? VT_TX_INCOMPATIBLE : deploy(job, p, &c);
     }
+    if (code == VT_TX_DONE && d.paused_by_owner &&
+        job->x->rules->version >= VT_RULES_ENDINGS) {
+        return VT_TX_SEAL_PAUSED;
+    }
     if (code == VT_TX_DONE) {
         c.owner = vt_address_black_hole;
         vt_contract_save(job->x->store, &p->contract, &c);

@@ -242,15 +242,32 @@ static vt_status host_roles(struct vt_vm_frame *frame,
     return proceed(f);
 }
 
+/* Contracts pay refunds in the calls of other users, as an auction repays the
+ * last bidder. If that could fail, a bidder could stop the auction by retiring,
+ * so the payment goes to the last owner, as the contract's balances did. */
+static struct vt_address heir_of(struct vt_exec *x, const struct vt_address *to)
+{
+    struct vt_contract contract;
+
+    return x->rules->version >= VT_RULES_ENDINGS &&
+                   vt_address_standing(x->store, to) == VT_STANDING_RETIRED &&
+                   vt_contract_load(x->store, to, &contract)
+               ? contract.owner
+               : *to;
+}
+
 int vt_frame_transfer(struct vt_frame *f, const struct vt_address *to,
                       const struct vt_hash *asset, struct vt_amount amount,
-                      int *has_funds)
+                      uint32_t *code)
 {
+    struct vt_address heir;
+
     if (!may_write(f) || !touch_account(f, VT_GAS_TRANSFER)) {
         return 0;
     }
-    *has_funds =
-        vt_run_pay(f->context->run, &f->context->self, to, asset, &amount);
+    heir = heir_of(f->x, to);
+    *code =
+        vt_run_pay(f->context->run, &f->context->self, &heir, asset, &amount);
     return vt_frame_charge(f, 0);
 }
 

@@ -6,6 +6,21 @@
 
 #include "modules/governance/governance.h"
 
+enum vt_standing vt_contracts_standing(struct vt_ledger_store *store,
+                                       const struct vt_address *address)
+{
+    struct vt_deployment d;
+    struct vt_contract c;
+
+    if (!vt_contract_load(store, address, &c)) {
+        return VT_STANDING_NONE;
+    }
+    vt_deployment_load(store, address, &d);
+    return d.is_retired                                 ? VT_STANDING_RETIRED
+           : d.paused_by_owner || d.paused_by_governors ? VT_STANDING_PAUSED
+                                                        : VT_STANDING_ACTIVE;
+}
+
 uint32_t vt_manage_admit(struct vt_exec *x, const struct vt_tx *tx,
                          const struct vt_tx_manage *p)
 {
@@ -32,6 +47,29 @@ static int is_approved(struct vt_exec *x, const struct vt_tx *tx,
     return 0;
 }
 
+static uint32_t change(struct vt_exec *x, const struct vt_address *contract,
+                       const struct vt_deployment *d)
+{
+    vt_deployment_save(x->store, contract, d);
+    return vt_exec_announce(x, contract);
+}
+
+/* Earlier rules let an owner pause a contract and then give it up. Whether its
+ * code may run again is for the governors to decide. */
+static uint32_t govern(struct vt_exec *x, const struct vt_tx_manage *p,
+                       struct vt_deployment *d)
+{
+    struct vt_contract c;
+
+    d->paused_by_governors = p->act == VT_MANAGE_PAUSE;
+    if (p->act == VT_MANAGE_RESUME && x->rules->version >= VT_RULES_ENDINGS &&
+        vt_contract_load(x->store, &p->contract, &c) &&
+        vt_address_eq(&c.owner, &vt_address_black_hole)) {
+        d->paused_by_owner = 0;
+    }
+    return change(x, &p->contract, d);
+}
+
 static uint32_t retire(struct vt_exec *x, const struct vt_tx *tx,
                        const struct vt_tx_manage *p, struct vt_deployment *d)
 {
@@ -39,8 +77,8 @@ static uint32_t retire(struct vt_exec *x, const struct vt_tx *tx,
                                       &p->asset};
     struct vt_garbage item = {.what = VT_GARBAGE_STORAGE,
                               .address = p->contract};
-    uint32_t code = VT_TX_DONE;
     struct vt_contract c;
+    uint32_t code;
 
     /* The owner must not take the funds that the governors have frozen. */
     if (d->paused_by_governors) {
@@ -54,6 +92,8 @@ static uint32_t retire(struct vt_exec *x, const struct vt_tx *tx,
     }
     vt_last_timer_delete(x->store, &p->contract);
     d->is_retired = 1;
+    /* The modules return what they hold before the balances are read. */
+    code = change(x, &p->contract, d);
     for (size_t i = 0; i < 3 && code == VT_TX_DONE; i++) {
         const struct vt_amount held =
             vt_bank_balance(x, &p->contract, assets[i]);
@@ -85,10 +125,12 @@ uint32_t vt_manage_execute(struct vt_exec *x, const struct vt_tx *tx,
         d.paused_by_owner = p->act == VT_MANAGE_PAUSE;
         code = d.paused_by_governors && p->act == VT_MANAGE_RESUME
                    ? VT_TX_FROZEN
-                   : VT_TX_DONE;
+                   : change(x, &p->contract, &d);
     } else if (is_approved(x, tx, &p->contract)) {
-        d.paused_by_governors = p->act == VT_MANAGE_PAUSE;
+        code = govern(x, p, &d);
+    } else {
+        /* The state root has this entry even after a vote without effect. */
+        vt_deployment_save(x->store, &p->contract, &d);
     }
-    vt_deployment_save(x->store, &p->contract, &d);
     return code;
 }

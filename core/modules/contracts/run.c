@@ -145,27 +145,29 @@ static void go_back(struct vt_run *run, const struct mark *mark)
 }
 
 /* A payment burns as any other transfer does. */
-int vt_run_pay(struct vt_run *run, const struct vt_address *from,
-               const struct vt_address *to, const struct vt_hash *asset,
-               struct vt_amount *amount)
+uint32_t vt_run_pay(struct vt_run *run, const struct vt_address *from,
+                    const struct vt_address *to, const struct vt_hash *asset,
+                    struct vt_amount *amount)
 {
     struct vt_amount burned = {0, 0};
     size_t savepoint;
+    uint32_t code;
 
     if (vt_amount_is_zero(*amount)) {
-        return 1;
+        return VT_TX_DONE;
     }
     vt_run_count_changes(run, NULL, 3); /* both accounts and the black hole */
     savepoint = vt_store_savepoint(run->x->store);
-    if (vt_bank_send(run->x, from, to, asset, *amount, &burned,
-                     VT_CAUSE(CONTRACT)) != VT_TX_DONE) {
+    code = vt_bank_send(run->x, from, to, asset, *amount, &burned,
+                        VT_CAUSE(CONTRACT));
+    if (code != VT_TX_DONE) {
         vt_store_rollback(run->x->store, savepoint);
-        return 0;
+        return code;
     }
     /* both are parts of one supply */
     (void)!vt_amount_sub(*amount, burned, amount);
     (void)!vt_amount_add(run->burned, burned, &run->burned);
-    return 1;
+    return VT_TX_DONE;
 }
 
 void vt_run_deployment(struct vt_exec *x, const struct vt_address *address,
@@ -405,6 +407,7 @@ void vt_run_send(struct vt_run *run, const struct vt_xctx *from,
                             .is_read_only =
                                 m->is_read_only ||
                                 (from != NULL && from->is_read_only)};
+    uint32_t code;
 
     m->result =
         (struct vt_vm_result){.size = sizeof m->result, .gas_left = m->gas};
@@ -413,8 +416,12 @@ void vt_run_send(struct vt_run *run, const struct vt_xctx *from,
         return;
     }
     run->floor = mark.undos;
-    if (vt_run_pay(run, &m->caller, &m->to, &m->asset, &m->amount)) {
+    code = vt_run_pay(run, &m->caller, &m->to, &m->asset, &m->amount);
+    if (code == VT_TX_DONE) {
         enter(&frame, m, output);
+    } else if (code == VT_TX_DEAD_RECIPIENT) {
+        refuse(&frame, m, output, "NoContract",
+               "the contract is retired or does not exist");
     } else {
         m->result.outcome = VT_OUT_NO_FUNDS;
     }

@@ -103,10 +103,11 @@ void vt_run_send(struct vt_run *run, const struct vt_xctx *from,
 void vt_run_deliver(const struct vt_xctx *callee,
                     struct vt_run_message *message, struct vt_view bytes,
                     struct vt_sink *output);
-/* Returns 0 without the funds. *amount becomes what arrives after the burn. */
-int vt_run_pay(struct vt_run *run, const struct vt_address *from,
-               const struct vt_address *to, const struct vt_hash *asset,
-               struct vt_amount *amount);
+/* Returns the code of vt_bank_send, and changes nothing after an error. *amount
+ * becomes what arrives after the burn. */
+uint32_t vt_run_pay(struct vt_run *run, const struct vt_address *from,
+                    const struct vt_address *to, const struct vt_hash *asset,
+                    struct vt_amount *amount);
 /* Reads nothing under rule version 1. */
 void vt_run_deployment(struct vt_exec *x, const struct vt_address *address,
                        struct vt_deployment *out);

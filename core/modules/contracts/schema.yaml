@@ -9,7 +9,7 @@ help: >-
   changes to undo, and bytes of output, of event data and of results. A failed call has no effect but its fee.
 ledger: contract
 uses: [bank, governance, certificates]
-hooks: [release, merge, end_block]
+hooks: [release, merge, end_block, standing]
 limits:
   VT_RUN_DEPTH_MAX: 16
   VT_RUN_SLOTS_MAX: 4096
@@ -117,7 +117,8 @@ transactions:
       Pause, resume or retire a contract. A paused contract answers only queries. The owner acts at once;
       governors act when enough of them have sent the same payload, and only they can end their own pause.
       Retiring is for the owner and is permanent: the storage is deleted, and the owner receives the contract's
-      native assets and `asset`. It can be repeated to collect other assets.
+      native assets and `asset`. It can be repeated to collect other assets. From rule version 3, pausing and retiring
+      cancel the contract's orders, and the governors' resumption also ends the pause of an immutable contract's former owner.
     since: 2
     kind: 35
     hooks: [admit]
@@ -383,6 +384,7 @@ commands:
     default_key: true
     alias: contract make-immutable
     help: permanently disable upgrades of a contract
+    details: Resume a paused contract first, because it has no owner afterwards.
     args: {CONTRACT: *contract}
     example: *example
 
@@ -402,3 +404,4 @@ errors:
   retired: {code: 105, text: the contract is retired}
   not_timer: {code: 106, text: only a contract's timer can send this transaction}
   frozen: {code: 108, text: "the governors have paused the contract, and only they can resume it"}
+  seal_paused: {code: 236, text: "the contract is paused, and without an owner it would stay so; resume it first"}

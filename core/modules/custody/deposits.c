@@ -17,6 +17,10 @@ uint32_t vt_deposit_open_execute(struct vt_exec *x, const struct vt_tx *tx,
     if (code != VT_TX_DONE) {
         return code;
     }
+    /* A credit cannot be refused, because the coins have arrived by then. */
+    if (vt_exec_check_recipient(x, &p->account) != VT_TX_DONE) {
+        return VT_TX_DEAD_RECIPIENT;
+    }
     vt_deposit_address_load(x->store, p->network, &p->account, &address);
     if (address.vault == c.vault.number) {
         return VT_TX_DONE;

@@ -141,6 +141,13 @@ static uint32_t add_vault(struct vt_exec *x,
     if (has_duplicates(p) || is_locator_taken(x, p, c.network.vault)) {
         return VT_TX_BAD_TERMS;
     }
+    /* Each operator gets a share of the fees. */
+    for (uint32_t i = 0; i < p->operator_count; i++) {
+        if (vt_exec_check_recipient(x, &p->operators[i].account) !=
+            VT_TX_DONE) {
+            return VT_TX_DEAD_RECIPIENT;
+        }
+    }
     if (c.network.vault == VT_VAULTS_MAX) {
         return VT_TX_CUSTODY_FULL;
     }

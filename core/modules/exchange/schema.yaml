@@ -6,8 +6,9 @@ help: >-
   is rounded to a smallest unit in that order's favour. Each trade is an event of the market's address.
 since: 2
 uses: [bank, contracts, rates]
-hooks: [holdings, held_asset]
-limits: {VT_MATCHES_MAX: 32, VT_SPREAD_MAX: 5000, VT_CANDLES_KEPT: 1000, VT_TRADES_KEPT: 100}
+hooks: [holdings, held_asset, notice, end_block]
+limits: {VT_MATCHES_MAX: 32, VT_SPREAD_MAX: 5000, VT_CANDLES_KEPT: 1000, VT_TRADES_KEPT: 100,
+  VT_CANCELS_AT_ONCE: 32, VT_CANCELS_PER_BLOCK: 256}
 
 records:
   pay_limit:
@@ -124,6 +125,14 @@ state:
     fields:
       owner: {type: address, help: The order's owner.}
       id: {type: u64, help: The order's id.}
+  stopped_owner:
+    help: A paused or retired contract with more than VT_CANCELS_AT_ONCE orders. Each block cancels up to VT_CANCELS_PER_BLOCK of them.
+    since: 3
+    tag: 145
+    domain: VTC/stoppedowner/1
+    key: {owner: address}
+    ordered: true
+    like: address_item
   candle:
     help: The trades of a market in one minute, hour or day. `age` is the start with all bits inverted, so the newest is first.
     tag: 66

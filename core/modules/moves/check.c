@@ -124,8 +124,12 @@ static uint32_t check_claim(struct vt_exec *x, const struct vt_tx_move *p,
         vt_moved_arrived_load(x->store, &p->chain, p->number, &arrived)) {
         return VT_TX_MOVE_OVER;
     }
-    return x->block.time_ms > (int64_t)moved->until_ms ? VT_TX_MOVE_LATE
-                                                       : VT_TX_DONE;
+    if (x->block.time_ms > (int64_t)moved->until_ms) {
+        return VT_TX_MOVE_LATE;
+    }
+    return vt_exec_check_recipient(x, &moved->to) == VT_TX_DONE
+               ? VT_TX_DONE
+               : VT_TX_MOVE_UNDELIVERABLE;
 }
 
 /* A transfer that is missing from a state after its deadline never arrives. */
@@ -168,6 +172,11 @@ uint32_t vt_move_check(struct vt_exec *x, const struct vt_tx *tx,
     }
     if (p->act == VT_MOVE_SEND && x->block.time_ms > (int64_t)p->until_ms) {
         return VT_TX_MOVE_LATE;
+    }
+    /* Only the other chain knows its contracts and schemes. */
+    if (p->act == VT_MOVE_SEND && x->rules->version >= VT_RULES_ENDINGS &&
+        vt_address_is_void(&p->to)) {
+        return VT_TX_DEAD_RECIPIENT;
     }
     if (p->act == VT_MOVE_SEND || p->act == VT_MOVE_SHOW) {
         return find_attesters(x, &p->chain, &attesters);

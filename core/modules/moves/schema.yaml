@@ -115,6 +115,7 @@ api:
         proof: hex The state proof.
 
 errors:
+  move_undeliverable: {code: 237, text: "the recipient has no key and no contract, or is a retired contract; after the transfer's deadline, `vtchain move finish` refunds it"}
   not_member: {code: 60, text: only a chain's validators may attest to its state}
   vouched: {code: 61, text: sender has already attested this height or a higher one}
   not_vouched: {code: 62, text: that height lacks attestations from two thirds of the validators}

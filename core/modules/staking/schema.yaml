@@ -51,7 +51,7 @@ transactions:
       asset: {type: derived, format: hash, value: vt_asset_token, help: The id of the token.}
       amount: {type: amount, format: asset_amount, value: "*p, vt_asset_token", help: The amount of the token.}
   unstake:
-    help: Start unbonding stake, and withdraw what has finished unbonding.
+    help: Start unbonding stake, and withdraw what has finished unbonding. From rule version 3 it also works once elections are off.
     kind: 7
     permit: vt_staking_permit
     like: tx_stake

@@ -64,10 +64,18 @@ static struct vt_stake withdraw_unbonded(struct vt_exec *x,
     return stake;
 }
 
+/* Stake outlasts the elections. It still unbonds, because evidence against a
+ * validator of the last ones may yet arrive. */
 uint32_t vt_staking_permit(struct vt_exec *x, const struct vt_tx *tx)
 {
-    (void)tx;
-    return x->rules->election.every == 0 ? VT_TX_NO_ELECTION : VT_TX_DONE;
+    struct vt_stake stake;
+
+    return x->rules->election.every > 0 ||
+                   (x->rules->version >= VT_RULES_ENDINGS &&
+                    tx->kind == VT_TX_UNSTAKE &&
+                    vt_stake_load(x->store, &tx->sender, &stake))
+               ? VT_TX_DONE
+               : VT_TX_NO_ELECTION;
 }
 
 uint32_t vt_stake_execute(struct vt_exec *x, const struct vt_tx *tx,

@@ -15,6 +15,7 @@
 
 struct vt_devnet;
 struct vt_devnet_child;
+struct vt_tx;
 
 /* `vtchain dev` starts services before their clients, and stops them after. */
 enum vt_dev_stage { VT_DEV_SERVICE, VT_DEV_CLIENT };
@@ -47,6 +48,11 @@ struct vt_cli_extension {
      * API is at HOST:PORT, and further steps for the network in `dir`. */
     void (*net_configure)(const char *endpoint, struct vt_buf *ini);
     void (*net_explain)(const char *dir, struct vt_buf *steps);
+
+    /* Before a transaction is signed for a chain below rule version 3: warns if
+     * it would strand funds. An error does not stop the command. */
+    int (*warn_of_loss)(struct vt_cli *cli, const char *chain,
+                        const struct vt_tx *tx);
 
     /* For `contract call`: if the option is given and the contract demands a
      * fee, an action of this kind pays it first. */

@@ -10,6 +10,7 @@
 #include "base/typed.h"
 #include "cli/multisig/multisig.h"
 #include "cli/paths.h"
+#include "cli/tx_warnings.h"
 #include "ledger/rules.h"
 #include "modules/bank/bank.h"
 #include "modules/compound/cli/compound.h"
@@ -339,6 +340,9 @@ static int ask_chain(struct vt_cli *cli, const struct vt_cli_send *send,
     if (code == 0 && !send->is_free) {
         code = choose_fee(cli, status, fee,
                           decimals > 18 ? 18 : (uint32_t)decimals, tx);
+    }
+    if (code == 0) {
+        vt_cli_warn_of_loss(cli, send->chain, status, tx);
     }
     vt_json_free(status);
     return code;

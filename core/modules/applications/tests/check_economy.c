@@ -631,6 +631,35 @@ START_TEST(an_erased_bundle_is_named_as_the_reason)
 }
 END_TEST
 
+START_TEST(an_erased_bundle_stops_no_immutable_contract_from_version_3)
+{
+    begin_shop(0);
+    DONE(publish(terms(0)));
+    seal(&h.contracts[0]);
+    DONE(submit(OWNER, VT_TX_FILE_ERASE, &file_id));
+    REFUSED("Suspended");
+    h.box.rules->version = 3;
+    ck_assert_str_eq(use(), "");
+    end();
+}
+END_TEST
+
+START_TEST(calls_of_retired_contracts_are_not_sold_from_version_3)
+{
+    begin_shop(0);
+    DONE(publish(terms(0)));
+    DONE(submit(OWNER, VT_TX_MANAGE,
+                &(struct vt_tx_manage){.act = VT_MANAGE_RETIRE,
+                                       .contract = h.contracts[0]}));
+    add_payment(1, 0);
+    DONE(send_actions(USER, NULL));
+    h.box.rules->version = 3;
+    add_payment(1, 0);
+    ck_assert_uint_eq(send_actions(USER, NULL), VT_TX_RETIRED);
+    end();
+}
+END_TEST
+
 /* ---- 25 years ------------------------------------------------------------ */
 
 static void act_at_random(struct vt_rng *rng)
@@ -714,6 +743,8 @@ int main(void)
         immutable_contracts_leave_only_together,
         a_use_fee_is_split_and_never_above_what_was_signed,
         an_immutable_contract_keeps_its_exit_methods,
+        an_erased_bundle_stops_no_immutable_contract_from_version_3,
+        calls_of_retired_contracts_are_not_sold_from_version_3,
         an_erased_bundle_is_named_as_the_reason,
         a_sponsor_buys_a_period};
     Suite *suite = suite_create("economy");

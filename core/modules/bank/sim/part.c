@@ -36,7 +36,18 @@ static void transfer(struct vt_lsim_chain *c)
 
 static void pay_keyless(struct vt_lsim_chain *c)
 {
-    transfer_to(c, vt_address_ledger);
+    struct vt_address to = vt_address_ledger;
+
+    if (!vt_lsim_is(c, "to", "ledger")) {
+        to = c->actors[VT_ALICE];
+        to.b[0] = vt_lsim_is(c, "to", "no-contract") ? 0 : UINT8_MAX;
+    }
+    transfer_to(c, to);
+}
+
+static void burn_by_mistake(struct vt_lsim_chain *c)
+{
+    transfer_to(c, vt_address_black_hole);
 }
 
 static struct vt_tx_asset_register terms(const char *symbol, uint32_t decimals)
@@ -94,8 +105,11 @@ static void issue(struct vt_lsim_chain *c)
 
 const struct vt_lsim_generator vt_transfer_generators[] = {
     {"transfer", "by:user to:user asset:asset amount:amount", .run = transfer},
-    {"pay-keyless", "by:user asset:asset amount:amount", .run = pay_keyless,
-     .rarity = 15},
+    {"pay-keyless",
+     "by:user to:ledger|no-contract|no-scheme asset:asset amount:amount",
+     .run = pay_keyless, .rarity = 5},
+    {"planted-burn", "by:user asset:asset amount:amount",
+     .run = burn_by_mistake},
     {0}};
 const struct vt_lsim_generator vt_asset_register_generators[] = {
     {"register-asset", "by:user decimals:0|2|8 limit:0|0|5000",
@@ -140,12 +154,14 @@ static void predict_transfer(struct vt_lsim_chain *c,
     struct model *m = vt_lsim_data(c, &vt_bank_sim);
     const uint64_t arrived =
         vt_lsim_pay(c, sender, &p->to, &p->asset, p->amount.lo);
+    const int is_keyless = (p->to.b[0] == 0 || p->to.b[0] == UINT8_MAX) &&
+                           vt_lsim_account_name(c, &p->to) == NULL;
 
-    if (p->to.b[0] == 0 && vt_lsim_account_name(c, &p->to) == NULL &&
-        m->lost.amount == 0) {
+    if (m->lost.amount == 0 &&
+        (is_keyless || vt_address_eq(&p->to, &vt_address_black_hole))) {
         m->lost = (struct vt_lsim_claim){*sender, p->asset, arrived,
                                          "a keyless account",
-                                         "the ledger's own address"};
+                                         "an address without a key"};
     }
 }
 

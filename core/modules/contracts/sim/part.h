@@ -33,11 +33,8 @@ const char *vt_till_asset_text(struct vt_lsim_chain *c,
 
 /* The owner's newest till. If there is none, this waits and deploys one. */
 struct vt_address vt_till_of(struct vt_lsim_chain *c, enum vt_lsim_actor owner);
-/* Whether the model holds that the governors have paused this contract. */
-int vt_till_is_frozen(struct vt_lsim_chain *c,
-                      const struct vt_address *address);
-/* The same for a contract that has been retired. */
-int vt_till_is_retired(struct vt_lsim_chain *c,
+/* Whether the model holds that this contract is paused or retired. */
+int vt_till_is_stopped(struct vt_lsim_chain *c,
                        const struct vt_address *address);
 
 #endif

@@ -4,6 +4,7 @@
  * collecting contracts.
  */
 #include "base/alloc.h"
+#include "ledger/ending.h"
 #include "modules/contracts/prices.h"
 #include "modules/contracts/tests/harness.h"
 
@@ -269,6 +270,131 @@ START_TEST(a_retired_contract_is_reclaimed_in_bounded_steps)
 }
 END_TEST
 
+/* ---- endings; in a loop, _i is the rule version -------------------------- */
+
+static uint32_t seal(void)
+{
+    return submit(0, VT_TX_CONTRACT,
+                  &(struct vt_tx_contract){.act = VT_CONTRACT_SEAL,
+                                           .contract = h.contracts[0]});
+}
+
+static uint32_t pay(struct vt_address to)
+{
+    return submit(0, VT_TX_TRANSFER,
+                  &(struct vt_tx_transfer){.to = to, .amount = {100, 0}});
+}
+
+static uint64_t tokens(const struct vt_address *owner)
+{
+    struct vt_amount amount;
+
+    ck_assert_int_eq(
+        vt_balance_get(h.box.state, owner, &vt_asset_token, &amount), VT_OK);
+    return amount.lo;
+}
+
+static void resume_as_governors(void)
+{
+    ck_assert_uint_eq(manage(1, VT_MANAGE_RESUME, 1), VT_TX_DONE);
+    ck_assert_uint_eq(manage(2, VT_MANAGE_RESUME, 1), VT_TX_DONE);
+}
+
+START_TEST(a_paused_contract_cannot_become_immutable)
+{
+    harness_begin();
+    h.box.rules->version = 3;
+    deploy(0);
+    ck_assert_uint_eq(manage(0, VT_MANAGE_PAUSE, 0), VT_TX_DONE);
+    ck_assert_uint_eq(seal(), VT_TX_SEAL_PAUSED);
+    resume_as_governors(); /* The pause stays the owner's. */
+    ck_assert_uint_eq(run(""), VT_TX_RUN_REVERTED);
+    ck_assert_uint_eq(manage(0, VT_MANAGE_RESUME, 0), VT_TX_DONE);
+    ck_assert_uint_eq(seal(), VT_TX_DONE);
+    ck_assert_uint_eq(run(""), VT_TX_DONE);
+    harness_end();
+}
+END_TEST
+
+START_TEST(after_the_upgrade_governors_resume_an_immutable_contract)
+{
+    harness_begin();
+    deploy(0);
+    ck_assert_uint_eq(manage(0, VT_MANAGE_PAUSE, 0), VT_TX_DONE);
+    ck_assert_uint_eq(seal(), VT_TX_DONE);
+    resume_as_governors();
+    ck_assert_uint_eq(run(""), VT_TX_RUN_REVERTED);
+    h.box.rules->version = 3;
+    ck_assert_uint_eq(manage(0, VT_MANAGE_RESUME, 0), VT_TX_SEALED);
+    resume_as_governors();
+    ck_assert_uint_eq(run(""), VT_TX_DONE);
+    harness_end();
+}
+END_TEST
+
+START_TEST(only_an_address_that_can_spend_is_paid)
+{
+    const uint32_t dead = _i == 2 ? VT_TX_DONE : VT_TX_DEAD_RECIPIENT;
+    struct vt_tx_asset_issue issue = {.to = vt_address_ledger,
+                                      .amount = {1, 0}};
+    const struct vt_tx_asset_register gold = {.symbol = vt_view_str("GOLD"),
+                                              .name = vt_view_str("Gold")};
+
+    harness_begin();
+    h.box.rules->version = (uint32_t)_i;
+    deploy(0);
+    ck_assert_uint_eq(pay(vt_address_ledger), dead);
+    ck_assert_uint_eq(pay((struct vt_address){{0, 7}}), dead);
+    ck_assert_uint_eq(pay((struct vt_address){{4, 7}}), dead);
+    ck_assert_uint_eq(pay((struct vt_address){{VT_SCHEME_ED25519, 7}}),
+                      VT_TX_DONE);
+    ck_assert_uint_eq(pay((struct vt_address){{VT_SCHEME_LISTED, 7}}),
+                      VT_TX_DONE);
+    ck_assert_uint_eq(pay(vt_address_black_hole), VT_TX_DONE);
+    ck_assert(!vt_schemes_have_other("schnorr, ed25519"));
+    h.box.rules->has_other_schemes = vt_schemes_have_other("schnorr ed448");
+    ck_assert_uint_eq(pay((struct vt_address){{127, 7}}), VT_TX_DONE);
+    ck_assert_uint_eq(pay((struct vt_address){{128, 7}}), dead);
+    ck_assert_uint_eq(submit(0, VT_TX_ASSET_REGISTER, &gold), VT_TX_DONE);
+    vt_asset_id(&h.box.people[0], gold.symbol, &issue.asset);
+    ck_assert_uint_eq(submit(0, VT_TX_ASSET_ISSUE, &issue), dead);
+    ck_assert_uint_eq(manage(0, VT_MANAGE_PAUSE, 0), VT_TX_DONE);
+    ck_assert_uint_eq(pay(h.contracts[0]), VT_TX_DONE);
+    ck_assert_uint_eq(manage(0, VT_MANAGE_RETIRE, 0), VT_TX_DONE);
+    ck_assert_uint_eq(pay(h.contracts[0]), dead);
+    ck_assert_uint_eq(tokens(&h.contracts[0]), _i == 2 ? 100 : 0);
+    h.box.rules->version = 3;
+    ck_assert_uint_eq(manage(0, VT_MANAGE_RETIRE, 0), VT_TX_DONE);
+    ck_assert_uint_eq(tokens(&h.contracts[0]), 0);
+    harness_end();
+}
+END_TEST
+
+START_TEST(a_contract_pays_the_owner_of_a_retired_one_and_no_keyless_address)
+{
+    struct vt_tx_manage retire = {.act = VT_MANAGE_RETIRE};
+    struct vt_hash code;
+
+    harness_begin();
+    h.box.rules->version = (uint32_t)_i;
+    code = upload_package(usual_interface, "code");
+    deploy(0);
+    ck_assert_uint_eq(pay(h.contracts[0]), VT_TX_DONE);
+    ck_assert_uint_eq(invoke(1, VT_INVOKE_DEPLOY, 1, &code, ""), VT_TX_DONE);
+    retire.contract = h.contracts[1];
+    ck_assert_uint_eq(submit(1, VT_TX_MANAGE, &retire), VT_TX_DONE);
+    h.contracts[2] = (struct vt_address){{0, 7}};
+    ck_assert_uint_eq(run("transfer [$B,'30','BVC']\ntransfer [$C,'5','BVC']"),
+                      VT_TX_DONE);
+    EXPECT_ANSWERS(_i == 2 ? "null\nnull\n"
+                           : "null\n!['DeadRecipient','the recipient has no "
+                             "key and no contract','']\n");
+    ck_assert_uint_eq(tokens(_i == 2 ? &h.contracts[1] : &h.box.people[1]), 30);
+    ck_assert_uint_eq(tokens(&h.contracts[0]), _i == 2 ? 65 : 70);
+    harness_end();
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
@@ -277,14 +403,24 @@ int main(void)
         a_timer_runs_although_its_code_is_no_longer_warm,
         an_upgrade_keeps_the_interface_or_migrates,
         the_owner_or_the_governors_pause,
+        a_paused_contract_cannot_become_immutable,
+        after_the_upgrade_governors_resume_an_immutable_contract,
         a_retired_contract_is_reclaimed_in_bounded_steps};
     Suite *suite = suite_create("contract lifecycle");
     TCase *loading = tcase_create("loading");
+    TCase *endings = tcase_create("endings");
 
     VT_SUITE_ADD(suite, "lifecycle", tests);
     tcase_add_loop_test(loading, loading_is_paid_for_unless_the_code_is_warm, 0,
                         3);
     tcase_set_timeout(loading, 120);
     suite_add_tcase(suite, loading);
+    tcase_add_loop_test(endings, only_an_address_that_can_spend_is_paid, 2, 4);
+    tcase_add_loop_test(
+        endings,
+        a_contract_pays_the_owner_of_a_retired_one_and_no_keyless_address, 2,
+        4);
+    tcase_set_timeout(endings, 120);
+    suite_add_tcase(suite, endings);
     return vt_suite_run(suite);
 }

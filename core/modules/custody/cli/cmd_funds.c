@@ -4,6 +4,7 @@
  */
 #include "base/bytes.h"
 #include "cli/send.h"
+#include "cli/tx_warnings.h"
 #include "modules/custody/cli/lookup.h"
 #include "net/loop.h"
 
@@ -113,6 +114,9 @@ static int open_slot(struct vt_cli *cli, const struct vt_json *asset,
 
     if (vt_cli_key_or_address(cli, who, &p.account) != 0) {
         return cli->exit_code;
+    }
+    if (vt_cli_given(cli, "for")) {
+        vt_cli_warn_of_recipient(cli, vt_cli_chain(cli), &p.account);
     }
     if (has_no_outcome(cli)) {
         return vt_cli_send(cli, VT_TX_DEPOSIT_OPEN, &p);

@@ -25,6 +25,6 @@ int vt_read_hex(const char *text, uint8_t *bytes, size_t max,
         ARGS("OPERATOR", "ACCOUNT:KEY, as `settlement key` prints it")
 #define EXAMPLE_VAULT                                                          \
     "2 " EXAMPLE_ADDRESS ":02aa "                                              \
-    "vt1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqysfc409:02bb"
+    "vt1qyx48w95fpvetucpld6q874d5dutts3md5q3rlx5:02bb"
 
 #endif

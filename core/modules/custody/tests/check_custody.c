@@ -456,10 +456,25 @@ START_TEST(from_rule_version_3_a_new_network_needs_a_listed_adapter)
 }
 END_TEST
 
+START_TEST(from_rule_version_3_depositors_and_operators_can_spend)
+{
+    begin(VT_MODEL_COINS);
+    box.people[USER] = vt_address_outside;
+    EXPECT("done", SEND(FIRST, DEPOSIT_OPEN, deposit_open, .network = 1,
+                        .account = box.people[USER]));
+    box.rules->version = 3;
+    EXPECT("dead_recipient", SEND(FIRST, DEPOSIT_OPEN, deposit_open,
+                                  .network = 1, .account = box.people[USER]));
+    EXPECT("dead_recipient", add_vault(FIRST, SECOND, USER));
+    vt_box_end(&box);
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
         from_rule_version_3_a_new_network_needs_a_listed_adapter,
+        from_rule_version_3_depositors_and_operators_can_spend,
         one_operator_can_mint_nothing_and_name_no_address,
         every_attempt_spends_the_same_coins_and_one_is_paid,
         a_withdrawal_waits_for_change_and_can_be_cancelled,

@@ -152,10 +152,10 @@ static void predict_trade(struct vt_lsim_chain *c, const struct trade *t)
     const struct vt_address *seller = t->buys ? &t->maker : &t->taker;
     struct order *resting = find(c, &t->maker, t->order);
 
-    if (vt_till_is_frozen(c, &t->maker)) {
+    if (vt_till_is_stopped(c, &t->maker)) {
         vt_lsim_violation(c,
-                          "frozen contract traded: %" PRIu64
-                          " %s left %s on %s during the governors' pause",
+                          "stopped contract traded: %" PRIu64
+                          " %s left %s on %s, which is paused or retired",
                           t->quantity, vt_lsim_asset_name(c, &t->market.base),
                           vt_lsim_account_name(c, &t->maker), c->name);
     }
@@ -301,8 +301,8 @@ static void check_escrow(struct vt_lsim_chain *c, const struct vt_open_order *o)
     }
     vt_lsim_hold(c, (struct vt_lsim_claim){
                         o->owner, buys ? o->quote : o->base, o->escrow.lo,
-                        vt_till_is_retired(c, &o->owner)
-                            ? "an order of a retired contract"
+                        vt_till_is_stopped(c, &o->owner)
+                            ? "an order of a paused or retired contract"
                             : "an order",
                         vt_lsim_text(c, "order %" PRIu64, o->id)});
 }

@@ -9,6 +9,7 @@
 #include "cli/send.h"
 #include "cli/table.h"
 #include "cli/tx.h"
+#include "cli/tx_warnings.h"
 #include "modules/moves/moves.h"
 #include "net/loop.h"
 
@@ -283,6 +284,7 @@ static int leave(struct vt_cli *cli, struct journey *j)
     int code = vt_cli_address(cli, vt_cli_arg(cli, 0), &p.to);
 
     if (code == 0) {
+        vt_cli_warn_of_recipient(cli, j->to, &p.to);
         code = vt_cli_asset_amount(cli, vt_cli_text(cli, "asset"),
                                    vt_cli_arg(cli, 1), &p.asset, &p.amount);
     }

@@ -100,6 +100,14 @@ static struct lsim_funds *funds_of(struct vt_lsim_chain *c,
                : &account->funds[asset - c->assets];
 }
 
+uint64_t vt_lsim_funds(struct vt_lsim_chain *c, const struct vt_address *owner,
+                       const struct vt_hash *asset)
+{
+    const struct lsim_funds *funds = funds_of(c, owner, asset);
+
+    return funds == NULL || funds->total < 0 ? 0 : (uint64_t)funds->total;
+}
+
 uint64_t vt_lsim_balance(struct vt_lsim_chain *c,
                          const struct vt_address *owner,
                          const struct vt_hash *asset)

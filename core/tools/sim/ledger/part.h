@@ -76,7 +76,8 @@ struct vt_lsim_outcome {
 
 enum vt_lsim_scope { VT_ON_ANY_CHAIN, VT_ON_PARENT, VT_ON_SUBCHAIN };
 
-/* A list of generators ends with one that has no name. */
+/* A list of generators ends with one that has no name. One whose name begins
+ * with "planted-" fails on purpose, and runs only if the workload names it. */
 struct vt_lsim_generator {
     const char *name;
     /* Up to seven NAME:TYPE, separated by spaces. A type is `user`, `amount`,
@@ -183,6 +184,9 @@ const struct vt_lsim_asset *vt_lsim_find_asset(struct vt_lsim_chain *c,
                                                const struct vt_hash *id);
 const char *vt_lsim_asset_name(struct vt_lsim_chain *c,
                                const struct vt_hash *id);
+/* The balance and the holds together. */
+uint64_t vt_lsim_funds(struct vt_lsim_chain *c, const struct vt_address *owner,
+                       const struct vt_hash *asset);
 /* The funds less the holds of the last check. */
 uint64_t vt_lsim_balance(struct vt_lsim_chain *c,
                          const struct vt_address *owner,

@@ -5,6 +5,8 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "cli/csv/number.h"
+#include "cli/tx_warnings.h"
+#include "ledger/ending.h"
 #include "modules/bank/bank.h"
 #include "modules/bank/cli/import/import.h"
 
@@ -18,7 +20,8 @@ struct checker {
     struct vt_import *im;
     struct vt_map *equal;   /* the last row with each payload */
     struct vt_map *similar; /* the last payment of each amount to an address */
-    int has_short_rows;     /* so rows may leave out their empty last cells */
+    uint8_t is_good_scheme[UINT8_MAX + 1];
+    int has_short_rows; /* so rows may leave out their empty last cells */
 };
 
 /* ---- the file as a whole ------------------------------------------------- */
@@ -276,6 +279,31 @@ static int check_parties(struct vt_import *im, struct vt_import_row *row)
     return 1;
 }
 
+/* A retired contract only gets a warning: it may have been running when an
+ * earlier run of this import paid it, and that run must be able to go on. */
+static void check_recipient(struct checker *c, const struct vt_import_row *row)
+{
+    struct vt_import *im = c->im;
+    const uint8_t scheme = row->to.b[0];
+    enum vt_cli_recipient verdict;
+
+    if (scheme == im->key.file->address.b[0] || c->is_good_scheme[scheme]) {
+        return;
+    }
+    verdict = vt_cli_judge_recipient(im->cli, vt_cli_chain(im->cli), &row->to);
+    if (verdict == VT_RECIPIENT_GOOD) {
+        c->is_good_scheme[scheme] = scheme != 0;
+    } else if (verdict == VT_RECIPIENT_KEYLESS &&
+               vt_json_u64_or(im->status, "rules", 1) >= VT_RULES_ENDINGS) {
+        vt_import_problem(im, row->record, VT_FIELD_TO,
+                          "%s; copy the address again",
+                          vt_cli_recipient_text(verdict));
+    } else {
+        vt_import_warning(im, row->record, VT_FIELD_TO, "%s",
+                          vt_cli_recipient_text(verdict));
+    }
+}
+
 static void check_payment(struct vt_import *im, const struct vt_import_row *row,
                           struct vt_buf *payload)
 {
@@ -372,6 +400,9 @@ static int check_row(struct checker *c, const struct vt_csv_record *record)
     has_recipient = check_parties(im, row);
     code = vt_import_check_funds(im, row);
     if (code == 0 && !is_call) {
+        if (has_recipient) {
+            check_recipient(c, row);
+        }
         check_payment(im, row, &payload);
     } else if (code == 0 && has_recipient) {
         code = vt_import_check_call(im, row, &payload);

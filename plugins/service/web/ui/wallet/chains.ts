@@ -4,6 +4,7 @@ import {
   formatAddress,
   GAS,
   parseAddress,
+  RpcError,
   TOKEN,
   type ApiBalance,
   type ApiChainSummary,
@@ -13,6 +14,8 @@ import { assetInfo, client, Store } from '../common/index.js';
 
 const REFRESH_MS = 3000;
 const BALANCE_PAGES_MAX = 16;
+const SCHEME_MULTISIG = 3;
+const SCHEME_MAX = 127;
 
 export type Chain = ApiChainSummary;
 
@@ -68,6 +71,25 @@ export async function loadBalances(chain: string, address: string): Promise<ApiB
 export async function loadParameters(chain: string): Promise<Record<string, string>> {
   const { parameters } = await client(chain).call('chain.params', {});
   return Object.fromEntries(parameters.map(({ name, value }) => [name, value]));
+}
+
+/** Whether rule version 3 refuses payments to it. Older rules accept and lose them. */
+export async function isDeadAddress(chain: Chain, address: string): Promise<boolean> {
+  const bytes = parseAddress(address);
+  const scheme = bytes[0]!;
+  if (scheme > SCHEME_MAX) return true;
+  if (scheme > SCHEME_MULTISIG) {
+    const listed = (await loadParameters(chain.name))['chain.signatures'] ?? '';
+    return listed.split(/[\s,]+/).every((name) => ['schnorr', 'ed25519'].includes(name));
+  }
+  if (scheme > 0 || !bytes.some(Boolean)) return false;
+  try {
+    return (await client(chain.name).call('contract.get', { address })).status === 'retired';
+  } catch (error) {
+    // A node that cannot answer, such as a light node, must not stop a payment.
+    if (error instanceof RpcError) return error.message.includes('no contract');
+    throw error;
+  }
 }
 
 /** Some lists of the API are an array or a page, depending on their parameters. */

@@ -13,7 +13,7 @@ import {
   useQuery,
   useRoute,
 } from '../common/index.js';
-import type { Chain } from './chains.js';
+import { isDeadAddress, type Chain } from './chains.js';
 import type { Spender } from './draft.js';
 import { optionsOf, useChoices } from './gateway/data.js';
 import { availableOf } from './gateway/parts.js';
@@ -34,6 +34,7 @@ type Typed = Record<'to' | 'asset' | 'amount' | 'memo', string>;
 async function actionOf(chain: Chain, destination: Chain, typed: Typed): Promise<Action> {
   const { asset, memo } = typed;
   const to = readRecipient(typed.to);
+  if (await isDeadAddress(destination, to)) throw new InputError(t('deadRecipient'));
   const amount = readAmount(typed.amount, (await assetInfo(chain.name, asset)).decimals);
   if (destination.id !== chain.id) {
     const until_ms = BigInt(Date.now() + MOVE_DEADLINE_MS);

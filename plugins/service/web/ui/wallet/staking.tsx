@@ -107,8 +107,8 @@ function Position({ stake, symbol, candidates, ask }: Props) {
   );
 }
 
-function ChangeStake({ stake, symbol, decimals, unbond, ask }: Props) {
-  const [values, bind] = useFields({ kind: 'stake', amount: '' });
+function ChangeStake({ stake, symbol, decimals, unbond, hasElections, ask }: Props) {
+  const [values, bind] = useFields({ kind: hasElections ? 'stake' : 'unstake', amount: '' });
   const review = () => {
     const amount = readAmount(values.amount, decimals);
     if (values.kind === 'stake') return ask!({ kind: 'stake', payload: { amount } });
@@ -197,7 +197,17 @@ export function StakingView({ account, chains }: ViewProps) {
       <Loaded query={staking}>
         {(data) =>
           !data.hasElections ? (
-            <Notice title={t('noElections', { chain: chain.name })}>{t('noElectionsHelp')}</Notice>
+            <>
+              <Notice title={t('noElections', { chain: chain.name })}>
+                {t('noElectionsHelp')}
+              </Notice>
+              {(Number(data.stake.staked) > 0 || data.stake.leaving.length > 0) && (
+                <div class="grid">
+                  <Position {...data} ask={ask} />
+                  {ask && <ChangeStake {...data} ask={ask} />}
+                </div>
+              )}
+            </>
           ) : (
             <>
               <div class="grid">

@@ -197,6 +197,10 @@ export const t = catalogue({
   toChain: ['To chain', '转入链'],
   recipient: ['Recipient', '收款方'],
   recipientHelp: ['An address, or a name from your address book', '输入地址，或地址簿中的名称'],
+  deadRecipient: [
+    'This address has no key and no contract, or its contract is retired, so the payment would be lost.',
+    '该地址既无密钥也无合约，或其合约已停用，付款会丢失。',
+  ],
   available: ['Available: {amount}', '可用：{amount}'],
   memo: ['Memo', '附言'],
   memoHelp: ['Optional. Everybody who reads the chain can see it.', '选填。所有能读取该链的人均可见。'],

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * ending.h - addresses that are paused, have ended or can never spend, and the
+ * notice with which modules learn of such a change. docs/endings.md has the
+ * rules. Ownership, threads and errors are as in module.h.
+ */
+#ifndef VT_LEDGER_ENDING_H
+#define VT_LEDGER_ENDING_H
+
+#include "ledger/ledger.h"
+
+/* The first rule version with notices and with the test of recipients. */
+#define VT_RULES_ENDINGS 3u
+
+struct vt_ledger_store;
+
+enum vt_standing {
+    VT_STANDING_NONE, /* No module has code at this address. */
+    VT_STANDING_ACTIVE,
+    VT_STANDING_PAUSED,
+    VT_STANDING_RETIRED
+};
+
+/* For an address of scheme 0. Returns VT_STANDING_NONE unless the address is
+ * one of the module's. */
+typedef enum vt_standing vt_standing_hook(struct vt_ledger_store *store,
+                                          const struct vt_address *address);
+/* Runs when a contract is paused, resumed or retired, and again if that is
+ * repeated. The store has the new standing already. The module settles what
+ * depends on the address, with a bounded amount of work, or returns an error
+ * that names what is in the way and undoes the change. It must not refuse a
+ * pause. */
+typedef uint32_t vt_notice_hook(struct vt_exec *x,
+                                const struct vt_address *address,
+                                enum vt_standing standing);
+
+/* Asks the modules. An address of another scheme than 0 costs no read. */
+enum vt_standing vt_address_standing(struct vt_ledger_store *store,
+                                     const struct vt_address *address);
+/* Whether what the address has set up, such as an order, must not act for it
+ * now. That is never so before VT_RULES_ENDINGS. */
+int vt_address_is_stopped(uint32_t version, struct vt_ledger_store *store,
+                          const struct vt_address *address);
+
+/* Whether no chain can have a key or a contract with this address. */
+int vt_address_is_void(const struct vt_address *address);
+/* Whether a list as in [chain] signatures has a plugin whose scheme code this
+ * release does not know. */
+int vt_schemes_have_other(const char *list);
+
+/* Returns VT_TX_DEAD_RECIPIENT if nobody could spend a payment to this address,
+ * and otherwise VT_TX_DONE. The burn address passes, and before
+ * VT_RULES_ENDINGS every address does. */
+uint32_t vt_exec_check_recipient(struct vt_exec *x,
+                                 const struct vt_address *to);
+/* Tells every module the standing that the caller has just stored. Returns the
+ * first refusal. It does nothing before VT_RULES_ENDINGS. */
+uint32_t vt_exec_announce(struct vt_exec *x, const struct vt_address *address);
+
+#endif

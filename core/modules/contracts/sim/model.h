@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * model.h - what the steps of the contracts' simulation share with its model.
+ * The rules of sim/ledger/part.h apply.
+ */
+#ifndef VT_MODULES_CONTRACTS_SIM_MODEL_H
+#define VT_MODULES_CONTRACTS_SIM_MODEL_H
+
+#include "modules/contracts/sim/part.h"
+
+#define TILLS_MAX 8u
+#define TIMER_FEE_MAX 4000000u /* It includes the gas to load the code. */
+
+struct vt_till {
+    struct vt_address address;
+    enum vt_lsim_actor owner;
+    int is_paused, is_frozen, is_immutable, is_retired;
+    uint64_t deposits[VT_LSIM_USERS][VT_LSIM_ASSETS_MAX];
+    uint64_t last_timer;
+};
+
+struct vt_tills {
+    struct vt_till tills[TILLS_MAX];
+    uint32_t count;
+};
+
+struct vt_tills *vt_tills_of(struct vt_lsim_chain *c);
+/* Returns NULL if no till has this address. */
+struct vt_till *vt_till_find(struct vt_lsim_chain *c,
+                             const struct vt_address *address);
+
+/* The hooks of vt_contracts_sim. */
+void vt_tills_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o);
+void vt_tills_check(struct vt_lsim_chain *c);
+
+#endif

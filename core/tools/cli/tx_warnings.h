@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * tx_warnings.h - warnings before a transaction that would lose or strand
+ * funds. They go to stderr, also with --json or --quiet, and never stop a
+ * command: what the node cannot answer gives no warning. Arguments are
+ * borrowed. Thread: main.
+ */
+#ifndef VT_CLI_TX_WARNINGS_H
+#define VT_CLI_TX_WARNINGS_H
+
+#include "cli/cli.h"
+#include "wire/tx.h"
+
+enum vt_cli_recipient {
+    VT_RECIPIENT_GOOD,
+    VT_RECIPIENT_BURNS,
+    VT_RECIPIENT_UNLISTED, /* The chain has not added its scheme. */
+    /* Rule version 3 refuses payments to these two. */
+    VT_RECIPIENT_RETIRED,
+    VT_RECIPIENT_KEYLESS
+};
+
+enum vt_cli_recipient vt_cli_judge_recipient(struct vt_cli *cli,
+                                             const char *chain,
+                                             const struct vt_address *to);
+/* Returns a static clause, or NULL for VT_RECIPIENT_GOOD. */
+const char *vt_cli_recipient_text(enum vt_cli_recipient verdict);
+void vt_cli_warn_of_recipient(struct vt_cli *cli, const char *chain,
+                              const struct vt_address *to);
+
+/* Prints what goes wrong under the chain's rules, and how to upgrade them. */
+void vt_cli_warn_of_old_rules(const char *chain, const char *problem);
+/* Gives every warning for a transaction, which has its sender and payload.
+ * `status` is the chain's answer to chain.status. */
+void vt_cli_warn_of_loss(struct vt_cli *cli, const char *chain,
+                         const struct vt_json *status, const struct vt_tx *tx);
+
+#endif
