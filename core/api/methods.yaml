@@ -57,6 +57,7 @@ params:
   txs: &flag {type: bool, help: true or false}
   proof: *flag
   arrived: *flag
+  holds: *flag
   discard_record: *flag
   session: {type: integer, help: the result of backup.begin}
   ledger: {type: integer, max: 3, help: "a part of the state: 0 asset, 1 contract, 2 application or 3 log"}
@@ -83,6 +84,7 @@ params:
   storage: {type: string, min: 1, max: 48, help: "the name of a storage in the contract's interface"}
   prefix: {schema: {type: array, items: {$ref: "#/components/schemas/value"}}, help: "the first parts of a storage key, or all of them"}
   page_size: {type: integer, wire: count, min: 1, max: 100, default: 50, help: "the size of a page, 1 to 100"}
+  read_count: {type: integer, wire: count, min: 1, max: 1000, default: 1000, help: "the most entries of the state to read, 1 to 1000"}
   wait: {type: stage, help: '"received", "witnessed", "notarized", "final" or "executed"'}
   name: {type: string, check: vt_chain_name_is_good, help: "a name of at most 32 lower-case letters, digits and hyphens that starts with a letter"}
   ini: {type: string, max: 24576, help: "a genesis file without comments, at most 24576 bytes"}
@@ -180,7 +182,23 @@ types:
   balance: &balance
     asset: hash The asset id.
     symbol: text Its symbol.
+    amount: decimal The amount that is available.
+    held?: decimal Only from `account.get` with `holds`, the sum of the listed holds in this asset. It is not a part of `amount`.
+  hold:
+    kind: name What keeps the funds, such as `order`, `stake` or `move`. Later releases may add kinds.
+    id: string|null The number or hash of the order, file, transfer, withdrawal or deposit.
+    asset: hash The asset id.
+    symbol: text Its symbol.
+    decimals: integer Its decimal places.
     amount: decimal The amount.
+    to_chain?: string The destination of a transfer.
+    until_ms?: number When an order expires, or from when a transfer can be refunded.
+    until_height?: number The height from which unbonding stake can be collected.
+    command: string|null The command that releases it, without the key; null if its owner has none.
+    exit: string How it ends, in English.
+  hold_page:
+    items: hold[] The holds.
+    next: hex|null The value of `after` for the next page of `account.holds`; null on the last.
   posting:
     number: number The position among the block's postings.
     origin: (transaction|timer|block) What caused the posting.
@@ -508,7 +526,7 @@ methods:
       height: number The height of the state that this page is from.
   account.get:
     help: Returns the nonce and the non-zero balances of an account. Without paging, it looks for 4096 assets. A past `height` needs an archive.
-    params: address [proof] [after_asset] [count] [height]
+    params: address [proof] [after_asset] [count] [height] [holds]
     light: true
     result:
       address: address The account.
@@ -518,7 +536,18 @@ methods:
       balances: balance[] The balances.
       incomplete?: bool True if the account may hold more assets; paging finds them.
       next?: hash|null With paging, the value of `after` for the next page; null on the last.
+      holds?: hold_page|null With `holds`, the first page of `account.holds`. No proof covers it, so a light node gives null.
       <<: *state_proof
+  account.holds:
+    help: >-
+      Lists the funds that modules keep for an account, with the way to release each. A page reads at most `count`
+      entries of the state, so it may be short or empty although more follow. Transfers to another chain are listed if the
+      node runs that chain and the client may read it.
+    params: address [after] [read_count]
+    compute: state
+    result:
+      include: hold_page
+      height: number The height of the state that was read.
   balance.get:
     help: Returns one balance of an account. A past `height` needs an archive.
     state: true

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * audit.c - holdings and invariants across all modules.
+ * audit.c - totals and invariants across all modules.
  */
 #include "ledger/module.h"
 
@@ -12,15 +12,16 @@ struct total {
 
 static int add_entry(void *ctx, const struct vt_hash *key, struct vt_view value)
 {
+    const struct vt_stored_entry entry = {.ledger = VT_LEDGER_ASSET,
+                                          .value = value};
     struct total *t = ctx;
+    struct vt_holds holds;
 
     (void)key;
-    for (size_t i = 0; i < vt_ledger_module_count; i++) {
-        vt_holdings_hook *holdings = vt_ledger_modules[i].holdings;
-
-        t->overflowed |=
-            holdings != NULL &&
-            !vt_amount_add(t->sum, holdings(value, t->asset), &t->sum);
+    vt_entry_holds(&entry, &holds);
+    for (size_t i = 0; i < holds.count; i++) {
+        t->overflowed |= vt_hash_eq(&holds.items[i].asset, t->asset) &&
+                         !vt_amount_add(t->sum, holds.items[i].amount, &t->sum);
     }
     return t->overflowed;
 }

@@ -13,6 +13,7 @@
 
 #include "ledger/concern.h"
 #include "ledger/ending.h"
+#include "ledger/hold.h"
 #include "ledger/rules.h"
 
 #define VT_LEDGER_MODULES_MAX 32u
@@ -100,10 +101,6 @@ typedef void vt_release_hook(void *scratch);
 /* Adds the scratch data of a transaction that ran in a context of its own
  * (speculate.h) to the block's. A module with scratch data needs this hook. */
 typedef void vt_merge_hook(struct vt_exec *x, const void *scratch);
-/* Returns how much of an asset an entry of the asset ledger holds, or zero if
- * it is another module's entry. */
-typedef struct vt_amount vt_holdings_hook(struct vt_view entry,
-                                          const struct vt_hash *asset);
 /* Returns 1, with the asset, if the entry holds one that is not native. Without
  * `record`, it is some entry of the asset ledger. */
 typedef int vt_held_asset_hook(const struct vt_record_type *record,
@@ -136,7 +133,8 @@ struct vt_ledger_module {
     vt_guard_call_hook *guard_call;
     vt_release_hook *release;
     vt_merge_hook *merge;
-    vt_holdings_hook *holdings;
+    vt_holds_hook *holds; /* hold.h describes these two */
+    vt_list_holds_hook *list_holds;
     vt_held_asset_hook *held_asset;
     vt_paid_contracts_hook *paid_contracts;
     vt_invariants_hook *invariants;

@@ -252,7 +252,7 @@ struct account_get {
     const struct vt_json *paging; /* as in struct entry */
     const char *text;
     struct vt_address address;
-    int wants_proof;
+    int wants_proof, wants_holds;
 };
 
 /* Balances of issued assets are entries of their own. */
@@ -383,6 +383,10 @@ static vt_status get_account(struct vt_ask *ask, void *what)
         vt_json_put_u64(&m, "nonce", account.nonce);
         put_next_nonce(&m, e.answer, account.nonce);
         status = put_balances(ask, a, e.answer, &account, &m);
+        if (a->wants_holds) {
+            /* Nothing proves that a list of holds is complete. */
+            vt_json_put_null(&m, "holds");
+        }
         put_proof(&m, &e, a->wants_proof);
         status = vt_ask_finish(ask, &m, status);
     }
@@ -403,6 +407,7 @@ void vt_light_account_get(struct vt_light *light, const struct vt_json *params,
         a.paging = params;
     }
     (void)vt_json_get_bool(params, "proof", &a.wants_proof, NULL);
+    a.wants_holds = vt_json_bool_or(params, "holds", 0);
     if (vt_address_parse(a.text, &a.address, NULL) == VT_OK) {
         (void)vt_sources_ask(light, get_account, &a, out);
     }

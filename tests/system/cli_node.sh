@@ -204,7 +204,7 @@ vtchain help --json | jq -r '.commands[] | select(.needs_node) | .example' |
 sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     /-validator /s/$/ --dry-run/
     /tx compound /d
-    /account statement /d
+    /account \(holds\|statement\) /d
     /\(asset\|contract\) list/d
     /^vtchain settlement /{/ \(list\|proof\)/!d}
     /^vtchain \(file\|data-node\) /d

@@ -93,6 +93,9 @@ expect 0 vtchain asset show "$alice/GOLD"
 has "$out" "12.5" "1000"
 expect 0 vtchain account show "$carol"
 has "$out" "12.5" GOLD
+has "$err" "a light node cannot prove them"
+expect 1 vtchain account holds "$carol"
+has "$err" "nothing proves the result"
 expect 1 vtchain tx send "$carol" 999999999999 --key alice --keys "$net/keys"
 has "$err" "not enough funds"
 expect 0 vtchain block show

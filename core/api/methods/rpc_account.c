@@ -9,6 +9,7 @@
  */
 #include "api/methods/rpc_account.h"
 
+#include "api/methods/holds.h"
 #include "api/methods/paging.h"
 #include "api/methods/past_state.h"
 #include "base/alloc.h"
@@ -73,7 +74,8 @@ void vt_show_state_proof(struct vt_json_maker *m, const struct vt_snap *snap,
 struct account_hop {
     struct vt_hop hop;
     struct vt_address address;
-    int wants_proof;
+    int wants_proof, wants_holds;
+    const struct vt_hold_page *holds; /* while it is answered */
     int is_paged, is_past;
     uint64_t count;
     struct vt_hash after; /* zero on the first page */
@@ -100,19 +102,24 @@ static int ask_account(struct vt_hop *hop)
     return 0;
 }
 
-static void put_balance(struct vt_json_maker *m, struct vt_api_chain *chain,
+static void put_balance(struct vt_json_maker *m, const struct account_hop *a,
                         const struct vt_state *state, const struct vt_hash *id,
                         struct vt_amount amount)
 {
     struct vt_asset asset;
 
-    if (vt_amount_is_zero(amount) || !vt_api_asset(chain, state, id, &asset)) {
+    if (vt_amount_is_zero(amount) ||
+        !vt_api_asset(a->hop.chain, state, id, &asset)) {
         return;
     }
     vt_json_open_object(m, NULL);
     vt_json_put_hash(m, "asset", id);
     vt_show_words(m, "symbol", "symbol_hex", vt_view_str(asset.symbol));
     vt_json_put_amount(m, "amount", amount, asset.decimals);
+    if (a->wants_holds) {
+        vt_json_put_amount(m, "held", vt_hold_page_sum(a->holds, id),
+                           asset.decimals);
+    }
     vt_json_close(m);
 }
 
@@ -133,7 +140,7 @@ static void put_holdings(struct vt_json_maker *m, const struct account_hop *a,
 
         if (vt_balance_get(state, &a->address, &ids[i], &amount) == VT_OK &&
             !vt_amount_is_zero(amount)) {
-            put_balance(m, chain, state, &ids[i], amount);
+            put_balance(m, a, state, &ids[i], amount);
             room--;
         }
     }
@@ -150,7 +157,6 @@ static void put_holdings(struct vt_json_maker *m, const struct account_hop *a,
 static void put_balances(struct vt_json_maker *m, struct account_hop *a,
                          const struct vt_state *state)
 {
-    struct vt_api_chain *chain = a->hop.chain;
     struct vt_hash *ids = vt_alloc_array(VT_API_ASSETS_MAX, sizeof *ids);
     struct vt_account account;
 
@@ -171,11 +177,29 @@ static void put_balances(struct vt_json_maker *m, struct account_hop *a,
     }
     vt_json_open_array(m, "balances");
     if (vt_hash_is_zero(&a->after)) {
-        put_balance(m, chain, state, &vt_asset_token, account.token);
-        put_balance(m, chain, state, &vt_asset_gas, account.gas);
+        put_balance(m, a, state, &vt_asset_token, account.token);
+        put_balance(m, a, state, &vt_asset_gas, account.gas);
     }
     put_holdings(m, a, state, ids);
     vt_free(ids);
+}
+
+static void put_with_holds(struct vt_call *call, struct vt_json_maker *m,
+                           struct account_hop *a, const struct vt_state *state)
+{
+    struct vt_hold_page page = {.chain = a->hop.chain,
+                                .state = state,
+                                .owner = a->address,
+                                .reads = VT_HOLD_READS_MAX};
+
+    vt_hold_page_read(call, &page);
+    a->holds = &page;
+    put_balances(m, a, state);
+    a->holds = NULL;
+    vt_json_open_object(m, "holds");
+    vt_hold_page_show(&page, m);
+    vt_json_close(m);
+    vt_buf_fini(&page.holds);
 }
 
 static void answer_account(struct vt_call *call, struct account_hop *a,
@@ -192,7 +216,11 @@ static void answer_account(struct vt_call *call, struct account_hop *a,
     }
     vt_call_begin_object(call, &m);
     vt_show_address(&m, "address", a->hop.chain->rules, &a->address);
-    put_balances(&m, a, state);
+    if (a->wants_holds) {
+        put_with_holds(call, &m, a, state);
+    } else {
+        put_balances(&m, a, state);
+    }
     vt_show_state_root(&m, state, height);
     if (a->wants_proof) {
         vt_account_key(&a->address, &key);
@@ -216,6 +244,7 @@ static struct account_hop account_job(const struct vt_args *args)
         .hop = {.ask = ask_account, .tell = tell_account, .chain = args->chain},
         .address = args->address,
         .wants_proof = args->proof,
+        .wants_holds = args->holds,
         .is_paged = args->has_count || args->has_after_asset,
         .count = vt_paging_of(args).count,
         .after = args->after_asset};

@@ -357,20 +357,6 @@ uint32_t vt_bank_burn(struct vt_exec *x, const struct vt_address *from,
     return VT_TX_DONE;
 }
 
-struct vt_amount vt_bank_holdings(struct vt_view entry,
-                                  const struct vt_hash *asset)
-{
-    struct balance b = {0};
-
-    if (vt_asset_is_native(asset)) {
-        (void)vt_account_decode(entry, &b.account);
-    } else if (vt_holding_decode(entry, &b.holding) == VT_OK &&
-               !vt_hash_eq(&b.holding.asset, asset)) {
-        return vt_amount_u64(0);
-    }
-    return *amount_in(&b, asset);
-}
-
 const char *vt_bank_invariants(const struct vt_rules *rules,
                                const struct vt_state *state)
 {

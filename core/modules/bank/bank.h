@@ -45,7 +45,7 @@ struct vt_amount vt_bank_balance(struct vt_exec *x,
                                  const struct vt_hash *asset);
 /* A module that keeps funds in entries of its own takes and returns them with
  * these two, which post to and from the escrow account. It reports them through
- * its `holdings` hook. */
+ * its `holds` hook. */
 uint32_t vt_bank_debit(struct vt_exec *x, const struct vt_address *from,
                        const struct vt_hash *asset, struct vt_amount amount,
                        struct vt_posting_cause cause);

@@ -37,14 +37,29 @@ int vt_bank_change_take(struct vt_view *list, struct vt_bank_change *out)
     return 1;
 }
 
+/* The entry is an account for a native asset, and otherwise a holding. */
+static struct vt_amount balance_in(struct vt_view entry,
+                                   const struct vt_hash *asset)
+{
+    struct vt_account account = {0};
+    struct vt_holding holding = {0};
+
+    if (!vt_asset_is_native(asset)) {
+        (void)vt_holding_decode(entry, &holding);
+        return holding.amount;
+    }
+    (void)vt_account_decode(entry, &account);
+    return vt_hash_eq(asset, &vt_asset_gas) ? account.gas : account.token;
+}
+
 /* The key starts with the owner. A write that changes nothing is left out. */
 static void visit_balance(const struct listing *l, struct vt_view key,
                           const struct vt_hash *asset, struct vt_view before,
                           struct vt_view after)
 {
-    const struct vt_amount earlier = vt_bank_holdings(before, asset);
+    const struct vt_amount earlier = balance_in(before, asset);
     struct vt_bank_change change = {.asset = *asset,
-                                    .amount = vt_bank_holdings(after, asset)};
+                                    .amount = balance_in(after, asset)};
 
     memcpy(&change.owner, key.ptr, VT_ADDRESS_LEN);
     if (vt_amount_cmp(earlier, change.amount) != 0) {

@@ -22,6 +22,13 @@ static inline int vt_custody_has_coins(const struct vt_custody *c)
     return c->network.ledger.model == VT_MODEL_COINS;
 }
 
+/* What a withdrawal pays out. The funds of a sweep stay in custody. */
+static inline struct vt_amount vt_payout_principal(
+    const struct vt_payout *payout)
+{
+    return payout->to_vault == 0 ? payout->amount : vt_amount_u64(0);
+}
+
 /* ---- operators.c --------------------------------------------------------- */
 
 uint32_t vt_custody_load(struct vt_exec *x, uint32_t network,

@@ -5,7 +5,7 @@ help: >-
   zero bytes and a two, which has no key. Its supply and its waiting deposits always add up to what the vaults hold.
 since: 2
 uses: [bank, governance]
-hooks: [invariants]
+hooks: [holds, list_holds, invariants]
 node: [monitor]
 limits:
   VT_NETWORKS_MAX: 32
@@ -422,6 +422,14 @@ commands:
       ASSET: *asset
       --rescan: {type: count, default: "100", range: 0..10000000, help: outside blocks that the operators read again}
     example: LTC --key alice
+  settlement release:
+    send: deposit_release
+    help: credit a deposit that a pause or the daily limit has delayed
+    details: Anybody may send it. The operators do so by themselves while they run.
+    args:
+      ACCOUNT: {type: account, help: "the deposit's account: an address, or the name of a key"}
+      NUMBER: {help: "number of the deposit, as `account holds` shows it"}
+    example: alice 1 --key alice
   settlement cover:
     send: custody_cover
     help: make good a paused asset's loss, as a governor

@@ -16,12 +16,6 @@ static uint32_t move(struct vt_exec *x, const struct vt_address *from,
                                                     NULL, VT_CAUSE(WITHDRAWAL));
 }
 
-/* What a withdrawal pays out. The funds of a sweep stay in custody. */
-static struct vt_amount principal(const struct vt_payout *payout)
-{
-    return payout->to_vault == 0 ? payout->amount : vt_amount_u64(0);
-}
-
 uint32_t vt_payout_open(struct vt_exec *x, const struct vt_address *owner,
                         uint64_t number, struct vt_payout *payout,
                         struct vt_custody *c)
@@ -56,10 +50,11 @@ uint32_t vt_payout_end(struct vt_exec *x, struct vt_custody *c,
 
     (void)!vt_amount_sub(payout->fee_max, payout->fee, &rest);
     if (state != VT_PAYOUT_PAID) {
-        rest = vt_amount_add_or_max(rest, principal(payout));
+        rest = vt_amount_add_or_max(rest, vt_payout_principal(payout));
         /* Otherwise anybody could use up the daily limit at no cost. */
         if (payout->requested_ms / VT_CUSTODY_DAY_MS == c->asset.day) {
-            (void)!vt_amount_sub(c->asset.withdrawn, principal(payout),
+            (void)!vt_amount_sub(c->asset.withdrawn,
+                                 vt_payout_principal(payout),
                                  &c->asset.withdrawn);
         }
     }

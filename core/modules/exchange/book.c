@@ -102,17 +102,6 @@ void vt_order_close(struct vt_exec *x, const struct vt_open_order *order)
     }
 }
 
-struct vt_amount vt_exchange_holdings(struct vt_view entry,
-                                      const struct vt_hash *asset)
-{
-    struct vt_open_order order;
-
-    return vt_open_order_decode(entry, &order) == VT_OK &&
-                   vt_hash_eq(vt_order_escrow_asset(&order), asset)
-               ? order.escrow
-               : vt_amount_u64(0);
-}
-
 /* Orders may hold an asset's whole supply. */
 int vt_exchange_held_asset(const struct vt_record_type *record,
                            struct vt_view entry, struct vt_hash *out)

@@ -6,7 +6,7 @@ help: >-
   is rounded to a smallest unit in that order's favour. Each trade is an event of the market's address.
 since: 2
 uses: [bank, contracts, rates]
-hooks: [holdings, held_asset, notice, end_block]
+hooks: [holds, list_holds, held_asset, notice, end_block]
 limits: {VT_MATCHES_MAX: 32, VT_SPREAD_MAX: 5000, VT_CANDLES_KEPT: 1000, VT_TRADES_KEPT: 100,
   VT_CANCELS_AT_ONCE: 32, VT_CANCELS_PER_BLOCK: 256}
 

@@ -63,20 +63,6 @@ void vt_hosting_end_block(struct vt_exec *x)
     add(&x->withheld, fill_pool(x, amount));
 }
 
-struct vt_amount vt_hosting_holdings(struct vt_view entry,
-                                     const struct vt_hash *asset)
-{
-    struct vt_hosted_file file;
-    struct vt_amount pool;
-
-    if (!vt_hash_eq(asset, &vt_asset_gas)) {
-        return vt_amount_u64(0);
-    }
-    return vt_hosted_file_decode(entry, &file) == VT_OK   ? file.deposit
-           : vt_reward_pool_decode(entry, &pool) == VT_OK ? pool
-                                                          : vt_amount_u64(0);
-}
-
 static void pay(struct vt_exec *x, struct vt_data_node *node,
                 struct vt_amount amount, struct vt_amount *from)
 {

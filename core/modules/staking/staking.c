@@ -260,17 +260,6 @@ struct vt_amount vt_stake_sum(const struct vt_stake *stake)
     return sum;
 }
 
-struct vt_amount vt_staking_holdings(struct vt_view entry,
-                                     const struct vt_hash *asset)
-{
-    struct vt_stake stake;
-
-    return vt_hash_eq(asset, &vt_asset_token) &&
-                   vt_stake_decode(entry, &stake) == VT_OK
-               ? vt_stake_sum(&stake)
-               : vt_amount_u64(0);
-}
-
 static int add_cast(void *ctx, const struct vt_hash *key, struct vt_view entry)
 {
     struct vt_amount *sum = ctx;

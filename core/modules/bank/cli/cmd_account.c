@@ -7,6 +7,7 @@
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "light/proof.h"
+#include "modules/bank/cli/holds.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -226,17 +227,64 @@ static void print_account(const struct vt_json *account)
     static const struct vt_column columns[] = {{"AMOUNT", "amount", 1},
                                                {"SYMBOL", "symbol", 0},
                                                {"ASSET", "asset", 0}};
+    static const struct vt_column with_holds[] = {{"AVAILABLE", "amount", 1},
+                                                  {"HELD", "held", 1},
+                                                  {"SYMBOL", "symbol", 0},
+                                                  {"ASSET", "asset", 0}};
+    const struct vt_json *balances = vt_json_at(account, "balances");
+    const struct vt_json *holds = vt_json_at(account, "holds.items");
 
     (void)vt_table_fields(account, VT_COLUMNS(fields), stdout);
-    (void)vt_table_array(vt_json_at(account, "balances"), columns, 3,
-                         "no balances", stdout);
+    if (vt_json_count(holds) == 0) {
+        (void)vt_table_array(balances, VT_COLUMNS(columns), "no balances",
+                             stdout);
+        return;
+    }
+    (void)vt_table_array(balances, VT_COLUMNS(with_holds),
+                         "nothing is available", stdout);
+    (void)putchar('\n');
+    vt_cli_print_holds(holds);
+}
+
+static void note_holds(const struct vt_cli *cli, const struct vt_json *account,
+                       int is_proven)
+{
+    const struct vt_json *holds = vt_json_at(account, "holds");
+
+    if (holds != NULL && vt_json_is_null(holds)) {
+        vt_cli_note(cli, "holds are not shown, because a light node cannot "
+                         "prove them; ask a full node for `account holds`");
+    } else if (!vt_json_is_null(vt_json_at(holds, "next"))) {
+        vt_cli_note(cli, "there may be more holds than are shown; `vtchain "
+                         "account holds` lists all");
+    }
+    if (is_proven && vt_json_count(vt_json_at(holds, "items")) > 0) {
+        vt_cli_note(cli, "the proof covers the available amounts, but not the "
+                         "holds");
+    }
+}
+
+/* Nodes of earlier releases refuse the parameter `holds`. */
+static int ask_account(struct vt_cli *cli, int proof, struct vt_json **out)
+{
+    struct vt_json_maker m;
+    int code;
+
+    put_question(cli, vt_cli_arg(cli, 0), proof, &m);
+    vt_json_put_bool(&m, "holds", 1);
+    code = vt_cli_call_all(cli, "account.get", &m, "balances", out);
+    if (code != VT_EXIT_BAD_INPUT) {
+        return code;
+    }
+    vt_cli_forget_error(cli);
+    put_question(cli, vt_cli_arg(cli, 0), proof, &m);
+    return vt_cli_call_all(cli, "account.get", &m, "balances", out);
 }
 
 static int vt_cmd_account_show(struct vt_cli *cli)
 {
     int proof = vt_cli_flag(cli, "proof");
     struct vt_address address;
-    struct vt_json_maker m;
     struct vt_json *account = NULL;
     int code = vt_cli_address(cli, vt_cli_arg(cli, 0), &address);
 
@@ -246,12 +294,12 @@ static int vt_cmd_account_show(struct vt_cli *cli)
     if (code != 0) {
         return code;
     }
-    put_question(cli, vt_cli_arg(cli, 0), proof, &m);
-    code = vt_cli_call_all(cli, "account.get", &m, "balances", &account);
+    code = ask_account(cli, proof, &account);
     if (code == 0 && proof) {
         code = verify(cli, &address, &account);
     }
     if (code == 0) {
+        note_holds(cli, account, proof);
         return vt_cli_show(cli, account, print_account);
     }
     vt_json_free(account);
@@ -260,7 +308,7 @@ static int vt_cmd_account_show(struct vt_cli *cli)
 
 const struct vt_cli_command vt_cli_account_commands[] = {
     {.path = "account show",
-     .summary = "show the balances of an address",
+     .summary = "show the balances and holds of an address",
      .args = {ARG("ADDRESS", "vt1... or vs1...")},
      .options = {CHAIN, FLAG("proof", "request proofs and verify them locally"),
                  COUNT("height", "0", NULL,

@@ -11,9 +11,11 @@
 #include "cli/tx.h"
 #include "cli/tx_proof.h"
 #include "modules/bank/cli/export/postings.h"
+#include "modules/bank/cli/holds.h"
 #include "modules/bank/cli/statement_check.h"
 #include "modules/bank/cli/statement_formats.h"
 #include "modules/bank/cli/statement_proof.h"
+#include "net/loop.h"
 
 #include <string.h>
 
@@ -33,6 +35,7 @@ struct reading {
     struct vt_json_maker out;
     struct vt_cli_asset asset;
     unsigned entries_max;
+    int wants_holds;
     uint64_t
         height; /* that a proof has, or else when the first page was read */
     struct vt_amount balance; /* after the entries so far */
@@ -167,6 +170,28 @@ static int add_page(struct reading *r, const struct vt_json *page)
                : 0;
 }
 
+static void put_holds(struct reading *r, const struct vt_json *list)
+{
+    struct vt_amount held = {0, 0};
+
+    vt_json_open_array(&r->out, "holds");
+    VT_JSON_FOR (hold, vt_json_at(list, "items")) {
+        struct vt_amount amount;
+        struct vt_hash asset;
+
+        if (vt_json_get_hash(hold, "asset", &asset, NULL) == VT_OK &&
+            vt_hash_eq(&asset, &r->asset.id) &&
+            vt_json_get_amount(hold, "amount", r->asset.decimals, &amount,
+                               NULL) == VT_OK) {
+            vt_json_put(&r->out, NULL, hold);
+            held = vt_amount_add_or_max(held, amount);
+        }
+    }
+    vt_json_close(&r->out);
+    vt_json_put_amount(&r->out, "held", held, r->asset.decimals);
+    vt_json_put_u64(&r->out, "held_at", vt_json_u64_or(list, "height", 0));
+}
+
 /* Returns NULL with the command's error set. */
 static struct vt_json *read_statement(struct reading *r)
 {
@@ -177,6 +202,7 @@ static struct vt_json *read_statement(struct reading *r)
                                            .to_ms = r->to_ms,
                                            .count = PAGE_ENTRIES};
     SCOPED_JSON page = NULL;
+    SCOPED_JSON holds = NULL;
     struct vt_json *statement = NULL;
     struct vt_progress progress;
     int code;
@@ -190,6 +216,9 @@ static struct vt_json *read_statement(struct reading *r)
         vt_progress_update(&progress, r->count);
     } while (code == 0 && r->has_more);
     vt_progress_end(&progress);
+    if (code == 0 && r->wants_holds) {
+        code = vt_cli_read_holds(r->cli, &r->address, &holds);
+    }
     if (code != 0) {
         (void)vt_json_end(&r->out, &statement);
         vt_json_free(statement);
@@ -197,6 +226,9 @@ static struct vt_json *read_statement(struct reading *r)
     }
     vt_json_close(&r->out);
     vt_json_put_amount(&r->out, "closing", r->balance, r->asset.decimals);
+    if (holds != NULL) {
+        put_holds(r, holds);
+    }
     return vt_cli_made(r->cli, &r->out);
 }
 
@@ -272,6 +304,9 @@ static int vt_cmd_account_statement(struct vt_cli *cli)
     if (wants_proof) {
         return print_proof(&r);
     }
+    /* The state has only the present holds, which say nothing about the past.
+     */
+    r.wants_holds = r.to_ms == NO_TIME || r.to_ms > vt_clock_wall_ms();
     statement = read_statement(&r);
     return statement == NULL ? cli->exit_code : show_statement(cli, statement);
 }
@@ -326,6 +361,7 @@ const struct vt_cli_command vt_cli_statement_commands[] = {
      .details =
          "Lists every change of one balance, the oldest first: at most "
          "100,000, or 10,000 with --proof. Times without a zone are UTC. "
+         "A period that has not ended also shows the present holds. "
          "Needs an indexing node: `coordinator` in [node] roles.",
      .args = {ARG("ADDRESS", "vt1... or vs1...")},
      .options = {CHAIN,

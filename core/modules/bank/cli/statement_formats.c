@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * statement_formats.c - see statement_formats.h. All formats show the same
- * rows: the opening balance, the entries and the closing balance.
+ * rows: the opening balance, the entries, the closing balance and any holds.
  */
 #include "modules/bank/cli/statement_formats.h"
 
@@ -68,6 +68,26 @@ static void read_entry(const struct vt_json *entry, struct row *row)
     row->cells[TRANSACTION] = vt_json_text_or(entry, "tx", "");
 }
 
+/* A hold is neither a debit nor a credit, so the columns still add up. */
+static int read_hold(const struct vt_json *statement, size_t index,
+                     struct row *row)
+{
+    const struct vt_json *hold =
+        vt_json_item(vt_json_at(statement, "holds"), index);
+    const char *id = vt_json_text_or(hold, "id", "");
+
+    (void)snprintf(row->height, sizeof row->height, "%" PRIu64,
+                   vt_json_u64_or(statement, "held_at", 0));
+    (void)snprintf(row->reference, sizeof row->reference, "%s%s%s",
+                   vt_json_text_or(hold, "kind", ""), id[0] == '\0' ? "" : " ",
+                   id);
+    row->cells[HEIGHT] = row->height;
+    row->cells[REASON] = "held";
+    row->cells[REFERENCE] = row->reference;
+    row->cells[BALANCE] = vt_json_text_or(hold, "amount", "");
+    return hold != NULL;
+}
+
 /* Returns 0 after the last row. */
 static int read_row(const struct vt_json *statement, size_t index,
                     struct row *row)
@@ -82,6 +102,9 @@ static int read_row(const struct vt_json *statement, size_t index,
         read_entry(vt_json_item(entries, index - 1), row);
         return 1;
     }
+    if (index > vt_json_count(entries) + 1) {
+        return read_hold(statement, index - vt_json_count(entries) - 2, row);
+    }
     row->cells[TIME] =
         time_at(statement, is_opening ? "from_ms" : "to_ms", row->time);
     row->cells[REASON] = is_opening ? "opening" : "closing";
@@ -89,7 +112,7 @@ static int read_row(const struct vt_json *statement, size_t index,
     if (is_opening) {
         row->cells[REFERENCE] = vt_json_text_or(statement, "notice", "");
     }
-    return index <= vt_json_count(entries) + 1;
+    return 1;
 }
 
 static const struct vt_column heading[] = {{"account", "address", 0},
@@ -177,7 +200,7 @@ void vt_statement_print_html(const struct vt_json *statement)
         "td:nth-child(5) { white-space: normal; overflow-wrap: anywhere; "
         "unicode-bidi: isolate }\n"
         "tr { break-inside: avoid }\n"
-        "tbody tr:first-child, tbody tr:last-child { font-weight: bold }\n"
+        ".total { font-weight: bold }\n"
         ".number { text-align: right }\n"
         "</style>\n<h1>Account statement</h1>\n<dl>",
         stdout);
@@ -193,7 +216,10 @@ void vt_statement_print_html(const struct vt_json *statement)
     }
     (void)fputs("</tr></thead>\n<tbody>\n", stdout);
     for (size_t i = 0; read_row(statement, i, &row); i++) {
-        (void)fputs("<tr>", stdout);
+        const int is_total =
+            i == 0 || i == vt_json_count(vt_json_at(statement, "entries")) + 1;
+
+        (void)fputs(is_total ? "<tr class=\"total\">" : "<tr>", stdout);
         for (size_t k = 0; k < TRANSACTION; k++) {
             put_element("td", columns[k].right, row.cells[k]);
         }

@@ -26,6 +26,8 @@ summary='"\(.opening) \([.entries[].amount] | join(" ")) \(.closing)"'
 
 make_chain raft 1 3
 set_option "$net/main.ini" chain rules 2
+set_option "$net/main.ini" election every 100000
+set_option "$net/main.ini" election unbond 300000
 set_option "$net/main.ini" economy burn_rate 100000
 set_option "$net/main.ini" economy burn_max 1000
 set_option "$net/node1/node.ini" node roles 'consensus, data, coordinator'
@@ -162,6 +164,29 @@ expect 0 statement 1 "$carol" --json
 same "$(json '[.entries[] | select(.reference | length == 250)] | length')" 400 "imported payments"
 expect 0 proven 1 "$carol" --from $((second_ms + 1))
 same "$(json '[.entries[] | select(.reference | length == 250)] | length')" 400 "proven payments"
+
+echo "== holds follow the closing balance of a period that has not ended"
+require on_node 1 stake add 10 --key carol
+require on_node 1 stake withdraw 2.5 --key carol
+expect 0 statement 1 "$carol" --json
+same "$(json '[.held, (.holds[] | .kind, .amount)] | join(" ")')" \
+    "10 stake 7.5 unbonding 2.5" "the holds of a statement"
+available=$(json .closing)
+expect 0 statement 1 "$carol" --format csv
+has "$out" ",held,,\"unbonding\",,,2.5,,$carol,"
+expect 0 statement 1 "$carol" --to "$last_ms" --json
+same "$(json 'has("held")')" false "the holds of a past period"
+expect 0 statement 1 "$carol" --asset BVG --json
+same "$(json '[.held, .holds[]] | join(" ")')" 0 "the holds in another asset"
+expect 0 on_node 1 account show "$carol" --json
+same "$(json '.balances[0] | .amount + " " + .held')" "$available 10" "available and held"
+expect 0 on_node 1 account show "$carol" --proof
+has "$out" AVAILABLE "vtchain stake withdraw 7.5 --chain main"
+has "$err" "but not the holds"
+expect 0 on_node 1 account holds "$carol"
+has "$(echo "$out" | tr -s " ")" "2.5 BVC unbonding block 300"
+expect 0 on_node 1 rpc account.holds "{\"chain\": \"main\", \"address\": \"$carol\", \"count\": 1}"
+same "$(json '[(.items | length), .next != null] | join(" ")')" "2 true" "a page of one entry"
 
 echo "== a crash loses no posting and doubles none"
 stop_node KILL 1

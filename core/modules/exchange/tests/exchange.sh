@@ -148,6 +148,9 @@ echo "== an asset that lay in an order during a restart is listed again"
 expect 0 trade asset register RARE --decimals 0 --key alice
 expect 0 trade asset issue "$alice" 1 "$alice/RARE" --key alice
 expect 0 trade exchange sell 1 "$alice/RARE" --for TGAS --price 9 --id 99 --key alice
+expect 0 trade account holds "$alice" --json
+same "$(json '.items[] | select(.symbol == "RARE") | [.kind, .id, .amount, .command] | join(" ")')" \
+    "order 99 1 vtchain exchange cancel 99 --chain trade" "the order as a hold"
 stop_node TERM 1
 start_node 1
 ready 1

@@ -530,6 +530,7 @@ static void check(struct vt_lsim_chain *c)
     }
     for (const struct move *v = m->moves; v < m->moves + m->count; v++) {
         if (v->is_open) {
+            vt_lsim_expect_listed(c, &v->sender, &v->asset->id, v->amount);
             vt_lsim_debt(
                 c, (struct vt_lsim_claim){
                        v->sender, v->asset->id, v->amount,

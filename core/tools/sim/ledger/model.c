@@ -87,10 +87,9 @@ void vt_lsim_add_asset(struct vt_lsim_chain *c, const struct vt_hash *id,
     c->assets[c->asset_count++] = asset;
 }
 
-/* Returns NULL if the model lacks the account or the asset. */
-static struct lsim_funds *funds_of(struct vt_lsim_chain *c,
-                                   const struct vt_address *owner,
-                                   const struct vt_hash *id)
+struct lsim_funds *vt_lsim_funds_of(struct vt_lsim_chain *c,
+                                    const struct vt_address *owner,
+                                    const struct vt_hash *id)
 {
     const struct vt_lsim_asset *asset = vt_lsim_find_asset(c, id);
     struct lsim_account *account = find_account(c, owner);
@@ -103,7 +102,7 @@ static struct lsim_funds *funds_of(struct vt_lsim_chain *c,
 uint64_t vt_lsim_funds(struct vt_lsim_chain *c, const struct vt_address *owner,
                        const struct vt_hash *asset)
 {
-    const struct lsim_funds *funds = funds_of(c, owner, asset);
+    const struct lsim_funds *funds = vt_lsim_funds_of(c, owner, asset);
 
     return funds == NULL || funds->total < 0 ? 0 : (uint64_t)funds->total;
 }
@@ -112,7 +111,7 @@ uint64_t vt_lsim_balance(struct vt_lsim_chain *c,
                          const struct vt_address *owner,
                          const struct vt_hash *asset)
 {
-    const struct lsim_funds *funds = funds_of(c, owner, asset);
+    const struct lsim_funds *funds = vt_lsim_funds_of(c, owner, asset);
 
     return funds == NULL || funds->total < funds->held
                ? 0
@@ -123,8 +122,8 @@ void vt_lsim_book(struct vt_lsim_chain *c, const struct vt_address *from,
                   const struct vt_address *to, const struct vt_hash *asset,
                   uint64_t amount)
 {
-    struct lsim_funds *debited = funds_of(c, from, asset);
-    struct lsim_funds *credited = funds_of(c, to, asset);
+    struct lsim_funds *debited = vt_lsim_funds_of(c, from, asset);
+    struct lsim_funds *credited = vt_lsim_funds_of(c, to, asset);
 
     if (vt_lsim_find_asset(c, asset) == NULL && amount > 0) {
         vt_lsim_violation(c, "unknown asset: %" PRIu64 " of it moved on %s",
@@ -156,7 +155,7 @@ uint64_t vt_lsim_pay(struct vt_lsim_chain *c, const struct vt_address *from,
 void vt_lsim_may_spend(struct vt_lsim_chain *c, const struct vt_address *owner,
                        const struct vt_hash *asset, uint64_t amount)
 {
-    struct lsim_funds *funds = funds_of(c, owner, asset);
+    struct lsim_funds *funds = vt_lsim_funds_of(c, owner, asset);
 
     if (funds != NULL) {
         funds->may_spend += (int64_t)amount;
@@ -384,11 +383,12 @@ void vt_lsim_debt(struct vt_lsim_chain *c, struct vt_lsim_claim claim)
 
 void vt_lsim_hold(struct vt_lsim_chain *c, struct vt_lsim_claim claim)
 {
-    struct lsim_funds *funds = funds_of(c, &claim.owner, &claim.asset);
+    struct lsim_funds *funds = vt_lsim_funds_of(c, &claim.owner, &claim.asset);
 
     if (funds != NULL) {
         funds->held += (int64_t)claim.amount;
     }
+    vt_lsim_expect_listed(c, &claim.owner, &claim.asset, claim.amount);
     if (claim.kind != NULL) {
         claim.kind = c->is_closed ? c->fate : claim.kind;
         vt_lsim_debt(c, claim);
@@ -427,6 +427,7 @@ static void check_chain(struct lsim_chain *c)
     for (uint32_t i = 0; i < c->account_count; i++) {
         for (uint32_t k = 0; k < c->shown.asset_count; k++) {
             c->accounts[i].funds[k].held = 0;
+            c->accounts[i].funds[k].listed = 0;
         }
     }
     for (size_t i = 0; vt_lsim_parts[i] != NULL; i++) {
@@ -439,6 +440,7 @@ static void check_chain(struct lsim_chain *c)
             compare(c, &c->accounts[i], k);
         }
     }
+    vt_lsim_check_holds(c);
 }
 
 void vt_lsim_model_check(struct lsim_world *w)

@@ -231,6 +231,11 @@ struct vt_lsim_claim {
  * which a rule releases later than a run lasts. */
 void vt_lsim_hold(struct vt_lsim_chain *c, struct vt_lsim_claim claim);
 void vt_lsim_debt(struct vt_lsim_chain *c, struct vt_lsim_claim claim);
+/* The ledger's list of an account's holds must have exactly those that were
+ * passed to vt_lsim_hold(), and the debts that are also passed here. */
+void vt_lsim_expect_listed(struct vt_lsim_chain *c,
+                           const struct vt_address *owner,
+                           const struct vt_hash *asset, uint64_t amount);
 
 /* ---- nodes --------------------------------------------------------------- */
 

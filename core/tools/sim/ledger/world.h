@@ -20,6 +20,8 @@
 
 struct lsim_funds {
     int64_t total, held, may_spend;
+    /* A digest of the holds that the list must have, in any order. */
+    uint64_t listed;
 };
 
 struct lsim_account {
@@ -132,8 +134,16 @@ void vt_lsim_model_start(struct lsim_chain *c);
 /* Feeds the model with the node's blocks up to this height. */
 void vt_lsim_model_follow(struct lsim_chain *c, struct vt_chain *node,
                           uint64_t height);
+/* Returns NULL if the model lacks the account or the asset. */
+struct lsim_funds *vt_lsim_funds_of(struct vt_lsim_chain *c,
+                                    const struct vt_address *owner,
+                                    const struct vt_hash *id);
 /* Compares the model with every chain's state, and sets w->stranded. */
 void vt_lsim_model_check(struct lsim_world *w);
+
+/* holds.c */
+/* Compares each account's list of holds with what the parts have reported. */
+void vt_lsim_check_holds(struct lsim_chain *c);
 
 /* steps.c */
 int vt_lsim_parameter_at(const struct vt_lsim_generator *generator,

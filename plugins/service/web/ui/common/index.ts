@@ -4,6 +4,7 @@ export * from './assets.js';
 export * from './contract-form.js';
 export * from './controls.js';
 export * from './frame.js';
+export * from './holds.js';
 export * from './icons.js';
 export * from './language.js';
 export * from './node.js';

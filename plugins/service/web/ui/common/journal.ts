@@ -5,6 +5,7 @@ import {
   type ApiAccountAssetsResult, type ApiAccountStatementResult,
 } from '@vtchain/client';
 import { csv, plainCell, textCell, utcCell } from './csv.js';
+import { loadHolds, type Holds } from './holds.js';
 import { client } from './node.js';
 import { t } from './statement-strings.js';
 import { formatNumber } from './values.js';
@@ -12,12 +13,14 @@ import { formatNumber } from './values.js';
 const PAGE_SIZE = 25;
 const BULK_PAGE_SIZE = 1000;
 const ASSETS_MAX = 1000;
+const HOLD_PAGES_MAX = 10_000;
 const COLUMNS = [
   'time_utc', 'height', 'reason', 'counterparty', 'reference', 'debit', 'credit', 'balance',
   'transaction', 'account', 'asset', 'symbol',
 ];
 
-export type StatementData = ApiAccountStatementResult;
+/** A period that has not ended also has the present holds, in all assets. */
+export type StatementData = ApiAccountStatementResult & { holds?: Holds | null };
 export type StatementEntry = StatementData['entries'][number];
 export type PostedAsset = ApiAccountAssetsResult['assets'][number];
 
@@ -81,6 +84,11 @@ function ask(
   return client(chain).call('account.statement', params, { signal });
 }
 
+async function askHolds(selection: Selection, signal: AbortSignal, pagesMax?: number) {
+  const { to_ms: end = Infinity } = periodOf(selection);
+  return end > Date.now() ? loadHolds(selection.chain, selection.address, signal, pagesMax) : null;
+}
+
 /** One page, newest first, but with the opening and closing balances of the whole period. */
 export async function loadStatementPage(
   selection: Selection,
@@ -88,11 +96,12 @@ export async function loadStatementPage(
   signal: AbortSignal,
 ): Promise<StatementData> {
   const shown = await ask(selection, { count: PAGE_SIZE, page, newest_first: true }, signal);
-  const [oldest, newest] = await Promise.all([
+  const [oldest, newest, holds] = await Promise.all([
     shown.next ? ask(selection, { count: 1 }, signal) : shown,
     page ? ask(selection, { count: 1, newest_first: true }, signal) : shown,
+    askHolds(selection, signal),
   ]);
-  return { ...shown, opening: oldest.opening, closing: newest.closing };
+  return { ...shown, opening: oldest.opening, closing: newest.closing, holds };
 }
 
 /** The whole period, oldest first. It throws rather than return a part, or a wrong sum. */
@@ -114,7 +123,8 @@ export async function loadWholeStatement(
   const unitsOf = (amount: string) => parseAmount(amount, first.decimals);
   const sum = entries.reduce((total, { units }) => total + BigInt(units), unitsOf(first.opening));
   if (sum !== unitsOf(last.closing)) throw new Error(t('badSum'));
-  return { ...last, opening: first.opening, entries };
+  const holds = await askHolds(selection, signal, HOLD_PAGES_MAX);
+  return { ...last, opening: first.opening, entries, holds };
 }
 
 /** Says what the node lacks, if its journal does not begin with the first block. */
@@ -145,10 +155,16 @@ export function statementCsv(selection: Selection, data: StatementData): string 
     ...[entry.balance, entry.tx ?? ''].map(plainCell),
     ...common,
   ];
+  const holdRows = data.holds?.items.filter(({ asset }) => asset === data.asset).map((hold) => [
+    '', plainCell(data.holds!.height), 'held', '',
+    textCell(hold.id === null ? hold.kind : `${hold.kind} ${hold.id}`),
+    '', '', plainCell(hold.amount), '', ...common,
+  ]);
   return csv([
     COLUMNS,
     balanceRow('opening', from_ms, gapOf(data)),
     ...data.entries.map(entryRow),
     balanceRow('closing', to_ms),
+    ...holdRows ?? [],
   ]);
 }

@@ -4,6 +4,7 @@ import { GAS, TOKEN } from '@vtchain/client';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Button, Card, Field } from './controls.js';
+import { heldOf, holdText } from './holds.js';
 import {
   gapOf, loadPostedAssets, loadStatementPage, loadWholeStatement, referenceOf, statementCsv,
   type PostedAsset, type Selection, type StatementData, type StatementEntry,
@@ -63,11 +64,18 @@ function Entries(props: Renderers & { entries: readonly StatementEntry[]; isPape
 function Balances({ data }: { data: StatementData }) {
   const { opening, closing, symbol } = data;
   const gap = gapOf(data);
+  const held = heldOf(data.holds, data.asset);
   return (
     <>
       <dl class="statement-balances">
         <div><dt>{t('opening')}</dt><dd><Amount value={opening} symbol={symbol} /></dd></div>
         <div><dt>{t('closing')}</dt><dd><Amount value={closing} symbol={symbol} /></dd></div>
+        {held && (
+          <div>
+            <dt>{holdText('heldNow')}</dt>
+            <dd>{!data.holds?.isComplete && '≥ '}<Amount value={held} symbol={symbol} /></dd>
+          </div>
+        )}
       </dl>
       {gap && <Notice>{gap}</Notice>}
     </>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { formatAddress, InputError, parseAddress } from '@vtchain/client';
 import {
-  Address, Amount, AssetName, Card, client, ErrorNotice, Facts, formatNumber, Hash, Heading, href,
-  Loaded, Notice, Table, useRoute, UserText,
+  Address, Amount, AssetName, Card, client, ErrorNotice, Facts, formatNumber, Hash, Heading,
+  HoldList, holdText, href, Loaded, loadHolds, Notice, Table, useRoute, UserText,
 } from '../common/index.js';
 import { Statement } from '../common/statement.js';
 import { orNull, PAGE_SIZE, useLive } from './data.js';
@@ -35,6 +35,7 @@ export function Account({ chain, id }: ViewProps) {
         <Balances chain={chain} address={address} />
         <Standing chain={chain} address={address} />
       </div>
+      <Holds chain={chain} address={address} />
       <AccountHistory chain={chain} address={address} />
     </>
   );
@@ -90,6 +91,16 @@ export function Balances({ chain, address }: AccountProps) {
           <ProofNote verdict={verdict} />
         </>
       )}</Loaded>
+    </Card>
+  );
+}
+
+function Holds({ chain, address }: AccountProps) {
+  const query = useLive(chain, async (signal) =>
+    ({ holds: await loadHolds(chain, address, signal) }), address);
+  return (
+    <Card title={holdText('holds')} actions={<ProofMark chain={chain} />} flush>
+      <Loaded query={query}>{({ holds }) => <HoldList chain={chain} holds={holds} />}</Loaded>
     </Card>
   );
 }

@@ -81,6 +81,36 @@ test('statement: the wallet has what a contract pays, and what failed', async (s
   await page.getByRole('alert').waitFor({ state: 'detached' });
 });
 
+test('statement: held funds in the wallet, the explorer and the download', async (session) => {
+  const { network, page } = session;
+  const trader = await fundedKey(network, 'trader', '100');
+  const sell = (quantity: string, id: string, ...more: string[]) => network.cli('exchange', 'sell',
+    quantity, 'BVC', '--for', 'BVG', '--price', '90000', '--id', id, ...more, '--key', 'trader');
+  await sell('30', '7');
+  await sell('2.5', '8', '--expires', '1h');
+  const holds = page.getByRole('list', { name: 'Held funds' });
+
+  await openWallet(session, 'trader');
+  await shows(page, 'plus 32.5 held');
+  await shows(holds, 'Order 7', 'vtchain exchange cancel 8 --chain main', 'Deadline');
+  await look(page, 'holds');
+  await go(page, 'History');
+  await shows(page, 'Held now32.5 BVC');
+  const rows = (await downloaded(page)).slice(-2);
+  assert.deepEqual(rows.map(({ reason, reference, balance }) => [reason, reference, balance]),
+    [['held', '"order 7"', '30'], ['held', '"order 8"', '2.5']]);
+
+  await open(page, network, `main/account/${trader}`);
+  await shows(holds, 'Order 7');
+  await checkAccessibility(page);
+  await screenshots(page, 'explorer-holds');
+  for (const id of ['7', '8']) await network.cli('exchange', 'cancel', id, '--key', 'trader');
+  await shows(page, 'Nothing is held');
+  await refuse(page, /^account\.holds$/, rpcCodes.method);
+  await page.reload();
+  await shows(page, 'does not list held funds');
+});
+
 test('statement: periods, pages, assets and paper in the explorer', async (session) => {
   const { network } = session;
   const timeZone = 'Pacific/Kiritimati';

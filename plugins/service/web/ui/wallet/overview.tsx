@@ -8,9 +8,14 @@ import {
   Badge,
   Button,
   Card,
+  formatNumber,
   Heading,
+  heldOf,
+  HoldList,
+  holdText,
   href,
   Loaded,
+  loadHolds,
   useQuery,
   UserText,
   useStore,
@@ -35,6 +40,10 @@ export function AccountKind({ account }: { account: Account }) {
 
 function Holdings({ chain, account }: { chain: Chain; account: Account }) {
   const balances = useBalances(chain, account.address);
+  const holds = useQuery((signal) => loadHolds(chain.name, account.address, signal),
+    [chain.name, account.address], useStore(clock)).data;
+  const heldNote = (asset: string, held = heldOf(holds, asset)) =>
+    held && <span class="muted small">{holdText('held', { amount: formatNumber(held) })}</span>;
   const kindOf = (asset: string) => t(asset === TOKEN ? 'token' : asset === GAS ? 'gas' : 'issued');
   return (
     <Card
@@ -59,13 +68,22 @@ function Holdings({ chain, account }: { chain: Chain; account: Account }) {
                       <AssetId chain={chain} asset={asset} />
                     </span>
                   </span>
-                  <Amount value={amount} />
+                  <span class="sums">
+                    <Amount value={amount} />
+                    {heldNote(asset)}
+                  </span>
                 </a>
               </li>
             ))}
           </ul>
         )}
       </Loaded>
+      {holds && (holds.items.length > 0 || !holds.isComplete) && (
+        <>
+          <h3 class="holds-title">{holdText('holds')}</h3>
+          <HoldList chain={chain.name} holds={holds} />
+        </>
+      )}
     </Card>
   );
 }

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * holds.c - payouts under way and delayed deposits as holds. Each has two
+ * entries, of which only the account's own counts.
+ */
+#include "modules/custody/private.h"
+
+static const struct vt_hold_kind waiting = {
+    "withdrawal", VT_HOLD_BY_NUMBER, "settlement cancel {id}",
+    "Its owner can cancel it until the operators start it."};
+static const struct vt_hold_kind started = {
+    "started_withdrawal", VT_HOLD_BY_NUMBER, NULL,
+    "It ends when the operators have paid it. Otherwise the governors must "
+    "pause the asset and cancel it."};
+static const struct vt_hold_kind delayed = {
+    "deposit", VT_HOLD_BY_NUMBER, "settlement release {owner} {id}",
+    "Anybody can have it credited once the asset is not paused and the daily "
+    "limit has room."};
+
+static void add_payout(const void *record, struct vt_holds *out)
+{
+    const struct vt_payout *payout = record;
+    const struct vt_hold hold = {
+        .kind = payout->state == VT_PAYOUT_STARTED ? &started : &waiting,
+        .beneficiary = payout->owner,
+        .asset = payout->asset,
+        .amount =
+            vt_amount_add_or_max(vt_payout_principal(payout), payout->fee_max),
+        .number = payout->number};
+
+    if (payout->state <= VT_PAYOUT_STARTED) {
+        vt_holds_add(out, hold);
+    }
+}
+
+static void add_deposit(const void *record, struct vt_holds *out)
+{
+    const struct vt_deposit *deposit = record;
+
+    if (deposit->state == VT_DEPOSIT_DELAYED) {
+        vt_holds_add(out, (struct vt_hold){.kind = &delayed,
+                                           .beneficiary = deposit->account,
+                                           .asset = deposit->asset,
+                                           .amount = deposit->amount,
+                                           .number = deposit->number});
+    }
+}
+
+void vt_custody_holds(const struct vt_stored_entry *entry, struct vt_holds *out)
+{
+    struct vt_deposit deposit;
+    struct vt_payout payout;
+
+    if (entry->ledger != VT_LEDGER_LOG) {
+        return;
+    }
+    if (vt_own_payout_decode(entry->value, &payout) == VT_OK) {
+        add_payout(&payout, out);
+    } else if (vt_own_deposit_decode(entry->value, &deposit) == VT_OK) {
+        add_deposit(&deposit, out);
+    }
+}
+
+void vt_custody_list_holds(struct vt_hold_search *search)
+{
+    struct vt_scan scan;
+
+    vt_own_payout_seek(&search->owner, 0, VT_ADDRESS_LEN, &scan);
+    vt_hold_source_scan(search, &scan, add_payout);
+    vt_own_deposit_seek(&search->owner, 0, VT_ADDRESS_LEN, &scan);
+    vt_hold_source_scan(search, &scan, add_deposit);
+}

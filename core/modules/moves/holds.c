@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * holds.c - transfers under way as holds of their senders. A chain never learns
+ * that a transfer has arrived, so its entry alone is no hold. The list reads
+ * the transfers to each peer, newest first, and looks them up in its state.
+ */
+#include "base/bytes.h"
+#include "modules/moves/internal.h"
+
+#include <string.h>
+
+#define POSITION_LEN (VT_HASH_LEN + 8u) /* the peer's id and a number */
+
+static const struct vt_hold_kind move = {
+    "move", VT_HOLD_BY_NUMBER, "move finish {id} --to-chain {peer}",
+    "Anybody can complete it until its deadline, and have it refunded after "
+    "that."};
+
+static int has_arrived(struct vt_hold_search *search,
+                       const struct vt_hold_peer *peer, uint64_t number)
+{
+    struct vt_moved_arrived arrived;
+    const vt_status status =
+        vt_moved_arrived_get(peer->state, &search->chain_id, number, &arrived);
+
+    (void)vt_store_fail(search->store,
+                        status == VT_E_NOTFOUND ? VT_OK : status);
+    return status == VT_OK;
+}
+
+static void add_move(struct vt_hold_search *search,
+                     const struct vt_hold_peer *peer, uint64_t number,
+                     struct vt_holds *out)
+{
+    struct vt_hold hold = {.kind = &move,
+                           .beneficiary = search->owner,
+                           .number = number,
+                           .peer = peer->name};
+    struct vt_moved moved;
+
+    if (!vt_moved_load(search->store, &peer->id, number, &moved) ||
+        !vt_address_eq(&moved.sender, &search->owner) ||
+        (moved.flags & VT_MOVED_RETURNED) != 0 ||
+        has_arrived(search, peer, number)) {
+        return;
+    }
+    hold.asset = moved.asset;
+    if ((moved.flags & VT_MOVED_HOME) != 0) {
+        vt_moved_asset(&peer->id, &moved.asset, &hold.asset);
+    }
+    hold.amount = moved.amount;
+    hold.until_ms = moved.until_ms;
+    vt_holds_add(out, hold);
+}
+
+/* Lists those with numbers below `end`. Returns 0 if the page is full. */
+static int list_moves(struct vt_hold_search *search,
+                      const struct vt_hold_peer *peer, uint64_t end)
+{
+    uint8_t position[POSITION_LEN];
+    struct vt_holds holds;
+    uint64_t number;
+    int has_room = 1;
+
+    vt_moved_count_load(search->store, &peer->id, 0, &number);
+    number = number < end ? number : end;
+    memcpy(position, peer->id.b, VT_HASH_LEN);
+    while (has_room && number > 0) {
+        holds.count = 0;
+        add_move(search, peer, --number, &holds);
+        vt_put_u64(position + VT_HASH_LEN, number);
+        has_room = vt_hold_source_add(
+            search, vt_view_of(position, sizeof position), &holds);
+    }
+    return has_room;
+}
+
+/* Returns the peer with the lowest id above this one, or NULL. */
+static const struct vt_hold_peer *peer_after(
+    const struct vt_hold_search *search, const struct vt_hash *id)
+{
+    const struct vt_hold_peer *best = NULL;
+
+    for (size_t i = 0; i < search->peer_count; i++) {
+        const struct vt_hold_peer *peer = &search->peers[i];
+
+        if (memcmp(&peer->id, id, sizeof *id) > 0 &&
+            (best == NULL || memcmp(&peer->id, &best->id, sizeof *id) < 0)) {
+            best = peer;
+        }
+    }
+    return best;
+}
+
+void vt_moves_list_holds(struct vt_hold_search *search)
+{
+    const struct vt_hold_peer *peer;
+    struct vt_hash last = {{0}};
+    struct vt_view after;
+    uint64_t end = 0;
+    int has_room = vt_hold_source_begin(search, 1, &after);
+
+    if (after.len == POSITION_LEN) {
+        memcpy(last.b, after.ptr, VT_HASH_LEN);
+        end = vt_get_u64(after.ptr + VT_HASH_LEN);
+    }
+    for (size_t i = 0; has_room && i < search->peer_count; i++) {
+        if (vt_hash_eq(&search->peers[i].id, &last)) {
+            has_room = list_moves(search, &search->peers[i], end);
+        }
+    }
+    while (has_room && (peer = peer_after(search, &last)) != NULL) {
+        has_room = list_moves(search, peer, UINT64_MAX);
+        last = peer->id;
+    }
+}

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+// The funds that modules keep for an account, as the wallet and the explorer show them.
+import {
+  formatAmount, parseAmount, rpcCodes, RpcError, type ApiHold,
+} from '@vtchain/client';
+import { AssetName } from './assets.js';
+import { catalogue, glossary } from './language.js';
+import { client } from './node.js';
+import { Amount, CopyButton, formatNumber, Hash, Time, UserText } from './values.js';
+
+/** Views ask again every few seconds, so they read only the first pages. */
+const VIEW_PAGES_MAX = 4;
+
+export const holdText = catalogue({
+  holds: ['Held funds', '占用中的资金'],
+  held: ['plus {amount} held', '另有 {amount} 占用中'],
+  heldNow: ['Held now', '当前占用'],
+  none: ['Nothing is held.', '没有被占用的资金。'],
+  incomplete: [
+    'There may be more. “vtchain account holds” lists all.',
+    '可能还有更多。“vtchain account holds”会列出全部。',
+  ],
+  unavailable: [
+    'This node does not list held funds. That needs a full node of release 0.3.0 or later.',
+    '该节点不提供占用明细。此功能需要 0.3.0 或更高版本的全节点。',
+  ],
+  fromBlock: ['From block {height}', '区块 {height} 起'],
+  until: ['Deadline:', '截止时间：'],
+});
+
+const KINDS = {
+  order: ['Order', '挂单'],
+  stake: ['Stake', '质押'],
+  unbonding: ['Unbonding stake', '解押中的质押'],
+  rent: ['Deposit for rent', '租金押金'],
+  move: ['Transfer between chains', '跨链转账'],
+  withdrawal: ['Withdrawal', '提现'],
+  started_withdrawal: ['Started withdrawal', '已开始的提现'],
+  deposit: ['Delayed deposit', '延迟入账的充值'],
+} as const;
+const kindLabel = glossary(KINDS);
+const exitLabel = glossary<keyof typeof KINDS>({
+  order: ['The owner can cancel it at any time.', '所有者可随时撤单。'],
+  stake: ['The owner can start unbonding it at any time.', '所有者可随时开始解押。'],
+  unbonding: ['The owner can collect it when it has unbonded.', '解押完成后所有者即可取回。'],
+  rent: [
+    'Erasing the file returns it, less the rent that is due.', '删除文件后退回，扣除应付租金。',
+  ],
+  move: [
+    'Anybody can complete it, or have it refunded after its deadline.',
+    '任何人都可以完成该转账，或在超时后发起退款。',
+  ],
+  withdrawal: [
+    'The owner can cancel it until the operators start it.', '运营方开始处理前，所有者可以取消。',
+  ],
+  started_withdrawal: [
+    'The operators are paying it. Only the governors can cancel it.',
+    '运营方正在支付，只有治理者可以取消。',
+  ],
+  deposit: [
+    'It can be credited once the asset is not paused and the daily limit has room.',
+    '资产未暂停且每日限额有余量时即可入账。',
+  ],
+});
+
+export interface Holds {
+  items: ApiHold[];
+  isComplete: boolean;
+  height: number;
+}
+
+/** Returns null if the node is of an earlier release, or a light node. */
+export async function loadHolds(
+  chain: string,
+  address: string,
+  signal: AbortSignal,
+  pagesMax = VIEW_PAGES_MAX,
+): Promise<Holds | null> {
+  const holds: Holds = { items: [], isComplete: false, height: 0 };
+  let after: string | undefined;
+  try {
+    for (let pages = 0; pages < pagesMax && !holds.isComplete; pages++) {
+      const page = await client(chain).call('account.holds', { address, after }, { signal });
+      holds.items.push(...page.items);
+      holds.height = Number(page.height);
+      holds.isComplete = page.next === null;
+      after = page.next ?? undefined;
+    }
+    return holds;
+  } catch (error) {
+    const code = error instanceof RpcError ? error.code : undefined;
+    if (code === rpcCodes.method || code === rpcCodes.elsewhere) return null;
+    throw error;
+  }
+}
+
+/** The sum in whole units, or undefined if nothing of the asset is held. */
+export function heldOf(holds: Holds | null | undefined, asset: string): string | undefined {
+  const own = holds?.items.filter((hold) => hold.asset === asset) ?? [];
+  if (own.length === 0) return undefined;
+  const decimals = Number(own[0]!.decimals);
+  const units = own.reduce((sum, { amount }) => sum + parseAmount(amount, decimals), 0n);
+  return formatAmount(units, decimals);
+}
+
+function HoldItem({ chain, hold }: { chain: string; hold: ApiHold }) {
+  const { kind, id, to_chain: toChain, until_ms: ms, until_height: height, command } = hold;
+  return (
+    <li>
+      <div class="row between">
+        <b>
+          {kindLabel(kind)} {id !== null && <Hash value={id} />}
+          {toChain && <> → <UserText text={toChain} /></>}
+        </b>
+        <span><Amount value={hold.amount} /> <AssetName chain={chain} asset={hold.asset} /></span>
+      </div>
+      <p class="muted small">
+        {Object.hasOwn(KINDS, kind) ? exitLabel(kind) : <UserText text={hold.exit} />}
+        {ms !== undefined && <> {holdText('until')} <Time ms={ms} /></>}
+        {height !== undefined && <> {holdText('fromBlock', { height: formatNumber(height) })}</>}
+      </p>
+      {command && (
+        <p class="small command">
+          <code><UserText text={command} /></code><CopyButton text={command} />
+        </p>
+      )}
+    </li>
+  );
+}
+
+/** The content of a flush card. */
+export function HoldList({ chain, holds }: { chain: string; holds: Holds | null }) {
+  if (!holds) return <p class="empty">{holdText('unavailable')}</p>;
+  const { items, isComplete } = holds;
+  if (items.length === 0 && isComplete) return <p class="empty">{holdText('none')}</p>;
+  return (
+    <ul class="holds" aria-label={holdText('holds')}>
+      {items.map((hold) => <HoldItem chain={chain} hold={hold} />)}
+      {!isComplete && <li class="muted small">{holdText('incomplete')}</li>}
+    </ul>
+  );
+}
