@@ -13,8 +13,8 @@ if [ ! -f "$VT_TEST_PLUGIN_DIR/wasm.so" ]; then
 fi
 
 # These expose the known faults of docs/simulator.md.
-faulty='archive expect-attestation fractional-order
-recover register-lookalike replace-dead-validator small-orders
+faulty='archive expect-attestation
+recover register-lookalike replace-dead-validator
 vote-feeder vote-pause vote-registrar'
 
 # A build may lack optional modules.

@@ -61,6 +61,11 @@ uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
                       struct vt_amount amount, struct vt_amount *burned,
                       struct vt_posting_cause cause);
 
+/* The `charge` of every other kind by which a sender pays somebody: that of a
+ * transfer, from rule version 3 on. */
+struct vt_amount vt_payment_charge(const struct vt_rules *rules,
+                                   const struct vt_tx *tx);
+
 /* Registered assets only. The caller checks that the sender is authorised. */
 uint32_t vt_bank_register(struct vt_exec *x, const struct vt_hash *id,
                           const struct vt_asset *asset);

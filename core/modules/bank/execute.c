@@ -40,6 +40,13 @@ struct vt_amount vt_bank_charge(const struct vt_rules *rules,
                                                     : rules->fees.asset);
 }
 
+struct vt_amount vt_payment_charge(const struct vt_rules *rules,
+                                   const struct vt_tx *tx)
+{
+    (void)tx;
+    return vt_amount_u64(rules->version >= 3 ? rules->fees.transfer : 0);
+}
+
 uint32_t vt_transfer_execute(struct vt_exec *x, const struct vt_tx *tx,
                              const struct vt_tx_transfer *p)
 {

@@ -31,6 +31,10 @@ static uint32_t call(struct vt_contract_job *job, const struct vt_tx *action)
         !vt_contract_load(job->x->store, &p.contract, &contract)) {
         return VT_TX_NO_CONTRACT;
     }
+    /* A call does not pass through vt_exec_action, which does this for others.
+     */
+    job->x->listed = vt_amount_add_or_max(job->x->listed,
+                                          vt_tx_charge(job->x->rules, action));
     job->message = (struct vt_run_message){.caller = action->sender,
                                            .to = p.contract,
                                            .asset = p.asset,

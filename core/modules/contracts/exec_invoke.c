@@ -4,6 +4,7 @@
  */
 #include "base/bytes.h"
 #include "base/status.h"
+#include "modules/bank/bank.h"
 #include "modules/contracts/files.h"
 #include "modules/contracts/garbage.h"
 #include "modules/contracts/interface.h"
@@ -169,18 +170,36 @@ static uint32_t act(struct vt_contract_job *job, const struct vt_tx *tx,
     return code == VT_TX_DONE ? vt_contract_job_call(job) : code;
 }
 
+static int carries_payment(const struct vt_tx *tx)
+{
+    struct vt_tx_contract draft;
+    struct vt_tx_invoke call;
+
+    return tx->kind == VT_TX_INVOKE
+               ? vt_tx_invoke_decode(tx->payload, &call) == VT_OK &&
+                     !vt_amount_is_zero(call.amount)
+               : vt_tx_contract_decode(tx->payload, &draft) == VT_OK &&
+                     draft.act != VT_CONTRACT_SEAL &&
+                     !vt_amount_is_zero(draft.value);
+}
+
 /* Both kinds of transaction begin with their action. */
 struct vt_amount vt_contract_charge(const struct vt_rules *rules,
                                     const struct vt_tx *tx)
 {
     const uint8_t act = tx->payload.len == 0 ? 0 : tx->payload.ptr[0];
+    const struct vt_amount code =
+        vt_amount_u64(act == VT_INVOKE_DEPLOY || act == VT_INVOKE_UPGRADE
+                          ? rules->fees.contract
+                          : 0);
+    const struct vt_amount payment = vt_payment_charge(rules, tx);
 
     _Static_assert((int)VT_INVOKE_DEPLOY == (int)VT_CONTRACT_PUBLISH &&
                        (int)VT_INVOKE_UPGRADE == (int)VT_CONTRACT_UPGRADE,
                    "the actions differ");
-    return vt_amount_u64(act == VT_INVOKE_DEPLOY || act == VT_INVOKE_UPGRADE
-                             ? rules->fees.contract
-                             : 0);
+    return !vt_amount_is_zero(payment) && carries_payment(tx)
+               ? vt_amount_add_or_max(code, payment)
+               : code;
 }
 
 uint32_t vt_invoke_admit(struct vt_exec *x, const struct vt_tx *tx,

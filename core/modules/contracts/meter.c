@@ -25,6 +25,8 @@ int vt_meter_is_running(const struct vt_exec *x)
 
 uint32_t vt_meter_run(struct vt_exec *x, const struct vt_tx *tx)
 {
+    /* The kind is dispatched again, which counts its charge again. */
+    (void)!vt_amount_sub(x->listed, vt_tx_charge(x->rules, tx), &x->listed);
     return tx->gas_limit > x->rules->block_gas ? VT_TX_GAS_LIMIT
                                                : vt_actions_run(x, tx, 1);
 }
@@ -43,6 +45,11 @@ uint32_t vt_meter_act(struct vt_meter *meter, const struct vt_tx *action)
     /* Both are parts of one supply. */
     (void)!vt_amount_add(run->burned, x->receipt.burned, &run->burned);
     return code;
+}
+
+uint64_t vt_meter_gas_left(const struct vt_exec *x)
+{
+    return meter_of(x)->gas_left;
 }
 
 uint32_t vt_meter_spend(struct vt_exec *x, uint64_t gas)

@@ -17,6 +17,7 @@
 int vt_meter_is_running(const struct vt_exec *x);
 uint32_t vt_meter_run(struct vt_exec *x, const struct vt_tx *tx);
 
+uint64_t vt_meter_gas_left(const struct vt_exec *x);
 uint32_t vt_meter_spend(struct vt_exec *x, uint64_t gas);
 void vt_meter_return(struct vt_exec *x, struct vt_amount result);
 

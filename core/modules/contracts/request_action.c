@@ -99,8 +99,12 @@ static int act(struct vt_request *r, const struct vt_tx *action)
     const struct vt_run before = *run;
     const size_t savepoint = vt_store_savepoint(f->x->store);
     struct vt_meter meter = {.run = run, .gas_left = (uint64_t)f->shown.gas};
+    const struct vt_amount listed = f->x->listed;
     const uint32_t code = vt_meter_act(&meter, action);
 
+    /* A contract's payment costs gas. The sender's fee covers no charge for it.
+     */
+    f->x->listed = listed;
     if (code != VT_TX_DONE) {
         vt_store_rollback(f->x->store, savepoint);
         run->events.len = before.events.len;

@@ -4,11 +4,14 @@
  * trade.
  */
 #include "base/bytes.h"
+#include "ledger/ending.h"
 #include "ledger/timer.h"
 #include "modules/bank/bank.h"
 #include "modules/exchange/private.h"
 
+#define MARKET_PREFIX_LEN 8u
 #define BOOK_PREFIX_LEN 9u /* the market's number and the book's */
+#define FIRST_SIZE_BOOK 16u
 
 int vt_pair_is_good(const struct vt_hash *base, const struct vt_hash *quote)
 {
@@ -17,7 +20,7 @@ int vt_pair_is_good(const struct vt_hash *base, const struct vt_hash *quote)
             memcmp(quote, base, sizeof *base) < 0);
 }
 
-static struct vt_amount divisor_of(const struct vt_market *market)
+struct vt_amount vt_market_divisor(const struct vt_market *market)
 {
     return vt_power_of_ten(VT_PRICE_DECIMALS + market->base_decimals -
                            market->quote_decimals);
@@ -27,13 +30,15 @@ int vt_market_total(const struct vt_market *market, struct vt_amount quantity,
                     struct vt_amount price, enum vt_rounding rounding,
                     struct vt_amount *out)
 {
-    return vt_amount_scale(quantity, price, divisor_of(market), rounding, out);
+    return vt_amount_scale(quantity, price, vt_market_divisor(market), rounding,
+                           out);
 }
 
 int vt_market_quantity(const struct vt_market *market, struct vt_amount total,
                        struct vt_amount price, struct vt_amount *out)
 {
-    return vt_amount_scale(total, divisor_of(market), price, VT_ROUND_UP, out);
+    return vt_amount_scale(total, vt_market_divisor(market), price, VT_ROUND_UP,
+                           out);
 }
 
 int vt_market_has_value(const struct vt_market *market,
@@ -52,6 +57,25 @@ static uint8_t book_number(uint32_t type, uint32_t side)
     return (uint8_t)(2 * type + side);
 }
 
+static uint32_t first_size_book(uint32_t side)
+{
+    return FIRST_SIZE_BOOK + (side == VT_SIDE_BUY ? 0 : 2 * VT_SIZE_CLASSES);
+}
+
+/* The size is that of the escrow, because only that costs its owner anything.
+ * On each side, the limit orders come before the pegged ones. */
+static uint8_t size_book_of(const struct vt_open_order *order)
+{
+    uint32_t size_class = order->escrow.hi == 0 ? 0 : 32;
+    uint64_t rest = order->escrow.hi == 0 ? order->escrow.lo : order->escrow.hi;
+
+    for (; rest >= 4 && size_class < VT_SIZE_CLASSES - 1; rest /= 4) {
+        size_class++;
+    }
+    return (uint8_t)(first_size_book(order->side) + size_class +
+                     (order->type == VT_ORDER_PEGGED ? VT_SIZE_CLASSES : 0));
+}
+
 static struct vt_amount rank_of(const struct vt_open_order *order)
 {
     if (order->type == VT_ORDER_PEGGED) {
@@ -62,10 +86,32 @@ static struct vt_amount rank_of(const struct vt_open_order *order)
                : (struct vt_amount){~order->price.lo, ~order->price.hi};
 }
 
-void vt_order_open(struct vt_exec *x, struct vt_open_order *order)
+static void add_item(struct vt_exec *x, const struct vt_open_order *order,
+                     uint8_t book)
 {
     const struct vt_amount rank = rank_of(order);
 
+    vt_book_item_save(x->store, order->market, book, rank.hi, rank.lo,
+                      order->sequence,
+                      &(struct vt_book_item){order->owner, order->id});
+}
+
+static void delete_item(struct vt_exec *x, const struct vt_open_order *order,
+                        uint8_t book)
+{
+    const struct vt_amount rank = rank_of(order);
+
+    vt_book_item_delete(x->store, order->market, book, rank.hi, rank.lo,
+                        order->sequence);
+}
+
+static int has_size_books(const struct vt_exec *x)
+{
+    return x->rules->version >= VT_RULES_MARKET_TERMS;
+}
+
+void vt_order_open(struct vt_exec *x, struct vt_open_order *order)
+{
     if (order->expires_ms != 0) {
         uint8_t id[8];
         struct vt_timer timer = {.due_ms = order->expires_ms,
@@ -78,28 +124,43 @@ void vt_order_open(struct vt_exec *x, struct vt_open_order *order)
         order->timer = timer.number;
     }
     vt_open_order_save(x->store, &order->owner, order->id, order);
-    vt_book_item_save(x->store, order->market,
-                      book_number(order->type, order->side), rank.hi, rank.lo,
-                      order->sequence,
-                      &(struct vt_book_item){order->owner, order->id});
+    add_item(x, order, book_number(order->type, order->side));
+    if (has_size_books(x)) {
+        add_item(x, order, size_book_of(order));
+    }
 }
 
-void vt_order_close(struct vt_exec *x, const struct vt_open_order *order)
+void vt_order_update(struct vt_exec *x, const struct vt_open_order *before,
+                     const struct vt_open_order *after)
 {
-    const struct vt_amount rank = rank_of(order);
+    vt_open_order_save(x->store, &after->owner, after->id, after);
+    if (has_size_books(x) && size_book_of(before) != size_book_of(after)) {
+        delete_item(x, before, size_book_of(before));
+        add_item(x, after, size_book_of(after));
+    }
+}
 
+void vt_order_end(struct vt_exec *x, const struct vt_open_order *order,
+                  struct vt_amount refund)
+{
     if (order->expires_ms != 0) {
         vt_timer_cancel(x, order->expires_ms, order->timer);
     }
     vt_open_order_delete(x->store, &order->owner, order->id);
-    vt_book_item_delete(x->store, order->market,
-                        book_number(order->type, order->side), rank.hi, rank.lo,
-                        order->sequence);
-    if (!vt_amount_is_zero(order->escrow)) {
+    delete_item(x, order, book_number(order->type, order->side));
+    if (has_size_books(x)) {
+        delete_item(x, order, size_book_of(order));
+    }
+    if (!vt_amount_is_zero(refund)) {
         /* The escrow and the balance are parts of one supply. */
         (void)vt_bank_credit(x, &order->owner, vt_order_escrow_asset(order),
-                             order->escrow, VT_CAUSE(ORDER_REFUND));
+                             refund, VT_CAUSE(ORDER_REFUND));
     }
+}
+
+void vt_order_close(struct vt_exec *x, const struct vt_open_order *order)
+{
+    vt_order_end(x, order, order->escrow);
 }
 
 /* Orders may hold an asset's whole supply. */
@@ -130,7 +191,29 @@ static struct vt_amount pegged_price(const struct vt_book *book,
                           buys ? VT_ROUND_DOWN : VT_ROUND_UP);
 }
 
-static void read_head(struct vt_book *book, struct vt_book_lane *lane)
+static enum vt_cancel_reason void_reason_of(const struct vt_book *book,
+                                            const struct vt_offer *offer)
+{
+    const struct vt_open_order *order = &offer->order;
+
+    /* An expired order is still here if its timer waits behind many others. */
+    if (order->expires_ms != 0 &&
+        order->expires_ms <= (uint64_t)book->time_ms) {
+        return VT_CANCEL_EXPIRED;
+    }
+    if (vt_address_is_stopped(book->version, book->store, &order->owner)) {
+        return VT_CANCEL_OWNER_STOPPED;
+    }
+    if (vt_amount_is_zero(offer->price) ||
+        vt_price_is_worse(book->side, offer->price, order->price)) {
+        return VT_CANCEL_BEYOND_LIMIT;
+    }
+    return vt_amount_cmp(order->quantity, book->minimum) < 0
+               ? VT_CANCEL_BELOW_MINIMUM
+               : VT_NOT_CANCELLED;
+}
+
+void vt_book_read(struct vt_book *book, struct vt_book_lane *lane)
 {
     struct vt_offer *head = &lane->head;
     struct vt_book_item item;
@@ -147,23 +230,23 @@ static void read_head(struct vt_book *book, struct vt_book_lane *lane)
     head->price = head->order.type == VT_ORDER_PEGGED
                       ? pegged_price(book, head->order.spread)
                       : head->order.price;
-    /* An expired order is still here if its timer waits behind many others. */
-    head->is_void =
-        vt_amount_is_zero(head->price) ||
-        vt_price_is_worse(book->side, head->price, head->order.price) ||
-        (head->order.expires_ms != 0 &&
-         head->order.expires_ms <= (uint64_t)book->time_ms);
+    head->void_reason = void_reason_of(book, head);
 }
 
 void vt_book_open(struct vt_book *book, struct vt_ledger_store *store,
                   const struct vt_market *market, enum vt_side side,
-                  int64_t time_ms)
+                  int64_t time_ms, uint32_t version)
 {
     struct vt_book_lane *pegged = &book->lanes[1];
     struct vt_book_item item;
     struct vt_scan scan;
 
-    *book = (struct vt_book){.store = store, .time_ms = time_ms, .side = side};
+    *book = (struct vt_book){
+        .store = store,
+        .time_ms = time_ms,
+        .version = version,
+        .side = side,
+        .minimum = vt_market_terms_in_force(store, version, market).minimum};
     vt_book_item_seek(market->number, book_number(VT_ORDER_LIMIT, side), 0, 0,
                       0, BOOK_PREFIX_LEN, &book->lanes[0].scan);
     vt_book_item_seek(market->number, book_number(VT_ORDER_PEGGED, side), 0, 0,
@@ -179,13 +262,34 @@ void vt_book_open(struct vt_book *book, struct vt_ledger_store *store,
     }
 }
 
-static int comes_first(enum vt_side side, const struct vt_offer *a,
-                       const struct vt_offer *b)
+int vt_book_next_size(struct vt_book *book, const struct vt_market *market,
+                      uint32_t *cursor, struct vt_book_lane *out)
+{
+    const uint32_t first = first_size_book(book->side);
+    const uint32_t count =
+        (vt_amount_is_zero(book->rate) ? 1 : 2) * VT_SIZE_CLASSES;
+
+    if (*cursor >= count) {
+        return 0;
+    }
+    out->state = VT_LANE_UNREAD;
+    vt_book_item_seek(market->number, (uint8_t)(first + *cursor), 0, 0, 0,
+                      MARKET_PREFIX_LEN, &out->scan);
+    vt_book_read(book, out);
+    if (out->state != VT_LANE_READ) {
+        return 0;
+    }
+    out->scan.prefix_len = BOOK_PREFIX_LEN;
+    *cursor = out->scan.key.bytes[MARKET_PREFIX_LEN] - first + 1;
+    return *cursor <= count;
+}
+
+int vt_offer_comes_first(const struct vt_offer *a, const struct vt_offer *b)
 {
     const int order = vt_amount_cmp(a->price, b->price);
 
     return order == 0 ? a->order.sequence < b->order.sequence
-                      : (order > 0) == (side == VT_SIDE_BUY);
+                      : (order > 0) == (a->order.side == VT_SIDE_BUY);
 }
 
 int vt_book_next(struct vt_book *book, struct vt_offer *out)
@@ -194,10 +298,9 @@ int vt_book_next(struct vt_book *book, struct vt_offer *out)
 
     for (struct vt_book_lane *lane = book->lanes; lane < book->lanes + 2;
          lane++) {
-        read_head(book, lane);
+        vt_book_read(book, lane);
         if (lane->state == VT_LANE_READ &&
-            (best == NULL ||
-             comes_first(book->side, &lane->head, &best->head))) {
+            (best == NULL || vt_offer_comes_first(&lane->head, &best->head))) {
             best = lane;
         }
     }

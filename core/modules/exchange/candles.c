@@ -50,7 +50,7 @@ static struct vt_candle candle_of(const struct vt_match *match)
         const struct vt_fill *fill = &match->fills[i];
         struct vt_candle one = {.volume = fill->quantity, .trades = 1};
 
-        if (!fill->offer.is_void) {
+        if (!vt_amount_is_zero(fill->quantity)) {
             one.open = one.high = one.low = one.close = fill->offer.price;
             vt_candle_merge(&all, &one);
         }

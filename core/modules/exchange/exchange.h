@@ -15,8 +15,20 @@
 #define VT_GAS_ORDER_READ 8000u
 #define VT_GAS_ORDER_WRITE 60000u
 
-/* Whether the assets are the base and the quote of a market, in this order. */
+/* The rule version that brought the terms of markets, and exact limits. */
+#define VT_RULES_MARKET_TERMS 3u
+
+/* Whether the assets are a base and a quote in the order that rule version 2
+ * requires. Later versions always accept this order, too. */
 int vt_pair_is_good(const struct vt_hash *base, const struct vt_hash *quote);
+/* The terms in force, with their defaults. They are zero under old rules. */
+struct vt_market_terms vt_market_terms_in_force(struct vt_ledger_store *store,
+                                                uint32_t version,
+                                                const struct vt_market *market);
+/* For the JSON of a market. The second needs the first to be true. */
+int vt_market_shows_terms(const struct vt_describe *d);
+struct vt_market_terms vt_market_shown_terms(const struct vt_describe *d,
+                                             const struct vt_market *market);
 /* The smallest units of the quote asset that a quantity costs at a price.
  * Returns 0 if that does not fit. */
 VT_MUST_USE int vt_market_total(const struct vt_market *market,
@@ -25,15 +37,53 @@ VT_MUST_USE int vt_market_total(const struct vt_market *market,
                                 enum vt_rounding rounding,
                                 struct vt_amount *out);
 
+/* Whether a party on this side would refuse `price`, given its worst one. */
+static inline int vt_price_is_worse(enum vt_side side, struct vt_amount price,
+                                    struct vt_amount worst)
+{
+    return side == VT_SIDE_BUY ? vt_amount_cmp(price, worst) > 0
+                               : vt_amount_cmp(price, worst) < 0;
+}
+
+static inline struct vt_amount vt_amount_smaller(struct vt_amount a,
+                                                 struct vt_amount b)
+{
+    return vt_amount_cmp(a, b) < 0 ? a : b;
+}
+
+/* a - b, or zero if b is larger. */
+static inline struct vt_amount vt_amount_left(struct vt_amount a,
+                                              struct vt_amount b)
+{
+    struct vt_amount left = {0, 0};
+
+    (void)!vt_amount_sub(a, b, &left);
+    return left;
+}
+
 /* Adds a later candle that has trades. */
 void vt_candle_merge(struct vt_candle *candle, const struct vt_candle *later);
+
+/* Why an order is cancelled without its owner's request. */
+enum vt_cancel_reason {
+    VT_NOT_CANCELLED,
+    VT_CANCEL_UNFILLED,
+    VT_CANCEL_TOO_MANY_ORDERS,
+    VT_CANCEL_ROUNDING,
+    VT_CANCEL_BELOW_MINIMUM,
+    VT_CANCEL_SELF_TRADE,
+    VT_CANCEL_EXPIRED,
+    VT_CANCEL_BEYOND_LIMIT,
+    VT_CANCEL_OWNER_STOPPED
+};
 
 /* A resting order, and the price at which it trades now. */
 struct vt_offer {
     struct vt_open_order order;
     struct vt_amount price;
-    /* It has expired, or the rate has taken it beyond its worst price. */
-    int is_void;
+    /* If this is set, the order cannot trade, and whoever meets it removes it.
+     */
+    enum vt_cancel_reason void_reason;
 };
 
 /* One side of a market. It merges the limit orders and the pegged ones, and
@@ -41,9 +91,11 @@ struct vt_offer {
 struct vt_book {
     struct vt_ledger_store *store;
     int64_t time_ms;
+    uint32_t version;
     enum vt_side side;
     struct vt_amount rate;
-    int lacks_rate; /* There are pegged orders, which are left out. */
+    struct vt_amount minimum; /* Smaller orders are void. */
+    int lacks_rate;           /* There are pegged orders, which are left out. */
     struct vt_book_lane {
         struct vt_scan scan;
         struct vt_offer head;
@@ -52,7 +104,7 @@ struct vt_book {
 };
 void vt_book_open(struct vt_book *book, struct vt_ledger_store *store,
                   const struct vt_market *market, enum vt_side side,
-                  int64_t time_ms);
+                  int64_t time_ms, uint32_t version);
 /* The best offer that is left, by price and then by time. Returns 0 at the end.
  */
 int vt_book_next(struct vt_book *book, struct vt_offer *out);
@@ -63,12 +115,25 @@ struct vt_match {
     enum vt_side side; /* the taker's */
     struct vt_amount quantity, total;
     int lacks_rate;
-    int is_cut; /* It stopped before an order that it would accept. */
+    /* Why it left an order in the book that the taker would accept. */
+    enum vt_cancel_reason obstacle;
     uint32_t count;
     struct vt_fill {
         struct vt_offer offer;
-        struct vt_amount quantity, total; /* zero for a void offer */
-    } fills[VT_MATCHES_MAX];
+        struct vt_amount quantity, total; /* zero if it is only removed */
+        enum vt_cancel_reason removal;    /* of what is left of the offer */
+    } fills[VT_MATCHES_MAX + VT_REMOVALS_MAX];
+};
+
+/* One taker's reading of the books. The caller sets all but `reads`, which then
+ * counts the orders to pay for. From rule version 3 on, a search gives up once
+ * that exceeds `reads_max`. */
+struct vt_search {
+    struct vt_ledger_store *store;
+    int64_t time_ms;
+    uint32_t version;
+    struct vt_address taker;
+    uint64_t reads, reads_max;
 };
 
 /* How a payer gets an amount of one asset for another. */
@@ -76,7 +141,6 @@ struct vt_route {
     struct vt_amount cost;
     uint32_t leg_count;
     struct vt_match legs[2]; /* in the order in which they trade */
-    uint32_t orders_read;    /* also for the route that was not taken */
 };
 static inline const struct vt_hash *vt_order_escrow_asset(
     const struct vt_open_order *order)
@@ -86,9 +150,9 @@ static inline const struct vt_hash *vt_order_escrow_asset(
 
 /* Finds the cheaper route. Returns VT_TX_DONE, VT_TX_BAD_PAIR,
  * VT_TX_BAD_AMOUNT, VT_TX_STALE_RATE or VT_TX_NO_LIQUIDITY. */
-uint32_t vt_route_find(struct vt_ledger_store *store, int64_t time_ms,
-                       const struct vt_hash *from, const struct vt_hash *to,
-                       struct vt_amount amount, struct vt_route *out);
+uint32_t vt_route_find(struct vt_search *search, const struct vt_hash *from,
+                       const struct vt_hash *to, struct vt_amount amount,
+                       struct vt_route *out);
 
 /* Does what a `pay` transaction of `payer` does, and sets the result. It needs
  * a running meter. After an error the caller fails its transaction. */

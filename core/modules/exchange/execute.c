@@ -7,38 +7,41 @@
 #include "modules/contracts/meter.h"
 #include "modules/exchange/private.h"
 
-/* A pair without a market gets the next number, which has no orders yet. */
-static uint32_t find_market(struct vt_exec *x, const struct vt_tx_order *p,
-                            struct vt_market *out)
+/* The search stops where the gas would run out, so no work is unpaid. */
+static struct vt_search search_of(struct vt_exec *x,
+                                  const struct vt_address *taker)
 {
-    const struct vt_view ids[] = {{p->base.b, VT_HASH_LEN},
-                                  {p->quote.b, VT_HASH_LEN}};
-    struct vt_asset base;
-    struct vt_asset quote;
-    struct vt_hash hash;
+    return (struct vt_search){.store = x->store,
+                              .time_ms = x->block.time_ms,
+                              .version = x->rules->version,
+                              .taker = *taker,
+                              .reads_max =
+                                  vt_meter_gas_left(x) / VT_GAS_ORDER_READ};
+}
 
-    if (!vt_pair_is_good(&p->base, &p->quote)) {
-        return VT_TX_BAD_PAIR;
+static int is_on_tick(struct vt_amount price, struct vt_amount tick)
+{
+    const struct vt_amount one = vt_amount_u64(1);
+    struct vt_amount down;
+    struct vt_amount up;
+
+    return vt_amount_is_zero(tick) ||
+           (vt_amount_scale(price, one, tick, VT_ROUND_DOWN, &down) &&
+            vt_amount_scale(price, one, tick, VT_ROUND_UP, &up) &&
+            vt_amount_cmp(down, up) == 0);
+}
+
+/* The terms bind only what may rest, so that any balance can be sold. */
+static uint32_t check_terms(const struct vt_tx_order *p,
+                            const struct vt_market_terms *terms)
+{
+    if (p->type == VT_ORDER_LIMIT && !is_on_tick(p->price, terms->tick)) {
+        return VT_TX_ORDER_OFF_TICK;
     }
-    if (vt_market_load(x->store, &p->base, &p->quote, out)) {
-        return VT_TX_DONE;
-    }
-    if (!vt_bank_asset(x, &p->base, &base) ||
-        !vt_bank_asset(x, &p->quote, &quote)) {
-        return VT_TX_NO_ASSET;
-    }
-    vt_market_count_load(x->store, &out->number);
-    out->number++;
-    out->base = p->base;
-    out->quote = p->quote;
-    out->base_decimals = base.decimals;
-    out->quote_decimals = quote.decimals;
-    memcpy(out->base_symbol, base.symbol, sizeof base.symbol);
-    memcpy(out->quote_symbol, quote.symbol, sizeof quote.symbol);
-    /* The first byte stays 0, the scheme that has no keys. */
-    vt_hash_tagged("VTC/marketaddress/1", ids, 2, &hash);
-    memcpy(out->address.b + 1, hash.b, VT_ADDRESS_LEN - 1);
-    return VT_TX_DONE;
+    return p->type != VT_ORDER_MARKET &&
+                   vt_amount_cmp(p->quantity, terms->minimum) < 0
+               ? VT_TX_ORDER_BELOW_MINIMUM
+               : VT_TX_DONE;
 }
 
 static uint32_t check_order(struct vt_exec *x, const struct vt_tx *tx,
@@ -88,11 +91,6 @@ static uint32_t rest(struct vt_exec *x, const struct vt_tx *tx,
     uint32_t code;
 
     (void)!vt_amount_sub(p->quantity, match->quantity, &order.quantity);
-    /* The rest of a match that was cut short would cross the book. */
-    if (match->is_cut ||
-        !vt_market_has_value(market, order.quantity, p->price)) {
-        return VT_TX_DONE;
-    }
     memcpy(order.base_symbol, market->base_symbol, sizeof order.base_symbol);
     memcpy(order.quote_symbol, market->quote_symbol, sizeof order.quote_symbol);
     order.escrow = order.quantity;
@@ -106,36 +104,78 @@ static uint32_t rest(struct vt_exec *x, const struct vt_tx *tx,
                              order.escrow, VT_CAUSE(ORDER));
     }
     if (code == VT_TX_DONE) {
-        if (market->orders++ == 0) {
-            vt_market_count_save(x->store, market->number);
-        }
-        vt_market_save(x->store, &p->base, &p->quote, market);
+        market->orders++;
+        vt_market_keep(x, market);
         vt_order_open(x, &order);
     }
     return code;
 }
 
+/* Cancels what the match left of an order. */
+static uint32_t cut(struct vt_exec *x, const struct vt_tx *tx,
+                    const struct vt_tx_order *p, const struct vt_match *match,
+                    enum vt_cancel_reason reason)
+{
+    const int is_reported = x->rules->version >= VT_RULES_MARKET_TERMS;
+    const struct vt_amount left = vt_amount_left(p->quantity, match->quantity);
+    const struct vt_order_cut_event event = {
+        .owner = &tx->sender,
+        .order = &(struct vt_amount){p->id, 0},
+        .filled = &match->quantity,
+        .cancelled = &left,
+        .reason = vt_cancel_reason_name(reason)};
+
+    /* An order that only removed void offers succeeds, so that they stay away.
+     */
+    if (match->count == 0 && (is_reported || p->type == VT_ORDER_MARKET)) {
+        return reason == VT_CANCEL_ROUNDING ? VT_TX_ORDER_ROUNDING
+               : match->lacks_rate          ? VT_TX_STALE_RATE
+                                            : VT_TX_NO_LIQUIDITY;
+    }
+    return is_reported ? vt_emit_order_cut(x, &match->market.address, &event)
+                       : VT_TX_DONE;
+}
+
+static uint32_t take(struct vt_exec *x, const struct vt_tx *tx,
+                     const struct vt_tx_order *p, struct vt_match *match)
+{
+    const struct vt_goal goal = {.amount = p->quantity,
+                                 .worst_price = p->price,
+                                 .may_rest = p->type == VT_ORDER_LIMIT};
+    struct vt_search search = search_of(x, &tx->sender);
+    uint32_t code;
+
+    vt_match_plan(&search, &goal, match);
+    code = vt_meter_spend(x, VT_GAS_ORDER_READ * search.reads);
+    return code != VT_TX_DONE ? code : vt_match_settle(x, &tx->sender, match);
+}
+
 static uint32_t place(struct vt_exec *x, const struct vt_tx *tx,
                       const struct vt_tx_order *p, struct vt_match *match)
 {
-    const struct vt_goal goal = {.amount = p->quantity,
-                                 .worst_price = p->price};
-    uint32_t code;
+    const struct vt_market_terms terms =
+        vt_market_terms_in_force(x->store, x->rules->version, &match->market);
+    uint32_t code = check_terms(p, &terms);
+    struct vt_amount left;
 
-    if (p->type == VT_ORDER_PEGGED) {
-        return rest(x, tx, p, match);
+    if (code == VT_TX_DONE && p->type != VT_ORDER_PEGGED) {
+        code = take(x, tx, p, match);
     }
-    vt_match_plan(x->store, x->block.time_ms, &goal, match);
-    code = vt_meter_spend(x, (uint64_t)VT_GAS_ORDER_READ * match->count);
-    code = code != VT_TX_DONE ? code : vt_match_settle(x, &tx->sender, match);
-    if (code != VT_TX_DONE || p->type == VT_ORDER_LIMIT) {
-        return code != VT_TX_DONE ? code : rest(x, tx, p, match);
+    left = vt_amount_left(p->quantity, match->quantity);
+    if (code != VT_TX_DONE || vt_amount_is_zero(left)) {
+        return code;
     }
-    /* An order that only removed void offers succeeds, so that they stay away.
-     */
-    return match->count > 0    ? VT_TX_DONE
-           : match->lacks_rate ? VT_TX_STALE_RATE
-                               : VT_TX_NO_LIQUIDITY;
+    /* After an obstacle, the rest would cross the book. */
+    if (match->obstacle != VT_NOT_CANCELLED) {
+        return cut(x, tx, p, match, match->obstacle);
+    }
+    if (p->type == VT_ORDER_MARKET) {
+        return cut(x, tx, p, match, VT_CANCEL_UNFILLED);
+    }
+    return vt_amount_cmp(left, terms.minimum) >= 0 &&
+                   vt_market_has_value(&match->market, left, p->price)
+               ? rest(x, tx, p, match)
+               : cut(x, tx, p, match, VT_CANCEL_BELOW_MINIMUM);
 }
 
 uint32_t vt_order_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -147,7 +187,7 @@ uint32_t vt_order_execute(struct vt_exec *x, const struct vt_tx *tx,
     if (!vt_meter_is_running(x)) {
         return vt_meter_run(x, tx);
     }
-    code = find_market(x, p, &match.market);
+    code = vt_market_find(x, &p->base, &p->quote, &match.market);
     code = code != VT_TX_DONE ? code : check_order(x, tx, p, &match.market);
     code = code != VT_TX_DONE ? code : place(x, tx, p, &match);
     vt_meter_return(x, match.quantity);
@@ -169,12 +209,12 @@ uint32_t vt_order_cancel_execute(struct vt_exec *x, const struct vt_tx *tx,
 uint32_t vt_exchange_pay(struct vt_exec *x, const struct vt_address *payer,
                          const struct vt_tx_pay *p, enum vt_reason reason)
 {
+    struct vt_search search = search_of(x, payer);
     struct vt_route route;
-    uint32_t code = vt_route_find(x->store, x->block.time_ms, &p->limit.asset,
-                                  &p->asset, p->amount, &route);
+    uint32_t code =
+        vt_route_find(&search, &p->limit.asset, &p->asset, p->amount, &route);
 
-    if (vt_meter_spend(x, (uint64_t)VT_GAS_ORDER_READ * route.orders_read) !=
-        VT_TX_DONE) {
+    if (vt_meter_spend(x, VT_GAS_ORDER_READ * search.reads) != VT_TX_DONE) {
         return VT_TX_RUN_NO_GAS;
     }
     if (code == VT_TX_DONE && vt_amount_cmp(route.cost, p->limit.amount) > 0) {
@@ -197,7 +237,12 @@ uint32_t vt_exchange_pay(struct vt_exec *x, const struct vt_address *payer,
 uint32_t vt_pay_execute(struct vt_exec *x, const struct vt_tx *tx,
                         const struct vt_tx_pay *p)
 {
-    return vt_meter_is_running(x)
-               ? vt_exchange_pay(x, &tx->sender, p, VT_REASON_PAYMENT)
-               : vt_meter_run(x, tx);
+    if (!vt_meter_is_running(x)) {
+        return vt_meter_run(x, tx);
+    }
+    /* A conversion pays nobody, so its charge comes back. */
+    if (vt_address_eq(&p->to, &tx->sender)) {
+        x->listed = vt_amount_left(x->listed, vt_payment_charge(x->rules, tx));
+    }
+    return vt_exchange_pay(x, &tx->sender, p, VT_REASON_PAYMENT);
 }

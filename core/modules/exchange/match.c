@@ -1,146 +1,297 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * match.c - plans the trades of an order or a payment. It only reads, so the
+ * match.c - plans the trades of a taker in one market. It only reads, so the
  * API quotes with the code that a block runs.
+ *
+ * A taker has 32 trades, which go by price and time. If those do not reach its
+ * goal, it plans again and prefers orders that are large enough to do so. It
+ * finds them in the size classes of the book, so no number of small orders can
+ * hide them.
  */
+#include "base/alloc.h"
 #include "modules/exchange/private.h"
 
-static struct vt_amount smaller(struct vt_amount a, struct vt_amount b)
-{
-    return vt_amount_cmp(a, b) < 0 ? a : b;
-}
-
-/* What is still missing of the goal. */
-static struct vt_amount lack_of(const struct vt_goal *goal,
-                                const struct vt_match *match)
-{
-    struct vt_amount lack = {0, 0};
-
-    (void)!vt_amount_sub(
-        goal->amount, goal->is_total ? match->total : match->quantity, &lack);
-    return lack;
-}
-
-/* Returns 0 if the taker's rest is worth nothing at this price, or the sum
- * would overflow. An offer that is worth nothing as a whole becomes void, so
- * that it cannot block the book. */
-static int size_fill(const struct vt_goal *goal, const struct vt_match *match,
-                     struct vt_fill *fill)
-{
-    const struct vt_market *market = &match->market;
-    struct vt_offer *offer = &fill->offer;
-    struct vt_amount wanted = lack_of(goal, match);
-    struct vt_amount sum;
-
-    offer->is_void |=
-        !vt_market_has_value(market, offer->order.quantity, offer->price);
-    if (offer->is_void) {
-        return 1;
-    }
-    if (goal->is_total &&
-        !vt_market_quantity(market, wanted, offer->price, &wanted)) {
-        wanted = offer->order.quantity;
-    }
-    fill->quantity = smaller(wanted, offer->order.quantity);
-    return vt_market_total(market, fill->quantity, offer->price,
-                           match->side == VT_SIDE_BUY ? VT_ROUND_UP
-                                                      : VT_ROUND_DOWN,
-                           &fill->total) &&
-           !vt_amount_is_zero(fill->total) &&
-           vt_amount_add(match->total, fill->total, &sum) &&
-           vt_amount_add(match->quantity, fill->quantity, &sum);
-}
-
-void vt_match_plan(struct vt_ledger_store *store, int64_t time_ms,
-                   const struct vt_goal *goal, struct vt_match *match)
-{
-    struct vt_offer offer;
-    struct vt_book book;
-
-    vt_book_open(&book, store, &match->market, vt_other_side(match->side),
-                 time_ms);
-    match->quantity = match->total = vt_amount_u64(0);
-    match->lacks_rate = book.lacks_rate;
-    match->is_cut = 0;
-    match->count = 0;
-    while (!vt_amount_is_zero(lack_of(goal, match)) &&
-           vt_book_next(&book, &offer)) {
-        struct vt_fill fill = {.offer = offer};
-
-        if (!offer.is_void && !vt_amount_is_zero(goal->worst_price) &&
-            vt_price_is_worse(match->side, offer.price, goal->worst_price)) {
-            return;
-        }
-        if (match->count == VT_MATCHES_MAX || !size_fill(goal, match, &fill)) {
-            match->is_cut = 1;
-            return;
-        }
-        (void)!vt_amount_add(match->quantity, fill.quantity, &match->quantity);
-        (void)!vt_amount_add(match->total, fill.total, &match->total);
-        match->fills[match->count++] = fill;
-    }
-}
-
-/* ---- routes -------------------------------------------------------------- */
-
-struct search {
-    struct vt_ledger_store *store;
-    int64_t time_ms;
-    uint32_t orders_read;
-    int lacks_rate;
+struct strategy {
+    uint32_t any_size;     /* how many first trades take an order of any size */
+    int uses_size_classes; /* or else it reads the whole book in order */
 };
 
-/* Plans how to get *amount of `to`, and replaces it with the cost in `from`.
- * Returns 0 if the market does not offer that much. */
-static int plan_leg(struct search *s, const struct vt_hash *from,
-                    const struct vt_hash *to, struct vt_amount *amount,
-                    struct vt_match *leg)
-{
-    const int buys = vt_pair_is_good(to, from);
-    const struct vt_goal goal = {.amount = *amount, .is_total = !buys};
+/* The last one finds orders from rule version 2, which are in no size class. */
+static const struct strategy strategies[] = {
+    {VT_MATCHES_MAX, 0}, {VT_MATCHES_MAX * 3 / 4, 1}, {0, 1}, {0, 0}};
 
-    if (!vt_market_load(s->store, buys ? to : from, buys ? from : to,
-                        &leg->market)) {
-        return 0;
+struct planner {
+    struct vt_search *search;
+    const struct vt_goal *goal;
+    const struct strategy *strategy;
+    struct vt_match *match;
+    struct vt_book book;
+    uint32_t reads, trades, removals;
+};
+
+struct size_lane {
+    struct vt_book_lane lane;
+    struct vt_amount size; /* of its head */
+};
+
+static void note_obstacle(struct planner *p, enum vt_cancel_reason reason)
+{
+    if (p->match->obstacle != VT_CANCEL_TOO_MANY_ORDERS) {
+        p->match->obstacle = reason;
     }
-    leg->side = buys ? VT_SIDE_BUY : VT_SIDE_SELL;
-    vt_match_plan(s->store, s->time_ms, &goal, leg);
-    s->orders_read += leg->count;
-    *amount = buys ? leg->total : leg->quantity;
-    if (vt_amount_is_zero(lack_of(&goal, leg))) {
+}
+
+/* Returns 0 if the plan may read no further. */
+static int count_read(struct planner *p)
+{
+    if (p->reads++ < VT_ORDER_READS_MAX &&
+        p->search->reads++ < p->search->reads_max) {
         return 1;
     }
-    s->lacks_rate |= leg->lacks_rate;
+    note_obstacle(p, VT_CANCEL_TOO_MANY_ORDERS);
     return 0;
 }
 
-uint32_t vt_route_find(struct vt_ledger_store *store, int64_t time_ms,
-                       const struct vt_hash *from, const struct vt_hash *to,
-                       struct vt_amount amount, struct vt_route *out)
+static int is_complete(const struct planner *p)
 {
-    const struct vt_hash *token = &vt_asset_token;
-    struct search s = {.store = store, .time_ms = time_ms};
-    struct vt_amount direct_cost = amount;
-    struct vt_match direct;
+    return vt_amount_is_zero(vt_goal_lack(p->goal, p->match));
+}
 
-    out->leg_count = out->orders_read = 0;
-    if (vt_hash_eq(from, to) || vt_amount_is_zero(amount)) {
-        return vt_hash_eq(from, to) ? VT_TX_BAD_PAIR : VT_TX_BAD_AMOUNT;
+static int accepts(const struct planner *p, const struct vt_offer *offer)
+{
+    return vt_amount_is_zero(p->goal->worst_price) ||
+           !vt_price_is_worse(p->match->side, offer->price,
+                              p->goal->worst_price);
+}
+
+/* ---- one offer ----------------------------------------------------------- */
+
+/* Returns 0 if the offer has to stay, because a plan removes only so many. */
+static int plan_removal(struct planner *p, const struct vt_offer *offer,
+                        enum vt_cancel_reason reason)
+{
+    if (p->removals == VT_REMOVALS_MAX) {
+        return 0;
     }
-    out->cost = amount;
-    if (!vt_hash_eq(from, token) && !vt_hash_eq(to, token) &&
-        plan_leg(&s, token, to, &out->cost, &out->legs[1]) &&
-        plan_leg(&s, from, token, &out->cost, &out->legs[0])) {
-        out->leg_count = 2;
+    p->removals++;
+    vt_match_add(p->match,
+                 &(struct vt_fill){.offer = *offer, .removal = reason});
+    return 1;
+}
+
+/* If rounding keeps two orders apart, one of them has to go, or they would
+ * cross. That is the maker's only if it is both the smaller and tiny. */
+static enum vt_cancel_reason removal_after(const struct planner *p,
+                                           const struct vt_fill *fill,
+                                           int wants_all)
+{
+    const struct vt_market *market = &p->match->market;
+    const struct vt_open_order *order = &fill->offer.order;
+    const struct vt_amount left =
+        vt_amount_left(order->quantity, fill->quantity);
+
+    if (vt_amount_is_zero(left)) {
+        return VT_NOT_CANCELLED;
     }
-    if (plan_leg(&s, from, to, &direct_cost, &direct) &&
-        (out->leg_count == 0 || vt_amount_cmp(direct_cost, out->cost) <= 0)) {
-        out->leg_count = 1;
-        out->legs[0] = direct;
-        out->cost = direct_cost;
+    if (wants_all && vt_total_is_coarse(market, left, fill->offer.price)) {
+        return VT_CANCEL_ROUNDING;
     }
-    out->orders_read = s.orders_read;
-    return out->leg_count > 0 ? VT_TX_DONE
-           : s.lacks_rate     ? VT_TX_STALE_RATE
-                              : VT_TX_NO_LIQUIDITY;
+    return vt_amount_cmp(left, p->book.minimum) < 0 ||
+                   !vt_market_has_value(market, left, order->price)
+               ? VT_CANCEL_BELOW_MINIMUM
+               : VT_NOT_CANCELLED;
+}
+
+/* Returns 0 if no later offer can help the taker. */
+static int plan_trade(struct planner *p, const struct vt_offer *offer)
+{
+    const struct vt_amount offered = offer->order.quantity;
+    const struct vt_amount wanted = vt_goal_wanted(p->goal, p->match, offer);
+    const int wants_all = vt_amount_cmp(wanted, offered) >= 0;
+    struct vt_fill fill = {.offer = *offer};
+    int is_gone;
+
+    if (p->goal->avoids_rounding && wants_all &&
+        vt_total_is_coarse(&p->match->market, offered, offer->price)) {
+        return 1;
+    }
+    if (p->trades == VT_MATCHES_MAX) {
+        note_obstacle(p, VT_CANCEL_TOO_MANY_ORDERS);
+        return 0;
+    }
+    vt_fill_within_limit(p->goal, p->match, wants_all ? offered : wanted,
+                         &fill);
+    fill.removal = removal_after(p, &fill, wants_all);
+    if (vt_amount_is_zero(fill.quantity)) {
+        is_gone = fill.removal != VT_NOT_CANCELLED &&
+                  plan_removal(p, offer, fill.removal);
+    } else {
+        p->trades++;
+        vt_match_add(p->match, &fill);
+        is_gone = fill.removal != VT_NOT_CANCELLED ||
+                  vt_amount_cmp(fill.quantity, offered) == 0;
+    }
+    if (!is_gone && !is_complete(p)) {
+        note_obstacle(p, VT_CANCEL_ROUNDING);
+    }
+    return is_gone || wants_all;
+}
+
+/* Returns as plan_trade. */
+static int meet(struct planner *p, const struct vt_offer *offer)
+{
+    const struct vt_open_order *order = &offer->order;
+
+    if (offer->void_reason != VT_NOT_CANCELLED) {
+        (void)plan_removal(p, offer, offer->void_reason);
+    } else if (!vt_market_has_value(&p->match->market, order->quantity,
+                                    offer->price)) {
+        (void)plan_removal(p, offer, VT_CANCEL_BELOW_MINIMUM);
+    } else if (!vt_address_eq(&order->owner, &p->search->taker)) {
+        return plan_trade(p, offer);
+    } else if (p->goal->may_rest &&
+               !plan_removal(p, offer, VT_CANCEL_SELF_TRADE)) {
+        note_obstacle(p, VT_CANCEL_SELF_TRADE);
+    }
+    return 1;
+}
+
+/* ---- the choice of offers ------------------------------------------------ */
+
+/* What an offer can add to the goal. A buyer's escrow limits that, too, if the
+ * rate has taken its price beyond the one that it covers. */
+static struct vt_amount size_of(const struct planner *p,
+                                const struct vt_offer *offer)
+{
+    const struct vt_market *market = &p->match->market;
+    const struct vt_open_order *order = &offer->order;
+    struct vt_amount size;
+
+    if (order->side == VT_SIDE_SELL) {
+        return order->quantity;
+    }
+    if (p->goal->is_total) {
+        return vt_market_total(market, order->quantity, offer->price,
+                               VT_ROUND_DOWN, &size)
+                   ? vt_amount_smaller(size, order->escrow)
+                   : order->escrow;
+    }
+    return vt_market_quantity(market, order->escrow, offer->price, &size)
+               ? vt_amount_smaller(size, order->quantity)
+               : order->quantity;
+}
+
+/* Whether the trades that are left would reach the goal at this size. */
+static int is_large_enough(const struct planner *p, struct vt_amount size)
+{
+    return p->trades < p->strategy->any_size ||
+           !vt_amount_mul_u64(size, VT_MATCHES_MAX - p->trades, &size) ||
+           vt_amount_cmp(size, vt_goal_lack(p->goal, p->match)) >= 0;
+}
+
+static void walk_in_order(struct planner *p)
+{
+    const int takes_all = p->strategy->any_size == VT_MATCHES_MAX;
+    struct vt_offer offer;
+
+    while (!is_complete(p) && vt_book_next(&p->book, &offer) &&
+           accepts(p, &offer) && count_read(p)) {
+        if ((takes_all || is_large_enough(p, size_of(p, &offer))) &&
+            !meet(p, &offer)) {
+            return;
+        }
+    }
+}
+
+/* The best head that is large enough, or else the largest. NULL at the end. */
+static struct size_lane *choose_lane(const struct planner *p,
+                                     struct size_lane *lanes, size_t count)
+{
+    struct size_lane *best = NULL;
+    struct size_lane *largest = NULL;
+
+    for (struct size_lane *l = lanes; l < lanes + count; l++) {
+        if (l->lane.state != VT_LANE_READ || !accepts(p, &l->lane.head)) {
+            continue;
+        }
+        if (largest == NULL || vt_amount_cmp(l->size, largest->size) > 0) {
+            largest = l;
+        }
+        if (is_large_enough(p, l->size) &&
+            (best == NULL ||
+             vt_offer_comes_first(&l->lane.head, &best->lane.head))) {
+            best = l;
+        }
+    }
+    return best != NULL ? best : largest;
+}
+
+static void walk_size_classes(struct planner *p)
+{
+    /* One more, for the read that finds the end. */
+    struct size_lane *lanes =
+        vt_alloc((2 * VT_SIZE_CLASSES + 1) * sizeof *lanes);
+    struct size_lane *l = NULL;
+    uint32_t cursor = 0;
+    size_t count = 0;
+
+    if (lanes == NULL) {
+        vt_store_fail(p->search->store, VT_E_NOMEM);
+        return;
+    }
+    while (count_read(p) && vt_book_next_size(&p->book, &p->match->market,
+                                              &cursor, &lanes[count].lane)) {
+        lanes[count].size = size_of(p, &lanes[count].lane.head);
+        count++;
+    }
+    while ((l = choose_lane(p, lanes, count)) != NULL &&
+           meet(p, &l->lane.head) && !is_complete(p) && count_read(p)) {
+        l->lane.state = VT_LANE_UNREAD;
+        vt_book_read(&p->book, &l->lane);
+        l->size = size_of(p, &l->lane.head);
+    }
+    vt_free(lanes);
+}
+
+static void plan(struct vt_search *search, const struct vt_goal *goal,
+                 const struct strategy *strategy, struct vt_match *match)
+{
+    struct planner p = {
+        .search = search, .goal = goal, .strategy = strategy, .match = match};
+
+    vt_book_open(&p.book, search->store, &match->market,
+                 vt_other_side(match->side), search->time_ms, search->version);
+    match->quantity = match->total = vt_amount_u64(0);
+    match->lacks_rate = p.book.lacks_rate;
+    /* Only the first strategy can tell that it has left nothing behind. */
+    match->obstacle =
+        strategy == strategies ? VT_NOT_CANCELLED : VT_CANCEL_TOO_MANY_ORDERS;
+    match->count = 0;
+    if (strategy->uses_size_classes) {
+        walk_size_classes(&p);
+    } else {
+        walk_in_order(&p);
+    }
+}
+
+void vt_match_plan(struct vt_search *search, const struct vt_goal *goal,
+                   struct vt_match *match)
+{
+    if (search->version < VT_RULES_MARKET_TERMS) {
+        vt_match_plan_v2(search, goal, match);
+        return;
+    }
+    plan(search, goal, strategies, match);
+    for (size_t i = 1; i < sizeof strategies / sizeof *strategies &&
+                       match->obstacle == VT_CANCEL_TOO_MANY_ORDERS &&
+                       !vt_amount_is_zero(vt_goal_lack(goal, match));
+         i++) {
+        struct vt_match other = {.market = match->market, .side = match->side};
+
+        plan(search, goal, &strategies[i], &other);
+        if (vt_amount_cmp(vt_goal_lack(goal, &other),
+                          vt_goal_lack(goal, match)) < 0) {
+            *match = other;
+        }
+    }
 }

@@ -10,6 +10,7 @@
 
 /* These run on the event loop, so each side is read only this far. */
 #define ORDERS_READ_MAX 500u
+#define QUOTE_READS_MAX 4096u
 #define HOUR_MS UINT64_C(3600000)
 
 /* A market at the time of the next block. */
@@ -17,6 +18,7 @@ struct reader {
     struct vt_market market;
     struct vt_ledger_store *store;
     int64_t time_ms;
+    uint32_t version;
 };
 
 /* Returns 0 after it has failed the call. */
@@ -40,23 +42,21 @@ static void put_price(struct vt_answer *a, const char *key,
     }
 }
 
-/* Begins the answer with the market of the parameters, in either order. Returns
- * 0 after it has failed the call. */
+/* Begins the answer with the market of the parameters, or else the opposite
+ * one. Returns 0 after it has failed the call. */
 static int begin_market(struct vt_answer *a, const struct vt_args *args,
                         struct reader *r)
 {
     struct vt_asset asset;
     struct vt_hash x;
     struct vt_hash y;
-    int is_ordered;
 
     if (!find_asset(a->call, args, args->base, &x, &asset) ||
         !find_asset(a->call, args, args->quote, &y, &asset)) {
         return 0;
     }
-    is_ordered = vt_pair_is_good(&x, &y);
-    if (vt_market_get(a->d.state, is_ordered ? &x : &y, is_ordered ? &y : &x,
-                      &r->market) != VT_OK) {
+    if (vt_market_get(a->d.state, &x, &y, &r->market) != VT_OK &&
+        vt_market_get(a->d.state, &y, &x, &r->market) != VT_OK) {
         vt_answer_fail(a, VT_RPC_NOT_FOUND,
                        "these assets have no market yet; the first limit order "
                        "creates it");
@@ -64,6 +64,7 @@ static int begin_market(struct vt_answer *a, const struct vt_args *args,
     }
     r->store = vt_answer_store(a);
     r->time_ms = vt_api_next_time_ms(args->snap);
+    r->version = a->d.rules->version;
     VT_ANSWER_RECORD(a, "market", market, &r->market);
     put_price(a, "rate",
               vt_rate_between(r->store, &r->market.base, &r->market.quote,
@@ -83,13 +84,13 @@ static void advance(struct levels *l)
     do {
         l->has_next = l->reads_left > 0 && vt_book_next(&l->book, &l->next);
         l->reads_left -= (uint32_t)l->has_next;
-    } while (l->has_next && l->next.is_void);
+    } while (l->has_next && l->next.void_reason != VT_NOT_CANCELLED);
 }
 
 static void open_levels(const struct reader *r, enum vt_side side,
                         struct levels *l)
 {
-    vt_book_open(&l->book, r->store, &r->market, side, r->time_ms);
+    vt_book_open(&l->book, r->store, &r->market, side, r->time_ms, r->version);
     l->reads_left = ORDERS_READ_MAX;
     advance(l);
 }
@@ -212,6 +213,11 @@ void vt_compute_exchange_quote(struct vt_answer *a, const struct vt_args *args)
 {
     const int64_t time_ms = vt_api_next_time_ms(args->snap);
     struct vt_ledger_store *store = vt_answer_store(a);
+    struct vt_search search = {.store = store,
+                               .time_ms = time_ms,
+                               .version = a->d.rules->version,
+                               .taker = args->caller,
+                               .reads_max = QUOTE_READS_MAX};
     struct vt_asset wanted;
     struct vt_asset spent;
     struct vt_amount amount;
@@ -230,7 +236,7 @@ void vt_compute_exchange_quote(struct vt_answer *a, const struct vt_args *args)
                            "'units' is not a whole amount");
         return;
     }
-    code = vt_route_find(store, time_ms, &from, &to, amount, &route);
+    code = vt_route_find(&search, &from, &to, amount, &route);
     vt_json_put_text(&a->json, "code", vt_tx_code_name(code));
     vt_json_put_text(&a->json, "text", vt_tx_code_text(code));
     if (code == VT_TX_DONE) {

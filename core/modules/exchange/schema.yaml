@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 help: >-
-  Order books with price-time priority for any pair of assets, and payments that convert on the way. The quote
-  asset of a pair is the gas asset if it has that, and otherwise the one with the lower id. A price is in whole
-  units of the quote asset for one of the base asset. A trade has the price of the resting order, and its total
-  is rounded to a smallest unit in that order's favour. Each trade is an event of the market's address.
+  Order books with price-time priority for any pair of assets, and payments that convert on the way. A price is in
+  whole units of the quote asset for one of the base asset. A trade has the price of the resting order, and its total
+  is rounded to a smallest unit in that order's favour. From rule version 3 on, that never takes the other order
+  beyond its limit. Each trade is an event of the market's address.
 since: 2
-uses: [bank, contracts, rates]
+uses: [bank, governance, contracts, rates]
 hooks: [holds, list_holds, held_asset, notice, end_block]
-limits: {VT_MATCHES_MAX: 32, VT_SPREAD_MAX: 5000, VT_CANDLES_KEPT: 1000, VT_TRADES_KEPT: 100,
-  VT_CANCELS_AT_ONCE: 32, VT_CANCELS_PER_BLOCK: 256}
+limits: {VT_MATCHES_MAX: 32, VT_REMOVALS_MAX: 16, VT_ORDER_READS_MAX: 512, VT_SPREAD_MAX: 5000, VT_CANDLES_KEPT: 1000,
+  VT_TRADES_KEPT: 100, VT_CANCELS_AT_ONCE: 32, VT_CANCELS_PER_BLOCK: 256}
 
 records:
   pay_limit:
@@ -51,6 +51,7 @@ transactions:
       Buy an exact amount of one asset with another, and send it. It takes the cheaper of the direct market and the
       two markets of the token. The result is the amount that was spent.
     kind: 56
+    charge: vt_payment_charge
     fits: vt_contract_fits
     flags: [metered, action, callable]
     fields:
@@ -59,10 +60,22 @@ transactions:
       amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The amount; more than zero.}
       limit: {type: record, of: pay_limit, help: What the sender pays with.}
       memo: {type: text, max: VT_MEMO_MAX, help: A public note.}
+  market_set:
+    help: >-
+      Set the terms of a market, and open it if it is new. The issuer of the base asset acts at once; governors act
+      when enough of them have sent the same payload.
+    since: 3
+    kind: 113
+    hooks: [admit]
+    fields:
+      base: {type: hash, history: asset, help: The id of the asset that is bought and sold.}
+      quote: {type: hash, history: asset, help: The id of the asset in which prices are given.}
+      tick: {type: amount, format: decimal, value: "p->tick, 18", help: The step between the prices of limit orders; 0 for none.}
+      minimum: {type: amount, format: asset_amount, value: "p->minimum, p->base", help: The smallest quantity that may rest; 0 for the default.}
 
 state:
   market:
-    help: A pair of assets. The first order that rests creates it.
+    help: A pair of assets. The first order that rests creates it, or `market_set` does.
     tag: 63
     domain: VTC/market/1
     key: {base: hash, quote: hash}
@@ -79,6 +92,24 @@ state:
       last_price: {type: amount, format: decimal, value: "p->last_price, 18", help: The price of the last trade; 0 if there was none.}
       orders: {type: u64, help: The number of orders that ever rested in it.}
       trades: {type: u64, help: The number of its trades.}
+      tick: {type: derived, format: decimal, value: "vt_market_shown_terms(d, p).tick, 18", condition: vt_market_shows_terms(d), help: "The step between the prices of limit orders; 0 if any price of 8 significant digits is allowed. It needs rule version 3, and a proof does not cover it."}
+      minimum: {type: derived, format: decimal, value: "vt_market_shown_terms(d, p).minimum, p->base_decimals", condition: vt_market_shows_terms(d), help: "The smallest quantity that may rest. It needs rule version 3, and a proof does not cover it."}
+  market_terms:
+    help: What `market_set` has set for a market.
+    since: 3
+    tag: 160
+    domain: VTC/marketterms/1
+    key: {base: hash, quote: hash}
+    fields:
+      tick: {type: amount, format: decimal, value: "p->tick, 18", help: The step between the prices of limit orders; 0 for none.}
+      minimum: {type: amount, format: decimal, value: "p->minimum, 0", help: "The smallest quantity that may rest, in smallest units; 0 for the default."}
+  market_next:
+    help: A motion to change the terms of a market.
+    since: 3
+    tag: 161
+    domain: VTC/marketnext/1
+    key: {base: hash, quote: hash}
+    like: motion
   market_count:
     help: How many markets there are.
     tag: 64
@@ -117,6 +148,7 @@ state:
     help: >-
       The place of an order in a book, best first. `book` is twice the type plus the side. The rank is the spread of
       a pegged order, the price of another that sells, and the price with all bits inverted of one that buys.
+      From rule version 3 on, an order has a second place, in a `book` from 16 on that depends on the size of its escrow.
     tag: 65
     domain: VTC/book/1
     key: {market: u64, book: u8, rank_high: u64, rank_low: u64, sequence: u64}
@@ -172,6 +204,23 @@ events:
       taker: address The account that traded.
       maker: address The owner of the resting order.
       order: units The id of the resting order, as a string of digits.
+  OrderCut:
+    help: >-
+      The rest of the sender's new order was cancelled, so nothing of it is in the book. It needs rule version 3.
+      Without this event, all of an order that did not trade rests in the book.
+    fields:
+      owner: address The account that placed it.
+      order: units Its id, as a string of digits.
+      filled: units The amount of the base asset that traded.
+      cancelled: units The amount of the base asset that did not.
+      reason: (unfilled|too_many_orders|rounding|below_minimum|self_trade) Why it was cancelled.
+  OrderRemoved:
+    help: An order or a payment has met a resting order and cancelled what was left of it. It needs rule version 3.
+    fields:
+      owner: address The owner of the resting order.
+      order: units Its id, as a string of digits.
+      cancelled: units The amount of the base asset that was left.
+      reason: (rounding|below_minimum|self_trade|expired|beyond_limit|owner_stopped) Why it was cancelled.
 
 queries:
   market: {entry: market, help: Look up a market.}
@@ -192,7 +241,7 @@ api:
       orders: number The number of orders.
   methods:
     exchange.ticker:
-      help: Returns a market with its best prices at the node's present time. The two assets may be in either order.
+      help: Returns a market with its best prices at the node's present time. If only the opposite market exists, it returns that.
       compute: state
       params: base quote
       result:
@@ -220,9 +269,9 @@ api:
         trades: trade[] The trades, newest first.
         height: *height
     exchange.quote:
-      help: Returns what a `pay` transaction for `units` of `asset` would cost now in the asset `pay_with`.
+      help: Returns what a `pay` transaction for `units` of `asset` would cost now in the asset `pay_with`. From rule version 3 on, it leaves out the orders of `caller`, the payer.
       compute: state
-      params: asset units pay_with
+      params: asset units pay_with [caller]
       result:
         code text: string The receipt code that it would get with enough funds, and its meaning; `done` is success.
         cost?: decimal What the payer would spend.
@@ -244,8 +293,8 @@ commands:
   markets:
     call: exchange.markets
     help: list the markets
-    columns: {BASE: base_symbol, QUOTE: quote_symbol, LAST PRICE: last_price, BASE ID: base}
-    right: [last_price]
+    columns: {BASE: base_symbol, QUOTE: quote_symbol, LAST PRICE: last_price, TICK: tick, MINIMUM: minimum, BASE ID: base}
+    right: [last_price, tick, minimum]
     empty: no markets; the first limit order creates one
   ticker:
     call: exchange.ticker
@@ -254,7 +303,8 @@ commands:
       BASE: {type: asset, help: "symbol, ISSUER/SYMBOL or id"}
       QUOTE: {type: asset, help: the other asset}
     fields: {asset: market.base_symbol, prices in: market.quote_symbol, last: market.last_price, bid: bid, ask: ask,
-      live rate: rate, 24 h high: day.high, 24 h low: day.low, 24 h volume: day.volume}
+      live rate: rate, 24 h high: day.high, 24 h low: day.low, 24 h volume: day.volume, tick: market.tick,
+      minimum: market.minimum}
     example: BVC BVG
   orders:
     call: exchange.orders
@@ -280,10 +330,14 @@ commands:
     example: BVC BVG
 
 errors:
-  bad_pair: {code: 144, text: "a market has two different assets; the quote is the gas asset, or else the one with the lower id"}
+  bad_pair: {code: 144, text: "a market has two different assets, and this pair may trade the other way round; see `vtchain exchange markets`"}
   order_exists: {code: 145, text: the sender has an open order with this id}
   no_order: {code: 146, text: "the sender has no open order with this id; it may have traded or expired"}
   order_size: {code: 147, text: "the order's total is below one smallest unit of the quote asset, or too large"}
   order_expired: {code: 148, text: the order's expiry is in the past}
-  no_liquidity: {code: 149, text: "the 32 best orders of the market do not offer enough; try a smaller amount"}
+  no_liquidity: {code: 149, text: "the market does not offer enough in 32 orders of other accounts; try a smaller amount"}
   over_limit: {code: 150, text: "the payment would cost more than its limit; ask for a new quote"}
+  order_rounding: {code: 260, text: "the total would be rounded beyond the order's price; choose a rounder quantity, or allow a slightly worse price"}
+  order_below_minimum: {code: 261, text: "the quantity is below the market's minimum; see `vtchain exchange markets`"}
+  order_off_tick: {code: 262, text: "the price is not a multiple of the market's tick; see `vtchain exchange markets`"}
+  not_market_owner: {code: 263, text: only the issuer of the base asset or the governors set the terms of a market}

@@ -43,15 +43,52 @@ static void keep_trade(struct vt_exec *x, struct vt_match *match,
                   (uint32_t)(trade.number % VT_TRADES_KEPT), &trade);
 }
 
+const char *vt_cancel_reason_name(enum vt_cancel_reason reason)
+{
+    static const char *const names[] = {
+        [VT_NOT_CANCELLED] = "",
+        [VT_CANCEL_UNFILLED] = "unfilled",
+        [VT_CANCEL_TOO_MANY_ORDERS] = "too_many_orders",
+        [VT_CANCEL_ROUNDING] = "rounding",
+        [VT_CANCEL_BELOW_MINIMUM] = "below_minimum",
+        [VT_CANCEL_SELF_TRADE] = "self_trade",
+        [VT_CANCEL_EXPIRED] = "expired",
+        [VT_CANCEL_BEYOND_LIMIT] = "beyond_limit",
+        [VT_CANCEL_OWNER_STOPPED] = "owner_stopped"};
+
+    return names[reason];
+}
+
+static uint32_t emit_removals(struct vt_exec *x, const struct vt_match *match)
+{
+    uint32_t code = VT_TX_DONE;
+
+    for (uint32_t i = 0; i < match->count && code == VT_TX_DONE; i++) {
+        const struct vt_fill *fill = &match->fills[i];
+        const struct vt_open_order *order = &fill->offer.order;
+        const struct vt_amount left =
+            vt_amount_left(order->quantity, fill->quantity);
+        const struct vt_order_removed_event event = {
+            .owner = &order->owner,
+            .order = &(struct vt_amount){order->id, 0},
+            .cancelled = &left,
+            .reason = vt_cancel_reason_name(fill->removal)};
+
+        if (fill->removal != VT_NOT_CANCELLED) {
+            code = vt_emit_order_removed(x, &match->market.address, &event);
+        }
+    }
+    return code;
+}
+
 /* A buyer's escrow covers every fill: it is the total at the worst price,
  * rounded up, and the total of each fill is rounded down. */
-static void fill_order(struct vt_exec *x, const struct vt_market *market,
-                       const struct vt_fill *fill)
+static void fill_order(struct vt_exec *x, const struct vt_fill *fill)
 {
     struct vt_open_order order = fill->offer.order;
     const int buys = order.side == VT_SIDE_BUY;
 
-    if (!fill->offer.is_void) {
+    if (!vt_amount_is_zero(fill->quantity)) {
         (void)!vt_amount_sub(order.escrow, buys ? fill->total : fill->quantity,
                              &order.escrow);
         (void)!vt_amount_sub(order.quantity, fill->quantity, &order.quantity);
@@ -60,11 +97,11 @@ static void fill_order(struct vt_exec *x, const struct vt_market *market,
                              buys ? fill->quantity : fill->total,
                              VT_CAUSE(TRADE));
     }
-    if (!fill->offer.is_void &&
-        vt_market_has_value(market, order.quantity, order.price)) {
-        vt_open_order_save(x->store, &order.owner, order.id, &order);
+    if (fill->removal == VT_NOT_CANCELLED &&
+        !vt_amount_is_zero(order.quantity)) {
+        vt_order_update(x, &fill->offer.order, &order);
     } else {
-        vt_order_close(x, &order);
+        vt_order_end(x, &fill->offer.order, order.escrow);
     }
 }
 
@@ -85,11 +122,14 @@ uint32_t vt_match_settle(struct vt_exec *x, const struct vt_address *taker,
     for (uint32_t i = 0; i < match->count && code == VT_TX_DONE; i++) {
         const struct vt_fill *fill = &match->fills[i];
 
-        fill_order(x, market, fill);
-        if (!fill->offer.is_void) {
+        fill_order(x, fill);
+        if (!vt_amount_is_zero(fill->quantity)) {
             keep_trade(x, match, fill);
             code = emit_trade(x, taker, match, fill);
         }
+    }
+    if (code == VT_TX_DONE && x->rules->version >= VT_RULES_MARKET_TERMS) {
+        code = emit_removals(x, match);
     }
     if (code != VT_TX_DONE || !trades) {
         return code;

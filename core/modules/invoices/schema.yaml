@@ -28,6 +28,7 @@ transactions:
       Pay an open invoice. The payer signs its asset and amount, too. If the limit names another asset, that is
       converted as by `pay`. The result is the amount that was spent.
     kind: 82
+    charge: vt_payment_charge
     fits: vt_contract_fits
     flags: [metered, action]
     fields:

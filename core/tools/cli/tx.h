@@ -92,6 +92,11 @@ struct vt_cli_send {
      * it in whole units under `result_name`, which is "spent" or "traded". */
     const struct vt_cli_asset *result_asset;
     const char *result_name;
+    /* NULL, or adds members to such an outcome, given the transaction's `run`.
+     */
+    void (*put_more)(const void *context, const struct vt_json *run,
+                     struct vt_json_maker *m);
+    const void *context;
 };
 /* Works and returns as vt_cli_tx_send. */
 int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send);

@@ -21,6 +21,9 @@ static void put_amount(struct vt_json_maker *m, const struct vt_cli_send *send,
         vt_json_put_amount(m, send->result_name, amount,
                            send->result_asset->decimals);
         vt_json_put_text(m, "symbol", send->result_asset->symbol);
+        if (send->put_more != NULL) {
+            send->put_more(send->context, vt_json_at(answer, "run"), m);
+        }
     }
 }
 
@@ -60,12 +63,22 @@ static void print_outcome(const struct vt_json *result)
         {"contract", "run.contract", 0}, {"output", "run.output", 0},
         {"gas used", "run.gas_used", 0}, {"took (ms)", "took_ms", 0}};
     static const struct vt_column trade[] = {
-        {"transaction", "id", 0},        {"chain", "chain", 0},
-        {"stage", "stage", 0},           {"height", "height", 0},
-        {"receipt", "receipt.code", 0},  {"spent", "spent", 0},
-        {"traded", "traded", 0},         {"asset", "symbol", 0},
-        {"fee", "receipt.fee", 0},       {"burned", "receipt.burned", 0},
-        {"gas used", "run.gas_used", 0}, {"took (ms)", "took_ms", 0}};
+        {"transaction", "id", 0},
+        {"chain", "chain", 0},
+        {"stage", "stage", 0},
+        {"height", "height", 0},
+        {"receipt", "receipt.code", 0},
+        {"spent", "spent", 0},
+        {"traded", "traded", 0},
+        {"resting", "resting", 0},
+        {"cancelled", "cancelled", 0},
+        {"because", "explanation", 0},
+        {"asset", "symbol", 0},
+        {"own orders cancelled", "own_orders_cancelled", 0},
+        {"fee", "receipt.fee", 0},
+        {"burned", "receipt.burned", 0},
+        {"gas used", "run.gas_used", 0},
+        {"took (ms)", "took_ms", 0}};
 
     /* The result and the events of a trade are in smallest units. */
     if (vt_json_at(result, "symbol") != NULL) {

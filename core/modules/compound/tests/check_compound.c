@@ -282,6 +282,38 @@ START_TEST(a_sponsor_chooses_a_role)
 }
 END_TEST
 
+/* The payment goes with a call of its own, or with a call that is an action. */
+START_TEST(a_call_with_a_payment_is_charged_as_a_transfer)
+{
+    struct vt_tx_invoke call = {.act = VT_INVOKE_CALL,
+                                .input = vt_view_str("[\"pay\",3]")};
+
+    begin();
+    call.contract = h.contracts[0];
+    h.box.rules->gas_price = 0;
+    h.box.rules->fees.transfer = h.box.fee = 70;
+    for (uint32_t version = 2; version <= 3; version++) {
+        for (uint64_t amount = 0; amount <= 1; amount++) {
+            const int is_charged = version == 3 && amount > 0;
+
+            h.box.rules->version = version;
+            h.box.fee = is_charged ? 70 : 0;
+            call.amount = vt_amount_u64(amount);
+            if (_i == 1) {
+                add(VT_TX_INVOKE, &call);
+            }
+            ck_assert_uint_eq(_i == 1 ? send_actions(0, NULL)
+                                      : submit(0, VT_TX_INVOKE, &call),
+                              VT_TX_DONE);
+            ck_assert_uint_eq(h.box.last.fee.lo, h.box.fee);
+        }
+    }
+    h.box.fee = 69;
+    ck_assert_uint_eq(submit(0, VT_TX_INVOKE, &call), VT_TX_FEE_TOO_LOW);
+    harness_end();
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
@@ -297,6 +329,8 @@ int main(void)
     tcase_add_loop_test(loops, nodes_without_a_vm_must_agree_on_gas, 0, 2);
     tcase_add_loop_test(loops, random_transfers_happen_all_or_none, 0, 8);
     tcase_add_loop_test(loops, a_sponsor_chooses_a_role, 0, 4);
+    tcase_add_loop_test(loops, a_call_with_a_payment_is_charged_as_a_transfer,
+                        0, 2);
     suite_add_tcase(suite, loops);
     return vt_suite_run(suite);
 }

@@ -19,6 +19,9 @@ void vt_cli_print_book(const struct vt_json *depth)
 
     vt_json_show(depth,
                  "{market.base_symbol} at prices in {market.quote_symbol}\n");
+    if (vt_json_at(depth, "market.tick") != NULL) {
+        vt_json_show(depth, "tick {market.tick}, minimum {market.minimum}\n");
+    }
     vt_table_init(&table, VT_COLUMNS(columns));
     for (size_t i = 0; i < count; i++) {
         const struct vt_json *level =

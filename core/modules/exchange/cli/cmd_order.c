@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_order.c - places orders.
+ * cmd_order.c - places orders, and sets the terms of markets.
  */
 #include "modules/exchange/cli/commands.h"
 
@@ -15,6 +15,7 @@ static int derive_price(struct vt_cli *cli, struct vt_tx_order *p)
     const int buys = p->side == VT_SIDE_BUY;
     SCOPED_JSON ticker = NULL;
     struct vt_amount best = {0, 0};
+    struct vt_hash base;
     uint32_t slippage = 0;
     int code = vt_cli_percent(cli, "slippage", VT_SPREAD_MAX, &slippage);
 
@@ -28,9 +29,12 @@ static int derive_price(struct vt_cli *cli, struct vt_tx_order *p)
                      : vt_cli_query(cli, "exchange.ticker", &ticker,
                                     AS_HASH("base", &p->base),
                                     AS_HASH("quote", &p->quote));
+    /* The ticker may be that of the opposite market. */
     if (code == 0 &&
-        vt_json_get_amount(ticker, buys ? "ask" : "bid", VT_PRICE_DECIMALS,
-                           &best, NULL) != VT_OK) {
+        (vt_json_get_hash(ticker, "market.base", &base, NULL) != VT_OK ||
+         !vt_hash_eq(&base, &p->base) ||
+         vt_json_get_amount(ticker, buys ? "ask" : "bid", VT_PRICE_DECIMALS,
+                            &best, NULL) != VT_OK)) {
         code = vt_cli_fail(cli, VT_EXIT_FAILED, "no_liquidity",
                            "nobody %s now; give --price to place a limit order",
                            buys ? "sells" : "buys");
@@ -43,32 +47,33 @@ static int derive_price(struct vt_cli *cli, struct vt_tx_order *p)
     return code;
 }
 
-static int read_pair(struct vt_cli *cli, struct vt_tx_order *p,
-                     struct vt_cli_asset *base)
+static int read_pair(struct vt_cli *cli, const char *base_name,
+                     const char *quote_name, struct vt_cli_asset *base,
+                     struct vt_cli_asset *quote)
 {
-    const int buys = p->side == VT_SIDE_BUY;
-    struct vt_cli_asset quote;
-
-    if (vt_cli_asset_get(cli, vt_cli_arg(cli, 1), base) != 0 ||
-        vt_cli_asset_get(cli, vt_cli_text(cli, buys ? "with" : "for"),
-                         &quote) != 0) {
+    if (vt_cli_asset_get(cli, base_name, base) != 0 ||
+        vt_cli_asset_get(cli, quote_name, quote) != 0) {
         return cli->exit_code;
     }
-    if (vt_hash_eq(&base->id, &quote.id)) {
-        return vt_cli_bad_input(cli, "%s cannot be traded for itself",
-                                base->symbol);
+    return vt_hash_eq(&base->id, &quote->id)
+               ? vt_cli_bad_input(cli, "%s cannot be traded for itself",
+                                  base->symbol)
+               : 0;
+}
+
+static int read_market(struct vt_cli *cli, struct vt_cli_order *order)
+{
+    struct vt_tx_order *p = &order->terms;
+
+    if (read_pair(cli, vt_cli_arg(cli, 1),
+                  vt_cli_text(cli, p->side == VT_SIDE_BUY ? "with" : "for"),
+                  &order->base, &order->quote) != 0 ||
+        vt_cli_order_check_pair(cli, order) != 0) {
+        return cli->exit_code;
     }
-    if (!vt_pair_is_good(&base->id, &quote.id)) {
-        return vt_cli_bad_input(
-            cli,
-            "this market trades %s at prices in %s; write `exchange %s "
-            "QUANTITY %s %s %s`, or convert with `vtchain pay`",
-            quote.symbol, base->symbol, buys ? "sell" : "buy", quote.symbol,
-            buys ? "--for" : "--with", base->symbol);
-    }
-    p->base = base->id;
-    p->quote = quote.id;
-    return vt_cli_amount(cli, vt_cli_arg(cli, 0), base, &p->quantity);
+    p->base = order->base.id;
+    p->quote = order->quote.id;
+    return vt_cli_amount(cli, vt_cli_arg(cli, 0), &order->base, &p->quantity);
 }
 
 static int send_order(struct vt_cli *cli, enum vt_side side)
@@ -77,38 +82,42 @@ static int send_order(struct vt_cli *cli, enum vt_side side)
     const uint64_t life_ms = vt_cli_u64(cli, "expires") / 1000000;
     const int has_price = vt_cli_given(cli, "price");
     const int is_market = vt_cli_flag(cli, "market");
-    struct vt_tx_order p = {
-        .id = vt_cli_given(cli, "id") ? vt_cli_u64(cli, "id") : now_ms,
-        .type = vt_cli_given(cli, "spread") ? VT_ORDER_PEGGED
-                : is_market || !has_price   ? VT_ORDER_MARKET
-                                            : VT_ORDER_LIMIT,
-        .side = side,
-        .expires_ms = life_ms == 0 ? 0 : now_ms + life_ms};
-    struct vt_cli_asset base;
+    struct vt_cli_order order = {
+        .terms = {.id =
+                      vt_cli_given(cli, "id") ? vt_cli_u64(cli, "id") : now_ms,
+                  .type = vt_cli_given(cli, "spread") ? VT_ORDER_PEGGED
+                          : is_market || !has_price   ? VT_ORDER_MARKET
+                                                      : VT_ORDER_LIMIT,
+                  .side = side,
+                  .expires_ms = life_ms == 0 ? 0 : now_ms + life_ms}};
+    struct vt_tx_order *p = &order.terms;
     struct vt_tx_order first;
     const int is_repeat =
         vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_ORDER, &first);
 
     if (is_repeat) {
-        p.id = vt_cli_given(cli, "id") ? p.id : first.id;
-        p.expires_ms = life_ms == 0 ? 0 : first.expires_ms;
-        p.price = first.price;
+        p->id = vt_cli_given(cli, "id") ? p->id : first.id;
+        p->expires_ms = life_ms == 0 ? 0 : first.expires_ms;
+        p->price = first.price;
     }
-    if (p.type == VT_ORDER_PEGGED && is_market) {
+    if (p->type == VT_ORDER_PEGGED && is_market) {
         return vt_cli_usage(cli, "give either --spread or --market");
     }
-    if (read_pair(cli, &p, &base) != 0 ||
-        vt_cli_percent(cli, "spread", VT_SPREAD_MAX, &p.spread) != 0 ||
-        (has_price
-             ? vt_cli_price(cli, "--price", vt_cli_text(cli, "price"), &p.price)
+    if (read_market(cli, &order) != 0 ||
+        vt_cli_percent(cli, "spread", VT_SPREAD_MAX, &p->spread) != 0 ||
+        (has_price   ? vt_cli_price(cli, "--price", vt_cli_text(cli, "price"),
+                                    &p->price)
          : is_repeat ? 0
-                     : derive_price(cli, &p)) != 0) {
+                     : derive_price(cli, p)) != 0) {
         return cli->exit_code;
     }
-    if (p.type != VT_ORDER_MARKET) {
-        vt_cli_note(cli, "the order's id is %" PRIu64, p.id);
+    if (p->type != VT_ORDER_MARKET) {
+        vt_cli_note(cli, "the order's id is %" PRIu64, p->id);
     }
-    return vt_cli_trade_send(cli, VT_TX_ORDER, &p, &base);
+    if (!is_repeat) {
+        vt_cli_order_warn(cli, &order);
+    }
+    return vt_cli_order_send(cli, &order);
 }
 
 static int cmd_buy(struct vt_cli *cli)
@@ -119,6 +128,28 @@ static int cmd_buy(struct vt_cli *cli)
 static int cmd_sell(struct vt_cli *cli)
 {
     return send_order(cli, VT_SIDE_SELL);
+}
+
+static int cmd_set(struct vt_cli *cli)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_market_set p = {.tick = {0, 0}};
+    struct vt_cli_asset base;
+    struct vt_cli_asset quote;
+
+    if (read_pair(cli, vt_cli_arg(cli, 0), vt_cli_arg(cli, 1), &base, &quote) !=
+            0 ||
+        (vt_cli_given(cli, "tick") &&
+         vt_cli_price(cli, "--tick", vt_cli_text(cli, "tick"), &p.tick) != 0) ||
+        (vt_cli_given(cli, "minimum") &&
+         vt_cli_amount(cli, vt_cli_text(cli, "minimum"), &base, &p.minimum) !=
+             0)) {
+        return cli->exit_code;
+    }
+    p.base = base.id;
+    p.quote = quote.id;
+    return vt_cli_tx_send_encoded(
+        cli, VT_TX_MARKET_SET, vt_tx_market_set_encode(&p, &payload), &payload);
 }
 
 #define ORDER_DETAILS                                                          \
@@ -161,5 +192,21 @@ const struct vt_cli_command vt_cli_order_commands[] = {
      .example = "vtchain exchange sell 10 BVC --for BVG --price 2.5 --id 7 "
                 "--key alice",
      .run = cmd_sell,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "exchange set",
+     .summary = "open a market, or set its tick and its minimum",
+     .details = "The issuer of BASE does this alone, and governors do it "
+                "together. An option that is left out gets its default again.",
+     .args = {ARG("BASE",
+                  "what is bought and sold: symbol, ISSUER/SYMBOL or id"),
+              ARG("QUOTE", "the asset in which prices are given")},
+     .options = {STRING("tick", "PRICE",
+                        "the step between prices; none by default"),
+                 STRING("minimum", "QUANTITY",
+                        "the smallest order; 0.000001 by default"),
+                 TX_OPTIONS},
+     .example =
+         "vtchain exchange set BVC BVG --tick 0.01 --minimum 0.1 --key alice",
+     .run = cmd_set,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

@@ -61,7 +61,7 @@ const struct vt_cli_command vt_cli_pay_commands[] = {
      .options = {OPTION("with", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL,
                         "ASSET", VT_COMPLETE_NONE, "the asset that you spend"),
                  STRING("memo", "TEXT", "a public note"), PAYMENT_OPTIONS},
-     .example = "vtchain pay " EXAMPLE_ADDRESS " 2 BVC --with BVG --key alice",
+     .example = "vtchain pay " EXAMPLE_ADDRESS " 2 BVC --with BVG --key bob",
      .run = cmd_pay,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

@@ -13,11 +13,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define ORDERS_MAX 200u /* of all users together */
+#define ORDERS_MAX 2000u /* of all users and contracts together */
 
 struct order {
     struct vt_address owner;
     struct vt_tx_order terms; /* with the open quantity; zero frees the place */
+    uint64_t traded, total;   /* as the taker */
 };
 
 struct model {
@@ -87,6 +88,15 @@ static const char *field(struct vt_lsim_chain *c, struct vt_view json,
     return vt_lsim_text(c, "%.*s", (int)strcspn(value, "\",}"), value);
 }
 
+static int is_named(struct vt_lsim_chain *c, const struct vt_run_event *event,
+                    const char *name)
+{
+    const char *start = vt_lsim_text(c, "[\"%s\",", name);
+
+    return event->data.len > strlen(start) &&
+           memcmp(event->data.ptr, start, strlen(start)) == 0;
+}
+
 static int take_trade(struct vt_lsim_chain *c, struct vt_view *events,
                       struct trade *out)
 {
@@ -94,6 +104,9 @@ static int take_trade(struct vt_lsim_chain *c, struct vt_view *events,
     struct vt_scan scan;
 
     while (vt_run_event_take(events, &event)) {
+        if (!is_named(c, &event, "Trade")) {
+            continue;
+        }
         vt_market_seek(&vt_asset_token, &vt_asset_token, 0, &scan);
         while (vt_market_next(c->store, &scan, &out->market)) {
             if (!vt_address_eq(&out->market.address, &event.contract)) {
@@ -123,11 +136,15 @@ static struct vt_view events_of(const struct vt_lsim_outcome *o)
 
 /* ---- predictions --------------------------------------------------------- */
 
+/* A maker's limit holds for each trade, and a taker's for all of them so far.
+ */
 static void fill(struct vt_lsim_chain *c, struct order *o,
                  const struct trade *t, int buys)
 {
+    const int is_taker = buys == t->buys;
     const int excess =
-        compare_total(&t->market, t->total, t->quantity, o->terms.price);
+        compare_total(&t->market, t->total + (is_taker ? o->total : 0),
+                      t->quantity + (is_taker ? o->traded : 0), o->terms.price);
 
     if (!vt_hash_eq(&o->terms.base, &t->market.base) ||
         !vt_hash_eq(&o->terms.quote, &t->market.quote) ||
@@ -144,6 +161,8 @@ static void fill(struct vt_lsim_chain *c, struct order *o,
                           c->name);
     }
     o->terms.quantity.lo -= t->quantity;
+    o->traded += t->quantity;
+    o->total += t->total;
 }
 
 static void predict_trade(struct vt_lsim_chain *c, const struct trade *t)
@@ -159,16 +178,19 @@ static void predict_trade(struct vt_lsim_chain *c, const struct trade *t)
                           t->quantity, vt_lsim_asset_name(c, &t->market.base),
                           vt_lsim_account_name(c, &t->maker), c->name);
     }
+    if (vt_address_eq(buyer, seller)) {
+        vt_lsim_violation(c, "self-trade: %s on %s",
+                          vt_lsim_account_name(c, buyer), c->name);
+    }
     vt_lsim_book(c, seller, buyer, &t->market.base, t->quantity);
     vt_lsim_book(c, buyer, seller, &t->market.quote, t->total);
-    /* Payments have no order, and those of contracts are not modelled. */
+    /* Payments have no order. */
     if (model_of(c)->taker != NULL) {
         fill(c, model_of(c)->taker, t, t->buys);
     }
     if (resting != NULL) {
         fill(c, resting, t, !t->buys);
-    } else if (vt_address_find(c->actors, VT_LSIM_ACTORS, &t->maker) !=
-               UINT32_MAX) {
+    } else {
         vt_lsim_violation(
             c, "trade without an order: %s has no order %" PRIu64 " on %s",
             vt_lsim_account_name(c, &t->maker), t->order, c->name);
@@ -247,6 +269,107 @@ static void forget(struct order *o)
     }
 }
 
+static void add_order(struct vt_lsim_chain *c, const struct vt_address *owner,
+                      const struct vt_tx_order *p)
+{
+    struct model *m = model_of(c);
+
+    forget(find(c, owner, p->id));
+    m->taker = find(c, NULL, 0);
+    if (m->taker != NULL) {
+        *m->taker = (struct order){.owner = *owner, .terms = *p};
+    }
+}
+
+/* Returns the next argument of a till's request, and moves *at behind it. */
+static const char *take_argument(struct vt_lsim_chain *c, const char **at)
+{
+    const char *start = *at + strspn(*at, "',");
+    const size_t len = strcspn(start, "',");
+
+    *at = start + len;
+    return vt_lsim_text(c, "%.*s", (int)len, start);
+}
+
+static struct vt_hash take_asset(struct vt_lsim_chain *c, const char **at)
+{
+    const char *text = take_argument(c, at);
+    struct vt_hash id = {{0}};
+
+    (void)vt_hex_decode(text, strlen(text), id.b, VT_HASH_LEN);
+    return id;
+}
+
+/* Reads the order that the step `till-order` has asked a till to place. */
+static void predict_call(struct vt_lsim_chain *c, const struct vt_tx_invoke *p)
+{
+    struct vt_tx_order terms = {.type = VT_ORDER_LIMIT};
+    char input[512];
+    const char *at;
+
+    (void)snprintf(input, sizeof input, "%.*s", (int)p->input.len,
+                   (const char *)p->input.ptr);
+    at = strstr(input, "['order',");
+    if (at == NULL) {
+        return;
+    }
+    at += strlen("['order',");
+    terms.id = strtoull(take_argument(c, &at), NULL, 10);
+    (void)take_argument(c, &at);
+    terms.side =
+        strcmp(take_argument(c, &at), "buy") == 0 ? VT_SIDE_BUY : VT_SIDE_SELL;
+    terms.base = take_asset(c, &at);
+    terms.quote = take_asset(c, &at);
+    (void)vt_amount_parse(take_argument(c, &at), 0, &terms.quantity, NULL);
+    (void)vt_amount_parse(take_argument(c, &at), 0, &terms.price, NULL);
+    add_order(c, &p->contract, &terms);
+}
+
+/* A notice must name exactly what was left of an order. Whether it had expired,
+ * or the rate had taken it beyond its limit, is left to check_rest. */
+static void predict_notices(struct vt_lsim_chain *c, struct vt_view events)
+{
+    struct vt_run_event e;
+    struct vt_address owner;
+
+    while (vt_run_event_take(&events, &e)) {
+        struct order *o;
+
+        if ((!is_named(c, &e, "OrderCut") &&
+             !is_named(c, &e, "OrderRemoved")) ||
+            vt_address_parse(field(c, e.data, "owner"), &owner, NULL) !=
+                VT_OK) {
+            continue;
+        }
+        o = find(c, &owner, strtoull(field(c, e.data, "order"), NULL, 10));
+        if (o == NULL ||
+            o->terms.quantity.lo !=
+                strtoull(field(c, e.data, "cancelled"), NULL, 10)) {
+            vt_lsim_violation(c, "wrong notice: %.*s on %s", (int)e.data.len,
+                              (const char *)e.data.ptr, c->name);
+        }
+        if (strcmp(field(c, e.data, "reason"), "expired") != 0 &&
+            strcmp(field(c, e.data, "reason"), "beyond_limit") != 0) {
+            forget(o);
+        }
+    }
+}
+
+/* Only its issuer and the governors decide on the markets of an asset. */
+static void predict_terms(struct vt_lsim_chain *c,
+                          const struct vt_lsim_outcome *o)
+{
+    const struct vt_tx_market_set *p = o->payload;
+    struct vt_asset base;
+
+    vt_asset_load(c->store, &p->base, &base);
+    if (vt_address_eq(&o->tx->sender, &c->actors[VT_DAVE]) &&
+        !vt_address_eq(&o->tx->sender, &base.issuer)) {
+        vt_lsim_violation(c, "unauthorised: dave set a market's terms on %s",
+                          c->name);
+    }
+}
+
 /* An action is predicted before its compound transaction, which has the events.
  */
 static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
@@ -256,13 +379,11 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     struct trade t;
 
     if (o->kind == VT_TX_ORDER) {
-        const struct vt_tx_order *p = o->payload;
-
-        forget(find(c, &o->tx->sender, p->id));
-        m->taker = find(c, NULL, 0);
-        if (m->taker != NULL) {
-            *m->taker = (struct order){o->tx->sender, *p};
-        }
+        add_order(c, &o->tx->sender, o->payload);
+    } else if (o->kind == VT_TX_INVOKE) {
+        predict_call(c, o->payload);
+    } else if (o->kind == VT_TX_MARKET_SET) {
+        predict_terms(c, o);
     } else if (o->kind == VT_TX_ORDER_CANCEL) {
         forget(find(c, &o->tx->sender, *(const uint64_t *)o->payload));
     } else if (o->kind == VT_TX_PAY) {
@@ -278,9 +399,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     while (take_trade(c, &events, &t)) {
         predict_trade(c, &t);
     }
-    if (m->taker != NULL && m->taker->terms.type == VT_ORDER_MARKET) {
-        forget(m->taker);
-    }
+    predict_notices(c, events_of(o));
     m->taker = NULL;
 }
 
@@ -307,11 +426,9 @@ static void check_escrow(struct vt_lsim_chain *c, const struct vt_open_order *o)
                         vt_lsim_text(c, "order %" PRIu64, o->id)});
 }
 
-/* A match removes a pegged order that the rate has taken beyond its limit, or
- * made worthless. The rate of that moment is unknown if it has changed since.
- */
-static int may_be_void(struct vt_lsim_chain *c, const struct vt_market *market,
-                       const struct vt_tx_order *p)
+/* A match removes a pegged order that the rate has taken beyond its limit. The
+ * rate of that moment is unknown if it has changed since. */
+static int may_be_void(struct vt_lsim_chain *c, const struct vt_tx_order *p)
 {
     const struct model *m = model_of(c);
     const int buys = p->side == VT_SIDE_BUY;
@@ -323,22 +440,20 @@ static int may_be_void(struct vt_lsim_chain *c, const struct vt_market *market,
     const int excess = vt_amount_cmp(price, p->price);
 
     return m->has_matched && m->has_rates &&
-           (m->has_new_rates || (buys ? excess > 0 : excess < 0) ||
-            compare_total(market, 1, p->quantity.lo, price) > 0);
+           (m->has_new_rates || (buys ? excess > 0 : excess < 0));
 }
 
-/* An order may also vanish when it expires or is worth less than one unit. */
+/* An order may also vanish when it expires. The model does not follow how a
+ * contract's orders are cancelled. */
 static void check_rest(struct vt_lsim_chain *c, struct order *o)
 {
     const struct vt_tx_order *p = &o->terms;
     struct vt_open_order open;
-    struct vt_market market;
 
-    vt_market_load(c->store, &p->base, &p->quote, &market);
     if (!vt_open_order_load(c->store, &o->owner, p->id, &open) &&
-        ((p->type == VT_ORDER_PEGGED && may_be_void(c, &market, p)) ||
+        ((p->type == VT_ORDER_PEGGED && may_be_void(c, p)) ||
          (p->expires_ms != 0 && p->expires_ms <= c->time_ms) ||
-         compare_total(&market, 1, p->quantity.lo, p->price) > 0)) {
+         vt_address_find(c->actors, VT_LSIM_ACTORS, &o->owner) == UINT32_MAX)) {
         forget(o);
     } else if (open.quantity.lo != p->quantity.lo) {
         vt_lsim_violation(c,
@@ -355,11 +470,18 @@ static void check(struct vt_lsim_chain *c)
     struct order *orders = model_of(c)->orders;
     struct vt_open_order open;
     struct vt_scan scan;
+    uint64_t count = 0;
 
     vt_open_order_seek(&vt_address_black_hole, 0, 0, &scan);
-    while (vt_open_order_next(c->store, &scan, &open)) {
+    for (; vt_open_order_next(c->store, &scan, &open); count++) {
         check_escrow(c, &open);
+        if (find(c, &open.owner, open.id) == NULL) {
+            vt_lsim_violation(
+                c, "order that nobody placed: order %" PRIu64 " of %s on %s",
+                open.id, vt_lsim_account_name(c, &open.owner), c->name);
+        }
     }
+    vt_lsim_check_books(c, count);
     for (struct order *o = orders; o < orders + ORDERS_MAX; o++) {
         if (o->terms.quantity.lo > 0) {
             check_rest(c, o);

@@ -58,6 +58,35 @@ static void order(struct vt_lsim_chain *c)
     (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_ORDER, &p);
 }
 
+/* The token is the base, so this opens or meets the opposite market. */
+static void opposite_order(struct vt_lsim_chain *c)
+{
+    struct vt_tx_order p = new_order(c, "1");
+    const struct vt_hash base = p.quote;
+
+    p.quote = p.base;
+    p.base = base;
+    p.price = price_in(c, &p, vt_lsim_word(c, "price"));
+    (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_ORDER, &p);
+}
+
+static void set_market(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_order pair = {.base = vt_lsim_asset(c, "asset"),
+                                     .quote = vt_lsim_asset(c, "quote")};
+    const struct vt_tx_market_set p = {
+        .base = pair.base,
+        .quote = pair.quote,
+        .tick = price_in(c, &pair, vt_lsim_word(c, "tick")),
+        .minimum = vt_amount_u64(vt_lsim_number(c, "minimum"))};
+
+    if (vt_lsim_is(c, "by", "governors")) {
+        (void)vt_lsim_propose(c, VT_TX_MARKET_SET, &p);
+    } else {
+        (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_MARKET_SET, &p);
+    }
+}
+
 static void pegged_order(struct vt_lsim_chain *c)
 {
     struct vt_tx_order p =
@@ -148,14 +177,22 @@ const struct vt_lsim_generator vt_order_generators[] = {
      .run = order},
     {"fractional-order", ORDER " price:0.0333|1.5|1.5 type:limit|limit|market",
      .run = order, .rarity = 1},
+    {"opposite-order", ORDER " price:0.5|1|1.5", .run = opposite_order,
+     .rarity = 2},
     {"pegged-order", ORDER " spread:0|100", .run = pegged_order, .rarity = 1},
     {"small-orders", "by:user side:buy|sell asset:asset count:5|33",
      .run = small_orders, .rarity = 5},
-    {"till-order", ID " asset:asset quantity:amount price:1|2",
+    {"till-order", ID " asset:asset quantity:amount price:1|1.5|2",
      .run = till_order, .rarity = 1},
     {0}};
 const struct vt_lsim_generator vt_order_cancel_generators[] = {
     {"cancel-order", "by:user", .run = cancel, .rarity = 1}, {0}};
+const struct vt_lsim_generator vt_market_set_generators[] = {
+    {"set-market",
+     "by:alice|bob|dave|governors asset:asset quote:asset tick:0|0.5|1 "
+     "minimum:0|5|50",
+     .run = set_market, .rarity = 1},
+    {0}};
 const struct vt_lsim_generator vt_pay_generators[] = {
     {"pay",
      "by:user to:user asset:asset amount:1|7|90 with:asset limit:20|5000",

@@ -13,6 +13,8 @@
 void vt_lsim_predict_payment(struct vt_lsim_chain *c,
                              const struct vt_lsim_outcome *o,
                              const struct vt_tx_pay *p);
+/* Checks that no book is crossed, and that the books have this many orders. */
+void vt_lsim_check_books(struct vt_lsim_chain *c, uint64_t orders);
 /* Cancels every open order, as its owner. */
 void vt_lsim_cancel_orders(struct vt_lsim_chain *c);
 

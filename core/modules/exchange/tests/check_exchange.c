@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * check_exchange.c - payments, refusals, gas and candles. check_model.c covers
- * the matching of orders.
+ * the matching of orders, and check_markets.c what rule version 3 changes.
  */
 #include "base/bytes.h"
 #include "ledger/rules.h"

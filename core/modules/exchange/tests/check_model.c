@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * check_model.c - compares the matcher with a model on seeded random orders.
- * The model keeps one unsorted array, has prices in millionths, and shares no
- * code with the module.
+ * check_model.c - compares the matcher of rule version 2 with a model on seeded
+ * random orders. The model keeps one unsorted array, has prices in millionths,
+ * and shares no code with the module.
  */
 #include "base/rng.h"
 #include "modules/exchange/tests/harness.h"

@@ -130,6 +130,25 @@ START_TEST(retiring_again_releases_the_orders_of_version_2)
 }
 END_TEST
 
+/* Version 2 leaves them in the book. */
+START_TEST(the_orders_of_a_paused_contract_hide_no_others)
+{
+    begin(2, VT_MATCHES_MAX + 8);
+    manage(0, VT_MANAGE_PAUSE, 0);
+    h.box.rules->version = 3;
+    DONE(submit(
+        0, VT_TX_ORDER,
+        &(struct vt_tx_order){.type = VT_ORDER_LIMIT,
+                              .side = VT_SIDE_SELL,
+                              .quote = vt_asset_gas,
+                              .quantity = {LOT, 0},
+                              .price = vt_power_of_ten(VT_PRICE_DECIMALS)}));
+    ck_assert_uint_eq(buy(), LOT);
+    ck_assert_uint_eq(tokens(TILL), VT_REMOVALS_MAX * LOT);
+    harness_end();
+}
+END_TEST
+
 START_TEST(a_converting_payment_needs_a_recipient_that_can_spend)
 {
     struct vt_tx_pay p = {.to = vt_address_ledger,
@@ -148,9 +167,11 @@ END_TEST
 int main(void)
 {
     const TTest *const tests[] = {
-        a_pause_cancels_the_orders, many_orders_are_cancelled_in_bounded_steps,
+        a_pause_cancels_the_orders,
+        many_orders_are_cancelled_in_bounded_steps,
         retiring_gives_the_owner_what_the_orders_held,
         retiring_again_releases_the_orders_of_version_2,
+        the_orders_of_a_paused_contract_hide_no_others,
         a_converting_payment_needs_a_recipient_that_can_spend};
     Suite *suite = suite_create("orders of stopped contracts");
 

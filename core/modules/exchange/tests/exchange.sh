@@ -45,7 +45,8 @@ expect 0 trade exchange buy 4 TRD --with TGAS --price 2.7 --key bob --json
 same "$(json '.events[0].fields | .price + " " + .total')" "2.5 1000000000" "a trade"
 repeats trade exchange buy 1 TRD --with TGAS --price 2 --expires 1h --key bob
 repeats trade exchange buy 7 TRD --with TGAS --key bob
-same "$(json '.traded + " " + .symbol')" "6 TRD" "a market order stops at its slippage"
+same "$(json '[.traded, .symbol, .resting, .cancelled, .reason] | join(" ")')" "6 TRD 0 1 unfilled" \
+    "a market order stops at its slippage"
 expect 0 trade exchange book TGAS TRD --json
 same "$(json '[.bids[], .asks[] | .price + "x" + .quantity] | join(" ")')" "2x1 2.6x5" "the book"
 expect 0 trade exchange ticker TRD TGAS --json
@@ -65,6 +66,21 @@ refused 4 "8 significant digits" trade exchange buy 1 TRD --with TGAS --price 1.
 refused 2 "needs --price" trade exchange sell 1 TRD --for TGAS --spread 1 --key bob
 refused 1 "nothing was sent" trade exchange buy 9000 TRD --with TGAS --price 2 --key bob
 refused 1 "open order with this id" trade exchange sell 1 TRD --for TGAS --price 9 --id 8 --key alice
+
+echo "== a market's direction and terms, and what becomes of an order"
+refused 1 "only the issuer" trade exchange set TRD "$gold" --tick 1 --key bob
+expect 0 trade exchange set TRD "$gold" --tick 0.5 --minimum 1 --key alice
+expect 0 trade exchange markets --json
+same "$(json '[.[] | "\(.quote_symbol) \(.tick) \(.minimum)"] | sort | join(", ")')" \
+    "GOLD 0.5 1, TGAS 0 0.0001" "the terms"
+refused 1 "market's tick" trade exchange sell 2 TRD --for "$gold" --price 900.1 --key alice
+refused 1 "market's minimum" trade exchange sell 0.5 TRD --for "$gold" --price 900 --key alice
+expect 0 trade exchange sell 1 TRD --for "$gold" --price 2 --key bob --json
+same "$(json '[.traded, .resting, .cancelled] | join(" ")')" "0 1 0" "an order that rests"
+expect 0 trade exchange sell 1 TRD --for "$gold" --price 2 --key alice
+expect 0 trade exchange buy 1.5 TRD --with "$gold" --price 2.5 --key alice
+has "$(echo "$out" | tr -s ' \n' ' ')" \
+    "traded 1 resting 0 cancelled 0.5 because it is too small" "own orders cancelled 1"
 
 echo "== rates from a price server, and a payment through the token"
 mkdir prices
@@ -136,7 +152,7 @@ for group in exchange pay rates; do
     vtchain help $group --json | jq -r '.commands[].example'
 done | sed "s/BVC/TRD/g; s/BVG/TGAS/g; /rates feeders/s/vt1[a-z0-9]*/$alice/
     /vtchain pay/s/$/ --limit 6/" >examples
-same "$(wc -l <examples)" 13 "the number of examples"
+same "$(wc -l <examples)" 14 "the number of examples"
 while read -r example; do
     expect 0 sh -c "$example --chain trade"
 done <examples

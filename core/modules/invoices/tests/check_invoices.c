@@ -3,6 +3,7 @@
  * check_invoices.c - an invoice is paid at most once, in full and in time.
  */
 #include "base/bytes.h"
+#include "ledger/rules.h"
 #include "ledger/timer.h"
 #include "modules/exchange/tests/harness.h"
 #include "modules/invoices/schema.h"
@@ -185,16 +186,84 @@ START_TEST(an_invoice_expires_at_its_time)
 }
 END_TEST
 
+static void expect_costs(uint16_t kind, const void *payload, uint64_t charge)
+{
+    box.fee = charge - 1;
+    if (charge > 0) {
+        ck_assert_uint_eq(send_record(PAYER, kind, payload), VT_TX_FEE_TOO_LOW);
+    }
+    box.fee = charge;
+    ck_assert_uint_eq(send_record(PAYER, kind, payload), VT_TX_DONE);
+    ck_assert_uint_eq(box.last.fee.lo, charge);
+    ck_assert_uint_eq(box.last.burned.lo, 10);
+}
+
+/* Under rule version 2, only the transfer is charged. */
+START_TEST(every_way_of_paying_has_the_same_charge_and_burn)
+{
+    const uint64_t charge = _i == 3 ? 70 : 0;
+    const struct vt_amount amount = vt_amount_u64(1000000);
+    struct vt_tx_order bid = {.type = VT_ORDER_LIMIT,
+                              .side = VT_SIDE_BUY,
+                              .quantity = vt_amount_u64(FUNDS)};
+    struct vt_tx_invoice_create invoice;
+    struct vt_tx_transfer transfer = {.asset = vt_asset_gas};
+    struct vt_tx_pay payment = {.amount = amount};
+
+    begin();
+    box.rules->version = (uint32_t)_i;
+    bid.base = low;
+    bid.price = price_of("1");
+    ck_assert_uint_eq(send_record(1, VT_TX_ORDER, &bid), VT_TX_DONE);
+    transfer.to = box.people[PAYER];
+    transfer.amount = vt_amount_u64(1000);
+    box.gap_ms = 60000; /* The proposer earns the gas asset over time. */
+    report(&low, "1");
+    ck_assert_uint_eq(send_record(0, VT_TX_TRANSFER, &transfer), VT_TX_DONE);
+    box.rules->burn_rate = 100;
+    box.rules->fees.transfer = 70;
+
+    transfer =
+        (struct vt_tx_transfer){.to = box.people[MERCHANT], .amount = amount};
+    expect_costs(VT_TX_TRANSFER, &transfer, 70);
+    payment.to = box.people[MERCHANT];
+    payment.limit = (struct vt_pay_limit){low, amount};
+    expect_costs(VT_TX_PAY, &payment, charge);
+    for (int converts = 0; converts <= 1; converts++) {
+        invoice = terms_of(converts ? "a" : "b");
+        invoice.asset = vt_asset_token;
+        invoice.amount = amount;
+        box.fee = 0;
+        ck_assert_uint_eq(send_record(MERCHANT, VT_TX_INVOICE_CREATE, &invoice),
+                          VT_TX_DONE);
+        expect_costs(VT_TX_INVOICE_PAY,
+                     &(struct vt_tx_invoice_pay){
+                         .to = box.people[MERCHANT],
+                         .reference = invoice.reference,
+                         .amount = amount,
+                         .limit = {converts ? low : vt_asset_token, amount}},
+                     charge);
+    }
+    /* A conversion pays nobody. */
+    payment.to = box.people[PAYER];
+    ck_assert_uint_eq(send_record(PAYER, VT_TX_PAY, &payment), VT_TX_DONE);
+    ck_assert_uint_eq(box.last.fee.lo, 0);
+    end();
+}
+END_TEST
+
 int main(void)
 {
     const TTest *tests[] = {
         an_invoice_is_paid_once, another_asset_is_converted_within_the_limit,
         other_terms_are_refused, only_its_merchant_cancels_an_invoice};
     Suite *suite = suite_create("invoices");
-    TCase *expiry = tcase_create("expiry");
+    TCase *loops = tcase_create("cases");
 
     VT_SUITE_ADD(suite, "invoices", tests);
-    tcase_add_loop_test(expiry, an_invoice_expires_at_its_time, 0, 2);
-    suite_add_tcase(suite, expiry);
+    tcase_add_loop_test(loops, an_invoice_expires_at_its_time, 0, 2);
+    tcase_add_loop_test(loops, every_way_of_paying_has_the_same_charge_and_burn,
+                        2, 4);
+    suite_add_tcase(suite, loops);
     return vt_suite_run(suite);
 }

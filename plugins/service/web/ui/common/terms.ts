@@ -45,6 +45,7 @@ export const kindLabel = glossary<Kind>({
   report: ['Report prices', '报告价格'],
   order: ['Order', '委托'],
   order_cancel: ['Cancel an order', '撤销委托'],
+  market_set: ["Set a market's terms", '设置市场规则'],
   pay: ['Convert and pay', '兑换并支付'],
   custody_network: ['Connect an outside ledger', '接入外部账本'],
   custody_vault: ['Set a vault', '设立金库'],

@@ -83,6 +83,25 @@ test('gateway: orders, a conversion and a payment in another asset', async (sess
   assert.match(await trades.first().innerText(), /Buy\s+0\.6\s+5$/);
   await look(page, 'market');
 
+  // The market's terms bind the form, and a cancelled rest is reported.
+  await trade(session, 'alice', 'exchange', 'set', 'TRD', 'TGAS', '--tick=0.1', '--minimum=2');
+  await page.locator('.figures div', { hasText: 'Price step' }).getByText('0.1').waitFor();
+  await field(page, 'Quantity (TRD)').fill('15');
+  await field(page, 'Price (TGAS)').fill('0.65');
+  await press(page, 'Review');
+  await page.getByText('must be a multiple of 0.1').waitFor();
+  await field(page, 'Price (TGAS)').fill('0.6');
+  await look(page, 'market-terms');
+  await press(page, 'Review');
+  const cut = page.getByRole('dialog').getByText('1 TRD, because that is too little');
+  await cut.waitFor();
+  await press(page, 'Sign and send');
+  await page.getByRole('dialog').getByText('Final in block').waitFor();
+  await cut.waitFor();
+  await look(page, 'order-cut');
+  await press(page, 'Done');
+  await trade(session, 'alice', 'exchange', 'set', 'TRD', 'TGAS');
+
   await go(page, 'My orders');
   await page.getByText('0.4 TGAS').waitFor();
   await look(page, 'orders');

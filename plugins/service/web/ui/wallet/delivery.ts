@@ -14,6 +14,7 @@ import { expires } from '@vtchain/client/salt';
 import { client, isAway } from '../common/index.js';
 import { clock, refresh, type Chain } from './chains.js';
 import type { Effects } from './effects.js';
+import { orderOutcomeOf } from './gateway/flows.js';
 import {
   addEntries,
   changeEntry,
@@ -47,7 +48,8 @@ export function needsConsent(entry: Entry): boolean {
 
 function entryOf(chain: Chain, signed: SignedTransaction, effects?: Effects): Entry {
   const assets = Object.fromEntries(effects?.changes.map(({ asset, info }) => [asset, info]) ?? []);
-  return { ...signed, chain, assets, state: 'pending', signedMs: Date.now(), signedHeight: 0 };
+  const known = { chain, assets, order: effects?.order };
+  return { ...signed, ...known, state: 'pending', signedMs: Date.now(), signedHeight: 0 };
 }
 
 function reasonOf(error: unknown): Entry['reason'] {
@@ -65,8 +67,10 @@ async function takeReceipt(id: string, answer: Partial<ApiTxSubmitResult>): Prom
   if (!receipt) return false;
   const height = Number(answer.height);
   const text = run?.error ? `${run.error.name}: ${run.error.message}` : receipt.text;
+  const isOrder = outbox.value.some((entry) => entry.id === id && entry.order);
+  const order = isOrder ? orderOutcomeOf(run) : undefined;
   const failure = { state: 'failed', reason: { code: receipt.code, text } } as const;
-  const result = receipt.code === 'done' ? ({ state: 'final' } as const) : failure;
+  const result = receipt.code === 'done' ? ({ state: 'final', order } as const) : failure;
   await settle(id, { height, executedId: answer.repeated ? answer.id : undefined, ...result });
   return true;
 }

@@ -5,7 +5,7 @@ import { assetInfo, client, isNotFound, type AnyAction, type AssetInfo } from '.
 import { canonical, isSomebody } from './accounts.js';
 import { loadParameters, type Chain } from './chains.js';
 import { actionsOf, type Draft } from './draft.js';
-import { flowsOf, isTrade, resultOf } from './gateway/flows.js';
+import { flowsOf, forecastOrder, isTrade, resultOf, type OrderOutcome } from './gateway/flows.js';
 import { simulate, type Trial } from './simulate.js';
 
 const BURN_DENOMINATOR = 10_000_000n;
@@ -29,6 +29,8 @@ export interface Effects {
   trial?: Trial;
   /** If all that is signed is one trade: what it spent or traded in the trial. */
   result?: bigint;
+  /** If that trade is an order: what became of it in the trial. */
+  order?: OrderOutcome;
   sender: string;
   fee: bigint;
   changes: Change[];
@@ -100,6 +102,8 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
     spent.set(asset, (spent.get(asset) ?? 0n) + units);
   const [first, ...others] = all.flatMap((tx) => actionsOf(chain, tx));
   const result = first && isTrade(first) && others.length === 0 ? resultOf(trial) : undefined;
+  const isOrder = result !== undefined && first?.kind === 'order';
+  const order = isOrder ? await forecastOrder(chain, trial) : undefined;
   for (const tx of all) {
     for (const action of actionsOf(chain, tx)) {
       const sum = outflowOf(action);
@@ -123,5 +127,5 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
   );
   const willFail = isShort || (trial !== undefined && trial.code !== 'done');
   const fee = all.reduce((sum, tx) => sum + tx.fee, 0n);
-  return { trial, result, sender, fee, changes, burnOf, willFail };
+  return { trial, result, order, sender, fee, changes, burnOf, willFail };
 }

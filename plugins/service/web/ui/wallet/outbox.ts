@@ -8,6 +8,7 @@ import { concat, taggedHash, utf8 } from '@vtchain/client/bytes';
 import { messageOf } from '@vtchain/client/errors';
 import { Store, type AssetInfo } from '../common/index.js';
 import type { Chain } from './chains.js';
+import type { OrderOutcome } from './gateway/flows.js';
 import { t } from './strings.js';
 import { contents, hasWallet, update } from './vault.js';
 
@@ -37,6 +38,8 @@ export interface Entry extends SignedTransaction {
   executedId?: string;
   /** Why it failed or was last refused: a receipt's code if there is one, and the node's words. */
   reason?: { code?: string; text: string };
+  /** What became of an order; until it is final, what its trial said. */
+  order?: OrderOutcome;
   /** The user has seen the outcome. */
   isSeen?: boolean;
 }

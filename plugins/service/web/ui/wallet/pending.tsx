@@ -7,6 +7,7 @@ import {
   Badge,
   Button,
   Card,
+  Facts,
   formatNumber,
   language,
   Notice,
@@ -22,6 +23,7 @@ import {
 import { clock, prefixOf, type Chain } from './chains.js';
 import { isOld, needsConsent, resend } from './delivery.js';
 import { actionsOf, type Draft } from './draft.js';
+import { outcomeFacts } from './gateway/outcome.js';
 import { wordingOf } from './gateway/wording.js';
 import { changeEntry, outbox, removeEntry, type Entry } from './outbox.js';
 import { ExplorerLink, fill, Party, Problem } from './parts.js';
@@ -71,6 +73,14 @@ function Explanation({ entry }: { entry: Entry }) {
   );
 }
 
+function OrderFacts({ entry }: { entry: Entry }) {
+  const { chain, order } = entry;
+  if (!order || entry.state !== 'final') return null;
+  const { action } = decode(entry);
+  if (action.kind !== 'order') return null;
+  return <Facts items={outcomeFacts(chain, action.payload, order)} />;
+}
+
 function BlockLink({ entry: { id, executedId = id, chain, height } }: { entry: Entry }) {
   if (height === undefined) return null;
   return <ExplorerLink chain={chain} id={executedId}>{t('inExplorer')}</ExplorerLink>;
@@ -94,6 +104,7 @@ export function Progress({ entry }: { entry: Entry }) {
     <Notice tone={state === 'pending' ? 'info' : tone} title={title}>
       {state !== 'final' && <Explanation entry={entry} />}
       {state === 'pending' && <p><span class="spinner" /> {t('pendingKept')}</p>}
+      <OrderFacts entry={entry} />
       <BlockLink entry={entry} />
     </Notice>
   );

@@ -76,7 +76,7 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
   const canConvert = wanted && !isMove && markets.length > 0;
   const others = choices.filter((other) => canConvert && other !== held && Number(other.balance));
   const spent = others.find(({ asset }) => asset === values.payWith);
-  const quote = useQuote(chain, values.amount, wanted, spent);
+  const quote = useQuote(chain, account.address, values.amount, wanted, spent);
   const review = async () => {
     const typed = { ...values, asset: held?.asset ?? values.asset };
     const plain = await actionOf(chain, destination, typed);

@@ -12,7 +12,7 @@ function ConvertForm({ chain, account, ask, choices }: PageProps & { choices: Ch
   const spent = choices.find(({ asset }) => asset === values.spent) ?? choices[0]!;
   const others = choices.filter((choice) => choice !== spent);
   const wanted = others.find(({ asset }) => asset === values.wanted) ?? others[0]!;
-  const quote = useQuote(chain, values.amount, wanted, spent);
+  const quote = useQuote(chain, account.address, values.amount, wanted, spent);
   const review = async () => {
     const amount = readAmount(values.amount, wanted.decimals);
     const limit = await quote.limit(amount);

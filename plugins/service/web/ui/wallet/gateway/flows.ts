@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What trades, payments and withdrawals take from their sender.
-import { assetInfo, type AnyAction, type AssetInfo } from '../../common/index.js';
+import { assetInfo, client, type AnyAction, type AssetInfo } from '../../common/index.js';
 import { canonical } from '../accounts.js';
 import type { Chain } from '../chains.js';
 import type { Sum } from '../effects.js';
@@ -17,6 +17,43 @@ export function isTrade({ kind }: AnyAction): boolean {
 export function resultOf(trial?: Trial): bigint | undefined {
   const result = trial?.code === 'done' ? trial.run?.result : undefined;
   return typeof result === 'string' && /^\d+$/.test(result) ? BigInt(result) : undefined;
+}
+
+/** The rule version from which a receipt says what became of an order. */
+const MARKET_RULES = 3;
+
+type CutReason = 'unfilled' | 'too_many_orders' | 'rounding' | 'below_minimum' | 'self_trade';
+
+/** Quantities are smallest units, as text so that they can be stored. */
+export interface OrderOutcome {
+  traded: string;
+  cancelled: string;
+  reason?: CutReason;
+  /** How many of the sender's resting orders it met and cancelled. */
+  ownCancelled: number;
+}
+
+/** Reads the run of a successful transaction whose only action is an order. */
+export function orderOutcomeOf(run: Trial['run']): OrderOutcome | undefined {
+  if (typeof run?.result !== 'string') return undefined;
+  const fieldsOf = (name: string) =>
+    (run.events ?? [])
+      .filter((event) => event.name === name)
+      .map(({ fields }) => fields as { cancelled: string; reason: CutReason });
+  const [cut] = fieldsOf('OrderCut');
+  const own = fieldsOf('OrderRemoved').filter(({ reason }) => reason === 'self_trade');
+  return {
+    traded: run.result,
+    cancelled: cut?.cancelled ?? '0',
+    reason: cut?.reason,
+    ownCancelled: own.length,
+  };
+}
+
+/** Undefined under older rules, which do not say whether an order's rest was dropped. */
+export async function forecastOrder(chain: Chain, trial?: Trial) {
+  const { rules } = await client(chain.name).call('chain.status', {});
+  return Number(rules) >= MARKET_RULES ? orderOutcomeOf(trial?.run) : undefined;
 }
 
 /** The smallest units of the quote asset that a quantity costs, rounded up. */

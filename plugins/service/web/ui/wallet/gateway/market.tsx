@@ -35,15 +35,17 @@ function pairsOf(choices: Choice[], markets: ApiMarket[]): Map<string, Pair> {
 async function loadMarket(chain: Chain, { base, quote }: Pair) {
   const node = client(chain.name);
   const params = { base: base.asset, quote: quote.asset };
+  const none = { ticker: undefined, bids: [], asks: [], trades: [] };
   try {
     const [ticker, { bids, asks }, { trades }] = await Promise.all([
       node.call('exchange.ticker', params),
       node.call('exchange.depth', { ...params, count: ROWS }),
       node.call('exchange.trades', { ...params, count: ROWS }),
     ]);
-    return { ticker, bids, asks, trades };
+    // The node answers with the opposite market if only that exists.
+    return ticker.market.base === base.asset ? { ticker, bids, asks, trades } : none;
   } catch (error) {
-    if (isNotFound(error)) return { ticker: undefined, bids: [], asks: [], trades: [] };
+    if (isNotFound(error)) return none;
     throw error;
   }
 }
@@ -55,6 +57,8 @@ function Ticker({ ticker }: Pick<Awaited<ReturnType<typeof loadMarket>>, 'ticker
     dayHigh: ticker?.day?.high,
     dayLow: ticker?.day?.low,
     dayVolume: ticker?.day?.volume,
+    tick: ticker?.market.tick,
+    smallestOrder: ticker?.market.minimum,
   };
   return (
     <dl class="figures">

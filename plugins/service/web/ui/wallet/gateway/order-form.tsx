@@ -4,6 +4,8 @@ import {
   InputError,
   parseAmount,
   type ApiExchangeTickerResult,
+  type ApiMarket,
+  type records,
 } from '@vtchain/client';
 import { Amount, Field } from '../../common/index.js';
 import { readAmount } from '../input.js';
@@ -22,21 +24,30 @@ export interface Pair {
 }
 
 /** Rounds down to the digits that a price may have. */
-function toTick(price: bigint): bigint {
+function toDigits(price: bigint): bigint {
   const tick = 10n ** BigInt(Math.max(String(price).length - PRICE_DIGITS, 0));
   return price - (price % tick);
 }
 
 function readPrice(text: string): bigint {
   const price = readAmount(text, PRICE_DECIMALS);
-  if (toTick(price) !== price) throw new InputError(t('badPrice'));
+  if (toDigits(price) !== price) throw new InputError(t('badPrice'));
   return price;
+}
+
+function checkTerms({ price, quantity }: records.TxOrder, market: ApiMarket): void {
+  const { tick = '0', minimum = '0', base_decimals: decimals } = market;
+  const step = parseAmount(tick, PRICE_DECIMALS);
+  if (step > 0n && price % step !== 0n) throw new InputError(t('offTick', { tick }));
+  if (quantity < parseAmount(minimum, Number(decimals))) {
+    throw new InputError(t('orderTooSmall', { minimum }));
+  }
 }
 
 /** As in the CLI, a market order accepts 1 % beyond the best offer. */
 function worstPrice(buys: boolean, best?: string | null): bigint {
   if (!best) throw new InputError(t(buys ? 'noAsks' : 'noBids'));
-  return toTick((parseAmount(best, PRICE_DECIMALS) * (buys ? 101n : 99n)) / 100n);
+  return toDigits((parseAmount(best, PRICE_DECIMALS) * (buys ? 101n : 99n)) / 100n);
 }
 
 export function OrderForm(props: Pair & { ask: Ask; ticker?: ApiExchangeTickerResult }) {
@@ -56,6 +67,7 @@ export function OrderForm(props: Pair & { ask: Ask; ticker?: ApiExchangeTickerRe
       spread: 0,
       expires_ms: 0n,
     } as const;
+    if (isLimit && ticker) checkTerms(payload, ticker.market);
     ask({ kind: 'order', payload }, () => bind('quantity').onValue(''));
   };
   const quantity = typedUnits(values.quantity, base.decimals) ?? 0n;

@@ -48,7 +48,7 @@ function PayForm(props: PageProps & Named & { invoice: ApiInvoice; choices: Choi
   const isCovered = Number(wanted.balance) >= Number(invoice.amount);
   const usual = (!isCovered && held.find((choice) => choice !== wanted)) || wanted;
   const spent = held.find(({ asset }) => asset === chosen) ?? usual;
-  const quote = useQuote(chain, invoice.amount, wanted, spent);
+  const quote = useQuote(chain, props.account.address, invoice.amount, wanted, spent);
   const review = async () => {
     const amount = parseAmount(invoice.amount, wanted.decimals);
     const limit = await quote.limit(amount);

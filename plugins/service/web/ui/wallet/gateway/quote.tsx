@@ -89,15 +89,22 @@ function QuoteFacts(props: { quote: Quote; wanted: Choice; spent: Choice; units:
  * Follows the cost of `amount` of one asset in another. `view` shows it, and `limit` asks again
  * and gives what to sign, or throws in the page's language. One asset for both needs no quote.
  */
-export function useQuote(chain: Chain, amount: string, wanted?: Choice, spent?: Choice) {
+export function useQuote(
+  chain: Chain,
+  payer: string,
+  amount: string,
+  wanted?: Choice,
+  spent?: Choice,
+) {
   const units = wanted && typedUnits(amount, wanted.decimals);
   const converts = wanted && spent && wanted.asset !== spent.asset;
-  const key = [chain.name, wanted?.asset, spent?.asset, String(units)];
+  const key = [chain.name, payer, wanted?.asset, spent?.asset, String(units)];
   const load = (count: bigint) =>
     client(chain.name).call('exchange.quote', {
       asset: wanted!.asset,
       units: String(count),
       pay_with: spent!.asset,
+      caller: payer,
     });
   const { data, error } = useLive(async () => (converts && units ? load(units) : null), key);
   // Consent is for one payment, and lapses when any of its terms changes.

@@ -55,6 +55,8 @@ export const t = catalogue({
   dayHigh: ['24 h high', '24 小时最高'],
   dayLow: ['24 h low', '24 小时最低'],
   dayVolume: ['24 h volume', '24 小时成交量'],
+  tick: ['Price step', '最小价格变动'],
+  smallestOrder: ['Smallest order', '最小委托量'],
   chart: ['Price chart', '价格走势'],
   chartLabel: [
     'Candles: {count}. The last price is {last}.',
@@ -95,6 +97,8 @@ export const t = catalogue({
   ],
   total: ['Total', '总额'],
   badPrice: ['A price has at most 8 significant digits.', '价格最多有 8 位有效数字。'],
+  offTick: ['The price must be a multiple of {tick}.', '价格必须是 {tick} 的整数倍。'],
+  orderTooSmall: ['A limit order needs at least {minimum}.', '限价委托的数量至少为 {minimum}。'],
   openOrders: ['Open orders', '当前委托'],
   noOrders: ['You have no open orders.', '您没有未成交的委托。'],
   order: ['Order', '委托'],
@@ -281,4 +285,26 @@ export const t = catalogue({
   theRest: ['Any rest', '未成交部分'],
   restWaits: ['Waits in the order book', '留在委托簿中'],
   restDropped: ['Is dropped', '自动撤销'],
+  restCancelled: ['Is cancelled', '自动撤销'],
+  ownCancelled: ['Your own orders that it cancels', '因此撤销的本人委托数'],
+  cut_unfilled: [
+    '{quantity}, because nothing more is offered within your price.',
+    '{quantity}，因为在您的限价内没有更多挂单。',
+  ],
+  cut_too_many_orders: [
+    '{quantity}, because an order trades with at most 32 others.',
+    '{quantity}，因为一笔委托最多与 32 笔挂单成交。',
+  ],
+  cut_rounding: [
+    '{quantity}, because rounding would take it beyond your price.',
+    '{quantity}，因为取整后将超出您的限价。',
+  ],
+  cut_below_minimum: [
+    '{quantity}, because that is too little to wait in the order book.',
+    '{quantity}，因为数量过小，不能留在委托簿中。',
+  ],
+  cut_self_trade: [
+    '{quantity}, because it would cross too many of your own orders.',
+    '{quantity}，因为它会与您本人的过多挂单交叉。',
+  ],
 });

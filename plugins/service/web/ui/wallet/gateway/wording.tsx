@@ -17,6 +17,7 @@ import type { Chain } from '../chains.js';
 import type { Effects } from '../effects.js';
 import { AssetId, fill, Money, Party } from '../parts.js';
 import { PRICE_DECIMALS } from './flows.js';
+import { outcomeFacts } from './outcome.js';
 import { t } from './strings.js';
 
 export interface Wording {
@@ -79,17 +80,20 @@ function payment(chain: Chain, pay: records.TxPay | records.TxInvoicePay, effect
 
 function order(chain: Chain, payload: records.TxOrder, effects?: Effects): Wording {
   const { side, type, base, quantity, expires_ms } = payload;
+  const usual: Wording['facts'] = [
+    effects?.result !== undefined && [
+      t('tradesNow'),
+      <Money chain={chain} asset={base} units={effects.result} />,
+    ],
+    [t('theRest'), t(type === 'limit' ? 'restWaits' : 'restDropped')],
+  ];
   return {
     sentence: fill(t(side === 'buy' ? 'sayBuy' : 'saySell'), {
       quantity: bold(chain, base, quantity),
       price: <Price chain={chain} order={payload} />,
     }),
     facts: [
-      effects?.result !== undefined && [
-        t('tradesNow'),
-        <Money chain={chain} asset={base} units={effects.result} />,
-      ],
-      [t('theRest'), t(type === 'limit' ? 'restWaits' : 'restDropped')],
+      ...(effects?.order ? outcomeFacts(chain, payload, effects.order) : usual),
       expires_ms > 0n && [t('expires'), <Time ms={expires_ms} />],
     ],
   };

@@ -1,0 +1,491 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_markets.c - the exchange under rule version 3: limits after rounding,
+ * the terms of markets, obstacles in the book, and the upgrade from version 2.
+ */
+#include "base/bytes.h"
+#include "base/rng.h"
+#include "ledger/rules.h"
+#include "modules/bank/bank.h"
+#include "modules/contracts/contracts.h"
+#include "modules/exchange/tests/harness.h"
+#include "unit/suite.h"
+
+#include <stdlib.h>
+
+#define TOKEN (&vt_asset_token)
+#define TAKER 4u
+#define MERCHANT 5u
+#define EXPECT_EVENT(text)                                                     \
+    ck_assert_msg(strstr(events, text) != NULL, "no %s in %.600s", text, events)
+
+static struct vt_tx_order order_of(enum vt_side side, uint64_t quantity,
+                                   const char *price)
+{
+    return (struct vt_tx_order){.id = box.height,
+                                .type = VT_ORDER_LIMIT,
+                                .side = side,
+                                .base = high,
+                                .quote = low,
+                                .quantity = vt_amount_u64(quantity),
+                                .price = price_of(price)};
+}
+
+static uint32_t try_order(uint32_t who, enum vt_side side, uint64_t quantity,
+                          const char *price)
+{
+    const struct vt_tx_order p = order_of(side, quantity, price);
+
+    return send_record(who, VT_TX_ORDER, &p);
+}
+
+/* Returns the order's id. */
+static uint64_t offer(uint32_t who, enum vt_side side, uint64_t quantity,
+                      const char *price)
+{
+    const uint64_t id = box.height;
+
+    ck_assert_uint_eq(try_order(who, side, quantity, price), VT_TX_DONE);
+    return id;
+}
+
+/* Places many equal orders in few blocks. */
+static void flood(uint32_t who, struct vt_tx_order p, uint32_t count)
+{
+    struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
+    const uint64_t gas_limit = box.gas_limit;
+
+    box.gas_limit = 200000;
+    for (uint32_t done = 0; done < count;) {
+        vt_box_open(&box);
+        for (uint32_t i = 0; i < 200 && done < count; i++, done++) {
+            p.id = box.height << 16 | done;
+            vt_buf_clear(&bytes);
+            ck_assert_int_eq(vt_tx_order_encode(&p, &bytes), VT_OK);
+            ck_assert_uint_eq(
+                vt_box_say(&box, who, VT_TX_ORDER, vt_buf_view(&bytes)),
+                VT_TX_DONE);
+        }
+        vt_box_close(&box);
+    }
+    box.gas_limit = gas_limit;
+    vt_buf_fini(&bytes);
+}
+
+static uint64_t left_of(uint32_t who, uint64_t id)
+{
+    struct vt_open_order order;
+
+    return vt_open_order_get(box.state, &box.people[who], id, &order) == VT_OK
+               ? order.quantity.lo
+               : 0;
+}
+
+static uint32_t pay(uint64_t amount, const struct vt_hash *asset,
+                    uint64_t limit)
+{
+    const struct vt_tx_pay p = {
+        .to = box.people[MERCHANT],
+        .asset = *asset,
+        .amount = vt_amount_u64(amount),
+        .limit = {asset == &high ? low : high, vt_amount_u64(limit)}};
+
+    return send_record(TAKER, VT_TX_PAY, &p);
+}
+
+static uint32_t set_terms(uint32_t who, const struct vt_hash *base,
+                          const struct vt_hash *quote, const char *tick,
+                          uint64_t minimum)
+{
+    const struct vt_tx_market_set p = {*base, *quote, price_of(tick),
+                                       vt_amount_u64(minimum)};
+
+    return send_record(who, VT_TX_MARKET_SET, &p);
+}
+
+/* Most tests trade a few smallest units, which the default minimum forbids. */
+static void upgrade(void)
+{
+    box.rules->version = 3;
+    ck_assert_uint_eq(set_terms(0, &high, &low, "0", 1), VT_TX_DONE);
+}
+
+static void start(uint32_t version)
+{
+    begin();
+    box.gas_limit = 50000000;
+    if (version == 3) {
+        upgrade();
+    }
+}
+
+/* ---- limits -------------------------------------------------------------- */
+
+/* 60 at 0.033333333 are worth 1.99999998, which version 2 rounds to 1. */
+START_TEST(a_taker_keeps_its_limit_after_rounding)
+{
+    start(2);
+    offer(1, VT_SIDE_BUY, 300, "0.033333333");
+    offer(TAKER, VT_SIDE_SELL, 60, "0.033333333");
+    ck_assert_uint_eq(balance(TAKER, &low), FUNDS + 1);
+    upgrade();
+    ck_assert_uint_eq(try_order(TAKER, VT_SIDE_SELL, 60, "0.033333333"),
+                      VT_TX_ORDER_ROUNDING);
+    offer(TAKER, VT_SIDE_SELL, 60, "0.032");
+    ck_assert_uint_eq(result, 31);
+    ck_assert_uint_eq(balance(TAKER, &low), FUNDS + 2);
+    EXPECT_EVENT(
+        "\"filled\":\"31\",\"cancelled\":\"29\",\"reason\":\"rounding\"");
+    end();
+}
+END_TEST
+
+START_TEST(a_tiny_remainder_gives_way_to_a_larger_order)
+{
+    uint64_t bid;
+    uint64_t ask;
+
+    start(3);
+    bid = offer(1, VT_SIDE_BUY, 19, "1.5");
+    ask = offer(TAKER, VT_SIDE_SELL, 604, "1.5");
+    ck_assert_uint_eq(result, 18);
+    EXPECT_EVENT("\"cancelled\":\"1\",\"reason\":\"rounding\"");
+    ck_assert_uint_eq(left_of(1, bid), 0);
+    ck_assert_uint_eq(left_of(TAKER, ask), 586);
+    ck_assert_uint_eq(balance(1, &low), FUNDS - 27);
+    end();
+}
+END_TEST
+
+START_TEST(nobody_cancels_a_large_order_by_rounding)
+{
+    uint64_t ask;
+
+    start(3);
+    ask = offer(1, VT_SIDE_SELL, 5000, "1.0000001");
+    ck_assert_uint_eq(try_order(TAKER, VT_SIDE_BUY, 9000, "1.0000001"),
+                      VT_TX_ORDER_ROUNDING);
+    ck_assert_uint_eq(left_of(1, ask), 5000);
+    offer(TAKER, VT_SIDE_BUY, 5000, "1.001");
+    ck_assert_uint_eq(balance(TAKER, &low), FUNDS - 5001);
+    end();
+}
+END_TEST
+
+/* Prices are in thousandths. */
+START_TEST(random_orders_keep_their_limits_and_account_for_every_unit)
+{
+    uint32_t cuts = 0;
+    uint64_t traded = 0;
+    struct vt_rng rng;
+
+    start(3);
+    vt_rng_init(&rng, 1);
+    for (uint32_t step = 0; step < 1500; step++) {
+        const uint32_t who = 1 + (uint32_t)vt_rng_below(&rng, 4);
+        const int buys = vt_rng_chance(&rng, 1, 2);
+        const uint64_t price = 600 + vt_rng_below(&rng, 100);
+        const char *cut;
+        struct vt_tx_order p = order_of(
+            buys ? VT_SIDE_BUY : VT_SIDE_SELL,
+            2 + vt_rng_below(&rng, vt_rng_chance(&rng, 1, 9) ? 9000 : 40), "1");
+        uint64_t total = 0;
+        uint32_t code;
+
+        p.price = vt_amount_u64(price * UINT64_C(1000000000000000));
+        code = send_record(who, VT_TX_ORDER, &p);
+        if (code != VT_TX_DONE) {
+            ck_assert_uint_eq(code, VT_TX_ORDER_ROUNDING);
+            continue;
+        }
+        for (const char *at = events; (at = strstr(at, "\"total\":\""));) {
+            at += strlen("\"total\":\"");
+            total += strtoull(at, NULL, 10);
+        }
+        ck_assert(buys ? total * 1000 <= result * price
+                       : total * 1000 >= result * price);
+        cut = strstr(events, "OrderCut");
+        cut = cut == NULL ? "0"
+                          : strstr(cut, "cancelled") + strlen("cancelled\":\"");
+        ck_assert_uint_eq(result + left_of(who, p.id) + strtoull(cut, NULL, 10),
+                          p.quantity.lo);
+        cuts += cut[0] != '0';
+        traded += result;
+    }
+    ck_assert_msg(cuts > 10 && traded > 10000, "only %u cuts", cuts);
+    end();
+}
+END_TEST
+
+/* ---- obstacles ----------------------------------------------------------- */
+
+START_TEST(no_number_of_small_orders_hides_a_large_one)
+{
+    const int buys = _i == 0;
+    const enum vt_side makers = buys ? VT_SIDE_SELL : VT_SIDE_BUY;
+
+    start(3);
+    flood(1, order_of(makers, 1, buys ? "2" : "4"), VT_ORDER_READS_MAX + 200);
+    offer(2, makers, 100000, "3");
+    /* 24 small orders trade first, each for a unit less than the large one. */
+    ck_assert_uint_eq(buys ? pay(1000, &high, 3000) : pay(3000, &low, 1000),
+                      VT_TX_DONE);
+    ck_assert_uint_eq(result, buys ? 3000 - 24 : 1000 - 8);
+    offer(TAKER, buys ? VT_SIDE_BUY : VT_SIDE_SELL, 1000, "3");
+    ck_assert_uint_eq(result, 1000);
+    end();
+}
+END_TEST
+
+START_TEST(small_orders_use_up_none_of_the_trades_that_a_payment_needs)
+{
+    start(3);
+    flood(1, order_of(VT_SIDE_SELL, 1, "2"), 40);
+    flood(2, order_of(VT_SIDE_SELL, 100, "3"), VT_MATCHES_MAX);
+    ck_assert_uint_eq(pay(3200, &high, 9600), VT_TX_DONE);
+    end();
+}
+END_TEST
+
+START_TEST(the_rounding_of_small_orders_makes_no_payment_dearer)
+{
+    start(3);
+    flood(1, order_of(VT_SIDE_SELL, 1, "1.01"), 40);
+    offer(2, VT_SIDE_SELL, 1000, "1.1");
+    ck_assert_uint_eq(pay(10, &high, 11), VT_TX_DONE);
+    end();
+}
+END_TEST
+
+/* These bid for much, but at a limit so low that they hold next to nothing. */
+START_TEST(void_pegged_orders_hide_nothing)
+{
+    struct vt_tx_order p;
+
+    start(3);
+    p = order_of(VT_SIDE_BUY, 100000, "0.00001");
+    p.type = VT_ORDER_PEGGED;
+    flood(1, p, _i == 0 ? 40 : VT_ORDER_READS_MAX + 200);
+    offer(2, VT_SIDE_BUY, 100000, "3");
+    report(&low, "1");
+    report(&high, "4");
+    ck_assert_uint_eq(pay(3000, &low, 1000), VT_TX_DONE);
+    if (_i == 0) {
+        EXPECT_EVENT("\"cancelled\":\"100000\",\"reason\":\"beyond_limit\"");
+        ck_assert_uint_eq(balance(1, &low), FUNDS - 40 + VT_REMOVALS_MAX);
+    }
+    end();
+}
+END_TEST
+
+START_TEST(expired_orders_that_wait_for_their_timers_hide_nothing)
+{
+    struct vt_tx_order p;
+
+    start(3);
+    p = order_of(VT_SIDE_SELL, 1000, "2");
+    p.expires_ms = now_ms() + 1000;
+    flood(1, p, 100);
+    offer(2, VT_SIDE_SELL, 1000, "3");
+    box.gap_ms = 2000;
+    ck_assert_uint_eq(pay(1000, &high, 3000), VT_TX_DONE);
+    EXPECT_EVENT("\"reason\":\"expired\"");
+    end();
+}
+END_TEST
+
+START_TEST(an_account_does_not_trade_with_itself)
+{
+    uint64_t own;
+    uint64_t bid;
+
+    start(3);
+    own = offer(TAKER, VT_SIDE_SELL, 50, "2");
+    offer(1, VT_SIDE_SELL, 30, "3");
+    ck_assert_uint_eq(pay(10, &high, 30), VT_TX_DONE);
+    ck_assert_uint_eq(result, 30);
+    ck_assert_uint_eq(left_of(TAKER, own), 50);
+    bid = offer(TAKER, VT_SIDE_BUY, 25, "3");
+    ck_assert_uint_eq(result, 20);
+    EXPECT_EVENT("\"cancelled\":\"50\",\"reason\":\"self_trade\"");
+    ck_assert_uint_eq(left_of(TAKER, own), 0);
+    ck_assert_uint_eq(left_of(TAKER, bid), 5);
+
+    /* The one that stays would cross the rest. */
+    flood(TAKER, order_of(VT_SIDE_SELL, 1, "4"), VT_REMOVALS_MAX + 1);
+    offer(TAKER, VT_SIDE_BUY, 99, "4");
+    EXPECT_EVENT(
+        "\"filled\":\"0\",\"cancelled\":\"99\",\"reason\":\"self_trade\"");
+    end();
+}
+END_TEST
+
+START_TEST(an_order_that_is_cut_short_says_so)
+{
+    uint64_t bid;
+
+    start((uint32_t)_i);
+    flood(1, order_of(VT_SIDE_SELL, 10, "2"), VT_MATCHES_MAX + 1);
+    bid = offer(TAKER, VT_SIDE_BUY, 1000, "2");
+    ck_assert_uint_eq(result, 320);
+    ck_assert_uint_eq(left_of(TAKER, bid), 0);
+    ck_assert_int_eq(strstr(events, "\"filled\":\"320\",\"cancelled\":\"680\","
+                                    "\"reason\":\"too_many_orders\"") != NULL,
+                     _i == 3);
+    end();
+}
+END_TEST
+
+START_TEST(every_order_that_is_read_costs_gas)
+{
+    start(3);
+    flood(TAKER, order_of(VT_SIDE_SELL, 1000, "2"), 100);
+    offer(1, VT_SIDE_SELL, 1000, "3");
+    box.gas_limit = UINT64_C(100) * VT_GAS_ORDER_READ;
+    ck_assert_uint_eq(pay(10, &high, 30), VT_TX_RUN_NO_GAS);
+    box.gas_limit += 200000;
+    ck_assert_uint_eq(pay(10, &high, 30), VT_TX_DONE);
+    end();
+}
+END_TEST
+
+/* ---- markets ------------------------------------------------------------- */
+
+START_TEST(the_first_order_chooses_the_direction_but_binds_nobody)
+{
+    struct vt_tx_order p;
+
+    start(2);
+    p = order_of(VT_SIDE_SELL, 100, "30");
+    p.base = low;
+    p.quote = high;
+    ck_assert_uint_eq(send_record(1, VT_TX_ORDER, &p), VT_TX_BAD_PAIR);
+    box.rules->version = 3;
+    if (_i == 0) {
+        ck_assert_uint_eq(send_record(1, VT_TX_ORDER, &p), VT_TX_DONE);
+    }
+    offer(2, VT_SIDE_BUY, 4000, "0.025");
+    if (_i == 1) {
+        ck_assert_uint_eq(send_record(1, VT_TX_ORDER, &p), VT_TX_BAD_PAIR);
+        ck_assert_uint_eq(set_terms(0, &low, &high, "0", 0), VT_TX_DONE);
+        ck_assert_uint_eq(send_record(1, VT_TX_ORDER, &p), VT_TX_DONE);
+    }
+    /* A payment takes the cheaper of the two markets. */
+    ck_assert_uint_eq(pay(100, &low, 9000), VT_TX_DONE);
+    ck_assert_uint_eq(result, 3000);
+    ck_assert_uint_eq(pay(100, &low, 9000), VT_TX_DONE);
+    ck_assert_uint_eq(result, 4000);
+    end();
+}
+END_TEST
+
+START_TEST(the_issuer_or_the_governors_set_the_terms)
+{
+    const struct vt_view symbol = vt_view_str("OWN");
+    struct vt_market market;
+    struct vt_hash own;
+
+    start(2);
+    ck_assert_uint_eq(set_terms(0, &high, &low, "1", 1), VT_TX_UNKNOWN_KIND);
+    box.rules->version = 3;
+    ck_assert_uint_eq(send_record(1, VT_TX_ASSET_REGISTER,
+                                  &(struct vt_tx_asset_register){
+                                      .symbol = symbol, .name = symbol}),
+                      VT_TX_DONE);
+    vt_asset_id(&box.people[1], symbol, &own);
+    ck_assert_uint_eq(set_terms(1, &high, &own, "1", 1),
+                      VT_TX_NOT_MARKET_OWNER);
+    ck_assert_uint_eq(set_terms(1, &own, &own, "1", 1), VT_TX_BAD_PAIR);
+    ck_assert_uint_eq(set_terms(1, &own, &(struct vt_hash){{9}}, "1", 1),
+                      VT_TX_NO_ASSET);
+    ck_assert_uint_eq(set_terms(1, &own, &high, "1.00000001", 1),
+                      VT_TX_BAD_PRICE);
+    ck_assert_uint_eq(set_terms(0, &high, &low, "1", 1), VT_TX_DONE);
+    ck_assert_uint_eq(set_terms(1, &own, &high, "1", 1), VT_TX_DONE);
+    /* The first order of an older market must not reuse a number. */
+    offer(1, VT_SIDE_SELL, 10, "2");
+    ck_assert_uint_eq(set_terms(0, TOKEN, &own, "1", 1), VT_TX_DONE);
+    ck_assert_int_eq(vt_market_get(box.state, TOKEN, &own, &market), VT_OK);
+    ck_assert_uint_eq(market.number, 3);
+    end();
+}
+END_TEST
+
+START_TEST(the_terms_bind_what_rests)
+{
+    struct vt_tx_order p;
+    uint64_t ask;
+
+    start(2);
+    offer(1, VT_SIDE_SELL, 9, "1");
+    box.rules->version = 3;
+    /* The default is a millionth of a whole unit, which has 8 decimal places.
+     */
+    ck_assert_uint_eq(try_order(1, VT_SIDE_SELL, 99, "7"),
+                      VT_TX_ORDER_BELOW_MINIMUM);
+    ck_assert_uint_eq(try_order(2, VT_SIDE_SELL, 100, "7"), VT_TX_DONE);
+    ck_assert_uint_eq(set_terms(0, &high, &low, "0.5", 10), VT_TX_DONE);
+    ck_assert_uint_eq(try_order(1, VT_SIDE_SELL, 10, "2.1"),
+                      VT_TX_ORDER_OFF_TICK);
+    ck_assert_uint_eq(try_order(1, VT_SIDE_SELL, 9, "2"),
+                      VT_TX_ORDER_BELOW_MINIMUM);
+    ask = offer(1, VT_SIDE_SELL, 10, "2");
+    p = order_of(VT_SIDE_BUY, 2, "2.1");
+    p.type = VT_ORDER_MARKET;
+    ck_assert_uint_eq(send_record(TAKER, VT_TX_ORDER, &p), VT_TX_DONE);
+    EXPECT_EVENT("\"cancelled\":\"9\",\"reason\":\"below_minimum\"");
+    EXPECT_EVENT("\"cancelled\":\"8\",\"reason\":\"below_minimum\"");
+    ck_assert_uint_eq(left_of(1, ask), 0);
+    ck_assert_uint_eq(balance(1, &high), FUNDS - 2);
+    end();
+}
+END_TEST
+
+START_TEST(books_from_version_2_go_on)
+{
+    uint64_t ask;
+
+    start(2);
+    flood(1, order_of(VT_SIDE_SELL, 1, "2"), 100);
+    ask = offer(2, VT_SIDE_SELL, 5000, "3");
+    ck_assert_uint_eq(pay(1000, &high, 3000), VT_TX_NO_LIQUIDITY);
+    upgrade();
+    ck_assert_uint_eq(pay(1000, &high, 3000), VT_TX_DONE);
+    ck_assert_uint_eq(pay(3500, &high, 10500), VT_TX_DONE);
+    ck_assert_uint_eq(send_record(2, VT_TX_ORDER_CANCEL, &ask), VT_TX_DONE);
+    ck_assert_uint_eq(balance(2, &high), FUNDS - 4500);
+    ck_assert_uint_eq(pay(100, &high, 3000), VT_TX_NO_LIQUIDITY);
+    end();
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const tests[] = {
+        a_taker_keeps_its_limit_after_rounding,
+        a_tiny_remainder_gives_way_to_a_larger_order,
+        nobody_cancels_a_large_order_by_rounding,
+        small_orders_use_up_none_of_the_trades_that_a_payment_needs,
+        the_rounding_of_small_orders_makes_no_payment_dearer,
+        expired_orders_that_wait_for_their_timers_hide_nothing,
+        an_account_does_not_trade_with_itself,
+        every_order_that_is_read_costs_gas,
+        the_issuer_or_the_governors_set_the_terms,
+        the_terms_bind_what_rests,
+        books_from_version_2_go_on};
+    Suite *suite = suite_create("markets");
+    TCase *loops = tcase_create("cases");
+
+    VT_SUITE_ADD(suite, "rules", tests);
+    tcase_set_timeout(loops, 120);
+    tcase_add_test(loops,
+                   random_orders_keep_their_limits_and_account_for_every_unit);
+    tcase_add_loop_test(loops, no_number_of_small_orders_hides_a_large_one, 0,
+                        2);
+    tcase_add_loop_test(loops, void_pegged_orders_hide_nothing, 0, 2);
+    tcase_add_loop_test(loops, an_order_that_is_cut_short_says_so, 2, 4);
+    tcase_add_loop_test(
+        loops, the_first_order_chooses_the_direction_but_binds_nobody, 0, 2);
+    suite_add_tcase(suite, loops);
+    return vt_suite_run(suite);
+}
