@@ -220,6 +220,8 @@ struct vt_chain_status {
     /* In force in this epoch; immutable, and valid as long as the chain. */
     const struct vt_chain_config *config;
     const struct vt_rules *rules;
+    const struct vt_electorate *electorate; /* NULL in a light node */
+    uint64_t envelope_max; /* bytes of a transaction besides its payload */
     uint64_t epoch, epoch_start;         /* first height of this epoch */
     struct vt_switch switching;          /* phase 0: none under way; no spec */
     char switch_engine[33];              /* stem of the one that is to come */

@@ -193,13 +193,16 @@ uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
 static uint32_t run_hook(struct vt_exec *x, const struct vt_dispatch *d,
                          vt_payload_hook *hook)
 {
-    const uint32_t code =
+    uint32_t code =
         d->type->permit == NULL ? VT_TX_DONE : d->type->permit(x, d->tx);
 
     if (code != VT_TX_DONE) {
         return code;
     }
-    return d->is_decoded ? hook(x, d->tx, &d->payload) : VT_TX_BAD_PAYLOAD;
+    code = d->is_decoded ? hook(x, d->tx, &d->payload) : VT_TX_BAD_PAYLOAD;
+    code = code == VT_TX_DONE ? x->refusal : code;
+    x->refusal = VT_TX_DONE;
+    return code;
 }
 
 static uint32_t execute(struct vt_exec *x, const struct vt_dispatch *d)

@@ -15,6 +15,7 @@
 #include "ledger/ending.h"
 #include "ledger/hold.h"
 #include "ledger/rules.h"
+#include "ledger/rules_change.h"
 
 #define VT_LEDGER_MODULES_MAX 32u
 
@@ -35,6 +36,9 @@ struct vt_exec {
     struct vt_address payer; /* of the current transaction's fee */
     /* A failed transaction is rolled back to here, just after its fee. */
     size_t savepoint;
+    /* Set by a function that cannot return a code. The hook that called it then
+     * fails with this code. */
+    uint32_t refusal;
     /* The hooks fill in what the current transaction burned and its gas. */
     struct vt_receipt receipt;
     struct vt_buf result;   /* stored with the receipt, which has its hash */
@@ -60,6 +64,7 @@ struct vt_tx_type {
     uint32_t since;             /* the rule version that introduced it */
     uint32_t flags;             /* enum vt_kind_flag */
     enum vt_ledger_kind ledger; /* whose retention it follows */
+    const char *summary;        /* NULL, or its proposal's text with {FIELD}s */
     vt_charge_hook *charge;
     /* VT_TX_DONE waives the minimum fee. */
     vt_payload_hook *waive_fee;
@@ -126,6 +131,7 @@ struct vt_ledger_module {
     const char *name;
     uint32_t since;
     vt_configure_hook *configure;
+    vt_check_rules_hook *check_rules; /* see rules_change.h */
     vt_prefetch_hook *prefetch;
     vt_end_block_hook *end_block;
     vt_standing_hook *standing; /* ending.h describes these two */

@@ -67,6 +67,7 @@ static vt_status read_economy(const struct vt_chain_config *config,
     r->is_subchain = config->parent[0] != '\0';
     r->interval_ns = config->block_interval_ns;
     r->fee_min = vt_amount_u64(config->fee_min);
+    r->tx_max = config->tx_max_bytes;
     r->request_memory_ms = config->request_memory_ns / 1000000;
     r->gas_price = config->gas_price;
     r->block_gas = config->block_gas;

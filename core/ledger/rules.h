@@ -24,6 +24,7 @@ struct vt_rules {
     uint64_t interval_ns; /* one emission slot */
     uint64_t slots;       /* of the whole emission */
     struct vt_amount fee_min;
+    uint64_t tx_max; /* bytes; the mempool enforces it */
     uint64_t request_memory_ms;
     uint64_t gas_price;           /* smallest units of the gas asset */
     uint64_t block_gas;           /* all calls of a block together */

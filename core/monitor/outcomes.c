@@ -245,10 +245,32 @@ void vt_contract_review(struct vt_monitor *m, const struct vt_address *contract)
     vt_state_unref(view.state);
 }
 
+/* A vote by id can be the one that pauses or resumes a contract. */
+static void review_vote(struct vt_monitor *m, uint64_t id)
+{
+    const struct vt_chain_view view = vt_view_get(m);
+    struct vt_proposal_entry proposal;
+    struct vt_tx_manage manage;
+    struct vt_view payload;
+
+    if (vt_proposal_entry_get(view.state, id, &proposal) == VT_OK &&
+        proposal.kind == VT_TX_MANAGE &&
+        vt_proposal_payload_get(view.state, id, &payload) == VT_OK &&
+        vt_tx_manage_decode(payload, &manage) == VT_OK) {
+        vt_contract_review(m, &manage.contract);
+    }
+    vt_state_unref(view.state);
+}
+
 void vt_manage_review(struct vt_monitor *m, const struct vt_tx *tx)
 {
+    struct vt_tx_proposal_vote vote;
     struct vt_tx_manage manage;
 
+    if (tx->kind == VT_TX_PROPOSAL_VOTE &&
+        vt_tx_proposal_vote_decode(tx->payload, &vote) == VT_OK) {
+        review_vote(m, vote.proposal);
+    }
     if (tx->kind == VT_TX_MANAGE &&
         vt_tx_manage_decode(tx->payload, &manage) == VT_OK) {
         vt_contract_review(m, &manage.contract);

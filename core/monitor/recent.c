@@ -88,6 +88,7 @@ static int concerns_contracts(const struct vt_block *block)
 {
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         if (block->txs[i].kind == VT_TX_MANAGE ||
+            block->txs[i].kind == VT_TX_PROPOSAL_VOTE ||
             vt_tx_has_flag(&block->txs[i], VT_KIND_METERED)) {
             return 1;
         }

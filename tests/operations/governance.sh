@@ -112,10 +112,54 @@ takes_effect
 same "$(value_of governors.alice)|$(value_of chain.fee_min)" "|5" "what is left"
 refused not_governor chain.fee_min=0
 
+echo "== old rules only warn, and have no proposals"
+require on_node 1 chain set main fees.transfer=900000000000000000 --key carol \
+    --dry-run
+has "$err" "warning: this fees.transfer would break payments"
+expect 1 on_node 1 proposal list main
+has "$err" "chain upgrade main --rules 3"
+
 echo "== the next rule version keeps the parameters"
 require on_node 1 chain upgrade main --rules 3 --key carol
 takes_effect
 expect 0 chain_is 1 ".rules == 3 and .chain_id == \"$id\""
+
+echo "== proposals"
+require on_node 1 chain set main "governors.alice=$alice" "governors.bob=$bob" \
+    --key carol --json
+same "$(json '[.took_effect, .proposal.id, .proposal.state] | join(" ")')" \
+    "false 1 scheduled" "a change that has passed"
+takes_effect
+require on_node 1 registrars set main "$bob" --key carol
+has "$out" "1 of 2 votes, proposal 2, open until 20"
+require on_node 1 proposal vote main 2 --against --key bob --json
+same "$(json '[.proposal.votes[].choice] | join(" ")')" "approve against" votes
+require on_node 1 registrars show main --json
+same "$(json .proposed.agreed)" 1 "the pending change of the registrars"
+require on_node 1 proposal list main --pending
+has "$out" "open" "1 of 2" "set the registrars to $bob"
+require on_node 1 proposal vote main 2 --key alice
+has "$out" "took effect, proposal 2"
+require on_node 1 proposal show main 1
+has "$out" "governors.bob=$bob" "took effect" "$carol"
+require on_node 1 proposal list main --count 1 --before 3 --json
+same "$(json '[.items[].id, .next] | join(" ")')" "2 2" "a page"
+expect 1 on_node 1 proposal vote main 2 --withdraw --key alice
+has "$err" proposal_closed
+expect 1 on_node 1 proposal show main 9
+expect 4 on_node 1 proposal vote main first --key alice
+expect 1 on_node 1 chain set main fees.transfer=900000000000000000 --key carol
+has "$err" "would break payments" "the largest value that works is"
+
+echo "== a governor cannot obstruct their removal"
+require on_node 1 chain set main governors.bob= --key bob --at +900000
+require on_node 1 chain set main governors.bob= --key carol --at +300
+require on_node 1 chain set main chain.fee_min=6 --key bob
+require on_node 1 chain set main governors.bob= --key alice
+has "$out" "scheduled, proposal 4"
+takes_effect
+require on_node 1 proposal list main --count 3 --json
+same "$(json '[.items[].state] | join(" ")')" "superseded applied withdrawn" states
 
 echo "== a restart, a new node and a light client"
 stop_node TERM 1

@@ -14,8 +14,7 @@ fi
 
 # These expose the known faults of docs/simulator.md.
 faulty='archive expect-attestation
-recover register-lookalike replace-dead-validator
-vote-feeder vote-pause vote-registrar'
+recover register-lookalike replace-dead-validator'
 
 # A build may lack optional modules.
 vtchain sim --workload list 2>/dev/null | awk '{ print $2 }' >generators

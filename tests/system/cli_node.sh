@@ -205,6 +205,7 @@ sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     /-validator /s/$/ --dry-run/
     /tx compound /d
     /account \(holds\|statement\) /d
+    /^vtchain proposal /d
     /\(asset\|contract\) list/d
     /^vtchain settlement /{/ \(list\|proof\)/!d}
     /^vtchain \(file\|data-node\) /d

@@ -94,6 +94,8 @@ void vt_chain_get_status(const struct vt_chain *chain,
     out->final_time_ms = chain->ctx.tip.time_ms;
     out->config = chain->epochs.current->config;
     out->rules = chain->epochs.current->rules;
+    out->electorate = &chain->epochs.current->electorate;
+    out->envelope_max = vt_epoch_envelope_max(chain->epochs.current);
     out->epoch = chain->epochs.current->cs.epoch;
     out->epoch_start = chain->epochs.current->cs.start_height;
     tell_switch(chain, out);

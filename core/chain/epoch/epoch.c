@@ -185,6 +185,20 @@ static int has_need(const struct vt_epoch *e, const char *id)
     return 0;
 }
 
+uint64_t vt_epoch_envelope_max(const struct vt_epoch *e)
+{
+    const uint64_t other_fields = 115; /* of version 3, with a request id */
+    uint64_t most = 0;
+
+    for (uint32_t i = 0; i < e->schemes->count; i++) {
+        const struct vt_signature *scheme = e->schemes->scheme[i];
+        const uint64_t size = (uint64_t)scheme->pk_len + scheme->sig_max;
+
+        most = size > most ? size : most;
+    }
+    return other_fields + most;
+}
+
 uint64_t vt_epoch_tx_max(const struct vt_epoch *e, const struct vt_tx *tx)
 {
     const uint64_t limit = e->config->tx_max_bytes;

@@ -68,6 +68,9 @@ void vt_epoch_free(struct vt_epoch *epoch);
 /* Bytes a transaction may have to become final in this epoch: what fits into no
  * batch would wait for ever. */
 uint64_t vt_epoch_tx_max(const struct vt_epoch *epoch, const struct vt_tx *tx);
+/* The most bytes that a transaction with one signature has besides its payload.
+ */
+uint64_t vt_epoch_envelope_max(const struct vt_epoch *epoch);
 /* A seal in the form for headers and strangers, appended to out: shorter where
  * the epoch's engine and scheme can, else as it is. */
 vt_status vt_epoch_shorten(const struct vt_epoch *epoch, uint64_t height,

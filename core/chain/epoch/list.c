@@ -218,9 +218,13 @@ vt_status vt_epochs_try_next(const struct vt_epochs *epochs, uint64_t at,
         status = try_engine(next, err);
     }
     if (status == VT_OK && next->amended != NULL) {
-        status = vt_amendment_check(epochs->current->rules, next->rules,
-                                    &next->electorate, epochs->ctx->tip.state,
-                                    epochs->ctx->tip.time_ms, err);
+        status = vt_amendment_check(
+            &(struct vt_rules_change){.before = epochs->current->rules,
+                                      .after = next->rules,
+                                      .now = &next->electorate,
+                                      .time_ms = epochs->ctx->tip.time_ms,
+                                      .envelope = vt_epoch_envelope_max(next)},
+            epochs->ctx->tip.state, err);
     }
     if (status != VT_OK) {
         vt_epoch_free(next);

@@ -86,6 +86,8 @@ struct vt_amount vt_economy_emission(const struct vt_rules *rules,
 /* All gas that exists after a block of this time, in accounts and in escrow. */
 struct vt_amount vt_economy_gas_supply(const struct vt_rules *rules,
                                        int64_t time_ms);
+/* The highest price beyond the minimum fee that all of that gas could pay. */
+uint64_t vt_economy_price_max(const struct vt_rules *rules, int64_t time_ms);
 
 /* A `history` of the schema: the asset that the sender registers. */
 void vt_concerns_new_asset(const struct vt_concerns *d, struct vt_view symbol);

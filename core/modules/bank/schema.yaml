@@ -6,7 +6,7 @@ help: >-
   after s of N block intervals, floor(mintable * s / N) of the gas asset has been minted.
   The token's id is 32 zero bytes, the gas asset's is 01 and 31 zero bytes, and a registered asset's
   is H("VTC/asset/1", issuer, symbol).
-hooks: [configure, prefetch, end_block, holds, held_asset, invariants]
+hooks: [configure, prefetch, end_block, holds, held_asset, invariants, check_rules]
 limits: {VT_MEMO_MAX: 256, VT_ASSET_NAME_MAX: 32}
 
 params:

@@ -6,7 +6,7 @@
 #include "api/methods.h"
 #include "base/bytes.h"
 #include "modules/certificates/certificates.h"
-#include "modules/governance/governance.h"
+#include "modules/governance/proposal.h"
 
 static void put_revoked(struct vt_answer *a, const struct vt_hash *id,
                         const struct vt_certificate *c)
@@ -46,6 +46,10 @@ void vt_compute_chain_registrars(struct vt_answer *a,
                                  const struct vt_args *args)
 {
     const struct vt_state *state = args->snap->state;
+    const struct vt_chain_status *status = &args->snap->status;
+    const struct vt_polling polling = {
+        vt_answer_store(a), status->rules, status->electorate,
+        status->executed_height + 1, status->final_time_ms};
     struct vt_tx_registrars p;
     struct vt_motion motion;
 
@@ -54,7 +58,8 @@ void vt_compute_chain_registrars(struct vt_answer *a,
         return;
     }
     vt_tx_registrars_describe(&a->d, &p);
-    if (vt_registrars_next_get(state, &motion) != VT_OK ||
+    (void)vt_registrars_next_get(state, &motion);
+    if (!vt_motion_leading(&polling, VT_TX_REGISTRARS, &motion) ||
         vt_tx_registrars_decode(motion.payload, &p) != VT_OK) {
         vt_json_put_null(&a->json, "proposed");
         return;

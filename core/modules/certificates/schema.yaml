@@ -28,6 +28,7 @@ transactions:
   registrars:
     help: Approve a new set of registrars. It applies as soon as enough governors have sent it.
     kind: 13
+    summary: "set the registrars to {registrars}"
     hooks: [admit]
     fields:
       list: {type: list, of: address_item, count: count, length: u8, max: VT_REGISTRARS_MAX, ascending: true, json: registrars, help: The registrars.}

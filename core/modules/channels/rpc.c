@@ -4,7 +4,7 @@
  */
 #include "api/methods.h"
 #include "modules/channels/channels.h"
-#include "modules/governance/governance.h"
+#include "modules/governance/proposal.h"
 
 static void put_policy(struct vt_answer *a, struct vt_view policy)
 {
@@ -17,6 +17,10 @@ static void put_policy(struct vt_answer *a, struct vt_view policy)
 
 void vt_compute_chain_channel(struct vt_answer *a, const struct vt_args *args)
 {
+    const struct vt_chain_status *status = &args->snap->status;
+    const struct vt_polling polling = {
+        vt_answer_store(a), status->rules, status->electorate,
+        status->executed_height + 1, status->final_time_ms};
     struct vt_motion motion;
     struct vt_view policy;
 
@@ -25,7 +29,8 @@ void vt_compute_chain_channel(struct vt_answer *a, const struct vt_args *args)
         return;
     }
     put_policy(a, policy);
-    if (vt_channel_next_get(args->snap->state, &motion) != VT_OK) {
+    (void)vt_channel_next_get(args->snap->state, &motion);
+    if (!vt_motion_leading(&polling, VT_TX_CHANNEL, &motion)) {
         vt_json_put_null(&a->json, "proposed");
         return;
     }

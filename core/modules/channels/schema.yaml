@@ -22,6 +22,7 @@ transactions:
   channel:
     help: Approve a new read access policy. It applies as soon as enough governors have sent it.
     kind: 20
+    summary: "set read access to {access}, with organisations {organisations}, roles {roles} and certificates {certificates}"
     hooks: [admit]
     flags: [participant]
     valid: p->is_listed || p->organisations_count + p->roles_count + p->certificates_count == 0

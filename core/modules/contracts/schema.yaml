@@ -9,7 +9,7 @@ help: >-
   changes to undo, and bytes of output, of event data and of results. A failed call has no effect but its fee.
 ledger: contract
 uses: [bank, governance, certificates]
-hooks: [release, merge, end_block, standing]
+hooks: [release, merge, end_block, standing, check_rules]
 limits:
   VT_RUN_DEPTH_MAX: 16
   VT_RUN_SLOTS_MAX: 4096
@@ -121,6 +121,7 @@ transactions:
       cancel the contract's orders, and the governors' resumption also ends the pause of an immutable contract's former owner.
     since: 2
     kind: 35
+    summary: "{act} contract {contract}"
     hooks: [admit]
     valid: p->act != VT_MANAGE_RETIRE || !p->as_governor
     fields:

@@ -13,7 +13,8 @@
 #include <strings.h>
 
 uint32_t vt_custody_approve(struct vt_exec *x, const struct vt_tx *tx,
-                            size_t savepoint, uint32_t code)
+                            struct vt_view topic, size_t savepoint,
+                            uint32_t code)
 {
     struct vt_motion motion;
 
@@ -24,10 +25,13 @@ uint32_t vt_custody_approve(struct vt_exec *x, const struct vt_tx *tx,
         return code;
     }
     vt_custody_motion_load(x->store, tx->kind, &motion);
-    if (vt_motion_approve(x, tx, &motion)) {
+    if (vt_motion_approve_on(x, tx, topic, &motion)) {
         vt_custody_motion_delete(x->store, tx->kind);
     } else {
+        /* The rollback also undoes the vote, so it is cast again. */
         vt_store_rollback(x->store, savepoint);
+        vt_custody_motion_load(x->store, tx->kind, &motion);
+        (void)vt_motion_approve_on(x, tx, topic, &motion);
         vt_custody_motion_save(x->store, tx->kind, &motion);
     }
     return VT_TX_DONE;
@@ -97,7 +101,8 @@ uint32_t vt_custody_network_execute(struct vt_exec *x, const struct vt_tx *tx,
 {
     const size_t savepoint = vt_store_savepoint(x->store);
 
-    return vt_custody_approve(x, tx, savepoint, set_network(x, p));
+    return vt_custody_approve(x, tx, vt_view_str(p->network.name), savepoint,
+                              set_network(x, p));
 }
 
 static int has_duplicates(const struct vt_tx_custody_vault *p)
@@ -166,8 +171,11 @@ uint32_t vt_custody_vault_execute(struct vt_exec *x, const struct vt_tx *tx,
                                   const struct vt_tx_custody_vault *p)
 {
     const size_t savepoint = vt_store_savepoint(x->store);
+    uint8_t network[4];
 
-    return vt_custody_approve(x, tx, savepoint, add_vault(x, p));
+    vt_put_u32(network, p->network);
+    return vt_custody_approve(x, tx, vt_view_of(network, sizeof network),
+                              savepoint, add_vault(x, p));
 }
 
 /* Operators compare tokens as text, so each has one spelling. */
@@ -238,7 +246,8 @@ uint32_t vt_custody_asset_execute(struct vt_exec *x, const struct vt_tx *tx,
     /* Only a governor may make the node scan all assets. */
     return vt_require_governor(x, tx) != VT_TX_DONE
                ? VT_TX_NOT_GOVERNOR
-               : vt_custody_approve(x, tx, savepoint, set_asset(x, p));
+               : vt_custody_approve(x, tx, p->symbol, savepoint,
+                                    set_asset(x, p));
 }
 
 static uint32_t resume(struct vt_exec *x, const struct vt_tx_custody_resume *p)
@@ -266,6 +275,13 @@ uint32_t vt_custody_resume_execute(struct vt_exec *x, const struct vt_tx *tx,
                                    const struct vt_tx_custody_resume *p)
 {
     const size_t savepoint = vt_store_savepoint(x->store);
+    struct vt_outside_asset asset;
+    uint8_t pause[VT_HASH_LEN + 8];
 
-    return vt_custody_approve(x, tx, savepoint, resume(x, p));
+    /* Votes to end one pause do not count for the next. */
+    vt_outside_asset_load(x->store, &p->asset, &asset);
+    memcpy(pause, p->asset.b, VT_HASH_LEN);
+    vt_put_u64(pause + VT_HASH_LEN, asset.pauses);
+    return vt_custody_approve(x, tx, vt_view_of(pause, sizeof pause), savepoint,
+                              resume(x, p));
 }

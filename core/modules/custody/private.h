@@ -59,9 +59,11 @@ void vt_progress_reset(struct vt_custody *c);
 /* ---- govern.c ------------------------------------------------------------ */
 
 /* Adds a governor's approval of a change that gave `code`. Undoes what was
- * written since the savepoint, unless this is the approval that it lacked. */
+ * written since the savepoint, unless this is the approval that it lacked.
+ * Changes of one kind with the same `topic` exclude each other. */
 uint32_t vt_custody_approve(struct vt_exec *x, const struct vt_tx *tx,
-                            size_t savepoint, uint32_t code);
+                            struct vt_view topic, size_t savepoint,
+                            uint32_t code);
 
 /* ---- funds.c ------------------------------------------------------------- */
 

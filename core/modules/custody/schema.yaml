@@ -5,7 +5,7 @@ help: >-
   zero bytes and a two, which has no key. Its supply and its waiting deposits always add up to what the vaults hold.
 since: 2
 uses: [bank, governance]
-hooks: [holds, list_holds, invariants]
+hooks: [holds, list_holds, invariants, check_rules]
 node: [monitor]
 limits:
   VT_NETWORKS_MAX: 32
@@ -113,6 +113,7 @@ transactions:
   custody_network:
     help: Approve an outside ledger, as a governor. Only the depth of an existing one can change.
     kind: 57
+    summary: "set the outside ledger {network}, read from block {from_block}"
     flags: [rehearsed]
     fields:
       network: {type: record, of: outside_network, help: The ledger.}
@@ -120,6 +121,7 @@ transactions:
   custody_vault:
     help: Approve a network's next vault, as a governor. Its operators take over.
     kind: 58
+    summary: "give network {network} a vault for which {threshold} of these operators sign: {operators}"
     flags: [rehearsed]
     valid: p->threshold <= p->operator_count
     fields:
@@ -130,6 +132,7 @@ transactions:
   custody_asset:
     help: Approve an outside asset, as a governor. Only the fee and the limits of an existing one can change.
     kind: 59
+    summary: "set outside asset {symbol} of network {network}, with the minimum {amount_min}, the withdrawal fee {withdrawal_fee} and the daily limit {daily_max}"
     flags: [rehearsed]
     fields:
       network: {type: u32, help: The number of the network.}
@@ -149,6 +152,7 @@ transactions:
   custody_resume:
     help: Approve the end of a pause, as a governor.
     kind: 61
+    summary: "resume outside asset {asset}, and read {rescan} blocks again"
     flags: [rehearsed]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
@@ -181,6 +185,7 @@ transactions:
   withdraw_cancel:
     help: Cancel a withdrawal that has not started, as its owner or a governor.
     kind: 65
+    summary: "abandon payout {number} of {owner}"
     flags: [action, rehearsed]
     fields:
       owner: {type: address, history: address, help: Its owner.}

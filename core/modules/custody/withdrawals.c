@@ -179,7 +179,7 @@ static uint32_t abandon(struct vt_exec *x, const struct vt_tx *tx,
     if (code == VT_TX_DONE) {
         code = vt_payout_end(x, c, payout, VT_PAYOUT_CANCELLED);
     }
-    return vt_custody_approve(x, tx, savepoint, code);
+    return vt_custody_approve(x, tx, tx->payload, savepoint, code);
 }
 
 uint32_t vt_withdraw_cancel_execute(struct vt_exec *x, const struct vt_tx *tx,

@@ -6,7 +6,7 @@ help: >-
   beyond its limit. Each trade is an event of the market's address.
 since: 2
 uses: [bank, governance, contracts, rates]
-hooks: [holds, list_holds, held_asset, notice, end_block]
+hooks: [holds, list_holds, held_asset, notice, end_block, check_rules]
 limits: {VT_MATCHES_MAX: 32, VT_REMOVALS_MAX: 16, VT_ORDER_READS_MAX: 512, VT_SPREAD_MAX: 5000, VT_CANDLES_KEPT: 1000,
   VT_TRADES_KEPT: 100, VT_CANCELS_AT_ONCE: 32, VT_CANCELS_PER_BLOCK: 256}
 
@@ -66,6 +66,7 @@ transactions:
       when enough of them have sent the same payload.
     since: 3
     kind: 113
+    summary: "give the market of {base} in {quote} the tick {tick} and the minimum {minimum}"
     hooks: [admit]
     fields:
       base: {type: hash, history: asset, help: The id of the asset that is bought and sold.}

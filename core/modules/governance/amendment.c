@@ -9,8 +9,12 @@
 #include "base/utf8.h"
 #include "ledger/rules.h"
 #include "modules/bank/bank.h"
+#include "modules/governance/internal.h"
 
 #include <string.h>
+
+/* For a switch's other fields, one more validator, or a short amendment. */
+#define SWITCH_ROOM 256u
 
 /* No consensus plugin can take these options, because they open a section. */
 static const char opening[] = "[chain]\nrules = ";
@@ -89,6 +93,10 @@ static vt_status check_governors(const struct vt_rules *before,
     for (uint32_t i = 0; i < after->governor_count; i++) {
         struct vt_account account;
 
+        /* Two spellings of one address are one governor. */
+        if (vt_governor_index(after, now, &after->governors[i]) != i) {
+            continue;
+        }
         (void)vt_account_get(state, &after->governors[i], &account);
         proven +=
             account.nonce > 0 ||
@@ -118,15 +126,31 @@ static vt_status check_fee(const struct vt_rules *after, int64_t time_ms,
                             text, after->gas_name);
 }
 
-vt_status vt_amendment_check(const struct vt_rules *before,
-                             const struct vt_rules *after,
-                             const struct vt_electorate *now,
-                             const struct vt_state *state, int64_t time_ms,
-                             struct vt_err *err)
+vt_status vt_amendment_check(struct vt_rules_change *change,
+                             const struct vt_state *state, struct vt_err *err)
 {
-    const vt_status status = check_governors(before, after, now, state, err);
+    const struct vt_rules *before = change->before;
+    const struct vt_rules *after = change->after;
+    vt_status status = check_governors(before, after, change->now, state, err);
 
-    return status == VT_OK && vt_amount_cmp(after->fee_min, before->fee_min) > 0
-               ? check_fee(after, time_ms, err)
+    if (status == VT_OK && vt_amount_cmp(after->fee_min, before->fee_min) > 0) {
+        status = check_fee(after, change->time_ms, err);
+    }
+    return status == VT_OK && after->version >= VT_RULES_PROPOSALS
+               ? vt_rules_change_check(change, state, err)
                : status;
+}
+
+void vt_governance_check_rules(struct vt_rules_change *change)
+{
+    /* A member is a name and a key with their lengths, and a weight. */
+    const uint64_t member_fields = 16;
+    const struct vt_electorate *now = change->now;
+    uint64_t size = SWITCH_ROOM;
+
+    for (uint32_t i = 0; i < now->count; i++) {
+        size += member_fields + strlen(now->names[i]) + now->keys[i].len;
+    }
+    vt_change_needs_payload(change, size,
+                            "the governors' changes of validators");
 }

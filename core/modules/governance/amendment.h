@@ -12,6 +12,7 @@
 #ifndef VT_MODULES_GOVERNANCE_AMENDMENT_H
 #define VT_MODULES_GOVERNANCE_AMENDMENT_H
 
+#include "ledger/rules_change.h"
 #include "modules/governance/governance.h"
 
 /* The first rule version that has amendments. */
@@ -27,12 +28,10 @@ vt_status vt_amendment_add(struct vt_view assignment, struct vt_buf *out,
                            struct vt_err *err);
 
 /* Returns VT_E_INVALID with the reason if the chain could not be used or
- * governed after a change from `before` to `after`. The answer depends on the
- * state and its time, so it decides readiness and is not a consensus rule. */
-vt_status vt_amendment_check(const struct vt_rules *before,
-                             const struct vt_rules *after,
-                             const struct vt_electorate *now,
-                             const struct vt_state *state, int64_t time_ms,
-                             struct vt_err *err);
+ * governed after the change, or from rule version 3 if the change would break a
+ * running feature. The answer depends on the state and its time, so it decides
+ * readiness and is not a consensus rule. */
+vt_status vt_amendment_check(struct vt_rules_change *change,
+                             const struct vt_state *state, struct vt_err *err);
 
 #endif

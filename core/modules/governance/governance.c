@@ -6,6 +6,9 @@
 
 #include "base/bytes.h"
 #include "ledger/module.h"
+#include "modules/governance/voting.h"
+
+#include <string.h>
 
 uint32_t vt_governor_index(const struct vt_rules *rules,
                            const struct vt_electorate *now,
@@ -44,11 +47,15 @@ uint32_t vt_switch_count_bits(const uint8_t bits[VT_SWITCH_BITS])
     return count;
 }
 
-int vt_motion_approve(const struct vt_exec *x, const struct vt_tx *tx,
-                      struct vt_motion *motion)
+int vt_motion_approve_on(struct vt_exec *x, const struct vt_tx *tx,
+                         struct vt_view topic, struct vt_motion *motion)
 {
     const struct vt_electorate *now = &x->block.now;
 
+    if (x->rules->version >= VT_RULES_PROPOSALS) {
+        *motion = (struct vt_motion){0};
+        return vt_voting_decide(x, tx, topic);
+    }
     /* Governors may have other indexes in another epoch. */
     if (motion->epoch != now->epoch ||
         !vt_view_eq(motion->payload, tx->payload)) {
@@ -59,6 +66,27 @@ int vt_motion_approve(const struct vt_exec *x, const struct vt_tx *tx,
                       vt_governor_index(x->rules, now, &tx->sender));
     return vt_switch_count_bits(motion->approved) >=
            vt_approvals_needed(x->rules, now);
+}
+
+int vt_motion_approve(struct vt_exec *x, const struct vt_tx *tx,
+                      struct vt_motion *motion)
+{
+    const struct vt_record_type *type = vt_tx_type_find(tx->kind)->record;
+    union vt_any_record payload;
+    uint8_t topic[sizeof payload];
+    size_t len = 0;
+
+    (void)vt_record_decode(type, tx->payload, &payload);
+    for (uint32_t i = 0; i < type->field_count; i++) {
+        const struct vt_field_type *field = &type->fields[i];
+
+        if (field->layout == VT_LAYOUT_FIXED &&
+            vt_field_is_present(type, field, &payload)) {
+            memcpy(topic + len, payload.bytes + field->offset, field->size);
+            len += field->size;
+        }
+    }
+    return vt_motion_approve_on(x, tx, vt_view_of(topic, len), motion);
 }
 
 void vt_tx_switch_member(const struct vt_tx_switch *p, uint32_t i,

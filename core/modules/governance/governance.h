@@ -9,6 +9,9 @@
 #include "ledger/ledger.h"
 #include "modules/governance/schema.h"
 
+/* The first rule version in which decisions are proposals. */
+#define VT_RULES_PROPOSALS 3u
+
 /* Returns UINT32_MAX if the address is not a governor. */
 uint32_t vt_governor_index(const struct vt_rules *rules,
                            const struct vt_electorate *now,
@@ -17,10 +20,21 @@ uint32_t vt_approvals_needed(const struct vt_rules *rules,
                              const struct vt_electorate *now);
 /* Returns VT_TX_DONE or VT_TX_NOT_GOVERNOR. */
 uint32_t vt_require_governor(const struct vt_exec *x, const struct vt_tx *tx);
-/* Adds a governor's approval of tx->payload, which replaces a motion for any
- * other payload. Returns 1 if the motion has passed. */
-int vt_motion_approve(const struct vt_exec *x, const struct vt_tx *tx,
+/* Adds a governor's approval of tx->payload. Returns 1 if it passes with this
+ * approval, and the caller must then apply it.
+ *
+ * From VT_RULES_PROPOSALS on, the approval is a vote on a proposal, which this
+ * function writes to the store; do not roll that back. *motion is then emptied.
+ * The proposal's subject is the kind together with the payload's hashes and
+ * addresses. A refusal goes to x->refusal.
+ *
+ * Before that version, the caller stores *motion, and an approval replaces a
+ * motion for any other payload. */
+int vt_motion_approve(struct vt_exec *x, const struct vt_tx *tx,
                       struct vt_motion *motion);
+/* The same for the subject that consists of the kind and `topic`. */
+int vt_motion_approve_on(struct vt_exec *x, const struct vt_tx *tx,
+                         struct vt_view topic, struct vt_motion *motion);
 uint32_t vt_switch_count_bits(const uint8_t bits[VT_SWITCH_BITS]);
 
 static inline int vt_switch_bit(const uint8_t *bits, uint32_t i)

@@ -1,13 +1,22 @@
 # SPDX-License-Identifier: Apache-2.0
 help: >-
-  Epoch changes. Governors approve a switch by sending the same payload. It is then scheduled, and the
+  Proposals and epoch changes. From rule version 3, each decision of the governors is a proposal with recorded votes.
+  Governors approve a switch by sending the same payload. It is then scheduled, and the
   next validators report that they are ready. If more than two thirds of their weight is ready
   switch_freeze blocks before the end, the switch is sealed; otherwise it is cancelled. Until then
   the governors can replace or withdraw it. Without named governors, the validators govern.
 ledger: log
 uses: [bank]
-hooks: [end_block]
-limits: {VT_SWITCH_ENGINE_MAX: 32, VT_SWITCH_OPTIONS_MAX: 16384, VT_SWITCH_MEMBERS_MAX: 400, VT_SWITCH_BITS: 50}
+hooks: [end_block, check_rules, invariants]
+limits:
+  VT_SWITCH_ENGINE_MAX: 32
+  VT_SWITCH_OPTIONS_MAX: 16384
+  VT_SWITCH_MEMBERS_MAX: 400
+  VT_SWITCH_BITS: 50
+  VT_PROPOSAL_LIFETIME_MS: 604800000
+  VT_PROPOSAL_REPEAT_MS: 3600000
+  VT_SUPPORTED_MAX: 16
+  VT_FAILED_PAYLOAD_MAX: 1024
 
 records:
   switch_member:
@@ -22,6 +31,12 @@ records:
       epoch: {type: u64, help: The epoch in which the approvals count.}
       approved: {type: fixed, max: VT_SWITCH_BITS, help: One bit for each governor.}
       payload: {type: bytes, length: rest, max: VT_TX_MAX, help: The payload.}
+  recorded_vote:
+    help: A governor's latest vote on a proposal.
+    fields:
+      governor: {type: address, help: The governor.}
+      choice: {type: u8, values: {approve: 1, against: 2, withdraw: 3}, help: The vote.}
+      height: {type: u64, help: The block in which it was cast.}
 
 transactions:
   switch:
@@ -45,10 +60,19 @@ transactions:
     flags: [participant]
     fields:
       digest: {type: hash, help: 'H("VTC/switch/1", payload of the switch).'}
+  proposal_vote:
+    help: Vote on a proposal by its id, as a governor. An approval works like sending the proposal's own payload. It is free.
+    since: 3
+    kind: 108
+    hooks: [admit, waive_fee]
+    flags: [participant]
+    fields:
+      proposal: {type: u64, min: 1, help: The id of the proposal.}
+      choice: {type: u8, enum: vote_choice, values: {approve: 1, against: 2, withdraw: 3}, help: The vote; it replaces the sender's earlier one.}
 
 state:
   switch:
-    help: The pending switch.
+    help: The pending switch. From rule version 3, one that is only proposed is a copy of an open proposal.
     tag: 1
     domain: VTC/switchentry/1
     fields:
@@ -93,6 +117,111 @@ state:
     fields:
       epoch: {type: u64, help: The epoch.}
       random: {type: hash, help: 'H("VTC/beaconmix/1", previous value, contribution).'}
+  proposal_entry:
+    help: A proposal. It may still read `open` after its deadline.
+    since: 3
+    tag: 150
+    domain: VTC/proposal/1
+    key: {id: u64}
+    fields:
+      id: {type: u64, help: "Its id, from 1."}
+      state:
+        type: u8
+        enum: proposal_state
+        values: {open: 1, scheduled: 2, applied: 3, rejected: 4, withdrawn: 5, superseded: 6, expired: 7, cancelled: 8}
+        help: How far it has come.
+      kind: {type: u16, help: The kind of its transaction.}
+      digest: {type: hash, help: 'H("VTC/intent/1", kind, payload).'}
+      subject: {type: hash, help: What it decides. Proposals with the same subject exclude each other.}
+      proposer: {type: address, help: The governor who opened it.}
+      opened_height: {type: u64, help: The block in which it was opened.}
+      deadline_ms: {type: u64, help: The block time from which it cannot pass.}
+      deadline_height: {type: u64, help: "For a switch, the last block in which it can pass; otherwise 0."}
+      closed_ms: {type: u64, help: The time at which the voting ended; 0 while it is open.}
+      approvals: {type: u32, help: The approvals that counted at its last vote.}
+      needed: {type: u32, help: The approvals that it needed then.}
+      votes: {type: list, of: recorded_vote, count: vote_count, length: u16, max: VT_SWITCH_MEMBERS_MAX, help: "The votes, oldest first."}
+  proposal_payload:
+    help: What a proposal does. One that fails keeps its payload only up to 1 KiB.
+    since: 3
+    tag: 151
+    domain: VTC/proposalpayload/1
+    key: {id: u64}
+    fields:
+      payload: {type: bytes, length: rest, max: VT_TX_MAX, help: The payload of its transaction.}
+  proposal_count: {help: The number of proposals., since: 3, tag: 152, domain: VTC/proposals/1, default_zero: true, like: counter}
+  proposal_by_digest: {help: The id of the newest proposal with a payload., since: 3, tag: 153, domain: VTC/proposaldigest/1, key: {digest: hash}, like: counter}
+  last_decision: {help: The id of the proposal that passed last on a subject., since: 3, tag: 154, domain: VTC/lastdecision/1, key: {subject: hash}, like: counter}
+  pending_proposal:
+    help: A proposal that is open or scheduled.
+    since: 3
+    tag: 155
+    domain: VTC/pendingproposal/1
+    key: {id: u64}
+    ordered: true
+    in_index: true
+    fields:
+      id: {type: u64, help: Its id.}
+      kind: {type: u16, help: The kind of its transaction.}
+      subject: {type: hash, help: Its subject.}
+  supported_proposal:
+    help: The id of a proposal that a governor has approved, and that was open at that governor's last approval.
+    since: 3
+    tag: 156
+    domain: VTC/supportedproposal/1
+    key: {governor: address, id: u64}
+    ordered: true
+    in_index: true
+    like: counter
+
+api:
+  params:
+    proposal: {type: integer, help: the id of a proposal}
+    digest: {type: hash, help: "the `digest` of a proposal, 64 hexadecimal digits"}
+    pending: {type: bool, help: true for open and scheduled proposals only}
+  types:
+    governors_proposal: &governors_proposal
+      id: number The id of the proposal.
+      state: (open|scheduled|applied|rejected|withdrawn|superseded|expired|cancelled) How far it has come. Only `applied` means that it took effect.
+      kind: name The kind of its transaction.
+      summary: string What it does, in at most 400 bytes of English. It quotes untrusted text.
+      digest: hash The hash of its kind and payload, H("VTC/intent/1", kind, payload).
+      proposer: address The governor who opened it.
+      opened_height: number The block in which it was opened.
+      deadline_ms: number The time from which it cannot pass.
+      deadline_height? at?: number For a switch, the last block in which it can pass, and the last block before it takes effect.
+      approvals needed: number The approvals that count, and how many it needs. Both stay as they are once the voting has ended.
+      votes[]:
+        include: recorded_vote
+        counts: bool Whether the voter is a governor now.
+  methods:
+    proposal.list:
+      help: Lists the governors' proposals, newest first. It needs rule version 3.
+      compute: state
+      params: "[pending] [before_number] [page_size]"
+      result:
+        items: governors_proposal[] The proposals.
+        next: number|null The value of `before` for the next page, or null after the last.
+        height: number The height of the state that was read.
+    proposal.get:
+      help: Returns the proposal with an id, or else the newest one with a digest. It needs rule version 3.
+      compute: state
+      params: "[proposal] [digest]"
+      result:
+        proposal|null:
+          <<: *governors_proposal
+          payload?: hex The payload that its approvals sign; absent if it failed and had more than 1 KiB.
+          action?: action That payload, decoded.
+        height: number The height of the state that was read.
+    chain.check_params:
+      help: Checks whether a change of parameters would break a running feature. `ini` has the sections and keys to change.
+      access: submit
+      compute: state
+      params: ini
+      result:
+        valid: bool Whether the text is a well-formed change.
+        problem: text|null Why it is not, or else the feature that it would break and the nearest value that works.
+        height: number The height of the state that was read.
 
 commands:
   chain requirements:
@@ -139,3 +268,7 @@ errors:
   not_awaited: {code: 28, text: no scheduled switch awaits this node's readiness}
   switch_unable: {code: 40, text: this node cannot run the next epoch}
   no_switch: {code: 54, text: no switch is under way}
+  no_proposal: {code: 245, text: there is no proposal with this id}
+  proposal_closed: {code: 246, text: the voting on this proposal has ended}
+  no_vote: {code: 247, text: the sender has no vote on this proposal}
+  too_many_proposals: {code: 248, text: "a governor may approve 16 open proposals at a time: withdraw a vote first"}

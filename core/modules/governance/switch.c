@@ -6,9 +6,56 @@
 #include "modules/governance/amendment.h"
 #include "modules/governance/internal.h"
 #include "modules/governance/switch_rules.h"
+#include "modules/governance/voting.h"
 
 #define LEAD_MIN 16u /* blocks between the proposal and the freeze */
 #define DISTANCE_MAX UINT64_C(10000000)
+
+/* The subjects of switch proposals. A withdrawal is about the switch that is
+ * pending, so it must not outlive that one. */
+#define CHANGE vt_view_str("change")
+#define WITHDRAWAL vt_view_str("withdrawal")
+
+static int has_proposals(const struct vt_exec *x)
+{
+    return x->rules->version >= VT_RULES_PROPOSALS;
+}
+
+static void supersede(struct vt_exec *x, struct vt_view topic)
+{
+    if (has_proposals(x)) {
+        const struct vt_hash subject = vt_voting_subject(VT_TX_SWITCH, topic);
+
+        vt_voting_supersede(x, &subject);
+    }
+}
+
+/* Returns 1 if the switch has a proposal in this state. An election has none.
+ */
+static int load_proposal(struct vt_exec *x, struct vt_view spec,
+                         enum vt_proposal_state state,
+                         struct vt_proposal_entry *out)
+{
+    const struct vt_polling polling = vt_polling_of(x);
+
+    return has_proposals(x) &&
+           vt_proposal_find(x->store, VT_TX_SWITCH, spec, out) &&
+           vt_proposal_state_now(&polling, out) == state;
+}
+
+/* Gives the proposal of a scheduled switch its last state. */
+static void conclude(struct vt_exec *x, const struct vt_switch *sw,
+                     enum vt_proposal_state state)
+{
+    struct vt_proposal_entry proposal;
+
+    if (sw->phase >= VT_SWITCH_SCHEDULED) {
+        supersede(x, WITHDRAWAL);
+        if (load_proposal(x, sw->spec, VT_PROPOSAL_SCHEDULED, &proposal)) {
+            vt_voting_close(x, &proposal, state);
+        }
+    }
+}
 
 static struct vt_switch new_switch(struct vt_exec *x,
                                    enum vt_switch_phase phase, uint64_t at,
@@ -24,8 +71,16 @@ static struct vt_switch new_switch(struct vt_exec *x,
 
 void vt_switch_schedule(struct vt_exec *x, uint64_t at, struct vt_view spec)
 {
-    const struct vt_switch sw = new_switch(x, VT_SWITCH_SCHEDULED, at, spec);
+    struct vt_proposal_entry proposal;
+    struct vt_switch sw;
 
+    vt_switch_load(x->store, &sw);
+    conclude(x, &sw, VT_PROPOSAL_CANCELLED);
+    supersede(x, WITHDRAWAL);
+    sw = new_switch(x, VT_SWITCH_SCHEDULED, at, spec);
+    if (load_proposal(x, spec, VT_PROPOSAL_SCHEDULED, &proposal)) {
+        sw.since = proposal.opened_height;
+    }
     vt_switch_save(x->store, &sw);
 }
 
@@ -38,6 +93,9 @@ static void finish(struct vt_exec *x, const struct vt_switch *sw,
     if (outcome == VT_SWITCH_NOT_READY) {
         vt_switch_count(sw, &x->block.now, &last.ready, &last.total);
     }
+    conclude(x, sw,
+             outcome == VT_SWITCH_DONE ? VT_PROPOSAL_APPLIED
+                                       : VT_PROPOSAL_CANCELLED);
     vt_switch_last_save(x->store, &last);
     vt_switch_delete(x->store);
     vt_switch_rival_delete(x->store);
@@ -48,10 +106,66 @@ static int withdraws(const struct vt_tx_switch *p)
     return p->at == 0 && p->engine.len == 0 && p->member_count == 0;
 }
 
+/* Finds the proposal `preferred`, or else the newest one, among those that are
+ * still open `ahead` blocks from now. */
+static int find_open(struct vt_exec *x, struct vt_view topic, uint64_t ahead,
+                     uint64_t preferred, struct vt_proposal_entry *out)
+{
+    const struct vt_hash subject = vt_voting_subject(VT_TX_SWITCH, topic);
+    struct vt_polling polling = vt_polling_of(x);
+    struct vt_pending_proposal item;
+    struct vt_proposal_entry proposal;
+    struct vt_scan scan;
+
+    polling.height += ahead;
+    out->id = 0;
+    vt_pending_proposal_seek(0, 0, &scan);
+    while (has_proposals(x) &&
+           vt_pending_proposal_next(x->store, &scan, &item)) {
+        if (vt_hash_eq(&item.subject, &subject) &&
+            (out->id == 0 || out->id != preferred) &&
+            vt_proposal_entry_load(x->store, item.id, &proposal) &&
+            vt_proposal_is_open(&polling, &proposal)) {
+            *out = proposal;
+        }
+    }
+    return out->id != 0;
+}
+
+void vt_switch_show_proposals(struct vt_exec *x, uint64_t ahead,
+                              uint64_t preferred)
+{
+    struct vt_proposal_entry proposal;
+    struct vt_motion rival = {.epoch = x->block.now.epoch};
+    struct vt_tx_switch p;
+    struct vt_switch sw;
+    struct vt_view spec;
+
+    vt_switch_load(x->store, &sw);
+    if (sw.phase < VT_SWITCH_SCHEDULED) {
+        vt_switch_delete(x->store);
+        if (find_open(x, CHANGE, ahead, preferred, &proposal) &&
+            vt_proposal_payload_load(x->store, proposal.id, &spec) &&
+            vt_tx_switch_decode(spec, &p) == VT_OK) {
+            sw = new_switch(x, VT_SWITCH_PROPOSED, p.at, spec);
+            sw.since = proposal.opened_height;
+            vt_switch_save(x->store, &sw);
+        }
+    }
+    vt_switch_rival_delete(x->store);
+    if ((sw.phase == VT_SWITCH_SCHEDULED &&
+         find_open(x, CHANGE, ahead, preferred, &proposal)) ||
+        find_open(x, WITHDRAWAL, ahead, preferred, &proposal)) {
+        vt_proposal_payload_load(x->store, proposal.id, &rival.payload);
+        vt_switch_rival_save(x->store, &rival);
+    }
+}
+
 uint32_t vt_switch_admit(struct vt_exec *x, const struct vt_tx *tx,
                          const struct vt_tx_switch *p)
 {
     const uint32_t code = vt_require_governor(x, tx);
+    struct vt_proposal_entry proposal;
     struct vt_switch sw;
     const int is_pending = vt_switch_load(x->store, &sw);
 
@@ -62,7 +176,13 @@ uint32_t vt_switch_admit(struct vt_exec *x, const struct vt_tx *tx,
         return VT_TX_SWITCH_BUSY;
     }
     if (withdraws(p)) {
-        return is_pending ? VT_TX_DONE : VT_TX_NO_SWITCH;
+        return is_pending || find_open(x, CHANGE, 0, 0, &proposal)
+                   ? VT_TX_DONE
+                   : VT_TX_NO_SWITCH;
+    }
+    if (sw.phase != VT_SWITCH_SCHEDULED &&
+        load_proposal(x, tx->payload, VT_PROPOSAL_OPEN, &proposal)) {
+        return VT_TX_DONE;
     }
     return p->at < x->block.height + x->rules->freeze + LEAD_MIN ||
                    p->at > x->block.height + DISTANCE_MAX
@@ -98,6 +218,29 @@ static void approve_rival(struct vt_exec *x, const struct vt_tx *tx,
     }
 }
 
+static void vote(struct vt_exec *x, const struct vt_tx *tx,
+                 const struct vt_tx_switch *p, const struct vt_switch *sw)
+{
+    struct vt_proposal_entry proposal = {0};
+
+    if (sw->phase >= VT_SWITCH_SCHEDULED && vt_view_eq(sw->spec, tx->payload)) {
+        if (load_proposal(x, sw->spec, VT_PROPOSAL_SCHEDULED, &proposal)) {
+            vt_voting_add_late(x, &tx->sender, &proposal);
+        }
+    } else if (!withdraws(p)) {
+        if (vt_voting_approve(x, tx, CHANGE, p->at - x->rules->freeze,
+                              &proposal)) {
+            vt_voting_pass(x, &proposal, VT_PROPOSAL_SCHEDULED);
+            vt_switch_schedule(x, p->at, tx->payload);
+        }
+    } else if (vt_voting_approve(x, tx, WITHDRAWAL, 0, &proposal)) {
+        vt_voting_pass(x, &proposal, VT_PROPOSAL_APPLIED);
+        supersede(x, CHANGE);
+        finish(x, sw, VT_SWITCH_WITHDRAWN);
+    }
+    vt_switch_show_proposals(x, 0, proposal.id);
+}
+
 uint32_t vt_switch_execute(struct vt_exec *x, const struct vt_tx *tx,
                            const struct vt_tx_switch *p)
 {
@@ -109,6 +252,10 @@ uint32_t vt_switch_execute(struct vt_exec *x, const struct vt_tx *tx,
         return code;
     }
     vt_switch_load(x->store, &sw);
+    if (has_proposals(x)) {
+        vote(x, tx, p, &sw);
+        return VT_TX_DONE;
+    }
     if (!vt_view_eq(sw.spec, tx->payload)) {
         if (withdraws(p) || sw.phase == VT_SWITCH_SCHEDULED) {
             approve_rival(x, tx, p, &sw);
@@ -195,13 +342,22 @@ static void freeze(struct vt_exec *x, struct vt_switch *sw)
 {
     uint64_t ready;
     uint64_t total;
+    struct vt_proposal_entry proposal;
 
     vt_switch_count(sw, &x->block.now, &ready, &total);
     if (sw->phase == VT_SWITCH_PROPOSED) {
         finish(x, sw, VT_SWITCH_NOT_APPROVED);
+        if (has_proposals(x)) {
+            vt_switch_show_proposals(x, 1, 0);
+        }
     } else if (!vt_switch_rule_is_ready(ready, total)) {
         finish(x, sw, VT_SWITCH_NOT_READY);
     } else {
+        /* Other changes were written for the epoch that now ends. */
+        if (load_proposal(x, sw->spec, VT_PROPOSAL_SCHEDULED, &proposal)) {
+            supersede(x, CHANGE);
+        }
+        supersede(x, WITHDRAWAL);
         sw->phase = VT_SWITCH_SEALING;
         vt_switch_save(x->store, sw);
         vt_switch_rival_delete(x->store);
@@ -210,10 +366,13 @@ static void freeze(struct vt_exec *x, struct vt_switch *sw)
 
 void vt_governance_end_block(struct vt_exec *x)
 {
+    struct vt_proposal_entry proposal;
     struct vt_switch sw;
     const int is_pending = vt_switch_load(x->store, &sw);
 
     if (x->block.recovery.len > 0) {
+        conclude(x, &sw, VT_PROPOSAL_CANCELLED);
+        supersede(x, CHANGE);
         sw = new_switch(x, VT_SWITCH_SEALING, x->block.height,
                         x->block.recovery);
         vt_recovered_save(x->store, x->block.now.epoch + 1, x->block.height);
@@ -231,5 +390,8 @@ void vt_governance_end_block(struct vt_exec *x)
     }
     if (is_pending && sw.at <= x->block.height + x->rules->freeze) {
         freeze(x, &sw);
+    } else if (sw.phase == VT_SWITCH_PROPOSED &&
+               load_proposal(x, sw.spec, VT_PROPOSAL_EXPIRED, &proposal)) {
+        vt_switch_show_proposals(x, 1, 0);
     }
 }

@@ -8,7 +8,7 @@ help: >-
 ledger: application
 since: 2
 uses: [bank, certificates]
-hooks: [end_block, holds, list_holds]
+hooks: [end_block, holds, list_holds, check_rules]
 node: [settings, service]
 limits:
   VT_PIECE_BYTES: 4096

@@ -7,7 +7,7 @@ help: >-
   Those validators could steal at most what is locked for their own chain. The burn rate does not apply.
   An asset from another chain has the id H("VTC/movedasset/1", chain id, id there).
 uses: [bank, governance, subchains]
-hooks: [list_holds]
+hooks: [list_holds, check_rules]
 limits: {VT_MOVE_PROOF_MAX: 49152, VT_VOUCHED_MAX: 16}
 
 transactions:

@@ -24,6 +24,7 @@ transactions:
   feeders:
     help: Approve the feeders and the limits on rates. They apply as soon as enough governors have sent them.
     kind: 52
+    summary: "set the price feeders to {feeders}, with reports valid for {age_max_ms} ms and a pause of {pause_ms} ms after a jump of {jump_max} basis points"
     hooks: [admit]
     fields:
       list: {type: list, of: address_item, count: count, length: u8, max: VT_FEEDERS_MAX, ascending: true, json: feeders, help: The feeders.}

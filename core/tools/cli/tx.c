@@ -299,8 +299,9 @@ static int choose_fee(struct vt_cli *cli, const struct vt_json *status,
     const char *least = vt_json_text_or(status, "gas.fee_min", "0");
     struct vt_err err = VT_ERR_INIT;
 
-    if (tx->kind == VT_TX_SWITCH &&
-        vt_json_u64_or(status, "rules", 1) >= VT_RULES_GOVERNED) {
+    if (tx->kind == VT_TX_PROPOSAL_VOTE ||
+        (tx->kind == VT_TX_SWITCH &&
+         vt_json_u64_or(status, "rules", 1) >= VT_RULES_GOVERNED)) {
         least = "0"; /* Governors pay no fee. */
     }
     if (vt_typed_amount(fee[0] == '\0' ? least : fee, decimals, &tx->fee,

@@ -108,9 +108,11 @@ int vt_cli_tx_send_as(struct vt_cli *cli, const struct vt_cli_send *send);
 int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
                    struct vt_json **answer);
 
-/* Works like vt_cli_tx_send, but replaces an approved switch only with
- * --instead. */
-int vt_cli_switch_send(struct vt_cli *cli, struct vt_view payload);
+/* Works like vt_cli_tx_send. Unless --at names a height, it votes for a
+ * proposal that differs only in its height. With `has_instead`, it replaces an
+ * approved switch only with --instead. */
+int vt_cli_switch_send(struct vt_cli *cli, struct vt_view payload,
+                       int has_instead);
 /* Completes `tx` with the sender and signature of --key and appends it to *out,
  * without asking a node. For a multisig account it writes --unsigned instead.
  * Returns 0 or an exit code. */

@@ -6,6 +6,7 @@
 #include "cli/run.h"
 #include "cli/tx.h"
 #include "cli/tx_proof.h"
+#include "modules/governance/cli/proposals.h"
 #include "net/loop.h"
 
 #include <inttypes.h>
@@ -28,9 +29,10 @@ static void put_amount(struct vt_json_maker *m, const struct vt_cli_send *send,
 }
 
 /* The answer with the time it took and the bytes that were sent. */
-static vt_status outcome(const struct vt_json *answer, struct vt_view raw,
-                         const struct vt_cli_send *send, uint64_t took_ms,
-                         int is_handed_in, struct vt_json **out)
+static vt_status outcome(struct vt_cli *cli, const struct vt_json *answer,
+                         struct vt_view raw, const struct vt_cli_send *send,
+                         uint64_t took_ms, int is_handed_in,
+                         struct vt_json **out)
 {
     struct vt_json_maker m;
     const char *key = NULL;
@@ -46,6 +48,9 @@ static vt_status outcome(const struct vt_json *answer, struct vt_view raw,
     }
     vt_cli_put_run(&m, vt_json_at(answer, "run"));
     put_amount(&m, send, answer);
+    if (strcmp(vt_json_text_or(answer, "receipt.code", ""), "done") == 0) {
+        vt_cli_put_decision(cli, send->chain, raw, &m);
+    }
     vt_json_put_u64(&m, "took_ms", took_ms);
     if (!vt_json_bool_or(answer, "repeated", 0)) { /* or `id` is not theirs */
         vt_json_put_hex(&m, "raw", raw);
@@ -61,7 +66,8 @@ static void print_outcome(const struct vt_json *result)
         {"index", "index", 0},           {"receipt", "receipt.code", 0},
         {"fee", "receipt.fee", 0},       {"burned", "receipt.burned", 0},
         {"contract", "run.contract", 0}, {"output", "run.output", 0},
-        {"gas used", "run.gas_used", 0}, {"took (ms)", "took_ms", 0}};
+        {"gas used", "run.gas_used", 0}, {"took (ms)", "took_ms", 0},
+        {"decision", "decision", 0}};
     static const struct vt_column trade[] = {
         {"transaction", "id", 0},
         {"chain", "chain", 0},
@@ -309,8 +315,9 @@ int vt_cli_tx_submit(struct vt_cli *cli, const struct vt_cli_send *send,
         vt_json_free(answer);
         return code;
     }
-    if (outcome(answer, raw, send, (vt_clock_mono_ns() - start_ns) / 1000000,
-                since_ns != 0, &result) != VT_OK) {
+    if (outcome(cli, answer, raw, send,
+                (vt_clock_mono_ns() - start_ns) / 1000000, since_ns != 0,
+                &result) != VT_OK) {
         vt_json_free(answer);
         return vt_cli_no_memory(cli);
     }

@@ -188,6 +188,7 @@ class Transaction(Record):
     permit: str = ""
     fits: str = ""
     charge: str = ""
+    summary: str = ""
     flags: list[str] = field(default_factory=list)
     prefix = "tx_"
 

@@ -470,9 +470,33 @@ START_TEST(from_rule_version_3_depositors_and_operators_can_spend)
 }
 END_TEST
 
+START_TEST(proposals_on_two_networks_stand_side_by_side)
+{
+    const struct vt_tx_custody_network one = {
+        {"one", "toy", "toy:2", VT_MODEL_ACCOUNTS, VT_ADDRESS_ANY, .depth = 2},
+        0};
+    struct vt_tx_custody_network two = one;
+    struct vt_custody_counts counts;
+
+    begin(VT_MODEL_ACCOUNTS);
+    box.rules->version = 3;
+    memcpy(two.network.name, "two", 4);
+    EXPECT("done", send(0, VT_TX_CUSTODY_NETWORK, &one));
+    EXPECT("done", send(0, VT_TX_CUSTODY_NETWORK, &two));
+    EXPECT("done", send(1, VT_TX_CUSTODY_NETWORK, &one));
+    (void)vt_custody_counts_get(box.state, &counts);
+    ck_assert_uint_eq(counts.networks, 2);
+    EXPECT("done", SEND(1, PROPOSAL_VOTE, proposal_vote, 2, VT_VOTE_APPROVE));
+    (void)vt_custody_counts_get(box.state, &counts);
+    ck_assert_uint_eq(counts.networks, 3);
+    vt_box_end(&box);
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
+        proposals_on_two_networks_stand_side_by_side,
         from_rule_version_3_a_new_network_needs_a_listed_adapter,
         from_rule_version_3_depositors_and_operators_can_spend,
         one_operator_can_mint_nothing_and_name_no_address,

@@ -7,9 +7,10 @@
 #include "base/text.h"
 #include "base/typed.h"
 #include "cli/commands.h"
-#include "cli/tx.h"
+#include "cli/send.h"
 #include "modules/governance/cli/members.h"
-#include "modules/governance/governance.h"
+#include "modules/governance/cli/proposals.h"
+#include "modules/governance/proposal.h"
 
 #include <inttypes.h>
 
@@ -88,20 +89,16 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
 }
 
 /* Whoever asks twice, because it takes long, must not put it off. */
-static int check_instead(struct vt_cli *cli, struct vt_view payload)
+static int check_instead(struct vt_cli *cli, const struct vt_json *status,
+                         struct vt_view payload)
 {
-    SCOPED_JSON status = NULL;
     struct vt_hash digest;
     char hex[65];
-    int code;
+    int code = 0;
 
-    if (vt_cli_flag(cli, "instead")) {
-        return 0;
-    }
-    code = vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
     vt_tx_switch_digest(payload, &digest);
     vt_hex_encode(digest.b, sizeof digest.b, hex);
-    if (code == 0 && vt_json_text_is(status, "switch.phase", "scheduled") &&
+    if (vt_json_text_is(status, "switch.phase", "scheduled") &&
         !vt_json_text_is(status, "switch.digest", hex)) {
         code = vt_cli_fail(cli, VT_EXIT_FAILED, "switch_busy",
                            "a switch to %s after block %" PRIu64
@@ -113,26 +110,131 @@ static int check_instead(struct vt_cli *cli, struct vt_view payload)
     return code;
 }
 
-int vt_cli_switch_send(struct vt_cli *cli, struct vt_view payload)
+/* Whether the proposal from the API is this change at the proposal's height. */
+static int is_equal(const struct vt_json *proposal, struct vt_tx_switch p)
 {
-    const int code = check_instead(cli, payload);
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_hash ours;
+    struct vt_hash theirs;
 
-    return code != 0 ? code : vt_cli_tx_send(cli, VT_TX_SWITCH, payload);
+    p.at = vt_json_u64_or(proposal, "at", 0);
+    (void)vt_tx_switch_encode(&p, &payload);
+    vt_proposal_digest(VT_TX_SWITCH, vt_buf_view(&payload), &ours);
+    return vt_json_get_hash(proposal, "digest", &theirs, NULL) == VT_OK &&
+           vt_hash_eq(&ours, &theirs);
+}
+
+/* Returns a page of proposals, or NULL on a chain or a node without them. */
+static struct vt_json *ask_proposals(struct vt_cli *cli, int only_pending)
+{
+    struct vt_json *page = NULL;
+
+    if (vt_cli_query(cli, "proposal.list", &page,
+                     AS_BOOL("pending", only_pending),
+                     AS_NUMBER("count", 100)) != 0) {
+        vt_cli_forget_error(cli);
+    }
+    return page;
+}
+
+/* Takes the height of the earliest equal proposal that is open. An explicit
+ * +N is a limit, so that no governor can put a change off by proposing it
+ * first. */
+static void join_open(struct vt_cli *cli, struct vt_tx_switch *p)
+{
+    SCOPED_JSON page = ask_proposals(cli, 1);
+    uint64_t limit = vt_cli_given(cli, "at") ? p->at : UINT64_MAX;
+
+    VT_JSON_FOR (proposal, vt_json_at(page, "items")) {
+        const uint64_t at = vt_json_u64_or(proposal, "at", 0);
+
+        if (vt_json_text_is(proposal, "state", "open") && at <= limit &&
+            is_equal(proposal, *p)) {
+            p->at = limit = at;
+        }
+    }
+}
+
+/* Returns the id of an equal proposal that others have passed without --key,
+ * and that is scheduled or has begun this epoch; or 0. */
+static uint64_t find_passed(struct vt_cli *cli, const struct vt_json *status,
+                            const struct vt_tx_switch *p)
+{
+    SCOPED_JSON page = ask_proposals(cli, 0);
+    struct vt_address voter;
+
+    VT_JSON_FOR (proposal, vt_json_at(page, "items")) {
+        const int is_current =
+            vt_json_text_is(proposal, "state", "scheduled") ||
+            (vt_json_text_is(proposal, "state", "applied") &&
+             vt_json_u64_or(proposal, "at", 0) + 1 ==
+                 vt_json_u64_or(status, "epoch_start", 0));
+
+        if (is_current && vt_json_u64_or(proposal, "needed", 0) > 1 &&
+            is_equal(proposal, *p) &&
+            vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &voter) &&
+            !vt_cli_proposal_has_vote(proposal, &voter)) {
+            return vt_json_u64_or(proposal, "id", 0);
+        }
+    }
+    return 0;
+}
+
+/* Governors who type the same command at different times get different
+ * heights. A repeated request must stay as it was. */
+static int may_join(struct vt_cli *cli, const struct vt_json *status)
+{
+    char folded[VT_TYPED_SIZE];
+
+    return vt_json_u64_or(status, "rules", 0) >= VT_RULES_PROPOSALS &&
+           !cli->request.has_first &&
+           vt_text_fold(vt_view_str(vt_cli_text(cli, "at")), folded,
+                        sizeof folded) &&
+           folded[0] == '+';
+}
+
+int vt_cli_switch_send(struct vt_cli *cli, struct vt_view payload,
+                       int has_instead)
+{
+    const int replaces = has_instead && vt_cli_flag(cli, "instead");
+    struct vt_tx_proposal_vote late = {.choice = VT_VOTE_APPROVE};
+    SCOPED_BUF joined = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_JSON status = NULL;
+    struct vt_tx_switch p;
+
+    if (vt_cli_chain_status(cli, vt_cli_chain(cli), &status) != 0) {
+        return cli->exit_code;
+    }
+    if (may_join(cli, status) && vt_tx_switch_decode(payload, &p) == VT_OK) {
+        if (!replaces && !vt_cli_has_request_id(cli)) {
+            late.proposal = find_passed(cli, status, &p);
+        }
+        if (late.proposal != 0) {
+            return vt_cli_send(cli, VT_TX_PROPOSAL_VOTE, &late);
+        }
+        join_open(cli, &p);
+        if (vt_tx_switch_encode(&p, &joined) != VT_OK) {
+            return vt_cli_no_memory(cli);
+        }
+        payload = vt_buf_view(&joined);
+    }
+    return has_instead && !replaces && check_instead(cli, status, payload) != 0
+               ? cli->exit_code
+               : vt_cli_tx_send(cli, VT_TX_SWITCH, payload);
 }
 
 static int vt_cmd_chain_switch(struct vt_cli *cli)
 {
     SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
-    int code;
 
     if (vt_cli_flag(cli, "withdraw")) {
-        code = make_withdrawal(cli, &payload);
-    } else {
-        code = make_switch(cli, &payload);
-        code = code == 0 ? check_instead(cli, vt_buf_view(&payload)) : code;
+        return make_withdrawal(cli, &payload) != 0
+                   ? cli->exit_code
+                   : vt_cli_tx_send(cli, VT_TX_SWITCH, vt_buf_view(&payload));
     }
-    return code != 0 ? code
-                     : vt_cli_tx_send(cli, VT_TX_SWITCH, vt_buf_view(&payload));
+    return make_switch(cli, &payload) != 0
+               ? cli->exit_code
+               : vt_cli_switch_send(cli, vt_buf_view(&payload), 1);
 }
 
 const struct vt_cli_command vt_cli_switch_commands[] = {

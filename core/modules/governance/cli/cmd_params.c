@@ -53,6 +53,29 @@ static int is_proposed(const struct vt_json *status, const char *path,
            vt_hash_eq(&ours, &theirs);
 }
 
+static int has_proposals(const struct vt_json *status)
+{
+    return vt_json_u64_or(status, "rules", 0) >= VT_RULES_PROPOSALS;
+}
+
+/* Later rules refuse such a change. A node of an earlier release cannot tell.
+ * The warning also appears with --json and --quiet. */
+static void warn_if_breaking(struct vt_cli *cli, struct vt_buf *text)
+{
+    SCOPED_JSON answer = NULL;
+    char problem[512];
+
+    if (vt_cli_query(cli, "chain.check_params", &answer,
+                     AS_TEXT("ini", vt_buf_text(text))) != 0) {
+        vt_cli_forget_error(cli);
+    } else if (vt_json_bool_or(answer, "valid", 0) &&
+               !vt_json_is_null(vt_json_at(answer, "problem"))) {
+        (void)fprintf(stderr, "vtchain: warning: %s\n",
+                      vt_json_shown(vt_json_at(answer, "problem"), problem,
+                                    sizeof problem));
+    }
+}
+
 /* Approvals count only for equal payloads, so a governor who repeats a pending
  * change takes its height. */
 static int propose(struct vt_cli *cli, const struct vt_json *status,
@@ -63,15 +86,15 @@ static int propose(struct vt_cli *cli, const struct vt_json *status,
                              .options = vt_buf_view(text)};
     const int joins =
         !vt_cli_given(cli, "at") && (is_proposed(status, "switch", &p) ||
-                                     is_proposed(status, "switch.rival", &p));
+                                     is_proposed(status, "switch.instead", &p));
     int code = joins ? 0 : vt_cli_height(cli, "at", &p.at);
 
     if (code == 0) {
         code = vt_tx_switch_encode(&p, &payload) == VT_OK
-                   ? vt_cli_switch_send(cli, vt_buf_view(&payload))
+                   ? vt_cli_switch_send(cli, vt_buf_view(&payload), 1)
                    : vt_cli_no_memory(cli);
     }
-    if (code == 0) {
+    if (code == 0 && !has_proposals(status)) {
         vt_cli_note(cli,
                     "the change takes effect after block %" PRIu64
                     " if enough governors approve it and the validators are "
@@ -243,9 +266,13 @@ static int amend(struct vt_cli *cli, uint64_t version)
     SCOPED_BUF text = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
     SCOPED_JSON status = vt_cli_ask_chain(cli, "chain.status");
 
-    return status == NULL || write_text(cli, status, version, &text) != 0
-               ? cli->exit_code
-               : propose(cli, status, &text);
+    if (status == NULL || write_text(cli, status, version, &text) != 0) {
+        return cli->exit_code;
+    }
+    if (version == 0 && !has_proposals(status)) {
+        warn_if_breaking(cli, &text);
+    }
+    return propose(cli, status, &text);
 }
 
 static int set(struct vt_cli *cli)
@@ -284,7 +311,8 @@ const struct vt_cli_command vt_cli_params_commands[] = {
      .details = "Each governor runs the same command. Values are written as in "
                 "the chain's INI file. `governors.NAME=ADDRESS` adds or "
                 "replaces a governor, and `governors.NAME=` removes one. A "
-                "change that would strand the chain is refused with the "
+                "change that would strand the chain or break a running "
+                "feature is refused with the "
                 "reason. `chain switch --withdraw` withdraws a pending change.",
      .args = {CHAIN_ARG("CHAIN"),
               {"KEY=VALUE",

@@ -98,7 +98,7 @@ static int run(struct vt_cli *cli, int is_new)
         if (is_new) {
             warn_if_absent(cli, now->list[now->count - 1].name);
         }
-        code = vt_cli_tx_send(cli, VT_TX_SWITCH, vt_buf_view(&payload));
+        code = vt_cli_switch_send(cli, vt_buf_view(&payload), 0);
     }
     vt_free(now);
     return code;

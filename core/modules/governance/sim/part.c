@@ -5,6 +5,7 @@
  */
 #include "modules/governance/amendment.h"
 
+#include "modules/governance/sim/votes.h"
 #include "sim/parts.h"
 
 #include <inttypes.h>
@@ -28,11 +29,18 @@ struct decision {
 struct model {
     struct decision decided;
     uint64_t recovered_epoch; /* It begins without a vote. */
+    uint64_t switches;        /* that have passed, with the withdrawals */
+    struct vt_lsim_ballot ballots[VT_LSIM_PROPOSALS_MAX];
 };
 
 static struct model *model_of(struct vt_lsim_chain *c)
 {
     return vt_lsim_data(c, &vt_governance_sim);
+}
+
+struct vt_lsim_ballot *vt_lsim_ballots(struct vt_lsim_chain *c)
+{
+    return model_of(c)->ballots;
 }
 
 /* ---- the model ----------------------------------------------------------- */
@@ -42,10 +50,21 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     struct decision *d = &model_of(c)->decided;
     const struct vt_tx_switch *p = o->payload;
 
-    if (o->kind != VT_TX_SWITCH ||
-        !vt_lsim_tally_governors(c, o->tx, "a switch")) {
+    if (o->kind == VT_TX_PROPOSAL_VOTE) {
+        vt_lsim_predict_vote(c, o);
+    }
+    if (o->kind != VT_TX_SWITCH) {
         return;
     }
+    /* Each decision is a subject of its own, because the next switch can be
+     * withdrawn with the same payload. */
+    if (!vt_lsim_tally_governors(
+            c, o->tx,
+            vt_lsim_text(c, "%s %" PRIu64, p->at == 0 ? "withdrawal" : "switch",
+                         model_of(c)->switches))) {
+        return;
+    }
+    model_of(c)->switches++;
     *d = (struct decision){.at = p->at};
     vt_tx_switch_digest(o->tx->payload, &d->digest);
     if (vt_view_eq(p->engine, vt_view_str(VT_AMENDMENT_NAME))) {
@@ -118,6 +137,7 @@ static void check(struct vt_lsim_chain *c)
     struct vt_switch_last last;
     struct vt_switch pending;
 
+    vt_lsim_check_ballots(c);
     if (load_scheduled(c, &pending)) {
         if (d->at == 0 || !vt_hash_eq(&pending.digest, &d->digest)) {
             vt_lsim_violation(
@@ -271,7 +291,7 @@ const struct vt_lsim_generator vt_switch_generators[] = {
     {"set-parameter",
      "to:economy.burn_rate=0|economy.burn_rate=250000|chain.fee_min=0|"
      "chain.fee_min=50|contracts.gas_price=0|fees.transfer=40|"
-     "fees.data_share=100|chain.tx_max=1",
+     "fees.data_share=100|chain.tx_max=1|chain.tx_max=4096",
      .run = set_parameter, .rarity = 5},
     {"end-elections", "to:election.every=0", .run = end_elections,
      .rarity = 10},

@@ -10,7 +10,7 @@ const struct vt_help_topic vt_help_topics[] = {
     {"accounts", "keys, balances and payments",
      " key account asset tx move sponsor fees "},
     {"chains", "blocks, subchains, validators and external ledgers",
-     " chain block events stake settlement "},
+     " chain proposal block events stake settlement "},
     {"develop", "write and test contracts and plugins",
      " dev contract ide plugin rpc sim bench "},
     {"operate", "set up, run and watch nodes",

@@ -301,7 +301,7 @@ static void vote_first(struct vt_lsim_chain *c, uint16_t kind,
                        const void *payload)
 {
     if (c->governors > 1) {
-        vt_lsim_settle(c); /* Another motion would replace this one. */
+        vt_lsim_settle(c); /* A rival that passes would supersede it. */
         (void)vt_lsim_send(c, VT_BOB, kind, payload);
     }
 }

@@ -209,13 +209,42 @@ int vt_lsim_tally(struct vt_lsim_chain *c, const struct vt_tx *tx,
 int vt_lsim_tally_governors(struct vt_lsim_chain *c, const struct vt_tx *tx,
                             const char *subject)
 {
+    const struct lsim_vote vote = {vt_sim_digest(vt_view_str(subject)) | 1,
+                                   vt_sim_digest(tx->payload), tx->sender};
+    struct lsim_vote *last = vt_lsim_inside(c)->decisions;
+    const struct lsim_vote *end = last + LSIM_VOTES_MAX - 1;
+
+    while (last < end && last->subject != 0 && last->subject != vote.subject) {
+        last++;
+    }
     if (vt_address_find(c->actors, c->governors, &tx->sender) == UINT32_MAX) {
         vt_lsim_violation(c, "unauthorised: a vote on %s by no governor of %s",
                           subject, c->name);
     }
-    return vt_lsim_tally(c, tx,
-                         vt_lsim_text(c, "%s %" PRIu64, subject, c->epoch),
-                         c->governors / 2 + 1);
+    if (c->governors > 1 && last->subject == vote.subject &&
+        last->payload == vote.payload) {
+        /* It only takes the place of the sender's earlier vote. */
+        (void)vt_lsim_tally(c, tx, subject, UINT32_MAX);
+        vt_lsim_untally(c, tx);
+        return 0;
+    }
+    if (!vt_lsim_tally(c, tx, subject, c->governors / 2 + 1)) {
+        return 0;
+    }
+    *last = vote;
+    return 1;
+}
+
+void vt_lsim_untally(struct vt_lsim_chain *c, const struct vt_tx *tx)
+{
+    struct lsim_vote *votes = vt_lsim_inside(c)->votes;
+
+    for (struct lsim_vote *v = votes; v < votes + LSIM_VOTES_MAX; v++) {
+        if (v->payload == vt_sim_digest(tx->payload) &&
+            vt_address_eq(&v->sender, &tx->sender)) {
+            v->subject = 0;
+        }
+    }
 }
 
 /* ---- blocks -------------------------------------------------------------- */

@@ -211,9 +211,12 @@ void vt_lsim_predict_action(struct vt_lsim_chain *c, const struct vt_tx *tx);
  * Returns 1, and forgets the subject, once `needed` senders agree. */
 int vt_lsim_tally(struct vt_lsim_chain *c, const struct vt_tx *tx,
                   const char *subject, uint32_t needed);
-/* The same for a majority of the governors, whose votes last for an epoch. */
+/* The same for a majority of the governors. A late vote for the subject's last
+ * decision returns 0. */
 int vt_lsim_tally_governors(struct vt_lsim_chain *c, const struct vt_tx *tx,
                             const char *subject);
+/* Forgets the sender's vote for this payload. */
+void vt_lsim_untally(struct vt_lsim_chain *c, const struct vt_tx *tx);
 /* Counts transactions that the ledger has run by itself. */
 void vt_lsim_count_timers(struct vt_lsim_chain *c, uint16_t kind,
                           uint64_t count);

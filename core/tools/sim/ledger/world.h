@@ -51,6 +51,7 @@ struct lsim_chain {
     struct lsim_account accounts[LSIM_ACCOUNTS_MAX];
     uint32_t account_count;
     struct lsim_vote votes[LSIM_VOTES_MAX];
+    struct lsim_vote decisions[LSIM_VOTES_MAX]; /* the last on each subject */
 };
 
 /* A transaction that a client keeps submitting. */

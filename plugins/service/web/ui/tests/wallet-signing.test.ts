@@ -168,6 +168,28 @@ genesis_time = ${Date.now()}\n[economy]\ntoken = CNL\ntoken_supply = 1000
   await confirm(page, 'Change the chain’s rules');
   await network.cli('chain', 'set', 'council', 'economy.burn_rate=50', '--key', 'bob');
   assert.equal((await status()).switch?.phase, 'scheduled');
+
+  // Rule version 3 records proposals and votes.
+  await until('the subchain has rule version 3', async () => {
+    const { rules, switch: pending, head_height } = await status();
+    if (rules === 2 && (!pending || Number(pending.at) >= 100_000)) {
+      const at = String(Number(head_height) + 200);
+      for (const key of ['alice', 'bob']) {
+        const options = ['--rules', '3', '--at', at, '--instead', '--key', key];
+        await network.cli('chain', 'upgrade', 'council', ...options);
+      }
+    }
+    return rules === 3;
+  });
+  await network.cli('registrars', 'set', 'council', bob!, '--key', 'bob');
+  await page.getByText('Proposal 1').waitFor();
+  await press(page, 'Vote against');
+  await confirm(page, 'Vote against proposal 1.');
+  await page.getByRole('button', { name: 'Take back my vote' }).waitFor();
+  await look(page, 'proposals');
+  await press(page, 'Approve');
+  await confirm(page, 'Set the registrars');
+  await page.getByText('Took effect').waitFor();
   await network.cli('chain', 'archive', 'council', '--key', 'alice');
 });
 

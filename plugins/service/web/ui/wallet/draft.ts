@@ -50,6 +50,7 @@ export function draftOf(bytes: Uint8Array, chain: Chain): Draft {
 function isFree(action: AnyAction, rules: number): boolean {
   return (
     (action.kind === 'switch' && rules >= 2) ||
+    action.kind === 'proposal_vote' ||
     (action.kind === 'move' && ['claim', 'return'].includes(action.payload.act))
   );
 }

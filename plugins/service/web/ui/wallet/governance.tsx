@@ -16,11 +16,13 @@ import {
   Heading,
   Loaded,
   Notice,
+  Time,
   useQuery,
   UserText,
   useStore,
 } from '../common/index.js';
-import { clock, type Chain } from './chains.js';
+import { canonical } from './accounts.js';
+import { clock, prefixOf, type Chain } from './chains.js';
 import { fold } from './input.js';
 import { ChainField, Party, TaskForm, useChain, useFields, type ViewProps } from './parts.js';
 import {
@@ -31,6 +33,7 @@ import {
   WITHDRAWAL,
   type Governance,
   type Proposal,
+  type RecordedProposal,
 } from './proposals.js';
 import { ReviewDialog } from './review.js';
 import { t } from './strings.js';
@@ -90,6 +93,82 @@ function ProposalCard(props: Props & { proposal: Proposal }) {
                 {t('approve')}
               </Button>
             )}
+          </div>
+        )}
+      </div>
+    </Card>
+  );
+}
+
+function Voters({ votes }: { votes: RecordedProposal['votes'] }) {
+  return (
+    <>
+      {votes.map(({ governor, counts }) => (
+        <div>
+          <Party address={governor} />
+          {!counts && <span class="muted"> ({t('formerGovernor')})</span>}
+        </div>
+      ))}
+    </>
+  );
+}
+
+function VoteButtons({ address, ask, proposal }: Props & { proposal: RecordedProposal }) {
+  const { id, action, votes } = proposal;
+  const mine = votes.find(({ governor }) => canonical(governor) === address)?.choice ?? 'withdraw';
+  const vote = (choice: 'against' | 'withdraw') =>
+    ask!({ kind: 'proposal_vote', payload: { proposal: BigInt(id), choice } });
+  // An approval signs the payload itself, so that the review shows what it does.
+  return (
+    <div class="row end">
+      {mine !== 'withdraw' && <Button onClick={() => vote('withdraw')}>{t('takeBackVote')}</Button>}
+      {mine !== 'against' && <Button onClick={() => vote('against')}>{t('voteAgainst')}</Button>}
+      {mine !== 'approve' && action && (
+        <Button variant="primary" onClick={() => ask!(action)}>
+          {t('approve')}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+function RecordedCard(props: Props & { proposal: RecordedProposal }) {
+  const { chain, chains, ask, proposal } = props;
+  const { id, state, action, summary, proposer, approvals, needed, votes } = proposal;
+  const isOpen = state === 'open';
+  const tone = state === 'applied' ? 'good' : isOpen || state === 'scheduled' ? 'warning' : 'neutral';
+  const approving = votes.filter(({ choice }) => choice === 'approve');
+  const against = votes.filter(({ choice }) => choice === 'against');
+  return (
+    <Card
+      title={t('numberedProposal', { id: formatNumber(id) })}
+      actions={<Badge tone={tone}>{t(`${state}Proposal`)}</Badge>}>
+      <div class="stack">
+        {action ? (
+          <ActionSummary chain={chain} chains={chains} action={action} />
+        ) : (
+          <p>
+            <UserText text={summary} />
+          </p>
+        )}
+        <Facts
+          items={[
+            [t('approvals'), t('someOf', { threshold: Number(approvals), count: Number(needed) })],
+            [t('proposedBy'), <Party address={proposer} />],
+            approving.length > 0 && [t('approvedBy'), <Voters votes={approving} />],
+            against.length > 0 && [t('opposedBy'), <Voters votes={against} />],
+            isOpen && [t('openUntil'), <Time ms={proposal.deadline_ms} />],
+            isOpen &&
+              proposal.deadline_height !== undefined && [
+                t('lastBlock'),
+                formatNumber(proposal.deadline_height),
+              ],
+          ]}
+        />
+        {ask && isOpen && <VoteButtons {...props} />}
+        {ask && state === 'scheduled' && (
+          <div class="row end">
+            <Button onClick={() => ask(WITHDRAWAL)}>{t('withdraw')}</Button>
           </div>
         )}
       </div>
@@ -180,7 +259,8 @@ function Propose({ chain, status, changeable, ask }: Props) {
 }
 
 function Board(props: Props) {
-  const { status, governors, needed, proposals, ask } = props;
+  const { status, governors, needed, proposals, recorded, ask } = props;
+  const isPending = recorded.some(({ state }) => state === 'open' || state === 'scheduled');
   return (
     <div class="grid top">
       <div class="stack">
@@ -192,11 +272,14 @@ function Board(props: Props) {
         {proposals.map((proposal) => (
           <ProposalCard {...props} proposal={proposal} />
         ))}
-        {proposals.length === 0 && (
+        {proposals.length === 0 && !isPending && (
           <Card>
             <p class="empty">{t('noProposals')}</p>
           </Card>
         )}
+        {recorded.map((proposal) => (
+          <RecordedCard {...props} key={proposal.id} proposal={proposal} />
+        ))}
         <Card title={t('chainNow')}>
           <Facts
             items={[
@@ -231,7 +314,8 @@ function Board(props: Props) {
 
 export function GovernanceView({ account, chains }: ViewProps) {
   const chain = useChain(chains);
-  const governance = useQuery(() => loadGovernance(chain.name), [chain.id], useStore(clock));
+  const load = () => loadGovernance(chain.name, prefixOf(chain));
+  const governance = useQuery(load, [chain.id], useStore(clock));
   const [action, setAction] = useState<Action>();
   const mayGovern = ({ governors }: Governance) =>
     account.kind !== 'watch' &&
@@ -240,6 +324,7 @@ export function GovernanceView({ account, chains }: ViewProps) {
     action?.kind === 'switch' &&
     action !== WITHDRAWAL &&
     governance.data?.status.switch &&
+    (governance.data.status.switch.phase !== 'proposed' || governance.data.recorded.length === 0) &&
     !governance.data.proposals.some(
       (proposal) => proposal.action && digestOf(proposal.action) === digestOf(action),
     );

@@ -3,18 +3,29 @@
 import {
   encodePayload,
   fromHex,
+  kinds,
   RpcError,
   toHex,
   AccessError,
   type Action,
   type ApiChainStatusResult,
+  type ApiGovernorsProposal,
   type ApiSwitchTransaction,
   type ApiTransaction,
+  type Kind,
+  type Prefix,
 } from '@vtchain/client';
 import { taggedHash, utf8 } from '@vtchain/client/bytes';
-import { client } from '../common/index.js';
+import { client, decodeAction } from '../common/index.js';
 import { canonical } from './accounts.js';
 
+/** From rule version 3, the ledger records each proposal with its votes. */
+export interface RecordedProposal extends ApiGovernorsProposal {
+  /** Undefined if the ledger has dropped the payload, or this wallet cannot read it. */
+  action?: Action;
+}
+
+/** A pending change under earlier rules, or the result of an election. */
 export interface Proposal {
   /** Undefined if this node no longer has the transaction that made the proposal. */
   action?: Action;
@@ -31,6 +42,7 @@ export interface Governance {
   needed?: number;
   changeable: { name: string; value: string }[];
   proposals: Proposal[];
+  recorded: RecordedProposal[];
 }
 
 export function switchAction(at: bigint, engine: string, options: string): Action {
@@ -127,7 +139,37 @@ async function loadMotions(chain: string): Promise<Proposal[]> {
   return motions;
 }
 
-export async function loadGovernance(chain: string): Promise<Governance> {
+const RECENT_PROPOSALS = 5;
+/** By digest. The page reloads with every block, but a payload never changes. */
+const payloads = new Map<string, string | undefined>();
+
+async function withAction(
+  chain: string,
+  prefix: Prefix,
+  proposal: ApiGovernorsProposal,
+): Promise<RecordedProposal> {
+  const { id, kind, digest } = proposal;
+  if (payloads.get(digest) === undefined) {
+    const found = await client(chain).call('proposal.get', { proposal: Number(id) });
+    payloads.set(digest, found.proposal?.payload);
+  }
+  const payload = payloads.get(digest);
+  if (payload === undefined || !(kind in kinds)) return proposal;
+  const action = decodeAction(kinds[kind as Kind].code, fromHex(payload), prefix);
+  return typeof action.kind === 'number' ? proposal : { ...proposal, action: action as Action };
+}
+
+/** The open and scheduled proposals, and then the newest others. */
+async function loadRecorded(chain: string, prefix: Prefix): Promise<RecordedProposal[]> {
+  const [pending, recent] = await Promise.all([
+    client(chain).call('proposal.list', { pending: true, count: 100 }),
+    client(chain).call('proposal.list', { count: RECENT_PROPOSALS }),
+  ]);
+  const others = recent.items.filter(({ id }) => !pending.items.some((other) => other.id === id));
+  return Promise.all([...pending.items, ...others].map((item) => withAction(chain, prefix, item)));
+}
+
+export async function loadGovernance(chain: string, prefix: Prefix): Promise<Governance> {
   const [status, { parameters }] = await Promise.all([
     client(chain).call('chain.status', {}),
     client(chain).call('chain.params', {}),
@@ -141,7 +183,14 @@ export async function loadGovernance(chain: string): Promise<Governance> {
   const stated = Number(parameters.find(({ name }) => name === 'chain.approvals')?.value);
   const needed = governors.length > 0 ? stated || (governors.length >> 1) + 1 : undefined;
   const changeable = parameters.filter(({ name, governed }) => governed && name !== 'chain.rules');
-  const governance = { status, governors, needed, changeable, proposals: [] };
+  const governance = { status, governors, needed, changeable, proposals: [], recorded: [] };
+  if (Number(status.rules) >= 3) {
+    const recorded = await loadRecorded(chain, prefix);
+    const isElection =
+      status.switch?.phase !== 'proposed' && !recorded.some(({ state }) => state === 'scheduled');
+    const proposals = isElection ? (await loadSwitches(governance)).slice(0, 1) : [];
+    return { ...governance, proposals, recorded };
+  }
   const proposals = await Promise.all([loadSwitches(governance), loadMotions(chain)]);
   return { ...governance, proposals: proposals.flat() };
 }

@@ -114,6 +114,8 @@ export function sentenceOf({ chain, chains, action }: Props): ComponentChildren 
         : fill(t('sayVote'), { candidate: <Party address={action.payload.candidate} /> });
     case 'switch':
       return switchSentence(action.payload);
+    case 'proposal_vote':
+      return t(`${action.payload.choice}Sentence`, { id: formatNumber(action.payload.proposal) });
     case 'invoke':
       return invokeSentence(chain, action.payload);
     default:

@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * proposals.c - see proposals.h.
+ */
+#include "modules/governance/cli/proposals.h"
+
+#include "base/status.h"
+#include "cli/commands.h"
+#include "cli/table.h"
+#include "modules/governance/proposal.h"
+
+void vt_cli_proposal_status(const struct vt_json *proposal, struct vt_buf *out)
+{
+    const char *text = "no effect: proposal {id} is {state}";
+
+    if (vt_json_text_is(proposal, "state", "applied")) {
+        text = "took effect, proposal {id}, {approvals} of {needed} votes";
+    } else if (vt_json_text_is(proposal, "state", "scheduled")) {
+        text = "scheduled, proposal {id}, takes effect after block {at} if the "
+               "validators are ready";
+    } else if (vt_json_text_is(proposal, "state", "open")) {
+        text = vt_json_at(proposal, "deadline_height") == NULL
+                   ? "{approvals} of {needed} votes, proposal {id}, open until "
+                     "{deadline_ms:date}"
+                   : "{approvals} of {needed} votes, proposal {id}, open until "
+                     "block {deadline_height} or {deadline_ms:date}";
+    }
+    vt_json_expand(proposal, text, out);
+}
+
+int vt_cli_proposal_has_vote(const struct vt_json *proposal,
+                             const struct vt_address *voter)
+{
+    struct vt_address address;
+
+    VT_JSON_FOR (vote, vt_json_at(proposal, "votes")) {
+        if (vt_address_parse(vt_json_text_or(vote, "governor", ""), &address,
+                             NULL) == VT_OK &&
+            vt_address_eq(&address, voter)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* Payments and calls are frequent and are never votes, so they cost no query.
+ */
+static int may_be_vote(const struct vt_tx *tx)
+{
+    return tx->kind != VT_TX_TRANSFER && !vt_tx_has_flag(tx, VT_KIND_METERED);
+}
+
+void vt_cli_put_decision(struct vt_cli *cli, const char *chain,
+                         struct vt_view raw, struct vt_json_maker *m)
+{
+    SCOPED_BUF text = VT_BUF_INIT(1024);
+    SCOPED_JSON answer = NULL;
+    const struct vt_json *proposal;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_tx_proposal_vote vote;
+    struct vt_json_maker params;
+    struct vt_hash digest;
+    struct vt_tx tx;
+
+    if (vt_tx_decode(raw, &tx, &err) != VT_OK || !may_be_vote(&tx)) {
+        return;
+    }
+    vt_cli_params(chain, &params);
+    if (tx.kind == VT_TX_PROPOSAL_VOTE &&
+        vt_tx_proposal_vote_decode(tx.payload, &vote) == VT_OK) {
+        vt_json_put_u64(&params, "proposal", vote.proposal);
+    } else {
+        vt_proposal_digest(tx.kind, tx.payload, &digest);
+        vt_json_put_hash(&params, "digest", &digest);
+    }
+    if (vt_cli_call(cli, "proposal.get", &params, 0, &answer) != 0) {
+        vt_cli_forget_error(cli);
+        return;
+    }
+    proposal = vt_json_at(answer, "proposal");
+    if (vt_cli_proposal_has_vote(proposal, &tx.sender)) {
+        vt_cli_proposal_status(proposal, &text);
+        vt_json_put_bool(m, "took_effect",
+                         vt_json_text_is(proposal, "state", "applied"));
+        vt_json_put_text(m, "decision", vt_buf_text(&text));
+        vt_json_put(m, "proposal", proposal);
+    }
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * proposals.h - what the governors' commands say about proposals. Arguments
+ * are borrowed. Thread: main.
+ */
+#ifndef VT_MODULES_GOVERNANCE_CLI_PROPOSALS_H
+#define VT_MODULES_GOVERNANCE_CLI_PROPOSALS_H
+
+#include "cli/node.h"
+#include "wire/tx.h"
+
+/* Appends the state and the votes of a proposal from the API, in words. */
+void vt_cli_proposal_status(const struct vt_json *proposal, struct vt_buf *out);
+int vt_cli_proposal_has_vote(const struct vt_json *proposal,
+                             const struct vt_address *voter);
+/* If the transaction was a vote on a proposal, adds `proposal`, `took_effect`
+ * and `decision` to the open object. It adds nothing if the node cannot tell,
+ * and never fails the command. */
+void vt_cli_put_decision(struct vt_cli *cli, const char *chain,
+                         struct vt_view raw, struct vt_json_maker *m);
+
+#endif

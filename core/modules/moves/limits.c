@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * limits.c - the parameters that transfers between chains need.
+ */
+#include "modules/moves/internal.h"
+
+/* A path of 64 hashes, which honest keys do not exceed, and the rest of a
+ * claim. */
+#define CLAIM_BYTES (64u * VT_HASH_LEN + 640u)
+/* An attestation without its list of validators, and one more of them. */
+#define ATTESTATION_BYTES 256u
+#define SUBCHAINS_READ_MAX 1000u
+
+void vt_moves_check_rules(struct vt_rules_change *change)
+{
+    struct vt_subchain subchain;
+    struct vt_view name;
+    uint64_t count;
+
+    vt_subchain_count_load(change->store, &count);
+    if (count > 0 || change->before->is_subchain) {
+        vt_change_needs_payload(change, CLAIM_BYTES,
+                                "the proofs of transfers between chains");
+    }
+    for (uint64_t i = 0; i < count && i < SUBCHAINS_READ_MAX; i++) {
+        if (vt_subchain_name_load(change->store, i, &name) &&
+            vt_subchain_load(change->store, name, &subchain) &&
+            !subchain.is_archived) {
+            vt_change_needs_payload(
+                change, ATTESTATION_BYTES + subchain.what.members.len,
+                "the attestations of a subchain's new validators");
+        }
+    }
+}
