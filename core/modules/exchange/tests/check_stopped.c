@@ -94,10 +94,22 @@ START_TEST(many_orders_are_cancelled_in_bounded_steps)
     manage(0, VT_MANAGE_PAUSE, 0);
     ck_assert_uint_eq(tokens(TILL), first * LOT);
     ck_assert_int_eq(vt_stopped_owner_get(h.box.state, TILL, &owner), VT_OK);
-    idle();
+    ck_assert_uint_eq(buy(), 0);
     ck_assert_uint_eq(tokens(TILL), (first + 5) * LOT);
     ck_assert_int_eq(vt_stopped_owner_get(h.box.state, TILL, &owner),
                      VT_E_NOTFOUND);
+    harness_end();
+}
+END_TEST
+
+START_TEST(a_contract_frozen_under_version_2_trades_until_the_upgrade)
+{
+    begin(2, 2);
+    manage(1, VT_MANAGE_PAUSE, 1);
+    manage(2, VT_MANAGE_PAUSE, 1);
+    ck_assert_uint_eq(buy(), LOT);
+    h.box.rules->version = 3;
+    ck_assert_uint_eq(buy(), LOT);
     harness_end();
 }
 END_TEST
@@ -169,6 +181,7 @@ int main(void)
     const TTest *const tests[] = {
         a_pause_cancels_the_orders,
         many_orders_are_cancelled_in_bounded_steps,
+        a_contract_frozen_under_version_2_trades_until_the_upgrade,
         retiring_gives_the_owner_what_the_orders_held,
         retiring_again_releases_the_orders_of_version_2,
         the_orders_of_a_paused_contract_hide_no_others,

@@ -198,7 +198,7 @@ export const t = catalogue({
   recipient: ['Recipient', '收款方'],
   recipientHelp: ['An address, or a name from your address book', '输入地址，或地址簿中的名称'],
   deadRecipient: [
-    'This address has no key and no contract, or its contract is retired, so the payment would be lost.',
+    'This address has no key and no contract, or is a retired contract. The payment would be lost.',
     '该地址既无密钥也无合约，或其合约已停用，付款会丢失。',
   ],
   available: ['Available: {amount}', '可用：{amount}'],
