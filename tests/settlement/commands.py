@@ -14,6 +14,12 @@ def coins():
     return chain.call("custody.coins", asset=entry["asset"], vault=1)["items"]
 
 
+def holds():
+    """The kind, amount and command of each of alice's holds."""
+    items = chain.run("account", "holds", chain.account("alice"))["items"]
+    return [(item["kind"], item["amount"], item["command"]) for item in items]
+
+
 def delay_a_deposit():
     target = chain.run("settlement", "deposit", "COIN", "--for", "alice", key="bob")
     for amount in ("1", "2", "9"):
@@ -21,6 +27,9 @@ def delay_a_deposit():
     network.mine_until("three deposits", lambda: len(coins()) == 3)
     assert chain.balance("alice", "COIN") == 3
     assert chain.asset("COIN")["delayed"] == "9"
+    (kind, amount, command), = holds()
+    assert (kind, amount) == ("deposit", "9")
+    chain.refused("daily_limit", *command.split()[1:], key="bob")
     network.add_asset("COIN", 8, minimum="0.001", fee="0.0005")
     wait_until("the release", lambda: chain.balance("alice", "COIN") == 12)
 
@@ -33,10 +42,13 @@ def raise_and_cancel():
     chain.refused("has no withdrawal", "settlement", "raise", number, "1", key="bob")
     chain.run("settlement", "raise", number, "0.002", key="alice")
     assert chain.balance("alice", "COIN") == Decimal("10.998")
+    assert holds() == [
+        ("withdrawal", "1.002", f"vtchain settlement cancel {number} --chain main")]
     chain.refused("not_governor", "settlement", "cancel", number, "--owner", "alice",
                   key="bob")
     chain.run("settlement", "cancel", number, key="alice")
     assert (entry()["state"], chain.balance("alice", "COIN")) == ("cancelled", 12)
+    assert holds() == []
 
 
 def repeat_a_withdrawal():

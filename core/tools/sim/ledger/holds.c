@@ -12,11 +12,9 @@
 static uint64_t digest_of(uint64_t amount)
 {
     uint8_t bytes[8];
-    struct vt_hash hash;
 
     vt_put_u64(bytes, amount);
-    vt_hash_bytes("VTC/simhold/1", bytes, sizeof bytes, &hash);
-    return vt_get_u64(hash.b);
+    return vt_sim_digest(vt_view_of(bytes, sizeof bytes));
 }
 
 void vt_lsim_expect_listed(struct vt_lsim_chain *c,
