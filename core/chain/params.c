@@ -6,6 +6,8 @@
 #include "chain/params.h"
 
 #include "base/bytes.h"
+#include "modules/governance/recovery.h"
+#include "plugin/fault_model.h"
 
 #include <inttypes.h>
 
@@ -60,6 +62,16 @@ void vt_params_schemes(const struct vt_params_args *args, uint32_t first,
     }
 }
 
+void vt_params_quorum(const struct vt_chain_config *config,
+                      const struct vt_consensus *table, struct vt_buf *out)
+{
+    if (config->parent[0] != '\0' &&
+        config->rule_version >= VT_RULES_SUCCESSIONS) {
+        (void)vt_buf_printf(out, "plugin.quorum=%s\n",
+                            vt_quorum_name(vt_attestation_quorum(table)));
+    }
+}
+
 vt_status vt_params_text(const struct vt_params_args *args, struct vt_buf *out)
 {
     struct vt_buf extra = VT_BUF_INIT(VT_PARAMS_MAX);
@@ -68,6 +80,7 @@ vt_status vt_params_text(const struct vt_params_args *args, struct vt_buf *out)
     (void)vt_buf_printf(&extra, "plugin.consensus=%s protocol %u\n",
                         args->consensus->desc.id,
                         args->consensus->desc.protocol);
+    vt_params_quorum(args->config, args->consensus->consensus, &extra);
     vt_params_schemes(args, 0, &extra);
     status = vt_params_machines(args, &extra);
     if (status == VT_OK) {

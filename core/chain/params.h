@@ -29,6 +29,10 @@ vt_status vt_params_machines(const struct vt_params_args *args,
  */
 void vt_params_schemes(const struct vt_params_args *args, uint32_t first,
                        struct vt_buf *out);
+/* Appends a subchain's quorum of attestations, if its rules depend on what the
+ * consensus plugin declares. */
+void vt_params_quorum(const struct vt_chain_config *config,
+                      const struct vt_consensus *table, struct vt_buf *out);
 void vt_params_hash(struct vt_view text, struct vt_hash *out);
 
 /* Appends the text: options flagged consensus of chain, economy and engine,

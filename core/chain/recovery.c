@@ -46,18 +46,7 @@ void vt_recovery_approval(const struct vt_block *block, struct vt_tx *out)
 int vt_recovery_take(const struct vt_block *block, struct vt_view *rest,
                      struct vt_tx *out)
 {
-    struct vt_view raw;
-    struct vt_rd rd;
-
-    vt_rd_init(&rd, *rest);
-    raw = vt_rd_var(&rd, VT_TX_MAX);
-    if (rd.failed || vt_tx_decode(raw, out, NULL) != VT_OK ||
-        !vt_hash_eq(&out->chain_id, &block->id) || out->kind != VT_TX_SWITCH ||
-        !vt_view_eq(out->payload, block->header.payload)) {
-        return 0;
-    }
-    *rest = vt_view_of(raw.ptr + raw.len, rest->len - 4 - raw.len);
-    return 1;
+    return vt_approval_take(&block->id, block->header.payload, rest, out);
 }
 
 int vt_seal_is_recovery(struct vt_view seal)

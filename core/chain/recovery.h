@@ -16,10 +16,10 @@
 
 #include "json/json.h"
 #include "ledger/ledger.h"
+#include "modules/governance/recovery.h"
 #include "plugin/host.h"
 
 #define VT_RECOVERY_TAG "VTC/recovery/1"
-#define VT_RECOVERY_PROPOSER UINT32_MAX
 #define VT_RECOVERY_FILE_MAX (2u * (VT_HEADER_MAX + VT_SEAL_MAX) + 1024u)
 #define VT_RECOVERIES_MAX 256u /* files in one folder */
 
@@ -28,11 +28,6 @@ struct vt_recovery {
     struct vt_block *block;
     struct vt_buf seal;
 };
-
-static inline int vt_header_is_recovery(const struct vt_header *header)
-{
-    return header->proposer_index == VT_RECOVERY_PROPOSER;
-}
 
 /* Returns NULL if the list has no such recovery. */
 const struct vt_recovery *vt_recovery_find(const struct vt_recovery *list,

@@ -16,6 +16,7 @@
 
 /* Who the members are in the epoch a block belongs to. */
 struct vt_judge;
+struct vt_schemes;
 struct vt_electorate {
     const struct vt_address *members; /* borrowed, as all here */
     const uint64_t *weights;
@@ -26,6 +27,13 @@ struct vt_electorate {
     uint64_t epoch;
     uint64_t start_height;
     const struct vt_judge *judge; /* NULL: evidence convicts nobody */
+    /* The enum vt_quorum of their attestations; 0 is two thirds by weight. */
+    uint8_t quorum;
+    /* vt_txs_verify() with the epoch's schemes. NULL: no signature is good. */
+    vt_status (*verify)(const struct vt_schemes *schemes,
+                        const struct vt_tx *const *txs, size_t count,
+                        uint8_t *verdicts);
+    const struct vt_schemes *schemes;
 };
 
 static inline int vt_is_validator(const struct vt_electorate *now,

@@ -16,6 +16,7 @@
 /* A payload on its way to another chain's thread. */
 struct note {
     struct vt_chain *to;
+    void (*deliver)(struct vt_chain *to, struct vt_view payload);
     size_t len;
     uint8_t payload[];
 };
@@ -24,21 +25,44 @@ static void arrive(void *arg)
 {
     struct note *note = arg;
 
-    vt_chain_vouch(note->to, vt_view_of(note->payload, note->len));
+    note->deliver(note->to, vt_view_of(note->payload, note->len));
     vt_free(note);
 }
 
-static void post(const struct vt_unit *unit, const struct vt_buf *payload)
+static void post(const struct vt_unit *unit,
+                 void (*deliver)(struct vt_chain *, struct vt_view),
+                 const struct vt_buf *payload)
 {
     struct note *note =
         payload->failed == VT_OK ? vt_alloc(sizeof *note + payload->len) : NULL;
 
     if (note != NULL) {
         note->to = vt_unit_chain(unit);
+        note->deliver = deliver;
         note->len = payload->len;
         memcpy(note->payload, payload->data, payload->len);
         if (vt_runner_post(vt_unit_runner(unit), arrive, note) != VT_OK) {
             vt_free(note);
+        }
+    }
+}
+
+static int is_parent_of(const struct vt_unit *unit,
+                        const struct vt_chain *chain)
+{
+    return strcmp(vt_unit_name(unit), vt_chain_conf(chain)->parent) == 0;
+}
+
+void vt_moves_introduce(struct vt_unit *const *units, size_t count,
+                        const struct vt_chain *chain)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (is_parent_of(units[i], chain)) {
+            struct vt_buf votes = VT_BUF_INIT(VT_SUCCESSIONS_BYTES_MAX);
+
+            vt_attest_successions(chain, &votes);
+            post(units[i], vt_chain_post_successions, &votes);
+            vt_buf_fini(&votes);
         }
     }
 }
@@ -54,24 +78,24 @@ static void on_final(struct vt_unit *const *units, size_t count,
             if (payload.len == 0) {
                 vt_attest_state(event->chain, &payload);
             }
-            post(units[i], &payload);
+            vt_moves_introduce(&units[i], 1, event->chain);
+            post(units[i], vt_chain_vouch, &payload);
         }
     }
     vt_buf_fini(&payload);
 }
 
-/* The parent knows a subchain's members from its registration. */
+/* The parent's rule version decides which of the two forms it takes. */
 static void on_epoch(struct vt_unit *const *units, size_t count,
                      const struct vt_chain *chain)
 {
-    const char *parent = vt_chain_conf(chain)->parent;
-
-    for (size_t i = 0; i < count && parent[0] != '\0'; i++) {
-        if (strcmp(vt_unit_name(units[i]), parent) == 0) {
+    vt_moves_introduce(units, count, chain);
+    for (size_t i = 0; i < count; i++) {
+        if (is_parent_of(units[i], chain)) {
             struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
 
             vt_attest_validators(chain, &payload);
-            post(units[i], &payload);
+            post(units[i], vt_chain_vouch, &payload);
             vt_buf_fini(&payload);
         }
     }

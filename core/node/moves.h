@@ -13,4 +13,9 @@
 void vt_moves_event(struct vt_unit *const *units, size_t count,
                     const struct vt_chain_event *event);
 
+/* Tells a subchain's parent, if it is among the units, about the subchain's
+ * epochs. Call it when either has started. Thread: the subchain's. */
+void vt_moves_introduce(struct vt_unit *const *units, size_t count,
+                        const struct vt_chain *chain);
+
 #endif

@@ -135,6 +135,8 @@ vt_status vt_units_make(struct vt_units *units,
     return status;
 }
 
+static void introduce_family(struct vt_units *units, const char *name);
+
 vt_status vt_units_start(struct vt_units *units, struct vt_err *err)
 {
     vt_status status = VT_OK;
@@ -151,6 +153,9 @@ vt_status vt_units_start(struct vt_units *units, struct vt_err *err)
             status = vt_unit_start(unit, err);
             if (status == VT_OK) {
                 vt_anchors_replay(units->list, units->count, unit);
+            }
+            if (status == VT_OK && !is_child) {
+                introduce_family(units, vt_unit_name(unit));
             }
         }
     }
@@ -227,6 +232,27 @@ static vt_status visit_on(const struct vt_unit *host,
     return status == VT_OK ? visit.status : status;
 }
 
+static vt_status introduce(struct vt_units *units, struct vt_unit *unit)
+{
+    vt_moves_introduce(units->list, units->count, vt_unit_chain(unit));
+    return VT_OK;
+}
+
+/* The chain of this name has started. A parent does not remember its subchains'
+ * epochs across a start, so they tell it again. */
+static void introduce_family(struct vt_units *units, const char *name)
+{
+    for (size_t i = 0; i < units->count; i++) {
+        struct vt_unit *unit = units->list[i];
+        const char *parent = vt_unit_parent(unit);
+
+        if (parent[0] != '\0' && (strcmp(parent, name) == 0 ||
+                                  strcmp(vt_unit_name(unit), name) == 0)) {
+            (void)visit_on(unit, introduce, units, unit);
+        }
+    }
+}
+
 static vt_status leave_api(struct vt_units *units, struct vt_unit *unit)
 {
     vt_api_remove_chain(units->args.api, vt_unit_chain(unit));
@@ -278,6 +304,7 @@ static vt_status open_unit(struct vt_units *units,
                                 "name"
                               : "the API has no room for it");
     }
+    introduce_family(units, entry->name);
     return VT_OK;
 }
 
@@ -356,6 +383,8 @@ static vt_status resume(struct vt_units *units, struct vt_unit *unit,
     if (status != VT_OK) {
         (void)take_out(units, vt_unit_name(unit));
         vt_unit_stop(unit);
+    } else {
+        introduce_family(units, vt_unit_name(unit));
     }
     return status;
 }

@@ -47,6 +47,18 @@ int vt_fault_model_is_valid(const struct vt_consensus *table)
             table->quorum <= VT_QUORUM_TWO_THIRDS_WEIGHT);
 }
 
+enum vt_quorum vt_attestation_quorum(const struct vt_consensus *table)
+{
+    const struct vt_fault_model model = vt_fault_model_of(table);
+
+    if (model.quorum == VT_QUORUM_TWO_THIRDS ||
+        (model.quorum == VT_QUORUM_MAJORITY &&
+         (model.faults & VT_FAULT_BYZANTINE) == 0)) {
+        return model.quorum;
+    }
+    return VT_QUORUM_TWO_THIRDS_WEIGHT;
+}
+
 /* 3 * part > 2 * whole, in a form that cannot overflow. */
 static int exceeds_two_thirds(uint64_t part, uint64_t whole)
 {

@@ -26,6 +26,10 @@ struct vt_fault_model vt_fault_model_of(const struct vt_consensus *table);
 /* Whether a table declares either nothing or a complete, known model. */
 int vt_fault_model_is_valid(const struct vt_consensus *table);
 
+/* The quorum with which a subchain's validators attest, from rule version 3. It
+ * is the plugin's own, unless that is too small for the faults it tolerates. */
+enum vt_quorum vt_attestation_quorum(const struct vt_consensus *table);
+
 /* The size of a set of validators. */
 struct vt_voting_power {
     uint32_t count;

@@ -76,6 +76,11 @@ has "$err" "other contents"
 same "$(owns gold "$bob" BVC)" 3 "what is left on gold"
 same "$(jq -n "$before - $(owns main "$alice" BVC)")" 3 "what alice lacks"
 
+# the validators have introduced themselves, so no appointment is needed
+expect 1 vtchain chain appoint gold --key alice --keys "$net/keys" \
+    --node "$(api_of 1)"
+has "$err" "validator node3 = " "already knows that epoch"
+
 # a chain nobody registered, a number there is not
 move 1 30s send "$bob" 5 --to-chain scratch
 has "$out$err" no_chain

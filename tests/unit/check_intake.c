@@ -78,6 +78,13 @@ static void penalize(struct vt_world *world, uint32_t peer, const char *reason)
     node.penalties++;
 }
 
+static vt_status drop_frame(struct vt_world *world, uint32_t peer,
+                            uint32_t klass, const struct vt_frame *frame)
+{
+    (void)world, (void)peer, (void)klass, (void)frame;
+    return VT_OK;
+}
+
 static void leave(struct vt_chain *chain)
 {
     (void)chain;
@@ -88,6 +95,7 @@ static void begin(void)
     static const struct vt_world_ops ops = {.now_ns = now_ns,
                                             .spare_at = at_once,
                                             .run = keep_job,
+                                            .send = drop_frame,
                                             .penalize = penalize};
     static const struct vt_signature scheme = {
         .code = VT_SCHEME_SCHNORR, .pk_len = 32, .verify_many = verify_many};
@@ -294,6 +302,86 @@ START_TEST(accepted_transactions_are_answered_once_and_together)
 }
 END_TEST
 
+static vt_status sign(const uint8_t *sk, const uint8_t hash[32], uint8_t *sig,
+                      uint32_t *len)
+{
+    (void)sk, (void)hash;
+    sig[0] = VALID;
+    *len = 1;
+    return VT_OK;
+}
+
+/* The node signs as the first person of the ledger. */
+static void begin_with_signer(void)
+{
+    static const uint8_t key[32] = {1};
+    static const struct vt_signature scheme = {.code = VT_SCHEME_SCHNORR,
+                                               .sign = sign};
+    static const struct vt_signer signer = {&scheme, NULL, {key, sizeof key}};
+
+    begin();
+    node.ctx.args.signer = &signer;
+}
+
+static void say(uint16_t kind, const char *payload, uint64_t valid_until)
+{
+    ck_assert_uint_eq(
+        vt_say(&node.intake, kind, vt_view_str(payload), valid_until),
+        VT_TX_DONE);
+}
+
+static const struct vt_tx *own_at(uint64_t nonce)
+{
+    const struct vt_pooled *p =
+        vt_mempool_at(node.intake.pool, &node.box.people[0], nonce);
+
+    ck_assert_ptr_nonnull(p);
+    return &p->tx;
+}
+
+/* No module has these kinds, so admission accepts them. */
+#define ONE_DUTY 60000u
+#define OTHER_DUTY 60001u
+
+START_TEST(duties_of_one_moment_get_different_nonces)
+{
+    begin_with_signer();
+    say(ONE_DUTY, "a", 0);
+    say(OTHER_DUTY, "b", 0);
+    run_jobs();
+    ck_assert(vt_say_is_due(&node.intake, node.now_ns));
+    say(ONE_DUTY, "a", 0);
+    say(OTHER_DUTY, "b", 0);
+    run_jobs();
+    ck_assert_uint_eq(own_at(0)->kind, ONE_DUTY);
+    ck_assert_uint_eq(own_at(1)->kind, OTHER_DUTY);
+    ck_assert_uint_eq(node.verified, 2);
+    end();
+}
+END_TEST
+
+START_TEST(a_duty_that_was_lost_or_fits_no_block_is_signed_again)
+{
+    struct vt_hash id;
+
+    begin_with_signer();
+    say(ONE_DUTY, "a", 5);
+    run_jobs();
+    id = own_at(0)->id;
+    vt_mempool_remove(node.intake.pool, &id);
+    ck_assert(!vt_say_is_due(&node.intake, node.now_ns));
+    ck_assert(vt_say_is_due(&node.intake, node.now_ns + MINUTE_NS));
+    say(ONE_DUTY, "a", 5);
+    run_jobs();
+    ck_assert_uint_eq(own_at(0)->valid_until, 5);
+    node.ctx.tip.height = 5;
+    say(OTHER_DUTY, "b", 0);
+    run_jobs();
+    ck_assert_uint_eq(own_at(0)->kind, OTHER_DUTY);
+    end();
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
@@ -301,7 +389,9 @@ int main(void)
         a_transfer_of_another_chain_is_neither_counted_nor_adopted,
         an_unverified_batch_is_adopted_without_its_forgeries,
         a_verified_batch_is_not_verified_again_but_its_neighbours_are,
-        accepted_transactions_are_answered_once_and_together};
+        accepted_transactions_are_answered_once_and_together,
+        duties_of_one_moment_get_different_nonces,
+        a_duty_that_was_lost_or_fits_no_block_is_signed_again};
     Suite *suite = suite_create("intake");
 
     VT_SUITE_ADD(suite, "intake", tests);

@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "chain/attest.h"
 #include "chain/driver/driver.h"
 #include "ledger/timer.h"
 
@@ -112,13 +113,20 @@ static uint64_t timer_deadline(const struct vt_ctx *ctx)
                      (uint64_t)(wait_ms < day_ms ? wait_ms : day_ms) * VT_MS;
 }
 
+static void follow_duties(struct vt_chain *chain)
+{
+    vt_handover_follow(chain);
+    vt_offences_follow(&chain->duties);
+    vt_successions_follow(&chain->duties);
+    vt_moves_follow(&chain->duties);
+    vt_anchors_send(&chain->duties);
+}
+
 static void on_published(struct vt_chain *chain)
 {
     find_timer(chain);
-    vt_handover_follow(chain);
-    vt_offences_follow(&chain->duties);
+    follow_duties(chain);
     vt_anchors_follow(&chain->duties);
-    vt_moves_follow(&chain->duties);
 }
 
 static void leave(struct vt_chain *chain);
@@ -201,6 +209,7 @@ void vt_chain_free(struct vt_chain *chain)
     vt_readiness_reset(&chain->duties);
     vt_evidence_fini(&chain->duties.evidence);
     vt_moves_fini(&chain->duties);
+    vt_successions_fini(&chain->duties);
     vt_epochs_fini(&chain->epochs);
     vt_ctx_fini(&chain->ctx);
     vt_free(chain);
@@ -368,6 +377,9 @@ void vt_chain_tick(struct vt_chain *chain)
         review_peers(chain);
         vt_prune_tick(chain);
     }
+    if (vt_ctx_works(&chain->ctx) && vt_say_is_due(&chain->intake, now)) {
+        follow_duties(chain);
+    }
     vt_ctx_leave(&chain->ctx);
 }
 
@@ -473,6 +485,11 @@ void vt_chain_await_catch_up(struct vt_chain *chain,
 void vt_chain_vouch(struct vt_chain *chain, struct vt_view payload)
 {
     vt_moves_vouch(&chain->duties, payload);
+}
+
+void vt_chain_post_successions(struct vt_chain *chain, struct vt_view votes)
+{
+    vt_successions_post(&chain->duties, votes);
 }
 
 void vt_chain_anchored(struct vt_chain *chain, const struct vt_address *sender,

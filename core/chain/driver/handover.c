@@ -148,6 +148,7 @@ static void start(struct vt_chain *chain)
     vt_restart_end(&chain->engine);
     vt_engine_start(&chain->engine);
     vt_gossip_anew(&chain->intake);
+    vt_say_soon(&chain->intake); /* Other rules may want other duties. */
     for (size_t i = 0; i < chain->sync.peer_count; i++) {
         const struct vt_peer_state *p = &chain->sync.peers[i];
 

@@ -146,6 +146,30 @@ static int stands_on_fixed(const struct vt_duties *duties)
            (find(duties, a->fixed, &id) && vt_hash_eq(&id, &a->fixed_id));
 }
 
+/* Proof of work mines past the end of an epoch to make that block deep, and the
+ * next epoch discards those blocks. An anchor of one would make every branch of
+ * the next epoch invalid, so the last block is anchored in their place. */
+static uint64_t within_epoch(const struct vt_duties *duties, uint64_t height)
+{
+    const uint64_t start = duties->epochs->current->cs.start_height;
+    const uint64_t end = vt_handover_end(duties->epochs);
+    const struct vt_candidate *c =
+        vt_blocks_get(&duties->pipe->blocks, &duties->pipe->head_id);
+
+    if (end != 0) {
+        return height < end ? height : end;
+    }
+    /* The tip may not know yet, but the last block has a handoff. */
+    for (; c != NULL && c->block->header.height > start;
+         c = vt_blocks_get(&duties->pipe->blocks, &c->block->header.parent)) {
+        if (c->block->header.handoff.len > 0 &&
+            c->block->header.height < height) {
+            height = c->block->header.height;
+        }
+    }
+    return height;
+}
+
 void vt_anchors_follow(struct vt_duties *duties)
 {
     const struct vt_chain_config *config = duties->ctx->args.config;
@@ -159,8 +183,9 @@ void vt_anchors_follow(struct vt_duties *duties)
         head < config->anchor_depth) {
         return;
     }
-    event.anchor.height = (head - config->anchor_depth) / config->anchor_every *
-                          config->anchor_every;
+    event.anchor.height =
+        within_epoch(duties, (head - config->anchor_depth) /
+                                 config->anchor_every * config->anchor_every);
     if (event.anchor.height <= a->told || event.anchor.height <= a->fixed ||
         !find(duties, event.anchor.height, &event.anchor.id) ||
         !stands_on_fixed(duties)) {
@@ -175,63 +200,34 @@ void vt_anchors_follow(struct vt_duties *duties)
 
 /* ---- on the parent ------------------------------------------------------- */
 
-static void post_next(struct vt_duties *duties);
-
-static void on_submitted(void *ctx, const struct vt_hash *id, uint32_t code,
-                         const char *text)
+/* Returns 0 if the ledger has the anchor or refuses it. */
+static int keep_sending(struct vt_duties *duties, struct vt_tx_anchor anchor)
 {
-    struct vt_duties *duties = ctx;
-
-    (void)id;
-    if (code != VT_TX_DONE && code != VT_TX_POOL_KNOWN) {
-        VT_CTX_LOG(duties->ctx, VT_LOG_WARN,
-                   "an anchor of another chain was refused: %s", text);
-    }
-    duties->anchors.is_posting = 0;
-    post_next(duties);
-}
-
-static void post(struct vt_duties *duties, const struct vt_tx_anchor *anchor,
-                 const struct vt_address *address)
-{
+    const struct vt_address address = vt_say_address(duties->intake);
     struct vt_buf payload = VT_BUF_INIT(128);
-    struct vt_tx tx = {
-        .nonce = vt_submit_next_nonce(duties->intake, address),
-        .fee = vt_amount_u64(duties->epochs->current->config->fee_min),
-        .kind = VT_TX_ANCHOR};
+    struct vt_anchor last;
+    int is_pending;
 
-    (void)vt_tx_anchor_encode(anchor, &payload);
-    tx.payload = vt_buf_view(&payload);
-    duties->anchors.is_posting = 1; /* on_submitted() may run at once */
-    if (payload.failed != VT_OK ||
-        !vt_say_tx(duties->intake, &tx, on_submitted, duties)) {
-        duties->anchors.is_posting = 0;
+    if (vt_anchor_get(duties->ctx->tip.state, &anchor.chain, &address, &last) ==
+            VT_OK &&
+        last.height >= anchor.height) {
+        return 0;
     }
+    is_pending = vt_tx_anchor_encode(&anchor, &payload) == VT_OK &&
+                 vt_say_paid(duties->intake, VT_TX_ANCHOR,
+                             vt_buf_view(&payload)) == VT_TX_DONE;
     vt_buf_fini(&payload);
+    return is_pending;
 }
 
-/* One after the other: the nonce follows from what the mempool holds. */
-static void post_next(struct vt_duties *duties)
+void vt_anchors_send(struct vt_duties *duties)
 {
-    const struct vt_signer *signer = duties->ctx->args.signer;
-    struct vt_address address;
+    for (size_t i = 0; i < VT_SUBCHAINS_MAX && vt_ctx_works(duties->ctx); i++) {
+        struct vt_tx_anchor *anchor = &duties->anchors.waiting[i];
 
-    vt_address_from_key((uint8_t)signer->scheme->code, signer->pk, &address);
-    for (size_t i = 0; i < VT_ANCHORS_WAITING; i++) {
-        struct vt_tx_anchor anchor = duties->anchors.waiting[i];
-        struct vt_anchor last;
-
-        if (duties->anchors.is_posting || !vt_ctx_works(duties->ctx)) {
-            return;
+        if (anchor->height != 0 && !keep_sending(duties, *anchor)) {
+            anchor->height = 0;
         }
-        duties->anchors.waiting[i].height = 0;
-        if (anchor.height == 0 ||
-            (vt_anchor_get(duties->ctx->tip.state, &anchor.chain, &address,
-                           &last) == VT_OK &&
-             last.height >= anchor.height)) {
-            continue; /* said before a restart */
-        }
-        post(duties, &anchor, &address);
     }
 }
 
@@ -240,10 +236,10 @@ void vt_anchors_post(struct vt_duties *duties,
 {
     struct vt_tx_anchor *place = NULL;
 
-    if (duties->ctx->args.signer == NULL || !vt_ctx_works(duties->ctx)) {
+    if (duties->ctx->args.signer == NULL || !vt_ctx_is_open(duties->ctx)) {
         return;
     }
-    for (size_t i = 0; i < VT_ANCHORS_WAITING; i++) {
+    for (size_t i = 0; i < VT_SUBCHAINS_MAX; i++) {
         struct vt_tx_anchor *w = &duties->anchors.waiting[i];
 
         if (w->height != 0 && vt_hash_eq(&w->chain, &anchor->chain)) {
@@ -255,6 +251,6 @@ void vt_anchors_post(struct vt_duties *duties,
     if (place != NULL && place->height < anchor->height) {
         *place = *anchor;
     }
-    post_next(duties);
+    vt_anchors_send(duties);
     vt_ctx_leave(duties->ctx);
 }

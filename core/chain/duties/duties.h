@@ -14,12 +14,12 @@ struct vt_readiness {
     struct vt_hash tried;   /* digest this node was tried for */
     struct vt_epoch *next;  /* of that digest, if this node can run it */
     struct vt_err obstacle; /* why it has not sent READY */
-    uint64_t said_height;   /* tip when READY was sent last */
+    int has_reported;       /* READY is repeated without further checks */
 };
 
 /* Blocks of this chain on its parent. */
 #define VT_CLAIMS_MAX 16u
-#define VT_ANCHORS_WAITING 16u
+#define VT_SUBCHAINS_MAX 64u /* that one node runs */
 struct vt_claim {
     uint64_t height; /* 0: a free place */
     struct vt_hash id;
@@ -32,10 +32,8 @@ struct vt_anchors {
     uint64_t epoch;                /* of what follows */
     uint64_t last[VT_MEMBERS_MAX]; /* height each member named */
     struct vt_claim claims[VT_CLAIMS_MAX];
-    /* this node's own words about its children, one at a time to the mempool,
-     * the newest of each */
-    int is_posting;
-    struct vt_tx_anchor waiting[VT_ANCHORS_WAITING]; /* height 0: free */
+    /* This node's newest anchor of each subchain, until the ledger has it. */
+    struct vt_tx_anchor waiting[VT_SUBCHAINS_MAX]; /* height 0: free */
 };
 
 /* Assets between this chain and others. */
@@ -46,14 +44,20 @@ struct vt_shown {
 struct vt_word {
     struct vt_buf payload; /* empty: a free place */
     uint64_t number;       /* in the order they came */
-    uint64_t said;         /* tip then */
-    int is_said;
 };
 struct vt_moves {
     struct vt_shown shown[VT_VOUCHED_MAX]; /* by height */
     struct vt_word words[VT_VOUCHED_MAX];
     uint64_t count;
 };
+
+/* What vt_attest_successions() wrote on a subchain. */
+struct vt_successions {
+    struct vt_hash chain;
+    struct vt_buf votes; /* empty: a free place */
+};
+/* Heights after which a waiting attestation or succession is signed anew. */
+#define VT_ATTESTATION_LIFETIME 64u
 
 #define VT_EVIDENCE_MAX 256u /* records; the oldest goes */
 /* Bytes of one of the two items, and of both: they fit a transaction. */
@@ -68,8 +72,8 @@ struct vt_evidence_record {
     uint8_t *items; /* a, then b */
     size_t a_len, b_len;
     /* towards the ledger, offence.c */
-    uint64_t said;  /* height at which a transaction said it last; 0: never */
-    int is_settled; /* it is there, or will never be */
+    uint64_t retry_height; /* after a refusal */
+    int is_settled;        /* it is there, or will never be */
 };
 
 struct vt_evidence_book {
@@ -88,6 +92,7 @@ struct vt_duties {
     struct vt_evidence_book evidence;
     struct vt_anchors anchors;
     struct vt_moves moves;
+    struct vt_successions successions[VT_SUBCHAINS_MAX];
 };
 
 /* ---- readiness.c --------------------------------------------------------- */
@@ -111,9 +116,18 @@ void vt_moves_fini(struct vt_duties *duties);
 /* As vt_chain_vouch(). */
 void vt_moves_vouch(struct vt_duties *duties, struct vt_view payload);
 
+/* ---- successions.c ------------------------------------------------------- */
+/* Votes for the epochs of subchains that the ledger has not heard of. */
+void vt_successions_follow(struct vt_duties *duties);
+void vt_successions_fini(struct vt_duties *duties);
+/* As vt_chain_post_successions(). */
+void vt_successions_post(struct vt_duties *duties, struct vt_view votes);
+
 /* ---- anchors.c ----------------------------------------------------------- */
 /* Tip or head moved: is a block due on the parent? */
 void vt_anchors_follow(struct vt_duties *duties);
+/* Sends the subchains' anchors that the ledger lacks. */
+void vt_anchors_send(struct vt_duties *duties);
 /* As vt_chain_anchored() and vt_chain_post_anchor(). */
 void vt_anchors_count(struct vt_duties *duties, const struct vt_address *sender,
                       const struct vt_tx_anchor *anchor);

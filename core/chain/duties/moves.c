@@ -35,24 +35,21 @@ void vt_moves_fini(struct vt_duties *duties)
 
 /* ---- this node's word about other chains --------------------------------- */
 
-/* A transaction that waits for long was lost. */
-#define GOOD_FOR 64u
-
-/* 1 when the ledger needs it no more, or never did. */
-static int is_over(const struct vt_duties *duties, const struct vt_word *word)
+/* Whether a quorum has attested this state, or a later one in its place. */
+static int is_attested(const struct vt_duties *duties,
+                       const struct vt_word *word)
 {
-    const struct vt_signer *signer = duties->ctx->args.signer;
-    struct vt_tx tx = {.chain_id = duties->ctx->chain_id,
-                       .kind = VT_TX_MOVE,
-                       .payload = vt_buf_view(&word->payload)};
+    struct vt_vouched vouched;
+    struct vt_tx_move p;
 
-    vt_address_from_key((uint8_t)signer->scheme->code, signer->pk, &tx.sender);
-    return vt_ledger_waives_fee(vt_epochs_rules(duties->epochs),
-                                &duties->epochs->current->electorate,
-                                duties->ctx->tip.state, &tx) != VT_TX_DONE;
+    return vt_tx_move_decode(vt_buf_view(&word->payload), &p) == VT_OK &&
+           vt_vouched_get(duties->ctx->tip.state, &p.chain,
+                          p.height % VT_VOUCHED_MAX, &vouched) == VT_OK &&
+           vouched.height >= p.height;
 }
 
-/* One at a time, the oldest first. */
+/* One at a time, the oldest first. An attestation that the ledger does not want
+ * now is kept, because it may count once the ledger knows other validators. */
 void vt_moves_follow(struct vt_duties *duties)
 {
     struct vt_word *next = NULL;
@@ -63,20 +60,21 @@ void vt_moves_follow(struct vt_duties *duties)
     for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
         struct vt_word *word = &duties->moves.words[i];
 
-        if (word->payload.len > 0 && is_over(duties, word)) {
-            vt_buf_clear(&word->payload);
+        if (word->payload.len == 0) {
+            continue;
         }
-        if (word->payload.len > 0 &&
-            (next == NULL || word->number < next->number)) {
-            next = word;
+        if (vt_say_rehearse(duties->intake, VT_TX_MOVE,
+                            vt_buf_view(&word->payload)) == VT_TX_DONE) {
+            next = next == NULL || word->number < next->number ? word : next;
+        } else if (is_attested(duties, word)) {
+            vt_buf_clear(&word->payload);
         }
     }
     if (next != NULL &&
-        (!next->is_said || duties->ctx->tip.height >= next->said + GOOD_FOR) &&
         vt_say(duties->intake, VT_TX_MOVE, vt_buf_view(&next->payload),
-               duties->ctx->tip.height + GOOD_FOR)) {
-        next->is_said = 1;
-        next->said = duties->ctx->tip.height;
+               duties->ctx->tip.height + VT_ATTESTATION_LIFETIME) !=
+            VT_TX_DONE) {
+        vt_buf_clear(&next->payload);
     }
 }
 
@@ -85,13 +83,12 @@ void vt_moves_vouch(struct vt_duties *duties, struct vt_view payload)
     struct vt_word *word =
         &duties->moves.words[duties->moves.count % VT_VOUCHED_MAX];
 
-    if (duties->ctx->args.signer == NULL || !vt_ctx_works(duties->ctx)) {
+    if (duties->ctx->args.signer == NULL || !vt_ctx_is_open(duties->ctx)) {
         return;
     }
     vt_buf_fini(&word->payload); /* a newer state shows as much */
     vt_buf_init(&word->payload, VT_TX_MAX);
     word->number = duties->moves.count++;
-    word->is_said = 0;
     if (vt_buf_put(&word->payload, payload.ptr, payload.len) != VT_OK) {
         vt_buf_fini(&word->payload);
         return;

@@ -32,8 +32,8 @@ static void follow(struct vt_duties *duties, struct vt_evidence_record *r)
     }
     if (!r->is_settled &&
         vt_say(duties->intake, VT_TX_EVIDENCE, vt_buf_view(&payload),
-               duties->ctx->tip.height + GOOD_FOR)) {
-        r->said = duties->ctx->tip.height + 1;
+               duties->ctx->tip.height + GOOD_FOR) != VT_TX_DONE) {
+        r->retry_height = duties->ctx->tip.height + GOOD_FOR;
     }
     vt_buf_fini(&payload);
 }
@@ -48,7 +48,7 @@ void vt_offences_follow(struct vt_duties *duties)
         struct vt_evidence_record *r = &duties->evidence.records[i];
 
         if (r->is_convicting && !r->is_settled &&
-            (r->said == 0 || duties->ctx->tip.height >= r->said + GOOD_FOR)) {
+            duties->ctx->tip.height >= r->retry_height) {
             follow(duties, r);
         }
     }

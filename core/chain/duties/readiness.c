@@ -16,8 +16,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define REPEAT_HEIGHTS 32u /* READY is sent again after so many blocks */
-
 /* ---- connections --------------------------------------------------------- */
 
 static enum vt_link link_to(const struct vt_duties *duties, uint32_t index)
@@ -175,14 +173,13 @@ void vt_readiness_report(struct vt_duties *duties, const struct vt_switch *sw)
     }
     if (h->next == NULL || h->next->self == VT_PEER_NONE ||
         is_ready(duties, sw, h->next->self) ||
-        (h->said_height != 0 &&
-         duties->ctx->tip.height < h->said_height + REPEAT_HEIGHTS) ||
-        check_links(duties, sw, &h->obstacle) != VT_OK ||
-        check_mining(duties, sw, &h->obstacle) != VT_OK) {
+        (!h->has_reported &&
+         (check_links(duties, sw, &h->obstacle) != VT_OK ||
+          check_mining(duties, sw, &h->obstacle) != VT_OK))) {
         return;
     }
     h->obstacle.text[0] = '\0';
-    h->said_height = duties->ctx->tip.height;
+    h->has_reported = 1;
     /* It expires at the height where readiness is counted. */
     (void)vt_say(duties->intake, VT_TX_READY, vt_view_of(sw->digest.b, 32),
                  sw->at - duties->ctx->args.config->switch_freeze);
@@ -205,6 +202,6 @@ void vt_readiness_reset(struct vt_duties *duties)
     struct vt_readiness *h = &duties->readiness;
 
     h->obstacle = (struct vt_err)VT_ERR_INIT;
-    h->said_height = 0;
+    h->has_reported = 0;
     vt_readiness_end(duties, 0);
 }

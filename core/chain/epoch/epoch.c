@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/chain.h"
+#include "chain/params.h"
 #include "modules/governance/governance.h"
 
 #include <inttypes.h>
@@ -230,6 +231,9 @@ static vt_status finish(const struct vt_epoch_ground *ground,
     e->electorate.epoch = e->cs.epoch;
     e->electorate.start_height = e->cs.start_height;
     e->electorate.judge = ground->judge;
+    e->electorate.quorum = (uint8_t)vt_attestation_quorum(e->parts->consensus);
+    e->electorate.verify = vt_txs_verify;
+    e->electorate.schemes = e->schemes;
     e->cs.cfg = &e->parts->cfg;
     e->has_batches = has_need(e, VT_NEED_BATCH);
     e->has_mining = has_need(e, VT_NEED_WORK);
@@ -303,6 +307,7 @@ static vt_status hash_params(const struct vt_epoch *before, struct vt_epoch *e)
     (void)vt_buf_printf(&text, "plugin.consensus=%s protocol %u\n",
                         e->parts->module->desc.id,
                         e->parts->module->desc.protocol);
+    vt_params_quorum(e->config, e->parts->consensus, &text);
     (void)vt_options_consensus(e->parts->options, &text);
     if (e->amended != NULL) {
         (void)vt_buf_put(&text, e->amended->canonical.data,

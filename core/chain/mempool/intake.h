@@ -14,6 +14,14 @@
 /* Ready transactions that wait for this node's own lane, at most. */
 #define VT_KEPT_MAX 4096u
 
+/* This node's own transactions, of which one at a time is being verified. */
+struct vt_own_txs {
+    int is_submitting;
+    int has_more;    /* a duty had to wait for that */
+    uint32_t code;   /* of the last submission */
+    uint64_t due_ns; /* when the duties look again; UINT64_MAX: at no time */
+};
+
 struct vt_intake {
     struct vt_ctx *ctx;
     const struct vt_epochs *epochs;
@@ -32,6 +40,7 @@ struct vt_intake {
     uint64_t adopt_at_ns; /* the next search for an overdue batch */
     uint64_t spare_ns;    /* the world wants us to wait until then; 0: no */
     int is_anew;          /* an epoch began: others make the blocks now */
+    struct vt_own_txs own;
 };
 
 /* ---- submit.c ------------------------------------------------------------ */
@@ -98,13 +107,26 @@ void vt_gossip_peer(struct vt_intake *in, uint32_t peer, int up);
 void vt_gossip_anew(struct vt_intake *in);
 
 /* ---- say.c --------------------------------------------------------------- */
-/* A transaction of this node's own key, without a fee. Returns 0 when one
- * waits already (it is told to the others now and then), or cannot be made. */
-int vt_say(struct vt_intake *in, uint16_t kind, struct vt_view payload,
-           uint64_t valid_until);
-/* Signs tx with that key and submits it. Returns 0, without a call of done,
- * when it cannot be made. */
-int vt_say_tx(struct vt_intake *in, struct vt_tx *tx, vt_submit_fn done,
-              void *ctx);
+/* All but the last two need a signer. A duty calls the first two after each
+ * block and whenever vt_say_is_due(), until the ledger shows the effect. They
+ * sign only if the transaction is not waiting already, and return VT_TX_DONE
+ * unless it was refused for a reason that lasts. */
+
+/* Without a fee. One of each kind waits at a time, because the first may take
+ * away the next one's waiver. */
+uint32_t vt_say(struct vt_intake *in, uint16_t kind, struct vt_view payload,
+                uint64_t valid_until);
+/* With the minimum fee. */
+uint32_t vt_say_paid(struct vt_intake *in, uint16_t kind,
+                     struct vt_view payload);
+/* Returns VT_TX_DONE if the ledger would take this from the node without a fee,
+ * or else its reason. */
+uint32_t vt_say_rehearse(const struct vt_intake *in, uint16_t kind,
+                         struct vt_view payload);
+struct vt_address vt_say_address(const struct vt_intake *in);
+/* Returns 1, once, when the duties should look again. */
+int vt_say_is_due(struct vt_intake *in, uint64_t now_ns);
+/* Makes that so at the next tick. */
+void vt_say_soon(struct vt_intake *in);
 
 #endif

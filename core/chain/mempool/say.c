@@ -1,33 +1,71 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * say.c - what a node itself has to tell its chain, as transactions signed
- * with its own key: that it is ready, that a member cheated.
+ * say.c - the transactions that a node signs with its own key.
+ *
+ * A duty repeats its request until the ledger shows the effect, and the mempool
+ * is the only record of what was sent. A transaction that lost its nonce, was
+ * evicted or expired is therefore signed again, whatever the cause.
  */
 #include "base/bytes.h"
 #include "base/log.h"
 #include "chain/mempool/intake.h"
+#include "modules/bank/bank.h"
+
+/* A transaction can leave the mempool without a block, so a timer is needed. */
+#define RECHECK_NS (1000 * VT_MS)
+
+static void recheck_within(struct vt_intake *in, uint64_t delay_ns)
+{
+    const uint64_t at_ns = vt_ctx_now(in->ctx) + delay_ns;
+
+    in->own.due_ns = at_ns < in->own.due_ns ? at_ns : in->own.due_ns;
+}
+
+void vt_say_soon(struct vt_intake *in)
+{
+    recheck_within(in, 0);
+}
+
+int vt_say_is_due(struct vt_intake *in, uint64_t now_ns)
+{
+    const int is_due = in->own.due_ns <= now_ns;
+
+    in->own.due_ns = is_due ? UINT64_MAX : in->own.due_ns;
+    return is_due;
+}
+
+/* These may pass by themselves. */
+static int is_refusal_temporary(uint32_t code)
+{
+    return code == VT_TX_POOL_KNOWN || code == VT_TX_POOL_FULL ||
+           code == VT_TX_POOL_SENDER_FULL || code == VT_TX_POOL_UNDERPRICED ||
+           code == VT_TX_REPLAY;
+}
 
 static void on_submitted(void *ctx, const struct vt_hash *id, uint32_t code,
                          const char *text)
 {
-    const struct vt_intake *in = ctx;
+    struct vt_intake *in = ctx;
 
     (void)id;
-    if (code != VT_TX_DONE && code != VT_TX_POOL_KNOWN) {
-        VT_CTX_LOG(in->ctx, VT_LOG_WARN,
+    if (code == VT_TX_DONE && in->own.has_more) {
+        vt_say_soon(in);
+    } else if (code != VT_TX_DONE) {
+        VT_CTX_LOG(in->ctx,
+                   is_refusal_temporary(code) ? VT_LOG_DEBUG : VT_LOG_WARN,
                    "a message of this node to the chain was refused: %s", text);
     }
+    in->own.is_submitting = in->own.has_more = 0;
+    in->own.code = is_refusal_temporary(code) ? VT_TX_DONE : code;
 }
 
-int vt_say_tx(struct vt_intake *in, struct vt_tx *tx, vt_submit_fn done,
-              void *ctx)
+static uint32_t sign_and_submit(struct vt_intake *in, struct vt_tx *tx)
 {
     const struct vt_signer *signer = in->ctx->args.signer;
     struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
     uint8_t sig[VT_TX_SIG_MAX];
     uint32_t sig_len = sizeof sig;
     struct vt_hash hash;
-    int said = 0;
 
     tx->version = VT_TX_VERSION;
     tx->chain_id = in->ctx->chain_id;
@@ -35,30 +73,119 @@ int vt_say_tx(struct vt_intake *in, struct vt_tx *tx, vt_submit_fn done,
     tx->pk = signer->pk;
     (void)vt_tx_encode_unsigned(tx, &raw);
     vt_tx_sign_hash(vt_buf_view(&raw), &hash);
+    in->own.code = VT_TX_DONE;
     if (raw.failed == VT_OK &&
         signer->scheme->sign(signer->sk, hash.b, sig, &sig_len) == VT_OK &&
         vt_tx_append_sig(&raw, vt_view_of(sig, sig_len)) == VT_OK) {
-        vt_submit(in, vt_buf_view(&raw), 1, done, ctx);
-        said = 1;
+        in->own.is_submitting = 1; /* on_submitted() may run at once. */
+        vt_submit(in, vt_buf_view(&raw), 1, on_submitted, in);
+    } else if (raw.failed == VT_E_LIMIT) {
+        in->own.code = VT_TX_TOO_LARGE;
     }
     vt_buf_fini(&raw);
-    return said;
+    return in->own.code;
 }
 
-int vt_say(struct vt_intake *in, uint16_t kind, struct vt_view payload,
-           uint64_t valid_until)
+/* Only a proposer finds out that a transaction fits no block. On another node
+ * it would hold its nonce for ever, for example after the minimum fee rose. */
+static int fits_no_block(const struct vt_intake *in, const struct vt_tx *tx)
 {
-    const struct vt_signer *signer = in->ctx->args.signer;
-    struct vt_tx tx = {
-        .valid_until = valid_until, .kind = kind, .payload = payload};
-    struct vt_address address;
+    const struct vt_electorate *now = &in->epochs->current->electorate;
+    const struct vt_tip *tip = &in->ctx->tip;
+    struct vt_switch sw;
+    struct vt_hash digest;
+
+    /* Admission accepts any READY of a validator, since it may be early. */
+    if (tx->kind == VT_TX_READY &&
+        (vt_tx_ready_decode(tx->payload, &digest) != VT_OK ||
+         vt_switch_get(tip->state, &sw) != VT_OK ||
+         !vt_switch_awaits(&sw, now, &tx->sender, &digest))) {
+        return 1;
+    }
+    return vt_tx_code_is_void(vt_ledger_admit(vt_epochs_rules(in->epochs), now,
+                                              tip->state, &in->ctx->chain_id,
+                                              tip->height + 1, tx));
+}
+
+/* Moves tx->nonce past the account's waiting transactions. Returns 0 if one of
+ * them is this message, or is of its kind and `is_exclusive`. */
+static int find_nonce(struct vt_intake *in, struct vt_tx *tx, int is_exclusive)
+{
+    const struct vt_pooled *p;
+
+    for (; (p = vt_mempool_at(in->pool, &tx->sender, tx->nonce)) != NULL;
+         tx->nonce++) {
+        if (p->in_blocks == 0 && fits_no_block(in, &p->tx)) {
+            const struct vt_hash id = p->tx.id;
+
+            vt_mempool_remove(in->pool, &id);
+            break;
+        }
+        if (p->tx.kind == tx->kind &&
+            (is_exclusive || vt_view_eq(p->tx.payload, tx->payload))) {
+            return 0;
+        }
+    }
+    /* After a restart, a batch may hold what this node has sent before. */
+    return vt_batched_next_nonce(in, &tx->sender, tx->nonce) == tx->nonce;
+}
+
+static uint32_t say(struct vt_intake *in, struct vt_tx tx, int is_exclusive)
+{
     struct vt_account account;
 
-    vt_address_from_key((uint8_t)signer->scheme->code, signer->pk, &address);
-    if (vt_account_get(in->ctx->tip.state, &address, &account) != VT_OK ||
-        vt_submit_next_nonce(in, &address) != account.nonce) {
-        return 0;
+    recheck_within(in, RECHECK_NS);
+    if (in->own.is_submitting) {
+        in->own.has_more = 1;
+        return VT_TX_DONE;
+    }
+    tx.sender = vt_say_address(in);
+    if (vt_account_get(in->ctx->tip.state, &tx.sender, &account) != VT_OK) {
+        return VT_TX_DONE;
     }
     tx.nonce = account.nonce;
-    return vt_say_tx(in, &tx, on_submitted, in);
+    return find_nonce(in, &tx, is_exclusive) ? sign_and_submit(in, &tx)
+                                             : VT_TX_DONE;
+}
+
+uint32_t vt_say(struct vt_intake *in, uint16_t kind, struct vt_view payload,
+                uint64_t valid_until)
+{
+    const struct vt_tx tx = {
+        .valid_until = valid_until, .kind = kind, .payload = payload};
+
+    return say(in, tx, 1);
+}
+
+uint32_t vt_say_paid(struct vt_intake *in, uint16_t kind,
+                     struct vt_view payload)
+{
+    const struct vt_tx tx = {.fee =
+                                 vt_rules_fee_min(vt_epochs_rules(in->epochs)),
+                             .kind = kind,
+                             .payload = payload};
+
+    return say(in, tx, 0);
+}
+
+struct vt_address vt_say_address(const struct vt_intake *in)
+{
+    const struct vt_signer *signer = in->ctx->args.signer;
+    struct vt_address address;
+
+    vt_address_from_key((uint8_t)signer->scheme->code, signer->pk, &address);
+    return address;
+}
+
+uint32_t vt_say_rehearse(const struct vt_intake *in, uint16_t kind,
+                         struct vt_view payload)
+{
+    const struct vt_tx tx = {.chain_id = in->ctx->chain_id,
+                             .sender = vt_say_address(in),
+                             .kind = kind,
+                             .payload = payload};
+
+    return vt_ledger_waives_fee(vt_epochs_rules(in->epochs),
+                                &in->epochs->current->electorate,
+                                in->ctx->tip.state, &tx);
 }

@@ -669,6 +669,7 @@ uint64_t vt_submit_deadline(const struct vt_intake *in)
         vt_mempool_count(in->pool) > 0 ? in->regossip_at_ns : UINT64_MAX;
 
     at = in->adopt_at_ns < at ? in->adopt_at_ns : at;
+    at = in->own.due_ns < at ? in->own.due_ns : at;
     return in->spare_ns != 0 && in->spare_ns < at ? in->spare_ns : at;
 }
 
@@ -685,7 +686,7 @@ vt_status vt_intake_init(struct vt_intake *in, struct vt_engine *engine,
     in->epochs = engine->epochs;
     in->engine = engine;
     in->blocks = blocks;
-    in->adopt_at_ns = UINT64_MAX;
+    in->adopt_at_ns = in->own.due_ns = UINT64_MAX;
     vt_list_init(&in->waiting);
     vt_buf_init(&in->all.frame, VT_FRAME_MAX);
     in->pool = vt_mempool_new(&limits, in->ctx->args.seed);

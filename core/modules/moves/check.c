@@ -4,13 +4,14 @@
  */
 #include "modules/moves/check.h"
 
-#include "modules/subchains/subchains.h"
+#include "modules/governance/recovery.h"
+#include "modules/moves/attesters.h"
 
 /* The validators of the subchain, which run both chains. Their keys must be of
  * this chain's first scheme. */
 struct attesters {
-    struct vt_tx_switch registered; /* on the main chain */
-    uint32_t index;                 /* on the subchain */
+    struct vt_attesters known; /* on the subchain, only the quorum */
+    uint32_t index;            /* on the subchain */
     struct vt_address address;
     uint64_t weight;
 };
@@ -18,17 +19,14 @@ struct attesters {
 static uint32_t find_attesters(struct vt_exec *x, const struct vt_hash *chain,
                                struct attesters *out)
 {
-    struct vt_subchain s;
-
     memset(out, 0, sizeof *out);
-    if (x->rules->is_subchain) {
-        return VT_TX_DONE;
+    if (!x->rules->is_subchain) {
+        return vt_attesters_find(x, chain, &out->known);
     }
-    if (!vt_subchain_find(x, chain, &s)) {
-        return VT_TX_NO_CHAIN;
+    if (x->rules->version >= VT_RULES_SUCCESSIONS) {
+        out->known.quorum = x->block.now.quorum;
     }
-    (void)vt_tx_switch_decode(s.what.members, &out->registered);
-    return s.is_archived ? VT_TX_CHAIN_ARCHIVED : VT_TX_DONE;
+    return VT_TX_DONE;
 }
 
 static int next_attester(const struct vt_exec *x, struct attesters *a)
@@ -41,7 +39,7 @@ static int next_attester(const struct vt_exec *x, struct attesters *a)
         a->weight = now->weights[a->index++];
         return 1;
     }
-    if (!vt_switch_member_take(&a->registered.members, &member)) {
+    if (!vt_switch_member_take(&a->known.members, &member)) {
         return 0;
     }
     vt_address_from_key(now->scheme, member.pk, &a->address);
@@ -49,30 +47,50 @@ static int next_attester(const struct vt_exec *x, struct attesters *a)
     return 1;
 }
 
+/* After a change of validators, the attestations so far may be a quorum. */
+static int completes_quorum(struct vt_exec *x, const struct vt_tx_move *p,
+                            const struct vt_hash *digest)
+{
+    struct vt_vouched vouched;
+
+    return x->rules->version >= VT_RULES_SUCCESSIONS &&
+           !(vt_vouched_load(x->store, &p->chain, p->height % VT_VOUCHED_MAX,
+                             &vouched) &&
+             vouched.height >= p->height) &&
+           vt_move_has_quorum(x, p, digest);
+}
+
 static uint32_t check_vouch(struct vt_exec *x, const struct vt_tx *tx,
                             const struct vt_tx_move *p)
 {
     struct vt_attestation last;
+    struct vt_hash digest;
     struct attesters a;
     const uint32_t code = find_attesters(x, &p->chain, &a);
 
     if (code != VT_TX_DONE) {
         return code;
     }
-    if (p->members.len > 0 && x->rules->is_subchain) {
-        return VT_TX_BAD_PAYLOAD; /* It does not track its parent's validators.
-                                   */
+    /* A subchain does not track its parent's validators, and successions have
+     * taken the place of this field. */
+    if (p->members.len > 0 &&
+        (x->rules->is_subchain || x->rules->version >= VT_RULES_SUCCESSIONS)) {
+        return VT_TX_BAD_PAYLOAD;
     }
     do {
         if (!next_attester(x, &a)) {
             return VT_TX_NOT_MEMBER;
         }
     } while (!vt_address_eq(&a.address, &tx->sender));
-    return vt_attestation_load(x->store, &p->chain, &tx->sender,
-                               p->height % VT_VOUCHED_MAX, &last) &&
-                   last.height >= p->height
-               ? VT_TX_VOUCHED
-               : VT_TX_DONE;
+    if (!vt_attestation_load(x->store, &p->chain, &tx->sender,
+                             p->height % VT_VOUCHED_MAX, &last) ||
+        last.height < p->height) {
+        return VT_TX_DONE;
+    }
+    vt_hash_tagged("VTC/vouch/1", &tx->payload, 1, &digest);
+    return vt_hash_eq(&last.digest, &digest) && completes_quorum(x, p, &digest)
+               ? VT_TX_DONE
+               : VT_TX_VOUCHED;
 }
 
 int vt_move_has_quorum(struct vt_exec *x, const struct vt_tx_move *p,
@@ -80,17 +98,15 @@ int vt_move_has_quorum(struct vt_exec *x, const struct vt_tx_move *p,
 {
     struct vt_attestation last;
     struct attesters a;
-    uint64_t total = 0;
-    uint64_t agreeing = 0;
+    struct vt_tally tally = {0};
 
     find_attesters(x, &p->chain, &a);
     while (next_attester(x, &a)) {
         vt_attestation_load(x->store, &p->chain, &a.address,
                             p->height % VT_VOUCHED_MAX, &last);
-        total += a.weight;
-        agreeing += vt_hash_eq(&last.digest, digest) ? a.weight : 0;
+        vt_tally_add(&tally, a.weight, vt_hash_eq(&last.digest, digest));
     }
-    return agreeing > total / 3 * 2 + total % 3 * 2 / 3;
+    return vt_tally_is_quorum(&tally, a.known.quorum);
 }
 
 vt_status vt_moved_claimed(const struct vt_hash *root,

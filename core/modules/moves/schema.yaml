@@ -2,13 +2,21 @@
 help: >-
   Cross-chain transfers between a main chain and a subchain. `send` locks the amount in the destination's keyless
   escrow account, or burns it if it came from the destination. The subchain's validators attest (`vouch`) a state
-  of the source on the destination; `show` asks them to. With more than two thirds of their weight, a
+  of the source on the destination; `show` asks them to. Once a quorum of them has done so, a
   proof against that state completes the transfer (`claim`) or refunds an expired one (`return`).
   Those validators could steal at most what is locked for their own chain. The burn rate does not apply.
   An asset from another chain has the id H("VTC/movedasset/1", chain id, id there).
 uses: [bank, governance, subchains]
 hooks: [list_holds, check_rules]
-limits: {VT_MOVE_PROOF_MAX: 49152, VT_VOUCHED_MAX: 16}
+limits: {VT_MOVE_PROOF_MAX: 49152, VT_VOUCHED_MAX: 16, VT_SUCCESSION_WINDOW: 16, VT_SUBCHAIN_GOVERNORS_MAX: 64,
+  VT_RECOVERY_POINTS_MAX: 256}
+
+records:
+  recovery_point:
+    help: A recovery of a subchain.
+    fields:
+      epoch: {type: u64, help: The epoch that it began.}
+      height: {type: u64, help: The height of the recovery block.}
 
 transactions:
   move:
@@ -25,12 +33,65 @@ transactions:
       height: {type: u64, when: [vouch, claim, return], help: A final height of the other chain.}
       time_ms: {type: u64, when: [vouch], help: The time of that block.}
       state: {type: hash, when: [vouch], help: The state root after that block.}
-      members: {type: bytes, when: [vouch], max: VT_TX_MAX, check: vt_members_are_good, format: bool, value: p->members.len > 0, help: A switch payload with the new validators; empty if unchanged.}
+      members: {type: bytes, when: [vouch], max: VT_TX_MAX, check: vt_members_are_good, format: bool, value: p->members.len > 0, help: A switch payload with the new validators; empty if unchanged and from rule version 3 on.}
       number: {type: u64, when: [claim, return], help: The number of the transfer.}
       proof: {type: bytes, when: [claim, return], max: VT_MOVE_PROOF_MAX, json: false, history: arrival, value: p, help: A state proof against that root.}
       proof_bytes: {type: derived, when: [claim, return], format: number, value: p->proof.len, help: Its size.}
+  succession:
+    help: >-
+      A validator's vote that its subchain has reached an epoch. It takes effect with a quorum of the validators that
+      this chain knows, or with a recovery that the subchain's known governors signed and a quorum of the validators
+      that it names. Nodes send it by themselves, and a valid one is free.
+    kind: 96
+    since: 3
+    hooks: [admit, waive_fee]
+    valid: p->header.len > 0 || p->signatures.len == 0
+    fields:
+      chain: {type: hash, help: The id of the subchain.}
+      epoch: {type: u64, max: INT64_MAX, help: The epoch.}
+      quorum: {type: u8, values: {majority: 2, two_thirds: 3, two_thirds_weight: 4}, help: The quorum of its attestations.}
+      approvals: {type: u32, min: 1, help: The number of governors that a decision needs.}
+      governors: {type: list, of: address_item, count: governor_count, length: u8, max: VT_SUBCHAIN_GOVERNORS_MAX, help: The governors; none if the validators govern.}
+      members: {type: list, of: switch_member, count: member_count, min: 1, max: VT_SWITCH_MEMBERS_MAX, help: The validators.}
+      recoveries: {type: list, of: recovery_point, count: recovery_count, max: VT_SUCCESSION_WINDOW, help: The recoveries that began this epoch or one of the 15 before it.}
+      header: {type: bytes, max: VT_TX_MAX, format: bool, json: has_recovery, value: p->header.len > 0, help: The header of the recovery block that began the epoch; or empty.}
+      signatures: {type: bytes, max: VT_TX_MAX, json: false, help: The approvals from that block's seal.}
+  appointment:
+    help: A governor's vote to replace the validators that this chain knows for a subchain, when no succession can.
+    kind: 97
+    summary: "accept these validators for epoch {epoch} of subchain {chain}: {members}"
+    since: 3
+    hooks: [admit]
+    fields:
+      chain: {type: hash, help: The id of the subchain.}
+      epoch: {type: u64, max: INT64_MAX, help: The subchain's current epoch.}
+      members: {type: list, of: switch_member, count: member_count, min: 1, max: VT_SWITCH_MEMBERS_MAX, help: Its validators.}
+      recoveries: {type: list, of: recovery_point, count: recovery_count, max: VT_RECOVERY_POINTS_MAX, help: Its recoveries so far.}
 
 state:
+  attesters:
+    help: Who attests for a subchain. Without this entry, its registration tells.
+    tag: 130
+    since: 3
+    domain: VTC/attesters/1
+    key: {chain: hash}
+    fields:
+      next_epoch: {type: u64, help: The lowest epoch that a succession may name.}
+      recovered_at: {type: u64, help: The height of the last recovery that this chain has accepted; 0 for none.}
+      is_appointed: {type: bool, help: Whether this chain's governors named the validators.}
+      quorum: {type: u8, values: {majority: 2, two_thirds: 3, two_thirds_weight: 4}, help: The quorum of their attestations.}
+      approvals: {type: u32, help: The number of governors that a recovery needs.}
+      governors: {type: list, of: address_item, count: governor_count, length: u8, max: VT_SUBCHAIN_GOVERNORS_MAX, help: The subchain's governors.}
+      members: {type: list, of: switch_member, count: member_count, max: VT_SWITCH_MEMBERS_MAX, help: Its validators.}
+  succession_vote:
+    help: A validator's latest vote among the epochs with one remainder modulo 16.
+    tag: 131
+    since: 3
+    domain: VTC/successionvote/1
+    key: {chain: hash, validator: address, remainder: u8}
+    fields:
+      epoch: {type: u64, help: The epoch.}
+      digest: {type: hash, help: 'H("VTC/succession/1", payload before the header''s length).'}
   moved:
     help: An outgoing transfer.
     tag: 40
@@ -119,8 +180,11 @@ errors:
   move_undeliverable: {code: 237, text: "the recipient has no key and no contract, or is a retired contract; after the transfer's deadline, `vtchain move finish` refunds it"}
   not_member: {code: 60, text: only a chain's validators may attest to its state}
   vouched: {code: 61, text: sender has already attested this height or a higher one}
-  not_vouched: {code: 62, text: that height lacks attestations from two thirds of the validators}
+  not_vouched: {code: 62, text: that height lacks attestations from a quorum of the validators}
   bad_proof: {code: 63, text: proof is invalid for this transfer}
   move_over: {code: 64, text: transfer is already completed or refunded}
   move_late: {code: 65, text: transfer has timed out and can be refunded}
   move_early: {code: 66, text: transfer has not timed out yet}
+  epoch_known: {code: 215, text: this chain already knows that epoch of the subchain or a later one}
+  recovery_unapproved: {code: 216, text: "the recovery lacks the signatures of the governors that this chain knows; its own governors can run `vtchain chain appoint`"}
+  recovery_too_low: {code: 217, text: "a recovery dropped blocks that were attested here, so a transfer could be paid twice; archive the subchain instead"}

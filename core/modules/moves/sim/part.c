@@ -14,8 +14,6 @@
 #define DRAIN_DEADLINE_MS 30000u
 #define POLL_MS 100u
 #define POLLS_MAX 100u
-/* A validator sends a lost attestation again after fewer blocks than these. */
-#define RETRY_BLOCKS 70u
 #define CLOSED_RELAYS_MAX 6u /* of one step, in each direction */
 
 struct move {
@@ -29,7 +27,6 @@ struct move {
 struct model {
     struct move moves[MOVES_MAX];
     uint32_t count;
-    int is_draining;
     /* Of a subchain: the latest time that a validator has attested to it about
      * its parent, and to the parent about it. */
     uint64_t parent_attested_ms, own_attested_ms;
@@ -83,25 +80,6 @@ static int await_attestation(const struct need *n)
         }
     }
     return 0;
-}
-
-/* In the drain, users also make the blocks that validators wait for. */
-static int obtain_attestation(const struct need *n)
-{
-    const struct vt_tx_transfer filler = {
-        .to = n->to->actors[VT_ERIN], .asset = vt_asset_gas, .amount = {1, 0}};
-    const uint64_t enough = n->to->height + RETRY_BLOCKS;
-
-    if (await_attestation(n)) {
-        return 1;
-    }
-    if (!model_of(n->to)->is_draining) {
-        return 0;
-    }
-    for (uint32_t i = 0; i < RETRY_BLOCKS && n->to->height < enough; i++) {
-        (void)vt_lsim_send(n->to, VT_GRACE, VT_TX_TRANSFER, &filler);
-    }
-    return await_attestation(n);
 }
 
 static void ask_for_attestation(const struct need *n)
@@ -158,7 +136,7 @@ static void claim_all(struct vt_lsim_chain *from, struct vt_lsim_chain *to,
     if (!is_just_sent) {
         ask_for_attestation(&n);
     }
-    if (obtain_attestation(&n)) {
+    if (await_attestation(&n)) {
         for (const struct move *v = m->moves; v <= newest; v++) {
             if (v->is_open && v->to_chain == to) {
                 post_proof(&n, VT_MOVE_CLAIM, v->number);
@@ -178,7 +156,7 @@ static void refund_all(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
         return;
     }
     ask_for_attestation(&n);
-    if (obtain_attestation(&n)) {
+    if (await_attestation(&n)) {
         for (uint32_t i = 0; i < m->count; i++) {
             if (m->moves[i].is_open && m->moves[i].to_chain == to) {
                 post_proof(&n, VT_MOVE_RETURN, m->moves[i].number);
@@ -282,11 +260,10 @@ static int is_attested_on_request(struct vt_lsim_chain *c)
     return 0;
 }
 
-/* A subchain that has lost a validator is left to the drain. */
 static void expect_attestation(struct vt_lsim_chain *c)
 {
     for (uint32_t i = 0; i < vt_lsim_number(c, "times"); i++) {
-        if (vt_lsim_has_first_node(c) && !is_attested_on_request(c)) {
+        if (!is_attested_on_request(c)) {
             vt_lsim_violation(c,
                               "attestations stall: %s does not learn the state "
                               "of %s after four requests",
@@ -585,7 +562,6 @@ static void drain_towards(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
 static void drain(struct vt_lsim_chain *c)
 {
     if (c->parent != NULL) {
-        model_of(c)->is_draining = model_of(c->parent)->is_draining = 1;
         drain_towards(c->parent, c);
         drain_towards(c, c->parent);
     }

@@ -16,7 +16,9 @@
 #include "modules/contracts/machines.h"
 #include "modules/governance/cli/members.h"
 #include "modules/governance/governance.h"
+#include "modules/governance/recovery.h"
 #include "modules/subchains/subchains.h"
+#include "plugin/fault_model.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -76,6 +78,12 @@ static void put_plugins(const struct vt_setup *setup, struct vt_buf *out)
 {
     (void)vt_buf_printf(out, "consensus %s %u\n", setup->parts->module->desc.id,
                         setup->parts->module->desc.protocol);
+    /* The parent needs it before the validators can tell it anything. */
+    if (setup->config->rule_version >= VT_RULES_SUCCESSIONS) {
+        (void)vt_buf_printf(
+            out, "quorum %s 1\n",
+            vt_quorum_name(vt_attestation_quorum(setup->parts->consensus)));
+    }
     for (uint32_t i = 0; i < setup->config->scheme_count; i++) {
         (void)vt_buf_printf(out, "signature %s %s\n",
                             setup->schemes.scheme[i]->scheme,

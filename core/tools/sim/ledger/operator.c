@@ -4,6 +4,8 @@
  */
 #include "sim/ledger/world.h"
 
+#include "modules/moves/moves.h"
+
 #include <string.h>
 
 #define POLL_MS 100u
@@ -65,7 +67,31 @@ static int has_current_survivor(const struct lsim_chain *c)
     return 0;
 }
 
-/* The model cannot undo a block, so the node takes none with it. */
+int vt_lsim_await_succession(struct vt_lsim_chain *c)
+{
+    for (uint32_t i = 0; i < POLLS_MAX && !c->is_closed; i++) {
+        struct vt_attesters known;
+
+        if (vt_attesters_load(c->parent->store, &c->id, &known) &&
+            known.next_epoch > c->epoch) {
+            return 1;
+        }
+        if (!vt_lsim_wait(c, POLL_MS)) {
+            return 0;
+        }
+    }
+    if (!c->is_closed) {
+        vt_lsim_violation(c,
+                          "succession stalls: %s does not learn the validators "
+                          "of %s",
+                          c->parent->name, c->name);
+    }
+    return 0;
+}
+
+/* The model cannot undo a block, so the node takes none with it. Nor does it
+ * take a vote that the parent needs, which only an appointment would replace.
+ */
 int vt_lsim_destroy_first_node(struct vt_lsim_chain *c)
 {
     struct lsim_chain *inside = vt_lsim_inside(c);
@@ -74,6 +100,9 @@ int vt_lsim_destroy_first_node(struct vt_lsim_chain *c)
         return 0;
     }
     vt_lsim_settle(c);
+    if (!vt_lsim_await_succession(c)) {
+        return 0;
+    }
     for (uint32_t i = 0; i < POLLS_MAX && vt_lsim_wait(c, POLL_MS); i++) {
         if (has_current_survivor(inside)) {
             vt_lsim_say(inside->world, "  %s loses node1 for good", c->name);

@@ -252,6 +252,9 @@ int vt_lsim_can_run(struct vt_lsim_chain *c, const char *consensus);
 /* Whether the chain still makes blocks if its first node is destroyed. */
 int vt_lsim_can_spare_first_node(struct vt_lsim_chain *c);
 int vt_lsim_has_first_node(struct vt_lsim_chain *c);
+/* Waits until the parent knows a subchain's current epoch. Returns 0 if the
+ * subchain is closed, or after a violation. */
+int vt_lsim_await_succession(struct vt_lsim_chain *c);
 /* Both wait, destroy the first node, and return 1 on success. The second then
  * recovers a chain with one governor on the other nodes. */
 int vt_lsim_destroy_first_node(struct vt_lsim_chain *c);

@@ -27,7 +27,12 @@ const char *const vt_lsim_actor_names[] = {"alice", "bob",   "carol", "dave",
 static const char *const symbols[VT_LSIM_CHAINS_MAX][2] = {
     {"BVC", "BVG"}, {"GLD", "GLG"}, {"SLV", "SLG"}};
 
-enum note_kind { NOTE_ATTESTATION, NOTE_ANCHOR_UP, NOTE_ANCHOR_DOWN };
+enum note_kind {
+    NOTE_ATTESTATION,
+    NOTE_SUCCESSIONS,
+    NOTE_ANCHOR_UP,
+    NOTE_ANCHOR_DOWN
+};
 
 /* `len` bytes of a payload follow it. */
 struct note {
@@ -105,6 +110,37 @@ static void attest(struct lsim_chain *to, const struct sim_node *node,
     vt_buf_fini(&payload);
 }
 
+static void introduce(struct lsim_world *w, const struct sim_node *node)
+{
+    struct vt_buf votes = VT_BUF_INIT(VT_SUCCESSIONS_BYTES_MAX);
+    struct note note = {.kind = NOTE_SUCCESSIONS, .slot = node->index};
+
+    vt_attest_successions(node->chain, &votes);
+    note.len = votes.len;
+    (void)vt_buf_put(&w->notes, &note, sizeof note);
+    (void)vt_buf_put(&w->notes, votes.data, votes.len);
+    vt_buf_fini(&votes);
+}
+
+/* A node introduces a subchain to its parent when either has started. */
+static void notice_starts(struct lsim_chain *c)
+{
+    struct lsim_world *w = c->world;
+
+    for (uint32_t slot = 0; slot < c->shown.nodes; slot++) {
+        const int has_started = c->cluster.nodes[slot].up && !c->was_up[slot];
+
+        c->was_up[slot] = c->cluster.nodes[slot].up != 0;
+        for (uint32_t i = 1; has_started && i < w->chain_count; i++) {
+            const struct sim_node *node = &w->chains[i].cluster.nodes[slot];
+
+            if (node->up && (c->index == 0 || c->index == i)) {
+                introduce(w, node);
+            }
+        }
+    }
+}
+
 static void pass_anchors_down(struct lsim_chain *to,
                               const struct sim_node *node,
                               const struct vt_block *block)
@@ -140,7 +176,7 @@ static void on_event(void *ctx, struct sim_node *node,
             }
         }
     } else if (event->type == VT_CHAIN_EPOCH && c->index > 0) {
-        attest(&w->chains[0], node, vt_attest_validators);
+        introduce(w, node);
     } else if (event->type == VT_CHAIN_ANCHOR) {
         const struct note note = {.kind = NOTE_ANCHOR_UP,
                                   .slot = node->index,
@@ -162,6 +198,9 @@ static void deliver(struct lsim_world *w, const struct note *note,
     switch (note->kind) {
     case NOTE_ATTESTATION:
         vt_chain_vouch(node->chain, payload);
+        break;
+    case NOTE_SUCCESSIONS:
+        vt_chain_post_successions(node->chain, payload);
         break;
     case NOTE_ANCHOR_UP:
         vt_chain_post_anchor(node->chain, &note->anchor);
@@ -235,6 +274,7 @@ static int run_event(struct lsim_world *w, uint64_t until_ns)
         return 0;
     }
     vt_sim_next_event(&next->cluster);
+    notice_starts(next);
     if (w->notes.len > 0) {
         deliver_notes(w);
     }

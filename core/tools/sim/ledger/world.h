@@ -42,6 +42,7 @@ struct lsim_chain {
     struct vt_sim_args args;
     struct vt_sim_result result;
     struct sim_cluster cluster;
+    uint8_t was_up[VT_SIM_NODES_MAX]; /* after the last event */
     /* A state must not outlive its node, so it is released while events run. */
     struct vt_state *state;
     struct vt_ledger_store store;

@@ -21,6 +21,8 @@ export const kindLabel = glossary<Kind>({
   registrars: ['Set the registrars', '设置注册机构'],
   participant: ['Bind a certificate', '绑定证书'],
   channel: ['Set read access', '设置读取权限'],
+  succession: ['Report validators of a subchain', '报告子链验证者'],
+  appointment: ['Appoint validators of a subchain', '指定子链验证者'],
   subchain: ['Subchain', '子链'],
   move: ['Transfer between chains', '跨链转账'],
   contract: ['Bytecode contract', '字节码合约'],

@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * attesters.c - see attesters.h.
+ */
+#include "modules/moves/attesters.h"
+
+#include <vt/consensus.h>
+
+#include "base/bytes.h"
+#include "base/text.h"
+#include "modules/governance/recovery.h"
+#include "modules/subchains/subchains.h"
+
+static uint8_t registered_quorum(struct vt_view plugins)
+{
+    for (struct vt_view row; vt_text_next_line(&plugins, &row);) {
+        if (vt_view_eq(row, vt_view_str("quorum majority 1"))) {
+            return VT_QUORUM_MAJORITY;
+        }
+        if (vt_view_eq(row, vt_view_str("quorum two_thirds 1"))) {
+            return VT_QUORUM_TWO_THIRDS;
+        }
+    }
+    return VT_QUORUM_TWO_THIRDS_WEIGHT;
+}
+
+uint32_t vt_attesters_find(struct vt_exec *x, const struct vt_hash *chain,
+                           struct vt_attesters *out)
+{
+    const int has_successions = x->rules->version >= VT_RULES_SUCCESSIONS;
+    struct vt_tx_switch registered = {0};
+    struct vt_subchain s;
+
+    memset(out, 0, sizeof *out);
+    if (!vt_subchain_find(x, chain, &s)) {
+        return VT_TX_NO_CHAIN;
+    }
+    if (!has_successions || !vt_attesters_load(x->store, chain, out)) {
+        (void)vt_tx_switch_decode(s.what.members, &registered);
+        out->members = registered.members;
+        out->member_count = registered.member_count;
+        out->quorum = has_successions ? registered_quorum(s.what.plugins) : 0;
+    }
+    return s.is_archived ? VT_TX_CHAIN_ARCHIVED : VT_TX_DONE;
+}
+
+void vt_tally_add(struct vt_tally *tally, uint64_t weight, int agrees)
+{
+    tally->total_count++;
+    tally->total_weight += weight;
+    tally->count += agrees != 0;
+    tally->weight += agrees ? weight : 0;
+}
+
+static int exceeds_two_thirds(uint64_t part, uint64_t total)
+{
+    return part > total / 3 * 2 + total % 3 * 2 / 3;
+}
+
+int vt_tally_is_quorum(const struct vt_tally *tally, uint8_t quorum)
+{
+    switch (quorum) {
+    case VT_QUORUM_MAJORITY:
+        return tally->count > tally->total_count / 2;
+    case VT_QUORUM_TWO_THIRDS:
+        return exceeds_two_thirds(tally->count, tally->total_count);
+    default:
+        return exceeds_two_thirds(tally->weight, tally->total_weight);
+    }
+}

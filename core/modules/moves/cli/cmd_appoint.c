@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_appoint.c - chain appoint: a main chain's governors tell it the current
+ * validators of a subchain.
+ */
+#include "base/alloc.h"
+#include "cli/commands.h"
+#include "cli/send.h"
+#include "modules/governance/cli/members.h"
+#include "modules/moves/moves.h"
+
+#include <inttypes.h>
+
+/* Fills in the epoch, and the recoveries unless --force leaves them out. */
+static int read_epochs(struct vt_cli *cli, const char *name,
+                       struct vt_tx_appointment *p, struct vt_buf *recoveries)
+{
+    SCOPED_JSON epochs = NULL;
+    struct vt_json_maker m;
+    int code;
+
+    vt_cli_params(name, &m);
+    code = vt_cli_call_all(cli, "chain.epochs", &m, "", &epochs);
+    VT_JSON_FOR (row, epochs) {
+        const struct vt_recovery_point point = {
+            vt_json_u64_or(row, "epoch", 0),
+            vt_json_u64_or(row, "start_height", 1) - 1};
+
+        p->epoch = point.epoch > p->epoch ? point.epoch : p->epoch;
+        if (vt_json_bool_or(row, "recovered", 0) &&
+            !vt_cli_flag(cli, "force")) {
+            (void)vt_recovery_point_encode(&point, recoveries);
+            p->recovery_count++;
+        }
+    }
+    p->recoveries = vt_buf_view(recoveries);
+    return code;
+}
+
+/* p->members borrows from `encoded`. */
+static int read_validators(struct vt_cli *cli, const char *name,
+                           struct vt_tx_appointment *p, struct vt_buf *encoded)
+{
+    struct vt_cli_members *members = vt_alloc(sizeof *members);
+    struct vt_tx_switch list = {0};
+    int code = members == NULL ? vt_cli_no_memory(cli)
+                               : vt_cli_members_of(cli, name, members);
+
+    if (code == 0 && vt_cli_switch_encode(list, members, encoded)) {
+        (void)vt_tx_switch_decode(vt_buf_view(encoded), &list);
+        for (uint32_t i = 0; i < members->count; i++) {
+            vt_cli_note(cli, "validator %s = %s, %" PRIu64,
+                        members->list[i].name, members->list[i].key,
+                        members->list[i].weight);
+        }
+    }
+    p->member_count = list.member_count;
+    p->members = list.members;
+    vt_free(members);
+    return code;
+}
+
+static int appoint(struct vt_cli *cli)
+{
+    const char *name = vt_cli_arg(cli, 0);
+    SCOPED_BUF recoveries = VT_BUF_INIT(VT_TX_MAX);
+    SCOPED_BUF members = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_appointment p = {0};
+
+    if (vt_cli_chain_id(cli, name, &p.chain) != 0 ||
+        read_epochs(cli, name, &p, &recoveries) != 0 ||
+        read_validators(cli, name, &p, &members) != 0) {
+        return cli->exit_code;
+    }
+    return vt_cli_send(cli, VT_TX_APPOINTMENT, &p);
+}
+
+const struct vt_cli_command vt_cli_appoint_commands[] = {
+    {.path = "chain appoint",
+     .summary = "vote to accept a subchain's current validators on its parent",
+     .details =
+         "For the governors of the parent (--chain), when transfers cannot "
+         "leave a subchain because too few of the validators that the parent "
+         "knows are left. It reads the current validators from the node, which "
+         "must run both chains. They can then release all that is locked for "
+         "the subchain, so use a node that you trust, and compare the keys "
+         "first with --dry-run. Needs rule version 3.",
+     .args = {ARG("NAME", "name of the subchain")},
+     .options = {TX_OPTIONS,
+                 FLAG("force", "also if a recovery dropped attested blocks; a "
+                               "transfer in them may then be paid twice")},
+     .example = "vtchain chain appoint gold --key alice",
+     .run = appoint,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * successions.c - the steps that concern which validators a parent knows.
+ * Validators send the valid successions by themselves.
+ */
+#include "modules/moves/moves.h"
+
+#include <vt/consensus.h>
+
+#include "sim/parts.h"
+
+static void expect_succession(struct vt_lsim_chain *c)
+{
+    (void)vt_lsim_await_succession(c);
+}
+
+/* A user names the next epoch, with or without a recovery that nobody signed.
+ */
+static void forge_succession(struct vt_lsim_chain *c)
+{
+    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_succession p = {.chain = c->id,
+                                 .epoch = c->epoch + 1,
+                                 .quorum = VT_QUORUM_MAJORITY,
+                                 .approvals = 1,
+                                 .member_count = c->validators.count};
+
+    vt_lsim_put_validators(c, c->validators, &members);
+    p.members = vt_buf_view(&members);
+    if (vt_lsim_is(c, "recovery", "forged")) {
+        p.header = p.members;
+    }
+    if (vt_lsim_offer(c->parent, vt_lsim_user(c, "by"), VT_TX_SUCCESSION, &p) ==
+        VT_TX_DONE) {
+        vt_lsim_violation(c, "unauthorised: a user voted for an epoch of %s",
+                          c->name);
+    }
+    vt_buf_fini(&members);
+}
+
+static void appoint_stale(struct vt_lsim_chain *c)
+{
+    const struct vt_sim_range next = {1, c->nodes - 1};
+    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_appointment p = {.chain = c->id, .member_count = next.count};
+
+    vt_lsim_put_validators(c, next, &members);
+    p.members = vt_buf_view(&members);
+    if (vt_lsim_await_succession(c) &&
+        vt_lsim_offer(c->parent, VT_ALICE, VT_TX_APPOINTMENT, &p) ==
+            VT_TX_DONE) {
+        vt_lsim_violation(c, "stale appointment: it names a past epoch of %s",
+                          c->name);
+    }
+    vt_buf_fini(&members);
+}
+
+static void register_unused(struct vt_lsim_chain *c,
+                            const struct vt_tx_appointment *like)
+{
+    const struct vt_tx_switch list = {.member_count = like->member_count,
+                                      .members = like->members};
+    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_subchain p = {.act = VT_SUBCHAIN_REGISTER,
+                               .name = vt_view_str("zinc"),
+                               .chain = like->chain};
+
+    (void)vt_tx_switch_encode(&list, &members);
+    p.members = vt_buf_view(&members);
+    (void)vt_lsim_send(c, VT_CAROL, VT_TX_SUBCHAIN, &p);
+    vt_buf_fini(&members);
+}
+
+/* No node runs this subchain, so no succession competes with the governors. */
+static void appoint_for_idle(struct vt_lsim_chain *c)
+{
+    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_appointment p = {.chain = {{'z'}},
+                                  .epoch = vt_lsim_number(c, "epoch"),
+                                  .member_count = c->validators.count};
+
+    vt_lsim_put_validators(c, c->validators, &members);
+    p.members = vt_buf_view(&members);
+    register_unused(c, &p);
+    (void)vt_lsim_propose(c, VT_TX_APPOINTMENT, &p);
+    vt_buf_fini(&members);
+}
+
+const struct vt_lsim_generator vt_succession_generators[] = {
+    {"expect-succession", "", expect_succession, VT_ON_SUBCHAIN, 3},
+    {"forge-succession", "by:user recovery:none|forged", forge_succession,
+     VT_ON_SUBCHAIN, 6},
+    {0}};
+const struct vt_lsim_generator vt_appointment_generators[] = {
+    {"appoint", "epoch:1|2", appoint_for_idle, VT_ON_PARENT, 6},
+    {"appoint-stale", "", appoint_stale, VT_ON_SUBCHAIN, 6},
+    {0}};

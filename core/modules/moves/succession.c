@@ -1,0 +1,316 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * succession.c - how a main chain learns the validators of a subchain's later
+ * epochs: from those that it knows, from a recovery that the subchain's
+ * governors signed, or from its own governors. docs/subchains.md says why each
+ * way is sound.
+ */
+#include <vt/consensus.h>
+
+#include "base/bytes.h"
+#include "modules/governance/recovery.h"
+#include "modules/moves/attesters.h"
+#include "modules/subchains/subchains.h"
+
+static uint32_t find_known(struct vt_exec *x, const struct vt_hash *chain,
+                           struct vt_attesters *out)
+{
+    return x->rules->is_subchain ? VT_TX_NOT_MAIN
+                                 : vt_attesters_find(x, chain, out);
+}
+
+/* The registration says which nodes run the subchain. It keeps its list if the
+ * new one does not fit, so that its owner cannot block a succession. */
+static void install(struct vt_exec *x, const struct vt_hash *chain,
+                    struct vt_attesters next, struct vt_view recoveries)
+{
+    const struct vt_tx_switch list = {.member_count = next.member_count,
+                                      .members = next.members};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_recovery_point point;
+    struct vt_attesters before;
+
+    vt_attesters_load(x->store, chain, &before);
+    next.recovered_at = before.recovered_at;
+    while (vt_recovery_point_take(&recoveries, &point)) {
+        if (point.height > next.recovered_at) {
+            next.recovered_at = point.height;
+        }
+    }
+    vt_attesters_save(x->store, chain, &next);
+    vt_store_fail(x->store, vt_tx_switch_encode(&list, &payload));
+    (void)vt_subchain_set_validators(x, chain, vt_buf_view(&payload));
+    vt_buf_fini(&payload);
+}
+
+/* ---- recoveries ---------------------------------------------------------- */
+
+/* A recovery drops what was final only on the lost validators. If they attested
+ * such a block, its transfers may have been paid here, while their senders have
+ * the funds again on the subchain. */
+static uint32_t check_nothing_dropped(struct vt_exec *x,
+                                      const struct vt_hash *chain,
+                                      const struct vt_attesters *known,
+                                      struct vt_view recoveries)
+{
+    struct vt_recovery_point point;
+    struct vt_vouched vouched;
+    uint64_t attested = 0;
+
+    for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
+        if (vt_vouched_load(x->store, chain, i, &vouched) &&
+            vouched.height > attested) {
+            attested = vouched.height;
+        }
+    }
+    while (vt_recovery_point_take(&recoveries, &point)) {
+        if (point.height > known->recovered_at && point.height <= attested) {
+            return VT_TX_RECOVERY_TOO_LOW;
+        }
+    }
+    return VT_TX_DONE;
+}
+
+static int has_good_signature(struct vt_exec *x, const struct vt_tx *tx)
+{
+    const struct vt_electorate *now = &x->block.now;
+    uint8_t verdict = VT_BAD;
+
+    if (now->verify != NULL) {
+        vt_store_fail(x->store, now->verify(now->schemes, &tx, 1, &verdict));
+    }
+    return verdict == VT_GOOD;
+}
+
+/* Returns UINT32_MAX if the address is not in the list. */
+static uint32_t index_of(struct vt_view list, const struct vt_address *address)
+{
+    struct vt_address item;
+
+    for (uint32_t i = 0; vt_address_item_take(&list, &item); i++) {
+        if (vt_address_eq(&item, address)) {
+            return i;
+        }
+    }
+    return UINT32_MAX;
+}
+
+/* It stops at the first bad signature, because the transaction is free. */
+static int is_approved(struct vt_exec *x, const struct vt_attesters *known,
+                       const struct vt_tx_succession *p, struct vt_view payload)
+{
+    uint8_t approved[VT_SWITCH_BITS] = {0};
+    struct vt_view rest = p->signatures;
+    uint32_t count = 0;
+    struct vt_hash id;
+    struct vt_tx approval;
+
+    vt_header_id(p->header, &id);
+    while (count < known->approvals &&
+           vt_approval_take(&id, payload, &rest, &approval)) {
+        const uint32_t index = index_of(known->governors, &approval.sender);
+
+        if (index == UINT32_MAX || vt_switch_bit(approved, index)) {
+            continue;
+        }
+        if (!has_good_signature(x, &approval)) {
+            return 0;
+        }
+        vt_switch_set_bit(approved, index);
+        count++;
+    }
+    return count > 0 && count == known->approvals;
+}
+
+static int is_listed(struct vt_view recoveries, uint64_t epoch, uint64_t height)
+{
+    struct vt_recovery_point point;
+
+    while (vt_recovery_point_take(&recoveries, &point)) {
+        if (point.epoch == epoch && point.height == height) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static uint32_t check_recovery(struct vt_exec *x,
+                               const struct vt_attesters *known,
+                               const struct vt_tx_succession *p)
+{
+    struct vt_tx_switch change;
+    struct vt_header h;
+    uint32_t code;
+
+    if (vt_header_decode(p->header, &h, NULL) != VT_OK ||
+        !vt_header_is_recovery(&h) || !vt_hash_eq(&h.chain_id, &p->chain) ||
+        p->epoch == 0 || h.epoch != p->epoch - 1 ||
+        !is_listed(p->recoveries, p->epoch, h.height) ||
+        vt_tx_switch_decode(h.payload, &change) != VT_OK ||
+        !vt_view_eq(change.members, p->members)) {
+        return VT_TX_BAD_PAYLOAD;
+    }
+    /* Beyond the window, the list could lack an earlier recovery. */
+    if (p->epoch - known->next_epoch >= VT_SUCCESSION_WINDOW) {
+        return VT_TX_RECOVERY_UNAPPROVED;
+    }
+    code = check_nothing_dropped(x, &p->chain, known, p->recoveries);
+    return code != VT_TX_DONE || is_approved(x, known, p, h.payload)
+               ? code
+               : VT_TX_RECOVERY_UNAPPROVED;
+}
+
+/* ---- successions --------------------------------------------------------- */
+
+struct ballot {
+    struct vt_succession_vote vote;
+    int is_voter, has_quorum;
+};
+
+/* A vote counts alike with and without the recovery, which ends the payload. */
+static void digest_of(const struct vt_tx *tx, const struct vt_tx_succession *p,
+                      struct vt_hash *out)
+{
+    const size_t tail =
+        2 * sizeof(uint32_t) + p->header.len + p->signatures.len;
+
+    vt_hash_bytes("VTC/succession/1", tx->payload.ptr, tx->payload.len - tail,
+                  out);
+}
+
+/* Counts this vote and the earlier ones. The quorum is always the known one, so
+ * that voters cannot lower it for their own vote. */
+static struct ballot count_votes(struct vt_exec *x, const struct vt_tx *tx,
+                                 const struct vt_tx_succession *p,
+                                 const struct vt_attesters *known)
+{
+    struct vt_view voters = p->header.len > 0 ? p->members : known->members;
+    struct ballot ballot = {.vote.epoch = p->epoch};
+    struct vt_tally tally = {0};
+    struct vt_switch_member member;
+
+    digest_of(tx, p, &ballot.vote.digest);
+    while (vt_switch_member_take(&voters, &member)) {
+        struct vt_succession_vote vote = ballot.vote;
+        struct vt_address address;
+
+        vt_address_from_key(x->block.now.scheme, member.pk, &address);
+        if (vt_address_eq(&address, &tx->sender)) {
+            ballot.is_voter = 1;
+        } else {
+            vt_succession_vote_load(x->store, &p->chain, &address,
+                                    p->epoch % VT_SUCCESSION_WINDOW, &vote);
+        }
+        vt_tally_add(&tally, member.weight,
+                     vt_hash_eq(&vote.digest, &ballot.vote.digest));
+    }
+    ballot.has_quorum = vt_tally_is_quorum(&tally, known->quorum);
+    return ballot;
+}
+
+static uint32_t check_succession(struct vt_exec *x, const struct vt_tx *tx,
+                                 const struct vt_tx_succession *p,
+                                 struct ballot *ballot)
+{
+    struct vt_succession_vote last;
+    struct vt_attesters known;
+    const uint32_t code = find_known(x, &p->chain, &known);
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    if (p->epoch < known.next_epoch) {
+        return VT_TX_EPOCH_KNOWN;
+    }
+    *ballot = count_votes(x, tx, p, &known);
+    if (!ballot->is_voter) {
+        return VT_TX_NOT_MEMBER;
+    }
+    /* After another succession, the votes so far may have become a quorum. */
+    if (!ballot->has_quorum &&
+        vt_succession_vote_load(x->store, &p->chain, &tx->sender,
+                                p->epoch % VT_SUCCESSION_WINDOW, &last) &&
+        last.epoch >= p->epoch) {
+        return VT_TX_VOUCHED;
+    }
+    return p->header.len > 0 ? check_recovery(x, &known, p) : VT_TX_DONE;
+}
+
+uint32_t vt_succession_admit(struct vt_exec *x, const struct vt_tx *tx,
+                             const struct vt_tx_succession *p)
+{
+    struct ballot ballot;
+
+    return check_succession(x, tx, p, &ballot);
+}
+
+uint32_t vt_succession_waive_fee(struct vt_exec *x, const struct vt_tx *tx,
+                                 const struct vt_tx_succession *p)
+{
+    return vt_succession_admit(x, tx, p);
+}
+
+uint32_t vt_succession_execute(struct vt_exec *x, const struct vt_tx *tx,
+                               const struct vt_tx_succession *p)
+{
+    const struct vt_attesters next = {.next_epoch = p->epoch + 1,
+                                      .quorum = p->quorum,
+                                      .approvals = p->approvals,
+                                      .governor_count = p->governor_count,
+                                      .governors = p->governors,
+                                      .member_count = p->member_count,
+                                      .members = p->members};
+    struct ballot ballot;
+    const uint32_t code = check_succession(x, tx, p, &ballot);
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    vt_succession_vote_save(x->store, &p->chain, &tx->sender,
+                            p->epoch % VT_SUCCESSION_WINDOW, &ballot.vote);
+    if (ballot.has_quorum) {
+        install(x, &p->chain, next, p->recoveries);
+    }
+    return VT_TX_DONE;
+}
+
+/* ---- appointments -------------------------------------------------------- */
+
+uint32_t vt_appointment_admit(struct vt_exec *x, const struct vt_tx *tx,
+                              const struct vt_tx_appointment *p)
+{
+    struct vt_attesters known;
+    uint32_t code = vt_require_governor(x, tx);
+
+    if (code != VT_TX_DONE ||
+        (code = find_known(x, &p->chain, &known)) != VT_TX_DONE) {
+        return code;
+    }
+    /* The governors may correct their own appointment. */
+    if (p->epoch < known.next_epoch && !known.is_appointed) {
+        return VT_TX_EPOCH_KNOWN;
+    }
+    return check_nothing_dropped(x, &p->chain, &known, p->recoveries);
+}
+
+/* The appointed validators then tell the quorum and the governors of this epoch
+ * in a succession. */
+uint32_t vt_appointment_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                const struct vt_tx_appointment *p)
+{
+    const struct vt_attesters next = {.next_epoch = p->epoch,
+                                      .is_appointed = 1,
+                                      .quorum = VT_QUORUM_TWO_THIRDS_WEIGHT,
+                                      .member_count = p->member_count,
+                                      .members = p->members};
+    const uint32_t code = vt_appointment_admit(x, tx, p);
+    struct vt_motion motion = {0}; /* The votes are in a proposal. */
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    if (vt_motion_approve(x, tx, &motion)) {
+        install(x, &p->chain, next, p->recoveries);
+    }
+    return VT_TX_DONE;
+}
