@@ -152,28 +152,15 @@ uint32_t vt_market_set_admit(struct vt_exec *x, const struct vt_tx *tx,
     return check_set(x, tx, p, &market);
 }
 
-static int governors_agree(struct vt_exec *x, const struct vt_tx *tx,
-                           const struct vt_tx_market_set *p)
-{
-    struct vt_motion motion;
-
-    vt_market_next_load(x->store, &p->base, &p->quote, &motion);
-    if (!vt_motion_approve(x, tx, &motion)) {
-        vt_market_next_save(x->store, &p->base, &p->quote, &motion);
-        return 0;
-    }
-    vt_market_next_delete(x->store, &p->base, &p->quote);
-    return 1;
-}
-
 uint32_t vt_market_set_execute(struct vt_exec *x, const struct vt_tx *tx,
                                const struct vt_tx_market_set *p)
 {
+    struct vt_motion motion = {0}; /* The proposal keeps the votes. */
     struct vt_market market;
     const uint32_t code = check_set(x, tx, p, &market);
 
     if (code == VT_TX_DONE &&
-        (is_issuer(x, tx, &p->base) || governors_agree(x, tx, p))) {
+        (is_issuer(x, tx, &p->base) || vt_motion_approve(x, tx, &motion))) {
         vt_market_keep(x, &market);
         vt_market_terms_save(x->store, &p->base, &p->quote,
                              &(struct vt_market_terms){p->tick, p->minimum});

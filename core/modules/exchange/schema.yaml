@@ -104,13 +104,6 @@ state:
     fields:
       tick: {type: amount, format: decimal, value: "p->tick, 18", help: The step between the prices of limit orders; 0 for none.}
       minimum: {type: amount, format: decimal, value: "p->minimum, 0", help: "The smallest quantity that may rest, in smallest units; 0 for the default."}
-  market_next:
-    help: A motion to change the terms of a market.
-    since: 3
-    tag: 161
-    domain: VTC/marketnext/1
-    key: {base: hash, quote: hash}
-    like: motion
   market_count:
     help: How many markets there are.
     tag: 64

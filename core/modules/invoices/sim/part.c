@@ -48,7 +48,14 @@ static void pay(struct vt_lsim_chain *c)
                                   .reference = reference(c)};
     struct vt_invoice invoice;
 
-    vt_invoice_load(c->store, &p.to, p.reference, &invoice);
+    if (!vt_invoice_load(c->store, &p.to, p.reference, &invoice)) {
+        const struct vt_tx_invoice_create missing = {
+            p.reference, vt_asset_token, vt_amount_u64(70),
+            vt_lsim_now_ms(c) + 60000};
+
+        (void)vt_lsim_send(c, VT_ALICE, VT_TX_INVOICE_CREATE, &missing);
+        vt_invoice_load(c->store, &p.to, p.reference, &invoice);
+    }
     p.asset = invoice.asset;
     p.amount = invoice.amount;
     p.limit.asset = vt_lsim_is(c, "with", "token") ? vt_asset_token : p.asset;
