@@ -152,6 +152,41 @@ static vt_status describe_plugins(struct vt_setup *s, uint32_t first_scheme,
                : vt_err_set(err, VT_E_LIMIT, "the parameters are too long");
 }
 
+/* An amendment can add or replace a row of an engine, but not remove one. */
+static int has_same_machines(const struct vt_chain_config *before,
+                             const struct vt_chain_config *after)
+{
+    static const char prefix[] = "engine.";
+    int is_same = before->rule_version == after->rule_version &&
+                  before->scheme_count == after->scheme_count &&
+                  before->engine_count == after->engine_count;
+
+    for (uint32_t i = 0; is_same && i < after->engine_count; i++) {
+        is_same = strcmp(before->engines[i], after->engines[i]) == 0 &&
+                  before->engine_revisions[i] == after->engine_revisions[i];
+    }
+    for (const struct vt_config_row *row = after->sections.rows;
+         is_same && row != NULL; row = row->next) {
+        if (strncmp(row->section, prefix, sizeof prefix - 1) == 0) {
+            const struct vt_config_row *old =
+                vt_sections_row(&before->sections, row->section, row->key);
+
+            is_same = old != NULL && strcmp(old->value, row->value) == 0;
+        }
+    }
+    return is_same;
+}
+
+/* Every epoch stays in memory for replays. So that its machines need not, it
+ * goes on with those of the epoch before, and with their loaded code. */
+static void reuse_machines(struct vt_setup *s, const struct vt_rules *before)
+{
+    vt_setup_free_machines(s);
+    memset(s->machine, 0, sizeof s->machine);
+    s->machines = NULL;
+    vt_rules_run_on(s->rules, before->machines);
+}
+
 static vt_status load(struct vt_setup *s, const struct vt_chain_config *config,
                       const struct vt_rules *rules, struct vt_view text,
                       struct vt_err *err)
@@ -173,8 +208,13 @@ static vt_status load(struct vt_setup *s, const struct vt_chain_config *config,
     if (status == VT_OK) {
         status = check_machines(rules->machines, s->machines, err);
     }
-    return status == VT_OK ? describe_plugins(s, config->scheme_count, err)
-                           : status;
+    if (status == VT_OK) {
+        status = describe_plugins(s, config->scheme_count, err);
+    }
+    if (status == VT_OK && has_same_machines(config, s->config)) {
+        reuse_machines(s, rules);
+    }
+    return status;
 }
 
 vt_status vt_setup_amend(const struct vt_parts_args *args,

@@ -56,8 +56,9 @@ vt_status vt_setup_load_schemes(struct vt_setup *setup, uint32_t first,
                                 struct vt_err *err);
 /* amend.c: the config, rules, signature schemes and virtual machines that
  * follow an amendment. *out has no parts, and its canonical text covers only
- * those machines and the added schemes. It borrows what `args` points to.
- * Returns as vt_setup_new. */
+ * those machines and the added schemes. It borrows what `args` points to, and
+ * the machines of `rules` unless the amendment changes them. Returns as
+ * vt_setup_new. */
 vt_status vt_setup_amend(const struct vt_parts_args *args,
                          const struct vt_chain_config *config,
                          const struct vt_rules *rules,

@@ -8,6 +8,8 @@
 #include "base/alloc.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "ledger/rules.h"
+#include "modules/contracts/machines.h"
 #include "modules/governance/amendment.h"
 
 #include <inttypes.h>
@@ -97,6 +99,23 @@ void vt_epochs_fini(struct vt_epochs *epochs)
     (void)pthread_rwlock_destroy(&epochs->lock);
 }
 
+/* Only a replay runs earlier machines again, and it loads what it needs. */
+static void flush_earlier_machines(const struct vt_epochs *epochs,
+                                   const struct vt_epoch *next)
+{
+    const struct vt_machines *last = next->rules->machines;
+
+    if (epochs->current->rules->machines == last) {
+        return;
+    }
+    for (size_t i = 0; i < epochs->count; i++) {
+        if (epochs->list[i]->rules->machines != last) {
+            last = epochs->list[i]->rules->machines;
+            vt_machines_flush(epochs->list[i]->rules->machines);
+        }
+    }
+}
+
 static vt_status append(struct vt_epochs *epochs, struct vt_epoch *epoch,
                         struct vt_err *err)
 {
@@ -113,6 +132,7 @@ static vt_status append(struct vt_epochs *epochs, struct vt_epoch *epoch,
     epochs->list = list;
     if (epochs->current != NULL) {
         epochs->current->cs.end_height = epoch->cs.start_height - 1;
+        flush_earlier_machines(epochs, epoch);
     }
     epochs->list[epochs->count++] = epoch;
     epochs->current = epoch;

@@ -100,6 +100,22 @@ static void release(struct vt_machines *machines, struct ready *r)
     vt_free(r);
 }
 
+void vt_machines_flush(struct vt_machines *machines)
+{
+    if (machines == NULL) {
+        return;
+    }
+    (void)pthread_mutex_lock(&machines->lock);
+    VT_LIST_FOR_SAFE (item, next, &machines->used) {
+        struct ready *r = VT_CONTAINER(item, struct ready, list);
+
+        if (r->users == 0) {
+            release(machines, r);
+        }
+    }
+    (void)pthread_mutex_unlock(&machines->lock);
+}
+
 void vt_machines_free(struct vt_machines *machines)
 {
     if (machines == NULL) {

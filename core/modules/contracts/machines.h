@@ -40,6 +40,9 @@ void vt_machines_limit(struct vt_machines *machines, uint64_t bytes);
  * kind of code; VT_E_LIMIT. Before anything runs. */
 vt_status vt_machines_add(struct vt_machines *machines,
                           const struct vt_machine *m);
+/* Releases all loaded code that is not running. `machines` may be NULL.
+ * Thread: any. */
+void vt_machines_flush(struct vt_machines *machines);
 /* What is ready is released, then the machines are destroyed. Thread: init. */
 void vt_machines_free(struct vt_machines *machines);
 
