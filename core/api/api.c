@@ -336,6 +336,7 @@ void vt_api_on_event(struct vt_api *api, const struct vt_chain_event *event)
     } else if (event->type == VT_CHAIN_EPOCH) {
         vt_api_look(chain, event); /* the rules may be new */
     } else if (event->type == VT_CHAIN_STAGE ||
+               event->type == VT_CHAIN_DROPPED ||
                event->type == VT_CHAIN_LANDED) {
         if (event->type == VT_CHAIN_LANDED) {
             vt_api_look(chain, event); /* the channel policy may be new */

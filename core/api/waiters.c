@@ -276,6 +276,21 @@ static void on_landed(struct vt_api_chain *chain)
     }
 }
 
+/* Another node may still put it into a block, so the wait goes on. */
+static void on_dropped(struct vt_api_chain *chain,
+                       const struct vt_chain_event *event)
+{
+    uint8_t place[VT_API_PLACE_LEN];
+
+    vt_waiters_place(event->tx, place);
+    for (struct vt_submission *s = vt_map_get(chain->waiters, place); s != NULL;
+         s = s->next) {
+        if (vt_hash_eq(&s->id, &event->tx->id)) {
+            atomic_store(&s->dropped_for, event->code);
+        }
+    }
+}
+
 void vt_api_waiters_on_event(struct vt_api_chain *chain,
                              const struct vt_chain_event *event)
 {
@@ -287,6 +302,8 @@ void vt_api_waiters_on_event(struct vt_api_chain *chain,
             on_time(chain, (uint64_t)event->block->header.time_ms);
         } else if (event->type == VT_CHAIN_STAGE) {
             on_txs(chain, event);
+        } else if (event->type == VT_CHAIN_DROPPED) {
+            on_dropped(chain, event);
         } else if (event->type == VT_CHAIN_HALTED) {
             on_halted(chain);
         } else if (event->type == VT_CHAIN_LANDED) {

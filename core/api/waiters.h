@@ -41,6 +41,7 @@ struct vt_submission {
     struct vt_block *early; /* what brought it to a stage before final */
     struct vt_buf early_by; /* and the proof of that */
     _Atomic int is_received;
+    _Atomic uint32_t dropped_for; /* why the mempool has dropped it, or 0 */
     size_t raw_len;
     uint8_t *raw; /* NULL once the chain has taken it */
 

@@ -166,12 +166,13 @@ enum vt_chain_event_type {
     VT_CHAIN_HALTED = 2,
     VT_CHAIN_TRACE = 3, /* engine's TRACE line, when someone asked for it */
     VT_CHAIN_EVIDENCE = 4,
-    VT_CHAIN_EPOCH = 5,  /* another engine or other members from here on */
-    VT_CHAIN_ANCHOR = 6, /* a block is due to be fixed on the parent */
-    VT_CHAIN_ALARM = 7,  /* members come to another state than this node */
-    VT_CHAIN_STAGE = 8,  /* block, perhaps a batch, came to `stage` */
-    VT_CHAIN_LANDED = 9  /* it goes on from a later block, whose state it took
-                            over; those between were never FINAL here */
+    VT_CHAIN_EPOCH = 5,   /* another engine or other members from here on */
+    VT_CHAIN_ANCHOR = 6,  /* a block is due to be fixed on the parent */
+    VT_CHAIN_ALARM = 7,   /* members come to another state than this node */
+    VT_CHAIN_STAGE = 8,   /* block, perhaps a batch, came to `stage` */
+    VT_CHAIN_LANDED = 9,  /* it goes on from a later block, whose state it took
+                             over; those between were never FINAL here */
+    VT_CHAIN_DROPPED = 10 /* `tx` leaves the mempool, but others may have it */
 };
 
 struct vt_chain_event {
@@ -189,6 +190,8 @@ struct vt_chain_event {
     uint32_t member, rule; /* EVIDENCE: who broke what, as the engine counts */
     int is_verified;       /* EVIDENCE: the engine's own check convicts, too */
     struct vt_tx_anchor anchor; /* ANCHOR */
+    const struct vt_tx *tx;     /* DROPPED */
+    uint32_t code;              /* DROPPED: why no block could take it */
 };
 
 /* TRACE events are published only while on. */

@@ -147,7 +147,7 @@ static uint32_t check_guard(struct vt_exec *x, const struct vt_tx *tx,
                             const struct vt_account *sender)
 {
     if (vt_tx_has_request_id(tx)) {
-        /* An admission has no time; the mempool calls vt_request_admit(). */
+        /* The mempool calls vt_request_admit(), which allows for clocks. */
         return x->is_admission ? VT_TX_DONE : vt_request_check(x, tx);
     }
     if (tx->nonce < sender->nonce) {
@@ -222,11 +222,19 @@ static uint32_t execute(struct vt_exec *x, const struct vt_dispatch *d)
 
 uint32_t vt_dispatch_execute(struct vt_exec *x, const struct vt_dispatch *d)
 {
+    const int had_invalid_write = x->store->has_invalid_write;
     uint32_t code;
 
     x->savepoint = vt_store_savepoint(x->store);
     x->listed = x->spent = vt_amount_u64(0);
+    x->store->has_invalid_write = 0;
     code = execute(x, d);
+    if (code == VT_TX_DONE && x->store->has_invalid_write) {
+        code = VT_TX_INVALID_WRITE;
+        x->receipt.burned = vt_amount_u64(0);
+        x->result.len = 0;
+    }
+    x->store->has_invalid_write = had_invalid_write;
     if (code != VT_TX_DONE) {
         x->listed = x->spent = vt_amount_u64(0);
         vt_store_rollback(x->store, x->savepoint);
@@ -279,15 +287,20 @@ void vt_dispatch_release(struct vt_exec *x)
     vt_store_fini(x->store);
 }
 
-static uint32_t admit(struct vt_exec *x, const struct vt_dispatch *d)
+static uint32_t check_envelope(struct vt_exec *x, const struct vt_dispatch *d)
 {
     struct vt_account sender;
-    uint32_t code;
 
     /* Most admissions read nothing else, so this read bypasses the cache. */
     vt_store_fail(x->store,
                   vt_account_get(x->store->parent, &d->tx->sender, &sender));
-    code = vt_dispatch_check_envelope(x, d, &sender);
+    return vt_dispatch_check_envelope(x, d, &sender);
+}
+
+static uint32_t admit(struct vt_exec *x, const struct vt_dispatch *d)
+{
+    const uint32_t code = check_envelope(x, d);
+
     if (code != VT_TX_DONE) {
         return code;
     }
@@ -327,6 +340,22 @@ static uint32_t inspect(
     return store.failed == VT_OK ? code : vt_dispatch_failure(&x);
 }
 
+uint32_t vt_ledger_check_envelope(const struct vt_rules *rules,
+                                  const struct vt_state *state,
+                                  const struct vt_exec_block *next,
+                                  const struct vt_tx *tx)
+{
+    return inspect(rules, state, next, tx, check_envelope);
+}
+
+uint32_t vt_ledger_admit_to(const struct vt_rules *rules,
+                            const struct vt_state *state,
+                            const struct vt_exec_block *next,
+                            const struct vt_tx *tx)
+{
+    return inspect(rules, state, next, tx, admit);
+}
+
 uint32_t vt_ledger_admit(const struct vt_rules *rules,
                          const struct vt_electorate *now,
                          const struct vt_state *state,
@@ -336,7 +365,7 @@ uint32_t vt_ledger_admit(const struct vt_rules *rules,
     const struct vt_exec_block next = {
         .chain_id = *chain_id, .height = next_height, .now = *now};
 
-    return inspect(rules, state, &next, tx, admit);
+    return vt_ledger_admit_to(rules, state, &next, tx);
 }
 
 uint32_t vt_ledger_waives_fee(const struct vt_rules *rules,

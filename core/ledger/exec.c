@@ -16,6 +16,7 @@
 #define MEMORY_MAX ((size_t)1 << 30)
 /* So few that the processor's cache keeps their pages until they execute. */
 #define PREFETCH_TXS 15u
+#define VALIDATED_WRITES_SINCE 3u
 
 /* The context that modules see, and the kernel's own data behind it. */
 struct execution {
@@ -53,6 +54,7 @@ vt_status vt_exec_new(const struct vt_rules *rules, struct vt_state *parent,
     e->parent = vt_state_ref(parent);
     vt_store_init(&e->store, parent,
                   block->seed == NULL ? block->chain_id.b : block->seed);
+    e->store.validates = rules->version >= VALIDATED_WRITES_SINCE;
     e->context.block.seed = e->store.seed;
     vt_buf_init(&e->receipts, MEMORY_MAX);
     vt_buf_init(&e->leaves, MEMORY_MAX);
@@ -287,6 +289,9 @@ vt_status vt_exec_finish(struct vt_exec *x, struct vt_state **out,
             module->end_block(x);
         }
     }
+    /* Outside of a transaction's effect there is nothing to roll back. */
+    vt_store_fail(x->store,
+                  x->store->has_invalid_write ? VT_E_INTERNAL : VT_OK);
     e->has_step = vt_posting_tree_commit(x, (const void *)e->receipts.data,
                                          (uint32_t)e->count, &e->step);
     if (x->store->failed == VT_OK) {

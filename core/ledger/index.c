@@ -149,8 +149,7 @@ static void put_in_leaf(struct vt_ledger_store *store,
         return;
     }
     (void)vt_buf_put(&item, key->bytes, key->len);
-    if (vt_store_fail(store,
-                      vt_record_encode(key->type->record, value, &item))) {
+    if (!vt_store_encode(store, key->type->record, value, &item)) {
         vt_buf_fini(&item);
         return;
     }

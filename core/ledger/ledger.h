@@ -119,9 +119,21 @@ struct vt_amount vt_tx_charge(const struct vt_rules *rules,
  * not used comes back. */
 struct vt_amount vt_tx_gas_price(const struct vt_rules *rules,
                                  const struct vt_tx *tx, uint64_t gas);
-/* Checks that need only the account: chain id, scheme length, nonce not below
- * account, expiry, fee minimum, fee funds. now: the epoch of the next height.
- * Returns the code. A request id also needs vt_request_admit(). */
+/* Checks the chain id, the nonce's lower bound, the expiry, and that the fee is
+ * enough and can be paid. Of `next`, it needs the chain id, the height, the
+ * times and the electorate. Returns the code. */
+struct vt_exec_block;
+uint32_t vt_ledger_check_envelope(const struct vt_rules *rules,
+                                  const struct vt_state *state,
+                                  const struct vt_exec_block *next,
+                                  const struct vt_tx *tx);
+/* The same, and the kind's own admission. A request id also needs
+ * vt_request_admit(). */
+uint32_t vt_ledger_admit_to(const struct vt_rules *rules,
+                            const struct vt_state *state,
+                            const struct vt_exec_block *next,
+                            const struct vt_tx *tx);
+/* The same at time 0, when nothing has expired yet. */
 uint32_t vt_ledger_admit(const struct vt_rules *rules,
                          const struct vt_electorate *now,
                          const struct vt_state *state,

@@ -22,7 +22,7 @@
 /* The context of one block, or of one admission to the mempool. */
 struct vt_exec {
     const struct vt_rules *rules;
-    struct vt_exec_block block; /* in an admission, the times are 0 */
+    struct vt_exec_block block; /* an admission estimates the next one */
     int is_admission;
     struct vt_ledger_store *store;
     struct vt_amount fees;        /* collected in this block so far */

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 help: The kernel keeps accounts, charges fees, and provides ordered collections and timers.
-limits: {VT_INDEX_PAGE_MAX: 32, VT_TIMER_PAYLOAD_MAX: 1024, VT_TIMERS_PER_BLOCK: 256, VT_BUCKET_MAX: 20}
+limits: {VT_INDEX_PAGE_MAX: 32, VT_TIMER_PAYLOAD_MAX: 1024, VT_TIMERS_PER_BLOCK: 256, VT_BUCKET_MAX: 20,
+  VT_TIMER_QUEUES_PER_OWNER: 8, VT_TIMERS_MIGRATED_PER_BLOCK: 1024}
 
 records:
   address_item:
@@ -62,7 +63,7 @@ state:
     key: {collection: text}
     like: counter
   timer:
-    help: A prepaid transaction that runs at or after a block time.
+    help: A prepaid transaction that runs at or after a block time. Rule version 3 moves it to `queued_timer`.
     since: 2
     tag: 50
     domain: VTC/timer/1
@@ -75,6 +76,48 @@ state:
       kind: {type: u16, help: The transaction kind.}
       payload: {type: bytes, max: VT_TIMER_PAYLOAD_MAX, help: The transaction payload.}
   timer_count: {help: How many timers were set., since: 2, tag: 51, domain: VTC/timers/1, like: counter}
+  queued_timer: {help: A timer under rule version 3., since: 3, tag: 170, domain: VTC/queuedtimer/1, key: {number: u64}, like: timer}
+  timer_slot:
+    help: The place of a timer in the queue of its sender and kind.
+    since: 3
+    tag: 171
+    domain: VTC/timerslot/1
+    key: {sender: address, kind: u16, due_ms: u64, number: u64}
+    ordered: true
+    in_index: true
+    fields:
+      due_ms: {type: u64, help: The Unix time in milliseconds.}
+      number: {type: u64, help: The timer.}
+  timer_turn:
+    help: A member of a waiting line. Level 0 is the line of owners, and level 1 has a line of queues for each owner.
+    since: 3
+    tag: 172
+    domain: VTC/timerturn/1
+    key: {level: u8, owner: address, ready_ms: u64, ticket: u64}
+    ordered: true
+    in_index: true
+    fields:
+      address: {type: address, help: The owner or the queue's sender.}
+      kind: {type: u16, help: The queue's kind; 0 for an owner.}
+      ready_ms: {type: u64, help: The time from which it waits for its turn.}
+  timer_place:
+    help: Where an owner or a queue stands in its line.
+    since: 3
+    tag: 173
+    domain: VTC/timerplace/1
+    key: {level: u8, address: address, kind: u16}
+    fields:
+      owner: {type: address, help: The owner of the line; all zero at level 0.}
+      ready_ms: {type: u64, help: The time from which it waits for its turn.}
+      ticket: {type: u64, help: Its rank among those with the same time.}
+  timer_tickets: {help: How many places were taken in those lines., since: 3, tag: 174, domain: VTC/timertickets/1, like: counter}
+  timer_owner:
+    help: The account whose share of a block the timers of an address use. Without an entry, it is the address itself.
+    since: 3
+    tag: 175
+    domain: VTC/timerowner/1
+    key: {address: address}
+    like: address_item
   request_entry:
     help: The transaction that ran under a request id. It is deleted some time after `forget_ms`.
     since: 3
@@ -159,6 +202,7 @@ errors:
   gas_limit: {code: 71, text: gas limit is above what a block has}
   node_failure: {code: 80, void: true, text: this node failed to read its state or ran out of memory; try another node}
   needs_upgrade: {code: 81, void: true, text: this kind of transaction needs a newer rule version; see `vtchain chain upgrade`}
+  invalid_write: {code: 275, text: a module tried to store a value that is out of range; report this fault to the node's developers}
   request_repeated: {code: 90, void: true, text: a transaction with this request id and the same contents has run already}
   request_conflict: {code: 91, void: true, text: this request id was used for a transaction with other contents}
   request_expired: {code: 92, void: true, text: the transaction expired before a block included it and will never run}

@@ -7,6 +7,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/map.h"
+#include "ledger/schema.h"
 
 /* Both are far above what the block limits let a block use. */
 #define CACHE_ENTRIES_MAX (1u << 23)
@@ -231,6 +232,35 @@ int vt_store_has(struct vt_ledger_store *store, const struct vt_entry_key *key)
     return entry != NULL && entry->value.bytes.len > 0;
 }
 
+/* Nearly all writes are of accounts, whose fields take any value, and of the
+ * pages that index.c makes from values that were validated. */
+static int is_readable(const struct vt_record_type *record,
+                       struct vt_view bytes)
+{
+    union vt_any_record unused;
+
+    return record == &vt_account_record || record == &vt_index_page_record ||
+           vt_record_decode(record, bytes, &unused) == VT_OK;
+}
+
+int vt_store_encode(struct vt_ledger_store *store,
+                    const struct vt_record_type *record, const void *value,
+                    struct vt_buf *out)
+{
+    const size_t start = out->len;
+    const vt_status status = vt_record_encode(record, value, out);
+
+    if (store->validates &&
+        (status == VT_E_LIMIT ||
+         (status == VT_OK &&
+          !is_readable(record,
+                       vt_view_of(out->data + start, out->len - start))))) {
+        store->has_invalid_write = 1;
+        return 0;
+    }
+    return !vt_store_fail(store, status);
+}
+
 void vt_store_put(struct vt_ledger_store *store, const struct vt_entry_key *key,
                   const void *value)
 {
@@ -244,8 +274,7 @@ void vt_store_put(struct vt_ledger_store *store, const struct vt_entry_key *key,
         return;
     }
     vt_buf_clear(encoded);
-    if (value != NULL &&
-        vt_store_fail(store, vt_record_encode(record, value, encoded))) {
+    if (value != NULL && !vt_store_encode(store, record, value, encoded)) {
         return;
     }
     /* The journal keeps the old bytes if a savepoint or a view may need them.
@@ -337,6 +366,7 @@ void vt_store_fork(struct vt_ledger_store *fork,
     vt_store_init(fork, base->parent, base->seed);
     vt_store_fail(fork, base->failed);
     fork->base = base;
+    fork->validates = base->validates;
 }
 
 size_t vt_store_touched(const struct vt_ledger_store *store)

@@ -57,6 +57,9 @@ struct vt_ledger_store {
     vt_status failed;
     struct vt_posting_origin origin; /* of the postings that follow */
     struct vt_buf postings;          /* the list so far */
+    /* With `validates`, a value that could not be read back is not written, and
+     * sets `has_invalid_write`. The kernel then fails the transaction. */
+    int validates, has_invalid_write;
     /* The remaining members are private to store.c. */
     const struct vt_ledger_store *base; /* NULL unless it is a fork */
     uint8_t seed[16];
@@ -83,6 +86,10 @@ int vt_store_has(struct vt_ledger_store *store, const struct vt_entry_key *key);
 /* Copies the value. NULL deletes the entry. */
 void vt_store_put(struct vt_ledger_store *store, const struct vt_entry_key *key,
                   const void *value);
+/* Appends a value's encoding. Returns 0 if it must not be written. */
+int vt_store_encode(struct vt_ledger_store *store,
+                    const struct vt_record_type *record, const void *value,
+                    struct vt_buf *out);
 
 /* Records a posting with the store's origin, unless its amount is zero. */
 void vt_store_post(struct vt_ledger_store *store, struct vt_posting *posting);

@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * timer.c - the timer queue, an ordered collection in the log ledger.
+ * timer.c - sets, cancels and runs timers. Rule version 2 has one queue for
+ * all of them, and timer_queue.c has the queues of later versions.
  */
 #include "ledger/timer.h"
 
 #include "ledger/dispatch.h"
 #include "ledger/internal.h"
+#include "ledger/timer_queue.h"
 
 #define TIMERS_SINCE 2u
+#define FAIR_SINCE 3u
 
 static struct vt_tx transaction_of(const struct vt_exec *x,
                                    const struct vt_timer *timer)
@@ -18,11 +21,32 @@ static struct vt_tx transaction_of(const struct vt_exec *x,
                           .payload = timer->payload};
 }
 
+void vt_timer_restore(struct vt_exec *x, const struct vt_timer *timer)
+{
+    if (x->rules->version >= FAIR_SINCE) {
+        vt_timer_queue_put(x, timer);
+    } else {
+        vt_timer_save(x->store, timer->due_ms, timer->number, timer);
+    }
+}
+
+void vt_timers_set_owner(struct vt_exec *x, const struct vt_address *sender,
+                         const struct vt_address *owner)
+{
+    struct vt_address known;
+
+    if (x->rules->version >= FAIR_SINCE &&
+        (!vt_timer_owner_load(x->store, sender, &known) ||
+         !vt_address_eq(&known, owner))) {
+        vt_timer_owner_save(x->store, sender, owner);
+    }
+}
+
 void vt_timer_add(struct vt_exec *x, struct vt_timer *timer)
 {
     vt_timer_count_load(x->store, &timer->number);
     vt_timer_count_save(x->store, timer->number + 1);
-    vt_timer_save(x->store, timer->due_ms, timer->number, timer);
+    vt_timer_restore(x, timer);
 }
 
 uint32_t vt_timer_set(struct vt_exec *x, struct vt_timer *timer)
@@ -61,35 +85,84 @@ uint32_t vt_timer_set(struct vt_exec *x, struct vt_timer *timer)
 void vt_timer_cancel(struct vt_exec *x, uint64_t due_ms, uint64_t number)
 {
     vt_timer_delete(x->store, due_ms, number);
+    if (x->rules->version >= FAIR_SINCE) {
+        vt_timer_queue_remove(x, due_ms, number);
+    }
+}
+
+int vt_timer_fits(struct vt_exec *x, const struct vt_timer *timer)
+{
+    const struct vt_tx tx = transaction_of(x, timer);
+    struct vt_dispatch d;
+
+    vt_dispatch_init(&d, x->rules, &tx);
+    return d.type == NULL || d.type->fits == NULL ||
+           d.type->fits(x, &tx) == VT_TX_DONE;
+}
+
+void vt_timer_execute(struct vt_exec *x, const struct vt_timer *timer)
+{
+    const struct vt_tx tx = transaction_of(x, timer);
+    struct vt_dispatch d;
+
+    vt_dispatch_init(&d, x->rules, &tx);
+    vt_dispatch_execute(x, &d);
+    vt_store_commit(x->store);
+}
+
+/* These read the single queue of rule version 2. */
+static int first_of_all(struct vt_ledger_store *store, struct vt_timer *out)
+{
+    struct vt_scan scan;
+
+    vt_timer_seek(0, 0, 0, &scan);
+    return vt_timer_next(store, &scan, out);
 }
 
 static int first_due(struct vt_ledger_store *store, int64_t time_ms,
                      struct vt_timer *out)
 {
-    struct vt_scan scan;
-
-    vt_timer_seek(0, 0, 0, &scan);
-    return vt_timer_next(store, &scan, out) && time_ms >= 0 &&
+    return first_of_all(store, out) && time_ms >= 0 &&
            out->due_ms <= (uint64_t)time_ms;
+}
+
+static void run_in_one_queue(struct vt_exec *x)
+{
+    uint32_t left = VT_TIMERS_PER_BLOCK;
+    struct vt_timer timer;
+
+    while (left-- > 0 && first_due(x->store, x->block.time_ms, &timer) &&
+           vt_timer_fits(x, &timer)) {
+        vt_timer_cancel(x, timer.due_ms, timer.number);
+        vt_timer_execute(x, &timer);
+    }
+}
+
+/* Moves the earliest timers of version 2 to their senders' queues. Returns 0 if
+ * one that is due is left behind, which no later timer may overtake. */
+static int migrate(struct vt_exec *x)
+{
+    struct vt_timer timer;
+
+    for (uint32_t i = 0; i < VT_TIMERS_MIGRATED_PER_BLOCK; i++) {
+        if (!first_of_all(x->store, &timer)) {
+            return 1;
+        }
+        vt_timer_delete(x->store, timer.due_ms, timer.number);
+        vt_timer_queue_put(x, &timer);
+        vt_store_commit(x->store);
+    }
+    return !first_due(x->store, x->block.time_ms, &timer);
 }
 
 void vt_timers_run(struct vt_exec *x)
 {
-    uint32_t left = x->rules->version < TIMERS_SINCE ? 0 : VT_TIMERS_PER_BLOCK;
-    struct vt_timer timer;
-
-    while (left-- > 0 && first_due(x->store, x->block.time_ms, &timer)) {
-        const struct vt_tx tx = transaction_of(x, &timer);
-        struct vt_dispatch d;
-
-        vt_dispatch_init(&d, x->rules, &tx);
-        if (d.type != NULL && d.type->fits != NULL &&
-            d.type->fits(x, &tx) != VT_TX_DONE) {
-            return;
+    if (x->rules->version >= FAIR_SINCE) {
+        if (migrate(x)) {
+            vt_timer_queues_run(x);
         }
-        vt_timer_cancel(x, timer.due_ms, timer.number);
-        vt_dispatch_execute(x, &d);
-        vt_store_commit(x->store);
+    } else if (x->rules->version >= TIMERS_SINCE) {
+        run_in_one_queue(x);
     }
 }
 
@@ -98,12 +171,16 @@ int64_t vt_timers_next(const struct vt_state *state)
     static const uint8_t seed[16]; /* A few entries need no secret. */
     struct vt_ledger_store store;
     struct vt_timer timer;
-    int64_t due_ms = 0;
+    uint64_t due_ms = UINT64_MAX;
 
     vt_store_init(&store, state, seed);
-    if (first_due(&store, INT64_MAX, &timer)) {
-        due_ms = timer.due_ms == 0 ? 1 : (int64_t)timer.due_ms;
+    (void)vt_timer_queues_next(&store, &due_ms);
+    if (first_of_all(&store, &timer) && timer.due_ms < due_ms) {
+        due_ms = timer.due_ms;
     }
     vt_store_fini(&store);
-    return due_ms;
+    if (due_ms > INT64_MAX) {
+        return 0;
+    }
+    return due_ms == 0 ? 1 : (int64_t)due_ms;
 }

@@ -2,11 +2,14 @@
  *
  * timer.h - transactions that the ledger runs by itself at a later block time.
  *
- * Timers exist from rule version 2. They run after a block's transactions, by
- * due time and then by creation, at most VT_TIMERS_PER_BLOCK in a block and
- * only while their `fits` hooks agree. A timer runs once, uses no nonce and has
- * no receipt; a failed one is rolled back and dropped. Ownership, threads and
- * errors are as in module.h.
+ * Timers exist from rule version 2. They run after a block's transactions, at
+ * most VT_TIMERS_PER_BLOCK in a block and only if their `fits` hooks agree,
+ * which they must for the first of a block. Under version 2, all run by due
+ * time and then by creation. From version 3 that order holds for each sender
+ * and kind, and the owners share a block by the gas that the `execute` hooks
+ * report in x->receipt. A timer runs once, uses no nonce and has no receipt; a
+ * failed one is rolled back and dropped. Ownership, threads and errors are as
+ * in module.h.
  */
 #ifndef VT_LEDGER_TIMER_H
 #define VT_LEDGER_TIMER_H
@@ -22,6 +25,12 @@ uint32_t vt_timer_set(struct vt_exec *x, struct vt_timer *timer);
 void vt_timer_add(struct vt_exec *x, struct vt_timer *timer);
 /* The fee is not refunded. A timer that has run already is ignored. */
 void vt_timer_cancel(struct vt_exec *x, uint64_t due_ms, uint64_t number);
+/* Schedules a timer again that has run, under its old number. */
+void vt_timer_restore(struct vt_exec *x, const struct vt_timer *timer);
+/* From now on, the timers of `sender` use the share of `owner`. It does nothing
+ * before rule version 3. */
+void vt_timers_set_owner(struct vt_exec *x, const struct vt_address *sender,
+                         const struct vt_address *owner);
 
 /* Called by the kernel at the end of each block. */
 void vt_timers_run(struct vt_exec *x);

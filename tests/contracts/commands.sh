@@ -150,8 +150,41 @@ expect 0 vtchain contract show vault --json
 same "$(json '.last_timer.result')" 7 "the last timer"
 expect 0 vtchain contract show vault
 has "$out" "active" "last timer" "put(owner: address, slot: int, text: string)"
+
+echo "== a timer that falls due in a pause is kept"
+expect 0 vtchain contract call vault later 864000000 false
+timers_are()
+{
+    run vtchain contract timers "$vault" --json
+    [ "$(json '[.items[] | .reason // .status] | join(" ")')" = "$1" ]
+}
+# On a slow machine the timer may run before the pause, so the delay grows.
+for delay in 1000 4000 16000 64000; do
+    expect 0 vtchain contract call vault later "$delay" false
+    expect 0 vtchain contract pause vault
+    timers_are scheduled || break
+    expect 0 vtchain contract resume vault
+done
+until_true 120 timers_are "paused scheduled"
+timer=$(json '.items[0].id')
+expect 0 vtchain contract timers "$vault"
+has "$out" "kept" "paused" "$vault"
+expect 0 vtchain contract timers vault --count 1 --json
+expect 0 vtchain contract timers vault --after "$(json .next)" --json
+same "$(json '[.items[].status] | join(" ")')" scheduled "the second page"
 expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --contract \
     "$(api_of 1)" "$id"
+# timer_example COMMAND: the help's example, for this timer.
+timer_example()
+{
+    vtchain help contract --json | jq -r '.commands[].example' |
+        sed -n "/$1/s/vs1[a-z0-9]* 7 --chain gold/vault $timer/p" | grep .
+}
+expect 0 sh -c "$(timer_example retry-timer || echo false)"
+refused 1 "only the contract's owner" vtchain contract cancel-timer vault "$timer" --key bob
+expect 0 sh -c "$(timer_example cancel-timer || echo false)"
+refused 1 "no kept timer" vtchain contract retry-timer vault "$timer"
+expect 0 vtchain contract resume vault
 expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --events \
     "$(api_of 1)" main final transaction timer
 
@@ -163,8 +196,8 @@ refused 1 "the source, the SDK or the compiler differs" \
 expect 0 vtchain contract deploy counter --json
 spare=$(json .contract)
 vtchain help contract --json | jq -r '.commands[] | select(.needs_node) | .example' |
-    sed "s/ --chain gold//; s/vs1[a-z0-9]*/counter/; /immutable/s/counter/$spare/" \
-        >examples
+    sed "s/ --chain gold//; s/vs1[a-z0-9]*/counter/; /immutable/s/counter/$spare/" |
+    grep -v -e -timer >examples
 while read -r example; do
     expect 0 sh -c "$example"
 done <examples

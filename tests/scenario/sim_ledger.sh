@@ -53,14 +53,24 @@ for module in applications custody exchange hosting invoices rates; do
     fi
 done
 
-# with_crashes OPTIONS...: one run in which each optional module does something.
-with_crashes()
+# The optional modules of which nothing succeeded in the last runs.
+idle_modules()
 {
-    seeds 1 --crashes 3 "$@"
     for module in $optional; do
         kinds=$(jq -c --arg m "$module" 'map(select(.module == $m).kind)' list.json)
-        same "$(json "[.kinds[${kinds}[]].done] | add > 0")" true "$module with $*"
+        [ "$(json "[.kinds[${kinds}[]].done] | add > 0")" = true ] || echo "$module"
     done
+}
+
+# with_crashes OPTIONS...: runs in which each optional module does something. One
+# is usually enough, but every new generator changes the steps of a seed.
+with_crashes()
+{
+    for runs in 1 2 5; do
+        seeds "$runs" --crashes 3 "$@"
+        [ -n "$(idle_modules)" ] || break
+    done
+    same "$(idle_modules)" "" "idle modules with $*"
 }
 
 # Four consecutive seeds give each generator each suffix.

@@ -35,7 +35,7 @@ contract.check contract.ask events.ack events.forget""".split()
 NEEDS_MARKET = ["exchange.ticker", "exchange.depth", "exchange.trades",
                 "exchange.quote"]
 NEEDS_PACKAGE = ["contract.package", "contract.simulate", "contract.storage",
-                 "tx.simulate"]
+                 "contract.timers", "tx.simulate"]
 # A contract decides what these members of an answer hold.
 CONTRACT_VALUES = ("interface", "fields", "result", "key", "value")
 PAGE_KEYS = {"account.get": "balances", "contract.get": "versions"}
@@ -262,6 +262,7 @@ def check_contract(address: str, tx_id: str) -> None:
         ("contract.simulate", vault | {"method": "put", "args": [sender, 1, "x"]}),
         ("contract.storage", vault | {"storage": "notes", "prefix": [sender]}),
         ("contract.storage", vault | {"storage": "notes", "count": 1}),
+        ("contract.timers", vault | {"count": 1}),
         ("contract.package", vault | {"first": 4}),
         ("contracts.file", {"chain": "main", "id": package}),
         ("chain.status", {"chain": "main"})]

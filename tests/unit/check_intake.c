@@ -7,7 +7,11 @@
 
 #include "base/bytes.h"
 #include "chain/mempool/intake.h"
+#include "ledger/rules.h"
 #include "modules/bank/bank.h"
+#include "modules/certificates/certificates.h"
+#include "modules/compound/compound.h"
+#include "modules/sponsor/sponsor.h"
 #include "support/ledger_box.h"
 #include "unit/suite.h"
 
@@ -19,6 +23,9 @@
 #define VALID 'v'
 #define FORGED 'f'
 #define OF_OTHER_CHAIN 'o'
+#define SPONSORED 's' /* by the second person */
+
+#define ROLE_ENDS_MS 2000000
 
 static struct {
     struct vt_ledger_box box;
@@ -32,6 +39,8 @@ static struct {
     struct vt_job *jobs[JOBS_MAX];
     size_t job_count, verified, penalties;
     uint64_t now_ns;
+    int64_t wall_ms;
+    uint32_t dropped_for;
 } node;
 
 struct reply {
@@ -55,6 +64,19 @@ static uint64_t now_ns(struct vt_world *world)
 {
     (void)world;
     return node.now_ns;
+}
+
+static int64_t wall_ms(struct vt_world *world)
+{
+    (void)world;
+    return node.wall_ms;
+}
+
+static void publish(struct vt_world *world, const struct vt_chain_event *event)
+{
+    (void)world;
+    ck_assert_int_eq(event->type, VT_CHAIN_DROPPED);
+    node.dropped_for = event->code;
 }
 
 static uint64_t at_once(struct vt_world *world)
@@ -93,6 +115,8 @@ static void leave(struct vt_chain *chain)
 static void begin(void)
 {
     static const struct vt_world_ops ops = {.now_ns = now_ns,
+                                            .wall_ms = wall_ms,
+                                            .publish = publish,
                                             .spare_at = at_once,
                                             .run = keep_job,
                                             .send = drop_frame,
@@ -103,7 +127,7 @@ static void begin(void)
     static const struct vt_hooks hooks = {.leave = leave};
 
     memset(&node, 0, sizeof node);
-    vt_box_begin(&node.box, NULL, 0);
+    vt_box_begin(&node.box, "registrars", 1);
     node.world.ops = &ops;
     node.ctx = (struct vt_ctx){.hooks = &hooks,
                                .args = {.config = node.box.config,
@@ -128,6 +152,21 @@ static void end(void)
     vt_box_end(&node.box);
 }
 
+static void add_sponsor(struct vt_buf *payload)
+{
+    struct vt_buf action = VT_BUF_INIT(VT_TX_MAX);
+
+    (void)vt_action_encode(
+        &(struct vt_action){VT_TX_TRANSFER, vt_buf_view(payload)}, &action);
+    vt_buf_clear(payload);
+    (void)vt_tx_compound_encode(
+        &(struct vt_tx_compound){.sponsor = node.box.people[1],
+                                 .actions = vt_buf_view(&action),
+                                 .count = 1},
+        payload);
+    vt_buf_fini(&action);
+}
+
 /* The sender is the first person of the ledger. */
 static struct vt_buf make_transfer(uint64_t nonce, char letter)
 {
@@ -144,6 +183,10 @@ static struct vt_buf make_transfer(uint64_t nonce, char letter)
                        .kind = VT_TX_TRANSFER};
 
     ck_assert_int_eq(vt_tx_transfer_encode(&transfer, &payload), VT_OK);
+    if (letter == SPONSORED) {
+        tx.kind = VT_TX_COMPOUND;
+        add_sponsor(&payload);
+    }
     tx.payload = vt_buf_view(&payload);
     ck_assert_int_eq(vt_tx_encode_unsigned(&tx, &raw), VT_OK);
     ck_assert_int_eq(vt_tx_append_sig(&raw, vt_view_of(&letter, 1)), VT_OK);
@@ -382,6 +425,134 @@ START_TEST(a_duty_that_was_lost_or_fits_no_block_is_signed_again)
 }
 END_TEST
 
+/* ---- unpayable transactions ---------------------------------------------- */
+
+static void make_final(uint32_t who, uint16_t kind, const void *record)
+{
+    ck_assert_uint_eq(vt_box_send(&node.box, who, kind, record, NULL),
+                      VT_TX_DONE);
+    node.ctx.tip.state = node.box.state;
+}
+
+static void set_budget(uint64_t budget)
+{
+    make_final(1, VT_TX_SPONSOR,
+               &(struct vt_tx_sponsor){.budget = vt_amount_u64(budget),
+                                       .role = vt_view_str("guest")});
+}
+
+/* The sender gets the role that the sponsor asks for. Returns its next nonce.
+ */
+static uint64_t begin_sponsored(void)
+{
+    const struct vt_tx_certificate certificate = {.state = VT_CERTIFICATE_GOOD,
+                                                  .id = {{9}},
+                                                  .not_after_ms = ROLE_ENDS_MS,
+                                                  .name = vt_view_str("a")};
+
+    begin();
+    node.box.rules->version = 2;
+    make_final(0, VT_TX_CERTIFICATE, &certificate);
+    make_final(0, VT_TX_PARTICIPANT,
+               &(struct vt_tx_participant){node.box.people[0], certificate.id,
+                                           vt_view_str("guest")});
+    set_budget(1);
+    return next_nonce();
+}
+
+static uint32_t answer_to(uint64_t nonce, char letter)
+{
+    struct reply reply;
+
+    submit(nonce, letter, &reply);
+    run_jobs();
+    return reply.code;
+}
+
+START_TEST(a_sweep_drops_what_a_sponsor_no_longer_pays)
+{
+    const uint64_t nonce = begin_sponsored();
+
+    ck_assert_uint_eq(answer_to(nonce, SPONSORED), VT_TX_DONE);
+    ck_assert_uint_eq(answer_to(nonce + 1, SPONSORED), VT_TX_DONE);
+    ck_assert_uint_eq(answer_to(nonce + 2, VALID), VT_TX_DONE);
+    vt_unpayable_sweep(&node.intake);
+    ck_assert_uint_eq(next_nonce(), nonce + 3);
+    set_budget(0);
+    ck_assert_uint_eq(next_nonce(), nonce);
+    vt_unpayable_sweep(&node.intake);
+    ck_assert_uint_eq(vt_mempool_count(node.intake.pool), 1);
+    ck_assert_uint_eq(node.dropped_for, VT_TX_NO_SPONSORSHIP);
+    end();
+}
+END_TEST
+
+START_TEST(an_unpayable_transaction_gives_way_to_an_equal_bid)
+{
+    const uint64_t nonce = begin_sponsored();
+
+    ck_assert_uint_eq(answer_to(nonce, SPONSORED), VT_TX_DONE);
+    ck_assert_uint_eq(answer_to(nonce, VALID), VT_TX_POOL_UNDERPRICED);
+    set_budget(0);
+    ck_assert_uint_eq(answer_to(nonce, VALID), VT_TX_DONE);
+    end();
+}
+END_TEST
+
+START_TEST(an_expired_role_is_neither_admitted_nor_kept)
+{
+    const uint64_t nonce = begin_sponsored();
+
+    node.wall_ms = ROLE_ENDS_MS - 1;
+    ck_assert_uint_eq(answer_to(nonce, SPONSORED), VT_TX_DONE);
+    node.wall_ms = ROLE_ENDS_MS + 1;
+    ck_assert_uint_eq(answer_to(nonce + 1, SPONSORED), VT_TX_NOT_SPONSORED);
+    node.now_ns += MINUTE_NS;
+    vt_gossip_tick(&node.intake, node.now_ns);
+    ck_assert_uint_eq(vt_mempool_count(node.intake.pool), 0);
+    end();
+}
+END_TEST
+
+START_TEST(sweeps_spare_young_transfers_and_those_in_blocks)
+{
+    struct vt_candidate *c;
+
+    begin();
+    for (uint64_t nonce = 0; nonce < 3; nonce++) {
+        ck_assert_uint_eq(answer_to(nonce, VALID), VT_TX_DONE);
+    }
+    c = receive_batch("v");
+    vt_mempool_block_add(node.intake.pool, c->block);
+    node.box.rules->fee_min = vt_amount_u64(1);
+    vt_unpayable_sweep(&node.intake);
+    ck_assert_uint_eq(vt_mempool_count(node.intake.pool), 3);
+    node.now_ns += MINUTE_NS;
+    vt_unpayable_sweep(&node.intake);
+    ck_assert_uint_eq(vt_mempool_count(node.intake.pool), 1);
+    ck_assert_uint_eq(node.dropped_for, VT_TX_FEE_TOO_LOW);
+    end();
+}
+END_TEST
+
+START_TEST(a_sweep_is_bounded_and_the_next_one_continues)
+{
+    const uint64_t first = begin_sponsored();
+
+    for (uint64_t i = 0; i < 100; i++) {
+        ck_assert_uint_eq(answer_to(first + i, VALID), VT_TX_DONE);
+    }
+    ck_assert_uint_eq(answer_to(first + 100, SPONSORED), VT_TX_DONE);
+    set_budget(0);
+    node.now_ns += MINUTE_NS;
+    vt_unpayable_sweep(&node.intake);
+    ck_assert_uint_eq(vt_mempool_count(node.intake.pool), 101);
+    vt_unpayable_sweep(&node.intake);
+    ck_assert_uint_eq(vt_mempool_count(node.intake.pool), 100);
+    end();
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
@@ -391,7 +562,12 @@ int main(void)
         a_verified_batch_is_not_verified_again_but_its_neighbours_are,
         accepted_transactions_are_answered_once_and_together,
         duties_of_one_moment_get_different_nonces,
-        a_duty_that_was_lost_or_fits_no_block_is_signed_again};
+        a_duty_that_was_lost_or_fits_no_block_is_signed_again,
+        a_sweep_drops_what_a_sponsor_no_longer_pays,
+        an_unpayable_transaction_gives_way_to_an_equal_bid,
+        an_expired_role_is_neither_admitted_nor_kept,
+        sweeps_spare_young_transfers_and_those_in_blocks,
+        a_sweep_is_bounded_and_the_next_one_continues};
     Suite *suite = suite_create("intake");
 
     VT_SUITE_ADD(suite, "intake", tests);

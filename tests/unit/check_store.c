@@ -7,6 +7,7 @@
 #include "ledger/internal.h"
 #include "ledger/query.h"
 #include "ledger/timer.h"
+#include "modules/notary/schema.h"
 #include "support/ledger_box.h"
 #include "support/workload.h"
 #include "unit/suite.h"
@@ -244,6 +245,75 @@ START_TEST(the_invariants_notice_tokens_from_nowhere)
     vt_box_close(&box);
     ck_assert_pstr_eq(vt_ledger_violation(box.rules, box.state),
                       "the token balances do not add up to the supply");
+    vt_box_end(&box);
+}
+END_TEST
+
+/* ---- values out of range ------------------------------------------------- */
+
+static void save_overlong_timer(struct vt_exec *x)
+{
+    static const uint8_t bytes[VT_TIMER_PAYLOAD_MAX + 1];
+
+    vt_timer_save(x->store, 0, 0,
+                  &(struct vt_timer){.payload = {bytes, sizeof bytes}});
+}
+
+/* The linker puts this faulty hook in place of the notary's. */
+vt_payload_hook faulty_execute __asm__("__wrap_vt_notarize_execute");
+
+uint32_t faulty_execute(struct vt_exec *x, const struct vt_tx *tx,
+                        const void *payload)
+{
+    (void)tx, (void)payload;
+    vt_timer_count_save(x->store, 7);
+    save_overlong_timer(x);
+    return VT_TX_DONE;
+}
+
+static vt_status finish_block(void)
+{
+    const struct vt_receipt *receipts;
+    struct vt_state *next;
+    struct vt_hash root;
+    size_t count;
+    const vt_status status =
+        vt_exec_finish(box.exec, &next, &receipts, &count, &root);
+
+    vt_state_unref(next);
+    vt_exec_free(box.exec);
+    return status;
+}
+
+START_TEST(a_value_out_of_range_fails_only_its_transaction_from_version_3)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    uint64_t count;
+
+    (void)vt_tx_notarize_encode(&(struct vt_tx_notarize){0}, &payload);
+    for (uint32_t version = 2; version <= 3; version++) {
+        vt_box_begin(&box, NULL, 0);
+        box.rules->version = version;
+        vt_box_open(&box);
+        ck_assert_uint_eq(
+            vt_box_say(&box, 0, VT_TX_NOTARIZE, vt_buf_view(&payload)),
+            version == 2 ? VT_TX_DONE : VT_TX_INVALID_WRITE);
+        ck_assert_int_eq(vt_timer_count_load(box.exec->store, &count),
+                         version == 2);
+        ck_assert_int_eq(finish_block(), version == 2 ? VT_E_CORRUPT : VT_OK);
+        vt_box_end(&box);
+    }
+    vt_buf_fini(&payload);
+}
+END_TEST
+
+START_TEST(outside_a_transaction_it_fails_the_block_before_it_is_stored)
+{
+    vt_box_begin(&box, NULL, 0);
+    box.rules->version = 3;
+    vt_box_open(&box);
+    save_overlong_timer(box.exec);
+    ck_assert_int_eq(finish_block(), VT_E_INTERNAL);
     vt_box_end(&box);
 }
 END_TEST
@@ -533,6 +603,8 @@ int main(void)
         a_read_error_never_admits_or_blames_a_transaction,
         scans_and_nested_savepoints_agree_with_a_model,
         an_overlong_key_fails_the_store,
+        a_value_out_of_range_fails_only_its_transaction_from_version_3,
+        outside_a_transaction_it_fails_the_block_before_it_is_stored,
         the_invariants_notice_tokens_from_nowhere,
         timers_run_once_in_order_and_within_the_block_limit,
         timers_wait_for_the_block_after_a_recovery_from_version_3,

@@ -408,6 +408,22 @@ static void tell_submit(struct vt_hop *hop)
     }
 }
 
+/* This is no refusal: its bytes stay valid, and other nodes may have them. */
+static void tell_dropped(struct vt_call *call, uint32_t code)
+{
+    struct vt_json_maker m;
+    char why[VT_API_MESSAGE_MAX];
+
+    (void)snprintf(why, sizeof why,
+                   "it was dropped from this node's mempool, and runs only if "
+                   "another node has it when this cause ends: %s",
+                   vt_tx_code_text(code));
+    vt_call_begin_fail(call, &m, VT_RPC_TIME_OVER, why);
+    vt_json_put_text(&m, "stage", "sent");
+    vt_json_put_text(&m, "dropped", vt_tx_code_name(code));
+    vt_call_end(call, &m);
+}
+
 /* Tells how far the transaction has come. */
 static void on_timeout(struct vt_call *call)
 {
@@ -416,6 +432,11 @@ static void on_timeout(struct vt_call *call)
     struct vt_json_maker m;
     char why[64];
 
+    if (atomic_load(&s->dropped_for) != VT_TX_DONE &&
+        atomic_load(&s->stage) == VT_API_RECEIVED) {
+        tell_dropped(call, atomic_load(&s->dropped_for));
+        return;
+    }
     (void)snprintf(why, sizeof why, "not %s in time",
                    is_received ? vt_api_stage_names[s->wanted] : "taken");
     vt_call_begin_fail(call, &m, VT_RPC_TIME_OVER, why);

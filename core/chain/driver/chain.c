@@ -125,6 +125,7 @@ static void follow_duties(struct vt_chain *chain)
 static void on_published(struct vt_chain *chain)
 {
     find_timer(chain);
+    vt_unpayable_sweep(&chain->intake);
     follow_duties(chain);
     vt_anchors_follow(&chain->duties);
 }

@@ -194,6 +194,7 @@ void vt_gossip_tick(struct vt_intake *in, uint64_t now_ns)
         in->regossip_at_ns = now_ns + patience(in);
         vt_mempool_expire(in->pool, in->ctx->tip.height + 1,
                           in->ctx->tip.time_ms);
+        vt_unpayable_sweep(in);
         say_again(in, now_ns);
     }
 }

@@ -39,6 +39,7 @@ struct vt_intake {
     uint64_t regossip_at_ns;
     uint64_t adopt_at_ns; /* the next search for an overdue batch */
     uint64_t spare_ns;    /* the world wants us to wait until then; 0: no */
+    size_t sweep_at;      /* the position of the next vt_unpayable_sweep() */
     int is_anew;          /* an epoch began: others make the blocks now */
     struct vt_own_txs own;
 };
@@ -68,6 +69,8 @@ void vt_submit(struct vt_intake *in, struct vt_view raw, int is_own,
                vt_submit_fn done, void *ctx);
 uint64_t vt_submit_next_nonce(const struct vt_intake *in,
                               const struct vt_address *sender);
+/* The next block, as far as admission can foresee it. */
+struct vt_exec_block vt_intake_next_block(const struct vt_intake *in);
 uint64_t vt_submit_deadline(const struct vt_intake *in);
 /* Returns VT_OK, VT_E_NOMEM. vt_intake_fini() follows a failure, too. */
 vt_status vt_intake_init(struct vt_intake *in, struct vt_engine *engine,
@@ -80,6 +83,19 @@ uint32_t vt_admission_check(struct vt_intake *in, const struct vt_tx *tx);
 /* The `back` of its struct vt_mempool_arrival. */
 struct vt_amount vt_admission_back(const struct vt_intake *in,
                                    const struct vt_tx *tx);
+
+/* ---- unpayable.c --------------------------------------------------------- */
+/* Removes a transaction that no block can take for the reason `code`, and tells
+ * those who wait for it. */
+void vt_intake_drop(struct vt_intake *in, const struct vt_hash *id,
+                    uint32_t code);
+/* Drops `p`, and returns 1, if its fee can no longer be paid. */
+int vt_unpayable_drop(struct vt_intake *in, const struct vt_pooled *p);
+/* Whether the next sweep would drop the transaction with this nonce. */
+int vt_unpayable_holds(const struct vt_intake *in,
+                       const struct vt_address *sender, uint64_t nonce);
+/* Checks the next part of the mempool. */
+void vt_unpayable_sweep(struct vt_intake *in);
 
 /* ---- batched.c: transactions in the batches of others -------------------- */
 /* Is it a batch that is expected in a block? */

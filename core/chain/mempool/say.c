@@ -86,11 +86,12 @@ static uint32_t sign_and_submit(struct vt_intake *in, struct vt_tx *tx)
     return in->own.code;
 }
 
-/* Only a proposer finds out that a transaction fits no block. On another node
- * it would hold its nonce for ever, for example after the minimum fee rose. */
+/* A duty does not wait for the sweep of unpayable.c, which also keeps a READY
+ * that comes too late. */
 static int fits_no_block(const struct vt_intake *in, const struct vt_tx *tx)
 {
     const struct vt_electorate *now = &in->epochs->current->electorate;
+    const struct vt_exec_block next = vt_intake_next_block(in);
     const struct vt_tip *tip = &in->ctx->tip;
     struct vt_switch sw;
     struct vt_hash digest;
@@ -102,9 +103,8 @@ static int fits_no_block(const struct vt_intake *in, const struct vt_tx *tx)
          !vt_switch_awaits(&sw, now, &tx->sender, &digest))) {
         return 1;
     }
-    return vt_tx_code_is_void(vt_ledger_admit(vt_epochs_rules(in->epochs), now,
-                                              tip->state, &in->ctx->chain_id,
-                                              tip->height + 1, tx));
+    return vt_tx_code_is_void(
+        vt_ledger_admit_to(vt_epochs_rules(in->epochs), tip->state, &next, tx));
 }
 
 /* Moves tx->nonce past the account's waiting transactions. Returns 0 if one of

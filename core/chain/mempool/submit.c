@@ -202,16 +202,31 @@ static uint32_t admit_request(const struct vt_intake *in,
                : VT_TX_DONE;
 }
 
+/* The last block of an idle chain may be old, so this reads the clock. */
+struct vt_exec_block vt_intake_next_block(const struct vt_intake *in)
+{
+    struct vt_world *world = in->ctx->args.world;
+    const struct vt_tip *tip = &in->ctx->tip;
+    const int64_t now_ms = world->ops->wall_ms(world);
+
+    return (struct vt_exec_block){
+        .chain_id = in->ctx->chain_id,
+        .height = tip->height + 1,
+        .time_ms = now_ms > tip->time_ms ? now_ms : tip->time_ms + 1,
+        .parent_time_ms = tip->time_ms,
+        .now = in->epochs->current->electorate};
+}
+
 static uint32_t admit(const struct vt_intake *in, const struct vt_tx *tx)
 {
+    const struct vt_exec_block next = vt_intake_next_block(in);
     const uint32_t code = admit_request(in, tx);
 
     if (code != VT_TX_DONE) {
         return code;
     }
-    return vt_ledger_admit(vt_epochs_rules(in->epochs),
-                           &in->epochs->current->electorate, in->ctx->tip.state,
-                           &in->ctx->chain_id, in->ctx->tip.height + 1, tx);
+    return vt_ledger_admit_to(vt_epochs_rules(in->epochs), in->ctx->tip.state,
+                              &next, tx);
 }
 
 /* A peer often repeats what is already in a block, so its transactions are
@@ -328,21 +343,15 @@ static void batch_run(struct vt_job *job)
     }
 }
 
-/* A transaction whose fee is no longer waived, such as the answer to a past
- * challenge, fits no block. Only a proposer would find that out, so on another
- * node it would keep its nonce from the next one, which bids no more. */
-static void drop_lapsed_waiver(struct vt_intake *in, const struct vt_tx *tx)
+/* An unpayable transaction must not keep its place from one that bids no more.
+ */
+static void drop_unpayable_rival(struct vt_intake *in, const struct vt_tx *tx)
 {
     const struct vt_pooled *old =
         vt_mempool_at(in->pool, vt_tx_queue(tx), tx->nonce);
 
-    if (old != NULL &&
-        vt_amount_cmp(old->tx.fee, vt_tx_fee_min(vt_epochs_rules(in->epochs),
-                                                 &old->tx)) < 0 &&
-        admit(in, &old->tx) != VT_TX_DONE) {
-        const struct vt_hash id = old->tx.id;
-
-        vt_mempool_remove(in->pool, &id);
+    if (old != NULL && !vt_hash_eq(&old->tx.id, &tx->id)) {
+        (void)vt_unpayable_drop(in, old);
     }
 }
 
@@ -369,7 +378,7 @@ static void settle(const struct batch *b, struct arrival *a, uint8_t verdict)
         code = check_switch(in, &a->tx, text);
     }
     if (code == VT_TX_DONE) {
-        drop_lapsed_waiver(in, &a->tx);
+        drop_unpayable_rival(in, &a->tx);
         code = add(in, &a->tx, &p);
     }
     if (code == VT_TX_DONE && a->peer != FROM_BATCH &&
@@ -658,6 +667,9 @@ uint64_t vt_submit_next_nonce(const struct vt_intake *in,
 
     if (vt_account_get(in->ctx->tip.state, sender, &account) != VT_OK) {
         return 0;
+    }
+    if (vt_unpayable_holds(in, sender, account.nonce)) {
+        return account.nonce;
     }
     return vt_batched_next_nonce(
         in, sender, vt_mempool_next_nonce(in->pool, sender, account.nonce));

@@ -160,7 +160,7 @@ static void drop_unfit(struct build *b)
         if (code != VT_TX_DONE && code != VT_TX_NONCE_GAP &&
             code != VT_TX_BLOCK_GAS && code != VT_TX_REPLAY &&
             code != VT_TX_REQUEST_REPEATED && code != VT_TX_REQUEST_CONFLICT) {
-            vt_mempool_remove(b->pipe->intake->pool, &b->chosen[i].id);
+            vt_intake_drop(b->pipe->intake, &b->chosen[i].id, code);
         }
     }
 }

@@ -5,6 +5,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "modules/bank/bank.h"
+#include "ledger/timer.h"
 #include "modules/contracts/files.h"
 #include "modules/contracts/garbage.h"
 #include "modules/contracts/interface.h"
@@ -137,6 +138,8 @@ static uint32_t install(struct vt_contract_job *job, const struct vt_hash *id,
         d->is_package = 1;
         d->runtime = next.package.runtime;
         vt_contract_add_version(job, c);
+        /* This outlasts the ownership, so sealing gains no share. */
+        vt_timers_set_owner(x, &job->message.to, &c->owner);
         vt_deployment_save(x->store, &job->message.to, d);
     }
     close_package(&next);

@@ -112,6 +112,16 @@ static int refuse(struct vt_frame *f, const char *error, const char *message)
     return 0;
 }
 
+static int obstruct(struct vt_frame *f, enum vt_obstacle_kind reason,
+                    const char *error, const char *message)
+{
+    f->context->run->obstacle =
+        (struct vt_obstacle){.reason = reason,
+                             .subject = f->message->to,
+                             .caller = f->message->caller};
+    return refuse(f, error, message);
+}
+
 /* Without an interface, the earlier calls decide; with one, the method does. */
 static int may_enter(const struct vt_frame *f)
 {
@@ -209,7 +219,11 @@ static int passes_guards(struct vt_frame *f)
                                  f->method == NULL ? vt_view_of(NULL, 0)
                                                    : f->method->name);
 
-    return refusal == NULL || refuse(f, refusal->name, refusal->message);
+    return refusal == NULL || obstruct(f,
+                                       strcmp(refusal->name, "UseFee") == 0
+                                           ? VT_OBSTACLE_USE_FEE
+                                           : VT_OBSTACLE_SUSPENDED,
+                                       refusal->name, refusal->message);
 }
 
 static int admit(struct vt_frame *f, const struct vt_deployment *deployment)
@@ -218,7 +232,8 @@ static int admit(struct vt_frame *f, const struct vt_deployment *deployment)
         return 0;
     }
     if (vt_run_is_paused(f->context, deployment, f->message->kind)) {
-        return refuse(f, "Paused", "the contract is paused");
+        return obstruct(f, VT_OBSTACLE_PAUSED, "Paused",
+                        "the contract is paused");
     }
     if (!passes_guards(f)) {
         return 0;

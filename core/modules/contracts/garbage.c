@@ -6,6 +6,7 @@
 #include "modules/contracts/garbage.h"
 
 #include "base/bytes.h"
+#include "modules/contracts/kept.h"
 
 void vt_garbage_add(struct vt_exec *x, struct vt_garbage *item,
                     uint64_t delay_ms)
@@ -94,6 +95,8 @@ static size_t delete_entry(struct vt_exec *x, struct vt_garbage *item)
             vt_storage_delete(x->store, &item->address,
                               vt_view_of(scan.key.bytes + VT_ADDRESS_LEN,
                                          scan.key.len - VT_ADDRESS_LEN));
+        } else {
+            return vt_kept_timers_collect(x, &item->address);
         }
     }
     return value.len;
@@ -117,6 +120,7 @@ static void step(struct vt_exec *x, struct vt_garbage *item)
 
 void vt_contracts_end_block(struct vt_exec *x)
 {
+    vt_kept_timers_review(x);
     for (uint32_t i = 0; x->rules->version >= 2 && i < VT_GARBAGE_STEPS; i++) {
         struct vt_garbage item;
         struct vt_scan scan;

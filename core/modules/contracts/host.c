@@ -8,6 +8,7 @@
 #include "ledger/timer.h"
 #include "modules/certificates/certificates.h"
 #include "modules/contracts/frame.h"
+#include "modules/contracts/kept.h"
 
 static struct vt_frame *own(struct vt_vm_frame *frame)
 {
@@ -359,9 +360,13 @@ static int set_timer(struct vt_frame *f, struct vt_timer *timer,
     struct vt_exec *x = f->x;
     const size_t savepoint = vt_store_savepoint(x->store);
     struct vt_buf payload = VT_BUF_INIT(VT_TIMER_PAYLOAD_MAX);
-    struct vt_amount price;
+    struct vt_amount price = {0, 0};
     int is_set;
 
+    /* A contract from before rule version 3 has no such entry yet. */
+    if (!vt_address_eq(&f->contract->owner, &vt_address_black_hole)) {
+        vt_timers_set_owner(x, &timer->sender, &f->contract->owner);
+    }
     vt_store_fail(x->store, vt_tx_wake_encode(wake, &payload));
     timer->payload = vt_buf_view(&payload);
     is_set = vt_amount_mul_u64(vt_amount_u64(wake->gas), x->rules->gas_price,
@@ -374,6 +379,10 @@ static int set_timer(struct vt_frame *f, struct vt_timer *timer,
                                timer->due_ms);
     } else {
         vt_store_rollback(x->store, savepoint);
+        f->context->run->obstacle = (struct vt_obstacle){
+            .reason = VT_OBSTACLE_NO_FUNDS,
+            .subject = timer->sender,
+            .needed = vt_amount_add_or_max(price, x->rules->fee_min)};
     }
     vt_buf_fini(&payload);
     return is_set;
@@ -413,12 +422,9 @@ static vt_status host_schedule(struct vt_vm_frame *frame, int64_t time_ms,
 static vt_status host_cancel(struct vt_vm_frame *frame, uint64_t id)
 {
     struct vt_frame *f = own(frame);
-    uint64_t due_ms;
 
-    if (may_write(f) && touch(f, VT_GAS_WRITE + VT_GAS_INDEX, 0) &&
-        vt_contract_timer_load(f->x->store, &f->context->self, id, &due_ms)) {
-        vt_contract_timer_delete(f->x->store, &f->context->self, id);
-        vt_timer_cancel(f->x, due_ms, id - 1);
+    if (may_write(f) && touch(f, VT_GAS_WRITE + VT_GAS_INDEX, 0)) {
+        vt_contract_timer_cancel(f->x, &f->context->self, id);
     }
     return proceed(f);
 }

@@ -9,21 +9,34 @@
 
 #define TIMERS_READ_MAX 10000u
 
+static uint64_t at_least_gas_of(const struct vt_timer *timer, uint64_t gas)
+{
+    struct vt_tx_wake wake;
+
+    return timer->kind == VT_TX_WAKE &&
+                   vt_tx_wake_decode(timer->payload, &wake) == VT_OK &&
+                   wake.gas > gas
+               ? wake.gas
+               : gas;
+}
+
+/* It reads the queue of rule version 2, and then those of later versions. */
 static uint64_t largest_timer_gas(struct vt_ledger_store *store)
 {
+    uint32_t left = TIMERS_READ_MAX;
+    struct vt_timer_slot slot;
     struct vt_timer timer;
-    struct vt_tx_wake wake;
     struct vt_scan scan;
     uint64_t most = 0;
 
     vt_timer_seek(0, 0, 0, &scan);
-    for (uint32_t i = 0;
-         i < TIMERS_READ_MAX && vt_timer_next(store, &scan, &timer); i++) {
-        if (timer.kind == VT_TX_WAKE &&
-            vt_tx_wake_decode(timer.payload, &wake) == VT_OK &&
-            wake.gas > most) {
-            most = wake.gas;
-        }
+    for (; left > 0 && vt_timer_next(store, &scan, &timer); left--) {
+        most = at_least_gas_of(&timer, most);
+    }
+    vt_timer_slot_seek(&vt_address_black_hole, 0, 0, 0, 0, &scan);
+    for (; left > 0 && vt_timer_slot_next(store, &scan, &slot); left--) {
+        vt_queued_timer_load(store, slot.number, &timer);
+        most = at_least_gas_of(&timer, most);
     }
     return most;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc.c - contract.get, contract.package and contract.storage, which
- * read the state.
+ * rpc.c - contract.get, contract.package, contract.storage and contract.timers,
+ * which read the state.
  */
 #include "api/methods.h"
 #include "base/bytes.h"
@@ -9,6 +9,7 @@
 #include "ledger/index.h"
 #include "modules/contracts/files.h"
 #include "modules/contracts/interface.h"
+#include "modules/contracts/kept.h"
 
 /* ---- contract.get -------------------------------------------------------- */
 
@@ -264,4 +265,148 @@ void vt_compute_contract_storage(struct vt_answer *a,
     }
     vt_interface_free(interface);
     vt_buf_fini(&bytes);
+}
+
+/* ---- contract.timers ----------------------------------------------------- */
+
+#define CURSOR_LEN 16u
+
+/* The list merges the contract's queue in the kernel with its kept timers, in
+ * the order of these two numbers. */
+struct position {
+    uint64_t due_ms, id;
+};
+
+struct item {
+    struct vt_kept_timer timer; /* Only a kept one has a reason. */
+    int is_kept;
+};
+
+static int next_queued(struct vt_ledger_store *store,
+                       const struct vt_address *contract, struct position after,
+                       struct vt_kept_timer *out)
+{
+    struct vt_timer_slot slot;
+    struct vt_timer timer;
+    struct vt_tx_wake wake;
+    struct vt_scan scan;
+
+    /* An id is the timer's number plus one. */
+    vt_timer_slot_seek(contract, VT_TX_WAKE, after.due_ms, after.id,
+                       VT_ADDRESS_LEN + sizeof timer.kind, &scan);
+    if (!vt_timer_slot_next(store, &scan, &slot) ||
+        !vt_queued_timer_load(store, slot.number, &timer) ||
+        vt_tx_wake_decode(timer.payload, &wake) != VT_OK) {
+        return 0;
+    }
+    *out = (struct vt_kept_timer){.id = wake.id,
+                                  .due_ms = timer.due_ms,
+                                  .gas = wake.gas,
+                                  .input = wake.input};
+    return 1;
+}
+
+/* Returns 0 at the end of the list. */
+static int next_item(struct vt_ledger_store *store,
+                     const struct vt_address *contract, struct position after,
+                     struct item *out)
+{
+    const int has_queued = next_queued(store, contract, after, &out->timer);
+    struct vt_kept_timer kept;
+    struct vt_scan scan;
+
+    vt_kept_timer_seek(contract, after.due_ms, after.id, VT_ADDRESS_LEN, &scan);
+    scan.has_started = 1;
+    /* A kept timer that is queued again is in both, and counts as queued. */
+    out->is_kept =
+        vt_kept_timer_next(store, &scan, &kept) &&
+        (!has_queued || kept.due_ms < out->timer.due_ms ||
+         (kept.due_ms == out->timer.due_ms && kept.id < out->timer.id));
+    if (out->is_kept) {
+        out->timer = kept;
+    }
+    return has_queued || out->is_kept;
+}
+
+static void put_timer(struct vt_answer *a, const struct vt_args *args,
+                      const struct item *item)
+{
+    static const char *const reasons[] = {[VT_OBSTACLE_PAUSED] = "paused",
+                                          [VT_OBSTACLE_SUSPENDED] = "suspended",
+                                          [VT_OBSTACLE_USE_FEE] = "use_fee",
+                                          [VT_OBSTACLE_NO_FUNDS] = "no_funds",
+                                          [VT_OBSTACLE_GAS_LIMIT] =
+                                              "gas_limit"};
+    const struct vt_kept_timer *timer = &item->timer;
+    const int is_due =
+        timer->due_ms <= (uint64_t)args->snap->status.final_time_ms;
+
+    vt_json_open_object(&a->json, NULL);
+    vt_describe_number(&a->d, "id", timer->id);
+    vt_describe_number(&a->d, "due_ms", timer->due_ms);
+    vt_describe_number(&a->d, "gas", timer->gas);
+    vt_describe_text(&a->d, "input", timer->input);
+    vt_json_put_text(&a->json, "status",
+                     item->is_kept ? "kept"
+                     : is_due      ? "queued"
+                                   : "scheduled");
+    if (item->is_kept) {
+        vt_json_put_text(&a->json, "reason", reasons[timer->reason]);
+        vt_describe_address(&a->d, "subject", timer->subject);
+        vt_describe_number(&a->d, "failed_at", timer->height);
+        vt_json_put_bool(&a->json, "automatic",
+                         vt_kept_timer_is_automatic(&args->address, timer));
+        vt_describe_gas(&a->d, "retry_fee",
+                        vt_timer_retry_fee(a->d.rules, timer));
+    }
+    vt_json_close(&a->json);
+}
+
+static void put_timers(struct vt_answer *a, const struct vt_args *args,
+                       struct position at)
+{
+    struct vt_ledger_store *store = vt_answer_store(a);
+    uint8_t cursor[CURSOR_LEN];
+    struct item item;
+    int has_more = next_item(store, &args->address, at, &item);
+
+    vt_json_open_array(&a->json, "items");
+    for (uint64_t left = args->page_size; left > 0 && has_more; left--) {
+        put_timer(a, args, &item);
+        at = (struct position){item.timer.due_ms, item.timer.id};
+        has_more = next_item(store, &args->address, at, &item);
+    }
+    vt_json_close(&a->json);
+    if (has_more) {
+        vt_put_u64(cursor, at.due_ms);
+        vt_put_u64(cursor + sizeof at.due_ms, at.id);
+        vt_json_put_hex(&a->json, "next", vt_view_of(cursor, sizeof cursor));
+    } else {
+        vt_json_put_null(&a->json, "next");
+    }
+}
+
+void vt_compute_contract_timers(struct vt_answer *a, const struct vt_args *args)
+{
+    struct position at = {0, 0};
+    struct vt_contract contract;
+
+    if (a->d.rules->version < VT_RULES_KEPT_TIMERS) {
+        vt_answer_fail(a, VT_RPC_NOT_FOUND,
+                       "timers can be listed from rule version 3; see `vtchain "
+                       "chain upgrade`");
+    } else if (vt_contract_get(a->d.state, &args->address, &contract) !=
+               VT_OK) {
+        vt_answer_fail(a, VT_RPC_NOT_FOUND,
+                       "there is no contract at this address");
+    } else if (args->has_after && args->after.len != CURSOR_LEN) {
+        vt_call_fail_param(a->call, "after", "`next` of the last page",
+                           "'after' is not a cursor of this list");
+    } else {
+        if (args->has_after) {
+            at.due_ms = vt_get_u64(args->after.data);
+            at.id = vt_get_u64(args->after.data + sizeof at.due_ms);
+        }
+        put_timers(a, args, at);
+    }
 }

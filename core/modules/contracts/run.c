@@ -387,6 +387,8 @@ static void enter(struct vt_xctx *frame, struct vt_run_message *m,
     } else if (deployment.is_package) {
         vt_frame_run(frame, &contract, &deployment, m, output);
     } else if (vt_run_is_paused(frame, &deployment, m->kind)) {
+        frame->run->obstacle =
+            (struct vt_obstacle){VT_OBSTACLE_PAUSED, m->to, m->caller, {0, 0}};
         refuse(frame, m, output, "Paused", "the contract is paused");
     } else if (!vt_hash_is_zero(&m->asset) && !vt_amount_is_zero(m->amount)) {
         refuse(frame, m, output, "NotPayable",

@@ -46,6 +46,13 @@ struct vt_slot_usage {
 struct vt_slot_usage *vt_block_slot(struct vt_block_usage *block,
                                     const void *id);
 
+/* A refusal that is no fault of the contract that meets it. */
+struct vt_obstacle {
+    enum vt_obstacle_kind reason; /* 0: there was none */
+    struct vt_address subject, caller;
+    struct vt_amount needed; /* to set a timer */
+};
+
 struct vt_run {
     struct vt_exec *x;
     struct vt_block_usage *block;
@@ -62,6 +69,7 @@ struct vt_run {
     struct vt_amount burned;
     size_t written;
     struct vt_buf files; /* the ids of the code used, only if it is traced */
+    struct vt_obstacle obstacle; /* the last one */
     int has_bad_code;
     int is_over; /* a bound was met: the tree fails */
 };

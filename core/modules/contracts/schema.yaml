@@ -9,7 +9,7 @@ help: >-
   changes to undo, and bytes of output, of event data and of results. A failed call has no effect but its fee.
 ledger: contract
 uses: [bank, governance, certificates]
-hooks: [release, merge, end_block, standing, check_rules]
+hooks: [release, merge, end_block, standing, notice, check_rules]
 limits:
   VT_RUN_DEPTH_MAX: 16
   VT_RUN_SLOTS_MAX: 4096
@@ -30,6 +30,8 @@ limits:
   VT_STORAGE_VALUE_MAX: 32768
   VT_WARM_CODE_MAX: 128
   VT_TIMER_INPUT_MAX: 960
+  VT_TIMER_RETRIES_MAX: 3
+  VT_TIMER_CAUSES_PER_BLOCK: 64
   VT_GARBAGE_GRACE_MS: 86400000
   VT_GARBAGE_STEPS: 256
 
@@ -140,6 +142,18 @@ transactions:
       id: {type: u64, json: timer, help: The timer.}
       gas: {type: u64, help: The prepaid gas.}
       input: {type: text, max: VT_TIMER_INPUT_MAX, help: The input of the call.}
+  timer_control:
+    help: >-
+      Retry or cancel a kept timer. Anybody may retry it, and pays the block's proposer for its gas again. Only the
+      contract's owner may cancel it.
+    since: 3
+    kind: 118
+    hooks: [admit]
+    fields:
+      act: {type: u8, enum: timer_act, values: {retry: 1, cancel: 2}, help: The action.}
+      contract: {type: address, history: address, help: The contract.}
+      id: {type: u64, json: timer, help: The timer.}
+      fee_max: {type: amount, when: [retry], format: gas, help: The most that the sender pays for the timer's gas.}
 
 state:
   contract:
@@ -295,6 +309,42 @@ state:
       height: {type: u64, help: The height of the block.}
       outcome: {type: u32, help: As in the result of a call.}
       output: {type: text, max: VT_RUN_OUTPUT_MAX, help: The result or the error.}
+  kept_timer:
+    help: A timer that has failed through no fault of its contract.
+    since: 3
+    ledger: contract
+    tag: 176
+    domain: VTC/kepttimer/1
+    key: {address: address, due_ms: u64, id: u64}
+    ordered: true
+    fields:
+      reason: {type: u8, enum: obstacle_kind, values: {paused: 1, suspended: 2, use_fee: 3, no_funds: 4, gas_limit: 5}, help: What kept it from running.}
+      id: {type: u64, help: The timer.}
+      due_ms: {type: u64, help: The Unix time in milliseconds.}
+      gas: {type: u64, help: The prepaid gas.}
+      input: {type: text, max: VT_TIMER_INPUT_MAX, help: The input of the call.}
+      subject: {type: address, help: The contract to which the reason applies.}
+      caller: {type: address, help: The contract whose call was refused.}
+      needed: {type: amount, format: gas, help: The balance that the subject needs to set a timer.}
+      height: {type: u64, help: The block in which it failed last.}
+      retries: {type: u8, max: VT_TIMER_RETRIES_MAX, help: How often it was queued again by itself.}
+      is_queued: {type: bool, help: Whether it is about to run again.}
+  timer_wait:
+    help: A kept timer that runs again by itself, under its cause.
+    since: 3
+    ledger: contract
+    tag: 177
+    domain: VTC/timerwait/1
+    key: {subject: address, reason: u8, contract: address, due_ms: u64, id: u64}
+    ordered: true
+    in_index: true
+    fields:
+      subject: {type: address, help: The contract to which the reason applies.}
+      reason: {type: u8, help: The reason.}
+      contract: {type: address, help: The timer's contract.}
+      due_ms: {type: u64, help: The Unix time in milliseconds.}
+      id: {type: u64, help: The timer.}
+  timer_review: {help: The cause after which the next block continues its checks., since: 3, ledger: contract, tag: 178, domain: VTC/timerreview/1, like: timer_wait}
   pause_motion: {help: A motion to pause or resume a contract., since: 2, ledger: contract, tag: 15, domain: VTC/pausemotion/1, key: {address: address}, like: motion}
 
 queries:
@@ -348,6 +398,23 @@ api:
           value: stored_value The value.
         next: hex|null The `after` of the next page; null at the end.
         height: number The height of the state that was read.
+    contract.timers:
+      help: Lists the timers of a contract that have yet to run, by due time. It needs rule version 3.
+      compute: state
+      params: address [after] [page_size]
+      result:
+        items[]:
+          id due_ms gas: number The timer, its Unix time in milliseconds and its prepaid gas.
+          input?: string The input of its call, unless that is binary.
+          input_hex?: hex A binary input.
+          status: (scheduled|queued|kept) Whether its time is to come, it waits for its share of a block, or it has failed and is kept.
+          reason?: (paused|suspended|use_fee|no_funds|gas_limit) Why it is kept. This and the following fields are only for a kept timer.
+          subject?: address The contract to which the reason applies.
+          failed_at?: number The block in which it failed last.
+          automatic?: bool Whether it runs by itself when the cause ends.
+          retry_fee?: decimal What a retry costs, in whole units of the gas asset.
+        next: hex|null The `after` of the next page; null at the end.
+        height: number The height of the state that was read.
 
 commands:
   contract pause:
@@ -379,6 +446,25 @@ commands:
       CONTRACT: *contract
       --asset: {type: asset, value: ASSET, help: "another asset to collect: ISSUER/SYMBOL or an id"}
     example: *example
+  contract retry-timer:
+    send: timer_control
+    set: {act: retry}
+    default_key: true
+    help: run a kept timer again
+    details: Anybody may do this, and pays for the timer's gas. If the cause has not ended, the timer is kept again.
+    args:
+      CONTRACT: *contract
+      ID: &timer {help: "the timer, as `vtchain contract timers` lists it"}
+      --fee-max: {type: gas, value: AMOUNT, default: "0", help: most to pay for the timer's gas}
+    example: &timer_example vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa 7 --chain gold --key alice
+  contract cancel-timer:
+    send: timer_control
+    set: {act: cancel}
+    default_key: true
+    help: cancel a kept timer
+    details: Only the contract's owner may do this. The timer's fee is not refunded.
+    args: {CONTRACT: *contract, ID: *timer}
+    example: *timer_example
   contract seal:
     send: contract
     set: {act: seal}
@@ -404,5 +490,7 @@ errors:
   incompatible: {code: 104, text: "the upgrade breaks the contract's methods or stored types: keep them, or add a `migrate` method"}
   retired: {code: 105, text: the contract is retired}
   not_timer: {code: 106, text: only a contract's timer can send this transaction}
+  no_kept_timer: {code: 276, text: "the contract has no kept timer with this id; see `vtchain contract timers`"}
+  retry_fee_too_high: {code: 277, text: "the timer's gas costs more than --fee-max; `vtchain contract timers` shows the fee"}
   frozen: {code: 108, text: "the governors have paused the contract, and only they can resume it"}
   seal_paused: {code: 236, text: "the contract is paused, and without an owner it would stay so; resume it first"}

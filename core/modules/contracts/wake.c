@@ -5,6 +5,7 @@
  */
 #include "base/bytes.h"
 #include "modules/contracts/job.h"
+#include "modules/contracts/kept.h"
 
 /* Every signed transaction has a scheme. */
 uint32_t vt_wake_permit(struct vt_exec *x, const struct vt_tx *tx)
@@ -31,7 +32,8 @@ uint32_t vt_wake_fits(struct vt_exec *x, const struct vt_tx *tx)
     }
     return used->timer_gas == 0 ||
                    (vt_block_has_room(used) &&
-                    used->timer_gas + p.gas <= vt_timer_gas_max(x->rules))
+                    used->timer_gas + vt_timer_gas(x->rules, p.gas) <=
+                        vt_timer_gas_max(x->rules))
                ? VT_TX_DONE
                : VT_TX_BLOCK_GAS;
 }
@@ -74,33 +76,84 @@ int vt_timer_result_take(struct vt_view *list, struct vt_timer_result *out)
     return 1;
 }
 
-uint32_t vt_wake_execute(struct vt_exec *x, const struct vt_tx *tx,
-                         const struct vt_tx_wake *p)
+/* Returns what made the call fail, if that is no fault of the contract. */
+static struct vt_obstacle call(struct vt_exec *x,
+                               const struct vt_address *contract,
+                               const struct vt_tx_wake *p)
 {
+    const uint64_t gas = vt_timer_gas(x->rules, p->gas);
     struct vt_last_timer last = {.id = p->id, .height = x->block.height};
+    struct vt_obstacle obstacle = {0};
     struct vt_contract_job job;
-    struct vt_deployment d;
 
-    vt_contract_timer_delete(x->store, &tx->sender, p->id);
-    vt_deployment_load(x->store, &tx->sender, &d);
-    if (d.is_retired) {
-        return VT_TX_DONE;
-    }
-    if (vt_contract_job_begin(&job, x, &tx->sender, p->gas)) {
+    if (vt_contract_job_begin(&job, x, contract, gas)) {
         const struct vt_posting_origin outer = x->store->origin;
 
         x->store->origin = (struct vt_posting_origin){
             VT_POSTED_BY_TIMER, job.run.block->timer_count++};
-        job.message.to = tx->sender;
+        job.message.to = *contract;
         job.message.input = p->input;
         (void)vt_contract_job_call(&job);
         job.run.block->timer_gas += (uint64_t)job.run.used + 1;
+        x->receipt.gas_used = (uint64_t)job.run.used;
         last.outcome = (uint32_t)job.message.result.outcome;
         last.output = vt_buf_view(&job.output);
-        vt_last_timer_save(x->store, &tx->sender, &last);
+        vt_last_timer_save(x->store, contract, &last);
         keep_result(&job, p->id);
         x->store->origin = outer;
     }
+    if (last.outcome != VT_OUT_DONE && job.run.obstacle.reason != 0) {
+        obstacle = job.run.obstacle;
+    } else if (last.outcome != VT_OUT_DONE && gas < p->gas) {
+        obstacle.reason = VT_OBSTACLE_GAS_LIMIT;
+        obstacle.subject = *contract;
+    }
     vt_contract_job_end(&job);
+    return obstacle;
+}
+
+/* Returns 1 if the timer was kept before; *out is then that record. */
+static int recall(struct vt_exec *x, const struct vt_address *contract,
+                  const struct vt_tx_wake *p, struct vt_kept_timer *out)
+{
+    uint64_t due_ms;
+
+    vt_contract_timer_load(x->store, contract, p->id, &due_ms);
+    if (vt_kept_timer_load(x->store, contract, due_ms, p->id, out)) {
+        return 1;
+    }
+    *out = (struct vt_kept_timer){
+        .id = p->id, .due_ms = due_ms, .gas = p->gas, .input = p->input};
+    return 0;
+}
+
+uint32_t vt_wake_execute(struct vt_exec *x, const struct vt_tx *tx,
+                         const struct vt_tx_wake *p)
+{
+    const struct vt_address *contract = &tx->sender;
+    const int keeps = x->rules->version >= VT_RULES_KEPT_TIMERS;
+    struct vt_kept_timer timer = {0};
+    const int was_kept = keeps && recall(x, contract, p, &timer);
+    const struct vt_kept_timer before = timer;
+    struct vt_obstacle obstacle = {0};
+    struct vt_deployment d;
+
+    if (keeps && vt_kept_timers_go_first(x, contract, &timer)) {
+        return VT_TX_DONE;
+    }
+    vt_contract_timer_delete(x->store, contract, p->id);
+    if (was_kept) {
+        vt_kept_timer_delete(x->store, contract, timer.due_ms, timer.id);
+    }
+    vt_deployment_load(x->store, contract, &d);
+    if (!d.is_retired) {
+        obstacle = call(x, contract, p);
+    }
+    if (keeps && obstacle.reason != 0) {
+        vt_timer_keep(x, contract, &timer, &obstacle);
+    }
+    if (was_kept) {
+        vt_kept_timers_continue(x, contract, &before);
+    }
     return VT_TX_DONE;
 }

@@ -57,7 +57,27 @@ for address in "$alice" "$counter"; do
     has "$out" "$id"
 done
 as_newcomer 1 not_sponsored notary add "$id" --sponsor "$alice"
-expect 0 vtchain sponsor set 0 --chain trade --key alice
+
+echo "== what the sponsor no longer pays is dropped, but not called rejected"
+# shellcheck disable=SC2317
+waiting_are()
+{
+    [ "$(vtchain chain status trade --json | jq .mempool_count)" = "$1" ]
+}
+# It waits behind a gap. On a slow machine, its timeout may end before the drop.
+for timeout in 1s 4s 16s 64s; do
+    expect 0 vtchain sponsor set 5 --chain trade --key alice
+    vtchain notary add "$id" --sponsor "$alice" --chain trade --key newcomer \
+        --nonce 9 --timeout $timeout --json >dropped.json 2>dropped.err &
+    client=$!
+    until_true 60 waiting_are 1
+    expect 0 vtchain sponsor set 0 --chain trade --key alice
+    until_true 60 waiting_are 0
+    wait $client
+    ! grep -q "was dropped" dropped.json || break
+done
+same "$(jq -r .error.code dropped.json)" time_over "the code of a dropped one"
+has "$(cat dropped.json)" "may have the transaction" "was dropped" "sponsors nobody"
 as_newcomer 1 no_sponsorship contract call "$counter" add 1 --sponsor "$alice"
 
 echo "== actions in a file take effect together"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_show.c - contract show for packages: the interface, and the storage.
+ * cmd_show.c - contract show for packages: the interface, the storage and
+ * the timers.
  */
 #include "base/bytes.h"
 #include "cli/cmd_module.h"
@@ -140,23 +141,29 @@ int vt_cli_storage_key(struct vt_target *chain,
     return code;
 }
 
-static int show_page(struct vt_cli *cli, const struct vt_json *prefix)
+static int show_with_cursor(struct vt_cli *cli, const struct vt_json *page,
+                            void (*print)(const struct vt_json *page))
 {
-    SCOPED_JSON page = NULL;
+    const int code = vt_cli_show(cli, vt_json_hold(page), print);
     char next[2 * VT_ENTRY_KEY_MAX + 1];
-    int code;
 
-    (void)vt_cli_query(cli, "contract.storage", &page,
-                       AS_TEXT("address", vt_cli_arg(cli, 0)),
-                       AS_TEXT("storage", vt_cli_arg(cli, 1)),
-                       AS_JSON("prefix", prefix), PAGE_PARAMS(cli));
-    code = vt_cli_show(cli, vt_json_hold(page), vt_cli_print_storage);
     if (!vt_json_is_null(vt_json_at(page, "next"))) {
         (void)fflush(stdout);
         vt_cli_note(cli, "there are more; continue with --after '%s'",
                     vt_json_shown(vt_json_at(page, "next"), next, sizeof next));
     }
     return code;
+}
+
+static int show_page(struct vt_cli *cli, const struct vt_json *prefix)
+{
+    SCOPED_JSON page = NULL;
+
+    (void)vt_cli_query(cli, "contract.storage", &page,
+                       AS_TEXT("address", vt_cli_arg(cli, 0)),
+                       AS_TEXT("storage", vt_cli_arg(cli, 1)),
+                       AS_JSON("prefix", prefix), PAGE_PARAMS(cli));
+    return show_with_cursor(cli, page, vt_cli_print_storage);
 }
 
 int vt_cli_no_named_storage(struct vt_cli *cli)
@@ -187,4 +194,45 @@ int vt_cmd_package_storage(struct vt_cli *cli, const struct vt_json *contract)
     vt_target_close(chain);
     vt_interface_free(interface);
     return code;
+}
+
+/* ---- timers -------------------------------------------------------------- */
+
+static void print_timers(const struct vt_json *page)
+{
+    static const struct vt_column columns[] = {
+        {"DUE (UTC)", "due_ms", 0},    {"ID", "id", 1},
+        {"STATUS", "status", 0},       {"REASON", "reason", 0},
+        {"SUBJECT", "subject", 0},     {"AUTOMATIC", "automatic", 0},
+        {"RETRY FEE", "retry_fee", 1}, {"INPUT", "input", 0}};
+    const struct vt_json *items = vt_json_at(page, "items");
+    SCOPED_BUF due = VT_BUF_INIT(TEXT_MAX);
+    struct vt_table table;
+
+    if (vt_json_count(items) == 0) {
+        (void)puts("no timers");
+        return;
+    }
+    vt_table_init(&table, VT_COLUMNS(columns));
+    VT_JSON_FOR (item, items) {
+        vt_buf_clear(&due);
+        vt_json_expand(item, "{due_ms:date}", &due);
+        vt_table_cell(&table, vt_buf_text(&due));
+        vt_table_row(&table, item);
+    }
+    (void)vt_table_print(&table, 1, stdout);
+    vt_table_fini(&table);
+}
+
+int vt_cmd_contract_timers(struct vt_cli *cli)
+{
+    SCOPED_JSON page = NULL;
+
+    if (vt_cli_recall_contract(cli) != 0 ||
+        vt_cli_query(cli, "contract.timers", &page,
+                     AS_TEXT("address", vt_cli_arg(cli, 0)),
+                     PAGE_PARAMS(cli)) != 0) {
+        return cli->exit_code;
+    }
+    return show_with_cursor(cli, page, print_timers);
 }

@@ -54,6 +54,7 @@ void vt_cli_print_storage(const struct vt_json *page);
 int vt_cli_no_named_storage(struct vt_cli *cli);
 int vt_cmd_package_show(struct vt_cli *cli, const struct vt_json *contract);
 int vt_cmd_package_storage(struct vt_cli *cli, const struct vt_json *contract);
+int vt_cmd_contract_timers(struct vt_cli *cli);
 
 /* cmd_contract.c: for both packages and the plain code of draft VMs. */
 int vt_cmd_contract_publish(struct vt_cli *cli);

@@ -166,6 +166,16 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
      .example = "vtchain contract show " EXAMPLE_CONTRACT " --chain gold",
      .run = vt_cmd_contract_show,
      .flags = TAKES_INPUT},
+    {.path = "contract timers",
+     .summary = "list a contract's timers, and why any of them is kept",
+     .details = "A timer is kept if it fails through no fault of its contract. "
+                "If AUTOMATIC is yes, it runs again when the cause ends; "
+                "otherwise it needs `vtchain contract retry-timer`.",
+     .args = {CONTRACT},
+     .options = {CHAIN, COUNT("count", "50", "1..100", "timers on a page"),
+                 STRING("after", "CURSOR", "continue after an earlier page")},
+     .example = "vtchain contract timers " EXAMPLE_CONTRACT " --chain gold",
+     .run = vt_cmd_contract_timers},
     {.path = "contract verify",
      .summary = "check that a source gives a contract's code",
      .details = "Builds the folder and compares the package with the one that "

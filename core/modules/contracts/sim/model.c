@@ -80,7 +80,9 @@ static void predict_request(struct vt_lsim_chain *c, struct vt_till *till,
         vt_lsim_text(c, "%.*s", (int)input.len, (const char *)input.ptr);
 
     if (strstr(text, "\"" VT_TILL_SCHEDULE "[") != NULL) {
-        vt_lsim_may_spend(c, &till->address, &vt_asset_gas, TIMER_FEE_MAX);
+        vt_lsim_may_spend(c, &till->address, &vt_asset_gas,
+                          strtoull(strrchr(text, ',') + 1, NULL, 10) +
+                              VT_TILL_LOAD_GAS_MAX);
     } else if (strstr(text, "\"" VT_TILL_TRANSFER "[") != NULL) {
         struct vt_address to;
         struct vt_hash asset;
@@ -191,6 +193,16 @@ static void check_transfer(struct vt_lsim_chain *c,
     }
 }
 
+static void predict_control(struct vt_lsim_chain *c, const struct vt_tx *tx,
+                            const struct vt_tx_timer_control *p)
+{
+    if (p->act == VT_TIMER_RETRY) {
+        vt_lsim_may_spend(c, &tx->sender, &vt_asset_gas, p->fee_max.lo);
+    } else {
+        (void)owned_till(c, &p->contract, tx);
+    }
+}
+
 void vt_tills_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 {
     const struct vt_tx_invoke *p = o->payload;
@@ -199,6 +211,8 @@ void vt_tills_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         predict_manage(c, o->tx, o->payload);
     } else if (o->kind == VT_TX_TRANSFER) {
         check_transfer(c, o->payload);
+    } else if (o->kind == VT_TX_TIMER_CONTROL) {
+        predict_control(c, o->tx, o->payload);
     } else if (o->kind == VT_TX_CONTRACT) {
         predict_contract(c, o->tx, o->payload);
     } else if (o->kind == VT_TX_INVOKE && p->act == VT_INVOKE_DEPLOY) {

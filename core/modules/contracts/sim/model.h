@@ -9,7 +9,6 @@
 #include "modules/contracts/sim/part.h"
 
 #define TILLS_MAX 8u
-#define TIMER_FEE_MAX 4000000u /* It includes the gas to load the code. */
 
 struct vt_till {
     struct vt_address address;

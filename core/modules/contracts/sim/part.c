@@ -142,9 +142,10 @@ static void call_at_once(struct vt_lsim_chain *c)
 /* The owner pays the timer's fee in first, so that no deposit is spent. */
 static void set_timer(struct vt_lsim_chain *c)
 {
-    const struct vt_tx_transfer fee = {.to = chosen_till(c),
-                                       .asset = vt_asset_gas,
-                                       .amount = vt_amount_u64(TIMER_FEE_MAX)};
+    const struct vt_tx_transfer fee = {
+        .to = chosen_till(c),
+        .asset = vt_asset_gas,
+        .amount = vt_amount_u64(TIMER_GAS + VT_TILL_LOAD_GAS_MAX)};
     const enum vt_lsim_actor owner = vt_lsim_user(c, "till");
 
     if (vt_till_find(c, &fee.to) != NULL &&
@@ -240,6 +241,7 @@ const struct vt_lsim_generator vt_invoke_generators[] = {
     {"take-back", "by:user " TILL, .run = withdraw},
     {"call-at-once", TILL, .run = call_at_once, .rarity = 2},
     {"set-timer", TILL " ms:0|500|3000", .run = set_timer, .rarity = 1},
+    {"flood-timers", "", .run = vt_till_flood_timers, .rarity = 3},
     {0}};
 const struct vt_lsim_generator vt_manage_generators[] = {
     {"manage-as-owner", TILL ACT, .run = manage, .rarity = 1},

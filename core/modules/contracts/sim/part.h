@@ -17,6 +17,8 @@
 #define VT_TILL_TRANSFER "j"
 #define VT_TILL_CALL "k"
 #define VT_TILL_SCHEDULE "m"
+/* A timer prepays the loading of the code, too. */
+#define VT_TILL_LOAD_GAS_MAX 3100000u
 
 /* Appends the package of a till. Each version is another file. */
 void vt_till_package(uint32_t version, struct vt_buf *out);
@@ -36,5 +38,8 @@ struct vt_address vt_till_of(struct vt_lsim_chain *c, enum vt_lsim_actor owner);
 /* Whether the model holds that this contract is paused or retired. */
 int vt_till_is_stopped(struct vt_lsim_chain *c,
                        const struct vt_address *address);
+
+/* timers.c: a generator that checks the fairness of timers. */
+void vt_till_flood_timers(struct vt_lsim_chain *c);
 
 #endif

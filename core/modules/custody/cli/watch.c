@@ -230,8 +230,8 @@ void vt_operator_scan(struct vt_operator *op)
     }
 }
 
-/* The chain checks the daily limit only in a block, where a refusal costs a
- * fee. */
+/* Admission does not count the releases that still wait, and a refusal in a
+ * block costs a fee. */
 static int is_within_limit(const struct vt_operator *op,
                            const struct vt_json *asset,
                            const struct vt_json *deposit, struct vt_amount *sum)

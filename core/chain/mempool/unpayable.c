@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * unpayable.c - removes transactions whose fee can no longer be paid, such as
+ * those of a sponsor whose budget has ended.
+ *
+ * No block can take such a transaction, but only a node that builds one finds
+ * that out. On all others it would hold its nonce, and the account's later
+ * transactions would wait behind it.
+ */
+#include "chain/mempool/intake.h"
+
+#include "modules/bank/bank.h"
+
+/* The limits of one sweep. The next one continues where it stopped. */
+#define VISITS_MAX 1024u
+#define PAYABLE_MAX 64u
+/* A transfer that waits for less is not worth a check under load. */
+#define TRANSFER_AGE_NS (2000 * VT_MS)
+
+/* Returns VT_TX_DONE, or why it is unpayable. */
+static uint32_t check(const struct vt_intake *in, const struct vt_pooled *p)
+{
+    struct vt_exec_block next;
+    uint32_t code;
+
+    if (p->in_blocks > 0) {
+        return VT_TX_DONE;
+    }
+    next = vt_intake_next_block(in);
+    code = vt_ledger_check_envelope(vt_epochs_rules(in->epochs),
+                                    in->ctx->tip.state, &next, &p->tx);
+    return code == VT_TX_NODE_FAILURE ? VT_TX_DONE : code;
+}
+
+void vt_intake_drop(struct vt_intake *in, const struct vt_hash *id,
+                    uint32_t code)
+{
+    const struct vt_pooled *p = vt_mempool_get(in->pool, id);
+
+    if (p != NULL) {
+        struct vt_chain_event event = {
+            .type = VT_CHAIN_DROPPED, .tx = &p->tx, .code = code};
+
+        vt_ctx_publish(in->ctx, &event);
+        vt_mempool_remove(in->pool, id);
+        vt_ctx_dirty(in->ctx);
+    }
+}
+
+int vt_unpayable_drop(struct vt_intake *in, const struct vt_pooled *p)
+{
+    const struct vt_hash id = p->tx.id;
+    const uint32_t code = check(in, p);
+
+    if (code != VT_TX_DONE) {
+        vt_intake_drop(in, &id, code);
+    }
+    return code != VT_TX_DONE;
+}
+
+static int is_suspect(const struct vt_pooled *p, uint64_t now_ns)
+{
+    return p->in_blocks == 0 && (p->tx.kind != VT_TX_TRANSFER ||
+                                 now_ns - p->received_ns >= TRANSFER_AGE_NS);
+}
+
+int vt_unpayable_holds(const struct vt_intake *in,
+                       const struct vt_address *sender, uint64_t nonce)
+{
+    const struct vt_pooled *p = vt_mempool_at(in->pool, sender, nonce);
+
+    return p != NULL && is_suspect(p, vt_ctx_now(in->ctx)) &&
+           check(in, p) != VT_TX_DONE;
+}
+
+void vt_unpayable_sweep(struct vt_intake *in)
+{
+    const size_t count = vt_mempool_count(in->pool);
+    const uint64_t now_ns = vt_ctx_now(in->ctx);
+    uint32_t payable = 0;
+
+    for (size_t i = 0; i < count && i < VISITS_MAX && payable < PAYABLE_MAX;
+         i++) {
+        const struct vt_pooled *p = vt_mempool_next(in->pool, &in->sweep_at);
+
+        if (p == NULL) {
+            in->sweep_at = 0;
+            p = vt_mempool_next(in->pool, &in->sweep_at);
+        }
+        if (p != NULL && is_suspect(p, now_ns) && !vt_unpayable_drop(in, p)) {
+            payable++;
+        }
+    }
+}
