@@ -33,8 +33,13 @@ formats:
   token: {<<: *decimal, description: An amount of the token in whole units.}
   gas: {<<: *decimal, description: An amount of the gas asset in whole units.}
   units: {type: string, pattern: "^[0-9]+$", description: An amount in the asset's smallest units.}
-  asset_amount: {<<: *decimal, or: {symbol: text, units: units}, description: "An amount in whole units, with `symbol`. For an unknown asset, `units` appears instead."}
-  moved_amount: {<<: *decimal, or: {units: units}, description: "An amount in whole units. For an unknown asset, `units` appears instead."}
+  symbol: &symbol {type: string, or: {symbol_hex: hex, label: label, origin_chain: origin_chain}, description: "An asset's symbol. If it could pass for a native or custody asset, this is its label instead."}
+  base_symbol: {<<: *symbol, or: {base_symbol_hex: hex, base_label: label, base_origin_chain: origin_chain}}
+  quote_symbol: {<<: *symbol, or: {quote_symbol_hex: hex, quote_label: label, quote_origin_chain: origin_chain}}
+  label: {type: string, description: "What to show people in place of the symbol, such as `GLD@gold`. It is absent if the symbol will do."}
+  origin_chain: {type: string, pattern: "^[0-9a-f]{64}$", description: The id of the chain that issues a foreign asset.}
+  asset_amount: {<<: *decimal, or: {symbol: text, label: label, origin_chain: origin_chain, units: units}, description: "An amount in whole units, with `symbol`. For an unknown asset, `units` appears instead."}
+  moved_amount: {<<: *decimal, or: {symbol: text, label: label, origin_chain: origin_chain, units: units}, description: "An amount in whole units, with `symbol`. For an unknown asset, `units` appears instead."}
   stage: {enum: [received, witnessed, notarized, final, executed], description: How far a transaction has come.}
   counters: {type: object, additionalProperties: {type: integer}, description: Integers by name.}
   value: {type: &any [object, array, string, integer, boolean, "null"], description: "A contract's value as canonical JSON; see the page on the contract ABI."}
@@ -69,7 +74,7 @@ params:
   offset: {type: integer, help: "a position in the page that was read last, or 0 to read a new page"}
   address: &account {type: address, help: an address such as vt1...}
   caller: *account
-  asset: {type: string, help: "the symbol of the token or the gas asset, or an asset id of 64 hexadecimal digits"}
+  asset: {type: string, help: "the symbol of the token or the gas asset, a label, or an asset id of 64 hexadecimal digits"}
   raw: {type: hex, min: 1, max: 65536, help: "a signed transaction in hexadecimal, at most 65536 bytes"}
   input: &bytes {type: hex, max: 65536, help: "bytes in hexadecimal, at most 65536"}
   code: *bytes
@@ -181,14 +186,14 @@ types:
     proof? header?: hex With `proof`, the path from the entry to the state root in this block header.
   balance: &balance
     asset: hash The asset id.
-    symbol: text Its symbol.
+    symbol: symbol Its symbol.
     amount: decimal The amount that is available.
     held?: decimal Only from `account.get` with `holds`, the sum of the listed holds in this asset. It is not a part of `amount`.
   hold:
     kind: name What keeps the funds, such as `order`, `stake` or `move`. Later releases may add kinds.
     id: string|null The number or hash of the order, file, transfer, withdrawal or deposit.
     asset: hash The asset id.
-    symbol: text Its symbol.
+    symbol: symbol Its symbol.
     decimals: integer Its decimal places.
     amount: decimal The amount.
     to_chain?: string The destination of a transfer.
@@ -207,7 +212,7 @@ types:
     reference?: text The memo or the reference of the invoice, if there is one.
     from to: string An address, `supply`, `fees` or `escrow`.
     asset: hash The asset id.
-    symbol: text Its symbol.
+    symbol: symbol Its symbol.
     amount units: string The amount in whole and in smallest units. In a statement, a debit is negative.
   subscription:
     cursor event: string The cursor's name and the id of the last acknowledged event.
@@ -562,6 +567,10 @@ methods:
     result:
       id: hash The asset id.
       include: asset
+      label?: label What to show in place of the symbol.
+      origin_chain?: origin_chain For an asset of another chain, the chain that issues it.
+      origin_name?: string That chain's name, if it is known here.
+      source_chain? source_asset?: hash The chain that has locked it for this one, and its id there.
       height?: &height number The height of the state that was read.
       state_root? key?: hash As in `balance.get`.
       proof? header?: hex As in `balance.get`.

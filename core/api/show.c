@@ -60,11 +60,30 @@ void vt_show_receipt(struct vt_json_maker *m, const struct vt_rules *rules,
     vt_json_close(m);
 }
 
-void vt_show_asset(struct vt_json_maker *m, const struct vt_rules *rules,
-                   const struct vt_hash *id, const struct vt_asset *asset)
+void vt_show_symbol(struct vt_json_maker *m, const struct vt_rules *rules,
+                    const struct vt_state *state, const struct vt_hash *id,
+                    const struct vt_asset *asset)
 {
+    vt_describe_asset_symbol(&(struct vt_describe){m, rules, state, NULL},
+                             "symbol", id, asset);
+}
+
+void vt_show_asset(struct vt_json_maker *m, const struct vt_rules *rules,
+                   const struct vt_state *state, const struct vt_hash *id,
+                   const struct vt_asset *asset)
+{
+    struct vt_asset_label label;
+
+    vt_asset_label(rules, state, id, asset, &label);
     vt_json_put_hash(m, "id", id);
-    vt_show_words(m, "symbol", "symbol_hex", vt_view_str(asset->symbol));
+    vt_show_symbol(m, rules, state, id, asset);
+    if (label.origin_name[0] != '\0') {
+        vt_json_put_text(m, "origin_name", label.origin_name);
+    }
+    if (label.has_origin) {
+        vt_json_put_hash(m, "source_chain", &label.source_chain);
+        vt_json_put_hash(m, "source_asset", &label.source_asset);
+    }
     vt_show_words(m, "name", "name_hex", vt_view_str(asset->name));
     vt_json_put_u64(m, "decimals", asset->decimals);
     if (vt_hash_eq(id, &vt_asset_gas) || vt_hash_eq(id, &vt_asset_token)) {

@@ -40,9 +40,15 @@ void vt_show_machines(struct vt_json_maker *m, const struct vt_rules *rules);
 void vt_show_tx(struct vt_json_maker *m, const char *key,
                 const struct vt_rules *rules, const struct vt_state *state,
                 const struct vt_tx *tx);
+/* `symbol`, and `label` and `origin_chain` where they apply. `state` may be
+ * NULL here and in the next function. */
+void vt_show_symbol(struct vt_json_maker *m, const struct vt_rules *rules,
+                    const struct vt_state *state, const struct vt_hash *id,
+                    const struct vt_asset *asset);
 /* Members of asset.get's result. */
 void vt_show_asset(struct vt_json_maker *m, const struct vt_rules *rules,
-                   const struct vt_hash *id, const struct vt_asset *asset);
+                   const struct vt_state *state, const struct vt_hash *id,
+                   const struct vt_asset *asset);
 /* Members of a block's header. */
 void vt_show_header(struct vt_json_maker *m, const struct vt_rules *rules,
                     const struct vt_header *header, const struct vt_hash *id);

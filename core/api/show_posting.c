@@ -58,7 +58,7 @@ static void put_posting(const struct vt_describe *d,
     put_party(d, "from", &posting->from);
     put_party(d, "to", &posting->to);
     vt_describe_hash(d, "asset", posting->asset);
-    vt_describe_text(d, "symbol", vt_view_str(asset->symbol));
+    vt_describe_asset_symbol(d, "symbol", &posting->asset, asset);
     put_signed(d, "amount", sign, posting->amount, asset->decimals);
     put_signed(d, "units", sign, posting->amount, 0);
 }

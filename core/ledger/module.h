@@ -118,6 +118,16 @@ typedef struct vt_view vt_paid_contracts_hook(struct vt_exec *x,
 typedef const char *vt_invariants_hook(const struct vt_rules *rules,
                                        const struct vt_state *state);
 
+struct vt_asset;
+struct vt_asset_label;
+/* Completes the label of an asset that is not native; see modules/bank/label.h.
+ * It runs outside of blocks, and `state` may be NULL. */
+typedef void vt_label_asset_hook(const struct vt_rules *rules,
+                                 const struct vt_state *state,
+                                 const struct vt_hash *id,
+                                 const struct vt_asset *asset,
+                                 struct vt_asset_label *out);
+
 struct vt_refusal {
     const char *name, *message;
 };
@@ -137,6 +147,7 @@ struct vt_ledger_module {
     vt_standing_hook *standing; /* ending.h describes these two */
     vt_notice_hook *notice;
     vt_guard_call_hook *guard_call;
+    vt_label_asset_hook *label_asset;
     vt_release_hook *release;
     vt_merge_hook *merge;
     vt_holds_hook *holds; /* hold.h describes these two */

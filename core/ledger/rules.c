@@ -65,6 +65,8 @@ static vt_status read_economy(const struct vt_chain_config *config,
     r->burn_rate = config->burn_ppm_x10;
     r->genesis_time_ms = config->genesis_time_ms;
     r->is_subchain = config->parent[0] != '\0';
+    (void)snprintf(r->chain_name, sizeof r->chain_name, "%s", config->name);
+    (void)snprintf(r->parent_name, sizeof r->parent_name, "%s", config->parent);
     r->interval_ns = config->block_interval_ns;
     r->fee_min = vt_amount_u64(config->fee_min);
     r->tx_max = config->tx_max_bytes;

@@ -6,6 +6,7 @@
 #define VT_LEDGER_RULES_H
 
 #include "ledger/ledger.h"
+#include "wire/names.h"
 
 struct genesis_row {
     struct vt_address address;
@@ -40,6 +41,8 @@ struct vt_rules {
     uint64_t freeze;    /* heights before the end where a switch is settled */
     int has_other_schemes; /* see vt_schemes_have_other */
     char settlements[161]; /* [chain] settlements, as written */
+    /* For the labels of assets; no rule may depend on them. */
+    char chain_name[VT_CHAIN_NAME_MAX + 1], parent_name[VT_CHAIN_NAME_MAX + 1];
     struct election_rules election;
     struct fee_rules fees;
     struct vt_buf channel; /* the policy a chain begins with */

@@ -164,10 +164,28 @@ static vt_status know_asset(struct vt_ask *ask, const struct vt_hash *id,
     return find_asset(ask->light, id, out) ? VT_OK : ask_asset(ask, id, out);
 }
 
-/* Token and gas by name, all others by id. */
-static int read_asset(const struct vt_light *light,
-                      const struct vt_json *params, struct vt_hash *id,
-                      struct vt_far_answer *out)
+/* Finds an asset that this node has shown with a label. */
+static int find_label(struct vt_light *light, const char *name,
+                      struct vt_hash *id)
+{
+    int is_found = 0;
+
+    (void)pthread_mutex_lock(&light->lock);
+    for (size_t i = 0; i < light->asset_count && !is_found; i++) {
+        struct vt_asset_label label;
+
+        *id = light->assets[i].id;
+        vt_asset_label(light->setup->rules, NULL, id, &light->assets[i].asset,
+                       &label);
+        is_found = strchr(name, '#') != NULL && strcmp(label.text, name) == 0;
+    }
+    (void)pthread_mutex_unlock(&light->lock);
+    return is_found;
+}
+
+/* Token and gas by name, all others by id or label. */
+static int read_asset(struct vt_light *light, const struct vt_json *params,
+                      struct vt_hash *id, struct vt_far_answer *out)
 {
     const char *name = vt_json_text_or(params, "asset", "");
 
@@ -175,7 +193,8 @@ static int read_asset(const struct vt_light *light,
         *id = vt_asset_token;
     } else if (strcmp(name, vt_rules_asset_name(light->setup->rules, 1)) == 0) {
         *id = vt_asset_gas;
-    } else if (vt_hex_decode(name, strlen(name), id->b, sizeof id->b) != 0) {
+    } else if (vt_hex_decode(name, strlen(name), id->b, sizeof id->b) != 0 &&
+               !find_label(light, name, id)) {
         vt_far_fail(
             out, VT_RPC_NOT_FOUND,
             "no asset '%.40s' is known by symbol here: only %s and %s are; "
@@ -189,11 +208,12 @@ static int read_asset(const struct vt_light *light,
 
 /* ---- what goes out ------------------------------------------------------- */
 
-static void put_amount(struct vt_json_maker *m, const struct vt_hash *id,
-                       const struct vt_asset *asset, struct vt_amount amount)
+static void put_amount(struct vt_json_maker *m, const struct vt_light *light,
+                       const struct vt_hash *id, const struct vt_asset *asset,
+                       struct vt_amount amount)
 {
     vt_json_put_hash(m, "asset", id);
-    vt_json_put_text(m, "symbol", asset->symbol);
+    vt_show_symbol(m, light->setup->rules, NULL, id, asset);
     vt_json_put_amount(m, "amount", amount, asset->decimals);
 }
 
@@ -268,7 +288,7 @@ static vt_status put_issued(struct vt_ask *ask, const struct account_get *a,
     status = ask_balance(ask, &b);
     if (status == VT_OK && !vt_amount_is_zero(b.amount)) {
         vt_json_open_object(m, NULL);
-        put_amount(m, &b.id, &b.asset, b.amount);
+        put_amount(m, ask->light, &b.id, &b.asset, b.amount);
         vt_json_close(m);
     }
     vt_json_free(b.entry.answer);
@@ -282,7 +302,7 @@ static void put_native(struct vt_light *light, const struct vt_hash *id,
 
     if (!vt_amount_is_zero(amount) && find_asset(light, id, &asset)) {
         vt_json_open_object(m, NULL);
-        put_amount(m, id, &asset, amount);
+        put_amount(m, light, id, &asset, amount);
         vt_json_close(m);
     }
 }
@@ -428,7 +448,7 @@ static vt_status get_balance(struct vt_ask *ask, void *what)
 
     if (status == VT_OK) {
         vt_json_begin(&m);
-        put_amount(&m, &g->b.id, &g->b.asset, g->b.amount);
+        put_amount(&m, ask->light, &g->b.id, &g->b.asset, g->b.amount);
         put_proof(&m, &g->b.entry, g->wants_proof);
         status = vt_ask_finish(ask, &m, status);
     } else {
@@ -496,7 +516,7 @@ void vt_light_asset_get(struct vt_light *light, const struct vt_json *params,
         return;
     }
     vt_json_begin(&m);
-    vt_show_asset(&m, light->setup->rules, &a.id, &a.asset);
+    vt_show_asset(&m, light->setup->rules, NULL, &a.id, &a.asset);
     vt_far_finish(out, &m);
 }
 

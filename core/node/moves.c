@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "chain/attest.h"
+#include "chain/facts.h"
 #include "modules/moves/moves.h"
 
 #include <string.h>
@@ -67,6 +68,28 @@ void vt_moves_introduce(struct vt_unit *const *units, size_t count,
     }
 }
 
+static void post_fact(const void *unit, const struct vt_buf *payload)
+{
+    post(unit, vt_chain_vouch, payload);
+}
+
+static void tell_facts(struct vt_unit *const *units, size_t count,
+                       const struct vt_unit *to,
+                       const struct vt_chain_event *event)
+{
+    struct vt_fact_listener listener = {.subchain =
+                                            vt_chain_id(vt_unit_chain(to)),
+                                        .tell = post_fact,
+                                        .ctx = to};
+
+    for (size_t i = 0; i < count; i++) {
+        if (strcmp(vt_unit_name(units[i]), vt_unit_parent(to)) == 0) {
+            listener.parent = vt_chain_id(vt_unit_chain(units[i]));
+        }
+    }
+    vt_tell_facts(event->chain, event->block, &listener);
+}
+
 static void on_final(struct vt_unit *const *units, size_t count,
                      const struct vt_chain_event *event)
 {
@@ -78,6 +101,7 @@ static void on_final(struct vt_unit *const *units, size_t count,
             if (payload.len == 0) {
                 vt_attest_state(event->chain, &payload);
             }
+            tell_facts(units, count, units[i], event);
             vt_moves_introduce(&units[i], 1, event->chain);
             post(units[i], vt_chain_vouch, &payload);
         }

@@ -127,4 +127,58 @@ same "$(jq -n "$before - $(owns main "$alice" BVC)")" "$arrived" \
     "what left, and what arrived: $(cat moves)"
 checks=$((checks + 1))
 [ "$(jq -n "$arrived > 3")" = true ] || fail "nothing arrived: $(cat moves)"
+
+# on to another subchain: through the parent, and under the same id
+# shellcheck disable=SC2317
+runs_silver()
+{
+    vtchain chain status silver --node "$(api_of 1)" >/dev/null 2>&1
+}
+# shellcheck disable=SC2317
+send_across()
+{
+    vtchain move send "$@" --chain gold --to-chain silver --key bob \
+        --keys "$net/keys" --node "$(api_of 1)"
+}
+# ask COMMAND...: on silver
+ask()
+{
+    want=$1
+    shift
+    expect "$want" vtchain "$@" --chain silver --node "$(api_of 1)"
+}
+expect 0 vtchain chain create silver --ini "$VT_TEST_SRC_DIR/configs/chains/raft.ini" \
+    --members node1 --key alice --keys "$net/keys" --node "$(api_of 1)"
+until_true 60 runs_silver || fail "node1 does not run silver"
+repeats send_across "$bob" 1 --asset BVC@main
+same "$(json '[.chain, .via, .to_chain, .state] | join(" ")')" \
+    "gold main silver arrived" "the way across"
+move 0 30s send "$bob" 2 --to-chain silver
+expect 0 vtchain asset register BVC --chain gold --key alice --keys "$net/keys" \
+    --node "$(api_of 1)"
+expect 0 vtchain asset issue "$bob" 9 "$alice/BVC" --chain gold --key alice \
+    --keys "$net/keys" --node "$(api_of 1)"
+expect 0 send_across "$bob" 9 --asset "$alice/BVC"
+same "$(owns silver "$bob" BVC)" 3 "the parent's token on silver, by both routes"
+ask 0 account show "$bob" --json
+same "$(json '[.balances[].label | sub("#[0-9a-f]{16}$"; "#")] | sort | join(" ")')" \
+    "BVC@gold# BVC@main" "the labels on silver"
+fake=$(json '.balances[] | select(.amount == "9").label')
+ask 0 account show "$bob"
+has "$out" "$fake" BVC@main
+ask 0 asset show "$fake" --json
+same "$(json '[.origin_name, .supply] | join(" ")')" "gold 9" "the lookalike"
+ask 0 asset show bvc --json
+same "$(json .label)" BVC@main "a bare symbol"
+for name in BVC@gold BVC@copper "BVC@main#${fake#*#}"; do
+    ask 1 asset show "$name"
+    has "$err" "does not identify an asset" "$fake"
+done
+for name in '@' '#' 'BVC@' 'BVC#12' 'BVC@0x#' "$fake$fake"; do
+    ask 1 asset show "$name"
+    has "$err" "is not the symbol"
+done
+expect 0 vtchain move send "$bob" 3 --chain silver --to-chain gold --key bob \
+    --keys "$net/keys" --node "$(api_of 1)"
+same "$(owns gold "$bob" BVC)" $((arrived + 2)) "what came back to gold"
 finish

@@ -6,6 +6,8 @@
 export interface AssetInfo {
   id: string;
   symbol: string;
+  /** What to show to people, such as `GLD@gold` for an asset of another chain. */
+  label?: string;
   decimals: number;
 }
 

@@ -111,7 +111,7 @@ bring()
         on main alice move send "$(address $holder)" "$2" --asset "$1" --to-chain $chain >/dev/null
     done
     "$VTCHAIN" account show "$(address erin)" --chain $chain |
-        sed -n "/ $1 /s/.*\([0-9a-f]\{64\}\).*/\1/p"
+        sed -n "/ $1[@ ]/s/.*\([0-9a-f]\{64\}\).*/\1/p"
 }
 
 # offer ASSET AMOUNT HIGHEST LOWEST: erin trades it at 0.2 % from the rate.

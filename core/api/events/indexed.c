@@ -42,13 +42,14 @@ void vt_indexed_start(struct vt_api_chain *chain, uint64_t height,
 }
 
 static void put_change(struct vt_json_maker *m, const struct vt_rules *rules,
+                       const struct vt_state *state,
                        const struct vt_bank_change *change,
                        struct vt_asset *asset)
 {
     vt_json_open_object(m, NULL);
     if (change->is_supply) {
         asset->supply = change->amount;
-        vt_show_asset(m, rules, &change->asset, asset);
+        vt_show_asset(m, rules, state, &change->asset, asset);
         if (vt_asset_is_native(&change->asset)) {
             vt_json_put_null(m, "supply"); /* The state has no such entry. */
         }
@@ -77,7 +78,7 @@ static void put_changes(struct vt_json_maker *m, struct vt_api_chain *chain,
         }
         m->failed =
             vt_asset_find(chain->rules, snap.state, &change.asset, &asset);
-        put_change(m, chain->rules, &change, &asset);
+        put_change(m, chain->rules, snap.state, &change, &asset);
     }
     vt_json_close(m);
     vt_api_snap_fini(&snap);

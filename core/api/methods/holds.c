@@ -186,7 +186,7 @@ static void put_hold(const struct vt_hold_page *page,
     vt_describe_name(d, "kind", hold->kind->name);
     put_id(hold, &words, d->json);
     vt_describe_hash(d, "asset", hold->asset);
-    vt_describe_text(d, "symbol", vt_view_str(asset.symbol));
+    vt_describe_asset_symbol(d, "symbol", &hold->asset, &asset);
     vt_describe_number(d, "decimals", asset.decimals);
     vt_describe_decimal(d, "amount", hold->amount, asset.decimals);
     if (hold->peer != NULL) {

@@ -114,7 +114,7 @@ static void put_balance(struct vt_json_maker *m, const struct account_hop *a,
     }
     vt_json_open_object(m, NULL);
     vt_json_put_hash(m, "asset", id);
-    vt_show_words(m, "symbol", "symbol_hex", vt_view_str(asset.symbol));
+    vt_show_symbol(m, a->hop.chain->rules, state, id, &asset);
     vt_json_put_amount(m, "amount", amount, asset.decimals);
     if (a->wants_holds) {
         vt_json_put_amount(m, "held", vt_hold_page_sum(a->holds, id),
@@ -279,36 +279,6 @@ int64_t vt_api_next_time_ms(const struct vt_snap *snap)
                                                : snap->status.final_time_ms;
 }
 
-vt_status vt_api_name_asset(struct vt_api_chain *chain,
-                            const struct vt_state *state, const char *name,
-                            struct vt_hash *id, struct vt_asset *out,
-                            struct vt_err *err)
-{
-    const struct vt_rules *rules = chain->rules;
-
-    if (strcmp(name, vt_rules_asset_name(rules, 0)) == 0) {
-        *id = vt_asset_token;
-    } else if (strcmp(name, vt_rules_asset_name(rules, 1)) == 0) {
-        *id = vt_asset_gas;
-    } else if (vt_hex_decode(name, strlen(name), id->b, sizeof id->b) != 0) {
-        /* Only the governors name outside assets, so their symbols are safe. */
-        vt_asset_id(&vt_address_outside, vt_view_str(name), id);
-        if (!vt_api_asset(chain, state, id, out)) {
-            return vt_err_set(
-                err, VT_E_NOTFOUND,
-                "'%.40s' is not the symbol of a native asset (%s or %s) or "
-                "of an outside one; give other assets by their id of 64 "
-                "hexadecimal digits, or on the command line as ISSUER/SYMBOL",
-                name, vt_rules_asset_name(rules, 0),
-                vt_rules_asset_name(rules, 1));
-        }
-    }
-    return vt_api_asset(chain, state, id, out)
-               ? VT_OK
-               : vt_err_set(err, VT_E_NOTFOUND, "no asset has the id %.64s",
-                            name);
-}
-
 int vt_api_find_asset(struct vt_call *call, const struct vt_args *args,
                       const struct vt_state *state, struct vt_hash *id,
                       struct vt_asset *out)
@@ -346,7 +316,7 @@ static void answer_balance(struct vt_call *call, struct vt_args *args)
     }
     vt_call_begin_object(call, &m);
     vt_json_put_hash(&m, "asset", &id);
-    vt_show_words(&m, "symbol", "symbol_hex", vt_view_str(asset.symbol));
+    vt_show_symbol(&m, args->chain->rules, state, &id, &asset);
     vt_json_put_amount(&m, "amount", amount, asset.decimals);
     vt_show_state_root(&m, state, height);
     if (args->proof) {
@@ -389,7 +359,7 @@ void vt_rpc_asset_get(struct vt_call *call, struct vt_args *args)
                                              snap->status.final_time_ms);
     }
     vt_call_begin_object(call, &m);
-    vt_show_asset(&m, args->chain->rules, &id, &asset);
+    vt_show_asset(&m, args->chain->rules, state, &id, &asset);
     vt_show_state_root(&m, state, height);
     if (args->proof) {
         vt_asset_key(&id, &key);

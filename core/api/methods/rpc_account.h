@@ -16,7 +16,7 @@ const struct vt_state *vt_api_choose_state(struct vt_call *call,
 /* The time that the next block would have. An idle chain's last block can be
  * old, so what depends on the time is judged by this. */
 int64_t vt_api_next_time_ms(const struct vt_snap *snap);
-/* Looks up an asset by its symbol or id. Returns VT_OK or VT_E_NOTFOUND.
+/* Looks up an asset by its label or id. Returns VT_OK or VT_E_NOTFOUND.
  * Thread: any. */
 vt_status vt_api_name_asset(struct vt_api_chain *chain,
                             const struct vt_state *state, const char *name,

@@ -271,6 +271,7 @@ static void tell_taken(struct vt_submission *s)
 
 /* What a refusal is about in numbers. */
 struct shortage {
+    struct vt_hash id;
     struct vt_asset asset;
     struct vt_amount have, need;
 };
@@ -287,6 +288,7 @@ static int find_shortage(struct vt_submission *s, const struct vt_state *state,
         vt_tx_decode(vt_view_of(s->raw, s->raw_len), &tx, NULL) != VT_OK) {
         return 0;
     }
+    out->id = id;
     out->need = tx.fee;
     if (s->code == VT_TX_FEE_TOO_LOW) {
         out->have = tx.fee;
@@ -295,7 +297,7 @@ static int find_shortage(struct vt_submission *s, const struct vt_state *state,
     }
     if (s->code == VT_TX_NO_FUNDS && tx.kind == VT_TX_TRANSFER &&
         vt_tx_transfer_decode(tx.payload, &transfer) == VT_OK) {
-        id = transfer.asset;
+        id = out->id = transfer.asset;
         out->need = transfer.amount;
     } else if (s->code != VT_TX_NO_FEE_FUNDS) {
         return 0;
@@ -348,9 +350,13 @@ static void tell_refused(struct vt_submission *s)
         vt_json_put_hash(&m, "id", s->is_request ? &s->own_id : &s->id);
     }
     if (has_lack) {
+        struct vt_asset_label label;
+
+        vt_asset_label(s->hop.chain->rules, snap.state, &lack.id, &lack.asset,
+                       &label);
         vt_json_put_amount(&m, "have", lack.have, lack.asset.decimals);
         vt_json_put_amount(&m, "need", lack.need, lack.asset.decimals);
-        vt_show_words(&m, "asset", "asset_hex", vt_view_str(lack.asset.symbol));
+        vt_show_words(&m, "asset", "asset_hex", vt_view_str(label.text));
     }
     vt_call_end(call, &m);
     vt_api_snap_fini(&snap);

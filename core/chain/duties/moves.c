@@ -8,6 +8,7 @@
 #include "chain/duties/duties.h"
 
 #include "base/bytes.h"
+#include "modules/moves/origin.h"
 
 #include <string.h>
 
@@ -83,7 +84,8 @@ void vt_moves_vouch(struct vt_duties *duties, struct vt_view payload)
     struct vt_word *word =
         &duties->moves.words[duties->moves.count % VT_VOUCHED_MAX];
 
-    if (duties->ctx->args.signer == NULL || !vt_ctx_is_open(duties->ctx)) {
+    if (duties->ctx->args.signer == NULL || !vt_ctx_is_open(duties->ctx) ||
+        vt_fact_is_known(duties->ctx->tip.state, payload)) {
         return;
     }
     vt_buf_fini(&word->payload); /* a newer state shows as much */

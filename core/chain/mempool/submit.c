@@ -126,6 +126,7 @@ static uint32_t check_funds(struct vt_intake *in, const struct vt_tx *tx,
                             char text[200])
 {
     struct vt_tx_transfer p;
+    struct vt_asset_label label;
     struct vt_asset asset;
     struct vt_amount have;
     char have_text[64];
@@ -140,10 +141,12 @@ static uint32_t check_funds(struct vt_intake *in, const struct vt_tx *tx,
         vt_amount_cmp(have, p.amount) >= 0) {
         return VT_TX_DONE; /* fine, or for the ledger to say */
     }
+    vt_asset_label(vt_epochs_rules(in->epochs), in->ctx->tip.state, &p.asset,
+                   &asset, &label);
     vt_amount_format(have, asset.decimals, have_text);
     vt_amount_format(p.amount, asset.decimals, need_text);
-    (void)snprintf(text, 200, "not enough %s: have %s, need %s", asset.symbol,
-                   have_text, need_text);
+    (void)snprintf(text, 200, "not enough %s: have %.50s, need %.50s",
+                   label.text, have_text, need_text);
     return VT_TX_NO_FUNDS;
 }
 

@@ -382,7 +382,7 @@ void vt_describe_asset_amount(const struct vt_describe *d, const char *key,
 
     if (d->rules != NULL && (d->state != NULL || vt_asset_is_native(&id)) &&
         vt_asset_find(d->rules, d->state, &id, &asset) == VT_OK) {
-        vt_describe_text(d, "symbol", vt_view_str(asset.symbol));
+        vt_describe_asset_symbol(d, "symbol", &id, &asset);
         vt_describe_decimal(d, key, amount, asset.decimals);
     } else {
         vt_describe_decimal(d, "units", amount, 0);

@@ -11,6 +11,7 @@
 #define VT_MODULES_BANK_BANK_H
 
 #include "ledger/ledger.h"
+#include "modules/bank/label.h"
 #include "modules/bank/schema.h"
 
 /* It issues every outside asset and holds what payouts have locked. */

@@ -34,7 +34,7 @@ static void put_asset(const struct vt_describe *d, const struct vt_hash *id,
                       const struct vt_asset *asset)
 {
     vt_describe_hash(d, "asset", *id);
-    vt_describe_text(d, "symbol", vt_view_str(asset->symbol));
+    vt_describe_asset_symbol(d, "symbol", id, asset);
     vt_describe_number(d, "decimals", asset->decimals);
 }
 
@@ -233,6 +233,9 @@ static void answer_anchor(struct vt_answer *a, const struct vt_args *args,
     put_count_proof(a, snap->below, &args->address, &id);
     vt_asset_key(&id, &key);
     put_entry_proof(a, "asset_proof", snap->below, &key);
+    vt_describe_asset_symbol(
+        &(struct vt_describe){.json = &a->json, .rules = a->d.rules}, "symbol",
+        &id, &asset);
 }
 
 void vt_compute_account_anchor(struct vt_answer *a, const struct vt_args *args)

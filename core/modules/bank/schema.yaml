@@ -99,7 +99,7 @@ api:
       result:
         address: address The account.
         asset: hash The asset id.
-        symbol: text Its symbol.
+        symbol: symbol Its symbol.
         decimals: integer Its decimal places.
         opening closing: decimal The balance before the oldest and after the newest entry of this page.
         entries[]:
@@ -126,6 +126,7 @@ api:
         key: hash The key of the posting tree.
         proof header: hex Its proof, and the header of the next block.
         balance_proof count_proof asset_proof: hex The proofs of the entries for the balance, the count and the asset; a native asset has no entry.
+        symbol: symbol The symbol and the label as that entry alone shows them.
     account.prove_postings:
       help: >-
         Proves an account's postings in one asset and one block, beginning with the posting numbered `first`. Only an
@@ -165,7 +166,7 @@ api:
       result:
         assets[]:
           asset: hash The asset id.
-          symbol: text Its symbol.
+          symbol: symbol Its symbol.
           decimals: integer Its decimal places.
         next: hash|null The value of `after` for the next page; null on the last.
 
@@ -183,9 +184,9 @@ commands:
     call: asset.get
     help: show an asset
     args:
-      ASSET: {type: asset, help: "symbol of the token or gas asset, an id, or ISSUER/SYMBOL"}
+      ASSET: {type: asset, help: "a label such as BVC or GLD@gold, an id, or ISSUER/SYMBOL"}
     fields: {symbol: symbol, name: name, id: id, decimals: decimals, supply: supply, supply limit: supply_max,
-      issuer: issuer}
+      issuer: issuer, from chain: origin_name, id of that chain: origin_chain}
     example: BVC
 
 errors:

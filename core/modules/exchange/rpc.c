@@ -197,8 +197,10 @@ static void put_legs(struct vt_answer *a, const struct vt_route *route)
         vt_json_open_object(&a->json, NULL);
         vt_json_put_text(&a->json, "side",
                          leg->side == VT_SIDE_BUY ? "buy" : "sell");
-        vt_json_put_text(&a->json, "base_symbol", leg->market.base_symbol);
-        vt_json_put_text(&a->json, "quote_symbol", leg->market.quote_symbol);
+        vt_describe_symbol(&a->d, "base_symbol", leg->market.base_symbol,
+                           leg->market.base);
+        vt_describe_symbol(&a->d, "quote_symbol", leg->market.quote_symbol,
+                           leg->market.quote);
         vt_json_put_amount(&a->json, "quantity", leg->quantity,
                            leg->market.base_decimals);
         vt_json_put_amount(&a->json, "total", leg->total,

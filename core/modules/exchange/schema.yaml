@@ -85,8 +85,8 @@ state:
       number: {type: u64, help: "Its number, from 1."}
       base: {type: hash, help: The id of the base asset.}
       quote: {type: hash, help: The id of the quote asset.}
-      base_symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: The symbol of the base asset.}
-      quote_symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: The symbol of the quote asset.}
+      base_symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, format: base_symbol, value: "p->base_symbol, p->base", help: The symbol of the base asset.}
+      quote_symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, format: quote_symbol, value: "p->quote_symbol, p->quote", help: The symbol of the quote asset.}
       base_decimals: {type: u8, max: 18, help: The decimal places of the base asset.}
       quote_decimals: {type: u8, max: 18, help: The decimal places of the quote asset.}
       address: {type: address, help: The source of its events. It holds no funds.}
@@ -125,8 +125,8 @@ state:
       side: {type: u8, values: {buy: 1, sell: 2}, help: Its side.}
       base: {type: hash, help: The id of the base asset.}
       quote: {type: hash, help: The id of the quote asset.}
-      base_symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: The symbol of the base asset.}
-      quote_symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: The symbol of the quote asset.}
+      base_symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, format: base_symbol, value: "p->base_symbol, p->base", help: The symbol of the base asset.}
+      quote_symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, format: quote_symbol, value: "p->quote_symbol, p->quote", help: The symbol of the quote asset.}
       base_decimals: {type: u8, max: 18, help: The decimal places of the base asset.}
       escrow_decimals: {type: u8, max: 18, help: The decimal places of the escrow.}
       quantity: {type: amount, format: decimal, value: "p->quantity, p->base_decimals", help: What is left to buy or sell.}
@@ -225,7 +225,7 @@ queries:
 
 api:
   params:
-    base: &asset {type: string, help: "the symbol of the token or the gas asset, or an asset id of 64 hexadecimal digits"}
+    base: &asset {type: string, help: "the symbol of the token or the gas asset, a label, or an asset id of 64 hexadecimal digits"}
     quote: *asset
     pay_with: *asset
   types:
@@ -273,6 +273,8 @@ api:
         legs?[]:
           side: (buy|sell) Whether the payer buys or sells the base asset.
           base_symbol quote_symbol: string The market.
+          base_label? quote_label?: string The labels of its assets, where they are not their own symbols.
+          base_origin_chain? quote_origin_chain?: hash The chains that issue them, if they are foreign.
           quantity total: decimal The amounts of its base and quote asset.
           orders: number The number of orders that it meets.
         height: *height

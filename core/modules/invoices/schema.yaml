@@ -48,7 +48,7 @@ state:
       reference: *reference
       state: {type: u8, enum: invoice_state, values: {open: 1, paid: 2, cancelled: 3, expired: 4}, help: Only an open invoice can change.}
       amount: {type: amount, format: decimal, value: "p->amount, p->decimals", help: The amount.}
-      symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: The symbol of the asset.}
+      symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, format: symbol, value: "p->symbol, p->asset", help: The symbol of the asset.}
       asset: {type: hash, help: The id of the asset.}
       decimals: {type: u8, max: 18, help: Its decimal places.}
       created_ms: {type: u64, help: When it was created.}

@@ -6,6 +6,7 @@
 
 #include "modules/governance/recovery.h"
 #include "modules/moves/attesters.h"
+#include "modules/moves/route.h"
 
 /* The validators of the subchain, which run both chains. Their keys must be of
  * this chain's first scheme. */
@@ -144,7 +145,7 @@ static uint32_t check_claim(struct vt_exec *x, const struct vt_tx_move *p,
         return VT_TX_MOVE_LATE;
     }
     return vt_exec_check_recipient(x, &moved->to) == VT_TX_DONE
-               ? VT_TX_DONE
+               ? vt_move_route_check_claim(x, p, moved)
                : VT_TX_MOVE_UNDELIVERABLE;
 }
 
@@ -194,6 +195,10 @@ uint32_t vt_move_check(struct vt_exec *x, const struct vt_tx *tx,
         vt_address_is_void(&p->to)) {
         return VT_TX_DEAD_RECIPIENT;
     }
+    if (p->act == VT_MOVE_SEND &&
+        vt_move_route_check_send(x, p) != VT_TX_DONE) {
+        return VT_TX_MOVE_ROUTE;
+    }
     if (p->act == VT_MOVE_SEND || p->act == VT_MOVE_SHOW) {
         return find_attesters(x, &p->chain, &attesters);
     }
@@ -220,7 +225,8 @@ uint32_t vt_move_admit(struct vt_exec *x, const struct vt_tx *tx,
 uint32_t vt_move_waive_fee(struct vt_exec *x, const struct vt_tx *tx,
                            const struct vt_tx_move *p)
 {
-    return p->act == VT_MOVE_SEND || p->act == VT_MOVE_SHOW
+    return (p->act == VT_MOVE_SEND && !vt_move_route_is_free(x, tx, p)) ||
+                   p->act == VT_MOVE_SHOW
                ? VT_TX_FEE_TOO_LOW
                : vt_move_admit(x, tx, p);
 }

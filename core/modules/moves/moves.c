@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/check.h"
+#include "modules/moves/route.h"
 #include "modules/subchains/subchains.h"
 
 #include <stdio.h>
@@ -67,8 +68,9 @@ static uint32_t mint(struct vt_exec *x, const struct vt_hash *chain,
     vt_moved_asset(chain, &m->asset, &id);
     vt_moved_escrow(chain, &asset.issuer);
     memcpy(asset.symbol, m->symbol.ptr, m->symbol.len);
-    (void)snprintf(asset.name, sizeof asset.name, "from chain %02x%02x%02x%02x",
-                   chain->b[0], chain->b[1], chain->b[2], chain->b[3]);
+    (void)snprintf(asset.name, sizeof asset.name,
+                   VT_MOVED_NAME "%02x%02x%02x%02x", chain->b[0], chain->b[1],
+                   chain->b[2], chain->b[3]);
     if (vt_bank_register(x, &id, &asset) == VT_TX_DONE) {
         vt_asset_origin_save(x->store, &id, &origin);
     }
@@ -109,6 +111,7 @@ static uint32_t send_out(struct vt_exec *x, const struct vt_tx *tx,
     }
     m.symbol = vt_view_str(asset.symbol);
     m.decimals = asset.decimals;
+    vt_move_route_note_send(x, tx, p);
     vt_moved_count_load(x->store, &p->chain, 0, &number);
     vt_moved_count_save(x->store, &p->chain, 0, number + 1);
     vt_moved_save(x->store, &p->chain, number, &m);
@@ -151,6 +154,7 @@ static uint32_t claim(struct vt_exec *x, const struct vt_tx_move *p,
         vt_moved_asset(&p->chain, &m->asset, &arrived.asset);
     }
     vt_moved_arrived_save(x->store, &p->chain, p->number, &arrived);
+    vt_move_route_note_arrival(x, m, &arrived.asset);
     return (is_home ? unlock : mint)(x, &p->chain, m, &m->to);
 }
 
@@ -213,5 +217,8 @@ void vt_describe_moved_amount(const struct vt_describe *d, const char *key,
         d->state != NULL &&
         vt_asset_find(d->rules, d->state, &id, &asset) == VT_OK;
 
+    if (is_known) {
+        vt_describe_asset_symbol(d, "symbol", &id, &asset);
+    }
     vt_describe_decimal(d, is_known ? key : "units", amount, asset.decimals);
 }

@@ -11,6 +11,8 @@
 /* Bits of vt_moved.flags. */
 #define VT_MOVED_RETURNED 1u
 #define VT_MOVED_HOME 2u
+/* A minted asset is named so, with the start of its chain's id. */
+#define VT_MOVED_NAME "from chain "
 
 /* The id on this chain of an asset that another chain issues. */
 void vt_moved_asset(const struct vt_hash *chain, const struct vt_hash *asset,
@@ -35,7 +37,7 @@ int vt_block_asks_vouch(const struct vt_block *block,
  * whoever brings the proof. */
 void vt_concerns_arrival(const struct vt_concerns *d,
                          const struct vt_tx_move *p);
-/* A JSON format: whole units, or `units` without the state. */
+/* A JSON format: `symbol` and whole units, or `units` without the state. */
 void vt_describe_moved_amount(const struct vt_describe *d, const char *key,
                               struct vt_amount amount, struct vt_hash id);
 

@@ -4,17 +4,25 @@
  * another one, which is named by its id.
  */
 #include "api/methods.h"
+#include "modules/bank/bank.h"
 #include "modules/moves/moves.h"
 
-static void put_moved(const struct vt_describe *d, uint64_t number,
-                      const struct vt_moved *moved)
+static void put_moved(const struct vt_describe *d, const struct vt_hash *chain,
+                      uint64_t number, const struct vt_moved *moved)
 {
+    char symbol[VT_SYMBOL_MAX + 1] = "";
+    struct vt_hash id_here = moved->asset;
+
+    memcpy(symbol, moved->symbol.ptr, moved->symbol.len);
+    if ((moved->flags & VT_MOVED_HOME) != 0) {
+        vt_moved_asset(chain, &moved->asset, &id_here);
+    }
     vt_json_open_object(d->json, NULL);
     vt_describe_number(d, "number", number);
     vt_describe_address(d, "sender", moved->sender);
     vt_describe_remote_address(d, "to", moved->to);
     vt_describe_hash(d, "asset", moved->asset);
-    vt_describe_text(d, "symbol", moved->symbol);
+    vt_describe_symbol(d, "symbol", symbol, id_here);
     vt_describe_decimal(d, "amount", moved->amount, moved->decimals);
     vt_describe_number(d, "until_ms", moved->until_ms);
     vt_describe_bool(d, "home", (moved->flags & VT_MOVED_HOME) != 0);
@@ -30,7 +38,7 @@ void vt_compute_move_list(struct vt_answer *a, const struct vt_args *args)
     (void)vt_moved_count_get(a->d.state, &args->id, 0, &count);
     for (uint64_t i = vt_answer_page(a, count); i < a->page.end; i++) {
         if (vt_moved_get(a->d.state, &args->id, i, &moved) == VT_OK) {
-            put_moved(&a->d, i, &moved);
+            put_moved(&a->d, &args->id, i, &moved);
         }
     }
 }

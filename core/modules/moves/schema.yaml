@@ -6,8 +6,11 @@ help: >-
   proof against that state completes the transfer (`claim`) or refunds an expired one (`return`).
   Those validators could steal at most what is locked for their own chain. The burn rate does not apply.
   An asset from another chain has the id H("VTC/movedasset/1", chain id, id there).
+  From rule version 3 a subchain exchanges assets only with its parent, so an asset has one id on each chain.
+  Its validators name the parent, and the issuers of what the parent passes on, in attestations of height 1 whose
+  `chain` is H("VTC/fact/1", kind, subject) and whose `state` is the value.
 uses: [bank, governance, subchains]
-hooks: [list_holds, check_rules]
+hooks: [label_asset, list_holds, check_rules]
 limits: {VT_MOVE_PROOF_MAX: 49152, VT_VOUCHED_MAX: 16, VT_SUCCESSION_WINDOW: 16, VT_SUBCHAIN_GOVERNORS_MAX: 64,
   VT_RECOVERY_POINTS_MAX: 256}
 
@@ -146,6 +149,14 @@ state:
     fields:
       chain: {type: hash, help: The id of the issuing chain.}
       asset: {type: hash, help: The id of the asset there.}
+  transit:
+    help: How many sends of an asset an account may make without a fee, one for each transfer to itself that arrived on this main chain.
+    since: 3
+    tag: 135
+    domain: VTC/transit/1
+    key: {account: address, asset: hash}
+    default_zero: true
+    like: counter
 
 api:
   methods:
@@ -156,7 +167,7 @@ api:
       params: id
       result[]:
         asset: hash The asset id.
-        symbol: text Its symbol.
+        symbol: symbol Its symbol.
         amount: decimal The amount.
         number until_ms: number The number of the transfer and its deadline.
         sender to: address The sender, and the recipient on the other chain.
@@ -184,6 +195,7 @@ errors:
   bad_proof: {code: 63, text: proof is invalid for this transfer}
   move_over: {code: 64, text: transfer is already completed or refunded}
   move_late: {code: 65, text: transfer has timed out and can be refunded}
+  move_route: {code: 225, text: "a subchain sends an asset only to its parent, or back to where it came from; `vtchain move send` finds the route"}
   move_early: {code: 66, text: transfer has not timed out yet}
   epoch_known: {code: 215, text: this chain already knows that epoch of the subchain or a later one}
   recovery_unapproved: {code: 216, text: "the recovery lacks the signatures of the governors that this chain knows; its own governors can run `vtchain chain appoint`"}

@@ -50,7 +50,7 @@ state:
     ordered: true
     fields:
       asset: {type: hash, help: The id of the asset.}
-      symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: Its symbol.}
+      symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, format: symbol, value: "p->symbol, p->asset", help: Its symbol.}
       price: {type: amount, format: decimal, value: "p->price, 18", help: The last median; 0 if there never was one.}
       from_ms: {type: u64, help: The end of the pause after the last jump.}
       until_ms: {type: u64, help: The time at which too few of the reports are fresh.}

@@ -55,6 +55,27 @@ const char *vt_json_shown(const struct vt_json *value, char *out, size_t size)
     return out;
 }
 
+static const struct vt_json *member_to_show(const struct vt_json *json,
+                                            const char *path)
+{
+    const size_t len = strlen(path);
+    const size_t suffix_len = strlen("symbol");
+    const struct vt_json *label = NULL;
+    char label_path[64];
+
+    if (len >= suffix_len && strcmp(path + len - suffix_len, "symbol") == 0) {
+        (void)snprintf(label_path, sizeof label_path, "%.*slabel",
+                       (int)(len - suffix_len), path);
+        label = vt_json_at(json, label_path);
+    }
+    return label != NULL ? label : vt_json_at(json, path);
+}
+
+const char *vt_json_label(const struct vt_json *json, const char *path)
+{
+    return vt_json_text_or(member_to_show(json, path), "", "");
+}
+
 void vt_json_expand(const struct vt_json *json, const char *template,
                     struct vt_buf *out)
 {
@@ -67,7 +88,7 @@ void vt_json_expand(const struct vt_json *json, const char *template,
 
         (void)snprintf(path, sizeof path, "%.*s", (int)len, open + 1);
         if (*format == '}') {
-            (void)vt_json_shown(vt_json_at(json, path), text, sizeof text);
+            (void)vt_json_shown(member_to_show(json, path), text, sizeof text);
         } else if (strncmp(format, ":date}", strlen(":date}")) == 0) {
             vt_cli_date((int64_t)vt_json_u64_or(json, path, 0), text);
         } else {
@@ -102,7 +123,7 @@ void vt_table_row(struct vt_table *t, const struct vt_json *row)
     char cell[CELL_MAX];
 
     for (size_t i = t->cell_count % t->column_count; i < t->column_count; i++) {
-        vt_table_cell(t, vt_json_shown(vt_json_at(row, t->columns[i].path),
+        vt_table_cell(t, vt_json_shown(member_to_show(row, t->columns[i].path),
                                        cell, sizeof cell));
     }
 }
@@ -188,7 +209,7 @@ vt_status vt_table_fields(const struct vt_json *object,
 
     vt_table_init(&t, two, 2);
     for (size_t i = 0; i < count; i++) {
-        const struct vt_json *at = vt_json_at(object, fields[i].path);
+        const struct vt_json *at = member_to_show(object, fields[i].path);
 
         if (at != NULL) {
             vt_table_cell(&t, fields[i].title);

@@ -42,6 +42,10 @@ vt_status vt_table_print(const struct vt_table *table, int titles, FILE *to);
 /* A JSON value as people read it: yes, 12, text; "-" for null or nothing. */
 const char *vt_json_shown(const struct vt_json *value, char *out, size_t size);
 
+/* The label beside a member whose path ends in "symbol", or else that member's
+ * text, or "". Tables and templates show every such member in this way. */
+const char *vt_json_label(const struct vt_json *json, const char *path);
+
 /* Appends a template in which {PATH} stands for that value of the JSON, as
  * vt_json_shown has it. {PATH:date} and {PATH:duration} show milliseconds. */
 void vt_json_expand(const struct vt_json *json, const char *template,

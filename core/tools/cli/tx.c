@@ -10,6 +10,7 @@
 #include "base/typed.h"
 #include "cli/multisig/multisig.h"
 #include "cli/paths.h"
+#include "cli/table.h"
 #include "cli/tx_warnings.h"
 #include "ledger/rules.h"
 #include "modules/bank/bank.h"
@@ -154,7 +155,26 @@ static int read_asset(struct vt_cli *cli, const struct vt_json *answer,
     }
     out->decimals = (uint32_t)decimals;
     (void)snprintf(out->symbol, sizeof out->symbol, "%s", symbol);
+    (void)snprintf(out->label, sizeof out->label, "%s",
+                   vt_json_label(answer, "symbol"));
+    if (vt_json_get_hash(answer, "origin_chain", &out->origin_chain, NULL) !=
+        VT_OK) {
+        out->origin_chain = (struct vt_hash){{0}};
+    }
     return 0;
+}
+
+void vt_cli_put_symbol(struct vt_json_maker *m,
+                       const struct vt_cli_asset *asset)
+{
+    vt_json_put_text(m, "symbol", asset->symbol);
+    if (!vt_asset_is_native(&asset->id) &&
+        strpbrk(asset->label, "@#") != NULL) {
+        vt_json_put_text(m, "label", asset->label);
+    }
+    if (!vt_hash_is_zero(&asset->origin_chain)) {
+        vt_json_put_hash(m, "origin_chain", &asset->origin_chain);
+    }
 }
 
 static int ask_asset(struct vt_cli *cli, const char *name,
@@ -189,7 +209,7 @@ int vt_cli_asset_get(struct vt_cli *cli, const char *name,
         return code;
     }
     for (char *c = symbol + (strchr(symbol, '/') ? strcspn(symbol, "/") : 0);
-         *c != '\0'; c++) {
+         *c != '\0' && *c != '@' && *c != '#'; c++) {
         *c = (char)toupper((uint8_t)*c);
     }
     if (strcmp(symbol, name) == 0) {
@@ -207,7 +227,7 @@ int vt_cli_amount(struct vt_cli *cli, const char *text,
     if (vt_typed_amount(text, asset->decimals, out, &err) != VT_OK) {
         return vt_cli_bad_input(cli,
                                 "amount '%.60s': %s (%s has %u decimal places)",
-                                text, err.text, asset->symbol, asset->decimals);
+                                text, err.text, asset->label, asset->decimals);
     }
     if (vt_amount_is_zero(*out)) {
         return vt_cli_bad_input(cli, "amount '%.60s': must be above zero",

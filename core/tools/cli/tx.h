@@ -9,16 +9,23 @@
 #include "cli/keys.h"
 #include "cli/node.h"
 #include "cli/request_id.h"
+#include "modules/bank/label.h"
 #include "wire/tx.h"
 
 /* What the node says about an asset: asset.get. */
 struct vt_cli_asset {
     struct vt_hash id;
     uint32_t decimals;
-    char symbol[VT_SYMBOL_MAX + 1];
+    char symbol[VT_LABEL_SIZE];
+    char label[VT_LABEL_SIZE];   /* for people */
+    struct vt_hash origin_chain; /* zero unless it is foreign */
 };
 
-/* By the symbol of a native or outside asset, 64 hex digits, or ISSUER/SYMBOL.
+/* Adds `symbol`, and `label` and `origin_chain` as the node does. */
+void vt_cli_put_symbol(struct vt_json_maker *m,
+                       const struct vt_cli_asset *asset);
+
+/* By a reserved symbol, a label, 64 hex digits, or ISSUER/SYMBOL.
  * Returns 0 or an exit code. */
 int vt_cli_asset_get(struct vt_cli *cli, const char *name,
                      struct vt_cli_asset *out);

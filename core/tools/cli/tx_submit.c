@@ -21,7 +21,7 @@ static void put_amount(struct vt_json_maker *m, const struct vt_cli_send *send,
         vt_json_get_amount(answer, "run.result", 0, &amount, NULL) == VT_OK) {
         vt_json_put_amount(m, send->result_name, amount,
                            send->result_asset->decimals);
-        vt_json_put_text(m, "symbol", send->result_asset->symbol);
+        vt_cli_put_symbol(m, send->result_asset);
         if (send->put_more != NULL) {
             send->put_more(send->context, vt_json_at(answer, "run"), m);
         }

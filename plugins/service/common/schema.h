@@ -83,6 +83,12 @@
     "first_height BIGINT NOT NULL PRIMARY KEY, next_height BIGINT, "           \
     "rebuilt_height BIGINT NOT NULL)"
 
+/* A database of release 0.2.0 gets this table when the plugin opens it. */
+#define SQL_CREATE_ASSET_LABELS                                                \
+    "CREATE TABLE IF NOT EXISTS asset_labels (asset TEXT PRIMARY KEY, "        \
+    "label TEXT NOT NULL, origin_chain TEXT, origin_name TEXT, "               \
+    "height BIGINT NOT NULL)"
+
 #define SQL_ENTRIES(account, counterparty, sign)                               \
     "SELECT " account " AS account, asset, height, posting_index, origin, "    \
     "tx_index, reason, reference, reference_hex, " counterparty                \

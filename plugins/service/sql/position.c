@@ -169,6 +169,7 @@ static int rewind_tables(struct sql_database *db)
         DELETE_AHEAD("events"),
         DELETE_AHEAD("balances"),
         DELETE_AHEAD("assets"),
+        DELETE_AHEAD("asset_labels"),
         DELETE_AHEAD("totals"),
         ("UPDATE indexed_postings SET rebuilt_height = stored_height + 1 "
          "FROM indexed_chain WHERE rebuilt_height <= stored_height"),
@@ -250,7 +251,7 @@ int sql_position_load(struct sql_database *db, const struct sql_source *source,
     return sql_run(db, db->driver->begin, NULL, 0) &&
            create_or_check(db, source->chain_id, source->chain_name) &&
            lock(db, out) && create_postings(db, source->tip_height) &&
-           rewind_tables(db) &&
+           sql_run(db, SQL_CREATE_ASSET_LABELS, NULL, 0) && rewind_tables(db) &&
            load_postings(db, source->postings_height, out) &&
            (out->next_height < out->written_height ||
             sql_query(db,

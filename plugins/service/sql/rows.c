@@ -252,6 +252,27 @@ static int store_balance(struct sql_database *db, const json_t *change)
     return insert(db, &into, &row);
 }
 
+static int store_label(struct sql_database *db, struct sql_json height,
+                       struct sql_json asset)
+{
+    static const struct field fields[] = {{"id", add_scalar},
+                                          {"label", add_scalar},
+                                          {"origin_chain", add_scalar},
+                                          {"origin_name", add_scalar}};
+    struct row row = {0};
+
+    add_fields(&row, asset, fields, COUNT(fields));
+    add_scalar(&row, height);
+    return run(db,
+               "INSERT INTO asset_labels (asset, label, origin_chain, "
+               "origin_name, height) SELECT $1, $2, $3, $4, "
+               "CAST($5 AS BIGINT) WHERE CAST($2 AS TEXT) IS NOT NULL "
+               "ON CONFLICT (asset) DO UPDATE SET label = excluded.label, "
+               "origin_chain = excluded.origin_chain, "
+               "origin_name = excluded.origin_name, height = excluded.height",
+               &row);
+}
+
 static int store_asset(struct sql_database *db, struct sql_json height,
                        struct sql_json asset)
 {
@@ -268,9 +289,10 @@ static int store_asset(struct sql_database *db, struct sql_json height,
                "INSERT INTO assets (id, symbol, name, decimals, issuer, "
                "supply, supply_max, height) "
                "VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (id) "
-               "DO UPDATE SET supply = excluded.supply, "
-               "height = excluded.height",
-               &row);
+               "DO UPDATE SET symbol = excluded.symbol, "
+               "supply = excluded.supply, height = excluded.height",
+               &row) &&
+           store_label(db, height, asset);
 }
 
 int sql_store_balances(struct sql_rows *rows, const struct sql_event *event)

@@ -96,8 +96,8 @@ static int check_balance(struct vt_cli *cli, const char *address_text,
     }
     code = vt_proof_balance(answer, facts, address, &asset.id, asset.decimals,
                             &p, &err) == VT_OK
-               ? check_height(cli, asset.symbol, &p)
-               : failed_proof(cli, "balance.get", asset.symbol, &err);
+               ? check_height(cli, asset.label, &p)
+               : failed_proof(cli, "balance.get", asset.label, &err);
     vt_proof_fini(&p);
     vt_json_free(answer);
     return code;

@@ -40,7 +40,7 @@ static int vt_cmd_asset_register(struct vt_cli *cli)
                                 strlen(name), VT_ASSET_NAME_MAX);
     }
     if (code == 0 && vt_cli_given(cli, "supply_max")) {
-        (void)snprintf(asset.symbol, sizeof asset.symbol, "%s", symbol);
+        (void)snprintf(asset.label, sizeof asset.label, "%s", symbol);
         code = vt_cli_amount(cli, vt_cli_text(cli, "supply_max"), &asset,
                              &reg.supply_max);
     }
@@ -67,7 +67,7 @@ int vt_cli_read_issued_asset(struct vt_cli_form *form, const char *text,
                              "can issue it; pay with `vtchain tx send`, or "
                              "create your own asset with `vtchain asset "
                              "register` and name it as ISSUER/SYMBOL",
-                             form->asset.symbol);
+                             form->asset.label);
 }
 
 const struct vt_cli_command vt_cli_asset_commands[] = {

@@ -80,7 +80,8 @@ const struct vt_cli_command vt_cli_asset_list_commands[] = {
     {.path = "asset list",
      .summary = "list the assets of a chain",
      .details = "The token and the gas asset come first. Anybody can register "
-                "any symbol, so only the id identifies an asset. Needs a full "
+                "any symbol, so only the id identifies an asset. One from "
+                "another chain appears as SYMBOL@CHAIN. Needs a full "
                 "node, which searches all balances.",
      .options = {CHAIN},
      .example = "vtchain asset list",

@@ -75,8 +75,8 @@ static const char *asset_of(const struct vt_json *hold, char *out, size_t size)
                           !vt_hash_eq(&id, &vt_asset_token) &&
                           !vt_hash_eq(&id, &vt_asset_gas);
 
-    (void)snprintf(out, size, is_issued ? "%.16s (%.8s)" : "%.16s%.0s",
-                   vt_json_text_or(hold, "symbol", "?"),
+    (void)snprintf(out, size, is_issued ? "%.70s (%.8s)" : "%.70s%.0s",
+                   vt_json_label(hold, "symbol"),
                    vt_json_text_or(hold, "asset", ""));
     return out;
 }
@@ -93,7 +93,7 @@ void vt_cli_print_holds(const struct vt_json *holds)
     vt_table_init(&table, VT_COLUMNS(columns));
     VT_JSON_FOR (hold, holds) {
         char end[VT_UTC_SIZE];
-        char asset[32];
+        char asset[96];
 
         vt_table_cell(&table, vt_json_text_or(hold, "amount", ""));
         vt_table_cell(&table, asset_of(hold, asset, sizeof asset));

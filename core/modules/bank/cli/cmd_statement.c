@@ -96,6 +96,7 @@ static void begin_statement(struct reading *r, const struct vt_json *page)
 {
     static const char *const copied[] = {
         "address", "asset", "symbol", "decimals", "complete_from", "opening"};
+    static const char *const optional[] = {"label", "origin_chain"};
     const int64_t first_ms =
         (int64_t)vt_json_u64_or(page, "complete_from_ms", 0);
     const int is_cut = first_ms > 0 && first_ms > r->from_ms;
@@ -107,6 +108,11 @@ static void begin_statement(struct reading *r, const struct vt_json *page)
     vt_json_put_u64(&r->out, "height", r->height);
     for (size_t i = 0; i < sizeof copied / sizeof copied[0]; i++) {
         vt_json_put(&r->out, copied[i], vt_json_at(page, copied[i]));
+    }
+    for (size_t i = 0; i < sizeof optional / sizeof optional[0]; i++) {
+        if (vt_json_at(page, optional[i]) != NULL) {
+            vt_json_put(&r->out, optional[i], vt_json_at(page, optional[i]));
+        }
     }
     put_time(&r->out, "from_ms", is_cut ? first_ms : r->from_ms);
     put_time(&r->out, "to_ms", r->to_ms);

@@ -314,7 +314,7 @@ static vt_status make_statement(const struct check *c,
     vt_json_put_text(&m, "chain", c->ground->chain);
     vt_describe_address(&d, "address", c->address);
     vt_describe_hash(&d, "asset", c->id);
-    vt_describe_text(&d, "symbol", vt_view_str(c->asset.symbol));
+    vt_describe_asset_symbol(&d, "symbol", &c->id, &c->asset);
     vt_describe_number(&d, "decimals", c->asset.decimals);
     vt_describe_number(&d, "height", c->ground->header.exec_height);
     vt_describe_decimal(&d, "opening", c->opening, c->asset.decimals);

@@ -163,7 +163,7 @@ void vt_statement_print_csv(const struct vt_json *statement,
         }
         vt_csv_put_word(&w, vt_json_text_or(statement, "address", ""));
         vt_csv_put_word(&w, vt_json_text_or(statement, "asset", ""));
-        vt_csv_put_text(&w, vt_json_text_or(statement, "symbol", ""));
+        vt_csv_put_text(&w, vt_json_label(statement, "symbol"));
         vt_csv_end_record(&w);
     }
 }
@@ -207,8 +207,10 @@ void vt_statement_print_html(const struct vt_json *statement)
     for (size_t i = 0; i < sizeof heading / sizeof heading[0]; i++) {
         put_element("dt", 0, heading[i].title);
         put_element("dd", 0,
-                    vt_json_shown(vt_json_at(statement, heading[i].path), text,
-                                  sizeof text));
+                    strcmp(heading[i].path, "symbol") == 0
+                        ? vt_json_label(statement, "symbol")
+                        : vt_json_shown(vt_json_at(statement, heading[i].path),
+                                        text, sizeof text));
     }
     (void)fputs("</dl>\n<table>\n<thead><tr>", stdout);
     for (size_t k = 0; k < TRANSACTION; k++) {

@@ -174,6 +174,30 @@ static int prove_closing(struct proving *p)
     return prove_entry(p, after, 1);
 }
 
+/* The file proves no chain's name or id, so it names the asset as the anchor
+ * does. `object` is the statement or one of its entries. */
+static void put_provable(struct vt_json_maker *m, const struct proving *p,
+                         const struct vt_json *object)
+{
+    const struct vt_json *label = vt_json_at(p->anchor, "label");
+
+    for (size_t i = 0; i < vt_json_count(object); i++) {
+        const char *name;
+        const struct vt_json *value = vt_json_member(object, i, &name);
+
+        if (strcmp(name, "symbol") == 0) {
+            vt_json_put(m, name, vt_json_at(p->anchor, name));
+            if (label != NULL) {
+                vt_json_put(m, "label", label);
+            }
+        } else if (strcmp(name, "complete_from") != 0 &&
+                   strcmp(name, "entries") != 0 && strcmp(name, "label") != 0 &&
+                   strcmp(name, "origin_chain") != 0) {
+            vt_json_put(m, name, value);
+        }
+    }
+}
+
 static struct vt_json *make_file(const struct proving *p,
                                  const struct vt_json *state,
                                  const struct vt_json *blocks)
@@ -181,14 +205,14 @@ static struct vt_json *make_file(const struct proving *p,
     struct vt_json_maker m;
 
     vt_json_begin(&m);
-    for (size_t i = 0; i < vt_json_count(p->statement); i++) {
-        const char *name;
-        const struct vt_json *value = vt_json_member(p->statement, i, &name);
-
-        if (strcmp(name, "complete_from") != 0) {
-            vt_json_put(&m, name, value);
-        }
+    put_provable(&m, p, p->statement);
+    vt_json_open_array(&m, "entries");
+    VT_JSON_FOR (entry, vt_json_at(p->statement, "entries")) {
+        vt_json_open_object(&m, NULL);
+        put_provable(&m, p, entry);
+        vt_json_close(&m);
     }
+    vt_json_close(&m);
     vt_json_put_object(
         &m, "proof", AS_JSON("state", state),
         AS_JSON("balance", vt_json_at(p->anchor, "balance_proof")),

@@ -69,6 +69,7 @@ static int find_asset(struct vt_target *t, const char *name,
             *out = (struct vt_cli_asset){.id = is_gas ? vt_asset_gas
                                                       : vt_asset_token};
             (void)snprintf(out->symbol, sizeof out->symbol, "%s", symbol);
+            (void)snprintf(out->label, sizeof out->label, "%s", symbol);
             return 0;
         }
     }

@@ -365,6 +365,7 @@ int vt_remote_open(struct vt_cli *cli, struct vt_target **out)
     r->token.id = vt_asset_token;
     r->token.decimals = (uint32_t)vt_json_u64_or(status, "token.decimals", 0);
     r->token.decimals = r->token.decimals > 18 ? 18 : r->token.decimals;
-    memcpy(r->token.symbol, r->rules.token_name, sizeof r->token.symbol);
+    memcpy(r->token.symbol, r->rules.token_name, sizeof r->rules.token_name);
+    memcpy(r->token.label, r->rules.token_name, sizeof r->rules.token_name);
     return code;
 }

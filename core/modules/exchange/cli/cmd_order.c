@@ -57,7 +57,7 @@ static int read_pair(struct vt_cli *cli, const char *base_name,
     }
     return vt_hash_eq(&base->id, &quote->id)
                ? vt_cli_bad_input(cli, "%s cannot be traded for itself",
-                                  base->symbol)
+                                  base->label)
                : 0;
 }
 

@@ -27,7 +27,7 @@ static int read_payment(struct vt_cli *cli, struct vt_cli_payment *p,
                ? vt_cli_bad_input(cli,
                                   "both assets are %s; `vtchain tx send` pays "
                                   "without a conversion",
-                                  p->spent.symbol)
+                                  p->spent.label)
                : 0;
 }
 

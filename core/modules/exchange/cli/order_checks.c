@@ -26,8 +26,8 @@ static int refuse_direction(struct vt_cli *cli,
                             const struct vt_cli_order *order)
 {
     const int buys = order->terms.side == VT_SIDE_BUY;
-    const char *base = order->base.symbol;
-    const char *quote = order->quote.symbol;
+    const char *base = order->base.label;
+    const char *quote = order->quote.label;
 
     return vt_cli_bad_input(
         cli,
@@ -65,7 +65,7 @@ int vt_cli_order_check_pair(struct vt_cli *cli, struct vt_cli_order *order)
         vt_cli_note(cli,
                     "this order does not meet the existing market, which "
                     "trades %s at prices in %s",
-                    order->quote.symbol, order->base.symbol);
+                    order->quote.label, order->base.label);
     }
     return 0;
 }
@@ -132,8 +132,8 @@ static void warn_of_rounding(const char *chain,
     (void)snprintf(problem, sizeof problem,
                    "rounding takes this order beyond its price: it would %s %s "
                    "%s for %s %s",
-                   buys ? "buy" : "sell", quantity, order->base.symbol, total,
-                   order->quote.symbol);
+                   buys ? "buy" : "sell", quantity, order->base.label, total,
+                   order->quote.label);
     vt_cli_warn_of_old_rules(chain, problem);
 }
 

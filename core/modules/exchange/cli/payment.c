@@ -79,7 +79,7 @@ static int choose_limit(struct vt_cli *cli, struct vt_cli_payment *p,
         return vt_cli_fail(cli, VT_EXIT_FAILED, "over_limit",
                            "nothing was sent: it costs %.50s %s, but %.50s at "
                            "the live rate; give --limit to accept that",
-                           vt_json_text_or(quote, "cost", ""), p->spent.symbol,
+                           vt_json_text_or(quote, "cost", ""), p->spent.label,
                            vt_json_text_or(quote, "cost_at_rate", ""));
     }
     if (vt_cli_percent(cli, "slippage", VT_SPREAD_MAX, &slippage) != 0) {
@@ -116,7 +116,7 @@ static int confirm(struct vt_cli *cli, const struct vt_cli_payment *p,
     vt_amount_format(raised(p, quote, "cost", 0), p->spent.decimals, cost);
     vt_amount_format(p->limit.amount, p->spent.decimals, limit);
     vt_cli_note(cli, "quote: %s %s cost %s %s%s; you pay at most %s", amount,
-                p->wanted.symbol, cost, p->spent.symbol,
+                p->wanted.label, cost, p->spent.label,
                 vt_json_count(vt_json_at(quote, "legs")) > 1
                     ? ", through the token"
                     : "",

@@ -10,6 +10,7 @@
 #include "cli/table.h"
 #include "cli/tx.h"
 #include "cli/tx_warnings.h"
+#include "modules/moves/cli/legs.h"
 #include "modules/moves/moves.h"
 #include "net/loop.h"
 
@@ -24,6 +25,10 @@ struct journey {
     struct vt_hash from_id, to_id;
     uint64_t number, until_ms;
     int has_asked_from, has_asked_to; /* for the members' word */
+    /* For a route of several legs: */
+    const char *start; /* the first chain, once this leg begins elsewhere */
+    const struct vt_address *sender;
+    int is_midway, is_sent, has_arrived;
 };
 
 /* ---- asking -------------------------------------------------------------- */
@@ -78,7 +83,7 @@ static int say(struct vt_cli *cli, const char *chain,
                                      .is_free = p->act == VT_MOVE_CLAIM ||
                                                 p->act == VT_MOVE_RETURN,
                                      .is_step = 1,
-                                     .is_follow_up = p->act != VT_MOVE_SEND};
+                                     .is_follow_up = 1};
 
     return vt_cli_send_as(cli, send, p);
 }
@@ -189,12 +194,16 @@ static int step(struct vt_cli *cli, struct journey *j)
 static int print_end(struct vt_cli *cli, const struct journey *j,
                      const char *end)
 {
-    return vt_cli_say(cli,
-                      vt_cli_object(cli, AS_TEXT("chain", j->from),
-                                    AS_TEXT("to_chain", j->to),
-                                    AS_NUMBER("number", j->number),
-                                    AS_TEXT("state", end)),
-                      "{chain} -> {to_chain}, number {number}: {state}\n");
+    const char *via = j->start != NULL ? j->from : NULL;
+
+    return vt_cli_say(
+        cli,
+        vt_cli_object(cli, AS_TEXT("chain", via != NULL ? j->start : j->from),
+                      AS_TEXT("to_chain", j->to), IF_TEXT("via", via),
+                      AS_NUMBER("number", j->number), AS_TEXT("state", end)),
+        via != NULL
+            ? "{chain} -> {to_chain}, number {number} from {via}: {state}\n"
+            : "{chain} -> {to_chain}, number {number}: {state}\n");
 }
 
 static int finish(struct vt_cli *cli, struct journey *j)
@@ -220,7 +229,10 @@ static int finish(struct vt_cli *cli, struct journey *j)
             " --chain %s --to-chain %s`",
             j->number, j->number, j->from, j->to);
     }
-    return code != 0 ? code : print_end(cli, j, end);
+    j->has_arrived = code == 0 && strcmp(end, "arrived") == 0;
+    return code != 0 || (j->is_midway && j->has_arrived)
+               ? code
+               : print_end(cli, j, end);
 }
 
 static int vt_cmd_move_finish(struct vt_cli *cli)
@@ -241,13 +253,25 @@ static int vt_cmd_move_finish(struct vt_cli *cli)
 
 /* ---- move send ----------------------------------------------------------- */
 
+/* Everybody can read the deadline of a later leg in the first one. */
+static int is_own(const struct vt_json *row, const struct journey *j)
+{
+    struct vt_address sender;
+
+    return j->sender == NULL ||
+           (vt_address_parse(vt_json_text_or(row, "sender", ""), &sender,
+                             NULL) == VT_OK &&
+            vt_address_eq(&sender, j->sender));
+}
+
 /* The newest that is what was sent. */
 static int pick_number(const struct vt_json *rows, struct journey *j)
 {
     for (size_t i = vt_json_count(rows); i-- > 0;) {
         const struct vt_json *row = vt_json_item(rows, i);
 
-        if (vt_json_u64_or(row, "until_ms", 0) == j->until_ms) {
+        if (vt_json_u64_or(row, "until_ms", 0) == j->until_ms &&
+            is_own(row, j)) {
             j->number = vt_json_u64_or(row, "number", 0);
             return 1;
         }
@@ -277,41 +301,117 @@ static int find_number(struct vt_cli *cli, struct journey *j)
                              "list it: see `vtchain move list`");
 }
 
-static int leave(struct vt_cli *cli, struct journey *j)
+static int read_order(struct vt_cli *cli, struct vt_tx_move *p)
 {
-    struct vt_tx_move p = {.act = VT_MOVE_SEND, .chain = j->to_id};
     struct vt_tx_move first;
-    int code = vt_cli_address(cli, vt_cli_arg(cli, 0), &p.to);
 
-    if (code == 0) {
-        vt_cli_warn_of_recipient(cli, j->to, &p.to);
-        code = vt_cli_asset_amount(cli, vt_cli_text(cli, "asset"),
-                                   vt_cli_arg(cli, 1), &p.asset, &p.amount);
+    *p = (struct vt_tx_move){.act = VT_MOVE_SEND};
+    if (vt_cli_address(cli, vt_cli_arg(cli, 0), &p->to) != 0 ||
+        vt_cli_asset_amount(cli, vt_cli_text(cli, "asset"), vt_cli_arg(cli, 1),
+                            &p->asset, &p->amount) != 0) {
+        return cli->exit_code;
     }
-    if (code == 0) {
-        j->until_ms =
-            vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_MOVE, &first)
-                ? first.until_ms
-                : (uint64_t)vt_clock_wall_ms() +
-                      vt_cli_u64(cli, "within") / 1000000;
-        p.until_ms = j->until_ms;
-        code = say(cli, j->from, &p);
+    vt_cli_warn_of_recipient(cli, vt_cli_text(cli, "to_chain"), &p->to);
+    p->until_ms =
+        vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_MOVE, &first)
+            ? first.until_ms
+            : (uint64_t)vt_clock_wall_ms() +
+                  vt_cli_u64(cli, "within") / 1000000;
+    return 0;
+}
+
+/* Each leg has the request id on its own chain, so a repeat sends none twice.
+ */
+static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
+                    struct vt_tx_move p, struct journey *j)
+{
+    const struct vt_cli_send send = {.chain = leg->from,
+                                     .kind = VT_TX_MOVE,
+                                     .is_free = leg->is_free,
+                                     .is_step = 1};
+
+    j->from = leg->from;
+    j->to = leg->to;
+    j->until_ms = p.until_ms;
+    if (vt_cli_chain_id(cli, j->from, &j->from_id) != 0 ||
+        vt_cli_chain_id(cli, j->to, &j->to_id) != 0) {
+        return cli->exit_code;
     }
-    return code;
+    p.chain = j->to_id;
+    p.asset = leg->asset;
+    p.to = j->is_midway ? *j->sender : p.to;
+    if (vt_cli_send_as(cli, send, &p) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_cli_flag(cli, "dry_run") || vt_cli_given(cli, "unsigned")) {
+        return 0;
+    }
+    j->is_sent = 1;
+    return find_number(cli, j) != 0 ? cli->exit_code : finish(cli, j);
+}
+
+/* Between the legs, the amount is in the sender's own account. */
+static int find_sender(struct vt_cli *cli, const struct vt_move_legs *legs,
+                       struct vt_address *out)
+{
+    const char *key = vt_cli_text(cli, "key");
+
+    if (vt_cli_given(cli, "unsigned")) {
+        return vt_cli_usage(cli,
+                            "this transfer takes %zu transactions, but "
+                            "--unsigned writes one; send to your own account "
+                            "with --to-chain %s, and on from there",
+                            legs->count, legs->at[0].to);
+    }
+    return vt_cli_signer_address(cli, key, out)
+               ? 0
+               : vt_cli_bad_input(cli,
+                                  "--key '%.60s' names no key that can be "
+                                  "read; see `vtchain key list`",
+                                  key);
+}
+
+/* Tells the user where the amount is after a route has failed. */
+static void explain_stop(struct vt_cli *cli, const struct journey *j)
+{
+    const size_t len = strlen(cli->message);
+
+    (void)snprintf(cli->message + len, sizeof cli->message - len,
+                   ". The route leads through your own account on %s; send "
+                   "the amount on from there",
+                   j->start != NULL ? j->from : j->to);
 }
 
 static int vt_cmd_move_send(struct vt_cli *cli)
 {
+    const char *start = vt_cli_text(cli, "chain");
+    struct vt_move_legs legs = {0};
+    struct vt_address sender;
+    struct vt_tx_move p;
     struct journey j;
     int code = open_journey(cli, &j);
 
-    code = code != 0 ? code : leave(cli, &j);
-    if (code != 0 || vt_cli_flag(cli, "dry_run") ||
-        vt_cli_given(cli, "unsigned")) {
-        return code;
+    if (code != 0 || read_order(cli, &p) != 0 ||
+        vt_cli_move_legs(cli, j.from, j.to, &p.asset, &legs) != 0 ||
+        (legs.count > 1 && find_sender(cli, &legs, &sender) != 0)) {
+        return cli->exit_code;
     }
-    code = find_number(cli, &j);
-    return code != 0 ? code : finish(cli, &j);
+    if (legs.count > 1 && vt_cli_flag(cli, "dry_run")) {
+        vt_cli_note(cli,
+                    "this is the first of %zu transactions; it sends to your "
+                    "own account on %s",
+                    legs.count, legs.at[0].to);
+    }
+    for (size_t i = 0; i < legs.count && (i == 0 || j.has_arrived); i++) {
+        j = (struct journey){.start = i > 0 ? start : NULL,
+                             .sender = legs.count > 1 ? &sender : NULL,
+                             .is_midway = i + 1 < legs.count};
+        code = send_leg(cli, &legs.at[i], p, &j);
+    }
+    if (code != 0 && (j.start != NULL || (j.is_midway && j.is_sent))) {
+        explain_stop(cli, &j);
+    }
+    return code;
 }
 
 /* ---- move list ----------------------------------------------------------- */
@@ -347,7 +447,10 @@ const struct vt_cli_command vt_cli_move_commands[] = {
      .summary = "transfer an amount to an account on another chain",
      .details =
          "The amount is locked on --chain and arrives on --to-chain as an "
-         "asset with the same symbol. Sending it back burns that asset and "
+         "asset labelled SYMBOL@CHAIN. From rule version 3, the way between "
+         "two "
+         "subchains leads through your own account on their parent. "
+         "Sending it back burns that asset and "
          "unlocks the original. The subchain's validators attest each "
          "transfer. A transfer that times out is refunded. The node must run "
          "both chains, and the subchain must be registered (`chain create`).",
@@ -355,7 +458,7 @@ const struct vt_cli_command vt_cli_move_commands[] = {
               ARG("AMOUNT", "in whole units, such as 12.5")},
      .options = {TX_OPTIONS, TO_CHAIN,
                  TEXT("asset", "BVC", "ASSET", VT_COMPLETE_NONE,
-                      "symbol of the token or gas asset, an id, or "
+                      "a label such as BVC or GLD@gold, an id, or "
                       "ISSUER/SYMBOL"),
                  DURATION("within", "1h", "1s..720h",
                           "time after which the transfer is refunded")},

@@ -6,6 +6,7 @@
 #include "modules/bank/bank.h"
 
 #include "modules/moves/moves.h"
+#include "modules/moves/origin.h"
 #include "sim/parts.h"
 
 #include <inttypes.h>
@@ -194,6 +195,54 @@ static void move_out(struct vt_lsim_chain *c)
     move(c, c->parent);
 }
 
+/* Returns NULL if there is no other subchain. */
+static struct vt_lsim_chain *sibling_of(struct vt_lsim_chain *c)
+{
+    return vt_lsim_chain_at(c, c == vt_lsim_chain_at(c, 1) ? 2 : 1);
+}
+
+/* To the other subchain in two legs, as `vtchain move send` does it. */
+static void move_across(struct vt_lsim_chain *c)
+{
+    struct vt_lsim_chain *sibling = sibling_of(c);
+    const enum vt_lsim_actor by = vt_lsim_user(c, "by");
+    struct vt_tx_move p = {.act = VT_MOVE_SEND,
+                           .chain = c->parent->id,
+                           .to = c->actors[by],
+                           .asset = vt_lsim_asset(c, "asset"),
+                           .amount = vt_lsim_amount(c, "amount"),
+                           .until_ms =
+                               vt_lsim_now_ms(c) + vt_lsim_number(c, "ms")};
+    const struct vt_lsim_asset *asset = vt_lsim_find_asset(c, &p.asset);
+
+    if (sibling == NULL || asset == NULL ||
+        vt_lsim_send(c, by, VT_TX_MOVE, &p) != VT_TX_DONE) {
+        return;
+    }
+    claim_all(c, c->parent, 1);
+    p.chain = sibling->id;
+    p.to = vt_lsim_address(c, "to");
+    if (asset->origin != NULL) {
+        p.asset = asset->origin->id;
+    } else {
+        vt_moved_asset(&c->id, &asset->id, &p.asset);
+    }
+    if (vt_lsim_offer(c->parent, by, VT_TX_MOVE, &p) == VT_TX_DONE) {
+        claim_all(c->parent, sibling, 1);
+    }
+}
+
+/* A subchain that knows its parent refuses this. */
+static void move_directly(struct vt_lsim_chain *c)
+{
+    struct vt_hash parent;
+
+    if (sibling_of(c) != NULL &&
+        vt_fact_get(c->store->parent, VT_FACT_PARENT, NULL, &parent)) {
+        move(c, sibling_of(c));
+    }
+}
+
 static void ask_refunds(struct vt_lsim_chain *c)
 {
     vt_lsim_settle(c); /* A move may be on its way into a block. */
@@ -290,6 +339,10 @@ const struct vt_lsim_generator vt_move_generators[] = {
      VT_ON_SUBCHAIN, 0},
     {"move-out", "by:user to:user asset:asset" TERMS, move_out, VT_ON_SUBCHAIN,
      0},
+    {"move-across", "by:user to:user asset:asset" TERMS, move_across,
+     VT_ON_SUBCHAIN, 1},
+    {"move-directly", "by:user to:user asset:asset" TERMS, move_directly,
+     VT_ON_SUBCHAIN, 3},
     {"ask-refunds", "", ask_refunds, VT_ON_SUBCHAIN, 3},
     {"claim-again", "", claim_again, VT_ON_SUBCHAIN, 3},
     {"repeat-moves", "ms:0|3000", repeat_moves, VT_ON_SUBCHAIN, 3},
@@ -374,7 +427,6 @@ static void predict_arrival(struct vt_lsim_chain *c, const struct move *v)
 {
     const struct vt_address escrow = escrow_for(v->asset->chain);
     struct vt_moved_arrived arrived;
-    struct vt_asset asset;
 
     if (c->time_ms > v->until_ms) {
         vt_lsim_violation(c, "late move: it reached %s after its deadline",
@@ -387,13 +439,6 @@ static void predict_arrival(struct vt_lsim_chain *c, const struct move *v)
     vt_moved_arrived_load(c->store, &v->asset->chain->id, v->number, &arrived);
     vt_lsim_add_asset(c, &arrived.asset, v->asset->name, v->asset);
     vt_lsim_book(c, NULL, &v->to, &arrived.asset, v->amount);
-    vt_asset_load(c->store, &arrived.asset, &asset);
-    if (strcmp(asset.symbol, c->assets[0].name) == 0) {
-        vt_lsim_violation(c,
-                          "false symbol: an asset from %s arrived on %s as %s, "
-                          "the symbol of its token",
-                          v->asset->chain->name, c->name, asset.symbol);
-    }
 }
 
 /* The latest time of `other` that has been attested to `c`. */
@@ -481,6 +526,37 @@ static void check_backing(struct vt_lsim_chain *c,
     }
 }
 
+static const struct vt_lsim_asset *original_of(const struct vt_lsim_asset *a)
+{
+    return a->origin == NULL ? a : original_of(a->origin);
+}
+
+/* A chain has each asset under one id, and shows where a foreign one is from.
+ */
+static void check_identity(struct vt_lsim_chain *c,
+                           const struct vt_lsim_asset *a)
+{
+    const struct vt_lsim_asset *original = original_of(a);
+    struct vt_asset_label label;
+    struct vt_asset asset;
+
+    for (const struct vt_lsim_asset *other = c->assets; other < a; other++) {
+        if (original_of(other) == original) {
+            vt_lsim_violation(c, "two identities: %s of %s has two ids on %s",
+                              a->name, original->chain->name, c->name);
+        }
+    }
+    vt_asset_load(c->store, &a->id, &asset);
+    vt_asset_label(c->rules, c->store->parent, &a->id, &asset, &label);
+    if (strchr(label.text, '@') == NULL ||
+        strcmp(label.symbol, c->assets[0].name) == 0 ||
+        (strchr(label.text, '#') == NULL &&
+         strcmp(label.origin_name, original->chain->name) != 0)) {
+        vt_lsim_violation(c, "false symbol: %s of %s appears on %s as %s",
+                          a->name, original->chain->name, c->name, label.text);
+    }
+}
+
 static void check(struct vt_lsim_chain *c)
 {
     const struct model *m = model_of(c);
@@ -503,6 +579,7 @@ static void check(struct vt_lsim_chain *c)
         }
         if (a->origin != NULL) {
             check_backing(c, a);
+            check_identity(c, a);
         }
     }
     for (const struct move *v = m->moves; v < m->moves + m->count; v++) {

@@ -143,7 +143,7 @@ static int report(struct vt_cli *cli, struct vt_cli_key *key,
             s->price = reported.price;
         } else if (s->url != NULL &&
                    vt_feed_fetch(s->url, &s->price, &err) != VT_OK) {
-            code = vt_cli_failed(cli, "%s: %s", s->asset.symbol, err.text);
+            code = vt_cli_failed(cli, "%s: %s", s->asset.label, err.text);
             continue;
         }
         (void)vt_asset_price_encode(

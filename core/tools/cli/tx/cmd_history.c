@@ -40,11 +40,11 @@ static int ask(struct vt_cli *cli, struct vt_json **out)
 static void put_amount(struct vt_table *table, const struct vt_json *row)
 {
     const char *amount = vt_json_text_or(row, "tx.amount", NULL);
-    char text[120] = "";
+    char text[160] = "";
 
     if (amount != NULL) {
-        (void)snprintf(text, sizeof text, "%.80s %.20s", amount,
-                       vt_json_text_or(row, "tx.symbol", ""));
+        (void)snprintf(text, sizeof text, "%.80s %.70s", amount,
+                       vt_json_label(row, "tx.symbol"));
     }
     vt_table_cell(table, text);
 }

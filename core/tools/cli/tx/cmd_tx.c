@@ -214,7 +214,7 @@ const struct vt_cli_command vt_cli_tx_send_commands[] = {
           ARG("AMOUNT", "in whole units, such as 12.5"),
           OPTIONAL_ARG(
               "ASSET",
-              "symbol of the token or gas asset, an id, or ISSUER/SYMBOL; the "
+              "a label such as BVC or GLD@gold, an id, or ISSUER/SYMBOL; the "
               "token by default")},
      .options = {TX_OPTIONS, ACTION_OPTIONS,
                  STRING("memo", "TEXT", "text to attach, at most 256 bytes")},

@@ -9,6 +9,7 @@
 #include "base/alloc.h"
 #include "base/status.h"
 #include "chain/attest.h"
+#include "chain/facts.h"
 #include "modules/moves/moves.h"
 
 #include <inttypes.h>
@@ -141,6 +142,32 @@ static void notice_starts(struct lsim_chain *c)
     }
 }
 
+struct fact_target {
+    struct lsim_chain *chain;
+    uint32_t slot;
+};
+
+static void note_fact(const void *ctx, const struct vt_buf *payload)
+{
+    const struct fact_target *to = ctx;
+    struct note note = {.chain = to->chain->index, .slot = to->slot};
+
+    note.len = payload->len;
+    (void)vt_buf_put(&to->chain->world->notes, &note, sizeof note);
+    (void)vt_buf_put(&to->chain->world->notes, payload->data, payload->len);
+}
+
+static void tell_facts(struct lsim_chain *to, const struct sim_node *node,
+                       const struct vt_block *block)
+{
+    const struct fact_target target = {to, node->index};
+    const struct vt_fact_listener listener = {
+        &to->shown.id, to->index > 0 ? &to->world->chains[0].shown.id : NULL,
+        note_fact, &target};
+
+    vt_tell_facts(node->chain, block, &listener);
+}
+
 static void pass_anchors_down(struct lsim_chain *to,
                               const struct sim_node *node,
                               const struct vt_block *block)
@@ -169,6 +196,7 @@ static void on_event(void *ctx, struct sim_node *node,
     if (event->type == VT_CHAIN_FINAL) {
         for (uint32_t i = 0; i < w->chain_count; i++) {
             if (vt_block_asks_vouch(event->block, &w->chains[i].shown.id)) {
+                tell_facts(&w->chains[i], node, event->block);
                 attest(&w->chains[i], node, vt_attest_state);
             }
             if (c->index == 0 && i > 0) {

@@ -111,6 +111,8 @@ def history_rows(final: Row, assets: list[Row],
     local = {p["to"][3:-6]: p["to"] for p in postings}
     subjects = {local[s[3:-6]] if s and s.startswith("vs1") else s
                 for s in subjects}
+    if tx["kind"] == "move" and tx["act"] == "claim":
+        subjects |= {p["asset"] for p in postings if p["tx"] == tx["id"]}
     if tx["kind"] == "asset_register":
         subjects |= {a["id"] for a in assets if a["symbol"] == tx["symbol"]}
     return [{**place(final), "subject": subject}

@@ -164,6 +164,11 @@ voucher=$(vtchain account show "$bob" --chain branch --json |
     jq -r '.balances[] | select(.symbol == "BVC").asset')
 expect 0 vtchain move send "$alice" 2 --chain branch --to-chain main --asset "$voucher" \
     --key bob
+expect 0 vtchain asset register BVC --chain branch --key bob
+expect 0 vtchain asset issue "$bob" 4 "$bob/BVC" --chain branch --key bob
+expect 0 vtchain move send "$alice" 4 --chain branch --to-chain main --asset "$bob/BVC" \
+    --key bob
+branch_id=$(vtchain chain status branch --json | jq -r .chain_id)
 
 # Both are killed under load.
 load "$bob" alice &
@@ -204,6 +209,9 @@ first=$(jq -sr '.[0] | "\(.height).\(.index + 1)"' timers.json)
 same "$(timers 2 -H "Last-Event-ID: $first" | jq -sc 'map(.timer)')" '[2,3]' \
     "the timers after $first"
 both "SELECT supply FROM assets WHERE symbol = 'GOLD'" "$largest"
+both "SELECT count(*) FROM assets WHERE symbol = 'BVC'" 1
+both "SELECT substr(label, 1, 11), origin_name, origin_chain FROM asset_labels
+      JOIN assets ON id = asset WHERE symbol = label" "BVC@branch#|branch|$branch_id"
 both "SELECT count(*) FROM balances WHERE address = '$payee'" 1
 both "SELECT count(*) FROM history WHERE subject = '$payee'" 1
 both "SELECT origin, CAST(round(amount) AS INTEGER) FROM account_entries

@@ -8,6 +8,7 @@
 #include "base/utc.h"
 #include "base/utf8.h"
 #include "cli/fetch.h"
+#include "cli/table.h"
 #include "modules/bank/bank.h"
 
 #include <errno.h>
@@ -28,11 +29,10 @@ static void put_time(struct vt_export *e, const struct vt_json *object)
 static void put_funds(struct vt_export *e, const char *amount,
                       const struct vt_json *holder)
 {
-    const char *symbol =
-        vt_json_text_or(holder, "symbol",
-                        vt_json_at(holder, "value") == NULL
-                            ? ""
-                            : vt_json_text_or(e->status, "token.symbol", ""));
+    const char *symbol = vt_json_at(holder, "symbol") == NULL &&
+                                 vt_json_at(holder, "value") != NULL
+                             ? vt_json_text_or(e->status, "token.symbol", "")
+                             : vt_json_label(holder, "symbol");
     struct vt_hash asset;
     const int is_issued =
         vt_json_get_hash(holder, "asset", &asset, NULL) == VT_OK &&

@@ -128,7 +128,8 @@ static int is_other_unit(const struct vt_import *im, const struct column *c,
     const char *cell = vt_csv_cell(row->record, c->index);
     const int is_unit = vt_phrase_has("unit units scale 单位", c->title.text);
 
-    if (cell[0] == '\0' || strcasecmp(cell, row->asset->asset.symbol) == 0) {
+    if (cell[0] == '\0' || strcasecmp(cell, row->asset->asset.symbol) == 0 ||
+        strcmp(cell, row->asset->asset.label) == 0) {
         return 0;
     }
     return (vt_phrase_has(assets, c->title.text) && !c->is_label) ||

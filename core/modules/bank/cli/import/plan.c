@@ -153,7 +153,7 @@ static void report_shortage(struct vt_import *im,
     vt_import_problem(im, first, VT_FIELD_AMOUNT,
                       "the funds end at this row: the import needs %s %s%s, "
                       "and the account has %s; add funds or remove rows",
-                      need, a->asset.symbol, a == im->gas ? " with fees" : "",
+                      need, a->asset.label, a == im->gas ? " with fees" : "",
                       have);
 }
 

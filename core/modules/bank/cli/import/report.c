@@ -53,7 +53,7 @@ static void put_totals(const struct vt_import *im, struct vt_json_maker *m,
         }
         vt_json_open_object(m, NULL);
         vt_json_put_hash(m, "asset", &a->asset.id);
-        vt_json_put_text(m, "symbol", a->asset.symbol);
+        vt_cli_put_symbol(m, &a->asset);
         vt_json_put_u64(m, "rows", a->rows);
         vt_json_put_amount(m, "total", a->total, decimals);
         vt_json_put_amount(m, "due", a->due, decimals);

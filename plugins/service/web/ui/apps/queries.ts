@@ -11,8 +11,8 @@ const PROOF_TRIES = 120;
 const PROOF_RETRY_MS = 250;
 
 export async function describeAsset(client: Client, asset: string) {
-  const { id, symbol, decimals } = await client.call('asset.get', { asset });
-  return { id, symbol, decimals: Number(decimals) };
+  const { id, symbol, label, decimals } = await client.call('asset.get', { asset });
+  return { id, symbol, label: label ?? symbol, decimals: Number(decimals) };
 }
 
 /** Returns what `units` of `asset` cost at the exchange now, in smallest units of `payWith`. */

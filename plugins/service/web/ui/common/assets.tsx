@@ -7,7 +7,13 @@ import { useQuery } from './query.js';
 import { t } from './strings.js';
 import { Amount, formatNumber, Hash, Links, UserText } from './values.js';
 
+/** What people see in place of a symbol. It names the chain that a foreign asset comes from. */
+export function labelOf({ label, symbol }: { label?: string; symbol?: string }): string {
+  return label ?? symbol ?? '';
+}
+
 export interface AssetInfo {
+  /** The label, if the asset has one. */
   symbol: string;
   decimals: number;
 }
@@ -20,7 +26,7 @@ export function assetInfo(chain: string, asset: string): Promise<AssetInfo> {
   const key = `${chain}/${asset}`;
   if (!known.has(key)) {
     const info = client(chain).call('asset.get', { asset })
-      .then((found) => ({ symbol: found.symbol ?? '', decimals: Number(found.decimals) }));
+      .then((found) => ({ symbol: labelOf(found), decimals: Number(found.decimals) }));
     known.set(key, info);
     info.catch(() => known.delete(key));
   }

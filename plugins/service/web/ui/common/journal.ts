@@ -141,7 +141,8 @@ export function referenceOf(entry: StatementEntry): string | undefined {
 /** The file of `vtchain account statement --format csv`. */
 export function statementCsv(selection: Selection, data: StatementData): string {
   const { from_ms, to_ms } = periodOf(selection);
-  const common = [plainCell(data.address), plainCell(data.asset), textCell(data.symbol)];
+  const label = data.label ?? data.symbol;
+  const common = [plainCell(data.address), plainCell(data.asset), textCell(label)];
   const balanceRow = (which: 'opening' | 'closing', ms?: number, note = '') => [
     ms === undefined ? '' : utcCell(ms), '', which, '', textCell(note),
     '', '', plainCell(data[which]), '', ...common,

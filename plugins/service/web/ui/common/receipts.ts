@@ -85,6 +85,7 @@ const chinese: Record<Code, string> = {
   bad_proof: '证明对该转账无效',
   move_over: '转账已完成或已退回',
   move_late: '转账已超时，可以退回',
+  move_route: '子链只能将资产转给父链，或退回其来源链',
   move_early: '转账尚未超时',
   no_contract: '该地址没有合约',
   no_machine: '此链没有可运行该代码的虚拟机',

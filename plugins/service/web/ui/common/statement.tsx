@@ -3,6 +3,7 @@
 import { GAS, TOKEN } from '@vtchain/client';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { labelOf } from './assets.js';
 import { Button, Card, Field } from './controls.js';
 import { heldOf, holdText } from './holds.js';
 import {
@@ -62,7 +63,8 @@ function Entries(props: Renderers & { entries: readonly StatementEntry[]; isPape
 }
 
 function Balances({ data }: { data: StatementData }) {
-  const { opening, closing, symbol } = data;
+  const { opening, closing } = data;
+  const symbol = labelOf(data);
   const gap = gapOf(data);
   const held = heldOf(data.holds, data.asset);
   return (
@@ -83,8 +85,9 @@ function Balances({ data }: { data: StatementData }) {
 }
 
 /** Anybody can register any symbol, so an issued asset is named with its id. */
-function assetLabel({ asset, symbol = '' }: { asset: string; symbol?: string }, digits: number) {
-  return asset === TOKEN || asset === GAS ? symbol : `${symbol} (${asset.slice(0, digits)})`;
+function assetLabel(named: { asset: string; symbol?: string; label?: string }, digits: number) {
+  const [{ asset }, label] = [named, labelOf(named)];
+  return asset === TOKEN || asset === GAS ? label : `${label} (${asset.slice(0, digits)})`;
 }
 
 /** It is invisible on the screen. While it exists, the browser prints nothing else. */

@@ -2,7 +2,7 @@
 import { formatAddress, InputError, parseAddress } from '@vtchain/client';
 import {
   Address, Amount, AssetName, Card, client, ErrorNotice, Facts, formatNumber, Hash, Heading,
-  HoldList, holdText, href, Loaded, loadHolds, Notice, Table, useRoute, UserText,
+  HoldList, holdText, href, labelOf, Loaded, loadHolds, Notice, Table, useRoute, UserText,
 } from '../common/index.js';
 import { Statement } from '../common/statement.js';
 import { orNull, PAGE_SIZE, useLive } from './data.js';
@@ -79,9 +79,9 @@ export function Balances({ chain, address }: AccountProps) {
         <>
           <div class={verdict.state === 'false' ? 'balances false' : 'balances'}>
             <Facts items={[
-              ...balances.map(({ asset, amount, symbol }) => [
-                <AssetName chain={chain} asset={asset} />,
-                <Amount value={amount} symbol={symbol} />,
+              ...balances.map((balance) => [
+                <AssetName chain={chain} asset={balance.asset} />,
+                <Amount value={balance.amount} symbol={labelOf(balance)} />,
               ] as const),
               balances.length === 0 && [t('assets'), <span class="muted">{t('none')}</span>],
               [t('nonce'), formatNumber(nonce)],

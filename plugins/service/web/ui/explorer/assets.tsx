@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { GAS, TOKEN, type ApiAssetGetResult } from '@vtchain/client';
 import {
-  Address, Amount, Badge, Card, client, Facts, Hash, Heading, href, Loaded, locale, UserText,
+  Address, Amount, Badge, Card, client, Facts, Hash, Heading, href, labelOf, Loaded, locale,
+  useAsset, UserText,
 } from '../common/index.js';
 import { useIndex, useLive } from './data.js';
 import {
@@ -23,6 +24,12 @@ function NativeSupply({ chain, id }: ChainProps & { id: string }) {
   return data ? <Amount value={data.supply} /> : null;
 }
 
+/** The index has only the symbol, so the node is asked for the label. */
+function AssetLink({ chain, id, symbol }: ChainProps & { id: string; symbol: string }) {
+  const text = useAsset(chain, id)?.symbol ?? symbol;
+  return <a href={href([chain, 'asset', id])}><strong><UserText text={text} /></strong></a>;
+}
+
 export function Assets({ chain }: ChainProps) {
   const query = useIndex(chain, 'assets', { from: useFrom() });
   return (
@@ -31,7 +38,7 @@ export function Assets({ chain }: ChainProps) {
       <Card flush>
         <PagedTable label={t('assets')} query={query} columns={[
           { title: t('symbol'), cell: ({ id, symbol }) => <>
-            <a href={href([chain, 'asset', id])}><strong><UserText text={symbol} /></strong></a>
+            <AssetLink chain={chain} id={id} symbol={symbol} />
             {' '}<NativeBadge id={id} />
           </> },
           { title: t('name'), cell: ({ name }) => <UserText text={name} /> },
@@ -56,17 +63,20 @@ export function Asset({ chain, id, tab }: ViewProps) {
   }, id);
   return (
     <>
-      <Heading title={`${t('asset')} ${query.data?.answer.symbol ?? ''}`}
+      <Heading title={`${t('asset')} ${labelOf(query.data?.answer ?? {})}`}
         subtitle={<Hash value={id} full />}><NativeBadge id={id} /></Heading>
       <Loaded query={query}>{({ answer, verdict }) => (
         <>
           <Card title={t('details')} actions={<ProofMark chain={chain} verdict={verdict} />}>
             <Facts items={[
               !!answer.name && [t('name'), <UserText text={answer.name} />],
+              !!answer.origin_chain && [t('originChain'), <>
+                <UserText text={answer.origin_name} /> <Hash value={answer.origin_chain} />
+              </>],
               !!answer.issuer && [t('issuer'), <Address value={answer.issuer} full />],
-              [t('supply'), <Amount value={answer.supply} symbol={answer.symbol} />],
+              [t('supply'), <Amount value={answer.supply} symbol={labelOf(answer)} />],
               [t('supplyMax'), answer.supply_max === '0' ? t('unlimited')
-                : <Amount value={answer.supply_max} symbol={answer.symbol} />],
+                : <Amount value={answer.supply_max} symbol={labelOf(answer)} />],
               [t('decimals'), answer.decimals],
             ]} />
             {verdict && <ProofNote verdict={verdict} />}

@@ -12,7 +12,8 @@ const COLUMNS = [
 type Fields = Partial<Record<string, string>>;
 
 function actionCells(action: Fields, costs: { fee?: string; burned?: string }): string[] {
-  const { to, contract, amount, asset, symbol, memo, memo_hex, input = '' } = action;
+  const { to, contract, amount, asset, memo, memo_hex, input = '' } = action;
+  const symbol = action.label ?? action.symbol;
   const [, method, args] = /^\s*\[\s*"(\w+)"\s*,?\s*(.*)$/s.exec(input) ?? [];
   return [
     ...[to ?? contract, amount].map(plainCell),

@@ -9,7 +9,7 @@ import {
 import { checkProof, messageOf } from '@vtchain/client/errors';
 import type { Keys } from '@vtchain/client/generated/records';
 import {
-  anchorOf, assetInfo, client, decodeAction, type AnyAction, type AssetInfo,
+  anchorOf, assetInfo, client, decodeAction, labelOf, type AnyAction, type AssetInfo,
 } from '../common/index.js';
 import { orNull } from './data.js';
 import { t, type Key } from './strings.js';
@@ -63,6 +63,12 @@ export async function provenEntry<N extends keyof Keys>(
   return { value: verifyEntry(name, key, proof, stateRoot, prefix), height };
 }
 
+/** The part of a label that an asset's entry proves. */
+function symbolIn(label = '', proven: string): string {
+  const [symbol] = label.split(/[@#]/);
+  return label === proven || symbol === proven.replace(/[@#/ ]/g, '?') ? proven : label;
+}
+
 /** A false number of decimal places would make a proven amount look like another. */
 async function provenAsset(chain: string, id: string, options: CallOptions): Promise<AssetInfo> {
   const { light, parameters } = await anchorOf(chain);
@@ -77,7 +83,7 @@ async function provenAsset(chain: string, id: string, options: CallOptions): Pro
 
 async function checkBalance(chain: string, claim: ApiBalance, units: bigint, options: CallOptions) {
   const { symbol, decimals } = await provenAsset(chain, claim.asset, options);
-  checkEqual('balance', `${claim.amount} ${claim.symbol}`,
+  checkEqual('balance', `${claim.amount} ${symbolIn(labelOf(claim), symbol)}`,
     `${formatAmount(units, decimals)} ${symbol}`);
 }
 
@@ -144,7 +150,8 @@ export async function checkAsset(
     supply_max: formatAmount(value.supply_max, value.decimals),
   };
   const proven = { ...value, ...amounts };
-  for (const name of ['symbol', 'decimals', 'issuer', 'supply'] as const) {
+  checkEqual('symbol', symbolIn(labelOf(answer), String(value.symbol)), value.symbol);
+  for (const name of ['decimals', 'issuer', 'supply'] as const) {
     checkEqual(name, answer[name], proven[name]);
   }
   checkEqual('supplyMax', answer.supply_max, proven.supply_max);
@@ -171,7 +178,7 @@ export async function checkTransaction(
     const shown = await orNull(assetInfo(chain, id));
     if (!shown) continue;
     const proven = await provenAsset(chain, id, options);
-    checkEqual('symbol', shown.symbol, proven.symbol);
+    checkEqual('symbol', symbolIn(shown.symbol, proven.symbol), proven.symbol);
     checkEqual('decimals', shown.decimals, proven.decimals);
   }
   if (!receipt) throw new UnavailableError('the next block will prove the receipt');

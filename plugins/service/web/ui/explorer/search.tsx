@@ -2,8 +2,8 @@
 import { AccessError, parseAddress, RpcError, type ApiChainSummary } from '@vtchain/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import {
-  Card, client, Hash, Heading, href, Icon, Loaded, navigate, Notice, Table, useQuery, useRoute,
-  UserText,
+  assetInfo, Card, client, Hash, Heading, href, Icon, Loaded, navigate, Notice, Table, useQuery,
+  useRoute, UserText,
 } from '../common/index.js';
 import { askIndex, hasIndex } from './data.js';
 import { chains } from './live.js';
@@ -92,11 +92,12 @@ async function byName({ name: chain }: ApiChainSummary, text: string, signal: Ab
   const pages = await Promise.all(['symbol', 'name'].map((field) =>
     askIndex(chain, 'assets', { [field]: text, count: ASSETS_MAX }, signal)));
   const assets = new Map(pages.flatMap(({ items }) => items).map((asset) => [asset.id, asset]));
-  return matches.concat([...assets.values()].map(({ id, symbol, name }) => ({
-    kind: 'asset',
-    text: name && name !== symbol ? `${symbol} ${name}` : symbol,
-    path: [chain, 'asset', id],
-  })));
+  const found = [...assets.values()].map(async ({ id, symbol, name }): Promise<Match> => {
+    const label = (await attempt(assetInfo(chain, id)))?.symbol ?? symbol;
+    const text = name && name !== label ? `${label} ${name}` : label;
+    return { kind: 'asset', text, path: [chain, 'asset', id] };
+  });
+  return matches.concat(await Promise.all(found));
 }
 
 /** Heights and addresses exist on every chain, so they are looked up on the present one. */

@@ -166,6 +166,7 @@ export const t = catalogue({
   ],
   symbol: ['Symbol', '符号'],
   issuer: ['Issuer', '发行方'],
+  originChain: ['From chain', '来源链'],
   supply: ['Supply', '发行量'],
   supplyMax: ['Supply limit', '发行上限'],
   unlimited: ['No limit', '无上限'],

@@ -4,7 +4,7 @@ import { kinds } from '@vtchain/client/generated/records';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import {
   Address, Amount, Button, Card, ErrorNotice, formatNumber, Heading, href, kindLabel, kindTitle,
-  navigate, Notice, saveFile, Table, Time, useRoute, UserText, useTask, type Column,
+  labelOf, navigate, Notice, saveFile, Table, Time, useRoute, UserText, useTask, type Column,
 } from '../common/index.js';
 import { historyCsv } from './csv.js';
 import { history, useIndex, usePage, type TransactionRow } from './data.js';
@@ -19,7 +19,8 @@ const NOTE_SHOWN = 40;
 
 /** The fields that many kinds share. A kind that has none of them shows just its title. */
 export type Summary = Partial<Record<
-  'act' | 'to' | 'contract' | 'asset' | 'amount' | 'symbol' | 'memo' | 'note' | 'name', string
+  'act' | 'to' | 'contract' | 'asset' | 'amount' | 'symbol' | 'label' | 'memo' | 'note' | 'name',
+  string
 >>;
 
 export function Transactions({ chain }: ChainProps) {
@@ -65,9 +66,9 @@ function Recipient({ chain, tx }: ChainProps & { tx: ApiTransaction }) {
 }
 
 function Sum({ chain, tx }: ChainProps & { tx: ApiTransaction }) {
-  const { amount, symbol, asset } = tx as Summary;
+  const { amount, asset } = tx as Summary;
   if (!amount || amount === '0') return null;
-  const sum = <Amount value={amount} symbol={symbol} />;
+  const sum = <Amount value={amount} symbol={labelOf(tx as Summary)} />;
   // Anybody can give an asset the token's symbol, so an issued asset is a link and looks like one.
   const isIssued = asset !== undefined && asset !== TOKEN && asset !== GAS;
   return isIssued ? <a href={href([chain, 'asset', asset])} title={asset}>{sum}</a> : sum;

@@ -343,8 +343,9 @@ genesis_time = ${Date.now()}\nblock_interval = 100ms\n[economy]\ntoken = GLD\nto
   await go(page, 'Overview');
   await page
     .getByRole('list', { name: 'Assets on vault' })
-    .getByRole('link', { name: /BVC.* 26$/ })
+    .getByRole('link', { name: /^BVC@main.* 26$/ })
     .waitFor();
+  await screenshots(page, 'wallet-foreign-asset');
 
   await go(page, 'Staking');
   await page.getByText('main does not elect its validators').waitFor();

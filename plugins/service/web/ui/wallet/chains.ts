@@ -10,7 +10,7 @@ import {
   type ApiChainSummary,
   type Prefix,
 } from '@vtchain/client';
-import { assetInfo, client, Store } from '../common/index.js';
+import { assetInfo, client, labelOf, Store } from '../common/index.js';
 
 const REFRESH_MS = 3000;
 const BALANCE_PAGES_MAX = 16;
@@ -50,13 +50,13 @@ export function addressOn(chain: Chain, address: string): string {
   return formatAddress(parseAddress(address), prefixOf(chain));
 }
 
-/** The token and the gas asset, and then all other assets that the account holds. */
+/** The token and the gas asset, and then all other assets that the account holds, by label. */
 export async function loadBalances(chain: string, address: string): Promise<ApiBalance[]> {
   const balances: ApiBalance[] = [];
   let after: string | undefined;
   for (let pages = 0; pages === 0 || (after && pages < BALANCE_PAGES_MAX); pages++) {
     const page = await client(chain).call('account.get', { address, after, count: 1000 });
-    balances.push(...page.balances);
+    balances.push(...page.balances.map((balance) => ({ ...balance, symbol: labelOf(balance) })));
     after = page.next ?? undefined;
   }
   // The node leaves out what is zero.

@@ -7,6 +7,7 @@ import {
   Badge,
   Button,
   Card,
+  labelOf,
   Notice,
   Table,
   useQuery,
@@ -124,7 +125,7 @@ export function MoveList({ links, address }: { links: [Chain, Chain][]; address:
           { title: t('to'), cell: ({ to }) => <Party address={to} /> },
           {
             title: t('amount'),
-            cell: (move) => <Amount value={move.amount} symbol={move.symbol} />,
+            cell: (move) => <Amount value={move.amount} symbol={labelOf(move)} />,
             isNumeric: true,
           },
           { title: t('status'), cell: state, isNumeric: true },

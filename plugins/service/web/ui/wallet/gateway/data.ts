@@ -92,12 +92,15 @@ export async function loadChoices(chain: Chain, address: string, ...others: stri
   ]);
   const known = new Map(infos);
   for (const m of markets) {
-    known.set(m.base, { symbol: m.base_symbol ?? '', decimals: Number(m.base_decimals) });
-    known.set(m.quote, { symbol: m.quote_symbol ?? '', decimals: Number(m.quote_decimals) });
+    const base = m.base_label ?? m.base_symbol ?? '';
+    known.set(m.base, { symbol: base, decimals: Number(m.base_decimals) });
+    const quote = m.quote_label ?? m.quote_symbol ?? '';
+    known.set(m.quote, { symbol: quote, decimals: Number(m.quote_decimals) });
   }
   const held = new Map(balances.map(({ asset, amount }) => [asset, amount]));
   const list = (asset: string, symbol = ''): Listed => {
-    const label = unique.has(asset) ? symbol : `${symbol} (${asset.slice(0, 8)}…)`;
+    const isUnique = unique.has(asset) || /[@#]/.test(symbol);
+    const label = isUnique ? symbol : `${symbol} (${asset.slice(0, 8)}…)`;
     return { asset, label, symbol, balance: held.get(asset) ?? '0' };
   };
   const choices = [...known].map(([id, info]): Choice => ({ ...list(id, info.symbol), ...info }));

@@ -14,6 +14,7 @@ import {
   Hash,
   Heading,
   href,
+  labelOf,
   Loaded,
   Table,
   Time,
@@ -92,7 +93,7 @@ function InvoiceList(props: PageProps & { onLink: (reference: string) => void })
   const next = page.data?.next;
   const amount = (invoice: ApiInvoice) => (
     <>
-      <Amount value={invoice.amount} symbol={invoice.symbol} />
+      <Amount value={invoice.amount} symbol={labelOf(invoice)} />
       <AssetId chain={chain} asset={invoice.asset} />
     </>
   );

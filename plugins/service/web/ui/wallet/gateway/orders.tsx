@@ -18,15 +18,15 @@ export function OrdersPage({ chain, account: { address: owner }, ask }: PageProp
       <div class="muted small">{t('number', { number: id })}</div>
     </>
   );
-  const left = ({ quantity, base, base_symbol }: ApiOpenOrder) => (
+  const left = ({ quantity, base, base_label, base_symbol }: ApiOpenOrder) => (
     <>
-      <Amount value={quantity} symbol={base_symbol} />
+      <Amount value={quantity} symbol={base_label ?? base_symbol} />
       <AssetId chain={chain} asset={base} />
     </>
   );
   const price = (order: ApiOpenOrder) => (
     <>
-      <Amount value={order.price} symbol={order.quote_symbol} />
+      <Amount value={order.price} symbol={order.quote_label ?? order.quote_symbol} />
       <AssetId chain={chain} asset={order.quote} />
       {order.type === 'pegged' && (
         <div class="muted small">{t('pegged', { spread: Number(order.spread) / 100 })}</div>

@@ -11,6 +11,7 @@ import {
   Facts,
   Field,
   Heading,
+  labelOf,
   Loaded,
   Notice,
   Time,
@@ -75,7 +76,7 @@ function Terms({ chain, merchant, invoice }: PageProps & Named & { invoice: ApiI
     <>
       <div class="row between">
         <p class="total">
-          <Amount value={invoice.amount} symbol={invoice.symbol} />
+          <Amount value={invoice.amount} symbol={labelOf(invoice)} />
           <AssetId chain={chain} asset={invoice.asset} />
         </p>
         <InvoiceState state={state} />

@@ -61,7 +61,8 @@ function QuoteFacts(props: { quote: Quote; wanted: Choice; spent: Choice; units:
   const money = (value: string) => <Amount value={value} symbol={spent.symbol} />;
   const rate = ratioOf(quote.cost!, formatAmount(units, wanted.decimals));
   const [first, second] = quote.legs ?? [];
-  const between = first?.side === 'buy' ? first.base_symbol : first?.quote_symbol;
+  const via = first?.side === 'buy' ? 'base' : 'quote';
+  const between = first?.[`${via}_label`] ?? first?.[`${via}_symbol`];
   return (
     <div class="quote">
       <Facts

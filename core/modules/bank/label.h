@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * label.h - how every output names an asset. docs/accounts.md has the forms.
+ *
+ * Labels are no part of consensus. Arguments are borrowed, and nothing fails:
+ * with less knowledge, a label shows more of the ids. Thread: any.
+ */
+#ifndef VT_MODULES_BANK_LABEL_H
+#define VT_MODULES_BANK_LABEL_H
+
+#include "ledger/describe.h"
+#include "ledger/ledger.h"
+#include "modules/bank/schema.h"
+#include "wire/names.h"
+
+/* Too many for anybody to search for an asset with the same ones. */
+#define VT_LABEL_ID_DIGITS 16
+/* SYMBOL@CHAIN#DIGITS */
+#define VT_LABEL_SIZE                                                          \
+    (VT_SYMBOL_MAX + VT_CHAIN_NAME_MAX + VT_LABEL_ID_DIGITS + 3)
+
+struct vt_asset_label {
+    char text[VT_LABEL_SIZE];
+    /* The asset's own symbol, or `text` if that could pass for another asset.
+     */
+    char symbol[VT_LABEL_SIZE];
+    /* The rest is only for an asset of another chain, and needs the state. */
+    int has_origin;
+    struct vt_hash origin_chain;             /* that issues it */
+    char origin_name[VT_CHAIN_NAME_MAX + 1]; /* empty if it is not known */
+    /* The chain that has locked it for this one, and its id there. */
+    struct vt_hash source_chain, source_asset;
+};
+
+/* `state` may be NULL. A caller that lacks the asset's entry gives one with
+ * only the symbol. */
+void vt_asset_label(const struct vt_rules *rules, const struct vt_state *state,
+                    const struct vt_hash *id, const struct vt_asset *asset,
+                    struct vt_asset_label *out);
+
+/* Adds `key`, which ends in "symbol". With the same prefix it adds `label` if
+ * that is not the asset's own symbol, and `origin_chain` if it is foreign. */
+void vt_describe_asset_symbol(const struct vt_describe *d, const char *key,
+                              const struct vt_hash *id,
+                              const struct vt_asset *asset);
+/* The JSON formats of a symbol that a record has copied from the asset. */
+void vt_describe_symbol(const struct vt_describe *d, const char *key,
+                        const char *symbol, struct vt_hash id);
+#define vt_describe_base_symbol vt_describe_symbol
+#define vt_describe_quote_symbol vt_describe_symbol
+
+#endif

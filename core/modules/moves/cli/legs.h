@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * legs.h - splits a cross-chain transfer into the legs that the rules allow.
+ * Arguments are borrowed. Thread: main.
+ */
+#ifndef VT_MODULES_MOVES_CLI_LEGS_H
+#define VT_MODULES_MOVES_CLI_LEGS_H
+
+#include "cli/cli.h"
+#include "wire/names.h"
+#include "wire/tx.h"
+
+#define VT_MOVE_LEGS_MAX 8u
+
+struct vt_move_leg {
+    char from[VT_CHAIN_NAME_MAX + 1], to[VT_CHAIN_NAME_MAX + 1];
+    struct vt_hash asset; /* its id on `from` */
+    int is_free;          /* the leg before it has earned it a free send */
+};
+
+struct vt_move_legs {
+    struct vt_move_leg at[VT_MOVE_LEGS_MAX];
+    size_t count;
+};
+
+/* Between chains of older rules there is one leg. Returns 0 or an exit code. */
+int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
+                     const struct vt_hash *asset, struct vt_move_legs *out);
+
+#endif
