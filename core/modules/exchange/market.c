@@ -158,9 +158,13 @@ uint32_t vt_market_set_execute(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_motion motion = {0}; /* The proposal keeps the votes. */
     struct vt_market market;
     const uint32_t code = check_set(x, tx, p, &market);
+    const int acts_alone = code == VT_TX_DONE && is_issuer(x, tx, &p->base);
 
-    if (code == VT_TX_DONE &&
-        (is_issuer(x, tx, &p->base) || vt_motion_approve(x, tx, &motion))) {
+    if (acts_alone) {
+        vt_motion_overrule(x, tx);
+    }
+    if (acts_alone ||
+        (code == VT_TX_DONE && vt_motion_approve(x, tx, &motion))) {
         vt_market_keep(x, &market);
         vt_market_terms_save(x->store, &p->base, &p->quote,
                              &(struct vt_market_terms){p->tick, p->minimum});

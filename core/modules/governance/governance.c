@@ -5,7 +5,7 @@
 #include "modules/governance/governance.h"
 
 #include "base/bytes.h"
-#include "ledger/module.h"
+#include "modules/governance/internal.h"
 #include "modules/governance/voting.h"
 
 #include <string.h>
@@ -68,12 +68,11 @@ int vt_motion_approve_on(struct vt_exec *x, const struct vt_tx *tx,
            vt_approvals_needed(x->rules, now);
 }
 
-int vt_motion_approve(struct vt_exec *x, const struct vt_tx *tx,
-                      struct vt_motion *motion)
+/* Joins the payload's hashes and addresses in *out. */
+static struct vt_view topic_of(const struct vt_tx *tx, union vt_any_record *out)
 {
     const struct vt_record_type *type = vt_tx_type_find(tx->kind)->record;
     union vt_any_record payload;
-    uint8_t topic[sizeof payload];
     size_t len = 0;
 
     (void)vt_record_decode(type, tx->payload, &payload);
@@ -82,11 +81,29 @@ int vt_motion_approve(struct vt_exec *x, const struct vt_tx *tx,
 
         if (field->layout == VT_LAYOUT_FIXED &&
             vt_field_is_present(type, field, &payload)) {
-            memcpy(topic + len, payload.bytes + field->offset, field->size);
+            memcpy(out->bytes + len, payload.bytes + field->offset,
+                   field->size);
             len += field->size;
         }
     }
-    return vt_motion_approve_on(x, tx, vt_view_of(topic, len), motion);
+    return vt_view_of(out->bytes, len);
+}
+
+int vt_motion_approve(struct vt_exec *x, const struct vt_tx *tx,
+                      struct vt_motion *motion)
+{
+    union vt_any_record topic;
+
+    return vt_motion_approve_on(x, tx, topic_of(tx, &topic), motion);
+}
+
+void vt_motion_overrule(struct vt_exec *x, const struct vt_tx *tx)
+{
+    union vt_any_record topic;
+    const struct vt_hash subject =
+        vt_voting_subject(tx->kind, topic_of(tx, &topic));
+
+    vt_last_decision_delete(x->store, &subject);
 }
 
 void vt_tx_switch_member(const struct vt_tx_switch *p, uint32_t i,

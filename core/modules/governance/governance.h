@@ -35,6 +35,10 @@ int vt_motion_approve(struct vt_exec *x, const struct vt_tx *tx,
 /* The same for the subject that consists of the kind and `topic`. */
 int vt_motion_approve_on(struct vt_exec *x, const struct vt_tx *tx,
                          struct vt_view topic, struct vt_motion *motion);
+/* Call this when somebody else decides the subject of vt_motion_approve with
+ * `tx`. The governors' last decision is then no longer in force, so approving
+ * it again is not a late vote. */
+void vt_motion_overrule(struct vt_exec *x, const struct vt_tx *tx);
 uint32_t vt_switch_count_bits(const uint8_t bits[VT_SWITCH_BITS]);
 
 static inline int vt_switch_bit(const uint8_t *bits, uint32_t i)

@@ -5,7 +5,9 @@
  */
 #include "base/bytes.h"
 #include "base/rng.h"
+#include "base/status.h"
 #include "ledger/rules.h"
+#include "ledger/rules_change.h"
 #include "modules/bank/bank.h"
 #include "modules/contracts/contracts.h"
 #include "modules/exchange/tests/harness.h"
@@ -411,6 +413,54 @@ START_TEST(the_issuer_or_the_governors_set_the_terms)
 }
 END_TEST
 
+START_TEST(the_governors_can_restore_terms_that_the_issuer_has_changed)
+{
+    const struct vt_view symbol = vt_view_str("OWN");
+    struct vt_market_terms terms;
+    struct vt_hash own;
+
+    start(3);
+    box.rules->governors[1] = box.people[2]; /* The array has a spare place. */
+    box.rules->governor_count = 2;
+    ck_assert_uint_eq(send_record(1, VT_TX_ASSET_REGISTER,
+                                  &(struct vt_tx_asset_register){
+                                      .symbol = symbol, .name = symbol}),
+                      VT_TX_DONE);
+    vt_asset_id(&box.people[1], symbol, &own);
+    for (int round = 0; round < 2; round++) {
+        ck_assert_uint_eq(set_terms(1, &own, &high, "1", 9), VT_TX_DONE);
+        ck_assert_uint_eq(set_terms(0, &own, &high, "1", 5), VT_TX_DONE);
+        ck_assert_uint_eq(set_terms(2, &own, &high, "1", 5), VT_TX_DONE);
+        ck_assert_int_eq(vt_market_terms_get(box.state, &own, &high, &terms),
+                         VT_OK);
+        ck_assert_uint_eq(terms.minimum.lo, 5);
+    }
+    end();
+}
+END_TEST
+
+START_TEST(the_least_block_gas_that_governors_may_set_allows_a_trade)
+{
+    struct vt_rules after;
+    struct vt_rules_change change = {.after = &after,
+                                     .now = &(struct vt_electorate){0}};
+    struct vt_err err = VT_ERR_INIT;
+
+    start(3);
+    offer(1, VT_SIDE_SELL, 10, "2");
+    change.before = box.rules;
+    after = *box.rules;
+    after.block_gas = 1;
+    ck_assert_int_eq(vt_rules_change_check(&change, box.state, &err),
+                     VT_E_INVALID);
+    ck_assert_str_eq(change.feature, "trading on the exchange");
+    box.gas_limit = box.rules->block_gas = change.limit;
+    offer(2, VT_SIDE_BUY, 10, "2");
+    ck_assert_uint_eq(result, 10);
+    end();
+}
+END_TEST
+
 START_TEST(the_terms_bind_what_rests)
 {
     struct vt_tx_order p;
@@ -471,6 +521,8 @@ int main(void)
         an_account_does_not_trade_with_itself,
         every_order_that_is_read_costs_gas,
         the_issuer_or_the_governors_set_the_terms,
+        the_governors_can_restore_terms_that_the_issuer_has_changed,
+        the_least_block_gas_that_governors_may_set_allows_a_trade,
         the_terms_bind_what_rests,
         books_from_version_2_go_on};
     Suite *suite = suite_create("markets");

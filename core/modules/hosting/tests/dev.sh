@@ -41,6 +41,8 @@ example 'file put' --json
 same "$(json '"\(.id) \(.held) \(.rent.state)"')" "$id 2 paid" "the stored file"
 example 'file get'
 expect 0 cmp report.pdf copy.pdf
+expect 1 vtchain chain set main chain.tx_max=4KiB --key alice
+has "$err" "would break the proofs of hosted files" "the smallest value that works is 5"
 for command in 'file list' 'file show'; do
     example "$command"
     has "$out" "$id" paid
