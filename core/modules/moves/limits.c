@@ -7,8 +7,10 @@
 /* A path of 64 hashes, which honest keys do not exceed, and the rest of a
  * claim. */
 #define CLAIM_BYTES (64u * VT_HASH_LEN + 640u)
-/* An attestation without its list of validators, and one more of them. */
-#define ATTESTATION_BYTES 256u
+/* After a recovery, a succession lists the validators twice, and their
+ * signatures take about two lists more. The rest is an estimate. */
+#define SUCCESSION_LISTS 4u
+#define SUCCESSION_BYTES 2048u
 #define SUBCHAINS_READ_MAX 1000u
 
 void vt_moves_check_rules(struct vt_rules_change *change)
@@ -27,8 +29,9 @@ void vt_moves_check_rules(struct vt_rules_change *change)
             vt_subchain_load(change->store, name, &subchain) &&
             !subchain.is_archived) {
             vt_change_needs_payload(
-                change, ATTESTATION_BYTES + subchain.what.members.len,
-                "the attestations of a subchain's new validators");
+                change,
+                SUCCESSION_BYTES + SUCCESSION_LISTS * subchain.what.members.len,
+                "the reports of a subchain's new validators");
         }
     }
 }
