@@ -30,6 +30,7 @@ export const kindLabel = glossary<Kind>({
   invoke: ['Contract', '合约'],
   manage: ['Manage a contract', '管理合约'],
   wake: ['Contract timer', '合约定时器'],
+  timer_control: ['Retry or cancel a timer', '重试或取消定时器'],
   notarize: ['Notarise', '存证'],
   data_node: ['Data node', '数据节点'],
   file_store: ['Store a file', '存储文件'],
@@ -253,6 +254,19 @@ export const termLabel = glossary<Term>({
   outside_block: ['Outside block', '外部区块'],
   tip: ['Newest outside block', '外部最新高度'],
   missing: ['Missing', '缺口'],
+  quorum: ['Quorum', '法定人数'],
+  majority: ['More than half', '过半数'],
+  two_thirds: ['More than two thirds', '超过三分之二'],
+  two_thirds_weight: ['More than two thirds of the weight', '超过三分之二的权重'],
+  approvals: ['Approvals needed', '所需批准数'],
+  governors: ['Governors', '治理者'],
+  recoveries: ['Recoveries', '恢复记录'],
+  header: ['Block header', '区块头'],
+  signatures: ['Signatures', '签名'],
+  retry: ['Retry', '重试'],
+  cancel: ['Cancel', '取消'],
+  tick: ['Price step', '最小价格变动'],
+  minimum: ['Minimum quantity', '最小数量'],
 });
 
 /** The consensus plugins of this release. A switch names them in lower case. */

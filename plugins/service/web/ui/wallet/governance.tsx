@@ -136,7 +136,8 @@ function RecordedCard(props: Props & { proposal: RecordedProposal }) {
   const { chain, chains, ask, proposal } = props;
   const { id, state, action, summary, proposer, approvals, needed, votes } = proposal;
   const isOpen = state === 'open';
-  const tone = state === 'applied' ? 'good' : isOpen || state === 'scheduled' ? 'warning' : 'neutral';
+  const isPending = isOpen || state === 'scheduled';
+  const tone = state === 'applied' ? 'good' : isPending ? 'warning' : 'neutral';
   const approving = votes.filter(({ choice }) => choice === 'approve');
   const against = votes.filter(({ choice }) => choice === 'against');
   return (
