@@ -63,4 +63,10 @@ vt_status vt_archive_state(struct vt_archive *archive, uint64_t height,
                            struct vt_state **out, struct vt_block **above,
                            struct vt_err *err);
 
+/* The same for a chain that is open but does not run, on any one thread. Its
+ * archive was never started, or is NULL if the log has all blocks. */
+vt_status vt_archive_rebuild(struct vt_chain *chain, struct vt_archive *archive,
+                             uint64_t height, struct vt_state **out,
+                             struct vt_err *err);
+
 #endif

@@ -26,6 +26,7 @@ struct vt_archive {
     struct vt_archive_info self; /* without heights */
     struct vt_catalog catalog;
     _Atomic int is_stopping;
+    int is_offline; /* no node waits for it, so a replay may take any time */
 
     pthread_mutex_t lock; /* of all below */
     pthread_cond_t wake;  /* when it stops */

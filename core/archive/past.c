@@ -134,7 +134,8 @@ static vt_status replay(struct vt_archive *archive, struct vt_cursor *cursor,
         if (archive->is_stopping) {
             return vt_err_set(err, VT_E_STATE, "the chain is stopping");
         }
-        if (work > REPLAY_SLACK * usual + REPLAY_WORK_MIN) {
+        if (!archive->is_offline &&
+            work > REPLAY_SLACK * usual + REPLAY_WORK_MIN) {
             return vt_err_set(err, VT_E_LIMIT,
                               "the archive's last snapshot before it, at "
                               "height %" PRIu64 ", is too far away",
@@ -167,5 +168,31 @@ vt_status vt_past_reach(struct vt_archive *archive, struct vt_past *past,
         vt_past_fini(past);
     }
     vt_cursor_fini(&cursor);
+    return status;
+}
+
+vt_status vt_archive_rebuild(struct vt_chain *chain, struct vt_archive *archive,
+                             uint64_t height, struct vt_state **out,
+                             struct vt_err *err)
+{
+    static const struct vt_archive_config no_config;
+    struct vt_archive log_only = {.args.chain = chain, .config = &no_config};
+    struct vt_archive *source = archive == NULL ? &log_only : archive;
+    struct vt_contents contents;
+    struct vt_past past = {0};
+    vt_status status = VT_OK;
+
+    (void)pthread_mutex_init(&log_only.catalog.lock, NULL);
+    source->is_offline = 1;
+    if (archive != NULL) {
+        status = vt_catalog_scan(&archive->catalog, &contents, err);
+        vt_catalog_publish(&archive->catalog, &contents);
+    }
+    if (status == VT_OK) {
+        status = vt_past_reach(source, &past, height, err);
+    }
+    *out = status == VT_OK ? vt_state_ref(past.state) : NULL;
+    vt_past_fini(&past);
+    (void)pthread_mutex_destroy(&log_only.catalog.lock);
     return status;
 }

@@ -2,13 +2,14 @@
  *
  * attest.h - what a validator attests about this chain on another one.
  *
- * The functions append to `out`, and leave an error in out->failed.
+ * A function that appends to `out` leaves an error in out->failed.
  * Thread: the chain's own.
  */
 #ifndef VT_CHAIN_ATTEST_H
 #define VT_CHAIN_ATTEST_H
 
 #include "chain/chain.h"
+#include "modules/moves/exit.h"
 
 /* Two votes for each of 16 epochs. */
 #define VT_SUCCESSIONS_BYTES_MAX (32u * (4u + VT_TX_MAX))
@@ -24,5 +25,19 @@ void vt_attest_successions(const struct vt_chain *chain, struct vt_buf *out);
 /* Passes that to the parent, which keeps it until its ledger knows the newest
  * epoch. Call it when either chain has started and when an epoch begins. */
 void vt_chain_post_successions(struct vt_chain *chain, struct vt_view votes);
+
+/* ---- regular attestations of a subchain ---------------------------------- */
+
+/* What this main chain now asks of one of its subchains. */
+void vt_attest_demand(const struct vt_chain *parent, const struct vt_hash *id,
+                      struct vt_exit_demand *out);
+/* Tells that to the subchain, which then makes checkpoints. */
+void vt_attest_on_demand(struct vt_chain *chain,
+                         const struct vt_exit_demand *demand);
+/* Returns 1 if the newest final block is one, which the parent must hear of. */
+int vt_attest_is_checkpoint(const struct vt_chain *chain);
+/* Returns a reference to the state after this height if it is the newest one or
+ * was attested recently, or else NULL. */
+struct vt_state *vt_attest_kept(const struct vt_chain *chain, uint64_t height);
 
 #endif

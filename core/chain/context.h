@@ -59,6 +59,7 @@ struct vt_ctx {
     int wants_blocks;  /* empty ones, too: a switch waits for a height */
     int64_t timer_ms;  /* when the ledger's next timer is due; 0: none waits */
     int is_timer_due;  /* it needs a block, even an empty one */
+    int64_t closes_ms; /* from then on it admits no transaction; 0: never */
     char halted_why[256];
     vt_status halted_status;
 };

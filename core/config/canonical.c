@@ -45,6 +45,10 @@ vt_status vt_chain_config_canonical(const struct vt_chain_config *config,
         (void)vt_options_consensus(vt_sections_find(&config->sections, "fees"),
                                    out);
     }
+    if (config->rule_version >= 3) {
+        (void)vt_options_consensus(vt_sections_find(&config->sections, "exits"),
+                                   out);
+    }
     for (size_t i = 0; i < config->validator_count; i++) {
         const struct vt_validator_entry *v = &config->validators[i];
 

@@ -124,6 +124,7 @@ struct vt_chain_config {
     uint64_t code_cache_bytes;
     uint64_t block_gas; /* units all calls of a block may use */
     struct vt_fee_config fees;
+    struct vt_exit_config exits;
     /* [validators], [genesis] */
     struct vt_validator_entry *validators;
     size_t validator_count;

@@ -190,6 +190,7 @@ static const struct vt_setting contracts_keys[] = {
 };
 
 static const struct vt_setting fee_keys[] = {VT_FEES_SETTINGS};
+static const struct vt_setting exit_keys[] = {VT_EXITS_SETTINGS};
 
 static const struct {
     const char *name;
@@ -205,6 +206,7 @@ static const struct {
     {"channel", VT_TAB(channel_keys)},
     {"contracts", VT_TAB(contracts_keys)},
     {"fees", VT_TAB(fee_keys)},
+    {"exits", VT_TAB(exit_keys)},
 };
 _Static_assert(sizeof sections / sizeof sections[0] <= VT_SECTIONS_MAX,
                "raise VT_SECTIONS_MAX");

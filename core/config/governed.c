@@ -31,7 +31,7 @@ static const char *const governed[] = {"chain.rules",
 
 /* These join the list in VT_RULES_PLUGINS. */
 static const char *const governed_plugins[] = {
-    "chain.signatures", "chain.request_memory", "publishers."};
+    "chain.signatures", "chain.request_memory", "exits.", "publishers."};
 
 static const char *const other_commands[][2] = {
     {"chain.consensus", "chain switch"},
@@ -85,14 +85,15 @@ int vt_is_governed(uint32_t version, const char *section, const char *key)
 }
 
 /* Transactions change the channel, so the INI is out of date. Older rules have
- * no request keys, and their list stays as their release gave it. */
+ * no request keys or exits, and their list stays as their release gave it. */
 static int is_listed(const struct vt_chain_config *config, const char *section,
                      const struct vt_key *key)
 {
     return (key->flags & VT_KF_CONSENSUS) != 0 &&
            strcmp(section, "channel") != 0 &&
            (config->rule_version >= VT_RULES_PLUGINS ||
-            !matches("chain.request_memory", section, key->name));
+            (!matches("chain.request_memory", section, key->name) &&
+             !matches("exits.", section, key->name)));
 }
 
 void vt_governed_list(const struct vt_chain_config *config, vt_ini_row_fn fn,

@@ -52,8 +52,8 @@ const char *vt_exec_failure_text(const struct vt_exec *x, vt_status status)
                                            : vt_tx_code_text(x->missing->code);
 }
 
-vt_status vt_missing_check_entry(enum vt_ledger_kind ledger,
-                                 struct vt_view entry, struct vt_err *err)
+const struct vt_missing_module *vt_missing_entry(enum vt_ledger_kind ledger,
+                                                 struct vt_view entry)
 {
     for (const struct vt_missing_module *m = vt_missing_modules;
          m->code != VT_TX_DONE; m++) {
@@ -61,12 +61,21 @@ vt_status vt_missing_check_entry(enum vt_ledger_kind ledger,
 
         if (tags.len > 0 && entry.len > 0 &&
             memchr(tags.ptr, entry.ptr[0], tags.len) != NULL) {
-            return vt_err_set(err, VT_E_UNSUPPORTED,
-                              "the state cannot be loaded: %s",
-                              vt_tx_code_text(m->code));
+            return m;
         }
     }
-    return VT_OK;
+    return NULL;
+}
+
+vt_status vt_missing_check_entry(enum vt_ledger_kind ledger,
+                                 struct vt_view entry, struct vt_err *err)
+{
+    const struct vt_missing_module *m = vt_missing_entry(ledger, entry);
+
+    return m == NULL ? VT_OK
+                     : vt_err_set(err, VT_E_UNSUPPORTED,
+                                  "the state cannot be loaded: %s",
+                                  vt_tx_code_text(m->code));
 }
 
 static int has_missing_tags(enum vt_ledger_kind ledger)

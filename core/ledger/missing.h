@@ -26,6 +26,10 @@ extern const struct vt_missing_module vt_missing_modules[];
 const struct vt_missing_module *vt_missing_kind(uint16_t kind);
 const struct vt_missing_module *vt_missing_callable(struct vt_view name);
 
+/* The same for an encoded entry of any chain. */
+const struct vt_missing_module *vt_missing_entry(enum vt_ledger_kind ledger,
+                                                 struct vt_view entry);
+
 /* Fails the context with VT_E_UNSUPPORTED and returns 1, unless `module` is
  * NULL or the block's rule version is older than it. */
 int vt_exec_lacks(struct vt_exec *x, const struct vt_missing_module *module);

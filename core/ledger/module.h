@@ -128,6 +128,13 @@ typedef void vt_label_asset_hook(const struct vt_rules *rules,
                                  const struct vt_asset *asset,
                                  struct vt_asset_label *out);
 
+/* The owner archives this subchain. Returns VT_TX_DONE with *is_deferred set if
+ * the module has funds to settle first; it then archives the subchain itself.
+ */
+typedef uint32_t vt_defer_archive_hook(struct vt_exec *x,
+                                       const struct vt_hash *chain,
+                                       int *is_deferred);
+
 struct vt_refusal {
     const char *name, *message;
 };
@@ -148,6 +155,7 @@ struct vt_ledger_module {
     vt_notice_hook *notice;
     vt_guard_call_hook *guard_call;
     vt_label_asset_hook *label_asset;
+    vt_defer_archive_hook *defer_archive;
     vt_release_hook *release;
     vt_merge_hook *merge;
     vt_holds_hook *holds; /* hold.h describes these two */

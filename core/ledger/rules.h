@@ -45,6 +45,7 @@ struct vt_rules {
     char chain_name[VT_CHAIN_NAME_MAX + 1], parent_name[VT_CHAIN_NAME_MAX + 1];
     struct election_rules election;
     struct fee_rules fees;
+    struct exit_rules exits;
     struct vt_buf channel; /* the policy a chain begins with */
 };
 

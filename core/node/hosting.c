@@ -11,6 +11,7 @@
 #include "base/log.h"
 #include "base/queue.h"
 #include "base/status.h"
+#include "ledger/module.h"
 #include "modules/subchains/subchains.h"
 #include "node/hosted_files.h"
 
@@ -358,27 +359,47 @@ void vt_hosting_review(struct vt_hosting *h, const struct vt_chain *chain)
     }
 }
 
-void vt_hosting_event(struct vt_hosting *h, const struct vt_chain_event *event)
+struct changed_block {
+    struct vt_hosting *hosting;
+    const struct vt_chain *chain;
+};
+
+/* A validator that was removed keeps running, because it may still have to vote
+ * for its successors. */
+static int needs_decision(struct vt_view before, const struct vt_subchain *now)
 {
-    const struct vt_chain_config *config = vt_chain_conf(event->chain);
-    struct vt_tx_subchain p;
+    struct vt_subchain old;
+
+    return vt_subchain_decode(before, &old) != VT_OK ||
+           old.is_archived != now->is_archived ||
+           !vt_view_eq(old.what.guests, now->what.guests);
+}
+
+static void on_change(void *ctx, const struct vt_record_type *record,
+                      struct vt_view before, struct vt_view after)
+{
+    const struct changed_block *b = ctx;
+    struct vt_subchain s;
     uint64_t height;
 
-    if (event->type != VT_CHAIN_FINAL || config->parent[0] != '\0') {
-        return;
+    if (record == &vt_subchain_record &&
+        vt_subchain_decode(after, &s) == VT_OK && needs_decision(before, &s) &&
+        push(b->hosting, vt_chain_state(b->chain, &height),
+             vt_chain_conf(b->chain)->name, s.what.name, NULL) != VT_OK) {
+        vt_log("node", VT_LOG_WARN,
+               "too many subchains change at a time; what concerns this "
+               "node is looked at when it starts again");
     }
-    for (uint32_t i = 0; i < event->block->header.tx_count; i++) {
-        const struct vt_tx *tx = &event->block->txs[i];
+}
 
-        if (tx->kind == VT_TX_SUBCHAIN &&
-            event->receipts[i].code == VT_TX_DONE &&
-            vt_tx_subchain_decode(tx->payload, &p) == VT_OK &&
-            push(h, vt_chain_state(event->chain, &height), config->name, p.name,
-                 NULL) != VT_OK) {
-            vt_log("node", VT_LOG_WARN,
-                   "too many subchains change at a time; what concerns this "
-                   "node is looked at when it starts again");
-        }
+/* A timer may archive a subchain, so the block's transactions do not tell. */
+void vt_hosting_event(struct vt_hosting *h, const struct vt_chain_event *event)
+{
+    struct changed_block block = {h, event->chain};
+
+    if (event->type == VT_CHAIN_FINAL &&
+        vt_chain_conf(event->chain)->parent[0] == '\0') {
+        vt_store_visit_changes(event->exec->store, on_change, &block);
     }
 }
 

@@ -90,14 +90,49 @@ static void tell_facts(struct vt_unit *const *units, size_t count,
     vt_tell_facts(event->chain, event->block, &listener);
 }
 
+/* A demand on its way to a subchain's thread. */
+struct demand_note {
+    struct vt_chain *to;
+    struct vt_exit_demand demand;
+};
+
+static void deliver_demand(void *arg)
+{
+    struct demand_note *note = arg;
+
+    vt_attest_on_demand(note->to, &note->demand);
+    vt_free(note);
+}
+
+void vt_moves_pass_demand(const struct vt_chain *parent,
+                          const struct vt_unit *child)
+{
+    struct demand_note note = {.to = vt_unit_chain(child)};
+    struct demand_note *copy;
+
+    if (strcmp(vt_chain_conf(parent)->name, vt_unit_parent(child)) != 0) {
+        return;
+    }
+    vt_attest_demand(parent, vt_chain_id(note.to), &note.demand);
+    copy = note.demand.is_active ? vt_memdup(&note, sizeof note) : NULL;
+    if (copy != NULL &&
+        vt_runner_post(vt_unit_runner(child), deliver_demand, copy) != VT_OK) {
+        vt_free(copy);
+    }
+}
+
 static void on_final(struct vt_unit *const *units, size_t count,
                      const struct vt_chain_event *event)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
 
     for (size_t i = 0; i < count; i++) {
-        if (vt_block_asks_vouch(event->block,
-                                vt_chain_id(vt_unit_chain(units[i])))) {
+        const struct vt_chain *other = vt_unit_chain(units[i]);
+
+        vt_moves_pass_demand(event->chain, units[i]);
+        if (vt_block_asks_vouch(event->block, vt_chain_id(other)) ||
+            (is_parent_of(units[i], event->chain) &&
+             vt_attest_is_checkpoint(event->chain))) {
             if (payload.len == 0) {
                 vt_attest_state(event->chain, &payload);
             }

@@ -137,6 +137,18 @@ vt_status vt_units_make(struct vt_units *units,
 
 static void introduce_family(struct vt_units *units, const char *name);
 
+/* An idle parent has no event that would do this. */
+static vt_status pass_demand(struct vt_units *units, struct vt_unit *unit)
+{
+    const size_t parent =
+        index_of(units->list, units->count, vt_unit_parent(unit));
+
+    if (parent < units->count) {
+        vt_moves_pass_demand(vt_unit_chain(units->list[parent]), unit);
+    }
+    return VT_OK;
+}
+
 vt_status vt_units_start(struct vt_units *units, struct vt_err *err)
 {
     vt_status status = VT_OK;
@@ -153,6 +165,7 @@ vt_status vt_units_start(struct vt_units *units, struct vt_err *err)
             status = vt_unit_start(unit, err);
             if (status == VT_OK) {
                 vt_anchors_replay(units->list, units->count, unit);
+                (void)pass_demand(units, unit);
             }
             if (status == VT_OK && !is_child) {
                 introduce_family(units, vt_unit_name(unit));
@@ -268,6 +281,16 @@ static vt_status run_errand(struct vt_units *units, struct vt_unit *unit,
                : visit_on(NULL, is_leaving ? leave_api : tell_api, units, unit);
 }
 
+static void ask_parent(struct vt_units *units, struct vt_unit *unit)
+{
+    const size_t parent =
+        index_of(units->list, units->count, vt_unit_parent(unit));
+
+    if (parent < units->count) {
+        (void)visit_on(units->list[parent], pass_demand, units, unit);
+    }
+}
+
 static void close_unit(struct vt_units *units, const char *name);
 
 static vt_status open_unit(struct vt_units *units,
@@ -305,6 +328,7 @@ static vt_status open_unit(struct vt_units *units,
                               : "the API has no room for it");
     }
     introduce_family(units, entry->name);
+    ask_parent(units, unit);
     return VT_OK;
 }
 
@@ -383,10 +407,11 @@ static vt_status resume(struct vt_units *units, struct vt_unit *unit,
     if (status != VT_OK) {
         (void)take_out(units, vt_unit_name(unit));
         vt_unit_stop(unit);
-    } else {
-        introduce_family(units, vt_unit_name(unit));
+        return status;
     }
-    return status;
+    introduce_family(units, vt_unit_name(unit));
+    ask_parent(units, unit);
+    return VT_OK;
 }
 
 /* Takes over a unit that neither list nor the API holds. */

@@ -13,7 +13,7 @@ if [ ! -f "$VT_TEST_PLUGIN_DIR/wasm.so" ]; then
 fi
 
 # These expose the known faults of docs/simulator.md.
-faulty='archive'
+faulty=''
 
 # A build may lack optional modules.
 vtchain sim --workload list 2>/dev/null | awk '{ print $2 }' >generators

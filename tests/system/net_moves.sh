@@ -89,7 +89,7 @@ has "$out$err" not_found
 
 # gold stands still, the main chain does not: what is late comes back
 stop_node KILL 3
-move 1 5s send "$bob" 7 --to-chain gold --within 3s
+move 1 5s send "$bob" 7 --to-chain gold --within 3s --request-id late
 expect 0 vtchain account holds "$alice" --node "$(api_of 1)" --json
 same "$(json '[.items[] | .amount, .command] | join(" ")')" \
     "7 vtchain move finish 1 --to-chain gold --chain main" "only the late one is held"
@@ -97,6 +97,8 @@ start_node 3
 ready 1 2 3 4
 move 0 30s finish 1 --to-chain gold
 same "$(json .state)" returned "the late one: $out"
+move 1 30s send "$bob" 7 --to-chain gold --within 3s --request-id late
+same "$(json '.error | .code + " " + .state')" 'returned returned' "its sender's answer"
 expect 0 vtchain account holds "$alice" --node "$(api_of 1)"
 has "$out" "no holds"
 same "$(jq -n "$before - $(owns main "$alice" BVC)")" 3 "after its return"

@@ -146,3 +146,24 @@ void vt_attest_successions(const struct vt_chain *chain, struct vt_buf *out)
         put_votes(chain, chain->epochs.list[epoch], out);
     }
 }
+
+/* ---- regular attestations ------------------------------------------------ */
+
+void vt_attest_demand(const struct vt_chain *parent, const struct vt_hash *id,
+                      struct vt_exit_demand *out)
+{
+    vt_exit_demand_of(vt_epochs_rules(&parent->epochs), parent->ctx.tip.state,
+                      id, out);
+}
+
+int vt_attest_is_checkpoint(const struct vt_chain *chain)
+{
+    return chain->duties.checkpoints.height == chain->ctx.tip.height;
+}
+
+struct vt_state *vt_attest_kept(const struct vt_chain *chain, uint64_t height)
+{
+    struct vt_state *state = vt_checkpoints_find(&chain->duties, height);
+
+    return state == NULL ? NULL : vt_state_reader(state);
+}

@@ -88,12 +88,14 @@ static void on_arrived(struct vt_chain *chain, const struct vt_candidate *c)
 static void on_final(struct vt_chain *chain, const struct vt_block *block)
 {
     vt_moves_note(&chain->duties, block);
+    vt_checkpoints_note(&chain->duties, block);
     vt_snapshot_note(&chain->sync);
 }
 
 static void find_timer(struct vt_chain *chain)
 {
-    chain->ctx.timer_ms = vt_timers_next(chain->ctx.tip.state);
+    chain->ctx.timer_ms = vt_checkpoints_plan(
+        &chain->duties, vt_timers_next(chain->ctx.tip.state));
     chain->ctx.is_timer_due = 0;
 }
 
@@ -211,6 +213,7 @@ void vt_chain_free(struct vt_chain *chain)
     vt_evidence_fini(&chain->duties.evidence);
     vt_moves_fini(&chain->duties);
     vt_successions_fini(&chain->duties);
+    vt_checkpoints_fini(&chain->duties);
     vt_epochs_fini(&chain->epochs);
     vt_ctx_fini(&chain->ctx);
     vt_free(chain);
@@ -491,6 +494,16 @@ void vt_chain_vouch(struct vt_chain *chain, struct vt_view payload)
 void vt_chain_post_successions(struct vt_chain *chain, struct vt_view votes)
 {
     vt_successions_post(&chain->duties, votes);
+}
+
+void vt_attest_on_demand(struct vt_chain *chain,
+                         const struct vt_exit_demand *demand)
+{
+    if (vt_ctx_is_open(&chain->ctx)) {
+        vt_checkpoints_demand(&chain->duties, demand);
+        find_timer(chain);
+        vt_ctx_leave(&chain->ctx);
+    }
 }
 
 void vt_chain_anchored(struct vt_chain *chain, const struct vt_address *sender,

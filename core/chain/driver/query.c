@@ -501,9 +501,9 @@ vt_status vt_chain_evidence(const struct vt_chain *chain, size_t index,
 struct vt_state *vt_chain_shown(const struct vt_chain *chain,
                                 uint64_t *out_height)
 {
-    const struct vt_shown *newest = &chain->duties.moves.shown[0];
+    const struct vt_shown *newest = &chain->duties.checkpoints.attested;
 
-    for (uint32_t i = 1; i < VT_VOUCHED_MAX; i++) {
+    for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
         if (chain->duties.moves.shown[i].height > newest->height) {
             newest = &chain->duties.moves.shown[i];
         }

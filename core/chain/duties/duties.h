@@ -7,6 +7,7 @@
 #define VT_CHAIN_DUTIES_DUTIES_H
 
 #include "chain/pipeline/pipeline.h"
+#include "modules/moves/exit.h"
 #include "modules/moves/moves.h"
 
 /* Towards the next epoch. */
@@ -59,6 +60,19 @@ struct vt_successions {
 /* Heights after which a waiting attestation or succession is signed anew. */
 #define VT_ATTESTATION_LIFETIME 64u
 
+/* States of this subchain that are attested without a transaction asking. */
+#define VT_CHECKPOINTS_PENDING 4u
+struct vt_checkpoints {
+    struct vt_exit_demand demand;
+    int64_t previous_ms;     /* the time of the newest block */
+    int64_t ledger_timer_ms; /* of the tip's state; 0: none */
+    uint64_t changed_height; /* of the last block with work */
+    uint64_t height;         /* of the last checkpoint */
+    uint64_t count;
+    struct vt_shown pending[VT_CHECKPOINTS_PENDING];
+    struct vt_shown attested; /* the newest that the parent has accepted */
+};
+
 #define VT_EVIDENCE_MAX 256u /* records; the oldest goes */
 /* Bytes of one of the two items, and of both: they fit a transaction. */
 #define VT_EVIDENCE_ITEM_MAX VT_CS_FLAW_MAX
@@ -93,6 +107,7 @@ struct vt_duties {
     struct vt_anchors anchors;
     struct vt_moves moves;
     struct vt_successions successions[VT_SUBCHAINS_MAX];
+    struct vt_checkpoints checkpoints;
 };
 
 /* ---- readiness.c --------------------------------------------------------- */
@@ -122,6 +137,21 @@ void vt_successions_follow(struct vt_duties *duties);
 void vt_successions_fini(struct vt_duties *duties);
 /* As vt_chain_post_successions(). */
 void vt_successions_post(struct vt_duties *duties, struct vt_view votes);
+
+/* ---- checkpoints.c ------------------------------------------------------- */
+/* The block is the tip. */
+void vt_checkpoints_note(struct vt_duties *duties,
+                         const struct vt_block *block);
+/* Takes the time of the ledger's next timer. Returns when the chain next needs
+ * a block for that or for a checkpoint, or 0. */
+int64_t vt_checkpoints_plan(struct vt_duties *duties, int64_t ledger_timer_ms);
+/* As vt_attest_on_demand(). The caller then plans again. */
+void vt_checkpoints_demand(struct vt_duties *duties,
+                           const struct vt_exit_demand *demand);
+/* Returns the borrowed state after this height, or NULL if it is not kept. */
+struct vt_state *vt_checkpoints_find(const struct vt_duties *duties,
+                                     uint64_t height);
+void vt_checkpoints_fini(struct vt_duties *duties);
 
 /* ---- anchors.c ----------------------------------------------------------- */
 /* Tip or head moved: is a block due on the parent? */

@@ -10,6 +10,7 @@
 #include "ledger/request.h"
 #include "modules/bank/bank.h"
 #include "modules/governance/governance.h"
+#include "modules/moves/schema.h"
 #include "wire/compact.h"
 #include "wire/listed.h"
 
@@ -220,10 +221,19 @@ struct vt_exec_block vt_intake_next_block(const struct vt_intake *in)
         .now = in->epochs->current->electorate};
 }
 
+/* The exit root would not contain a later payment, so the parent would undo it.
+ */
+static int is_closed(const struct vt_ctx *ctx)
+{
+    return ctx->closes_ms != 0 &&
+           ctx->args.world->ops->wall_ms(ctx->args.world) >= ctx->closes_ms;
+}
+
 static uint32_t admit(const struct vt_intake *in, const struct vt_tx *tx)
 {
     const struct vt_exec_block next = vt_intake_next_block(in);
-    const uint32_t code = admit_request(in, tx);
+    const uint32_t code =
+        is_closed(in->ctx) ? VT_TX_CHAIN_CLOSING : admit_request(in, tx);
 
     if (code != VT_TX_DONE) {
         return code;

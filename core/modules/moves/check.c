@@ -6,6 +6,7 @@
 
 #include "modules/governance/recovery.h"
 #include "modules/moves/attesters.h"
+#include "modules/moves/exit_rules.h"
 #include "modules/moves/route.h"
 
 /* The validators of the subchain, which run both chains. Their keys must be of
@@ -183,6 +184,12 @@ uint32_t vt_move_check(struct vt_exec *x, const struct vt_tx *tx,
 
     if (vt_hash_eq(&p->chain, &x->block.chain_id)) {
         return VT_TX_BAD_PAYLOAD;
+    }
+    if (vt_exit_refuses_move(x, p)) {
+        return VT_TX_CHAIN_CLOSING;
+    }
+    if (vt_exit_settles_move(x, p)) {
+        return vt_exit_check_move(x, p, moved);
     }
     if (p->act == VT_MOVE_SEND && vt_amount_is_zero(p->amount)) {
         return VT_TX_BAD_AMOUNT;

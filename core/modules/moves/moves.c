@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/check.h"
+#include "modules/moves/exit_rules.h"
 #include "modules/moves/route.h"
 #include "modules/subchains/subchains.h"
 
@@ -83,6 +84,7 @@ static uint32_t unlock(struct vt_exec *x, const struct vt_hash *chain,
     struct vt_address escrow;
 
     vt_moved_escrow(chain, &escrow);
+    vt_exit_note_payout(x, chain, &m->asset, m->amount);
     return vt_bank_send(x, &escrow, to, &m->asset, m->amount, NULL,
                         VT_CAUSE(MOVE));
 }
@@ -137,6 +139,7 @@ static uint32_t attest(struct vt_exec *x, const struct vt_tx *tx,
         return VT_TX_DONE;
     }
     vt_vouched_save(x->store, &p->chain, remainder, &vouched);
+    vt_exit_note_attestation(x, &p->chain, &vouched);
     /* The state stays attested even if the new validators do not fit. */
     x->savepoint = vt_store_savepoint(x->store);
     return p->members.len == 0

@@ -1,11 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rpc.c - move.list, move.get, move.proof: assets between a chain and
+ * rpc.c - move.* and exit.*: assets between a chain and
  * another one, which is named by its id.
  */
 #include "api/methods.h"
+#include "base/alloc.h"
+#include "chain/attest.h"
 #include "modules/bank/bank.h"
+#include "modules/moves/exit.h"
 #include "modules/moves/moves.h"
+#include "modules/subchains/subchains.h"
+
+#include <inttypes.h>
 
 static void put_moved(const struct vt_describe *d, const struct vt_hash *chain,
                       uint64_t number, const struct vt_moved *moved)
@@ -83,4 +89,147 @@ void vt_compute_move_proof(struct vt_answer *a, const struct vt_args *args)
     }
     vt_buf_fini(&proof);
     vt_state_unref(attested);
+}
+
+/* ---- exits --------------------------------------------------------------- */
+
+static void put_escrow(struct vt_answer *a, const struct vt_hash *chain,
+                       const struct vt_hash *id)
+{
+    const struct vt_describe *d = &a->d;
+    struct vt_exit_total claimed;
+    struct vt_address escrow;
+    struct vt_amount locked;
+    struct vt_amount left;
+    struct vt_asset asset;
+
+    vt_moved_escrow(chain, &escrow);
+    (void)vt_balance_get(d->state, &escrow, id, &left);
+    (void)vt_exit_total_get(d->state, chain, id, &claimed);
+    locked = vt_amount_add_or_max(left, claimed.amount);
+    if (vt_amount_is_zero(locked) ||
+        vt_asset_find(d->rules, d->state, id, &asset) != VT_OK) {
+        return;
+    }
+    vt_json_open_object(d->json, NULL);
+    vt_describe_hash(d, "asset", *id);
+    vt_describe_asset_symbol(d, "symbol", id, &asset);
+    vt_describe_decimal(d, "locked", locked, asset.decimals);
+    vt_describe_decimal(d, "claimed", claimed.amount, asset.decimals);
+    vt_describe_decimal(d, "left", left, asset.decimals);
+    vt_json_close(d->json);
+}
+
+static void put_issued(struct vt_answer *a, const struct vt_hash *chain,
+                       const struct vt_hash *id)
+{
+    const struct vt_describe *d = &a->d;
+    struct vt_asset asset;
+
+    if (vt_exit_has_issued(vt_answer_store(a), chain, id, &asset)) {
+        vt_json_open_object(d->json, NULL);
+        vt_describe_hash(d, "asset", *id);
+        vt_describe_asset_symbol(d, "symbol", id, &asset);
+        vt_describe_decimal(d, "supply", asset.supply, asset.decimals);
+        vt_json_close(d->json);
+    }
+}
+
+static void put_funds(struct vt_answer *a, const struct vt_args *args,
+                      const struct vt_hash *chain)
+{
+    struct vt_hash *ids = vt_alloc_array(VT_API_ASSETS_MAX, sizeof *ids);
+    size_t count;
+
+    if (ids == NULL) {
+        vt_answer_fail(a, VT_RPC_BUSY, "no memory for the list of assets");
+        return;
+    }
+    count = vt_api_first_assets(args->chain, ids);
+    vt_json_open_array(&a->json, "escrow");
+    put_escrow(a, chain, &vt_asset_token);
+    put_escrow(a, chain, &vt_asset_gas);
+    for (size_t i = 0; i < count; i++) {
+        put_escrow(a, chain, &ids[i]);
+    }
+    vt_json_close(&a->json);
+    vt_json_open_array(&a->json, "issued");
+    for (size_t i = 0; i < count; i++) {
+        put_issued(a, chain, &ids[i]);
+    }
+    vt_json_close(&a->json);
+    vt_free(ids);
+}
+
+static const char *phase_name(const struct vt_subchain *s,
+                              const struct vt_exit_status *status)
+{
+    if (status->phase == VT_EXIT_CLOSED) {
+        return "closed";
+    }
+    if (s->is_archived) {
+        return "archived";
+    }
+    return status->phase == VT_EXIT_CLOSING      ? "closing"
+           : status->phase == VT_EXIT_CHALLENGED ? "challenged"
+                                                 : "open";
+}
+
+void vt_compute_exit_get(struct vt_answer *a, const struct vt_args *args)
+{
+    struct vt_ledger_store *store = vt_answer_store(a);
+    const struct vt_describe *d = &a->d;
+    struct vt_exit_status status;
+    struct vt_exit_root root;
+    struct vt_subchain s;
+
+    if (!vt_subchain_load(store, vt_view_str(args->name), &s)) {
+        vt_answer_fail(a, VT_RPC_NOT_FOUND,
+                       "no chain %.40s is registered on %s", args->name,
+                       args->chain->name);
+        return;
+    }
+    vt_exit_status_load(store, &s.what.chain, &status);
+    vt_exit_find_root(store, &s.what.chain, &root);
+    vt_describe_name(d, "name", args->name);
+    vt_describe_hash(d, "id", s.what.chain);
+    vt_describe_hash(d, "params", s.what.params);
+    vt_describe_name(d, "phase", phase_name(&s, &status));
+    vt_describe_bool(d, "has_exit",
+                     vt_rules_version(d->rules) >= VT_RULES_EXITS);
+    vt_describe_number(d, "due_ms", status.due_ms);
+    vt_describe_number(d, "until_ms", status.until_ms);
+    vt_describe_number(d, "root_height", root.height);
+    vt_describe_number(d, "root_time_ms", root.time_ms);
+    vt_describe_hash(d, "root", root.state);
+    vt_describe_number(d, "later_from", root.sends);
+    put_funds(a, args, &s.what.chain);
+}
+
+void vt_compute_exit_proofs(struct vt_answer *a, const struct vt_args *args)
+{
+    struct vt_state *state = vt_attest_kept(args->chain->chain, args->height);
+    const struct vt_exit_query query = {.parent = args->id,
+                                        .owner = args->address,
+                                        .after = vt_buf_view(&args->after),
+                                        .is_deposit = args->has_number,
+                                        .number = args->number};
+    vt_status status;
+
+    if (state == NULL) {
+        vt_answer_fail(a, VT_RPC_NOT_FOUND,
+                       "this node does not keep the state of height %" PRIu64
+                       " in memory; ask another one, or stop it and use "
+                       "`vtchain exit save --data`",
+                       args->height);
+        return;
+    }
+    status = vt_exit_put_proofs(&a->json, state, &query);
+    if (status == VT_E_INVALID) {
+        vt_answer_fail(a, VT_RPC_PARAMS,
+                       "`after` is not the `next` of an earlier response");
+    } else if (status != VT_OK) {
+        vt_answer_fail(a, VT_RPC_INTERNAL, "the proofs cannot be built");
+    }
+    vt_state_unref(state);
 }

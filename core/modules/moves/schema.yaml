@@ -6,11 +6,12 @@ help: >-
   proof against that state completes the transfer (`claim`) or refunds an expired one (`return`).
   Those validators could steal at most what is locked for their own chain. The burn rate does not apply.
   An asset from another chain has the id H("VTC/movedasset/1", chain id, id there).
+  From rule version 3, a subchain that closes or dies has an exit on its main chain.
   From rule version 3 a subchain exchanges assets only with its parent, so an asset has one id on each chain.
   Its validators name the parent, and the issuers of what the parent passes on, in attestations of height 1 whose
   `chain` is H("VTC/fact/1", kind, subject) and whose `state` is the value.
 uses: [bank, governance, subchains]
-hooks: [label_asset, list_holds, check_rules]
+hooks: [configure, defer_archive, label_asset, list_holds, check_rules]
 limits: {VT_MOVE_PROOF_MAX: 49152, VT_VOUCHED_MAX: 16, VT_SUCCESSION_WINDOW: 16, VT_SUBCHAIN_GOVERNORS_MAX: 64,
   VT_RECOVERY_POINTS_MAX: 256}
 
@@ -20,6 +21,15 @@ records:
     fields:
       epoch: {type: u64, help: The epoch that it began.}
       height: {type: u64, help: The height of the recovery block.}
+
+params:
+  exits:
+    struct: exit
+    since: "0.3"
+    keys:
+      wind_down: {type: duration, default: 1d, range: 1s..30d, help: Time for which a subchain of this chain still runs once its owner or the governors close it.}
+      challenge: {type: duration, default: 7d, range: 1s..90d, help: Time in which a subchain's validators must answer an exit request. Nodes also serve the proofs of a closed subchain for this long.}
+      attest_every: {type: duration, default: 1m, range: 1s..1h, help: Time between two regular attestations of this subchain's state while it changes.}
 
 transactions:
   move:
@@ -70,6 +80,22 @@ transactions:
       epoch: {type: u64, max: INT64_MAX, help: The subchain's current epoch.}
       members: {type: list, of: switch_member, count: member_count, min: 1, max: VT_SWITCH_MEMBERS_MAX, help: Its validators.}
       recoveries: {type: list, of: recovery_point, count: recovery_count, max: VT_RECOVERY_POINTS_MAX, help: Its recoveries so far.}
+  exit:
+    help: >-
+      Take one step of a subchain's exit. Anybody may `request` proof that it lives, and the governors may `close` it.
+      A timer sends `expire`. `claim` pays what one entry of the exit root holds for an account, and with `award` the
+      governors name who gets that of a keyless account. A valid claim is free, and so is a first request.
+    since: 3
+    kind: 90
+    hooks: [admit, waive_fee]
+    fields:
+      act: {type: u8, enum: exit_act, values: {request: 1, close: 2, expire: 3, claim: 4, award: 5}, help: The step.}
+      chain: {type: hash, help: The id of the subchain.}
+      owner: {type: address, when: [claim, award], history: address, help: The account that the entry holds funds for.}
+      asset: {type: hash, when: [claim, award], history: asset, help: The id of the asset on this chain.}
+      entry: {type: hash, when: [claim, award], help: The key of an entry in the subchain's asset ledger.}
+      proof: {type: bytes, when: [claim, award], max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of that entry against the exit root.}
+      to: {type: address, when: [award], history: address, help: The recipient.}
 
 state:
   attesters:
@@ -157,9 +183,93 @@ state:
     key: {account: address, asset: hash}
     default_zero: true
     like: counter
+  exit_status:
+    help: How far the exit of a subchain has come.
+    since: 3
+    tag: 120
+    domain: VTC/exit/1
+    key: {chain: hash}
+    fields:
+      phase: {type: u8, enum: exit_phase, values: {challenged: 1, answered: 2, closing: 3, closed: 4, empty: 5}, help: The phase.}
+      is_extended: {type: bool, help: Whether an outage of this chain has moved the deadline.}
+      due_ms: {type: u64, help: The validators must attest a state of this time or later.}
+      until_ms: {type: u64, help: The end of the phase; nodes stop a closed subchain then.}
+  exit_root:
+    help: The highest attested state of a subchain. It is the exit root once the subchain is closed.
+    since: 3
+    tag: 121
+    domain: VTC/exitroot/1
+    key: {chain: hash}
+    fields:
+      height: {type: u64, help: The height on the subchain; 0 if no state was attested.}
+      time_ms: {type: u64, help: The time of that block.}
+      state: {type: hash, help: The state root after it.}
+      sends: {type: u64, help: Transfers to the subchain from this number on were sent after the attestation.}
+  exit_payout:
+    help: A claim that was paid, or a decision of the governors.
+    since: 3
+    tag: 122
+    domain: VTC/exitpayout/1
+    key: {subchain: hash, entry: hash, owner: address, asset: hash}
+    fields:
+      height: {type: u64, help: The height of the payment.}
+      to: {type: address, help: The recipient.}
+  exit_total:
+    help: What has left the escrow of a subchain since it was closed.
+    since: 3
+    tag: 123
+    domain: VTC/exittotal/1
+    key: {chain: hash, asset: hash}
+    default_zero: true
+    fields:
+      asset: {type: hash, help: The id of the asset.}
+      amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The sum.}
+
+queries:
+  payout: {entry: exit_payout, help: Look up to whom an entry of a closed subchain was paid.}
 
 api:
   methods:
+    exit.get:
+      help: Returns the state of a subchain's exit, and what its main chain has locked for it. It looks for 4096 assets.
+      compute: state
+      params: name
+      result:
+        name: string The subchain.
+        id params: hash Its chain id and the hash of its consensus parameters.
+        phase: (open|challenged|closing|closed|archived) Claims are paid while it is `closed`. An `archived` subchain has stopped without an exit.
+        has_exit: bool Whether the main chain's rule version has exits.
+        due_ms until_ms: number The time of the state that the validators must attest, and the end of the phase or of an answered request; 0 if there is none.
+        root_height root_time_ms: number The highest attested block and its time; 0 if there is none.
+        root: hash The state root after it.
+        later_from: number Transfers to the subchain from this number on are refunded without a proof.
+        escrow[]:
+          asset: hash An asset of the main chain.
+          symbol: symbol Its symbol.
+          locked claimed left: decimal What was locked, what has been paid since the subchain closed, and the difference.
+        issued[]:
+          asset: hash An asset that came from the subchain.
+          symbol: symbol Its symbol.
+          supply: decimal The amount on the main chain.
+        height: number The height of the state that was read.
+    exit.proofs:
+      help: >-
+        Proves what an account can claim on the main chain `id`, against this subchain's attested state at `height`.
+        A call examines about 256 KiB of the state, so a page may be empty although more follow. With `number`, it proves
+        only that this deposit has not arrived.
+      compute: blocks
+      params: id address height [after] [number]
+      result:
+        root: hash The state root.
+        claims[]:
+          kind: string One of `deposit`, `withdrawal` and `balance`, or the kind of a hold.
+          entry?: hash The key of a balance or a hold.
+          number?: number The number of a transfer.
+          asset?: hash The id of the asset on the main chain, or on this chain if it issues the asset.
+          issued?: bool True if this chain issues the asset of a withdrawal.
+          amount?: decimal The amount.
+          proof: hex The state proof.
+        next: hex|null The value of `after` for the next page; null on the last.
     move.list:
       help: Lists the cross-chain transfers to the chain `id`, by default the newest 1000.
       paged: true
@@ -200,3 +310,11 @@ errors:
   epoch_known: {code: 215, text: this chain already knows that epoch of the subchain or a later one}
   recovery_unapproved: {code: 216, text: "the recovery lacks the signatures of the governors that this chain knows; its own governors can run `vtchain chain appoint`"}
   recovery_too_low: {code: 217, text: "a recovery dropped blocks that were attested here, so a transfer could be paid twice; archive the subchain instead"}
+  chain_closing: {code: 200, text: the subchain is closing or closed; see `vtchain exit show`}
+  exit_requested: {code: 201, text: an exit request for this subchain is under way}
+  exit_unused: {code: 202, text: nothing was ever moved to this subchain}
+  exit_early: {code: 203, text: the exit has not reached this step; see `vtchain exit show`}
+  exit_paid: {code: 204, text: this entry has been paid already}
+  exit_bad_proof: {code: 205, text: the proof does not show such funds in the exit root}
+  exit_keyless: {code: 206, text: the account has no key; the governors name a recipient with `vtchain exit award`}
+  exit_has_key: {code: 207, text: the account has a key and claims its funds itself}

@@ -103,15 +103,6 @@ commands:
     args:
       NAME: {complete: chain, help: name of the subchain}
     example: gold
-  chain archive:
-    send: subchain
-    set: {act: archive}
-    help: permanently shut down a subchain that you registered
-    details: Every node stops the subchain once the transaction is final. The stored data is kept.
-    args:
-      NAME: {complete: chain, help: name of the subchain,
-        invalid: "a chain has a name of lowercase letters, digits and hyphens that starts with a letter"}
-    example: gold --key alice
 
 errors:
   chain_exists: {code: 41, text: a chain of this name or id is registered}

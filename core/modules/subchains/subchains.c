@@ -68,6 +68,33 @@ uint32_t vt_subchain_set_validators(struct vt_exec *x, const struct vt_hash *id,
     return save_if_it_fits(x, &s);
 }
 
+void vt_subchain_set_archived(struct vt_exec *x, const struct vt_hash *id,
+                              int is_archived)
+{
+    struct vt_subchain s;
+
+    if (vt_subchain_find(x, id, &s)) {
+        s.is_archived = is_archived != 0;
+        vt_subchain_save(x->store, s.what.name, &s);
+    }
+}
+
+static uint32_t archive(struct vt_exec *x, const struct vt_hash *id)
+{
+    uint32_t code = VT_TX_DONE;
+    int is_deferred = 0;
+
+    for (size_t i = 0; i < vt_ledger_module_count && code == VT_TX_DONE; i++) {
+        if (vt_ledger_modules[i].defer_archive != NULL) {
+            code = vt_ledger_modules[i].defer_archive(x, id, &is_deferred);
+        }
+    }
+    if (code == VT_TX_DONE && !is_deferred) {
+        vt_subchain_set_archived(x, id, 1);
+    }
+    return code;
+}
+
 static uint32_t register_subchain(struct vt_exec *x, const struct vt_tx *tx,
                                   const struct vt_tx_subchain *p)
 {
@@ -141,6 +168,6 @@ uint32_t vt_subchain_execute(struct vt_exec *x, const struct vt_tx *tx,
     if (s.is_archived) {
         return VT_TX_CHAIN_ARCHIVED;
     }
-    s.is_archived = p->act == VT_SUBCHAIN_ARCHIVE;
-    return s.is_archived ? save_if_it_fits(x, &s) : change_guests(x, &s, p);
+    return p->act == VT_SUBCHAIN_ARCHIVE ? archive(x, &s.what.chain)
+                                         : change_guests(x, &s, p);
 }

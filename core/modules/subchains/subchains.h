@@ -18,5 +18,8 @@ int vt_subchain_find(struct vt_exec *x, const struct vt_hash *id,
 /* Replaces the registered validators with those of a switch payload. */
 uint32_t vt_subchain_set_validators(struct vt_exec *x, const struct vt_hash *id,
                                     struct vt_view members);
+/* Nodes stop a subchain that is archived, and may start it once it is not. */
+void vt_subchain_set_archived(struct vt_exec *x, const struct vt_hash *id,
+                              int is_archived);
 
 #endif

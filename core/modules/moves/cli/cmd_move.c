@@ -206,7 +206,27 @@ static int print_end(struct vt_cli *cli, const struct journey *j,
             : "{chain} -> {to_chain}, number {number}: {state}\n");
 }
 
-static int finish(struct vt_cli *cli, struct journey *j)
+/* Whoever sends wants the amount to arrive, so a refund is a failure. */
+static int fail_returned(struct vt_cli *cli, const struct journey *j)
+{
+    struct vt_json_maker m;
+
+    vt_json_begin(&m);
+    vt_json_put_list(&m, VT_JSON_LIST(AS_TEXT("chain", j->from),
+                                      AS_TEXT("to_chain", j->to),
+                                      AS_NUMBER("number", j->number),
+                                      AS_TEXT("state", "returned")));
+    return vt_cli_report(
+        cli,
+        vt_cli_fail(cli, VT_EXIT_FAILED, "returned",
+                    "transfer %" PRIu64 " did not reach %.40s, and the amount "
+                    "was returned to the sender; send it again, perhaps with a "
+                    "longer --within",
+                    j->number, j->to),
+        &m);
+}
+
+static int finish(struct vt_cli *cli, struct journey *j, int must_arrive)
 {
     uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
     const char *end = NULL;
@@ -229,6 +249,9 @@ static int finish(struct vt_cli *cli, struct journey *j)
             " --chain %s --to-chain %s`",
             j->number, j->number, j->from, j->to);
     }
+    if (code == 0 && must_arrive && strcmp(end, "returned") == 0) {
+        return fail_returned(cli, j);
+    }
     j->has_arrived = code == 0 && strcmp(end, "arrived") == 0;
     return code != 0 || (j->is_midway && j->has_arrived)
                ? code
@@ -244,7 +267,7 @@ static int vt_cmd_move_finish(struct vt_cli *cli)
         return cli->exit_code;
     }
     return vt_typed_u64(text, &j.number, NULL) == VT_OK
-               ? finish(cli, &j)
+               ? finish(cli, &j, 0)
                : vt_cli_bad_input(cli,
                                   "'%.40s' is not a transfer number; see "
                                   "`vtchain move list`",
@@ -347,7 +370,7 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
         return 0;
     }
     j->is_sent = 1;
-    return find_number(cli, j) != 0 ? cli->exit_code : finish(cli, j);
+    return find_number(cli, j) != 0 ? cli->exit_code : finish(cli, j, 1);
 }
 
 /* Between the legs, the amount is in the sender's own account. */
@@ -408,7 +431,9 @@ static int vt_cmd_move_send(struct vt_cli *cli)
                              .is_midway = i + 1 < legs.count};
         code = send_leg(cli, &legs.at[i], p, &j);
     }
-    if (code != 0 && (j.start != NULL || (j.is_midway && j.is_sent))) {
+    if (code != 0 &&
+        (j.start != NULL ||
+         (j.is_midway && j.is_sent && strcmp(cli->code, "returned") != 0))) {
         explain_stop(cli, &j);
     }
     return code;
@@ -452,8 +477,9 @@ const struct vt_cli_command vt_cli_move_commands[] = {
          "subchains leads through your own account on their parent. "
          "Sending it back burns that asset and "
          "unlocks the original. The subchain's validators attest each "
-         "transfer. A transfer that times out is refunded. The node must run "
-         "both chains, and the subchain must be registered (`chain create`).",
+         "transfer. A transfer that times out is refunded, and the command "
+         "then fails. The node must run both chains, and the subchain must be "
+         "registered (`chain create`).",
      .args = {ARG("TO", "recipient's address on the destination chain"),
               ARG("AMOUNT", "in whole units, such as 12.5")},
      .options = {TX_OPTIONS, TO_CHAIN,

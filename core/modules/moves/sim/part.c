@@ -7,6 +7,7 @@
 
 #include "modules/moves/moves.h"
 #include "modules/moves/origin.h"
+#include "modules/moves/sim/exit.h"
 #include "sim/parts.h"
 
 #include <inttypes.h>
@@ -31,11 +32,17 @@ struct model {
     /* Of a subchain: the latest time that a validator has attested to it about
      * its parent, and to the parent about it. */
     uint64_t parent_attested_ms, own_attested_ms;
+    struct vt_lsim_exit exit;
 };
 
 static struct model *model_of(struct vt_lsim_chain *c)
 {
     return vt_lsim_data(c, &vt_moves_sim);
+}
+
+struct vt_lsim_exit *vt_lsim_exit_of(struct vt_lsim_chain *c)
+{
+    return &model_of(c)->exit;
 }
 
 /* ---- relaying ------------------------------------------------------------ */
@@ -469,6 +476,9 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     struct vt_lsim_chain *other = NULL;
     const struct move *v;
 
+    if (vt_lsim_exit_predict(c, o)) {
+        return;
+    }
     for (uint32_t i = 0; o->kind == VT_TX_MOVE; i++) {
         other = vt_lsim_chain_at(c, i);
         if (other == NULL || vt_hash_eq(&other->id, &p->chain)) {
@@ -561,6 +571,10 @@ static void check(struct vt_lsim_chain *c)
 {
     const struct model *m = model_of(c);
 
+    if (c->is_closed) {
+        vt_lsim_exit_check(c);
+        return;
+    }
     for (const struct vt_lsim_asset *a = c->assets;
          a < c->assets + c->asset_count; a++) {
         /* Users keep the asset of a closed chain, which has no home to go to.
@@ -577,13 +591,13 @@ static void check(struct vt_lsim_chain *c)
                                           fate_between(c, a->origin->chain),
                                           "the account"});
         }
-        if (a->origin != NULL) {
+        if (is_abroad) {
             check_backing(c, a);
             check_identity(c, a);
         }
     }
     for (const struct move *v = m->moves; v < m->moves + m->count; v++) {
-        if (v->is_open) {
+        if (v->is_open && !v->to_chain->is_closed) {
             vt_lsim_expect_listed(c, &v->sender, &v->asset->id, v->amount);
             vt_lsim_debt(
                 c, (struct vt_lsim_claim){
@@ -641,10 +655,13 @@ static void drain(struct vt_lsim_chain *c)
     if (c->parent != NULL) {
         drain_towards(c->parent, c);
         drain_towards(c, c->parent);
+    } else {
+        vt_lsim_exit_drain(c);
     }
 }
 
 const struct vt_lsim_part vt_moves_sim = {.data_size = sizeof(struct model),
+                                          .ini = VT_LSIM_EXIT_INI,
                                           .start = start,
                                           .predict = predict,
                                           .check = check,

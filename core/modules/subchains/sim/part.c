@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * part.c - the register of subchains in the ledger simulation. Carol owns those
- * that run.
+ * that run. The step `archive` is among those of exits, in the module moves.
  */
 #include "modules/subchains/schema.h"
 
@@ -62,23 +62,13 @@ static void change_guests(struct vt_lsim_chain *c)
     vt_buf_fini(&guests);
 }
 
-static void archive(struct vt_lsim_chain *c)
-{
-    const struct vt_tx_subchain p = {.act = VT_SUBCHAIN_ARCHIVE,
-                                     .name = vt_view_str(c->name)};
-
-    (void)vt_lsim_offer(c->parent, VT_CAROL, VT_TX_SUBCHAIN, &p);
-}
-
 const struct vt_lsim_generator vt_subchain_generators[] = {
     {"register-subchain", "by:user name:copper|tin", register_idle,
      VT_ON_PARENT, 2},
     {"change-guests", "act:invite|dismiss node:north|south", change_guests,
      VT_ON_SUBCHAIN, 1},
-    {"archive", "", archive, VT_ON_SUBCHAIN, 8},
     {0}};
 
-/* Nodes stop a subchain when they see that it is archived. */
 static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 {
     const struct vt_tx_subchain *p = o->payload;
@@ -93,10 +83,6 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         if (!vt_address_eq(&o->tx->sender, &c->actors[VT_CAROL])) {
             vt_lsim_violation(c, "unauthorised: a stranger changed %s",
                               sub->name);
-        }
-        if (p->act == VT_SUBCHAIN_ARCHIVE) {
-            sub->is_closed = 1;
-            sub->fate = "an archived subchain";
         }
     }
 }

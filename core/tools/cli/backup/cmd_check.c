@@ -6,12 +6,8 @@
 
 #include "cli/backup/report.h"
 #include "cli/backup/stopped.h"
-#include "cli/progress.h"
-#include "node/unit.h"
 
 #include <inttypes.h>
-
-#define REPLAY_JOBS_MAX 1024u
 
 struct check {
     struct vt_json_maker answer;
@@ -120,49 +116,6 @@ static vt_status save_log(struct vt_stopped_chain *chain,
     return status;
 }
 
-static void ignore_event(void *ctx, const struct vt_chain_event *event)
-{
-    (void)ctx;
-    (void)event;
-}
-
-/* Opens the chain as a start does, but without the key and the network. */
-static vt_status replay(const struct vt_stopped_chain *chain,
-                        struct vt_err *err)
-{
-    const struct vt_stopped *node = chain->node;
-    struct vt_pool *pool = vt_pool_new(1, REPLAY_JOBS_MAX);
-    struct vt_progress progress;
-    struct vt_unit *unit = NULL;
-    const struct vt_unit_args args = {
-        .name = chain->name,
-        .config_path = chain->ini,
-        .data_dir =
-            chain->is_hosted ? node->hosted.dir : node->config->data_dir,
-        .host_name = "vtchain",
-        .node_name = node->config->name,
-        .recoveries = node->config->recoveries,
-        .registry = node->registry,
-        .pool = pool,
-        .low_pool = pool,
-        .keeps_history = (node->config->role_bits & VT_ROLE_COORDINATOR) != 0,
-        .keeps_postings = (node->config->role_bits & VT_ROLE_DATA) != 0 ||
-                          vt_node_has_service(node->config),
-        .monitor = &node->config->monitor,
-        .on_event = ignore_event,
-        .on_replay = vt_report_blocks,
-        .ctx = &progress};
-    vt_status status;
-
-    vt_progress_begin_logged(&progress, node->cli, "replaying", 0, "blocks");
-    status = pool == NULL ? vt_err_set(err, VT_E_NOMEM, "no memory for threads")
-                          : vt_unit_new(&args, &unit, err);
-    vt_progress_end(&progress);
-    vt_pool_free(pool);
-    vt_unit_free(unit);
-    return status;
-}
-
 /* The state goes first: after a kill, a start or a second repair rebuilds it.
  */
 static vt_status mend(struct vt_stopped_chain *chain, struct vt_audit *audit,
@@ -189,7 +142,7 @@ static vt_status mend(struct vt_stopped_chain *chain, struct vt_audit *audit,
         status = vt_stopped_install(chain, err);
     }
     *result = loses_blocks ? "needs_peers" : "repaired";
-    return status == VT_OK ? replay(chain, err) : status;
+    return status == VT_OK ? vt_stopped_replay(chain, NULL, NULL, err) : status;
 }
 
 static vt_status repair_chain(void *ctx, struct vt_stopped_chain *chain,

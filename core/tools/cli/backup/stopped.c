@@ -9,6 +9,7 @@
 #include "base/log.h"
 #include "cli/backup/report.h"
 #include "cli/plugins.h"
+#include "cli/progress.h"
 #include "node/disk.h"
 #include "node/node.h"
 #include "node/pins_marker.h"
@@ -18,6 +19,8 @@
 #include <fnmatch.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+#define REPLAY_JOBS_MAX 1024u
 
 /* ---- the node ------------------------------------------------------------ */
 
@@ -34,8 +37,21 @@ static vt_status check_owner(const char *dir, struct vt_err *err)
                : VT_OK;
 }
 
-vt_status vt_stopped_open(struct vt_cli *cli, const char *path,
-                          struct vt_stopped *out, struct vt_err *err)
+vt_status vt_stopped_lock(struct vt_stopped *node, struct vt_err *err)
+{
+    const char *dir = node->config->data_dir;
+    const vt_status status = vt_node_lock(dir, &node->lock_fd, err);
+
+    return status == VT_E_STATE
+               ? vt_err_set(err, status,
+                            "%s is in use; stop the node first. A running node "
+                            "is backed up with `backup create --node`",
+                            dir)
+               : status;
+}
+
+static vt_status open_node(struct vt_cli *cli, const char *path, int locks,
+                           struct vt_stopped *out, struct vt_err *err)
 {
     char plugins[PATH_MAX] = "";
     vt_status status;
@@ -50,14 +66,8 @@ vt_status vt_stopped_open(struct vt_cli *cli, const char *path,
         return vt_err_wrap(err, "this is not a usable INI of a node");
     }
     status = check_owner(out->config->data_dir, err);
-    if (status == VT_OK) {
-        status = vt_node_lock(out->config->data_dir, &out->lock_fd, err);
-    }
-    if (status == VT_E_STATE) {
-        return vt_err_set(err, status,
-                          "%s is in use; stop the node first. A running node "
-                          "is backed up with `backup create --node`",
-                          out->config->data_dir);
+    if (status == VT_OK && locks) {
+        status = vt_stopped_lock(out, err);
     }
     if (status == VT_OK) {
         status = vt_node_registry(out->config, plugins, &out->watch,
@@ -65,6 +75,18 @@ vt_status vt_stopped_open(struct vt_cli *cli, const char *path,
     }
     return status == VT_OK ? vt_hosted_open(out->config, &out->hosted, err)
                            : status;
+}
+
+vt_status vt_stopped_open(struct vt_cli *cli, const char *path,
+                          struct vt_stopped *out, struct vt_err *err)
+{
+    return open_node(cli, path, 1, out, err);
+}
+
+vt_status vt_stopped_open_unlocked(struct vt_cli *cli, const char *path,
+                                   struct vt_stopped *out, struct vt_err *err)
+{
+    return open_node(cli, path, 0, out, err);
 }
 
 void vt_stopped_close(struct vt_stopped *node)
@@ -207,6 +229,53 @@ vt_status vt_stopped_each(struct vt_stopped *node,
     return status == VT_OK && visited == 0
                ? vt_report_no_chain(node->cli, config->data_dir, err)
                : status;
+}
+
+static void ignore_event(void *ctx, const struct vt_chain_event *event)
+{
+    (void)ctx;
+    (void)event;
+}
+
+vt_status vt_stopped_replay(const struct vt_stopped_chain *chain,
+                            vt_stopped_unit_fn *fn, void *ctx,
+                            struct vt_err *err)
+{
+    const struct vt_stopped *node = chain->node;
+    struct vt_pool *pool = vt_pool_new(1, REPLAY_JOBS_MAX);
+    struct vt_progress progress;
+    struct vt_unit *unit = NULL;
+    const struct vt_unit_args args = {
+        .name = chain->name,
+        .config_path = chain->ini,
+        .data_dir =
+            chain->is_hosted ? node->hosted.dir : node->config->data_dir,
+        .host_name = "vtchain",
+        .node_name = node->config->name,
+        .recoveries = node->config->recoveries,
+        .registry = node->registry,
+        .pool = pool,
+        .low_pool = pool,
+        .keeps_history = (node->config->role_bits & VT_ROLE_COORDINATOR) != 0,
+        .keeps_postings = (node->config->role_bits & VT_ROLE_DATA) != 0 ||
+                          vt_node_has_service(node->config),
+        .monitor = &node->config->monitor,
+        .node = fn == NULL ? NULL : node->config,
+        .on_event = ignore_event,
+        .on_replay = vt_report_blocks,
+        .ctx = &progress};
+    vt_status status;
+
+    vt_progress_begin_logged(&progress, node->cli, "replaying", 0, "blocks");
+    status = pool == NULL ? vt_err_set(err, VT_E_NOMEM, "no memory for threads")
+                          : vt_unit_new(&args, &unit, err);
+    vt_progress_end(&progress);
+    if (status == VT_OK && fn != NULL) {
+        status = fn(ctx, unit, err);
+    }
+    vt_pool_free(pool);
+    vt_unit_free(unit);
+    return status;
 }
 
 /* ---- replacing stores ---------------------------------------------------- */

@@ -12,6 +12,7 @@
 #include "cli/cli.h"
 #include "node/hosted_files.h"
 #include "node/stores.h"
+#include "node/unit.h"
 
 struct vt_stopped {
     struct vt_cli *cli;
@@ -36,6 +37,10 @@ struct vt_stopped_chain {
  * case. */
 vt_status vt_stopped_open(struct vt_cli *cli, const char *path,
                           struct vt_stopped *out, struct vt_err *err);
+/* The same in two steps. A subchain that the node has dropped needs no lock. */
+vt_status vt_stopped_open_unlocked(struct vt_cli *cli, const char *path,
+                                   struct vt_stopped *out, struct vt_err *err);
+vt_status vt_stopped_lock(struct vt_stopped *node, struct vt_err *err);
 void vt_stopped_close(struct vt_stopped *node);
 
 /* Calls fn for each chain that --chain selects, with its setup loaded and its
@@ -59,6 +64,13 @@ vt_status vt_stopped_setup(const struct vt_stopped_chain *chain,
                            struct vt_err *err);
 /* Loads chain->setup from its INI. */
 vt_status vt_stopped_load(struct vt_stopped_chain *chain, struct vt_err *err);
+/* Opens the chain as a start does, but without the key and the network, and
+ * passes it to `fn` unless that is NULL. The chain's stores must be closed. */
+typedef vt_status vt_stopped_unit_fn(void *ctx, const struct vt_unit *unit,
+                                     struct vt_err *err);
+vt_status vt_stopped_replay(const struct vt_stopped_chain *chain,
+                            vt_stopped_unit_fn *fn, void *ctx,
+                            struct vt_err *err);
 /* Also removes what is still staged. */
 void vt_stopped_chain_fini(struct vt_stopped_chain *chain);
 /* Whether a store's plugin keeps nothing on disk. */

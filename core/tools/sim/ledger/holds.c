@@ -77,7 +77,7 @@ void vt_lsim_check_holds(struct lsim_chain *c)
     for (uint32_t i = 0; i < c->world->chain_count; i++) {
         const struct lsim_chain *other = &c->world->chains[i];
 
-        if (other != c) {
+        if (other != c && !other->shown.is_closed && !c->shown.is_closed) {
             peers[search.peer_count++] = (struct vt_hold_peer){
                 other->shown.id, other->shown.name, other->state};
         }

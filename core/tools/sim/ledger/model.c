@@ -52,6 +52,15 @@ const char *vt_lsim_account_name(struct vt_lsim_chain *c,
     return account == NULL ? NULL : account->name;
 }
 
+const struct vt_address *vt_lsim_account_at(struct vt_lsim_chain *c,
+                                            uint32_t index)
+{
+    const struct lsim_chain *inside = vt_lsim_inside(c);
+
+    return index < inside->account_count ? &inside->accounts[index].address
+                                         : NULL;
+}
+
 const struct vt_lsim_asset *vt_lsim_find_asset(struct vt_lsim_chain *c,
                                                const struct vt_hash *id)
 {
@@ -394,15 +403,16 @@ void vt_lsim_model_follow(struct lsim_chain *c, struct vt_chain *node,
 
 /* ---- checks -------------------------------------------------------------- */
 
-/* What a closed chain has issued and still holds has ended with it. */
+/* What a closed chain has issued has ended with it, and its parent owes the
+ * rest. */
 void vt_lsim_debt(struct vt_lsim_chain *c, struct vt_lsim_claim claim)
 {
     struct lsim_world *w = vt_lsim_inside(c)->world;
     const struct vt_lsim_asset *asset = vt_lsim_find_asset(c, &claim.asset);
     const char *owner = vt_lsim_account_name(c, &claim.owner);
 
-    if (claim.amount > 0 && owner != NULL && asset != NULL &&
-        (!c->is_closed || asset->origin != NULL) && w->stranded[0] == '\0') {
+    if (claim.amount > 0 && owner != NULL && asset != NULL && !c->is_closed &&
+        w->stranded[0] == '\0') {
         (void)snprintf(
             w->stranded, sizeof w->stranded,
             "stranded in %s: %s cannot get back %" PRIu64 " %s from %s on %s",
@@ -419,7 +429,6 @@ void vt_lsim_hold(struct vt_lsim_chain *c, struct vt_lsim_claim claim)
     }
     vt_lsim_expect_listed(c, &claim.owner, &claim.asset, claim.amount);
     if (claim.kind != NULL) {
-        claim.kind = c->is_closed ? c->fate : claim.kind;
         vt_lsim_debt(c, claim);
     }
 }

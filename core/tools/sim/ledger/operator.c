@@ -141,3 +141,32 @@ int vt_lsim_recover(struct vt_lsim_chain *c)
     vt_lsim_violation(c, "no recovery: %s does not go on", c->name);
     return 0;
 }
+
+static struct vt_chain *find_full_node(const struct lsim_chain *c)
+{
+    for (uint32_t i = 0; i < c->shown.nodes; i++) {
+        const struct sim_node *node = &c->cluster.nodes[i];
+
+        if (vt_lsim_is_current(c, node) && node->first_height <= 1 &&
+            node->final_height + 1 >= c->cluster.truth_count) {
+            return node->chain;
+        }
+    }
+    return NULL;
+}
+
+struct vt_chain *vt_lsim_stop_all_nodes(struct vt_lsim_chain *c)
+{
+    vt_lsim_settle(c);
+    for (uint32_t i = 0; i < POLLS_MAX; i++) {
+        struct vt_chain *survivor = find_full_node(vt_lsim_inside(c));
+
+        if (survivor != NULL) {
+            vt_lsim_say(vt_lsim_inside(c)->world, "  %s stops", c->name);
+            c->is_closed = 1;
+            return survivor;
+        }
+        (void)vt_lsim_wait(c, POLL_MS);
+    }
+    return NULL;
+}

@@ -177,6 +177,9 @@ void vt_lsim_add_account(struct vt_lsim_chain *c,
 /* Returns NULL for an address that was not added. */
 const char *vt_lsim_account_name(struct vt_lsim_chain *c,
                                  const struct vt_address *address);
+/* Returns NULL after the last account that was added. */
+const struct vt_address *vt_lsim_account_at(struct vt_lsim_chain *c,
+                                            uint32_t index);
 /* Adding an asset again changes nothing. */
 void vt_lsim_add_asset(struct vt_lsim_chain *c, const struct vt_hash *id,
                        const char *name, const struct vt_lsim_asset *origin);
@@ -259,5 +262,9 @@ int vt_lsim_await_succession(struct vt_lsim_chain *c);
  * recovers a chain with one governor on the other nodes. */
 int vt_lsim_destroy_first_node(struct vt_lsim_chain *c);
 int vt_lsim_recover(struct vt_lsim_chain *c);
+/* Waits for a node that has all blocks of a subchain, and then stops all nodes
+ * for good. Returns the chain of that node, whose data is left, or NULL if
+ * there is none and nothing was stopped. */
+struct vt_chain *vt_lsim_stop_all_nodes(struct vt_lsim_chain *c);
 
 #endif

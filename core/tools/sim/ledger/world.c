@@ -31,6 +31,7 @@ static const char *const symbols[VT_LSIM_CHAINS_MAX][2] = {
 enum note_kind {
     NOTE_ATTESTATION,
     NOTE_SUCCESSIONS,
+    NOTE_DEMAND,
     NOTE_ANCHOR_UP,
     NOTE_ANCHOR_DOWN
 };
@@ -187,6 +188,16 @@ static void pass_anchors_down(struct lsim_chain *to,
     }
 }
 
+/* A node that has started hears the demand with the next block of either chain.
+ */
+static void pass_demand(struct lsim_chain *to, const struct sim_node *node)
+{
+    const struct note note = {
+        .kind = NOTE_DEMAND, .chain = to->index, .slot = node->index};
+
+    (void)vt_buf_put(&to->world->notes, &note, sizeof note);
+}
+
 static void on_event(void *ctx, struct sim_node *node,
                      const struct vt_chain_event *event)
 {
@@ -195,9 +206,13 @@ static void on_event(void *ctx, struct sim_node *node,
 
     if (event->type == VT_CHAIN_FINAL) {
         for (uint32_t i = 0; i < w->chain_count; i++) {
-            if (vt_block_asks_vouch(event->block, &w->chains[i].shown.id)) {
+            if (vt_block_asks_vouch(event->block, &w->chains[i].shown.id) ||
+                (i == 0 && vt_attest_is_checkpoint(node->chain))) {
                 tell_facts(&w->chains[i], node, event->block);
                 attest(&w->chains[i], node, vt_attest_state);
+            }
+            if (i > 0 && (c->index == 0 || c->index == i)) {
+                pass_demand(&w->chains[i], node);
             }
             if (c->index == 0 && i > 0) {
                 pass_anchors_down(&w->chains[i], node, event->block);
@@ -211,6 +226,21 @@ static void on_event(void *ctx, struct sim_node *node,
                                   .anchor = event->anchor};
 
         (void)vt_buf_put(&w->notes, &note, sizeof note);
+    }
+}
+
+static void deliver_demand(const struct lsim_chain *c,
+                           const struct sim_node *node)
+{
+    const struct sim_node *parent =
+        &c->world->chains[0].cluster.nodes[node->index];
+    struct vt_exit_demand demand = {0};
+
+    if (parent->up) {
+        vt_attest_demand(parent->chain, &c->shown.id, &demand);
+    }
+    if (demand.is_active) {
+        vt_attest_on_demand(node->chain, &demand);
     }
 }
 
@@ -229,6 +259,9 @@ static void deliver(struct lsim_world *w, const struct note *note,
         break;
     case NOTE_SUCCESSIONS:
         vt_chain_post_successions(node->chain, payload);
+        break;
+    case NOTE_DEMAND:
+        deliver_demand(c, node);
         break;
     case NOTE_ANCHOR_UP:
         vt_chain_post_anchor(node->chain, &note->anchor);

@@ -1,0 +1,342 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * exit_source.c - see exit_source.h.
+ */
+#include "modules/moves/cli/exit_source.h"
+
+#include "cli/backup/stopped.h"
+#include "cli/multisig/multisig.h"
+#include "cli/node.h"
+#include "cli/table.h"
+#include "config/ini.h"
+#include "modules/moves/exit.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+struct source {
+    struct vt_cli *cli;
+    const struct vt_exit_info *info;
+    const struct vt_address *owners;
+    size_t owner_count;
+    struct vt_hash parent;
+    struct vt_json *deposits;
+    const struct vt_state *state; /* NULL: the node is asked */
+    struct vt_json_maker file;
+};
+
+int vt_cli_exit_info(struct vt_cli *cli, struct vt_exit_info *out)
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    *out = (struct vt_exit_info){.name = vt_cli_arg(cli, 0)};
+    if (vt_cli_query(cli, "exit.get", &out->json, AS_TEXT("name", out->name)) !=
+        0) {
+        return cli->exit_code;
+    }
+    out->height = vt_json_u64_or(out->json, "root_height", 0);
+    out->later_from = vt_json_u64_or(out->json, "later_from", 0);
+    return vt_json_get_hash(out->json, "id", &out->id, &err) == VT_OK &&
+                   vt_json_get_hash(out->json, "root", &out->root, &err) ==
+                       VT_OK
+               ? 0
+               : vt_cli_bad_answer(cli, "exit.get", &err);
+}
+
+int vt_cli_exit_deposits(struct vt_cli *cli, const struct vt_exit_info *info,
+                         struct vt_json **out)
+{
+    struct vt_json_maker m;
+
+    vt_cli_chain_params(cli, &m);
+    vt_json_put_hash(&m, "id", &info->id);
+    return vt_cli_call_all(cli, "move.list", &m, "", out);
+}
+
+int vt_cli_exit_is_open_deposit(const struct vt_json *row,
+                                const struct vt_address *owner)
+{
+    struct vt_address sender;
+
+    return !vt_json_bool_or(row, "returned", 1) &&
+           vt_read_account(vt_json_text_or(row, "sender", ""), &sender, NULL) ==
+               VT_OK &&
+           vt_address_eq(&sender, owner);
+}
+
+/* ---- proofs -------------------------------------------------------------- */
+
+static int read_page(struct source *s, const struct vt_exit_query *query,
+                     struct vt_json **out)
+{
+    struct vt_json_maker m;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_hash root;
+    vt_status status = VT_OK;
+
+    if (s->state != NULL) {
+        vt_json_begin(&m);
+        status = vt_exit_put_proofs(&m, s->state, query);
+        *out = vt_cli_made(s->cli, &m);
+    } else {
+        (void)vt_cli_query(
+            s->cli, "exit.proofs", out, AS_TEXT("chain", s->info->name),
+            AS_HASH("id", &query->parent), AS_ADDRESS("address", &query->owner),
+            AS_NUMBER("height", s->info->height),
+            AS_HEX(query->after.len > 0 ? "after" : NULL, query->after),
+            AS_NUMBER(query->is_deposit ? "number" : NULL, query->number));
+    }
+    if (*out == NULL) {
+        return s->cli->exit_code;
+    }
+    return status == VT_OK &&
+                   vt_json_get_hash(*out, "root", &root, &err) == VT_OK &&
+                   vt_hash_eq(&root, &s->info->root)
+               ? 0
+               : vt_cli_failed(s->cli,
+                               "the state of %.40s at height %" PRIu64
+                               " is damaged or is not the attested one; use "
+                               "another node",
+                               s->info->name, s->info->height);
+}
+
+/* Leaves out a withdrawal that has arrived. */
+static int put_claim(struct source *s, const struct vt_json *claim)
+{
+    SCOPED_JSON status = NULL;
+
+    if (vt_json_text_is(claim, "kind", "withdrawal") &&
+        vt_cli_query(s->cli, "move.get", &status, AS_HASH("id", &s->info->id),
+                     AS_NUMBER("number", vt_json_u64_or(claim, "number", 0))) !=
+            0) {
+        return s->cli->exit_code;
+    }
+    if (status == NULL || !vt_json_bool_or(status, "arrived", 0)) {
+        vt_json_put(&s->file, NULL, claim);
+    }
+    return 0;
+}
+
+static int put_entries(struct source *s, const struct vt_address *owner)
+{
+    struct vt_exit_query query = {.parent = s->parent, .owner = *owner};
+    SCOPED_BUF after = VT_BUF_INIT(VT_HASH_LEN);
+    int code;
+
+    do {
+        struct vt_err err = VT_ERR_INIT;
+        SCOPED_JSON page = NULL;
+
+        query.after = vt_buf_view(&after);
+        code = read_page(s, &query, &page);
+        VT_JSON_FOR (claim, vt_json_at(page, "claims")) {
+            code = code != 0 ? code : put_claim(s, claim);
+        }
+        vt_buf_clear(&after);
+        if (code == 0 && !vt_json_is_null(vt_json_at(page, "next")) &&
+            vt_json_get_hex(page, "next", &after, &err) != VT_OK) {
+            code = vt_cli_bad_answer(s->cli, "exit.proofs", &err);
+        }
+    } while (code == 0 && after.len > 0);
+    return code;
+}
+
+static int put_deposit(struct source *s, const struct vt_address *owner,
+                       const struct vt_json *row)
+{
+    const struct vt_exit_query query = {.parent = s->parent,
+                                        .owner = *owner,
+                                        .is_deposit = 1,
+                                        .number =
+                                            vt_json_u64_or(row, "number", 0)};
+    SCOPED_JSON page = NULL;
+
+    if (query.number >= s->info->later_from ||
+        !vt_cli_exit_is_open_deposit(row, owner)) {
+        return 0;
+    }
+    if (read_page(s, &query, &page) != 0) {
+        return s->cli->exit_code;
+    }
+    VT_JSON_FOR (claim, vt_json_at(page, "claims")) {
+        vt_json_put_object(
+            &s->file, NULL, MEMBERS_OF(claim),
+            AS_TEXT("symbol", vt_json_label(row, "symbol")),
+            AS_TEXT("amount", vt_json_text_or(row, "amount", "")));
+    }
+    return 0;
+}
+
+static int put_accounts(struct source *s)
+{
+    int code = 0;
+
+    for (size_t i = 0; i < s->owner_count && code == 0; i++) {
+        vt_json_open_object(&s->file, NULL);
+        vt_json_put_address(&s->file, "address", &s->owners[i]);
+        vt_json_open_array(&s->file, "claims");
+        code = s->info->height == 0 ? 0 : put_entries(s, &s->owners[i]);
+        VT_JSON_FOR (row, s->deposits) {
+            code = code != 0 ? code : put_deposit(s, &s->owners[i], row);
+        }
+        vt_json_close(&s->file);
+        vt_json_close(&s->file);
+    }
+    return code;
+}
+
+/* ---- a node's data folder ------------------------------------------------ */
+
+static vt_status use_unit(void *ctx, const struct vt_unit *unit,
+                          struct vt_err *err)
+{
+    struct source *s = ctx;
+    const uint64_t height = s->info->height;
+    uint64_t newest = 0;
+    struct vt_state *state = vt_chain_state(vt_unit_chain(unit), &newest);
+    vt_status status = VT_OK;
+
+    if (newest != height) {
+        vt_state_unref(state);
+        status = vt_archive_rebuild(vt_unit_chain(unit), vt_unit_archive(unit),
+                                    height, &state, err);
+    }
+    if (status == VT_E_NOTFOUND) {
+        return vt_err_set(err, status,
+                          "its log and its archive lack blocks that lead to "
+                          "height %" PRIu64 "; use the data of another node",
+                          height);
+    }
+    if (status == VT_OK) {
+        s->state = state;
+        (void)put_accounts(s);
+        s->state = NULL;
+        vt_state_unref(state);
+    }
+    return status;
+}
+
+static int read_genesis(struct source *s, struct vt_buf *out)
+{
+    const char *path = vt_cli_text(s->cli, "genesis");
+    SCOPED_BUF text = VT_BUF_INIT(VT_INI_FILE_MAX);
+    SCOPED_JSON answer = NULL;
+    struct vt_err err = VT_ERR_INIT;
+
+    if (path[0] != '\0') {
+        return vt_cli_file_text(s->cli, path, &text) != 0
+                   ? s->cli->exit_code
+                   : vt_cli_check(s->cli,
+                                  vt_chain_config_shared(path,
+                                                         vt_buf_text(&text),
+                                                         text.len, out, &err),
+                                  &err);
+    }
+    if (vt_cli_query(s->cli, "subchain.ini", &answer,
+                     AS_TEXT("name", s->info->name)) != 0) {
+        return s->cli->exit_code;
+    }
+    (void)vt_buf_printf(out, "%s", vt_json_text_or(answer, "ini", ""));
+    return 0;
+}
+
+/* A node deletes the INI of a subchain that it drops. This writes one to a
+ * temporary folder, where a running node does not find it. */
+static vt_status replay_dropped(struct source *s,
+                                struct vt_stopped_chain *chain,
+                                struct vt_view genesis, struct vt_err *err)
+{
+    struct vt_hosted_files files = {.config = chain->node->config};
+    struct vt_hash params;
+    const struct vt_hosted_ask ask = {.name = chain->name,
+                                      .parent = vt_cli_chain(s->cli),
+                                      .chain = &s->info->id,
+                                      .params = &params,
+                                      .ini = genesis,
+                                      .host_name = "vtchain",
+                                      .registry = chain->node->registry};
+    struct vt_chain_entry entry;
+    vt_status status = vt_json_get_hash(s->info->json, "params", &params, err);
+
+    (void)snprintf(files.dir, sizeof files.dir, "%.3800s/exit-XXXXXX",
+                   chain->dir);
+    if (status != VT_OK || mkdtemp(files.dir) == NULL) {
+        return vt_err_set(err, VT_E_IO, "%s: %s", files.dir, strerror(errno));
+    }
+    status = vt_hosted_install(&files, &ask, &entry, err);
+    if (status == VT_OK) {
+        (void)snprintf(chain->ini, sizeof chain->ini, "%s", entry.path);
+        vt_hosted_entry_fini(&entry);
+        status = vt_stopped_replay(chain, use_unit, s, err);
+    }
+    vt_dir_remove(files.dir);
+    return status;
+}
+
+static vt_status read_chain(struct source *s, struct vt_stopped *node,
+                            struct vt_err *err)
+{
+    SCOPED_BUF genesis = VT_BUF_INIT(VT_INI_FILE_MAX);
+    struct vt_stopped_chain chain;
+
+    vt_stopped_chain_init(node, s->info->name, &chain);
+    if (!vt_stopped_has(&chain, VT_LOG_FOLDERS)) {
+        return vt_err_set(err, VT_E_NOTFOUND, "%s holds no log", chain.dir);
+    }
+    if (access(chain.ini, F_OK) == 0) {
+        const vt_status status = vt_stopped_lock(node, err);
+
+        return status == VT_OK ? vt_stopped_replay(&chain, use_unit, s, err)
+                               : status;
+    }
+    return read_genesis(s, &genesis) != 0
+               ? VT_OK
+               : replay_dropped(s, &chain, vt_buf_view(&genesis), err);
+}
+
+static int read_data(struct source *s, const char *path)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_stopped node;
+    vt_status status = vt_stopped_open_unlocked(s->cli, path, &node, &err);
+
+    if (status == VT_OK) {
+        status = read_chain(s, &node, &err);
+    }
+    vt_stopped_close(&node);
+    if (status != VT_OK) {
+        (void)vt_err_wrap(&err, "--data %s", path);
+        return vt_cli_fail_err(s->cli, &err);
+    }
+    return s->cli->exit_code;
+}
+
+int vt_cli_exit_gather(struct vt_cli *cli, const struct vt_exit_info *info,
+                       const struct vt_address *owners, size_t count,
+                       struct vt_json **out)
+{
+    const char *data = vt_cli_text(cli, "data");
+    struct source s = {
+        .cli = cli, .info = info, .owners = owners, .owner_count = count};
+    int code;
+
+    *out = NULL;
+    if (vt_cli_chain_id(cli, vt_cli_chain(cli), &s.parent) != 0 ||
+        vt_cli_exit_deposits(cli, info, &s.deposits) != 0) {
+        return cli->exit_code;
+    }
+    vt_json_begin(&s.file);
+    vt_json_put_list(&s.file, VT_JSON_LIST(AS_TEXT("name", info->name),
+                                           AS_NUMBER("height", info->height),
+                                           AS_HASH("root", &info->root)));
+    vt_json_open_array(&s.file, "accounts");
+    code = data[0] == '\0' || info->height == 0 ? put_accounts(&s)
+                                                : read_data(&s, data);
+    vt_json_close(&s.file);
+    vt_json_free(s.deposits);
+    return vt_json_end(&s.file, out) == VT_OK || code != 0
+               ? code
+               : vt_cli_no_memory(cli);
+}

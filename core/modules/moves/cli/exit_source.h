@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * exit_source.h - gathers the proofs of an exit, from the command's node or
+ * from the data folder that --data names. Functions return 0 or an exit code.
+ * Thread: main.
+ */
+#ifndef VT_MODULES_MOVES_CLI_EXIT_SOURCE_H
+#define VT_MODULES_MOVES_CLI_EXIT_SOURCE_H
+
+#include "cli/cli.h"
+
+struct vt_exit_info {
+    const char *name;
+    struct vt_json *json; /* the result of exit.get; the caller frees it */
+    struct vt_hash id, root;
+    uint64_t height, later_from;
+};
+
+/* Asks the parent about the subchain of the first argument. */
+int vt_cli_exit_info(struct vt_cli *cli, struct vt_exit_info *out);
+/* Gives the rows of move.list for this subchain. The caller frees them. */
+int vt_cli_exit_deposits(struct vt_cli *cli, const struct vt_exit_info *info,
+                         struct vt_json **out);
+/* Returns 1 if such a row is the owner's and was not refunded. */
+int vt_cli_exit_is_open_deposit(const struct vt_json *row,
+                                const struct vt_address *owner);
+/* Gives the content of a file of proofs for these accounts, against the highest
+ * attested state. The caller frees it. */
+int vt_cli_exit_gather(struct vt_cli *cli, const struct vt_exit_info *info,
+                       const struct vt_address *owners, size_t count,
+                       struct vt_json **out);
+
+#endif

@@ -1,0 +1,428 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * exit.c - the phases of a subchain's exit, up to a fixed exit root.
+ *
+ * The exit root is always the highest attested state. Every withdrawal that was
+ * paid and every deposit that was refunded had a proof against that state or a
+ * lower one, so the root contains neither as a balance.
+ */
+#include "modules/moves/exit.h"
+
+#include "base/bytes.h"
+#include "ledger/timer.h"
+#include "modules/bank/bank.h"
+#include "modules/moves/exit_rules.h"
+#include "modules/subchains/subchains.h"
+
+#define NS_PER_MS 1000000u
+/* The transfers in each direction that are read to see that no funds are left.
+ */
+#define MOVES_READ_MAX 1000u
+/* A deadline that passes this late shows that this chain stood still. */
+#define OUTAGE_MS 60000u
+
+vt_status vt_moves_configure(const struct vt_chain_config *config,
+                             struct vt_rules *rules, struct vt_err *err)
+{
+    const struct vt_exit_config *exits = &config->exits;
+
+    (void)err;
+    rules->exits = (struct exit_rules){
+        .wind_down_ms = (int64_t)(exits->wind_down_ns / NS_PER_MS),
+        .challenge_ms = (int64_t)(exits->challenge_ns / NS_PER_MS),
+        .attest_every_ms = (int64_t)(exits->attest_every_ns / NS_PER_MS)};
+    return VT_OK;
+}
+
+static int has_exits(const struct vt_rules *rules)
+{
+    return rules->version >= VT_RULES_EXITS && !rules->is_subchain;
+}
+
+/* The phase is 0 if there is no entry. */
+static struct vt_exit_status status_of(struct vt_exec *x,
+                                       const struct vt_hash *chain)
+{
+    struct vt_exit_status status = {0};
+
+    if (has_exits(x->rules)) {
+        vt_exit_status_load(x->store, chain, &status);
+    }
+    return status;
+}
+
+static int is_waiting(const struct vt_exit_status *status)
+{
+    return status->phase == VT_EXIT_CHALLENGED ||
+           status->phase == VT_EXIT_CLOSING;
+}
+
+static int is_ending(const struct vt_exit_status *status)
+{
+    return status->phase == VT_EXIT_CLOSING || status->phase == VT_EXIT_CLOSED;
+}
+
+/* ---- what is known about a subchain -------------------------------------- */
+
+/* Older rules kept only the `vouched` entries. */
+void vt_exit_find_root(struct vt_ledger_store *store,
+                       const struct vt_hash *chain, struct vt_exit_root *out)
+{
+    struct vt_vouched vouched;
+    uint64_t sends;
+
+    if (vt_exit_root_load(store, chain, out)) {
+        return;
+    }
+    vt_moved_count_load(store, chain, 0, &sends);
+    for (uint64_t i = 0; i < VT_VOUCHED_MAX; i++) {
+        if (vt_vouched_load(store, chain, i, &vouched) &&
+            vouched.height > out->height) {
+            *out = (struct vt_exit_root){vouched.height, vouched.time_ms,
+                                         vouched.state, sends};
+        }
+    }
+}
+
+int vt_exit_is_closed(struct vt_exec *x, const struct vt_hash *chain,
+                      struct vt_exit_root *out)
+{
+    return status_of(x, chain).phase == VT_EXIT_CLOSED &&
+           vt_exit_root_load(x->store, chain, out);
+}
+
+static int came_from(struct vt_ledger_store *store, const struct vt_hash *chain,
+                     const struct vt_hash *id)
+{
+    struct vt_asset_origin origin;
+
+    return vt_asset_origin_load(store, id, &origin) &&
+           vt_hash_eq(&origin.chain, chain);
+}
+
+int vt_exit_has_issued(struct vt_ledger_store *store,
+                       const struct vt_hash *chain, const struct vt_hash *id,
+                       struct vt_asset *out)
+{
+    return came_from(store, chain, id) && vt_asset_load(store, id, out) &&
+           !vt_amount_is_zero(out->supply);
+}
+
+/* The state has no list of an account's assets, so this reads the transfers.
+ * Where there may be more than it reads, it assumes that funds are left. */
+static int has_funds(struct vt_exec *x, const struct vt_hash *chain)
+{
+    struct vt_moved_arrived arrived;
+    struct vt_address escrow;
+    struct vt_asset asset;
+    struct vt_moved moved;
+    uint64_t sends;
+    int is_found;
+
+    vt_moved_escrow(chain, &escrow);
+    vt_moved_count_load(x->store, chain, 0, &sends);
+    is_found = sends > MOVES_READ_MAX;
+    for (uint64_t i = 0; i < sends && !is_found; i++) {
+        vt_moved_load(x->store, chain, i, &moved);
+        is_found =
+            (moved.flags & VT_MOVED_HOME) == 0 &&
+            !vt_amount_is_zero(vt_bank_balance(x, &escrow, &moved.asset));
+    }
+    /* Refunded transfers leave gaps among those that arrived. */
+    for (uint64_t i = 0; i < 2 * MOVES_READ_MAX && !is_found; i++) {
+        is_found =
+            vt_moved_arrived_load(x->store, chain, i, &arrived) &&
+            (i >= MOVES_READ_MAX ||
+             vt_exit_has_issued(x->store, chain, &arrived.asset, &asset));
+    }
+    return is_found;
+}
+
+void vt_exit_demand_of(const struct vt_rules *rules,
+                       const struct vt_state *state,
+                       const struct vt_hash *chain, struct vt_exit_demand *out)
+{
+    struct vt_ledger_store store;
+    struct vt_exit_status status;
+    struct vt_exit_root root;
+    uint64_t sends;
+
+    *out = (struct vt_exit_demand){0};
+    if (!has_exits(rules)) {
+        return;
+    }
+    vt_store_init(&store, state, chain->b);
+    vt_moved_count_load(&store, chain, 0, &sends);
+    if (vt_exit_status_load(&store, chain, &status) || sends > 0) {
+        vt_exit_find_root(&store, chain, &root);
+        out->is_active = store.failed == VT_OK;
+        out->is_closed = status.phase == VT_EXIT_CLOSED;
+        out->attested_height = root.height;
+        out->due_ms = is_waiting(&status) ? (int64_t)status.due_ms : 0;
+        out->closes_ms = is_ending(&status) ? (int64_t)status.due_ms : 0;
+    }
+    vt_store_fini(&store);
+}
+
+/* ---- phases -------------------------------------------------------------- */
+
+/* The timer of an earlier phase stays, and fails when it runs. */
+static void begin_phase(struct vt_exec *x, const struct vt_hash *chain,
+                        const struct vt_exit_status *status)
+{
+    const struct vt_tx_exit p = {.act = VT_EXIT_EXPIRE, .chain = *chain};
+    struct vt_buf payload = VT_BUF_INIT(VT_TIMER_PAYLOAD_MAX);
+    struct vt_timer timer = {.due_ms = status->until_ms, .kind = VT_TX_EXIT};
+
+    vt_exit_status_save(x->store, chain, status);
+    vt_moved_escrow(chain, &timer.sender);
+    vt_store_fail(x->store, vt_tx_exit_encode(&p, &payload));
+    timer.payload = vt_buf_view(&payload);
+    vt_timer_add(x, &timer);
+    vt_buf_fini(&payload);
+}
+
+static void await_state(struct vt_exec *x, const struct vt_hash *chain,
+                        enum vt_exit_phase phase, int64_t delay_ms,
+                        int64_t patience_ms)
+{
+    const int64_t due_ms = x->block.time_ms + delay_ms;
+    const struct vt_exit_status status = {.phase = phase,
+                                          .due_ms = (uint64_t)due_ms,
+                                          .until_ms =
+                                              (uint64_t)(due_ms + patience_ms)};
+
+    begin_phase(x, chain, &status);
+}
+
+static void wind_down(struct vt_exec *x, const struct vt_hash *chain)
+{
+    const int64_t span_ms = x->rules->exits.wind_down_ms;
+
+    await_state(x, chain, VT_EXIT_CLOSING, span_ms, span_ms);
+}
+
+/* Nodes keep the subchain for a while, so that holders can fetch proofs. */
+static void fix_root(struct vt_exec *x, const struct vt_hash *chain)
+{
+    struct vt_exit_root root;
+
+    vt_exit_find_root(x->store, chain, &root);
+    vt_exit_root_save(x->store, chain, &root);
+    await_state(x, chain, VT_EXIT_CLOSED, 0, x->rules->exits.challenge_ms);
+}
+
+static void mark_empty(struct vt_exec *x, const struct vt_hash *chain)
+{
+    vt_exit_status_save(x->store, chain,
+                        &(struct vt_exit_status){.phase = VT_EXIT_EMPTY});
+}
+
+void vt_exit_note_attestation(struct vt_exec *x, const struct vt_hash *chain,
+                              const struct vt_vouched *vouched)
+{
+    struct vt_exit_status status = status_of(x, chain);
+    struct vt_exit_root root;
+
+    if (!has_exits(x->rules)) {
+        return;
+    }
+    vt_exit_find_root(x->store, chain, &root);
+    if (vouched->height < root.height) {
+        return;
+    }
+    if (vouched->height > root.height) {
+        root = (struct vt_exit_root){vouched->height, vouched->time_ms,
+                                     vouched->state, 0};
+        vt_moved_count_load(x->store, chain, 0, &root.sends);
+    }
+    vt_exit_root_save(x->store, chain, &root);
+    if (!is_waiting(&status) || root.time_ms < status.due_ms) {
+        return;
+    }
+    if (status.phase == VT_EXIT_CLOSING) {
+        fix_root(x, chain);
+    } else {
+        status.phase = VT_EXIT_ANSWERED;
+        vt_exit_status_save(x->store, chain, &status);
+    }
+}
+
+int vt_exit_refuses_move(struct vt_exec *x, const struct vt_tx_move *p)
+{
+    const enum vt_exit_phase phase = status_of(x, &p->chain).phase;
+
+    if (phase == VT_EXIT_CLOSED) {
+        return p->act != VT_MOVE_CLAIM && p->act != VT_MOVE_RETURN;
+    }
+    return phase == VT_EXIT_CLOSING && p->act == VT_MOVE_SEND &&
+           !came_from(x->store, &p->chain, &p->asset);
+}
+
+uint32_t vt_moves_defer_archive(struct vt_exec *x, const struct vt_hash *chain,
+                                int *is_deferred)
+{
+    const struct vt_exit_status status = status_of(x, chain);
+
+    if (!has_exits(x->rules)) {
+        return VT_TX_DONE;
+    }
+    if (is_ending(&status)) {
+        return VT_TX_CHAIN_CLOSING;
+    }
+    if (has_funds(x, chain)) {
+        wind_down(x, chain);
+        *is_deferred = 1;
+    } else {
+        mark_empty(x, chain);
+    }
+    return VT_TX_DONE;
+}
+
+/* Older rules stopped the subchain without its last state. Its nodes may run it
+ * again to attest that, or else the last attested one counts. */
+static void reopen(struct vt_exec *x, const struct vt_hash *chain)
+{
+    const struct exit_rules *rules = &x->rules->exits;
+
+    if (has_funds(x, chain)) {
+        vt_subchain_set_archived(x, chain, 0);
+        await_state(x, chain, VT_EXIT_CLOSING, 0, rules->challenge_ms);
+    } else {
+        mark_empty(x, chain);
+    }
+}
+
+static void expire(struct vt_exec *x, const struct vt_hash *chain)
+{
+    struct vt_exit_status status = status_of(x, chain);
+    const uint64_t now_ms = (uint64_t)x->block.time_ms;
+
+    if (status.phase == VT_EXIT_ANSWERED) {
+        vt_exit_status_delete(x->store, chain);
+    } else if (status.phase == VT_EXIT_CLOSED) {
+        vt_subchain_set_archived(x, chain, 1);
+    } else if (now_ms - status.until_ms > OUTAGE_MS && !status.is_extended) {
+        /* No attestation could arrive, so the validators get their time again.
+         */
+        status.is_extended = 1;
+        status.until_ms = now_ms + (uint64_t)x->rules->exits.wind_down_ms;
+        begin_phase(x, chain, &status);
+    } else {
+        fix_root(x, chain);
+    }
+}
+
+/* ---- the transaction ----------------------------------------------------- */
+
+static uint32_t check_phase(struct vt_exec *x, const struct vt_tx_exit *p,
+                            const struct vt_subchain *s)
+{
+    const struct vt_exit_status status = status_of(x, &p->chain);
+    uint64_t sends;
+
+    if (s->is_archived && (status.phase != 0 || p->act != VT_EXIT_REQUEST)) {
+        return VT_TX_CHAIN_ARCHIVED;
+    }
+    if (p->act == VT_EXIT_EXPIRE) {
+        return status.phase == 0 || (uint64_t)x->block.time_ms < status.until_ms
+                   ? VT_TX_EXIT_EARLY
+                   : VT_TX_DONE;
+    }
+    if (is_ending(&status)) {
+        return VT_TX_CHAIN_CLOSING;
+    }
+    if (p->act == VT_EXIT_CLOSE) {
+        return VT_TX_DONE;
+    }
+    vt_moved_count_load(x->store, &p->chain, 0, &sends);
+    return status.phase == VT_EXIT_CHALLENGED ? VT_TX_EXIT_REQUESTED
+           : sends == 0                       ? VT_TX_EXIT_UNUSED
+                                              : VT_TX_DONE;
+}
+
+static int needs_governors(const struct vt_tx_exit *p)
+{
+    return p->act == VT_EXIT_CLOSE || p->act == VT_EXIT_AWARD;
+}
+
+static uint32_t check(struct vt_exec *x, const struct vt_tx *tx,
+                      const struct vt_tx_exit *p, struct vt_subchain *s,
+                      struct vt_amount *amount)
+{
+    if (x->rules->is_subchain) {
+        return VT_TX_NOT_MAIN;
+    }
+    if (!vt_subchain_find(x, &p->chain, s)) {
+        return VT_TX_NO_CHAIN;
+    }
+    if (needs_governors(p) && vt_require_governor(x, tx) != VT_TX_DONE) {
+        return VT_TX_NOT_GOVERNOR;
+    }
+    return p->act == VT_EXIT_CLAIM || p->act == VT_EXIT_AWARD
+               ? vt_exit_check_claim(x, p, amount)
+               : check_phase(x, p, s);
+}
+
+uint32_t vt_exit_admit(struct vt_exec *x, const struct vt_tx *tx,
+                       const struct vt_tx_exit *p)
+{
+    struct vt_amount amount;
+    struct vt_subchain s;
+
+    return check(x, tx, p, &s, &amount);
+}
+
+/* A holder may have nothing on this chain. An answered request stays until its
+ * deadline, which limits the free ones to one in each challenge period. */
+uint32_t vt_exit_waive_fee(struct vt_exec *x, const struct vt_tx *tx,
+                           const struct vt_tx_exit *p)
+{
+    return p->act == VT_EXIT_CLAIM || (p->act == VT_EXIT_REQUEST &&
+                                       status_of(x, &p->chain).phase == 0)
+               ? vt_exit_admit(x, tx, p)
+               : VT_TX_FEE_TOO_LOW;
+}
+
+/* Awards of one entry to different recipients are rivals. */
+static int is_approved(struct vt_exec *x, const struct vt_tx *tx,
+                       const struct vt_tx_exit *p)
+{
+    const struct vt_hash topic[] = {p->chain, p->entry};
+    const size_t len = p->act == VT_EXIT_AWARD ? sizeof topic : sizeof *topic;
+    struct vt_motion unused = {0};
+
+    return vt_motion_approve_on(x, tx, vt_view_of(topic, len), &unused);
+}
+
+uint32_t vt_exit_execute(struct vt_exec *x, const struct vt_tx *tx,
+                         const struct vt_tx_exit *p)
+{
+    struct vt_amount amount = {0, 0};
+    struct vt_subchain s;
+    const uint32_t code = check(x, tx, p, &s, &amount);
+
+    if (code != VT_TX_DONE || (needs_governors(p) && !is_approved(x, tx, p))) {
+        return code;
+    }
+    switch (p->act) {
+    case VT_EXIT_REQUEST:
+        if (s.is_archived) {
+            reopen(x, &p->chain);
+        } else {
+            await_state(x, &p->chain, VT_EXIT_CHALLENGED, 0,
+                        x->rules->exits.challenge_ms);
+        }
+        break;
+    case VT_EXIT_CLOSE:
+        wind_down(x, &p->chain);
+        break;
+    case VT_EXIT_EXPIRE:
+        expire(x, &p->chain);
+        break;
+    case VT_EXIT_CLAIM:
+    case VT_EXIT_AWARD:
+        return vt_exit_pay(x, p, amount);
+    }
+    return VT_TX_DONE;
+}

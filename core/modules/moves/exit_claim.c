@@ -1,0 +1,182 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * exit_claim.c - payments from the escrow of a closed subchain.
+ *
+ * The escrow is the sum of three things that do not overlap: the vouchers in
+ * the asset ledger of the exit root, the withdrawals that are open there and
+ * have not arrived here, and the deposits that are open here and have not
+ * arrived there. Transfers are settled through their usual entries, so it does
+ * not matter whether that happened before or after the subchain closed.
+ */
+#include "ledger/hold.h"
+#include "ledger/missing.h"
+#include "modules/bank/bank.h"
+#include "modules/moves/exit_rules.h"
+
+/* ---- transfers that were under way --------------------------------------- */
+
+int vt_exit_settles_move(struct vt_exec *x, const struct vt_tx_move *p)
+{
+    struct vt_exit_root root;
+
+    return (p->act == VT_MOVE_CLAIM || p->act == VT_MOVE_RETURN) &&
+           vt_exit_is_closed(x, &p->chain, &root) && p->height == root.height;
+}
+
+/* The subchain can no longer refund it, so its deadline does not apply, and the
+ * sender is paid here if the recipient could never spend it. */
+static uint32_t check_withdrawal(struct vt_exec *x, const struct vt_tx_move *p,
+                                 const struct vt_exit_root *root,
+                                 struct vt_moved *moved)
+{
+    struct vt_moved_arrived arrived;
+
+    if (vt_moved_claimed(&root->state, &x->block.chain_id, p, moved) != VT_OK) {
+        return VT_TX_BAD_PROOF;
+    }
+    if (vt_exec_check_recipient(x, &moved->to) != VT_TX_DONE) {
+        moved->to = moved->sender;
+    }
+    return (moved->flags & VT_MOVED_RETURNED) != 0 ||
+                   vt_moved_arrived_load(x->store, &p->chain, p->number,
+                                         &arrived)
+               ? VT_TX_MOVE_OVER
+               : VT_TX_DONE;
+}
+
+/* A deposit that is younger than the root's attestation needs no proof. Nobody
+ * may be left to make one. */
+static uint32_t check_deposit(struct vt_exec *x, const struct vt_tx_move *p,
+                              const struct vt_exit_root *root,
+                              struct vt_moved *moved)
+{
+    struct vt_view value;
+    struct vt_hash key;
+    int has_arrived = 0;
+
+    vt_moved_arrived_key(&x->block.chain_id, p->number, &key);
+    if (!vt_moved_load(x->store, &p->chain, p->number, moved) ||
+        (p->number < root->sends &&
+         vt_state_check_proof(&root->state, VT_LEDGER_LOG, &key, p->proof,
+                              &has_arrived, &value) != VT_OK)) {
+        return VT_TX_BAD_PROOF;
+    }
+    return has_arrived || (moved->flags & VT_MOVED_RETURNED) != 0
+               ? VT_TX_MOVE_OVER
+               : VT_TX_DONE;
+}
+
+uint32_t vt_exit_check_move(struct vt_exec *x, const struct vt_tx_move *p,
+                            struct vt_moved *moved)
+{
+    struct vt_exit_root root;
+
+    vt_exit_root_load(x->store, &p->chain, &root);
+    return p->act == VT_MOVE_CLAIM ? check_withdrawal(x, p, &root, moved)
+                                   : check_deposit(x, p, &root, moved);
+}
+
+void vt_exit_note_payout(struct vt_exec *x, const struct vt_hash *chain,
+                         const struct vt_hash *asset, struct vt_amount amount)
+{
+    struct vt_exit_total total;
+    struct vt_exit_root root;
+
+    if (vt_exit_is_closed(x, chain, &root)) {
+        vt_exit_total_load(x->store, chain, asset, &total);
+        total.asset = *asset;
+        total.amount = vt_amount_add_or_max(total.amount, amount);
+        vt_exit_total_save(x->store, chain, asset, &total);
+    }
+}
+
+/* ---- balances and holds -------------------------------------------------- */
+
+/* Returns zero if the proof fails. Only the asset ledger counts, because holds
+ * in the others describe funds that lie in some account. */
+static struct vt_amount proven_amount(struct vt_exec *x,
+                                      const struct vt_tx_exit *p,
+                                      const struct vt_hash *root)
+{
+    struct vt_stored_entry entry = {
+        .ledger = VT_LEDGER_ASSET, .key = &p->entry, .claimant = &p->owner};
+    struct vt_amount sum = {0, 0};
+    struct vt_hash voucher;
+    struct vt_holds holds;
+    int is_present = 0;
+
+    if (vt_state_check_proof(root, entry.ledger, entry.key, p->proof,
+                             &is_present, &entry.value) != VT_OK ||
+        !is_present ||
+        vt_exec_lacks(x, vt_missing_entry(entry.ledger, entry.value))) {
+        return sum;
+    }
+    vt_moved_asset(&x->block.chain_id, &p->asset, &voucher);
+    vt_entry_holds(&entry, &holds);
+    for (size_t i = 0; i < holds.count; i++) {
+        if (vt_hash_eq(&holds.items[i].asset, &voucher) &&
+            vt_address_eq(&holds.items[i].beneficiary, &p->owner)) {
+            sum = vt_amount_add_or_max(sum, holds.items[i].amount);
+        }
+    }
+    return sum;
+}
+
+/* A hold of an unknown owner names the zero address, which is also the burn
+ * address. It may therefore claim only its own balance. */
+static int names_an_owner(const struct vt_exec *x, const struct vt_tx_exit *p)
+{
+    static const struct vt_address nobody;
+    struct vt_hash voucher;
+    struct vt_hash key;
+
+    vt_moved_asset(&x->block.chain_id, &p->asset, &voucher);
+    vt_balance_key(&nobody, &voucher, &key);
+    return !vt_address_eq(&p->owner, &nobody) || vt_hash_eq(&p->entry, &key);
+}
+
+uint32_t vt_exit_check_claim(struct vt_exec *x, const struct vt_tx_exit *p,
+                             struct vt_amount *out)
+{
+    const int is_keyless = p->owner.b[0] == 0; /* Scheme 0 has no keys. */
+    struct vt_exit_payout payout;
+    struct vt_exit_root root;
+    struct vt_address escrow;
+
+    if (!vt_exit_is_closed(x, &p->chain, &root)) {
+        return VT_TX_EXIT_EARLY;
+    }
+    *out = proven_amount(x, p, &root.state);
+    if (vt_amount_is_zero(*out) || !names_an_owner(x, p)) {
+        return VT_TX_EXIT_BAD_PROOF;
+    }
+    if (vt_exit_payout_load(x->store, &p->chain, &p->entry, &p->owner,
+                            &p->asset, &payout)) {
+        return VT_TX_EXIT_PAID;
+    }
+    if (is_keyless != (p->act == VT_EXIT_AWARD)) {
+        return is_keyless ? VT_TX_EXIT_KEYLESS : VT_TX_EXIT_HAS_KEY;
+    }
+    if (is_keyless && vt_exec_check_recipient(x, &p->to) != VT_TX_DONE) {
+        return VT_TX_DEAD_RECIPIENT;
+    }
+    vt_moved_escrow(&p->chain, &escrow);
+    return vt_amount_cmp(vt_bank_balance(x, &escrow, &p->asset), *out) < 0
+               ? VT_TX_NO_FUNDS
+               : VT_TX_DONE;
+}
+
+uint32_t vt_exit_pay(struct vt_exec *x, const struct vt_tx_exit *p,
+                     struct vt_amount amount)
+{
+    const struct vt_exit_payout payout = {
+        x->block.height, p->act == VT_EXIT_AWARD ? p->to : p->owner};
+    struct vt_address escrow;
+
+    vt_exit_payout_save(x->store, &p->chain, &p->entry, &p->owner, &p->asset,
+                        &payout);
+    vt_exit_note_payout(x, &p->chain, &p->asset, amount);
+    vt_moved_escrow(&p->chain, &escrow);
+    return vt_bank_send(x, &escrow, &payout.to, &p->asset, amount, NULL,
+                        VT_CAUSE(MOVE));
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * exit_rules.h - where exits and transfers meet. Private to this module.
+ */
+#ifndef VT_MODULES_MOVES_EXIT_RULES_H
+#define VT_MODULES_MOVES_EXIT_RULES_H
+
+#include "modules/moves/exit.h"
+#include "modules/moves/internal.h"
+
+/* ---- exit.c -------------------------------------------------------------- */
+
+/* Returns 1, with the exit root, if the subchain is closed. */
+int vt_exit_is_closed(struct vt_exec *x, const struct vt_hash *chain,
+                      struct vt_exit_root *out);
+/* Returns 1 if the subchain's exit has come too far for this step. */
+int vt_exit_refuses_move(struct vt_exec *x, const struct vt_tx_move *p);
+/* A quorum has attested this state, and its `vouched` entry is saved. */
+void vt_exit_note_attestation(struct vt_exec *x, const struct vt_hash *chain,
+                              const struct vt_vouched *vouched);
+
+/* ---- exit_claim.c -------------------------------------------------------- */
+
+/* Returns 1 for a claim or a return against the exit root. The second function
+ * then takes the place of vt_move_check. */
+int vt_exit_settles_move(struct vt_exec *x, const struct vt_tx_move *p);
+uint32_t vt_exit_check_move(struct vt_exec *x, const struct vt_tx_move *p,
+                            struct vt_moved *moved);
+/* An amount leaves the escrow for this chain. */
+void vt_exit_note_payout(struct vt_exec *x, const struct vt_hash *chain,
+                         const struct vt_hash *asset, struct vt_amount amount);
+/* For a claim or an award. The first changes nothing, and gives the amount. */
+uint32_t vt_exit_check_claim(struct vt_exec *x, const struct vt_tx_exit *p,
+                             struct vt_amount *out);
+uint32_t vt_exit_pay(struct vt_exec *x, const struct vt_tx_exit *p,
+                     struct vt_amount amount);
+
+#endif

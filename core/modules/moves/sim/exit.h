@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * exit.h - the exits of subchains in the ledger simulation. Private to this
+ * folder. Ownership and threads are as in sim/ledger/part.h.
+ */
+#ifndef VT_MODULES_MOVES_SIM_EXIT_H
+#define VT_MODULES_MOVES_SIM_EXIT_H
+
+#include "sim/ledger/part.h"
+
+#define VT_LSIM_EXIT_INI                                                       \
+    "[exits]\nwind_down = 10s\nchallenge = 60s\nattest_every = 5s\n"
+#define VT_LSIM_DUES_MAX 256u
+#define VT_LSIM_PROOF_MAX 2048u
+
+enum vt_lsim_due_kind { VT_DUE_ENTRY, VT_DUE_DEPOSIT, VT_DUE_WITHDRAWAL };
+
+/* What the parent owes for a closed subchain. */
+struct vt_lsim_due {
+    enum vt_lsim_due_kind kind;
+    struct vt_hash entry;
+    uint64_t number, amount;
+    struct vt_address owner;
+    const struct vt_lsim_asset *asset; /* on the chain that issues it */
+    int is_paid;
+    size_t proof_len;
+    uint8_t proof[VT_LSIM_PROOF_MAX];
+};
+
+struct vt_lsim_exit {
+    int has_root;
+    uint64_t height;
+    struct vt_lsim_due dues[VT_LSIM_DUES_MAX];
+    uint32_t count;
+};
+
+/* Of a subchain. */
+struct vt_lsim_exit *vt_lsim_exit_of(struct vt_lsim_chain *c);
+/* Returns 1 if the transaction belongs to an exit. */
+int vt_lsim_exit_predict(struct vt_lsim_chain *c,
+                         const struct vt_lsim_outcome *o);
+/* The first takes a closed subchain, and the second the parent. */
+void vt_lsim_exit_check(struct vt_lsim_chain *c);
+void vt_lsim_exit_drain(struct vt_lsim_chain *parent);
+
+#endif

@@ -1,0 +1,109 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# exit.sh - the only validator of a subchain is destroyed with its data. One
+# holder claims with saved proofs and another through an archive. Node 1 runs
+# the parent, node 2 validates gold, and node 3 archives it.
+# shellcheck source=tests/operations/lib.sh
+. "$VT_TEST_SRC_DIR/tests/operations/lib.sh"
+
+# exit_is FILTER
+# shellcheck disable=SC2317
+exit_is()
+{
+    vtchain exit show gold --json | satisfies "$1" >/dev/null
+}
+
+# shellcheck disable=SC2317
+is_saved()
+{
+    satisfies 'any(.accounts[0].claims[]; .amount == "380")' <bob.exit
+}
+
+# owns ADDRESS: prints its tokens on the parent.
+owns()
+{
+    vtchain account show "$1" --json |
+        jq -r '[.balances[] | select(.symbol == "BVC").amount][0] // 0'
+}
+
+# create NAME N GUESTS: a subchain that node N validates.
+create()
+{
+    require vtchain chain create "$1" --genesis gold.ini --key alice \
+        --validators "node$2 = $(public_key_of "$2")" --non-validators "$3"
+    eventually 60 on_node "$2" chain status "$1" || finish
+}
+
+make_chain pbft 1 3
+require vtchain key new dave --no-password
+dave=$(vtchain key address dave)
+set_option "$net/main.ini" chain rules 3
+set_option "$net/main.ini" exits challenge 2s
+set_option "$net/main.ini" exits wind_down 2s
+for n in 1 2 3; do
+    set_option "$net/node$n/node.ini" subchains accept auto
+done
+set_option "$net/node3/node.ini" archive folder "$work/archive"
+set_option "$net/node3/node.ini" archive interval 500ms
+printf '%s\n' '[chain]' 'name = gold' 'consensus = pbft' 'rules = 3' \
+    "genesis_time = $(($(date +%s) - 60))000" '[exits]' 'attest_every = 1s' \
+    '[economy]' 'token = GLD' 'gas = GLG' 'token_supply = 1' \
+    '[genesis]' "$alice = 1 GLD" >gold.ini
+VTCHAIN_NODE=$(api_of 1)
+export VTCHAIN_NODE
+start_all
+ready 1 2 3
+create gold 2 node3
+eventually 60 on_node 3 chain status gold || finish
+
+require on_node 2 move send "$bob" 500 --to-chain gold --key alice --timeout 60s
+voucher=$(on_node 2 account show "$bob" --chain gold --json | jq -r '.balances[0].asset')
+in_step gold
+"$vtchain" exit save gold bob --out bob.exit --follow --node "$(api_of 3)" >follow.log 2>&1 &
+follower=$!
+eventually 60 test -s bob.exit
+cp bob.exit early.exit
+
+# Nobody asks for the attestation of this payment.
+require on_node 2 tx send "$dave" 120 "$voucher" --chain gold --key bob --json
+paid_at=$(json .height)
+eventually 60 exit_is ".root_height >= $paid_at"
+eventually 60 is_saved
+in_step gold
+expect 1 vtchain exit claim gold bob --key bob
+has "$err" 'gold is not closed'
+
+stop_node KILL 2
+rm -rf "$net/node2"
+expect 1 on_node 3 move send "$carol" 7 --to-chain gold --key carol --timeout 1s
+eventually 60 exit_is '.escrow[0].left == "507"'
+expect 0 vtchain exit request gold --key dave
+eventually 60 exit_is '.phase == "closed"' || finish
+expect 0 wait "$follower"
+
+expect 1 vtchain exit claim gold bob --proofs early.exit --key bob --json
+same "$(json .error.code)" outdated_proofs 'proofs for an earlier state'
+expect 0 vtchain exit claim gold bob --proofs bob.exit --key bob
+expect 0 vtchain exit claim gold bob --proofs bob.exit --key bob --json
+same "$(json '.[0].state')" paid_before 'a second claim'
+
+eventually 60 logged 3 'subchain gold does not run here any more'
+expect 0 vtchain exit save gold dave carol --data "$net/node3/node.ini" --out archive.exit
+for holder in dave carol; do
+    expect 0 vtchain exit claim gold "$holder" --proofs archive.exit --key dave
+done
+same "$(owns "$bob") $(owns "$dave") $(owns "$carol")" '380 120 1000000' 'the balances'
+expect 0 exit_is '.escrow == [.escrow[0] + {locked: "507", claimed: "507", left: "0"}]'
+
+# The owner closes a live subchain, whose blocks go on after the exit root.
+printf '%s\n' '[consensus.pbft]' 'heartbeat = 200ms' >>gold.ini
+create silver 1 ''
+require vtchain move send "$dave" 30 --to-chain silver --key alice --timeout 60s
+expect 0 vtchain chain archive silver --key alice
+has "$err" '30 BVC are locked' 'vtchain exit claim silver'
+eventually 60 logged 1 'subchain silver does not run here any more'
+expect 0 vtchain exit claim silver dave --data "$net/node1/node.ini" --key dave
+same "$(owns "$dave")" 150 'after the wind-down'
+stop_all TERM
+finish
