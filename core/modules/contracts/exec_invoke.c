@@ -4,8 +4,8 @@
  */
 #include "base/bytes.h"
 #include "base/status.h"
-#include "modules/bank/bank.h"
 #include "ledger/timer.h"
+#include "modules/bank/bank.h"
 #include "modules/contracts/files.h"
 #include "modules/contracts/garbage.h"
 #include "modules/contracts/interface.h"

@@ -161,10 +161,19 @@ static void keep_timer(struct vt_lsim_chain *c)
         control(c, owner, &timer);
     }
     p.act = VT_MANAGE_RESUME;
-    if (vt_lsim_send(c, owner, VT_TX_MANAGE, &p) == VT_TX_DONE &&
-        await(c, &timer) != 0 && is_kept(c, &timer, due_ms)) {
-        vt_lsim_violation(
-            c, "lost timer: it is still kept on %s after the pause", c->name);
+    if (vt_lsim_send(c, owner, VT_TX_MANAGE, &p) != VT_TX_DONE) {
+        return;
+    }
+    /* Earlier timers of the same pause run first, and may need some blocks. */
+    for (uint32_t i = 0; is_kept(c, &timer, due_ms); i++) {
+        if (i == POLLS_MAX) {
+            vt_lsim_violation(
+                c, "lost timer: it is still kept on %s after the pause",
+                c->name);
+        }
+        if (i == POLLS_MAX || c->is_closed || !vt_lsim_wait(c, POLL_MS)) {
+            return;
+        }
     }
 }
 
