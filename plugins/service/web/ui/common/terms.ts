@@ -266,6 +266,11 @@ export const termLabel = glossary<Term>({
   signatures: ['Signatures', '签名'],
   retry: ['Retry', '重试'],
   cancel: ['Cancel', '取消'],
+  request: ['Request an exit', '请求退出'],
+  close: ['Close', '关闭'],
+  expire: ['End of the period', '期限届满'],
+  award: ['Award', '裁定支付'],
+  entry: ['State entry', '状态条目'],
   tick: ['Price step', '最小价格变动'],
   minimum: ['Minimum quantity', '最小数量'],
 });
