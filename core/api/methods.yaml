@@ -345,6 +345,7 @@ methods:
       members: string[] The validators.
       keys?: hex[] Their public keys; only in the current epoch.
       weights?: number[] Their weights; only in the current epoch.
+      attestation_quorum?: (majority|two_thirds|two_thirds_weight) The quorum with which they attest from rule version 3; only in the current epoch.
   chain.params:
     help: Returns the rule version and the parameters in force, and a pending change.
     compute: state

@@ -266,6 +266,7 @@ struct vt_epoch_info {
     int is_recovered;         /* a recovery block began it */
     const struct vt_view *member_keys;
     const uint64_t *member_weights;
+    uint8_t attestation_quorum; /* an enum vt_quorum */
 };
 vt_status vt_chain_epoch(const struct vt_chain *chain, uint64_t epoch,
                          struct vt_epoch_info *out);

@@ -10,8 +10,10 @@
 #include "base/status.h"
 #include "chain/setup.h"
 #include "config/chain_config.h"
+#include "modules/moves/moves.h"
 #include "modules/subchains/subchains.h"
 #include "node/unit.h"
+#include "plugin/fault_model.h"
 
 #include <dirent.h>
 #include <inttypes.h>
@@ -181,6 +183,16 @@ static vt_status check_setup(const struct vt_hosted_ask *ask,
                           "its INI makes another chain than the one that is "
                           "registered: ask its owner, or look for another "
                           "release of its plugins");
+    }
+    if (ask->registration != NULL &&
+        !vt_registration_is_genuine(
+            ask->parent_state, ask->registration, setup->config,
+            (uint8_t)vt_attestation_quorum(setup->parts->consensus))) {
+        return vt_err_set(
+            err, VT_E_INVALID,
+            "its registration names other validators, weights or another "
+            "quorum than its genesis file, so others could take its funds; its "
+            "owner must register a new subchain with `vtchain chain create`");
     }
     return VT_OK;
 }

@@ -11,6 +11,9 @@
 #include "config/node_config.h"
 #include "plugin/registry.h"
 
+struct vt_state;
+struct vt_subchain;
+
 struct vt_hosted_files {
     const struct vt_node_config *config;
     char dir[3900];
@@ -20,6 +23,10 @@ struct vt_hosted_files {
 struct vt_hosted_ask {
     const char *name, *parent;
     const struct vt_hash *chain, *params; /* as registered */
+    /* The registration and the state that holds it; NULL for a chain that only
+     * has its stored data read or restored. */
+    const struct vt_subchain *registration;
+    const struct vt_state *parent_state;
     struct vt_view ini;
     const char *host_name;
     struct vt_registry *registry;

@@ -114,6 +114,8 @@ static vt_status start_chain(struct vt_hosting *h, const struct job *job,
                                 .parent = job->parent,
                                 .chain = &s->what.chain,
                                 .params = &s->what.params,
+                                .registration = s,
+                                .parent_state = job->state,
                                 .ini = ini.len > 0 ? ini : s->what.ini,
                                 .host_name = h->args.host_name,
                                 .registry = h->args.registry};

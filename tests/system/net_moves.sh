@@ -87,6 +87,12 @@ has "$out$err" no_chain
 move 1 30s finish 77 --to-chain gold
 has "$out$err" not_found
 
+# a registration whose validators are not those of the chain that runs
+expect 0 vtchain chain create scratch --ini "$VT_TEST_SRC_DIR/configs/chains/raft.ini" \
+    --members node2 --key alice --keys "$net/keys" --node "$(api_of 1)"
+move 1 1s send "$bob" 5 --to-chain scratch
+same "$(json .error.code)" wrong_attesters "a deposit that others could take"
+
 # gold stands still, the main chain does not: what is late comes back
 stop_node KILL 3
 move 1 5s send "$bob" 7 --to-chain gold --within 3s --request-id late

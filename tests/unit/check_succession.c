@@ -300,6 +300,7 @@ static uint32_t appoint(const char *senders, struct epoch e)
     struct vt_tx_appointment p = {
         .chain = gold,
         .epoch = e.number,
+        .quorum = e.quorum != 0 ? e.quorum : VT_QUORUM_TWO_THIRDS,
         .member_count = (uint32_t)strlen(e.validators),
         .members = list_of(e.validators, 0, &members).members,
         .recovery_count = put_recoveries(&e, &recoveries)};
@@ -309,6 +310,27 @@ static uint32_t appoint(const char *senders, struct epoch e)
     vt_buf_fini(&members);
     vt_buf_fini(&recoveries);
     return run_all(senders, VT_TX_APPOINTMENT, &payload);
+}
+
+/* Compares with a genesis file in which persons 0 to 2 have the weight 1. */
+static int is_genuine(uint32_t rule_version, uint8_t quorum)
+{
+    char names[3][2] = {"0", "1", "2"};
+    struct vt_validator_entry entries[3] = {0};
+    const struct vt_chain_config genesis = {.rule_version = rule_version,
+                                            .validators = entries,
+                                            .validator_count = 3};
+    struct vt_subchain s;
+
+    for (size_t i = 0; i < 3; i++) {
+        entries[i].name = names[i];
+        memcpy(entries[i].pk, keys[i], 32);
+        entries[i].pk_len = 32;
+        entries[i].weight = 1;
+    }
+    ck_assert_int_eq(vt_subchain_get(ledger.state, vt_view_str("gold"), &s),
+                     VT_OK);
+    return vt_registration_is_genuine(ledger.state, &s, &genesis, quorum);
 }
 
 #define EPOCH(...) ((struct epoch){.number = __VA_ARGS__})
@@ -427,6 +449,7 @@ START_TEST(an_attestation_names_validators_only_before_version_3)
     ck_assert_uint_eq(run_all("012", VT_TX_MOVE, &payload),
                       _i == 2 ? VT_TX_DONE : VT_TX_BAD_PAYLOAD);
     ck_assert_int_eq(can_attest("3"), _i == 2);
+    ck_assert(is_genuine(3, VT_QUORUM_TWO_THIRDS));
     vt_buf_fini(&members);
 }
 END_TEST
@@ -487,7 +510,6 @@ START_TEST(a_recovery_must_keep_what_was_attested)
     begin_pbft();
     e.recovered_at = 10;
     ck_assert_uint_eq(vote("04", e), VT_TX_RECOVERY_TOO_LOW);
-    ck_assert_uint_eq(appoint(GOVERNORS, e), VT_TX_RECOVERY_TOO_LOW);
     /* Nor does a second recovery hide the first. */
     ck_assert_uint_eq(
         vote("04", EPOCH(2, .validators = "04", .earlier_recovery = 10,
@@ -520,6 +542,107 @@ START_TEST(the_parents_governors_release_a_chain_of_version_2)
 }
 END_TEST
 
+START_TEST(a_recovery_from_before_the_first_succession_stops_nothing)
+{
+    register_gold(2, "", "012");
+    ck_assert(attest_height("012", 30));
+    set_rules(3, "");
+    ck_assert_uint_eq(
+        vote("012", EPOCH(1, .validators = "012", .recovered_at = 20)),
+        VT_TX_DONE);
+    ck_assert(attest_height("012", 31));
+}
+END_TEST
+
+/* In the second run, the backup is older than the epoch that the parent knows.
+ */
+START_TEST(a_quorum_reports_that_its_chain_has_diverged)
+{
+    const struct epoch e = EPOCH(1, .validators = "0123", .recovered_at = 10);
+
+    begin_pbft();
+    if (_i == 1) {
+        ck_assert_uint_eq(vote("012", EPOCH(1, .validators = "0123")),
+                          VT_TX_DONE);
+    }
+    ck_assert_uint_eq(vote("01", e), VT_TX_DONE);
+    ck_assert_uint_eq(vote("0", e), VT_TX_VOUCHED);
+    ck_assert(can_attest("012"));
+    ck_assert_uint_eq(vote("2", e), VT_TX_DONE);
+    ck_assert(!can_attest("0123"));
+    ck_assert_uint_eq(vote("0", EPOCH(2, .validators = "0123")),
+                      VT_TX_RECOVERY_TOO_LOW);
+
+    ck_assert_uint_eq(appoint(GOVERNORS, e), VT_TX_DONE);
+    /* The old attestations of this height no longer count. */
+    ck_assert(!attest_height("0", 10));
+    ck_assert(attest_height("12", 10));
+    ck_assert_uint_eq(vote("012", e), VT_TX_DONE);
+    ck_assert(can_attest("012"));
+}
+END_TEST
+
+/* ---- appointments -------------------------------------------------------- */
+
+START_TEST(an_appointment_carries_the_quorum)
+{
+    register_gold(2, "", "012");
+    set_rules(3, "");
+    ck_assert(!can_attest("01"));
+    ck_assert_uint_eq(appoint(GOVERNORS, RAFT_EPOCH(0, "012")), VT_TX_DONE);
+    ck_assert(!can_attest("0"));
+    ck_assert(can_attest("01"));
+}
+END_TEST
+
+START_TEST(governors_correct_an_epoch_that_the_parent_knows)
+{
+    begin_pbft();
+    ck_assert_uint_eq(appoint("7", EPOCH(0, .validators = "0123")),
+                      VT_TX_EPOCH_KNOWN);
+    ck_assert_uint_eq(vote("012", EPOCH(16, .validators = "9")), VT_TX_DONE);
+    ck_assert_uint_eq(appoint(GOVERNORS, EPOCH(0, .validators = "0123")),
+                      VT_TX_DONE);
+    ck_assert(!can_attest("9"));
+    ck_assert_uint_eq(vote("012", EPOCH(0, .validators = "0123")), VT_TX_DONE);
+    ck_assert(can_attest("012"));
+}
+END_TEST
+
+/* ---- registrations ------------------------------------------------------- */
+
+START_TEST(a_registration_must_match_the_genesis_file)
+{
+    static const char *const lists[] = {"012", "0129", "019", "01", "012"};
+    const int list = _i / 2;
+
+    weights[0] = list == 4 ? 100 : 1;
+    register_gold(2 + (uint32_t)_i % 2, RAFT, lists[list]);
+    ck_assert_int_eq(is_genuine(3, VT_QUORUM_MAJORITY), list == 0);
+    ck_assert(!is_genuine(3, VT_QUORUM_TWO_THIRDS));
+    ck_assert(!is_genuine(2, VT_QUORUM_TWO_THIRDS));
+}
+END_TEST
+
+START_TEST(an_owner_cannot_hide_a_false_registration)
+{
+    register_gold(3, RAFT, "9");
+    ck_assert(can_attest("9"));
+    ck_assert_uint_eq(vote("9", RAFT_EPOCH(0, "012")), VT_TX_DONE);
+    ck_assert(!is_genuine(3, VT_QUORUM_MAJORITY));
+}
+END_TEST
+
+START_TEST(a_node_joins_after_the_validators_have_changed)
+{
+    register_gold((uint32_t)_i, "", "012");
+    set_rules(3, "");
+    ck_assert_uint_eq(vote("012", EPOCH(1, .validators = "345")), VT_TX_DONE);
+    ck_assert(is_genuine(2, VT_QUORUM_MAJORITY));
+    ck_assert(!is_genuine(3, VT_QUORUM_MAJORITY));
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
@@ -533,6 +656,10 @@ int main(void)
         a_recovery_is_not_replayed,
         validators_that_govern_cannot_sign_the_escrow_away,
         a_recovery_must_keep_what_was_attested,
+        a_recovery_from_before_the_first_succession_stops_nothing,
+        an_appointment_carries_the_quorum,
+        governors_correct_an_epoch_that_the_parent_knows,
+        an_owner_cannot_hide_a_false_registration,
         the_parents_governors_release_a_chain_of_version_2};
     Suite *suite = suite_create("successions");
     TCase *tcase = tcase_create("on the parent");
@@ -546,6 +673,12 @@ int main(void)
                         0, 2);
     tcase_add_loop_test(
         tcase, an_attestation_names_validators_only_before_version_3, 2, 4);
+    tcase_add_loop_test(tcase, a_quorum_reports_that_its_chain_has_diverged, 0,
+                        2);
+    tcase_add_loop_test(tcase, a_registration_must_match_the_genesis_file, 0,
+                        10);
+    tcase_add_loop_test(tcase, a_node_joins_after_the_validators_have_changed,
+                        2, 4);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);
 }

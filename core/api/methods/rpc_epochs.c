@@ -5,6 +5,7 @@
 #include "api/methods.h"
 
 #include "base/alloc.h"
+#include "plugin/fault_model.h"
 
 #include <stdio.h>
 
@@ -73,6 +74,8 @@ static void tell_epochs(struct vt_hop *hop)
         vt_json_close(&m);
         if (i + 1 == e->count && e->page.end > e->newest) {
             put_keys(&m, info);
+            vt_json_put_text(&m, "attestation_quorum",
+                             vt_quorum_name(info->attestation_quorum));
         }
         vt_json_close(&m);
     }

@@ -462,6 +462,7 @@ vt_status vt_chain_epoch(const struct vt_chain *chain, uint64_t epoch,
     out->member_names = (const char *const *)e->names;
     out->member_keys = e->pks;
     out->member_weights = e->weights;
+    out->attestation_quorum = e->electorate.quorum;
     return VT_OK;
 }
 

@@ -8,7 +8,9 @@
 
 #include "base/bytes.h"
 #include "base/text.h"
+#include "config/chain_config.h"
 #include "modules/governance/recovery.h"
+#include "modules/moves/moves.h"
 #include "modules/subchains/subchains.h"
 
 static uint8_t registered_quorum(struct vt_view plugins)
@@ -24,24 +26,86 @@ static uint8_t registered_quorum(struct vt_view plugins)
     return VT_QUORUM_TWO_THIRDS_WEIGHT;
 }
 
+void vt_attesters_of(struct vt_ledger_store *store, uint32_t rule_version,
+                     const struct vt_subchain *s, struct vt_attesters *out)
+{
+    const int has_successions = rule_version >= VT_RULES_SUCCESSIONS;
+    struct vt_tx_switch registered = {0};
+
+    memset(out, 0, sizeof *out);
+    if (!has_successions || !vt_attesters_load(store, &s->what.chain, out)) {
+        (void)vt_tx_switch_decode(s->what.members, &registered);
+        out->members = registered.members;
+        out->member_count = registered.member_count;
+        out->quorum = has_successions ? registered_quorum(s->what.plugins)
+                                      : VT_QUORUM_TWO_THIRDS_WEIGHT;
+    }
+}
+
 uint32_t vt_attesters_find(struct vt_exec *x, const struct vt_hash *chain,
                            struct vt_attesters *out)
 {
-    const int has_successions = x->rules->version >= VT_RULES_SUCCESSIONS;
-    struct vt_tx_switch registered = {0};
     struct vt_subchain s;
 
     memset(out, 0, sizeof *out);
     if (!vt_subchain_find(x, chain, &s)) {
         return VT_TX_NO_CHAIN;
     }
-    if (!has_successions || !vt_attesters_load(x->store, chain, out)) {
-        (void)vt_tx_switch_decode(s.what.members, &registered);
-        out->members = registered.members;
-        out->member_count = registered.member_count;
-        out->quorum = has_successions ? registered_quorum(s.what.plugins) : 0;
-    }
+    vt_attesters_of(x->store, x->rules->version, &s, out);
     return s.is_archived ? VT_TX_CHAIN_ARCHIVED : VT_TX_DONE;
+}
+
+int vt_attesters_have_diverged(struct vt_exec *x, const struct vt_hash *chain)
+{
+    struct vt_attesters known;
+
+    return x->rules->version >= VT_RULES_SUCCESSIONS &&
+           !x->rules->is_subchain &&
+           vt_attesters_load(x->store, chain, &known) && known.diverged_at != 0;
+}
+
+/* Older rules kept no hash of the first list, but they replaced that list only
+ * together with an attested state. Returns 0 if it is no longer known. */
+static int find_founders(const struct vt_state *parent,
+                         const struct vt_subchain *s, struct vt_hash *out)
+{
+    const struct vt_hash *chain = &s->what.chain;
+    struct vt_attesters known;
+    struct vt_vouched vouched;
+
+    if (vt_subchain_founders_get(parent, chain, out) == VT_OK) {
+        return 1;
+    }
+    for (uint64_t i = 0; i < VT_VOUCHED_MAX; i++) {
+        if (vt_vouched_get(parent, chain, i, &vouched) == VT_OK) {
+            return 0;
+        }
+    }
+    vt_subchain_founders_digest(s->what.members, out);
+    return vt_attesters_get(parent, chain, &known) != VT_OK;
+}
+
+int vt_registration_is_genuine(const struct vt_state *parent,
+                               const struct vt_subchain *s,
+                               const struct vt_chain_config *genesis,
+                               uint8_t quorum)
+{
+    const uint8_t registered = registered_quorum(s->what.plugins);
+    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_hash founders;
+    struct vt_hash digest;
+
+    vt_subchain_put_founders(genesis, &members);
+    vt_subchain_founders_digest(vt_buf_view(&members), &digest);
+    vt_buf_fini(&members);
+    /* The registration of a genesis file with older rules names no quorum. */
+    if (registered != quorum &&
+        (genesis->rule_version >= VT_RULES_SUCCESSIONS ||
+         registered != VT_QUORUM_TWO_THIRDS_WEIGHT)) {
+        return 0;
+    }
+    return !find_founders(parent, s, &founders) ||
+           vt_hash_eq(&founders, &digest);
 }
 
 void vt_tally_add(struct vt_tally *tally, uint64_t weight, int agrees)

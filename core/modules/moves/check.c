@@ -191,6 +191,9 @@ uint32_t vt_move_check(struct vt_exec *x, const struct vt_tx *tx,
     if (vt_exit_settles_move(x, p)) {
         return vt_exit_check_move(x, p, moved);
     }
+    if (p->act != VT_MOVE_SHOW && vt_attesters_have_diverged(x, &p->chain)) {
+        return VT_TX_RECOVERY_TOO_LOW;
+    }
     if (p->act == VT_MOVE_SEND && vt_amount_is_zero(p->amount)) {
         return VT_TX_BAD_AMOUNT;
     }

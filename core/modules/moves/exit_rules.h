@@ -18,6 +18,15 @@ int vt_exit_refuses_move(struct vt_exec *x, const struct vt_tx_move *p);
 /* A quorum has attested this state, and its `vouched` entry is saved. */
 void vt_exit_note_attestation(struct vt_exec *x, const struct vt_hash *chain,
                               const struct vt_vouched *vouched);
+/* This step has passed its checks and has had no effect yet. */
+void vt_exit_note_step(struct vt_exec *x, const struct vt_tx_move *p);
+/* Whether the attested states from this height on can be forgotten. Returns
+ * VT_TX_DONE, VT_TX_CHAIN_CLOSING or VT_TX_RECOVERY_PAID. */
+uint32_t vt_exit_check_rewind(struct vt_exec *x, const struct vt_hash *chain,
+                              uint64_t height);
+/* Forgets them. */
+void vt_exit_rewind(struct vt_exec *x, const struct vt_hash *chain,
+                    uint64_t height);
 
 /* ---- exit_claim.c -------------------------------------------------------- */
 

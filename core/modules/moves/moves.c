@@ -179,6 +179,7 @@ uint32_t vt_move_execute(struct vt_exec *x, const struct vt_tx *tx,
     if (code != VT_TX_DONE) {
         return code;
     }
+    vt_exit_note_step(x, p);
     switch (p->act) {
     case VT_MOVE_SEND:
         return send_out(x, tx, p);

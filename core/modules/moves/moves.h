@@ -41,4 +41,14 @@ void vt_concerns_arrival(const struct vt_concerns *d,
 void vt_describe_moved_amount(const struct vt_describe *d, const char *key,
                               struct vt_amount amount, struct vt_hash id);
 
+struct vt_chain_config;
+struct vt_subchain;
+
+/* Returns 0 if a subchain was registered with other validators, weights or
+ * another quorum than its genesis file and its consensus plugin have. */
+int vt_registration_is_genuine(const struct vt_state *parent,
+                               const struct vt_subchain *s,
+                               const struct vt_chain_config *genesis,
+                               uint8_t quorum);
+
 #endif

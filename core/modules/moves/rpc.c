@@ -7,9 +7,11 @@
 #include "base/alloc.h"
 #include "chain/attest.h"
 #include "modules/bank/bank.h"
+#include "modules/moves/attesters.h"
 #include "modules/moves/exit.h"
 #include "modules/moves/moves.h"
 #include "modules/subchains/subchains.h"
+#include "plugin/fault_model.h"
 
 #include <inttypes.h>
 
@@ -175,6 +177,25 @@ static const char *phase_name(const struct vt_subchain *s,
                                                  : "open";
 }
 
+static void put_attesters(struct vt_answer *a, const struct vt_subchain *s)
+{
+    const struct vt_describe *d = &a->d;
+    struct vt_switch_member member;
+    struct vt_attesters known;
+
+    vt_attesters_of(vt_answer_store(a), vt_rules_version(d->rules), s, &known);
+    vt_describe_number(d, "diverged_at", known.diverged_at);
+    vt_describe_name(d, "quorum", vt_quorum_name(known.quorum));
+    vt_json_open_array(d->json, "attesters");
+    while (vt_switch_member_take(&known.members, &member)) {
+        vt_json_open_object(d->json, NULL);
+        vt_describe_hex(d, "key", member.pk);
+        vt_describe_number(d, "weight", member.weight);
+        vt_json_close(d->json);
+    }
+    vt_json_close(d->json);
+}
+
 void vt_compute_exit_get(struct vt_answer *a, const struct vt_args *args)
 {
     struct vt_ledger_store *store = vt_answer_store(a);
@@ -203,6 +224,7 @@ void vt_compute_exit_get(struct vt_answer *a, const struct vt_args *args)
     vt_describe_number(d, "root_time_ms", root.time_ms);
     vt_describe_hash(d, "root", root.state);
     vt_describe_number(d, "later_from", root.sends);
+    put_attesters(a, &s);
     put_funds(a, args, &s.what.chain);
 }
 

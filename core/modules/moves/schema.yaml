@@ -72,12 +72,13 @@ transactions:
   appointment:
     help: A governor's vote to replace the validators that this chain knows for a subchain, when no succession can.
     kind: 97
-    summary: "accept these validators for epoch {epoch} of subchain {chain}: {members}"
+    summary: "accept these validators for epoch {epoch} of subchain {chain}, with the quorum {quorum}: {members}"
     since: 3
     hooks: [admit]
     fields:
       chain: {type: hash, help: The id of the subchain.}
       epoch: {type: u64, max: INT64_MAX, help: The subchain's current epoch.}
+      quorum: {type: u8, values: {majority: 2, two_thirds: 3, two_thirds_weight: 4}, help: The quorum of its attestations.}
       members: {type: list, of: switch_member, count: member_count, min: 1, max: VT_SWITCH_MEMBERS_MAX, help: Its validators.}
       recoveries: {type: list, of: recovery_point, count: recovery_count, max: VT_RECOVERY_POINTS_MAX, help: Its recoveries so far.}
   exit:
@@ -107,6 +108,7 @@ state:
     fields:
       next_epoch: {type: u64, help: The lowest epoch that a succession may name.}
       recovered_at: {type: u64, help: The height of the last recovery that this chain has accepted; 0 for none.}
+      diverged_at: {type: u64, help: The height of a recovery that dropped attested blocks and awaits this chain's governors; 0 for none.}
       is_appointed: {type: bool, help: Whether this chain's governors named the validators.}
       quorum: {type: u8, values: {majority: 2, two_thirds: 3, two_thirds_weight: 4}, help: The quorum of their attestations.}
       approvals: {type: u32, help: The number of governors that a recovery needs.}
@@ -120,6 +122,7 @@ state:
     key: {chain: hash, validator: address, remainder: u8}
     fields:
       epoch: {type: u64, help: The epoch.}
+      diverges: {type: bool, help: Whether it named a recovery that dropped attested blocks.}
       digest: {type: hash, help: 'H("VTC/succession/1", payload before the header''s length).'}
   moved:
     help: An outgoing transfer.
@@ -205,6 +208,7 @@ state:
       time_ms: {type: u64, help: The time of that block.}
       state: {type: hash, help: The state root after it.}
       sends: {type: u64, help: Transfers to the subchain from this number on were sent after the attestation.}
+  settled_root: {help: The highest state of a subchain against which a transfer may have been paid or refunded., since: 3, tag: 133, domain: VTC/settledroot/1, key: {chain: hash}, like: exit_root}
   exit_payout:
     help: A claim that was paid, or a decision of the governors.
     since: 3
@@ -243,6 +247,11 @@ api:
         root_height root_time_ms: number The highest attested block and its time; 0 if there is none.
         root: hash The state root after it.
         later_from: number Transfers to the subchain from this number on are refunded without a proof.
+        diverged_at: number The height of a recovery that dropped attested blocks and has stopped all transfers; 0 if there is none.
+        quorum: (majority|two_thirds|two_thirds_weight) The quorum of attestations.
+        attesters[]:
+          key: hex The public key of a validator whose attestations count.
+          weight: number Its weight.
         escrow[]:
           asset: hash An asset of the main chain.
           symbol: symbol Its symbol.
@@ -309,7 +318,8 @@ errors:
   move_early: {code: 66, text: transfer has not timed out yet}
   epoch_known: {code: 215, text: this chain already knows that epoch of the subchain or a later one}
   recovery_unapproved: {code: 216, text: "the recovery lacks the signatures of the governors that this chain knows; its own governors can run `vtchain chain appoint`"}
-  recovery_too_low: {code: 217, text: "a recovery dropped blocks that were attested here, so a transfer could be paid twice; archive the subchain instead"}
+  recovery_too_low: {code: 217, text: "a recovery dropped blocks that were attested here, so transfers have stopped; this chain's governors can run `vtchain chain appoint`"}
+  recovery_paid: {code: 218, text: "a transfer was paid or refunded against a block that a recovery dropped; close the subchain with `vtchain exit close`"}
   chain_closing: {code: 200, text: the subchain is closing or closed; see `vtchain exit show`}
   exit_requested: {code: 201, text: an exit request for this subchain is under way}
   exit_unused: {code: 202, text: nothing was ever moved to this subchain}

@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "modules/governance/recovery.h"
 #include "modules/moves/attesters.h"
+#include "modules/moves/exit_rules.h"
 #include "modules/subchains/subchains.h"
 
 static uint32_t find_known(struct vt_exec *x, const struct vt_hash *chain,
@@ -47,28 +48,30 @@ static void install(struct vt_exec *x, const struct vt_hash *chain,
 
 /* A recovery drops what was final only on the lost validators. If they attested
  * such a block, its transfers may have been paid here, while their senders have
- * the funds again on the subchain. */
-static uint32_t check_nothing_dropped(struct vt_exec *x,
-                                      const struct vt_hash *chain,
-                                      const struct vt_attesters *known,
-                                      struct vt_view recoveries)
+ * the funds again on the subchain. Returns the height of the lowest such
+ * recovery, or 0. */
+static uint64_t find_too_low(struct vt_exec *x, const struct vt_hash *chain,
+                             const struct vt_attesters *known,
+                             struct vt_view recoveries)
 {
+    uint64_t lowest = known->diverged_at;
     struct vt_recovery_point point;
-    struct vt_vouched vouched;
-    uint64_t attested = 0;
+    struct vt_exit_root attested;
 
-    for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
-        if (vt_vouched_load(x->store, chain, i, &vouched) &&
-            vouched.height > attested) {
-            attested = vouched.height;
-        }
-    }
+    vt_exit_find_root(x->store, chain, &attested);
     while (vt_recovery_point_take(&recoveries, &point)) {
-        if (point.height > known->recovered_at && point.height <= attested) {
-            return VT_TX_RECOVERY_TOO_LOW;
+        /* The last accepted succession could not list a recovery this old. */
+        const int is_ancient =
+            known->next_epoch > VT_SUCCESSION_WINDOW &&
+            point.epoch < known->next_epoch - VT_SUCCESSION_WINDOW;
+
+        if (!is_ancient && point.height > known->recovered_at &&
+            point.height <= attested.height &&
+            (lowest == 0 || point.height < lowest)) {
+            lowest = point.height;
         }
     }
-    return VT_TX_DONE;
+    return lowest;
 }
 
 static int has_good_signature(struct vt_exec *x, const struct vt_tx *tx)
@@ -140,7 +143,6 @@ static uint32_t check_recovery(struct vt_exec *x,
 {
     struct vt_tx_switch change;
     struct vt_header h;
-    uint32_t code;
 
     if (vt_header_decode(p->header, &h, NULL) != VT_OK ||
         !vt_header_is_recovery(&h) || !vt_hash_eq(&h.chain_id, &p->chain) ||
@@ -154,10 +156,8 @@ static uint32_t check_recovery(struct vt_exec *x,
     if (p->epoch - known->next_epoch >= VT_SUCCESSION_WINDOW) {
         return VT_TX_RECOVERY_UNAPPROVED;
     }
-    code = check_nothing_dropped(x, &p->chain, known, p->recoveries);
-    return code != VT_TX_DONE || is_approved(x, known, p, h.payload)
-               ? code
-               : VT_TX_RECOVERY_UNAPPROVED;
+    return is_approved(x, known, p, h.payload) ? VT_TX_DONE
+                                               : VT_TX_RECOVERY_UNAPPROVED;
 }
 
 /* ---- successions --------------------------------------------------------- */
@@ -165,6 +165,7 @@ static uint32_t check_recovery(struct vt_exec *x,
 struct ballot {
     struct vt_succession_vote vote;
     int is_voter, has_quorum;
+    uint64_t too_low; /* as from find_too_low */
 };
 
 /* A vote counts alike with and without the recovery, which ends the payload. */
@@ -208,32 +209,63 @@ static struct ballot count_votes(struct vt_exec *x, const struct vt_tx *tx,
     return ballot;
 }
 
+/* A chain that has gone back may use an epoch's number again, so a validator
+ * may replace its vote once to report that. */
+static int has_voted(struct vt_exec *x, const struct vt_tx *tx,
+                     const struct vt_tx_succession *p,
+                     const struct vt_succession_vote *vote)
+{
+    struct vt_succession_vote last;
+
+    return vt_succession_vote_load(x->store, &p->chain, &tx->sender,
+                                   p->epoch % VT_SUCCESSION_WINDOW, &last) &&
+           last.epoch >= p->epoch && (last.diverges || !vote->diverges);
+}
+
 static uint32_t check_succession(struct vt_exec *x, const struct vt_tx *tx,
                                  const struct vt_tx_succession *p,
                                  struct ballot *ballot)
 {
-    struct vt_succession_vote last;
     struct vt_attesters known;
     const uint32_t code = find_known(x, &p->chain, &known);
+    uint64_t too_low;
 
     if (code != VT_TX_DONE) {
         return code;
     }
-    if (p->epoch < known.next_epoch) {
+    too_low = find_too_low(x, &p->chain, &known, p->recoveries);
+    if (known.diverged_at != 0 || (too_low != 0 && p->header.len > 0)) {
+        return VT_TX_RECOVERY_TOO_LOW;
+    }
+    /* Under older rules, a recovered chain went on attesting without a report,
+     * so the first succession cannot tell which came first. */
+    if (known.next_epoch == 0 && !known.is_appointed) {
+        too_low = 0;
+    }
+    if (too_low == 0 && p->epoch < known.next_epoch) {
         return VT_TX_EPOCH_KNOWN;
     }
     *ballot = count_votes(x, tx, p, &known);
+    ballot->too_low = too_low;
+    ballot->vote.diverges = too_low != 0;
     if (!ballot->is_voter) {
         return VT_TX_NOT_MEMBER;
     }
     /* After another succession, the votes so far may have become a quorum. */
-    if (!ballot->has_quorum &&
-        vt_succession_vote_load(x->store, &p->chain, &tx->sender,
-                                p->epoch % VT_SUCCESSION_WINDOW, &last) &&
-        last.epoch >= p->epoch) {
+    if (!ballot->has_quorum && has_voted(x, tx, p, &ballot->vote)) {
         return VT_TX_VOUCHED;
     }
     return p->header.len > 0 ? check_recovery(x, &known, p) : VT_TX_DONE;
+}
+
+static void mark_diverged(struct vt_exec *x, const struct vt_hash *chain,
+                          uint64_t height)
+{
+    struct vt_attesters known;
+
+    vt_attesters_load(x->store, chain, &known);
+    known.diverged_at = height;
+    vt_attesters_save(x->store, chain, &known);
 }
 
 uint32_t vt_succession_admit(struct vt_exec *x, const struct vt_tx *tx,
@@ -268,7 +300,9 @@ uint32_t vt_succession_execute(struct vt_exec *x, const struct vt_tx *tx,
     }
     vt_succession_vote_save(x->store, &p->chain, &tx->sender,
                             p->epoch % VT_SUCCESSION_WINDOW, &ballot.vote);
-    if (ballot.has_quorum) {
+    if (ballot.has_quorum && ballot.too_low != 0) {
+        mark_diverged(x, &p->chain, ballot.too_low);
+    } else if (ballot.has_quorum) {
         install(x, &p->chain, next, p->recoveries);
     }
     return VT_TX_DONE;
@@ -281,36 +315,75 @@ uint32_t vt_appointment_admit(struct vt_exec *x, const struct vt_tx *tx,
 {
     struct vt_attesters known;
     uint32_t code = vt_require_governor(x, tx);
+    uint64_t too_low;
 
     if (code != VT_TX_DONE ||
         (code = find_known(x, &p->chain, &known)) != VT_TX_DONE) {
         return code;
     }
-    /* The governors may correct their own appointment. */
-    if (p->epoch < known.next_epoch && !known.is_appointed) {
-        return VT_TX_EPOCH_KNOWN;
+    too_low = find_too_low(x, &p->chain, &known, p->recoveries);
+    if (too_low != 0) {
+        return vt_exit_check_rewind(x, &p->chain, too_low);
     }
-    return check_nothing_dropped(x, &p->chain, &known, p->recoveries);
+    /* The governors may correct any epoch, and their own appointment. */
+    return p->epoch < known.next_epoch && !known.is_appointed &&
+                   p->quorum == known.quorum &&
+                   vt_view_eq(p->members, known.members)
+               ? VT_TX_EPOCH_KNOWN
+               : VT_TX_DONE;
 }
 
-/* The appointed validators then tell the quorum and the governors of this epoch
- * in a succession. */
+/* What these validators said before must neither keep them from speaking again
+ * nor bring a dropped state back. */
+static void forget_votes(struct vt_exec *x, const struct vt_hash *chain,
+                         struct vt_view members, uint64_t too_low)
+{
+    struct vt_switch_member member;
+    struct vt_succession_vote vote;
+    struct vt_attestation last;
+    struct vt_address address;
+
+    while (vt_switch_member_take(&members, &member)) {
+        vt_address_from_key(x->block.now.scheme, member.pk, &address);
+        for (uint8_t i = 0; i < VT_SUCCESSION_WINDOW; i++) {
+            if (vt_succession_vote_load(x->store, chain, &address, i, &vote)) {
+                vt_succession_vote_delete(x->store, chain, &address, i);
+            }
+        }
+        for (uint8_t i = 0; too_low != 0 && i < VT_VOUCHED_MAX; i++) {
+            if (vt_attestation_load(x->store, chain, &address, i, &last) &&
+                last.height >= too_low) {
+                vt_attestation_delete(x->store, chain, &address, i);
+            }
+        }
+    }
+}
+
+/* The appointed validators then tell the governors of this epoch in a
+ * succession. */
 uint32_t vt_appointment_execute(struct vt_exec *x, const struct vt_tx *tx,
                                 const struct vt_tx_appointment *p)
 {
     const struct vt_attesters next = {.next_epoch = p->epoch,
                                       .is_appointed = 1,
-                                      .quorum = VT_QUORUM_TWO_THIRDS_WEIGHT,
+                                      .quorum = p->quorum,
                                       .member_count = p->member_count,
                                       .members = p->members};
     const uint32_t code = vt_appointment_admit(x, tx, p);
     struct vt_motion motion = {0}; /* The votes are in a proposal. */
+    struct vt_attesters known;
+    uint64_t too_low;
 
-    if (code != VT_TX_DONE) {
+    if (code != VT_TX_DONE || !vt_motion_approve(x, tx, &motion)) {
         return code;
     }
-    if (vt_motion_approve(x, tx, &motion)) {
-        install(x, &p->chain, next, p->recoveries);
+    (void)find_known(x, &p->chain, &known);
+    too_low = find_too_low(x, &p->chain, &known, p->recoveries);
+    forget_votes(x, &p->chain, known.members, too_low);
+    forget_votes(x, &p->chain, p->members, too_low);
+    if (too_low != 0) {
+        vt_exit_rewind(x, &p->chain, too_low);
     }
+    install(x, &p->chain, next, p->recoveries);
     return VT_TX_DONE;
 }

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 help: >-
   The register of subchains on a main chain, and the nodes that may run each. The ledger does not read
-  their genesis files; a node compares its file with the registered id and parameter hash.
+  their genesis files; a node compares its file with the registered id, parameter hash, validators and quorum.
 ledger: log
 uses: [governance]
 limits: {VT_SUBCHAIN_PLUGINS_MAX: 1024, VT_SUBCHAIN_UI_MAX: 256, VT_SUBCHAIN_INI_MAX: 24576, VT_SUBCHAIN_GUESTS_MAX: 256}
@@ -49,6 +49,14 @@ state:
     fields:
       name: {type: text, length: rest, min: 1, max: VT_CHAIN_NAME_MAX, help: The name of the subchain.}
   subchain_by_id: {help: The subchains by id., tag: 33, domain: VTC/subchainid/1, key: {chain: hash}, like: subchain_name}
+  subchain_founders:
+    help: The validators with which a subchain was registered.
+    tag: 132
+    since: 3
+    domain: VTC/subchainfounders/1
+    key: {chain: hash}
+    fields:
+      digest: {type: hash, help: 'H("VTC/founders/1", members of the registration).'}
   subchain_count: {help: The number of subchains., tag: 34, domain: VTC/subchains/1, default_zero: true, like: counter}
 
 api:

@@ -5,6 +5,8 @@
 #include "modules/subchains/subchains.h"
 
 #include "base/bytes.h"
+#include "config/chain_config.h"
+#include "modules/governance/recovery.h"
 #include "modules/subchains/internal.h"
 
 static int has_guest(struct vt_view guests, struct vt_view node)
@@ -40,6 +42,30 @@ int vt_subchain_find(struct vt_exec *x, const struct vt_hash *id,
 
     return vt_subchain_by_id_load(x->store, id, &name) &&
            vt_subchain_load(x->store, name, out);
+}
+
+void vt_subchain_put_founders(const struct vt_chain_config *config,
+                              struct vt_buf *out)
+{
+    struct vt_buf list = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_switch p = {.member_count = (uint32_t)config->validator_count};
+
+    for (size_t i = 0; i < config->validator_count; i++) {
+        const struct vt_validator_entry *v = &config->validators[i];
+        const struct vt_switch_member m = {.name = vt_view_str(v->name),
+                                           .pk = vt_view_of(v->pk, v->pk_len),
+                                           .weight = v->weight};
+
+        (void)vt_switch_member_encode(&m, &list);
+    }
+    p.members = vt_buf_view(&list);
+    (void)vt_tx_switch_encode(&p, out);
+    vt_buf_fini(&list);
+}
+
+void vt_subchain_founders_digest(struct vt_view members, struct vt_hash *out)
+{
+    vt_hash_tagged("VTC/founders/1", &members, 1, out);
 }
 
 /* The fields' limits together exceed what one entry can hold. */
@@ -110,6 +136,12 @@ static uint32_t register_subchain(struct vt_exec *x, const struct vt_tx *tx,
     vt_subchain_count_save(x->store, number + 1);
     vt_subchain_name_save(x->store, number, p->name);
     vt_subchain_by_id_save(x->store, &p->chain, p->name);
+    if (x->rules->version >= VT_RULES_SUCCESSIONS) {
+        struct vt_hash founders;
+
+        vt_subchain_founders_digest(p->members, &founders);
+        vt_subchain_founders_save(x->store, &p->chain, &founders);
+    }
     s = (struct vt_subchain){
         .owner = tx->sender, .since = x->block.height, .what = *p};
     return save_if_it_fits(x, &s);

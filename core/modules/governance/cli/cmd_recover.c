@@ -156,6 +156,9 @@ static int show(struct vt_cli *cli, const struct vt_recovery *r)
     vt_cli_note(cli, "when enough governors have signed, copy the file into "
                      "the folder `recoveries` beside each node's INI file and "
                      "restart the node");
+    vt_cli_note(cli, "for a subchain, signing binds its parent even if the "
+                     "file is never installed: the validators that it names "
+                     "can then release the locked funds");
     return VT_EXIT_OK;
 }
 
@@ -200,6 +203,8 @@ const struct vt_cli_command vt_cli_recover_commands[] = {
          "surviving node. With --key, a governor signs FILE, which needs no "
          "node. With neither, it shows FILE. A node or light client follows "
          "the recovery only after its operator has installed the file. The "
+         "parent of a subchain needs only the signatures, so sign no draft "
+         "that you may abandon. The "
          "lost validators must never run again. Read the manual's page on "
          "recovery first.",
      .args = {CHAIN_ARG("CHAIN"),

@@ -8,10 +8,11 @@
 #include "cli/send.h"
 #include "modules/governance/cli/members.h"
 #include "modules/moves/moves.h"
+#include "plugin/fault_model.h"
 
 #include <inttypes.h>
 
-/* Fills in the epoch, and the recoveries unless --force leaves them out. */
+/* Fills in the epoch, the quorum and the recoveries. */
 static int read_epochs(struct vt_cli *cli, const char *name,
                        struct vt_tx_appointment *p, struct vt_buf *recoveries)
 {
@@ -27,8 +28,13 @@ static int read_epochs(struct vt_cli *cli, const char *name,
             vt_json_u64_or(row, "start_height", 1) - 1};
 
         p->epoch = point.epoch > p->epoch ? point.epoch : p->epoch;
-        if (vt_json_bool_or(row, "recovered", 0) &&
-            !vt_cli_flag(cli, "force")) {
+        for (uint8_t q = VT_QUORUM_MAJORITY; q <= VT_QUORUM_TWO_THIRDS_WEIGHT;
+             q++) {
+            if (vt_json_text_is(row, "attestation_quorum", vt_quorum_name(q))) {
+                p->quorum = q;
+            }
+        }
+        if (vt_json_bool_or(row, "recovered", 0)) {
             (void)vt_recovery_point_encode(&point, recoveries);
             p->recovery_count++;
         }
@@ -65,7 +71,7 @@ static int appoint(struct vt_cli *cli)
     const char *name = vt_cli_arg(cli, 0);
     SCOPED_BUF recoveries = VT_BUF_INIT(VT_TX_MAX);
     SCOPED_BUF members = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_tx_appointment p = {0};
+    struct vt_tx_appointment p = {.quorum = VT_QUORUM_TWO_THIRDS_WEIGHT};
 
     if (vt_cli_chain_id(cli, name, &p.chain) != 0 ||
         read_epochs(cli, name, &p, &recoveries) != 0 ||
@@ -81,14 +87,13 @@ const struct vt_cli_command vt_cli_appoint_commands[] = {
      .details =
          "For the governors of the parent (--chain), when transfers cannot "
          "leave a subchain because too few of the validators that the parent "
-         "knows are left. It reads the current validators from the node, which "
+         "knows are left, or because a recovery dropped attested blocks. It "
+         "reads the current validators from the node, which "
          "must run both chains. They can then release all that is locked for "
          "the subchain, so use a node that you trust, and compare the keys "
          "first with --dry-run. Needs rule version 3.",
      .args = {ARG("NAME", "name of the subchain")},
-     .options = {TX_OPTIONS,
-                 FLAG("force", "also if a recovery dropped attested blocks; a "
-                               "transfer in them may then be paid twice")},
+     .options = {TX_OPTIONS},
      .example = "vtchain chain appoint gold --key alice",
      .run = appoint,
      .flags = VT_CLI_NEEDS_NODE},

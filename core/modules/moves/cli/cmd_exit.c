@@ -45,6 +45,10 @@ static void print_exit(const struct vt_json *exit)
                                                {"LEFT", "left", 1}};
 
     vt_json_show(exit, phase_template(exit));
+    if (vt_json_u64_or(exit, "diverged_at", 0) != 0) {
+        vt_json_show(exit, "Its recovery at block {diverged_at} dropped "
+                           "attested blocks, so transfers have stopped.\n");
+    }
     vt_json_show(exit, vt_json_u64_or(exit, "root_height", 0) == 0
                            ? "No state of it is attested.\n"
                            : "Its highest attested block is {root_height}, of "

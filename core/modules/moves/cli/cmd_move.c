@@ -410,6 +410,7 @@ static int vt_cmd_move_send(struct vt_cli *cli)
     const char *start = vt_cli_text(cli, "chain");
     struct vt_move_legs legs = {0};
     struct vt_address sender;
+    struct vt_tx_move first;
     struct vt_tx_move p;
     struct journey j;
     int code = open_journey(cli, &j);
@@ -417,6 +418,12 @@ static int vt_cmd_move_send(struct vt_cli *cli)
     if (code != 0 || read_order(cli, &p) != 0 ||
         vt_cli_move_legs(cli, j.from, j.to, &p.asset, &legs) != 0 ||
         (legs.count > 1 && find_sender(cli, &legs, &sender) != 0)) {
+        return cli->exit_code;
+    }
+    /* Only the last leg can be a deposit, and a repeat must tell its outcome.
+     */
+    if (!vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_MOVE, &first) &&
+        vt_cli_move_check_attesters(cli, &legs.at[legs.count - 1]) != 0) {
         return cli->exit_code;
     }
     if (legs.count > 1 && vt_cli_flag(cli, "dry_run")) {

@@ -8,9 +8,12 @@
 #include "cli/node.h"
 #include "cli/scoped.h"
 #include "modules/moves/moves.h"
+#include "net/loop.h"
 
 #include <stdio.h>
 #include <string.h>
+
+#define LOOK_MS 100u
 
 struct chain {
     char name[VT_CHAIN_NAME_MAX + 1], parent[VT_CHAIN_NAME_MAX + 1];
@@ -117,4 +120,92 @@ int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
                        "the route has more than %u legs; send the asset to %s "
                        "first",
                        VT_MOVE_LEGS_MAX, here.name);
+}
+
+/* ---- who could release a deposit ----------------------------------------- */
+
+static int has_attester(const struct vt_json *attesters, const char *key,
+                        uint64_t weight)
+{
+    VT_JSON_FOR (row, attesters) {
+        if (vt_json_text_is(row, "key", key)) {
+            return vt_json_u64_or(row, "weight", 0) == weight;
+        }
+    }
+    return 0;
+}
+
+/* Two thirds by weight is what older rules and registrations ask of all. */
+static int are_validators(const struct vt_json *known,
+                          const struct vt_json *epoch)
+{
+    const struct vt_json *attesters = vt_json_at(known, "attesters");
+    const struct vt_json *weights = vt_json_at(epoch, "weights");
+    const struct vt_json *keys = vt_json_at(epoch, "keys");
+    int are_same =
+        vt_json_count(keys) == vt_json_count(attesters) &&
+        (vt_json_text_is(known, "quorum", "two_thirds_weight") ||
+         vt_json_text_is(known, "quorum",
+                         vt_json_text_or(epoch, "attestation_quorum", "")));
+
+    for (size_t i = 0; are_same && i < vt_json_count(keys); i++) {
+        are_same = has_attester(
+            attesters, vt_json_text_or(vt_json_item(keys, i), "", ""),
+            vt_json_u64_or(vt_json_item(weights, i), "", 0));
+    }
+    return are_same;
+}
+
+/* There is nothing to compare if the leg leads to no registered subchain, or if
+ * the node is of an older release. */
+static int compare_attesters(struct vt_cli *cli, const struct vt_move_leg *leg,
+                             int *do_differ)
+{
+    SCOPED_JSON epochs = NULL;
+    SCOPED_JSON known = NULL;
+    const struct vt_json *epoch;
+
+    *do_differ = 0;
+    if (vt_cli_query(cli, "chain.epochs", &epochs, AS_TEXT("chain", leg->to)) !=
+        0) {
+        return cli->exit_code;
+    }
+    epoch = vt_json_item(epochs, vt_json_count(epochs) - 1);
+    if (vt_json_text_or(epoch, "attestation_quorum", NULL) == NULL) {
+        return 0;
+    }
+    if (vt_cli_query(cli, "exit.get", &known, AS_TEXT("chain", leg->from),
+                     AS_TEXT("name", leg->to)) != 0) {
+        if (strcmp(cli->code, "not_found") != 0) {
+            return cli->exit_code;
+        }
+        vt_cli_forget_error(cli);
+        return 0;
+    }
+    /* For a diverged subchain, the ledger gives the better reason. */
+    *do_differ = vt_json_u64_or(known, "diverged_at", 0) == 0 &&
+                 !are_validators(known, epoch);
+    return 0;
+}
+
+int vt_cli_move_check_attesters(struct vt_cli *cli,
+                                const struct vt_move_leg *leg)
+{
+    const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
+    int do_differ;
+    int code;
+
+    while ((code = compare_attesters(cli, leg, &do_differ)) == 0 && do_differ) {
+        if (vt_clock_mono_ns() >= end_ns) {
+            return vt_cli_fail(
+                cli, VT_EXIT_FAILED, "wrong_attesters",
+                "nothing was sent, because the keys, weights or quorum that %s "
+                "accepts for %s are not those of its validators; compare "
+                "`vtchain exit show %s --json`, and ask the governors of %s "
+                "for `vtchain chain appoint`",
+                leg->from, leg->to, leg->to, leg->from);
+        }
+        vt_sleep_ms(LOOK_MS);
+    }
+    return code;
 }

@@ -38,18 +38,24 @@ static void forge_succession(struct vt_lsim_chain *c)
     vt_buf_fini(&members);
 }
 
+/* A governor names what the parent knows already. */
 static void appoint_stale(struct vt_lsim_chain *c)
 {
-    const struct vt_sim_range next = {1, c->nodes - 1};
     struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_tx_appointment p = {.chain = c->id, .member_count = next.count};
+    struct vt_tx_appointment p = {.chain = c->id};
+    struct vt_attesters known;
 
-    vt_lsim_put_validators(c, next, &members);
+    if (!vt_lsim_await_succession(c) ||
+        !vt_attesters_load(c->parent->store, &c->id, &known)) {
+        return;
+    }
+    (void)vt_buf_put(&members, known.members.ptr, known.members.len);
+    p.quorum = known.quorum;
+    p.member_count = known.member_count;
     p.members = vt_buf_view(&members);
-    if (vt_lsim_await_succession(c) &&
-        vt_lsim_offer(c->parent, VT_ALICE, VT_TX_APPOINTMENT, &p) ==
-            VT_TX_DONE) {
-        vt_lsim_violation(c, "stale appointment: it names a past epoch of %s",
+    if (vt_lsim_offer(c->parent, VT_ALICE, VT_TX_APPOINTMENT, &p) ==
+        VT_TX_DONE) {
+        vt_lsim_violation(c, "stale appointment: it changes nothing for %s",
                           c->name);
     }
     vt_buf_fini(&members);
@@ -77,6 +83,7 @@ static void appoint_for_idle(struct vt_lsim_chain *c)
     struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_appointment p = {.chain = {{'z'}},
                                   .epoch = vt_lsim_number(c, "epoch"),
+                                  .quorum = VT_QUORUM_TWO_THIRDS,
                                   .member_count = c->validators.count};
 
     vt_lsim_put_validators(c, c->validators, &members);

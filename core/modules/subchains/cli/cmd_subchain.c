@@ -97,24 +97,6 @@ static void put_plugins(const struct vt_setup *setup, struct vt_buf *out)
     }
 }
 
-static void put_members(const struct vt_chain_config *config,
-                        struct vt_buf *out)
-{
-    SCOPED_BUF list = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_tx_switch p = {.member_count = (uint32_t)config->validator_count};
-
-    for (size_t i = 0; i < config->validator_count; i++) {
-        const struct vt_validator_entry *v = &config->validators[i];
-        const struct vt_switch_member m = {.name = vt_view_str(v->name),
-                                           .pk = vt_view_of(v->pk, v->pk_len),
-                                           .weight = v->weight};
-
-        (void)vt_switch_member_encode(&m, &list);
-    }
-    p.members = vt_buf_view(&list);
-    (void)vt_tx_switch_encode(&p, out);
-}
-
 /* "node5, node6" or arguments, one at a time. */
 static void add_guests(const char *text, struct vt_buf *out, uint32_t *count)
 {
@@ -199,7 +181,7 @@ static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
                    : vt_cli_fail_err(cli, &err);
 
     put_plugins(setup, &plugins);
-    put_members(setup->config, &members);
+    vt_subchain_put_founders(setup->config, &members);
     add_guests(vt_cli_text(cli, "guests"), &guests, &p.guest_count);
     p.plugins = vt_buf_view(&plugins);
     p.members = vt_buf_view(&members);
