@@ -21,6 +21,7 @@
 static struct vt_ledger_box box;
 static struct vt_hold_peer peers[2];
 static struct vt_buf listed = VT_BUF_INIT(4096);
+static uint32_t pages; /* of the last list */
 
 static void send_amount(uint16_t kind, uint64_t units)
 {
@@ -90,14 +91,14 @@ static const char *list(uint32_t who, size_t reads,
                                     .handle = note,
                                     .ctx = &listed,
                                     .cursor = cursor};
-    uint32_t pages = 0;
 
+    pages = 0;
     vt_buf_fini(&listed);
     vt_buf_init(&listed, 4096);
     vt_store_init(&store, box.state, (const uint8_t[16]){0});
     do {
         search.reads_left = reads;
-        ck_assert_uint_le(++pages, 5); /* four entries, and an empty page */
+        ck_assert_uint_le(++pages, 6); /* five entries, and an empty page */
     } while (vt_holds_list(&search));
     ck_assert_int_eq(store.failed, VT_OK);
     vt_store_fini(&store);
@@ -115,6 +116,26 @@ START_TEST(every_rule_version_and_page_size_gives_the_same_list)
         ck_assert_str_eq(list(0, reads, (struct vt_hold_cursor){0}), all_holds);
         ck_assert_str_eq(list(1, reads, (struct vt_hold_cursor){0}), "");
     }
+    end();
+}
+END_TEST
+
+START_TEST(only_moves_from_older_rules_are_read_for_other_accounts)
+{
+    const struct vt_hold_cursor start = {0};
+    uint32_t before;
+
+    begin(2);
+    ck_assert_str_eq(list(1, 1, start), "");
+    before = pages;
+    box.rules->version = 3;
+    send_move(&peers[1], 8);
+    peers[0].state = peers[1].state = box.state;
+    ck_assert_str_eq(list(1, 1, start), "");
+    ck_assert_uint_eq(pages, before);
+    ck_assert_str_eq(strstr(list(0, 1, start), "move"),
+                     "move 8 gold/2; move 7 gold/1; move 6 gold/0; "
+                     "move 5 silver/0; ");
     end();
 }
 END_TEST
@@ -188,6 +209,8 @@ int main(void)
     tcase_add_loop_test(tcase,
                         every_rule_version_and_page_size_gives_the_same_list, 1,
                         VT_RULES_NEWEST + 1);
+    tcase_add_test(tcase,
+                   only_moves_from_older_rules_are_read_for_other_accounts);
     tcase_add_test(tcase, any_cursor_gives_an_end_of_the_list);
     tcase_add_test(tcase, only_the_owner_of_a_key_is_its_beneficiary);
     suite_add_tcase(suite, tcase);

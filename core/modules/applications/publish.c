@@ -83,6 +83,19 @@ static int keeps_exits(struct vt_exec *x,
             has_all_names(next->exit_methods, current->exit_methods));
 }
 
+/* A fee that nobody can pay would lock the funds in as well. A period of zero
+ * buys a single call, which is the least. */
+static int keeps_price(struct vt_exec *x,
+                       const struct vt_tx_app_publish *current,
+                       const struct vt_tx_app_publish *next)
+{
+    return x->rules->version < VT_RULES_ENDINGS ||
+           vt_amount_is_zero(next->use_fee) ||
+           (vt_amount_cmp(next->use_fee, current->use_fee) <= 0 &&
+            next->use_period_ms >= current->use_period_ms) ||
+           count_immutable(x, next->contracts) == 0;
+}
+
 /* `next` is NULL to retire it. */
 static uint32_t switch_contracts(struct vt_exec *x,
                                  const struct vt_application *app,
@@ -102,6 +115,9 @@ static uint32_t switch_contracts(struct vt_exec *x,
     }
     if (next != NULL && !keeps_exits(x, &current, next)) {
         return VT_TX_EXIT_REMOVED;
+    }
+    if (next != NULL && !keeps_price(x, &current, next)) {
+        return VT_TX_USE_FEE_RAISED;
     }
     while (vt_address_item_take(&current.contracts, &address)) {
         vt_app_contract_delete(x->store, &address);

@@ -122,3 +122,4 @@ errors:
   app_suspended: {code: 127, text: "the application is suspended: `vtchain app show` gives the reason"}
   use_fee_too_high: {code: 128, text: the use fee is above the most that the sender agreed to pay}
   exit_removed: {code: 129, text: "the application has an immutable contract, so a version must keep all exit methods and immutable contracts of the current one"}
+  use_fee_raised: {code: 238, text: "the application has an immutable contract, so a version can neither raise the use fee nor shorten its period"}

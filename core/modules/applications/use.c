@@ -155,9 +155,11 @@ static int use_pass(struct vt_exec *x, const struct vt_address *account,
     return 1;
 }
 
-/* Erasing the bundle is the publisher's choice, and must not be a way to pause
- * a contract that it has given up. */
-static int outlives_bundle(struct vt_exec *x, const struct vt_address *address)
+/* Only the publisher can store an erased bundle again or bind a new
+ * certificate, so neither suspension may stop a contract that it has given up.
+ * The governors can still pause that contract. */
+static int outlives_publisher(struct vt_exec *x,
+                              const struct vt_address *address)
 {
     struct vt_contract contract;
 
@@ -191,7 +193,8 @@ const struct vt_refusal *vt_applications_guard_call(
     }
     state = find(x, name, &app);
     if (vt_list_has_name(app.version.exit_methods, method) ||
-        (state == VT_APP_ERASED && outlives_bundle(x, callee))) {
+        ((state == VT_APP_ERASED || state == VT_APP_NO_CERTIFICATE) &&
+         outlives_publisher(x, callee))) {
         return NULL;
     }
     if (state >= VT_APP_RENT_UNPAID) {

@@ -246,6 +246,15 @@ static int covers_twice(struct vt_amount balance, struct vt_amount amount,
            vt_amount_add(balance, amount, &sum);
 }
 
+/* A contract pays addresses that its users chose, often in somebody else's
+ * call. If that could fail, one user could stop the contract for all. */
+static int may_pay(struct vt_exec *x, const struct vt_address *from,
+                   const struct vt_address *to)
+{
+    return vt_exec_check_recipient(x, to) == VT_TX_DONE ||
+           vt_address_standing(x->store, from) != VT_STANDING_NONE;
+}
+
 uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
                       const struct vt_address *to, const struct vt_hash *asset,
                       struct vt_amount amount, struct vt_amount *burned,
@@ -261,7 +270,7 @@ uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
                            .cause = cause};
     struct vt_amount rest;
 
-    if (burned != NULL && vt_exec_check_recipient(x, to) != VT_TX_DONE) {
+    if (burned != NULL && !may_pay(x, from, to)) {
         return VT_TX_DEAD_RECIPIENT;
     }
     if (is_to_itself && !adjust(x, &p.from, asset, amount, covers_twice)) {

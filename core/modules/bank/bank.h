@@ -54,9 +54,9 @@ uint32_t vt_bank_credit(struct vt_exec *x, const struct vt_address *to,
                         const struct vt_hash *asset, struct vt_amount amount,
                         struct vt_posting_cause cause);
 /* With `burned` it is a payment: the recipient must pass
- * vt_exec_check_recipient, the burn rate applies to the token, and the burned
- * amount is reported there. With NULL it is a refund or a module's own booking,
- * and the whole amount arrives at any address. */
+ * vt_exec_check_recipient unless a contract pays, the burn rate applies to the
+ * token, and the burned amount is reported there. With NULL it is a refund or a
+ * module's own booking, and the whole amount arrives at any address. */
 uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
                       const struct vt_address *to, const struct vt_hash *asset,
                       struct vt_amount amount, struct vt_amount *burned,

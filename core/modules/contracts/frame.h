@@ -61,10 +61,10 @@ extern const struct vt_vm_host vt_frame_host;
 int vt_frame_put(struct vt_frame *f, struct vt_view key, struct vt_view value);
 int vt_frame_emit(struct vt_frame *f, struct vt_tab topics,
                   struct vt_view data);
-/* Nothing was sent unless *code is VT_TX_DONE. */
+/* *has_funds is 0 if nothing was sent. */
 int vt_frame_transfer(struct vt_frame *f, const struct vt_address *to,
                       const struct vt_hash *asset, struct vt_amount amount,
-                      uint32_t *code);
+                      int *has_funds);
 /* Sends a message from this contract. Its output replaces f->answer. */
 int vt_frame_call(struct vt_frame *f, struct vt_run_message *message);
 

@@ -207,18 +207,13 @@ static int request_transfer(struct vt_request *r)
     struct vt_address to;
     struct vt_amount amount;
     struct vt_hash asset;
-    uint32_t code;
+    int has_funds = 0;
 
-    if (!vt_read_address(&r->check, vt_request_take(r), &to) ||
-        !vt_read_amount(&r->check, vt_request_take(r), &amount) ||
-        !vt_read_asset(&r->check, vt_request_take(r), &asset) ||
-        !vt_frame_transfer(r->f, &to, &asset, amount, &code)) {
-        return 0;
-    }
-    return code == VT_TX_DEAD_RECIPIENT
-               ? vt_request_fail(r, "DeadRecipient",
-                                 "the recipient has no key and no contract")
-               : code == VT_TX_DONE || lacks_funds(r);
+    return vt_read_address(&r->check, vt_request_take(r), &to) &&
+           vt_read_amount(&r->check, vt_request_take(r), &amount) &&
+           vt_read_asset(&r->check, vt_request_take(r), &asset) &&
+           vt_frame_transfer(r->f, &to, &asset, amount, &has_funds) &&
+           (has_funds || lacks_funds(r));
 }
 
 static int request_roles(struct vt_request *r)

@@ -170,6 +170,9 @@ uint32_t vt_file_store_execute(struct vt_exec *x, const struct vt_tx *tx,
     if (code != VT_TX_DONE) {
         return code;
     }
+    if (!is_known) {
+        vt_file_index_add(x, &tx->sender, &id);
+    }
     if (!is_known || file.copies == 0) {
         file =
             (struct vt_hosted_file){.id = id,

@@ -11,6 +11,10 @@
 /* Takes the rent up to now from file->deposit and applies the current price.
  * The caller saves the file. */
 void vt_rent_collect(struct vt_exec *x, struct vt_hosted_file *file);
+/* Adds a new file, and a few older ones, to the index by owner. It does nothing
+ * before rule version 3. */
+void vt_file_index_add(struct vt_exec *x, const struct vt_address *owner,
+                       const struct vt_hash *id);
 /* Divides an amount that no account holds between the pool and the proposer. */
 void vt_rewards_add(struct vt_exec *x, struct vt_amount amount);
 /* Begins the next period, unless there are no data nodes, and saves it. */

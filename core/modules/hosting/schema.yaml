@@ -113,6 +113,25 @@ state:
       daily_rent: {type: u64, help: "The rent of a day for all copies, in smallest units of the gas asset."}
       charged_ms: {type: u64, help: The time until which rent was taken from the deposit.}
       holders: {type: array, of: file_holder, count: holder_count, length: u8, max: VT_COPIES_MAX, help: The nodes that took a copy; some may have lapsed.}
+  owned_file:
+    help: A file in the index by owner.
+    since: 3
+    tag: 142
+    domain: VTC/ownedfile/1
+    key: {owner: address, id: hash}
+    ordered: true
+    in_index: true
+    fields:
+      id: {type: hash, help: The file's id.}
+  file_indexing:
+    help: How far the index by owner covers the files from before rule version 3. Each new file adds a few of them.
+    since: 3
+    tag: 143
+    domain: VTC/fileindexing/1
+    default_zero: true
+    fields:
+      last: {type: hash, help: Every file up to this id is in the index.}
+      is_complete: {type: bool, help: Whether all files are.}
   data_node:
     help: A registered data node.
     tag: 56

@@ -2,7 +2,9 @@
  *
  * holds.c - transfers under way as holds of their senders. A chain never learns
  * that a transfer has arrived, so its entry alone is no hold. The list reads
- * the transfers to each peer, newest first, and looks them up in its state.
+ * the owner's transfers to each peer, newest first, and looks them up in its
+ * state. Those from before rule version 3 are in no index, so it then reads
+ * them for all accounts.
  */
 #include "base/bytes.h"
 #include "modules/moves/internal.h"
@@ -53,7 +55,35 @@ static void add_move(struct vt_hold_search *search,
     vt_holds_add(out, hold);
 }
 
-/* Lists those with numbers below `end`. Returns 0 if the page is full. */
+static void list_indexed(struct vt_hold_search *search)
+{
+    struct vt_sent_move sent;
+    struct vt_holds holds;
+    struct vt_scan scan;
+    struct vt_view after;
+    int has_room = vt_hold_source_begin(search, 0, &after);
+
+    vt_sent_move_seek(&search->owner, &(struct vt_hash){{0}}, 0, VT_ADDRESS_LEN,
+                      &scan);
+    if (after.len == POSITION_LEN) {
+        memcpy(scan.key.bytes + VT_ADDRESS_LEN, after.ptr, after.len);
+        scan.has_started = 1;
+    }
+    while (has_room && vt_sent_move_next(search->store, &scan, &sent)) {
+        holds.count = 0;
+        for (size_t i = 0; i < search->peer_count; i++) {
+            if (vt_hash_eq(&search->peers[i].id, &sent.chain)) {
+                add_move(search, &search->peers[i], sent.number, &holds);
+            }
+        }
+        has_room = vt_hold_source_add(
+            search, vt_view_of(scan.key.bytes + VT_ADDRESS_LEN, POSITION_LEN),
+            &holds);
+    }
+}
+
+/* Lists the unindexed ones with numbers below `end`. Returns 0 if the page is
+ * full. */
 static int list_moves(struct vt_hold_search *search,
                       const struct vt_hold_peer *peer, uint64_t end)
 {
@@ -62,7 +92,9 @@ static int list_moves(struct vt_hold_search *search,
     uint64_t number;
     int has_room = 1;
 
-    vt_moved_count_load(search->store, &peer->id, 0, &number);
+    if (!vt_unindexed_moves_load(search->store, &peer->id, &number)) {
+        vt_moved_count_load(search->store, &peer->id, 0, &number);
+    }
     number = number < end ? number : end;
     memcpy(position, peer->id.b, VT_HASH_LEN);
     while (has_room && number > 0) {
@@ -92,7 +124,7 @@ static const struct vt_hold_peer *peer_after(
     return best;
 }
 
-void vt_moves_list_holds(struct vt_hold_search *search)
+static void list_unindexed(struct vt_hold_search *search)
 {
     const struct vt_hold_peer *peer;
     struct vt_hash last = {{0}};
@@ -113,4 +145,10 @@ void vt_moves_list_holds(struct vt_hold_search *search)
         has_room = list_moves(search, peer, UINT64_MAX);
         last = peer->id;
     }
+}
+
+void vt_moves_list_holds(struct vt_hold_search *search)
+{
+    list_indexed(search);
+    list_unindexed(search);
 }

@@ -89,6 +89,21 @@ static uint32_t unlock(struct vt_exec *x, const struct vt_hash *chain,
                         VT_CAUSE(MOVE));
 }
 
+static void index_by_sender(struct vt_exec *x, const struct vt_address *sender,
+                            const struct vt_hash *chain, uint64_t number)
+{
+    uint64_t older;
+
+    if (x->rules->version < VT_RULES_ENDINGS) {
+        return;
+    }
+    if (!vt_unindexed_moves_load(x->store, chain, &older)) {
+        vt_unindexed_moves_save(x->store, chain, number);
+    }
+    vt_sent_move_save(x->store, sender, chain, ~number,
+                      &(struct vt_sent_move){*chain, number});
+}
+
 static uint32_t send_out(struct vt_exec *x, const struct vt_tx *tx,
                          const struct vt_tx_move *p)
 {
@@ -117,6 +132,7 @@ static uint32_t send_out(struct vt_exec *x, const struct vt_tx *tx,
     vt_moved_count_load(x->store, &p->chain, 0, &number);
     vt_moved_count_save(x->store, &p->chain, 0, number + 1);
     vt_moved_save(x->store, &p->chain, number, &m);
+    index_by_sender(x, &tx->sender, &p->chain, number);
     vt_moved_escrow(&p->chain, &escrow);
     return m.flags == VT_MOVED_HOME
                ? vt_bank_burn(x, &tx->sender, &p->asset, p->amount,

@@ -145,6 +145,24 @@ state:
     key: {chain: hash, zero: u64}
     default_zero: true
     like: counter
+  sent_move:
+    help: A transfer in the index by sender. `age` is its number with all bits inverted, so the newest is first.
+    since: 3
+    tag: 140
+    domain: VTC/sentmove/1
+    key: {sender: address, chain: hash, age: u64}
+    ordered: true
+    in_index: true
+    fields:
+      chain: {type: hash, help: The id of the destination.}
+      number: {type: u64, help: The number of the transfer.}
+  unindexed_moves:
+    help: How many transfers to a chain are older than the index by sender. Without this entry, all are.
+    since: 3
+    tag: 141
+    domain: VTC/unindexedmoves/1
+    key: {chain: hash}
+    like: counter
   moved_arrived:
     help: A completed incoming transfer.
     tag: 42

@@ -9,10 +9,15 @@
 #include "modules/contracts/sim/part.h"
 #include "modules/hosting/sim/part.h"
 
+#include <string.h>
+
 #define PROVIDER_SHARE 30u /* per cent */
 
 struct model {
-    uint64_t fees[VT_LSIM_STEPS_MAX + 1]; /* by version */
+    struct version {
+        uint64_t fee, period_ms;
+        struct vt_address till;
+    } terms[VT_LSIM_STEPS_MAX + 1];
     uint32_t versions, current;
 };
 
@@ -81,7 +86,8 @@ const struct vt_lsim_generator vt_app_pay_generators[] = {
 static void predict_payment(struct vt_lsim_chain *c,
                             const struct vt_tx_app_pay *p)
 {
-    const uint64_t price = model_of(c)->fees[model_of(c)->current] * p->count;
+    const uint64_t price =
+        model_of(c)->terms[model_of(c)->current].fee * p->count;
 
     if (price > p->fee_max.lo) {
         vt_lsim_violation(c, "beyond the signed use fee: on %s", c->name);
@@ -89,6 +95,20 @@ static void predict_payment(struct vt_lsim_chain *c,
     vt_lsim_book(c, NULL, &c->actors[VT_BOB], &vt_asset_gas, price);
     vt_lsim_may_spend(c, &c->actors[VT_BOB], &vt_asset_gas,
                       price * PROVIDER_SHARE / 100);
+}
+
+static void make_current(struct vt_lsim_chain *c, uint32_t number)
+{
+    struct model *m = model_of(c);
+    const struct version *current = &m->terms[m->current];
+    const struct version *next = &m->terms[number];
+
+    if (next->fee > 0 && vt_till_is_immutable(c, &next->till) &&
+        (next->fee > current->fee || next->period_ms < current->period_ms)) {
+        vt_lsim_violation(c, "use fee raised: for an immutable contract on %s",
+                          c->name);
+    }
+    m->current = number;
 }
 
 static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
@@ -103,13 +123,16 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
                           c->name);
     } else if (o->kind == VT_TX_APP_PUBLISH) {
         const struct vt_tx_app_publish *p = o->payload;
+        struct version *next = &m->terms[++m->versions];
 
-        m->current = ++m->versions;
-        m->fees[m->current] = p->use_fee.lo;
+        *next = (struct version){.fee = p->use_fee.lo,
+                                 .period_ms = p->use_period_ms};
+        memcpy(next->till.b, p->contracts.ptr, VT_ADDRESS_LEN);
+        make_current(c, m->versions);
     } else if (o->kind == VT_TX_APP_SELECT) {
         const struct vt_tx_app_select *p = o->payload;
 
-        m->current = p->version;
+        make_current(c, p->version);
     } else if (o->kind == VT_TX_APP_PAY) {
         predict_payment(c, o->payload);
     }

@@ -4,143 +4,9 @@
  * block of the harness is as many milliseconds after the last as its height is
  * above.
  */
-#include "modules/applications/applications.h"
+#include "modules/applications/tests/economy.h"
 
-#include "base/rng.h"
-#include "config/roles.h"
-#include "modules/certificates/certificates.h"
-#include "modules/compound/tests/actions.h"
-#include "modules/hosting/hosting.h"
-#include "modules/sponsor/sponsor.h"
-
-#define DAY VT_DAY_MS
-#define GAS(who) balance(who, &vt_asset_gas)
-#define DONE(code) ck_assert_uint_eq(code, VT_TX_DONE)
-#define AMOUNT(units) vt_amount_u64(units)
-
-/* The proposer is also the registrar. */
-enum { PROPOSER, OWNER, USER, NODE_A, NODE_B, NODE_C };
-enum { PIECES = 5, SIZE = (PIECES - 1) * VT_PIECE_BYTES + 100, RENT = 1000 };
-
-static uint8_t content[SIZE];
-static struct vt_hash leaves[PIECES], root, file_id;
-static struct vt_address *registrars;
-static uint8_t is_private;        /* for store and prove */
-static struct vt_address subject; /* for store */
-
-static struct vt_view piece(uint64_t i)
-{
-    return vt_view_of(content + i * VT_PIECE_BYTES,
-                      i == PIECES - 1 ? 100 : VT_PIECE_BYTES);
-}
-
-static uint32_t set_certificate(uint32_t who, uint32_t roles, uint8_t state)
-{
-    return submit(PROPOSER, VT_TX_CERTIFICATE,
-                  &(struct vt_tx_certificate){.state = state,
-                                              .id = {{(uint8_t)who}},
-                                              .not_after_ms = INT64_MAX,
-                                              .roles = roles,
-                                              .name = vt_view_str("name")});
-}
-
-static void certify(uint32_t who, uint32_t roles)
-{
-    DONE(set_certificate(who, roles, VT_CERTIFICATE_GOOD));
-    DONE(submit(PROPOSER, VT_TX_PARTICIPANT,
-                &(struct vt_tx_participant){h.box.people[who],
-                                            {{(uint8_t)who}},
-                                            vt_view_str("member")}));
-}
-
-static uint32_t enrol(uint32_t who, const char *url)
-{
-    return submit(who, VT_TX_DATA_NODE, (struct vt_view[]){vt_view_str(url)});
-}
-
-static uint32_t store(uint8_t copies, uint64_t deposit)
-{
-    return submit(OWNER, VT_TX_FILE_STORE,
-                  &(struct vt_tx_file_store){root, SIZE, copies,
-                                             AMOUNT(deposit), is_private,
-                                             subject});
-}
-
-static uint32_t pay_rent(uint32_t who, uint64_t amount)
-{
-    return submit(who, VT_TX_FILE_RENT,
-                  &(struct vt_tx_file_rent){file_id, AMOUNT(amount)});
-}
-
-static struct vt_hosted_file file(void)
-{
-    struct vt_hosted_file found;
-
-    ck_assert_int_eq(vt_hosted_file_get(h.box.state, &file_id, &found), VT_OK);
-    return found;
-}
-
-/* `offset` answers with another piece than the challenge names. */
-static uint32_t prove(uint32_t who, uint64_t offset)
-{
-    const struct vt_hosted_file hosted = file();
-    struct vt_tx_file_proof p = {.file = file_id};
-    struct vt_hosting_period period;
-    struct vt_hash path[64];
-    uint64_t index;
-    size_t count;
-
-    ck_assert_int_eq(vt_hosting_period_get(h.box.state, &period), VT_OK);
-    index =
-        (vt_challenge_piece(&period, &hosted, &h.box.people[who]) + offset) %
-        PIECES;
-    ck_assert_int_eq(
-        vt_merkle_path(leaves, PIECES, (size_t)index, path, &count), VT_OK);
-    memcpy(p.path, path, count * sizeof *path);
-    p.path_count = (uint32_t)count;
-    p.piece =
-        is_private ? vt_view_of(leaves[index].b, VT_HASH_LEN) : piece(index);
-    return submit(who, VT_TX_FILE_PROOF, &p);
-}
-
-static void wait_ms(uint64_t ms)
-{
-    h.box.gap_ms = ms;
-    idle();
-}
-
-static void begin(void)
-{
-    struct vt_rng rng;
-
-    harness_begin();
-    is_private = 0;
-    subject = (struct vt_address){{0}};
-    h.box.rules->gas_minted = AMOUNT(0); /* so that the rewards are known */
-    registrars = h.box.rules->registrars;
-    h.box.rules->registrars = h.box.people;
-    h.box.rules->registrar_count = 1;
-    vt_rng_init(&rng, 1);
-    vt_rng_fill(&rng, content, sizeof content);
-    for (uint64_t i = 0; i < PIECES; i++) {
-        vt_piece_leaf(piece(i), &leaves[i]);
-    }
-    ck_assert_int_eq(vt_merkle_root(leaves, PIECES, &root), VT_OK);
-    file_id = vt_file_id(&h.box.people[OWNER], &root, SIZE);
-    add_transfer(OWNER, &vt_asset_gas, 5000000);
-    add_transfer(USER, &vt_asset_gas, 1000000);
-    DONE(send_actions(PROPOSER, NULL));
-    for (uint32_t node = NODE_A; node <= NODE_C; node++) {
-        certify(node, VT_ROLE_DATA);
-        DONE(enrol(node, "http://node.example:7201"));
-    }
-}
-
-static void end(void)
-{
-    h.box.rules->registrars = registrars;
-    harness_end();
-}
+#include "ledger/hold.h"
 
 static uint64_t total_gas(void)
 {
@@ -405,64 +271,6 @@ END_TEST
 
 /* ---- applications -------------------------------------------------------- */
 
-static struct vt_tx_app_publish terms(uint64_t use_fee)
-{
-    return (struct vt_tx_app_publish){
-        .name = vt_view_str("shop"),
-        .label = vt_view_str("1.0"),
-        .title = vt_view_str("Shop"),
-        .bundle = file_id,
-        .use_fee = AMOUNT(use_fee),
-        .provider_share = 20,
-        .contracts = vt_view_of(h.contracts, VT_ADDRESS_LEN),
-        .contract_count = 1};
-}
-
-static uint32_t publish(struct vt_tx_app_publish p)
-{
-    return submit(OWNER, VT_TX_APP_PUBLISH, &p);
-}
-
-static uint32_t select_version(uint32_t who, uint32_t version)
-{
-    return submit(who, VT_TX_APP_SELECT,
-                  &(struct vt_tx_app_select){vt_view_str("shop"), version});
-}
-
-static void add_payment(uint32_t count, uint64_t fee_max)
-{
-    add(VT_TX_APP_PAY,
-        &(struct vt_tx_app_pay){vt_view_str("shop"), count, AMOUNT(fee_max)});
-    h.box.fee = fee_max;
-}
-
-/* Returns "" if the call succeeds, and otherwise its output. */
-static const char *use(void)
-{
-    h.box.fee = 0;
-    return invoke(USER, VT_INVOKE_CALL, 0, NULL, "['run',0]") == VT_TX_DONE
-               ? ""
-               : output();
-}
-#define REFUSED(name) ck_assert_ptr_nonnull(strstr(use(), "[\"" name "\""))
-
-static void begin_shop(uint64_t deposit)
-{
-    struct vt_hash code;
-
-    begin();
-    deploy(1);
-    code = upload_package(usual_interface, "shop");
-    DONE(invoke(OWNER, VT_INVOKE_DEPLOY, 0, &code, ""));
-    h.scripts[0] = "put ['count',1]";
-    h.box.rules->fees.rent = deposit == 0 ? 0 : RENT;
-    DONE(store(2, deposit));
-    DONE(prove(NODE_A, 0));
-    DONE(prove(NODE_B, 0));
-    ck_assert_uint_eq(publish(terms(0)), VT_TX_NO_APP_CERTIFICATE);
-    certify(OWNER, VT_ROLE_APPLICATION);
-}
-
 START_TEST(versions_stay_and_can_be_selected)
 {
     struct vt_tx_app_publish p;
@@ -568,78 +376,12 @@ START_TEST(a_suspension_stops_all_but_the_exit_methods)
 }
 END_TEST
 
-static void seal(const struct vt_address *contract)
-{
-    DONE(submit(OWNER, VT_TX_CONTRACT,
-                &(struct vt_tx_contract){.act = VT_CONTRACT_SEAL,
-                                         .contract = *contract}));
-}
-
-START_TEST(immutable_contracts_leave_only_together)
-{
-    struct vt_address both[2];
-    struct vt_tx_app_publish p;
-    struct vt_hash code;
-
-    begin_shop(0);
-    code = upload_package(usual_interface, "token");
-    DONE(invoke(OWNER, VT_INVOKE_DEPLOY, 2, &code, ""));
-    both[0] = both[1] = h.contracts[0];
-    both[memcmp(&h.contracts[2], both, sizeof *both) > 0] = h.contracts[2];
-    p = terms(0);
-    p.contracts = vt_view_of(both, sizeof both);
-    p.contract_count = 2;
-    DONE(publish(p));
-    seal(&both[0]);
-    seal(&both[1]);
-    DONE(publish(p));
-    ck_assert_uint_eq(publish(terms(0)), VT_TX_EXIT_REMOVED);
-    DONE(select_version(OWNER, 0));
-    ck_assert_uint_eq(select_version(OWNER, 1), VT_TX_FOREIGN_CONTRACT);
-    end();
-}
-END_TEST
-
-START_TEST(an_immutable_contract_keeps_its_exit_methods)
-{
-    struct vt_tx_app_publish p;
-
-    begin_shop(0);
-    p = terms(0);
-    DONE(publish(p));
-    p.exit_methods = vt_view_str("leave,run");
-    DONE(publish(p));
-    seal(&h.contracts[0]);
-    p.exit_methods = vt_view_str("leave");
-    ck_assert_uint_eq(publish(p), VT_TX_EXIT_REMOVED);
-    ck_assert_uint_eq(select_version(OWNER, 1), VT_TX_EXIT_REMOVED);
-    p.exit_methods = vt_view_str("run,more,leave");
-    DONE(publish(p));
-    DONE(submit(OWNER, VT_TX_FILE_ERASE, &file_id));
-    ck_assert_str_eq(use(), "");
-    end();
-}
-END_TEST
-
 START_TEST(an_erased_bundle_is_named_as_the_reason)
 {
     begin_shop(0);
     DONE(publish(terms(0)));
     DONE(submit(OWNER, VT_TX_FILE_ERASE, &file_id));
     ck_assert_ptr_nonnull(strstr(use(), "erased its bundle"));
-    end();
-}
-END_TEST
-
-START_TEST(an_erased_bundle_stops_no_immutable_contract_from_version_3)
-{
-    begin_shop(0);
-    DONE(publish(terms(0)));
-    seal(&h.contracts[0]);
-    DONE(submit(OWNER, VT_TX_FILE_ERASE, &file_id));
-    REFUSED("Suspended");
-    h.box.rules->version = 3;
-    ck_assert_str_eq(use(), "");
     end();
 }
 END_TEST
@@ -656,6 +398,79 @@ START_TEST(calls_of_retired_contracts_are_not_sold_from_version_3)
     h.box.rules->version = 3;
     add_payment(1, 0);
     ck_assert_uint_eq(send_actions(USER, NULL), VT_TX_RETIRED);
+    end();
+}
+END_TEST
+
+/* ---- files as holds ------------------------------------------------------ */
+
+static void store_files(uint32_t who, uint8_t first, uint8_t end)
+{
+    for (uint8_t i = first; i < end; i++) {
+        DONE(submit(who, VT_TX_FILE_STORE,
+                    &(struct vt_tx_file_store){.root = {{i}},
+                                               .size = 1,
+                                               .copies = 1,
+                                               .deposit = {1u << i, 0}}));
+    }
+}
+
+static void add_hold(void *sum, const struct vt_hold *hold)
+{
+    *(uint64_t *)sum += hold->amount.lo;
+}
+
+/* Returns 1 if the page of one entry was full. */
+static int read_page(struct vt_hold_search *search)
+{
+    struct vt_ledger_store state;
+    int is_full;
+
+    vt_store_init(&state, h.box.state, (const uint8_t[16]){0});
+    search->store = &state;
+    search->reads_left = 1;
+    is_full = vt_holds_list(search);
+    search->store = NULL;
+    ck_assert_int_eq(state.failed, VT_OK);
+    vt_store_fini(&state);
+    return is_full;
+}
+
+/* Returns the number of entries that were read. */
+static uint32_t expect_held(uint32_t who, uint64_t expected)
+{
+    uint64_t sum = 0;
+    struct vt_hold_search search = {
+        .owner = h.box.people[who], .handle = add_hold, .ctx = &sum};
+    uint32_t reads = 0;
+
+    while (read_page(&search)) {
+        reads++;
+    }
+    ck_assert_uint_eq(sum, expected);
+    return reads;
+}
+
+START_TEST(older_files_join_the_index_by_owner_even_between_pages)
+{
+    uint64_t sum = 0;
+    struct vt_hold_search search = {.handle = add_hold, .ctx = &sum};
+
+    begin();
+    h.box.rules->fees.rent = 0;
+    store_files(OWNER, 0, 10);
+    ck_assert_uint_eq(expect_held(USER, 0), 10);
+    h.box.rules->version = 3;
+    search.owner = h.box.people[OWNER];
+    for (uint8_t i = 0; read_page(&search); i++) {
+        store_files(USER, i, i < 4 ? i + 1 : i);
+        (void)expect_held(OWNER, 1023);
+        (void)expect_held(USER, i < 4 ? (2u << i) - 1 : 15);
+    }
+    ck_assert_uint_eq(sum, 1023);
+    ck_assert_uint_eq(expect_held(OWNER, 1023), 10);
+    ck_assert_uint_eq(expect_held(USER, 15), 4);
+    ck_assert_uint_eq(expect_held(NODE_A, 0), 0);
     end();
 }
 END_TEST
@@ -740,11 +555,9 @@ int main(void)
         the_owner_and_the_subject_stay_readers,
         a_subject_never_changes_and_erases_for_good,
         versions_stay_and_can_be_selected,
-        immutable_contracts_leave_only_together,
         a_use_fee_is_split_and_never_above_what_was_signed,
-        an_immutable_contract_keeps_its_exit_methods,
-        an_erased_bundle_stops_no_immutable_contract_from_version_3,
         calls_of_retired_contracts_are_not_sold_from_version_3,
+        older_files_join_the_index_by_owner_even_between_pages,
         an_erased_bundle_is_named_as_the_reason,
         a_sponsor_buys_a_period};
     Suite *suite = suite_create("economy");

@@ -18,10 +18,11 @@
 #define LAST_DATE_MS UINT64_C(253402300799999) /* in the year 9999 */
 
 int vt_cli_read_holds(struct vt_cli *cli, const struct vt_address *owner,
-                      struct vt_json **out)
+                      uint32_t pages_max, struct vt_json **out)
 {
     SCOPED_JSON page = NULL;
     struct vt_json_maker all;
+    uint64_t height = 0;
     size_t count = 0;
     int code = 0;
 
@@ -34,21 +35,24 @@ int vt_cli_read_holds(struct vt_cli *cli, const struct vt_address *owner,
         const char *next = vt_json_text_or(previous, "next", NULL);
 
         page = NULL;
-        code = i == PAGES_MAX || count > HOLDS_MAX
+        code = i == pages_max || count > HOLDS_MAX
                    ? vt_cli_fail(cli, VT_EXIT_FAILED, "limit",
                                  "the holds have over %u items or %u pages; "
                                  "read them with the method account.holds",
-                                 HOLDS_MAX, PAGES_MAX)
+                                 HOLDS_MAX, pages_max)
                    : vt_cli_query(cli, "account.holds", &page,
                                   AS_ADDRESS("address", owner),
                                   IF_TEXT("after", next));
+        if (i == 0) {
+            height = vt_json_u64_or(page, "height", 0);
+        }
         VT_JSON_FOR (item, vt_json_at(page, "items")) {
             vt_json_put(&all, NULL, item);
             count++;
         }
     }
     vt_json_close(&all);
-    vt_json_put_u64(&all, "height", vt_json_u64_or(page, "height", 0));
+    vt_json_put_u64(&all, "height", height);
     *out = vt_cli_made(cli, &all);
     return code != 0 || *out != NULL ? code : cli->exit_code;
 }
@@ -122,7 +126,7 @@ static int cmd_account_holds(struct vt_cli *cli)
     struct vt_address owner;
 
     return vt_cli_address(cli, vt_cli_arg(cli, 0), &owner) != 0 ||
-                   vt_cli_read_holds(cli, &owner, &list) != 0
+                   vt_cli_read_holds(cli, &owner, PAGES_MAX, &list) != 0
                ? cli->exit_code
                : vt_cli_show(cli, vt_json_hold(list), print_list);
 }

@@ -21,6 +21,7 @@
 
 #define PAGE_ENTRIES 500u
 #define ENTRIES_MAX 100000u /* all are in memory until the last is checked */
+#define HOLD_PAGES_MAX 20u
 #define DAY_MS INT64_C(86400000)
 /* Less is a year, a day without hyphens or a Unix time in seconds. */
 #define EARLIEST_MS INT64_C(100000000000)
@@ -198,6 +199,34 @@ static void put_holds(struct reading *r, const struct vt_json *list)
     vt_json_put_u64(&r->out, "held_at", vt_json_u64_or(list, "height", 0));
 }
 
+/* The holds come from newer states than the closing balance, so funds that
+ * have moved in between are in both or in neither. The entries are right
+ * without the holds, so no error here fails the statement. */
+static void add_holds(struct reading *r, const char *asset)
+{
+    SCOPED_JSON holds = NULL;
+    SCOPED_JSON newest = NULL;
+    const struct vt_json *entry;
+
+    if (vt_cli_read_holds(r->cli, &r->address, HOLD_PAGES_MAX, &holds) != 0 ||
+        vt_cli_query(r->cli, "account.statement", &newest,
+                     AS_ADDRESS("address", &r->address),
+                     IF_TEXT("asset", asset), AS_NUMBER("count", 1),
+                     AS_BOOL("newest_first", 1)) != 0) {
+        vt_cli_forget_error(r->cli);
+        vt_json_put_text(&r->out, "holds_notice",
+                         "holds are not shown; try vtchain account holds");
+        return;
+    }
+    put_holds(r, holds);
+    entry = vt_json_item(vt_json_at(newest, "entries"), 0);
+    if (vt_json_u64_or(entry, "height", 0) > r->height) {
+        vt_json_put_text(&r->out, "holds_notice",
+                         "the balance has changed since; do not add the holds "
+                         "to it");
+    }
+}
+
 /* Returns NULL with the command's error set. */
 static struct vt_json *read_statement(struct reading *r)
 {
@@ -208,7 +237,6 @@ static struct vt_json *read_statement(struct reading *r)
                                            .to_ms = r->to_ms,
                                            .count = PAGE_ENTRIES};
     SCOPED_JSON page = NULL;
-    SCOPED_JSON holds = NULL;
     struct vt_json *statement = NULL;
     struct vt_progress progress;
     int code;
@@ -222,9 +250,6 @@ static struct vt_json *read_statement(struct reading *r)
         vt_progress_update(&progress, r->count);
     } while (code == 0 && r->has_more);
     vt_progress_end(&progress);
-    if (code == 0 && r->wants_holds) {
-        code = vt_cli_read_holds(r->cli, &r->address, &holds);
-    }
     if (code != 0) {
         (void)vt_json_end(&r->out, &statement);
         vt_json_free(statement);
@@ -232,8 +257,8 @@ static struct vt_json *read_statement(struct reading *r)
     }
     vt_json_close(&r->out);
     vt_json_put_amount(&r->out, "closing", r->balance, r->asset.decimals);
-    if (holds != NULL) {
-        put_holds(r, holds);
+    if (r->wants_holds) {
+        add_holds(r, asset);
     }
     return vt_cli_made(r->cli, &r->out);
 }

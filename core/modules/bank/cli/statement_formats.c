@@ -109,9 +109,8 @@ static int read_row(const struct vt_json *statement, size_t index,
         time_at(statement, is_opening ? "from_ms" : "to_ms", row->time);
     row->cells[REASON] = is_opening ? "opening" : "closing";
     row->cells[BALANCE] = vt_json_text_or(statement, row->cells[REASON], "");
-    if (is_opening) {
-        row->cells[REFERENCE] = vt_json_text_or(statement, "notice", "");
-    }
+    row->cells[REFERENCE] =
+        vt_json_text_or(statement, is_opening ? "notice" : "holds_notice", "");
     return 1;
 }
 

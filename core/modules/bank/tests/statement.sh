@@ -187,6 +187,8 @@ expect 0 on_node 1 account holds "$carol"
 has "$(echo "$out" | tr -s " ")" "2.5 BVC unbonding block 300"
 expect 0 on_node 1 rpc account.holds "{\"chain\": \"main\", \"address\": \"$carol\", \"count\": 1}"
 same "$(json '[(.items | length), .next != null] | join(" ")')" "2 true" "a page of one entry"
+expect 0 python3 "$VT_TEST_SRC_DIR/core/modules/bank/tests/late_holds.py" \
+    "$(api_of 1)" "$carol" carol
 
 echo "== a crash loses no posting and doubles none"
 stop_node KILL 1

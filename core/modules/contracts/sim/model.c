@@ -182,6 +182,14 @@ static void predict_contract(struct vt_lsim_chain *c, const struct vt_tx *tx,
     }
 }
 
+int vt_till_is_immutable(struct vt_lsim_chain *c,
+                         const struct vt_address *address)
+{
+    const struct vt_till *till = vt_till_find(c, address);
+
+    return till != NULL && till->is_immutable;
+}
+
 static void check_transfer(struct vt_lsim_chain *c,
                            const struct vt_tx_transfer *p)
 {

@@ -38,6 +38,9 @@ struct vt_address vt_till_of(struct vt_lsim_chain *c, enum vt_lsim_actor owner);
 /* Whether the model holds that this contract is paused or retired. */
 int vt_till_is_stopped(struct vt_lsim_chain *c,
                        const struct vt_address *address);
+/* Whether the model holds that its owner has given it up. */
+int vt_till_is_immutable(struct vt_lsim_chain *c,
+                         const struct vt_address *address);
 
 /* timers.c: a generator that checks the fairness of timers. */
 void vt_till_flood_timers(struct vt_lsim_chain *c);

@@ -370,7 +370,7 @@ START_TEST(only_an_address_that_can_spend_is_paid)
 }
 END_TEST
 
-START_TEST(a_contract_pays_the_owner_of_a_retired_one_and_no_keyless_address)
+START_TEST(no_recipient_makes_the_transfer_of_a_contract_fail)
 {
     struct vt_tx_manage retire = {.act = VT_MANAGE_RETIRE};
     struct vt_hash code;
@@ -386,11 +386,10 @@ START_TEST(a_contract_pays_the_owner_of_a_retired_one_and_no_keyless_address)
     h.contracts[2] = (struct vt_address){{0, 7}};
     ck_assert_uint_eq(run("transfer [$B,'30','BVC']\ntransfer [$C,'5','BVC']"),
                       VT_TX_DONE);
-    EXPECT_ANSWERS(_i == 2 ? "null\nnull\n"
-                           : "null\n!['DeadRecipient','the recipient has no "
-                             "key and no contract','']\n");
+    EXPECT_ANSWERS("null\nnull\n");
     ck_assert_uint_eq(tokens(_i == 2 ? &h.contracts[1] : &h.box.people[1]), 30);
-    ck_assert_uint_eq(tokens(&h.contracts[0]), _i == 2 ? 65 : 70);
+    ck_assert_uint_eq(tokens(&h.contracts[0]), 65);
+    ck_assert_uint_eq(tokens(&h.contracts[2]), 5);
     harness_end();
 }
 END_TEST
@@ -417,9 +416,7 @@ int main(void)
     suite_add_tcase(suite, loading);
     tcase_add_loop_test(endings, only_an_address_that_can_spend_is_paid, 2, 4);
     tcase_add_loop_test(
-        endings,
-        a_contract_pays_the_owner_of_a_retired_one_and_no_keyless_address, 2,
-        4);
+        endings, no_recipient_makes_the_transfer_of_a_contract_fail, 2, 4);
     tcase_set_timeout(endings, 120);
     suite_add_tcase(suite, endings);
     return vt_suite_run(suite);

@@ -446,6 +446,38 @@ START_TEST(no_symbol_forges_a_label)
 }
 END_TEST
 
+static void keep_hold(void *out, const struct vt_hold *hold)
+{
+    *(struct vt_hold *)out = *hold;
+}
+
+START_TEST(a_move_home_is_held_under_the_local_id)
+{
+    struct vt_ledger_store store;
+    struct vt_hold_peer peer;
+    struct vt_hold hold = {0};
+    struct vt_hold_search search = {.store = &store,
+                                    .peers = &peer,
+                                    .peer_count = 1,
+                                    .handle = keep_hold,
+                                    .ctx = &hold,
+                                    .reads_left = VT_HOLD_READS_MAX};
+    struct vt_hash id;
+
+    begin(3, "silver");
+    tell_parent();
+    id = move(MAIN, SILVER, move(GOLD, MAIN, issue(GOLD, "OZ", "Ounce"), 9), 9);
+    ck_assert_uint_eq(send_out(SILVER, MAIN, id, 4), VT_TX_DONE);
+    peer = (struct vt_hold_peer){chains[MAIN].id, "main", chains[MAIN].state};
+    search.chain_id = chains[SILVER].id;
+    search.owner = people[ALICE];
+    vt_store_init(&store, chains[SILVER].state, (const uint8_t[16]){0});
+    ck_assert(!vt_holds_list(&search));
+    vt_store_fini(&store);
+    ck_assert(vt_hash_eq(&hold.asset, &id) && hold.amount.lo == 4);
+}
+END_TEST
+
 int main(void)
 {
     Suite *suite = suite_create("routes");
@@ -460,6 +492,7 @@ int main(void)
                         4);
     tcase_add_loop_test(tcase, labels_name_the_issuing_chain, 2, 4);
     tcase_add_test(tcase, a_subchain_cannot_take_the_name_of_its_parent);
+    tcase_add_test(tcase, a_move_home_is_held_under_the_local_id);
     tcase_add_test(tcase, no_symbol_forges_a_label);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);

@@ -66,6 +66,7 @@ const exitLabel = glossary<keyof typeof KINDS>({
 export interface Holds {
   items: ApiHold[];
   isComplete: boolean;
+  /** Of the first page. Later pages may come from newer states. */
   height: number;
 }
 
@@ -82,7 +83,7 @@ export async function loadHolds(
     for (let pages = 0; pages < pagesMax && !holds.isComplete; pages++) {
       const page = await client(chain).call('account.holds', { address, after }, { signal });
       holds.items.push(...page.items);
-      holds.height = Number(page.height);
+      if (pages === 0) holds.height = Number(page.height);
       holds.isComplete = page.next === null;
       after = page.next ?? undefined;
     }

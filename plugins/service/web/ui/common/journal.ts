@@ -13,14 +13,19 @@ import { formatNumber } from './values.js';
 const PAGE_SIZE = 25;
 const BULK_PAGE_SIZE = 1000;
 const ASSETS_MAX = 1000;
-const HOLD_PAGES_MAX = 10_000;
+const HOLD_PAGES_MAX = 20;
 const COLUMNS = [
   'time_utc', 'height', 'reason', 'counterparty', 'reference', 'debit', 'credit', 'balance',
   'transaction', 'account', 'asset', 'symbol',
 ];
 
 /** A period that has not ended also has the present holds, in all assets. */
-export type StatementData = ApiAccountStatementResult & { holds?: Holds | null };
+interface PresentHolds {
+  holds?: Holds | null;
+  holdsNotice?: string;
+}
+
+export type StatementData = ApiAccountStatementResult & PresentHolds;
 export type StatementEntry = StatementData['entries'][number];
 export type PostedAsset = ApiAccountAssetsResult['assets'][number];
 
@@ -84,9 +89,28 @@ function ask(
   return client(chain).call('account.statement', params, { signal });
 }
 
-async function askHolds(selection: Selection, signal: AbortSignal, pagesMax?: number) {
+/**
+ * The holds come from newer states than a closing balance of this height, so funds that have moved
+ * in between are in both or in neither. The entries are right without them, so no error escapes.
+ */
+async function askHolds(
+  selection: Selection,
+  { height }: StatementData,
+  signal: AbortSignal,
+  pagesMax?: number,
+): Promise<PresentHolds> {
   const { to_ms: end = Infinity } = periodOf(selection);
-  return end > Date.now() ? loadHolds(selection.chain, selection.address, signal, pagesMax) : null;
+  if (end <= Date.now()) return {};
+  try {
+    const holds = await loadHolds(selection.chain, selection.address, signal, pagesMax);
+    if (!holds?.isComplete) return { holds, holdsNotice: t('noHolds') };
+    const { entries } = await ask(selection, { count: 1, newest_first: true }, signal);
+    const hasChanged = entries.some((entry) => Number(entry.height) > Number(height));
+    return hasChanged ? { holds, holdsNotice: t('newerHolds') } : { holds };
+  } catch (error) {
+    if (signal.aborted) throw error;
+    return { holdsNotice: t('noHolds') };
+  }
 }
 
 /** One page, newest first, but with the opening and closing balances of the whole period. */
@@ -96,12 +120,12 @@ export async function loadStatementPage(
   signal: AbortSignal,
 ): Promise<StatementData> {
   const shown = await ask(selection, { count: PAGE_SIZE, page, newest_first: true }, signal);
-  const [oldest, newest, holds] = await Promise.all([
+  const [oldest, newest] = await Promise.all([
     shown.next ? ask(selection, { count: 1 }, signal) : shown,
     page ? ask(selection, { count: 1, newest_first: true }, signal) : shown,
-    askHolds(selection, signal),
   ]);
-  return { ...shown, opening: oldest.opening, closing: newest.closing, holds };
+  const holds = await askHolds(selection, newest, signal);
+  return { ...shown, opening: oldest.opening, closing: newest.closing, ...holds };
 }
 
 /** The whole period, oldest first. It throws rather than return a part, or a wrong sum. */
@@ -123,8 +147,8 @@ export async function loadWholeStatement(
   const unitsOf = (amount: string) => parseAmount(amount, first.decimals);
   const sum = entries.reduce((total, { units }) => total + BigInt(units), unitsOf(first.opening));
   if (sum !== unitsOf(last.closing)) throw new Error(t('badSum'));
-  const holds = await askHolds(selection, signal, HOLD_PAGES_MAX);
-  return { ...last, opening: first.opening, entries, holds };
+  const holds = await askHolds(selection, last, signal, HOLD_PAGES_MAX);
+  return { ...last, opening: first.opening, entries, ...holds };
 }
 
 /** Says what the node lacks, if its journal does not begin with the first block. */
@@ -165,7 +189,7 @@ export function statementCsv(selection: Selection, data: StatementData): string 
     COLUMNS,
     balanceRow('opening', from_ms, gapOf(data)),
     ...data.entries.map(entryRow),
-    balanceRow('closing', to_ms),
+    balanceRow('closing', to_ms, data.holdsNotice),
     ...holdRows ?? [],
   ]);
 }

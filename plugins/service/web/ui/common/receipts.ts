@@ -135,6 +135,7 @@ const chinese: Record<Code, string> = {
   app_suspended: '应用已中止',
   use_fee_too_high: '使用费高于发送方同意支付的上限',
   exit_removed: '应用含有不可变合约，新版本必须保留全部退出方法',
+  use_fee_raised: '应用含有不可变合约，新版本不能提高使用费或缩短其有效期',
   no_sponsorship: '该账户未提供代付',
   not_sponsored: '代付方不为该发送方或这些操作付费',
   sponsor_limit: '手续费超过代付方的单笔或单账户上限',

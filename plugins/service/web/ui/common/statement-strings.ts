@@ -43,6 +43,14 @@ export const t = catalogue({
       '“vtchain account statement”.',
     '该期间的明细超过 {max} 条。请缩短期间，或使用“vtchain account statement”。',
   ],
+  noHolds: [
+    'Held funds are missing or incomplete. Try “vtchain account holds”.',
+    '占用中的资金未显示或不完整，请使用“vtchain account holds”。',
+  ],
+  newerHolds: [
+    'The balance has changed since it was read. Do not add the held funds to it.',
+    '余额在读取后已有变动，请勿将其与占用中的资金相加。',
+  ],
   badSum: [
     'The node’s entries do not add up to its closing balance. Try again, or use another node.',
     '节点给出的明细与期末余额不符。请重试，或改用其他节点。',

@@ -80,6 +80,7 @@ function Balances({ data }: { data: StatementData }) {
         )}
       </dl>
       {gap && <Notice>{gap}</Notice>}
+      {data.holdsNotice && <Notice>{data.holdsNotice}</Notice>}
     </>
   );
 }

@@ -109,6 +109,9 @@ test('statement: held funds in the wallet, the explorer and the download', async
   await refuse(page, /^account\.holds$/, rpcCodes.method);
   await page.reload();
   await shows(page, 'does not list held funds');
+  await refuse(page, /^account\.holds$/, rpcCodes.params);
+  await page.reload();
+  await shows(page, 'Closing balance', 'Held funds are missing');
 });
 
 test('statement: periods, pages, assets and paper in the explorer', async (session) => {
