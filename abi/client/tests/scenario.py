@@ -1337,8 +1337,7 @@ class Scenario:
 
         self.connect()
         merchant = self.network.accounts["erin"]
-        self.cli("exchange", "sell", "3", "TRD", "--for", "TGAS", "--price", "0.5",
-                 key="net/keys/bob.key")
+        self.cli("exchange", "sell", "3", "TRD", "--for", "TGAS", "--price", "0.5")
         send(ERIN, "invoices", "create", "1", "TRD", "--reference", "订单 7")
         self.cli("invoices", "pay", merchant, "订单 7", "--with", "TGAS")
         invoice = ask("invoices.get", merchant=merchant, reference="订单 7")["value"]

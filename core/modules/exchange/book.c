@@ -9,6 +9,9 @@
 #include "modules/bank/bank.h"
 #include "modules/exchange/private.h"
 
+_Static_assert(VT_VOID_READS_MAX > 2 * VT_SIZE_CLASSES,
+               "the heads of the size classes must not use up the void reads");
+
 #define MARKET_PREFIX_LEN 8u
 #define BOOK_PREFIX_LEN 9u /* the market's number and the book's */
 #define FIRST_SIZE_BOOK 16u
@@ -18,6 +21,11 @@ int vt_pair_is_good(const struct vt_hash *base, const struct vt_hash *quote)
     return !vt_hash_eq(base, &vt_asset_gas) &&
            (vt_hash_eq(quote, &vt_asset_gas) ||
             memcmp(quote, base, sizeof *base) < 0);
+}
+
+int vt_pair_may_open(const struct vt_hash *base, const struct vt_hash *quote)
+{
+    return vt_pair_is_good(base, quote) || !vt_asset_is_native(base);
 }
 
 struct vt_amount vt_market_divisor(const struct vt_market *market)
@@ -179,12 +187,12 @@ int vt_exchange_held_asset(const struct vt_record_type *record,
 
 /* ---- reading ------------------------------------------------------------- */
 
-static struct vt_amount pegged_price(const struct vt_book *book,
-                                     uint32_t spread)
+struct vt_amount vt_pegged_price(struct vt_amount rate, enum vt_side side,
+                                 uint32_t spread)
 {
-    const int buys = book->side == VT_SIDE_BUY;
+    const int buys = side == VT_SIDE_BUY;
 
-    return vt_price_scale(book->rate,
+    return vt_price_scale(rate,
                           vt_amount_u64(buys ? VT_BASIS_POINTS - spread
                                              : VT_BASIS_POINTS + spread),
                           vt_amount_u64(VT_BASIS_POINTS),
@@ -217,6 +225,7 @@ void vt_book_read(struct vt_book *book, struct vt_book_lane *lane)
 {
     struct vt_offer *head = &lane->head;
     struct vt_book_item item;
+    int is_pegged;
 
     if (lane->state != VT_LANE_UNREAD) {
         return;
@@ -227,10 +236,17 @@ void vt_book_read(struct vt_book *book, struct vt_book_lane *lane)
         return;
     }
     lane->state = VT_LANE_READ;
-    head->price = head->order.type == VT_ORDER_PEGGED
-                      ? pegged_price(book, head->order.spread)
-                      : head->order.price;
+    is_pegged = head->order.type == VT_ORDER_PEGGED;
+    head->price =
+        is_pegged ? vt_pegged_price(book->rate, book->side, head->order.spread)
+                  : head->order.price;
     head->void_reason = void_reason_of(book, head);
+    /* Rule version 2 stops matching long before this. */
+    if (head->void_reason != VT_NOT_CANCELLED &&
+        book->void_reads[is_pegged]++ >= VT_VOID_READS_MAX) {
+        book->is_truncated[is_pegged] = 1;
+        lane->state = VT_LANE_ENDED;
+    }
 }
 
 void vt_book_open(struct vt_book *book, struct vt_ledger_store *store,

@@ -21,6 +21,12 @@
 /* Whether the assets are a base and a quote in the order that rule version 2
  * requires. Later versions always accept this order, too. */
 int vt_pair_is_good(const struct vt_hash *base, const struct vt_hash *quote);
+/* Whether an order can open a market in this direction under rule version 3. */
+int vt_pair_may_open(const struct vt_hash *base, const struct vt_hash *quote);
+/* The price of the quote asset in the base asset, or zero if that is out of
+ * range. It is rounded in favour of whoever trades the quote asset on `side`.
+ */
+struct vt_amount vt_price_inverse(struct vt_amount price, enum vt_side side);
 /* The terms in force, with their defaults. They are zero under old rules. */
 struct vt_market_terms vt_market_terms_in_force(struct vt_ledger_store *store,
                                                 uint32_t version,
@@ -87,7 +93,8 @@ struct vt_offer {
 };
 
 /* One side of a market. It merges the limit orders and the pegged ones, and
- * holds no resources. */
+ * holds no resources. After VT_VOID_READS_MAX void orders of one type, a lane
+ * of that type ends at its next one, so that they hide no other lane. */
 struct vt_book {
     struct vt_ledger_store *store;
     int64_t time_ms;
@@ -96,6 +103,8 @@ struct vt_book {
     struct vt_amount rate;
     struct vt_amount minimum; /* Smaller orders are void. */
     int lacks_rate;           /* There are pegged orders, which are left out. */
+    uint32_t void_reads[2];   /* of limit orders, and of pegged ones */
+    int is_truncated[2];      /* likewise */
     struct vt_book_lane {
         struct vt_scan scan;
         struct vt_offer head;
@@ -126,13 +135,15 @@ struct vt_match {
 };
 
 /* One taker's reading of the books. The caller sets all but `reads`, which then
- * counts the orders to pay for. From rule version 3 on, a search gives up once
- * that exceeds `reads_max`. */
+ * counts the orders to pay for, and `met_own`. From rule version 3 on, a search
+ * gives up once `reads` exceeds `reads_max`. */
 struct vt_search {
     struct vt_ledger_store *store;
     int64_t time_ms;
     uint32_t version;
     struct vt_address taker;
+    int takes_own; /* The taker's own orders count like any others. */
+    int met_own;   /* It has passed over one of them. */
     uint64_t reads, reads_max;
 };
 

@@ -44,13 +44,29 @@ static uint32_t check_terms(const struct vt_tx_order *p,
                : VT_TX_DONE;
 }
 
+static int is_converted(const struct vt_tx_order *p,
+                        const struct vt_market *market)
+{
+    return !vt_hash_eq(&p->base, &market->base);
+}
+
+/* How much of the asset that the order names has traded. */
+static struct vt_amount filled_of(const struct vt_tx_order *p,
+                                  const struct vt_match *match)
+{
+    return is_converted(p, &match->market) ? match->total : match->quantity;
+}
+
 static uint32_t check_order(struct vt_exec *x, const struct vt_tx *tx,
                             const struct vt_tx_order *p,
                             const struct vt_market *market)
 {
+    const struct vt_market opposite = {.base_decimals = market->quote_decimals,
+                                       .quote_decimals = market->base_decimals};
     struct vt_open_order existing;
     struct vt_amount total;
 
+    market = is_converted(p, market) ? &opposite : market;
     if (!vt_price_is_good(p->price)) {
         return VT_TX_BAD_PRICE;
     }
@@ -66,7 +82,7 @@ static uint32_t check_order(struct vt_exec *x, const struct vt_tx *tx,
                : VT_TX_DONE;
 }
 
-/* Puts what the match left of an order into the book. */
+/* Puts an order into the book, with the quantity that the match has left. */
 static uint32_t rest(struct vt_exec *x, const struct vt_tx *tx,
                      const struct vt_tx_order *p, struct vt_match *match)
 {
@@ -82,6 +98,7 @@ static uint32_t rest(struct vt_exec *x, const struct vt_tx *tx,
                                   .escrow_decimals =
                                       buys ? market->quote_decimals
                                            : market->base_decimals,
+                                  .quantity = p->quantity,
                                   .filled = match->quantity,
                                   .price = p->price,
                                   .spread = p->spread,
@@ -90,7 +107,6 @@ static uint32_t rest(struct vt_exec *x, const struct vt_tx *tx,
                                   .sequence = market->orders};
     uint32_t code;
 
-    (void)!vt_amount_sub(p->quantity, match->quantity, &order.quantity);
     memcpy(order.base_symbol, market->base_symbol, sizeof order.base_symbol);
     memcpy(order.quote_symbol, market->quote_symbol, sizeof order.quote_symbol);
     order.escrow = order.quantity;
@@ -117,29 +133,34 @@ static uint32_t cut(struct vt_exec *x, const struct vt_tx *tx,
                     enum vt_cancel_reason reason)
 {
     const int is_reported = x->rules->version >= VT_RULES_MARKET_TERMS;
-    const struct vt_amount left = vt_amount_left(p->quantity, match->quantity);
+    const struct vt_amount filled = filled_of(p, match);
+    const struct vt_amount left = vt_amount_left(p->quantity, filled);
     const struct vt_order_cut_event event = {
         .owner = &tx->sender,
         .order = &(struct vt_amount){p->id, 0},
-        .filled = &match->quantity,
+        .filled = &filled,
         .cancelled = &left,
         .reason = vt_cancel_reason_name(reason)};
 
     /* An order that only removed void offers succeeds, so that they stay away.
      */
     if (match->count == 0 && (is_reported || p->type == VT_ORDER_MARKET)) {
-        return reason == VT_CANCEL_ROUNDING ? VT_TX_ORDER_ROUNDING
-               : match->lacks_rate          ? VT_TX_STALE_RATE
-                                            : VT_TX_NO_LIQUIDITY;
+        return reason == VT_CANCEL_ROUNDING        ? VT_TX_ORDER_ROUNDING
+               : reason == VT_CANCEL_BELOW_MINIMUM ? VT_TX_ORDER_BELOW_MINIMUM
+               : match->lacks_rate                 ? VT_TX_STALE_RATE
+                                                   : VT_TX_NO_LIQUIDITY;
     }
     return is_reported ? vt_emit_order_cut(x, &match->market.address, &event)
                        : VT_TX_DONE;
 }
 
 static uint32_t take(struct vt_exec *x, const struct vt_tx *tx,
-                     const struct vt_tx_order *p, struct vt_match *match)
+                     const struct vt_tx_order *p, int is_turned,
+                     struct vt_match *match)
 {
     const struct vt_goal goal = {.amount = p->quantity,
+                                 .is_total = is_turned,
+                                 .is_cap = is_turned,
                                  .worst_price = p->price,
                                  .may_rest = p->type == VT_ORDER_LIMIT};
     struct vt_search search = search_of(x, &tx->sender);
@@ -155,13 +176,19 @@ static uint32_t place(struct vt_exec *x, const struct vt_tx *tx,
 {
     const struct vt_market_terms terms =
         vt_market_terms_in_force(x->store, x->rules->version, &match->market);
-    uint32_t code = check_terms(p, &terms);
+    const int is_turned = is_converted(p, &match->market);
+    struct vt_tx_order order = is_turned ? vt_order_turned(p) : *p;
+    uint32_t code = is_turned ? VT_TX_DONE : check_terms(p, &terms);
     struct vt_amount left;
 
-    if (code == VT_TX_DONE && p->type != VT_ORDER_PEGGED) {
-        code = take(x, tx, p, match);
+    if (vt_amount_is_zero(order.price)) {
+        return VT_TX_BAD_PRICE;
     }
-    left = vt_amount_left(p->quantity, match->quantity);
+    match->side = order.side;
+    if (code == VT_TX_DONE && p->type != VT_ORDER_PEGGED) {
+        code = take(x, tx, &order, is_turned, match);
+    }
+    left = vt_amount_left(p->quantity, filled_of(p, match));
     if (code != VT_TX_DONE || vt_amount_is_zero(left)) {
         return code;
     }
@@ -172,9 +199,16 @@ static uint32_t place(struct vt_exec *x, const struct vt_tx *tx,
     if (p->type == VT_ORDER_MARKET) {
         return cut(x, tx, p, match, VT_CANCEL_UNFILLED);
     }
-    return vt_amount_cmp(left, terms.minimum) >= 0 &&
-                   vt_market_has_value(&match->market, left, p->price)
-               ? rest(x, tx, p, match)
+    order.quantity = left;
+    code = is_turned ? vt_order_fit(x, &match->market, terms.tick, left, &order)
+                     : VT_TX_DONE;
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    return vt_amount_cmp(order.quantity, terms.minimum) >= 0 &&
+                   vt_market_has_value(&match->market, order.quantity,
+                                       order.price)
+               ? rest(x, tx, &order, match)
                : cut(x, tx, p, match, VT_CANCEL_BELOW_MINIMUM);
 }
 
@@ -190,7 +224,7 @@ uint32_t vt_order_execute(struct vt_exec *x, const struct vt_tx *tx,
     code = vt_market_find(x, &p->base, &p->quote, &match.market);
     code = code != VT_TX_DONE ? code : check_order(x, tx, p, &match.market);
     code = code != VT_TX_DONE ? code : place(x, tx, p, &match);
-    vt_meter_return(x, match.quantity);
+    vt_meter_return(x, filled_of(p, &match));
     return code;
 }
 
@@ -206,19 +240,32 @@ uint32_t vt_order_cancel_execute(struct vt_exec *x, const struct vt_tx *tx,
     return VT_TX_DONE;
 }
 
+static uint32_t find_within_limit(struct vt_search *search,
+                                  const struct vt_tx_pay *p,
+                                  struct vt_route *route)
+{
+    const uint32_t code =
+        vt_route_find(search, &p->limit.asset, &p->asset, p->amount, route);
+
+    return code == VT_TX_DONE && vt_amount_cmp(route->cost, p->limit.amount) > 0
+               ? VT_TX_OVER_LIMIT
+               : code;
+}
+
 uint32_t vt_exchange_pay(struct vt_exec *x, const struct vt_address *payer,
                          const struct vt_tx_pay *p, enum vt_reason reason)
 {
     struct vt_search search = search_of(x, payer);
     struct vt_route route;
-    uint32_t code =
-        vt_route_find(&search, &p->limit.asset, &p->asset, p->amount, &route);
+    uint32_t code = find_within_limit(&search, p, &route);
 
+    /* Released programs pay others out of what they offer themselves. */
+    if (code != VT_TX_DONE && search.met_own && !vt_address_eq(&p->to, payer)) {
+        search.takes_own = 1;
+        code = find_within_limit(&search, p, &route);
+    }
     if (vt_meter_spend(x, VT_GAS_ORDER_READ * search.reads) != VT_TX_DONE) {
         return VT_TX_RUN_NO_GAS;
-    }
-    if (code == VT_TX_DONE && vt_amount_cmp(route.cost, p->limit.amount) > 0) {
-        code = VT_TX_OVER_LIMIT;
     }
     for (uint32_t i = 0; i < route.leg_count && code == VT_TX_DONE; i++) {
         code = vt_match_settle(x, payer, &route.legs[i]);

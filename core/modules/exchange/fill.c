@@ -18,12 +18,20 @@ struct vt_amount vt_goal_wanted(const struct vt_goal *goal,
                                 const struct vt_match *match,
                                 const struct vt_offer *offer)
 {
-    struct vt_amount wanted = vt_goal_lack(goal, match);
+    const struct vt_amount lack = vt_goal_lack(goal, match);
+    struct vt_amount wanted;
+    struct vt_fill fill = {.offer.price = offer->price};
 
-    return !goal->is_total || vt_market_quantity(&match->market, wanted,
-                                                 offer->price, &wanted)
-               ? wanted
-               : offer->order.quantity;
+    if (!goal->is_total) {
+        return lack;
+    }
+    if (!vt_market_quantity(&match->market, lack, offer->price, &wanted)) {
+        return offer->order.quantity;
+    }
+    return goal->is_cap && (!vt_fill_set(match, wanted, &fill) ||
+                            vt_amount_cmp(fill.total, lack) > 0)
+               ? vt_amount_left(wanted, vt_amount_u64(1))
+               : wanted;
 }
 
 int vt_fill_set(const struct vt_match *match, struct vt_amount quantity,

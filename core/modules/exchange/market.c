@@ -2,11 +2,9 @@
  *
  * market.c - opens markets and keeps their terms.
  *
- * A market is an ordered pair, so the opposite pair is another market. An order
- * does not open that while the first exists, which keeps a pair's orders in one
- * book. There are two exceptions, so that whoever comes first binds nobody: the
- * direction of rule version 2, on which released programs rely, and a market
- * that the issuer or the governors open.
+ * A pair has one market, in the direction of whoever opened it. Released
+ * programs rely on the direction of rule version 2, so orders in that one are
+ * converted if the market has the other.
  */
 #include "modules/bank/bank.h"
 
@@ -97,13 +95,19 @@ uint32_t vt_market_find(struct vt_exec *x, const struct vt_hash *base,
 {
     const struct vt_hash *opposite_base = quote;
     const struct vt_hash *opposite_quote = base;
-    const int is_allowed =
-        vt_pair_is_good(base, quote) ||
-        (x->rules->version >= VT_RULES_MARKET_TERMS &&
-         (vt_market_load(x->store, base, quote, out) ||
-          !vt_market_load(x->store, opposite_base, opposite_quote, out)));
+    const int is_good = vt_pair_is_good(base, quote);
 
-    return is_allowed ? load_or_describe(x, base, quote, out) : VT_TX_BAD_PAIR;
+    if (x->rules->version < VT_RULES_MARKET_TERMS) {
+        return is_good ? load_or_describe(x, base, quote, out) : VT_TX_BAD_PAIR;
+    }
+    if (vt_market_load(x->store, base, quote, out)) {
+        return VT_TX_DONE;
+    }
+    if (vt_market_load(x->store, opposite_base, opposite_quote, out)) {
+        return is_good ? VT_TX_DONE : VT_TX_BAD_PAIR;
+    }
+    return vt_pair_may_open(base, quote) ? load_or_describe(x, base, quote, out)
+                                         : VT_TX_BAD_PAIR;
 }
 
 void vt_market_keep(struct vt_exec *x, const struct vt_market *market)
@@ -126,6 +130,31 @@ static int is_issuer(struct vt_exec *x, const struct vt_tx *tx,
            vt_address_eq(&asset.issuer, &tx->sender);
 }
 
+static int opposite_has_orders(struct vt_exec *x,
+                               const struct vt_tx_market_set *p)
+{
+    struct vt_market opposite;
+    struct vt_book_item item;
+    struct vt_scan scan;
+
+    if (!vt_market_load(x->store, &p->quote, &p->base, &opposite)) {
+        return 0;
+    }
+    vt_book_item_seek(opposite.number, 0, 0, 0, 0, sizeof opposite.number,
+                      &scan);
+    return vt_book_item_next(x->store, &scan, &item);
+}
+
+/* Only the governors replace terms that were set for the opposite market. */
+static int may_act_alone(struct vt_exec *x, const struct vt_tx *tx,
+                         const struct vt_tx_market_set *p)
+{
+    struct vt_market_terms terms;
+
+    return is_issuer(x, tx, &p->base) &&
+           !vt_market_terms_load(x->store, &p->quote, &p->base, &terms);
+}
+
 static uint32_t check_set(struct vt_exec *x, const struct vt_tx *tx,
                           const struct vt_tx_market_set *p,
                           struct vt_market *market)
@@ -138,8 +167,10 @@ static uint32_t check_set(struct vt_exec *x, const struct vt_tx *tx,
     if (!vt_amount_is_zero(p->tick) && !vt_price_is_good(p->tick)) {
         return VT_TX_BAD_PRICE;
     }
-    return is_issuer(x, tx, &p->base) ||
-                   vt_require_governor(x, tx) == VT_TX_DONE
+    if (opposite_has_orders(x, p)) {
+        return VT_TX_BAD_PAIR;
+    }
+    return may_act_alone(x, tx, p) || vt_require_governor(x, tx) == VT_TX_DONE
                ? VT_TX_DONE
                : VT_TX_NOT_MARKET_OWNER;
 }
@@ -158,13 +189,15 @@ uint32_t vt_market_set_execute(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_motion motion = {0}; /* The proposal keeps the votes. */
     struct vt_market market;
     const uint32_t code = check_set(x, tx, p, &market);
-    const int acts_alone = code == VT_TX_DONE && is_issuer(x, tx, &p->base);
+    const int acts_alone = code == VT_TX_DONE && may_act_alone(x, tx, p);
 
     if (acts_alone) {
         vt_motion_overrule(x, tx);
     }
     if (acts_alone ||
         (code == VT_TX_DONE && vt_motion_approve(x, tx, &motion))) {
+        vt_market_delete(x->store, &p->quote, &p->base);
+        vt_market_terms_delete(x->store, &p->quote, &p->base);
         vt_market_keep(x, &market);
         vt_market_terms_save(x->store, &p->base, &p->quote,
                              &(struct vt_market_terms){p->tick, p->minimum});

@@ -4,9 +4,9 @@
  * API quotes with the code that a block runs.
  *
  * A taker has 32 trades, which go by price and time. If those do not reach its
- * goal, it plans again and prefers orders that are large enough to do so. It
- * finds them in the size classes of the book, so no number of small orders can
- * hide them.
+ * goal, it makes several more plans that prefer orders large enough to do so,
+ * and keeps the best. It finds those in the size classes of the book, so no
+ * number of small orders can hide them.
  */
 #include "base/alloc.h"
 #include "modules/exchange/private.h"
@@ -14,11 +14,15 @@
 struct strategy {
     uint32_t any_size;     /* how many first trades take an order of any size */
     int uses_size_classes; /* or else it reads the whole book in order */
+    int looks_behind; /* It passes over a small head if its class may do. */
 };
 
 /* The last one finds orders from rule version 2, which are in no size class. */
-static const struct strategy strategies[] = {
-    {VT_MATCHES_MAX, 0}, {VT_MATCHES_MAX * 3 / 4, 1}, {0, 1}, {0, 0}};
+static const struct strategy strategies[] = {{VT_MATCHES_MAX, 0, 0},
+                                             {VT_MATCHES_MAX * 3 / 4, 1, 0},
+                                             {0, 1, 0},
+                                             {0, 1, 1},
+                                             {0, 0, 0}};
 
 struct planner {
     struct vt_search *search;
@@ -147,10 +151,12 @@ static int meet(struct planner *p, const struct vt_offer *offer)
     } else if (!vt_market_has_value(&p->match->market, order->quantity,
                                     offer->price)) {
         (void)plan_removal(p, offer, VT_CANCEL_BELOW_MINIMUM);
-    } else if (!vt_address_eq(&order->owner, &p->search->taker)) {
+    } else if (p->search->takes_own ||
+               !vt_address_eq(&order->owner, &p->search->taker)) {
         return plan_trade(p, offer);
-    } else if (p->goal->may_rest &&
-               !plan_removal(p, offer, VT_CANCEL_SELF_TRADE)) {
+    } else if (!p->goal->may_rest) {
+        p->search->met_own = 1;
+    } else if (!plan_removal(p, offer, VT_CANCEL_SELF_TRADE)) {
         note_obstacle(p, VT_CANCEL_SELF_TRADE);
     }
     return 1;
@@ -168,7 +174,11 @@ static struct vt_amount size_of(const struct planner *p,
     struct vt_amount size;
 
     if (order->side == VT_SIDE_SELL) {
-        return order->quantity;
+        return p->goal->is_total &&
+                       vt_market_total(market, order->quantity, offer->price,
+                                       VT_ROUND_UP, &size)
+                   ? size
+                   : order->quantity;
     }
     if (p->goal->is_total) {
         return vt_market_total(market, order->quantity, offer->price,
@@ -203,6 +213,12 @@ static void walk_in_order(struct planner *p)
     }
 }
 
+static int is_promising(const struct planner *p, struct vt_amount size)
+{
+    return (p->strategy->looks_behind && !vt_amount_mul_u64(size, 4, &size)) ||
+           is_large_enough(p, size);
+}
+
 /* The best head that is large enough, or else the largest. NULL at the end. */
 static struct size_lane *choose_lane(const struct planner *p,
                                      struct size_lane *lanes, size_t count)
@@ -217,7 +233,7 @@ static struct size_lane *choose_lane(const struct planner *p,
         if (largest == NULL || vt_amount_cmp(l->size, largest->size) > 0) {
             largest = l;
         }
-        if (is_large_enough(p, l->size) &&
+        if (is_promising(p, l->size) &&
             (best == NULL ||
              vt_offer_comes_first(&l->lane.head, &best->lane.head))) {
             best = l;
@@ -245,7 +261,9 @@ static void walk_size_classes(struct planner *p)
         count++;
     }
     while ((l = choose_lane(p, lanes, count)) != NULL &&
-           meet(p, &l->lane.head) && !is_complete(p) && count_read(p)) {
+           ((p->strategy->looks_behind && !is_large_enough(p, l->size)) ||
+            meet(p, &l->lane.head)) &&
+           !is_complete(p) && count_read(p)) {
         l->lane.state = VT_LANE_UNREAD;
         vt_book_read(&p->book, &l->lane);
         l->size = size_of(p, &l->lane.head);
@@ -253,8 +271,9 @@ static void walk_size_classes(struct planner *p)
     vt_free(lanes);
 }
 
-static void plan(struct vt_search *search, const struct vt_goal *goal,
-                 const struct strategy *strategy, struct vt_match *match)
+/* Returns whether orders that the taker would accept may have stayed unread. */
+static int plan(struct vt_search *search, const struct vt_goal *goal,
+                const struct strategy *strategy, struct vt_match *match)
 {
     struct planner p = {
         .search = search, .goal = goal, .strategy = strategy, .match = match};
@@ -272,6 +291,26 @@ static void plan(struct vt_search *search, const struct vt_goal *goal,
     } else {
         walk_in_order(&p);
     }
+    /* The rest of an order may cross a pegged order, but no limit order. */
+    if (p.book.is_truncated[0]) {
+        note_obstacle(&p, VT_CANCEL_TOO_MANY_ORDERS);
+    }
+    return p.book.is_truncated[0] || p.book.is_truncated[1] ||
+           (match->obstacle == VT_CANCEL_TOO_MANY_ORDERS && !is_complete(&p));
+}
+
+/* The plan that lacks less is better, and then the one with the better price.
+ */
+static int is_better(const struct vt_goal *goal, const struct vt_match *a,
+                     const struct vt_match *b)
+{
+    const int lack =
+        vt_amount_cmp(vt_goal_lack(goal, a), vt_goal_lack(goal, b));
+    const int other = goal->is_total ? vt_amount_cmp(a->quantity, b->quantity)
+                                     : vt_amount_cmp(a->total, b->total);
+    const int pays_other = (a->side == VT_SIDE_BUY) != goal->is_total;
+
+    return lack != 0 ? lack < 0 : pays_other ? other < 0 : other > 0;
 }
 
 void vt_match_plan(struct vt_search *search, const struct vt_goal *goal,
@@ -281,16 +320,14 @@ void vt_match_plan(struct vt_search *search, const struct vt_goal *goal,
         vt_match_plan_v2(search, goal, match);
         return;
     }
-    plan(search, goal, strategies, match);
-    for (size_t i = 1; i < sizeof strategies / sizeof *strategies &&
-                       match->obstacle == VT_CANCEL_TOO_MANY_ORDERS &&
-                       !vt_amount_is_zero(vt_goal_lack(goal, match));
-         i++) {
+    if (!plan(search, goal, strategies, match)) {
+        return;
+    }
+    for (size_t i = 1; i < sizeof strategies / sizeof *strategies; i++) {
         struct vt_match other = {.market = match->market, .side = match->side};
 
-        plan(search, goal, &strategies[i], &other);
-        if (vt_amount_cmp(vt_goal_lack(goal, &other),
-                          vt_goal_lack(goal, match)) < 0) {
+        (void)plan(search, goal, &strategies[i], &other);
+        if (is_better(goal, &other, match)) {
             *match = other;
         }
     }

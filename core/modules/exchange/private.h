@@ -15,13 +15,27 @@ static inline enum vt_side vt_other_side(enum vt_side side)
 }
 
 /* market.c */
-/* Loads the market of an order, or describes the one that it would open. */
+/* Loads the market of an order, or describes the one that it would open. It has
+ * the opposite direction if the order has to be converted. */
 uint32_t vt_market_find(struct vt_exec *x, const struct vt_hash *base,
                         const struct vt_hash *quote, struct vt_market *out);
 /* Stores a market that may be new. */
 void vt_market_keep(struct vt_exec *x, const struct vt_market *market);
 
+/* convert.c: an order whose base asset is the quote asset of its market. */
+/* The order in the market's direction. Its quantity is still in the asset that
+ * it names, and its price is zero if that is out of range. */
+struct vt_tx_order vt_order_turned(const struct vt_tx_order *p);
+/* Gives a turned order the price and the quantity with which it rests, if
+ * `left` of its own quantity has not traded. Returns a receipt code. */
+uint32_t vt_order_fit(struct vt_exec *x, const struct vt_market *market,
+                      struct vt_amount tick, struct vt_amount left,
+                      struct vt_tx_order *turned);
+
 /* book.c */
+/* The price of a pegged order at this rate. */
+struct vt_amount vt_pegged_price(struct vt_amount rate, enum vt_side side,
+                                 uint32_t spread);
 /* A quantity times a price, divided by this, is their total. */
 struct vt_amount vt_market_divisor(const struct vt_market *market);
 /* The smallest quantity whose total is at least `total`. Returns 0 if that does
@@ -58,7 +72,8 @@ int vt_book_next_size(struct vt_book *book, const struct vt_market *market,
 /* fill.c */
 struct vt_goal {
     struct vt_amount amount;
-    int is_total; /* The amount is what a seller wants, and not a quantity. */
+    int is_total; /* The amount is of the quote asset, and not a quantity. */
+    int is_cap;   /* That total may fall short, but not be exceeded. */
     struct vt_amount worst_price; /* zero for any */
     int may_rest;                 /* The taker is a limit order. */
     int avoids_rounding; /* It leaves out offers that rounding makes dearer. */

@@ -10,7 +10,6 @@
 
 /* These run on the event loop, so each side is read only this far. */
 #define ORDERS_READ_MAX 500u
-#define QUOTE_READS_MAX 4096u
 #define HOUR_MS UINT64_C(3600000)
 
 /* A market at the time of the next block. */
@@ -76,13 +75,17 @@ struct levels {
     struct vt_book book;
     struct vt_offer next;
     uint32_t reads_left;
-    int has_next;
+    int has_next, is_truncated;
 };
 
 static void advance(struct levels *l)
 {
     do {
-        l->has_next = l->reads_left > 0 && vt_book_next(&l->book, &l->next);
+        const int has_more = vt_book_next(&l->book, &l->next);
+
+        l->has_next = has_more && l->reads_left > 0;
+        l->is_truncated = has_more != l->has_next || l->book.is_truncated[0] ||
+                          l->book.is_truncated[1];
         l->reads_left -= (uint32_t)l->has_next;
     } while (l->has_next && l->next.void_reason != VT_NOT_CANCELLED);
 }
@@ -95,8 +98,16 @@ static void open_levels(const struct reader *r, enum vt_side side,
     advance(l);
 }
 
-static void put_levels(struct vt_answer *a, const struct reader *r,
-                       enum vt_side side, uint64_t count)
+static void put_truncated(struct vt_answer *a, int is_truncated)
+{
+    if (is_truncated) {
+        vt_json_put_bool(&a->json, "truncated", 1);
+    }
+}
+
+/* Returns whether the side is truncated. */
+static int put_levels(struct vt_answer *a, const struct reader *r,
+                      enum vt_side side, uint64_t count)
 {
     struct levels l;
 
@@ -119,6 +130,7 @@ static void put_levels(struct vt_answer *a, const struct reader *r,
         vt_json_close(&a->json);
     }
     vt_json_close(&a->json);
+    return l.is_truncated;
 }
 
 void vt_compute_exchange_depth(struct vt_answer *a, const struct vt_args *args)
@@ -126,8 +138,10 @@ void vt_compute_exchange_depth(struct vt_answer *a, const struct vt_args *args)
     struct reader r;
 
     if (begin_market(a, args, &r)) {
-        put_levels(a, &r, VT_SIDE_BUY, args->page_size);
-        put_levels(a, &r, VT_SIDE_SELL, args->page_size);
+        const int lacks_bids = put_levels(a, &r, VT_SIDE_BUY, args->page_size);
+        const int lacks_asks = put_levels(a, &r, VT_SIDE_SELL, args->page_size);
+
+        put_truncated(a, lacks_bids || lacks_asks);
     }
 }
 
@@ -176,14 +190,16 @@ static void put_day(struct vt_answer *a, const struct reader *r)
 
 void vt_compute_exchange_ticker(struct vt_answer *a, const struct vt_args *args)
 {
-    struct levels l;
+    struct levels bids;
+    struct levels asks;
     struct reader r;
 
     if (begin_market(a, args, &r)) {
-        open_levels(&r, VT_SIDE_BUY, &l);
-        put_price(a, "bid", l.has_next ? l.next.price : vt_amount_u64(0));
-        open_levels(&r, VT_SIDE_SELL, &l);
-        put_price(a, "ask", l.has_next ? l.next.price : vt_amount_u64(0));
+        open_levels(&r, VT_SIDE_BUY, &bids);
+        put_price(a, "bid", bids.has_next ? bids.next.price : vt_amount_u64(0));
+        open_levels(&r, VT_SIDE_SELL, &asks);
+        put_price(a, "ask", asks.has_next ? asks.next.price : vt_amount_u64(0));
+        put_truncated(a, bids.is_truncated || asks.is_truncated);
         put_day(a, &r);
     }
 }
@@ -219,7 +235,8 @@ void vt_compute_exchange_quote(struct vt_answer *a, const struct vt_args *args)
                                .time_ms = time_ms,
                                .version = a->d.rules->version,
                                .taker = args->caller,
-                               .reads_max = QUOTE_READS_MAX};
+                               .reads_max =
+                                   UINT64_MAX}; /* Each market has a limit. */
     struct vt_asset wanted;
     struct vt_asset spent;
     struct vt_amount amount;
@@ -239,6 +256,10 @@ void vt_compute_exchange_quote(struct vt_answer *a, const struct vt_args *args)
         return;
     }
     code = vt_route_find(&search, &from, &to, amount, &route);
+    if (code != VT_TX_DONE && search.met_own) {
+        search.takes_own = 1;
+        code = vt_route_find(&search, &from, &to, amount, &route);
+    }
     vt_json_put_text(&a->json, "code", vt_tx_code_name(code));
     vt_json_put_text(&a->json, "text", vt_tx_code_text(code));
     if (code == VT_TX_DONE) {

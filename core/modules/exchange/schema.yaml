@@ -7,8 +7,8 @@ help: >-
 since: 2
 uses: [bank, governance, contracts, rates]
 hooks: [holds, list_holds, held_asset, notice, end_block, check_rules]
-limits: {VT_MATCHES_MAX: 32, VT_REMOVALS_MAX: 16, VT_ORDER_READS_MAX: 512, VT_SPREAD_MAX: 5000, VT_CANDLES_KEPT: 1000,
-  VT_TRADES_KEPT: 100, VT_CANCELS_AT_ONCE: 32, VT_CANCELS_PER_BLOCK: 256}
+limits: {VT_MATCHES_MAX: 32, VT_REMOVALS_MAX: 16, VT_ORDER_READS_MAX: 512, VT_VOID_READS_MAX: 160, VT_SPREAD_MAX: 5000,
+  VT_CANDLES_KEPT: 1000, VT_TRADES_KEPT: 100, VT_CANCELS_AT_ONCE: 32, VT_CANCELS_PER_BLOCK: 256}
 
 records:
   pay_limit:
@@ -19,7 +19,9 @@ records:
 
 transactions:
   order:
-    help: Buy or sell. The result is the quantity that traded at once.
+    help: >-
+      Buy or sell. The result is the quantity that traded at once. From rule version 3 on, an order in the direction
+      of version 2 is converted if the pair's market has the other direction.
     kind: 54
     fits: vt_contract_fits
     flags: [metered, action, callable]
@@ -62,8 +64,8 @@ transactions:
       memo: {type: text, max: VT_MEMO_MAX, help: A public note.}
   market_set:
     help: >-
-      Set the terms of a market, and open it if it is new. The issuer of the base asset acts at once; governors act
-      when enough of them have sent the same payload.
+      Set the terms of a market, and open it if it is new. It replaces an empty market in the opposite direction.
+      The issuer of the base asset acts at once; governors act when enough of them have sent the same payload.
     since: 3
     kind: 113
     summary: "give the market of {base} in {quote} the tick {tick} and the minimum {minimum}"
@@ -242,6 +244,7 @@ api:
         market: market The market.
         rate: &rate decimal|null The live rate, if there is one.
         bid ask: decimal|null The best prices at which somebody buys and sells.
+        truncated?: &truncated bool Present if a side has more orders than were read, so that prices may be missing.
         day: candle|null The trades of this hour and the 23 before it.
         height: &height number The height of the state that was read.
     exchange.depth:
@@ -252,6 +255,7 @@ api:
         market: market The market.
         rate: *rate
         bids asks: price_level[] The prices at which somebody buys and sells, best first.
+        truncated?: *truncated
         height: *height
     exchange.trades:
       help: Returns the latest trades of a market. The chain keeps 100; older ones are events.
@@ -263,7 +267,7 @@ api:
         trades: trade[] The trades, newest first.
         height: *height
     exchange.quote:
-      help: Returns what a `pay` transaction for `units` of `asset` would cost now in the asset `pay_with`. From rule version 3 on, it leaves out the orders of `caller`, the payer.
+      help: Returns what a `pay` transaction for `units` of `asset` would cost now in the asset `pay_with`. From rule version 3 on, it leaves out the orders of `caller`, the payer, unless the others are not enough.
       compute: state
       params: asset units pay_with [caller]
       result:

@@ -34,6 +34,10 @@ void vt_cli_print_book(const struct vt_json *depth)
     }
     (void)vt_table_print(&table, 1, stdout);
     vt_table_fini(&table);
+    if (vt_json_at(depth, "truncated") != NULL) {
+        vt_json_show(depth, "The book has more orders than the node reads, so "
+                            "prices may be missing.\n");
+    }
 }
 
 /* Prints rows that are newest first as a table that is oldest first. Its first

@@ -8,14 +8,32 @@
 
 #include <inttypes.h>
 
+/* The best offer for an order, or zero. The ticker may be that of the opposite
+ * market, into which the chain converts the order. */
+static struct vt_amount best_price(const struct vt_json *ticker,
+                                   const struct vt_tx_order *p)
+{
+    struct vt_amount best = {0, 0};
+    struct vt_hash base;
+    const int is_opposite =
+        vt_json_get_hash(ticker, "market.base", &base, NULL) == VT_OK &&
+        !vt_hash_eq(&base, &p->base);
+    const int buys = (p->side == VT_SIDE_BUY) != is_opposite;
+
+    (void)vt_json_get_amount(ticker, buys ? "ask" : "bid", VT_PRICE_DECIMALS,
+                             &best, NULL);
+    return is_opposite && !vt_amount_is_zero(best)
+               ? vt_price_inverse(best, buys ? VT_SIDE_BUY : VT_SIDE_SELL)
+               : best;
+}
+
 /* The worst price of an order without --price: that far from the best offer, or
  * from the rate for a pegged order. */
 static int derive_price(struct vt_cli *cli, struct vt_tx_order *p)
 {
     const int buys = p->side == VT_SIDE_BUY;
     SCOPED_JSON ticker = NULL;
-    struct vt_amount best = {0, 0};
-    struct vt_hash base;
+    struct vt_amount best;
     uint32_t slippage = 0;
     int code = vt_cli_percent(cli, "slippage", VT_SPREAD_MAX, &slippage);
 
@@ -29,15 +47,17 @@ static int derive_price(struct vt_cli *cli, struct vt_tx_order *p)
                      : vt_cli_query(cli, "exchange.ticker", &ticker,
                                     AS_HASH("base", &p->base),
                                     AS_HASH("quote", &p->quote));
-    /* The ticker may be that of the opposite market. */
-    if (code == 0 &&
-        (vt_json_get_hash(ticker, "market.base", &base, NULL) != VT_OK ||
-         !vt_hash_eq(&base, &p->base) ||
-         vt_json_get_amount(ticker, buys ? "ask" : "bid", VT_PRICE_DECIMALS,
-                            &best, NULL) != VT_OK)) {
-        code = vt_cli_fail(cli, VT_EXIT_FAILED, "no_liquidity",
-                           "nobody %s now; give --price to place a limit order",
-                           buys ? "sells" : "buys");
+    if (code != 0) {
+        return code;
+    }
+    best = best_price(ticker, p);
+    if (vt_amount_is_zero(best)) {
+        return vt_cli_fail(
+            cli, VT_EXIT_FAILED, "no_liquidity",
+            vt_json_at(ticker, "truncated") != NULL
+                ? "orders that cannot trade hide who %s now; give --price"
+                : "nobody %s now; give --price to place a limit order",
+            buys ? "sells" : "buys");
     }
     p->price = vt_price_scale(best,
                               vt_amount_u64(buys ? VT_BASIS_POINTS + slippage

@@ -37,7 +37,8 @@ static int refuse_direction(struct vt_cli *cli,
         base,
         order->rules < VT_RULES_MARKET_TERMS
             ? "Your direction needs rule version 3"
-            : "`vtchain exchange set` opens a market in your direction");
+            : "While no orders wait, `vtchain exchange set` gives the market "
+              "your direction");
 }
 
 int vt_cli_order_check_pair(struct vt_cli *cli, struct vt_cli_order *order)
@@ -58,12 +59,14 @@ int vt_cli_order_check_pair(struct vt_cli *cli, struct vt_cli_order *order)
          has_market(cli, &order->quote, &order->base, &has_opposite) != 0)) {
         return cli->exit_code;
     }
-    if (has_opposite && !is_always_good) {
+    if (!exists && !is_always_good &&
+        (has_opposite ||
+         !vt_pair_may_open(&order->base.id, &order->quote.id))) {
         return refuse_direction(cli, order);
     }
     if (has_opposite) {
         vt_cli_note(cli,
-                    "this order does not meet the existing market, which "
+                    "this order is converted, because the market "
                     "trades %s at prices in %s",
                     order->quote.label, order->base.label);
     }

@@ -67,6 +67,12 @@ void vt_lsim_check_books(struct vt_lsim_chain *c, uint64_t orders)
 
     vt_market_seek(&vt_asset_token, &vt_asset_token, 0, &scan);
     while (vt_market_next(c->store, &scan, &market)) {
+        struct vt_market opposite;
+
+        if (vt_market_load(c->store, &market.quote, &market.base, &opposite)) {
+            vt_lsim_violation(c, "two markets: %s and %s on %s",
+                              market.base_symbol, market.quote_symbol, c->name);
+        }
         places += count_places(c, &market);
         check_spread(c, &market);
     }

@@ -27,6 +27,7 @@ struct model {
     /* A converting payment, until the events of its transaction are known. */
     struct vt_tx_pay payment;
     int has_payment;
+    int converts_for_self; /* The current transaction does. */
     int has_rates;
     int has_new_rates, has_matched; /* since the last check */
 };
@@ -165,6 +166,24 @@ static void fill(struct vt_lsim_chain *c, struct order *o,
     o->total += t->total;
 }
 
+/* A converted order sees the trade with base and quote exchanged. */
+static void fill_taker(struct vt_lsim_chain *c, struct order *o, struct trade t)
+{
+    const struct trade seen = t;
+
+    if (vt_hash_eq(&o->terms.base, &seen.market.quote)) {
+        t.market =
+            (struct vt_market){.base = seen.market.quote,
+                               .quote = seen.market.base,
+                               .base_decimals = seen.market.quote_decimals,
+                               .quote_decimals = seen.market.base_decimals};
+        t.quantity = seen.total;
+        t.total = seen.quantity;
+        t.buys = !seen.buys;
+    }
+    fill(c, o, &t, t.buys);
+}
+
 static void predict_trade(struct vt_lsim_chain *c, const struct trade *t)
 {
     const struct vt_address *buyer = t->buys ? &t->taker : &t->maker;
@@ -178,7 +197,9 @@ static void predict_trade(struct vt_lsim_chain *c, const struct trade *t)
                           t->quantity, vt_lsim_asset_name(c, &t->market.base),
                           vt_lsim_account_name(c, &t->maker), c->name);
     }
-    if (vt_address_eq(buyer, seller)) {
+    /* Only a payment to another account may take the payer's own orders. */
+    if (vt_address_eq(buyer, seller) &&
+        (model_of(c)->taker != NULL || model_of(c)->converts_for_self)) {
         vt_lsim_violation(c, "self-trade: %s on %s",
                           vt_lsim_account_name(c, buyer), c->name);
     }
@@ -186,7 +207,7 @@ static void predict_trade(struct vt_lsim_chain *c, const struct trade *t)
     vt_lsim_book(c, buyer, seller, &t->market.quote, t->total);
     /* Payments have no order. */
     if (model_of(c)->taker != NULL) {
-        fill(c, model_of(c)->taker, t, t->buys);
+        fill_taker(c, model_of(c)->taker, *t);
     }
     if (resting != NULL) {
         fill(c, resting, t, !t->buys);
@@ -355,6 +376,43 @@ static void predict_notices(struct vt_lsim_chain *c, struct vt_view events)
     }
 }
 
+/* The rest of a converted order waits in the market's direction. It must ask at
+ * least the signed price, and be worth no more than what was left. */
+static void adopt_converted_rest(struct vt_lsim_chain *c, struct order *o)
+{
+    const struct vt_amount one = vt_power_of_ten(VT_PRICE_DECIMALS);
+    struct vt_tx_order *p = &o->terms;
+    struct vt_open_order open;
+    struct vt_market market;
+    struct vt_amount product;
+    uint64_t quantity;
+    int buys;
+
+    if (p->quantity.lo == 0 ||
+        !vt_open_order_load(c->store, &o->owner, p->id, &open) ||
+        !vt_hash_eq(&open.base, &p->quote)) {
+        return;
+    }
+    buys = open.side == VT_SIDE_BUY;
+    /* Later transactions of the block may have traded with it. */
+    quantity = open.quantity.lo + open.filled.lo - o->total;
+    vt_market_load(c->store, &open.base, &open.quote, &market);
+    if (open.side == p->side ||
+        !vt_amount_scale(open.price, p->price, one,
+                         buys ? VT_ROUND_UP : VT_ROUND_DOWN, &product) ||
+        vt_price_is_worse(open.side, product, one) ||
+        compare_total(&market, p->quantity.lo, quantity, open.price) < 0) {
+        vt_lsim_violation(c, "wrong conversion: order %" PRIu64 " of %s on %s",
+                          p->id, vt_lsim_account_name(c, &o->owner), c->name);
+    }
+    p->base = open.base;
+    p->quote = open.quote;
+    p->side = open.side;
+    p->price = open.price;
+    p->spread = open.spread;
+    p->quantity = vt_amount_u64(quantity);
+}
+
 /* Only its issuer and the governors decide on the markets of an asset. */
 static void predict_terms(struct vt_lsim_chain *c,
                           const struct vt_lsim_outcome *o)
@@ -387,7 +445,10 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     } else if (o->kind == VT_TX_ORDER_CANCEL) {
         forget(find(c, &o->tx->sender, *(const uint64_t *)o->payload));
     } else if (o->kind == VT_TX_PAY) {
-        vt_lsim_predict_payment(c, o, o->payload);
+        const struct vt_tx_pay *p = o->payload;
+
+        m->converts_for_self = vt_address_eq(&p->to, &o->tx->sender);
+        vt_lsim_predict_payment(c, o, p);
     }
     m->has_matched |= o->kind == VT_TX_ORDER || o->kind == VT_TX_INVOKE;
     m->has_rates |= o->kind == VT_TX_REPORT;
@@ -400,7 +461,11 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         predict_trade(c, &t);
     }
     predict_notices(c, events_of(o));
+    if (m->taker != NULL) {
+        adopt_converted_rest(c, m->taker);
+    }
     m->taker = NULL;
+    m->converts_for_self = 0;
 }
 
 /* ---- checks -------------------------------------------------------------- */

@@ -58,7 +58,8 @@ static void order(struct vt_lsim_chain *c)
     (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_ORDER, &p);
 }
 
-/* The token is the base, so this opens or meets the opposite market. */
+/* The governors first try to give the market this direction, in which the other
+ * steps' orders are converted. */
 static void opposite_order(struct vt_lsim_chain *c)
 {
     struct vt_tx_order p = new_order(c, "1");
@@ -66,6 +67,9 @@ static void opposite_order(struct vt_lsim_chain *c)
 
     p.quote = p.base;
     p.base = base;
+    (void)vt_lsim_propose(
+        c, VT_TX_MARKET_SET,
+        &(struct vt_tx_market_set){.base = p.base, .quote = p.quote});
     p.price = price_in(c, &p, vt_lsim_word(c, "price"));
     (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_ORDER, &p);
 }

@@ -239,12 +239,131 @@ START_TEST(no_number_of_small_orders_hides_a_large_one)
 }
 END_TEST
 
+/* In the second case, one of 64 leads the size class of the orders of 100. */
 START_TEST(small_orders_use_up_none_of_the_trades_that_a_payment_needs)
 {
     start(3);
-    flood(1, order_of(VT_SIDE_SELL, 1, "2"), 40);
+    flood(1, order_of(VT_SIDE_SELL, 1, "2"), _i == 0 ? 40 : VT_ORDER_READS_MAX);
+    flood(1, order_of(VT_SIDE_SELL, 64, "2"), (uint32_t)_i);
     flood(2, order_of(VT_SIDE_SELL, 100, "3"), VT_MATCHES_MAX);
-    ck_assert_uint_eq(pay(3200, &high, 9600), VT_TX_DONE);
+    offer(3, VT_SIDE_SELL, 3200, "300");
+    ck_assert_uint_eq(pay(3200, &high, FUNDS), VT_TX_DONE);
+    ck_assert_uint_eq(result, 9600);
+    end();
+}
+END_TEST
+
+START_TEST(a_dear_order_hides_none_from_version_2)
+{
+    start(2);
+    offer(2, VT_SIDE_SELL, 5000, "3");
+    upgrade();
+    flood(1, order_of(VT_SIDE_SELL, 1, "2"), VT_MATCHES_MAX);
+    offer(1, VT_SIDE_SELL, 1000, "300");
+    ck_assert_uint_eq(pay(1000, &high, FUNDS), VT_TX_DONE);
+    ck_assert_uint_eq(result, 3000);
+    end();
+}
+END_TEST
+
+/* The search may read less than the route through the token would take. */
+START_TEST(small_orders_in_other_markets_block_no_quote)
+{
+    struct vt_tx_order p;
+    struct vt_search search = {.version = 3, .reads_max = VT_ORDER_READS_MAX};
+    struct vt_ledger_store store;
+    struct vt_route route;
+
+    start(3);
+    ck_assert_uint_eq(set_terms(0, &high, TOKEN, "0", 1), VT_TX_DONE);
+    p = order_of(VT_SIDE_SELL, 1, "1.01");
+    p.quote = *TOKEN;
+    flood(1, p, VT_ORDER_READS_MAX);
+    offer(2, VT_SIDE_SELL, 1000, "3");
+    vt_store_init(&store, box.state, (const uint8_t[16]){0});
+    search.store = &store;
+    ck_assert_uint_eq(
+        vt_route_find(&search, &low, &high, vt_amount_u64(1000), &route),
+        VT_TX_DONE);
+    ck_assert_uint_eq(route.cost.lo, 3000);
+    vt_store_fini(&store);
+    end();
+}
+END_TEST
+
+/* In the second case, the good order is pegged, and a limit order is dear. */
+START_TEST(void_orders_hide_only_orders_of_their_own_type_and_size)
+{
+    struct vt_tx_order p;
+
+    start(3);
+    report(&low, "1");
+    report(&high, "3");
+    p = order_of(VT_SIDE_SELL, _i == 0 ? 1000 : 1, "50");
+    p.type = VT_ORDER_PEGGED;
+    flood(1, p, VT_ORDER_READS_MAX + 1);
+    offer(2, VT_SIDE_SELL, 1000, _i == 0 ? "4" : "40");
+    if (_i == 1) {
+        p.quantity = vt_amount_u64(1000);
+        p.price = price_of("1");
+        ck_assert_uint_eq(send_record(3, VT_TX_ORDER, &p), VT_TX_DONE);
+    }
+    ck_assert_uint_eq(pay(1000, &high, FUNDS), VT_TX_DONE);
+    ck_assert_uint_eq(result, _i == 0 ? 4000 : 3000);
+    end();
+}
+END_TEST
+
+/* The ticker and the depth read 500 orders in this way. */
+START_TEST(a_reader_gets_past_void_orders_and_learns_that_it_missed_some)
+{
+    struct vt_ledger_store store;
+    struct vt_tx_order p;
+    struct vt_market market;
+    struct vt_offer next;
+    struct vt_book book;
+    uint32_t reads = 0;
+
+    start(3);
+    report(&low, "1");
+    report(&high, "3");
+    p = order_of(VT_SIDE_SELL, 1, "50");
+    p.type = VT_ORDER_PEGGED;
+    flood(1, p, 500);
+    offer(2, VT_SIDE_SELL, 1000, "4");
+    vt_store_init(&store, box.state, (const uint8_t[16]){0});
+    ck_assert(vt_market_load(&store, &high, &low, &market));
+    vt_book_open(&book, &store, &market, VT_SIDE_SELL, (int64_t)now_ms(), 3);
+    while (vt_book_next(&book, &next) && next.void_reason != VT_NOT_CANCELLED) {
+        reads++;
+    }
+    ck_assert_uint_eq(next.order.quantity.lo, 1000);
+    ck_assert_uint_lt(reads, 500);
+    ck_assert(book.is_truncated[1]);
+    vt_store_fini(&store);
+    end();
+}
+END_TEST
+
+/* Release 0.2.0 allows this, and its SDK scenario does it. */
+START_TEST(a_payment_to_another_account_falls_back_on_own_orders)
+{
+    struct vt_tx_pay conversion = {.amount = vt_amount_u64(10)};
+    uint64_t own;
+
+    start(3);
+    own = offer(TAKER, VT_SIDE_SELL, 50, "2");
+    ck_assert_uint_eq(pay(10, &high, 20), VT_TX_DONE);
+    offer(1, VT_SIDE_SELL, 30, "3");
+    ck_assert_uint_eq(pay(10, &high, 20), VT_TX_DONE);
+    ck_assert_uint_eq(left_of(TAKER, own), 30);
+    ck_assert_uint_eq(balance(MERCHANT, &high), 20);
+    ck_assert_uint_eq(balance(TAKER, &low), FUNDS);
+    conversion.to = box.people[TAKER];
+    conversion.asset = high;
+    conversion.limit = (struct vt_pay_limit){low, vt_amount_u64(20)};
+    ck_assert_uint_eq(send_record(TAKER, VT_TX_PAY, &conversion),
+                      VT_TX_OVER_LIMIT);
     end();
 }
 END_TEST
@@ -353,30 +472,154 @@ END_TEST
 
 /* ---- markets ------------------------------------------------------------- */
 
-START_TEST(the_first_order_chooses_the_direction_but_binds_nobody)
+/* An order in the direction that version 2 does not allow. */
+static uint32_t try_reversed(uint32_t who, enum vt_side side, uint64_t quantity,
+                             const char *price)
+{
+    struct vt_tx_order p = order_of(side, quantity, price);
+
+    p.base = low;
+    p.quote = high;
+    return send_record(who, VT_TX_ORDER, &p);
+}
+
+static void start_reversed(const char *tick)
+{
+    start(2);
+    box.rules->version = 3;
+    ck_assert_uint_eq(set_terms(0, &low, &high, tick, 1), VT_TX_DONE);
+}
+
+static void expect_resting(uint64_t id, enum vt_side side, uint64_t quantity,
+                           const char *price)
+{
+    struct vt_open_order order;
+
+    ck_assert_int_eq(
+        vt_open_order_get(box.state, &box.people[TAKER], id, &order), VT_OK);
+    ck_assert(vt_hash_eq(&order.base, &low));
+    ck_assert_uint_eq(order.side, side);
+    ck_assert_uint_eq(order.quantity.lo, quantity);
+    ck_assert_int_eq(vt_amount_cmp(order.price, price_of(price)), 0);
+}
+
+START_TEST(a_pair_has_one_market)
+{
+    struct vt_market market;
+    struct vt_tx_order p;
+    uint64_t bid;
+
+    start(2);
+    ck_assert_uint_eq(try_reversed(1, VT_SIDE_SELL, 100, "30"), VT_TX_BAD_PAIR);
+    box.rules->version = 3;
+    if (_i == 0) {
+        ck_assert_uint_eq(try_reversed(1, VT_SIDE_SELL, 100, "30"), VT_TX_DONE);
+    }
+    bid = offer(2, VT_SIDE_BUY, 4000, "0.025");
+    if (_i == 1) {
+        ck_assert_uint_eq(try_reversed(1, VT_SIDE_SELL, 100, "30"),
+                          VT_TX_BAD_PAIR);
+        /* Only an empty market can be turned round. */
+        ck_assert_uint_eq(set_terms(0, &low, &high, "0", 0), VT_TX_BAD_PAIR);
+        ck_assert_uint_eq(send_record(2, VT_TX_ORDER_CANCEL, &bid), VT_TX_DONE);
+        ck_assert_uint_eq(set_terms(0, &low, &high, "0", 0), VT_TX_DONE);
+        ck_assert_uint_eq(try_reversed(1, VT_SIDE_SELL, 100, "30"), VT_TX_DONE);
+        offer(2, VT_SIDE_BUY, 4000, "0.025");
+    }
+    ck_assert_int_ne(vt_market_get(box.state, &high, &low, &market), VT_OK);
+    ck_assert_uint_eq(pay(200, &low, 9000), VT_TX_DONE);
+    ck_assert_uint_eq(result, 3000 + 4000);
+
+    /* No order makes the token the base of a registered asset. */
+    p = order_of(VT_SIDE_SELL, 100, "1");
+    p.base = *TOKEN;
+    ck_assert_uint_eq(send_record(1, VT_TX_ORDER, &p), VT_TX_BAD_PAIR);
+    end();
+}
+END_TEST
+
+START_TEST(an_order_in_the_direction_of_version_2_is_converted)
+{
+    uint64_t id;
+
+    start_reversed("0.5");
+    ck_assert_uint_eq(try_reversed(1, VT_SIDE_SELL, 10, "30"), VT_TX_DONE);
+    id = offer(TAKER, VT_SIDE_SELL, 1000, "0.03");
+    ck_assert_uint_eq(result, 300);
+    ck_assert_uint_eq(balance(TAKER, &low), FUNDS + 10);
+    expect_resting(id, VT_SIDE_BUY, 21, "33");
+    ck_assert_uint_eq(send_record(TAKER, VT_TX_ORDER_CANCEL, &id), VT_TX_DONE);
+    ck_assert_uint_eq(balance(TAKER, &high), FUNDS - 300);
+
+    ck_assert_uint_eq(try_reversed(1, VT_SIDE_BUY, 100, "40"), VT_TX_DONE);
+    /* A generous limit buys no more than the quantity. */
+    offer(TAKER, VT_SIDE_BUY, 410, "5");
+    ck_assert_uint_eq(result, 400);
+    EXPECT_EVENT("\"filled\":\"400\",\"cancelled\":\"10\"");
+    ck_assert_uint_eq(balance(TAKER, &low), FUNDS);
+    id = offer(TAKER, VT_SIDE_BUY, 1000, "0.024");
+    expect_resting(id, VT_SIDE_SELL, 23, "42");
+    ck_assert_uint_eq(set_terms(0, &low, &high, "0.5", 50), VT_TX_DONE);
+    ck_assert_uint_eq(try_order(TAKER, VT_SIDE_BUY, 1000, "0.024"),
+                      VT_TX_ORDER_BELOW_MINIMUM);
+    end();
+}
+END_TEST
+
+START_TEST(a_converted_pegged_order_is_sized_at_the_live_rate)
 {
     struct vt_tx_order p;
 
-    start(2);
-    p = order_of(VT_SIDE_SELL, 100, "30");
-    p.base = low;
-    p.quote = high;
-    ck_assert_uint_eq(send_record(1, VT_TX_ORDER, &p), VT_TX_BAD_PAIR);
-    box.rules->version = 3;
-    if (_i == 0) {
-        ck_assert_uint_eq(send_record(1, VT_TX_ORDER, &p), VT_TX_DONE);
+    start_reversed("0");
+    p = order_of(VT_SIDE_BUY, 5000, "1");
+    p.type = VT_ORDER_PEGGED;
+    p.spread = 2000;
+    ck_assert_uint_eq(send_record(TAKER, VT_TX_ORDER, &p), VT_TX_STALE_RATE);
+    report(&low, "40");
+    report(&high, "1");
+    ck_assert_uint_eq(send_record(TAKER, VT_TX_ORDER, &p), VT_TX_DONE);
+    /* 20 % below 0.025 is 0.02, the inverse of 50. */
+    expect_resting(p.id, VT_SIDE_SELL, 100, "1");
+    ck_assert_uint_eq(try_reversed(1, VT_SIDE_BUY, 100, "60"), VT_TX_DONE);
+    ck_assert_uint_eq(balance(TAKER, &high), FUNDS + 5000);
+    end();
+}
+END_TEST
+
+/* Prices are in thousandths. Each order is taken or cancelled at once, so the
+ * balances show all that it did. */
+START_TEST(random_converted_orders_keep_their_limits)
+{
+    uint32_t trades = 0;
+    struct vt_rng rng;
+
+    start_reversed("0");
+    vt_rng_init(&rng, 2);
+    for (uint32_t step = 0; step < 300; step++) {
+        const int buys = vt_rng_chance(&rng, 1, 2);
+        const uint64_t price = 200 + vt_rng_below(&rng, 3000);
+        const uint64_t base = balance(TAKER, &high);
+        const uint64_t quote = balance(TAKER, &low);
+        struct vt_tx_order p = order_of(buys ? VT_SIDE_BUY : VT_SIDE_SELL,
+                                        2 + vt_rng_below(&rng, 900), "1");
+        uint64_t quantity;
+        uint64_t total;
+
+        p.price = vt_amount_u64(price * UINT64_C(1000000000000000));
+        (void)try_reversed(1, p.side, 300, buys ? "0.7" : "1.3");
+        (void)send_record(TAKER, VT_TX_ORDER, &p);
+        (void)try_reversed(2, p.side, 300, buys ? "1.7" : "0.6");
+        (void)send_record(TAKER, VT_TX_ORDER_CANCEL, &p.id);
+        quantity =
+            buys ? balance(TAKER, &high) - base : base - balance(TAKER, &high);
+        total =
+            buys ? quote - balance(TAKER, &low) : balance(TAKER, &low) - quote;
+        ck_assert_uint_le(quantity, p.quantity.lo);
+        ck_assert(buys ? total * 1000 <= quantity * price
+                       : total * 1000 >= quantity * price);
+        trades += quantity > 0;
     }
-    offer(2, VT_SIDE_BUY, 4000, "0.025");
-    if (_i == 1) {
-        ck_assert_uint_eq(send_record(1, VT_TX_ORDER, &p), VT_TX_BAD_PAIR);
-        ck_assert_uint_eq(set_terms(0, &low, &high, "0", 0), VT_TX_DONE);
-        ck_assert_uint_eq(send_record(1, VT_TX_ORDER, &p), VT_TX_DONE);
-    }
-    /* A payment takes the cheaper of the two markets. */
-    ck_assert_uint_eq(pay(100, &low, 9000), VT_TX_DONE);
-    ck_assert_uint_eq(result, 3000);
-    ck_assert_uint_eq(pay(100, &low, 9000), VT_TX_DONE);
-    ck_assert_uint_eq(result, 4000);
+    ck_assert_uint_gt(trades, 100);
     end();
 }
 END_TEST
@@ -515,7 +758,10 @@ int main(void)
         a_taker_keeps_its_limit_after_rounding,
         a_tiny_remainder_gives_way_to_a_larger_order,
         nobody_cancels_a_large_order_by_rounding,
-        small_orders_use_up_none_of_the_trades_that_a_payment_needs,
+        a_dear_order_hides_none_from_version_2,
+        a_payment_to_another_account_falls_back_on_own_orders,
+        an_order_in_the_direction_of_version_2_is_converted,
+        a_converted_pegged_order_is_sized_at_the_live_rate,
         the_rounding_of_small_orders_makes_no_payment_dearer,
         expired_orders_that_wait_for_their_timers_hide_nothing,
         an_account_does_not_trade_with_itself,
@@ -536,8 +782,16 @@ int main(void)
                         2);
     tcase_add_loop_test(loops, void_pegged_orders_hide_nothing, 0, 2);
     tcase_add_loop_test(loops, an_order_that_is_cut_short_says_so, 2, 4);
+    tcase_add_loop_test(loops, a_pair_has_one_market, 0, 2);
+    tcase_add_test(loops, random_converted_orders_keep_their_limits);
     tcase_add_loop_test(
-        loops, the_first_order_chooses_the_direction_but_binds_nobody, 0, 2);
+        loops, small_orders_use_up_none_of_the_trades_that_a_payment_needs, 0,
+        2);
+    tcase_add_test(loops, small_orders_in_other_markets_block_no_quote);
+    tcase_add_loop_test(
+        loops, void_orders_hide_only_orders_of_their_own_type_and_size, 0, 2);
+    tcase_add_test(
+        loops, a_reader_gets_past_void_orders_and_learns_that_it_missed_some);
     suite_add_tcase(suite, loops);
     return vt_suite_run(suite);
 }

@@ -81,6 +81,11 @@ expect 0 trade exchange sell 1 TRD --for "$gold" --price 2 --key alice
 expect 0 trade exchange buy 1.5 TRD --with "$gold" --price 2.5 --key alice
 has "$(echo "$out" | tr -s ' \n' ' ')" \
     "traded 1 resting 0 cancelled 0.5 because it is too small" "own orders cancelled 1"
+expect 0 trade exchange sell 1 TRD --for "$gold" --price 2 --key alice
+expect 0 trade exchange sell 2 "$gold" --for TRD --key bob --json
+same "$(json '[.traded, .symbol, .events[0].fields.price] | join(" ")')" "2 GOLD 2" "a converted order"
+# The market is empty again, so the governors can turn it round.
+expect 0 trade exchange set "$gold" TRD --key alice
 
 echo "== rates from a price server, and a payment through the token"
 mkdir prices
