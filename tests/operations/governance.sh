@@ -153,13 +153,16 @@ has "$err" "would break payments" "the largest value that works is"
 
 echo "== a governor cannot obstruct their removal"
 require on_node 1 chain set main governors.bob= --key bob --at +900000
-require on_node 1 chain set main governors.bob= --key carol --at +300
+require on_node 1 chain set main governors.bob= --key carol --at +100
+has "$err" "vtchain proposal vote main 3"
 require on_node 1 chain set main chain.fee_min=6 --key bob
 require on_node 1 chain set main governors.bob= --key alice
 has "$out" "scheduled, proposal 4"
 takes_effect
 require on_node 1 proposal list main --count 3 --json
 same "$(json '[.items[].state] | join(" ")')" "superseded applied withdrawn" states
+require on_node 1 proposal show main 4 --json
+same "$(json '.at > .action.at')" true "a change that passed late is postponed"
 
 echo "== a restart, a new node and a light client"
 stop_node TERM 1

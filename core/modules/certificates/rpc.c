@@ -47,9 +47,9 @@ void vt_compute_chain_registrars(struct vt_answer *a,
 {
     const struct vt_state *state = args->snap->state;
     const struct vt_chain_status *status = &args->snap->status;
-    const struct vt_polling polling = {
-        vt_answer_store(a), status->rules, status->electorate,
-        status->executed_height + 1, status->final_time_ms};
+    const struct vt_polling polling = {vt_answer_store(a), status->rules,
+                                       status->electorate,
+                                       status->final_time_ms};
     struct vt_tx_registrars p;
     struct vt_motion motion;
 

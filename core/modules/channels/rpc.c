@@ -18,9 +18,9 @@ static void put_policy(struct vt_answer *a, struct vt_view policy)
 void vt_compute_chain_channel(struct vt_answer *a, const struct vt_args *args)
 {
     const struct vt_chain_status *status = &args->snap->status;
-    const struct vt_polling polling = {
-        vt_answer_store(a), status->rules, status->electorate,
-        status->executed_height + 1, status->final_time_ms};
+    const struct vt_polling polling = {vt_answer_store(a), status->rules,
+                                       status->electorate,
+                                       status->final_time_ms};
     struct vt_motion motion;
     struct vt_view policy;
 

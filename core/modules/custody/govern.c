@@ -12,6 +12,15 @@
 #include <stdio.h>
 #include <strings.h>
 
+struct vt_view vt_pause_topic(const struct vt_hash *asset, uint32_t pauses,
+                              uint64_t number, struct vt_pause_topic *out)
+{
+    memcpy(out->b, asset->b, VT_HASH_LEN);
+    vt_put_u32(out->b + VT_HASH_LEN, pauses);
+    vt_put_u64(out->b + VT_HASH_LEN + 4, number);
+    return vt_view_of(out->b, sizeof out->b);
+}
+
 uint32_t vt_custody_approve(struct vt_exec *x, const struct vt_tx *tx,
                             struct vt_view topic, size_t savepoint,
                             uint32_t code)
@@ -252,12 +261,18 @@ uint32_t vt_custody_asset_execute(struct vt_exec *x, const struct vt_tx *tx,
 
 static uint32_t resume(struct vt_exec *x, const struct vt_tx_custody_resume *p)
 {
+    struct vt_pause_topic topic;
     struct vt_custody c;
     const uint32_t code = vt_custody_load_asset(x, &p->asset, &c);
 
     if (code != VT_TX_DONE || c.asset.paused == 0) {
         return code != VT_TX_DONE ? code : VT_TX_NOT_PAUSED;
     }
+    if (x->rules->version >= VT_RULES_PROPOSALS) {
+        vt_last_resume_save(x->store, &p->asset, (uint64_t)x->block.time_ms);
+    }
+    vt_motion_end(x, VT_TX_CUSTODY_PAUSE,
+                  vt_pause_topic(&p->asset, c.asset.pauses, 0, &topic));
     c.asset.paused = 0;
     c.asset.pauses++;
     c.asset.missing = vt_amount_u64(0);
@@ -276,12 +291,10 @@ uint32_t vt_custody_resume_execute(struct vt_exec *x, const struct vt_tx *tx,
 {
     const size_t savepoint = vt_store_savepoint(x->store);
     struct vt_outside_asset asset;
-    uint8_t pause[VT_HASH_LEN + 8];
+    struct vt_pause_topic topic;
 
-    /* Votes to end one pause do not count for the next. */
     vt_outside_asset_load(x->store, &p->asset, &asset);
-    memcpy(pause, p->asset.b, VT_HASH_LEN);
-    vt_put_u64(pause + VT_HASH_LEN, asset.pauses);
-    return vt_custody_approve(x, tx, vt_view_of(pause, sizeof pause), savepoint,
-                              resume(x, p));
+    return vt_custody_approve(
+        x, tx, vt_pause_topic(&p->asset, asset.pauses, 0, &topic), savepoint,
+        resume(x, p));
 }

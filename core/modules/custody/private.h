@@ -58,6 +58,14 @@ void vt_progress_reset(struct vt_custody *c);
 
 /* ---- govern.c ------------------------------------------------------------ */
 
+/* A topic for votes that count only until the asset's present or next pause
+ * ends. `number` tells payouts apart, and is otherwise 0. */
+struct vt_pause_topic {
+    uint8_t b[VT_HASH_LEN + 4 + 8];
+};
+/* Returns a view of *out. */
+struct vt_view vt_pause_topic(const struct vt_hash *asset, uint32_t pauses,
+                              uint64_t number, struct vt_pause_topic *out);
 /* Adds a governor's approval of a change that gave `code`. Undoes what was
  * written since the savepoint, unless this is the approval that it lacked.
  * Changes of one kind with the same `topic` exclude each other. */

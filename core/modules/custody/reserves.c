@@ -7,6 +7,9 @@
 #include "modules/custody/private.h"
 #include "modules/governance/governance.h"
 
+/* For this long after a resume, one governor cannot undo it alone. */
+#define RESUME_HOLDS_MS VT_PROPOSAL_LIFETIME_MS
+
 int vt_daily_add(const struct vt_outside_asset *asset, struct vt_amount *sum,
                  struct vt_amount amount)
 {
@@ -20,24 +23,54 @@ int vt_daily_add(const struct vt_outside_asset *asset, struct vt_amount *sum,
     return 1;
 }
 
+static void pause_asset(struct vt_exec *x, struct vt_outside_asset *asset,
+                        uint8_t cause)
+{
+    struct vt_pause_topic topic;
+
+    asset->paused = cause;
+    if (asset->pauses > 0) {
+        vt_motion_end(
+            x, VT_TX_CUSTODY_RESUME,
+            vt_pause_topic(&asset->asset, asset->pauses - 1, 0, &topic));
+    }
+}
+
+static int is_just_resumed(struct vt_exec *x, const struct vt_hash *asset)
+{
+    uint64_t time_ms;
+
+    return x->rules->version >= VT_RULES_PROPOSALS &&
+           vt_last_resume_load(x->store, asset, &time_ms) &&
+           (uint64_t)x->block.time_ms < time_ms + RESUME_HOLDS_MS;
+}
+
 uint32_t vt_custody_pause_execute(struct vt_exec *x, const struct vt_tx *tx,
                                   const struct vt_tx_custody_pause *p)
 {
+    const int is_governor = vt_require_governor(x, tx) == VT_TX_DONE;
+    int has_passed = is_governor && !is_just_resumed(x, &p->asset);
+    struct vt_pause_topic topic;
     struct vt_custody c;
-    int has_passed = vt_require_governor(x, tx) == VT_TX_DONE;
     uint32_t code = vt_custody_load_asset(x, &p->asset, &c);
 
-    code = has_passed ? code : vt_require_operator(code, &c, tx);
+    code = is_governor ? code : vt_require_operator(code, &c, tx);
     if (code != VT_TX_DONE || c.asset.paused != 0) {
         return code != VT_TX_DONE ? code : VT_TX_ASSET_PAUSED;
     }
-    if (!has_passed) {
+    if (!has_passed && vt_operator_index(&c.vault, &tx->sender) != UINT32_MAX) {
         code = vt_ballot_cast(x, tx, &c.vault, c.asset.pauses,
                               vt_view_of(p->asset.b, sizeof p->asset.b),
                               vt_view_str(""), &has_passed);
     }
+    if (!has_passed && is_governor) {
+        code = VT_TX_DONE;
+        has_passed = vt_motion_approve_on(
+            x, tx, vt_pause_topic(&p->asset, c.asset.pauses, 0, &topic),
+            &(struct vt_motion){0});
+    }
     if (has_passed) {
-        c.asset.paused = (uint8_t)p->cause;
+        pause_asset(x, &c.asset, (uint8_t)p->cause);
         vt_outside_asset_save(x->store, &p->asset, &c.asset);
     }
     return code;
@@ -77,7 +110,7 @@ uint32_t vt_report_audit_execute(struct vt_exec *x, const struct vt_tx *tx,
     asset->audited_ms =
         vt_quorum_value(times, count, c.vault.terms.threshold).lo;
     if (asset->paused == 0 && !vt_amount_is_zero(asset->missing)) {
-        asset->paused = VT_PAUSE_SHORTFALL;
+        pause_asset(x, asset, VT_PAUSE_SHORTFALL);
     }
     vt_outside_asset_save(x->store, &p->asset, asset);
     return VT_TX_DONE;

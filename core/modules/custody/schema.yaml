@@ -143,8 +143,9 @@ transactions:
       withdrawal_fee: {type: amount, format: decimal, value: "p->withdrawal_fee, p->decimals", help: What a withdrawal locks at least for its fee.}
       daily_max: {type: amount, format: decimal, value: "p->daily_max, p->decimals", help: "The most that comes in, and that goes out, in a day (UTC); 0 for no limit."}
   custody_pause:
-    help: Pause an outside asset's deposits and withdrawals. It takes one governor, or k operators.
+    help: Pause an outside asset's deposits and withdrawals. It takes one governor, or k operators. From rule version 3, a governor's pause is a proposal for 7 days after a resume.
     kind: 60
+    summary: "pause outside asset {asset} again"
     flags: [rehearsed]
     fields:
       asset: {type: hash, history: asset, help: The id of the asset.}
@@ -390,6 +391,7 @@ state:
     key: {subject: hash}
     fields:
       votes: {type: array, of: operator_vote, count: vote_count, length: u8, max: VT_OPERATORS_MAX, help: The latest of each operator.}
+  last_resume: {help: The block time at which the last pause of an asset ended., since: 3, tag: 157, domain: VTC/lastresume/1, key: {asset: hash}, like: counter}
 
 queries:
   networks: {entry: network, scan: [], help: List the outside ledgers.}
@@ -416,7 +418,9 @@ commands:
     send: custody_pause
     set: {cause: by_hand}
     help: pause an asset's deposits and withdrawals
-    details: It takes one governor, or the threshold of the operators.
+    details: >-
+      It takes one governor, or the threshold of the operators. From rule version 3, a governor's pause is a proposal
+      for 7 days after a resume.
     args:
       ASSET: &asset {read: vt_cli_read_outside_asset, help: symbol of the outside asset}
     example: LTC --key alice

@@ -169,17 +169,20 @@ uint32_t vt_custody_sweep_execute(struct vt_exec *x, const struct vt_tx *tx,
 }
 
 /* A payout can never end by itself if a reorganisation took one of its coins.
- */
+ * After a resume it may be signed again, so earlier votes must not count. */
 static uint32_t abandon(struct vt_exec *x, const struct vt_tx *tx,
                         struct vt_custody *c, struct vt_payout *payout)
 {
     const size_t savepoint = vt_store_savepoint(x->store);
+    struct vt_pause_topic bytes;
+    const struct vt_view topic =
+        vt_pause_topic(&payout->asset, c->asset.pauses, payout->number, &bytes);
     uint32_t code = vt_funds_restore(x, c, payout);
 
     if (code == VT_TX_DONE) {
         code = vt_payout_end(x, c, payout, VT_PAYOUT_CANCELLED);
     }
-    return vt_custody_approve(x, tx, tx->payload, savepoint, code);
+    return vt_custody_approve(x, tx, topic, savepoint, code);
 }
 
 uint32_t vt_withdraw_cancel_execute(struct vt_exec *x, const struct vt_tx *tx,

@@ -63,18 +63,18 @@ static const char *check_open(struct vt_ledger_store *store,
 static const char *check_pending(struct vt_ledger_store *store, uint64_t id)
 {
     struct vt_proposal_entry p;
-    struct vt_view payload;
+    struct vt_proposal_entry found;
     struct vt_switch sw;
 
     vt_proposal_entry_load(store, id, &p);
     if (p.state == VT_PROPOSAL_OPEN) {
         return check_open(store, &p);
     }
-    vt_proposal_payload_load(store, id, &payload);
     vt_switch_load(store, &sw);
     return p.state == VT_PROPOSAL_SCHEDULED && p.approvals >= p.needed &&
-                   sw.phase >= VT_SWITCH_SCHEDULED &&
-                   vt_view_eq(sw.spec, payload)
+                   sw.phase >= VT_SWITCH_SCHEDULED && sw.at == p.at &&
+                   vt_proposal_find(store, VT_TX_SWITCH, sw.spec, &found) &&
+                   found.id == id
                ? NULL
                : "a pending proposal is neither open nor the scheduled switch";
 }

@@ -100,10 +100,18 @@ int vt_motion_approve(struct vt_exec *x, const struct vt_tx *tx,
 void vt_motion_overrule(struct vt_exec *x, const struct vt_tx *tx)
 {
     union vt_any_record topic;
-    const struct vt_hash subject =
-        vt_voting_subject(tx->kind, topic_of(tx, &topic));
 
-    vt_last_decision_delete(x->store, &subject);
+    vt_voting_overrule(x, tx, topic_of(tx, &topic));
+}
+
+void vt_motion_end(struct vt_exec *x, uint16_t kind, struct vt_view topic)
+{
+    if (x->rules->version >= VT_RULES_PROPOSALS) {
+        const struct vt_hash subject = vt_voting_subject(kind, topic);
+
+        vt_voting_supersede(x, &subject);
+        vt_last_decision_delete(x->store, &subject);
+    }
 }
 
 void vt_tx_switch_member(const struct vt_tx_switch *p, uint32_t i,

@@ -37,8 +37,13 @@ int vt_motion_approve_on(struct vt_exec *x, const struct vt_tx *tx,
                          struct vt_view topic, struct vt_motion *motion);
 /* Call this when somebody else decides the subject of vt_motion_approve with
  * `tx`. The governors' last decision is then no longer in force, so approving
- * it again is not a late vote. */
+ * it again is not a late vote. If the sender is also a governor, an open
+ * proposal with this payload counts as applied. */
 void vt_motion_overrule(struct vt_exec *x, const struct vt_tx *tx);
+/* Call this when a subject of vt_motion_approve_on ceases to exist. Its open
+ * proposals are superseded, and its last decision is no longer in force. It
+ * does nothing before VT_RULES_PROPOSALS. */
+void vt_motion_end(struct vt_exec *x, uint16_t kind, struct vt_view topic);
 uint32_t vt_switch_count_bits(const uint8_t bits[VT_SWITCH_BITS]);
 
 static inline int vt_switch_bit(const uint8_t *bits, uint32_t i)

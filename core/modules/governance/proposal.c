@@ -26,9 +26,7 @@ int vt_proposal_find(struct vt_ledger_store *store, uint16_t kind,
 enum vt_proposal_state vt_proposal_state_now(const struct vt_polling *polling,
                                              const struct vt_proposal_entry *p)
 {
-    const int is_late =
-        polling->time_ms >= (int64_t)p->deadline_ms ||
-        (p->deadline_height != 0 && polling->height > p->deadline_height);
+    const int is_late = polling->time_ms >= (int64_t)p->deadline_ms;
 
     return p->state == VT_PROPOSAL_OPEN && is_late ? VT_PROPOSAL_EXPIRED
                                                    : p->state;

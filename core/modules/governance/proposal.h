@@ -18,7 +18,6 @@ struct vt_polling {
     struct vt_ledger_store *store;
     const struct vt_rules *rules;
     const struct vt_electorate *now;
-    uint64_t height; /* of the block that would take the next vote */
     int64_t time_ms;
 };
 

@@ -28,7 +28,6 @@ static int begin(struct vt_answer *a, const struct vt_args *args,
     }
     *out = (struct vt_polling){
         vt_answer_store(a), status->rules, status->electorate,
-        status->executed_height + 1,
         now_ms > status->final_time_ms ? now_ms : status->final_time_ms};
     return 1;
 }
@@ -67,7 +66,6 @@ static void put_proposal(struct vt_answer *a, const struct vt_polling *polling,
         vt_proposal_payload_load(polling->store, p->id, &tx.payload);
     const char *kind = vt_tx_kind_name(p->kind);
     char summary[VT_SUMMARY_SIZE] = "a long proposal that was not kept";
-    struct vt_tx_switch change;
 
     if (has_payload) {
         vt_proposal_summary(&a->d, &tx, summary);
@@ -82,11 +80,8 @@ static void put_proposal(struct vt_answer *a, const struct vt_polling *polling,
     vt_describe_address(&a->d, "proposer", p->proposer);
     vt_describe_number(&a->d, "opened_height", p->opened_height);
     vt_describe_number(&a->d, "deadline_ms", p->deadline_ms);
-    if (p->deadline_height != 0) {
-        vt_describe_number(&a->d, "deadline_height", p->deadline_height);
-        if (vt_tx_switch_decode(tx.payload, &change) == VT_OK) {
-            vt_describe_number(&a->d, "at", change.at);
-        }
+    if (p->at != 0) {
+        vt_describe_number(&a->d, "at", p->at);
     }
     put_votes(a, polling, p);
     if (with_payload && has_payload) {

@@ -16,6 +16,7 @@ limits:
   VT_PROPOSAL_LIFETIME_MS: 604800000
   VT_PROPOSAL_REPEAT_MS: 3600000
   VT_SUPPORTED_MAX: 16
+  VT_OPENED_PER_DAY_MAX: 64
   VT_FAILED_PAYLOAD_MAX: 1024
 
 records:
@@ -48,7 +49,7 @@ transactions:
     flags: [participant]
     valid: p->engine.len > 0 || p->options.len == 0
     fields:
-      at: {type: u64, help: The last height of the current epoch.}
+      at: {type: u64, help: "The last height of the current epoch. From rule version 3, a switch that passes late gets a later one."}
       engine: {type: text, max: VT_SWITCH_ENGINE_MAX, check: vt_plugin_name_is_good, json: to, help: 'The consensus plugin: one of a-z and then a-z, 0-9 or _. Empty keeps it and its options.'}
       options: {type: bytes, max: VT_SWITCH_OPTIONS_MAX, check: vt_rows_are_good, json: options_hex, help: The plugin's INI section as lines of plain UTF-8.}
       amendment: {type: derived, format: lines, value: p->options, condition: vt_amendment_version(p) != 0, help: The options of an amendment as text.}
@@ -136,7 +137,7 @@ state:
       proposer: {type: address, help: The governor who opened it.}
       opened_height: {type: u64, help: The block in which it was opened.}
       deadline_ms: {type: u64, help: The block time from which it cannot pass.}
-      deadline_height: {type: u64, help: "For a switch, the last block in which it can pass; otherwise 0."}
+      at: {type: u64, help: "For a switch, the height in its payload, or the later one that it got when it passed; otherwise 0."}
       closed_ms: {type: u64, help: The time at which the voting ended; 0 while it is open.}
       approvals: {type: u32, help: The approvals that counted at its last vote.}
       needed: {type: u32, help: The approvals that it needed then.}
@@ -150,7 +151,7 @@ state:
     fields:
       payload: {type: bytes, length: rest, max: VT_TX_MAX, help: The payload of its transaction.}
   proposal_count: {help: The number of proposals., since: 3, tag: 152, domain: VTC/proposals/1, default_zero: true, like: counter}
-  proposal_by_digest: {help: The id of the newest proposal with a payload., since: 3, tag: 153, domain: VTC/proposaldigest/1, key: {digest: hash}, like: counter}
+  proposal_by_digest: {help: The id of the newest proposal with a payload. A postponed switch is listed under both heights., since: 3, tag: 153, domain: VTC/proposaldigest/1, key: {digest: hash}, like: counter}
   last_decision: {help: The id of the proposal that passed last on a subject., since: 3, tag: 154, domain: VTC/lastdecision/1, key: {subject: hash}, like: counter}
   pending_proposal:
     help: A proposal that is open or scheduled.
@@ -173,6 +174,15 @@ state:
     ordered: true
     in_index: true
     like: counter
+  opened_today:
+    help: Limits the proposals that a governor opens.
+    since: 3
+    tag: 158
+    domain: VTC/openedtoday/1
+    key: {governor: address}
+    fields:
+      day: {type: u32, help: "The day, counted from 1970."}
+      count: {type: u32, help: The proposals of that day that have not passed.}
 
 api:
   params:
@@ -189,7 +199,7 @@ api:
       proposer: address The governor who opened it.
       opened_height: number The block in which it was opened.
       deadline_ms: number The time from which it cannot pass.
-      deadline_height? at?: number For a switch, the last block in which it can pass, and the last block before it takes effect.
+      at?: number For a switch, the last block before it takes effect. It moves to a later block if the proposal passes late.
       approvals needed: number The approvals that count, and how many it needs. Both stay as they are once the voting has ended.
       votes[]:
         include: recorded_vote
@@ -271,4 +281,4 @@ errors:
   no_proposal: {code: 245, text: there is no proposal with this id}
   proposal_closed: {code: 246, text: the voting on this proposal has ended}
   no_vote: {code: 247, text: the sender has no vote on this proposal}
-  too_many_proposals: {code: 248, text: "a governor may approve 16 open proposals at a time: withdraw a vote first"}
+  too_many_proposals: {code: 248, text: "a governor may approve 16 open proposals at a time, and open 64 a day that do not pass: withdraw a vote, or wait"}

@@ -9,10 +9,13 @@
 #include "modules/governance/voting.h"
 
 #define LEAD_MIN 16u /* blocks between the proposal and the freeze */
+/* Blocks between the last of several approvals and the freeze. The proposer
+ * chose the height, and must not be able to leave too little time for READY. */
+#define LEAD_AFTER_VOTING 64u
 #define DISTANCE_MAX UINT64_C(10000000)
 
-/* The subjects of switch proposals. A withdrawal is about the switch that is
- * pending, so it must not outlive that one. */
+/* The subjects of switch proposals. A withdrawal is about the scheduled switch
+ * and the changes that were proposed before it, so it must not outlive them. */
 #define CHANGE vt_view_str("change")
 #define WITHDRAWAL vt_view_str("withdrawal")
 
@@ -69,19 +72,47 @@ static struct vt_switch new_switch(struct vt_exec *x,
     return sw;
 }
 
-void vt_switch_schedule(struct vt_exec *x, uint64_t at, struct vt_view spec)
+static void cancel_scheduled(struct vt_exec *x)
 {
-    struct vt_proposal_entry proposal;
     struct vt_switch sw;
 
     vt_switch_load(x->store, &sw);
     conclude(x, &sw, VT_PROPOSAL_CANCELLED);
     supersede(x, WITHDRAWAL);
+}
+
+void vt_switch_schedule(struct vt_exec *x, uint64_t at, struct vt_view spec)
+{
+    struct vt_switch sw;
+
+    cancel_scheduled(x);
     sw = new_switch(x, VT_SWITCH_SCHEDULED, at, spec);
-    if (load_proposal(x, spec, VT_PROPOSAL_SCHEDULED, &proposal)) {
-        sw.since = proposal.opened_height;
-    }
     vt_switch_save(x->store, &sw);
+}
+
+/* Schedules a change that has enough approvals, at a later height if its own is
+ * too near. Followers read an epoch's last height from the spec, so the spec is
+ * encoded again, and the proposal can then be found by either payload. */
+static void pass_change(struct vt_exec *x, struct vt_tx_switch p,
+                        struct vt_proposal_entry *proposal)
+{
+    const uint64_t earliest =
+        x->block.height + x->rules->freeze +
+        (proposal->needed > 1 ? LEAD_AFTER_VOTING : LEAD_MIN);
+    struct vt_buf spec = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_switch sw;
+    struct vt_hash digest;
+
+    p.at = proposal->at = p.at > earliest ? p.at : earliest;
+    vt_store_fail(x->store, vt_tx_switch_encode(&p, &spec));
+    cancel_scheduled(x);
+    vt_voting_pass(x, proposal, VT_PROPOSAL_SCHEDULED);
+    vt_proposal_digest(VT_TX_SWITCH, vt_buf_view(&spec), &digest);
+    vt_proposal_by_digest_save(x->store, &digest, proposal->id);
+    sw = new_switch(x, VT_SWITCH_SCHEDULED, p.at, vt_buf_view(&spec));
+    sw.since = proposal->opened_height;
+    vt_switch_save(x->store, &sw);
+    vt_buf_fini(&spec);
 }
 
 static void finish(struct vt_exec *x, const struct vt_switch *sw,
@@ -106,56 +137,75 @@ static int withdraws(const struct vt_tx_switch *p)
     return p->at == 0 && p->engine.len == 0 && p->member_count == 0;
 }
 
-/* Finds the proposal `preferred`, or else the newest one, among those that are
- * still open `ahead` blocks from now. */
-static int find_open(struct vt_exec *x, struct vt_view topic, uint64_t ahead,
-                     uint64_t preferred, struct vt_proposal_entry *out)
+/* Finds the open proposal with the lowest id above `after`. */
+static int next_open(struct vt_exec *x, struct vt_view topic, uint64_t after,
+                     struct vt_proposal_entry *out)
 {
     const struct vt_hash subject = vt_voting_subject(VT_TX_SWITCH, topic);
-    struct vt_polling polling = vt_polling_of(x);
+    const struct vt_polling polling = vt_polling_of(x);
     struct vt_pending_proposal item;
-    struct vt_proposal_entry proposal;
     struct vt_scan scan;
 
-    polling.height += ahead;
-    out->id = 0;
-    vt_pending_proposal_seek(0, 0, &scan);
+    vt_pending_proposal_seek(after + 1, 0, &scan);
     while (has_proposals(x) &&
            vt_pending_proposal_next(x->store, &scan, &item)) {
         if (vt_hash_eq(&item.subject, &subject) &&
-            (out->id == 0 || out->id != preferred) &&
-            vt_proposal_entry_load(x->store, item.id, &proposal) &&
-            vt_proposal_is_open(&polling, &proposal)) {
-            *out = proposal;
+            vt_proposal_entry_load(x->store, item.id, out) &&
+            vt_proposal_is_open(&polling, out)) {
+            return 1;
         }
+    }
+    return 0;
+}
+
+/* Finds the open proposal `preferred`, or else the newest one. */
+static int find_open(struct vt_exec *x, struct vt_view topic,
+                     uint64_t preferred, struct vt_proposal_entry *out)
+{
+    struct vt_proposal_entry next;
+
+    out->id = 0;
+    while ((out->id == 0 || out->id != preferred) &&
+           next_open(x, topic, out->id, &next)) {
+        *out = next;
     }
     return out->id != 0;
 }
 
-void vt_switch_show_proposals(struct vt_exec *x, uint64_t ahead,
-                              uint64_t preferred)
+static void drop_stale_withdrawal(struct vt_exec *x, const struct vt_switch *sw)
+{
+    struct vt_proposal_entry withdrawal;
+    struct vt_proposal_entry oldest;
+
+    if (sw->phase < VT_SWITCH_SCHEDULED &&
+        next_open(x, WITHDRAWAL, 0, &withdrawal) &&
+        (!next_open(x, CHANGE, 0, &oldest) || oldest.id > withdrawal.id)) {
+        vt_voting_close(x, &withdrawal, VT_PROPOSAL_SUPERSEDED);
+    }
+}
+
+void vt_switch_show_proposals(struct vt_exec *x, uint64_t preferred)
 {
     struct vt_proposal_entry proposal;
     struct vt_motion rival = {.epoch = x->block.now.epoch};
-    struct vt_tx_switch p;
     struct vt_switch sw;
     struct vt_view spec;
 
     vt_switch_load(x->store, &sw);
+    drop_stale_withdrawal(x, &sw);
     if (sw.phase < VT_SWITCH_SCHEDULED) {
         vt_switch_delete(x->store);
-        if (find_open(x, CHANGE, ahead, preferred, &proposal) &&
-            vt_proposal_payload_load(x->store, proposal.id, &spec) &&
-            vt_tx_switch_decode(spec, &p) == VT_OK) {
-            sw = new_switch(x, VT_SWITCH_PROPOSED, p.at, spec);
+        if (find_open(x, CHANGE, preferred, &proposal) &&
+            vt_proposal_payload_load(x->store, proposal.id, &spec)) {
+            sw = new_switch(x, VT_SWITCH_PROPOSED, proposal.at, spec);
             sw.since = proposal.opened_height;
             vt_switch_save(x->store, &sw);
         }
     }
     vt_switch_rival_delete(x->store);
     if ((sw.phase == VT_SWITCH_SCHEDULED &&
-         find_open(x, CHANGE, ahead, preferred, &proposal)) ||
-        find_open(x, WITHDRAWAL, ahead, preferred, &proposal)) {
+         find_open(x, CHANGE, preferred, &proposal)) ||
+        find_open(x, WITHDRAWAL, preferred, &proposal)) {
         vt_proposal_payload_load(x->store, proposal.id, &rival.payload);
         vt_switch_rival_save(x->store, &rival);
     }
@@ -169,19 +219,19 @@ uint32_t vt_switch_admit(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_switch sw;
     const int is_pending = vt_switch_load(x->store, &sw);
 
-    if (code != VT_TX_DONE || vt_view_eq(sw.spec, tx->payload)) {
+    if (code != VT_TX_DONE || vt_view_eq(sw.spec, tx->payload) ||
+        load_proposal(x, tx->payload, VT_PROPOSAL_SCHEDULED, &proposal)) {
         return code;
     }
     if (sw.phase == VT_SWITCH_SEALING) {
         return VT_TX_SWITCH_BUSY;
     }
     if (withdraws(p)) {
-        return is_pending || find_open(x, CHANGE, 0, 0, &proposal)
+        return is_pending || next_open(x, CHANGE, 0, &proposal)
                    ? VT_TX_DONE
                    : VT_TX_NO_SWITCH;
     }
-    if (sw.phase != VT_SWITCH_SCHEDULED &&
-        load_proposal(x, tx->payload, VT_PROPOSAL_OPEN, &proposal)) {
+    if (load_proposal(x, tx->payload, VT_PROPOSAL_OPEN, &proposal)) {
         return VT_TX_DONE;
     }
     return p->at < x->block.height + x->rules->freeze + LEAD_MIN ||
@@ -218,27 +268,43 @@ static void approve_rival(struct vt_exec *x, const struct vt_tx *tx,
     }
 }
 
+static void pass_withdrawal(struct vt_exec *x,
+                            struct vt_proposal_entry *withdrawal)
+{
+    struct vt_proposal_entry change;
+    struct vt_switch sw;
+
+    vt_voting_pass(x, withdrawal, VT_PROPOSAL_APPLIED);
+    /* The recorded outcome must name a change that is in fact withdrawn. */
+    if (next_open(x, CHANGE, 0, &change)) {
+        vt_switch_show_proposals(x, change.id);
+    }
+    vt_switch_load(x->store, &sw);
+    while (next_open(x, CHANGE, 0, &change) && change.id < withdrawal->id) {
+        vt_voting_close(x, &change, VT_PROPOSAL_SUPERSEDED);
+    }
+    finish(x, &sw, VT_SWITCH_WITHDRAWN);
+}
+
 static void vote(struct vt_exec *x, const struct vt_tx *tx,
                  const struct vt_tx_switch *p, const struct vt_switch *sw)
 {
     struct vt_proposal_entry proposal = {0};
 
-    if (sw->phase >= VT_SWITCH_SCHEDULED && vt_view_eq(sw->spec, tx->payload)) {
-        if (load_proposal(x, sw->spec, VT_PROPOSAL_SCHEDULED, &proposal)) {
-            vt_voting_add_late(x, &tx->sender, &proposal);
+    drop_stale_withdrawal(x, sw);
+    if (load_proposal(x, tx->payload, VT_PROPOSAL_SCHEDULED, &proposal)) {
+        vt_voting_add_late(x, &tx->sender, &proposal);
+    } else if (withdraws(p)) {
+        if (vt_voting_approve(x, tx, WITHDRAWAL, 0, &proposal)) {
+            pass_withdrawal(x, &proposal);
         }
-    } else if (!withdraws(p)) {
-        if (vt_voting_approve(x, tx, CHANGE, p->at - x->rules->freeze,
-                              &proposal)) {
-            vt_voting_pass(x, &proposal, VT_PROPOSAL_SCHEDULED);
-            vt_switch_schedule(x, p->at, tx->payload);
-        }
-    } else if (vt_voting_approve(x, tx, WITHDRAWAL, 0, &proposal)) {
-        vt_voting_pass(x, &proposal, VT_PROPOSAL_APPLIED);
-        supersede(x, CHANGE);
-        finish(x, sw, VT_SWITCH_WITHDRAWN);
+    } else if (sw->phase >= VT_SWITCH_SCHEDULED &&
+               vt_view_eq(sw->spec, tx->payload)) {
+        /* An election has scheduled it, so there is nothing to approve. */
+    } else if (vt_voting_approve(x, tx, CHANGE, p->at, &proposal)) {
+        pass_change(x, *p, &proposal);
     }
-    vt_switch_show_proposals(x, 0, proposal.id);
+    vt_switch_show_proposals(x, proposal.id);
 }
 
 uint32_t vt_switch_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -347,9 +413,6 @@ static void freeze(struct vt_exec *x, struct vt_switch *sw)
     vt_switch_count(sw, &x->block.now, &ready, &total);
     if (sw->phase == VT_SWITCH_PROPOSED) {
         finish(x, sw, VT_SWITCH_NOT_APPROVED);
-        if (has_proposals(x)) {
-            vt_switch_show_proposals(x, 1, 0);
-        }
     } else if (!vt_switch_rule_is_ready(ready, total)) {
         finish(x, sw, VT_SWITCH_NOT_READY);
     } else {
@@ -388,10 +451,13 @@ void vt_governance_end_block(struct vt_exec *x)
     if (x->block.has_random) {
         mix_beacon(x);
     }
-    if (is_pending && sw.at <= x->block.height + x->rules->freeze) {
+    if (has_proposals(x) && sw.phase == VT_SWITCH_PROPOSED) {
+        /* Only time ends a proposal, so that nobody can outrun it with blocks.
+         */
+        if (load_proposal(x, sw.spec, VT_PROPOSAL_EXPIRED, &proposal)) {
+            vt_switch_show_proposals(x, 0);
+        }
+    } else if (is_pending && sw.at <= x->block.height + x->rules->freeze) {
         freeze(x, &sw);
-    } else if (sw.phase == VT_SWITCH_PROPOSED &&
-               load_proposal(x, sw.spec, VT_PROPOSAL_EXPIRED, &proposal)) {
-        vt_switch_show_proposals(x, 1, 0);
     }
 }

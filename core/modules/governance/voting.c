@@ -4,17 +4,20 @@
  *
  * Every open proposal has the approval of a governor, who may approve at most
  * VT_SUPPORTED_MAX of them. That bounds the work of a vote, and nobody can use
- * up another's room.
+ * up another's room. The ledger keeps closed proposals, so a governor may also
+ * open only VT_OPENED_PER_DAY_MAX a day, apart from those that pass.
  */
 #include "modules/governance/voting.h"
 
 #include "base/bytes.h"
 #include "modules/governance/internal.h"
 
+#define DAY_MS 86400000
+
 struct vt_polling vt_polling_of(const struct vt_exec *x)
 {
     return (struct vt_polling){x->store, x->rules, &x->block.now,
-                               x->block.height, x->block.time_ms};
+                               x->block.time_ms};
 }
 
 struct vt_hash vt_voting_subject(uint16_t kind, struct vt_view topic)
@@ -161,12 +164,25 @@ static uint32_t leave_rivals(struct vt_exec *x,
     return count;
 }
 
+static struct vt_opened_today load_today(struct vt_exec *x,
+                                         const struct vt_address *governor)
+{
+    const uint32_t day = (uint32_t)(x->block.time_ms / DAY_MS);
+    struct vt_opened_today today;
+
+    vt_opened_today_load(x->store, governor, &today);
+    return today.day == day ? today : (struct vt_opened_today){.day = day};
+}
+
 static void open_new(struct vt_exec *x, const struct vt_tx *tx,
-                     const struct vt_hash *subject, uint64_t deadline_height,
+                     const struct vt_hash *subject, uint64_t at,
                      struct vt_proposal_entry *out)
 {
+    struct vt_opened_today today = load_today(x, &tx->sender);
     uint64_t count;
 
+    today.count++;
+    vt_opened_today_save(x->store, &tx->sender, &today);
     vt_proposal_count_load(x->store, &count);
     *out = (struct vt_proposal_entry){
         .id = count + 1,
@@ -176,7 +192,7 @@ static void open_new(struct vt_exec *x, const struct vt_tx *tx,
         .proposer = tx->sender,
         .opened_height = x->block.height,
         .deadline_ms = (uint64_t)x->block.time_ms + VT_PROPOSAL_LIFETIME_MS,
-        .deadline_height = deadline_height};
+        .at = at};
     vt_tx_intent(tx, &out->digest);
     vt_proposal_count_save(x->store, out->id);
     vt_proposal_payload_save(x->store, out->id, tx->payload);
@@ -187,18 +203,20 @@ static void open_new(struct vt_exec *x, const struct vt_tx *tx,
 }
 
 int vt_voting_approve(struct vt_exec *x, const struct vt_tx *tx,
-                      struct vt_view topic, uint64_t deadline_height,
+                      struct vt_view topic, uint64_t at,
                       struct vt_proposal_entry *out)
 {
     const struct vt_hash subject = vt_voting_subject(tx->kind, topic);
     uint32_t others;
+    int is_new;
 
     if (vt_proposal_find(x->store, tx->kind, tx->payload, out) &&
         load_open(x, out->id, out) && !vt_hash_eq(&out->subject, &subject)) {
         vt_voting_close(x, out, VT_PROPOSAL_SUPERSEDED);
     }
-    if (out->state != VT_PROPOSAL_OPEN) {
-        open_new(x, tx, &subject, deadline_height, out);
+    is_new = out->state != VT_PROPOSAL_OPEN;
+    if (is_new) {
+        open_new(x, tx, &subject, at, out);
     }
     record(x, out, &tx->sender, VT_VOTE_APPROVE);
     if (out->approvals >= out->needed) {
@@ -207,7 +225,9 @@ int vt_voting_approve(struct vt_exec *x, const struct vt_tx *tx,
     others = leave_rivals(x, &tx->sender, out);
     vt_supported_proposal_save(x->store, &tx->sender, out->id, out->id);
     /* An admission has no time, so it cannot tell what has expired. */
-    if (others >= VT_SUPPORTED_MAX && !x->is_admission) {
+    if (!x->is_admission && (others >= VT_SUPPORTED_MAX ||
+                             (is_new && load_today(x, &tx->sender).count >
+                                            VT_OPENED_PER_DAY_MAX))) {
         x->refusal = VT_TX_TOO_MANY_PROPOSALS;
     }
     return 0;
@@ -216,6 +236,12 @@ int vt_voting_approve(struct vt_exec *x, const struct vt_tx *tx,
 void vt_voting_pass(struct vt_exec *x, struct vt_proposal_entry *p,
                     enum vt_proposal_state state)
 {
+    struct vt_opened_today today = load_today(x, &p->proposer);
+
+    if ((p->deadline_ms - VT_PROPOSAL_LIFETIME_MS) / DAY_MS == today.day) {
+        today.count--;
+        vt_opened_today_save(x->store, &p->proposer, &today);
+    }
     vt_voting_close(x, p, state);
     vt_voting_supersede(x, &p->subject);
     vt_last_decision_save(x->store, &p->subject, p->id);
@@ -227,6 +253,30 @@ void vt_voting_add_late(struct vt_exec *x, const struct vt_address *governor,
     record(x, p, governor, VT_VOTE_APPROVE);
 }
 
+/* Rival proposals stay open, because one party must not erase them. */
+void vt_voting_overrule(struct vt_exec *x, const struct vt_tx *tx,
+                        struct vt_view topic)
+{
+    const struct vt_hash subject = vt_voting_subject(tx->kind, topic);
+    struct vt_proposal_entry p;
+
+    vt_last_decision_delete(x->store, &subject);
+    if (vt_require_governor(x, tx) == VT_TX_DONE &&
+        vt_proposal_find(x->store, tx->kind, tx->payload, &p) &&
+        load_open(x, p.id, &p)) {
+        record(x, &p, &tx->sender, VT_VOTE_APPROVE);
+        vt_voting_close(x, &p, VT_PROPOSAL_APPLIED);
+    }
+}
+
+static int is_in_force(struct vt_exec *x, const struct vt_proposal_entry *p)
+{
+    uint64_t last;
+
+    vt_last_decision_load(x->store, &p->subject, &last);
+    return has_passed(p) && last == p->id;
+}
+
 /* Whether an approval is meant for the decision that is in force. One who has
  * approved it may want to take it a second time, but not right afterwards. */
 static int is_late(struct vt_exec *x, const struct vt_address *governor,
@@ -236,10 +286,9 @@ static int is_late(struct vt_exec *x, const struct vt_address *governor,
     const uint64_t window = vt_proposal_choice(p, governor) == VT_VOTE_APPROVE
                                 ? VT_PROPOSAL_REPEAT_MS
                                 : VT_PROPOSAL_LIFETIME_MS;
-    uint64_t last;
 
-    vt_last_decision_load(x->store, subject, &last);
-    return last == p->id && vt_approvals_needed(x->rules, &x->block.now) > 1 &&
+    return vt_hash_eq(subject, &p->subject) && is_in_force(x, p) &&
+           vt_approvals_needed(x->rules, &x->block.now) > 1 &&
            (uint64_t)x->block.time_ms < p->closed_ms + window;
 }
 
@@ -278,7 +327,7 @@ uint32_t vt_proposal_vote_admit(struct vt_exec *x, const struct vt_tx *tx,
         return VT_TX_NO_PROPOSAL;
     }
     if (!vt_proposal_is_open(&polling, &p)) {
-        return has_passed(&p) && vote->choice == VT_VOTE_APPROVE
+        return is_in_force(x, &p) && vote->choice == VT_VOTE_APPROVE
                    ? VT_TX_DONE
                    : VT_TX_PROPOSAL_CLOSED;
     }
@@ -332,7 +381,7 @@ uint32_t vt_proposal_vote_execute(struct vt_exec *x, const struct vt_tx *tx,
     }
     dissent(x, &p, &tx->sender, vote->choice);
     if (p.kind == VT_TX_SWITCH) {
-        vt_switch_show_proposals(x, 0, 0);
+        vt_switch_show_proposals(x, 0);
     }
     return VT_TX_DONE;
 }

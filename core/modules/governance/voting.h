@@ -14,9 +14,10 @@ struct vt_polling vt_polling_of(const struct vt_exec *x);
 struct vt_hash vt_voting_subject(uint16_t kind, struct vt_view topic);
 
 /* Adds the sender's approval to the open proposal with this payload, or opens
- * one. Returns 1 if it has enough approvals; the caller then passes it. */
+ * one. Returns 1 if it has enough approvals; the caller then passes it. `at` is
+ * the height of a switch, or 0. */
 int vt_voting_approve(struct vt_exec *x, const struct vt_tx *tx,
-                      struct vt_view topic, uint64_t deadline_height,
+                      struct vt_view topic, uint64_t at,
                       struct vt_proposal_entry *out);
 /* Ends the voting with this state, and supersedes the rival proposals. */
 void vt_voting_pass(struct vt_exec *x, struct vt_proposal_entry *p,
@@ -27,6 +28,9 @@ int vt_voting_decide(struct vt_exec *x, const struct vt_tx *tx,
 /* Records an approval of a proposal that has passed already. */
 void vt_voting_add_late(struct vt_exec *x, const struct vt_address *governor,
                         struct vt_proposal_entry *p);
+/* Records that the sender has put `tx` into effect without the governors. */
+void vt_voting_overrule(struct vt_exec *x, const struct vt_tx *tx,
+                        struct vt_view topic);
 void vt_voting_close(struct vt_exec *x, struct vt_proposal_entry *p,
                      enum vt_proposal_state state);
 /* Closes all open proposals on a subject. */
@@ -34,9 +38,7 @@ void vt_voting_supersede(struct vt_exec *x, const struct vt_hash *subject);
 
 /* Copies open switch proposals to the entries `switch` and `switch_rival`,
  * where clients of earlier releases look for them. It takes the proposal with
- * the id `preferred` or else the newest, if it is open `ahead` blocks from now.
- */
-void vt_switch_show_proposals(struct vt_exec *x, uint64_t ahead,
-                              uint64_t preferred);
+ * the id `preferred` or else the newest. */
+void vt_switch_show_proposals(struct vt_exec *x, uint64_t preferred);
 
 #endif

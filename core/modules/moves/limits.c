@@ -11,6 +11,8 @@
  * signatures take about two lists more. The rest is an estimate. */
 #define SUCCESSION_LISTS 4u
 #define SUCCESSION_BYTES 2048u
+/* Anyone can register a subchain, so a longer list must not veto a change. */
+#define MEMBERS_BYTES_MAX 2048u
 #define SUBCHAINS_READ_MAX 1000u
 
 void vt_moves_check_rules(struct vt_rules_change *change)
@@ -28,9 +30,12 @@ void vt_moves_check_rules(struct vt_rules_change *change)
         if (vt_subchain_name_load(change->store, i, &name) &&
             vt_subchain_load(change->store, name, &subchain) &&
             !subchain.is_archived) {
+            const uint64_t list = subchain.what.members.len < MEMBERS_BYTES_MAX
+                                      ? subchain.what.members.len
+                                      : MEMBERS_BYTES_MAX;
+
             vt_change_needs_payload(
-                change,
-                SUCCESSION_BYTES + SUCCESSION_LISTS * subchain.what.members.len,
+                change, SUCCESSION_BYTES + SUCCESSION_LISTS * list,
                 "the reports of a subchain's new validators");
         }
     }

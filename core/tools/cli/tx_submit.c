@@ -49,7 +49,8 @@ static vt_status outcome(struct vt_cli *cli, const struct vt_json *answer,
     vt_cli_put_run(&m, vt_json_at(answer, "run"));
     put_amount(&m, send, answer);
     if (strcmp(vt_json_text_or(answer, "receipt.code", ""), "done") == 0) {
-        vt_cli_put_decision(cli, send->chain, raw, &m);
+        vt_cli_put_decision(cli, send->chain, raw,
+                            vt_json_u64_or(answer, "height", 0), &m);
     }
     vt_json_put_u64(&m, "took_ms", took_ms);
     if (!vt_json_bool_or(answer, "repeated", 0)) { /* or `id` is not theirs */

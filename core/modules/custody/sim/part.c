@@ -127,8 +127,8 @@ static void cover(struct vt_lsim_chain *c)
     struct vt_scan scan;
 
     vt_lsim_provide_outside_funds(c, VT_ALICE);
-    (void)vt_lsim_send(
-        c, VT_ALICE, VT_TX_CUSTODY_PAUSE,
+    (void)vt_lsim_decide(
+        c, VT_TX_CUSTODY_PAUSE,
         &(struct vt_tx_custody_pause){p.asset, VT_PAUSE_BY_HAND});
     vt_free_coin_seek(&p.asset, p.vault, 0, &(struct vt_hash){{0}},
                       sizeof p.asset + sizeof p.vault, &scan);

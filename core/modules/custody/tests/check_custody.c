@@ -493,10 +493,67 @@ START_TEST(proposals_on_two_networks_stand_side_by_side)
 }
 END_TEST
 
+static const char *pause_by(uint32_t who)
+{
+    return SEND(who, CUSTODY_PAUSE, custody_pause, toy, VT_PAUSE_BY_HAND);
+}
+
+static void resume(void)
+{
+    EXPECT("done", govern(VT_TX_CUSTODY_RESUME,
+                          &(struct vt_tx_custody_resume){toy, 0}));
+}
+
+START_TEST(a_vote_to_abandon_a_payout_ends_with_its_pause)
+{
+    begin(VT_MODEL_COINS);
+    box.rules->version = 3;
+    deposit("only", 1000);
+    EXPECT("done", withdraw(100, FEE));
+    EXPECT("done", start(USER, 1));
+    EXPECT("done", pause_by(0));
+    EXPECT("done", cancel(0, 1));
+    resume();
+    EXPECT("done", pause_by(FIRST));
+    EXPECT("done", pause_by(SECOND));
+    EXPECT("done", cancel(1, 1));
+    ck_assert_uint_eq(payout(USER, 1).state, VT_PAYOUT_STARTED);
+    EXPECT("done", cancel(0, 1));
+    ck_assert_uint_eq(payout(USER, 1).state, VT_PAYOUT_CANCELLED);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(one_governor_cannot_undo_a_resume_for_seven_days)
+{
+    begin(VT_MODEL_COINS);
+    box.rules->version = 3;
+    EXPECT("done", pause_by(0));
+    resume();                    /* proposal 1 */
+    EXPECT("done", pause_by(0)); /* proposal 2 */
+    ck_assert_uint_eq(asset().paused, 0);
+    EXPECT("done", SEND(1, PROPOSAL_VOTE, proposal_vote, 2, VT_VOTE_APPROVE));
+    ck_assert_uint_eq(asset().paused, VT_PAUSE_BY_HAND);
+    EXPECT("proposal_closed",
+           SEND(0, PROPOSAL_VOTE, proposal_vote, 1, VT_VOTE_APPROVE));
+    resume();
+    EXPECT("proposal_closed",
+           SEND(0, PROPOSAL_VOTE, proposal_vote, 2, VT_VOTE_APPROVE));
+    box.gap_ms = 7 * 24 * 3600 * 1000;
+    vt_box_open(&box);
+    vt_box_close(&box);
+    EXPECT("done", pause_by(0));
+    ck_assert_uint_eq(asset().paused, VT_PAUSE_BY_HAND);
+    vt_box_end(&box);
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
         proposals_on_two_networks_stand_side_by_side,
+        a_vote_to_abandon_a_payout_ends_with_its_pause,
+        one_governor_cannot_undo_a_resume_for_seven_days,
         from_rule_version_3_a_new_network_needs_a_listed_adapter,
         from_rule_version_3_depositors_and_operators_can_spend,
         one_operator_can_mint_nothing_and_name_no_address,

@@ -14,6 +14,9 @@
 
 #include <inttypes.h>
 
+/* Pages of 100 hold all that the most governors can keep open. */
+#define PENDING_PAGES_MAX (VT_SWITCH_MEMBERS_MAX * VT_SUPPORTED_MAX / 100 + 1)
+
 int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out)
 {
     const char *at = vt_cli_text(cli, option);
@@ -91,6 +94,33 @@ static int make_switch(struct vt_cli *cli, struct vt_buf *payload)
     return code;
 }
 
+/* Returns the answer of proposal.get, or NULL if the chain or the node has no
+ * proposals. */
+static struct vt_json *ask_proposal(struct vt_cli *cli,
+                                    const struct vt_hash *digest)
+{
+    struct vt_json *answer = NULL;
+    char hex[65];
+
+    vt_hex_encode(digest->b, sizeof digest->b, hex);
+    if (vt_cli_query(cli, "proposal.get", &answer, AS_TEXT("digest", hex)) !=
+        0) {
+        vt_cli_forget_error(cli);
+    }
+    return answer;
+}
+
+/* A switch that has passed late is scheduled at another height than its own. */
+static int is_scheduled(struct vt_cli *cli, struct vt_view payload)
+{
+    SCOPED_JSON answer = NULL;
+    struct vt_hash digest;
+
+    vt_proposal_digest(VT_TX_SWITCH, payload, &digest);
+    answer = ask_proposal(cli, &digest);
+    return vt_json_text_is(answer, "proposal.state", "scheduled");
+}
+
 /* Whoever asks twice, because it takes long, must not put it off. */
 static int check_instead(struct vt_cli *cli, const struct vt_json *status,
                          struct vt_view payload)
@@ -102,7 +132,8 @@ static int check_instead(struct vt_cli *cli, const struct vt_json *status,
     vt_tx_switch_digest(payload, &digest);
     vt_hex_encode(digest.b, sizeof digest.b, hex);
     if (vt_json_text_is(status, "switch.phase", "scheduled") &&
-        !vt_json_text_is(status, "switch.digest", hex)) {
+        !vt_json_text_is(status, "switch.digest", hex) &&
+        !is_scheduled(cli, payload)) {
         code = vt_cli_fail(cli, VT_EXIT_FAILED, "switch_busy",
                            "a switch to %s after block %" PRIu64
                            " is already approved: --instead replaces it, "
@@ -113,48 +144,67 @@ static int check_instead(struct vt_cli *cli, const struct vt_json *status,
     return code;
 }
 
-/* Whether the proposal from the API is this change at the proposal's height. */
-static int is_equal(const struct vt_json *proposal, struct vt_tx_switch p)
+static struct vt_hash digest_at(struct vt_tx_switch p, uint64_t at)
 {
     SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_hash ours;
+    struct vt_hash digest;
+
+    p.at = at;
+    (void)vt_tx_switch_encode(&p, &payload);
+    vt_proposal_digest(VT_TX_SWITCH, vt_buf_view(&payload), &digest);
+    return digest;
+}
+
+/* Whether the proposal from the API is open, and is this change at any height.
+ */
+static int is_equal(const struct vt_json *proposal,
+                    const struct vt_tx_switch *p)
+{
+    const struct vt_hash ours =
+        digest_at(*p, vt_json_u64_or(proposal, "at", 0));
     struct vt_hash theirs;
 
-    p.at = vt_json_u64_or(proposal, "at", 0);
-    (void)vt_tx_switch_encode(&p, &payload);
-    vt_proposal_digest(VT_TX_SWITCH, vt_buf_view(&payload), &ours);
-    return vt_json_get_hash(proposal, "digest", &theirs, NULL) == VT_OK &&
+    return vt_json_text_is(proposal, "state", "open") &&
+           vt_json_get_hash(proposal, "digest", &theirs, NULL) == VT_OK &&
            vt_hash_eq(&ours, &theirs);
 }
 
-/* Returns a page of proposals, or NULL on a chain or a node without them. */
-static struct vt_json *ask_proposals(struct vt_cli *cli, int only_pending)
-{
-    struct vt_json *page = NULL;
-
-    if (vt_cli_query(cli, "proposal.list", &page,
-                     AS_BOOL("pending", only_pending),
-                     AS_NUMBER("count", 100)) != 0) {
-        vt_cli_forget_error(cli);
-    }
-    return page;
-}
-
-/* Takes the height of the earliest equal proposal that is open. An explicit
- * +N is a limit, so that no governor can put a change off by proposing it
- * first. */
+/* Takes the height of the oldest equal proposal, since nobody can open an older
+ * one to split the votes. It never takes a later height, so that no governor
+ * can put a change off by proposing it first. */
 static void join_open(struct vt_cli *cli, struct vt_tx_switch *p)
 {
-    SCOPED_JSON page = ask_proposals(cli, 1);
-    uint64_t limit = vt_cli_given(cli, "at") ? p->at : UINT64_MAX;
+    const uint64_t asked = p->at;
+    uint64_t before = INT64_MAX;
 
-    VT_JSON_FOR (proposal, vt_json_at(page, "items")) {
-        const uint64_t at = vt_json_u64_or(proposal, "at", 0);
+    for (uint32_t i = 0; i < PENDING_PAGES_MAX && before != 0; i++) {
+        SCOPED_JSON page = NULL;
 
-        if (vt_json_text_is(proposal, "state", "open") && at <= limit &&
-            is_equal(proposal, *p)) {
-            p->at = limit = at;
+        if (vt_cli_query(cli, "proposal.list", &page, AS_BOOL("pending", 1),
+                         AS_NUMBER("count", 100),
+                         AS_NUMBER(i > 0 ? "before" : NULL, before)) != 0) {
+            vt_cli_forget_error(cli);
         }
+        VT_JSON_FOR (proposal, vt_json_at(page, "items")) {
+            const uint64_t at = vt_json_u64_or(proposal, "at", 0);
+            const uint64_t id = vt_json_u64_or(proposal, "id", 0);
+
+            if (!is_equal(proposal, p)) {
+                continue;
+            }
+            if (at <= asked) {
+                p->at = at;
+            } else {
+                vt_cli_note(
+                    cli,
+                    "proposal %" PRIu64
+                    " makes the same change, but only after block %" PRIu64
+                    "; to approve that one instead, run `vtchain proposal vote "
+                    "%s %" PRIu64 "`",
+                    id, at, vt_cli_chain(cli), id);
+            }
+        }
+        before = vt_json_u64_or(page, "next", 0);
     }
 }
 
@@ -163,24 +213,24 @@ static void join_open(struct vt_cli *cli, struct vt_tx_switch *p)
 static uint64_t find_passed(struct vt_cli *cli, const struct vt_json *status,
                             const struct vt_tx_switch *p)
 {
-    SCOPED_JSON page = ask_proposals(cli, 0);
+    const int is_pending =
+        vt_json_text_is(status, "switch.phase", "scheduled") ||
+        vt_json_text_is(status, "switch.phase", "sealing");
+    const struct vt_hash digest = digest_at(
+        *p, is_pending ? vt_json_u64_or(status, "switch.at", 0)
+                       : vt_json_u64_or(status, "epoch_start", 1) - 1);
+    SCOPED_JSON answer = ask_proposal(cli, &digest);
+    const struct vt_json *proposal = vt_json_at(answer, "proposal");
     struct vt_address voter;
 
-    VT_JSON_FOR (proposal, vt_json_at(page, "items")) {
-        const int is_current =
-            vt_json_text_is(proposal, "state", "scheduled") ||
-            (vt_json_text_is(proposal, "state", "applied") &&
-             vt_json_u64_or(proposal, "at", 0) + 1 ==
-                 vt_json_u64_or(status, "epoch_start", 0));
-
-        if (is_current && vt_json_u64_or(proposal, "needed", 0) > 1 &&
-            is_equal(proposal, *p) &&
-            vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &voter) &&
-            !vt_cli_proposal_has_vote(proposal, &voter)) {
-            return vt_json_u64_or(proposal, "id", 0);
-        }
-    }
-    return 0;
+    return vt_json_text_is(proposal, "state",
+                           is_pending ? "scheduled" : "applied") &&
+                   vt_json_u64_or(proposal, "needed", 0) > 1 &&
+                   vt_cli_signer_address(cli, vt_cli_text(cli, "key"),
+                                         &voter) &&
+                   !vt_cli_proposal_has_vote(proposal, &voter, 0)
+               ? vt_json_u64_or(proposal, "id", 0)
+               : 0;
 }
 
 /* Governors who type the same command at different times get different

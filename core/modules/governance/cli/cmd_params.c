@@ -77,7 +77,8 @@ static void warn_if_breaking(struct vt_cli *cli, struct vt_buf *text)
 }
 
 /* Approvals count only for equal payloads, so a governor who repeats a pending
- * change takes its height. */
+ * change takes its height. From VT_RULES_PROPOSALS on, vt_cli_switch_send
+ * chooses among the changes that have not passed yet. */
 static int propose(struct vt_cli *cli, const struct vt_json *status,
                    const struct vt_buf *text)
 {
@@ -85,8 +86,12 @@ static int propose(struct vt_cli *cli, const struct vt_json *status,
     struct vt_tx_switch p = {.engine = vt_view_str(VT_AMENDMENT_NAME),
                              .options = vt_buf_view(text)};
     const int joins =
-        !vt_cli_given(cli, "at") && (is_proposed(status, "switch", &p) ||
-                                     is_proposed(status, "switch.instead", &p));
+        !vt_cli_given(cli, "at") &&
+        (has_proposals(status)
+             ? !vt_json_text_is(status, "switch.phase", "proposed") &&
+                   is_proposed(status, "switch", &p)
+             : is_proposed(status, "switch", &p) ||
+                   is_proposed(status, "switch.instead", &p));
     int code = joins ? 0 : vt_cli_height(cli, "at", &p.at);
 
     if (code == 0) {
@@ -289,7 +294,7 @@ static int upgrade(struct vt_cli *cli)
     ENVELOPE,                                                                  \
         TEXT("at", "+200", "HEIGHT", VT_COMPLETE_NONE,                         \
              "last height before the change, or +N from now; an equal "        \
-             "pending change gives the default"),                              \
+             "pending change may give the height"),                            \
         FLAG("instead", "replace a change that is approved already")
 
 const struct vt_cli_command vt_cli_params_commands[] = {

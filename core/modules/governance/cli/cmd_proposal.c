@@ -21,16 +21,6 @@ static void add_cell(struct vt_table *table, const struct vt_json *proposal,
     vt_table_cell(table, vt_buf_text(&text));
 }
 
-static const char *deadline_of(const struct vt_json *proposal)
-{
-    if (!vt_json_text_is(proposal, "state", "open")) {
-        return "";
-    }
-    return vt_json_at(proposal, "deadline_height") == NULL
-               ? "{deadline_ms:date}"
-               : "block {deadline_height} or {deadline_ms:date}";
-}
-
 static void print_list(const struct vt_json *answer)
 {
     static const struct vt_column columns[] = {{"ID", "id", 1},
@@ -49,7 +39,10 @@ static void print_list(const struct vt_json *answer)
         add_cell(&table, proposal, "{id}");
         add_cell(&table, proposal, "{state}");
         add_cell(&table, proposal, "{approvals} of {needed}");
-        add_cell(&table, proposal, deadline_of(proposal));
+        add_cell(&table, proposal,
+                 vt_json_text_is(proposal, "state", "open")
+                     ? "{deadline_ms:date}"
+                     : "");
         vt_table_row(&table, proposal);
     }
     (void)vt_table_print(&table, 1, stdout);

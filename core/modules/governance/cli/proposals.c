@@ -19,24 +19,22 @@ void vt_cli_proposal_status(const struct vt_json *proposal, struct vt_buf *out)
         text = "scheduled, proposal {id}, takes effect after block {at} if the "
                "validators are ready";
     } else if (vt_json_text_is(proposal, "state", "open")) {
-        text = vt_json_at(proposal, "deadline_height") == NULL
-                   ? "{approvals} of {needed} votes, proposal {id}, open until "
-                     "{deadline_ms:date}"
-                   : "{approvals} of {needed} votes, proposal {id}, open until "
-                     "block {deadline_height} or {deadline_ms:date}";
+        text = "{approvals} of {needed} votes, proposal {id}, open until "
+               "{deadline_ms:date}";
     }
     vt_json_expand(proposal, text, out);
 }
 
 int vt_cli_proposal_has_vote(const struct vt_json *proposal,
-                             const struct vt_address *voter)
+                             const struct vt_address *voter, uint64_t since)
 {
     struct vt_address address;
 
     VT_JSON_FOR (vote, vt_json_at(proposal, "votes")) {
         if (vt_address_parse(vt_json_text_or(vote, "governor", ""), &address,
                              NULL) == VT_OK &&
-            vt_address_eq(&address, voter)) {
+            vt_address_eq(&address, voter) &&
+            vt_json_u64_or(vote, "height", 0) >= since) {
             return 1;
         }
     }
@@ -51,7 +49,8 @@ static int may_be_vote(const struct vt_tx *tx)
 }
 
 void vt_cli_put_decision(struct vt_cli *cli, const char *chain,
-                         struct vt_view raw, struct vt_json_maker *m)
+                         struct vt_view raw, uint64_t height,
+                         struct vt_json_maker *m)
 {
     SCOPED_BUF text = VT_BUF_INIT(1024);
     SCOPED_JSON answer = NULL;
@@ -78,7 +77,8 @@ void vt_cli_put_decision(struct vt_cli *cli, const char *chain,
         return;
     }
     proposal = vt_json_at(answer, "proposal");
-    if (vt_cli_proposal_has_vote(proposal, &tx.sender)) {
+    /* An older vote belongs to an earlier decision with the same payload. */
+    if (vt_cli_proposal_has_vote(proposal, &tx.sender, height)) {
         vt_cli_proposal_status(proposal, &text);
         vt_json_put_bool(m, "took_effect",
                          vt_json_text_is(proposal, "state", "applied"));

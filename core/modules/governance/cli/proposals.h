@@ -11,12 +11,14 @@
 
 /* Appends the state and the votes of a proposal from the API, in words. */
 void vt_cli_proposal_status(const struct vt_json *proposal, struct vt_buf *out);
+/* Counts only a vote that was cast in block `since` or later. */
 int vt_cli_proposal_has_vote(const struct vt_json *proposal,
-                             const struct vt_address *voter);
-/* If the transaction was a vote on a proposal, adds `proposal`, `took_effect`
- * and `decision` to the open object. It adds nothing if the node cannot tell,
- * and never fails the command. */
+                             const struct vt_address *voter, uint64_t since);
+/* If the transaction in block `height` was a vote on a proposal, adds
+ * `proposal`, `took_effect` and `decision` to the open object. It adds nothing
+ * if the node cannot tell, and never fails the command. */
 void vt_cli_put_decision(struct vt_cli *cli, const char *chain,
-                         struct vt_view raw, struct vt_json_maker *m);
+                         struct vt_view raw, uint64_t height,
+                         struct vt_json_maker *m);
 
 #endif

@@ -13,6 +13,8 @@
 #include <stdlib.h>
 
 #define LEAD 150u /* blocks: the freeze, and time for the votes */
+#define FREEZE 80u
+#define GOVERNORS_MAX 32u
 #define POLL_MS 200u
 #define POLLS_MAX 600u
 
@@ -20,16 +22,26 @@
 struct decision {
     uint64_t at; /* 0 if there is none */
     struct vt_hash digest;
+    struct vt_hash proposed; /* the digest before it was postponed */
     /* Each is empty or zero if the switch keeps it. */
     char consensus[VT_SWITCH_ENGINE_MAX + 1];
     char amendment[128];
     struct vt_hash validators;
 };
 
+/* The open change that a governor approves. */
+struct approval {
+    uint64_t opened; /* its place in the order of proposals; 0 for none */
+    struct vt_hash digest;
+};
+
 struct model {
     struct decision decided;
     uint64_t recovered_epoch; /* It begins without a vote. */
-    uint64_t switches;        /* that have passed, with the withdrawals */
+    uint64_t opened;          /* proposals of changes and withdrawals so far */
+    struct approval approvals[GOVERNORS_MAX];
+    uint64_t withdrawal;  /* the place of the open one, or 0 */
+    uint32_t withdrawing; /* one bit for each governor who approves it */
     struct vt_lsim_ballot ballots[VT_LSIM_PROPOSALS_MAX];
 };
 
@@ -45,10 +57,84 @@ struct vt_lsim_ballot *vt_lsim_ballots(struct vt_lsim_chain *c)
 
 /* ---- the model ----------------------------------------------------------- */
 
+static void drop_changes_before(struct model *m, uint64_t place)
+{
+    for (uint32_t i = 0; i < GOVERNORS_MAX; i++) {
+        if (m->approvals[i].opened < place) {
+            m->approvals[i].opened = 0;
+        }
+    }
+}
+
+/* A withdrawal ends the scheduled switch and the changes proposed before it,
+ * and lapses when none of them is left. */
+static void predict_withdrawal(struct vt_lsim_chain *c, uint32_t governor)
+{
+    struct model *m = model_of(c);
+    int has_target = m->decided.at != 0;
+
+    for (uint32_t i = 0; i < c->governors; i++) {
+        has_target |= m->approvals[i].opened != 0 &&
+                      m->approvals[i].opened < m->withdrawal;
+    }
+    if (m->withdrawal == 0 || !has_target) {
+        m->withdrawal = ++m->opened;
+        m->withdrawing = 0;
+    }
+    m->withdrawing |= 1u << governor;
+    if ((uint32_t)__builtin_popcount(m->withdrawing) > c->governors / 2) {
+        drop_changes_before(m, m->withdrawal);
+        m->withdrawal = m->decided.at = 0;
+    }
+}
+
+/* Returns 1 if the change passes with this approval. */
+static int approve_change(struct vt_lsim_chain *c, uint32_t governor,
+                          struct vt_view payload)
+{
+    struct model *m = model_of(c);
+    struct approval mine = {.opened = ++m->opened};
+    uint32_t agreeing = 1;
+
+    vt_tx_switch_digest(payload, &mine.digest);
+    if (m->decided.at != 0 && (vt_hash_eq(&mine.digest, &m->decided.proposed) ||
+                               vt_hash_eq(&mine.digest, &m->decided.digest))) {
+        return 0;
+    }
+    for (uint32_t i = 0; i < c->governors; i++) {
+        if (m->approvals[i].opened != 0 &&
+            vt_hash_eq(&m->approvals[i].digest, &mine.digest)) {
+            mine.opened = m->approvals[i].opened;
+            agreeing += i != governor;
+        }
+    }
+    m->approvals[governor] = mine;
+    return agreeing > c->governors / 2;
+}
+
+/* A change that passes late is postponed, to leave time for the validators. */
+static void schedule(struct vt_lsim_chain *c, struct vt_tx_switch p,
+                     struct vt_view payload)
+{
+    const uint64_t earliest = c->height + FREEZE + (c->governors > 1 ? 64 : 16);
+    struct vt_buf spec = VT_BUF_INIT(VT_TX_MAX);
+    struct model *m = model_of(c);
+
+    p.at = p.at > earliest ? p.at : earliest;
+    m->decided = (struct decision){.at = p.at};
+    m->withdrawal = 0;
+    drop_changes_before(m, UINT64_MAX);
+    (void)vt_tx_switch_encode(&p, &spec);
+    vt_tx_switch_digest(vt_buf_view(&spec), &m->decided.digest);
+    vt_tx_switch_digest(payload, &m->decided.proposed);
+    vt_buf_fini(&spec);
+}
+
 static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 {
     struct decision *d = &model_of(c)->decided;
     const struct vt_tx_switch *p = o->payload;
+    uint32_t governor;
 
     if (o->kind == VT_TX_PROPOSAL_VOTE) {
         vt_lsim_predict_vote(c, o);
@@ -56,17 +142,20 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     if (o->kind != VT_TX_SWITCH) {
         return;
     }
-    /* Each decision is a subject of its own, because the next switch can be
-     * withdrawn with the same payload. */
-    if (!vt_lsim_tally_governors(
-            c, o->tx,
-            vt_lsim_text(c, "%s %" PRIu64, p->at == 0 ? "withdrawal" : "switch",
-                         model_of(c)->switches))) {
+    governor = vt_address_find(c->actors, c->governors, &o->tx->sender);
+    if (governor == UINT32_MAX) {
+        vt_lsim_violation(c, "unauthorised: a switch by no governor of %s",
+                          c->name);
         return;
     }
-    model_of(c)->switches++;
-    *d = (struct decision){.at = p->at};
-    vt_tx_switch_digest(o->tx->payload, &d->digest);
+    if (p->at == 0) {
+        predict_withdrawal(c, governor);
+        return;
+    }
+    if (!approve_change(c, governor, o->tx->payload)) {
+        return;
+    }
+    schedule(c, *p, o->tx->payload);
     if (vt_view_eq(p->engine, vt_view_str(VT_AMENDMENT_NAME))) {
         (void)snprintf(d->amendment, sizeof d->amendment, "%.*s",
                        (int)p->options.len, (const char *)p->options.ptr);
@@ -122,6 +211,7 @@ static void begin_epoch(struct vt_lsim_chain *c)
         c->burn_rate = amended(&m->decided, "\nburn_rate=", c->burn_rate);
     }
     m->decided.at = 0;
+    drop_changes_before(m, UINT64_MAX);
 }
 
 /* A chain makes no blocks for a switch that is only proposed. */

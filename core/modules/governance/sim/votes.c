@@ -56,6 +56,7 @@ void vt_lsim_predict_vote(struct vt_lsim_chain *c,
 void vt_lsim_check_ballots(struct vt_lsim_chain *c)
 {
     const struct vt_lsim_ballot *ballots = vt_lsim_ballots(c);
+    const uint16_t market_set = vt_tx_kind_find(vt_view_str("market_set"));
     struct vt_proposal_entry p;
 
     for (uint64_t id = 1;
@@ -67,7 +68,9 @@ void vt_lsim_check_ballots(struct vt_lsim_chain *c)
                               " of %s does not follow the votes against it",
                               id, c->name);
         }
-        if (p.state == VT_PROPOSAL_APPLIED && p.approvals <= c->governors / 2) {
+        /* A governor who is the issuer sets a market's terms alone. */
+        if (p.state == VT_PROPOSAL_APPLIED && p.kind != market_set &&
+            p.approvals <= c->governors / 2) {
             vt_lsim_violation(
                 c, "decision without a majority: proposal %" PRIu64 " of %s",
                 id, c->name);

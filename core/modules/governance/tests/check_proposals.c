@@ -12,6 +12,7 @@
 #include "modules/contracts/machines.h"
 #include "modules/governance/amendment.h"
 #include "modules/governance/proposal.h"
+#include "modules/subchains/schema.h"
 #include "support/ledger_box.h"
 #include "unit/suite.h"
 
@@ -72,8 +73,7 @@ static uint32_t change(uint32_t who, const char *engine, uint64_t at)
 
 static const char *state_of(uint64_t id)
 {
-    const struct vt_polling next = {.height = box.height + 1,
-                                    .time_ms = 1000001 + (int64_t)box.height};
+    const struct vt_polling next = {.time_ms = 1000001 + (int64_t)box.height};
     struct vt_proposal_entry p;
 
     return vt_proposal_entry_get(box.state, id, &p) != VT_OK
@@ -194,6 +194,8 @@ START_TEST(a_late_vote_opens_nothing_but_a_decision_can_be_taken_again)
     appoint(CAROL, DAVE);
     ck_assert_uint_eq(registrar(), DAVE);
     EXPECT_STATE(4, "applied");
+    EXPECT("proposal_closed", vote(ALICE, 3, VT_VOTE_APPROVE));
+    EXPECT("done", vote(ALICE, 4, VT_VOTE_APPROVE));
     vt_box_end(&box);
 }
 END_TEST
@@ -241,6 +243,40 @@ static uint32_t pause_contract(uint32_t who, uint8_t number)
     vt_buf_fini(&payload);
     return code;
 }
+
+/* Stands for an issuer, who needs no approvals. */
+static void overrule(uint32_t who, uint32_t registrar)
+{
+    const struct vt_tx_registrars p = {
+        1, vt_view_of(box.people[registrar].b, VT_ADDRESS_LEN)};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+
+    ck_assert_int_eq(vt_tx_registrars_encode(&p, &payload), VT_OK);
+    vt_box_open(&box);
+    vt_motion_overrule(box.exec,
+                       &(struct vt_tx){.kind = VT_TX_REGISTRARS,
+                                       .sender = box.people[who],
+                                       .payload = vt_buf_view(&payload)});
+    vt_box_close(&box);
+    vt_buf_fini(&payload);
+}
+
+START_TEST(a_governor_who_may_act_alone_applies_only_the_equal_proposal)
+{
+    begin(3, 5);
+    appoint(ALICE, DAVE);
+    appoint(BOB, ERIN);
+    overrule(CAROL, DAVE);
+    EXPECT_STATE(1, "applied");
+    EXPECT_STATE(2, "open");
+    appoint(DAVE, ERIN);
+    appoint(ERIN, ERIN);
+    EXPECT("done", vote(ALICE, 2, VT_VOTE_APPROVE));
+    overrule(FRANK, DAVE);
+    EXPECT("proposal_closed", vote(CAROL, 2, VT_VOTE_APPROVE));
+    vt_box_end(&box);
+}
+END_TEST
 
 START_TEST(a_governor_uses_up_only_their_own_room)
 {
@@ -343,11 +379,80 @@ START_TEST(the_pending_switch_shows_a_proposal_that_is_still_open)
     EXPECT("done", change(BOB, "pos", 3 * AT));
     EXPECT("done", change(CAROL, "pow", AT));
     go_to(AT - 80);
-    EXPECT_STATE(3, "expired");
+    ck_assert_uint_eq(pending().at, AT);
+    EXPECT("done", vote(CAROL, 3, VT_VOTE_WITHDRAW));
     ck_assert_uint_eq(pending().at, 3 * AT);
     EXPECT("done", vote(BOB, 2, VT_VOTE_WITHDRAW));
     ck_assert_uint_eq(pending().at, 2 * AT);
     EXPECT("switch_height", change(DAVE, "pow", AT));
+    go_to(box.height + VT_PROPOSAL_LIFETIME_MS);
+    ck_assert_int_eq(pending().phase, 0);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(a_switch_that_passes_late_is_postponed)
+{
+    static const uint64_t heights[] = {AT - 81, 5 * AT};
+
+    for (size_t i = 0; i < 2; i++) {
+        const uint64_t at = heights[i] + 1 + 80 + 64;
+        struct vt_tx_switch spec;
+
+        begin(3, 3);
+        EXPECT("done", change(ALICE, "raft", AT));
+        go_to(heights[i]);
+        EXPECT("done", change(BOB, "raft", AT));
+        ck_assert_uint_eq(pending().at, at);
+        ck_assert_int_eq(vt_tx_switch_decode(pending().spec, &spec), VT_OK);
+        ck_assert_uint_eq(spec.at, at);
+        EXPECT("done", change(CAROL, "raft", AT));
+        EXPECT("done", change(CAROL, "raft", at));
+        EXPECT_STATE(1, "scheduled");
+        EXPECT_STATE(2, "absent");
+        go_to(at - 80); /* No validator is ready. */
+        EXPECT_STATE(1, "cancelled");
+        vt_box_end(&box);
+    }
+}
+END_TEST
+
+START_TEST(a_withdrawal_spares_later_proposals)
+{
+    begin(3, 5);
+    EXPECT("done", change(ALICE, "raft", AT));
+    EXPECT("done", change(BOB, "", 0));
+    EXPECT("done", vote(ALICE, 1, VT_VOTE_WITHDRAW));
+    EXPECT_STATE(2, "superseded");
+
+    EXPECT("done", change(ALICE, "raft", AT));
+    EXPECT("done", change(BOB, "", 0));
+    EXPECT("done", change(CAROL, "", 0));
+    EXPECT("done", change(DAVE, "pos", 2 * AT));
+    EXPECT("done", change(ERIN, "", 0));
+    EXPECT_STATE(3, "superseded");
+    EXPECT_STATE(4, "applied");
+    EXPECT_STATE(5, "open");
+    ck_assert_uint_eq(pending().at, 2 * AT);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(one_governor_opens_a_limited_number_of_proposals_a_day)
+{
+    begin(3, 3);
+    appoint(BOB, DAVE);
+    appoint(ALICE, DAVE); /* One that passes does not count. */
+    for (uint64_t i = 0; i < VT_OPENED_PER_DAY_MAX; i++) {
+        EXPECT("done", change(BOB, "raft", AT + i));
+    }
+    EXPECT("too_many_proposals", change(BOB, "pos", 2 * AT));
+    EXPECT_STATE(VT_OPENED_PER_DAY_MAX + 2, "absent");
+    EXPECT("done", change(ALICE, "pos", 2 * AT));
+    EXPECT("done", change(BOB, "pos", 2 * AT));
+    EXPECT_STATE(VT_OPENED_PER_DAY_MAX + 2, "scheduled");
+    go_to(24 * 3600 * 1000);
+    EXPECT("done", change(BOB, "pos", box.height + AT));
     vt_box_end(&box);
 }
 END_TEST
@@ -435,7 +540,41 @@ START_TEST(a_parameter_that_breaks_a_feature_is_refused_from_version_3)
 }
 END_TEST
 
-START_TEST(the_gas_of_a_block_stays_enough_for_each_timer)
+START_TEST(a_registrant_cannot_veto_every_lower_transaction_size)
+{
+    static const uint8_t key[32];
+    const struct vt_switch_member member = {
+        vt_view_str("node"), {key, sizeof key}, 1};
+    struct vt_buf list = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_subchain p = {.act = VT_SUBCHAIN_REGISTER,
+                               .name = vt_view_str("wide"),
+                               .chain = {{1}}};
+    struct vt_rules after;
+
+    begin(3, 3);
+    for (uint32_t i = 0; i < VT_SWITCH_MEMBERS_MAX; i++) {
+        (void)vt_switch_member_encode(&member, &list);
+    }
+    (void)vt_tx_switch_encode(
+        &(struct vt_tx_switch){.member_count = VT_SWITCH_MEMBERS_MAX,
+                               .members = vt_buf_view(&list)},
+        &members);
+    p.members = vt_buf_view(&members);
+    EXPECT("done", send(ALICE, VT_TX_SUBCHAIN, &p));
+    after = *box.rules;
+    after.tx_max = 4096;
+    ck_assert_str_eq(
+        objection(after, 211),
+        "this chain.tx_max would break the reports of a subchain's new "
+        "validators; the smallest value that works is 10451");
+    vt_buf_fini(&list);
+    vt_buf_fini(&members);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(a_timer_cannot_veto_a_lower_block_gas)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     struct vt_timer timer = {.due_ms = INT64_MAX, .kind = VT_TX_WAKE};
@@ -449,12 +588,7 @@ START_TEST(the_gas_of_a_block_stays_enough_for_each_timer)
     vt_box_close(&box);
     vt_rules_run_on(box.rules, vt_machines_new());
     after = *box.rules;
-    after.block_gas = 799999;
-    ck_assert_str_eq(objection(after, 211),
-                     "this contracts.block_gas would break the timers that "
-                     "contracts have set; the smallest value that works is "
-                     "800000");
-    after.block_gas++;
+    after.block_gas = 300000;
     ck_assert_str_eq(objection(after, 211), "");
     vt_machines_free(box.rules->machines);
     vt_buf_fini(&payload);
@@ -471,14 +605,19 @@ int main(void)
         only_a_majority_rejects_and_only_the_last_supporter_withdraws,
         a_late_vote_opens_nothing_but_a_decision_can_be_taken_again,
         neither_an_expired_vote_nor_a_former_governor_counts,
+        a_governor_who_may_act_alone_applies_only_the_equal_proposal,
         a_governor_uses_up_only_their_own_room,
         one_governor_obstructs_a_switch_only_before_version_3,
         a_switch_is_scheduled_until_it_is_cancelled,
         a_switch_is_applied_when_its_epoch_begins,
         the_pending_switch_shows_a_proposal_that_is_still_open,
+        a_switch_that_passes_late_is_postponed,
+        a_withdrawal_spares_later_proposals,
+        one_governor_opens_a_limited_number_of_proposals_a_day,
         every_kind_has_a_summary,
         a_parameter_that_breaks_a_feature_is_refused_from_version_3,
-        the_gas_of_a_block_stays_enough_for_each_timer};
+        a_registrant_cannot_veto_every_lower_transaction_size,
+        a_timer_cannot_veto_a_lower_block_gas};
     Suite *suite = suite_create("proposals");
 
     VT_SUITE_ADD(suite, "proposals", tests);

@@ -53,7 +53,7 @@ const chinese: Record<Code, string> = {
   no_proposal: '没有该编号的提案',
   proposal_closed: '该提案的表决已结束',
   no_vote: '发送方未对该提案投票',
-  too_many_proposals: '每位治理者最多同时赞成 16 个未决提案，请先撤回一票',
+  too_many_proposals: '每位治理者最多同时赞成 16 个未决提案，每天最多发起 64 个未通过的提案，请撤回一票或稍后再试',
   no_election: '此链没有验证者选举',
   low_stake: '自有质押低于候选人的最低要求',
   not_candidate: '该地址不是候选人',

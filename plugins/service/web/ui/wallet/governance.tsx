@@ -159,11 +159,8 @@ function RecordedCard(props: Props & { proposal: RecordedProposal }) {
             approving.length > 0 && [t('approvedBy'), <Voters votes={approving} />],
             against.length > 0 && [t('opposedBy'), <Voters votes={against} />],
             isOpen && [t('openUntil'), <Time ms={proposal.deadline_ms} />],
-            isOpen &&
-              proposal.deadline_height !== undefined && [
-                t('lastBlock'),
-                formatNumber(proposal.deadline_height),
-              ],
+            state === 'scheduled' &&
+              proposal.at !== undefined && [t('lastBlock'), formatNumber(proposal.at)],
           ]}
         />
         {ask && isOpen && <VoteButtons {...props} />}

@@ -453,7 +453,7 @@ export const t = catalogue({
   cancelledProposal: ['Cancelled', '已取消'],
   proposedBy: ['Proposed by', '提案人'],
   openUntil: ['Open until', '表决截止'],
-  lastBlock: ['Last block for votes', '表决截止区块'],
+  lastBlock: ['Takes effect after block', '生效前的最后区块'],
   opposedBy: ['Against', '反对者'],
   formerGovernor: ['no longer a governor', '已不是治理者'],
   voteAgainst: ['Vote against', '投反对票'],
