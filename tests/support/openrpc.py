@@ -31,7 +31,7 @@ import jsonschema
 
 Json = dict[str, Any]
 NEEDS_FIXTURE = """subchain.ini subchain.join subchain.leave move.proof contract.get
-contract.check contract.ask events.ack events.forget""".split()
+contract.check contract.ask events.ack events.forget exit.get exit.proofs""".split()
 NEEDS_MARKET = ["exchange.ticker", "exchange.depth", "exchange.trades",
                 "exchange.quote"]
 NEEDS_PACKAGE = ["contract.package", "contract.simulate", "contract.storage",
@@ -165,7 +165,7 @@ def check_pages(node: Node, name: str, params: Json) -> None:
     require(items == expected, f"{name}: the pages give {items}, not {expected}")
 
 
-def ask_recorded(node: Node, record: Path) -> Json:
+def ask_recorded(node: Node, record: Path, address: str) -> Json:
     """Repeats the recorded calls, and returns parameters that the fixture has."""
     samples = {"name": "raft", "cursor": "audit", "event": "2"}
     for (how, name, *params), old in map(json.loads, record.read_text().splitlines()):
@@ -174,7 +174,9 @@ def ask_recorded(node: Node, record: Path) -> Json:
         if how == "rpc" and name == "contract.get":
             samples |= {"bytecode": old["bytecode"], "code": old["code"]}
     chains = {chain["name"]: chain["id"] for chain in node.results["chain.list"]}
-    node.call("move.proof", {"chain": "main", "id": chains["raft"], "number": 0})
+    about = {"chain": "main", "id": chains["raft"]}
+    height = node.call("move.proof", about | {"number": 0})["height"]
+    node.call("exit.proofs", about | {"address": address, "height": height})
     return samples
 
 
@@ -212,7 +214,7 @@ def main(address: str, tx_id: str, record: str = "") -> None:
                 "raw": node.call("tx.proof", samples)["tx"],
                 "asset": node.call("chain.status", {"chain": "main"})["gas"]["symbol"],
                 "number": 0, "kind": 1, "name": "shop"}
-    samples |= ask_recorded(node, Path(record)) if record else {}
+    samples |= ask_recorded(node, Path(record), samples["address"]) if record else {}
     names = [name for name, method in node.methods.items()
              if (method["x-light-node"] or not is_light)
              and name not in NEEDS_PACKAGE + NEEDS_MARKET
