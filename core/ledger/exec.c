@@ -276,6 +276,7 @@ vt_status vt_exec_finish(struct vt_exec *x, struct vt_state **out,
     vt_lookahead_free(e->lookahead);
     e->lookahead = NULL;
     x->store->origin = (struct vt_posting_origin){VT_POSTED_BY_BLOCK, 0};
+    x->has_activity = e->receipts.len > 0;
     vt_requests_forget(x);
     /* A recovery block has its parent's time, by which postings are ordered. */
     if (x->block.recovery.len == 0 ||

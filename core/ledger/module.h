@@ -24,6 +24,8 @@ struct vt_exec {
     const struct vt_rules *rules;
     struct vt_exec_block block; /* an admission estimates the next one */
     int is_admission;
+    /* For end_block hooks: whether a transaction or a timer has run. */
+    int has_activity;
     struct vt_ledger_store *store;
     struct vt_amount fees;        /* collected in this block so far */
     struct vt_amount listed_fees; /* the part of them that [fees] asked for */

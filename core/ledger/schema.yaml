@@ -118,6 +118,12 @@ state:
     domain: VTC/timerowner/1
     key: {address: address}
     like: address_item
+  block_request:
+    help: The block time at which a module asked for further blocks, which an idle chain then makes.
+    since: 3
+    tag: 179
+    domain: VTC/blockrequest/1
+    like: counter
   request_entry:
     help: The transaction that ran under a request id. It is deleted some time after `forget_ms`.
     since: 3

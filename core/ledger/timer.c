@@ -42,6 +42,15 @@ void vt_timers_set_owner(struct vt_exec *x, const struct vt_address *sender,
     }
 }
 
+void vt_timers_request_blocks(struct vt_exec *x, int is_requested)
+{
+    if (is_requested) {
+        vt_block_request_save(x->store, (uint64_t)x->block.time_ms);
+    } else {
+        vt_block_request_delete(x->store);
+    }
+}
+
 void vt_timer_add(struct vt_exec *x, struct vt_timer *timer)
 {
     vt_timer_count_load(x->store, &timer->number);
@@ -106,6 +115,7 @@ void vt_timer_execute(struct vt_exec *x, const struct vt_timer *timer)
     struct vt_dispatch d;
 
     vt_dispatch_init(&d, x->rules, &tx);
+    x->has_activity = 1;
     vt_dispatch_execute(x, &d);
     vt_store_commit(x->store);
 }
@@ -172,11 +182,15 @@ int64_t vt_timers_next(const struct vt_state *state)
     struct vt_ledger_store store;
     struct vt_timer timer;
     uint64_t due_ms = UINT64_MAX;
+    uint64_t requested_ms;
 
     vt_store_init(&store, state, seed);
     (void)vt_timer_queues_next(&store, &due_ms);
     if (first_of_all(&store, &timer) && timer.due_ms < due_ms) {
         due_ms = timer.due_ms;
+    }
+    if (vt_block_request_load(&store, &requested_ms) && requested_ms < due_ms) {
+        due_ms = requested_ms;
     }
     vt_store_fini(&store);
     if (due_ms > INT64_MAX) {

@@ -180,6 +180,7 @@ timer_example()
     vtchain help contract --json | jq -r '.commands[].example' |
         sed -n "/$1/s/vs1[a-z0-9]* 7 --chain gold/vault $timer/p" | grep .
 }
+refused 1 "has not ended" vtchain contract retry-timer vault "$timer" --key bob
 expect 0 sh -c "$(timer_example retry-timer || echo false)"
 refused 1 "only the contract's owner" vtchain contract cancel-timer vault "$timer" --key bob
 expect 0 sh -c "$(timer_example cancel-timer || echo false)"

@@ -42,12 +42,14 @@ static int is_own_pause(const struct vt_address *contract,
 }
 
 /* A retry uses gas that was paid only once, so their number has a limit. In a
- * paused contract no code has run. */
+ * paused contract no code has run. The end of a module's fault cannot be seen.
+ */
 int vt_kept_timer_is_automatic(const struct vt_address *contract,
                                const struct vt_kept_timer *timer)
 {
     return is_own_pause(contract, timer) ||
-           timer->retries < VT_TIMER_RETRIES_MAX;
+           (timer->reason != VT_OBSTACLE_INVALID_WRITE &&
+            timer->retries < VT_TIMER_RETRIES_MAX);
 }
 
 void vt_timer_keep(struct vt_exec *x, const struct vt_address *contract,
@@ -131,6 +133,9 @@ static int has_cause_ended(struct vt_exec *x, const struct vt_kept_timer *timer)
 {
     struct vt_deployment d;
 
+    if (timer->reason == VT_OBSTACLE_INVALID_WRITE) {
+        return 1; /* Only another run can tell. */
+    }
     if (timer->reason == VT_OBSTACLE_GAS_LIMIT) {
         return timer->gas <= vt_timer_gas_max(x->rules);
     }
@@ -241,19 +246,39 @@ uint32_t vt_contracts_notice(struct vt_exec *x,
     return VT_TX_DONE;
 }
 
+/* Any transaction or timer may have ended any cause, so a whole pass follows
+ * it. The pass that is under way has missed those before its position. */
 void vt_kept_timers_review(struct vt_exec *x)
 {
+    struct vt_timer_review review;
     struct vt_timer_wait at;
+    uint8_t passes;
 
     if (x->rules->version < VT_RULES_KEPT_TIMERS) {
         return;
     }
-    vt_timer_review_load(x->store, &at);
-    if (check_causes(x, &at, 0)) {
-        vt_timer_review_save(x->store, &at);
+    vt_timer_review_load(x->store, &review);
+    at = (struct vt_timer_wait){.subject = review.subject,
+                                .reason = review.reason,
+                                .contract = review.contract};
+    passes = (uint8_t)review.passes;
+    if (x->has_activity) {
+        passes = at.reason == 0 ? 1 : 2;
+    }
+    if (!check_causes(x, &at, 0)) {
+        at = (struct vt_timer_wait){0};
+        passes = passes > 0 ? (uint8_t)(passes - 1) : 0;
+    }
+    if (at.reason != 0 || passes > 0) {
+        vt_timer_review_save(x->store,
+                             &(struct vt_timer_review){.subject = at.subject,
+                                                       .reason = at.reason,
+                                                       .contract = at.contract,
+                                                       .passes = passes});
     } else {
         vt_timer_review_delete(x->store);
     }
+    vt_timers_request_blocks(x, passes > 0);
     vt_store_commit(x->store);
 }
 
@@ -314,6 +339,10 @@ static uint32_t check_control(struct vt_exec *x, const struct vt_tx *tx,
         return VT_TX_NO_KEPT_TIMER;
     }
     if (p->act == VT_TIMER_RETRY) {
+        if (vt_contract_require_owner(&c, &tx->sender) != VT_TX_DONE &&
+            !has_cause_ended(x, timer)) {
+            return VT_TX_CAUSE_NOT_ENDED;
+        }
         return vt_amount_cmp(vt_timer_retry_fee(x->rules, timer), p->fee_max) >
                        0
                    ? VT_TX_RETRY_FEE_TOO_HIGH
@@ -322,6 +351,17 @@ static uint32_t check_control(struct vt_exec *x, const struct vt_tx *tx,
     /* The owner must not change what the governors have frozen. */
     return d.paused_by_governors ? VT_TX_FROZEN
                                  : vt_contract_require_owner(&c, &tx->sender);
+}
+
+/* Under its old due time, a timer that fails again and again would always run
+ * before the contract's others. */
+static void make_due_now(struct vt_exec *x, const struct vt_address *contract,
+                         struct vt_kept_timer *timer)
+{
+    stop_waiting(x, contract, timer);
+    vt_kept_timer_delete(x->store, contract, timer->due_ms, timer->id);
+    timer->due_ms = (uint64_t)x->block.time_ms;
+    vt_contract_timer_save(x->store, contract, timer->id, timer->due_ms);
 }
 
 uint32_t vt_timer_control_admit(struct vt_exec *x, const struct vt_tx *tx,
@@ -344,6 +384,10 @@ uint32_t vt_timer_control_execute(struct vt_exec *x, const struct vt_tx *tx,
     if (p->act == VT_TIMER_CANCEL) {
         vt_contract_timer_cancel(x, &p->contract, p->id);
         return VT_TX_DONE;
+    }
+    /* Those of the contract's own pause stay in order. None of them has run. */
+    if (!is_own_pause(&p->contract, &timer)) {
+        make_due_now(x, &p->contract, &timer);
     }
     release(x, &p->contract, &timer);
     return vt_bank_send(x, &tx->sender, &x->block.proposer, &vt_asset_gas,

@@ -2,8 +2,9 @@
  *
  * kept.h - timers that failed through no fault of their contracts. From rule
  * version 3 they are kept outside the kernel's queues, so they need no blocks,
- * and return there with their old due times. Private to this module. Ownership,
- * threads and errors are as in ledger/module.h.
+ * and return there with their old due times, or with the time of a paid retry.
+ * Private to this module. Ownership, threads and errors are as in
+ * ledger/module.h.
  */
 #ifndef VT_MODULES_CONTRACTS_KEPT_H
 #define VT_MODULES_CONTRACTS_KEPT_H
@@ -27,7 +28,9 @@ void vt_kept_timers_continue(struct vt_exec *x,
 int vt_kept_timers_go_first(struct vt_exec *x,
                             const struct vt_address *contract,
                             const struct vt_kept_timer *timer);
-/* Checks the next VT_TIMER_CAUSES_PER_BLOCK causes, at the end of a block. */
+/* Checks the next VT_TIMER_CAUSES_PER_BLOCK causes, at the end of a block. It
+ * requests blocks until a whole pass has followed the last transaction or
+ * timer. */
 void vt_kept_timers_review(struct vt_exec *x);
 
 /* Cancels a timer of a contract, whether it is queued or kept. */

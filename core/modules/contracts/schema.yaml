@@ -144,8 +144,8 @@ transactions:
       input: {type: text, max: VT_TIMER_INPUT_MAX, help: The input of the call.}
   timer_control:
     help: >-
-      Retry or cancel a kept timer. Anybody may retry it, and pays the block's proposer for its gas again. Only the
-      contract's owner may cancel it.
+      Retry or cancel a kept timer. The sender of a retry pays the block's proposer for its gas again. Only the
+      contract's owner may cancel it, or retry it before its cause has ended.
     since: 3
     kind: 118
     hooks: [admit]
@@ -318,7 +318,7 @@ state:
     key: {address: address, due_ms: u64, id: u64}
     ordered: true
     fields:
-      reason: {type: u8, enum: obstacle_kind, values: {paused: 1, suspended: 2, use_fee: 3, no_funds: 4, gas_limit: 5}, help: What kept it from running.}
+      reason: {type: u8, enum: obstacle_kind, values: {paused: 1, suspended: 2, use_fee: 3, no_funds: 4, gas_limit: 5, invalid_write: 6}, help: What kept it from running.}
       id: {type: u64, help: The timer.}
       due_ms: {type: u64, help: The Unix time in milliseconds.}
       gas: {type: u64, help: The prepaid gas.}
@@ -344,7 +344,17 @@ state:
       contract: {type: address, help: The timer's contract.}
       due_ms: {type: u64, help: The Unix time in milliseconds.}
       id: {type: u64, help: The timer.}
-  timer_review: {help: The cause after which the next block continues its checks., since: 3, ledger: contract, tag: 178, domain: VTC/timerreview/1, like: timer_wait}
+  timer_review:
+    help: The cause after which the next block continues its checks. All of its fields are zero at the start of a pass.
+    since: 3
+    ledger: contract
+    tag: 178
+    domain: VTC/timerreview/1
+    fields:
+      subject: {type: address, help: The contract to which the reason applies.}
+      reason: {type: u8, help: The reason.}
+      contract: {type: address, help: The timer's contract.}
+      passes: {type: u8, max: 2, help: How many passes must end before the chain may be idle.}
   pause_motion: {help: A motion to pause or resume a contract., since: 2, ledger: contract, tag: 15, domain: VTC/pausemotion/1, key: {address: address}, like: motion}
 
 queries:
@@ -408,7 +418,7 @@ api:
           input?: string The input of its call, unless that is binary.
           input_hex?: hex A binary input.
           status: (scheduled|queued|kept) Whether its time is to come, it waits for its share of a block, or it has failed and is kept.
-          reason?: (paused|suspended|use_fee|no_funds|gas_limit) Why it is kept. This and the following fields are only for a kept timer.
+          reason?: (paused|suspended|use_fee|no_funds|gas_limit|invalid_write) Why it is kept. This and the following fields are only for a kept timer.
           subject?: address The contract to which the reason applies.
           failed_at?: number The block in which it failed last.
           automatic?: bool Whether it runs by itself when the cause ends.
@@ -451,7 +461,7 @@ commands:
     set: {act: retry}
     default_key: true
     help: run a kept timer again
-    details: Anybody may do this, and pays for the timer's gas. If the cause has not ended, the timer is kept again.
+    details: The sender pays for the timer's gas. Until the cause has ended, only the contract's owner may do this.
     args:
       CONTRACT: *contract
       ID: &timer {help: "the timer, as `vtchain contract timers` lists it"}
@@ -492,5 +502,6 @@ errors:
   not_timer: {code: 106, text: only a contract's timer can send this transaction}
   no_kept_timer: {code: 276, text: "the contract has no kept timer with this id; see `vtchain contract timers`"}
   retry_fee_too_high: {code: 277, text: "the timer's gas costs more than --fee-max; `vtchain contract timers` shows the fee"}
+  cause_not_ended: {code: 278, text: "the cause for which the timer is kept has not ended, so only the contract's owner may retry it; see `vtchain contract timers`"}
   frozen: {code: 108, text: "the governors have paused the contract, and only they can resume it"}
   seal_paused: {code: 236, text: "the contract is paused, and without an owner it would stay so; resume it first"}

@@ -76,15 +76,53 @@ int vt_timer_result_take(struct vt_view *list, struct vt_timer_result *out)
     return 1;
 }
 
+static void save_last(const struct vt_contract_job *job, uint64_t id)
+{
+    const struct vt_last_timer last = {
+        .id = id,
+        .height = job->x->block.height,
+        .outcome = (uint32_t)job->message.result.outcome,
+        .output = vt_buf_view(&job->output)};
+
+    vt_last_timer_save(job->x->store, &job->message.to, &last);
+}
+
+/* The kernel would roll back the timer's records too, but not its result. So an
+ * invalid write fails only the call, and the timer is kept. */
+static void call_and_save(struct vt_contract_job *job, uint64_t id)
+{
+    struct vt_ledger_store *store = job->x->store;
+    const size_t savepoint = vt_store_savepoint(store);
+    const int had_invalid_write = store->has_invalid_write;
+
+    store->has_invalid_write = 0;
+    (void)vt_contract_job_call(job);
+    save_last(job, id);
+    if (store->has_invalid_write) {
+        vt_store_rollback(store, savepoint);
+        vt_buf_clear(&job->output);
+        vt_buf_clear(&job->run.events);
+        job->run.event_count = 0;
+        vt_contract_job_refuse(
+            job, "InvalidWrite",
+            "a module tried to store a value that is out of range");
+        job->message.result.gas_left -= job->run.used;
+        job->run.obstacle = (struct vt_obstacle){
+            .reason = VT_OBSTACLE_INVALID_WRITE, .subject = job->message.to};
+        save_last(job, id);
+    }
+    store->has_invalid_write = had_invalid_write;
+}
+
 /* Returns what made the call fail, if that is no fault of the contract. */
 static struct vt_obstacle call(struct vt_exec *x,
                                const struct vt_address *contract,
                                const struct vt_tx_wake *p)
 {
     const uint64_t gas = vt_timer_gas(x->rules, p->gas);
-    struct vt_last_timer last = {.id = p->id, .height = x->block.height};
     struct vt_obstacle obstacle = {0};
     struct vt_contract_job job;
+    int has_failed = 0;
 
     if (vt_contract_job_begin(&job, x, contract, gas)) {
         const struct vt_posting_origin outer = x->store->origin;
@@ -93,18 +131,16 @@ static struct vt_obstacle call(struct vt_exec *x,
             VT_POSTED_BY_TIMER, job.run.block->timer_count++};
         job.message.to = *contract;
         job.message.input = p->input;
-        (void)vt_contract_job_call(&job);
+        call_and_save(&job, p->id);
         job.run.block->timer_gas += (uint64_t)job.run.used + 1;
         x->receipt.gas_used = (uint64_t)job.run.used;
-        last.outcome = (uint32_t)job.message.result.outcome;
-        last.output = vt_buf_view(&job.output);
-        vt_last_timer_save(x->store, contract, &last);
+        has_failed = job.message.result.outcome != VT_OUT_DONE;
         keep_result(&job, p->id);
         x->store->origin = outer;
     }
-    if (last.outcome != VT_OUT_DONE && job.run.obstacle.reason != 0) {
+    if (has_failed && job.run.obstacle.reason != 0) {
         obstacle = job.run.obstacle;
-    } else if (last.outcome != VT_OUT_DONE && gas < p->gas) {
+    } else if (has_failed && gas < p->gas) {
         obstacle.reason = VT_OBSTACLE_GAS_LIMIT;
         obstacle.subject = *contract;
     }

@@ -127,17 +127,25 @@ static int is_kept(struct vt_lsim_chain *c, const struct timer *timer,
     return vt_kept_timer_load(c->store, &timer->till, due_ms, timer->id, &kept);
 }
 
+/* The till is paused, so the manual lets only its owner retry the timer. */
 static void control(struct vt_lsim_chain *c, enum vt_lsim_actor owner,
                     const struct timer *timer)
 {
-    const int cancels = vt_lsim_is(c, "then", "cancel");
+    const int is_stranger = vt_lsim_is(c, "then", "intrude");
     const struct vt_tx_timer_control p = {
-        .act = cancels ? VT_TIMER_CANCEL : VT_TIMER_RETRY,
+        .act =
+            vt_lsim_is(c, "then", "cancel") ? VT_TIMER_CANCEL : VT_TIMER_RETRY,
         .contract = timer->till,
         .id = timer->id,
         .fee_max = vt_amount_u64(LIGHT_GAS + VT_TILL_LOAD_GAS_MAX)};
 
-    (void)vt_lsim_offer(c, cancels ? owner : VT_DAVE, VT_TX_TIMER_CONTROL, &p);
+    if (vt_lsim_offer(c, is_stranger ? VT_DAVE : owner, VT_TX_TIMER_CONTROL,
+                      &p) == VT_TX_DONE &&
+        is_stranger) {
+        vt_lsim_violation(
+            c, "unauthorised: dave retried a timer on %s during its pause",
+            c->name);
+    }
     vt_lsim_settle(c);
 }
 
@@ -192,7 +200,7 @@ static void retry_unknown(struct vt_lsim_chain *c)
 }
 
 const struct vt_lsim_generator vt_timer_control_generators[] = {
-    {"keep-timer", "till:bob|alice then:retry|cancel|wait", .run = keep_timer,
-     .rarity = 2},
+    {"keep-timer", "till:bob|alice then:retry|intrude|cancel|wait",
+     .run = keep_timer, .rarity = 2},
     {"retry-unknown-timer", "by:user", .run = retry_unknown, .rarity = 5},
     {0}};

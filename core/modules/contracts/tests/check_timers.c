@@ -12,6 +12,7 @@ enum { A, B, C };
 
 /* The modules that guard calls are optional, so this one stands in for them. */
 static const struct vt_refusal *refusal_of_b;
+static int is_guard_faulty;
 vt_guard_call_hook guard_call __asm__("__wrap_vt_exec_guard_call");
 
 const struct vt_refusal *guard_call(struct vt_exec *x,
@@ -19,7 +20,13 @@ const struct vt_refusal *guard_call(struct vt_exec *x,
                                     const struct vt_address *callee,
                                     struct vt_view method)
 {
-    (void)x, (void)caller, (void)method;
+    (void)method;
+    if (is_guard_faulty) {
+        vt_kept_timer_save(
+            x->store, caller, 0, 0,
+            &(struct vt_kept_timer){.reason = VT_OBSTACLE_PAUSED,
+                                    .retries = VT_TIMER_RETRIES_MAX + 1});
+    }
     return vt_address_eq(callee, &h.contracts[B]) ? refusal_of_b : NULL;
 }
 
@@ -37,6 +44,7 @@ static void begin(uint32_t version)
 {
     harness_begin();
     refusal_of_b = NULL;
+    is_guard_faulty = 0;
     h.box.rules->version = version;
     deploy_as(0, A);
     deploy_as(1, B);
@@ -108,6 +116,15 @@ static struct vt_kept_timer kept(uint64_t id)
     (void)vt_contract_timer_get(h.box.state, &h.contracts[A], id, &due_ms);
     (void)vt_kept_timer_get(h.box.state, &h.contracts[A], due_ms, id, &timer);
     return timer;
+}
+
+static struct vt_last_timer last_timer(void)
+{
+    struct vt_last_timer last;
+
+    ck_assert_int_eq(vt_last_timer_get(h.box.state, &h.contracts[A], &last),
+                     VT_OK);
+    return last;
 }
 
 #define EXPECT_IDLE_CHAIN() ck_assert_int_eq(vt_timers_next(h.box.state), 0)
@@ -278,7 +295,7 @@ START_TEST(a_retry_overtakes_no_timer_of_the_same_pause)
         &resume);
     vt_box_open(&h.box);
     ck_assert_uint_eq(
-        vt_box_say(&h.box, 2, VT_TX_TIMER_CONTROL, vt_buf_view(&retry)),
+        vt_box_say(&h.box, 0, VT_TX_TIMER_CONTROL, vt_buf_view(&retry)),
         VT_TX_DONE);
     ck_assert_uint_eq(vt_box_say(&h.box, 0, VT_TX_MANAGE, vt_buf_view(&resume)),
                       VT_TX_DONE);
@@ -470,11 +487,102 @@ START_TEST(the_owner_the_contract_or_a_retirement_cancels_a_kept_timer)
 }
 END_TEST
 
-START_TEST(blocks_take_turns_to_check_many_causes)
+START_TEST(only_the_owner_retries_before_the_cause_has_ended)
+{
+    begin_with_a_call_of_b();
+    manage(B, VT_MANAGE_PAUSE);
+    reach_due_time();
+    ck_assert_uint_eq(control(2, VT_TIMER_RETRY, 1, 0), VT_TX_CAUSE_NOT_ENDED);
+    ck_assert_uint_eq(control(0, VT_TIMER_RETRY, 1, 0), VT_TX_DONE);
+    ck_assert_uint_eq(kept(1).height, h.box.height);
+    manage(B, VT_MANAGE_RESUME);
+    EXPECT_ANSWERS("['run',1]\n");
+    ck_assert_uint_eq(kept(1).id, 0);
+    EXPECT_IDLE_CHAIN();
+    harness_end();
+}
+END_TEST
+
+START_TEST(a_retry_goes_behind_the_timers_that_are_due)
+{
+    begin_with_a_call_of_b();
+    schedule(A, 1, 11, 10000, DUE_MS / 2);
+    manage(B, VT_MANAGE_PAUSE);
+    reach_due_time();
+    h.box.gap_ms = DUE_MS;
+    ck_assert_uint_eq(control(0, VT_TIMER_RETRY, 1, 0), VT_TX_DONE);
+    EXPECT_ANSWERS("['tick',11]\n");
+    ck_assert_uint_eq(last_timer().id, 1);
+    ck_assert_uint_eq(control(0, VT_TIMER_CANCEL, 1, 0), VT_TX_DONE);
+    manage(B, VT_MANAGE_RESUME);
+    EXPECT_ANSWERS("");
+    EXPECT_IDLE_CHAIN();
+    harness_end();
+}
+END_TEST
+
+/* Makes the block in which they are due, and returns the first one's outcome as
+ * subscribers receive it. */
+static uint32_t reported_outcome(void)
+{
+    const struct vt_receipt *receipts;
+    struct vt_timer_result result;
+    struct vt_run_result run;
+    struct vt_state *next;
+    struct vt_view results;
+    struct vt_hash root;
+    size_t count;
+
+    h.box.gap_ms = DUE_MS / 2;
+    vt_box_open(&h.box);
+    ck_assert_int_eq(
+        vt_exec_finish(h.box.exec, &next, &receipts, &count, &root), VT_OK);
+    results = vt_timer_results(h.box.exec);
+    ck_assert(vt_timer_result_take(&results, &result));
+    ck_assert_int_eq(vt_run_result_decode(result.run, &run), VT_OK);
+    vt_state_unref(h.box.state);
+    h.box.state = next;
+    vt_exec_free(h.box.exec);
+    return run.outcome;
+}
+
+START_TEST(an_invalid_write_fails_a_timer_and_keeps_it)
+{
+    begin(3);
+    h.raw = relay;
+    schedule(A, 2, 8, 1000000, 0);
+    is_guard_faulty = 1;
+    ck_assert_uint_eq(reported_outcome(), VT_OUT_REVERTED);
+    is_guard_faulty = 0;
+    ck_assert_uint_eq(last_timer().outcome, VT_OUT_REVERTED);
+    idle();
+    ck_assert_uint_eq(kept(1).reason, VT_OBSTACLE_INVALID_WRITE);
+    EXPECT_IDLE_CHAIN();
+    ck_assert_uint_eq(control(0, VT_TIMER_CANCEL, 2, 0), VT_TX_DONE);
+    ck_assert_uint_eq(control(2, VT_TIMER_RETRY, 1, 0), VT_TX_DONE);
+    EXPECT_ANSWERS("['run',1]\n");
+    ck_assert(kept(1).id == 0 && kept(2).id == 0);
+    harness_end();
+}
+END_TEST
+
+/* Makes only the blocks that the chain asks for. Returns how many calls ran. */
+static uint32_t run_until_idle(void)
+{
+    uint32_t calls = 0;
+
+    for (uint32_t blocks = 0; vt_timers_next(h.box.state) != 0; blocks++) {
+        ck_assert_uint_lt(blocks, 30);
+        idle();
+        calls += (uint32_t)(h.answers.len / strlen("null\n"));
+    }
+    return calls;
+}
+
+START_TEST(an_idle_chain_checks_every_cause_after_a_transaction)
 {
     static const struct vt_refusal suspended = {"Suspended", ""};
-    const uint32_t count = VT_TIMER_CAUSES_PER_BLOCK + 3;
-    uint32_t calls = 0;
+    const uint32_t count = 2 * VT_TIMER_CAUSES_PER_BLOCK + 3;
 
     begin(3);
     h.raw = relay;
@@ -485,15 +593,16 @@ START_TEST(blocks_take_turns_to_check_many_causes)
     }
     refusal_of_b = &suspended;
     reach_due_time();
-    while (vt_timers_next(h.box.state) != 0) {
-        idle();
-    }
+    ck_assert_uint_eq(run_until_idle(), 0);
+    ck_assert_uint_eq(run(""), VT_TX_DONE);
+    ck_assert_int_ne(vt_timers_next(h.box.state), 0);
+    ck_assert_uint_eq(run_until_idle(), 0);
+    /* A block without activity begins a pass, but asks for no further one. */
+    idle();
+    EXPECT_IDLE_CHAIN();
     refusal_of_b = NULL;
-    for (uint32_t i = 0; i < count; i++) {
-        idle();
-        calls += (uint32_t)(h.answers.len / strlen("null\n"));
-    }
-    ck_assert_uint_eq(calls, count);
+    ck_assert_uint_eq(run(""), VT_TX_DONE);
+    ck_assert_uint_eq(run_until_idle(), count);
     harness_end();
 }
 END_TEST
@@ -517,7 +626,10 @@ int main(void)
         a_contracts_own_failure_is_final,
         free_retries_end_and_anybody_can_pay_for_another,
         the_owner_the_contract_or_a_retirement_cancels_a_kept_timer,
-        blocks_take_turns_to_check_many_causes};
+        only_the_owner_retries_before_the_cause_has_ended,
+        a_retry_goes_behind_the_timers_that_are_due,
+        an_invalid_write_fails_a_timer_and_keeps_it,
+        an_idle_chain_checks_every_cause_after_a_transaction};
     Suite *suite = suite_create("contract timers");
 
     VT_SUITE_ADD(suite, "timers", tests);

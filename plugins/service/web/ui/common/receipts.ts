@@ -110,6 +110,7 @@ const chinese: Record<Code, string> = {
   incompatible: '升级与合约现有的方法或存储类型不兼容',
   retired: '合约已停用',
   not_timer: '只有合约的定时器可以发送该交易',
+  cause_not_ended: '保留该定时器的原因尚未消除，只有合约所有者可以重试',
   no_kept_timer: '该合约没有此编号的保留定时器',
   retry_fee_too_high: '重试定时器的费用高于发送方同意支付的上限',
   invalid_write: '模块试图保存超出范围的值，请向节点的开发者报告',
