@@ -68,26 +68,21 @@ void vt_moves_introduce(struct vt_unit *const *units, size_t count,
     }
 }
 
-static void post_fact(const void *unit, const struct vt_buf *payload)
-{
-    post(unit, vt_chain_vouch, payload);
-}
-
 static void tell_facts(struct vt_unit *const *units, size_t count,
                        const struct vt_unit *to,
                        const struct vt_chain_event *event)
 {
-    struct vt_fact_listener listener = {.subchain =
-                                            vt_chain_id(vt_unit_chain(to)),
-                                        .tell = post_fact,
-                                        .ctx = to};
-
     for (size_t i = 0; i < count; i++) {
         if (strcmp(vt_unit_name(units[i]), vt_unit_parent(to)) == 0) {
-            listener.parent = vt_chain_id(vt_unit_chain(units[i]));
+            struct vt_buf facts = VT_BUF_INIT(VT_FACTS_BYTES_MAX);
+
+            vt_tell_facts(event->chain, event->block,
+                          vt_chain_id(vt_unit_chain(to)),
+                          vt_chain_id(vt_unit_chain(units[i])), &facts);
+            post(to, vt_chain_post_facts, &facts);
+            vt_buf_fini(&facts);
         }
     }
-    vt_tell_facts(event->chain, event->block, &listener);
 }
 
 /* A demand on its way to a subchain's thread. */

@@ -168,6 +168,13 @@ expect 0 vtchain asset issue "$bob" 9 "$alice/BVC" --chain gold --key alice \
     --keys "$net/keys" --node "$(api_of 1)"
 expect 0 send_across "$bob" 9 --asset "$alice/BVC"
 same "$(owns silver "$bob" BVC)" 3 "the parent's token on silver, by both routes"
+# The issuer is attested after the state that brings the asset.
+# shellcheck disable=SC2317
+knows_issuer()
+{
+    vtchain account show "$bob" --chain silver --node "$(api_of 1)" | grep -q BVC@gold
+}
+until_true 60 knows_issuer || fail "silver does not learn the issuer"
 ask 0 account show "$bob" --json
 same "$(json '[.balances[].label | sub("#[0-9a-f]{16}$"; "#")] | sort | join(" ")')" \
     "BVC@gold# BVC@main" "the labels on silver"
@@ -189,4 +196,43 @@ done
 expect 0 vtchain move send "$bob" 3 --chain silver --to-chain gold --key bob \
     --keys "$net/keys" --node "$(api_of 1)"
 same "$(owns gold "$bob" BVC)" $((arrived + 2)) "what came back to gold"
+
+# a route stops on the parent, where its sender has no gas for the fee
+# shellcheck disable=SC2317
+by_rita()
+{
+    vtchain move send "$@" --key rita --keys "$net/keys" --node "$(api_of 1)"
+}
+# shellcheck disable=SC2317
+has_fee()
+{
+    vtchain chain status main --node "$(api_of 1)" --json |
+        satisfies '.gas.fee_min | tonumber > 0'
+}
+expect 0 vtchain key new rita --no-password --keys "$net/keys"
+rita=$(vtchain key address rita --keys "$net/keys")
+move 0 30s send "$rita" 4 --to-chain silver
+expect 0 vtchain chain set main chain.fee_min=5 --key alice --keys "$net/keys" \
+    --node "$(api_of 1)"
+until_true 60 has_fee || fail "the main chain takes no fee"
+keyless=vt1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqysfc409
+expect 1 by_rita "$keyless" 3 --chain silver --to-chain gold
+has "$err" "now in your own account on main" \
+    "move send $keyless 3 --chain main --to-chain gold --asset"
+expect 1 by_rita "$rita" 4 --to-chain gold
+has "$err" "needs the whole amount"
+repeats by_rita "$rita" 3 --to-chain gold
+same "$(owns gold "$rita" BVC)" 3 "what was sent on without a fee"
+
+# the second leg is pending, so sending the amount on would pay twice
+# shellcheck disable=SC2317
+stops_in_second_leg()
+{
+    run by_rita "$rita" 1 --chain silver --to-chain gold --request-id slow --timeout 1s
+    grep -q -e "--chain main --to-chain gold" err.txt
+}
+stop_node KILL 3
+until_true 60 stops_in_second_leg || fail "the second leg is not sent: $err"
+has "$err" "still pending" "the same --request-id"
+same "$(grep -c "send it on" err.txt)" 0 "advice to send it on"
 finish

@@ -1,84 +1,100 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * facts.c - see chain/facts.h.
+ * facts.c - see chain/facts.h. A restart or a full queue loses facts, so those
+ * of earlier transfers are told again. The block selects them, which makes all
+ * validators tell the same ones.
  */
 #include "chain/facts.h"
 
 #include "base/bytes.h"
+#include "chain/driver/driver.h"
 #include "modules/moves/origin.h"
 #include "modules/subchains/subchains.h"
 
-/* Facts wait in the same short queue as the attestations of states. Those of
- * further assets are told when these move again. */
-#define ASSETS_PER_BLOCK 4u
-
-static void tell(const struct vt_fact_listener *to, enum vt_fact fact,
-                 const struct vt_hash *subject, struct vt_view value)
+void vt_facts_add(struct vt_buf *list, const struct vt_told_fact *fact)
 {
-    struct vt_tx_move p = {.act = VT_MOVE_VOUCH, .height = VT_FACT_HEIGHT};
-    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-
-    vt_fact_key(fact, subject, &p.chain);
-    if (value.len <= sizeof p.state.b) {
-        memcpy(p.state.b, value.ptr, value.len);
-        if (vt_tx_move_encode(&p, &payload) == VT_OK) {
-            to->tell(to->ctx, &payload);
+    for (size_t at = 0; at < list->len; at += sizeof *fact) {
+        if (memcmp(list->data + at, fact, sizeof *fact) == 0) {
+            return;
         }
     }
-    vt_buf_fini(&payload);
+    if (list->len < VT_FACTS_BYTES_MAX) {
+        (void)vt_buf_put(list, fact, sizeof *fact);
+    }
+}
+
+static void tell(enum vt_fact kind, const struct vt_hash *subject,
+                 struct vt_view value, struct vt_buf *out)
+{
+    struct vt_told_fact fact = {0};
+
+    vt_fact_key(kind, subject, &fact.key);
+    if (value.len <= sizeof fact.value.b) {
+        memcpy(fact.value.b, value.ptr, value.len);
+        vt_facts_add(out, &fact);
+    }
 }
 
 /* The parent passes on assets that other subchains issue. */
-static void tell_issuers(const struct vt_state *state,
-                         const struct vt_block *block,
-                         const struct vt_fact_listener *to)
+static void tell_issuer(const struct vt_state *state,
+                        const struct vt_hash *subchain, uint64_t number,
+                        struct vt_buf *out)
 {
-    struct vt_hash told[ASSETS_PER_BLOCK];
-    size_t count = 0;
+    struct vt_asset_origin origin;
+    struct vt_moved moved;
+    struct vt_view name;
 
-    for (uint32_t i = 0; i < block->header.tx_count && count < ASSETS_PER_BLOCK;
-         i++) {
-        struct vt_asset_origin origin;
-        struct vt_tx_move p;
-        struct vt_view name;
-        size_t at = 0;
+    if (out->len < VT_FACTS_BYTES_MAX &&
+        vt_moved_get(state, subchain, number, &moved) == VT_OK &&
+        (moved.flags & VT_MOVED_HOME) == 0 &&
+        vt_asset_origin_get(state, &moved.asset, &origin) == VT_OK &&
+        vt_subchain_by_id_get(state, &origin.chain, &name) == VT_OK) {
+        tell(VT_FACT_NAME, &origin.chain, name, out);
+        tell(VT_FACT_ISSUER, &moved.asset,
+             vt_view_of(origin.chain.b, VT_HASH_LEN), out);
+    }
+}
 
-        if (block->txs[i].kind != VT_TX_MOVE ||
-            vt_tx_move_decode(block->txs[i].payload, &p) != VT_OK ||
-            p.act != VT_MOVE_SEND || !vt_hash_eq(&p.chain, to->subchain)) {
-            continue;
-        }
-        while (at < count && !vt_hash_eq(&told[at], &p.asset)) {
-            at++;
-        }
-        if (at == count &&
-            vt_asset_origin_get(state, &p.asset, &origin) == VT_OK &&
-            !vt_hash_eq(&origin.chain, to->subchain) &&
-            vt_subchain_by_id_get(state, &origin.chain, &name) == VT_OK) {
-            told[count++] = p.asset;
-            tell(to, VT_FACT_NAME, &origin.chain, name);
-            tell(to, VT_FACT_ISSUER, &p.asset,
-                 vt_view_of(origin.chain.b, VT_HASH_LEN));
-        }
+void vt_facts_of_transfers(const struct vt_state *state,
+                           const struct vt_hash *subchain, uint64_t new_count,
+                           uint64_t sample, struct vt_buf *out)
+{
+    const uint64_t recent = new_count + VT_FACTS_REVIEWED;
+    uint64_t count;
+    uint64_t older;
+
+    if (vt_moved_count_get(state, subchain, 0, &count) != VT_OK) {
+        return;
+    }
+    older = count > recent ? count - recent : 0;
+    for (uint64_t number = older; number < count; number++) {
+        tell_issuer(state, subchain, number, out);
+    }
+    for (uint64_t i = 0; i < older && i < VT_FACTS_REVIEWED; i++) {
+        tell_issuer(state, subchain, (sample % older + i) % older, out);
     }
 }
 
 void vt_tell_facts(const struct vt_chain *chain, const struct vt_block *block,
-                   const struct vt_fact_listener *to)
+                   const struct vt_hash *subchain, const struct vt_hash *parent,
+                   struct vt_buf *out)
 {
     const struct vt_hash *id = vt_chain_id(chain);
+    uint64_t move_count = 0;
 
-    if (to->parent == NULL) {
+    tell(VT_FACT_PARENT, NULL, vt_view_of(parent->b, VT_HASH_LEN), out);
+    if (!vt_hash_eq(id, parent)) {
+        tell(VT_FACT_NAME, id, vt_view_str(vt_chain_conf(chain)->name), out);
         return;
     }
-    tell(to, VT_FACT_PARENT, NULL, vt_view_of(to->parent->b, VT_HASH_LEN));
-    if (vt_hash_eq(id, to->parent)) {
-        uint64_t height;
-        struct vt_state *state = vt_chain_state(chain, &height);
-
-        tell_issuers(state, block, to);
-        vt_state_unref(state);
-    } else {
-        tell(to, VT_FACT_NAME, id, vt_view_str(vt_chain_conf(chain)->name));
+    for (uint32_t i = 0; i < block->header.tx_count; i++) {
+        move_count += block->txs[i].kind == VT_TX_MOVE;
     }
+    vt_facts_of_transfers(chain->ctx.tip.state, subchain, move_count,
+                          vt_get_u64(block->id.b), out);
+}
+
+void vt_chain_post_facts(struct vt_chain *chain, struct vt_view list)
+{
+    vt_moves_learn(&chain->duties, list);
 }

@@ -6,6 +6,7 @@
 #ifndef VT_CHAIN_DUTIES_DUTIES_H
 #define VT_CHAIN_DUTIES_DUTIES_H
 
+#include "chain/facts.h"
 #include "chain/pipeline/pipeline.h"
 #include "modules/moves/exit.h"
 #include "modules/moves/moves.h"
@@ -50,6 +51,9 @@ struct vt_moves {
     struct vt_shown shown[VT_VOUCHED_MAX]; /* by height */
     struct vt_word words[VT_VOUCHED_MAX];
     uint64_t count;
+    /* Facts wait apart from the states, so that they displace none. */
+    struct vt_told_fact parent; /* all zero until it is told */
+    struct vt_buf facts;        /* the others, the oldest first */
 };
 
 /* What vt_attest_successions() wrote on a subchain. */
@@ -130,6 +134,8 @@ void vt_moves_follow(struct vt_duties *duties);
 void vt_moves_fini(struct vt_duties *duties);
 /* As vt_chain_vouch(). */
 void vt_moves_vouch(struct vt_duties *duties, struct vt_view payload);
+/* As vt_chain_post_facts(). */
+void vt_moves_learn(struct vt_duties *duties, struct vt_view list);
 
 /* ---- successions.c ------------------------------------------------------- */
 /* Votes for the epochs of subchains that the ledger has not heard of. */

@@ -32,6 +32,7 @@ void vt_moves_fini(struct vt_duties *duties)
         vt_state_unref(duties->moves.shown[i].state);
         vt_buf_fini(&duties->moves.words[i].payload);
     }
+    vt_buf_fini(&duties->moves.facts);
 }
 
 /* ---- this node's word about other chains --------------------------------- */
@@ -49,15 +50,19 @@ static int is_attested(const struct vt_duties *duties,
            vouched.height >= p.height;
 }
 
-/* One at a time, the oldest first. An attestation that the ledger does not want
- * now is kept, because it may count once the ledger knows other validators. */
-void vt_moves_follow(struct vt_duties *duties)
+static uint32_t say(struct vt_duties *duties, struct vt_view payload)
+{
+    return vt_say(duties->intake, VT_TX_MOVE, payload,
+                  duties->ctx->tip.height + VT_ATTESTATION_LIFETIME);
+}
+
+/* The oldest first. An attestation that the ledger does not want now is kept,
+ * because it may count once the ledger knows other validators. Returns 0 if it
+ * wants none. */
+static int attest_state(struct vt_duties *duties)
 {
     struct vt_word *next = NULL;
 
-    if (!vt_ctx_works(duties->ctx) || duties->ctx->args.signer == NULL) {
-        return;
-    }
     for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
         struct vt_word *word = &duties->moves.words[i];
 
@@ -72,10 +77,90 @@ void vt_moves_follow(struct vt_duties *duties)
         }
     }
     if (next != NULL &&
-        vt_say(duties->intake, VT_TX_MOVE, vt_buf_view(&next->payload),
-               duties->ctx->tip.height + VT_ATTESTATION_LIFETIME) !=
-            VT_TX_DONE) {
+        say(duties, vt_buf_view(&next->payload)) != VT_TX_DONE) {
         vt_buf_clear(&next->payload);
+    }
+    return next != NULL;
+}
+
+/* Returns VT_TX_DONE if the ledger wants this attestation, and VT_TX_VOUCHED if
+ * it has the fact or this node's attestation of it. */
+static uint32_t attest_fact(struct vt_duties *duties,
+                            const struct vt_told_fact *fact)
+{
+    const struct vt_tx_move p = {.act = VT_MOVE_VOUCH,
+                                 .chain = fact->key,
+                                 .height = VT_FACT_HEIGHT,
+                                 .state = fact->value};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    uint32_t code = VT_TX_NODE_FAILURE;
+
+    if (vt_fact_is_known(duties->ctx->tip.state, &fact->key)) {
+        return VT_TX_VOUCHED;
+    }
+    if (vt_tx_move_encode(&p, &payload) == VT_OK) {
+        code =
+            vt_say_rehearse(duties->intake, VT_TX_MOVE, vt_buf_view(&payload));
+    }
+    if (code == VT_TX_DONE) {
+        code = say(duties, vt_buf_view(&payload));
+    }
+    vt_buf_fini(&payload);
+    return code;
+}
+
+static void attest_oldest_fact(struct vt_duties *duties)
+{
+    struct vt_buf *facts = &duties->moves.facts;
+    struct vt_told_fact fact;
+
+    while (facts->len > 0) {
+        memcpy(&fact, facts->data, sizeof fact);
+        if (attest_fact(duties, &fact) != VT_TX_VOUCHED) {
+            return;
+        }
+        facts->len -= sizeof fact;
+        memmove(facts->data, facts->data + sizeof fact, facts->len);
+    }
+}
+
+/* One attestation at a time. The rules need the parent before a claim. The
+ * other facts only improve labels, so they wait for the states. */
+void vt_moves_follow(struct vt_duties *duties)
+{
+    const struct vt_told_fact *parent = &duties->moves.parent;
+
+    if (!vt_ctx_works(duties->ctx) || duties->ctx->args.signer == NULL ||
+        (!vt_hash_is_zero(&parent->key) &&
+         attest_fact(duties, parent) == VT_TX_DONE)) {
+        return;
+    }
+    if (!attest_state(duties)) {
+        attest_oldest_fact(duties);
+    }
+}
+
+void vt_moves_learn(struct vt_duties *duties, struct vt_view list)
+{
+    struct vt_moves *moves = &duties->moves;
+    struct vt_told_fact fact;
+    struct vt_hash parent_key;
+
+    if (duties->ctx->args.signer == NULL || !vt_ctx_is_open(duties->ctx)) {
+        return;
+    }
+    if (moves->facts.len == 0) {
+        vt_buf_fini(&moves->facts);
+        vt_buf_init(&moves->facts, VT_FACTS_BYTES_MAX);
+    }
+    vt_fact_key(VT_FACT_PARENT, NULL, &parent_key);
+    for (size_t at = 0; at + sizeof fact <= list.len; at += sizeof fact) {
+        memcpy(&fact, list.ptr + at, sizeof fact);
+        if (vt_hash_eq(&fact.key, &parent_key)) {
+            moves->parent = fact;
+        } else if (!vt_fact_is_known(duties->ctx->tip.state, &fact.key)) {
+            vt_facts_add(&moves->facts, &fact);
+        }
     }
 }
 
@@ -84,8 +169,7 @@ void vt_moves_vouch(struct vt_duties *duties, struct vt_view payload)
     struct vt_word *word =
         &duties->moves.words[duties->moves.count % VT_VOUCHED_MAX];
 
-    if (duties->ctx->args.signer == NULL || !vt_ctx_is_open(duties->ctx) ||
-        vt_fact_is_known(duties->ctx->tip.state, payload)) {
+    if (duties->ctx->args.signer == NULL || !vt_ctx_is_open(duties->ctx)) {
         return;
     }
     vt_buf_fini(&word->payload); /* a newer state shows as much */

@@ -128,8 +128,8 @@ static uint32_t send_out(struct vt_exec *x, const struct vt_tx *tx,
     }
     m.symbol = vt_view_str(asset.symbol);
     m.decimals = asset.decimals;
-    vt_move_route_note_send(x, tx, p);
     vt_moved_count_load(x->store, &p->chain, 0, &number);
+    vt_move_route_note_send(x, tx, p, number);
     vt_moved_count_save(x->store, &p->chain, 0, number + 1);
     vt_moved_save(x->store, &p->chain, number, &m);
     index_by_sender(x, &tx->sender, &p->chain, number);
@@ -180,6 +180,7 @@ static uint32_t claim(struct vt_exec *x, const struct vt_tx_move *p,
 static uint32_t refund(struct vt_exec *x, const struct vt_tx_move *p,
                        struct vt_moved *m)
 {
+    vt_move_route_note_refund(x, p, m);
     m->flags |= VT_MOVED_RETURNED;
     vt_moved_save(x->store, &p->chain, p->number, m);
     return ((m->flags & VT_MOVED_HOME) != 0 ? mint : unlock)(x, &p->chain, m,

@@ -52,13 +52,11 @@ int vt_fact_get(const struct vt_state *state, enum vt_fact fact,
     return read_fact(state, &key, out);
 }
 
-int vt_fact_is_known(const struct vt_state *state, struct vt_view payload)
+int vt_fact_is_known(const struct vt_state *state, const struct vt_hash *key)
 {
-    struct vt_tx_move p;
     struct vt_hash value;
 
-    return vt_tx_move_decode(payload, &p) == VT_OK && p.act == VT_MOVE_VOUCH &&
-           p.height == VT_FACT_HEIGHT && read_fact(state, &p.chain, &value);
+    return read_fact(state, key, &value);
 }
 
 /* ---- chains by name ------------------------------------------------------ */

@@ -28,8 +28,8 @@ void vt_fact_key(enum vt_fact fact, const struct vt_hash *subject,
 /* Returns 1, with the value, once the validators have attested the fact. */
 int vt_fact_get(const struct vt_state *state, enum vt_fact fact,
                 const struct vt_hash *subject, struct vt_hash *out);
-/* Returns 1 if the payload of a `move` attests a fact that the state has. */
-int vt_fact_is_known(const struct vt_state *state, struct vt_view payload);
+/* The same by the fact's key, without the value. */
+int vt_fact_is_known(const struct vt_state *state, const struct vt_hash *key);
 
 /* Returns 1, with the id here, if the token, the gas asset or a custody asset
  * of the chain of this name has this symbol and has arrived here. That chain

@@ -57,14 +57,32 @@ static int has_transit(const struct vt_exec *x)
     return x->rules->version >= 3 && !x->rules->is_subchain;
 }
 
-void vt_move_route_note_arrival(struct vt_exec *x, const struct vt_moved *moved,
-                                const struct vt_hash *asset)
+static void grant_free_send(struct vt_exec *x, const struct vt_address *account,
+                            const struct vt_hash *asset)
 {
     uint64_t count;
 
+    vt_transit_load(x->store, account, asset, &count);
+    vt_transit_save(x->store, account, asset, count + 1);
+}
+
+void vt_move_route_note_arrival(struct vt_exec *x, const struct vt_moved *moved,
+                                const struct vt_hash *asset)
+{
     if (has_transit(x) && vt_address_eq(&moved->to, &moved->sender)) {
-        vt_transit_load(x->store, &moved->to, asset, &count);
-        vt_transit_save(x->store, &moved->to, asset, count + 1);
+        grant_free_send(x, &moved->to, asset);
+    }
+}
+
+void vt_move_route_note_refund(struct vt_exec *x, const struct vt_tx_move *p,
+                               const struct vt_moved *moved)
+{
+    struct vt_hash asset;
+
+    if (has_transit(x) &&
+        vt_transit_send_load(x->store, &p->chain, p->number, &asset)) {
+        vt_transit_send_delete(x->store, &p->chain, p->number);
+        grant_free_send(x, &moved->sender, &asset);
     }
 }
 
@@ -90,10 +108,13 @@ int vt_move_route_is_free(struct vt_exec *x, const struct vt_tx *tx,
 }
 
 void vt_move_route_note_send(struct vt_exec *x, const struct vt_tx *tx,
-                             const struct vt_tx_move *p)
+                             const struct vt_tx_move *p, uint64_t number)
 {
     const uint64_t count = free_sends(x, tx, p);
 
+    if (count > 0) {
+        vt_transit_send_save(x->store, &p->chain, number, &p->asset);
+    }
     if (count == 1) {
         vt_transit_delete(x->store, &tx->sender, &p->asset);
     } else if (count > 1) {

@@ -26,6 +26,9 @@ void vt_move_route_note_arrival(struct vt_exec *x, const struct vt_moved *moved,
 int vt_move_route_is_free(struct vt_exec *x, const struct vt_tx *tx,
                           const struct vt_tx_move *p);
 void vt_move_route_note_send(struct vt_exec *x, const struct vt_tx *tx,
-                             const struct vt_tx_move *p);
+                             const struct vt_tx_move *p, uint64_t number);
+/* The refund of a free send restores it. */
+void vt_move_route_note_refund(struct vt_exec *x, const struct vt_tx_move *p,
+                               const struct vt_moved *moved);
 
 #endif

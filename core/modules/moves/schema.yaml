@@ -204,6 +204,14 @@ state:
     key: {account: address, asset: hash}
     default_zero: true
     like: counter
+  transit_send:
+    help: An outgoing transfer that used a free send, which its refund restores.
+    since: 3
+    tag: 136
+    domain: VTC/transitsend/1
+    key: {chain: hash, number: u64}
+    fields:
+      asset: {type: hash, help: The id of the asset on this chain.}
   exit_status:
     help: How far the exit of a subchain has come.
     since: 3
@@ -248,6 +256,7 @@ state:
       amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The sum.}
 
 queries:
+  free_sends: {entry: transit, help: Look up how many sends of an asset an account may make without a fee.}
   payout: {entry: exit_payout, help: Look up to whom an entry of a closed subchain was paid.}
 
 api:

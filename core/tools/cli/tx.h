@@ -78,6 +78,13 @@ int vt_cli_tx_send(struct vt_cli *cli, uint16_t kind, struct vt_view payload);
 int vt_cli_tx_send_encoded(struct vt_cli *cli, uint16_t kind, vt_status encoded,
                            struct vt_buf *payload);
 
+/* What is certain about a transaction after its command has failed. */
+enum vt_cli_fate {
+    VT_FATE_UNSENT,  /* This command has given it to no node. */
+    VT_FATE_REFUSED, /* It has had no effect, and never will. */
+    VT_FATE_OPEN     /* It has run, or may yet. */
+};
+
 struct vt_action;
 /* A transaction that needs more than the command's options say. */
 struct vt_cli_send {
@@ -93,6 +100,8 @@ struct vt_cli_send {
     struct vt_cli_key *key;
     /* NULL, or receives a successful outcome, which the caller frees. */
     struct vt_json **outcome;
+    /* NULL, or is updated from VT_FATE_UNSENT as the transaction proceeds. */
+    enum vt_cli_fate *fate;
     /* NULL, or an action to run first, for a command with ACTION_OPTIONS. */
     const struct vt_action *before;
     /* NULL, or the asset of which the result is an amount. The outcome then has

@@ -121,12 +121,20 @@ static int without_effect(struct vt_cli *cli, struct vt_json *result)
     return VT_EXIT_FAILED;
 }
 
+static void set_fate(const struct vt_cli_send *send, enum vt_cli_fate fate)
+{
+    if (send->fate != NULL) {
+        *send->fate = fate;
+    }
+}
+
 static int judge(struct vt_cli *cli, const struct vt_cli_send *send,
                  struct vt_json *result)
 {
     const char *code = vt_json_text_or(result, "receipt.code", "done");
 
     if (strcmp(code, "done") != 0) {
+        set_fate(send, VT_FATE_REFUSED);
         return without_effect(cli, result);
     }
     if (send->outcome != NULL) {
@@ -160,6 +168,18 @@ static int is_refused_for_good(const char *code)
     return strcmp(code, "replay") == 0 || strcmp(code, "expired") == 0 ||
            strcmp(code, "request_expired") == 0 ||
            strcmp(code, "request_conflict") == 0;
+}
+
+/* A node has turned it down at once, and not because it, or another with its
+ * nonce or request id, was there before. */
+static int is_turned_down(const struct vt_cli *cli, int was_received)
+{
+    return !was_received &&
+           vt_json_at(cli->details, "node.data.text") != NULL &&
+           strcmp(cli->code, "replay") != 0 &&
+           strcmp(cli->code, "pool_known") != 0 &&
+           strcmp(cli->code, "pool_underpriced") != 0 &&
+           strncmp(cli->code, "request_", strlen("request_")) != 0;
 }
 
 /* Scripts know these failures by their codes, so only the text says more. */
@@ -201,6 +221,9 @@ static int explain_failure(struct vt_cli *cli, const struct vt_cli_send *send,
         return explain_open_outcome(cli, send, id, "The answer was lost");
     }
     if (!is_undecided(cli, was_received)) {
+        if (is_turned_down(cli, was_received)) {
+            set_fate(send, VT_FATE_REFUSED);
+        }
         return was_received && !is_refused_for_good(cli->code)
                    ? explain_open_outcome(cli, send, id,
                                           "It took it, but then said")
@@ -254,6 +277,7 @@ static int submit(struct vt_cli *cli, const struct vt_cli_send *send,
     uint64_t timeout_ms = vt_cli_u64(cli, "timeout") / 1000000;
     struct vt_json_maker m;
 
+    set_fate(send, VT_FATE_OPEN);
     vt_cli_params(send->chain, &m);
     vt_json_put_hex(&m, "raw", raw);
     vt_json_put_text(&m, "wait", stage);

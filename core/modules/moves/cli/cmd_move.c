@@ -3,9 +3,11 @@
  * cmd_move.c - move send, move finish, move list: assets between two chains of
  * a node. Whoever wants one to arrive carries the proofs; the members vouch.
  */
+#include "base/bytes.h"
 #include "base/typed.h"
 #include "cli/commands.h"
 #include "cli/node.h"
+#include "cli/request_id.h"
 #include "cli/send.h"
 #include "cli/table.h"
 #include "cli/tx.h"
@@ -28,7 +30,8 @@ struct journey {
     /* For a route of several legs: */
     const char *start; /* the first chain, once this leg begins elsewhere */
     const struct vt_address *sender;
-    int is_midway, is_sent, has_arrived;
+    int is_midway, has_arrived;
+    enum vt_cli_fate fate; /* of this leg's transaction */
 };
 
 /* ---- asking -------------------------------------------------------------- */
@@ -220,9 +223,11 @@ static int fail_returned(struct vt_cli *cli, const struct journey *j)
         cli,
         vt_cli_fail(cli, VT_EXIT_FAILED, "returned",
                     "transfer %" PRIu64 " did not reach %.40s, and the amount "
-                    "was returned to the sender; send it again, perhaps with a "
-                    "longer --within",
-                    j->number, j->to),
+                                        "was returned to the sender on %.40s%s",
+                    j->number, j->to, j->from,
+                    j->start != NULL
+                        ? ""
+                        : "; send it again, perhaps with a longer --within"),
         &m);
 }
 
@@ -351,7 +356,8 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
     const struct vt_cli_send send = {.chain = leg->from,
                                      .kind = VT_TX_MOVE,
                                      .is_free = leg->is_free,
-                                     .is_step = 1};
+                                     .is_step = 1,
+                                     .fate = &j->fate};
 
     j->from = leg->from;
     j->to = leg->to;
@@ -369,7 +375,6 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
     if (vt_cli_flag(cli, "dry_run") || vt_cli_given(cli, "unsigned")) {
         return 0;
     }
-    j->is_sent = 1;
     return find_number(cli, j) != 0 ? cli->exit_code : finish(cli, j, 1);
 }
 
@@ -394,15 +399,53 @@ static int find_sender(struct vt_cli *cli, const struct vt_move_legs *legs,
                                   key);
 }
 
-/* Tells the user where the amount is after a route has failed. */
-static void explain_stop(struct vt_cli *cli, const struct journey *j)
+static void add_to_error(struct vt_cli *cli, const char *text)
 {
     const size_t len = strlen(cli->message);
 
-    (void)snprintf(cli->message + len, sizeof cli->message - len,
-                   ". The route leads through your own account on %s; send "
-                   "the amount on from there",
-                   j->start != NULL ? j->from : j->to);
+    (void)snprintf(cli->message + len, sizeof cli->message - len, ". %s", text);
+}
+
+static void advise_sending_on(struct vt_cli *cli, const char *where,
+                              const struct vt_move_leg *leg)
+{
+    char asset[2 * VT_HASH_LEN + 1];
+    char text[512];
+
+    vt_hex_encode(leg->asset.b, VT_HASH_LEN, asset);
+    (void)snprintf(text, sizeof text,
+                   "%s in your own account on %s; send it on with `vtchain "
+                   "move send %.90s %.60s --chain %s --to-chain %s --asset %s`",
+                   where, leg->from, vt_cli_arg(cli, 0), vt_cli_arg(cli, 1),
+                   leg->from, vt_cli_text(cli, "to_chain"), asset);
+    add_to_error(cli, text);
+}
+
+/* Tells the user where the amount is after a route has failed at this leg. To
+ * send it on would pay twice if a later leg can still run, and with a request
+ * id an earlier command may have sent one. */
+static void explain_stop(struct vt_cli *cli, const struct journey *j,
+                         const struct vt_move_leg *leg)
+{
+    const int is_repeatable = vt_cli_has_request_id(cli);
+    const int has_stayed = j->fate == VT_FATE_REFUSED ||
+                           strcmp(cli->code, "returned") == 0 ||
+                           (j->fate == VT_FATE_UNSENT && !is_repeatable);
+
+    if (has_stayed) {
+        if (j->start != NULL) {
+            advise_sending_on(cli, "The amount is now", leg);
+        }
+    } else if (is_repeatable) {
+        add_to_error(cli, "To continue the route, run the same command again "
+                          "with the same --request-id");
+    } else if (j->is_midway) {
+        advise_sending_on(cli, "Only if this transfer arrives, the amount is",
+                          leg + 1);
+    } else {
+        add_to_error(cli, "This last transfer of the route may still arrive, "
+                          "so do not send the amount again");
+    }
 }
 
 static int vt_cmd_move_send(struct vt_cli *cli)
@@ -437,11 +480,15 @@ static int vt_cmd_move_send(struct vt_cli *cli)
                              .sender = legs.count > 1 ? &sender : NULL,
                              .is_midway = i + 1 < legs.count};
         code = send_leg(cli, &legs.at[i], p, &j);
-    }
-    if (code != 0 &&
-        (j.start != NULL ||
-         (j.is_midway && j.is_sent && strcmp(cli->code, "returned") != 0))) {
-        explain_stop(cli, &j);
+        if (code != 0 && legs.at[i].is_free &&
+            strcmp(cli->code, "fee_too_low") == 0) {
+            add_to_error(cli,
+                         "It was sent without a fee, which needs the whole "
+                         "amount in the account and an unused free send");
+        }
+        if (code != 0 && legs.count > 1) {
+            explain_stop(cli, &j, &legs.at[i]);
+        }
     }
     return code;
 }

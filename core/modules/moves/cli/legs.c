@@ -7,6 +7,7 @@
 
 #include "cli/node.h"
 #include "cli/scoped.h"
+#include "cli/tx.h"
 #include "modules/moves/moves.h"
 #include "net/loop.h"
 
@@ -84,6 +85,25 @@ static int leave_subchain(struct vt_cli *cli, const struct chain *here,
     return 0;
 }
 
+/* An earlier route may have stopped on this chain, where the sender need not
+ * have gas. A node that cannot tell leaves the usual fee. */
+static int has_free_send(struct vt_cli *cli, const struct vt_move_leg *leg)
+{
+    SCOPED_JSON sends = NULL;
+    struct vt_address sender;
+
+    if (vt_cli_given(cli, "fee") ||
+        !vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender)) {
+        return 0;
+    }
+    if (vt_cli_look_up(cli, "moves.free_sends", &sends,
+                       AS_ADDRESS("account", &sender),
+                       AS_HASH("asset", &leg->asset)) != 0) {
+        vt_cli_forget_error(cli);
+    }
+    return vt_json_u64_or(sends, "count", 0) > 0;
+}
+
 int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
                      const struct vt_hash *asset, struct vt_move_legs *out)
 {
@@ -104,7 +124,8 @@ int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
         memcpy(leg->from, here.name, sizeof leg->from);
         memcpy(leg->to, end.name, sizeof leg->to);
         leg->asset = id;
-        leg->is_free = out->count > 1 && !is_subchain && here.has_routes;
+        leg->is_free = !is_subchain && here.has_routes &&
+                       (out->count > 1 || has_free_send(cli, leg));
         if (is_routed && is_subchain &&
             leave_subchain(cli, &here, &end, leg, &id) != 0) {
             return cli->exit_code;

@@ -15,7 +15,7 @@
 struct vt_move_leg {
     char from[VT_CHAIN_NAME_MAX + 1], to[VT_CHAIN_NAME_MAX + 1];
     struct vt_hash asset; /* its id on `from` */
-    int is_free;          /* the leg before it has earned it a free send */
+    int is_free;          /* an arrival has earned it a free send */
 };
 
 struct vt_move_legs {

@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/rng.h"
 #include "base/status.h"
+#include "chain/duties/duties.h"
 #include "ledger/module.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/origin.h"
@@ -371,6 +372,194 @@ START_TEST(an_arrival_earns_one_free_send_from_version_3)
 }
 END_TEST
 
+START_TEST(a_refund_restores_only_a_free_send)
+{
+    struct vt_hash id;
+
+    begin(3, "silver");
+    id = move(GOLD, MAIN, vt_asset_token, 9);
+    for (int i = 0; i < 3; i++) {
+        ck_assert_uint_eq(
+            send_with_fee(MAIN, SILVER, id, 1, i == 1 ? FEE_MIN : 0),
+            VT_TX_DONE);
+        now_ms += LIFETIME_MS;
+        ck_assert_uint_eq(relay(MAIN, SILVER, VT_MOVE_RETURN), VT_TX_DONE);
+    }
+    ck_assert_uint_eq(send_with_fee(MAIN, SILVER, id, 1, 0), VT_TX_DONE);
+    ck_assert_uint_eq(send_with_fee(MAIN, SILVER, id, 1, 0), VT_TX_FEE_TOO_LOW);
+}
+END_TEST
+
+/* ---- the validator's duty on silver -------------------------------------- */
+
+/* Its mempool has room for one attestation, as vt_say() has it. */
+static struct vt_tx_move pooled;
+static struct vt_duties duties;
+static struct vt_ctx ctx;
+
+uint32_t say(struct vt_intake *in, uint16_t kind, struct vt_view payload,
+             uint64_t valid_until) __asm__("__wrap_vt_say");
+uint32_t rehearse(const struct vt_intake *in, uint16_t kind,
+                  struct vt_view payload) __asm__("__wrap_vt_say_rehearse");
+
+uint32_t say(struct vt_intake *in, uint16_t kind, struct vt_view payload,
+             uint64_t valid_until)
+{
+    (void)in, (void)kind, (void)valid_until;
+    if (pooled.act == 0) {
+        ck_assert_int_eq(vt_tx_move_decode(payload, &pooled), VT_OK);
+    }
+    return VT_TX_DONE;
+}
+
+uint32_t rehearse(const struct vt_intake *in, uint16_t kind,
+                  struct vt_view payload)
+{
+    static const uint64_t weight = 1;
+    const struct vt_electorate now = {.members = people,
+                                      .weights = &weight,
+                                      .count = 1,
+                                      .scheme = VT_SCHEME_SCHNORR};
+    const struct vt_tx tx = {.chain_id = chains[SILVER].id,
+                             .sender = people[VALIDATOR],
+                             .kind = kind,
+                             .payload = payload};
+
+    (void)in;
+    return vt_ledger_waives_fee(chains[SILVER].rules, &now,
+                                chains[SILVER].state, &tx);
+}
+
+static void leave(struct vt_chain *chain)
+{
+    (void)chain;
+}
+
+static void start_duty(void)
+{
+    static const struct vt_hooks hooks = {.leave = leave};
+    static const struct vt_signer signer;
+
+    ctx = (struct vt_ctx){.hooks = &hooks,
+                          .args.signer = &signer,
+                          .tip.state = chains[SILVER].state,
+                          .is_running = 1};
+    duties = (struct vt_duties){.ctx = &ctx};
+    pooled.act = 0;
+}
+
+/* Returns the height that this block of silver attests, or 0. */
+static uint64_t next_attestation(void)
+{
+    const struct vt_tx_move p = pooled;
+
+    if (p.act == 0) {
+        return 0;
+    }
+    ck_assert_uint_eq(submit(SILVER, VALIDATOR, 0, VT_TX_MOVE, &p), VT_TX_DONE);
+    pooled.act = 0;
+    ctx.tip.state = chains[SILVER].state;
+    vt_moves_follow(&duties);
+    return p.height;
+}
+
+/* What the node brings over after a block of the main chain. */
+static void bring_block(uint64_t move_count, uint64_t sample)
+{
+    struct vt_told_fact parent = {.value = chains[MAIN].id};
+    struct vt_buf facts = VT_BUF_INIT(VT_FACTS_BYTES_MAX);
+    struct vt_buf state = VT_BUF_INIT(VT_TX_MAX);
+
+    vt_facts_of_transfers(chains[MAIN].state, &chains[SILVER].id, move_count,
+                          sample, &facts);
+    vt_fact_key(VT_FACT_PARENT, NULL, &parent.key);
+    vt_facts_add(&facts, &parent);
+    vt_moves_learn(&duties, vt_buf_view(&facts));
+    (void)vt_tx_move_encode(
+        &(struct vt_tx_move){.act = VT_MOVE_VOUCH,
+                             .chain = chains[MAIN].id,
+                             .height = ++chains[MAIN].height,
+                             .time_ms = now_ms},
+        &state);
+    vt_moves_vouch(&duties, vt_buf_view(&state));
+    vt_buf_fini(&facts);
+    vt_buf_fini(&state);
+}
+
+static void pass_on_fresh_assets(size_t first, size_t count,
+                                 struct vt_hash *ids)
+{
+    for (size_t i = first; i < first + count; i++) {
+        const char symbol[] = {'X', (char)('A' + i / 26), (char)('A' + i % 26),
+                               '\0'};
+
+        ids[i] = move(GOLD, MAIN, issue(GOLD, symbol, "Fresh"), 1);
+        ck_assert_uint_eq(send_with_fee(MAIN, SILVER, ids[i], 1, 0),
+                          VT_TX_DONE);
+    }
+}
+
+static size_t known_issuers(const struct vt_hash *ids, size_t count)
+{
+    struct vt_hash issuer;
+    size_t known = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        known += vt_fact_get(chains[SILVER].state, VT_FACT_ISSUER, &ids[i],
+                             &issuer) &&
+                 vt_hash_eq(&issuer, &chains[GOLD].id);
+    }
+    return known;
+}
+
+START_TEST(facts_wait_for_states_except_for_the_parent)
+{
+    enum { BLOCKS = 12, PER_BLOCK = 6, COUNT = BLOCKS * PER_BLOCK };
+    struct vt_hash ids[COUNT];
+    struct vt_hash parent;
+    size_t facts = 0;
+
+    begin(3, "silver");
+    start_duty();
+    for (size_t i = 0; i < BLOCKS; i++) {
+        pass_on_fresh_assets(i * PER_BLOCK, PER_BLOCK, ids);
+        bring_block(PER_BLOCK, 0);
+        /* The fact that was in the mempool already goes first. */
+        ck_assert_uint_eq(next_attestation(), VT_FACT_HEIGHT);
+        ck_assert(
+            vt_fact_get(chains[SILVER].state, VT_FACT_PARENT, NULL, &parent));
+        ck_assert_uint_eq(next_attestation(), chains[MAIN].height);
+    }
+    while (next_attestation() != 0) {
+        facts++;
+    }
+    /* Each was attested once, as were the parent and the name of gold. */
+    ck_assert_uint_eq(BLOCKS + facts, COUNT + 2);
+    ck_assert_uint_eq(known_issuers(ids, COUNT), COUNT);
+    vt_moves_fini(&duties);
+}
+END_TEST
+
+START_TEST(facts_that_a_restart_has_lost_are_told_again)
+{
+    enum { COUNT = 3 * VT_FACTS_REVIEWED };
+    struct vt_hash ids[COUNT];
+
+    begin(3, "silver");
+    pass_on_fresh_assets(0, COUNT, ids);
+    start_duty();
+    for (size_t i = 0; i < 2; i++) {
+        bring_block(0, 7 + i * VT_FACTS_REVIEWED);
+        while (next_attestation() != 0) {
+            ck_assert_uint_lt(chains[SILVER].height, 2 * (uint64_t)COUNT);
+        }
+        ck_assert_uint_eq(known_issuers(ids, COUNT),
+                          (i + 2) * VT_FACTS_REVIEWED);
+    }
+    vt_moves_fini(&duties);
+}
+END_TEST
+
 /* ---- labels -------------------------------------------------------------- */
 
 START_TEST(labels_name_the_issuing_chain)
@@ -490,6 +679,9 @@ int main(void)
     tcase_add_test(tcase, what_came_the_long_way_under_version_2_goes_home);
     tcase_add_loop_test(tcase, an_arrival_earns_one_free_send_from_version_3, 2,
                         4);
+    tcase_add_test(tcase, a_refund_restores_only_a_free_send);
+    tcase_add_test(tcase, facts_wait_for_states_except_for_the_parent);
+    tcase_add_test(tcase, facts_that_a_restart_has_lost_are_told_again);
     tcase_add_loop_test(tcase, labels_name_the_issuing_chain, 2, 4);
     tcase_add_test(tcase, a_subchain_cannot_take_the_name_of_its_parent);
     tcase_add_test(tcase, a_move_home_is_held_under_the_local_id);

@@ -30,6 +30,7 @@ static const char *const symbols[VT_LSIM_CHAINS_MAX][2] = {
 
 enum note_kind {
     NOTE_ATTESTATION,
+    NOTE_FACTS,
     NOTE_SUCCESSIONS,
     NOTE_DEMAND,
     NOTE_ANCHOR_UP,
@@ -143,30 +144,22 @@ static void notice_starts(struct lsim_chain *c)
     }
 }
 
-struct fact_target {
-    struct lsim_chain *chain;
-    uint32_t slot;
-};
-
-static void note_fact(const void *ctx, const struct vt_buf *payload)
-{
-    const struct fact_target *to = ctx;
-    struct note note = {.chain = to->chain->index, .slot = to->slot};
-
-    note.len = payload->len;
-    (void)vt_buf_put(&to->chain->world->notes, &note, sizeof note);
-    (void)vt_buf_put(&to->chain->world->notes, payload->data, payload->len);
-}
-
 static void tell_facts(struct lsim_chain *to, const struct sim_node *node,
                        const struct vt_block *block)
 {
-    const struct fact_target target = {to, node->index};
-    const struct vt_fact_listener listener = {
-        &to->shown.id, to->index > 0 ? &to->world->chains[0].shown.id : NULL,
-        note_fact, &target};
+    struct note note = {
+        .kind = NOTE_FACTS, .chain = to->index, .slot = node->index};
+    struct vt_buf facts = VT_BUF_INIT(VT_FACTS_BYTES_MAX);
 
-    vt_tell_facts(node->chain, block, &listener);
+    if (to->index == 0) {
+        return;
+    }
+    vt_tell_facts(node->chain, block, &to->shown.id,
+                  &to->world->chains[0].shown.id, &facts);
+    note.len = facts.len;
+    (void)vt_buf_put(&to->world->notes, &note, sizeof note);
+    (void)vt_buf_put(&to->world->notes, facts.data, facts.len);
+    vt_buf_fini(&facts);
 }
 
 static void pass_anchors_down(struct lsim_chain *to,
@@ -256,6 +249,9 @@ static void deliver(struct lsim_world *w, const struct note *note,
     switch (note->kind) {
     case NOTE_ATTESTATION:
         vt_chain_vouch(node->chain, payload);
+        break;
+    case NOTE_FACTS:
+        vt_chain_post_facts(node->chain, payload);
         break;
     case NOTE_SUCCESSIONS:
         vt_chain_post_successions(node->chain, payload);
