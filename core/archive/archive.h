@@ -64,9 +64,10 @@ vt_status vt_archive_state(struct vt_archive *archive, uint64_t height,
                            struct vt_err *err);
 
 /* The same for a chain that is open but does not run, on any one thread. Its
- * archive was never started, or is NULL if the log has all blocks. */
+ * archive was never started, or is NULL if the log has all blocks. The log may
+ * be empty. The state must have this root, so no later block is needed. */
 vt_status vt_archive_rebuild(struct vt_chain *chain, struct vt_archive *archive,
-                             uint64_t height, struct vt_state **out,
-                             struct vt_err *err);
+                             uint64_t height, const struct vt_hash *root,
+                             struct vt_state **out, struct vt_err *err);
 
 #endif

@@ -20,6 +20,8 @@
 #define POLL_NS UINT64_C(200000000)
 #define RETRY_MIN_NS UINT64_C(500000000)
 #define RETRY_MAX_NS (32 * RETRY_MIN_NS)
+/* It limits the segments that attestations cause. */
+#define ATTESTED_WAIT_NS UINT64_C(1000000000)
 #define TIP_SLACK 16u /* blocks by which an archiver lags anyway */
 
 struct archiver {
@@ -180,13 +182,23 @@ static void skip_missing(struct archiver *w)
     w->next = first;
 }
 
+/* An exit needs the attested state, which that of the block below may equal. */
+static int has_attested_block(const struct archiver *w)
+{
+    const uint64_t height = vt_stored_attested_height(w->chain);
+
+    return w->draft.first <= height && height <= w->draft.last + 1;
+}
+
 static int is_draft_due(const struct archiver *w)
 {
     const struct vt_archive_config *config = w->archive->config;
+    const uint64_t age_ns = vt_clock_mono_ns() - w->draft_began_ns;
 
     return w->draft.first != 0 &&
            (w->is_draft_closed || w->draft.bytes >= config->segment_bytes ||
-            vt_clock_mono_ns() - w->draft_began_ns >= config->interval_ns);
+            age_ns >= config->interval_ns ||
+            (age_ns >= ATTESTED_WAIT_NS && has_attested_block(w)));
 }
 
 static void hold_unarchived(const struct archiver *w)

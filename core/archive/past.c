@@ -86,10 +86,25 @@ static vt_status begin(struct vt_archive *archive, struct vt_cursor *cursor,
     return status == VT_OK ? prove(archive, cursor, past, err) : status;
 }
 
+static vt_status find_id(void *archive, uint64_t height, struct vt_hash *out,
+                         struct vt_err *err)
+{
+    struct vt_block *block = NULL;
+    const vt_status status =
+        vt_archive_block(archive, height, &block, NULL, err);
+
+    if (status == VT_OK) {
+        *out = block->id;
+    }
+    vt_block_unref(block);
+    return status;
+}
+
 /* Executes the block above the state, and adds its work. */
-static vt_status step(struct vt_chain *chain, struct vt_past *past,
+static vt_status step(struct vt_archive *archive, struct vt_past *past,
                       uint64_t *work, struct vt_err *err)
 {
+    struct vt_chain *chain = archive->args.chain;
     const struct vt_block *block = past->above;
     const struct vt_receipt *receipts = NULL;
     struct vt_state *next = NULL;
@@ -97,8 +112,15 @@ static vt_status step(struct vt_chain *chain, struct vt_past *past,
     struct vt_hash receipts_root;
     size_t count = 0;
     vt_status status =
-        vt_stored_execute(chain, block, past->state, past->time_ms, &exec);
+        archive->is_offline
+            ? vt_stored_learn_epochs(chain, past->state, block->header.epoch,
+                                     find_id, archive, err)
+            : VT_OK;
 
+    if (status != VT_OK) {
+        return status;
+    }
+    status = vt_stored_execute(chain, block, past->state, past->time_ms, &exec);
     if (status == VT_OK) {
         status = vt_exec_finish(exec, &next, &receipts, &count, &receipts_root);
     }
@@ -141,7 +163,7 @@ static vt_status replay(struct vt_archive *archive, struct vt_cursor *cursor,
                               "height %" PRIu64 ", is too far away",
                               snapshot->height);
         }
-        status = step(archive->args.chain, past, &work, err);
+        status = step(archive, past, &work, err);
         if (status == VT_OK) {
             status = prove(archive, cursor, past, err);
         }
@@ -171,9 +193,42 @@ vt_status vt_past_reach(struct vt_archive *archive, struct vt_past *past,
     return status;
 }
 
+/* The known root takes the place of the header above, which may be missing. If
+ * the block itself is missing too, it may have been empty and changed nothing.
+ */
+static vt_status reach_root(struct vt_archive *archive, struct vt_past *past,
+                            uint64_t height, const struct vt_hash *root,
+                            struct vt_err *err)
+{
+    uint64_t last = height + 1;
+    uint64_t work = 0;
+    struct vt_hash found;
+    vt_status status = find_id(archive, last, &found, err);
+
+    while (status == VT_E_NOTFOUND && last >= height && last > 1) {
+        status = find_id(archive, --last, &found, err);
+    }
+    if (status == VT_OK) {
+        status = vt_past_reach(archive, past, last - 1, err);
+    }
+    if (status == VT_OK && last <= height) {
+        status = step(archive, past, &work, err);
+    }
+    if (status != VT_OK) {
+        return status;
+    }
+    vt_state_root(past->state, &found);
+    return vt_hash_eq(&found, root)
+               ? VT_OK
+               : vt_err_set(err, last < height ? VT_E_NOTFOUND : VT_E_CORRUPT,
+                            "the state after block %" PRIu64
+                            " is not the attested one",
+                            past->height);
+}
+
 vt_status vt_archive_rebuild(struct vt_chain *chain, struct vt_archive *archive,
-                             uint64_t height, struct vt_state **out,
-                             struct vt_err *err)
+                             uint64_t height, const struct vt_hash *root,
+                             struct vt_state **out, struct vt_err *err)
 {
     static const struct vt_archive_config no_config;
     struct vt_archive log_only = {.args.chain = chain, .config = &no_config};
@@ -189,7 +244,7 @@ vt_status vt_archive_rebuild(struct vt_chain *chain, struct vt_archive *archive,
         vt_catalog_publish(&archive->catalog, &contents);
     }
     if (status == VT_OK) {
-        status = vt_past_reach(source, &past, height, err);
+        status = reach_root(source, &past, height, root, err);
     }
     *out = status == VT_OK ? vt_state_ref(past.state) : NULL;
     vt_past_fini(&past);

@@ -60,6 +60,7 @@ struct vt_ctx {
     int64_t timer_ms;  /* when the ledger's next timer is due; 0: none waits */
     int is_timer_due;  /* it needs a block, even an empty one */
     int64_t closes_ms; /* from then on it admits no transaction; 0: never */
+    _Atomic uint64_t attested_height; /* on its parent; any thread reads it */
     char halted_why[256];
     vt_status halted_status;
 };
@@ -102,6 +103,14 @@ static inline uint64_t vt_ctx_now(const struct vt_ctx *ctx)
 static inline int vt_ctx_is_open(const struct vt_ctx *ctx)
 {
     return ctx->is_running && !ctx->is_stopping && !ctx->is_halted;
+}
+
+/* Whether the block above one of this time may lie above the exit root. It then
+ * takes no transactions, because the parent would undo them. */
+static inline int vt_ctx_is_past_exit(const struct vt_ctx *ctx,
+                                      int64_t parent_time_ms)
+{
+    return ctx->closes_ms != 0 && parent_time_ms >= ctx->closes_ms;
 }
 
 /* Is there an engine to work with? */

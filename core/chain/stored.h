@@ -34,5 +34,18 @@ vt_status vt_stored_execute(struct vt_chain *chain,
                             const struct vt_block *block,
                             struct vt_state *parent, int64_t parent_time_ms,
                             struct vt_exec **out);
+/* The highest block that this subchain's parent has accepted, or 0. */
+uint64_t vt_stored_attested_height(const struct vt_chain *chain);
+
+/* Gives the id of the final block at a height. */
+typedef vt_status vt_stored_id_fn(void *ctx, uint64_t height,
+                                  struct vt_hash *out, struct vt_err *err);
+/* Teaches a chain whose log is behind the epochs up to this one, from a state
+ * that has them. The chain must never be started afterwards. Returns VT_OK, or
+ * a failure that err explains. Thread: the only one that uses the chain. */
+vt_status vt_stored_learn_epochs(struct vt_chain *chain,
+                                 const struct vt_state *state, uint64_t epoch,
+                                 vt_stored_id_fn *find_id, void *ctx,
+                                 struct vt_err *err);
 
 #endif

@@ -199,8 +199,9 @@ expect 0 vtchain ca issue node1 --plain-key --out nodes
 vtchain help --json | jq -r '.commands[] | select(.needs_node) | .example' |
     without_modules >examples
 # (a chain has one switch at a time, and that is the example of `chain switch`;
-# governance.sh, recovery.sh, compound.sh, statement.sh, tests/contracts and the
-# tests of settlement run the commands that need a real chain)
+# governance.sh, recovery.sh, compound.sh, statement.sh, net_moves.sh,
+# tests/contracts and the tests of settlement run the commands that need a real
+# chain)
 sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     /-validator /s/$/ --dry-run/
     /tx compound /d
@@ -210,8 +211,9 @@ sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     /\(asset\|contract\) list/d
     /^vtchain settlement /{/ \(list\|proof\)/!d}
     /^vtchain \(file\|data-node\) /d
-    /chain \(params\|upgrade\|set\|recover\) /d
+    /chain \(params\|upgrade\|set\|recover\|appoint\) /d
     /contract \(upload\|verify\|prove\|pause\|resume\|retire\) /d
+    /contract \(retry\|cancel\)-timer /d
     /move send/s/$/ --dry-run/
     s/stake vote [^ ]*/stake vote none/
     s/[0-9a-f]\{64\}/'"$id/" examples

@@ -127,6 +127,7 @@ static void follow_duties(struct vt_chain *chain)
 static void on_published(struct vt_chain *chain)
 {
     find_timer(chain);
+    vt_intake_drop_if_closed(&chain->intake);
     vt_unpayable_sweep(&chain->intake);
     follow_duties(chain);
     vt_anchors_follow(&chain->duties);
@@ -501,6 +502,7 @@ void vt_attest_on_demand(struct vt_chain *chain,
 {
     if (vt_ctx_is_open(&chain->ctx)) {
         vt_checkpoints_demand(&chain->duties, demand);
+        vt_intake_drop_if_closed(&chain->intake);
         find_timer(chain);
         vt_ctx_leave(&chain->ctx);
     }

@@ -4,8 +4,10 @@
  */
 #include "chain/stored.h"
 
+#include "base/status.h"
 #include "chain/driver/driver.h"
 #include "ledger/speculate.h"
+#include "modules/governance/governance.h"
 
 vt_status vt_stored_block(const struct vt_chain *chain, uint64_t height,
                           struct vt_block **out, struct vt_buf *seal,
@@ -81,6 +83,40 @@ vt_status vt_stored_execute(struct vt_chain *chain,
         uint32_t code;
 
         status = vt_exec_tx(*out, &block->txs[i], &code);
+    }
+    return status;
+}
+
+uint64_t vt_stored_attested_height(const struct vt_chain *chain)
+{
+    return chain->ctx.attested_height;
+}
+
+vt_status vt_stored_learn_epochs(struct vt_chain *chain,
+                                 const struct vt_state *state, uint64_t epoch,
+                                 vt_stored_id_fn *find_id, void *ctx,
+                                 struct vt_err *err)
+{
+    struct vt_epochs *epochs = &chain->epochs;
+    vt_status status = VT_OK;
+
+    while (status == VT_OK && epochs->count <= epoch) {
+        struct vt_epoch *next = NULL;
+        struct vt_epoch_entry entry;
+        struct vt_hash parent;
+
+        if (vt_epoch_entry_get(state, epochs->count, &entry) != VT_OK) {
+            return vt_err_set(err, VT_E_CORRUPT, "the state lacks epoch %zu",
+                              epochs->count);
+        }
+        status = find_id(ctx, entry.start_height - 1, &parent, err);
+        if (status == VT_OK) {
+            status = vt_epoch_next(&epochs->ground, epochs->current, &entry,
+                                   &parent, &next, err);
+        }
+        if (status == VT_OK) {
+            status = vt_epochs_push(epochs, next, err);
+        }
     }
     return status;
 }

@@ -111,9 +111,15 @@ void vt_checkpoints_note(struct vt_duties *duties, const struct vt_block *block)
 int64_t vt_checkpoints_plan(struct vt_duties *duties, int64_t ledger_timer_ms)
 {
     struct vt_checkpoints *c = &duties->checkpoints;
-    const int64_t due_ms = next_time(duties, duties->ctx->tip.time_ms);
+    const struct vt_tip *tip = &duties->ctx->tip;
+    /* An archive takes a block only once the next header proves its receipts.
+     */
+    const int64_t due_ms =
+        tip->height > 0 && tip->height == c->demand.attested_height
+            ? tip->time_ms + 1
+            : next_time(duties, tip->time_ms);
 
-    c->previous_ms = duties->ctx->tip.time_ms;
+    c->previous_ms = tip->time_ms;
     c->ledger_timer_ms = ledger_timer_ms;
     return due_ms != 0 && (ledger_timer_ms == 0 || due_ms < ledger_timer_ms)
                ? due_ms
@@ -155,6 +161,7 @@ void vt_checkpoints_demand(struct vt_duties *duties,
     }
     c->demand = *demand;
     duties->ctx->closes_ms = demand->closes_ms;
+    duties->ctx->attested_height = demand->attested_height;
     keep_attested(duties);
 }
 

@@ -94,6 +94,8 @@ int vt_unpayable_drop(struct vt_intake *in, const struct vt_pooled *p);
 /* Whether the next sweep would drop the transaction with this nonce. */
 int vt_unpayable_holds(const struct vt_intake *in,
                        const struct vt_address *sender, uint64_t nonce);
+/* Drops everything once no block takes transactions any more. */
+void vt_intake_drop_if_closed(struct vt_intake *in);
 /* Checks the next part of the mempool. */
 void vt_unpayable_sweep(struct vt_intake *in);
 

@@ -225,8 +225,9 @@ struct vt_exec_block vt_intake_next_block(const struct vt_intake *in)
  */
 static int is_closed(const struct vt_ctx *ctx)
 {
-    return ctx->closes_ms != 0 &&
-           ctx->args.world->ops->wall_ms(ctx->args.world) >= ctx->closes_ms;
+    return vt_ctx_is_past_exit(ctx, ctx->tip.time_ms) ||
+           vt_ctx_is_past_exit(ctx,
+                               ctx->args.world->ops->wall_ms(ctx->args.world));
 }
 
 static uint32_t admit(const struct vt_intake *in, const struct vt_tx *tx)
@@ -320,6 +321,9 @@ static uint32_t add(struct vt_intake *in, const struct vt_tx *tx,
 
 void vt_submit_readd(struct vt_intake *in, const struct vt_block *block)
 {
+    if (vt_ctx_is_past_exit(in->ctx, in->ctx->tip.time_ms)) {
+        return;
+    }
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
         struct vt_pooled *p;
 

@@ -10,6 +10,7 @@
 #include "chain/mempool/intake.h"
 
 #include "modules/bank/bank.h"
+#include "modules/moves/schema.h"
 
 /* The limits of one sweep. The next one continues where it stopped. */
 #define VISITS_MAX 1024u
@@ -32,18 +33,24 @@ static uint32_t check(const struct vt_intake *in, const struct vt_pooled *p)
     return code == VT_TX_NODE_FAILURE ? VT_TX_DONE : code;
 }
 
+static void tell_dropped(const struct vt_intake *in, const struct vt_pooled *p,
+                         uint32_t code)
+{
+    struct vt_chain_event event = {
+        .type = VT_CHAIN_DROPPED, .tx = &p->tx, .code = code};
+
+    vt_ctx_publish(in->ctx, &event);
+    vt_ctx_dirty(in->ctx);
+}
+
 void vt_intake_drop(struct vt_intake *in, const struct vt_hash *id,
                     uint32_t code)
 {
     const struct vt_pooled *p = vt_mempool_get(in->pool, id);
 
     if (p != NULL) {
-        struct vt_chain_event event = {
-            .type = VT_CHAIN_DROPPED, .tx = &p->tx, .code = code};
-
-        vt_ctx_publish(in->ctx, &event);
+        tell_dropped(in, p, code);
         vt_mempool_remove(in->pool, id);
-        vt_ctx_dirty(in->ctx);
     }
 }
 
@@ -71,6 +78,19 @@ int vt_unpayable_holds(const struct vt_intake *in,
 
     return p != NULL && is_suspect(p, vt_ctx_now(in->ctx)) &&
            check(in, p) != VT_TX_DONE;
+}
+
+static int tell_closed(const void *in, const struct vt_pooled *p)
+{
+    tell_dropped(in, p, VT_TX_CHAIN_CLOSING);
+    return 1;
+}
+
+void vt_intake_drop_if_closed(struct vt_intake *in)
+{
+    if (vt_ctx_is_past_exit(in->ctx, in->ctx->tip.time_ms)) {
+        vt_mempool_remove_if(in->pool, tell_closed, in);
+    }
 }
 
 void vt_unpayable_sweep(struct vt_intake *in)

@@ -16,6 +16,7 @@
 #include "ledger/missing.h"
 #include "ledger/speculate.h"
 #include "modules/contracts/contracts.h"
+#include "modules/moves/schema.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -34,6 +35,7 @@ struct build {
     struct vt_hash parent_id;
     int allow_empty, is_tail;
     int asked_empty;         /* allow_empty as the plugin gave it */
+    int is_past_exit;        /* it leaves out all that was chosen */
     int is_join;             /* of batches */
     int64_t time_ms;         /* of a join */
     uint32_t proposer;       /* of a join */
@@ -99,6 +101,12 @@ static vt_status execute(struct build *b)
     vt_status status = vt_epochs_exec(b->pipe->epochs, &b->header, b->parent,
                                       b->parent_time_ms, &b->exec);
 
+    if (b->is_past_exit) {
+        for (size_t i = 0; i < b->chosen_count; i++) {
+            b->codes[i] = VT_TX_CHAIN_CLOSING;
+        }
+        return status;
+    }
     vt_exec_expect(b->exec, b->pipe->ctx->args.world->speculator, b->chosen,
                    b->chosen_count);
     for (size_t i = 0; i < b->chosen_count && status == VT_OK; i++) {
@@ -395,6 +403,7 @@ static void start(struct build *b, const struct vt_parent *parent)
     }
     b->parent = vt_state_ref(parent->state);
     b->parent_time_ms = parent->time_ms;
+    b->is_past_exit = vt_ctx_is_past_exit(b->pipe->ctx, parent->time_ms);
     b->job.is_short = vt_txs_are_short(b->chosen, b->chosen_count);
     vt_list_remove(&b->list);
     vt_list_append(&b->pipe->running_builds, &b->list);

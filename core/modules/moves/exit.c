@@ -10,14 +10,10 @@
 
 #include "base/bytes.h"
 #include "ledger/timer.h"
-#include "modules/bank/bank.h"
 #include "modules/moves/exit_rules.h"
 #include "modules/subchains/subchains.h"
 
 #define NS_PER_MS 1000000u
-/* The transfers in each direction that are read to see that no funds are left.
- */
-#define MOVES_READ_MAX 1000u
 /* A deadline that passes this late shows that this chain stood still. */
 #define OUTAGE_MS 60000u
 
@@ -91,53 +87,6 @@ int vt_exit_is_closed(struct vt_exec *x, const struct vt_hash *chain,
            vt_exit_root_load(x->store, chain, out);
 }
 
-static int came_from(struct vt_ledger_store *store, const struct vt_hash *chain,
-                     const struct vt_hash *id)
-{
-    struct vt_asset_origin origin;
-
-    return vt_asset_origin_load(store, id, &origin) &&
-           vt_hash_eq(&origin.chain, chain);
-}
-
-int vt_exit_has_issued(struct vt_ledger_store *store,
-                       const struct vt_hash *chain, const struct vt_hash *id,
-                       struct vt_asset *out)
-{
-    return came_from(store, chain, id) && vt_asset_load(store, id, out) &&
-           !vt_amount_is_zero(out->supply);
-}
-
-/* The state has no list of an account's assets, so this reads the transfers.
- * Where there may be more than it reads, it assumes that funds are left. */
-static int has_funds(struct vt_exec *x, const struct vt_hash *chain)
-{
-    struct vt_moved_arrived arrived;
-    struct vt_address escrow;
-    struct vt_asset asset;
-    struct vt_moved moved;
-    uint64_t sends;
-    int is_found;
-
-    vt_moved_escrow(chain, &escrow);
-    vt_moved_count_load(x->store, chain, 0, &sends);
-    is_found = sends > MOVES_READ_MAX;
-    for (uint64_t i = 0; i < sends && !is_found; i++) {
-        vt_moved_load(x->store, chain, i, &moved);
-        is_found =
-            (moved.flags & VT_MOVED_HOME) == 0 &&
-            !vt_amount_is_zero(vt_bank_balance(x, &escrow, &moved.asset));
-    }
-    /* Refunded transfers leave gaps among those that arrived. */
-    for (uint64_t i = 0; i < 2 * MOVES_READ_MAX && !is_found; i++) {
-        is_found =
-            vt_moved_arrived_load(x->store, chain, i, &arrived) &&
-            (i >= MOVES_READ_MAX ||
-             vt_exit_has_issued(x->store, chain, &arrived.asset, &asset));
-    }
-    return is_found;
-}
-
 void vt_exit_demand_of(const struct vt_rules *rules,
                        const struct vt_state *state,
                        const struct vt_hash *chain, struct vt_exit_demand *out)
@@ -159,7 +108,9 @@ void vt_exit_demand_of(const struct vt_rules *rules,
         out->is_closed = status.phase == VT_EXIT_CLOSED;
         out->attested_height = root.height;
         out->due_ms = is_waiting(&status) ? (int64_t)status.due_ms : 0;
-        out->closes_ms = is_ending(&status) ? (int64_t)status.due_ms : 0;
+        out->closes_ms = is_ending(&status) && !status.keeps_running
+                             ? (int64_t)status.due_ms
+                             : 0;
     }
     vt_store_fini(&store);
 }
@@ -202,14 +153,26 @@ static void wind_down(struct vt_exec *x, const struct vt_hash *chain)
     await_state(x, chain, VT_EXIT_CLOSING, span_ms, span_ms);
 }
 
-/* Nodes keep the subchain for a while, so that holders can fetch proofs. */
+/* Nodes keep the subchain for a while, so that holders can fetch proofs. One
+ * that never attested may be unable to, so a mere request does not stop it. */
 static void fix_root(struct vt_exec *x, const struct vt_hash *chain)
 {
+    const struct vt_exit_status before = status_of(x, chain);
+    const uint64_t now_ms = (uint64_t)x->block.time_ms;
+    struct vt_exit_status status = {.phase = VT_EXIT_CLOSED};
     struct vt_exit_root root;
 
     vt_exit_find_root(x->store, chain, &root);
     vt_exit_root_save(x->store, chain, &root);
-    await_state(x, chain, VT_EXIT_CLOSED, 0, x->rules->exits.challenge_ms);
+    if (before.phase == VT_EXIT_CHALLENGED && root.height == 0) {
+        status.keeps_running = 1;
+        vt_exit_status_save(x->store, chain, &status);
+        return;
+    }
+    /* A later time would let blocks above the root take transactions again. */
+    status.due_ms = before.phase == VT_EXIT_CLOSING ? before.due_ms : now_ms;
+    status.until_ms = now_ms + (uint64_t)x->rules->exits.challenge_ms;
+    begin_phase(x, chain, &status);
 }
 
 static void mark_empty(struct vt_exec *x, const struct vt_hash *chain)
@@ -250,13 +213,16 @@ void vt_exit_note_attestation(struct vt_exec *x, const struct vt_hash *chain,
 
 int vt_exit_refuses_move(struct vt_exec *x, const struct vt_tx_move *p)
 {
-    const enum vt_exit_phase phase = status_of(x, &p->chain).phase;
+    const struct vt_exit_status status = status_of(x, &p->chain);
 
-    if (phase == VT_EXIT_CLOSED) {
-        return p->act != VT_MOVE_CLAIM && p->act != VT_MOVE_RETURN;
+    /* A subchain that runs on needs this chain's state to refund its senders.
+     */
+    if (status.phase == VT_EXIT_CLOSED) {
+        return p->act != VT_MOVE_CLAIM && p->act != VT_MOVE_RETURN &&
+               !(p->act == VT_MOVE_SHOW && status.keeps_running);
     }
-    return phase == VT_EXIT_CLOSING && p->act == VT_MOVE_SEND &&
-           !came_from(x->store, &p->chain, &p->asset);
+    return status.phase == VT_EXIT_CLOSING && p->act == VT_MOVE_SEND &&
+           !vt_exit_came_from(x->store, &p->chain, &p->asset);
 }
 
 uint32_t vt_moves_defer_archive(struct vt_exec *x, const struct vt_hash *chain,
@@ -264,13 +230,13 @@ uint32_t vt_moves_defer_archive(struct vt_exec *x, const struct vt_hash *chain,
 {
     const struct vt_exit_status status = status_of(x, chain);
 
-    if (!has_exits(x->rules)) {
+    if (!has_exits(x->rules) || status.keeps_running) {
         return VT_TX_DONE;
     }
     if (is_ending(&status)) {
         return VT_TX_CHAIN_CLOSING;
     }
-    if (has_funds(x, chain)) {
+    if (vt_exit_has_funds(x, chain)) {
         wind_down(x, chain);
         *is_deferred = 1;
     } else {
@@ -285,7 +251,7 @@ static void reopen(struct vt_exec *x, const struct vt_hash *chain)
 {
     const struct exit_rules *rules = &x->rules->exits;
 
-    if (has_funds(x, chain)) {
+    if (vt_exit_has_funds(x, chain)) {
         vt_subchain_set_archived(x, chain, 0);
         await_state(x, chain, VT_EXIT_CLOSING, 0, rules->challenge_ms);
     } else {
@@ -398,15 +364,23 @@ static uint32_t check_phase(struct vt_exec *x, const struct vt_tx_exit *p,
         return VT_TX_CHAIN_ARCHIVED;
     }
     if (p->act == VT_EXIT_EXPIRE) {
-        return status.phase == 0 || (uint64_t)x->block.time_ms < status.until_ms
+        return status.phase == 0 || status.keeps_running ||
+                       (uint64_t)x->block.time_ms < status.until_ms
                    ? VT_TX_EXIT_EARLY
                    : VT_TX_DONE;
+    }
+    if (p->act == VT_EXIT_CLOSE &&
+        (status.keeps_running || !is_ending(&status))) {
+        return VT_TX_DONE;
     }
     if (is_ending(&status)) {
         return VT_TX_CHAIN_CLOSING;
     }
-    if (p->act == VT_EXIT_CLOSE) {
-        return VT_TX_DONE;
+    if (p->act != VT_EXIT_REQUEST) {
+        return status.phase == VT_EXIT_CHALLENGED &&
+                       status.until_ms == p->until_ms
+                   ? VT_TX_DONE
+                   : VT_TX_EXIT_NO_REQUEST;
     }
     vt_moved_count_load(x->store, &p->chain, 0, &sends);
     return status.phase == VT_EXIT_CHALLENGED ? VT_TX_EXIT_REQUESTED
@@ -416,7 +390,8 @@ static uint32_t check_phase(struct vt_exec *x, const struct vt_tx_exit *p,
 
 static int needs_governors(const struct vt_tx_exit *p)
 {
-    return p->act == VT_EXIT_CLOSE || p->act == VT_EXIT_AWARD;
+    return p->act != VT_EXIT_REQUEST && p->act != VT_EXIT_EXPIRE &&
+           p->act != VT_EXIT_CLAIM;
 }
 
 static uint32_t check(struct vt_exec *x, const struct vt_tx *tx,
@@ -431,6 +406,9 @@ static uint32_t check(struct vt_exec *x, const struct vt_tx *tx,
     }
     if (needs_governors(p) && vt_require_governor(x, tx) != VT_TX_DONE) {
         return VT_TX_NOT_GOVERNOR;
+    }
+    if (p->act == VT_EXIT_AWARD_MOVE) {
+        return vt_exit_check_award_move(x, p);
     }
     return p->act == VT_EXIT_CLAIM || p->act == VT_EXIT_AWARD
                ? vt_exit_check_claim(x, p, amount)
@@ -457,15 +435,35 @@ uint32_t vt_exit_waive_fee(struct vt_exec *x, const struct vt_tx *tx,
                : VT_TX_FEE_TOO_LOW;
 }
 
-/* Awards of one entry to different recipients are rivals. */
+/* Awards of the same funds to different recipients are rivals, and so are the
+ * cancellation and the extension of one deadline. */
 static int is_approved(struct vt_exec *x, const struct vt_tx *tx,
                        const struct vt_tx_exit *p)
 {
-    const struct vt_hash topic[] = {p->chain, p->entry};
-    const size_t len = p->act == VT_EXIT_AWARD ? sizeof topic : sizeof *topic;
+    struct vt_hash topic[] = {p->chain, p->entry};
+    const size_t len = p->act == VT_EXIT_CLOSE ? sizeof *topic : sizeof topic;
     struct vt_motion unused = {0};
 
+    if (p->act == VT_EXIT_AWARD_MOVE) {
+        vt_moved_key(&x->block.chain_id, p->number, &topic[1]);
+    } else if (p->act != VT_EXIT_AWARD) {
+        vt_put_u64(topic[1].b, p->until_ms);
+    }
     return vt_motion_approve_on(x, tx, vt_view_of(topic, len), &unused);
+}
+
+/* A cancelled request counts as answered, so the next one is not free. */
+static void defer(struct vt_exec *x, const struct vt_tx_exit *p)
+{
+    struct vt_exit_status status = status_of(x, &p->chain);
+
+    if (p->act == VT_EXIT_CANCEL) {
+        status.phase = VT_EXIT_ANSWERED;
+        vt_exit_status_save(x->store, &p->chain, &status);
+    } else {
+        status.until_ms += (uint64_t)x->rules->exits.challenge_ms;
+        begin_phase(x, &p->chain, &status);
+    }
 }
 
 uint32_t vt_exit_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -488,8 +486,18 @@ uint32_t vt_exit_execute(struct vt_exec *x, const struct vt_tx *tx,
         }
         break;
     case VT_EXIT_CLOSE:
-        wind_down(x, &p->chain);
+        if (status_of(x, &p->chain).keeps_running) {
+            vt_subchain_set_archived(x, &p->chain, 1);
+        } else {
+            wind_down(x, &p->chain);
+        }
         break;
+    case VT_EXIT_CANCEL:
+    case VT_EXIT_EXTEND:
+        defer(x, p);
+        break;
+    case VT_EXIT_AWARD_MOVE:
+        return vt_exit_award_move(x, p);
     case VT_EXIT_EXPIRE:
         expire(x, &p->chain);
         break;

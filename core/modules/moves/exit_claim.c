@@ -13,6 +13,14 @@
 #include "modules/bank/bank.h"
 #include "modules/moves/exit_rules.h"
 
+/* Whether nobody can spend here for this account of the subchain. An address of
+ * scheme 0 has no key, and names another contract here than there. */
+static int is_keyless(struct vt_exec *x, const struct vt_address *account)
+{
+    return account->b[0] == 0 ||
+           vt_exec_check_recipient(x, account) != VT_TX_DONE;
+}
+
 /* ---- transfers that were under way --------------------------------------- */
 
 int vt_exit_settles_move(struct vt_exec *x, const struct vt_tx_move *p)
@@ -24,7 +32,8 @@ int vt_exit_settles_move(struct vt_exec *x, const struct vt_tx_move *p)
 }
 
 /* The subchain can no longer refund it, so its deadline does not apply, and the
- * sender is paid here if the recipient could never spend it. */
+ * sender is paid here if the recipient could never spend it. Returns
+ * VT_TX_EXIT_KEYLESS, with the transfer, if neither could. */
 static uint32_t check_withdrawal(struct vt_exec *x, const struct vt_tx_move *p,
                                  const struct vt_exit_root *root,
                                  struct vt_moved *moved)
@@ -34,14 +43,56 @@ static uint32_t check_withdrawal(struct vt_exec *x, const struct vt_tx_move *p,
     if (vt_moved_claimed(&root->state, &x->block.chain_id, p, moved) != VT_OK) {
         return VT_TX_BAD_PROOF;
     }
-    if (vt_exec_check_recipient(x, &moved->to) != VT_TX_DONE) {
-        moved->to = moved->sender;
+    if ((moved->flags & VT_MOVED_RETURNED) != 0 ||
+        vt_moved_arrived_load(x->store, &p->chain, p->number, &arrived)) {
+        return VT_TX_MOVE_OVER;
     }
-    return (moved->flags & VT_MOVED_RETURNED) != 0 ||
-                   vt_moved_arrived_load(x->store, &p->chain, p->number,
-                                         &arrived)
-               ? VT_TX_MOVE_OVER
-               : VT_TX_DONE;
+    if (vt_exec_check_recipient(x, &moved->to) == VT_TX_DONE) {
+        return VT_TX_DONE;
+    }
+    moved->to = moved->sender;
+    return is_keyless(x, &moved->sender) ? VT_TX_EXIT_KEYLESS : VT_TX_DONE;
+}
+
+/* Gives the claim that the award replaces, and the transfer to its recipient.
+ */
+static uint32_t prepare_award(struct vt_exec *x, const struct vt_tx_exit *p,
+                              struct vt_tx_move *claim, struct vt_moved *moved)
+{
+    struct vt_exit_root root;
+    uint32_t code;
+
+    if (!vt_exit_is_closed(x, &p->chain, &root)) {
+        return VT_TX_EXIT_EARLY;
+    }
+    *claim = (struct vt_tx_move){.act = VT_MOVE_CLAIM,
+                                 .chain = p->chain,
+                                 .height = root.height,
+                                 .number = p->number,
+                                 .proof = p->proof};
+    code = check_withdrawal(x, claim, &root, moved);
+    if (code != VT_TX_EXIT_KEYLESS) {
+        return code == VT_TX_DONE ? VT_TX_EXIT_HAS_KEY : code;
+    }
+    moved->to = p->to;
+    return vt_exec_check_recipient(x, &p->to);
+}
+
+uint32_t vt_exit_check_award_move(struct vt_exec *x, const struct vt_tx_exit *p)
+{
+    struct vt_tx_move claim;
+    struct vt_moved moved;
+
+    return prepare_award(x, p, &claim, &moved);
+}
+
+uint32_t vt_exit_award_move(struct vt_exec *x, const struct vt_tx_exit *p)
+{
+    struct vt_tx_move claim;
+    struct vt_moved moved;
+    const uint32_t code = prepare_award(x, p, &claim, &moved);
+
+    return code == VT_TX_DONE ? vt_move_deliver(x, &claim, &moved) : code;
 }
 
 /* A deposit that is younger than the root's attestation needs no proof. Nobody
@@ -138,7 +189,7 @@ static int names_an_owner(const struct vt_exec *x, const struct vt_tx_exit *p)
 uint32_t vt_exit_check_claim(struct vt_exec *x, const struct vt_tx_exit *p,
                              struct vt_amount *out)
 {
-    const int is_keyless = p->owner.b[0] == 0; /* Scheme 0 has no keys. */
+    const int needs_award = is_keyless(x, &p->owner);
     struct vt_exit_payout payout;
     struct vt_exit_root root;
     struct vt_address escrow;
@@ -154,10 +205,10 @@ uint32_t vt_exit_check_claim(struct vt_exec *x, const struct vt_tx_exit *p,
                             &p->asset, &payout)) {
         return VT_TX_EXIT_PAID;
     }
-    if (is_keyless != (p->act == VT_EXIT_AWARD)) {
-        return is_keyless ? VT_TX_EXIT_KEYLESS : VT_TX_EXIT_HAS_KEY;
+    if (needs_award != (p->act == VT_EXIT_AWARD)) {
+        return needs_award ? VT_TX_EXIT_KEYLESS : VT_TX_EXIT_HAS_KEY;
     }
-    if (is_keyless && vt_exec_check_recipient(x, &p->to) != VT_TX_DONE) {
+    if (needs_award && vt_exec_check_recipient(x, &p->to) != VT_TX_DONE) {
         return VT_TX_DEAD_RECIPIENT;
     }
     vt_moved_escrow(&p->chain, &escrow);

@@ -28,6 +28,25 @@ uint32_t vt_exit_check_rewind(struct vt_exec *x, const struct vt_hash *chain,
 void vt_exit_rewind(struct vt_exec *x, const struct vt_hash *chain,
                     uint64_t height);
 
+/* ---- exit_funds.c -------------------------------------------------------- */
+
+/* Returns 1 if the asset is a voucher for one of that chain. */
+int vt_exit_came_from(struct vt_ledger_store *store,
+                      const struct vt_hash *chain, const struct vt_hash *id);
+/* Call it before a transfer or its arrival is saved, with the asset's id here.
+ */
+void vt_exit_note_asset(struct vt_exec *x, const struct vt_hash *chain,
+                        uint64_t number, const struct vt_hash *id);
+/* Returns 1 if funds are locked for the subchain or have come from it, and also
+ * if the state cannot tell. */
+int vt_exit_has_funds(struct vt_exec *x, const struct vt_hash *chain);
+
+/* ---- moves.c ------------------------------------------------------------- */
+
+/* Pays a checked transfer to m->to, and records its arrival. */
+uint32_t vt_move_deliver(struct vt_exec *x, const struct vt_tx_move *p,
+                         const struct vt_moved *m);
+
 /* ---- exit_claim.c -------------------------------------------------------- */
 
 /* Returns 1 for a claim or a return against the exit root. The second function
@@ -43,5 +62,9 @@ uint32_t vt_exit_check_claim(struct vt_exec *x, const struct vt_tx_exit *p,
                              struct vt_amount *out);
 uint32_t vt_exit_pay(struct vt_exec *x, const struct vt_tx_exit *p,
                      struct vt_amount amount);
+/* The same for the award of a withdrawal. */
+uint32_t vt_exit_check_award_move(struct vt_exec *x,
+                                  const struct vt_tx_exit *p);
+uint32_t vt_exit_award_move(struct vt_exec *x, const struct vt_tx_exit *p);
 
 #endif

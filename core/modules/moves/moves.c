@@ -130,6 +130,7 @@ static uint32_t send_out(struct vt_exec *x, const struct vt_tx *tx,
     m.decimals = asset.decimals;
     vt_moved_count_load(x->store, &p->chain, 0, &number);
     vt_move_route_note_send(x, tx, p, number);
+    vt_exit_note_asset(x, &p->chain, number, &p->asset);
     vt_moved_count_save(x->store, &p->chain, 0, number + 1);
     vt_moved_save(x->store, &p->chain, number, &m);
     index_by_sender(x, &tx->sender, &p->chain, number);
@@ -163,8 +164,8 @@ static uint32_t attest(struct vt_exec *x, const struct vt_tx *tx,
                : vt_subchain_set_validators(x, &p->chain, p->members);
 }
 
-static uint32_t claim(struct vt_exec *x, const struct vt_tx_move *p,
-                      const struct vt_moved *m)
+uint32_t vt_move_deliver(struct vt_exec *x, const struct vt_tx_move *p,
+                         const struct vt_moved *m)
 {
     const int is_home = (m->flags & VT_MOVED_HOME) != 0;
     struct vt_moved_arrived arrived = {x->block.height, m->asset};
@@ -172,6 +173,7 @@ static uint32_t claim(struct vt_exec *x, const struct vt_tx_move *p,
     if (!is_home) {
         vt_moved_asset(&p->chain, &m->asset, &arrived.asset);
     }
+    vt_exit_note_asset(x, &p->chain, p->number, &arrived.asset);
     vt_moved_arrived_save(x->store, &p->chain, p->number, &arrived);
     vt_move_route_note_arrival(x, m, &arrived.asset);
     return (is_home ? unlock : mint)(x, &p->chain, m, &m->to);
@@ -203,7 +205,7 @@ uint32_t vt_move_execute(struct vt_exec *x, const struct vt_tx *tx,
     case VT_MOVE_VOUCH:
         return attest(x, tx, p);
     case VT_MOVE_CLAIM:
-        return claim(x, p, &moved);
+        return vt_move_deliver(x, p, &moved);
     case VT_MOVE_RETURN:
         return refund(x, p, &moved);
     case VT_MOVE_SHOW:

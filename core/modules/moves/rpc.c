@@ -216,6 +216,8 @@ void vt_compute_exit_get(struct vt_answer *a, const struct vt_args *args)
     vt_describe_hash(d, "id", s.what.chain);
     vt_describe_hash(d, "params", s.what.params);
     vt_describe_name(d, "phase", phase_name(&s, &status));
+    vt_describe_bool(d, "keeps_running",
+                     status.keeps_running && !s.is_archived);
     vt_describe_bool(d, "has_exit",
                      vt_rules_version(d->rules) >= VT_RULES_EXITS);
     vt_describe_number(d, "due_ms", status.due_ms);

@@ -83,20 +83,24 @@ transactions:
       recoveries: {type: list, of: recovery_point, count: recovery_count, max: VT_RECOVERY_POINTS_MAX, help: Its recoveries so far.}
   exit:
     help: >-
-      Take one step of a subchain's exit. Anybody may `request` proof that it lives, and the governors may `close` it.
+      Take one step of a subchain's exit. Anybody may `request` proof that it lives, and the governors may `close` it,
+      or `cancel` or `extend` a request.
       A timer sends `expire`. `claim` pays what one entry of the exit root holds for an account, and with `award` the
-      governors name who gets that of a keyless account. A valid claim is free, and so is a first request.
+      governors name who gets that of a keyless account. `award_move` does so for a withdrawal whose recipient and
+      sender are both keyless here. A valid claim is free, and so is a first request.
     since: 3
     kind: 90
     hooks: [admit, waive_fee]
     fields:
-      act: {type: u8, enum: exit_act, values: {request: 1, close: 2, expire: 3, claim: 4, award: 5}, help: The step.}
+      act: {type: u8, enum: exit_act, values: {request: 1, close: 2, expire: 3, claim: 4, award: 5, cancel: 6, extend: 7, award_move: 8}, help: The step.}
       chain: {type: hash, help: The id of the subchain.}
       owner: {type: address, when: [claim, award], history: address, help: The account that the entry holds funds for.}
       asset: {type: hash, when: [claim, award], history: asset, help: The id of the asset on this chain.}
       entry: {type: hash, when: [claim, award], help: The key of an entry in the subchain's asset ledger.}
-      proof: {type: bytes, when: [claim, award], max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of that entry against the exit root.}
-      to: {type: address, when: [award], history: address, help: The recipient.}
+      until_ms: {type: u64, when: [cancel, extend], help: The present deadline of the request.}
+      number: {type: u64, when: [award_move], help: The number of the withdrawal.}
+      proof: {type: bytes, when: [claim, award, award_move], max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of that entry against the exit root.}
+      to: {type: address, when: [award, award_move], history: address, help: The recipient.}
 
 state:
   attesters:
@@ -221,6 +225,7 @@ state:
     fields:
       phase: {type: u8, enum: exit_phase, values: {challenged: 1, answered: 2, closing: 3, closed: 4, empty: 5}, help: The phase.}
       is_extended: {type: bool, help: Whether an outage of this chain has moved the deadline.}
+      keeps_running: {type: bool, help: "Whether only its transfers have ended, because a request expired before any attestation."}
       due_ms: {type: u64, help: The validators must attest a state of this time or later.}
       until_ms: {type: u64, help: The end of the phase; nodes stop a closed subchain then.}
   exit_root:
@@ -244,6 +249,15 @@ state:
     fields:
       height: {type: u64, help: The height of the payment.}
       to: {type: address, help: The recipient.}
+  late_assets:
+    help: The assets of a subchain's transfers from number 1000 on, so that archiving need not read those transfers.
+    since: 3
+    tag: 124
+    domain: VTC/lateassets/1
+    key: {chain: hash}
+    fields:
+      is_incomplete: {type: bool, help: "Whether there were more than 64, or such transfers under older rules."}
+      ids: {type: bytes, max: 2048, help: Their ids.}
   exit_total:
     help: What has left the escrow of a subchain since it was closed.
     since: 3
@@ -269,6 +283,7 @@ api:
         name: string The subchain.
         id params: hash Its chain id and the hash of its consensus parameters.
         phase: (open|challenged|closing|closed|archived) Claims are paid while it is `closed`. An `archived` subchain has stopped without an exit.
+        keeps_running: bool Whether it is closed only for transfers, so that its nodes go on.
         has_exit: bool Whether the main chain's rule version has exits.
         due_ms until_ms: number The time of the state that the validators must attest, and the end of the phase or of an answered request; 0 if there is none.
         root_height root_time_ms: number The highest attested block and its time; 0 if there is none.
@@ -354,4 +369,5 @@ errors:
   exit_paid: {code: 204, text: this entry has been paid already}
   exit_bad_proof: {code: 205, text: the proof does not show such funds in the exit root}
   exit_keyless: {code: 206, text: the account has no key; the governors name a recipient with `vtchain exit award`}
+  exit_no_request: {code: 208, text: no exit request with this deadline is under way; see `vtchain exit show`}
   exit_has_key: {code: 207, text: the account has a key and claims its funds itself}

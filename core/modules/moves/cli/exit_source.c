@@ -4,17 +4,11 @@
  */
 #include "modules/moves/cli/exit_source.h"
 
-#include "cli/backup/stopped.h"
-#include "cli/multisig/multisig.h"
 #include "cli/node.h"
 #include "cli/table.h"
-#include "config/ini.h"
 #include "modules/moves/exit.h"
 
-#include <errno.h>
 #include <inttypes.h>
-#include <stdlib.h>
-#include <unistd.h>
 
 struct source {
     struct vt_cli *cli;
@@ -187,137 +181,27 @@ static int put_accounts(struct source *s)
     return code;
 }
 
-/* ---- a node's data folder ------------------------------------------------ */
-
-static vt_status use_unit(void *ctx, const struct vt_unit *unit,
-                          struct vt_err *err)
+static void use_state(void *ctx, const struct vt_state *state)
 {
     struct source *s = ctx;
-    const uint64_t height = s->info->height;
-    uint64_t newest = 0;
-    struct vt_state *state = vt_chain_state(vt_unit_chain(unit), &newest);
-    vt_status status = VT_OK;
 
-    if (newest != height) {
-        vt_state_unref(state);
-        status = vt_archive_rebuild(vt_unit_chain(unit), vt_unit_archive(unit),
-                                    height, &state, err);
-    }
-    if (status == VT_E_NOTFOUND) {
-        return vt_err_set(err, status,
-                          "its log and its archive lack blocks that lead to "
-                          "height %" PRIu64 "; use the data of another node",
-                          height);
-    }
-    if (status == VT_OK) {
-        s->state = state;
-        (void)put_accounts(s);
-        s->state = NULL;
-        vt_state_unref(state);
-    }
-    return status;
+    s->state = state;
+    (void)put_accounts(s);
+    s->state = NULL;
 }
 
-static int read_genesis(struct source *s, struct vt_buf *out)
+static int put_all(struct source *s)
 {
-    const char *path = vt_cli_text(s->cli, "genesis");
-    SCOPED_BUF text = VT_BUF_INIT(VT_INI_FILE_MAX);
-    SCOPED_JSON answer = NULL;
-    struct vt_err err = VT_ERR_INIT;
-
-    if (path[0] != '\0') {
-        return vt_cli_file_text(s->cli, path, &text) != 0
-                   ? s->cli->exit_code
-                   : vt_cli_check(s->cli,
-                                  vt_chain_config_shared(path,
-                                                         vt_buf_text(&text),
-                                                         text.len, out, &err),
-                                  &err);
-    }
-    if (vt_cli_query(s->cli, "subchain.ini", &answer,
-                     AS_TEXT("name", s->info->name)) != 0) {
-        return s->cli->exit_code;
-    }
-    (void)vt_buf_printf(out, "%s", vt_json_text_or(answer, "ini", ""));
-    return 0;
-}
-
-/* A node deletes the INI of a subchain that it drops. This writes one to a
- * temporary folder, where a running node does not find it. */
-static vt_status replay_dropped(struct source *s,
-                                struct vt_stopped_chain *chain,
-                                struct vt_view genesis, struct vt_err *err)
-{
-    struct vt_hosted_files files = {.config = chain->node->config};
-    struct vt_hash params;
-    const struct vt_hosted_ask ask = {.name = chain->name,
-                                      .parent = vt_cli_chain(s->cli),
-                                      .chain = &s->info->id,
-                                      .params = &params,
-                                      .ini = genesis,
-                                      .host_name = "vtchain",
-                                      .registry = chain->node->registry};
-    struct vt_chain_entry entry;
-    vt_status status = vt_json_get_hash(s->info->json, "params", &params, err);
-
-    (void)snprintf(files.dir, sizeof files.dir, "%.3800s/exit-XXXXXX",
-                   chain->dir);
-    if (status != VT_OK || mkdtemp(files.dir) == NULL) {
-        return vt_err_set(err, VT_E_IO, "%s: %s", files.dir, strerror(errno));
-    }
-    status = vt_hosted_install(&files, &ask, &entry, err);
-    if (status == VT_OK) {
-        (void)snprintf(chain->ini, sizeof chain->ini, "%s", entry.path);
-        vt_hosted_entry_fini(&entry);
-        status = vt_stopped_replay(chain, use_unit, s, err);
-    }
-    vt_dir_remove(files.dir);
-    return status;
-}
-
-static vt_status read_chain(struct source *s, struct vt_stopped *node,
-                            struct vt_err *err)
-{
-    SCOPED_BUF genesis = VT_BUF_INIT(VT_INI_FILE_MAX);
-    struct vt_stopped_chain chain;
-
-    vt_stopped_chain_init(node, s->info->name, &chain);
-    if (!vt_stopped_has(&chain, VT_LOG_FOLDERS)) {
-        return vt_err_set(err, VT_E_NOTFOUND, "%s holds no log", chain.dir);
-    }
-    if (access(chain.ini, F_OK) == 0) {
-        const vt_status status = vt_stopped_lock(node, err);
-
-        return status == VT_OK ? vt_stopped_replay(&chain, use_unit, s, err)
-                               : status;
-    }
-    return read_genesis(s, &genesis) != 0
-               ? VT_OK
-               : replay_dropped(s, &chain, vt_buf_view(&genesis), err);
-}
-
-static int read_data(struct source *s, const char *path)
-{
-    struct vt_err err = VT_ERR_INIT;
-    struct vt_stopped node;
-    vt_status status = vt_stopped_open_unlocked(s->cli, path, &node, &err);
-
-    if (status == VT_OK) {
-        status = read_chain(s, &node, &err);
-    }
-    vt_stopped_close(&node);
-    if (status != VT_OK) {
-        (void)vt_err_wrap(&err, "--data %s", path);
-        return vt_cli_fail_err(s->cli, &err);
-    }
-    return s->cli->exit_code;
+    return s->info->height > 0 && (vt_cli_given(s->cli, "data") ||
+                                   vt_cli_given(s->cli, "archive"))
+               ? vt_cli_exit_rebuild(s->cli, s->info, use_state, s)
+               : put_accounts(s);
 }
 
 int vt_cli_exit_gather(struct vt_cli *cli, const struct vt_exit_info *info,
                        const struct vt_address *owners, size_t count,
                        struct vt_json **out)
 {
-    const char *data = vt_cli_text(cli, "data");
     struct source s = {
         .cli = cli, .info = info, .owners = owners, .owner_count = count};
     int code;
@@ -332,8 +216,7 @@ int vt_cli_exit_gather(struct vt_cli *cli, const struct vt_exit_info *info,
                                            AS_NUMBER("height", info->height),
                                            AS_HASH("root", &info->root)));
     vt_json_open_array(&s.file, "accounts");
-    code = data[0] == '\0' || info->height == 0 ? put_accounts(&s)
-                                                : read_data(&s, data);
+    code = put_all(&s);
     vt_json_close(&s.file);
     vt_json_free(s.deposits);
     return vt_json_end(&s.file, out) == VT_OK || code != 0

@@ -1,13 +1,31 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * exit_source.h - gathers the proofs of an exit, from the command's node or
- * from the data folder that --data names. Functions return 0 or an exit code.
+ * from what --archive or --data names. Functions return 0 or an exit code.
  * Thread: main.
  */
 #ifndef VT_MODULES_MOVES_CLI_EXIT_SOURCE_H
 #define VT_MODULES_MOVES_CLI_EXIT_SOURCE_H
 
 #include "cli/cli.h"
+
+#define VT_EXIT_FILE_MAX ((size_t)256 << 20)
+
+/* For the tables of commands. */
+/* clang-format off */
+#define EXIT_SUBCHAIN {"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN}
+/* clang-format on */
+#define EXIT_SOURCES                                                           \
+    PATH("archive", "FOLDER", VT_COMPLETE_FILE,                                \
+         "an archive's folder or S3 URL; the proofs are built from it"),       \
+        PATH("data", "FILE", VT_COMPLETE_FILE,                                 \
+             "INI of a node that no longer runs the subchain; the proofs are " \
+             "built from its data and its archive"),                           \
+        PATH("genesis", "FILE", VT_COMPLETE_FILE,                              \
+             "with --archive or --data: the genesis file of a private "        \
+             "subchain")
+
+struct vt_state;
 
 struct vt_exit_info {
     const char *name;
@@ -29,5 +47,11 @@ int vt_cli_exit_is_open_deposit(const struct vt_json *row,
 int vt_cli_exit_gather(struct vt_cli *cli, const struct vt_exit_info *info,
                        const struct vt_address *owners, size_t count,
                        struct vt_json **out);
+
+/* exit_stored.c: lends the attested state to `use`, which reports a failure
+ * through `cli`. */
+typedef void vt_exit_state_fn(void *ctx, const struct vt_state *state);
+int vt_cli_exit_rebuild(struct vt_cli *cli, const struct vt_exit_info *info,
+                        vt_exit_state_fn *use, void *ctx);
 
 #endif

@@ -17,6 +17,8 @@
 
 #define POLL_MS 200u
 #define POLLS_MAX 1500u
+#define BACKLOG_MS 100u
+#define BACKLOG_BURST 4u
 #define MOVE_DEADLINE_MS 30000u
 
 static struct vt_exit_status status_of(struct vt_lsim_chain *c)
@@ -215,9 +217,6 @@ static void await_end(struct vt_lsim_chain *c, struct vt_chain *node,
 
     vt_lsim_settle(c);
     status = status_of(c);
-    if (node == NULL && status.phase == VT_EXIT_CLOSING) {
-        complete_ms = status.due_ms;
-    }
     for (uint32_t i = 0; i < POLLS_MAX && (status.phase == VT_EXIT_CHALLENGED ||
                                            status.phase == VT_EXIT_CLOSING);
          i++) {
@@ -273,14 +272,46 @@ static void leave_moves(struct vt_lsim_chain *c)
     }
 }
 
+/* Payments that are still under way when the subchain stops taking them. */
+static void leave_backlog(struct vt_lsim_chain *c)
+{
+    const uint64_t due_ms = status_of(c).due_ms;
+    const uint64_t start_ms = due_ms - BACKLOG_MS;
+    struct vt_tx_transfer p = {.to = c->actors[VT_DAVE], .amount = {1, 0}};
+
+    vt_lsim_refresh(c);
+    for (uint32_t i = 0; i < c->asset_count; i++) {
+        if (c->assets[i].origin != NULL &&
+            vt_lsim_balance(c, &c->actors[VT_BOB], &c->assets[i].id) > 0) {
+            p.asset = c->assets[i].id;
+        }
+    }
+    if (vt_lsim_now_ms(c) < start_ms) {
+        (void)vt_lsim_wait(c, start_ms - vt_lsim_now_ms(c));
+    }
+    while (vt_lsim_wait(c, 1) && vt_lsim_now_ms(c) < due_ms) {
+        for (uint32_t i = 0; i < BACKLOG_BURST; i++) {
+            vt_lsim_post(c, VT_BOB, VT_TX_TRANSFER, &p);
+        }
+    }
+}
+
 static void wind_down(struct vt_lsim_chain *c)
 {
+    struct vt_exit_status status;
+
     vt_lsim_settle(c);
+    status = status_of(c);
     if (status_of(c).phase == VT_EXIT_CLOSING &&
         leave_under_way(c->parent, c, 0) == VT_TX_DONE) {
         vt_lsim_violation(c, "late deposit: %s took it while closing", c->name);
     }
-    await_end(c, NULL, UINT64_MAX);
+    if (status_of(c).phase == VT_EXIT_CLOSING &&
+        vt_lsim_is(c, "late", "payments")) {
+        leave_backlog(c);
+    }
+    await_end(c, NULL,
+              status.phase == VT_EXIT_CLOSING ? status.due_ms : UINT64_MAX);
 }
 
 static void archive(struct vt_lsim_chain *c)
@@ -313,12 +344,24 @@ static void request_exit(struct vt_lsim_chain *c)
     }
 }
 
+/* A cancelled request is followed by another, so the subchain still closes. */
+static void defer_request(struct vt_lsim_chain *c, enum vt_exit_act act)
+{
+    const struct vt_tx_exit request = {.act = VT_EXIT_REQUEST, .chain = c->id};
+    struct vt_tx_exit p = {.act = act, .chain = c->id};
+
+    vt_lsim_refresh(c->parent);
+    p.until_ms = status_of(c).until_ms;
+    (void)vt_lsim_decide(c->parent, VT_TX_EXIT, &p);
+    (void)vt_lsim_send(c->parent, VT_DAVE, VT_TX_EXIT, &request);
+}
+
 /* The last deposit is sent to a chain that is already gone. */
 static void destroy_validators(struct vt_lsim_chain *c)
 {
-    const struct vt_tx_exit p = {.act = vt_lsim_is(c, "closer", "holder")
-                                            ? VT_EXIT_REQUEST
-                                            : VT_EXIT_CLOSE,
+    const struct vt_tx_exit p = {.act = vt_lsim_is(c, "closer", "governors")
+                                            ? VT_EXIT_CLOSE
+                                            : VT_EXIT_REQUEST,
                                  .chain = c->id};
     struct vt_chain *node;
 
@@ -335,6 +378,9 @@ static void destroy_validators(struct vt_lsim_chain *c)
         (void)vt_lsim_decide(
             c->parent, VT_TX_EXIT,
             &(struct vt_tx_exit){.act = VT_EXIT_CLOSE, .chain = c->id});
+    } else if (!vt_lsim_is(c, "closer", "holder")) {
+        defer_request(c, vt_lsim_is(c, "closer", "extended") ? VT_EXIT_EXTEND
+                                                             : VT_EXIT_CANCEL);
     }
     await_end(c, node, c->time_ms);
 }
@@ -414,9 +460,10 @@ void vt_lsim_exit_drain(struct vt_lsim_chain *parent)
 
 #define LATE "late:nothing|moves"
 const struct vt_lsim_generator vt_exit_generators[] = {
-    {"archive", LATE, archive, VT_ON_SUBCHAIN, 12},
-    {"close-subchain", LATE, close_subchain, VT_ON_SUBCHAIN, 20},
-    {"destroy-validators", LATE " ms:0|12000 closer:holder|governors",
+    {"archive", LATE "|payments", archive, VT_ON_SUBCHAIN, 12},
+    {"close-subchain", LATE "|payments", close_subchain, VT_ON_SUBCHAIN, 20},
+    {"destroy-validators",
+     LATE " ms:0|12000 closer:holder|governors|extended|cancelled",
      destroy_validators, VT_ON_SUBCHAIN, 12},
     {"request-exit", "by:user", request_exit, VT_ON_SUBCHAIN, 4},
     {"claim-exit", "by:user for:owner|self first:0|1|2", claim_some,

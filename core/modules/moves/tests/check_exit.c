@@ -5,6 +5,40 @@
  */
 #include "modules/moves/tests/exit_fixture.h"
 
+static uint32_t award_move(enum person who, uint64_t number,
+                           const struct vt_address *to)
+{
+    struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
+    struct vt_tx_exit p = {.act = VT_EXIT_AWARD_MOVE,
+                           .chain = gold.id,
+                           .number = number,
+                           .to = *to};
+    struct vt_hash key;
+    uint32_t code;
+
+    vt_moved_key(&parent.id, number, &key);
+    (void)vt_state_prove(gold.attested, VT_LEDGER_LOG, &key, &proof);
+    p.proof = vt_buf_view(&proof);
+    code = send(&parent, who, VT_TX_EXIT, &p);
+    vt_buf_fini(&proof);
+    return code;
+}
+
+static uint32_t defer(enum person who, enum vt_exit_act what, uint64_t until_ms)
+{
+    return send(&parent, who, VT_TX_EXIT,
+                &(struct vt_tx_exit){
+                    .act = what, .chain = gold.id, .until_ms = until_ms});
+}
+
+static int64_t closes_ms(void)
+{
+    struct vt_exit_demand demand;
+
+    vt_exit_demand_of(parent.rules, parent.state, &gold.id, &demand);
+    return demand.closes_ms;
+}
+
 /* ---- closing ------------------------------------------------------------- */
 
 START_TEST(a_subchain_without_funds_is_archived_at_once)
@@ -36,6 +70,8 @@ START_TEST(a_wind_down_ends_with_the_last_state)
     pass(WIND_DOWN_MS);
     ck_assert_uint_eq(phase(), VT_EXIT_CLOSING);
     ck_done(attest(&gold));
+    ck_assert_int_gt(closes_ms(), 0);
+    ck_assert_int_le(closes_ms(), (int64_t)gold.time_ms);
     ck_assert_uint_eq(attest(&gold), VT_TX_CHAIN_CLOSING);
 
     ck_done(claim(BOB));
@@ -70,6 +106,85 @@ START_TEST(a_live_subchain_answers_a_request)
     ck_done(attest(&gold));
     pass(CHALLENGE_MS);
     ck_assert_uint_eq(phase(), 0);
+}
+END_TEST
+
+/* The owner archives it in the first run, and the governors in the second. */
+START_TEST(a_request_does_not_stop_a_subchain_that_never_attested)
+{
+    deposit();
+    let_die();
+    ck_assert_int_eq(closes_ms(), 0);
+    ck_assert_uint_eq(act(CAROL, VT_EXIT_EXPIRE), VT_TX_EXIT_EARLY);
+    pass(3 * CHALLENGE_MS);
+    ck_assert(!is_archived());
+    ck_assert_uint_eq(move(&parent, ALICE, BOB, &vt_asset_token, 1),
+                      VT_TX_CHAIN_CLOSING);
+    ck_assert_uint_eq(attest(&gold), VT_TX_CHAIN_CLOSING);
+    ck_done(send(&parent, BOB, VT_TX_MOVE,
+                 &(struct vt_tx_move){.act = VT_MOVE_SHOW, .chain = gold.id}));
+    if (_i == 0) {
+        ck_done(archive());
+    } else {
+        ck_done(act(ALICE, VT_EXIT_CLOSE));
+        ck_done(act(BOB, VT_EXIT_CLOSE));
+    }
+    ck_assert(is_archived());
+    ck_done(relay(&parent, VT_MOVE_RETURN, 0));
+    ck_assert_uint_eq(tokens(ALICE), SUPPLY);
+}
+END_TEST
+
+START_TEST(governors_extend_and_cancel_a_request)
+{
+    uint64_t until_ms;
+
+    deposit();
+    ck_done(attest(&gold));
+    ck_done(act(CAROL, VT_EXIT_REQUEST));
+    until_ms = now_ms + CHALLENGE_MS;
+    ck_assert_uint_eq(defer(CAROL, VT_EXIT_EXTEND, until_ms),
+                      VT_TX_NOT_GOVERNOR);
+    for (int i = 0; i < 2; i++, until_ms += CHALLENGE_MS) {
+        ck_done(defer(ALICE, VT_EXIT_EXTEND, until_ms));
+        ck_done(defer(BOB, VT_EXIT_EXTEND, until_ms));
+        ck_assert_uint_eq(defer(BOB, VT_EXIT_EXTEND, until_ms),
+                          VT_TX_EXIT_NO_REQUEST);
+        pass(CHALLENGE_MS);
+        ck_assert_uint_eq(phase(), VT_EXIT_CHALLENGED);
+    }
+    ck_done(defer(ALICE, VT_EXIT_CANCEL, until_ms));
+    ck_assert_uint_eq(phase(), VT_EXIT_CHALLENGED);
+    ck_done(defer(BOB, VT_EXIT_CANCEL, until_ms));
+    pass(CHALLENGE_MS);
+    ck_assert_uint_eq(phase(), 0);
+
+    let_die();
+    ck_assert_int_gt(closes_ms(), 0);
+    pass(CHALLENGE_MS);
+    ck_assert(is_archived());
+}
+END_TEST
+
+/* In the second run a late deposit of another asset stays locked. In the third,
+ * late transfers were made under version 2, so the state cannot tell. */
+START_TEST(many_transfers_do_not_delay_an_archive)
+{
+    set_rules(&parent, _i == 2 ? 2 : 3, 0);
+    for (uint64_t n = 0; n < 1002; n++) {
+        if (n == 1001) {
+            set_rules(&parent, 3, 0);
+        }
+        ck_done(move(&parent, ALICE, BOB, &vt_asset_token, 1));
+        now_ms += DEADLINE_MS;
+        ck_done(attest(&gold));
+        ck_done(relay(&parent, VT_MOVE_RETURN, n));
+    }
+    if (_i == 1) {
+        ck_done(move(&parent, ALICE, BOB, &vt_asset_gas, 1));
+    }
+    ck_done(archive());
+    ck_assert_int_eq(is_archived(), _i == 0);
 }
 END_TEST
 
@@ -247,6 +362,57 @@ START_TEST(governors_award_only_the_funds_of_keyless_accounts)
     p.owner = vt_address_black_hole;
     ck_assert_uint_eq(present(ALICE, gold.attested, &people[BOB], p),
                       VT_TX_EXIT_BAD_PROOF);
+}
+END_TEST
+
+/* The subchain has a scheme that the parent lacks. */
+START_TEST(nothing_is_paid_to_a_key_that_the_parent_cannot_use)
+{
+    const struct vt_address foreign = {{40, 7}};
+    struct vt_tx_exit p = {
+        .act = VT_EXIT_CLAIM, .owner = foreign, .to = people[CAROL]};
+    const struct vt_moved withdrawal = {.sender = foreign,
+                                        .to = foreign,
+                                        .asset = vt_asset_token,
+                                        .amount = {9, 0},
+                                        .symbol = vt_view_str("BVC"),
+                                        .flags = VT_MOVED_HOME};
+    struct vt_buf value = VT_BUF_INIT(VT_STATE_VALUE_MAX);
+    struct vt_state_change change;
+    struct vt_state *before;
+
+    deposit();
+    bob_pays(&foreign, 60);
+    ck_done(move(&gold, BOB, BOB, &voucher, 1));
+    /* No key of this test can sign for that sender. */
+    before = gold.state;
+    (void)vt_moved_encode(&withdrawal, &value);
+    vt_moved_key(&parent.id, 1, &change.key);
+    change.value = vt_buf_view(&value);
+    ck_assert_int_eq(
+        vt_state_update(before, VT_LEDGER_LOG, &change, 1, &gold.state), 0);
+    ck_done(attest(&gold));
+    let_die();
+    ck_assert_uint_eq(present(CAROL, gold.attested, &foreign, p),
+                      VT_TX_EXIT_KEYLESS);
+    p.act = VT_EXIT_AWARD;
+    ck_done(present(ALICE, gold.attested, &foreign, p));
+    ck_done(present(BOB, gold.attested, &foreign, p));
+    ck_assert_uint_eq(tokens(CAROL), 60);
+
+    ck_assert_uint_eq(relay(&parent, VT_MOVE_CLAIM, 1), VT_TX_EXIT_KEYLESS);
+    ck_assert_uint_eq(award_move(ALICE, 0, &people[CAROL]), VT_TX_EXIT_HAS_KEY);
+    ck_assert_uint_eq(award_move(ALICE, 1, &foreign), VT_TX_DEAD_RECIPIENT);
+    ck_assert_uint_eq(award_move(CAROL, 1, &people[CAROL]), VT_TX_NOT_GOVERNOR);
+    ck_done(award_move(ALICE, 1, &people[CAROL]));
+    ck_assert_uint_eq(tokens(CAROL), 60);
+    ck_done(award_move(BOB, 1, &people[CAROL]));
+    ck_assert_uint_eq(tokens(CAROL), 69);
+    ck_assert_uint_eq(award_move(BOB, 1, &people[CAROL]), VT_TX_MOVE_OVER);
+    ck_assert_uint_eq(relay(&parent, VT_MOVE_CLAIM, 1), VT_TX_MOVE_OVER);
+    vt_state_unref(gold.state);
+    gold.state = before;
+    vt_buf_fini(&value);
 }
 END_TEST
 
@@ -486,6 +652,11 @@ int main(void)
     tcase_add_test(tc, a_subchain_without_funds_is_archived_at_once);
     tcase_add_test(tc, a_wind_down_ends_with_the_last_state);
     tcase_add_test(tc, a_live_subchain_answers_a_request);
+    tcase_add_loop_test(
+        tc, a_request_does_not_stop_a_subchain_that_never_attested, 0, 2);
+    tcase_add_test(tc, governors_extend_and_cancel_a_request);
+    tcase_add_loop_test(tc, many_transfers_do_not_delay_an_archive, 0, 3);
+    tcase_add_test(tc, nothing_is_paid_to_a_key_that_the_parent_cannot_use);
     tcase_add_test(tc, an_outage_of_the_parent_extends_the_deadline_once);
     tcase_add_test(tc, governors_close_with_a_wind_down);
     tcase_add_test(tc, only_the_exit_root_counts_and_only_for_the_owner);

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # exit.sh - the only validator of a subchain is destroyed with its data. One
-# holder claims with saved proofs and another through an archive. Node 1 runs
-# the parent, node 2 validates gold, and node 3 archives it.
+# holder claims with saved proofs and others from an archive whose node is gone
+# too. Node 1 runs the parent, node 2 validates gold, and node 3 archives it.
 # shellcheck source=tests/operations/lib.sh
 . "$VT_TEST_SRC_DIR/tests/operations/lib.sh"
 
@@ -18,6 +18,12 @@ exit_is()
 is_saved()
 {
     satisfies 'any(.accounts[0].claims[]; .amount == "380")' <bob.exit
+}
+
+# shellcheck disable=SC2317
+is_switched()
+{
+    on_node 3 chain status gold --json | satisfies '.epoch == 1'
 }
 
 # owns ADDRESS: prints its tokens on the parent.
@@ -39,17 +45,17 @@ make_chain pbft 1 3
 require vtchain key new dave --no-password
 dave=$(vtchain key address dave)
 set_option "$net/main.ini" chain rules 3
+set_option "$net/main.ini" governors alice "$alice"
 set_option "$net/main.ini" exits challenge 2s
 set_option "$net/main.ini" exits wind_down 2s
 for n in 1 2 3; do
     set_option "$net/node$n/node.ini" subchains accept auto
 done
 set_option "$net/node3/node.ini" archive folder "$work/archive"
-set_option "$net/node3/node.ini" archive interval 500ms
-printf '%s\n' '[chain]' 'name = gold' 'consensus = pbft' 'rules = 3' \
+printf '%s\n' '[chain]' 'name = gold' 'consensus = pbft' 'rules = 3' 'switch_freeze = 16' \
     "genesis_time = $(($(date +%s) - 60))000" '[exits]' 'attest_every = 1s' \
     '[economy]' 'token = GLD' 'gas = GLG' 'token_supply = 1' \
-    '[genesis]' "$alice = 1 GLD" >gold.ini
+    '[genesis]' "$alice = 1 GLD" '[governors]' "alice = $alice" >gold.ini
 VTCHAIN_NODE=$(api_of 1)
 export VTCHAIN_NODE
 start_all
@@ -57,6 +63,9 @@ ready 1 2 3
 create gold 2 node3
 eventually 60 on_node 3 chain status gold || finish
 
+# The archive must be replayed through a second epoch.
+require on_node 2 chain set gold chain.fee_min=0 --key alice
+eventually 60 is_switched
 require on_node 2 move send "$bob" 500 --to-chain gold --key alice --timeout 60s
 voucher=$(on_node 2 account show "$bob" --chain gold --json | jq -r '.balances[0].asset')
 in_step gold
@@ -70,6 +79,8 @@ require on_node 2 tx send "$dave" 120 "$voucher" --chain gold --key bob --json
 paid_at=$(json .height)
 eventually 60 exit_is ".root_height >= $paid_at"
 eventually 60 is_saved
+# The archive's interval is ten minutes, so only the attestation fills it.
+eventually 60 vtchain exit save gold dave --archive "$work/archive" --out dave.exit
 in_step gold
 expect 1 vtchain exit claim gold bob --key bob
 has "$err" 'gold is not closed'
@@ -78,6 +89,8 @@ stop_node KILL 2
 rm -rf "$net/node2"
 expect 1 on_node 3 move send "$carol" 7 --to-chain gold --key carol --timeout 1s
 eventually 60 exit_is '.escrow[0].left == "507"'
+expect 1 vtchain exit cancel gold --key alice
+has "$err" exit_no_request
 expect 0 vtchain exit request gold --key dave
 eventually 60 exit_is '.phase == "closed"' || finish
 expect 0 wait "$follower"
@@ -89,10 +102,17 @@ expect 0 vtchain exit claim gold bob --proofs bob.exit --key bob --json
 same "$(json '.[0].state')" paid_before 'a second claim'
 
 eventually 60 logged 3 'subchain gold does not run here any more'
-expect 0 vtchain exit save gold dave carol --data "$net/node3/node.ini" --out archive.exit
-for holder in dave carol; do
-    expect 0 vtchain exit claim gold "$holder" --proofs archive.exit --key dave
-done
+expect 0 vtchain exit save gold dave carol --data "$net/node3/node.ini" --out data.exit
+stop_node KILL 3
+rm -rf "$net/node3"
+mkdir empty
+expect 4 vtchain exit claim gold dave --archive empty --key dave
+has "$err" 'lacks blocks of gold'
+expect 0 vtchain exit save gold dave carol --archive "$work/archive" --out archive.exit
+same "$(cat archive.exit)" "$(cat data.exit)" 'the proofs from both sources'
+vtchain chain ini gold >genesis.ini
+expect 0 vtchain exit claim gold dave --archive "$work/archive" --genesis genesis.ini --key dave
+expect 0 vtchain exit claim gold carol --archive "$work/archive" --key dave
 same "$(owns "$bob") $(owns "$dave") $(owns "$carol")" '380 120 1000000' 'the balances'
 expect 0 exit_is '.escrow == [.escrow[0] + {locked: "507", claimed: "507", left: "0"}]'
 

@@ -114,9 +114,10 @@ static void set_rules(struct ledger *l, uint32_t version, unsigned fee)
         "[chain]\n%s\nconsensus = pbft\nrules = %u\nfee_min = %u\n"
         "genesis_time = 1000000\n[exits]\nwind_down = 10s\nchallenge = 100s\n"
         "[economy]\ntoken_supply = 1000\ntoken_decimals = 0\nburn_rate = 0\n"
-        "[governors]\nalice = %s\nbob = %s\n[genesis]\n%s = 1000 BVC\n",
+        "[governors]\nalice = %s\nbob = %s\n[genesis]\n%s = 1000 BVC\n"
+        "%s = 1 BVG\n",
         l == &parent ? "name = main" : "name = gold\nparent = main", version,
-        fee, alice, bob, alice);
+        fee, alice, bob, alice, alice);
     vt_rules_free(l->rules);
     vt_chain_config_free(l->config);
     ck_assert_msg(vt_chain_config_load_text("t.ini", text, strlen(text),

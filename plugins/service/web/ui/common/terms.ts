@@ -269,6 +269,8 @@ export const termLabel = glossary<Term>({
   request: ['Request an exit', '请求退出'],
   close: ['Close', '关闭'],
   expire: ['End of the period', '期限届满'],
+  extend: ['Extend', '延长'],
+  award_move: ['Award a withdrawal', '裁定支付转出款'],
   award: ['Award', '裁定支付'],
   entry: ['State entry', '状态条目'],
   tick: ['Price step', '最小价格变动'],
