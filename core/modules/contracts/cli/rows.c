@@ -175,7 +175,8 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
      .options = {CHAIN, COUNT("count", "50", "1..100", "timers on a page"),
                  STRING("after", "CURSOR", "continue after an earlier page")},
      .example = "vtchain contract timers " EXAMPLE_CONTRACT " --chain gold",
-     .run = vt_cmd_contract_timers},
+     .run = vt_cmd_contract_timers,
+     .flags = VT_CLI_NEEDS_NODE},
     {.path = "contract verify",
      .summary = "check that a source gives a contract's code",
      .details = "Builds the folder and compares the package with the one that "
