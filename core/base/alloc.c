@@ -92,6 +92,14 @@ void vt_free(void *ptr)
     free(ptr);
 }
 
+void vt_alloc_keep_freed(void)
+{
+#ifdef __GLIBC__
+    (void)mallopt(M_MMAP_THRESHOLD, 4 << 20);
+    (void)mallopt(M_TRIM_THRESHOLD, 8 << 20);
+#endif
+}
+
 void vt_alloc_trim(void)
 {
 #ifdef __GLIBC__

@@ -30,7 +30,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
-#include <malloc.h>
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
@@ -660,16 +659,6 @@ static void unmake(struct node *n)
     vt_node_config_free(n->config);
 }
 
-/* Each block needs a few megabytes for a moment. By default the C library gives
- * them back to the kernel at once, which then clears them again. */
-static void keep_freed_memory(void)
-{
-#ifdef __GLIBC__
-    (void)mallopt(M_MMAP_THRESHOLD, 4 << 20);
-    (void)mallopt(M_TRIM_THRESHOLD, 8 << 20);
-#endif
-}
-
 vt_status vt_node_main(const struct vt_node_run *run, struct vt_err *err)
 {
     struct node n = {.run = *run, .lock_fd = -1};
@@ -677,7 +666,7 @@ vt_status vt_node_main(const struct vt_node_run *run, struct vt_err *err)
 
     vt_log_set_clock(vt_clock_wall_ms);
     vt_crash_watch();
-    keep_freed_memory();
+    vt_alloc_keep_freed();
     /* A write beyond the limit on file sizes must fail like any other. */
     (void)signal(SIGXFSZ, SIG_IGN);
     if (!run->check_only) {

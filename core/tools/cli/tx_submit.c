@@ -147,27 +147,35 @@ static int judge(struct vt_cli *cli, const struct vt_cli_send *send,
     return VT_EXIT_OK;
 }
 
-/* Once a node has the transaction, being turned away says nothing about it. */
-static int is_undecided(const struct vt_cli *cli, int was_received)
-{
-    return strcmp(cli->code, "time_over") == 0 ||
-           (was_received && (strcmp(cli->code, "busy") == 0 ||
-                             strcmp(cli->code, "not_found") == 0));
-}
+/* What a failure of a submission says about the transaction. */
+enum outcome { REFUSED, PENDING, ANSWER_LOST, CONTRADICTED };
 
-static int has_lost_answer(const struct vt_cli *cli, int was_received)
+static enum outcome classify(const struct vt_cli *cli, int was_received)
 {
-    return strcmp(cli->code, "unreachable") == 0 &&
-           (was_received ||
-            (cli->client != NULL && vt_client_send_count(cli->client) > 0));
-}
+    /* Once a node has the transaction, only a refusal that rules out every
+     * later block settles the matter. */
+    static const struct {
+        const char *code;
+        enum outcome if_received, otherwise;
+    } codes[] = {{"time_over", PENDING, PENDING},
+                 {"busy", PENDING, REFUSED},
+                 {"not_found", PENDING, REFUSED},
+                 {"unreachable", ANSWER_LOST, REFUSED},
+                 {"replay", REFUSED, REFUSED},
+                 {"expired", REFUSED, REFUSED},
+                 {"request_expired", REFUSED, REFUSED},
+                 {"request_conflict", REFUSED, REFUSED}};
 
-/* These prove that no later block can have the transaction. */
-static int is_refused_for_good(const char *code)
-{
-    return strcmp(code, "replay") == 0 || strcmp(code, "expired") == 0 ||
-           strcmp(code, "request_expired") == 0 ||
-           strcmp(code, "request_conflict") == 0;
+    if (strcmp(cli->code, "unreachable") == 0 && cli->client != NULL &&
+        vt_client_send_count(cli->client) > 0) {
+        return ANSWER_LOST;
+    }
+    for (size_t i = 0; i < sizeof codes / sizeof *codes; i++) {
+        if (strcmp(cli->code, codes[i].code) == 0) {
+            return was_received ? codes[i].if_received : codes[i].otherwise;
+        }
+    }
+    return was_received ? CONTRADICTED : REFUSED;
 }
 
 /* A node has turned it down at once, and not because it, or another with its
@@ -217,17 +225,18 @@ static int explain_failure(struct vt_cli *cli, const struct vt_cli_send *send,
         return code;
     }
     vt_hex_encode(tx.id.b, sizeof tx.id.b, id);
-    if (has_lost_answer(cli, was_received)) {
-        return explain_open_outcome(cli, send, id, "The answer was lost");
-    }
-    if (!is_undecided(cli, was_received)) {
+    switch (classify(cli, was_received)) {
+    case REFUSED:
         if (is_turned_down(cli, was_received)) {
             set_fate(send, VT_FATE_REFUSED);
         }
-        return was_received && !is_refused_for_good(cli->code)
-                   ? explain_open_outcome(cli, send, id,
-                                          "It took it, but then said")
-                   : code;
+        return code;
+    case ANSWER_LOST:
+        return explain_open_outcome(cli, send, id, "The answer was lost");
+    case CONTRADICTED:
+        return explain_open_outcome(cli, send, id, "It took it, but then said");
+    case PENDING:
+        break;
     }
     if (vt_tx_has_request_id(&tx)) {
         return vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",

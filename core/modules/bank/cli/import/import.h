@@ -257,8 +257,10 @@ int vt_import_is_named_copy(const char *batch, const char *other);
  * that has one by now. */
 int vt_import_settle(struct vt_import *im);
 /* Sets now_ms to the node's time. If that is too far ahead to be trusted with
- * the journal's times and a file's dates, this machine's clock replaces it. */
-void vt_import_read_time(struct vt_import *im, const struct vt_json *status);
+ * the journal's times and a file's dates, this machine's clock replaces it.
+ * Returns the node's time in both cases. */
+uint64_t vt_import_read_time(struct vt_import *im,
+                             const struct vt_json *status);
 int vt_import_add_pending(struct vt_import *im, struct vt_attempt *attempt);
 int vt_import_record(struct vt_import *im, struct vt_attempt *a,
                      const struct vt_attempt *outcome);

@@ -40,7 +40,7 @@ int vt_import_add_pending(struct vt_import *im, struct vt_attempt *attempt)
     return 0;
 }
 
-void vt_import_read_time(struct vt_import *im, const struct vt_json *status)
+uint64_t vt_import_read_time(struct vt_import *im, const struct vt_json *status)
 {
     const uint64_t node_ms = vt_cli_node_time_ms(im->cli, status);
     struct vt_err err = VT_ERR_INIT;
@@ -48,6 +48,7 @@ void vt_import_read_time(struct vt_import *im, const struct vt_json *status)
     im->now_ms = vt_client_check_time(node_ms, &err) == VT_OK
                      ? node_ms
                      : (uint64_t)vt_clock_wall_ms();
+    return node_ms;
 }
 
 static int read_account(struct vt_import *im)
