@@ -128,6 +128,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"archive_note", vt_fuzz_archive_note},
     {"s3_credentials", vt_fuzz_s3_credentials},
     {"feed", vt_fuzz_feed},
+    {"sim_step", vt_fuzz_sim_step},
     {"bundle", vt_fuzz_bundle},
     {"description", vt_fuzz_description},
 };

@@ -45,6 +45,7 @@ void vt_fuzz_typed(const struct vt_fuzz_target *self, struct vt_view bytes);
 
 /* bundle.c */
 void vt_fuzz_bundle(const struct vt_fuzz_target *self, struct vt_view bytes);
+void vt_fuzz_sim_step(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_feed(const struct vt_fuzz_target *self, struct vt_view bytes);
 void vt_fuzz_description(const struct vt_fuzz_target *self,
                          struct vt_view bytes);

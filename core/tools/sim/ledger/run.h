@@ -91,6 +91,10 @@ int vt_lsim_is_same_class(const char *violation, const char *other);
 vt_status vt_lsim_shrink(struct vt_lsim_scenario *s,
                          const struct vt_lsim_args *args, struct vt_err *err);
 
+/* Reads the value of a row `step`. Returns VT_OK or VT_E_INVALID. */
+vt_status vt_lsim_step_read(struct vt_view text, struct vt_lsim_step *step,
+                            struct vt_err *err);
+void vt_lsim_step_print(const struct vt_lsim_step *step, struct vt_buf *out);
 /* Returns 1 if this is a regular file with a section [workload]. */
 int vt_lsim_is_scenario(const char *path);
 /* Initialises out->sim, also on failure. Returns as vt_sim_scenario_read. */

@@ -225,8 +225,8 @@ static vt_status read_arguments(struct vt_view text, struct vt_lsim_step *step,
                             "the arguments");
 }
 
-static vt_status read_step(struct vt_view text, struct vt_lsim_step *step,
-                           struct vt_err *err)
+vt_status vt_lsim_step_read(struct vt_view text, struct vt_lsim_step *step,
+                            struct vt_err *err)
 {
     struct vt_view word = {0};
 
@@ -271,7 +271,8 @@ static vt_status read_workload_row(struct vt_lsim_scenario *s, const char *key,
                           "at most %u rows `step`",
                           VT_LSIM_STEPS_MAX);
     }
-    status = read_step(vt_view_str(value), &s->steps[s->step_count], err);
+    status =
+        vt_lsim_step_read(vt_view_str(value), &s->steps[s->step_count], err);
     if (status == VT_OK && s->steps[s->step_count++].chain > s->subchains) {
         return vt_err_set(err, VT_E_INVALID,
                           "the run lacks this chain; raise `subchains`");

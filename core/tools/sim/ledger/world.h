@@ -152,7 +152,6 @@ int vt_lsim_parameter_at(const struct vt_lsim_generator *generator,
                          uint32_t index, struct lsim_parameter *out);
 /* Cuts the next piece off a list. Returns 0 at its end. */
 int vt_lsim_take(struct vt_view *list, char separator, struct vt_view *out);
-void vt_lsim_step_print(const struct vt_lsim_step *step, struct vt_buf *out);
 
 /* generate.c */
 /* Also sets the scenario's number of subchains. */
