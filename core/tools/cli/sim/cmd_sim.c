@@ -244,6 +244,8 @@ const struct vt_cli_command vt_cli_sim_commands[] =
                 "run this scenario and check its expectations"),
            FLAG("shrink", "with --replay: minimise the scenario while it "
                           "violates the same invariant"),
+           FLAG("no_shrink", "with --workload: save a failing seed with all "
+                             "its steps, which is faster"),
            OPTION("keep", VT_T_PATH, 0, ".", NULL, "DIR", VT_COMPLETE_DIR,
                   "folder for the replay files of failing seeds"),
            COUNT("steps", "2000000", "1..1000000000",

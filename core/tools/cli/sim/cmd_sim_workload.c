@@ -114,16 +114,27 @@ static struct finding *add_violation(struct campaign *k)
     return f;
 }
 
+static vt_status shrink(struct campaign *k)
+{
+    struct vt_sim_scenario *s = &k->scenario.sim;
+
+    if (vt_cli_flag(k->cli, "no_shrink") && !vt_cli_given(k->cli, "replay")) {
+        (void)snprintf(s->violation, sizeof s->violation, "%s",
+                       k->last.violation);
+        return VT_OK;
+    }
+    (void)snprintf(k->label, sizeof k->label, "shrinking seed %" PRIu64,
+                   s->seed);
+    return vt_lsim_shrink(&k->scenario, &k->args, &k->err);
+}
+
 /* Shrinks the scenario and writes it into the folder --keep. */
 static vt_status keep(struct campaign *k, char path[512])
 {
     struct vt_sim_scenario *s = &k->scenario.sim;
     SCOPED_BUF text = VT_BUF_INIT(1u << 20);
-    vt_status status;
+    const vt_status status = shrink(k);
 
-    (void)snprintf(k->label, sizeof k->label, "shrinking seed %" PRIu64,
-                   s->seed);
-    status = vt_lsim_shrink(&k->scenario, &k->args, &k->err);
     if (status != VT_OK) {
         return status;
     }
@@ -179,7 +190,7 @@ static void print_totals(const struct campaign *k, const char *hash)
 
         (void)printf("seed %" PRIu64 ": %s\n", f->seed, f->violation);
         if (f->path[0] != '\0') {
-            (void)printf("  in %" PRIu64 " of the runs; shrunk into %s\n",
+            (void)printf("  in %" PRIu64 " of the runs; saved in %s\n",
                          f->count, f->path);
         } else if (f->why_unsaved.text[0] != '\0') {
             (void)printf("  in %" PRIu64 " of the runs; not saved: %s\n",
