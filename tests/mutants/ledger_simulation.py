@@ -21,10 +21,32 @@ SOURCE = Path(os.environ["VT_TEST_SRC_DIR"])
 BUILD = Path(os.environ["VT_TEST_BUILD_DIR"])
 MODULES = SOURCE / "core/modules"
 COVERAGE_MIN = 0.9
+# Narrow workloads reach deeper than `all`, in which a chain soon closes.
 COVERAGE_RUNS = [
-    ["--workload", "all", "--seeds", "40"],
-    ["--workload", "+all", "--seeds", "20", "--txs", "200"],
-    ["--workload", "all", "--seeds", "4", "--nodes", "5", "--profile", "storm"],
+    "+all --seeds 3 --txs 200",
+    "all --seeds 6",
+    "+staking --seeds 2",
+    "+stake --seeds 6 --txs 30 --nodes 5 --profile storm",
+    "+governance,+certificates --seeds 2",
+    "+contracts,+compound,+sponsor --seeds 4 --txs 200",
+    "+probe-requests,+probe-upgrade --seeds 1",
+    "+moves,-archive,-close-subchain,-destroy-validators,+bank --seeds 3",
+    "moves,+move-in,+claim-exit --seeds 8",
+    "+exchange,+rates,+invoices,+manage-as-owner --seeds 6 --txs 200",
+    "+custody --seeds 4 --txs 200",
+    "+hosting,+applications,+deposit,+set-timer,+certificates --seeds 4",
+    "+applications,+make-immutable,+deploy,+keep-timer,+revoke-certificate --seeds 4",
+    "+applications,+set-calling-timer,+manage-as-owner,+retire --seeds 3",
+    "+fractional-order,+opposite-order,+pay,+small-orders --seeds 4",
+    "+order,+pegged-order,+report-prices,+till-order,+manage-as-owner --seeds 4",
+    "+move-in,+move-out,+request-exit,+replace-validator --seeds 2 --txs 60",
+    "+move-in,+move-out,+destroy-validators,+claim-exit --seeds 4 --txs 40",
+    "+call-relay,+upgrade-relay,+probe-requests,+bind --seeds 2 --txs 80",
+    "+publish-app,+pay-app,+set-calling-timer,+keep-timer --seeds 3 --txs 60",
+    "+enrol-data-node,+prove-file,+store-file,+revoke-certificate --seeds 3",
+    "+move-in,+move-across,+move-directly,+ask-refunds,+change-guests --seeds 3",
+    "+set-market,+order,+opposite-order,+small-orders,+pay --seeds 3",
+    "+vote-by-id,+vote-registrar,+vote-pause,+vote-feeder,+report-prices --seeds 2",
 ]
 # These answer queries or write metrics, so no block depends on them.
 NOT_RULES = {"rpc.c", "monitor.c"}
@@ -77,8 +99,8 @@ def link_variant(folder: Path, flags: str = "") -> None:
     # The job server of an outer make is not passed on to this process.
     environment = {k: v for k, v in os.environ.items() if k != "MAKEFLAGS"}
     subprocess.run(
-        ["make", "-s", "-C", BUILD, "vtchain-variant", f"VARIANT={folder}"]
-        + [f"VARIANT_FLAGS={flags}"],
+        [os.environ.get("MAKE", "make"), "-s", "-C", BUILD, "vtchain-variant"]
+        + [f"VARIANT={folder}", f"VARIANT_FLAGS={flags}"],
         check=True,
         env=environment,
     )
@@ -124,14 +146,12 @@ def check_faults(names: list[str], folder: Path) -> bool:
     return found == len(faults) > 0
 
 
-def rule_files() -> list[Path]:
-    files = []
-    for module in built_modules():
-        others = NOT_RULES.copy()
-        for listing in module.glob("sim/not-rules.txt"):
-            others.update(line.split()[0] for line in listing.read_text().splitlines())
-        files += [f for f in sorted(module.glob("*.c")) if f.name not in others]
-    return files
+def is_rules(file: Path) -> bool:
+    return file.name not in NOT_RULES and not any(
+        line.split()[0] == file.name
+        for listing in file.parent.glob("sim/not-rules.txt")
+        for line in listing.read_text().splitlines()
+    )
 
 
 def count_lines(wrapper: Path, rules: Path) -> tuple[int, list[int]]:
@@ -150,24 +170,40 @@ def count_lines(wrapper: Path, rules: Path) -> tuple[int, list[int]]:
     return len(lines), [line["line_number"] for line in lines if not line["count"]]
 
 
-def check_coverage(folder: Path) -> bool:
-    wrappers = {folder / f"{f.parent.name}-{f.name}": f for f in rule_files()}
-    for wrapper, rules in wrappers.items():
-        wrapper.write_text(f'#include "{rules}"\n')
+def report_coverage(wrappers: dict[Path, Path]) -> bool:
+    counts = {file: count_lines(wrapper, file) for wrapper, file in wrappers.items()}
+    rules = {file: count for file, count in counts.items() if is_rules(file)}
+    for file, (total, never) in rules.items():
+        print(f"{file.relative_to(MODULES)}: {total - len(never)} of {total}", end="")
+        print("; not", *never) if never else print()
+    for name, files in ("all files", counts), ("the rules", rules):
+        total = sum(lines for lines, _ in files.values())
+        ran = total - sum(len(never) for _, never in files.values())
+        print(f"{name}: {ran} of {total} lines ran, or {ran / total:.1%}")
+    return ran / total >= COVERAGE_MIN
+
+
+def link_counting_variant(folder: Path) -> dict[Path, Path]:
+    """Returns the modules' files by the wrappers that include them."""
+    wrappers = {
+        folder / f"{module.name}-{file.name}": file
+        for module in built_modules()
+        for file in sorted(module.glob("*.c"))
+    }
+    for wrapper, file in wrappers.items():
+        wrapper.write_text(f'#include "{file}"\n')
     link_variant(folder, "-O0 -U_FORTIFY_SOURCE --coverage")
-    for options in COVERAGE_RUNS:
-        print("vtchain sim", *options)
+    return wrappers
+
+
+def check_coverage(folder: Path) -> bool:
+    wrappers = link_counting_variant(folder)
+    for run in COVERAGE_RUNS:
+        options = ["--workload", *run.split()]
+        print("vtchain sim", *options, flush=True)
         if violation := first_violation(folder / "vtchain", options):
             sys.exit(violation)
-    total = missed = 0
-    for wrapper, rules in wrappers.items():
-        count, never = count_lines(wrapper, rules)
-        total += count
-        missed += len(never)
-        print(f"{rules.relative_to(MODULES)}: {count - len(never)} of {count}", end="")
-        print("; not", *never) if never else print()
-    print(f"{1 - missed / total:.1%} of {total} lines of the rules ran")
-    return 1 - missed / total >= COVERAGE_MIN
+    return report_coverage(wrappers)
 
 
 def main() -> int:

@@ -1,9 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# sim_ledger.sh - the simulation of the whole ledger: its known faults, seeds
-# without them on every consensus plugin, shrinking, and bad input. SEEDS=N runs
-# more seeds.
+# sim_ledger.sh - the simulation of the whole ledger: its scenarios, seeds on
+# every consensus plugin, shrinking, and bad input. SEEDS=N runs more seeds.
 # shellcheck source=tests/system/cli_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
 
@@ -12,18 +11,9 @@ if [ ! -f "$VT_TEST_PLUGIN_DIR/wasm.so" ]; then
     exit 77
 fi
 
-# These expose the known faults of docs/simulator.md.
-faulty=''
-
 # A build may lack optional modules.
 vtchain sim --workload list 2>/dev/null | awk '{ print $2 }' >generators
 vtchain sim --workload list --json >list.json
-sound=
-for name in $faulty; do
-    if grep -qx "$name" generators; then
-        sound=$sound,-$name
-    fi
-done
 
 for file in "$VT_TEST_SRC_DIR"/tests/scenario/ledger/*.ini; do
     if awk '$1 == "step" { print $4 }' "$file" | grep -qvxFf generators; then
@@ -76,22 +66,25 @@ with_crashes()
 # Four consecutive seeds give each generator each suffix.
 seed=1
 for engine in dpos pbft pos raft universal; do
-    with_crashes --workload "+all$sound" --consensus "$engine" --seed "$seed" \
+    with_crashes --workload +all,-hold-election --consensus "$engine" --seed "$seed" \
         --snapshot-lag $((seed % 2 * 4))
-    seeds 1 --workload "all$sound" --consensus "$engine" --seed "$seed"
+    seeds 1 --workload all,-hold-election --consensus "$engine" --seed "$seed"
     seed=$((seed + 1))
 done
-seeds 1 --workload "all$sound" --nodes 5 --profile storm --snapshot-lag 4
+seeds 1 --workload all --nodes 5 --profile storm --snapshot-lag 4
 # Mining is expensive, so this run leaves out most other modules.
 list=+transfer
 for module in $optional; do
     list=$list,+$module
 done
-with_crashes --workload "$list$sound" --consensus pow --txs 80
+with_crashes --workload "$list" --consensus pow --txs 80
+
+# An election takes more blocks than all other steps together.
+seeds 1 --workload +staking --consensus raft --txs 30
 
 # A module alone has the steps to reach its rarer outcomes.
 for module in $optional; do
-    seeds 4 --workload "+$module$sound" --consensus raft
+    seeds 4 --workload "+$module" --consensus raft
 done
 
 # kinds_without COUNTER EXCEPTIONS: the kinds for which it is zero over all runs.
@@ -111,23 +104,38 @@ hash=$(json .trace_hash)
 seeds 2 --workload call-at-once,deposit,set-timer --txs 30
 same "$(json .trace_hash)" "$hash" 'the trace hash of the same seeds'
 
-# A failure is shrunk to the step that it needs, and its file replays.
-mkdir kept
-expect 1 vtchain sim --workload transfer,planted-burn --seeds 3 --keep kept
-set -- kept/*.ini
-same "$(grep -c '^step = ' "$1") $(grep -c '^at = ' "$1")" '1 0' 'steps and faults'
-expect 0 vtchain sim --replay "$1"
-sed 's/^violation = .*/violation = none/' "$1" >mended.ini
-expect 1 vtchain sim --replay mended.ini
-has "$err" 'expected no violation, but found stranded in a keyless account'
+# A failure is shrunk to the step that it needs, and its file replays. Planting
+# its fault also checks that every module's table of faults fits the source.
+check_shrinking()
+{
+    mkdir kept planted
+    expect 0 "$VT_TEST_PYTHON" -B "$VT_TEST_SRC_DIR/tests/mutants/ledger_simulation.py" \
+        plant keyless-recipient planted
+    expect 1 planted/vtchain sim --workload transfer,+pay-keyless --seeds 3 --keep kept
+    set -- kept/*.ini
+    same "$(grep -c '^step = ' "$1") $(grep -c '^at = ' "$1")" '1 0' 'steps and faults'
+    expect 0 planted/vtchain sim --replay "$1"
+    sed 's/^violation = .*/violation = none/' "$1" >mended.ini
+    expect 1 planted/vtchain sim --replay mended.ini
+    has "$err" 'expected no violation, but found stranded in a keyless account'
+    expect 0 vtchain sim --replay mended.ini
+}
+
+# A build from a tarball needs no Python.
+if "$VT_TEST_PYTHON" -c 'import sys, yaml; sys.exit(sys.version_info < (3, 10))' 2>/dev/null; then
+    check_shrinking
+else
+    echo "skipped, because it needs Python 3.10 with yaml: shrinking"
+fi
 
 # The seed and the violation are reported even if no scenario can be written.
 expect 1 vtchain sim --workload all --seed 7 --steps 100 --keep missing/folder
 has "$err" 'seed 7: endless run: ' 'its scenario was not saved'
 
-sed 's/ by=[a-z]*/ by=nobody/' "$1" >bad.ini
+sed 's/ by=[a-z]*/ by=nobody/' "$VT_TEST_SRC_DIR/tests/scenario/ledger/payment_to_keyless_address.ini" \
+    >bad.ini
 expect 4 vtchain sim --replay bad.ini
-has "$err" 'argument 1 of planted-burn must be by=user'
+has "$err" 'argument 1 of pay-keyless must be by=user'
 expect 4 vtchain sim --workload all,-nothing
 has "$err" 'is no module or generator'
 expect 4 vtchain sim --workload all --txs 201

@@ -6,16 +6,13 @@
 #include "base/bytes.h"
 #include "modules/contracts/job.h"
 
-#include <string.h>
-
 uint32_t vt_contract_permit(struct vt_exec *x, const struct vt_tx *tx)
 {
     (void)tx;
     return x->rules->machines == NULL ? VT_TX_UNKNOWN_KIND : VT_TX_DONE;
 }
 
-/* A stable VM takes its code only from packages. */
-static const struct vt_machine *find_draft(const struct vt_rules *rules,
+const struct vt_machine *vt_rules_draft_vm(const struct vt_rules *rules,
                                            struct vt_view bytecode)
 {
     const struct vt_machine *m = vt_machines_find(rules->machines, bytecode);
@@ -32,7 +29,7 @@ uint32_t vt_contract_admit(struct vt_exec *x, const struct vt_tx *tx,
     if (tx->gas_limit > rules->block_gas) {
         return VT_TX_GAS_LIMIT;
     }
-    if (p->bytecode.len > 0 && find_draft(rules, p->bytecode) == NULL) {
+    if (p->bytecode.len > 0 && vt_rules_draft_vm(rules, p->bytecode) == NULL) {
         return VT_TX_NO_MACHINE;
     }
     /* it may be published by a transaction that waits */
@@ -50,7 +47,7 @@ static uint32_t check_code(struct vt_contract_job *job,
                            const struct vt_tx_contract *p)
 {
     const uint64_t price = VT_RUN_CODE_GAS * (uint64_t)p->code.len;
-    const struct vt_machine *m = find_draft(job->x->rules, p->bytecode);
+    const struct vt_machine *m = vt_rules_draft_vm(job->x->rules, p->bytecode);
     struct vt_err err = {.size = sizeof err};
     uint32_t verdict = VT_BAD;
 
@@ -139,65 +136,4 @@ uint32_t vt_contract_execute(struct vt_exec *x, const struct vt_tx *tx,
     vt_contract_job_settle(&job);
     vt_contract_job_end(&job);
     return code;
-}
-
-/* ---- asking -------------------------------------------------------------- */
-
-static vt_status ask_about_code(const struct vt_rules *rules,
-                                const struct vt_contract_question *question,
-                                struct vt_buf *out)
-{
-    const struct vt_machine *m =
-        find_draft(rules, vt_view_str(question->bytecode));
-    struct vt_err err = {.size = sizeof err};
-    uint32_t verdict = VT_BAD;
-    vt_status status =
-        m == NULL ? VT_E_NOTFOUND
-                  : m->table->validate(m->vm, m->revision, question->input,
-                                       &verdict, &err);
-
-    if (status == VT_OK) {
-        (void)vt_buf_put_u8(out, verdict == VT_GOOD);
-        status = vt_buf_put(
-            out, err.text,
-            verdict == VT_GOOD ? 0 : strnlen(err.text, sizeof err.text));
-    }
-    return status;
-}
-
-vt_status vt_contract_ask(const struct vt_rules *rules, struct vt_state *state,
-                          const struct vt_contract_question *question,
-                          struct vt_buf *out)
-{
-    const struct vt_exec_block block = {.chain_id = question->chain_id,
-                                        .height = question->height,
-                                        .time_ms = question->time_ms,
-                                        .seed = question->seed};
-    struct vt_contract_job job;
-    struct vt_contract c;
-    struct vt_exec *x = NULL;
-    vt_status status;
-
-    if (question->bytecode[0] != '\0') {
-        return ask_about_code(rules, question, out);
-    }
-    status = vt_contract_get(state, &question->contract, &c);
-    if (status == VT_OK) {
-        status = vt_exec_new(rules, state, &block, &x);
-    }
-    if (status != VT_OK) {
-        return status;
-    }
-    vt_exec_trace(x, question->trace);
-    if (vt_contract_job_begin(&job, x, &question->caller, question->gas)) {
-        job.message.to = question->contract;
-        job.message.input = question->input;
-        job.message.is_read_only = 1;
-        (void)vt_contract_job_call(&job);
-        vt_contract_job_result(&job, out);
-    }
-    status = x->store->failed == VT_OK ? out->failed : x->store->failed;
-    vt_contract_job_end(&job);
-    vt_exec_free(x);
-    return status;
 }

@@ -30,28 +30,6 @@ int vt_code_file_read(struct vt_ledger_store *store, const struct vt_hash *id,
     return store->failed == VT_OK;
 }
 
-vt_status vt_contract_package(const struct vt_state *state,
-                              const struct vt_address *contract,
-                              struct vt_buf *bytes, struct vt_package *out)
-{
-    static const uint8_t seed[16]; /* The keys are not a caller's choice. */
-    struct vt_ledger_store store;
-    struct vt_deployment deployment;
-    struct vt_contract c;
-    vt_status status = VT_E_NOTFOUND;
-
-    vt_store_init(&store, state, seed);
-    if (vt_deployment_load(&store, contract, &deployment) &&
-        deployment.is_package && !deployment.is_retired &&
-        vt_contract_load(&store, contract, &c) &&
-        vt_code_file_read(&store, &c.code, bytes)) {
-        status = vt_package_decode(vt_buf_view(bytes), out);
-    }
-    status = store.failed == VT_OK ? status : store.failed;
-    vt_store_fini(&store);
-    return status;
-}
-
 static struct vt_code_upload start(struct vt_exec *x, const struct vt_tx *tx,
                                    const struct vt_tx_upload *p)
 {

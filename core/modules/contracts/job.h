@@ -39,4 +39,8 @@ void vt_contract_job_end(struct vt_contract_job *job);
 void vt_contract_add_version(struct vt_contract_job *job,
                              struct vt_contract *c);
 
+/* Returns NULL for a stable VM too, which takes its code only from packages. */
+const struct vt_machine *vt_rules_draft_vm(const struct vt_rules *rules,
+                                           struct vt_view bytecode);
+
 #endif

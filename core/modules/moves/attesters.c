@@ -13,7 +13,7 @@
 #include "modules/moves/moves.h"
 #include "modules/subchains/subchains.h"
 
-static uint8_t registered_quorum(struct vt_view plugins)
+uint8_t vt_registered_quorum(struct vt_view plugins)
 {
     for (struct vt_view row; vt_text_next_line(&plugins, &row);) {
         if (vt_view_eq(row, vt_view_str("quorum majority 1"))) {
@@ -37,7 +37,7 @@ void vt_attesters_of(struct vt_ledger_store *store, uint32_t rule_version,
         (void)vt_tx_switch_decode(s->what.members, &registered);
         out->members = registered.members;
         out->member_count = registered.member_count;
-        out->quorum = has_successions ? registered_quorum(s->what.plugins)
+        out->quorum = has_successions ? vt_registered_quorum(s->what.plugins)
                                       : VT_QUORUM_TWO_THIRDS_WEIGHT;
     }
 }
@@ -62,50 +62,6 @@ int vt_attesters_have_diverged(struct vt_exec *x, const struct vt_hash *chain)
     return x->rules->version >= VT_RULES_SUCCESSIONS &&
            !x->rules->is_subchain &&
            vt_attesters_load(x->store, chain, &known) && known.diverged_at != 0;
-}
-
-/* Older rules kept no hash of the first list, but they replaced that list only
- * together with an attested state. Returns 0 if it is no longer known. */
-static int find_founders(const struct vt_state *parent,
-                         const struct vt_subchain *s, struct vt_hash *out)
-{
-    const struct vt_hash *chain = &s->what.chain;
-    struct vt_attesters known;
-    struct vt_vouched vouched;
-
-    if (vt_subchain_founders_get(parent, chain, out) == VT_OK) {
-        return 1;
-    }
-    for (uint64_t i = 0; i < VT_VOUCHED_MAX; i++) {
-        if (vt_vouched_get(parent, chain, i, &vouched) == VT_OK) {
-            return 0;
-        }
-    }
-    vt_subchain_founders_digest(s->what.members, out);
-    return vt_attesters_get(parent, chain, &known) != VT_OK;
-}
-
-int vt_registration_is_genuine(const struct vt_state *parent,
-                               const struct vt_subchain *s,
-                               const struct vt_chain_config *genesis,
-                               uint8_t quorum)
-{
-    const uint8_t registered = registered_quorum(s->what.plugins);
-    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_hash founders;
-    struct vt_hash digest;
-
-    vt_subchain_put_founders(genesis, &members);
-    vt_subchain_founders_digest(vt_buf_view(&members), &digest);
-    vt_buf_fini(&members);
-    /* The registration of a genesis file with older rules names no quorum. */
-    if (registered != quorum &&
-        (genesis->rule_version >= VT_RULES_SUCCESSIONS ||
-         registered != VT_QUORUM_TWO_THIRDS_WEIGHT)) {
-        return 0;
-    }
-    return !find_founders(parent, s, &founders) ||
-           vt_hash_eq(&founders, &digest);
 }
 
 void vt_tally_add(struct vt_tally *tally, uint64_t weight, int agrees)

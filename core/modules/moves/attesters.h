@@ -9,6 +9,8 @@
 #include "modules/moves/internal.h"
 #include "modules/subchains/schema.h"
 
+/* The enum vt_quorum that the plugins of a registration name. */
+uint8_t vt_registered_quorum(struct vt_view plugins);
 /* What a main chain knows of a subchain; *out borrows from the store. Returns
  * VT_TX_DONE, VT_TX_NO_CHAIN or VT_TX_CHAIN_ARCHIVED. */
 uint32_t vt_attesters_find(struct vt_exec *x, const struct vt_hash *chain,

@@ -23,7 +23,8 @@ static void anchor(struct vt_lsim_chain *c)
 }
 
 const struct vt_lsim_generator vt_anchor_generators[] = {
-    {"anchor", "by:user height:amount", .run = anchor, .rarity = 2}, {0}};
+    {"anchor", "by:user height:0|1|2|3|5|900", .run = anchor, .rarity = 2},
+    {0}};
 
 static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 {

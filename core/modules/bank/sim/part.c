@@ -45,11 +45,6 @@ static void pay_keyless(struct vt_lsim_chain *c)
     transfer_to(c, to);
 }
 
-static void burn_by_mistake(struct vt_lsim_chain *c)
-{
-    transfer_to(c, vt_address_black_hole);
-}
-
 static struct vt_tx_asset_register terms(const char *symbol, uint32_t decimals)
 {
     return (struct vt_tx_asset_register){.symbol = vt_view_str(symbol),
@@ -108,8 +103,6 @@ const struct vt_lsim_generator vt_transfer_generators[] = {
     {"pay-keyless",
      "by:user to:ledger|no-contract|no-scheme asset:asset amount:amount",
      .run = pay_keyless, .rarity = 5},
-    {"planted-burn", "by:user asset:asset amount:amount",
-     .run = burn_by_mistake},
     {0}};
 const struct vt_lsim_generator vt_asset_register_generators[] = {
     {"register-asset", "by:user decimals:0|2|8 limit:0|0|5000",
@@ -157,8 +150,7 @@ static void predict_transfer(struct vt_lsim_chain *c,
     const int is_keyless = (p->to.b[0] == 0 || p->to.b[0] == UINT8_MAX) &&
                            vt_lsim_account_name(c, &p->to) == NULL;
 
-    if (m->lost.amount == 0 &&
-        (is_keyless || vt_address_eq(&p->to, &vt_address_black_hole))) {
+    if (m->lost.amount == 0 && is_keyless) {
         m->lost = (struct vt_lsim_claim){*sender, p->asset, arrived,
                                          "a keyless account",
                                          "an address without a key"};

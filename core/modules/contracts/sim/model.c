@@ -215,6 +215,9 @@ void vt_tills_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 {
     const struct vt_tx_invoke *p = o->payload;
 
+    if (vt_relay_predict(c, o)) {
+        return;
+    }
     if (o->kind == VT_TX_MANAGE) {
         predict_manage(c, o->tx, o->payload);
     } else if (o->kind == VT_TX_TRANSFER) {
@@ -277,6 +280,7 @@ static void check_till(struct vt_lsim_chain *c, struct vt_till *till)
 
 void vt_tills_check(struct vt_lsim_chain *c)
 {
+    vt_relay_check(c);
     for (uint32_t i = 0; i < vt_tills_of(c)->count; i++) {
         check_till(c, &vt_tills_of(c)->tills[i]);
     }

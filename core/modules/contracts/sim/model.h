@@ -6,7 +6,7 @@
 #ifndef VT_MODULES_CONTRACTS_SIM_MODEL_H
 #define VT_MODULES_CONTRACTS_SIM_MODEL_H
 
-#include "modules/contracts/sim/part.h"
+#include "modules/contracts/sim/relay.h"
 
 #define TILLS_MAX 8u
 
@@ -21,12 +21,16 @@ struct vt_till {
 struct vt_tills {
     struct vt_till tills[TILLS_MAX];
     uint32_t count;
+    struct vt_relay relay;
 };
 
 struct vt_tills *vt_tills_of(struct vt_lsim_chain *c);
 /* Returns NULL if no till has this address. */
 struct vt_till *vt_till_find(struct vt_lsim_chain *c,
                              const struct vt_address *address);
+/* Returns NULL if the owner has none. */
+struct vt_till *vt_till_newest(struct vt_lsim_chain *c,
+                               enum vt_lsim_actor owner);
 
 /* The hooks of vt_contracts_sim. */
 void vt_tills_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o);

@@ -46,8 +46,8 @@ static void deploy_for(struct vt_lsim_chain *c, enum vt_lsim_actor owner)
     (void)vt_lsim_send(c, owner, VT_TX_INVOKE, &p);
 }
 
-static struct vt_till *newest_of(struct vt_lsim_chain *c,
-                                 enum vt_lsim_actor owner)
+struct vt_till *vt_till_newest(struct vt_lsim_chain *c,
+                               enum vt_lsim_actor owner)
 {
     struct vt_tills *m = vt_tills_of(c);
 
@@ -61,11 +61,11 @@ static struct vt_till *newest_of(struct vt_lsim_chain *c,
 
 struct vt_address vt_till_of(struct vt_lsim_chain *c, enum vt_lsim_actor owner)
 {
-    if (newest_of(c, owner) == NULL) {
+    if (vt_till_newest(c, owner) == NULL) {
         deploy_for(c, owner);
     }
-    return newest_of(c, owner) == NULL ? vt_address_ledger
-                                       : newest_of(c, owner)->address;
+    return vt_till_newest(c, owner) == NULL ? vt_address_ledger
+                                            : vt_till_newest(c, owner)->address;
 }
 
 static struct vt_address chosen_till(struct vt_lsim_chain *c)
@@ -120,7 +120,7 @@ static void post_withdrawals(struct vt_lsim_chain *c,
 static void withdraw(struct vt_lsim_chain *c)
 {
     vt_lsim_settle(c); /* An earlier withdrawal may be under way. */
-    post_withdrawals(c, newest_of(c, vt_lsim_user(c, "till")),
+    post_withdrawals(c, vt_till_newest(c, vt_lsim_user(c, "till")),
                      vt_lsim_user(c, "by"));
 }
 
@@ -139,27 +139,44 @@ static void call_at_once(struct vt_lsim_chain *c)
     }
 }
 
-/* The owner pays the timer's fee in first, so that no deposit is spent. */
-static void set_timer(struct vt_lsim_chain *c)
+/* The owner pays the timer's fee in first, so that no deposit is spent. Without
+ * a callee, the timer only takes a note. */
+static void schedule(struct vt_lsim_chain *c, const struct vt_address *callee,
+                     uint32_t gas)
 {
     const struct vt_tx_transfer fee = {
         .to = chosen_till(c),
         .asset = vt_asset_gas,
-        .amount = vt_amount_u64(TIMER_GAS + VT_TILL_LOAD_GAS_MAX)};
+        .amount = vt_amount_u64(gas + VT_TILL_LOAD_GAS_MAX)};
     const enum vt_lsim_actor owner = vt_lsim_user(c, "till");
 
     if (vt_till_find(c, &fee.to) != NULL &&
         vt_lsim_send(c, owner, VT_TX_TRANSFER, &fee) == VT_TX_DONE) {
+        const char *request =
+            callee == NULL ? VT_TILL_PUT "[`notes`,9,1]"
+                           : vt_lsim_text(c, VT_TILL_CALL "[`%s`,[`run`,``]]",
+                                          vt_till_address_text(c, callee));
         const struct vt_tx_invoke p = vt_till_call(
             c, fee.to,
-            vt_lsim_text(c,
-                         VT_TILL_SCHEDULE "[%" PRIu64 ",['run','" VT_TILL_PUT
-                                          "[`notes`,9,1]'],%u]",
-                         vt_lsim_now_ms(c) + vt_lsim_number(c, "ms"),
-                         TIMER_GAS));
+            vt_lsim_text(c, VT_TILL_SCHEDULE "[%" PRIu64 ",['run','%s'],%u]",
+                         vt_lsim_now_ms(c) + vt_lsim_number(c, "ms"), request,
+                         gas));
 
         (void)vt_lsim_offer(c, owner, VT_TX_INVOKE, &p);
     }
+}
+
+static void set_timer(struct vt_lsim_chain *c)
+{
+    schedule(c, NULL, TIMER_GAS);
+}
+
+/* Bob's till may be paused, or have a use fee, so that the timer is kept. */
+static void set_calling_timer(struct vt_lsim_chain *c)
+{
+    const struct vt_address callee = vt_till_of(c, VT_BOB);
+
+    schedule(c, &callee, TIMER_GAS + VT_TILL_LOAD_GAS_MAX);
 }
 
 static struct vt_tx_manage chosen_act(struct vt_lsim_chain *c, int as_governor)
@@ -241,7 +258,18 @@ const struct vt_lsim_generator vt_invoke_generators[] = {
     {"take-back", "by:user " TILL, .run = withdraw},
     {"call-at-once", TILL, .run = call_at_once, .rarity = 2},
     {"set-timer", TILL " ms:0|500|3000", .run = set_timer, .rarity = 1},
+    {"set-calling-timer", "till:alice ms:0|500", .run = set_calling_timer,
+     .rarity = 1},
     {"flood-timers", "", .run = vt_till_flood_timers, .rarity = 3},
+    {"probe-requests",
+     "topic:storage|bad-storage|context|results|cryptography|admission|calls|"
+     "draft|payments|timers",
+     .run = vt_probe_requests, .rarity = 1},
+    {"probe-upgrade",
+     "change:nothing|migration|lost-method|lost-view|other-result|longer-key|"
+     "lost-value|new-field|bad-interface|bad-code|bad-hash|no-package|"
+     "no-machine|no-runtime",
+     .run = vt_probe_upgrade, .rarity = 1},
     {0}};
 const struct vt_lsim_generator vt_manage_generators[] = {
     {"manage-as-owner", TILL ACT, .run = manage, .rarity = 1},
@@ -252,6 +280,11 @@ const struct vt_lsim_generator vt_manage_generators[] = {
 const struct vt_lsim_generator vt_contract_generators[] = {
     {"make-immutable", TILL, .run = make_immutable, .rarity = 3},
     {"deposit-tokens", "by:user " TILL " amount:amount", .run = deposit_tokens},
+    {"call-relay",
+     "by:user to:user amount:amount then:return|return|revert|trespass",
+     .run = vt_relay_call},
+    {"upgrade-relay", "format:relay|relay|wasm code:relay|relay|junk",
+     .run = vt_relay_upgrade, .rarity = 2},
     {0}};
 const struct vt_lsim_generator vt_wake_generators[] = {
     {"forge-timer", "by:user", .run = forge_timer, .rarity = 5}, {0}};
@@ -301,8 +334,9 @@ static void drain(struct vt_lsim_chain *c)
 
 const struct vt_lsim_part vt_contracts_sim = {
     .data_size = sizeof(struct vt_tills),
-    .ini = "[chain]\nengines = wasm\n[contracts]\ngas_price = 1\n"
+    .ini = "[chain]\nengines = wasm, relay\n[contracts]\ngas_price = 1\n"
            "[fees]\ncontract = 7\n",
+    .plugin = &vt_relay_plugin,
     .predict = vt_tills_predict,
     .check = vt_tills_check,
     .drain = drain};

@@ -20,6 +20,7 @@
 /* A timer prepays the loading of the code, too. */
 #define VT_TILL_LOAD_GAS_MAX 3100000u
 
+struct vt_view vt_till_code(void);
 /* Appends the package of a till. Each version is another file. */
 void vt_till_package(uint32_t version, struct vt_buf *out);
 /* A call for this operation and its arguments, in which an apostrophe stands
@@ -41,6 +42,10 @@ int vt_till_is_stopped(struct vt_lsim_chain *c,
 /* Whether the model holds that its owner has given it up. */
 int vt_till_is_immutable(struct vt_lsim_chain *c,
                          const struct vt_address *address);
+
+/* probe.c: generators that check requests and upgrades. */
+void vt_probe_requests(struct vt_lsim_chain *c);
+void vt_probe_upgrade(struct vt_lsim_chain *c);
 
 /* timers.c: a generator that checks the fairness of timers. */
 void vt_till_flood_timers(struct vt_lsim_chain *c);

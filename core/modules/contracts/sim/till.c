@@ -53,6 +53,11 @@ static const uint8_t code[] = {
     11, 8, 1, 0, 0x41, 0, 0x0b, 2, '[', ']'};
 /* clang-format on */
 
+struct vt_view vt_till_code(void)
+{
+    return vt_view_of(code, sizeof code);
+}
+
 void vt_till_package(uint32_t version, struct vt_buf *out)
 {
     struct vt_buf text = VT_BUF_INIT(VT_INTERFACE_MAX);
@@ -62,7 +67,7 @@ void vt_till_package(uint32_t version, struct vt_buf *out)
         &(struct vt_package){.magic = VT_PACKAGE_MAGIC,
                              .bytecode = vt_view_str("wasm"),
                              .interface = vt_buf_view(&text),
-                             .code = {code, sizeof code}},
+                             .code = vt_till_code()},
         out);
     vt_buf_fini(&text);
 }

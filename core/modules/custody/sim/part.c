@@ -139,6 +139,58 @@ static void cover(struct vt_lsim_chain *c)
     (void)vt_lsim_offer(c, VT_ALICE, VT_TX_CUSTODY_COVER, &p);
 }
 
+/* ---- destinations -------------------------------------------------------- */
+
+/* Returns the id of the network's asset, which nobody ever has. */
+static struct vt_hash add_network(struct vt_lsim_chain *c, int is_bitcoin)
+{
+    const struct vt_tx_custody_network networks[] = {
+        {.network = {"ETH", "toy", "toy:2", VT_MODEL_ACCOUNTS,
+                     VT_ADDRESS_ETHEREUM, .depth = 1}},
+        {.network = {"BTC", "toy", "toy:3", VT_MODEL_COINS, VT_ADDRESS_BITCOIN,
+                     "bc", vt_view_of("\0\5", 2), 1}}};
+    struct vt_tx_custody_vault vault = vault_terms(c);
+    struct vt_tx_custody_asset terms = asset_terms(0);
+    struct vt_custody_counts counts;
+    struct vt_outside_asset asset;
+    struct vt_hash id;
+
+    terms.symbol = vt_view_str(is_bitcoin ? "BTC" : "ETH");
+    vt_asset_id(&vt_address_outside, terms.symbol, &id);
+    if (!vt_outside_asset_load(c->store, &id, &asset)) {
+        (void)vt_lsim_decide(c, VT_TX_CUSTODY_NETWORK, &networks[is_bitcoin]);
+        vt_custody_counts_load(c->store, &counts);
+        vault.network = terms.network = counts.networks;
+        (void)vt_lsim_decide(c, VT_TX_CUSTODY_VAULT, &vault);
+        (void)vt_lsim_decide(c, VT_TX_CUSTODY_ASSET, &terms);
+    }
+    return id;
+}
+
+/* The address is checked before the funds, so the code tells the verdict. */
+static void try_destination(struct vt_lsim_chain *c)
+{
+    static const char *const addresses[] = {
+        "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed",
+        "1BoatSLRHtKNngkdXEeobR76b53LETtpyT"};
+    const int is_bitcoin = vt_lsim_is(c, "on", "bitcoin");
+    const int is_good = vt_lsim_is(c, "typo", "none");
+    struct vt_tx_withdraw p = {.amount = {9, 0}, .fee_max = {4, 0}};
+    const char *address = addresses[is_bitcoin];
+
+    (void)set_up(c); /* The first network keeps its number. */
+    p.asset = add_network(c, is_bitcoin);
+    memcpy(p.destination, address, strlen(address));
+    if (!is_good) {
+        p.destination[3] = vt_lsim_is(c, "typo", "letter") ? 'A' : 'O';
+    }
+    if (vt_lsim_send(c, VT_DAVE, VT_TX_WITHDRAW, &p) ==
+        (is_good ? VT_TX_BAD_DESTINATION : VT_TX_NO_FUNDS)) {
+        vt_lsim_violation(c, "wrong verdict: %s misjudges the destination %s",
+                          c->name, p.destination);
+    }
+}
+
 /* ---- deposits ------------------------------------------------------------ */
 
 static void open_address(struct vt_lsim_chain *c)
@@ -238,7 +290,10 @@ static void audit(struct vt_lsim_chain *c)
 }
 
 const struct vt_lsim_generator vt_custody_network_generators[] = {
-    {"set-outside-depth", "depth:1|6", .run = set_depth, .rarity = 3}, {0}};
+    {"set-outside-depth", "depth:1|6", .run = set_depth, .rarity = 3},
+    {"try-destination", "on:bitcoin|ethereum typo:none|letter|foreign",
+     .run = try_destination, .rarity = 3},
+    {0}};
 const struct vt_lsim_generator vt_custody_vault_generators[] = {
     {"rotate-vault", "", .run = rotate_vault, .rarity = 2}, {0}};
 const struct vt_lsim_generator vt_custody_asset_generators[] = {

@@ -166,8 +166,10 @@ static void fill(struct vt_lsim_chain *c, struct order *o,
     o->total += t->total;
 }
 
-/* A converted order sees the trade with base and quote exchanged. */
-static void fill_taker(struct vt_lsim_chain *c, struct order *o, struct trade t)
+/* A converted order sees the trade with base and quote exchanged. So does one
+ * that rests, until the next check. */
+static void fill_as_signed(struct vt_lsim_chain *c, struct order *o,
+                           struct trade t, int is_taker)
 {
     const struct trade seen = t;
 
@@ -181,7 +183,7 @@ static void fill_taker(struct vt_lsim_chain *c, struct order *o, struct trade t)
         t.total = seen.quantity;
         t.buys = !seen.buys;
     }
-    fill(c, o, &t, t.buys);
+    fill(c, o, &t, is_taker ? t.buys : !t.buys);
 }
 
 static void predict_trade(struct vt_lsim_chain *c, const struct trade *t)
@@ -207,10 +209,10 @@ static void predict_trade(struct vt_lsim_chain *c, const struct trade *t)
     vt_lsim_book(c, buyer, seller, &t->market.quote, t->total);
     /* Payments have no order. */
     if (model_of(c)->taker != NULL) {
-        fill_taker(c, model_of(c)->taker, *t);
+        fill_as_signed(c, model_of(c)->taker, *t, 1);
     }
     if (resting != NULL) {
-        fill(c, resting, t, !t->buys);
+        fill_as_signed(c, resting, *t, 0);
     } else {
         vt_lsim_violation(
             c, "trade without an order: %s has no order %" PRIu64 " on %s",

@@ -291,6 +291,36 @@ static void set_parameter(struct vt_lsim_chain *c)
     vt_buf_fini(&text);
 }
 
+int vt_lsim_amend(struct vt_lsim_chain *c, const char *const *assignments)
+{
+    struct vt_buf text = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
+    struct vt_tx_switch p = {.engine = vt_view_str(VT_AMENDMENT_NAME)};
+    uint64_t epoch;
+
+    vt_amendment_begin(VT_RULES_NEWEST, &text);
+    for (; *assignments != NULL; assignments++) {
+        (void)vt_amendment_add(vt_view_str(*assignments), &text, NULL);
+    }
+    await_switch(c);
+    epoch = c->epoch;
+    p.at = c->height + LEAD;
+    p.options = vt_buf_view(&text);
+    (void)vt_lsim_decide(c, VT_TX_SWITCH, &p);
+    await_switch(c);
+    vt_buf_fini(&text);
+    return c->epoch > epoch;
+}
+
+static void set_unusable(struct vt_lsim_chain *c)
+{
+    const char *const assignments[] = {vt_lsim_word(c, "to"), NULL};
+
+    if (vt_lsim_amend(c, assignments)) {
+        vt_lsim_violation(c, "unusable parameter: %s accepts %s", c->name,
+                          assignments[0]);
+    }
+}
+
 static void end_elections(struct vt_lsim_chain *c)
 {
     set_parameter(c);
@@ -381,8 +411,11 @@ const struct vt_lsim_generator vt_switch_generators[] = {
     {"set-parameter",
      "to:economy.burn_rate=0|economy.burn_rate=250000|chain.fee_min=0|"
      "chain.fee_min=50|contracts.gas_price=0|fees.transfer=40|"
-     "fees.data_share=100|chain.tx_max=1|chain.tx_max=4096",
+     "fees.data_share=100|chain.tx_max=1|chain.tx_max=4096|"
+     "contracts.block_gas=80000000",
      .run = set_parameter, .rarity = 5},
+    {"set-unusable", "to:chain.tx_max=512|fees.transfer=9000000000000000",
+     .run = set_unusable, .rarity = 10},
     {"end-elections", "to:election.every=0", .run = end_elections,
      .rarity = 10},
     {"switch-consensus", "to:raft|raft|pbft|universal", .run = switch_consensus,

@@ -22,5 +22,8 @@ struct vt_lsim_ballot *vt_lsim_ballots(struct vt_lsim_chain *c);
 void vt_lsim_predict_vote(struct vt_lsim_chain *c,
                           const struct vt_lsim_outcome *o);
 void vt_lsim_check_ballots(struct vt_lsim_chain *c);
+/* Waits while the governors set these parameters, which NULL ends. Returns 1 if
+ * they have taken effect. */
+int vt_lsim_amend(struct vt_lsim_chain *c, const char *const *assignments);
 
 #endif

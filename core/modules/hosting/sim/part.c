@@ -71,6 +71,15 @@ static void store(struct vt_lsim_chain *c)
     (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_FILE_STORE, &p);
 }
 
+static void store_private(struct vt_lsim_chain *c)
+{
+    struct vt_tx_file_store p = file_terms();
+
+    p.is_private = 1;
+    p.subject = vt_lsim_address(c, "about");
+    (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_FILE_STORE, &p);
+}
+
 static void add_rent(struct vt_lsim_chain *c)
 {
     const struct vt_tx_file_rent p = {file_of(c, vt_lsim_user(c, "of")),
@@ -138,6 +147,8 @@ const struct vt_lsim_generator vt_data_node_generators[] = {
 const struct vt_lsim_generator vt_file_store_generators[] = {
     {"store-file", "by:user copies:1|2 deposit:2000000|2000000|5",
      .run = store},
+    {"store-private-file", "by:carol|dave about:user", .run = store_private,
+     .rarity = 1},
     {0}};
 const struct vt_lsim_generator vt_file_rent_generators[] = {
     {"add-rent", "by:user of:user amount:amount", .run = add_rent}, {0}};

@@ -48,12 +48,10 @@ static int mark(const struct vt_lsim_selection *all, struct vt_view name,
 
     for (uint32_t i = 0; i < all->count; i++) {
         const char *own = all->items[i].generator->name;
-        const int is_planted = strncmp(own, "planted-", 8) == 0;
 
         if (vt_view_eq(name, vt_view_str(own)) ||
-            (!is_planted &&
-             (vt_view_eq(name, vt_view_str("all")) ||
-              vt_view_eq(name, vt_view_str(all->items[i].kind->module))))) {
+            vt_view_eq(name, vt_view_str("all")) ||
+            vt_view_eq(name, vt_view_str(all->items[i].kind->module))) {
             marks[i] = choice;
             is_known = 1;
         }

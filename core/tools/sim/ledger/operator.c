@@ -47,6 +47,15 @@ int vt_lsim_can_run(struct vt_lsim_chain *c, const char *consensus)
            (!has_faulty_nodes(inside) && !damages_frames(inside->args.plan));
 }
 
+void vt_lsim_await_calm(struct vt_lsim_chain *c)
+{
+    const struct lsim_world *w = vt_lsim_inside(c)->world;
+
+    while (w->now_ns < w->scenario->sim.plan.calm_ns &&
+           vt_lsim_wait(c, POLL_MS)) {
+    }
+}
+
 int vt_lsim_has_first_node(struct vt_lsim_chain *c)
 {
     return !vt_lsim_inside(c)->cluster.nodes[0].is_lost;

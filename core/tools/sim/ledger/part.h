@@ -76,8 +76,7 @@ struct vt_lsim_outcome {
 
 enum vt_lsim_scope { VT_ON_ANY_CHAIN, VT_ON_PARENT, VT_ON_SUBCHAIN };
 
-/* A list of generators ends with one that has no name. One whose name begins
- * with "planted-" fails on purpose, and runs only if the workload names it. */
+/* A list of generators ends with one that has no name. */
 struct vt_lsim_generator {
     const char *name;
     /* Up to seven NAME:TYPE, separated by spaces. A type is `user`, `amount`,
@@ -91,8 +90,9 @@ struct vt_lsim_generator {
 
 /* Every member is optional, and each hook is called for each chain. */
 struct vt_lsim_part {
-    size_t data_size; /* for vt_lsim_data() */
-    const char *ini;  /* sections of every chain's genesis file */
+    size_t data_size;               /* for vt_lsim_data() */
+    const char *ini;                /* sections of every chain's genesis file */
+    const struct vt_plugin *plugin; /* a VM of its own, for `ini` to name */
     void (*start)(struct vt_lsim_chain *c);
     /* Updates the model for every transaction, of whatever module. The store
      * may be some blocks ahead of it. Must not wait. */
@@ -250,6 +250,8 @@ struct vt_chain *vt_lsim_node(struct vt_lsim_chain *c, uint32_t index);
 /* Appends validators in the encoding of a switch. */
 void vt_lsim_put_validators(struct vt_lsim_chain *c, struct vt_sim_range range,
                             struct vt_buf *out);
+/* Waits until the faults of this run are over. */
+void vt_lsim_await_calm(struct vt_lsim_chain *c);
 /* Whether the faults of this run are within those that the plugin tolerates. */
 int vt_lsim_can_run(struct vt_lsim_chain *c, const char *consensus);
 /* Whether the chain still makes blocks if its first node is destroyed. */

@@ -13,6 +13,7 @@
 #define LSIM_VOTES_MAX (2 * VT_LSIM_STEPS_MAX)
 #define LSIM_PENDING_MAX 64u
 #define LSIM_TEXTS 8u
+#define LSIM_NOTES_MAX (1u << 20)
 /* What each user has at genesis, in smallest units. */
 #define LSIM_TOKENS INT64_C(100000000)
 #define LSIM_GAS INT64_C(1000000000000)
@@ -111,12 +112,21 @@ static inline int vt_lsim_is_over(const struct lsim_world *w)
     return w->failed != VT_OK || w->result->violation[0] != '\0';
 }
 
-/* world.c */
+/* setup.c */
 vt_status vt_lsim_world_start(struct lsim_world *w, struct vt_err *err);
-/* Waits until the correct nodes of each chain are up, and have one state. */
-void vt_lsim_await_nodes(struct lsim_world *w);
 /* Checks the clusters for the last time, and frees them. */
 void vt_lsim_world_end(struct lsim_world *w);
+
+/* world.c */
+/* The listener of a cluster. `ctx` is its chain. */
+void vt_lsim_on_event(void *ctx, struct sim_node *node,
+                      const struct vt_chain_event *event);
+/* Ends the run if the cluster has failed or has found a violation. */
+void vt_lsim_take_verdict(struct lsim_chain *c);
+/* Waits until each chain can be read, and brings the model up to date. */
+void vt_lsim_read_states(struct lsim_world *w);
+/* Waits until the correct nodes of each chain are up, and have one state. */
+void vt_lsim_await_nodes(struct lsim_world *w);
 /* Lets a moment pass, and brings the model up to date. */
 void vt_lsim_tick(struct lsim_world *w);
 /* Whether clients can trust this node and it has all blocks that they know. */

@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: Apache-2.0
+#
+# Mistakes that the simulation must find; see `make check-ledger-faults`.
+use-fee-beyond-limit:
+  file: use.c
+  old: vt_amount_cmp(price, p->fee_max) > 0
+  new: vt_amount_cmp(app.version.use_fee, p->fee_max) > 0
+  workload: +pay-app
+unpaid-share-lost:
+  file: use.c
+  old: vt_amount_add(rest, vt_hosting_share(
+  new: vt_amount_sub(rest, vt_hosting_share(
+  workload: +pay-app

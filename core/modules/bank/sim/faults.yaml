@@ -1,0 +1,23 @@
+# SPDX-License-Identifier: Apache-2.0
+#
+# Mistakes that the simulation must find; see `make check-ledger-faults`.
+stranger-issues:
+  file: execute.c
+  old: return VT_TX_NOT_ISSUER;
+  new: ""
+  workload: +issue
+keyless-recipient:
+  file: bank.c
+  old: return VT_TX_DEAD_RECIPIENT;
+  new: ""
+  workload: +transfer,+pay-keyless
+burn-without-limit:
+  file: economy.c
+  old: burn = rules->burn_max;
+  new: ""
+  workload: +transfer
+supply-limit-ignored:
+  file: bank.c
+  old: return VT_TX_SUPPLY_MAX;
+  new: ""
+  workload: +register-asset,+issue

@@ -1,0 +1,33 @@
+# SPDX-License-Identifier: Apache-2.0
+#
+# Mistakes that the simulation must find; see `make check-ledger-faults`.
+stranger-pauses:
+  file: manage.c
+  old: vt_contract_require_owner(&c, &tx->sender)
+  new: vt_contract_require_owner(&c, &c.owner)
+  workload: +manage-as-owner
+retirement-leaves-asset:
+  file: manage.c
+  old: i < 3 &&
+  new: i < 2 &&
+  workload: +deposit,+retire
+kept-timer-never-released:
+  file: kept.c
+  old: "!d.paused_by_owner && !d.paused_by_governors"
+  new: "!d.paused_by_owner && d.paused_by_governors"
+  workload: +keep-timer
+reverted-call-keeps-effects:
+  file: run.c
+  old: go_back(run, &mark);
+  new: ""
+  workload: +call-relay
+upgrade-changes-storage:
+  file: compatibility.c
+  old: 'keeps(&c, "storage", &old->storage.items[i], &next->storage)'
+  new: 'keeps(&c, "storage", &old->storage.items[i], &old->storage)'
+  workload: +probe-upgrade
+stranger-cancels-timer:
+  file: kept.c
+  old: ": vt_contract_require_owner(&c, &tx->sender)"
+  new: ": VT_TX_DONE"
+  workload: +keep-timer
