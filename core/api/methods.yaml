@@ -33,13 +33,14 @@ formats:
   token: {<<: *decimal, description: An amount of the token in whole units.}
   gas: {<<: *decimal, description: An amount of the gas asset in whole units.}
   units: {type: string, pattern: "^[0-9]+$", description: An amount in the asset's smallest units.}
-  symbol: &symbol {type: string, or: {symbol_hex: hex, label: label, origin_chain: origin_chain}, description: "An asset's symbol. If it could pass for a native or custody asset, this is its label instead."}
-  base_symbol: {<<: *symbol, or: {base_symbol_hex: hex, base_label: label, base_origin_chain: origin_chain}}
-  quote_symbol: {<<: *symbol, or: {quote_symbol_hex: hex, quote_label: label, quote_origin_chain: origin_chain}}
+  symbol: &symbol {type: string, or: {symbol_hex: hex, label: label, origin_chain: origin_chain, origin_closed: origin_closed}, description: "An asset's symbol. If it could pass for a native or custody asset, this is its label instead."}
+  base_symbol: {<<: *symbol, or: {base_symbol_hex: hex, base_label: label, base_origin_chain: origin_chain, base_origin_closed: origin_closed}}
+  quote_symbol: {<<: *symbol, or: {quote_symbol_hex: hex, quote_label: label, quote_origin_chain: origin_chain, quote_origin_closed: origin_closed}}
   label: {type: string, description: "What to show people in place of the symbol, such as `GLD@gold`. It is absent if the symbol will do."}
   origin_chain: {type: string, pattern: "^[0-9a-f]{64}$", description: The id of the chain that issues a foreign asset.}
-  asset_amount: {<<: *decimal, or: {symbol: text, label: label, origin_chain: origin_chain, units: units}, description: "An amount in whole units, with `symbol`. For an unknown asset, `units` appears instead."}
-  moved_amount: {<<: *decimal, or: {symbol: text, label: label, origin_chain: origin_chain, units: units}, description: "An amount in whole units, with `symbol`. For an unknown asset, `units` appears instead."}
+  origin_closed: {type: boolean, description: "Present and true if the subchain that issues the asset has closed, so that it cannot be redeemed. Only the parent reports it."}
+  asset_amount: {<<: *decimal, or: {symbol: text, label: label, origin_chain: origin_chain, origin_closed: origin_closed, units: units}, description: "An amount in whole units, with `symbol`. For an unknown asset, `units` appears instead."}
+  moved_amount: {<<: *decimal, or: {symbol: text, label: label, origin_chain: origin_chain, origin_closed: origin_closed, units: units}, description: "An amount in whole units, with `symbol`. For an unknown asset, `units` appears instead."}
   stage: {enum: [received, witnessed, notarized, final, executed], description: How far a transaction has come.}
   counters: {type: object, additionalProperties: {type: integer}, description: Integers by name.}
   value: {type: &any [object, array, string, integer, boolean, "null"], description: "A contract's value as canonical JSON; see the page on the contract ABI."}
@@ -570,6 +571,7 @@ methods:
       include: asset
       label?: label What to show in place of the symbol.
       origin_chain?: origin_chain For an asset of another chain, the chain that issues it.
+      origin_closed?: origin_closed Whether that chain has closed, so that the asset cannot be redeemed.
       origin_name?: string That chain's name, if it is known here.
       source_chain? source_asset?: hash The chain that has locked it for this one, and its id there.
       height?: &height number The height of the state that was read.

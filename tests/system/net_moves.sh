@@ -51,6 +51,7 @@ done
 before=$(owns main "$alice" BVC)
 move 0 30s send "$bob" 5 --to-chain gold
 same "$(json .state)" arrived "the first move: $out"
+same "$(json '.amount + " " + .symbol')" "5 BVC" "what it moved"
 same "$(owns gold "$bob" BVC)" 5 "what bob has on gold"
 expect 0 vtchain move list --to-chain gold --node "$(api_of 1)" --json
 same "$(json '.[0] | [.number, .amount, .home, .returned] | join(" ")')" \
@@ -69,6 +70,9 @@ send_home()
 }
 repeats send_home "$alice" 2
 same "$(json .state)" arrived "the way home: $out"
+same "$(json '[.amount, .label, .asset] | join(" ")')" "2 BVC@main $asset" "what went home"
+expect 1 send_home "$alice" 50
+has "$err" no_funds "needs 50 BVC@main on gold"
 expect 1 send_home "$alice" 1 --request-id "$request_id"
 has "$err" "other contents"
 expect 1 send_home "$bob" 2 --request-id "$request_id"
@@ -87,15 +91,17 @@ has "$out$err" no_chain
 move 1 30s finish 77 --to-chain gold
 has "$out$err" not_found
 
-# a registration whose validators are not those of the chain that runs
-expect 0 vtchain chain create scratch --ini "$VT_TEST_SRC_DIR/configs/chains/raft.ini" \
-    --members node2 --key alice --keys "$net/keys" --node "$(api_of 1)"
-move 1 1s send "$bob" 5 --to-chain scratch
-same "$(json .error.code)" wrong_attesters "a deposit that others could take"
+expect 4 vtchain chain create main --ini "$VT_TEST_SRC_DIR/configs/chains/raft.ini" \
+    --members node1 --key alice --keys "$net/keys" --node "$(api_of 1)"
+has "$err" "the name of its parent"
 
 # gold stands still, the main chain does not: what is late comes back
 stop_node KILL 3
 move 1 5s send "$bob" 7 --to-chain gold --within 3s --request-id late
+same "$(json '.error | [.code, .number, .amount] | join(" ")')" "time_over 1 7" "a stalled deposit"
+has "$out" "transfer 1 is still pending" "7 BVC has left the account on main" \
+    "do not send it again" "move finish 1 --chain main --to-chain gold"
+same "$(json '.error.message | contains("tx wait")')" false "advice about a later step"
 expect 0 vtchain account holds "$alice" --node "$(api_of 1)" --json
 same "$(json '[.items[] | .amount, .command] | join(" ")')" \
     "7 vtchain move finish 1 --to-chain gold --chain main" "only the late one is held"
@@ -183,6 +189,9 @@ ask 0 account show "$bob"
 has "$out" "$fake" BVC@main
 ask 0 asset show "$fake" --json
 same "$(json '[.origin_name, .supply] | join(" ")')" "gold 9" "the lookalike"
+ask 0 asset register TIN --name GLD@gold --key alice --keys "$net/keys"
+ask 0 asset list
+has "$out" "from chain gold" "from chain main" 'local asset named "GLD@gold"'
 ask 0 asset show bvc --json
 same "$(json .label)" BVC@main "a bare symbol"
 for name in BVC@gold BVC@copper "BVC@main#${fake#*#}"; do
@@ -212,17 +221,33 @@ has_fee()
 expect 0 vtchain key new rita --no-password --keys "$net/keys"
 rita=$(vtchain key address rita --keys "$net/keys")
 move 0 30s send "$rita" 4 --to-chain silver
+keyless=vt1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqysfc409
+expect 1 by_rita "$keyless" 3 --chain silver --to-chain gold
+has "$err" "nothing was sent" "no key and no contract"
+same "$(owns silver "$rita" BVC)" 4 "after a dead recipient"
+expect 1 by_rita "$rita" 3 --chain silver --to-chain scratch
+has "$err" "now in your own account on main" \
+    "move send $rita 3 --chain main --to-chain scratch --asset"
+# a registration whose validators are not those of the chain that runs
+expect 0 vtchain chain create scratch --ini "$VT_TEST_SRC_DIR/configs/chains/raft.ini" \
+    --members node2 --key alice --keys "$net/keys" --node "$(api_of 1)"
+move 1 1s send "$bob" 5 --to-chain scratch
+same "$(json .error.code)" wrong_attesters "a deposit that others could take"
+
+# the stopped route goes on without a fee, and silver begins to wind down
+expect 0 vtchain chain archive silver --key alice --keys "$net/keys" --node "$(api_of 1)"
 expect 0 vtchain chain set main chain.fee_min=5 --key alice --keys "$net/keys" \
     --node "$(api_of 1)"
 until_true 60 has_fee || fail "the main chain takes no fee"
-keyless=vt1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqysfc409
-expect 1 by_rita "$keyless" 3 --chain silver --to-chain gold
-has "$err" "now in your own account on main" \
-    "move send $keyless 3 --chain main --to-chain gold --asset"
 expect 1 by_rita "$rita" 4 --to-chain gold
 has "$err" "needs the whole amount"
 repeats by_rita "$rita" 3 --to-chain gold
 same "$(owns gold "$rita" BVC)" 3 "what was sent on without a fee"
+
+# a route to a closing subchain does not begin
+expect 1 by_rita "$rita" 1 --chain gold --to-chain silver
+has "$err" "nothing was sent, because silver is closing"
+same "$(owns gold "$rita" BVC)" 3 "what stayed on gold"
 
 # the second leg is pending, so sending the amount on would pay twice
 # shellcheck disable=SC2317

@@ -53,6 +53,9 @@ void vt_describe_asset_symbol(const struct vt_describe *d, const char *key,
         vt_describe_hash(d, sibling(key, "origin_chain", name),
                          label.origin_chain);
     }
+    if (label.is_origin_closed) {
+        vt_describe_bool(d, sibling(key, "origin_closed", name), 1);
+    }
 }
 
 void vt_describe_symbol(const struct vt_describe *d, const char *key,

@@ -28,6 +28,7 @@ struct vt_asset_label {
     int has_origin;
     struct vt_hash origin_chain;             /* that issues it */
     char origin_name[VT_CHAIN_NAME_MAX + 1]; /* empty if it is not known */
+    int is_origin_closed; /* Only that chain's parent knows this. */
     /* The chain that has locked it for this one, and its id there. */
     struct vt_hash source_chain, source_asset;
 };
@@ -39,7 +40,8 @@ void vt_asset_label(const struct vt_rules *rules, const struct vt_state *state,
                     struct vt_asset_label *out);
 
 /* Adds `key`, which ends in "symbol". With the same prefix it adds `label` if
- * that is not the asset's own symbol, and `origin_chain` if it is foreign. */
+ * that is not the asset's own symbol, `origin_chain` if it is foreign, and
+ * `origin_closed` if that chain has closed. */
 void vt_describe_asset_symbol(const struct vt_describe *d, const char *key,
                               const struct vt_hash *id,
                               const struct vt_asset *asset);

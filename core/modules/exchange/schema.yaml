@@ -279,6 +279,7 @@ api:
           base_symbol quote_symbol: string The market.
           base_label? quote_label?: string The labels of its assets, where they are not their own symbols.
           base_origin_chain? quote_origin_chain?: hash The chains that issue them, if they are foreign.
+          base_origin_closed? quote_origin_closed?: bool Present and true if that chain has closed.
           quantity total: decimal The amounts of its base and quote asset.
           orders: number The number of orders that it meets.
         height: *height

@@ -211,6 +211,20 @@ static int clean_symbol(const char *symbol, char out[VT_SYMBOL_MAX + 1])
     return strcmp(out, symbol) != 0;
 }
 
+/* Older rules archived a subchain without an exit. */
+static int has_closed(const struct vt_state *state, const struct vt_hash *chain)
+{
+    struct vt_exit_status status;
+    struct vt_subchain subchain;
+    struct vt_view name;
+
+    return (vt_exit_status_get(state, chain, &status) == VT_OK &&
+            status.phase == VT_EXIT_CLOSED) ||
+           (vt_subchain_by_id_get(state, chain, &name) == VT_OK &&
+            vt_subchain_get(state, name, &subchain) == VT_OK &&
+            subchain.is_archived);
+}
+
 /* Fills in the origin. Returns 1 if symbol and chain name identify the asset,
  * because the issuing chain reserves the symbol and it came by way of the
  * parent. Older rules had other routes, which gave other ids. */
@@ -232,6 +246,8 @@ static int trace(const struct vt_rules *rules, const struct vt_state *state,
         out->origin_chain = source->chain;
     }
     name_chain(rules, state, &out->origin_chain, out->origin_name);
+    out->is_origin_closed =
+        !rules->is_subchain && has_closed(state, &out->origin_chain);
     reserved_ids(symbol, ids);
     for (size_t i = 0; i < RESERVED_KINDS; i++) {
         struct vt_hash at_source = ids[i];

@@ -161,6 +161,7 @@ static int read_asset(struct vt_cli *cli, const struct vt_json *answer,
         VT_OK) {
         out->origin_chain = (struct vt_hash){{0}};
     }
+    vt_cli_warn_of_closed_origin(answer);
     return 0;
 }
 

@@ -10,6 +10,7 @@
 #include "cli/common.h"
 #include "cli/extension.h"
 #include "cli/node.h"
+#include "cli/table.h"
 #include "ledger/module.h"
 #include "modules/compound/compound.h"
 #include "modules/contracts/contracts.h"
@@ -135,6 +136,18 @@ static void warn_of_payment(struct vt_cli *cli, const char *chain,
         if (to.b[0] != tx->sender.b[0]) {
             vt_cli_warn_of_recipient(cli, chain, &to);
         }
+    }
+}
+
+/* ---- assets -------------------------------------------------------------- */
+
+void vt_cli_warn_of_closed_origin(const struct vt_json *asset)
+{
+    if (vt_json_bool_or(asset, "origin_closed", 0)) {
+        (void)fprintf(stderr,
+                      "warning: %s can no longer be redeemed, because the "
+                      "chain that issued it has closed\n",
+                      vt_json_label(asset, "symbol"));
     }
 }
 

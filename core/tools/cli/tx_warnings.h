@@ -27,6 +27,8 @@ enum vt_cli_recipient vt_cli_judge_recipient(struct vt_cli *cli,
 const char *vt_cli_recipient_text(enum vt_cli_recipient verdict);
 void vt_cli_warn_of_recipient(struct vt_cli *cli, const char *chain,
                               const struct vt_address *to);
+/* `asset` is any object of the node that has a `symbol`. */
+void vt_cli_warn_of_closed_origin(const struct vt_json *asset);
 
 /* Prints what goes wrong under the chain's rules, and how to upgrade them. */
 void vt_cli_warn_of_old_rules(const char *chain, const char *problem);

@@ -6,6 +6,7 @@
 #include "cli/commands.h"
 #include "cli/table.h"
 #include "cli/tx.h"
+#include "cli/tx_warnings.h"
 #include "light/proof.h"
 #include "modules/bank/cli/holds.h"
 
@@ -300,6 +301,10 @@ static int vt_cmd_account_show(struct vt_cli *cli)
     }
     if (code == 0) {
         note_holds(cli, account, proof);
+        /* Checking a proof has looked up each asset, which warns too. */
+        VT_JSON_FOR (balance, proof ? NULL : vt_json_at(account, "balances")) {
+            vt_cli_warn_of_closed_origin(balance);
+        }
         return vt_cli_show(cli, account, print_account);
     }
     vt_json_free(account);

@@ -11,19 +11,46 @@
 #include "modules/bank/bank.h"
 #include "modules/moves/moves.h"
 
+#include <string.h>
+
 struct listing {
     struct vt_cli *cli;
     struct vt_json_maker rows;
     int has_moved_assets;
 };
 
+/* The stored name of a foreign asset tells only the last chain on its way, and
+ * anybody can give a local asset a name that looks like a label. */
+static void name_asset(const struct vt_json *asset, char *out, size_t size)
+{
+    const char *chain = vt_json_text_or(asset, "origin_chain", NULL);
+    const char *origin = vt_json_text_or(asset, "origin_name", NULL);
+    const char *name = vt_json_text_or(asset, "name", "-");
+    const char *end =
+        vt_json_bool_or(asset, "origin_closed", 0) ? " (closed)" : "";
+
+    if (origin != NULL) {
+        (void)snprintf(out, size, VT_MOVED_NAME "%s%s", origin, end);
+    } else if (chain != NULL) {
+        (void)snprintf(out, size, VT_MOVED_NAME "0x%.8s%s", chain, end);
+    } else if (strpbrk(name, "@#") != NULL ||
+               vt_json_at(asset, "label") != NULL) {
+        (void)snprintf(out, size, "local asset named \"%s\"", name);
+    } else {
+        (void)snprintf(out, size, "%s", name);
+    }
+}
+
 static int add(struct listing *l, const struct vt_hash *id)
 {
     SCOPED_JSON asset = NULL;
     int code = vt_cli_query(l->cli, "asset.get", &asset, AS_HASH("asset", id));
+    char name[VT_ASSET_NAME_MAX + VT_CHAIN_NAME_MAX + 32];
 
     if (code == 0) {
-        vt_json_put(&l->rows, NULL, asset);
+        name_asset(asset, name, sizeof name);
+        vt_json_put_object(&l->rows, NULL, MEMBERS_OF(asset),
+                           AS_TEXT(l->cli->json ? NULL : "shown_name", name));
     }
     return code;
 }
@@ -58,7 +85,7 @@ static int add_moved(void *ctx, const struct vt_hash *key, const void *value)
 static int cmd_asset_list(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {{"SYMBOL", "symbol", 0},
-                                               {"NAME", "name", 0},
+                                               {"NAME", "shown_name", 0},
                                                {"SUPPLY", "supply", 1},
                                                {"ID", "id", 0}};
     struct listing l = {.cli = cli};

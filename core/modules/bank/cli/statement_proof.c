@@ -192,7 +192,8 @@ static void put_provable(struct vt_json_maker *m, const struct proving *p,
             }
         } else if (strcmp(name, "complete_from") != 0 &&
                    strcmp(name, "entries") != 0 && strcmp(name, "label") != 0 &&
-                   strcmp(name, "origin_chain") != 0) {
+                   strcmp(name, "origin_chain") != 0 &&
+                   strcmp(name, "origin_closed") != 0) {
             vt_json_put(m, name, value);
         }
     }

@@ -4,6 +4,7 @@
  * far a subchain has closed.
  */
 #include "cli/commands.h"
+#include "cli/node.h"
 #include "cli/send.h"
 #include "cli/table.h"
 #include "modules/moves/cli/exit_source.h"
@@ -31,14 +32,13 @@ static const char *phase_template(const struct vt_json *exit)
     return "{name} is open.\n";
 }
 
-static void print_exit(const struct vt_json *exit)
+static void print_details(const struct vt_json *exit)
 {
     static const struct vt_column columns[] = {{"ASSET", "symbol", 0},
                                                {"LOCKED", "locked", 1},
                                                {"CLAIMED", "claimed", 1},
                                                {"LEFT", "left", 1}};
 
-    vt_json_show(exit, phase_template(exit));
     if (vt_json_u64_or(exit, "diverged_at", 0) != 0) {
         vt_json_show(exit, "Its recovery at block {diverged_at} dropped "
                            "attested blocks, so transfers have stopped.\n");
@@ -57,6 +57,34 @@ static void print_exit(const struct vt_json *exit)
     }
 }
 
+static void print_exit(const struct vt_json *exit)
+{
+    vt_json_show(exit, phase_template(exit));
+    print_details(exit);
+}
+
+static void print_dropped(const struct vt_json *exit)
+{
+    vt_json_show(exit, "{name} is closed, and this node does not serve it. To "
+                       "pay its holders, `vtchain exit claim` needs --archive "
+                       "FOLDER, --proofs FILE or --data NODE.ini.\n");
+    print_details(exit);
+}
+
+/* Returns 1 if a claim needs proofs that the node cannot make. */
+static int is_dropped(struct vt_cli *cli, const struct vt_exit_info *info)
+{
+    SCOPED_JSON status = NULL;
+
+    if (cli->json || info->height == 0 ||
+        !vt_json_text_is(info->json, "phase", "closed") ||
+        vt_cli_chain_status(cli, info->name, &status) == 0) {
+        return 0;
+    }
+    vt_cli_forget_error(cli);
+    return 1;
+}
+
 static int vt_cmd_exit_show(struct vt_cli *cli)
 {
     struct vt_exit_info info;
@@ -66,7 +94,8 @@ static int vt_cmd_exit_show(struct vt_cli *cli)
         vt_json_free(info.json);
         return code;
     }
-    return vt_cli_show(cli, info.json, print_exit);
+    return vt_cli_show(cli, info.json,
+                       is_dropped(cli, &info) ? print_dropped : print_exit);
 }
 
 /* ---- closing ------------------------------------------------------------- */

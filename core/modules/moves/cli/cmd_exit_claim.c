@@ -16,6 +16,7 @@ struct claimer {
     struct vt_exit_info info;
     struct vt_tx_exit terms; /* all but the asset, the entry and the proof */
     struct vt_json_maker rows;
+    char rival[128]; /* who was paid before, in place of an award's recipient */
 };
 
 static int read_proofs(struct vt_cli *cli, const struct claimer *c,
@@ -80,14 +81,15 @@ static struct vt_json *find_asset(struct vt_cli *cli, const struct claimer *c,
     return asset;
 }
 
-/* What somebody else has claimed meanwhile is no failure. */
+/* What somebody else has claimed meanwhile is no failure. `paid_to` is NULL if
+ * the ledger has no record of a recipient. */
 static int put_row(struct vt_cli *cli, struct claimer *c, const char *kind,
-                   const struct vt_json *claim, const char *state)
+                   const struct vt_json *claim, const char *state,
+                   const char *paid_to)
 {
     SCOPED_JSON asset = NULL;
 
-    if (strcmp(cli->code, "exit_paid") == 0 ||
-        strcmp(cli->code, "move_over") == 0) {
+    if (strcmp(cli->code, "move_over") == 0) {
         state = "paid_before";
         vt_cli_forget_error(cli);
     }
@@ -100,7 +102,7 @@ static int put_row(struct vt_cli *cli, struct claimer *c, const char *kind,
         AS_TEXT("amount", vt_json_text_or(claim, "amount", "")),
         AS_TEXT("symbol",
                 vt_json_label(asset != NULL ? asset : claim, "symbol")),
-        AS_TEXT("state", state));
+        AS_TEXT("state", state), IF_TEXT("paid_to", paid_to));
     return cli->exit_code;
 }
 
@@ -115,7 +117,7 @@ static int settle_move(struct vt_cli *cli, struct claimer *c, const char *kind,
         .proof = proof};
 
     (void)send_step(cli, VT_TX_MOVE, &p, 1);
-    return put_row(cli, c, kind, claim, "paid");
+    return put_row(cli, c, kind, claim, "paid", NULL);
 }
 
 /* A withdrawal that somebody can receive needs no award, and is claimed. */
@@ -139,7 +141,37 @@ static int award_move(struct vt_cli *cli, struct claimer *c,
     return put_row(cli, c, "withdrawal", claim,
                    status != NULL && vt_json_bool_or(status, "arrived", 0)
                        ? "paid"
-                       : "pending");
+                       : "pending",
+                   NULL);
+}
+
+static int settle_entry(struct vt_cli *cli, struct claimer *c, const char *kind,
+                        const struct vt_json *claim, const struct vt_tx_exit *p)
+{
+    SCOPED_JSON payout = NULL;
+    const char *state = "paid";
+    const char *paid_to;
+    struct vt_address to;
+
+    if (send_step(cli, VT_TX_EXIT, p, p->act == VT_EXIT_CLAIM) != 0) {
+        if (strcmp(cli->code, "exit_paid") != 0) {
+            return cli->exit_code;
+        }
+        vt_cli_forget_error(cli);
+        state = "paid_before";
+    }
+    (void)vt_cli_look_up(
+        cli, "moves.payout", &payout, AS_HASH("subchain", &p->chain),
+        AS_HASH("entry", &p->entry), AS_ADDRESS("owner", &p->owner),
+        AS_HASH("asset", &p->asset));
+    paid_to = vt_json_text_or(payout, "to", NULL);
+    if (p->act == VT_EXIT_AWARD && paid_to != NULL &&
+        vt_read_account(paid_to, &to, NULL) == VT_OK &&
+        !vt_address_eq(&to, &p->to)) {
+        (void)snprintf(c->rival, sizeof c->rival, "%s", paid_to);
+    }
+    return put_row(cli, c, kind, claim, payout != NULL ? state : "pending",
+                   paid_to);
 }
 
 static int settle(struct vt_cli *cli, struct claimer *c,
@@ -148,7 +180,6 @@ static int settle(struct vt_cli *cli, struct claimer *c,
     const char *kind = vt_json_text_or(claim, "kind", "");
     const int is_move = vt_json_at(claim, "number") != NULL;
     SCOPED_BUF proof = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
-    SCOPED_JSON payout = NULL;
     struct vt_err err = VT_ERR_INIT;
     struct vt_tx_exit p = c->terms;
 
@@ -164,13 +195,7 @@ static int settle(struct vt_cli *cli, struct claimer *c,
                    ? award_move(cli, c, claim, p.proof)
                    : settle_move(cli, c, kind, claim, p.proof);
     }
-    if (send_step(cli, VT_TX_EXIT, &p, p.act == VT_EXIT_CLAIM) == 0) {
-        (void)vt_cli_look_up(
-            cli, "moves.payout", &payout, AS_HASH("subchain", &p.chain),
-            AS_HASH("entry", &p.entry), AS_ADDRESS("owner", &p.owner),
-            AS_HASH("asset", &p.asset));
-    }
-    return put_row(cli, c, kind, claim, payout != NULL ? "paid" : "pending");
+    return settle_entry(cli, c, kind, claim, &p);
 }
 
 static int settle_all(struct vt_cli *cli, struct claimer *c,
@@ -198,6 +223,12 @@ static int settle_all(struct vt_cli *cli, struct claimer *c,
     VT_JSON_FOR (claim, claims) {
         code = code != 0 ? code : settle(cli, c, claim);
     }
+    if (code == 0 && c->rival[0] != '\0') {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "exit_paid",
+                           "funds of %.100s were already paid to %s, so %.100s "
+                           "cannot get those; your vote counts for any others",
+                           vt_cli_arg(cli, 1), c->rival, vt_cli_arg(cli, 2));
+    }
     return code != 0 || claims != NULL
                ? code
                : vt_cli_bad_input(cli,
@@ -212,7 +243,8 @@ static int claim_account(struct vt_cli *cli, struct claimer *c)
     static const struct vt_column columns[] = {{"KIND", "kind", 0},
                                                {"AMOUNT", "amount", 1},
                                                {"ASSET", "symbol", 0},
-                                               {"STATE", "state", 0}};
+                                               {"STATE", "state", 0},
+                                               {"PAID TO", "paid_to", 0}};
     SCOPED_JSON file = NULL;
 
     if (vt_cli_flag(cli, "dry_run") || vt_cli_given(cli, "nonce")) {

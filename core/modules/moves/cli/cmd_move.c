@@ -11,7 +11,6 @@
 #include "cli/send.h"
 #include "cli/table.h"
 #include "cli/tx.h"
-#include "cli/tx_warnings.h"
 #include "modules/moves/cli/legs.h"
 #include "modules/moves/moves.h"
 #include "net/loop.h"
@@ -21,12 +20,20 @@
 
 #define LOOK_MS 100u
 
+/* What `move send` sends, as its first chain names it. */
+struct cargo {
+    struct vt_cli_asset asset;
+    char amount[64];
+};
+
 /* The two chains, and one thing on its way. */
 struct journey {
     const char *from, *to; /* names */
     struct vt_hash from_id, to_id;
     uint64_t number, until_ms;
     int has_asked_from, has_asked_to; /* for the members' word */
+    const struct cargo *cargo;        /* NULL in `move finish` */
+    int is_sent;                      /* The amount has left `from`. */
     /* For a route of several legs: */
     const char *start; /* the first chain, once this leg begins elsewhere */
     const struct vt_address *sender;
@@ -194,19 +201,100 @@ static int step(struct vt_cli *cli, struct journey *j)
                : code;
 }
 
+static void put_cargo(struct vt_json_maker *m, const struct cargo *cargo)
+{
+    if (cargo != NULL) {
+        vt_json_put_text(m, "amount", cargo->amount);
+        vt_json_put_hash(m, "asset", &cargo->asset.id);
+        vt_cli_put_symbol(m, &cargo->asset);
+    }
+}
+
 static int print_end(struct vt_cli *cli, const struct journey *j,
                      const char *end)
 {
     const char *via = j->start != NULL ? j->from : NULL;
+    struct vt_json_maker m;
+    char template[128];
 
-    return vt_cli_say(
-        cli,
-        vt_cli_object(cli, AS_TEXT("chain", via != NULL ? j->start : j->from),
-                      AS_TEXT("to_chain", j->to), IF_TEXT("via", via),
-                      AS_NUMBER("number", j->number), AS_TEXT("state", end)),
-        via != NULL
-            ? "{chain} -> {to_chain}, number {number} from {via}: {state}\n"
-            : "{chain} -> {to_chain}, number {number}: {state}\n");
+    vt_json_begin(&m);
+    vt_json_put_list(
+        &m,
+        VT_JSON_LIST(AS_TEXT("chain", via != NULL ? j->start : j->from),
+                     AS_TEXT("to_chain", j->to), IF_TEXT("via", via),
+                     AS_NUMBER("number", j->number), AS_TEXT("state", end)));
+    put_cargo(&m, j->cargo);
+    (void)snprintf(template, sizeof template,
+                   "{chain} -> {to_chain}, number {number}%s: {state}%s\n",
+                   via != NULL ? " from {via}" : "",
+                   j->cargo != NULL ? " ({amount} {symbol})" : "");
+    return vt_cli_say(cli, vt_cli_made(cli, &m), template);
+}
+
+static void add_to_error(struct vt_cli *cli, const char *text)
+{
+    const size_t len = strlen(cli->message);
+
+    (void)snprintf(cli->message + len, sizeof cli->message - len, ". %s", text);
+}
+
+/* The members that the error has already keep their meaning. */
+static int add_details(struct vt_cli *cli, const struct journey *j,
+                       int has_number)
+{
+    struct vt_json_maker m;
+
+    vt_json_begin(&m);
+    vt_json_put_list(
+        &m, VT_JSON_LIST(MEMBERS_OF(cli->details),
+                         AS_NUMBER(has_number ? "number" : NULL, j->number)));
+    put_cargo(&m, j->cargo);
+    return vt_cli_report(cli, cli->exit_code, &m);
+}
+
+/* Whatever went wrong, only `move finish` brings the amount further. `number`
+ * is how that command is told the transfer. */
+static void advise_finishing(struct vt_cli *cli, const struct journey *j,
+                             const char *number)
+{
+    const int can_arrive = strcmp(cli->code, "move_undeliverable") != 0;
+    char text[512];
+
+    (void)snprintf(
+        text, sizeof text,
+        "The amount%s%s%s%s has left the account on %s, so do not "
+        "send it again; `vtchain move finish %s --chain %s "
+        "--to-chain %s` %srefunds it after its deadline",
+        j->cargo != NULL ? " of " : "",
+        j->cargo != NULL ? j->cargo->amount : "", j->cargo != NULL ? " " : "",
+        j->cargo != NULL ? j->cargo->asset.label : "", j->from, number, j->from,
+        j->to, can_arrive ? "completes the transfer, or " : "");
+    add_to_error(cli, text);
+}
+
+/* The advice of a step that timed out is about that step, and would mislead. */
+static int fail_unfinished(struct vt_cli *cli, const struct journey *j)
+{
+    char cause[sizeof cli->message];
+    char code[sizeof cli->code];
+    char number[24];
+
+    memcpy(cause, cli->message, sizeof cause);
+    memcpy(code, cli->code, sizeof code);
+    (void)snprintf(number, sizeof number, "%" PRIu64, j->number);
+    if (strcmp(code, "time_over") == 0) {
+        (void)vt_cli_fail(cli, VT_EXIT_FAILED, code,
+                          "transfer %s is still pending, because a chain has "
+                          "stalled or too few validators of the subchain have "
+                          "attested it",
+                          number);
+    } else {
+        (void)vt_cli_fail(cli, cli->exit_code, code,
+                          "transfer %s was not completed: %.300s", number,
+                          cause);
+    }
+    advise_finishing(cli, j, number);
+    return add_details(cli, j, 1);
 }
 
 /* Whoever sends wants the amount to arrive, so a refund is a failure. */
@@ -219,11 +307,12 @@ static int fail_returned(struct vt_cli *cli, const struct journey *j)
                                       AS_TEXT("to_chain", j->to),
                                       AS_NUMBER("number", j->number),
                                       AS_TEXT("state", "returned")));
+    put_cargo(&m, j->cargo);
     return vt_cli_report(
         cli,
         vt_cli_fail(cli, VT_EXIT_FAILED, "returned",
                     "transfer %" PRIu64 " did not reach %.40s, and the amount "
-                                        "was returned to the sender on %.40s%s",
+                    "was returned to the sender on %.40s%s",
                     j->number, j->to, j->from,
                     j->start != NULL
                         ? ""
@@ -237,6 +326,7 @@ static int finish(struct vt_cli *cli, struct journey *j, int must_arrive)
     const char *end = NULL;
     int code = look(cli, j, &end);
 
+    j->is_sent |= code == 0;
     while (code == 0 && end == NULL && vt_clock_mono_ns() < end_ns) {
         cli->code[0] = '\0';
         code = step(cli, j);
@@ -246,13 +336,10 @@ static int finish(struct vt_cli *cli, struct journey *j, int must_arrive)
         }
     }
     if (code == 0 && end == NULL) {
-        return vt_cli_fail(
-            cli, VT_EXIT_FAILED, "time_over",
-            "transfer %" PRIu64
-            " is still pending because too few validators of the subchain have "
-            "attested it; resume with `vtchain move finish %" PRIu64
-            " --chain %s --to-chain %s`",
-            j->number, j->number, j->from, j->to);
+        code = vt_cli_fail(cli, VT_EXIT_FAILED, "time_over", "timed out");
+    }
+    if (code != 0 && j->is_sent) {
+        return fail_unfinished(cli, j);
     }
     if (code == 0 && must_arrive && strcmp(end, "returned") == 0) {
         return fail_returned(cli, j);
@@ -326,26 +413,44 @@ static int find_number(struct vt_cli *cli, struct journey *j)
                ? code
                : vt_cli_fail(cli, VT_EXIT_FAILED, "not_found",
                              "the transfer was sent, but the node does not "
-                             "list it: see `vtchain move list`");
+                             "list it");
 }
 
-static int read_order(struct vt_cli *cli, struct vt_tx_move *p)
+static int read_order(struct vt_cli *cli, struct vt_tx_move *p,
+                      struct cargo *cargo)
 {
     struct vt_tx_move first;
 
     *p = (struct vt_tx_move){.act = VT_MOVE_SEND};
     if (vt_cli_address(cli, vt_cli_arg(cli, 0), &p->to) != 0 ||
-        vt_cli_asset_amount(cli, vt_cli_text(cli, "asset"), vt_cli_arg(cli, 1),
-                            &p->asset, &p->amount) != 0) {
+        vt_cli_asset_get(cli, vt_cli_text(cli, "asset"), &cargo->asset) != 0 ||
+        vt_cli_amount(cli, vt_cli_arg(cli, 1), &cargo->asset, &p->amount) !=
+            0) {
         return cli->exit_code;
     }
-    vt_cli_warn_of_recipient(cli, vt_cli_text(cli, "to_chain"), &p->to);
+    p->asset = cargo->asset.id;
+    vt_amount_format(p->amount, cargo->asset.decimals, cargo->amount);
     p->until_ms =
         vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_MOVE, &first)
             ? first.until_ms
             : (uint64_t)vt_clock_wall_ms() +
                   vt_cli_u64(cli, "within") / 1000000;
     return 0;
+}
+
+/* The default asset is not that of `tx send`, so the user may mean another. */
+static int explain_refusal(struct vt_cli *cli, const struct journey *j)
+{
+    char text[256];
+
+    if (strcmp(cli->code, "no_funds") != 0) {
+        return cli->exit_code;
+    }
+    (void)snprintf(text, sizeof text,
+                   "The transfer needs %s %s on %s; --asset chooses the asset",
+                   j->cargo->amount, j->cargo->asset.label, j->from);
+    add_to_error(cli, text);
+    return add_details(cli, j, 0);
 }
 
 /* Each leg has the request id on its own chain, so a repeat sends none twice.
@@ -370,12 +475,18 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
     p.asset = leg->asset;
     p.to = j->is_midway ? *j->sender : p.to;
     if (vt_cli_send_as(cli, send, &p) != 0) {
-        return cli->exit_code;
+        return explain_refusal(cli, j);
     }
     if (vt_cli_flag(cli, "dry_run") || vt_cli_given(cli, "unsigned")) {
         return 0;
     }
-    return find_number(cli, j) != 0 ? cli->exit_code : finish(cli, j, 1);
+    j->is_sent = 1;
+    if (find_number(cli, j) != 0) {
+        advise_finishing(cli, j, "NUMBER");
+        add_to_error(cli, "`vtchain move list` shows the number");
+        return add_details(cli, j, 0);
+    }
+    return finish(cli, j, 1);
 }
 
 /* Between the legs, the amount is in the sender's own account. */
@@ -397,13 +508,6 @@ static int find_sender(struct vt_cli *cli, const struct vt_move_legs *legs,
                                   "--key '%.60s' names no key that can be "
                                   "read; see `vtchain key list`",
                                   key);
-}
-
-static void add_to_error(struct vt_cli *cli, const char *text)
-{
-    const size_t len = strlen(cli->message);
-
-    (void)snprintf(cli->message + len, sizeof cli->message - len, ". %s", text);
 }
 
 static void advise_sending_on(struct vt_cli *cli, const char *where,
@@ -433,7 +537,10 @@ static void explain_stop(struct vt_cli *cli, const struct journey *j,
                            (j->fate == VT_FATE_UNSENT && !is_repeatable);
 
     if (has_stayed) {
-        if (j->start != NULL) {
+        if (j->start != NULL && strcmp(cli->code, "chain_closing") == 0) {
+            add_to_error(cli, "The amount is now in your own account on the "
+                              "parent");
+        } else if (j->start != NULL) {
             advise_sending_on(cli, "The amount is now", leg);
         }
     } else if (is_repeatable) {
@@ -442,7 +549,7 @@ static void explain_stop(struct vt_cli *cli, const struct journey *j,
     } else if (j->is_midway) {
         advise_sending_on(cli, "Only if this transfer arrives, the amount is",
                           leg + 1);
-    } else {
+    } else if (!j->is_sent) {
         add_to_error(cli, "This last transfer of the route may still arrive, "
                           "so do not send the amount again");
     }
@@ -452,13 +559,14 @@ static int vt_cmd_move_send(struct vt_cli *cli)
 {
     const char *start = vt_cli_text(cli, "chain");
     struct vt_move_legs legs = {0};
+    struct cargo cargo = {.amount = ""};
     struct vt_address sender;
     struct vt_tx_move first;
     struct vt_tx_move p;
     struct journey j;
     int code = open_journey(cli, &j);
 
-    if (code != 0 || read_order(cli, &p) != 0 ||
+    if (code != 0 || read_order(cli, &p, &cargo) != 0 ||
         vt_cli_move_legs(cli, j.from, j.to, &p.asset, &legs) != 0 ||
         (legs.count > 1 && find_sender(cli, &legs, &sender) != 0)) {
         return cli->exit_code;
@@ -466,7 +574,9 @@ static int vt_cmd_move_send(struct vt_cli *cli)
     /* Only the last leg can be a deposit, and a repeat must tell its outcome.
      */
     if (!vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_MOVE, &first) &&
-        vt_cli_move_check_attesters(cli, &legs.at[legs.count - 1]) != 0) {
+        (vt_cli_move_check_recipient(cli, j.to, &p.to) != 0 ||
+         vt_cli_move_check_open(cli, &legs) != 0 ||
+         vt_cli_move_check_attesters(cli, &legs.at[legs.count - 1]) != 0)) {
         return cli->exit_code;
     }
     if (legs.count > 1 && vt_cli_flag(cli, "dry_run")) {
@@ -476,7 +586,8 @@ static int vt_cmd_move_send(struct vt_cli *cli)
                     legs.count, legs.at[0].to);
     }
     for (size_t i = 0; i < legs.count && (i == 0 || j.has_arrived); i++) {
-        j = (struct journey){.start = i > 0 ? start : NULL,
+        j = (struct journey){.cargo = &cargo,
+                             .start = i > 0 ? start : NULL,
                              .sender = legs.count > 1 ? &sender : NULL,
                              .is_midway = i + 1 < legs.count};
         code = send_leg(cli, &legs.at[i], p, &j);

@@ -9,6 +9,7 @@
 #include "modules/moves/exit.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 struct source {
     struct vt_cli *cli;
@@ -81,6 +82,14 @@ static int read_page(struct source *s, const struct vt_exit_query *query,
             AS_NUMBER("height", s->info->height),
             AS_HEX(query->after.len > 0 ? "after" : NULL, query->after),
             AS_NUMBER(query->is_deposit ? "number" : NULL, query->number));
+    }
+    if (*out == NULL && strstr(s->cli->message, "has no chain") != NULL) {
+        return vt_cli_fail(
+            s->cli, s->cli->exit_code, "not_found",
+            "this node does not run %.40s, or does not let you read it; take "
+            "the proofs from --archive FOLDER or --data NODE.ini, or give "
+            "`exit claim` or `exit award` a saved file with --proofs FILE",
+            s->info->name);
     }
     if (*out == NULL) {
         return s->cli->exit_code;

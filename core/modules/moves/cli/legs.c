@@ -8,6 +8,8 @@
 #include "cli/node.h"
 #include "cli/scoped.h"
 #include "cli/tx.h"
+#include "cli/tx_warnings.h"
+#include "ledger/ending.h"
 #include "modules/moves/moves.h"
 #include "net/loop.h"
 
@@ -141,6 +143,65 @@ int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
                        "the route has more than %u legs; send the asset to %s "
                        "first",
                        VT_MOVE_LEGS_MAX, here.name);
+}
+
+/* ---- what the destination would refuse ----------------------------------- */
+
+static int is_going_home(struct vt_cli *cli, const struct vt_move_leg *leg,
+                         const char *chain_id)
+{
+    SCOPED_JSON asset = NULL;
+
+    if (vt_cli_query(cli, "asset.get", &asset, AS_TEXT("chain", leg->from),
+                     AS_HASH("asset", &leg->asset)) != 0) {
+        vt_cli_forget_error(cli);
+    }
+    return vt_json_text_is(asset, "source_chain", chain_id);
+}
+
+/* The ledger itself refuses a single leg, and an older node knows no exits. */
+int vt_cli_move_check_open(struct vt_cli *cli, const struct vt_move_legs *legs)
+{
+    const struct vt_move_leg *leg = &legs->at[legs->count - 1];
+    SCOPED_JSON exit = NULL;
+
+    if (legs->count > 1 &&
+        vt_cli_query(cli, "exit.get", &exit, AS_TEXT("chain", leg->from),
+                     AS_TEXT("name", leg->to)) != 0) {
+        vt_cli_forget_error(cli);
+    }
+    if (vt_json_text_is(exit, "phase", "closed") ||
+        (vt_json_text_is(exit, "phase", "closing") &&
+         !is_going_home(cli, leg, vt_json_text_or(exit, "id", "")))) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "chain_closing",
+                           "nothing was sent, because %s is %s and takes no "
+                           "deposits; see `vtchain exit show %s --chain %s`",
+                           leg->to, vt_json_text_or(exit, "phase", ""), leg->to,
+                           leg->from);
+    }
+    return 0;
+}
+
+int vt_cli_move_check_recipient(struct vt_cli *cli, const char *chain,
+                                const struct vt_address *to)
+{
+    const enum vt_cli_recipient verdict =
+        vt_cli_judge_recipient(cli, chain, to);
+    SCOPED_JSON status = NULL;
+
+    if (verdict == VT_RECIPIENT_GOOD ||
+        vt_cli_chain_status(cli, chain, &status) != 0) {
+        return cli->exit_code;
+    }
+    if ((verdict == VT_RECIPIENT_KEYLESS || verdict == VT_RECIPIENT_RETIRED) &&
+        vt_json_u64_or(status, "rules", 1) >= VT_RULES_ENDINGS) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "dead_recipient",
+                           "nothing was sent, because %s would refuse the "
+                           "transfer: %s; give an address of that chain",
+                           chain, vt_cli_recipient_text(verdict));
+    }
+    vt_cli_warn_of_recipient(cli, chain, to);
+    return 0;
 }
 
 /* ---- who could release a deposit ----------------------------------------- */

@@ -26,6 +26,13 @@ struct vt_move_legs {
 /* Between chains of older rules there is one leg. Returns 0 or an exit code. */
 int vt_cli_move_legs(struct vt_cli *cli, const char *from, const char *to,
                      const struct vt_hash *asset, struct vt_move_legs *out);
+/* Fails if the last of several legs enters a subchain that is closing or closed
+ * and would be refused. Returns 0 or an exit code. */
+int vt_cli_move_check_open(struct vt_cli *cli, const struct vt_move_legs *legs);
+/* Fails if the destination's rules refuse the recipient, and otherwise gives
+ * the usual warning. Returns 0 or an exit code. */
+int vt_cli_move_check_recipient(struct vt_cli *cli, const char *chain,
+                                const struct vt_address *to);
 /* Fails if the leg enters a subchain whose funds others than its validators
  * could release. It waits up to --timeout for the parent to learn a change.
  * Returns 0 or an exit code. */

@@ -68,6 +68,9 @@ require on_node 2 chain set gold chain.fee_min=0 --key alice
 eventually 60 is_switched
 require on_node 2 move send "$bob" 500 --to-chain gold --key alice --timeout 60s
 voucher=$(on_node 2 account show "$bob" --chain gold --json | jq -r '.balances[0].asset')
+require on_node 2 move send "$alice" 1 --chain gold --to-chain main --asset GLD --key alice --timeout 60s
+expect 0 vtchain asset show GLD@gold --json
+same "$(json .origin_closed)$err" null 'a voucher of a running subchain'
 in_step gold
 "$vtchain" exit save gold bob --out bob.exit --follow --node "$(api_of 3)" >follow.log 2>&1 &
 follower=$!
@@ -99,12 +102,30 @@ expect 1 vtchain exit claim gold bob --proofs early.exit --key bob --json
 same "$(json .error.code)" outdated_proofs 'proofs for an earlier state'
 expect 0 vtchain exit claim gold bob --proofs bob.exit --key bob
 expect 0 vtchain exit claim gold bob --proofs bob.exit --key bob --json
-same "$(json '.[0].state')" paid_before 'a second claim'
+same "$(json '.[0] | .state + " " + .paid_to')" "paid_before $bob" 'a second claim'
+expect 1 vtchain exit award gold bob dave --proofs bob.exit --key alice
+has "$err" "already paid to $bob"
+
+# The vouchers of its own token are worthless now.
+dead='GLD@gold can no longer be redeemed'
+expect 0 vtchain asset show GLD@gold --json
+same "$(json .origin_closed)" true 'a voucher of a closed subchain'
+has "$err" "$dead"
+expect 0 vtchain account show "$alice"
+has "$err" "$dead"
+expect 0 vtchain tx send "$bob" 1 GLD@gold --key alice --dry-run
+has "$err" "$dead"
+expect 0 vtchain asset list
+has "$out" 'from chain gold (closed)'
 
 eventually 60 logged 3 'subchain gold does not run here any more'
 expect 0 vtchain exit save gold dave carol --data "$net/node3/node.ini" --out data.exit
 stop_node KILL 3
 rm -rf "$net/node3"
+expect 1 vtchain exit claim gold dave --key dave
+has "$err" --archive --proofs --data
+expect 0 vtchain exit show gold
+has "$out" 'does not serve it' --archive --proofs --data
 mkdir empty
 expect 4 vtchain exit claim gold dave --archive empty --key dave
 has "$err" 'lacks blocks of gold'

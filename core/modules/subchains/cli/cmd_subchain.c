@@ -210,7 +210,13 @@ static int vt_cmd_chain_create(struct vt_cli *cli)
     struct vt_registry *registry = NULL;
     struct vt_setup *setup = NULL;
     struct vt_err err = VT_ERR_INIT;
-    int code = make_ini(cli, &ini);
+    int code = strcmp(vt_cli_arg(cli, 0), vt_cli_chain(cli)) != 0
+                   ? make_ini(cli, &ini)
+                   : vt_cli_bad_input(cli,
+                                      "no node can run a subchain that has the "
+                                      "name of its parent, %s; choose another "
+                                      "name",
+                                      vt_cli_chain(cli));
 
     if (code == 0) {
         code = vt_cli_registry(cli, &registry);
