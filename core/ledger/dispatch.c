@@ -308,6 +308,10 @@ static uint32_t admit(struct vt_exec *x, const struct vt_dispatch *d)
         return vt_tx_type_find(d->tx->kind) == NULL ? VT_TX_DONE
                                                     : VT_TX_NEEDS_UPGRADE;
     }
+    if (x->rules->version >= 3 && (d->type->flags & VT_KIND_METERED) != 0 &&
+        d->tx->gas_limit > x->rules->block_gas) {
+        return VT_TX_GAS_LIMIT;
+    }
     if ((d->type->flags & VT_KIND_REHEARSED) != 0) {
         return run_hook(x, d, d->type->execute);
     }

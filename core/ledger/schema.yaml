@@ -205,7 +205,7 @@ errors:
   black_hole: {code: 24, text: sender is the black-hole address}
   dead_recipient: {code: 235, text: "the recipient has no key and no contract, or is a retired contract, so the payment would be lost; check the address"}
   block_gas: {code: 70, void: true, text: the block has no gas left for it}
-  gas_limit: {code: 71, text: gas limit is above what a block has}
+  gas_limit: {code: 71, text: "gas limit is above what a block has; give at most contracts.block_gas, which `vtchain chain params` shows"}
   node_failure: {code: 80, void: true, text: this node failed to read its state or ran out of memory; try another node}
   needs_upgrade: {code: 81, void: true, text: this kind of transaction needs a newer rule version; see `vtchain chain upgrade`}
   invalid_write: {code: 275, text: a module tried to store a value that is out of range; report this fault to the node's developers}

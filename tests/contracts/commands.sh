@@ -189,6 +189,14 @@ expect 0 vtchain contract resume vault
 expect 0 python3 "$VT_TEST_SRC_DIR/tests/support/openrpc.py" --events \
     "$(api_of 1)" main final transaction timer
 
+echo "== a retired contract has no timers"
+expect 0 vtchain contract deploy vault/build/vault.vtc --json
+ended=$(json .contract)
+expect 0 vtchain contract call "$ended" later 864000000 false
+expect 0 vtchain contract retire "$ended"
+expect 0 vtchain contract timers "$ended"
+same "$out" "no timers" "the timers of a retired contract"
+
 echo "== verify, and the examples of the help"
 expect 0 vtchain contract verify "$vault" vault
 echo '// one more line' >>vault/contract.js

@@ -102,9 +102,12 @@ cp out.txt proof.json
 expect 0 vtchain tx verify proof.json --genesis "$net/main.ini"
 
 echo "== governors, who need no gas"
+require on_node 1 chain set main governors.alice= --key alice --dry-run
+has "$err" "warning: this removes every governor"
 require on_node 1 chain set main "governors.carol=$carol" --key alice
 takes_effect
 require on_node 1 chain set main governors.alice= --key alice --at +300
+same "$(echo "$err" | grep -c warning)" 0 "warnings while a governor stays"
 expect 0 on_node 1 chain params main
 has "$out" proposed "governors.alice =" "governors.carol"
 require on_node 1 chain set main governors.alice= --key carol
@@ -134,6 +137,7 @@ require on_node 1 registrars set main "$bob" --key carol
 has "$out" "1 of 2 votes, proposal 2, open until 20"
 require on_node 1 proposal vote main 2 --against --key bob --json
 same "$(json '[.proposal.votes[].choice] | join(" ")')" "approve against" votes
+has "$(json .decision)" "1 of 2 votes, 1 against, proposal 2"
 require on_node 1 registrars show main --json
 same "$(json .proposed.agreed)" 1 "the pending change of the registrars"
 require on_node 1 proposal list main --pending
@@ -156,6 +160,7 @@ require on_node 1 chain set main governors.bob= --key bob --at +900000
 require on_node 1 chain set main governors.bob= --key carol --at +100
 has "$err" "vtchain proposal vote main 3"
 require on_node 1 chain set main chain.fee_min=6 --key bob
+has "$out" "your approval of its rival, proposal 3, is withdrawn"
 require on_node 1 chain set main governors.bob= --key alice
 has "$out" "scheduled, proposal 4"
 takes_effect
@@ -163,6 +168,12 @@ require on_node 1 proposal list main --count 3 --json
 same "$(json '[.items[].state] | join(" ")')" "superseded applied withdrawn" states
 require on_node 1 proposal show main 4 --json
 same "$(json '.at > .action.at')" true "a change that passed late is postponed"
+
+echo "== a rejection"
+require on_node 1 registrars set main "$carol" --key carol
+require on_node 1 proposal vote main 6 --against --key alice
+require on_node 1 proposal vote main 6 --against --key carol
+has "$out" "rejected, proposal 6, 0 for, 2 against"
 
 echo "== a restart, a new node and a light client"
 stop_node TERM 1

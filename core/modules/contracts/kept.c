@@ -10,6 +10,7 @@
 
 #include "base/bytes.h"
 #include "ledger/timer.h"
+#include "modules/governance/governance.h"
 
 /* Lengths of the first parts of a key of timer_wait. */
 #define SUBJECT_AND_REASON (VT_ADDRESS_LEN + 1)
@@ -246,8 +247,23 @@ uint32_t vt_contracts_notice(struct vt_exec *x,
     return VT_TX_DONE;
 }
 
-/* Any transaction or timer may have ended any cause, so a whole pass follows
- * it. The pass that is under way has missed those before its position. */
+/* The governance module ends the epoch after this module's hook has run. */
+static int waits_across_epochs(struct vt_exec *x)
+{
+    struct vt_timer_wait wait = {0};
+    struct vt_switch sw;
+    struct vt_scan scan;
+
+    vt_timer_wait_seek(&wait.subject, 0, &wait.contract, 0, 0, 0, &scan);
+    return vt_timer_wait_next(x->store, &scan, &wait) &&
+           (x->block.recovery.len > 0 ||
+            (vt_switch_load(x->store, &sw) && sw.phase == VT_SWITCH_SEALING &&
+             sw.at == x->block.height));
+}
+
+/* Any transaction, timer or new epoch may have ended any cause, so a whole pass
+ * follows it. The pass that is under way has missed those before its position.
+ */
 void vt_kept_timers_review(struct vt_exec *x)
 {
     struct vt_timer_review review;
@@ -268,6 +284,9 @@ void vt_kept_timers_review(struct vt_exec *x)
     if (!check_causes(x, &at, 0)) {
         at = (struct vt_timer_wait){0};
         passes = passes > 0 ? (uint8_t)(passes - 1) : 0;
+    }
+    if (waits_across_epochs(x)) {
+        passes = at.reason == 0 ? 1 : 2;
     }
     if (at.reason != 0 || passes > 0) {
         vt_timer_review_save(x->store,

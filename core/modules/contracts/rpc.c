@@ -368,8 +368,13 @@ static void put_timers(struct vt_answer *a, const struct vt_args *args,
     struct vt_ledger_store *store = vt_answer_store(a);
     uint8_t cursor[CURSOR_LEN];
     struct item item;
-    int has_more = next_item(store, &args->address, at, &item);
+    struct vt_deployment d;
+    int has_more;
 
+    /* A retired contract's timers stay in the state for a while, but never run.
+     */
+    vt_deployment_load(store, &args->address, &d);
+    has_more = !d.is_retired && next_item(store, &args->address, at, &item);
     vt_json_open_array(&a->json, "items");
     for (uint64_t left = args->page_size; left > 0 && has_more; left--) {
         put_timer(a, args, &item);

@@ -8,12 +8,19 @@ static const struct vt_hold_kind order_kind = {
     "order", VT_HOLD_BY_NUMBER, "exchange cancel {id}",
     "Its owner can cancel it at any time. It also ends when it has traded or "
     "expired."};
+/* Nobody can sign for a contract. */
+static const struct vt_hold_kind contract_order_kind = {
+    "order", VT_HOLD_BY_NUMBER, NULL,
+    "The contract's code can cancel it. It also ends when it has traded or "
+    "expired."};
 
 static void add_order(const void *record, struct vt_holds *out)
 {
     const struct vt_open_order *order = record;
+    const struct vt_hold_kind *kind =
+        order->owner.b[0] == 0 ? &contract_order_kind : &order_kind;
 
-    vt_holds_add(out, (struct vt_hold){.kind = &order_kind,
+    vt_holds_add(out, (struct vt_hold){.kind = kind,
                                        .beneficiary = order->owner,
                                        .asset = *vt_order_escrow_asset(order),
                                        .amount = order->escrow,

@@ -227,6 +227,27 @@ static void put_legs(struct vt_answer *a, const struct vt_route *route)
     vt_json_close(&a->json);
 }
 
+static int has_market(struct vt_ledger_store *store, const struct vt_hash *a,
+                      const struct vt_hash *b)
+{
+    struct vt_market market;
+
+    return vt_market_load(store, a, b, &market) ||
+           vt_market_load(store, b, a, &market);
+}
+
+static const char *explain_quote(struct vt_ledger_store *store, uint32_t code,
+                                 const struct vt_hash *from,
+                                 const struct vt_hash *to)
+{
+    return code != VT_TX_NO_LIQUIDITY || has_market(store, from, to) ||
+                   (has_market(store, from, &vt_asset_token) &&
+                    has_market(store, &vt_asset_token, to))
+               ? vt_tx_code_text(code)
+               : "these assets have no market, directly or through the token; "
+                 "`vtchain exchange markets` lists those that exist";
+}
+
 void vt_compute_exchange_quote(struct vt_answer *a, const struct vt_args *args)
 {
     const int64_t time_ms = vt_api_next_time_ms(args->snap);
@@ -261,7 +282,10 @@ void vt_compute_exchange_quote(struct vt_answer *a, const struct vt_args *args)
         code = vt_route_find(&search, &from, &to, amount, &route);
     }
     vt_json_put_text(&a->json, "code", vt_tx_code_name(code));
-    vt_json_put_text(&a->json, "text", vt_tx_code_text(code));
+    vt_json_put_text(&a->json, "text", explain_quote(store, code, &from, &to));
+    if (code == VT_TX_DONE && search.takes_own) {
+        vt_json_put_bool(&a->json, "needs_own_orders", 1);
+    }
     if (code == VT_TX_DONE) {
         vt_json_put_amount(&a->json, "cost", route.cost, spent.decimals);
         put_legs(a, &route);

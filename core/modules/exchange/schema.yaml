@@ -273,6 +273,7 @@ api:
       result:
         code text: string The receipt code that it would get with enough funds, and its meaning; `done` is success.
         cost?: decimal What the payer would spend.
+        needs_own_orders?: bool Present if the cost relies on orders of `caller`, which serve only a payment to another account.
         cost_at_rate?: decimal What the amount is worth at the live rate, if there is one.
         legs?[]:
           side: (buy|sell) Whether the payer buys or sells the base asset.
@@ -336,7 +337,7 @@ errors:
   no_order: {code: 146, text: "the sender has no open order with this id; it may have traded or expired"}
   order_size: {code: 147, text: "the order's total is below one smallest unit of the quote asset, or too large"}
   order_expired: {code: 148, text: the order's expiry is in the past}
-  no_liquidity: {code: 149, text: "the market does not offer enough in 32 orders of other accounts; try a smaller amount"}
+  no_liquidity: {code: 149, text: "the market has no orders of other accounts, or too little in 32 of them; look at `vtchain exchange book`, or try a smaller amount"}
   over_limit: {code: 150, text: "the payment would cost more than its limit; ask for a new quote"}
   order_rounding: {code: 260, text: "the total would be rounded beyond the order's price; choose a rounder quantity, or allow a slightly worse price"}
   order_below_minimum: {code: 261, text: "the quantity is below the market's minimum; see `vtchain exchange markets`"}

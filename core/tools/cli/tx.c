@@ -364,7 +364,7 @@ static int ask_chain(struct vt_cli *cli, const struct vt_cli_send *send,
                           decimals > 18 ? 18 : (uint32_t)decimals, tx);
     }
     if (code == 0) {
-        vt_cli_warn_of_loss(cli, send->chain, status, tx);
+        code = vt_cli_warn_of_loss(cli, send->chain, status, tx);
     }
     vt_json_free(status);
     return code;

@@ -6,6 +6,7 @@
 #include "cli/run.h"
 #include "cli/tx.h"
 #include "cli/tx_proof.h"
+#include "cli/tx_warnings.h"
 #include "modules/governance/cli/proposals.h"
 #include "net/loop.h"
 
@@ -51,6 +52,7 @@ static vt_status outcome(struct vt_cli *cli, const struct vt_json *answer,
     if (strcmp(vt_json_text_or(answer, "receipt.code", ""), "done") == 0) {
         vt_cli_put_decision(cli, send->chain, raw,
                             vt_json_u64_or(answer, "height", 0), &m);
+        vt_cli_warn_of_remains(cli, send->chain, raw);
     }
     vt_json_put_u64(&m, "took_ms", took_ms);
     if (!vt_json_bool_or(answer, "repeated", 0)) { /* or `id` is not theirs */

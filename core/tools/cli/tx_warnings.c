@@ -10,6 +10,7 @@
 #include "cli/common.h"
 #include "cli/extension.h"
 #include "cli/node.h"
+#include "cli/request_id.h"
 #include "cli/table.h"
 #include "ledger/module.h"
 #include "modules/compound/compound.h"
@@ -31,6 +32,12 @@ static void ask_status(struct vt_cli *cli, const char *chain,
         vt_cli_forget_error(cli);
     }
     (void)snprintf(out, 32, "%s", vt_json_text_or(answer, "status", otherwise));
+}
+
+/* Not every command that sends has the options of an envelope. */
+static int has_option(const struct vt_cli *cli, const char *name)
+{
+    return vt_options_index(cli->options, name) >= 0 && vt_cli_given(cli, name);
 }
 
 /* ---- recipients ---------------------------------------------------------- */
@@ -101,21 +108,38 @@ const char *vt_cli_recipient_text(enum vt_cli_recipient verdict)
     return texts[verdict];
 }
 
-void vt_cli_warn_of_recipient(struct vt_cli *cli, const char *chain,
-                              const struct vt_address *to)
+static int check_recipient(struct vt_cli *cli, const char *chain,
+                           const struct vt_address *to, int may_stop)
 {
-    const char *text =
-        vt_cli_recipient_text(vt_cli_judge_recipient(cli, chain, to));
+    const enum vt_cli_recipient verdict =
+        vt_cli_judge_recipient(cli, chain, to);
+    const char *text = vt_cli_recipient_text(verdict);
 
+    /* A repeat must get the outcome of the first transaction. */
+    if (may_stop && verdict >= VT_RECIPIENT_RETIRED &&
+        !vt_cli_request_id_is_used(cli, chain)) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED,
+                           vt_tx_code_name(VT_TX_DEAD_RECIPIENT),
+                           "nothing was sent, because it would fail: %s (%s)",
+                           vt_tx_code_text(VT_TX_DEAD_RECIPIENT),
+                           vt_tx_code_name(VT_TX_DEAD_RECIPIENT));
+    }
     if (text != NULL) {
         (void)fprintf(stderr, "warning: on chain %s, %s\n", chain, text);
     }
+    return 0;
+}
+
+void vt_cli_warn_of_recipient(struct vt_cli *cli, const char *chain,
+                              const struct vt_address *to)
+{
+    (void)check_recipient(cli, chain, to, 0);
 }
 
 /* Every kind that pays on its own chain calls the recipient `to`. A move has
  * the recipient of another chain, which its command checks. */
-static void warn_of_payment(struct vt_cli *cli, const char *chain,
-                            const struct vt_tx *tx)
+static int check_payment(struct vt_cli *cli, const char *chain,
+                         const struct vt_tx *tx, int may_stop)
 {
     const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
     union vt_any_record payload;
@@ -123,7 +147,7 @@ static void warn_of_payment(struct vt_cli *cli, const char *chain,
 
     if (type == NULL || (type->flags & VT_KIND_ACTION) == 0 ||
         vt_record_decode(type->record, tx->payload, &payload) != VT_OK) {
-        return;
+        return 0;
     }
     for (uint32_t i = 0; i < type->record->field_count; i++) {
         const struct vt_field_type *field = &type->record->fields[i];
@@ -134,8 +158,76 @@ static void warn_of_payment(struct vt_cli *cli, const char *chain,
         memcpy(&to, payload.bytes + field->offset, sizeof to);
         /* A payment within the sender's scheme needs no further request. */
         if (to.b[0] != tx->sender.b[0]) {
-            vt_cli_warn_of_recipient(cli, chain, &to);
+            return check_recipient(cli, chain, &to, may_stop);
         }
+    }
+    return 0;
+}
+
+/* ---- retiring ------------------------------------------------------------ */
+
+/* Returns the account of the contract that `tx` retires, or NULL. */
+static struct vt_json *ask_retiring(struct vt_cli *cli, const char *chain,
+                                    const struct vt_tx *tx,
+                                    struct vt_tx_manage *p)
+{
+    struct vt_json *account = NULL;
+
+    if (tx->kind == VT_TX_MANAGE &&
+        vt_tx_manage_decode(tx->payload, p) == VT_OK &&
+        p->act == VT_MANAGE_RETIRE &&
+        vt_cli_query(cli, "account.get", &account, AS_TEXT("chain", chain),
+                     AS_ADDRESS("address", &p->contract)) != 0) {
+        vt_cli_forget_error(cli);
+    }
+    return account;
+}
+
+static void warn_of_empty_collection(struct vt_cli *cli, const char *chain,
+                                     const struct vt_tx *tx)
+{
+    struct vt_tx_manage p;
+    SCOPED_JSON account = ask_retiring(cli, chain, tx, &p);
+    struct vt_hash asset;
+
+    if (account == NULL || !has_option(cli, "asset") ||
+        vt_json_bool_or(account, "incomplete", 0)) {
+        return;
+    }
+    VT_JSON_FOR (balance, vt_json_at(account, "balances")) {
+        if (vt_json_get_hash(balance, "asset", &asset, NULL) == VT_OK &&
+            vt_hash_eq(&asset, &p.asset)) {
+            return;
+        }
+    }
+    (void)fputs("warning: the contract's balance has nothing of this asset to "
+                "collect\n",
+                stderr);
+}
+
+void vt_cli_warn_of_remains(struct vt_cli *cli, const char *chain,
+                            struct vt_view raw)
+{
+    SCOPED_JSON account = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_tx_manage p;
+    struct vt_tx tx;
+
+    if (vt_tx_decode(raw, &tx, &err) == VT_OK) {
+        account = ask_retiring(cli, chain, &tx, &p);
+    }
+    VT_JSON_FOR (balance, vt_json_at(account, "balances")) {
+        SCOPED_BUF line = VT_BUF_INIT(1024);
+
+        vt_json_expand(balance,
+                       "warning: the contract still holds {amount} {symbol}; ",
+                       &line);
+        vt_json_expand(
+            account,
+            "its owner collects that with `vtchain contract retire {address}",
+            &line);
+        vt_json_expand(balance, " --asset {asset}", &line);
+        (void)fprintf(stderr, "%s --chain %s`\n", vt_buf_text(&line), chain);
     }
 }
 
@@ -221,20 +313,34 @@ static void warn_of_endings(struct vt_cli *cli, const char *chain,
     }
 }
 
-void vt_cli_warn_of_loss(struct vt_cli *cli, const char *chain,
-                         const struct vt_json *status, const struct vt_tx *tx)
+/* Bytes that run later may find a contract at the address. A metered
+ * transaction has been simulated, unless --gas sends it anyway. */
+static int runs_untried(const struct vt_cli *cli, const struct vt_tx *tx)
 {
+    return !vt_tx_has_flag(tx, VT_KIND_METERED) &&
+           !has_option(cli, "dry_run") && !has_option(cli, "unsigned") &&
+           !has_option(cli, "nonce");
+}
+
+int vt_cli_warn_of_loss(struct vt_cli *cli, const char *chain,
+                        const struct vt_json *status, const struct vt_tx *tx)
+{
+    const int is_old = vt_json_u64_or(status, "rules", 1) < VT_RULES_ENDINGS;
     struct vt_tx_compound compound;
     struct vt_tx action;
 
-    warn_of_payment(cli, chain, tx);
+    if (check_payment(cli, chain, tx, !is_old && runs_untried(cli, tx)) != 0) {
+        return cli->exit_code;
+    }
     if (tx->kind == VT_TX_COMPOUND &&
         vt_tx_compound_decode(tx->payload, &compound) == VT_OK) {
         while (vt_compound_take(tx, &compound.actions, &action)) {
-            warn_of_payment(cli, chain, &action);
+            (void)check_payment(cli, chain, &action, 0);
         }
     }
-    if (vt_json_u64_or(status, "rules", 1) < VT_RULES_ENDINGS) {
+    if (is_old) {
         warn_of_endings(cli, chain, tx);
     }
+    warn_of_empty_collection(cli, chain, tx);
+    return 0;
 }

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * tx_warnings.h - warnings before a transaction that would lose or strand
- * funds. They go to stderr, also with --json or --quiet, and never stop a
- * command: what the node cannot answer gives no warning. Arguments are
- * borrowed. Thread: main.
+ * funds. They go to stderr, also with --json or --quiet. What the node cannot
+ * answer gives no warning. Arguments are borrowed. Thread: main.
  */
 #ifndef VT_CLI_TX_WARNINGS_H
 #define VT_CLI_TX_WARNINGS_H
@@ -33,8 +32,12 @@ void vt_cli_warn_of_closed_origin(const struct vt_json *asset);
 /* Prints what goes wrong under the chain's rules, and how to upgrade them. */
 void vt_cli_warn_of_old_rules(const char *chain, const char *problem);
 /* Gives every warning for a transaction, which has its sender and payload.
- * `status` is the chain's answer to chain.status. */
-void vt_cli_warn_of_loss(struct vt_cli *cli, const char *chain,
-                         const struct vt_json *status, const struct vt_tx *tx);
+ * `status` is the chain's answer to chain.status. Returns 0, or an exit code
+ * for a payment that the chain would refuse and charge for. */
+int vt_cli_warn_of_loss(struct vt_cli *cli, const char *chain,
+                        const struct vt_json *status, const struct vt_tx *tx);
+/* If the executed transaction has retired a contract, lists what that holds. */
+void vt_cli_warn_of_remains(struct vt_cli *cli, const char *chain,
+                            struct vt_view raw);
 
 #endif

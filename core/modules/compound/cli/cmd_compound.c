@@ -153,7 +153,30 @@ static int append(struct vt_cli *cli, const struct vt_cli_send *send)
 
 /* ---- sending ------------------------------------------------------------- */
 
-static int estimate_gas(struct vt_cli *cli, struct vt_cli_send *send)
+/* Returns the part of `spare` that a block has beyond the node's estimate,
+ * which never exceeds a block. Only chain.params has the limit of a chain
+ * without a virtual machine. */
+static uint64_t fit_spare(struct vt_cli *cli, const char *chain,
+                          uint64_t estimate, uint64_t spare)
+{
+    SCOPED_JSON answer = NULL;
+    uint64_t block = UINT64_MAX;
+
+    if (spare > 0 && vt_cli_query(cli, "chain.params", &answer,
+                                  AS_TEXT("chain", chain)) != 0) {
+        vt_cli_forget_error(cli);
+    }
+    VT_JSON_FOR (row, vt_json_at(answer, "parameters")) {
+        if (vt_json_text_is(row, "name", "contracts.block_gas")) {
+            (void)vt_typed_u64(vt_json_text_or(row, "value", ""), &block, NULL);
+        }
+    }
+    block = block > estimate ? block - estimate : 0;
+    return spare < block ? spare : block;
+}
+
+static int estimate_gas(struct vt_cli *cli, struct vt_cli_send *send,
+                        uint64_t spare)
 {
     SCOPED_BUF why = VT_BUF_INIT(VT_TX_MAX);
     SCOPED_JSON outcome = NULL;
@@ -165,6 +188,7 @@ static int estimate_gas(struct vt_cli *cli, struct vt_cli_send *send)
         return 0; /* Signing says what is wrong with the key. */
     }
     if (vt_cli_request_id_is_used(cli, send->chain)) {
+        send->gas = fit_spare(cli, send->chain, 0, spare);
         return 0;
     }
     vt_cli_params(send->chain, &m);
@@ -178,6 +202,10 @@ static int estimate_gas(struct vt_cli *cli, struct vt_cli_send *send)
             cli, VT_EXIT_FAILED, vt_json_text_or(outcome, "code", ""),
             "nothing was sent, because it would fail: %s (%.800s)",
             vt_json_text_or(outcome, "text", ""), vt_buf_text(&why));
+    } else if (code == 0) {
+        send->gas +=
+            fit_spare(cli, send->chain,
+                      vt_json_u64_or(outcome, "gas_estimate", 0), spare);
     }
     return code;
 }
@@ -199,7 +227,7 @@ static int send_all(struct vt_cli *cli, struct vt_cli_send send,
     send.kind = VT_TX_COMPOUND;
     send.payload = vt_buf_view(&payload);
     if (code == 0 && send.gas == 0) {
-        code = estimate_gas(cli, &send);
+        code = estimate_gas(cli, &send, 0);
     }
     return code != 0 ? code : vt_cli_tx_send_as(cli, &send);
 }
@@ -219,8 +247,8 @@ int vt_cli_metered_send(struct vt_cli *cli, struct vt_cli_send send,
                                      .count = 1},
             &payload);
         trial.payload = vt_buf_view(&payload);
-        code = code != 0 ? code : estimate_gas(cli, &trial);
-        send.gas = trial.gas + spare_gas;
+        code = code != 0 ? code : estimate_gas(cli, &trial, spare_gas);
+        send.gas = trial.gas;
     }
     vt_buf_fini(&a.list);
     return code != 0 ? code : vt_cli_tx_send_as(cli, &send);

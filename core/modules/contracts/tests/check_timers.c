@@ -6,6 +6,7 @@
 #include "ledger/timer.h"
 #include "modules/contracts/kept.h"
 #include "modules/contracts/tests/harness.h"
+#include "modules/governance/internal.h"
 
 #define DUE_MS 2000000
 enum { A, B, C };
@@ -397,6 +398,23 @@ START_TEST(a_timer_waits_for_the_funds_to_set_the_next_one)
 }
 END_TEST
 
+/* Makes the last block of an epoch, which has no transaction. */
+static void end_epoch(void)
+{
+    struct vt_buf spec = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_switch sw = {.phase = VT_SWITCH_SEALING};
+
+    vt_box_open(&h.box);
+    sw.at = h.box.height;
+    ck_assert_int_eq(
+        vt_tx_switch_encode(&(struct vt_tx_switch){.at = sw.at}, &spec), VT_OK);
+    sw.spec = vt_buf_view(&spec);
+    vt_switch_save(h.box.exec->store, &sw);
+    vt_store_commit(h.box.exec->store);
+    vt_box_close(&h.box);
+    vt_buf_fini(&spec);
+}
+
 START_TEST(a_lowered_gas_limit_keeps_only_a_timer_that_needs_more)
 {
     uint64_t block_gas;
@@ -412,10 +430,18 @@ START_TEST(a_lowered_gas_limit_keeps_only_a_timer_that_needs_more)
     EXPECT_ANSWERS("['tick',10]\n");
     ck_assert_uint_eq(kept(1).reason, VT_OBSTACLE_GAS_LIMIT);
     EXPECT_IDLE_CHAIN();
+    end_epoch();
+    idle();
+    EXPECT_IDLE_CHAIN();
+    end_epoch();
     h.box.rules->block_gas = block_gas;
-    idle();
-    idle();
+    for (int i = 0; i < 2; i++) {
+        ck_assert_int_ne(vt_timers_next(h.box.state), 0);
+        idle();
+    }
     EXPECT_ANSWERS("null\nnull\n['tick',3]\n");
+    end_epoch();
+    EXPECT_IDLE_CHAIN();
     harness_end();
 }
 END_TEST

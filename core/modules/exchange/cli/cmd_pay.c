@@ -16,6 +16,7 @@ static int read_payment(struct vt_cli *cli, struct vt_cli_payment *p,
         vt_cli_amount(cli, vt_cli_arg(cli, 1), &p->wanted, &p->amount) != 0) {
         return cli->exit_code;
     }
+    p->to = &tx->to;
     tx->asset = p->wanted.id;
     tx->amount = p->amount;
     tx->memo = vt_view_str(vt_cli_text(cli, "memo"));

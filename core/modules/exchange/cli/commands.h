@@ -38,6 +38,7 @@ void vt_cli_order_put_outcome(const void *context, const struct vt_json *run,
 
 /* payment.c */
 struct vt_cli_payment {
+    const struct vt_address *to;
     struct vt_cli_asset wanted, spent;
     struct vt_amount amount; /* of `wanted` */
     struct vt_pay_limit limit;

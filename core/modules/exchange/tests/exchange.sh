@@ -36,7 +36,11 @@ gold=$alice/GOLD wool=$alice/WOOL
 
 echo "== orders"
 refused 1 "no market yet" trade exchange book TRD TGAS
+refused 1 "have no market" trade pay merchant 1 TRD --with TGAS --key bob
 expect 0 trade exchange sell 10 TRD --for TGAS --price 2.5 --id 7 --key alice
+refused 1 "your own orders" trade pay alice 1 TRD --with TGAS --quote --key alice
+expect 0 trade pay merchant 1 TRD --with TGAS --quote --key alice --json
+same "$(json '"\(.cost) \(.needs_own_orders)"')" "2.5 true" "a quote from the payer's order"
 expect 0 trade exchange sell 5 trd --for tgas --price 2,6 --id 8 --key alice --json
 sent=$(json .id)
 expect 0 trade tx show "$sent" --json
@@ -147,10 +151,26 @@ same "$(json .result) $(json '.events[0].name')" "spent 260000000 Trade" "a cont
 expect 0 trade contract call "$shop" bid buy --key bob
 expect 0 trade exchange orders "$shop" --json
 same "$(json '.[0].escrow')" 0.1 "a contract's order"
+expect 0 trade account holds "$shop" --json
+same "$(json '.items[] | "\(.kind) \(.command)"')" "order null" "a contract's hold"
 expect 0 trade contract call "$shop" withdraw --key bob
 refused 1 "no_order" trade contract call "$shop" withdraw --key bob
 refused 1 "TypeError" trade contract call "$shop" bid sideways --key bob
 refused 1 "UnknownMethod" trade contract call "$shop" forbidden --key bob
+
+echo "== what a retired contract still holds"
+expect 0 trade tx send "$shop" 3 "$gold" --key alice
+expect 0 trade contract retire "$shop" --key alice
+has "$err" "still holds 3 GOLD"
+expect 0 sh -c "$(echo "$err" | grep -o 'vtchain contract retire.*trade') --key alice"
+same "$(echo "$err" | grep -c warning)" 0 "warnings after the last asset"
+expect 0 trade contract retire "$shop" --asset "$gold" --key alice
+has "$err" "nothing of this asset"
+before=$(balance_of bob TGAS)
+for dead in "$shop" "$ledger"; do
+    refused 1 dead_recipient trade tx send "$dead" 1 --key bob
+done
+same "$(balance_of bob TGAS)" "$before" "the gas asset after payments that were not sent"
 
 echo "== the examples run as printed, with this chain's assets"
 for group in exchange pay rates; do
@@ -177,4 +197,14 @@ start_node 1
 ready 1
 expect 0 trade exchange cancel 99 --key alice
 same "$(balance_of alice RARE)" 1 "the balance after the restart"
+
+echo "== a block with little gas"
+expect 0 vtchain chain set trade contracts.block_gas=200000 --at +110 --key alice
+expect 0 until_true 120 sh -c \
+    "vtchain chain status trade --json | jq -e '.contracts.block_gas == 200000'"
+expect 0 trade exchange sell 1 "$alice/RARE" --for TGAS --price 1 --key alice
+before=$(balance_of bob TGAS)
+refused 1 "contracts.block_gas" trade pay bob 1 "$alice/RARE" --with TGAS --gas 200001 --key bob
+same "$(balance_of bob TGAS)" "$before" "the gas asset after a refusal"
+expect 0 trade pay bob 1 "$alice/RARE" --with TGAS --key bob
 finish

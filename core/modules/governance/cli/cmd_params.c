@@ -266,6 +266,40 @@ static int write_text(struct vt_cli *cli, const struct vt_json *status,
     return 0;
 }
 
+/* The node refuses a name that is unknown or given twice, so counting is
+ * enough. */
+static void warn_if_no_governor_stays(struct vt_cli *cli)
+{
+    static const char section[] = "governors.";
+    SCOPED_JSON answer = NULL;
+    size_t removed = 0;
+    size_t present = 0;
+
+    for (size_t i = 1; i < cli->arg_count; i++) {
+        const char *value = cli->args[i] + strcspn(cli->args[i], "=");
+
+        if (strncmp(cli->args[i], section, strlen(section)) == 0) {
+            if (value[strspn(value, "= ")] != '\0') {
+                return;
+            }
+            removed++;
+        }
+    }
+    if (removed > 0 &&
+        (answer = vt_cli_ask_chain(cli, "chain.params")) == NULL) {
+        vt_cli_forget_error(cli);
+    }
+    VT_JSON_FOR (row, vt_json_at(answer, "parameters")) {
+        present += strncmp(vt_json_text_or(row, "name", ""), section,
+                           strlen(section)) == 0;
+    }
+    if (present > 0 && removed == present) {
+        (void)fputs("warning: this removes every governor, after which the "
+                    "validators' keys govern the chain\n",
+                    stderr);
+    }
+}
+
 static int amend(struct vt_cli *cli, uint64_t version)
 {
     SCOPED_BUF text = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
@@ -277,6 +311,7 @@ static int amend(struct vt_cli *cli, uint64_t version)
     if (version == 0 && !has_proposals(status)) {
         warn_if_breaking(cli, &text);
     }
+    warn_if_no_governor_stays(cli);
     return propose(cli, status, &text);
 }
 

@@ -9,6 +9,24 @@
 #include "cli/table.h"
 #include "modules/governance/proposal.h"
 
+#include <inttypes.h>
+
+#define NEWEST_MAX 100u /* a page of proposal.list */
+
+static void put_dissent(const struct vt_json *proposal, struct vt_buf *out)
+{
+    const int is_open = vt_json_text_is(proposal, "state", "open");
+    uint32_t count = 0;
+
+    VT_JSON_FOR (vote, vt_json_at(proposal, "votes")) {
+        count += vt_json_text_is(vote, "choice", "against") &&
+                 (!is_open || vt_json_bool_or(vote, "counts", 1));
+    }
+    if (count > 0) {
+        (void)vt_buf_printf(out, ", %" PRIu32 " against", count);
+    }
+}
+
 void vt_cli_proposal_status(const struct vt_json *proposal, struct vt_buf *out)
 {
     const char *text = "no effect: proposal {id} is {state}";
@@ -19,14 +37,21 @@ void vt_cli_proposal_status(const struct vt_json *proposal, struct vt_buf *out)
         text = "scheduled, proposal {id}, takes effect after block {at} if the "
                "validators are ready";
     } else if (vt_json_text_is(proposal, "state", "open")) {
-        text = "{approvals} of {needed} votes, proposal {id}, open until "
-               "{deadline_ms:date}";
+        vt_json_expand(proposal, "{approvals} of {needed} votes", out);
+        put_dissent(proposal, out);
+        text = ", proposal {id}, open until {deadline_ms:date}";
+    } else if (vt_json_text_is(proposal, "state", "rejected")) {
+        vt_json_expand(proposal, "rejected, proposal {id}, {approvals} for",
+                       out);
+        put_dissent(proposal, out);
+        return;
     }
     vt_json_expand(proposal, text, out);
 }
 
-int vt_cli_proposal_has_vote(const struct vt_json *proposal,
-                             const struct vt_address *voter, uint64_t since)
+static const struct vt_json *find_vote(const struct vt_json *proposal,
+                                       const struct vt_address *voter,
+                                       uint64_t since)
 {
     struct vt_address address;
 
@@ -35,10 +60,41 @@ int vt_cli_proposal_has_vote(const struct vt_json *proposal,
                              NULL) == VT_OK &&
             vt_address_eq(&address, voter) &&
             vt_json_u64_or(vote, "height", 0) >= since) {
-            return 1;
+            return vote;
         }
     }
-    return 0;
+    return NULL;
+}
+
+int vt_cli_proposal_has_vote(const struct vt_json *proposal,
+                             const struct vt_address *voter, uint64_t since)
+{
+    return find_vote(proposal, voter, since) != NULL;
+}
+
+/* An approval withdraws the governor's approval of a rival in the same block.
+ */
+static void put_withdrawals(struct vt_cli *cli, const char *chain,
+                            const struct vt_address *voter, uint64_t height,
+                            struct vt_buf *out)
+{
+    SCOPED_JSON page = NULL;
+
+    if (vt_cli_query(cli, "proposal.list", &page, AS_TEXT("chain", chain),
+                     AS_NUMBER("count", NEWEST_MAX)) != 0) {
+        vt_cli_forget_error(cli);
+    }
+    VT_JSON_FOR (other, vt_json_at(page, "items")) {
+        const struct vt_json *vote = find_vote(other, voter, height);
+
+        if (vt_json_text_is(vote, "choice", "withdraw") &&
+            vt_json_u64_or(vote, "height", 0) == height) {
+            vt_json_expand(other,
+                           "; your approval of its rival, proposal {id}, is "
+                           "withdrawn",
+                           out);
+        }
+    }
 }
 
 /* Payments and calls are frequent and are never votes, so they cost no query.
@@ -80,6 +136,10 @@ void vt_cli_put_decision(struct vt_cli *cli, const char *chain,
     /* An older vote belongs to an earlier decision with the same payload. */
     if (vt_cli_proposal_has_vote(proposal, &tx.sender, height)) {
         vt_cli_proposal_status(proposal, &text);
+        if (vt_json_text_is(find_vote(proposal, &tx.sender, height), "choice",
+                            "approve")) {
+            put_withdrawals(cli, chain, &tx.sender, height, &text);
+        }
         vt_json_put_bool(m, "took_effect",
                          vt_json_text_is(proposal, "state", "applied"));
         vt_json_put_text(m, "decision", vt_buf_text(&text));

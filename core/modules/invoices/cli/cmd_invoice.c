@@ -136,6 +136,7 @@ static int cmd_pay(struct vt_cli *cli)
         ask_invoice(cli, &tx.to, &p) != 0) {
         return cli->exit_code;
     }
+    p.to = &tx.to;
     p.spent = p.wanted;
     if (vt_cli_given(cli, "with")) {
         code = vt_cli_asset_get(cli, vt_cli_text(cli, "with"), &p.spent);

@@ -100,8 +100,12 @@ async function estimateGas(chain: Chain, decoded: DecodedTransaction): Promise<n
   if (!isMetered(decoded)) return 0;
   const trial = await simulate(chain, decoded);
   if (!trial) throw new InputError(t('needsGasLimit'));
-  const isTrading = actionsOf(chain, decoded).some(isTrade);
-  return Number(trial.gas_estimate) + (isTrading ? SPARE_TRADE_GAS : 0);
+  const estimate = Number(trial.gas_estimate);
+  if (!actionsOf(chain, decoded).some(isTrade)) return estimate;
+  // The node's estimate fits into a block, and the spare gas must too.
+  const { parameters } = await client(chain.name).call('chain.params', {});
+  const blockGas = parameters.find(({ name }) => name === 'contracts.block_gas')?.value;
+  return Math.min(estimate + SPARE_TRADE_GAS, Number(blockGas ?? Infinity));
 }
 
 /** The actions of a compound transaction, or the one action of any other. */
