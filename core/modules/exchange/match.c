@@ -299,8 +299,42 @@ static int plan(struct vt_search *search, const struct vt_goal *goal,
            (match->obstacle == VT_CANCEL_TOO_MANY_ORDERS && !is_complete(&p));
 }
 
+/* Whether a capped plan lacks less than the worth of one smallest unit of the
+ * base asset. Only prices at which it trades count, or else a dear order that
+ * it merely meets would make any remainder look small. */
+static int fills_cap(const struct vt_goal *goal, const struct vt_match *match)
+{
+    const struct vt_amount lack = vt_goal_lack(goal, match);
+
+    for (uint32_t i = 0; goal->is_cap && i < match->count; i++) {
+        const struct vt_fill *fill = &match->fills[i];
+        struct vt_amount unit;
+
+        if (!vt_amount_is_zero(fill->quantity) &&
+            vt_market_total(&match->market, vt_amount_u64(1), fill->offer.price,
+                            VT_ROUND_UP, &unit) &&
+            vt_amount_cmp(lack, unit) < 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* Both plans must trade something. */
+static int has_better_average(const struct vt_match *a,
+                              const struct vt_match *b)
+{
+    const int buys = a->side == VT_SIDE_BUY;
+    struct vt_amount total; /* of b's quantity at a's average price */
+
+    return vt_amount_scale(a->total, b->quantity, a->quantity,
+                           buys ? VT_ROUND_DOWN : VT_ROUND_UP, &total)
+               ? vt_price_is_worse(a->side, b->total, total)
+               : !buys;
+}
+
 /* The plan that lacks less is better, and then the one with the better price.
- */
+ * A remainder that a capped plan cannot trade is no lack. */
 static int is_better(const struct vt_goal *goal, const struct vt_match *a,
                      const struct vt_match *b)
 {
@@ -309,7 +343,14 @@ static int is_better(const struct vt_goal *goal, const struct vt_match *a,
     const int other = goal->is_total ? vt_amount_cmp(a->quantity, b->quantity)
                                      : vt_amount_cmp(a->total, b->total);
     const int pays_other = (a->side == VT_SIDE_BUY) != goal->is_total;
+    const int is_full = fills_cap(goal, a);
 
+    if (is_full != fills_cap(goal, b)) {
+        return is_full;
+    }
+    if (is_full && has_better_average(a, b) != has_better_average(b, a)) {
+        return has_better_average(a, b);
+    }
     return lack != 0 ? lack < 0 : pays_other ? other < 0 : other > 0;
 }
 
@@ -330,5 +371,10 @@ void vt_match_plan(struct vt_search *search, const struct vt_goal *goal,
         if (is_better(goal, &other, match)) {
             *match = other;
         }
+    }
+    /* Sending such a remainder again would not help. */
+    if (match->obstacle == VT_CANCEL_TOO_MANY_ORDERS &&
+        fills_cap(goal, match)) {
+        match->obstacle = VT_CANCEL_ROUNDING;
     }
 }
