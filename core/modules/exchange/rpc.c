@@ -42,7 +42,9 @@ static void put_price(struct vt_answer *a, const char *key,
 }
 
 /* Begins the answer with the market of the parameters, or else the opposite
- * one. Returns 0 after it has failed the call. */
+ * one. Programs for rule version 2 take its direction for granted, so the other
+ * one is given only to a caller who names it. Returns 0 after it has failed the
+ * call. */
 static int begin_market(struct vt_answer *a, const struct vt_args *args,
                         struct reader *r)
 {
@@ -59,6 +61,13 @@ static int begin_market(struct vt_answer *a, const struct vt_args *args,
         vt_answer_fail(a, VT_RPC_NOT_FOUND,
                        "these assets have no market yet; the first limit order "
                        "creates it");
+        return 0;
+    }
+    if (vt_pair_is_good(&x, &y) && !vt_hash_eq(&r->market.base, &x)) {
+        vt_answer_fail(a, VT_RPC_NOT_FOUND,
+                       "the market of these assets has the opposite direction, "
+                       "so its prices are inverted; name the two assets in the "
+                       "other order to read it, or give your order a price");
         return 0;
     }
     r->store = vt_answer_store(a);

@@ -8,16 +8,12 @@
 
 #include <inttypes.h>
 
-/* The best offer for an order, or zero. The ticker may be that of the opposite
- * market, into which the chain converts the order. */
+/* The best offer for an order, or zero. The ticker is that of the opposite
+ * market if the chain converts the order. */
 static struct vt_amount best_price(const struct vt_json *ticker,
-                                   const struct vt_tx_order *p)
+                                   const struct vt_tx_order *p, int is_opposite)
 {
     struct vt_amount best = {0, 0};
-    struct vt_hash base;
-    const int is_opposite =
-        vt_json_get_hash(ticker, "market.base", &base, NULL) == VT_OK &&
-        !vt_hash_eq(&base, &p->base);
     const int buys = (p->side == VT_SIDE_BUY) != is_opposite;
 
     (void)vt_json_get_amount(ticker, buys ? "ask" : "bid", VT_PRICE_DECIMALS,
@@ -29,7 +25,8 @@ static struct vt_amount best_price(const struct vt_json *ticker,
 
 /* The worst price of an order without --price: that far from the best offer, or
  * from the rate for a pegged order. */
-static int derive_price(struct vt_cli *cli, struct vt_tx_order *p)
+static int derive_price(struct vt_cli *cli, struct vt_tx_order *p,
+                        int is_converted)
 {
     const int buys = p->side == VT_SIDE_BUY;
     SCOPED_JSON ticker = NULL;
@@ -43,14 +40,16 @@ static int derive_price(struct vt_cli *cli, struct vt_tx_order *p)
                             "order may trade, whatever the rate is",
                             buys ? "highest" : "lowest");
     }
-    code = code != 0 ? code
-                     : vt_cli_query(cli, "exchange.ticker", &ticker,
-                                    AS_HASH("base", &p->base),
-                                    AS_HASH("quote", &p->quote));
+    code =
+        code != 0
+            ? code
+            : vt_cli_query(cli, "exchange.ticker", &ticker,
+                           AS_HASH(is_converted ? "quote" : "base", &p->base),
+                           AS_HASH(is_converted ? "base" : "quote", &p->quote));
     if (code != 0) {
         return code;
     }
-    best = best_price(ticker, p);
+    best = best_price(ticker, p, is_converted);
     if (vt_amount_is_zero(best)) {
         return vt_cli_fail(
             cli, VT_EXIT_FAILED, "no_liquidity",
@@ -128,7 +127,7 @@ static int send_order(struct vt_cli *cli, enum vt_side side)
         (has_price   ? vt_cli_price(cli, "--price", vt_cli_text(cli, "price"),
                                     &p->price)
          : is_repeat ? 0
-                     : derive_price(cli, p)) != 0) {
+                     : derive_price(cli, p, order.is_converted)) != 0) {
         return cli->exit_code;
     }
     if (p->type != VT_ORDER_MARKET) {

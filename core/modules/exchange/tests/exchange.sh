@@ -86,6 +86,12 @@ expect 0 trade exchange buy 1.5 TRD --with "$gold" --price 2.5 --key alice
 has "$(echo "$out" | tr -s ' \n' ' ')" \
     "traded 1 resting 0 cancelled 0.5 because it is too small" "own orders cancelled 1"
 expect 0 trade exchange sell 1 TRD --for "$gold" --price 2 --key alice
+# Programs for rule version 2 ask like this, and would misread the answer.
+for view in ticker book trades candles; do
+    refused 1 "opposite direction" trade exchange $view "$gold" TRD
+done
+expect 0 trade exchange ticker TRD "$gold" --json
+same "$(json '.market.base_symbol + " " + .ask')" "TRD 2" "the ticker in the market's direction"
 expect 0 trade exchange sell 2 "$gold" --for TRD --key bob --json
 same "$(json '[.traded, .symbol, .events[0].fields.price] | join(" ")')" "2 GOLD 2" "a converted order"
 # The market is empty again, so the governors can turn it round.
