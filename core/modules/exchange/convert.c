@@ -64,8 +64,13 @@ uint32_t vt_order_fit(struct vt_exec *x, const struct vt_market *market,
     if (turned->spread > VT_SPREAD_MAX) {
         return VT_TX_BAD_PAIR;
     }
+    /* Its escrow must cover its limit, so at the live rate it would end as
+     * filled after it had sold only a part of what its owner named. */
+    if (turned->type == VT_ORDER_PEGGED && turned->side == VT_SIDE_BUY) {
+        return VT_TX_BAD_PAIR;
+    }
     /* At a generous limit, it would bring far more than its owner asked for. */
-    if (turned->type == VT_ORDER_PEGGED && turned->side == VT_SIDE_SELL) {
+    if (turned->type == VT_ORDER_PEGGED) {
         const struct vt_amount live =
             vt_pegged_price(vt_rate_between(x->store, &market->base,
                                             &market->quote, x->block.time_ms),

@@ -64,6 +64,10 @@ int vt_cli_order_check_pair(struct vt_cli *cli, struct vt_cli_order *order)
          !vt_pair_may_open(&order->base.id, &order->quote.id))) {
         return refuse_direction(cli, order);
     }
+    if (has_opposite && order->terms.type == VT_ORDER_PEGGED &&
+        order->terms.side == VT_SIDE_SELL) {
+        return refuse_direction(cli, order);
+    }
     order->is_converted = has_opposite;
     if (has_opposite) {
         vt_cli_note(cli,

@@ -106,12 +106,29 @@ START_TEST(an_unaffordable_order_makes_no_converted_plan_complete)
 }
 END_TEST
 
+/* Sized at its limit, it would sell only 200 of the 5,000. */
+START_TEST(a_pegged_sale_is_not_converted)
+{
+    struct vt_tx_order p;
+
+    start_reversed();
+    report(&low, "40");
+    report(&high, "1");
+    p = order_of(VT_SIDE_SELL, 5000, "0.001");
+    p.type = VT_ORDER_PEGGED;
+    ck_assert_uint_eq(send_record(TAKER, VT_TX_ORDER, &p), VT_TX_BAD_PAIR);
+    ck_assert_uint_eq(balance(TAKER, &high), FUNDS);
+    end();
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
         dust_and_a_dear_order_do_not_steer_a_converted_sale,
         dust_and_a_low_bid_do_not_steer_a_converted_purchase,
-        an_unaffordable_order_makes_no_converted_plan_complete};
+        an_unaffordable_order_makes_no_converted_plan_complete,
+        a_pegged_sale_is_not_converted};
     Suite *suite = suite_create("directions");
 
     VT_SUITE_ADD(suite, "rules", tests);

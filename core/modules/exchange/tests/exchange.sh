@@ -86,6 +86,7 @@ expect 0 trade exchange buy 1.5 TRD --with "$gold" --price 2.5 --key alice
 has "$(echo "$out" | tr -s ' \n' ' ')" \
     "traded 1 resting 0 cancelled 0.5 because it is too small" "own orders cancelled 1"
 expect 0 trade exchange sell 1 TRD --for "$gold" --price 2 --key alice
+refused 4 "exchange buy QUANTITY TRD" trade exchange sell 2 "$gold" --for TRD --spread 1 --price 0.1 --key bob
 # Programs for rule version 2 ask like this, and would misread the answer.
 for view in ticker book trades candles; do
     refused 1 "opposite direction" trade exchange $view "$gold" TRD
