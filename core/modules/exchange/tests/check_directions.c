@@ -122,13 +122,26 @@ START_TEST(a_pegged_sale_is_not_converted)
 }
 END_TEST
 
+START_TEST(a_waiting_order_keeps_the_direction_until_it_is_taken)
+{
+    start();
+    offer(1, VT_SIDE_SELL, 100, "2");
+    ck_assert_uint_eq(reverse(), VT_TX_BAD_PAIR);
+    offer(2, VT_SIDE_BUY, 100, "2");
+    ck_assert_uint_eq(reverse(), VT_TX_DONE);
+    offer_reversed(VT_SIDE_SELL, 100, "2", 1);
+    end();
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
         dust_and_a_dear_order_do_not_steer_a_converted_sale,
         dust_and_a_low_bid_do_not_steer_a_converted_purchase,
         an_unaffordable_order_makes_no_converted_plan_complete,
-        a_pegged_sale_is_not_converted};
+        a_pegged_sale_is_not_converted,
+        a_waiting_order_keeps_the_direction_until_it_is_taken};
     Suite *suite = suite_create("directions");
 
     VT_SUITE_ADD(suite, "rules", tests);
