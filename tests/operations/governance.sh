@@ -175,6 +175,13 @@ require on_node 1 proposal vote main 6 --against --key alice
 require on_node 1 proposal vote main 6 --against --key carol
 has "$out" "rejected, proposal 6, 0 for, 2 against"
 
+echo "== --at +N joins only a proposal for about that height"
+require on_node 1 chain set main chain.fee_min=7 --key carol --at +900000
+require on_node 1 chain set main chain.fee_min=7 --key alice --at +2000000 --dry-run
+has "$err" "but already after block" "vtchain proposal vote main 7"
+require on_node 1 chain set main chain.fee_min=7 --key alice --at +900000
+has "$out" "scheduled, proposal 7"
+
 echo "== a restart, a new node and a light client"
 stop_node TERM 1
 start_node 1

@@ -16,6 +16,9 @@
 
 /* Pages of 100 hold all that the most governors can keep open. */
 #define PENDING_PAGES_MAX (VT_SWITCH_MEMBERS_MAX * VT_SUPPORTED_MAX / 100 + 1)
+/* How much earlier than an explicit --at +N an equal proposal may be, besides a
+ * tenth of N. It allows for the blocks between two governors' commands. */
+#define JOIN_EARLIER_MAX 200u
 
 int vt_cli_height(struct vt_cli *cli, const char *option, uint64_t *out)
 {
@@ -171,10 +174,14 @@ static int is_equal(const struct vt_json *proposal,
 
 /* Takes the height of the oldest equal proposal, since nobody can open an older
  * one to split the votes. It never takes a later height, so that no governor
- * can put a change off by proposing it first. */
-static void join_open(struct vt_cli *cli, struct vt_tx_switch *p)
+ * can put a change off by proposing it first. Nor does it take one far before
+ * a height that the user has given. */
+static void join_open(struct vt_cli *cli, uint64_t head, struct vt_tx_switch *p)
 {
     const uint64_t asked = p->at;
+    const uint64_t lead = asked > head ? asked - head : 0;
+    const uint64_t earlier_max =
+        vt_cli_given(cli, "at") ? JOIN_EARLIER_MAX + lead / 10 : UINT64_MAX;
     uint64_t before = INT64_MAX;
 
     for (uint32_t i = 0; i < PENDING_PAGES_MAX && before != 0; i++) {
@@ -192,16 +199,17 @@ static void join_open(struct vt_cli *cli, struct vt_tx_switch *p)
             if (!is_equal(proposal, p)) {
                 continue;
             }
-            if (at <= asked) {
+            if (at <= asked && asked - at <= earlier_max) {
                 p->at = at;
             } else {
                 vt_cli_note(
                     cli,
                     "proposal %" PRIu64
-                    " makes the same change, but only after block %" PRIu64
+                    " makes the same change, but %s after block %" PRIu64
                     "; to approve that one instead, run `vtchain proposal vote "
                     "%s %" PRIu64 "`",
-                    id, at, vt_cli_chain(cli), id);
+                    id, at > asked ? "only" : "already", at, vt_cli_chain(cli),
+                    id);
             }
         }
         before = vt_json_u64_or(page, "next", 0);
@@ -265,7 +273,7 @@ int vt_cli_switch_send(struct vt_cli *cli, struct vt_view payload,
         if (late.proposal != 0) {
             return vt_cli_send(cli, VT_TX_PROPOSAL_VOTE, &late);
         }
-        join_open(cli, &p);
+        join_open(cli, vt_json_u64_or(status, "head_height", 0), &p);
         if (vt_tx_switch_encode(&p, &joined) != VT_OK) {
             return vt_cli_no_memory(cli);
         }
