@@ -582,6 +582,35 @@ START_TEST(a_quorum_reports_that_its_chain_has_diverged)
 }
 END_TEST
 
+/* The parent accepts a recovery at 100 and the state at 150. The operators then
+ * restore height 80. In the second run, that is many epochs ago. */
+START_TEST(a_recovery_below_an_accepted_one_diverges)
+{
+    const struct epoch first =
+        EPOCH(1, .validators = "0123", .recovered_at = 100);
+    const struct epoch second =
+        EPOCH(1, .validators = "0123", .recovered_at = 81);
+
+    begin_pbft();
+    ck_assert_uint_eq(vote("012", first), VT_TX_DONE);
+    if (_i == 1) {
+        ck_assert_uint_eq(vote("012", EPOCH(40, .validators = "0123")),
+                          VT_TX_DONE);
+    }
+    ck_assert(attest_height("012", 150));
+    ck_assert_uint_eq(vote("012", first), VT_TX_EPOCH_KNOWN);
+    ck_assert_uint_eq(vote("012", second), VT_TX_DONE);
+    ck_assert(!attest_height("012", 151));
+
+    ck_assert_uint_eq(appoint(GOVERNORS, second), VT_TX_DONE);
+    ck_assert_uint_eq(vote("012", second), VT_TX_DONE);
+    ck_assert(attest_height("012", 152));
+    /* The second recovery has dropped the first, which is no longer exempt. */
+    ck_assert_uint_eq(vote("012", first), VT_TX_DONE);
+    ck_assert(!attest_height("012", 153));
+}
+END_TEST
+
 /* ---- appointments -------------------------------------------------------- */
 
 START_TEST(an_appointment_carries_the_quorum)
@@ -675,6 +704,7 @@ int main(void)
         tcase, an_attestation_names_validators_only_before_version_3, 2, 4);
     tcase_add_loop_test(tcase, a_quorum_reports_that_its_chain_has_diverged, 0,
                         2);
+    tcase_add_loop_test(tcase, a_recovery_below_an_accepted_one_diverges, 0, 2);
     tcase_add_loop_test(tcase, a_registration_must_match_the_genesis_file, 0,
                         10);
     tcase_add_loop_test(tcase, a_node_joins_after_the_validators_have_changed,

@@ -111,7 +111,7 @@ state:
     key: {chain: hash}
     fields:
       next_epoch: {type: u64, help: The lowest epoch that a succession may name.}
-      recovered_at: {type: u64, help: The height of the last recovery that this chain has accepted; 0 for none.}
+      recoveries: {type: list, of: recovery_point, count: recovery_count, max: VT_RECOVERY_POINTS_MAX, help: The newest recoveries that this chain has accepted.}
       diverged_at: {type: u64, help: The height of a recovery that dropped attested blocks and awaits this chain's governors; 0 for none.}
       is_appointed: {type: bool, help: Whether this chain's governors named the validators.}
       quorum: {type: u8, values: {majority: 2, two_thirds: 3, two_thirds_weight: 4}, help: The quorum of their attestations.}

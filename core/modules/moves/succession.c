@@ -20,6 +20,61 @@ static uint32_t find_known(struct vt_exec *x, const struct vt_hash *chain,
                                  : vt_attesters_find(x, chain, out);
 }
 
+static int is_listed(struct vt_view recoveries, uint64_t epoch, uint64_t height)
+{
+    struct vt_recovery_point point;
+
+    while (vt_recovery_point_take(&recoveries, &point)) {
+        if (point.epoch == epoch && point.height == height) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* Whether a recovery that is not yet accepted went back to `height` or lower.
+ */
+static int is_dropped(uint64_t height, struct vt_view accepted,
+                      struct vt_view recoveries)
+{
+    struct vt_recovery_point point;
+
+    while (vt_recovery_point_take(&recoveries, &point)) {
+        if (point.height <= height &&
+            !is_listed(accepted, point.epoch, point.height)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* Adds `recoveries` to the accepted ones, and forgets those that they dropped.
+ * next->recoveries borrows from `list`. */
+static void accept_recoveries(struct vt_view accepted,
+                              struct vt_view recoveries, struct vt_buf *list,
+                              struct vt_attesters *next)
+{
+    struct vt_view rest = accepted;
+    struct vt_recovery_point point;
+
+    while (vt_recovery_point_take(&rest, &point)) {
+        if (!is_listed(recoveries, point.epoch, point.height) &&
+            !is_dropped(point.height, accepted, recoveries)) {
+            (void)vt_recovery_point_encode(&point, list);
+            next->recovery_count++;
+        }
+    }
+    while (vt_recovery_point_take(&recoveries, &point)) {
+        (void)vt_recovery_point_encode(&point, list);
+        next->recovery_count++;
+    }
+    next->recoveries = vt_buf_view(list);
+    for (; next->recovery_count > VT_RECOVERY_POINTS_MAX;
+         next->recovery_count--) {
+        (void)vt_recovery_point_take(&next->recoveries, &point);
+    }
+}
+
 /* The registration says which nodes run the subchain. It keeps its list if the
  * new one does not fit, so that its owner cannot block a succession. */
 static void install(struct vt_exec *x, const struct vt_hash *chain,
@@ -28,20 +83,17 @@ static void install(struct vt_exec *x, const struct vt_hash *chain,
     const struct vt_tx_switch list = {.member_count = next.member_count,
                                       .members = next.members};
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_recovery_point point;
+    struct vt_buf accepted = VT_BUF_INIT(VT_TX_MAX);
     struct vt_attesters before;
 
     vt_attesters_load(x->store, chain, &before);
-    next.recovered_at = before.recovered_at;
-    while (vt_recovery_point_take(&recoveries, &point)) {
-        if (point.height > next.recovered_at) {
-            next.recovered_at = point.height;
-        }
-    }
+    accept_recoveries(before.recoveries, recoveries, &accepted, &next);
+    vt_store_fail(x->store, accepted.failed);
     vt_attesters_save(x->store, chain, &next);
     vt_store_fail(x->store, vt_tx_switch_encode(&list, &payload));
     (void)vt_subchain_set_validators(x, chain, vt_buf_view(&payload));
     vt_buf_fini(&payload);
+    vt_buf_fini(&accepted);
 }
 
 /* ---- recoveries ---------------------------------------------------------- */
@@ -60,12 +112,7 @@ static uint64_t find_too_low(struct vt_exec *x, const struct vt_hash *chain,
 
     vt_exit_find_root(x->store, chain, &attested);
     while (vt_recovery_point_take(&recoveries, &point)) {
-        /* The last accepted succession could not list a recovery this old. */
-        const int is_ancient =
-            known->next_epoch > VT_SUCCESSION_WINDOW &&
-            point.epoch < known->next_epoch - VT_SUCCESSION_WINDOW;
-
-        if (!is_ancient && point.height > known->recovered_at &&
+        if (!is_listed(known->recoveries, point.epoch, point.height) &&
             point.height <= attested.height &&
             (lowest == 0 || point.height < lowest)) {
             lowest = point.height;
@@ -123,18 +170,6 @@ static int is_approved(struct vt_exec *x, const struct vt_attesters *known,
         count++;
     }
     return count > 0 && count == known->approvals;
-}
-
-static int is_listed(struct vt_view recoveries, uint64_t epoch, uint64_t height)
-{
-    struct vt_recovery_point point;
-
-    while (vt_recovery_point_take(&recoveries, &point)) {
-        if (point.epoch == epoch && point.height == height) {
-            return 1;
-        }
-    }
-    return 0;
 }
 
 static uint32_t check_recovery(struct vt_exec *x,
