@@ -78,11 +78,15 @@ void vt_move_route_note_refund(struct vt_exec *x, const struct vt_tx_move *p,
                                const struct vt_moved *moved)
 {
     struct vt_hash asset;
+    uint64_t restored;
 
     if (has_transit(x) &&
         vt_transit_send_load(x->store, &p->chain, p->number, &asset)) {
         vt_transit_send_delete(x->store, &p->chain, p->number);
         grant_free_send(x, &moved->sender, &asset);
+        vt_restored_transit_load(x->store, &moved->sender, &asset, &restored);
+        vt_restored_transit_save(x->store, &moved->sender, &asset,
+                                 restored + 1);
     }
 }
 
@@ -107,12 +111,30 @@ int vt_move_route_is_free(struct vt_exec *x, const struct vt_tx *tx,
                          p->amount) >= 0;
 }
 
+/* Returns 0 if the account has no free send that a refund has restored. */
+static int use_restored_send(struct vt_exec *x,
+                             const struct vt_address *account,
+                             const struct vt_hash *asset)
+{
+    uint64_t count;
+
+    vt_restored_transit_load(x->store, account, asset, &count);
+    if (count == 1) {
+        vt_restored_transit_delete(x->store, account, asset);
+    } else if (count > 1) {
+        vt_restored_transit_save(x->store, account, asset, count - 1);
+    }
+    return count > 0;
+}
+
+/* Refunds are free too, so a free send that always came back would pay for any
+ * number of transactions. */
 void vt_move_route_note_send(struct vt_exec *x, const struct vt_tx *tx,
                              const struct vt_tx_move *p, uint64_t number)
 {
     const uint64_t count = free_sends(x, tx, p);
 
-    if (count > 0) {
+    if (count > 0 && !use_restored_send(x, &tx->sender, &p->asset)) {
         vt_transit_send_save(x->store, &p->chain, number, &p->asset);
     }
     if (count == 1) {

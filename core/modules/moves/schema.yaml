@@ -208,8 +208,16 @@ state:
     key: {account: address, asset: hash}
     default_zero: true
     like: counter
+  restored_transit:
+    help: How many of an account's free sends a refund has restored. A second refund does not restore them again.
+    since: 3
+    tag: 125
+    domain: VTC/restoredtransit/1
+    key: {account: address, asset: hash}
+    default_zero: true
+    like: counter
   transit_send:
-    help: An outgoing transfer that used a free send, which its refund restores.
+    help: An outgoing transfer that used a free send for the first time, which its refund restores.
     since: 3
     tag: 136
     domain: VTC/transitsend/1

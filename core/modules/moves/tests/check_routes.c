@@ -372,7 +372,7 @@ START_TEST(an_arrival_earns_one_free_send_from_version_3)
 }
 END_TEST
 
-START_TEST(a_refund_restores_only_a_free_send)
+START_TEST(a_refund_restores_only_a_free_send_and_only_once)
 {
     struct vt_hash id;
 
@@ -385,6 +385,12 @@ START_TEST(a_refund_restores_only_a_free_send)
         now_ms += LIFETIME_MS;
         ck_assert_uint_eq(relay(MAIN, SILVER, VT_MOVE_RETURN), VT_TX_DONE);
     }
+    ck_assert_uint_eq(send_with_fee(MAIN, SILVER, id, 1, 0), VT_TX_FEE_TOO_LOW);
+    /* The next arrival earns a free send that is restored again. */
+    (void)move(GOLD, MAIN, vt_asset_token, 9);
+    ck_assert_uint_eq(send_with_fee(MAIN, SILVER, id, 1, 0), VT_TX_DONE);
+    now_ms += LIFETIME_MS;
+    ck_assert_uint_eq(relay(MAIN, SILVER, VT_MOVE_RETURN), VT_TX_DONE);
     ck_assert_uint_eq(send_with_fee(MAIN, SILVER, id, 1, 0), VT_TX_DONE);
     ck_assert_uint_eq(send_with_fee(MAIN, SILVER, id, 1, 0), VT_TX_FEE_TOO_LOW);
 }
@@ -679,7 +685,7 @@ int main(void)
     tcase_add_test(tcase, what_came_the_long_way_under_version_2_goes_home);
     tcase_add_loop_test(tcase, an_arrival_earns_one_free_send_from_version_3, 2,
                         4);
-    tcase_add_test(tcase, a_refund_restores_only_a_free_send);
+    tcase_add_test(tcase, a_refund_restores_only_a_free_send_and_only_once);
     tcase_add_test(tcase, facts_wait_for_states_except_for_the_parent);
     tcase_add_test(tcase, facts_that_a_restart_has_lost_are_told_again);
     tcase_add_loop_test(tcase, labels_name_the_issuing_chain, 2, 4);
