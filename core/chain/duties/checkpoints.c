@@ -155,7 +155,10 @@ void vt_checkpoints_demand(struct vt_duties *duties,
 {
     struct vt_checkpoints *c = &duties->checkpoints;
 
-    if (!c->demand.is_active && c->changed_height == 0) {
+    /* An appointment may make the parent forget states that it had accepted. */
+    if (c->changed_height == 0 &&
+        (!c->demand.is_active ||
+         demand->attested_height < c->demand.attested_height)) {
         c->changed_height =
             find_last_change(duties->ctx, demand->attested_height);
     }

@@ -9,6 +9,7 @@
 #include "base/rng.h"
 #include "base/status.h"
 #include "chain/duties/duties.h"
+#include "chain/log/logstore.h"
 #include "ledger/module.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/origin.h"
@@ -518,6 +519,51 @@ static size_t known_issuers(const struct vt_hash *ids, size_t count)
     return known;
 }
 
+enum { LAST_CHANGE = 7 };
+
+vt_status read_log(const struct vt_store *log, uint64_t height,
+                   struct vt_block **out, struct vt_buf *seal,
+                   struct vt_err *err) __asm__("__wrap_vt_log_read_at");
+
+/* Only the block at LAST_CHANGE counts a transaction. */
+vt_status read_log(const struct vt_store *log, uint64_t height,
+                   struct vt_block **out, struct vt_buf *seal,
+                   struct vt_err *err)
+{
+    struct vt_header header = {.version = VT_HEADER_VERSION,
+                               .height = height,
+                               .exec_height = height - 1};
+
+    (void)log, (void)seal;
+    ck_assert_int_eq(vt_block_make(&header, NULL, 0, out, err), VT_OK);
+    (*out)->header.tx_count = height == LAST_CHANGE;
+    return VT_OK;
+}
+
+START_TEST(an_idle_chain_attests_what_its_parent_has_forgotten)
+{
+    struct vt_exit_demand demand = {.is_active = 1, .attested_height = 20};
+    struct vt_epoch epoch = {0};
+    struct vt_epochs epochs = {.current = &epoch};
+
+    begin(3, "silver");
+    start_duty();
+    epoch.rules = chains[SILVER].rules;
+    duties.epochs = &epochs;
+    ctx.tip.height = 10;
+    vt_checkpoints_demand(&duties, &demand);
+    ck_assert_int_eq(vt_checkpoints_plan(&duties, 0), 0);
+    demand.attested_height = LAST_CHANGE;
+    vt_checkpoints_demand(&duties, &demand);
+    ck_assert_int_eq(vt_checkpoints_plan(&duties, 0), 0);
+    demand.attested_height = LAST_CHANGE - 1;
+    vt_checkpoints_demand(&duties, &demand);
+    ck_assert_int_eq(vt_checkpoints_plan(&duties, 0),
+                     epoch.rules->exits.attest_every_ms);
+    vt_checkpoints_fini(&duties);
+}
+END_TEST
+
 START_TEST(facts_wait_for_states_except_for_the_parent)
 {
     enum { BLOCKS = 12, PER_BLOCK = 6, COUNT = BLOCKS * PER_BLOCK };
@@ -686,6 +732,7 @@ int main(void)
     tcase_add_loop_test(tcase, an_arrival_earns_one_free_send_from_version_3, 2,
                         4);
     tcase_add_test(tcase, a_refund_restores_only_a_free_send_and_only_once);
+    tcase_add_test(tcase, an_idle_chain_attests_what_its_parent_has_forgotten);
     tcase_add_test(tcase, facts_wait_for_states_except_for_the_parent);
     tcase_add_test(tcase, facts_that_a_restart_has_lost_are_told_again);
     tcase_add_loop_test(tcase, labels_name_the_issuing_chain, 2, 4);
