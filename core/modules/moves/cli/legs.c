@@ -238,16 +238,56 @@ static int are_validators(const struct vt_json *known,
     return are_same;
 }
 
+int vt_cli_compare_attested(struct vt_cli *cli, const char *subchain,
+                            const struct vt_json *exit,
+                            enum vt_attested_state *out)
+{
+    const uint64_t height = vt_json_u64_or(exit, "root_height", 0);
+    SCOPED_JSON status = NULL;
+    SCOPED_JSON next = NULL;
+    uint64_t executed;
+
+    *out = VT_ATTESTED_UNKNOWN;
+    if (height == 0) {
+        return 0;
+    }
+    if (vt_cli_query(cli, "chain.status", &status,
+                     AS_TEXT("chain", subchain)) != 0) {
+        return cli->exit_code;
+    }
+    executed = vt_json_u64_or(status, "executed_height", 0);
+    /* A header has the root of the state before its block. */
+    if (height < executed) {
+        if (height < vt_json_u64_or(status, "first_height", 0)) {
+            return 0;
+        }
+        if (vt_cli_query(cli, "block.get", &next, AS_TEXT("chain", subchain),
+                         AS_NUMBER("height", height + 1),
+                         AS_NUMBER("count", 0)) != 0) {
+            return cli->exit_code;
+        }
+    }
+    *out = height <= executed &&
+                   vt_json_text_is(next != NULL ? next : status, "state_root",
+                                   vt_json_text_or(exit, "root", ""))
+               ? VT_ATTESTED_OWN
+               : VT_ATTESTED_FOREIGN;
+    return 0;
+}
+
+enum difference { NO_DIFFERENCE, OTHER_ATTESTERS, OTHER_STATE };
+
 /* There is nothing to compare if the leg leads to no registered subchain, or if
  * the node is of an older release. */
 static int compare_attesters(struct vt_cli *cli, const struct vt_move_leg *leg,
-                             int *do_differ)
+                             enum difference *out)
 {
     SCOPED_JSON epochs = NULL;
     SCOPED_JSON known = NULL;
     const struct vt_json *epoch;
+    enum vt_attested_state state;
 
-    *do_differ = 0;
+    *out = NO_DIFFERENCE;
     if (vt_cli_query(cli, "chain.epochs", &epochs, AS_TEXT("chain", leg->to)) !=
         0) {
         return cli->exit_code;
@@ -265,27 +305,51 @@ static int compare_attesters(struct vt_cli *cli, const struct vt_move_leg *leg,
         return 0;
     }
     /* For a diverged subchain, the ledger gives the better reason. */
-    *do_differ = vt_json_u64_or(known, "diverged_at", 0) == 0 &&
-                 !are_validators(known, epoch);
+    if (vt_json_u64_or(known, "diverged_at", 0) != 0) {
+        return 0;
+    }
+    if (!are_validators(known, epoch)) {
+        *out = OTHER_ATTESTERS;
+        return 0;
+    }
+    if (vt_cli_compare_attested(cli, leg->to, known, &state) != 0) {
+        return cli->exit_code;
+    }
+    *out = state == VT_ATTESTED_FOREIGN ? OTHER_STATE : NO_DIFFERENCE;
     return 0;
+}
+
+static int refuse_deposit(struct vt_cli *cli, const struct vt_move_leg *leg,
+                          enum difference difference)
+{
+    if (difference == OTHER_STATE) {
+        return vt_cli_fail(
+            cli, VT_EXIT_FAILED, "wrong_attested_state",
+            "nothing was sent, because %s has accepted a state of %s that this "
+            "node's copy does not have; unless the node is behind, that state "
+            "is forged or was dropped; see `vtchain exit show %s`",
+            leg->from, leg->to, leg->to);
+    }
+    return vt_cli_fail(
+        cli, VT_EXIT_FAILED, "wrong_attesters",
+        "nothing was sent, because the keys, weights or quorum that %s "
+        "accepts for %s are not those of its validators; compare "
+        "`vtchain exit show %s --json`, and ask the governors of %s "
+        "for `vtchain chain appoint`",
+        leg->from, leg->to, leg->to, leg->from);
 }
 
 int vt_cli_move_check_attesters(struct vt_cli *cli,
                                 const struct vt_move_leg *leg)
 {
     const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
-    int do_differ;
+    enum difference difference;
     int code;
 
-    while ((code = compare_attesters(cli, leg, &do_differ)) == 0 && do_differ) {
+    while ((code = compare_attesters(cli, leg, &difference)) == 0 &&
+           difference != NO_DIFFERENCE) {
         if (vt_clock_mono_ns() >= end_ns) {
-            return vt_cli_fail(
-                cli, VT_EXIT_FAILED, "wrong_attesters",
-                "nothing was sent, because the keys, weights or quorum that %s "
-                "accepts for %s are not those of its validators; compare "
-                "`vtchain exit show %s --json`, and ask the governors of %s "
-                "for `vtchain chain appoint`",
-                leg->from, leg->to, leg->to, leg->from);
+            return refuse_deposit(cli, leg, difference);
         }
         vt_sleep_ms(LOOK_MS);
     }

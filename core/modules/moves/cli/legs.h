@@ -33,9 +33,21 @@ int vt_cli_move_check_open(struct vt_cli *cli, const struct vt_move_legs *legs);
  * the usual warning. Returns 0 or an exit code. */
 int vt_cli_move_check_recipient(struct vt_cli *cli, const char *chain,
                                 const struct vt_address *to);
+
+enum vt_attested_state {
+    VT_ATTESTED_UNKNOWN, /* There is none, or the node lacks its block. */
+    VT_ATTESTED_OWN,
+    VT_ATTESTED_FOREIGN /* It has another root, or is above the last block. */
+};
+
+/* Compares the attested state in `exit`, a result of exit.get, with the
+ * subchain that the node runs. Returns 0 or an exit code. */
+int vt_cli_compare_attested(struct vt_cli *cli, const char *subchain,
+                            const struct vt_json *exit,
+                            enum vt_attested_state *out);
 /* Fails if the leg enters a subchain whose funds others than its validators
- * could release. It waits up to --timeout for the parent to learn a change.
- * Returns 0 or an exit code. */
+ * could release, or whose attested state is not its own. It waits up to
+ * --timeout for the parent to learn a change. Returns 0 or an exit code. */
 int vt_cli_move_check_attesters(struct vt_cli *cli,
                                 const struct vt_move_leg *leg);
 

@@ -146,5 +146,18 @@ has "$err" '30 BVC are locked' 'vtchain exit claim silver'
 eventually 60 logged 1 'subchain silver does not run here any more'
 expect 0 vtchain exit claim silver dave --data "$net/node1/node.ini" --key dave
 same "$(owns "$dave")" 150 'after the wind-down'
+
+# A subchain that has lost its data lacks the state that the parent accepted.
+grep -v -e consensus.pbft -e heartbeat gold.ini >idle.ini
+mv idle.ini gold.ini
+create tin 1 ''
+require vtchain move send "$dave" 1 --to-chain tin --key alice --timeout 60s
+require vtchain move send "$alice" 1 --chain tin --to-chain main --key dave --timeout 60s
+stop_node TERM 1
+require rm -r "$net/node1/data/subchains/tin"
+start_node 1
+eventually 60 vtchain chain status tin
+expect 1 vtchain move send "$dave" 1 --to-chain tin --key alice --timeout 1s --json
+same "$(json .error.code)" wrong_attested_state 'a deposit after a foreign state'
 stop_all TERM
 finish
