@@ -44,6 +44,7 @@ struct epoch {
     uint8_t quorum;
     int has_no_governors;
     uint64_t recovered_at, earlier_recovery;
+    uint64_t verified_height; /* of an appointment */
     /* With this, the vote carries the recovery. A letter forges person 8. */
     const char *signers;
     const char *signed_validators; /* if they are others */
@@ -303,7 +304,8 @@ static uint32_t appoint(const char *senders, struct epoch e)
         .quorum = e.quorum != 0 ? e.quorum : VT_QUORUM_TWO_THIRDS,
         .member_count = (uint32_t)strlen(e.validators),
         .members = list_of(e.validators, 0, &members).members,
-        .recovery_count = put_recoveries(&e, &recoveries)};
+        .recovery_count = put_recoveries(&e, &recoveries),
+        .verified_height = e.verified_height};
 
     p.recoveries = vt_buf_view(&recoveries);
     (void)vt_tx_appointment_encode(&p, &payload);
@@ -638,6 +640,31 @@ START_TEST(governors_correct_an_epoch_that_the_parent_knows)
 }
 END_TEST
 
+/* It was recovered at 20 and attested 30 under version 2. In the second run,
+ * successions have begun since, too late to list that recovery. */
+START_TEST(governors_verify_a_recovery_that_was_never_reported)
+{
+    struct epoch e = EPOCH(2, .validators = "013", .earlier_recovery = 20);
+
+    register_gold(2, "", "012");
+    ck_assert(attest_height("012", 30));
+    set_rules(3, "");
+    if (_i == 1) {
+        ck_assert_uint_eq(vote("012", EPOCH(40, .validators = "012")),
+                          VT_TX_DONE);
+    }
+    e.verified_height = 19;
+    ck_assert_uint_eq(appoint(GOVERNORS, e), VT_TX_RECOVERY_PAID);
+    e.verified_height = 20;
+    ck_assert_uint_eq(appoint(GOVERNORS, e), VT_TX_DONE);
+    ck_assert_uint_eq(vote("013", e), VT_TX_DONE);
+    ck_assert(attest_height("013", 31));
+    /* Now that recoveries are reported, the heights alone decide. */
+    e.recovered_at = e.verified_height = 25;
+    ck_assert_uint_eq(appoint(GOVERNORS, e), VT_TX_RECOVERY_PAID);
+}
+END_TEST
+
 /* ---- registrations ------------------------------------------------------- */
 
 START_TEST(a_registration_must_match_the_genesis_file)
@@ -705,6 +732,8 @@ int main(void)
     tcase_add_loop_test(tcase, a_quorum_reports_that_its_chain_has_diverged, 0,
                         2);
     tcase_add_loop_test(tcase, a_recovery_below_an_accepted_one_diverges, 0, 2);
+    tcase_add_loop_test(
+        tcase, governors_verify_a_recovery_that_was_never_reported, 0, 2);
     tcase_add_loop_test(tcase, a_registration_must_match_the_genesis_file, 0,
                         10);
     tcase_add_loop_test(tcase, a_node_joins_after_the_validators_have_changed,

@@ -81,6 +81,7 @@ transactions:
       quorum: {type: u8, values: {majority: 2, two_thirds: 3, two_thirds_weight: 4}, help: The quorum of its attestations.}
       members: {type: list, of: switch_member, count: member_count, min: 1, max: VT_SWITCH_MEMBERS_MAX, help: Its validators.}
       recoveries: {type: list, of: recovery_point, count: recovery_count, max: VT_RECOVERY_POINTS_MAX, help: Its recoveries so far.}
+      verified_height: {type: u64, help: The height of the last recovery below or at an attested state that the governor found in the subchain; 0 for none.}
   exit:
     help: >-
       Take one step of a subchain's exit. Anybody may `request` proof that it lives, and the governors may `close` it,

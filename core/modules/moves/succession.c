@@ -98,13 +98,28 @@ static void install(struct vt_exec *x, const struct vt_hash *chain,
 
 /* ---- recoveries ---------------------------------------------------------- */
 
+static int has_never_reported(const struct vt_attesters *known)
+{
+    return known->next_epoch == 0 && !known->is_appointed;
+}
+
+/* Whether the recovery may be older than all that successions have listed. Its
+ * height then does not tell whether it came before an attestation or after. */
+static int may_be_unreported(const struct vt_attesters *known, uint64_t epoch)
+{
+    return has_never_reported(known) ||
+           (known->next_epoch > VT_SUCCESSION_WINDOW &&
+            epoch < known->next_epoch - VT_SUCCESSION_WINDOW);
+}
+
 /* A recovery drops what was final only on the lost validators. If they attested
  * such a block, its transfers may have been paid here, while their senders have
  * the funds again on the subchain. Returns the height of the lowest such
- * recovery, or 0. */
+ * recovery, or 0. `verified_height` is that of an appointment, or 0. */
 static uint64_t find_too_low(struct vt_exec *x, const struct vt_hash *chain,
                              const struct vt_attesters *known,
-                             struct vt_view recoveries)
+                             struct vt_view recoveries,
+                             uint64_t verified_height)
 {
     uint64_t lowest = known->diverged_at;
     struct vt_recovery_point point;
@@ -112,7 +127,11 @@ static uint64_t find_too_low(struct vt_exec *x, const struct vt_hash *chain,
 
     vt_exit_find_root(x->store, chain, &attested);
     while (vt_recovery_point_take(&recoveries, &point)) {
-        if (!is_listed(known->recoveries, point.epoch, point.height) &&
+        const int is_verified = point.height <= verified_height &&
+                                may_be_unreported(known, point.epoch);
+
+        if (!is_verified &&
+            !is_listed(known->recoveries, point.epoch, point.height) &&
             point.height <= attested.height &&
             (lowest == 0 || point.height < lowest)) {
             lowest = point.height;
@@ -268,13 +287,13 @@ static uint32_t check_succession(struct vt_exec *x, const struct vt_tx *tx,
     if (code != VT_TX_DONE) {
         return code;
     }
-    too_low = find_too_low(x, &p->chain, &known, p->recoveries);
+    too_low = find_too_low(x, &p->chain, &known, p->recoveries, 0);
     if (known.diverged_at != 0 || (too_low != 0 && p->header.len > 0)) {
         return VT_TX_RECOVERY_TOO_LOW;
     }
     /* Under older rules, a recovered chain went on attesting without a report,
      * so the first succession cannot tell which came first. */
-    if (known.next_epoch == 0 && !known.is_appointed) {
+    if (has_never_reported(&known)) {
         too_low = 0;
     }
     if (too_low == 0 && p->epoch < known.next_epoch) {
@@ -356,7 +375,8 @@ uint32_t vt_appointment_admit(struct vt_exec *x, const struct vt_tx *tx,
         (code = find_known(x, &p->chain, &known)) != VT_TX_DONE) {
         return code;
     }
-    too_low = find_too_low(x, &p->chain, &known, p->recoveries);
+    too_low =
+        find_too_low(x, &p->chain, &known, p->recoveries, p->verified_height);
     if (too_low != 0) {
         return vt_exit_check_rewind(x, &p->chain, too_low);
     }
@@ -413,7 +433,8 @@ uint32_t vt_appointment_execute(struct vt_exec *x, const struct vt_tx *tx,
         return code;
     }
     (void)find_known(x, &p->chain, &known);
-    too_low = find_too_low(x, &p->chain, &known, p->recoveries);
+    too_low =
+        find_too_low(x, &p->chain, &known, p->recoveries, p->verified_height);
     forget_votes(x, &p->chain, known.members, too_low);
     forget_votes(x, &p->chain, p->members, too_low);
     if (too_low != 0) {

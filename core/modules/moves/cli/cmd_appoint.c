@@ -7,6 +7,7 @@
 #include "cli/commands.h"
 #include "cli/send.h"
 #include "modules/governance/cli/members.h"
+#include "modules/moves/cli/legs.h"
 #include "modules/moves/moves.h"
 #include "plugin/fault_model.h"
 
@@ -43,6 +44,31 @@ static int read_epochs(struct vt_cli *cli, const char *name,
     return code;
 }
 
+/* A recovery cannot have dropped a state that the subchain still has. */
+static int verify_recoveries(struct vt_cli *cli, const char *name,
+                             struct vt_tx_appointment *p)
+{
+    SCOPED_JSON exit = NULL;
+    struct vt_view rest = p->recoveries;
+    struct vt_recovery_point point;
+    enum vt_attested_state state;
+
+    if (p->recovery_count == 0) {
+        return 0;
+    }
+    if (vt_cli_query(cli, "exit.get", &exit, AS_TEXT("name", name)) != 0 ||
+        vt_cli_compare_attested(cli, name, exit, &state) != 0) {
+        return cli->exit_code;
+    }
+    while (state == VT_ATTESTED_OWN && vt_recovery_point_take(&rest, &point)) {
+        if (point.height <= vt_json_u64_or(exit, "root_height", 0) &&
+            point.height > p->verified_height) {
+            p->verified_height = point.height;
+        }
+    }
+    return 0;
+}
+
 /* p->members borrows from `encoded`. */
 static int read_validators(struct vt_cli *cli, const char *name,
                            struct vt_tx_appointment *p, struct vt_buf *encoded)
@@ -75,6 +101,7 @@ static int appoint(struct vt_cli *cli)
 
     if (vt_cli_chain_id(cli, name, &p.chain) != 0 ||
         read_epochs(cli, name, &p, &recoveries) != 0 ||
+        verify_recoveries(cli, name, &p) != 0 ||
         read_validators(cli, name, &p, &members) != 0) {
         return cli->exit_code;
     }

@@ -262,6 +262,7 @@ export const termLabel = glossary<Term>({
   approvals: ['Approvals needed', '所需批准数'],
   governors: ['Governors', '治理者'],
   recoveries: ['Recoveries', '恢复记录'],
+  verified_height: ['Last verified recovery', '最近核实的恢复高度'],
   header: ['Block header', '区块头'],
   signatures: ['Signatures', '签名'],
   retry: ['Retry', '重试'],
