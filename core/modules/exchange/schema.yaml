@@ -237,7 +237,9 @@ api:
       orders: number The number of orders.
   methods:
     exchange.ticker:
-      help: Returns a market with its best prices at the node's present time. If only the opposite market exists, it returns that.
+      help: >-
+        Returns a market with its best prices at the node's present time. If the pair's market has the opposite
+        direction, it returns that only if it is the direction of rule version 2, and otherwise fails.
       compute: state
       params: base quote
       result:
