@@ -10,9 +10,13 @@ set -eu
 expected=319e2201ea89522233edcfc75a9dc854204328e9a1ba5e6f8e9afe0914b2ccc8
 seeds=12
 
+# Later releases may add fields to a transaction's JSON.
+added='map(if type == "object" then
+    del(.label, .origin_chain, select(.kind == "move").symbol) else . end)'
+
 digest()
 {
-    "$1" "$seeds" | jq -cS . | sha256sum | cut -d ' ' -f 1
+    "$1" "$seeds" | jq -cS "$added" | sha256sum | cut -d ' ' -f 1
 }
 
 if [ "${RELEASE:-}" = 877ebae ]; then

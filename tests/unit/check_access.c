@@ -21,7 +21,8 @@
 /* The documented rights, stated independently of the table. */
 static uint32_t right_for(const char *method)
 {
-    if (strcmp(method, "tx.submit") == 0) {
+    if (strcmp(method, "tx.submit") == 0 ||
+        strcmp(method, "chain.check_params") == 0) {
         return VT_RIGHT_SUBMIT;
     }
     if (strncmp(method, "backup.", 7) == 0) {
