@@ -16,6 +16,8 @@
 struct model {
     /* The user's last unstake in the drain has succeeded. */
     int can_withdraw[VT_LSIM_USERS];
+    /* Its list of unbonding amounts is full until after the run. */
+    int must_wait[VT_LSIM_USERS];
     int has_elected;
 };
 
@@ -186,6 +188,7 @@ static void check(struct vt_lsim_chain *c)
 
         vt_stake_load(c->store, &hold.owner, &s);
         hold.amount = s.staked.lo;
+        hold.kind = m->must_wait[user] ? NULL : hold.kind;
         vt_lsim_hold(c, hold);
         hold.kind = m->can_withdraw[user] ? NULL : hold.kind;
         for (uint32_t i = 0; i < s.leaving_count; i++) {
@@ -204,8 +207,11 @@ static void drain(struct vt_lsim_chain *c)
 
         vt_stake_load(c->store, &c->actors[user], &s);
         if (s.leaving_count > 0 || !vt_amount_is_zero(s.staked)) {
-            m->can_withdraw[user] =
-                vt_lsim_send(c, user, VT_TX_UNSTAKE, &s.staked) == VT_TX_DONE;
+            const uint32_t code =
+                vt_lsim_send(c, user, VT_TX_UNSTAKE, &s.staked);
+
+            m->can_withdraw[user] = code == VT_TX_DONE;
+            m->must_wait[user] = code == VT_TX_LEAVING_FULL;
         }
     }
 }
