@@ -111,12 +111,16 @@ static vt_status step(struct vt_archive *archive, struct vt_past *past,
     struct vt_exec *exec = NULL;
     struct vt_hash receipts_root;
     size_t count = 0;
-    vt_status status =
-        archive->is_offline
-            ? vt_stored_learn_epochs(chain, past->state, block->header.epoch,
-                                     find_id, archive, err)
-            : VT_OK;
+    vt_status status = VT_OK;
 
+    if (block == NULL) {
+        return vt_err_set(err, VT_E_NOTFOUND,
+                          "the archive lacks block %" PRIu64, past->height + 1);
+    }
+    if (archive->is_offline) {
+        status = vt_stored_learn_epochs(chain, past->state, block->header.epoch,
+                                        find_id, archive, err);
+    }
     if (status != VT_OK) {
         return status;
     }

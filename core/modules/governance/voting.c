@@ -314,25 +314,25 @@ int vt_voting_decide(struct vt_exec *x, const struct vt_tx *tx,
 /* ---- votes by id --------------------------------------------------------- */
 
 uint32_t vt_proposal_vote_admit(struct vt_exec *x, const struct vt_tx *tx,
-                                const struct vt_tx_proposal_vote *vote)
+                                const struct vt_tx_proposal_vote *p)
 {
     const struct vt_polling polling = vt_polling_of(x);
-    struct vt_proposal_entry p;
+    struct vt_proposal_entry entry;
     uint8_t earlier;
 
     if (vt_require_governor(x, tx) != VT_TX_DONE) {
         return VT_TX_NOT_GOVERNOR;
     }
-    if (!vt_proposal_entry_load(x->store, vote->proposal, &p)) {
+    if (!vt_proposal_entry_load(x->store, p->proposal, &entry)) {
         return VT_TX_NO_PROPOSAL;
     }
-    if (!vt_proposal_is_open(&polling, &p)) {
-        return is_in_force(x, &p) && vote->choice == VT_VOTE_APPROVE
+    if (!vt_proposal_is_open(&polling, &entry)) {
+        return is_in_force(x, &entry) && p->choice == VT_VOTE_APPROVE
                    ? VT_TX_DONE
                    : VT_TX_PROPOSAL_CLOSED;
     }
-    earlier = vt_proposal_choice(&p, &tx->sender);
-    return vote->choice == VT_VOTE_WITHDRAW &&
+    earlier = vt_proposal_choice(&entry, &tx->sender);
+    return p->choice == VT_VOTE_WITHDRAW &&
                    (earlier == 0 || earlier == VT_VOTE_WITHDRAW)
                ? VT_TX_NO_VOTE
                : VT_TX_DONE;
@@ -340,9 +340,9 @@ uint32_t vt_proposal_vote_admit(struct vt_exec *x, const struct vt_tx *tx,
 
 /* No fee may keep a governor from voting. */
 uint32_t vt_proposal_vote_waive_fee(struct vt_exec *x, const struct vt_tx *tx,
-                                    const struct vt_tx_proposal_vote *vote)
+                                    const struct vt_tx_proposal_vote *p)
 {
-    (void)vote;
+    (void)p;
     /* The admit hook tells anyone else the real reason. */
     return x->is_admission ? VT_TX_DONE : vt_require_governor(x, tx);
 }
@@ -363,24 +363,24 @@ static uint32_t send_payload(struct vt_exec *x, const struct vt_tx *tx,
 }
 
 uint32_t vt_proposal_vote_execute(struct vt_exec *x, const struct vt_tx *tx,
-                                  const struct vt_tx_proposal_vote *vote)
+                                  const struct vt_tx_proposal_vote *p)
 {
-    const uint32_t code = vt_proposal_vote_admit(x, tx, vote);
-    struct vt_proposal_entry p;
+    const uint32_t code = vt_proposal_vote_admit(x, tx, p);
+    struct vt_proposal_entry entry;
 
     if (code != VT_TX_DONE) {
         return code;
     }
-    vt_proposal_entry_load(x->store, vote->proposal, &p);
-    if (has_passed(&p)) {
-        vt_voting_add_late(x, &tx->sender, &p);
+    vt_proposal_entry_load(x->store, p->proposal, &entry);
+    if (has_passed(&entry)) {
+        vt_voting_add_late(x, &tx->sender, &entry);
         return VT_TX_DONE;
     }
-    if (vote->choice == VT_VOTE_APPROVE) {
-        return send_payload(x, tx, &p);
+    if (p->choice == VT_VOTE_APPROVE) {
+        return send_payload(x, tx, &entry);
     }
-    dissent(x, &p, &tx->sender, vote->choice);
-    if (p.kind == VT_TX_SWITCH) {
+    dissent(x, &entry, &tx->sender, p->choice);
+    if (entry.kind == VT_TX_SWITCH) {
         vt_switch_show_proposals(x, 0);
     }
     return VT_TX_DONE;

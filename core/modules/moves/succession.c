@@ -426,7 +426,7 @@ uint32_t vt_appointment_execute(struct vt_exec *x, const struct vt_tx *tx,
                                       .members = p->members};
     const uint32_t code = vt_appointment_admit(x, tx, p);
     struct vt_motion motion = {0}; /* The votes are in a proposal. */
-    struct vt_attesters known;
+    struct vt_attesters known = {0};
     uint64_t too_low;
 
     if (code != VT_TX_DONE || !vt_motion_approve(x, tx, &motion)) {

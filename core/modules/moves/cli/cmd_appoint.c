@@ -29,10 +29,11 @@ static int read_epochs(struct vt_cli *cli, const char *name,
             vt_json_u64_or(row, "start_height", 1) - 1};
 
         p->epoch = point.epoch > p->epoch ? point.epoch : p->epoch;
-        for (uint8_t q = VT_QUORUM_MAJORITY; q <= VT_QUORUM_TWO_THIRDS_WEIGHT;
+        for (uint32_t q = VT_QUORUM_MAJORITY; q <= VT_QUORUM_TWO_THIRDS_WEIGHT;
              q++) {
-            if (vt_json_text_is(row, "attestation_quorum", vt_quorum_name(q))) {
-                p->quorum = q;
+            if (vt_json_text_is(row, "attestation_quorum",
+                                vt_quorum_name((uint8_t)q))) {
+                p->quorum = (uint8_t)q;
             }
         }
         if (vt_json_bool_or(row, "recovered", 0)) {
@@ -75,9 +76,12 @@ static int read_validators(struct vt_cli *cli, const char *name,
 {
     struct vt_cli_members *members = vt_alloc(sizeof *members);
     struct vt_tx_switch list = {0};
-    int code = members == NULL ? vt_cli_no_memory(cli)
-                               : vt_cli_members_of(cli, name, members);
+    int code;
 
+    if (members == NULL) {
+        return vt_cli_no_memory(cli);
+    }
+    code = vt_cli_members_of(cli, name, members);
     if (code == 0 && vt_cli_switch_encode(list, members, encoded)) {
         (void)vt_tx_switch_decode(vt_buf_view(encoded), &list);
         for (uint32_t i = 0; i < members->count; i++) {

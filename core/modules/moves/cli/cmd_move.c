@@ -338,16 +338,15 @@ static int finish(struct vt_cli *cli, struct journey *j, int must_arrive)
     if (code == 0 && end == NULL) {
         code = vt_cli_fail(cli, VT_EXIT_FAILED, "time_over", "timed out");
     }
-    if (code != 0 && j->is_sent) {
-        return fail_unfinished(cli, j);
+    if (code != 0 || end == NULL) {
+        j->has_arrived = 0;
+        return j->is_sent ? fail_unfinished(cli, j) : code;
     }
-    if (code == 0 && must_arrive && strcmp(end, "returned") == 0) {
+    if (must_arrive && strcmp(end, "returned") == 0) {
         return fail_returned(cli, j);
     }
-    j->has_arrived = code == 0 && strcmp(end, "arrived") == 0;
-    return code != 0 || (j->is_midway && j->has_arrived)
-               ? code
-               : print_end(cli, j, end);
+    j->has_arrived = strcmp(end, "arrived") == 0;
+    return j->is_midway && j->has_arrived ? 0 : print_end(cli, j, end);
 }
 
 static int vt_cmd_move_finish(struct vt_cli *cli)

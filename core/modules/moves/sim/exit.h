@@ -37,7 +37,7 @@ struct vt_lsim_exit {
 /* Of a subchain. */
 struct vt_lsim_exit *vt_lsim_exit_of(struct vt_lsim_chain *c);
 /* Returns 1 if the transaction belongs to an exit. */
-int vt_lsim_exit_predict(struct vt_lsim_chain *c,
+int vt_lsim_exit_predict(struct vt_lsim_chain *parent,
                          const struct vt_lsim_outcome *o);
 /* The first takes a closed subchain, and the second the parent. */
 void vt_lsim_exit_check(struct vt_lsim_chain *c);
