@@ -225,9 +225,11 @@ struct vt_exec_block vt_intake_next_block(const struct vt_intake *in)
  */
 static int is_closed(const struct vt_ctx *ctx)
 {
-    return vt_ctx_is_past_exit(ctx, ctx->tip.time_ms) ||
-           vt_ctx_is_past_exit(ctx,
-                               ctx->args.world->ops->wall_ms(ctx->args.world));
+    struct vt_world *world = ctx->args.world;
+
+    return ctx->closes_ms != 0 &&
+           (vt_ctx_is_past_exit(ctx, ctx->tip.time_ms) ||
+            vt_ctx_is_past_exit(ctx, world->ops->wall_ms(world)));
 }
 
 static uint32_t admit(const struct vt_intake *in, const struct vt_tx *tx)
