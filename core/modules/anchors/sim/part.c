@@ -22,8 +22,18 @@ static void anchor(struct vt_lsim_chain *c)
     (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_ANCHOR, &p);
 }
 
+static void anchor_itself(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_anchor p = {.chain = c->id, .height = UINT32_MAX};
+
+    if (vt_lsim_offer(c, VT_ERIN, VT_TX_ANCHOR, &p) == VT_TX_DONE) {
+        vt_lsim_violation(c, "wrong verdict: %s anchors itself", c->name);
+    }
+}
+
 const struct vt_lsim_generator vt_anchor_generators[] = {
     {"anchor", "by:user height:0|1|2|3|5|900", .run = anchor, .rarity = 2},
+    {"anchor-itself", "", .run = anchor_itself, .rarity = 5},
     {0}};
 
 static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)

@@ -6,6 +6,7 @@
  */
 #include "modules/contracts/sim/part.h"
 
+#include "modules/certificates/sim/part.h"
 #include "modules/contracts/sim/model.h"
 
 #define TAKES_REQUEST ",'params':[{'name':'request','type':'string'}]}"
@@ -168,7 +169,13 @@ static const struct call {
     {"bad-storage", "run", "d['cellar']", 0},
     {"bad-storage", "run", "f['notes',[],null,257]", 0},
     {"bad-storage", "run", "f['notes',1,null,5]", 0},
+    {"bad-storage", "run", "d['deals','" HASH HASH HASH HASH "']", 0},
+    {"bad-storage", "run", "f['deals',null,null,'five']", 0},
+    {"bad-storage", "run", "e['notes',1]", 0},
     {"context", "see", "g[]", 1},
+    {"context", "see", "i['nobody',null]", 0},
+    {"context", "see", "q['nobody']", 0},
+    {"context", "see", "r[7]", 0},
     {"context", "see", "h[]", 1},
     {"context", "see", "i['@',null]", 1},
     {"context", "see", "q['@']", 1},
@@ -176,6 +183,9 @@ static const struct call {
     {"context", "see", "s[]", 1},
     {"results", "get", "b[7]", 1},
     {"results", "run", "b[]", 1},
+    {"results", "run", "b[7]", 0},
+    {"results", "run", "c[]", 0},
+    {"results", "run", "l['Unknown']", 0},
     {"results", "get", "b['seven']", 0},
     {"results", "run", "c['Refused','on purpose','probe']", 0},
     {"results", "run", "l['Noted',7]", 1},
@@ -183,6 +193,9 @@ static const struct call {
     {"cryptography", "see", "o['sha256','0x00']", 1},
     {"cryptography", "see", "o['keccak256','0x00']", 1},
     {"cryptography", "see", "o['md5','0x00']", 0},
+    {"cryptography", "see", "o[7]", 0},
+    {"cryptography", "see", "o['sha256','text']", 0},
+    {"cryptography", "see", "p['ed25519','text']", 0},
     {"cryptography", "see", "p['ed25519','" HASH "','" HASH "','0x00']", 1},
     {"cryptography", "see", "p['ed25519','0x00','0x00','0x00']", 0},
     {"admission", "see", "e['notes',1,1]", 0},
@@ -198,11 +211,17 @@ static const struct call {
     {"calls", "run", "k['&',['run','g[]'],null,null,1]", 0},
     {"calls", "run", "k['@',['run','']]", 0},
     {"calls", "run", "k['&','0x00']", 0},
+    {"calls", "run", "k['nobody',['run','']]", 0},
+    {"calls", "run", "k['&',7]", 0},
+    {"calls", "run", "k['&',['run',''],'much']", 0},
+    {"calls", "run", "k['&',['run',''],null,null,'much']", 0},
     {"draft", "run", "k['%','0x00']", 1},
     {"draft", "run", "k['%','0x00',null,null,1]", 0},
     {"draft", "run", "k['%','0x" ACCOUNT "01']", 0},
     {"draft", "see", "k['%','0x" ACCOUNT "00']", 0},
     {"payments", "run", "j['@','5',null]", 0},
+    {"payments", "run", "j['@','much',null]", 0},
+    {"payments", "run", "j['#','5',null]", 0},
     {"payments", "run", "k['&',['run',''],'5']", 0},
     {"payments", "see", "k['&',['run',''],'5']", 0},
     {"payments", "run", "k['#',['transfer'],'5']", 0},
@@ -213,6 +232,7 @@ static const struct call {
     {"timers", "run", "m[1,['run',''],900000]", 0},
     {"timers", "run", "m[1,['run',''],900000000]", 0},
     {"timers", "run", "m[1,['nop',''],900000]", 0},
+    {"timers", "run", "m['soon',['run',''],900000]", 0},
     {"timers", "run", "n[999999]", 1}};
 
 static void put_input(struct vt_lsim_chain *c, const struct call *call,
@@ -247,6 +267,7 @@ void vt_probe_requests(struct vt_lsim_chain *c)
         return;
     }
     addresses[4] = *relay;
+    vt_lsim_certify(c, VT_CAROL); /* She has a role to ask for. */
     for (size_t i = 0; i < sizeof calls / sizeof *calls; i++) {
         struct vt_tx_invoke p = {.act = VT_INVOKE_CALL,
                                  .contract = addresses[0]};

@@ -191,6 +191,41 @@ static void try_destination(struct vt_lsim_chain *c)
     }
 }
 
+/* These change what is fixed, repeat a key or a token, or name no network. */
+static void set_bad_terms(struct vt_lsim_chain *c)
+{
+    struct vt_tx_custody_network network = network_terms(2);
+    struct vt_tx_custody_vault vault = vault_terms(c);
+    struct vt_tx_custody_asset terms[] = {asset_terms(0), asset_terms(0),
+                                          asset_terms(0), asset_terms(0)};
+    const struct vt_hash id = set_up(c);
+    struct vt_outside_asset asset;
+    int is_accepted;
+
+    if (!vt_outside_asset_load(c->store, &id, &asset)) {
+        return;
+    }
+    network.network.model = VT_MODEL_ACCOUNTS;
+    is_accepted =
+        vt_lsim_decide(c, VT_TX_CUSTODY_NETWORK, &network) == VT_TX_DONE;
+    vault.operators[1].key = vault.operators[0].key;
+    is_accepted |= vt_lsim_decide(c, VT_TX_CUSTODY_VAULT, &vault) == VT_TX_DONE;
+    vault.network = UINT32_MAX;
+    is_accepted |= vt_lsim_decide(c, VT_TX_CUSTODY_VAULT, &vault) == VT_TX_DONE;
+    terms[0].network = UINT32_MAX;
+    terms[1].amount_min = vt_amount_u64(0);
+    terms[2].decimals++;
+    terms[3].symbol = vt_view_str("TWIN");
+    for (size_t i = 0; i < sizeof terms / sizeof *terms; i++) {
+        is_accepted |=
+            vt_lsim_decide(c, VT_TX_CUSTODY_ASSET, &terms[i]) == VT_TX_DONE;
+    }
+    if (is_accepted) {
+        vt_lsim_violation(c, "wrong verdict: %s accepts bad terms of custody",
+                          c->name);
+    }
+}
+
 /* ---- deposits ------------------------------------------------------------ */
 
 static void open_address(struct vt_lsim_chain *c)
@@ -291,6 +326,7 @@ static void audit(struct vt_lsim_chain *c)
 
 const struct vt_lsim_generator vt_custody_network_generators[] = {
     {"set-outside-depth", "depth:1|6", .run = set_depth, .rarity = 3},
+    {"set-bad-custody-terms", "", .run = set_bad_terms, .rarity = 5},
     {"try-destination", "on:bitcoin|ethereum typo:none|letter|foreign",
      .run = try_destination, .rarity = 3},
     {0}};
