@@ -29,12 +29,19 @@ static uint64_t empty_due_ns(const struct vt_cs *cs)
     return 0;
 }
 
+/* The pointer that ends the epoch needs a block above it to become final. */
+static int is_seal_stuck(const struct vt_cs *cs)
+{
+    return cs->fin.height < cs->seal &&
+           bft_notarized(cs->bft)->height >= pos_head_height(cs);
+}
+
 static int may_make(const struct vt_cs *cs)
 {
     uint64_t height = pos_head_height(cs);
 
     return pos_is_member(cs) && cs->root.is_slot_known &&
-           (cs->seal == 0 || height < cs->seal) &&
+           (cs->seal == 0 || height < cs->seal || is_seal_stuck(cs)) &&
            height < cs->root.height + cs->opt.k;
 }
 

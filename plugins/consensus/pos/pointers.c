@@ -23,6 +23,16 @@ static int is_ripe(const struct vt_cs *cs, uint32_t index)
                          now > w->slot ? now - w->slot : 0, cs->opt.share);
 }
 
+/* Pointers stop at the seal. But one that was notarized in a view that timed
+ * out becomes final only through a later one, which must name a higher block.
+ */
+static int is_within_seal(const struct vt_cs *cs, uint64_t height,
+                          const struct bft_block *parent)
+{
+    return cs->seal == 0 || height <= cs->seal ||
+           (parent->height >= cs->seal && cs->fin.height < cs->seal);
+}
+
 /* The highest block of the head's branch a pointer may name above parent, or
  * POS_NONE. */
 static uint32_t find_pointer(const struct vt_cs *cs,
@@ -39,7 +49,7 @@ static uint32_t find_pointer(const struct vt_cs *cs,
 
         if (b->word.height <= parent->height + POS_STRIDE &&
             b->word.height < cs->root.height + POS_PATH &&
-            (cs->seal == 0 || b->word.height <= cs->seal) && is_ripe(cs, at)) {
+            is_within_seal(cs, b->word.height, parent) && is_ripe(cs, at)) {
             return at;
         }
         at = b->up;
@@ -74,14 +84,20 @@ static uint32_t on_check(void *ctx, const struct bft_block *block,
     }
     if (base == POS_NONE || at >= POS_BLOCKS ||
         block->height >= cs->root.height + POS_PATH ||
-        (cs->seal != 0 && block->height > cs->seal)) {
+        !is_within_seal(cs, block->height, parent)) {
         return VT_LATER;
     }
     if (!pos_descends(cs, at, base)) {
         return VT_BAD;
     }
-    return pos_descends(cs, cs->head, at) && is_ripe(cs, at) ? VT_GOOD
-                                                             : VT_LATER;
+    if (!pos_descends(cs, cs->head, at) || !is_ripe(cs, at)) {
+        return VT_LATER;
+    }
+    if (cs->seal != 0 && block->height >= cs->seal) {
+        pos_trace(cs, block->height == cs->seal ? "S2 boundary" : "S3 beyond",
+                  block->height);
+    }
+    return VT_GOOD;
 }
 
 static void on_final(void *ctx, const struct bft_block *block,

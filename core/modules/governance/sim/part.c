@@ -254,12 +254,20 @@ static void await_switch(struct vt_lsim_chain *c)
         .to = c->actors[VT_ERIN], .asset = vt_asset_gas, .amount = {1, 0}};
     struct vt_epoch_entry next;
     struct vt_switch pending;
+    uint64_t height = 0;
 
     vt_lsim_settle(c);
+    /* Slow plugins need minutes for the lead, so only a pause counts. */
     for (uint32_t i = 0; !c->is_closed && load_scheduled(c, &pending); i++) {
+        if (c->height > height && c->height <= pending.at) {
+            height = c->height;
+            i = 0;
+        }
         if (i == POLLS_MAX) {
-            vt_lsim_violation(c, "switch stalls: %s stays in epoch %" PRIu64,
-                              c->name, c->epoch);
+            vt_lsim_violation(c,
+                              "switch stalls: %s stays at height %" PRIu64
+                              " with one at %" PRIu64,
+                              c->name, c->height, pending.at);
         }
         if (!vt_lsim_wait(c, POLL_MS)) {
             return;
