@@ -403,6 +403,9 @@ static void start(struct build *b, const struct vt_parent *parent)
     }
     b->parent = vt_state_ref(parent->state);
     b->parent_time_ms = parent->time_ms;
+    /* A validator that has not heard of the exit joins another block from the
+     * same batches. That costs the views that it leads: a block needs a quorum,
+     * and so does the attestation that the exit waits for. */
     b->is_past_exit = vt_ctx_is_past_exit(b->pipe->ctx, parent->time_ms);
     b->job.is_short = vt_txs_are_short(b->chosen, b->chosen_count);
     vt_list_remove(&b->list);

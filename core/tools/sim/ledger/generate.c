@@ -140,6 +140,7 @@ void vt_lsim_dealer_init(struct lsim_dealer *d, struct vt_lsim_scenario *s,
             }
         }
     }
+    s->has_uninformed_node = 0;
     s->subchains = (uint32_t)(needs_subchain + vt_rng_chance(&d->rng, 1, 4));
 }
 

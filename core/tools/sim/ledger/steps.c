@@ -143,6 +143,9 @@ void vt_lsim_scenario_print(const struct vt_lsim_scenario *s,
 {
     vt_sim_scenario_print(&s->sim, out);
     (void)vt_buf_printf(out, "\n[workload]\nsubchains = %u\n", s->subchains);
+    if (s->has_uninformed_node) {
+        (void)vt_buf_printf(out, "uninformed = last\n");
+    }
     for (uint32_t i = 0; i < s->step_count; i++) {
         (void)vt_buf_printf(out, "step = ");
         vt_lsim_step_print(&s->steps[i], out);
@@ -265,6 +268,10 @@ static vt_status read_workload_row(struct vt_lsim_scenario *s, const char *key,
         s->subchains = (uint32_t)(value[0] - '0');
         return VT_OK;
     }
+    if (strcmp(key, "uninformed") == 0 && strcmp(value, "last") == 0) {
+        s->has_uninformed_node = 1;
+        return VT_OK;
+    }
     if (strcmp(key, "step") != 0 || s->step_count == VT_LSIM_STEPS_MAX) {
         return vt_err_set(err, VT_E_INVALID,
                           "[workload] has `subchains`, from 0 to 2, and then "
@@ -299,6 +306,7 @@ vt_status vt_lsim_scenario_read(const char *path, struct vt_lsim_scenario *out,
 {
     vt_sim_scenario_init(&out->sim);
     out->subchains = out->step_count = 0;
+    out->has_uninformed_node = 0;
     return vt_ini_read(path, read_row, out, err);
 }
 

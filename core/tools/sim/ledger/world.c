@@ -216,7 +216,8 @@ static void deliver_demand(const struct lsim_chain *c,
         &c->world->chains[0].cluster.nodes[node->index];
     struct vt_exit_demand demand = {0};
 
-    if (parent->up) {
+    if (parent->up && !(c->world->scenario->has_uninformed_node &&
+                        node->index + 1 == c->shown.nodes)) {
         vt_attest_demand(parent->chain, &c->shown.id, &demand);
     }
     if (demand.is_active) {
