@@ -154,21 +154,28 @@ static int has_cause_ended(struct vt_exec *x, const struct vt_kept_timer *timer)
     return !is_refused(x, timer);
 }
 
-/* Returns 1 if it has queued the timer. */
+/* Queues a waiting timer in its old place if its cause has ended, and then
+ * returns 1. */
+static int resume(struct vt_exec *x, const struct vt_address *contract,
+                  struct vt_kept_timer *timer)
+{
+    if (!has_cause_ended(x, timer)) {
+        return 0;
+    }
+    if (!is_own_pause(contract, timer)) {
+        timer->retries++;
+    }
+    release(x, contract, timer);
+    return 1;
+}
+
 static int check_cause(struct vt_exec *x, const struct vt_timer_wait *wait)
 {
     struct vt_kept_timer timer;
 
-    if (!vt_kept_timer_load(x->store, &wait->contract, wait->due_ms, wait->id,
-                            &timer) ||
-        !has_cause_ended(x, &timer)) {
-        return 0;
-    }
-    if (!is_own_pause(&wait->contract, &timer)) {
-        timer.retries++;
-    }
-    release(x, &wait->contract, &timer);
-    return 1;
+    return vt_kept_timer_load(x->store, &wait->contract, wait->due_ms, wait->id,
+                              &timer) &&
+           resume(x, &wait->contract, &timer);
 }
 
 static int first_waiting(struct vt_exec *x, const struct vt_address *contract,
@@ -337,6 +344,32 @@ size_t vt_kept_timers_collect(struct vt_exec *x,
     return sizeof timer.id + timer.input.len;
 }
 
+static int is_behind_another(struct vt_exec *x,
+                             const struct vt_address *contract,
+                             const struct vt_kept_timer *timer)
+{
+    struct vt_timer_wait first;
+
+    return vt_kept_timer_is_automatic(contract, timer) &&
+           first_waiting(x, contract, timer, &first) && first.id != timer->id;
+}
+
+/* A stranger can only do now what the review would do later. */
+static uint32_t check_retry(struct vt_exec *x, int is_owner,
+                            const struct vt_tx_timer_control *p,
+                            const struct vt_kept_timer *timer)
+{
+    if (!is_owner && !has_cause_ended(x, timer)) {
+        return VT_TX_CAUSE_NOT_ENDED;
+    }
+    if (!is_owner && is_behind_another(x, &p->contract, timer)) {
+        return VT_TX_EARLIER_TIMER_WAITS;
+    }
+    return vt_amount_cmp(vt_timer_retry_fee(x->rules, timer), p->fee_max) > 0
+               ? VT_TX_RETRY_FEE_TOO_HIGH
+               : VT_TX_DONE;
+}
+
 static uint32_t check_control(struct vt_exec *x, const struct vt_tx *tx,
                               const struct vt_tx_timer_control *p,
                               struct vt_kept_timer *timer)
@@ -358,14 +391,9 @@ static uint32_t check_control(struct vt_exec *x, const struct vt_tx *tx,
         return VT_TX_NO_KEPT_TIMER;
     }
     if (p->act == VT_TIMER_RETRY) {
-        if (vt_contract_require_owner(&c, &tx->sender) != VT_TX_DONE &&
-            !has_cause_ended(x, timer)) {
-            return VT_TX_CAUSE_NOT_ENDED;
-        }
-        return vt_amount_cmp(vt_timer_retry_fee(x->rules, timer), p->fee_max) >
-                       0
-                   ? VT_TX_RETRY_FEE_TOO_HIGH
-                   : VT_TX_DONE;
+        return check_retry(
+            x, vt_contract_require_owner(&c, &tx->sender) == VT_TX_DONE, p,
+            timer);
     }
     /* The owner must not change what the governors have frozen. */
     return d.paused_by_governors ? VT_TX_FROZEN
@@ -405,10 +433,13 @@ uint32_t vt_timer_control_execute(struct vt_exec *x, const struct vt_tx *tx,
         return VT_TX_DONE;
     }
     /* Those of the contract's own pause stay in order. None of them has run. */
-    if (!is_own_pause(&p->contract, &timer)) {
+    if (is_own_pause(&p->contract, &timer)) {
+        release(x, &p->contract, &timer);
+    } else if (!vt_kept_timer_is_automatic(&p->contract, &timer) ||
+               !resume(x, &p->contract, &timer)) {
         make_due_now(x, &p->contract, &timer);
+        release(x, &p->contract, &timer);
     }
-    release(x, &p->contract, &timer);
     return vt_bank_send(x, &tx->sender, &x->block.proposer, &vt_asset_gas,
                         vt_timer_retry_fee(x->rules, &timer), NULL,
                         VT_CAUSE(TIMER_FEE));

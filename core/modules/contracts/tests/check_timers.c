@@ -529,6 +529,41 @@ START_TEST(only_the_owner_retries_before_the_cause_has_ended)
 }
 END_TEST
 
+static uint32_t say_retry(uint64_t id)
+{
+    const struct vt_tx_timer_control p = {
+        .act = VT_TIMER_RETRY, .contract = h.contracts[A], .id = id};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    uint32_t code;
+
+    (void)vt_tx_timer_control_encode(&p, &payload);
+    code = vt_box_say(&h.box, 2, VT_TX_TIMER_CONTROL, vt_buf_view(&payload));
+    vt_buf_fini(&payload);
+    return code;
+}
+
+START_TEST(a_stranger_cannot_reorder_the_timers_of_one_cause)
+{
+    static const struct vt_refusal suspended = {"Suspended", ""};
+
+    begin(3);
+    h.raw = relay;
+    schedule(A, 3, 8, 1000000, 0);
+    refusal_of_b = &suspended;
+    reach_due_time();
+    refusal_of_b = NULL;
+    vt_box_open(&h.box);
+    ck_assert_uint_eq(say_retry(3), VT_TX_EARLIER_TIMER_WAITS);
+    ck_assert_uint_eq(say_retry(1), VT_TX_DONE);
+    vt_box_close(&h.box);
+    idle();
+    idle();
+    ck_assert_uint_eq(kept(1).id + kept(2).id + kept(3).id, 0);
+    ck_assert_uint_eq(last_timer().id, 3);
+    harness_end();
+}
+END_TEST
+
 START_TEST(a_retry_goes_behind_the_timers_that_are_due)
 {
     begin_with_a_call_of_b();
@@ -653,6 +688,7 @@ int main(void)
         free_retries_end_and_anybody_can_pay_for_another,
         the_owner_the_contract_or_a_retirement_cancels_a_kept_timer,
         only_the_owner_retries_before_the_cause_has_ended,
+        a_stranger_cannot_reorder_the_timers_of_one_cause,
         a_retry_goes_behind_the_timers_that_are_due,
         an_invalid_write_fails_a_timer_and_keeps_it,
         an_idle_chain_checks_every_cause_after_a_transaction};
