@@ -360,18 +360,6 @@ uint32_t vt_ledger_admit_to(const struct vt_rules *rules,
     return inspect(rules, state, next, tx, admit);
 }
 
-uint32_t vt_ledger_admit(const struct vt_rules *rules,
-                         const struct vt_electorate *now,
-                         const struct vt_state *state,
-                         const struct vt_hash *chain_id, uint64_t next_height,
-                         const struct vt_tx *tx)
-{
-    const struct vt_exec_block next = {
-        .chain_id = *chain_id, .height = next_height, .now = *now};
-
-    return vt_ledger_admit_to(rules, state, &next, tx);
-}
-
 uint32_t vt_ledger_waives_fee(const struct vt_rules *rules,
                               const struct vt_electorate *now,
                               const struct vt_state *state,

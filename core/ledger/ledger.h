@@ -133,12 +133,6 @@ uint32_t vt_ledger_admit_to(const struct vt_rules *rules,
                             const struct vt_state *state,
                             const struct vt_exec_block *next,
                             const struct vt_tx *tx);
-/* The same at time 0, when nothing has expired yet. */
-uint32_t vt_ledger_admit(const struct vt_rules *rules,
-                         const struct vt_electorate *now,
-                         const struct vt_state *state,
-                         const struct vt_hash *chain_id, uint64_t next_height,
-                         const struct vt_tx *tx);
 /* Returns VT_TX_DONE if the transaction would need no fee now. */
 uint32_t vt_ledger_waives_fee(const struct vt_rules *rules,
                               const struct vt_electorate *now,

@@ -62,8 +62,10 @@ static void expect_stop(struct vt_tx tx, const char *name)
 static void expect_refusal_and_stop(struct vt_tx tx, const char *name)
 {
     const uint32_t code =
-        vt_ledger_admit(h.box.rules, &(struct vt_electorate){0}, h.box.state,
-                        &tx.chain_id, h.box.height + 1, &tx);
+        vt_ledger_admit_to(h.box.rules, h.box.state,
+                           &(struct vt_exec_block){.chain_id = tx.chain_id,
+                                                   .height = h.box.height + 1},
+                           &tx);
 
     ck_assert_str_eq(vt_tx_code_name(code), "module_missing");
     ck_assert_ptr_nonnull(strstr(vt_tx_code_text(code), name));

@@ -95,8 +95,7 @@ static uint32_t send(uint32_t who, struct vt_view payload)
                              .kind = VT_TX_CHANNEL,
                              .sender = people[who],
                              .payload = payload};
-    const uint32_t early =
-        vt_ledger_admit(rules, &block.now, state, &block.chain_id, at, &tx);
+    const uint32_t early = vt_ledger_admit_to(rules, state, &block, &tx);
     const struct vt_receipt *receipts;
     struct vt_exec *exec;
     struct vt_state *next;

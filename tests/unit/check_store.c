@@ -112,9 +112,7 @@ START_TEST(a_read_error_never_admits_or_blames_a_transaction)
                 vt_state_update(w.parent, VT_LEDGER_LOG, NULL, 0, &state),
                 VT_OK);
             vt_state_fail_read_at(n);
-            code =
-                vt_ledger_admit(w.rules, &w.block.now, state, &w.block.chain_id,
-                                w.block.height, &w.txs[0]);
+            code = vt_ledger_admit_to(w.rules, state, &w.block, &w.txs[0]);
             vt_state_fail_read_at(0);
             ck_assert_int_eq(code == VT_TX_NODE_FAILURE,
                              n == 1 || vt_state_failure(state) != VT_OK);

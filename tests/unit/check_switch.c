@@ -461,9 +461,16 @@ START_TEST(only_a_readiness_that_is_awaited_is_free)
 }
 END_TEST
 
+static uint32_t admit_at(uint64_t at, const struct vt_tx *tx)
+{
+    const struct vt_exec_block next = {
+        .chain_id = tx->chain_id, .height = at, .now = members()};
+
+    return vt_ledger_admit_to(rules, state, &next, tx);
+}
+
 START_TEST(a_members_readiness_may_wait_for_the_block_that_asks_for_it)
 {
-    struct vt_electorate now = members();
     struct vt_hash digest = {{9}};
     struct vt_tx tx = {.version = 1,
                        .scheme = 1,
@@ -472,18 +479,15 @@ START_TEST(a_members_readiness_may_wait_for_the_block_that_asks_for_it)
 
     begin("");
     tx.sender = people[3];
-    ck_assert_uint_eq(vt_ledger_admit(rules, &now, state, &tx.chain_id, 1, &tx),
-                      VT_TX_DONE);
+    ck_assert_uint_eq(admit_at(1, &tx), VT_TX_DONE);
     tx.sender = people[7];
-    ck_assert_uint_eq(vt_ledger_admit(rules, &now, state, &tx.chain_id, 1, &tx),
-                      VT_TX_FEE_TOO_LOW);
+    ck_assert_uint_eq(admit_at(1, &tx), VT_TX_FEE_TOO_LOW);
     drop();
 }
 END_TEST
 
 static uint32_t admit(uint32_t who, uint64_t at, const char *engine)
 {
-    struct vt_electorate now = members();
     struct vt_buf payload = spec_of(at, engine, 0);
     struct vt_tx tx = {.version = 1,
                        .scheme = 1,
@@ -492,8 +496,7 @@ static uint32_t admit(uint32_t who, uint64_t at, const char *engine)
                        .nonce = nonces[who],
                        .sender = people[who],
                        .payload = vt_buf_view(&payload)};
-    uint32_t code =
-        vt_ledger_admit(rules, &now, state, &tx.chain_id, height + 1, &tx);
+    uint32_t code = admit_at(height + 1, &tx);
 
     vt_buf_fini(&payload);
     return code;
