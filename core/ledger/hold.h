@@ -15,13 +15,18 @@
 #define VT_ENTRY_HOLDS_MAX 9u   /* a stake with all its unbonding parts */
 #define VT_HOLD_READS_MAX 1000u /* the entries that one page reads */
 
-enum vt_hold_id { VT_HOLD_NO_ID, VT_HOLD_BY_NUMBER, VT_HOLD_BY_HASH };
+enum vt_hold_id {
+    VT_HOLD_NO_ID,
+    VT_HOLD_BY_NUMBER,
+    VT_HOLD_BY_HASH,
+    VT_HOLD_BY_ADDRESS
+};
 
 struct vt_hold_kind {
     const char *name; /* in JSON, such as "order" */
     enum vt_hold_id id;
     /* The arguments of vtchain that release it, or NULL. They may contain {id},
-     * {amount}, {owner} and {peer}. */
+     * {amount}, {asset}, {owner} and {peer}. */
     const char *command;
     const char *exit; /* a sentence that says how it ends */
 };
@@ -33,6 +38,7 @@ struct vt_hold {
     struct vt_amount amount; /* above zero */
     uint64_t number;         /* its id, as kind->id says */
     struct vt_hash hash;
+    struct vt_address address;
     uint64_t until_ms, until_height; /* when its term ends, or 0 */
     const char *peer;                /* the name of the other chain, or NULL */
 };

@@ -86,6 +86,7 @@ seeds 1 --workload +staking --consensus raft --txs 30
 for module in $optional; do
     seeds 4 --workload "+$module" --consensus raft
 done
+seeds 2 --workload +keep-timer,+award-payment --txs 10
 
 # kinds_without COUNTER EXCEPTIONS: the kinds for which it is zero over all runs.
 kinds_without()

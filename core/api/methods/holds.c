@@ -105,8 +105,8 @@ struct vt_amount vt_hold_page_sum(const struct vt_hold_page *page,
 
 /* What a kind's command may refer to. */
 struct words {
-    char id[2 * VT_HASH_LEN + 1], amount[64], owner[91];
-    const char *peer;
+    char id[91], amount[64], asset[2 * VT_HASH_LEN + 1], owner[91];
+    const char *peer, *prefix;
 };
 
 static void expand(const char *text, const struct words *words,
@@ -114,6 +114,7 @@ static void expand(const char *text, const struct words *words,
 {
     const char *const pairs[][2] = {{"{id}", words->id},
                                     {"{amount}", words->amount},
+                                    {"{asset}", words->asset},
                                     {"{owner}", words->owner},
                                     {"{peer}", words->peer}};
     const size_t count = sizeof pairs / sizeof pairs[0];
@@ -161,6 +162,8 @@ static void put_id(const struct vt_hold *hold, struct words *words,
     }
     if (hold->kind->id == VT_HOLD_BY_HASH) {
         vt_hex_encode(hold->hash.b, VT_HASH_LEN, words->id);
+    } else if (hold->kind->id == VT_HOLD_BY_ADDRESS) {
+        (void)vt_address_format(words->prefix, &hold->address, words->id);
     } else {
         (void)snprintf(words->id, sizeof words->id, "%" PRIu64, hold->number);
     }
@@ -170,7 +173,8 @@ static void put_id(const struct vt_hold *hold, struct words *words,
 static void put_hold(const struct vt_hold_page *page,
                      const struct vt_hold *hold, const struct vt_describe *d)
 {
-    struct words words = {.peer = hold->peer == NULL ? "" : hold->peer};
+    struct words words = {.peer = hold->peer == NULL ? "" : hold->peer,
+                          .prefix = d->rules->is_subchain ? "vs" : "vt"};
     struct vt_asset asset;
     const vt_status status =
         vt_asset_find(d->rules, d->state, &hold->asset, &asset);
@@ -180,8 +184,8 @@ static void put_hold(const struct vt_hold_page *page,
         return;
     }
     vt_amount_format(hold->amount, asset.decimals, words.amount);
-    (void)vt_address_format(d->rules->is_subchain ? "vs" : "vt", &page->owner,
-                            words.owner);
+    vt_hex_encode(hold->asset.b, VT_HASH_LEN, words.asset);
+    (void)vt_address_format(words.prefix, &page->owner, words.owner);
     vt_json_open_object(d->json, NULL);
     vt_describe_name(d, "kind", hold->kind->name);
     put_id(hold, &words, d->json);

@@ -246,21 +246,15 @@ static int covers_twice(struct vt_amount balance, struct vt_amount amount,
            vt_amount_add(balance, amount, &sum);
 }
 
-/* A contract pays addresses that its users chose, often in somebody else's
- * call. If that could fail, one user could stop the contract for all. */
-static int may_pay(struct vt_exec *x, const struct vt_address *from,
-                   const struct vt_address *to)
-{
-    return vt_exec_check_recipient(x, to) == VT_TX_DONE ||
-           vt_address_standing(x->store, from) != VT_STANDING_NONE;
-}
-
 uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
                       const struct vt_address *to, const struct vt_hash *asset,
                       struct vt_amount amount, struct vt_amount *burned,
                       struct vt_posting_cause cause)
 {
-    const int burns = burned != NULL && vt_hash_eq(asset, &vt_asset_token);
+    const int is_payment = burned != NULL;
+    const int is_dead =
+        is_payment && vt_exec_check_recipient(x, to) != VT_TX_DONE;
+    const int burns = is_payment && vt_hash_eq(asset, &vt_asset_token);
     const struct vt_amount burn =
         burns ? vt_economy_burn(x->rules, amount) : vt_amount_u64(0);
     const int is_to_itself = vt_address_eq(from, to);
@@ -270,7 +264,9 @@ uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
                            .cause = cause};
     struct vt_amount rest;
 
-    if (burned != NULL && !may_pay(x, from, to)) {
+    /* A contract pays addresses that its users chose, often in somebody else's
+     * call. If that could fail, one user could stop the contract for all. */
+    if (is_dead && vt_address_standing(x->store, from) == VT_STANDING_NONE) {
         return VT_TX_DEAD_RECIPIENT;
     }
     if (is_to_itself && !adjust(x, &p.from, asset, amount, covers_twice)) {
@@ -292,6 +288,9 @@ uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
         (void)!vt_amount_add(rest, burn, &p.to.balance);
     }
     vt_store_post(x->store, &p);
+    if (is_dead) {
+        vt_undelivered_add(x, &p);
+    }
     if (burns) {
         *burned = burn;
     }

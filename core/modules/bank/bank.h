@@ -62,6 +62,18 @@ uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
                       struct vt_amount amount, struct vt_amount *burned,
                       struct vt_posting_cause cause);
 
+/* For vt_bank_send: records a contract's payment to a dead address. */
+void vt_undelivered_add(struct vt_exec *x, const struct vt_posting *payment);
+/* Returns VT_TX_DONE if this part of such payments can go to the recipient. */
+uint32_t vt_undelivered_check(struct vt_exec *x,
+                              const struct vt_undelivered *part,
+                              const struct vt_address *recipient);
+/* Pays a part that has passed that check. The caller authorises it. */
+uint32_t vt_undelivered_redirect(struct vt_exec *x,
+                                 const struct vt_undelivered *part,
+                                 const struct vt_address *recipient,
+                                 int *is_rest_left);
+
 /* The `charge` of every other kind by which a sender pays somebody: that of a
  * transfer, from rule version 3 on. */
 struct vt_amount vt_payment_charge(const struct vt_rules *rules,

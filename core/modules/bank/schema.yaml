@@ -6,7 +6,7 @@ help: >-
   after s of N block intervals, floor(mintable * s / N) of the gas asset has been minted.
   The token's id is 32 zero bytes, the gas asset's is 01 and 31 zero bytes, and a registered asset's
   is H("VTC/asset/1", issuer, symbol).
-hooks: [configure, prefetch, end_block, holds, held_asset, invariants, check_rules]
+hooks: [configure, prefetch, end_block, holds, list_holds, held_asset, invariants, check_rules]
 limits: {VT_MEMO_MAX: 256, VT_ASSET_NAME_MAX: 32}
 
 params:
@@ -80,6 +80,19 @@ state:
       supply_max: {type: amount, format: decimal, value: "p->supply_max, p->decimals", help: The supply limit; 0 for none.}
       symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: The symbol.}
       name: {type: string, length: u8, min: 1, max: VT_ASSET_NAME_MAX, help: The display name.}
+  undelivered:
+    help: What a contract has paid to an address that cannot spend. The funds are in that address's balance.
+    since: 3
+    ledger: log
+    tag: 146
+    domain: VTC/undelivered/1
+    key: {contract: address, paid_to: address, asset: hash}
+    ordered: true
+    fields:
+      contract: {type: address, help: The contract.}
+      paid_to: {type: address, help: The address.}
+      asset: {type: hash, help: The id of the asset.}
+      amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The sum that has not been awarded.}
 
 api:
   params:
@@ -194,3 +207,4 @@ errors:
   asset_exists: {code: 13, text: asset exists already}
   not_issuer: {code: 14, text: only the issuer may issue this asset}
   supply_max: {code: 15, text: asset's maximum supply would be exceeded}
+  not_undelivered: {code: 243, text: "the contract has not paid this much to that address, or the address can spend it now; see `vtchain account holds`"}

@@ -154,6 +154,20 @@ transactions:
       contract: {type: address, history: address, help: The contract.}
       id: {type: u64, json: timer, help: The timer.}
       fee_max: {type: amount, when: [retry], format: gas, help: The most that the sender pays for the timer's gas.}
+  contract_award:
+    help: >-
+      Name a recipient for what a contract has paid to an address that cannot spend. It applies when enough governors
+      have sent the same payload.
+    since: 3
+    kind: 104
+    summary: "pay {to} the {amount} {symbol} that contract {contract} paid to {paid_to}"
+    hooks: [admit]
+    fields:
+      contract: {type: address, history: address, help: The contract.}
+      paid_to: {type: address, help: The address that cannot spend.}
+      asset: {type: hash, history: asset, help: The id of the asset.}
+      amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: All of the payments or a part.}
+      to: {type: address, history: address, help: The recipient.}
 
 state:
   contract:
@@ -475,6 +489,17 @@ commands:
     details: Only the contract's owner may do this. The timer's fee is not refunded.
     args: {CONTRACT: *contract, ID: *timer}
     example: *timer_example
+  contract award:
+    send: contract_award
+    help: name a recipient for what a contract paid to an address that cannot spend
+    details: This is a decision of the governors. `vtchain account holds CONTRACT` lists such payments.
+    args:
+      CONTRACT: *contract
+      PAID_TO: {help: the address that cannot spend}
+      ASSET: {type: asset, help: "a label such as BVC, an id, or ISSUER/SYMBOL"}
+      AMOUNT: {type: amount, help: "in whole units, such as 12.5"}
+      --to: {type: account, value: ACCOUNT, help: the recipient}
+    example: vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa BVC 5 --to bob --chain gold --key alice
   contract seal:
     send: contract
     set: {act: seal}
@@ -503,5 +528,6 @@ errors:
   no_kept_timer: {code: 276, text: "the contract has no kept timer with this id; see `vtchain contract timers`"}
   retry_fee_too_high: {code: 277, text: "the timer's gas costs more than --fee-max; `vtchain contract timers` shows the fee"}
   cause_not_ended: {code: 278, text: "the cause for which the timer is kept has not ended, so only the contract's owner may retry it; see `vtchain contract timers`"}
+  earlier_timer_waits: {code: 284, text: "an earlier timer of the contract waits for the same cause; retry that one, and this one follows"}
   frozen: {code: 108, text: "the governors have paused the contract, and only they can resume it"}
   seal_paused: {code: 236, text: "the contract is paused, and without an owner it would stay so; resume it first"}

@@ -8,8 +8,8 @@ stranger-issues:
   workload: +issue
 keyless-recipient:
   file: bank.c
-  old: return VT_TX_DEAD_RECIPIENT;
-  new: ""
+  old: is_payment && vt_exec_check_recipient(x, to) != VT_TX_DONE;
+  new: "0;"
   workload: +transfer,+pay-keyless
 burn-without-limit:
   file: economy.c
@@ -21,3 +21,8 @@ supply-limit-ignored:
   old: return VT_TX_SUPPLY_MAX;
   new: ""
   workload: +register-asset,+issue
+undelivered-forgotten:
+  file: bank.c
+  old: vt_undelivered_add(x, &p);
+  new: ""
+  workload: +pay-nobody

@@ -74,6 +74,7 @@ static const char *take_quoted(struct vt_lsim_chain *c, const char **rest)
 
 /* Only the generators write requests, so they are well formed. */
 static void predict_request(struct vt_lsim_chain *c, struct vt_till *till,
+                            const struct vt_address *caller,
                             struct vt_view input)
 {
     const char *text =
@@ -87,12 +88,18 @@ static void predict_request(struct vt_lsim_chain *c, struct vt_till *till,
         struct vt_address to;
         struct vt_hash asset;
         uint64_t amount;
+        uint64_t arrived;
 
         (void)vt_address_parse(take_quoted(c, &text), &to, NULL);
         amount = strtoull(take_quoted(c, &text), NULL, 10);
         (void)vt_hex_decode(take_quoted(c, &text), 2 * sizeof asset.b, asset.b,
                             sizeof asset.b);
-        (void)vt_lsim_pay(c, &till->address, &to, &asset, amount);
+        arrived = vt_lsim_pay(c, &till->address, &to, &asset, amount);
+        if (vt_lsim_account_name(c, &to) == NULL) {
+            till->undelivered[vt_lsim_find_asset(c, &asset) - c->assets] +=
+                arrived;
+            to = *caller;
+        }
         *deposit_of(c, till, &to, &asset) -= amount;
     }
 }
@@ -116,7 +123,7 @@ static void predict_call(struct vt_lsim_chain *c,
     if (held != NULL) {
         *held += arrived;
     }
-    predict_request(c, till, p->input);
+    predict_request(c, till, caller, p->input);
 }
 
 /* Returns NULL after a violation. */
@@ -224,6 +231,8 @@ void vt_tills_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         check_transfer(c, o->payload);
     } else if (o->kind == VT_TX_TIMER_CONTROL) {
         predict_control(c, o->tx, o->payload);
+    } else if (o->kind == VT_TX_CONTRACT_AWARD) {
+        vt_till_predict_award(c, o->tx, o->payload);
     } else if (o->kind == VT_TX_CONTRACT) {
         predict_contract(c, o->tx, o->payload);
     } else if (o->kind == VT_TX_INVOKE && p->act == VT_INVOKE_DEPLOY) {
@@ -283,5 +292,6 @@ void vt_tills_check(struct vt_lsim_chain *c)
     vt_relay_check(c);
     for (uint32_t i = 0; i < vt_tills_of(c)->count; i++) {
         check_till(c, &vt_tills_of(c)->tills[i]);
+        vt_till_check_undelivered(c, &vt_tills_of(c)->tills[i]);
     }
 }

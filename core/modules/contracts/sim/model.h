@@ -15,6 +15,8 @@ struct vt_till {
     enum vt_lsim_actor owner;
     int is_paused, is_frozen, is_immutable, is_retired;
     uint64_t deposits[VT_LSIM_USERS][VT_LSIM_ASSETS_MAX];
+    uint64_t undelivered[VT_LSIM_ASSETS_MAX];
+    uint32_t whole_awards[VT_LSIM_ASSETS_MAX];
     uint64_t last_timer;
 };
 
@@ -31,6 +33,13 @@ struct vt_till *vt_till_find(struct vt_lsim_chain *c,
 /* Returns NULL if the owner has none. */
 struct vt_till *vt_till_newest(struct vt_lsim_chain *c,
                                enum vt_lsim_actor owner);
+
+/* The model, the check and the drain of payments that nobody can spend. */
+void vt_till_predict_award(struct vt_lsim_chain *c, const struct vt_tx *tx,
+                           const struct vt_tx_contract_award *p);
+void vt_till_check_undelivered(struct vt_lsim_chain *c,
+                               const struct vt_till *till);
+void vt_till_award_all(struct vt_lsim_chain *c, const struct vt_till *till);
 
 /* The hooks of vt_contracts_sim. */
 void vt_tills_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o);

@@ -315,6 +315,7 @@ static void drain(struct vt_lsim_chain *c)
         struct vt_tx_manage p = {
             .act = VT_MANAGE_RESUME, .contract = t->address, .as_governor = 1};
 
+        vt_till_award_all(c, t);
         if (t->is_retired) {
             collect(c, t);
             continue;

@@ -394,6 +394,51 @@ START_TEST(no_recipient_makes_the_transfer_of_a_contract_fail)
 }
 END_TEST
 
+static uint32_t award(uint32_t who, struct vt_address from, uint64_t amount,
+                      struct vt_address to)
+{
+    const struct vt_tx_contract_award p = {.contract = h.contracts[0],
+                                           .paid_to = from,
+                                           .amount = {amount, 0},
+                                           .to = to};
+
+    return submit(who, VT_TX_CONTRACT_AWARD, &p);
+}
+
+START_TEST(the_governors_award_what_a_contract_paid_to_a_dead_address)
+{
+    const struct vt_address dead = {{0, 7}};
+    const struct vt_address heir = {{VT_SCHEME_ED25519, 7}};
+
+    harness_begin();
+    h.box.rules->version = 2;
+    deploy(0);
+    ck_assert_uint_eq(pay(h.contracts[0]), VT_TX_DONE);
+    ck_assert_uint_eq(pay(dead), VT_TX_DONE); /* These could be an escrow's. */
+    h.box.rules->version = 3;
+    h.contracts[2] = dead;
+    for (uint64_t round = 1; round <= 2; round++) {
+        ck_assert_uint_eq(
+            run("transfer [$C,'5','BVC']\ntransfer [$C,'4','BVC']"),
+            VT_TX_DONE);
+        ck_assert_uint_eq(award(VT_BOX_PEOPLE - 1, dead, 9, heir),
+                          VT_TX_NOT_GOVERNOR);
+        ck_assert_uint_eq(award(1, dead, 10, heir), VT_TX_NOT_UNDELIVERED);
+        ck_assert_uint_eq(award(1, heir, 1, heir), VT_TX_NOT_UNDELIVERED);
+        ck_assert_uint_eq(award(1, dead, 9, dead), VT_TX_DEAD_RECIPIENT);
+        ck_assert_uint_eq(award(1, dead, 6, heir), VT_TX_DONE);
+        ck_assert_uint_eq(tokens(&dead), 109);
+        ck_assert_uint_eq(award(2, dead, 6, heir), VT_TX_DONE);
+        ck_assert_uint_eq(award(1, dead, 3, heir), VT_TX_DONE);
+        ck_assert_uint_eq(award(2, dead, 3, heir), VT_TX_DONE);
+        ck_assert_uint_eq(award(1, dead, 3, heir), VT_TX_NOT_UNDELIVERED);
+        ck_assert_uint_eq(tokens(&heir), 9 * round);
+        ck_assert_uint_eq(tokens(&dead), 100);
+    }
+    harness_end();
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
@@ -403,6 +448,7 @@ int main(void)
         an_upgrade_keeps_the_interface_or_migrates,
         the_owner_or_the_governors_pause,
         a_paused_contract_cannot_become_immutable,
+        the_governors_award_what_a_contract_paid_to_a_dead_address,
         after_the_upgrade_governors_resume_an_immutable_contract,
         a_retired_contract_is_reclaimed_in_bounded_steps};
     Suite *suite = suite_create("contract lifecycle");

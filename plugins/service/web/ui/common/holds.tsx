@@ -37,6 +37,7 @@ const KINDS = {
   withdrawal: ['Withdrawal', '提现'],
   started_withdrawal: ['Started withdrawal', '已开始的提现'],
   deposit: ['Delayed deposit', '延迟入账的充值'],
+  undelivered: ['Undelivered payment', '未送达的付款'],
 } as const;
 const kindLabel = glossary(KINDS);
 const exitLabel = glossary<keyof typeof KINDS>({
@@ -60,6 +61,10 @@ const exitLabel = glossary<keyof typeof KINDS>({
   deposit: [
     'It can be credited once the asset is not paused and the daily limit has room.',
     '资产未暂停且每日限额有余量时即可入账。',
+  ],
+  undelivered: [
+    'Its address cannot spend it. The governors can name another recipient.',
+    '收款地址无法使用这笔款项，治理者可以另行指定收款人。',
   ],
 });
 

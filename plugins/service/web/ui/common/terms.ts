@@ -32,6 +32,7 @@ export const kindLabel = glossary<Kind>({
   manage: ['Manage a contract', '管理合约'],
   wake: ['Contract timer', '合约定时器'],
   timer_control: ['Retry or cancel a timer', '重试或取消定时器'],
+  contract_award: ['Award an undelivered payment', '裁定未送达的付款'],
   notarize: ['Notarise', '存证'],
   data_node: ['Data node', '数据节点'],
   file_store: ['Store a file', '存储文件'],

@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * undelivered.c - what contracts have paid to addresses that cannot spend.
+ *
+ * The funds stay in the address's balance, because a contract may still be
+ * deployed there. The address may also be a module's, such as an escrow, so the
+ * record limits what can be taken out again.
+ */
+#include "modules/bank/internal.h"
+
+#include "ledger/ending.h"
+
+static const struct vt_hold_kind undelivered = {
+    "undelivered", VT_HOLD_BY_ADDRESS,
+    "contract award {owner} {id} {asset} {amount} --to RECIPIENT",
+    "The contract paid it to an address that cannot spend. The governors can "
+    "name another recipient."};
+
+void vt_undelivered_add(struct vt_exec *x, const struct vt_posting *payment)
+{
+    const struct vt_address *from = &payment->from.address;
+    const struct vt_address *to = &payment->to.address;
+    struct vt_undelivered u = {
+        .contract = *from, .paid_to = *to, .asset = payment->asset};
+    struct vt_undelivered before;
+
+    /* The last owner of a retired contract collects its balance. */
+    if (vt_address_standing(x->store, to) != VT_STANDING_NONE ||
+        vt_amount_is_zero(payment->amount)) {
+        return;
+    }
+    vt_undelivered_load(x->store, from, to, &u.asset, &before);
+    u.amount = vt_amount_add_or_max(before.amount, payment->amount);
+    vt_undelivered_save(x->store, from, to, &u.asset, &u);
+}
+
+uint32_t vt_undelivered_check(struct vt_exec *x,
+                              const struct vt_undelivered *part,
+                              const struct vt_address *recipient)
+{
+    struct vt_undelivered u;
+
+    if (vt_amount_is_zero(part->amount)) {
+        return VT_TX_BAD_AMOUNT;
+    }
+    vt_undelivered_load(x->store, &part->contract, &part->paid_to, &part->asset,
+                        &u);
+    if (vt_amount_cmp(part->amount, u.amount) > 0 ||
+        vt_address_standing(x->store, &part->paid_to) != VT_STANDING_NONE ||
+        vt_exec_check_recipient(x, &part->paid_to) == VT_TX_DONE) {
+        return VT_TX_NOT_UNDELIVERED;
+    }
+    return vt_exec_check_recipient(x, recipient);
+}
+
+uint32_t vt_undelivered_redirect(struct vt_exec *x,
+                                 const struct vt_undelivered *part,
+                                 const struct vt_address *recipient,
+                                 int *is_rest_left)
+{
+    struct vt_undelivered u;
+
+    vt_undelivered_load(x->store, &part->contract, &part->paid_to, &part->asset,
+                        &u);
+    (void)!vt_amount_sub(u.amount, part->amount, &u.amount);
+    *is_rest_left = !vt_amount_is_zero(u.amount);
+    if (*is_rest_left) {
+        vt_undelivered_save(x->store, &u.contract, &u.paid_to, &u.asset, &u);
+    } else {
+        vt_undelivered_delete(x->store, &u.contract, &u.paid_to, &u.asset);
+    }
+    return vt_bank_send(x, &u.paid_to, recipient, &u.asset, part->amount, NULL,
+                        VT_CAUSE(CONTRACT));
+}
+
+/* A payment has arrived after all once a contract exists at its address. */
+void vt_bank_list_holds(struct vt_hold_search *search)
+{
+    struct vt_undelivered u = {0};
+    struct vt_scan scan;
+    struct vt_view after;
+    int has_room = vt_hold_source_begin(search, 0, &after);
+
+    vt_undelivered_seek(&search->owner, &u.paid_to, &u.asset, VT_ADDRESS_LEN,
+                        &scan);
+    scan.key.len = VT_ADDRESS_LEN;
+    scan.has_started = after.len > 0;
+    vt_entry_key_add(&scan.key, after.ptr, after.len);
+    while (has_room && vt_undelivered_next(search->store, &scan, &u)) {
+        struct vt_holds holds = {0};
+
+        if (vt_address_standing(search->store, &u.paid_to) ==
+            VT_STANDING_NONE) {
+            vt_holds_add(&holds, (struct vt_hold){.kind = &undelivered,
+                                                  .beneficiary = u.contract,
+                                                  .asset = u.asset,
+                                                  .amount = u.amount,
+                                                  .address = u.paid_to});
+        }
+        has_room =
+            vt_hold_source_add(search,
+                               vt_view_of(scan.key.bytes + VT_ADDRESS_LEN,
+                                          scan.key.len - VT_ADDRESS_LEN),
+                               &holds);
+    }
+}
