@@ -10,6 +10,7 @@
 #include "base/status.h"
 #include "ledger/module.h"
 #include "modules/bank/bank.h"
+#include "net/forks.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -392,6 +393,8 @@ static void find_trouble(struct vt_api_chain *chain, int is_for_node,
     struct vt_snap snap;
     uint64_t silent_ms;
     char far[sizeof chain->far_trouble];
+    char text[VT_FORK_TEXT_SIZE];
+    struct vt_fork fork;
 
     vt_api_snap(chain, &snap);
     (void)pthread_mutex_lock(&chain->lock);
@@ -399,7 +402,10 @@ static void find_trouble(struct vt_api_chain *chain, int is_for_node,
     (void)pthread_mutex_unlock(&chain->lock);
     silent_ms = (vt_clock_mono_ns() - snap.taken_ns) / 1000000;
     out[0] = '\0';
-    if (far[0] != '\0') {
+    if (vt_fork_of_chain(chain->name, &fork)) {
+        vt_fork_describe(&fork, text);
+        (void)snprintf(out, 320, "chain %.32s: %.278s", chain->name, text);
+    } else if (far[0] != '\0') {
         (void)snprintf(out, 320, "chain %s: %s", chain->name, far);
     } else if (snap.taken_ns == 0) {
         (void)snprintf(out, 320, "chain %s is not open yet", chain->name);

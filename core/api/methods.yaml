@@ -15,6 +15,7 @@ errors:
   denied: {code: -32005, message: The client lacks a right or the node does not offer this service.}
   elsewhere: {code: -32006, message: "This light node cannot prove the result, or a past state exceeds this archive's limits; ask another full node."}
   pruned: {code: -32007, message: "This node has pruned the data, or may have; `data.archives` says where to ask."}
+  forked: {code: -32008, message: The position belongs to another history than this node's; `data.fork` names both blocks.}
 
 formats:
   string: {type: string, description: A string.}

@@ -4,6 +4,7 @@
  */
 #include "api/rpc_read.h"
 
+#include "api/forked.h"
 #include "api/methods.h"
 #include "api/methods/far.h"
 #include "api/services/mount.h"
@@ -145,8 +146,24 @@ static void run_on_state(struct vt_call *call, struct vt_args *args)
     vt_api_snap_fini(&snap);
 }
 
+/* Any other answer might present an undone block as final. */
+static int is_served_at_a_fork(const struct vt_method *method)
+{
+    return method->fn == vt_rpc_chain_status ||
+           method->fn == vt_rpc_monitor_status ||
+           method->fn == vt_rpc_monitor_findings ||
+           method->access == VT_ACCESS_ADMINISTER;
+}
+
 static void run_method(struct vt_call *call, struct vt_args *args)
 {
+    struct vt_fork fork;
+
+    if (args->chain != NULL && !is_served_at_a_fork(args->method) &&
+        vt_fork_of_chain(args->chain->name, &fork)) {
+        vt_call_fail_fork(call, args->chain->name, &fork);
+        return;
+    }
     /* What was last seen of a far chain tells its status and its fees; the rest
      * is asked. */
     if (args->chain != NULL && args->chain->far != NULL &&

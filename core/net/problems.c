@@ -55,6 +55,17 @@ static const struct {
         {"archive", "Check the folder or the S3 server of [archive], and put "
                     "back a damaged object. The node retries, and prunes "
                     "nothing that it has not archived."},
+    [VT_CAUSE_FORK] = {"fork",
+                       "The chain has stopped here, because final "
+                       "blocks conflict. Agree on one history with the "
+                       "other operators; see \"Forks\" in recovery.md."},
+    [VT_CAUSE_READER_FORK] =
+        {"reader_fork", "It has stopped, because it holds blocks that this "
+                        "chain lacks. Find out what was undone before you "
+                        "reset it; see \"Forks\" in recovery.md."},
+    [VT_CAUSE_PEER_FORK] =
+        {"peer_fork", "This node ignores that history. Agree on one with the "
+                      "other operator; see \"Forks\" in recovery.md."},
     [VT_CAUSE_DISK_MAX] =
         {"disk_max",
          "Raise disk_max in that file. The chain resumes without a restart."},

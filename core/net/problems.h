@@ -30,6 +30,10 @@ enum vt_cause {
     VT_CAUSE_FUTURE_BLOCK,
     VT_CAUSE_FUTURE_GENESIS,
     VT_CAUSE_ARCHIVE,
+    /* These three are reported through forks.h. */
+    VT_CAUSE_FORK,
+    VT_CAUSE_READER_FORK,
+    VT_CAUSE_PEER_FORK,
     VT_CAUSE_COUNT
 };
 

@@ -9,6 +9,7 @@
 #include "base/status.h"
 #include "chain/retention.h"
 #include "net/clocks.h"
+#include "net/forks.h"
 #include "net/problems.h"
 #include "node/anchors.h"
 #include "node/moves.h"
@@ -370,6 +371,7 @@ void vt_units_close(struct vt_units *units, const char *name)
         vt_unit_free(units->closed[at]);
         units->closed[at] = units->closed[--units->closed_count];
     }
+    vt_forks_forget(name);
     for (enum vt_cause cause = 0; cause < VT_CAUSE_COUNT; cause++) {
         (void)vt_problem_resolve(cause, name);
     }

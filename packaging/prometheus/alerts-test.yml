@@ -24,6 +24,15 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'vtchain_problem{instance="bad",chain="main",cause="peer_fork"}', values: 1x30}
+      - {series: 'vtchain_problem{instance="good",chain="main",cause="fork"}', values: 0x30}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [{labels: '{alertname="VTChainFork",instance="bad"}', value: 1}]
+
+  - interval: 1m
+    input_series:
       - {series: 'vtchain_chain_halted{instance="bad",chain="main"}', values: 1x30}
       - {series: 'vtchain_chain_halted{instance="good",chain="main"}', values: 0x30}
     promql_expr_test:

@@ -25,6 +25,12 @@ groups:
         annotations:
           summary: The chain is halted on this node. Run `vtchain doctor`.
 
+      - alert: VTChainFork
+        expr: vtchain_problem{cause=~".*fork"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: Two histories conflict. `vtchain doctor` names both blocks.
+
       - alert: VTChainNoQuorum
         expr: vtchain_chain_quorum_reachable == 0
         for: 2m
@@ -80,7 +86,7 @@ groups:
           summary: The node lacks disk space or file descriptors. Run `vtchain doctor`.
 
       - alert: VTChainMachineProblem
-        expr: vtchain_problem{cause!~"disk_full|disk_max|storage|chain_closed|file_descriptors"} == 1
+        expr: vtchain_problem{cause!~"disk_full|disk_max|storage|chain_closed|file_descriptors|.*fork"} == 1
         for: 5m
         labels: {severity: warning}
         annotations:

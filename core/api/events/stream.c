@@ -6,6 +6,7 @@
 
 #include "api/cursor_access.h"
 #include "api/events/past.h"
+#include "api/forked.h"
 #include "api/pruned.h"
 #include "api/show.h"
 #include "base/alloc.h"
@@ -194,6 +195,7 @@ static struct vt_api_chain *authorize(struct vt_events *events,
     static const char unknown[] = "this node has no chain of that name";
     struct vt_api_chain *chain = vt_api_chain_find(events->node, wish->chain);
     const uint32_t rights = vt_caller_rights(caller, wish->chain);
+    struct vt_fork fork;
 
     if ((chain == NULL || rights == 0) && may_open_soon(events->node, wish)) {
         vt_http_answer_later(http, 404, unknown);
@@ -202,6 +204,8 @@ static struct vt_api_chain *authorize(struct vt_events *events,
     } else if ((rights & VT_RIGHT_SUBSCRIBE) == 0) {
         vt_http_answer_text(http, 403,
                             "events need the right subscribe on the chain");
+    } else if (vt_fork_of_chain(chain->name, &fork)) {
+        vt_http_answer_fork(http, chain->name, &fork);
     } else {
         return chain;
     }

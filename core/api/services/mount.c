@@ -55,6 +55,8 @@ static int http_status_of(int32_t error)
     case VT_RPC_METHOD:
     case VT_RPC_NOT_FOUND:
         return 404;
+    case VT_RPC_FORKED:
+        return 409;
     case VT_RPC_PRUNED:
         return 410;
     case VT_RPC_INTERNAL:

@@ -309,6 +309,8 @@ static int refused(struct vt_cli *cli, const char *method,
         return vt_cli_fail(cli, VT_EXIT_FAILED, "not_found", "%s", text);
     case VT_RPC_PRUNED:
         return vt_cli_fail(cli, VT_EXIT_FAILED, "pruned", "%s", text);
+    case VT_RPC_FORKED:
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "forked", "%s", text);
     case VT_RPC_BUSY:
         return vt_cli_fail(cli, VT_EXIT_FAILED, "busy",
                            "%s; the node is busy, try again", text);

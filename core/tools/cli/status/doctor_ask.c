@@ -22,7 +22,8 @@ static int stops_progress(const char *name)
 {
     static const enum vt_cause stopping[] = {
         VT_CAUSE_DISK_FULL, VT_CAUSE_DESCRIPTORS, VT_CAUSE_CHAIN_CLOSED,
-        VT_CAUSE_STORAGE,   VT_CAUSE_DISK_MAX,    VT_CAUSE_FUTURE_GENESIS};
+        VT_CAUSE_STORAGE,   VT_CAUSE_DISK_MAX,    VT_CAUSE_FUTURE_GENESIS,
+        VT_CAUSE_FORK};
 
     for (size_t i = 0; i < sizeof stopping / sizeof stopping[0]; i++) {
         if (strcmp(name, vt_cause_name(stopping[i])) == 0) {
