@@ -344,6 +344,7 @@ methods:
       engine version: string The id and version of its consensus plugin.
       protocol rules: number The plugin's protocol version and the ledger's rule version.
       recovered: bool Whether a recovery by the governors began it.
+      recovery?: hash The id of that recovery's block.
       members: string[] The validators.
       keys?: hex[] Their public keys; only in the current epoch.
       weights?: number[] Their weights; only in the current epoch.

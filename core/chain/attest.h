@@ -14,7 +14,8 @@
 /* Two votes for each of 16 epochs. */
 #define VT_SUCCESSIONS_BYTES_MAX (32u * (4u + VT_TX_MAX))
 
-/* A payload for vt_chain_vouch() of the other chain. */
+/* A payload for vt_chain_vouch() of the other chain. It is empty if the parent
+ * has accepted a state that this chain has lost. */
 void vt_attest_state(const struct vt_chain *chain, struct vt_buf *out);
 /* The same with the validators of the newest epoch, for a parent whose rules
  * have no successions. */

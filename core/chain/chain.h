@@ -264,6 +264,7 @@ struct vt_epoch_info {
     const char *const *member_names;
     uint32_t protocol, rules; /* of the plugin, and the rule version */
     int is_recovered;         /* a recovery block began it */
+    struct vt_hash parent;    /* the block before its first */
     const struct vt_view *member_keys;
     const uint64_t *member_weights;
     uint8_t attestation_quorum; /* an enum vt_quorum */

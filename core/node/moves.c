@@ -109,7 +109,9 @@ void vt_moves_pass_demand(const struct vt_chain *parent,
         return;
     }
     vt_attest_demand(parent, vt_chain_id(note.to), &note.demand);
-    copy = note.demand.is_active ? vt_memdup(&note, sizeof note) : NULL;
+    copy = note.demand.is_active || note.demand.root.height > 0
+               ? vt_memdup(&note, sizeof note)
+               : NULL;
     if (copy != NULL &&
         vt_runner_post(vt_unit_runner(child), deliver_demand, copy) != VT_OK) {
         vt_free(copy);

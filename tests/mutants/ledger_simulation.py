@@ -44,6 +44,7 @@ COVERAGE_RUNS = [
     "+order,+pegged-order,+report-prices,+till-order,+manage-as-owner --seeds 4",
     "+move-in,+move-out,+request-exit,+replace-validator --seeds 2 --txs 60",
     "+move-in,+move-out,+destroy-validators,+claim-exit --seeds 4 --txs 40",
+    "+move-in,+close-subchain,+release-exit --seeds 3 --txs 30",
     "+call-relay,+upgrade-relay,+probe-requests,+bind --seeds 2 --txs 80",
     "+publish-app,+pay-app,+set-calling-timer,+keep-timer --seeds 3 --txs 60",
     "+enrol-data-node,+prove-file,+store-file,+revoke-certificate --seeds 3",

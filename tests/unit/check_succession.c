@@ -248,19 +248,32 @@ static void sign_recovery(const struct epoch *e, struct vt_buf *header,
     vt_buf_fini(&spec);
 }
 
+static void put_recovery(struct epoch e, struct vt_buf *out)
+{
+    struct vt_recovery_point point = {.epoch = e.number,
+                                      .height = e.recovered_at};
+    struct vt_buf header = VT_BUF_INIT(VT_TX_MAX);
+
+    e.signers = "";
+    sign_recovery(&e, &header, NULL);
+    vt_header_id(vt_buf_view(&header), &point.block);
+    (void)vt_recovery_point_encode(&point, out);
+    vt_buf_fini(&header);
+}
+
+/* An earlier recovery has always named the validators 0 and 4. */
 static uint32_t put_recoveries(const struct epoch *e, struct vt_buf *out)
 {
-    const struct vt_recovery_point points[] = {
-        {e->number - 1, e->earlier_recovery}, {e->number, e->recovered_at}};
-    uint32_t count = 0;
-
-    for (size_t i = 0; i < 2; i++) {
-        if (points[i].height != 0) {
-            (void)vt_recovery_point_encode(&points[i], out);
-            count++;
-        }
+    if (e->earlier_recovery != 0) {
+        put_recovery((struct epoch){.number = e->number - 1,
+                                    .validators = "04",
+                                    .recovered_at = e->earlier_recovery},
+                     out);
     }
-    return count;
+    if (e->recovered_at != 0) {
+        put_recovery(*e, out);
+    }
+    return (uint32_t)((e->earlier_recovery != 0) + (e->recovered_at != 0));
 }
 
 static uint32_t vote(const char *senders, struct epoch e)
@@ -613,6 +626,26 @@ START_TEST(a_recovery_below_an_accepted_one_diverges)
 }
 END_TEST
 
+/* In the first run, the second recovery drops an attested state. */
+START_TEST(a_second_recovery_from_the_same_block_diverges)
+{
+    const struct epoch first =
+        EPOCH(1, .validators = "0123", .recovered_at = 100);
+    const struct epoch second =
+        EPOCH(1, .validators = "012", .recovered_at = 100);
+
+    begin_pbft();
+    ck_assert_uint_eq(vote("012", first), VT_TX_DONE);
+    ck_assert(_i == 1 || attest_height("012", 150));
+    ck_assert_uint_eq(vote("012", second), VT_TX_DONE);
+    ck_assert(!attest_height("012", 151));
+    ck_assert_uint_eq(appoint(GOVERNORS, second), VT_TX_DONE);
+    ck_assert_uint_eq(vote("012", second), VT_TX_DONE);
+    ck_assert(attest_height("012", 120));
+    ck_assert_uint_eq(vote("012", second), VT_TX_EPOCH_KNOWN);
+}
+END_TEST
+
 /* ---- appointments -------------------------------------------------------- */
 
 START_TEST(an_appointment_carries_the_quorum)
@@ -731,6 +764,8 @@ int main(void)
         tcase, an_attestation_names_validators_only_before_version_3, 2, 4);
     tcase_add_loop_test(tcase, a_quorum_reports_that_its_chain_has_diverged, 0,
                         2);
+    tcase_add_loop_test(tcase, a_second_recovery_from_the_same_block_diverges,
+                        0, 2);
     tcase_add_loop_test(tcase, a_recovery_below_an_accepted_one_diverges, 0, 2);
     tcase_add_loop_test(
         tcase, governors_verify_a_recovery_that_was_never_reported, 0, 2);

@@ -67,6 +67,9 @@ static void tell_epochs(struct vt_hop *hop)
         vt_json_put_u64(&m, "protocol", info->protocol);
         vt_json_put_u64(&m, "rules", info->rules);
         vt_json_put_bool(&m, "recovered", info->is_recovered);
+        if (info->is_recovered) {
+            vt_json_put_hash(&m, "recovery", &info->parent);
+        }
         vt_json_open_array(&m, "members");
         for (uint32_t k = 0; k < info->member_count; k++) {
             vt_json_put_text(&m, NULL, info->member_names[k]);

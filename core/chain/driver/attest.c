@@ -10,6 +10,8 @@
 #include "modules/governance/governance.h"
 #include "modules/moves/moves.h"
 
+#include <string.h>
+
 static void attest(const struct vt_chain *chain, struct vt_view members,
                    struct vt_buf *out)
 {
@@ -27,7 +29,9 @@ static void attest(const struct vt_chain *chain, struct vt_view members,
 
 void vt_attest_state(const struct vt_chain *chain, struct vt_buf *out)
 {
-    attest(chain, vt_view_of(NULL, 0), out);
+    if (!vt_checkpoints_have_forked(&chain->duties)) {
+        attest(chain, vt_view_of(NULL, 0), out);
+    }
 }
 
 static void put_validators(const struct vt_electorate *e, struct vt_buf *out)
@@ -75,6 +79,8 @@ static uint32_t put_recoveries(const struct vt_chain *chain, uint64_t epoch,
     for (; point.epoch <= epoch; point.epoch++) {
         if (vt_recovered_get(chain->ctx.tip.state, point.epoch,
                              &point.height) == VT_OK) {
+            memcpy(point.block.b, chain->epochs.list[point.epoch]->cs.parent,
+                   sizeof point.block.b);
             (void)vt_recovery_point_encode(&point, out);
             count++;
         }

@@ -458,6 +458,7 @@ vt_status vt_chain_epoch(const struct vt_chain *chain, uint64_t epoch,
     out->rules = vt_rules_version(e->rules);
     out->is_recovered =
         vt_recovered_get(chain->ctx.tip.state, epoch, &recovered_at) == VT_OK;
+    memcpy(out->parent.b, e->cs.parent, sizeof out->parent.b);
     out->member_count = e->cs.members.count;
     out->member_names = (const char *const *)e->names;
     out->member_keys = e->pks;

@@ -156,7 +156,7 @@ void vt_checkpoints_demand(struct vt_duties *duties,
     struct vt_checkpoints *c = &duties->checkpoints;
 
     /* An appointment may make the parent forget states that it had accepted. */
-    if (c->changed_height == 0 &&
+    if (c->changed_height == 0 && demand->is_active &&
         (!c->demand.is_active ||
          demand->attested_height < c->demand.attested_height)) {
         c->changed_height =
@@ -166,6 +166,41 @@ void vt_checkpoints_demand(struct vt_duties *duties,
     duties->ctx->closes_ms = demand->closes_ms;
     duties->ctx->attested_height = demand->attested_height;
     keep_attested(duties);
+}
+
+/* Returns 0 if the block after that height is pruned. */
+static int find_root(const struct vt_duties *duties, uint64_t height,
+                     struct vt_hash *out)
+{
+    const struct vt_state *kept = vt_checkpoints_find(duties, height);
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_block *next;
+
+    if (kept != NULL) {
+        vt_state_root(kept, out);
+        return 1;
+    }
+    if (vt_log_read_at(&duties->ctx->args.log, height + 1, &next, NULL, &err) !=
+        VT_OK) {
+        return 0;
+    }
+    *out = next->header.state_root;
+    vt_block_unref(next);
+    return 1;
+}
+
+int vt_checkpoints_have_forked(const struct vt_duties *duties)
+{
+    const struct vt_exit_root *accepted = &duties->checkpoints.demand.root;
+    const struct vt_tip *tip = &duties->ctx->tip;
+    struct vt_hash root;
+
+    /* A node that is merely behind has no block of a later time. */
+    if (tip->height < accepted->height) {
+        return tip->time_ms > (int64_t)accepted->time_ms;
+    }
+    return accepted->height > 0 && find_root(duties, accepted->height, &root) &&
+           !vt_hash_eq(&root, &accepted->state);
 }
 
 void vt_checkpoints_fini(struct vt_duties *duties)

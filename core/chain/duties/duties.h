@@ -157,6 +157,9 @@ void vt_checkpoints_demand(struct vt_duties *duties,
 /* Returns the borrowed state after this height, or NULL if it is not kept. */
 struct vt_state *vt_checkpoints_find(const struct vt_duties *duties,
                                      uint64_t height);
+/* Returns 1 if the parent has accepted a state that is not in this history, as
+ * after a restore. Attesting this one too could pay a withdrawal twice. */
+int vt_checkpoints_have_forked(const struct vt_duties *duties);
 void vt_checkpoints_fini(struct vt_duties *duties);
 
 /* ---- anchors.c ----------------------------------------------------------- */

@@ -26,6 +26,7 @@ vt_status vt_moves_configure(const struct vt_chain_config *config,
     rules->exits = (struct exit_rules){
         .wind_down_ms = (int64_t)(exits->wind_down_ns / NS_PER_MS),
         .challenge_ms = (int64_t)(exits->challenge_ns / NS_PER_MS),
+        .claim_period_ms = (int64_t)(exits->claim_period_ns / NS_PER_MS),
         .attest_every_ms = (int64_t)(exits->attest_every_ns / NS_PER_MS)};
     return VT_OK;
 }
@@ -41,7 +42,7 @@ static struct vt_exit_status status_of(struct vt_exec *x,
 {
     struct vt_exit_status status = {0};
 
-    if (has_exits(x->rules)) {
+    if (x->rules->version >= VT_RULES_EXITS) {
         vt_exit_status_load(x->store, chain, &status);
     }
     return status;
@@ -93,7 +94,6 @@ void vt_exit_demand_of(const struct vt_rules *rules,
 {
     struct vt_ledger_store store;
     struct vt_exit_status status;
-    struct vt_exit_root root;
     uint64_t sends;
 
     *out = (struct vt_exit_demand){0};
@@ -102,11 +102,11 @@ void vt_exit_demand_of(const struct vt_rules *rules,
     }
     vt_store_init(&store, state, chain->b);
     vt_moved_count_load(&store, chain, 0, &sends);
+    vt_exit_find_root(&store, chain, &out->root);
     if (vt_exit_status_load(&store, chain, &status) || sends > 0) {
-        vt_exit_find_root(&store, chain, &root);
         out->is_active = store.failed == VT_OK;
         out->is_closed = status.phase == VT_EXIT_CLOSED;
-        out->attested_height = root.height;
+        out->attested_height = out->root.height;
         out->due_ms = is_waiting(&status) ? (int64_t)status.due_ms : 0;
         out->closes_ms = is_ending(&status) && !status.keeps_running
                              ? (int64_t)status.due_ms
@@ -159,7 +159,9 @@ static void fix_root(struct vt_exec *x, const struct vt_hash *chain)
 {
     const struct vt_exit_status before = status_of(x, chain);
     const uint64_t now_ms = (uint64_t)x->block.time_ms;
-    struct vt_exit_status status = {.phase = VT_EXIT_CLOSED};
+    struct vt_exit_status status = {
+        .phase = VT_EXIT_CLOSED,
+        .release_ms = now_ms + (uint64_t)x->rules->exits.claim_period_ms};
     struct vt_exit_root root;
 
     vt_exit_find_root(x->store, chain, &root);
@@ -279,79 +281,6 @@ static void expire(struct vt_exec *x, const struct vt_hash *chain)
     }
 }
 
-/* ---- states that a recovery dropped -------------------------------------- */
-
-/* Older rules kept no record, so any state of their time may have been used.
- * Returns 0 in that case. */
-static int find_settled(struct vt_exec *x, const struct vt_hash *chain,
-                        struct vt_exit_root *out)
-{
-    if (vt_settled_root_load(x->store, chain, out)) {
-        return 1;
-    }
-    vt_exit_find_root(x->store, chain, out);
-    return 0;
-}
-
-void vt_exit_note_step(struct vt_exec *x, const struct vt_tx_move *p)
-{
-    struct vt_exit_root settled;
-    struct vt_vouched used;
-    int is_saved;
-
-    if (!has_exits(x->rules) || p->act == VT_MOVE_SEND ||
-        p->act == VT_MOVE_SHOW) {
-        return;
-    }
-    is_saved = find_settled(x, &p->chain, &settled);
-    if (p->act != VT_MOVE_VOUCH && p->height > settled.height &&
-        vt_vouched_load(x->store, &p->chain, p->height % VT_VOUCHED_MAX,
-                        &used)) {
-        settled =
-            (struct vt_exit_root){used.height, used.time_ms, used.state, 0};
-        vt_moved_count_load(x->store, &p->chain, 0, &settled.sends);
-        is_saved = 0;
-    }
-    if (!is_saved) {
-        vt_settled_root_save(x->store, &p->chain, &settled);
-    }
-}
-
-/* Without a payment against a dropped state, nothing can be paid twice, and no
- * number that the subchain gives out again has arrived here. */
-uint32_t vt_exit_check_rewind(struct vt_exec *x, const struct vt_hash *chain,
-                              uint64_t height)
-{
-    struct vt_exit_root settled;
-
-    if (status_of(x, chain).phase == VT_EXIT_CLOSED) {
-        return VT_TX_CHAIN_CLOSING;
-    }
-    (void)find_settled(x, chain, &settled);
-    return settled.height >= height ? VT_TX_RECOVERY_PAID : VT_TX_DONE;
-}
-
-void vt_exit_rewind(struct vt_exec *x, const struct vt_hash *chain,
-                    uint64_t height)
-{
-    struct vt_exit_root settled;
-    struct vt_exit_root root;
-    struct vt_vouched vouched;
-
-    (void)find_settled(x, chain, &settled);
-    for (uint64_t i = 0; i < VT_VOUCHED_MAX; i++) {
-        if (vt_vouched_load(x->store, chain, i, &vouched) &&
-            vouched.height >= height) {
-            vt_vouched_delete(x->store, chain, i);
-        }
-    }
-    vt_exit_root_delete(x->store, chain);
-    vt_exit_find_root(x->store, chain, &root);
-    /* A dropped state may have taken the place of the one that was used. */
-    vt_exit_root_save(x->store, chain,
-                      root.height > settled.height ? &root : &settled);
-}
-
 /* ---- the transaction ----------------------------------------------------- */
 
 static uint32_t check_phase(struct vt_exec *x, const struct vt_tx_exit *p,
@@ -394,21 +323,46 @@ static int needs_governors(const struct vt_tx_exit *p)
            p->act != VT_EXIT_CLAIM;
 }
 
+/* A subchain has no registry. Its governors can still close its transfers with
+ * a chain that has ended, so that what is locked for that one has a way out. */
+static uint32_t find_chain(struct vt_exec *x, const struct vt_tx_exit *p,
+                           struct vt_subchain *out)
+{
+    uint64_t sends;
+
+    if (!x->rules->is_subchain) {
+        return vt_subchain_find(x, &p->chain, out) ? VT_TX_DONE
+                                                   : VT_TX_NO_CHAIN;
+    }
+    *out = (struct vt_subchain){0};
+    vt_moved_count_load(x->store, &p->chain, 0, &sends);
+    return p->act == VT_EXIT_REQUEST ? VT_TX_NOT_MAIN
+           : sends == 0              ? VT_TX_EXIT_UNUSED
+                                     : VT_TX_DONE;
+}
+
 static uint32_t check(struct vt_exec *x, const struct vt_tx *tx,
                       const struct vt_tx_exit *p, struct vt_subchain *s,
                       struct vt_amount *amount)
 {
-    if (x->rules->is_subchain) {
-        return VT_TX_NOT_MAIN;
-    }
-    if (!vt_subchain_find(x, &p->chain, s)) {
-        return VT_TX_NO_CHAIN;
+    const uint32_t code = find_chain(x, p, s);
+
+    if (code != VT_TX_DONE) {
+        return code;
     }
     if (needs_governors(p) && vt_require_governor(x, tx) != VT_TX_DONE) {
         return VT_TX_NOT_GOVERNOR;
     }
     if (p->act == VT_EXIT_AWARD_MOVE) {
         return vt_exit_check_award_move(x, p);
+    }
+    if (p->act == VT_EXIT_RELEASE) {
+        const struct vt_exit_status status = status_of(x, &p->chain);
+
+        return status.phase != VT_EXIT_CLOSED ||
+                       (uint64_t)x->block.time_ms < status.release_ms
+                   ? VT_TX_EXIT_EARLY
+                   : vt_exit_check_release(x, p);
     }
     return p->act == VT_EXIT_CLAIM || p->act == VT_EXIT_AWARD
                ? vt_exit_check_claim(x, p, amount)
@@ -435,8 +389,9 @@ uint32_t vt_exit_waive_fee(struct vt_exec *x, const struct vt_tx *tx,
                : VT_TX_FEE_TOO_LOW;
 }
 
-/* Awards of the same funds to different recipients are rivals, and so are the
- * cancellation and the extension of one deadline. */
+/* Awards of the same funds to different recipients are rivals. So are releases
+ * of different amounts to one recipient, and the cancellation and the extension
+ * of one deadline. */
 static int is_approved(struct vt_exec *x, const struct vt_tx *tx,
                        const struct vt_tx_exit *p)
 {
@@ -446,6 +401,8 @@ static int is_approved(struct vt_exec *x, const struct vt_tx *tx,
 
     if (p->act == VT_EXIT_AWARD_MOVE) {
         vt_moved_key(&x->block.chain_id, p->number, &topic[1]);
+    } else if (p->act == VT_EXIT_RELEASE) {
+        vt_exit_payout_key(&p->chain, &p->entry, &p->to, &p->asset, &topic[1]);
     } else if (p->act != VT_EXIT_AWARD) {
         vt_put_u64(topic[1].b, p->until_ms);
     }
@@ -498,6 +455,8 @@ uint32_t vt_exit_execute(struct vt_exec *x, const struct vt_tx *tx,
         break;
     case VT_EXIT_AWARD_MOVE:
         return vt_exit_award_move(x, p);
+    case VT_EXIT_RELEASE:
+        return vt_exit_release(x, p);
     case VT_EXIT_EXPIRE:
         expire(x, &p->chain);
         break;

@@ -26,7 +26,8 @@ int vt_exit_has_issued(struct vt_ledger_store *store,
 struct vt_exit_demand {
     int is_active; /* it has exits, and the subchain may need one */
     int is_closed;
-    uint64_t attested_height;
+    uint64_t attested_height; /* 0 unless it is active */
+    struct vt_exit_root root; /* the highest attested state */
     int64_t due_ms;    /* it awaits a state of this time or later; or 0 */
     int64_t closes_ms; /* later payments would not count; or 0 */
 };

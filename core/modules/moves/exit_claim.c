@@ -21,6 +21,28 @@ static int is_keyless(struct vt_exec *x, const struct vt_address *account)
            vt_exec_check_recipient(x, account) != VT_TX_DONE;
 }
 
+/* Nothing tells whose funds a release has paid, so a later proof could pay them
+ * again at the expense of others. */
+static int is_released(struct vt_exec *x, const struct vt_hash *chain,
+                       const struct vt_hash *asset)
+{
+    struct vt_exit_total total;
+
+    vt_exit_total_load(x->store, chain, asset, &total);
+    return total.is_released;
+}
+
+static uint32_t check_escrow(struct vt_exec *x, const struct vt_tx_exit *p,
+                             struct vt_amount amount)
+{
+    struct vt_address escrow;
+
+    vt_moved_escrow(&p->chain, &escrow);
+    return vt_amount_cmp(vt_bank_balance(x, &escrow, &p->asset), amount) < 0
+               ? VT_TX_NO_FUNDS
+               : VT_TX_DONE;
+}
+
 /* ---- transfers that were under way --------------------------------------- */
 
 int vt_exit_settles_move(struct vt_exec *x, const struct vt_tx_move *p)
@@ -46,6 +68,10 @@ static uint32_t check_withdrawal(struct vt_exec *x, const struct vt_tx_move *p,
     if ((moved->flags & VT_MOVED_RETURNED) != 0 ||
         vt_moved_arrived_load(x->store, &p->chain, p->number, &arrived)) {
         return VT_TX_MOVE_OVER;
+    }
+    if ((moved->flags & VT_MOVED_HOME) != 0 &&
+        is_released(x, &p->chain, &moved->asset)) {
+        return VT_TX_EXIT_RELEASED;
     }
     if (vt_exec_check_recipient(x, &moved->to) == VT_TX_DONE) {
         return VT_TX_DONE;
@@ -112,8 +138,12 @@ static uint32_t check_deposit(struct vt_exec *x, const struct vt_tx_move *p,
                               &has_arrived, &value) != VT_OK)) {
         return VT_TX_BAD_PROOF;
     }
-    return has_arrived || (moved->flags & VT_MOVED_RETURNED) != 0
-               ? VT_TX_MOVE_OVER
+    if (has_arrived || (moved->flags & VT_MOVED_RETURNED) != 0) {
+        return VT_TX_MOVE_OVER;
+    }
+    return (moved->flags & VT_MOVED_HOME) == 0 &&
+                   is_released(x, &p->chain, &moved->asset)
+               ? VT_TX_EXIT_RELEASED
                : VT_TX_DONE;
 }
 
@@ -192,7 +222,6 @@ uint32_t vt_exit_check_claim(struct vt_exec *x, const struct vt_tx_exit *p,
     const int needs_award = is_keyless(x, &p->owner);
     struct vt_exit_payout payout;
     struct vt_exit_root root;
-    struct vt_address escrow;
 
     if (!vt_exit_is_closed(x, &p->chain, &root)) {
         return VT_TX_EXIT_EARLY;
@@ -211,10 +240,8 @@ uint32_t vt_exit_check_claim(struct vt_exec *x, const struct vt_tx_exit *p,
     if (needs_award && vt_exec_check_recipient(x, &p->to) != VT_TX_DONE) {
         return VT_TX_DEAD_RECIPIENT;
     }
-    vt_moved_escrow(&p->chain, &escrow);
-    return vt_amount_cmp(vt_bank_balance(x, &escrow, &p->asset), *out) < 0
-               ? VT_TX_NO_FUNDS
-               : VT_TX_DONE;
+    return is_released(x, &p->chain, &p->asset) ? VT_TX_EXIT_RELEASED
+                                                : check_escrow(x, p, *out);
 }
 
 uint32_t vt_exit_pay(struct vt_exec *x, const struct vt_tx_exit *p,
@@ -230,4 +257,35 @@ uint32_t vt_exit_pay(struct vt_exec *x, const struct vt_tx_exit *p,
     vt_moved_escrow(&p->chain, &escrow);
     return vt_bank_send(x, &escrow, &payout.to, &p->asset, amount, NULL,
                         VT_CAUSE(MOVE));
+}
+
+/* ---- what no proof has claimed ------------------------------------------- */
+
+/* One release for each recipient and asset, so that repeated votes pay once. */
+uint32_t vt_exit_check_release(struct vt_exec *x, const struct vt_tx_exit *p)
+{
+    struct vt_exit_payout payout;
+
+    if (vt_amount_is_zero(p->amount)) {
+        return VT_TX_BAD_AMOUNT;
+    }
+    if (vt_exit_payout_load(x->store, &p->chain, &p->entry, &p->to, &p->asset,
+                            &payout)) {
+        return VT_TX_EXIT_PAID;
+    }
+    return vt_exec_check_recipient(x, &p->to) != VT_TX_DONE
+               ? VT_TX_DEAD_RECIPIENT
+               : check_escrow(x, p, p->amount);
+}
+
+uint32_t vt_exit_release(struct vt_exec *x, const struct vt_tx_exit *p)
+{
+    struct vt_tx_exit as_claim = *p;
+    struct vt_exit_total total;
+
+    vt_exit_total_load(x->store, &p->chain, &p->asset, &total);
+    total.is_released = 1;
+    vt_exit_total_save(x->store, &p->chain, &p->asset, &total);
+    as_claim.owner = p->to;
+    return vt_exit_pay(x, &as_claim, p->amount);
 }

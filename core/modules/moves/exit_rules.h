@@ -18,13 +18,20 @@ int vt_exit_refuses_move(struct vt_exec *x, const struct vt_tx_move *p);
 /* A quorum has attested this state, and its `vouched` entry is saved. */
 void vt_exit_note_attestation(struct vt_exec *x, const struct vt_hash *chain,
                               const struct vt_vouched *vouched);
+
+/* ---- exit_rewind.c ------------------------------------------------------- */
+
 /* This step has passed its checks and has had no effect yet. */
 void vt_exit_note_step(struct vt_exec *x, const struct vt_tx_move *p);
 /* Whether the attested states from this height on can be forgotten. Returns
  * VT_TX_DONE, VT_TX_CHAIN_CLOSING or VT_TX_RECOVERY_PAID. */
 uint32_t vt_exit_check_rewind(struct vt_exec *x, const struct vt_hash *chain,
                               uint64_t height);
-/* Forgets them. */
+/* If the highest attested state has this height and has paid nothing, returns
+ * the lowest height from which none has. Otherwise it returns 0. */
+uint64_t vt_exit_find_unused(struct vt_exec *x, const struct vt_hash *chain,
+                             uint64_t height);
+/* Forgets the attested states from this height on. */
 void vt_exit_rewind(struct vt_exec *x, const struct vt_hash *chain,
                     uint64_t height);
 
@@ -62,6 +69,9 @@ uint32_t vt_exit_check_claim(struct vt_exec *x, const struct vt_tx_exit *p,
                              struct vt_amount *out);
 uint32_t vt_exit_pay(struct vt_exec *x, const struct vt_tx_exit *p,
                      struct vt_amount amount);
+/* The same for a release. */
+uint32_t vt_exit_check_release(struct vt_exec *x, const struct vt_tx_exit *p);
+uint32_t vt_exit_release(struct vt_exec *x, const struct vt_tx_exit *p);
 /* The same for the award of a withdrawal. */
 uint32_t vt_exit_check_award_move(struct vt_exec *x,
                                   const struct vt_tx_exit *p);

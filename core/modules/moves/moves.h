@@ -44,6 +44,9 @@ void vt_describe_moved_amount(const struct vt_describe *d, const char *key,
 struct vt_chain_config;
 struct vt_subchain;
 
+/* Returns 0 if older rules have left no record of its first validators. */
+int vt_registration_is_checkable(const struct vt_state *parent,
+                                 const struct vt_subchain *s);
 /* Returns 0 if a subchain was registered with other validators, weights or
  * another quorum than its genesis file and its consensus plugin have. */
 int vt_registration_is_genuine(const struct vt_state *parent,

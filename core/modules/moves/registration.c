@@ -33,6 +33,14 @@ static int find_founders(const struct vt_state *parent,
     return vt_attesters_get(parent, chain, &known) != VT_OK;
 }
 
+int vt_registration_is_checkable(const struct vt_state *parent,
+                                 const struct vt_subchain *s)
+{
+    struct vt_hash founders;
+
+    return find_founders(parent, s, &founders);
+}
+
 int vt_registration_is_genuine(const struct vt_state *parent,
                                const struct vt_subchain *s,
                                const struct vt_chain_config *genesis,

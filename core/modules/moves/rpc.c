@@ -5,7 +5,9 @@
  */
 #include "api/methods.h"
 #include "base/alloc.h"
+#include "base/bytes.h"
 #include "chain/attest.h"
+#include "ledger/rules.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/attesters.h"
 #include "modules/moves/exit.h"
@@ -119,6 +121,7 @@ static void put_escrow(struct vt_answer *a, const struct vt_hash *chain,
     vt_describe_decimal(d, "locked", locked, asset.decimals);
     vt_describe_decimal(d, "claimed", claimed.amount, asset.decimals);
     vt_describe_decimal(d, "left", left, asset.decimals);
+    vt_describe_bool(d, "released", claimed.is_released);
     vt_json_close(d->json);
 }
 
@@ -148,6 +151,7 @@ static void put_funds(struct vt_answer *a, const struct vt_args *args,
         return;
     }
     count = vt_api_first_assets(args->chain, ids);
+    vt_describe_bool(&a->d, "has_all_assets", count < VT_API_ASSETS_MAX);
     vt_json_open_array(&a->json, "escrow");
     put_escrow(a, chain, &vt_asset_token);
     put_escrow(a, chain, &vt_asset_gas);
@@ -196,6 +200,50 @@ static void put_attesters(struct vt_answer *a, const struct vt_subchain *s)
     vt_json_close(d->json);
 }
 
+/* A claim may use any of these, and false validators may have attested some. */
+static void put_unchecked(struct vt_answer *a, const struct vt_hash *chain,
+                          uint64_t highest)
+{
+    const struct vt_describe *d = &a->d;
+    struct vt_vouched vouched;
+
+    vt_json_open_array(d->json, "unchecked");
+    for (uint64_t i = 0; i < VT_VOUCHED_MAX; i++) {
+        if (vt_vouched_get(d->state, chain, i, &vouched) == VT_OK &&
+            vouched.height < highest) {
+            vt_json_open_object(d->json, NULL);
+            vt_describe_number(d, "height", vouched.height);
+            vt_describe_hash(d, "root", vouched.state);
+            vt_json_close(d->json);
+        }
+    }
+    vt_json_close(d->json);
+}
+
+/* Returns 0 after it has failed the answer. */
+static int find_chain(struct vt_answer *a, const struct vt_args *args,
+                      struct vt_subchain *out)
+{
+    const int is_subchain = a->d.rules->is_subchain;
+
+    if (is_subchain && args->has_id) {
+        *out = (struct vt_subchain){.what.chain = args->id};
+        return 1;
+    }
+    if (!args->has_name) {
+        vt_answer_fail(a, VT_RPC_PARAMS, "give the chain's %s",
+                       is_subchain ? "`id`" : "`name`, not its id");
+        return 0;
+    }
+    if (!vt_subchain_load(vt_answer_store(a), vt_view_str(args->name), out)) {
+        vt_answer_fail(a, VT_RPC_NOT_FOUND,
+                       "no chain %.40s is registered on %s", args->name,
+                       args->chain->name);
+        return 0;
+    }
+    return 1;
+}
+
 void vt_compute_exit_get(struct vt_answer *a, const struct vt_args *args)
 {
     struct vt_ledger_store *store = vt_answer_store(a);
@@ -203,16 +251,15 @@ void vt_compute_exit_get(struct vt_answer *a, const struct vt_args *args)
     struct vt_exit_status status;
     struct vt_exit_root root;
     struct vt_subchain s;
+    char id[2 * VT_HASH_LEN + 1];
 
-    if (!vt_subchain_load(store, vt_view_str(args->name), &s)) {
-        vt_answer_fail(a, VT_RPC_NOT_FOUND,
-                       "no chain %.40s is registered on %s", args->name,
-                       args->chain->name);
+    if (!find_chain(a, args, &s)) {
         return;
     }
+    vt_hex_encode(s.what.chain.b, VT_HASH_LEN, id);
     vt_exit_status_load(store, &s.what.chain, &status);
     vt_exit_find_root(store, &s.what.chain, &root);
-    vt_describe_name(d, "name", args->name);
+    vt_json_put_text(d->json, "name", d->rules->is_subchain ? id : args->name);
     vt_describe_hash(d, "id", s.what.chain);
     vt_describe_hash(d, "params", s.what.params);
     vt_describe_name(d, "phase", phase_name(&s, &status));
@@ -222,11 +269,15 @@ void vt_compute_exit_get(struct vt_answer *a, const struct vt_args *args)
                      vt_rules_version(d->rules) >= VT_RULES_EXITS);
     vt_describe_number(d, "due_ms", status.due_ms);
     vt_describe_number(d, "until_ms", status.until_ms);
+    vt_describe_number(d, "release_ms", status.release_ms);
     vt_describe_number(d, "root_height", root.height);
     vt_describe_number(d, "root_time_ms", root.time_ms);
     vt_describe_hash(d, "root", root.state);
     vt_describe_number(d, "later_from", root.sends);
     put_attesters(a, &s);
+    if (!vt_registration_is_checkable(d->state, &s)) {
+        put_unchecked(a, &s.what.chain, root.height);
+    }
     put_funds(a, args, &s.what.chain);
 }
 

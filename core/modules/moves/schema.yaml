@@ -21,6 +21,7 @@ records:
     fields:
       epoch: {type: u64, help: The epoch that it began.}
       height: {type: u64, help: The height of the recovery block.}
+      block: {type: hash, help: The id of that block.}
 
 params:
   exits:
@@ -29,6 +30,7 @@ params:
     keys:
       wind_down: {type: duration, default: 1d, range: 1s..30d, help: Time for which a subchain of this chain still runs once its owner or the governors close it.}
       challenge: {type: duration, default: 7d, range: 1s..90d, help: Time in which a subchain's validators must answer an exit request. Nodes also serve the proofs of a closed subchain for this long.}
+      claim_period: {type: duration, default: 365d, range: 1s..3650d, help: Time after a subchain has closed in which only proofs can pay from its locked funds. The governors can release the rest afterwards.}
       attest_every: {type: duration, default: 1m, range: 1s..1h, help: Time between two regular attestations of this subchain's state while it changes.}
 
 transactions:
@@ -82,26 +84,30 @@ transactions:
       members: {type: list, of: switch_member, count: member_count, min: 1, max: VT_SWITCH_MEMBERS_MAX, help: Its validators.}
       recoveries: {type: list, of: recovery_point, count: recovery_count, max: VT_RECOVERY_POINTS_MAX, help: Its recoveries so far.}
       verified_height: {type: u64, help: The height of the last recovery below or at an attested state that the governor found in the subchain; 0 for none.}
+      foreign_height: {type: u64, help: The height of the highest attested state if the subchain does not have that state; 0 otherwise.}
   exit:
     help: >-
       Take one step of a subchain's exit. Anybody may `request` proof that it lives, and the governors may `close` it,
       or `cancel` or `extend` a request.
       A timer sends `expire`. `claim` pays what one entry of the exit root holds for an account, and with `award` the
       governors name who gets that of a keyless account. `award_move` does so for a withdrawal whose recipient and
-      sender are both keyless here. A valid claim is free, and so is a first request.
+      sender are both keyless here. After the claim period the governors may `release` locked funds without a proof,
+      which ends the claims for that asset. A valid claim is free, and so is a first request.
+      The governors of a subchain may likewise close its transfers with any chain to which it has sent funds.
     since: 3
     kind: 90
     hooks: [admit, waive_fee]
     fields:
-      act: {type: u8, enum: exit_act, values: {request: 1, close: 2, expire: 3, claim: 4, award: 5, cancel: 6, extend: 7, award_move: 8}, help: The step.}
+      act: {type: u8, enum: exit_act, values: {request: 1, close: 2, expire: 3, claim: 4, award: 5, cancel: 6, extend: 7, award_move: 8, release: 9}, help: The step.}
       chain: {type: hash, help: The id of the subchain.}
       owner: {type: address, when: [claim, award], history: address, help: The account that the entry holds funds for.}
-      asset: {type: hash, when: [claim, award], history: asset, help: The id of the asset on this chain.}
+      asset: {type: hash, when: [claim, award, release], history: asset, help: The id of the asset on this chain.}
+      amount: {type: amount, when: [release], format: moved_amount, value: "p->amount, p->asset", help: The amount; more than zero.}
       entry: {type: hash, when: [claim, award], help: The key of an entry in the subchain's asset ledger.}
       until_ms: {type: u64, when: [cancel, extend], help: The present deadline of the request.}
       number: {type: u64, when: [award_move], help: The number of the withdrawal.}
       proof: {type: bytes, when: [claim, award, award_move], max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of that entry against the exit root.}
-      to: {type: address, when: [award, award_move], history: address, help: The recipient.}
+      to: {type: address, when: [award, award_move, release], history: address, help: The recipient.}
 
 state:
   attesters:
@@ -237,6 +243,7 @@ state:
       keeps_running: {type: bool, help: "Whether only its transfers have ended, because a request expired before any attestation."}
       due_ms: {type: u64, help: The validators must attest a state of this time or later.}
       until_ms: {type: u64, help: The end of the phase; nodes stop a closed subchain then.}
+      release_ms: {type: u64, help: The end of the claim period; 0 until it is closed.}
   exit_root:
     help: The highest attested state of a subchain. It is the exit root once the subchain is closed.
     since: 3
@@ -250,7 +257,7 @@ state:
       sends: {type: u64, help: Transfers to the subchain from this number on were sent after the attestation.}
   settled_root: {help: The highest state of a subchain against which a transfer may have been paid or refunded., since: 3, tag: 133, domain: VTC/settledroot/1, key: {chain: hash}, like: exit_root}
   exit_payout:
-    help: A claim that was paid, or a decision of the governors.
+    help: A claim that was paid, or a decision of the governors. A release has an entry of zeros, and its recipient as the owner.
     since: 3
     tag: 122
     domain: VTC/exitpayout/1
@@ -277,6 +284,7 @@ state:
     fields:
       asset: {type: hash, help: The id of the asset.}
       amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The sum.}
+      is_released: {type: bool, help: Whether the governors have released some of it without a proof.}
 
 queries:
   free_sends: {entry: transit, help: Look up how many sends of an asset an account may make without a fee.}
@@ -285,16 +293,19 @@ queries:
 api:
   methods:
     exit.get:
-      help: Returns the state of a subchain's exit, and what its main chain has locked for it. It looks for 4096 assets.
+      help: >-
+        Returns the state of a subchain's exit, and what its main chain has locked for it. It looks for 4096 assets.
+        A subchain has no registry, so there `id` names the other chain.
       compute: state
-      params: name
+      params: "[name] [id]"
       result:
-        name: string The subchain.
+        name: string The subchain, or the id in hex.
         id params: hash Its chain id and the hash of its consensus parameters.
         phase: (open|challenged|closing|closed|archived) Claims are paid while it is `closed`. An `archived` subchain has stopped without an exit.
         keeps_running: bool Whether it is closed only for transfers, so that its nodes go on.
         has_exit: bool Whether the main chain's rule version has exits.
         due_ms until_ms: number The time of the state that the validators must attest, and the end of the phase or of an answered request; 0 if there is none.
+        release_ms: number The end of the claim period; 0 until it is closed.
         root_height root_time_ms: number The highest attested block and its time; 0 if there is none.
         root: hash The state root after it.
         later_from: number Transfers to the subchain from this number on are refunded without a proof.
@@ -303,10 +314,15 @@ api:
         attesters[]:
           key: hex The public key of a validator whose attestations count.
           weight: number Its weight.
+        unchecked?[]:
+          height: number A lower attested height. The list is there only if nodes cannot check the first validators.
+          root: hash The state root after it.
         escrow[]:
           asset: hash An asset of the main chain.
           symbol: symbol Its symbol.
           locked claimed left: decimal What was locked, what has been paid since the subchain closed, and the difference.
+          released: bool Whether the governors have begun to release it, so that claims have ended.
+        has_all_assets: bool Whether `escrow` and `issued` are complete.
         issued[]:
           asset: hash An asset that came from the subchain.
           symbol: symbol Its symbol.
@@ -379,4 +395,5 @@ errors:
   exit_bad_proof: {code: 205, text: the proof does not show such funds in the exit root}
   exit_keyless: {code: 206, text: the account has no key; the governors name a recipient with `vtchain exit award`}
   exit_no_request: {code: 208, text: no exit request with this deadline is under way; see `vtchain exit show`}
+  exit_released: {code: 209, text: the claim period is over and the governors have begun to release this asset; ask them for `vtchain exit release`}
   exit_has_key: {code: 207, text: the account has a key and claims its funds itself}

@@ -20,12 +20,14 @@ static uint32_t find_known(struct vt_exec *x, const struct vt_hash *chain,
                                  : vt_attesters_find(x, chain, out);
 }
 
-static int is_listed(struct vt_view recoveries, uint64_t epoch, uint64_t height)
+static int is_listed(struct vt_view recoveries,
+                     const struct vt_recovery_point *wanted)
 {
     struct vt_recovery_point point;
 
     while (vt_recovery_point_take(&recoveries, &point)) {
-        if (point.epoch == epoch && point.height == height) {
+        if (point.epoch == wanted->epoch && point.height == wanted->height &&
+            vt_hash_eq(&point.block, &wanted->block)) {
             return 1;
         }
     }
@@ -40,8 +42,7 @@ static int is_dropped(uint64_t height, struct vt_view accepted,
     struct vt_recovery_point point;
 
     while (vt_recovery_point_take(&recoveries, &point)) {
-        if (point.height <= height &&
-            !is_listed(accepted, point.epoch, point.height)) {
+        if (point.height <= height && !is_listed(accepted, &point)) {
             return 1;
         }
     }
@@ -58,7 +59,7 @@ static void accept_recoveries(struct vt_view accepted,
     struct vt_recovery_point point;
 
     while (vt_recovery_point_take(&rest, &point)) {
-        if (!is_listed(recoveries, point.epoch, point.height) &&
+        if (!is_listed(recoveries, &point) &&
             !is_dropped(point.height, accepted, recoveries)) {
             (void)vt_recovery_point_encode(&point, list);
             next->recovery_count++;
@@ -130,14 +131,32 @@ static uint64_t find_too_low(struct vt_exec *x, const struct vt_hash *chain,
         const int is_verified = point.height <= verified_height &&
                                 may_be_unreported(known, point.epoch);
 
-        if (!is_verified &&
-            !is_listed(known->recoveries, point.epoch, point.height) &&
+        if (!is_verified && !is_listed(known->recoveries, &point) &&
             point.height <= attested.height &&
             (lowest == 0 || point.height < lowest)) {
             lowest = point.height;
         }
     }
     return lowest;
+}
+
+/* Returns the height of a recovery that began the same epoch as an accepted
+ * one, or 0. No succession can replace that epoch, so the governors must. */
+static uint64_t find_rival(struct vt_view accepted, struct vt_view recoveries)
+{
+    struct vt_recovery_point point;
+    struct vt_recovery_point other;
+
+    while (vt_recovery_point_take(&recoveries, &point)) {
+        struct vt_view rest = accepted;
+
+        while (vt_recovery_point_take(&rest, &other)) {
+            if (other.epoch == point.epoch && !is_listed(accepted, &point)) {
+                return point.height;
+            }
+        }
+    }
+    return 0;
 }
 
 static int has_good_signature(struct vt_exec *x, const struct vt_tx *tx)
@@ -195,15 +214,20 @@ static uint32_t check_recovery(struct vt_exec *x,
                                const struct vt_attesters *known,
                                const struct vt_tx_succession *p)
 {
+    struct vt_recovery_point point = {.epoch = p->epoch};
     struct vt_tx_switch change;
     struct vt_header h;
 
     if (vt_header_decode(p->header, &h, NULL) != VT_OK ||
         !vt_header_is_recovery(&h) || !vt_hash_eq(&h.chain_id, &p->chain) ||
         p->epoch == 0 || h.epoch != p->epoch - 1 ||
-        !is_listed(p->recoveries, p->epoch, h.height) ||
         vt_tx_switch_decode(h.payload, &change) != VT_OK ||
         !vt_view_eq(change.members, p->members)) {
+        return VT_TX_BAD_PAYLOAD;
+    }
+    point.height = h.height;
+    vt_header_id(p->header, &point.block);
+    if (!is_listed(p->recoveries, &point)) {
         return VT_TX_BAD_PAYLOAD;
     }
     /* Beyond the window, the list could lack an earlier recovery. */
@@ -288,6 +312,9 @@ static uint32_t check_succession(struct vt_exec *x, const struct vt_tx *tx,
         return code;
     }
     too_low = find_too_low(x, &p->chain, &known, p->recoveries, 0);
+    if (too_low == 0 && p->epoch < known.next_epoch) {
+        too_low = find_rival(known.recoveries, p->recoveries);
+    }
     if (known.diverged_at != 0 || (too_low != 0 && p->header.len > 0)) {
         return VT_TX_RECOVERY_TOO_LOW;
     }
@@ -364,6 +391,19 @@ uint32_t vt_succession_execute(struct vt_exec *x, const struct vt_tx *tx,
 
 /* ---- appointments -------------------------------------------------------- */
 
+/* Returns the height from which attested states must be forgotten, or 0. A
+ * foreign state that has paid something stays, so that it cannot keep false
+ * validators in place. */
+static uint64_t find_rewind(struct vt_exec *x, const struct vt_attesters *known,
+                            const struct vt_tx_appointment *p)
+{
+    const uint64_t too_low =
+        find_too_low(x, &p->chain, known, p->recoveries, p->verified_height);
+
+    return too_low != 0 ? too_low
+                        : vt_exit_find_unused(x, &p->chain, p->foreign_height);
+}
+
 uint32_t vt_appointment_admit(struct vt_exec *x, const struct vt_tx *tx,
                               const struct vt_tx_appointment *p)
 {
@@ -375,17 +415,19 @@ uint32_t vt_appointment_admit(struct vt_exec *x, const struct vt_tx *tx,
         (code = find_known(x, &p->chain, &known)) != VT_TX_DONE) {
         return code;
     }
-    too_low =
-        find_too_low(x, &p->chain, &known, p->recoveries, p->verified_height);
+    too_low = find_rewind(x, &known, p);
     if (too_low != 0) {
         return vt_exit_check_rewind(x, &p->chain, too_low);
     }
     /* The governors may correct any epoch, and their own appointment. */
-    return p->epoch < known.next_epoch && !known.is_appointed &&
-                   p->quorum == known.quorum &&
-                   vt_view_eq(p->members, known.members)
-               ? VT_TX_EPOCH_KNOWN
-               : VT_TX_DONE;
+    if (p->epoch >= known.next_epoch || known.is_appointed ||
+        p->quorum != known.quorum || !vt_view_eq(p->members, known.members)) {
+        return VT_TX_DONE;
+    }
+    code = p->foreign_height == 0
+               ? VT_TX_DONE
+               : vt_exit_check_rewind(x, &p->chain, p->foreign_height);
+    return code != VT_TX_DONE ? code : VT_TX_EPOCH_KNOWN;
 }
 
 /* What these validators said before must neither keep them from speaking again
@@ -433,8 +475,7 @@ uint32_t vt_appointment_execute(struct vt_exec *x, const struct vt_tx *tx,
         return code;
     }
     (void)find_known(x, &p->chain, &known);
-    too_low =
-        find_too_low(x, &p->chain, &known, p->recoveries, p->verified_height);
+    too_low = find_rewind(x, &known, p);
     forget_votes(x, &p->chain, known.members, too_low);
     forget_votes(x, &p->chain, p->members, too_low);
     if (too_low != 0) {

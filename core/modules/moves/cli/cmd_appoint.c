@@ -24,9 +24,9 @@ static int read_epochs(struct vt_cli *cli, const char *name,
     vt_cli_params(name, &m);
     code = vt_cli_call_all(cli, "chain.epochs", &m, "", &epochs);
     VT_JSON_FOR (row, epochs) {
-        const struct vt_recovery_point point = {
-            vt_json_u64_or(row, "epoch", 0),
-            vt_json_u64_or(row, "start_height", 1) - 1};
+        struct vt_recovery_point point = {
+            .epoch = vt_json_u64_or(row, "epoch", 0),
+            .height = vt_json_u64_or(row, "start_height", 1) - 1};
 
         p->epoch = point.epoch > p->epoch ? point.epoch : p->epoch;
         for (uint32_t q = VT_QUORUM_MAJORITY; q <= VT_QUORUM_TWO_THIRDS_WEIGHT;
@@ -36,7 +36,7 @@ static int read_epochs(struct vt_cli *cli, const char *name,
                 p->quorum = (uint8_t)q;
             }
         }
-        if (vt_json_bool_or(row, "recovered", 0)) {
+        if (vt_json_get_hash(row, "recovery", &point.block, NULL) == VT_OK) {
             (void)vt_recovery_point_encode(&point, recoveries);
             p->recovery_count++;
         }
@@ -45,21 +45,22 @@ static int read_epochs(struct vt_cli *cli, const char *name,
     return code;
 }
 
-/* A recovery cannot have dropped a state that the subchain still has. */
-static int verify_recoveries(struct vt_cli *cli, const char *name,
-                             struct vt_tx_appointment *p)
+/* Looks for the highest attested state in the subchain. No recovery can have
+ * dropped a state that is still there. */
+static int verify_state(struct vt_cli *cli, const char *name,
+                        struct vt_tx_appointment *p)
 {
     SCOPED_JSON exit = NULL;
     struct vt_view rest = p->recoveries;
     struct vt_recovery_point point;
     enum vt_attested_state state;
 
-    if (p->recovery_count == 0) {
-        return 0;
-    }
     if (vt_cli_query(cli, "exit.get", &exit, AS_TEXT("name", name)) != 0 ||
         vt_cli_compare_attested(cli, name, exit, &state) != 0) {
         return cli->exit_code;
+    }
+    if (state == VT_ATTESTED_FOREIGN) {
+        p->foreign_height = vt_json_u64_or(exit, "root_height", 0);
     }
     while (state == VT_ATTESTED_OWN && vt_recovery_point_take(&rest, &point)) {
         if (point.height <= vt_json_u64_or(exit, "root_height", 0) &&
@@ -105,7 +106,7 @@ static int appoint(struct vt_cli *cli)
 
     if (vt_cli_chain_id(cli, name, &p.chain) != 0 ||
         read_epochs(cli, name, &p, &recoveries) != 0 ||
-        verify_recoveries(cli, name, &p) != 0 ||
+        verify_state(cli, name, &p) != 0 ||
         read_validators(cli, name, &p, &members) != 0) {
         return cli->exit_code;
     }
@@ -118,7 +119,7 @@ const struct vt_cli_command vt_cli_appoint_commands[] = {
      .details =
          "For the governors of the parent (--chain), when transfers cannot "
          "leave a subchain because too few of the validators that the parent "
-         "knows are left, or because a recovery dropped attested blocks. It "
+         "knows are left, or because the subchain has lost attested blocks. It "
          "reads the current validators from the node, which "
          "must run both chains. They can then release all that is locked for "
          "the subchain, so use a node that you trust, and compare the keys "

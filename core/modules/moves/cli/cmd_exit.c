@@ -7,6 +7,7 @@
 #include "cli/node.h"
 #include "cli/send.h"
 #include "cli/table.h"
+#include "cli/tx.h"
 #include "modules/moves/cli/exit_source.h"
 #include "modules/moves/moves.h"
 #include "modules/subchains/subchains.h"
@@ -52,6 +53,16 @@ static void print_details(const struct vt_json *exit)
                              "{root_time_ms:date}.\n");
     (void)vt_table_array(vt_json_at(exit, "escrow"), VT_COLUMNS(columns),
                          "Nothing is locked for it.", stdout);
+    if (vt_json_u64_or(exit, "release_ms", 0) != 0) {
+        vt_json_show(exit, "From {release_ms:date}, the governors can release "
+                           "what is left without proofs.\n");
+    }
+    VT_JSON_FOR (asset, vt_json_at(exit, "escrow")) {
+        if (vt_json_bool_or(asset, "released", 0)) {
+            vt_json_show(asset, "They have begun to release {symbol}, so its "
+                                "claims have ended.\n");
+        }
+    }
     VT_JSON_FOR (asset, vt_json_at(exit, "issued")) {
         vt_json_show(asset, "{supply} {symbol} have come from it.\n");
     }
@@ -202,6 +213,22 @@ static int vt_cmd_exit_extend(struct vt_cli *cli)
     return send_act(cli, VT_EXIT_EXTEND);
 }
 
+static int vt_cmd_exit_release(struct vt_cli *cli)
+{
+    struct vt_exit_info info;
+    const int code = vt_cli_exit_info(cli, &info);
+    struct vt_tx_exit p = {.act = VT_EXIT_RELEASE, .chain = info.id};
+
+    vt_json_free(info.json);
+    if (code != 0 ||
+        vt_cli_key_or_address(cli, vt_cli_arg(cli, 1), &p.to) != 0 ||
+        vt_cli_asset_amount(cli, vt_cli_arg(cli, 3), vt_cli_arg(cli, 2),
+                            &p.asset, &p.amount) != 0) {
+        return cli->exit_code;
+    }
+    return vt_cli_send(cli, VT_TX_EXIT, &p);
+}
+
 const struct vt_cli_command vt_cli_exit_commands[] = {
     {.path = "exit show",
      .summary = "show a subchain's exit, and what is locked for it",
@@ -247,6 +274,19 @@ const struct vt_cli_command vt_cli_exit_commands[] = {
      .options = {TX_OPTIONS},
      .example = "vtchain exit extend gold --key alice",
      .run = vt_cmd_exit_extend,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "exit release",
+     .summary = "vote as a governor to pay out funds that no proof has claimed",
+     .details =
+         "This is possible once the subchain has been closed for [exits] "
+         "claim_period. The first release of an asset ends all claims "
+         "for it, and each recipient gets one release of an asset.",
+     .args = {EXIT_SUBCHAIN, ARG("TO", "an address, or the name of a key"),
+              ARG("AMOUNT", "in whole units, such as 12.5"),
+              ARG("ASSET", "a label such as BVC, an id, or ISSUER/SYMBOL")},
+     .options = {TX_OPTIONS},
+     .example = "vtchain exit release gold bob 12.5 BVC --key alice",
+     .run = vt_cmd_exit_release,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "chain archive",
      .summary = "permanently shut down a subchain that you registered",

@@ -27,8 +27,11 @@ int vt_cli_exit_info(struct vt_cli *cli, struct vt_exit_info *out)
     struct vt_err err = VT_ERR_INIT;
 
     *out = (struct vt_exit_info){.name = vt_cli_arg(cli, 0)};
-    if (vt_cli_query(cli, "exit.get", &out->json, AS_TEXT("name", out->name)) !=
-        0) {
+    /* No name is as long as an id. */
+    if (vt_cli_query(
+            cli, "exit.get", &out->json,
+            AS_TEXT(strlen(out->name) >= 2 * sizeof out->id ? "id" : "name",
+                    out->name)) != 0) {
         return cli->exit_code;
     }
     out->height = vt_json_u64_or(out->json, "root_height", 0);

@@ -13,7 +13,7 @@
 
 /* For the tables of commands. */
 /* clang-format off */
-#define EXIT_SUBCHAIN {"NAME", "name of the subchain", 0, VT_COMPLETE_CHAIN}
+#define EXIT_SUBCHAIN {"NAME", "name of the subchain; on a subchain, the id of the other chain", 0, VT_COMPLETE_CHAIN}
 /* clang-format on */
 #define EXIT_SOURCES                                                           \
     PATH("archive", "FOLDER", VT_COMPLETE_FILE,                                \

@@ -238,11 +238,10 @@ static int are_validators(const struct vt_json *known,
     return are_same;
 }
 
-int vt_cli_compare_attested(struct vt_cli *cli, const char *subchain,
-                            const struct vt_json *exit,
-                            enum vt_attested_state *out)
+static int compare_state(struct vt_cli *cli, const char *subchain,
+                         uint64_t height, const char *root,
+                         enum vt_attested_state *out)
 {
-    const uint64_t height = vt_json_u64_or(exit, "root_height", 0);
     SCOPED_JSON status = NULL;
     SCOPED_JSON next = NULL;
     uint64_t executed;
@@ -267,15 +266,102 @@ int vt_cli_compare_attested(struct vt_cli *cli, const char *subchain,
             return cli->exit_code;
         }
     }
-    *out = height <= executed &&
-                   vt_json_text_is(next != NULL ? next : status, "state_root",
-                                   vt_json_text_or(exit, "root", ""))
+    *out = height <= executed && vt_json_text_is(next != NULL ? next : status,
+                                                 "state_root", root)
                ? VT_ATTESTED_OWN
                : VT_ATTESTED_FOREIGN;
     return 0;
 }
 
-enum difference { NO_DIFFERENCE, OTHER_ATTESTERS, OTHER_STATE };
+int vt_cli_compare_attested(struct vt_cli *cli, const char *subchain,
+                            const struct vt_json *exit,
+                            enum vt_attested_state *out)
+{
+    return compare_state(cli, subchain, vt_json_u64_or(exit, "root_height", 0),
+                         vt_json_text_or(exit, "root", ""), out);
+}
+
+enum difference { NO_DIFFERENCE, OTHER_ATTESTERS, OTHER_STATE, SHORT_ESCROW };
+
+/* Gives what is locked of the leg's asset. Returns 0 if that is not known. */
+static int find_locked(const struct vt_json *known,
+                       const struct vt_move_leg *leg, uint32_t decimals,
+                       struct vt_amount *out)
+{
+    struct vt_hash id;
+
+    *out = (struct vt_amount){0, 0};
+    VT_JSON_FOR (row, vt_json_at(known, "escrow")) {
+        if (vt_json_get_hash(row, "asset", &id, NULL) == VT_OK &&
+            vt_hash_eq(&id, &leg->asset)) {
+            return vt_json_get_amount(row, "left", decimals, out, NULL) ==
+                   VT_OK;
+        }
+    }
+    return vt_json_bool_or(known, "has_all_assets", 0);
+}
+
+/* A deposit locks before it mints, and a withdrawal burns before it unlocks. So
+ * the vouchers exceed the escrow for long only if it paid what it did not owe.
+ */
+static int compare_escrow(struct vt_cli *cli, const struct vt_move_leg *leg,
+                          const struct vt_json *known, enum difference *out)
+{
+    SCOPED_JSON voucher = NULL;
+    struct vt_amount supply;
+    struct vt_amount locked;
+    struct vt_hash parent;
+    struct vt_hash id;
+    uint32_t decimals;
+
+    if (vt_cli_chain_id(cli, leg->from, &parent) != 0) {
+        return cli->exit_code;
+    }
+    vt_moved_asset(&parent, &leg->asset, &id);
+    if (vt_cli_query(cli, "asset.get", &voucher, AS_TEXT("chain", leg->to),
+                     AS_HASH("asset", &id)) != 0) {
+        if (strcmp(cli->code, "not_found") == 0) {
+            vt_cli_forget_error(cli);
+        }
+        return cli->exit_code;
+    }
+    decimals = (uint32_t)vt_json_u64_or(voucher, "decimals", 0);
+    if (vt_json_get_amount(voucher, "supply", decimals, &supply, NULL) ==
+            VT_OK &&
+        find_locked(known, leg, decimals, &locked) &&
+        vt_amount_cmp(supply, locked) > 0) {
+        *out = SHORT_ESCROW;
+    }
+    return 0;
+}
+
+/* If the first validators cannot be checked, this looks for what false ones
+ * would have left: a short escrow, or a forged state that can still pay. */
+static int compare_past(struct vt_cli *cli, const struct vt_move_leg *leg,
+                        const struct vt_json *known, enum difference *out)
+{
+    const struct vt_json *states = vt_json_at(known, "unchecked");
+    enum vt_attested_state state;
+
+    /* The escrow of a closed subchain pays claims, and takes no deposits. */
+    if (states == NULL || vt_json_text_is(known, "phase", "closed")) {
+        return 0;
+    }
+    if (compare_escrow(cli, leg, known, out) != 0) {
+        return cli->exit_code;
+    }
+    for (size_t i = 0; *out == NO_DIFFERENCE && i < vt_json_count(states);
+         i++) {
+        const struct vt_json *row = vt_json_item(states, i);
+
+        if (compare_state(cli, leg->to, vt_json_u64_or(row, "height", 0),
+                          vt_json_text_or(row, "root", ""), &state) != 0) {
+            return cli->exit_code;
+        }
+        *out = state == VT_ATTESTED_FOREIGN ? OTHER_STATE : NO_DIFFERENCE;
+    }
+    return 0;
+}
 
 /* There is nothing to compare if the leg leads to no registered subchain, or if
  * the node is of an older release. */
@@ -315,13 +401,24 @@ static int compare_attesters(struct vt_cli *cli, const struct vt_move_leg *leg,
     if (vt_cli_compare_attested(cli, leg->to, known, &state) != 0) {
         return cli->exit_code;
     }
-    *out = state == VT_ATTESTED_FOREIGN ? OTHER_STATE : NO_DIFFERENCE;
-    return 0;
+    if (state == VT_ATTESTED_FOREIGN) {
+        *out = OTHER_STATE;
+        return 0;
+    }
+    return compare_past(cli, leg, known, out);
 }
 
 static int refuse_deposit(struct vt_cli *cli, const struct vt_move_leg *leg,
                           enum difference difference)
 {
+    if (difference == SHORT_ESCROW) {
+        return vt_cli_fail(
+            cli, VT_EXIT_FAILED, "short_escrow",
+            "nothing was sent, because %s has more of this asset than %s has "
+            "locked for it, so a deposit would cover the losses of others; see "
+            "`vtchain exit show %s`",
+            leg->to, leg->from, leg->to);
+    }
     if (difference == OTHER_STATE) {
         return vt_cli_fail(
             cli, VT_EXIT_FAILED, "wrong_attested_state",

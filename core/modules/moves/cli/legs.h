@@ -46,7 +46,8 @@ int vt_cli_compare_attested(struct vt_cli *cli, const char *subchain,
                             const struct vt_json *exit,
                             enum vt_attested_state *out);
 /* Fails if the leg enters a subchain whose funds others than its validators
- * could release, or whose attested state is not its own. It waits up to
+ * could release, whose attested state is not its own, or whose escrow is short.
+ * It waits up to
  * --timeout for the parent to learn a change. Returns 0 or an exit code. */
 int vt_cli_move_check_attesters(struct vt_cli *cli,
                                 const struct vt_move_leg *leg);

@@ -9,7 +9,9 @@
 #include "sim/ledger/part.h"
 
 #define VT_LSIM_EXIT_INI                                                       \
-    "[exits]\nwind_down = 10s\nchallenge = 60s\nattest_every = 5s\n"
+    "[exits]\nwind_down = 10s\nchallenge = 60s\nclaim_period = 20s\n"          \
+    "attest_every = 5s\n"
+#define VT_LSIM_CLAIM_PERIOD_MS 20000u
 #define VT_LSIM_DUES_MAX 256u
 #define VT_LSIM_PROOF_MAX 2048u
 
@@ -23,6 +25,7 @@ struct vt_lsim_due {
     struct vt_address owner;
     const struct vt_lsim_asset *asset; /* on the chain that issues it */
     int is_paid;
+    int needs_release; /* The claims for its asset have ended. */
     size_t proof_len;
     uint8_t proof[VT_LSIM_PROOF_MAX];
 };
@@ -30,6 +33,7 @@ struct vt_lsim_due {
 struct vt_lsim_exit {
     int has_root;
     uint64_t height;
+    uint64_t release_ms; /* The claim period cannot end before this. */
     struct vt_lsim_due dues[VT_LSIM_DUES_MAX];
     uint32_t count;
 };
@@ -42,5 +46,8 @@ int vt_lsim_exit_predict(struct vt_lsim_chain *parent,
 /* The first takes a closed subchain, and the second the parent. */
 void vt_lsim_exit_check(struct vt_lsim_chain *c);
 void vt_lsim_exit_drain(struct vt_lsim_chain *parent);
+/* The steps `claim-exit` and `release-exit`. */
+void vt_lsim_claim_some(struct vt_lsim_chain *parent);
+void vt_lsim_release_some(struct vt_lsim_chain *parent);
 
 #endif

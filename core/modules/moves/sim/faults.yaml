@@ -13,6 +13,11 @@ refund-to-recipient:
   workload: +move-in,+ask-refunds
 exit-paid-twice:
   file: exit_claim.c
-  old: return VT_TX_EXIT_PAID;
+  old: "vt_exit_payout_save(x->store, &p->chain, &p->entry, &p->owner, &p->asset,\n                        &payout);"
   new: ""
   workload: +move-in,+close-subchain,+claim-exit
+claim-after-release:
+  file: exit_claim.c
+  old: total.is_released = 1;
+  new: ""
+  workload: +move-in,+close-subchain,+release-exit

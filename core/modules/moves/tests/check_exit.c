@@ -478,6 +478,78 @@ START_TEST(funds_archived_under_version_2_are_claimed_after_the_upgrade)
 }
 END_TEST
 
+/* ---- releases ------------------------------------------------------------ */
+
+static uint32_t release(struct ledger *l, enum person who, enum person to,
+                        uint64_t amount)
+{
+    return send(l, who, VT_TX_EXIT,
+                &(struct vt_tx_exit){.act = VT_EXIT_RELEASE,
+                                     .chain = other(l)->id,
+                                     .to = people[to],
+                                     .amount = vt_amount_u64(amount)});
+}
+
+START_TEST(governors_release_what_is_left_after_the_claim_period)
+{
+    deposit();
+    bob_pays(&people[CAROL], 50);
+    ck_done(move(&gold, BOB, BOB, &voucher, 20));
+    ck_done(attest(&gold));
+    ck_done(move(&parent, ALICE, BOB, &vt_asset_token, 5));
+    ck_assert_uint_eq(release(&parent, ALICE, BOB, 250), VT_TX_EXIT_EARLY);
+    let_die();
+    pass(CLAIM_PERIOD_MS - 3);
+    ck_assert_uint_eq(release(&parent, ALICE, BOB, 250), VT_TX_EXIT_EARLY);
+    ck_done(release(&parent, ALICE, BOB, 250));
+    ck_done(claim(CAROL)); /* Claims go on until a release has passed. */
+    ck_assert_uint_eq(release(&parent, CAROL, CAROL, 1), VT_TX_NOT_GOVERNOR);
+    ck_assert_uint_eq(release(&parent, BOB, BOB, 256), VT_TX_NO_FUNDS);
+    ck_assert_uint_eq(release(&parent, BOB, BOB, 0), VT_TX_BAD_AMOUNT);
+    ck_done(release(&parent, ALICE, ALICE, 5));
+    ck_assert_uint_eq(locked(), 255);
+    ck_done(release(&parent, BOB, BOB, 250));
+
+    ck_assert_uint_eq(release(&parent, ALICE, BOB, 5), VT_TX_EXIT_PAID);
+    ck_assert_uint_eq(claim(BOB), VT_TX_EXIT_RELEASED);
+    ck_assert_uint_eq(relay(&parent, VT_MOVE_CLAIM, 0), VT_TX_EXIT_RELEASED);
+    ck_assert_uint_eq(relay(&parent, VT_MOVE_RETURN, 1), VT_TX_EXIT_RELEASED);
+    ck_done(release(&parent, BOB, ALICE, 5));
+    ck_assert_uint_eq(tokens(BOB), 250);
+    ck_assert_uint_eq(tokens(ALICE), SUPPLY - 300);
+    ck_assert_uint_eq(locked(), 0);
+}
+END_TEST
+
+/* Nobody attests the other chain again, as if it were a dead subchain. */
+START_TEST(a_subchain_releases_what_it_locked_under_version_2)
+{
+    const struct vt_tx_exit close = {.act = VT_EXIT_CLOSE, .chain = parent.id};
+    struct vt_amount amount;
+
+    ck_done(move(&gold, ALICE, BOB, &vt_asset_token, 40));
+    set_rules(&gold, 3, 0);
+    ck_assert_uint_eq(
+        send(&gold, ALICE, VT_TX_EXIT,
+             &(struct vt_tx_exit){.act = VT_EXIT_REQUEST, .chain = parent.id}),
+        VT_TX_NOT_MAIN);
+    ck_assert_uint_eq(send(&gold, ALICE, VT_TX_EXIT,
+                           &(struct vt_tx_exit){.act = VT_EXIT_CLOSE}),
+                      VT_TX_EXIT_UNUSED);
+    ck_done(send(&gold, ALICE, VT_TX_EXIT, &close));
+    ck_done(send(&gold, BOB, VT_TX_EXIT, &close));
+    ck_assert_uint_eq(move(&gold, ALICE, BOB, &vt_asset_token, 1),
+                      VT_TX_CHAIN_CLOSING);
+    now_ms += 2 * WIND_DOWN_MS;
+    ck_assert_uint_eq(release(&gold, ALICE, CAROL, 40), VT_TX_EXIT_EARLY);
+    now_ms += CLAIM_PERIOD_MS;
+    ck_done(release(&gold, ALICE, CAROL, 40));
+    ck_done(release(&gold, BOB, CAROL, 40));
+    (void)vt_balance_get(gold.state, &people[CAROL], &vt_asset_token, &amount);
+    ck_assert_uint_eq(amount.lo, 40);
+}
+END_TEST
+
 /* ---- recoveries that drop attested blocks -------------------------------- */
 
 /* Sends the validator's succession or a governor's appointment. With a height,
@@ -499,7 +571,8 @@ static uint32_t name_epoch(enum person who, uint64_t recovered_at)
     (void)vt_switch_member_encode(&member, &members);
     if (recovered_at != 0) {
         (void)vt_recovery_point_encode(
-            &(struct vt_recovery_point){1, recovered_at}, &points);
+            &(struct vt_recovery_point){.epoch = 1, .height = recovered_at},
+            &points);
     }
     p.members = vt_buf_view(&members);
     p.recoveries = vt_buf_view(&points);
@@ -666,6 +739,8 @@ int main(void)
     tcase_add_test(tc, governors_award_only_the_funds_of_keyless_accounts);
     tcase_add_test(tc, a_false_root_gets_no_more_than_the_escrow);
     tcase_add_test(tc, a_holder_needs_no_gas);
+    tcase_add_test(tc, governors_release_what_is_left_after_the_claim_period);
+    tcase_add_test(tc, a_subchain_releases_what_it_locked_under_version_2);
     tcase_add_loop_test(
         tc, funds_archived_under_version_2_are_claimed_after_the_upgrade, 0, 2);
     tcase_add_test(tc, a_diverged_subchain_is_archived_and_pays_everybody_once);

@@ -23,6 +23,7 @@ enum person { VALIDATOR, ALICE, BOB, CAROL, PEOPLE };
 #define SUPPLY 1000u
 #define WIND_DOWN_MS 10000u
 #define CHALLENGE_MS 100000u
+#define CLAIM_PERIOD_MS 1000000u
 #define DEADLINE_MS 1000u /* of a transfer */
 
 struct ledger {
@@ -113,6 +114,7 @@ static void set_rules(struct ledger *l, uint32_t version, unsigned fee)
         text, sizeof text,
         "[chain]\n%s\nconsensus = pbft\nrules = %u\nfee_min = %u\n"
         "genesis_time = 1000000\n[exits]\nwind_down = 10s\nchallenge = 100s\n"
+        "claim_period = 1000s\n"
         "[economy]\ntoken_supply = 1000\ntoken_decimals = 0\nburn_rate = 0\n"
         "[governors]\nalice = %s\nbob = %s\n[genesis]\n%s = 1000 BVC\n"
         "%s = 1 BVG\n",

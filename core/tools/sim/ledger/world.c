@@ -220,7 +220,7 @@ static void deliver_demand(const struct lsim_chain *c,
                         node->index + 1 == c->shown.nodes)) {
         vt_attest_demand(parent->chain, &c->shown.id, &demand);
     }
-    if (demand.is_active) {
+    if (demand.is_active || demand.root.height > 0) {
         vt_attest_on_demand(node->chain, &demand);
     }
 }

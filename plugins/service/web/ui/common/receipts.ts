@@ -82,6 +82,7 @@ const chinese: Record<Code, string> = {
   exit_bad_proof: '该证明未能表明退出状态根中有这笔资产',
   exit_keyless: '该账户没有密钥；须由治理者用 `vtchain exit award` 指定收款方',
   exit_no_request: '没有截止时间与此相符的退出请求；见 `vtchain exit show`',
+  exit_released: '领取期已过，治理者已开始发还该资产；请他们执行 `vtchain exit release`',
   exit_has_key: '该账户有密钥，可自行领取资产',
   guests_full: '子链的节点名单已满',
   not_main: '只能在主链上注册链',
