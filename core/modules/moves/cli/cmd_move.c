@@ -16,6 +16,7 @@
 #include "modules/moves/moves.h"
 #include "net/loop.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 /* ---- move finish --------------------------------------------------------- */
@@ -123,6 +124,19 @@ static int explain_refusal(struct vt_cli *cli, const struct vt_journey *j)
     return vt_journey_add_details(cli, j, 0);
 }
 
+static int fail_number_used(struct vt_cli *cli, const struct vt_journey *j)
+{
+    return vt_cli_fail(
+        cli, VT_EXIT_FAILED, "number_used",
+        "%s has already paid transfer %" PRIu64 " from %s, whose history lacks "
+        "it, so this amount cannot arrive. %s",
+        j->to, j->number, j->from,
+        j->is_sent ? "It was sent, and has used up that number"
+                   : "It was not sent. Unless the node is behind, that chain "
+                     "was rolled back; a smallest amount with --force uses up "
+                     "the number");
+}
+
 /* Each leg has the request id on its own chain, so a repeat sends none twice.
  */
 static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
@@ -133,13 +147,18 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
                                      .is_free = leg->is_free,
                                      .is_step = 1,
                                      .fate = &j->fate};
+    int is_number_used = 0;
 
     j->from = leg->from;
     j->to = leg->to;
     j->until_ms = p.until_ms;
     if (vt_cli_chain_id(cli, j->from, &j->from_id) != 0 ||
-        vt_cli_chain_id(cli, j->to, &j->to_id) != 0) {
+        vt_cli_chain_id(cli, j->to, &j->to_id) != 0 ||
+        vt_journey_is_number_used(cli, j, &is_number_used) != 0) {
         return cli->exit_code;
+    }
+    if (is_number_used && !vt_cli_flag(cli, "force")) {
+        return fail_number_used(cli, j);
     }
     p.chain = j->to_id;
     p.asset = leg->asset;
@@ -151,6 +170,9 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
         return 0;
     }
     j->is_sent = 1;
+    if (is_number_used) {
+        return fail_number_used(cli, j);
+    }
     if (find_number(cli, j) != 0) {
         vt_journey_advise_finishing(cli, j, "NUMBER");
         vt_journey_advise(cli, "`vtchain move list` shows the number");
@@ -325,7 +347,9 @@ const struct vt_cli_command vt_cli_move_commands[] = {
                       "a label such as BVC or GLD@gold, an id, or "
                       "ISSUER/SYMBOL"),
                  DURATION("within", "1h", "1s..720h",
-                          "time after which the transfer is refunded")},
+                          "time after which the transfer is refunded"),
+                 FLAG("force", "send although a rollback has reused the "
+                               "transfer's number, and lose the amount")},
      .example =
          "vtchain move send " EXAMPLE_ADDRESS " 5 --to-chain gold --key alice",
      .run = vt_cmd_move_send,

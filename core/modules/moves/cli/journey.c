@@ -52,6 +52,40 @@ static const struct vt_json *row_of(const struct vt_json *rows, uint64_t number)
     return NULL;
 }
 
+static int ask_next_number(struct vt_cli *cli, const struct vt_journey *j,
+                           uint64_t *out)
+{
+    SCOPED_JSON rows = NULL;
+    const int code = vt_cli_query(cli, "move.list", &rows, JOURNEY_ABOUT(j, 0));
+
+    *out = 0;
+    VT_JSON_FOR (row, rows) {
+        const uint64_t number = vt_json_u64_or(row, "number", 0);
+
+        *out = number < *out ? *out : number + 1;
+    }
+    return code;
+}
+
+/* The second look at the source tells a rollback from another sender's transfer
+ * that has left and arrived between the questions. */
+int vt_journey_is_number_used(struct vt_cli *cli, struct vt_journey *j,
+                              int *out)
+{
+    uint64_t next = 0;
+    int code = ask_next_number(cli, j, &j->number);
+
+    *out = 0;
+    if (code == 0) {
+        code = ask_flag(cli, j, 1, 0, "arrived", out);
+    }
+    if (code == 0 && *out) {
+        code = ask_next_number(cli, j, &next);
+        *out = next == j->number;
+    }
+    return code;
+}
+
 /* ---- saying -------------------------------------------------------------- */
 
 /* A step on one of the chains; quietly. */

@@ -38,6 +38,10 @@ struct vt_journey {
 
 /* Reads --chain and --to-chain. */
 int vt_journey_open(struct vt_cli *cli, struct vt_journey *j);
+/* Sets j->number to that of the next transfer, and *out to 1 if the destination
+ * has paid that number already, because the source was rolled back. */
+int vt_journey_is_number_used(struct vt_cli *cli, struct vt_journey *j,
+                              int *out);
 /* Works until the transfer has arrived or is refunded, for up to --timeout, and
  * prints the outcome of a last leg. With `must_arrive`, a refund is a failure.
  */

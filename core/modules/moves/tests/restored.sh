@@ -94,7 +94,12 @@ save old
 require withdraw old 4 --timeout 60s
 restore old
 outgrow old
-require withdraw old 1 --timeout 60s
+expect 1 withdraw old 1 --json
+same "$(json .error.code)" number_used 'a withdrawal whose number was paid'
+expect 0 vtchain move list --chain old --to-chain main --json
+same "$(json length)" 0 'transfers after the refusal'
+expect 1 withdraw old 1 --force
+has "$err" 'has used up that number'
 eventually 60 exit_is old ".root_height > $limit"
 expect 1 vtchain move send "$bob" 1 --to-chain old --key alice --timeout 1s --json
 same "$(json .error.code)" short_escrow 'a deposit of the asset that was paid twice'
