@@ -394,7 +394,8 @@ static void on_change(void *ctx, const struct vt_record_type *record,
     }
 }
 
-/* A timer may archive a subchain, so the block's transactions do not tell. */
+/* A timer may archive a subchain, so the block's transactions do not tell. A
+ * snapshot skips blocks, so any registration may have changed. */
 void vt_hosting_event(struct vt_hosting *h, const struct vt_chain_event *event)
 {
     struct changed_block block = {h, event->chain};
@@ -402,6 +403,8 @@ void vt_hosting_event(struct vt_hosting *h, const struct vt_chain_event *event)
     if (event->type == VT_CHAIN_FINAL &&
         vt_chain_conf(event->chain)->parent[0] == '\0') {
         vt_store_visit_changes(event->exec->store, on_change, &block);
+    } else if (event->type == VT_CHAIN_LANDED) {
+        vt_hosting_review(h, event->chain);
     }
 }
 

@@ -48,11 +48,25 @@ first_height()
 make_net
 bob=$(vtchain key address zoe --keys "$net/keys" 2>/dev/null ||
     vtchain key new zoe --no-password --keys "$net/keys" --json | jq -r .address)
+cat >gold.ini <<END
+[chain]
+name = gold
+parent = main
+consensus = raft
+genesis_time = $(date +%s)000
+[economy]
+token = GLD
+token_supply = 1
+[genesis]
+$bob = 1 GLD
+END
 takes_over 4
 start_node 1
 start_node 2
 start_node 3
 ready 1 2 3
+expect 0 vtchain chain create gold --genesis gold.ini --validators node1 \
+    --non-validators node4 --key alice --keys "$net/keys" --node "$(api_of 1)"
 pay 30
 start_node 4
 ready 4
@@ -61,6 +75,10 @@ has_paid 4 29
 has "$(cat "$net/node4/node.log")" "goes on from block"
 expect 1 vtchain block show 3 --node "$(api_of 4)"
 has "$err" "this node keeps blocks from height"
+
+# It runs a subchain whose registration lies in the blocks that it has skipped.
+until_true 60 vtchain chain status gold --node "$(api_of 4)" ||
+    fail "node4 does not run gold"
 
 # it is a member like any other
 stop_node KILL 3
