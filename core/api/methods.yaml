@@ -70,7 +70,8 @@ params:
   ledger: {type: integer, max: 3, help: "a part of the state: 0 asset, 1 contract, 2 application or 3 log"}
   tag: {type: integer, max: 255, help: "the tag of a state entry, as in its module's reference"}
   start: {type: hash, help: the value of `next` in the previous response}
-  space: {type: integer, max: 31, help: "0 to 15 for the log, or 16 to 31 for the state"}
+  space: {type: integer, max: 33, help: "0 to 15 for the log, 16 to 31 for the state, 32 for the chain's hosted files, or 33 for the node's own files"}
+  others: {type: hex, max: 2048, help: "up to 64 chain ids in hexadecimal, one after the other"}
   after_key: {type: hex, max: 255, help: "the last key of the previous page in hexadecimal, at most 255 bytes"}
   known: {type: hash, help: the SHA-256 of a page that need not be sent}
   offset: {type: integer, help: "a position in the page that was read last, or 0 to read a new page"}
@@ -413,14 +414,19 @@ methods:
   backup.begin:
     help: Begins a consistent read of a chain's stores, and ends the previous one. All `backup` methods also need the right to read.
     access: administer
+    params: "[others]"
     compute: chain
     guard: vt_backup_may_read
     result:
       session: number The session, which ends after 5 minutes without a read.
       hosted: bool Whether the node took the chain at run time.
       genesis: hex The chain's INI without the node's own settings.
+      height head_height: number The session has the final blocks up to the first height, and undecided ones up to the second.
+      relies_on[]:
+        id: hash One of `others`.
+        attested anchored: number Its highest blocks that are attested and anchored here. A consistent backup has them.
   backup.read:
-    help: Returns the page of records that follows `after_key`. The manual's page on backups has the format.
+    help: Returns the page of records that follows `after_key`. The manual's page on backups has the format. Space 33 needs both rights on every chain.
     access: administer
     params: session space [after_key] [known] [offset]
     result:

@@ -18,6 +18,7 @@
 struct vt_api;
 struct vt_api_node;
 struct vt_caller;
+struct vt_file_roots;
 struct vt_http_call;
 
 struct vt_module_service {
@@ -39,6 +40,11 @@ struct vt_module_service {
     int (*on_call)(void *self, struct vt_api_node *node,
                    const struct vt_caller *caller, struct vt_http_call *http);
     const char *routes; /* its lines on the API's index page */
+    /* Adds the folders that it keeps for a chain, which backups hold. May be
+     * NULL. It needs no `self`, so it also serves a stopped node. Thread: any.
+     */
+    void (*list_folders)(const struct vt_node_config *config, const char *chain,
+                         struct vt_file_roots *out);
 };
 
 /* Generated from the schemas; NULL ends it. */

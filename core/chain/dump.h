@@ -13,6 +13,9 @@
 
 #define VT_DUMP_STATE 16u /* the first space of the state */
 #define VT_DUMP_SPACES 32u
+/* A session also has the pages of file_dump.h for a chain and for the node. */
+#define VT_DUMP_FILES 32u
+#define VT_DUMP_NODE_FILES 33u
 #define VT_DUMP_FINAL 2u /* its keys are the final heights, big-endian u64 */
 #define VT_DUMP_TREE 27u /* the state's pages, which are read out of order */
 #define VT_DUMP_KEY_MAX 255u
@@ -76,9 +79,12 @@ vt_status vt_dump_page(const struct vt_dump *dump, uint32_t space,
 #define VT_DUMP_SLICE (256u << 10)
 #define VT_DUMP_IDLE_S 300u
 
+struct vt_file_roots;
+
 struct vt_dump_request {
     uint64_t session;
     uint32_t space;
+    const struct vt_file_roots *roots; /* from VT_DUMP_FILES on */
     uint8_t after[VT_DUMP_KEY_MAX];
     size_t after_len;
     struct vt_hash known; /* SHA-256 of a page that the reader has already */

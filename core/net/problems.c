@@ -69,6 +69,10 @@ static const struct {
     [VT_CAUSE_DISK_MAX] =
         {"disk_max",
          "Raise disk_max in that file. The chain resumes without a restart."},
+    [VT_CAUSE_FILES_LOST] =
+        {"files_lost", "The node fetches them if another data node has them. "
+                       "Otherwise restore a backup with hosted files, or have "
+                       "the owners repeat `vtchain file put`."},
     [VT_CAUSE_PROPOSAL_TIME] = {"proposal_time", FIX_CLOCKS
                                 " If all are right by now, stop that validator "
                                 "until the others have made a block."},

@@ -26,6 +26,7 @@ enum vt_cause {
     /* Problems of one chain. */
     VT_CAUSE_STORAGE,
     VT_CAUSE_DISK_MAX,
+    VT_CAUSE_FILES_LOST,
     VT_CAUSE_PROPOSAL_TIME,
     VT_CAUSE_FUTURE_BLOCK,
     VT_CAUSE_FUTURE_GENESIS,

@@ -7,6 +7,7 @@
 #include "base/file.h"
 #include "base/rng.h"
 #include "base/status.h"
+#include "chain/file_dump.h"
 #include "cli/backup/view.h"
 #include "cli/backup/writer.h"
 #include "node/disk.h"
@@ -31,11 +32,13 @@ static struct vt_sim_disk *disks[2];
 static struct vt_store_set live;
 static struct vt_rng rng;
 static char dir[64];
+static struct vt_repository repository;
 
 static void set_up(uint64_t seed)
 {
     (void)snprintf(dir, sizeof dir, "check-backup-XXXXXX");
     ck_assert_ptr_nonnull(mkdtemp(dir));
+    repository = (struct vt_repository){.name = dir};
     vt_rng_init(&rng, seed);
     disks[0] = vt_sim_disk_new(NULL);
     disks[1] = vt_sim_disk_new(NULL);
@@ -49,6 +52,7 @@ static void tear_down(void)
 {
     vt_sim_disk_free(disks[0]);
     vt_sim_disk_free(disks[1]);
+    vt_repository_close(&repository);
     vt_dir_remove(dir);
 }
 
@@ -114,8 +118,10 @@ static uint64_t back_up(void)
     struct vt_diff diff = {.read = vt_diff_read_dump, .source = &dump};
 
     ck_assert(vt_dump_begin(&dump, &live, &err) == VT_OK);
-    ck_assert_msg(vt_backup_begin(&w, dir, "node1", 1, 0, &err) == VT_OK &&
-                      vt_backup_add(&w, &chain, &diff, &err) == VT_OK &&
+    ck_assert_msg(vt_backup_begin(&w, &repository, "node1", 1, 0, &err) ==
+                          VT_OK &&
+                      vt_backup_add(&w, &chain, 0, &diff, &err) == VT_OK &&
+                      vt_backup_finish(&w, &err) == VT_OK &&
                       vt_backup_commit(&w, &err) == VT_OK,
                   "%s", err.text);
     vt_backup_fini(&w);
@@ -165,7 +171,7 @@ static void expect_backup(uint64_t number, const struct model *model)
     struct vt_store_set stores;
     struct vt_series series;
 
-    ck_assert(vt_series_open(dir, number, &series, &err) == VT_OK);
+    ck_assert(vt_series_open(&repository, number, &series, &err) == VT_OK);
     ck_assert_uint_eq(series.count, (number - 1) % VT_SERIES_MAX + 1);
     view = vt_backup_view_new(&series, "main", &stores);
     for (size_t s = 0; s < SPACES; s++) {
@@ -217,7 +223,7 @@ static int is_whole(void)
 {
     struct vt_err err = VT_ERR_INIT;
     struct vt_series series;
-    vt_status status = vt_series_open(dir, 0, &series, &err);
+    vt_status status = vt_series_open(&repository, 0, &series, &err);
 
     if (status == VT_OK) {
         struct vt_store_set stores;
@@ -272,11 +278,189 @@ START_TEST(any_damage_is_found_and_names_the_file)
 }
 END_TEST
 
+/* ---- files and buckets --------------------------------------------------- */
+
+/* In the order of their keys, which is not that of their bare names. */
+static const struct {
+    const char *path;
+    size_t size;
+} files[] = {{"a", 0},
+             {"b.x", VT_FILE_PART},
+             {"b/c", VT_UPLOAD_PART + 1},
+             {"b/d", 5},
+             {"b0", VT_DUMP_PAGE}};
+#define FILES (sizeof files / sizeof files[0])
+
+struct folder {
+    struct vt_file_roots roots;
+    struct vt_file_walk walk;
+    size_t count, sizes[FILES]; /* of what a backup gave back */
+};
+
+static void write_file(const char *name, size_t size, int byte)
+{
+    struct vt_buf bytes = VT_BUF_INIT(size + 1);
+    char path[PATH_MAX];
+
+    memset(vt_buf_grow(&bytes, size + 1), byte, size + 1);
+    bytes.len = size;
+    (void)snprintf(path, sizeof path, "%s/files/%s", dir, name);
+    ck_assert(vt_file_write(path, &bytes, 0600, NULL) == VT_OK);
+    vt_buf_fini(&bytes);
+}
+
+static void make_folder(struct folder *folder)
+{
+    static const struct vt_file_root root = {"root", "a|b*|?", 1, 0, ""};
+    static const char *const below[] = {"", "/b", "/b/deep"};
+    char path[PATH_MAX];
+
+    for (size_t i = 0; i < sizeof below / sizeof below[0]; i++) {
+        (void)snprintf(path, sizeof path, "%s/files%s", dir, below[i]);
+        ck_assert(vt_dir_make(path, NULL) == VT_OK);
+    }
+    for (size_t i = 0; i < FILES; i++) {
+        write_file(files[i].path, files[i].size, (int)i);
+    }
+    write_file("b/deep/e", 1, 0);
+    write_file("node.key", 1, 0);
+    vt_file_roots_add(&folder->roots, &root, dir, "/files");
+}
+
+static vt_status read_folder(void *source, uint32_t space, struct vt_view after,
+                             struct vt_view guess, struct vt_buf *page,
+                             struct vt_err *err)
+{
+    struct folder *folder = source;
+
+    (void)space, (void)guess;
+    return vt_file_page(&folder->walk, &folder->roots, after, page, err);
+}
+
+static uint64_t back_up_folder(struct folder *folder)
+{
+    struct vt_diff diff = {.read = read_folder, .source = folder};
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_backup_writer w;
+
+    ck_assert_msg(vt_backup_begin(&w, &repository, "n", 1, 0, &err) == VT_OK &&
+                      vt_backup_add_node_files(&w, &diff, &err) == VT_OK &&
+                      vt_backup_finish(&w, &err) == VT_OK &&
+                      vt_backup_commit(&w, &err) == VT_OK,
+                  "%s", err.text);
+    vt_backup_fini(&w);
+    vt_file_walk_fini(&folder->walk);
+    return diff.changes;
+}
+
+static vt_status take_part(void *sink, uint32_t space,
+                           const struct vt_dump_record *record,
+                           struct vt_err *err)
+{
+    struct folder *folder = sink;
+    const struct vt_view bytes = record->value;
+    struct vt_file_key key;
+    size_t i;
+
+    (void)space, (void)err;
+    ck_assert(vt_file_key_parse(&folder->roots, record->key, &key));
+    folder->count += key.part == 0;
+    i = folder->count - 1;
+    ck_assert_uint_lt(i, FILES);
+    ck_assert_str_eq(key.path, files[i].path);
+    ck_assert_uint_eq(folder->sizes[i], (size_t)key.part * VT_FILE_PART);
+    ck_assert(bytes.len == 0 ||
+              (bytes.ptr[0] == i &&
+               memcmp(bytes.ptr, bytes.ptr + 1, bytes.len - 1) == 0));
+    folder->sizes[i] += bytes.len;
+    return VT_OK;
+}
+
+static void expect_files(struct folder *folder, uint64_t number, size_t count)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_series series;
+
+    folder->count = 0;
+    memset(folder->sizes, 0, sizeof folder->sizes);
+    ck_assert_msg(vt_series_open(&repository, number, &series, &err) == VT_OK &&
+                      vt_backup_each_part(&series, VT_NODE_FILES, take_part,
+                                          folder, &err) == VT_OK,
+                  "%s", err.text);
+    ck_assert_uint_eq(folder->count, count);
+    for (size_t i = 0; i < count; i++) {
+        ck_assert_uint_eq(folder->sizes[i], files[i].size);
+    }
+    vt_series_close(&series);
+}
+
+/* A bucket in a folder has the interface of one on S3. */
+START_TEST(files_come_back_from_a_bucket)
+{
+    static struct folder folder;
+    char path[PATH_MAX];
+
+    set_up(4);
+    ck_assert(vt_folder_new(dir, &repository.bucket, NULL) == VT_OK);
+    make_folder(&folder);
+    ck_assert_uint_eq(back_up_folder(&folder),
+                      FILES + VT_UPLOAD_PART / VT_FILE_PART);
+    (void)snprintf(path, sizeof path, "%s/files/b0", dir);
+    ck_assert_int_eq(unlink(path), 0);
+    ck_assert_uint_eq(back_up_folder(&folder), 1);
+    expect_files(&folder, 1, FILES);
+    expect_files(&folder, 0, FILES - 1);
+    tear_down();
+}
+END_TEST
+
+START_TEST(a_bucket_gives_each_number_once)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_backup_writer late;
+    uint64_t newest;
+
+    set_up(5);
+    ck_assert(vt_folder_new(dir, &repository.bucket, NULL) == VT_OK);
+    for (uint64_t number = 1; number <= 5; number++) {
+        ck_assert(vt_backup_begin(&late, &repository, "n", 1, 1, &err) ==
+                  VT_OK);
+        (void)back_up();
+        ck_assert(vt_backup_commit(&late, &err) == VT_E_STATE);
+        vt_backup_fini(&late);
+        ck_assert(vt_backup_newest(&repository, &newest, &err) == VT_OK);
+        ck_assert_uint_eq(newest, number);
+    }
+    tear_down();
+}
+END_TEST
+
+START_TEST(a_file_stays_within_its_root)
+{
+    static const struct vt_file_roots roots = {{{"r", "*.ini", 1, 0, "d"}}, 1};
+    static const char *const names[] = {"r/a/b.ini",   "r/../a.ini", "r//a.ini",
+                                        "r/a/b/c.ini", "r/a.key",    "r/",
+                                        "a.ini"};
+
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        char bytes[32] = "";
+        const int len = snprintf(bytes, sizeof bytes, "%s", names[i]);
+        struct vt_file_key key;
+
+        ck_assert_msg(vt_file_key_parse(&roots,
+                                        vt_view_of(bytes, (size_t)len + 5),
+                                        &key) == (i == 0),
+                      "%s", names[i]);
+    }
+}
+END_TEST
+
 int main(void)
 {
-    const TTest *const tests[] = {each_backup_gives_back_its_records,
-                                  only_changes_are_stored,
-                                  any_damage_is_found_and_names_the_file};
+    const TTest *const tests[] = {
+        each_backup_gives_back_its_records,     only_changes_are_stored,
+        any_damage_is_found_and_names_the_file, files_come_back_from_a_bucket,
+        a_bucket_gives_each_number_once,        a_file_stays_within_its_root};
     Suite *suite = suite_create("backup");
 
     VT_SUITE_ADD(suite, "files", tests);

@@ -5,9 +5,10 @@
  */
 #include "api/methods.h"
 
+#include "api/backup_files.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "chain/dump.h"
+#include "chain/cut.h"
 
 #include <string.h>
 
@@ -41,6 +42,28 @@ static int is_hosted(const struct vt_api_chain *chain)
     return 1;
 }
 
+static void put_reliance(struct vt_answer *a, const struct vt_chain *chain,
+                         const struct vt_buf *others)
+{
+    struct vt_reliance heights;
+    struct vt_hash id;
+
+    vt_chain_extent(chain, &heights);
+    vt_describe_number(&a->d, "height", heights.attested);
+    vt_describe_number(&a->d, "head_height", heights.anchored);
+    vt_json_open_array(&a->json, "relies_on");
+    for (size_t at = 0; at + sizeof id.b <= others->len; at += sizeof id.b) {
+        memcpy(id.b, others->data + at, sizeof id.b);
+        vt_chain_reliance(chain, &id, &heights);
+        vt_json_open_object(&a->json, NULL);
+        vt_json_put_hash(&a->json, "id", &id);
+        vt_describe_number(&a->d, "attested", heights.attested);
+        vt_describe_number(&a->d, "anchored", heights.anchored);
+        vt_json_close(&a->json);
+    }
+    vt_json_close(&a->json);
+}
+
 void vt_compute_backup_begin(struct vt_answer *a, const struct vt_args *args)
 {
     struct vt_buf genesis = VT_BUF_INIT(VT_CHAIN_SHARED_MAX);
@@ -57,6 +80,7 @@ void vt_compute_backup_begin(struct vt_answer *a, const struct vt_args *args)
         vt_json_put_u64(&a->json, "session", session);
         vt_json_put_bool(&a->json, "hosted", is_hosted(args->chain));
         vt_json_put_hex(&a->json, "genesis", vt_buf_view(&genesis));
+        put_reliance(a, chain, &args->others);
     } else {
         vt_answer_fail(a, code_of(status), "%s", err.text);
     }
@@ -75,6 +99,7 @@ struct read_hop {
     struct vt_hop hop;
     struct vt_dump_request request;
     struct vt_buf data;
+    struct vt_file_roots roots;
 };
 
 static void on_page(struct vt_dump_request *request)
@@ -90,7 +115,10 @@ static void on_page(struct vt_dump_request *request)
 
 static int ask_read(struct vt_hop *hop)
 {
-    vt_chain_dump_read(hop->chain->chain, &((struct read_hop *)hop)->request);
+    struct read_hop *r = (struct read_hop *)hop;
+
+    r->request.roots = &r->roots;
+    vt_chain_dump_read(hop->chain->chain, &r->request);
     return 0;
 }
 
@@ -116,6 +144,24 @@ static void release_read(struct vt_hop *hop)
     vt_buf_fini(&((struct read_hop *)hop)->data);
 }
 
+/* Grants and cursors tell of all chains. */
+static int may_read_node_files(struct vt_call *call)
+{
+    const struct vt_caller *caller = &call->batch->caller;
+    int is_allowed = vt_caller_reads_all(caller);
+
+    for (uint32_t i = 0; i < call->node->chain_count; i++) {
+        is_allowed &= (vt_caller_rights(caller, call->node->chains[i]->name) &
+                       VT_RIGHT_ADMINISTER) != 0;
+    }
+    if (!is_allowed) {
+        vt_call_fail(call, VT_RPC_DENIED,
+                     "the node's own files need a token with "
+                     "*:read+administer");
+    }
+    return is_allowed;
+}
+
 void vt_rpc_backup_read(struct vt_call *call, struct vt_args *args)
 {
     struct read_hop job = {
@@ -132,7 +178,13 @@ void vt_rpc_backup_read(struct vt_call *call, struct vt_args *args)
     if (args->after_key.len > 0) {
         memcpy(job.request.after, args->after_key.data, args->after_key.len);
     }
-    if (vt_backup_may_read(call, args)) {
+    if (args->space >= VT_DUMP_FILES) {
+        vt_backup_roots(call->node->args.config,
+                        args->space == VT_DUMP_FILES ? args->chain->name : NULL,
+                        &job.roots);
+    }
+    if (vt_backup_may_read(call, args) &&
+        (args->space != VT_DUMP_NODE_FILES || may_read_node_files(call))) {
         vt_call_send(call, args->chain, &job.hop, sizeof job);
     }
 }

@@ -9,6 +9,7 @@
 #include "chain/driver/prune.h"
 #include "chain/dump.h"
 #include "chain/duties/duties.h"
+#include "chain/file_dump.h"
 #include "chain/sync/sync.h"
 
 struct vt_rejoin {
@@ -23,6 +24,7 @@ struct vt_rejoin {
 struct vt_dump_session {
     struct vt_job job;
     struct vt_dump dump;
+    struct vt_file_walk files;
     uint64_t number;
     uint64_t expires_ns;             /* 0: none is open */
     struct vt_dump_request *request; /* that the job reads for; or NULL */

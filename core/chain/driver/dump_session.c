@@ -13,6 +13,7 @@
 void vt_dump_session_fini(struct vt_dump_session *s)
 {
     vt_dump_end(&s->dump);
+    vt_file_walk_fini(&s->files);
     vt_buf_fini(&s->page);
     s->expires_ns = 0;
 }
@@ -93,11 +94,13 @@ static void read_page(struct vt_job *job)
 {
     struct vt_dump_session *s = VT_CONTAINER(job, struct vt_dump_session, job);
     struct vt_dump_request *r = s->request;
+    const struct vt_view after = vt_view_of(r->after, r->after_len);
     struct vt_hash hash;
 
     r->status =
-        vt_dump_page(&s->dump, r->space, vt_view_of(r->after, r->after_len),
-                     &s->page, &r->err);
+        r->space < VT_DUMP_FILES
+            ? vt_dump_page(&s->dump, r->space, after, &s->page, &r->err)
+            : vt_file_page(&s->files, r->roots, after, &s->page, &r->err);
     if (r->status == VT_OK && !vt_hash_is_zero(&r->known)) {
         vt_hash_plain(s->page.data, s->page.len, &hash);
         r->is_known = vt_hash_eq(&hash, &r->known);

@@ -188,6 +188,8 @@ api:
         url?: string The address with which it registers.
         capacity_bytes? used_bytes?: number The limit for the files of all chains, and the size of this chain's.
         files? incomplete_files?: number The files that it keeps, and those of which it lacks chunks.
+        lost_files?: number The files for which the chain lists it as a holder, but which it lacks in whole or in part.
+        lost_ids?: hash[] The first 1000 of them.
         problem?: text|null What keeps it from its work.
 
 commands:
@@ -201,7 +203,7 @@ commands:
     call: chain.data_service
     help: show the data service of the node that is asked
     fields: {state: state, account: account, url: url, capacity (bytes): capacity_bytes, used (bytes): used_bytes,
-      files: files, incomplete files: incomplete_files, problem: problem}
+      files: files, incomplete files: incomplete_files, lost files: lost_files, problem: problem}
   data-node leave:
     send: data_node
     help: end a node's registration as a data node

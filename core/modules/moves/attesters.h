@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * attesters.h - the validators whose attestations count, and their quorum.
- * Private to this module.
+ * For this module, and for the check in chain/cut.h.
  */
 #ifndef VT_MODULES_MOVES_ATTESTERS_H
 #define VT_MODULES_MOVES_ATTESTERS_H

@@ -60,7 +60,7 @@ static void put_holders(struct vt_json_maker *m,
                         const struct vt_hosted_file *file,
                         const struct vt_json *listed)
 {
-    static const char *const states[] = {"current", "lapsed", "left"};
+    static const char *const states[] = {"current", "lapsed", "left", "lost"};
 
     vt_json_open_array(m, "holders");
     for (uint32_t i = 0; i < file->holder_count; i++) {
@@ -136,7 +136,7 @@ static int show(struct vt_cli *cli, const struct vt_hash *id)
     struct vt_hosted_file file;
     struct vt_json_maker m;
 
-    if (vt_cli_hosting_ask(cli, &hosting) != 0 ||
+    if (vt_cli_hosting_ask_losses(cli, &hosting) != 0 ||
         vt_cli_look_up(cli, "hosting.file", &listed, AS_HASH("id", id)) != 0 ||
         vt_cli_hosted_file_parse(cli, listed, hosting.rules.gas_decimals,
                                  &file) != 0) {
@@ -178,7 +178,7 @@ static int cmd_file_list(struct vt_cli *cli)
     struct vt_json_maker rows;
     int code = 0;
 
-    if (vt_cli_hosting_ask(cli, &hosting) != 0 ||
+    if (vt_cli_hosting_ask_losses(cli, &hosting) != 0 ||
         read_account(cli, "owner", &owner) != 0 ||
         read_account(cli, "subject", &subject) != 0 ||
         vt_cli_scan(cli, "hosting.files", &items, NO_MEMBERS) != 0) {

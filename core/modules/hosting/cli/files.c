@@ -183,6 +183,40 @@ int vt_cli_hosting_ask(struct vt_cli *cli, struct vt_cli_hosting *out)
     return 0;
 }
 
+int vt_cli_hosting_ask_losses(struct vt_cli *cli, struct vt_cli_hosting *out)
+{
+    SCOPED_JSON service = NULL;
+
+    if (vt_cli_hosting_ask(cli, out) != 0) {
+        return cli->exit_code;
+    }
+    /* A light node has no data service to ask. */
+    service = vt_cli_ask_chain(cli, "chain.data_service");
+    vt_cli_forget_error(cli);
+    if (service != NULL &&
+        get_address(service, "account", &out->loser, NULL) == VT_OK) {
+        VT_JSON_FOR (id, vt_json_at(service, "lost_ids")) {
+            out->lost_count +=
+                out->lost_count < VT_LOST_SHOWN_MAX &&
+                vt_json_get_hash(id, "", &out->lost[out->lost_count], NULL) ==
+                    VT_OK;
+        }
+    }
+    return 0;
+}
+
+static int has_lost(const struct vt_cli_hosting *hosting,
+                    const struct vt_hosted_file *file,
+                    const struct vt_address *node)
+{
+    for (size_t i = 0; i < hosting->lost_count; i++) {
+        if (vt_hash_eq(&hosting->lost[i], &file->id)) {
+            return vt_address_eq(&hosting->loser, node);
+        }
+    }
+    return 0;
+}
+
 enum vt_holder_state vt_cli_holder_state(const struct vt_cli_hosting *hosting,
                                          const struct vt_hosted_file *file,
                                          const struct vt_address *node)
@@ -198,7 +232,9 @@ enum vt_holder_state vt_cli_holder_state(const struct vt_cli_hosting *hosting,
     }
     for (size_t i = 0; i < hosting->node_count; i++) {
         if (vt_address_eq(&hosting->nodes[i].account, node)) {
-            return holding;
+            return holding == VT_HOLDER_CURRENT && has_lost(hosting, file, node)
+                       ? VT_HOLDER_LOST
+                       : holding;
         }
     }
     return VT_HOLDER_NONE;

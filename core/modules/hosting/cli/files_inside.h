@@ -11,6 +11,8 @@
 #include "ledger/rules.h"
 #include "modules/hosting/cli/files.h"
 
+#define VT_LOST_SHOWN_MAX 1000u
+
 /* What a chain says about all of its files. */
 struct vt_cli_hosting {
     struct vt_rules rules; /* only the fees and the gas asset */
@@ -19,8 +21,14 @@ struct vt_cli_hosting {
     struct vt_hosting_period period; /* only its number */
     size_t node_count;
     struct vt_file_server nodes[VT_DATA_NODES_MAX];
+    /* The files that the node which is asked has lost, and its account. */
+    size_t lost_count;
+    struct vt_hash lost[VT_LOST_SHOWN_MAX];
+    struct vt_address loser;
 };
 int vt_cli_hosting_ask(struct vt_cli *cli, struct vt_cli_hosting *out);
+/* The same with the lost files, which then do not count as held. */
+int vt_cli_hosting_ask_losses(struct vt_cli *cli, struct vt_cli_hosting *out);
 /* Reads a file as the API describes it. */
 int vt_cli_hosted_file_parse(struct vt_cli *cli, const struct vt_json *json,
                              uint32_t gas_decimals, struct vt_hosted_file *out);
@@ -31,7 +39,8 @@ int vt_cli_hosted_file_ask(struct vt_cli *cli, const struct vt_hash *id,
 enum vt_holder_state {
     VT_HOLDER_CURRENT,
     VT_HOLDER_LAPSED,
-    VT_HOLDER_NONE /* the node has left, or is no holder */
+    VT_HOLDER_NONE, /* the node has left, or is no holder */
+    VT_HOLDER_LOST  /* current on the chain, but it lacks the file */
 };
 enum vt_holder_state vt_cli_holder_state(const struct vt_cli_hosting *hosting,
                                          const struct vt_hosted_file *file,

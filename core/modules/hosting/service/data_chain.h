@@ -20,6 +20,8 @@
 #define VT_DATA_LOG(chain, level, format, ...)                                 \
     vt_log("hosting", level, "%s: " format, (chain)->name, __VA_ARGS__)
 
+#define VT_LOST_LISTED_MAX 1000u
+
 enum vt_data_standing {
     VT_DATA_UNCERTIFIED,
     VT_DATA_REGISTERING,
@@ -30,6 +32,7 @@ enum vt_data_standing {
 enum vt_data_metric {
     VT_DATA_FILES,
     VT_DATA_INCOMPLETE,
+    VT_DATA_LOST,
     VT_DATA_BYTES,
     VT_DATA_PROOFS,
     VT_DATA_DAMAGED,
@@ -42,6 +45,9 @@ enum vt_data_metric {
 struct vt_data_report {
     enum vt_data_standing standing;
     uint64_t files, incomplete, bytes;
+    /* Files that it is listed for but lacks, and the first of them. */
+    uint64_t lost;
+    struct vt_hash lost_ids[VT_LOST_LISTED_MAX];
     char problem[256];
 };
 

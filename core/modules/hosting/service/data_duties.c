@@ -364,6 +364,10 @@ static void plan_file(struct pass *p, const struct vt_hosted_file *file)
         return;
     }
     if (copy != VT_COPY_COMPLETE) {
+        if (is_registered && holders.is_own &&
+            p->report->lost++ < VT_LOST_LISTED_MAX) {
+            p->report->lost_ids[p->report->lost - 1] = file->id;
+        }
         if (is_wanted && holders.others > 0) {
             transfer(p, file,
                      holders.is_own ? 0 : file->copies - holders.current, 0);

@@ -10,9 +10,12 @@
 #include "base/log.h"
 #include "base/queue.h"
 #include "base/status.h"
+#include "chain/file_dump.h"
 #include "modules/hosting/service/data_chain.h"
 #include "net/loop.h"
+#include "net/problems.h"
 
+#include <inttypes.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <time.h>
@@ -73,6 +76,7 @@ static void declare_metrics(struct vt_data_chain *chain)
     static const char *const rows[VT_DATA_METRICS][2] = {
         {"hosting_files", "Files that this node keeps."},
         {"hosting_incomplete_files", "Those of which it lacks chunks."},
+        {"hosting_lost_files", "Files that it is listed for but lacks."},
         {"hosting_bytes", "The size of the files that it keeps."},
         {"hosting_proofs_total", "Answers to challenges that it has sent."},
         {"hosting_damaged_chunks_total",
@@ -131,6 +135,22 @@ static void free_chain(struct vt_data_chain *chain)
 
 /* ---- status -------------------------------------------------------------- */
 
+static void report_lost(const struct vt_data_chain *chain,
+                        const struct vt_data_report *report)
+{
+    char first[2 * VT_HASH_LEN + 1];
+
+    if (report->lost == 0) {
+        (void)vt_problem_resolve(VT_CAUSE_FILES_LOST, chain->name);
+        return;
+    }
+    vt_hex_encode(report->lost_ids[0].b, VT_HASH_LEN, first);
+    vt_problem_report(VT_CAUSE_FILES_LOST, chain->name,
+                      "this node lacks %" PRIu64 " of the hosted files for "
+                      "which the chain lists it as a holder, such as %s",
+                      report->lost, first);
+}
+
 static void publish(struct vt_data_chain *chain,
                     const struct vt_data_report *report)
 {
@@ -149,7 +169,9 @@ static void publish(struct vt_data_chain *chain,
         vt_metric_set(chain->metrics[VT_DATA_FILES], (int64_t)report->files);
         vt_metric_set(chain->metrics[VT_DATA_INCOMPLETE],
                       (int64_t)report->incomplete);
+        vt_metric_set(chain->metrics[VT_DATA_LOST], (int64_t)report->lost);
         vt_metric_set(chain->metrics[VT_DATA_BYTES], (int64_t)report->bytes);
+        report_lost(chain, report);
     }
     (void)pthread_mutex_lock(&chain->service->lock);
     chain->report = *report;
@@ -190,6 +212,12 @@ void vt_data_service_describe(struct vt_data_service *service, const char *name,
     vt_describe_number(d, "used_bytes", report.bytes);
     vt_describe_number(d, "files", report.files);
     vt_describe_number(d, "incomplete_files", report.incomplete);
+    vt_describe_number(d, "lost_files", report.lost);
+    vt_json_open_array(d->json, "lost_ids");
+    for (size_t i = 0; i < report.lost && i < VT_LOST_LISTED_MAX; i++) {
+        vt_json_put_hash(d->json, NULL, &report.lost_ids[i]);
+    }
+    vt_json_close(d->json);
     if (report.problem[0] == '\0') {
         vt_json_put_null(d->json, "problem");
     } else {
@@ -402,6 +430,27 @@ static void destroy(void *self)
     vt_free(service);
 }
 
+static void list_folders(const struct vt_node_config *config, const char *chain,
+                         struct vt_file_roots *out)
+{
+    static const struct vt_file_root roots[] = {{"chunks", "*", 1, 0, ""},
+                                                {"lists", "*", 0, 0, ""}};
+    struct vt_data_settings settings;
+    char below[96];
+    int has_dir;
+
+    vt_options_store(vt_sections_find(&config->sections, "hosting"), &settings);
+    has_dir = settings.dir[0] != '\0';
+    for (size_t i = 0;
+         settings.url[0] != '\0' && i < sizeof roots / sizeof roots[0]; i++) {
+        (void)snprintf(below, sizeof below, "%s/%.32s/%s",
+                       has_dir ? "" : "/" VT_DATA_SERVICE_DIR, chain,
+                       roots[i].name);
+        vt_file_roots_add(out, &roots[i],
+                          has_dir ? settings.dir : config->data_dir, below);
+    }
+}
+
 const struct vt_module_service vt_hosting_service = {
     .create = create,
     .start = start,
@@ -409,4 +458,5 @@ const struct vt_module_service vt_hosting_service = {
     .stop = stop,
     .destroy = destroy,
     .on_call = vt_api_files_on_call,
+    .list_folders = list_folders,
     .routes = "GET  /files/CHAIN/ID[/N]   a hosted file's chunks\n"};

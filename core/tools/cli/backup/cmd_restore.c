@@ -6,6 +6,7 @@
 #include "cli/backup/commands.h"
 
 #include "cli/backup/report.h"
+#include "cli/backup/restore_files.h"
 #include "cli/backup/transfer.h"
 #include "cli/backup/view.h"
 #include "cli/plugins.h"
@@ -198,8 +199,7 @@ int vt_cmd_backup_restore(struct vt_cli *cli)
                                                {"OLD DATA", "replaced", 0}};
     struct restore r = {.node.lock_fd = -1};
     struct vt_err err = VT_ERR_INIT;
-    vt_status status = vt_series_open(
-        vt_cli_arg(cli, 0), vt_cli_u64(cli, "number"), &r.series, &err);
+    vt_status status = vt_report_open_series(cli, &r.series, &err);
 
     if (status == VT_E_CORRUPT) {
         (void)vt_err_wrap(&err, "copy the backup again, or choose an earlier "
@@ -210,8 +210,11 @@ int vt_cmd_backup_restore(struct vt_cli *cli)
         vt_json_put_u64(&r.answer, "number", r.series.files[0]->index.number);
         status = vt_stopped_open(cli, vt_cli_arg(cli, 1), &r.node, &err);
     }
-    vt_json_open_array(&r.answer, "chains");
     status = status == VT_OK ? each_chain(&r, 1, &err) : status;
+    if (status == VT_OK) {
+        status = vt_restore_files(&r.node, &r.series, &r.answer, &err);
+    }
+    vt_json_open_array(&r.answer, "chains");
     status = status == VT_OK ? each_chain(&r, 0, &err) : status;
     if (status == VT_OK) {
         vt_cli_note(cli, "a validator will pause its voting until it cannot "

@@ -78,6 +78,17 @@ static vt_status delete_below(struct walk *w, struct vt_view key)
     return status;
 }
 
+static void note_final(struct walk *w, const struct vt_dump_record *record)
+{
+    struct vt_diff *diff = w->diff;
+
+    if (w->space == VT_DUMP_FINAL && record->key.len == sizeof diff->height &&
+        record->value.len >= sizeof diff->block.b) {
+        diff->height = vt_get_u64be(record->key.ptr);
+        memcpy(diff->block.b, record->value.ptr, sizeof diff->block.b);
+    }
+}
+
 static vt_status merge(struct walk *w)
 {
     struct vt_view rest = vt_buf_view(&w->page);
@@ -87,6 +98,7 @@ static vt_status merge(struct walk *w)
     while (status == VT_OK && vt_dump_take(&rest, &record)) {
         int is_old;
 
+        note_final(w, &record);
         status = delete_below(w, record.key);
         is_old = vt_view_eq(w->old.key, record.key);
         if (status == VT_OK &&
@@ -123,9 +135,6 @@ static vt_status run_space(struct walk *w)
         }
         status = merge(w);
         after = keep(&key, last);
-        if (w->space == VT_DUMP_FINAL && last.len == sizeof diff->height) {
-            diff->height = vt_get_u64be(last.ptr);
-        }
         diff->bytes += w->page.len;
         if (diff->progress != NULL) {
             diff->progress(diff->ctx, diff->bytes);

@@ -9,6 +9,10 @@
 
 #include "chain/dump.h"
 
+typedef vt_status vt_change_fn(void *sink, uint32_t space,
+                               const struct vt_dump_record *record,
+                               struct vt_err *err);
+
 struct vt_diff {
     /* Gives a page of the source, as vt_dump_page does. `guess` is the page
      * that the old dump has there, which a remote source need not fetch. */
@@ -18,15 +22,14 @@ struct vt_diff {
     void *source;
     const struct vt_dump *old; /* NULL: it is empty */
     /* Takes the changes in ascending order. NULL: they are only counted. */
-    vt_status (*change)(void *sink, uint32_t space,
-                        const struct vt_dump_record *record,
-                        struct vt_err *err);
+    vt_change_fn *change;
     void *sink;
     void (*progress)(void *ctx, uint64_t bytes); /* may be NULL */
     void *ctx;
     /* Results, which start at zero. */
     uint64_t bytes, changes;
-    uint64_t height; /* of the source's newest final block */
+    uint64_t height;      /* of the source's newest final block */
+    struct vt_hash block; /* its id */
 };
 
 /* The `read` of a source that is a struct vt_dump. */

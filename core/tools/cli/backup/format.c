@@ -36,10 +36,17 @@ void vt_backup_put_page(struct vt_buf *out, const struct vt_backup_page *page)
     (void)vt_buf_put(out, page->last.ptr, page->last.len);
 }
 
-void vt_backup_put_chain_end(struct vt_buf *out, uint64_t height)
+void vt_backup_put_pages_end(struct vt_buf *out)
 {
     (void)vt_buf_put_u8(out, END_OF_PAGES);
+}
+
+void vt_backup_put_chain_end(struct vt_buf *out, uint64_t height,
+                             const struct vt_hash *block)
+{
+    vt_backup_put_pages_end(out);
     (void)vt_buf_put_u64(out, height);
+    (void)vt_buf_put(out, block->b, sizeof block->b);
 }
 
 const struct vt_backup_page *vt_backup_pages(
@@ -53,6 +60,9 @@ const struct vt_backup_page *vt_backup_pages(
 const struct vt_backup_chain *vt_backup_find(
     const struct vt_backup_index *index, const char *name)
 {
+    if (strcmp(name, VT_NODE_FILES) == 0) {
+        return index->version < 2 ? NULL : &index->node_files;
+    }
     for (size_t i = 0; i < index->chain_count; i++) {
         if (strcmp(index->chains[i].name, name) == 0) {
             return &index->chains[i];
@@ -85,8 +95,10 @@ static void read_name(struct vt_rd *rd, char out[VT_BACKUP_NAME_SIZE])
 }
 
 static void read_pages(struct vt_rd *rd, struct vt_backup_index *index,
-                       struct vt_backup_chain *chain)
+                       uint32_t first_space, struct vt_backup_chain *chain)
 {
+    const uint32_t last_space =
+        index->version < 2 ? VT_DUMP_SPACES - 1 : VT_DUMP_FILES;
     struct vt_backup_page before = {0};
     struct vt_backup_page page = {0};
 
@@ -96,8 +108,9 @@ static void read_pages(struct vt_rd *rd, struct vt_backup_index *index,
         page.len = vt_rd_u32(rd);
         vt_rd_copy(rd, page.hash.b, sizeof page.hash.b);
         page.last = vt_rd_bytes(rd, vt_rd_u8(rd));
-        rd->failed |= page.space >= VT_DUMP_SPACES || page.len == 0 ||
-                      page.len > VT_DUMP_PAGE_MAX || page.last.len == 0 ||
+        rd->failed |= page.space < first_space || page.space > last_space ||
+                      page.len == 0 || page.len > VT_DUMP_PAGE_MAX ||
+                      page.last.len == 0 ||
                       vt_backup_page_cmp(&before, page.space, page.last) >= 0;
         rd->failed |= vt_buf_put(&index->pages, &page, sizeof page) != VT_OK;
         index->pages_end += page.len;
@@ -113,8 +126,11 @@ static void read_chain(struct vt_rd *rd, struct vt_backup_index *index)
     read_name(rd, chain.name);
     chain.is_hosted = vt_rd_u8(rd);
     chain.genesis = vt_rd_var(rd, VT_CHAIN_SHARED_MAX);
-    read_pages(rd, index, &chain);
+    read_pages(rd, index, 0, &chain);
     chain.height = vt_rd_u64(rd);
+    if (index->version >= 2) {
+        vt_rd_copy(rd, chain.block.b, sizeof chain.block.b);
+    }
     rd->failed |= !vt_chain_name_is_good(vt_view_str(chain.name)) ||
                   chain.is_hosted > 1 || index->chain_count == VT_CHAINS_MAX ||
                   vt_backup_find(index, chain.name) != NULL;
@@ -123,18 +139,22 @@ static void read_chain(struct vt_rd *rd, struct vt_backup_index *index)
     }
 }
 
-vt_status vt_backup_decode(struct vt_view bytes, struct vt_backup_index *out,
-                           struct vt_err *err)
+vt_status vt_backup_decode(uint32_t version, struct vt_view bytes,
+                           struct vt_backup_index *out, struct vt_err *err)
 {
     struct vt_rd rd;
 
-    *out = (struct vt_backup_index){.pages = VT_BUF_INIT(SIZE_MAX / 2),
+    *out = (struct vt_backup_index){.version = version,
+                                    .pages = VT_BUF_INIT(SIZE_MAX / 2),
                                     .pages_end = VT_BACKUP_MAGIC_LEN};
     vt_rd_init(&rd, bytes);
     out->number = vt_rd_u64(&rd);
     out->time_ms = vt_rd_u64(&rd);
     vt_rd_copy(&rd, out->previous.b, sizeof out->previous.b);
     read_name(&rd, out->node);
+    if (version >= 2) {
+        read_pages(&rd, out, VT_DUMP_FILES, &out->node_files);
+    }
     if (rd.failed || out->number == 0 || out->number > VT_BACKUP_NUMBER_MAX ||
         out->time_ms > TIME_MAX_MS) {
         return vt_err_set(err, VT_E_CORRUPT, "its index has a malformed head");

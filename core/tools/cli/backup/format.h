@@ -7,14 +7,16 @@
 #define VT_CLI_BACKUP_FORMAT_H
 
 #include "chain/dump.h"
-#include "config/node_config.h"
+#include "cli/backup/repository.h"
 
-#define VT_BACKUP_MAGIC "VTBACKUP\1\0\0\0" /* with the version */
+#define VT_BACKUP_VERSION 2u
+#define VT_BACKUP_MAGIC "VTBACKUP\2\0\0\0" /* with the version */
 #define VT_BACKUP_MAGIC_LEN 12u
 #define VT_BACKUP_TRAILER_LEN 40u
 #define VT_BACKUP_INDEX_MAX (1u << 30)
-#define VT_BACKUP_NUMBER_MAX 99999999u
 #define VT_BACKUP_NAME_SIZE 65u
+/* The node's own files are kept like those of a chain with this name. */
+#define VT_NODE_FILES ""
 
 struct vt_backup_page {
     uint64_t offset; /* in the file; it follows from the lengths */
@@ -28,31 +30,37 @@ struct vt_backup_chain {
     int is_hosted;
     struct vt_view genesis;
     uint64_t height;
+    struct vt_hash block;          /* zero at height 0 and in version 1 */
     size_t first_page, page_count; /* in the index's list */
 };
 
 struct vt_backup_index {
+    uint32_t version;
     uint64_t number, time_ms;
     struct vt_hash previous; /* of that backup's index; zero in a full backup */
     char node[VT_BACKUP_NAME_SIZE];
+    struct vt_backup_chain node_files; /* only its pages */
     struct vt_backup_chain chains[VT_CHAINS_MAX];
     size_t chain_count;
     struct vt_buf pages; /* of struct vt_backup_page */
     uint64_t pages_end;  /* the offset behind the last one */
 };
 
-/* An index is a head, and for each chain a beginning, its pages and an end. The
- * buffer's status tells of a failure. */
+/* An index is a head, the pages of the node's files and their end, and for each
+ * chain a beginning, its pages and an end. The buffer's status tells of a
+ * failure. */
 void vt_backup_put_head(struct vt_buf *out, const struct vt_backup_index *head);
 void vt_backup_put_chain(struct vt_buf *out,
                          const struct vt_backup_chain *chain);
 void vt_backup_put_page(struct vt_buf *out, const struct vt_backup_page *page);
-void vt_backup_put_chain_end(struct vt_buf *out, uint64_t height);
+void vt_backup_put_pages_end(struct vt_buf *out);
+void vt_backup_put_chain_end(struct vt_buf *out, uint64_t height,
+                             const struct vt_hash *block);
 
 /* *out borrows from bytes. The caller frees out->pages, also after a failure.
  * Returns VT_OK, VT_E_NOMEM, or VT_E_CORRUPT with the place. */
-vt_status vt_backup_decode(struct vt_view bytes, struct vt_backup_index *out,
-                           struct vt_err *err);
+vt_status vt_backup_decode(uint32_t version, struct vt_view bytes,
+                           struct vt_backup_index *out, struct vt_err *err);
 
 const struct vt_backup_page *vt_backup_pages(
     const struct vt_backup_index *index, const struct vt_backup_chain *chain);

@@ -4,9 +4,39 @@
  */
 #include "cli/backup/report.h"
 
+#include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/utf8.h"
 #include "cli/progress.h"
+
+vt_status vt_report_open_repository(const struct vt_cli *cli,
+                                    struct vt_repository *out,
+                                    struct vt_err *err)
+{
+    return vt_repository_open(
+        out, vt_cli_arg(cli, 0), vt_cli_text(cli, "s3_region"),
+        vt_cli_text(cli, "s3_credentials"), vt_cli_text(cli, "s3_ca"), err);
+}
+
+vt_status vt_report_open_series(const struct vt_cli *cli, struct vt_series *out,
+                                struct vt_err *err)
+{
+    struct vt_repository *repository = vt_alloc(sizeof *repository);
+    vt_status status;
+
+    *out = (struct vt_series){0};
+    if (repository == NULL) {
+        (void)vt_err_set(err, VT_E_NOMEM, "no memory for a backup");
+        return VT_E_NOMEM;
+    }
+    status = vt_report_open_repository(cli, repository, err);
+    if (status == VT_OK) {
+        status =
+            vt_series_open(repository, vt_cli_u64(cli, "number"), out, err);
+    }
+    out->owned = repository;
+    return status;
+}
 
 int vt_report_selects(const struct vt_cli *cli, const char *name)
 {
@@ -72,6 +102,17 @@ void vt_report_put_text(struct vt_json_maker *m, const char *key,
     }
     vt_utf8_clean(vt_view_str(text), clean, sizeof clean);
     vt_json_put_text(m, key, clean);
+}
+
+void vt_report_put_position(struct vt_json_maker *m, uint64_t height,
+                            const struct vt_hash *block)
+{
+    vt_json_put_u64(m, "height", height);
+    if (vt_hash_is_zero(block)) {
+        vt_json_put_null(m, "block");
+    } else {
+        vt_json_put_hash(m, "block", block);
+    }
 }
 
 void vt_report_put_audit(struct vt_json_maker *m, const struct vt_audit *audit)

@@ -7,12 +7,29 @@
 #define VT_CLI_BACKUP_REPORT_H
 
 #include "chain/audit.h"
+#include "cli/backup/series.h"
 #include "cli/command_options.h"
 #include "cli/table.h"
 
 #define ONE_CHAIN                                                              \
     TEXT("chain", "", "NAME", VT_COMPLETE_NONE, "only this chain, not all")
 #define NODE_INI FILE_ARG("CONFIG", "the INI of the stopped node")
+#define S3_OPTIONS                                                             \
+    TEXT("s3_region", "us-east-1", "NAME", VT_COMPLETE_NONE,                   \
+         "the region for which requests to S3 are signed"),                    \
+        PATH("s3_credentials", "FILE", VT_COMPLETE_FILE,                       \
+             "a file with the S3 keys; by default they come from the "         \
+             "environment"),                                                   \
+        PATH("s3_ca", "FILE", VT_COMPLETE_FILE,                                \
+             "the CA of the S3 server's certificate")
+
+/* Opens the first argument with S3_OPTIONS. Returns as vt_repository_open. */
+vt_status vt_report_open_repository(const struct vt_cli *cli,
+                                    struct vt_repository *out,
+                                    struct vt_err *err);
+/* Opens its backup --number. Returns as vt_series_open. */
+vt_status vt_report_open_series(const struct vt_cli *cli, struct vt_series *out,
+                                struct vt_err *err);
 
 /* Whether --chain is absent or names this chain. */
 int vt_report_selects(const struct vt_cli *cli, const char *name);
@@ -32,6 +49,9 @@ vt_status vt_report_audit(const struct vt_cli *cli,
 vt_status vt_report_damage(const struct vt_audit *audit, struct vt_err *err);
 /* Puts the audit's members into the open object. */
 void vt_report_put_audit(struct vt_json_maker *m, const struct vt_audit *audit);
+/* Puts `height` and `block`, which is null for a zero id. */
+void vt_report_put_position(struct vt_json_maker *m, uint64_t height,
+                            const struct vt_hash *block);
 /* Puts a text that may hold any bytes, such as a path; null if it is empty. */
 void vt_report_put_text(struct vt_json_maker *m, const char *key,
                         const char *text);

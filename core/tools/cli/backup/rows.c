@@ -9,7 +9,7 @@
 #include "cli/commands.h"
 
 /* clang-format off */
-#define FOLDER {"FOLDER", "the folder of backups", 0, VT_COMPLETE_DIR}
+#define FOLDER {"FOLDER", "the folder of backups, or its S3 URL", 0, VT_COMPLETE_DIR}
 /* clang-format on */
 #define NUMBER                                                                 \
     COUNT("number", "0", "0..99999999",                                        \
@@ -17,30 +17,38 @@
 
 const struct vt_cli_command vt_cli_backup_commands[] = {
     {.path = "backup create",
-     .summary = "add a backup of a node's chains to a folder",
+     .summary = "add a backup of a node to a folder or to S3",
      .details = "It reads a running node through its API, with the rights read "
                 "and administer, or a stopped one with --config. Only changes "
-                "since the folder's last backup are stored. A backup has the "
-                "blocks, state and genesis file of each chain. It has no keys, "
-                "certificates, node INI, tokens or hosted files.",
+                "since the folder's last backup are stored. A backup is one "
+                "consistent cut through all chains, with hosted files, access "
+                "grants and cursors. It has no keys, certificates, passwords, "
+                "tokens or node INI.",
      .args = {FOLDER},
-     .options = {PATH("config", "FILE", VT_COMPLETE_FILE,
-                      "the INI of a stopped node"),
-                 FLAG("full", "make a backup that needs no earlier one"),
-                 ONE_CHAIN, PLUGINS},
+     .options =
+         {PATH("config", "FILE", VT_COMPLETE_FILE, "the INI of a stopped node"),
+          FLAG("full", "make a backup that needs no earlier one"),
+          FLAG("no_hosted_files", "leave out the hosted files"),
+          DURATION("timeout", "2m", "1ms..3m",
+                   "how long to wait for a chain that lags behind another"),
+          FLAG("allow_conflicts",
+               "write the backup even if its chains are inconsistent"),
+          ONE_CHAIN, S3_OPTIONS, PLUGINS},
      .example = "vtchain backup create backups",
      .run = vt_cmd_backup_create,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "backup list",
      .summary = "list the backups in a folder",
      .args = {FOLDER},
+     .options = {S3_OPTIONS},
      .example = "vtchain backup list backups",
      .run = vt_cmd_backup_list},
     {.path = "backup verify",
-     .summary = "check a backup's checksums, blocks and state root",
-     .details = "It needs no node, no plugins and no free space.",
+     .summary = "check a backup's checksums, blocks, states and moves",
+     .details = "It names the moves between chains that a restore would "
+                "double. It needs no node, no plugins and no free space.",
      .args = {FOLDER},
-     .options = {NUMBER, ONE_CHAIN},
+     .options = {NUMBER, ONE_CHAIN, S3_OPTIONS},
      .example = "vtchain backup verify backups",
      .run = vt_cmd_backup_verify},
     {.path = "backup restore",
@@ -52,7 +60,7 @@ const struct vt_cli_command vt_cli_backup_commands[] = {
      .args = {FOLDER, NODE_INI},
      .options = {NUMBER, ONE_CHAIN,
                  FLAG("replace", "set existing data aside instead of refusing"),
-                 NO_ROOM_CHECK, PLUGINS},
+                 NO_ROOM_CHECK, S3_OPTIONS, PLUGINS},
      .example = "vtchain backup restore backups node.ini",
      .run = vt_cmd_backup_restore},
     {.path = "db check",

@@ -1,21 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * series.h - reads the backup files of a folder. A series is one backup with
- * those that it builds on, back to a full one. Thread: one at a time.
+ * series.h - reads the backup files of a repository. A series is one backup
+ * with those that it builds on, back to a full one. Thread: one at a time.
  */
 #ifndef VT_CLI_BACKUP_SERIES_H
 #define VT_CLI_BACKUP_SERIES_H
 
 #include "cli/backup/format.h"
 
-#include <limits.h>
-
 #define VT_SERIES_MAX 32u /* files */
 
 struct vt_backup_file {
     char path[PATH_MAX];
-    int fd;
-    uint64_t size;
+    struct vt_blob blob;
     struct vt_hash hash; /* of the index */
     struct vt_buf raw;   /* the index, from which `index` borrows */
     struct vt_backup_index index;
@@ -24,21 +21,18 @@ struct vt_backup_file {
 struct vt_series {
     struct vt_backup_file *files[VT_SERIES_MAX]; /* the newest first */
     size_t count;
+    struct vt_repository *owned; /* NULL, or closed and freed with the series */
 };
-
-void vt_backup_path(const char *dir, uint64_t number, char out[PATH_MAX]);
-/* Appends the numbers of the folder's backups as uint64_t, in ascending order.
- * Returns VT_OK, VT_E_IO or the buffer's failure. */
-vt_status vt_backup_numbers(const char *dir, struct vt_buf *out,
-                            struct vt_err *err);
-/* The highest of them, or 0. Returns as vt_backup_numbers. */
-vt_status vt_backup_newest(const char *dir, uint64_t *out, struct vt_err *err);
 
 /* Reads and checks a file's index. The caller closes *out in every case.
  * Returns VT_OK, VT_E_NOTFOUND, VT_E_CORRUPT, VT_E_UNSUPPORTED, VT_E_IO or
  * VT_E_NOMEM. */
-vt_status vt_backup_open(const char *dir, uint64_t number,
-                         struct vt_backup_file **out, struct vt_err *err);
+vt_status vt_backup_open(const struct vt_repository *repository,
+                         uint64_t number, struct vt_backup_file **out,
+                         struct vt_err *err);
+/* The same for the draft, whose bytes it ends. */
+vt_status vt_backup_open_draft(struct vt_new_blob *draft,
+                               struct vt_backup_file **out, struct vt_err *err);
 void vt_backup_close(struct vt_backup_file *file); /* NULL is fine */
 /* Replaces `out` with a page that has its checksum and well-formed records in
  * ascending order. Returns VT_OK, VT_E_CORRUPT, VT_E_IO or VT_E_NOMEM. */
@@ -48,8 +42,9 @@ vt_status vt_backup_read(const struct vt_backup_file *file,
 
 /* Opens a backup, or the newest one if number is 0. vt_series_close follows in
  * every case. Returns as vt_backup_open. */
-vt_status vt_series_open(const char *dir, uint64_t number,
-                         struct vt_series *out, struct vt_err *err);
+vt_status vt_series_open(const struct vt_repository *repository,
+                         uint64_t number, struct vt_series *out,
+                         struct vt_err *err);
 void vt_series_close(struct vt_series *series);
 
 #endif

@@ -35,7 +35,7 @@ struct part {
 };
 
 struct vt_backup_view {
-    struct part log, state;
+    struct part log, state, files;
     struct layer layers[VT_SERIES_MAX];
     size_t layer_count;
     uint64_t clock;
@@ -344,6 +344,7 @@ struct vt_backup_view *vt_backup_view_new(const struct vt_series *series,
     view->err = (struct vt_err)VT_ERR_INIT;
     view->log = (struct part){view, 0};
     view->state = (struct part){view, VT_DUMP_STATE};
+    view->files = (struct part){view, VT_DUMP_FILES};
     for (uint32_t i = 0; i < VT_STORE_COUNT; i++) {
         struct part *part = i == VT_STORE_LOG ? &view->log : &view->state;
 
@@ -370,6 +371,15 @@ struct vt_backup_view *vt_backup_view_new(const struct vt_series *series,
     return view;
 }
 
+void vt_backup_view_files(struct vt_backup_view *view,
+                          struct vt_store_set *out_stores)
+{
+    for (uint32_t i = 0; i < VT_STORE_COUNT; i++) {
+        out_stores->at[i] =
+            (struct vt_store){&table, (struct vt_db *)&view->files};
+    }
+}
+
 void vt_backup_view_free(struct vt_backup_view *view)
 {
     for (size_t i = 0; view != NULL && i < view->layer_count; i++) {
@@ -387,5 +397,32 @@ vt_status vt_backup_view_explain(const struct vt_backup_view *view,
     if (status != VT_OK && view != NULL && view->err.code != VT_OK) {
         *err = view->err;
     }
+    return status;
+}
+
+vt_status vt_backup_each_part(const struct vt_series *series, const char *chain,
+                              vt_change_fn *take, void *sink,
+                              struct vt_err *err)
+{
+    struct vt_store_set stores;
+    struct vt_backup_view *view = vt_backup_view_new(series, chain, &stores);
+    struct vt_dump dump = {0};
+    struct vt_diff diff = {.read = vt_diff_read_dump,
+                           .source = &dump,
+                           .change = take,
+                           .sink = sink};
+    vt_status status;
+
+    if (view == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for a backup");
+    }
+    vt_backup_view_files(view, &stores);
+    status = vt_dump_begin(&dump, &stores, err);
+    if (status == VT_OK) {
+        status = vt_diff_run(&diff, VT_DUMP_FILES, VT_DUMP_FILES + 1, err);
+    }
+    status = vt_backup_view_explain(view, status, err);
+    vt_dump_end(&dump);
+    vt_backup_view_free(view);
     return status;
 }

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * writer.h - adds a backup to a folder. The file gets its name only when it is
- * complete and durable, and no other backup is written to.
+ * writer.h - adds a backup to a repository. The file gets its name only when it
+ * is complete and durable, and no other backup is written to.
  *
- *   begin -> add* -> commit -> fini
+ *   begin -> add_node_files? -> add* -> finish -> commit -> fini
  *
  * Thread: one at a time.
  */
@@ -13,31 +13,35 @@
 #include "cli/backup/diff.h"
 #include "cli/backup/series.h"
 
-#include <stdio.h>
-
 struct vt_backup_writer {
-    const char *dir;
-    int dir_fd; /* holds the folder's lock */
-    FILE *file;
-    uint64_t number;
-    struct vt_series base; /* empty for a full backup */
+    struct vt_new_blob draft;
+    /* What the backup builds on, and after vt_backup_finish also itself. */
+    struct vt_series series;
     struct vt_buf index, page;
     uint32_t space; /* of the page */
+    int has_node_files;
 };
 
-/* Makes the folder if need be, and borrows its name. The backup is a full one
- * if is_full is set, or if there is no series that can grow. fini follows in
- * every case. Returns VT_OK; VT_E_STATE if another backup is being written
+/* Makes the folder if need be, and borrows the repository. The backup is a full
+ * one if is_full is set, or if there is no series that can grow. fini follows
+ * in every case. Returns VT_OK; VT_E_STATE if another backup is being written
  * there; or what vt_series_open returns. */
-vt_status vt_backup_begin(struct vt_backup_writer *w, const char *dir,
+vt_status vt_backup_begin(struct vt_backup_writer *w,
+                          const struct vt_repository *repository,
                           const char *node, uint64_t time_ms, int is_full,
                           struct vt_err *err);
-/* Adds a chain by its name, is_hosted and genesis. The caller sets the source
- * and progress of the diff. Returns as vt_diff_run, or VT_E_IO. */
+/* The caller of these two sets the source and progress of the diff. They return
+ * as vt_diff_run, or VT_E_IO. The first reads only the space VT_DUMP_FILES. */
+vt_status vt_backup_add_node_files(struct vt_backup_writer *w,
+                                   struct vt_diff *diff, struct vt_err *err);
+/* Adds a chain by its name, is_hosted and genesis. */
 vt_status vt_backup_add(struct vt_backup_writer *w,
-                        const struct vt_backup_chain *chain,
+                        const struct vt_backup_chain *chain, int has_files,
                         struct vt_diff *diff, struct vt_err *err);
-/* Returns VT_OK, VT_E_IO or VT_E_LIMIT. */
+/* Writes the index and reads it back. Returns VT_OK, VT_E_LIMIT, or as
+ * vt_backup_open. */
+vt_status vt_backup_finish(struct vt_backup_writer *w, struct vt_err *err);
+/* Returns as vt_new_blob_publish. */
 vt_status vt_backup_commit(struct vt_backup_writer *w, struct vt_err *err);
 /* Removes a backup that was not committed. */
 void vt_backup_fini(struct vt_backup_writer *w);
