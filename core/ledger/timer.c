@@ -46,8 +46,6 @@ void vt_timers_request_blocks(struct vt_exec *x, int is_requested)
 {
     if (is_requested) {
         vt_block_request_save(x->store, (uint64_t)x->block.time_ms);
-    } else {
-        vt_block_request_delete(x->store);
     }
 }
 
@@ -168,6 +166,8 @@ static int migrate(struct vt_exec *x)
 void vt_timers_run(struct vt_exec *x)
 {
     if (x->rules->version >= FAIR_SINCE) {
+        vt_block_request_delete(x->store);
+        vt_store_commit(x->store);
         if (migrate(x)) {
             vt_timer_queues_run(x);
         }

@@ -31,9 +31,9 @@ void vt_timer_restore(struct vt_exec *x, const struct vt_timer *timer);
  * before rule version 3. */
 void vt_timers_set_owner(struct vt_exec *x, const struct vt_address *sender,
                          const struct vt_address *owner);
-/* While a module requests them, an idle chain makes blocks as if a timer were
- * due. It must withdraw the request after a limited number of blocks without
- * x->has_activity. From rule version 3. */
+/* If any end_block hook requests it, an idle chain makes the next block as if a
+ * timer were due. A module must stop asking after a limited number of blocks
+ * without x->has_activity. From rule version 3. */
 void vt_timers_request_blocks(struct vt_exec *x, int is_requested);
 
 /* Called by the kernel at the end of each block. */

@@ -118,7 +118,42 @@ static int has_size_books(const struct vt_exec *x)
     return x->rules->version >= VT_RULES_MARKET_TERMS;
 }
 
-void vt_order_open(struct vt_exec *x, struct vt_open_order *order)
+void vt_order_index(struct vt_exec *x, const struct vt_open_order *order,
+                    struct vt_amount cap)
+{
+    struct vt_pegged_order known;
+    struct vt_pegged_watch watch;
+
+    add_item(x, order, size_book_of(order));
+    if (order->type == VT_ORDER_PEGGED &&
+        !vt_pegged_order_load(x->store, &order->owner, order->id, &known)) {
+        vt_pegged_order_save(
+            x->store, &order->owner, order->id,
+            &(struct vt_pegged_order){order->owner, order->id, cap});
+        vt_pegged_watch_load(x->store, &watch);
+        watch.count++;
+        vt_pegged_watch_save(x->store, &watch);
+    }
+}
+
+static void remove_from_index(struct vt_exec *x,
+                              const struct vt_open_order *order)
+{
+    struct vt_pegged_order known;
+    struct vt_pegged_watch watch;
+
+    delete_item(x, order, size_book_of(order));
+    if (order->type == VT_ORDER_PEGGED &&
+        vt_pegged_order_load(x->store, &order->owner, order->id, &known)) {
+        vt_pegged_order_delete(x->store, &order->owner, order->id);
+        vt_pegged_watch_load(x->store, &watch);
+        watch.count--;
+        vt_pegged_watch_save(x->store, &watch);
+    }
+}
+
+void vt_order_open(struct vt_exec *x, struct vt_open_order *order,
+                   struct vt_amount cap)
 {
     if (order->expires_ms != 0) {
         uint8_t id[8];
@@ -134,7 +169,7 @@ void vt_order_open(struct vt_exec *x, struct vt_open_order *order)
     vt_open_order_save(x->store, &order->owner, order->id, order);
     add_item(x, order, book_number(order->type, order->side));
     if (has_size_books(x)) {
-        add_item(x, order, size_book_of(order));
+        vt_order_index(x, order, cap);
     }
 }
 
@@ -157,7 +192,7 @@ void vt_order_end(struct vt_exec *x, const struct vt_open_order *order,
     vt_open_order_delete(x->store, &order->owner, order->id);
     delete_item(x, order, book_number(order->type, order->side));
     if (has_size_books(x)) {
-        delete_item(x, order, size_book_of(order));
+        remove_from_index(x, order);
     }
     if (!vt_amount_is_zero(refund)) {
         /* The escrow and the balance are parts of one supply. */
@@ -216,9 +251,60 @@ static enum vt_cancel_reason void_reason_of(const struct vt_book *book,
         vt_price_is_worse(book->side, offer->price, order->price)) {
         return VT_CANCEL_BEYOND_LIMIT;
     }
-    return vt_amount_cmp(order->quantity, book->minimum) < 0
+    return vt_amount_is_zero(order->quantity) ||
+                   vt_amount_cmp(order->quantity, book->minimum) < 0
                ? VT_CANCEL_BELOW_MINIMUM
                : VT_NOT_CANCELLED;
+}
+
+/* The quantity of a converted pegged order follows its price. */
+static void apply_cap(const struct vt_book *book, struct vt_offer *offer)
+{
+    struct vt_open_order *order = &offer->order;
+    struct vt_pegged_order pegged;
+    struct vt_amount quantity;
+
+    if (book->version < VT_RULES_MARKET_TERMS ||
+        !vt_pegged_order_load(book->store, &order->owner, order->id, &pegged)) {
+        return;
+    }
+    offer->cap = pegged.cap;
+    if (!vt_amount_is_zero(offer->cap) && !vt_amount_is_zero(offer->price) &&
+        vt_amount_scale(offer->cap, book->divisor, offer->price, VT_ROUND_DOWN,
+                        &quantity)) {
+        order->quantity = order->side == VT_SIDE_BUY
+                              ? quantity
+                              : vt_amount_smaller(quantity, order->escrow);
+    }
+}
+
+/* Fills in the rest of an offer whose order is set. */
+static void appraise(const struct vt_book *book, struct vt_offer *offer)
+{
+    offer->price = offer->order.price;
+    offer->cap = vt_amount_u64(0);
+    if (offer->order.type == VT_ORDER_PEGGED) {
+        offer->price =
+            vt_pegged_price(book->rate, book->side, offer->order.spread);
+        apply_cap(book, offer);
+    }
+    offer->void_reason = void_reason_of(book, offer);
+}
+
+enum vt_cancel_reason vt_order_void_reason(struct vt_exec *x,
+                                           const struct vt_market *market,
+                                           const struct vt_open_order *order)
+{
+    struct vt_offer offer = {.order = *order};
+    struct vt_book book;
+
+    vt_book_open(&book, x->store, market, order->side, x->block.time_ms,
+                 x->rules->version);
+    if (order->type == VT_ORDER_PEGGED && book.lacks_rate) {
+        return VT_NOT_CANCELLED;
+    }
+    appraise(&book, &offer);
+    return offer.void_reason;
 }
 
 void vt_book_read(struct vt_book *book, struct vt_book_lane *lane)
@@ -237,13 +323,10 @@ void vt_book_read(struct vt_book *book, struct vt_book_lane *lane)
     }
     lane->state = VT_LANE_READ;
     is_pegged = head->order.type == VT_ORDER_PEGGED;
-    head->price =
-        is_pegged ? vt_pegged_price(book->rate, book->side, head->order.spread)
-                  : head->order.price;
-    head->void_reason = void_reason_of(book, head);
+    appraise(book, head);
     /* Rule version 2 stops matching long before this. */
     if (head->void_reason != VT_NOT_CANCELLED &&
-        book->void_reads[is_pegged]++ >= VT_VOID_READS_MAX) {
+        book->void_reads[is_pegged]++ >= book->void_reads_max) {
         book->is_truncated[is_pegged] = 1;
         lane->state = VT_LANE_ENDED;
     }
@@ -262,6 +345,8 @@ void vt_book_open(struct vt_book *book, struct vt_ledger_store *store,
         .time_ms = time_ms,
         .version = version,
         .side = side,
+        .divisor = vt_market_divisor(market),
+        .void_reads_max = VT_VOID_READS_MAX,
         .minimum = vt_market_terms_in_force(store, version, market).minimum};
     vt_book_item_seek(market->number, book_number(VT_ORDER_LIMIT, side), 0, 0,
                       0, BOOK_PREFIX_LEN, &book->lanes[0].scan);

@@ -54,37 +54,14 @@ static struct vt_amount on_tick(const struct vt_tx_order *p,
                : vt_amount_u64(0);
 }
 
-uint32_t vt_order_fit(struct vt_exec *x, const struct vt_market *market,
-                      struct vt_amount tick, struct vt_amount left,
-                      struct vt_tx_order *turned)
+uint32_t vt_order_fit(const struct vt_market *market, struct vt_amount tick,
+                      struct vt_amount left, struct vt_tx_order *turned)
 {
-    struct vt_amount price = on_tick(turned, tick);
-
-    turned->price = price;
-    if (turned->spread > VT_SPREAD_MAX) {
-        return VT_TX_BAD_PAIR;
-    }
-    /* Its escrow must cover its limit, so at the live rate it would end as
-     * filled after it had sold only a part of what its owner named. */
-    if (turned->type == VT_ORDER_PEGGED && turned->side == VT_SIDE_BUY) {
-        return VT_TX_BAD_PAIR;
-    }
-    /* At a generous limit, it would bring far more than its owner asked for. */
-    if (turned->type == VT_ORDER_PEGGED) {
-        const struct vt_amount live =
-            vt_pegged_price(vt_rate_between(x->store, &market->base,
-                                            &market->quote, x->block.time_ms),
-                            VT_SIDE_SELL, turned->spread);
-
-        if (vt_amount_is_zero(live)) {
-            return VT_TX_STALE_RATE;
-        }
-        price = vt_amount_cmp(live, price) > 0 ? live : price;
-    }
-    if (vt_amount_is_zero(price) ||
-        !vt_amount_scale(left, vt_market_divisor(market), price, VT_ROUND_DOWN,
-                         &turned->quantity)) {
+    turned->price = on_tick(turned, tick);
+    if (vt_amount_is_zero(turned->price) ||
+        !vt_amount_scale(left, vt_market_divisor(market), turned->price,
+                         VT_ROUND_DOWN, &turned->quantity)) {
         turned->quantity = vt_amount_u64(0);
     }
-    return VT_TX_DONE;
+    return turned->spread > VT_SPREAD_MAX ? VT_TX_BAD_PAIR : VT_TX_DONE;
 }

@@ -27,7 +27,7 @@ int vt_pair_may_open(const struct vt_hash *base, const struct vt_hash *quote);
  * range. It is rounded in favour of whoever trades the quote asset on `side`.
  */
 struct vt_amount vt_price_inverse(struct vt_amount price, enum vt_side side);
-/* The terms in force, with their defaults. They are zero under old rules. */
+/* The terms in force. They are zero unless somebody has set them. */
 struct vt_market_terms vt_market_terms_in_force(struct vt_ledger_store *store,
                                                 uint32_t version,
                                                 const struct vt_market *market);
@@ -87,13 +87,16 @@ enum vt_cancel_reason {
 struct vt_offer {
     struct vt_open_order order;
     struct vt_amount price;
+    /* What a converted pegged order has left to trade of the quote asset, or
+     * zero. Its quantity here is what that is worth at the price. */
+    struct vt_amount cap;
     /* If this is set, the order cannot trade, and whoever meets it removes it.
      */
     enum vt_cancel_reason void_reason;
 };
 
 /* One side of a market. It merges the limit orders and the pegged ones, and
- * holds no resources. After VT_VOID_READS_MAX void orders of one type, a lane
+ * holds no resources. After `void_reads_max` void orders of one type, a lane
  * of that type ends at its next one, so that they hide no other lane. */
 struct vt_book {
     struct vt_ledger_store *store;
@@ -101,10 +104,12 @@ struct vt_book {
     uint32_t version;
     enum vt_side side;
     struct vt_amount rate;
+    struct vt_amount divisor; /* of a quantity times a price, for a total */
     struct vt_amount minimum; /* Smaller orders are void. */
     int lacks_rate;           /* There are pegged orders, which are left out. */
     uint32_t void_reads[2];   /* of limit orders, and of pegged ones */
     int is_truncated[2];      /* likewise */
+    uint32_t void_reads_max;  /* VT_VOID_READS_MAX at first */
     struct vt_book_lane {
         struct vt_scan scan;
         struct vt_offer head;
@@ -134,16 +139,18 @@ struct vt_match {
     } fills[VT_MATCHES_MAX + VT_REMOVALS_MAX];
 };
 
-/* One taker's reading of the books. The caller sets all but `reads`, which then
- * counts the orders to pay for, and `met_own`. From rule version 3 on, a search
- * gives up once `reads` exceeds `reads_max`. */
+/* One taker's reading of the books. The caller sets all but `met_own`,
+ * `is_truncated` and `reads`, which counts the orders to pay for. From rule
+ * version 3 on, a search gives up once `reads` exceeds `reads_max`. */
 struct vt_search {
     struct vt_ledger_store *store;
     int64_t time_ms;
     uint32_t version;
     struct vt_address taker;
-    int takes_own; /* The taker's own orders count like any others. */
-    int met_own;   /* It has passed over one of them. */
+    int takes_own;    /* The taker's own orders count like any others. */
+    int met_own;      /* It has passed over one of them. */
+    int is_thorough;  /* Only `reads_max` limits how far a plan reads. */
+    int is_truncated; /* A thorough search might find more. */
     uint64_t reads, reads_max;
 };
 

@@ -82,9 +82,11 @@ static uint32_t check_order(struct vt_exec *x, const struct vt_tx *tx,
                : VT_TX_DONE;
 }
 
-/* Puts an order into the book, with the quantity that the match has left. */
+/* Puts an order into the book, with the quantity that the match has left. The
+ * cap is as in vt_offer. */
 static uint32_t rest(struct vt_exec *x, const struct vt_tx *tx,
-                     const struct vt_tx_order *p, struct vt_match *match)
+                     const struct vt_tx_order *p, struct vt_amount cap,
+                     struct vt_match *match)
 {
     struct vt_market *market = &match->market;
     const int buys = p->side == VT_SIDE_BUY;
@@ -109,8 +111,8 @@ static uint32_t rest(struct vt_exec *x, const struct vt_tx *tx,
 
     memcpy(order.base_symbol, market->base_symbol, sizeof order.base_symbol);
     memcpy(order.quote_symbol, market->quote_symbol, sizeof order.quote_symbol);
-    order.escrow = order.quantity;
-    if (buys) {
+    order.escrow = buys ? cap : order.quantity;
+    if (buys && vt_amount_is_zero(cap)) {
         (void)!vt_market_total(market, order.quantity, p->price, VT_ROUND_UP,
                                &order.escrow);
     }
@@ -122,7 +124,7 @@ static uint32_t rest(struct vt_exec *x, const struct vt_tx *tx,
     if (code == VT_TX_DONE) {
         market->orders++;
         vt_market_keep(x, market);
-        vt_order_open(x, &order);
+        vt_order_open(x, &order, cap);
     }
     return code;
 }
@@ -179,6 +181,9 @@ static uint32_t place(struct vt_exec *x, const struct vt_tx *tx,
     const int is_turned = is_converted(p, &match->market);
     struct vt_tx_order order = is_turned ? vt_order_turned(p) : *p;
     uint32_t code = is_turned ? VT_TX_DONE : check_terms(p, &terms);
+    const struct vt_amount cap = is_turned && p->type == VT_ORDER_PEGGED
+                                     ? p->quantity
+                                     : vt_amount_u64(0);
     struct vt_amount left;
 
     if (vt_amount_is_zero(order.price)) {
@@ -200,7 +205,7 @@ static uint32_t place(struct vt_exec *x, const struct vt_tx *tx,
         return cut(x, tx, p, match, VT_CANCEL_UNFILLED);
     }
     order.quantity = left;
-    code = is_turned ? vt_order_fit(x, &match->market, terms.tick, left, &order)
+    code = is_turned ? vt_order_fit(&match->market, terms.tick, left, &order)
                      : VT_TX_DONE;
     if (code != VT_TX_DONE) {
         return code;
@@ -208,7 +213,7 @@ static uint32_t place(struct vt_exec *x, const struct vt_tx *tx,
     return vt_amount_cmp(order.quantity, terms.minimum) >= 0 &&
                    vt_market_has_value(&match->market, order.quantity,
                                        order.price)
-               ? rest(x, tx, &order, match)
+               ? rest(x, tx, &order, cap, match)
                : cut(x, tx, p, match, VT_CANCEL_BELOW_MINIMUM);
 }
 
@@ -259,6 +264,12 @@ uint32_t vt_exchange_pay(struct vt_exec *x, const struct vt_address *payer,
     struct vt_route route;
     uint32_t code = find_within_limit(&search, p, &route);
 
+    /* Void orders cost more gas only if the payment would fail otherwise. */
+    if (code != VT_TX_DONE && search.is_truncated) {
+        search.is_thorough = 1;
+        code = find_within_limit(&search, p, &route);
+        search.is_thorough = 0;
+    }
     /* Released programs pay others out of what they offer themselves. */
     if (code != VT_TX_DONE && search.met_own && !vt_address_eq(&p->to, payer)) {
         search.takes_own = 1;

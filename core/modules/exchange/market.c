@@ -11,32 +11,16 @@
 #include "modules/exchange/private.h"
 #include "modules/governance/governance.h"
 
-/* The default minimum is a millionth of a whole unit. */
-#define MINIMUM_DECIMALS 6u
-
-static struct vt_market_terms with_defaults(struct vt_market_terms terms,
-                                            const struct vt_market *market)
-{
-    if (vt_amount_is_zero(terms.minimum)) {
-        terms.minimum =
-            vt_power_of_ten(market->base_decimals > MINIMUM_DECIMALS
-                                ? market->base_decimals - MINIMUM_DECIMALS
-                                : 0);
-    }
-    return terms;
-}
-
 struct vt_market_terms vt_market_terms_in_force(struct vt_ledger_store *store,
                                                 uint32_t version,
                                                 const struct vt_market *market)
 {
     struct vt_market_terms terms = {{0, 0}, {0, 0}};
 
-    if (version < VT_RULES_MARKET_TERMS) {
-        return terms;
+    if (version >= VT_RULES_MARKET_TERMS) {
+        vt_market_terms_load(store, &market->base, &market->quote, &terms);
     }
-    vt_market_terms_load(store, &market->base, &market->quote, &terms);
-    return with_defaults(terms, market);
+    return terms;
 }
 
 int vt_market_shows_terms(const struct vt_describe *d)
@@ -52,7 +36,7 @@ struct vt_market_terms vt_market_shown_terms(const struct vt_describe *d,
 
     /* The state remembers a failed read, which then fails the answer. */
     (void)vt_market_terms_get(d->state, &market->base, &market->quote, &terms);
-    return with_defaults(terms, market);
+    return terms;
 }
 
 /* A pair without a market gets the next number, which has no orders yet. */
@@ -130,29 +114,31 @@ static int is_issuer(struct vt_exec *x, const struct vt_tx *tx,
            vt_address_eq(&asset.issuer, &tx->sender);
 }
 
-static int opposite_has_orders(struct vt_exec *x,
-                               const struct vt_tx_market_set *p)
-{
-    struct vt_market opposite;
-    struct vt_book_item item;
-    struct vt_scan scan;
-
-    if (!vt_market_load(x->store, &p->quote, &p->base, &opposite)) {
-        return 0;
-    }
-    vt_book_item_seek(opposite.number, 0, 0, 0, 0, sizeof opposite.number,
-                      &scan);
-    return vt_book_item_next(x->store, &scan, &item);
-}
-
-/* Only the governors replace terms that were set for the opposite market. */
+/* One issuer cannot replace terms that were set for the other's asset. */
 static int may_act_alone(struct vt_exec *x, const struct vt_tx *tx,
                          const struct vt_tx_market_set *p)
 {
     struct vt_market_terms terms;
 
     return is_issuer(x, tx, &p->base) &&
-           !vt_market_terms_load(x->store, &p->quote, &p->base, &terms);
+           (!vt_market_terms_load(x->store, &p->quote, &p->base, &terms) ||
+            is_issuer(x, tx, &p->quote));
+}
+
+/* Its orders stay under its number, where nobody meets them, until the sweep
+ * cancels them. */
+static void close_opposite(struct vt_exec *x, const struct vt_tx_market_set *p)
+{
+    const struct vt_hash topic[] = {p->quote, p->base};
+    struct vt_market opposite;
+
+    if (vt_market_load(x->store, &p->quote, &p->base, &opposite)) {
+        vt_market_delete(x->store, &p->quote, &p->base);
+        vt_market_terms_delete(x->store, &p->quote, &p->base);
+        /* Or else a vote to restore it would count as a late one. */
+        vt_motion_end(x, VT_TX_MARKET_SET, vt_view_of(topic, sizeof topic));
+        vt_sweep_request(x);
+    }
 }
 
 static uint32_t check_set(struct vt_exec *x, const struct vt_tx *tx,
@@ -166,9 +152,6 @@ static uint32_t check_set(struct vt_exec *x, const struct vt_tx *tx,
     }
     if (!vt_amount_is_zero(p->tick) && !vt_price_is_good(p->tick)) {
         return VT_TX_BAD_PRICE;
-    }
-    if (opposite_has_orders(x, p)) {
-        return VT_TX_BAD_PAIR;
     }
     return may_act_alone(x, tx, p) || vt_require_governor(x, tx) == VT_TX_DONE
                ? VT_TX_DONE
@@ -196,8 +179,10 @@ uint32_t vt_market_set_execute(struct vt_exec *x, const struct vt_tx *tx,
     }
     if (acts_alone ||
         (code == VT_TX_DONE && vt_motion_approve(x, tx, &motion))) {
-        vt_market_delete(x->store, &p->quote, &p->base);
-        vt_market_terms_delete(x->store, &p->quote, &p->base);
+        close_opposite(x, p);
+        if (!vt_amount_is_zero(p->minimum)) {
+            vt_sweep_request(x);
+        }
         vt_market_keep(x, &market);
         vt_market_terms_save(x->store, &p->base, &p->quote,
                              &(struct vt_market_terms){p->tick, p->minimum});

@@ -11,13 +11,17 @@
 #include "base/alloc.h"
 #include "modules/exchange/private.h"
 
+/* After so many offers with a coarse total, a plan leaves their lanes. */
+#define SKIPS_MAX VT_MATCHES_MAX
+
 struct strategy {
     uint32_t any_size;     /* how many first trades take an order of any size */
     int uses_size_classes; /* or else it reads the whole book in order */
     int looks_behind; /* It passes over a small head if its class may do. */
 };
 
-/* The last one finds orders from rule version 2, which are in no size class. */
+/* The last one finds orders from rule version 2 until the sweep has put them
+ * into their size classes. */
 static const struct strategy strategies[] = {{VT_MATCHES_MAX, 0, 0},
                                              {VT_MATCHES_MAX * 3 / 4, 1, 0},
                                              {0, 1, 0},
@@ -31,6 +35,7 @@ struct planner {
     struct vt_match *match;
     struct vt_book book;
     uint32_t reads, trades, removals;
+    uint32_t skips; /* offers that it left out because of their rounding */
 };
 
 struct size_lane {
@@ -48,7 +53,7 @@ static void note_obstacle(struct planner *p, enum vt_cancel_reason reason)
 /* Returns 0 if the plan may read no further. */
 static int count_read(struct planner *p)
 {
-    if (p->reads++ < VT_ORDER_READS_MAX &&
+    if ((p->reads++ < VT_ORDER_READS_MAX || p->search->is_thorough) &&
         p->search->reads++ < p->search->reads_max) {
         return 1;
     }
@@ -117,6 +122,7 @@ static int plan_trade(struct planner *p, const struct vt_offer *offer)
 
     if (p->goal->avoids_rounding && wants_all &&
         vt_total_is_coarse(&p->match->market, offered, offer->price)) {
+        p->skips++;
         return 1;
     }
     if (p->trades == VT_MATCHES_MAX) {
@@ -210,6 +216,10 @@ static void walk_in_order(struct planner *p)
             !meet(p, &offer)) {
             return;
         }
+        if (p->skips > SKIPS_MAX) {
+            note_obstacle(p, VT_CANCEL_TOO_MANY_ORDERS);
+            return;
+        }
     }
 }
 
@@ -249,6 +259,7 @@ static void walk_size_classes(struct planner *p)
         vt_alloc((2 * VT_SIZE_CLASSES + 1) * sizeof *lanes);
     struct size_lane *l = NULL;
     uint32_t cursor = 0;
+    uint32_t skips = 0;
     size_t count = 0;
 
     if (lanes == NULL) {
@@ -264,7 +275,10 @@ static void walk_size_classes(struct planner *p)
            ((p->strategy->looks_behind && !is_large_enough(p, l->size)) ||
             meet(p, &l->lane.head)) &&
            !is_complete(p) && count_read(p)) {
-        l->lane.state = VT_LANE_UNREAD;
+        l->lane.state = p->skips > skips && p->skips > SKIPS_MAX
+                            ? VT_LANE_ENDED
+                            : VT_LANE_UNREAD;
+        skips = p->skips;
         vt_book_read(&p->book, &l->lane);
         l->size = size_of(p, &l->lane.head);
     }
@@ -280,6 +294,9 @@ static int plan(struct vt_search *search, const struct vt_goal *goal,
 
     vt_book_open(&p.book, search->store, &match->market,
                  vt_other_side(match->side), search->time_ms, search->version);
+    if (search->is_thorough) {
+        p.book.void_reads_max = UINT32_MAX;
+    }
     match->quantity = match->total = vt_amount_u64(0);
     match->lacks_rate = p.book.lacks_rate;
     /* Only the first strategy can tell that it has left nothing behind. */
@@ -291,6 +308,9 @@ static int plan(struct vt_search *search, const struct vt_goal *goal,
     } else {
         walk_in_order(&p);
     }
+    search->is_truncated |= strategy != strategies &&
+                            (p.book.is_truncated[0] || p.book.is_truncated[1] ||
+                             p.reads > VT_ORDER_READS_MAX);
     /* The rest of an order may cross a pegged order, but no limit order. */
     if (p.book.is_truncated[0]) {
         note_obstacle(&p, VT_CANCEL_TOO_MANY_ORDERS);
@@ -357,6 +377,8 @@ static int is_better(const struct vt_goal *goal, const struct vt_match *a,
 void vt_match_plan(struct vt_search *search, const struct vt_goal *goal,
                    struct vt_match *match)
 {
+    size_t count = sizeof strategies / sizeof *strategies;
+
     if (search->version < VT_RULES_MARKET_TERMS) {
         vt_match_plan_v2(search, goal, match);
         return;
@@ -364,7 +386,8 @@ void vt_match_plan(struct vt_search *search, const struct vt_goal *goal,
     if (!plan(search, goal, strategies, match)) {
         return;
     }
-    for (size_t i = 1; i < sizeof strategies / sizeof *strategies; i++) {
+    count -= (size_t)vt_orders_are_indexed(search->store);
+    for (size_t i = 1; i < count; i++) {
         struct vt_match other = {.market = match->market, .side = match->side};
 
         (void)plan(search, goal, &strategies[i], &other);

@@ -28,9 +28,8 @@ void vt_market_keep(struct vt_exec *x, const struct vt_market *market);
 struct vt_tx_order vt_order_turned(const struct vt_tx_order *p);
 /* Gives a turned order the price and the quantity with which it rests, if
  * `left` of its own quantity has not traded. Returns a receipt code. */
-uint32_t vt_order_fit(struct vt_exec *x, const struct vt_market *market,
-                      struct vt_amount tick, struct vt_amount left,
-                      struct vt_tx_order *turned);
+uint32_t vt_order_fit(const struct vt_market *market, struct vt_amount tick,
+                      struct vt_amount left, struct vt_tx_order *turned);
 
 /* book.c */
 /* The price of a pegged order at this rate. */
@@ -45,8 +44,18 @@ int vt_market_quantity(const struct vt_market *market, struct vt_amount total,
 /* Whether the quantity is worth at least a smallest unit at the price. */
 int vt_market_has_value(const struct vt_market *market,
                         struct vt_amount quantity, struct vt_amount price);
-/* Stores an order whose escrow was taken, and starts its timer. */
-void vt_order_open(struct vt_exec *x, struct vt_open_order *order);
+/* Stores an order whose escrow was taken, and starts its timer. The cap is as
+ * in vt_offer. */
+void vt_order_open(struct vt_exec *x, struct vt_open_order *order,
+                   struct vt_amount cap);
+/* Gives an order the entries that rule version 3 adds, unless it has them. */
+void vt_order_index(struct vt_exec *x, const struct vt_open_order *order,
+                    struct vt_amount cap);
+/* Why the order cannot trade now. A pegged one without a live rate only waits.
+ */
+enum vt_cancel_reason vt_order_void_reason(struct vt_exec *x,
+                                           const struct vt_market *market,
+                                           const struct vt_open_order *order);
 /* Stores an order that has traded in part. */
 void vt_order_update(struct vt_exec *x, const struct vt_open_order *before,
                      const struct vt_open_order *after);
@@ -112,6 +121,15 @@ uint32_t vt_match_settle(struct vt_exec *x, const struct vt_address *taker,
 
 /* The word for a reason in events. */
 const char *vt_cancel_reason_name(enum vt_cancel_reason reason);
+
+/* stopped.c: cancels orders of paused and retired contracts. */
+void vt_stopped_orders_cancel(struct vt_exec *x);
+
+/* sweep.c */
+/* Has all open orders checked, from the end of this block on. */
+void vt_sweep_request(struct vt_exec *x);
+/* Whether every order has its place in a size class. */
+int vt_orders_are_indexed(struct vt_ledger_store *store);
 
 /* candles.c */
 void vt_candles_add(struct vt_exec *x, const struct vt_match *match);

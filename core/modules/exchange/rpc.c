@@ -6,7 +6,7 @@
 #include "api/methods/rpc_account.h"
 #include "ledger/rules.h"
 #include "modules/bank/bank.h"
-#include "modules/exchange/exchange.h"
+#include "modules/exchange/private.h"
 
 /* These run on the event loop, so each side is read only this far. */
 #define ORDERS_READ_MAX 500u
@@ -18,6 +18,7 @@ struct reader {
     struct vt_ledger_store *store;
     int64_t time_ms;
     uint32_t version;
+    int is_inverted; /* The answer has the opposite direction. */
 };
 
 /* Returns 0 after it has failed the call. */
@@ -41,14 +42,52 @@ static void put_price(struct vt_answer *a, const char *key,
     }
 }
 
+/* Rounding up keeps the inverse of a high price above zero. */
+static struct vt_amount past_inverse(struct vt_amount price)
+{
+    return vt_amount_is_zero(price) ? price
+                                    : vt_price_inverse(price, VT_SIDE_SELL);
+}
+
+static struct vt_amount total_or_max(const struct reader *r,
+                                     struct vt_amount quantity,
+                                     struct vt_amount price,
+                                     enum vt_rounding rounding)
+{
+    return vt_market_total(&r->market, quantity, price, rounding, &quantity)
+               ? quantity
+               : (struct vt_amount){UINT64_MAX, UINT64_MAX};
+}
+
+/* It has no number, because the candles of that number are not inverted. */
+static struct vt_market inverse_market(const struct vt_market *m)
+{
+    struct vt_market inverse = *m;
+
+    inverse.number = 0;
+    inverse.base = m->quote;
+    inverse.quote = m->base;
+    memcpy(inverse.base_symbol, m->quote_symbol, sizeof m->quote_symbol);
+    memcpy(inverse.quote_symbol, m->base_symbol, sizeof m->base_symbol);
+    inverse.base_decimals = m->quote_decimals;
+    inverse.quote_decimals = m->base_decimals;
+    inverse.last_price = past_inverse(m->last_price);
+    return inverse;
+}
+
+static uint8_t shown_decimals(const struct reader *r)
+{
+    return r->is_inverted ? r->market.quote_decimals : r->market.base_decimals;
+}
+
 /* Begins the answer with the market of the parameters, or else the opposite
- * one. Programs for rule version 2 take its direction for granted, so the other
- * one is given only to a caller who names it. Returns 0 after it has failed the
- * call. */
+ * one. Programs for rule version 2 take its direction for granted, so a caller
+ * who names that direction gets it. Returns 0 after it has failed the call. */
 static int begin_market(struct vt_answer *a, const struct vt_args *args,
                         struct reader *r)
 {
     struct vt_asset asset;
+    struct vt_market shown;
     struct vt_hash x;
     struct vt_hash y;
 
@@ -63,24 +102,24 @@ static int begin_market(struct vt_answer *a, const struct vt_args *args,
                        "creates it");
         return 0;
     }
-    if (vt_pair_is_good(&x, &y) && !vt_hash_eq(&r->market.base, &x)) {
-        vt_answer_fail(a, VT_RPC_NOT_FOUND,
-                       "the market of these assets has the opposite direction, "
-                       "so its prices are inverted; name the two assets in the "
-                       "other order to read it, or give your order a price");
-        return 0;
-    }
+    r->is_inverted =
+        vt_pair_is_good(&x, &y) && !vt_hash_eq(&r->market.base, &x);
+    shown = r->is_inverted ? inverse_market(&r->market) : r->market;
     r->store = vt_answer_store(a);
     r->time_ms = vt_api_next_time_ms(args->snap);
     r->version = a->d.rules->version;
-    VT_ANSWER_RECORD(a, "market", market, &r->market);
+    VT_ANSWER_RECORD(a, "market", market, &shown);
+    if (r->is_inverted) {
+        vt_json_put_bool(&a->json, "inverted", 1);
+    }
     put_price(a, "rate",
-              vt_rate_between(r->store, &r->market.base, &r->market.quote,
-                              r->time_ms));
+              vt_rate_between(r->store, &shown.base, &shown.quote, r->time_ms));
     return 1;
 }
 
 struct levels {
+    const struct reader *reader;
+    enum vt_side side; /* in the answer */
     struct vt_book book;
     struct vt_offer next;
     uint32_t reads_left;
@@ -97,12 +136,22 @@ static void advance(struct levels *l)
                           l->book.is_truncated[1];
         l->reads_left -= (uint32_t)l->has_next;
     } while (l->has_next && l->next.void_reason != VT_NOT_CANCELLED);
+    if (l->has_next && l->reader->is_inverted) {
+        l->next.order.quantity = total_or_max(l->reader, l->next.order.quantity,
+                                              l->next.price, VT_ROUND_DOWN);
+        l->next.price = vt_price_inverse(l->next.price, l->side);
+        l->has_next = !vt_amount_is_zero(l->next.price);
+    }
 }
 
 static void open_levels(const struct reader *r, enum vt_side side,
                         struct levels *l)
 {
-    vt_book_open(&l->book, r->store, &r->market, side, r->time_ms, r->version);
+    vt_book_open(&l->book, r->store, &r->market,
+                 r->is_inverted ? vt_other_side(side) : side, r->time_ms,
+                 r->version);
+    l->reader = r;
+    l->side = side;
     l->reads_left = ORDERS_READ_MAX;
     advance(l);
 }
@@ -133,8 +182,7 @@ static int put_levels(struct vt_answer *a, const struct reader *r,
         }
         vt_json_open_object(&a->json, NULL);
         put_price(a, "price", price);
-        vt_json_put_amount(&a->json, "quantity", quantity,
-                           r->market.base_decimals);
+        vt_json_put_amount(&a->json, "quantity", quantity, shown_decimals(r));
         vt_json_put_u64(&a->json, "orders", orders);
         vt_json_close(&a->json);
     }
@@ -154,6 +202,16 @@ void vt_compute_exchange_depth(struct vt_answer *a, const struct vt_args *args)
     }
 }
 
+static void invert_trade(const struct reader *r, struct vt_trade *trade)
+{
+    trade->quantity =
+        total_or_max(r, trade->quantity, trade->price,
+                     trade->side == VT_SIDE_BUY ? VT_ROUND_UP : VT_ROUND_DOWN);
+    trade->base_decimals = r->market.quote_decimals;
+    trade->price = past_inverse(trade->price);
+    trade->side = (uint8_t)vt_other_side(trade->side);
+}
+
 void vt_compute_exchange_trades(struct vt_answer *a, const struct vt_args *args)
 {
     struct vt_trade trade;
@@ -169,16 +227,32 @@ void vt_compute_exchange_trades(struct vt_answer *a, const struct vt_args *args)
         if (vt_trade_load(r.store, r.market.number,
                           (uint32_t)((r.market.trades - i) % VT_TRADES_KEPT),
                           &trade)) {
+            if (r.is_inverted) {
+                invert_trade(&r, &trade);
+            }
             VT_ANSWER_RECORD(a, NULL, trade, &trade);
         }
     }
     vt_json_close(&a->json);
 }
 
+/* A candle keeps no total, so its volume is valued at its last price. */
+static void invert_candle(const struct reader *r, struct vt_candle *candle)
+{
+    const struct vt_amount high = candle->high;
+
+    candle->volume =
+        total_or_max(r, candle->volume, candle->close, VT_ROUND_DOWN);
+    candle->open = past_inverse(candle->open);
+    candle->high = past_inverse(candle->low);
+    candle->low = past_inverse(high);
+    candle->close = past_inverse(candle->close);
+}
+
 static void put_day(struct vt_answer *a, const struct reader *r)
 {
     const uint64_t now_ms = (uint64_t)r->time_ms;
-    struct vt_candle day = {.base_decimals = r->market.base_decimals,
+    struct vt_candle day = {.base_decimals = shown_decimals(r),
                             .start_ms =
                                 now_ms - now_ms % HOUR_MS - 23 * HOUR_MS};
     struct vt_candle hour;
@@ -187,6 +261,9 @@ static void put_day(struct vt_answer *a, const struct reader *r)
          start_ms += HOUR_MS) {
         if (vt_candle_load(r->store, r->market.number, 3600, ~start_ms,
                            &hour)) {
+            if (r->is_inverted) {
+                invert_candle(r, &hour);
+            }
             vt_candle_merge(&day, &hour);
         }
     }
@@ -257,6 +334,32 @@ static const char *explain_quote(struct vt_ledger_store *store, uint32_t code,
                  "`vtchain exchange markets` lists those that exist";
 }
 
+/* The least that a payment can cost, with the fallbacks of vt_exchange_pay. */
+static uint32_t find_cheapest(struct vt_search *search,
+                              const struct vt_hash *from,
+                              const struct vt_hash *to, struct vt_amount amount,
+                              struct vt_route *out)
+{
+    uint32_t code = vt_route_find(search, from, to, amount, out);
+
+    if (search->is_truncated) {
+        struct vt_route other;
+
+        search->is_thorough = 1;
+        if (vt_route_find(search, from, to, amount, &other) == VT_TX_DONE &&
+            (code != VT_TX_DONE || vt_amount_cmp(other.cost, out->cost) < 0)) {
+            *out = other;
+            code = VT_TX_DONE;
+        }
+        search->is_thorough = 0;
+    }
+    if (code != VT_TX_DONE && search->met_own) {
+        search->takes_own = 1;
+        code = vt_route_find(search, from, to, amount, out);
+    }
+    return code;
+}
+
 void vt_compute_exchange_quote(struct vt_answer *a, const struct vt_args *args)
 {
     const int64_t time_ms = vt_api_next_time_ms(args->snap);
@@ -285,11 +388,7 @@ void vt_compute_exchange_quote(struct vt_answer *a, const struct vt_args *args)
                            "'units' is not a whole amount");
         return;
     }
-    code = vt_route_find(&search, &from, &to, amount, &route);
-    if (code != VT_TX_DONE && search.met_own) {
-        search.takes_own = 1;
-        code = vt_route_find(&search, &from, &to, amount, &route);
-    }
+    code = find_cheapest(&search, &from, &to, amount, &route);
     vt_json_put_text(&a->json, "code", vt_tx_code_name(code));
     vt_json_put_text(&a->json, "text", explain_quote(store, code, &from, &to));
     if (code == VT_TX_DONE && search.takes_own) {

@@ -8,7 +8,7 @@ since: 2
 uses: [bank, governance, contracts, rates]
 hooks: [holds, list_holds, held_asset, notice, end_block, check_rules]
 limits: {VT_MATCHES_MAX: 32, VT_REMOVALS_MAX: 16, VT_ORDER_READS_MAX: 512, VT_VOID_READS_MAX: 160, VT_SPREAD_MAX: 5000,
-  VT_CANDLES_KEPT: 1000, VT_TRADES_KEPT: 100, VT_CANCELS_AT_ONCE: 32, VT_CANCELS_PER_BLOCK: 256}
+  VT_CANDLES_KEPT: 1000, VT_TRADES_KEPT: 100, VT_CANCELS_AT_ONCE: 32, VT_CANCELS_PER_BLOCK: 256, VT_SWEEP_PER_BLOCK: 256}
 
 records:
   pay_limit:
@@ -64,7 +64,8 @@ transactions:
       memo: {type: text, max: VT_MEMO_MAX, help: A public note.}
   market_set:
     help: >-
-      Set the terms of a market, and open it if it is new. It replaces an empty market in the opposite direction.
+      Set the terms of a market, and open it if it is new. It replaces a market in the opposite direction.
+      The orders of that market are cancelled, and so are those below the minimum.
       The issuer of the base asset acts at once; governors act when enough of them have sent the same payload.
     since: 3
     kind: 113
@@ -74,7 +75,7 @@ transactions:
       base: {type: hash, history: asset, help: The id of the asset that is bought and sold.}
       quote: {type: hash, history: asset, help: The id of the asset in which prices are given.}
       tick: {type: amount, format: decimal, value: "p->tick, 18", help: The step between the prices of limit orders; 0 for none.}
-      minimum: {type: amount, format: asset_amount, value: "p->minimum, p->base", help: The smallest quantity that may rest; 0 for the default.}
+      minimum: {type: amount, format: asset_amount, value: "p->minimum, p->base", help: The smallest quantity that may rest; 0 for none.}
 
 state:
   market:
@@ -96,7 +97,7 @@ state:
       orders: {type: u64, help: The number of orders that ever rested in it.}
       trades: {type: u64, help: The number of its trades.}
       tick: {type: derived, format: decimal, value: "vt_market_shown_terms(d, p).tick, 18", condition: vt_market_shows_terms(d), help: "The step between the prices of limit orders; 0 if any price of 8 significant digits is allowed. It needs rule version 3, and a proof does not cover it."}
-      minimum: {type: derived, format: decimal, value: "vt_market_shown_terms(d, p).minimum, p->base_decimals", condition: vt_market_shows_terms(d), help: "The smallest quantity that may rest. It needs rule version 3, and a proof does not cover it."}
+      minimum: {type: derived, format: decimal, value: "vt_market_shown_terms(d, p).minimum, p->base_decimals", condition: vt_market_shows_terms(d), help: "The smallest quantity that may rest; 0 for none. It needs rule version 3, and a proof does not cover it."}
   market_terms:
     help: What `market_set` has set for a market.
     since: 3
@@ -105,7 +106,7 @@ state:
     key: {base: hash, quote: hash}
     fields:
       tick: {type: amount, format: decimal, value: "p->tick, 18", help: The step between the prices of limit orders; 0 for none.}
-      minimum: {type: amount, format: decimal, value: "p->minimum, 0", help: "The smallest quantity that may rest, in smallest units; 0 for the default."}
+      minimum: {type: amount, format: decimal, value: "p->minimum, 0", help: "The smallest quantity that may rest, in smallest units; 0 for none."}
   market_count:
     help: How many markets there are.
     tag: 64
@@ -161,6 +162,36 @@ state:
     key: {owner: address}
     ordered: true
     like: address_item
+  pegged_order:
+    help: An open order that follows the rate.
+    since: 3
+    tag: 161
+    domain: VTC/peggedorder/1
+    key: {owner: address, id: u64}
+    ordered: true
+    fields:
+      owner: {type: address, help: The order's owner.}
+      id: {type: u64, help: The order's id.}
+      cap: {type: amount, format: decimal, value: "p->cap, 0", help: "For a converted order, the smallest units of the quote asset that it has left to trade; otherwise 0."}
+  pegged_watch:
+    help: While there are more than VT_VOID_READS_MAX pegged orders, each block checks up to VT_SWEEP_PER_BLOCK of them in turn.
+    since: 3
+    tag: 162
+    domain: VTC/peggedwatch/1
+    fields:
+      count: {type: u64, help: The number of pegged orders.}
+      owner: {type: address, help: The owner of the order that was checked last.}
+      id: {type: u64, help: The id of that order.}
+  order_sweep:
+    help: The progress of a pass over all open orders, VT_SWEEP_PER_BLOCK in each block. One follows the upgrade to rule version 3, and each `market_set`.
+    since: 3
+    tag: 163
+    domain: VTC/ordersweep/1
+    fields:
+      owner: {type: address, help: The owner of the order that was checked last; zero between passes.}
+      id: {type: u64, help: The id of that order.}
+      passes: {type: u8, max: 2, help: "The number of passes that have yet to end."}
+      is_indexed: {type: bool, help: Whether all orders from rule version 2 have their places by size.}
   candle:
     help: The trades of a market in one minute, hour or day. `age` is the start with all bits inverted, so the newest is first.
     tag: 66
@@ -238,12 +269,13 @@ api:
   methods:
     exchange.ticker:
       help: >-
-        Returns a market with its best prices at the node's present time. If the pair's market has the opposite
-        direction, it returns that only if it is the direction of rule version 2, and otherwise fails.
+        Returns a market with its best prices at the node's present time. The assets may be named in either order.
+        The answer has the market's direction, unless they are named in the direction of rule version 2, which it then has.
       compute: state
       params: base quote
       result:
         market: market The market.
+        inverted?: &inverted bool Present if the market trades the other way round, and the answer was converted. `market` then has the number 0 and no terms.
         rate: &rate decimal|null The live rate, if there is one.
         bid ask: decimal|null The best prices at which somebody buys and sells.
         truncated?: &truncated bool Present if a side has more orders than were read, so that prices may be missing.
@@ -255,6 +287,7 @@ api:
       params: base quote [page_size]
       result:
         market: market The market.
+        inverted?: *inverted
         rate: *rate
         bids asks: price_level[] The prices at which somebody buys and sells, best first.
         truncated?: *truncated
@@ -265,6 +298,7 @@ api:
       params: base quote [page_size]
       result:
         market: market The market.
+        inverted?: *inverted
         rate: *rate
         trades: trade[] The trades, newest first.
         height: *height

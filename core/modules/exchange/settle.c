@@ -81,6 +81,19 @@ static uint32_t emit_removals(struct vt_exec *x, const struct vt_match *match)
     return code;
 }
 
+/* The cap stays above zero, because a rest that is worth nothing is removed. */
+static void reduce_cap(struct vt_exec *x, const struct vt_fill *fill)
+{
+    const struct vt_open_order *order = &fill->offer.order;
+
+    if (!vt_amount_is_zero(fill->offer.cap)) {
+        vt_pegged_order_save(x->store, &order->owner, order->id,
+                             &(struct vt_pegged_order){
+                                 order->owner, order->id,
+                                 vt_amount_left(fill->offer.cap, fill->total)});
+    }
+}
+
 /* A buyer's escrow covers every fill: it is the total at the worst price,
  * rounded up, and the total of each fill is rounded down. */
 static void fill_order(struct vt_exec *x, const struct vt_fill *fill)
@@ -100,6 +113,7 @@ static void fill_order(struct vt_exec *x, const struct vt_fill *fill)
     if (fill->removal == VT_NOT_CANCELLED &&
         !vt_amount_is_zero(order.quantity)) {
         vt_order_update(x, &fill->offer.order, &order);
+        reduce_cap(x, fill);
     } else {
         vt_order_end(x, &fill->offer.order, order.escrow);
     }

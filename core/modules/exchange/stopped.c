@@ -32,7 +32,7 @@ uint32_t vt_exchange_notice(struct vt_exec *x, const struct vt_address *address,
 }
 
 /* A contract that is resumed keeps the orders that are left. */
-void vt_exchange_end_block(struct vt_exec *x)
+void vt_stopped_orders_cancel(struct vt_exec *x)
 {
     for (uint32_t i = 0;
          x->rules->version >= VT_RULES_ENDINGS && i < VT_CANCELS_PER_BLOCK;

@@ -19,7 +19,10 @@ void vt_cli_print_book(const struct vt_json *depth)
 
     vt_json_show(depth,
                  "{market.base_symbol} at prices in {market.quote_symbol}\n");
-    if (vt_json_at(depth, "market.tick") != NULL) {
+    if (vt_json_at(depth, "inverted") != NULL) {
+        vt_json_show(depth, "converted from the market of "
+                            "{market.quote_symbol} in {market.base_symbol}\n");
+    } else if (vt_json_at(depth, "market.tick") != NULL) {
         vt_json_show(depth, "tick {market.tick}, minimum {market.minimum}\n");
     }
     vt_table_init(&table, VT_COLUMNS(columns));
@@ -82,6 +85,27 @@ static void print_candles(const struct vt_json *candles)
     print_by_time(candles, VT_COLUMNS(columns));
 }
 
+/* Only a ticker in the market's own direction has the number of its candles. */
+static int find_market(struct vt_cli *cli, const struct vt_cli_asset *base,
+                       const struct vt_cli_asset *quote,
+                       struct vt_json **ticker)
+{
+    if (vt_cli_query(cli, "exchange.ticker", ticker, AS_HASH("base", &base->id),
+                     AS_HASH("quote", &quote->id)) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_json_at(*ticker, "inverted") == NULL) {
+        return 0;
+    }
+    vt_cli_note(cli, "these are the candles of %s at prices in %s",
+                quote->label, base->label);
+    vt_json_free(*ticker);
+    *ticker = NULL;
+    return vt_cli_query(cli, "exchange.ticker", ticker,
+                        AS_HASH("base", &quote->id),
+                        AS_HASH("quote", &base->id));
+}
+
 static int cmd_candles(struct vt_cli *cli)
 {
     static const uint32_t seconds[] = {60, 3600, 86400};
@@ -92,8 +116,7 @@ static int cmd_candles(struct vt_cli *cli)
 
     if (vt_cli_asset_get(cli, vt_cli_arg(cli, 0), &base) == 0 &&
         vt_cli_asset_get(cli, vt_cli_arg(cli, 1), &quote) == 0 &&
-        vt_cli_query(cli, "exchange.ticker", &ticker, AS_HASH("base", &base.id),
-                     AS_HASH("quote", &quote.id)) == 0) {
+        find_market(cli, &base, &quote, &ticker) == 0) {
         (void)vt_cli_scan(
             cli, "exchange.candles", &candles,
             AS_JSON("market", vt_json_at(ticker, "market.number")),

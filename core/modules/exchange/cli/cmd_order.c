@@ -8,29 +8,13 @@
 
 #include <inttypes.h>
 
-/* The best offer for an order, or zero. The ticker is that of the opposite
- * market if the chain converts the order. */
-static struct vt_amount best_price(const struct vt_json *ticker,
-                                   const struct vt_tx_order *p, int is_opposite)
-{
-    struct vt_amount best = {0, 0};
-    const int buys = (p->side == VT_SIDE_BUY) != is_opposite;
-
-    (void)vt_json_get_amount(ticker, buys ? "ask" : "bid", VT_PRICE_DECIMALS,
-                             &best, NULL);
-    return is_opposite && !vt_amount_is_zero(best)
-               ? vt_price_inverse(best, buys ? VT_SIDE_BUY : VT_SIDE_SELL)
-               : best;
-}
-
 /* The worst price of an order without --price: that far from the best offer, or
  * from the rate for a pegged order. */
-static int derive_price(struct vt_cli *cli, struct vt_tx_order *p,
-                        int is_converted)
+static int derive_price(struct vt_cli *cli, struct vt_tx_order *p)
 {
     const int buys = p->side == VT_SIDE_BUY;
     SCOPED_JSON ticker = NULL;
-    struct vt_amount best;
+    struct vt_amount best = {0, 0};
     uint32_t slippage = 0;
     int code = vt_cli_percent(cli, "slippage", VT_SPREAD_MAX, &slippage);
 
@@ -40,16 +24,15 @@ static int derive_price(struct vt_cli *cli, struct vt_tx_order *p,
                             "order may trade, whatever the rate is",
                             buys ? "highest" : "lowest");
     }
-    code =
-        code != 0
-            ? code
-            : vt_cli_query(cli, "exchange.ticker", &ticker,
-                           AS_HASH(is_converted ? "quote" : "base", &p->base),
-                           AS_HASH(is_converted ? "base" : "quote", &p->quote));
+    code = code != 0 ? code
+                     : vt_cli_query(cli, "exchange.ticker", &ticker,
+                                    AS_HASH("base", &p->base),
+                                    AS_HASH("quote", &p->quote));
     if (code != 0) {
         return code;
     }
-    best = best_price(ticker, p, is_converted);
+    (void)vt_json_get_amount(ticker, buys ? "ask" : "bid", VT_PRICE_DECIMALS,
+                             &best, NULL);
     if (vt_amount_is_zero(best)) {
         return vt_cli_fail(
             cli, VT_EXIT_FAILED, "no_liquidity",
@@ -127,7 +110,7 @@ static int send_order(struct vt_cli *cli, enum vt_side side)
         (has_price   ? vt_cli_price(cli, "--price", vt_cli_text(cli, "price"),
                                     &p->price)
          : is_repeat ? 0
-                     : derive_price(cli, p, order.is_converted)) != 0) {
+                     : derive_price(cli, p)) != 0) {
         return cli->exit_code;
     }
     if (p->type != VT_ORDER_MARKET) {
@@ -215,14 +198,16 @@ const struct vt_cli_command vt_cli_order_commands[] = {
     {.path = "exchange set",
      .summary = "open a market, or set its tick and its minimum",
      .details = "The issuer of BASE does this alone, and governors do it "
-                "together. An option that is left out gets its default again.",
+                "together. An option that is left out gets its default again. "
+                "Orders below the minimum are cancelled, and so are all orders "
+                "of a market that trades the other way round.",
      .args = {ARG("BASE",
                   "what is bought and sold: symbol, ISSUER/SYMBOL or id"),
               ARG("QUOTE", "the asset in which prices are given")},
      .options = {STRING("tick", "PRICE",
                         "the step between prices; none by default"),
                  STRING("minimum", "QUANTITY",
-                        "the smallest order; 0.000001 by default"),
+                        "the smallest order; none by default"),
                  TX_OPTIONS},
      .example =
          "vtchain exchange set BVC BVG --tick 0.01 --minimum 0.1 --key alice",

@@ -22,8 +22,7 @@ int vt_cli_trade_send(struct vt_cli *cli, uint16_t kind, const void *record,
 struct vt_cli_order {
     struct vt_tx_order terms;
     struct vt_cli_asset base, quote;
-    uint32_t rules;   /* the chain's rule version */
-    int is_converted; /* Its market has the opposite direction. */
+    uint32_t rules; /* the chain's rule version */
 };
 /* The same for an order. */
 int vt_cli_order_send(struct vt_cli *cli, const struct vt_cli_order *order);

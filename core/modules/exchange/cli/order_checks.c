@@ -37,8 +37,8 @@ static int refuse_direction(struct vt_cli *cli,
         base,
         order->rules < VT_RULES_MARKET_TERMS
             ? "Your direction needs rule version 3"
-            : "While no orders wait, `vtchain exchange set` gives the market "
-              "your direction");
+            : "The issuer or the governors can turn the market round with "
+              "`vtchain exchange set`");
 }
 
 int vt_cli_order_check_pair(struct vt_cli *cli, struct vt_cli_order *order)
@@ -64,11 +64,6 @@ int vt_cli_order_check_pair(struct vt_cli *cli, struct vt_cli_order *order)
          !vt_pair_may_open(&order->base.id, &order->quote.id))) {
         return refuse_direction(cli, order);
     }
-    if (has_opposite && order->terms.type == VT_ORDER_PEGGED &&
-        order->terms.side == VT_SIDE_SELL) {
-        return refuse_direction(cli, order);
-    }
-    order->is_converted = has_opposite;
     if (has_opposite) {
         vt_cli_note(cli,
                     "this order is converted, because the market "

@@ -16,3 +16,8 @@ payment-beyond-limit:
   old: "? VT_TX_OVER_LIMIT"
   new: "? VT_TX_DONE"
   workload: +order,+pay
+turned-market-keeps-orders:
+  file: sweep.c
+  old: "    vt_order_close(x, order);"
+  new: ""
+  workload: +order,+opposite-order

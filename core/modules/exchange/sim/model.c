@@ -4,49 +4,17 @@
  * trades that events report, and holds each to the terms that both sides
  * signed. tests/check_model.c checks which orders are matched.
  */
-#include "modules/bank/bank.h"
+#include "modules/exchange/sim/model.h"
 
+#include "modules/bank/bank.h"
 #include "modules/contracts/sim/part.h"
-#include "modules/exchange/sim/part.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-#define ORDERS_MAX 2000u /* of all users and contracts together */
-
-struct order {
-    struct vt_address owner;
-    struct vt_tx_order terms; /* with the open quantity; zero frees the place */
-    uint64_t traded, total;   /* as the taker */
-};
-
-struct model {
-    struct order orders[ORDERS_MAX];
-    struct order *taker; /* placed by the current transaction */
-    /* A converting payment, until the events of its transaction are known. */
-    struct vt_tx_pay payment;
-    int has_payment;
-    int converts_for_self; /* The current transaction does. */
-    int has_rates;
-    int has_new_rates, has_matched; /* since the last check */
-};
-
-struct trade {
-    struct vt_market market;
-    struct vt_address taker, maker;
-    uint64_t quantity, total, order;
-    int buys; /* the taker */
-};
-
-static struct model *model_of(struct vt_lsim_chain *c)
-{
-    return vt_lsim_data(c, &vt_exchange_sim);
-}
-
-/* Without an owner, finds a free place. Returns NULL if there is none. */
-static struct order *find(struct vt_lsim_chain *c,
-                          const struct vt_address *owner, uint64_t id)
+struct order *vt_order_model_find(struct vt_lsim_chain *c,
+                                  const struct vt_address *owner, uint64_t id)
 {
     struct order *orders = model_of(c)->orders;
 
@@ -61,9 +29,8 @@ static struct order *find(struct vt_lsim_chain *c,
     return NULL;
 }
 
-/* Compares a total with the exact product of a quantity and a price. */
-static int compare_total(const struct vt_market *market, uint64_t total,
-                         uint64_t quantity, struct vt_amount price)
+int vt_total_compare(const struct vt_market *market, uint64_t total,
+                     uint64_t quantity, struct vt_amount price)
 {
     struct vt_amount scaled = vt_amount_u64(total);
 
@@ -75,77 +42,15 @@ static int compare_total(const struct vt_market *market, uint64_t total,
     return vt_amount_cmp(scaled, price);
 }
 
-/* ---- events -------------------------------------------------------------- */
-
-static const char *field(struct vt_lsim_chain *c, struct vt_view json,
-                         const char *name)
-{
-    const char *key = vt_lsim_text(c, "\"%s\":", name);
-    const char *value = strstr(
-        vt_lsim_text(c, "%.*s", (int)json.len, (const char *)json.ptr), key);
-
-    value = value == NULL ? "" : value + strlen(key);
-    value += value[0] == '"';
-    return vt_lsim_text(c, "%.*s", (int)strcspn(value, "\",}"), value);
-}
-
-static int is_named(struct vt_lsim_chain *c, const struct vt_run_event *event,
-                    const char *name)
-{
-    const char *start = vt_lsim_text(c, "[\"%s\",", name);
-
-    return event->data.len > strlen(start) &&
-           memcmp(event->data.ptr, start, strlen(start)) == 0;
-}
-
-static int take_trade(struct vt_lsim_chain *c, struct vt_view *events,
-                      struct trade *out)
-{
-    struct vt_run_event event;
-    struct vt_scan scan;
-
-    while (vt_run_event_take(events, &event)) {
-        if (!is_named(c, &event, "Trade")) {
-            continue;
-        }
-        vt_market_seek(&vt_asset_token, &vt_asset_token, 0, &scan);
-        while (vt_market_next(c->store, &scan, &out->market)) {
-            if (!vt_address_eq(&out->market.address, &event.contract)) {
-                continue;
-            }
-            out->buys = strcmp(field(c, event.data, "side"), "buy") == 0;
-            out->quantity =
-                strtoull(field(c, event.data, "quantity"), NULL, 10);
-            out->total = strtoull(field(c, event.data, "total"), NULL, 10);
-            out->order = strtoull(field(c, event.data, "order"), NULL, 10);
-            return vt_address_parse(field(c, event.data, "taker"), &out->taker,
-                                    NULL) == VT_OK &&
-                   vt_address_parse(field(c, event.data, "maker"), &out->maker,
-                                    NULL) == VT_OK;
-        }
-    }
-    return 0;
-}
-
-static struct vt_view events_of(const struct vt_lsim_outcome *o)
-{
-    struct vt_run_result result;
-
-    (void)vt_run_result_decode(o->result, &result);
-    return result.events;
-}
-
-/* ---- predictions --------------------------------------------------------- */
-
 /* A maker's limit holds for each trade, and a taker's for all of them so far.
  */
 static void fill(struct vt_lsim_chain *c, struct order *o,
                  const struct trade *t, int buys)
 {
     const int is_taker = buys == t->buys;
-    const int excess =
-        compare_total(&t->market, t->total + (is_taker ? o->total : 0),
-                      t->quantity + (is_taker ? o->traded : 0), o->terms.price);
+    const int excess = vt_total_compare(
+        &t->market, t->total + (is_taker ? o->total : 0),
+        t->quantity + (is_taker ? o->traded : 0), o->terms.price);
 
     if (!vt_hash_eq(&o->terms.base, &t->market.base) ||
         !vt_hash_eq(&o->terms.quote, &t->market.quote) ||
@@ -190,7 +95,7 @@ static void predict_trade(struct vt_lsim_chain *c, const struct trade *t)
 {
     const struct vt_address *buyer = t->buys ? &t->taker : &t->maker;
     const struct vt_address *seller = t->buys ? &t->maker : &t->taker;
-    struct order *resting = find(c, &t->maker, t->order);
+    struct order *resting = vt_order_model_find(c, &t->maker, t->order);
 
     if (vt_till_is_stopped(c, &t->maker)) {
         vt_lsim_violation(c,
@@ -236,7 +141,7 @@ static void check_conversion(struct vt_lsim_chain *c,
 {
     struct model *m = model_of(c);
     const struct vt_tx_pay *p = &m->payment;
-    struct vt_view events = events_of(o);
+    struct vt_view events = vt_outcome_events(o);
     uint64_t spent = 0;
     uint64_t bought = 0;
     struct trade t;
@@ -245,7 +150,7 @@ static void check_conversion(struct vt_lsim_chain *c,
         return;
     }
     m->has_payment = 0;
-    while (take_trade(c, &events, &t)) {
+    while (vt_events_take_trade(c, &events, &t)) {
         if (vt_hash_eq(t.buys ? &t.market.quote : &t.market.base,
                        &p->limit.asset)) {
             spent += t.buys ? t.total : t.quantity;
@@ -285,20 +190,13 @@ void vt_lsim_predict_payment(struct vt_lsim_chain *c,
     }
 }
 
-static void forget(struct order *o)
-{
-    if (o != NULL) {
-        o->terms.quantity = vt_amount_u64(0);
-    }
-}
-
 static void add_order(struct vt_lsim_chain *c, const struct vt_address *owner,
                       const struct vt_tx_order *p)
 {
     struct model *m = model_of(c);
 
-    forget(find(c, owner, p->id));
-    m->taker = find(c, NULL, 0);
+    forget(vt_order_model_find(c, owner, p->id));
+    m->taker = vt_order_model_find(c, NULL, 0);
     if (m->taker != NULL) {
         *m->taker = (struct order){.owner = *owner, .terms = *p};
     }
@@ -358,21 +256,26 @@ static void predict_notices(struct vt_lsim_chain *c, struct vt_view events)
     while (vt_run_event_take(&events, &e)) {
         struct order *o;
 
-        if ((!is_named(c, &e, "OrderCut") &&
-             !is_named(c, &e, "OrderRemoved")) ||
-            vt_address_parse(field(c, e.data, "owner"), &owner, NULL) !=
-                VT_OK) {
+        if ((!vt_event_is_named(c, &e, "OrderCut") &&
+             !vt_event_is_named(c, &e, "OrderRemoved")) ||
+            vt_address_parse(vt_event_field_text(c, e.data, "owner"), &owner,
+                             NULL) != VT_OK) {
             continue;
         }
-        o = find(c, &owner, strtoull(field(c, e.data, "order"), NULL, 10));
+        o = vt_order_model_find(
+            c, &owner,
+            strtoull(vt_event_field_text(c, e.data, "order"), NULL, 10));
         if (o == NULL ||
-            o->terms.quantity.lo !=
-                strtoull(field(c, e.data, "cancelled"), NULL, 10)) {
+            (!o->is_capped &&
+             o->terms.quantity.lo !=
+                 strtoull(vt_event_field_text(c, e.data, "cancelled"), NULL,
+                          10))) {
             vt_lsim_violation(c, "wrong notice: %.*s on %s", (int)e.data.len,
                               (const char *)e.data.ptr, c->name);
         }
-        if (strcmp(field(c, e.data, "reason"), "expired") != 0 &&
-            strcmp(field(c, e.data, "reason"), "beyond_limit") != 0) {
+        if (strcmp(vt_event_field_text(c, e.data, "reason"), "expired") != 0 &&
+            strcmp(vt_event_field_text(c, e.data, "reason"), "beyond_limit") !=
+                0) {
             forget(o);
         }
     }
@@ -403,9 +306,13 @@ static void adopt_converted_rest(struct vt_lsim_chain *c, struct order *o)
         !vt_amount_scale(open.price, p->price, one,
                          buys ? VT_ROUND_UP : VT_ROUND_DOWN, &product) ||
         vt_price_is_worse(open.side, product, one) ||
-        compare_total(&market, p->quantity.lo, quantity, open.price) < 0) {
+        vt_total_compare(&market, p->quantity.lo, quantity, open.price) < 0) {
         vt_lsim_violation(c, "wrong conversion: order %" PRIu64 " of %s on %s",
                           p->id, vt_lsim_account_name(c, &o->owner), c->name);
+    }
+    o->is_capped = p->type == VT_ORDER_PEGGED;
+    if (o->is_capped) {
+        return;
     }
     p->base = open.base;
     p->quote = open.quote;
@@ -422,6 +329,7 @@ static void predict_terms(struct vt_lsim_chain *c,
     const struct vt_tx_market_set *p = o->payload;
     struct vt_asset base;
 
+    model_of(c)->has_new_terms = 1;
     vt_asset_load(c->store, &p->base, &base);
     if (vt_address_eq(&o->tx->sender, &c->actors[VT_DAVE]) &&
         !vt_address_eq(&o->tx->sender, &base.issuer)) {
@@ -435,7 +343,7 @@ static void predict_terms(struct vt_lsim_chain *c,
 static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 {
     struct model *m = model_of(c);
-    struct vt_view events = events_of(o);
+    struct vt_view events = vt_outcome_events(o);
     struct trade t;
 
     if (o->kind == VT_TX_ORDER) {
@@ -445,7 +353,8 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     } else if (o->kind == VT_TX_MARKET_SET) {
         predict_terms(c, o);
     } else if (o->kind == VT_TX_ORDER_CANCEL) {
-        forget(find(c, &o->tx->sender, *(const uint64_t *)o->payload));
+        forget(vt_order_model_find(c, &o->tx->sender,
+                                   *(const uint64_t *)o->payload));
     } else if (o->kind == VT_TX_PAY) {
         const struct vt_tx_pay *p = o->payload;
 
@@ -459,10 +368,10 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         return;
     }
     check_conversion(c, o);
-    while (take_trade(c, &events, &t)) {
+    while (vt_events_take_trade(c, &events, &t)) {
         predict_trade(c, &t);
     }
-    predict_notices(c, events_of(o));
+    predict_notices(c, vt_outcome_events(o));
     if (m->taker != NULL) {
         adopt_converted_rest(c, m->taker);
     }
@@ -470,94 +379,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     m->converts_for_self = 0;
 }
 
-/* ---- checks -------------------------------------------------------------- */
-
-static void check_escrow(struct vt_lsim_chain *c, const struct vt_open_order *o)
-{
-    const int buys = o->side == VT_SIDE_BUY;
-    struct vt_market market;
-
-    vt_market_load(c->store, &o->base, &o->quote, &market);
-    if (buys
-            ? compare_total(&market, o->escrow.lo, o->quantity.lo, o->price) < 0
-            : o->escrow.lo != o->quantity.lo) {
-        vt_lsim_violation(
-            c, "wrong escrow of an order: order %" PRIu64 " of %s on %s", o->id,
-            vt_lsim_account_name(c, &o->owner), c->name);
-    }
-    vt_lsim_hold(c, (struct vt_lsim_claim){
-                        o->owner, buys ? o->quote : o->base, o->escrow.lo,
-                        vt_till_is_stopped(c, &o->owner)
-                            ? "an order of a paused or retired contract"
-                            : "an order",
-                        vt_lsim_text(c, "order %" PRIu64, o->id)});
-}
-
-/* A match removes a pegged order that the rate has taken beyond its limit. The
- * rate of that moment is unknown if it has changed since. */
-static int may_be_void(struct vt_lsim_chain *c, const struct vt_tx_order *p)
-{
-    const struct model *m = model_of(c);
-    const int buys = p->side == VT_SIDE_BUY;
-    const struct vt_amount price = vt_price_scale(
-        vt_rate_between(c->store, &p->base, &p->quote, (int64_t)c->time_ms),
-        vt_amount_u64(buys ? VT_BASIS_POINTS - p->spread
-                           : VT_BASIS_POINTS + p->spread),
-        vt_amount_u64(VT_BASIS_POINTS), buys ? VT_ROUND_DOWN : VT_ROUND_UP);
-    const int excess = vt_amount_cmp(price, p->price);
-
-    return m->has_matched && m->has_rates &&
-           (m->has_new_rates || (buys ? excess > 0 : excess < 0));
-}
-
-/* An order may also vanish when it expires. The model does not follow how a
- * contract's orders are cancelled. */
-static void check_rest(struct vt_lsim_chain *c, struct order *o)
-{
-    const struct vt_tx_order *p = &o->terms;
-    struct vt_open_order open;
-
-    if (!vt_open_order_load(c->store, &o->owner, p->id, &open) &&
-        ((p->type == VT_ORDER_PEGGED && may_be_void(c, p)) ||
-         (p->expires_ms != 0 && p->expires_ms <= c->time_ms) ||
-         vt_address_find(c->actors, VT_LSIM_ACTORS, &o->owner) == UINT32_MAX)) {
-        forget(o);
-    } else if (open.quantity.lo != p->quantity.lo) {
-        vt_lsim_violation(c,
-                          "order cut short: %" PRIu64 " %s of %s's limit order "
-                          "on %s have neither traded nor stayed in the book",
-                          p->quantity.lo - open.quantity.lo,
-                          vt_lsim_asset_name(c, &p->base),
-                          vt_lsim_account_name(c, &o->owner), c->name);
-    }
-}
-
-static void check(struct vt_lsim_chain *c)
-{
-    struct order *orders = model_of(c)->orders;
-    struct vt_open_order open;
-    struct vt_scan scan;
-    uint64_t count = 0;
-
-    vt_open_order_seek(&vt_address_black_hole, 0, 0, &scan);
-    for (; vt_open_order_next(c->store, &scan, &open); count++) {
-        check_escrow(c, &open);
-        if (find(c, &open.owner, open.id) == NULL) {
-            vt_lsim_violation(
-                c, "order that nobody placed: order %" PRIu64 " of %s on %s",
-                open.id, vt_lsim_account_name(c, &open.owner), c->name);
-        }
-    }
-    vt_lsim_check_books(c, count);
-    for (struct order *o = orders; o < orders + ORDERS_MAX; o++) {
-        if (o->terms.quantity.lo > 0) {
-            check_rest(c, o);
-        }
-    }
-    model_of(c)->has_new_rates = model_of(c)->has_matched = 0;
-}
-
 const struct vt_lsim_part vt_exchange_sim = {.data_size = sizeof(struct model),
                                              .predict = predict,
-                                             .check = check,
+                                             .check = vt_order_model_check,
                                              .drain = vt_lsim_cancel_orders};

@@ -6,10 +6,12 @@
 
 #include "modules/bank/bank.h"
 #include "modules/contracts/sim/part.h"
+#include "modules/exchange/sim/model.h"
 
 #include <inttypes.h>
 
 #define FIRST_SMALL_ID 100u
+#define FIRST_VOID_ID 200u
 
 /* A step's price is in smallest units for a smallest unit of the base. */
 static struct vt_amount price_in(struct vt_lsim_chain *c,
@@ -58,18 +60,23 @@ static void order(struct vt_lsim_chain *c)
     (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_ORDER, &p);
 }
 
-/* The governors first try to give the market this direction, in which the other
- * steps' orders are converted. */
+/* The governors give the market the other direction, in which orders like `p`
+ * are converted. */
+static void turn_market(struct vt_lsim_chain *c, const struct vt_tx_order *p)
+{
+    (void)vt_lsim_propose(
+        c, VT_TX_MARKET_SET,
+        &(struct vt_tx_market_set){.base = p->quote, .quote = p->base});
+}
+
 static void opposite_order(struct vt_lsim_chain *c)
 {
     struct vt_tx_order p = new_order(c, "1");
     const struct vt_hash base = p.quote;
 
+    turn_market(c, &p);
     p.quote = p.base;
     p.base = base;
-    (void)vt_lsim_propose(
-        c, VT_TX_MARKET_SET,
-        &(struct vt_tx_market_set){.base = p.base, .quote = p.quote});
     p.price = price_in(c, &p, vt_lsim_word(c, "price"));
     (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_ORDER, &p);
 }
@@ -99,6 +106,31 @@ static void pegged_order(struct vt_lsim_chain *c)
     p.type = VT_ORDER_PEGGED;
     p.spread = vt_lsim_number(c, "spread");
     (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_ORDER, &p);
+}
+
+static void converted_pegged_order(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_order p = new_order(c, "1");
+
+    turn_market(c, &p);
+    pegged_order(c);
+}
+
+/* Any live rate is beyond their limit, and they are more than a search reads
+ * past. So many orders are slow to simulate, so a chain gets them once. */
+static void void_orders(struct vt_lsim_chain *c)
+{
+    struct vt_tx_order p = new_order(c, "1000");
+
+    if (model_of(c)->is_crowded) {
+        return;
+    }
+    p.type = VT_ORDER_PEGGED;
+    for (uint32_t i = 0; i <= VT_VOID_READS_MAX; i++) {
+        p.id = FIRST_VOID_ID + i;
+        vt_lsim_post(c, vt_lsim_user(c, "by"), VT_TX_ORDER, &p);
+    }
+    vt_lsim_settle(c);
 }
 
 static void small_orders(struct vt_lsim_chain *c)
@@ -184,6 +216,10 @@ const struct vt_lsim_generator vt_order_generators[] = {
     {"opposite-order", ORDER " price:0.5|1|1.5", .run = opposite_order,
      .rarity = 2},
     {"pegged-order", ORDER " spread:0|100", .run = pegged_order, .rarity = 1},
+    {"converted-pegged-order", ORDER " spread:0|100",
+     .run = converted_pegged_order, .rarity = 3},
+    {"void-orders", "by:user id:0 side:sell asset:asset quantity:1|5",
+     .run = void_orders, .rarity = 20},
     {"small-orders", "by:user side:buy|sell asset:asset count:5|33",
      .run = small_orders, .rarity = 5},
     {"till-order", ID " asset:asset quantity:amount price:1|1.5|2",

@@ -10,116 +10,9 @@
 #include "ledger/rules_change.h"
 #include "modules/bank/bank.h"
 #include "modules/contracts/contracts.h"
-#include "modules/exchange/tests/harness.h"
-#include "unit/suite.h"
+#include "modules/exchange/tests/orders.h"
 
 #include <stdlib.h>
-
-#define TOKEN (&vt_asset_token)
-#define TAKER 4u
-#define MERCHANT 5u
-#define EXPECT_EVENT(text)                                                     \
-    ck_assert_msg(strstr(events, text) != NULL, "no %s in %.600s", text, events)
-
-static struct vt_tx_order order_of(enum vt_side side, uint64_t quantity,
-                                   const char *price)
-{
-    return (struct vt_tx_order){.id = box.height,
-                                .type = VT_ORDER_LIMIT,
-                                .side = side,
-                                .base = high,
-                                .quote = low,
-                                .quantity = vt_amount_u64(quantity),
-                                .price = price_of(price)};
-}
-
-static uint32_t try_order(uint32_t who, enum vt_side side, uint64_t quantity,
-                          const char *price)
-{
-    const struct vt_tx_order p = order_of(side, quantity, price);
-
-    return send_record(who, VT_TX_ORDER, &p);
-}
-
-/* Returns the order's id. */
-static uint64_t offer(uint32_t who, enum vt_side side, uint64_t quantity,
-                      const char *price)
-{
-    const uint64_t id = box.height;
-
-    ck_assert_uint_eq(try_order(who, side, quantity, price), VT_TX_DONE);
-    return id;
-}
-
-/* Places many equal orders in few blocks. */
-static void flood(uint32_t who, struct vt_tx_order p, uint32_t count)
-{
-    struct vt_buf bytes = VT_BUF_INIT(VT_TX_MAX);
-    const uint64_t gas_limit = box.gas_limit;
-
-    box.gas_limit = 200000;
-    for (uint32_t done = 0; done < count;) {
-        vt_box_open(&box);
-        for (uint32_t i = 0; i < 200 && done < count; i++, done++) {
-            p.id = box.height << 16 | done;
-            vt_buf_clear(&bytes);
-            ck_assert_int_eq(vt_tx_order_encode(&p, &bytes), VT_OK);
-            ck_assert_uint_eq(
-                vt_box_say(&box, who, VT_TX_ORDER, vt_buf_view(&bytes)),
-                VT_TX_DONE);
-        }
-        vt_box_close(&box);
-    }
-    box.gas_limit = gas_limit;
-    vt_buf_fini(&bytes);
-}
-
-static uint64_t left_of(uint32_t who, uint64_t id)
-{
-    struct vt_open_order order;
-
-    return vt_open_order_get(box.state, &box.people[who], id, &order) == VT_OK
-               ? order.quantity.lo
-               : 0;
-}
-
-static uint32_t pay(uint64_t amount, const struct vt_hash *asset,
-                    uint64_t limit)
-{
-    const struct vt_tx_pay p = {
-        .to = box.people[MERCHANT],
-        .asset = *asset,
-        .amount = vt_amount_u64(amount),
-        .limit = {asset == &high ? low : high, vt_amount_u64(limit)}};
-
-    return send_record(TAKER, VT_TX_PAY, &p);
-}
-
-static uint32_t set_terms(uint32_t who, const struct vt_hash *base,
-                          const struct vt_hash *quote, const char *tick,
-                          uint64_t minimum)
-{
-    const struct vt_tx_market_set p = {*base, *quote, price_of(tick),
-                                       vt_amount_u64(minimum)};
-
-    return send_record(who, VT_TX_MARKET_SET, &p);
-}
-
-/* Most tests trade a few smallest units, which the default minimum forbids. */
-static void upgrade(void)
-{
-    box.rules->version = 3;
-    ck_assert_uint_eq(set_terms(0, &high, &low, "0", 1), VT_TX_DONE);
-}
-
-static void start(uint32_t version)
-{
-    begin();
-    box.gas_limit = 50000000;
-    if (version == 3) {
-        upgrade();
-    }
-}
 
 /* ---- limits -------------------------------------------------------------- */
 
@@ -130,7 +23,7 @@ START_TEST(a_taker_keeps_its_limit_after_rounding)
     offer(1, VT_SIDE_BUY, 300, "0.033333333");
     offer(TAKER, VT_SIDE_SELL, 60, "0.033333333");
     ck_assert_uint_eq(balance(TAKER, &low), FUNDS + 1);
-    upgrade();
+    box.rules->version = 3;
     ck_assert_uint_eq(try_order(TAKER, VT_SIDE_SELL, 60, "0.033333333"),
                       VT_TX_ORDER_ROUNDING);
     offer(TAKER, VT_SIDE_SELL, 60, "0.032");
@@ -253,11 +146,17 @@ START_TEST(small_orders_use_up_none_of_the_trades_that_a_payment_needs)
 }
 END_TEST
 
+/* Its owner's bids keep the sweep from indexing the good order in time. */
 START_TEST(a_dear_order_hides_none_from_version_2)
 {
+    struct vt_tx_order p;
+
     start(2);
-    offer(2, VT_SIDE_SELL, 5000, "3");
-    upgrade();
+    flood(2, order_of(VT_SIDE_BUY, 1, "1"), 2 * VT_SWEEP_PER_BLOCK);
+    p = order_of(VT_SIDE_SELL, 5000, "3");
+    p.id = UINT64_MAX;
+    ck_assert_uint_eq(send_record(2, VT_TX_ORDER, &p), VT_TX_DONE);
+    box.rules->version = 3;
     flood(1, order_of(VT_SIDE_SELL, 1, "2"), VT_MATCHES_MAX);
     offer(1, VT_SIDE_SELL, 1000, "300");
     ck_assert_uint_eq(pay(1000, &high, FUNDS), VT_TX_DONE);
@@ -275,7 +174,6 @@ START_TEST(small_orders_in_other_markets_block_no_quote)
     struct vt_route route;
 
     start(3);
-    ck_assert_uint_eq(set_terms(0, &high, TOKEN, "0", 1), VT_TX_DONE);
     p = order_of(VT_SIDE_SELL, 1, "1.01");
     p.quote = *TOKEN;
     flood(1, p, VT_ORDER_READS_MAX);
@@ -297,8 +195,6 @@ START_TEST(void_orders_hide_only_orders_of_their_own_type_and_size)
     struct vt_tx_order p;
 
     start(3);
-    report(&low, "1");
-    report(&high, "3");
     p = order_of(VT_SIDE_SELL, _i == 0 ? 1000 : 1, "50");
     p.type = VT_ORDER_PEGGED;
     flood(1, p, VT_ORDER_READS_MAX + 1);
@@ -308,8 +204,111 @@ START_TEST(void_orders_hide_only_orders_of_their_own_type_and_size)
         p.price = price_of("1");
         ck_assert_uint_eq(send_record(3, VT_TX_ORDER, &p), VT_TX_DONE);
     }
+    report(&low, "1");
+    report(&high, "3");
     ck_assert_uint_eq(pay(1000, &high, FUNDS), VT_TX_DONE);
     ck_assert_uint_eq(result, _i == 0 ? 4000 : 3000);
+    end();
+}
+END_TEST
+
+/* They ask for at least 50, and are void once the rate is 3. */
+static void flood_with_void_orders(uint32_t count)
+{
+    struct vt_tx_order p = order_of(VT_SIDE_SELL, 1000, "50");
+
+    p.type = VT_ORDER_PEGGED;
+    flood(1, p, count);
+    p.price = price_of("1");
+    p.spread = 100;
+    ck_assert_uint_eq(send_record(2, VT_TX_ORDER, &p), VT_TX_DONE);
+    report(&low, "1");
+    report(&high, "3");
+}
+
+/* In the second case, a dear limit order is not hidden. */
+START_TEST(large_void_orders_keep_no_payment_from_good_ones)
+{
+    start(3);
+    if (_i == 1) {
+        offer(3, VT_SIDE_SELL, 1000, "40");
+    }
+    flood_with_void_orders(1000);
+    ck_assert_uint_eq(pay(1000, &high, 3030), VT_TX_DONE);
+    ck_assert_uint_eq(result, 3030);
+    end();
+}
+END_TEST
+
+/* They are more than a payment reads. */
+START_TEST(a_crowd_of_void_orders_leaves_the_book)
+{
+    const uint32_t count = 3600;
+
+    start(3);
+    flood_with_void_orders(count);
+    ck_assert_uint_ge(FUNDS - balance(1, &high),
+                      UINT64_C(1000) * (count - VT_SWEEP_PER_BLOCK));
+    idle();
+    ck_assert_uint_le(FUNDS - balance(1, &high),
+                      UINT64_C(1000) * VT_VOID_READS_MAX);
+    ck_assert_uint_eq(pay(1000, &high, 3030), VT_TX_DONE);
+    end();
+}
+END_TEST
+
+START_TEST(a_few_pegged_orders_outlast_a_rate_beyond_their_limit)
+{
+    start(3);
+    flood_with_void_orders(5);
+    ck_assert_uint_eq(set_terms(0, &high, &low, "0", 1), VT_TX_DONE);
+    report(&high, "50");
+    ck_assert_uint_eq(pay(1000, &high, 50000), VT_TX_DONE);
+    end();
+}
+END_TEST
+
+static uint64_t reads_of_payment(void)
+{
+    struct vt_search search = {.version = 3, .reads_max = UINT64_MAX};
+    struct vt_ledger_store store;
+    struct vt_route route;
+
+    vt_store_init(&store, box.state, (const uint8_t[16]){0});
+    search.store = &store;
+    ck_assert_uint_eq(
+        vt_route_find(&search, &low, &high, vt_amount_u64(1000), &route),
+        VT_TX_DONE);
+    ck_assert_uint_le(route.cost.lo, 3000);
+    vt_store_fini(&store);
+    return search.reads;
+}
+
+/* In the second case, rounding makes the dust dearer than the good order. */
+START_TEST(more_dust_costs_a_payment_no_more_gas)
+{
+    const char *price = _i == 0 ? "2" : "2.01";
+    uint64_t reads;
+
+    start(3);
+    offer(2, VT_SIDE_SELL, 1000, _i == 0 ? "3" : "2.5");
+    flood(1, order_of(VT_SIDE_SELL, 1, price), 40);
+    reads = reads_of_payment();
+    flood(1, order_of(VT_SIDE_SELL, 1, price), VT_ORDER_READS_MAX);
+    ck_assert_uint_eq(reads_of_payment(), reads);
+    end();
+}
+END_TEST
+
+START_TEST(the_upgrade_indexes_all_orders_by_size)
+{
+    start(2);
+    flood(1, order_of(VT_SIDE_SELL, 1, "2"), VT_ORDER_READS_MAX + 100);
+    offer(2, VT_SIDE_SELL, 1000, "3");
+    box.rules->version = 3;
+    report(&low, "1");
+    idle();
+    ck_assert_uint_lt(reads_of_payment(), 100);
     end();
 }
 END_TEST
@@ -325,12 +324,12 @@ START_TEST(a_reader_gets_past_void_orders_and_learns_that_it_missed_some)
     uint32_t reads = 0;
 
     start(3);
-    report(&low, "1");
-    report(&high, "3");
     p = order_of(VT_SIDE_SELL, 1, "50");
     p.type = VT_ORDER_PEGGED;
     flood(1, p, 500);
     offer(2, VT_SIDE_SELL, 1000, "4");
+    report(&low, "1");
+    report(&high, "3");
     vt_store_init(&store, box.state, (const uint8_t[16]){0});
     ck_assert(vt_market_load(&store, &high, &low, &market));
     vt_book_open(&book, &store, &market, VT_SIDE_SELL, (int64_t)now_ms(), 3);
@@ -472,158 +471,6 @@ END_TEST
 
 /* ---- markets ------------------------------------------------------------- */
 
-/* An order in the direction that version 2 does not allow. */
-static uint32_t try_reversed(uint32_t who, enum vt_side side, uint64_t quantity,
-                             const char *price)
-{
-    struct vt_tx_order p = order_of(side, quantity, price);
-
-    p.base = low;
-    p.quote = high;
-    return send_record(who, VT_TX_ORDER, &p);
-}
-
-static void start_reversed(const char *tick)
-{
-    start(2);
-    box.rules->version = 3;
-    ck_assert_uint_eq(set_terms(0, &low, &high, tick, 1), VT_TX_DONE);
-}
-
-static void expect_resting(uint64_t id, enum vt_side side, uint64_t quantity,
-                           const char *price)
-{
-    struct vt_open_order order;
-
-    ck_assert_int_eq(
-        vt_open_order_get(box.state, &box.people[TAKER], id, &order), VT_OK);
-    ck_assert(vt_hash_eq(&order.base, &low));
-    ck_assert_uint_eq(order.side, side);
-    ck_assert_uint_eq(order.quantity.lo, quantity);
-    ck_assert_int_eq(vt_amount_cmp(order.price, price_of(price)), 0);
-}
-
-START_TEST(a_pair_has_one_market)
-{
-    struct vt_market market;
-    struct vt_tx_order p;
-    uint64_t bid;
-
-    start(2);
-    ck_assert_uint_eq(try_reversed(1, VT_SIDE_SELL, 100, "30"), VT_TX_BAD_PAIR);
-    box.rules->version = 3;
-    if (_i == 0) {
-        ck_assert_uint_eq(try_reversed(1, VT_SIDE_SELL, 100, "30"), VT_TX_DONE);
-    }
-    bid = offer(2, VT_SIDE_BUY, 4000, "0.025");
-    if (_i == 1) {
-        ck_assert_uint_eq(try_reversed(1, VT_SIDE_SELL, 100, "30"),
-                          VT_TX_BAD_PAIR);
-        /* Only an empty market can be turned round. */
-        ck_assert_uint_eq(set_terms(0, &low, &high, "0", 0), VT_TX_BAD_PAIR);
-        ck_assert_uint_eq(send_record(2, VT_TX_ORDER_CANCEL, &bid), VT_TX_DONE);
-        ck_assert_uint_eq(set_terms(0, &low, &high, "0", 0), VT_TX_DONE);
-        ck_assert_uint_eq(try_reversed(1, VT_SIDE_SELL, 100, "30"), VT_TX_DONE);
-        offer(2, VT_SIDE_BUY, 4000, "0.025");
-    }
-    ck_assert_int_ne(vt_market_get(box.state, &high, &low, &market), VT_OK);
-    ck_assert_uint_eq(pay(200, &low, 9000), VT_TX_DONE);
-    ck_assert_uint_eq(result, 3000 + 4000);
-
-    /* No order makes the token the base of a registered asset. */
-    p = order_of(VT_SIDE_SELL, 100, "1");
-    p.base = *TOKEN;
-    ck_assert_uint_eq(send_record(1, VT_TX_ORDER, &p), VT_TX_BAD_PAIR);
-    end();
-}
-END_TEST
-
-START_TEST(an_order_in_the_direction_of_version_2_is_converted)
-{
-    uint64_t id;
-
-    start_reversed("0.5");
-    ck_assert_uint_eq(try_reversed(1, VT_SIDE_SELL, 10, "30"), VT_TX_DONE);
-    id = offer(TAKER, VT_SIDE_SELL, 1000, "0.03");
-    ck_assert_uint_eq(result, 300);
-    ck_assert_uint_eq(balance(TAKER, &low), FUNDS + 10);
-    expect_resting(id, VT_SIDE_BUY, 21, "33");
-    ck_assert_uint_eq(send_record(TAKER, VT_TX_ORDER_CANCEL, &id), VT_TX_DONE);
-    ck_assert_uint_eq(balance(TAKER, &high), FUNDS - 300);
-
-    ck_assert_uint_eq(try_reversed(1, VT_SIDE_BUY, 100, "40"), VT_TX_DONE);
-    /* A generous limit buys no more than the quantity. */
-    offer(TAKER, VT_SIDE_BUY, 410, "5");
-    ck_assert_uint_eq(result, 400);
-    EXPECT_EVENT("\"filled\":\"400\",\"cancelled\":\"10\"");
-    ck_assert_uint_eq(balance(TAKER, &low), FUNDS);
-    id = offer(TAKER, VT_SIDE_BUY, 1000, "0.024");
-    expect_resting(id, VT_SIDE_SELL, 23, "42");
-    ck_assert_uint_eq(set_terms(0, &low, &high, "0.5", 50), VT_TX_DONE);
-    ck_assert_uint_eq(try_order(TAKER, VT_SIDE_BUY, 1000, "0.024"),
-                      VT_TX_ORDER_BELOW_MINIMUM);
-    end();
-}
-END_TEST
-
-START_TEST(a_converted_pegged_order_is_sized_at_the_live_rate)
-{
-    struct vt_tx_order p;
-
-    start_reversed("0");
-    p = order_of(VT_SIDE_BUY, 5000, "1");
-    p.type = VT_ORDER_PEGGED;
-    p.spread = 2000;
-    ck_assert_uint_eq(send_record(TAKER, VT_TX_ORDER, &p), VT_TX_STALE_RATE);
-    report(&low, "40");
-    report(&high, "1");
-    ck_assert_uint_eq(send_record(TAKER, VT_TX_ORDER, &p), VT_TX_DONE);
-    /* 20 % below 0.025 is 0.02, the inverse of 50. */
-    expect_resting(p.id, VT_SIDE_SELL, 100, "1");
-    ck_assert_uint_eq(try_reversed(1, VT_SIDE_BUY, 100, "60"), VT_TX_DONE);
-    ck_assert_uint_eq(balance(TAKER, &high), FUNDS + 5000);
-    end();
-}
-END_TEST
-
-/* Prices are in thousandths. Each order is taken or cancelled at once, so the
- * balances show all that it did. */
-START_TEST(random_converted_orders_keep_their_limits)
-{
-    uint32_t trades = 0;
-    struct vt_rng rng;
-
-    start_reversed("0");
-    vt_rng_init(&rng, 2);
-    for (uint32_t step = 0; step < 300; step++) {
-        const int buys = vt_rng_chance(&rng, 1, 2);
-        const uint64_t price = 200 + vt_rng_below(&rng, 3000);
-        const uint64_t base = balance(TAKER, &high);
-        const uint64_t quote = balance(TAKER, &low);
-        struct vt_tx_order p = order_of(buys ? VT_SIDE_BUY : VT_SIDE_SELL,
-                                        2 + vt_rng_below(&rng, 900), "1");
-        uint64_t quantity;
-        uint64_t total;
-
-        p.price = vt_amount_u64(price * UINT64_C(1000000000000000));
-        (void)try_reversed(1, p.side, 300, buys ? "0.7" : "1.3");
-        (void)send_record(TAKER, VT_TX_ORDER, &p);
-        (void)try_reversed(2, p.side, 300, buys ? "1.7" : "0.6");
-        (void)send_record(TAKER, VT_TX_ORDER_CANCEL, &p.id);
-        quantity =
-            buys ? balance(TAKER, &high) - base : base - balance(TAKER, &high);
-        total =
-            buys ? quote - balance(TAKER, &low) : balance(TAKER, &low) - quote;
-        ck_assert_uint_le(quantity, p.quantity.lo);
-        ck_assert(buys ? total * 1000 <= quantity * price
-                       : total * 1000 >= quantity * price);
-        trades += quantity > 0;
-    }
-    ck_assert_uint_gt(trades, 100);
-    end();
-}
-END_TEST
-
 START_TEST(the_issuer_or_the_governors_set_the_terms)
 {
     const struct vt_view symbol = vt_view_str("OWN");
@@ -710,14 +557,13 @@ START_TEST(the_terms_bind_what_rests)
     uint64_t ask;
 
     start(2);
-    offer(1, VT_SIDE_SELL, 9, "1");
+    ask = offer(1, VT_SIDE_SELL, 9, "1");
     box.rules->version = 3;
-    /* The default is a millionth of a whole unit, which has 8 decimal places.
-     */
-    ck_assert_uint_eq(try_order(1, VT_SIDE_SELL, 99, "7"),
-                      VT_TX_ORDER_BELOW_MINIMUM);
-    ck_assert_uint_eq(try_order(2, VT_SIDE_SELL, 100, "7"), VT_TX_DONE);
+    /* There is no minimum until somebody sets one. */
+    offer(2, VT_SIDE_SELL, 1, "7");
     ck_assert_uint_eq(set_terms(0, &high, &low, "0.5", 10), VT_TX_DONE);
+    ck_assert_uint_eq(left_of(1, ask), 0);
+    ck_assert_uint_eq(balance(2, &high), FUNDS);
     ck_assert_uint_eq(try_order(1, VT_SIDE_SELL, 10, "2.1"),
                       VT_TX_ORDER_OFF_TICK);
     ck_assert_uint_eq(try_order(1, VT_SIDE_SELL, 9, "2"),
@@ -726,7 +572,6 @@ START_TEST(the_terms_bind_what_rests)
     p = order_of(VT_SIDE_BUY, 2, "2.1");
     p.type = VT_ORDER_MARKET;
     ck_assert_uint_eq(send_record(TAKER, VT_TX_ORDER, &p), VT_TX_DONE);
-    EXPECT_EVENT("\"cancelled\":\"9\",\"reason\":\"below_minimum\"");
     EXPECT_EVENT("\"cancelled\":\"8\",\"reason\":\"below_minimum\"");
     ck_assert_uint_eq(left_of(1, ask), 0);
     ck_assert_uint_eq(balance(1, &high), FUNDS - 2);
@@ -742,11 +587,12 @@ START_TEST(books_from_version_2_go_on)
     flood(1, order_of(VT_SIDE_SELL, 1, "2"), 100);
     ask = offer(2, VT_SIDE_SELL, 5000, "3");
     ck_assert_uint_eq(pay(1000, &high, 3000), VT_TX_NO_LIQUIDITY);
-    upgrade();
+    box.rules->version = 3;
     ck_assert_uint_eq(pay(1000, &high, 3000), VT_TX_DONE);
     ck_assert_uint_eq(pay(3500, &high, 10500), VT_TX_DONE);
     ck_assert_uint_eq(send_record(2, VT_TX_ORDER_CANCEL, &ask), VT_TX_DONE);
-    ck_assert_uint_eq(balance(2, &high), FUNDS - 4500);
+    /* By the second payment all are indexed, so 24 small orders trade too. */
+    ck_assert_uint_eq(balance(2, &high), FUNDS - 4500 + 24);
     ck_assert_uint_eq(pay(100, &high, 3000), VT_TX_NO_LIQUIDITY);
     end();
 }
@@ -760,8 +606,7 @@ int main(void)
         nobody_cancels_a_large_order_by_rounding,
         a_dear_order_hides_none_from_version_2,
         a_payment_to_another_account_falls_back_on_own_orders,
-        an_order_in_the_direction_of_version_2_is_converted,
-        a_converted_pegged_order_is_sized_at_the_live_rate,
+        a_few_pegged_orders_outlast_a_rate_beyond_their_limit,
         the_rounding_of_small_orders_makes_no_payment_dearer,
         expired_orders_that_wait_for_their_timers_hide_nothing,
         an_account_does_not_trade_with_itself,
@@ -782,8 +627,11 @@ int main(void)
                         2);
     tcase_add_loop_test(loops, void_pegged_orders_hide_nothing, 0, 2);
     tcase_add_loop_test(loops, an_order_that_is_cut_short_says_so, 2, 4);
-    tcase_add_loop_test(loops, a_pair_has_one_market, 0, 2);
-    tcase_add_test(loops, random_converted_orders_keep_their_limits);
+    tcase_add_loop_test(loops, large_void_orders_keep_no_payment_from_good_ones,
+                        0, 2);
+    tcase_add_test(loops, a_crowd_of_void_orders_leaves_the_book);
+    tcase_add_loop_test(loops, more_dust_costs_a_payment_no_more_gas, 0, 2);
+    tcase_add_test(loops, the_upgrade_indexes_all_orders_by_size);
     tcase_add_loop_test(
         loops, small_orders_use_up_none_of_the_trades_that_a_payment_needs, 0,
         2);

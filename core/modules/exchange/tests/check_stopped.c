@@ -147,7 +147,6 @@ START_TEST(the_orders_of_a_paused_contract_hide_no_others)
 {
     begin(2, VT_MATCHES_MAX + 8);
     manage(0, VT_MANAGE_PAUSE, 0);
-    h.box.rules->version = 3;
     DONE(submit(
         0, VT_TX_ORDER,
         &(struct vt_tx_order){.type = VT_ORDER_LIMIT,
@@ -155,8 +154,10 @@ START_TEST(the_orders_of_a_paused_contract_hide_no_others)
                               .quote = vt_asset_gas,
                               .quantity = {LOT, 0},
                               .price = vt_power_of_ten(VT_PRICE_DECIMALS)}));
+    h.box.rules->version = 3;
     ck_assert_uint_eq(buy(), LOT);
-    ck_assert_uint_eq(tokens(TILL), VT_REMOVALS_MAX * LOT);
+    /* The end of that block has cancelled those that the buyer left. */
+    ck_assert_uint_eq(tokens(TILL), (VT_MATCHES_MAX + 8) * LOT);
     harness_end();
 }
 END_TEST

@@ -76,7 +76,7 @@ refused 1 "only the issuer" trade exchange set TRD "$gold" --tick 1 --key bob
 expect 0 trade exchange set TRD "$gold" --tick 0.5 --minimum 1 --key alice
 expect 0 trade exchange markets --json
 same "$(json '[.[] | "\(.quote_symbol) \(.tick) \(.minimum)"] | sort | join(", ")')" \
-    "GOLD 0.5 1, TGAS 0 0.0001" "the terms"
+    "GOLD 0.5 1, TGAS 0 0" "the terms"
 refused 1 "market's tick" trade exchange sell 2 TRD --for "$gold" --price 900.1 --key alice
 refused 1 "market's minimum" trade exchange sell 0.5 TRD --for "$gold" --price 900 --key alice
 expect 0 trade exchange sell 1 TRD --for "$gold" --price 2 --key bob --json
@@ -86,17 +86,24 @@ expect 0 trade exchange buy 1.5 TRD --with "$gold" --price 2.5 --key alice
 has "$(echo "$out" | tr -s ' \n' ' ')" \
     "traded 1 resting 0 cancelled 0.5 because it is too small" "own orders cancelled 1"
 expect 0 trade exchange sell 1 TRD --for "$gold" --price 2 --key alice
-refused 4 "exchange buy QUANTITY TRD" trade exchange sell 2 "$gold" --for TRD --spread 1 --price 0.1 --key bob
-# Programs for rule version 2 ask like this, and would misread the answer.
-for view in ticker book trades candles; do
-    refused 1 "opposite direction" trade exchange $view "$gold" TRD
-done
+# Programs for rule version 2 ask like this, and rely on the direction.
+expect 0 trade exchange ticker "$gold" TRD --json
+same "$(json '[.inverted, .market.base_symbol, .market.last_price, .bid, .ask, .day.volume] | map(tostring) | join(" ")')" \
+    "true GOLD 0.5 0.5 null 2" "the inverted ticker"
+expect 0 trade exchange book "$gold" TRD --json
+same "$(json '[.bids[] | .price + "x" + .quantity] | join(" ")')" 0.5x2 "the inverted book"
+expect 0 trade exchange trades "$gold" TRD --json
+same "$(json '.trades[] | "\(.side) \(.quantity) \(.price)"')" "sell 2 0.5" "the inverted trades"
+expect 0 trade exchange candles "$gold" TRD
+has "$err" "candles of TRD"
 expect 0 trade exchange ticker TRD "$gold" --json
 same "$(json '.market.base_symbol + " " + .ask')" "TRD 2" "the ticker in the market's direction"
 expect 0 trade exchange sell 2 "$gold" --for TRD --key bob --json
 same "$(json '[.traded, .symbol, .events[0].fields.price] | join(" ")')" "2 GOLD 2" "a converted order"
-# The market is empty again, so the governors can turn it round.
+before=$(balance_of bob GOLD)
+expect 0 trade exchange sell 2 "$gold" --for TRD --spread 1 --price 0.5 --key bob
 expect 0 trade exchange set "$gold" TRD --key alice
+same "$(balance_of bob GOLD)" "$before" "the balance after the market was turned round"
 
 echo "== rates from a price server, and a payment through the token"
 mkdir prices
