@@ -49,7 +49,7 @@ COVERAGE_RUNS = [
     "+publish-app,+pay-app,+set-calling-timer,+keep-timer --seeds 3 --txs 60",
     "+enrol-data-node,+prove-file,+store-file,+revoke-certificate --seeds 3",
     "+move-in,+move-across,+move-directly,+ask-refunds,+change-guests --seeds 3",
-    "+converted-pegged-order,+void-orders,+order,+report-prices,+pay --seeds 4 --txs 60",
+    "+converted-pegged-order,+void-orders,+order,+report-prices,+pay --seeds 4",
     "+set-market,+order,+opposite-order,+small-orders,+pay --seeds 3",
     "+vote-by-id,+vote-registrar,+vote-pause,+vote-feeder,+report-prices --seeds 2",
 ]

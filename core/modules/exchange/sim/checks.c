@@ -3,6 +3,7 @@
  * checks.c - compares the open orders with the model of the ledger simulation.
  */
 #include "modules/contracts/sim/part.h"
+
 #include "modules/exchange/sim/model.h"
 
 #include <inttypes.h>

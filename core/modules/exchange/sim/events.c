@@ -3,6 +3,7 @@
  * events.c - reads the events of the exchange for the ledger simulation.
  */
 #include "modules/contracts/sim/part.h"
+
 #include "modules/exchange/sim/model.h"
 
 #include <stdlib.h>
