@@ -115,9 +115,14 @@ void vt_till_check_undelivered(struct vt_lsim_chain *c,
 void vt_till_award_all(struct vt_lsim_chain *c, const struct vt_till *till)
 {
     for (uint32_t i = 0; i < c->asset_count; i++) {
-        const struct vt_tx_contract_award p = whole_award(c, till, i);
+        struct vt_tx_contract_award p = whole_award(c, till, i);
 
         if (p.amount.lo > 0) {
+            (void)vt_lsim_decide(c, VT_TX_CONTRACT_AWARD, &p);
+        }
+        /* Repeating the last decision is only a late approval of it. */
+        if (till->undelivered[i] > 0) {
+            p.to = c->actors[till->owner == VT_DAVE ? VT_BOB : VT_DAVE];
             (void)vt_lsim_decide(c, VT_TX_CONTRACT_AWARD, &p);
         }
     }
