@@ -284,6 +284,11 @@ methods:
       rules: number The rule version in force.
       final_height executed_height: number The last final and the last executed block. A final block can be read once it is executed, and the totals here are those of the executed one.
       first_height head_height: number The first stored block and the tentative head.
+      backfill[]:
+        purpose: (retention|archive|reader) Who needs blocks that the log lacks.
+        state: (verifying|fetching|executing|missing) What the node does for them. They are missing if it has found no source.
+        first_height last_height: number The blocks that are left. A retention by time or size may need fewer.
+        height: number The block at which the work stands.
       retention|null:
         complete_from: number The height from which this node has all blocks and receipts.
         ledgers[]:

@@ -6,6 +6,7 @@
 
 #include "api/server.h"
 #include "api/show.h"
+#include "archive/history.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -173,11 +174,33 @@ void vt_http_answer_pruned(struct vt_http_call *http,
     vt_buf_fini(&body);
 }
 
+static void put_backfill(struct vt_json_maker *m,
+                         const struct vt_api_chain *chain)
+{
+    struct vt_history *history =
+        chain->far == NULL ? vt_history_of(chain->chain) : NULL;
+    struct vt_history_task tasks[VT_HISTORY_TASKS_MAX];
+    const size_t count = history == NULL ? 0 : vt_history_tasks(history, tasks);
+
+    vt_json_open_array(m, "backfill");
+    for (size_t i = 0; i < count; i++) {
+        vt_json_open_object(m, NULL);
+        vt_json_put_text(m, "purpose", tasks[i].purpose);
+        vt_json_put_text(m, "state", tasks[i].state);
+        vt_show_u64(m, "first_height", tasks[i].first_height);
+        vt_show_u64(m, "last_height", tasks[i].last_height);
+        vt_show_u64(m, "height", tasks[i].height);
+        vt_json_close(m);
+    }
+    vt_json_close(m);
+}
+
 void vt_show_retention(struct vt_json_maker *m,
                        const struct vt_api_chain *chain)
 {
     struct vt_retention r;
 
+    put_backfill(m, chain);
     vt_api_retention(chain, &r);
     if (!r.is_on && !r.is_pruned) {
         vt_json_put_null(m, "retention");

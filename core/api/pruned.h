@@ -37,7 +37,7 @@ void vt_show_pruned(struct vt_json_maker *m, const struct vt_api_chain *chain,
 /* Answers an HTTP request with 410 and the error as JSON. */
 void vt_http_answer_pruned(struct vt_http_call *http,
                            const struct vt_api_chain *chain, uint64_t height);
-/* Puts the member `retention` of chain.status. */
+/* Puts the members `retention` and `backfill` of chain.status. */
 void vt_show_retention(struct vt_json_maker *m,
                        const struct vt_api_chain *chain);
 

@@ -49,8 +49,8 @@ static vt_status choose_url(const struct vt_node_config *config,
     return VT_OK;
 }
 
-static vt_status new_bucket(struct vt_archive *a, struct vt_bucket **out,
-                            struct vt_err *err)
+vt_status vt_archive_new_bucket(struct vt_archive *a, struct vt_bucket **out,
+                                struct vt_err *err)
 {
     const struct vt_archive_config *config = a->config;
 
@@ -89,7 +89,7 @@ vt_status vt_archive_new(const struct vt_archive_args *args,
     a->config = config;
     (void)snprintf(a->self.name, sizeof a->self.name, "%s", args->config->name);
     if (choose_url(args->config, &a->self, err) != VT_OK ||
-        new_bucket(a, &bucket, err) != VT_OK) {
+        vt_archive_new_bucket(a, &bucket, err) != VT_OK) {
         vt_free(a);
         return vt_err_wrap(err, "%s", args->config->path);
     }
@@ -142,6 +142,7 @@ void vt_archive_stop(struct vt_archive *a)
 void vt_archive_free(struct vt_archive *a)
 {
     if (a != NULL) {
+        vt_gaps_free(a);
         vt_catalog_fini(&a->catalog);
         (void)pthread_cond_destroy(&a->wake);
         (void)pthread_mutex_destroy(&a->lock);
@@ -192,6 +193,46 @@ uint64_t vt_archive_log_begin(const struct vt_archive *a)
     return retention.complete_from;
 }
 
+vt_status vt_archive_record(struct vt_archive *a, struct vt_cursor *cursor,
+                            uint64_t height, struct vt_archived *out,
+                            struct vt_err *err)
+{
+    const vt_status status = vt_segments_read(vt_gaps_catalog_of(a, height),
+                                              cursor, height, out, err);
+
+    if (status == VT_E_CORRUPT) {
+        a->is_suspect = 1;
+    }
+    return status;
+}
+
+enum vt_history_answer vt_archive_fetch(struct vt_archive *a, uint64_t height,
+                                        uint64_t last, struct vt_draft *draft,
+                                        uint64_t *missing)
+{
+    struct vt_history_query query = {
+        .purpose = "archive", .height = height, .last_height = last};
+    struct vt_buf record = VT_BUF_INIT(VT_OBJECT_FRAME_MAX);
+    const struct vt_archived *found;
+    enum vt_history_answer answer =
+        vt_history_query(vt_history_of(a->args.chain), &query, &found, NULL);
+
+    *missing = query.missing_height;
+    if (answer != VT_HISTORY_FOUND) {
+        return answer;
+    }
+    vt_archived_encode(found, &record);
+    if (record.failed == VT_OK) {
+        vt_draft_add(draft, height, vt_buf_view(&record),
+                     vt_replay_work(found->block, found->receipts));
+    } else {
+        answer = VT_HISTORY_PENDING;
+    }
+    vt_history_release(found);
+    vt_buf_fini(&record);
+    return answer;
+}
+
 /* The log comes first: a block leaves it only once the archive has it. */
 vt_status vt_archive_read(struct vt_archive *a, struct vt_cursor *cursor,
                           uint64_t height, struct vt_block **out,
@@ -203,7 +244,7 @@ vt_status vt_archive_read(struct vt_archive *a, struct vt_cursor *cursor,
     if (status != VT_E_NOTFOUND) {
         return status;
     }
-    status = vt_segments_read(&a->catalog, cursor, height, &archived, err);
+    status = vt_archive_record(a, cursor, height, &archived, err);
     if (status == VT_OK && seal != NULL &&
         vt_buf_put(seal, archived.seal.ptr, archived.seal.len) != VT_OK) {
         status = vt_err_set(err, VT_E_NOMEM, "no memory for a seal");
@@ -230,10 +271,14 @@ vt_status vt_archive_find(struct vt_archive *a, const struct vt_hash *id,
                           int *is_certain, struct vt_err *err)
 {
     const struct vt_series before = vt_catalog_contents(&a->catalog).segments;
-    const vt_status status = vt_segments_find(&a->catalog, id, out, index, err);
+    const uint64_t since = a->since;
+    vt_status status = vt_segments_find(&a->catalog, id, out, index, err);
 
+    for (size_t i = 0; i < a->gap_count && status == VT_E_NOTFOUND; i++) {
+        status = vt_segments_find(&a->gaps[i]->catalog, id, out, index, err);
+    }
     *is_certain =
-        status == VT_E_NOTFOUND && before.newest.since == 1 &&
+        status == VT_E_NOTFOUND && since == 1 && a->since == 1 &&
         before.newest.last + 1 >= vt_archive_log_begin(a) &&
         vt_catalog_contents(&a->catalog).segments.count >= before.count;
     return status;

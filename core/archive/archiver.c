@@ -6,6 +6,7 @@
  */
 #include "archive/inside.h"
 
+#include "archive/mender.h"
 #include "archive/snapshots.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -18,6 +19,7 @@
 #include <semaphore.h>
 
 #define POLL_NS UINT64_C(200000000)
+#define FETCH_POLL_NS (POLL_NS / 10)
 #define RETRY_MIN_NS UINT64_C(500000000)
 #define RETRY_MAX_NS (32 * RETRY_MIN_NS)
 /* It limits the segments that attestations cause. */
@@ -37,19 +39,22 @@ struct archiver {
     struct vt_block *ahead;
     struct vt_buf ahead_seal;
     int has_new_segment; /* since the last look at the snapshots */
+    int is_fetching;     /* the next block is on its way from the history */
+    struct vt_mender mender;
 };
 
 /* Tells the chain and the peers what is durable. */
 static void announce(const struct archiver *w)
 {
-    const struct vt_archive *a = w->archive;
+    struct vt_archive *a = w->archive;
     const struct vt_object_header newest =
         vt_catalog_contents(&w->archive->catalog).segments.newest;
     struct vt_archive_info info = a->self;
 
+    a->since = w->is_open ? vt_mender_since(&w->mender) : 0;
     if (w->is_open) {
         /* Every node has the genesis block. */
-        info.first_height = newest.since == 1 ? 0 : newest.since;
+        info.first_height = a->since == 1 ? 0 : a->since;
         info.last_height = newest.last;
     }
     vt_chain_archive_holds(w->chain, &info);
@@ -111,6 +116,10 @@ static vt_status add_record(struct archiver *w, const struct vt_header *above,
     vt_archived_put_block(&record, w->ahead, vt_buf_view(&w->ahead_seal));
     status = put_receipts(w, w->ahead, above, &record, &work);
     if (status == VT_OK) {
+        vt_archived_put_stored_effects(&record, w->chain, w->next);
+        status = record.failed;
+    }
+    if (status == VT_OK) {
         if (w->draft.first == 0) {
             w->draft_began_ns = vt_clock_mono_ns();
         }
@@ -159,27 +168,43 @@ static vt_status add_block(struct archiver *w, struct vt_err *err)
     return status;
 }
 
-/* A node that began with a snapshot, or pruned before it archived, lacks the
- * blocks that would come next. */
-static void skip_missing(struct archiver *w)
+/* New blocks must not wait for old ones. The mender comes back for those. */
+static void skip_to(struct archiver *w, uint64_t height)
 {
-    const struct vt_series segments =
-        vt_catalog_contents(&w->archive->catalog).segments;
-    const uint64_t first = vt_archive_log_begin(w->archive);
-
-    if (first <= w->next) {
-        return;
-    }
     if (w->draft.first != 0) {
         w->is_draft_closed = 1;
         return;
     }
-    vt_log("archive", segments.count == 0 ? VT_LOG_INFO : VT_LOG_WARN,
-           "%s: the archive lacks blocks %" PRIu64 " to %" PRIu64
-           ", which this node does not have",
-           w->name, w->next, first - 1);
+    vt_log("archive", VT_LOG_INFO,
+           "%s: the archive goes on without blocks %" PRIu64 " to %" PRIu64,
+           w->name, w->next, height - 1);
+    w->next = height;
+}
+
+/* A node that began with a snapshot, or pruned before it archived, lacks the
+ * next block. `first` is where its log begins. */
+static vt_status fetch_block(struct archiver *w, uint64_t first)
+{
+    const uint64_t wanted = vt_chain_conf(w->chain)->archive_from;
+    enum vt_history_answer answer;
+    uint64_t missing;
+
     drop_ahead(w);
-    w->next = first;
+    if (w->next < wanted) {
+        skip_to(w, wanted < first ? wanted : first);
+        return VT_OK;
+    }
+    answer =
+        vt_archive_fetch(w->archive, w->next, first - 1, &w->draft, &missing);
+    if (answer == VT_HISTORY_MISSING) {
+        skip_to(w, missing > w->next ? missing + 1 : first);
+    } else if (answer == VT_HISTORY_FOUND) {
+        /* Old blocks come fast, so only their size ends a segment. */
+        w->draft_began_ns = vt_clock_mono_ns();
+        w->next++;
+    }
+    w->is_fetching = answer == VT_HISTORY_PENDING;
+    return w->is_fetching ? VT_E_NOTFOUND : VT_OK;
 }
 
 /* An exit needs the attested state, which that of the block below may equal. */
@@ -269,7 +294,11 @@ static vt_status choose_state(struct archiver *w,
         return status;
     }
     vt_past_fini(out);
-    status = vt_past_reach(w->archive, out, segment->last, err);
+    /* A state needs the block above it, which may not have been fetched yet. */
+    status = vt_past_reach(
+        w->archive, out,
+        segment->last - (segment->last + 1 < vt_archive_log_begin(w->archive)),
+        err);
     return status == VT_E_NOTFOUND || status == VT_E_LIMIT
                ? ask_for_tip(w, out, err)
                : status;
@@ -323,6 +352,7 @@ static void close_archive(struct archiver *w)
     (void)vt_chain_hold(w->chain, VT_ARCHIVER_HOLD, 0);
     vt_draft_fini(&w->draft);
     drop_ahead(w);
+    vt_mender_fini(&w->mender);
     w->is_open = w->is_draft_closed = w->has_new_segment = 0;
     announce(w);
 }
@@ -330,12 +360,13 @@ static void close_archive(struct archiver *w)
 /* Returns VT_E_NOTFOUND if there is nothing to do. */
 static vt_status advance(struct archiver *w, struct vt_err *err)
 {
+    const uint64_t first = vt_archive_log_begin(w->archive);
     vt_status status;
 
+    w->is_fetching = 0;
     if (!w->is_open) {
         return open_archive(w, err);
     }
-    skip_missing(w);
     if (w->has_new_segment) {
         /* A failed snapshot is tried again after the next segment. */
         w->has_new_segment = 0;
@@ -343,13 +374,34 @@ static vt_status advance(struct archiver *w, struct vt_err *err)
     } else if (is_draft_due(w)) {
         status = write_draft(w, err);
     } else {
-        return add_block(w, err);
+        return w->next < first ? fetch_block(w, first) : add_block(w, err);
     }
     if (status == VT_E_CORRUPT || status == VT_E_STATE ||
         w->draft.writer.frames.failed != VT_OK) {
         close_archive(w);
     }
     return status;
+}
+
+/* Mends while there is nothing else to do, or after a segment. Returns how long
+ * to pause. */
+static uint64_t use_spare_time(struct archiver *w)
+{
+    const int has_more = w->is_open && vt_mender_step(&w->mender);
+    const char *trouble = vt_mender_trouble(&w->mender);
+
+    if (w->is_open && vt_mender_since(&w->mender) != w->archive->since) {
+        announce(w);
+    }
+    if (trouble != NULL && !w->archive->is_stopping) {
+        vt_problem_report(VT_CAUSE_ARCHIVE, w->name, "%s", trouble);
+    } else {
+        (void)vt_problem_resolve(VT_CAUSE_ARCHIVE, w->name);
+    }
+    if (has_more || w->has_new_segment) {
+        return 0;
+    }
+    return w->is_fetching || w->mender.is_waiting ? FETCH_POLL_NS : POLL_NS;
 }
 
 void vt_archiver_run(void *archive)
@@ -362,6 +414,7 @@ void vt_archiver_run(void *archive)
     uint64_t retry_ns = RETRY_MIN_NS;
 
     vt_draft_init(&w.draft);
+    vt_mender_init(&w.mender, a);
     while (!a->is_stopping) {
         struct vt_err err = VT_ERR_INIT;
         const vt_status status = advance(&w, &err);
@@ -373,10 +426,10 @@ void vt_archiver_run(void *archive)
         } else if (status == VT_E_NOTFOUND || w.has_new_segment) {
             /* Only being up to date, or a new segment, proves a recovery. */
             retry_ns = RETRY_MIN_NS;
-            (void)vt_problem_resolve(VT_CAUSE_ARCHIVE, w.name);
-            vt_archive_pause(a, w.has_new_segment ? 0 : POLL_NS);
+            vt_archive_pause(a, use_spare_time(&w));
         }
     }
+    vt_mender_fini(&w.mender);
     vt_draft_fini(&w.draft);
     drop_ahead(&w);
 }

@@ -15,6 +15,7 @@
 #define CACHED_FRAMES_MAX 256u
 #define PER_FOLDER 1000u
 #define NUMBER_BITS 48
+#define LOST_RUN_MAX 64u /* objects in a row that a search steps over */
 
 void vt_catalog_init(struct vt_catalog *catalog, struct vt_bucket *bucket,
                      const struct vt_hash *chain_id)
@@ -75,14 +76,18 @@ static const char *path_of(const struct vt_catalog *catalog,
                                           [VT_OBJECT_SNAPSHOT] = "snapshots",
                                           [VT_OBJECT_STATE] = "state"};
     char group[24] = "";
+    char gap[32] = "";
     char chain[65];
 
     if (name.kind == VT_OBJECT_INDEX || name.kind == VT_OBJECT_STATE) {
         (void)snprintf(group, sizeof group, "/%" PRIu64, name.group);
     }
+    if (catalog->gap != 0) {
+        (void)snprintf(gap, sizeof gap, "/gaps/%" PRIu64, catalog->gap);
+    }
     vt_hex_encode(catalog->chain_id.b, sizeof catalog->chain_id.b, chain);
     (void)snprintf(out, VT_OBJECT_NAME_MAX,
-                   "%s/%.9s%s/%06" PRIu64 "/%03" PRIu64, chain,
+                   "%s%.26s/%.9s%.21s/%06" PRIu64 "/%03" PRIu64, chain, gap,
                    folders[name.kind], group, name.number / PER_FOLDER,
                    name.number % PER_FOLDER);
     return out;
@@ -155,23 +160,32 @@ static vt_status fetch(const struct vt_catalog *catalog,
     return status;
 }
 
+/* Empties an object of another archive. */
+static vt_status check_owner(struct vt_catalog *catalog,
+                             struct vt_object_name name,
+                             struct vt_object *object, struct vt_err *err)
+{
+    const struct vt_contents contents = vt_catalog_contents(catalog);
+
+    if (memcmp(object->header.archive_id, contents.archive_id,
+               sizeof contents.archive_id) == 0) {
+        return VT_OK;
+    }
+    vt_object_fini(object);
+    (void)vt_err_set(err, VT_E_CORRUPT, "it belongs to another archive");
+    return blame(catalog, name, err);
+}
+
 static vt_status fetch_own(struct vt_catalog *catalog,
                            struct vt_object_name name, struct vt_object *out,
                            struct vt_err *err)
 {
-    const struct vt_contents contents = vt_catalog_contents(catalog);
     const vt_status status = fetch(catalog, name, out, err);
 
     if (status == VT_E_NOTFOUND) {
         return missing(catalog, name, err);
     }
-    if (status == VT_OK && memcmp(out->header.archive_id, contents.archive_id,
-                                  sizeof contents.archive_id) != 0) {
-        vt_object_fini(out);
-        (void)vt_err_set(err, VT_E_CORRUPT, "it belongs to another archive");
-        return blame(catalog, name, err);
-    }
-    return status;
+    return status == VT_OK ? check_owner(catalog, name, out, err) : status;
 }
 
 /* Returns 0 without memory, and leaves `to` empty. */
@@ -185,14 +199,21 @@ static int copy_object(const struct vt_object *from, struct vt_object *to)
     return to->frames != NULL;
 }
 
-vt_status vt_catalog_open(struct vt_catalog *catalog,
-                          struct vt_object_name name, struct vt_object *out,
-                          struct vt_err *err)
+static struct vt_object *slot_of(struct vt_catalog *catalog,
+                                 struct vt_object_name name)
 {
     /* Bisection visits round numbers, which must not share a slot. */
     const uint64_t mixed = (name.number * 64 + name.group * 4 + name.kind) *
                            UINT64_C(0x9e3779b97f4a7c15);
-    struct vt_object *slot = &catalog->cache[(mixed >> 40) % VT_CATALOG_CACHE];
+
+    return &catalog->cache[(mixed >> 40) % VT_CATALOG_CACHE];
+}
+
+vt_status vt_catalog_open(struct vt_catalog *catalog,
+                          struct vt_object_name name, struct vt_object *out,
+                          struct vt_err *err)
+{
+    struct vt_object *slot = slot_of(catalog, name);
     vt_status status;
     int is_cached;
 
@@ -222,6 +243,46 @@ vt_status vt_catalog_confirm(struct vt_catalog *catalog,
     return status;
 }
 
+vt_status vt_catalog_probe(struct vt_catalog *catalog,
+                           struct vt_object_name name,
+                           struct vt_object_header *out, struct vt_err *err)
+{
+    struct vt_object object;
+    vt_status status = fetch(catalog, name, &object, err);
+
+    if (status == VT_OK) {
+        status = check_owner(catalog, name, &object, err);
+    }
+    *out = object.header;
+    vt_object_fini(&object);
+    if (status != VT_OK) {
+        (void)pthread_mutex_lock(&catalog->lock);
+        vt_object_fini(slot_of(catalog, name));
+        (void)pthread_mutex_unlock(&catalog->lock);
+    }
+    return status;
+}
+
+/* Gives the first height of an object, or of the next one that is intact, so
+ * that a lost object hides no others from a search. */
+static vt_status first_height_from(struct vt_catalog *catalog,
+                                   struct vt_object_name name, uint64_t count,
+                                   uint64_t *out, struct vt_err *err)
+{
+    const uint64_t end = name.number + LOST_RUN_MAX;
+    struct vt_object object;
+    vt_status status;
+
+    do {
+        status = vt_catalog_open(catalog, name, &object, err);
+        *out = object.header.first;
+        vt_object_fini(&object);
+        name.number++;
+    } while (status == VT_E_CORRUPT && name.number < count &&
+             name.number < end);
+    return status;
+}
+
 vt_status vt_catalog_seek(struct vt_catalog *catalog,
                           const struct vt_series *series, uint64_t height,
                           struct vt_object *out, struct vt_err *err)
@@ -235,9 +296,11 @@ vt_status vt_catalog_seek(struct vt_catalog *catalog,
     for (int bit = NUMBER_BITS; bit >= 0 && status == VT_OK; bit--) {
         name.number = found | UINT64_C(1) << bit;
         if (name.number < series->count) {
-            status = vt_catalog_open(catalog, name, out, err);
-            found = out->header.first <= height ? name.number : found;
-            vt_object_fini(out);
+            uint64_t first;
+
+            status =
+                first_height_from(catalog, name, series->count, &first, err);
+            found = first <= height ? name.number : found;
         }
     }
     name.number = found;
@@ -247,6 +310,17 @@ vt_status vt_catalog_seek(struct vt_catalog *catalog,
     if (status == VT_OK && out->header.first > height) {
         vt_object_fini(out);
         status = VT_E_NOTFOUND;
+    }
+    /* The height may belong to the next object, which was stepped over. */
+    if (status == VT_OK && out->header.last < height &&
+        ++name.number < series->count) {
+        struct vt_object next;
+
+        status = vt_catalog_open(catalog, name, &next, err);
+        vt_object_fini(&next);
+    }
+    if (status != VT_OK) {
+        vt_object_fini(out);
     }
     return status;
 }
@@ -294,6 +368,18 @@ static vt_status probe(const struct vt_catalog *catalog,
     return status;
 }
 
+/* A segment that is lost is still known by its index object. */
+static vt_status probe_written(const struct vt_catalog *catalog,
+                               struct vt_object_name name, struct vt_err *err)
+{
+    const vt_status status = probe(catalog, name, err);
+    const struct vt_object_name index = {VT_OBJECT_INDEX, 0, name.number};
+
+    return status == VT_E_NOTFOUND && name.kind == VT_OBJECT_SEGMENT
+               ? probe(catalog, index, err)
+               : status;
+}
+
 /* The step doubles up to the first absent object, and then halves. */
 static vt_status count_objects(const struct vt_catalog *catalog,
                                enum vt_object_kind kind, uint64_t *count,
@@ -305,7 +391,7 @@ static vt_status count_objects(const struct vt_catalog *catalog,
     for (uint64_t step = 1; step > 0;
          step = is_doubling ? step * 2 : step / 2) {
         const struct vt_object_name name = {kind, 0, *count + step - 1};
-        const vt_status status = probe(catalog, name, err);
+        const vt_status status = probe_written(catalog, name, err);
 
         if (status != VT_OK && status != VT_E_NOTFOUND) {
             return status;
@@ -361,6 +447,10 @@ vt_status vt_catalog_scan(struct vt_catalog *catalog, struct vt_contents *out,
     struct vt_object first;
     vt_status status = fetch(catalog, name, &first, err);
 
+    if (status == VT_E_NOTFOUND) {
+        status = fetch(catalog, (struct vt_object_name){VT_OBJECT_INDEX, 0, 0},
+                       &first, err);
+    }
     memset(out, 0, sizeof *out);
     memcpy(out->archive_id, first.header.archive_id, sizeof out->archive_id);
     vt_object_fini(&first);

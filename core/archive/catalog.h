@@ -31,6 +31,7 @@ struct vt_contents {
 struct vt_catalog {
     struct vt_bucket *bucket;
     struct vt_hash chain_id;
+    uint64_t gap;         /* the last height of the gap that it fills, or 0 */
     pthread_mutex_t lock; /* of all below */
     struct vt_contents contents;
     struct vt_object cache[VT_CATALOG_CACHE]; /* tables of at most 16 KiB */
@@ -56,6 +57,11 @@ vt_status vt_catalog_open(struct vt_catalog *catalog,
 /* Asks the bucket, not the cache, whether the object is still there. */
 vt_status vt_catalog_confirm(struct vt_catalog *catalog,
                              struct vt_object_name name, struct vt_err *err);
+/* The same with its header. Returns VT_E_NOTFOUND for one that is missing, and
+ * drops it from the cache. */
+vt_status vt_catalog_probe(struct vt_catalog *catalog,
+                           struct vt_object_name name,
+                           struct vt_object_header *out, struct vt_err *err);
 /* Opens the last object of a series whose first height is at most `height`.
  * Also returns VT_E_NOTFOUND. */
 vt_status vt_catalog_seek(struct vt_catalog *catalog,

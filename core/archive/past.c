@@ -247,6 +247,13 @@ vt_status vt_archive_rebuild(struct vt_chain *chain, struct vt_archive *archive,
         status = vt_catalog_scan(&archive->catalog, &contents, err);
         vt_catalog_publish(&archive->catalog, &contents);
     }
+    if (status == VT_OK && archive != NULL) {
+        struct vt_gap *gap;
+        uint64_t since;
+        uint64_t next;
+
+        status = vt_gaps_survey(archive, UINT64_MAX, &since, &gap, &next, err);
+    }
     if (status == VT_OK) {
         status = reach_root(source, &past, height, root, err);
     }

@@ -32,6 +32,48 @@ void vt_archived_put_receipt(struct vt_buf *out,
     (void)vt_buf_put_var(out, result);
 }
 
+void vt_archived_put_effects(struct vt_buf *out, const struct vt_archived *from)
+{
+    const struct vt_view lists[] = {from->timers, from->postings,
+                                    from->balances};
+
+    if (from->effects != 0) {
+        (void)vt_buf_put_u8(out, (uint8_t)from->effects);
+    }
+    for (uint32_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        if ((from->effects >> i & 1u) != 0) {
+            (void)vt_buf_put_var(out, lists[i]);
+        }
+    }
+}
+
+void vt_archived_encode(const struct vt_archived *from, struct vt_buf *out)
+{
+    vt_archived_put_block(out, from->block, from->seal);
+    for (uint32_t i = 0; i < from->block->header.tx_count; i++) {
+        vt_archived_put_receipt(out, &from->receipts[i], from->results[i]);
+    }
+    vt_archived_put_effects(out, from);
+}
+
+/* A record of release 0.2.0 ends before them. */
+static int read_effects(struct vt_rd *rd, struct vt_archived *out)
+{
+    struct vt_view *const lists[] = {&out->timers, &out->postings,
+                                     &out->balances};
+
+    if (rd->left == 0) {
+        return 1;
+    }
+    out->effects = vt_rd_u8(rd);
+    for (uint32_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        if ((out->effects >> i & 1u) != 0) {
+            *lists[i] = vt_rd_var(rd, rd->left);
+        }
+    }
+    return out->effects != 0 && out->effects <= VT_BLOCK_EFFECTS;
+}
+
 static int read_receipt(struct vt_rd *rd, struct vt_receipt *out,
                         struct vt_view *result)
 {
@@ -73,7 +115,7 @@ static vt_status read_rest(struct vt_view rest, struct vt_archived *out,
         out->receipts[i].tx = out->block->txs[i].id;
         is_good = read_receipt(&rd, &out->receipts[i], &out->results[i]);
     }
-    return is_good && vt_rd_end(&rd)
+    return is_good && read_effects(&rd, out) && vt_rd_end(&rd)
                ? VT_OK
                : vt_err_set(err, VT_E_CORRUPT, "its receipts are malformed");
 }
@@ -103,6 +145,22 @@ void vt_archived_fini(struct vt_archived *archived)
     vt_free(archived->results);
     vt_free(archived->bytes);
     memset(archived, 0, sizeof *archived);
+}
+
+vt_status vt_archived_check_receipts(const struct vt_archived *archived,
+                                     const struct vt_hash *root)
+{
+    const uint32_t count = archived->block->header.tx_count;
+    struct vt_hash *leaves = vt_alloc_array(count, sizeof *leaves);
+    vt_status status = leaves == NULL ? VT_E_NOMEM : VT_OK;
+    struct vt_hash found;
+
+    if (status == VT_OK) {
+        vt_receipt_leaves(archived->receipts, count, leaves);
+        status = vt_merkle_root(leaves, count, &found);
+    }
+    vt_free(leaves);
+    return status == VT_OK && !vt_hash_eq(&found, root) ? VT_E_CORRUPT : status;
 }
 
 uint64_t vt_replay_work(const struct vt_block *block,

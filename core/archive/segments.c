@@ -28,11 +28,14 @@ static vt_status load_frame(struct vt_catalog *catalog, struct vt_cursor *c,
                             uint64_t height, struct vt_err *err)
 {
     const uint32_t frame = vt_object_find(&c->segment, height);
-    vt_status status;
+    vt_status status = VT_OK;
 
     c->frame.max = VT_OBJECT_FRAME_MAX;
     c->rest.left = 0;
-    status = vt_catalog_read(catalog, &c->segment, frame, &c->frame, err);
+    if (c->frame_end != frame + 1) {
+        status = vt_catalog_read(catalog, &c->segment, frame, &c->frame, err);
+    }
+    c->frame_end = status == VT_OK ? frame + 1 : 0;
     if (status == VT_OK) {
         vt_rd_init(&c->rest, vt_buf_view(&c->frame));
         c->next = c->segment.frames[frame].key;
@@ -73,17 +76,24 @@ vt_status vt_segments_read(struct vt_catalog *catalog, struct vt_cursor *cursor,
     vt_status status = height > segments.newest.last ? VT_E_NOTFOUND : VT_OK;
 
     memset(out, 0, sizeof *out);
-    if (status == VT_OK && !covers(&cursor->segment, height)) {
+    if (status == VT_OK &&
+        (cursor->catalog != catalog || !covers(&cursor->segment, height))) {
         vt_cursor_fini(cursor);
+        cursor->catalog = catalog;
         status =
             vt_catalog_seek(catalog, &segments, height, &cursor->segment, err);
     }
     if (status != VT_OK) {
         return status;
     }
-    return covers(&cursor->segment, height)
-               ? read_record(catalog, cursor, height, out, err)
-               : VT_E_NOTFOUND;
+    status = covers(&cursor->segment, height)
+                 ? read_record(catalog, cursor, height, out, err)
+                 : VT_E_NOTFOUND;
+    /* A lost segment may come back with another table. */
+    if (status == VT_E_CORRUPT) {
+        vt_cursor_fini(cursor);
+    }
+    return status;
 }
 
 struct search {
@@ -179,13 +189,11 @@ void vt_draft_add(struct vt_draft *draft, uint64_t height,
     }
 }
 
-/* The index is made from the stored segment. That checks every byte of it, and
- * gives the same index whoever completes the job. */
-static vt_status index_segment(struct vt_catalog *catalog,
-                               const struct vt_object_header *header,
-                               struct vt_err *err)
+/* Checks every byte of a stored segment, and collects its ids. */
+static vt_status read_back(struct vt_catalog *catalog,
+                           const struct vt_object_header *header,
+                           struct vt_index_entries *entries, struct vt_err *err)
 {
-    struct vt_index_entries entries = {0};
     struct vt_cursor cursor = {0};
     vt_status status =
         vt_catalog_open(catalog, header->name, &cursor.segment, err);
@@ -198,15 +206,26 @@ static vt_status index_segment(struct vt_catalog *catalog,
         if (status == VT_OK) {
             const struct vt_block *block = archived.block;
 
-            vt_index_add(&entries, header->archive_id, &block->id, h);
+            vt_index_add(entries, header->archive_id, &block->id, h);
             for (uint32_t i = 0; i < block->header.tx_count; i++) {
-                vt_index_add(&entries, header->archive_id, &block->txs[i].id,
-                             h);
+                vt_index_add(entries, header->archive_id, &block->txs[i].id, h);
             }
         }
         vt_archived_fini(&archived);
     }
     vt_cursor_fini(&cursor);
+    return status;
+}
+
+/* The index is made from the stored segment, which gives the same index whoever
+ * completes the job. */
+static vt_status index_segment(struct vt_catalog *catalog,
+                               const struct vt_object_header *header,
+                               struct vt_err *err)
+{
+    struct vt_index_entries entries = {0};
+    vt_status status = read_back(catalog, header, &entries, err);
+
     if (status == VT_OK) {
         status = vt_index_write(catalog, header->name.number, &entries, err);
     }
@@ -228,18 +247,27 @@ vt_status vt_segments_open(struct vt_catalog *catalog, struct vt_err *err)
     return status;
 }
 
+static struct vt_object_header header_after(
+    const struct vt_object_header *before, uint64_t number,
+    const struct vt_draft *draft)
+{
+    const int follows = before->last > 0 && before->last + 1 == draft->first;
+
+    return (struct vt_object_header){.name = {VT_OBJECT_SEGMENT, 0, number},
+                                     .first = draft->first,
+                                     .last = draft->last,
+                                     .since =
+                                         follows ? before->since : draft->first,
+                                     .work = before->work + draft->work};
+}
+
 vt_status vt_segments_append(struct vt_catalog *catalog, struct vt_draft *draft,
                              struct vt_err *err)
 {
     struct vt_contents contents = vt_catalog_contents(catalog);
     const struct vt_object_header *before = &contents.segments.newest;
-    const int follows = before->last > 0 && before->last + 1 == draft->first;
-    struct vt_object_header header = {
-        .name = {VT_OBJECT_SEGMENT, 0, contents.segments.count},
-        .first = draft->first,
-        .last = draft->last,
-        .since = follows ? before->since : draft->first,
-        .work = before->work + draft->work};
+    struct vt_object_header header =
+        header_after(before, contents.segments.count, draft);
     /* Writing on into a place that was emptied would vouch for lost blocks. */
     vt_status status = contents.segments.count == 0
                            ? VT_OK
@@ -258,5 +286,26 @@ vt_status vt_segments_append(struct vt_catalog *catalog, struct vt_draft *draft,
         vt_catalog_publish(catalog, &contents);
         vt_draft_fini(draft);
     }
+    return status;
+}
+
+vt_status vt_segments_restore(struct vt_catalog *catalog, uint64_t number,
+                              struct vt_object_header *below,
+                              struct vt_draft *draft, struct vt_err *err)
+{
+    struct vt_object_header header = header_after(below, number, draft);
+    struct vt_index_entries entries = {0};
+    vt_status status;
+
+    end_frame(draft);
+    status = vt_catalog_write(catalog, &header, &draft->writer, err);
+    if (status == VT_OK) {
+        status = read_back(catalog, &header, &entries, err);
+    }
+    if (status == VT_OK) {
+        *below = header;
+        vt_draft_fini(draft);
+    }
+    vt_index_entries_fini(&entries);
     return status;
 }

@@ -31,11 +31,18 @@ void vt_draft_add(struct vt_draft *draft, uint64_t height,
  * repeated with the unchanged draft; after other errors, open again. */
 vt_status vt_segments_append(struct vt_catalog *catalog, struct vt_draft *draft,
                              struct vt_err *err);
+/* The same for a segment that was lost, whose index objects are still there.
+ * *below is the segment before it, or zero, and becomes the new one. */
+vt_status vt_segments_restore(struct vt_catalog *catalog, uint64_t number,
+                              struct vt_object_header *below,
+                              struct vt_draft *draft, struct vt_err *err);
 
 /* Keeps the last frame, so that reading in order is cheap. It starts zeroed. */
 struct vt_cursor {
+    const struct vt_catalog *catalog; /* of the segment */
     struct vt_object segment;
     struct vt_buf frame;
+    uint32_t frame_end; /* its number plus 1; 0: there is none */
     struct vt_rd rest;
     uint64_t next; /* the height with which `rest` begins */
 };

@@ -166,6 +166,40 @@ vt_status vt_snapshots_find(struct vt_catalog *catalog, uint64_t height,
     return status;
 }
 
+vt_status vt_snapshots_put_part(struct vt_catalog *catalog, uint64_t height,
+                                uint32_t address, struct vt_buf *out,
+                                struct vt_err *err)
+{
+    const uint32_t number = address / VT_OBJECT_FRAMES_MAX;
+    const uint32_t frame = address % VT_OBJECT_FRAMES_MAX;
+    struct vt_buf part = VT_BUF_INIT(PART_BYTES + VT_PART_EXTRA);
+    struct vt_object object = {0};
+    struct vt_snapshot_info info;
+    vt_status status = vt_snapshots_find(catalog, height, &info, err);
+
+    if (status == VT_OK && number < info.objects) {
+        status = vt_catalog_open(
+            catalog,
+            (struct vt_object_name){VT_OBJECT_STATE, info.height, number},
+            &object, err);
+    }
+    if (status == VT_OK) {
+        status = frame < object.count
+                     ? vt_catalog_read(catalog, &object, frame, &part, err)
+                     : VT_E_NOTFOUND;
+    }
+    if (status == VT_OK) {
+        (void)vt_buf_put_u64(out, info.height);
+        (void)vt_buf_put_u32(out, frame + 1 < object.count
+                                      ? address + 1
+                                      : (number + 1) * VT_OBJECT_FRAMES_MAX);
+        (void)vt_buf_put(out, part.data, part.len);
+    }
+    vt_object_fini(&object);
+    vt_buf_fini(&part);
+    return status;
+}
+
 struct loading {
     const struct vt_hash *root;
     struct vt_state *state;

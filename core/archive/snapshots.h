@@ -23,6 +23,12 @@ vt_status vt_snapshots_append(struct vt_catalog *catalog, uint64_t height,
  */
 vt_status vt_snapshots_find(struct vt_catalog *catalog, uint64_t height,
                             struct vt_snapshot_info *out, struct vt_err *err);
+/* Appends a part of that snapshot for a peer: u64 the snapshot's height, u32
+ * the address of the next part, and the part. The first one has the address 0.
+ * Also returns VT_E_NOTFOUND. */
+vt_status vt_snapshots_put_part(struct vt_catalog *catalog, uint64_t height,
+                                uint32_t address, struct vt_buf *out,
+                                struct vt_err *err);
 /* Builds the state in memory. The caller gets a reference. */
 vt_status vt_snapshots_load(struct vt_catalog *catalog,
                             const struct vt_snapshot_info *snapshot,

@@ -373,8 +373,8 @@ void vt_history_free(struct vt_history_row *rows,
  * block that this node did not execute; VT_E_CORRUPT, VT_E_IO, VT_E_NOMEM. */
 vt_status vt_chain_balances(const struct vt_chain *chain, uint64_t height,
                             struct vt_buf *out);
-/* Appends vt_timer_results of a final block, which are empty if this node did
- * not execute it. Returns VT_OK, VT_E_CORRUPT, VT_E_IO, VT_E_NOMEM. */
+/* Appends vt_timer_results of a final block. Returns as vt_chain_balances, but
+ * every node keeps them. */
 vt_status vt_chain_timers(const struct vt_chain *chain, uint64_t height,
                           struct vt_buf *out);
 

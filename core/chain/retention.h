@@ -21,13 +21,17 @@ struct vt_chain;
 #define VT_HOLD_SUBSCRIBERS "subscribers"
 
 /* Heights rise before anything is deleted. So read the data first, and if some
- * of it is missing, these heights tell whether it was pruned. */
+ * of it is missing, these heights tell whether it was pruned. They fall after a
+ * backfill has stored older blocks. */
 struct vt_retention {
     int is_on;             /* some ledger does not retain all */
     int is_pruned;         /* what is missing here may be in an archive */
     uint64_t first_height; /* of blocks; 0: genesis */
     uint64_t ledger_from[VT_LEDGER_COUNT]; /* of each ledger's receipts */
     uint64_t complete_from;                /* the highest of those */
+    /* Blocks below these heights were pruned or not executed here, so they lack
+     * timers' results (contracts), or postings and balances (assets). */
+    uint64_t executed_from[VT_LEDGER_COUNT];
     /* Why block held_at stays although its time is over; "": none does. */
     char held_by[VT_HOLD_NAME_SIZE];
     uint64_t held_at;

@@ -24,6 +24,24 @@ vt_status vt_stored_has_receipts(const struct vt_chain *chain,
 vt_status vt_stored_receipt(const struct vt_chain *chain,
                             const struct vt_hash *tx_id, struct vt_receipt *out,
                             struct vt_buf *result);
+/* What the execution of a block yields besides its receipts. */
+enum vt_block_effect {
+    VT_BLOCK_TIMERS = 1,   /* as vt_chain_timers gives them */
+    VT_BLOCK_POSTINGS = 2, /* as vt_chain_postings */
+    VT_BLOCK_BALANCES = 4, /* as vt_chain_balances */
+    VT_BLOCK_EFFECTS = 7
+};
+/* Returns the set of those that this node keeps of a final block. */
+uint32_t vt_stored_effects(const struct vt_chain *chain, uint64_t height);
+/* Appends one of a block that has its receipts. It counts only if it is in that
+ * set afterwards. Returns VT_OK, VT_E_CORRUPT, VT_E_IO or VT_E_NOMEM. */
+vt_status vt_stored_effect(const struct vt_chain *chain, uint64_t height,
+                           enum vt_block_effect effect, struct vt_buf *out);
+/* Checks the full seal of a block that is known to be final. Returns VT_OK,
+ * VT_E_CORRUPT, or what the consensus plugin could not do. */
+vt_status vt_stored_check_seal(struct vt_chain *chain,
+                               const struct vt_block *block,
+                               struct vt_view seal, struct vt_err *err);
 /* As vt_chain_short_seal. */
 vt_status vt_stored_short_seal(struct vt_chain *chain,
                                const struct vt_block *block,

@@ -140,6 +140,7 @@ struct vt_chain_config {
     char *retain_default, *retain_text[VT_LEDGER_COUNT];
     struct vt_retain retain[VT_LEDGER_COUNT];
     uint64_t retain_archives; /* that must hold a block before it is pruned */
+    uint64_t archive_from;    /* the archive looks for no block below */
     struct vt_sections sections; /* every row that it was read from */
     size_t plugin_row_count;
 };

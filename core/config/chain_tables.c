@@ -97,6 +97,10 @@ static const struct vt_setting chain_keys[] = {
         "0.2"),
     KEY(retain_archives, "retain_archives", VT_T_UINT, 0, "1", "0..16",
         "Archives that must hold a block before this node prunes it.", "0.2"),
+    KEY(archive_from, "archive_from", VT_T_UINT, 0, "0", NULL,
+        "This node's archive does not look for missing blocks below this "
+        "height. Set it when they are lost for good.",
+        "0.3"),
     KEY(approvals, "approvals", VT_T_UINT, SAME, "0", "0..64",
         "Governors that must approve a change of consensus, validators or "
         "parameters. 0 is more than half of them.",

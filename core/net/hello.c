@@ -47,7 +47,7 @@ static int is_said(struct vt_conn *conn, struct vt_view payload)
 void vt_hello_send(struct vt_conn *conn)
 {
     static const char *const marks[] = {VT_PLUGINS_MARK, VT_ARCHIVES_MARK,
-                                        VT_COMPACT_MARK};
+                                        VT_COMPACT_MARK, VT_HISTORY_MARK};
     struct vt_links *links = conn->links;
     struct vt_hello *hello = vt_alloc(sizeof *hello);
     struct vt_buf buf = VT_BUF_INIT(vt_frame_max(VT_FRAME_HELLO));
@@ -197,6 +197,7 @@ static int keep_chains(struct vt_peer *peer, const struct vt_hello *hello)
     peer->their_chains = chains;
     peer->their_count = hello->chain_count;
     atomic_store(&peer->takes_compact, vt_peer_has_mark(peer, VT_COMPACT_MARK));
+    atomic_store(&peer->has_history, vt_peer_has_mark(peer, VT_HISTORY_MARK));
     return 1;
 }
 

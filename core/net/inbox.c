@@ -107,7 +107,7 @@ static int is_bulk(uint8_t kind)
 {
     return kind == VT_FRAME_TXS || kind == VT_FRAME_GET_BLOCKS ||
            kind == VT_FRAME_GET_BODY || kind == VT_FRAME_GET_STATE ||
-           kind == VT_FRAME_GET_BLOCK_TXS;
+           kind == VT_FRAME_GET_BLOCK_TXS || kind == VT_FRAME_GET_HISTORY;
 }
 
 /* The metric under which the frame is refused, or 0. */

@@ -122,6 +122,7 @@ struct vt_peer {
     int was_removed; /* from [peers], by a reload */
     _Atomic int reports_clock;
     _Atomic int takes_compact; /* blocks, by its last greeting */
+    _Atomic int has_history;   /* the same: it can be asked for old blocks */
 
     pthread_mutex_t io;
     pthread_mutex_t queue;

@@ -51,6 +51,12 @@ static const struct {
         {"storage",
          "Check free space (`df -h`), limits (`prlimit --pid PID`) and the "
          "disk (`dmesg`). The chain resumes when writes succeed."},
+    [VT_CAUSE_HISTORY_GAP] =
+        {"history_gap",
+         "Connect this node to one that has those blocks in its log or its "
+         "archive, and whose release is newer than 0.2.0; the node keeps "
+         "asking. If they are lost, shorten [chain] retain, move the reader "
+         "past them, or set [chain] archive_from above them."},
     [VT_CAUSE_ARCHIVE] =
         {"archive", "Check the folder or the S3 server of [archive], and put "
                     "back a damaged object. The node retries, and prunes "

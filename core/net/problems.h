@@ -30,6 +30,7 @@ enum vt_cause {
     VT_CAUSE_PROPOSAL_TIME,
     VT_CAUSE_FUTURE_BLOCK,
     VT_CAUSE_FUTURE_GENESIS,
+    VT_CAUSE_HISTORY_GAP,
     VT_CAUSE_ARCHIVE,
     /* These three are reported through forks.h. */
     VT_CAUSE_FORK,

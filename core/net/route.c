@@ -89,9 +89,16 @@ static struct vt_blob *blob_for(struct parcel *parcel, struct vt_peer *peer)
 
 static void queue_for(struct vt_peer *peer, struct parcel *parcel)
 {
-    struct vt_blob *blob = blob_for(parcel, peer);
-    uint32_t dropped = blob == NULL;
+    struct vt_blob *blob;
+    uint32_t dropped;
 
+    /* An older node would close the connection. */
+    if (parcel->frame->kind >= VT_FRAME_GET_HISTORY &&
+        !atomic_load(&peer->has_history)) {
+        return;
+    }
+    blob = blob_for(parcel, peer);
+    dropped = blob == NULL;
     (void)pthread_mutex_lock(&peer->queue);
     if (peer->conn != NULL && blob != NULL) {
         dropped = vt_outq_put(&peer->conn->outq, parcel->out_class, blob);

@@ -4,6 +4,7 @@
  */
 #include "node/unit.h"
 
+#include "archive/history.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/file.h"
@@ -46,6 +47,7 @@ struct vt_unit {
     struct vt_chain *chain;
     struct vt_monitor *monitor;
     struct vt_archive *archive; /* may be NULL */
+    struct vt_history *history; /* the same */
     uint64_t revocations;       /* of certificates, told to the links */
     struct vt_disk_share disk;
     int is_started;
@@ -209,6 +211,9 @@ static void on_event(void *ctx, const struct vt_chain_event *event)
         vt_chain_get_status(event->chain, &status);
         vt_links_set_first(unit->args.links, &status.chain_id,
                            status.first_height);
+    }
+    if (event->type == VT_CHAIN_LANDED) {
+        vt_history_review(unit->history);
     }
     if (event->type == VT_CHAIN_FINAL && unit->args.links != NULL) {
         tell_revocations(unit, event->block->header.time_ms);
@@ -409,6 +414,9 @@ static vt_status open_all(struct vt_unit *unit, struct vt_err *err)
                                              unit->runner, unit->args.links};
 
         status = vt_archive_new(&args, &unit->archive, err);
+        if (status == VT_OK) {
+            status = vt_history_open(&args, unit->archive, &unit->history, err);
+        }
     }
     return status == VT_OK ? check_identity(unit, err) : status;
 }
@@ -416,6 +424,8 @@ static vt_status open_all(struct vt_unit *unit, struct vt_err *err)
 /* Leaves the stores open. */
 static void close_chain(struct vt_unit *unit)
 {
+    vt_history_close(unit->history);
+    unit->history = NULL;
     vt_archive_free(unit->archive);
     unit->archive = NULL;
     vt_monitor_free(unit->monitor);
@@ -540,7 +550,11 @@ vt_status vt_unit_start(struct vt_unit *unit, struct vt_err *err)
         (void)vt_runner_post(unit->runner, tell_access, unit);
     }
     vt_state_unref(state);
-    return status == VT_OK ? vt_archive_start(unit->archive, err) : status;
+    if (status != VT_OK) {
+        return status;
+    }
+    vt_history_start(unit->history);
+    return vt_archive_start(unit->archive, err);
 }
 
 void vt_unit_stop(struct vt_unit *unit)
@@ -552,6 +566,7 @@ void vt_unit_stop(struct vt_unit *unit)
         vt_links_remove_chain(unit->args.links, vt_chain_id(unit->chain));
     }
     vt_archive_stop(unit->archive);
+    vt_history_stop(unit->history);
     vt_monitor_stop(unit->monitor);
     vt_runner_stop(unit->runner);
     unit->is_started = 0;

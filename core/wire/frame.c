@@ -42,6 +42,9 @@ uint32_t vt_frame_max(uint8_t kind)
         return 42;
     case VT_FRAME_GET_BLOCK_TXS:
         return VT_HASH_LEN + VT_COMPACT_BITMAP_LEN(VT_BLOCK_TXS_MAX);
+    case VT_FRAME_GET_HISTORY:
+        return VT_GET_HISTORY_LEN;
+    case VT_FRAME_HISTORY:
     case VT_FRAME_BLOCK_TXS:
     case VT_FRAME_STATE:
     case VT_FRAME_CONSENSUS:

@@ -35,8 +35,13 @@ enum vt_frame_kind {
     VT_FRAME_GET_STATE = 23, /* see core/chain/sync/snapshot.h */
     VT_FRAME_STATE = 24,
     VT_FRAME_GET_BLOCK_TXS = 25, /* 32 bytes id, bitmap of transactions */
-    VT_FRAME_BLOCK_TXS = 26      /* compact block that includes those */
+    VT_FRAME_BLOCK_TXS = 26,     /* compact block that includes those */
+    VT_FRAME_GET_HISTORY = 27,   /* see core/archive/README.md */
+    VT_FRAME_HISTORY = 28
 };
+#define VT_GET_HISTORY_LEN 21u
+/* Only a node that greets with a chain of this name gets kinds 27 and 28. */
+#define VT_HISTORY_MARK "+history"
 
 struct vt_frame {
     uint8_t kind;

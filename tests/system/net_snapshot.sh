@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # net_snapshot.sh - a node that comes late takes over the others' state instead
-# of executing all blocks, takes part, and gives the state to the next one, also
-# after a crash and when its state store is lost.
+# of executing all blocks, takes part, and fetches the older blocks, also after a
+# crash and when its state store is lost.
 # shellcheck source=tests/system/cli_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
 # shellcheck source=tests/system/net_lib.sh
@@ -40,9 +40,11 @@ has_paid()
     until_true 10 owns "$1" "$2" || fail "node$1 does not know of $2"
 }
 
-first_height()
+# shellcheck disable=SC2317
+has_all_blocks()
 {
-    vtchain chain status main --node "$(api_of "$1")" --json | jq .first_height
+    vtchain chain status main --node "$(api_of "$1")" --json |
+        jq -e '.first_height == 0'
 }
 
 make_net
@@ -71,10 +73,9 @@ pay 30
 start_node 4
 ready 4
 has_paid 4 29
-[ "$(first_height 4)" -gt 10 ] || fail "node4 has executed all blocks"
 has "$(cat "$net/node4/node.log")" "goes on from block"
-expect 1 vtchain block show 3 --node "$(api_of 4)"
-has "$err" "this node keeps blocks from height"
+until_true 60 has_all_blocks 4 || fail "node4 does not fetch the older blocks"
+expect 0 vtchain block show 3 --node "$(api_of 4)"
 
 # It runs a subchain whose registration lies in the blocks that it has skipped.
 until_true 60 vtchain chain status gold --node "$(api_of 4)" ||
@@ -85,7 +86,7 @@ stop_node KILL 3
 pay 2
 has_paid 4 31
 
-# and comes back, also without its state store, whose first state is in the log
+# and comes back, also without its state store
 stop_node KILL 4
 rm -r "$net/node4/data/main/state-leveldb"
 start_node 3

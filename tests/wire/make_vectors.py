@@ -685,6 +685,8 @@ def frames(small, seal):
               u(1, 4) + u(2, 1) + var(filler("proposal", 12)) + var(compact(small, []))),
         frame("get block transactions", 25, block_id + u(1, 1)),
         frame("block transactions", 26, compact(small, [0])),
+        frame("get history", 27, u(7, 8) + u(2, 1) + u(42, 8) + u(256, 4)),
+        frame("history that is not here", 28, u(7, 8)),
     ]
     hellos = [
         {

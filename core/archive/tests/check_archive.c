@@ -7,6 +7,7 @@
 
 #include "archive/segments.h"
 #include "archive/snapshots.h"
+#include "archive/sources.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/rng.h"
@@ -328,9 +329,114 @@ START_TEST(a_lost_object_is_not_written_over)
     ck_assert_int_eq(append(5, 5, 1), VT_E_CORRUPT);
     newest->name[65] = 'b';
     named("blocks/000000/002")->name[65] = 'x';
+    named("index/0/000000/002")->name[65] = 'x';
     ck_assert_int_eq(vt_segments_open(&catalog, &err), VT_E_CORRUPT);
     ck_assert_ptr_nonnull(strstr(err.text, "000/002: the object is missing"));
     ck_assert_uint_eq(last_height(), 0);
+}
+END_TEST
+
+/* Segments _i and _i + 1 are lost, and come back divided in another way. */
+START_TEST(lost_segments_hide_no_others_and_can_be_restored)
+{
+    const uint64_t number = (uint64_t)_i;
+    const uint64_t first = 2 * number + 1;
+    struct vt_object_header below = {0};
+    struct vt_draft draft;
+
+    for (uint64_t h = 1; h < 20; h += 2) {
+        OK(append(h, h + 1, 1));
+    }
+    for (int n = _i; n < _i + 2; n++) {
+        char name[32];
+
+        (void)snprintf(name, sizeof name, "blocks/000000/%03d", n);
+        named(name)->name[65] = 'x';
+    }
+    OK(vt_segments_open(&catalog, &err));
+    for (uint64_t h = 1; h <= 20; h++) {
+        ck_assert_int_eq(read_height(h),
+                         first <= h && h < first + 4 ? VT_E_CORRUPT : VT_OK);
+    }
+    if (number > 0) {
+        OK(vt_catalog_probe(
+            &catalog, (struct vt_object_name){VT_OBJECT_SEGMENT, 0, number - 1},
+            &below, &err));
+    }
+    vt_draft_init(&draft);
+    add_block(&draft, first, 1);
+    OK(vt_segments_restore(&catalog, number, &below, &draft, &err));
+    for (uint64_t h = first + 1; h < first + 4; h++) {
+        add_block(&draft, h, 1);
+    }
+    OK(vt_segments_restore(&catalog, number + 1, &below, &draft, &err));
+    ck_assert_uint_eq(below.since, 1);
+    for (uint64_t h = 1; h <= 20; h++) {
+        check_found(h);
+    }
+}
+END_TEST
+
+/* Returns the length of the record without its effects, and has no seal. */
+static size_t make_record(struct vt_buf *record, struct vt_commitment *above)
+{
+    const struct vt_archived effects = {.effects =
+                                            VT_BLOCK_TIMERS | VT_BLOCK_BALANCES,
+                                        .balances = vt_view_str("balances")};
+    struct vt_hash leaves[2];
+    size_t len;
+
+    make_block(5, 2);
+    vt_archived_put_block(record, blocks[5], vt_view_of(NULL, 0));
+    for (uint32_t i = 0; i < 2; i++) {
+        const struct vt_receipt receipt = {
+            .tx = blocks[5]->txs[i].id, .code = i, .fee = {7, 0}};
+
+        vt_archived_put_receipt(record, &receipt, vt_view_of(NULL, 0));
+        vt_receipt_leaf(&receipt, &leaves[i]);
+    }
+    *above = (struct vt_commitment){.height = 5, .id = blocks[5]->id};
+    OK(vt_merkle_root(leaves, 2, &above->receipts_root));
+    len = record->len;
+    vt_archived_put_effects(record, &effects);
+    return len;
+}
+
+START_TEST(only_what_the_next_header_names_is_taken_from_a_peer)
+{
+    struct vt_buf record = VT_BUF_INIT(VT_OBJECT_FRAME_MAX);
+    struct vt_buf again = VT_BUF_INIT(VT_OBJECT_FRAME_MAX);
+    struct vt_commitment above;
+    struct vt_archived found;
+    const size_t plain_len = make_record(&record, &above);
+
+    OK(vt_record_verify(vt_buf_view(&record), &above, 1, &found, &err));
+    vt_archived_encode(&found, &again);
+    ck_assert(vt_view_eq(vt_buf_view(&again), vt_buf_view(&record)));
+    ck_assert(vt_view_eq(found.balances, vt_view_str("balances")));
+    vt_archived_fini(&found);
+    OK(vt_record_verify(vt_buf_view(&record), &above, 0, &found, &err));
+    ck_assert_uint_eq(found.effects + found.balances.len, 0);
+    vt_archived_fini(&found);
+    /* Release 0.2.0 wrote no effects. No other prefix is a record. */
+    for (size_t len = 0; len < record.len; len++) {
+        ck_assert_int_eq(vt_record_verify(vt_view_of(record.data, len), &above,
+                                          1, &found, &err),
+                         len == plain_len ? VT_OK : VT_E_CORRUPT);
+        ck_assert_uint_eq(found.effects, 0);
+        vt_archived_fini(&found);
+    }
+    for (size_t i = 0; i < plain_len; i++) {
+        const uint8_t flip = (uint8_t)(1 + vt_rng_below(&rng, 255));
+
+        record.data[i] ^= flip;
+        ck_assert_int_eq(vt_record_verify(vt_view_of(record.data, plain_len),
+                                          &above, 0, &found, &err),
+                         VT_E_CORRUPT);
+        record.data[i] ^= flip;
+    }
+    vt_buf_fini(&again);
+    vt_buf_fini(&record);
 }
 END_TEST
 
@@ -470,6 +576,10 @@ int main(void)
                         0, 4);
     tcase_add_test(stored, no_damaged_byte_gives_a_wrong_block);
     tcase_add_test(stored, a_lost_object_is_not_written_over);
+    tcase_add_loop_test(stored,
+                        lost_segments_hide_no_others_and_can_be_restored, 0, 8);
+    tcase_add_test(stored,
+                   only_what_the_next_header_names_is_taken_from_a_peer);
     tcase_add_test(stored, a_gap_begins_a_new_range);
     tcase_add_test(stored, a_transfer_takes_less_than_six_fifths_of_its_bytes);
     tcase_add_test(stored, a_snapshot_gives_its_state_back);

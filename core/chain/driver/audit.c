@@ -87,7 +87,7 @@ static vt_status find_ends(const struct vt_store *log, struct vt_audit *a)
     }
     if (status == VT_OK) {
         status = vt_base_read(log, &base, NULL);
-        a->is_replayable = status == VT_OK && base.height == a->first_height;
+        a->is_replayable = status == VT_OK && a->first_height <= base.height;
     }
     return status == VT_OK ? VT_OK
                            : vt_err_set(&a->log, status,

@@ -391,7 +391,9 @@ void vt_chain_tick(struct vt_chain *chain)
 void vt_chain_on_frame(struct vt_chain *chain, uint32_t peer,
                        const struct vt_frame *frame)
 {
-    if (!vt_ctx_works(&chain->ctx)) {
+    if (!vt_ctx_works(&chain->ctx) ||
+        (chain->port.take != NULL &&
+         chain->port.take(chain->port.ctx, peer, frame))) {
         return;
     }
     switch (frame->kind) {

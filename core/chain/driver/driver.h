@@ -43,6 +43,7 @@ struct vt_chain {
     /* The driver's own state. */
     struct vt_rejoin rejoin;
     struct vt_pruner pruner;
+    struct vt_history_port port;
     struct vt_dump_session dump;
     uint64_t sealed; /* what the engine was told to stop at; 0: nothing */
     struct vt_list questions; /* to contracts: contracts.c */

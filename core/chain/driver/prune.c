@@ -237,11 +237,14 @@ static void note_first_height(struct vt_chain *chain)
 {
     const struct vt_disk *disk = &chain->disk;
     const int was_pruned = disk->first_height > disk->base_height;
+    const uint64_t from =
+        was_pruned || vt_prune_rows_were_filled(&chain->pruner.rows)
+            ? disk->first_height
+            : disk->base_height + 1;
 
     chain->pruner.stored_first = disk->first_height;
     for (int k = 0; k < VT_LEDGER_COUNT && disk->first_height > 0; k++) {
-        vt_holds_raise(disk->holds, (enum vt_ledger_kind)k,
-                       disk->first_height + !was_pruned, was_pruned);
+        vt_holds_raise(disk->holds, (enum vt_ledger_kind)k, from, was_pruned);
     }
     /* A crash may have ended the last step before all was deleted. */
     chain->pruner.log.has_more = was_pruned;
@@ -250,13 +253,18 @@ static void note_first_height(struct vt_chain *chain)
 vt_status vt_prune_open(struct vt_chain *chain, struct vt_err *err)
 {
     struct vt_pruner *p = &chain->pruner;
+    vt_status status;
 
     p->due_ns = UINT64_MAX;
     p->err.size = sizeof p->err;
     p->rows.args = &chain->ctx.args;
     p->rows.holds = chain->disk.holds;
+    status = vt_prune_rows_open(&p->rows, chain->disk.first_height,
+                                chain->disk.base_height, err);
     note_first_height(chain);
-    return vt_prune_rows_open(&p->rows, chain->disk.first_height, err);
+    vt_behind_skip_postings(chain->disk.behind,
+                            p->rows.ledgers[VT_LEDGER_ASSET].executed_from);
+    return status;
 }
 
 void vt_prune_start(struct vt_chain *chain)
@@ -268,6 +276,6 @@ void vt_prune_start(struct vt_chain *chain)
 
 void vt_prune_rebase(struct vt_chain *chain)
 {
-    note_first_height(chain);
     vt_prune_rows_reset(&chain->pruner.rows, chain->disk.first_height);
+    note_first_height(chain);
 }

@@ -13,6 +13,7 @@ struct vt_pruner {
     uint64_t due_ns;
     struct vt_prune_rows rows;
     struct vt_prune_log log;
+    struct vt_backfill fill;
     uint64_t stored_first; /* the log has the borders up to this height */
     vt_status status;
     struct vt_err err;

@@ -261,6 +261,15 @@ vt_status vt_chain_history(const struct vt_chain *chain,
                : VT_E_UNSUPPORTED;
 }
 
+static int was_executed(const struct vt_chain *chain,
+                        enum vt_ledger_kind ledger, uint64_t height)
+{
+    struct vt_retention retention;
+
+    vt_holds_describe(chain->disk.holds, &retention);
+    return height >= retention.executed_from[ledger];
+}
+
 vt_status vt_chain_balances(const struct vt_chain *chain, uint64_t height,
                             struct vt_buf *out)
 {
@@ -271,7 +280,8 @@ vt_status vt_chain_balances(const struct vt_chain *chain, uint64_t height,
         vt_bank_list_genesis(chain->ctx.args.rules, out);
         return out->failed;
     }
-    return height <= chain->disk.base_height || height > chain->ctx.tip.height
+    return !was_executed(chain, VT_LEDGER_ASSET, height) ||
+                   height > chain->ctx.tip.height
                ? VT_E_NOTFOUND
                : vt_behind_balances(chain->disk.behind, height, out);
 }
@@ -313,7 +323,9 @@ vt_status vt_chain_posted_assets(const struct vt_chain *chain,
 vt_status vt_chain_timers(const struct vt_chain *chain, uint64_t height,
                           struct vt_buf *out)
 {
-    return vt_behind_timers(chain->disk.behind, height, out);
+    return height == 0 || was_executed(chain, VT_LEDGER_CONTRACT, height)
+               ? vt_behind_timers(chain->disk.behind, height, out)
+               : VT_E_NOTFOUND;
 }
 
 struct vt_state *vt_chain_state(const struct vt_chain *chain,

@@ -79,8 +79,8 @@ static void announce(struct vt_chain *chain)
 
     (void)snprintf(text, sizeof text,
                    "goes on from block %" PRIu64
-                   " with the others' state; blocks before it are not kept "
-                   "here",
+                   " with the others' state; older blocks are fetched as far "
+                   "as the retention asks",
                    chain->ctx.tip.height);
     VT_CTX_LOG(&chain->ctx, VT_LOG_INFO, "%s", text);
     vt_ctx_publish(&chain->ctx, &event);

@@ -50,6 +50,52 @@ vt_status vt_stored_receipt(const struct vt_chain *chain,
     return status;
 }
 
+uint32_t vt_stored_effects(const struct vt_chain *chain, uint64_t height)
+{
+    const struct vt_chain_args *args = &chain->ctx.args;
+    struct vt_retention retention;
+    uint32_t effects = 0;
+
+    vt_holds_describe(chain->disk.holds, &retention);
+    if (height >= retention.executed_from[VT_LEDGER_CONTRACT]) {
+        effects |= VT_BLOCK_TIMERS;
+    }
+    if (height < retention.executed_from[VT_LEDGER_ASSET]) {
+        return effects;
+    }
+    if (vt_postings_are_kept(args) &&
+        (height > 0 ? height : 1) >= vt_chain_first_posted(chain)) {
+        effects |= VT_BLOCK_POSTINGS;
+    }
+    return args->keeps_balances ? effects | VT_BLOCK_BALANCES : effects;
+}
+
+vt_status vt_stored_effect(const struct vt_chain *chain, uint64_t height,
+                           enum vt_block_effect effect, struct vt_buf *out)
+{
+    const struct vt_store *store = &chain->ctx.args.ledger[VT_LEDGER_ASSET];
+
+    if (effect == VT_BLOCK_TIMERS) {
+        return vt_behind_stored_timers(store, height, out);
+    }
+    return effect == VT_BLOCK_POSTINGS ? vt_postings_read(store, height, out)
+                                       : vt_balances_read(store, height, out);
+}
+
+vt_status vt_stored_check_seal(struct vt_chain *chain,
+                               const struct vt_block *block,
+                               struct vt_view seal, struct vt_err *err)
+{
+    vt_status status;
+
+    (void)pthread_rwlock_rdlock(&chain->epochs.lock);
+    status =
+        vt_seal_check(&chain->epochs, 0, &block->header, &block->id, seal, err);
+    (void)pthread_rwlock_unlock(&chain->epochs.lock);
+    /* A recovery needs no file once this node's chain stands on it. */
+    return status == VT_E_DENIED ? VT_OK : status;
+}
+
 vt_status vt_stored_short_seal(struct vt_chain *chain,
                                const struct vt_block *block,
                                struct vt_view seal, struct vt_buf *out)

@@ -194,6 +194,11 @@ vt_status vt_base_write(const struct vt_store *log, const struct vt_landing *l,
                                  : w.log.status;
 }
 
+void vt_base_forget(struct vt_writer *w)
+{
+    vt_writer_del(w, VT_LOG_META, vt_view_str(META_BASE));
+}
+
 vt_status vt_base_drop_others(const struct vt_store *log, uint64_t height,
                               struct vt_err *err)
 {

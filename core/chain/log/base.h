@@ -9,6 +9,7 @@
 #ifndef VT_CHAIN_LOG_BASE_H
 #define VT_CHAIN_LOG_BASE_H
 
+#include "chain/log/logstore.h"
 #include "chain/log/pages.h"
 
 struct vt_base {
@@ -52,6 +53,8 @@ void vt_landing_free(struct vt_landing *landing); /* NULL is fine */
  * it meanwhile. Thread: any. */
 vt_status vt_base_write(const struct vt_store *log,
                         const struct vt_landing *landing, struct vt_err *err);
+/* The log has no base any more. The next start deletes its entries. */
+void vt_base_forget(struct vt_writer *w);
 /* Deletes the entries of earlier bases and of snapshots that were given up. */
 vt_status vt_base_drop_others(const struct vt_store *log, uint64_t height,
                               struct vt_err *err);

@@ -98,7 +98,12 @@ vt_status vt_behind_balances(const struct vt_behind *behind, uint64_t height,
 /* As vt_chain_timers. */
 vt_status vt_behind_timers(const struct vt_behind *behind, uint64_t height,
                            struct vt_buf *out);
+/* The same from the asset ledger's store alone. Thread: any. */
+vt_status vt_behind_stored_timers(const struct vt_store *store, uint64_t height,
+                                  struct vt_buf *out);
 
+/* The journal begins at this height at the earliest. */
+void vt_behind_skip_postings(struct vt_behind *behind, uint64_t height);
 /* As the functions of chain/statement.h. */
 vt_status vt_behind_postings(const struct vt_behind *behind, uint64_t height,
                              struct vt_buf *out);

@@ -145,17 +145,24 @@ vt_status vt_behind_timers(const struct vt_behind *behind, uint64_t height,
                            struct vt_buf *out)
 {
     const struct vt_exec *exec = vt_behind_unwritten(behind, height);
-    uint8_t key[8];
-    vt_status status;
 
     if (exec != NULL) {
         const struct vt_view results = vt_timer_results(exec);
 
         return vt_buf_put(out, results.ptr, results.len);
     }
+    return vt_behind_stored_timers(&behind->ctx->args.ledger[VT_LEDGER_ASSET],
+                                   height, out);
+}
+
+vt_status vt_behind_stored_timers(const struct vt_store *store, uint64_t height,
+                                  struct vt_buf *out)
+{
+    uint8_t key[8];
+    vt_status status;
+
     vt_put_u64be(key, height);
-    status = vt_log_read(&behind->ctx->args.ledger[VT_LEDGER_ASSET],
-                         STATE_TIMERS, vt_view_of(key, sizeof key), out);
+    status = vt_log_read(store, STATE_TIMERS, vt_view_of(key, sizeof key), out);
     return status == VT_E_NOTFOUND ? VT_OK : status;
 }
 

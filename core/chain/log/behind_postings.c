@@ -25,6 +25,13 @@ uint64_t vt_behind_first_posted(const struct vt_behind *behind)
     return behind->postings_first;
 }
 
+void vt_behind_skip_postings(struct vt_behind *behind, uint64_t height)
+{
+    if (height > behind->postings_first) {
+        behind->postings_first = height;
+    }
+}
+
 vt_status vt_behind_postings(const struct vt_behind *behind, uint64_t height,
                              struct vt_buf *out)
 {

@@ -7,6 +7,7 @@
 #define VT_CHAIN_LOG_DISK_H
 
 #include "chain/context.h"
+#include "chain/log/backfill_rows.h"
 #include "chain/log/balances.h"
 #include "chain/log/base.h"
 #include "chain/log/behind.h"
@@ -28,7 +29,8 @@ struct vt_disk {
     struct vt_vote_record *votes; /* NULL: none is kept */
     struct vt_behind *behind;
     uint64_t base_height; /* the log begins there; 0: genesis (base.h) */
-    /* The base, or what pruning has left. Any thread may read it. */
+    /* The base, or where pruning or a backfill has come. Any thread reads it.
+     */
     _Atomic uint64_t first_height;
     struct vt_holds *holds;
 };

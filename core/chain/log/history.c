@@ -39,24 +39,30 @@ static void put_concern(void *ctx, const struct vt_concern *concern)
                   vt_view_of(NULL, 0));
 }
 
-void vt_history_put(struct vt_writer *w, const struct vt_block *block)
+void vt_history_put_one(struct vt_writer *w, const struct vt_block *block,
+                        uint32_t index, struct vt_buf *scratch)
 {
-    struct vt_buf value = VT_BUF_INIT(VT_TX_MAX + 8u);
+    const struct vt_tx *tx = &block->txs[index];
     struct indexing x = {.w = w};
     uint8_t *place = x.key + VT_CONCERN_LEN;
 
-    for (uint32_t i = 0; i < block->header.tx_count; i++) {
-        const struct vt_tx *tx = &block->txs[i];
+    put_place(block->header.height, index, place);
+    vt_concerns_visit(&(struct vt_concerns){tx, put_concern, &x});
+    /* Time and transaction at their place: a list needs no block. */
+    vt_buf_clear(scratch);
+    (void)vt_buf_put_u64(scratch, (uint64_t)block->header.time_ms);
+    (void)vt_buf_put(scratch, tx->raw.ptr, tx->raw.len);
+    vt_writer_put_buf(w, STATE_RAW, vt_view_of(place, PLACE_LEN), scratch);
+}
 
-        put_place(block->header.height, i, place);
-        vt_concerns_visit(&(struct vt_concerns){tx, put_concern, &x});
-        /* Time and transaction at their place: a list needs no block. */
-        vt_buf_clear(&value);
-        (void)vt_buf_put_u64(&value, (uint64_t)block->header.time_ms);
-        (void)vt_buf_put(&value, tx->raw.ptr, tx->raw.len);
-        vt_writer_put_buf(w, STATE_RAW, vt_view_of(place, PLACE_LEN), &value);
+void vt_history_put(struct vt_writer *w, const struct vt_block *block)
+{
+    struct vt_buf scratch = VT_BUF_INIT(VT_TX_MAX + 8u);
+
+    for (uint32_t i = 0; i < block->header.tx_count; i++) {
+        vt_history_put_one(w, block, i, &scratch);
     }
-    vt_buf_fini(&value);
+    vt_buf_fini(&scratch);
 }
 
 static void delete_concern(void *ctx, const struct vt_concern *concern)

@@ -11,6 +11,9 @@
 
 /* The rows of a block, in the transaction that writes it. Thread: pool. */
 void vt_history_put(struct vt_writer *w, const struct vt_block *block);
+/* The same for one transaction. `scratch` can hold it and its time. */
+void vt_history_put_one(struct vt_writer *w, const struct vt_block *block,
+                        uint32_t index, struct vt_buf *scratch);
 /* Deletes the rows of one transaction of a block. Thread: pool. */
 void vt_history_delete(struct vt_writer *w, const struct vt_block *block,
                        uint32_t index);

@@ -134,6 +134,9 @@ static void raise_ledger(struct vt_retention *now, uint32_t ledger,
     if (height > now->ledger_from[ledger]) {
         now->ledger_from[ledger] = height;
     }
+    if (height > now->executed_from[ledger]) {
+        now->executed_from[ledger] = height;
+    }
     if (height > now->complete_from) {
         now->complete_from = height;
     }
@@ -162,6 +165,31 @@ void vt_holds_raise(struct vt_holds *holds, enum vt_ledger_kind ledger,
     (void)pthread_mutex_lock(&holds->lock);
     raise_ledger(&holds->now, ledger, height);
     holds->now.is_pruned |= was_pruned;
+    (void)pthread_mutex_unlock(&holds->lock);
+}
+
+void vt_holds_lower(struct vt_holds *holds, enum vt_ledger_kind ledger,
+                    uint64_t height)
+{
+    struct vt_retention *now = &holds->now;
+
+    (void)pthread_mutex_lock(&holds->lock);
+    now->ledger_from[ledger] = height;
+    now->complete_from = 0;
+    for (uint32_t k = 0; k < VT_LEDGER_COUNT; k++) {
+        raise_ledger(now, k, now->ledger_from[k]);
+    }
+    now->is_pruned &= now->complete_from > 0;
+    (void)pthread_mutex_unlock(&holds->lock);
+}
+
+void vt_holds_raise_executed(struct vt_holds *holds, enum vt_ledger_kind ledger,
+                             uint64_t height)
+{
+    (void)pthread_mutex_lock(&holds->lock);
+    if (height > holds->now.executed_from[ledger]) {
+        holds->now.executed_from[ledger] = height;
+    }
     (void)pthread_mutex_unlock(&holds->lock);
 }
 

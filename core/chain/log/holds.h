@@ -31,6 +31,12 @@ const char *vt_holds_claim(struct vt_holds *holds, uint32_t ledgers,
  * the start or a snapshot skipped them. */
 void vt_holds_raise(struct vt_holds *holds, enum vt_ledger_kind ledger,
                     uint64_t height, int was_pruned);
+/* Its receipts begin lower, after a backfill; 0 if it has all. */
+void vt_holds_lower(struct vt_holds *holds, enum vt_ledger_kind ledger,
+                    uint64_t height);
+/* Its blocks below this height came by a backfill before the start. */
+void vt_holds_raise_executed(struct vt_holds *holds, enum vt_ledger_kind ledger,
+                             uint64_t height);
 /* Records what stopped the last step, or NULL. */
 void vt_holds_report(struct vt_holds *holds, const char *who, uint64_t height);
 

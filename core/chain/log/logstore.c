@@ -12,6 +12,7 @@
 #include <string.h>
 
 #define META_PRUNED "pruned"
+#define META_FILLED "filled"
 #define CURE "stop the node and run `vtchain db repair`"
 
 void vt_log_key_body(uint64_t height, const struct vt_hash *id,
@@ -371,27 +372,42 @@ vt_status vt_log_put_sealed(const struct vt_store *log, uint64_t height,
     return status;
 }
 
+/* A missing row leaves *out as it is. */
+static vt_status read_height(const struct vt_store *log, const char *key,
+                             uint64_t *out)
+{
+    struct vt_buf value = VT_BUF_INIT(8);
+    vt_status status = vt_log_read(log, VT_LOG_META, vt_view_str(key), &value);
+
+    if (status == VT_OK && value.len != 8) {
+        status = VT_E_CORRUPT;
+    }
+    if (status == VT_OK) {
+        *out = vt_get_u64(value.data);
+    }
+    vt_buf_fini(&value);
+    return status == VT_E_NOTFOUND ? VT_OK : status;
+}
+
 vt_status vt_log_first(const struct vt_store *log, uint64_t *out_height,
                        struct vt_err *err)
 {
-    struct vt_buf value = VT_BUF_INIT(8);
+    uint64_t pruned = 0;
+    uint64_t filled_base = 0;
     struct vt_base base;
     vt_status status = vt_base_read(log, &base, err);
 
     if (status != VT_OK) {
         return status;
     }
-    *out_height = base.height;
-    status = vt_log_read(log, VT_LOG_META, vt_view_str(META_PRUNED), &value);
-    if (status == VT_OK && value.len != 8) {
-        status = VT_E_CORRUPT;
+    status = read_height(log, META_PRUNED, &pruned);
+    if (status == VT_OK) {
+        status = read_height(log, META_FILLED, &filled_base);
     }
-    if (status == VT_OK && vt_get_u64(value.data) > base.height) {
-        *out_height = vt_get_u64(value.data);
-    }
-    vt_buf_fini(&value);
-    return status == VT_OK || status == VT_E_NOTFOUND ? VT_OK
-                                                      : unreadable(status, err);
+    *out_height = pruned > base.height || filled_base == base.height
+                      ? pruned
+                      : base.height;
+    return status == VT_OK ? VT_OK : unreadable(status, err);
 }
 
 vt_status vt_log_last_final(const struct vt_store *log, uint64_t *out_height,
@@ -457,13 +473,25 @@ void vt_writer_del(struct vt_writer *w, uint32_t space, struct vt_view key)
     }
 }
 
-void vt_log_put_first(struct vt_writer *w, uint64_t height)
+static void put_height(struct vt_writer *w, const char *key, uint64_t height)
 {
     uint8_t value[8];
 
     vt_put_u64(value, height);
-    vt_writer_put(w, VT_LOG_META, vt_view_str(META_PRUNED),
+    vt_writer_put(w, VT_LOG_META, vt_view_str(key),
                   vt_view_of(value, sizeof value));
+}
+
+void vt_log_put_first(struct vt_writer *w, uint64_t height)
+{
+    put_height(w, META_PRUNED, height);
+}
+
+void vt_log_lower_first(struct vt_writer *w, uint64_t height,
+                        uint64_t base_height)
+{
+    put_height(w, META_PRUNED, height);
+    put_height(w, META_FILLED, base_height);
 }
 
 vt_status vt_writer_commit(struct vt_writer *w, uint32_t flags)

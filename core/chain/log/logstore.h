@@ -123,6 +123,9 @@ void vt_writer_del(struct vt_writer *w, uint32_t space, struct vt_view key);
 void vt_writer_fail(struct vt_writer *w, vt_status status, const char *what);
 /* Records that the blocks below this height are pruned. */
 void vt_log_put_first(struct vt_writer *w, uint64_t height);
+/* Records that a backfill has come to this height, perhaps below the base. */
+void vt_log_lower_first(struct vt_writer *w, uint64_t height,
+                        uint64_t base_height);
 /* Commits, or aborts after a failure. Returns status. */
 vt_status vt_writer_commit(struct vt_writer *w, uint32_t flags);
 

@@ -16,6 +16,8 @@
 
 #define PROGRESS_KEY "pruned"
 #define PROGRESS_LEN (VT_LEDGER_COUNT * 24u)
+#define EDGES_KEY "edges"
+#define EDGES_LEN (VT_LEDGER_COUNT * 32u)
 /* A step ends with the block that reaches one of these. */
 #define STEP_BLOCKS 1024u
 #define STEP_BYTES (4u << 20)
@@ -60,18 +62,63 @@ static void take_progress(struct vt_prune_rows *rows, enum vt_ledger_kind k,
     }
 }
 
+static vt_status read_row(const struct vt_prune_rows *rows, const char *key,
+                          struct vt_buf *out)
+{
+    const vt_status status = vt_log_read(&rows->args->ledger[VT_LEDGER_ASSET],
+                                         STATE_META, vt_view_str(key), out);
+
+    return status == VT_OK && out->len != out->max ? VT_E_CORRUPT : status;
+}
+
+static vt_status read_edges(struct vt_prune_rows *rows)
+{
+    struct vt_buf value = VT_BUF_INIT(EDGES_LEN);
+    const vt_status status = read_row(rows, EDGES_KEY, &value);
+    struct vt_rd rd;
+
+    vt_rd_init(&rd, vt_buf_view(&value));
+    for (int k = 0; k < VT_LEDGER_COUNT && status == VT_OK; k++) {
+        struct vt_ledger_progress *ledger = &rows->ledgers[k];
+
+        ledger->edge.height = vt_rd_u64(&rd);
+        ledger->edge.time_ms = (int64_t)vt_rd_u64(&rd);
+        ledger->edge.bytes = vt_rd_u64(&rd);
+        ledger->executed_from = vt_rd_u64(&rd);
+        vt_holds_raise_executed(rows->holds, (enum vt_ledger_kind)k,
+                                ledger->executed_from);
+    }
+    vt_buf_fini(&value);
+    return status == VT_E_NOTFOUND ? VT_OK : status;
+}
+
+int vt_prune_rows_were_filled(const struct vt_prune_rows *rows)
+{
+    uint64_t any = 0;
+
+    for (int k = 0; k < VT_LEDGER_COUNT; k++) {
+        any |= rows->ledgers[k].executed_from;
+    }
+    return any != 0;
+}
+
 vt_status vt_prune_rows_open(struct vt_prune_rows *rows, uint64_t first_height,
-                             struct vt_err *err)
+                             uint64_t base_height, struct vt_err *err)
 {
     struct vt_buf value = VT_BUF_INIT(PROGRESS_LEN);
-    vt_status status =
-        vt_log_read(&rows->args->ledger[VT_LEDGER_ASSET], STATE_META,
-                    vt_view_str(PROGRESS_KEY), &value);
+    vt_status status;
 
-    if (status == VT_OK && value.len != PROGRESS_LEN) {
-        status = VT_E_CORRUPT;
-    }
     vt_prune_rows_reset(rows, first_height);
+    status = read_edges(rows);
+    /* Stores that were made again from the base have no rows below it. */
+    for (int k = 0; k < VT_LEDGER_COUNT; k++) {
+        if (base_height > first_height && !vt_prune_rows_were_filled(rows)) {
+            rows->ledgers[k].from = rows->ledgers[k].counted = base_height;
+        }
+    }
+    if (status == VT_OK) {
+        status = read_row(rows, PROGRESS_KEY, &value);
+    }
     for (size_t k = 0; k < VT_LEDGER_COUNT && status == VT_OK; k++) {
         take_progress(rows, (enum vt_ledger_kind)k, value.data + 24 * k);
     }
@@ -85,15 +132,25 @@ vt_status vt_prune_rows_open(struct vt_prune_rows *rows, uint64_t first_height,
     return VT_OK;
 }
 
-static void put_progress(struct vt_writer *w, const struct vt_prune_rows *rows)
+void vt_prune_rows_put_progress(struct vt_writer *w,
+                                const struct vt_prune_rows *rows)
 {
     uint8_t value[PROGRESS_LEN];
+    uint8_t edges[EDGES_LEN];
 
     for (size_t k = 0; k < VT_LEDGER_COUNT; k++) {
-        vt_put_u64(value + 24 * k, rows->ledgers[k].from);
-        vt_put_u64(value + 24 * k + 8, rows->ledgers[k].counted);
-        vt_put_u64(value + 24 * k + 16, rows->ledgers[k].bytes);
+        const struct vt_ledger_progress *ledger = &rows->ledgers[k];
+
+        vt_put_u64(value + 24 * k, ledger->from);
+        vt_put_u64(value + 24 * k + 8, ledger->counted);
+        vt_put_u64(value + 24 * k + 16, ledger->bytes);
+        vt_put_u64(edges + 32 * k, ledger->edge.height);
+        vt_put_u64(edges + 32 * k + 8, (uint64_t)ledger->edge.time_ms);
+        vt_put_u64(edges + 32 * k + 16, ledger->edge.bytes);
+        vt_put_u64(edges + 32 * k + 24, ledger->executed_from);
     }
+    vt_writer_put(w, STATE_META, vt_view_str(EDGES_KEY),
+                  vt_view_of(edges, sizeof edges));
     vt_writer_put(w, STATE_META, vt_view_str(PROGRESS_KEY),
                   vt_view_of(value, sizeof value));
 }
@@ -287,6 +344,8 @@ static void prune_block(struct vt_writer *w, struct vt_prune_rows *rows,
     for (int k = 0; k < VT_LEDGER_COUNT; k++) {
         if (has_ledger(ledgers, (enum vt_ledger_kind)k)) {
             advance(&rows->ledgers[k], old->bytes);
+            rows->ledgers[k].edge = (struct vt_block_measure){
+                header->height, header->time_ms, old->bytes};
         }
     }
     delete_rows(w, rows, old->block, ledgers);
@@ -323,7 +382,7 @@ vt_status vt_prune_rows_step(struct vt_prune_rows *rows, struct vt_err *err)
     prune_blocks(&w, &next);
     if (!rows->is_synced ||
         memcmp(next.ledgers, rows->ledgers, sizeof next.ledgers) != 0) {
-        put_progress(&w, &next);
+        vt_prune_rows_put_progress(&w, &next);
     }
     if (vt_writer_commit(&w, VT_COMMIT_SYNC) == VT_OK) {
         *rows = next;

@@ -9,12 +9,24 @@
 
 #include "chain/chain.h"
 #include "chain/log/holds.h"
+#include "chain/log/logstore.h"
+
+/* What a retention judges a block by. */
+struct vt_block_measure {
+    uint64_t height;
+    int64_t time_ms;
+    uint64_t bytes; /* with its seal */
+};
 
 struct vt_ledger_progress {
     uint64_t from; /* the rows of lower blocks are gone */
     /* With a retention by size: the bytes of the blocks in [from, counted). */
     uint64_t counted, bytes;
     int64_t oldest_ms; /* block `from` is not older; not stored */
+    /* The newest block that was found to be too old, if there was one. */
+    struct vt_block_measure edge;
+    /* As in retention.h at the last backfill; 0 if there was none. */
+    uint64_t executed_from;
 };
 
 struct vt_prune_rows {
@@ -34,7 +46,11 @@ struct vt_prune_rows {
 /* Reads the progress, which is at least first_height, and tells the holds.
  * Returns VT_OK, VT_E_CORRUPT, VT_E_IO. Thread: any. */
 vt_status vt_prune_rows_open(struct vt_prune_rows *rows, uint64_t first_height,
-                             struct vt_err *err);
+                             uint64_t base_height, struct vt_err *err);
+void vt_prune_rows_put_progress(struct vt_writer *w,
+                                const struct vt_prune_rows *rows);
+/* Returns 1 if a backfill has put rows into these stores. */
+int vt_prune_rows_were_filled(const struct vt_prune_rows *rows);
 /* Starts again at a snapshot, in stores that were emptied for it. */
 void vt_prune_rows_reset(struct vt_prune_rows *rows, uint64_t first_height);
 /* Returns 0 if a step would find nothing to do. */

@@ -47,17 +47,16 @@ static int expand(struct vt_view value, uint8_t out[TX_VALUE_LEN])
     return vt_rd_end(&rd);
 }
 
-static void put_row(struct vt_writer *w, const struct vt_behind_block *done,
-                    uint32_t index, struct vt_buf *scratch)
+void vt_tx_index_put_one(struct vt_writer *w, const struct vt_block *block,
+                         uint32_t index, const struct vt_receipt *receipt,
+                         struct vt_view result, struct vt_buf *scratch)
 {
-    const struct vt_view id = vt_view_of(done->block->txs[index].id.b, 32);
-    const struct vt_view result = vt_exec_results(done->exec)[index];
-    const struct vt_receipt *receipt = &done->receipts[index];
+    const struct vt_view id = vt_view_of(block->txs[index].id.b, 32);
     uint8_t full[TX_VALUE_LEN];
     uint8_t brief[BITMAP_LEN + TX_VALUE_LEN];
     size_t len;
 
-    vt_put_u64(full, done->block->header.height);
+    vt_put_u64(full, block->header.height);
     vt_put_u32(full + 8, index);
     vt_put_u32(full + 12, receipt->code);
     vt_amount_put(receipt->fee, full + 16);
@@ -88,8 +87,10 @@ void vt_tx_index_put(struct vt_writer *w, const struct vt_behind_block *done)
         (void)vt_sort_u64(order, count); /* Any order is correct. */
     }
     for (uint32_t i = 0; i < count; i++) {
-        put_row(w, done, order != NULL ? (uint32_t)order[count - 1 - i] : i,
-                &scratch);
+        const uint32_t at = order != NULL ? (uint32_t)order[count - 1 - i] : i;
+
+        vt_tx_index_put_one(w, done->block, at, &done->receipts[at],
+                            vt_exec_results(done->exec)[at], &scratch);
     }
     vt_free(order);
     vt_buf_fini(&scratch);

@@ -217,13 +217,21 @@ static void note_pruned(struct vt_sync *sync, uint64_t now_ns)
         sync->taking_attempts = 0;
     }
     sync->stalled_since_ns = now_ns;
-    if (has_waited_for_blocks(sync) && !sync->has_warned_of_pruning) {
-        sync->has_warned_of_pruning = 1;
+    if (!has_waited_for_blocks(sync)) {
+        return;
+    }
+    /* They are asked again, because one may get the block or open an archive.
+     */
+    for (size_t i = 0; i < sync->peer_count; i++) {
+        sync->peers[i].first_height = 0;
+    }
+    if (sync->blocked_height != height) {
+        sync->blocked_height = height;
         VT_CTX_LOG(sync->ctx, VT_LOG_WARN,
                    "its peers have pruned block %" PRIu64
                    ", and this node indexes all history: connect it to a node "
-                   "that retains all, or set [chain] retain to let it start "
-                   "from a snapshot",
+                   "that retains all or has an archive, or set [chain] retain "
+                   "to let it start from a snapshot",
                    height);
     }
 }

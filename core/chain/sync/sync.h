@@ -66,9 +66,9 @@ struct vt_sync {
     uint64_t told_height;
     /* Every peer that is ahead has pruned this height, since then; or 0. */
     uint64_t pruned_height, pruned_since_ns;
-    int has_warned_of_pruning;
-    uint32_t serving; /* jobs that read blocks for peers */
-    int is_taking;    /* an answer is being checked */
+    uint64_t blocked_height; /* the same, if no snapshot may skip it */
+    uint32_t serving;        /* jobs that read blocks for peers */
+    int is_taking;           /* an answer is being checked */
 };
 
 /* ---- sync.c -------------------------------------------------------------- */

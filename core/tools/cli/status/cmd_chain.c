@@ -175,6 +175,10 @@ void vt_cli_print_chain(const struct vt_json *status)
         {"why", "halted_why", 0}};
 
     (void)vt_table_fields(status, VT_COLUMNS(fields), stdout);
+    VT_JSON_FOR (task, vt_json_at(status, "backfill")) {
+        vt_json_show(task, "blocks {first_height} to {last_height} are needed "
+                           "({purpose}): {state}, at block {height}\n");
+    }
     print_engine(status);
 }
 

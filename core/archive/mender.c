@@ -1,0 +1,306 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * mender.c - see mender.h. A gap can be verified only from the blocks above it,
+ * so both kinds of work go from the newest gap to the oldest.
+ */
+#include "archive/mender.h"
+
+#include "archive/history.h"
+#include "base/log.h"
+#include "base/status.h"
+
+#include <inttypes.h>
+
+#define NS_PER_S UINT64_C(1000000000)
+#define RETRY_NS (3 * NS_PER_S)
+/* Between two checks lie a minute and a second for each segment. */
+#define CHECK_PAUSE_S 60u
+#define CHECKS_PER_STEP 16u
+#define BLOCKS_PER_STEP 1024u
+
+void vt_mender_init(struct vt_mender *m, struct vt_archive *archive)
+{
+    *m = (struct vt_mender){.archive = archive,
+                            .skipped.err = VT_ERR_INIT,
+                            .lost.err = VT_ERR_INIT};
+    vt_draft_init(&m->skipped.draft);
+    vt_draft_init(&m->lost.draft);
+}
+
+static void end_mending(struct vt_mending *job)
+{
+    vt_draft_fini(&job->draft);
+    job->next = job->last = 0;
+    job->is_closed = 0;
+}
+
+void vt_mender_fini(struct vt_mender *m)
+{
+    end_mending(&m->skipped);
+    end_mending(&m->lost);
+    vt_mender_init(m, m->archive);
+}
+
+static struct vt_object_header newest_segment(struct vt_catalog *catalog)
+{
+    return vt_catalog_contents(catalog).segments.newest;
+}
+
+uint64_t vt_mender_since(const struct vt_mender *m)
+{
+    const uint64_t own = newest_segment(&m->archive->catalog).since;
+    const uint64_t since = own == m->surveyed ? m->since : own;
+
+    return since > m->sound_from ? since : m->sound_from;
+}
+
+const char *vt_mender_trouble(const struct vt_mender *m)
+{
+    if (m->lost.err.code != VT_OK) {
+        return m->lost.err.text;
+    }
+    return m->skipped.err.code != VT_OK ? m->skipped.err.text : NULL;
+}
+
+/* Adds blocks up to `end` to the draft, and closes it when it is due. */
+static enum vt_history_answer collect(struct vt_mender *m,
+                                      struct vt_mending *job, uint64_t end,
+                                      uint64_t bytes, uint64_t *missing)
+{
+    enum vt_history_answer answer = VT_HISTORY_FOUND;
+
+    for (uint32_t i = 0;
+         i < BLOCKS_PER_STEP && !job->is_closed && answer == VT_HISTORY_FOUND;
+         i++) {
+        answer = vt_archive_fetch(m->archive, job->next, job->last, &job->draft,
+                                  missing);
+        job->next += answer == VT_HISTORY_FOUND;
+        job->is_closed = job->next > end || job->draft.bytes >= bytes;
+    }
+    m->is_waiting |= answer == VT_HISTORY_PENDING;
+    if (answer == VT_HISTORY_MISSING) {
+        job->due_ns = vt_clock_mono_ns() + NS_PER_S;
+    }
+    return answer;
+}
+
+/* ---- skipped blocks ------------------------------------------------------ */
+
+static vt_status survey(struct vt_mender *m, struct vt_err *err)
+{
+    const uint64_t wanted = vt_chain_conf(m->archive->args.chain)->archive_from;
+    const uint64_t own = newest_segment(&m->archive->catalog).since;
+    uint64_t next = 0;
+    uint64_t since = 0;
+    const vt_status status =
+        vt_gaps_survey(m->archive, wanted, &since, &m->gap, &next, err);
+
+    end_mending(&m->skipped);
+    if (status == VT_OK) {
+        m->surveyed = own;
+        m->since = since;
+    }
+    if (status == VT_OK && m->gap != NULL) {
+        m->skipped.next = next;
+        m->skipped.last = m->gap->last;
+    }
+    return status;
+}
+
+/* Each of these returns VT_E_NOTFOUND if it has nothing to do for now. */
+static vt_status mend_skipped(struct vt_mender *m, struct vt_err *err)
+{
+    struct vt_archive *a = m->archive;
+    struct vt_mending *job = &m->skipped;
+    enum vt_history_answer answer;
+    uint64_t missing = 0;
+    vt_status status;
+
+    if (m->surveyed != newest_segment(&a->catalog).since) {
+        return survey(m, err);
+    }
+    if (job->last == 0) {
+        return VT_E_NOTFOUND;
+    }
+    answer = collect(m, job, job->last, a->config->segment_bytes, &missing);
+    /* What lies above the missing block is stored now, and the rest later. */
+    if (answer == VT_HISTORY_MISSING && job->draft.first == 0 &&
+        job->next < missing && missing < job->last &&
+        a->gap_count < VT_GAPS_MAX / 2) {
+        job->next = missing + 1;
+    }
+    if (!job->is_closed) {
+        return answer == VT_HISTORY_FOUND ? VT_OK : VT_E_NOTFOUND;
+    }
+    status = vt_segments_append(&m->gap->catalog, &job->draft, err);
+    job->is_closed = status != VT_OK;
+    if (status == VT_OK ? job->next > job->last : status != VT_E_IO) {
+        m->surveyed = 0;
+    }
+    return status;
+}
+
+/* ---- lost segments ------------------------------------------------------- */
+
+static uint64_t lost_count(const struct vt_mender *m)
+{
+    return m->above.name.number - m->unchecked;
+}
+
+/* The neighbours tell which heights were lost. Where a skipped range lay among
+ * them, the lower blocks become part of it. */
+static void plan_restoring(struct vt_mender *m)
+{
+    const uint64_t count = lost_count(m);
+    uint64_t first = m->below.last + 1;
+    uint64_t last = m->above.first - 1;
+
+    if (m->above.since == m->above.first) {
+        last = first + count - 1;
+    } else if (m->above.since > first) {
+        first = last + 1 - count < m->above.since ? last + 1 - count
+                                                  : m->above.since;
+    }
+    m->lost.next = first;
+    m->lost.last = last;
+    vt_log("archive", VT_LOG_WARN,
+           "%s: the archive has lost %" PRIu64 " of its segments; it fetches "
+           "blocks %" PRIu64 " to %" PRIu64 " again",
+           vt_chain_conf(m->archive->args.chain)->name, count, first, last);
+}
+
+static vt_status probe(struct vt_mender *m, uint64_t number,
+                       struct vt_object_header *out, struct vt_err *err)
+{
+    const struct vt_object_name name = {VT_OBJECT_SEGMENT, 0, number};
+
+    return vt_catalog_probe(&m->archive->catalog, name, out, err);
+}
+
+static vt_status check_segment(struct vt_mender *m, struct vt_err *err)
+{
+    struct vt_object_header found = {0};
+    const vt_status status =
+        m->unchecked > 0 ? probe(m, m->unchecked - 1, &found, err) : VT_OK;
+
+    if ((status == VT_E_NOTFOUND || status == VT_E_CORRUPT) &&
+        m->sound_from < m->above.first) {
+        m->sound_from = m->above.first;
+    }
+    if (status == VT_E_NOTFOUND) {
+        m->unchecked--;
+        return VT_OK;
+    }
+    if (status != VT_OK) {
+        return status;
+    }
+    if (lost_count(m) > 0) {
+        m->below = found;
+        plan_restoring(m);
+    } else if (m->unchecked > 0) {
+        m->above = found;
+        m->unchecked--;
+        m->sound_from =
+            m->sound_from > found.first ? found.first : m->sound_from;
+    } else {
+        m->is_checking = 0;
+        m->sound_from = 0;
+    }
+    return VT_OK;
+}
+
+static vt_status check_segments(struct vt_mender *m, struct vt_err *err)
+{
+    const struct vt_series all =
+        vt_catalog_contents(&m->archive->catalog).segments;
+    const uint64_t now_ns = vt_clock_mono_ns();
+    vt_status status = VT_OK;
+
+    if (!m->is_checking && all.count > 0 &&
+        (now_ns >= m->check_at_ns || m->archive->is_suspect)) {
+        m->is_checking = 1;
+        m->above = all.newest;
+        m->unchecked = all.newest.name.number;
+    }
+    for (uint32_t i = 0; i < CHECKS_PER_STEP && m->is_checking &&
+                         m->lost.last == 0 && status == VT_OK;
+         i++) {
+        status = check_segment(m, err);
+        m->archive->is_suspect = 0;
+        m->check_at_ns = now_ns + (CHECK_PAUSE_S + all.count) * NS_PER_S;
+        if (!m->is_checking) {
+            m->lost.due_ns = now_ns + RETRY_NS;
+        }
+    }
+    return status == VT_OK ? VT_E_NOTFOUND : status;
+}
+
+/* The check goes over those segments again. */
+static void end_restoring(struct vt_mender *m)
+{
+    end_mending(&m->lost);
+    m->unchecked = m->above.name.number;
+    m->surveyed = 0;
+}
+
+/* The index names heights and not segments, so any even division will do. */
+static vt_status restore_lost(struct vt_mender *m, struct vt_err *err)
+{
+    struct vt_mending *job = &m->lost;
+    const uint64_t first = job->draft.first != 0 ? job->draft.first : job->next;
+    const uint64_t end = first + (job->last + 1 - first) / lost_count(m) - 1;
+    struct vt_object_header found;
+    uint64_t missing;
+    const enum vt_history_answer answer =
+        collect(m, job, end, UINT64_MAX, &missing);
+    vt_status status;
+
+    /* The operator may have put it back. */
+    if (answer == VT_HISTORY_MISSING &&
+        probe(m, m->unchecked, &found, err) == VT_OK) {
+        end_restoring(m);
+    }
+    if (!job->is_closed) {
+        return answer == VT_HISTORY_FOUND ? VT_OK : VT_E_NOTFOUND;
+    }
+    status = vt_segments_restore(&m->archive->catalog, m->unchecked, &m->below,
+                                 &job->draft, err);
+    job->is_closed = status != VT_OK;
+    m->unchecked += status == VT_OK;
+    if (status == VT_OK ? lost_count(m) == 0 : status != VT_E_IO) {
+        end_restoring(m);
+    }
+    return status;
+}
+
+static vt_status mend_lost(struct vt_mender *m, struct vt_err *err)
+{
+    return m->lost.last > 0 ? restore_lost(m, err) : check_segments(m, err);
+}
+
+/* ---- both ---------------------------------------------------------------- */
+
+static int attempt(struct vt_mender *m, struct vt_mending *job,
+                   vt_status (*work)(struct vt_mender *m, struct vt_err *err))
+{
+    vt_status status;
+
+    if (vt_clock_mono_ns() < job->due_ns) {
+        return 0;
+    }
+    status = work(m, &job->err);
+    job->err.code = status == VT_E_NOTFOUND ? VT_OK : status;
+    if (job->err.code != VT_OK) {
+        job->due_ns = vt_clock_mono_ns() + RETRY_NS;
+    }
+    return status == VT_OK;
+}
+
+int vt_mender_step(struct vt_mender *m)
+{
+    int has_more;
+
+    m->is_waiting = 0;
+    has_more = attempt(m, &m->lost, mend_lost);
+    return attempt(m, &m->skipped, mend_skipped) || has_more;
+}

@@ -1,0 +1,129 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck disable=SC2154,SC2317
+#
+# history.sh - logs and archives get the blocks that they lack from each other,
+# and a gap that nobody can fill is a problem until somebody can.
+# shellcheck source=tests/operations/machine_lib.sh
+. "$VT_TEST_SRC_DIR/tests/operations/machine_lib.sh"
+
+# archive_in N FOLDER
+archive_in()
+{
+    set_option "$net/node$1/node.ini" archive folder "$2"
+    set_option "$net/node$1/node.ini" archive segment_size 16KiB
+    set_option "$net/node$1/node.ini" archive interval 1s
+    set_option "$net/node$1/node.ini" archive snapshot_after 32KiB
+}
+
+# chain_option N KEY VALUE
+chain_option()
+{
+    set_option "$net/main$1.ini" chain "$2" "$3"
+}
+
+restart()
+{
+    stop_node "$1" "$2"
+    start_node "$2"
+}
+
+# announces N FILTER: about the first height of that node's archive.
+announces()
+{
+    chain_is 1 "any(.retention.archives[]; .name == \"node$1\" and
+        (.first_height | $2))"
+}
+
+# lacks N PURPOSE: its problem names the heights.
+lacks()
+{
+    on_node "$1" status | grep -E "the $2 needs blocks 1 to [0-9]+, but neither"
+}
+
+# has_payment N: its own log gives the original answer.
+has_payment()
+{
+    eventually 120 chain_is "$1" '.first_height == 0 and .backfill == [] and
+        (.retention.complete_from // 0) == 0 and .executed_height > 30'
+    expect 0 on_node "$1" tx show "$id" --json
+    same "$out" "$(cat tx.json)" "the payment at node$1"
+}
+
+make_chain pbft 1 3
+set_option "$net/main.ini" consensus.pbft heartbeat 25ms
+sed -i '/^node3 = /d' "$net/node2/node.ini"
+sed -i '/^node2 = /d' "$net/node3/node.ini"
+for number in 1 2 3; do
+    cp "$net/main.ini" "$net/main$number.ini"
+    set_option "$net/node$number/node.ini" chains main "../main$number.ini"
+done
+chain_option 1 retain '10 blocks'
+archive_in 1 "$work/first"
+start_node 1
+ready 1
+require on_node 1 tx send "$bob" 5 --key alice --json
+id=$(json .id) height=$(json .height)
+eventually 60 has_reached 1 main $((height + 2))
+require on_node 1 tx show "$id" --json
+cp out.txt tx.json
+eventually 120 chain_is 1 ".first_height > $height + 100" || finish
+
+echo "== without a source, the log and the archive say what they lack"
+archive_in 1 ''
+restart TERM 1
+archive_in 2 "$work/second"
+start_node 2
+eventually 120 chain_is 2 '[.backfill[] | select(.state == "missing" and
+    .first_height == 1) | .purpose] == ["retention", "archive"]'
+eventually 60 has_problem 2 history_gap
+eventually 60 lacks 2 retention
+expect 0 doctor_finds history_gap --node "$(api_of 2)"
+expect 0 on_node 2 chain status main
+has "$out" 'are needed (retention): missing'
+eventually 60 announces 2 '. > 100'
+
+echo "== both go on after a kill, when the archive is back"
+restart KILL 2
+archive_in 1 "$work/first"
+restart TERM 1
+has_payment 2
+eventually 120 announces 2 '. == 0'
+eventually 60 has_no_problem 2
+stop_node TERM 2
+expect 0 vtchain db check "$net/node2/node.ini"
+
+echo "== an archive serves a node that catches up"
+start_node 3
+has_payment 3
+expect 1 logged 3 "with the others' state"
+
+echo "== a new archive gets the whole past, though its node keeps none"
+stop_node TERM 3
+rm -r "$net/node3/data"
+chain_option 3 snapshot_lag 8
+chain_option 3 retain '10 blocks'
+archive_in 3 "$work/third"
+start_node 3
+eventually 120 announces 3 '. == 0'
+expect 0 logged 3 "with the others' state"
+expect 0 on_node 3 account show "$bob" --height "$height" --json
+same "$(json '.balances[0].amount')" 5 "the past balance"
+stop_node TERM 3
+
+echo "== an archive that has lost segments says so, and fetches them"
+stop_node TERM 1
+rm -f first/*/blocks/000000/00[01]
+start_node 1
+eventually 60 announces 1 '. > 1'
+eventually 60 lacks 1 archive
+start_node 2
+eventually 120 announces 1 '. == 0'
+stop_node TERM 2
+
+echo "== a longer retention is filled from the node's own archive"
+chain_option 1 retain all
+restart TERM 1
+has_payment 1
+eventually 60 has_no_problem 1
+finish
