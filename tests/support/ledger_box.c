@@ -59,8 +59,10 @@ void vt_box_end(struct vt_ledger_box *box)
 
 void vt_box_open(struct vt_ledger_box *box)
 {
-    struct vt_exec_block block = {.proposer = box->people[0]};
+    struct vt_exec_block block = {.proposer = box->people[0],
+                                  .recovery = box->recovery};
 
+    box->recovery = vt_view_of(NULL, 0);
     block.parent_time_ms = 1000000 + (int64_t)box->height;
     box->height += 1 + box->gap_ms;
     box->gap_ms = 0;

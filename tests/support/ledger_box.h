@@ -18,8 +18,9 @@ struct vt_ledger_box {
     uint64_t nonces[VT_BOX_PEOPLE];
     uint64_t height;
     uint64_t gap_ms; /* lengthens the next block, and moves its height as far */
-    struct vt_exec *exec; /* of the open block */
-    uint64_t gas_limit;   /* of what is said */
+    struct vt_view recovery; /* of the next block only */
+    struct vt_exec *exec;    /* of the open block */
+    uint64_t gas_limit;      /* of what is said */
     uint64_t fee;
     struct vt_receipt last; /* of the last closed block */
 };

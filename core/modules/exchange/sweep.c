@@ -116,9 +116,19 @@ static void watch_pegged_orders(struct vt_exec *x)
 
 void vt_exchange_end_block(struct vt_exec *x)
 {
-    vt_stopped_orders_cancel(x);
-    if (x->rules->version >= VT_RULES_MARKET_TERMS) {
-        sweep_all_orders(x);
-        watch_pegged_orders(x);
+    struct vt_order_sweep sweep;
+
+    if (x->rules->version < VT_RULES_MARKET_TERMS) {
+        return;
     }
+    /* A recovery block has its parent's time, by which postings are ordered. */
+    if (x->block.recovery.len > 0) {
+        vt_order_sweep_load(x->store, &sweep);
+        vt_timers_request_blocks(x, sweep.passes > 0);
+        vt_store_commit(x->store);
+        return;
+    }
+    vt_stopped_orders_cancel(x);
+    sweep_all_orders(x);
+    watch_pegged_orders(x);
 }

@@ -94,6 +94,9 @@ START_TEST(many_orders_are_cancelled_in_bounded_steps)
     manage(0, VT_MANAGE_PAUSE, 0);
     ck_assert_uint_eq(tokens(TILL), first * LOT);
     ck_assert_int_eq(vt_stopped_owner_get(h.box.state, TILL, &owner), VT_OK);
+    h.box.recovery = vt_view_str("such a block has no postings");
+    idle();
+    ck_assert_uint_eq(tokens(TILL), first * LOT);
     ck_assert_uint_eq(buy(), 0);
     ck_assert_uint_eq(tokens(TILL), (first + 5) * LOT);
     ck_assert_int_eq(vt_stopped_owner_get(h.box.state, TILL, &owner),
