@@ -4,6 +4,7 @@
  */
 #include "archive/archive.h"
 
+#include "archive/checks.h"
 #include "archive/inside.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -222,7 +223,8 @@ enum vt_history_answer vt_archive_fetch(struct vt_archive *a, uint64_t height,
         return answer;
     }
     vt_archived_encode(found, &record);
-    if (record.failed == VT_OK) {
+    if (record.failed == VT_OK &&
+        (draft->first != 0 || vt_checks_follows(a, found->block))) {
         vt_draft_add(draft, height, vt_buf_view(&record),
                      vt_replay_work(found->block, found->receipts));
     } else {
@@ -273,12 +275,14 @@ vt_status vt_archive_find(struct vt_archive *a, const struct vt_hash *id,
     const struct vt_series before = vt_catalog_contents(&a->catalog).segments;
     const uint64_t since = a->since;
     vt_status status = vt_segments_find(&a->catalog, id, out, index, err);
+    const uint64_t refused = a->catalog.refused_from;
 
     for (size_t i = 0; i < a->gap_count && status == VT_E_NOTFOUND; i++) {
         status = vt_segments_find(&a->gaps[i]->catalog, id, out, index, err);
     }
     *is_certain =
         status == VT_E_NOTFOUND && since == 1 && a->since == 1 &&
+        (refused == 0 || refused >= vt_archive_log_begin(a)) &&
         before.newest.last + 1 >= vt_archive_log_begin(a) &&
         vt_catalog_contents(&a->catalog).segments.count >= before.count;
     return status;

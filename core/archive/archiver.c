@@ -6,6 +6,7 @@
  */
 #include "archive/inside.h"
 
+#include "archive/checks.h"
 #include "archive/mender.h"
 #include "archive/snapshots.h"
 #include "base/alloc.h"
@@ -31,6 +32,7 @@ struct archiver {
     struct vt_chain *chain;
     const char *name; /* the chain's */
     int is_open;
+    struct vt_checks checks;
     struct vt_draft draft;
     uint64_t draft_began_ns;
     int is_draft_closed; /* it may be in the bucket, so it must not change */
@@ -56,6 +58,7 @@ static void announce(const struct archiver *w)
         /* Every node has the genesis block. */
         info.first_height = a->since == 1 ? 0 : a->since;
         info.last_height = newest.last;
+        vt_checks_limit(a, &w->checks, &info);
     }
     vt_chain_archive_holds(w->chain, &info);
     if (a->args.links != NULL) {
@@ -242,6 +245,7 @@ static vt_status write_draft(struct archiver *w, struct vt_err *err)
     if (status == VT_OK) {
         w->is_draft_closed = 0;
         w->has_new_segment = 1;
+        w->checks.agreement = VT_AGREEMENT_FULL; /* since any gap */
         announce(w);
         hold_unarchived(w);
     }
@@ -334,14 +338,35 @@ static vt_status snapshot_if_due(struct archiver *w, struct vt_err *err)
 
 static vt_status open_archive(struct archiver *w, struct vt_err *err)
 {
-    const vt_status status = vt_segments_open(&w->archive->catalog, err);
+    vt_status status;
 
+    w->archive->catalog.refused_from = 1;
+    w->checks = (struct vt_checks){0};
+    status = vt_segments_open(&w->archive->catalog, err);
     if (status == VT_OK) {
         w->is_open = 1;
         w->next =
             vt_catalog_contents(&w->archive->catalog).segments.newest.last + 1;
+    }
+    return status;
+}
+
+/* Returns as vt_checks_compare. The log keeps what is not known to agree. */
+static vt_status check_archive(struct archiver *w, struct vt_err *err)
+{
+    const int was_open = w->checks.agreement == VT_AGREEMENT_OPEN;
+    const vt_status status = vt_checks_compare(w->archive, &w->checks, err);
+
+    if (was_open || w->archive->is_forked) {
         announce(w);
+    }
+    if (w->archive->is_forked) {
+        (void)vt_chain_hold(w->chain, VT_ARCHIVER_HOLD, 0);
+    } else if (was_open && status == VT_OK) {
         hold_unarchived(w);
+    } else if (was_open) {
+        (void)vt_chain_hold(w->chain, VT_ARCHIVER_HOLD,
+                            w->checks.agreed_height);
     }
     return status;
 }
@@ -367,6 +392,10 @@ static vt_status advance(struct archiver *w, struct vt_err *err)
     if (!w->is_open) {
         return open_archive(w, err);
     }
+    status = check_archive(w, err);
+    if (status != VT_OK) {
+        return status;
+    }
     if (w->has_new_segment) {
         /* A failed snapshot is tried again after the next segment. */
         w->has_new_segment = 0;
@@ -387,7 +416,8 @@ static vt_status advance(struct archiver *w, struct vt_err *err)
  * to pause. */
 static uint64_t use_spare_time(struct archiver *w)
 {
-    const int has_more = w->is_open && vt_mender_step(&w->mender);
+    const int has_more =
+        w->is_open && !w->archive->is_forked && vt_mender_step(&w->mender);
     const char *trouble = vt_mender_trouble(&w->mender);
 
     if (w->is_open && vt_mender_since(&w->mender) != w->archive->since) {
@@ -401,7 +431,9 @@ static uint64_t use_spare_time(struct archiver *w)
     if (has_more || w->has_new_segment) {
         return 0;
     }
-    return w->is_fetching || w->mender.is_waiting ? FETCH_POLL_NS : POLL_NS;
+    return !w->archive->is_forked && (w->is_fetching || w->mender.is_waiting)
+               ? FETCH_POLL_NS
+               : POLL_NS;
 }
 
 void vt_archiver_run(void *archive)

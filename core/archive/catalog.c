@@ -16,6 +16,10 @@
 #define PER_FOLDER 1000u
 #define NUMBER_BITS 48
 #define LOST_RUN_MAX 64u /* objects in a row that a search steps over */
+/* Beyond a missing object, a start tries the next ones. A survey goes on with
+ * ever fewer. */
+#define HOLE_DENSE 4u
+#define HOLE_MAX 1024u
 
 void vt_catalog_init(struct vt_catalog *catalog, struct vt_bucket *bucket,
                      const struct vt_hash *chain_id)
@@ -43,7 +47,9 @@ static void reset(struct vt_catalog *catalog, const uint8_t archive_id[16])
 void vt_catalog_fini(struct vt_catalog *catalog)
 {
     reset(catalog, NULL);
-    catalog->bucket->close(catalog->bucket);
+    if (catalog->bucket != NULL) {
+        catalog->bucket->close(catalog->bucket);
+    }
     (void)pthread_mutex_destroy(&catalog->lock);
 }
 
@@ -355,9 +361,8 @@ vt_status vt_catalog_read(struct vt_catalog *catalog,
 
 /* ---- scanning ------------------------------------------------------------ */
 
-/* Returns VT_OK if the object exists, and VT_E_NOTFOUND if it does not. */
-static vt_status probe(const struct vt_catalog *catalog,
-                       struct vt_object_name name, struct vt_err *err)
+vt_status vt_catalog_has(const struct vt_catalog *catalog,
+                         struct vt_object_name name, struct vt_err *err)
 {
     struct vt_buf byte = VT_BUF_INIT(1);
     char path[VT_OBJECT_NAME_MAX];
@@ -372,22 +377,22 @@ static vt_status probe(const struct vt_catalog *catalog,
 static vt_status probe_written(const struct vt_catalog *catalog,
                                struct vt_object_name name, struct vt_err *err)
 {
-    const vt_status status = probe(catalog, name, err);
+    const vt_status status = vt_catalog_has(catalog, name, err);
     const struct vt_object_name index = {VT_OBJECT_INDEX, 0, name.number};
 
     return status == VT_E_NOTFOUND && name.kind == VT_OBJECT_SEGMENT
-               ? probe(catalog, index, err)
+               ? vt_catalog_has(catalog, index, err)
                : status;
 }
 
-/* The step doubles up to the first absent object, and then halves. */
+/* Counts on from *count. The step doubles up to the first absent object, and
+ * then halves. */
 static vt_status count_objects(const struct vt_catalog *catalog,
                                enum vt_object_kind kind, uint64_t *count,
                                struct vt_err *err)
 {
     int is_doubling = 1;
 
-    *count = 0;
     for (uint64_t step = 1; step > 0;
          step = is_doubling ? step * 2 : step / 2) {
         const struct vt_object_name name = {kind, 0, *count + step - 1};
@@ -402,12 +407,32 @@ static vt_status count_objects(const struct vt_catalog *catalog,
     return VT_OK;
 }
 
-/* A lost object must not be taken for the end of its series. */
+/* A lost object must not be taken for the end of its series. Returns VT_OK and
+ * raises end->number if a later object, or the index of this one, shows that
+ * the series went on, and otherwise VT_E_NOTFOUND. */
+static vt_status look_beyond(const struct vt_catalog *catalog,
+                             struct vt_object_name *end, uint64_t distance,
+                             struct vt_err *err)
+{
+    struct vt_object_name name = {VT_OBJECT_INDEX, 0, end->number};
+    vt_status status = end->kind == VT_OBJECT_SEGMENT
+                           ? vt_catalog_has(catalog, name, err)
+                           : VT_E_NOTFOUND;
+
+    for (uint64_t step = 1; status == VT_E_NOTFOUND && step <= distance;
+         step = step < HOLE_DENSE ? step + 1 : 2 * step) {
+        name = (struct vt_object_name){end->kind, 0, end->number + step};
+        status = vt_catalog_has(catalog, name, err);
+    }
+    end->number = status == VT_OK ? name.number + 1 : end->number;
+    return status;
+}
+
 static vt_status check_end(const struct vt_catalog *catalog,
                            struct vt_object_name end, struct vt_err *err)
 {
-    const struct vt_object_name next = {end.kind, 0, end.number + 1};
-    const vt_status status = probe(catalog, next, err);
+    struct vt_object_name beyond = end;
+    const vt_status status = look_beyond(catalog, &beyond, HOLE_DENSE, err);
 
     if (status == VT_OK) {
         return missing(catalog, end, err);
@@ -466,6 +491,69 @@ vt_status vt_catalog_scan(struct vt_catalog *catalog, struct vt_contents *out,
     return status == VT_OK
                ? scan_series(catalog, VT_OBJECT_SNAPSHOT, &out->snapshots, err)
                : status;
+}
+
+/* Finds the first or last object of a series that is not lost or damaged. */
+static vt_status find_intact(const struct vt_catalog *catalog,
+                             struct vt_object_name end, int is_last,
+                             struct vt_object_header *out, struct vt_err *err)
+{
+    vt_status status = VT_E_NOTFOUND;
+
+    for (uint64_t i = 0;
+         i < end.number && (status == VT_E_NOTFOUND || status == VT_E_CORRUPT);
+         i++) {
+        const struct vt_object_name name = {end.kind, 0,
+                                            is_last ? end.number - 1 - i : i};
+        struct vt_object object;
+
+        status = fetch(catalog, name, &object, err);
+        *out = object.header;
+        vt_object_fini(&object);
+    }
+    return status == VT_E_NOTFOUND || status == VT_E_CORRUPT ? VT_OK : status;
+}
+
+static vt_status survey_series(const struct vt_catalog *catalog,
+                               enum vt_object_kind kind, struct vt_series *out,
+                               struct vt_err *err)
+{
+    struct vt_object_name end = {kind, 0, 0};
+    vt_status status = VT_OK;
+
+    while (status == VT_OK) {
+        status = count_objects(catalog, kind, &end.number, err);
+        status = status == VT_OK ? look_beyond(catalog, &end, HOLE_MAX, err)
+                                 : status;
+    }
+    out->count = end.number;
+    return status == VT_E_NOTFOUND
+               ? find_intact(catalog, end, 1, &out->newest, err)
+               : status;
+}
+
+vt_status vt_catalog_survey(struct vt_catalog *catalog, struct vt_contents *out,
+                            struct vt_err *err)
+{
+    struct vt_object_header first = {0};
+    vt_status status;
+
+    memset(out, 0, sizeof *out);
+    status = survey_series(catalog, VT_OBJECT_SEGMENT, &out->segments, err);
+    if (status == VT_OK) {
+        status =
+            survey_series(catalog, VT_OBJECT_SNAPSHOT, &out->snapshots, err);
+    }
+    if (status == VT_OK) {
+        status = find_intact(
+            catalog,
+            (struct vt_object_name){VT_OBJECT_SEGMENT, 0, out->segments.count},
+            0, &first, err);
+    }
+    memcpy(out->archive_id, first.archive_id, sizeof out->archive_id);
+    reset(catalog, NULL);
+    vt_catalog_publish(catalog, out);
+    return status;
 }
 
 /* ---- writing ------------------------------------------------------------- */

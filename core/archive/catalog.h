@@ -31,7 +31,10 @@ struct vt_contents {
 struct vt_catalog {
     struct vt_bucket *bucket;
     struct vt_hash chain_id;
-    uint64_t gap;         /* the last height of the gap that it fills, or 0 */
+    uint64_t gap; /* the last height of the gap that it fills, or 0 */
+    /* Readers get no block from this height on, because it may belong to
+     * another history. 0 refuses nothing. */
+    _Atomic uint64_t refused_from;
     pthread_mutex_t lock; /* of all below */
     struct vt_contents contents;
     struct vt_object cache[VT_CATALOG_CACHE]; /* tables of at most 16 KiB */
@@ -46,6 +49,10 @@ void vt_catalog_fini(struct vt_catalog *catalog);
  * gets a new id. Readers see nothing until the next vt_catalog_publish. */
 vt_status vt_catalog_scan(struct vt_catalog *catalog, struct vt_contents *out,
                           struct vt_err *err);
+/* Publishes what a bucket holds that may have lost objects, without writing.
+ * The counts include the lost ones, and `newest` is the last intact one. */
+vt_status vt_catalog_survey(struct vt_catalog *catalog, struct vt_contents *out,
+                            struct vt_err *err);
 void vt_catalog_publish(struct vt_catalog *catalog,
                         const struct vt_contents *contents);
 struct vt_contents vt_catalog_contents(struct vt_catalog *catalog);
@@ -54,6 +61,9 @@ struct vt_contents vt_catalog_contents(struct vt_catalog *catalog);
 vt_status vt_catalog_open(struct vt_catalog *catalog,
                           struct vt_object_name name, struct vt_object *out,
                           struct vt_err *err);
+/* Returns VT_OK if the object exists, and VT_E_NOTFOUND if it does not. */
+vt_status vt_catalog_has(const struct vt_catalog *catalog,
+                         struct vt_object_name name, struct vt_err *err);
 /* Asks the bucket, not the cache, whether the object is still there. */
 vt_status vt_catalog_confirm(struct vt_catalog *catalog,
                              struct vt_object_name name, struct vt_err *err);

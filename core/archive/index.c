@@ -117,12 +117,11 @@ static uint32_t best_level(uint64_t first, uint64_t key, uint64_t segments)
     return level;
 }
 
-vt_status vt_index_find(struct vt_catalog *catalog, const struct vt_hash *id,
-                        vt_index_try_fn try_height, void *ctx,
-                        struct vt_err *err)
+static vt_status find_key(struct vt_catalog *catalog, uint64_t key,
+                          vt_index_try_fn try_height, void *ctx,
+                          struct vt_err *err)
 {
     const struct vt_contents contents = vt_catalog_contents(catalog);
-    const uint64_t key = key_of(contents.archive_id, id);
     vt_status status = VT_E_NOTFOUND;
     uint64_t first = 0;
 
@@ -141,6 +140,16 @@ vt_status vt_index_find(struct vt_catalog *catalog, const struct vt_hash *id,
         first += group_size(level);
     }
     return status;
+}
+
+vt_status vt_index_find(struct vt_catalog *catalog, const struct vt_hash *id,
+                        vt_index_try_fn try_height, void *ctx,
+                        struct vt_err *err)
+{
+    const struct vt_contents contents = vt_catalog_contents(catalog);
+
+    return find_key(catalog, key_of(contents.archive_id, id), try_height, ctx,
+                    err);
 }
 
 /* ---- writing ------------------------------------------------------------- */
@@ -179,19 +188,13 @@ static void add_frames(const struct vt_index_entries *entries,
 
 static vt_status write_object(struct vt_catalog *catalog,
                               struct vt_object_name name,
-                              struct vt_index_entries *entries,
+                              const struct vt_index_entries *entries,
                               struct vt_err *err)
 {
     struct vt_object_header header = {.name = name};
     struct vt_object_writer writer;
     vt_status status;
 
-    if (entries->has_failed) {
-        return vt_err_set(err, VT_E_NOMEM, "no memory for an index");
-    }
-    if (entries->count > 0) {
-        qsort(entries->items, entries->count, sizeof *entries->items, by_key);
-    }
     vt_object_writer_init(&writer);
     add_frames(entries, &writer);
     status = vt_catalog_write(catalog, &header, &writer, err);
@@ -201,9 +204,75 @@ static vt_status write_object(struct vt_catalog *catalog,
                                 : status;
 }
 
+static vt_status is_height(void *wanted, uint64_t height, struct vt_err *err)
+{
+    (void)err;
+    return height == *(const uint64_t *)wanted ? VT_OK : VT_E_NOTFOUND;
+}
+
+/* Segments that were fetched again may divide the heights otherwise than their
+ * index objects do. Each id must still be found. */
+static vt_status find_each(struct vt_catalog *catalog,
+                           struct vt_object_name name,
+                           const struct vt_index_entries *entries,
+                           struct vt_err *err)
+{
+    vt_status status = name.group == 0 ? VT_OK : VT_E_NOTFOUND;
+
+    for (size_t i = 0; i < entries->count && status == VT_OK; i++) {
+        status = find_key(catalog, entries->items[i].key, is_height,
+                          &entries->items[i].height, err);
+    }
+    return status == VT_E_NOTFOUND ? vt_catalog_malformed(catalog, name, err)
+                                   : status;
+}
+
+static vt_status compare_object(struct vt_catalog *catalog,
+                                struct vt_object_name name,
+                                const struct vt_index_entries *entries,
+                                struct vt_err *err)
+{
+    struct vt_index_entries stored = {0};
+    vt_status status = read_range(catalog, name, 0, UINT64_MAX, &stored, err);
+
+    if (status == VT_OK &&
+        (stored.count != entries->count ||
+         (stored.count > 0 &&
+          memcmp(stored.items, entries->items,
+                 stored.count * sizeof *stored.items) != 0))) {
+        status = find_each(catalog, name, entries, err);
+    }
+    vt_index_entries_fini(&stored);
+    return status;
+}
+
+enum action { WRITE, COMPARE, COMPARE_IF_PRESENT };
+
+/* Returns VT_E_NOTFOUND only for COMPARE_IF_PRESENT. */
+static vt_status act(struct vt_catalog *catalog, enum action action,
+                     struct vt_object_name name,
+                     struct vt_index_entries *entries, struct vt_err *err)
+{
+    const vt_status status = action == COMPARE_IF_PRESENT
+                                 ? vt_catalog_has(catalog, name, err)
+                                 : VT_OK;
+
+    if (status != VT_OK) {
+        return status;
+    }
+    if (entries->has_failed) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for an index");
+    }
+    if (entries->count > 0) {
+        qsort(entries->items, entries->count, sizeof *entries->items, by_key);
+    }
+    return action == WRITE ? write_object(catalog, name, entries, err)
+                           : compare_object(catalog, name, entries, err);
+}
+
 /* An object takes an eighth of the keys from eight of the level below. */
-static vt_status merge(struct vt_catalog *catalog, uint32_t level,
-                       uint64_t number, struct vt_err *err)
+static vt_status merge(struct vt_catalog *catalog, enum action action,
+                       uint32_t level, uint64_t number, struct vt_err *err)
 {
     const struct vt_object_name name = {VT_OBJECT_INDEX, level, number};
     const uint64_t shard = number % group_size(level);
@@ -220,22 +289,41 @@ static vt_status merge(struct vt_catalog *catalog, uint32_t level,
         status = read_range(catalog, below, low, high, &entries, err);
     }
     if (status == VT_OK) {
-        status = write_object(catalog, name, &entries, err);
+        status = act(catalog, action, name, &entries, err);
     }
     vt_index_entries_fini(&entries);
+    return status;
+}
+
+static vt_status act_on_all(struct vt_catalog *catalog, enum action action,
+                            uint64_t segment, struct vt_index_entries *entries,
+                            struct vt_err *err)
+{
+    const struct vt_object_name name = {VT_OBJECT_INDEX, 0, segment};
+    vt_status status = act(catalog, action, name, entries, err);
+
+    for (uint32_t level = 1; status == VT_OK && level <= LEVEL_MAX &&
+                             group_size(level) <= segment + 1;
+         level++) {
+        status =
+            merge(catalog, action, level, segment + 1 - group_size(level), err);
+    }
     return status;
 }
 
 vt_status vt_index_write(struct vt_catalog *catalog, uint64_t segment,
                          struct vt_index_entries *entries, struct vt_err *err)
 {
-    const struct vt_object_name name = {VT_OBJECT_INDEX, 0, segment};
-    vt_status status = write_object(catalog, name, entries, err);
+    return act_on_all(catalog, WRITE, segment, entries, err);
+}
 
-    for (uint32_t level = 1; status == VT_OK && level <= LEVEL_MAX &&
-                             group_size(level) <= segment + 1;
-         level++) {
-        status = merge(catalog, level, segment + 1 - group_size(level), err);
-    }
-    return status;
+vt_status vt_index_verify(struct vt_catalog *catalog, uint64_t segment,
+                          struct vt_index_entries *entries, int may_lack,
+                          struct vt_err *err)
+{
+    const vt_status status =
+        act_on_all(catalog, may_lack ? COMPARE_IF_PRESENT : COMPARE, segment,
+                   entries, err);
+
+    return status == VT_E_NOTFOUND ? VT_OK : status;
 }

@@ -24,6 +24,11 @@ void vt_index_entries_fini(struct vt_index_entries *entries);
  * given. It may be repeated. */
 vt_status vt_index_write(struct vt_catalog *catalog, uint64_t segment,
                          struct vt_index_entries *entries, struct vt_err *err);
+/* Compares the same objects with what they should hold. With `may_lack`, absent
+ * ones are accepted. */
+vt_status vt_index_verify(struct vt_catalog *catalog, uint64_t segment,
+                          struct vt_index_entries *entries, int may_lack,
+                          struct vt_err *err);
 
 /* Calls `try_height` for each candidate, until it returns something
  * other than VT_E_NOTFOUND. Returns that, or VT_E_NOTFOUND. */

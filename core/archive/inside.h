@@ -36,6 +36,7 @@ struct vt_archive {
     _Atomic size_t gap_count;
     _Atomic uint64_t since; /* no block is known to be missing from there on */
     _Atomic int is_suspect; /* a reader has met a lost or damaged object */
+    int is_forked;          /* only the archiver uses it; see checks.h */
     _Atomic int is_stopping;
     int is_offline; /* no node waits for it, so a replay may take any time */
 

@@ -73,7 +73,11 @@ vt_status vt_segments_read(struct vt_catalog *catalog, struct vt_cursor *cursor,
                            struct vt_err *err)
 {
     const struct vt_series segments = vt_catalog_contents(catalog).segments;
-    vt_status status = height > segments.newest.last ? VT_E_NOTFOUND : VT_OK;
+    const uint64_t refused = cursor->reads_all ? 0 : catalog->refused_from;
+    vt_status status =
+        height > segments.newest.last || (refused != 0 && height >= refused)
+            ? VT_E_NOTFOUND
+            : VT_OK;
 
     memset(out, 0, sizeof *out);
     if (status == VT_OK &&

@@ -45,6 +45,7 @@ struct vt_cursor {
     uint32_t frame_end; /* its number plus 1; 0: there is none */
     struct vt_rd rest;
     uint64_t next; /* the height with which `rest` begins */
+    int reads_all; /* also what the catalog refuses; vt_cursor_fini ends that */
 };
 void vt_cursor_fini(struct vt_cursor *cursor);
 /* These also return VT_E_NOTFOUND. The caller ends `out` with vt_archived_fini.

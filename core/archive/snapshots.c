@@ -138,32 +138,42 @@ vt_status vt_snapshots_append(struct vt_catalog *catalog, uint64_t height,
 
 /* ---- reading ------------------------------------------------------------- */
 
-vt_status vt_snapshots_find(struct vt_catalog *catalog, uint64_t height,
-                            struct vt_snapshot_info *out, struct vt_err *err)
+/* Ends the object. */
+static vt_status read_summary(struct vt_catalog *catalog,
+                              struct vt_object *object,
+                              struct vt_snapshot_info *out, struct vt_err *err)
 {
-    const struct vt_series series = vt_catalog_contents(catalog).snapshots;
     struct vt_buf plain = VT_BUF_INIT(VT_OBJECT_FRAME_MAX);
-    struct vt_object object;
-    vt_status status = vt_catalog_seek(catalog, &series, height, &object, err);
+    vt_status status = vt_catalog_read(catalog, object, 0, &plain, err);
     struct vt_rd rd;
 
-    memset(out, 0, sizeof *out);
-    if (status != VT_OK) {
-        return status == VT_E_NOTFOUND ? VT_OK : status;
-    }
-    status = vt_catalog_read(catalog, &object, 0, &plain, err);
     vt_rd_init(&rd, vt_buf_view(&plain));
-    out->height = object.header.first;
+    out->height = object->header.first;
     vt_rd_copy(&rd, out->root.b, sizeof out->root.b);
     out->objects = vt_rd_u64(&rd);
     out->stored_bytes = vt_rd_u64(&rd);
     out->plain_bytes = vt_rd_u64(&rd);
     if (status == VT_OK && !vt_rd_end(&rd)) {
-        status = vt_catalog_malformed(catalog, object.header.name, err);
+        status = vt_catalog_malformed(catalog, object->header.name, err);
     }
-    vt_object_fini(&object);
+    vt_object_fini(object);
     vt_buf_fini(&plain);
     return status;
+}
+
+vt_status vt_snapshots_find(struct vt_catalog *catalog, uint64_t height,
+                            struct vt_snapshot_info *out, struct vt_err *err)
+{
+    const struct vt_series series = vt_catalog_contents(catalog).snapshots;
+    struct vt_object object;
+    const vt_status status =
+        vt_catalog_seek(catalog, &series, height, &object, err);
+
+    memset(out, 0, sizeof *out);
+    if (status != VT_OK) {
+        return status == VT_E_NOTFOUND ? VT_OK : status;
+    }
+    return read_summary(catalog, &object, out, err);
 }
 
 vt_status vt_snapshots_put_part(struct vt_catalog *catalog, uint64_t height,
@@ -202,21 +212,29 @@ vt_status vt_snapshots_put_part(struct vt_catalog *catalog, uint64_t height,
 
 struct loading {
     const struct vt_hash *root;
-    struct vt_state *state;
-    uint64_t ledger; /* of the next part */
+    struct vt_state *state; /* NULL: the parts are only checked */
+    uint64_t ledger;        /* of the next part */
     struct vt_hash from;
 };
 
 static vt_status take_part(struct loading *l, uint64_t ledger,
                            struct vt_view part)
 {
+    const enum vt_ledger_kind kind = (enum vt_ledger_kind)l->ledger;
+    struct vt_state_change *entries = NULL;
+    vt_status status;
     int is_last = 0;
-    const vt_status status =
-        ledger != l->ledger || ledger >= VT_LEDGER_COUNT
-            ? VT_E_CORRUPT
-            : vt_state_take(l->root, (enum vt_ledger_kind)ledger, part,
-                            &l->from, &l->state, &is_last);
+    size_t count;
 
+    if (ledger != l->ledger || ledger >= VT_LEDGER_COUNT) {
+        return VT_E_CORRUPT;
+    }
+    status =
+        l->state != NULL
+            ? vt_state_take(l->root, kind, part, &l->from, &l->state, &is_last)
+            : vt_state_check_part(l->root, kind, part, &l->from, &entries,
+                                  &count, &is_last);
+    vt_free(entries);
     if (is_last) {
         l->ledger++;
         memset(&l->from, 0, sizeof l->from);
@@ -249,27 +267,49 @@ static vt_status load_object(struct vt_catalog *catalog,
     return status;
 }
 
+static vt_status load_objects(struct vt_catalog *catalog,
+                              const struct vt_snapshot_info *snapshot,
+                              struct loading *l, struct vt_err *err)
+{
+    struct vt_object_name name = {VT_OBJECT_STATE, snapshot->height, 0};
+    vt_status status = VT_OK;
+
+    for (; name.number < snapshot->objects && status == VT_OK; name.number++) {
+        status = load_object(catalog, name, l, err);
+    }
+    return status == VT_OK && l->ledger != VT_LEDGER_COUNT
+               ? vt_catalog_malformed(catalog, name, err)
+               : status;
+}
+
 vt_status vt_snapshots_load(struct vt_catalog *catalog,
                             const struct vt_snapshot_info *snapshot,
                             struct vt_state **out, struct vt_err *err)
 {
-    struct vt_object_name name = {VT_OBJECT_STATE, snapshot->height, 0};
     struct loading l = {.root = &snapshot->root, .state = vt_state_new()};
-    vt_status status =
+    const vt_status status =
         l.state == NULL
             ? vt_err_set(err, VT_E_NOMEM, "no memory for a past state")
-            : VT_OK;
+            : load_objects(catalog, snapshot, &l, err);
 
-    for (; name.number < snapshot->objects && status == VT_OK; name.number++) {
-        status = load_object(catalog, name, &l, err);
-    }
-    if (status == VT_OK && l.ledger != VT_LEDGER_COUNT) {
-        status = vt_catalog_malformed(catalog, name, err);
-    }
     if (status != VT_OK) {
         vt_state_unref(l.state);
         l.state = NULL;
     }
     *out = l.state;
     return status;
+}
+
+vt_status vt_snapshots_verify(struct vt_catalog *catalog, uint64_t number,
+                              struct vt_snapshot_info *out, struct vt_err *err)
+{
+    const struct vt_object_name name = {VT_OBJECT_SNAPSHOT, 0, number};
+    struct loading l = {.root = &out->root};
+    struct vt_object object;
+    vt_status status = vt_catalog_open(catalog, name, &object, err);
+
+    if (status == VT_OK) {
+        status = read_summary(catalog, &object, out, err);
+    }
+    return status == VT_OK ? load_objects(catalog, out, &l, err) : status;
 }

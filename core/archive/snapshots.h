@@ -33,5 +33,9 @@ vt_status vt_snapshots_put_part(struct vt_catalog *catalog, uint64_t height,
 vt_status vt_snapshots_load(struct vt_catalog *catalog,
                             const struct vt_snapshot_info *snapshot,
                             struct vt_state **out, struct vt_err *err);
+/* Checks all parts of the snapshot with this number against its root, without
+ * building the state. */
+vt_status vt_snapshots_verify(struct vt_catalog *catalog, uint64_t number,
+                              struct vt_snapshot_info *out, struct vt_err *err);
 
 #endif

@@ -4,9 +4,11 @@
  */
 #include "chain/context.h"
 
+#include "base/bytes.h"
 #include "chain/genesis.h"
 #include "chain/params.h"
 
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 
@@ -61,6 +63,26 @@ void vt_ctx_fail_with(struct vt_ctx *ctx, const char *what,
         ctx->halted_status = err->code;
     }
     vt_ctx_fail(ctx, "%s: %s", what, err->text);
+}
+
+void vt_ctx_stop_at_fork(struct vt_ctx *ctx,
+                         const struct vt_fork_evidence *conflict)
+{
+    const struct vt_fork *fork = &ctx->conflict.fork;
+    char ours[65];
+    char theirs[65];
+
+    if (ctx->is_halted || ctx->is_stopping) {
+        return;
+    }
+    ctx->conflict = *conflict;
+    ctx->conflict.fork.effect = VT_FORK_STOPS_CHAIN;
+    vt_hex_encode(fork->id.b, sizeof fork->id.b, ours);
+    vt_hex_encode(fork->other_id.b, sizeof fork->other_id.b, theirs);
+    vt_ctx_fail(ctx,
+                "fork: two different blocks are final at height %" PRIu64
+                ", %s on this node and %s elsewhere",
+                fork->height, ours, theirs);
 }
 
 static void job_done(struct vt_job *job)

@@ -9,6 +9,7 @@
 
 #include "base/log.h"
 #include "chain/chain.h"
+#include "chain/conflicts.h"
 
 #define VT_MS UINT64_C(1000000) /* nanoseconds */
 
@@ -63,6 +64,7 @@ struct vt_ctx {
     _Atomic uint64_t attested_height; /* on its parent; any thread reads it */
     char halted_why[256];
     vt_status halted_status;
+    struct vt_fork_evidence conflict; /* at which it has halted */
 };
 
 /* The tip is the genesis block. Returns as vt_genesis_make(). */
@@ -82,6 +84,9 @@ void vt_ctx_fail(struct vt_ctx *ctx, const char *fmt, ...)
 /* Halts with "what: err". After VT_E_IO the node reopens the chain. */
 void vt_ctx_fail_with(struct vt_ctx *ctx, const char *what,
                       const struct vt_err *err);
+/* Halts, because the conflict is proven. */
+void vt_ctx_stop_at_fork(struct vt_ctx *ctx,
+                         const struct vt_fork_evidence *conflict);
 vt_status vt_ctx_send(struct vt_ctx *ctx, uint32_t peer, uint8_t kind,
                       uint32_t klass, struct vt_view payload);
 /* Fills in the frame's chain and epoch. Returns as world.send. */
@@ -97,6 +102,11 @@ void vt_ctx_publish(const struct vt_ctx *ctx, struct vt_chain_event *event);
 static inline uint64_t vt_ctx_now(const struct vt_ctx *ctx)
 {
     return ctx->args.world->ops->now_ns(ctx->args.world);
+}
+
+static inline int vt_ctx_is_forked(const struct vt_ctx *ctx)
+{
+    return ctx->conflict.fork.height != 0;
 }
 
 /* May transactions come in? */

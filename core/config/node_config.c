@@ -9,6 +9,7 @@
 #include "base/status.h"
 #include "config/chain_config.h"
 #include "config/ini.h"
+#include "config/retention.h"
 
 #include <fnmatch.h>
 #include <limits.h>
@@ -176,6 +177,19 @@ static const struct vt_setting subchain_keys[] = {
         "Disk quota per subchain; see [chain] disk_max.", "0.1"),
     KEY(subchains_isolation, "isolation", VT_T_ENUM, 0, "none", "none|process",
         "Sandbox for their consensus plugins; see [chain] isolation.", "0.1"),
+    KEY(subchains_storage, "storage", VT_T_STRING, 0, "leveldb", "1..32",
+        "Storage plugin for their state; see [chain] storage.", "0.3"),
+    KEY(subchains_log_storage, "log_storage", VT_T_STRING, 0, "segment",
+        "1..32", "Storage plugin for their log; see [chain] log_storage.",
+        "0.3"),
+    KEY(subchains_state_cache_bytes, "state_cache", VT_T_BYTES, 0, "40MiB",
+        NULL, "Memory for the state of each; see [chain] state_cache.", "0.3"),
+    KEY(subchains_retain, "retain", VT_T_STRING, 0, "all", "1..40",
+        "History that this node keeps of each; see [chain] retain.", "0.3"),
+    KEY(subchains_retain_archives, "retain_archives", VT_T_UINT, 0, "1",
+        "0..16",
+        "Archives that must hold a block of theirs before it is pruned.",
+        "0.3"),
 };
 
 static const struct vt_setting monitor_keys[] = {
@@ -381,6 +395,7 @@ static vt_status take_rows(struct vt_node_config *c, const char *path,
                            struct vt_err *err)
 {
     struct vt_sections *s = &c->sections;
+    struct vt_retain retain;
     vt_status status = vt_sections_take(s, take_row, c, err);
 
     if (status == VT_OK && s->is_out_of_memory) {
@@ -391,6 +406,11 @@ static vt_status take_rows(struct vt_node_config *c, const char *path,
     }
     if (status == VT_OK && check_roles(c, err) != VT_OK) {
         (void)vt_err_wrap(err, "%s", path);
+        status = vt_sections_report(s, VT_E_INVALID, err);
+    }
+    if (status == VT_OK &&
+        vt_retain_read(c->subchains_retain, &retain, err) != VT_OK) {
+        (void)vt_err_wrap(err, "%s: [subchains]", path);
         status = vt_sections_report(s, VT_E_INVALID, err);
     }
     return status == VT_OK

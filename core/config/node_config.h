@@ -116,6 +116,8 @@ struct vt_node_config {
     uint64_t subchains_mempool_bytes; /* and below: shares of each, 0 = all */
     uint64_t subchains_cpu_percent, subchains_send_bytes, subchains_disk_bytes;
     char *subchains_isolation; /* "none" or "process", as in a chain's INI */
+    char *subchains_storage, *subchains_log_storage, *subchains_retain;
+    uint64_t subchains_state_cache_bytes, subchains_retain_archives;
     struct vt_monitor_config monitor;
     struct vt_archive_config archive;
     /* [chains], [peers] */

@@ -141,6 +141,33 @@ int vt_heads_bytes(struct vt_light *light, uint64_t height,
     return is_kept;
 }
 
+int vt_heads_id_at(struct vt_light *light, uint64_t height, struct vt_hash *out)
+{
+    size_t at;
+    int is_kept;
+
+    (void)pthread_mutex_lock(&light->lock);
+    at = place_of(light, height);
+    is_kept = at < light->head_count && light->heads[at].height == height;
+    if (is_kept) {
+        *out = light->heads[at].id;
+    }
+    (void)pthread_mutex_unlock(&light->lock);
+    return is_kept;
+}
+
+void vt_heads_forget(struct vt_light *light, uint64_t height)
+{
+    size_t at;
+
+    (void)pthread_mutex_lock(&light->lock);
+    at = place_of(light, height);
+    if (at < light->head_count && light->heads[at].height == height) {
+        drop(light, at);
+    }
+    (void)pthread_mutex_unlock(&light->lock);
+}
+
 uint64_t vt_heads_settled(struct vt_light *light)
 {
     uint64_t now = vt_clock_mono_ns();

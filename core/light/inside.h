@@ -29,9 +29,10 @@
 
 struct vt_source {
     char name[65], address[128];
-    uint64_t rest_until_ns;  /* it is not asked before */
-    uint64_t rest_ns;        /* how long the last time */
-    _Atomic uint64_t height; /* of the newest block it has shown */
+    uint64_t rest_until_ns;         /* it is not asked before */
+    uint64_t rest_ns;               /* how long the last time */
+    _Atomic uint64_t height;        /* of the newest block it has shown */
+    _Atomic uint64_t compare_at_ns; /* see forks.c */
     uint64_t calls;
     uint32_t lies;
     int is_up;
@@ -46,6 +47,7 @@ struct vt_ask {
     struct vt_client *client;
     struct vt_err err;
     struct vt_json *result; /* see vt_ask_finish */
+    int is_comparing;       /* headers are verified, but not kept */
 };
 
 /* A call on behalf of a question. params is ended here. Returns as
@@ -154,11 +156,32 @@ int vt_heads_get(struct vt_light *light, const struct vt_hash *id,
 /* A header's bytes by height, appended. Returns 1 when it is kept. */
 int vt_heads_bytes(struct vt_light *light, uint64_t height,
                    struct vt_buf *header, struct vt_buf *seal);
+/* Returns 1 and the id of the header that is kept for this height. */
+int vt_heads_id_at(struct vt_light *light, uint64_t height,
+                   struct vt_hash *out);
+void vt_heads_forget(struct vt_light *light, uint64_t height);
 /* What others have shown for longer than lag_ns: who is below is behind. */
 uint64_t vt_heads_settled(struct vt_light *light);
 void vt_heads_load(struct vt_light *light);
 void vt_heads_save(struct vt_light *light);
 void vt_heads_free(struct vt_light *light);
+
+/* ---- other histories: forks.c -------------------------------------------- */
+
+/* Compares a verified header with those that are kept. Returns VT_OK,
+ * VT_E_CORRUPT after reporting a fork, or what a call says. */
+vt_status vt_forks_check_header(struct vt_ask *ask, const struct vt_head *head,
+                                const struct vt_hash *parent);
+/* Asks the others for the newest block of a data node that is behind. Returns
+ * VT_E_STATE, or VT_E_CORRUPT after reporting a fork. */
+vt_status vt_forks_check_laggard(struct vt_ask *ask,
+                                 const struct vt_head *head);
+/* Withdraws a report about the data node. */
+void vt_forks_note_agreement(const struct vt_ask *ask);
+/* Returns 1, and marks the status as halted, if a fork has stopped the chain.
+ */
+int vt_forks_fill_status(const struct vt_light *light,
+                         struct vt_chain_status *out);
 
 /* ---- the chain ----------------------------------------------------------- */
 

@@ -46,10 +46,14 @@ static vt_status look(struct vt_ask *ask, void *what)
         vt_json_put_u64(&m, "count", 0);
         status = vt_ask_block(ask, &m, &head, NULL, NULL);
     }
-    if (status == VT_OK) {
-        status = vt_light_not_behind(ask, head.height);
+    if (status != VT_OK) {
+        return status;
     }
-    return status;
+    if (vt_light_not_behind(ask, head.height) != VT_OK) {
+        return vt_forks_check_laggard(ask, &head);
+    }
+    vt_forks_note_agreement(ask);
+    return VT_OK;
 }
 
 vt_status vt_light_not_behind(struct vt_ask *ask, uint64_t height)
@@ -98,10 +102,11 @@ static vt_status on_status(void *ctx, struct vt_chain_status *out,
     size_t up;
 
     *out = (struct vt_chain_status){.lacks_quorum = 1, .may_be_behind = 1};
-    up = vt_sources_each(light, look, out);
+    up = vt_forks_fill_status(light, out) ? 0
+                                          : vt_sources_each(light, look, out);
     vt_light_learn(light);
     vt_trail_retry(light);
-    if (up == 0) {
+    if (!vt_forks_fill_status(light, out) && up == 0) {
         vt_sources_tell(light, &faults);
         return vt_err_set(err, VT_E_IO, "%s", faults.message);
     }

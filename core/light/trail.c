@@ -276,8 +276,14 @@ static vt_status check_header(struct vt_ask *ask, struct vt_view bytes,
     }
     vt_head_fill(out, &h, &id);
     out->seen_ns = vt_clock_mono_ns();
-    vt_heads_add(light, out, bytes, seal);
-    return VT_OK;
+    if (ask->is_comparing) {
+        return VT_OK;
+    }
+    status = vt_forks_check_header(ask, out, &h.parent);
+    if (status == VT_OK) {
+        vt_heads_add(light, out, bytes, seal);
+    }
+    return status;
 }
 
 static void append(struct vt_buf *to, const struct vt_buf *from)

@@ -2,7 +2,8 @@
  *
  * archives.c - data nodes tell their peers what their archives hold. A note is
  * believed only on the node's own connection, whose certificate must have the
- * role data, and only while that connection lasts.
+ * role data, only while that connection lasts, and only from a node that has
+ * this node's history.
  */
 #include "net/links_int.h"
 
@@ -68,14 +69,32 @@ static void tell_chain(const struct vt_chain_link *chain,
     vt_chain_archive_holds(chain->chain, &info);
 }
 
-void vt_archives_forget(const struct vt_chain_link *chain,
-                        const struct vt_peer *peer)
+void vt_archives_forget(struct vt_chain_link *chain, const struct vt_peer *peer)
 {
     const struct vt_archive_note nothing = {.last_height = 0};
 
+    atomic_store(&chain->archive_counts[peer->slot], 0);
     if (chain->chain != NULL) {
         tell_chain(chain, peer, &nothing);
     }
+}
+
+void vt_links_count_archive(struct vt_links *links,
+                            const struct vt_hash *chain_id, uint32_t peer,
+                            int counts)
+{
+    struct vt_chain_link *chain;
+    uint32_t slot;
+
+    (void)pthread_rwlock_rdlock(&links->table);
+    chain = vt_links_chain_by_id(links, chain_id);
+    slot = chain == NULL ? VT_SLOT_NONE : vt_route_slot(chain, peer);
+    if (slot != VT_SLOT_NONE && counts && atomic_load(&chain->shared[slot])) {
+        atomic_store(&chain->archive_counts[slot], 1);
+    } else if (slot != VT_SLOT_NONE) {
+        vt_archives_forget(chain, vt_peer_at(links, slot));
+    }
+    (void)pthread_rwlock_unlock(&links->table);
 }
 
 void vt_archives_take(struct vt_conn *conn, struct vt_view payload)
@@ -98,7 +117,8 @@ void vt_archives_take(struct vt_conn *conn, struct vt_view payload)
         status = vt_archive_note_decode(&rd, &note);
         chain = status == VT_OK ? vt_links_chain_by_id(links, &note.chain_id)
                                 : NULL;
-        if (chain != NULL && atomic_load(&chain->shared[conn->peer->slot])) {
+        if (chain != NULL && atomic_load(&chain->shared[conn->peer->slot]) &&
+            atomic_load(&chain->archive_counts[conn->peer->slot])) {
             tell_chain(chain, conn->peer, &note);
         }
     }

@@ -78,6 +78,14 @@ struct vt_archive_info;
 void vt_links_set_archive(struct vt_links *links,
                           const struct vt_hash *chain_id,
                           const struct vt_archive_info *info);
+/* A peer's archive counts only once its history is known to agree with this
+ * node's, which holds until the connection ends. Thread: any. */
+void vt_links_count_archive(struct vt_links *links,
+                            const struct vt_hash *chain_id, uint32_t peer,
+                            int counts);
+/* Returns 1 and the node name behind a chain's peer id. Thread: any. */
+int vt_links_peer_name(struct vt_links *links, const struct vt_hash *chain_id,
+                       uint32_t peer, char out[65]);
 /* The plugins a chain runs on here: told to peers who may know of the chain.
  * Copied. Returns VT_OK; VT_E_LIMIT above VT_PLUGIN_NOTES_MAX; VT_E_NOTFOUND,
  * VT_E_NOMEM. Thread: any. */

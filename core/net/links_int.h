@@ -183,6 +183,7 @@ struct vt_chain_link {
     struct vt_budget out;               /* bytes; the chain's thread */
     /* set by the loop with table held, cleared by who holds it for writing */
     _Atomic uint8_t shared[VT_SLOTS_MAX];
+    _Atomic uint8_t archive_counts[VT_SLOTS_MAX];
     /* loop */
     uint8_t told[VT_SLOTS_MAX];    /* we sent our parameters */
     uint8_t differs[VT_SLOTS_MAX]; /* its parameters are others */
@@ -270,6 +271,8 @@ void vt_peer_flush(struct vt_peer *peer);
  * 0 when the frame belongs to no chain we share. */
 int vt_route_in(struct vt_conn *conn, const struct vt_hash *chain_id,
                 struct vt_view bytes, struct vt_item_frame *big);
+/* With table held: the slot of a chain's peer, VT_SLOT_NONE if we have none. */
+uint32_t vt_route_slot(const struct vt_chain_link *chain, uint32_t id);
 /* Loop: hand what vt_route_in gathered to the chains' threads. */
 void vt_route_deliver(struct vt_links *links);
 
@@ -395,7 +398,7 @@ int vt_plugins_known(const struct vt_peer *peer);
 void vt_archives_send(struct vt_peer *peer);
 void vt_archives_take(struct vt_conn *conn, struct vt_view payload);
 /* The peer no longer shares the chain. With table held. */
-void vt_archives_forget(const struct vt_chain_link *chain,
+void vt_archives_forget(struct vt_chain_link *chain,
                         const struct vt_peer *peer);
 
 /* ---- hello.c ------------------------------------------------------------- */

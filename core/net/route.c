@@ -10,10 +10,10 @@
 
 #include <event2/event.h>
 
+#include <stdio.h>
 #include <string.h>
 
-/* With table held: the slot of a chain's peer, VT_SLOT_NONE if we have none. */
-static uint32_t slot_of(const struct vt_chain_link *chain, uint32_t id)
+uint32_t vt_route_slot(const struct vt_chain_link *chain, uint32_t id)
 {
     if (id >= VT_PEER_OBSERVER) {
         uint32_t slot = id - VT_PEER_OBSERVER;
@@ -38,6 +38,22 @@ static int may_validate(struct vt_peer *peer)
         peer->conn != NULL && (peer->conn->cert.roles & VT_ROLE_CONSENSUS) != 0;
     (void)pthread_mutex_unlock(&peer->queue);
     return may;
+}
+
+int vt_links_peer_name(struct vt_links *links, const struct vt_hash *chain_id,
+                       uint32_t peer, char out[65])
+{
+    const struct vt_chain_link *chain;
+    uint32_t slot;
+
+    (void)pthread_rwlock_rdlock(&links->table);
+    chain = vt_links_chain_by_id(links, chain_id);
+    slot = chain == NULL ? VT_SLOT_NONE : vt_route_slot(chain, peer);
+    if (slot != VT_SLOT_NONE) {
+        (void)snprintf(out, 65, "%s", vt_peer_at(links, slot)->name);
+    }
+    (void)pthread_rwlock_unlock(&links->table);
+    return slot != VT_SLOT_NONE;
 }
 
 enum vt_link vt_route_link(struct vt_links *links,
@@ -130,7 +146,7 @@ static void queue_for_one(struct vt_links *links,
                           const struct vt_chain_link *chain, uint32_t peer,
                           struct parcel *parcel)
 {
-    uint32_t slot = slot_of(chain, peer);
+    uint32_t slot = vt_route_slot(chain, peer);
 
     if (slot != VT_SLOT_NONE && shares(chain, slot)) {
         queue_for(vt_peer_at(links, slot), parcel);
@@ -229,7 +245,7 @@ void vt_links_penalize(struct vt_links *links, const struct vt_hash *chain_id,
     (void)pthread_rwlock_rdlock(&links->table);
     chain = vt_links_chain_by_id(links, chain_id);
     if (chain != NULL) {
-        uint32_t slot = slot_of(chain, id);
+        uint32_t slot = vt_route_slot(chain, id);
 
         peer = slot == VT_SLOT_NONE ? NULL : vt_peer_at(links, slot);
     }

@@ -156,6 +156,17 @@ static vt_status make_text(const struct vt_hosted_files *files,
                                files->config->subchains_disk_bytes,
                                files->config->subchains_isolation);
     }
+    if (status == VT_OK) {
+        status = vt_buf_printf(
+            out,
+            "storage = %s\nlog_storage = %s\nstate_cache = %" PRIu64
+            "\nretain = %s\nretain_archives = %" PRIu64 "\n",
+            files->config->subchains_storage,
+            files->config->subchains_log_storage,
+            files->config->subchains_state_cache_bytes,
+            files->config->subchains_retain,
+            files->config->subchains_retain_archives);
+    }
     return status;
 }
 

@@ -244,14 +244,20 @@ void vt_settlements_free(struct vt_settlements *s)
     s->count = 0;
 }
 
+static int settles(const struct vt_settlement_run *run,
+                   const struct vt_chain *chain)
+{
+    return strcmp(vt_options_text(run->rows.own, OWN_CHAIN),
+                  vt_chain_conf(chain)->name) == 0;
+}
+
 static void tell(struct vt_settlements *s, const struct vt_chain *chain,
                  const struct vt_block *block)
 {
     for (size_t i = 0; i < s->count; i++) {
         const struct vt_settlement_run *run = &s->list[i];
 
-        if (strcmp(vt_options_text(run->rows.own, OWN_CHAIN),
-                   vt_chain_conf(chain)->name) == 0) {
+        if (settles(run, chain)) {
             vt_settler_on_block(run->settler, block);
         }
     }
@@ -270,6 +276,11 @@ void vt_settlements_review(struct vt_settlements *s, struct vt_chain *chain)
     struct vt_chain_status now;
     struct vt_block *block;
 
+    for (size_t i = 0; i < s->count; i++) {
+        if (settles(&s->list[i], chain)) {
+            vt_settler_compare(s->list[i].settler, chain);
+        }
+    }
     vt_chain_get_status(chain, &now);
     if (s->count > 0 && now.executed_height > 0 &&
         vt_chain_block(chain, now.executed_height, &block, NULL) == VT_OK) {

@@ -11,6 +11,7 @@
 #include "base/queue.h"
 #include "base/status.h"
 #include "base/utf8.h"
+#include "net/forks.h"
 #include "net/loop.h"
 
 #include <inttypes.h>
@@ -43,7 +44,89 @@ struct vt_settler {
     struct vt_outer_anchor newest; /* the block it could be next */
     struct vt_outer_anchor asked, settled;
     char why[WHY_MAX];
+    /* The last anchor of an earlier run, until the chain has that block. */
+    struct vt_fork unconfirmed;
+    char chain_name[33];
 };
+
+/* ---- anchors of another history ------------------------------------------ */
+
+/* With the lock held. A block that a snapshot has skipped is not compared. */
+static void compare(struct vt_settler *s, const struct vt_block *block)
+{
+    struct vt_fork *fork = &s->unconfirmed;
+
+    if (!vt_hash_is_zero(&fork->id) || block->header.height < fork->height) {
+        return;
+    }
+    if (block->header.height > fork->height ||
+        vt_hash_eq(&block->id, &fork->other_id)) {
+        fork->height = 0;
+        return;
+    }
+    fork->id = block->id;
+    vt_fork_report(s->chain_name, fork,
+                   "to settle this history, move the settlement's folder away "
+                   "and restart");
+}
+
+static void dir_of(const struct vt_settler *s, const struct vt_hash *chain,
+                   char out[PATH_MAX])
+{
+    char hex[13];
+
+    vt_hex_encode(chain->b, sizeof hex / 2, hex);
+    (void)snprintf(out, PATH_MAX, "%.4000s/%s", s->args.dir, hex);
+}
+
+void vt_settler_compare(struct vt_settler *s, struct vt_chain *chain)
+{
+    struct vt_outer_anchor last = {.proof = VT_BUF_INIT(VT_OUTER_PROOF_MAX)};
+    struct vt_fork fork = {.effect = VT_FORK_STOPS_READER};
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_block *block = NULL;
+    char dir[PATH_MAX];
+
+    dir_of(s, vt_chain_id(chain), dir);
+    if (vt_outer_anchor_last(dir, UINT64_MAX, &last, &err) == VT_OK) {
+        fork.height = last.height;
+        fork.other_id = last.block;
+    }
+    vt_buf_fini(&last.proof);
+    (void)snprintf(fork.other, sizeof fork.other, "settlement %.60s",
+                   s->args.name);
+    (void)pthread_mutex_lock(&s->lock);
+    (void)snprintf(s->chain_name, sizeof s->chain_name, "%s",
+                   vt_chain_conf(chain)->name);
+    s->unconfirmed = fork;
+    if (fork.height > 0 &&
+        vt_chain_block(chain, fork.height, &block, NULL) == VT_OK) {
+        compare(s, block);
+    }
+    (void)pthread_mutex_unlock(&s->lock);
+    vt_block_unref(block);
+}
+
+/* Returns VT_E_STATE with the reason while the last anchor is in doubt. */
+static vt_status check_history(struct vt_settler *s, struct vt_err *err)
+{
+    char text[VT_FORK_TEXT_SIZE];
+    struct vt_fork fork;
+
+    (void)pthread_mutex_lock(&s->lock);
+    fork = s->unconfirmed;
+    (void)pthread_mutex_unlock(&s->lock);
+    if (fork.height == 0) {
+        return VT_OK;
+    }
+    vt_fork_describe(&fork, text);
+    return vt_hash_is_zero(&fork.id)
+               ? vt_err_set(err, VT_E_STATE,
+                            "it waits for the chain to reach block %" PRIu64
+                            ", which it has anchored",
+                            fork.height)
+               : vt_err_set(err, VT_E_STATE, "%s", text);
+}
 
 /* ---- what others see ----------------------------------------------------- */
 
@@ -52,6 +135,7 @@ void vt_settler_on_block(struct vt_settler *s, const struct vt_block *block)
     const struct vt_header *h = &block->header;
 
     (void)pthread_mutex_lock(&s->lock);
+    compare(s, block);
     s->newest.chain = h->chain_id;
     s->newest.block = block->id;
     s->newest.state_root = h->state_root;
@@ -158,11 +242,9 @@ static vt_status begin_chain(struct vt_settler *s, const struct vt_hash *chain,
 {
     struct vt_outer_anchor asked = {.proof = VT_BUF_INIT(VT_OUTER_PROOF_MAX)};
     struct vt_outer_anchor settled = {.proof = VT_BUF_INIT(VT_OUTER_PROOF_MAX)};
-    char hex[13];
     vt_status status;
 
-    vt_hex_encode(chain->b, sizeof hex / 2, hex);
-    (void)snprintf(s->dir, sizeof s->dir, "%.4000s/%s", s->args.dir, hex);
+    dir_of(s, chain, s->dir);
     status = vt_dir_make(s->dir, err);
     if (status == VT_OK) {
         status = recall(s, &asked, &settled, err);
@@ -367,6 +449,9 @@ static vt_status work(struct vt_settler *s, struct vt_err *err)
         if (status != VT_OK) {
             s->dir[0] = '\0';
         }
+    }
+    if (status == VT_OK) {
+        status = check_history(s, err);
     }
     if (status == VT_OK && !s->is_open && is_due(s, next.height)) {
         status = begin(s, &next, err);

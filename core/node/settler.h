@@ -15,6 +15,7 @@
 
 #include <vt/settlement.h>
 
+#include "chain/chain.h"
 #include "node/outer_anchor.h"
 #include "wire/block.h"
 
@@ -40,6 +41,10 @@ vt_status vt_settler_start(struct vt_settler *settler, struct vt_err *err);
 /* Ends the thread and the instance; NULL is fine. Thread: main. */
 void vt_settler_free(struct vt_settler *settler);
 
+/* Compares the last anchor on disk with the chain, now or when that reaches its
+ * height. Until they agree, nothing is settled. Call it before the first block.
+ * Thread: the chain's. */
+void vt_settler_compare(struct vt_settler *settler, struct vt_chain *chain);
 /* A block is final. Thread: any. */
 void vt_settler_on_block(struct vt_settler *settler,
                          const struct vt_block *block);

@@ -16,6 +16,7 @@
 #include "net/problems.h"
 #include "net/resources.h"
 #include "node/disk.h"
+#include "node/fork_watch.h"
 #include "node/pins_marker.h"
 #include "node/plugin_notes.h"
 #include "node/revocations.h"
@@ -50,6 +51,7 @@ struct vt_unit {
     struct vt_history *history; /* the same */
     uint64_t revocations;       /* of certificates, told to the links */
     struct vt_disk_share disk;
+    struct vt_fork_watch forks;
     int is_started;
     _Atomic int wants_reopen; /* halted or closed for a cause that may pass */
     uint64_t reopened_ns, pause_ns;
@@ -224,6 +226,9 @@ static void on_event(void *ctx, const struct vt_chain_event *event)
     }
     if (event->type == VT_CHAIN_HALTED && vt_chain_halted_on_io(event->chain)) {
         await_storage(unit, event->text);
+    }
+    if (event->type == VT_CHAIN_HALTED) {
+        vt_fork_watch_update(&unit->forks);
     }
     if (unit->monitor != NULL) { /* not while the chain opens */
         vt_monitor_on_event(unit->monitor, event);
@@ -406,6 +411,10 @@ static vt_status open_all(struct vt_unit *unit, struct vt_err *err)
         status = open_chain(unit, err);
     }
     if (status == VT_OK) {
+        status = vt_fork_watch_begin(&unit->forks, unit->chain,
+                                     unit->args.links, unit->dir, err);
+    }
+    if (status == VT_OK) {
         status = vt_monitor_new(unit->args.monitor, unit->chain, unit->runner,
                                 &unit->monitor, err);
     }
@@ -434,7 +443,7 @@ static void close_chain(struct vt_unit *unit)
     vt_vote_file_close(unit->votes);
     unit->votes = NULL;
     unit->monitor = NULL;
-    unit->chain = NULL;
+    unit->chain = unit->forks.chain = NULL;
     unit->runner = NULL;
 }
 
@@ -653,9 +662,10 @@ void vt_unit_close(struct vt_unit *unit, const char *why)
 
 void vt_unit_check_clock(void *arg)
 {
-    const struct vt_unit *unit = arg;
+    struct vt_unit *unit = arg;
 
     vt_clocks_check_chain(unit->args.links, unit->chain);
+    vt_fork_watch_update(&unit->forks);
 }
 
 struct vt_chain *vt_unit_chain(const struct vt_unit *unit)

@@ -31,6 +31,9 @@ make_fast_chain pbft 1 2
 make_light 2 1
 set_option "$net/node1/node.ini" subchains accept auto
 set_option "$net/node1/node.ini" subchains disk_max 4KiB
+set_option "$net/node1/node.ini" subchains retain 30d
+set_option "$net/node1/node.ini" subchains retain_archives 2
+set_option "$net/node1/node.ini" subchains storage segment
 set_option "$net/node1/node.ini" plugins validate on
 start_all
 ready 1 2
@@ -40,7 +43,8 @@ cp "$net/main.ini" shop.ini
 set_option shop.ini chain parent main
 set_option shop.ini chain consensus raft
 require on_node 1 chain create shop --ini shop.ini --key alice
-eventually 60 shop_is .name
+eventually 60 shop_is '.retention | .ledgers[0].retain == "30d" and .archives_needed == 2'
+expect 0 test -d "$net/node1/data/subchains/shop/state-segment"
 run pay_on_shop 5s
 eventually 30 has_problem 1 disk_max
 expect 0 pay_bob 1 1

@@ -147,7 +147,8 @@ without_modules()
     grep -l '^commands:' "$VT_TEST_SRC_DIR"/core/modules/*/schema.yaml |
         sed 's,.*/\(.*\)/schema.yaml,^vtchain \1 ,' >module.patterns
     printf '%s\n' '^vtchain app [^n]' '^vtchain rewards' '^vtchain ide' \
-        '^vtchain \(pay\|exchange\|rates\) ' '^vtchain \(backup\|db\) ' >>module.patterns
+        '^vtchain \(pay\|exchange\|rates\) ' '^vtchain \(backup\|db\) ' \
+        '^vtchain \(archive\|chain keep-history\) ' >>module.patterns
     grep -v -f module.patterns
 }
 

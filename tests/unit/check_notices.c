@@ -134,20 +134,45 @@ START_TEST(an_older_node_is_told_nothing)
 }
 END_TEST
 
-/* Connects with a certificate, and announces an archive up to height 90. */
-static void announce(struct raw_peer *raw, unsigned port, const char *stem)
+/* As the chain does once it has compared that peer's blocks with its own. */
+static int count_archive(const char *stem, int counts)
+{
+    const struct vt_hash *chain = &node.chains[0].fake.id;
+    char name[65];
+
+    for (uint32_t i = 0; i < 16; i++) {
+        const uint32_t id = i < 8 ? i : VT_PEER_OBSERVER + i - 8;
+
+        if (vt_links_peer_name(node.links, chain, id, name) &&
+            strcmp(name, stem) == 0) {
+            vt_links_count_archive(node.links, chain, id, counts);
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* Announces an archive up to height 90, and returns what the chain has heard.
+ */
+static uint64_t announce(struct raw_peer *raw)
+{
+    const struct vt_archive_note note = {.chain_id = node.chains[0].fake.id,
+                                         .last_height = 90};
+    struct vt_buf frame = VT_BUF_INIT(vt_frame_max(VT_FRAME_ARCHIVES));
+
+    ck_assert_int_eq(vt_archive_note_encode(&note, &frame), VT_OK);
+    ck_assert_int_eq(raw_frame(raw, VT_FRAME_ARCHIVES, vt_buf_view(&frame)), 1);
+    vt_buf_fini(&frame);
+    return atomic_load(&node.chains[0].fake.archived_height);
+}
+
+static void connect_as(struct raw_peer *raw, unsigned port, const char *stem)
 {
     const struct vt_hello_chain chain = {.name = "main",
                                          .chain_id = node.chains[0].fake.id,
                                          .params = node.chains[0].args.params};
-    const struct vt_archive_note note = {.chain_id = chain.chain_id,
-                                         .last_height = 90};
-    struct vt_buf frame = VT_BUF_INIT(vt_frame_max(VT_FRAME_ARCHIVES));
 
     ck_assert_int_eq(raw_link(raw, port, stem, &chain), 1);
-    ck_assert_int_eq(vt_archive_note_encode(&note, &frame), VT_OK);
-    ck_assert_int_eq(raw_frame(raw, VT_FRAME_ARCHIVES, vt_buf_view(&frame)), 1);
-    vt_buf_fini(&frame);
 }
 
 START_TEST(an_archive_counts_only_with_the_role_data_and_while_connected)
@@ -162,13 +187,18 @@ START_TEST(an_archive_counts_only_with_the_role_data_and_while_connected)
     test_cert_make(test_dir(), "ca", "n3", &with_data);
     node.links->tune.tick_ms = 3600000; /* no silence ends a connection */
     node_start(&node);
-    announce(&validator, port, "n2");
+    connect_as(&validator, port, "n2");
+    WAIT_FOR(count_archive("n2", 1));
+    (void)announce(&validator);
     WAIT_FOR(node_error(&node, "n2", "lacks the role data"));
     ck_assert_uint_eq(atomic_load(&chain->archived_height), 0);
     raw_end(&validator);
     WAIT_FOR(!node_connected(&node, "n2"));
-    announce(&data, port, "n3");
-    WAIT_FOR(atomic_load(&chain->archived_height) == 90);
+    connect_as(&data, port, "n3");
+    WAIT_FOR(count_archive("n3", 1) && announce(&data) == 90);
+    WAIT_FOR(count_archive("n3", 0) &&
+             atomic_load(&chain->archived_height) == 0);
+    WAIT_FOR(count_archive("n3", 1) && announce(&data) == 90);
     raw_end(&data);
     WAIT_FOR(atomic_load(&chain->archived_height) == 0);
     node_stop(&node);

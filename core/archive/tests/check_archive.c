@@ -8,6 +8,7 @@
 #include "archive/segments.h"
 #include "archive/snapshots.h"
 #include "archive/sources.h"
+#include "archive/verify.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/rng.h"
@@ -560,6 +561,116 @@ START_TEST(a_note_names_only_a_host_and_a_port)
 }
 END_TEST
 
+/* ---- verifying ----------------------------------------------------------- */
+
+static char findings[4096];
+
+static void note_damage(void *ctx, const char *text)
+{
+    const size_t len = strlen(findings);
+
+    (void)ctx;
+    (void)snprintf(findings + len, sizeof findings - len, "%s\n", text);
+}
+
+static void note_gap(void *ctx, uint64_t first, uint64_t last)
+{
+    char text[64];
+
+    (void)snprintf(text, sizeof text, "gap %u-%u", (unsigned)first,
+                   (unsigned)last);
+    note_damage(ctx, text);
+}
+
+static void check_progress(void *ctx, uint64_t done, uint64_t total)
+{
+    (void)ctx;
+    ck_assert_uint_lt(done, total);
+}
+
+static struct vt_verified verify(void)
+{
+    const struct vt_verify_args args = {
+        .progress = check_progress, .damage = note_damage, .gap = note_gap};
+    struct vt_verified found;
+
+    findings[0] = '\0';
+    OK(vt_catalog_verify(&catalog, &args, &found, &err));
+    return found;
+}
+
+/* Empty blocks in a segment each. Two may have a wrong header. */
+static void append_linked(uint64_t first, uint64_t last, uint64_t wrong_parent,
+                          uint64_t wrong_receipts)
+{
+    for (uint64_t h = first; h <= last; h++) {
+        struct vt_header header = {
+            .version = VT_HEADER_VERSION,
+            .chain_id = chain_id,
+            .height = h,
+            .parent = blocks[h - 1] == NULL ? chain_id : blocks[h - 1]->id};
+
+        OK(vt_merkle_root(NULL, 0, &header.receipts_root));
+        header.parent.b[0] ^= h == wrong_parent;
+        header.receipts_root.b[0] ^= h == wrong_receipts;
+        OK(vt_block_make(&header, NULL, 0, &blocks[h], &err));
+        OK(append(h, h, 0));
+    }
+}
+
+static void lose(const char *name)
+{
+    named(name)->name[65] = '-';
+}
+
+START_TEST(verifying_finds_broken_links_and_gaps)
+{
+    append_linked(1, 20, 0, 0);
+    ck_assert_uint_eq(verify().blocks, 20);
+    ck_assert_str_eq(findings, "");
+    append_linked(21, 25, 22, 24);
+    append_linked(30, 31, 0, 0);
+    ck_assert_uint_eq(verify().last_height, 31);
+    ck_assert_str_eq(
+        findings,
+        "block 22 does not follow block 21: the archive mixes two histories\n"
+        "the receipts of block 23 do not fit the next header\ngap 26-29\n");
+}
+END_TEST
+
+START_TEST(verifying_finds_every_damaged_object)
+{
+    append_linked(1, 10, 0, 0);
+    for (size_t i = 0; i < object_count; i++) {
+        struct vt_buf *bytes = &objects[i].bytes;
+        const size_t at = (size_t)vt_rng_below(&rng, bytes->len);
+
+        bytes->data[at] ^= 1;
+        (void)verify();
+        ck_assert_msg(strstr(findings, objects[i].name) != NULL, "%s: %s",
+                      objects[i].name, findings);
+        bytes->data[at] ^= 1;
+    }
+}
+END_TEST
+
+/* Counting by doubling looks at segment 6, and takes the hole for the end. */
+START_TEST(adjacent_and_last_segments_are_missed)
+{
+    append_linked(1, 12, 0, 0);
+    lose("blocks/000000/011");
+    ck_assert_int_eq(vt_segments_open(&catalog, &err), VT_E_CORRUPT);
+    lose("blocks/000000/006");
+    lose("blocks/000000/007");
+    lose("index/0/000000/006");
+    ck_assert_int_eq(vt_segments_open(&catalog, &err), VT_E_CORRUPT);
+    ck_assert_uint_eq(verify().segments, 9);
+    ck_assert_ptr_nonnull(strstr(findings, "blocks/000000/006: the object is"));
+    ck_assert_ptr_nonnull(strstr(findings, "blocks/000000/007: the object is"));
+    ck_assert_ptr_nonnull(strstr(findings, "blocks/000000/011: the object is"));
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const texts[] = {credentials_are_read_and_never_quoted,
@@ -583,6 +694,9 @@ int main(void)
     tcase_add_test(stored, a_gap_begins_a_new_range);
     tcase_add_test(stored, a_transfer_takes_less_than_six_fifths_of_its_bytes);
     tcase_add_test(stored, a_snapshot_gives_its_state_back);
+    tcase_add_test(stored, verifying_finds_broken_links_and_gaps);
+    tcase_add_test(stored, verifying_finds_every_damaged_object);
+    tcase_add_test(stored, adjacent_and_last_segments_are_missed);
     suite_add_tcase(suite, stored);
     return vt_suite_run(suite);
 }

@@ -92,6 +92,7 @@ eventually 120 announces 2 '. == 0'
 eventually 60 has_no_problem 2
 stop_node TERM 2
 expect 0 vtchain db check "$net/node2/node.ini"
+expect 0 vtchain archive verify "$net/node2/node.ini"
 
 echo "== an archive serves a node that catches up"
 start_node 3
@@ -114,11 +115,14 @@ stop_node TERM 3
 echo "== an archive that has lost segments says so, and fetches them"
 stop_node TERM 1
 rm -f first/*/blocks/000000/00[01]
+expect 1 vtchain archive verify first
+has "$err" 'blocks/000000/000: the object is missing' 'blocks/000000/001'
 start_node 1
 eventually 60 announces 1 '. > 1'
 eventually 60 lacks 1 archive
 start_node 2
 eventually 120 announces 1 '. == 0'
+expect 0 vtchain archive verify first
 stop_node TERM 2
 
 echo "== a longer retention is filled from the node's own archive"

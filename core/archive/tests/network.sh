@@ -136,6 +136,10 @@ bob_owned $((height - 1)) 15
 cat intact >"$segment"
 expect 0 on_node 1 block show 1
 
+expect 0 vtchain archive verify "$archive_ini" --json
+same "$(json '.chains[0] | "\(.name) \(.first_height) \(.snapshots > 0)"')" \
+    'main 1 true' 'the verified archive'
+
 # A node that has lost its own data still answers from its archive.
 stop_node TERM 2
 same "$node_code" 0 "the archive node's exit code"

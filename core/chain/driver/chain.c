@@ -55,6 +55,9 @@ static void halt(struct vt_chain *chain)
            chain->ctx.halted_why,
            where[0] == '\0' ? "" : "; the last events are in ", where);
     vt_ctx_publish(&chain->ctx, &event);
+    if (vt_ctx_is_forked(&chain->ctx)) {
+        vt_sync_show_fork(&chain->sync, VT_PEER_ALL);
+    }
 }
 
 void vt_chain_halt(struct vt_chain *chain, const char *why)
@@ -232,6 +235,12 @@ vt_status vt_chain_start(struct vt_chain *chain, struct vt_err *err)
         return vt_err_set(err, VT_E_STATE, "the chain is not open");
     }
     chain->ctx.is_running = 1;
+    if (vt_ctx_is_forked(&chain->ctx)) {
+        const struct vt_fork_evidence recalled = chain->ctx.conflict;
+
+        vt_ctx_stop_at_fork(&chain->ctx, &recalled);
+        return VT_OK;
+    }
     vt_engine_start(&chain->engine);
     find_timer(chain);
     vt_handover_follow(chain);
@@ -284,6 +293,8 @@ static uint64_t next_wake(const struct vt_chain *chain)
     other = vt_quorum_deadline(&chain->sync);
     at = other < at ? other : at;
     other = vt_sync_deadline(&chain->sync);
+    at = other < at ? other : at;
+    other = vt_branches_deadline(&chain->sync);
     at = other < at ? other : at;
     other = vt_submit_deadline(&chain->intake);
     at = other < at ? other : at;
@@ -367,6 +378,9 @@ void vt_chain_tick(struct vt_chain *chain)
         vt_ctx_dirty(&chain->ctx);
     }
     if (vt_ctx_works(&chain->ctx)) {
+        vt_branches_tick(&chain->sync, now);
+    }
+    if (vt_ctx_works(&chain->ctx)) {
         vt_engine_tick(&chain->engine, now);
         vt_fetch_tick(&chain->sync, now);
         vt_sync_tick(&chain->sync, now);
@@ -391,6 +405,9 @@ void vt_chain_tick(struct vt_chain *chain)
 void vt_chain_on_frame(struct vt_chain *chain, uint32_t peer,
                        const struct vt_frame *frame)
 {
+    if (vt_ctx_is_forked(&chain->ctx) && !chain->ctx.is_stopping) {
+        vt_sync_forked_frame(&chain->sync, peer, frame);
+    }
     if (!vt_ctx_works(&chain->ctx) ||
         (chain->port.take != NULL &&
          chain->port.take(chain->port.ctx, peer, frame))) {
@@ -451,6 +468,8 @@ void vt_chain_on_peer(struct vt_chain *chain, uint32_t peer, int up)
         }
         vt_sync_peer(&chain->sync, peer, up);
         review_peers(chain);
+    } else if (up && vt_ctx_is_forked(&chain->ctx)) {
+        vt_sync_show_fork(&chain->sync, peer);
     }
     if (!up && peer >= VT_PEER_OBSERVER) {
         vt_peer_forget(&chain->sync, peer);

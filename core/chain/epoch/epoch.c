@@ -481,6 +481,15 @@ vt_status vt_epoch_shorten(const struct vt_epoch *e, uint64_t height,
 }
 
 /* Neither decoder takes the other's form. */
+int vt_epoch_seals_resist(const struct vt_epoch *e)
+{
+    const struct vt_consensus *engine = e->parts->consensus;
+    const struct vt_fault_model model = vt_fault_model_of(engine);
+
+    return model.is_declared && (model.faults & VT_FAULT_BYZANTINE) != 0 &&
+           engine->finality != VT_FIN_DEPTH;
+}
+
 vt_status vt_epoch_seal(const struct vt_epoch *e, uint64_t end, uint64_t height,
                         const struct vt_hash *id, struct vt_view proof,
                         enum vt_seal_form form, struct vt_err *err)

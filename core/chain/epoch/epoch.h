@@ -86,6 +86,8 @@ vt_status vt_epoch_seal(const struct vt_epoch *epoch, uint64_t end,
                         uint64_t height, const struct vt_hash *id,
                         struct vt_view seal, enum vt_seal_form form,
                         struct vt_err *err);
+/* Whether no single validator or miner can make a seal of this epoch. */
+int vt_epoch_seals_resist(const struct vt_epoch *epoch);
 /* A header as an engine sees it; it borrows the payload. id may be NULL. */
 struct vt_cs_header vt_engine_header(const struct vt_header *header,
                                      const struct vt_hash *id);

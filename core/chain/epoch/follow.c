@@ -99,6 +99,12 @@ const char *vt_follow_engine(const struct vt_follow *f, uint64_t epoch)
                                   : NULL;
 }
 
+int vt_follow_is_conclusive(const struct vt_follow *f, uint64_t epoch)
+{
+    return epoch + 1 == f->known.count &&
+           vt_epoch_seals_resist(f->known.list[epoch]);
+}
+
 /* ---- headers ------------------------------------------------------------- */
 
 /* Is it a header of this epoch, apart from its seal? A batch's height is its

@@ -36,6 +36,9 @@ uint32_t vt_follow_members(const struct vt_follow *follow, uint64_t epoch);
 uint64_t vt_follow_start(const struct vt_follow *follow, uint64_t epoch);
 /* Plugin id of an epoch's engine. Returns NULL for one that is not known. */
 const char *vt_follow_engine(const struct vt_follow *follow, uint64_t epoch);
+/* Whether a conflicting header of this epoch proves a fork. It does not if one
+ * validator or miner could have sealed it, or validators that have left. */
+int vt_follow_is_conclusive(const struct vt_follow *follow, uint64_t epoch);
 
 /* The epoch after the newest known one, from the last header of that and the
  * handoff in its own first header, both encoded. What the epoch before drew

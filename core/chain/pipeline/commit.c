@@ -248,31 +248,48 @@ static struct vt_decided *decided_new(struct vt_candidate *c,
     return d;
 }
 
-/* A height that was decided before must have been decided the same way. */
-static void check_repeated(struct vt_pipeline *pipe, uint64_t height,
-                           const struct vt_hash *id)
+int vt_commit_id_at(const struct vt_pipeline *pipe, uint64_t height,
+                    struct vt_hash *out)
 {
-    struct vt_hash known;
-    vt_status status = VT_E_NOTFOUND;
+    const struct vt_block *recent = pipe->recent[height % VT_RECENT_BLOCKS];
 
+    if (height == pipe->ctx->tip.height || height == 0) {
+        *out = height == 0 ? pipe->ctx->chain_id : pipe->ctx->tip.id;
+        return 1;
+    }
+    if (recent != NULL && recent->header.height == height) {
+        *out = recent->id;
+        return 1;
+    }
     VT_LIST_FOR (item, &pipe->decided) {
-        struct vt_decided *d = VT_CONTAINER(item, struct vt_decided, list);
+        const struct vt_decided *d =
+            VT_CONTAINER(item, struct vt_decided, list);
 
         if (d->c->block->header.height == height) {
-            known = d->c->block->id;
-            status = VT_OK;
+            *out = d->c->block->id;
+            return 1;
         }
     }
-    if (status != VT_OK) {
-        status =
-            vt_log_read_final(&pipe->ctx->args.log, height, &known, NULL, NULL);
+    return height < pipe->ctx->tip.height &&
+           height >= pipe->disk->first_height &&
+           vt_log_read_final(&pipe->ctx->args.log, height, out, NULL, NULL) ==
+               VT_OK;
+}
+
+/* A height that was decided before must have been decided the same way. */
+static int stops_at_fork(struct vt_pipeline *pipe, uint64_t height,
+                         const struct vt_hash *id)
+{
+    struct vt_fork_evidence conflict = {
+        .fork = {.other = "the consensus", .height = height, .other_id = *id},
+        .peer = VT_PEER_NONE};
+
+    if (height == 0 || !vt_commit_id_at(pipe, height, &conflict.fork.id) ||
+        vt_hash_eq(&conflict.fork.id, id)) {
+        return 0;
     }
-    if (status == VT_OK && !vt_hash_eq(&known, id)) {
-        vt_ctx_fail(pipe->ctx,
-                    "two different blocks are decided at height %" PRIu64
-                    ": more members cheat than the engine can bear",
-                    height);
-    }
+    vt_ctx_stop_at_fork(pipe->ctx, &conflict);
+    return 1;
 }
 
 void vt_commit_decide(struct vt_pipeline *pipe, uint64_t height,
@@ -292,7 +309,7 @@ void vt_commit_decide(struct vt_pipeline *pipe, uint64_t height,
         return;
     }
     if (height <= pipe->decided_height) {
-        check_repeated(pipe, height, id);
+        (void)stops_at_fork(pipe, height, id);
         return;
     }
     if (height != pipe->decided_height + 1 || c == NULL ||
@@ -303,6 +320,9 @@ void vt_commit_decide(struct vt_pipeline *pipe, uint64_t height,
                         " with a block that is %s",
                         height, pipe->decided_height,
                         c == NULL ? "not held" : "of another height");
+        return;
+    }
+    if (stops_at_fork(pipe, height - 1, &c->block->header.parent)) {
         return;
     }
     d = decided_new(c, seal);

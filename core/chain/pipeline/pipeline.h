@@ -97,6 +97,9 @@ void vt_batch_want(struct vt_pipeline *pipe, const struct vt_eff_batch *want);
 /* id is decided for height with this seal; the block is held. */
 void vt_commit_decide(struct vt_pipeline *pipe, uint64_t height,
                       const struct vt_hash *id, struct vt_view seal);
+/* Returns 1 and the id of a decided block, or 0 if that is not known here. */
+int vt_commit_id_at(const struct vt_pipeline *pipe, uint64_t height,
+                    struct vt_hash *out);
 /* Publish what is durable and executed. */
 void vt_commit_publish(struct vt_pipeline *pipe);
 /* Forget an undecided block; its transactions wait again. */

@@ -131,7 +131,8 @@ void vt_frames_consensus(struct vt_sync *sync, uint32_t peer,
     if (frame->epoch != sync->engine->epoch.epoch) {
         return; /* of an epoch that is over or not begun: not this engine's */
     }
-    if (sync->engine->is_paused) {
+    if (sync->engine->is_paused ||
+        (sync->has_met_fork && vt_peer_is_forked(vt_peer_get(sync, peer)))) {
         return;
     }
     if (vt_consensus_msg_decode(frame->payload, &msg, &err) != VT_OK) {

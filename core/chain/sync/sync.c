@@ -61,6 +61,7 @@ int vt_peer_set(struct vt_sync *sync, uint32_t peer, int up)
     if (!up) {
         state->has_reported = state->is_paused = state->was_paused = 0;
         state->first_height = 0;
+        state->branch = (struct vt_branch){0};
     }
     return 1;
 }
@@ -95,6 +96,26 @@ static void say_status(struct vt_sync *sync, uint32_t peer, int wants_answer)
                       vt_view_of(bytes, sizeof bytes));
 }
 
+void vt_sync_show_fork(struct vt_sync *sync, uint32_t peer)
+{
+    const struct vt_fork *fork = &sync->ctx->conflict.fork;
+    uint8_t bytes[STATUS_LEN] = {0};
+
+    vt_put_u64(bytes, fork->height);
+    memcpy(bytes + 8, fork->id.b, sizeof fork->id.b);
+    (void)vt_ctx_send(sync->ctx, peer, VT_FRAME_STATUS, VT_SEND_CERT,
+                      vt_view_of(bytes, sizeof bytes));
+}
+
+void vt_sync_forked_frame(struct vt_sync *sync, uint32_t peer,
+                          const struct vt_frame *frame)
+{
+    if (frame->kind == VT_FRAME_GET_BLOCKS && frame->payload.len == 12 &&
+        vt_get_u32(frame->payload.ptr + 8) == 1) {
+        vt_sync_get_blocks(sync, peer, frame->payload);
+    }
+}
+
 void vt_sync_status(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
 {
     struct vt_peer_state *state = vt_peer_get(sync, peer);
@@ -105,7 +126,12 @@ void vt_sync_status(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
         vt_ctx_penalize(sync->ctx, peer, "malformed status");
         return;
     }
-    height = vt_get_u64(payload.ptr);
+    /* The heights of another history are nothing to catch up with. */
+    height = vt_peer_is_forked(state) ? 0 : vt_get_u64(payload.ptr);
+    memcpy(id.b, payload.ptr + 8, sizeof id.b);
+    if (state != NULL && !vt_peer_is_forked(state)) {
+        vt_branch_claim(sync, state, height, &id);
+    }
     if (state != NULL) {
         state->final_height = height;
         /* Under load every node is a few blocks behind some other one. */
@@ -114,7 +140,6 @@ void vt_sync_status(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
             state->target_height = height;
         }
         state->has_reported = 1;
-        memcpy(id.b, payload.ptr + 8, sizeof id.b);
         state->is_paused = vt_hash_is_zero(&id);
         state->was_paused |= state->is_paused;
     }
@@ -268,7 +293,7 @@ static void give_up_peer(struct vt_sync *sync)
 {
     struct vt_peer_state *state = vt_peer_get(sync, sync->asked);
 
-    if (state != NULL) {
+    if (state != NULL && !vt_peer_is_forked(state)) {
         state->final_height = 0;
         state->has_reported = 0;
     }
@@ -380,6 +405,7 @@ struct take {
     size_t count;
     uint64_t epoch; /* of this node, while the job runs */
     uint64_t end, horizon;
+    struct vt_hash parent; /* of the first block, whatever its seal; or zero */
     int is_cut;
     vt_status status;
     struct vt_err err;
@@ -407,6 +433,9 @@ static vt_status take_one(struct take *t, struct vt_rd *rd)
     status = vt_block_decode(raw, &slot->block, &t->err);
     if (status != VT_OK) {
         return status;
+    }
+    if (t->count == 0) {
+        t->parent = slot->block->header.parent;
     }
     if (slot->block->header.epoch > t->epoch ||
         slot->block->header.height > t->horizon) {
@@ -453,8 +482,10 @@ static void decide_taken(struct vt_sync *sync, struct take *t)
         if (block->header.height != sync->pipe->decided_height + 1) {
             continue; /* decided meanwhile by the engine */
         }
-        if (!vt_commit_synced(sync->pipe, block, t->taken[i].seal)) {
-            return; /* no room: asked again later */
+        if (!vt_branch_continues(sync, t->peer, block->header.height,
+                                 &block->header.parent) ||
+            !vt_commit_synced(sync->pipe, block, t->taken[i].seal)) {
+            return; /* asked for again later */
         }
     }
 }
@@ -466,6 +497,12 @@ static void take_done(struct vt_job *job)
 
     sync->is_taking = 0;
     if (!vt_ctx_works(sync->ctx)) {
+        take_free(t);
+        return;
+    }
+    if (!vt_hash_is_zero(&t->parent) &&
+        !vt_branch_continues(sync, t->peer, t->first, &t->parent)) {
+        give_up_peer(sync);
         take_free(t);
         return;
     }
@@ -510,7 +547,8 @@ void vt_sync_blocks(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
 {
     struct take *t;
 
-    if (peer != sync->asked || sync->is_taking || payload.len < 12) {
+    if (vt_branch_take(sync, peer, payload) || peer != sync->asked ||
+        sync->is_taking || payload.len < 12) {
         return; /* late, or never asked for */
     }
     if (vt_get_u64(payload.ptr) != sync->asked_first) {

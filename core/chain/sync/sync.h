@@ -10,6 +10,28 @@
 #include "chain/pipeline/pipeline.h"
 #include "chain/sync/snapshot.h"
 
+/* What is known of a peer's history, on this connection. */
+struct vt_branch {
+    int has_claim; /* it waits to be compared */
+    uint64_t claimed_height;
+    struct vt_hash claimed_id;
+    int agrees;
+    uint64_t ask_height; /* a block that may conflict, or 0 */
+    uint64_t rest_until_ns;
+    struct vt_fork fork; /* a proven one, or height 0 */
+    int is_abandoned;    /* by this node's operator */
+};
+
+/* The search for the first block in which a peer differs. */
+struct vt_probe {
+    uint64_t asked; /* a height; 0: there is no search */
+    uint64_t low, high, deadline_ns;
+    int is_checking; /* an answer is on the pool */
+    struct vt_fork_evidence found;
+    int is_conclusive; /* its proof alone stops the chain */
+    size_t turn;
+};
+
 #define VT_PEERS_TRACKED 512u
 struct vt_peer_state {
     uint32_t id;
@@ -20,7 +42,13 @@ struct vt_peer_state {
     int is_paused,
         was_paused;         /* see rejoin.c; the second: on this connection */
     uint64_t target_height; /* this node is level with it from there on */
+    struct vt_branch branch;
 };
+
+static inline int vt_peer_is_forked(const struct vt_peer_state *peer)
+{
+    return peer != NULL && peer->branch.fork.height != 0;
+}
 
 struct vt_quorum_view {
     /* This node, and the validators whose reported height it has reached. */
@@ -54,6 +82,9 @@ struct vt_sync {
     struct vt_taking *taking;   /* NULL: no state is being taken over */
     uint32_t taking_attempts;   /* so far */
     struct vt_landing *landing; /* one that was */
+    struct vt_probe probe;
+    int has_met_fork;     /* some peer has, or had, another history */
+    int64_t abandoned_ms; /* see vt_chain_recall_conflict */
     /* Catching up with the others. */
     uint64_t wanted;  /* highest height somebody claims or the engine wants */
     size_t next_peer; /* whose turn it is to be asked */
@@ -95,6 +126,25 @@ struct vt_peer_state *vt_peer_get(struct vt_sync *sync, uint32_t id);
 /* Notes a link's state. Returns 0 when the peer is not tracked. */
 int vt_peer_set(struct vt_sync *sync, uint32_t peer, int up);
 void vt_peer_forget(struct vt_sync *sync, uint32_t peer);
+
+/* A chain that has stopped at a fork shows its side, so that the other one
+ * notices too. It serves nothing else. */
+void vt_sync_show_fork(struct vt_sync *sync, uint32_t peer);
+void vt_sync_forked_frame(struct vt_sync *sync, uint32_t peer,
+                          const struct vt_frame *frame);
+
+/* ---- branches.c: peers with another history ------------------------------ */
+/* The peer's newest block, before `has_reported` is set. A zero id says
+ * nothing. */
+void vt_branch_claim(struct vt_sync *sync, struct vt_peer_state *peer,
+                     uint64_t height, const struct vt_hash *id);
+/* Whether a block that the peer has sent stands on this node's history. */
+int vt_branch_continues(struct vt_sync *sync, uint32_t from, uint64_t height,
+                        const struct vt_hash *parent);
+/* Returns 1 if this frame of blocks answers the search. */
+int vt_branch_take(struct vt_sync *sync, uint32_t peer, struct vt_view payload);
+void vt_branches_tick(struct vt_sync *sync, uint64_t now_ns);
+uint64_t vt_branches_deadline(const struct vt_sync *sync);
 
 /* ---- fetch.c ------------------------------------------------------------- */
 void vt_fetch_want(struct vt_sync *sync, const struct vt_eff_fetch *fetch);

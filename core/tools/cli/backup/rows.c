@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * rows.c - the commands `backup` and `db`.
+ * rows.c - the commands that save, check and restore a node's data.
  */
 #include "cli/backup/commands.h"
 
@@ -63,6 +63,34 @@ const struct vt_cli_command vt_cli_backup_commands[] = {
                  NO_ROOM_CHECK, S3_OPTIONS, PLUGINS},
      .example = "vtchain backup restore backups node.ini",
      .run = vt_cmd_backup_restore},
+    {.path = "archive verify",
+     .summary = "read a whole archive, and list its damage and gaps",
+     .details = "It checks every object, the chain of block ids, the receipts, "
+                "the index and the snapshots, and exits with 1 if it finds "
+                "damage or a gap. It checks no signatures, so compare the last "
+                "block with a node's. The archive's node may be running.",
+     .args = {FILE_ARG("SOURCE", "the archive's folder, or the INI of a node "
+                                 "whose [archive] names a folder or bucket")},
+     .options = {ONE_CHAIN,
+                 STRING("chain_id", "ID",
+                        "only this chain, which the node need not have"),
+                 COUNT("from", "0", NULL,
+                       "begin at this segment, as the progress of an "
+                       "interrupted run showed it"),
+                 PLUGINS},
+     .example = "vtchain archive verify node.ini",
+     .run = vt_cmd_archive_verify},
+    {.path = "chain keep-history",
+     .summary = "let a node that has stopped at a fork keep its own history",
+     .details = "From its next start, the node ignores the conflicting blocks "
+                "that were made until now. What only they hold is undone. Read "
+                "about forks on the manual's page on recovery first.",
+     .args = {FILE_ARG("CONFIG", "the node's INI")},
+     .options = {TEXT("chain", "main", "NAME", VT_COMPLETE_NONE,
+                      "name of the chain"),
+                 PLUGINS},
+     .example = "vtchain chain keep-history node.ini",
+     .run = vt_cmd_chain_keep_history},
     {.path = "db check",
      .summary = "look for damage in a stopped node's logs and states",
      .details = "It checks every checksum, the chain of blocks and the state "

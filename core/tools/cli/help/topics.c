@@ -14,7 +14,7 @@ const struct vt_help_topic vt_help_topics[] = {
     {"develop", "write and test contracts and plugins",
      " dev contract ide plugin rpc sim bench "},
     {"operate", "set up, run and watch nodes",
-     " net node light config status peers doctor monitor backup db "},
+     " net node light config status peers doctor monitor backup archive db "},
     {"security", "certificates and access rights",
      " ca access certificates registrars read-policy "},
     {"modules", "further features of this build", NULL},
