@@ -33,7 +33,8 @@ struct vt_bucket {
  * VT_OK, VT_E_INVALID for a bad option, or VT_E_NOMEM. */
 vt_status vt_folder_new(const char *path, struct vt_bucket **out,
                         struct vt_err *err);
-/* Requests end early once *stop is set. */
+/* A request is repeated after a failure that may pass, for at most a minute,
+ * and ends early once *stop is set. */
 vt_status vt_s3_new(const struct vt_archive_config *config,
                     const _Atomic int *stop, struct vt_bucket **out,
                     struct vt_err *err);

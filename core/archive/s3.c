@@ -1,18 +1,23 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * s3.c - a bucket on an S3 server: PutObject and ranged GetObject, signed by
- * libcurl.
+ * libcurl. A request that fails in a way that may pass is repeated, after a
+ * random pause whose limit doubles.
  */
 #include "archive/bucket.h"
 
 #include "archive/credentials.h"
+#include "archive/s3_errors.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/hash.h"
+#include "base/md5.h"
 #include "base/status.h"
 #include "net/libcurl.h"
+#include "net/loop.h"
 
 #include <inttypes.h>
+#include <poll.h>
 #include <pthread.h>
 #include <stdio.h>
 
@@ -23,12 +28,22 @@
 #define STALL_S 20L
 #define STALL_BYTES_PER_S 1024L
 #define REFUSAL_MAX 1024u
+#define NAME_SHOWN 48u
+#define ATTEMPTS_MAX 8u
+#define PAUSE_FIRST_MS 100u
+#define PAUSE_MAX_MS 5000u
+#define PAUSE_STEP_MS 50u
+#define RETRY_FOR_NS UINT64_C(60000000000)
+#define COMPARED_BYTES ((size_t)4 << 20)
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 
 struct s3 {
     struct vt_bucket bucket;
     const struct vt_archive_config *config;
     const _Atomic int *stop;
+    /* The retries of a request ran out. Until the server recovers, others get
+     * one attempt, so that they neither pile up nor add to its load. */
+    _Atomic int is_down;
     pthread_mutex_t lock; /* of the handles, which keep their connections */
     CURL *idle[IDLE_MAX];
     size_t idle_count;
@@ -38,17 +53,22 @@ struct request {
     struct s3 *s3;
     const char *name;
     struct vt_view body; /* of a PUT */
-    char range[48];      /* of a GET */
-    struct vt_buf *out;  /* the same */
-    size_t room;         /* bytes that may still go there */
+    struct vt_buf *out;  /* of a GET */
+    uint64_t offset;     /* the same */
+    size_t len;          /* the same */
+    unsigned sent;       /* how often; libcurl also repeats a request itself */
+    /* The last attempt */
+    size_t room; /* bytes that may still go to `out` */
     CURL *curl;
     struct curl_slist *headers;
-    long status;
+    long status; /* 0 without a whole response */
+    curl_off_t retry_after_s;
     char refusal[REFUSAL_MAX + 1];
     size_t refusal_len;
+    struct vt_s3_failure failure;
 };
 
-/* ---- one request --------------------------------------------------------- */
+/* ---- one attempt --------------------------------------------------------- */
 
 static size_t on_body(char *bytes, size_t size, size_t len, void *arg)
 {
@@ -76,6 +96,16 @@ static int on_progress(void *arg, curl_off_t down_total, curl_off_t down,
 
     (void)down_total, (void)down, (void)up_total, (void)up;
     return *r->s3->stop;
+}
+
+static int on_send(void *arg, char *remote, char *local, int remote_port,
+                   int local_port)
+{
+    struct request *r = arg;
+
+    (void)remote, (void)local, (void)remote_port, (void)local_port;
+    r->sent++;
+    return CURL_PREREQFUNC_OK;
 }
 
 static int add_header(struct request *r, const char *name, const char *value)
@@ -112,12 +142,20 @@ static int sign(struct request *r, const struct vt_s3_credentials *keys)
            SET(PASSWORD, keys->value[VT_S3_SECRET]);
 }
 
+/* A bucket with Object Lock demands a checksum besides the signed hash. Unlike
+ * the x-amz-checksum headers, Content-MD5 is known to every S3 server. */
 static int set_method(struct request *r)
 {
+    char text[48];
+
     if (r->out != NULL) {
-        return SET(RANGE, r->range);
+        (void)snprintf(text, sizeof text, "%" PRIu64 "-%" PRIu64, r->offset,
+                       r->offset + r->len - 1);
+        return SET(RANGE, text);
     }
-    return add_header(r, "Content-Type", "application/octet-stream") &&
+    vt_md5_base64(r->body, text);
+    return add_header(r, "Content-MD5", text) &&
+           add_header(r, "Content-Type", "application/octet-stream") &&
            add_header(r, "If-None-Match", "*") && SET(CUSTOMREQUEST, "PUT") &&
            SET(POSTFIELDSIZE_LARGE, (curl_off_t)r->body.len) &&
            SET(POSTFIELDS, r->body.ptr);
@@ -136,6 +174,7 @@ static int configure(struct request *r, const struct vt_s3_credentials *keys)
            SET(HTTPHEADER, r->headers) && SET(PROXY, "") && SET(NOSIGNAL, 1L) &&
            SET(WRITEFUNCTION, on_body) && SET(WRITEDATA, r) &&
            SET(XFERINFOFUNCTION, on_progress) && SET(XFERINFODATA, r) &&
+           SET(PREREQFUNCTION, on_send) && SET(PREREQDATA, r) &&
            SET(NOPROGRESS, 0L) && SET(CONNECTTIMEOUT, CONNECT_TIMEOUT_S) &&
            SET(LOW_SPEED_LIMIT, STALL_BYTES_PER_S) &&
            SET(LOW_SPEED_TIME, STALL_S) &&
@@ -182,58 +221,128 @@ static vt_status load_keys(const struct vt_archive_config *config,
     return status;
 }
 
-/* Returns VT_OK if there is a response, whatever its status. */
-static vt_status perform(struct request *r, struct vt_err *err)
+static void judge(struct request *r, CURLcode code)
+{
+    struct curl_header *region = NULL;
+
+    r->status = 0;
+    r->retry_after_s = 0;
+    if (code != CURLE_OK) {
+        vt_s3_judge_transfer(code, &r->failure);
+        return;
+    }
+    (void)curl_easy_getinfo(r->curl, CURLINFO_RESPONSE_CODE, &r->status);
+    (void)curl_easy_getinfo(r->curl, CURLINFO_RETRY_AFTER, &r->retry_after_s);
+    if (curl_easy_header(r->curl, "x-amz-bucket-region", 0, CURLH_HEADER, -1,
+                         &region) != CURLHE_OK) {
+        region = NULL;
+    }
+    r->refusal[r->refusal_len] = '\0';
+    vt_s3_judge_response(r->status, r->refusal,
+                         region == NULL ? "" : region->value, &r->failure);
+}
+
+/* Returns VT_OK if it had the keys to try, whatever came of that. */
+static vt_status attempt(struct request *r, struct vt_err *err)
 {
     struct vt_s3_credentials keys;
     const vt_status status = load_keys(r->s3->config, &keys, err);
-    CURLcode code = CURLE_OUT_OF_MEMORY;
 
+    r->room = r->len;
+    r->refusal_len = 0;
+    r->headers = NULL;
     r->curl = status == VT_OK ? take_handle(r->s3) : NULL;
-    if (r->curl != NULL && configure(r, &keys)) {
-        code = curl_easy_perform(r->curl);
-        (void)curl_easy_getinfo(r->curl, CURLINFO_RESPONSE_CODE, &r->status);
-    }
+    judge(r, r->curl != NULL && configure(r, &keys) ? curl_easy_perform(r->curl)
+                                                    : CURLE_OUT_OF_MEMORY);
     vt_wipe(&keys, sizeof keys);
     if (r->curl != NULL) {
         return_handle(r->s3, r->curl);
     }
     curl_slist_free_all(r->headers);
-    if (status != VT_OK) {
-        return VT_E_IO;
-    }
-    return code == CURLE_OK
-               ? VT_OK
-               : vt_err_set(err, VT_E_IO, "%s: %s: %s", r->s3->config->s3,
-                            curl_easy_strerror(code), r->name);
+    return status == VT_OK ? VT_OK : VT_E_IO;
 }
 
-/* Only the code is reported, because the rest may repeat the credentials. */
-static vt_status refused(const struct request *r, struct vt_err *err)
-{
-    const char *tag = strstr(r->refusal, "<Code>");
-    const char *code = tag == NULL ? "" : tag + strlen("<Code>");
-    const size_t len = strspn(code, LETTERS);
-    vt_status status = r->status == 412 ? VT_E_STATE : VT_E_IO;
+/* ---- retries ------------------------------------------------------------- */
 
-    if (r->out != NULL && r->status == 404 &&
-        strncmp(code, "NoSuchKey<", 10) == 0) {
+/* 416 says that the object ends before the offset. */
+static int has_succeeded(const struct request *r)
+{
+    return (r->status == 200 && r->offset == 0) ||
+           (r->out != NULL && (r->status == 206 || r->status == 416));
+}
+
+static uint64_t pause_ms(const struct request *r, unsigned attempts)
+{
+    const uint64_t doubled_ms = (uint64_t)PAUSE_FIRST_MS << (attempts - 1);
+    uint64_t chance = 0;
+    uint64_t ms;
+
+    (void)vt_random(&chance, sizeof chance);
+    ms = chance % (doubled_ms < PAUSE_MAX_MS ? doubled_ms : PAUSE_MAX_MS);
+    if (r->retry_after_s > 0) {
+        ms += r->retry_after_s < PAUSE_MAX_MS / 1000
+                  ? (uint64_t)r->retry_after_s * 1000
+                  : PAUSE_MAX_MS;
+    }
+    return ms;
+}
+
+/* Returns 0 if the bucket's owner is stopping. */
+static int pause_for(const struct s3 *s3, uint64_t ms)
+{
+    while (ms > 0 && !*s3->stop) {
+        const uint64_t step_ms = ms < PAUSE_STEP_MS ? ms : PAUSE_STEP_MS;
+
+        (void)poll(NULL, 0, (int)step_ms);
+        ms -= step_ms;
+    }
+    return !*s3->stop;
+}
+
+/* The end of a name says more than the chain's id at its start. */
+static vt_status report(const struct request *r, struct vt_err *err)
+{
+    const size_t len = strlen(r->name);
+    const size_t cut = len > NAME_SHOWN ? len - NAME_SHOWN : 0;
+    vt_status status = VT_E_IO;
+
+    if (r->out == NULL && r->status == 412) {
+        status = VT_E_STATE;
+    } else if (r->out != NULL && r->status == 404 &&
+               strcmp(r->failure.code, "NoSuchKey") == 0) {
         status = VT_E_NOTFOUND;
     }
-    return vt_err_set(err, status, "%s: HTTP %ld %.*s: %s", r->s3->config->s3,
-                      r->status, len < 40 ? (int)len : 40, code, r->name);
+    return vt_err_set(err, status, "%.80s: %s: %s%s", r->s3->config->s3,
+                      r->failure.text, cut > 0 ? "..." : "", r->name + cut);
+}
+
+static vt_status perform(struct request *r, struct vt_err *err)
+{
+    struct s3 *s3 = r->s3;
+    const uint64_t deadline_ns = vt_clock_mono_ns() + RETRY_FOR_NS;
+    const size_t old_len = r->out == NULL ? 0 : r->out->len;
+    unsigned attempts = 0;
+
+    do {
+        if (attempt(r, err) != VT_OK) {
+            return VT_E_IO;
+        }
+        attempts++;
+        if (has_succeeded(r)) {
+            s3->is_down = 0;
+            return VT_OK;
+        }
+        if (r->out != NULL) {
+            r->out->len = old_len;
+        }
+    } while (r->failure.is_transient && !s3->is_down &&
+             attempts < ATTEMPTS_MAX && vt_clock_mono_ns() < deadline_ns &&
+             pause_for(s3, pause_ms(r, attempts)));
+    s3->is_down = r->failure.is_transient;
+    return report(r, err);
 }
 
 /* ---- the bucket ---------------------------------------------------------- */
-
-static vt_status create_object(struct vt_bucket *bucket, const char *name,
-                               struct vt_view bytes, struct vt_err *err)
-{
-    struct request r = {.s3 = (struct s3 *)bucket, .name = name, .body = bytes};
-    const vt_status status = perform(&r, err);
-
-    return status != VT_OK || r.status == 200 ? status : refused(&r, err);
-}
 
 static vt_status read_object(struct vt_bucket *bucket, const char *name,
                              uint64_t offset, size_t len, struct vt_buf *out,
@@ -243,17 +352,51 @@ static vt_status read_object(struct vt_bucket *bucket, const char *name,
                         .name = name,
                         .body = vt_view_str(""),
                         .out = out,
-                        .room = len};
-    vt_status status;
+                        .offset = offset,
+                        .len = len};
 
-    (void)snprintf(r.range, sizeof r.range, "%" PRIu64 "-%" PRIu64, offset,
-                   offset + len - 1);
-    status = perform(&r, err);
-    /* 416 says that the object ends before the offset. */
-    return status != VT_OK || r.status == 206 || r.status == 416 ||
-                   (r.status == 200 && offset == 0)
-               ? status
-               : refused(&r, err);
+    return perform(&r, err);
+}
+
+/* Returns VT_OK if the object has exactly these bytes, VT_E_STATE if it has
+ * others, or VT_E_IO. The last read goes past the end, to find a longer one. */
+static vt_status compare(struct vt_bucket *bucket, const char *name,
+                         struct vt_view bytes, struct vt_err *err)
+{
+    struct vt_buf stored = VT_BUF_INIT(COMPARED_BYTES);
+    vt_status status = VT_OK;
+
+    for (size_t at = 0; at <= bytes.len && status == VT_OK;
+         at += COMPARED_BYTES) {
+        const size_t left = bytes.len - at;
+        const struct vt_view part = vt_view_of(
+            bytes.ptr + at, left < COMPARED_BYTES ? left : COMPARED_BYTES);
+
+        vt_buf_clear(&stored);
+        if (read_object(bucket, name, at, COMPARED_BYTES, &stored, err) !=
+            VT_OK) {
+            status = VT_E_IO;
+        } else if (!vt_view_eq(vt_buf_view(&stored), part)) {
+            status = vt_err_set(err, VT_E_STATE, "%s exists with other content",
+                                name);
+        }
+    }
+    vt_buf_fini(&stored);
+    return status;
+}
+
+/* An attempt whose answer was lost may have taken the name itself. */
+static vt_status create_object(struct vt_bucket *bucket, const char *name,
+                               struct vt_view bytes, struct vt_err *err)
+{
+    struct request r = {.s3 = (struct s3 *)bucket,
+                        .name = name,
+                        .body = bytes.len > 0 ? bytes : vt_view_str("")};
+    const vt_status status = perform(&r, err);
+
+    return status == VT_E_STATE && r.sent > 1
+               ? compare(bucket, name, r.body, err)
+               : status;
 }
 
 static void close_s3(struct vt_bucket *bucket)
