@@ -4,12 +4,12 @@
  *
  * A storage plugin that keeps data outside its folder, as in a database server,
  * asks for this service in open(). If it is granted, nothing outside the folder
- * may change, even if the process is killed. The host may still commit, and
- * must see its commits until it closes the store. It takes no checkpoint.
+ * may change, even if the process is killed, and the store must hold no lock
+ * that keeps its owner out. A store that does not exist yet counts as empty.
  *
- * The folder is a temporary copy, an empty one, or the original, to which the
- * host then commits nothing. A plugin that keeps everything in its folder
- * therefore needs no dry run.
+ * The host commits nothing to such a store, and takes no checkpoint. The folder
+ * is a temporary copy, an empty one, or the original. A plugin that keeps
+ * everything in its folder needs no dry run.
  */
 #ifndef VT_DRYRUN_H
 #define VT_DRYRUN_H

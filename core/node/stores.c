@@ -8,10 +8,14 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "node/disk.h"
+#include "node/overlay.h"
 
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+
+#define CHANGES_PLUGIN "segment"
+#define CHANGES_FOLDER "%s.changes"
 
 const char *vt_store_plugin(const struct vt_chain_config *config,
                             uint32_t index)
@@ -41,7 +45,7 @@ static vt_status load_plugin(const struct vt_stores *stores, const char *stem,
     vt_status status = vt_registry_load(parts->registry, stem, VT_KIND_STORAGE,
                                         &s->module, err);
 
-    if (status == VT_OK && !setup->defers_pins) {
+    if (status == VT_OK && !setup->defers_pins && s != &stores->changes) {
         status = vt_setup_permits(setup->config, s->module, err);
     }
     if (status == VT_OK && s->options == NULL) {
@@ -73,9 +77,51 @@ static vt_status open_db(struct vt_open_store *s, const char *dir,
     struct vt_cfg cfg;
 
     vt_options_cfg(s->options, &cfg);
-    return status == VT_OK
-               ? s->module->storage->open(s->host, &cfg, dir, &s->db, err)
-               : status;
+    s->table = s->module->storage;
+    return status == VT_OK ? s->table->open(s->host, &cfg, dir, &s->db, err)
+                           : status;
+}
+
+/* Any other plugin may keep its data in a server, without saying so. */
+static int stays_in_folder(const struct vt_module *module)
+{
+    return (module->storage->flags & VT_SF_VOLATILE) != 0 ||
+           strcmp(module->desc.id, "org.vtchain.segment") == 0 ||
+           strcmp(module->desc.id, "org.vtchain.leveldb") == 0;
+}
+
+/* Diverts the commits of an open store to a folder beside its own. Closes the
+ * store if that fails. */
+static vt_status add_overlay(struct vt_stores *stores, struct vt_open_store *s,
+                             const char *dir, struct vt_err *err)
+{
+    struct vt_open_store *changes = &stores->changes;
+    struct vt_store overlay = {NULL, NULL};
+    char folder[PATH_MAX + 16];
+    vt_status status = load_plugin(stores, CHANGES_PLUGIN, changes, err);
+
+    (void)snprintf(folder, sizeof folder, CHANGES_FOLDER, dir);
+    changes->db = NULL;
+    if (status == VT_OK) {
+        status = open_db(changes, folder, err);
+    }
+    if (status == VT_OK) {
+        status = vt_overlay_new((struct vt_store){s->table, s->db},
+                                (struct vt_store){changes->table, changes->db},
+                                &overlay, err);
+    }
+    if (status != VT_OK) {
+        if (changes->db != NULL) {
+            changes->table->close(changes->db);
+        }
+        s->table->close(s->db);
+        (void)vt_err_wrap(err,
+                          "a check of %s keeps its writes in a temporary store",
+                          s->module->stem);
+    }
+    s->table = overlay.table;
+    s->db = overlay.db;
+    return status;
 }
 
 /* A damaged state store is kept for whoever wants to look, in place of one that
@@ -89,6 +135,8 @@ static vt_status set_aside(const char *chain, const char *dir,
            "%s: the state store is damaged and set aside as %s.damaged; it is "
            "rebuilt from the log: %s",
            chain, dir, err->text);
+    (void)snprintf(to, sizeof to, CHANGES_FOLDER, dir);
+    vt_dir_remove(to);
     (void)snprintf(to, sizeof to, "%s.damaged", dir);
     vt_dir_remove(to);
     return rename(dir, to) == 0
@@ -128,7 +176,9 @@ static vt_status open_store(struct vt_stores *stores, uint32_t index,
                                    "log is pruned: run `vtchain db repair`");
         status = status == VT_OK ? open_db(s, dir, err) : status;
     }
-    return status;
+    return status == VT_OK && stores->is_copy && !stays_in_folder(s->module)
+               ? add_overlay(stores, s, dir, err)
+               : status;
 }
 
 vt_status vt_stores_open(struct vt_stores *stores, uint32_t first, uint32_t end,
@@ -148,8 +198,8 @@ vt_status vt_stores_open(struct vt_stores *stores, uint32_t first, uint32_t end,
         if (status != VT_OK) {
             return status;
         }
-        stores->set.at[i] = (struct vt_store){
-            stores->open[same].module->storage, stores->open[same].db};
+        stores->set.at[i] =
+            (struct vt_store){stores->open[same].table, stores->open[same].db};
     }
     return VT_OK;
 }
@@ -167,9 +217,8 @@ int vt_stores_discard_damaged(struct vt_stores *stores)
         struct vt_err err = VT_ERR_INIT;
         char dir[PATH_MAX];
 
-        if (s->db != NULL &&
-            s->module->storage->verify(s->db, 1, &err) == VT_E_CORRUPT) {
-            s->module->storage->close(s->db);
+        if (s->db != NULL && s->table->verify(s->db, 1, &err) == VT_E_CORRUPT) {
+            s->table->close(s->db);
             s->db = NULL;
             dir_of(stores, i, dir);
             has_discarded |=
@@ -184,8 +233,8 @@ static void close_stores(struct vt_stores *stores, uint32_t kept_flags)
     for (uint32_t i = VT_STORE_COUNT; i-- > 0;) {
         struct vt_open_store *s = &stores->open[i];
 
-        if (s->db != NULL && (s->module->storage->flags & kept_flags) == 0) {
-            s->module->storage->close(s->db);
+        if (s->db != NULL && (s->table->flags & kept_flags) == 0) {
+            s->table->close(s->db);
             s->db = NULL;
         }
     }
@@ -204,5 +253,8 @@ void vt_stores_fini(struct vt_stores *stores)
         vt_options_free(stores->open[i].options);
         vt_host_free(stores->open[i].host);
     }
+    vt_options_free(stores->changes.options);
+    vt_host_free(stores->changes.host);
     memset(stores->open, 0, sizeof stores->open);
+    memset(&stores->changes, 0, sizeof stores->changes);
 }

@@ -19,18 +19,21 @@ struct vt_open_store {
     const struct vt_module *module;
     struct vt_options *options;
     const struct vt_host *host;
+    const struct vt_storage *table; /* the module's, or an overlay's */
     struct vt_db *db;
 };
 
-/* The owner sets the first four members, which are borrowed, and zeroes the
+/* The owner sets the first five members, which are borrowed, and zeroes the
  * others. */
 struct vt_stores {
     const struct vt_setup *setup;
     const char *dir; /* absolute; it must exist */
     int heals_state; /* replace a damaged state store with an empty one */
     int is_dry_run;  /* nothing outside dir may change; see vt/dryrun.h */
+    int is_copy;     /* the dry run may commit, because dir is temporary */
     struct vt_store_set set; /* a db is NULL while it is not open */
     struct vt_open_store open[VT_STORE_COUNT];
+    struct vt_open_store changes; /* the plugin that holds those of overlays */
 };
 
 /* The plugin of a store, and the name of its folder. */

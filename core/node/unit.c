@@ -69,7 +69,7 @@ static vt_status open_stores(struct vt_unit *unit, struct vt_store *log,
     unit->stores.setup = unit->setup;
     unit->stores.dir = unit->dir;
     unit->stores.heals_state = 1;
-    unit->stores.is_dry_run = unit->args.is_dry_run;
+    unit->stores.is_dry_run = unit->stores.is_copy = unit->args.is_dry_run;
     status = vt_stores_open(&unit->stores, 0, VT_STORE_COUNT, err);
     *log = opened[VT_STORE_LOG];
     memcpy(ledger, &opened[VT_STORE_LEDGER], VT_LEDGER_COUNT * sizeof *ledger);

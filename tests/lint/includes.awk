@@ -63,7 +63,7 @@ function doors(name)
             "plugins/service/web/upstream.c"
     }
     if (name == "libpq-fe.h") {
-        return "plugins/service/common/ plugins/storage/postgres/"
+        return "plugins/common/postgres.h"
     }
     if (name == "sqlite3.h") {
         return "plugins/service/common/"

@@ -472,9 +472,12 @@ STORE_TEST(a_flipped_bit_is_never_a_wrong_answer)
     vt_model_clear(&m);
 }
 
-/* As `vtchain node --check` does, it commits to a copy of the folder. */
+/* As `vtchain node --check` does, it reads a copy of the folder. The owner can
+ * open the store meanwhile. */
 STORE_TEST(a_dry_run_changes_nothing_outside_its_folder)
 {
+    const struct vt_host *dry_host;
+    struct vt_db *dry;
     const char *copy;
 
     if (vt_st_is_volatile() ||
@@ -487,19 +490,18 @@ STORE_TEST(a_dry_run_changes_nothing_outside_its_folder)
     copy = vt_st_folder("copy");
     copy_store(vt_st.dir, copy);
 
-    vt_st.host = vt_st_dry_run_host();
-    vt_st.db = vt_st_open_at(copy);
+    vt_st.host = dry_host = vt_st_dry_run_host();
+    vt_st.db = dry = vt_st_open_at(copy);
     expect(10);
-    grow(11, 20);
-    expect(20);
-    vt_st_close();
-    vt_host_free(vt_st.host);
+    vt_st.db = NULL;
 
     vt_st_use(vt_st.way);
     vt_st_open();
     expect(10);
     grow(11, 12);
     expect(12);
+    vt_st.table->close(dry);
+    vt_host_free(dry_host);
 }
 
 const struct vt_conform_test vt_tests_store_files[] = {

@@ -7,21 +7,21 @@
  * Starting a statement costs the server more than inserting a row. So the rows
  * of a table go as one statement whose parameters are arrays, one per column.
  * COPY would be as fast, but cannot be pipelined or update a row.
+ *
+ * A pooler may give each transaction another session. So settings last for one
+ * transaction, and statements are prepared only without a pooler.
  */
 #include "database.h"
 
+#include "../../common/postgres.h"
 #include "schema.h"
 
-#include <libpq-fe.h>
-
 #include <arpa/inet.h>
-#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define PIPELINE_MAX 2048u /* statements whose results have not been read */
-#define POLL_STEP_MS 100
 #define BATCH_BYTES 131072u
 #define NAME_SIZE 16
 #define TEXT_OID 25u
@@ -39,6 +39,7 @@ struct column {
 
 /* The rows of one sql_insert that have not been sent. */
 struct batch {
+    char statement[SQL_INSERT_SIZE];
     int column_count;
     uint32_t row_count;
     size_t bytes;
@@ -46,81 +47,26 @@ struct batch {
 };
 
 struct connection {
-    PGconn *handle;
+    struct pg_connection server;
     unsigned pending;
-    struct batch *batches[SQL_STATEMENTS_MAX]; /* by slot; or NULL */
+    unsigned char is_prepared[SQL_STATEMENTS_MAX]; /* by slot */
+    struct batch *batches[SQL_STATEMENTS_MAX];     /* by slot; or NULL */
 };
 
-/* libpq's errors quote the part of a URL that they object to, and an unencoded
- * @ or / would turn part of the password into a host, a port or a database. */
 const char *sql_postgresql_check_url(const char *url)
 {
-    PQconninfoOption *options;
-    const char *rest;
-
-    if (strncmp(url, "postgresql://", strlen("postgresql://")) != 0 &&
-        strncmp(url, "postgres://", strlen("postgres://")) != 0) {
-        return "it must start with postgresql://";
-    }
-    rest = strpbrk(strstr(url, "//") + 2, "@/");
-    if (rest != NULL && strchr(rest + 1, '@') != NULL) {
-        return "write @ as %40 and / as %2F in the user name and password";
-    }
-    options = PQconninfoParse(url, NULL);
-    if (options == NULL) {
-        return "it must have the form postgresql://USER:PASSWORD@HOST:PORT/"
-               "DATABASE?KEY=VALUE, with libpq's keys and % written as %25";
-    }
-    PQconninfoFree(options);
-    return NULL;
+    return pg_url_problem(url);
 }
 
 static int fail(struct sql_database *db)
 {
-    const struct connection *c = db->connection;
+    struct connection *c = db->connection;
+    const char *cure;
 
-    return sql_fail(db, "%s", PQerrorMessage(c->handle));
-}
-
-static int wait_for_socket(struct sql_database *db, short events)
-{
-    const struct connection *c = db->connection;
-    const uint64_t deadline_ms = sv_now_ms() + db->timeout_ms;
-    struct pollfd socket = {.fd = PQsocket(c->handle), .events = events};
-
-    if (socket.fd < 0) {
-        return fail(db);
-    }
-    while (!sv_worker_is_stopping(db->worker) && sv_now_ms() < deadline_ms) {
-        if (poll(&socket, 1, POLL_STEP_MS) > 0) {
-            return 1;
-        }
-    }
-    return sql_fail(db, "the server did not answer within the timeout");
-}
-
-/* Sends and receives until PQgetResult would not block. */
-static int wait_for_result(struct sql_database *db)
-{
-    const struct connection *c = db->connection;
-
-    while (PQisBusy(c->handle)) {
-        const int has_unsent = PQflush(c->handle);
-
-        if (has_unsent < 0) {
-            return fail(db);
-        }
-        if (!PQisBusy(c->handle)) {
-            break; /* PQflush also reads. */
-        }
-        if (!wait_for_socket(db, has_unsent ? POLLIN | POLLOUT : POLLIN)) {
-            return 0;
-        }
-        if (!PQconsumeInput(c->handle)) {
-            return fail(db);
-        }
-    }
-    return PQstatus(c->handle) == CONNECTION_OK || fail(db);
+    (void)pg_drop_failed(&c->server);
+    cure = pg_cure(&c->server);
+    return sql_fail(db, "%.300s%s%s", c->server.cause, cure == NULL ? "" : ": ",
+                    cure == NULL ? "" : cure);
 }
 
 static void pass_rows(const PGresult *result, const struct sql_reader *reader)
@@ -136,62 +82,57 @@ static void pass_rows(const PGresult *result, const struct sql_reader *reader)
     }
 }
 
-static int check_result(struct sql_database *db, const PGresult *result,
-                        const struct sql_call *call)
+static int finish_pipeline(struct sql_database *db, const struct sql_call *call)
 {
-    const ExecStatusType status = PQresultStatus(result);
+    struct connection *c = db->connection;
+    const PGresult *rows;
 
-    if (status == PGRES_FATAL_ERROR) {
-        const char *why = PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY);
-
-        return sql_fail(db, "%s",
-                        why != NULL ? why : PQresultErrorMessage(result));
+    c->pending = 0;
+    if (!pg_finish(&c->server)) {
+        return fail(db);
     }
+    rows = c->server.rows;
     if (call->reader != NULL) {
-        pass_rows(result, call->reader);
+        pass_rows(rows, call->reader);
     }
-    /* The value of the last statement replaces those of earlier ones. */
-    if (status != PGRES_PIPELINE_SYNC && call->value != NULL) {
+    if (call->value != NULL) {
         (void)snprintf(call->value, SQL_VALUE_SIZE, "%s",
-                       PQntuples(result) > 0 ? PQgetvalue(result, 0, 0) : "");
+                       PQntuples(rows) > 0 ? PQgetvalue(rows, 0, 0) : "");
     }
     return 1;
 }
 
-static int finish_pipeline(struct sql_database *db, const struct sql_call *call)
+/* Without lengths and formats, the parameters are text. */
+static int send_call(struct sql_database *db, const struct sql_call *call,
+                     const int *lengths, const int *formats)
 {
     struct connection *c = db->connection;
-    int ok = PQpipelineSync(c->handle) || fail(db);
-    int is_finished = 0;
+    PGconn *handle = c->server.handle;
+    char name[NAME_SIZE];
 
-    c->pending = 0;
-    while (ok && !is_finished) {
-        PGresult *result;
-
-        ok = wait_for_result(db);
-        result = ok ? PQgetResult(c->handle) : NULL;
-        if (result != NULL) { /* NULL separates two statements. */
-            is_finished = PQresultStatus(result) == PGRES_PIPELINE_SYNC;
-            ok = check_result(db, result, call);
-            PQclear(result);
-        }
+    c->pending++;
+    if (c->server.is_pooled) {
+        return PQsendQueryParams(handle, call->statement, call->param_count,
+                                 NULL, call->params, lengths, formats, 0) ||
+               fail(db);
     }
-    return ok;
-}
-
-static const char *name_of(unsigned slot, char out[NAME_SIZE])
-{
-    (void)snprintf(out, NAME_SIZE, "s%u", slot);
-    return out;
+    (void)snprintf(name, sizeof name, "s%u", call->slot);
+    if (!c->is_prepared[call->slot] &&
+        !PQsendPrepare(handle, name, call->statement, 0, NULL)) {
+        return fail(db);
+    }
+    c->is_prepared[call->slot] = 1;
+    return PQsendQueryPrepared(handle, name, call->param_count, call->params,
+                               lengths, formats, 0) ||
+           fail(db);
 }
 
 /* ---- batches of rows ----------------------------------------------------- */
 
-static int prepare_batch(struct sql_database *db, const struct sql_call *call)
+static int new_batch(struct sql_database *db, const struct sql_call *call)
 {
     struct connection *c = db->connection;
     char text[SQL_INSERT_SIZE];
-    char name[NAME_SIZE];
     size_t len;
 
     (void)snprintf(text, sizeof text, "%s SELECT", call->insert->head);
@@ -212,8 +153,8 @@ static int prepare_batch(struct sql_database *db, const struct sql_call *call)
         return sql_fail(db, "out of memory");
     }
     c->batches[call->slot]->column_count = call->param_count;
-    return PQsendPrepare(c->handle, name_of(call->slot, name), text, 0, NULL) ||
-           fail(db);
+    memcpy(c->batches[call->slot]->statement, text, strlen(text) + 1);
+    return 1;
 }
 
 /* The value may be NULL. Returns 0 if there is no memory. */
@@ -241,23 +182,6 @@ static int add_element(struct column *column, const char *value, size_t len)
     return 1;
 }
 
-/* Without this wait, libpq would keep all that a slow server has not read. */
-static int wait_until_sent(struct sql_database *db)
-{
-    const struct connection *c = db->connection;
-    int has_unsent;
-
-    while ((has_unsent = PQflush(c->handle)) > 0) {
-        if (!wait_for_socket(db, POLLIN | POLLOUT)) {
-            return 0;
-        }
-        if (!PQconsumeInput(c->handle)) {
-            return fail(db);
-        }
-    }
-    return has_unsent == 0 || fail(db);
-}
-
 static int send_batch(struct sql_database *db, unsigned slot)
 {
     struct connection *c = db->connection;
@@ -267,7 +191,10 @@ static int send_batch(struct sql_database *db, unsigned slot)
     const char *arrays[SQL_INSERT_COLUMNS_MAX];
     int lengths[SQL_INSERT_COLUMNS_MAX];
     int is_binary[SQL_INSERT_COLUMNS_MAX];
-    char name[NAME_SIZE];
+    const struct sql_call call = {.statement = batch->statement,
+                                  .params = arrays,
+                                  .param_count = batch->column_count,
+                                  .slot = slot};
 
     for (int i = 0; i < batch->column_count; i++) {
         struct column *column = &batch->columns[i];
@@ -280,11 +207,7 @@ static int send_batch(struct sql_database *db, unsigned slot)
     }
     batch->row_count = 0;
     batch->bytes = 0;
-    c->pending++;
-    return PQsendQueryPrepared(c->handle, name_of(slot, name),
-                               batch->column_count, arrays, lengths, is_binary,
-                               0) ||
-           fail(db);
+    return send_call(db, &call, lengths, is_binary);
 }
 
 static int send_batches(struct sql_database *db)
@@ -302,10 +225,10 @@ static int send_batches(struct sql_database *db)
 
 static int add_row(struct sql_database *db, const struct sql_call *call)
 {
-    const struct connection *c = db->connection;
+    struct connection *c = db->connection;
     struct batch *batch;
 
-    if (call->is_new && !prepare_batch(db, call)) {
+    if (call->is_new && !new_batch(db, call)) {
         return 0;
     }
     batch = c->batches[call->slot];
@@ -320,7 +243,7 @@ static int add_row(struct sql_database *db, const struct sql_call *call)
     }
     batch->row_count++;
     return batch->bytes < BATCH_BYTES ||
-           (send_batch(db, call->slot) && wait_until_sent(db));
+           (send_batch(db, call->slot) && (pg_flush(&c->server) || fail(db)));
 }
 
 static void free_batch(struct batch *batch)
@@ -333,93 +256,76 @@ static void free_batch(struct batch *batch)
 
 /* ---- the connection ------------------------------------------------------ */
 
+/* A crash may undo the last commits, but it undoes their position with them.
+ * The idle limit frees the lock of a node that vanished in a transaction. */
+static int configure_transaction(struct sql_database *db)
+{
+    const struct connection *c = db->connection;
+
+    return PQsendQueryParams(
+               c->server.handle,
+               "SELECT set_config('synchronous_commit', 'off', true), "
+               "set_config('idle_in_transaction_session_timeout', '60s', true)",
+               0, NULL, NULL, NULL, NULL, 0) ||
+           fail(db);
+}
+
 static int execute(struct sql_database *db, const struct sql_call *call)
 {
-    struct connection *c = db->connection;
-    char name[NAME_SIZE];
+    const struct connection *c = db->connection;
 
     if (call->insert != NULL) {
         return add_row(db, call);
     }
-    if (call->value != NULL && !send_batches(db)) {
+    if ((call->value != NULL && !send_batches(db)) ||
+        !send_call(db, call, NULL, NULL)) {
         return 0;
     }
-    (void)name_of(call->slot, name);
-    if (call->is_new &&
-        !PQsendPrepare(c->handle, name, call->statement, 0, NULL)) {
-        return fail(db);
+    if (strcmp(call->statement, db->driver->begin) == 0 &&
+        !configure_transaction(db)) {
+        return 0;
     }
-    if (!PQsendQueryPrepared(c->handle, name, call->param_count, call->params,
-                             NULL, NULL, 0)) {
-        return fail(db);
-    }
-    return (call->value == NULL && ++c->pending < PIPELINE_MAX) ||
+    return (call->value == NULL && c->pending < PIPELINE_MAX) ||
            finish_pipeline(db, call);
 }
 
-/* libpq would print notices on the node's standard error. */
-static void ignore_notice(void *ctx, const char *message)
-{
-    (void)ctx;
-    (void)message;
-}
-
-static int finish_connecting(struct sql_database *db)
-{
-    const struct connection *c = db->connection;
-    PostgresPollingStatusType status = PGRES_POLLING_WRITING;
-
-    while (status != PGRES_POLLING_OK) {
-        if (status == PGRES_POLLING_FAILED ||
-            PQstatus(c->handle) == CONNECTION_BAD) {
-            return fail(db);
-        }
-        if (!wait_for_socket(db, status == PGRES_POLLING_READING ? POLLIN
-                                                                 : POLLOUT)) {
-            return 0;
-        }
-        status = PQconnectPoll(c->handle);
-    }
-    return (PQsetnonblocking(c->handle, 1) == 0 &&
-            PQenterPipelineMode(c->handle)) ||
-           fail(db);
-}
-
-/* A crash may undo the last commits, but it undoes their position with them.
- * The idle limit frees the lock of a node that vanished in a transaction. */
-static int configure(struct sql_database *db)
+static int check_encoding(struct sql_database *db)
 {
     char encoding[SQL_VALUE_SIZE];
 
-    if (!sql_run(db, "SET synchronous_commit = off", NULL, 0) ||
-        !sql_run(db, "SET idle_in_transaction_session_timeout = '60s'", NULL,
-                 0) ||
-        !sql_query(db, "SHOW server_encoding", encoding)) {
-        return 0;
-    }
-    return strcmp(encoding, "UTF8") == 0 ||
-           sql_fail(db,
-                    "the database has the encoding %s; create it with "
-                    "ENCODING 'UTF8'",
-                    encoding);
+    return sql_query(db, "SHOW server_encoding", encoding) &&
+           (strcmp(encoding, "UTF8") == 0 ||
+            sql_fail(db,
+                     "the database has the encoding %s; create it with "
+                     "ENCODING 'UTF8'",
+                     encoding));
+}
+
+static int is_stopping(const void *worker)
+{
+    return sv_worker_is_stopping(worker);
 }
 
 static int connect_to_server(struct sql_database *db)
 {
-    const char *const keys[] = {"fallback_application_name", "dbname",
-                                "client_encoding", NULL};
-    const char *const values[] = {"vtchain", db->location, "UTF8", NULL};
+    const struct pg_target target = {.url = db->location,
+                                     .connect_timeout_ms = (int)db->timeout_ms,
+                                     .needs_primary = !db->is_reader};
     struct connection *c = calloc(1, sizeof *c);
 
     db->connection = c;
-    if (c != NULL) {
-        c->handle = PQconnectStartParams(keys, values, 1);
-    }
-    if (c == NULL || c->handle == NULL) {
+    if (c == NULL) {
         return sql_fail(db, "out of memory");
     }
-    (void)PQsetNoticeProcessor(c->handle, ignore_notice, NULL);
-    return finish_connecting(db) && configure(db);
+    c->server = (struct pg_connection){.timeout_ms = (int)db->timeout_ms,
+                                       .is_stopping = is_stopping,
+                                       .owner = db->worker,
+                                       .host = db->host};
+    if (!pg_connect(&c->server, &target)) {
+        return fail(db);
+    }
+    db->host = c->server.host;
+    return check_encoding(db);
 }
 
 static void disconnect(struct sql_database *db)
@@ -429,7 +335,7 @@ static void disconnect(struct sql_database *db)
     for (size_t slot = 0; slot < SQL_STATEMENTS_MAX; slot++) {
         free_batch(c->batches[slot]);
     }
-    PQfinish(c->handle);
+    pg_disconnect(&c->server);
     free(c);
 }
 

@@ -93,7 +93,7 @@ static void add_row(void *ctx, const struct pg_change *change)
     if (batch->rows == PART_ROWS ||
         batch->keys.len + batch->values.len > PART_BYTES) {
         send_part(batch);
-        pg_flush(batch->connection);
+        (void)pg_flush(batch->connection);
         start_part(batch, batch->part + 1);
     }
     append(&batch->keys, change->key);

@@ -1,70 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * Connecting, and pipelines on a socket that never blocks; see connection.h.
+ * The store's sessions and statements; see connection.h.
  */
 #include "connection.h"
 
-#include "url.h"
-
-#include <errno.h>
-#include <poll.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
 #define TEXT_MAX 1024
-
-void pg_disconnect(struct pg_connection *c)
-{
-    PQclear(c->rows);
-    PQfinish(c->handle);
-    c->rows = NULL;
-    c->handle = NULL;
-}
-
-/* The cause becomes one line of ASCII, which can be cut anywhere. */
-int pg_drop(struct pg_connection *c, const char *cause)
-{
-    size_t len = 0;
-
-    for (; *cause != '\0' && len < sizeof c->cause - 1; cause++) {
-        const unsigned char byte = (unsigned char)*cause;
-
-        if (byte > ' ') {
-            c->cause[len++] = (char)(byte < 0x7f ? byte : '?');
-        } else if (len > 0 && (unsigned char)cause[1] > ' ') {
-            c->cause[len++] = ' ';
-        }
-    }
-    c->cause[len] = '\0';
-    c->sqlstate[0] = '\0';
-    pg_disconnect(c);
-    return 0;
-}
-
-static int fail(struct pg_connection *c)
-{
-    return pg_drop(c, PQerrorMessage(c->handle));
-}
-
-/* The details of a server's error can hold stored data, so they are left out.
- */
-static int fail_with(struct pg_connection *c, const PGresult *error)
-{
-    const char *message = PQresultErrorField(error, PG_DIAG_MESSAGE_PRIMARY);
-    const char *sqlstate = PQresultErrorField(error, PG_DIAG_SQLSTATE);
-    const char *severity =
-        PQresultErrorField(error, PG_DIAG_SEVERITY_NONLOCALIZED);
-
-    (void)pg_drop(c, message != NULL ? message : PQresultErrorMessage(error));
-    /* A server that ends the session may have committed first, so that counts
-     * as a lost connection, whatever its reason. */
-    if (sqlstate != NULL && severity != NULL &&
-        strcmp(severity, "ERROR") == 0) {
-        (void)snprintf(c->sqlstate, sizeof c->sqlstate, "%s", sqlstate);
-    }
-    return 0;
-}
+#define CONNECT_TIMEOUT_MS 5000
 
 int pg_may_retry(const struct pg_connection *c)
 {
@@ -82,8 +27,6 @@ int pg_may_retry(const struct pg_connection *c)
     }
     return c->sqlstate[0] == '\0';
 }
-
-/* ---- pipelines ----------------------------------------------------------- */
 
 void pg_send(struct pg_connection *c, enum pg_statement statement, int count,
              const struct vt_view *params)
@@ -105,7 +48,7 @@ void pg_send(struct pg_connection *c, enum pg_statement statement, int count,
          !PQsendPrepare(c->handle, name, pg_statements[statement], 0, NULL)) ||
         !PQsendQueryPrepared(c->handle, name, count, values, lengths, is_binary,
                              1)) {
-        (void)fail(c);
+        (void)pg_drop_failed(c);
     }
     c->prepared |= bit;
 }
@@ -120,111 +63,11 @@ void pg_send_text(struct pg_connection *c, const char *format, ...)
     va_end(args);
     if (c->handle != NULL &&
         !PQsendQueryParams(c->handle, text, 0, NULL, NULL, NULL, NULL, 1)) {
-        (void)fail(c);
+        (void)pg_drop_failed(c);
     }
 }
 
-/* Waits for the socket, and reads what has come. */
-static int wait_for(struct pg_connection *c, short events)
-{
-    struct pollfd socket = {.fd = PQsocket(c->handle), .events = events};
-    int ready;
-
-    if (socket.fd < 0) {
-        return fail(c);
-    }
-    do {
-        ready = poll(&socket, 1, c->timeout_ms);
-    } while (ready < 0 && errno == EINTR);
-    if (ready <= 0) {
-        return pg_drop(c, "the server did not answer within the timeout");
-    }
-    return PQconsumeInput(c->handle) || fail(c);
-}
-
-static int send_queued(struct pg_connection *c)
-{
-    int has_unsent;
-
-    while ((has_unsent = PQflush(c->handle)) > 0) {
-        if (!wait_for(c, POLLIN | POLLOUT)) {
-            return 0;
-        }
-    }
-    return has_unsent == 0 || fail(c);
-}
-
-/* The server is asked to answer as it goes, so work is not taken for silence.
- */
-void pg_flush(struct pg_connection *c)
-{
-    if (c->handle != NULL) {
-        (void)(PQsendFlushRequest(c->handle) ? send_queued(c) : fail(c));
-    }
-}
-
-/* Takes the next result. Returns 1 at the end of the pipeline. */
-static int receive(struct pg_connection *c)
-{
-    PGresult *result;
-    ExecStatusType status;
-
-    while (PQisBusy(c->handle)) {
-        if (!wait_for(c, POLLIN)) {
-            return 0;
-        }
-    }
-    result = PQgetResult(c->handle);
-    if (result == NULL) { /* It separates two statements. */
-        return PQstatus(c->handle) == CONNECTION_OK ? 0 : fail(c);
-    }
-    status = PQresultStatus(result);
-    if (status == PGRES_TUPLES_OK) {
-        PQclear(c->rows);
-        c->rows = result;
-        return 0;
-    }
-    if (status != PGRES_COMMAND_OK && status != PGRES_PIPELINE_SYNC) {
-        (void)fail_with(c, result);
-    }
-    PQclear(result);
-    return status == PGRES_PIPELINE_SYNC;
-}
-
-int pg_finish(struct pg_connection *c)
-{
-    int is_done = 0;
-
-    if (c->handle == NULL ||
-        !(PQpipelineSync(c->handle) ? send_queued(c) : fail(c))) {
-        return 0;
-    }
-    PQclear(c->rows);
-    c->rows = NULL;
-    while (c->handle != NULL && !is_done) {
-        is_done = receive(c);
-    }
-    if (is_done && c->was_warned) {
-        return pg_drop(c, "the server stopped waiting for its standby");
-    }
-    return is_done;
-}
-
-/* ---- connecting ---------------------------------------------------------- */
-
-/* If its wait for a synchronous standby is cancelled, a commit reports success
- * with only a warning, although a failover could still lose it. The function's
- * name identifies that warning in every language. */
-static void on_notice(void *ctx, const PGresult *notice)
-{
-    struct pg_connection *c = ctx;
-    const char *source = PQresultErrorField(notice, PG_DIAG_SOURCE_FUNCTION);
-
-    c->was_warned |= source != NULL && strstr(source, "SyncRep") != NULL;
-}
-
-static int configure(struct pg_connection *c, const char *schema,
-                     const char *name)
+static int configure(struct pg_connection *c, const struct pg_session *session)
 {
     static const char *const settings[] = {
         "client_min_messages = warning",
@@ -241,8 +84,11 @@ static int configure(struct pg_connection *c, const char *schema,
     for (size_t i = 0; i < sizeof settings / sizeof *settings; i++) {
         pg_send_text(c, "SET %s", settings[i]);
     }
-    pg_send_text(c, "SET search_path = %s", schema);
-    pg_send_text(c, "SET application_name = '%s'", name);
+    pg_send_text(c, "SET search_path = %s", session->schema);
+    pg_send_text(c, "SET application_name = '%s'", session->name);
+    if (session->is_read_only) {
+        pg_send_text(c, "SET default_transaction_read_only = on");
+    }
     pg_send_text(c, "SET lock_timeout = %d", c->timeout_ms / 2);
     pg_send_text(c,
                  "SELECT set_config('synchronous_commit', 'on', false) WHERE "
@@ -250,28 +96,17 @@ static int configure(struct pg_connection *c, const char *schema,
     return pg_finish(c);
 }
 
-int pg_connect(struct pg_connection *c, const char *url, const char *schema,
-               const char *name, int timeout_ms)
+int pg_open(struct pg_connection *c, const struct pg_session *session)
 {
-    char causes[sizeof c->cause];
+    const struct pg_target target = {.url = session->url,
+                                     .sslmode = "verify-full",
+                                     .connect_timeout_ms = CONNECT_TIMEOUT_MS,
+                                     .needs_primary = 1,
+                                     .needs_session = 1};
 
-    pg_disconnect(c);
-    c->timeout_ms = timeout_ms;
-    c->prepared = 0;
-    c->was_warned = 0;
-    c->handle = pg_url_connect(url, &c->host, causes, sizeof causes);
-    if (c->handle == NULL) {
-        return pg_drop(c, causes);
-    }
-    (void)PQsetNoticeReceiver(c->handle, on_notice, c);
-    if (PQsetnonblocking(c->handle, 1) != 0 ||
-        !PQenterPipelineMode(c->handle)) {
-        return fail(c);
-    }
-    return configure(c, schema, name);
+    c->timeout_ms = session->timeout_ms;
+    return pg_connect(c, &target) && configure(c, session);
 }
-
-/* ---- values -------------------------------------------------------------- */
 
 struct vt_view pg_bigint(uint8_t bytes[8], uint64_t value)
 {
@@ -279,25 +114,4 @@ struct vt_view pg_bigint(uint8_t bytes[8], uint64_t value)
         bytes[i] = (uint8_t)(value >> (56 - 8 * i));
     }
     return (struct vt_view){bytes, 8};
-}
-
-struct vt_view pg_field(const PGresult *rows, int row, int column)
-{
-    if (row >= PQntuples(rows) || column >= PQnfields(rows) ||
-        PQgetisnull(rows, row, column)) {
-        return (struct vt_view){NULL, 0};
-    }
-    return (struct vt_view){(const uint8_t *)PQgetvalue(rows, row, column),
-                            (size_t)PQgetlength(rows, row, column)};
-}
-
-uint64_t pg_number(const PGresult *rows, int column)
-{
-    const struct vt_view field = pg_field(rows, 0, column);
-    uint64_t value = 0;
-
-    for (size_t i = 0; i < field.len; i++) {
-        value = value << 8 | field.ptr[i];
-    }
-    return value;
 }

@@ -5,7 +5,6 @@
  */
 #include "maintenance.h"
 
-#include "reader.h"
 #include "tx.h"
 
 #include <inttypes.h>
@@ -85,12 +84,8 @@ vt_status pg_verify(struct vt_db *db, uint32_t depth, struct vt_err *err)
     struct pg_connection c = {0};
     vt_status status;
 
-    if (db->has_uncommitted) {
-        PGresult *rows;
-
-        status = pg_read(db, statement, 0, NULL, &rows, err);
-        PQclear(rows);
-        return status;
+    if (db->lacks_schema) {
+        return VT_OK;
     }
     connect_patiently(db, &c);
     pg_send(&c, statement, 0, NULL);

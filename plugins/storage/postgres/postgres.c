@@ -8,7 +8,6 @@
 #include <vt/plugin.h>
 
 #include "tx.h"
-#include "url.h"
 #include "writer.h"
 
 #include <inttypes.h>
@@ -45,7 +44,6 @@ static void postgres_close(struct vt_db *db)
     pg_marker_close(&db->marker);
     (void)pthread_cond_destroy(&db->reader_freed);
     (void)pthread_mutex_destroy(&db->lock);
-    (void)pthread_mutex_destroy(&db->session_lock);
     if (db->url != NULL) {
         explicit_bzero(db->url, strlen(db->url));
     }
@@ -74,7 +72,6 @@ static struct vt_db *new_store(const struct vt_host *host,
     db->marker.fd = -1;
     db->marker.dir_fd = -1;
     (void)pthread_mutex_init(&db->lock, NULL);
-    (void)pthread_mutex_init(&db->session_lock, NULL);
     (void)pthread_cond_init(&db->reader_freed, NULL);
     db->readers = calloc(db->reader_count, sizeof *db->readers);
     db->dir = strdup(dir);

@@ -62,9 +62,9 @@ static vt_status query(struct vt_db *db, struct pg_connection *c,
     return pg_fail_connection(why, db->dir, c);
 }
 
-static vt_status read_committed(struct vt_db *db, enum pg_statement statement,
-                                int count, const struct vt_view *params,
-                                PGresult **out, struct vt_err *why)
+static vt_status read_rows(struct vt_db *db, enum pg_statement statement,
+                           int count, const struct vt_view *params,
+                           PGresult **out, struct vt_err *why)
 {
     struct pg_reader *reader = borrow(db);
     const vt_status status =
@@ -76,24 +76,13 @@ static vt_status read_committed(struct vt_db *db, enum pg_statement statement,
     return status;
 }
 
-static vt_status read_in_dry_run(struct vt_db *db, enum pg_statement statement,
-                                 int count, const struct vt_view *params,
-                                 PGresult **out, struct vt_err *why)
+static vt_status read_nothing(const struct vt_db *db, PGresult **out,
+                              struct vt_err *why)
 {
-    struct pg_connection *c = &db->writer;
-    vt_status status;
-
-    (void)pthread_mutex_lock(&db->session_lock);
-    if (db->has_uncommitted) {
-        pg_send(c, statement, count, params);
-        status = pg_finish(c) ? VT_OK : pg_fail_connection(why, db->dir, c);
-        *out = c->rows;
-        c->rows = NULL;
-    } else {
-        status = read_committed(db, statement, count, params, out, why);
-    }
-    (void)pthread_mutex_unlock(&db->session_lock);
-    return status;
+    *out = PQmakeEmptyPGresult(NULL, PGRES_TUPLES_OK);
+    return *out != NULL
+               ? VT_OK
+               : pg_fail(why, VT_E_IO, db->dir, "no memory for a read");
 }
 
 vt_status pg_read(struct vt_db *db, enum pg_statement statement, int count,
@@ -102,9 +91,8 @@ vt_status pg_read(struct vt_db *db, enum pg_statement statement, int count,
 {
     struct vt_err why = {.size = sizeof why};
     const vt_status status =
-        db->is_dry_run
-            ? read_in_dry_run(db, statement, count, params, out, &why)
-            : read_committed(db, statement, count, params, out, &why);
+        db->lacks_schema ? read_nothing(db, out, &why)
+                         : read_rows(db, statement, count, params, out, &why);
 
     db->reads++;
     if (status != VT_OK) {

@@ -50,10 +50,6 @@ static const char *cure_of(const struct pg_connection *c)
         {"42P01", "", "the store is gone; restore the database"},
         {"53", "", "give the server more disk space or memory"},
         {"XX", "", "restore the database, or run `vtchain db repair`"},
-        {"", "password", "check the user and the password in url"},
-        {"", "certificate", "check the host and sslrootcert in url"},
-        {"", "support SSL", "turn on the server's TLS, or set sslmode in url"},
-        {"", "read-only", "list the primary server in url"},
         {"", "standby", "check the server's standbys"},
         {"", "too many", "raise max_connections, or lower readers"}};
 
@@ -63,23 +59,20 @@ static const char *cure_of(const struct pg_connection *c)
             return cures[i].cure;
         }
     }
-    return "check the server, and url in [storage.postgres]";
+    return pg_cure(c) != NULL
+               ? pg_cure(c)
+               : "check the server, and url in [storage.postgres]";
 }
 
 vt_status pg_fail_connection(struct vt_err *err, const char *place,
                              const struct pg_connection *c)
 {
-    const char *const preamble = "connection to server ";
     const int is_damage =
         strcmp(c->sqlstate, "XX001") == 0 || strcmp(c->sqlstate, "XX002") == 0;
     const char *cure = cure_of(c);
-    const char *cause = c->cause;
     const size_t room = sizeof err->text - sizeof ": PostgreSQL: : " -
                         strlen(shortened(place)) - strlen(cure);
 
-    if (strstr(cause, preamble) == cause) {
-        cause += strlen(preamble);
-    }
     return pg_fail(err, is_damage ? VT_E_CORRUPT : VT_E_IO, place,
-                   "PostgreSQL: %.*s: %s", (int)room, cause, cure);
+                   "PostgreSQL: %.*s: %s", (int)room, c->cause, cure);
 }

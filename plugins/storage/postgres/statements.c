@@ -19,6 +19,7 @@ const char *const pg_statements[PG_STATEMENT_COUNT] = {
     [PG_COMMIT] = "COMMIT",
     [PG_EXISTS] = "SELECT count(to_regclass('head'))",
     [PG_LOCK] = "SELECT pg_advisory_lock($1::bigint)",
+    [PG_AWAIT_UNLOCKED] = "SELECT pg_advisory_xact_lock($1::bigint)",
     [PG_END_SESSIONS] =
         "SELECT pg_terminate_backend(pid) FROM pg_stat_get_activity(NULL) "
         "WHERE application_name = current_setting('application_name') "

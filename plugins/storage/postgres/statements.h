@@ -24,16 +24,17 @@ enum pg_column { PG_WRITER, PG_NUMBER, PG_VALUE, PG_KEY };
 enum pg_statement {
     PG_BEGIN,
     PG_COMMIT,
-    PG_EXISTS,       /* -> 1 if the store exists, or 0 */
-    PG_LOCK,         /* (store id) */
-    PG_END_SESSIONS, /* ends the other sessions that have this one's name */
-    PG_HEAD,         /* -> head */
-    PG_CLAIM,        /* (writer) */
-    PG_CONFIRM,      /* -> head, which is durable once the pipeline ends */
-    PG_ADVANCE,      /* (writer, number); fails unless it is the next commit */
-    PG_INSERT,       /* (number, part, keys, values) */
-    PG_COLLECT,      /* (number of the oldest snapshot) */
-    PG_GET,          /* (snapshot, key) -> head, value or NULL */
+    PG_EXISTS,         /* -> 1 if the store exists, or 0 */
+    PG_LOCK,           /* (store id) */
+    PG_AWAIT_UNLOCKED, /* (store id); holds the lock until the pipeline ends */
+    PG_END_SESSIONS,   /* ends the other sessions that have this one's name */
+    PG_HEAD,           /* -> head */
+    PG_CLAIM,          /* (writer) */
+    PG_CONFIRM,        /* -> head, which is durable once the pipeline ends */
+    PG_ADVANCE, /* (writer, number); fails unless it is the next commit */
+    PG_INSERT,  /* (number, part, keys, values) */
+    PG_COLLECT, /* (number of the oldest snapshot) */
+    PG_GET,     /* (snapshot, key) -> head, value or NULL */
     /* (snapshot, low, high, rows) -> head, value, key for low <= key < high. A
      * value above 8 KiB is NULL. An empty range gives one row without a key. */
     PG_FORWARD,

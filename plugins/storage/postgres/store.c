@@ -23,8 +23,14 @@ void pg_log(const struct vt_db *db, uint32_t level, const char *text)
 
 int pg_store_connect(const struct vt_db *db, struct pg_connection *c)
 {
-    return pg_connect(c, db->url, db->marker.schema, "vtchain reader",
-                      db->timeout_ms);
+    char name[48] = "vtchain reader";
+    const struct pg_session session = {db->url, db->marker.schema, name,
+                                       db->timeout_ms, db->is_dry_run};
+
+    if (c == &db->writer) {
+        (void)snprintf(name, sizeof name, "vtchain writer %" PRIu64, db->token);
+    }
+    return pg_open(c, &session);
 }
 
 static uint64_t now_ms(void)
@@ -72,6 +78,12 @@ vt_status pg_store_judge(const struct vt_db *db, const PGresult *rows,
                        " to %" PRIu64 ": restore its newest data, or truncate "
                        "the file %s to accept the loss",
                        number, found, db->marker.schema);
+    }
+    if (pg_number(rows, PG_WRITER) != writer && db->is_dry_run &&
+        writer == db->token) {
+        return pg_fail(
+            err, VT_E_IO, db->dir,
+            "a node has opened this store during the check: repeat the check");
     }
     if (pg_number(rows, PG_WRITER) != writer) {
         return pg_fail(err, VT_E_IO, db->dir,

@@ -39,11 +39,9 @@ struct vt_db {
     struct pg_connection writer;
     struct pg_marker marker;
 
-    /* A dry run writes in one transaction of the writer's session, which it
-     * never commits. From then on its readers must use that session too. */
-    int is_dry_run;
-    _Atomic int has_uncommitted;
-    pthread_mutex_t session_lock; /* held for each read or write of a dry run */
+    /* A dry run has only read-only sessions, and no writer. A schema that it
+     * would have created counts as empty. */
+    int is_dry_run, lacks_schema;
 
     pthread_mutex_t lock; /* guards the members below */
     pthread_cond_t reader_freed;
@@ -62,7 +60,7 @@ struct pg_retry {
 
 void pg_log(const struct vt_db *db, uint32_t level, const char *text);
 
-/* Opens a connection that is not the writer's. Returns 1 or 0. */
+/* Opens the writer's connection, or any other. Returns 1 or 0. */
 int pg_store_connect(const struct vt_db *db, struct pg_connection *c);
 
 /* After a failure of c: pauses and returns 1, or returns 0 to give up. */

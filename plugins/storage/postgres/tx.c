@@ -183,6 +183,9 @@ static vt_status commit(struct vt_db_tx *tx, int must_sync, struct vt_err *why)
     struct vt_db *db = tx->db;
     uint64_t horizon;
 
+    if (db->is_dry_run) {
+        return pg_fail(why, VT_E_IO, db->dir, "a dry run cannot commit");
+    }
     if (tx->changes.tree != NULL) {
         vt_status status;
 
@@ -195,8 +198,7 @@ static vt_status commit(struct vt_db_tx *tx, int must_sync, struct vt_err *why)
         }
         db->marker.position.number++;
     }
-    if (!db->is_dry_run &&
-        pg_marker_save(&db->marker, must_sync, why) != VT_OK) {
+    if (pg_marker_save(&db->marker, must_sync, why) != VT_OK) {
         pg_store_refuse(db, why);
         return VT_E_IO;
     }

@@ -12,27 +12,25 @@
 
 #include "batch.h"
 
-#include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 
-static int connect_writer(struct vt_db *db)
-{
-    char name[48];
+/* ---- a dry run ----------------------------------------------------------- */
 
-    (void)snprintf(name, sizeof name, "vtchain writer %" PRIu64, db->token);
-    return pg_connect(&db->writer, db->url, db->marker.schema, name,
-                      db->timeout_ms);
-}
-
-/* The server rolls this transaction back when the session ends. */
-static void begin_dry_run(struct vt_db *db)
+static vt_status check_may_create(struct vt_db *db, struct vt_err *err)
 {
-    if (!atomic_exchange(&db->has_uncommitted, 1)) {
-        pg_send(&db->writer, PG_BEGIN, 0, NULL);
-        pg_send_text(&db->writer,
-                     "SET idle_in_transaction_session_timeout = 0");
+    struct pg_connection *c = &db->writer;
+
+    db->lacks_schema = 1;
+    pg_send_text(c,
+                 "SELECT has_database_privilege(current_database(), 'CREATE')");
+    if (!pg_finish(c)) {
+        return pg_fail_connection(err, db->dir, c);
     }
+    return pg_number(c->rows, 0) != 0
+               ? VT_OK
+               : pg_fail(err, VT_E_IO, db->dir,
+                         "PostgreSQL: a new store needs a schema: grant the "
+                         "user CREATE on the database");
 }
 
 /* ---- opening ------------------------------------------------------------- */
@@ -52,9 +50,7 @@ static vt_status create(struct vt_db *db, struct vt_err *err)
     }
     marker->position.writer = db->token;
     if (db->is_dry_run) {
-        begin_dry_run(db);
-        pg_store_create(&db->writer, marker);
-        return VT_OK;
+        return check_may_create(db, err);
     }
     status = pg_marker_save(marker, 1, err);
     if (status == VT_OK) {
@@ -106,8 +102,9 @@ vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
     struct pg_connection *c = &db->writer;
     vt_status status;
 
-    (void)connect_writer(db);
-    pg_send(c, PG_LOCK, 1, (struct vt_view[]){PG_BIGINT(db->marker.id)});
+    (void)pg_store_connect(db, c);
+    pg_send(c, db->is_dry_run ? PG_AWAIT_UNLOCKED : PG_LOCK, 1,
+            (struct vt_view[]){PG_BIGINT(db->marker.id)});
     pg_send(c, PG_EXISTS, 0, NULL);
     if (!pg_finish(c)) {
         return strcmp(c->sqlstate, "55P03") != 0
@@ -121,10 +118,12 @@ vt_status pg_writer_open(struct vt_db *db, struct vt_err *err)
     if (status != VT_OK) {
         return status;
     }
-    if (!db->is_dry_run) {
-        pg_send(c, PG_COMMIT, 0, NULL);
-    }
     db->number = db->marker.position.number;
+    if (db->is_dry_run) {
+        pg_disconnect(c);
+        return VT_OK;
+    }
+    pg_send(c, PG_COMMIT, 0, NULL);
     return pg_finish(c) ? VT_OK : pg_fail_connection(err, db->dir, c);
 }
 
@@ -163,7 +162,7 @@ static enum outcome reconnect(struct vt_db *db, enum outcome outcome,
 {
     struct pg_connection *c = &db->writer;
 
-    (void)connect_writer(db);
+    (void)pg_store_connect(db, c);
     pg_send(c, PG_END_SESSIONS, 0, NULL);
     if (!check_head(db, PG_HEAD, &outcome, why)) {
         return outcome;
@@ -223,23 +222,6 @@ static enum outcome store(struct vt_db *db, struct pg_batch *batch,
     return outcome;
 }
 
-/* It cannot retry, because a new session would lack the earlier writes. */
-static enum outcome store_uncommitted(struct vt_db *db, struct pg_batch *batch,
-                                      struct vt_err *why)
-{
-    enum outcome outcome = STORED;
-
-    (void)pthread_mutex_lock(&db->session_lock);
-    begin_dry_run(db);
-    send_batch(db, batch);
-    if (!pg_finish(&db->writer)) {
-        (void)pg_fail_connection(why, db->dir, &db->writer);
-        outcome = NOT_STORED;
-    }
-    (void)pthread_mutex_unlock(&db->session_lock);
-    return outcome;
-}
-
 vt_status pg_writer_commit(struct vt_db *db, const struct pg_changes *changes,
                            uint64_t horizon, struct vt_err *err)
 {
@@ -250,8 +232,7 @@ vt_status pg_writer_commit(struct vt_db *db, const struct pg_changes *changes,
     if (!pg_batch_reserve(&batch)) {
         return pg_fail(err, VT_E_NOMEM, db->dir, "no memory for a commit");
     }
-    outcome = db->is_dry_run ? store_uncommitted(db, &batch, err)
-                             : store(db, &batch, err);
+    outcome = store(db, &batch, err);
     pg_batch_free(&batch);
     if (outcome == STORED) {
         return VT_OK;

@@ -22,7 +22,8 @@ done
 pg_dir=$(mktemp -d /tmp/vt-pg-XXXXXX) || exit 99
 pg_pid=
 pg_user=
-trap 'kill_postgresql; end_all; rm -rf "$pg_dir"' EXIT
+pool_pid=
+trap 'kill_pgbouncer; kill_postgresql; end_all; rm -rf "$pg_dir"' EXIT
 if [ "$(id -u)" = 0 ]; then
     pg_user="setpriv --reuid=nobody --regid=$(id -g nobody) --clear-groups"
     chown nobody "$pg_dir"
@@ -83,6 +84,50 @@ kill_postgresql()
     pg_pid=
     # Only a server that exits by itself removes its shared memory.
     ipcrm -m "$(awk 'NR == 7 { print $2 }' "$pg_dir/data/postmaster.pid")"
+}
+
+needs_pgbouncer()
+{
+    if ! command -v pgbouncer >/dev/null; then
+        echo "no pgbouncer: skipped"
+        exit 77
+    fi
+}
+
+# pooled_url MODE [FIRST_HOST,]: the database behind PgBouncer.
+pooled_url()
+{
+    echo "postgresql://indexer:$password@/$1?host=${2:-}$pg_dir/pool&port=6432"
+}
+
+# start_pgbouncer [SERVER_PORT]: it has a database for each mode of pooling. The
+# one for transactions has a single session, which shows whatever a client leaves.
+start_pgbouncer()
+{
+    pool_server="host=$pg_dir port=${1:-5432} dbname=postgres"
+    mkdir "$pg_dir/pool"
+    echo "\"indexer\" \"$password\"" >"$pg_dir/pool/users"
+    cat >"$pg_dir/pool/pool.ini" <<END
+[databases]
+session = $pool_server
+transaction = $pool_server pool_mode=transaction pool_size=1
+statement = $pool_server pool_mode=statement
+[pgbouncer]
+unix_socket_dir = $pg_dir/pool
+auth_type = scram-sha-256
+auth_file = $pg_dir/pool/users
+${pg_user:+user = nobody}
+END
+    chown -R --reference="$pg_dir" "$pg_dir/pool"
+    pgbouncer "$pg_dir/pool/pool.ini" >>pool.log 2>&1 &
+    pool_pid=$!
+    expect 0 until_true 60 query "$(pooled_url session)" 'SELECT 1'
+}
+
+kill_pgbouncer()
+{
+    [ -z "$pool_pid" ] || kill -KILL "$pool_pid"
+    pool_pid=
 }
 
 # start_bench: runs `vtchain bench $BENCH_ARGS` on $net as $bench_pid, with its

@@ -108,6 +108,7 @@ is_idle()
     vtchain chain status main --json | jq -e '.mempool_count == 0'
 }
 
+needs_pgbouncer
 mkdir payer
 cp "$VT_TEST_SRC_DIR/plugins/service/sql/tests/payer.c.in" payer/contract.c
 printf '[contract]\nname = payer\nlanguage = c\n' >payer/contract.ini
@@ -257,7 +258,14 @@ for table in blocks transactions history events balances assets totals; do
     query opened.sqlite "DELETE FROM $table WHERE height >= 3"
 done
 query opened.sqlite 'UPDATE indexed_chain SET next_height = 3, stored_height = 2'
-configure "$pg_url" "opened = sql
+# PostgreSQL is now the second of two hosts, behind a pool of transactions.
+start_pgbouncer
+python3 -c 'import signal, socket, sys
+silent = socket.create_server(sys.argv[1], family=socket.AF_UNIX)
+signal.pause()' "$pg_dir/.s.PGSQL.6432" &
+silent_pid=$!
+soon test -S "$pg_dir/.s.PGSQL.6432"
+configure "$(pooled_url transaction "$pg_dir,")&connect_timeout=2" "opened = sql
 [service.opened]
 first_height = 1
 file = $work/opened.sqlite"
@@ -265,6 +273,10 @@ restart TERM
 expect 0 vtchain tx send "$bob" 1 --key alice
 equals_chain "$lite" "after the postings were added"
 equals_chain "$pg_url" "after the postings were added"
+kill "$silent_pid"
+same "$(query "$(pooled_url transaction)" "SELECT current_setting('synchronous_commit'),
+    current_setting('idle_in_transaction_session_timeout'), count(*)
+    FROM pg_prepared_statements")" 'on|0|0' "the session that the pool shares"
 equals_chain opened.sqlite "with opening postings" ""
 opening=$(query opened.sqlite 'SELECT first_height FROM indexed_postings')
 has "$(cat "$log")" "adding the postings of the stored blocks 0 to" \
@@ -293,6 +305,9 @@ configure "postgresql://indexer:$password-not@/postgres?host=$pg_dir" \
     "late = sql
 other = sql
 newer = sql
+pooled = sql
+[service.pooled]
+url = $(pooled_url statement)
 [service.late]
 first_height = 4
 [service.other]
@@ -303,6 +318,7 @@ file = $work/newer.sqlite"
 restart TERM
 equals_chain "$net/node1/data/late.sqlite" "from height 4" 4
 soon has_problem "password authentication failed"
+soon grep "statement pooling mode: set the pooler's pool_mode" "$log"
 soon has_problem "service other: SQLite: the database belongs to another chain"
 soon has_problem "service newer: SQLite: the database has schema version 3"
 equals_chain "$lite" "after another chain tried to use it"

@@ -24,8 +24,8 @@ CERTIFICATES = os.environ["PG_FOLDER"]
 WRITERS = "pg_stat_activity WHERE application_name LIKE 'vtchain writer%'"
 
 
-def sql(text: str) -> str:
-    command = ["psql", "-XqAt", "-v", "ON_ERROR_STOP=1", "-d", ADMIN]
+def sql(text: str, url: str = ADMIN) -> str:
+    command = ["psql", "-XqAt", "-v", "ON_ERROR_STOP=1", "-d", url]
     script = f"SET client_min_messages = warning; {text}"
     return subprocess.check_output(command, input=script, text=True).strip()
 
@@ -357,11 +357,12 @@ class Connecting(Case):
         host = f"127.0.0.1:{PORT}/postgres?sslmode=disable"
         read_only = "sslmode=disable&options=-cdefault_transaction_read_only%3Don"
         for url, cure in [
-            ("", "set it to postgresql://"),
-            (f"password={PASSWORD}", "set it to postgresql://"),
-            (f"postgresql://indexer:{PASSWORD}%@{host}", "set it to postgresql://"),
+            ("", "must start with postgresql://"),
+            (f"password={PASSWORD}", "must start with postgresql://"),
+            (f"postgresql://indexer:{PASSWORD}%@{host}", "must have the form"),
             (f"postgresql://indexer:x@{PASSWORD}@{host}", "write @ as %40"),
             (f"postgresql://indexer:{PASSWORD}/x@{host}", "write @ as %40"),
+            (f"postgresql://127.0.0.1?password=x@{PASSWORD}", "write @ as %40"),
             (url_of(PORT, user="nobody"), "check the user and the password"),
             (url_of(PORT, keys=read_only), "list the primary server"),
             (url_of(PORT, user="guest"), "grant the user CREATE"),
@@ -371,6 +372,44 @@ class Connecting(Case):
         store = self.started(url=url_of(self.relay.port, user="guest"))
         self.relay.fault = lose_answer
         self.put(store, "a", "by a user without other rights")
+
+    def test_a_silent_host_is_skipped(self) -> None:
+        with socket.create_server(("127.0.0.1", 0)) as silent:
+            keys = "sslmode=disable&connect_timeout=4"
+            self.started(url=url_of(silent.getsockname()[1], PORT, keys=keys))
+
+
+class Pooling(Case):
+    @staticmethod
+    def url(mode: str) -> str:
+        return os.environ["PG_POOLED_URL"].replace("/MODE?", f"/{mode}?")
+
+    def test_session_mode_works_and_keeps_a_rival_out(self) -> None:
+        store = self.started(url=self.url("session"))
+        self.assertEqual(store.ask("fill 5000 200"), "ok")
+        self.end_sessions()
+        self.put(store, "a", "second")
+        self.assertEqual(store.ask("count"), "5001")
+        copy = Path(shutil.copytree(self.folder, f"{self.folder}-copy"))
+        rival = self.open(copy, url=self.url("session"), timeout="4s")
+        self.assertIn("another node is writing", rival.opened)
+        store.close()
+        self.assertEqual(self.open(url=self.url("session")).ask("get a"), "second")
+
+    def test_other_modes_are_refused_and_keep_no_trace(self) -> None:
+        traces = """SELECT count(*) FROM pg_prepared_statements UNION ALL
+            SELECT count(*) FROM pg_settings WHERE source = 'session'
+            AND name NOT IN ('client_min_messages', 'application_name',
+                             'client_encoding')"""
+        for mode in "transaction", "statement":
+            refusal = self.open(url=self.url(mode)).opened
+            self.assertIn("set pool_mode = session", refusal)
+            self.assertEqual(sql(traces, self.url(mode)).split(), ["0", "0"])
+        self.assertEqual(list(self.folder.iterdir()), [])
+
+    def test_a_refused_startup_option_names_its_cure(self) -> None:
+        url = self.url("session") + "&options=-cjit%3Doff"
+        self.assertIn("remove options from url", self.open(url=url).opened)
 
 
 if __name__ == "__main__":

@@ -1,10 +1,11 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Starts a server with TLS for faults.py.
+# Starts a server with TLS, and PgBouncer, for faults.py.
 # shellcheck source=plugins/storage/postgres/tests/lib.sh
 . "$VT_TEST_SRC_DIR/plugins/storage/postgres/tests/lib.sh"
 
+needs_pgbouncer
 for name in server other; do
     expect 0 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 \
         -nodes -subj /CN=127.0.0.1 -addext subjectAltName=IP:127.0.0.1 \
@@ -15,8 +16,9 @@ port=$(reserve_ports)
 pg_url="$pg_url&port=$port"
 start_postgresql -c fsync=off -c listen_addresses=127.0.0.1 -p "$port" -c ssl=on \
     -c ssl_cert_file="$pg_dir/server.crt" -c ssl_key_file="$pg_dir/server.key"
+start_pgbouncer "$port"
 PYTHONDONTWRITEBYTECODE=1 PG_URL=$pg_url PG_PORT=$port PG_PASSWORD=$password \
-    PG_FOLDER=$pg_dir \
+    PG_FOLDER=$pg_dir PG_POOLED_URL=$(pooled_url MODE) \
     python3 "$VT_TEST_SRC_DIR/plugins/storage/postgres/tests/faults.py" "$@" ||
     fail "faults.py: $(tail -n 5 pg.log)"
 finish

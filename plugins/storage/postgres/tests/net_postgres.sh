@@ -26,11 +26,12 @@ restore()
 }
 
 # Everything in the database and in the markers. pg_dump puts a random key into
-# its psql commands.
+# its psql commands. Even a write that is rolled back takes a transaction id.
 contents()
 {
     pg_dump -d "$pg_url" -f all.sql && grep -v '^\\[a-z]*restrict' all.sql &&
-        cksum "$net"/node1/data/main/*-postgres/*
+        cksum "$net"/node1/data/main/*-postgres/* &&
+        query "$pg_url" 'SELECT pg_snapshot_xmax(pg_current_snapshot())'
 }
 
 # changes_nothing STATUS ARGUMENTS...
@@ -58,7 +59,7 @@ done
 kill_postgresql
 soon grep 'reconnecting to PostgreSQL' "$log"
 soon grep 'check the server, and url' "$log"
-start_postgresql -c fsync=off
+start_postgresql -c fsync=off -c autovacuum=off
 goes_on 4
 
 expect 0 vtchain config check "$ini"
@@ -69,6 +70,9 @@ same "$(query "$pg_url" "SELECT count(*) FROM pg_namespace WHERE nspname ~ '^vtc
 stop_node KILL 1
 changes_nothing 0 node "$ini" --check
 changes_nothing 0 config check "$ini"
+printf '[services]\nindex = sql\n[service.index]\nurl = %s\n' "$pg_url" |
+    cat "$ini" - >"$net/node1/indexed.ini"
+changes_nothing 0 node "$net/node1/indexed.ini" --check
 changes_nothing 0 config check "$net/chains/main.ini"
 changes_nothing 1 doctor "$ini" --json
 same "$(printf %s "$out" | grep -c cannot_start)" 0 "failed trial starts"
