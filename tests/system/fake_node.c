@@ -376,7 +376,6 @@ static void put_members(const char *chain, struct vt_json_maker *m)
     vt_json_close(m);
 }
 
-/* Everything arrived. */
 /* One that says yes to everything. */
 static int contract(struct fake_chain *n, const struct vt_json *params,
                     struct vt_json_maker *m)
@@ -390,12 +389,12 @@ static int contract(struct fake_chain *n, const struct vt_json *params,
     return 1;
 }
 
+/* Everything has arrived but transfer 1, which is the next to be sent. */
 static int move_get(struct fake_chain *n, const struct vt_json *params,
                     struct vt_json_maker *m)
 {
     (void)n;
-    (void)params;
-    vt_json_put_bool(m, "arrived", 1);
+    vt_json_put_bool(m, "arrived", vt_json_u64_or(params, "number", 0) != 1);
     vt_json_put_bool(m, "vouched", 1);
     return 1;
 }
