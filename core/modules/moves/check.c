@@ -84,6 +84,9 @@ static uint32_t check_vouch(struct vt_exec *x, const struct vt_tx *tx,
             return VT_TX_NOT_MEMBER;
         }
     } while (!vt_address_eq(&a.address, &tx->sender));
+    if (vt_exit_contradicts_root(x, p)) {
+        return VT_TX_RECOVERY_TOO_LOW;
+    }
     if (!vt_attestation_load(x->store, &p->chain, &tx->sender,
                              p->height % VT_VOUCHED_MAX, &last) ||
         last.height < p->height) {
@@ -176,11 +179,28 @@ static uint32_t check_return(struct vt_exec *x, const struct vt_tx_move *p,
     return has_arrived ? VT_TX_MOVE_OVER : VT_TX_DONE;
 }
 
+static uint32_t check_proof(struct vt_exec *x, const struct vt_tx_move *p,
+                            struct vt_moved *moved)
+{
+    struct vt_vouched there;
+    uint32_t code;
+
+    if (!vt_vouched_load(x->store, &p->chain, p->height % VT_VOUCHED_MAX,
+                         &there) ||
+        there.height != p->height) {
+        return VT_TX_NOT_VOUCHED;
+    }
+    code = p->act == VT_MOVE_CLAIM ? check_claim(x, p, &there, moved)
+                                   : check_return(x, p, &there, moved);
+    return code == VT_TX_DONE && vt_exit_has_released(x, p, moved)
+               ? VT_TX_EXIT_RELEASED
+               : code;
+}
+
 uint32_t vt_move_check(struct vt_exec *x, const struct vt_tx *tx,
                        const struct vt_tx_move *p, struct vt_moved *moved)
 {
     struct attesters attesters;
-    struct vt_vouched there;
 
     if (vt_hash_eq(&p->chain, &x->block.chain_id)) {
         return VT_TX_BAD_PAYLOAD;
@@ -215,13 +235,7 @@ uint32_t vt_move_check(struct vt_exec *x, const struct vt_tx *tx,
     if (p->act == VT_MOVE_VOUCH) {
         return check_vouch(x, tx, p);
     }
-    if (!vt_vouched_load(x->store, &p->chain, p->height % VT_VOUCHED_MAX,
-                         &there) ||
-        there.height != p->height) {
-        return VT_TX_NOT_VOUCHED;
-    }
-    return p->act == VT_MOVE_CLAIM ? check_claim(x, p, &there, moved)
-                                   : check_return(x, p, &there, moved);
+    return check_proof(x, p, moved);
 }
 
 uint32_t vt_move_admit(struct vt_exec *x, const struct vt_tx *tx,

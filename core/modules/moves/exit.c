@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "ledger/timer.h"
 #include "modules/moves/exit_rules.h"
+#include "modules/moves/route.h"
 #include "modules/subchains/subchains.h"
 
 #define NS_PER_MS 1000000u
@@ -324,7 +325,8 @@ static int needs_governors(const struct vt_tx_exit *p)
 }
 
 /* A subchain has no registry. Its governors can still close its transfers with
- * a chain that has ended, so that what is locked for that one has a way out. */
+ * a chain that has ended, so that what is locked for that one has a way out.
+ * Only the parent itself ends the transfers with the parent. */
 static uint32_t find_chain(struct vt_exec *x, const struct vt_tx_exit *p,
                            struct vt_subchain *out)
 {
@@ -336,9 +338,11 @@ static uint32_t find_chain(struct vt_exec *x, const struct vt_tx_exit *p,
     }
     *out = (struct vt_subchain){0};
     vt_moved_count_load(x->store, &p->chain, 0, &sends);
-    return p->act == VT_EXIT_REQUEST ? VT_TX_NOT_MAIN
-           : sends == 0              ? VT_TX_EXIT_UNUSED
-                                     : VT_TX_DONE;
+    if (p->act == VT_EXIT_REQUEST ||
+        (p->act == VT_EXIT_CLOSE && vt_move_route_is_parent(x, &p->chain))) {
+        return VT_TX_NOT_MAIN;
+    }
+    return sends == 0 ? VT_TX_EXIT_UNUSED : VT_TX_DONE;
 }
 
 static uint32_t check(struct vt_exec *x, const struct vt_tx *tx,

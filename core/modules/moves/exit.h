@@ -17,6 +17,11 @@
 /* The highest attested state of a subchain, under any rule version. */
 void vt_exit_find_root(struct vt_ledger_store *store,
                        const struct vt_hash *chain, struct vt_exit_root *out);
+/* The highest one against which a transfer may have been paid or refunded.
+ * Older rules kept no record, so any state of their time may have been used.
+ * Returns 0 in that case. */
+int vt_exit_find_settled(struct vt_ledger_store *store,
+                         const struct vt_hash *chain, struct vt_exit_root *out);
 /* Returns 1, with the asset, if it came from that chain and some is here. */
 int vt_exit_has_issued(struct vt_ledger_store *store,
                        const struct vt_hash *chain, const struct vt_hash *id,

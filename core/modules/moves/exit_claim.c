@@ -45,11 +45,25 @@ static uint32_t check_escrow(struct vt_exec *x, const struct vt_tx_exit *p,
 
 /* ---- transfers that were under way --------------------------------------- */
 
+int vt_exit_has_released(struct vt_exec *x, const struct vt_tx_move *p,
+                         const struct vt_moved *moved)
+{
+    const int is_home = (moved->flags & VT_MOVED_HOME) != 0;
+
+    return x->rules->version >= VT_RULES_EXITS &&
+           is_home == (p->act == VT_MOVE_CLAIM) &&
+           is_released(x, &p->chain, &moved->asset);
+}
+
+/* A subchain cannot stop the chain that it closes, where a transfer may arrive
+ * after the root. Its refunds therefore still need a state after the deadline.
+ */
 int vt_exit_settles_move(struct vt_exec *x, const struct vt_tx_move *p)
 {
     struct vt_exit_root root;
 
-    return (p->act == VT_MOVE_CLAIM || p->act == VT_MOVE_RETURN) &&
+    return (p->act == VT_MOVE_CLAIM ||
+            (p->act == VT_MOVE_RETURN && !x->rules->is_subchain)) &&
            vt_exit_is_closed(x, &p->chain, &root) && p->height == root.height;
 }
 
@@ -69,8 +83,7 @@ static uint32_t check_withdrawal(struct vt_exec *x, const struct vt_tx_move *p,
         vt_moved_arrived_load(x->store, &p->chain, p->number, &arrived)) {
         return VT_TX_MOVE_OVER;
     }
-    if ((moved->flags & VT_MOVED_HOME) != 0 &&
-        is_released(x, &p->chain, &moved->asset)) {
+    if (vt_exit_has_released(x, p, moved)) {
         return VT_TX_EXIT_RELEASED;
     }
     if (vt_exec_check_recipient(x, &moved->to) == VT_TX_DONE) {
@@ -141,10 +154,7 @@ static uint32_t check_deposit(struct vt_exec *x, const struct vt_tx_move *p,
     if (has_arrived || (moved->flags & VT_MOVED_RETURNED) != 0) {
         return VT_TX_MOVE_OVER;
     }
-    return (moved->flags & VT_MOVED_HOME) == 0 &&
-                   is_released(x, &p->chain, &moved->asset)
-               ? VT_TX_EXIT_RELEASED
-               : VT_TX_DONE;
+    return vt_exit_has_released(x, p, moved) ? VT_TX_EXIT_RELEASED : VT_TX_DONE;
 }
 
 uint32_t vt_exit_check_move(struct vt_exec *x, const struct vt_tx_move *p,

@@ -5,15 +5,13 @@
  */
 #include "modules/moves/exit_rules.h"
 
-/* Older rules kept no record, so any state of their time may have been used.
- * Returns 0 in that case. */
-static int find_settled(struct vt_exec *x, const struct vt_hash *chain,
-                        struct vt_exit_root *out)
+int vt_exit_find_settled(struct vt_ledger_store *store,
+                         const struct vt_hash *chain, struct vt_exit_root *out)
 {
-    if (vt_settled_root_load(x->store, chain, out)) {
+    if (vt_settled_root_load(store, chain, out)) {
         return 1;
     }
-    vt_exit_find_root(x->store, chain, out);
+    vt_exit_find_root(store, chain, out);
     return 0;
 }
 
@@ -27,7 +25,7 @@ void vt_exit_note_step(struct vt_exec *x, const struct vt_tx_move *p)
         p->act == VT_MOVE_SEND || p->act == VT_MOVE_SHOW) {
         return;
     }
-    is_saved = find_settled(x, &p->chain, &settled);
+    is_saved = vt_exit_find_settled(x->store, &p->chain, &settled);
     if (p->act != VT_MOVE_VOUCH && p->height > settled.height &&
         vt_vouched_load(x->store, &p->chain, p->height % VT_VOUCHED_MAX,
                         &used)) {
@@ -52,23 +50,40 @@ uint32_t vt_exit_check_rewind(struct vt_exec *x, const struct vt_hash *chain,
     if (vt_exit_is_closed(x, chain, &root)) {
         return VT_TX_CHAIN_CLOSING;
     }
-    (void)find_settled(x, chain, &settled);
+    (void)vt_exit_find_settled(x->store, chain, &settled);
     return settled.height >= height ? VT_TX_RECOVERY_PAID : VT_TX_DONE;
 }
 
-uint64_t vt_exit_find_unused(struct vt_exec *x, const struct vt_hash *chain,
-                             uint64_t height)
+uint64_t vt_exit_find_foreign(struct vt_exec *x,
+                              const struct vt_tx_appointment *p)
 {
     struct vt_exit_root settled;
     struct vt_exit_root root;
 
-    vt_exit_find_root(x->store, chain, &root);
-    if (root.height != height ||
-        vt_exit_check_rewind(x, chain, height) != VT_TX_DONE) {
+    vt_exit_find_root(x->store, &p->chain, &root);
+    if (p->foreign_height == 0 || p->foreign_height > root.height) {
         return 0;
     }
-    (void)find_settled(x, chain, &settled);
-    return settled.height + 1;
+    (void)vt_exit_find_settled(x->store, &p->chain, &settled);
+    if (settled.height > 0 && (settled.height >= p->foreign_height ||
+                               !vt_hash_eq(&settled.state, &p->settled_root))) {
+        return settled.height;
+    }
+    return p->foreign_height == root.height ? settled.height + 1 : 0;
+}
+
+/* A restored subchain reaches a height again at a later time. Its validators
+ * cannot see that while their copies of this chain are old too. */
+int vt_exit_contradicts_root(struct vt_exec *x, const struct vt_tx_move *p)
+{
+    struct vt_exit_root root;
+
+    if (x->rules->version < VT_RULES_EXITS || x->rules->is_subchain) {
+        return 0;
+    }
+    vt_exit_find_root(x->store, &p->chain, &root);
+    return root.height > 0 && p->height <= root.height &&
+           p->time_ms > root.time_ms;
 }
 
 void vt_exit_rewind(struct vt_exec *x, const struct vt_hash *chain,
@@ -78,7 +93,7 @@ void vt_exit_rewind(struct vt_exec *x, const struct vt_hash *chain,
     struct vt_exit_root root;
     struct vt_vouched vouched;
 
-    (void)find_settled(x, chain, &settled);
+    (void)vt_exit_find_settled(x->store, chain, &settled);
     for (uint64_t i = 0; i < VT_VOUCHED_MAX; i++) {
         if (vt_vouched_load(x->store, chain, i, &vouched) &&
             vouched.height >= height) {

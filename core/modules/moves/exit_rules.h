@@ -27,10 +27,14 @@ void vt_exit_note_step(struct vt_exec *x, const struct vt_tx_move *p);
  * VT_TX_DONE, VT_TX_CHAIN_CLOSING or VT_TX_RECOVERY_PAID. */
 uint32_t vt_exit_check_rewind(struct vt_exec *x, const struct vt_hash *chain,
                               uint64_t height);
-/* If the highest attested state has this height and has paid nothing, returns
- * the lowest height from which none has. Otherwise it returns 0. */
-uint64_t vt_exit_find_unused(struct vt_exec *x, const struct vt_hash *chain,
-                             uint64_t height);
+/* Returns the lowest attested height that the subchain may have lost, or 0 if
+ * the appointment names no foreign state. That is the settled height, unless
+ * the governors have found the settled state in the subchain. */
+uint64_t vt_exit_find_foreign(struct vt_exec *x,
+                              const struct vt_tx_appointment *p);
+/* Returns 1 if this attestation and the highest attested state cannot belong to
+ * one history. */
+int vt_exit_contradicts_root(struct vt_exec *x, const struct vt_tx_move *p);
 /* Forgets the attested states from this height on. */
 void vt_exit_rewind(struct vt_exec *x, const struct vt_hash *chain,
                     uint64_t height);
@@ -61,6 +65,10 @@ uint32_t vt_move_deliver(struct vt_exec *x, const struct vt_tx_move *p,
 int vt_exit_settles_move(struct vt_exec *x, const struct vt_tx_move *p);
 uint32_t vt_exit_check_move(struct vt_exec *x, const struct vt_tx_move *p,
                             struct vt_moved *moved);
+/* Returns 1 if a claim or a return would unlock an asset that the governors
+ * have begun to release. */
+int vt_exit_has_released(struct vt_exec *x, const struct vt_tx_move *p,
+                         const struct vt_moved *moved);
 /* An amount leaves the escrow for this chain. */
 void vt_exit_note_payout(struct vt_exec *x, const struct vt_hash *chain,
                          const struct vt_hash *asset, struct vt_amount amount);

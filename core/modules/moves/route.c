@@ -13,17 +13,29 @@ static int has_routes(const struct vt_exec *x)
     return x->rules->version >= 3 && x->rules->is_subchain;
 }
 
+static int find_parent(struct vt_exec *x, struct vt_vouched *out)
+{
+    struct vt_hash key;
+
+    vt_fact_key(VT_FACT_PARENT, NULL, &key);
+    return vt_vouched_load(x->store, &key, VT_FACT_HEIGHT, out);
+}
+
+int vt_move_route_is_parent(struct vt_exec *x, const struct vt_hash *chain)
+{
+    struct vt_vouched parent;
+
+    return find_parent(x, &parent) && vt_hash_eq(&parent.state, chain);
+}
+
 /* Validators attest the parent before any state, so the parent is known by the
  * time of a claim, unless they do not run it and nothing can come from there.
  */
 static uint32_t check_parent(struct vt_exec *x, const struct vt_hash *chain)
 {
     struct vt_vouched parent;
-    struct vt_hash key;
 
-    vt_fact_key(VT_FACT_PARENT, NULL, &key);
-    return vt_vouched_load(x->store, &key, VT_FACT_HEIGHT, &parent) &&
-                   !vt_hash_eq(&parent.state, chain)
+    return find_parent(x, &parent) && !vt_hash_eq(&parent.state, chain)
                ? VT_TX_MOVE_ROUTE
                : VT_TX_DONE;
 }

@@ -31,4 +31,7 @@ void vt_move_route_note_send(struct vt_exec *x, const struct vt_tx *tx,
 void vt_move_route_note_refund(struct vt_exec *x, const struct vt_tx_move *p,
                                const struct vt_moved *moved);
 
+/* Returns 1 if the validators have attested that this chain is the parent. */
+int vt_move_route_is_parent(struct vt_exec *x, const struct vt_hash *chain);
+
 #endif

@@ -249,6 +249,7 @@ void vt_compute_exit_get(struct vt_answer *a, const struct vt_args *args)
     struct vt_ledger_store *store = vt_answer_store(a);
     const struct vt_describe *d = &a->d;
     struct vt_exit_status status;
+    struct vt_exit_root settled;
     struct vt_exit_root root;
     struct vt_subchain s;
     char id[2 * VT_HASH_LEN + 1];
@@ -274,6 +275,9 @@ void vt_compute_exit_get(struct vt_answer *a, const struct vt_args *args)
     vt_describe_number(d, "root_time_ms", root.time_ms);
     vt_describe_hash(d, "root", root.state);
     vt_describe_number(d, "later_from", root.sends);
+    (void)vt_exit_find_settled(store, &s.what.chain, &settled);
+    vt_describe_number(d, "settled_height", settled.height);
+    vt_describe_hash(d, "settled_root", settled.state);
     put_attesters(a, &s);
     if (!vt_registration_is_checkable(d->state, &s)) {
         put_unchecked(a, &s.what.chain, root.height);

@@ -85,6 +85,7 @@ transactions:
       recoveries: {type: list, of: recovery_point, count: recovery_count, max: VT_RECOVERY_POINTS_MAX, help: Its recoveries so far.}
       verified_height: {type: u64, help: The height of the last recovery below or at an attested state that the governor found in the subchain; 0 for none.}
       foreign_height: {type: u64, help: The height of the highest attested state if the subchain does not have that state; 0 otherwise.}
+      settled_root: {type: hash, help: "With a foreign height, the root of the highest state that has paid a transfer, if the subchain has that state; zeros otherwise."}
   exit:
     help: >-
       Take one step of a subchain's exit. Anybody may `request` proof that it lives, and the governors may `close` it,
@@ -93,7 +94,7 @@ transactions:
       governors name who gets that of a keyless account. `award_move` does so for a withdrawal whose recipient and
       sender are both keyless here. After the claim period the governors may `release` locked funds without a proof,
       which ends the claims for that asset. A valid claim is free, and so is a first request.
-      The governors of a subchain may likewise close its transfers with any chain to which it has sent funds.
+      The governors of a subchain may likewise close its transfers with any chain to which it has sent funds, except its parent.
     since: 3
     kind: 90
     hooks: [admit, waive_fee]
@@ -308,6 +309,8 @@ api:
         release_ms: number The end of the claim period; 0 until it is closed.
         root_height root_time_ms: number The highest attested block and its time; 0 if there is none.
         root: hash The state root after it.
+        settled_height: number The highest attested block against which a transfer may have been paid or refunded; 0 if there is none.
+        settled_root: hash The state root after it.
         later_from: number Transfers to the subchain from this number on are refunded without a proof.
         diverged_at: number The height of a recovery that dropped attested blocks and has stopped all transfers; 0 if there is none.
         quorum: (majority|two_thirds|two_thirds_weight) The quorum of attestations.

@@ -399,9 +399,13 @@ static uint64_t find_rewind(struct vt_exec *x, const struct vt_attesters *known,
 {
     const uint64_t too_low =
         find_too_low(x, &p->chain, known, p->recoveries, p->verified_height);
+    const uint64_t foreign = vt_exit_find_foreign(x, p);
 
-    return too_low != 0 ? too_low
-                        : vt_exit_find_unused(x, &p->chain, p->foreign_height);
+    if (too_low != 0) {
+        return foreign != 0 && foreign < too_low ? foreign : too_low;
+    }
+    return vt_exit_check_rewind(x, &p->chain, foreign) == VT_TX_DONE ? foreign
+                                                                     : 0;
 }
 
 uint32_t vt_appointment_admit(struct vt_exec *x, const struct vt_tx *tx,
@@ -424,10 +428,9 @@ uint32_t vt_appointment_admit(struct vt_exec *x, const struct vt_tx *tx,
         p->quorum != known.quorum || !vt_view_eq(p->members, known.members)) {
         return VT_TX_DONE;
     }
-    code = p->foreign_height == 0
-               ? VT_TX_DONE
-               : vt_exit_check_rewind(x, &p->chain, p->foreign_height);
-    return code != VT_TX_DONE ? code : VT_TX_EPOCH_KNOWN;
+    too_low = vt_exit_find_foreign(x, p);
+    return too_low != 0 ? vt_exit_check_rewind(x, &p->chain, too_low)
+                        : VT_TX_EPOCH_KNOWN;
 }
 
 /* What these validators said before must neither keep them from speaking again

@@ -118,4 +118,4 @@ errors:
   not_owner: {code: 43, text: only the subchain's owner may change that}
   chain_archived: {code: 44, text: the chain is archived}
   guests_full: {code: 45, text: the subchain's list of nodes is full}
-  not_main: {code: 46, text: chains are registered on a main chain only}
+  not_main: {code: 46, text: "chains are registered on a main chain only, and only it can end its transfers with a subchain"}

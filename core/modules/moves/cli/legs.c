@@ -238,8 +238,9 @@ static int are_validators(const struct vt_json *known,
     return are_same;
 }
 
+/* With a `time_ms` of 0, a state above the last block is foreign. */
 static int compare_state(struct vt_cli *cli, const char *subchain,
-                         uint64_t height, const char *root,
+                         uint64_t height, uint64_t time_ms, const char *root,
                          enum vt_attested_state *out)
 {
     SCOPED_JSON status = NULL;
@@ -255,6 +256,12 @@ static int compare_state(struct vt_cli *cli, const char *subchain,
         return cli->exit_code;
     }
     executed = vt_json_u64_or(status, "executed_height", 0);
+    /* A node that is merely behind has no block of a later time. */
+    if (height > executed && time_ms != 0 &&
+        vt_json_u64_or(status, "final_time_ms", 0) <= time_ms) {
+        *out = VT_ATTESTED_AHEAD;
+        return 0;
+    }
     /* A header has the root of the state before its block. */
     if (height < executed) {
         if (height < vt_json_u64_or(status, "first_height", 0)) {
@@ -278,7 +285,17 @@ int vt_cli_compare_attested(struct vt_cli *cli, const char *subchain,
                             enum vt_attested_state *out)
 {
     return compare_state(cli, subchain, vt_json_u64_or(exit, "root_height", 0),
+                         vt_json_u64_or(exit, "root_time_ms", 0),
                          vt_json_text_or(exit, "root", ""), out);
+}
+
+int vt_cli_compare_settled(struct vt_cli *cli, const char *subchain,
+                           const struct vt_json *exit,
+                           enum vt_attested_state *out)
+{
+    return compare_state(cli, subchain,
+                         vt_json_u64_or(exit, "settled_height", 0), 0,
+                         vt_json_text_or(exit, "settled_root", ""), out);
 }
 
 enum difference { NO_DIFFERENCE, OTHER_ATTESTERS, OTHER_STATE, SHORT_ESCROW };
@@ -354,7 +371,7 @@ static int compare_past(struct vt_cli *cli, const struct vt_move_leg *leg,
          i++) {
         const struct vt_json *row = vt_json_item(states, i);
 
-        if (compare_state(cli, leg->to, vt_json_u64_or(row, "height", 0),
+        if (compare_state(cli, leg->to, vt_json_u64_or(row, "height", 0), 0,
                           vt_json_text_or(row, "root", ""), &state) != 0) {
             return cli->exit_code;
         }
@@ -401,7 +418,7 @@ static int compare_attesters(struct vt_cli *cli, const struct vt_move_leg *leg,
     if (vt_cli_compare_attested(cli, leg->to, known, &state) != 0) {
         return cli->exit_code;
     }
-    if (state == VT_ATTESTED_FOREIGN) {
+    if (state == VT_ATTESTED_FOREIGN || state == VT_ATTESTED_AHEAD) {
         *out = OTHER_STATE;
         return 0;
     }

@@ -7,6 +7,7 @@
 
 #include <vt/consensus.h>
 
+#include "modules/moves/exit.h"
 #include "sim/parts.h"
 
 static void expect_succession(struct vt_lsim_chain *c)
@@ -38,18 +39,25 @@ static void forge_succession(struct vt_lsim_chain *c)
     vt_buf_fini(&members);
 }
 
-/* A governor names what the parent knows already. */
+/* A governor names what the parent knows already. Once a state has paid, the
+ * governor also takes that one and the highest for lost. */
 static void appoint_stale(struct vt_lsim_chain *c)
 {
     struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_appointment p = {.chain = c->id};
     struct vt_attesters known;
+    struct vt_exit_root root;
 
     if (!vt_lsim_await_succession(c) ||
         !vt_attesters_load(c->parent->store, &c->id, &known)) {
         return;
     }
     (void)vt_buf_put(&members, known.members.ptr, known.members.len);
+    (void)vt_exit_find_settled(c->parent->store, &c->id, &root);
+    if (root.height > 0) {
+        vt_exit_find_root(c->parent->store, &c->id, &root);
+        p.foreign_height = root.height;
+    }
     p.quorum = known.quorum;
     p.member_count = known.member_count;
     p.members = vt_buf_view(&members);

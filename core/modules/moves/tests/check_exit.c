@@ -5,39 +5,7 @@
  */
 #include "modules/moves/tests/exit_fixture.h"
 
-static uint32_t award_move(enum person who, uint64_t number,
-                           const struct vt_address *to)
-{
-    struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
-    struct vt_tx_exit p = {.act = VT_EXIT_AWARD_MOVE,
-                           .chain = gold.id,
-                           .number = number,
-                           .to = *to};
-    struct vt_hash key;
-    uint32_t code;
-
-    vt_moved_key(&parent.id, number, &key);
-    (void)vt_state_prove(gold.attested, VT_LEDGER_LOG, &key, &proof);
-    p.proof = vt_buf_view(&proof);
-    code = send(&parent, who, VT_TX_EXIT, &p);
-    vt_buf_fini(&proof);
-    return code;
-}
-
-static uint32_t defer(enum person who, enum vt_exit_act what, uint64_t until_ms)
-{
-    return send(&parent, who, VT_TX_EXIT,
-                &(struct vt_tx_exit){
-                    .act = what, .chain = gold.id, .until_ms = until_ms});
-}
-
-static int64_t closes_ms(void)
-{
-    struct vt_exit_demand demand;
-
-    vt_exit_demand_of(parent.rules, parent.state, &gold.id, &demand);
-    return demand.closes_ms;
-}
+#include "modules/moves/origin.h"
 
 /* ---- closing ------------------------------------------------------------- */
 
@@ -480,16 +448,6 @@ END_TEST
 
 /* ---- releases ------------------------------------------------------------ */
 
-static uint32_t release(struct ledger *l, enum person who, enum person to,
-                        uint64_t amount)
-{
-    return send(l, who, VT_TX_EXIT,
-                &(struct vt_tx_exit){.act = VT_EXIT_RELEASE,
-                                     .chain = other(l)->id,
-                                     .to = people[to],
-                                     .amount = vt_amount_u64(amount)});
-}
-
 START_TEST(governors_release_what_is_left_after_the_claim_period)
 {
     deposit();
@@ -518,6 +476,85 @@ START_TEST(governors_release_what_is_left_after_the_claim_period)
     ck_assert_uint_eq(tokens(BOB), 250);
     ck_assert_uint_eq(tokens(ALICE), SUPPLY - 300);
     ck_assert_uint_eq(locked(), 0);
+}
+END_TEST
+
+START_TEST(a_release_ends_the_proofs_of_lower_states_too)
+{
+    struct vt_state *lower;
+    uint64_t height;
+
+    deposit();
+    ck_done(move(&parent, ALICE, BOB, &vt_asset_token, 5));
+    ck_done(send(&gold, BOB, VT_TX_MOVE,
+                 &(struct vt_tx_move){.act = VT_MOVE_SEND,
+                                      .chain = parent.id,
+                                      .to = people[BOB],
+                                      .asset = voucher,
+                                      .amount = vt_amount_u64(20),
+                                      .until_ms = INT64_MAX}));
+    pass(DEADLINE_MS);
+    ck_done(attest(&gold));
+    lower = vt_state_ref(gold.attested);
+    height = gold.attested_height;
+    ck_done(attest(&gold));
+    let_die();
+    pass(CLAIM_PERIOD_MS);
+    ck_done(release(&parent, ALICE, ALICE, 5));
+    ck_done(release(&parent, BOB, ALICE, 5));
+    vt_state_unref(gold.attested);
+    gold.attested = lower;
+    gold.attested_height = height;
+    ck_assert_uint_eq(relay(&parent, VT_MOVE_RETURN, 1), VT_TX_EXIT_RELEASED);
+    ck_assert_uint_eq(relay(&parent, VT_MOVE_CLAIM, 0), VT_TX_EXIT_RELEASED);
+    ck_assert_uint_eq(locked(), 300);
+}
+END_TEST
+
+START_TEST(a_subchain_cannot_close_its_parent)
+{
+    struct vt_tx_move fact = {
+        .act = VT_MOVE_VOUCH, .height = VT_FACT_HEIGHT, .state = parent.id};
+
+    set_rules(&gold, 3, 0);
+    vt_fact_key(VT_FACT_PARENT, NULL, &fact.chain);
+    ck_done(send(&gold, VALIDATOR, VT_TX_MOVE, &fact));
+    ck_done(move(&gold, ALICE, BOB, &vt_asset_token, 40));
+    ck_assert_uint_eq(
+        send(&gold, ALICE, VT_TX_EXIT,
+             &(struct vt_tx_exit){.act = VT_EXIT_CLOSE, .chain = parent.id}),
+        VT_TX_NOT_MAIN);
+}
+END_TEST
+
+/* The subchain does not know its parent, which thus stands for a sibling. That
+ * is attested never, before the deadline of transfer 1, or after it. */
+START_TEST(a_subchain_refunds_nothing_that_a_living_chain_has_paid)
+{
+    static const uint32_t codes[][2] = {{VT_TX_NOT_VOUCHED, VT_TX_NOT_VOUCHED},
+                                        {VT_TX_MOVE_EARLY, VT_TX_MOVE_EARLY},
+                                        {VT_TX_MOVE_OVER, VT_TX_DONE}};
+    const struct vt_tx_exit close = {.act = VT_EXIT_CLOSE, .chain = parent.id};
+
+    set_rules(&gold, 3, 0);
+    ck_done(move(&gold, ALICE, BOB, &vt_asset_token, 40));
+    ck_done(move(&gold, ALICE, BOB, &vt_asset_token, 2));
+    ck_done(attest(&gold));
+    if (_i == 1) {
+        ck_done(attest(&parent));
+    }
+    ck_done(relay(&parent, VT_MOVE_CLAIM, 0));
+    pass(DEADLINE_MS);
+    if (_i == 2) {
+        ck_done(attest(&parent));
+    }
+    ck_done(send(&gold, ALICE, VT_TX_EXIT, &close));
+    ck_done(send(&gold, BOB, VT_TX_EXIT, &close));
+    now_ms += 2 * WIND_DOWN_MS;
+    (void)send(&gold, ALICE, 0, NULL);
+    ck_assert_uint_eq(attest(&parent), VT_TX_CHAIN_CLOSING);
+    ck_assert_uint_eq(relay(&gold, VT_MOVE_RETURN, 0), codes[_i][0]);
+    ck_assert_uint_eq(relay(&gold, VT_MOVE_RETURN, 1), codes[_i][1]);
 }
 END_TEST
 
@@ -551,72 +588,6 @@ START_TEST(a_subchain_releases_what_it_locked_under_version_2)
 END_TEST
 
 /* ---- recoveries that drop attested blocks -------------------------------- */
-
-/* Sends the validator's succession or a governor's appointment. With a height,
- * it names epoch 1, which a recovery began there. */
-static uint32_t name_epoch(enum person who, uint64_t recovered_at)
-{
-    const struct vt_switch_member member = {vt_view_str("n1"),
-                                            vt_view_of(keys[VALIDATOR], 32), 1};
-    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_buf points = VT_BUF_INIT(VT_TX_MAX);
-    struct vt_tx_succession p = {.chain = gold.id,
-                                 .epoch = recovered_at != 0,
-                                 .quorum = VT_QUORUM_TWO_THIRDS,
-                                 .approvals = 1,
-                                 .member_count = 1,
-                                 .recovery_count = recovered_at != 0};
-    uint32_t code;
-
-    (void)vt_switch_member_encode(&member, &members);
-    if (recovered_at != 0) {
-        (void)vt_recovery_point_encode(
-            &(struct vt_recovery_point){.epoch = 1, .height = recovered_at},
-            &points);
-    }
-    p.members = vt_buf_view(&members);
-    p.recoveries = vt_buf_view(&points);
-    code = who == VALIDATOR ? send(&parent, who, VT_TX_SUCCESSION, &p)
-                            : send(&parent, who, VT_TX_APPOINTMENT,
-                                   &(struct vt_tx_appointment){
-                                       .chain = p.chain,
-                                       .epoch = p.epoch,
-                                       .quorum = p.quorum,
-                                       .member_count = 1,
-                                       .members = p.members,
-                                       .recovery_count = p.recovery_count,
-                                       .recoveries = p.recoveries});
-    vt_buf_fini(&members);
-    vt_buf_fini(&points);
-    return code;
-}
-
-/* Bob has 300 and withdraws 100, which is attested and perhaps paid. The
- * subchain is then recovered from a backup. Returns the recovery's height. */
-static uint64_t lose_a_withdrawal(int is_paid)
-{
-    const uint64_t height = gold.height + 1;
-    struct vt_state *backup = vt_state_ref(gold.state);
-
-    ck_done(name_epoch(VALIDATOR, 0));
-    ck_done(move(&gold, BOB, BOB, &voucher, 100));
-    /* These take the place of every earlier attested state. */
-    for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
-        ck_done(attest(&gold));
-    }
-    if (is_paid) {
-        ck_done(relay(&parent, VT_MOVE_CLAIM, 0));
-    }
-    vt_state_unref(gold.state);
-    gold.state = backup;
-    gold.height = height;
-    ck_done(name_epoch(VALIDATOR, height));
-    ck_assert_uint_eq(attest(&gold), VT_TX_RECOVERY_TOO_LOW);
-    ck_assert_uint_eq(relay(&parent, VT_MOVE_CLAIM, 0), VT_TX_RECOVERY_TOO_LOW);
-    ck_assert_uint_eq(move(&parent, ALICE, BOB, &vt_asset_token, 1),
-                      VT_TX_RECOVERY_TOO_LOW);
-    return height;
-}
 
 START_TEST(a_diverged_subchain_is_archived_and_pays_everybody_once)
 {
@@ -683,6 +654,58 @@ START_TEST(the_exit_root_never_falls_below_a_payment)
 }
 END_TEST
 
+/* In the second run, a recovery between the two states is named as well. */
+START_TEST(a_rewind_needs_the_state_that_has_paid)
+{
+    struct vt_tx_appointment found = {0};
+    struct vt_hash paid;
+    uint64_t paid_height;
+    uint64_t recovered_at;
+
+    deposit();
+    ck_done(name_epoch(VALIDATOR, 0));
+    ck_done(move(&gold, BOB, BOB, &voucher, 100));
+    ck_done(attest(&gold));
+    ck_done(relay(&parent, VT_MOVE_CLAIM, 0));
+    vt_state_root(gold.attested, &paid);
+    paid_height = gold.attested_height;
+    bob_pays(&people[CAROL], 1);
+    ck_done(attest(&gold));
+    ck_done(attest(&gold));
+    found.foreign_height = gold.attested_height;
+    recovered_at = _i == 1 ? gold.attested_height : 0;
+    ck_assert_uint_eq(name_epoch_with(ALICE, recovered_at, found),
+                      VT_TX_RECOVERY_PAID);
+    found.settled_root = paid;
+    ck_done(name_epoch_with(ALICE, recovered_at, found));
+    ck_done(name_epoch_with(BOB, recovered_at, found));
+    ck_assert_uint_eq(root_height(), paid_height);
+
+    /* Validators can still be appointed, but the state stays. */
+    ck_done(attest(&gold));
+    found = (struct vt_tx_appointment){.foreign_height = gold.attested_height};
+    ck_done(name_epoch_with(ALICE, recovered_at, found));
+    ck_done(name_epoch_with(BOB, recovered_at, found));
+    ck_assert_uint_eq(root_height(), found.foreign_height);
+}
+END_TEST
+
+/* The runs have rule versions 2 and 3. */
+START_TEST(a_restored_subchain_cannot_attest_below_the_root)
+{
+    struct vt_tx_move late = {
+        .act = VT_MOVE_VOUCH, .chain = gold.id, .height = 2, .time_ms = now_ms};
+
+    set_rules(&parent, (uint32_t)_i, 0);
+    gold.height = 9;
+    ck_done(attest(&gold));
+    ck_done(send(&parent, VALIDATOR, VT_TX_MOVE, &late));
+    gold.height = 4;
+    ck_assert_uint_eq(attest(&gold),
+                      _i == 2 ? VT_TX_DONE : VT_TX_RECOVERY_TOO_LOW);
+}
+END_TEST
+
 /* ---- proofs -------------------------------------------------------------- */
 
 START_TEST(the_pages_of_proofs_list_each_claim_once)
@@ -746,6 +769,13 @@ int main(void)
     tcase_add_test(tc, a_diverged_subchain_is_archived_and_pays_everybody_once);
     tcase_add_test(tc, a_diverged_subchain_goes_on_if_nothing_was_paid);
     tcase_add_test(tc, the_exit_root_never_falls_below_a_payment);
+    tcase_add_test(tc, a_release_ends_the_proofs_of_lower_states_too);
+    tcase_add_test(tc, a_subchain_cannot_close_its_parent);
+    tcase_add_loop_test(
+        tc, a_subchain_refunds_nothing_that_a_living_chain_has_paid, 0, 3);
+    tcase_add_loop_test(tc, a_rewind_needs_the_state_that_has_paid, 0, 2);
+    tcase_add_loop_test(tc, a_restored_subchain_cannot_attest_below_the_root, 2,
+                        4);
     tcase_add_test(tc, the_pages_of_proofs_list_each_claim_once);
     suite_add_tcase(suite, tc);
     return vt_suite_run(suite);

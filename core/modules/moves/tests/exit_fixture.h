@@ -337,4 +337,131 @@ static uint64_t locked(void)
     return balance(&escrow, &vt_asset_token);
 }
 
+static uint32_t award_move(enum person who, uint64_t number,
+                           const struct vt_address *to)
+{
+    struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
+    struct vt_tx_exit p = {.act = VT_EXIT_AWARD_MOVE,
+                           .chain = gold.id,
+                           .number = number,
+                           .to = *to};
+    struct vt_hash key;
+    uint32_t code;
+
+    vt_moved_key(&parent.id, number, &key);
+    (void)vt_state_prove(gold.attested, VT_LEDGER_LOG, &key, &proof);
+    p.proof = vt_buf_view(&proof);
+    code = send(&parent, who, VT_TX_EXIT, &p);
+    vt_buf_fini(&proof);
+    return code;
+}
+
+static uint32_t defer(enum person who, enum vt_exit_act what, uint64_t until_ms)
+{
+    return send(&parent, who, VT_TX_EXIT,
+                &(struct vt_tx_exit){
+                    .act = what, .chain = gold.id, .until_ms = until_ms});
+}
+
+static int64_t closes_ms(void)
+{
+    struct vt_exit_demand demand;
+
+    vt_exit_demand_of(parent.rules, parent.state, &gold.id, &demand);
+    return demand.closes_ms;
+}
+
+static uint32_t release(struct ledger *l, enum person who, enum person to,
+                        uint64_t amount)
+{
+    return send(l, who, VT_TX_EXIT,
+                &(struct vt_tx_exit){.act = VT_EXIT_RELEASE,
+                                     .chain = other(l)->id,
+                                     .to = people[to],
+                                     .amount = vt_amount_u64(amount)});
+}
+
+/* Sends the validator's succession or a governor's appointment. With a height,
+ * it names epoch 1, which a recovery began there. `found` has what the governor
+ * says about the attested states. */
+static uint32_t name_epoch_with(enum person who, uint64_t recovered_at,
+                                struct vt_tx_appointment found)
+{
+    const struct vt_switch_member member = {vt_view_str("n1"),
+                                            vt_view_of(keys[VALIDATOR], 32), 1};
+    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_buf points = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_succession p = {.chain = gold.id,
+                                 .epoch = recovered_at != 0,
+                                 .quorum = VT_QUORUM_TWO_THIRDS,
+                                 .approvals = 1,
+                                 .member_count = 1,
+                                 .recovery_count = recovered_at != 0};
+    uint32_t code;
+
+    (void)vt_switch_member_encode(&member, &members);
+    if (recovered_at != 0) {
+        (void)vt_recovery_point_encode(
+            &(struct vt_recovery_point){.epoch = 1, .height = recovered_at},
+            &points);
+    }
+    p.members = vt_buf_view(&members);
+    p.recoveries = vt_buf_view(&points);
+    code = who == VALIDATOR ? send(&parent, who, VT_TX_SUCCESSION, &p)
+                            : send(&parent, who, VT_TX_APPOINTMENT,
+                                   &(struct vt_tx_appointment){
+                                       .chain = p.chain,
+                                       .epoch = p.epoch,
+                                       .quorum = p.quorum,
+                                       .member_count = 1,
+                                       .members = p.members,
+                                       .recovery_count = p.recovery_count,
+                                       .recoveries = p.recoveries,
+                                       .foreign_height = found.foreign_height,
+                                       .settled_root = found.settled_root});
+    vt_buf_fini(&members);
+    vt_buf_fini(&points);
+    return code;
+}
+
+static uint32_t name_epoch(enum person who, uint64_t recovered_at)
+{
+    return name_epoch_with(who, recovered_at, (struct vt_tx_appointment){0});
+}
+
+/* Bob has 300 and withdraws 100, which is attested and perhaps paid. The
+ * subchain is then recovered from a backup. Returns the recovery's height. */
+static uint64_t lose_a_withdrawal(int is_paid)
+{
+    const uint64_t height = gold.height + 1;
+    struct vt_state *backup = vt_state_ref(gold.state);
+
+    ck_done(name_epoch(VALIDATOR, 0));
+    ck_done(move(&gold, BOB, BOB, &voucher, 100));
+    /* These take the place of every earlier attested state. */
+    for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
+        ck_done(attest(&gold));
+    }
+    if (is_paid) {
+        ck_done(relay(&parent, VT_MOVE_CLAIM, 0));
+    }
+    vt_state_unref(gold.state);
+    gold.state = backup;
+    gold.height = height;
+    ck_done(name_epoch(VALIDATOR, height));
+    ck_assert_uint_eq(attest(&gold), VT_TX_RECOVERY_TOO_LOW);
+    ck_assert_uint_eq(relay(&parent, VT_MOVE_CLAIM, 0), VT_TX_RECOVERY_TOO_LOW);
+    ck_assert_uint_eq(move(&parent, ALICE, BOB, &vt_asset_token, 1),
+                      VT_TX_RECOVERY_TOO_LOW);
+    return height;
+}
+
+static uint64_t root_height(void)
+{
+    struct vt_exit_root root;
+
+    ck_assert_int_eq(vt_exit_root_get(parent.state, &gold.id, &root), VT_OK);
+    return root.height;
+}
+
 #endif

@@ -79,7 +79,8 @@ set_option "$net/main.ini" chain switch_freeze 16
 set_option "$net/main.ini" governors alice "$alice"
 set_option "$net/node1/node.ini" subchains accept auto
 printf '%s\n' '[chain]' 'name = sub' 'consensus = pbft' 'rules = 3' 'fee_min = 0' \
-    "genesis_time = $(($(date +%s) - 60))000" '[exits]' 'attest_every = 1s' \
+    'switch_freeze = 16' "genesis_time = $(($(date +%s) - 60))000" \
+    '[exits]' 'attest_every = 1s' '[governors]' "alice = $alice" \
     '[economy]' 'token = GLD' 'gas = GLG' 'token_supply = 1000' \
     '[genesis]' "$alice = 1000 GLD" >sub.ini
 VTCHAIN_NODE=$(api_of 1)
@@ -117,6 +118,8 @@ save gold
 require vtchain tx send "$carol" 100 --chain gold --key alice --json
 eventually 60 exit_is gold ".root_height >= $(json .height)"
 restore gold
+expect 1 vtchain chain appoint gold --key alice
+has "$err" 'this node is behind'
 outgrow gold
 expect 1 withdraw gold 1 --timeout 1s
 same "$(attested_height gold)" "$limit" 'the attested height after a restore'
@@ -126,13 +129,20 @@ require vtchain move send "$bob" 1 --asset GLD --chain gold --to-chain main --ke
 expect 0 vtchain move finish 0 --chain gold --to-chain main --key bob --timeout 60s
 has "$out" arrived
 
-# This one has paid, so the subchain must close, and nobody has its exit root.
+# A state below the highest has paid, so the subchain must close, and nobody has
+# its exit root. The parent still accepts the validator's former weight.
 save gold
 require withdraw gold 4 --timeout 60s
+require vtchain chain switch gold --validators "node1 = $(public_key_of 1), 2" --at +40 --key alice
+eventually 60 exit_is gold '.attesters[0].weight == 2' || finish
+require vtchain tx send "$carol" 100 --chain gold --key alice --json
+eventually 60 exit_is gold ".root_height >= $(json .height) and .root_height > .settled_height"
 restore gold
-outgrow gold
-expect 1 vtchain chain appoint gold --key alice
-has "$err" recovery_paid
+limit=$(attested_height gold)
+require vtchain tx send "$bob" 1 --chain gold --key alice
+expect 1 vtchain chain appoint gold --key alice --json
+same "$(json .error.code)" recovery_paid 'an appointment that leaves a lost state'
+expect 0 exit_is gold ".attesters[0].weight == 1 and .root_height == $limit"
 expect 1 vtchain exit release gold bob 5 BVC --key alice
 has "$err" exit_early
 require vtchain exit request gold --key bob

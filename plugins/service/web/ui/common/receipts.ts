@@ -85,7 +85,7 @@ const chinese: Record<Code, string> = {
   exit_released: '领取期已过，治理者已开始发还该资产；请他们执行 `vtchain exit release`',
   exit_has_key: '该账户有密钥，可自行领取资产',
   guests_full: '子链的节点名单已满',
-  not_main: '只能在主链上注册链',
+  not_main: '只能在主链上注册链，也只有主链能终止它与子链之间的转账',
   not_member: '只有链的验证者可以为其状态背书',
   vouched: '发送方已为该高度或更高的高度背书',
   epoch_known: '此链已知晓子链的该纪元或更晚的纪元',

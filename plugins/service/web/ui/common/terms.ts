@@ -265,6 +265,7 @@ export const termLabel = glossary<Term>({
   recoveries: ['Recoveries', '恢复记录'],
   verified_height: ['Last verified recovery', '最近核实的恢复高度'],
   foreign_height: ['Attested height that the subchain lacks', '子链中不存在的已确认高度'],
+  settled_root: ['Last state that paid a transfer', '最近用于支付转账的状态'],
   header: ['Block header', '区块头'],
   signatures: ['Signatures', '签名'],
   retry: ['Retry', '重试'],
