@@ -3,30 +3,66 @@ import { formatAmount, GAS, TOKEN } from '@vtchain/client';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { client, session } from './node.js';
+import { Notice } from './notices.js';
 import { useQuery } from './query.js';
 import { t } from './strings.js';
 import { Amount, formatNumber, Hash, Links, UserText } from './values.js';
 
-/** What people see in place of a symbol. It names the chain that a foreign asset comes from. */
-export function labelOf({ label, symbol }: { label?: string; symbol?: string }): string {
-  return label ?? symbol ?? '';
+/** How long it is assumed that the chain of a voucher has not closed. */
+const VOUCHER_CACHE_MS = 3000;
+
+export interface NamedAsset {
+  label?: string;
+  symbol?: string;
+  origin_closed?: boolean;
+}
+
+/**
+ * What people see in place of a symbol. It names the chain that a foreign asset comes from, and
+ * says in the page's language if that chain has closed.
+ */
+export function labelOf({ label, symbol, origin_closed }: NamedAsset): string {
+  const name = label ?? symbol ?? '';
+  return origin_closed ? t('unredeemable', { label: name }) : name;
+}
+
+/** The label of one of a market's two assets. */
+export function sideLabel<S extends 'base' | 'quote'>(
+  market: { [K in keyof NamedAsset as `${S}_${K}`]: NamedAsset[K] },
+  side: S,
+): string {
+  const field = <K extends keyof NamedAsset>(name: K) =>
+    (market as Record<string, unknown>)[`${side}_${name}`] as NamedAsset[K];
+  return labelOf({
+    label: field('label'), symbol: field('symbol'), origin_closed: field('origin_closed'),
+  });
+}
+
+/** Shows nothing unless the chain that issued the asset has closed. */
+export function OriginWarning({ label, symbol, origin_closed }: NamedAsset) {
+  const text = t('originClosed', { label: labelOf({ label, symbol }) });
+  return origin_closed ? <Notice tone="warning"><UserText text={text} /></Notice> : null;
 }
 
 export interface AssetInfo {
   /** The label, if the asset has one. */
   symbol: string;
   decimals: number;
+  origin_closed?: boolean;
 }
 
-/** An asset's symbol and decimal places never change. */
+/** An asset's symbol and decimal places never change, but the chain of a voucher may close. */
 const known = new Map<string, Promise<AssetInfo>>();
 session.subscribe(() => known.clear());
 
 export function assetInfo(chain: string, asset: string): Promise<AssetInfo> {
   const key = `${chain}/${asset}`;
   if (!known.has(key)) {
-    const info = client(chain).call('asset.get', { asset })
-      .then((found) => ({ symbol: labelOf(found), decimals: Number(found.decimals) }));
+    const info = client(chain).call('asset.get', { asset }).then((found) => {
+      const { label, symbol, decimals, origin_chain, origin_closed } = found;
+      if (origin_chain && !origin_closed) setTimeout(() => known.delete(key), VOUCHER_CACHE_MS);
+      return { symbol: labelOf({ label, symbol }), decimals: Number(decimals), origin_closed };
+    });
     known.set(key, info);
     info.catch(() => known.delete(key));
   }
@@ -41,8 +77,10 @@ interface AssetProps {
   asset: string;
 }
 
+/** Its `symbol` is ready to be shown. */
 export function useAsset(chain: string, asset: string): AssetInfo | undefined {
-  return useQuery(() => assetInfo(chain, asset), [chain, asset]).data;
+  const info = useQuery(() => assetInfo(chain, asset), [chain, asset]).data;
+  return info && { symbol: labelOf(info), decimals: info.decimals };
 }
 
 /** Anybody can register any symbol, so an issued asset is shown with its id. */
@@ -64,5 +102,5 @@ export function Units({ chain, asset, units }: AssetProps & { units: bigint }) {
   const loaded = useAsset(chain, asset);
   const info = useContext(StoredAssets)[asset] ?? loaded;
   if (!info) return <>{formatNumber(units)} {t('units')} <Hash value={asset} /></>;
-  return <Amount value={formatAmount(units, info.decimals)} symbol={info.symbol} />;
+  return <Amount value={formatAmount(units, info.decimals)} symbol={labelOf(info)} />;
 }

@@ -39,7 +39,7 @@ const KINDS = {
   deposit: ['Delayed deposit', '延迟入账的充值'],
   undelivered: ['Undelivered payment', '未送达的付款'],
 } as const;
-const kindLabel = glossary(KINDS);
+export const holdKindLabel = glossary(KINDS);
 const exitLabel = glossary<keyof typeof KINDS>({
   order: ['The owner can cancel it at any time.', '所有者可随时撤单。'],
   stake: ['The owner can start unbonding it at any time.', '所有者可随时开始解押。'],
@@ -115,7 +115,7 @@ function HoldItem({ chain, hold }: { chain: string; hold: ApiHold }) {
     <li>
       <div class="row between">
         <b>
-          {kindLabel(kind)} {id !== null && <Hash value={id} />}
+          {holdKindLabel(kind)} {id !== null && <Hash value={id} />}
           {toChain && <> → <UserText text={toChain} /></>}
         </b>
         <span><Amount value={hold.amount} /> <AssetName chain={chain} asset={hold.asset} /></span>

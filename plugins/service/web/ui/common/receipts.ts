@@ -83,6 +83,8 @@ const chinese: Record<Code, string> = {
   exit_keyless: '该账户没有密钥；须由治理者用 `vtchain exit award` 指定收款方',
   exit_no_request: '没有截止时间与此相符的退出请求；见 `vtchain exit show`',
   exit_released: '领取期已过，治理者已开始发还该资产；请他们执行 `vtchain exit release`',
+  not_undelivered: '该合约未向此地址支付这么多款项，或此地址现已可以使用这笔款项；见 `vtchain account holds`',
+  earlier_timer_waits: '该合约有更早的定时器因同一原因在等待；请重试那一个，本定时器会随后执行',
   exit_has_key: '该账户有密钥，可自行领取资产',
   guests_full: '子链的节点名单已满',
   not_main: '只能在主链上注册链，也只有主链能终止它与子链之间的转账',

@@ -3,7 +3,7 @@
 import { GAS, TOKEN } from '@vtchain/client';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { labelOf } from './assets.js';
+import { labelOf, type NamedAsset } from './assets.js';
 import { Button, Card, Field } from './controls.js';
 import { heldOf, holdText } from './holds.js';
 import {
@@ -86,7 +86,7 @@ function Balances({ data }: { data: StatementData }) {
 }
 
 /** Anybody can register any symbol, so an issued asset is named with its id. */
-function assetLabel(named: { asset: string; symbol?: string; label?: string }, digits: number) {
+function assetLabel(named: NamedAsset & { asset: string }, digits: number) {
   const [{ asset }, label] = [named, labelOf(named)];
   return asset === TOKEN || asset === GAS ? label : `${label} (${asset.slice(0, digits)})`;
 }

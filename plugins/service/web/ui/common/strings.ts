@@ -23,6 +23,11 @@ export const t = catalogue({
   none: ['None', '无'],
   bytes: ['{count} bytes', '{count} 字节'],
   units: ['smallest units of', '最小单位，资产为'],
+  unredeemable: ['{label} (not redeemable)', '{label}（不可赎回）'],
+  originClosed: [
+    '{label} can no longer be redeemed, because the chain that issued it has closed.',
+    '发行 {label} 的链已关闭，该资产已无法赎回。',
+  ],
   unknownKind: ['Unknown kind {code}', '未知类型 {code}'],
 
   errorUnavailable: ['The node did not answer', '节点未应答'],

@@ -186,6 +186,8 @@ export const termLabel = glossary<Term>({
   use_fee: ['Price', '使用费'],
   use_period_ms: ['Period paid for', '计费周期'],
   provider_share: ['Data nodes’ share (%)', '数据节点分成（%）'],
+  block: ['Block', '区块'],
+  paid_to: ['Paid to', '原收款地址'],
   exit_methods: ['Exit methods', '退出方法'],
   contracts: ['Contracts', '合约'],
   version: ['Version', '版本'],

@@ -2,7 +2,7 @@
 import { GAS, TOKEN, type ApiAssetGetResult } from '@vtchain/client';
 import {
   Address, Amount, Badge, Card, client, Facts, Hash, Heading, href, labelOf, Loaded, locale,
-  useAsset, UserText,
+  OriginWarning, useAsset, UserText,
 } from '../common/index.js';
 import { useIndex, useLive } from './data.js';
 import {
@@ -67,6 +67,7 @@ export function Asset({ chain, id, tab }: ViewProps) {
         subtitle={<Hash value={id} full />}><NativeBadge id={id} /></Heading>
       <Loaded query={query}>{({ answer, verdict }) => (
         <>
+          <OriginWarning {...answer} />
           <Card title={t('details')} actions={<ProofMark chain={chain} verdict={verdict} />}>
             <Facts items={[
               !!answer.name && [t('name'), <UserText text={answer.name} />],

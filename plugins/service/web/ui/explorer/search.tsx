@@ -2,8 +2,8 @@
 import { AccessError, parseAddress, RpcError, type ApiChainSummary } from '@vtchain/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import {
-  assetInfo, Card, client, Hash, Heading, href, Icon, Loaded, navigate, Notice, Table, useQuery,
-  useRoute, UserText,
+  assetInfo, Card, client, Hash, Heading, href, Icon, labelOf, Loaded, navigate, Notice, Table,
+  useQuery, useRoute, UserText,
 } from '../common/index.js';
 import { askIndex, hasIndex } from './data.js';
 import { chains } from './live.js';
@@ -93,7 +93,7 @@ async function byName({ name: chain }: ApiChainSummary, text: string, signal: Ab
     askIndex(chain, 'assets', { [field]: text, count: ASSETS_MAX }, signal)));
   const assets = new Map(pages.flatMap(({ items }) => items).map((asset) => [asset.id, asset]));
   const found = [...assets.values()].map(async ({ id, symbol, name }): Promise<Match> => {
-    const label = (await attempt(assetInfo(chain, id)))?.symbol ?? symbol;
+    const label = labelOf((await attempt(assetInfo(chain, id))) ?? { symbol });
     const text = name && name !== label ? `${label} ${name}` : label;
     return { kind: 'asset', text, path: [chain, 'asset', id] };
   });

@@ -111,6 +111,27 @@ test('gateway: orders, a conversion and a payment in another asset', async (sess
   await cancelOrders(session, 'bob');
 });
 
+test('gateway: a payment says that it needs the payer’s own orders', async (session) => {
+  const { network, page } = session;
+  const warning = 'This payment needs your own orders';
+  await offer(session, '10', '0.5');
+  await openWallet(session, 'bob');
+  await go(page, 'Send');
+  await field(page, 'Chain').or(field(page, 'From chain')).selectOption('trade');
+  await field(page, 'Recipient').fill('bob');
+  await field(page, 'Amount').fill('4');
+  await field(page, 'Pay with').selectOption('TGAS');
+  await page.getByText(warning).waitFor();
+  await press(page, 'Review');
+  await page.getByText('A payment to yourself cannot use your own orders').waitFor();
+  await field(page, 'Recipient').fill(network.address('carol'));
+  await press(page, 'Review');
+  await page.getByRole('dialog').getByText(warning).waitFor();
+  await look(page, 'own-orders');
+  await confirm(page, 'Spend at most 2.01 TGAS.');
+  await cancelOrders(session, 'bob');
+});
+
 test('gateway: an invoice is paid once, with another asset', async (session) => {
   const { network, page } = session;
   const reference = '订单 17 & <b>#1';

@@ -4,13 +4,14 @@ import {
   formatAddress,
   GAS,
   parseAddress,
+  rpcCodes,
   RpcError,
   TOKEN,
   type ApiBalance,
   type ApiChainSummary,
   type Prefix,
 } from '@vtchain/client';
-import { assetInfo, client, labelOf, Store } from '../common/index.js';
+import { assetInfo, client, Store } from '../common/index.js';
 
 const REFRESH_MS = 3000;
 const BALANCE_PAGES_MAX = 16;
@@ -56,7 +57,7 @@ export async function loadBalances(chain: string, address: string): Promise<ApiB
   let after: string | undefined;
   for (let pages = 0; pages === 0 || (after && pages < BALANCE_PAGES_MAX); pages++) {
     const page = await client(chain).call('account.get', { address, after, count: 1000 });
-    balances.push(...page.balances.map((balance) => ({ ...balance, symbol: labelOf(balance) })));
+    balances.push(...page.balances);
     after = page.next ?? undefined;
   }
   // The node leaves out what is zero.
@@ -88,6 +89,18 @@ export async function isDeadAddress(chain: Chain, address: string): Promise<bool
   } catch (error) {
     // A node that cannot answer, such as a light node, must not stop a payment.
     if (error instanceof RpcError) return error.message.includes('no contract');
+    throw error;
+  }
+}
+
+/** Undefined if the node does not offer the method, or does not know what was asked for. */
+export async function unlessRefused<T>(answer: Promise<T>): Promise<T | undefined> {
+  try {
+    return await answer;
+  } catch (error) {
+    const { method, denied, elsewhere, not_found } = rpcCodes;
+    const refusals: number[] = [method, denied, elsewhere, not_found];
+    if (error instanceof RpcError && refusals.includes(error.code)) return undefined;
     throw error;
   }
 }

@@ -18,7 +18,7 @@ import { encodeUnsigned, withSignature } from '@vtchain/client/transaction';
 import { client, decodeAction, type AnyAction } from '../common/index.js';
 import type { LinkTransaction } from '../common/wallet-link.js';
 import { signerOf } from './accounts.js';
-import { prefixOf, type Chain } from './chains.js';
+import { prefixOf, unlessRefused, type Chain } from './chains.js';
 import { isTrade } from './gateway/flows.js';
 import { simulate } from './simulate.js';
 import { t } from './strings.js';
@@ -51,8 +51,17 @@ function isFree(action: AnyAction, rules: number): boolean {
   return (
     (action.kind === 'switch' && rules >= 2) ||
     action.kind === 'proposal_vote' ||
+    (action.kind === 'exit' && action.payload.act === 'claim') ||
     (action.kind === 'move' && ['claim', 'return'].includes(action.payload.act))
   );
+}
+
+/** What an account has moved to itself on a main chain, it may send on once without a fee. */
+async function isFreeSend(chain: Chain, { action, sender }: DecodedTransaction): Promise<boolean> {
+  if (chain.parent !== '' || action.kind !== 'move' || action.payload.act !== 'send') return false;
+  const asked = { account: sender, asset: action.payload.asset };
+  const sends = await unlessRefused(client(chain.name).call('moves.free_sends', asked));
+  return Number(sends?.value?.count ?? 0) > 0;
 }
 
 /**
@@ -85,7 +94,10 @@ export async function prepare(
     const { decoded } = build({ chainId: chain.id, nonce, validUntil: 0n, gasLimit: 0n, fee: 0n });
     const gas = gasLimit ?? (await estimateGas(chain, decoded));
     const priced = { kind, payload, gas: gas || undefined, signatures: sender.signatures };
-    const fee = isFree(decoded.action, rules) ? 0 : (await node.call('tx.fee', priced)).units;
+    // An earlier transaction of the list may use up the free send.
+    const isWaived =
+      isFree(decoded.action, rules) || (drafts.length === 0 && (await isFreeSend(chain, decoded)));
+    const fee = isWaived ? 0 : (await node.call('tx.fee', priced)).units;
     const common = { chainId: chain.id, gasLimit: BigInt(gas), fee: BigInt(fee) };
     const validUntil = isSentAtOnce && !isMetered(decoded) ? BigInt(height + VALID_BLOCKS) : 0n;
     const envelope = expiresMs

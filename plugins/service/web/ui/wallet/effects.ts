@@ -3,7 +3,7 @@
 import { formatAmount, GAS, parseAmount, TOKEN, type DecodedTransaction } from '@vtchain/client';
 import { assetInfo, client, isNotFound, type AnyAction, type AssetInfo } from '../common/index.js';
 import { canonical, isSomebody } from './accounts.js';
-import { loadParameters, type Chain } from './chains.js';
+import { loadParameters, unlessRefused, type Chain } from './chains.js';
 import { actionsOf, type Draft } from './draft.js';
 import { flowsOf, forecastOrder, isTrade, resultOf, type OrderOutcome } from './gateway/flows.js';
 import { simulate, type Trial } from './simulate.js';
@@ -31,6 +31,8 @@ export interface Effects {
   result?: bigint;
   /** If that trade is an order: what became of it in the trial. */
   order?: OrderOutcome;
+  /** Whether a payment can be made only from the sender's own orders. */
+  needsOwnOrders: boolean;
   sender: string;
   fee: bigint;
   changes: Change[];
@@ -92,6 +94,15 @@ async function loadChange(chain: Chain, address: string, { asset, units }: Sum):
   }
 }
 
+async function takesOwnOrders(chain: Chain, caller: string, action: AnyAction): Promise<boolean> {
+  if (action.kind !== 'pay' && action.kind !== 'invoice_pay') return false;
+  const { asset, amount, limit } = action.payload;
+  if (limit.asset === asset || amount === 0n) return false;
+  const asked = { asset, units: String(amount), pay_with: limit.asset, caller };
+  const quote = await unlessRefused(client(chain.name).call('exchange.quote', asked));
+  return quote?.needs_own_orders === true;
+}
+
 /** All drafts have one sender. What a contract pays back shows only in the trial's events. */
 export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promise<Effects> {
   const all = drafts.map(({ decoded }) => decoded);
@@ -104,8 +115,10 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
   const result = first && isTrade(first) && others.length === 0 ? resultOf(trial) : undefined;
   const isOrder = result !== undefined && first?.kind === 'order';
   const order = isOrder ? await forecastOrder(chain, trial) : undefined;
+  let needsOwnOrders = false;
   for (const tx of all) {
     for (const action of actionsOf(chain, tx)) {
+      needsOwnOrders ||= await takesOwnOrders(chain, sender, action);
       const sum = outflowOf(action);
       const isToSelf =
         action.kind === 'transfer' && canonical(action.payload.to) === canonical(sender);
@@ -127,5 +140,5 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
   );
   const willFail = isShort || (trial !== undefined && trial.code !== 'done');
   const fee = all.reduce((sum, tx) => sum + tx.fee, 0n);
-  return { trial, result, order, sender, fee, changes, burnOf, willFail };
+  return { trial, result, order, needsOwnOrders, sender, fee, changes, burnOf, willFail };
 }

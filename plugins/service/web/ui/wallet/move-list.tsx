@@ -26,7 +26,7 @@ const TONES = {
   pending: 'info',
   overdue: 'warning',
   arrived: 'good',
-  returned: 'neutral',
+  returned: 'warning',
 } as const;
 
 interface SequelProps {
@@ -55,7 +55,9 @@ export function MoveSequel({ from, destination, account, sender, deadline }: Seq
       </Notice>
     );
   return task.outcome.value === 'returned' ? (
-    <Notice tone="warning" title={t('returned')} />
+    <Notice tone="warning" title={t('notArrivedOn', { chain: destination.name })}>
+      {t('returnedHelp', { chain: from.name })}
+    </Notice>
   ) : (
     <Notice tone="good" title={t('arrivedOn', { chain: destination.name })} />
   );

@@ -52,7 +52,8 @@ async function withState(from: Chain, destination: Chain, row: ApiMoveListResult
   const asked = { id: from.id, number: Number(row.number) };
   const { arrived } = await client(destination.name).call('move.get', asked);
   const waiting = Date.now() > Number(row.until_ms) ? 'overdue' : 'pending';
-  const state = arrived ? 'arrived' : row.returned ? 'returned' : waiting;
+  // An exit refunds a deposit that arrived only after the exit root.
+  const state = row.returned ? 'returned' : arrived ? 'arrived' : waiting;
   return { ...row, from, destination, state } satisfies Move;
 }
 

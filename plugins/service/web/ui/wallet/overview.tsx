@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // All assets of one account on all chains.
-import { GAS, TOKEN } from '@vtchain/client';
+import { GAS, TOKEN, UnavailableError } from '@vtchain/client';
 import { useState } from 'preact/hooks';
 import {
   Address,
@@ -8,12 +8,14 @@ import {
   Badge,
   Button,
   Card,
+  ErrorNotice,
   formatNumber,
   Heading,
   heldOf,
   HoldList,
   holdText,
   href,
+  labelOf,
   Loaded,
   loadHolds,
   useQuery,
@@ -21,6 +23,8 @@ import {
   useStore,
 } from '../common/index.js';
 import { clock, hasFaucet, loadBalances, type Chain } from './chains.js';
+import { ExitList } from './exit-list.js';
+import { loadExits, type Exit } from './exits.js';
 import { AssetId, type ViewProps } from './parts.js';
 import { t } from './strings.js';
 import { TestFunds } from './test-funds.js';
@@ -38,30 +42,34 @@ export function AccountKind({ account }: { account: Account }) {
   return <Badge tone="info">{t('someOf', { threshold, count: keys.length })}</Badge>;
 }
 
-function Holdings({ chain, account }: { chain: Chain; account: Account }) {
+function Holdings({ chain, account, exit }: { chain: Chain; account: Account; exit?: Exit }) {
   const balances = useBalances(chain, account.address);
   const holds = useQuery((signal) => loadHolds(chain.name, account.address, signal),
     [chain.name, account.address], useStore(clock)).data;
   const heldNote = (asset: string, held = heldOf(holds, asset)) =>
     held && <span class="muted small">{holdText('held', { amount: formatNumber(held) })}</span>;
   const kindOf = (asset: string) => t(asset === TOKEN ? 'token' : asset === GAS ? 'gas' : 'issued');
+  const phase = !exit?.keeps_running && exit?.phase;
+  const badge =
+    phase === 'closing' || phase === 'closed' ? (
+      <Badge tone="warning">{t(`${phase}Badge`)}</Badge>
+    ) : (
+      <Badge>{t(chain.parent ? 'subchain' : 'mainChain')}</Badge>
+    );
   return (
-    <Card
-      flush
-      title={chain.name}
-      actions={<Badge>{t(chain.parent ? 'subchain' : 'mainChain')}</Badge>}>
+    <Card flush title={chain.name} actions={badge}>
       <Loaded query={balances}>
         {(rows) => (
           <ul class="holdings" aria-label={t('assetsOn', { chain: chain.name })}>
-            {rows.map(({ asset, symbol, amount }) => (
+            {rows.map(({ asset, amount, ...named }) => (
               <li key={asset}>
                 <a href={href(['send'], { chain: chain.name, asset })}>
                   <span class="coin" aria-hidden="true">
-                    {symbol?.slice(0, 1)}
+                    {labelOf(named).slice(0, 1)}
                   </span>
                   <span>
                     <b>
-                      <UserText text={symbol} />
+                      <UserText text={labelOf(named)} />
                     </b>
                     <span class="muted small">
                       {kindOf(asset)}
@@ -93,6 +101,12 @@ export function Overview({ account, chains }: ViewProps) {
   const token = useBalances(main, account.address).data?.[0];
   const hasTestFunds = useStore(hasFaucet);
   const [isFunding, setFunding] = useState(false);
+  // This takes a request for each subchain, so it follows the clock slowly.
+  const { data: exits = [], error } = useQuery(
+    (signal) => loadExits(chains, account.address, signal),
+    [account.address],
+    `${useStore(clock) >> 3} ${chains.length}`,
+  );
   return (
     <>
       <Heading title={account.name}>
@@ -116,9 +130,16 @@ export function Overview({ account, chains }: ViewProps) {
           )}
         </div>
       </section>
+      {!(error instanceof UnavailableError) && <ErrorNotice error={error} />}
+      <ExitList exits={exits} address={account.address} />
       <div class="grid top chains">
         {chains.map((chain) => (
-          <Holdings key={chain.id} chain={chain} account={account} />
+          <Holdings
+            key={chain.id}
+            chain={chain}
+            account={account}
+            exit={exits.find(({ id }) => id === chain.id)}
+          />
         ))}
       </div>
       {isFunding && (

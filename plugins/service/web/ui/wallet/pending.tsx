@@ -87,7 +87,7 @@ function BlockLink({ entry: { id, executedId = id, chain, height } }: { entry: E
 }
 
 /** An outcome counts as seen when the user leaves this notice. A reload or a lock keeps it. */
-export function Progress({ entry }: { entry: Entry }) {
+export function Progress({ entry, isStep }: { entry: Entry; isStep?: boolean }) {
   const { id, state, height } = entry;
   useLayoutEffect(() => {
     inProgress.set(id);
@@ -100,8 +100,9 @@ export function Progress({ entry }: { entry: Entry }) {
   }, [id]);
   const { tone, label } = LOOKS[state];
   const title = state === 'final' ? t('final', { height: formatNumber(height!) }) : t(label);
+  const isUnderWay = state === 'pending' || (isStep && state === 'final');
   return (
-    <Notice tone={state === 'pending' ? 'info' : tone} title={title}>
+    <Notice tone={isUnderWay ? 'info' : tone} title={title}>
       {state !== 'final' && <Explanation entry={entry} />}
       {state === 'pending' && <p><span class="spinner" /> {t('pendingKept')}</p>}
       <OrderFacts entry={entry} />

@@ -8,8 +8,9 @@ import { encodeAction, type LinkTransaction } from '../common/wallet-link.js';
 import type { Chain } from './chains.js';
 import { startCosigning } from './cosign-session.js';
 import { checkPending, send } from './delivery.js';
-import { LIFETIME_MS, prepare, sign, type Spender } from './draft.js';
+import { actionsOf, LIFETIME_MS, prepare, sign, type Spender } from './draft.js';
 import { loadEffects } from './effects.js';
+import { checkMove } from './move-checks.js';
 import { Problem } from './parts.js';
 import { Progress, useConflicts, useSending } from './pending.js';
 import { t } from './strings.js';
@@ -24,6 +25,11 @@ export async function loadReview(
   // The node's next nonce counts only the pending transactions that it has.
   await checkPending();
   const drafts = await prepare(chain, account, list, isSentAtOnce);
+  for (const action of drafts.flatMap(({ decoded }) => actionsOf(chain, decoded))) {
+    if (action.kind === 'move' && action.payload.act === 'send') {
+      await checkMove(chain, action.payload);
+    }
+  }
   return { drafts, effects: await loadEffects(chain, drafts) };
 }
 
@@ -77,9 +83,11 @@ export function ReviewDialog({
   const close = () => onClose(entry ? ['pending', 'final'].includes(entry.state) : sending.isBusy);
   if (entry) {
     const isFinal = entry.state === 'final';
+    // The amount of a transfer between chains may still come back.
+    const isStep = action.kind === 'move';
     return (
-      <Dialog title={t(isFinal ? 'sent' : 'transaction')} onClose={close}>
-        <Progress entry={entry} />
+      <Dialog title={t(isFinal && !isStep ? 'sent' : 'transaction')} onClose={close}>
+        <Progress entry={entry} isStep={isStep} />
         {isFinal && sequel}
         <CloseButton label={t(isFinal ? 'done' : 'close')} onClick={close} />
       </Dialog>

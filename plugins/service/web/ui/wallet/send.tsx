@@ -34,7 +34,6 @@ type Typed = Record<'to' | 'asset' | 'amount' | 'memo', string>;
 async function actionOf(chain: Chain, destination: Chain, typed: Typed): Promise<Action> {
   const { asset, memo } = typed;
   const to = readRecipient(typed.to);
-  if (await isDeadAddress(destination, to)) throw new InputError(t('deadRecipient'));
   const amount = readAmount(typed.amount, (await assetInfo(chain.name, asset)).decimals);
   if (destination.id !== chain.id) {
     const until_ms = BigInt(Date.now() + MOVE_DEADLINE_MS);
@@ -43,6 +42,7 @@ async function actionOf(chain: Chain, destination: Chain, typed: Typed): Promise
       payload: { act: 'send', chain: destination.id, to, asset, amount, until_ms },
     };
   }
+  if (await isDeadAddress(chain, to)) throw new InputError(t('deadRecipient'));
   if (utf8(memo).length > MEMO_MAX) throw new InputError(t('memoTooLong', { max: MEMO_MAX }));
   return { kind: 'transfer', payload: { to, asset, amount, memo } };
 }
@@ -81,7 +81,7 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
     const typed = { ...values, asset: held?.asset ?? values.asset };
     const plain = await actionOf(chain, destination, typed);
     if (!spent || plain.kind !== 'transfer') return setAction(plain);
-    const limit = await quote.limit(plain.payload.amount);
+    const limit = await quote.limit(plain.payload.amount, plain.payload.to);
     setAction({ kind: 'pay', payload: { ...plain.payload, limit } });
   };
   const close = (wasSent: boolean) => {

@@ -254,6 +254,110 @@ export const t = catalogue({
   returned: ['Refunded', '已退回'],
   complete: ['Complete', '继续完成'],
   refund: ['Refund', '退回'],
+  notArrivedOn: ['The transfer did not reach {chain}', '转账未到达 {chain} 链'],
+  returnedHelp: [
+    'The amount is back in the sender’s account on {chain}.',
+    '款项已退回付款方在 {chain} 链上的账户。',
+  ],
+  moveClosing: [
+    '{chain} is closing and takes no more deposits. Nothing was sent.',
+    '{chain} 链正在关闭，不再接受转入。未发送任何交易。',
+  ],
+  moveClosed: [
+    'Transfers between {parent} and {chain} have ended. Nothing was sent. The overview shows what '
+      + 'you can claim.',
+    '{parent} 链与 {chain} 链之间的转账已终止。未发送任何交易。可领取的资产见“总览”页。',
+  ],
+  numberUsed: [
+    'The amount would be lost, so nothing was sent: {to} has already paid a transfer with the next '
+      + 'number from {from}. Unless the node is behind, {from} was rolled back. Tell its '
+      + 'operators.',
+    '这笔款项会丢失，因此未发送任何交易：来自 {from} 链的下一个转账编号已在 {to} 链上入账过。'
+      + '若非节点落后，则 {from} 链发生过回滚。请告知其运营方。',
+  ],
+
+  // Exits
+  closingBadge: ['Closing', '正在关闭'],
+  closedBadge: ['Closed', '已关闭'],
+  challengedTitle: ['{chain} may close', '{chain} 链可能关闭'],
+  challengedHelp: [
+    'Somebody has asked its validators to show that it still runs. It closes at {time} unless they '
+      + 'do. You can then claim on {parent} what came from there.',
+    '有人要求其验证者证明该链仍在运行。若到 {time} 仍无回应，该链将关闭，届时可在 {parent} 链上领取从那里转入的资产。',
+  ],
+  closingTitle: ['{chain} is closing', '{chain} 链正在关闭'],
+  closingHelp: [
+    'It takes transactions until {time}. Move your funds to {parent} before then, or claim them '
+      + 'there afterwards. Assets that {chain} issued end with it.',
+    '该链在 {time} 之前仍接受交易。请在此之前将资产转回 {parent} 链，或在关闭后到那里领取。{chain} 链自己发行的资产将随之失效。',
+  ],
+  closedTitle: ['{chain} has closed', '{chain} 链已关闭'],
+  closedHelp: [
+    'Its balances can no longer be spent. What came from {parent} can be claimed there once.',
+    '该链上的余额已无法使用。从 {parent} 链转入的资产可在那里领取一次。',
+  ],
+  cutOffHelp: [
+    'It runs on, but its transfers have ended, and its vouchers for assets of {parent} are '
+      + 'worthless. Senders can claim their deposits back.',
+    '该链仍在运行，但跨链转账已终止，其上代表 {parent} 链资产的凭证已失去价值。转入方可领回转入的款项。',
+  ],
+  archivedTitle: ['{chain} has stopped', '{chain} 链已停止'],
+  archivedHelp: [
+    'If {parent} still has funds locked for it, “vtchain exit request {chain}” opens the claims. '
+      + 'That needs rule version 3 on {parent}.',
+    '若 {parent} 链上仍有为其锁定的资产，可用“vtchain exit request {chain}”开启领取。这要求 {parent} 链使用第 3 版规则。',
+  ],
+  claimUntil: [
+    'From {time}, the governors may pay out what nobody has claimed.',
+    '自 {time} 起，治理者可以处置无人领取的资产。',
+  ],
+  otherExits: ['Closed subchains with unclaimed funds', '仍有资产未领取的已关闭子链'],
+  otherExitsHelp: [
+    'If you had funds on one of these, you can claim them.',
+    '如果你在这些链上有过资产，可以领取。',
+  ],
+  claimFrom: ['Claim from {chain}', '从 {chain} 链领取'],
+  claimHelp: [
+    'This pays on {parent} what {account} had in the last confirmed state of {chain}. It is free.',
+    '按 {chain} 链最后确认的状态，在 {parent} 链上支付 {account} 的资产，免手续费。',
+  ],
+  claim: ['Claim', '领取'],
+  claims: ['Funds', '资产来源'],
+  claimDeposit: ['Deposit that did not arrive', '未到账的转入'],
+  claimWithdrawal: ['Unfinished transfer, paid to its recipient', '未完成的转出，付给其收款方'],
+  unclaimed: ['Unclaimed', '待领取'],
+  paidNow: ['Paid', '已支付'],
+  paidBefore: ['Paid earlier', '此前已支付'],
+  notPaid: ['Not paid', '未支付'],
+  claimsPaid: ['These amounts have been paid on {parent}', '以上款项已在 {parent} 链上支付'],
+  nothingToClaim: ['This account has nothing to claim.', '该账户没有可领取的资产。'],
+  claimNeedsKey: [
+    'Add an account with a key to sign the claims. It needs no funds.',
+    '请先添加一个带密钥的账户用于签名，该账户无需持有资产。',
+  ],
+  openProofs: ['Open a proof file', '打开证明文件'],
+  needsProofFile: [
+    'This node does not have the last state of {chain}. Open a file of “vtchain exit save”, which '
+      + 'can also make one from an archive.',
+    '该节点没有 {chain} 链的最后状态。请打开“vtchain exit save”保存的文件；该命令也可以从归档生成此文件。',
+  ],
+  otherExitState: [
+    'This node’s state of {chain} is not the confirmed one. Open a proof file instead.',
+    '该节点上 {chain} 链的状态与已确认的状态不符。请改为打开证明文件。',
+  ],
+  notProofFile: [
+    '{name} is damaged, or is not a file of “vtchain exit save”.',
+    '{name} 已损坏，或不是“vtchain exit save”保存的文件。',
+  ],
+  outdatedProofs: [
+    '{name} is for another chain or an earlier state. Only proofs for block {height} of {chain} '
+      + 'count. Save them again from a node or an archive.',
+    '{name} 属于其他链或较早的状态。只有 {chain} 链区块 {height} 的证明有效，请从节点或归档重新保存。',
+  ],
+  noOwnProofs: [
+    '{name} has no proofs for this account. Name the account in “vtchain exit save”.',
+    '{name} 中没有该账户的证明。请在“vtchain exit save”中指定该账户。',
+  ],
 
   // The review
   review: ['Review', '核对'],

@@ -12,6 +12,7 @@ import {
   Hash,
   JsonValue,
   Notice,
+  OriginWarning,
   receiptLabel,
   Time,
   useAsset,
@@ -25,6 +26,7 @@ import { actionsOf, type Draft } from './draft.js';
 import { outflowOf, sponsorOf, type Change, type Effects } from './effects.js';
 import { fileWording } from './file-wording.js';
 import { isTrade } from './gateway/flows.js';
+import { OwnOrdersWarning } from './gateway/quote.js';
 import { wordingOf } from './gateway/wording.js';
 import { AssetId, fill, Money, Party } from './parts.js';
 import { PendingWarning } from './pending.js';
@@ -218,6 +220,8 @@ export function Summary(props: Place & { drafts: readonly Draft[]; effects: Effe
   return (
     <div class="stack summary">
       <PendingWarning chain={chain} drafts={drafts} />
+      {effects.changes.map(({ info }) => info && <OriginWarning {...info} />)}
+      {effects.needsOwnOrders && <OwnOrdersWarning />}
       {actions.length > drafts.length && drafts.length === 1 && (
         <p>{t('atomic', { count: actions.length })}</p>
       )}

@@ -8,7 +8,7 @@ import {
   type ApiNetwork,
   type ApiOutsideAsset,
 } from '@vtchain/client';
-import { assetInfo, client, useQuery, useStore } from '../../common/index.js';
+import { assetInfo, client, labelOf, sideLabel, useQuery, useStore } from '../../common/index.js';
 import { clock, loadBalances, type Chain } from '../chains.js';
 
 const PAGE = 200;
@@ -92,10 +92,8 @@ export async function loadChoices(chain: Chain, address: string, ...others: stri
   ]);
   const known = new Map(infos);
   for (const m of markets) {
-    const base = m.base_label ?? m.base_symbol ?? '';
-    known.set(m.base, { symbol: base, decimals: Number(m.base_decimals) });
-    const quote = m.quote_label ?? m.quote_symbol ?? '';
-    known.set(m.quote, { symbol: quote, decimals: Number(m.quote_decimals) });
+    known.set(m.base, { symbol: sideLabel(m, 'base'), decimals: Number(m.base_decimals) });
+    known.set(m.quote, { symbol: sideLabel(m, 'quote'), decimals: Number(m.quote_decimals) });
   }
   const held = new Map(balances.map(({ asset, amount }) => [asset, amount]));
   const list = (asset: string, symbol = ''): Listed => {
@@ -103,9 +101,11 @@ export async function loadChoices(chain: Chain, address: string, ...others: stri
     const label = isUnique ? symbol : `${symbol} (${asset.slice(0, 8)}…)`;
     return { asset, label, symbol, balance: held.get(asset) ?? '0' };
   };
-  const choices = [...known].map(([id, info]): Choice => ({ ...list(id, info.symbol), ...info }));
+  const choices = [...known].map(
+    ([id, info]): Choice => ({ ...list(id, labelOf(info)), decimals: info.decimals }),
+  );
   const rest = balances.filter(({ asset }) => !known.has(asset));
-  const listed = [...choices, ...rest.map(({ asset, symbol }) => list(asset, symbol))];
+  const listed = [...choices, ...rest.map((row) => list(row.asset, labelOf(row)))];
   return { choices, listed, markets };
 }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The open orders of the account.
 import type { ApiOpenOrder } from '@vtchain/client';
-import { Amount, Button, Card, client, Loaded, Table, Time } from '../../common/index.js';
+import {
+  Amount, Button, Card, client, Loaded, sideLabel, Table, Time,
+} from '../../common/index.js';
 import { AssetId } from '../parts.js';
 import { scanAll, useLive } from './data.js';
 import type { PageProps } from './parts.js';
@@ -18,15 +20,15 @@ export function OrdersPage({ chain, account: { address: owner }, ask }: PageProp
       <div class="muted small">{t('number', { number: id })}</div>
     </>
   );
-  const left = ({ quantity, base, base_label, base_symbol }: ApiOpenOrder) => (
+  const left = (order: ApiOpenOrder) => (
     <>
-      <Amount value={quantity} symbol={base_label ?? base_symbol} />
-      <AssetId chain={chain} asset={base} />
+      <Amount value={order.quantity} symbol={sideLabel(order, 'base')} />
+      <AssetId chain={chain} asset={order.base} />
     </>
   );
   const price = (order: ApiOpenOrder) => (
     <>
-      <Amount value={order.price} symbol={order.quote_label ?? order.quote_symbol} />
+      <Amount value={order.price} symbol={sideLabel(order, 'quote')} />
       <AssetId chain={chain} asset={order.quote} />
       {order.type === 'pegged' && (
         <div class="muted small">{t('pegged', { spread: Number(order.spread) / 100 })}</div>

@@ -16,8 +16,10 @@ import {
   Facts,
   Notice,
   receiptLabel,
+  sideLabel,
   UserText,
 } from '../../common/index.js';
+import { canonical } from '../accounts.js';
 import type { Chain } from '../chains.js';
 import { readAmount } from '../input.js';
 import { useLive, type Choice } from './data.js';
@@ -62,7 +64,7 @@ function QuoteFacts(props: { quote: Quote; wanted: Choice; spent: Choice; units:
   const rate = ratioOf(quote.cost!, formatAmount(units, wanted.decimals));
   const [first, second] = quote.legs ?? [];
   const via = first?.side === 'buy' ? 'base' : 'quote';
-  const between = first?.[`${via}_label`] ?? first?.[`${via}_symbol`];
+  const between = first && sideLabel(first, via);
   return (
     <div class="quote">
       <Facts
@@ -83,6 +85,14 @@ function QuoteFacts(props: { quote: Quote; wanted: Choice; spent: Choice; units:
         ]}
       />
     </div>
+  );
+}
+
+export function OwnOrdersWarning() {
+  return (
+    <Notice tone="warning" title={t('ownOrders')}>
+      {t('ownOrdersHelp')}
+    </Notice>
   );
 }
 
@@ -112,10 +122,11 @@ export function useQuote(
   const [consent, setConsent] = useState('');
   const hasConsent = consent === String(key);
 
-  async function limit(count: bigint): Promise<records.PayLimit> {
+  async function limit(count: bigint, to: string): Promise<records.PayLimit> {
     if (!converts) return { asset: wanted!.asset, amount: count };
     const quote = await load(count);
     if (quote.code !== 'done') throw new InputError(refusalOf(quote));
+    if (quote.needs_own_orders && canonical(to) === payer) throw new InputError(t('ownOrdersSelf'));
     if (isDear(quote, spent) && !hasConsent) throw new InputError(t('dearRefused'));
     return { asset: spent.asset, amount: raised(quote.cost, spent, SLIPPAGE) };
   }
@@ -129,6 +140,7 @@ export function useQuote(
   ) : (
     <>
       <QuoteFacts quote={data} wanted={wanted} spent={spent} units={units} />
+      {data.needs_own_orders && <OwnOrdersWarning />}
       {isDear(data, spent) && (
         <Notice tone="warning" title={t('dear')}>
           <Checkbox

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// Refuses a transfer between chains that would lose or strand its amount, as `move send` does.
+import { InputError, type records } from '@vtchain/client';
+import { client } from '../common/index.js';
+import { isDeadAddress, itemsOf, loadChains, unlessRefused, type Chain } from './chains.js';
+import { loadExit } from './exits.js';
+import { t } from './strings.js';
+
+type Send = Extract<records.TxMove, { act: 'send' }>;
+
+/** During a wind-down, a subchain's own assets may still go home, and everything may leave it. */
+async function checkOpen(from: Chain, to: Chain, asset: string): Promise<void> {
+  const isDeposit = from.parent === '';
+  const [parent, subchain] = isDeposit ? [from, to] : [to, from];
+  const exit = subchain.parent === parent.name ? await loadExit(parent, subchain.name) : undefined;
+  const names = { chain: subchain.name, parent: parent.name };
+  if (exit?.phase === 'closed' || exit?.phase === 'archived') {
+    throw new InputError(t('moveClosed', names));
+  }
+  if (exit?.phase === 'closing' && isDeposit) {
+    const { source_chain } = await client(from.name).call('asset.get', { asset });
+    if (source_chain !== to.id) throw new InputError(t('moveClosing', names));
+  }
+}
+
+async function nextNumber(from: Chain, to: Chain): Promise<number> {
+  const [newest] = itemsOf(await client(from.name).call('move.list', { id: to.id, count: 1 }));
+  return newest ? Number(newest.number) + 1 : 0;
+}
+
+/** The second look tells a rollback from another transfer that has left and arrived meanwhile. */
+async function isNumberUsed(from: Chain, to: Chain): Promise<boolean> {
+  const number = await nextNumber(from, to);
+  const { arrived } = await client(to.name).call('move.get', { id: from.id, number });
+  return arrived && (await nextNumber(from, to)) === number;
+}
+
+/** Throws in the page's language. A node that does not run the destination cannot check it. */
+export async function checkMove(from: Chain, send: Send): Promise<void> {
+  const to = (await loadChains()).find(({ id }) => id === send.chain);
+  if (!to) return;
+  await checkOpen(from, to, send.asset);
+  if (await isDeadAddress(to, send.to)) throw new InputError(t('deadRecipient'));
+  if (await unlessRefused(isNumberUsed(from, to))) {
+    throw new InputError(t('numberUsed', { from: from.name, to: to.name }));
+  }
+}
