@@ -250,6 +250,11 @@ static void learn(struct vt_cs *cs, struct dpos_node *node,
     node->slot = p.slot;
     node->owner = ev->proposer;
     node->below = p.below;
+    /* The next header needs the word under a final block, which no archive has.
+     * After a restore its owner signs that block again. */
+    if (is_final && node->owner == cs->self && node->slot > cs->own_slot) {
+        cs->own_slot = node->slot;
+    }
 }
 
 void dpos_on_fetched(struct vt_cs *cs, const struct vt_ev_block *ev)
