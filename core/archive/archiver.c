@@ -8,6 +8,7 @@
 
 #include "archive/checks.h"
 #include "archive/mender.h"
+#include "archive/order.h"
 #include "archive/snapshots.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -35,6 +36,7 @@ struct archiver {
     struct vt_checks checks;
     struct vt_draft draft;
     uint64_t draft_began_ns;
+    struct vt_order order;
     int is_draft_closed; /* it may be in the bucket, so it must not change */
     uint64_t next;       /* the height to add to it */
     /* That block and its seal, if they were read to check the one before. */
@@ -76,8 +78,7 @@ static void drop_ahead(struct archiver *w)
 }
 
 /* Appends the receipts of a block, and checks them against the header above. */
-static vt_status put_receipts(const struct archiver *w,
-                              const struct vt_block *block,
+static vt_status put_receipts(struct archiver *w, const struct vt_block *block,
                               const struct vt_header *above,
                               struct vt_buf *record, uint64_t *work)
 {
@@ -102,6 +103,9 @@ static vt_status put_receipts(const struct archiver *w,
     if (status == VT_OK && (!vt_hash_eq(&root, &above->receipts_root) ||
                             !vt_hash_eq(&block->id, &above->parent))) {
         status = VT_E_CORRUPT;
+    }
+    if (status == VT_OK) {
+        vt_order_note(&w->order, block, receipts);
     }
     vt_buf_fini(&result);
     vt_free(leaves);
@@ -226,6 +230,7 @@ static int is_draft_due(const struct archiver *w)
     return w->draft.first != 0 &&
            (w->is_draft_closed || w->draft.bytes >= config->segment_bytes ||
             age_ns >= config->interval_ns ||
+            vt_order_is_wanted(&w->order, w->draft.last) ||
             (age_ns >= ATTESTED_WAIT_NS && has_attested_block(w)));
 }
 
@@ -241,8 +246,12 @@ static vt_status write_draft(struct archiver *w, struct vt_err *err)
     vt_status status;
 
     w->is_draft_closed = 1;
+    if (!vt_order_may_store(&w->order, w->draft.last, vt_clock_mono_ns())) {
+        return VT_E_NOTFOUND;
+    }
     status = vt_segments_append(&w->archive->catalog, &w->draft, err);
     if (status == VT_OK) {
+        vt_order_stored(&w->order, w->next - 1);
         w->is_draft_closed = 0;
         w->has_new_segment = 1;
         w->checks.agreement = VT_AGREEMENT_FULL; /* since any gap */
@@ -345,6 +354,9 @@ static vt_status open_archive(struct archiver *w, struct vt_err *err)
     status = vt_segments_open(&w->archive->catalog, err);
     if (status == VT_OK) {
         w->is_open = 1;
+        vt_order_stored(
+            &w->order,
+            vt_catalog_contents(&w->archive->catalog).segments.newest.last);
         w->next =
             vt_catalog_contents(&w->archive->catalog).segments.newest.last + 1;
     }
@@ -445,6 +457,7 @@ void vt_archiver_run(void *archive)
                          .ahead_seal = VT_BUF_INIT(VT_SEAL_MAX)};
     uint64_t retry_ns = RETRY_MIN_NS;
 
+    vt_order_join(&w.order, vt_chain_id(w.chain));
     vt_draft_init(&w.draft);
     vt_mender_init(&w.mender, a);
     while (!a->is_stopping) {
@@ -464,4 +477,5 @@ void vt_archiver_run(void *archive)
     vt_mender_fini(&w.mender);
     vt_draft_fini(&w.draft);
     drop_ahead(&w);
+    vt_order_leave(&w.order);
 }

@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * reader.c - see reader.h.
+ */
+#include "archive/reader.h"
+
+#include "archive/inside.h"
+#include "base/alloc.h"
+#include "base/status.h"
+
+struct vt_archive_reader {
+    const struct vt_archive_config *config;
+    struct vt_catalog own, gap; /* Each is open once it has a bucket. */
+    struct vt_cursor cursor;
+    _Atomic int stop; /* never set */
+};
+
+static void close_catalog(struct vt_catalog *catalog)
+{
+    if (catalog->bucket != NULL) {
+        vt_catalog_fini(catalog);
+        catalog->bucket = NULL;
+    }
+}
+
+static vt_status open_catalog(struct vt_archive_reader *reader,
+                              struct vt_catalog *catalog,
+                              const struct vt_hash *chain_id, uint64_t gap,
+                              struct vt_err *err)
+{
+    const struct vt_archive_config *config = reader->config;
+    struct vt_bucket *bucket = NULL;
+    struct vt_contents contents;
+    vt_status status = config->folder[0] != '\0'
+                           ? vt_folder_new(config->folder, &bucket, err)
+                           : vt_s3_new(config, &reader->stop, &bucket, err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    vt_cursor_fini(&reader->cursor);
+    close_catalog(catalog);
+    bucket->sync = NULL; /* The folder may be mounted read-only. */
+    vt_catalog_init(catalog, bucket, chain_id);
+    catalog->gap = gap;
+    status = vt_catalog_scan(catalog, &contents, err);
+    if (status == VT_OK) {
+        vt_catalog_publish(catalog, &contents);
+    }
+    return status;
+}
+
+static struct vt_object_header newest_of(struct vt_catalog *catalog)
+{
+    return catalog->bucket == NULL
+               ? (struct vt_object_header){0}
+               : vt_catalog_contents(catalog).segments.newest;
+}
+
+vt_status vt_archive_reader_open(const struct vt_archive_config *config,
+                                 const struct vt_hash *chain_id,
+                                 struct vt_archive_reader **out, uint64_t *last,
+                                 struct vt_err *err)
+{
+    struct vt_archive_reader *reader = vt_alloc(sizeof *reader);
+    vt_status status;
+
+    *out = reader;
+    *last = 0;
+    if (reader == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for an archive");
+    }
+    reader->config = config;
+    status = open_catalog(reader, &reader->own, chain_id, 0, err);
+    *last = newest_of(&reader->own).last;
+    return status;
+}
+
+/* The first height of the segment above a height that the archive skipped. */
+static vt_status find_above(struct vt_catalog *own, uint64_t height,
+                            uint64_t *out, struct vt_err *err)
+{
+    const struct vt_series segments = vt_catalog_contents(own).segments;
+    struct vt_object_name name = {VT_OBJECT_SEGMENT, 0, 0};
+    struct vt_object object;
+    vt_status status = vt_catalog_seek(own, &segments, height, &object, err);
+
+    name.number = status == VT_OK ? object.header.name.number + 1 : 0;
+    vt_object_fini(&object);
+    if (status == VT_OK || status == VT_E_NOTFOUND) {
+        status = vt_catalog_open(own, name, &object, err);
+        *out = object.header.first;
+        vt_object_fini(&object);
+    }
+    return status;
+}
+
+/* A gap is named after its last height, and may itself begin above another. */
+static vt_status open_gap(struct vt_archive_reader *reader, uint64_t height,
+                          struct vt_err *err)
+{
+    uint64_t above = 0;
+    vt_status status = find_above(&reader->own, height, &above, err);
+
+    for (unsigned i = 0; status == VT_OK && i < VT_GAPS_MAX && height < above;
+         i++) {
+        status = open_catalog(reader, &reader->gap, &reader->own.chain_id,
+                              above - 1, err);
+        above = newest_of(&reader->gap).since;
+    }
+    return status;
+}
+
+vt_status vt_archive_reader_read(struct vt_archive_reader *reader,
+                                 uint64_t height, struct vt_archived *out,
+                                 struct vt_err *err)
+{
+    const struct vt_object_header gap = newest_of(&reader->gap);
+    const int is_in_gap = gap.since <= height && height <= gap.last;
+    vt_status status = vt_segments_read(is_in_gap ? &reader->gap : &reader->own,
+                                        &reader->cursor, height, out, err);
+
+    if (status != VT_E_NOTFOUND || is_in_gap ||
+        height >= newest_of(&reader->own).since) {
+        return status;
+    }
+    status = open_gap(reader, height, err);
+    if (status == VT_OK && reader->gap.bucket == NULL) {
+        return VT_E_NOTFOUND;
+    }
+    return status == VT_OK ? vt_segments_read(&reader->gap, &reader->cursor,
+                                              height, out, err)
+                           : status;
+}
+
+void vt_archive_reader_close(struct vt_archive_reader *reader)
+{
+    if (reader != NULL) {
+        vt_cursor_fini(&reader->cursor);
+        close_catalog(&reader->gap);
+        close_catalog(&reader->own);
+        vt_free(reader);
+    }
+}
