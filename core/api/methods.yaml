@@ -322,6 +322,7 @@ methods:
       quorum_reachable: bool Whether enough validators are connected.
       validators_unreachable: string[] The others, up to 255 bytes of names.
       voting_paused switch_obstacle: text|null Why this node does not vote, and why it was not ready for the last switch.
+      custody_paused_ms?: number Since when custody is paused on this node after a restore. It is absent without a pause.
       emitted burned: decimal The gas asset minted and the token burned so far.
       token: native_asset The token.
       gas:
@@ -416,6 +417,12 @@ methods:
     compute: chain
     result:
       resumed: bool False if voting was not paused.
+  chain.resume_custody:
+    help: Ends this node's pause of custody after a restore, without any check. Use `vtchain settlement reconcile`, which checks first.
+    access: administer
+    compute: chain
+    result:
+      resumed: bool False if custody was not paused.
   backup.begin:
     help: Begins a consistent read of a chain's stores, and ends the previous one. All `backup` methods also need the right to read.
     access: administer

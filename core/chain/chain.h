@@ -134,7 +134,8 @@ void vt_chain_admin(struct vt_chain *chain, struct vt_view bytes);
 /* The operator ends the pause of a validator that may have lost votes. With
  * `discard` it may also contradict those in its vote record. Returns VT_OK;
  * VT_E_NOTFOUND when there is no pause; VT_E_STATE while the chain is halted,
- * between epochs or loading a snapshot. */
+ * between epochs or loading a snapshot; VT_E_DENIED while it awaits a block
+ * (restored.h). */
 vt_status vt_chain_resume_voting(struct vt_chain *chain, int discard);
 
 /* Makes an unsigned recovery block on the tip; the caller unrefs it. The height

@@ -82,6 +82,9 @@ static const struct {
     [VT_CAUSE_PROPOSAL_TIME] = {"proposal_time", FIX_CLOCKS
                                 " If all are right by now, stop that validator "
                                 "until the others have made a block."},
+    [VT_CAUSE_UNRECONCILED] =
+        {"unreconciled", "Start the custody operators, and then run `vtchain "
+                         "settlement reconcile` on this node."},
     [VT_CAUSE_FUTURE_BLOCK] =
         {"future_block", "If `date -u` is wrong here, run `timedatectl set-ntp "
                          "true`. Otherwise the validators' clocks were ahead: "

@@ -20,6 +20,7 @@
 #include "node/notify.h"
 #include "node/plugin_watch.h"
 #include "node/reload.h"
+#include "node/restoring.h"
 #include "node/scratch.h"
 #include "node/services.h"
 #include "node/settlements.h"
@@ -509,6 +510,12 @@ static vt_status make(struct node *n, struct vt_err *err)
         status = n->run.check_only
                      ? use_copy_of_data(n, err)
                      : vt_node_lock(n->config->data_dir, &n->lock_fd, err);
+    }
+    if (status == VT_OK && vt_is_restoring(n->config)) {
+        status = vt_err_set(err, VT_E_STATE,
+                            "a restore was interrupted, so the chains may not "
+                            "fit together; run `vtchain backup restore` again "
+                            "with --replace");
     }
     if (status == VT_OK) {
         status = vt_health_new(n->config, &n->health, err);

@@ -10,6 +10,7 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "chain/restored.h"
 #include "chain/setup.h"
 #include "modules/channels/channels.h"
 #include "net/clocks.h"
@@ -542,6 +543,11 @@ vt_status vt_unit_start(struct vt_unit *unit, struct vt_err *err)
     vt_status status;
 
     vt_chain_get_status(unit->chain, &now);
+    if (vt_chain_custody_paused_ms(unit->chain) != 0) {
+        vt_problem_report(VT_CAUSE_UNRECONCILED, vt_unit_name(unit),
+                          "custody is paused after a restore: nothing is "
+                          "withdrawn, signed or paid outside");
+    }
     tell_revocations(unit, now.final_time_ms);
     describe(unit, &link);
     status = vt_channel_get(unit->setup->rules, state, &link.policy);

@@ -137,6 +137,6 @@ same "$(wc -l <examples)" 7 "examples"
 while read -r example; do
     expect 0 sh -c "$example --node $(api_of 1)"
     stop_all TERM
-    case $example in *verify*) rm -r "$data" ;; esac
+    case $example in *verify*) rm -r "$data" node.key.votes ;; esac
 done <examples
 finish

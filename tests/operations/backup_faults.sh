@@ -76,15 +76,18 @@ while reset && killed_at "$n" db migrate "$ini" --to leveldb --stores log; do
 done
 expect 0 test "$n" -gt 10
 
-echo "== a killed restore"
+echo "== a killed restore still rolls forward from the data that it replaces"
+cp -a backups first
 n=1
-while reset && killed_at "$n" backup restore all "$ini" --number 1 --replace; do
-    expect 0 vtchain backup restore all "$ini" --number 1 --replace
-    holds "$first" db check "$ini"
+while reset && killed_at "$n" backup restore first "$ini" --replace; do
+    expect 0 vtchain backup restore first "$ini" --replace
+    echo "$err" >>notes
+    holds "$last" db check "$ini"
     expect 0 grep -rqF "row 300" disk/data/main/replaced-*/log-segment
     n=$((n + 1))
 done
 expect 0 test "$n" -gt 10
+has "$(cat notes)" "of the interrupted restore"
 
 echo "== a full disk"
 reset

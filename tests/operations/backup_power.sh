@@ -42,8 +42,6 @@ start_all
 ready 1
 require pay_bob 1 1
 require on_node 1 backup create old
-require vtchain backup verify old --json
-first=$(contents)
 require pay_many 1 300
 require pay_bob 1 1
 stop_all TERM
@@ -73,14 +71,14 @@ cuts can_migrate 10 db migrate "$ini" --to leveldb
 holds "$last" db check "$ini"
 expect 0 grep -x 'log_storage = leveldb' "$disk/main.ini"
 
-echo "== a restore over data, with a lost INI"
+echo "== a restore that rolls forward from the data, with a lost INI"
 rm -r "$disk/main.ini" "$disk"/data/main/replaced-*
 can_restore()
 {
     expect 0 vtchain "$@"
-    holds "$first" db check "$ini"
+    holds "$last" db check "$ini"
     expect 0 test -s "$disk"/data/main/replaced-*/log-leveldb/CURRENT
 }
 cuts can_restore 10 backup restore old "$ini" --replace
-holds "$first" db check "$ini"
+holds "$last" db check "$ini"
 finish

@@ -93,6 +93,9 @@ eventually 90 sh -c "vtchain chain status main --node $(api_of 1) --json |
     jq '.first_height > 1' | grep -q true"
 require on_node 1 backup create backups
 stop_node TERM 1
+require vtchain backup verify backups
+# A restore would add the blocks that came after the last backup.
+require vtchain backup create backups --config "$ini"
 require vtchain backup verify backups --json
 before=$(contents)
 expect 0 vtchain backup restore backups "$ini" --replace

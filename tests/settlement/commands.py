@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The commands that change a payout, the daily limit, and an operator's mistakes."""
+"""The commands that change a payout, the daily limit, an operator's mistakes,
+and a restore that undoes payouts."""
 from decimal import Decimal
 from pathlib import Path
 
@@ -87,6 +88,66 @@ def merge_coins():
     assert shown["height"] > 110 and len(shown["progress"]) == 3, shown
 
 
+def go_back(backups: str) -> list[str]:
+    """Returns the kinds of the undone steps of payouts. No operator runs then."""
+    for operator in OPERATORS:
+        network.kill(operator)
+    chain.stop()
+    restore = ("backup", "restore", backups, "net/node1/node.ini", "--replace",
+               "--no-roll-forward")
+    chain.refused("undoes_blocks", *restore)
+    row = next(row for row in chain.run(*restore, "--accept-loss")["chains"]
+               if row["name"] == "main")
+    assert row["custody_paused"], row
+    chain.start()
+    return [step["action"]["kind"] for step in row["undone"]["outside_payouts"]]
+
+
+def reconcile() -> str:
+    """Returns the state of the asset."""
+    chain.refused("too few operators", "settlement", "reconcile")
+    for operator in OPERATORS:
+        network.start(operator)
+    answer = wait_until("the reconciliation", lambda: chain.attempt(
+        "settlement", "reconcile")[1].get("assets"), pause=0.4)
+    assert "unreconciled" not in str(chain.run("status"))
+    return answer[0]["state"]
+
+
+def undo_payouts() -> None:
+    for operator in OPERATORS:
+        network.kill(operator)
+    to = node.call("getnewaddress")
+    chain.run("backup", "create", "before")
+    entry = chain.withdraw("alice", "1", "COIN", to)
+    chain.run("backup", "create", "waiting")
+    for operator in OPERATORS:
+        network.start(operator)
+    network.mine_until("the payment", lambda: entry()["state"] == "paid")
+    paid = entry()["reference"], chain.balance("alice", "COIN")
+
+    # It waits again, and is found to be paid instead of being paid twice.
+    assert {"payout_sign", "report_payout"} <= set(go_back("waiting"))
+    assert entry()["state"] == "waiting"
+    assert "unreconciled" in str(chain.run("status"))
+    assert "settlement reconcile" in str(chain.attempt("doctor", "--watch", "1s"))
+    chain.refused("custody is paused", "settlement", "cancel", entry()["number"],
+                  key="alice")
+    chain.refused("custody is paused", "settlement", "withdraw", "1", "COIN", to,
+                  key="alice")
+    signatures = sum(network.log(name).count("signed attempt") for name in OPERATORS)
+    assert reconcile() == "whole"
+    assert (entry()["reference"], chain.balance("alice", "COIN")) == paid
+    assert signatures == sum(
+        network.log(name).count("signed attempt") for name in OPERATORS)
+    assert node.call("getreceivedbyaddress", to, 0) == 1
+
+    # It is undone, so the vault is short and the governors take over.
+    assert "withdraw" in go_back("before")
+    assert reconcile() == "paused"
+    assert chain.asset("COIN")["paused"] == "shortfall"
+
+
 with Chain() as chain:
     node = bitcoin_family()
     network = Network(chain, node)
@@ -100,3 +161,4 @@ with Chain() as chain:
     for operator in OPERATORS:
         network.start(operator)
     merge_coins()
+    undo_payouts()

@@ -71,9 +71,19 @@ class Chain:
         for number in range(1, self.nodes + 1):
             with open(f"net/node{number}/node.ini", "a") as node:
                 node.write("\n[monitor]\nscan_interval = 1s\n")
-            spawn(f"node{number}", ["vtchain", "node", f"net/node{number}/node.ini"])
-        wait_until("the node is ready", self.is_ready)
+        self.start()
         return self
+
+    def start(self):
+        self.running = [
+            spawn(f"node{number}", ["vtchain", "node", f"net/node{number}/node.ini"])
+            for number in range(1, self.nodes + 1)]
+        wait_until("the node is ready", self.is_ready)
+
+    def stop(self):
+        for process in self.running:
+            process.terminate()
+            process.wait()
 
     def __exit__(self, error, *_):
         for process in processes:

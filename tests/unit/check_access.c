@@ -29,6 +29,7 @@ static uint32_t right_for(const char *method)
         return VT_RIGHT_ADMINISTER | VT_RIGHT_READ;
     }
     if (strcmp(method, "chain.resume_voting") == 0 ||
+        strcmp(method, "chain.resume_custody") == 0 ||
         strcmp(method, "chain.draft_recovery") == 0 ||
         strcmp(method, "events.release") == 0 ||
         strcmp(method, "subchain.join") == 0 ||

@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/items.h"
 #include "base/status.h"
+#include "chain/restored.h"
 #include "chain/stored.h"
 #include "ledger/missing.h"
 #include "ledger/rules.h"
@@ -22,6 +23,7 @@
 struct status_hop {
     struct vt_hop hop;
     struct vt_chain_status status;
+    uint64_t custody_paused_ms;
     vt_status failed; /* nobody knows the status of a far chain */
     struct vt_err err;
 };
@@ -42,6 +44,9 @@ static int ask_status(struct vt_hop *hop)
     struct status_hop *s = (struct status_hop *)hop;
 
     s->failed = get_status(hop->chain, &s->status, &s->err);
+    if (hop->chain->far == NULL) {
+        s->custody_paused_ms = vt_chain_custody_paused_ms(hop->chain->chain);
+    }
     return 1;
 }
 
@@ -216,6 +221,9 @@ static void tell_status(struct vt_hop *hop)
     vt_show_retention(&m, hop->chain);
     put_members(&m, s);
     put_health(&m, s);
+    if (asked->custody_paused_ms != 0) {
+        vt_json_put_u64(&m, "custody_paused_ms", asked->custody_paused_ms);
+    }
     vt_json_put_amount(&m, "emitted", s->emitted,
                        vt_rules_asset_decimals(rules, 1));
     vt_json_put_amount(&m, "burned", s->burned,

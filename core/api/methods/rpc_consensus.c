@@ -7,6 +7,8 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "chain/restored.h"
+#include "net/problems.h"
 
 #define BORDERS_MAX 64u
 #define BORDERS_BYTES (2u << 20) /* answered at once, the first one apart */
@@ -92,6 +94,29 @@ void vt_compute_chain_resume_voting(struct vt_answer *a,
                        "chain %s is halted, between epochs or loading a "
                        "snapshot; try again when it runs",
                        args->chain->name);
+    }
+    if (status == VT_E_DENIED) {
+        vt_answer_fail(a, VT_RPC_DENIED,
+                       "chain %s lacks blocks that were final before its "
+                       "restore; to undo them, run `vtchain backup restore` "
+                       "again with --replace --accept-loss",
+                       args->chain->name);
+    }
+    vt_json_put_bool(&a->json, "resumed", status == VT_OK);
+}
+
+void vt_compute_chain_resume_custody(struct vt_answer *a,
+                                     const struct vt_args *args)
+{
+    const vt_status status = vt_chain_resume_custody(args->chain->chain);
+
+    if (status == VT_E_STATE) {
+        vt_answer_fail(
+            a, VT_RPC_BUSY,
+            "chain %s is halted or between epochs; try again when it runs",
+            args->chain->name);
+    } else {
+        (void)vt_problem_resolve(VT_CAUSE_UNRECONCILED, args->chain->name);
     }
     vt_json_put_bool(&a->json, "resumed", status == VT_OK);
 }

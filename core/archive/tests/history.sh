@@ -62,6 +62,7 @@ chain_option 1 retain '10 blocks'
 archive_in 1 "$work/first"
 start_node 1
 ready 1
+require on_node 1 backup create backups
 require on_node 1 tx send "$bob" 5 --key alice --json
 id=$(json .id) height=$(json .height)
 eventually 60 has_reached 1 main $((height + 2))
@@ -130,4 +131,11 @@ chain_option 1 retain all
 restart TERM 1
 has_payment 1
 eventually 60 has_no_problem 1
+
+echo "== a restore rolls forward through a gap that was filled later"
+rm -rf "$net/node3/data" "$net/node3/node.key.votes"
+archive_in 3 ''
+expect 0 test -d second/*/gaps
+expect 0 vtchain backup restore backups "$net/node3/node.ini" --archive second --json
+same "$(json ".chains[0] | .height > $height + 100 and .awaited == null")" true "$out"
 finish

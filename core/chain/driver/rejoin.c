@@ -5,6 +5,7 @@
  * Until then its engine gets no events, and the node follows the chain by
  * block sync. docs/recovery.md states the rules for operators.
  */
+#include "base/bytes.h"
 #include "base/log.h"
 #include "chain/driver/driver.h"
 #include "modules/staking/staking.h"
@@ -57,6 +58,12 @@ static int is_rolled_back(const struct vt_chain *chain)
 {
     return chain->pipe.decided_height <
            vt_vote_record_height(chain->disk.votes);
+}
+
+/* A restore knew of this block, and nobody has consented to undo it. */
+static int awaits_block(const struct vt_chain *chain)
+{
+    return chain->pipe.decided_height < chain->disk.mark.awaited_height;
 }
 
 /* Then the whole network was restored, and nobody remembers the lost votes. */
@@ -201,14 +208,18 @@ void vt_rejoin_update(struct vt_chain *chain)
         return;
     }
     now_ns = vt_ctx_now(&chain->ctx);
-    if (is_new_chain(chain)) {
+    if (awaits_block(chain)) {
+        chain->rejoin.settled_ns = 0;
+    } else if (is_new_chain(chain)) {
         resume(chain, 0, "the chain is new to a quorum of validators");
     } else if (others_moved_on(chain)) {
         resume(chain, 0, "the others have finalised a new block without it");
     } else if (all_validators_agree(chain, now_ns)) {
         resume(chain, all_have_lost_votes(chain),
                "it has the final blocks of all validators");
-    } else if (chain->engine.is_paused && now_ns >= chain->rejoin.warn_at_ns) {
+    }
+    if (loss_of(chain) != VT_LOSS_NONE && chain->engine.is_paused &&
+        now_ns >= chain->rejoin.warn_at_ns) {
         chain->rejoin.warn_at_ns = now_ns + WARN_NS;
         chain->rejoin.has_warned = 1;
         vt_rejoin_describe(chain, text);
@@ -223,6 +234,9 @@ vt_status vt_chain_resume_voting(struct vt_chain *chain, int discard)
     }
     if (!vt_ctx_works(&chain->ctx) || chain->sync.taking != NULL) {
         return VT_E_STATE;
+    }
+    if (awaits_block(chain)) {
+        return VT_E_DENIED;
     }
     resume(chain, discard, "the operator has asked for it");
     vt_ctx_leave(&chain->ctx);
@@ -280,11 +294,46 @@ void vt_rejoin_describe(const struct vt_chain *chain, char out[VT_PAUSE_TEXT])
         [VT_LOSS_RESTORED] = "was restored from a backup or repaired"};
 
     out[0] = '\0';
-    if (chain->engine.is_paused && loss_of(chain) != VT_LOSS_NONE) {
+    if (chain->engine.is_paused && awaits_block(chain)) {
+        (void)snprintf(out, VT_PAUSE_TEXT,
+                       "this validator was restored from a backup, and does "
+                       "not vote until it has block %" PRIu64
+                       ", which was final; start a node that has it, or run "
+                       "`vtchain backup restore` again with --replace "
+                       "--accept-loss",
+                       chain->disk.mark.awaited_height);
+    } else if (chain->engine.is_paused && loss_of(chain) != VT_LOSS_NONE) {
         (void)snprintf(out, VT_PAUSE_TEXT,
                        "this validator's data folder %s, so it does not vote "
                        "until %s; if that cannot happen, read `vtchain help "
                        "chain resume-voting`",
                        causes[loss_of(chain)], awaited(chain));
     }
+}
+
+/* ---- the pause of custody ------------------------------------------------ */
+
+uint64_t vt_chain_custody_paused_ms(const struct vt_chain *chain)
+{
+    return chain->disk.mark.custody_paused_ms;
+}
+
+vt_status vt_chain_resume_custody(struct vt_chain *chain)
+{
+    uint8_t mark[VT_RESTORE_MARK_LEN] = {0};
+
+    if (chain->disk.mark.custody_paused_ms == 0) {
+        return VT_E_NOTFOUND;
+    }
+    vt_put_u64(mark, chain->disk.mark.awaited_height);
+    if (!vt_ctx_works(&chain->ctx) ||
+        vt_journal_put(chain->disk.journal, VT_LOG_META,
+                       vt_view_str(VT_RESTORE_MARK_KEY),
+                       vt_view_of(mark, sizeof mark)) != VT_OK) {
+        return VT_E_STATE;
+    }
+    chain->disk.mark.custody_paused_ms = 0;
+    vt_ctx_dirty(&chain->ctx);
+    vt_ctx_leave(&chain->ctx);
+    return VT_OK;
 }

@@ -175,6 +175,9 @@ vt_status vt_disk_open(struct vt_disk *disk, struct vt_base *base,
     vt_status status = open_meta(disk, err);
 
     if (status == VT_OK) {
+        status = vt_restore_mark_read(&disk->ctx->args.log, &disk->mark, err);
+    }
+    if (status == VT_OK) {
         status = vt_base_read(&disk->ctx->args.log, base, err);
         disk->base_height = base->height;
     }

@@ -21,12 +21,14 @@
 #include "chain/log/postings.h"
 #include "chain/log/prune_log.h"
 #include "chain/log/prune_rows.h"
+#include "chain/restored.h"
 
 struct vt_disk {
     struct vt_ctx *ctx;
     struct vt_journal *journal;
     struct vt_guard *guard;
     struct vt_vote_record *votes; /* NULL: none is kept */
+    struct vt_restore_mark mark;
     struct vt_behind *behind;
     uint64_t base_height; /* the log begins there; 0: genesis (base.h) */
     /* The base, or where pruning or a backfill has come. Any thread reads it.

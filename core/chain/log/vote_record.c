@@ -9,6 +9,7 @@
 #include "base/status.h"
 #include "chain/log/guard.h"
 #include "chain/log/logstore.h"
+#include "chain/restored.h"
 
 #include <string.h>
 
@@ -73,6 +74,15 @@ static void encode(struct vt_vote_record *record)
     (void)vt_buf_put_u32(out, record->vote_count);
     (void)vt_buf_put(out, record->votes,
                      record->vote_count * sizeof(struct vote));
+}
+
+uint64_t vt_vote_store_height(const struct vt_vote_store *store)
+{
+    struct vt_rd rd;
+
+    vt_rd_init(&rd, store->stored);
+    (void)vt_rd_u64(&rd);
+    return vt_rd_u64(&rd);
 }
 
 /* ---- comparing the record with the log ----------------------------------- */

@@ -84,6 +84,11 @@ uint32_t vt_admission_check(struct vt_intake *in, const struct vt_tx *tx);
 struct vt_amount vt_admission_back(const struct vt_intake *in,
                                    const struct vt_tx *tx);
 
+/* ---- custody_pause.c ----------------------------------------------------- */
+/* Returns VT_TX_DONE, or the code and text of a refusal. */
+uint32_t vt_custody_pause_check(const struct vt_intake *in,
+                                const struct vt_tx *tx, char text[200]);
+
 /* ---- unpayable.c --------------------------------------------------------- */
 /* Removes a transaction that no block can take for the reason `code`, and tells
  * those who wait for it. */

@@ -269,7 +269,11 @@ static uint32_t first_look(struct vt_intake *in, const struct vt_tx *tx,
     uint32_t code = tx->raw.len > vt_epoch_tx_max(in->epochs->current, tx)
                         ? VT_TX_TOO_LARGE
                         : check_scheme(in, tx);
+    const uint32_t paused = vt_custody_pause_check(in, tx, text);
 
+    if (paused != VT_TX_DONE) {
+        return paused;
+    }
     if (code == VT_TX_DONE && known != NULL &&
         vt_view_eq(known->tx.raw, tx->raw)) {
         code = admit_request(in, tx); /* It may have expired just now. */

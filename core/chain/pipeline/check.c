@@ -124,10 +124,10 @@ static void refuse(struct vt_pipeline *pipe, struct vt_candidate *c,
 /* ---- the header ---------------------------------------------------------- */
 
 static const char *header_fault(const struct vt_pipeline *pipe,
-                                const struct vt_candidate *c,
-                                const struct vt_parent *parent)
+                                const struct vt_block *block,
+                                const struct vt_parent *parent, uint64_t epoch)
 {
-    const struct vt_header *h = &c->block->header;
+    const struct vt_header *h = &block->header;
     struct vt_address proposer;
 
     if (h->version != VT_HEADER_VERSION) {
@@ -142,15 +142,14 @@ static const char *header_fault(const struct vt_pipeline *pipe,
     if (h->exec_height != parent->height) {
         return "its executed height is not its parent's height";
     }
-    if (h->epoch != pipe->engine->epoch.epoch) {
+    if (h->epoch != epoch) {
         return "it is of another epoch";
     }
     if (!vt_hash_eq(&h->params, &pipe->epochs->current->params)) {
         return "its chain parameters differ from ours";
     }
     if (vt_header_is_recovery(h)) {
-        return vt_recovery_find(pipe->ctx->args.recoveries, &c->block->id) !=
-                       NULL
+        return vt_recovery_find(pipe->ctx->args.recoveries, &block->id) != NULL
                    ? NULL
                    : "it is a recovery that is not installed here";
     }
@@ -504,25 +503,34 @@ static void start_check(struct vt_pipeline *pipe, struct vt_candidate *c,
 
 /* ---- order of work ------------------------------------------------------- */
 
-static int header_ok(struct vt_pipeline *pipe, struct vt_candidate *c,
-                     const struct vt_parent *parent)
+const char *vt_check_fault(const struct vt_pipeline *pipe,
+                           const struct vt_block *block,
+                           const struct vt_parent *parent, uint64_t epoch)
 {
-    const char *fault = header_fault(pipe, c, parent);
-    char why[sizeof c->why];
+    const char *fault = header_fault(pipe, block, parent, epoch);
 
-    if (fault == NULL && c->block->header.tx_count > 0 &&
+    if (fault == NULL && block->header.tx_count > 0 &&
         vt_handover_is_tail(pipe->epochs, parent->state,
-                            c->block->header.height)) {
+                            block->header.height)) {
         fault = "it is above the end of its epoch and not empty";
     }
     if (fault == NULL) {
-        fault =
-            vt_handover_fault(pipe->epochs, parent->state, &c->block->header);
+        fault = vt_handover_fault(pipe->epochs, parent->state, &block->header);
     }
     if (fault == NULL &&
-        c->block->raw.len > pipe->epochs->current->config->block_max_bytes) {
+        block->raw.len > pipe->epochs->current->config->block_max_bytes) {
         fault = "it is larger than block_max";
     }
+    return fault;
+}
+
+static int header_ok(struct vt_pipeline *pipe, struct vt_candidate *c,
+                     const struct vt_parent *parent)
+{
+    const char *fault =
+        vt_check_fault(pipe, c->block, parent, pipe->engine->epoch.epoch);
+    char why[sizeof c->why];
+
     if (fault != NULL) {
         refuse(pipe, c, "%s", fault);
         return 0;

@@ -63,6 +63,10 @@ struct vt_parent {
 };
 int vt_check_parent(struct vt_pipeline *pipe, const struct vt_hash *id,
                     struct vt_parent *out);
+/* NULL, or what is wrong with the header or size of a block of this epoch. */
+const char *vt_check_fault(const struct vt_pipeline *pipe,
+                           const struct vt_block *block,
+                           const struct vt_parent *parent, uint64_t epoch);
 
 /* ---- diverge.c: members whose executor came to another state ------------- */
 #define VT_WHY_MAX 200u

@@ -15,6 +15,7 @@
 
 struct vt_devnet;
 struct vt_devnet_child;
+struct vt_state;
 struct vt_tx;
 
 /* `vtchain dev` starts services before their clients, and stops them after. */
@@ -53,6 +54,9 @@ struct vt_cli_extension {
      * it would strand funds. An error does not stop the command. */
     int (*warn_of_loss)(struct vt_cli *cli, const char *chain,
                         const struct vt_tx *tx);
+
+    /* For `backup restore`: returns 1 if the chain holds outside funds. */
+    int (*has_custody)(const struct vt_state *state);
 
     /* For `contract call`: if the option is given and the contract demands a
      * fee, an action of this kind pays it first. */

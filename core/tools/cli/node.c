@@ -218,8 +218,9 @@ static int connect_to_healthy(struct vt_cli *cli, struct vt_client_args args,
                        err.text);
 }
 
-int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
-                   struct vt_client **out)
+/* `is_named`: the user has given args.endpoint on the command line. */
+static int connect_to(struct vt_cli *cli, struct vt_client_args args,
+                      int is_named, struct vt_client **out)
 {
     static const char *const variables[VT_CLIENT_FILES] = {
         "VTCHAIN_TOKEN_FILE", "VTCHAIN_TLS_CA", "VTCHAIN_TLS_CERT",
@@ -248,12 +249,28 @@ int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
     /* Unlike a certificate, a token can be reused by whoever is shown it. */
     if (args.endpoint != context.node &&
         !is_among(args.endpoint, context.node)) {
-        args.token = args.files[VT_CLIENT_TOKEN] = NULL;
+        args.token = NULL;
+        args.files[VT_CLIENT_TOKEN] =
+            is_named ? vt_cli_text(cli, vt_context_file_keys[VT_CLIENT_TOKEN])
+                     : NULL;
     }
     if (args.endpoint == context.node && is_list(context.node)) {
         return connect_to_healthy(cli, args, out);
     }
     return vt_cli_check(cli, vt_client_new_lazy(&args, out, &err), &err);
+}
+
+int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
+                   struct vt_client **out)
+{
+    return connect_to(cli, args, 0, out);
+}
+
+int vt_cli_connect_named(struct vt_cli *cli, const char *endpoint,
+                         struct vt_client **out)
+{
+    return connect_to(cli, (struct vt_client_args){.endpoint = endpoint}, 1,
+                      out);
 }
 
 int vt_cli_client(struct vt_cli *cli, struct vt_client **out)

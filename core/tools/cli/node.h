@@ -16,6 +16,10 @@
  * it is among them. Of a list of addresses it takes the first healthy node. */
 int vt_cli_connect(struct vt_cli *cli, struct vt_client_args args,
                    struct vt_client **out);
+/* The same for a node that another option names. It also gets the token of
+ * --token-file. */
+int vt_cli_connect_named(struct vt_cli *cli, const char *endpoint,
+                         struct vt_client **out);
 
 int vt_cli_has_node_list(struct vt_cli *cli);
 

@@ -301,9 +301,32 @@ static int on_part_of_block(struct sql_indexer *x, const char *name,
     return store(x, name, data);
 }
 
+/* `vtchain backup restore` asks how far the database is. One that cannot be
+ * queried has no tables yet, and a SQLite file that cannot be opened is gone.
+ */
+static int on_position(struct sql_indexer *x, struct sql_json data)
+{
+    char wanted[SQL_VALUE_SIZE];
+    char id[SQL_VALUE_SIZE];
+    char next[SQL_VALUE_SIZE];
+    int is_known;
+
+    x->db.is_reader = 1;
+    is_known = x->db.driver->open(&x->db);
+    if (!is_known && x->db.driver != &sql_sqlite) {
+        return 0;
+    }
+    is_known = is_known &&
+               sql_query(&x->db, "SELECT id FROM indexed_chain", id) &&
+               strcmp(id, text_at(data, "chain_id", wanted)) == 0 &&
+               sql_query(&x->db, "SELECT next_height FROM indexed_chain", next);
+    resubscribe(x, is_known ? strtoull(next, NULL, 10) : 0);
+    return 1;
+}
+
 static int is_wanted(const struct sql_indexer *x, const char *name)
 {
-    return strcmp(name, "start") == 0 ||
+    return strcmp(name, "start") == 0 || strcmp(name, "position") == 0 ||
            (x->is_following &&
             (strcmp(name, "transaction") == 0 || strcmp(name, "block") == 0 ||
              strcmp(name, "balances") == 0 || strcmp(name, "timer") == 0 ||
@@ -316,6 +339,9 @@ static int on_event(struct sql_indexer *x, const struct sv_event *event)
     char reason[SQL_VALUE_SIZE];
     struct sql_event data;
 
+    if (strcmp(event->name, "position") == 0) {
+        return on_position(x, text);
+    }
     if (!sql_event_read(text, &data)) {
         return sql_fail(&x->db, "cannot parse the event %s", event->id);
     }

@@ -35,6 +35,7 @@ answers_as_recorded 5 "$history|$state"
 stop_all TERM
 
 echo "== the backup, without a peer that could make up for a loss"
+rm -r "$net/node5/data/main" # A restore would roll forward from it.
 require vtchain backup restore backups "$net/node5/node.ini" --chain main --replace
 start_from "$current" 5
 answers_as_recorded 5 "$some_history|$state"

@@ -6,7 +6,11 @@
 #include "base/bytes.h"
 #include "modules/custody/cli/operator.h"
 
+#include <inttypes.h>
+
 #define LOST_COINS_NAMED 10u
+/* Between two counts for one pause, should the clocks differ. */
+#define RECOUNT_MS 2000u
 
 static struct vt_amount excess(struct vt_amount a, struct vt_amount b)
 {
@@ -139,6 +143,46 @@ static int audit_vault(struct vt_operator *op, const struct vt_json *asset,
     return 1;
 }
 
+int vt_operator_audit_payouts(struct vt_operator *op,
+                              const struct vt_json *asset)
+{
+    int is_whole = 1;
+
+    for (size_t i = 0; i < vt_json_count(op->now.queue); i++) {
+        const struct vt_ad_payout *payout = &op->now.payouts[i];
+        const struct vt_ad_audit audit = {
+            .size = VT_UPTO(struct vt_ad_audit, coins),
+            .decimals = (uint32_t)vt_json_u64_or(asset, "terms.decimals", 0),
+            .token = payout->token,
+            .vault = payout->vault,
+            .coins = payout->coins};
+        struct vt_amount found;
+
+        if (payout->coins.count > 0 &&
+            vt_json_text_is(vt_json_item(op->now.queue, i), "asset",
+                            vt_json_text_or(asset, "asset", "")) &&
+            (!count(op, &audit, &found) ||
+             vt_amount_cmp(found, sum_of(payout->coins)) < 0)) {
+            is_whole = 0;
+            vt_operator_warn(
+                op,
+                "the coins of payout %" PRIu64
+                " are spent; unless it is reported as paid at full "
+                "depth, an undone payout took them",
+                payout->number);
+        }
+    }
+    return is_whole;
+}
+
+static int is_due(const struct vt_operator *op, const struct vt_json *last)
+{
+    const uint64_t last_ms = vt_json_u64_or(last, "time_ms", 0);
+
+    return last == NULL || op->time_ms >= last_ms + op->audit_every_ms ||
+           (last_ms < op->now.paused_ms && op->time_ms >= last_ms + RECOUNT_MS);
+}
+
 void vt_operator_audit(struct vt_operator *op, const struct vt_json *asset)
 {
     const struct vt_json *last =
@@ -148,8 +192,7 @@ void vt_operator_audit(struct vt_operator *op, const struct vt_json *asset)
     SCOPED_JSON funds = NULL;
     int is_counted;
 
-    if (last != NULL &&
-        op->time_ms < vt_json_u64_or(last, "time_ms", 0) + op->audit_every_ms) {
+    if (!is_due(op, last)) {
         return;
     }
     is_counted =

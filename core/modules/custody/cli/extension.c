@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * extension.c - `vtchain dev --settlement`.
+ * extension.c - `vtchain dev --settlement`, and what `backup restore` asks.
  */
 #include "cli/commands.h"
 #include "cli/dev/devnet_child.h"
 #include "cli/extension.h"
+#include "modules/custody/custody.h"
 
 extern const char vt_template_custody[]; /* devnet.sh */
 
@@ -62,6 +63,14 @@ static void print(const struct vt_json *answer, const char *name,
                  vt_json_text_or(json, "anvil", ""));
 }
 
+static int has_custody(const struct vt_state *state)
+{
+    struct vt_custody_counts counts;
+
+    return vt_custody_counts_get(state, &counts) != VT_OK ||
+           counts.networks > 0;
+}
+
 const struct vt_cli_extension vt_cli_custody_extension = {
     .options =
         {{"dev",
@@ -70,4 +79,5 @@ const struct vt_cli_extension vt_cli_custody_extension = {
     .dev_check = check,
     .dev_start = start,
     .dev_describe = describe,
-    .dev_print = print};
+    .dev_print = print,
+    .has_custody = has_custody};

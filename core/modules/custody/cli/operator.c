@@ -196,6 +196,55 @@ static void report(struct vt_operator *op)
     }
 }
 
+static int has_read_all(const struct vt_operator *op,
+                        const struct vt_json *mine)
+{
+    return vt_json_u64_or(mine, "height", 0) +
+               vt_json_u64_or(op->now.network, "ledger.depth", 0) >
+           op->tip;
+}
+
+/* After a restore, a payout that waits may have been paid in the undone blocks.
+ * The scan sees only started ones, so they start first, without a signature.
+ * The count comes last, when the books have all that the scan can tell. */
+static void reconcile(struct vt_operator *op)
+{
+    const struct vt_json *mine =
+        vt_operator_own(op, vt_json_at(op->now.network, "progress"));
+
+    vt_operator_warn(op,
+                     "custody is paused after a restore; nothing is signed "
+                     "or sent until `vtchain settlement reconcile` has run");
+    if (mine == NULL || vt_operator_start_waiting(op)) {
+        return;
+    }
+    vt_operator_name_addresses(op);
+    vt_operator_scan(op);
+    if (op->has_acted || op->is_reorganised || !has_read_all(op, mine)) {
+        return;
+    }
+    VT_JSON_FOR (asset, op->now.assets) {
+        if (vt_json_u64_or(asset, "terms.network", 0) == op->now.number &&
+            vt_operator_audit_payouts(op, asset)) {
+            vt_operator_audit(op, asset);
+        }
+    }
+}
+
+static void work(struct vt_operator *op)
+{
+    if (op->now.paused_ms != 0) {
+        reconcile(op);
+        return;
+    }
+    if (vt_operator_own(op, vt_json_at(op->now.network, "progress")) != NULL) {
+        report(op);
+    }
+    if (!op->is_reorganised) {
+        vt_operator_pay(op);
+    }
+}
+
 void vt_operator_round(struct vt_operator *op)
 {
     const struct vt_buf spare = op->known_troubles;
@@ -211,13 +260,7 @@ void vt_operator_round(struct vt_operator *op)
     if (vt_operator_check_node(op,
                                vt_snapshot_take(op->cli, network, &op->now)) &&
         has_vault(op) && ask_tip(op)) {
-        if (vt_operator_own(op, vt_json_at(op->now.network, "progress")) !=
-            NULL) {
-            report(op);
-        }
-        if (!op->is_reorganised) {
-            vt_operator_pay(op);
-        }
+        work(op);
     }
     vt_snapshot_free(&op->now);
     if (op->troubles.len == 0 && op->known_troubles.len > 0) {

@@ -62,11 +62,18 @@ void vt_operator_release(struct vt_operator *op, const struct vt_json *asset);
 /* ---- pay.c --------------------------------------------------------------- */
 
 void vt_operator_approve(struct vt_operator *op);
+/* Approves only the payouts that wait. Returns 1 while one is about to start.
+ */
+int vt_operator_start_waiting(struct vt_operator *op);
 void vt_operator_pay(struct vt_operator *op);
 void vt_operator_sweep(struct vt_operator *op, const struct vt_json *asset);
 
 /* ---- audit.c ------------------------------------------------------------- */
 
 void vt_operator_audit(struct vt_operator *op, const struct vt_json *asset);
+/* Whether the started payouts of an asset have all their coins. It warns of
+ * those that have not. */
+int vt_operator_audit_payouts(struct vt_operator *op,
+                              const struct vt_json *asset);
 
 #endif

@@ -84,6 +84,45 @@ static uint32_t approve(struct vt_operator *op, const struct vt_json *json,
                             p.number, p.rate);
 }
 
+int vt_operator_start_waiting(struct vt_operator *op)
+{
+    int is_starting = 0;
+
+    for (size_t i = 0; i < vt_json_count(op->now.queue); i++) {
+        const struct vt_json *json = vt_json_item(op->now.queue, i);
+
+        if (op->now.payouts[i].rate == 0 && !is_paused(op, json)) {
+            const uint32_t code = approve(op, json, op->now.payouts[i]);
+
+            is_starting |= code == VT_TX_REPORTED || code == VT_TX_NODE_FAILURE;
+        }
+    }
+    return is_starting || op->has_acted;
+}
+
+/* After a restore, a new payout may get the number of an undone one, and a
+ * vault with accounts pays each number once. Sending without signatures
+ * succeeds only then. If it started, its owner could not cancel it. */
+static int is_number_used(struct vt_operator *op,
+                          const struct vt_ad_payout *payout)
+{
+    static const struct vt_view none[VT_AD_KEYS_MAX];
+    const struct vt_tab table = {none, payout->vault->keys.count, sizeof *none};
+    struct vt_err unused = VT_ERR_INIT;
+
+    if (op->now.has_coins || payout->rate != 0 ||
+        op->adapter.table->send(op->adapter.instance, payout, table, &unused) !=
+            VT_OK) {
+        return 0;
+    }
+    vt_operator_warn(op,
+                     "the vault has paid number %" PRIu64
+                     " before, so that payout cannot start; its owner should "
+                     "cancel it and ask again",
+                     payout->number);
+    return 1;
+}
+
 void vt_operator_approve(struct vt_operator *op)
 {
     const size_t count = vt_json_count(op->now.queue);
@@ -98,7 +137,8 @@ void vt_operator_approve(struct vt_operator *op)
         const struct vt_ad_payout *payout = &op->now.payouts[i];
 
         if (is_paused(op, json) ||
-            (is_blocked && payout->rate == 0 && payout->to_vault == NULL)) {
+            (is_blocked && payout->rate == 0 && payout->to_vault == NULL) ||
+            is_number_used(op, payout)) {
             continue;
         }
         /* While change is on its way, later withdrawals do not overtake one

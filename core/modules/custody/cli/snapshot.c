@@ -149,13 +149,17 @@ static void read_payout(struct vt_custody_snapshot *s,
  * the operator's progress, and names no vault or asset that is unknown. */
 static int ask(struct vt_cli *cli, struct vt_custody_snapshot *s)
 {
+    SCOPED_JSON status = NULL;
+
     if (vt_cli_network(cli, NULL, s->number, &s->network) != 0 ||
         vt_cli_scan(cli, "custody.queue", &s->queue,
                     AS_NUMBER("network", s->number)) != 0 ||
         vt_cli_scan(cli, "custody.vaults", &s->vault_list,
-                    AS_NUMBER("network", s->number)) != 0) {
+                    AS_NUMBER("network", s->number)) != 0 ||
+        vt_cli_chain_status(cli, vt_cli_chain(cli), &status) != 0) {
         return cli->exit_code;
     }
+    s->paused_ms = vt_json_u64_or(status, "custody_paused_ms", 0);
     return vt_cli_scan(cli, "custody.assets", &s->assets, NO_MEMBERS);
 }
 

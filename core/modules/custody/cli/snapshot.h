@@ -18,6 +18,7 @@ struct vt_custody_snapshot {
     struct vt_json *network, *vault_list, *assets, *queue;
     uint32_t number;
     int has_coins;
+    uint64_t paused_ms; /* since when the node pauses custody; or 0 */
     struct vt_ad_vault vaults[VT_VAULTS_MAX]; /* vault N is at N - 1 */
     uint32_t vault_count;
     struct vt_ad_payout *payouts; /* one for each item of the queue */

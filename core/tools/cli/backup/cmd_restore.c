@@ -1,23 +1,54 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_restore.c - backup restore. It never touches a vote record: the mark in
- * the restored log makes the node compare the two and pause.
+ * cmd_restore.c - backup restore: its arguments, the decision about final
+ * blocks that it cannot bring back, and its answer. restore.h has the steps.
  */
 #include "cli/backup/commands.h"
 
+#include "base/alloc.h"
+#include "chain/import.h"
 #include "cli/backup/report.h"
+#include "cli/backup/restore.h"
 #include "cli/backup/restore_files.h"
-#include "cli/backup/transfer.h"
-#include "cli/backup/view.h"
-#include "cli/plugins.h"
+#include "cli/extension.h"
+#include "cli/scoped.h"
+#include "net/loop.h"
 
-#include <unistd.h>
+#include <inttypes.h>
 
-struct restore {
-    struct vt_stopped node;
-    struct vt_series series;
-    struct vt_json_maker answer;
+#define POOL_JOBS_MAX 1024u
+
+enum decision {
+    GO_ON,  /* nothing is lost, or the user has accepted it */
+    AWAIT,  /* the peers may have it, and the node waits for them */
+    ASK,    /* for consent */
+    UNSOUND /* no consent makes up for it */
 };
+
+/* ---- arguments ----------------------------------------------------------- */
+
+static int read_places(struct vt_restore *r, const char *option, int is_node)
+{
+    const char *list = vt_cli_text(r->cli, option);
+
+    while (*(list += strspn(list, ", ")) != '\0') {
+        const size_t len = strcspn(list, ",");
+        struct vt_restore_place *place = &r->places[r->place_count];
+
+        if (r->place_count == VT_RESTORE_PLACES_MAX ||
+            len >= sizeof place->text) {
+            return vt_cli_usage(r->cli,
+                                "--archive and --survivor take at most %u "
+                                "places of %u bytes",
+                                VT_RESTORE_PLACES_MAX, PATH_MAX - 1);
+        }
+        memcpy(place->text, list, len);
+        place->is_node = is_node;
+        r->place_count++;
+        list += len;
+    }
+    return 0;
+}
 
 static vt_status check_target(const struct vt_stopped_chain *chain,
                               const struct vt_backup_chain *saved,
@@ -38,133 +69,7 @@ static vt_status check_target(const struct vt_stopped_chain *chain,
     return VT_OK;
 }
 
-/* The node adds its own limits, as when it takes a subchain at run time. */
-static vt_status host(const struct vt_stopped_chain *chain,
-                      struct vt_view genesis, struct vt_err *err)
-{
-    struct vt_setup *setup = NULL;
-    struct vt_chain_entry entry = {0};
-    struct vt_hash id;
-    struct vt_hash params;
-    struct vt_hosted_ask ask = {.name = chain->name,
-                                .chain = &id,
-                                .params = &params,
-                                .ini = genesis,
-                                .host_name = "vtchain",
-                                .registry = chain->node->registry};
-    vt_status status =
-        vt_cli_setup(ask.registry, chain->ini, genesis, &setup, err);
-
-    if (status == VT_OK) {
-        ask.parent = setup->config->parent;
-        status = vt_setup_id(setup, &id, &params, err);
-    }
-    if (status == VT_OK) {
-        status = vt_hosted_install(&chain->node->hosted, &ask, &entry, err);
-    }
-    vt_hosted_entry_fini(&entry);
-    vt_setup_free(setup);
-    return status;
-}
-
-static vt_status provide_ini(const struct vt_stopped_chain *chain,
-                             struct vt_view genesis, struct vt_err *err)
-{
-    char draft[PATH_MAX + 16];
-    int error;
-
-    if (access(chain->ini, F_OK) == 0) {
-        return VT_OK;
-    }
-    if (chain->is_hosted) {
-        return host(chain, genesis, err);
-    }
-    /* A second attempt would take half an INI for the operator's own. */
-    (void)snprintf(draft, sizeof draft, "%s.restoring", chain->ini);
-    (void)unlink(draft);
-    error = vt_file_create(draft, genesis, 0644);
-    if (error != 0) {
-        return vt_err_set(err, VT_E_IO, "%s: %s", chain->ini, strerror(error));
-    }
-    if (vt_move_durably(draft, chain->ini, err) != VT_OK) {
-        return VT_E_IO;
-    }
-    vt_cli_note(chain->node->cli,
-                "wrote %s, with default settings for storage and limits",
-                chain->ini);
-    return VT_OK;
-}
-
-static vt_status replace_stores(struct vt_stopped_chain *chain,
-                                struct vt_transfer *transfer,
-                                struct vt_err *err)
-{
-    vt_status status = vt_transfer_run(transfer, chain, err);
-
-    if (status == VT_OK) {
-        status = vt_stopped_set_aside(chain, VT_LOG_FOLDERS, err);
-    }
-    if (status == VT_OK) {
-        status = vt_stopped_set_aside(chain, VT_STATE_FOLDERS, err);
-    }
-    return status == VT_OK ? vt_stopped_install(chain, err) : status;
-}
-
-static vt_status restore_from(struct restore *r, struct vt_stopped_chain *chain,
-                              const struct vt_backup_chain *saved,
-                              struct vt_transfer *transfer, struct vt_err *err)
-{
-    struct vt_audit audit;
-    vt_status status =
-        vt_report_audit(r->node.cli, &transfer->from, &audit, err);
-
-    if (status == VT_OK && vt_report_damage(&audit, err) != VT_OK) {
-        return vt_err_wrap(err, "the backup is damaged");
-    }
-    status = status == VT_OK ? provide_ini(chain, saved->genesis, err) : status;
-    status = status == VT_OK ? vt_stopped_load(chain, err) : status;
-    if (status != VT_OK) {
-        return status;
-    }
-    transfer->setup = chain->setup;
-    transfer->has_log = !vt_stopped_is_volatile(chain->setup, VT_STORE_LOG);
-    transfer->has_state = 1;
-    status = vt_audit_parameters(&transfer->from.at[VT_STORE_LOG],
-                                 vt_buf_view(&chain->setup->canonical), err);
-    if (status == VT_OK && transfer->has_log) {
-        status = replace_stores(chain, transfer, err);
-    }
-    if (status == VT_OK) {
-        vt_json_open_object(&r->answer, NULL);
-        vt_json_put_text(&r->answer, "name", chain->name);
-        vt_json_put_text(&r->answer, "result",
-                         transfer->has_log ? "restored" : "log_in_memory");
-        vt_json_put_u64(&r->answer, "height", audit.height);
-        vt_report_put_text(&r->answer, "replaced", chain->replaced);
-        vt_json_close(&r->answer);
-    }
-    return status;
-}
-
-static vt_status restore_chain(struct restore *r,
-                               struct vt_stopped_chain *chain,
-                               const struct vt_backup_chain *saved,
-                               struct vt_err *err)
-{
-    struct vt_transfer transfer = {.is_restore = 1};
-    struct vt_backup_view *view =
-        vt_backup_view_new(&r->series, chain->name, &transfer.from);
-    vt_status status =
-        view == NULL ? vt_err_set(err, VT_E_NOMEM, "no memory for a backup")
-                     : restore_from(r, chain, saved, &transfer, err);
-
-    status = vt_backup_view_explain(view, status, err);
-    vt_backup_view_free(view);
-    return status;
-}
-
-static vt_status each_chain(struct restore *r, int only_checks,
-                            struct vt_err *err)
+static vt_status check_targets(struct vt_restore *r, struct vt_err *err)
 {
     const struct vt_backup_file *file = r->series.files[0];
     size_t selected = 0;
@@ -172,56 +77,300 @@ static vt_status each_chain(struct restore *r, int only_checks,
     for (size_t i = 0; i < file->index.chain_count; i++) {
         const struct vt_backup_chain *saved = &file->index.chains[i];
         struct vt_stopped_chain chain;
-        vt_status status;
 
-        if (!vt_report_selects(r->node.cli, saved->name)) {
+        if (!vt_report_selects(r->cli, saved->name)) {
             continue;
         }
         vt_stopped_chain_init(&r->node, saved->name, &chain);
-        status = only_checks ? check_target(&chain, saved, err)
-                             : restore_chain(r, &chain, saved, err);
-        vt_stopped_chain_fini(&chain);
-        if (status != VT_OK) {
-            (void)vt_err_wrap(err, "chain %s", saved->name);
-            return status;
+        if (check_target(&chain, saved, err) != VT_OK) {
+            return vt_err_wrap(err, "chain %s", saved->name);
         }
         selected++;
     }
-    return selected > 0 ? VT_OK
-                        : vt_report_no_chain(r->node.cli, file->path, err);
+    return selected > 0 ? VT_OK : vt_report_no_chain(r->cli, file->path, err);
+}
+
+/* A slip of the pen must not pass for an archive without news. */
+static vt_status check_places(const struct vt_restore *r, struct vt_err *err)
+{
+    for (size_t i = 0; i < r->place_count; i++) {
+        const struct vt_restore_place *place = &r->places[i];
+
+        if (!place->is_used) {
+            return vt_err_set(
+                err, VT_E_NOTFOUND,
+                "--%s %.120s has none of these chains; check %s",
+                place->is_node ? "survivor" : "archive", place->text,
+                place->is_node ? "the address and your rights" : "its name");
+        }
+    }
+    return VT_OK;
+}
+
+/* ---- the decision -------------------------------------------------------- */
+
+/* Blocks are only undone if the validators go on without them. */
+static int can_await(const struct vt_restore *r,
+                     const struct vt_restore_chain *c)
+{
+    return r->node.config->peer_count > 0 &&
+           !vt_cli_flag(r->cli, "no_roll_forward") && c->loss.forked == NULL &&
+           !c->loss.is_unknown &&
+           (c->role != VT_RESTORE_STAGED || vt_chain_import_can_wait(c->chain));
+}
+
+static enum decision decide(const struct vt_restore *r)
+{
+    enum decision decision = GO_ON;
+
+    for (size_t i = 0; i < r->count && decision != ASK; i++) {
+        if (vt_restore_has_loss(r->chains[i])) {
+            decision = can_await(r, r->chains[i]) ? AWAIT : ASK;
+        }
+    }
+    decision = vt_cli_flag(r->cli, "accept_loss") ? GO_ON : decision;
+    return r->imbalance.code == VT_E_CORRUPT ||
+                   (r->imbalance.code != VT_OK && decision != AWAIT)
+               ? UNSOUND
+               : decision;
+}
+
+static int has_custody(const struct vt_restore_chain *c)
+{
+    uint64_t height;
+    struct vt_state *state = vt_chain_state(c->chain, &height);
+    int result = 0;
+
+    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+        result |= vt_cli_extensions[i]->has_custody != NULL &&
+                  vt_cli_extensions[i]->has_custody(state);
+    }
+    vt_state_unref(state);
+    return result;
+}
+
+static int concerns_custody(const struct vt_restore *r,
+                            const struct vt_restore_chain *c)
+{
+    return c->role == VT_RESTORE_STAGED &&
+           (vt_restore_has_loss(c) || vt_cli_flag(r->cli, "pause_custody"));
+}
+
+static void set_mark(const struct vt_restore *r, struct vt_restore_chain *c,
+                     enum decision decision)
+{
+    c->mark.awaited_height = decision == AWAIT ? c->loss.last : 0;
+    if (concerns_custody(r, c) && has_custody(c) &&
+        (decision == GO_ON || vt_cli_flag(r->cli, "pause_custody"))) {
+        c->mark.custody_paused_ms = (uint64_t)vt_clock_wall_ms();
+    }
+    if (decision == AWAIT && c->role == VT_RESTORE_DROPPED) {
+        c->role = VT_RESTORE_KEPT;
+    }
+}
+
+/* ---- the answer ---------------------------------------------------------- */
+
+static int is_listed(const struct vt_restore_chain *c)
+{
+    return c->role == VT_RESTORE_STAGED || vt_restore_has_loss(c) ||
+           (c->role == VT_RESTORE_IGNORED && c->files.setup != NULL);
+}
+
+/* The sources are closed before the stores are replaced, so the losses are
+ * listed first: one object for each chain. */
+static struct vt_json *list_losses(struct vt_restore *r, const char *key)
+{
+    struct vt_json_maker m;
+
+    vt_json_begin_array(&m);
+    for (size_t i = 0; i < r->count; i++) {
+        vt_json_open_object(&m, NULL);
+        vt_json_put_text(&m, "name", r->chains[i]->name);
+        if (vt_restore_has_loss(r->chains[i])) {
+            vt_restore_put_undone(r->chains[i], key, &m);
+        }
+        vt_json_close(&m);
+    }
+    return vt_cli_made(r->cli, &m);
+}
+
+static void put_row(const struct vt_restore_chain *c,
+                    const struct vt_json *loss, int is_done,
+                    struct vt_json_maker *m)
+{
+    static const char *const results[] = {[VT_RESTORE_STAGED] = "restored",
+                                          [VT_RESTORE_KEPT] = "unchanged",
+                                          [VT_RESTORE_DROPPED] = "removed",
+                                          [VT_RESTORE_ABSENT] = "absent",
+                                          [VT_RESTORE_IGNORED] =
+                                              "log_in_memory"};
+
+    vt_json_open_object(m, NULL);
+    vt_json_put_members(m, loss);
+    vt_json_put_text(m, "result", is_done ? results[c->role] : "unchanged");
+    vt_json_put_u64(m, "backup_height", c->backup_height);
+    vt_json_put_u64(m, "height", c->height);
+    vt_report_put_text(m, "replaced", c->files.replaced);
+    vt_json_put_bool(m, "custody_paused",
+                     is_done && c->mark.custody_paused_ms != 0);
+    vt_json_close(m);
+}
+
+static void advise(const struct vt_restore *r, enum decision decision)
+{
+    int has_loss = 0;
+
+    for (size_t i = 0; i < r->count; i++) {
+        has_loss |= vt_restore_has_loss(r->chains[i]);
+        if (r->chains[i]->mark.custody_paused_ms != 0) {
+            vt_cli_note(r->cli,
+                        "custody on %s is paused; start the node and the "
+                        "operators, then run `vtchain settlement reconcile`",
+                        r->chains[i]->name);
+        }
+    }
+    if (decision == AWAIT) {
+        vt_cli_note(r->cli,
+                    "a validator will not vote until it has the awaited blocks "
+                    "from its peers; if none has them, restore again with "
+                    "--replace --accept-loss");
+        return;
+    }
+    if (has_loss) {
+        vt_cli_note(r->cli, "archives, indexes and nodes that hold the undone "
+                            "blocks are of another history now; replace them");
+    }
+    vt_cli_note(r->cli, "a validator will pause its voting until it cannot "
+                        "contradict its earlier votes; `vtchain chain status` "
+                        "shows what it waits for");
+}
+
+static vt_status refuse(struct vt_restore *r, enum decision decision)
+{
+    if (decision == UNSOUND) {
+        (void)vt_cli_fail(r->cli, VT_EXIT_FAILED, "inconsistent",
+                          "the restore would create money: %s. Restore all "
+                          "chains together, name an --archive or --survivor "
+                          "that has that block, or begin with an earlier "
+                          "backup (--number)",
+                          r->imbalance.text);
+    } else {
+        (void)vt_cli_fail(
+            r->cli, VT_EXIT_FAILED, "undoes_blocks",
+            "the restore would undo final blocks, so no chain was "
+            "changed. Name an --archive or --survivor that has "
+            "them, or consent with --accept-loss");
+    }
+    return VT_E_STATE;
+}
+
+static vt_status conclude(struct vt_restore *r, struct vt_json_maker *answer,
+                          struct vt_err *err)
+{
+    const enum decision decision = decide(r);
+    const char *key = decision == AWAIT ? "awaited" : "undone";
+    SCOPED_JSON losses = list_losses(r, key);
+    vt_status status = VT_OK;
+
+    if (losses == NULL) {
+        return VT_E_NOMEM;
+    }
+    if (!r->cli->json) {
+        vt_restore_print_undone(losses, key);
+    }
+    if (decision == ASK || decision == UNSOUND) {
+        status = refuse(r, decision);
+    }
+    for (size_t i = 0; i < r->count && status == VT_OK; i++) {
+        set_mark(r, r->chains[i], decision);
+    }
+    status = status == VT_OK ? vt_restore_install(r, err) : status;
+    for (size_t i = 0; i < r->count; i++) {
+        if (is_listed(r->chains[i])) {
+            put_row(r->chains[i], vt_json_item(losses, i), status == VT_OK,
+                    answer);
+        }
+    }
+    if (status == VT_OK) {
+        advise(r, decision);
+    }
+    return status;
+}
+
+/* ---- the command --------------------------------------------------------- */
+
+static vt_status prepare(struct vt_restore *r, struct vt_err *err)
+{
+    vt_status status = vt_restore_stage(r, err);
+
+    if (status == VT_OK && !vt_cli_flag(r->cli, "no_roll_forward")) {
+        status = vt_restore_roll_forward(r, err);
+    }
+    status = status == VT_OK ? check_places(r, err) : status;
+    status = status == VT_OK ? vt_restore_find_losses(r, err) : status;
+    for (size_t i = 0; i < r->count && status == VT_OK; i++) {
+        if (concerns_custody(r, r->chains[i])) {
+            status = vt_restore_open_chain(r, r->chains[i], err);
+        }
+    }
+    return status;
+}
+
+static vt_status run(struct vt_restore *r, struct vt_json_maker *answer,
+                     struct vt_err *err)
+{
+    struct vt_cli *cli = r->cli;
+    vt_status status = vt_report_open_series(cli, &r->series, err);
+
+    if (status == VT_E_CORRUPT) {
+        (void)vt_err_wrap(err, "copy the backup again, or choose an earlier "
+                               "one with --number");
+    }
+    if (status == VT_OK) {
+        vt_json_put_u64(answer, "number", r->series.files[0]->index.number);
+        status = vt_stopped_open(cli, vt_cli_arg(cli, 1), &r->node, err);
+    }
+    status = status == VT_OK ? check_targets(r, err) : status;
+    if (status == VT_OK) {
+        status = vt_restore_files(&r->node, &r->series, answer, err);
+    }
+    vt_json_open_array(answer, "chains");
+    status = status == VT_OK ? prepare(r, err) : status;
+    return status == VT_OK ? conclude(r, answer, err) : status;
 }
 
 int vt_cmd_backup_restore(struct vt_cli *cli)
 {
-    static const struct vt_column columns[] = {{"CHAIN", "name", 0},
-                                               {"RESULT", "result", 0},
-                                               {"HEIGHT", "height", 1},
-                                               {"OLD DATA", "replaced", 0}};
-    struct restore r = {.node.lock_fd = -1};
+    static const struct vt_column columns[] = {
+        {"CHAIN", "name", 0},
+        {"RESULT", "result", 0},
+        {"BACKUP AT", "backup_height", 1},
+        {"HEIGHT", "height", 1},
+        {"OLD DATA", "replaced", 0}};
+    struct vt_restore *r = vt_alloc(sizeof *r);
     struct vt_err err = VT_ERR_INIT;
-    vt_status status = vt_report_open_series(cli, &r.series, &err);
+    struct vt_json_maker answer;
+    vt_status status;
 
-    if (status == VT_E_CORRUPT) {
-        (void)vt_err_wrap(&err, "copy the backup again, or choose an earlier "
-                                "one with --number");
+    if (r == NULL) {
+        return vt_cli_no_memory(cli);
     }
-    vt_json_begin(&r.answer);
-    if (status == VT_OK) {
-        vt_json_put_u64(&r.answer, "number", r.series.files[0]->index.number);
-        status = vt_stopped_open(cli, vt_cli_arg(cli, 1), &r.node, &err);
+    r->cli = cli;
+    r->node.lock_fd = -1;
+    r->imbalance = err;
+    if (read_places(r, "archive", 0) != 0 ||
+        read_places(r, "survivor", 1) != 0 ||
+        (r->pool = vt_pool_new(1, POOL_JOBS_MAX)) == NULL) {
+        vt_free(r);
+        return cli->exit_code != 0 ? cli->exit_code : vt_cli_no_memory(cli);
     }
-    status = status == VT_OK ? each_chain(&r, 1, &err) : status;
-    if (status == VT_OK) {
-        status = vt_restore_files(&r.node, &r.series, &r.answer, &err);
-    }
-    vt_json_open_array(&r.answer, "chains");
-    status = status == VT_OK ? each_chain(&r, 0, &err) : status;
-    if (status == VT_OK) {
-        vt_cli_note(cli, "a validator will pause its voting until it cannot "
-                         "contradict its earlier votes; `vtchain chain status` "
-                         "shows what it waits for");
-    }
-    vt_stopped_close(&r.node);
-    vt_series_close(&r.series);
-    return vt_report_end(cli, status, &err, &r.answer, VT_COLUMNS(columns));
+    vt_json_begin(&answer);
+    status = run(r, &answer, &err);
+    vt_restore_free_chains(r);
+    vt_pool_free(r->pool);
+    vt_stopped_close(&r->node);
+    vt_series_close(&r->series);
+    vt_free(r);
+    return vt_report_end(cli, status, &err, &answer, VT_COLUMNS(columns));
 }

@@ -54,12 +54,24 @@ const struct vt_cli_command vt_cli_backup_commands[] = {
     {.path = "backup restore",
      .summary = "restore a stopped node's chains from a backup",
      .details = "The backup is verified and copied into the storage plugins "
-                "that the INI files name. A restored validator pauses its "
+                "that the INI files name. The chains are then rolled forward "
+                "with the blocks of the node's archive, later backups, the "
+                "replaced data, and the archives and nodes that you name. "
+                "Final blocks that are still missing are listed, and undone "
+                "only with --accept-loss. A restored validator pauses its "
                 "voting until it cannot contradict its earlier votes. Read the "
                 "manual's page on backups first.",
      .args = {FOLDER, NODE_INI},
      .options = {NUMBER, ONE_CHAIN,
                  FLAG("replace", "set existing data aside instead of refusing"),
+                 TEXT("archive", "", "LIST", VT_COMPLETE_DIR,
+                      "further archives: folders or S3 URLs, comma-separated"),
+                 STRING("survivor", "LIST",
+                        "API addresses of running nodes, comma-separated"),
+                 FLAG("no_roll_forward", "stop at the backup's last blocks"),
+                 FLAG("accept_loss", "undo final blocks that are not restored"),
+                 FLAG("pause_custody",
+                      "pause custody even if no block is known to be lost"),
                  NO_ROOM_CHECK, S3_OPTIONS, PLUGINS},
      .example = "vtchain backup restore backups node.ini",
      .run = vt_cmd_backup_restore},

@@ -124,13 +124,14 @@ vt_status vt_stopped_setup(const struct vt_stopped_chain *chain,
                            const char *ini, struct vt_setup **out,
                            struct vt_err *err)
 {
-    const struct vt_setup_args args = {.config_path = ini,
-                                       .host_name = "vtchain",
-                                       .registry = chain->node->registry,
-                                       .defers_pins =
-                                           vt_pins_have_changed(chain->dir),
-                                       .mono_ns = vt_clock_host_mono_ns,
-                                       .wall_ms = vt_clock_host_wall_ms};
+    const struct vt_setup_args args = {
+        .config_path = ini,
+        .host_name = "vtchain",
+        .recoveries = chain->node->config->recoveries,
+        .registry = chain->node->registry,
+        .defers_pins = vt_pins_have_changed(chain->dir),
+        .mono_ns = vt_clock_host_mono_ns,
+        .wall_ms = vt_clock_host_wall_ms};
     vt_status status = vt_setup_new(&args, out, err);
 
     for (uint32_t i = 0;

@@ -171,9 +171,6 @@ vt_status vt_transfer_run(struct vt_transfer *transfer,
     if (status == VT_OK) {
         status = compare(&r, err);
     }
-    if (status == VT_OK && transfer->is_restore) {
-        status = vt_audit_mark_restored(&r.to.set.at[VT_STORE_LOG], err);
-    }
     vt_dump_end(&r.source);
     vt_stores_fini(&r.to);
     return status;

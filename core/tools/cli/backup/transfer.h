@@ -16,7 +16,6 @@ struct vt_transfer {
     struct vt_store_set from;
     const struct vt_setup *setup; /* names the new stores */
     int has_log, has_state;       /* what is copied */
-    int is_restore;               /* the log is marked as restored */
     uint64_t records, bytes;      /* results */
 };
 

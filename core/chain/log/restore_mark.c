@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * restore_mark.c - the stored form of the mark in chain/restored.h.
+ */
+#include "chain/restored.h"
+
+#include "base/bytes.h"
+#include "base/status.h"
+#include "chain/log/logstore.h"
+
+vt_status vt_restore_mark_read(const struct vt_store *log,
+                               struct vt_restore_mark *out, struct vt_err *err)
+{
+    struct vt_buf value = VT_BUF_INIT(VT_RESTORE_MARK_LEN);
+    const vt_status status =
+        vt_log_read(log, VT_LOG_META, vt_view_str(VT_RESTORE_MARK_KEY), &value);
+    struct vt_rd rd;
+
+    vt_rd_init(&rd, vt_buf_view(&value));
+    out->awaited_height = vt_rd_u64(&rd);
+    out->custody_paused_ms = vt_rd_u64(&rd);
+    vt_buf_fini(&value);
+    return status == VT_OK || status == VT_E_NOTFOUND
+               ? VT_OK
+               : vt_err_set(err, status, "the log cannot be read: %s",
+                            vt_status_text(status));
+}
+
+vt_status vt_restore_mark_write(const struct vt_store *log,
+                                const struct vt_restore_mark *mark,
+                                struct vt_err *err)
+{
+    struct vt_writer w = {.store = log, .refusal = VT_LOG_REFUSAL, .err = err};
+    uint8_t value[VT_RESTORE_MARK_LEN];
+
+    vt_put_u64(value, mark->awaited_height);
+    vt_put_u64(value + 8, mark->custody_paused_ms);
+    vt_writer_put(&w, VT_LOG_META, vt_view_str(VT_RESTORE_MARK_KEY),
+                  vt_view_of(value, sizeof value));
+    return vt_writer_commit(&w, VT_COMMIT_SYNC);
+}

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * restored.h - what `backup restore` leaves in a log for the node that starts
+ * on it. Arguments are borrowed. docs/backup.md explains both pauses.
+ */
+#ifndef VT_CHAIN_RESTORED_H
+#define VT_CHAIN_RESTORED_H
+
+#include "chain/chain.h"
+
+#define VT_RESTORE_MARK_KEY "restored"
+#define VT_RESTORE_MARK_LEN 16u
+
+struct vt_restore_mark {
+    /* A final block that the log lacks. A validator waits for it. */
+    uint64_t awaited_height;
+    uint64_t custody_paused_ms; /* Unix time; 0 if custody is not paused */
+};
+
+/* ---- Thread: any, while no running chain uses the log -------------------- */
+
+/* A log without a mark gives zeros. Returns VT_OK or the store's failure. */
+vt_status vt_restore_mark_read(const struct vt_store *log,
+                               struct vt_restore_mark *out, struct vt_err *err);
+/* Returns VT_OK once the mark is durable, or the store's failure. */
+vt_status vt_restore_mark_write(const struct vt_store *log,
+                                const struct vt_restore_mark *mark,
+                                struct vt_err *err);
+/* The highest block that a stored vote record knows to be final, or 0. */
+uint64_t vt_vote_store_height(const struct vt_vote_store *store);
+
+/* Whether a transaction or one of its actions has one of these kinds. The names
+ * end with NULL, and may be those of a module that the build lacks. */
+int vt_tx_has_kind(const struct vt_tx *tx, const char *const *names);
+
+/* ---- Thread: the chain's ------------------------------------------------- */
+
+uint64_t vt_chain_custody_paused_ms(const struct vt_chain *chain);
+/* Returns VT_OK; VT_E_NOTFOUND if custody is not paused; VT_E_STATE while the
+ * chain is halted or between epochs. */
+vt_status vt_chain_resume_custody(struct vt_chain *chain);
+
+#endif
