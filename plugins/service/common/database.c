@@ -71,6 +71,18 @@ int sql_query(struct sql_database *db, const char *statement,
     return execute(db, &call);
 }
 
+int sql_query_with(struct sql_database *db, const char *statement,
+                   const char *param, char value[SQL_VALUE_SIZE])
+{
+    struct sql_call call = {.statement = statement,
+                            .params = &param,
+                            .param_count = 1,
+                            .value = value};
+
+    value[0] = '\0';
+    return execute(db, &call);
+}
+
 int sql_select(struct sql_database *db, const char *statement,
                const char *const *params, int param_count,
                const struct sql_reader *reader)

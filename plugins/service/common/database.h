@@ -13,7 +13,7 @@
 
 #include "worker.h"
 
-#define SQL_STATEMENTS_MAX 96u
+#define SQL_STATEMENTS_MAX 128u
 #define SQL_VALUE_SIZE 128u
 #define SQL_COLUMNS_MAX 16
 #define SQL_INSERT_COLUMNS_MAX 17
@@ -89,6 +89,9 @@ int sql_insert(struct sql_database *db, const struct sql_insert *insert,
  * the first row, or "". */
 int sql_query(struct sql_database *db, const char *statement,
               char value[SQL_VALUE_SIZE]);
+/* The same for a statement with one parameter. */
+int sql_query_with(struct sql_database *db, const char *statement,
+                   const char *param, char value[SQL_VALUE_SIZE]);
 /* Passes every row to the reader. No earlier statement may be pending. */
 int sql_select(struct sql_database *db, const char *statement,
                const char *const *params, int param_count,

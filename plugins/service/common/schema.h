@@ -89,6 +89,17 @@
     "label TEXT NOT NULL, origin_chain TEXT, origin_name TEXT, "               \
     "height BIGINT NOT NULL)"
 
+/* Where the retained blocks begin, and the newest block that the database has
+ * ever held. A database of release 0.2.0 gets this table too. */
+#define SQL_CREATE_BLOCKS_POSITION                                             \
+    "CREATE TABLE IF NOT EXISTS indexed_blocks ("                              \
+    "first_height BIGINT NOT NULL PRIMARY KEY, "                               \
+    "newest_height BIGINT NOT NULL, newest_id TEXT NOT NULL)"
+
+/* Only a database with a retention needs it. */
+#define SQL_CREATE_HISTORY_BY_HEIGHT                                           \
+    "CREATE INDEX IF NOT EXISTS history_by_height ON history (height)"
+
 #define SQL_ENTRIES(account, counterparty, sign)                               \
     "SELECT " account " AS account, asset, height, posting_index, origin, "    \
     "tx_index, reason, reference, reference_hex, " counterparty                \

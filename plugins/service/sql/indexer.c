@@ -21,6 +21,9 @@
 #define BATCH_MS 500u
 #define BATCH_MAX_MS 3000u
 #define TELL_BYTES 262144u /* of events, before the node is asked for more */
+#define AHEAD_MS 10000u    /* for which the node may lack a stored block */
+#define PRUNE_MS 1000u /* the longest time of pruning, and the pause after it  \
+                        */
 #define RETRY_MIN_MS 100u
 #define RETRY_MAX_MS 5000u
 
@@ -114,6 +117,38 @@ static int is_time_to_commit(const struct sql_indexer *x)
            sql_rows_are_many(&x->rows);
 }
 
+static int prune_step(struct sql_indexer *x)
+{
+    struct sql_position stored = {0};
+    char unused[SQL_VALUE_SIZE];
+
+    x->may_prune = 0;
+    return sql_position_begin(&x->db, &stored) &&
+           (!is_position(x, &stored) ||
+            sql_retention_step(&x->db, &x->retention, &stored,
+                               &x->may_prune)) &&
+           sql_query(&x->db, "COMMIT", unused);
+}
+
+/* A pause follows only once nothing is left, so that it keeps up with writing.
+ */
+static int prune(struct sql_indexer *x)
+{
+    const uint64_t began_ms = sv_now_ms();
+
+    if (x->retention.blocks + x->retention.age_ms == 0 ||
+        lacks_only_postings(&x->position) || began_ms < x->prune_at_ms) {
+        return 1;
+    }
+    while (x->may_prune && sv_now_ms() - began_ms < PRUNE_MS) {
+        if (!prune_step(x)) {
+            return 0;
+        }
+        x->prune_at_ms = x->may_prune ? 0 : began_ms + PRUNE_MS;
+    }
+    return 1;
+}
+
 static int commit(struct sql_indexer *x)
 {
     if (!sql_rows_finish(&x->rows) ||
@@ -123,7 +158,11 @@ static int commit(struct sql_indexer *x)
     sv_worker_add(&x->worker, x->metric_transactions, x->uncommitted_txs);
     x->is_in_transaction = 0;
     x->uncommitted_txs = 0;
+    x->may_prune = 1;
     update_gauges(x);
+    if (!prune(x)) {
+        return 0;
+    }
     sv_worker_succeed(&x->worker);
     return 1;
 }
@@ -138,15 +177,27 @@ static uint64_t first_with_postings(struct sql_json start)
     return posted > oldest ? posted : oldest;
 }
 
+static int fills_gaps(struct sql_json start)
+{
+    const struct sql_json value = sql_json_get(start, "fills_gaps");
+
+    return value.len > 0 && value.text[0] == 't';
+}
+
 static int load_position(struct sql_indexer *x, struct sql_json start)
 {
     const uint64_t available = first_with_postings(start);
     char id[SQL_VALUE_SIZE];
     char name[SQL_VALUE_SIZE];
+    char tip_id[SQL_VALUE_SIZE];
     const struct sql_source source = {
-        text_at(start, "chain_id", id), text_at(start, "chain", name),
-        available > x->first_height ? available : x->first_height,
-        number_at(start, "tip_height")};
+        .chain_id = text_at(start, "chain_id", id),
+        .chain_name = text_at(start, "chain", name),
+        .postings_height = available,
+        .fills_gaps = fills_gaps(start),
+        .first_height = x->first_height,
+        .tip_height = number_at(start, "tip_height"),
+        .tip_id = text_at(start, "tip_id", tip_id)};
 
     if (!sql_position_load(&x->db, &source, &x->position)) {
         return 0;
@@ -162,12 +213,24 @@ static int load_position(struct sql_indexer *x, struct sql_json start)
     return 1;
 }
 
+static int fail_for_postings(struct sql_indexer *x, uint64_t height)
+{
+    return sql_fail(&x->db,
+                    "this node lacks the postings of block %" PRIu64
+                    "; use a node that has them, or begin them anew with "
+                    "`UPDATE indexed_postings SET next_height = NULL`",
+                    height);
+}
+
 static int check_node_can_continue(struct sql_indexer *x, struct sql_json start)
 {
     const struct sql_position *at = &x->position;
     const uint64_t oldest = number_at(start, "first_height");
     const uint64_t available = first_with_postings(start);
 
+    if (fills_gaps(start)) {
+        return 1;
+    }
     if (at->written_height < oldest) {
         return sql_fail(&x->db,
                         "the index needs block %" PRIu64 ", but this node "
@@ -177,15 +240,31 @@ static int check_node_can_continue(struct sql_indexer *x, struct sql_json start)
     }
     if (at->next_height < oldest ||
         (at->next_height < available && at->postings_height < available)) {
-        return sql_fail(&x->db,
-                        "this node lacks the postings of block %" PRIu64
-                        "; use a node that has them, or begin them anew with "
-                        "`UPDATE indexed_postings SET next_height = NULL`",
-                        at->next_height > at->postings_height
-                            ? at->next_height
-                            : at->postings_height);
+        return fail_for_postings(x, at->next_height > at->postings_height
+                                        ? at->next_height
+                                        : at->postings_height);
     }
     return 1;
+}
+
+static int is_ahead(const struct sql_indexer *x)
+{
+    return x->position.newest_height > x->tip_height;
+}
+
+/* Another node that writes to the database may be ahead for a moment. */
+static int check_node_catches_up(struct sql_indexer *x)
+{
+    if (!is_ahead(x) || x->tip_height >= x->awaited_height) {
+        x->awaited_height = x->position.newest_height;
+        x->awaited_since_ms = sv_now_ms();
+    }
+    return sv_now_ms() - x->awaited_since_ms < AHEAD_MS ||
+           sql_fail(&x->db,
+                    "the database has held block %" PRIu64 ", which this node "
+                    "lacks; if the chain has gone back, rebuild with "
+                    "`UPDATE indexed_chain SET next_height = 0`",
+                    x->awaited_height);
 }
 
 static int on_start(struct sql_indexer *x, struct sql_json data)
@@ -196,7 +275,11 @@ static int on_start(struct sql_indexer *x, struct sql_json data)
         return 0;
     }
     x->tip_height = number_at(data, "tip_height");
+    x->may_prune = 1;
     update_gauges(x);
+    if (!check_node_catches_up(x)) {
+        return 0;
+    }
     x->is_following = number_at(data, "height") == x->position.next_height;
     if (!x->is_following) {
         resubscribe(x, x->position.next_height);
@@ -209,8 +292,7 @@ static int on_start(struct sql_indexer *x, struct sql_json data)
     return 1;
 }
 
-/* Loading the position compares the last old block with the chain, or writes
- * the opening postings. */
+/* Loading the position writes the opening postings. */
 static int end_block(struct sql_indexer *x)
 {
     struct sql_position *at = &x->position;
@@ -219,9 +301,7 @@ static int end_block(struct sql_indexer *x)
 
     at->next_height++;
     at->written_height += (uint64_t)!was_old;
-    must_load =
-        was_old ? !lacks_only_postings(at)
-                : !at->has_postings && at->next_height >= at->postings_height;
+    must_load = !at->has_postings && at->next_height >= at->postings_height;
     x->is_in_block = 0;
     x->block_txs = 0;
     if ((must_load || is_time_to_commit(x)) && !commit(x)) {
@@ -233,27 +313,48 @@ static int end_block(struct sql_indexer *x)
     return 1;
 }
 
+/* Checks that the block continues the stored history, and remembers it. */
+static int follow_history(struct sql_indexer *x, struct sql_json header)
+{
+    struct sql_position *at = &x->position;
+    char id[SQL_VALUE_SIZE];
+
+    if (!sql_position_compare(&x->db, at->next_height - 1,
+                              text_at(header, "parent", id), at->parent)) {
+        return 0;
+    }
+    (void)text_at(header, "id", at->parent);
+    if (at->next_height == at->newest_height &&
+        !sql_position_compare(&x->db, at->next_height, at->parent,
+                              at->newest_id)) {
+        return 0;
+    }
+    if (at->next_height >= at->newest_height) {
+        at->newest_height = at->next_height;
+        memcpy(at->newest_id, at->parent, sizeof at->newest_id);
+    }
+    return 1;
+}
+
 static int on_block(struct sql_indexer *x, const struct sql_event *data,
                     int is_stored)
 {
-    struct sql_position *at = &x->position;
-    char parent[SQL_VALUE_SIZE];
+    const struct sql_position *at = &x->position;
 
-    if (at->parent[0] != '\0' &&
-        strcmp(at->parent, text_at(data->header, "parent", parent)) != 0) {
-        return sql_fail(&x->db,
-                        "block %" PRIu64 " in the database is not the chain's; "
-                        "configure an empty database",
-                        at->next_height - 1);
+    if (!follow_history(x, data->header)) {
+        return 0;
     }
     if (number_at(data->header, "tx_count") != x->block_txs) {
         return sql_fail(&x->db, "the node sent block %" PRIu64 " incompletely",
                         at->next_height);
     }
+    if (at->has_postings && at->next_height >= at->postings_height &&
+        sql_json_get(data->whole, "lacks_postings").len > 0) {
+        return fail_for_postings(x, at->next_height);
+    }
     if (is_stored && !sql_store_block(&x->rows, data)) {
         return 0;
     }
-    (void)text_at(data->header, "id", at->parent);
     x->tip_height = number_at(data->whole, "tip_height");
     return end_block(x);
 }
@@ -356,7 +457,8 @@ static int on_event(struct sql_indexer *x, const struct sv_event *event)
 }
 
 /* An idle chain sends nothing that would reveal a lost connection, a lost
- * commit or a position that was moved back. */
+ * commit or a position that was moved back. Neither does a chain behind the
+ * index, whose newest block only a new "start" tells. */
 static int on_idle(struct sql_indexer *x)
 {
     struct sql_position stored = {0};
@@ -370,9 +472,14 @@ static int on_idle(struct sql_indexer *x)
     if (!sql_position_peek(&x->db, &stored)) {
         return 0;
     }
-    if (!is_position(x, &stored)) {
+    if (!is_position(x, &stored) || is_ahead(x)) {
         resubscribe(x, stored.next_height);
-    } else if (stored.next_height > x->tip_height) {
+        return 1;
+    }
+    if (!prune(x)) {
+        return 0;
+    }
+    if (stored.next_height > x->tip_height) {
         sv_worker_succeed(&x->worker);
     }
     return 1;

@@ -13,8 +13,8 @@
 
 #define HEIGHT_SIZE 24
 
-static int read_height(struct sql_database *db, const char *statement,
-                       uint64_t *out)
+int sql_read_height(struct sql_database *db, const char *statement,
+                    uint64_t *out)
 {
     char value[SQL_VALUE_SIZE];
 
@@ -22,7 +22,7 @@ static int read_height(struct sql_database *db, const char *statement,
         return 0;
     }
     *out = strtoull(value, NULL, 10);
-    return value[0] != '\0' || sql_fail(db, "the table indexed_chain is empty");
+    return value[0] != '\0' || sql_fail(db, "a table of the position is empty");
 }
 
 /* This is a query of its own, so that in PostgreSQL it sees the commit for
@@ -44,18 +44,18 @@ static int read_postings_position(struct sql_database *db,
 
 int sql_position_peek(struct sql_database *db, struct sql_position *out)
 {
-    return read_height(db, "SELECT next_height FROM indexed_chain",
-                       &out->written_height) &&
+    return sql_read_height(db, "SELECT next_height FROM indexed_chain",
+                           &out->written_height) &&
            read_postings_position(db, out);
 }
 
 /* SQLite has no SELECT FOR UPDATE, but this works in both databases. */
 static int lock(struct sql_database *db, struct sql_position *out)
 {
-    return read_height(db,
-                       "UPDATE indexed_chain SET next_height = next_height "
-                       "RETURNING next_height",
-                       &out->written_height);
+    return sql_read_height(db,
+                           "UPDATE indexed_chain SET next_height = next_height "
+                           "RETURNING next_height",
+                           &out->written_height);
 }
 
 int sql_position_begin(struct sql_database *db, struct sql_position *out)
@@ -85,7 +85,26 @@ int sql_position_commit(struct sql_database *db,
            (!position->has_postings ||
             SQL_RUN(db, "UPDATE indexed_postings SET next_height = $1",
                     text_of((int64_t)position->next_height, next))) &&
+           (position->newest_id[0] == '\0' ||
+            SQL_RUN(db,
+                    "UPDATE indexed_blocks SET newest_height = $1, "
+                    "newest_id = $2 WHERE newest_height < $1",
+                    text_of((int64_t)position->newest_height, next),
+                    position->newest_id)) &&
            sql_query(db, "COMMIT", unused);
+}
+
+/* ---- the history --------------------------------------------------------- */
+
+int sql_position_compare(struct sql_database *db, uint64_t height,
+                         const char *chain_id, const char *stored_id)
+{
+    return chain_id[0] == '\0' || stored_id[0] == '\0' ||
+           strcmp(chain_id, stored_id) == 0 ||
+           sql_fail(db,
+                    "fork at height %" PRIu64 ": chain %.64s, index %.64s; "
+                    "rebuild with `UPDATE indexed_chain SET next_height = 0`",
+                    height, chain_id, stored_id);
 }
 
 /* ---- creating and rewinding ---------------------------------------------- */
@@ -156,6 +175,54 @@ static int create_postings(struct sql_database *db, uint64_t tip_height)
     ("DELETE FROM " table                                                      \
      " WHERE height >= (SELECT next_height FROM indexed_chain)")
 
+/* A rewind is right only on the same history, where each deleted balance
+ * returns. So the newest block is remembered until the index starts over. */
+static int load_newest(struct sql_database *db, struct sql_position *at)
+{
+    static const char *const statements[] = {
+        SQL_CREATE_BLOCKS_POSITION,
+        ("INSERT INTO indexed_blocks SELECT 0, -1, '' "
+         "WHERE NOT EXISTS (SELECT 1 FROM indexed_blocks)"),
+        ("UPDATE indexed_blocks SET newest_height = b.height, newest_id = b.id "
+         "FROM (SELECT height, id FROM blocks ORDER BY height DESC LIMIT 1) b "
+         "WHERE b.height >= newest_height"),
+        ("UPDATE indexed_blocks SET first_height = next_height "
+         "FROM indexed_chain WHERE first_height > next_height"),
+        ("UPDATE indexed_blocks SET newest_height = -1, newest_id = '' "
+         "WHERE (SELECT next_height FROM indexed_chain) = 0"),
+        NULL};
+
+    return run_each(db, statements) &&
+           sql_query(db, "SELECT newest_id FROM indexed_blocks",
+                     at->newest_id) &&
+           (at->newest_id[0] == '\0' ||
+            sql_read_height(db, "SELECT newest_height FROM indexed_blocks",
+                            &at->newest_height));
+}
+
+static int find_block_id(struct sql_database *db, const struct sql_position *at,
+                         uint64_t height, char id[SQL_VALUE_SIZE])
+{
+    char text[HEIGHT_SIZE];
+
+    if (at->newest_id[0] == '\0' || at->newest_height == height) {
+        (void)snprintf(id, SQL_VALUE_SIZE, "%s", at->newest_id);
+        return 1;
+    }
+    return sql_query_with(db, "SELECT id FROM blocks WHERE height = $1",
+                          text_of((int64_t)height, text), id);
+}
+
+/* No next block would reveal a fork while the chain is not past the index. */
+static int check_tip(struct sql_database *db, const struct sql_source *source,
+                     const struct sql_position *at)
+{
+    char id[SQL_VALUE_SIZE];
+
+    return find_block_id(db, at, source->tip_height, id) &&
+           sql_position_compare(db, source->tip_height, source->tip_id, id);
+}
+
 /* A deleted balance or asset returns with the block that last changed it. Until
  * then the balances are no basis for opening postings, so those wait for the
  * old position. Only an index that starts over forgets where its postings
@@ -213,18 +280,24 @@ static int begin_postings(struct sql_database *db, uint64_t height,
            (height == 0 || SQL_RUN(db, open_balances, text));
 }
 
-static int load_postings(struct sql_database *db, uint64_t source_height,
+static int load_postings(struct sql_database *db,
+                         const struct sql_source *source,
                          struct sql_position *at)
 {
+    /* An empty index needs all blocks anyway, so it gets their postings too. */
+    const uint64_t source_height = larger(
+        source->first_height, source->fills_gaps && at->written_height == 0
+                                  ? 0
+                                  : source->postings_height);
     char text[HEIGHT_SIZE];
     uint64_t rebuilt;
     uint64_t kept;
 
     if (!read_postings_position(db, at) ||
-        !read_height(db, "SELECT first_height FROM indexed_postings",
-                     &at->postings_height) ||
-        !read_height(db, "SELECT rebuilt_height FROM indexed_postings",
-                     &rebuilt)) {
+        !sql_read_height(db, "SELECT first_height FROM indexed_postings",
+                         &at->postings_height) ||
+        !sql_read_height(db, "SELECT rebuilt_height FROM indexed_postings",
+                         &rebuilt)) {
         return 0;
     }
     kept = at->has_postings ? larger(at->next_height, at->postings_height) : 0;
@@ -251,12 +324,10 @@ int sql_position_load(struct sql_database *db, const struct sql_source *source,
     return sql_run(db, db->driver->begin, NULL, 0) &&
            create_or_check(db, source->chain_id, source->chain_name) &&
            lock(db, out) && create_postings(db, source->tip_height) &&
-           sql_run(db, SQL_CREATE_ASSET_LABELS, NULL, 0) && rewind_tables(db) &&
-           load_postings(db, source->postings_height, out) &&
-           (out->next_height < out->written_height ||
-            sql_query(db,
-                      "SELECT id FROM blocks WHERE height = "
-                      "(SELECT next_height - 1 FROM indexed_chain)",
-                      out->parent)) &&
+           sql_run(db, SQL_CREATE_ASSET_LABELS, NULL, 0) &&
+           load_newest(db, out) && check_tip(db, source, out) &&
+           rewind_tables(db) && load_postings(db, source, out) &&
+           (out->next_height == 0 ||
+            find_block_id(db, out, out->next_height - 1, out->parent)) &&
            sql_position_commit(db, out);
 }

@@ -12,7 +12,7 @@ struct vt_sv {
     struct sql_indexer indexer;
 };
 
-enum { KEY_URL, KEY_FILE, KEY_FIRST_HEIGHT, KEY_TIMEOUT };
+enum { KEY_URL, KEY_FILE, KEY_FIRST_HEIGHT, KEY_TIMEOUT, KEY_RETAIN };
 static const struct vt_key sql_keys[] = {
     {"url", VT_T_STRING, VT_KF_SECRET, "", "0..1000",
      "PostgreSQL URL, as postgresql://USER:PASSWORD@HOST/DATABASE; empty for "
@@ -26,6 +26,10 @@ static const struct vt_key sql_keys[] = {
      "0.1"},
     {"timeout", VT_T_DURATION_NS, 0, "30s", "100ms..1h",
      "Wait for the server's answer, or for a lock on the file.", "0.1"},
+    {"retain", VT_T_STRING, 0, "all", "1..40",
+     "Which blocks stay: all, a time such as 30d, or a number such as 100000 "
+     "blocks.",
+     "0.3"},
 };
 
 /* Returns a string to free, or NULL if there is no memory. */
@@ -101,7 +105,12 @@ static vt_status sql_create(const struct vt_host *host,
         return sv_error(err, VT_E_NOMEM, "out of memory");
     }
     sv->indexer.first_height = cfg->u64(cfg, KEY_FIRST_HEIGHT);
-    status = choose_database(cfg, feed, &sv->indexer.db, err);
+    status =
+        sql_retention_parse(sv_option(cfg, KEY_RETAIN), &sv->indexer.retention)
+            ? choose_database(cfg, feed, &sv->indexer.db, err)
+            : sv_error(err, VT_E_INVALID,
+                       "retain: write all, a time in s, m, h or d such as "
+                       "30d, or a number such as 100000 blocks");
     if (status == VT_OK) {
         status = start(&sv->indexer, host, feed, err);
     }

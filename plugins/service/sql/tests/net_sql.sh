@@ -88,6 +88,12 @@ has_passed()
     [ "$(query "$1" 'SELECT next_height FROM indexed_chain')" -gt "$2" ]
 }
 
+is_pruned()
+{
+    is_current "$1" && [ "$(query "$1" 'SELECT next_height - first_height
+        FROM indexed_chain, indexed_blocks')" = 2 ]
+}
+
 has_timer_events()
 {
     [ "$(query "$1" "SELECT count(*) FROM events WHERE fields LIKE '%later%'")" = 2 ]
@@ -297,6 +303,36 @@ query "$pg_url" 'UPDATE indexed_postings SET next_height = NULL'
 equals_chain "$pg_url" "with opening postings" ""
 same "$(query "$pg_url" "SELECT DISTINCT reason FROM postings WHERE height <
     (SELECT first_height FROM indexed_postings)")" opening "the older postings"
+
+# A retention replaces old postings by opening ones, again and again.
+query "$lite" "VACUUM INTO '$work/short.sqlite'"
+query short.sqlite 'DROP TRIGGER kept'
+configure "$pg_url
+retain = 2 blocks" "short = sql
+[service.short]
+retain = 2 blocks
+file = $work/short.sqlite"
+restart TERM
+for round in 1 2; do
+    expect 0 vtchain tx send "$bob" 0.25 --key alice
+    expect 0 vtchain tx send "$alice" 1 "$alice/GOLD" --key bob
+    expect 0 vtchain tx send "$bob" 2 --key alice
+    for database in short.sqlite "$pg_url"; do
+        soon is_pruned "$database"
+        equals_chain "$database" "pruned in round $round" ""
+    done
+done
+for database in short.sqlite "$pg_url"; do
+    same "$(query "$database" "SELECT count(*), count(contract) FROM transactions, indexed_blocks
+        WHERE height < first_height")" "1|1" "only the deployment stays"
+    for table in history events "postings WHERE origin <> 'opening'"; do
+        same "$(query "$database" "SELECT count(*) FROM (SELECT height FROM $table) t,
+            indexed_blocks WHERE height < first_height")" 0 "old rows of $table"
+    done
+done
+held="SELECT asset, round(sum(amount), 6) AS total FROM account_entries
+    WHERE account = 'escrow' GROUP BY asset HAVING total <> 0"
+same "$(query short.sqlite "$held")" "$(query "$lite" "$held")" "the entries of escrow"
 
 # What is refused stays untouched, and the other services go on.
 query "$lite" "VACUUM INTO '$work/newer.sqlite'"
