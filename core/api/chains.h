@@ -52,6 +52,11 @@ struct vt_api_chain {
     uint32_t is_refreshing; /* a look is under way */
     int is_attached;        /* the assets that accounts hold are known */
     _Atomic uint32_t subscribers;
+    struct {
+        struct vt_hop *checking;
+        uint64_t held_at;
+        uint32_t held_ticks, ahead_ticks;
+    } readers; /* see events/seen.c */
 
     pthread_mutex_t lock;  /* of all below */
     char far_trouble[256]; /* why nobody says anything about it; "" */

@@ -447,22 +447,34 @@ static vt_status make_url(const struct vt_client *c,
                             "chain '%.40s': name is too long", sub->chain);
 }
 
+/* The block goes in a header of its own, which older nodes ignore. */
 static vt_status make_headers(const char *after, struct curl_slist **out,
                               struct vt_err *err)
 {
-    char line[64];
+    const size_t len = after == NULL ? 0 : strspn(after, "0123456789.");
+    const char *block = len > 0 && after[len] == '@' ? after + len + 1 : NULL;
+    char line[96];
 
     if (after == NULL || after[0] == '\0') {
         return VT_OK;
     }
-    if (after[strspn(after, "0123456789.")] != '\0' ||
-        snprintf(line, sizeof line, "Last-Event-ID: %s", after) >=
-            (int)sizeof line) {
+    if (len > 48 ||
+        (block == NULL ? after[len] != '\0'
+                       : strlen(block) != 64 ||
+                             strspn(block, "0123456789abcdef") != 64)) {
         return vt_err_set(err, VT_E_INVALID,
                           "'%.40s' is not an event id such as 17 or 17.3",
                           after);
     }
+    (void)snprintf(line, sizeof line, "Last-Event-ID: %.*s", (int)len, after);
     *out = curl_slist_append(NULL, line);
+    if (*out != NULL && block != NULL) {
+        (void)snprintf(line, sizeof line, "Last-Event-Block: %.64s", block);
+        if (curl_slist_append(*out, line) == NULL) {
+            curl_slist_free_all(*out);
+            *out = NULL;
+        }
+    }
     return *out != NULL
                ? VT_OK
                : vt_err_set(err, VT_E_NOMEM, "no memory for a request");

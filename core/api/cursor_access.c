@@ -8,7 +8,7 @@
  */
 #include "api/cursor_access.h"
 
-#include "api/events/subs.h"
+#include "api/events/seen.h"
 #include "base/bytes.h"
 #include "base/log.h"
 
@@ -43,14 +43,14 @@ struct vt_cursor_access vt_cursor_access_of(struct vt_cursors *cursors,
         .is_administrator = (rights & VT_RIGHT_ADMINISTER) != 0};
 }
 
-static int is_service(const char *name)
+int vt_cursor_is_service(const char *name)
 {
     return strncmp(name, SERVICE_PREFIX, strlen(SERVICE_PREFIX)) == 0;
 }
 
 int vt_cursor_may_use(const struct vt_cursor_access *access, const char *name)
 {
-    return access->is_administrator || !is_service(name);
+    return access->is_administrator || !vt_cursor_is_service(name);
 }
 
 static struct vt_hash tombstone_key(const struct vt_hash *scope)
@@ -177,7 +177,8 @@ static vt_status remove_tombstones(const struct vt_cursor_access *access,
 
 int vt_cursor_is_idle(struct vt_events *events, const struct vt_cursor *cursor)
 {
-    return !is_service(cursor->name) && !vt_events_is_followed(events, cursor);
+    return !vt_cursor_is_service(cursor->name) &&
+           !vt_events_is_followed(events, cursor);
 }
 
 vt_status vt_cursor_delete(const struct vt_cursor_access *access,
@@ -186,6 +187,7 @@ vt_status vt_cursor_delete(const struct vt_cursor_access *access,
     const struct vt_cursor last = *cursor;
     const vt_status status = vt_cursors_remove(access->cursors, cursor);
 
+    vt_cursor_resolve_fork(access->chain, &last);
     return status == VT_OK && find_in_scopes(access, last.name) == NULL
                ? remove_tombstones(access, last.name)
                : status;
@@ -202,6 +204,7 @@ vt_status vt_cursor_forget(const struct vt_cursor_access *access,
         vt_hash_eq(&cursor->chain, &access->scopes[VT_SCOPE_OWN])) {
         const vt_status status = vt_events_forget(events, cursor);
 
+        vt_cursor_resolve_fork(access->chain, &last);
         if (status != VT_OK) {
             return status;
         }
@@ -228,8 +231,8 @@ vt_status vt_cursor_claim(const struct vt_cursor_access *access,
 {
     const struct vt_hash *chain_id = &access->scopes[VT_SCOPE_OPERATOR];
     const struct vt_cursor *seen = vt_cursor_visible(access, name);
-    const int is_operators =
-        seen != NULL ? vt_hash_eq(&seen->chain, chain_id) : is_service(name);
+    const int is_operators = seen != NULL ? vt_hash_eq(&seen->chain, chain_id)
+                                          : vt_cursor_is_service(name);
     struct vt_cursor *copy;
     vt_status status;
 
@@ -240,6 +243,9 @@ vt_status vt_cursor_claim(const struct vt_cursor_access *access,
         return VT_OK;
     }
     status = vt_cursors_add(access->cursors, scope, name, &seen->at, &copy);
+    if (status == VT_OK) {
+        status = vt_cursors_set(access->cursors, copy, &seen->at, &seen->seen);
+    }
     if (status != VT_OK) {
         return status;
     }

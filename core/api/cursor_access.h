@@ -29,6 +29,7 @@ struct vt_cursor_access vt_cursor_access_of(struct vt_cursors *cursors,
                                             const struct vt_api_chain *chain,
                                             const struct vt_caller *caller);
 
+int vt_cursor_is_service(const char *name);
 /* Returns 0 for a service's name, unless the caller is an administrator. */
 int vt_cursor_may_use(const struct vt_cursor_access *access, const char *name);
 /* The cursor that the caller sees under this name, or NULL. */

@@ -22,11 +22,15 @@
 
 /* Copy: u64 writes, u64 height, u32 transactions, name in 64 bytes, chain id,
  * hash of all before it; then the id of the chain, or zeros if it is the same.
+ * Then the u64 height and the id of the block that it has seen, and a second
+ * hash of all before it. Release 0.2.0 ignores these three, and writes zeros.
  */
 #define AT_NAME 20u
 #define AT_CHAIN 84u
 #define AT_HASH 116u
 #define AT_CHAIN_ID 148u
+#define AT_SEEN 180u
+#define AT_SEEN_HASH 220u
 
 struct vt_cursors {
     int fd; /* -1: kept in memory alone */
@@ -49,6 +53,31 @@ int vt_place_read(const char *id, struct vt_place *out)
     out->height = strtoull(id, NULL, 10) + (number == 0);
     out->txs = (uint32_t)txs;
     return 1;
+}
+
+int vt_position_read(struct vt_view text, struct vt_place *place,
+                     struct vt_seen *seen)
+{
+    const uint8_t *at = text.len == 0 ? NULL : memchr(text.ptr, '@', text.len);
+    const size_t len = at == NULL ? text.len : (size_t)(at - text.ptr);
+    char id[VT_EVENT_ID_MAX + 1] = "";
+
+    *seen = (struct vt_seen){0};
+    if (len == 0 || len > VT_EVENT_ID_MAX) {
+        return 0;
+    }
+    memcpy(id, text.ptr, len);
+    return vt_place_read(id, place) &&
+           (at == NULL ||
+            vt_seen_read(vt_view_of(at + 1, text.len - len - 1), place, seen));
+}
+
+int vt_seen_read(struct vt_view hex, const struct vt_place *place,
+                 struct vt_seen *out)
+{
+    *out = (struct vt_seen){.height = vt_place_block(place)};
+    return vt_hex_decode((const char *)hex.ptr, hex.len, out->id.b,
+                         sizeof out->id.b) == 0;
 }
 
 void vt_place_id(const struct vt_place *place, char out[VT_EVENT_ID_MAX + 1])
@@ -77,6 +106,11 @@ static void hash_copy(const uint8_t copy[COPY], struct vt_hash *out)
     vt_hash_bytes("VTC/cursor/1", copy, AT_HASH, out);
 }
 
+static void hash_seen(const uint8_t copy[COPY], struct vt_hash *out)
+{
+    vt_hash_bytes("VTC/cursor/2", copy, AT_SEEN_HASH, out);
+}
+
 static vt_status save(const struct vt_cursors *cursors,
                       struct vt_cursor *cursor)
 {
@@ -93,6 +127,10 @@ static vt_status save(const struct vt_cursors *cursors,
     hash_copy(copy, &hash);
     memcpy(copy + AT_HASH, hash.b, 32);
     memcpy(copy + AT_CHAIN_ID, cursor->chain_id.b, 32);
+    vt_put_u64(copy + AT_SEEN, cursor->seen.height);
+    memcpy(copy + AT_SEEN + 8, cursor->seen.id.b, 32);
+    hash_seen(copy, &hash);
+    memcpy(copy + AT_SEEN_HASH, hash.b, 32);
     return cursors->fd < 0 ||
                    pwrite(cursors->fd, copy, COPY,
                           place + (off_t)(cursor->writes % 2 * COPY)) == COPY
@@ -115,6 +153,12 @@ static void load(struct vt_cursor *cursor, const uint8_t copy[COPY])
     memcpy(cursor->name, copy + AT_NAME, sizeof cursor->name);
     memcpy(cursor->chain.b, copy + AT_CHAIN, 32);
     memcpy(cursor->chain_id.b, copy + AT_CHAIN_ID, 32);
+    cursor->seen = (struct vt_seen){0};
+    hash_seen(copy, &hash);
+    if (memcmp(hash.b, copy + AT_SEEN_HASH, 32) == 0) {
+        cursor->seen.height = vt_get_u64(copy + AT_SEEN);
+        memcpy(cursor->seen.id.b, copy + AT_SEEN + 8, 32);
+    }
 }
 
 static vt_status load_all(struct vt_cursors *cursors, const char *path,
@@ -213,8 +257,8 @@ vt_status vt_cursors_add(struct vt_cursors *cursors,
     (void)snprintf(cursor->name, sizeof cursor->name, "%s", name);
     cursor->chain = *chain;
     cursor->chain_id = (struct vt_hash){{0}};
-    cursor->at = *at;
-    status = save(cursors, cursor);
+    cursor->generation++;
+    status = vt_cursors_set(cursors, cursor, at, &(struct vt_seen){0});
     if (status != VT_OK) {
         cursor->name[0] = '\0';
         return status;
@@ -260,6 +304,15 @@ vt_status vt_cursors_move(struct vt_cursors *cursors, struct vt_cursor *cursor,
         return VT_OK;
     }
     cursor->at = *at;
+    return save(cursors, cursor);
+}
+
+vt_status vt_cursors_set(struct vt_cursors *cursors, struct vt_cursor *cursor,
+                         const struct vt_place *at, const struct vt_seen *seen)
+{
+    cursor->at = *at;
+    cursor->seen = *seen;
+    cursor->rival = (struct vt_hash){{0}};
     return save(cursors, cursor);
 }
 

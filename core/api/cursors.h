@@ -33,13 +33,45 @@ static inline int vt_place_cmp(const struct vt_place *a,
                                   : (a->txs > b->txs) - (a->txs < b->txs);
 }
 
+/* The height of the event before this place; 0 if there is none. */
+static inline uint64_t vt_place_block(const struct vt_place *place)
+{
+    return place->height - (place->txs == 0 && place->height > 0);
+}
+
+/* The newest block of which a reader has had events. It tells histories apart.
+ */
+struct vt_seen {
+    uint64_t height;
+    struct vt_hash id; /* zero if it is not known */
+    int is_checked;    /* against the running chain; it is not stored */
+};
+static inline int vt_seen_is_known(const struct vt_seen *seen)
+{
+    return !vt_hash_is_zero(&seen->id);
+}
+/* Reads the id of the block before a place. Returns 0 if it is none. */
+int vt_seen_read(struct vt_view hex, const struct vt_place *place,
+                 struct vt_seen *out);
+/* As vt_place_read, for an id that may end with "@" and its block's id. */
+int vt_position_read(struct vt_view text, struct vt_place *place,
+                     struct vt_seen *seen);
+
 struct vt_cursor {
     char name[VT_CURSOR_NAME_MAX + 1]; /* "": nobody's */
     struct vt_hash chain;              /* or a client's scope within one */
     struct vt_hash chain_id;
     struct vt_place at; /* all before it is acknowledged */
+    struct vt_seen seen;
     uint64_t writes;
+    /* These are not stored. */
+    struct vt_hash rival; /* the chain's block in place of `seen`, or zero */
+    uint32_t generation;  /* rises when older acknowledgements become void */
 };
+static inline int vt_cursor_is_forked(const struct vt_cursor *cursor)
+{
+    return !vt_hash_is_zero(&cursor->rival);
+}
 
 struct vt_cursors;
 
@@ -76,6 +108,9 @@ struct vt_cursor *vt_cursors_following(struct vt_cursors *cursors,
 /* Forward; a place it has passed changes nothing. Returns VT_OK, VT_E_IO. */
 vt_status vt_cursors_move(struct vt_cursors *cursors, struct vt_cursor *cursor,
                           const struct vt_place *at);
+/* To any place, with its block. Returns as the previous function. */
+vt_status vt_cursors_set(struct vt_cursors *cursors, struct vt_cursor *cursor,
+                         const struct vt_place *at, const struct vt_seen *seen);
 vt_status vt_cursors_remove(struct vt_cursors *cursors,
                             struct vt_cursor *cursor);
 

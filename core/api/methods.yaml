@@ -97,7 +97,7 @@ params:
   name: {type: string, check: vt_chain_name_is_good, help: "a name of at most 32 lower-case letters, digits and hyphens that starts with a letter"}
   ini: {type: string, max: 24576, help: "a genesis file without comments, at most 24576 bytes"}
   cursor: {type: string, help: the name of a subscription cursor}
-  event: {type: place, help: 'an event id such as "17" or "17.3"'}
+  event: {type: string, help: 'an event id such as "17" or "17.3", which may end with "@" and the id of its block'}
   before: {type: place, help: &next the value of `next` in the previous response}
   before_number: {type: integer, wire: before, help: *next}
   after_asset: {type: hash, wire: after, help: *next}
@@ -219,6 +219,8 @@ types:
     amount units: string The amount in whole and in smallest units. In a statement, a debit is negative.
   subscription:
     cursor event: string The cursor's name and the id of the last acknowledged event.
+    block?: hash The block of that event, once the node has looked it up.
+    forked?: bool It is there, and true, if the cursor has stopped at a fork.
 
 methods:
   rpc.discover:
@@ -709,6 +711,11 @@ methods:
     access: subscribe
     params: cursor
     result: subscription
+  events.seek:
+    help: Moves a subscription cursor back or forward, so that it continues with the block at `height`, and disconnects its subscriber.
+    access: subscribe
+    params: cursor height
+    result: subscription
   events.release:
     help: Deletes the cursors of all clients that still need the block at `height` or an earlier one, so that pruning can go on. Services and connected subscribers keep theirs.
     access: administer
@@ -723,6 +730,7 @@ events:
       chain: &chain string The name of the chain.
       height: number The height of the block.
       id: hash The block id.
+      block?: &block hash The id of the event's block. Nodes of release 0.2.0 omit it.
       time_ms: integer Its time.
       tx_count: number The number of its transactions.
       txs: hash[] The ids of the first 1000; `block.get` has the rest.
@@ -738,6 +746,7 @@ events:
       <<: &executed
         chain: *chain
         height: number The height of the block.
+        block?: *block
         index: number The position in the block, from 0. Timers continue the numbers of the transactions.
         time_ms: integer The time of the block.
         postings?: posting[] On a node that keeps the journal, the first 256 changes of balances.
@@ -775,6 +784,7 @@ events:
     fields:
       chain: *chain
       height time_ms: number The block and its time.
+      block?: *block
       tx: hash|null The transaction that is the origin.
       include: posting
   evicted:
@@ -784,6 +794,12 @@ events:
       chain: *chain
       last: string The id of the last event that was sent.
       reason: string Why it has ended.
+      fork?:
+        height: number A height at which the histories differ.
+        first: bool Whether they are known to agree below it.
+        id: hash|null This node's block.
+        other: string The cursor, or the client.
+        other_id: hash|null Its block.
       pruned?:
         chain: *chain
         height: number The next block, which this node has pruned.

@@ -216,6 +216,7 @@ void vt_show_final(const struct vt_api_chain *chain,
     vt_json_put_text(&m, "chain", chain->name);
     vt_show_u64(&m, "height", h->height);
     vt_json_put_hash(&m, "id", &block->id);
+    vt_json_put_hash(&m, "block", &block->id);
     vt_json_put_i64(&m, "time_ms", h->time_ms);
     vt_json_put_u64(&m, "tx_count", h->tx_count);
     vt_json_open_array(&m, "txs");

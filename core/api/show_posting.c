@@ -186,6 +186,7 @@ void vt_show_posting_event(struct vt_api_chain *chain,
     d.state = snap.state;
     vt_json_begin(&m);
     vt_json_put_text(&m, "chain", chain->name);
+    vt_json_put_hash(&m, "block", &block->id);
     vt_show_block_posting(&d, block, reader);
     vt_show_line(&m, out);
     vt_api_snap_fini(&snap);

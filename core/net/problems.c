@@ -79,6 +79,10 @@ static const struct {
         {"files_lost", "The node fetches them if another data node has them. "
                        "Otherwise restore a backup with hosted files, or have "
                        "the owners repeat `vtchain file put`."},
+    [VT_CAUSE_READER] =
+        {"reader", "Start its subscriber, or mend its service. `vtchain rpc "
+                   "events.cursors` lists the cursors, events.seek moves one, "
+                   "and events.release deletes abandoned ones."},
     [VT_CAUSE_PROPOSAL_TIME] = {"proposal_time", FIX_CLOCKS
                                 " If all are right by now, stop that validator "
                                 "until the others have made a block."},

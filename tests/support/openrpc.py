@@ -31,7 +31,8 @@ import jsonschema
 
 Json = dict[str, Any]
 NEEDS_FIXTURE = """subchain.ini subchain.join subchain.leave move.proof contract.get
-contract.check contract.ask events.ack events.forget exit.get exit.proofs""".split()
+contract.check contract.ask events.ack events.forget events.seek exit.get
+exit.proofs""".split()
 NEEDS_MARKET = ["exchange.ticker", "exchange.depth", "exchange.trades",
                 "exchange.quote"]
 NEEDS_PACKAGE = ["contract.package", "contract.simulate", "contract.storage",

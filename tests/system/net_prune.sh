@@ -108,8 +108,8 @@ same "$(json .result.where)" final "a recent transaction"
 ask 1 tx.list "\"address\": \"$bob\", \"count\": 200"
 same "$(json '.result.txs[-1].height >= .result.complete_from')" true "the history"
 is_pruned 1 tx.list "\"address\": \"$bob\", \"before\": \"$(json .result.next)\"" null
-run curl -s -m 20 -w ' %{http_code}' "http://$(api_of 1)/events?chain=main&types=final&from=2"
-has "$out" '"code":-32007' ' 410'
+has "$(curl -sN -m 60 "http://$(api_of 1)/events?chain=main&types=final&from=2" |
+    grep -m 1 '^data:')" '"height":2,' # A peer still has it.
 expect 1 vtchain block show 1 --node "$(api_of 1)"
 has "$err" "pruned height 1"
 

@@ -150,6 +150,118 @@ START_TEST(what_cannot_be_acknowledged_is_refused)
 }
 END_TEST
 
+/* ---- other histories ----------------------------------------------------- */
+
+#define OTHER_BLOCK                                                            \
+    "abababababababababababababababababababababababababababababababab"
+
+/* Writes the text with the id of that block after it. */
+static const char *with_block(const char *text, unsigned height,
+                              const char *end)
+{
+    static char out[200];
+    char params[64];
+
+    (void)snprintf(params, sizeof params, "{\"chain\":\"main\",\"height\":%u}",
+                   height);
+    rpc_good("block.get", params);
+    (void)snprintf(out, sizeof out, "%s%s%s", text, rpc_field("id"), end);
+    return out;
+}
+
+static void is_refused(const char *query, const char *more, int status)
+{
+    ck_assert_int_eq(reader_open(&r, solo_endpoint(rpc_node), query, more),
+                     status);
+    reader_close(&r);
+}
+
+START_TEST(a_stream_resumes_only_on_its_own_history)
+{
+    static const char query[] = "chain=main&types=final,transaction";
+
+    pay(2);
+    join(query, with_block("Last-Event-ID: 2.1@", 2, "\r\n"));
+    hears("2 ");
+    ck_assert_ptr_nonnull(strstr(r.text, with_block("\"block\":\"", 2, "")));
+    reader_close(&r);
+    join(query,
+         with_block("Last-Event-ID: 1\r\nLast-Event-Block: ", 1, "\r\n"));
+    hears("2.1 2 ");
+    reader_close(&r);
+    is_refused(query, with_block("Last-Event-ID: 2@", 1, "\r\n"), 409);
+    is_refused(query, "Last-Event-ID: 1.1@" OTHER_BLOCK "\r\n", 409);
+    is_refused(query,
+               "Last-Event-ID: 1\r\nLast-Event-Block: " OTHER_BLOCK "\r\n",
+               409);
+    is_refused(query, "Last-Event-ID: 1@abab\r\n", 400);
+    is_refused(query, "Last-Event-ID: @" OTHER_BLOCK "\r\n", 400);
+    is_refused(query, "Last-Event-Block: " OTHER_BLOCK "\r\n", 400);
+    is_refused("chain=main&ids=long", "", 400);
+}
+END_TEST
+
+START_TEST(ids_name_their_block_on_request)
+{
+    pay(1);
+    join("chain=main&types=transaction&from=1&ids=block", "");
+    for (int i = 0; i < 200 && r.ids[0] == '\0'; i++) {
+        (void)reader_listen(&r, 20);
+    }
+    ck_assert_int_eq(strncmp(r.ids, with_block("1.1@", 1, ""), VT_SSE_NAME_MAX),
+                     0);
+    reader_close(&r);
+}
+END_TEST
+
+START_TEST(a_position_ahead_is_checked_when_the_chain_gets_there)
+{
+    join("chain=main", "Last-Event-ID: 2@" OTHER_BLOCK "\r\n");
+    solo_blocks(rpc_node, 3);
+    ck_assert_int_eq(reader_listen(&r, 20000), 0);
+    ck_assert_uint_eq(r.count, 0);
+    ck_assert_ptr_nonnull(strstr(r.text, "\"other_id\":\"" OTHER_BLOCK));
+    ck_assert_ptr_nonnull(strstr(r.text, with_block("\"id\":\"", 2, "")));
+    reader_close(&r);
+}
+END_TEST
+
+START_TEST(another_history_does_not_move_a_cursor)
+{
+    pay(2);
+    join(SHOP "&from=1", "");
+    reader_close(&r);
+    is_refused(SHOP, "Last-Event-ID: 2@" OTHER_BLOCK "\r\n", 409);
+    rpc_bad("events.ack",
+            "{\"chain\":\"main\",\"cursor\":\"shop\",\"event\":\"2@" OTHER_BLOCK
+            "\"}",
+            -32008);
+    ck_assert_str_eq(rpc_error("data.fork.other_id"), OTHER_BLOCK);
+    ack(with_block("1@", 1, ""));
+    join(SHOP, "");
+    hears("2.1 2 ");
+    reader_close(&r);
+}
+END_TEST
+
+START_TEST(a_cursor_can_be_rewound)
+{
+    pay(2);
+    join(SHOP "&from=1", "");
+    hears("1.1 1 2.1 2 ");
+    ack("2");
+    rpc_bad("events.seek",
+            "{\"chain\":\"main\",\"cursor\":\"shop\",\"height\":4}", -32001);
+    rpc_good("events.seek",
+             "{\"chain\":\"main\",\"cursor\":\"shop\",\"height\":2}");
+    ck_assert_int_eq(reader_listen(&r, 20000), 0);
+    reader_close(&r);
+    join(SHOP, "");
+    hears("2.1 2 ");
+    reader_close(&r);
+}
+END_TEST
+
 /* ---- their file ---------------------------------------------------------- */
 
 START_TEST(a_torn_write_leaves_the_place_before)
@@ -184,13 +296,53 @@ START_TEST(a_torn_write_leaves_the_place_before)
 }
 END_TEST
 
+START_TEST(a_cursor_keeps_its_block_unless_release_0_2_0_writes_it)
+{
+    static const struct vt_hash chain = {{7}};
+    static const struct vt_seen seen = {8, {{9}}, 1};
+    static const uint8_t zeros[76];
+    const struct vt_place place = {9, 0};
+    char path[] = "/tmp/vt-cursors-XXXXXX";
+    struct vt_cursors *cursors = NULL;
+    struct vt_cursor *cursor = NULL;
+    int fd = mkstemp(path);
+
+    ck_assert_int_eq(vt_cursors_open(path, &cursors, NULL), VT_OK);
+    ck_assert_int_eq(vt_cursors_add(cursors, &chain, "a", &place, &cursor),
+                     VT_OK);
+    ck_assert_int_eq(vt_cursors_set(cursors, cursor, &place, &seen), VT_OK);
+    for (int is_old = 0; is_old <= 1; is_old++) {
+        vt_cursors_close(cursors);
+        ck_assert_int_eq(vt_cursors_open(path, &cursors, NULL), VT_OK);
+        cursor = vt_cursors_find(cursors, &chain, "a");
+        ck_assert_ptr_nonnull(cursor);
+        ck_assert_int_eq(vt_place_cmp(&cursor->at, &place), 0);
+        ck_assert_uint_eq(cursor->seen.height, is_old ? 0 : 8);
+        ck_assert_int_eq(vt_hash_eq(&cursor->seen.id, &seen.id), !is_old);
+        ck_assert(!cursor->seen.is_checked);
+        ck_assert_int_eq(pwrite(fd, zeros, sizeof zeros, 180), sizeof zeros);
+    }
+    vt_cursors_close(cursors);
+    (void)close(fd);
+    (void)unlink(path);
+}
+END_TEST
+
 int main(void)
 {
-    const TTest *const tests[] = {a_transaction_is_an_event_before_its_block,
-                                  a_cursor_goes_on_behind_what_was_acknowledged,
-                                  one_subscriber_has_a_cursor,
-                                  what_cannot_be_acknowledged_is_refused};
-    const TTest *const file[] = {a_torn_write_leaves_the_place_before};
+    const TTest *const tests[] = {
+        a_transaction_is_an_event_before_its_block,
+        a_cursor_goes_on_behind_what_was_acknowledged,
+        one_subscriber_has_a_cursor,
+        what_cannot_be_acknowledged_is_refused,
+        a_stream_resumes_only_on_its_own_history,
+        ids_name_their_block_on_request,
+        a_position_ahead_is_checked_when_the_chain_gets_there,
+        another_history_does_not_move_a_cursor,
+        a_cursor_can_be_rewound};
+    const TTest *const file[] = {
+        a_torn_write_leaves_the_place_before,
+        a_cursor_keeps_its_block_unless_release_0_2_0_writes_it};
     Suite *suite = suite_create("api cursors");
 
     RPC_SUITE_ADD(suite, "cursors", tests);

@@ -5,6 +5,7 @@
 #include "api/events/block_events.h"
 
 #include "api/events/indexed.h"
+#include "api/events/seen.h"
 #include "api/show.h"
 #include "api/show_posting.h"
 #include "base/bytes.h"
@@ -56,6 +57,9 @@ static void begin_event(struct vt_json_maker *m, const struct vt_sub *sub,
     vt_json_begin(m);
     vt_json_put_text(m, "chain", sub->chain->name);
     vt_show_u64(m, "height", sub->told->block->header.height);
+    if ((sub->wants & VT_WANT_INDEX) == 0) {
+        vt_json_put_hash(m, "block", &sub->told->block->id);
+    }
     vt_json_put_u64(m, "index", index);
     vt_json_put_i64(m, "time_ms", sub->told->block->header.time_ms);
 }
@@ -221,7 +225,10 @@ static int send_block(struct vt_sub *sub)
     int is_there;
 
     if (is_index) {
-        vt_indexed_block(sub->chain, sub->told->block, &data);
+        vt_indexed_block(sub->chain, sub->told->block,
+                         (sub->wants & VT_WANT_POSTING) != 0 &&
+                             !sub->told->has_postings,
+                         &data);
     } else {
         vt_show_final(sub->chain, sub->told->block, &data);
     }
@@ -247,6 +254,9 @@ int vt_sub_send_next(struct vt_sub *sub)
     const int has_txs = (sub->wants & VT_WANT_TXS) != 0;
     struct vt_timer_result timer;
 
+    if (!vt_sub_enter(sub, told->block)) {
+        return 0;
+    }
     if (told->postings.len > 0) {
         take_postings(sub, &told->postings);
     }

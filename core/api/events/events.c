@@ -11,6 +11,7 @@
 #include "api/events/events.h"
 
 #include "api/events/past.h"
+#include "api/events/seen.h"
 #include "api/show.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -63,7 +64,8 @@ static void move_idle(struct vt_events *events)
         const struct vt_sub *sub = VT_CONTAINER(item, struct vt_sub, list);
 
         if (sub->cursor != NULL) {
-            (void)vt_events_ack(events, sub->cursor, &sub->cursor->at);
+            (void)vt_events_ack(events, sub->cursor, &sub->cursor->at,
+                                &sub->cursor->seen);
         }
     }
 }
@@ -92,18 +94,20 @@ static void miss_final(struct vt_sub *sub, const struct vt_event_text *event)
     }
 }
 
-static void tell_final(struct vt_sub *sub, uint64_t height,
+static void tell_final(struct vt_sub *sub, const struct vt_block *block,
                        const struct vt_event_text *event)
 {
+    const uint64_t height = block->header.height;
     const struct vt_place behind = {height + 1, 0};
 
     if (height < sub->next.height) {
         return;
     }
     if (height > sub->next.height || (sub->wants & VT_WANT_TXS) != 0 ||
-        sub->reading != NULL || sub->told != NULL) {
+        sub->reading != NULL || sub->told != NULL || !sub->has_begun ||
+        !vt_sub_is_checked(sub)) {
         miss_final(sub, event);
-    } else if ((sub->wants & VT_WANT_FINAL) != 0) {
+    } else if ((sub->wants & VT_WANT_FINAL) != 0 && vt_sub_enter(sub, block)) {
         sub->next = behind;
         (void)vt_sub_send(sub, event, &behind);
     }
@@ -133,9 +137,9 @@ static void tell_news(struct vt_events *events, const struct news *news)
         if (data.failed != VT_OK) {
             vt_sub_evict(sub, "an event cannot be encoded");
         } else if (news->block != NULL) {
-            tell_final(sub, height, &event);
-        } else if ((sub->wants & VT_WANT_HALTED) != 0) {
-            vt_sub_send_halted(sub, event.data);
+            tell_final(sub, news->block, &event);
+        } else if ((sub->wants & VT_WANT_HALTED) != 0 && sub->has_begun) {
+            (void)vt_sub_send_halted(sub, event.data);
         }
     }
     vt_buf_fini(&data);
@@ -233,12 +237,28 @@ void vt_events_remove_chain(struct vt_events *events,
             vt_sub_evict(sub, "this node does not run the chain any more");
         }
     }
+    vt_seen_remove_chain(events, chain);
+}
+
+static void watch_chains(struct vt_events *events)
+{
+    for (uint32_t i = 0; i < events->node->chain_count; i++) {
+        struct vt_api_chain *chain = events->node->chains[i];
+
+        if (chain != NULL && chain->far == NULL) {
+            vt_seen_check(events, chain);
+            vt_seen_watch(events, chain);
+        }
+    }
 }
 
 void vt_events_on_clock(struct vt_events *events)
 {
     VT_LIST_FOR_SAFE (item, next, &events->subs) {
-        (void)vt_sub_keep_if_allowed(VT_CONTAINER(item, struct vt_sub, list));
+        struct vt_sub *sub = VT_CONTAINER(item, struct vt_sub, list);
+
+        sub->ticks++;
+        (void)vt_sub_keep_if_allowed(sub);
     }
     VT_LIST_FOR_SAFE (item, next, &events->subs) {
         vt_sub_send_findings(VT_CONTAINER(item, struct vt_sub, list));
@@ -246,6 +266,7 @@ void vt_events_on_clock(struct vt_events *events)
     drain(events, 1);
     advance_all(events);
     move_idle(events);
+    watch_chains(events);
     if (++events->ticks % HEARTBEAT_TICKS == 0) {
         VT_LIST_FOR (item, &events->subs) {
             const struct vt_sub *sub = VT_CONTAINER(item, struct vt_sub, list);

@@ -7,21 +7,26 @@
 
 #include "api/events/indexed.h"
 #include "api/events/past.h"
+#include "api/events/seen.h"
 #include "api/show.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/items.h"
+#include "base/log.h"
 #include "base/status.h"
 #include "base/utf8.h"
 #include "chain/retention.h"
 #include "net/problems.h"
 
+#include <inttypes.h>
 #include <stdatomic.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define CHAINS_LEN 256u
 #define FAILURE_SIZE 256u
+#define PROGRESS_TICKS 10u
 #define NO_SEEK UINT64_MAX
 /* An index gets this much more than a client before it must take some, so that
  * it has work while the loop is busy. */
@@ -33,6 +38,8 @@ struct given {
     uint64_t number;
     size_t bytes;
     struct vt_place behind;
+    struct vt_seen block;
+    uint32_t generation; /* of the cursor */
 };
 
 /* One chain's events for one plugin. */
@@ -47,7 +54,9 @@ struct outlet {
     uint64_t safe_height; /* the plugin has stored all blocks below it */
     /* Evictions without an event in between, and the reason for the last. */
     uint32_t evictions;
-    char eviction[128];
+    char eviction[FAILURE_SIZE];
+    int is_forked;
+    uint32_t gap_ticks;
 };
 
 struct vt_feed {
@@ -91,7 +100,7 @@ static void drop_first(struct outlet *outlet)
 static void settle(struct outlet *outlet, uint64_t taken)
 {
     struct vt_events *events = outlet->feed->events;
-    struct vt_place behind = {0, 0};
+    struct given last = {.number = 0};
     struct vt_cursor *cursor;
 
     while (!vt_list_empty(&outlet->given)) {
@@ -101,18 +110,19 @@ static void settle(struct outlet *outlet, uint64_t taken)
         if (g->number > taken) {
             break;
         }
-        behind = g->behind;
+        last = *g;
         drop_first(outlet);
     }
-    if (behind.height > outlet->safe_height) {
-        outlet->safe_height = behind.height;
+    if (last.behind.height > outlet->safe_height) {
+        outlet->safe_height = last.behind.height;
     }
-    cursor = behind.height == 0 || is_index(outlet->feed)
+    cursor = last.behind.height == 0 || is_index(outlet->feed)
                  ? NULL
                  : vt_cursors_find(events->cursors, &outlet->id,
                                    outlet->feed->wish.cursor);
-    if (cursor != NULL) { /* a write that fails is made up for by the next */
-        (void)vt_events_ack(events, cursor, &behind);
+    if (cursor != NULL && cursor->generation == last.generation) {
+        /* a write that fails is made up for by the next */
+        (void)vt_events_ack(events, cursor, &last.behind, &last.block);
     }
 }
 
@@ -200,11 +210,87 @@ static const char *failure_of(const struct vt_feed *feed)
 {
     for (uint32_t i = 0; i < feed->outlet_count && feed->failure[0] == '\0';
          i++) {
+        if (feed->outlets[i]->is_forked) {
+            return "it has stopped at a fork; see the status of its chains";
+        }
         if (feed->outlets[i]->evictions > 1) {
             return feed->outlets[i]->eviction;
         }
     }
     return feed->failure;
+}
+
+/* Takes a label and the block id after it from the text. */
+static int take_id(const char **text, const char *label, struct vt_hash *out)
+{
+    const size_t len = strlen(label);
+    const size_t digits = 2 * sizeof out->b;
+
+    if (strncmp(*text, label, len) != 0 || strlen(*text) < len + digits) {
+        return 0;
+    }
+    *text += len + digits;
+    return vt_hex_decode(*text - digits, digits, out->b, sizeof out->b) == 0;
+}
+
+/* An index compares its own blocks, and tells of a fork in the words
+ * "fork at height HEIGHT: chain ID, index ID". Returns 0 for other failures. */
+static int read_fork(const char *failure, struct vt_fork *out)
+{
+    static const char opening[] = "fork at height ";
+    const char *text = strstr(failure, opening);
+
+    if (text == NULL) {
+        return 0;
+    }
+    text += strlen(opening);
+    out->height = strtoull(text, NULL, 10);
+    text += strspn(text, "0123456789");
+    return take_id(&text, ": chain ", &out->id) &&
+           take_id(&text, ", index ", &out->other_id);
+}
+
+static void watch_index(struct outlet *outlet)
+{
+    struct vt_feed *feed = outlet->feed;
+    struct vt_fork fork = {.effect = VT_FORK_STOPS_READER};
+
+    (void)snprintf(fork.other, sizeof fork.other, "service %.70s", feed->name);
+    (void)pthread_mutex_lock(&feed->lock);
+    outlet->is_forked = read_fork(feed->failure, &fork) && !is_dormant(feed);
+    (void)pthread_mutex_unlock(&feed->lock);
+    if (outlet->is_forked) {
+        vt_fork_report(outlet->name, &fork, "rebuild the index");
+    } else {
+        vt_fork_resolve(outlet->name, fork.effect, fork.other);
+    }
+}
+
+static void watch(struct outlet *outlet)
+{
+    const struct vt_feed *feed = outlet->feed;
+    const struct vt_sub *sub = outlet->chain == NULL ? NULL : outlet->sub;
+    const struct vt_cursor *cursor =
+        vt_cursors_find(feed->events->cursors, &outlet->id, feed->wish.cursor);
+
+    if (is_index(feed)) {
+        watch_index(outlet);
+    } else {
+        outlet->is_forked = cursor != NULL && vt_cursor_is_forked(cursor);
+    }
+    /* It may work again without an event that it wants. */
+    if (sub != NULL && sub->ticks > 1 &&
+        (!sub->is_in_gap || vt_seen_is_known(&sub->seen))) {
+        outlet->evictions = 0;
+    }
+    if (sub != NULL && sub->is_in_gap &&
+        outlet->gap_ticks++ % PROGRESS_TICKS == 0 && outlet->evictions < 2) {
+        vt_log("api", VT_LOG_INFO,
+               "%s: service %s is at block %" PRIu64 " of %" PRIu64
+               ", and reads what this node lacks from archives or peers",
+               outlet->name, feed->name, sub->next.height,
+               vt_events_newest(sub->chain));
+    }
 }
 
 /* The failures of all services are one problem of the node. */
@@ -260,6 +346,10 @@ static vt_status give(struct outlet *outlet, const struct vt_event_text *event)
     g->number = ++feed->count;
     g->bytes = event->data.len;
     (void)vt_place_read(event->id, &g->behind);
+    if (!is_index(feed)) {
+        g->block = vt_sub_block_of(outlet->sub, event->id);
+        g->generation = outlet->sub->cursor->generation;
+    }
     outlet->bytes += g->bytes;
     vt_list_append(&outlet->given, &g->list);
     return VT_OK;
@@ -275,8 +365,12 @@ static vt_status put(void *ctx, const struct vt_event_text *event)
 
     if (is_evicted) {
         outlet->evictions++;
-        (void)snprintf(outlet->eviction, sizeof outlet->eviction, "%s",
-                       outlet->sub->eviction);
+        (void)snprintf(outlet->eviction, sizeof outlet->eviction, "%s%s",
+                       outlet->sub->eviction,
+                       outlet->sub->lacks_block && !is_index(outlet->feed)
+                           ? "; connect one that has, or skip the gap with "
+                             "events.seek"
+                           : "");
     } else if (status == VT_OK) {
         outlet->evictions = 0;
     }
@@ -373,6 +467,7 @@ static void subscribe(struct vt_feed *feed, struct vt_api_chain *chain)
     }
     outlet = outlet_of(feed, chain);
     if (outlet == NULL || outlet->chain != NULL ||
+        (outlet->is_forked && !is_index(feed)) ||
         outlet->bytes >= VT_BACKLOG_LOW) {
         return;
     }
@@ -416,13 +511,15 @@ static void apply_seek(struct vt_feed *feed)
 }
 
 /* An index keeps its place in its own database, not in a cursor. Until it has
- * told that place, it may need every block. */
+ * told that place, it may need every block. One of another history has no use
+ * for the blocks after its place. */
 static uint64_t needed_by_index(const struct vt_feed *feed,
                                 const struct vt_api_chain *chain)
 {
     for (uint32_t k = 0; k < feed->outlet_count; k++) {
         if (vt_hash_eq(&feed->outlets[k]->id, &chain->id)) {
-            return feed->outlets[k]->safe_height;
+            return feed->outlets[k]->is_forked ? VT_HOLD_NONE
+                                               : feed->outlets[k]->safe_height;
         }
     }
     return is_listed(feed->chains, chain->name) ? 0 : VT_HOLD_NONE;
@@ -451,7 +548,7 @@ static void hold_pruning(const struct vt_feeds *feeds)
         const struct vt_api_chain *chain = node->chains[k];
 
         if (chain != NULL && chain->far == NULL) {
-            (void)vt_chain_hold(chain->chain, "indexes",
+            (void)vt_chain_hold(chain->chain, VT_HOLD_INDEXES,
                                 needed_by_indexes(feeds, chain));
             (void)vt_chain_hold(chain->chain, VT_HOLD_SUBSCRIBERS,
                                 vt_events_needed(feeds->events, chain));
@@ -473,6 +570,9 @@ void vt_feeds_on_clock(struct vt_feeds *feeds)
         struct vt_feed *feed = feeds->list[i];
 
         on_taken(feed);
+        for (uint32_t k = 0; k < feed->outlet_count; k++) {
+            watch(feed->outlets[k]);
+        }
         for (uint32_t k = 0; k < node->chain_count && feed->table != NULL;
              k++) {
             if (node->chains[k] != NULL) {

@@ -37,6 +37,8 @@ void vt_indexed_start(struct vt_api_chain *chain, uint64_t height,
     vt_show_u64(&m, "first_height", retention.complete_from);
     vt_show_u64(&m, "postings_from", first_posted > 1 ? first_posted : 0);
     vt_show_u64(&m, "tip_height", snap.status.executed_height);
+    vt_json_put_hash(&m, "tip_id", &snap.status.final_id);
+    vt_json_put_bool(&m, "fills_gaps", 1);
     vt_show_line(&m, out);
     vt_api_snap_fini(&snap);
 }
@@ -100,12 +102,15 @@ void vt_indexed_balances(struct vt_api_chain *chain, uint64_t height,
 }
 
 void vt_indexed_block(struct vt_api_chain *chain, const struct vt_block *block,
-                      struct vt_buf *out)
+                      int lacks_postings, struct vt_buf *out)
 {
     struct vt_json_maker m;
 
     begin(&m, chain, block->header.height);
     vt_show_u64(&m, "tip_height", vt_events_newest(chain));
+    if (lacks_postings) {
+        vt_json_put_bool(&m, "lacks_postings", 1);
+    }
     vt_show_address(&m, "burn_address", chain->rules, &vt_address_black_hole);
     vt_json_put_hash(&m, "token", &vt_asset_token);
     vt_json_put_amount(&m, "emitted",

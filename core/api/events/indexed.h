@@ -15,6 +15,6 @@ void vt_indexed_start(struct vt_api_chain *chain, uint64_t height,
 void vt_indexed_balances(struct vt_api_chain *chain, uint64_t height,
                          struct vt_view *list, struct vt_buf *out);
 void vt_indexed_block(struct vt_api_chain *chain, const struct vt_block *block,
-                      struct vt_buf *out);
+                      int lacks_postings, struct vt_buf *out);
 
 #endif

@@ -1,23 +1,33 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * past.c - reads blocks from the chain for a subscriber: one at a time, or
- * several for an index, as fast as it takes their events.
+ * several for an index, as fast as it takes their events. Blocks that the log
+ * lacks come from the chain's history, which is asked on the loop.
  */
 #include "api/events/past.h"
 
 #include "api/events/block_events.h"
+#include "api/events/seen.h"
+#include "archive/history.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "chain/retention.h"
 #include "chain/statement.h"
 #include "ledger/timer.h"
 #include "modules/bank/changes.h"
 #include "modules/contracts/contracts.h"
+
+#include <event2/event.h>
 
 #define VT_API_REPLAYS_MAX 4u /* blocks being read, per chain */
 #define RUNS_MAX 2097152u     /* bytes of what contracts came to, the same */
 /* An index reads ahead until it has this many windows, or bytes in them. */
 #define AHEAD_WINDOWS 16u
 #define AHEAD_BYTES 1048576u
+#define POLL_US 50000  /* while the history fetches a block */
+/* A client waits this long for its answer. The history needs five seconds to
+ * find a block missing. */
+#define BEGIN_TICKS 7u
 
 struct vt_past {
     struct vt_hop hop;
@@ -25,12 +35,15 @@ struct vt_past {
     struct vt_sub *sub; /* gone if the hop has no holder */
     uint32_t wants;
     int wants_proof;
+    uint32_t effects; /* without which a block is no use */
     struct vt_place at;
+    const struct vt_archived *old; /* or NULL: the block is in the log */
     vt_status status;
+    int has_journal; /* set after a failure */
     struct vt_told *told;
 };
 
-/* ---- on the chain's thread ----------------------------------------------- */
+/* ---- on the chain's thread, unless the block is from the history --------- */
 
 static struct vt_told *told_new(void)
 {
@@ -46,8 +59,33 @@ static struct vt_told *told_new(void)
     return told;
 }
 
-static vt_status read_codes(struct vt_chain *chain, uint32_t wants,
-                            uint32_t first, struct vt_told *told)
+static vt_status put_view(struct vt_buf *out, struct vt_view bytes)
+{
+    return bytes.len == 0 ? VT_OK : vt_buf_put(out, bytes.ptr, bytes.len);
+}
+
+static vt_status read_receipt(const struct vt_past *p, uint32_t index,
+                              struct vt_told *told)
+{
+    struct vt_chain *chain = p->hop.chain->chain;
+    const struct vt_tx *tx = &told->block->txs[index];
+    struct vt_receipt *receipt = &told->receipts[index - told->first];
+    struct vt_tx_status where;
+    vt_status status;
+
+    if (p->old != NULL) {
+        *receipt = p->old->receipts[index];
+        return put_view(&told->runs, p->old->results[index]);
+    }
+    status = vt_chain_tx(chain, &tx->id, &where);
+    *receipt = where.receipt;
+    return status == VT_OK && vt_tx_has_flag(tx, VT_KIND_METERED)
+               ? vt_chain_run_result(chain, &tx->id, &told->runs)
+               : status;
+}
+
+static vt_status read_codes(const struct vt_past *p, uint32_t first,
+                            struct vt_told *told)
 {
     const uint32_t count = told->block->header.tx_count;
     vt_status status = VT_OK;
@@ -56,18 +94,10 @@ static vt_status read_codes(struct vt_chain *chain, uint32_t wants,
     while (status == VT_OK && told->end < count &&
            told->end - told->first < VT_TOLD_WINDOW &&
            told->runs.len < RUNS_MAX - VT_RUN_RESULT_MAX) {
-        const struct vt_tx *tx = &told->block->txs[told->end];
-        uint32_t at = told->end - told->first;
-        struct vt_tx_status where;
-
-        if (vt_tx_is_wanted(wants, tx)) {
-            status = vt_chain_tx(chain, &tx->id, &where);
-            told->receipts[at] = where.receipt;
-            if (status == VT_OK && vt_tx_has_flag(tx, VT_KIND_METERED)) {
-                status = vt_chain_run_result(chain, &tx->id, &told->runs);
-            }
+        if (vt_tx_is_wanted(p->wants, &told->block->txs[told->end])) {
+            status = read_receipt(p, told->end, told);
         }
-        told->run_end[at] = (uint32_t)told->runs.len;
+        told->run_end[told->end - told->first] = (uint32_t)told->runs.len;
         told->end++;
     }
     return status;
@@ -84,53 +114,85 @@ static int shows_postings(uint32_t wants, const struct vt_told *told)
     return told->timers.len > 0 || (wants & VT_WANT_POSTING) != 0;
 }
 
-/* Only a subscriber of postings needs a journal. An index is told at its start
- * where that begins, and takes earlier blocks without it. */
-static vt_status read_postings(struct vt_chain *chain, uint32_t wants,
-                               struct vt_told *told)
+/* Transactions and timers do without postings that the node has not recorded.
+ */
+static vt_status read_postings(const struct vt_past *p, struct vt_told *told)
 {
-    const int wants_events = (wants & VT_WANT_POSTING) != 0;
-    const vt_status status =
-        vt_chain_postings(chain, told->block->header.height, &told->postings);
+    const uint64_t height = told->block->header.height;
+    vt_status status;
 
+    if (p->old != NULL) {
+        told->has_postings = (p->effects & VT_BLOCK_POSTINGS) != 0;
+        return told->has_postings ? put_view(&told->postings, p->old->postings)
+                                  : VT_OK;
+    }
+    status = vt_chain_postings(p->hop.chain->chain, height, &told->postings);
+    if (status == VT_E_NOTFOUND && height == 0) {
+        vt_bank_post_genesis(p->hop.chain->genesis_rules, &told->postings);
+        status = told->postings.failed;
+    }
     if (status == VT_E_UNSUPPORTED || status == VT_E_NOTFOUND) {
-        return wants_events && (wants & VT_WANT_INDEX) == 0 ? VT_E_UNSUPPORTED
-                                                            : VT_OK;
+        return (p->effects & VT_BLOCK_POSTINGS) != 0 ? status : VT_OK;
     }
     told->has_postings = 1;
     return status;
+}
+
+static vt_status read_block(const struct vt_past *p, uint64_t height,
+                            struct vt_told *told)
+{
+    struct vt_chain *chain = p->hop.chain->chain;
+
+    if (p->old != NULL) {
+        told->block = vt_block_ref(p->old->block);
+        return p->wants_proof ? put_view(&told->seal, p->old->seal) : VT_OK;
+    }
+    return p->wants_proof
+               ? vt_api_read_sealed(chain, height, &told->block, &told->seal)
+               : vt_chain_block(chain, height, &told->block, NULL);
+}
+
+static int is_local(const struct vt_api_chain *chain, uint32_t wants,
+                    uint32_t effects, uint64_t height)
+{
+    return height == 0 ||
+           ((wants & VT_WANT_TXS) != 0
+                ? vt_history_is_local(chain->chain, height, effects)
+                : height >= vt_chain_first_height(chain->chain));
 }
 
 static vt_status read_window(const struct vt_past *p, struct vt_place at,
                              struct vt_told *told)
 {
     struct vt_chain *chain = p->hop.chain->chain;
-    vt_status status =
-        p->wants_proof
-            ? vt_api_read_sealed(chain, at.height, &told->block, &told->seal)
-            : vt_chain_block(chain, at.height, &told->block, NULL);
+    vt_status status = read_block(p, at.height, told);
 
     if (status == VT_OK && (p->wants & VT_WANT_TXS) != 0) {
-        status = read_codes(chain, p->wants, at.txs, told);
+        status = read_codes(p, at.txs, told);
     }
     if (status == VT_OK && (p->wants & VT_WANT_TIMER) != 0 &&
         vt_told_ends_block(told)) {
-        status = vt_chain_timers(chain, at.height, &told->timers);
+        status = p->old != NULL
+                     ? put_view(&told->timers, p->old->timers)
+                     : vt_chain_timers(chain, at.height, &told->timers);
         told->timers_unsent = vt_buf_view(&told->timers);
     }
     if (status == VT_OK && !told->has_postings &&
         shows_postings(p->wants, told)) {
-        status = read_postings(chain, p->wants, told);
+        status = read_postings(p, told);
     }
     if (status == VT_OK && (p->wants & VT_WANT_INDEX) != 0 &&
         vt_told_ends_block(told)) {
-        status = vt_chain_balances(chain, at.height, &told->balances);
+        status = p->old != NULL
+                     ? put_view(&told->balances, p->old->balances)
+                     : vt_chain_balances(chain, at.height, &told->balances);
         told->balances_unsent = vt_buf_view(&told->balances);
     }
     /* Pruned receipts and lists would read as empty ones. */
-    return vt_events_are_pruned(p->hop.chain, p->wants, at.height)
-               ? VT_E_NOTFOUND
-               : status;
+    return p->old != NULL ||
+                   is_local(p->hop.chain, p->wants, p->effects, at.height)
+               ? status
+               : VT_E_NOTFOUND;
 }
 
 static size_t bytes_in(const struct vt_told *told)
@@ -183,10 +245,26 @@ static int read_past(struct vt_hop *hop)
     if (p->status == VT_OK && (p->wants & VT_WANT_INDEX) != 0) {
         read_ahead(p);
     }
+    if (p->status != VT_OK) {
+        p->has_journal =
+            vt_chain_postings(hop->chain->chain, p->at.height,
+                              &p->told->postings) != VT_E_UNSUPPORTED;
+    }
     return 1;
 }
 
 /* ---- back on the loop ---------------------------------------------------- */
+
+/* A webhook's filter by account needs the postings of its transactions. */
+static void enter_gap(struct vt_sub *sub, const struct vt_past *p)
+{
+    sub->is_in_gap = 1;
+    sub->gap_effects = p->effects;
+    if (p->has_journal && (sub->wants & VT_WANT_TXS) != 0 &&
+        (sub->wants & VT_WANT_INDEX) == 0) {
+        sub->gap_effects |= VT_BLOCK_POSTINGS;
+    }
+}
 
 static void on_past(struct vt_hop *hop)
 {
@@ -198,12 +276,13 @@ static void on_past(struct vt_hop *hop)
     if (hop->holder == NULL) {
         return;
     }
-    if (p->status != VT_OK &&
-        vt_events_are_pruned(sub->chain, sub->wants, p->at.height)) {
-        vt_sub_evict_pruned(sub);
-    } else if (p->status == VT_E_UNSUPPORTED) {
+    if (p->status != VT_OK && !p->has_journal &&
+        (p->effects & VT_BLOCK_POSTINGS) != 0) {
         vt_sub_evict(sub, "this node has no postings of the next block; use a "
                           "coordinator, or leave out the type `posting`");
+    } else if (p->status != VT_OK &&
+               !is_local(sub->chain, p->wants, p->effects, p->at.height)) {
+        enter_gap(sub, p);
     } else if (p->status != VT_OK) {
         vt_sub_evict(sub, "this node cannot read an earlier block");
     } else if (vt_place_cmp(&p->at, &sub->next) == 0) {
@@ -218,41 +297,214 @@ static void free_past(struct vt_hop *hop)
     vt_told_free(VT_CONTAINER(hop, struct vt_past, hop)->told);
 }
 
-static void read_next(struct vt_sub *sub)
+static uint32_t effects_for(const struct vt_sub *sub)
 {
-    struct vt_past p = {.hop = {.ask = read_past,
-                                .tell = on_past,
-                                .release = free_past,
-                                .holder = &sub->reading,
-                                .counter = &sub->chain->replays,
-                                .chain = sub->chain},
-                        .events = sub->events,
-                        .sub = sub,
-                        .wants = sub->wants,
-                        .wants_proof = sub->wants_proof,
-                        .at = sub->next,
-                        .told = told_new()};
+    const int wants_postings =
+        (sub->wants & VT_WANT_POSTING) != 0 && !sub->skips_postings;
+
+    return ((sub->wants & VT_WANT_TIMER) != 0 ? VT_BLOCK_TIMERS : 0U) |
+           ((sub->wants & VT_WANT_INDEX) != 0 ? VT_BLOCK_BALANCES : 0U) |
+           (wants_postings ? VT_BLOCK_POSTINGS : 0U);
+}
+
+/* Its `told` is NULL if there is no memory. */
+static struct vt_past past_of(struct vt_sub *sub)
+{
+    const struct vt_past p = {.hop = {.ask = read_past,
+                                      .tell = on_past,
+                                      .release = free_past,
+                                      .holder = &sub->reading,
+                                      .counter = &sub->chain->replays,
+                                      .chain = sub->chain},
+                              .events = sub->events,
+                              .sub = sub,
+                              .wants = sub->wants,
+                              .wants_proof = sub->wants_proof,
+                              .effects = effects_for(sub),
+                              .at = sub->next,
+                              .told = told_new()};
 
     if (p.told != NULL) {
         p.told->has_postings = sub->postings.len > 0;
+    }
+    return p;
+}
+
+static void read_next(struct vt_sub *sub)
+{
+    struct vt_past p = past_of(sub);
+
+    if (p.told != NULL) {
         (void)vt_hop_send(&sub->chain->route, &p.hop, sizeof p);
     }
 }
 
-void vt_sub_advance(struct vt_sub *sub)
+/* ---- gaps ---------------------------------------------------------------- */
+
+/* Unlike vt_events_kick, this lets the loop serve its sockets first. */
+static void kick_after(struct vt_events *events, int delay_us)
 {
-    while (sub->told != NULL) {
-        if (sub->taker->backlog(sub->ctx) >= VT_BACKLOG_LOW) {
-            return;
+    const struct timeval delay = {.tv_usec = delay_us};
+
+    if (delay_us == 0 || !event_pending(events->kick, EV_TIMEOUT, NULL)) {
+        (void)event_add(events->kick, &delay);
+    }
+}
+
+/* An index of release 0.2.0 may need no postings yet. It is told that they are
+ * missing, and decides. Returns 1 if the subscriber is still there. */
+static int give_up(struct vt_sub *sub)
+{
+    if ((sub->wants & VT_WANT_INDEX) == 0 ||
+        !is_local(sub->chain, sub->wants,
+                  sub->gap_effects & ~(uint32_t)VT_BLOCK_POSTINGS,
+                  sub->next.height)) {
+        vt_sub_evict_pruned(sub);
+        return 0;
+    }
+    sub->skips_postings = 1;
+    kick_after(sub->events, 0);
+    return 1;
+}
+
+/* The caller releases *out. */
+static enum vt_history_answer ask_history(struct vt_sub *sub, uint64_t height,
+                                          uint32_t effects,
+                                          const struct vt_archived **out)
+{
+    struct vt_history *history = vt_history_of(sub->chain->chain);
+    const enum vt_history_answer answer =
+        history == NULL ? VT_HISTORY_MISSING
+                        : vt_history_get(history, height, effects, out, NULL);
+
+    if (answer != VT_HISTORY_MISSING) {
+        kick_after(sub->events, answer == VT_HISTORY_PENDING ? POLL_US : 0);
+    }
+    return answer;
+}
+
+/* Genesis is never pruned, but a client is refused if nothing follows it.
+ * Returns 1 if the subscriber is still there and may read. */
+static int may_leave_genesis(struct vt_sub *sub)
+{
+    const struct vt_archived *old = NULL;
+    enum vt_history_answer answer;
+
+    if (sub->has_begun || sub->next.height > 0 ||
+        vt_events_newest(sub->chain) == 0) {
+        return 1;
+    }
+    answer = ask_history(sub, 1, 0, &old);
+    vt_history_release(old);
+    if (answer == VT_HISTORY_MISSING) {
+        vt_sub_evict_pruned(sub);
+    }
+    return answer == VT_HISTORY_FOUND;
+}
+
+/* Sets sub->told if the history has the block. Returns as give_up. */
+static int read_gap(struct vt_sub *sub)
+{
+    const struct vt_archived *old = NULL;
+    struct vt_past p;
+
+    if (ask_history(sub, sub->next.height, sub->gap_effects, &old) ==
+        VT_HISTORY_MISSING) {
+        return give_up(sub);
+    }
+    if (old == NULL) {
+        return 1;
+    }
+    p = past_of(sub);
+    p.old = old;
+    p.effects = sub->gap_effects;
+    p.status = p.told == NULL ? VT_E_NOMEM : read_window(&p, p.at, p.told);
+    vt_history_release(old);
+    sub->told = p.told;
+    if (p.status != VT_OK) {
+        vt_sub_evict(sub, "this node cannot read an earlier block");
+    }
+    return p.status == VT_OK;
+}
+
+/* ---- going on ------------------------------------------------------------ */
+
+static int is_behind(const struct vt_sub *sub)
+{
+    return (sub->wants & (VT_WANT_FINAL | VT_WANT_TXS)) != 0 &&
+           sub->next.height <= vt_events_newest(sub->chain);
+}
+
+/* A client's request stays unanswered while it may still have to be refused,
+ * because clients reconnect after an eviction but heed a status. Returns 1 if
+ * the subscriber is still there. */
+static int begin_if_due(struct vt_sub *sub)
+{
+    const uint64_t height = sub->next.height > 0 ? sub->next.height : 1;
+    int is_good;
+
+    if (sub->has_begun && !sub->must_ack) {
+        return 1;
+    }
+    if (sub->told != NULL && !vt_sub_enter(sub, sub->told->block)) {
+        return 0;
+    }
+    is_good =
+        vt_sub_is_checked(sub) && (sub->told != NULL || !is_behind(sub) ||
+                                   is_local(sub->chain, sub->wants, 0, height));
+    if (is_good && sub->must_ack) {
+        /* An error comes back with the next acknowledgement. */
+        (void)vt_cursors_move(sub->events->cursors, sub->cursor, &sub->next);
+        sub->must_ack = 0;
+    }
+    if (sub->has_begun ||
+        !(is_good || vt_sub_is_ahead(sub) || sub->ticks > BEGIN_TICKS)) {
+        return 1;
+    }
+    sub->has_begun = 1;
+    return sub->taker->begin(sub->ctx);
+}
+
+/* Returns 1 if the subscriber is still there and takes more. */
+static int send_told(struct vt_sub *sub)
+{
+    if (!begin_if_due(sub)) {
+        return 0;
+    }
+    while (sub->taker->backlog(sub->ctx) < VT_BACKLOG_LOW) {
+        if (sub->told == NULL) {
+            return 1;
         }
         if (!vt_sub_send_next(sub)) {
-            return;
+            return 0;
         }
     }
-    if ((sub->wants & (VT_WANT_FINAL | VT_WANT_TXS)) != 0 &&
-        sub->reading == NULL && sub->chain->replays < VT_API_REPLAYS_MAX &&
-        sub->taker->backlog(sub->ctx) < VT_BACKLOG_LOW &&
-        sub->next.height <= vt_events_newest(sub->chain)) {
+    return 0;
+}
+
+void vt_sub_advance(struct vt_sub *sub)
+{
+    if (!vt_sub_keep_unless_forked(sub) || !send_told(sub)) {
+        return;
+    }
+    if (!vt_sub_is_checked(sub)) {
+        vt_seen_check(sub->events, sub->chain);
+        return;
+    }
+    if (!is_behind(sub) || sub->reading != NULL || !may_leave_genesis(sub)) {
+        return;
+    }
+    if (sub->is_in_gap &&
+        !is_local(sub->chain, sub->wants, effects_for(sub), sub->next.height)) {
+        /* An index first subscribes from genesis, and then seeks its place. */
+        if (((sub->wants & VT_WANT_INDEX) == 0 || sub->ticks > 0) &&
+            read_gap(sub)) {
+            (void)send_told(sub);
+        }
+        return;
+    }
+    sub->is_in_gap = 0;
+    if (sub->chain->replays < VT_API_REPLAYS_MAX) {
         read_next(sub);
     }
 }

@@ -6,6 +6,7 @@
 
 #include "api/cursor_access.h"
 #include "api/events/past.h"
+#include "api/events/seen.h"
 #include "api/forked.h"
 #include "api/pruned.h"
 #include "api/show.h"
@@ -18,8 +19,12 @@
 /* A burst of events shares one check of the credentials. */
 #define RECHECK_NS UINT64_C(10000000)
 
+#define LONG_ID_SIZE (VT_EVENT_ID_MAX + 1u + 64u + 1u)
+
 struct stream {
-    struct vt_http_call *http;
+    struct vt_http_call *http; /* NULL once the request has been refused */
+    int is_open;
+    int wants_block_ids;
     struct vt_sub *sub;
     struct vt_caller caller;
     uint64_t recheck_at_ns;
@@ -29,17 +34,82 @@ static size_t backlog(void *ctx)
 {
     const struct stream *s = ctx;
 
-    return vt_http_backlog(s->http);
+    return s->is_open ? vt_http_backlog(s->http) : 0;
+}
+
+static void write_id(const struct stream *s, const char *plain,
+                     char out[LONG_ID_SIZE])
+{
+    const struct vt_seen block = s->wants_block_ids
+                                     ? vt_sub_block_of(s->sub, plain)
+                                     : (struct vt_seen){0};
+    char suffix[66] = "";
+
+    if (vt_seen_is_known(&block)) {
+        suffix[0] = '@';
+        vt_hex_encode(block.id.b, sizeof block.id.b, suffix + 1);
+    }
+    (void)snprintf(out, LONG_ID_SIZE, "%.26s%s", plain, suffix);
+}
+
+static void on_drained(void *ctx)
+{
+    const struct stream *s = ctx;
+
+    /* not from here: the connection is in the middle of writing */
+    vt_events_kick(s->sub->events);
+}
+
+/* The id dispatches no event, but a client that reconnects before its first
+ * event sends it back and misses nothing. It precedes the first empty line,
+ * which would otherwise clear the id that an EventSource already has. */
+static void send_greeting(const struct stream *s)
+{
+    char plain[VT_EVENT_ID_MAX + 1];
+    char id[LONG_ID_SIZE];
+    char text[LONG_ID_SIZE + 32];
+
+    vt_place_id(&s->sub->sent, plain);
+    write_id(s, plain, id);
+    (void)snprintf(text, sizeof text, ": here you are\nid: %s\n\n", id);
+    (void)vt_http_put(s->http, vt_view_str(text));
+}
+
+/* Opens the stream, or refuses the request. */
+static void answer(struct stream *s)
+{
+    const struct vt_sub *sub = s->sub;
+
+    if (sub->fork != NULL) {
+        vt_http_answer_fork(s->http, sub->chain->name, sub->fork);
+    } else if (sub->lacks_block) {
+        vt_http_answer_pruned(s->http, sub->chain, sub->next.height);
+    } else if (vt_http_stream(s->http, VT_HTTP_EVENTS_TYPE, on_drained, s) !=
+               VT_OK) {
+        vt_http_answer_text(s->http, 505, "/events needs HTTP/1.1");
+    } else {
+        s->is_open = 1;
+        send_greeting(s);
+        return;
+    }
+    s->http = NULL;
 }
 
 static vt_status put(void *ctx, const struct vt_event_text *event)
 {
-    const struct stream *s = ctx;
+    struct stream *s = ctx;
     struct vt_buf text = VT_BUF_INIT(event->data.len + 256);
+    char id[LONG_ID_SIZE];
     vt_status status;
 
-    (void)vt_buf_printf(&text, "event: %s\nid: %s\ndata: ", event->name,
-                        event->id);
+    if (!s->is_open) { /* This is its eviction. */
+        answer(s);
+    }
+    if (!s->is_open) {
+        return VT_E_STATE;
+    }
+    write_id(s, event->id, id);
+    (void)vt_buf_printf(&text, "event: %s\nid: %s\ndata: ", event->name, id);
     (void)vt_buf_put(&text, event->data.ptr, event->data.len);
     (void)vt_buf_put(&text, "\n\n", 2);
     status = text.failed != VT_OK ? text.failed
@@ -52,7 +122,11 @@ static void end(void *ctx)
 {
     struct stream *s = ctx;
 
-    vt_http_end(s->http);
+    if (s->is_open) {
+        vt_http_end(s->http);
+    } else if (s->http != NULL) {
+        vt_http_answer_later(s->http, 503, "the node is stopping");
+    }
     vt_free(s);
 }
 
@@ -78,16 +152,28 @@ static void heartbeat(void *ctx)
 {
     const struct stream *s = ctx;
 
-    if (vt_http_backlog(s->http) == 0) {
+    if (s->is_open && vt_http_backlog(s->http) == 0) {
         (void)vt_http_put(s->http, vt_view_str(":\n\n"));
     }
 }
 
-static const struct vt_taker over_http = {.backlog = backlog,
-                                          .put = put,
-                                          .end = end,
-                                          .is_allowed = is_allowed,
-                                          .heartbeat = heartbeat};
+/* The chain may have halted before anybody listened. */
+static int tell_if_halted(struct vt_sub *sub)
+{
+    struct vt_buf data = VT_BUF_INIT(VT_SHOW_EVENT_MAX);
+    struct vt_snap snap;
+    int is_there = 1;
+
+    vt_api_snap(sub->chain, &snap);
+    if ((sub->wants & VT_WANT_HALTED) != 0 && snap.status.halted) {
+        vt_show_halted(sub->chain, snap.status.executed_height,
+                       snap.status.halted_why, &data);
+        is_there = vt_sub_send_halted(sub, vt_buf_view(&data));
+    }
+    vt_buf_fini(&data);
+    vt_api_snap_fini(&snap);
+    return is_there;
+}
 
 static void on_gone(void *ctx)
 {
@@ -97,26 +183,24 @@ static void on_gone(void *ctx)
     vt_sub_free(sub);
 }
 
-static void on_drained(void *ctx)
+static int begin(void *ctx)
 {
-    const struct stream *s = ctx;
+    struct stream *s = ctx;
 
-    /* not from here: the connection is in the middle of writing */
-    vt_events_kick(s->sub->events);
+    answer(s);
+    if (!s->is_open) {
+        on_gone(s);
+        return 0;
+    }
+    return tell_if_halted(s->sub);
 }
 
-/* The id dispatches no event, but a client that reconnects before its first
- * event sends it back and misses nothing. It precedes the first empty line,
- * which would otherwise clear the id that an EventSource already has. */
-static void send_greeting(const struct stream *s)
-{
-    char id[VT_EVENT_ID_MAX + 1];
-    char text[64];
-
-    vt_place_id(&s->sub->sent, id);
-    (void)snprintf(text, sizeof text, ": here you are\nid: %s\n\n", id);
-    (void)vt_http_put(s->http, vt_view_str(text));
-}
+static const struct vt_taker over_http = {.backlog = backlog,
+                                          .put = put,
+                                          .end = end,
+                                          .is_allowed = is_allowed,
+                                          .heartbeat = heartbeat,
+                                          .begin = begin};
 
 static struct vt_sub *stream_new(struct vt_events *events,
                                  const struct vt_caller *caller,
@@ -129,6 +213,7 @@ static struct vt_sub *stream_new(struct vt_events *events,
     if (s != NULL) {
         s->http = http;
         s->caller = *caller;
+        s->wants_block_ids = wish->wants_block_ids;
         s->sub = vt_sub_new(events, chain, wish, &over_http, s);
     }
     if (s == NULL || s->sub == NULL) {
@@ -139,37 +224,8 @@ static struct vt_sub *stream_new(struct vt_events *events,
         vt_free(s);
         return NULL;
     }
-    if (vt_events_are_pruned(chain, wish->wants, s->sub->next.height)) {
-        vt_http_answer_pruned(http, chain, s->sub->next.height);
-        vt_sub_free(s->sub);
-        vt_free(s);
-        return NULL;
-    }
-    if (vt_http_stream(http, VT_HTTP_EVENTS_TYPE, on_drained, s) != VT_OK) {
-        vt_http_answer_text(http, 505, "/events needs HTTP/1.1");
-        vt_sub_free(s->sub);
-        vt_free(s);
-        return NULL;
-    }
     vt_http_on_gone(http, on_gone, s);
-    send_greeting(s);
     return s->sub;
-}
-
-/* Chains that halted before somebody listened. */
-static void tell_if_halted(struct vt_sub *sub)
-{
-    struct vt_buf data = VT_BUF_INIT(VT_SHOW_EVENT_MAX);
-    struct vt_snap snap;
-
-    vt_api_snap(sub->chain, &snap);
-    if ((sub->wants & VT_WANT_HALTED) != 0 && snap.status.halted) {
-        vt_show_halted(sub->chain, snap.status.executed_height,
-                       snap.status.halted_why, &data);
-        vt_sub_send_halted(sub, vt_buf_view(&data));
-    }
-    vt_buf_fini(&data);
-    vt_api_snap_fini(&snap);
 }
 
 /* Whether a missing chain may be starting or reopening. The answer does not
@@ -261,6 +317,6 @@ void vt_events_on_call(struct vt_events *events, const struct vt_caller *caller,
     sub = stream_new(events, caller, chain, &wish, http);
     if (sub != NULL) {
         vt_sub_advance(sub);
-        tell_if_halted(sub);
+        vt_seen_check(events, chain); /* A new cursor gains its block. */
     }
 }

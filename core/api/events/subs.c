@@ -4,6 +4,7 @@
  */
 #include "api/events/subs.h"
 
+#include "api/forked.h"
 #include "api/pruned.h"
 #include "api/show.h"
 #include "base/alloc.h"
@@ -12,6 +13,9 @@
 #include "plugin/host.h"
 
 #include <event2/event.h>
+
+#include <inttypes.h>
+#include <stdio.h>
 
 /* ---- one subscriber ------------------------------------------------------ */
 
@@ -46,7 +50,7 @@ void vt_sub_free(struct vt_sub *sub)
     vt_free(sub);
 }
 
-static void evict(struct vt_sub *sub, const char *why, int is_pruned)
+void vt_sub_evict(struct vt_sub *sub, const char *why)
 {
     struct vt_buf data = VT_BUF_INIT(VT_BACKLOG_LOW);
     char id[VT_EVENT_ID_MAX + 1];
@@ -56,10 +60,14 @@ static void evict(struct vt_sub *sub, const char *why, int is_pruned)
     sub->eviction = why;
     vt_place_id(&sub->sent, id);
     vt_json_begin(&m);
-    vt_json_put_text(&m, "chain", sub->chain->name);
+    if (sub->fork != NULL) {
+        vt_show_fork(&m, sub->chain->name, sub->fork);
+    } else {
+        vt_json_put_text(&m, "chain", sub->chain->name);
+    }
     vt_json_put_text(&m, "last", id);
     vt_json_put_text(&m, "reason", why);
-    if (is_pruned) {
+    if (sub->lacks_block) {
         vt_json_open_object(&m, "pruned");
         vt_show_pruned(&m, sub->chain, sub->next.height);
         vt_json_close(&m);
@@ -73,14 +81,40 @@ static void evict(struct vt_sub *sub, const char *why, int is_pruned)
     vt_sub_free(sub);
 }
 
-void vt_sub_evict(struct vt_sub *sub, const char *why)
-{
-    evict(sub, why, 0);
-}
-
 void vt_sub_evict_pruned(struct vt_sub *sub)
 {
-    evict(sub, "this node has pruned the next block", 1);
+    char why[128];
+
+    (void)snprintf(why, sizeof why,
+                   "this node has pruned block %" PRIu64
+                   ", and no archive or peer has it",
+                   sub->next.height);
+    sub->lacks_block = 1;
+    vt_sub_evict(sub, why);
+}
+
+void vt_sub_evict_forked(struct vt_sub *sub, const struct vt_fork *fork)
+{
+    char why[VT_FORK_TEXT_SIZE];
+
+    vt_fork_describe(fork, why);
+    sub->fork = fork;
+    vt_sub_evict(sub, why);
+}
+
+struct vt_seen vt_sub_block_of(const struct vt_sub *sub, const char *id)
+{
+    const struct vt_seen *const blocks[] = {&sub->seen, &sub->sent_seen,
+                                            &sub->claim};
+    struct vt_place behind = {0, 0};
+
+    for (size_t i = 0; i < sizeof blocks / sizeof blocks[0]; i++) {
+        if (vt_seen_is_known(blocks[i]) && vt_place_read(id, &behind) &&
+            blocks[i]->height == vt_place_block(&behind)) {
+            return *blocks[i];
+        }
+    }
+    return (struct vt_seen){0};
 }
 
 int vt_sub_keep_if_allowed(struct vt_sub *sub)
@@ -110,6 +144,9 @@ int vt_sub_send(struct vt_sub *sub, const struct vt_event_text *event,
         vt_sub_evict(sub, "no memory for an event");
         return 0;
     }
+    if (vt_place_cmp(behind, &sub->sent) != 0) {
+        sub->sent_seen = sub->seen;
+    }
     sub->sent = *behind;
     sub->missed = 0;
     return 1;
@@ -126,9 +163,9 @@ static int send_aside(struct vt_sub *sub, const char *name, struct vt_view data)
     return vt_sub_send(sub, &event, &sent);
 }
 
-void vt_sub_send_halted(struct vt_sub *sub, struct vt_view data)
+int vt_sub_send_halted(struct vt_sub *sub, struct vt_view data)
 {
-    (void)send_aside(sub, "halted", data);
+    return send_aside(sub, "halted", data);
 }
 
 static struct vt_findings *findings_for(const struct vt_sub *sub)
@@ -142,7 +179,7 @@ void vt_sub_send_findings(struct vt_sub *sub)
 {
     struct vt_findings *findings = findings_for(sub);
     struct vt_finding finding;
-    int is_there = findings != NULL;
+    int is_there = findings != NULL && sub->has_begun;
 
     while (is_there && sub->taker->backlog(sub->ctx) < VT_BACKLOG_LOW &&
            vt_findings_next(findings, sub->finding, &finding)) {
@@ -195,15 +232,6 @@ static int wants_blocks(uint32_t wants)
     return (wants & (VT_WANT_FINAL | VT_WANT_TXS)) != 0;
 }
 
-int vt_events_are_pruned(const struct vt_api_chain *chain, uint32_t wants,
-                         uint64_t height)
-{
-    height = height > 0 ? height : 1; /* genesis stays, but leads nowhere */
-    return (wants & VT_WANT_TXS) != 0
-               ? vt_api_is_pruned(chain, height)
-               : wants_blocks(wants) && vt_api_is_block_pruned(chain, height);
-}
-
 uint64_t vt_events_needed(struct vt_events *events,
                           const struct vt_api_chain *chain)
 {
@@ -224,7 +252,8 @@ uint64_t vt_events_needed(struct vt_events *events,
 
         if ((sub == NULL || wants_blocks(sub->wants)) &&
             cursor->at.height < lowest &&
-            !vt_events_are_pruned(chain, VT_WANT_FINAL, cursor->at.height)) {
+            !vt_api_is_block_pruned(
+                chain, cursor->at.height > 0 ? cursor->at.height : 1)) {
             lowest = cursor->at.height;
         }
     }
@@ -238,15 +267,33 @@ int vt_events_is_followed(struct vt_events *events,
 }
 
 vt_status vt_events_ack(struct vt_events *events, struct vt_cursor *cursor,
-                        const struct vt_place *at)
+                        const struct vt_place *at, const struct vt_seen *seen)
 {
     const struct vt_sub *sub = sub_at(events, cursor);
 
-    if (sub != NULL && vt_place_cmp(at, &sub->sent) >= 0) {
+    if (sub != NULL && !sub->must_ack && vt_place_cmp(at, &sub->sent) >= 0) {
         /* between the last event it got and the next one nothing is for it */
         at = sub->told == NULL ? &sub->next : &sub->sent;
+        seen = sub->told == NULL ? &sub->seen : &sub->sent_seen;
     }
-    return vt_cursors_move(events->cursors, cursor, at);
+    /* A block that is not checked yet must stay, or its fork would be lost. */
+    return vt_place_cmp(at, &cursor->at) > 0 && vt_seen_is_known(seen) &&
+                   (cursor->seen.is_checked || !vt_seen_is_known(&cursor->seen))
+               ? vt_cursors_set(events->cursors, cursor, at, seen)
+               : vt_cursors_move(events->cursors, cursor, at);
+}
+
+vt_status vt_events_seek(struct vt_events *events, struct vt_cursor *cursor,
+                         uint64_t height)
+{
+    struct vt_sub *sub = sub_at(events, cursor);
+
+    if (sub != NULL) {
+        vt_sub_evict(sub, "its cursor was moved");
+    }
+    cursor->generation++;
+    return vt_cursors_set(events->cursors, cursor,
+                          &(struct vt_place){height, 0}, &(struct vt_seen){0});
 }
 
 vt_status vt_events_forget(struct vt_events *events, struct vt_cursor *cursor)
@@ -276,12 +323,10 @@ static int take_cursor(struct vt_sub *sub, const struct vt_wish *wish)
             vt_sub_evict(other,
                          "another subscriber has taken over this cursor");
         }
-        if (wish->is_reconnect &&
-            wish->from.height <= vt_events_newest(sub->chain) + 1) {
-            /* an error comes back with the next acknowledgement */
-            (void)vt_cursors_move(cursors, sub->cursor, &wish->from);
-        }
-        sub->next = sub->cursor->at;
+        sub->must_ack = wish->is_reconnect &&
+                        wish->from.height <= vt_events_newest(sub->chain) + 1 &&
+                        vt_place_cmp(&wish->from, &sub->cursor->at) > 0;
+        sub->next = sub->must_ack ? wish->from : sub->cursor->at;
         return 1;
     }
     return vt_cursors_add(cursors, scope, wish->cursor, &sub->next,
@@ -303,6 +348,8 @@ struct vt_sub *vt_sub_new(struct vt_events *events, struct vt_api_chain *chain,
     sub->ctx = ctx;
     sub->wants = wish->wants;
     sub->wants_proof = wish->wants_proof;
+    sub->claim = wish->seen;
+    sub->has_begun = taker->begin == NULL;
     /* counted first, looked then: a block between is either seen by the look
      * or fed by the chain; and both before the client can know it is heard */
     atomic_fetch_add(&chain->subscribers, 1);

@@ -10,11 +10,13 @@
 #include "api/cursors.h"
 #include "api/events/wish.h"
 #include "ledger/posting.h"
+#include "net/forks.h"
 
 #define VT_BACKLOG_MAX 524288u /* bytes a subscriber may be behind */
 #define VT_BACKLOG_LOW 65536u  /* more is read and made below this */
 /* transactions whose receipts are read at once */
 #define VT_TOLD_WINDOW 1000u
+#define VT_HOLD_INDEXES "indexes"
 #define VT_TOO_SLOW "too slow: reconnect with Last-Event-ID to continue"
 
 struct vt_events {
@@ -62,6 +64,9 @@ struct vt_taker {
     void (*end)(void *ctx);       /* nothing more comes; ctx is gone */
     int (*is_allowed)(void *ctx); /* may it still subscribe? NULL: always */
     void (*heartbeat)(void *ctx); /* may be NULL */
+    /* May be NULL. The position is good, or will take long to check. Returns 1
+     * if the subscriber is still there. */
+    int (*begin)(void *ctx);
 };
 
 struct vt_sub {
@@ -72,7 +77,20 @@ struct vt_sub {
     void *ctx;
     uint32_t wants; /* VT_WANT_ bits */
     int wants_proof;
-    const char *eviction;   /* the reason, while it is being evicted */
+    int has_begun;
+    uint32_t ticks; /* of the clock since it subscribed */
+    /* While it is being evicted: the reason, and perhaps one of these two. */
+    const char *eviction;
+    const struct vt_fork *fork;
+    int lacks_block;
+    /* The block that its client named, the newest one that it has entered, and
+     * the one that it had entered at `sent`. */
+    struct vt_seen claim, seen, sent_seen;
+    int must_ack; /* its cursor moves to `next` once the claim is checked */
+    /* Its next block must come from the history, with these effects. */
+    int is_in_gap;
+    uint32_t gap_effects;
+    int skips_postings;     /* an index, when nobody has them */
     struct vt_place next;   /* the first it has not got */
     struct vt_place sent;   /* behind the last event it was sent */
     struct vt_hop *reading; /* on its way to the chain's thread and back */
@@ -95,11 +113,11 @@ struct vt_sub *vt_sub_new(struct vt_events *events, struct vt_api_chain *chain,
 void vt_sub_free(struct vt_sub *sub);
 /* Ends it with words about why, which go into JSON as they are. */
 void vt_sub_evict(struct vt_sub *sub, const char *why);
-/* Whether events that it wants of this height are pruned. Thread: any. */
-int vt_events_are_pruned(const struct vt_api_chain *chain, uint32_t wants,
-                         uint64_t height);
-/* Ends it, and says where to ask for its next block. */
+/* Ends it because nobody has its next block. */
 void vt_sub_evict_pruned(struct vt_sub *sub);
+void vt_sub_evict_forked(struct vt_sub *sub, const struct vt_fork *fork);
+/* The block of an event that it is being sent; unknown if there is none. */
+struct vt_seen vt_sub_block_of(const struct vt_sub *sub, const char *id);
 /* The lowest height that a subscriber or a cursor of the chain still needs and
  * can get, or VT_HOLD_NONE. */
 uint64_t vt_events_needed(struct vt_events *events,
@@ -107,17 +125,21 @@ uint64_t vt_events_needed(struct vt_events *events,
 /* Returns 1 when the subscriber is still there. */
 int vt_sub_send(struct vt_sub *sub, const struct vt_event_text *event,
                 const struct vt_place *behind);
-void vt_sub_send_halted(struct vt_sub *sub, struct vt_view data);
+int vt_sub_send_halted(struct vt_sub *sub, struct vt_view data);
 /* Sends the active findings that it has not got yet. */
 void vt_sub_send_findings(struct vt_sub *sub);
 /* Evicts a subscriber that has lost its right. Returns 1 if it is still there.
  */
 int vt_sub_keep_if_allowed(struct vt_sub *sub);
 void vt_told_free(struct vt_told *told);
-/* Its cursor's subscriber acknowledges all before this place. Returns VT_OK,
- * VT_E_IO. */
+/* Its cursor's subscriber acknowledges all before this place. `seen` is a block
+ * that the node has read, or unknown. Returns VT_OK, VT_E_IO. */
 vt_status vt_events_ack(struct vt_events *events, struct vt_cursor *cursor,
-                        const struct vt_place *at);
+                        const struct vt_place *at, const struct vt_seen *seen);
+/* Ends the subscriber, if there is one, and puts the cursor before the block of
+ * this height. Returns VT_OK, VT_E_IO. */
+vt_status vt_events_seek(struct vt_events *events, struct vt_cursor *cursor,
+                         uint64_t height);
 /* Ends the subscriber, if there is one, and removes the cursor. Returns VT_OK,
  * VT_E_IO. */
 vt_status vt_events_forget(struct vt_events *events, struct vt_cursor *cursor);

@@ -80,8 +80,33 @@ static const char *read_pair(const char *key, const char *value,
                    ? NULL
                    : "proof: give true or false";
     }
-    return "unknown parameter: /events takes chain, types, from, cursor and "
-           "proof";
+    if (strcmp(key, "ids") == 0) {
+        wish->wants_block_ids = strcmp(value, "block") == 0;
+        return wish->wants_block_ids || strcmp(value, "plain") == 0
+                   ? NULL
+                   : "ids: give plain or block";
+    }
+    return "unknown parameter: /events takes chain, types, from, cursor, ids "
+           "and proof";
+}
+
+/* Nodes of release 0.2.0 refuse a longer id, but ignore a second header. */
+static const char *read_last_event(const struct vt_http_call *http,
+                                   struct vt_wish *wish)
+{
+    const struct vt_view last = vt_http_field(http, "last-event-id");
+    const struct vt_view block = vt_http_field(http, "last-event-block");
+
+    if (last.len == 0) {
+        return block.len == 0 ? NULL : "Last-Event-Block needs a Last-Event-ID";
+    }
+    wish->has_from = wish->is_reconnect = 1; /* It overrides `from`. */
+    if (!vt_position_read(last, &wish->from, &wish->seen)) {
+        return "Last-Event-ID is not an event id";
+    }
+    return block.len == 0 || vt_seen_read(block, &wish->from, &wish->seen)
+               ? NULL
+               : "Last-Event-Block is not a block id";
 }
 
 const char *vt_wish_read(const struct vt_http_call *http, struct vt_wish *wish)
@@ -89,7 +114,6 @@ const char *vt_wish_read(const struct vt_http_call *http, struct vt_wish *wish)
     char key[64];
     char value[64];
     const char *why = NULL;
-    const char *last = vt_http_last_event(http);
     vt_status status = VT_OK;
 
     memset(wish, 0, sizeof *wish);
@@ -109,11 +133,5 @@ const char *vt_wish_read(const struct vt_http_call *http, struct vt_wish *wish)
     if (wish->wants == 0) {
         wish->wants = VT_WANT_FINAL | VT_WANT_HALTED;
     }
-    if (last != NULL && last[0] != '\0') { /* a reconnect: later than from */
-        wish->has_from = wish->is_reconnect = 1;
-        if (!vt_place_read(last, &wish->from) && why == NULL) {
-            why = "Last-Event-ID is not an event id";
-        }
-    }
-    return why;
+    return why != NULL ? why : read_last_event(http, wish);
 }

@@ -25,6 +25,8 @@ struct vt_wish {
     int has_from;
     int is_reconnect; /* from is behind the last event it got */
     struct vt_place from;
+    struct vt_seen seen; /* the block of that event, if the client names it */
+    int wants_block_ids; /* each event id ends with its block's */
 };
 
 /* "final,transaction" to bits; 0: it is none of them. */

@@ -5,7 +5,12 @@
 #include "api/methods.h"
 
 #include "api/cursor_access.h"
-#include "api/events/subs.h"
+#include "api/events/seen.h"
+#include "api/forked.h"
+#include "base/bytes.h"
+
+#include <inttypes.h>
+#include <stdio.h>
 
 static struct vt_cursor_access access_of(const struct vt_call *call,
                                          const struct vt_args *args)
@@ -15,16 +20,14 @@ static struct vt_cursor_access access_of(const struct vt_call *call,
 }
 
 /* Returns the cursor, or fails the call if it is NULL or not for the caller. */
-static struct vt_cursor *require_cursor(struct vt_call *call,
-                                        const struct vt_args *args,
+static struct vt_cursor *require_cursor(struct vt_call *call, const char *name,
                                         const struct vt_cursor_access *access,
                                         struct vt_cursor *cursor)
 {
-    if (cursor == NULL || !vt_cursor_may_use(access, args->cursor)) {
+    if (cursor == NULL || !vt_cursor_may_use(access, name)) {
         vt_call_fail(
             call, VT_RPC_NOT_FOUND,
-            "there is no cursor '%.63s': /events?cursor=NAME creates it",
-            args->cursor);
+            "there is no cursor '%.63s': /events?cursor=NAME creates it", name);
         return NULL;
     }
     return cursor;
@@ -46,6 +49,13 @@ static void put_cursor(struct vt_json_maker *m, const char *key,
     vt_json_open_object(m, key);
     vt_json_put_text(m, "cursor", cursor->name);
     vt_json_put_text(m, "event", id);
+    if (vt_seen_is_known(&cursor->seen) &&
+        cursor->seen.height == vt_place_block(&cursor->at)) {
+        vt_json_put_hash(m, "block", &cursor->seen.id);
+    }
+    if (vt_cursor_is_forked(cursor)) {
+        vt_json_put_bool(m, "forked", 1);
+    }
     vt_json_close(m);
 }
 
@@ -58,36 +68,114 @@ static void answer(struct vt_call *call, const struct vt_cursor *cursor)
     vt_call_end(call, &m);
 }
 
-static void advance(struct vt_call *call, const struct vt_args *args,
-                    const struct vt_cursor_access *access)
+/* Returns the caller's own cursor of that name, or NULL after failing the call.
+ */
+static struct vt_cursor *claim(struct vt_call *call, struct vt_api_chain *chain,
+                               const char *name)
 {
-    struct vt_cursor *cursor = NULL;
+    const struct vt_cursor_access access = vt_cursor_access_of(
+        call->batch->rpc->events->cursors, chain, &call->batch->caller);
     struct vt_hash scope;
 
-    if (vt_cursor_claim(access, args->cursor, &scope) == VT_OK) {
-        cursor = vt_cursors_find(access->cursors, &scope, args->cursor);
+    if (require_cursor(call, name, &access, vt_cursor_visible(&access, name)) ==
+        NULL) {
+        return NULL;
     }
-    if (cursor == NULL || vt_events_ack(call->batch->rpc->events, cursor,
-                                        &args->event) != VT_OK) {
+    if (vt_cursor_claim(&access, name, &scope) != VT_OK) {
+        fail_to_write(call);
+        return NULL;
+    }
+    return vt_cursors_find(access.cursors, &scope, name);
+}
+
+static void end_move(struct vt_call *call, struct vt_api_chain *chain,
+                     const struct vt_cursor *cursor, vt_status status)
+{
+    vt_seen_check(call->batch->rpc->events, chain);
+    if (status != VT_OK) {
         fail_to_write(call);
     } else {
         answer(call, cursor);
     }
 }
 
-void vt_rpc_events_ack(struct vt_call *call, struct vt_args *args)
+struct ack {
+    struct vt_hop hop;
+    char name[VT_CURSOR_NAME_MAX + 2]; /* a longer one stays too long */
+    struct vt_place at;
+    struct vt_seen claimed;
+    struct vt_hash id; /* of the chain's block; zero if it is not known */
+};
+
+static int ask_block_id(struct vt_hop *hop)
 {
-    const struct vt_cursor_access access = access_of(call, args);
-    struct vt_cursor *cursor = require_cursor(
-        call, args, &access, vt_cursor_visible(&access, args->cursor));
+    struct ack *a = VT_CONTAINER(hop, struct ack, hop);
+
+    (void)vt_seen_look_up(hop->chain->chain, a->claimed.height, &a->id);
+    return 1;
+}
+
+static void acknowledge(struct vt_hop *hop)
+{
+    const struct ack *a = VT_CONTAINER(hop, struct ack, hop);
+    const struct vt_seen seen = {a->claimed.height, a->id, 1};
+    struct vt_call *call = hop->call;
+    struct vt_cursor *cursor = claim(call, hop->chain, a->name);
+    struct vt_fork fork;
 
     if (cursor == NULL) {
         return;
     }
-    if (args->event.height > vt_events_newest(args->chain) + 1) {
-        vt_call_fail(call, VT_RPC_NOT_FOUND, "there is no such event yet");
+    if (vt_cursor_is_forked(cursor)) {
+        fork = vt_cursor_fork(cursor);
+    } else if (vt_seen_is_known(&seen) && !vt_hash_eq(&a->id, &a->claimed.id)) {
+        fork = vt_client_fork(&a->claimed, &a->id);
     } else {
-        advance(call, args, &access);
+        end_move(
+            call, hop->chain, cursor,
+            vt_events_ack(call->batch->rpc->events, cursor, &a->at, &seen));
+        return;
+    }
+    vt_call_fail_fork(call, hop->chain->name, &fork);
+}
+
+void vt_rpc_events_ack(struct vt_call *call, struct vt_args *args)
+{
+    struct ack a = {.hop = {.ask = ask_block_id,
+                            .tell = acknowledge,
+                            .chain = args->chain,
+                            .call = call}};
+
+    (void)snprintf(a.name, sizeof a.name, "%s", args->cursor);
+    if (!vt_position_read(vt_view_str(args->event), &a.at, &a.claimed)) {
+        vt_call_fail_param(call, "event",
+                           "an event id such as \"17\" or \"17.3\"",
+                           "'event' is not an event id");
+    } else if (a.at.height > vt_events_newest(args->chain) + 1) {
+        vt_call_fail(call, VT_RPC_NOT_FOUND, "there is no such event yet");
+    } else if (vt_seen_is_known(&a.claimed) && args->chain->far == NULL) {
+        vt_call_send(call, args->chain, &a.hop, sizeof a);
+    } else {
+        acknowledge(&a.hop);
+    }
+}
+
+void vt_rpc_events_seek(struct vt_call *call, struct vt_args *args)
+{
+    const uint64_t next = vt_events_newest(args->chain) + 1;
+    struct vt_cursor *cursor;
+
+    if (args->height > next) {
+        vt_call_fail(call, VT_RPC_NOT_FOUND,
+                     "there is no such block yet; the next is %" PRIu64, next);
+        return;
+    }
+    cursor = claim(call, args->chain, args->cursor);
+    if (cursor != NULL) {
+        vt_cursor_resolve_fork(args->chain, cursor);
+        end_move(
+            call, args->chain, cursor,
+            vt_events_seek(call->batch->rpc->events, cursor, args->height));
     }
 }
 
@@ -121,7 +209,7 @@ void vt_rpc_events_forget(struct vt_call *call, struct vt_args *args)
 {
     const struct vt_cursor_access access = access_of(call, args);
     struct vt_cursor *cursor = require_cursor(
-        call, args, &access, vt_cursor_listed(&access, args->cursor));
+        call, args->cursor, &access, vt_cursor_listed(&access, args->cursor));
     struct vt_cursor last;
 
     if (cursor == NULL) {

@@ -40,8 +40,7 @@ struct vt_gate_conn {
     struct vt_head_scan scan;
     struct vt_http_buf head_bytes;
     struct vt_head head; /* points into head_bytes */
-    char last_event_id[VT_HEAD_EVENT_ID_MAX + 1];
-    uint64_t body_len; /* counted in http->body_bytes while not 0 */
+    uint64_t body_len;   /* counted in http->body_bytes while not 0 */
     uint64_t body_began_ns;
     struct vt_chunked chunks;  /* also holds a body that came in one piece */
     struct vt_http_call *call; /* NULL unless it waits for its answer */

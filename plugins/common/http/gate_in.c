@@ -57,8 +57,6 @@ static void keep_client(struct vt_gate_conn *conn, const struct vt_head *head)
                sizeof client->cors_origin);
     keep_field(head->forwarded_for, client->forwarded_for,
                sizeof client->forwarded_for);
-    keep_field(head->last_event_id, conn->last_event_id,
-               sizeof conn->last_event_id);
 }
 
 /* The complete body is in `in`, or in the decoder. */

@@ -342,6 +342,12 @@ static int is_of_event_id(uint8_t c)
 
 static vt_status on_event_id(struct reading *r, struct vt_view value)
 {
+    const uint8_t *at =
+        value.len == 0 ? NULL : memchr(value.ptr, '@', value.len);
+
+    if (at != NULL) { /* The id of a block follows, which /events checks. */
+        value.len = (size_t)(at - value.ptr);
+    }
     if (r->has_event_id++) {
         return refuse(r->fault, 400, "Last-Event-ID is given twice");
     }

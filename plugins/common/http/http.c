@@ -151,13 +151,6 @@ struct vt_view vt_http_body(struct vt_http_call *call)
     return vt_http_buf_view(&call->conn->chunks.body);
 }
 
-const char *vt_http_last_event(const struct vt_http_call *call)
-{
-    const char *id = call->conn->last_event_id;
-
-    return id[0] == '\0' ? NULL : id;
-}
-
 void vt_http_on_gone(struct vt_http_call *call, void (*fn)(void *ctx),
                      void *ctx)
 {
@@ -270,7 +263,8 @@ static void add_cors_fields(struct vt_http_call *call)
     if (vt_http_method(call) == VT_HTTP_OPTIONS) {
         vt_http_add_field(call, "Access-Control-Allow-Methods", "GET, POST");
         vt_http_add_field(call, "Access-Control-Allow-Headers",
-                          "Authorization, Content-Type, Last-Event-ID");
+                          "Authorization, Content-Type, Last-Event-ID, "
+                          "Last-Event-Block");
         vt_http_add_field(call, "Access-Control-Max-Age", "600");
     }
 }

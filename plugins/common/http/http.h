@@ -36,8 +36,6 @@ struct vt_view vt_http_raw_query(const struct vt_http_call *call);
 vt_status vt_http_query(const struct vt_http_call *call, size_t index,
                         char *key, char *value, size_t size);
 struct vt_view vt_http_body(struct vt_http_call *call);
-/* The Last-Event-ID, digits and at most one dot; NULL when there is none. */
-const char *vt_http_last_event(const struct vt_http_call *call);
 
 /* fn when the client goes away before the answer, which must still be given.
  */

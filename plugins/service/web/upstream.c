@@ -116,7 +116,8 @@ static int add_own_headers(struct web_fetch *f)
 static int add_headers(struct web_fetch *f)
 {
     static const char *const passed[] = {"Authorization", "Accept",
-                                         "Last-Event-ID", "X-Forwarded-For"};
+                                         "Last-Event-ID", "Last-Event-Block",
+                                         "X-Forwarded-For"};
     char value[WEB_HEADER_SIZE];
     int ok = add_own_headers(f);
 

@@ -91,6 +91,7 @@ static char *identity_of(const struct sv_event *event, const json_t *data)
                           json_object_get(data, "time_ms"));
     } else if (strcmp(event->name, "timer") == 0) {
         parts = json_deep_copy(data);
+        (void)json_object_del(parts, "block");
         (void)json_object_del(parts, "accounts");
         (void)json_object_del(parts, "postings");
         (void)json_object_del(parts, "postings_omitted");

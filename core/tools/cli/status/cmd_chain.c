@@ -264,13 +264,14 @@ struct following {
     uint64_t count, wanted;
     int code;
     int has_list, must_move;
-    char last_id[48];
+    char last_id[96];
 };
 
 static int on_event(void *ctx, const char *name, const char *id,
                     const struct vt_json *data)
 {
     struct following *f = ctx;
+    const char *block = vt_json_text_or(data, "block", "");
 
     f->code = vt_cli_say(
         f->cli,
@@ -281,7 +282,12 @@ static int on_event(void *ctx, const char *name, const char *id,
             : "{event} {id}  {data.tx_count} transactions  {data.id}\n");
     (void)fflush(stdout);
     f->count++;
-    (void)snprintf(f->last_id, sizeof f->last_id, "%s", id);
+    /* An event that repeats the previous id leaves its block in place. */
+    if (strncmp(f->last_id, id, strlen(id)) != 0 ||
+        f->last_id[strlen(id)] != '@') {
+        (void)snprintf(f->last_id, sizeof f->last_id, "%s%s%s", id,
+                       block[0] == '\0' ? "" : "@", block);
+    }
     return f->code != 0 || f->count == f->wanted || ferror(stdout) != 0;
 }
 

@@ -92,6 +92,13 @@ adds_up()
         | add == $change' received
 }
 
+# has_payments_of AMOUNT COUNT: among the postings that the service `all` delivered.
+has_payments_of()
+{
+    [ "$(requests all 204 "select(.data.amount == \"$1\" and .data.to == \"$bob\"
+        and .data.reason == \"transfer\").id" | sort -u | wc -l)" = "$2" ]
+}
+
 # units ADDRESS: its balance of the token, which may exceed the precision of jq.
 units()
 {
@@ -280,7 +287,7 @@ same "$(grep -c '"status":"401"\|"redirected"' received)" 0 \
     "bad signatures and followed redirects"
 no_breach
 
-echo "== postings that the node did not record are a problem that somebody sees"
+echo "== postings that the node did not record are made again"
 cp plain.ini "$ini"
 sed -i 's/^roles .*/roles = consensus/' "$ini"
 start_node 1
@@ -289,9 +296,10 @@ for _ in 1 2 3; do
     send tx send "$bob" 7 --key alice
 done
 stop_node TERM 1
+rm status.all
 hook all "$ca" "events = posting"
 start_node 1
-soon has_problem "service all: this node has no postings of the next block"
+soon has_payments_of 7 3
 stop_node TERM 1
 
 while read -r key value; do

@@ -1,0 +1,165 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck disable=SC2154,SC2317
+#
+# readers.sh - a webhook, an index and a cursor stop at a fork, fill a gap from
+# the archive, and report a gap that nobody can fill.
+# shellcheck source=tests/operations/machine_lib.sh
+. "$VT_TEST_SRC_DIR/tests/operations/machine_lib.sh"
+needs python3 sqlite3
+
+ini=$net/node1/node.ini
+data=$net/node1/data
+
+in_index()
+{
+    sqlite3 -cmd '.timeout 30000' index.sqlite "$1"
+}
+
+# pay AMOUNT: sets $id and $height.
+pay()
+{
+    require on_node 1 tx send "$bob" "$1" --key alice --timeout 60s --json
+    id=$(json .id)
+    height=$(json .height)
+}
+
+is_delivered()
+{
+    grep -q "$1" received
+}
+
+is_indexed()
+{
+    [ "$(in_index "SELECT count(*) FROM transactions WHERE id = '$1'")" = 1 ]
+}
+
+# seek CURSOR HEIGHT
+seek()
+{
+    require on_node 1 rpc events.seek "{\"chain\": \"main\", \"cursor\": \"$1\", \"height\": $2}"
+}
+
+cursors_are()
+{
+    on_node 1 rpc events.cursors '{"chain": "main"}' --json | satisfies "$1"
+}
+
+# subscribe QUERY [CURL_OPTION...]: prints the first transaction, or the refusal.
+subscribe()
+{
+    query=$1
+    shift
+    curl -sN -m 60 --noproxy '*' "$@" \
+        "http://$(api_of 1)/events?chain=main&types=transaction,final&$query" |
+        grep -m 1 '"code"'
+}
+
+is_refused_as_pruned()
+{
+    subscribe from=0 | grep -F '"code":-32007'
+}
+
+# reports TEXT: some problem of the node or its chain says so.
+reports()
+{
+    status_is 1 "any(.problems[], .chains[].problems[]; .message | test(\"$1\"))"
+}
+
+start()
+{
+    start_node 1
+    ready 1
+}
+
+make_chain pbft 1
+python3 -c 'import http.server, sys
+class Receiver(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):
+        with open("received", "ab") as log:
+            log.write(self.rfile.read(int(self.headers["Content-Length"])) + b"\n")
+        self.send_response(204)
+        self.end_headers()
+http.server.HTTPServer(("127.0.0.1", int(sys.argv[1])), Receiver).serve_forever()
+' $((first_port + 40)) 2>receiver.log &
+receiver=$!
+trap 'kill "$receiver"; end_all' EXIT
+set_option "$net/main.ini" consensus.pbft heartbeat 30ms
+set_option "$ini" services index sql
+set_option "$ini" service.index file "$work/index.sqlite"
+set_option "$ini" services shop webhook
+set_option "$ini" service.shop url "http://127.0.0.1:$((first_port + 40))/"
+set_option "$ini" service.shop secret whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=
+start
+pay 1
+first_id=$id shared=$height
+eventually 60 is_delivered "$id"
+stop_node TERM 1
+cp -R "$data" saved
+
+echo "== the chain goes back, but its readers do not"
+start
+pay 2
+undone=$id
+position=$(subscribe "cursor=books&from=$height" | cut -c 6- |
+    jq -r '"\(.height).\(.index + 1)@\(.block)"')
+require on_node 1 rpc events.ack \
+    "{\"chain\": \"main\", \"cursor\": \"books\", \"event\": \"${position%@*}\"}"
+eventually 60 is_indexed "$undone"
+eventually 60 cursors_are "length == 2 and all(.block and (.event | tonumber) >= $height)"
+stop_node TERM 1
+cp "$data/cursors" saved
+rm -r "$data"
+mv saved "$data"
+start
+pay 4
+eventually 60 cursors_are 'all(.forked)'
+eventually 60 has_problem 1 reader_fork
+eventually 60 reports 'service shop: it has stopped at a fork'
+eventually 60 reports 'service index: SQLite: fork at height'
+has "$(subscribe cursor=books)" '"code":-32008' "cursor books has block ${position#*@}"
+has "$(subscribe from=1 -H "Last-Event-ID: $position")" "the client has block ${position#*@}"
+expect 1 is_delivered "$id"
+expect 0 is_indexed "$undone"
+
+echo "== the operator rewinds the cursors and rebuilds the index"
+seek service.shop $((shared + 1))
+require on_node 1 rpc events.forget '{"chain": "main", "cursor": "books"}'
+eventually 60 is_delivered "$id"
+eventually 60 reports 'but service index has block'
+in_index 'UPDATE indexed_chain SET next_height = 0'
+eventually 60 is_indexed "$id"
+expect 1 is_indexed "$undone"
+eventually 60 has_no_problem 1
+
+echo "== pruned blocks come from the archive"
+stop_node TERM 1
+cp "$ini" plain.ini
+set_option "$net/main.ini" chain retain '10 blocks'
+set_option "$ini" archive folder "$work/archive"
+set_option "$ini" archive interval 500ms
+start
+eventually 120 chain_is 1 ".first_height > $height" || finish
+grep -m 1 "$first_id" received >before
+: >received
+seek service.shop 1
+in_index 'BEGIN IMMEDIATE; UPDATE indexed_chain SET next_height = 0; DELETE FROM transactions; COMMIT'
+eventually 60 is_delivered "$id"
+same "$(head -n 1 received)" "$(cat before)" "an event from the archive"
+has "$(subscribe from=0)" "$first_id"
+eventually 60 is_indexed "$id"
+same "$(in_index "SELECT amount, (SELECT sum(amount) FROM account_entries
+    WHERE account = address) FROM balances WHERE address = '$bob'")" '5|5' "bob's entries"
+
+echo "== without the archive, the gap is an error"
+stop_node TERM 1
+cp plain.ini "$ini"
+start
+seek service.shop 1
+eventually 60 reports 'service shop: this node has pruned block 1,'
+eventually 60 is_refused_as_pruned
+pay 8
+seek service.shop "$height"
+eventually 60 is_delivered "$id"
+eventually 60 status_is 1 '.problems == []'
+finish
