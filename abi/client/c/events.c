@@ -90,7 +90,10 @@ static int on_event(void *context, const char *type, const char *id,
     }
     /* These two repeat the id of an earlier event. */
     if (strcmp(type, "halted") != 0 && strcmp(type, "finding") != 0) {
-        (void)snprintf(s->after.text, sizeof s->after.text, "%s", id);
+        const char *block = vt_json_text_or(data, "block", "");
+
+        (void)snprintf(s->after.text, sizeof s->after.text, "%s%s%s", id,
+                       block[0] == '\0' ? "" : "@", block);
     }
     s->is_done = s->handle(s->context, type, id, sdk_borrowed(data)) != 0;
     return s->is_done;

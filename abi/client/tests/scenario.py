@@ -1485,6 +1485,12 @@ class Scenario:
         same(self.sdk.ok("collect"), expected)
         self.sdk.ok("subscribe", after=expected[9]["id"], count=count - 9)
         same(self.sdk.ok("collect"), expected[10:])
+        last = expected[9]["id"]
+        block = self.rpc("block.get", height=int(last.split(".")[0]))["id"]
+        self.sdk.ok("subscribe", after=f"{last}@{block}", count=1)
+        same(self.sdk.ok("collect"), expected[10:11])
+        self.sdk.ok("subscribe", after=f"{last}@{'ab' * 32}", count=1)
+        self.sdk.fails("AccessError", "collect", says="fork at height")
 
     STEPS = (records_match_the_node, addresses_and_amounts_are_strict,
              key_files_work_both_ways, signatures_match_the_node,

@@ -38,7 +38,8 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
     {
         if (_types.Count == 0)
             throw new InputException("give at least one type of event");
-        if (_after?.All(c => char.IsAsciiDigit(c) || c == '.') == false)
+        if (_after?.Split('@', 2) is [var id, .. var block] &&
+            !(id.All(c => char.IsAsciiDigit(c) || c == '.') && block.All(b => b.All(char.IsAsciiHexDigit))))
             throw new InputException($"'{_after}' is not the id of an event, such as 12.1");
         while (true)
         {
@@ -65,7 +66,7 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
                     }
                     if (next is null)
                         break;
-                    _after = next.Type == EventType.Halted ? _after : next.Id;
+                    _after = next.Type == EventType.Halted ? _after : PositionOf(next);
                     yield return next;
                 }
             }
@@ -78,6 +79,12 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
             await Task.Delay(ReconnectPause, cancellationToken).ConfigureAwait(false);
         }
     }
+
+    // With the block's id, a node that has another history refuses to continue.
+    private static string PositionOf(ChainEvent last) =>
+        last.Data.ValueKind == JsonValueKind.Object && last.Data.TryGetProperty("block", out var block)
+            ? $"{last.Id}@{block}"
+            : last.Id;
 
     // Returns the default value after it has reported an outage.
     private async Task<T?> RunAsync<T>(Func<Connection, Task<T>> task, TimeSpan? limit, Use use,
@@ -102,7 +109,12 @@ internal sealed class Subscription(Transport transport, IEnumerable<EventType> t
             $"{node.Url}/events?chain={Uri.EscapeDataString(node.Options.Chain)}&from={start}" +
             $"&types={string.Join(',', _types.Keys)}&proof={(proof ? "true" : "false")}");
         if (!string.IsNullOrEmpty(_after))
-            request.Headers.Add("Last-Event-ID", _after);
+        {
+            var parts = _after.Split('@', 2);
+            request.Headers.Add("Last-Event-ID", parts[0]);
+            if (parts.Length == 2)
+                request.Headers.Add("Last-Event-Block", parts[1]);
+        }
         var response = await node.SendAsync(request, cancellationToken).ConfigureAwait(false);
         return (node, PipeReader.Create(
             await response.Content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false)));

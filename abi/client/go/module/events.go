@@ -40,7 +40,7 @@ const (
 // A Position says where events begin. The zero value is the next block, counted from
 // the start of the loop.
 type Position struct {
-	// After is the id of the last event that was processed. It overrides From.
+	// After is the id of the last event that was processed, or ID@BLOCK. It overrides From.
 	After string
 	// From is a height.
 	From uint64
@@ -62,6 +62,8 @@ type Event struct {
 	ID     string     `json:"-"`
 	Height api.Number `json:"height"`
 	TimeMs int64      `json:"time_ms"`
+	// Block is the id of the event's block. EventHalted and nodes of release 0.2.0 omit it.
+	Block string `json:"block"`
 
 	// EventFinal has the block's id, and the ids of its first 1000 transactions.
 	BlockID Hash       `json:"id"`
@@ -133,7 +135,8 @@ func (c *Client) reportOutage(err error) bool {
 
 // pinStart replaces "the next block" by a height, which a reconnection cannot move.
 func (c *Client) pinStart(ctx context.Context, position *Position) error {
-	if strings.Trim(position.After, "0123456789.") != "" {
+	id, block, _ := strings.Cut(position.After, "@")
+	if strings.Trim(id, "0123456789.") != "" || strings.Trim(block, "0123456789abcdef") != "" {
 		return badInput(`%q is not the id of an event, such as "12.1"`, position.After)
 	}
 	if *position != (Position{}) {
@@ -162,7 +165,11 @@ func (n *node) subscribe(ctx context.Context, s Subscription) (*eventStream, err
 		query.Set("types", strings.Join(types, ","))
 	}
 	if s.After != "" {
-		header.Set("Last-Event-ID", s.After)
+		id, block, hasBlock := strings.Cut(s.After, "@")
+		header.Set("Last-Event-ID", id)
+		if hasBlock {
+			header.Set("Last-Event-Block", block)
+		}
 	} else {
 		query.Set("from", strconv.FormatUint(s.From, 10))
 	}
@@ -207,7 +214,7 @@ func (s *eventStream) relay(position *Position, yield func(Event, error) bool, m
 			break
 		}
 		if event.Type != EventHalted {
-			position.After = event.ID
+			position.After = strings.TrimSuffix(event.ID+"@"+event.Block, "@")
 		}
 		if !yield(event, nil) {
 			return false

@@ -129,8 +129,15 @@ final class Connection implements Request.Caller {
     /** Opens a stream of server-sent events, which the caller closes. */
     Response events(String query, String lastId) {
         var request = request("/events?chain=" + URLEncoder.encode(chain, UTF_8) + "&" + query);
+        if (lastId != null) {
+            String[] parts = lastId.split("@", 2);
+            request.header("Last-Event-ID", parts[0]);
+            if (parts.length == 2) {
+                request.header("Last-Event-Block", parts[1]);
+            }
+        }
         try {
-            return open(lastId == null ? request : request.header("Last-Event-ID", lastId));
+            return open(request);
         } catch (IOException | InterruptedException error) {
             throw failure(error);
         }

@@ -101,7 +101,7 @@ public final class Subscription<T> implements Iterator<T>, Iterable<T>, AutoClos
             return;
         }
         if (event.kind() != Event.Kind.HALTED) {
-            lastId = event.id();
+            lastId = positionOf(event);
         }
         pending = select.apply(event).orElse(null);
     }
@@ -160,10 +160,19 @@ public final class Subscription<T> implements Iterator<T>, Iterable<T>, AutoClos
     private Event toEvent(Map<String, String> fields) {
         Event.Kind kind = kinds.get(fields.get("event"));
         String id = fields.getOrDefault("id", "");
+        var event = new Event(kind, id, Json.parse(fields.getOrDefault("data", ""), JsonObject.class));
         if (kind != Event.Kind.HALTED) {
             Connection.checkHeader(id, "the event id");
+            Connection.checkHeader(positionOf(event), "the block id");
         }
-        return new Event(kind, id, Json.parse(fields.getOrDefault("data", ""), JsonObject.class));
+        return event;
+    }
+
+    /** With the block's id, a node that has another history refuses to continue. */
+    private static String positionOf(Event event) {
+        var block = event.data().get("block");
+        boolean isKnown = block != null && block.isJsonPrimitive();
+        return isKnown ? event.id() + "@" + block.getAsString() : event.id();
     }
 
     private void disconnect() {

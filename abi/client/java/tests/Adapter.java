@@ -191,7 +191,7 @@ public final class Adapter {
             case "call" -> call(args);
             case "contract_event" -> contractEvent(args);
             case "subscribe" -> subscribe(args);
-            case "collect" -> collected.join();
+            case "collect" -> joined(collected);
             case "verify_transaction" -> verifyTransaction(args);
             case "verify_account" -> verifyAccount(args);
             case "verify_request" -> verifyRequest(args);
@@ -333,9 +333,12 @@ public final class Adapter {
         if (!args.flag("asynchronous")) {
             return client.send(key, client.payment(to, amount, Amounts.TOKEN, memo), options(args));
         }
+        return joined(client.async().transfer(key, to, amount, Amounts.TOKEN, memo, options(args)));
+    }
+
+    private static <T> T joined(CompletableFuture<T> future) {
         try {
-            return client.async().transfer(key, to, amount, Amounts.TOKEN, memo, options(args))
-                    .join();
+            return future.join();
         } catch (CompletionException error) {
             throw error.getCause() instanceof VTChainException known ? known : error;
         }

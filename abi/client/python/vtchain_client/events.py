@@ -35,7 +35,8 @@ def subscribe(transport: Transport, types: Sequence[EventType], start: int,
 
     def connect(node: Connection) -> tuple[Connection, HTTPResponse]:
         path = "/events?" + urlencode(query | {"chain": node.chain})
-        headers = {"Last-Event-ID": after} if after else {}
+        names = ("Last-Event-ID", "Last-Event-Block")
+        headers = dict(zip(names, after.split("@", 1))) if after else {}
         return node, stack.enter_context(node.open(path, None, headers, SILENCE_MAX))
 
     while not is_cancelled():
@@ -57,11 +58,16 @@ def subscribe(transport: Transport, types: Sequence[EventType], start: int,
                     if has_moved := _has_better_node(transport, node):
                         break
                 elif event.type in types:
-                    after = after if event.type == "halted" else event.id
+                    after = after if event.type == "halted" else _position(event)
                     yield event
         if not has_moved:
             transport.leave(node)
         time.sleep(RECONNECT)
+
+
+def _position(event: Event) -> str:
+    """With the block's id, a node that has another history refuses to continue."""
+    return f"{event.id}@{event.data['block']}" if "block" in event.data else event.id
 
 
 def _has_better_node(transport: Transport, node: Connection) -> bool:

@@ -13,6 +13,8 @@ const GRACE_MS = 1000;
 interface Placed {
   chain: string;
   height: number;
+  /** The id of the event's block. `halted` and nodes of release 0.2.0 omit it. */
+  block?: string;
 }
 
 /** The data of each event; the manual's page on the API describes it. */
@@ -40,7 +42,7 @@ export type ChainEvent<T extends EventType = EventType> = {
 export interface EventOptions {
   /** The first height; by default the block after the newest when iteration begins. */
   from?: number;
-  /** The id of the last event that you processed. It overrides `from`. */
+  /** The id of the last event that you processed, or `ID@BLOCK`. It overrides `from`. */
   after?: string;
   /** Adds a proof to each transaction. */
   proof?: boolean;
@@ -60,7 +62,9 @@ export async function* subscribe<T extends EventType>(
     const query = new URLSearchParams({
       chain: node.chain, types: types.join(), from: String(from), proof: String(proof),
     });
-    const headers: Record<string, string> = after ? { 'Last-Event-ID': after } : {};
+    const [id, block] = (after ?? '').split('@');
+    const headers: Record<string, string> = id ? { 'Last-Event-ID': id } : {};
+    if (block) headers['Last-Event-Block'] = block;
     const chunks = node.read(`/events?${String(query)}`, { headers }, () => SILENCE_MAX_MS);
     await chunks.next();
     return { node, chunks };
@@ -83,7 +87,8 @@ export async function* subscribe<T extends EventType>(
         if (hasMoved) break;
         continue;
       }
-      if (event.type !== 'halted') after = event.id;
+      const { block }: Placed = event.data;
+      if (event.type !== 'halted') after = block ? `${event.id}@${block}` : event.id;
       yield event;
     }
     if (!hasMoved) transport.leave(node);

@@ -147,6 +147,7 @@ const operations = {
   },
   subscribe({ start, after, count }) {
     collected = take(client.events(['transaction'], { from: start, after }), count);
+    collected.catch(() => undefined); // `collect` reports it.
   },
   collect: async () => (await collected).map(({ id, data }) => ({ id, tx: data.tx.id })),
   verify_transaction({ proof, block }) {

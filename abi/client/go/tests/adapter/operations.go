@@ -57,7 +57,7 @@ var (
 	ctx        = context.Background()
 	chain      *client.Client
 	lastSigned atomic.Pointer[client.SignedTransaction]
-	collected  = make(chan []object)
+	collected  = make(chan func() any)
 )
 
 func (r request) signer() *client.Key { return client.Must(client.LoadKey(r.Key, "")) }
@@ -185,7 +185,7 @@ var operations = map[string]func(request) any{
 		return nil
 	},
 	"subscribe": func(r request) any { go gather(chain, r); return nil },
-	"collect":   func(request) any { return <-collected },
+	"collect":   func(request) any { return (<-collected)() },
 	"verify_transaction": func(r request) any {
 		proven := client.Must(client.VerifyTransaction(unmarshal[api.TxProof](r.Proof), r.Block))
 		return object{{"id", proven.ID}, {"code", proven.Receipt.Code}}
@@ -309,10 +309,13 @@ func gather(chain *client.Client, r request) {
 		Types:    []client.EventType{client.EventTransaction},
 		Position: client.Position{From: r.Start, After: r.After},
 	}) {
-		check(err)
+		if err != nil {
+			collected <- func() any { panic(err) }
+			return
+		}
 		if events = append(events, object{{"id", event.ID}, {"tx", event.Tx.ID}}); len(events) == r.Count {
 			break
 		}
 	}
-	collected <- events
+	collected <- func() any { return events }
 }
