@@ -706,15 +706,15 @@ methods:
     access: subscribe
     compute: loop
     result: subscription[]
-  events.forget:
-    help: Deletes a subscription cursor and disconnects its subscriber.
-    access: subscribe
-    params: cursor
-    result: subscription
   events.seek:
     help: Moves a subscription cursor back or forward, so that it continues with the block at `height`, and disconnects its subscriber.
     access: subscribe
     params: cursor height
+    result: subscription
+  events.forget:
+    help: Deletes a subscription cursor and disconnects its subscriber.
+    access: subscribe
+    params: cursor
     result: subscription
   events.release:
     help: Deletes the cursors of all clients that still need the block at `height` or an earlier one, so that pruning can go on. Services and connected subscribers keep theirs.

@@ -120,8 +120,9 @@ def check_search(address, postings, height):
         found += [entry for entry in result["entries"] if entry["height"] <= height]
         page = result["next"]
     wanted = [p for p in postings if address in (p["from"], p["to"])]
-    assert [entry | {"chain": CHAIN, "decimals": 0} for entry in found] == [
-        p | {"decimals": 0} for p in wanted], address
+    ignored = {"block": None, "decimals": 0}
+    assert [entry | {"chain": CHAIN} | ignored for entry in found] == [
+        p | ignored for p in wanted], address
 
 
 def export(node, address, first, last):

@@ -24,7 +24,7 @@
 /* An index reads ahead until it has this many windows, or bytes in them. */
 #define AHEAD_WINDOWS 16u
 #define AHEAD_BYTES 1048576u
-#define POLL_US 50000  /* while the history fetches a block */
+#define POLL_US 50000 /* while the history fetches a block */
 /* A client waits this long for its answer. The history needs five seconds to
  * find a block missing. */
 #define BEGIN_TICKS 7u

@@ -22,8 +22,7 @@
 #define BATCH_MAX_MS 3000u
 #define TELL_BYTES 262144u /* of events, before the node is asked for more */
 #define AHEAD_MS 10000u    /* for which the node may lack a stored block */
-#define PRUNE_MS 1000u /* the longest time of pruning, and the pause after it  \
-                        */
+#define PRUNE_MS 1000u     /* of pruning at most, and of the pause after it */
 #define RETRY_MIN_MS 100u
 #define RETRY_MAX_MS 5000u
 

@@ -180,7 +180,7 @@ static int create_postings(struct sql_database *db, uint64_t tip_height)
 static int load_newest(struct sql_database *db, struct sql_position *at)
 {
     static const char *const statements[] = {
-        SQL_CREATE_BLOCKS_POSITION,
+        (SQL_CREATE_BLOCKS_POSITION),
         ("INSERT INTO indexed_blocks SELECT 0, -1, '' "
          "WHERE NOT EXISTS (SELECT 1 FROM indexed_blocks)"),
         ("UPDATE indexed_blocks SET newest_height = b.height, newest_id = b.id "

@@ -92,11 +92,10 @@ adds_up()
         | add == $change' received
 }
 
-# has_payments_of AMOUNT COUNT: among the postings that the service `all` delivered.
-has_payments_of()
+# has_posting_of ID: the service `all` has delivered one of that line of `sent`.
+has_posting_of()
 {
-    [ "$(requests all 204 "select(.data.amount == \"$1\" and .data.to == \"$bob\"
-        and .data.reason == \"transfer\").id" | sort -u | wc -l)" = "$2" ]
+    requests all 204 'select(.type == "chain.posting") | "transaction_\(.data.tx)"' | grep -x "$1"
 }
 
 # units ADDRESS: its balance of the token, which may exceed the precision of jq.
@@ -299,7 +298,9 @@ stop_node TERM 1
 rm status.all
 hook all "$ca" "events = posting"
 start_node 1
-soon has_payments_of 7 3
+for id in $(tail -n 3 sent); do
+    soon has_posting_of "$id"
+done
 stop_node TERM 1
 
 while read -r key value; do
