@@ -226,6 +226,8 @@ def main(address: str, tx_id: str, record: str = "") -> None:
         params = {p["name"]: sample(p, samples) for p in declared if p["required"]}
         if name == "backup.read":
             params["session"] = node.call("backup.begin", {"chain": "main"})["session"]
+        if name == "exit.get":
+            params["name"] = samples["name"]
         if name == "tx.list":
             params["address"] = samples["address"]
         if name == "account.prove_postings":
