@@ -41,6 +41,14 @@ lacks()
     on_node "$1" status | grep -E "the $2 needs blocks 1 to [0-9]+, but neither"
 }
 
+# posting N HEIGHT: prints the first posting from that block on.
+posting()
+{
+    curl -sN -m 120 --noproxy '*' \
+        "http://$(api_of "$1")/events?chain=main&types=posting&from=$2" |
+        grep -m 1 '^data:.*"amount"'
+}
+
 # has_payment N: its own log gives the original answer.
 has_payment()
 {
@@ -68,7 +76,13 @@ id=$(json .id) height=$(json .height)
 eventually 60 has_reached 1 main $((height + 2))
 require on_node 1 tx show "$id" --json
 cp out.txt tx.json
+require posting 1 "$height"
+cp out.txt first.txt
 eventually 120 chain_is 1 ".first_height > $height + 100" || finish
+require on_node 1 tx send "$carol" 7 --key alice --json
+later=$(json .height)
+require posting 1 "$later"
+cp out.txt later.txt
 
 echo "== without a source, the log and the archive say what they lack"
 archive_in 1 ''
@@ -111,6 +125,8 @@ eventually 120 announces 3 '. == 0'
 expect 0 logged 3 "with the others' state"
 expect 0 on_node 3 account show "$bob" --height "$height" --json
 same "$(json '.balances[0].amount')" 5 "the past balance"
+same "$(posting 3 "$height")" "$(cat first.txt)" "a posting, replayed from genesis"
+eventually 120 chain_is 3 ".first_height > $later"
 stop_node TERM 3
 
 echo "== an archive that has lost segments says so, and fetches them"
@@ -121,6 +137,11 @@ has "$err" 'blocks/000000/000: the object is missing' 'blocks/000000/001'
 start_node 1
 eventually 60 announces 1 '. > 1'
 eventually 60 lacks 1 archive
+archive_in 3 ''
+start_node 3
+ready 3
+same "$(posting 3 "$later")" "$(cat later.txt)" "one from a peer's snapshot"
+stop_node TERM 3
 start_node 2
 eventually 120 announces 1 '. == 0'
 expect 0 vtchain archive verify first
