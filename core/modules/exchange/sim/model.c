@@ -246,6 +246,17 @@ static void predict_call(struct vt_lsim_chain *c, const struct vt_tx_invoke *p)
     add_order(c, &p->contract, &terms);
 }
 
+/* If a converted order was gone before the model could read its rest, the model
+ * has it as signed, and so not in the units of a notice. */
+static int may_be_converted(struct vt_lsim_chain *c, const struct order *o)
+{
+    struct vt_market market;
+
+    return o != model_of(c)->taker &&
+           (model_of(c)->has_new_terms ||
+            vt_market_load(c->store, &o->terms.quote, &o->terms.base, &market));
+}
+
 /* A notice must name exactly what was left of an order. Whether it had expired,
  * or the rate had taken it beyond its limit, is left to check_rest. */
 static void predict_notices(struct vt_lsim_chain *c, struct vt_view events)
@@ -266,7 +277,7 @@ static void predict_notices(struct vt_lsim_chain *c, struct vt_view events)
             c, &owner,
             strtoull(vt_event_field_text(c, e.data, "order"), NULL, 10));
         if (o == NULL ||
-            (!o->is_capped &&
+            (!o->is_capped && !may_be_converted(c, o) &&
              o->terms.quantity.lo !=
                  strtoull(vt_event_field_text(c, e.data, "cancelled"), NULL,
                           10))) {
