@@ -8,9 +8,11 @@ import csv
 import json
 import os
 import shutil
+import sqlite3
 import sys
 from collections.abc import Iterator
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from signal import SIGKILL
 
@@ -19,9 +21,10 @@ import planted
 import resources
 from faults import Operator
 from hosts import Build
-from network import ARCHIVE, COORDINATOR, SUBCHAINS, Network
+from network import ARCHIVE, COORDINATOR, Network
 from plot import plot
-from readers import Receiver, Subscriber
+from readers import Receiver, Subscriber, index_cache_growth
+from sender import insist
 from watch import Failure, describe, now, say, wait_for
 from workload import KINDS, Workload
 
@@ -37,23 +40,22 @@ class Soak:
         self.subscriber = Subscriber(network)
         self.operator = Operator(network, self.receiver, seed)
         self.samples = resources.start_sampling(network.hosts.values())
+        self.trends: list[resources.Trend] = []
 
     def run(self, seconds: int) -> Iterator[str]:
         """Yields the checker's findings."""
         network, workload = self.network, self.workload
-        for host in network.hosts.values():
-            host.start()
-        network.wait_until_healthy()
-        for name in SUBCHAINS:
-            network.create_subchain(name)
-        network.wait_until_healthy()
+        network.start()
         self.subscriber.start()
         workload.start()
         end = now() + seconds
         while now() < end or self.operator.is_upgrading():
             self.operator.strike()
         wait_for("the workload to cover everything", self._uncovered)
-        yield from resources.growth(self.samples)
+        self.trends = resources.trends(list(self.samples), {
+            ARCHIVE: insist("the index", partial(index_cache_growth, network),
+                            (sqlite3.Error,))})
+        yield from resources.growth(self.trends)
         say("the faults have ended; checking")
         workload.stop()
         network.wait_until_healthy()
@@ -76,8 +78,7 @@ class Soak:
         return None
 
     def report(self, findings: list[str]) -> None:
-        samples, faults = list(self.samples), self.operator.done
-        trends = list(resources.trends(samples))
+        samples, faults, trends = list(self.samples), self.operator.done, self.trends
         summary = {
             "seed": self.seed, "seconds": round(now()),
             "faults": self.operator.counts(),
@@ -87,7 +88,8 @@ class Soak:
         with open("samples.csv", "w", newline="") as file:
             csv.writer(file).writerows([resources.Sample._fields, *samples])
         if samples:
-            title = f"Seed {self.seed}: {len(faults)} faults, {len(findings)} findings"
+            title = f"Seed {self.seed}: {len(faults)} faults, "
+            title += "failed" if findings else "passed"
             Path("resources.svg").write_text(
                 plot(title, self._labels(), samples, faults))
         for name, counts in (("faults", self.operator.counts()),
@@ -96,9 +98,12 @@ class Soak:
             print(f"{sum(counts.values())} {name}: {', '.join(kinds)}")
         for trend in trends:
             print(f"node {trend.host}, {trend.measure}: {trend.middle:.1f}, then "
-                  f"{trend.last:.1f}, {'flat' if trend.is_flat() else 'GROWING'}")
+                  f"{trend.last:.1f}, limit {trend.limit:.1f}")
         if not trends:
-            print(f"Memory is judged only in runs of {resources.JUDGED_FROM:.0f} s.")
+            print("Memory was not judged, which takes a whole run of at least "
+                  f"{resources.JUDGED_FROM:.0f} s.")
+        elif not any(resources.growth(trends)):
+            print("Memory and descriptors are flat.")
 
     def _labels(self) -> dict[str, str]:
         labels = {name: f"{name}: validator" for name in self.network.hosts}

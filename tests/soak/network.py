@@ -38,12 +38,28 @@ GOVERNOR = "net/admin/keys/governor.key"
 
 
 def configure(path: Path, section: str, **rows: object) -> None:
-    """Sets keys of an INI file, and adds the section if it is new."""
-    before, header, rest = path.read_text().partition(f"\n[{section}]\n")
-    body, bracket, after = f"\n{rest}".partition("\n[")
-    for key, value in rows.items():
-        body = f"\n{key} = {value}" + re.sub(rf"\n{key} =.*", "", body)
-    path.write_text(f"{before}\n[{section}]{body}{bracket}{after}")
+    """Sets keys of an INI file, in which a section may be missing or repeated."""
+    header, inside, lines = f"[{section}]", False, []
+    for line in path.read_text().splitlines():
+        inside = line == header if line.startswith("[") else inside
+        if not (inside and line.partition("=")[0].strip() in rows):
+            lines.append(line)
+    if header not in lines:
+        lines.append(header)
+    first = lines.index(header) + 1
+    lines[first:first] = (f"{key} = {value}" for key, value in rows.items())
+    path.write_text("\n".join(lines) + "\n")
+
+
+def set_local_limits(host: Host, chain_ini: Path) -> None:
+    """Small caches and files reach their limits early, so later growth is a leak."""
+    configure(chain_ini, "chain", state_cache="1MiB")
+    configure(chain_ini, "storage.leveldb", cache="1MiB", write_buffer="1MiB")
+    configure(chain_ini, "storage.segment", segment_size="1MiB")
+    if host.name != COORDINATOR:
+        configure(chain_ini, "chain", retain=RETAIN)
+    if host.name not in (COORDINATOR, ARCHIVE):
+        configure(chain_ini, "chain", snapshot_lag=300)
 
 
 class Network:
@@ -92,14 +108,7 @@ class Network:
         genesis = host.folder / "main.ini"
         self._set_economy(genesis, "BVC", "BVG")
         configure(genesis, "contracts", gas_price=1)
-        # Small caches and files reach their limits early in the run.
-        configure(genesis, "chain", state_cache="1MiB")
-        configure(genesis, "storage.leveldb", cache="1MiB", write_buffer="1MiB")
-        configure(genesis, "storage.segment", segment_size="1MiB")
-        if host.name != COORDINATOR:
-            configure(genesis, "chain", retain=RETAIN)
-        if host.name not in (COORDINATOR, ARCHIVE):
-            configure(genesis, "chain", snapshot_lag=300)
+        set_local_limits(host, genesis)
 
     def _configure_node(self, host: Host) -> None:
         configure(host.ini, "node", data="disk/data", workers=1)
@@ -117,10 +126,25 @@ class Network:
                       url=f"https://{CLIENT_ADDRESS}:{WEBHOOK_PORT}/", retry_max="2s",
                       events="final, transaction, timer")
 
-    def create_subchain(self, name: str) -> None:
+    def start(self) -> None:
+        """A node writes the INI of a subchain, and reads changes at its next start."""
+        for host in self.hosts.values():
+            host.start()
+        self.wait_until_healthy()
+        for name in SUBCHAINS:
+            self._create_subchain(name)
+        self.wait_until_healthy()
+        for host in self.hosts.values():
+            host.stop()
+            for name in SUBCHAINS:
+                set_local_limits(host, host.disk / f"data/subchains/{name}.ini")
+            host.start()
+        self.wait_until_healthy()
+
+    def _create_subchain(self, name: str) -> None:
         engine, validators = SUBCHAINS[name]
         genesis = Path(f"{name}.ini")
-        genesis.write_text("; The genesis file of a subchain.\n")
+        genesis.touch()
         configure(genesis, "chain", name=name, parent="main", consensus=engine,
                   genesis_time=int(time.time() * 1000))
         configure(genesis, f"consensus.{engine}", **ENGINES[engine])

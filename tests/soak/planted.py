@@ -9,7 +9,7 @@ from pathlib import Path
 import audit
 from hosts import Host
 from readers import Receiver, Subscriber, index_file
-from resources import JUDGED_FROM, Sample, growth
+from resources import JUDGED_FROM, Sample, growth, trends
 from sender import insist
 from vtchain_client import SendOptions
 from watch import Failure, say
@@ -80,11 +80,10 @@ def _roll_back(workload: Workload) -> None:
 
 
 def _leak() -> None:
-    """Node a loses a MiB a minute, while b only swings."""
-    _expect(growth([Sample(time, host, 1, memory, 40, 1)
-                    for time in range(int(JUDGED_FROM) + 1)
-                    for host, memory in (("a", 20 + time / 60), ("b", 20 + time % 9))]),
-            growth="memory of node a")
+    """The node a loses a MiB a minute."""
+    samples = [Sample(time, "a", 1, 20 + time / 60, 40, 1)
+               for time in range(int(JUDGED_FROM) + 1)]
+    _expect(growth(trends(samples, {})), growth="memory of node a")
 
 
 def plant_all(workload: Workload, subscriber: Subscriber, receiver: Receiver) -> None:

@@ -7,8 +7,8 @@ from engines_svg import BLUE, ORANGE, PALE, text
 from faults import Fault
 from resources import Sample
 
-WIDTH, LEFT, RIGHT = 960, 110, 20
-TOP, PANEL, GAP, ROW = 70, 150, 44, 13
+WIDTH, LEFT, RIGHT = 980, 120, 30
+TOP, PANEL, GAP, ROW = 78, 150, 44, 13
 POINTS_MAX = 600
 COLOURS = (BLUE, ORANGE, "#009e73", "#cc79a7", "#222")
 PANELS = {"memory": "Anonymous memory, MiB", "descriptors": "Open descriptors",

@@ -35,10 +35,7 @@ class Trend(NamedTuple):
     measure: str
     middle: float
     last: float
-
-    def is_flat(self) -> bool:
-        return (self.last
-                <= self.middle * (1 + GROWTH_SHARE) + GROWTH_SLACK[self.measure])
+    limit: float
 
 
 def start_sampling(hosts: Iterable[Host]) -> list[Sample]:
@@ -67,22 +64,27 @@ def _sample(host: Host) -> Sample | None:
                   round(host.disk_used() / MIB, 2)) if kib else None
 
 
-def trends(samples: list[Sample]) -> Iterator[Trend]:
-    """Yields nothing for a run that is too short to judge."""
+def trends(samples: list[Sample], caches: dict[str, float]) -> list[Trend]:
+    """`caches` has the MiB by which a host's memory may rise besides. A run that is too
+    short to judge has no trends."""
     if not samples or (end := samples[-1].time) < JUDGED_FROM:
-        return
+        return []
+    found = []
     for host in sorted({sample.host for sample in samples}):
-        for measure in GROWTH_SLACK:
+        for measure, slack in GROWTH_SLACK.items():
             middle, last = (
                 median(getattr(sample, measure) for sample in samples
                        if sample.host == host
                        and third <= 3 * sample.time / end <= third + 1)
                 for third in (1, 2))
-            yield Trend(host, measure, middle, last)
+            slack += caches.get(host, 0) if measure == "memory" else 0
+            found.append(Trend(host, measure, middle, last,
+                               middle * (1 + GROWTH_SHARE) + slack))
+    return found
 
 
-def growth(samples: list[Sample]) -> Iterator[str]:
-    for trend in trends(samples):
-        if not trend.is_flat():
+def growth(measured: list[Trend]) -> Iterator[str]:
+    for trend in measured:
+        if trend.last > trend.limit:
             yield (f"growth: the {trend.measure} of node {trend.host} rose from "
                    f"{trend.middle:.1f} to {trend.last:.1f}")
