@@ -2,15 +2,18 @@
 """The operator. Its seed decides the faults, their order, their hosts and how long
 they last. After each, the network must heal by itself."""
 import random
+import shutil
 from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 from signal import SIGCONT, SIGKILL, SIGSTOP
+from typing import Any
 
 from hosts import Host
-from network import ARCHIVE, CHAINS, COORDINATOR, ENGINES, Network
+from network import (ARCHIVE, CHAINS, COORDINATOR, CREDENTIALS, ENGINES, Network,
+                     limit_joined_subchains, limit_new_subchains)
 from readers import Receiver
 from sender import insist
 from watch import Failure, now, say, sleep, wait_for
@@ -66,6 +69,8 @@ class Operator:
                 yield self.raise_rules
         kinds = [*mild, self.kill_most, self.fill_disk, self.wipe, self.backup,
                  self.restore, self.switch, self.refuse_webhooks]
+        if self.spared.name != ARCHIVE:
+            kinds.append(self.lose_archive)
         while True:
             yield from self.random.sample(kinds, len(kinds))
 
@@ -121,34 +126,57 @@ class Operator:
         self._hold()
         host.free_disk()
 
-    def _replaceable(self) -> list[Host]:
-        return [host for host in self.mortal
-                if host.name not in (COORDINATOR, ARCHIVE)]
-
     def wipe(self) -> None:
-        host = self._pick("wipe", self._replaceable())
+        """A webhook whose cursor is gone owes no past events, so its node is spared."""
+        host = self._pick("wipe", [one for one in self.mortal if one.name != ARCHIVE])
         host.stop(SIGKILL)
-        host.wipe()
+        host.wipe("data")
         self._hold()
         host.start()
 
+    def lose_archive(self) -> None:
+        """The coordinator has the only copy until the archive is whole again."""
+        say("delete the archive")
+        host = self.network.hosts[ARCHIVE]
+        heights = {chain: self._status(chain, "final_height") for chain in CHAINS}
+        host.stop(SIGKILL)
+        host.wipe("archive")
+        self._hold()
+        host.start()
+        self.network.wait_until_healthy()
+        for chain, height in heights.items():
+            wait_for(f"the archive of {chain}",
+                     partial(self.network.archive_gap, chain, height))
+
     def backup(self) -> None:
-        host = self._pick("back up", self._replaceable())
+        host = self._pick("back up", self.mortal)
         Path("backups").mkdir(exist_ok=True)
         self.network.command(host.name, "backup", "create", f"backups/{host.name}")
         host.build.command("backup", "verify", f"backups/{host.name}")
         self._backed_up.append(host)
 
     def restore(self) -> None:
-        """The node loses its data, and gets its last backup, however old that is."""
+        """The node gets its last backup, however old that is."""
         if not self._backed_up:
             self.backup()
             self._hold()
-        host = self._pick("restore", self._backed_up)
+        source = self.random.choice(("peers", "a survivor", "the archive", "its log"))
+        host = self._pick(f"restore, with later blocks from {source}:", self._backed_up)
+        options: dict[str, list[object]] = {
+            "peers": [],
+            "a survivor": ["--survivor", self.spared.url, *CREDENTIALS],
+            "the archive": ["--archive", self.network.hosts[ARCHIVE].disk / "archive"],
+            "its log": ["--replace"]}
         host.stop(SIGKILL)
-        host.wipe()
-        host.build.command("backup", "restore", f"backups/{host.name}", host.ini)
+        if source != "its log":
+            host.wipe("data")
+        host.build.command("backup", "restore", f"backups/{host.name}", host.ini,
+                           *options[source])
+        limit_joined_subchains(host)
         host.start()
+        self.network.wait_until_healthy()
+        for replaced in list(host.disk.rglob("replaced-*")):
+            shutil.rmtree(replaced)
 
     def refuse_webhooks(self) -> None:
         say("let the webhook's receiver fail")
@@ -173,6 +201,7 @@ class Operator:
                                       if host.build != current])
         host.stop()
         host.build = current
+        limit_new_subchains(host)
         current.command("config", "check", host.ini)
         host.start()
 
@@ -184,7 +213,7 @@ class Operator:
         self.network.wait_until_healthy()
         self.network.rules = rules
 
-    def _status(self, chain: str, key: str) -> object:
+    def _status(self, chain: str, key: str) -> Any:
         ask = partial(self.network.ask, COORDINATOR, chain, "chain.status")
         return insist(f"the status of {chain}", ask)[key]
 

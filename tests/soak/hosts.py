@@ -160,6 +160,6 @@ class Host:
         except FileNotFoundError:
             return used
 
-    def wipe(self) -> None:
-        """Deletes the data folder. Keys, vote records and an archive stay."""
-        shutil.rmtree(self.disk / "data")
+    def wipe(self, folder: str) -> None:
+        """Keys and vote records are not on this disk."""
+        shutil.rmtree(self.disk / folder)

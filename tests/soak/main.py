@@ -67,6 +67,7 @@ class Soak:
         yield from audit.leftovers(workload)
         yield from audit.archive(workload)
         audit.problems(network)
+        network.current.command("archive", "verify", network.hosts[ARCHIVE].ini)
 
     def _uncovered(self) -> str | None:
         """On a slow machine, a short run would otherwise check too little."""

@@ -34,6 +34,7 @@ ALLOWANCE = 1_000_000
 WEBHOOK_PORT = 8443
 TRUST = "net/admin/ca/trust.crt"
 TOKEN_FILE = "net/admin/api.token"
+CREDENTIALS = ("--tls-ca", TRUST, "--token-file", TOKEN_FILE)
 GOVERNOR = "net/admin/keys/governor.key"
 
 
@@ -60,6 +61,17 @@ def set_local_limits(host: Host, chain_ini: Path) -> None:
         configure(chain_ini, "chain", retain=RETAIN)
     if host.name not in (COORDINATOR, ARCHIVE):
         configure(chain_ini, "chain", snapshot_lag=300)
+
+
+def limit_joined_subchains(host: Host) -> None:
+    for joined in host.disk.glob("data/subchains/*.ini"):
+        set_local_limits(host, joined)
+
+
+def limit_new_subchains(host: Host) -> None:
+    """A wiped node joins them again. Release 0.2.0 lacks these keys."""
+    configure(host.ini, "subchains", state_cache="1MiB",
+              retain="all" if host.name == COORDINATOR else RETAIN)
 
 
 class Network:
@@ -114,6 +126,8 @@ class Network:
         configure(host.ini, "node", data="disk/data", workers=1)
         configure(host.ini, "network", reconnect_max="1s")
         configure(host.ini, "subchains", accept="auto")
+        if host.build == self.current:
+            limit_new_subchains(host)
         if host.name != COORDINATOR:
             configure(host.ini, "node", roles="consensus, data")
         if host.name == ARCHIVE:
@@ -136,8 +150,7 @@ class Network:
         self.wait_until_healthy()
         for host in self.hosts.values():
             host.stop()
-            for name in SUBCHAINS:
-                set_local_limits(host, host.disk / f"data/subchains/{name}.ini")
+            limit_joined_subchains(host)
             host.start()
         self.wait_until_healthy()
 
@@ -157,9 +170,8 @@ class Network:
 
     def command(self, host: str, *words: object) -> Any:
         """Runs a command of the host's own release against its API."""
-        return self.hosts[host].build.command(
-            *words, "--node", self.hosts[host].url, "--tls-ca", TRUST, "--token-file",
-            TOKEN_FILE)
+        return self.hosts[host].build.command(*words, "--node", self.hosts[host].url,
+                                              *CREDENTIALS)
 
     def govern(self, *words: object) -> Any:
         return self.command(COORDINATOR, *words, "--key", GOVERNOR, "--timeout", "60s")
@@ -176,6 +188,17 @@ class Network:
         if (host, chain) not in self._probes:
             self._probes[host, chain] = self.client(chain, host, timeout=0)
         return self._probes[host, chain].call(method, {})
+
+    def archive_gap(self, chain: str, height: int) -> str | None:
+        """Returns None if a validator knows an archive of all blocks up to `height`."""
+        try:
+            known = self.ask("a", chain, "chain.status")["retention"]["archives"]
+        except VTChainError as error:
+            return str(error)
+        if any(each["first_height"] <= 1 and each["last_height"] >= height
+               for each in known):
+            return None
+        return f"node a knows {known}, but not the blocks up to {height}"
 
     def wait_until_healthy(self) -> None:
         """Every node is ready, votes, and has the blocks that are final now."""
