@@ -67,6 +67,8 @@ class Operator:
                 yield self.random.choice(mild)
             else:
                 yield self.raise_rules
+        wait_for("the archive's first blocks",
+                 partial(self.network.archive_gap, "main", 1))
         kinds = [*mild, self.kill_most, self.fill_disk, self.wipe, self.backup,
                  self.restore, self.switch, self.refuse_webhooks]
         if self.spared.name != ARCHIVE:
