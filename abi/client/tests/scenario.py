@@ -1485,6 +1485,7 @@ class Scenario:
         same(self.sdk.ok("collect"), expected)
         self.sdk.ok("subscribe", after=expected[9]["id"], count=count - 9)
         same(self.sdk.ok("collect"), expected[10:])
+        self.connect(*self.nodes[1:3])  # A relay takes every answer for a stream.
         last = expected[9]["id"]
         block = self.rpc("block.get", height=int(last.split(".")[0]))["id"]
         self.sdk.ok("subscribe", after=f"{last}@{block}", count=1)
