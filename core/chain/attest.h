@@ -23,7 +23,7 @@ void vt_attest_validators(const struct vt_chain *chain, struct vt_buf *out);
 /* The payloads of successions for the newest epochs, the newest first and each
  * with a u32 length. */
 void vt_attest_successions(const struct vt_chain *chain, struct vt_buf *out);
-/* Passes that to the parent, which keeps it until its ledger knows the newest
+/* Passes that to the parent, which votes whenever its ledger lacks the newest
  * epoch. Call it when either chain has started and when an epoch begins. */
 void vt_chain_post_successions(struct vt_chain *chain, struct vt_view votes);
 
@@ -35,7 +35,20 @@ void vt_attest_demand(const struct vt_chain *parent, const struct vt_hash *id,
 /* Tells that to the subchain, which then makes checkpoints. */
 void vt_attest_on_demand(struct vt_chain *chain,
                          const struct vt_exit_demand *demand);
-/* Returns 1 if the newest final block is one, which the parent must hear of. */
+/* The root of the last demand, borrowed from the subchain. */
+const struct vt_exit_root *vt_attest_last_root(const struct vt_chain *chain);
+/* The ids of this subchain and of a state that its parent has accepted, or
+ * nothing if the subchain has lost that state. */
+#define VT_CONFIRMATION_LEN (2u * VT_HASH_LEN)
+void vt_attest_confirmation(const struct vt_chain *chain,
+                            const struct vt_exit_root *root,
+                            struct vt_buf *out);
+/* Passes that to the parent, which sends an attestation only while its root is
+ * the confirmed one. Call it after each attestation and for each new root. */
+void vt_chain_post_confirmation(struct vt_chain *chain,
+                                struct vt_view confirmation);
+/* Returns 1 if the newest final block is a checkpoint, which the parent must
+ * hear of. */
 int vt_attest_is_checkpoint(const struct vt_chain *chain);
 /* Returns a reference to the state after this height if it is the newest one or
  * was attested recently, or else NULL. */

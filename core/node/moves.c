@@ -85,8 +85,21 @@ static void tell_facts(struct vt_unit *const *units, size_t count,
     }
 }
 
+static void confirm_root(const struct vt_unit *parent,
+                         const struct vt_chain *chain)
+{
+    struct vt_buf confirmation = VT_BUF_INIT(VT_CONFIRMATION_LEN);
+
+    vt_attest_confirmation(chain, vt_attest_last_root(chain), &confirmation);
+    if (confirmation.len > 0) {
+        post(parent, vt_chain_post_confirmation, &confirmation);
+    }
+    vt_buf_fini(&confirmation);
+}
+
 /* A demand on its way to a subchain's thread. */
 struct demand_note {
+    const struct vt_unit *parent; /* It is freed after its subchains stop. */
     struct vt_chain *to;
     struct vt_exit_demand demand;
 };
@@ -94,21 +107,26 @@ struct demand_note {
 static void deliver_demand(void *arg)
 {
     struct demand_note *note = arg;
+    const int is_new_root = !vt_hash_eq(&vt_attest_last_root(note->to)->state,
+                                        &note->demand.root.state);
 
     vt_attest_on_demand(note->to, &note->demand);
+    if (is_new_root) {
+        confirm_root(note->parent, note->to);
+    }
     vt_free(note);
 }
 
-void vt_moves_pass_demand(const struct vt_chain *parent,
+void vt_moves_pass_demand(const struct vt_unit *parent,
                           const struct vt_unit *child)
 {
-    struct demand_note note = {.to = vt_unit_chain(child)};
+    struct demand_note note = {.parent = parent, .to = vt_unit_chain(child)};
     struct demand_note *copy;
 
-    if (strcmp(vt_chain_conf(parent)->name, vt_unit_parent(child)) != 0) {
+    if (strcmp(vt_unit_name(parent), vt_unit_parent(child)) != 0) {
         return;
     }
-    vt_attest_demand(parent, vt_chain_id(note.to), &note.demand);
+    vt_attest_demand(vt_unit_chain(parent), vt_chain_id(note.to), &note.demand);
     copy = note.demand.is_active || note.demand.root.height > 0
                ? vt_memdup(&note, sizeof note)
                : NULL;
@@ -118,15 +136,28 @@ void vt_moves_pass_demand(const struct vt_chain *parent,
     }
 }
 
+static void pass_demands(struct vt_unit *const *units, size_t count,
+                         const struct vt_chain *chain)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (vt_unit_chain(units[i]) != chain) {
+            continue;
+        }
+        for (size_t child = 0; child < count; child++) {
+            vt_moves_pass_demand(units[i], units[child]);
+        }
+    }
+}
+
 static void on_final(struct vt_unit *const *units, size_t count,
                      const struct vt_chain_event *event)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
 
+    pass_demands(units, count, event->chain);
     for (size_t i = 0; i < count; i++) {
         const struct vt_chain *other = vt_unit_chain(units[i]);
 
-        vt_moves_pass_demand(event->chain, units[i]);
         if (vt_block_asks_vouch(event->block, vt_chain_id(other)) ||
             (is_parent_of(units[i], event->chain) &&
              vt_attest_is_checkpoint(event->chain))) {
@@ -136,6 +167,7 @@ static void on_final(struct vt_unit *const *units, size_t count,
             tell_facts(units, count, units[i], event);
             vt_moves_introduce(&units[i], 1, event->chain);
             post(units[i], vt_chain_vouch, &payload);
+            confirm_root(units[i], event->chain);
         }
     }
     vt_buf_fini(&payload);

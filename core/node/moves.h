@@ -14,7 +14,7 @@ void vt_moves_event(struct vt_unit *const *units, size_t count,
                     const struct vt_chain_event *event);
 /* Tells a running unit which states its parent wants attested, unless `parent`
  * is another chain. Thread: the parent's, or any before it starts. */
-void vt_moves_pass_demand(const struct vt_chain *parent,
+void vt_moves_pass_demand(const struct vt_unit *parent,
                           const struct vt_unit *child);
 
 /* Tells a subchain's parent, if it is among the units, about the subchain's

@@ -145,7 +145,7 @@ static vt_status pass_demand(struct vt_units *units, struct vt_unit *unit)
         index_of(units->list, units->count, vt_unit_parent(unit));
 
     if (parent < units->count) {
-        vt_moves_pass_demand(vt_unit_chain(units->list[parent]), unit);
+        vt_moves_pass_demand(units->list[parent], unit);
     }
     return VT_OK;
 }

@@ -29,7 +29,8 @@ static void attest(const struct vt_chain *chain, struct vt_view members,
 
 void vt_attest_state(const struct vt_chain *chain, struct vt_buf *out)
 {
-    if (!vt_checkpoints_have_forked(&chain->duties)) {
+    if (!vt_checkpoints_have_forked(&chain->duties,
+                                    vt_attest_last_root(chain))) {
         attest(chain, vt_view_of(NULL, 0), out);
     }
 }
@@ -160,6 +161,21 @@ void vt_attest_demand(const struct vt_chain *parent, const struct vt_hash *id,
 {
     vt_exit_demand_of(vt_epochs_rules(&parent->epochs), parent->ctx.tip.state,
                       id, out);
+}
+
+const struct vt_exit_root *vt_attest_last_root(const struct vt_chain *chain)
+{
+    return &chain->duties.checkpoints.demand.root;
+}
+
+void vt_attest_confirmation(const struct vt_chain *chain,
+                            const struct vt_exit_root *root, struct vt_buf *out)
+{
+    if (root->height > 0 && vt_ctx_is_open(&chain->ctx) &&
+        !vt_checkpoints_have_forked(&chain->duties, root)) {
+        (void)vt_buf_put(out, chain->ctx.chain_id.b, VT_HASH_LEN);
+        (void)vt_buf_put(out, root->state.b, VT_HASH_LEN);
+    }
 }
 
 int vt_attest_is_checkpoint(const struct vt_chain *chain)

@@ -227,6 +227,10 @@ static void review_peers(struct vt_chain *chain)
 {
     vt_quorum_update(&chain->sync);
     vt_rejoin_update(chain);
+    if (chain->sync.quorum.is_caught_up && !chain->duties.moves.has_caught_up) {
+        chain->duties.moves.has_caught_up = 1;
+        vt_say_soon(&chain->intake);
+    }
 }
 
 vt_status vt_chain_start(struct vt_chain *chain, struct vt_err *err)
@@ -516,6 +520,12 @@ void vt_chain_vouch(struct vt_chain *chain, struct vt_view payload)
 void vt_chain_post_successions(struct vt_chain *chain, struct vt_view votes)
 {
     vt_successions_post(&chain->duties, votes);
+}
+
+void vt_chain_post_confirmation(struct vt_chain *chain,
+                                struct vt_view confirmation)
+{
+    vt_moves_confirm(&chain->duties, confirmation);
 }
 
 void vt_attest_on_demand(struct vt_chain *chain,

@@ -189,9 +189,9 @@ static int find_root(const struct vt_duties *duties, uint64_t height,
     return 1;
 }
 
-int vt_checkpoints_have_forked(const struct vt_duties *duties)
+int vt_checkpoints_have_forked(const struct vt_duties *duties,
+                               const struct vt_exit_root *accepted)
 {
-    const struct vt_exit_root *accepted = &duties->checkpoints.demand.root;
     const struct vt_tip *tip = &duties->ctx->tip;
     struct vt_hash root;
 

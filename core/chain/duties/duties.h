@@ -46,11 +46,14 @@ struct vt_shown {
 struct vt_word {
     struct vt_buf payload; /* empty: a free place */
     uint64_t number;       /* in the order they came */
+    /* The last accepted state that the subchain has confirmed since. */
+    struct vt_hash confirmed_root;
 };
 struct vt_moves {
     struct vt_shown shown[VT_VOUCHED_MAX]; /* by height */
     struct vt_word words[VT_VOUCHED_MAX];
     uint64_t count;
+    int has_caught_up; /* with its peers, since this chain started */
     /* Facts wait apart from the states, so that they displace none. */
     struct vt_told_fact parent; /* all zero until it is told */
     struct vt_buf facts;        /* the others, the oldest first */
@@ -60,6 +63,7 @@ struct vt_moves {
 struct vt_successions {
     struct vt_hash chain;
     struct vt_buf votes; /* empty: a free place */
+    int is_known;        /* the ledger has the newest epoch */
 };
 /* Heights after which a waiting attestation or succession is signed anew. */
 #define VT_ATTESTATION_LIFETIME 64u
@@ -134,6 +138,8 @@ void vt_moves_follow(struct vt_duties *duties);
 void vt_moves_fini(struct vt_duties *duties);
 /* As vt_chain_vouch(). */
 void vt_moves_vouch(struct vt_duties *duties, struct vt_view payload);
+/* As vt_chain_post_confirmation(). */
+void vt_moves_confirm(struct vt_duties *duties, struct vt_view confirmation);
 /* As vt_chain_post_facts(). */
 void vt_moves_learn(struct vt_duties *duties, struct vt_view list);
 
@@ -157,9 +163,10 @@ void vt_checkpoints_demand(struct vt_duties *duties,
 /* Returns the borrowed state after this height, or NULL if it is not kept. */
 struct vt_state *vt_checkpoints_find(const struct vt_duties *duties,
                                      uint64_t height);
-/* Returns 1 if the parent has accepted a state that is not in this history, as
- * after a restore. Attesting this one too could pay a withdrawal twice. */
-int vt_checkpoints_have_forked(const struct vt_duties *duties);
+/* Returns 1 if the state that the parent has accepted is not in this history,
+ * as after a restore. Attesting this one too could pay a withdrawal twice. */
+int vt_checkpoints_have_forked(const struct vt_duties *duties,
+                               const struct vt_exit_root *accepted);
 void vt_checkpoints_fini(struct vt_duties *duties);
 
 /* ---- anchors.c ----------------------------------------------------------- */

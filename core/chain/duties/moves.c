@@ -8,6 +8,7 @@
 #include "chain/duties/duties.h"
 
 #include "base/bytes.h"
+#include "ledger/rules.h"
 #include "modules/moves/origin.h"
 
 #include <string.h>
@@ -50,6 +51,26 @@ static int is_attested(const struct vt_duties *duties,
            vouched.height >= p.height;
 }
 
+/* A restored subchain may have made this attestation while this copy of its
+ * parent was old. It waits until the subchain has seen the current root. */
+static int may_send(const struct vt_duties *duties, const struct vt_word *word)
+{
+    const struct vt_rules *rules = vt_epochs_rules(duties->epochs);
+    struct vt_exit_demand demand;
+    struct vt_tx_move p;
+
+    if (rules->is_subchain) {
+        return 1;
+    }
+    if (!duties->moves.has_caught_up ||
+        vt_tx_move_decode(vt_buf_view(&word->payload), &p) != VT_OK) {
+        return 0;
+    }
+    vt_exit_demand_of(rules, duties->ctx->tip.state, &p.chain, &demand);
+    return demand.root.height == 0 ||
+           vt_hash_eq(&demand.root.state, &word->confirmed_root);
+}
+
 static uint32_t say(struct vt_duties *duties, struct vt_view payload)
 {
     return vt_say(duties->intake, VT_TX_MOVE, payload,
@@ -69,7 +90,8 @@ static int attest_state(struct vt_duties *duties)
         if (word->payload.len == 0) {
             continue;
         }
-        if (vt_say_rehearse(duties->intake, VT_TX_MOVE,
+        if (may_send(duties, word) &&
+            vt_say_rehearse(duties->intake, VT_TX_MOVE,
                             vt_buf_view(&word->payload)) == VT_TX_DONE) {
             next = next == NULL || word->number < next->number ? word : next;
         } else if (is_attested(duties, word)) {
@@ -175,9 +197,36 @@ void vt_moves_vouch(struct vt_duties *duties, struct vt_view payload)
     vt_buf_fini(&word->payload); /* a newer state shows as much */
     vt_buf_init(&word->payload, VT_TX_MAX);
     word->number = duties->moves.count++;
+    word->confirmed_root = (struct vt_hash){{0}};
     if (vt_buf_put(&word->payload, payload.ptr, payload.len) != VT_OK) {
         vt_buf_fini(&word->payload);
         return;
+    }
+    vt_moves_follow(duties);
+    vt_ctx_leave(duties->ctx);
+}
+
+void vt_moves_confirm(struct vt_duties *duties, struct vt_view confirmation)
+{
+    struct vt_hash chain;
+    struct vt_hash root;
+    struct vt_rd rd;
+
+    vt_rd_init(&rd, confirmation);
+    vt_rd_copy(&rd, chain.b, sizeof chain.b);
+    vt_rd_copy(&rd, root.b, sizeof root.b);
+    if (rd.failed || !vt_ctx_is_open(duties->ctx)) {
+        return;
+    }
+    for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
+        struct vt_word *word = &duties->moves.words[i];
+        struct vt_tx_move p;
+
+        if (word->payload.len > 0 &&
+            vt_tx_move_decode(vt_buf_view(&word->payload), &p) == VT_OK &&
+            vt_hash_eq(&p.chain, &chain)) {
+            word->confirmed_root = root;
+        }
     }
     vt_moves_follow(duties);
     vt_ctx_leave(duties->ctx);

@@ -2,19 +2,21 @@
  *
  * successions.c - on a main chain, this node's votes for the epochs of the
  * subchains that it runs. The ledger decides which of them are still needed, so
- * nothing has to be stored across restarts.
+ * nothing has to be stored across restarts. Votes that have counted are kept,
+ * because an appointment makes the ledger need them again.
  */
 #include "chain/duties/duties.h"
 
 #include "base/bytes.h"
 #include "chain/attest.h"
 
-/* Returns 0 if the ledger knows the newest epoch, or cannot be told. */
-static int keep_voting(struct vt_duties *duties, struct vt_view votes)
+/* Returns 0 if the ledger cannot be told. */
+static int keep_voting(struct vt_duties *duties, struct vt_successions *place)
 {
     struct vt_rd rd;
 
-    vt_rd_init(&rd, votes);
+    place->is_known = 0;
+    vt_rd_init(&rd, vt_buf_view(&place->votes));
     for (uint32_t i = 0; rd.left > 0 && !rd.failed; i++) {
         const struct vt_view vote = vt_rd_var(&rd, VT_TX_MAX);
         const uint32_t code =
@@ -26,7 +28,8 @@ static int keep_voting(struct vt_duties *duties, struct vt_view votes)
                    VT_TX_DONE;
         }
         if (code == VT_TX_EPOCH_KNOWN) {
-            return i > 0; /* The rest is older. */
+            place->is_known = i == 0;
+            break; /* The rest is older. */
         }
     }
     return 1;
@@ -35,18 +38,22 @@ static int keep_voting(struct vt_duties *duties, struct vt_view votes)
 void vt_successions_follow(struct vt_duties *duties)
 {
     for (size_t i = 0; i < VT_SUBCHAINS_MAX && vt_ctx_works(duties->ctx); i++) {
-        struct vt_buf *votes = &duties->successions[i].votes;
+        struct vt_successions *place = &duties->successions[i];
 
-        if (votes->len > 0 && !keep_voting(duties, vt_buf_view(votes))) {
-            vt_buf_clear(votes);
+        if (place->votes.len > 0 && !keep_voting(duties, place)) {
+            vt_buf_clear(&place->votes);
         }
     }
 }
 
+/* Subchains come and go, so votes that have counted give way if all places are
+ * taken. A subchain that still runs sends them again with its next attestation.
+ */
 static struct vt_successions *place_for(struct vt_duties *duties,
                                         const struct vt_hash *chain)
 {
     struct vt_successions *unused = NULL;
+    struct vt_successions *known = NULL;
 
     for (size_t i = VT_SUBCHAINS_MAX; i-- > 0;) {
         struct vt_successions *place = &duties->successions[i];
@@ -55,8 +62,9 @@ static struct vt_successions *place_for(struct vt_duties *duties,
             return place;
         }
         unused = place->votes.len == 0 ? place : unused;
+        known = place->is_known ? place : known;
     }
-    return unused;
+    return unused != NULL ? unused : known;
 }
 
 void vt_successions_post(struct vt_duties *duties, struct vt_view votes)

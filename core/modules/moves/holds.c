@@ -18,6 +18,21 @@ static const struct vt_hold_kind move = {
     "Anybody can complete it until its deadline, and have it refunded after "
     "that."};
 
+static const struct vt_hold_kind deposit_to_closed = {
+    "move", VT_HOLD_BY_NUMBER, "exit claim {peer} {owner}",
+    "The subchain is closed. Anybody can have it refunded with an exit claim."};
+
+static const struct vt_hold_kind *kind_for(struct vt_hold_search *search,
+                                           const struct vt_hold_peer *peer)
+{
+    struct vt_exit_status status;
+
+    return vt_exit_status_load(search->store, &peer->id, &status) &&
+                   status.phase == VT_EXIT_CLOSED
+               ? &deposit_to_closed
+               : &move;
+}
+
 static int has_arrived(struct vt_hold_search *search,
                        const struct vt_hold_peer *peer, uint64_t number)
 {
@@ -34,10 +49,8 @@ static void add_move(struct vt_hold_search *search,
                      const struct vt_hold_peer *peer, uint64_t number,
                      struct vt_holds *out)
 {
-    struct vt_hold hold = {.kind = &move,
-                           .beneficiary = search->owner,
-                           .number = number,
-                           .peer = peer->name};
+    struct vt_hold hold = {
+        .beneficiary = search->owner, .number = number, .peer = peer->name};
     struct vt_moved moved;
 
     if (!vt_moved_load(search->store, &peer->id, number, &moved) ||
@@ -46,12 +59,13 @@ static void add_move(struct vt_hold_search *search,
         has_arrived(search, peer, number)) {
         return;
     }
+    hold.kind = kind_for(search, peer);
     hold.asset = moved.asset;
     if ((moved.flags & VT_MOVED_HOME) != 0) {
         vt_moved_asset(&peer->id, &moved.asset, &hold.asset);
     }
     hold.amount = moved.amount;
-    hold.until_ms = moved.until_ms;
+    hold.until_ms = hold.kind == &move ? moved.until_ms : 0;
     vt_holds_add(out, hold);
 }
 

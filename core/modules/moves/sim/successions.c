@@ -69,6 +69,33 @@ static void appoint_stale(struct vt_lsim_chain *c)
     vt_buf_fini(&members);
 }
 
+/* The governors double all weights of an epoch that the parent knows, which
+ * changes no quorum. The validators must then vote for that epoch again. */
+static void appoint_known(struct vt_lsim_chain *c)
+{
+    struct vt_buf members = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_appointment p = {.chain = c->id};
+    struct vt_switch_member member;
+    struct vt_attesters known;
+
+    if (!vt_lsim_await_succession(c) ||
+        !vt_attesters_load(c->parent->store, &c->id, &known)) {
+        return;
+    }
+    while (vt_switch_member_take(&known.members, &member)) {
+        member.weight *= 2;
+        (void)vt_switch_member_encode(&member, &members);
+    }
+    p.epoch = known.next_epoch - 1;
+    p.quorum = known.quorum;
+    p.member_count = known.member_count;
+    p.members = vt_buf_view(&members);
+    if (vt_lsim_propose(c->parent, VT_TX_APPOINTMENT, &p) == VT_TX_DONE) {
+        (void)vt_lsim_await_succession(c);
+    }
+    vt_buf_fini(&members);
+}
+
 static void register_unused(struct vt_lsim_chain *c,
                             const struct vt_tx_appointment *like)
 {
@@ -108,5 +135,6 @@ const struct vt_lsim_generator vt_succession_generators[] = {
     {0}};
 const struct vt_lsim_generator vt_appointment_generators[] = {
     {"appoint", "epoch:1|2", appoint_for_idle, VT_ON_PARENT, 6},
+    {"appoint-known", "", appoint_known, VT_ON_SUBCHAIN, 6},
     {"appoint-stale", "", appoint_stale, VT_ON_SUBCHAIN, 6},
     {0}};

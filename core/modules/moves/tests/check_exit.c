@@ -407,6 +407,17 @@ START_TEST(a_false_root_gets_no_more_than_the_escrow)
 }
 END_TEST
 
+START_TEST(a_deposit_to_a_closed_subchain_names_the_exit_claim)
+{
+    deposit();
+    ck_done(move(&parent, ALICE, BOB, &vt_asset_token, 7));
+    ck_assert_str_eq(command_for_deposit(),
+                     "move finish {id} --to-chain {peer}");
+    let_die();
+    ck_assert_str_eq(command_for_deposit(), "exit claim {peer} {owner}");
+}
+END_TEST
+
 START_TEST(a_holder_needs_no_gas)
 {
     deposit();
@@ -761,6 +772,7 @@ int main(void)
     tcase_add_test(tc, the_own_assets_of_a_subchain_are_settled_too);
     tcase_add_test(tc, governors_award_only_the_funds_of_keyless_accounts);
     tcase_add_test(tc, a_false_root_gets_no_more_than_the_escrow);
+    tcase_add_test(tc, a_deposit_to_a_closed_subchain_names_the_exit_claim);
     tcase_add_test(tc, a_holder_needs_no_gas);
     tcase_add_test(tc, governors_release_what_is_left_after_the_claim_period);
     tcase_add_test(tc, a_subchain_releases_what_it_locked_under_version_2);

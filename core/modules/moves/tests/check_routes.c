@@ -397,12 +397,13 @@ START_TEST(a_refund_restores_only_a_free_send_and_only_once)
 }
 END_TEST
 
-/* ---- the validator's duty on silver -------------------------------------- */
+/* ---- the validator's duties ---------------------------------------------- */
 
 /* Its mempool has room for one attestation, as vt_say() has it. */
 static struct vt_tx_move pooled;
 static struct vt_duties duties;
 static struct vt_ctx ctx;
+static const struct chain *duty_chain;
 
 uint32_t say(struct vt_intake *in, uint16_t kind, struct vt_view payload,
              uint64_t valid_until) __asm__("__wrap_vt_say");
@@ -427,14 +428,14 @@ uint32_t rehearse(const struct vt_intake *in, uint16_t kind,
                                       .weights = &weight,
                                       .count = 1,
                                       .scheme = VT_SCHEME_SCHNORR};
-    const struct vt_tx tx = {.chain_id = chains[SILVER].id,
+    const struct vt_tx tx = {.chain_id = duty_chain->id,
                              .sender = people[VALIDATOR],
                              .kind = kind,
                              .payload = payload};
 
     (void)in;
-    return vt_ledger_waives_fee(chains[SILVER].rules, &now,
-                                chains[SILVER].state, &tx);
+    return vt_ledger_waives_fee(duty_chain->rules, &now, duty_chain->state,
+                                &tx);
 }
 
 static void leave(struct vt_chain *chain)
@@ -442,16 +443,20 @@ static void leave(struct vt_chain *chain)
     (void)chain;
 }
 
-static void start_duty(void)
+static void start_duty(int on)
 {
     static const struct vt_hooks hooks = {.leave = leave};
     static const struct vt_signer signer;
+    static struct vt_epoch epoch;
+    static const struct vt_epochs epochs = {.current = &epoch};
 
+    duty_chain = &chains[on];
+    epoch.rules = chains[on].rules;
     ctx = (struct vt_ctx){.hooks = &hooks,
                           .args.signer = &signer,
-                          .tip.state = chains[SILVER].state,
+                          .tip.state = chains[on].state,
                           .is_running = 1};
-    duties = (struct vt_duties){.ctx = &ctx};
+    duties = (struct vt_duties){.ctx = &ctx, .epochs = &epochs};
     pooled.act = 0;
 }
 
@@ -543,13 +548,9 @@ vt_status read_log(const struct vt_store *log, uint64_t height,
 START_TEST(an_idle_chain_attests_what_its_parent_has_forgotten)
 {
     struct vt_exit_demand demand = {.is_active = 1, .attested_height = 20};
-    struct vt_epoch epoch = {0};
-    struct vt_epochs epochs = {.current = &epoch};
 
     begin(3, "silver");
-    start_duty();
-    epoch.rules = chains[SILVER].rules;
-    duties.epochs = &epochs;
+    start_duty(SILVER);
     ctx.tip.height = 10;
     vt_checkpoints_demand(&duties, &demand);
     ck_assert_int_eq(vt_checkpoints_plan(&duties, 0), 0);
@@ -559,7 +560,7 @@ START_TEST(an_idle_chain_attests_what_its_parent_has_forgotten)
     demand.attested_height = LAST_CHANGE - 1;
     vt_checkpoints_demand(&duties, &demand);
     ck_assert_int_eq(vt_checkpoints_plan(&duties, 0),
-                     epoch.rules->exits.attest_every_ms);
+                     chains[SILVER].rules->exits.attest_every_ms);
     vt_checkpoints_fini(&duties);
 }
 END_TEST
@@ -572,7 +573,7 @@ START_TEST(facts_wait_for_states_except_for_the_parent)
     size_t facts = 0;
 
     begin(3, "silver");
-    start_duty();
+    start_duty(SILVER);
     for (size_t i = 0; i < BLOCKS; i++) {
         pass_on_fresh_assets(i * PER_BLOCK, PER_BLOCK, ids);
         bring_block(PER_BLOCK, 0);
@@ -599,7 +600,7 @@ START_TEST(facts_that_a_restart_has_lost_are_told_again)
 
     begin(3, "silver");
     pass_on_fresh_assets(0, COUNT, ids);
-    start_duty();
+    start_duty(SILVER);
     for (size_t i = 0; i < 2; i++) {
         bring_block(0, 7 + i * VT_FACTS_REVIEWED);
         while (next_attestation() != 0) {
@@ -687,6 +688,60 @@ START_TEST(no_symbol_forges_a_label)
 }
 END_TEST
 
+/* Queues an attestation of a state of gold on the main chain. */
+static void queue_state(uint64_t height)
+{
+    const struct vt_tx_move p = {.act = VT_MOVE_VOUCH,
+                                 .chain = chains[GOLD].id,
+                                 .height = height,
+                                 .time_ms = now_ms,
+                                 .state = {{(uint8_t)height}}};
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+
+    ck_assert_int_eq(vt_tx_move_encode(&p, &payload), VT_OK);
+    vt_moves_vouch(&duties, vt_buf_view(&payload));
+    vt_buf_fini(&payload);
+}
+
+static void confirm(int chain, uint8_t height)
+{
+    const struct vt_hash ids[] = {chains[chain].id, {{height}}};
+
+    vt_moves_confirm(&duties, vt_view_of(ids, sizeof ids));
+}
+
+/* The main chain accepts what waits in the mempool as its root. */
+static void accept_pooled(uint64_t height)
+{
+    ck_assert(pooled.act == VT_MOVE_VOUCH && pooled.height == height);
+    ck_assert_uint_eq(submit(MAIN, VALIDATOR, 0, VT_TX_MOVE, &pooled),
+                      VT_TX_DONE);
+    pooled.act = 0;
+    ctx.tip.state = chains[MAIN].state;
+    vt_moves_follow(&duties);
+}
+
+START_TEST(an_attestation_waits_for_the_current_root)
+{
+    begin(3, "silver");
+    start_duty(MAIN);
+    queue_state(5);
+    queue_state(6);
+    queue_state(7);
+    ck_assert_uint_eq(pooled.act, 0);
+    duties.moves.has_caught_up = 1;
+    vt_moves_follow(&duties);
+    accept_pooled(5);
+    confirm(SILVER, 5);
+    confirm(GOLD, 4);
+    ck_assert_uint_eq(pooled.act, 0);
+    confirm(GOLD, 5);
+    accept_pooled(6);
+    ck_assert_uint_eq(pooled.act, 0);
+    vt_moves_fini(&duties);
+}
+END_TEST
+
 static void keep_hold(void *out, const struct vt_hold *hold)
 {
     *(struct vt_hold *)out = *hold;
@@ -733,6 +788,7 @@ int main(void)
                         4);
     tcase_add_test(tcase, a_refund_restores_only_a_free_send_and_only_once);
     tcase_add_test(tcase, an_idle_chain_attests_what_its_parent_has_forgotten);
+    tcase_add_test(tcase, an_attestation_waits_for_the_current_root);
     tcase_add_test(tcase, facts_wait_for_states_except_for_the_parent);
     tcase_add_test(tcase, facts_that_a_restart_has_lost_are_told_again);
     tcase_add_loop_test(tcase, labels_name_the_issuing_chain, 2, 4);

@@ -10,6 +10,7 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "ledger/hold.h"
 #include "ledger/module.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/exit.h"
@@ -462,6 +463,31 @@ static uint64_t root_height(void)
 
     ck_assert_int_eq(vt_exit_root_get(parent.state, &gold.id, &root), VT_OK);
     return root.height;
+}
+
+static void keep_command(void *out, const struct vt_hold *hold)
+{
+    *(const char **)out = hold->kind->command;
+}
+
+static const char *command_for_deposit(void)
+{
+    const struct vt_hold_peer peer = {gold.id, "gold", gold.state};
+    const char *command = "";
+    struct vt_ledger_store store;
+    struct vt_hold_search search = {.store = &store,
+                                    .chain_id = parent.id,
+                                    .owner = people[ALICE],
+                                    .peers = &peer,
+                                    .peer_count = 1,
+                                    .handle = keep_command,
+                                    .ctx = (void *)&command,
+                                    .reads_left = VT_HOLD_READS_MAX};
+
+    vt_store_init(&store, parent.state, (const uint8_t[16]){0});
+    ck_assert(!vt_holds_list(&search));
+    vt_store_fini(&store);
+    return command;
 }
 
 #endif

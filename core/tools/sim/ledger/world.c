@@ -214,15 +214,21 @@ static void deliver_demand(const struct lsim_chain *c,
 {
     const struct sim_node *parent =
         &c->world->chains[0].cluster.nodes[node->index];
-    struct vt_exit_demand demand = {0};
+    const int is_uninformed = c->world->scenario->has_uninformed_node &&
+                              node->index + 1 == c->shown.nodes;
+    struct vt_buf confirmation = VT_BUF_INIT(VT_CONFIRMATION_LEN);
+    struct vt_exit_demand demand;
 
-    if (parent->up && !(c->world->scenario->has_uninformed_node &&
-                        node->index + 1 == c->shown.nodes)) {
-        vt_attest_demand(parent->chain, &c->shown.id, &demand);
+    if (!parent->up) {
+        return;
     }
-    if (demand.is_active || demand.root.height > 0) {
+    vt_attest_demand(parent->chain, &c->shown.id, &demand);
+    if (!is_uninformed && (demand.is_active || demand.root.height > 0)) {
         vt_attest_on_demand(node->chain, &demand);
     }
+    vt_attest_confirmation(node->chain, &demand.root, &confirmation);
+    vt_chain_post_confirmation(parent->chain, vt_buf_view(&confirmation));
+    vt_buf_fini(&confirmation);
 }
 
 static void deliver(struct lsim_world *w, const struct note *note,
