@@ -6,6 +6,7 @@
 
 #include "base/status.h"
 #include "chain/driver/driver.h"
+#include "chain/recovery.h"
 #include "ledger/speculate.h"
 #include "modules/governance/governance.h"
 
@@ -82,6 +83,25 @@ vt_status vt_stored_effect(const struct vt_chain *chain, uint64_t height,
                                        : vt_balances_read(store, height, out);
 }
 
+/* A recovery needs no file once this node's chain stands on it, but its seal
+ * must still have the governors' approvals. */
+static vt_status check_recovery(const struct vt_epochs *epochs,
+                                const struct vt_block *block,
+                                struct vt_view seal, struct vt_err *err)
+{
+    const struct vt_epoch *epoch;
+
+    if (!vt_header_is_recovery(&block->header) ||
+        block->header.epoch >= epochs->count) {
+        return vt_err_set(
+            err, VT_E_CORRUPT,
+            "the seal is that of a recovery, but the block is not");
+    }
+    epoch = epochs->list[block->header.epoch];
+    return vt_recovery_verify(block, seal, epoch->rules, &epoch->electorate,
+                              epoch->schemes, err);
+}
+
 vt_status vt_stored_check_seal(struct vt_chain *chain,
                                const struct vt_block *block,
                                struct vt_view seal, struct vt_err *err)
@@ -89,11 +109,12 @@ vt_status vt_stored_check_seal(struct vt_chain *chain,
     vt_status status;
 
     (void)pthread_rwlock_rdlock(&chain->epochs.lock);
-    status =
-        vt_seal_check(&chain->epochs, 0, &block->header, &block->id, seal, err);
+    status = vt_seal_is_recovery(seal)
+                 ? check_recovery(&chain->epochs, block, seal, err)
+                 : vt_seal_check(&chain->epochs, 0, &block->header, &block->id,
+                                 seal, err);
     (void)pthread_rwlock_unlock(&chain->epochs.lock);
-    /* A recovery needs no file once this node's chain stands on it. */
-    return status == VT_E_DENIED ? VT_OK : status;
+    return status;
 }
 
 vt_status vt_stored_short_seal(struct vt_chain *chain,
