@@ -88,9 +88,10 @@ vt_status vt_forks_check_header(struct vt_ask *ask, const struct vt_head *head,
         now_ns < ask->source->compare_at_ns) {
         return status;
     }
+    /* Only the epoch of the conflicting header says what its seal proves. */
     status = fetch(ask, &newest);
     if (status == VT_OK) {
-        status = compare_kept(ask, head, newest.height, &newest.id);
+        status = compare_kept(ask, &newest, newest.height, &newest.id);
     }
     if (status != VT_OK && status != VT_E_DENIED) {
         return status;
