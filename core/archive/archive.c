@@ -207,32 +207,35 @@ vt_status vt_archive_record(struct vt_archive *a, struct vt_cursor *cursor,
     return status;
 }
 
-enum vt_history_answer vt_archive_fetch(struct vt_archive *a, uint64_t height,
-                                        uint64_t last, struct vt_draft *draft,
-                                        uint64_t *missing)
+vt_status vt_archive_fetch(struct vt_archive *a, struct vt_fetch *fetch,
+                           struct vt_draft *draft, struct vt_err *err)
 {
-    struct vt_history_query query = {
-        .purpose = "archive", .height = height, .last_height = last};
+    struct vt_history_query query = {.purpose = "archive",
+                                     .height = fetch->height,
+                                     .last_height = fetch->last};
     struct vt_buf record = VT_BUF_INIT(VT_OBJECT_FRAME_MAX);
     const struct vt_archived *found;
-    enum vt_history_answer answer =
-        vt_history_query(vt_history_of(a->args.chain), &query, &found, NULL);
+    vt_status status = VT_OK;
 
-    *missing = query.missing_height;
-    if (answer != VT_HISTORY_FOUND) {
-        return answer;
+    fetch->answer =
+        vt_history_query(vt_history_of(a->args.chain), &query, &found, NULL);
+    fetch->missing = query.missing_height;
+    if (fetch->answer != VT_HISTORY_FOUND) {
+        return VT_OK;
+    }
+    if (draft->first == 0 && !fetch->has_nothing_below) {
+        status = vt_checks_follows(a, found->block, err);
     }
     vt_archived_encode(found, &record);
-    if (record.failed == VT_OK &&
-        (draft->first != 0 || vt_checks_follows(a, found->block))) {
-        vt_draft_add(draft, height, vt_buf_view(&record),
+    if (status == VT_OK && record.failed == VT_OK) {
+        vt_draft_add(draft, fetch->height, vt_buf_view(&record),
                      vt_replay_work(found->block, found->receipts));
     } else {
-        answer = VT_HISTORY_PENDING;
+        fetch->answer = VT_HISTORY_PENDING;
     }
     vt_history_release(found);
     vt_buf_fini(&record);
-    return answer;
+    return status == VT_E_NOTFOUND ? VT_OK : status;
 }
 
 /* The log comes first: a block leaves it only once the archive has it. */

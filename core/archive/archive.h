@@ -21,6 +21,11 @@ struct vt_archive_args {
     struct vt_chain *chain;
     struct vt_runner *runner;
     struct vt_links *links; /* may be NULL */
+    const char *dir;        /* the chain's folder; NULL if it never starts */
+    uint64_t disk_max_bytes;
+    /* As vt_disk_check_reserve. It is asked before old blocks are stored. */
+    vt_status (*check_reserve)(const char *dir, uint64_t max_bytes,
+                               struct vt_err *err);
 };
 
 /* Checks the options, but does not touch the storage. *out is NULL if the node

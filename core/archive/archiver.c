@@ -161,6 +161,12 @@ static vt_status add_block(struct archiver *w, struct vt_err *err)
     if (status == VT_OK) {
         status = vt_stored_block(w->chain, w->next + 1, &above, &seal, err);
     }
+    /* A backfill may have closed the gap that kept the two from being compared.
+     */
+    if (status == VT_OK && w->draft.first == 0 &&
+        w->checks.agreement != VT_AGREEMENT_FULL) {
+        status = vt_checks_follows(w->archive, w->ahead, err);
+    }
     if (status == VT_OK) {
         status = add_record(w, &above->header, err);
     }
@@ -190,27 +196,30 @@ static void skip_to(struct archiver *w, uint64_t height)
 
 /* A node that began with a snapshot, or pruned before it archived, lacks the
  * next block. `first` is where its log begins. */
-static vt_status fetch_block(struct archiver *w, uint64_t first)
+static vt_status fetch_block(struct archiver *w, uint64_t first,
+                             struct vt_err *err)
 {
     const uint64_t wanted = vt_chain_conf(w->chain)->archive_from;
-    enum vt_history_answer answer;
-    uint64_t missing;
+    struct vt_fetch fetch = {.height = w->next, .last = first - 1};
+    vt_status status;
 
     drop_ahead(w);
     if (w->next < wanted) {
         skip_to(w, wanted < first ? wanted : first);
         return VT_OK;
     }
-    answer =
-        vt_archive_fetch(w->archive, w->next, first - 1, &w->draft, &missing);
-    if (answer == VT_HISTORY_MISSING) {
-        skip_to(w, missing > w->next ? missing + 1 : first);
-    } else if (answer == VT_HISTORY_FOUND) {
+    status = vt_archive_fetch(w->archive, &fetch, &w->draft, err);
+    if (status != VT_OK) {
+        return status;
+    }
+    if (fetch.answer == VT_HISTORY_MISSING) {
+        skip_to(w, fetch.missing > w->next ? fetch.missing + 1 : first);
+    } else if (fetch.answer == VT_HISTORY_FOUND) {
         /* Old blocks come fast, so only their size ends a segment. */
         w->draft_began_ns = vt_clock_mono_ns();
         w->next++;
     }
-    w->is_fetching = answer == VT_HISTORY_PENDING;
+    w->is_fetching = fetch.answer == VT_HISTORY_PENDING;
     return w->is_fetching ? VT_E_NOTFOUND : VT_OK;
 }
 
@@ -415,7 +424,7 @@ static vt_status advance(struct archiver *w, struct vt_err *err)
     } else if (is_draft_due(w)) {
         status = write_draft(w, err);
     } else {
-        return w->next < first ? fetch_block(w, first) : add_block(w, err);
+        return w->next < first ? fetch_block(w, first, err) : add_block(w, err);
     }
     if (status == VT_E_CORRUPT || status == VT_E_STATE ||
         w->draft.writer.frames.failed != VT_OK) {

@@ -4,9 +4,17 @@
  */
 #include "archive/checks.h"
 
+#include "base/bytes.h"
+#include "base/file.h"
+#include "base/log.h"
 #include "base/status.h"
 #include "chain/stored.h"
 #include "net/forks.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <unistd.h>
 
 #define OTHER_SIDE "its archive"
 #define CURE                                                                   \
@@ -125,6 +133,96 @@ static void report_fork(struct comparison *c, uint64_t agreed)
     stop_at(a, &c->fork);
 }
 
+/* ---- a fork below the log ------------------------------------------------ */
+
+/* The log cannot show such a fork again after a start, so a file keeps it. */
+struct note {
+    uint8_t archive_id[16], height[8];
+    struct vt_hash id, other_id;
+};
+
+static const char *note_path(const struct vt_archive *a, char out[PATH_MAX])
+{
+    (void)snprintf(out, PATH_MAX, "%.4000s/archive-fork", a->args.dir);
+    return out;
+}
+
+static void save_note(struct vt_archive *a, const struct vt_fork *fork)
+{
+    const struct vt_contents contents = vt_catalog_contents(&a->catalog);
+    struct note note = {.id = fork->id, .other_id = fork->other_id};
+    struct vt_buf bytes = VT_BUF_INIT(sizeof note);
+    struct vt_err err = VT_ERR_INIT;
+    char path[PATH_MAX];
+
+    memcpy(note.archive_id, contents.archive_id, sizeof note.archive_id);
+    vt_put_u64(note.height, fork->height);
+    (void)vt_buf_put(&bytes, &note, sizeof note);
+    if (vt_file_replace(note_path(a, path), &bytes, 0600, &err) != VT_OK) {
+        vt_log("archive", VT_LOG_WARN,
+               "a restart will forget the archive's fork: %s", err.text);
+    }
+    (void)vt_parent_sync(path);
+    vt_buf_fini(&bytes);
+}
+
+/* Returns VT_E_NOTFOUND if there is none. */
+static vt_status read_note(const char *path, struct note *out,
+                           struct vt_err *err)
+{
+    struct vt_buf bytes = VT_BUF_INIT(2 * sizeof *out);
+    const int error = vt_file_read(path, &bytes);
+    const int is_whole = error == 0 && bytes.len == sizeof *out;
+
+    if (is_whole) {
+        memcpy(out, bytes.data, sizeof *out);
+    }
+    vt_buf_fini(&bytes);
+    if (is_whole || error == ENOENT) {
+        return is_whole ? VT_OK : VT_E_NOTFOUND;
+    }
+    return vt_err_set(
+        err, VT_E_IO,
+        "%.100s records a fork and cannot be read; give [archive] an empty "
+        "folder or prefix, and delete that file",
+        path);
+}
+
+/* Stops at the noted fork, unless the archive or the chain has been replaced.
+ * Returns as vt_checks_compare. */
+static vt_status recall_fork(const struct comparison *c, struct vt_err *err)
+{
+    struct vt_archive *a = c->archive;
+    const struct vt_contents contents = vt_catalog_contents(&a->catalog);
+    struct vt_fork fork = {.effect = VT_FORK_STOPS_READER, .other = OTHER_SIDE};
+    struct note note = {0};
+    char path[PATH_MAX];
+    vt_status status = read_note(note_path(a, path), &note, err);
+
+    /* The note of another archive stays, because that one may come back. */
+    if (status != VT_OK || memcmp(note.archive_id, contents.archive_id,
+                                  sizeof note.archive_id) != 0) {
+        return status == VT_E_NOTFOUND ? VT_OK : status;
+    }
+    fork.height = vt_get_u64(note.height);
+    fork.id = note.id;
+    fork.other_id = note.other_id;
+    if (fork.height > c->low) {
+        status = log_id(c, fork.height, &fork.id, err);
+    }
+    if (status == VT_OK && !vt_hash_eq(&fork.id, &fork.other_id)) {
+        stop_at(a, &fork);
+        return VT_E_NOTFOUND;
+    }
+    if (status != VT_OK && status != VT_E_NOTFOUND) {
+        return status;
+    }
+    (void)unlink(path);
+    return VT_OK;
+}
+
+/* ---- the checks ---------------------------------------------------------- */
+
 vt_status vt_checks_compare(struct vt_archive *a, struct vt_checks *checks,
                             struct vt_err *err)
 {
@@ -149,6 +247,9 @@ vt_status vt_checks_compare(struct vt_archive *a, struct vt_checks *checks,
     if (status != VT_OK && status != VT_E_NOTFOUND) {
         return status;
     }
+    if (recall_fork(&c, err) != VT_OK) {
+        return a->is_forked ? VT_E_NOTFOUND : VT_E_IO;
+    }
     checks->agreed_height = agreed >= c.low ? agreed : checks->agreed_height;
     if (status == VT_OK && agreed >= c.segments.newest.last) {
         checks->agreement = c.segments.count == 0 || agreed >= c.low
@@ -161,24 +262,32 @@ vt_status vt_checks_compare(struct vt_archive *a, struct vt_checks *checks,
     return checks->agreement == VT_AGREEMENT_OPEN ? VT_E_NOTFOUND : VT_OK;
 }
 
-int vt_checks_follows(struct vt_archive *a, const struct vt_block *block)
+vt_status vt_checks_follows(struct vt_archive *a, const struct vt_block *block,
+                            struct vt_err *err)
 {
     struct vt_fork fork = {.effect = VT_FORK_STOPS_READER,
                            .other = OTHER_SIDE,
                            .height = block->header.height - 1,
                            .id = block->header.parent};
-    struct vt_err err = VT_ERR_INIT;
-    struct vt_cursor cursor = {0};
-    struct vt_archived below;
+    struct vt_cursor cursor = {.reads_all = 1};
+    struct vt_archived below = {0};
+    /* No archive has the genesis block. */
+    const vt_status status =
+        fork.height == 0
+            ? VT_E_NOTFOUND
+            : vt_archive_record(a, &cursor, fork.height, &below, err);
 
-    if (vt_archive_record(a, &cursor, fork.height, &below, &err) == VT_OK &&
-        !vt_hash_eq(&below.block->id, &fork.id)) {
+    if (status == VT_OK && !vt_hash_eq(&below.block->id, &fork.id)) {
         fork.other_id = below.block->id;
+        save_note(a, &fork);
         stop_at(a, &fork);
     }
     vt_archived_fini(&below);
     vt_cursor_fini(&cursor);
-    return !a->is_forked;
+    if (status != VT_OK && status != VT_E_NOTFOUND) {
+        return status;
+    }
+    return a->is_forked ? VT_E_NOTFOUND : VT_OK;
 }
 
 void vt_checks_limit(const struct vt_archive *a, const struct vt_checks *checks,

@@ -25,9 +25,10 @@ struct vt_checks {
  * VT_E_NOTFOUND if it may not, or the error of a read. */
 vt_status vt_checks_compare(struct vt_archive *archive,
                             struct vt_checks *checks, struct vt_err *err);
-/* Whether a block of the chain stands on the archive's block below it, or on
- * none. Returns 0 after reporting a fork. */
-int vt_checks_follows(struct vt_archive *archive, const struct vt_block *block);
+/* Returns VT_OK if a block of the chain stands on the archive's block below it,
+ * or on none; VT_E_NOTFOUND after reporting a fork; or the error of a read. */
+vt_status vt_checks_follows(struct vt_archive *archive,
+                            const struct vt_block *block, struct vt_err *err);
 /* Narrows an announcement to what was compared. */
 void vt_checks_limit(const struct vt_archive *archive,
                      const struct vt_checks *checks,

@@ -63,7 +63,8 @@ void vt_history_release(const struct vt_archived *block);
 #define VT_HISTORY_TASKS_MAX 12u
 struct vt_history_task {
     const char *purpose; /* "retention", "archive" or "reader"; static */
-    const char *state;   /* "verifying", "fetching", "executing", "missing" */
+    /* "verifying", "fetching", "executing", "missing" or "paused" */
+    const char *state;
     uint64_t first_height, last_height; /* what is left */
     uint64_t height;                    /* at which the work stands */
 };

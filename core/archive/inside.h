@@ -59,13 +59,19 @@ vt_status vt_archive_new_bucket(struct vt_archive *archive,
 vt_status vt_archive_record(struct vt_archive *archive,
                             struct vt_cursor *cursor, uint64_t height,
                             struct vt_archived *out, struct vt_err *err);
-/* Adds a block from the history to a draft, if it is found. `last` ends the
- * range that will be asked for. *missing is the highest block that nobody has,
- * without which no lower one can be verified. */
-enum vt_history_answer vt_archive_fetch(struct vt_archive *archive,
-                                        uint64_t height, uint64_t last,
-                                        struct vt_draft *draft,
-                                        uint64_t *missing);
+struct vt_fetch {
+    uint64_t height;
+    uint64_t last;         /* of the range that will be asked for */
+    int has_nothing_below; /* the archive is known to lack the block below */
+    enum vt_history_answer answer;
+    /* The highest block that nobody has, without which no lower one can be
+     * verified. */
+    uint64_t missing;
+};
+/* Adds a block from the history to a draft, if it is found. Returns VT_OK, or
+ * why the archive's block below it cannot be read. */
+vt_status vt_archive_fetch(struct vt_archive *archive, struct vt_fetch *fetch,
+                           struct vt_draft *draft, struct vt_err *err);
 /* As vt_archive_block. `seal` may be NULL. */
 vt_status vt_archive_read(struct vt_archive *archive, struct vt_cursor *cursor,
                           uint64_t height, struct vt_block **out,

@@ -30,7 +30,7 @@ void vt_mender_init(struct vt_mender *m, struct vt_archive *archive)
 static void end_mending(struct vt_mending *job)
 {
     vt_draft_fini(&job->draft);
-    job->next = job->last = 0;
+    job->next = job->last = job->after_gap = 0;
     job->is_closed = 0;
 }
 
@@ -62,26 +62,29 @@ const char *vt_mender_trouble(const struct vt_mender *m)
     return m->skipped.err.code != VT_OK ? m->skipped.err.text : NULL;
 }
 
-/* Adds blocks up to `end` to the draft, and closes it when it is due. */
-static enum vt_history_answer collect(struct vt_mender *m,
-                                      struct vt_mending *job, uint64_t end,
-                                      uint64_t bytes, uint64_t *missing)
+/* Adds blocks up to `end` to the draft, and closes it when it is due. `fetch`
+ * gets the last answer. Returns as vt_archive_fetch. */
+static vt_status collect(struct vt_mender *m, struct vt_mending *job,
+                         uint64_t end, uint64_t bytes, struct vt_fetch *fetch,
+                         struct vt_err *err)
 {
-    enum vt_history_answer answer = VT_HISTORY_FOUND;
+    vt_status status = VT_OK;
 
-    for (uint32_t i = 0;
-         i < BLOCKS_PER_STEP && !job->is_closed && answer == VT_HISTORY_FOUND;
+    *fetch = (struct vt_fetch){.last = job->last, .answer = VT_HISTORY_FOUND};
+    for (uint32_t i = 0; i < BLOCKS_PER_STEP && !job->is_closed &&
+                         fetch->answer == VT_HISTORY_FOUND;
          i++) {
-        answer = vt_archive_fetch(m->archive, job->next, job->last, &job->draft,
-                                  missing);
-        job->next += answer == VT_HISTORY_FOUND;
+        fetch->height = job->next;
+        fetch->has_nothing_below = job->next == job->after_gap;
+        status = vt_archive_fetch(m->archive, fetch, &job->draft, err);
+        job->next += fetch->answer == VT_HISTORY_FOUND;
         job->is_closed = job->next > end || job->draft.bytes >= bytes;
     }
-    m->is_waiting |= answer == VT_HISTORY_PENDING;
-    if (answer == VT_HISTORY_MISSING) {
+    m->is_waiting |= fetch->answer == VT_HISTORY_PENDING;
+    if (fetch->answer == VT_HISTORY_MISSING) {
         job->due_ns = vt_clock_mono_ns() + NS_PER_S;
     }
-    return answer;
+    return status;
 }
 
 /* ---- skipped blocks ------------------------------------------------------ */
@@ -112,8 +115,7 @@ static vt_status mend_skipped(struct vt_mender *m, struct vt_err *err)
 {
     struct vt_archive *a = m->archive;
     struct vt_mending *job = &m->skipped;
-    enum vt_history_answer answer;
-    uint64_t missing = 0;
+    struct vt_fetch fetch;
     vt_status status;
 
     if (m->surveyed != newest_segment(&a->catalog).since) {
@@ -122,15 +124,18 @@ static vt_status mend_skipped(struct vt_mender *m, struct vt_err *err)
     if (job->last == 0) {
         return VT_E_NOTFOUND;
     }
-    answer = collect(m, job, job->last, a->config->segment_bytes, &missing);
+    status = collect(m, job, job->last, a->config->segment_bytes, &fetch, err);
+    if (status != VT_OK) {
+        return status;
+    }
     /* What lies above the missing block is stored now, and the rest later. */
-    if (answer == VT_HISTORY_MISSING && job->draft.first == 0 &&
-        job->next < missing && missing < job->last &&
+    if (fetch.answer == VT_HISTORY_MISSING && job->draft.first == 0 &&
+        job->next < fetch.missing && fetch.missing < job->last &&
         a->gap_count < VT_GAPS_MAX / 2) {
-        job->next = missing + 1;
+        job->next = fetch.missing + 1;
     }
     if (!job->is_closed) {
-        return answer == VT_HISTORY_FOUND ? VT_OK : VT_E_NOTFOUND;
+        return fetch.answer == VT_HISTORY_FOUND ? VT_OK : VT_E_NOTFOUND;
     }
     status = vt_segments_append(&m->gap->catalog, &job->draft, err);
     job->is_closed = status != VT_OK;
@@ -163,6 +168,7 @@ static void plan_restoring(struct vt_mender *m)
     }
     m->lost.next = first;
     m->lost.last = last;
+    m->lost.after_gap = first > m->below.last + 1 ? first : 0;
     vt_log("archive", VT_LOG_WARN,
            "%s: the archive has lost %" PRIu64 " of its segments; it fetches "
            "blocks %" PRIu64 " to %" PRIu64 " again",
@@ -250,18 +256,25 @@ static vt_status restore_lost(struct vt_mender *m, struct vt_err *err)
     const uint64_t first = job->draft.first != 0 ? job->draft.first : job->next;
     const uint64_t end = first + (job->last + 1 - first) / lost_count(m) - 1;
     struct vt_object_header found;
-    uint64_t missing;
-    const enum vt_history_answer answer =
-        collect(m, job, end, UINT64_MAX, &missing);
-    vt_status status;
+    struct vt_fetch fetch;
+    vt_status status = collect(m, job, end, UINT64_MAX, &fetch, err);
 
+    if (status != VT_OK) {
+        struct vt_err ignored = VT_ERR_INIT;
+
+        /* The segment below may have been lost as well. */
+        if (probe(m, m->below.name.number, &found, &ignored) == VT_E_NOTFOUND) {
+            end_restoring(m);
+        }
+        return status;
+    }
     /* The operator may have put it back. */
-    if (answer == VT_HISTORY_MISSING &&
+    if (fetch.answer == VT_HISTORY_MISSING &&
         probe(m, m->unchecked, &found, err) == VT_OK) {
         end_restoring(m);
     }
     if (!job->is_closed) {
-        return answer == VT_HISTORY_FOUND ? VT_OK : VT_E_NOTFOUND;
+        return fetch.answer == VT_HISTORY_FOUND ? VT_OK : VT_E_NOTFOUND;
     }
     status = vt_segments_restore(&m->archive->catalog, m->unchecked, &m->below,
                                  &job->draft, err);

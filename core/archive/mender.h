@@ -12,6 +12,7 @@
 /* Blocks on their way into segments. There is none while `last` is 0. */
 struct vt_mending {
     uint64_t next, last;
+    uint64_t after_gap; /* a height with no archived block right below, or 0 */
     struct vt_draft draft;
     int is_closed; /* the draft may be in the bucket, so it must not change */
     uint64_t due_ns;

@@ -155,13 +155,14 @@ static vt_status fill(struct vt_history *h, struct vt_refill *r,
 static struct vt_history_task task_of(const struct vt_refill *r)
 {
     const struct vt_backfill_need *need = &r->need;
+    const char *state = r->progress.is_missing ? "missing" : "fetching";
 
     if (need->height == 0 || need->is_doubtful) {
         return (struct vt_history_task){NULL, NULL, 0, 0, 0};
     }
-    return (struct vt_history_task){
-        "retention", r->progress.is_missing ? "missing" : "fetching",
-        need->lowest, need->height, need->height};
+    return (struct vt_history_task){"retention",
+                                    r->is_paused ? "paused" : state,
+                                    need->lowest, need->height, need->height};
 }
 
 static void show(struct vt_history *h, const struct vt_refill *r)
@@ -201,7 +202,10 @@ int vt_refill_work(struct vt_history *h, struct vt_refill *r)
     }
     if (r->need.height > 0) {
         show(h, r);
-        status = fill(h, r, &err);
+        status =
+            h->args.check_reserve(h->args.dir, h->args.disk_max_bytes, &err);
+        r->is_paused = status != VT_OK;
+        status = r->is_paused ? status : fill(h, r, &err);
         vt_progress_note(&r->progress, status, &err);
     }
     if (r->progress.is_missing && r->need.is_doubtful) {

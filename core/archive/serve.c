@@ -11,11 +11,42 @@
 #include "base/status.h"
 
 #define PER_PEER_MAX 2u
-#define ANSWER_BYTES ((size_t)1 << 20) /* after this no further item */
 #define PAYLOAD_MAX (VT_FRAME_MAX - VT_FRAME_HEAD)
 /* A request for blocks, and an answer without any: a height and a count. */
 #define BLOCKS_HEAD_LEN 12u
 #define BLOCKS_MAX 64u
+
+/* ---- requests ------------------------------------------------------------ */
+
+void vt_history_request_encode(const struct vt_history_request *request,
+                               struct vt_buf *out)
+{
+    (void)vt_buf_put_u64(out, request->id);
+    (void)vt_buf_put_u8(out, (uint8_t)request->item);
+    (void)vt_buf_put_u64(out, request->height);
+    (void)vt_buf_put_u32(out, request->count);
+}
+
+vt_status vt_history_request_decode(struct vt_view payload,
+                                    struct vt_history_request *out)
+{
+    struct vt_rd rd;
+    uint8_t item;
+
+    vt_rd_init(&rd, payload);
+    out->id = vt_rd_u64(&rd);
+    item = vt_rd_u8(&rd);
+    out->height = vt_rd_u64(&rd);
+    out->count = vt_rd_u32(&rd);
+    if (!vt_rd_end(&rd)) {
+        return VT_E_CORRUPT;
+    }
+    if (item < VT_HISTORY_HEADERS_DOWN || item > VT_HISTORY_STATE_PART) {
+        return VT_E_UNSUPPORTED;
+    }
+    out->item = (enum vt_history_item)item;
+    return VT_OK;
+}
 
 /* ---- sending ------------------------------------------------------------- */
 
@@ -86,7 +117,8 @@ static void answer_history(const struct job *job, struct vt_cursor *cursor)
 
     left = request.item == VT_HISTORY_STATE_PART ? 1 : left;
     (void)vt_buf_put_u64(&answer, request.id);
-    for (; left > 0 && request.height > 0 && answer.len < ANSWER_BYTES &&
+    for (; left > 0 && request.height > 0 &&
+           answer.len < VT_HISTORY_ANSWER_BYTES &&
            read_item(job->history, cursor, &request, &item) &&
            answer.len + sizeof(uint32_t) + item.len <= PAYLOAD_MAX;
          left--) {
@@ -109,7 +141,7 @@ static uint32_t put_blocks(const struct job *job, struct vt_cursor *cursor,
     int fits = 1;
 
     while (fits && count < job->request.count && count < BLOCKS_MAX &&
-           out->len < ANSWER_BYTES &&
+           out->len < VT_HISTORY_ANSWER_BYTES &&
            vt_archive_record(job->history->archive, cursor,
                              job->request.height + count, &found,
                              &err) == VT_OK) {
@@ -203,21 +235,12 @@ static int take_request(struct vt_history *h, uint32_t peer,
                         struct vt_view payload)
 {
     struct job job = {.history = h, .peer = peer};
-    struct vt_rd rd;
-    uint8_t item;
+    const vt_status status = vt_history_request_decode(payload, &job.request);
 
-    vt_rd_init(&rd, payload);
-    job.request.id = vt_rd_u64(&rd);
-    item = vt_rd_u8(&rd);
-    job.request.height = vt_rd_u64(&rd);
-    job.request.count = vt_rd_u32(&rd);
-    if (!vt_rd_end(&rd)) {
-        return 0;
+    if (status != VT_OK) {
+        /* A later release may ask for more. */
+        return status == VT_E_UNSUPPORTED;
     }
-    if (item < VT_HISTORY_HEADERS_DOWN || item > VT_HISTORY_STATE_PART) {
-        return 1; /* A later release may ask for more. */
-    }
-    job.request.item = (enum vt_history_item)item;
     if (job.request.count > 0) {
         enqueue(&job);
     } else if (vt_own_may_have(h, &job.request)) {

@@ -2,7 +2,7 @@
  *
  * source.c - looks for an item in the log, in the archive and at the peers. All
  * peers are asked who has the height, and the first one that answers is asked
- * from then on, until it fails.
+ * from then on, until it fails or is slow.
  */
 #include "archive/sources.h"
 
@@ -14,12 +14,62 @@
 
 #define OFFER_NS (1000 * VT_NS_PER_MS)
 #define ANSWER_NS (10000 * VT_NS_PER_MS)
+#define SLOW_NS (2000 * VT_NS_PER_MS)
 
 void vt_source_fini(struct vt_source *source)
 {
     vt_cursor_fini(&source->cursor);
     vt_buf_fini(&source->answer);
     memset(source, 0, sizeof *source);
+}
+
+/* ---- slow peers ---------------------------------------------------------- */
+
+/* Returns slow_count if the peer is not among them. */
+static size_t find_slow(const struct vt_exchange *x, uint32_t peer)
+{
+    size_t i = 0;
+
+    while (i < x->slow_count && x->slow[i] != peer) {
+        i++;
+    }
+    return i;
+}
+
+static int is_short(const struct vt_history_request *request,
+                    struct vt_view answer)
+{
+    const uint32_t wanted = request->item == VT_HISTORY_STATE_PART
+                                ? VT_HISTORY_ITEMS_MAX
+                                : request->count;
+    uint32_t count = 0;
+    struct vt_rd rd;
+
+    vt_rd_init(&rd, answer);
+    while (count < wanted && vt_rd_var(&rd, VT_FRAME_MAX).len > 0) {
+        count++;
+    }
+    return count < wanted &&
+           answer.len + sizeof request->id < VT_HISTORY_ANSWER_BYTES;
+}
+
+int vt_exchange_rate(struct vt_exchange *x, uint32_t peer,
+                     const struct vt_history_request *request,
+                     struct vt_view answer, uint64_t took_ns)
+{
+    const int is_slow = took_ns >= SLOW_NS && is_short(request, answer);
+    size_t at = find_slow(x, peer);
+
+    at = is_slow && at == VT_SOURCE_SHUNNED_MAX ? 0 : at;
+    if (at < x->slow_count && (is_slow || answer.len > 0)) {
+        x->slow_count--;
+        memmove(x->slow + at, x->slow + at + 1,
+                (x->slow_count - at) * sizeof *x->slow);
+    }
+    if (is_slow) {
+        x->slow[x->slow_count++] = peer;
+    }
+    return is_slow;
 }
 
 /* ---- one request and its answer ------------------------------------------ */
@@ -40,9 +90,15 @@ void vt_exchange_take(struct vt_history *h, uint32_t peer,
 {
     struct vt_exchange *x = &h->exchange;
     const size_t head = sizeof x->id;
+    int is_wanted;
 
     (void)pthread_mutex_lock(&h->lock);
-    if (is_awaited(x, peer, vt_get_u64(payload.ptr))) {
+    is_wanted = is_awaited(x, peer, vt_get_u64(payload.ptr));
+    if (is_wanted && x->peer == VT_PEER_ALL &&
+        find_slow(x, peer) < x->slow_count) {
+        x->has_fallback = 1;
+        x->fallback = peer;
+    } else if (is_wanted) {
         if (x->peer != VT_PEER_ALL) {
             (void)vt_buf_put(&x->answer, payload.ptr + head,
                              payload.len - head);
@@ -59,21 +115,19 @@ static void send_request(struct vt_history *h, uint32_t peer,
 {
     struct vt_buf payload = VT_BUF_INIT(VT_GET_HISTORY_LEN);
 
-    (void)vt_buf_put_u64(&payload, request->id);
-    (void)vt_buf_put_u8(&payload, (uint8_t)request->item);
-    (void)vt_buf_put_u64(&payload, request->height);
-    (void)vt_buf_put_u32(&payload, request->count);
+    vt_history_request_encode(request, &payload);
     vt_history_send(h, peer, VT_FRAME_GET_HISTORY, &payload);
 }
 
 /* Asks the source's peer, or all for an offer if it has none. Returns 1 if an
- * answer came, which replaces the source's. */
+ * answer came, which replaces the source's. The source keeps the peer that
+ * answered, unless that was slow. */
 static int exchange(struct vt_history *h, struct vt_source *s,
                     struct vt_history_request request)
 {
     const uint32_t peer = s->has_peer ? s->peer : VT_PEER_ALL;
-    const uint64_t until_ns =
-        vt_clock_mono_ns() + (s->has_peer ? ANSWER_NS : OFFER_NS);
+    const uint64_t began_ns = vt_clock_mono_ns();
+    const uint64_t until_ns = began_ns + (s->has_peer ? ANSWER_NS : OFFER_NS);
     struct vt_exchange *x = &h->exchange;
     int is_answered;
 
@@ -81,7 +135,7 @@ static int exchange(struct vt_history *h, struct vt_source *s,
     (void)pthread_mutex_lock(&h->lock);
     request.id = x->id = ++h->requests;
     x->peer = peer;
-    x->is_answered = 0;
+    x->is_answered = x->has_fallback = 0;
     x->shunned_count = s->shunned_count;
     memcpy(x->shunned, s->shunned, sizeof x->shunned);
     (void)pthread_mutex_unlock(&h->lock);
@@ -90,8 +144,13 @@ static int exchange(struct vt_history *h, struct vt_source *s,
     while (!x->is_answered && vt_history_wait(h, until_ns)) {
         /* A reader has woken the worker. */
     }
-    is_answered = x->is_answered;
-    s->peer = x->peer;
+    is_answered = x->is_answered || x->has_fallback;
+    s->peer = !x->is_answered && x->has_fallback ? x->fallback : x->peer;
+    s->has_peer =
+        peer == VT_PEER_ALL
+            ? is_answered
+            : !vt_exchange_rate(x, peer, &request, vt_buf_view(&x->answer),
+                                vt_clock_mono_ns() - began_ns);
     vt_buf_fini(&s->answer);
     s->answer = x->answer;
     vt_buf_init(&x->answer, VT_FRAME_MAX);
@@ -178,7 +237,6 @@ static vt_status try_peers(struct search *s, struct vt_err *err)
         if (!source->has_peer && !exchange(s->history, source, s->request)) {
             break;
         }
-        source->has_peer = 1;
         (void)exchange(s->history, source, s->request);
         status = try_answer(s, err);
         if (status == VT_E_NOTFOUND) {

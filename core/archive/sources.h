@@ -13,7 +13,8 @@
 #include "archive/inside.h"
 #include "chain/backfill.h"
 
-#define VT_HISTORY_ITEMS_MAX 256u /* in one answer */
+#define VT_HISTORY_ITEMS_MAX 256u                 /* in one answer */
+#define VT_HISTORY_ANSWER_BYTES ((size_t)1 << 20) /* then no further item */
 #define VT_HISTORY_SERVED_MAX 16u /* requests that wait for an answer */
 #define VT_HISTORY_STREAMS_MAX (VT_HISTORY_TASKS_MAX - 1)
 #define VT_SOURCE_SHUNNED_MAX 16u
@@ -37,6 +38,13 @@ struct vt_history_request {
     uint32_t count;
 };
 
+/* The payload of VT_FRAME_GET_HISTORY. Decoding returns VT_OK, VT_E_CORRUPT, or
+ * VT_E_UNSUPPORTED for an item of a later release. Both are in serve.c. */
+void vt_history_request_encode(const struct vt_history_request *request,
+                               struct vt_buf *out);
+vt_status vt_history_request_decode(struct vt_view payload,
+                                    struct vt_history_request *out);
+
 /* How far some work has come. Only the worker writes it. */
 struct vt_progress {
     const char *state;
@@ -55,6 +63,11 @@ struct vt_exchange {
     size_t shunned_count;
     int is_answered;
     struct vt_buf answer;
+    /* The offer of a slow peer counts only if no other one comes. */
+    uint32_t slow[VT_SOURCE_SHUNNED_MAX]; /* the oldest first */
+    size_t slow_count;
+    int has_fallback;
+    uint32_t fallback;
 };
 
 struct vt_stream;
@@ -142,6 +155,11 @@ typedef vt_status vt_accept_fn(void *ctx, struct vt_view item, int is_own,
 vt_status vt_source_get(struct vt_history *history, struct vt_source *source,
                         struct vt_history_request request, vt_accept_fn *accept,
                         void *ctx, struct vt_err *err);
+/* With the lock held: notes whether a peer's answer, which may be empty, was
+ * both slow and short. Returns 1 if so. */
+int vt_exchange_rate(struct vt_exchange *exchange, uint32_t peer,
+                     const struct vt_history_request *request,
+                     struct vt_view answer, uint64_t took_ns);
 /* A peer's answer, on the chain's thread. */
 void vt_exchange_take(struct vt_history *history, uint32_t peer,
                       struct vt_view payload);
@@ -220,6 +238,7 @@ vt_status vt_replay_execute(struct vt_history *history,
 struct vt_refill {
     struct vt_backfill_need need;
     int is_due;
+    int is_paused;        /* for lack of disk space */
     uint64_t filled_from; /* in this run; 0: nothing yet */
     struct vt_source source;
     struct vt_progress progress;

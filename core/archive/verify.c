@@ -244,23 +244,30 @@ vt_status vt_catalog_verify(struct vt_catalog *catalog,
                             const struct vt_verify_args *args,
                             struct vt_verified *out, struct vt_err *err)
 {
-    struct walk w = {.catalog = catalog,
-                     .args = args,
-                     .out = out,
-                     .next = args->first_segment == 0,
-                     .id = catalog->chain_id};
-    struct series own = {.catalog = catalog,
-                         .has_before = args->first_segment == 0};
+    struct walk w = {
+        .catalog = catalog, .args = args, .out = out, .id = catalog->chain_id};
+    struct series own = {.catalog = catalog};
     vt_status status = vt_catalog_survey(catalog, &own.contents, err);
     const uint64_t segments = own.contents.segments.count;
     const uint64_t total = segments + own.contents.snapshots.count;
+    /* The progress counts on through the snapshots. */
+    const uint64_t first =
+        args->first_segment < segments ? args->first_segment : segments;
 
     *out = (struct vt_verified){0};
     if (status == VT_OK && total == 0) {
         return vt_err_set(err, VT_E_NOTFOUND, "the archive has no blocks");
     }
-    for (uint64_t done = args->first_segment < segments ? args->first_segment
-                                                        : segments;
+    if (status == VT_OK && args->first_segment >= total) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "--from %" PRIu64
+                          " lies beyond the end: the archive has %" PRIu64
+                          " segments and snapshots of this chain",
+                          args->first_segment, total);
+    }
+    own.has_before = first <= 1;
+    w.next = first <= 1;
+    for (uint64_t done = first > 0 ? first - 1 : 0;
          status == VT_OK && done < total; done++) {
         args->progress(args->ctx, done, total);
         status = done < segments ? check_segment(&w, &own, done, err)

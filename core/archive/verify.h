@@ -13,7 +13,8 @@
 struct vt_verify_args {
     const struct vt_archive_config *config; /* names a folder or a bucket */
     struct vt_hash chain_id;
-    uint64_t first_segment; /* earlier ones are skipped */
+    /* It begins one segment earlier, to check the link to this one. */
+    uint64_t first_segment;
     void *ctx;
     /* Counts segments and then snapshots. */
     void (*progress)(void *ctx, uint64_t done, uint64_t total);
@@ -31,7 +32,8 @@ struct vt_verified {
 };
 
 /* Returns VT_OK if it came to the end, whatever it found; VT_E_NOTFOUND if the
- * archive has nothing of the chain; VT_E_IO, VT_E_INVALID or VT_E_NOMEM. */
+ * archive has nothing of the chain; VT_E_INVALID, also for a first segment
+ * beyond the end; VT_E_IO or VT_E_NOMEM. */
 vt_status vt_archive_verify(const struct vt_verify_args *args,
                             struct vt_verified *out, struct vt_err *err);
 /* The same for a catalog that was just initialised. It ignores args->config. */

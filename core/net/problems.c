@@ -56,7 +56,8 @@ static const struct {
          "Connect this node to one that has those blocks in its log or its "
          "archive, and whose release is newer than 0.2.0; the node keeps "
          "asking. If they are lost, shorten [chain] retain, move the reader "
-         "past them, or set [chain] archive_from above them."},
+         "past them, or set [chain] archive_from above them. If the message "
+         "names the disk, make room."},
     [VT_CAUSE_ARCHIVE] =
         {"archive", "Check the folder or the S3 server of [archive], and put "
                     "back a damaged object. The node retries, and prunes "

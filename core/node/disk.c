@@ -21,6 +21,8 @@
 #define MIB 1048576u
 #define ROOM_MIN_BYTES MIB
 #define ROOM_MIN_INODES 8u
+#define RESERVE_MIN_BYTES (UINT64_C(16) * MIB)
+#define RESERVE_MAX_BYTES (UINT64_C(1024) * MIB)
 
 typedef void (*file_fn)(void *ctx, const char *path, const struct stat *st);
 
@@ -102,6 +104,40 @@ int vt_disk_space(const char *dir, struct vt_disk_space *out)
         out->lacks = "inodes";
     }
     return 1;
+}
+
+static uint64_t reserve_of(uint64_t limit)
+{
+    const uint64_t tenth = limit / 10;
+
+    if (tenth < RESERVE_MIN_BYTES) {
+        return RESERVE_MIN_BYTES;
+    }
+    return tenth < RESERVE_MAX_BYTES ? tenth : RESERVE_MAX_BYTES;
+}
+
+vt_status vt_disk_check_reserve(const char *dir, uint64_t max_bytes,
+                                struct vt_err *err)
+{
+    struct vt_disk_space space;
+
+    if (vt_disk_space(dir, &space) &&
+        space.free_bytes <= reserve_of(space.size_bytes)) {
+        return vt_err_set(err, VT_E_LIMIT,
+                          "it leaves the last %" PRIu64
+                          " MiB of the disk to new blocks; make room, or "
+                          "shorten [chain] retain",
+                          reserve_of(space.size_bytes) / MIB);
+    }
+    if (max_bytes != 0 &&
+        vt_disk_used(dir) + reserve_of(max_bytes) >= max_bytes) {
+        return vt_err_set(err, VT_E_LIMIT,
+                          "it leaves the last %" PRIu64
+                          " MiB of disk_max to new blocks; raise that or "
+                          "shorten [chain] retain, and restart",
+                          reserve_of(max_bytes) / MIB);
+    }
+    return VT_OK;
 }
 
 static void keep_largest(void *ctx, const char *path, const struct stat *st)

@@ -6,6 +6,8 @@
 #ifndef VT_NODE_DISK_H
 #define VT_NODE_DISK_H
 
+#include "base/status.h"
+
 #include <stdint.h>
 
 #define VT_DISK_WHY_BYTES 200u
@@ -32,6 +34,10 @@ struct vt_disk_space {
 };
 /* Returns 0 if the file system of dir does not tell. */
 int vt_disk_space(const char *dir, struct vt_disk_space *out);
+/* For work that can wait. Returns VT_OK, or VT_E_LIMIT with the cure if no more
+ * than a reserve is left of the disk or of max_bytes, which may be 0. */
+vt_status vt_disk_check_reserve(const char *dir, uint64_t max_bytes,
+                                struct vt_err *err);
 /* Tries with a temporary file whether the largest file of a chain's folder
  * could grow by 1 MiB. Returns 0 or the errno. */
 int vt_disk_probe(const char *dir);

@@ -420,8 +420,14 @@ static vt_status open_all(struct vt_unit *unit, struct vt_err *err)
                                 &unit->monitor, err);
     }
     if (status == VT_OK && unit->args.node != NULL) {
-        const struct vt_archive_args args = {unit->args.node, unit->chain,
-                                             unit->runner, unit->args.links};
+        const struct vt_archive_args args = {
+            .config = unit->args.node,
+            .chain = unit->chain,
+            .runner = unit->runner,
+            .links = unit->args.links,
+            .dir = unit->dir,
+            .disk_max_bytes = unit->disk.max_bytes,
+            .check_reserve = vt_disk_check_reserve};
 
         status = vt_archive_new(&args, &unit->archive, err);
         if (status == VT_OK) {

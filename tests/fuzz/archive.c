@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * archive.c - the fuzz targets for an archive's objects and records, the note
- * that announces it, and the file of S3 credentials.
+ * that announces it, the frames that ask peers for old blocks, and the file of
+ * S3 credentials.
  */
 #include "archive/credentials.h"
 #include "archive/object.h"
 #include "archive/record.h"
+#include "archive/sources.h"
 #include "base/bytes.h"
 #include "base/status.h"
 #include "fuzz/targets.h"
@@ -74,10 +76,7 @@ void vt_fuzz_archive_record(const struct vt_fuzz_target *self,
         vt_fuzz_must(err.text[0] != '\0', "a refused record has a reason");
         return;
     }
-    vt_archived_put_block(&again, a.block, a.seal);
-    for (uint32_t i = 0; i < a.block->header.tx_count; i++) {
-        vt_archived_put_receipt(&again, &a.receipts[i], a.results[i]);
-    }
+    vt_archived_encode(&a, &again);
     vt_fuzz_must(vt_view_eq(vt_buf_view(&again), bytes),
                  "a record encodes back to itself");
     vt_archived_fini(&a);
@@ -106,6 +105,56 @@ void vt_fuzz_archive_note(const struct vt_fuzz_target *self,
                      "a URL is printable and names no user");
     }
     vt_buf_fini(&again);
+}
+
+static void take_as_request(struct vt_view bytes)
+{
+    struct vt_buf again = VT_BUF_INIT(VT_GET_HISTORY_LEN);
+    struct vt_history_request request;
+
+    if (vt_history_request_decode(bytes, &request) == VT_OK) {
+        vt_history_request_encode(&request, &again);
+        vt_fuzz_must(vt_view_eq(vt_buf_view(&again), bytes),
+                     "a request encodes back to itself");
+    }
+    vt_buf_fini(&again);
+}
+
+/* The node waits for peer 1 to answer request 1. */
+static void take_as_answer(const struct vt_fuzz_target *self,
+                           struct vt_view bytes)
+{
+    const struct vt_history_request request = {1, VT_HISTORY_RECORDS_UP, 1,
+                                               VT_HISTORY_ITEMS_MAX};
+    const struct vt_frame frame = {.kind = VT_FRAME_HISTORY, .payload = bytes};
+    const size_t head = sizeof request.id;
+    struct vt_history h = {
+        .lock = PTHREAD_MUTEX_INITIALIZER,
+        .wake = PTHREAD_COND_INITIALIZER,
+        .exchange = {.id = 1, .peer = 1, .answer = VT_BUF_INIT(SIZE_MAX)}};
+    struct vt_exchange *x = &h.exchange;
+    struct vt_rd items;
+
+    (void)vt_history_take_frame(&h, 2, &frame);
+    vt_fuzz_must(!x->is_answered, "another peer's answer is ignored");
+    vt_fuzz_must(vt_history_take_frame(&h, 1, &frame) == (bytes.len >= head) &&
+                     x->is_answered ==
+                         (bytes.len >= head && vt_get_u64(bytes.ptr) == 1) &&
+                     x->answer.len == (x->is_answered ? bytes.len - head : 0),
+                 "only an answer with the request's id is taken, and whole");
+    (void)vt_exchange_rate(x, 1, &request, vt_buf_view(&x->answer), UINT64_MAX);
+    vt_rd_init(&items, vt_buf_view(&x->answer));
+    while (items.left > 0 && !items.failed) {
+        vt_fuzz_archive_record(self, vt_rd_var(&items, VT_FRAME_MAX));
+    }
+    vt_buf_fini(&x->answer);
+}
+
+void vt_fuzz_history_frame(const struct vt_fuzz_target *self,
+                           struct vt_view bytes)
+{
+    take_as_request(bytes);
+    take_as_answer(self, bytes);
 }
 
 void vt_fuzz_s3_credentials(const struct vt_fuzz_target *self,

@@ -126,6 +126,7 @@ const struct vt_fuzz_target vt_fuzz_targets[] = {
     {"archive_object", vt_fuzz_archive_object},
     {"archive_record", vt_fuzz_archive_record},
     {"archive_note", vt_fuzz_archive_note},
+    {"history_frame", vt_fuzz_history_frame},
     {"s3_credentials", vt_fuzz_s3_credentials},
     {"feed", vt_fuzz_feed},
     {"sim_step", vt_fuzz_sim_step},

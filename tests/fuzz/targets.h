@@ -69,6 +69,8 @@ void vt_fuzz_archive_record(const struct vt_fuzz_target *self,
                             struct vt_view bytes);
 void vt_fuzz_archive_note(const struct vt_fuzz_target *self,
                           struct vt_view bytes);
+void vt_fuzz_history_frame(const struct vt_fuzz_target *self,
+                           struct vt_view bytes);
 void vt_fuzz_s3_credentials(const struct vt_fuzz_target *self,
                             struct vt_view bytes);
 

@@ -5,6 +5,7 @@
  */
 #include "archive/credentials.h"
 
+#include "archive/checks.h"
 #include "archive/segments.h"
 #include "archive/snapshots.h"
 #include "archive/sources.h"
@@ -588,14 +589,22 @@ static void check_progress(void *ctx, uint64_t done, uint64_t total)
     ck_assert_uint_lt(done, total);
 }
 
-static struct vt_verified verify(void)
+static vt_status verify_from(uint64_t segment, struct vt_verified *out)
 {
-    const struct vt_verify_args args = {
-        .progress = check_progress, .damage = note_damage, .gap = note_gap};
-    struct vt_verified found;
+    const struct vt_verify_args args = {.first_segment = segment,
+                                        .progress = check_progress,
+                                        .damage = note_damage,
+                                        .gap = note_gap};
 
     findings[0] = '\0';
-    OK(vt_catalog_verify(&catalog, &args, &found, &err));
+    return vt_catalog_verify(&catalog, &args, out, &err);
+}
+
+static struct vt_verified verify(void)
+{
+    struct vt_verified found;
+
+    OK(verify_from(0, &found));
     return found;
 }
 
@@ -625,6 +634,8 @@ static void lose(const char *name)
 
 START_TEST(verifying_finds_broken_links_and_gaps)
 {
+    struct vt_verified found;
+
     append_linked(1, 20, 0, 0);
     ck_assert_uint_eq(verify().blocks, 20);
     ck_assert_str_eq(findings, "");
@@ -635,6 +646,30 @@ START_TEST(verifying_finds_broken_links_and_gaps)
         findings,
         "block 22 does not follow block 21: the archive mixes two histories\n"
         "the receipts of block 23 do not fit the next header\ngap 26-29\n");
+    OK(verify_from(21, &found));
+    ck_assert_ptr_nonnull(strstr(findings, "22 does not follow block 21"));
+    OK(verify_from(25, &found));
+    ck_assert_str_eq(findings, "gap 26-29\n");
+    ck_assert_int_eq(verify_from(27, &found), VT_E_INVALID);
+}
+END_TEST
+
+START_TEST(no_block_follows_one_that_cannot_be_read)
+{
+    static struct vt_archive archive;
+    const struct vt_block after_gap = {.header.height = 9};
+
+    append_linked(1, 4, 0, 0);
+    lose("blocks/000000/000");
+    vt_catalog_init(&archive.catalog, &memory, &chain_id);
+    OK(vt_segments_open(&archive.catalog, &err));
+    archive.catalog.refused_from = 1;
+    OK(vt_checks_follows(&archive, blocks[1], &err));
+    ck_assert_int_eq(vt_checks_follows(&archive, blocks[2], &err),
+                     VT_E_CORRUPT);
+    OK(vt_checks_follows(&archive, blocks[3], &err));
+    OK(vt_checks_follows(&archive, &after_gap, &err));
+    vt_catalog_fini(&archive.catalog);
 }
 END_TEST
 
@@ -697,6 +732,7 @@ int main(void)
     tcase_add_test(stored, verifying_finds_broken_links_and_gaps);
     tcase_add_test(stored, verifying_finds_every_damaged_object);
     tcase_add_test(stored, adjacent_and_last_segments_are_missed);
+    tcase_add_test(stored, no_block_follows_one_that_cannot_be_read);
     suite_add_tcase(suite, stored);
     return vt_suite_run(suite);
 }

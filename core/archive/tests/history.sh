@@ -52,8 +52,8 @@ posting()
 # has_payment N: its own log gives the original answer.
 has_payment()
 {
-    eventually 120 chain_is "$1" '.first_height == 0 and .backfill == [] and
-        (.retention.complete_from // 0) == 0 and .executed_height > 30'
+    eventually 120 chain_is "$1" ".first_height == 0 and .backfill == [] and
+        (.retention.complete_from // 0) == 0 and .executed_height > $height + 30"
     expect 0 on_node "$1" tx show "$id" --json
     same "$out" "$(cat tx.json)" "the payment at node$1"
 }
@@ -66,6 +66,14 @@ for number in 1 2 3; do
     cp "$net/main.ini" "$net/main$number.ini"
     set_option "$net/node$number/node.ini" chains main "../main$number.ini"
 done
+# This archive gets a history that is then undone.
+archive_in 1 "$work/undone"
+chain_option 1 retain '1000 blocks'
+start_node 1
+eventually 60 chain_is 1 '.retention.archives[0].last_height > 1'
+stop_node TERM 1
+rm -r "$net/node1/data" "$net/node1/node.key.votes"
+
 chain_option 1 retain '10 blocks'
 archive_in 1 "$work/first"
 start_node 1
@@ -129,8 +137,17 @@ same "$(posting 3 "$height")" "$(cat first.txt)" "a posting, replayed from genes
 eventually 120 chain_is 3 ".first_height > $later"
 stop_node TERM 3
 
-echo "== an archive that has lost segments says so, and fetches them"
+echo "== a fork below the log is known after a restart without peers"
+archive_in 3 "$work/undone"
+start_node 3
+eventually 60 has_problem 3 reader_fork
 stop_node TERM 1
+restart KILL 3
+eventually 60 has_problem 3 reader_fork
+expect 1 on_node 3 block show 1
+stop_node TERM 3
+
+echo "== an archive that has lost segments says so, and fetches them"
 rm -f first/*/blocks/000000/00[01]
 expect 1 vtchain archive verify first
 has "$err" 'blocks/000000/000: the object is missing' 'blocks/000000/001'
@@ -152,6 +169,27 @@ chain_option 1 retain all
 restart TERM 1
 has_payment 1
 eventually 60 has_no_problem 1
+
+echo "== a backfill pauses below disk_max, and then splices no histories"
+chain_option 3 retain all
+chain_option 3 disk_max 16MiB
+start_node 3
+eventually 60 has_problem 3 history_gap
+expect 0 chain_is 3 '.backfill[0].state == "paused" and .first_height > 1'
+expect 0 on_node 3 status
+has "$out" 'the last 16 MiB of disk_max'
+stop_node TERM 3
+rm "$net/node3/data/main/archive-fork"
+chain_option 3 disk_max 1GiB
+archive_in 3 "$work/undone"
+start_node 3
+eventually 60 has_problem 3 reader_fork
+eventually 120 chain_is 3 '.first_height == 0'
+stop_node TERM 3
+expect 0 vtchain archive verify undone
+expect 4 vtchain archive verify first --from 1
+has "$err" 'add --chain or --chain-id'
+expect 0 vtchain archive verify "$net/node1/node.ini" --chain main --from 2
 
 echo "== a restore rolls forward through a gap that was filled later"
 rm -rf "$net/node3/data" "$net/node3/node.key.votes"

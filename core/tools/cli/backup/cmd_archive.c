@@ -188,6 +188,12 @@ static vt_status verify_all(struct run *run, const char *source,
     struct stat info;
     vt_status status = VT_OK;
 
+    if (vt_cli_u64(run->cli, "from") > 0 && id[0] == '\0' &&
+        vt_cli_text(run->cli, "chain")[0] == '\0') {
+        return vt_err_set(err, VT_E_INVALID,
+                          "--from counts the segments of one chain; add "
+                          "--chain or --chain-id");
+    }
     run->config = &folder;
     if (stat(source, &info) != 0 || !S_ISDIR(info.st_mode)) {
         status = vt_node_config_load(source, &config, err);

@@ -83,13 +83,14 @@ const struct vt_cli_command vt_cli_backup_commands[] = {
                 "block with a node's. The archive's node may be running.",
      .args = {FILE_ARG("SOURCE", "the archive's folder, or the INI of a node "
                                  "whose [archive] names a folder or bucket")},
-     .options = {ONE_CHAIN,
-                 STRING("chain_id", "ID",
-                        "only this chain, which the node need not have"),
-                 COUNT("from", "0", NULL,
-                       "begin at this segment, as the progress of an "
-                       "interrupted run showed it"),
-                 PLUGINS},
+     .options =
+         {ONE_CHAIN,
+          STRING("chain_id", "ID",
+                 "only this chain, which the node need not have"),
+          COUNT("from", "0", NULL,
+                "begin at this segment of one chain, as the progress of an "
+                "interrupted run showed it"),
+          PLUGINS},
      .example = "vtchain archive verify node.ini",
      .run = vt_cmd_archive_verify},
     {.path = "chain keep-history",
