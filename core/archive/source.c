@@ -53,21 +53,21 @@ static int is_short(const struct vt_history_request *request,
            answer.len + sizeof request->id < VT_HISTORY_ANSWER_BYTES;
 }
 
-int vt_exchange_rate(struct vt_exchange *x, uint32_t peer,
+int vt_exchange_rate(struct vt_exchange *ex, uint32_t peer,
                      const struct vt_history_request *request,
                      struct vt_view answer, uint64_t took_ns)
 {
     const int is_slow = took_ns >= SLOW_NS && is_short(request, answer);
-    size_t at = find_slow(x, peer);
+    size_t at = find_slow(ex, peer);
 
     at = is_slow && at == VT_SOURCE_SHUNNED_MAX ? 0 : at;
-    if (at < x->slow_count && (is_slow || answer.len > 0)) {
-        x->slow_count--;
-        memmove(x->slow + at, x->slow + at + 1,
-                (x->slow_count - at) * sizeof *x->slow);
+    if (at < ex->slow_count && (is_slow || answer.len > 0)) {
+        ex->slow_count--;
+        memmove(ex->slow + at, ex->slow + at + 1,
+                (ex->slow_count - at) * sizeof *ex->slow);
     }
     if (is_slow) {
-        x->slow[x->slow_count++] = peer;
+        ex->slow[ex->slow_count++] = peer;
     }
     return is_slow;
 }
