@@ -88,30 +88,31 @@ def merge_coins():
     assert shown["height"] > 110 and len(shown["progress"]) == 3, shown
 
 
-def go_back(backups: str) -> list[str]:
-    """Returns the kinds of the undone steps of payouts. No operator runs then."""
+def start_operators() -> None:
     for operator in OPERATORS:
-        network.kill(operator)
-    chain.stop()
-    restore = ("backup", "restore", backups, "net/node1/node.ini", "--replace",
-               "--no-roll-forward")
-    chain.refused("undoes_blocks", *restore)
-    row = next(row for row in chain.run(*restore, "--accept-loss")["chains"]
-               if row["name"] == "main")
-    assert row["custody_paused"], row
-    chain.start()
-    return [step["action"]["kind"] for step in row["undone"]["outside_payouts"]]
+        network.start(operator)
 
 
 def reconcile() -> str:
     """Returns the state of the asset."""
-    chain.refused("too few operators", "settlement", "reconcile")
-    for operator in OPERATORS:
-        network.start(operator)
+    chain.refused("add --unsent", "settlement", "reconcile")
     answer = wait_until("the reconciliation", lambda: chain.attempt(
-        "settlement", "reconcile")[1].get("assets"), pause=0.4)
+        "settlement", "reconcile", "--unsent")[1].get("assets"), pause=0.4)
     assert "unreconciled" not in str(chain.run("status"))
     return answer[0]["state"]
+
+
+def give_back_an_address(target: dict, reference: str) -> None:
+    """Bob's address is undone, and has been paid."""
+    words = f"slot 2 got 0.5 COIN in {reference}"
+    wait_until("the warning", lambda: words in network.log("op1"))
+    chain.refused(words, "settlement", "reconcile", network.name, "--unsent",
+                  "--ini", network.ini("op1"), key="bob")
+    chain.refused("too few operators", "settlement", "reconcile", "--unsent")
+    chain.refused("custody is paused", "settlement", "deposit", "COIN", key="op1")
+    again = chain.run("settlement", "deposit", "COIN", "--for", "bob", key="alice")
+    assert again["address"] == target["address"]
+    wait_until("the credit", lambda: chain.balance("bob", "COIN") == Decimal("0.5"))
 
 
 def undo_payouts() -> None:
@@ -119,31 +120,47 @@ def undo_payouts() -> None:
         network.kill(operator)
     to = node.call("getnewaddress")
     chain.run("backup", "create", "before")
-    entry = chain.withdraw("alice", "1", "COIN", to)
+    # The vault has one coin, so the second waits for the change of the first.
+    entries = [chain.withdraw("alice", amount, "COIN", to) for amount in (1, 2)]
     chain.run("backup", "create", "waiting")
-    for operator in OPERATORS:
-        network.start(operator)
-    network.mine_until("the payment", lambda: entry()["state"] == "paid")
-    paid = entry()["reference"], chain.balance("alice", "COIN")
+    start_operators()
+    network.mine_until("the payments", lambda: all(
+        entry()["state"] == "paid" for entry in entries))
+    paid = [entry()["reference"] for entry in entries], chain.balance("alice", "COIN")
 
-    # It waits again, and is found to be paid instead of being paid twice.
-    assert {"payout_sign", "report_payout"} <= set(go_back("waiting"))
-    assert entry()["state"] == "waiting"
+    # They wait again, and are found to be paid instead of being paid twice.
+    assert {"payout_sign", "report_payout"} <= set(network.go_back("waiting"))
+    assert [entry()["state"] for entry in entries] == ["waiting"] * 2
     assert "unreconciled" in str(chain.run("status"))
     assert "settlement reconcile" in str(chain.attempt("doctor", "--watch", "1s"))
-    chain.refused("custody is paused", "settlement", "cancel", entry()["number"],
+    chain.refused("too few operators", "settlement", "reconcile", "--unsent")
+    chain.refused("add --unpaid", "settlement", "reconcile", "--unsent")
+    chain.refused("custody is paused", "settlement", "cancel", entries[0]()["number"],
                   key="alice")
     chain.refused("custody is paused", "settlement", "withdraw", "1", "COIN", to,
                   key="alice")
     signatures = sum(network.log(name).count("signed attempt") for name in OPERATORS)
+
+    # The operators read past both payments while the asset is paused.
+    chain.run("settlement", "pause", "COIN", key="alice")
+    start_operators()
+    wait_until("a count", lambda: chain.asset("COIN")["missing"] != "0")
+    chain.run("settlement", "resume", "COIN", "--rescan", 0, key="alice")
     assert reconcile() == "whole"
-    assert (entry()["reference"], chain.balance("alice", "COIN")) == paid
+    assert paid == (
+        [entry()["reference"] for entry in entries], chain.balance("alice", "COIN"))
     assert signatures == sum(
         network.log(name).count("signed attempt") for name in OPERATORS)
-    assert node.call("getreceivedbyaddress", to, 0) == 1
+    assert node.call("getreceivedbyaddress", to, 0) == 3
 
-    # It is undone, so the vault is short and the governors take over.
-    assert "withdraw" in go_back("before")
+    target = chain.run("settlement", "deposit", "COIN", key="bob")
+    reference = node.deposit(target, "0.5")
+    node.mine(2)
+
+    # They are undone, so the vault is short and the governors take over.
+    assert "withdraw" in network.go_back("before")
+    start_operators()
+    give_back_an_address(target, reference)
     assert reconcile() == "paused"
     assert chain.asset("COIN")["paused"] == "shortfall"
 
@@ -158,7 +175,6 @@ with Chain() as chain:
     raise_and_cancel()
     repeat_a_withdrawal()
     refuse_mistakes()
-    for operator in OPERATORS:
-        network.start(operator)
+    start_operators()
     merge_coins()
     undo_payouts()

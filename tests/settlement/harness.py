@@ -205,6 +205,20 @@ class Network:
         process.kill()
         process.wait()
 
+    def go_back(self, backups: str) -> list[str]:
+        """Ends the operators, restores, and returns the undone steps of payouts."""
+        for operator in list(self.running):
+            self.kill(operator)
+        self.chain.stop()
+        restore = ("backup", "restore", backups, "net/node1/node.ini", "--replace",
+                   "--no-roll-forward")
+        self.chain.refused("undoes_blocks", *restore)
+        rows = self.chain.run(*restore, "--accept-loss")["chains"]
+        row = next(row for row in rows if row["name"] == "main")
+        assert row["custody_paused"], row
+        self.chain.start()
+        return [step["action"]["kind"] for step in row["undone"]["outside_payouts"]]
+
     def log(self, operator):
         return Path(f"{self.name}-{operator}.log").read_text()
 

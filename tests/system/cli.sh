@@ -62,7 +62,7 @@ done <rows
 same "$(jq -r '.commands[] | select(.needs_node) | [.options[].name] as $names |
     select(($names | index("--password-file")) and ($names | index("--request-id") | not)) |
     .command' table.json | sort | paste -sd,)" \
-    "app prepare,chain recover,file get,settlement deploy,settlement key,settlement operate" \
+    "app prepare,chain recover,file get,settlement deploy,settlement key,settlement operate,settlement reconcile" \
     "commands without --request-id"
 
 # help shows an alias and mentions the original name once; JSON has both

@@ -8,6 +8,7 @@
 
 #include "ledger/module.h"
 #include "modules/compound/compound.h"
+#include "modules/governance/governance.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -39,6 +40,19 @@ int vt_tx_has_kind(const struct vt_tx *tx, const char *const *names)
     return 0;
 }
 
+/* A new deposit address would be an undone one, which may have been paid.
+ * Governors may ask, so that they can give it back to its owner. */
+static int may_take_undone_slot(const struct vt_intake *in,
+                                const struct vt_tx *tx)
+{
+    static const char *const opening[] = {"deposit_open", NULL};
+
+    return vt_tx_has_kind(tx, opening) &&
+           vt_governor_index(vt_epochs_rules(in->epochs),
+                             &in->epochs->current->electorate,
+                             &tx->sender) == UINT32_MAX;
+}
+
 /* A new payout would take the number of an undone one, and a cancellation might
  * refund one that was paid outside. Approvals pass: a payout must have started
  * before the operators can report it as paid. */
@@ -50,7 +64,7 @@ uint32_t vt_custody_pause_check(const struct vt_intake *in,
     const struct vt_tx_error *error = vt_tx_errors;
 
     if (in->epochs->disk->mark.custody_paused_ms == 0 ||
-        !vt_tx_has_kind(tx, refused)) {
+        (!vt_tx_has_kind(tx, refused) && !may_take_undone_slot(in, tx))) {
         return VT_TX_DONE;
     }
     while (error->code != UINT32_MAX &&

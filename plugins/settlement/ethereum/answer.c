@@ -116,6 +116,9 @@ static int read_event(const json_t *topics, const char *text,
 
 int eth_read_log(const json_t *value, struct eth_log *out)
 {
+    if (!eth_read_u64(field(value, "transactionIndex"), &out->place)) {
+        out->place = 0;
+    }
     return !json_is_true(json_object_get(value, "removed")) &&
            eth_read_data(field(value, "address"), out->vault, ETH_ADDRESS) &&
            eth_read_data(field(value, "blockHash"), out->block, 32) &&
@@ -149,7 +152,7 @@ int eth_read_syncing(const json_t *value, int *is_behind)
         return 0;
     }
     /* Geth also reports progress while it only indexes old transactions. That
-     * takes hours, and the adapter never looks a transaction up. */
+     * takes hours, and the adapter never asks for one by its hash. */
     *is_behind = current < highest;
     return 1;
 }

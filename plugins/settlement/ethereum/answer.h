@@ -26,6 +26,7 @@ struct eth_log {
     enum vt_ad_event_kind kind;
     uint64_t subject; /* the slot of a deposit, or the number of a payout */
     uint64_t height, index;
+    uint64_t place; /* of its transaction in the block; 0 if unknown */
     uint8_t vault[ETH_ADDRESS], token[ETH_ADDRESS];
     uint8_t amount_be[32], block[32], transaction[32];
 };

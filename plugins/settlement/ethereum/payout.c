@@ -11,6 +11,7 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <strings.h>
 
 /* What a recipient or a token may use. It is signed, so all operators of a
  * vault must have the same value. */
@@ -241,4 +242,47 @@ vt_status eth_send(struct vt_ad *ad, const struct vt_ad_payout *payout,
         (void)ask_done(ad, payout, &is_done, &ignored);
     }
     return is_done ? VT_OK : status;
+}
+
+/* The log has only the number, so the rest comes from the call. Its gas is no
+ * part of what the owner asked for. */
+vt_status eth_is_other_payout(struct vt_ad *ad,
+                              const struct vt_ad_payout *payout,
+                              const struct eth_log *log, int *is_other,
+                              struct vt_err *err)
+{
+    static const char method[] = "eth_getTransactionByBlockHashAndIndex";
+    char expected[2 + 2 * (4 + PAYOUT_WORDS * ETH_WORD) + 1];
+    struct order order = {0};
+    struct eth_bytes call = {0};
+    json_t *result = NULL;
+    const char *input;
+    uint8_t word[32];
+    vt_status status = make_order(ad, payout, &order, err);
+
+    if (status == VT_OK) {
+        status = outside_call(&ad->rpc, method,
+                              json_pack("[o, o]", eth_json_data(log->block, 32),
+                                        eth_json_quantity(log->place)),
+                              &result, err);
+    }
+    input = json_string_value(json_object_get(result, "input"));
+    if (status == VT_OK &&
+        (input == NULL ||
+         !eth_read_data(json_string_value(json_object_get(result, "hash")),
+                        word, 32) ||
+         memcmp(word, log->transaction, 32) != 0)) {
+        status = eth_malformed(err, method);
+    } else if (status == VT_OK) {
+        eth_put_selector(&call, pay_function);
+        eth_put(&call, order.fields.at, order.fields.len - ETH_WORD);
+        eth_to_text(call.at, call.len, expected);
+        *is_other =
+            eth_read_data(json_string_value(json_object_get(result, "to")),
+                          word, ETH_ADDRESS) &&
+            memcmp(word, log->vault, ETH_ADDRESS) == 0 &&
+            strncasecmp(input, expected, strlen(expected)) != 0;
+    }
+    json_decref(result);
+    return status;
 }

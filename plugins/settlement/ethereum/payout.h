@@ -5,6 +5,7 @@
 #ifndef VT_SETTLEMENT_ETHEREUM_PAYOUT_H
 #define VT_SETTLEMENT_ETHEREUM_PAYOUT_H
 
+#include "answer.h"
 #include "node.h"
 
 vt_status eth_quote(struct vt_ad *ad, const struct vt_ad_payout *payout,
@@ -13,5 +14,11 @@ vt_status eth_sign_payout(struct vt_ad *ad, const struct vt_ad_payout *payout,
                           struct vt_sink *signature, struct vt_err *err);
 vt_status eth_send(struct vt_ad *ad, const struct vt_ad_payout *payout,
                    struct vt_tab signatures, struct vt_err *err);
+/* Tells whether the transaction of a log with the payout's number paid
+ * something else. It cannot see into a call that another contract made. */
+vt_status eth_is_other_payout(struct vt_ad *ad,
+                              const struct vt_ad_payout *payout,
+                              const struct eth_log *log, int *is_other,
+                              struct vt_err *err);
 
 #endif

@@ -8,6 +8,7 @@
 #include "scan.h"
 
 #include "answer.h"
+#include "payout.h"
 #include "vault.h"
 
 #include <stdlib.h>
@@ -186,18 +187,42 @@ static int is_for_account(const struct reading *reading,
 }
 
 /* The signers of a retired vault must not settle another vault's payout. */
-static int is_under_way(const struct vt_ad_scan *scan,
-                        const struct eth_log *log)
+static const struct vt_ad_payout *payout_of(const struct vt_ad_scan *scan,
+                                            const struct eth_log *log)
 {
     for (uint32_t i = 0; i < scan->payouts.count; i++) {
         const struct vt_ad_payout *payout =
             VT_AT(struct vt_ad_payout, scan->payouts, i);
 
         if (payout->number == log->subject && is_at(payout->vault, log)) {
-            return 1;
+            return payout;
         }
     }
-    return 0;
+    return NULL;
+}
+
+/* After a restore, an undone payout may use up the number of a new one. The new
+ * one has then failed, because the vault pays each number once. */
+static vt_status check_payments(struct vt_ad *ad, const struct reading *reading,
+                                struct vt_err *err)
+{
+    vt_status status = VT_OK;
+
+    for (size_t i = 0; i < reading->count && status == VT_OK; i++) {
+        struct eth_log *log = &reading->logs[i];
+        const struct vt_ad_payout *payout =
+            log->kind == VT_AD_PAID ? payout_of(reading->scan, log) : NULL;
+        int is_other = 0;
+
+        if (payout != NULL) {
+            status = eth_is_other_payout(ad, payout, log, &is_other, err);
+        }
+        if (is_other) {
+            log->kind = VT_AD_FAILED;
+            memset(log->amount_be, 0, sizeof log->amount_be);
+        }
+    }
+    return status;
 }
 
 /* The transaction, the vault, and how many of the vault's deposits came earlier
@@ -238,7 +263,7 @@ static vt_status report(const struct reading *reading, size_t at,
     eth_to_text(log->transaction, 32, reference);
     if (log->kind != VT_AD_DEPOSIT) {
         event.number = log->subject;
-        return is_under_way(reading->scan, log) ? put(ctx, &event) : VT_OK;
+        return payout_of(reading->scan, log) != NULL ? put(ctx, &event) : VT_OK;
     }
     if (memcmp(log->token, ether, ETH_ADDRESS) != 0) {
         eth_to_text(log->token, ETH_ADDRESS, token);
@@ -262,6 +287,9 @@ vt_status eth_scan(struct vt_ad *ad, const struct vt_ad_scan *scan,
     out->is_reorganised = 0;
     if (status == VT_OK) {
         status = fetch_logs(ad, &reading, err);
+    }
+    if (status == VT_OK) {
+        status = check_payments(ad, &reading, err);
     }
     if (status == VT_OK) {
         status = check_history(ad, &reading, &out->is_reorganised, err);

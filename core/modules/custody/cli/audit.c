@@ -183,7 +183,8 @@ static int is_due(const struct vt_operator *op, const struct vt_json *last)
            (last_ms < op->now.paused_ms && op->time_ms >= last_ms + RECOUNT_MS);
 }
 
-void vt_operator_audit(struct vt_operator *op, const struct vt_json *asset)
+void vt_operator_audit(struct vt_operator *op, const struct vt_json *asset,
+                       int only_if_whole)
 {
     const struct vt_json *last =
         vt_operator_own(op, vt_json_at(asset, "audits"));
@@ -201,7 +202,7 @@ void vt_operator_audit(struct vt_operator *op, const struct vt_json *asset)
     for (size_t i = 0; is_counted && i < vt_json_count(funds); i++) {
         is_counted = audit_vault(op, asset, vt_json_item(funds, i), &p);
     }
-    if (is_counted) {
+    if (is_counted && (!only_if_whole || vt_amount_is_zero(p.missing))) {
         (void)vt_operator_send(
             op, VT_TX_REPORT_AUDIT, &p, "reported that the reserves of %s %s",
             vt_json_text_or(asset, "terms.symbol", ""),

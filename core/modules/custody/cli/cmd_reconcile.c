@@ -4,7 +4,7 @@
  * follows a restore, once the operators have compared the books with the
  * vaults.
  */
-#include "modules/custody/cli/lookup.h"
+#include "modules/custody/cli/operator.h"
 
 #include <inttypes.h>
 
@@ -38,10 +38,12 @@ static void review_asset(struct review *r, const struct vt_json *asset)
                     symbol, missing);
     } else if (vt_json_u64_or(asset, "audited_ms", 0) < r->paused_ms) {
         state = "uncounted";
-        (void)vt_buf_printf(&r->obstacles,
-                            "too few operators have counted %s since the "
-                            "restore, see their logs; ",
-                            symbol);
+        (void)vt_buf_printf(
+            &r->obstacles,
+            "too few operators have counted %s since the "
+            "restore, so see their logs, add NETWORK to look for deposits "
+            "without an owner, or let a governor pause the asset; ",
+            symbol);
     } else if (strcmp(missing, "0") != 0) {
         state = "short";
         (void)vt_buf_printf(&r->obstacles, "the vaults lack %s %s; ", missing,
@@ -51,22 +53,33 @@ static void review_asset(struct review *r, const struct vt_json *asset)
                        AS_TEXT("state", state), AS_TEXT("missing", missing));
 }
 
-/* A payout that starts anew may take other coins than in the undone blocks, and
- * no count can see an earlier transaction that is not mined yet. */
-static int may_be_in_flight(const struct review *r,
-                            const struct vt_json *payout)
+/* The operators cannot tell the node of such deposits, because the chain takes
+ * no report about a slot that it has not given out. */
+static int review_deposits(struct review *r)
 {
-    VT_JSON_FOR (asset, r->assets) {
-        if (vt_json_text_is(asset, "asset",
-                            vt_json_text_or(payout, "asset", "")) &&
-            is_with_governors(asset)) {
-            return 0;
-        }
+    struct vt_operator op = {.cli = r->cli,
+                             .known_troubles = VT_BUF_INIT(OBSTACLES_MAX),
+                             .troubles = VT_BUF_INIT(OBSTACLES_MAX)};
+    int code =
+        vt_cli_given(r->cli, "key")
+            ? vt_cli_adapter_open(r->cli, &op.adapter)
+            : vt_cli_usage(r->cli, "NETWORK needs --key; any key will do");
+
+    if (code == 0 && !vt_operator_survey(&op)) {
+        code = vt_cli_failed(r->cli, "%.*s",
+                             op.troubles.len > 0 ? (int)op.troubles.len - 1 : 0,
+                             (const char *)op.troubles.data);
     }
-    return vt_json_text_is(payout, "state", "waiting") ||
-           vt_json_u64_or(payout, "changed_ms", 0) >= r->paused_ms;
+    for (uint32_t i = 0; i < op.reading.unowned_count; i++) {
+        (void)vt_buf_printf(&r->obstacles, "%s; ", op.reading.unowned[i]);
+    }
+    vt_cli_adapter_close(&op.adapter);
+    vt_buf_fini(&op.known_troubles);
+    vt_buf_fini(&op.troubles);
+    return code;
 }
 
+/* A scan finds only payouts that have started. */
 static int review_payouts(struct review *r, const struct vt_json *network)
 {
     SCOPED_JSON queue = NULL;
@@ -76,12 +89,13 @@ static int review_payouts(struct review *r, const struct vt_json *network)
 
     VT_JSON_FOR (payout, queue) {
         vt_json_put(&r->answer, NULL, payout);
-        if (vt_json_text_is(network, "ledger.model", "coins") &&
-            may_be_in_flight(r, payout) && !vt_cli_flag(r->cli, "unsent")) {
+        if (vt_json_text_is(payout, "state", "waiting") &&
+            !vt_cli_flag(r->cli, "unpaid")) {
             (void)vt_buf_printf(
                 &r->obstacles,
-                "check that no unconfirmed transaction pays payout %" PRIu64
-                " of %s %s to %s, and then add --unsent; ",
+                "payout %" PRIu64
+                " of %s %s to %s has not started, so wait for that, or check "
+                "that it was never paid and add --unpaid; ",
                 vt_json_u64_or(payout, "number", 0),
                 vt_json_text_or(payout, "amount", ""),
                 vt_json_text_or(payout, "symbol", ""),
@@ -96,6 +110,9 @@ static int review(struct review *r)
     SCOPED_JSON networks = NULL;
     int code = vt_cli_scan(r->cli, "custody.networks", &networks, NO_MEMBERS);
 
+    if (code == 0 && vt_cli_arg(r->cli, 0) != NULL) {
+        code = review_deposits(r);
+    }
     if (code == 0) {
         code = vt_cli_scan(r->cli, "custody.assets", &r->assets, NO_MEMBERS);
     }
@@ -104,6 +121,12 @@ static int review(struct review *r)
         review_asset(r, asset);
     }
     vt_json_close(&r->answer);
+    /* No count sees such a transaction, and its payout may be undone. */
+    if (vt_json_count(r->assets) > 0 && !vt_cli_flag(r->cli, "unsent")) {
+        (void)vt_buf_printf(&r->obstacles,
+                            "check that no unconfirmed transaction pays out of "
+                            "a vault, and then add --unsent; ");
+    }
     vt_json_open_array(&r->answer, "open_payouts");
     for (size_t i = 0; code == 0 && i < vt_json_count(networks); i++) {
         code = review_payouts(r, vt_json_item(networks, i));
@@ -111,9 +134,8 @@ static int review(struct review *r)
     vt_json_close(&r->answer);
     if (code == 0 && (r->obstacles.len > 0 || r->obstacles.failed != VT_OK)) {
         return vt_cli_fail(r->cli, VT_EXIT_FAILED, "unreconciled",
-                           "custody stays paused: %.*sor let a governor pause "
-                           "the asset with `vtchain settlement pause`",
-                           r->obstacles.len < 800 ? (int)r->obstacles.len : 800,
+                           "custody stays paused: %.*s",
+                           r->obstacles.len > 2 ? (int)r->obstacles.len - 2 : 0,
                            (const char *)r->obstacles.data);
     }
     return code;
@@ -156,9 +178,18 @@ const struct vt_cli_command vt_cli_reconcile_commands[] = {
          "count the vaults. This command checks that each asset is whole "
          "or paused on the chain, and then ends the node's pause. Run it "
          "on every restored node, with the right administer.",
-     .options = {FLAG("unsent", "you have checked that no unconfirmed outside "
-                                "transaction pays an open payout"),
-                 CHAIN},
+     .args = {OPTIONAL_ARG("NETWORK", "an outside network in which to look for "
+                                      "deposits to undone addresses")},
+     .options =
+         {FLAG("unsent", "you have checked that no unconfirmed outside "
+                         "transaction pays out of a vault"),
+          FLAG("unpaid", "you have checked that the payouts that cannot start "
+                         "were never paid"),
+          PATH("ini", "FILE", VT_COMPLETE_FILE,
+               "with NETWORK: an operator's file with the adapter's section"),
+          TEXT("key", "", "NAME", VT_COMPLETE_KEY,
+               "with NETWORK: any key; nothing is signed"),
+          CHAIN, KEYS, PASSWORD_FILE, PLUGINS},
      .example = "vtchain settlement reconcile",
      .run = cmd_reconcile,
      .flags = VT_CLI_NEEDS_NODE},

@@ -185,7 +185,7 @@ static void report(struct vt_operator *op)
         if (vt_json_u64_or(asset, "terms.network", 0) != op->now.number) {
             continue;
         }
-        vt_operator_audit(op, asset);
+        vt_operator_audit(op, asset, 0);
         if (!vt_asset_is_paused(asset) && !op->is_reorganised) {
             vt_operator_release(op, asset);
             vt_operator_sweep(op, asset);
@@ -196,37 +196,44 @@ static void report(struct vt_operator *op)
     }
 }
 
-static int has_read_all(const struct vt_operator *op,
-                        const struct vt_json *mine)
+static int has_read_all(const struct vt_operator *op)
 {
-    return vt_json_u64_or(mine, "height", 0) +
+    return op->reading.height +
                vt_json_u64_or(op->now.network, "ledger.depth", 0) >
            op->tip;
 }
 
 /* After a restore, a payout that waits may have been paid in the undone blocks.
- * The scan sees only started ones, so they start first, without a signature.
- * The count comes last, when the books have all that the scan can tell. */
+ * The scan sees only started ones, so they start without a signature, and
+ * before later deposits can change their choice of coins. The count comes last.
+ * An early shortfall would pause the asset, and keep them from starting. */
 static void reconcile(struct vt_operator *op)
 {
-    const struct vt_json *mine =
-        vt_operator_own(op, vt_json_at(op->now.network, "progress"));
+    enum vt_start start;
 
     vt_operator_warn(op,
                      "custody is paused after a restore; nothing is signed "
                      "or sent until `vtchain settlement reconcile` has run");
-    if (mine == NULL || vt_operator_start_waiting(op)) {
+    if (vt_operator_own(op, vt_json_at(op->now.network, "progress")) == NULL) {
+        return;
+    }
+    start = vt_operator_start_waiting(op);
+    if (op->has_acted || (start == VT_START_FAILED && op->now.has_coins)) {
         return;
     }
     vt_operator_name_addresses(op);
     vt_operator_scan(op);
-    if (op->has_acted || op->is_reorganised || !has_read_all(op, mine)) {
+    for (uint32_t i = 0; i < op->reading.unowned_count; i++) {
+        vt_operator_warn(op, "%s", op->reading.unowned[i]);
+    }
+    if (op->has_acted || op->is_reorganised || !has_read_all(op) ||
+        op->reading.unowned_count > 0) {
         return;
     }
     VT_JSON_FOR (asset, op->now.assets) {
         if (vt_json_u64_or(asset, "terms.network", 0) == op->now.number &&
             vt_operator_audit_payouts(op, asset)) {
-            vt_operator_audit(op, asset);
+            vt_operator_audit(op, asset, start != VT_START_NONE);
         }
     }
 }
@@ -245,11 +252,27 @@ static void work(struct vt_operator *op)
     }
 }
 
+static int take_snapshot(struct vt_operator *op)
+{
+    const uint32_t network =
+        (uint32_t)vt_json_u64_or(op->adapter.network, "number", 0);
+
+    return vt_operator_check_node(op,
+                                  vt_snapshot_take(op->cli, network, &op->now));
+}
+
+int vt_operator_survey(struct vt_operator *op)
+{
+    const int is_done =
+        take_snapshot(op) && ask_tip(op) && vt_operator_find_unowned(op);
+
+    vt_snapshot_free(&op->now);
+    return is_done;
+}
+
 void vt_operator_round(struct vt_operator *op)
 {
     const struct vt_buf spare = op->known_troubles;
-    const uint32_t network =
-        (uint32_t)vt_json_u64_or(op->adapter.network, "number", 0);
 
     op->known_troubles = op->troubles;
     op->troubles = spare;
@@ -257,9 +280,7 @@ void vt_operator_round(struct vt_operator *op)
     op->has_acted = 0;
     op->is_reorganised = 0;
     op->time_ms = (uint64_t)vt_clock_wall_ms();
-    if (vt_operator_check_node(op,
-                               vt_snapshot_take(op->cli, network, &op->now)) &&
-        has_vault(op) && ask_tip(op)) {
+    if (take_snapshot(op) && has_vault(op) && ask_tip(op)) {
         work(op);
     }
     vt_snapshot_free(&op->now);

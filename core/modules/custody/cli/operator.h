@@ -11,11 +11,25 @@
 #include "modules/custody/cli/adapter.h"
 #include "modules/custody/cli/snapshot.h"
 
+#define VT_UNOWNED_MAX 10u
+
+/* How far the outside ledger has been read. During the pause after a restore,
+ * this may be ahead of the progress on the chain. It is only a cache. */
+struct vt_reading {
+    uint64_t premises; /* a digest of what decides which events are found */
+    uint64_t height;
+    struct vt_hash block;
+    /* The first deposits to slots that the chain has not given out. */
+    char unowned[VT_UNOWNED_MAX][400];
+    uint32_t unowned_count;
+};
+
 struct vt_operator {
     struct vt_cli *cli;
     struct vt_cli_adapter adapter;
     uint64_t bump_after_ms, handover_ms, audit_every_ms;
     struct vt_buf known_troubles; /* those of the round before */
+    struct vt_reading reading;
 
     /* Of the current round. */
     struct vt_custody_snapshot now;
@@ -28,6 +42,9 @@ struct vt_operator {
 /* ---- operator.c ---------------------------------------------------------- */
 
 void vt_operator_round(struct vt_operator *op);
+/* Fills op->reading up to the last final block, and sends nothing. Any key will
+ * do. Returns 0 after a warning if it cannot. */
+int vt_operator_survey(struct vt_operator *op);
 /* Logs a trouble, unless the round before had it too. */
 void vt_operator_warn(struct vt_operator *op, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
@@ -57,20 +74,28 @@ int vt_asset_is_paused(const struct vt_json *asset);
 void vt_operator_name_addresses(struct vt_operator *op);
 /* Reports the events of the outside blocks that have become final. */
 void vt_operator_scan(struct vt_operator *op);
+int vt_operator_find_unowned(struct vt_operator *op);
 void vt_operator_release(struct vt_operator *op, const struct vt_json *asset);
 
 /* ---- pay.c --------------------------------------------------------------- */
 
 void vt_operator_approve(struct vt_operator *op);
-/* Approves only the payouts that wait. Returns 1 while one is about to start.
- */
-int vt_operator_start_waiting(struct vt_operator *op);
+enum vt_start {
+    VT_START_NONE,     /* no payout can start with the present funds */
+    VT_START_APPROVED, /* one awaits the approval of other operators */
+    VT_START_FAILED    /* this operator has to try again */
+};
+
+/* Approves only the payouts that wait. */
+enum vt_start vt_operator_start_waiting(struct vt_operator *op);
 void vt_operator_pay(struct vt_operator *op);
 void vt_operator_sweep(struct vt_operator *op, const struct vt_json *asset);
 
 /* ---- audit.c ------------------------------------------------------------- */
 
-void vt_operator_audit(struct vt_operator *op, const struct vt_json *asset);
+/* With `only_if_whole`, a shortfall is logged but not reported. */
+void vt_operator_audit(struct vt_operator *op, const struct vt_json *asset,
+                       int only_if_whole);
 /* Whether the started payouts of an asset have all their coins. It warns of
  * those that have not. */
 int vt_operator_audit_payouts(struct vt_operator *op,

@@ -54,6 +54,8 @@ static vt_status quote(const struct vt_operator *op,
                : status;
 }
 
+/* Returns what vt_operator_send does, or VT_TX_DONE if there is nothing to
+ * send. After a quote that may work later, it returns VT_TX_NODE_FAILURE. */
 static uint32_t approve(struct vt_operator *op, const struct vt_json *json,
                         struct vt_ad_payout payout)
 {
@@ -63,6 +65,7 @@ static uint32_t approve(struct vt_operator *op, const struct vt_json *json,
     struct vt_tx_payout_approve p = {
         vt_snapshot_address(&op->now, json, "owner"), payout.number, 0};
     struct vt_err err = VT_ERR_INIT;
+    vt_status status;
 
     /* Until the payout is stuck, an operator gives its first opinion only. */
     if (agreed != 0 && !has_waited(op, json, op->bump_after_ms)) {
@@ -72,9 +75,11 @@ static uint32_t approve(struct vt_operator *op, const struct vt_json *json,
         payout.rate = 0;
         payout.coins.count = 0;
     }
-    if (!check(op, quote(op, &payout, agreed == 0, &p.rate, &err), &err,
-               "approve", p.number) ||
-        (agreed != 0 && (p.rate <= agreed || p.rate <= own))) {
+    status = quote(op, &payout, agreed == 0, &p.rate, &err);
+    if (!check(op, status, &err, "approve", p.number)) {
+        return status == VT_E_INVALID ? VT_TX_DONE : VT_TX_NODE_FAILURE;
+    }
+    if (agreed != 0 && (p.rate <= agreed || p.rate <= own)) {
         return VT_TX_DONE;
     }
     /* A waiting payout keeps its first rate, so a repetition costs no fee. */
@@ -84,9 +89,9 @@ static uint32_t approve(struct vt_operator *op, const struct vt_json *json,
                             p.number, p.rate);
 }
 
-int vt_operator_start_waiting(struct vt_operator *op)
+enum vt_start vt_operator_start_waiting(struct vt_operator *op)
 {
-    int is_starting = 0;
+    enum vt_start start = VT_START_NONE;
 
     for (size_t i = 0; i < vt_json_count(op->now.queue); i++) {
         const struct vt_json *json = vt_json_item(op->now.queue, i);
@@ -94,10 +99,14 @@ int vt_operator_start_waiting(struct vt_operator *op)
         if (op->now.payouts[i].rate == 0 && !is_paused(op, json)) {
             const uint32_t code = approve(op, json, op->now.payouts[i]);
 
-            is_starting |= code == VT_TX_REPORTED || code == VT_TX_NODE_FAILURE;
+            if (code == VT_TX_NODE_FAILURE) {
+                start = VT_START_FAILED;
+            } else if (code == VT_TX_REPORTED && start == VT_START_NONE) {
+                start = VT_START_APPROVED;
+            }
         }
     }
-    return is_starting || op->has_acted;
+    return start;
 }
 
 /* After a restore, a new payout may get the number of an undone one, and a
@@ -115,11 +124,12 @@ static int is_number_used(struct vt_operator *op,
             VT_OK) {
         return 0;
     }
-    vt_operator_warn(op,
-                     "the vault has paid number %" PRIu64
-                     " before, so that payout cannot start; its owner should "
-                     "cancel it and ask again",
-                     payout->number);
+    vt_operator_warn(
+        op,
+        "the vault has paid number %" PRIu64
+        " before, so that payout cannot start; unless that was its "
+        "own payment, its owner should cancel it and ask again",
+        payout->number);
     return 1;
 }
 

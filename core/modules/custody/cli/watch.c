@@ -8,6 +8,10 @@
 
 /* Of one kind in one round, so that a flood does not hold up the other work. */
 #define REPORTS_MAX 50u
+/* How many slots the undone blocks may have given out. */
+#define UNDONE_SLOTS_MAX 1000u
+
+typedef vt_status (*take_event_fn)(void *ctx, const struct vt_ad_event *event);
 
 static void name_address(struct vt_operator *op, const struct vt_json *slot)
 {
@@ -55,6 +59,51 @@ static vt_status verdict(uint32_t code)
                    code == VT_TX_OVERFLOW || code == VT_TX_BAD_REPORT
                ? VT_OK
                : VT_E_STATE;
+}
+
+static uint32_t next_slot(const struct vt_custody_snapshot *now)
+{
+    const struct vt_ad_vault *newest = &now->vaults[now->vault_count - 1];
+
+    return newest->first_slot + newest->slot_count;
+}
+
+static int is_unowned(const struct vt_operator *op,
+                      const struct vt_ad_event *event)
+{
+    return op->now.paused_ms != 0 && event->kind == VT_AD_DEPOSIT &&
+           event->slot >= next_slot(&op->now);
+}
+
+/* Remembers a deposit that would be credited if its slot had an account. */
+static vt_status note_unowned(void *ctx, const struct vt_ad_event *event)
+{
+    struct vt_operator *op = ctx;
+    struct vt_reading *r = &op->reading;
+    const struct vt_json *asset =
+        is_unowned(op, event)
+            ? vt_snapshot_asset(&op->now, "terms.token", event->token)
+            : NULL;
+    const uint32_t decimals =
+        (uint32_t)vt_json_u64_or(asset, "terms.decimals", 0);
+    struct vt_amount amount;
+    char text[64];
+
+    if (asset == NULL || r->unowned_count == VT_UNOWNED_MAX ||
+        !vt_run_read_amount(event->amount_be, &amount) ||
+        vt_amount_cmp(amount, vt_json_amount_or_zero(asset, "terms.amount_min",
+                                                     decimals)) < 0) {
+        return VT_OK;
+    }
+    vt_amount_format(amount, decimals, text);
+    (void)snprintf(r->unowned[r->unowned_count++], sizeof *r->unowned,
+                   "the undone slot %" PRIu32 " got %s %s in %s, so a governor "
+                   "must give it back with `vtchain settlement deposit --for`, "
+                   "which gives out slot %" PRIu32 " next",
+                   event->slot, text,
+                   vt_json_text_or(asset, "terms.symbol", ""), event->reference,
+                   next_slot(&op->now));
+    return VT_OK;
 }
 
 static vt_status report_deposit(struct vt_operator *op,
@@ -112,11 +161,33 @@ static vt_status report_payout(struct vt_operator *op,
     return VT_OK;
 }
 
+static int has_waiting_payout(const struct vt_custody_snapshot *now)
+{
+    for (size_t i = 0; i < vt_json_count(now->queue); i++) {
+        if (now->payouts[i].rate == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* After a restore, a payout that waits for a coin has to take the one that it
+ * took before, so it gets a chance to start after each report. */
+static int must_yield(const struct vt_operator *op)
+{
+    return op->now.paused_ms != 0 && op->now.has_coins && op->has_acted &&
+           has_waiting_payout(&op->now);
+}
+
 static vt_status report_event(void *ctx, const struct vt_ad_event *event)
 {
+    if (must_yield(ctx)) {
+        return VT_E_STATE;
+    }
     switch (event->kind) {
     case VT_AD_DEPOSIT:
-        return report_deposit(ctx, event);
+        return is_unowned(ctx, event) ? note_unowned(ctx, event)
+                                      : report_deposit(ctx, event);
     case VT_AD_PAID:
     case VT_AD_FAILED:
         return report_payout(ctx, event);
@@ -141,7 +212,6 @@ static int is_position_current(struct vt_operator *op)
 
 static void raise_alarm(struct vt_operator *op, uint64_t height)
 {
-    op->is_reorganised = 1;
     if (!is_position_current(op)) {
         return;
     }
@@ -164,66 +234,145 @@ static void raise_alarm(struct vt_operator *op, uint64_t height)
     }
 }
 
-/* Moves the position in *p on. Returns 0 if it has to stay. */
+/* An adapter finds deposits only in the slots that it is told of. */
+static struct vt_tab watched_vaults(const struct vt_custody_snapshot *now,
+                                    struct vt_ad_vault copy[VT_VAULTS_MAX])
+{
+    memcpy(copy, now->vaults, sizeof now->vaults);
+    if (now->paused_ms != 0) {
+        copy[now->vault_count - 1].slot_count += UNDONE_SLOTS_MAX;
+    }
+    return (struct vt_tab){copy, now->vault_count, sizeof *copy};
+}
+
+/* Moves op->reading on. Returns 0 if it has to stay. */
 static int read_blocks(struct vt_operator *op, uint64_t until,
-                       struct vt_tx_report_progress *p)
+                       take_event_fn take)
 {
     const struct vt_custody_snapshot *now = &op->now;
+    const uint32_t unowned_count = op->reading.unowned_count;
+    struct vt_ad_vault vaults[VT_VAULTS_MAX];
     struct vt_ad_payout *started = vt_arena_alloc(
         &op->now.arena, (vt_json_count(now->queue) + 1) * sizeof *started);
-    struct vt_ad_scan scan = {
-        .size = VT_UPTO(struct vt_ad_scan, payouts),
-        .height = p->outside_height,
-        .until = until,
-        .vaults = {now->vaults, now->vault_count, sizeof *now->vaults},
-        .payouts = {started, 0, sizeof *started}};
+    struct vt_ad_scan scan = {.size = VT_UPTO(struct vt_ad_scan, payouts),
+                              .height = op->reading.height,
+                              .until = until,
+                              .vaults = watched_vaults(now, vaults),
+                              .payouts = {started, 0, sizeof *started}};
     struct vt_ad_scanned done = {.size = VT_UPTO(struct vt_ad_scanned, block)};
     struct vt_err err = VT_ERR_INIT;
     vt_status status = VT_E_NOMEM;
 
-    memcpy(scan.block, p->outside_block.b, sizeof scan.block);
+    memcpy(scan.block, op->reading.block.b, sizeof scan.block);
     if (started != NULL) {
         for (size_t i = 0; i < vt_json_count(now->queue); i++) {
             if (now->payouts[i].rate != 0) {
                 started[scan.payouts.count++] = now->payouts[i];
             }
         }
-        status = op->adapter.table->scan(op->adapter.instance, &scan,
-                                         report_event, op, &done, &err);
+        status = op->adapter.table->scan(op->adapter.instance, &scan, take, op,
+                                         &done, &err);
     }
-    if (!vt_operator_check(op, status, &err, "go on to later blocks")) {
+    if (must_yield(op) ||
+        !vt_operator_check(op, status, &err, "go on to later blocks")) {
+        op->reading.unowned_count = unowned_count;
         return 0;
     }
-    if (done.is_reorganised) {
-        raise_alarm(op, scan.height);
-        return 0;
+    op->is_reorganised = done.is_reorganised != 0;
+    if (!op->is_reorganised) {
+        op->reading.height = done.height;
+        memcpy(op->reading.block.b, done.block, sizeof done.block);
     }
-    p->outside_height = done.height;
-    memcpy(p->outside_block.b, done.block, sizeof done.block);
-    return 1;
+    return !op->is_reorganised;
 }
 
+static uint64_t final_height(const struct vt_operator *op)
+{
+    const uint64_t depth =
+        vt_json_u64_or(op->now.network, "ledger.depth", UINT64_MAX);
+
+    return op->tip + 1 < depth ? 0 : op->tip + 1 - depth;
+}
+
+int vt_operator_find_unowned(struct vt_operator *op)
+{
+    int is_read = 1;
+
+    op->reading = (struct vt_reading){
+        .height = vt_json_u64_or(op->now.network, "height", 0)};
+    while (is_read && op->now.vault_count > 0 &&
+           op->reading.height < final_height(op)) {
+        is_read = read_blocks(op, final_height(op), note_unowned);
+    }
+    return is_read;
+}
+
+/* It changes when a payout starts, a slot is given out, an asset is added, or
+ * the stored position moves. */
+static uint64_t digest_premises(const struct vt_custody_snapshot *now,
+                                const struct vt_tx_report_progress *stored)
+{
+    const uint64_t prime = UINT64_C(1099511628211);
+    const uint64_t parts[] = {now->paused_ms, stored->resets,
+                              stored->outside_height, next_slot(now),
+                              vt_json_count(now->assets)};
+    uint64_t digest = 0;
+
+    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+        digest = (digest + parts[i]) * prime;
+    }
+    for (size_t i = 0; i < vt_json_count(now->queue); i++) {
+        if (now->payouts[i].rate == 0) {
+            digest = (digest + now->payouts[i].number) * prime;
+        }
+    }
+    return digest;
+}
+
+/* After a restore, the blocks may pay a payout that still waits, or a slot that
+ * has no account yet. Stored progress cannot go back, so it stays where it is
+ * meanwhile, and the reading starts there again whenever more can be found. */
 void vt_operator_scan(struct vt_operator *op)
 {
     const struct vt_json *network = op->now.network;
     const struct vt_json *mine =
         vt_operator_own(op, vt_json_at(network, "progress"));
-    const uint64_t depth = vt_json_u64_or(network, "ledger.depth", UINT64_MAX);
-    const uint64_t final = op->tip + 1 < depth ? 0 : op->tip + 1 - depth;
     /* The snapshot contains the report of this tip, so it also has every slot
      * and payout that blocks up to it can concern, however far the operator's
      * VTChain node lags. */
     const uint64_t reported_tip = vt_json_u64_or(mine, "tip", 0);
-    const uint64_t until = final < reported_tip ? final : reported_tip;
+    const uint64_t until =
+        final_height(op) < reported_tip ? final_height(op) : reported_tip;
+    const uint64_t stored_height = vt_json_u64_or(mine, "height", 0);
     struct vt_tx_report_progress p = {
         .network = op->now.number,
         .resets = (uint32_t)vt_json_u64_or(network, "resets", 0),
-        .outside_height = vt_json_u64_or(mine, "height", 0),
+        .outside_height = stored_height,
         .outside_block = vt_snapshot_hash(&op->now, mine, "block"),
         .tip = op->tip};
+    const uint64_t premises = digest_premises(&op->now, &p);
+    struct vt_reading *r = &op->reading;
 
-    if (until > p.outside_height ? read_blocks(op, until, &p)
-                                 : op->tip != reported_tip) {
+    if (op->now.paused_ms == 0 || r->premises != premises) {
+        *r = (struct vt_reading){.premises = premises,
+                                 .height = stored_height,
+                                 .block = p.outside_block};
+    }
+    if (until > r->height) {
+        if (!read_blocks(op, until, report_event)) {
+            if (op->is_reorganised) {
+                raise_alarm(op, r->height);
+            }
+            return;
+        }
+        op->has_acted |= op->now.paused_ms != 0;
+    }
+    if (op->now.paused_ms == 0 ||
+        (r->unowned_count == 0 && !has_waiting_payout(&op->now))) {
+        p.outside_height = r->height;
+        p.outside_block = r->block;
+    }
+    if (p.outside_height != stored_height || op->tip != reported_tip) {
         (void)vt_operator_send(op, VT_TX_REPORT_PROGRESS, &p,
                                "recorded that block %" PRIu64 " is read",
                                p.outside_height);

@@ -224,6 +224,42 @@ class Scenario:
             for row in self.chain.call("custody.queue", network=1)["items"]
         } == {("STUCK", "waiting")})
 
+    def undone_withdrawal(self) -> None:
+        """It is mined after a new withdrawal has got its number."""
+        chain, network, evm = self.chain, self.network, self.evm
+        operators = list(network.running)
+        undone_to, new_to = "0x" + "34" * 20, "0x" + "56" * 20
+        self.ether = chain.balance("bob", "ETH")
+        self.deposit(2)
+        self.await_ether(2)
+        chain.run("backup", "create", "backups")
+        evm.call("evm_setAutomine", False)
+        number = chain.withdraw("bob", 1, "ETH", undone_to)()["number"]
+        pending = wait_until("the offer", lambda: [
+            offer for own in evm.call("txpool_content")["pending"].values()
+            for offer in own.values()])[0]
+        network.go_back("backups")
+        evm.call("anvil_dropAllTransactions")
+        for operator in operators:
+            network.start(operator)
+        chain.refused("add --unsent", "settlement", "reconcile")
+        wait_until("the reconciliation", lambda: chain.attempt(
+            "settlement", "reconcile", "--unsent", "--unpaid")[0] == 0, pause=0.4)
+        payout = chain.withdraw("bob", 1, "ETH", new_to)
+        assert payout()["number"] == number
+        wait_until("the start", lambda: payout()["state"] == "started")
+        for operator in operators:
+            network.kill(operator)
+        evm.call("anvil_dropAllTransactions")
+        evm.call("evm_setAutomine", True)
+        evm.run(pending["to"], pending["input"])
+        for operator in operators:
+            network.start(operator)
+        self.await_state(payout, "failed")
+        assert (evm.balance(undone_to), evm.balance(new_to)) == (ETHER, 0)
+        assert chain.balance("bob", "ETH") == self.ether - Decimal("0.003")
+        wait_until("a shortfall", lambda: chain.asset("ETH")["missing"] == "1")
+
     def reserves(self) -> None:
         for symbol, token in self.tokens.items():
             held = sum(self.evm.balance(vault, token) for vault in self.vaults)
@@ -244,6 +280,7 @@ with Chain() as chain:
         scenario.false_vault,
         scenario.rotation,
         scenario.reserves,
+        scenario.undone_withdrawal,
     ):
         step()
         print("ok:", step.__name__, flush=True)
