@@ -14,6 +14,7 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "chain/cut.h"
 #include "chain/stored.h"
 #include "net/problems.h"
 
@@ -66,6 +67,40 @@ static void announce(const struct archiver *w)
     if (a->args.links != NULL) {
         vt_links_set_archive(a->args.links, vt_chain_id(w->chain), &info);
     }
+}
+
+struct request {
+    void (*fn)(struct vt_chain *chain, void *arg);
+    struct vt_chain *chain;
+    void *arg;
+    sem_t done;
+};
+
+static void serve_request(void *arg)
+{
+    struct request *request = arg;
+
+    request->fn(request->chain, request->arg);
+    (void)sem_post(&request->done);
+}
+
+/* Runs a function on the chain's thread, and waits for it. */
+static vt_status ask_chain(const struct archiver *w,
+                           void (*fn)(struct vt_chain *chain, void *arg),
+                           void *arg, struct vt_err *err)
+{
+    struct request request = {.fn = fn, .chain = w->chain, .arg = arg};
+    vt_status status;
+
+    (void)sem_init(&request.done, 0, 0);
+    status = vt_runner_post(w->archive->args.runner, serve_request, &request);
+    while (status == VT_OK && sem_wait(&request.done) != 0) {
+        /* A signal interrupted the wait. */
+    }
+    (void)sem_destroy(&request.done);
+    return status == VT_OK
+               ? VT_OK
+               : vt_err_set(err, VT_E_IO, "the chain is too busy to answer");
 }
 
 /* ---- blocks -------------------------------------------------------------- */
@@ -250,11 +285,29 @@ static void hold_unarchived(const struct archiver *w)
         vt_catalog_contents(&w->archive->catalog).segments.newest.last + 1);
 }
 
+static uint64_t relied_height(void *chain, const struct vt_hash *other)
+{
+    struct vt_reliance relied;
+
+    vt_chain_reliance(chain, other, &relied);
+    return relied.attested > relied.anchored ? relied.attested
+                                             : relied.anchored;
+}
+
+static void confirm_needs(struct vt_chain *chain, void *order)
+{
+    vt_order_confirm(order, relied_height, chain);
+}
+
 static vt_status write_draft(struct archiver *w, struct vt_err *err)
 {
     vt_status status;
 
     w->is_draft_closed = 1;
+    if (vt_order_has_needs(&w->order) &&
+        ask_chain(w, confirm_needs, &w->order, err) != VT_OK) {
+        return VT_E_IO;
+    }
     if (!vt_order_may_store(&w->order, w->draft.last, vt_clock_mono_ns())) {
         return VT_E_NOTFOUND;
     }
@@ -272,35 +325,11 @@ static vt_status write_draft(struct archiver *w, struct vt_err *err)
 
 /* ---- snapshots ----------------------------------------------------------- */
 
-struct tip_request {
-    const struct vt_chain *chain;
-    struct vt_past *out;
-    sem_t done;
-};
-
-static void give_tip(void *arg)
+static void give_tip(struct vt_chain *chain, void *arg)
 {
-    struct tip_request *request = arg;
+    struct vt_past *out = arg;
 
-    request->out->state = vt_chain_state(request->chain, &request->out->height);
-    (void)sem_post(&request->done);
-}
-
-static vt_status ask_for_tip(const struct archiver *w, struct vt_past *out,
-                             struct vt_err *err)
-{
-    struct tip_request request = {.chain = w->chain, .out = out};
-    vt_status status;
-
-    (void)sem_init(&request.done, 0, 0);
-    status = vt_runner_post(w->archive->args.runner, give_tip, &request);
-    while (status == VT_OK && sem_wait(&request.done) != 0) {
-        /* A signal interrupted the wait. */
-    }
-    (void)sem_destroy(&request.done);
-    return status == VT_OK
-               ? VT_OK
-               : vt_err_set(err, VT_E_IO, "the chain is too busy to answer");
+    out->state = vt_chain_state(chain, &out->height);
 }
 
 /* The chain's newest state costs nothing. An archiver that is far behind
@@ -310,7 +339,7 @@ static vt_status choose_state(struct archiver *w,
                               struct vt_past *out, struct vt_err *err)
 {
     const uint64_t slack = 2 * (segment->last - segment->first) + TIP_SLACK;
-    vt_status status = ask_for_tip(w, out, err);
+    vt_status status = ask_chain(w, give_tip, out, err);
 
     if (status != VT_OK || out->height <= segment->last + slack) {
         return status;
@@ -322,7 +351,7 @@ static vt_status choose_state(struct archiver *w,
         segment->last - (segment->last + 1 < vt_archive_log_begin(w->archive)),
         err);
     return status == VT_E_NOTFOUND || status == VT_E_LIMIT
-               ? ask_for_tip(w, out, err)
+               ? ask_chain(w, give_tip, out, err)
                : status;
 }
 
@@ -440,12 +469,21 @@ static uint64_t use_spare_time(struct archiver *w)
     const int has_more =
         w->is_open && !w->archive->is_forked && vt_mender_step(&w->mender);
     const char *trouble = vt_mender_trouble(&w->mender);
+    const struct vt_order_need *missed = vt_order_missed(&w->order);
+    char id[65];
 
     if (w->is_open && vt_mender_since(&w->mender) != w->archive->since) {
         announce(w);
     }
     if (trouble != NULL && !w->archive->is_stopping) {
         vt_problem_report(VT_CAUSE_ARCHIVE, w->name, "%s", trouble);
+    } else if (missed != NULL && !w->archive->is_stopping) {
+        vt_hex_encode(missed->chain_id.b, VT_HASH_LEN, id);
+        vt_problem_report(VT_CAUSE_ARCHIVE, w->name,
+                          "its newest segments rely on block %" PRIu64
+                          " of the chain %s, whose archive is behind; until "
+                          "that has caught up, a restore cannot use them",
+                          missed->height, id);
     } else {
         (void)vt_problem_resolve(VT_CAUSE_ARCHIVE, w->name);
     }

@@ -87,12 +87,29 @@ void vt_order_note(struct vt_order *order, const struct vt_block *block,
     }
 }
 
+int vt_order_has_needs(const struct vt_order *order)
+{
+    return order->need_count > 0;
+}
+
+void vt_order_confirm(struct vt_order *order, vt_order_relied_fn *relied,
+                      void *ctx)
+{
+    for (size_t i = 0; i < order->need_count; i++) {
+        const uint64_t height = relied(ctx, &order->needs[i].chain_id);
+
+        if (order->needs[i].height > height) {
+            order->needs[i].height = height;
+        }
+    }
+}
+
 /* Two segments may need each other. Then the first to notice goes ahead, and
  * the other one follows when it next asks. */
 int vt_order_may_store(struct vt_order *order, uint64_t last, uint64_t now_ns)
 {
+    const struct vt_order_need *awaited = NULL;
     uint64_t progress = 0;
-    int must_wait = 0;
 
     (void)pthread_mutex_lock(&lock);
     for (size_t i = 0; i < order->need_count; i++) {
@@ -101,9 +118,12 @@ int vt_order_may_store(struct vt_order *order, uint64_t last, uint64_t now_ns)
 
         if (other != NULL && other->stored < height) {
             other->wanted = other->wanted > height ? other->wanted : height;
-            must_wait |= other->waiting < height;
+            awaited = other->waiting < height ? &order->needs[i] : awaited;
             progress += other->stored;
         }
+    }
+    if (order->waiting == 0) {
+        order->waiting_since_ns = now_ns;
     }
     if (order->waiting == 0 || progress != order->progress) {
         order->progress = progress;
@@ -111,7 +131,26 @@ int vt_order_may_store(struct vt_order *order, uint64_t last, uint64_t now_ns)
     }
     order->waiting = last;
     (void)pthread_mutex_unlock(&lock);
-    return !must_wait || now_ns - order->progress_ns >= VT_ORDER_PATIENCE_NS;
+    if (awaited != NULL &&
+        now_ns - order->waiting_since_ns >= VT_ORDER_WAIT_MAX_NS) {
+        order->missed = *awaited;
+        return 1;
+    }
+    return awaited == NULL ||
+           now_ns - order->progress_ns >= VT_ORDER_PATIENCE_NS;
+}
+
+/* An archive lacks the newest block of its chain. */
+const struct vt_order_need *vt_order_missed(const struct vt_order *order)
+{
+    const struct vt_order *other;
+    int is_missing;
+
+    (void)pthread_mutex_lock(&lock);
+    other = find(&order->missed.chain_id);
+    is_missing = other != NULL && other->stored + 1 < order->missed.height;
+    (void)pthread_mutex_unlock(&lock);
+    return is_missing ? &order->missed : NULL;
 }
 
 void vt_order_stored(struct vt_order *order, uint64_t last)

@@ -9,13 +9,18 @@
 #include "chain/chain.h"
 
 #define VT_RESTORE_MARK_KEY "restored"
-#define VT_RESTORE_MARK_LEN 16u
+#define VT_RESTORE_MARK_LEN 56u
 
 struct vt_restore_mark {
     /* A final block that the log lacks. A validator waits for it. */
     uint64_t awaited_height;
     uint64_t custody_paused_ms; /* Unix time; 0 if custody is not paused */
+    struct vt_hash awaited_id;  /* zero if the restore could not read it */
+    uint64_t awaited_since_ms;  /* Unix time at which that block existed */
 };
+
+void vt_restore_mark_encode(const struct vt_restore_mark *mark,
+                            uint8_t out[VT_RESTORE_MARK_LEN]);
 
 /* ---- Thread: any, while no running chain uses the log -------------------- */
 

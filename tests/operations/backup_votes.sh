@@ -9,7 +9,7 @@
 
 is_paused()
 {
-    on_node 1 chain status main --json | jq -r 'select(.caught_up).voting_paused' |
+    on_node "${2:-1}" chain status main --json | jq -r 'select(.caught_up).voting_paused' |
         grep -q "$1"
 }
 
@@ -77,4 +77,31 @@ start_node 2
 eventually 60 logged 2 'votes, because it has the final blocks of all'
 sleep 1
 expect 1 logged 1 'votes, because it has the final blocks of all'
+
+echo "== a block that one restored validator knows of holds back all of them"
+eventually 60 sh -c "vtchain tx send $bob 1 --key carol --node $(api_of 2) &&
+    grep -q 'votes, because the others have finalised' $net/node1/node.log"
+require on_node 1 backup create early
+require pay_bob 1 1 carol
+require pay_bob 1 2 carol
+stop_all TERM
+rm -r "$net"/node[1-4]/data "$net"/node[2-4]/node.key.votes
+require vtchain backup restore early "$ini" --json
+awaited=$(json '.chains[0].awaited.last_height')
+for n in 2 3 4; do
+    require vtchain backup restore early "$net/node$n/node.ini"
+done
+start_all
+eventually 60 is_paused "block $awaited, which a restored peer" 2
+sleep 4 # longer than they would wait otherwise
+for n in 2 3 4; do
+    eventually 60 is_paused "block $awaited, which a restored peer" "$n"
+done
+
+echo "== and it stops if they make that block anew"
+for n in 2 3 4; do
+    require on_node "$n" chain resume-voting main
+done
+require pay_bob 2 3 carol
+eventually 60 has_problem 1 fork
 finish

@@ -67,6 +67,8 @@ require on_node 1 move send "$carol" 400 --to-chain gold --key carol --timeout 6
 require on_node 1 move send "$bob" 30 --chain gold --to-chain main --asset GLD \
     --key alice --timeout 60s
 moved=$(height_of main)
+eventually 60 chain_is 2 ".executed_height >= $moved"
+require on_node 2 backup create foreign
 require pay_many 1 40
 eventually 60 is_archived main "$moved" || finish
 require on_node 1 tx send "$bob" 700 --key alice --wait executed --json
@@ -92,6 +94,14 @@ has "$(row main .undone.obstacle)" "of chain gold, which ends at 0"
 same "$(row main .undone.last_height)" "$archived" "the end of the loss"
 has "$(row main '[.undone.transactions[].action.act] | tojson')" vouch claim
 expect 1 test -e "$data/main/log-segment"
+
+echo "== the backup of a node without the subchain does not drop it"
+rm -rf "$data"
+expect 1 vtchain backup restore foreign "$alone" --json
+same "$(json .error.code)" inconsistent "code"
+has "$(row gold .undone.known_from)" "on chain main"
+expect 0 vtchain backup restore foreign "$alone" --archive archive --json
+same "$(row gold '.result == "restored" and .height > 0')" true "with its archive"
 
 echo "== the vote record and the index know of later blocks"
 cp votes/main-* "$net/node1/node.key.votes"
@@ -158,4 +168,25 @@ expect 0 pay_bob 1 1
 eventually 60 bob_owns 2 742
 expect 0 on_node 1 account show "$carol" --chain gold --json
 same "$(json '.balances[0].amount')" 400 "carol's deposit"
+
+echo "== after consent, a node that returns with the undone blocks stops nobody"
+stop_all TERM
+rm -r "$data" "$net/node1/node.key.votes" archive
+expect 0 vtchain backup restore backups "$ini" --no-roll-forward --accept-loss
+start_node 1
+ready 1
+require pay_bob 1 5
+start_node 2
+eventually 60 has_problem 1 peer_fork
+expect 0 pay_bob 1 5
+
+echo "== that node is restored to the history of the survivor"
+stop_node TERM 2
+set -- "$net/node2/node.ini" --replace --accept-loss --survivor "$(api_of 1)" --json
+expect 1 vtchain backup restore foreign "$@"
+same "$(json .error.code)" other_history "a backup of the undone history"
+expect 0 vtchain backup restore backups "$@"
+same "$(row main '.undone | "\(.fork) \(.known_from)"')" "true the replaced data" "undone"
+start_node 2
+eventually 60 bob_owns 2 11
 finish

@@ -19,6 +19,9 @@
 #define ROLLBACK_NS (10000 * VT_MS)
 #define LAUNCH_MS 5000
 #define WARN_NS (60000 * VT_MS)
+/* For the clocks of two machines. It is less than SETTLE_NS, so that it hides
+ * no block of validators that were restored together. */
+#define SKEW_MS 1000
 
 static enum vt_vote_loss loss_of(const struct vt_chain *chain)
 {
@@ -63,7 +66,63 @@ static int is_rolled_back(const struct vt_chain *chain)
 /* A restore knew of this block, and nobody has consented to undo it. */
 static int awaits_block(const struct vt_chain *chain)
 {
-    return chain->pipe.decided_height < chain->disk.mark.awaited_height;
+    return chain->ctx.tip.height < chain->disk.mark.awaited_height;
+}
+
+/* The highest such block that a peer has reported and this node lacks, or 0. */
+static uint64_t awaited_by_peers(const struct vt_chain *chain)
+{
+    uint64_t height = 0;
+
+    for (size_t i = 0; i < chain->sync.peer_count; i++) {
+        const struct vt_peer_state *peer = &chain->sync.peers[i];
+
+        if (!vt_peer_is_forked(peer) && peer->awaited_height > height) {
+            height = peer->awaited_height;
+        }
+    }
+    return height > chain->pipe.decided_height ? height : 0;
+}
+
+/* Without the awaited id, a block up to that height shows by its time that the
+ * validators have made it anew. */
+static int replaces_awaited(const struct vt_restore_mark *mark,
+                            const struct vt_block *block)
+{
+    if (vt_hash_is_zero(&mark->awaited_id)) {
+        return block->header.time_ms >
+               (int64_t)mark->awaited_since_ms + SKEW_MS;
+    }
+    return block->header.height == mark->awaited_height &&
+           !vt_hash_eq(&block->id, &mark->awaited_id);
+}
+
+/* Stops the chain if the validators have gone on without the awaited block,
+ * unless the operator has given that up since. A snapshot may skip it. */
+static void check_awaited(struct vt_chain *chain)
+{
+    const struct vt_restore_mark *mark = &chain->disk.mark;
+    const uint64_t tip = chain->ctx.tip.height;
+    struct vt_fork_evidence found = {
+        .fork = {.other = "the history before its restore",
+                 .height =
+                     tip < mark->awaited_height ? tip : mark->awaited_height,
+                 .other_id = mark->awaited_id},
+        .peer = VT_PEER_NONE,
+        .time_ms = (int64_t)mark->awaited_since_ms};
+    struct vt_block *block = NULL;
+
+    if (found.fork.height <= chain->rejoin.checked_height ||
+        found.time_ms <= chain->sync.abandoned_ms) {
+        return;
+    }
+    chain->rejoin.checked_height = found.fork.height;
+    if (vt_chain_block(chain, found.fork.height, &block, NULL) == VT_OK &&
+        replaces_awaited(mark, block)) {
+        found.fork.id = block->id;
+        vt_ctx_stop_at_fork(&chain->ctx, &found);
+    }
+    vt_block_unref(block);
 }
 
 /* Then the whole network was restored, and nobody remembers the lost votes. */
@@ -86,6 +145,7 @@ static int is_new_chain(const struct vt_chain *chain)
 {
     return loss_of(chain) == VT_LOSS_EMPTY && chain->pipe.decided_height == 0 &&
            chain->sync.quorum.peers_ahead == 0 &&
+           awaited_by_peers(chain) == 0 &&
            vt_power_is_quorum(&chain->sync.quorum.level, chain->epochs.current);
 }
 
@@ -159,7 +219,7 @@ static int all_validators_agree(struct vt_chain *chain, uint64_t now_ns)
 
     if (chain->sync.quorum.level.count <
             chain->epochs.current->cs.members.count ||
-        chain->sync.quorum.peers_ahead > 0) {
+        chain->sync.quorum.peers_ahead > 0 || awaited_by_peers(chain) != 0) {
         rejoin->settled_ns = 0;
         return 0;
     }
@@ -203,6 +263,9 @@ void vt_rejoin_update(struct vt_chain *chain)
     char text[VT_PAUSE_TEXT];
     uint64_t now_ns;
 
+    if (vt_ctx_works(&chain->ctx) && chain->sync.taking == NULL) {
+        check_awaited(chain);
+    }
     if (loss_of(chain) == VT_LOSS_NONE || !vt_ctx_works(&chain->ctx) ||
         chain->sync.taking != NULL) {
         return;
@@ -302,6 +365,13 @@ void vt_rejoin_describe(const struct vt_chain *chain, char out[VT_PAUSE_TEXT])
                        "`vtchain backup restore` again with --replace "
                        "--accept-loss",
                        chain->disk.mark.awaited_height);
+    } else if (chain->engine.is_paused && awaited_by_peers(chain) != 0) {
+        (void)snprintf(out, VT_PAUSE_TEXT,
+                       "this validator does not vote until it has block "
+                       "%" PRIu64 ", which a restored peer knows to be final; "
+                       "start a node that has it, or restore all nodes with "
+                       "--replace --accept-loss",
+                       awaited_by_peers(chain));
     } else if (chain->engine.is_paused && loss_of(chain) != VT_LOSS_NONE) {
         (void)snprintf(out, VT_PAUSE_TEXT,
                        "this validator's data folder %s, so it does not vote "
@@ -320,12 +390,14 @@ uint64_t vt_chain_custody_paused_ms(const struct vt_chain *chain)
 
 vt_status vt_chain_resume_custody(struct vt_chain *chain)
 {
-    uint8_t mark[VT_RESTORE_MARK_LEN] = {0};
+    struct vt_restore_mark resumed = chain->disk.mark;
+    uint8_t mark[VT_RESTORE_MARK_LEN];
 
     if (chain->disk.mark.custody_paused_ms == 0) {
         return VT_E_NOTFOUND;
     }
-    vt_put_u64(mark, chain->disk.mark.awaited_height);
+    resumed.custody_paused_ms = 0;
+    vt_restore_mark_encode(&resumed, mark);
     if (!vt_ctx_works(&chain->ctx) ||
         vt_journal_put(chain->disk.journal, VT_LOG_META,
                        vt_view_str(VT_RESTORE_MARK_KEY),

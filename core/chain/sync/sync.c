@@ -82,13 +82,21 @@ static uint64_t horizon(const struct vt_sync *sync)
     return sync->ctx->tip.height + sync->ctx->args.config->switch_freeze;
 }
 
+/* No block id begins with this many zeros. They say that voting is paused, and
+ * the rest is the height that the node awaits after a restore, or 0. Release
+ * 0.2.0 takes such a height for an id, so it does not count that node among
+ * those that have lost their votes. */
+#define PAUSE_ZEROS 24u
+
 static void say_status(struct vt_sync *sync, uint32_t peer, int wants_answer)
 {
+    const uint64_t awaited = sync->pipe->disk->mark.awaited_height;
     uint8_t bytes[STATUS_LEN] = {0};
 
     vt_put_u64(bytes, sync->ctx->tip.height);
-    /* No release reads the id, so zeros can say that voting is paused. */
-    if (!sync->engine->is_paused) {
+    if (sync->pipe->decided_height < awaited) {
+        vt_put_u64(bytes + 8 + PAUSE_ZEROS, awaited);
+    } else if (!sync->engine->is_paused) {
         memcpy(bytes + 8, sync->ctx->tip.id.b, 32);
     }
     bytes[40] = wants_answer != 0;
@@ -118,8 +126,10 @@ void vt_sync_forked_frame(struct vt_sync *sync, uint32_t peer,
 
 void vt_sync_status(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
 {
+    static const uint8_t zeros[PAUSE_ZEROS];
     struct vt_peer_state *state = vt_peer_get(sync, peer);
-    struct vt_hash id;
+    struct vt_hash id = {{0}};
+    uint64_t awaited = 0;
     uint64_t height;
 
     if (payload.len != STATUS_LEN || payload.ptr[40] > 1) {
@@ -128,7 +138,11 @@ void vt_sync_status(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
     }
     /* The heights of another history are nothing to catch up with. */
     height = vt_peer_is_forked(state) ? 0 : vt_get_u64(payload.ptr);
-    memcpy(id.b, payload.ptr + 8, sizeof id.b);
+    if (memcmp(payload.ptr + 8, zeros, sizeof zeros) == 0) {
+        awaited = vt_get_u64(payload.ptr + 8 + PAUSE_ZEROS);
+    } else {
+        memcpy(id.b, payload.ptr + 8, sizeof id.b);
+    }
     if (state != NULL && !vt_peer_is_forked(state)) {
         vt_branch_claim(sync, state, height, &id);
     }
@@ -142,6 +156,7 @@ void vt_sync_status(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
         state->has_reported = 1;
         state->is_paused = vt_hash_is_zero(&id);
         state->was_paused |= state->is_paused;
+        state->awaited_height = awaited;
     }
     if (payload.ptr[40] == 1) {
         say_status(sync, peer, 0);

@@ -40,8 +40,9 @@ struct vt_peer_state {
     uint64_t first_height; /* it has said that it pruned the blocks below */
     int has_reported;      /* its height, on this connection */
     int is_paused,
-        was_paused;         /* see rejoin.c; the second: on this connection */
-    uint64_t target_height; /* this node is level with it from there on */
+        was_paused;          /* see rejoin.c; the second: on this connection */
+    uint64_t target_height;  /* this node is level with it from there on */
+    uint64_t awaited_height; /* a final block that its restore knew of; or 0 */
     struct vt_branch branch;
 };
 

@@ -19,10 +19,11 @@
 #define POOL_JOBS_MAX 1024u
 
 enum decision {
-    GO_ON,  /* nothing is lost, or the user has accepted it */
-    AWAIT,  /* the peers may have it, and the node waits for them */
-    ASK,    /* for consent */
-    UNSOUND /* no consent makes up for it */
+    GO_ON,    /* nothing is lost, or the user has accepted it */
+    AWAIT,    /* the peers may have it, and the node waits for them */
+    ASK,      /* for consent */
+    UNSOUND,  /* no consent makes up for it */
+    ABANDONED /* the same: the backup contradicts the survivor */
 };
 
 /* ---- arguments ----------------------------------------------------------- */
@@ -109,20 +110,41 @@ static vt_status check_places(const struct vt_restore *r, struct vt_err *err)
 
 /* ---- the decision -------------------------------------------------------- */
 
-/* Blocks are only undone if the validators go on without them. */
+/* Blocks are only undone if the validators go on without them. Only a staged
+ * chain gets the mark that prevents this, which an absent one would need, as
+ * would one against whose missing blocks a move was paid. */
 static int can_await(const struct vt_restore *r,
                      const struct vt_restore_chain *c)
 {
     return r->node.config->peer_count > 0 &&
            !vt_cli_flag(r->cli, "no_roll_forward") && c->loss.forked == NULL &&
            !c->loss.is_unknown &&
-           (c->role != VT_RESTORE_STAGED || vt_chain_import_can_wait(c->chain));
+           (c->role == VT_RESTORE_STAGED
+                ? vt_chain_import_can_wait(c->chain)
+                : c->role != VT_RESTORE_ABSENT && !c->loss.was_paid_against);
+}
+
+/* The first chain that has another history than its preferred survivor. */
+static const struct vt_restore_chain *find_abandoned(const struct vt_restore *r)
+{
+    for (size_t i = 0; i < r->count; i++) {
+        const struct vt_restore_chain *c = r->chains[i];
+
+        if (c->loss.forked != NULL && c->loss.forked == c->sources &&
+            c->sources->is_survivor) {
+            return c;
+        }
+    }
+    return NULL;
 }
 
 static enum decision decide(const struct vt_restore *r)
 {
     enum decision decision = GO_ON;
 
+    if (find_abandoned(r) != NULL) {
+        return ABANDONED;
+    }
     for (size_t i = 0; i < r->count && decision != ASK; i++) {
         if (vt_restore_has_loss(r->chains[i])) {
             decision = can_await(r, r->chains[i]) ? AWAIT : ASK;
@@ -149,17 +171,25 @@ static int has_custody(const struct vt_restore_chain *c)
     return result;
 }
 
+/* With consent it does, because only another node may know of the loss. */
 static int concerns_custody(const struct vt_restore *r,
                             const struct vt_restore_chain *c)
 {
     return c->role == VT_RESTORE_STAGED &&
-           (vt_restore_has_loss(c) || vt_cli_flag(r->cli, "pause_custody"));
+           (vt_restore_has_loss(c) || vt_cli_flag(r->cli, "accept_loss") ||
+            vt_cli_flag(r->cli, "pause_custody"));
 }
 
 static void set_mark(const struct vt_restore *r, struct vt_restore_chain *c,
                      enum decision decision)
 {
-    c->mark.awaited_height = decision == AWAIT ? c->loss.last : 0;
+    if (decision == AWAIT && c->loss.last > c->height) {
+        vt_restore_await(c);
+    } else {
+        c->mark = (struct vt_restore_mark){.custody_paused_ms =
+                                               c->mark.custody_paused_ms};
+    }
+    c->has_consent = vt_cli_flag(r->cli, "accept_loss");
     if (concerns_custody(r, c) && has_custody(c) &&
         (decision == GO_ON || vt_cli_flag(r->cli, "pause_custody"))) {
         c->mark.custody_paused_ms = (uint64_t)vt_clock_wall_ms();
@@ -239,7 +269,8 @@ static void advise(const struct vt_restore *r, enum decision decision)
     }
     if (has_loss) {
         vt_cli_note(r->cli, "archives, indexes and nodes that hold the undone "
-                            "blocks are of another history now; replace them");
+                            "blocks are of another history now; replace them, "
+                            "and restore such a node with --survivor");
     }
     vt_cli_note(r->cli, "a validator will pause its voting until it cannot "
                         "contradict its earlier votes; `vtchain chain status` "
@@ -248,7 +279,15 @@ static void advise(const struct vt_restore *r, enum decision decision)
 
 static vt_status refuse(struct vt_restore *r, enum decision decision)
 {
-    if (decision == UNSOUND) {
+    const struct vt_restore_chain *c = find_abandoned(r);
+
+    if (c != NULL) {
+        (void)vt_cli_fail(r->cli, VT_EXIT_FAILED, "other_history",
+                          "chain %s would have another history than %s, from "
+                          "block %" PRIu64 " or below. Begin with an earlier "
+                          "backup (--number), or with a backup of that node",
+                          c->name, c->sources->label, c->loss.fork_height);
+    } else if (decision == UNSOUND) {
         (void)vt_cli_fail(r->cli, VT_EXIT_FAILED, "inconsistent",
                           "the restore would create money: %s. Restore all "
                           "chains together, name an --archive or --survivor "
@@ -279,7 +318,7 @@ static vt_status conclude(struct vt_restore *r, struct vt_json_maker *answer,
     if (!r->cli->json) {
         vt_restore_print_undone(losses, key);
     }
-    if (decision == ASK || decision == UNSOUND) {
+    if (decision != GO_ON && decision != AWAIT) {
         status = refuse(r, decision);
     }
     for (size_t i = 0; i < r->count && status == VT_OK; i++) {
@@ -304,9 +343,7 @@ static vt_status prepare(struct vt_restore *r, struct vt_err *err)
 {
     vt_status status = vt_restore_stage(r, err);
 
-    if (status == VT_OK && !vt_cli_flag(r->cli, "no_roll_forward")) {
-        status = vt_restore_roll_forward(r, err);
-    }
+    status = status == VT_OK ? vt_restore_roll_forward(r, err) : status;
     status = status == VT_OK ? check_places(r, err) : status;
     status = status == VT_OK ? vt_restore_find_losses(r, err) : status;
     for (size_t i = 0; i < r->count && status == VT_OK; i++) {

@@ -39,6 +39,7 @@ struct vt_restore_loss {
     struct vt_block_source *forked;
     struct vt_err obstacle; /* the last thing that stopped rolling forward */
     int is_unknown;         /* the node's archive cannot be read */
+    int was_paid_against;   /* by a move that arrived on another chain */
 };
 
 struct vt_restore_chain {
@@ -54,6 +55,7 @@ struct vt_restore_chain {
     struct vt_chain *chain; /* NULL until vt_restore_open_chain */
     struct vt_restore_loss loss;
     struct vt_restore_mark mark;
+    int has_consent; /* to give up the histories that differ from this one */
 };
 
 struct vt_restore_place {
@@ -77,11 +79,14 @@ struct vt_restore {
 
 /* Adds the chains of the backup and of the node. */
 vt_status vt_restore_stage(struct vt_restore *r, struct vt_err *err);
-/* Adds a registered subchain, if this node should have it and has not yet. */
+/* Whether the backup was made of a node of this name. */
+int vt_restore_is_own_backup(const struct vt_restore *r);
+/* Adds a registered subchain, if this node should have it and has not yet. The
+ * parent is open, and its next block attests the height `attested`, or 0. */
 vt_status vt_restore_add_subchain(struct vt_restore *r,
                                   const struct vt_restore_chain *parent,
                                   const struct vt_subchain *registered,
-                                  struct vt_err *err);
+                                  uint64_t attested, struct vt_err *err);
 /* NULL if the restore has no such chain. */
 struct vt_restore_chain *vt_restore_find(const struct vt_restore *r,
                                          const struct vt_hash *id);
@@ -93,7 +98,7 @@ void vt_restore_free_chains(struct vt_restore *r);
 vt_status vt_restore_add_sources(struct vt_restore *r,
                                  struct vt_restore_chain *c,
                                  struct vt_err *err);
-/* Puts the replaced data first. The chain's setup is loaded. */
+/* Puts the replaced data behind the survivors. The chain's setup is loaded. */
 void vt_restore_add_old_data(const struct vt_restore *r,
                              struct vt_restore_chain *c);
 
@@ -123,6 +128,8 @@ int vt_restore_has_loss(const struct vt_restore_chain *c);
 /* Records that the chain had a final block of this height. */
 void vt_restore_know(struct vt_restore_chain *c, uint64_t height,
                      const char *from);
+/* Makes the chain's mark await the last of its missing blocks. */
+void vt_restore_await(struct vt_restore_chain *c);
 
 /* ---- restore_undone.c ---------------------------------------------------- */
 

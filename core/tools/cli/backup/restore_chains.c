@@ -9,6 +9,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/file.h"
+#include "chain/cut.h"
 #include "chain/import.h"
 #include "cli/backup/report.h"
 #include "cli/backup/transfer.h"
@@ -408,14 +409,32 @@ static vt_status stage_subchain(struct vt_restore *r,
                : status;
 }
 
-/* A new subchain of which nothing is left stays in the list: the node would
- * begin it anew, so its parent must not rely on its blocks. */
+int vt_restore_is_own_backup(const struct vt_restore *r)
+{
+    return strcmp(r->series.files[0]->index.node, r->node.config->name) == 0;
+}
+
+/* Only its own backup shows that the node did without a subchain. */
+static int did_without(const struct vt_restore *r,
+                       const struct vt_restore_chain *c,
+                       const struct vt_restore_chain *parent,
+                       const struct vt_subchain *registered)
+{
+    return c->sources == NULL && !c->loss.is_unknown &&
+           vt_restore_is_own_backup(r) &&
+           registered->since <= parent->backup_height;
+}
+
+/* A subchain of which nothing is left stays in the list, because the node would
+ * begin it anew. If its parent relies on its blocks, it is staged without them,
+ * so that it is compared with the parent and can await them. */
 vt_status vt_restore_add_subchain(struct vt_restore *r,
                                   const struct vt_restore_chain *parent,
                                   const struct vt_subchain *registered,
-                                  struct vt_err *err)
+                                  uint64_t attested, struct vt_err *err)
 {
     struct vt_restore_chain *c = NULL;
+    struct vt_reliance relied;
     vt_status status;
 
     if (vt_cli_text(r->cli, "chain")[0] != '\0' || registered->is_archived ||
@@ -435,11 +454,17 @@ vt_status vt_restore_add_subchain(struct vt_restore *r,
     c->role = VT_RESTORE_ABSENT;
     c->id = registered->what.chain;
     status = vt_restore_add_sources(r, c, err);
-    if (status == VT_OK && c->sources != NULL) {
-        status = stage_subchain(r, c, registered, err);
-    } else if (status == VT_OK && registered->since <= parent->backup_height) {
+    vt_chain_reliance(parent->chain, &c->id, &relied);
+    if (status == VT_OK && did_without(r, c, parent, registered)) {
         c->role = VT_RESTORE_IGNORED;
-        c->loss.is_unknown = 0;
+    } else if (status == VT_OK &&
+               (c->sources != NULL || attested > 0 || relied.attested > 0 ||
+                relied.anchored > 0)) {
+        status = stage_subchain(r, c, registered, err);
+    }
+    if (c->role == VT_RESTORE_ABSENT) {
+        vt_restore_know(c, relied.attested, "an attestation on its parent");
+        vt_restore_know(c, relied.anchored, "an anchor on its parent");
     }
     if (status != VT_OK) {
         (void)vt_err_wrap(err, "chain %s", c->name);

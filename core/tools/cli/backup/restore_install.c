@@ -8,6 +8,8 @@
 #include "chain/import.h"
 #include "cli/backup/report.h"
 #include "cli/progress.h"
+#include "net/loop.h"
+#include "node/fork_record.h"
 #include "node/pins_marker.h"
 #include "node/restoring.h"
 
@@ -69,11 +71,30 @@ vt_status vt_restore_open_chain(struct vt_restore *r,
     return status;
 }
 
+/* A node that returns with the undone blocks must not stop this one. But a
+ * chain that has stopped at a fork stays so if the restore undoes nothing. */
+static vt_status abandon_others(const struct vt_restore_chain *c,
+                                struct vt_err *err)
+{
+    struct vt_fork_record record;
+    struct vt_fork unused;
+    const vt_status status = vt_fork_record_load(c->files.dir, &record, err);
+
+    return status == VT_OK &&
+                   (record.stop.fork.height == 0 || vt_restore_has_loss(c))
+               ? vt_fork_record_keep(c->files.dir, vt_clock_wall_ms(), &unused,
+                                     err)
+               : status;
+}
+
 static vt_status finish_staged(struct vt_restore_chain *c, struct vt_err *err)
 {
     struct vt_chain_status now;
     char path[VT_RESTORE_PATH_SIZE];
 
+    if (c->has_consent && abandon_others(c, err) != VT_OK) {
+        return err->code;
+    }
     if (c->chain != NULL) {
         vt_chain_get_status(c->chain, &now);
         vt_pins_note_change(c->files.dir, c->files.setup->config, now.config);

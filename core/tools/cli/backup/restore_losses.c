@@ -9,6 +9,7 @@
 #include "chain/cut.h"
 #include "chain/import.h"
 #include "modules/subchains/subchains.h"
+#include "net/loop.h"
 #include "node/vote_file.h"
 
 #include <inttypes.h>
@@ -33,22 +34,63 @@ void vt_restore_know(struct vt_restore_chain *c, uint64_t height,
 
 /* ---- sources ------------------------------------------------------------- */
 
+/* The next block names the id, too, which helps where a source is pruned. */
+static int read_id(struct vt_block_source *source, uint64_t height,
+                   struct vt_hash *out)
+{
+    struct vt_err unused = VT_ERR_INIT;
+
+    for (uint64_t at = height; at <= height + 1 && at <= source->last; at++) {
+        struct vt_block *block = NULL;
+
+        if (source->read(source, at, &block, NULL, &unused) == VT_OK) {
+            *out = at == height ? block->id : block->header.parent;
+            vt_block_unref(block);
+            return 1;
+        }
+    }
+    return 0;
+}
+
+void vt_restore_await(struct vt_restore_chain *c)
+{
+    struct vt_restore_mark found = {
+        .awaited_height = c->loss.last,
+        .custody_paused_ms = c->mark.custody_paused_ms,
+        .awaited_since_ms = (uint64_t)vt_clock_wall_ms()};
+    const struct vt_restore_mark *earlier = &c->mark;
+
+    for (struct vt_block_source *s = c->sources; s != NULL; s = s->next) {
+        if (s->mark.awaited_height == found.awaited_height) {
+            earlier = &s->mark;
+        }
+        if (!s->has_failed && vt_hash_is_zero(&found.awaited_id)) {
+            (void)read_id(s, found.awaited_height, &found.awaited_id);
+        }
+    }
+    if (earlier->awaited_height == found.awaited_height) {
+        found.awaited_since_ms = earlier->awaited_since_ms;
+        if (!vt_hash_is_zero(&earlier->awaited_id)) {
+            found.awaited_id = earlier->awaited_id;
+        }
+    }
+    c->mark = found;
+}
+
 /* A block that either side lacks tells nothing. */
 static int differs(const struct vt_restore_chain *c,
                    struct vt_block_source *source, uint64_t height)
 {
     struct vt_err unused = VT_ERR_INIT;
     struct vt_block *ours = NULL;
-    struct vt_block *theirs = NULL;
+    struct vt_hash theirs;
     const int result =
         height > 0 &&
         vt_chain_import_read(&c->stores.set.at[VT_STORE_LOG], height, &ours,
                              NULL, &unused) == VT_OK &&
-        source->read(source, height, &theirs, NULL, &unused) == VT_OK &&
-        !vt_hash_eq(&ours->id, &theirs->id);
+        read_id(source, height, &theirs) && !vt_hash_eq(&ours->id, &theirs);
 
     vt_block_unref(ours);
-    vt_block_unref(theirs);
     return result;
 }
 
@@ -199,7 +241,8 @@ static void judge(struct vt_restore *r, const struct vt_conflict *conflict)
                          " of another history of chain %s",
                          c->name, conflict->needed_height, other->name);
     } else if (kind != VT_CONFLICT_ANCHOR && kind != VT_CONFLICT_ATTESTATION &&
-               r->imbalance.code == VT_OK) {
+               r->imbalance.code != VT_E_CORRUPT) {
+        other->loss.was_paid_against = 1;
         (void)vt_err_set(&r->imbalance, VT_E_STATE,
                          "chain %s has paid out a move against block %" PRIu64
                          " of chain %s, which ends at %" PRIu64,

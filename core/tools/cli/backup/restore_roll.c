@@ -20,8 +20,8 @@
 struct roller {
     struct vt_restore *restore;
     struct vt_restore_chain *chain;
-    struct vt_block_source *source;         /* that gave the last block */
-    const struct vt_restore_chain *awaited; /* by its next block; or NULL */
+    struct vt_block_source *source;   /* that gave the last block */
+    struct vt_restore_chain *awaited; /* by its next block; or NULL */
     uint64_t awaited_height;
     int is_at_end;
     vt_status failed; /* in the gate */
@@ -55,16 +55,18 @@ int vt_restore_has_attested(struct vt_restore *r, struct vt_restore_chain *c,
 
 static struct vt_restore_chain *find_attested(struct roller *roller,
                                               const struct vt_state *state,
-                                              const struct vt_hash *id)
+                                              const struct vt_tx_move *p)
 {
+    const struct vt_hash *id = &p->chain;
     struct vt_subchain registered;
     struct vt_view name;
 
     if (vt_restore_find(roller->restore, id) == NULL &&
         vt_subchain_by_id_get(state, id, &name) == VT_OK &&
         vt_subchain_get(state, name, &registered) == VT_OK) {
-        roller->failed = vt_restore_add_subchain(roller->restore, roller->chain,
-                                                 &registered, roller->err);
+        roller->failed =
+            vt_restore_add_subchain(roller->restore, roller->chain, &registered,
+                                    p->height, roller->err);
     }
     return vt_restore_find(roller->restore, id);
 }
@@ -89,7 +91,7 @@ static int admit(void *ctx, const struct vt_block *block,
             vouched.height != p.height) {
             continue;
         }
-        other = find_attested(roller, after, &p.chain);
+        other = find_attested(roller, after, &p);
         if (roller->failed != VT_OK) {
             return 0;
         }
@@ -147,10 +149,16 @@ static vt_status take_from(struct roller *roller,
     return VT_E_NOTFOUND;
 }
 
-/* It stays with a source, because looking into another may take a request. */
+/* It stays with a source, because looking into another may take a request. A
+ * survivor is always asked first, because the others may have another history.
+ */
 static vt_status take_block(struct roller *roller)
 {
-    struct vt_block_source *const last = roller->source;
+    struct vt_block_source *const first = roller->chain->sources;
+    struct vt_block_source *const last =
+        first != NULL && first->is_survivor && !first->has_failed
+            ? NULL
+            : roller->source;
     vt_status status = last == NULL ? VT_E_NOTFOUND : take_from(roller, last);
 
     for (struct vt_block_source *s = roller->chain->sources;
@@ -175,15 +183,19 @@ static uint64_t newest_height(const struct vt_restore_chain *c)
     return newest;
 }
 
-/* An archive or a node may have subchains that the backup lacks. */
-static int may_have_news(const struct vt_restore_chain *c)
+/* An archive or a node may have subchains that the backup lacks, and the backup
+ * of another node may lack some of this one. */
+static int may_have_news(const struct vt_restore *r,
+                         const struct vt_restore_chain *c)
 {
     const struct vt_block_source *remote = c->sources;
 
     while (remote != NULL && !remote->is_remote) {
         remote = remote->next;
     }
-    return remote != NULL || newest_height(c) > c->backup_height;
+    return !vt_restore_is_own_backup(r) ||
+           (!vt_cli_flag(r->cli, "no_roll_forward") &&
+            (remote != NULL || newest_height(c) > c->backup_height));
 }
 
 static vt_status add_subchains(const struct roller *roller)
@@ -201,7 +213,7 @@ static vt_status add_subchains(const struct roller *roller)
         if (vt_subchain_name_get(state, i, &name) == VT_OK &&
             vt_subchain_get(state, name, &registered) == VT_OK) {
             status = vt_restore_add_subchain(roller->restore, roller->chain,
-                                             &registered, roller->err);
+                                             &registered, 0, roller->err);
         }
     }
     vt_state_unref(state);
@@ -210,11 +222,12 @@ static vt_status add_subchains(const struct roller *roller)
 
 static vt_status take_turn(struct roller *roller, struct vt_progress *progress)
 {
+    const int may_roll = !vt_cli_flag(roller->restore->cli, "no_roll_forward");
     struct vt_restore_chain *c = roller->chain;
     vt_status status;
 
     if (c->role != VT_RESTORE_STAGED || roller->is_at_end ||
-        !may_have_news(c) ||
+        !may_have_news(roller->restore, c) ||
         (roller->awaited != NULL &&
          roller->awaited->height + 1 < roller->awaited_height)) {
         return VT_OK;
@@ -224,7 +237,8 @@ static vt_status take_turn(struct roller *roller, struct vt_progress *progress)
     if (status != VT_OK) {
         return status;
     }
-    while ((status = take_block(roller)) == VT_OK) {
+    status = VT_E_NOTFOUND;
+    while (may_roll && (status = take_block(roller)) == VT_OK) {
         c->height++;
         vt_progress_update(progress, progress->done + 1);
     }
@@ -238,9 +252,13 @@ static vt_status take_turn(struct roller *roller, struct vt_progress *progress)
 static vt_status end_rolling(const struct roller *roller)
 {
     struct vt_restore_chain *c = roller->chain;
+    char from[VT_SOURCE_LABEL_SIZE];
     vt_status status = VT_OK;
 
     if (roller->awaited != NULL) {
+        (void)snprintf(from, sizeof from, "an attestation on chain %s",
+                       c->name);
+        vt_restore_know(roller->awaited, roller->awaited_height, from);
         (void)vt_err_set(&c->loss.obstacle, VT_E_STATE,
                          "block %" PRIu64 " attests block %" PRIu64
                          " of chain %s, which ends at %" PRIu64,

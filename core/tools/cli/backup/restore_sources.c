@@ -19,14 +19,18 @@ void vt_restore_add_old_data(const struct vt_restore *r,
                              struct vt_restore_chain *c)
 {
     struct vt_err why = VT_ERR_INIT;
+    struct vt_block_source **link = &c->sources;
     struct vt_block_source *old = NULL;
 
+    while (*link != NULL && (*link)->is_survivor) {
+        link = &(*link)->next;
+    }
     if (vt_block_source_of_old_data(&c->files, &old, &why) != VT_OK) {
         vt_cli_note(r->cli, "chain %s: the replaced data cannot be read: %s",
                     c->name, why.text);
     } else if (old != NULL) {
-        old->next = c->sources;
-        c->sources = old;
+        old->next = *link;
+        *link = old;
     }
 }
 

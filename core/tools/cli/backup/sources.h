@@ -19,6 +19,7 @@ struct vt_block_source {
     char label[VT_SOURCE_LABEL_SIZE]; /* such as "the archive /srv/a" */
     uint64_t last;                    /* its newest height; there may be gaps */
     int is_remote;                    /* so VT_E_IO may pass */
+    int is_survivor;                  /* whose history is the one to restore */
     int has_failed;                   /* and the user knows it */
     struct vt_buf genesis;            /* the chain's INI; may be empty */
     struct vt_restore_mark mark;

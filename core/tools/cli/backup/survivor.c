@@ -25,6 +25,7 @@ struct survivor {
     struct vt_client *client;
     uint64_t session;
     struct vt_buf finals, bodies; /* the last page of each space */
+    uint64_t gap_first, gap_end;  /* heights that it was found to lack */
 };
 
 /* Returns VT_OK, VT_E_NOTFOUND, or VT_E_IO for every other failure. */
@@ -133,6 +134,19 @@ static vt_status get(struct survivor *s, uint32_t space, struct vt_view key,
     return look_up(vt_buf_view(page), key, out) ? VT_OK : VT_E_NOTFOUND;
 }
 
+/* The page that was read for a missing height begins with the next one that the
+ * node has. So its pruned blocks do not cost a request each. */
+static void note_gap(struct survivor *s, uint64_t height)
+{
+    struct vt_view page = vt_buf_view(&s->finals);
+    struct vt_dump_record next;
+
+    if (vt_dump_take(&page, &next) && next.key.len == 8) {
+        s->gap_first = height;
+        s->gap_end = vt_get_u64be(next.key.ptr);
+    }
+}
+
 static vt_status read_block(struct vt_block_source *source, uint64_t height,
                             struct vt_block **out, struct vt_buf *seal,
                             struct vt_err *err)
@@ -145,10 +159,16 @@ static vt_status read_block(struct vt_block_source *source, uint64_t height,
     vt_status status;
 
     *out = NULL;
+    if (s->gap_first <= height && height < s->gap_end) {
+        return VT_E_NOTFOUND;
+    }
     vt_put_u64be(key, height);
     vt_put_u64be(below, height - 1);
     status = get(s, VT_DUMP_FINAL, vt_view_of(key, 8), vt_view_of(below, 8),
                  &final, err);
+    if (status == VT_E_NOTFOUND) {
+        note_gap(s, height);
+    }
     if (status != VT_OK) {
         return status;
     }
@@ -220,6 +240,7 @@ vt_status vt_block_source_of_survivor(const struct vt_stopped_chain *chain,
     *s = (struct survivor){
         .source = {.genesis = VT_BUF_INIT(VT_CHAIN_SHARED_MAX),
                    .is_remote = 1,
+                   .is_survivor = 1,
                    .read = read_block,
                    .fini = fini},
         .chain = chain->name,
