@@ -244,6 +244,7 @@ vt_status vt_cursor_claim(const struct vt_cursor_access *access,
     }
     status = vt_cursors_add(access->cursors, scope, name, &seen->at, &copy);
     if (status == VT_OK) {
+        copy->is_sought = seen->is_sought;
         status = vt_cursors_set(access->cursors, copy, &seen->at, &seen->seen);
     }
     if (status != VT_OK) {

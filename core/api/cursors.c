@@ -22,15 +22,16 @@
 
 /* Copy: u64 writes, u64 height, u32 transactions, name in 64 bytes, chain id,
  * hash of all before it; then the id of the chain, or zeros if it is the same.
- * Then the u64 height and the id of the block that it has seen, and a second
- * hash of all before it. Release 0.2.0 ignores these three, and writes zeros.
- */
+ * Then the u64 height and the id of the block that it has seen, a second hash
+ * of all before it, and a byte that is 1 if it is sought. Release 0.2.0 ignores
+ * these four, and writes zeros. */
 #define AT_NAME 20u
 #define AT_CHAIN 84u
 #define AT_HASH 116u
 #define AT_CHAIN_ID 148u
 #define AT_SEEN 180u
 #define AT_SEEN_HASH 220u
+#define AT_SOUGHT 252u
 
 struct vt_cursors {
     int fd; /* -1: kept in memory alone */
@@ -131,6 +132,7 @@ static vt_status save(const struct vt_cursors *cursors,
     memcpy(copy + AT_SEEN + 8, cursor->seen.id.b, 32);
     hash_seen(copy, &hash);
     memcpy(copy + AT_SEEN_HASH, hash.b, 32);
+    copy[AT_SOUGHT] = cursor->is_sought != 0;
     return cursors->fd < 0 ||
                    pwrite(cursors->fd, copy, COPY,
                           place + (off_t)(cursor->writes % 2 * COPY)) == COPY
@@ -153,6 +155,7 @@ static void load(struct vt_cursor *cursor, const uint8_t copy[COPY])
     memcpy(cursor->name, copy + AT_NAME, sizeof cursor->name);
     memcpy(cursor->chain.b, copy + AT_CHAIN, 32);
     memcpy(cursor->chain_id.b, copy + AT_CHAIN_ID, 32);
+    cursor->is_sought = copy[AT_SOUGHT] == 1;
     cursor->seen = (struct vt_seen){0};
     hash_seen(copy, &hash);
     if (memcmp(hash.b, copy + AT_SEEN_HASH, 32) == 0) {
@@ -257,6 +260,7 @@ vt_status vt_cursors_add(struct vt_cursors *cursors,
     (void)snprintf(cursor->name, sizeof cursor->name, "%s", name);
     cursor->chain = *chain;
     cursor->chain_id = (struct vt_hash){{0}};
+    cursor->is_sought = 0;
     cursor->generation++;
     status = vt_cursors_set(cursors, cursor, at, &(struct vt_seen){0});
     if (status != VT_OK) {
@@ -313,6 +317,16 @@ vt_status vt_cursors_set(struct vt_cursors *cursors, struct vt_cursor *cursor,
     cursor->at = *at;
     cursor->seen = *seen;
     cursor->rival = (struct vt_hash){{0}};
+    return save(cursors, cursor);
+}
+
+vt_status vt_cursors_end_seek(struct vt_cursors *cursors,
+                              struct vt_cursor *cursor)
+{
+    if (!cursor->is_sought) {
+        return VT_OK;
+    }
+    cursor->is_sought = 0;
     return save(cursors, cursor);
 }
 

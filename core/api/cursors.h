@@ -63,6 +63,9 @@ struct vt_cursor {
     struct vt_hash chain_id;
     struct vt_place at; /* all before it is acknowledged */
     struct vt_seen seen;
+    /* No event was sent since events.seek, so whatever its client acknowledges
+     * is from before that. */
+    int is_sought;
     uint64_t writes;
     /* These are not stored. */
     struct vt_hash rival; /* the chain's block in place of `seen`, or zero */
@@ -111,6 +114,9 @@ vt_status vt_cursors_move(struct vt_cursors *cursors, struct vt_cursor *cursor,
 /* To any place, with its block. Returns as the previous function. */
 vt_status vt_cursors_set(struct vt_cursors *cursors, struct vt_cursor *cursor,
                          const struct vt_place *at, const struct vt_seen *seen);
+/* Clears `is_sought`. Returns as the previous function. */
+vt_status vt_cursors_end_seek(struct vt_cursors *cursors,
+                              struct vt_cursor *cursor);
 vt_status vt_cursors_remove(struct vt_cursors *cursors,
                             struct vt_cursor *cursor);
 

@@ -176,6 +176,18 @@ static int asks_for_isolation(const struct vt_service_entry *entry,
     return asks;
 }
 
+static int filters_accounts(const struct vt_service_entry *entry)
+{
+    int filters = 0;
+
+    for (size_t i = 0; i < entry->row_count; i++) {
+        if (strcmp(entry->rows[i]->key, "accounts") == 0) {
+            filters = entry->rows[i]->value[0] != '\0';
+        }
+    }
+    return filters;
+}
+
 static vt_status check_api_use(const struct vt_service_run *run,
                                struct vt_err *err)
 {
@@ -222,6 +234,7 @@ vt_status vt_service_configure(struct vt_service_run *run,
         .chains = vt_options_text(run->rows.own, OWN_CHAINS),
         .events = vt_options_text(run->rows.own, OWN_EVENTS),
         .wants_proof = vt_options_u64(run->rows.own, OWN_PROOF) != 0,
+        .filters_accounts = filters_accounts(entry),
         .is_index = (module->service->flags & VT_SV_INDEX) != 0,
         .indexes_postings = (module->service->flags & VT_SV_POSTINGS) != 0,
         .has_endpoints =

@@ -151,10 +151,36 @@ eventually 60 is_indexed "$id"
 same "$(in_index "SELECT amount, (SELECT sum(amount) FROM account_entries
     WHERE account = address) FROM balances WHERE address = '$bob'")" '5|5' "bob's entries"
 
-echo "== without the archive, the gap is an error"
+echo "== blocks that were filled in have their postings, too"
 stop_node TERM 1
-cp plain.ini "$ini"
+set_option "$net/main.ini" chain retain all
+set_option "$ini" service.shop accounts "$bob"
 start
+eventually 120 chain_is 1 '.first_height == 0 and .backfill == [] and
+    (.retention.complete_from // 0) == 0' || finish
+: >received
+seek service.shop 1
+eventually 60 is_delivered "$id"
+same "$(head -n 1 received)" "$(cat before)" "an event from the refilled log"
+has "$(cat before)" '"accounts"'
+has "$(subscribe "cursor=holder&from=$height")" "$id"
+
+echo "== if nobody can make the postings, only a filter by account stops"
+stop_node TERM 1
+# With an index, the node would make them by executing its whole log again.
+sed -e '/^index = /d' -e '/^\[service.index\]/d' -e '/^file = .*index.sqlite/d' plain.ini >"$ini"
+set_option "$net/main.ini" chain retain '10 blocks'
+set_option "$net/main.ini" chain retain_archives 0
+set_option "$ini" service.shop accounts "$bob"
+start
+eventually 120 chain_is 1 '.first_height > 1' || finish
+seek service.shop "$height"
+same "$(subscribe "from=$height" | cut -c 6- | jq -c '[.tx.id, .accounts]')" "[\"$id\",null]" \
+    "a transaction without postings"
+eventually 60 reports 'service shop: nobody can make the postings'
+require on_node 1 rpc events.forget '{"chain": "main", "cursor": "holder"}'
+
+echo "== without the archive, the gap is an error"
 seek service.shop 1
 eventually 60 reports 'service shop: this node has pruned block 1,'
 eventually 60 is_refused_as_pruned

@@ -256,9 +256,16 @@ START_TEST(a_cursor_can_be_rewound)
              "{\"chain\":\"main\",\"cursor\":\"shop\",\"height\":2}");
     ck_assert_int_eq(reader_listen(&r, 20000), 0);
     reader_close(&r);
-    join(SHOP, "");
+    ack("2"); /* It comes late, as does the id of the reconnection. */
+    ck_assert_str_eq(rpc_field("event"), "1");
+    join(SHOP, "Last-Event-ID: 2@" OTHER_BLOCK "\r\n");
     hears("2.1 2 ");
     reader_close(&r);
+    join(SHOP, "Last-Event-ID: 2.1\r\n");
+    hears("2 ");
+    reader_close(&r);
+    ack("2");
+    ck_assert_str_eq(rpc_field("event"), "2");
 }
 END_TEST
 
@@ -310,6 +317,7 @@ START_TEST(a_cursor_keeps_its_block_unless_release_0_2_0_writes_it)
     ck_assert_int_eq(vt_cursors_open(path, &cursors, NULL), VT_OK);
     ck_assert_int_eq(vt_cursors_add(cursors, &chain, "a", &place, &cursor),
                      VT_OK);
+    cursor->is_sought = 1;
     ck_assert_int_eq(vt_cursors_set(cursors, cursor, &place, &seen), VT_OK);
     for (int is_old = 0; is_old <= 1; is_old++) {
         vt_cursors_close(cursors);
@@ -320,6 +328,7 @@ START_TEST(a_cursor_keeps_its_block_unless_release_0_2_0_writes_it)
         ck_assert_uint_eq(cursor->seen.height, is_old ? 0 : 8);
         ck_assert_int_eq(vt_hash_eq(&cursor->seen.id, &seen.id), !is_old);
         ck_assert(!cursor->seen.is_checked);
+        ck_assert_int_eq(cursor->is_sought, !is_old);
         ck_assert_int_eq(pwrite(fd, zeros, sizeof zeros, 180), sizeof zeros);
     }
     vt_cursors_close(cursors);

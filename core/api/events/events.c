@@ -100,7 +100,7 @@ static void tell_final(struct vt_sub *sub, const struct vt_block *block,
     const uint64_t height = block->header.height;
     const struct vt_place behind = {height + 1, 0};
 
-    if (height < sub->next.height) {
+    if (height < sub->next.height || !vt_sub_keep_unless_forked(sub)) {
         return;
     }
     if (height > sub->next.height || (sub->wants & VT_WANT_TXS) != 0 ||

@@ -460,8 +460,9 @@ static void subscribe(struct vt_feed *feed, struct vt_api_chain *chain)
     struct vt_wish wish = feed->wish;
     struct outlet *outlet;
     struct vt_sub *sub;
+    struct vt_fork fork;
 
-    if (chain->far != NULL ||
+    if (chain->far != NULL || vt_seen_chain_fork(chain, wish.wants, &fork) ||
         (feed->chains[0] != '\0' && !is_listed(feed->chains, chain->name))) {
         return;
     }
@@ -673,6 +674,7 @@ vt_status vt_feed_new(struct vt_feeds *feeds, const struct vt_feed_args *args,
         feed->wish.has_from = 1;
     } else {
         feed->wish.wants = vt_wish_types(args->events);
+        feed->wish.filters_accounts = args->filters_accounts;
         (void)snprintf(feed->wish.cursor, sizeof feed->wish.cursor,
                        "service.%s", args->name);
     }

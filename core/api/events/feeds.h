@@ -36,6 +36,7 @@ struct vt_feed_args {
     const char *chains; /* names with commas between; "" = all of the node */
     const char *events; /* as the parameter types of GET /events */
     int wants_proof;
+    int filters_accounts; /* its option `accounts` is set */
     int is_index; /* VT_SV_INDEX: chains has one name, and events is ignored */
     int indexes_postings; /* VT_SV_POSTINGS */
     int has_endpoints;    /* chains has one name, too */

@@ -11,13 +11,17 @@
 #include "archive/history.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/log.h"
 #include "chain/retention.h"
 #include "chain/statement.h"
+#include "chain/stored.h"
 #include "ledger/timer.h"
 #include "modules/bank/changes.h"
 #include "modules/contracts/contracts.h"
 
 #include <event2/event.h>
+
+#include <inttypes.h>
 
 #define VT_API_REPLAYS_MAX 4u /* blocks being read, per chain */
 #define RUNS_MAX 2097152u     /* bytes of what contracts came to, the same */
@@ -39,7 +43,6 @@ struct vt_past {
     struct vt_place at;
     const struct vt_archived *old; /* or NULL: the block is in the log */
     vt_status status;
-    int has_journal; /* set after a failure */
     struct vt_told *told;
 };
 
@@ -114,8 +117,6 @@ static int shows_postings(uint32_t wants, const struct vt_told *told)
     return told->timers.len > 0 || (wants & VT_WANT_POSTING) != 0;
 }
 
-/* Transactions and timers do without postings that the node has not recorded.
- */
 static vt_status read_postings(const struct vt_past *p, struct vt_told *told)
 {
     const uint64_t height = told->block->header.height;
@@ -245,25 +246,16 @@ static int read_past(struct vt_hop *hop)
     if (p->status == VT_OK && (p->wants & VT_WANT_INDEX) != 0) {
         read_ahead(p);
     }
-    if (p->status != VT_OK) {
-        p->has_journal =
-            vt_chain_postings(hop->chain->chain, p->at.height,
-                              &p->told->postings) != VT_E_UNSUPPORTED;
-    }
     return 1;
 }
 
 /* ---- back on the loop ---------------------------------------------------- */
 
-/* A webhook's filter by account needs the postings of its transactions. */
-static void enter_gap(struct vt_sub *sub, const struct vt_past *p)
+static int keeps_journal(const struct vt_api_chain *chain)
 {
-    sub->is_in_gap = 1;
-    sub->gap_effects = p->effects;
-    if (p->has_journal && (sub->wants & VT_WANT_TXS) != 0 &&
-        (sub->wants & VT_WANT_INDEX) == 0) {
-        sub->gap_effects |= VT_BLOCK_POSTINGS;
-    }
+    const uint32_t of_new_blocks = vt_stored_effects(chain->chain, UINT64_MAX);
+
+    return (of_new_blocks & VT_BLOCK_POSTINGS) != 0;
 }
 
 static void on_past(struct vt_hop *hop)
@@ -276,13 +268,13 @@ static void on_past(struct vt_hop *hop)
     if (hop->holder == NULL) {
         return;
     }
-    if (p->status != VT_OK && !p->has_journal &&
+    if (p->status != VT_OK && !keeps_journal(sub->chain) &&
         (p->effects & VT_BLOCK_POSTINGS) != 0) {
         vt_sub_evict(sub, "this node has no postings of the next block; use a "
                           "coordinator, or leave out the type `posting`");
     } else if (p->status != VT_OK &&
                !is_local(sub->chain, p->wants, p->effects, p->at.height)) {
-        enter_gap(sub, p);
+        sub->is_in_gap = 1;
     } else if (p->status != VT_OK) {
         vt_sub_evict(sub, "this node cannot read an earlier block");
     } else if (vt_place_cmp(&p->at, &sub->next) == 0) {
@@ -297,14 +289,38 @@ static void free_past(struct vt_hop *hop)
     vt_told_free(VT_CONTAINER(hop, struct vt_past, hop)->told);
 }
 
+/* Whether it may get its next block without postings, if nobody can make them.
+ * An index is told that they are missing, and decides. A filter by account
+ * would lose payments, so it does without them only in blocks that this node
+ * executed before it kept a journal, as release 0.2.0 did. */
+static int may_skip_postings(const struct vt_sub *sub)
+{
+    struct vt_retention retention;
+
+    if ((sub->wants & VT_WANT_POSTING) != 0) {
+        return (sub->wants & VT_WANT_INDEX) != 0;
+    }
+    vt_chain_retention(sub->chain->chain, &retention);
+    return !sub->filters_accounts ||
+           sub->next.height >= retention.executed_from[VT_LEDGER_ASSET];
+}
+
+/* Transactions and timers take their `accounts` from the postings. */
+static int needs_postings(const struct vt_sub *sub)
+{
+    if (sub->skips_postings && may_skip_postings(sub)) {
+        return 0;
+    }
+    return (sub->wants & VT_WANT_POSTING) != 0 ||
+           ((sub->wants & VT_WANT_TXS) != 0 &&
+            (sub->wants & VT_WANT_INDEX) == 0 && keeps_journal(sub->chain));
+}
+
 static uint32_t effects_for(const struct vt_sub *sub)
 {
-    const int wants_postings =
-        (sub->wants & VT_WANT_POSTING) != 0 && !sub->skips_postings;
-
     return ((sub->wants & VT_WANT_TIMER) != 0 ? VT_BLOCK_TIMERS : 0U) |
            ((sub->wants & VT_WANT_INDEX) != 0 ? VT_BLOCK_BALANCES : 0U) |
-           (wants_postings ? VT_BLOCK_POSTINGS : 0U);
+           (needs_postings(sub) ? VT_BLOCK_POSTINGS : 0U);
 }
 
 /* Its `told` is NULL if there is no memory. */
@@ -351,16 +367,32 @@ static void kick_after(struct vt_events *events, int delay_us)
     }
 }
 
-/* An index of release 0.2.0 may need no postings yet. It is told that they are
- * missing, and decides. Returns 1 if the subscriber is still there. */
+/* Returns 1 if the subscriber is still there, and goes on without postings. */
 static int give_up(struct vt_sub *sub)
 {
-    if ((sub->wants & VT_WANT_INDEX) == 0 ||
-        !is_local(sub->chain, sub->wants,
-                  sub->gap_effects & ~(uint32_t)VT_BLOCK_POSTINGS,
-                  sub->next.height)) {
+    const int has_rest = is_local(
+        sub->chain, sub->wants, effects_for(sub) & ~(uint32_t)VT_BLOCK_POSTINGS,
+        sub->next.height);
+
+    if (has_rest && !may_skip_postings(sub) &&
+        (sub->wants & VT_WANT_POSTING) == 0) {
+        vt_sub_evict(sub,
+                     "nobody can make the postings of its next block, which "
+                     "the option `accounts` needs; connect an archive that has "
+                     "the chain's past, or clear that option");
+        return 0;
+    }
+    if (!has_rest || !may_skip_postings(sub)) {
         vt_sub_evict_pruned(sub);
         return 0;
+    }
+    if (sub->filters_accounts) {
+        vt_log("api", VT_LOG_WARN,
+               "%s: nobody has the postings of blocks %" PRIu64 " to %" PRIu64
+               ", so %s misses payments in them that a contract or a trade "
+               "made",
+               sub->chain->name, sub->next.height,
+               vt_chain_first_posted(sub->chain->chain) - 1, sub->cursor->name);
     }
     sub->skips_postings = 1;
     kick_after(sub->events, 0);
@@ -408,7 +440,7 @@ static int read_gap(struct vt_sub *sub)
     const struct vt_archived *old = NULL;
     struct vt_past p;
 
-    if (ask_history(sub, sub->next.height, sub->gap_effects, &old) ==
+    if (ask_history(sub, sub->next.height, effects_for(sub), &old) ==
         VT_HISTORY_MISSING) {
         return give_up(sub);
     }
@@ -417,7 +449,6 @@ static int read_gap(struct vt_sub *sub)
     }
     p = past_of(sub);
     p.old = old;
-    p.effects = sub->gap_effects;
     p.status = p.told == NULL ? VT_E_NOMEM : read_window(&p, p.at, p.told);
     vt_history_release(old);
     sub->told = p.told;
@@ -431,7 +462,7 @@ static int read_gap(struct vt_sub *sub)
 
 static int is_behind(const struct vt_sub *sub)
 {
-    return (sub->wants & (VT_WANT_FINAL | VT_WANT_TXS)) != 0 &&
+    return vt_wants_blocks(sub->wants) &&
            sub->next.height <= vt_events_newest(sub->chain);
 }
 

@@ -98,14 +98,21 @@ int vt_sub_is_checked(const struct vt_sub *sub)
            (sub->cursor == NULL || !needs_check(&sub->cursor->seen));
 }
 
+int vt_seen_chain_fork(const struct vt_api_chain *chain, uint32_t wants,
+                       struct vt_fork *out)
+{
+    return vt_wants_blocks(wants) && vt_fork_of_chain(chain->name, out);
+}
+
 int vt_sub_keep_unless_forked(struct vt_sub *sub)
 {
     struct vt_fork fork;
 
-    if (sub->cursor == NULL || !vt_cursor_is_forked(sub->cursor)) {
+    if (sub->cursor != NULL && vt_cursor_is_forked(sub->cursor)) {
+        fork = vt_cursor_fork(sub->cursor);
+    } else if (!vt_seen_chain_fork(sub->chain, sub->wants, &fork)) {
         return 1;
     }
-    fork = vt_cursor_fork(sub->cursor);
     vt_sub_evict_forked(sub, &fork);
     return 0;
 }

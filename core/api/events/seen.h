@@ -24,7 +24,12 @@ void vt_seen_remove_chain(struct vt_events *events,
 int vt_sub_is_checked(const struct vt_sub *sub);
 /* Whether that has to wait for a block that the node has not reached. */
 int vt_sub_is_ahead(const struct vt_sub *sub);
-/* Returns 0 after it has evicted a subscriber whose cursor has met a fork. */
+/* Returns 1 and the fork at which the chain has stopped, unless these wants are
+ * only alarms, which are needed most then. */
+int vt_seen_chain_fork(const struct vt_api_chain *chain, uint32_t wants,
+                       struct vt_fork *out);
+/* Returns 0 after it has evicted a subscriber whose chain or cursor has met a
+ * fork. */
 int vt_sub_keep_unless_forked(struct vt_sub *sub);
 /* Call it before the events of a block. Returns 0 after it has evicted the
  * subscriber, because the block contradicts its position. */

@@ -146,6 +146,9 @@ int vt_sub_send(struct vt_sub *sub, const struct vt_event_text *event,
     }
     if (vt_place_cmp(behind, &sub->sent) != 0) {
         sub->sent_seen = sub->seen;
+        if (sub->cursor != NULL) { /* the next write makes up for a failure */
+            (void)vt_cursors_end_seek(sub->events->cursors, sub->cursor);
+        }
     }
     sub->sent = *behind;
     sub->missed = 0;
@@ -227,11 +230,6 @@ static struct vt_sub *sub_at(struct vt_events *events,
     return NULL;
 }
 
-static int wants_blocks(uint32_t wants)
-{
-    return (wants & (VT_WANT_FINAL | VT_WANT_TXS)) != 0;
-}
-
 uint64_t vt_events_needed(struct vt_events *events,
                           const struct vt_api_chain *chain)
 {
@@ -241,7 +239,7 @@ uint64_t vt_events_needed(struct vt_events *events,
     VT_LIST_FOR (item, &events->subs) {
         const struct vt_sub *sub = VT_CONTAINER(item, struct vt_sub, list);
 
-        if (sub->chain == chain && wants_blocks(sub->wants) &&
+        if (sub->chain == chain && vt_wants_blocks(sub->wants) &&
             sub->next.height < lowest) {
             lowest = sub->next.height;
         }
@@ -250,7 +248,7 @@ uint64_t vt_events_needed(struct vt_events *events,
                                           cursor)) != NULL) {
         const struct vt_sub *sub = sub_at(events, cursor);
 
-        if ((sub == NULL || wants_blocks(sub->wants)) &&
+        if ((sub == NULL || vt_wants_blocks(sub->wants)) &&
             cursor->at.height < lowest &&
             !vt_api_is_block_pruned(
                 chain, cursor->at.height > 0 ? cursor->at.height : 1)) {
@@ -292,6 +290,7 @@ vt_status vt_events_seek(struct vt_events *events, struct vt_cursor *cursor,
         vt_sub_evict(sub, "its cursor was moved");
     }
     cursor->generation++;
+    cursor->is_sought = 1;
     return vt_cursors_set(events->cursors, cursor,
                           &(struct vt_place){height, 0}, &(struct vt_seen){0});
 }
@@ -323,7 +322,10 @@ static int take_cursor(struct vt_sub *sub, const struct vt_wish *wish)
             vt_sub_evict(other,
                          "another subscriber has taken over this cursor");
         }
-        sub->must_ack = wish->is_reconnect &&
+        if (sub->cursor->is_sought) { /* Its id is from before the seek. */
+            sub->claim = (struct vt_seen){0};
+        }
+        sub->must_ack = wish->is_reconnect && !sub->cursor->is_sought &&
                         wish->from.height <= vt_events_newest(sub->chain) + 1 &&
                         vt_place_cmp(&wish->from, &sub->cursor->at) > 0;
         sub->next = sub->must_ack ? wish->from : sub->cursor->at;
@@ -348,6 +350,7 @@ struct vt_sub *vt_sub_new(struct vt_events *events, struct vt_api_chain *chain,
     sub->ctx = ctx;
     sub->wants = wish->wants;
     sub->wants_proof = wish->wants_proof;
+    sub->filters_accounts = wish->filters_accounts;
     sub->claim = wish->seen;
     sub->has_begun = taker->begin == NULL;
     /* counted first, looked then: a block between is either seen by the look

@@ -77,6 +77,7 @@ struct vt_sub {
     void *ctx;
     uint32_t wants; /* VT_WANT_ bits */
     int wants_proof;
+    int filters_accounts;
     int has_begun;
     uint32_t ticks; /* of the clock since it subscribed */
     /* While it is being evicted: the reason, and perhaps one of these two. */
@@ -86,11 +87,9 @@ struct vt_sub {
     /* The block that its client named, the newest one that it has entered, and
      * the one that it had entered at `sent`. */
     struct vt_seen claim, seen, sent_seen;
-    int must_ack; /* its cursor moves to `next` once the claim is checked */
-    /* Its next block must come from the history, with these effects. */
-    int is_in_gap;
-    uint32_t gap_effects;
-    int skips_postings;     /* an index, when nobody has them */
+    int must_ack;  /* its cursor moves to `next` once the claim is checked */
+    int is_in_gap; /* its next block must come from the history */
+    int skips_postings;     /* nobody had them for one of its blocks */
     struct vt_place next;   /* the first it has not got */
     struct vt_place sent;   /* behind the last event it was sent */
     struct vt_hop *reading; /* on its way to the chain's thread and back */
@@ -136,8 +135,8 @@ void vt_told_free(struct vt_told *told);
  * that the node has read, or unknown. Returns VT_OK, VT_E_IO. */
 vt_status vt_events_ack(struct vt_events *events, struct vt_cursor *cursor,
                         const struct vt_place *at, const struct vt_seen *seen);
-/* Ends the subscriber, if there is one, and puts the cursor before the block of
- * this height. Returns VT_OK, VT_E_IO. */
+/* Ends the subscriber, if there is one, puts the cursor before the block of
+ * this height, and marks it as sought. Returns VT_OK, VT_E_IO. */
 vt_status vt_events_seek(struct vt_events *events, struct vt_cursor *cursor,
                          uint64_t height);
 /* Ends the subscriber, if there is one, and removes the cursor. Returns VT_OK,

@@ -16,12 +16,18 @@
     (VT_WANT_TRANSACTION | VT_WANT_PARTICIPANT | VT_WANT_TIMER |               \
      VT_WANT_POSTING)
 
+static inline int vt_wants_blocks(uint32_t wants)
+{
+    return (wants & (VT_WANT_FINAL | VT_WANT_TXS)) != 0;
+}
+
 struct vt_wish {
     char chain[64];
     char cursor[VT_CURSOR_NAME_MAX + 1]; /* "": none */
     struct vt_hash cursor_scope;         /* zero: the chain's id */
     uint32_t wants;                      /* enum vt_want */
     int wants_proof;
+    int filters_accounts; /* a service that goes by `accounts` of the events */
     int has_from;
     int is_reconnect; /* from is behind the last event it got */
     struct vt_place from;

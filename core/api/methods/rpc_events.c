@@ -131,9 +131,10 @@ static void acknowledge(struct vt_hop *hop)
     } else if (vt_seen_is_known(&seen) && !vt_hash_eq(&a->id, &a->claimed.id)) {
         fork = vt_client_fork(&a->claimed, &a->id);
     } else {
-        end_move(
-            call, hop->chain, cursor,
-            vt_events_ack(call->batch->rpc->events, cursor, &a->at, &seen));
+        end_move(call, hop->chain, cursor,
+                 cursor->is_sought ? VT_OK
+                                   : vt_events_ack(call->batch->rpc->events,
+                                                   cursor, &a->at, &seen));
         return;
     }
     vt_call_fail_fork(call, hop->chain->name, &fork);

@@ -19,6 +19,11 @@ problem_of()
         jq -r ".chains[].problems[] | select(.cause == \"$2\").message"
 }
 
+is_indexed()
+{
+    cat index.sqlite* | grep -aq "$1"
+}
+
 # make_old_history N...: those nodes follow. It sets $first, the height at which
 # the histories part, $old_id and $undone.
 make_old_history()
@@ -85,14 +90,19 @@ rpc 3 block.get "\"height\": $first"
 same "$(json .error.code)" -32004 'a block at the light node'
 stop_node TERM 3
 
+curl -sN -m 120 --noproxy '*' "http://$api_1/events?chain=main&from=1" >stream.txt &
+eventually 60 grep '^event: final' stream.txt
 start_node 2
 eventually 60 has_problem 1 fork
+eventually 60 grep "\"other_id\":\"$old_id" stream.txt
 eventually 60 has_problem 2 fork
 has "$(problem_of 1 fork)" "peer node2 has block $old_id" keep-history
 expect 0 doctor_finds fork --node "$api_2"
 
 # It stays stopped without anybody to remind it.
 stop_all TERM
+set_option "$archive_ini" services index sql
+set_option "$archive_ini" service.index file "$work/index.sqlite"
 start_node 2
 eventually 60 has_problem 2 fork
 has "$(curl -s -w '%{http_code}' --noproxy '*' "http://$api_2/ready")" 503 \
@@ -114,9 +124,11 @@ eventually 60 has_problem 1 peer_fork
 ready 1
 expect 0 pay_bob 1 1
 stop_node TERM 2
+expect 1 is_indexed "$undone"
 mv "$net/node2/data/main" undone
 start_node 2
 eventually 60 bob_owns 2 15
+eventually 60 is_indexed "$id"
 eventually 60 has_no_problem 1
 expect 0 has_no_problem 2
 expect 0 vtchain archive verify vault

@@ -175,21 +175,35 @@ static int create_postings(struct sql_database *db, uint64_t tip_height)
     ("DELETE FROM " table                                                      \
      " WHERE height >= (SELECT next_height FROM indexed_chain)")
 
+/* Running totals continue from the block before the position. */
+static int check_rewind(struct sql_database *db)
+{
+    char first[SQL_VALUE_SIZE];
+
+    return sql_query(db,
+                     "SELECT first_height FROM indexed_blocks, indexed_chain "
+                     "WHERE next_height BETWEEN 1 AND first_height",
+                     first) &&
+           (first[0] == '\0' ||
+            sql_fail(db,
+                     "the retention has deleted the blocks below %.20s, so the "
+                     "position must be above that; rebuild with "
+                     "`UPDATE indexed_chain SET next_height = 0`",
+                     first));
+}
+
 /* A rewind is right only on the same history, where each deleted balance
  * returns. So the newest block is remembered until the index starts over. */
 static int load_newest(struct sql_database *db, struct sql_position *at)
 {
     static const char *const statements[] = {
-        (SQL_CREATE_BLOCKS_POSITION),
         ("INSERT INTO indexed_blocks SELECT 0, -1, '' "
          "WHERE NOT EXISTS (SELECT 1 FROM indexed_blocks)"),
         ("UPDATE indexed_blocks SET newest_height = b.height, newest_id = b.id "
          "FROM (SELECT height, id FROM blocks ORDER BY height DESC LIMIT 1) b "
          "WHERE b.height >= newest_height"),
-        ("UPDATE indexed_blocks SET first_height = next_height "
-         "FROM indexed_chain WHERE first_height > next_height"),
-        ("UPDATE indexed_blocks SET newest_height = -1, newest_id = '' "
-         "WHERE (SELECT next_height FROM indexed_chain) = 0"),
+        ("UPDATE indexed_blocks SET first_height = 0, newest_height = -1, "
+         "newest_id = '' WHERE (SELECT next_height FROM indexed_chain) = 0"),
         NULL};
 
     return run_each(db, statements) &&
@@ -325,8 +339,10 @@ int sql_position_load(struct sql_database *db, const struct sql_source *source,
            create_or_check(db, source->chain_id, source->chain_name) &&
            lock(db, out) && create_postings(db, source->tip_height) &&
            sql_run(db, SQL_CREATE_ASSET_LABELS, NULL, 0) &&
-           load_newest(db, out) && check_tip(db, source, out) &&
-           rewind_tables(db) && load_postings(db, source, out) &&
+           sql_run(db, SQL_CREATE_BLOCKS_POSITION, NULL, 0) &&
+           check_rewind(db) && load_newest(db, out) &&
+           check_tip(db, source, out) && rewind_tables(db) &&
+           load_postings(db, source, out) &&
            (out->next_height == 0 ||
             find_block_id(db, out, out->next_height - 1, out->parent)) &&
            sql_position_commit(db, out);

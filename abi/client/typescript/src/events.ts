@@ -64,10 +64,19 @@ export async function* subscribe<T extends EventType>(
     });
     const [id, block] = (after ?? '').split('@');
     const headers: Record<string, string> = id ? { 'Last-Event-ID': id } : {};
-    if (block) headers['Last-Event-Block'] = block;
-    const chunks = node.read(`/events?${String(query)}`, { headers }, () => SILENCE_MAX_MS);
-    await chunks.next();
-    return { node, chunks };
+    const request = async (more: Record<string, string>) => {
+      const init = { headers: { ...headers, ...more } };
+      const chunks = node.read(`/events?${String(query)}`, init, () => SILENCE_MAX_MS);
+      await chunks.next();
+      return { node, chunks };
+    };
+    if (!block) return request({});
+    return request({ 'Last-Event-Block': block }).catch((error: unknown) => {
+      // A node of release 0.2.0 does not allow this header to pages of other origins. A browser
+      // reports that like any failure of the network, as a TypeError without a cause.
+      if (error instanceof UnavailableError && error.cause instanceof TypeError) return request({});
+      throw error;
+    });
   };
   const report = (error: unknown) => transport.reportOutage(error);
   const findHealthy = () => transport

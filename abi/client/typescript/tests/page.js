@@ -10,9 +10,19 @@ async function run({ nodes, genesis, chainId, keyFile }) {
   const events = client.events(['transaction'], { after: String(height - 1) });
   const { value: event } = await events.next();
   await events.return();
+  // A node of release 0.2.0 does not allow Last-Event-Block, and none allows this header.
+  const likeOldNode = (url, init) => fetch(url, 'Last-Event-Block' in init.headers
+    ? { ...init, headers: { ...init.headers, 'X-Not-Allowed': '1' } } : init);
+  const onOutage = (error) => { throw error; };
+  const { id: block } = await client.call('block.get', { height: height - 1 });
+  const resumed = new Client({ nodes, chain: 'trade', fetch: likeOldNode, onOutage })
+    .events(['transaction'], { after: `${height - 1}@${block}` });
+  const { value: again } = await resumed.next();
+  await resumed.return();
   const light = new LightClient({ nodes, checkpoint: parseGenesis(genesis, chainId) });
   return {
     isHeard: event.data.tx.id === id,
+    isResumed: again.data.tx.id === id,
     code: (await light.transaction(id)).receipt.code,
     units: String((await light.balance(recipient.address)).value),
   };

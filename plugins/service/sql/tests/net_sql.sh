@@ -333,6 +333,19 @@ done
 held="SELECT asset, round(sum(amount), 6) AS total FROM account_entries
     WHERE account = 'escrow' GROUP BY asset HAVING total <> 0"
 same "$(query short.sqlite "$held")" "$(query "$lite" "$held")" "the entries of escrow"
+for database in short.sqlite "$pg_url"; do
+    query "$database" 'UPDATE indexed_chain SET next_height = (SELECT first_height FROM indexed_blocks)'
+done
+for driver in SQLite PostgreSQL; do
+    soon has_problem "$driver: the retention has deleted the blocks below"
+done
+totals='SELECT max(transactions) FROM totals'
+for database in short.sqlite "$pg_url"; do
+    before=$(query "$database" "$totals")
+    query "$database" 'UPDATE indexed_chain SET next_height = 0'
+    soon is_pruned "$database"
+    same "$(query "$database" "$totals")" "$before" "the totals after a rebuild"
+done
 
 # What is refused stays untouched, and the other services go on.
 query "$lite" "VACUUM INTO '$work/newer.sqlite'"
