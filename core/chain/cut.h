@@ -25,6 +25,9 @@ enum vt_conflict_kind {
     VT_CONFLICT_ATTESTATION, /* moves can be claimed against a missing block */
     VT_CONFLICT_ANCHOR,      /* a missing block is anchored */
     VT_CONFLICT_FORK,        /* the attested block is of another history */
+    /* No conflict: no stored root tells whether the attested block is this one,
+     * because it is pruned, or the last one and above the checkpoint. */
+    VT_CONFLICT_NOT_COMPARED,
     VT_CONFLICT_KINDS
 };
 
@@ -34,7 +37,8 @@ struct vt_conflict {
     enum vt_conflict_kind kind;
     const char *chain, *other;
     uint64_t needed_height, other_height;
-    uint64_t number; /* of the move of an arrival or a refund */
+    struct vt_hash root; /* the attested one of a fork, or if not compared */
+    uint64_t number;     /* of the move of an arrival or a refund */
     /* The move, unless the block that tells of it is pruned. */
     int has_move;
     struct vt_address sender, to;

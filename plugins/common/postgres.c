@@ -72,6 +72,7 @@ const char *pg_cure(const struct pg_connection *c)
     } cures[] = {
         {"shares its sessions",
          "set pool_mode = session, or connect without the pooler"},
+        {"a second connection", "raise the pooler's max_client_conn"},
         {"statement pooling", "set the pooler's pool_mode to session"},
         {"startup parameter",
          "remove options from url, and use ALTER ROLE ... SET"},

@@ -212,21 +212,31 @@ static uint64_t ask_server(struct pg_connection *c)
 /* A pooler does not tell its mode. Unless it keeps sessions, it either hands
  * this one's to the next client, or gives this client another. A second client
  * that gets no session at all shows that this one's is still taken. The test
- * leaves nothing behind that other clients could see. */
-static int shares_sessions(struct pg_connection *c, const struct attempt *a,
-                           uint64_t process)
+ * leaves nothing behind that other clients could see. Returns 0 after dropping
+ * the connection. */
+static int check_own_session(struct pg_connection *c, const struct attempt *a,
+                             uint64_t process)
 {
     struct pg_connection other = {.timeout_ms = c->timeout_ms,
                                   .is_stopping = c->is_stopping,
                                   .owner = c->owner};
     int is_shared = 0;
 
-    (void)log_in(&other, a);
+    if (!log_in(&other, a)) {
+        char cause[sizeof other.cause + 64];
+
+        (void)snprintf(cause, sizeof cause,
+                       "the pooler refused a second connection: %s",
+                       other.cause);
+        return pg_drop(c, cause);
+    }
     for (int i = 0; i < SHARING_ROUNDS && !is_shared; i++) {
         is_shared = ask_server(c) != process || ask_server(&other) == process;
     }
     pg_disconnect(&other);
-    return is_shared && c->handle != NULL;
+    return c->handle != NULL &&
+           (!is_shared ||
+            pg_drop(c, "the pooler shares its sessions between clients"));
 }
 
 /* A pooler accepts a login from its memory of the server, which may since have
@@ -248,11 +258,8 @@ static int open_session(struct pg_connection *c, const struct attempt *a)
         return pg_drop(c, "the session is read-only");
     }
     c->is_pooled = process != (uint64_t)PQbackendPID(c->handle);
-    if (c->is_pooled && a->target->needs_session &&
-        shares_sessions(c, a, process)) {
-        return pg_drop(c, "the pooler shares its sessions between clients");
-    }
-    return c->handle != NULL;
+    return !c->is_pooled || !a->target->needs_session ||
+           check_own_session(c, a, process);
 }
 
 /* ---- the list of hosts --------------------------------------------------- */

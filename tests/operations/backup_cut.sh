@@ -94,6 +94,8 @@ same "$(json '[last.chains[] | [.name, .height, .block]] | tojson')" "$positions
 expect 0 vtchain backup verify backups --json
 same "$(json '[.chains[] | [.name, .height, .block]] | tojson')" "$positions" "verify"
 same "$(json .conflict_count)" 0 "conflicts"
+listed='[{"folder":"grants","file":"token-shop.ini","rights":"*:read"}]'
+same "$(json '.policy_files | tojson')" "$listed" "the grants"
 expect 0 on_node 1 backup create bare --no-hosted-files
 has "$err" "without hosted files"
 
@@ -132,7 +134,7 @@ cp -a "$net/node1/grants" old-grants
 cp "$data/cursors" old-cursors
 rm -r "$data" "$net/node1/grants/token-shop.ini" "$net"/node1/*.votes
 expect 0 vtchain backup restore bare "$ini"
-has "$err" "grants are not restored"
+has "$err" "grants are not restored" "token-shop.ini is only in the backup"
 expect 1 test -e "$net/node1/grants/token-shop.ini"
 restart
 eventually 60 held 0
@@ -142,7 +144,10 @@ stop_all KILL
 
 echo "== a total loss"
 rm -r "$data" "$net/node1/grants" "$net"/node1/*.votes
+expect 4 vtchain backup restore backups "$ini" --archive nowhere
+expect 1 test -e "$net/node1/grants" -o -e "$data/cursors" -o -e "$data/.staged-files"
 expect 0 vtchain backup restore backups "$ini"
+has "$err" "the grant token-shop.ini: *:read"
 expect 0 diff -r old-grants "$net/node1/grants"
 expect 0 cmp old-cursors "$data/cursors"
 expect 0 test -s "$data/settlements/clock/00/7.json"
@@ -150,4 +155,17 @@ restart
 eventually 60 on_node 1 file get "$file" copy
 expect 0 cmp deed copy
 expect 0 held 1
+stop_all KILL
+
+echo "== grants whose folder cannot be made wait in the data folder"
+rm -r "$data" "$net"/node1/*.votes
+touch etc
+set_option "$ini" api grants "$work/etc/grants"
+expect 0 vtchain backup restore backups "$ini" --json
+same "$(json '.policy_files | tojson')" "$listed" "the grants"
+install_command=$(json .files.install_command)
+rm etc
+mkdir etc
+expect 0 sh -c "$install_command"
+expect 0 diff -r old-grants etc/grants
 finish

@@ -52,6 +52,10 @@ printf '%s\n' '[chain]' 'name = gold' 'parent = main' 'consensus = pbft' 'rules 
 start_all
 ready 1 2
 require pay_bob 1 1
+# In this backup the node has left a subchain that it runs later.
+touch "$data/subchains/gold.left"
+require on_node 1 backup create marked
+rm "$data/subchains/gold.left"
 require on_node 1 backup create backups --json
 backed_up=$(json '.chains[0].height')
 
@@ -82,6 +86,19 @@ restores 0 --archive archive
 same "$(row main .backup_height) $(row gold .result)" "$backed_up restored" "the rows"
 archived=$(row main .height)
 expect 0 test "$archived" -ge "$moved"
+
+echo "== a left subchain is reported, or restored if it has later blocks"
+rm -r "$data"
+mkdir -p "$data/subchains"
+touch "$data/subchains/gold.left"
+expect 0 vtchain backup restore marked "$alone" --archive archive --json
+same "$(row gold .result)" left "marked on the node"
+rm -r "$data"
+expect 0 vtchain backup restore marked "$alone" --archive archive
+has "$err" "gold was left before the backup, but has later blocks"
+same "$(echo "$err" | grep -c 'not compared')" 0 "attestations that were not compared"
+expect 0 test -e "$data/subchains/gold.ini"
+expect 1 test -e "$data/subchains/gold.left"
 
 echo "== an archive that lacks the departure gives no arrival"
 cp -a archive partial

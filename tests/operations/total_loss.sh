@@ -54,8 +54,12 @@ printf '%s\n' '[services]' 'index = sql' 'web = web' '[service.web]' \
     "wallet_listen = 127.0.0.1:$((first_port + 96))" "pages = $work/pages" \
     'events = halted' >>"$ini"
 for n in 1 2; do
-    tar -cf "secrets$n.tar" -C "$net" main.ini "node$n"
+    require vtchain access token revoked --config "$net/node$n/node.ini" --rights '*:all'
+    tar -cf "secrets$n.tar" -C "$net" --exclude grants --exclude recoveries \
+        main.ini "node$n"
 done
+require vtchain access revoke revoked --config "$ini"
+require vtchain access token newer --config "$ini" --rights '*:read'
 start_all
 ready 1 2
 
@@ -104,6 +108,9 @@ for n in 1 2; do
 done
 
 echo "== what came back"
+expect 0 vtchain access list --config "$ini" --json
+same "$(json 'map(.name) | join(" ")')" newer "the tokens"
+expect 1 test -e "$net/node2/grants"
 eventually 60 is_indexed "$archived"
 site "/index/main/transactions?subject=$bob&count=200" >listed.json
 awk -v last="$archived" '$1 <= last { print $2 }' payments >wanted

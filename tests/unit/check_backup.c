@@ -7,6 +7,7 @@
 #include "base/file.h"
 #include "base/rng.h"
 #include "base/status.h"
+#include "chain/driver/cut_parts.h"
 #include "chain/file_dump.h"
 #include "cli/backup/view.h"
 #include "cli/backup/writer.h"
@@ -435,6 +436,49 @@ START_TEST(a_bucket_gives_each_number_once)
 }
 END_TEST
 
+static void lose_entries(unsigned first, unsigned last)
+{
+    char path[96];
+
+    for (unsigned number = first; number <= last; number++) {
+        (void)snprintf(path, sizeof path, "%s/catalog/%08u", dir, number);
+        ck_assert_int_eq(unlink(path), 0);
+    }
+}
+
+static uint64_t opened_number(uint64_t number)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_series series;
+
+    number = vt_series_open(&repository, number, &series, &err) == VT_OK
+                 ? series.files[0]->index.number
+                 : 0;
+    vt_series_close(&series);
+    return number;
+}
+
+START_TEST(a_gap_in_the_catalog_hides_no_backup)
+{
+    const unsigned last = 2 * VT_SERIES_MAX + 1; /* a full backup */
+
+    set_up(6);
+    ck_assert(vt_folder_new(dir, &repository.bucket, NULL) == VT_OK);
+    for (unsigned number = 1; number <= last; number++) {
+        (void)back_up();
+    }
+    lose_entries(31, 31);
+    ck_assert_uint_eq(opened_number(0), last);
+    lose_entries(1, 30);
+    lose_entries(32, 32);
+    ck_assert_uint_eq(opened_number(0), last);
+    ck_assert_uint_eq(opened_number(5), 0);
+    lose_entries(33, last - 1);
+    ck_assert_uint_eq(opened_number(last), last);
+    tear_down();
+}
+END_TEST
+
 START_TEST(a_file_stays_within_its_root)
 {
     static const struct vt_file_roots roots = {{{"r", "*.ini", 1, 0, "d"}}, 1};
@@ -455,12 +499,32 @@ START_TEST(a_file_stays_within_its_root)
 }
 END_TEST
 
+START_TEST(the_last_block_has_a_root_only_at_the_checkpoint)
+{
+    struct vt_cut_member m = {
+        .first_height = 1, .height = 9, .state_height = 9, .state_root = {{7}}};
+    struct vt_hash root;
+    int is_known;
+
+    ck_assert(vt_cut_root_at(&m, 9, &root, &is_known, NULL) == VT_OK);
+    ck_assert(is_known && vt_hash_eq(&root, &m.state_root));
+    m.state_height = 8;
+    ck_assert(vt_cut_root_at(&m, 9, &root, &is_known, NULL) == VT_OK);
+    ck_assert(!is_known);
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
-        each_backup_gives_back_its_records,     only_changes_are_stored,
-        any_damage_is_found_and_names_the_file, files_come_back_from_a_bucket,
-        a_bucket_gives_each_number_once,        a_file_stays_within_its_root};
+        each_backup_gives_back_its_records,
+        only_changes_are_stored,
+        any_damage_is_found_and_names_the_file,
+        files_come_back_from_a_bucket,
+        a_bucket_gives_each_number_once,
+        a_gap_in_the_catalog_hides_no_backup,
+        a_file_stays_within_its_root,
+        the_last_block_has_a_root_only_at_the_checkpoint};
     Suite *suite = suite_create("backup");
 
     VT_SUITE_ADD(suite, "files", tests);

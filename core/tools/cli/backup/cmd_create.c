@@ -77,10 +77,11 @@ static vt_status add_chain(struct creation *c, const char *name,
 /* Takes the outcome of a comparison of the chains. */
 static vt_status judge(struct creation *c, vt_status status)
 {
+    if (status == VT_E_STATE && vt_cli_flag(c->cli, "allow_conflicts")) {
+        return VT_OK;
+    }
     c->is_inconsistent = status == VT_E_STATE;
-    return c->is_inconsistent && vt_cli_flag(c->cli, "allow_conflicts")
-               ? VT_OK
-               : status;
+    return status;
 }
 
 /* ---- a stopped node ------------------------------------------------------ */
@@ -241,7 +242,6 @@ static vt_status attempt(struct creation *c, struct vt_err *err)
                                                 &c->answer, err));
     }
     if (status == VT_OK) {
-        c->is_inconsistent = 0;
         status = vt_backup_commit(&c->writer, err);
     }
     if (status == VT_OK) {

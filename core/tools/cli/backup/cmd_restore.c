@@ -9,7 +9,6 @@
 #include "chain/import.h"
 #include "cli/backup/report.h"
 #include "cli/backup/restore.h"
-#include "cli/backup/restore_files.h"
 #include "cli/extension.h"
 #include "cli/scoped.h"
 #include "net/loop.h"
@@ -204,6 +203,7 @@ static void set_mark(const struct vt_restore *r, struct vt_restore_chain *c,
 static int is_listed(const struct vt_restore_chain *c)
 {
     return c->role == VT_RESTORE_STAGED || vt_restore_has_loss(c) ||
+           c->is_left ||
            (c->role == VT_RESTORE_IGNORED && c->files.setup != NULL);
 }
 
@@ -238,7 +238,10 @@ static void put_row(const struct vt_restore_chain *c,
 
     vt_json_open_object(m, NULL);
     vt_json_put_members(m, loss);
-    vt_json_put_text(m, "result", is_done ? results[c->role] : "unchanged");
+    vt_json_put_text(m, "result",
+                     c->is_left ? "left"
+                     : is_done  ? results[c->role]
+                                : "unchanged");
     vt_json_put_u64(m, "backup_height", c->backup_height);
     vt_json_put_u64(m, "height", c->height);
     vt_report_put_text(m, "replaced", c->files.replaced);
@@ -370,7 +373,8 @@ static vt_status run(struct vt_restore *r, struct vt_json_maker *answer,
     }
     status = status == VT_OK ? check_targets(r, err) : status;
     if (status == VT_OK) {
-        status = vt_restore_files(&r->node, &r->series, answer, err);
+        status = vt_restore_files_stage(&r->files, &r->node, &r->series, answer,
+                                        err);
     }
     vt_json_open_array(answer, "chains");
     status = status == VT_OK ? prepare(r, err) : status;
@@ -405,6 +409,9 @@ int vt_cmd_backup_restore(struct vt_cli *cli)
     vt_json_begin(&answer);
     status = run(r, &answer, &err);
     vt_restore_free_chains(r);
+    vt_json_close(&answer);
+    vt_json_open_object(&answer, "files"); /* vt_report_end closes it. */
+    vt_restore_files_fini(&r->files, &answer);
     vt_pool_free(r->pool);
     vt_stopped_close(&r->node);
     vt_series_close(&r->series);

@@ -8,6 +8,7 @@
 #include "base/utc.h"
 #include "chain/file_dump.h"
 #include "cli/backup/conflicts.h"
+#include "cli/backup/policy_files.h"
 #include "cli/backup/report.h"
 #include "cli/backup/view.h"
 #include "cli/progress.h"
@@ -118,6 +119,7 @@ struct verification {
     struct vt_err damage; /* the last one that was found */
     struct vt_progress progress;
     uint64_t files, file_bytes;
+    int lists_policies;
 };
 
 static vt_status count_part(void *sink, uint32_t space,
@@ -132,6 +134,9 @@ static vt_status count_part(void *sink, uint32_t space,
     if (!vt_file_key_parse(&any, record->key, &key)) {
         return vt_err_set(err, VT_E_CORRUPT, "a file has a malformed name");
     }
+    if (v->lists_policies) {
+        vt_policy_list(v->cli, &key, record, &v->answer);
+    }
     v->files += key.part == 0;
     v->file_bytes += record->value.len;
     vt_progress_update(&v->progress, v->file_bytes);
@@ -144,6 +149,7 @@ static void verify_files(struct verification *v, const char *chain)
     struct vt_err why = VT_ERR_INIT;
     vt_status status;
 
+    v->lists_policies = strcmp(chain, VT_NODE_FILES) == 0;
     vt_progress_begin_logged(&v->progress, v->cli, "files", 0, "bytes");
     status = vt_backup_each_part(&v->series, chain, count_part, v, &why);
     vt_progress_end(&v->progress);
@@ -206,7 +212,9 @@ static vt_status verify(struct verification *v, struct vt_err *err)
 
     vt_json_put_u64(&v->answer, "number", file->index.number);
     if (is_whole_node) {
+        vt_json_open_array(&v->answer, "policy_files");
         verify_files(v, VT_NODE_FILES);
+        vt_json_close(&v->answer);
     }
     for (size_t i = 0; status == VT_OK && i < file->index.chain_count; i++) {
         if (vt_report_selects(v->cli, file->index.chains[i].name)) {

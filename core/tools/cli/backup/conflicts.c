@@ -16,6 +16,7 @@
 struct findings {
     const struct vt_cli *cli;
     struct vt_json_maker *m; /* may be NULL */
+    struct vt_json_maker not_compared;
     int accepts_forks;
     uint64_t count, refused;
     char first[TEXT_MAX]; /* of the refused ones */
@@ -97,12 +98,35 @@ static void put(struct vt_json_maker *m, const struct vt_conflict *c,
     vt_json_close(m);
 }
 
+void vt_conflicts_note_not_compared(const struct vt_cli *cli,
+                                    const struct vt_conflict *c)
+{
+    vt_cli_note(cli,
+                "%s has attested block %" PRIu64 " of %s, whose state root is "
+                "not stored, so the two were not compared for a fork",
+                c->chain, c->needed_height, c->other);
+}
+
+static void put_not_compared(struct findings *f, const struct vt_conflict *c)
+{
+    vt_conflicts_note_not_compared(f->cli, c);
+    vt_json_open_object(&f->not_compared, NULL);
+    vt_json_put_text(&f->not_compared, "chain", c->chain);
+    vt_json_put_text(&f->not_compared, "other", c->other);
+    vt_json_put_u64(&f->not_compared, "needed_height", c->needed_height);
+    vt_json_close(&f->not_compared);
+}
+
 static void on_conflict(void *ctx, const struct vt_conflict *conflict)
 {
     struct findings *f = ctx;
     struct move_text move = {0};
     char text[TEXT_MAX];
 
+    if (conflict->kind == VT_CONFLICT_NOT_COMPARED) {
+        put_not_compared(f, conflict);
+        return;
+    }
     if (conflict->has_move) {
         format_move(conflict, &move);
     }
@@ -122,17 +146,27 @@ static void on_conflict(void *ctx, const struct vt_conflict *conflict)
 static vt_status check(struct findings *f, const struct vt_cut_chain *chains,
                        size_t count, struct vt_err *err)
 {
+    struct vt_json *not_compared = NULL;
     char more[48] = "";
     vt_status status;
 
     if (f->m != NULL) {
         vt_json_open_array(f->m, "conflicts");
     }
+    vt_json_begin_array(&f->not_compared);
     status = vt_cut_check(chains, count, on_conflict, f, err);
+    if (vt_json_end(&f->not_compared, &not_compared) != VT_OK &&
+        status == VT_OK) {
+        status = vt_err_set(err, VT_E_NOMEM, "no memory to compare the chains");
+    }
     if (f->m != NULL) {
         vt_json_close(f->m);
         vt_json_put_u64(f->m, "conflict_count", f->count);
     }
+    if (f->m != NULL && not_compared != NULL) {
+        vt_json_put(f->m, "not_compared", not_compared);
+    }
+    vt_json_free(not_compared);
     if (f->count > 1) {
         (void)snprintf(more, sizeof more, " (%" PRIu64 " conflicts in all)",
                        f->count);

@@ -12,10 +12,10 @@
 
 #define VT_CONFLICTS_SHOWN_MAX 1000u
 
-/* Both print each conflict as a note, and add the members `conflicts` and
- * `conflict_count` to the open object of m, unless that is NULL. They return
- * VT_OK for a consistent cut; VT_E_STATE with the first conflict and the number
- * of the others; or what vt_cut_check returns. */
+/* Both print each conflict as a note, and add the members `conflicts`,
+ * `conflict_count` and `not_compared` to the open object of m, unless that is
+ * NULL. They return VT_OK for a consistent cut; VT_E_STATE with the first
+ * conflict and the number of the others; or what vt_cut_check returns. */
 vt_status vt_conflicts_of_stores(const struct vt_cli *cli,
                                  const struct vt_cut_chain *chains,
                                  size_t count, struct vt_json_maker *m,
@@ -28,5 +28,8 @@ vt_status vt_conflicts_of_backup(const struct vt_cli *cli,
 vt_status vt_conflicts_of_draft(const struct vt_cli *cli,
                                 const struct vt_series *series,
                                 struct vt_json_maker *m, struct vt_err *err);
+/* Prints a finding of the kind VT_CONFLICT_NOT_COMPARED. */
+void vt_conflicts_note_not_compared(const struct vt_cli *cli,
+                                    const struct vt_conflict *conflict);
 
 #endif

@@ -27,6 +27,8 @@
 #define ENTRY_MAGIC "VTBKPART"
 #define ENTRY_MAGIC_LEN 8U
 #define ENTRY_LEN (ENTRY_MAGIC_LEN + 8U + VT_UPLOAD_ID_LEN)
+/* So many lost catalog objects in a row hide no later backup. */
+#define CATALOG_GAP_MAX 32U
 #define UNCHANGED "no backup was added, and the earlier ones are unchanged"
 
 vt_status vt_repository_open(struct vt_repository *out, const char *name,
@@ -109,29 +111,58 @@ static vt_status read_entry(struct vt_blob *blob, struct vt_err *err)
 
 /* ---- numbers ------------------------------------------------------------- */
 
-/* The catalog has no gaps, so doubling and bisection find its end. */
+/* Raises *last to `number` if the catalog has that entry. */
+static vt_status probe(struct vt_bucket *bucket, uint64_t number,
+                       uint64_t *last, struct vt_err *err)
+{
+    struct vt_blob blob = {.bucket = bucket, .number = number};
+    struct vt_err why = VT_ERR_INIT;
+    const vt_status status = read_entry(&blob, &why);
+
+    if (status == VT_OK || status == VT_E_CORRUPT) {
+        *last = number;
+    } else if (status != VT_E_NOTFOUND) {
+        return vt_err_set(err, status, "%s", why.text);
+    }
+    return VT_OK;
+}
+
+/* Raises *last by doubling and bisection, until the next entry is absent. */
+static vt_status find_gap(struct vt_bucket *bucket, uint64_t *last,
+                          struct vt_err *err)
+{
+    uint64_t absent = VT_BACKUP_NUMBER_MAX + 1;
+    vt_status status = VT_OK;
+
+    while (status == VT_OK && *last + 1 < absent) {
+        const uint64_t middle = *last + (absent - *last) / 2;
+        const uint64_t number = 2 * *last + 1 < middle ? 2 * *last + 1 : middle;
+
+        status = probe(bucket, number, last, err);
+        absent = *last == number ? absent : number;
+    }
+    return status;
+}
+
+/* A gap is the catalog's end only if no entry follows it closely. */
 static vt_status find_last_entry(struct vt_bucket *bucket, uint64_t *out,
                                  struct vt_err *err)
 {
-    uint64_t absent = VT_BACKUP_NUMBER_MAX + 1;
+    vt_status status;
+    uint64_t before;
 
-    for (*out = 0; *out + 1 < absent;) {
-        const uint64_t middle = *out + (absent - *out) / 2;
-        struct vt_blob blob = {.bucket = bucket,
-                               .number = 2 * *out + 1 < middle ? 2 * *out + 1
-                                                               : middle};
-        struct vt_err why = VT_ERR_INIT;
-        const vt_status status = read_entry(&blob, &why);
-
-        if (status == VT_E_NOTFOUND) {
-            absent = blob.number;
-        } else if (status == VT_OK || status == VT_E_CORRUPT) {
-            *out = blob.number;
-        } else {
-            return vt_err_set(err, status, "%s", why.text);
+    *out = 0;
+    do {
+        status = find_gap(bucket, out, err);
+        before = *out;
+        for (uint64_t n = before + 2;
+             status == VT_OK && *out == before &&
+             n <= before + 1 + CATALOG_GAP_MAX && n <= VT_BACKUP_NUMBER_MAX;
+             n++) {
+            status = probe(bucket, n, out, err);
         }
-    }
-    return VT_OK;
+    } while (status == VT_OK && *out != before);
+    return status;
 }
 
 static void add_number(void *ctx, const char *name)

@@ -13,6 +13,7 @@
 #ifndef VT_CLI_BACKUP_RESTORE_H
 #define VT_CLI_BACKUP_RESTORE_H
 
+#include "cli/backup/restore_files.h"
 #include "cli/backup/series.h"
 #include "cli/backup/sources.h"
 
@@ -47,6 +48,7 @@ struct vt_restore_chain {
     enum vt_restore_role role;
     struct vt_stopped_chain files;
     int has_new_ini; /* of a subchain; it goes unless the restore succeeds */
+    int is_left;     /* by this node, and therefore ignored */
     struct vt_hash id;
     uint64_t backup_height, height;
     struct vt_block_source *sources; /* the preferred ones first */
@@ -67,6 +69,7 @@ struct vt_restore {
     struct vt_cli *cli;
     struct vt_stopped node;
     struct vt_series series;
+    struct vt_restore_files files;
     struct vt_restore_place places[VT_RESTORE_PLACES_MAX];
     size_t place_count;
     struct vt_pool *pool;

@@ -409,6 +409,52 @@ static vt_status stage_subchain(struct vt_restore *r,
                : status;
 }
 
+/* Whether a later backup has the subchain, or a source has a later block. */
+static int has_later_blocks(const struct vt_restore *r,
+                            const struct vt_restore_chain *c)
+{
+    const uint64_t time_ms = r->series.files[0]->index.time_ms;
+    int result = 0;
+
+    for (struct vt_block_source *s = c->sources; s != NULL && !result;
+         s = s->next) {
+        struct vt_err unused = VT_ERR_INIT;
+        struct vt_block *block = NULL;
+
+        result = !s->is_remote ||
+                 (s->read(s, s->last, &block, NULL, &unused) == VT_OK &&
+                  (uint64_t)block->header.time_ms > time_ms);
+        vt_block_unref(block);
+    }
+    return result;
+}
+
+/* The node may have joined again what its backup has as left. */
+static int stays_left(const struct vt_restore *r, struct vt_restore_chain *c)
+{
+    const int is_marked = vt_hosted_is_left(&r->node.hosted, c->name);
+
+    if (!is_marked && !vt_restore_files_has_left(&r->files, c->name)) {
+        return 0;
+    }
+    if (!is_marked && has_later_blocks(r, c)) {
+        vt_cli_note(r->cli,
+                    "chain %s was left before the backup, but has later "
+                    "blocks; `vtchain chain leave` leaves it again",
+                    c->name);
+        return 0;
+    }
+    c->is_left = 1;
+    if (c->sources != NULL) {
+        vt_cli_note(r->cli,
+                    "chain %s is not restored, because this node has left it; "
+                    "%s has its blocks up to %" PRIu64,
+                    c->name, c->sources->label, c->sources->last);
+    }
+    vt_restore_close_chain(c);
+    return 1;
+}
+
 int vt_restore_is_own_backup(const struct vt_restore *r)
 {
     return strcmp(r->series.files[0]->index.node, r->node.config->name) == 0;
@@ -446,8 +492,7 @@ vt_status vt_restore_add_subchain(struct vt_restore *r,
     if (status != VT_OK) {
         return status;
     }
-    if (vt_hosted_is_left(&r->node.hosted, c->name) ||
-        vt_stopped_has(&c->files, VT_LOG_FOLDERS)) {
+    if (vt_stopped_has(&c->files, VT_LOG_FOLDERS)) {
         remove_last(r);
         return VT_OK;
     }
@@ -455,8 +500,10 @@ vt_status vt_restore_add_subchain(struct vt_restore *r,
     c->id = registered->what.chain;
     status = vt_restore_add_sources(r, c, err);
     vt_chain_reliance(parent->chain, &c->id, &relied);
-    if (status == VT_OK && did_without(r, c, parent, registered)) {
+    if (status == VT_OK &&
+        (stays_left(r, c) || did_without(r, c, parent, registered))) {
         c->role = VT_RESTORE_IGNORED;
+        c->loss.is_unknown = 0;
     } else if (status == VT_OK &&
                (c->sources != NULL || attested > 0 || relied.attested > 0 ||
                 relied.anchored > 0)) {

@@ -131,6 +131,8 @@ vt_status vt_restore_install(struct vt_restore *r, struct vt_err *err)
         }
         vt_restore_close_chain(r->chains[i]);
     }
+    status =
+        status == VT_OK ? vt_restore_files_install(&r->files, err) : status;
     if (status == VT_OK) {
         status = vt_set_restoring(r->node.config, 1, err);
     }

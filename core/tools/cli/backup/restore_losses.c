@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "chain/cut.h"
 #include "chain/import.h"
+#include "cli/backup/conflicts.h"
 #include "modules/subchains/subchains.h"
 #include "net/loop.h"
 #include "node/vote_file.h"
@@ -221,14 +222,41 @@ static int is_harmless(struct vt_restore *r, struct vt_restore_chain *c,
     return result;
 }
 
+/* Executing a staged chain gives the root after its last block. */
+static int has_other_root(struct vt_restore *r, struct vt_restore_chain *other,
+                          const struct vt_conflict *conflict)
+{
+    struct vt_err unused = VT_ERR_INIT;
+    struct vt_hash root = {{0}};
+    uint64_t height = 0;
+
+    if (other->role == VT_RESTORE_STAGED &&
+        other->height == conflict->needed_height &&
+        vt_restore_open_chain(r, other, &unused) == VT_OK) {
+        struct vt_state *state = vt_chain_state(other->chain, &height);
+
+        vt_state_root(state, &root);
+        vt_state_unref(state);
+    }
+    if (height != conflict->needed_height) {
+        vt_conflicts_note_not_compared(r->cli, conflict);
+        return 0;
+    }
+    return !vt_hash_eq(&root, &conflict->root);
+}
+
 static void judge(struct vt_restore *r, const struct vt_conflict *conflict)
 {
     struct vt_restore_chain *c = find_named(r, conflict->chain);
     struct vt_restore_chain *other = find_named(r, conflict->other);
-    const enum vt_conflict_kind kind = conflict->kind;
+    const int is_undecided = conflict->kind == VT_CONFLICT_NOT_COMPARED;
+    const enum vt_conflict_kind kind =
+        is_undecided ? VT_CONFLICT_FORK : conflict->kind;
     char from[VT_SOURCE_LABEL_SIZE];
 
-    if (c == NULL || other == NULL || is_harmless(r, c, other, conflict)) {
+    if (c == NULL || other == NULL ||
+        (is_undecided && !has_other_root(r, other, conflict)) ||
+        is_harmless(r, c, other, conflict)) {
         return;
     }
     (void)snprintf(from, sizeof from, "an %s on chain %s",

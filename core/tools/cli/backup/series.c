@@ -196,31 +196,56 @@ static vt_status open_previous(const struct vt_repository *repository,
     return status;
 }
 
-vt_status vt_series_open(const struct vt_repository *repository,
-                         uint64_t number, struct vt_series *out,
-                         struct vt_err *err)
+/* Finds the newest backup, which must not be older than `number`. */
+static vt_status find_newest(const struct vt_repository *repository,
+                             uint64_t number, uint64_t *out, struct vt_err *err)
 {
-    uint64_t newest;
-    vt_status status = vt_backup_newest(repository, &newest, err);
+    const vt_status status = vt_backup_newest(repository, out, err);
 
-    *out = (struct vt_series){0};
-    number = number == 0 ? newest : number;
-    if (status == VT_OK && newest == 0) {
+    if (status == VT_OK && *out == 0) {
         (void)vt_err_set(err, VT_E_NOTFOUND,
                          "%s has no backup, which would be a file such as "
                          "00000001.vtb",
                          repository->name);
         return VT_E_NOTFOUND;
     }
-    if (status == VT_OK && number > newest) {
+    if (status == VT_OK && number > *out) {
         (void)vt_err_set(err, VT_E_NOTFOUND,
                          "%s has no backup %" PRIu64 "; its newest is %" PRIu64,
-                         repository->name, number, newest);
+                         repository->name, number, *out);
         return VT_E_NOTFOUND;
     }
+    return status;
+}
+
+/* The search for the newest one only explains a failure, so that a gap in a
+ * catalog cannot hide this backup. */
+static vt_status open_numbered(const struct vt_repository *repository,
+                               uint64_t number, struct vt_backup_file **out,
+                               struct vt_err *err)
+{
+    const vt_status status = vt_backup_open(repository, number, out, err);
+    vt_status better = VT_OK;
+    uint64_t newest;
+
+    if (status == VT_E_NOTFOUND ||
+        (status == VT_E_IO && repository->bucket == NULL)) {
+        better = find_newest(repository, number, &newest, err);
+    }
+    return better == VT_OK ? status : better;
+}
+
+vt_status vt_series_open(const struct vt_repository *repository,
+                         uint64_t number, struct vt_series *out,
+                         struct vt_err *err)
+{
+    vt_status status =
+        number == 0 ? find_newest(repository, 0, &number, err) : VT_OK;
+
+    *out = (struct vt_series){0};
     if (status == VT_OK) {
         status =
-            vt_backup_open(repository, number, &out->files[out->count++], err);
+            open_numbered(repository, number, &out->files[out->count++], err);
     }
     while (status == VT_OK &&
            !vt_hash_is_zero(&out->files[out->count - 1]->index.previous)) {

@@ -65,6 +65,7 @@ static vt_status open_node(struct vt_cli *cli, const char *path, int locks,
     if (vt_node_config_load(path, &out->config, err) != VT_OK) {
         return vt_err_wrap(err, "this is not a usable INI of a node");
     }
+    out->recoveries = out->config->recoveries;
     status = check_owner(out->config->data_dir, err);
     if (status == VT_OK && locks) {
         status = vt_stopped_lock(out, err);
@@ -124,14 +125,14 @@ vt_status vt_stopped_setup(const struct vt_stopped_chain *chain,
                            const char *ini, struct vt_setup **out,
                            struct vt_err *err)
 {
-    const struct vt_setup_args args = {
-        .config_path = ini,
-        .host_name = "vtchain",
-        .recoveries = chain->node->config->recoveries,
-        .registry = chain->node->registry,
-        .defers_pins = vt_pins_have_changed(chain->dir),
-        .mono_ns = vt_clock_host_mono_ns,
-        .wall_ms = vt_clock_host_wall_ms};
+    const struct vt_setup_args args = {.config_path = ini,
+                                       .host_name = "vtchain",
+                                       .recoveries = chain->node->recoveries,
+                                       .registry = chain->node->registry,
+                                       .defers_pins =
+                                           vt_pins_have_changed(chain->dir),
+                                       .mono_ns = vt_clock_host_mono_ns,
+                                       .wall_ms = vt_clock_host_wall_ms};
     vt_status status = vt_setup_new(&args, out, err);
 
     for (uint32_t i = 0;
@@ -253,7 +254,7 @@ vt_status vt_stopped_replay(const struct vt_stopped_chain *chain,
             chain->is_hosted ? node->hosted.dir : node->config->data_dir,
         .host_name = "vtchain",
         .node_name = node->config->name,
-        .recoveries = node->config->recoveries,
+        .recoveries = node->recoveries,
         .registry = node->registry,
         .pool = pool,
         .low_pool = pool,

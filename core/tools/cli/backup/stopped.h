@@ -20,6 +20,7 @@ struct vt_stopped {
     struct vt_plugin_watch *watch;
     struct vt_registry *registry;
     struct vt_hosted_files hosted;
+    const char *recoveries; /* [node] recoveries, or those of a backup */
     int lock_fd;
 };
 

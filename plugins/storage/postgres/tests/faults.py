@@ -407,6 +407,18 @@ class Pooling(Case):
             self.assertEqual(sql(traces, self.url(mode)).split(), ["0", "0"])
         self.assertEqual(list(self.folder.iterdir()), [])
 
+    def test_a_pooler_that_cannot_be_examined_is_refused(self) -> None:
+        folder = Path(os.environ["PG_FOLDER"], "pool")
+        ini = folder / "single.ini"
+        limits = "listen_port = 6433\nmax_client_conn = 1\n"
+        ini.write_text((folder / "pool.ini").read_text() + limits)
+        pooler = subprocess.Popen(["pgbouncer", "--quiet", str(ini)])
+        self.addCleanup(pooler.wait)
+        self.addCleanup(pooler.kill)
+        wait_for(lambda: "".join(map(str, folder.glob(".s.PGSQL.6433"))))
+        url = self.url("transaction").replace("port=6432", "port=6433")
+        self.assertIn("refused a second connection", self.open(url=url).opened)
+
     def test_a_refused_startup_option_names_its_cure(self) -> None:
         url = self.url("session") + "&options=-cjit%3Doff"
         self.assertIn("remove options from url", self.open(url=url).opened)
