@@ -6,6 +6,7 @@
 #include "modules/contracts/sim/part.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 
 #define LEAD_MS 4000u /* to set the timers before they are due */
 #define POLL_MS 250u
@@ -14,6 +15,9 @@
 /* A block has room for only one of these, which use up all their gas. */
 #define HEAVY_GAS 30000000u
 #define HEAVY_COUNT 6u
+#define LIGHT_REQUEST VT_TILL_PUT "[`notes`,9,1]"
+#define HEAVY_REQUEST VT_TILL_PUT "[[[[" /* It is malformed, and traps. */
+#define CALLING_GAS (LIGHT_GAS + VT_TILL_LOAD_GAS_MAX)
 
 struct timer {
     struct vt_address till;
@@ -38,10 +42,12 @@ static uint64_t find_id(struct vt_lsim_chain *c, const struct vt_address *till,
 }
 
 /* Returns the last of them. The owner pays their fees in first, so that no
- * deposit is spent. A heavy timer makes a malformed request, which traps. */
+ * deposit is spent. Each makes the request, which is no text of vt_lsim_text().
+ */
 static struct timer set_timers(struct vt_lsim_chain *c,
                                enum vt_lsim_actor owner, uint32_t count,
-                               uint32_t gas, uint64_t due_ms)
+                               uint32_t gas, uint64_t due_ms,
+                               const char *request)
 {
     const struct vt_tx_transfer fee = {
         .to = vt_till_of(c, owner),
@@ -57,10 +63,8 @@ static struct timer set_timers(struct vt_lsim_chain *c,
     for (uint32_t i = 0; i < count; i++) {
         const struct vt_tx_invoke p = vt_till_call(
             c, fee.to,
-            vt_lsim_text(
-                c,
-                VT_TILL_SCHEDULE "[%" PRIu64 ",['run','" VT_TILL_PUT "%s'],%u]",
-                due_ms, gas == HEAVY_GAS ? "[[[[" : "[`notes`,9,1]", gas));
+            vt_lsim_text(c, VT_TILL_SCHEDULE "[%" PRIu64 ",['run','%s'],%u]",
+                         due_ms, request, gas));
 
         vt_lsim_post(c, owner, VT_TX_INVOKE, &p);
     }
@@ -102,8 +106,9 @@ void vt_till_flood_timers(struct vt_lsim_chain *c)
     (void)vt_till_of(c, VT_ALICE);
     (void)vt_till_of(c, VT_BOB);
     due_ms = vt_lsim_now_ms(c) + LEAD_MS;
-    light = set_timers(c, VT_ALICE, 1, LIGHT_GAS, due_ms + 1);
-    heavy = set_timers(c, VT_BOB, HEAVY_COUNT, HEAVY_GAS, due_ms);
+    light = set_timers(c, VT_ALICE, 1, LIGHT_GAS, due_ms + 1, LIGHT_REQUEST);
+    heavy =
+        set_timers(c, VT_BOB, HEAVY_COUNT, HEAVY_GAS, due_ms, HEAVY_REQUEST);
     /* The first of the heavy ones must have been set in time, too. */
     if (light.id == 0 || heavy.id < light.id + HEAVY_COUNT ||
         !is_queued(c, &light)) {
@@ -155,7 +160,8 @@ static void keep_timer(struct vt_lsim_chain *c)
     struct vt_tx_manage p = {.act = VT_MANAGE_PAUSE,
                              .contract = vt_till_of(c, owner)};
     const uint64_t due_ms = vt_lsim_now_ms(c) + LEAD_MS;
-    const struct timer timer = set_timers(c, owner, 1, LIGHT_GAS, due_ms);
+    const struct timer timer =
+        set_timers(c, owner, 1, LIGHT_GAS, due_ms, LIGHT_REQUEST);
 
     if (timer.id == 0 ||
         vt_lsim_send(c, owner, VT_TX_MANAGE, &p) != VT_TX_DONE) {
@@ -185,6 +191,66 @@ static void keep_timer(struct vt_lsim_chain *c)
     }
 }
 
+static void post_retry(struct vt_lsim_chain *c, enum vt_lsim_actor by,
+                       struct vt_address till, uint64_t id)
+{
+    const struct vt_tx_timer_control p = {
+        VT_TIMER_RETRY, till, id,
+        vt_amount_u64(CALLING_GAS + VT_TILL_LOAD_GAS_MAX)};
+
+    vt_lsim_post(c, by, VT_TX_TIMER_CONTROL, &p);
+}
+
+static int waits_for_pause(struct vt_lsim_chain *c, const struct timer *timer)
+{
+    struct vt_kept_timer kept;
+    uint64_t due_ms;
+
+    return vt_contract_timer_load(c->store, &timer->till, timer->id, &due_ms) &&
+           vt_kept_timer_load(c->store, &timer->till, due_ms, timer->id,
+                              &kept) &&
+           kept.reason == VT_OBSTACLE_PAUSED;
+}
+
+/* Three timers of Alice's till call Bob's, which is paused. Alice retries one
+ * too early, or Bob hurries them when he resumes his. */
+static void keep_calling_timers(struct vt_lsim_chain *c)
+{
+    struct vt_tx_manage p = {.act = VT_MANAGE_PAUSE,
+                             .contract = vt_till_of(c, VT_BOB)};
+    struct timer last;
+    char request[160];
+
+    (void)snprintf(request, sizeof request, VT_TILL_CALL "[`%s`,[`run`,``]]",
+                   vt_till_address_text(c, &p.contract));
+    last = set_timers(c, VT_ALICE, 3, CALLING_GAS, vt_lsim_now_ms(c) + LEAD_MS,
+                      request);
+    if (last.id < 3 ||
+        vt_lsim_send(c, VT_BOB, VT_TX_MANAGE, &p) != VT_TX_DONE) {
+        return;
+    }
+    (void)await(c, &last);
+    if (vt_lsim_is(c, "then", "retry")) {
+        post_retry(c, VT_ALICE, last.till, last.id);
+        vt_lsim_settle(c);
+    }
+    p.act = VT_MANAGE_RESUME;
+    vt_lsim_post(c, VT_BOB, VT_TX_MANAGE, &p);
+    post_retry(c, VT_BOB, last.till, last.id);
+    post_retry(c, VT_BOB, last.till, last.id - 1);
+    vt_lsim_settle(c);
+    for (uint32_t i = 0;
+         waits_for_pause(c, &last) && !vt_till_is_stopped(c, &p.contract) &&
+         !vt_till_is_stopped(c, &last.till) && !c->is_closed &&
+         vt_lsim_wait(c, POLL_MS);
+         i++) {
+        if (i == POLLS_MAX) {
+            vt_lsim_violation(
+                c, "lost timer: it still waits for its callee on %s", c->name);
+        }
+    }
+}
+
 static void retry_unknown(struct vt_lsim_chain *c)
 {
     const struct vt_tx_timer_control p = {.act = VT_TIMER_RETRY,
@@ -202,5 +268,7 @@ static void retry_unknown(struct vt_lsim_chain *c)
 const struct vt_lsim_generator vt_timer_control_generators[] = {
     {"keep-timer", "till:bob|alice then:retry|intrude|cancel|wait",
      .run = keep_timer, .rarity = 2},
+    {"keep-calling-timers", "then:retry|hurry", .run = keep_calling_timers,
+     .rarity = 4},
     {"retry-unknown-timer", "by:user", .run = retry_unknown, .rarity = 5},
     {0}};
