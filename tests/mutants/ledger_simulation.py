@@ -52,6 +52,7 @@ COVERAGE_RUNS = [
     "+converted-pegged-order,+void-orders,+order,+report-prices,+pay --seeds 4",
     "+set-market,+order,+opposite-order,+small-orders,+pay --seeds 3",
     "+vote-by-id,+vote-registrar,+vote-pause,+vote-feeder,+report-prices --seeds 2",
+    "+pause-with-orders --seeds 2 --txs 3",
     "+keep-calling-timers --seeds 2 --txs 6",
     "+move-in,+appoint-known,+appoint-stale,+recover,+forge-succession --seeds 3 "
     "--txs 20 --consensus raft",

@@ -156,29 +156,67 @@ static struct vt_tx_invoke call_ledger(struct vt_lsim_chain *c,
 }
 
 /* The owner pays in first, with a margin for the burn, so that the till offers
- * no deposits. */
-static void till_order(struct vt_lsim_chain *c)
+ * no deposits. Returns 0 if that fails. */
+static int fund_till(struct vt_lsim_chain *c, struct vt_address till,
+                     const struct vt_tx_order *p, uint32_t count)
 {
-    const struct vt_tx_order p = new_order(c, vt_lsim_word(c, "price"));
-    const struct vt_tx_transfer funds = {.to = vt_till_of(c, VT_BOB),
-                                         .asset = p.base,
-                                         .amount = {2 * p.quantity.lo, 0}};
-    struct vt_tx_invoke call;
+    const struct vt_tx_transfer funds = {
+        .to = till,
+        .asset = p->base,
+        .amount = {p->quantity.lo * 2 * count, 0}};
+
+    return vt_lsim_account_name(c, &till) != NULL &&
+           vt_lsim_send(c, VT_BOB, VT_TX_TRANSFER, &funds) == VT_TX_DONE;
+}
+
+static struct vt_tx_invoke sale_of(struct vt_lsim_chain *c,
+                                   struct vt_address till,
+                                   const struct vt_tx_order *p)
+{
     char price[64];
 
-    if (vt_lsim_account_name(c, &funds.to) == NULL ||
-        vt_lsim_send(c, VT_BOB, VT_TX_TRANSFER, &funds) != VT_TX_DONE) {
-        return;
-    }
-    vt_amount_format(p.price, 0, price);
-    call = call_ledger(
-        c, funds.to,
+    vt_amount_format(p->price, 0, price);
+    return call_ledger(
+        c, till,
         vt_lsim_text(c,
                      "'order',%" PRIu64 ",'limit','sell','%s','%s','%" PRIu64
                      "','%s',0,0",
-                     p.id, vt_till_asset_text(c, &p.base),
-                     vt_till_asset_text(c, &p.quote), p.quantity.lo, price));
-    (void)vt_lsim_offer(c, VT_BOB, VT_TX_INVOKE, &call);
+                     p->id, vt_till_asset_text(c, &p->base),
+                     vt_till_asset_text(c, &p->quote), p->quantity.lo, price));
+}
+
+static void till_order(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_order p = new_order(c, vt_lsim_word(c, "price"));
+    const struct vt_address till = vt_till_of(c, VT_BOB);
+
+    if (fund_till(c, till, &p, 1)) {
+        const struct vt_tx_invoke call = sale_of(c, till, &p);
+
+        (void)vt_lsim_offer(c, VT_BOB, VT_TX_INVOKE, &call);
+    }
+}
+
+/* A pause cancels only some of so many orders at once. */
+static void pause_with_orders(struct vt_lsim_chain *c)
+{
+    const uint32_t count = VT_CANCELS_AT_ONCE + 2;
+    struct vt_tx_order p = new_order(c, vt_lsim_word(c, "price"));
+    struct vt_tx_manage act = {.act = VT_MANAGE_PAUSE,
+                               .contract = vt_till_of(c, VT_BOB)};
+
+    if (!fund_till(c, act.contract, &p, count)) {
+        return;
+    }
+    for (uint32_t i = 0; i < count; i++, p.id++) {
+        const struct vt_tx_invoke call = sale_of(c, act.contract, &p);
+
+        vt_lsim_post(c, VT_BOB, VT_TX_INVOKE, &call);
+    }
+    vt_lsim_settle(c);
+    (void)vt_lsim_send(c, VT_BOB, VT_TX_MANAGE, &act);
+    act.act = VT_MANAGE_RESUME;
+    (void)vt_lsim_send(c, VT_BOB, VT_TX_MANAGE, &act);
 }
 
 /* Cancels the user's open order with the lowest id, or one that is not there.
@@ -224,6 +262,8 @@ const struct vt_lsim_generator vt_order_generators[] = {
      .run = small_orders, .rarity = 5},
     {"till-order", ID " asset:asset quantity:amount price:1|1.5|2",
      .run = till_order, .rarity = 1},
+    {"pause-with-orders", "id:1000 asset:asset quantity:100 price:2",
+     .run = pause_with_orders, .rarity = 20},
     {0}};
 const struct vt_lsim_generator vt_order_cancel_generators[] = {
     {"cancel-order", "by:user", .run = cancel, .rarity = 1}, {0}};

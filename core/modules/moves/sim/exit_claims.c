@@ -46,6 +46,23 @@ static void claim(struct vt_lsim_chain *c, const struct vt_lsim_due *due,
     }
 }
 
+/* Every withdrawal has a sender with a key, so the governors may award none. */
+static void award_withdrawal(struct vt_lsim_chain *c)
+{
+    const struct vt_lsim_exit *e = vt_lsim_exit_of(c);
+    struct vt_tx_exit p = {
+        .act = VT_EXIT_AWARD_MOVE, .chain = c->id, .to = c->actors[VT_CAROL]};
+
+    for (const struct vt_lsim_due *due = e->dues; due < e->dues + e->count;
+         due++) {
+        if (due->kind == VT_DUE_WITHDRAWAL) {
+            p.number = due->number;
+            p.proof = vt_view_of(due->proof, due->proof_len);
+        }
+    }
+    vt_lsim_post(c->parent, VT_ALICE, VT_TX_EXIT, &p);
+}
+
 /* Claims some dues, paid or not, and each of them twice at once. */
 void vt_lsim_claim_some(struct vt_lsim_chain *parent)
 {
@@ -57,6 +74,7 @@ void vt_lsim_claim_some(struct vt_lsim_chain *parent)
         const struct vt_lsim_exit *e = vt_lsim_exit_of(c);
         const struct vt_tx_exit early = {.act = VT_EXIT_EXPIRE, .chain = c->id};
 
+        award_withdrawal(c);
         for (uint32_t k = vt_lsim_number(parent, "first"); k < e->count;
              k += 3) {
             claim(c, &e->dues[k], is_theft ? &thief : NULL);
@@ -210,6 +228,9 @@ static void predict_exit(struct vt_lsim_chain *c, const struct vt_tx *tx,
 
     if (p->act == VT_EXIT_RELEASE) {
         predict_release(c, tx, p);
+    } else if (p->act == VT_EXIT_AWARD_MOVE) {
+        vt_lsim_violation(c, "unauthorised: a withdrawal from %s was awarded",
+                          c->name);
     }
     if (p->act != VT_EXIT_CLAIM && !is_award) {
         return;

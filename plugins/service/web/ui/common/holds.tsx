@@ -48,8 +48,8 @@ const exitLabel = glossary<keyof typeof KINDS>({
     'Erasing the file returns it, less the rent that is due.', '删除文件后退回，扣除应付租金。',
   ],
   move: [
-    'Anybody can complete it, or have it refunded after its deadline.',
-    '任何人都可以完成该转账，或在超时后发起退款。',
+    'Anybody can complete it, or have it refunded after its deadline or an exit.',
+    '任何人都可以完成该转账，或在超时或子链关闭后发起退款。',
   ],
   withdrawal: [
     'The owner can cancel it until the operators start it.', '运营方开始处理前，所有者可以取消。',
