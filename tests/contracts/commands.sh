@@ -197,6 +197,30 @@ expect 0 vtchain contract retire "$ended"
 expect 0 vtchain contract timers "$ended"
 same "$out" "no timers" "the timers of a retired contract"
 
+echo "== the governors award a payment that nobody can spend"
+nobody=vt1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqysfc409
+mkdir tips
+sed s/vault/tips/ vault/contract.ini >tips/contract.ini
+cat >tips/contract.js <<'END'
+import { chain } from 'vtchain';
+
+export default class Tips {
+  static methods = { tip: 'payable (to: address)' };
+
+  tip(to) {
+    chain.transfer(to, chain.amount, chain.asset);
+  }
+}
+END
+expect 0 vtchain contract deploy tips --json
+tips=$(json .contract)
+expect 0 vtchain contract call tips tip "$nobody" --value 0.000001
+expect 0 vtchain account holds "$tips" --json
+same "$(json '.items[] | [.kind, .id, .amount] | join(" ")')" "undelivered $nobody 0.000001" "the hold"
+expect 0 sh -c "$(json '.items[0].command' | sed s/RECIPIENT/bob/) --key alice"
+expect 0 vtchain account holds "$tips" --json
+same "$(json '.items | length')" 0 "holds after the award"
+
 echo "== verify, and the examples of the help"
 expect 0 vtchain contract verify "$vault" vault
 echo '// one more line' >>vault/contract.js
@@ -206,7 +230,7 @@ expect 0 vtchain contract deploy counter --json
 spare=$(json .contract)
 vtchain help contract --json | jq -r '.commands[] | select(.needs_node) | .example' |
     sed "s/ --chain gold//; s/vs1[a-z0-9]*/counter/; /immutable/s/counter/$spare/" |
-    grep -v -e -timer >examples
+    grep -v -e -timer -e award >examples
 while read -r example; do
     expect 0 sh -c "$example"
 done <examples
