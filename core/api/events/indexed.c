@@ -39,6 +39,7 @@ void vt_indexed_start(struct vt_api_chain *chain, uint64_t height,
     vt_show_u64(&m, "tip_height", snap.status.executed_height);
     vt_json_put_hash(&m, "tip_id", &snap.status.final_id);
     vt_json_put_bool(&m, "fills_gaps", 1);
+    vt_json_put_bool(&m, "volatile", snap.status.has_volatile_log);
     vt_show_line(&m, out);
     vt_api_snap_fini(&snap);
 }

@@ -64,6 +64,7 @@ struct sql_database {
     char *location;                 /* a path or a URL; may hold a password */
     uint64_t timeout_ms;
     int is_reader;    /* it creates no file, and leaves its settings alone */
+    int is_stale;     /* the error is that it holds another history */
     size_t host;      /* the place in the URL of the last one that answered */
     void *connection; /* the driver's; NULL while closed */
     const char *prepared[SQL_STATEMENTS_MAX];

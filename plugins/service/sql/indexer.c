@@ -176,9 +176,9 @@ static uint64_t first_with_postings(struct sql_json start)
     return posted > oldest ? posted : oldest;
 }
 
-static int fills_gaps(struct sql_json start)
+static int flag_at(struct sql_json object, const char *key)
 {
-    const struct sql_json value = sql_json_get(start, "fills_gaps");
+    const struct sql_json value = sql_json_get(object, key);
 
     return value.len > 0 && value.text[0] == 't';
 }
@@ -193,7 +193,7 @@ static int load_position(struct sql_indexer *x, struct sql_json start)
         .chain_id = text_at(start, "chain_id", id),
         .chain_name = text_at(start, "chain", name),
         .postings_height = available,
-        .fills_gaps = fills_gaps(start),
+        .fills_gaps = flag_at(start, "fills_gaps"),
         .first_height = x->first_height,
         .tip_height = number_at(start, "tip_height"),
         .tip_id = text_at(start, "tip_id", tip_id)};
@@ -227,7 +227,7 @@ static int check_node_can_continue(struct sql_indexer *x, struct sql_json start)
     const uint64_t oldest = number_at(start, "first_height");
     const uint64_t available = first_with_postings(start);
 
-    if (fills_gaps(start)) {
+    if (flag_at(start, "fills_gaps")) {
         return 1;
     }
     if (at->written_height < oldest) {
@@ -258,7 +258,8 @@ static int check_node_catches_up(struct sql_indexer *x)
         x->awaited_height = x->position.newest_height;
         x->awaited_since_ms = sv_now_ms();
     }
-    return sv_now_ms() - x->awaited_since_ms < AHEAD_MS ||
+    x->db.is_stale = sv_now_ms() - x->awaited_since_ms >= AHEAD_MS;
+    return !x->db.is_stale ||
            sql_fail(&x->db,
                     "the database has held block %" PRIu64 ", which this node "
                     "lacks; if the chain has gone back, rebuild with "
@@ -268,6 +269,7 @@ static int check_node_catches_up(struct sql_indexer *x)
 
 static int on_start(struct sql_indexer *x, struct sql_json data)
 {
+    x->is_volatile = flag_at(data, "volatile");
     stop_following(x);
     if ((x->db.connection == NULL && !x->db.driver->open(&x->db)) ||
         !load_position(x, data) || !check_node_can_continue(x, data)) {
@@ -484,10 +486,30 @@ static int on_idle(struct sql_indexer *x)
     return 1;
 }
 
+/* A chain in memory begins anew at each start, which needs no operator. */
+static int start_over(struct sql_indexer *x)
+{
+    const int is_due = x->db.is_stale && x->is_volatile;
+    char unused[SQL_VALUE_SIZE];
+
+    x->db.is_stale = 0;
+    if (!is_due) {
+        return 0;
+    }
+    sql_close(&x->db);
+    return x->db.driver->open(&x->db) &&
+           sql_query(&x->db, "UPDATE indexed_chain SET next_height = 0",
+                     unused);
+}
+
 static void recover(struct sql_indexer *x)
 {
     char message[SV_MESSAGE_SIZE + 16];
 
+    if (start_over(x)) {
+        resubscribe(x, 0);
+        return;
+    }
     (void)snprintf(message, sizeof message, "%s: %s", x->db.driver->name,
                    x->db.error);
     sv_worker_fail(&x->worker, message);

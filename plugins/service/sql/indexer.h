@@ -18,6 +18,7 @@ struct sql_indexer {
     /* The remaining members belong to the thread, and start as zero. */
     struct sql_position position; /* with the blocks that are not committed */
     int is_following;             /* the events continue that position */
+    int is_volatile; /* the chain loses its blocks when the node stops */
     int is_in_transaction, is_in_block;
     struct sql_rows rows;
     uint64_t began_ms;

@@ -99,8 +99,9 @@ int sql_position_commit(struct sql_database *db,
 int sql_position_compare(struct sql_database *db, uint64_t height,
                          const char *chain_id, const char *stored_id)
 {
-    return chain_id[0] == '\0' || stored_id[0] == '\0' ||
-           strcmp(chain_id, stored_id) == 0 ||
+    db->is_stale = chain_id[0] != '\0' && stored_id[0] != '\0' &&
+                   strcmp(chain_id, stored_id) != 0;
+    return !db->is_stale ||
            sql_fail(db,
                     "fork at height %" PRIu64 ": chain %.64s, index %.64s; "
                     "rebuild with `UPDATE indexed_chain SET next_height = 0`",

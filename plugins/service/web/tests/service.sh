@@ -152,7 +152,7 @@ expect 0 vtchain chain leave gold
 expect 0 until_true 60 grep 'does not run the chain' "$net/node1/node.log"
 sleep 2 # The node gathers its services' failures once a second.
 expect 0 vtchain status --json
-same "$(json '[.problems[] | select(.cause == "service")] | length')" 0 \
+same "$(json '[.problems[] | select(.cause == "service").message] | join("; ")')" "" \
     "problems of services"
 expect 0 vtchain chain join gold
 pay 3
