@@ -32,6 +32,7 @@ static struct {
     struct vt_world world;
     struct vt_ctx ctx;
     struct vt_epoch epoch;
+    struct vt_disk disk;
     struct vt_epochs epochs;
     struct vt_engine engine;
     struct vt_blocks blocks;
@@ -138,7 +139,8 @@ static void begin(void)
     node.epoch.config = node.box.config;
     node.epoch.rules = node.box.rules;
     node.epoch.schemes = &schemes;
-    node.epochs = (struct vt_epochs){.ctx = &node.ctx, .current = &node.epoch};
+    node.epochs = (struct vt_epochs){
+        .ctx = &node.ctx, .disk = &node.disk, .current = &node.epoch};
     vt_engine_setup(&node.engine, &node.epochs);
     ck_assert_int_eq(vt_blocks_init(&node.blocks, node.ctx.args.seed), VT_OK);
     ck_assert_int_eq(vt_intake_init(&node.intake, &node.engine, &node.blocks),
