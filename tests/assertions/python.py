@@ -44,7 +44,8 @@ must_fail(Network.check_reserves, with_reserves(missing="1"), "LTC")
 must_fail(Network.check_reserves, with_reserves(paused="yes"), "LTC")
 must_fail(Network.check_reserves, with_reserves(found="1"), "LTC")
 unpaused = Mock(running={})
-unpaused.chain.run.return_value = {"chains": [{"name": "main", "custody_paused": False}]}
+row = {"name": "main", "custody_paused": False}
+unpaused.chain.run.return_value = {"chains": [row]}
 must_fail(Network.go_back, unpaused, "backups")
 with patch("subprocess.run", return_value=Mock(stdout="")):
     must_fail(Chain.attempt, Mock())
