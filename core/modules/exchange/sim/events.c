@@ -29,6 +29,22 @@ int vt_event_is_named(struct vt_lsim_chain *c, const struct vt_run_event *event,
            memcmp(event->data.ptr, start, strlen(start)) == 0;
 }
 
+/* The market as it was before somebody turned it. */
+static struct vt_market turned_back(const struct vt_market *now)
+{
+    const struct vt_view ids[] = {{now->quote.b, VT_HASH_LEN},
+                                  {now->base.b, VT_HASH_LEN}};
+    struct vt_market before = {.base = now->quote,
+                               .quote = now->base,
+                               .base_decimals = now->quote_decimals,
+                               .quote_decimals = now->base_decimals};
+    struct vt_hash hash;
+
+    vt_hash_tagged("VTC/marketaddress/1", ids, 2, &hash);
+    memcpy(before.address.b + 1, hash.b, VT_ADDRESS_LEN - 1);
+    return before;
+}
+
 int vt_events_take_trade(struct vt_lsim_chain *c, struct vt_view *events,
                          struct trade *out)
 {
@@ -41,6 +57,10 @@ int vt_events_take_trade(struct vt_lsim_chain *c, struct vt_view *events,
         }
         vt_market_seek(&vt_asset_token, &vt_asset_token, 0, &scan);
         while (vt_market_next(c->store, &scan, &out->market)) {
+            /* The store may be ahead of the event. */
+            if (!vt_address_eq(&out->market.address, &event.contract)) {
+                out->market = turned_back(&out->market);
+            }
             if (!vt_address_eq(&out->market.address, &event.contract)) {
                 continue;
             }
