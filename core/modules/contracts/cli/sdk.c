@@ -78,24 +78,31 @@ static vt_status read_row(void *ctx, const char *section, const char *key,
                                   "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_";
     struct vt_project *project = ctx;
     const size_t len = strlen(value);
-    char language[VT_VALUE_SIZE];
+    char word[VT_VALUE_SIZE];
 
     if (strcmp(section, "contract") != 0) {
         return VT_OK; /* Other sections belong to the language's SDK. */
     }
     if (strcmp(key, "language") == 0) {
-        if (vt_value_clean(VT_T_ENUM, VT_SDK_LANGUAGES, value, language, err) !=
+        if (vt_value_clean(VT_T_ENUM, VT_SDK_LANGUAGES, value, word, err) !=
             VT_OK) {
             return vt_err_wrap(err, "%s: language", where);
         }
-        (void)snprintf(project->language, sizeof project->language, "%s",
-                       language);
+        (void)snprintf(project->language, sizeof project->language, "%s", word);
+        return VT_OK;
+    }
+    if (strcmp(key, "stored_values") == 0) {
+        if (vt_value_clean(VT_T_ENUM, "checked|copies", value, word, err) !=
+            VT_OK) {
+            return vt_err_wrap(err, "%s: stored_values", where);
+        }
+        project->allows_unstored_changes = strcmp(word, "copies") == 0;
         return VT_OK;
     }
     if (strcmp(key, "name") != 0) {
         return vt_err_set(err, VT_E_INVALID,
-                          "%s: unknown key '%.40s'; [contract] has name and "
-                          "language",
+                          "%s: unknown key '%.40s'; [contract] has name, "
+                          "language and stored_values",
                           where, key);
     }
     if (len == 0 || len > VT_SDK_NAME_MAX || strspn(value, letters) != len) {
@@ -326,7 +333,10 @@ int vt_project_compile(struct vt_cli *cli, const struct vt_project *project,
     int code;
 
     if (realpath(project->dir, source) == NULL ||
-        realpath(out_dir, target) == NULL) {
+        realpath(out_dir, target) == NULL ||
+        setenv("VTCHAIN_STORED_VALUES",
+               project->allows_unstored_changes ? "copies" : "checked",
+               1) != 0) {
         return vt_cli_failed(cli, "%s: %s", out_dir, strerror(errno));
     }
     (void)snprintf(program, sizeof program, "%s/%s/build", root,

@@ -18,6 +18,7 @@ struct vt_project {
     const char *dir; /* borrowed */
     char name[VT_SDK_NAME_MAX + 1];
     char language[16];
+    int allows_unstored_changes; /* stored_values = copies */
 };
 
 /* Joins a folder and a name. */
