@@ -82,6 +82,14 @@ static uint64_t horizon(const struct vt_sync *sync)
     return sync->ctx->tip.height + sync->ctx->args.config->switch_freeze;
 }
 
+/* The blocks of one request. Those beyond the horizon would be thrown away. */
+static uint32_t ask_count(const struct vt_sync *sync)
+{
+    const uint64_t freeze = sync->ctx->args.config->switch_freeze;
+
+    return freeze < ASK_COUNT ? (uint32_t)freeze : ASK_COUNT;
+}
+
 /* No block id begins with this many zeros. They say that voting is paused, and
  * the rest is the height that the node awaits after a restore, or 0. Release
  * 0.2.0 takes such a height for an id, so it does not count that node among
@@ -297,7 +305,7 @@ static void ask(struct vt_sync *sync, uint64_t now_ns)
     sync->asked = peer;
     sync->asked_first = sync->pipe->decided_height + 1;
     vt_put_u64(bytes, sync->asked_first);
-    vt_put_u32(bytes + 8, ASK_COUNT);
+    vt_put_u32(bytes + 8, ask_count(sync));
     (void)vt_ctx_send(sync->ctx, peer, VT_FRAME_GET_BLOCKS, VT_SEND_CERT,
                       vt_view_of(bytes, sizeof bytes));
 }
@@ -317,12 +325,13 @@ static void give_up_peer(struct vt_sync *sync)
 
 /* Blocks that came are checked, or are to be executed first. Who ends that
  * comes back to the chain: no deadline is needed, and one in the past would
- * keep a thread busy meanwhile. */
+ * keep a thread busy meanwhile. Half of an answer must fit below the horizon,
+ * or else each executed block would cause a whole answer for one new block. */
 static int has_enough(const struct vt_sync *sync)
 {
     return sync->is_taking ||
            sync->pipe->decided_height - sync->ctx->tip.height > UNDONE_MAX ||
-           sync->pipe->decided_height >= horizon(sync);
+           sync->pipe->decided_height + ask_count(sync) / 2 > horizon(sync);
 }
 
 /* Then this node lacks time rather than blocks, and would get them twice. */
