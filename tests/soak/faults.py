@@ -13,7 +13,7 @@ from typing import Any
 
 from hosts import Host
 from network import (ARCHIVE, CHAINS, COORDINATOR, CREDENTIALS, ENGINES, Network,
-                     limit_joined_subchains, limit_new_subchains)
+                     limit_joined_subchains, set_newer_limits)
 from readers import Receiver
 from sender import insist
 from watch import Failure, now, say, sleep, wait_for
@@ -203,7 +203,7 @@ class Operator:
                                       if host.build != current])
         host.stop()
         host.build = current
-        limit_new_subchains(host)
+        set_newer_limits(host)
         current.command("config", "check", host.ini)
         host.start()
 

@@ -8,11 +8,9 @@ import csv
 import json
 import os
 import shutil
-import sqlite3
 import sys
 from collections.abc import Iterator
 from contextlib import suppress
-from functools import partial
 from pathlib import Path
 from signal import SIGKILL
 
@@ -23,8 +21,7 @@ from faults import Operator
 from hosts import Build
 from network import ARCHIVE, COORDINATOR, Network
 from plot import plot
-from readers import Receiver, Subscriber, index_cache_growth
-from sender import insist
+from readers import Receiver, Subscriber
 from watch import Failure, describe, now, say, wait_for
 from workload import KINDS, Workload
 
@@ -52,9 +49,7 @@ class Soak:
         while now() < end or self.operator.is_upgrading():
             self.operator.strike()
         wait_for("the workload to cover everything", self._uncovered)
-        self.trends = resources.trends(list(self.samples), {
-            ARCHIVE: insist("the index", partial(index_cache_growth, network),
-                            (sqlite3.Error,))})
+        self.trends = resources.trends(list(self.samples))
         yield from resources.growth(self.trends)
         say("the faults have ended; checking")
         workload.stop()

@@ -68,10 +68,12 @@ def limit_joined_subchains(host: Host) -> None:
         set_local_limits(host, joined)
 
 
-def limit_new_subchains(host: Host) -> None:
-    """A wiped node joins them again. Release 0.2.0 lacks these keys."""
+def set_newer_limits(host: Host) -> None:
+    """Release 0.2.0 lacks these keys. A wiped node joins its subchains again."""
     configure(host.ini, "subchains", state_cache="1MiB",
               retain="all" if host.name == COORDINATOR else RETAIN)
+    if host.name == ARCHIVE:
+        configure(host.ini, "service.index", cache="1MiB")
 
 
 class Network:
@@ -127,7 +129,7 @@ class Network:
         configure(host.ini, "network", reconnect_max="1s")
         configure(host.ini, "subchains", accept="auto")
         if host.build == self.current:
-            limit_new_subchains(host)
+            set_newer_limits(host)
         if host.name != COORDINATOR:
             configure(host.ini, "node", roles="consensus, data")
         if host.name == ARCHIVE:

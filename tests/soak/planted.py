@@ -83,7 +83,7 @@ def _leak() -> None:
     """The node a loses a MiB a minute."""
     samples = [Sample(time, "a", 1, 20 + time / 60, 40, 1)
                for time in range(int(JUDGED_FROM) + 1)]
-    _expect(growth(trends(samples, {})), growth="memory of node a")
+    _expect(growth(trends(samples)), growth="memory of node a")
 
 
 def plant_all(workload: Workload, subscriber: Subscriber, receiver: Receiver) -> None:

@@ -12,13 +12,10 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
 
-from hosts import CLIENT_ADDRESS, MIB
+from hosts import CLIENT_ADDRESS
 from network import ARCHIVE, CHAINS, WEBHOOK_PORT, Network
 from sender import TRANSIENT
 from watch import sleep, spawn
-
-# The SQL service has no setting for this limit of each database.
-INDEX_CACHE_MIB = 64
 
 
 @dataclass
@@ -129,13 +126,3 @@ def query_index(network: Network, chain: str, query: str) -> list[Any]:
     uri = f"{index_file(network, chain).as_uri()}?mode=ro"
     with closing(sqlite3.connect(uri, uri=True, timeout=30)) as database:
         return database.execute(query).fetchall()
-
-
-def index_cache_growth(network: Network) -> float:
-    """Returns the MiB that SQLite's caches gain between the centres of the run's middle
-    and last thirds. Until it is full, each holds its database, which grows evenly."""
-    sizes = (query_index(network, chain, "SELECT page_count * page_size FROM "
-                         "pragma_page_count, pragma_page_size")[0][0] / MIB
-             for chain in CHAINS)
-    return float(sum(min(size * 5 / 6, INDEX_CACHE_MIB) - min(size / 2, INDEX_CACHE_MIB)
-                     for size in sizes))

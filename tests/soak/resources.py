@@ -64,9 +64,8 @@ def _sample(host: Host) -> Sample | None:
                   round(host.disk_used() / MIB, 2)) if kib else None
 
 
-def trends(samples: list[Sample], caches: dict[str, float]) -> list[Trend]:
-    """`caches` has the MiB by which a host's memory may rise besides. A run that is too
-    short to judge has no trends."""
+def trends(samples: list[Sample]) -> list[Trend]:
+    """A run that is too short to judge has no trends."""
     if not samples or (end := samples[-1].time) < JUDGED_FROM:
         return []
     found = []
@@ -77,7 +76,6 @@ def trends(samples: list[Sample], caches: dict[str, float]) -> list[Trend]:
                        if sample.host == host
                        and third <= 3 * sample.time / end <= third + 1)
                 for third in (1, 2))
-            slack += caches.get(host, 0) if measure == "memory" else 0
             found.append(Trend(host, measure, middle, last,
                                middle * (1 + GROWTH_SHARE) + slack))
     return found

@@ -63,6 +63,7 @@ struct sql_database {
     const struct sv_worker *worker; /* waits end when it stops */
     char *location;                 /* a path or a URL; may hold a password */
     uint64_t timeout_ms;
+    uint64_t cache_bytes; /* of a writer of SQLite */
     int is_reader;    /* it creates no file, and leaves its settings alone */
     int is_stale;     /* the error is that it holds another history */
     size_t host;      /* the place in the URL of the last one that answered */

@@ -8,6 +8,7 @@
 
 #include <sqlite3.h>
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -18,7 +19,6 @@
  * undo the last commits, but it undoes their position with them. */
 static const char settings[] = "PRAGMA journal_mode = WAL;"
                                "PRAGMA synchronous = NORMAL;"
-                               "PRAGMA cache_size = -65536;"
                                "PRAGMA wal_autocheckpoint = 16384;"
                                "PRAGMA journal_size_limit = 134217728";
 
@@ -50,6 +50,18 @@ static int on_busy(void *ctx, int attempts)
            (uint64_t)attempts * BUSY_STEP_MS < db->timeout_ms;
 }
 
+static int configure_writer(struct sql_database *db, sqlite3 *handle)
+{
+    char cache[64];
+
+    /* A negative size counts KiB instead of pages. */
+    (void)snprintf(cache, sizeof cache, "PRAGMA cache_size = -%" PRIu64,
+                   db->cache_bytes / 1024);
+    return (sqlite3_exec(handle, settings, NULL, NULL, NULL) == SQLITE_OK &&
+            sqlite3_exec(handle, cache, NULL, NULL, NULL) == SQLITE_OK) ||
+           fail(db);
+}
+
 static int open_file(struct sql_database *db)
 {
     const int flags =
@@ -68,9 +80,7 @@ static int open_file(struct sql_database *db)
     (void)sqlite3_busy_handler(c->handle, on_busy, db);
     sqlite3_progress_handler(c->handle, STEPS_BETWEEN_STOP_CHECKS, must_stop,
                              db);
-    return db->is_reader ||
-           sqlite3_exec(c->handle, settings, NULL, NULL, NULL) == SQLITE_OK ||
-           fail(db);
+    return db->is_reader || configure_writer(db, c->handle);
 }
 
 static void pass_row(sqlite3_stmt *statement, const struct sql_reader *reader)

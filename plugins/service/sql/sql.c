@@ -12,7 +12,14 @@ struct vt_sv {
     struct sql_indexer indexer;
 };
 
-enum { KEY_URL, KEY_FILE, KEY_FIRST_HEIGHT, KEY_TIMEOUT, KEY_RETAIN };
+enum {
+    KEY_URL,
+    KEY_FILE,
+    KEY_FIRST_HEIGHT,
+    KEY_TIMEOUT,
+    KEY_RETAIN,
+    KEY_CACHE
+};
 static const struct vt_key sql_keys[] = {
     {"url", VT_T_STRING, VT_KF_SECRET, "", "0..1000",
      "PostgreSQL URL, as postgresql://USER:PASSWORD@HOST/DATABASE; empty for "
@@ -30,6 +37,8 @@ static const struct vt_key sql_keys[] = {
      "Which blocks stay: all, a time such as 30d, or a number such as 100000 "
      "blocks.",
      "0.3"},
+    {"cache", VT_T_BYTES, 0, "64MiB", "1MiB..64GiB",
+     "Memory for the pages of each SQLite file.", "0.3"},
 };
 
 /* Returns a string to free, or NULL if there is no memory. */
@@ -65,6 +74,7 @@ static vt_status choose_database(const struct vt_cfg *cfg,
     }
     db->driver = url[0] != '\0' ? &sql_postgresql : &sql_sqlite;
     db->timeout_ms = cfg->u64(cfg, KEY_TIMEOUT) / SV_NS_PER_MS;
+    db->cache_bytes = cfg->u64(cfg, KEY_CACHE);
     db->location = url[0] != '\0'    ? strdup(url)
                    : file[0] != '\0' ? strdup(file)
                                      : concatenate(feed->path, ".sqlite");
