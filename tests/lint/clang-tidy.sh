@@ -18,9 +18,9 @@ if [ ! -f "$build/lint-flags" ]; then
 fi
 lint_new_files "$@" >"$lint_tmp/new"
 # The runtime of a translated language compiles only inside of generated code,
-# which that language's tests build.
-grep -E '\.(c|h|cc)$' "$lint_tmp/new" | grep -v '^abi/contract/[^/]*/runtime/' \
-    >"$lint_tmp/list" || true
+# which that language's tests build. The collector is analysed with its test.
+grep -E '\.(c|h|cc)$' "$lint_tmp/new" |
+    grep -vE '^abi/contract/([^/]*/runtime/|gc/[^/]*$)' >"$lint_tmp/list" || true
 # The desktop IDE needs WebKitGTK, which is optional.
 grep -q webkit "$build/lint-flags-desktop" ||
     sed -i '\,^core/tools/desktop/,d' "$lint_tmp/list"
@@ -47,6 +47,7 @@ settings=$({
 with_flags()
 {
     case $source in
+    abi/contract/gc/*) flags=$build/lint-flags ;;
     abi/contract/*) flags=$lint_tmp/contract-flags ;;
     core/tools/desktop/*) flags=$build/lint-flags-desktop ;;
     *.cc) flags=$lint_tmp/c++-flags ;;
