@@ -207,6 +207,7 @@ static vt_status publish(struct vt_api *api, struct vt_api_chain *chain)
     if (api->rpc.http != NULL) { /* else vt_api_start does */
         vt_api_refresh(&api->node);
         vt_cursor_warn_of_originals(api->events->cursors, chain);
+        vt_feeds_on_chain(&api->feeds, chain);
     }
     return VT_OK;
 }
@@ -214,7 +215,7 @@ static vt_status publish(struct vt_api *api, struct vt_api_chain *chain)
 vt_status vt_api_add_chain(struct vt_api *api, const char *name,
                            struct vt_runner *runner, struct vt_chain *chain,
                            struct vt_monitor *monitor,
-                           struct vt_archive *archive)
+                           struct vt_archive *archive, uint64_t first_height)
 {
     struct vt_api_chain *c = NULL;
     vt_status status = vt_api_chain_new(&api->node, name, &c);
@@ -229,6 +230,7 @@ vt_status vt_api_add_chain(struct vt_api *api, const char *name,
     c->rules = c->genesis_rules = vt_chain_rules(chain);
     c->config = vt_chain_conf(chain);
     c->id = *vt_chain_id(chain);
+    c->first_height = first_height;
     return publish(api, c);
 }
 

@@ -21,13 +21,13 @@ struct vt_monitor;
 vt_status vt_api_new(const struct vt_api_args *args, struct vt_api **out,
                      struct vt_err *err);
 /* name is how clients call the chain. The others stay until vt_api_stop;
- * archive may be NULL.
+ * archive may be NULL. A new service begins with the block `first_height`.
  * Returns VT_OK; VT_E_STATE when the name is taken; VT_E_LIMIT above
  * VT_CHAINS_MAX; VT_E_NOMEM. Thread: loop or before it runs. */
 vt_status vt_api_add_chain(struct vt_api *api, const char *name,
                            struct vt_runner *runner, struct vt_chain *chain,
                            struct vt_monitor *monitor,
-                           struct vt_archive *archive);
+                           struct vt_archive *archive, uint64_t first_height);
 /* Returns as vt_api_add_chain. The pool must be freed between vt_api_stop and
  * vt_api_free. Thread: loop or before it runs. */
 vt_status vt_api_add_far(struct vt_api *api, const struct vt_far_args *args,

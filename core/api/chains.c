@@ -251,11 +251,6 @@ void vt_api_look(struct vt_api_chain *chain, const struct vt_chain_event *event)
     (void)pthread_mutex_lock(&chain->lock);
     old = chain->snap;
     chain->snap = next;
-    if (chain->first_height == 0) {
-        chain->first_height = event != NULL && event->type == VT_CHAIN_FINAL
-                                  ? event->block->header.height
-                                  : next.status.executed_height + 1;
-    }
     (void)pthread_mutex_unlock(&chain->lock);
     vt_api_snap_fini(&old);
     if (event != NULL && event->type == VT_CHAIN_FINAL) {

@@ -56,13 +56,12 @@ struct vt_api_chain {
         struct vt_hop *checking;
         uint64_t held_at;
         uint32_t held_ticks, ahead_ticks;
-    } readers; /* see events/seen.c */
+    } readers;             /* see events/seen.c */
+    uint64_t first_height; /* the first block that is new to the API */
 
     pthread_mutex_t lock;  /* of all below */
     char far_trouble[256]; /* why nobody says anything about it; "" */
     struct vt_snap snap;
-    /* The first block that is new to the API; 0 before the first look. */
-    uint64_t first_height;
     struct vt_map *waiters;   /* see waiters.h */
     uint32_t final_waiters;   /* of them final, for the block above */
     uint64_t first_expiry_ms; /* no waiting request expires earlier */

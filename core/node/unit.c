@@ -54,6 +54,7 @@ struct vt_unit {
     struct vt_disk_share disk;
     struct vt_fork_watch forks;
     int is_started;
+    uint64_t started_at;      /* the executed height then */
     _Atomic int wants_reopen; /* halted or closed for a cause that may pass */
     uint64_t reopened_ns, pause_ns;
 };
@@ -540,6 +541,16 @@ static void describe(const struct vt_unit *unit, struct vt_links_chain *out)
     }
 }
 
+uint64_t vt_unit_first_new_height(const struct vt_unit *unit)
+{
+    uint64_t height = unit->started_at;
+
+    if (!unit->is_started) {
+        vt_state_unref(vt_chain_state(unit->chain, &height));
+    }
+    return height + 1;
+}
+
 vt_status vt_unit_start(struct vt_unit *unit, struct vt_err *err)
 {
     struct vt_chain_status now;
@@ -548,6 +559,7 @@ vt_status vt_unit_start(struct vt_unit *unit, struct vt_err *err)
     struct vt_state *state = vt_chain_state(unit->chain, &height);
     vt_status status;
 
+    unit->started_at = height;
     vt_chain_get_status(unit->chain, &now);
     if (vt_chain_custody_paused_ms(unit->chain) != 0) {
         vt_problem_report(VT_CAUSE_UNRECONCILED, vt_unit_name(unit),

@@ -77,6 +77,8 @@ struct vt_chain *vt_unit_chain(const struct vt_unit *unit);
 struct vt_runner *vt_unit_runner(const struct vt_unit *unit);
 struct vt_monitor *vt_unit_monitor(const struct vt_unit *unit);
 struct vt_archive *vt_unit_archive(const struct vt_unit *unit);
+/* The first block after those that it had when it was opened. */
+uint64_t vt_unit_first_new_height(const struct vt_unit *unit);
 /* Names of the chain and of its parent, "" for a main chain. */
 const char *vt_unit_name(const struct vt_unit *unit);
 const char *vt_unit_parent(const struct vt_unit *unit);

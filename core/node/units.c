@@ -109,7 +109,8 @@ static vt_status tell_api(struct vt_units *units, struct vt_unit *unit)
     (void)vt_chain_hold(vt_unit_chain(unit), VT_HOLD_SUBSCRIBERS, 0);
     return vt_api_add_chain(units->args.api, vt_unit_name(unit),
                             vt_unit_runner(unit), vt_unit_chain(unit),
-                            vt_unit_monitor(unit), vt_unit_archive(unit));
+                            vt_unit_monitor(unit), vt_unit_archive(unit),
+                            vt_unit_first_new_height(unit));
 }
 
 /* ---- with the node ------------------------------------------------------- */

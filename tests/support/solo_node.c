@@ -238,9 +238,9 @@ static void bring_up(struct solo_node *n)
     ck_assert_int_eq(
         vt_monitor_new(&monitor, n->chain, n->runner, &n->monitor, &err),
         VT_OK);
-    ck_assert_int_eq(
-        vt_api_add_chain(n->api, "main", n->runner, n->chain, n->monitor, NULL),
-        VT_OK);
+    ck_assert_int_eq(vt_api_add_chain(n->api, "main", n->runner, n->chain,
+                                      n->monitor, NULL, 1),
+                     VT_OK);
     ck_assert_int_eq(vt_runner_start(n->runner, n->chain, &err), VT_OK);
     ck_assert_msg(vt_api_start(n->api, &err) == VT_OK, "%s", err.text);
     ck_assert_int_eq(pthread_create(&n->loop_thread, NULL, run_loop, n->loop),

@@ -435,24 +435,44 @@ static vt_status give_start(struct outlet *outlet, struct vt_api_chain *chain)
     return status;
 }
 
-/* It is 0 until the API has looked at the chain, and so knows its heights. */
-static uint64_t first_new_height(struct vt_api_chain *chain)
+/* Until then the API does not know the chain's heights. */
+static int has_looked(struct vt_api_chain *chain)
 {
-    uint64_t height;
+    int result;
 
     (void)pthread_mutex_lock(&chain->lock);
-    height = chain->first_height;
+    result = chain->snap.taken_ns != 0;
     (void)pthread_mutex_unlock(&chain->lock);
-    return height;
+    return result;
 }
 
-/* A service subscribes at a tick of the clock. Without a cursor, it would miss
- * the blocks before that tick. Returns 0 if it has to wait for the next one. */
-static int start_with_chain(struct vt_api_chain *chain, struct vt_wish *wish)
+static int follows(const struct vt_feed *feed, const struct vt_api_chain *chain)
 {
-    wish->from = (struct vt_place){first_new_height(chain), 0};
-    wish->has_from = 1;
-    return wish->from.height != 0;
+    return feed->table != NULL && chain != NULL && chain->far == NULL &&
+           (feed->chains[0] == '\0' || is_listed(feed->chains, chain->name));
+}
+
+/* A service subscribes only at a tick of the clock, and the node may stop
+ * before that. After a failure, the subscription makes the cursor. */
+static void add_cursor(const struct vt_feed *feed,
+                       const struct vt_api_chain *chain)
+{
+    struct vt_cursors *cursors = feed->events->cursors;
+    struct vt_cursor *unused;
+
+    if (follows(feed, chain) && !is_index(feed) && cursors != NULL &&
+        vt_cursors_find(cursors, &chain->id, feed->wish.cursor) == NULL) {
+        (void)vt_cursors_add(cursors, &chain->id, feed->wish.cursor,
+                             &(struct vt_place){chain->first_height, 0},
+                             &unused);
+    }
+}
+
+void vt_feeds_on_chain(struct vt_feeds *feeds, const struct vt_api_chain *chain)
+{
+    for (uint32_t i = 0; i < feeds->count; i++) {
+        add_cursor(feeds->list[i], chain);
+    }
 }
 
 static void subscribe(struct vt_feed *feed, struct vt_api_chain *chain)
@@ -462,8 +482,8 @@ static void subscribe(struct vt_feed *feed, struct vt_api_chain *chain)
     struct vt_sub *sub;
     struct vt_fork fork;
 
-    if (chain->far != NULL || vt_seen_chain_fork(chain, wish.wants, &fork) ||
-        (feed->chains[0] != '\0' && !is_listed(feed->chains, chain->name))) {
+    if (!follows(feed, chain) || !has_looked(chain) ||
+        vt_seen_chain_fork(chain, wish.wants, &fork)) {
         return;
     }
     outlet = outlet_of(feed, chain);
@@ -472,13 +492,12 @@ static void subscribe(struct vt_feed *feed, struct vt_api_chain *chain)
         outlet->bytes >= VT_BACKLOG_LOW) {
         return;
     }
-    if (is_index(feed) &&
-        (first_new_height(chain) == 0 || give_start(outlet, chain) != VT_OK)) {
+    if (is_index(feed) && give_start(outlet, chain) != VT_OK) {
         return;
     }
-    if (!is_index(feed) && outlet->sub == NULL &&
-        !start_with_chain(chain, &wish)) {
-        return;
+    if (!is_index(feed) && outlet->sub == NULL) {
+        wish.from = (struct vt_place){chain->first_height, 0};
+        wish.has_from = 1;
     }
     outlet->chain = chain;
     sub = vt_sub_new(feed->events, chain, &wish, &to_plugin, outlet);
@@ -574,11 +593,8 @@ void vt_feeds_on_clock(struct vt_feeds *feeds)
         for (uint32_t k = 0; k < feed->outlet_count; k++) {
             watch(feed->outlets[k]);
         }
-        for (uint32_t k = 0; k < node->chain_count && feed->table != NULL;
-             k++) {
-            if (node->chains[k] != NULL) {
-                subscribe(feed, node->chains[k]);
-            }
+        for (uint32_t k = 0; k < node->chain_count; k++) {
+            subscribe(feed, node->chains[k]);
         }
     }
     publish_failures(feeds);
@@ -697,8 +713,13 @@ const struct vt_sv_feed *vt_feed_door(struct vt_feed *feed)
 void vt_feed_begin(struct vt_feed *feed, const struct vt_service *table,
                    struct vt_sv *sv)
 {
+    const struct vt_api_node *node = feed->events->node;
+
     feed->sv = sv;
     feed->table = table->put == NULL ? NULL : table;
+    for (uint32_t k = 0; k < node->chain_count; k++) {
+        add_cursor(feed, node->chains[k]);
+    }
 }
 
 static void outlet_free(struct outlet *outlet)

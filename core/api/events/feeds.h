@@ -57,6 +57,9 @@ const struct vt_sv_feed *vt_feed_door(struct vt_feed *feed);
 /* From now on it gets events. Thread: as vt_feed_new. */
 void vt_feed_begin(struct vt_feed *feed, const struct vt_service *table,
                    struct vt_sv *sv);
+/* Stores a cursor for each service that follows a new chain. Thread: loop. */
+void vt_feeds_on_chain(struct vt_feeds *feeds,
+                       const struct vt_api_chain *chain);
 /* Plugins that are not subscribed, or not any more, are again. Thread: loop. */
 void vt_feeds_on_clock(struct vt_feeds *feeds);
 /* After the loop has ended and the plugin was destroyed, before vt_api_free.
