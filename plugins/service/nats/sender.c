@@ -172,18 +172,23 @@ static natsStatus connect_to(struct nats_sender *sender)
 
 /* ---- a batch ------------------------------------------------------------- */
 
-/* Findings share the id of the event before them, so JetStream would take them
- * for duplicates. An FNV-1a hash of the data tells them apart. */
+/* JetStream must not take different events for duplicates. Another history has
+ * the same positions, so the block's id is added. Findings share the position
+ * of the event before them, and get an FNV-1a hash of their data. */
 static void format_id(const struct sv_event *event, char out[NAME_SIZE])
 {
+    static const char member[] = "\"block\":\"";
+    const char *block = strstr(event->data, member);
     uint64_t hash = UINT64_C(0xcbf29ce484222325);
-    char suffix[18] = "";
+    char suffix[66] = "";
 
     if (strcmp(event->name, "finding") == 0) {
         for (size_t i = 0; i < event->len; i++) {
             hash = (hash ^ (uint8_t)event->data[i]) * UINT64_C(0x100000001b3);
         }
         (void)snprintf(suffix, sizeof suffix, "/%016" PRIx64, hash);
+    } else if (block != NULL) {
+        (void)snprintf(suffix, sizeof suffix, "/%.64s", block + strlen(member));
     }
     (void)snprintf(out, NAME_SIZE, "%s/%s/%s%s", event->chain, event->name,
                    event->id, suffix);

@@ -44,9 +44,11 @@ is_refused()
 # recovers HEIGHT: the events of that block arrive, and the problem ends.
 recovers()
 {
+    require on_node 1 block show "$1" --json
+    block=$(json .id)
     configure_server secret none 1MB
-    eventually 60 grep -q " main/transaction/$1.1$" received
-    eventually 60 grep -q " main/final/$1$" received
+    eventually 60 grep -q " main/transaction/$1.1/$block$" received
+    eventually 60 grep -q " main/final/$1/$block$" received
     eventually 30 status_is 1 '.problems == []'
     has "$(metrics 1)" 'vtchain_nats_failing{chain="fanout"} 0'
 }
@@ -76,8 +78,10 @@ make_chain raft 1
 printf '%s\n' '[services]' 'fanout = nats' '[service.fanout]' \
     'events = transaction, final' "url = nats://node:secret@$address" >>"$ini"
 start_node 1
+# The cursor is stored before the first answer, so no stop can come too early.
+eventually 30 curl -s --noproxy '*' "http://$(api_of 1)/health"
+expect 0 has_cursor
 ready 1
-eventually 30 has_cursor
 
 # A refused event is not delivered, so a restart does not skip it either.
 pay
