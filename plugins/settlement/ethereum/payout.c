@@ -244,6 +244,72 @@ vt_status eth_send(struct vt_ad *ad, const struct vt_ad_payout *payout,
     return is_done ? VT_OK : status;
 }
 
+/* ---- which payout a log is about ------------------------------------------
+ */
+
+/* Returns the input of a transaction or a traced call if it calls `pay` of the
+ * vault with the number of `expected`, and otherwise NULL. */
+static const char *pay_input(const json_t *call, const uint8_t *vault,
+                             const char *expected)
+{
+    const char *input = json_string_value(json_object_get(call, "input"));
+    uint8_t to[ETH_ADDRESS];
+
+    return input != NULL &&
+                   eth_read_data(json_string_value(json_object_get(call, "to")),
+                                 to, sizeof to) &&
+                   memcmp(to, vault, sizeof to) == 0 &&
+                   strncasecmp(input, expected, 2 + 2 * (4 + ETH_WORD)) == 0
+               ? input
+               : NULL;
+}
+
+/* Only one such call can succeed. A failed call undoes those below it, and a
+ * delegated one does not touch the vault. The JSON parser limits the depth. */
+/* NOLINTNEXTLINE(misc-no-recursion): calls form a tree */
+static const char *find_traced(const json_t *call, const uint8_t *vault,
+                               const char *expected)
+{
+    const char *type = json_string_value(json_object_get(call, "type"));
+    const json_t *inner = json_object_get(call, "calls");
+    const char *input = NULL;
+
+    if (type == NULL || json_is_string(json_object_get(call, "error"))) {
+        return NULL;
+    }
+    if (strcasecmp(type, "CALL") == 0) {
+        input = pay_input(call, vault, expected);
+    }
+    for (size_t i = 0; i < json_array_size(inner) && input == NULL; i++) {
+        input = find_traced(json_array_get(inner, i), vault, expected);
+    }
+    return input;
+}
+
+/* Anybody may relay a payout, so a missing trace must neither stop the scan nor
+ * return an amount that was paid. */
+static int differs(struct vt_ad *ad, const json_t *transaction,
+                   const struct eth_log *log, const char *expected)
+{
+    const char *input = pay_input(transaction, log->vault, expected);
+    struct vt_err unused = {.size = sizeof unused};
+    json_t *trace = NULL;
+    int result;
+
+    if (input == NULL &&
+        outside_call(&ad->rpc, "debug_traceTransaction",
+                     json_pack("[o, {s:s}]",
+                               eth_json_data(log->transaction, 32), "tracer",
+                               "callTracer"),
+                     &trace, &unused) == VT_OK) {
+        input = find_traced(trace, log->vault, expected);
+    }
+    result =
+        input != NULL && strncasecmp(input, expected, strlen(expected)) != 0;
+    json_decref(trace);
+    return result;
+}
+
 /* The log has only the number, so the rest comes from the call. Its gas is no
  * part of what the owner asked for. */
 vt_status eth_is_other_payout(struct vt_ad *ad,
@@ -277,11 +343,7 @@ vt_status eth_is_other_payout(struct vt_ad *ad,
         eth_put_selector(&call, pay_function);
         eth_put(&call, order.fields.at, order.fields.len - ETH_WORD);
         eth_to_text(call.at, call.len, expected);
-        *is_other =
-            eth_read_data(json_string_value(json_object_get(result, "to")),
-                          word, ETH_ADDRESS) &&
-            memcmp(word, log->vault, ETH_ADDRESS) == 0 &&
-            strncasecmp(input, expected, strlen(expected)) != 0;
+        *is_other = differs(ad, result, log, expected);
     }
     json_decref(result);
     return status;

@@ -97,6 +97,14 @@ contract Recipient {
     }
 }
 
+/// Passes a call on in the transaction that creates it.
+contract Relay {
+    constructor(address target, bytes memory data) {
+        (bool isDone,) = target.call(data);
+        require(isDone);
+    }
+}
+
 /// Makes two equal deposits in the transaction that creates it.
 contract Twice {
     constructor(IVault vault, uint32 memo) payable {

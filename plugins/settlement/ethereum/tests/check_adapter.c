@@ -11,6 +11,7 @@
 
 #define CAP_GWEI 100u
 #define DEPOSITED "Deposited(uint32,address,uint128)"
+#define PAID "Paid(uint64,uint128)"
 
 extern const struct vt_plugin VT_PLUGIN_SYMBOL(ethereum);
 
@@ -24,6 +25,7 @@ static struct vt_ad_payout payout;
 static struct vt_ad_scanned scanned;
 static struct {
     size_t count;
+    uint32_t last_kind;
     uint64_t subjects[8];
     uint8_t ids[8][VT_AD_ID_MAX];
 } events;
@@ -120,6 +122,8 @@ static void add_log(const char *event, uint64_t subject, uint64_t height,
     if (strcmp(event, DEPOSITED) == 0) {
         eth_put_number(&words, 0);
         eth_put_number(&words, 1000);
+    } else if (strcmp(event, PAID) == 0) {
+        eth_put_number(&words, 0);
     }
     json_array_append_new(
         node.logs,
@@ -141,6 +145,7 @@ static vt_status keep_event(void *ctx, const struct vt_ad_event *event)
     if (event->id.len > 0) {
         memcpy(events.ids[events.count], event->id.ptr, event->id.len);
     }
+    events.last_kind = event->kind;
     events.count++;
     return VT_OK;
 }
@@ -261,6 +266,57 @@ START_TEST(only_the_vaults_own_slots_and_payouts_count)
 }
 END_TEST
 
+/* A call of `pay` for the payout, if the amount is 0. */
+static json_t *call_of(const char *type, uint64_t amount)
+{
+    static const uint8_t transaction[32] = {1};
+    struct eth_bytes input = {0};
+    uint8_t to[ETH_ADDRESS];
+
+    memset(to, 0x11, sizeof to);
+    eth_put_selector(&input,
+                     "pay((uint64,address,address,uint128,bool,uint32),bytes)");
+    eth_put_number(&input, payout.number);
+    eth_put_number(&input, 0);
+    eth_put_word(&input, to, sizeof to);
+    eth_put_number(&input, amount);
+    eth_put_number(&input, 0);
+    return json_pack("{s:s, s:o, s:o, s:o}", "type", type, "hash",
+                     eth_json_data(transaction, 32), "to",
+                     eth_json_data(locator.at, locator.len), "input",
+                     eth_json_data(input.at, input.len));
+}
+
+static uint32_t outcome(void)
+{
+    ck_assert_msg(scan_from(0) == VT_OK, "%s", err.text);
+    ck_assert_uint_eq(events.count, 1);
+    return events.last_kind;
+}
+
+START_TEST(a_payout_fails_only_if_another_one_took_its_number)
+{
+    add_log(PAID, payout.number, 101, 0, 1);
+    for (uint64_t amount = 0; amount < 2; amount++) {
+        const uint32_t kind = amount == 0 ? VT_AD_PAID : VT_AD_FAILED;
+
+        node.trace = NULL;
+        node.transaction = call_of("CALL", amount);
+        ck_assert_uint_eq(outcome(), kind);
+        json_object_set_new(node.transaction, "to", json_null());
+        ck_assert_uint_eq(outcome(), VT_AD_PAID);
+        node.trace = json_pack(
+            "{s:s, s:[{s:s, s:s, s:[o]}, o, o]}", "type", "CREATE", "calls",
+            "type", "CALL", "error", "execution reverted", "calls",
+            call_of("CALL", 1 - amount), call_of("DELEGATECALL", 1 - amount),
+            call_of("CALL", amount));
+        ck_assert_uint_eq(outcome(), kind);
+        json_decref(node.trace);
+        json_decref(node.transaction);
+    }
+}
+END_TEST
+
 START_TEST(a_deposit_keeps_its_id_in_another_block)
 {
     uint8_t first[2][VT_AD_ID_MAX];
@@ -350,6 +406,7 @@ int main(void)
         a_scan_never_mixes_two_histories,
         a_repeated_or_stray_log_stops_a_scan,
         only_the_vaults_own_slots_and_payouts_count,
+        a_payout_fails_only_if_another_one_took_its_number,
         a_deposit_keeps_its_id_in_another_block,
         a_stuck_payout_is_bumped_up_to_the_cap,
         payouts_take_the_lowest_free_nonce,

@@ -225,7 +225,7 @@ class Scenario:
         } == {("STUCK", "waiting")})
 
     def undone_withdrawal(self) -> None:
-        """It is mined after a new withdrawal has got its number."""
+        """Another contract relays it after a new withdrawal has got its number."""
         chain, network, evm = self.chain, self.network, self.evm
         operators = list(network.running)
         undone_to, new_to = "0x" + "34" * 20, "0x" + "56" * 20
@@ -252,7 +252,7 @@ class Scenario:
             network.kill(operator)
         evm.call("anvil_dropAllTransactions")
         evm.call("evm_setAutomine", True)
-        evm.run(pending["to"], pending["input"])
+        evm.deploy("Relay", "address,bytes", pending["to"], pending["input"])
         for operator in operators:
             network.start(operator)
         self.await_state(payout, "failed")

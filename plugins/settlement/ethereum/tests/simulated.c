@@ -130,6 +130,13 @@ static json_t *answer_to(const char *method, const json_t *first)
     if (strcmp(method, "eth_getLogs") == 0) {
         return get_logs(first);
     }
+    if (strcmp(method, "eth_getTransactionByBlockHashAndIndex") == 0 &&
+        node.transaction != NULL) {
+        return result(json_incref(node.transaction));
+    }
+    if (strcmp(method, "debug_traceTransaction") == 0 && node.trace != NULL) {
+        return result(json_incref(node.trace));
+    }
     if (strcmp(method, "eth_getStorageAt") == 0) {
         return result(eth_json_data(node.creator, ETH_ADDRESS));
     }

@@ -19,6 +19,7 @@ struct simulated {
     const char *syncing;          /* JSON; NULL if the method is missing */
     const char *refusal;          /* of every transaction, or NULL */
     json_t *logs;                 /* the answer to every request for logs */
+    json_t *transaction, *trace;  /* of every log; NULL if refused */
     uint8_t creator[ETH_ADDRESS]; /* storage slot 0 of every account */
     unsigned offers;
     struct {
