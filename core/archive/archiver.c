@@ -7,6 +7,7 @@
 #include "archive/inside.h"
 
 #include "archive/checks.h"
+#include "archive/index.h"
 #include "archive/mender.h"
 #include "archive/order.h"
 #include "archive/snapshots.h"
@@ -40,6 +41,10 @@ struct archiver {
     struct vt_order order;
     int is_draft_closed; /* it may be in the bucket, so it must not change */
     uint64_t next;       /* the height to add to it */
+    /* The draft replaces a lost segment, and must end at this height to fit its
+     * index object. 0 for a new segment. */
+    uint64_t draft_end;
+    int is_draft_planned;
     /* That block and its seal, if they were read to check the one before. */
     struct vt_block *ahead;
     struct vt_buf ahead_seal;
@@ -239,13 +244,23 @@ static vt_status fetch_block(struct archiver *w, uint64_t first,
     vt_status status;
 
     drop_ahead(w);
-    if (w->next < wanted) {
+    if (w->next < wanted && w->draft_end == 0) {
         skip_to(w, wanted < first ? wanted : first);
         return VT_OK;
     }
     status = vt_archive_fetch(w->archive, &fetch, &w->draft, err);
     if (status != VT_OK) {
         return status;
+    }
+    if (fetch.answer == VT_HISTORY_MISSING && w->draft_end > 0) {
+        const struct vt_object_name name = {
+            VT_OBJECT_SEGMENT, 0,
+            vt_catalog_contents(&w->archive->catalog).segments.count};
+
+        /* The history reports the gap, and the operator may put it back. */
+        w->mender.must_reopen =
+            vt_catalog_has(&w->archive->catalog, name, err) == VT_OK;
+        return VT_E_NOTFOUND;
     }
     if (fetch.answer == VT_HISTORY_MISSING) {
         skip_to(w, fetch.missing > w->next ? fetch.missing + 1 : first);
@@ -271,11 +286,38 @@ static int is_draft_due(const struct archiver *w)
     const struct vt_archive_config *config = w->archive->config;
     const uint64_t age_ns = vt_clock_mono_ns() - w->draft_began_ns;
 
+    if (w->draft_end > 0) {
+        return w->draft.last >= w->draft_end;
+    }
     return w->draft.first != 0 &&
            (w->is_draft_closed || w->draft.bytes >= config->segment_bytes ||
             age_ns >= config->interval_ns ||
             vt_order_is_wanted(&w->order, w->draft.last) ||
             (age_ns >= ATTESTED_WAIT_NS && has_attested_block(w)));
+}
+
+/* An index object beyond the last segment shows that its segment is lost. */
+static vt_status plan_draft(struct archiver *w, struct vt_err *err)
+{
+    struct vt_catalog *catalog = &w->archive->catalog;
+    uint64_t first;
+    const vt_status status =
+        vt_index_heights(catalog, vt_catalog_contents(catalog).segments.count,
+                         &first, &w->draft_end, err);
+
+    w->is_draft_planned = status == VT_OK || status == VT_E_NOTFOUND;
+    if (status == VT_OK && first > w->next) {
+        drop_ahead(w);
+        w->next = first;
+    }
+    if (status == VT_OK) {
+        w->draft_end = w->draft_end < w->next ? w->next : w->draft_end;
+        vt_log("archive", VT_LOG_WARN,
+               "%s: the archive has lost blocks %" PRIu64 " to %" PRIu64
+               " from its end, and stores them again",
+               w->name, w->next, w->draft_end);
+    }
+    return w->is_draft_planned ? VT_OK : status;
 }
 
 static void hold_unarchived(const struct archiver *w)
@@ -315,6 +357,7 @@ static vt_status write_draft(struct archiver *w, struct vt_err *err)
     if (status == VT_OK) {
         vt_order_stored(&w->order, w->next - 1);
         w->is_draft_closed = 0;
+        w->is_draft_planned = w->draft_end == 0;
         w->has_new_segment = 1;
         w->checks.agreement = VT_AGREEMENT_FULL; /* since any gap */
         announce(w);
@@ -388,6 +431,8 @@ static vt_status open_archive(struct archiver *w, struct vt_err *err)
     vt_status status;
 
     w->archive->catalog.refused_from = 1;
+    w->archive->catalog.rewrites_newest = 1;
+    w->is_draft_planned = 0;
     w->checks = (struct vt_checks){0};
     status = vt_segments_open(&w->archive->catalog, err);
     if (status == VT_OK) {
@@ -439,6 +484,9 @@ static vt_status advance(struct archiver *w, struct vt_err *err)
     vt_status status;
 
     w->is_fetching = 0;
+    if (w->mender.must_reopen) {
+        close_archive(w);
+    }
     if (!w->is_open) {
         return open_archive(w, err);
     }
@@ -450,6 +498,8 @@ static vt_status advance(struct archiver *w, struct vt_err *err)
         /* A failed snapshot is tried again after the next segment. */
         w->has_new_segment = 0;
         status = snapshot_if_due(w, err);
+    } else if (!w->is_draft_planned) {
+        status = plan_draft(w, err);
     } else if (is_draft_due(w)) {
         status = write_draft(w, err);
     } else {

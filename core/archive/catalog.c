@@ -440,23 +440,46 @@ static vt_status check_end(const struct vt_catalog *catalog,
     return status == VT_E_NOTFOUND ? VT_OK : status;
 }
 
+static vt_status omit_lost_newest(const struct vt_catalog *catalog,
+                                  uint64_t *count, struct vt_err *err)
+{
+    for (; *count > 0; --*count) {
+        const struct vt_object_name name = {VT_OBJECT_SEGMENT, 0, *count - 1};
+        vt_status status = vt_catalog_has(catalog, name, err);
+
+        if (status != VT_E_NOTFOUND) {
+            return status;
+        }
+        status = probe_written(catalog, name, err);
+        if (status != VT_OK) {
+            return status == VT_E_NOTFOUND ? missing(catalog, name, err)
+                                           : status;
+        }
+    }
+    return VT_OK;
+}
+
 static vt_status scan_series(struct vt_catalog *catalog,
                              enum vt_object_kind kind, struct vt_series *out,
                              struct vt_err *err)
 {
     struct vt_bucket *bucket = catalog->bucket;
     vt_status status = count_objects(catalog, kind, &out->count, err);
-    const struct vt_object_name name = {kind, 0, out->count - 1};
+    struct vt_object_name name = {kind, 0, out->count};
     char path[VT_OBJECT_NAME_MAX];
     struct vt_object newest;
 
     if (status == VT_OK) {
-        status = check_end(catalog,
-                           (struct vt_object_name){kind, 0, out->count}, err);
+        status = check_end(catalog, name, err);
+    }
+    if (status == VT_OK && kind == VT_OBJECT_SEGMENT &&
+        catalog->rewrites_newest) {
+        status = omit_lost_newest(catalog, &out->count, err);
     }
     if (status != VT_OK || out->count == 0) {
         return status;
     }
+    name.number = out->count - 1;
     status = fetch_own(catalog, name, &newest, err);
     out->newest = newest.header;
     vt_object_fini(&newest);

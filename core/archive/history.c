@@ -75,7 +75,9 @@ static void report_gaps(struct vt_history *h, const struct vt_refill *refill)
     struct vt_err own = VT_ERR_INIT;
     struct vt_err other = VT_ERR_INIT;
     const int has_own = vt_refill_find_gap(refill, &own);
-    const int has_other = vt_streams_find_gap(h, &other);
+    const int has_other =
+        vt_streams_find_gap(h, &other) ||
+        vt_exchange_find_delay(&h->exchange, vt_clock_mono_ns(), &other);
 
     if (has_own || has_other) {
         vt_problem_report(VT_CAUSE_HISTORY_GAP, h->name, "%s%s%s", own.text,

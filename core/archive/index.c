@@ -317,6 +317,44 @@ vt_status vt_index_write(struct vt_catalog *catalog, uint64_t segment,
     return act_on_all(catalog, WRITE, segment, entries, err);
 }
 
+vt_status vt_index_probe(struct vt_catalog *catalog, uint64_t segment,
+                         struct vt_err *err)
+{
+    vt_status status = VT_OK;
+
+    for (uint32_t level = 0; status == VT_OK && level <= LEVEL_MAX &&
+                             group_size(level) <= segment + 1;
+         level++) {
+        const struct vt_object_name name = {VT_OBJECT_INDEX, level,
+                                            segment + 1 - group_size(level)};
+        struct vt_object_header unused;
+
+        status = vt_catalog_probe(catalog, name, &unused, err);
+    }
+    return status;
+}
+
+vt_status vt_index_heights(struct vt_catalog *catalog, uint64_t segment,
+                           uint64_t *first, uint64_t *last, struct vt_err *err)
+{
+    const struct vt_object_name name = {VT_OBJECT_INDEX, 0, segment};
+    struct vt_index_entries all = {0};
+    vt_status status = vt_catalog_has(catalog, name, err);
+
+    *first = *last = 0;
+    if (status == VT_OK) {
+        status = read_range(catalog, name, 0, UINT64_MAX, &all, err);
+    }
+    for (size_t i = 0; status == VT_OK && i < all.count; i++) {
+        const uint64_t height = all.items[i].height;
+
+        *first = i == 0 || height < *first ? height : *first;
+        *last = height > *last ? height : *last;
+    }
+    vt_index_entries_fini(&all);
+    return status;
+}
+
 vt_status vt_index_verify(struct vt_catalog *catalog, uint64_t segment,
                           struct vt_index_entries *entries, int may_lack,
                           struct vt_err *err)

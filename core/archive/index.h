@@ -24,6 +24,13 @@ void vt_index_entries_fini(struct vt_index_entries *entries);
  * given. It may be repeated. */
 vt_status vt_index_write(struct vt_catalog *catalog, uint64_t segment,
                          struct vt_index_entries *entries, struct vt_err *err);
+/* Returns VT_E_NOTFOUND if one of the same objects is lost. */
+vt_status vt_index_probe(struct vt_catalog *catalog, uint64_t segment,
+                         struct vt_err *err);
+/* Gives the heights that a segment had when it was indexed. Returns
+ * VT_E_NOTFOUND, and two zeros, if it has no index object. */
+vt_status vt_index_heights(struct vt_catalog *catalog, uint64_t segment,
+                           uint64_t *first, uint64_t *last, struct vt_err *err);
 /* Compares the same objects with what they should hold. With `may_lack`, absent
  * ones are accepted. */
 vt_status vt_index_verify(struct vt_catalog *catalog, uint64_t segment,

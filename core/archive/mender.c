@@ -6,6 +6,7 @@
 #include "archive/mender.h"
 
 #include "archive/history.h"
+#include "archive/index.h"
 #include "base/log.h"
 #include "base/status.h"
 
@@ -30,7 +31,7 @@ void vt_mender_init(struct vt_mender *m, struct vt_archive *archive)
 static void end_mending(struct vt_mending *job)
 {
     vt_draft_fini(&job->draft);
-    job->next = job->last = job->after_gap = 0;
+    job->next = job->last = job->end = job->after_gap = 0;
     job->is_closed = 0;
 }
 
@@ -183,6 +184,31 @@ static vt_status probe(struct vt_mender *m, uint64_t number,
     return vt_catalog_probe(&m->archive->catalog, name, out, err);
 }
 
+/* Damage is left to the operator, because nothing is ever replaced. */
+static vt_status check_index(struct vt_mender *m, uint64_t number,
+                             struct vt_err *err)
+{
+    const vt_status status = vt_index_probe(&m->archive->catalog, number, err);
+
+    if (status == VT_E_NOTFOUND) {
+        m->unindexed = number;
+        m->unindexed_end = m->unindexed_end > 0 ? m->unindexed_end : number + 1;
+    }
+    return status == VT_E_NOTFOUND || status == VT_E_CORRUPT ? VT_OK : status;
+}
+
+/* It goes upwards, because an object is merged from earlier ones. */
+static vt_status restore_index(struct vt_mender *m, struct vt_err *err)
+{
+    const vt_status status =
+        vt_segments_reindex(&m->archive->catalog, m->unindexed, err);
+
+    if (status != VT_E_IO && ++m->unindexed == m->unindexed_end) {
+        m->unindexed_end = 0;
+    }
+    return status;
+}
+
 static vt_status check_segment(struct vt_mender *m, struct vt_err *err)
 {
     struct vt_object_header found = {0};
@@ -208,6 +234,7 @@ static vt_status check_segment(struct vt_mender *m, struct vt_err *err)
         m->unchecked--;
         m->sound_from =
             m->sound_from > found.first ? found.first : m->sound_from;
+        return check_index(m, m->unchecked, err);
     } else {
         m->is_checking = 0;
         m->sound_from = 0;
@@ -220,6 +247,7 @@ static vt_status check_segments(struct vt_mender *m, struct vt_err *err)
     const struct vt_series all =
         vt_catalog_contents(&m->archive->catalog).segments;
     const uint64_t now_ns = vt_clock_mono_ns();
+    struct vt_object_header unused;
     vt_status status = VT_OK;
 
     if (!m->is_checking && all.count > 0 &&
@@ -227,6 +255,8 @@ static vt_status check_segments(struct vt_mender *m, struct vt_err *err)
         m->is_checking = 1;
         m->above = all.newest;
         m->unchecked = all.newest.name.number;
+        m->must_reopen = probe(m, m->unchecked, &unused, err) == VT_E_NOTFOUND;
+        status = check_index(m, m->unchecked, err);
     }
     for (uint32_t i = 0; i < CHECKS_PER_STEP && m->is_checking &&
                          m->lost.last == 0 && status == VT_OK;
@@ -249,16 +279,44 @@ static void end_restoring(struct vt_mender *m)
     m->surveyed = 0;
 }
 
-/* The index names heights and not segments, so any even division will do. */
+/* A segment ends where it did, so that a lost index object can be made from it.
+ * Those that have lost theirs as well share their heights evenly. */
+static vt_status choose_end(struct vt_mender *m, struct vt_err *err)
+{
+    struct vt_mending *job = &m->lost;
+    const uint64_t highest = job->last + 1 - lost_count(m);
+    vt_status status = VT_E_NOTFOUND;
+    uint64_t unknown = 0;
+    uint64_t first = 0;
+    uint64_t end = 0;
+
+    while (status != VT_OK && unknown < lost_count(m)) {
+        status = vt_index_heights(&m->archive->catalog, m->unchecked + unknown,
+                                  &first, &end, err);
+        if (status == VT_E_IO || status == VT_E_NOMEM) {
+            return status;
+        }
+        unknown += status != VT_OK;
+    }
+    first = status == VT_OK ? first : job->last + 1;
+    if (unknown > 0 && first > job->next) {
+        end = job->next + (first - job->next) / unknown - 1;
+    }
+    end = end < job->next ? job->next : end;
+    job->end = end > highest || lost_count(m) == 1 ? highest : end;
+    return VT_OK;
+}
+
 static vt_status restore_lost(struct vt_mender *m, struct vt_err *err)
 {
     struct vt_mending *job = &m->lost;
-    const uint64_t first = job->draft.first != 0 ? job->draft.first : job->next;
-    const uint64_t end = first + (job->last + 1 - first) / lost_count(m) - 1;
     struct vt_object_header found;
     struct vt_fetch fetch;
-    vt_status status = collect(m, job, end, UINT64_MAX, &fetch, err);
+    vt_status status = job->end == 0 ? choose_end(m, err) : VT_OK;
 
+    if (status == VT_OK) {
+        status = collect(m, job, job->end, UINT64_MAX, &fetch, err);
+    }
     if (status != VT_OK) {
         struct vt_err ignored = VT_ERR_INIT;
 
@@ -280,6 +338,7 @@ static vt_status restore_lost(struct vt_mender *m, struct vt_err *err)
                                  &job->draft, err);
     job->is_closed = status != VT_OK;
     m->unchecked += status == VT_OK;
+    job->end = status == VT_OK ? 0 : job->end;
     if (status == VT_OK ? lost_count(m) == 0 : status != VT_E_IO) {
         end_restoring(m);
     }
@@ -288,7 +347,11 @@ static vt_status restore_lost(struct vt_mender *m, struct vt_err *err)
 
 static vt_status mend_lost(struct vt_mender *m, struct vt_err *err)
 {
-    return m->lost.last > 0 ? restore_lost(m, err) : check_segments(m, err);
+    if (m->lost.last > 0) {
+        return restore_lost(m, err);
+    }
+    return m->unindexed_end > 0 && !m->is_checking ? restore_index(m, err)
+                                                   : check_segments(m, err);
 }
 
 /* ---- both ---------------------------------------------------------------- */

@@ -12,6 +12,7 @@
 /* Blocks on their way into segments. There is none while `last` is 0. */
 struct vt_mending {
     uint64_t next, last;
+    uint64_t end;       /* of the draft of a lost segment; 0: not chosen yet */
     uint64_t after_gap; /* a height with no archived block right below, or 0 */
     struct vt_draft draft;
     int is_closed; /* the draft may be in the bucket, so it must not change */
@@ -35,6 +36,9 @@ struct vt_mender {
     uint64_t check_at_ns;
     struct vt_object_header below; /* the lost ones, which lie between */
     struct vt_mending lost;
+    int must_reopen; /* the archive, because its newest segment has changed */
+    /* The segments among which index objects are lost; none if end is 0. */
+    uint64_t unindexed, unindexed_end;
 };
 
 void vt_mender_init(struct vt_mender *mender, struct vt_archive *archive);

@@ -237,13 +237,52 @@ static vt_status index_segment(struct vt_catalog *catalog,
     return status;
 }
 
+vt_status vt_segments_reindex(struct vt_catalog *catalog, uint64_t number,
+                              struct vt_err *err)
+{
+    const struct vt_object_name name = {VT_OBJECT_SEGMENT, 0, number};
+    struct vt_object segment;
+    vt_status status = vt_index_probe(catalog, number, err);
+
+    if (status != VT_E_NOTFOUND) {
+        return status;
+    }
+    status = vt_catalog_open(catalog, name, &segment, err);
+    if (status == VT_OK) {
+        status = index_segment(catalog, &segment.header, err);
+    }
+    vt_object_fini(&segment);
+    return status;
+}
+
+/* Its merges may need objects that are lost. Damage matters only if it makes
+ * the second attempt fail. */
+static vt_status index_newest(struct vt_catalog *catalog,
+                              const struct vt_object_header *newest,
+                              struct vt_err *err)
+{
+    vt_status status = index_segment(catalog, newest, err);
+
+    if (status != VT_E_CORRUPT) {
+        return status;
+    }
+    for (uint64_t n = 0;
+         n < newest->name.number && (status == VT_OK || status == VT_E_CORRUPT);
+         n++) {
+        status = vt_segments_reindex(catalog, n, err);
+    }
+    return status == VT_OK || status == VT_E_CORRUPT
+               ? index_segment(catalog, newest, err)
+               : status;
+}
+
 vt_status vt_segments_open(struct vt_catalog *catalog, struct vt_err *err)
 {
     struct vt_contents contents;
     vt_status status = vt_catalog_scan(catalog, &contents, err);
 
     if (status == VT_OK && contents.segments.count > 0) {
-        status = index_segment(catalog, &contents.segments.newest, err);
+        status = index_newest(catalog, &contents.segments.newest, err);
     }
     if (status == VT_OK) {
         vt_catalog_publish(catalog, &contents);

@@ -12,6 +12,10 @@
 
 /* Scans the bucket, completes what an earlier writer left, and publishes. */
 vt_status vt_segments_open(struct vt_catalog *catalog, struct vt_err *err);
+/* Writes the index objects that are due with a segment again, if one is lost.
+ * That needs the objects of the earlier segments. */
+vt_status vt_segments_reindex(struct vt_catalog *catalog, uint64_t number,
+                              struct vt_err *err);
 
 /* The next segment, while it is in memory. */
 struct vt_draft {
@@ -31,7 +35,7 @@ void vt_draft_add(struct vt_draft *draft, uint64_t height,
  * repeated with the unchanged draft; after other errors, open again. */
 vt_status vt_segments_append(struct vt_catalog *catalog, struct vt_draft *draft,
                              struct vt_err *err);
-/* The same for a segment that was lost, whose index objects are still there.
+/* The same for a segment that was lost, which it does not index.
  * *below is the segment before it, or zero, and becomes the new one. */
 vt_status vt_segments_restore(struct vt_catalog *catalog, uint64_t number,
                               struct vt_object_header *below,

@@ -15,6 +15,7 @@
 #define OFFER_NS (1000 * VT_NS_PER_MS)
 #define ANSWER_NS (10000 * VT_NS_PER_MS)
 #define SLOW_NS (2000 * VT_NS_PER_MS)
+#define SLOW_ANSWERS_MAX 3u
 
 void vt_source_fini(struct vt_source *source)
 {
@@ -69,7 +70,27 @@ int vt_exchange_rate(struct vt_exchange *ex, uint32_t peer,
     if (is_slow) {
         ex->slow[ex->slow_count++] = peer;
     }
+    if (answer.len > 0) {
+        ex->slow_answers = is_slow ? ex->slow_answers + 1 : 0;
+        ex->slow_height = request->height;
+        ex->slow_at_ns = vt_clock_mono_ns();
+    }
     return is_slow;
+}
+
+/* A slow peer is asked again only if no other one offers the blocks. */
+int vt_exchange_find_delay(const struct vt_exchange *ex, uint64_t now_ns,
+                           struct vt_err *out)
+{
+    if (ex->slow_answers < SLOW_ANSWERS_MAX ||
+        now_ns > ex->slow_at_ns + OFFER_NS + ANSWER_NS) {
+        return 0;
+    }
+    (void)vt_err_set(out, VT_E_IO,
+                     "fetching is slow at block %" PRIu64
+                     ", which only slow peers offer; connect another one",
+                     ex->slow_height);
+    return 1;
 }
 
 /* ---- one request and its answer ------------------------------------------ */

@@ -68,6 +68,9 @@ struct vt_exchange {
     size_t slow_count;
     int has_fallback;
     uint32_t fallback;
+    /* The slow answers in a row, and the last one's height and time. */
+    uint32_t slow_answers;
+    uint64_t slow_height, slow_at_ns;
 };
 
 struct vt_stream;
@@ -160,6 +163,9 @@ vt_status vt_source_get(struct vt_history *history, struct vt_source *source,
 int vt_exchange_rate(struct vt_exchange *exchange, uint32_t peer,
                      const struct vt_history_request *request,
                      struct vt_view answer, uint64_t took_ns);
+/* Describes work that only slow peers serve. Returns 0 if there is none. */
+int vt_exchange_find_delay(const struct vt_exchange *exchange, uint64_t now_ns,
+                           struct vt_err *out);
 /* A peer's answer, on the chain's thread. */
 void vt_exchange_take(struct vt_history *history, uint32_t peer,
                       struct vt_view payload);

@@ -34,6 +34,13 @@ is_indexed()
     [ "$(in_index "SELECT count(*) FROM transactions WHERE id = '$1'")" = 1 ]
 }
 
+# The oldest block is at most a second older than the newest, and not the only one.
+is_index_pruned()
+{
+    [ "$(in_index 'SELECT min(height) > 1 AND max(time_ms) - min(time_ms)
+        BETWEEN 1 AND 1000 FROM blocks')" = 1 ]
+}
+
 # seek CURSOR HEIGHT
 seek()
 {
@@ -188,4 +195,19 @@ pay 8
 seek service.shop "$height"
 eventually 60 is_delivered "$id"
 eventually 60 status_is 1 '.problems == []'
+
+echo "== the log and an index keep blocks by their age"
+stop_node TERM 1
+rm -r "$data" "$net/node1/node.key.votes" index.sqlite*
+set_option "$net/main.ini" chain retain 2s
+set_option "$ini" services index sql
+set_option "$ini" service.index file "$work/index.sqlite"
+set_option "$ini" service.index retain 1s
+start
+eventually 60 chain_is 1 '.first_height > 1'
+eventually 60 is_index_pruned
+require on_node 1 chain status main --json
+pruned=$(($(json .first_height) - 1))
+expect 1 on_node 1 block show "$pruned"
+expect 0 chain_is 1 '.executed_height > .first_height'
 finish

@@ -12,6 +12,7 @@
 #include "archive/verify.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "archive/index.h"
 #include "base/rng.h"
 #include "base/status.h"
 #include "unit/suite.h"
@@ -689,6 +690,34 @@ START_TEST(verifying_finds_every_damaged_object)
 }
 END_TEST
 
+START_TEST(the_writer_replaces_the_newest_segments_and_index_objects)
+{
+    uint64_t first;
+    uint64_t last;
+
+    for (uint64_t h = 1; h < 24; h += 2) {
+        OK(append(h, h + 1, 1));
+    }
+    lose("blocks/000000/010");
+    lose("blocks/000000/011");
+    lose("index/0/000000/003"); /* The merge of the next start needs it. */
+    lose("index/1/000000/000");
+    catalog.rewrites_newest = 1;
+    OK(vt_segments_open(&catalog, &err));
+    ck_assert_uint_eq(last_height(), 20);
+    for (uint64_t number = 10; number < 12; number++) {
+        OK(vt_index_heights(&catalog, number, &first, &last, &err));
+        ck_assert(first == 2 * number + 1 && last == first + 1);
+        OK(append(first, last, 1));
+    }
+    ck_assert_int_eq(vt_index_heights(&catalog, 12, &first, &last, &err),
+                     VT_E_NOTFOUND);
+    for (uint64_t h = 1; h <= 24; h++) {
+        check_found(h);
+    }
+}
+END_TEST
+
 /* Counting by doubling looks at segment 6, and takes the hole for the end. */
 START_TEST(adjacent_and_last_segments_are_missed)
 {
@@ -731,6 +760,8 @@ int main(void)
     tcase_add_test(stored, a_snapshot_gives_its_state_back);
     tcase_add_test(stored, verifying_finds_broken_links_and_gaps);
     tcase_add_test(stored, verifying_finds_every_damaged_object);
+    tcase_add_test(stored,
+                   the_writer_replaces_the_newest_segments_and_index_objects);
     tcase_add_test(stored, adjacent_and_last_segments_are_missed);
     tcase_add_test(stored, no_block_follows_one_that_cannot_be_read);
     suite_add_tcase(suite, stored);

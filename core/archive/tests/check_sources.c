@@ -72,11 +72,32 @@ START_TEST(a_slow_and_short_answer_makes_its_peer_the_last_choice)
 }
 END_TEST
 
+START_TEST(only_slow_answers_in_a_row_are_a_problem)
+{
+    static const uint8_t item[] = {1, 0, 0, 0, 'a'};
+    const struct vt_history_request two = {1, VT_HISTORY_RECORDS_DOWN, 77, 2};
+    const struct vt_view one = vt_view_of(item, sizeof item);
+    const uint64_t slow_ns = 9000 * VT_NS_PER_MS;
+    struct vt_exchange x = {0};
+
+    for (unsigned i = 0; i < 3; i++) {
+        ck_assert(!vt_exchange_find_delay(&x, x.slow_at_ns, &err));
+        ck_assert(vt_exchange_rate(&x, 1, &two, one, slow_ns));
+    }
+    ck_assert(vt_exchange_find_delay(&x, x.slow_at_ns + slow_ns, &err));
+    ck_assert_ptr_nonnull(strstr(err.text, "slow at block 77"));
+    ck_assert(!vt_exchange_find_delay(&x, x.slow_at_ns + 2 * slow_ns, &err));
+    ck_assert(!vt_exchange_rate(&x, 2, &two, one, 0));
+    ck_assert(!vt_exchange_find_delay(&x, x.slow_at_ns, &err));
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const peers[] = {
         a_recovery_seal_needs_a_recovery_and_its_approvals,
-        a_slow_and_short_answer_makes_its_peer_the_last_choice};
+        a_slow_and_short_answer_makes_its_peer_the_last_choice,
+        only_slow_answers_in_a_row_are_a_problem};
     Suite *suite = suite_create("sources");
 
     VT_SUITE_ADD(suite, "peers", peers);

@@ -107,9 +107,20 @@ has "$out" 'are needed (retention): missing'
 eventually 60 announces 2 '. > 100'
 
 echo "== both go on after a kill, when the archive is back"
-restart KILL 2
+# Without the oldest segment, the filling stands half done when it is killed.
+oldest=$(echo first/*/blocks/000000/000)
+mv "$oldest" oldest
+require on_node 2 chain status main --json
+unfilled=$(json .first_height)
 archive_in 1 "$work/first"
 restart TERM 1
+eventually 120 chain_is 2 ".first_height < $unfilled and
+    any(.backfill[]; .purpose == \"retention\" and .state == \"missing\")"
+stop_node TERM 1
+restart KILL 2
+eventually 60 chain_is 2 ".first_height > 1 and .first_height < $unfilled"
+mv oldest "$oldest"
+start_node 1
 has_payment 2
 eventually 120 announces 2 '. == 0'
 eventually 60 has_no_problem 2
@@ -162,6 +173,16 @@ stop_node TERM 3
 start_node 2
 eventually 120 announces 1 '. == 0'
 expect 0 vtchain archive verify first
+stop_node TERM 2
+
+echo "== so it does with its newest segment, and with index objects"
+stop_node TERM 1
+newest=$(printf '%s\n' first/*/blocks/000000/[0-9][0-9][0-9] | tail -n 1)
+rm "$newest" first/*/index/0/000000/001
+start_node 2
+start_node 1
+eventually 120 test -e "$newest"
+eventually 120 vtchain archive verify first
 stop_node TERM 2
 
 echo "== a longer retention is filled from the node's own archive"
