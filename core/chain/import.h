@@ -27,9 +27,6 @@ vt_status vt_chain_import_block(struct vt_chain *chain, struct vt_block *block,
                                 struct vt_err *err);
 /* Makes the appended blocks durable. Returns VT_OK or a store's failure. */
 vt_status vt_chain_import_sync(struct vt_chain *chain, struct vt_err *err);
-/* Whether the validators of the current epoch can pause for a missing block,
- * which miners cannot. */
-int vt_chain_import_can_wait(const struct vt_chain *chain);
 
 /* These read a log that no chain uses. They return VT_OK or the store's
  * failure, and the second also VT_E_NOTFOUND. The caller unrefs the block; its

@@ -104,4 +104,23 @@ for n in 2 3 4; do
 done
 require pay_bob 2 3 carol
 eventually 60 has_problem 1 fork
+
+echo "== under proof of work, a node with peers is restored, and gets the missing blocks from them"
+make_chain pow 1 2
+printf '%s\n' '[consensus.pow]' 'interval = 50ms' 'first = 16' 'limit = 16' 'depth = 2' \
+    >>"$net/main.ini"
+start_all
+ready 1 2
+require pay_bob 1 1
+require on_node 2 backup create mined
+require pay_many 1 1
+eventually 60 bob_owns 2 2
+stop_node TERM 2
+require vtchain backup create mined --config "$net/node2/node.ini"
+flip_text mined/00000002.vtb 'row 1'
+rm -r "$net/node2/data"
+expect 0 vtchain backup restore mined "$net/node2/node.ini" --number 1 --json
+same "$(json '.chains[0].awaited.known_from')" "backup 2" "the witness"
+start_node 2
+eventually 60 bob_owns 2 2
 finish

@@ -73,6 +73,7 @@ require on_node 1 move send "$bob" 30 --chain gold --to-chain main --asset GLD \
 moved=$(height_of main)
 eventually 60 chain_is 2 ".executed_height >= $moved"
 require on_node 2 backup create foreign
+require on_node 1 backup create parent --chain main
 require pay_many 1 40
 eventually 60 is_archived main "$moved" || finish
 require on_node 1 tx send "$bob" 700 --key alice --wait executed --json
@@ -119,6 +120,26 @@ same "$(json .error.code)" inconsistent "code"
 has "$(row gold .undone.known_from)" "on chain main"
 expect 0 vtchain backup restore foreign "$alone" --archive archive --json
 same "$(row gold '.result == "restored" and .height > 0')" true "with its archive"
+
+echo "== neither does its own backup of the parent alone"
+rm -rf "$data"
+expect 1 vtchain backup restore parent "$alone" --json
+has "$(row gold .undone.known_from)" "on chain main"
+expect 1 vtchain backup restore parent "$alone"
+has "$err" "lacks the chains gold"
+
+echo "== an archive that cannot be read needs consent only without peers"
+sed "s|$work/archive|$work/unreadable|" "$ini" >"$net/node1/unreadable.ini"
+cp -a archive unreadable
+for first in unreadable/*/blocks/000000/000; do
+    echo damaged >"$first"
+done
+expect 0 vtchain backup restore early "$net/node1/unreadable.ini" --chain main --json
+same "$(row main '.awaited | "\(.last_height) \(.fork)"')" "null false" "awaited"
+sed -i '/^node2 = /d' "$net/node1/unreadable.ini"
+expect 1 vtchain backup restore early "$net/node1/unreadable.ini" --chain main \
+    --replace --json
+same "$(json .error.code)" undoes_blocks "code"
 
 echo "== the vote record and the index know of later blocks"
 cp votes/main-* "$net/node1/node.key.votes"

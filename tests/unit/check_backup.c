@@ -15,6 +15,7 @@
 #include "sim/disk.h"
 #include "unit/suite.h"
 
+#include <sys/wait.h>
 #include <unistd.h>
 
 #define KEYS 200u
@@ -108,6 +109,18 @@ static void change_runs(struct model *model)
     }
 }
 
+static uint32_t fatal_space = UINT32_MAX;
+
+static vt_status read_or_die(void *source, uint32_t space, struct vt_view after,
+                             struct vt_view guess, struct vt_buf *page,
+                             struct vt_err *err)
+{
+    if (space == fatal_space) {
+        _exit(0);
+    }
+    return vt_diff_read_dump(source, space, after, guess, page, err);
+}
+
 /* Returns the number of changes. */
 static uint64_t back_up(void)
 {
@@ -116,10 +129,10 @@ static uint64_t back_up(void)
     struct vt_err err = VT_ERR_INIT;
     struct vt_backup_writer w;
     struct vt_dump dump;
-    struct vt_diff diff = {.read = vt_diff_read_dump, .source = &dump};
+    struct vt_diff diff = {.read = read_or_die, .source = &dump};
 
     ck_assert(vt_dump_begin(&dump, &live, &err) == VT_OK);
-    ck_assert_msg(vt_backup_begin(&w, &repository, "node1", 1, 0, &err) ==
+    ck_assert_msg(vt_backup_begin(&w, &repository, "node1", "", 1, 0, &err) ==
                           VT_OK &&
                       vt_backup_add(&w, &chain, 0, &diff, &err) == VT_OK &&
                       vt_backup_finish(&w, &err) == VT_OK &&
@@ -344,7 +357,8 @@ static uint64_t back_up_folder(struct folder *folder)
     struct vt_err err = VT_ERR_INIT;
     struct vt_backup_writer w;
 
-    ck_assert_msg(vt_backup_begin(&w, &repository, "n", 1, 0, &err) == VT_OK &&
+    ck_assert_msg(vt_backup_begin(&w, &repository, "n", "", 1, 0, &err) ==
+                          VT_OK &&
                       vt_backup_add_node_files(&w, &diff, &err) == VT_OK &&
                       vt_backup_finish(&w, &err) == VT_OK &&
                       vt_backup_commit(&w, &err) == VT_OK,
@@ -424,7 +438,7 @@ START_TEST(a_bucket_gives_each_number_once)
     set_up(5);
     ck_assert(vt_folder_new(dir, &repository.bucket, NULL) == VT_OK);
     for (uint64_t number = 1; number <= 5; number++) {
-        ck_assert(vt_backup_begin(&late, &repository, "n", 1, 1, &err) ==
+        ck_assert(vt_backup_begin(&late, &repository, "n", "", 1, 1, &err) ==
                   VT_OK);
         (void)back_up();
         ck_assert(vt_backup_commit(&late, &err) == VT_E_STATE);
@@ -442,6 +456,8 @@ static void lose_entries(unsigned first, unsigned last)
 
     for (unsigned number = first; number <= last; number++) {
         (void)snprintf(path, sizeof path, "%s/catalog/%08u", dir, number);
+        ck_assert_int_eq(unlink(path), 0);
+        (void)snprintf(path, sizeof path, "%s/data/%08u/catalog", dir, number);
         ck_assert_int_eq(unlink(path), 0);
     }
 }
@@ -476,6 +492,79 @@ START_TEST(a_gap_in_the_catalog_hides_no_backup)
     lose_entries(33, last - 1);
     ck_assert_uint_eq(opened_number(last), last);
     tear_down();
+}
+END_TEST
+
+START_TEST(the_newest_backup_outlives_its_catalog_object)
+{
+    char path[96];
+
+    set_up(7);
+    ck_assert(vt_folder_new(dir, &repository.bucket, NULL) == VT_OK);
+    (void)back_up();
+    (void)back_up();
+    (void)snprintf(path, sizeof path, "%s/catalog/00000002", dir);
+    ck_assert_int_eq(unlink(path), 0);
+    ck_assert_uint_eq(opened_number(0), 2);
+    (void)back_up();
+    ck_assert_uint_eq(opened_number(0), 3);
+    tear_down();
+}
+END_TEST
+
+static void kill_backup_at(uint32_t space)
+{
+    const pid_t child = fork();
+    int status = 1;
+
+    if (child == 0) {
+        fatal_space = space;
+        (void)back_up();
+        _exit(1);
+    }
+    ck_assert(waitpid(child, &status, 0) == child && status == 0);
+    ck_assert_uint_eq(opened_number(0), 1);
+}
+
+/* Each of two spaces is larger than a part, and the source changes meanwhile.
+ */
+static void resume_twice(void)
+{
+    struct model model = {0};
+    const uint32_t count = VT_UPLOAD_PART / LARGE + 8;
+
+    set(&model, 1, KEYS - 1, 1);
+    set(&model, 2, 0, 1);
+    (void)back_up();
+    for (uint32_t number = 0; number < 2 * count; number++) {
+        set(&model, number / count, number % count, 16 * (number + 1));
+    }
+    kill_backup_at(spaces[1]);
+    set(&model, 0, 0, 0);
+    set(&model, 0, 1, 7);
+    kill_backup_at(spaces[2]);
+    set(&model, 0, 1, 0);
+    set(&model, 1, 0, 9);
+    set(&model, 1, KEYS - 1, 0);
+    ck_assert_uint_lt(back_up(), count / 4);
+    expect_backup(2, &model);
+    ck_assert_uint_eq(back_up(), 0);
+    expect_backup(3, &model);
+    tear_down();
+}
+
+START_TEST(a_killed_backup_resumes_in_a_folder)
+{
+    set_up(8);
+    resume_twice();
+}
+END_TEST
+
+START_TEST(a_killed_backup_resumes_in_a_bucket)
+{
+    set_up(9);
+    ck_assert(vt_folder_new(dir, &repository.bucket, NULL) == VT_OK);
+    resume_twice();
 }
 END_TEST
 
@@ -523,6 +612,9 @@ int main(void)
         files_come_back_from_a_bucket,
         a_bucket_gives_each_number_once,
         a_gap_in_the_catalog_hides_no_backup,
+        the_newest_backup_outlives_its_catalog_object,
+        a_killed_backup_resumes_in_a_folder,
+        a_killed_backup_resumes_in_a_bucket,
         a_file_stays_within_its_root,
         the_last_block_has_a_root_only_at_the_checkpoint};
     Suite *suite = suite_create("backup");

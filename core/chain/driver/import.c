@@ -205,11 +205,6 @@ vt_status vt_chain_import_sync(struct vt_chain *chain, struct vt_err *err)
     return write_state(chain, 1, err);
 }
 
-int vt_chain_import_can_wait(const struct vt_chain *chain)
-{
-    return vt_epoch_needs_quorum(chain->epochs.current);
-}
-
 /* ---- reading another log ------------------------------------------------- */
 
 vt_status vt_chain_import_last(const struct vt_store *log, uint64_t *out_height,

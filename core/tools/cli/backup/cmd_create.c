@@ -17,6 +17,7 @@
 #include "cli/backup/writer.h"
 #include "cli/progress.h"
 #include "net/loop.h"
+#include "wire/names.h"
 
 #include <inttypes.h>
 
@@ -27,6 +28,7 @@ struct creation {
     const struct vt_repository *repository;
     struct vt_backup_writer writer;
     struct vt_json_maker answer, chains;
+    char omitted[VT_OMITTED_SIZE]; /* as in the index */
     int has_begun, has_node_files, has_hosted_files;
     int is_inconsistent;
     int may_repeat; /* Another attempt may find a consistent cut. */
@@ -36,15 +38,30 @@ struct creation {
     struct vt_file_walk walk;
 };
 
+static void omit(struct creation *c, const char *name)
+{
+    const size_t len = strlen(c->omitted);
+
+    if (!vt_report_selects(c->cli, name)) {
+        (void)snprintf(c->omitted + len, sizeof c->omitted - len, "%s%s",
+                       len > 0 ? "," : "", name);
+    }
+}
+
 /* Begins the file with the node's own files, which the diff reads. */
 static vt_status begin(struct creation *c, const char *node,
                        struct vt_diff *diff, struct vt_err *err)
 {
-    const vt_status status = vt_backup_begin(&c->writer, c->repository, node,
-                                             (uint64_t)vt_clock_wall_ms(),
-                                             vt_cli_flag(c->cli, "full"), err);
+    const vt_status status = vt_backup_begin(
+        &c->writer, c->repository, node, c->omitted,
+        (uint64_t)vt_clock_wall_ms(), vt_cli_flag(c->cli, "full"), err);
 
     c->has_begun = 1;
+    if (c->writer.kept_bytes > 0) {
+        vt_cli_note(c->cli,
+                    "keeping %" PRIu64 " bytes of the interrupted backup",
+                    c->writer.kept_bytes);
+    }
     return status == VT_OK && c->has_node_files
                ? vt_backup_add_node_files(&c->writer, diff, err)
                : status;
@@ -131,6 +148,20 @@ static vt_status add_stopped(void *ctx, struct vt_stopped_chain *chain,
     return status;
 }
 
+static void omit_stopped(struct creation *c, const struct vt_stopped *node)
+{
+    struct vt_chain_entry hosted[VT_CHAINS_MAX];
+    const size_t count = vt_hosted_list(&node->hosted, hosted, VT_CHAINS_MAX);
+
+    for (size_t i = 0; i < node->config->chain_count; i++) {
+        omit(c, node->config->chains[i].name);
+    }
+    for (size_t i = 0; i < count; i++) {
+        omit(c, hosted[i].name);
+        vt_hosted_entry_fini(&hosted[i]);
+    }
+}
+
 static vt_status from_stopped(struct creation *c, struct vt_err *err)
 {
     struct vt_stopped node;
@@ -138,6 +169,7 @@ static vt_status from_stopped(struct creation *c, struct vt_err *err)
         vt_stopped_open(c->cli, vt_cli_text(c->cli, "config"), &node, err);
 
     if (status == VT_OK) {
+        omit_stopped(c, &node);
         status = vt_stopped_each(&node, add_stopped, c, err);
     }
     vt_stopped_close(&node);
@@ -165,6 +197,23 @@ static vt_status add_running(struct creation *c, struct vt_running_chain *chain,
     return status;
 }
 
+/* A client that sees no problems may not see all chains either. */
+static void omit_running(struct creation *c, const struct vt_json *status)
+{
+    const struct vt_json *chains = vt_json_at(status, "chains");
+
+    if (vt_json_at(status, "problems") == NULL) {
+        omit(c, VT_ANY_CHAIN);
+    }
+    VT_JSON_FOR (chain, chains) {
+        const char *name = vt_json_text_or(chain, "name", "");
+
+        if (vt_chain_name_is_good(vt_view_str(name))) {
+            omit(c, name);
+        }
+    }
+}
+
 static vt_status from_running(struct creation *c, struct vt_err *err)
 {
     struct vt_running node;
@@ -178,6 +227,7 @@ static vt_status from_running(struct creation *c, struct vt_err *err)
         c->has_node_files = c->has_hosted_files = 0;
     }
     if (status == VT_OK) {
+        omit_running(c, node.status);
         status = begin(c, node.name, &files, err);
     }
     if (status == VT_OK) {
@@ -212,6 +262,7 @@ static void describe(struct creation *c)
     vt_report_put_text(m, "file", file->path);
     vt_json_put_bool(m, "full", is_full);
     vt_json_put_u64(m, "bytes", file->blob.size);
+    vt_json_put_u64(m, "resumed_bytes", c->writer.kept_bytes);
     vt_json_put_bool(m, "node_files", c->has_node_files);
     vt_json_put_bool(m, "hosted_files", c->has_hosted_files);
     vt_json_open_array(m, "secrets_left_out");

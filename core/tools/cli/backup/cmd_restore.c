@@ -6,7 +6,6 @@
 #include "cli/backup/commands.h"
 
 #include "base/alloc.h"
-#include "chain/import.h"
 #include "cli/backup/report.h"
 #include "cli/backup/restore.h"
 #include "cli/extension.h"
@@ -117,10 +116,8 @@ static int can_await(const struct vt_restore *r,
 {
     return r->node.config->peer_count > 0 &&
            !vt_cli_flag(r->cli, "no_roll_forward") && c->loss.forked == NULL &&
-           !c->loss.is_unknown &&
-           (c->role == VT_RESTORE_STAGED
-                ? vt_chain_import_can_wait(c->chain)
-                : c->role != VT_RESTORE_ABSENT && !c->loss.was_paid_against);
+           (c->role == VT_RESTORE_STAGED ||
+            (c->role != VT_RESTORE_ABSENT && !c->loss.was_paid_against));
 }
 
 /* The first chain that has another history than its preferred survivor. */

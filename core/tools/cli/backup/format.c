@@ -17,6 +17,9 @@ void vt_backup_put_head(struct vt_buf *out, const struct vt_backup_index *head)
     (void)vt_buf_put_u64(out, head->time_ms);
     (void)vt_buf_put(out, head->previous.b, sizeof head->previous.b);
     (void)vt_buf_put_var(out, vt_view_str(head->node));
+    (void)vt_buf_put_var(out, vt_view_str(head->omitted));
+    (void)vt_buf_put_var(out, head->earlier);
+    (void)vt_buf_put_u64(out, head->earlier_bytes);
 }
 
 void vt_backup_put_chain(struct vt_buf *out,
@@ -83,9 +86,9 @@ int vt_backup_page_cmp(const struct vt_backup_page *page, uint32_t space,
 /* ---- decoding ------------------------------------------------------------ */
 
 /* Names reach terminals and paths, so they must be printable ASCII. */
-static void read_name(struct vt_rd *rd, char out[VT_BACKUP_NAME_SIZE])
+static void read_name(struct vt_rd *rd, char *out, size_t size)
 {
-    const struct vt_view name = vt_rd_var(rd, VT_BACKUP_NAME_SIZE - 1);
+    const struct vt_view name = vt_rd_var(rd, (uint32_t)size - 1);
 
     for (size_t i = 0; i < name.len; i++) {
         rd->failed |= name.ptr[i] < ' ' || name.ptr[i] > '~';
@@ -123,7 +126,7 @@ static void read_chain(struct vt_rd *rd, struct vt_backup_index *index)
 {
     struct vt_backup_chain chain = {0};
 
-    read_name(rd, chain.name);
+    read_name(rd, chain.name, sizeof chain.name);
     chain.is_hosted = vt_rd_u8(rd);
     chain.genesis = vt_rd_var(rd, VT_CHAIN_SHARED_MAX);
     read_pages(rd, index, 0, &chain);
@@ -151,8 +154,13 @@ vt_status vt_backup_decode(uint32_t version, struct vt_view bytes,
     out->number = vt_rd_u64(&rd);
     out->time_ms = vt_rd_u64(&rd);
     vt_rd_copy(&rd, out->previous.b, sizeof out->previous.b);
-    read_name(&rd, out->node);
+    read_name(&rd, out->node, sizeof out->node);
     if (version >= 2) {
+        read_name(&rd, out->omitted, sizeof out->omitted);
+        out->earlier = vt_rd_var(&rd, VT_BACKUP_INDEX_MAX);
+        out->earlier_bytes = vt_rd_u64(&rd);
+        rd.failed |= out->earlier_bytes > INT64_MAX / 2;
+        out->pages_end += out->earlier_bytes;
         read_pages(&rd, out, VT_DUMP_FILES, &out->node_files);
     }
     if (rd.failed || out->number == 0 || out->number > VT_BACKUP_NUMBER_MAX ||

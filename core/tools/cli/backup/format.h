@@ -15,6 +15,9 @@
 #define VT_BACKUP_TRAILER_LEN 40u
 #define VT_BACKUP_INDEX_MAX (1u << 30)
 #define VT_BACKUP_NAME_SIZE 65u
+/* Among the names of omitted chains, it stands for any. */
+#define VT_ANY_CHAIN "*"
+#define VT_OMITTED_SIZE (VT_CHAINS_MAX * VT_BACKUP_NAME_SIZE)
 /* The node's own files are kept like those of a chain with this name. */
 #define VT_NODE_FILES ""
 
@@ -39,6 +42,12 @@ struct vt_backup_index {
     uint64_t number, time_ms;
     struct vt_hash previous; /* of that backup's index; zero in a full backup */
     char node[VT_BACKUP_NAME_SIZE];
+    /* The node's chains that --chain left out, with commas between. */
+    char omitted[VT_OMITTED_SIZE];
+    /* The index of an interrupted attempt, or nothing, and the bytes that lie
+     * between the magic and this attempt's pages. */
+    struct vt_view earlier;
+    uint64_t earlier_bytes;
     struct vt_backup_chain node_files; /* only its pages */
     struct vt_backup_chain chains[VT_CHAINS_MAX];
     size_t chain_count;

@@ -24,6 +24,7 @@
 #define SUFFIX ".vtb"
 #define DIGITS 8U
 #define PARTIAL "partial"
+#define CHECKPOINT "partial.index"
 #define ENTRY_MAGIC "VTBKPART"
 #define ENTRY_MAGIC_LEN 8U
 #define ENTRY_LEN (ENTRY_MAGIC_LEN + 8U + VT_UPLOAD_ID_LEN)
@@ -71,9 +72,22 @@ void vt_backup_path(const char *dir, uint64_t number, char out[PATH_MAX])
 
 /* ---- objects ------------------------------------------------------------- */
 
-static void name_entry(uint64_t number, char out[VT_OBJECT_NAME_MAX])
+/* There are two copies, because the loss of the newest entry would otherwise
+ * make an older backup the newest. */
+static void name_entry(uint64_t number, int is_copy,
+                       char out[VT_OBJECT_NAME_MAX])
 {
-    (void)snprintf(out, VT_OBJECT_NAME_MAX, "catalog/%08" PRIu64, number);
+    (void)snprintf(out, VT_OBJECT_NAME_MAX, "%s/%08" PRIu64 "%s",
+                   is_copy ? "data" : "catalog", number,
+                   is_copy ? "/catalog" : "");
+}
+
+static void name_checkpoint(const struct vt_new_blob *draft, uint64_t which,
+                            char out[VT_OBJECT_NAME_MAX])
+{
+    (void)snprintf(out, VT_OBJECT_NAME_MAX,
+                   "data/%08" PRIu64 "/checkpoints/%08" PRIu64,
+                   draft->blob.number, which);
 }
 
 static void name_part(const struct vt_blob *blob, uint64_t offset,
@@ -91,11 +105,13 @@ static vt_status read_entry(struct vt_blob *blob, struct vt_err *err)
 {
     SCOPED_BUF entry = VT_BUF_INIT(ENTRY_LEN + 1);
     char name[VT_OBJECT_NAME_MAX];
-    vt_status status;
+    vt_status status = VT_E_NOTFOUND;
 
-    name_entry(blob->number, name);
-    status =
-        blob->bucket->read(blob->bucket, name, 0, ENTRY_LEN + 1, &entry, err);
+    for (int is_copy = 0; is_copy <= 1 && status == VT_E_NOTFOUND; is_copy++) {
+        name_entry(blob->number, is_copy, name);
+        status = blob->bucket->read(blob->bucket, name, 0, ENTRY_LEN + 1,
+                                    &entry, err);
+    }
     if (status != VT_OK) {
         return status;
     }
@@ -341,21 +357,8 @@ vt_status vt_new_blob_init(struct vt_new_blob *draft,
                : VT_OK;
 }
 
-vt_status vt_new_blob_begin(struct vt_new_blob *draft, uint64_t number,
-                            struct vt_err *err)
+static vt_status adopt(struct vt_new_blob *draft, int fd, struct vt_err *err)
 {
-    int fd;
-
-    draft->blob.number = number;
-    if (draft->blob.bucket != NULL) {
-        return vt_random(draft->blob.upload, VT_UPLOAD_ID_LEN) == VT_OK
-                   ? VT_OK
-                   : vt_err_set(err, VT_E_IO,
-                                "the system has no random numbers");
-    }
-    (void)unlinkat(draft->dir_fd, PARTIAL, 0); /* of a backup that was killed */
-    fd = openat(draft->dir_fd, PARTIAL, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC,
-                0600);
     draft->file = fd < 0 ? NULL : fdopen(fd, "w");
     if (draft->file == NULL) {
         (void)io_error(draft, err);
@@ -367,7 +370,191 @@ vt_status vt_new_blob_begin(struct vt_new_blob *draft, uint64_t number,
     return VT_OK;
 }
 
-/* Nobody else knows the id, so a name is taken only by a repeated request. */
+static void remove_partial(const struct vt_new_blob *draft)
+{
+    (void)unlinkat(draft->dir_fd, CHECKPOINT, 0);
+    (void)unlinkat(draft->dir_fd, CHECKPOINT ".new", 0);
+    (void)unlinkat(draft->dir_fd, PARTIAL, 0);
+}
+
+vt_status vt_new_blob_begin(struct vt_new_blob *draft, uint64_t number,
+                            struct vt_err *err)
+{
+    draft->blob.number = number;
+    if (draft->blob.bucket != NULL) {
+        return vt_random(draft->blob.upload, VT_UPLOAD_ID_LEN) == VT_OK
+                   ? VT_OK
+                   : vt_err_set(err, VT_E_IO,
+                                "the system has no random numbers");
+    }
+    remove_partial(draft);
+    return adopt(draft,
+                 openat(draft->dir_fd, PARTIAL,
+                        O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600),
+                 err);
+}
+
+/* ---- checkpoints, which begin with the upload's id ----------------------- */
+
+static vt_status has_object(struct vt_bucket *bucket, const char *name,
+                            struct vt_err *err)
+{
+    SCOPED_BUF byte = VT_BUF_INIT(1);
+
+    return bucket->read(bucket, name, 0, 1, &byte, err);
+}
+
+static const char *checkpoint_path(const struct vt_new_blob *draft,
+                                   char out[PATH_MAX])
+{
+    (void)snprintf(out, PATH_MAX, "%.4000s/" CHECKPOINT,
+                   draft->repository->name);
+    return out;
+}
+
+static vt_status fetch_checkpoint(struct vt_new_blob *draft, struct vt_buf *out,
+                                  struct vt_err *err)
+{
+    struct vt_bucket *bucket = draft->blob.bucket;
+    char name[VT_OBJECT_NAME_MAX];
+    vt_status status;
+
+    do {
+        name_checkpoint(draft, draft->checkpoints, name);
+        status = has_object(bucket, name, err);
+        draft->checkpoints += status == VT_OK;
+    } while (status == VT_OK);
+    if (status != VT_E_NOTFOUND || draft->checkpoints == 0) {
+        return status;
+    }
+    name_checkpoint(draft, draft->checkpoints - 1, name);
+    status = VT_OK;
+    for (size_t at = 0; status == VT_OK && out->len == at;
+         at += VT_UPLOAD_PART) {
+        status = bucket->read(bucket, name, at, VT_UPLOAD_PART, out, err);
+    }
+    return status;
+}
+
+vt_status vt_new_blob_find_checkpoint(struct vt_new_blob *draft,
+                                      uint64_t number, struct vt_buf *out,
+                                      struct vt_err *err)
+{
+    char path[PATH_MAX];
+    vt_status status = VT_E_NOTFOUND;
+
+    draft->blob.number = number;
+    if (draft->blob.bucket != NULL) {
+        status = fetch_checkpoint(draft, out, err);
+    } else if (vt_file_read(checkpoint_path(draft, path), out) == 0) {
+        status = VT_OK;
+    }
+    if (status != VT_OK || out->len <= VT_UPLOAD_ID_LEN) {
+        return status != VT_OK ? status : VT_E_NOTFOUND;
+    }
+    memcpy(draft->blob.upload, out->data, VT_UPLOAD_ID_LEN);
+    out->len -= VT_UPLOAD_ID_LEN;
+    memmove(out->data, out->data + VT_UPLOAD_ID_LEN, out->len);
+    return VT_OK;
+}
+
+/* Parts cannot be replaced, so those after the checkpoint stay unused. */
+static vt_status resume_upload(struct vt_blob *blob, uint64_t size,
+                               struct vt_err *err)
+{
+    uint64_t at = size - 1 - (size - 1) % VT_UPLOAD_PART;
+    char name[VT_OBJECT_NAME_MAX];
+    vt_status status;
+
+    do {
+        name_part(blob, at, name);
+        status = has_object(blob->bucket, name, err);
+        at += status == VT_OK ? VT_UPLOAD_PART : 0;
+    } while (status == VT_OK);
+    if (status != VT_E_NOTFOUND || at < size) {
+        return status;
+    }
+    blob->size = at;
+    return VT_OK;
+}
+
+static vt_status resume_file(struct vt_new_blob *draft, uint64_t size,
+                             struct vt_err *err)
+{
+    const int fd =
+        openat(draft->dir_fd, PARTIAL, O_RDWR | O_NOFOLLOW | O_CLOEXEC);
+    struct stat info;
+
+    if (fd < 0) {
+        return VT_E_NOTFOUND;
+    }
+    if (fstat(fd, &info) != 0 || info.st_uid != geteuid() ||
+        (uint64_t)info.st_size < size || ftruncate(fd, (off_t)size) != 0 ||
+        lseek(fd, 0, SEEK_END) < 0) {
+        (void)close(fd);
+        return VT_E_NOTFOUND;
+    }
+    draft->blob.size = size;
+    return adopt(draft, fd, err);
+}
+
+vt_status vt_new_blob_resume(struct vt_new_blob *draft, uint64_t size,
+                             struct vt_blob *out, struct vt_err *err)
+{
+    const vt_status status = draft->blob.bucket != NULL
+                                 ? resume_upload(&draft->blob, size, err)
+                                 : resume_file(draft, size, err);
+
+    return status == VT_OK ? vt_new_blob_flush(draft, out, err) : status;
+}
+
+vt_status vt_new_blob_checkpoint(struct vt_new_blob *draft,
+                                 struct vt_view bytes, struct vt_err *err)
+{
+    SCOPED_BUF all = VT_BUF_INIT(VT_UPLOAD_ID_LEN + bytes.len);
+    struct vt_bucket *bucket = draft->blob.bucket;
+    struct vt_err why = VT_ERR_INIT;
+    char name[PATH_MAX];
+    vt_status status;
+
+    (void)vt_buf_put(&all, draft->blob.upload, VT_UPLOAD_ID_LEN);
+    if (vt_buf_put(&all, bytes.ptr, bytes.len) != VT_OK) {
+        return vt_err_set(err, VT_E_NOMEM, "no memory for a checkpoint");
+    }
+    if (bucket == NULL) {
+        return fflush(draft->file) == 0 && fsync(fileno(draft->file)) == 0 &&
+                       vt_file_replace(checkpoint_path(draft, name), &all, 0600,
+                                       &why) == VT_OK
+                   ? VT_OK
+                   : io_error(draft, err);
+    }
+    name_checkpoint(draft, draft->checkpoints++, name);
+    status = bucket->create(bucket, name, vt_buf_view(&all), &why);
+    return status == VT_OK || status == VT_E_STATE
+               ? VT_OK
+               : vt_err_set(err, VT_E_IO, "%s; " UNCHANGED, why.text);
+}
+
+/* ---- appending and publishing -------------------------------------------- */
+
+/* A name is taken by a repeated request, or by a command that has resumed this
+ * upload while it was still running. */
+static vt_status compare_part(const struct vt_new_blob *draft, const char *name,
+                              struct vt_err *err)
+{
+    SCOPED_BUF stored = VT_BUF_INIT(VT_UPLOAD_PART);
+    struct vt_bucket *bucket = draft->blob.bucket;
+    const vt_status status =
+        bucket->read(bucket, name, 0, VT_UPLOAD_PART, &stored, err);
+
+    return status != VT_OK ||
+                   vt_view_eq(vt_buf_view(&stored), vt_buf_view(&draft->part))
+               ? status
+               : vt_err_set(err, VT_E_STATE,
+                            "another backup is being written to %s",
+                            draft->repository->name);
+}
+
 static vt_status upload_part(struct vt_new_blob *draft, struct vt_err *err)
 {
     struct vt_bucket *bucket = draft->blob.bucket;
@@ -377,8 +564,11 @@ static vt_status upload_part(struct vt_new_blob *draft, struct vt_err *err)
 
     name_part(&draft->blob, draft->blob.size - draft->part.len, name);
     status = bucket->create(bucket, name, vt_buf_view(&draft->part), &why);
+    if (status == VT_E_STATE) {
+        status = compare_part(draft, name, &why);
+    }
     vt_buf_clear(&draft->part);
-    return status == VT_OK || status == VT_E_STATE
+    return status == VT_OK
                ? VT_OK
                : vt_err_set(err, VT_E_IO, "%s; " UNCHANGED, why.text);
 }
@@ -435,13 +625,22 @@ static vt_status write_entry(const struct vt_new_blob *draft,
     vt_put_u64(entry + ENTRY_MAGIC_LEN, found.size);
     memcpy(entry + ENTRY_LEN - VT_UPLOAD_ID_LEN, found.upload,
            VT_UPLOAD_ID_LEN);
-    name_entry(found.number, name);
+    name_entry(found.number, 0, name);
     status = found.bucket->create(found.bucket, name,
                                   vt_view_of(entry, sizeof entry), &why);
     if (status == VT_OK ||
         (read_entry(&found, &unused) == VT_OK &&
-         memcmp(found.upload, draft->blob.upload, VT_UPLOAD_ID_LEN) == 0)) {
-        return VT_OK;
+         memcmp(found.upload, draft->blob.upload, VT_UPLOAD_ID_LEN) == 0 &&
+         found.size == draft->blob.size)) {
+        name_entry(found.number, 1, name);
+        status = found.bucket->create(found.bucket, name,
+                                      vt_view_of(entry, sizeof entry), &why);
+        return status == VT_OK || status == VT_E_STATE
+                   ? VT_OK
+                   : vt_err_set(err, VT_E_IO,
+                                "%s; the backup was added, but its catalog "
+                                "object has no copy; run the command again",
+                                why.text);
     }
     return status == VT_E_STATE
                ? vt_err_set(err, status,
@@ -471,7 +670,7 @@ void vt_new_blob_fini(struct vt_new_blob *draft)
 {
     if (draft->file != NULL) {
         (void)fclose(draft->file);
-        (void)unlinkat(draft->dir_fd, PARTIAL, 0);
+        remove_partial(draft);
     }
     if (draft->dir_fd >= 0) {
         (void)close(draft->dir_fd);

@@ -70,6 +70,7 @@ struct vt_new_blob {
     FILE *file;
     struct vt_buf part; /* that is uploaded next */
     struct vt_blob blob;
+    uint64_t checkpoints; /* on S3, how many this number has */
 };
 
 /* Makes and locks the folder. fini follows in every case. */
@@ -78,13 +79,28 @@ vt_status vt_new_blob_init(struct vt_new_blob *draft,
                            struct vt_err *err);
 vt_status vt_new_blob_begin(struct vt_new_blob *draft, uint64_t number,
                             struct vt_err *err);
+/* Appends the newest checkpoint of an interrupted draft to `out`. Also returns
+ * VT_E_NOTFOUND. It comes before vt_new_blob_begin. */
+vt_status vt_new_blob_find_checkpoint(struct vt_new_blob *draft,
+                                      uint64_t number, struct vt_buf *out,
+                                      struct vt_err *err);
+/* Takes the place of vt_new_blob_begin, and keeps at least `size` bytes of that
+ * draft. They can be read through *out, which the caller closes. Also returns
+ * VT_E_NOTFOUND if they are gone. */
+vt_status vt_new_blob_resume(struct vt_new_blob *draft, uint64_t size,
+                             struct vt_blob *out, struct vt_err *err);
+/* Stores a checkpoint, once the whole parts of VT_UPLOAD_PART bytes are
+ * durable.
+ */
+vt_status vt_new_blob_checkpoint(struct vt_new_blob *draft,
+                                 struct vt_view bytes, struct vt_err *err);
 vt_status vt_new_blob_put(struct vt_new_blob *draft, struct vt_view bytes,
                           struct vt_err *err);
 /* Ends the bytes and opens them for reading. The caller closes *out. */
 vt_status vt_new_blob_flush(struct vt_new_blob *draft, struct vt_blob *out,
                             struct vt_err *err);
 vt_status vt_new_blob_publish(struct vt_new_blob *draft, struct vt_err *err);
-/* Removes an unpublished file. On S3 its parts stay. */
+/* Removes an unpublished file. On S3 its parts and checkpoints stay. */
 void vt_new_blob_fini(struct vt_new_blob *draft);
 
 #endif

@@ -9,6 +9,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/file.h"
+#include "base/items.h"
 #include "chain/cut.h"
 #include "chain/import.h"
 #include "cli/backup/report.h"
@@ -373,6 +374,12 @@ vt_status vt_restore_stage(struct vt_restore *r, struct vt_err *err)
             return status;
         }
     }
+    if (index->omitted[0] != '\0' && !vt_cli_given(r->cli, "chain")) {
+        vt_cli_note(r->cli,
+                    "this backup was made with --chain, and lacks the chains "
+                    "%.200s",
+                    index->omitted);
+    }
     return add_others(r, err);
 }
 
@@ -460,15 +467,41 @@ int vt_restore_is_own_backup(const struct vt_restore *r)
     return strcmp(r->series.files[0]->index.node, r->node.config->name) == 0;
 }
 
+static int was_omitted(const struct vt_restore *r, const char *name)
+{
+    const char *list = r->series.files[0]->index.omitted;
+    const char *item;
+    size_t len;
+
+    while ((len = vt_item_next(&list, &item)) > 0) {
+        const struct vt_view omitted = vt_view_of(item, len);
+
+        if (vt_view_eq(omitted, vt_view_str(name)) ||
+            vt_view_eq(omitted, vt_view_str(VT_ANY_CHAIN))) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 /* Only its own backup shows that the node did without a subchain. */
 static int did_without(const struct vt_restore *r,
                        const struct vt_restore_chain *c,
                        const struct vt_restore_chain *parent,
                        const struct vt_subchain *registered)
 {
-    return c->sources == NULL && !c->loss.is_unknown &&
-           vt_restore_is_own_backup(r) &&
-           registered->since <= parent->backup_height;
+    if (c->sources != NULL || c->loss.is_unknown ||
+        !vt_restore_is_own_backup(r) || was_omitted(r, c->name) ||
+        registered->since > parent->backup_height) {
+        return 0;
+    }
+    vt_cli_note(
+        r->cli,
+        "chain %s is not restored, because this node's backup lacks it; "
+        "if the node ran it, restore again with an --archive or "
+        "--survivor that has it",
+        c->name);
+    return 1;
 }
 
 /* A subchain of which nothing is left stays in the list, because the node would

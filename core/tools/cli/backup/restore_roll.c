@@ -184,16 +184,19 @@ static uint64_t newest_height(const struct vt_restore_chain *c)
 }
 
 /* An archive or a node may have subchains that the backup lacks, and the backup
- * of another node may lack some of this one. */
+ * may lack some of this node if it is of another one or was made with --chain,
+ * which version 1 does not tell. */
 static int may_have_news(const struct vt_restore *r,
                          const struct vt_restore_chain *c)
 {
+    const struct vt_backup_index *index = &r->series.files[0]->index;
     const struct vt_block_source *remote = c->sources;
 
     while (remote != NULL && !remote->is_remote) {
         remote = remote->next;
     }
-    return !vt_restore_is_own_backup(r) ||
+    return !vt_restore_is_own_backup(r) || index->omitted[0] != '\0' ||
+           index->version < 2 ||
            (!vt_cli_flag(r->cli, "no_roll_forward") &&
             (remote != NULL || newest_height(c) > c->backup_height));
 }

@@ -46,6 +46,34 @@ static vt_status read_version(struct vt_backup_file *file, uint32_t *out,
                             *out);
 }
 
+static vt_status decode_all(struct vt_backup_file *file, uint32_t version,
+                            struct vt_err *err)
+{
+    const struct vt_backup_index *later = &file->index;
+    vt_status status =
+        vt_backup_decode(version, vt_buf_view(&file->raw), &file->index, err);
+
+    while (status == VT_OK && later->earlier.len > 0) {
+        struct vt_backup_index *index;
+
+        if (file->earlier_count == VT_RESUMES_MAX) {
+            return vt_err_set(err, VT_E_CORRUPT, "it has too many attempts");
+        }
+        index = vt_alloc(sizeof *index);
+        if (index == NULL) {
+            return vt_err_set(err, VT_E_NOMEM, "no memory for its index");
+        }
+        file->earlier[file->earlier_count++] = index;
+        status = vt_backup_decode(version, later->earlier, index, err);
+        if (status == VT_OK &&
+            index->pages_end > VT_BACKUP_MAGIC_LEN + later->earlier_bytes) {
+            status = vt_err_set(err, VT_E_CORRUPT, "its attempts overlap");
+        }
+        later = index;
+    }
+    return status;
+}
+
 static vt_status read_index(struct vt_backup_file *file, uint32_t version,
                             struct vt_err *err)
 {
@@ -65,8 +93,7 @@ static vt_status read_index(struct vt_backup_file *file, uint32_t version,
     status = vt_blob_read(&file->blob, end - len, (size_t)len, &file->raw, err);
     if (status == VT_OK) {
         status = has_hash(&file->raw, &file->hash)
-                     ? vt_backup_decode(version, vt_buf_view(&file->raw),
-                                        &file->index, err)
+                     ? decode_all(file, version, err)
                      : vt_err_set(err, VT_E_CORRUPT,
                                   "its index has a wrong checksum");
     }
@@ -136,9 +163,30 @@ vt_status vt_backup_open_draft(struct vt_new_blob *draft,
                : vt_err_wrap(err, "%s cannot be read back", file->path);
 }
 
+vt_status vt_backup_open_checkpoint(struct vt_new_blob *draft, uint64_t number,
+                                    struct vt_backup_file **out,
+                                    struct vt_err *err)
+{
+    struct vt_backup_file *file = *out =
+        new_file(draft->repository, number, err);
+    vt_status status;
+
+    if (file == NULL) {
+        return VT_E_NOMEM;
+    }
+    file->blob.fd = -1;
+    file->is_unfinished = 1;
+    status = vt_new_blob_find_checkpoint(draft, number, &file->raw, err);
+    return status == VT_OK ? decode_all(file, VT_BACKUP_VERSION, err) : status;
+}
+
 void vt_backup_close(struct vt_backup_file *file)
 {
     if (file != NULL) {
+        for (size_t i = 0; i < file->earlier_count; i++) {
+            vt_buf_fini(&file->earlier[i]->pages);
+            vt_free(file->earlier[i]);
+        }
         vt_blob_close(&file->blob);
         vt_buf_fini(&file->index.pages);
         vt_buf_fini(&file->raw);

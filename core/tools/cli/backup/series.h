@@ -9,6 +9,7 @@
 #include "cli/backup/format.h"
 
 #define VT_SERIES_MAX 32u /* files */
+#define VT_RESUMES_MAX 8u /* interrupted attempts in one file */
 
 struct vt_backup_file {
     char path[PATH_MAX];
@@ -16,6 +17,11 @@ struct vt_backup_file {
     struct vt_hash hash; /* of the index */
     struct vt_buf raw;   /* the index, from which `index` borrows */
     struct vt_backup_index index;
+    /* Of the interrupted attempts below it, the newest first. They are owned.
+     */
+    struct vt_backup_index *earlier[VT_RESUMES_MAX];
+    size_t earlier_count;
+    int is_unfinished; /* so `index` is of such an attempt, too */
 };
 
 struct vt_series {
@@ -33,6 +39,11 @@ vt_status vt_backup_open(const struct vt_repository *repository,
 /* The same for the draft, whose bytes it ends. */
 vt_status vt_backup_open_draft(struct vt_new_blob *draft,
                                struct vt_backup_file **out, struct vt_err *err);
+/* The same for the checkpoint that an interrupted attempt left for this number.
+ * It has no blob yet. */
+vt_status vt_backup_open_checkpoint(struct vt_new_blob *draft, uint64_t number,
+                                    struct vt_backup_file **out,
+                                    struct vt_err *err);
 void vt_backup_close(struct vt_backup_file *file); /* NULL is fine */
 /* Replaces `out` with a page that has its checksum and well-formed records in
  * ascending order. Returns VT_OK, VT_E_CORRUPT, VT_E_IO or VT_E_NOMEM. */

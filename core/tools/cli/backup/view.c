@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * view.c - see view.h. Each file is a sorted layer of changes, and the newest
- * layer that has a key decides.
+ * view.c - see view.h. Each attempt in a file is a sorted layer of changes, and
+ * the newest layer that has a key decides.
  */
 #include "cli/backup/view.h"
 
@@ -36,10 +36,10 @@ struct part {
 
 struct vt_backup_view {
     struct part log, state, files;
-    struct layer layers[VT_SERIES_MAX];
-    size_t layer_count;
     uint64_t clock;
     struct vt_err err;
+    size_t layer_count;
+    struct layer layers[VT_SERIES_MAX * (1 + VT_RESUMES_MAX)];
 };
 
 struct value {
@@ -332,6 +332,28 @@ static const struct vt_storage table = {.size = sizeof table,
 
 /* ---- the view ------------------------------------------------------------ */
 
+/* Returns 0 if the index lacks the chain. */
+static int add_layer(struct vt_backup_view *view,
+                     const struct vt_backup_file *file,
+                     const struct vt_backup_index *index, const char *chain)
+{
+    const struct vt_backup_chain *own = vt_backup_find(index, chain);
+    struct layer *layer = &view->layers[view->layer_count];
+
+    if (own == NULL) {
+        return 0;
+    }
+    layer->file = file;
+    layer->pages = vt_backup_pages(index, own);
+    layer->page_count = own->page_count;
+    for (size_t k = 0; k < SLOTS_PER_LAYER; k++) {
+        vt_buf_init(&layer->slots[k].bytes, VT_DUMP_PAGE_MAX);
+        vt_buf_init(&layer->slots[k].offsets, VT_DUMP_PAGE_MAX);
+    }
+    view->layer_count++;
+    return 1;
+}
+
 struct vt_backup_view *vt_backup_view_new(const struct vt_series *series,
                                           const char *chain,
                                           struct vt_store_set *out_stores)
@@ -352,21 +374,15 @@ struct vt_backup_view *vt_backup_view_new(const struct vt_series *series,
     }
     /* A chain that the previous backup lacks was stored in full. */
     for (size_t i = 0; i < series->count; i++) {
-        const struct vt_backup_index *index = &series->files[i]->index;
-        const struct vt_backup_chain *own = vt_backup_find(index, chain);
-        struct layer *layer = &view->layers[i];
+        const struct vt_backup_file *file = series->files[i];
 
-        if (own == NULL) {
+        if (!add_layer(view, file, &file->index, chain) &&
+            !file->is_unfinished) {
             break;
         }
-        layer->file = series->files[i];
-        layer->pages = vt_backup_pages(index, own);
-        layer->page_count = own->page_count;
-        for (size_t k = 0; k < SLOTS_PER_LAYER; k++) {
-            vt_buf_init(&layer->slots[k].bytes, VT_DUMP_PAGE_MAX);
-            vt_buf_init(&layer->slots[k].offsets, VT_DUMP_PAGE_MAX);
+        for (size_t k = 0; k < file->earlier_count; k++) {
+            (void)add_layer(view, file, file->earlier[k], chain);
         }
-        view->layer_count++;
     }
     return view;
 }

@@ -7,9 +7,12 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "cli/backup/view.h"
+#include "cli/scoped.h"
 
 /* Verifying the state reads a whole page for each record of its tree. */
 #define TREE_PAGE (16u << 10)
+/* A checkpoint is the whole index, so it waits for this many times its size. */
+#define CHECKPOINT_SPACING 16u
 #define USE_FULL "use --full to start a new series"
 
 static vt_status put(struct vt_backup_writer *w, const void *bytes, size_t len,
@@ -18,10 +21,73 @@ static vt_status put(struct vt_backup_writer *w, const void *bytes, size_t len,
     return vt_new_blob_put(&w->draft, vt_view_of(bytes, len), err);
 }
 
+static void push(struct vt_series *series, struct vt_backup_file *file)
+{
+    for (size_t i = series->count++; i > 0; i--) {
+        series->files[i] = series->files[i - 1];
+    }
+    series->files[0] = file;
+}
+
+static int can_resume(const struct vt_backup_file *file,
+                      const struct vt_backup_index *head)
+{
+    return file->earlier_count < VT_RESUMES_MAX &&
+           file->index.number == head->number &&
+           vt_hash_eq(&file->index.previous, &head->previous) &&
+           strcmp(file->index.node, head->node) == 0 &&
+           strcmp(file->index.omitted, head->omitted) == 0;
+}
+
+/* The pages of an interrupted attempt become one more layer of the series, to
+ * which this attempt adds the changes. So the backup is a cut of this moment.
+ * Returns VT_E_NOTFOUND if it has to begin anew. */
+static vt_status resume(struct vt_backup_writer *w,
+                        struct vt_backup_index *head, struct vt_err *err)
+{
+    struct vt_backup_file *file = NULL;
+    struct vt_err why = VT_ERR_INIT;
+    vt_status status =
+        vt_backup_open_checkpoint(&w->draft, head->number, &file, &why);
+
+    if (status == VT_OK) {
+        status = can_resume(file, head)
+                     ? vt_new_blob_resume(&w->draft, file->index.pages_end,
+                                          &file->blob, &why)
+                     : VT_E_NOTFOUND;
+    }
+    if (status != VT_OK) {
+        vt_backup_close(file);
+        return status == VT_E_NOTFOUND || status == VT_E_CORRUPT
+                   ? VT_E_NOTFOUND
+                   : vt_err_set(err, status, "%s", why.text);
+    }
+    push(&w->series, file);
+    w->kept_bytes = file->index.pages_end;
+    w->checkpoint_at = w->draft.blob.size;
+    head->earlier = vt_buf_view(&file->raw);
+    head->earlier_bytes = w->draft.blob.size - VT_BACKUP_MAGIC_LEN;
+    return VT_OK;
+}
+
+static vt_status begin_file(struct vt_backup_writer *w,
+                            struct vt_backup_index *head, struct vt_err *err)
+{
+    vt_status status = resume(w, head, err);
+
+    vt_backup_put_head(&w->index, head);
+    if (status != VT_E_NOTFOUND) {
+        return status;
+    }
+    status = vt_new_blob_begin(&w->draft, head->number, err);
+    return status == VT_OK ? put(w, VT_BACKUP_MAGIC, VT_BACKUP_MAGIC_LEN, err)
+                           : status;
+}
+
 vt_status vt_backup_begin(struct vt_backup_writer *w,
                           const struct vt_repository *repository,
-                          const char *node, uint64_t time_ms, int is_full,
-                          struct vt_err *err)
+                          const char *node, const char *omitted,
+                          uint64_t time_ms, int is_full, struct vt_err *err)
 {
     struct vt_backup_index head = {.time_ms = time_ms};
     vt_status status;
@@ -55,10 +121,41 @@ vt_status vt_backup_begin(struct vt_backup_writer *w,
     for (char *c = head.node; *c != '\0'; c++) {
         *c = (char)(*c < ' ' || *c > '~' ? '?' : *c);
     }
-    vt_backup_put_head(&w->index, &head);
-    status = vt_new_blob_begin(&w->draft, head.number, err);
-    return status == VT_OK ? put(w, VT_BACKUP_MAGIC, VT_BACKUP_MAGIC_LEN, err)
-                           : status;
+    (void)snprintf(head.omitted, sizeof head.omitted, "%s", omitted);
+    return begin_file(w, &head, err);
+}
+
+/* A checkpoint is the index so far, ended as if nothing followed. */
+static vt_status save_checkpoint(struct vt_backup_writer *w, struct vt_err *err)
+{
+    SCOPED_BUF index = VT_BUF_INIT(VT_BACKUP_INDEX_MAX);
+
+    (void)vt_buf_put(&index, w->index.data, w->index.len);
+    if (w->is_in_chain) {
+        vt_backup_put_chain_end(&index, 0, &(struct vt_hash){{0}});
+    } else {
+        vt_backup_put_pages_end(&index);
+    }
+    w->checkpoint_at = w->draft.blob.size;
+    return index.failed == VT_OK && w->index.failed == VT_OK
+               ? vt_new_blob_checkpoint(&w->draft, vt_buf_view(&index), err)
+               : VT_OK;
+}
+
+/* The pages before one that completes a part can be made durable. */
+static vt_status put_page(struct vt_backup_writer *w,
+                          const struct vt_backup_page *page, struct vt_err *err)
+{
+    const uint64_t at = w->draft.blob.size;
+    vt_status status = put(w, w->page.data, w->page.len, err);
+
+    if (status == VT_OK &&
+        at / VT_UPLOAD_PART < w->draft.blob.size / VT_UPLOAD_PART &&
+        (at - w->checkpoint_at) / CHECKPOINT_SPACING >= w->index.len) {
+        status = save_checkpoint(w, err);
+    }
+    vt_backup_put_page(&w->index, page);
+    return status;
 }
 
 static vt_status end_page(struct vt_backup_writer *w, struct vt_err *err)
@@ -69,8 +166,7 @@ static vt_status end_page(struct vt_backup_writer *w, struct vt_err *err)
 
     if (vt_dump_check(vt_buf_view(&w->page), page.last, &page.last) > 0) {
         vt_hash_plain(w->page.data, w->page.len, &page.hash);
-        vt_backup_put_page(&w->index, &page);
-        status = put(w, w->page.data, w->page.len, err);
+        status = put_page(w, &page, err);
     }
     vt_buf_clear(&w->page);
     return status;
@@ -135,6 +231,11 @@ static vt_status add_changes(struct vt_backup_writer *w, const char *name,
     if (damage.code != VT_OK) {
         (void)vt_err_set(err, status, "%s; " USE_FULL, damage.text);
     }
+    /* An empty checkpoint keeps the next attempt from those pages. */
+    if (w->kept_bytes > 0 &&
+        (damage.code == VT_E_CORRUPT || damage.code == VT_E_NOTFOUND)) {
+        (void)vt_new_blob_checkpoint(&w->draft, vt_view_str(""), &damage);
+    }
     diff->old = NULL;
     vt_dump_end(&old);
     vt_backup_view_free(view);
@@ -162,6 +263,7 @@ vt_status vt_backup_add(struct vt_backup_writer *w,
         w->has_node_files ? VT_OK : vt_backup_add_node_files(w, &none, err);
 
     vt_backup_put_chain(&w->index, chain);
+    w->is_in_chain = 1;
     if (status == VT_OK) {
         status = add_changes(w, chain->name, 0, diff, err);
     }
@@ -192,8 +294,10 @@ vt_status vt_backup_finish(struct vt_backup_writer *w, struct vt_err *err)
         return VT_E_IO;
     }
     vt_buf_fini(&w->index);
-    for (size_t i = series->count++; i > 0; i--) {
-        series->files[i] = series->files[i - 1];
+    if (w->kept_bytes > 0) {
+        vt_backup_close(series->files[0]);
+    } else {
+        push(series, NULL);
     }
     return vt_backup_open_draft(&w->draft, &series->files[0], err);
 }
