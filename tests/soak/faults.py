@@ -176,9 +176,21 @@ class Operator:
                            *options[source])
         limit_joined_subchains(host)
         host.start()
+        self._begin_awaited_epochs(host)
         self.network.wait_until_healthy()
         for replaced in list(host.disk.rglob("replaced-*")):
             shutil.rmtree(replaced)
+
+    def _begin_awaited_epochs(self, host: Host) -> None:
+        """The manual asks for this under Universal, if the validator has not voted
+        since its backup: it might have run on another machine."""
+        for chain in CHAINS:
+            ask = partial(self.network.ask, host.name, chain, "chain.status")
+            status = partial(insist, f"the status of {chain}", ask)
+            wait_for(f"node {host.name} to catch up with {chain}",
+                     lambda: None if status()["caught_up"] else "it is behind")
+            if "next epoch" in (status()["voting_paused"] or ""):
+                self._switch(chain)
 
     def refuse_webhooks(self) -> None:
         say("let the webhook's receiver fail")
@@ -188,14 +200,17 @@ class Operator:
 
     def switch(self) -> None:
         """Half of the time, a node is killed while the switch is pending."""
-        chain = self.random.choice(("main", *CHAINS))
+        self._switch(self.random.choice(("main", *CHAINS)),
+                     self.kill if self.random.random() < 0.5 else None)
+
+    def _switch(self, chain: str, meanwhile: Callable[[], None] | None = None) -> None:
         running = self._status(chain, "engine")
         engine = self.random.choice([
             name for name in ENGINES if running != f"org.vtchain.{name}"])
         options = "; ".join(" = ".join(row) for row in ENGINES[engine].items())
         say(f"switch {chain} to {engine}")
         self._change(chain, "switch", "--to", engine, "--options", options,
-                     meanwhile=self.kill if self.random.random() < 0.5 else None)
+                     meanwhile=meanwhile)
 
     def upgrade(self) -> None:
         current = self.network.current

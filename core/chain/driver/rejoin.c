@@ -337,8 +337,9 @@ static const char *awaited(const struct vt_chain *chain)
         return "enough validators are connected";
     }
     if (loss_of(chain) == VT_LOSS_RESTORED) {
-        return needs_new_epoch(chain) ? "the next epoch"
-                                      : "the others finalise a block";
+        return needs_new_epoch(chain)
+                   ? "the next epoch, which `vtchain chain switch` can begin"
+                   : "the others finalise a block";
     }
     if (needs_new_epoch(chain)) {
         return "the next epoch, to protect its stake";
