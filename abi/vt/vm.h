@@ -27,7 +27,7 @@ VT_BEGIN_DECLS
 
 #define VT_IF_VM "vt.engine/1"
 
-#define VT_VM_CODE_MAX 4194304u /* bytes of one uploaded file */
+#define VT_VM_CODE_MAX 4194304u /* bytes of code; see also runtime_max */
 #define VT_VM_KEY_MAX 224u
 #define VT_VM_VALUE_MAX 32768u
 #define VT_VM_TEXT_MAX 65536u /* an input, a request or an answer */
@@ -178,6 +178,13 @@ struct vt_vm_program {
     /* NULL if the contract names none. It may be released before the contract
      * is, so the VM keeps its own reference to what it needs. */
     struct vt_code *runtime;
+    /* Since 1.2: the chain's rule version, from which a VM may accept new kinds
+     * of code. The host executes code only under the version that loaded it.
+     * With a host that ends before this member, the version is 2. */
+    uint64_t rules;
+    /* Since 1.2: NULL, except in a tool that builds a package. The VM may write
+     * other code to it that behaves like this one, but is cheaper to load. */
+    struct vt_sink *image;
 };
 
 /* The host zeroes it. `outcome` and `gas_used` are equal on all nodes, and
@@ -188,6 +195,9 @@ struct vt_vm_loaded {
     int64_t gas_used;
     uint64_t footprint;   /* bytes that the code holds while no call runs */
     struct vt_code *code; /* only with VT_OUT_DONE */
+    /* Since 1.2: 0 for code that rule version 2 accepts. Otherwise an estimate
+     * of the footprint that is equal on all nodes. */
+    uint64_t weight;
 };
 
 /*
@@ -224,6 +234,9 @@ struct vt_vm_table {
      * stores its input of 8 bytes under some key, reads it back and finishes
      * with it. `endless` loops for ever without using a host function. */
     struct vt_view sample, endless;
+    /* Since 1.2: the bytes of the largest runtime that the VM takes from rule
+     * version 3, if that is above VT_VM_CODE_MAX. */
+    uint64_t runtime_max;
 };
 
 VT_END_DECLS

@@ -779,14 +779,17 @@ MEMBER(vt_vm_program, revision, 8, 8, 8, 8, 8, 8, uint64_t);
 MEMBER(vt_vm_program, gas, 16, 8, 16, 8, 16, 8, int64_t);
 MEMBER(vt_vm_program, code, 24, 16, 24, 8, 24, 8, struct vt_view);
 MEMBER(vt_vm_program, runtime, 40, 8, 32, 4, 32, 4, struct vt_code *);
-STRUCT(vt_vm_program, runtime, 48, 48, 36, 40, 36, 36);
+MEMBER(vt_vm_program, rules, 48, 8, 40, 8, 36, 8, uint64_t);
+MEMBER(vt_vm_program, image, 56, 8, 48, 4, 44, 4, struct vt_sink *);
+STRUCT(vt_vm_program, image, 64, 64, 52, 56, 48, 48);
 
 MEMBER(vt_vm_loaded, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_vm_loaded, outcome, 4, 4, 4, 4, 4, 4, uint32_t);
 MEMBER(vt_vm_loaded, gas_used, 8, 8, 8, 8, 8, 8, int64_t);
 MEMBER(vt_vm_loaded, footprint, 16, 8, 16, 8, 16, 8, uint64_t);
 MEMBER(vt_vm_loaded, code, 24, 8, 24, 4, 24, 4, struct vt_code *);
-STRUCT(vt_vm_loaded, code, 32, 32, 28, 32, 28, 28);
+MEMBER(vt_vm_loaded, weight, 32, 8, 32, 8, 28, 8, uint64_t);
+STRUCT(vt_vm_loaded, weight, 40, 40, 40, 40, 36, 36);
 
 MEMBER(vt_vm_table, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_vm_table, flags, 4, 4, 4, 4, 4, 4, uint32_t);
@@ -801,7 +804,8 @@ MEMBER(vt_vm_table, execute, 64, 8, 48, 4, 44, 4, vt_status (*)(struct vt_vm *vm
 MEMBER(vt_vm_table, gas_table, 72, 8, 52, 4, 48, 4, vt_status (*)(struct vt_vm *vm, uint64_t revision, struct vt_sink *out));
 MEMBER(vt_vm_table, sample, 80, 16, 56, 8, 52, 8, struct vt_view);
 MEMBER(vt_vm_table, endless, 96, 16, 64, 8, 60, 8, struct vt_view);
-STRUCT(vt_vm_table, endless, 112, 112, 72, 72, 68, 68);
+MEMBER(vt_vm_table, runtime_max, 112, 8, 72, 8, 68, 8, uint64_t);
+STRUCT(vt_vm_table, runtime_max, 120, 120, 80, 80, 76, 76);
 
 NUMBER(VT_ABI_MAJOR, 1);
 STRING(VT_IF_ADAPTER, "vt.settlement/1");

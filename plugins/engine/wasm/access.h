@@ -28,13 +28,36 @@ static inline size_t wasm_block_below(size_t block)
     return block > 0 ? block - 1 : 0;
 }
 
+/* Makes a block of lazy memory resident. Without `volatile`, compilers would
+ * call memcpy, and native code could keep no register across an access. */
+static inline void wasm_fill_block(struct wasm_memory *memory, size_t block)
+{
+    for (size_t card = block * WASM_CARDS_PER_BLOCK;
+         card < (block + 1) * WASM_CARDS_PER_BLOCK; card++) {
+        const uint64_t *from =
+            card < memory->saved_count ? memory->saved[card] : NULL;
+        volatile uint64_t *to =
+            (void *)(memory->bytes + card * WASM_CARD_BYTES);
+
+        for (size_t i = 0; i < WASM_CARD_BYTES / sizeof *to; i++) {
+            to[i] = from != NULL ? from[i] : 0;
+        }
+    }
+    memory->resident[block] = true;
+    memory->resident_count++;
+}
+
 /* A block that is read and then written would cause two page faults, so its
  * first use writes. Only a zero can be stored without reading first. */
 static inline void wasm_use_block(struct wasm_memory *memory, size_t block)
 {
     memory->used[block] = true;
-    if (!memory->resident[block] &&
-        !memory->dirty[block * WASM_CARDS_PER_BLOCK]) {
+    if (memory->resident[block]) {
+        return;
+    }
+    if (memory->is_lazy) {
+        wasm_fill_block(memory, block);
+    } else if (!memory->dirty[block * WASM_CARDS_PER_BLOCK]) {
         memory->bytes[block * WASM_BLOCK_BYTES] = 0;
         memory->resident[block] = true;
         memory->resident_count++;
@@ -56,10 +79,12 @@ static inline int32_t wasm_admit(struct wasm_memory *memory,
     if (!memory->hot[block]) {
         uint32_t *oldest = &memory->ring[memory->misses % WASM_HOT_BLOCKS];
         size_t below = wasm_block_below(block);
+        uint32_t first =
+            memory->is_lazy ? WASM_GAS_PER_LAZY_BLOCK : WASM_GAS_PER_BLOCK;
 
         price = WASM_GAS_PER_MISS;
-        price += memory->used[block] ? 0 : WASM_GAS_PER_BLOCK;
-        price += memory->used[below] || below == block ? 0 : WASM_GAS_PER_BLOCK;
+        price += memory->used[block] ? 0 : first;
+        price += memory->used[below] || below == block ? 0 : first;
         if (price > *allowance) {
             return -WASM_OUT_OF_GAS;
         }

@@ -18,10 +18,11 @@ const struct guest *const guests[] = {&guest_plain, &guest_raw,
                                       GUEST_RUNTIMES(GUEST_ROW) NULL};
 
 const struct guest *guest_recognize(const struct wasm_module *module,
-                                    bool is_runtime)
+                                    bool is_runtime, bool is_large)
 {
     for (const struct guest *const *guest = guests; *guest != NULL; guest++) {
         if (((*guest)->evaluate != NULL) == is_runtime &&
+            (*guest)->is_large == is_large &&
             wasm_module_export(module, wasm_name_of((*guest)->mark)) != NULL) {
             return *guest;
         }
@@ -86,11 +87,12 @@ enum wasm_status guest_read(struct guest_run *run, uint64_t address,
     enum wasm_status status =
         wasm_memory_charge(run->thread, run->instance, address, size);
 
-    *bytes = (struct vt_view){wasm_memory_read(run->instance, address, size),
-                              (size_t)size};
+    *bytes = (struct vt_view){NULL, 0};
     if (status != WASM_OK) {
         return status;
     }
+    *bytes = (struct vt_view){wasm_memory_read(run->instance, address, size),
+                              (size_t)size};
     return wasm_gas_charge(run->thread,
                            PRICE_HOST_CALL + size / WASM_BYTES_PER_GAS);
 }

@@ -5,7 +5,8 @@
  * A plain module is a contract by itself. A runtime is the interpreter of a
  * language: it is initialized once and recorded in a snapshot. Each of its
  * contracts is evaluated on a copy of that snapshot and recorded again. Every
- * call starts from the contract's snapshot.
+ * call starts from the contract's snapshot. An image (image.h) replaces the
+ * evaluation, so `call` can find any bytes in memory.
  *
  * So whatever a guest keeps between these steps must be in the instance's
  * memory, tables or globals. Everything that a guest does is a consensus rule.
@@ -59,6 +60,10 @@ struct guest {
     const char *name;
     /* The export by which the guest is recognized. */
     const char *mark;
+    /* A runtime that exists only from rule version 3. Its module has
+     * wasm_large_limits and cheap data segments, which can hold its initialized
+     * memory. Its contracts have lazy memory, like all images. */
+    bool is_large;
     /* These come before the imports that all guests have: vt.request,
      * vt.answer and those of wasi.c. */
     const struct wasm_host_function *imports;
@@ -78,6 +83,7 @@ struct guest {
 #define GUEST_RUNTIMES(X) \
     X(micropython) \
     X(quickjs) \
+    X(cpython) \
     /* end of the list */
 /* clang-format on */
 

@@ -18,7 +18,7 @@ extern const size_t wasi_import_count;
 
 /* The guest that a module belongs to, or NULL. */
 const struct guest *guest_recognize(const struct wasm_module *module,
-                                    bool is_runtime);
+                                    bool is_runtime, bool is_large);
 
 /* Like wasm_instance_new, with the imports that the guest may use. */
 enum wasm_status guest_instantiate(const struct guest *guest,

@@ -29,6 +29,11 @@ struct wasm_memory {
     uint64_t max_size;
     uint64_t resident_count;
     uint64_t misses;
+    /* Lazy memory has only its resident blocks. The others are in these cards
+     * of its snapshot, where NULL and the rest stand for zeros. */
+    const void *const *saved;
+    uint64_t saved_count;
+    bool is_lazy;
     uint32_t ring[WASM_HOT_BLOCKS]; /* the hot blocks */
     /* These two cover all 33 bits of an address. See access.h. */
     bool hot[2 * WASM_BLOCK_COUNT + 1];

@@ -64,6 +64,39 @@ void wasm_memory_resize(struct wasm_memory *memory, uint64_t size)
     memory->size = size;
 }
 
+void wasm_memory_discard(struct wasm_memory *memory)
+{
+    size_t skipped = -(uintptr_t)memory->bytes % WASM_PAGE_BYTES;
+
+    if (memory->resident_count == 0) {
+        return;
+    }
+    /* Filling overwrites a whole block, so what stays behind does no harm. */
+    (void)madvise(memory->bytes + skipped,
+                  (size_t)memory->max_size - WASM_PAGE_BYTES, MADV_DONTNEED);
+    memset(memory->resident, 0, (size_t)(memory->max_size >> WASM_BLOCK_SHIFT));
+    memset(memory->dirty, 0, (size_t)(memory->size >> WASM_CARD_SHIFT));
+    memory->resident_count = 0;
+}
+
+void wasm_instance_make_lazy(struct wasm_instance *instance)
+{
+    if (instance->own_memory != NULL) {
+        instance->own_memory->is_lazy = true;
+    }
+}
+
+bool wasm_instance_trim(struct wasm_instance *instance)
+{
+    struct wasm_memory *memory = instance->own_memory;
+
+    if (memory == NULL || !memory->is_lazy || memory->resident_count == 0) {
+        return false;
+    }
+    wasm_memory_discard(memory);
+    return true;
+}
+
 void wasm_memory_cool(struct wasm_memory *memory)
 {
     for (size_t i = 0; i < WASM_HOT_BLOCKS && i < memory->misses; i++) {
@@ -83,7 +116,7 @@ enum wasm_status wasm_memory_charge(struct wasm_thread *thread,
 {
     enum wasm_status status = WASM_OK;
 
-    if (wasm_memory_read(instance, address, size) == NULL) {
+    if (!wasm_memory_has(instance, address, size)) {
         return WASM_TRAP_MEMORY;
     }
     for (uint64_t at = address; status == WASM_OK && at < address + size;
@@ -131,14 +164,28 @@ uint64_t wasm_memory_dirty(const struct wasm_instance *instance)
     return bytes;
 }
 
-const uint8_t *wasm_memory_read(const struct wasm_instance *instance,
-                                uint64_t address, uint64_t size)
+bool wasm_memory_has(const struct wasm_instance *instance, uint64_t address,
+                     uint64_t size)
 {
     const struct wasm_memory *memory = instance->memory;
 
-    if (memory == NULL || address > memory->size ||
-        size > memory->size - address) {
+    return memory != NULL && address <= memory->size &&
+           size <= memory->size - address;
+}
+
+const uint8_t *wasm_memory_read(const struct wasm_instance *instance,
+                                uint64_t address, uint64_t size)
+{
+    struct wasm_memory *memory = instance->memory;
+
+    if (!wasm_memory_has(instance, address, size)) {
         return NULL;
+    }
+    for (uint64_t at = address; memory->is_lazy && at < address + size;
+         at = (at | (WASM_BLOCK_BYTES - 1)) + 1) {
+        if (!memory->resident[at >> WASM_BLOCK_SHIFT]) {
+            wasm_fill_block(memory, (size_t)(at >> WASM_BLOCK_SHIFT));
+        }
     }
     return memory->bytes + address;
 }

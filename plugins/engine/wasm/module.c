@@ -7,26 +7,21 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define COMMON_LIMITS                                                          \
+    .function_bytes = 1u << 20, .types = 4096, .imports = 1024,                \
+    .functions = 65536, .globals = 4096, .segments = 131072, .tables = 8,      \
+    .table_entries = 65536, .locals = 16384, .operands = 4096,                 \
+    .nesting = 8192, .branch_targets = 65536, .call_depth = 8192,              \
+    .stack_slots = 1u << 19, .reentries = 256
+
 const struct wasm_limits wasm_default_limits = {
-    .module_bytes = 4u << 20,
-    .function_bytes = 1u << 20,
-    .types = 4096,
-    .imports = 1024,
-    .exports = 4096,
-    .functions = 65536,
-    .globals = 4096,
-    .segments = 131072,
-    .tables = 8,
-    .table_entries = 65536,
-    .pages = 512,
-    .locals = 16384,
-    .operands = 4096,
-    .nesting = 8192,
-    .branch_targets = 65536,
-    .call_depth = 8192,
-    .stack_slots = 1u << 19,
-    .reentries = 256,
-};
+    .module_bytes = 4u << 20, .exports = 4096, .pages = 512, COMMON_LIMITS};
+
+const struct wasm_limits wasm_large_limits = {.module_bytes =
+                                                  WASM_LARGE_MODULE_BYTES,
+                                              .exports = 32768,
+                                              .pages = 1024,
+                                              COMMON_LIMITS};
 
 const char *wasm_status_text(enum wasm_status status)
 {

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 /* Each instance is a mapping, and a process may have only so many. It also
- * reserves up to 47 MiB of addresses, which a 32-bit process is short of. */
+ * reserves up to 79 MiB of addresses, which a 32-bit process is short of. */
 #define INSTANCES_MAX (SIZE_MAX > UINT32_MAX ? 2048u : 8u)
 /* Enough for the deepest nesting of calls, and a few calls beside it. */
 #define THREADS_MAX 24u
@@ -87,6 +87,21 @@ struct wasm_instance *pool_take(struct pool *pool, struct pool_shelf *shelf)
     return instance;
 }
 
+/* Calls pay for filling lazy memory, but not for a new instance. So such an
+ * instance first loses only its memory. The caller holds the lock. */
+static bool trim(struct pool *pool, struct pool_entry *entry)
+{
+    if (!wasm_instance_trim(entry->instance)) {
+        return false;
+    }
+    pool->bytes -= entry->bytes;
+    entry->bytes = wasm_instance_footprint(entry->instance);
+    pool->bytes += entry->bytes;
+    TAILQ_REMOVE(&pool->entries, entry, by_age);
+    TAILQ_INSERT_TAIL(&pool->entries, entry, by_age);
+    return true;
+}
+
 void pool_put(struct pool *pool, struct pool_shelf *shelf,
               struct wasm_instance *instance)
 {
@@ -104,6 +119,10 @@ void pool_put(struct pool *pool, struct pool_shelf *shelf,
     pool->count++;
     pool->bytes += entry->bytes;
     while (pool->bytes > pool->max_bytes || pool->count > INSTANCES_MAX) {
+        /* NOLINTNEXTLINE(*unix.Malloc): the same for TAILQ_REMOVE. */
+        if (trim(pool, TAILQ_FIRST(&pool->entries))) {
+            continue;
+        }
         /* NOLINTNEXTLINE(*unix.Malloc): the same for TAILQ_REMOVE. */
         instance = remove_entry(pool, TAILQ_FIRST(&pool->entries));
         /* Unmapping is slow, and other calls need not wait for it. */

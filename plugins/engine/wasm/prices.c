@@ -78,6 +78,9 @@ vt_status prices_write(struct vt_sink *out)
     write_rows(&w, "price", prices, sizeof prices / sizeof prices[0]);
     write_rows(&w, "limit", limits, sizeof limits / sizeof limits[0]);
     for (const struct guest *const *guest = guests; *guest != NULL; guest++) {
+        if ((*guest)->is_large) {
+            continue; /* See LATER_PRICES. */
+        }
         write_text(&w, "guest ");
         write_text(&w, (*guest)->name);
         write_text(&w, "\n");

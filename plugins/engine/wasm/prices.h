@@ -28,11 +28,19 @@
     X(RANDOM_PER_BYTE, 1)                                                      \
     X(PRINT_PER_BYTE, 2)
 
+/* These belong to rule version 3, for images and large runtimes. They are not
+ * in the gas table, whose hash the chains of earlier versions have recorded. */
+#define LATER_PRICES(X)                                                        \
+    X(IMAGE_PER_COMPRESSED_BYTE, 8)                                            \
+    X(IMAGE_PER_BYTE, 2)                                                       \
+    X(DATA_PER_BYTE, 2)                                                        \
+    X(DATA_PER_SEGMENT, 256)
+
 #define PRICE_ENUM(name, gas) PRICE_##name = (gas),
-enum { PRICES(PRICE_ENUM) };
+enum { PRICES(PRICE_ENUM) LATER_PRICES(PRICE_ENUM) };
 #undef PRICE_ENUM
 
-/* Writes all prices and limits. Returns the first failure of the sink. */
+/* Writes the gas table. Returns the first failure of the sink. */
 vt_status prices_write(struct vt_sink *out);
 
 #endif

@@ -5,6 +5,8 @@
 #include "program.h"
 
 #include "guests.h"
+#include "image.h"
+#include "outline.h"
 #include "prices.h"
 
 #include <stdatomic.h>
@@ -12,12 +14,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* About what a byte of a module, other than data, becomes in the IR. */
+#define WEIGHT_PER_CODE_BYTE 8u
+
 struct vt_code {
     atomic_size_t references;
     const struct guest *guest;
     struct vt_code *runtime;    /* NULL if the code is a module itself */
     struct wasm_module *module; /* the runtime's, if there is one */
     struct wasm_snapshot *snapshot;
+    bool is_lazy;    /* an image, a large runtime, or a contract on one */
+    uint64_t weight; /* of a large runtime's module */
     uint64_t call_gas;
     struct pool_shelf idle;
     struct precompile_heat heat; /* of its own module */
@@ -74,28 +81,42 @@ static enum wasm_status copy(struct guest_run *run, const struct vt_code *code)
     enum wasm_status status =
         guest_instantiate(code->guest, code->module, &run->instance, &error);
 
+    if (status == WASM_OK && code->is_lazy) {
+        wasm_instance_make_lazy(run->instance);
+    }
     return status == WASM_OK
                ? wasm_instance_reset(run->instance, code->snapshot)
                : status;
 }
 
-static uint64_t weight_kib(const struct vt_code *code)
+/* The work of `copy`. */
+static uint64_t copy_kib(const struct wasm_snapshot *snapshot, bool is_lazy)
 {
-    return wasm_snapshot_weight(code->snapshot) / 1024;
+    return (is_lazy ? wasm_snapshot_lazy_weight(snapshot)
+                    : wasm_snapshot_weight(snapshot)) /
+           1024;
 }
 
 /* ---- Loading ---- */
+
+static bool allows_images(const struct vt_vm_program *program)
+{
+    return VT_HAS(struct vt_vm_program, program, rules) &&
+           program->rules >= IMAGE_RULES;
+}
 
 static enum wasm_status decode(struct guest_run *run, struct vt_code *code,
                                const struct vt_vm_program *program)
 {
     struct wasm_error error;
-    enum wasm_status status =
-        wasm_module_load(program->code.ptr, program->code.len,
-                         &wasm_default_limits, &code->module, &error);
+    enum wasm_status status = wasm_module_load(
+        program->code.ptr, program->code.len,
+        code->is_lazy ? &wasm_large_limits : &wasm_default_limits,
+        &code->module, &error);
 
     if (status == WASM_OK) {
-        code->guest = guest_recognize(code->module, program->is_runtime != 0);
+        code->guest = guest_recognize(code->module, program->is_runtime != 0,
+                                      code->is_lazy);
         if (code->guest == NULL) {
             return guest_trap(run, "%s",
                               program->is_runtime
@@ -110,13 +131,29 @@ static enum wasm_status decode(struct guest_run *run, struct vt_code *code,
                : guest_trap(run, "%s", error.text);
 }
 
+static enum wasm_status pay_for_module(struct guest_run *run,
+                                       struct vt_code *code,
+                                       const struct vt_vm_program *program)
+{
+    struct outline outline = {0, 0};
+    uint64_t others;
+
+    code->is_lazy = program->is_runtime && allows_images(program) &&
+                    outline_is_large(program->code, &outline);
+    others = program->code.len - outline.data_bytes;
+    code->weight = outline.data_bytes + others * WEIGHT_PER_CODE_BYTE;
+    return wasm_gas_charge(run->thread,
+                           others * PRICE_LOAD_PER_BYTE +
+                               outline.data_bytes * PRICE_DATA_PER_BYTE +
+                               outline.data_segments * PRICE_DATA_PER_SEGMENT);
+}
+
 static enum wasm_status prepare_module(struct guest_run *run,
                                        struct vt_code *code,
                                        const struct vt_vm_program *program)
 {
     static const char initialize[] = "_initialize";
-    enum wasm_status status = wasm_gas_charge(
-        run->thread, (uint64_t)program->code.len * PRICE_LOAD_PER_BYTE);
+    enum wasm_status status = pay_for_module(run, code, program);
 
     if (status == WASM_OK) {
         status = decode(run, code, program);
@@ -134,11 +171,25 @@ static enum wasm_status prepare_module(struct guest_run *run,
     return status;
 }
 
-static enum wasm_status prepare_source(struct guest_run *run,
-                                       struct vt_code *code,
-                                       const struct vt_vm_program *program)
+static enum wasm_status apply_image(struct guest_run *run, struct vt_code *code,
+                                    struct vt_view image)
+{
+    struct wasm_error error;
+    enum wasm_status status = image_load(
+        run->thread, image, code->runtime->snapshot, &code->snapshot, &error);
+
+    return status == WASM_INVALID
+               ? guest_trap(run, "the image is invalid: %s; build it again",
+                            error.text)
+               : status;
+}
+
+static enum wasm_status prepare_contract(struct guest_run *run,
+                                         struct vt_code *code,
+                                         const struct vt_vm_program *program)
 {
     struct vt_code *runtime = program->runtime;
+    bool is_image = allows_images(program) && image_is(program->code);
     enum wasm_status status;
 
     if (program->is_runtime || runtime->runtime != NULL ||
@@ -150,8 +201,13 @@ static enum wasm_status prepare_source(struct guest_run *run,
     code->runtime = runtime;
     code->guest = runtime->guest;
     code->module = runtime->module;
+    code->is_lazy = is_image || runtime->is_lazy;
     status = wasm_gas_charge(run->thread,
-                             weight_kib(runtime) * PRICE_SNAPSHOT_PER_KIB);
+                             copy_kib(runtime->snapshot, code->is_lazy) *
+                                 PRICE_SNAPSHOT_PER_KIB);
+    if (status == WASM_OK && is_image) {
+        return apply_image(run, code, program->code);
+    }
     if (status == WASM_OK) {
         status = copy(run, runtime);
     }
@@ -164,26 +220,29 @@ static uint64_t excess(uint64_t amount, uint64_t allowance)
     return amount > allowance ? amount - allowance : 0;
 }
 
+/* An image has brought its snapshot, and needs no instance. */
 static enum wasm_status record(struct guest_run *run, struct vt_code *code)
 {
-    uint64_t pages = wasm_memory_size(run->instance) / WASM_PAGE_BYTES;
     uint64_t globals = wasm_module_count(code->module, WASM_GLOBAL);
     uint64_t longest = wasm_module_longest_function(code->module);
     enum wasm_status status =
-        wasm_snapshot_take(run->instance, &code->snapshot);
-    uint64_t kib;
+        code->snapshot == NULL
+            ? wasm_snapshot_take(run->instance, &code->snapshot)
+            : WASM_OK;
 
     if (status != WASM_OK) {
         return status;
     }
-    kib = weight_kib(code);
-    code->call_gas =
-        PRICE_CALL + pages * PRICE_CALL_PER_PAGE +
-        globals * PRICE_CALL_PER_GLOBAL +
-        excess(longest, PRICE_FREE_FUNCTION_BYTES) *
-            PRICE_CALL_PER_FUNCTION_BYTE +
-        excess(kib, PRICE_FREE_SNAPSHOT_KIB) * PRICE_SNAPSHOT_PER_KIB;
-    return wasm_gas_charge(run->thread, kib * PRICE_SNAPSHOT_PER_KIB);
+    code->call_gas = PRICE_CALL +
+                     wasm_snapshot_pages(code->snapshot) * PRICE_CALL_PER_PAGE +
+                     globals * PRICE_CALL_PER_GLOBAL +
+                     excess(longest, PRICE_FREE_FUNCTION_BYTES) *
+                         PRICE_CALL_PER_FUNCTION_BYTE +
+                     excess(copy_kib(code->snapshot, code->is_lazy),
+                            PRICE_FREE_SNAPSHOT_KIB) *
+                         PRICE_SNAPSHOT_PER_KIB;
+    return wasm_gas_charge(run->thread, wasm_snapshot_weight(code->snapshot) /
+                                            1024 * PRICE_SNAPSHOT_PER_KIB);
 }
 
 static enum wasm_status prepare(struct guest_run *run, struct vt_code *code,
@@ -192,7 +251,7 @@ static enum wasm_status prepare(struct guest_run *run, struct vt_code *code,
     enum wasm_status status = wasm_gas_charge(run->thread, PRICE_LOAD);
 
     if (status == WASM_OK) {
-        status = program->runtime != NULL ? prepare_source(run, code, program)
+        status = program->runtime != NULL ? prepare_contract(run, code, program)
                                           : prepare_module(run, code, program);
     }
     return status == WASM_OK ? record(run, code) : status;
@@ -229,12 +288,26 @@ static void admit(struct vt_vm *vm, struct guest_run *run, struct vt_code *code,
         precompile_loaded(vm->precompiler, code->module, program->code.len,
                           &code->heat);
     }
-    if (!program->is_runtime) {
+    if (code->is_lazy && VT_HAS(struct vt_vm_loaded, loaded, weight)) {
+        loaded->weight = code->weight + wasm_snapshot_weight(code->snapshot);
+    }
+    if (!program->is_runtime && run->instance != NULL) {
         pool_put(vm->pool, &code->idle, run->instance);
         run->instance = NULL;
         show_pool(vm);
     }
     count(vm, METRIC_LOADS);
+}
+
+static vt_status offer_image(const struct vt_code *code,
+                             const struct vt_vm_program *program)
+{
+    return VT_HAS(struct vt_vm_program, program, image) &&
+                   program->image != NULL && allows_images(program) &&
+                   code->runtime != NULL && !image_is(program->code)
+               ? image_write(program->code, code->runtime->snapshot,
+                             code->snapshot, program->image)
+               : VT_OK;
 }
 
 vt_status program_load(struct vt_vm *vm, const struct vt_vm_program *program,
@@ -243,6 +316,7 @@ vt_status program_load(struct vt_vm *vm, const struct vt_vm_program *program,
     struct guest_run run = {0};
     struct vt_code *code;
     enum wasm_status status;
+    vt_status fault;
     uint64_t gas;
 
     if (program->revision != PROGRAM_REVISION) {
@@ -258,14 +332,19 @@ vt_status program_load(struct vt_vm *vm, const struct vt_vm_program *program,
     status = prepare(&run, code, program);
     loaded->gas_used = (int64_t)(gas - wasm_gas_left(run.thread));
     if (status == WASM_OK) {
+        fault = offer_image(code, program);
+    } else {
+        fault = status == WASM_NO_MEMORY ? VT_E_NOMEM : VT_OK;
+        refuse(&run, status, program, loaded, err);
+    }
+    if (status == WASM_OK && fault == VT_OK) {
         admit(vm, &run, code, program, loaded);
     } else {
-        refuse(&run, status, program, loaded, err);
         program_release(vm, code);
     }
     wasm_instance_free(run.instance);
     pool_put_thread(vm->pool, run.thread);
-    return status == WASM_NO_MEMORY ? VT_E_NOMEM : VT_OK;
+    return fault;
 }
 
 /* ---- Calls ---- */

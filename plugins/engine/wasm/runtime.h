@@ -25,6 +25,7 @@
 
 #define WASM_PAGE_BYTES 65536u
 #define WASM_ARITY_MAX 1000u /* parameters, and results, of one signature */
+#define WASM_LARGE_MODULE_BYTES (32u << 20)
 #define WASM_GAS_MAX (UINT64_C(1) << 62)
 
 struct wasm_module;
@@ -89,6 +90,8 @@ struct wasm_limits {
 };
 
 extern const struct wasm_limits wasm_default_limits;
+/* For the interpreter of a whole language. A thread's limits are the same. */
+extern const struct wasm_limits wasm_large_limits;
 
 /* ---- Modules ---- */
 
@@ -213,6 +216,12 @@ enum wasm_status wasm_instance_new(struct wasm_module *module,
                                    struct wasm_instance **instance,
                                    struct wasm_error *error);
 void wasm_instance_free(struct wasm_instance *instance);
+/* Makes a new instance copy each block of memory from its snapshot only at the
+ * first use, which costs more gas. Reset it next; it cannot be started. */
+void wasm_instance_make_lazy(struct wasm_instance *instance);
+/* Gives the memory of a lazy instance back to the system, right after a
+ * snapshot or a reset. Returns false if there was nothing to give. */
+bool wasm_instance_trim(struct wasm_instance *instance);
 /* The bytes that the instance occupies after a snapshot or a reset. */
 size_t wasm_instance_footprint(const struct wasm_instance *instance);
 /* Charges for the memory and the tables, applies the active segments and runs
@@ -233,7 +242,8 @@ uint64_t *wasm_instance_global(struct wasm_instance *instance,
                                struct wasm_name name, char type);
 
 /* These return NULL if the range is out of bounds. Memory never moves. Write
- * only to ranges from wasm_memory_write, or a reset will miss the change. */
+ * only to ranges from wasm_memory_write, or a reset will miss the change. Read
+ * only within the range, and charge first: lazy memory is filled here. */
 const uint8_t *wasm_memory_read(const struct wasm_instance *instance,
                                 uint64_t address, uint64_t size);
 uint8_t *wasm_memory_write(struct wasm_instance *instance, uint64_t address,
@@ -250,22 +260,37 @@ uint64_t wasm_memory_dirty(const struct wasm_instance *instance);
 
 /* ---- Snapshots ---- */
 
-/* Records memory, tables, globals and dropped segments while no call runs.
+/* Records memory, tables, globals and dropped segments while no call runs. A
+ * lazy instance shares unchanged memory with its last snapshot.
  * Fails with WASM_NO_MEMORY, or with WASM_UNLINKABLE if the instance imports
  * from or refers to another instance. */
 enum wasm_status wasm_snapshot_take(struct wasm_instance *instance,
                                     struct wasm_snapshot **snapshot);
 void wasm_snapshot_free(struct wasm_snapshot *snapshot);
 size_t wasm_snapshot_footprint(const struct wasm_snapshot *snapshot);
-/* The bytes that it takes to bring a new instance into the recorded state. It
- * is the same on all machines, so the caller can charge for it. */
+uint64_t wasm_snapshot_pages(const struct wasm_snapshot *snapshot);
+/* The bytes that it takes to bring a new instance into the recorded state,
+ * without memory that it shares; and those for a lazy instance. Both are the
+ * same on all machines, so the caller can charge for them. */
 uint64_t wasm_snapshot_weight(const struct wasm_snapshot *snapshot);
+uint64_t wasm_snapshot_lazy_weight(const struct wasm_snapshot *snapshot);
 /* Gives any instance of the same module the recorded state. Returning to the
  * snapshot that it last had copies only what was written since. Fails with
  * WASM_NO_MEMORY, or with WASM_UNLINKABLE for another module or an instance
  * that imports from another. */
 enum wasm_status wasm_instance_reset(struct wasm_instance *instance,
                                      struct wasm_snapshot *snapshot);
+
+/* Writes what an instance has changed between two snapshots, as in delta.c. The
+ * caller frees the bytes. Returns NULL without memory. */
+uint8_t *wasm_snapshot_diff(const struct wasm_snapshot *base,
+                            const struct wasm_snapshot *later, size_t *size);
+/* The reverse, for untrusted bytes. The result shares unchanged memory with the
+ * base. Fails with WASM_NO_MEMORY, or with WASM_INVALID and `error`. */
+enum wasm_status wasm_snapshot_patch(struct wasm_snapshot *base,
+                                     const uint8_t *bytes, size_t size,
+                                     struct wasm_snapshot **snapshot,
+                                     struct wasm_error *error);
 
 /* ---- Precompiled mode ---- */
 

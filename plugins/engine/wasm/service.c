@@ -70,16 +70,17 @@ static uint8_t *target(const struct request *r)
 
 static enum wasm_status run_memory_copy(const struct request *r)
 {
-    const uint8_t *from =
-        wasm_memory_read(r->instance, r->values[1], r->values[2]);
-    enum wasm_status status = begin_bytes(r, from != NULL);
+    enum wasm_status status = begin_bytes(
+        r, wasm_memory_has(r->instance, r->values[1], r->values[2]));
 
     if (status == WASM_OK) {
         status = wasm_memory_charge(r->thread, r->instance, r->values[1],
                                     r->values[2]);
     }
     if (status == WASM_OK) {
-        memmove(target(r), from, (size_t)r->values[2]);
+        memmove(target(r),
+                wasm_memory_read(r->instance, r->values[1], r->values[2]),
+                (size_t)r->values[2]);
     }
     return status;
 }

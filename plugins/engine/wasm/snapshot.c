@@ -4,42 +4,37 @@
  *
  * An instance remembers its last snapshot as its baseline, and every write
  * since has marked a card or a table as dirty. A reset to the baseline copies
- * only those, without a system call or a page fault.
+ * only those, without a system call or a page fault. Lazy memory does not even
+ * copy a new baseline: access.h fills each block when it is first used.
  */
-#include "instance.h"
+#include "snapshot.h"
 
+#include "instance.h"
 #include "memory.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-struct saved_table {
-    uint64_t *entries;
-    uint32_t size;
-};
-
-/* A funcref is saved as the index of its function plus 1, so that the snapshot
- * fits every instance of the module. */
-struct wasm_snapshot {
-    atomic_size_t references;
-    struct wasm_module *module;
-    size_t footprint;
-    uint64_t *globals;
-    struct saved_table *tables;
-    bool *dropped;
-    size_t card_count;
-    uint32_t *places; /* of each card in `cards`, from 1; 0 if it is all zero */
-    uint8_t *cards;
-};
+/* What the list of cards counts as, whatever the size of a pointer. */
+#define WEIGHT_PER_CARD 4u
 
 static const uint8_t zeros[WASM_CARD_BYTES];
 
-static const uint8_t *saved_card(const struct wasm_snapshot *s, size_t card)
+const uint8_t *wasm_snapshot_card(const struct wasm_snapshot *s, size_t card)
 {
-    if (s == NULL || card >= s->card_count || s->places[card] == 0) {
-        return zeros;
-    }
-    return s->cards + (size_t)(s->places[card] - 1) * WASM_CARD_BYTES;
+    return s == NULL || card >= s->card_count || s->cards[card] == NULL
+               ? zeros
+               : s->cards[card];
+}
+
+static bool is_own(const struct wasm_snapshot *s, size_t card)
+{
+    return wasm_snapshot_card(s, card) != wasm_snapshot_card(s->base, card);
+}
+
+static bool is_lazy(const struct wasm_instance *instance)
+{
+    return instance->memory != NULL && instance->memory->is_lazy;
 }
 
 static size_t card_count(const struct wasm_instance *instance)
@@ -47,53 +42,83 @@ static size_t card_count(const struct wasm_instance *instance)
     return (size_t)(wasm_memory_size(instance) >> WASM_CARD_SHIFT);
 }
 
-/* False means that the card is all zero, and need not even be read. */
-static bool may_hold_data(const struct wasm_instance *instance, size_t card)
+/* False means that the card is all zero, or in lazy memory that it is as in the
+ * baseline. Then it need not even be read. */
+static bool may_differ(const struct wasm_instance *instance, size_t card)
 {
-    const uint8_t *dirty = instance->memory->dirty;
+    const struct wasm_memory *memory = instance->memory;
+    bool is_written = memory->dirty[card] || (card + 1 < card_count(instance) &&
+                                              memory->dirty[card + 1]);
 
-    return dirty[card] ||
-           (card + 1 < card_count(instance) && dirty[card + 1]) ||
-           saved_card(instance->baseline, card) != zeros;
+    return memory->is_lazy
+               ? is_written && memory->resident[card / WASM_CARDS_PER_BLOCK]
+               : is_written ||
+                     wasm_snapshot_card(instance->baseline, card) != zeros;
 }
 
-static size_t segment_count(const struct wasm_module *m)
-{
-    return (size_t)m->element_count + m->data_count;
-}
-
-static void *allocate(struct wasm_snapshot *s, size_t count, size_t size)
+void *wasm_snapshot_allocate(struct wasm_snapshot *s, size_t count, size_t size)
 {
     s->footprint += count * size;
     return calloc(count > 0 ? count : 1, size);
 }
 
+struct wasm_snapshot *wasm_snapshot_new(struct wasm_module *module,
+                                        struct wasm_snapshot *base,
+                                        size_t card_count)
+{
+    struct wasm_snapshot *s = calloc(1, sizeof *s);
+
+    if (s == NULL) {
+        return NULL;
+    }
+    atomic_init(&s->references, 1);
+    s->module = wasm_module_retain(module);
+    s->footprint = sizeof *s;
+    s->card_count = card_count;
+    s->globals = wasm_snapshot_allocate(s, module->count[WASM_GLOBAL],
+                                        sizeof *s->globals);
+    s->tables =
+        wasm_snapshot_allocate(s, module->count[WASM_TABLE], sizeof *s->tables);
+    s->dropped = wasm_snapshot_allocate(s, wasm_segment_count(module),
+                                        sizeof *s->dropped);
+    s->cards = wasm_snapshot_allocate(s, card_count, sizeof *s->cards);
+    if (!s->globals || !s->tables || !s->dropped || !s->cards) {
+        wasm_snapshot_free(s);
+        return NULL;
+    }
+    if (base != NULL) {
+        atomic_fetch_add(&base->references, 1);
+        s->base = base;
+        memcpy(s->cards, base->cards, base->card_count * sizeof *s->cards);
+    }
+    return s;
+}
+
+/* The changed cards point into the instance until they are counted. */
 static bool save_memory(struct wasm_snapshot *s,
                         const struct wasm_instance *instance)
 {
-    uint32_t used = 0;
+    size_t count = 0;
+    uint8_t *next;
 
-    s->card_count = card_count(instance);
-    s->places = allocate(s, s->card_count, sizeof *s->places);
-    if (s->places == NULL) {
-        return false;
-    }
     for (size_t i = 0; i < s->card_count; i++) {
-        if (may_hold_data(instance, i) &&
-            memcmp(instance->memory->bytes + i * WASM_CARD_BYTES, zeros,
-                   WASM_CARD_BYTES) != 0) {
-            s->places[i] = ++used;
+        const uint8_t *card = instance->memory->bytes + i * WASM_CARD_BYTES;
+
+        if (may_differ(instance, i) &&
+            memcmp(card, wasm_snapshot_card(s->base, i), WASM_CARD_BYTES) !=
+                0) {
+            s->cards[i] = card;
+            count++;
         }
     }
-    s->cards = allocate(s, used, WASM_CARD_BYTES);
-    for (size_t i = 0; s->cards != NULL && i < s->card_count; i++) {
-        if (s->places[i] != 0) {
-            memcpy(s->cards + (size_t)(s->places[i] - 1) * WASM_CARD_BYTES,
-                   instance->memory->bytes + i * WASM_CARD_BYTES,
-                   WASM_CARD_BYTES);
+    next = s->own_cards = wasm_snapshot_allocate(s, count, WASM_CARD_BYTES);
+    for (size_t i = 0; next != NULL && i < s->card_count; i++) {
+        if (is_own(s, i)) {
+            s->cards[i] = memcpy(next, s->cards[i], WASM_CARD_BYTES);
+            next += WASM_CARD_BYTES;
         }
     }
-    return s->cards != NULL;
+    return next != NULL;
 }
 
 /* Returns false for a function of another instance. */
@@ -122,21 +147,19 @@ static enum wasm_status save(struct wasm_snapshot *s,
     const struct wasm_module *m = instance->module;
     bool alone = true;
 
-    s->globals = allocate(s, m->count[WASM_GLOBAL], sizeof *s->globals);
-    s->tables = allocate(s, m->count[WASM_TABLE], sizeof *s->tables);
-    s->dropped = allocate(s, segment_count(m), sizeof *s->dropped);
-    if (!s->globals || !s->tables || !s->dropped || !save_memory(s, instance)) {
+    if (!save_memory(s, instance)) {
         return WASM_NO_MEMORY;
     }
     memcpy(s->dropped, instance->dropped,
-           segment_count(m) * sizeof *s->dropped);
+           wasm_segment_count(m) * sizeof *s->dropped);
     for (uint32_t i = 0; i < m->count[WASM_GLOBAL]; i++) {
         alone &= save_value(instance, m->globals[i].type,
                             instance->own_globals[i], &s->globals[i]);
     }
     for (uint32_t i = 0; i < m->count[WASM_TABLE]; i++) {
         const struct wasm_table *table = &instance->own_tables[i];
-        uint64_t *entries = allocate(s, table->size, sizeof *entries);
+        uint64_t *entries =
+            wasm_snapshot_allocate(s, table->size, sizeof *entries);
 
         if (entries == NULL) {
             return WASM_NO_MEMORY;
@@ -159,6 +182,10 @@ static void set_baseline(struct wasm_instance *instance,
         wasm_snapshot_free(instance->baseline);
         instance->baseline = s;
     }
+    if (is_lazy(instance)) {
+        instance->memory->saved = s->cards;
+        instance->memory->saved_count = s->card_count;
+    }
     for (uint32_t i = 0; i < s->module->count[WASM_TABLE]; i++) {
         instance->own_tables[i].dirty = false;
     }
@@ -175,13 +202,12 @@ enum wasm_status wasm_snapshot_take(struct wasm_instance *instance,
     if (instance->has_provider) {
         return WASM_UNLINKABLE;
     }
-    s = calloc(1, sizeof *s);
+    s = wasm_snapshot_new(instance->module,
+                          is_lazy(instance) ? instance->baseline : NULL,
+                          card_count(instance));
     if (s == NULL) {
         return WASM_NO_MEMORY;
     }
-    atomic_init(&s->references, 1);
-    s->module = wasm_module_retain(instance->module);
-    s->footprint = sizeof *s;
     status = save(s, instance);
     if (status != WASM_OK) {
         wasm_snapshot_free(s);
@@ -213,8 +239,9 @@ void wasm_snapshot_free(struct wasm_snapshot *snapshot)
     free(snapshot->tables);
     free(snapshot->globals);
     free(snapshot->dropped);
-    free(snapshot->places);
     free(snapshot->cards);
+    free(snapshot->own_cards);
+    wasm_snapshot_free(snapshot->base);
     wasm_module_free(snapshot->module);
     free(snapshot);
 }
@@ -224,20 +251,34 @@ size_t wasm_snapshot_footprint(const struct wasm_snapshot *snapshot)
     return snapshot->footprint;
 }
 
-uint64_t wasm_snapshot_weight(const struct wasm_snapshot *snapshot)
+uint64_t wasm_snapshot_pages(const struct wasm_snapshot *snapshot)
+{
+    return snapshot->card_count / (WASM_PAGE_BYTES / WASM_CARD_BYTES);
+}
+
+uint64_t wasm_snapshot_lazy_weight(const struct wasm_snapshot *snapshot)
 {
     const struct wasm_module *m = snapshot->module;
     uint64_t bytes = wasm_definition_bytes(m) +
-                     snapshot->card_count * sizeof *snapshot->places;
+                     (uint64_t)snapshot->card_count * WEIGHT_PER_CARD;
 
-    for (size_t i = 0; i < snapshot->card_count; i++) {
-        if (snapshot->places[i] != 0) {
-            bytes += WASM_BLOCK_BYTES;
-            i |= WASM_CARDS_PER_BLOCK - 1;
-        }
-    }
     for (uint32_t i = 0; i < m->count[WASM_TABLE]; i++) {
         bytes += (uint64_t)snapshot->tables[i].size * sizeof(uint64_t);
+    }
+    return bytes;
+}
+
+uint64_t wasm_snapshot_weight(const struct wasm_snapshot *snapshot)
+{
+    /* A snapshot with a base is never copied into whole blocks. */
+    size_t cards = snapshot->base != NULL ? 1 : WASM_CARDS_PER_BLOCK;
+    uint64_t bytes = wasm_snapshot_lazy_weight(snapshot);
+
+    for (size_t i = 0; i < snapshot->card_count; i++) {
+        if (is_own(snapshot, i)) {
+            bytes += cards * WASM_CARD_BYTES;
+            i |= cards - 1;
+        }
     }
     return bytes;
 }
@@ -247,7 +288,8 @@ static void mark_differences(struct wasm_instance *instance,
                              const struct wasm_snapshot *s)
 {
     for (size_t i = 0, count = card_count(instance); i < count; i++) {
-        if (saved_card(s, i) != saved_card(instance->baseline, i)) {
+        if (wasm_snapshot_card(s, i) !=
+            wasm_snapshot_card(instance->baseline, i)) {
             instance->memory->dirty[i] = 1;
         }
     }
@@ -264,7 +306,9 @@ static void restore_memory(struct wasm_instance *instance,
     if (memory->size < size) {
         wasm_memory_resize(memory, size);
     }
-    if (instance->baseline != s) {
+    if (instance->baseline != s && memory->is_lazy) {
+        wasm_memory_discard(memory);
+    } else if (instance->baseline != s) {
         mark_differences(instance, s);
     }
     count = card_count(instance);
@@ -273,10 +317,11 @@ static void restore_memory(struct wasm_instance *instance,
         uint8_t *card = memory->bytes + i * WASM_CARD_BYTES;
 
         /* Unlike memcpy, memmove is not expanded into a slow string move. */
-        memmove(card, saved_card(s, i), WASM_CARD_BYTES);
+        memmove(card, wasm_snapshot_card(s, i), WASM_CARD_BYTES);
         if (i > 0) {
             memcpy(card - WASM_CARD_SPILL,
-                   saved_card(s, i - 1) + WASM_CARD_BYTES - WASM_CARD_SPILL,
+                   wasm_snapshot_card(s, i - 1) + WASM_CARD_BYTES -
+                       WASM_CARD_SPILL,
                    WASM_CARD_SPILL);
         }
         wasm_memory_clean(memory, i);
@@ -314,7 +359,7 @@ enum wasm_status wasm_instance_reset(struct wasm_instance *instance,
     }
     if (everything || instance->dropped_dirty) {
         memcpy(instance->dropped, snapshot->dropped,
-               segment_count(m) * sizeof *instance->dropped);
+               wasm_segment_count(m) * sizeof *instance->dropped);
     }
     if (instance->memory != NULL) {
         restore_memory(instance, snapshot);

@@ -151,7 +151,7 @@ static const uint8_t endless[] = {
 /* clang-format on */
 
 static const struct vt_vm_table table = {
-    .size = VT_UPTO(struct vt_vm_table, endless),
+    .size = VT_UPTO(struct vt_vm_table, runtime_max),
     .bytecode = "wasm",
     .revision_min = PROGRAM_REVISION,
     .revision_max = PROGRAM_REVISION,
@@ -163,6 +163,7 @@ static const struct vt_vm_table table = {
     .gas_table = gas_table,
     .sample = {sample, sizeof sample},
     .endless = {endless, sizeof endless},
+    .runtime_max = WASM_LARGE_MODULE_BYTES,
 };
 
 static const struct vt_iface interfaces[] = {{VT_IF_VM, &table}};
