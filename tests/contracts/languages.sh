@@ -63,6 +63,14 @@ next_of()
     printf '%s\n' $languages $languages | grep -x -A 1 "$1" | sed -n 2p
 }
 
+# id_of FOLDER: the SHA-256 of its image, or else of its package.
+id_of()
+{
+    set -- "$1"/build/*.vti "$1"/build/*.vtc
+    [ -f "$1" ] || shift
+    sha256sum <"$1" | cut -c1-64
+}
+
 address_of()
 {
     vtchain contract show "$1" --json | jq -r .contract
@@ -118,7 +126,7 @@ for language in $languages; do
         --key alice
     expect 0 vtchain contract show "$language" --json
     same "$(json .package)" \
-        "$(cat "$(next_of "$language")"/build/*.vtc | sha256sum | cut -c1-64)" \
+        "$(id_of "$(next_of "$language")")" \
         "the code of the token $language"
 done
 

@@ -277,9 +277,9 @@ vtc_text vtc_upload(vtc_client *client, const vtc_key *key, const void *file,
     uint64_t done;
     vtc_text id;
 
-    if (size == 0 || size > VT_CODE_FILE_MAX) {
+    if (size == 0 || size > VT_RUNTIME_FILE_MAX) {
         sdk_fail(error, VTC_INPUT, "a file has 1 to %u bytes",
-                 VT_CODE_FILE_MAX);
+                 VT_RUNTIME_FILE_MAX);
     }
     if (!sdk_given(file, "the file", error) ||
         !sdk_given(key, "the key", error)) {

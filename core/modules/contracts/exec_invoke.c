@@ -33,7 +33,8 @@ static uint32_t open_package(struct vt_contract_job *job,
                                                       (uint64_t)file.size)) {
         return VT_TX_RUN_NO_GAS;
     }
-    if (!vt_code_file_read(store, id, &out->bytes) ||
+    if (file.size > VT_CODE_FILE_MAX ||
+        !vt_code_file_read(store, id, &out->bytes) ||
         vt_package_decode(vt_buf_view(&out->bytes), &out->package) != VT_OK) {
         vt_contract_job_refuse(job, "BadCode", "the file is not a package");
         return VT_TX_BAD_CODE;

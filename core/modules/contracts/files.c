@@ -48,14 +48,15 @@ static uint32_t complete(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_code_file file = {.number = upload->number,
                                 .size = upload->size,
                                 .pieces = upload->pieces};
-    struct vt_buf bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
+    struct vt_buf bytes = VT_BUF_INIT(VT_RUNTIME_FILE_MAX);
     struct vt_hash hash;
 
     read_pieces(x->store, file.number, file.pieces, &bytes);
     vt_hash_plain(bytes.data, bytes.len, &hash);
     vt_buf_fini(&bytes);
     if (!vt_hash_eq(&hash, id)) {
-        /* Otherwise one small piece could have 4 MiB hashed again and again. */
+        /* Otherwise one small piece could have a file hashed again and again.
+         */
         vt_garbage_drop_upload(x, &tx->sender, id, upload);
         x->savepoint = vt_store_savepoint(x->store);
         return VT_TX_BAD_FILE;
@@ -70,9 +71,12 @@ uint32_t vt_upload_execute(struct vt_exec *x, const struct vt_tx *tx,
 {
     struct vt_code_upload upload;
     struct vt_code_file file;
-    const int has_started =
-        vt_code_upload_load(x->store, &tx->sender, &p->file, &upload);
+    int has_started;
 
+    if (p->size > VT_CODE_FILE_MAX && x->rules->version < VT_RULES_IMAGES) {
+        return VT_TX_BAD_PAYLOAD;
+    }
+    has_started = vt_code_upload_load(x->store, &tx->sender, &p->file, &upload);
     if (vt_code_file_load(x->store, &p->file, &file)) {
         return VT_TX_DONE;
     }

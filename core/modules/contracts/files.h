@@ -7,6 +7,9 @@
 
 #include "modules/contracts/contracts.h"
 
+/* The rule version that brought images and runtimes above VT_CODE_FILE_MAX. */
+#define VT_RULES_IMAGES 3u
+
 /* Appends a file to `out`. Returns 0 if there is no such file; other failures
  * are the store's. */
 int vt_code_file_read(struct vt_ledger_store *store, const struct vt_hash *id,

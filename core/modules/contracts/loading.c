@@ -13,6 +13,14 @@
 #include "modules/contracts/frame.h"
 
 #define ID_BYTES sizeof(struct vt_hash)
+/* So that the files on the list fit the default of `contracts.cache`. */
+#define WEIGHT_PER_PLACE (4u << 20)
+
+/* A contract's runtime. */
+struct shared {
+    const struct vt_hash *id;
+    const struct vt_ready *ready; /* NULL if it has none */
+};
 
 struct load {
     struct vt_frame *f;
@@ -36,18 +44,28 @@ static int is_warm(struct vt_ledger_store *store, const struct vt_hash *id)
     return 0;
 }
 
-static void make_warm(struct vt_ledger_store *store, const struct vt_hash *id)
+/* Moves a file to the end of the list, with as many places as it weighs. */
+static void make_warm(struct vt_ledger_store *store, const struct vt_hash *id,
+                      uint64_t weight)
 {
     uint8_t next[VT_WARM_CODE_MAX * ID_BYTES];
+    size_t at = sizeof next;
     struct vt_view ids;
-    size_t len = 0;
 
-    if (vt_warm_code_load(store, &ids)) {
-        len = ids.len < sizeof next ? ids.len : sizeof next - ID_BYTES;
-        memcpy(next, ids.ptr + ids.len - len, len);
+    for (uint64_t i = 0; i <= weight / WEIGHT_PER_PLACE && at > 0; i++) {
+        at -= ID_BYTES;
+        memcpy(next + at, id->b, ID_BYTES);
     }
-    memcpy(next + len, id->b, ID_BYTES);
-    vt_warm_code_save(store, vt_view_of(next, len + ID_BYTES));
+    vt_warm_code_load(store, &ids);
+    for (size_t end = ids.len; end >= ID_BYTES && at > 0; end -= ID_BYTES) {
+        const uint8_t *other = ids.ptr + end - ID_BYTES;
+
+        if (memcmp(other, id->b, ID_BYTES) != 0) {
+            at -= ID_BYTES;
+            memcpy(next + at, other, ID_BYTES);
+        }
+    }
+    vt_warm_code_save(store, vt_view_of(next + at, sizeof next - at));
 }
 
 static int spend(struct load *l, int64_t gas)
@@ -82,9 +100,16 @@ static uint32_t ask_vm(struct load *l)
 {
     const struct vt_machine *m = l->f->machine;
     struct vt_ledger_store *store = l->f->x->store;
-    struct vt_vm_loaded loaded = {.size = VT_UPTO(struct vt_vm_loaded, code)};
+    struct vt_vm_loaded loaded = {.size = VT_UPTO(struct vt_vm_loaded, weight)};
 
-    l->program.size = VT_UPTO(struct vt_vm_program, runtime);
+    if (l->program.code.len > VT_VM_CODE_MAX &&
+        l->program.code.len > m->stable->runtime_max) {
+        (void)vt_err_set(&l->err, VT_E_LIMIT,
+                         "the runtime is too large for this virtual machine");
+        return VT_OUT_TRAP;
+    }
+    l->program.size = VT_UPTO(struct vt_vm_program, image);
+    l->program.rules = l->ready.rules;
     l->program.revision = m->revision;
     l->program.gas = l->limit - l->ready.load_gas;
     if (vt_store_fail(store,
@@ -96,6 +121,7 @@ static uint32_t ask_vm(struct load *l)
     }
     l->ready.code = loaded.code;
     l->ready.bytes = loaded.footprint;
+    l->ready.weight = l->ready.rules >= VT_RULES_IMAGES ? loaded.weight : 0;
     if (loaded.gas_used < 0 || loaded.gas_used > l->program.gas) {
         vt_store_fail(store, VT_E_INTERNAL);
     } else {
@@ -107,7 +133,7 @@ static uint32_t ask_vm(struct load *l)
 static uint32_t read_and_load(struct load *l)
 {
     struct vt_ledger_store *store = l->f->x->store;
-    struct vt_buf bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
+    struct vt_buf bytes = VT_BUF_INIT(VT_RUNTIME_FILE_MAX);
     struct vt_code_file file;
     uint32_t outcome = VT_OUT_DONE;
 
@@ -164,17 +190,20 @@ static const struct vt_ready *find_or_load(struct load *l)
 
 static const struct vt_ready *acquire(struct vt_frame *f,
                                       const struct vt_hash *id, int is_runtime,
-                                      const struct vt_ready *runtime)
+                                      struct shared runtime)
 {
     const int is_paid = is_warm(f->x->store, id);
     struct load l = {
         .f = f,
         .id = id,
         .program = {.is_runtime = is_runtime != 0,
-                    .runtime = runtime == NULL ? NULL : runtime->code},
+                    .runtime =
+                        runtime.ready == NULL ? NULL : runtime.ready->code},
         .limit = is_paid || f->shown.gas > VT_GAS_LOAD_MAX ? VT_GAS_LOAD_MAX
                                                            : f->shown.gas,
-        .ready = {.machine = f->machine, .is_runtime = is_runtime},
+        .ready = {.machine = f->machine,
+                  .is_runtime = is_runtime,
+                  .rules = f->x->rules->version},
         .err = VT_ERR_INIT};
     const struct vt_ready *ready = find_or_load(&l);
 
@@ -187,8 +216,12 @@ static const struct vt_ready *acquire(struct vt_frame *f,
         return NULL;
     }
     f->load_gas += (uint64_t)ready->load_gas;
+    /* An image is cheap to load, and must not displace its own runtime. */
+    if (!is_paid && ready->weight > 0 && runtime.ready != NULL) {
+        make_warm(f->x->store, runtime.id, runtime.ready->weight);
+    }
     if (!is_paid) {
-        make_warm(f->x->store, id);
+        make_warm(f->x->store, id, ready->weight);
     }
     vt_trace_load(f, id, ready->load_gas, is_paid);
     return ready;
@@ -197,7 +230,7 @@ static const struct vt_ready *acquire(struct vt_frame *f,
 const struct vt_ready *vt_frame_load(struct vt_frame *f,
                                      const struct vt_hash *runtime_id)
 {
-    const struct vt_ready *runtime = NULL;
+    struct shared runtime = {runtime_id, NULL};
     const struct vt_ready *ready;
 
     if (f->machine == NULL || f->machine->stable == NULL) {
@@ -205,11 +238,11 @@ const struct vt_ready *vt_frame_load(struct vt_frame *f,
                       vt_view_str("no VM of this chain runs this code"));
     }
     if (vt_frame_charge(f, VT_GAS_FRAME) && !vt_hash_is_zero(runtime_id)) {
-        runtime = acquire(f, runtime_id, 1, NULL);
+        runtime.ready = acquire(f, runtime_id, 1, runtime);
     }
     ready = f->has_ended ? NULL : acquire(f, &f->contract->code, 0, runtime);
-    if (runtime != NULL) {
-        vt_machines_give_back(f->x->rules->machines, runtime);
+    if (runtime.ready != NULL) {
+        vt_machines_give_back(f->x->rules->machines, runtime.ready);
     }
     return ready;
 }

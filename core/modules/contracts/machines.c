@@ -20,10 +20,11 @@
 #define DRAFT_BYTES_MIN (1u << 20)
 #define DRAFT_BYTES_PER_BYTE 64u
 
-/* The same file can be loaded by several machines, and in two roles. */
+/* The same file can be loaded by several machines, in two roles, and under
+ * several rule versions. */
 struct key {
     struct vt_hash id;
-    uint8_t machine, is_runtime;
+    uint8_t machine, is_runtime, rules;
 };
 
 struct ready {
@@ -162,7 +163,7 @@ static struct key key_of(const struct vt_machines *machines,
                          const struct vt_ready *ready, const struct vt_hash *id)
 {
     return (struct key){*id, (uint8_t)(ready->machine - machines->item),
-                        ready->is_runtime != 0};
+                        ready->is_runtime != 0, (uint8_t)ready->rules};
 }
 
 const struct vt_ready *vt_machines_use(struct vt_machines *machines,

@@ -57,13 +57,15 @@ const struct vt_machine *vt_machines_at(const struct vt_machines *machines,
 struct vt_ready {
     const struct vt_machine *machine;
     int is_runtime;
+    uint32_t rules; /* the version that loaded it; 0 for a draft VM */
     struct vt_code *code;
     struct vt_interface *interface; /* NULL if it has none */
     int64_t load_gas;
-    uint64_t bytes; /* of memory that the VM holds for it */
+    uint64_t bytes;  /* of memory that the VM holds for it */
+    uint64_t weight; /* as in vt_vm_loaded */
 };
-/* Finds code with the machine and the role of `like`. Returns NULL if it is not
- * in the cache. */
+/* Finds code with the machine, the role and the rule version of `like`. Returns
+ * NULL if it is not in the cache. */
 const struct vt_ready *vt_machines_use(struct vt_machines *machines,
                                        const struct vt_ready *like,
                                        const struct vt_hash *id);

@@ -24,6 +24,7 @@ limits:
   VT_RUN_WRITTEN_MAX: 1048576
   VT_BLOCK_WRITTEN_MAX: 67108864
   VT_CODE_FILE_MAX: 4194304
+  VT_RUNTIME_FILE_MAX: 33554432
   VT_CODE_PIECE_MIN: 256
   VT_INTERFACE_MAX: 65536
   VT_STORAGE_KEY_MAX: 224
@@ -93,7 +94,7 @@ transactions:
     valid: p->offset < p->size && p->data.len <= p->size - p->offset && (p->data.len >= VT_CODE_PIECE_MIN || p->offset + p->data.len == p->size)
     fields:
       file: {type: hash, help: The SHA-256 of the whole file.}
-      size: {type: u32, min: 1, max: VT_CODE_FILE_MAX, help: The size of the whole file.}
+      size: {type: u32, min: 1, max: VT_RUNTIME_FILE_MAX, help: "The size of the whole file; at most VT_CODE_FILE_MAX for a package, and before rule version 3."}
       offset: {type: u32, help: The number of bytes sent before.}
       data: {type: bytes, min: 1, max: VT_TX_MAX, json: false, help: The piece.}
       bytes: {type: derived, format: number, value: p->data.len, help: Its size.}
@@ -295,7 +296,7 @@ state:
       entries: {type: u64, help: The pieces and storage entries that it has deleted.}
       bytes: {type: u64, help: Their size.}
   warm_code:
-    help: The last VT_WARM_CODE_MAX files that a call has paid to load. Calling them costs no loading.
+    help: The last VT_WARM_CODE_MAX files that a call has paid to load. Calling them costs no loading. From rule version 3, a large file is listed several times.
     since: 2
     ledger: contract
     tag: 12

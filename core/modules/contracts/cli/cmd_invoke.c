@@ -426,8 +426,7 @@ static int upload(struct job *j)
 /* The path is argument number `at`. */
 static int prepare(struct job *j, size_t at, const char *method)
 {
-    if (vt_cli_package_open(j->cli, vt_cli_arg(j->cli, at),
-                            VT_REBUILD_IF_CHANGED, &j->package) != 0 ||
+    if (vt_target_package(j->chain, vt_cli_arg(j->cli, at), &j->package) != 0 ||
         read_input(j, j->package.interface, method, at + 1) != 0) {
         return j->cli->exit_code;
     }
@@ -504,8 +503,7 @@ int vt_cmd_package_upload(struct vt_cli *cli)
         return cli->exit_code;
     }
     if (begin(&j, cli, VT_INVOKE_DEPLOY) != 0 ||
-        vt_cli_package_open(cli, vt_cli_arg(cli, 0), VT_REBUILD_IF_CHANGED,
-                            &j.package) != 0 ||
+        vt_target_package(j.chain, vt_cli_arg(cli, 0), &j.package) != 0 ||
         vt_remote_upload(j.chain, vt_cli_text(cli, "key"), &j.package) != 0) {
         return end(&j, cli->exit_code);
     }

@@ -7,6 +7,9 @@
 #include "modules/contracts/cli/commands.h"
 #include "modules/contracts/cli/remote.h"
 #include "modules/contracts/cli/sdk.h"
+#include "modules/contracts/files.h"
+
+#include <unistd.h>
 
 int vt_cmd_contract_new(struct vt_cli *cli)
 {
@@ -26,7 +29,9 @@ int vt_cmd_contract_new(struct vt_cli *cli)
                       "  vtchain contract deploy {dir}\n");
 }
 
-static void describe(const struct vt_cli_package *p, struct vt_json_maker *m)
+static void describe(const struct vt_cli_package *p,
+                     const struct vt_cli_package *image,
+                     struct vt_json_maker *m)
 {
     SCOPED_JSON interface = NULL;
 
@@ -34,6 +39,11 @@ static void describe(const struct vt_cli_package *p, struct vt_json_maker *m)
     vt_json_put_text(m, "file", p->path);
     vt_json_put_u64(m, "size_bytes", p->bytes.len);
     vt_json_put_hash(m, "package", &p->id);
+    if (!vt_hash_eq(&image->id, &p->id)) {
+        vt_json_put_text(m, "image_file", image->path);
+        vt_json_put_u64(m, "image_size_bytes", image->bytes.len);
+        vt_json_put_hash(m, "image_package", &image->id);
+    }
     if (!vt_hash_is_zero(&p->parts.runtime)) {
         vt_json_put_hash(m, "runtime", &p->parts.runtime);
     }
@@ -43,25 +53,48 @@ static void describe(const struct vt_cli_package *p, struct vt_json_maker *m)
     }
 }
 
+/* The image is beside the package, unless there is none or they are the same.
+ */
+static int open_image(struct vt_cli *cli, const struct vt_cli_package *package,
+                      struct vt_cli_package *out)
+{
+    char path[PATH_MAX];
+
+    (void)snprintf(path, sizeof path, "%.*si", (int)strlen(package->path) - 1,
+                   package->path);
+    return vt_cli_package_open(cli,
+                               access(path, R_OK) == 0 ? path : package->path,
+                               VT_REBUILD_IF_CHANGED, out);
+}
+
 int vt_cmd_contract_build(struct vt_cli *cli)
 {
-    static const struct vt_column fields[] = {{"file", "file", 0},
-                                              {"bytes", "size_bytes", 0},
-                                              {"package", "package", 0},
-                                              {"runtime", "runtime", 0}};
+    static const struct vt_column fields[] = {
+        {"file", "file", 0},
+        {"bytes", "size_bytes", 0},
+        {"package", "package", 0},
+        {"image file", "image_file", 0},
+        {"image bytes", "image_size_bytes", 0},
+        {"image package", "image_package", 0},
+        {"runtime", "runtime", 0}};
     const char *dir = cli->arg_count > 0 ? vt_cli_arg(cli, 0) : ".";
+    const int is_old = vt_cli_u64(cli, "rules") < VT_RULES_IMAGES;
     struct vt_cli_package package;
+    struct vt_cli_package image = {0};
     struct vt_json_maker m;
-    int code = vt_cli_package_open(cli, dir, VT_REBUILD_ALWAYS, &package);
+    int code = vt_cli_package_for(cli, dir, VT_REBUILD_ALWAYS,
+                                  is_old ? VT_RULES_IMAGES - 1 : 0, &package);
 
+    code = code != 0 ? code : open_image(cli, &package, &image);
     if (code == 0) {
-        describe(&package, &m);
+        describe(&package, &image, &m);
         code =
             vt_cli_show_fields(cli, vt_cli_made(cli, &m), VT_COLUMNS(fields));
     }
     if (code == 0 && !cli->json) {
         vt_cli_print_interface(package.interface);
     }
+    vt_cli_package_fini(&image);
     vt_cli_package_fini(&package);
     return code;
 }
@@ -126,6 +159,55 @@ static int compare(struct vt_cli *cli, const struct vt_json *contract,
         AS_TEXT("package", id), AS_BOOL("verified", 1));
 }
 
+static uint64_t version_of(const struct vt_json *contract,
+                           const struct vt_cli_package *package)
+{
+    char id[2 * VT_HASH_LEN + 1];
+
+    vt_hex_encode(package->id.b, VT_HASH_LEN, id);
+    return version_with(contract, id);
+}
+
+/* Takes `other` over, and keeps the package of the contract's later version. */
+static void keep_better(const struct vt_json *contract,
+                        struct vt_cli_package *best,
+                        struct vt_cli_package *other)
+{
+    const struct vt_cli_package before = *best;
+
+    if (version_of(contract, other) > version_of(contract, best)) {
+        *best = *other;
+        *other = before;
+    }
+    vt_cli_package_fini(other);
+}
+
+/* A folder may have been deployed as an image or as source, and under rule
+ * version 2 perhaps with another runtime. */
+static int rebuild(struct vt_cli *cli, const struct vt_json *contract,
+                   struct vt_cli_package *out)
+{
+    const char *path = vt_cli_arg(cli, 1);
+    struct vt_hash runtime = {{0}};
+    struct vt_cli_package other;
+    int code =
+        vt_cli_package_for(cli, path, VT_REBUILD_ALWAYS, VT_RULES_NEWEST, out);
+
+    if (code != 0 || vt_hash_is_zero(&out->parts.runtime)) {
+        return code;
+    }
+    (void)vt_json_get_hash(contract, "runtime", &runtime, NULL);
+    code = vt_cli_package_for(
+        cli, path, VT_REBUILD_IF_CHANGED,
+        vt_hash_eq(&runtime, &out->parts.runtime) ? 0 : VT_RULES_IMAGES - 1,
+        &other);
+    if (code != 0) {
+        vt_cli_forget_error(cli); /* The source needs rule version 3. */
+    }
+    keep_better(contract, out, &other);
+    return 0;
+}
+
 int vt_cmd_contract_verify(struct vt_cli *cli)
 {
     struct vt_cli_package package;
@@ -137,8 +219,7 @@ int vt_cmd_contract_verify(struct vt_cli *cli)
                      AS_TEXT("address", vt_cli_arg(cli, 0))) != 0) {
         return cli->exit_code;
     }
-    code = vt_cli_package_open(cli, vt_cli_arg(cli, 1), VT_REBUILD_ALWAYS,
-                               &package);
+    code = rebuild(cli, contract, &package);
     if (code == 0) {
         code = compare(cli, contract, &package);
     }

@@ -4,6 +4,8 @@
  *
  *   DIR/build/code, runtime, interface.json   from the compiler
  *   DIR/build/NAME.vtc                        the package
+ *   DIR/build/NAME.vti                        the package with an image, unless
+ *                                             NAME.vtc has to be that one
  *   DIR/build/sources                         what it was built from
  */
 #include "modules/contracts/cli/package.h"
@@ -11,9 +13,11 @@
 #include "base/bytes.h"
 #include "modules/contracts/cli/sdk.h"
 #include "modules/contracts/cli/target.h"
+#include "modules/contracts/files.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -21,6 +25,9 @@
 
 /* The compiler may indent the interface; the package holds it on one line. */
 #define INTERFACE_FILE_MAX (16 * (size_t)VT_INTERFACE_MAX)
+/* Above any image, so that it is the package whose size is refused. */
+#define IMAGE_MAX (128u << 20)
+#define HEADER_MAX 128u /* of a package */
 
 static int is_folder(const char *path)
 {
@@ -126,8 +133,10 @@ int vt_cli_package_parse(struct vt_cli *cli, const char *name,
 struct build {
     struct vt_cli *cli;
     struct vt_project project;
+    uint32_t rules;
     char root[PATH_MAX], dir[PATH_MAX];
-    struct vt_buf code, runtime, interface;
+    char package[PATH_MAX], image_package[PATH_MAX];
+    struct vt_buf code, runtime, interface, image;
 };
 
 static const char *output_path(const struct build *b, const char *name,
@@ -138,15 +147,21 @@ static const char *output_path(const struct build *b, const char *name,
 }
 
 /* A failed build must not leave an older result that could be published. */
-static int compile(struct build *b, const char *package)
+static int compile(struct build *b)
 {
     static const char *const names[] = {"code", "runtime", "interface.json",
                                         "sources"};
     struct vt_buf *const contents[] = {&b->code, &b->runtime, &b->interface};
     char path[PATH_MAX + 16];
+    char rules[16];
     int code;
 
-    (void)unlink(package);
+    (void)snprintf(rules, sizeof rules, "%u", b->rules);
+    if (setenv("VTCHAIN_RULE_VERSION", rules, 1) != 0) {
+        return vt_cli_no_memory(b->cli);
+    }
+    (void)unlink(b->package);
+    (void)unlink(b->image_package);
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         (void)unlink(output_path(b, names[i], path));
     }
@@ -182,12 +197,13 @@ static int tidy_interface(struct build *b)
                              err.text);
 }
 
-static int write_package(struct build *b, const char *path)
+static int write_package(struct build *b, const struct vt_buf *code,
+                         const char *path)
 {
     struct vt_package parts = {.magic = VT_PACKAGE_MAGIC,
                                .bytecode = vt_view_str(VT_SDK_BYTECODE),
                                .interface = vt_buf_view(&b->interface),
-                               .code = vt_buf_view(&b->code)};
+                               .code = vt_buf_view(code)};
     SCOPED_BUF bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
     struct vt_err err = VT_ERR_INIT;
 
@@ -203,7 +219,31 @@ static int write_package(struct build *b, const char *path)
                               &err);
 }
 
-static int update(struct build *b, enum vt_rebuild rebuild, const char *package)
+static int write_packages(struct build *b)
+{
+    struct vt_cli_probe probe = {.name = b->project.dir,
+                                 .rules = b->rules,
+                                 .runtime = vt_buf_view(&b->runtime),
+                                 .code = vt_buf_view(&b->code),
+                                 .interface = &b->interface,
+                                 .image = &b->image};
+
+    if (vt_cli_probe(b->cli, &probe) != 0 || tidy_interface(b) != 0) {
+        return b->cli->exit_code;
+    }
+    if (!probe.is_portable) {
+        return write_package(b, &b->image, b->package);
+    }
+    /* Source that fits must not be refused for the size of its image. */
+    if (b->image.len > 0 &&
+        b->image.len + b->interface.len + HEADER_MAX <= VT_CODE_FILE_MAX &&
+        write_package(b, &b->image, b->image_package) != 0) {
+        return b->cli->exit_code;
+    }
+    return write_package(b, &b->code, b->package);
+}
+
+static int update(struct build *b, enum vt_rebuild rebuild)
 {
     char stamp[PATH_MAX + 16];
     char now[2 * VT_HASH_LEN + 1];
@@ -211,38 +251,51 @@ static int update(struct build *b, enum vt_rebuild rebuild, const char *package)
     struct vt_hash sources;
     const int is_known = vt_project_fingerprint(&b->project, b->root, &sources);
 
+    sources.b[0] ^= (uint8_t)b->rules; /* It can change the result, too. */
     vt_hex_encode(sources.b, VT_HASH_LEN, now);
     (void)vt_file_head(output_path(b, "sources", stamp), before, sizeof before);
     if (rebuild == VT_REBUILD_IF_CHANGED && is_known &&
-        strcmp(now, before) == 0 && access(package, R_OK) == 0) {
+        strcmp(now, before) == 0 && access(b->package, R_OK) == 0) {
         return 0;
     }
     vt_cli_note(b->cli, "building %s (%s)", b->project.dir,
                 b->project.language);
-    if (compile(b, package) != 0 ||
-        vt_cli_probe(b->cli, b->project.dir, vt_buf_view(&b->runtime),
-                     vt_buf_view(&b->code), &b->interface) != 0 ||
-        tidy_interface(b) != 0 || write_package(b, package) != 0) {
+    if (compile(b) != 0 || write_packages(b) != 0) {
         return b->cli->exit_code;
     }
     (void)vt_file_create(stamp, vt_view_str(now), 0666);
     return 0;
 }
 
-static int build(struct vt_cli *cli, const char *dir, enum vt_rebuild rebuild,
-                 struct vt_cli_package *out)
+static int name_package(struct build *b, const char *ending, char out[PATH_MAX])
 {
-    struct build b = {.cli = cli,
-                      .code = VT_BUF_INIT(VT_CODE_FILE_MAX),
-                      .runtime = VT_BUF_INIT(VT_CODE_FILE_MAX),
-                      .interface = VT_BUF_INIT(INTERFACE_FILE_MAX)};
     char name[VT_SDK_NAME_MAX + 8];
+
+    (void)snprintf(name, sizeof name, "%s.%s", b->project.name, ending);
+    return vt_sdk_path(b->cli, out, b->dir, name);
+}
+
+static int build(struct vt_cli *cli, const char *dir, enum vt_rebuild rebuild,
+                 uint32_t rules, struct vt_cli_package *out)
+{
+    struct build b = {
+        .cli = cli,
+        .rules =
+            rules == 0 || rules > VT_RULES_NEWEST ? VT_RULES_NEWEST : rules,
+        .code = VT_BUF_INIT(VT_CODE_FILE_MAX),
+        .runtime = VT_BUF_INIT(rules == 0 || rules >= VT_RULES_IMAGES
+                                   ? VT_RUNTIME_FILE_MAX
+                                   : VT_CODE_FILE_MAX),
+        .interface = VT_BUF_INIT(INTERFACE_FILE_MAX),
+        .image = VT_BUF_INIT(IMAGE_MAX)};
     int lock;
     int code;
 
     if (vt_project_read(cli, dir, &b.project) != 0 ||
         vt_sdk_root(cli, b.root) != 0 ||
-        vt_sdk_path(cli, b.dir, dir, "build") != 0) {
+        vt_sdk_path(cli, b.dir, dir, "build") != 0 ||
+        name_package(&b, "vtc", b.package) != 0 ||
+        name_package(&b, "vti", b.image_package) != 0) {
         return cli->exit_code;
     }
     lock = mkdir(b.dir, 0777) == 0 || errno == EEXIST
@@ -252,29 +305,58 @@ static int build(struct vt_cli *cli, const char *dir, enum vt_rebuild rebuild,
         return vt_cli_failed(cli, "%s: %s", b.dir, strerror(errno));
     }
     (void)flock(lock, LOCK_EX); /* Two commands may build the same folder. */
-    (void)snprintf(name, sizeof name, "%s.vtc", b.project.name);
-    code = vt_sdk_path(cli, out->path, b.dir, name);
+    code = update(&b, rebuild);
     if (code == 0) {
-        code = update(&b, rebuild, out->path);
-    }
-    if (code == 0) {
+        memcpy(out->path,
+               rules >= VT_RULES_IMAGES && access(b.image_package, R_OK) == 0
+                   ? b.image_package
+                   : b.package,
+               sizeof out->path);
         code = read_package(cli, out);
     }
     (void)close(lock);
     vt_buf_fini(&b.code);
     vt_buf_fini(&b.runtime);
     vt_buf_fini(&b.interface);
+    vt_buf_fini(&b.image);
     return code;
+}
+
+/* The chain would refuse it only after the upload, and not say why. */
+static int check_rules(struct vt_cli *cli, const struct vt_cli_package *p,
+                       uint32_t rules)
+{
+    const struct vt_view code = p->parts.code;
+
+    return rules == 0 || rules >= VT_RULES_IMAGES ||
+                   !vt_view_eq(p->parts.bytecode,
+                               vt_view_str(VT_SDK_BYTECODE)) ||
+                   code.len < 4 || memcmp(code.ptr, "VTI1", 4) != 0
+               ? 0
+               : vt_cli_bad_input(
+                     cli,
+                     "%s: holds an image, which needs rule version %u; run "
+                     "`vtchain chain upgrade`, or use the package of "
+                     "`vtchain contract build --rules %u`",
+                     p->path, VT_RULES_IMAGES, rules);
+}
+
+int vt_cli_package_for(struct vt_cli *cli, const char *path,
+                       enum vt_rebuild rebuild, uint32_t rules,
+                       struct vt_cli_package *out)
+{
+    *out = (struct vt_cli_package){.bytes = VT_BUF_INIT(VT_CODE_FILE_MAX),
+                                   .runtime = VT_BUF_INIT(VT_RUNTIME_FILE_MAX)};
+    if (is_folder(path)) {
+        return build(cli, path, rebuild, rules, out);
+    }
+    (void)snprintf(out->path, sizeof out->path, "%s", path);
+    return read_package(cli, out) != 0 ? cli->exit_code
+                                       : check_rules(cli, out, rules);
 }
 
 int vt_cli_package_open(struct vt_cli *cli, const char *path,
                         enum vt_rebuild rebuild, struct vt_cli_package *out)
 {
-    *out = (struct vt_cli_package){.bytes = VT_BUF_INIT(VT_CODE_FILE_MAX),
-                                   .runtime = VT_BUF_INIT(VT_CODE_FILE_MAX)};
-    if (is_folder(path)) {
-        return build(cli, path, rebuild, out);
-    }
-    (void)snprintf(out->path, sizeof out->path, "%s", path);
-    return read_package(cli, out);
+    return vt_cli_package_for(cli, path, rebuild, 0, out);
 }

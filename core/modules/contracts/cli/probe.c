@@ -7,6 +7,12 @@
 #include "base/list.h"
 #include "modules/contracts/cli/package.h"
 #include "modules/contracts/cli/target.h"
+#include "modules/contracts/files.h"
+
+#include <inttypes.h>
+
+/* For evaluating the source of an image: a minute or two in the interpreter. */
+#define BUILD_GAS INT64_C(100000000000)
 
 enum { OP_INPUT = 0, OP_RETURN = 1, OP_FAIL = 2, OP_LOG = 17 };
 
@@ -87,7 +93,7 @@ static int ask_interface(struct vt_cli *cli, const char *name,
     struct probe p = {.frame = {.size = sizeof p.frame,
                                 .kind = VT_CALL_PLAIN,
                                 .flags = VT_VM_READ_ONLY | VT_VM_INTERPRET,
-                                .gas = VT_CONTRACT_BLOCK_GAS,
+                                .gas = BUILD_GAS,
                                 .input = vt_view_str("[\"$interface\"]")},
                       .output = &output};
     const vt_status status = m->stable->execute(m->vm, code, &host, &p.frame);
@@ -99,78 +105,126 @@ static int ask_interface(struct vt_cli *cli, const char *name,
     return exit_code;
 }
 
-static int load(struct vt_cli *cli, const char *name,
-                const struct vt_machine *m, struct vt_vm_program *program,
-                struct vt_code **out)
-{
-    struct vt_vm_loaded loaded = {.size = sizeof loaded};
-    struct vt_err err = VT_ERR_INIT;
+struct loader {
+    struct vt_cli *cli;
+    const struct vt_machine *machine;
+    struct vt_cli_probe *probe;
+    struct vt_vm_loaded runtime, contract;
+};
 
-    if (m->stable->load(m->vm, program, &loaded, &err) != VT_OK) {
-        return vt_cli_failed(cli, "the virtual machine failed: %s", err.text);
-    }
-    if (loaded.outcome == VT_OUT_NO_GAS) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_code",
-                           "%s: loading the code takes more than the %u gas of "
-                           "a block; do less outside of its methods",
-                           name, VT_CONTRACT_BLOCK_GAS);
-    }
-    if (loaded.outcome != VT_OUT_DONE) {
-        return vt_cli_fail(cli, VT_EXIT_BAD_INPUT, "bad_code",
-                           "%s: the virtual machine rejects the %s: %s", name,
-                           program->is_runtime ? "runtime" : "code", err.text);
-    }
-    program->gas -= loaded.gas_used;
-    *out = loaded.code;
-    return 0;
+static int too_slow(const struct loader *l, int64_t gas)
+{
+    const char *cure =
+        l->runtime.code != NULL && l->probe->rules < VT_RULES_IMAGES
+            ? "rule version 3 evaluates it during the build "
+              "instead: run `vtchain chain upgrade`"
+            : "do less outside of its methods";
+
+    return gas == BUILD_GAS
+               ? vt_cli_fail(
+                     l->cli, VT_EXIT_BAD_INPUT, "bad_code",
+                     "%s: evaluating the source takes more than %" PRId64
+                     " gas; look for an endless loop outside of its methods",
+                     l->probe->name, gas)
+               : vt_cli_fail(
+                     l->cli, VT_EXIT_BAD_INPUT, "bad_code",
+                     "%s: loading the code takes more than the %u gas of "
+                     "a block; %s",
+                     l->probe->name, VT_CONTRACT_BLOCK_GAS, cure);
 }
 
-static int probe(struct vt_cli *cli, const char *name,
-                 const struct vt_machine *m, const struct vt_view files[2],
-                 struct vt_buf *interface)
+static int load(struct loader *l, struct vt_view code, struct vt_sink *image,
+                struct vt_vm_loaded *out)
 {
-    struct vt_vm_program program = {.size = sizeof program,
-                                    .is_runtime = 1,
-                                    .revision = m->revision,
-                                    .gas = VT_CONTRACT_BLOCK_GAS,
-                                    .code = files[0]};
-    struct vt_code *loaded = NULL;
-    int code =
-        files[0].len == 0 ? 0 : load(cli, name, m, &program, &program.runtime);
+    const struct vt_machine *m = l->machine;
+    const struct vt_vm_program program = {
+        .size = sizeof program,
+        .is_runtime = out == &l->runtime,
+        .revision = m->revision,
+        .gas = image != NULL ? BUILD_GAS
+                             : VT_CONTRACT_BLOCK_GAS - l->runtime.gas_used,
+        .code = code,
+        .runtime = l->runtime.code,
+        .rules = l->probe->rules,
+        .image = image};
+    struct vt_err err = VT_ERR_INIT;
+    vt_status status;
 
-    program.is_runtime = 0;
-    program.code = files[1];
-    if (code == 0) {
-        code = load(cli, name, m, &program, &loaded);
+    *out = (struct vt_vm_loaded){.size = sizeof *out};
+    status = m->stable->load(m->vm, &program, out, &err);
+    if (status != VT_OK) {
+        return vt_cli_failed(l->cli, "the virtual machine failed: %s",
+                             err.text[0] != '\0' ? err.text
+                                                 : vt_status_text(status));
     }
-    if (code == 0 && interface->len == 0) {
-        code = ask_interface(cli, name, m, loaded, interface);
+    if (out->outcome == VT_OUT_NO_GAS) {
+        return too_slow(l, program.gas);
     }
-    if (loaded != NULL) {
-        m->stable->release(m->vm, loaded);
+    return out->outcome == VT_OUT_DONE
+               ? 0
+               : vt_cli_fail(l->cli, VT_EXIT_BAD_INPUT, "bad_code",
+                             "%s: the virtual machine rejects the %s: %s",
+                             l->probe->name,
+                             program.is_runtime ? "runtime" : "code", err.text);
+}
+
+static void unload(const struct loader *l, struct vt_vm_loaded *loaded)
+{
+    if (loaded->code != NULL) {
+        l->machine->stable->release(l->machine->vm, loaded->code);
+        loaded->code = NULL;
     }
-    if (program.runtime != NULL) {
-        m->stable->release(m->vm, program.runtime);
+}
+
+static int load_contract(struct loader *l)
+{
+    struct vt_cli_probe *p = l->probe;
+    const int makes_image = p->runtime.len > 0 && p->rules >= VT_RULES_IMAGES;
+    struct vt_sink image;
+
+    vt_buf_sink(p->image, &image);
+    if ((p->runtime.len > 0 && load(l, p->runtime, NULL, &l->runtime) != 0) ||
+        load(l, p->code, makes_image ? &image : NULL, &l->contract) != 0) {
+        return l->cli->exit_code;
     }
+    p->is_portable =
+        l->contract.weight == 0 &&
+        l->runtime.gas_used + l->contract.gas_used <= VT_CONTRACT_BLOCK_GAS;
+    if (p->image->len == 0) {
+        return p->is_portable ? 0 : too_slow(l, VT_CONTRACT_BLOCK_GAS);
+    }
+    unload(l, &l->contract);
+    return load(l, vt_buf_view(p->image), NULL, &l->contract);
+}
+
+static int examine(struct loader *l)
+{
+    struct vt_cli_probe *p = l->probe;
+    int code = load_contract(l);
+
+    if (code == 0 && p->interface->len == 0) {
+        code = ask_interface(l->cli, p->name, l->machine, l->contract.code,
+                             p->interface);
+    }
+    unload(l, &l->contract);
+    unload(l, &l->runtime);
     return code;
 }
 
-int vt_cli_probe(struct vt_cli *cli, const char *name, struct vt_view runtime,
-                 struct vt_view code, struct vt_buf *interface)
+int vt_cli_probe(struct vt_cli *cli, struct vt_cli_probe *probe)
 {
-    const struct vt_view files[2] = {runtime, code};
+    struct loader l = {.cli = cli, .probe = probe};
     struct vt_target *chain = NULL;
-    int exit_code = vt_local_open(cli, &chain);
+    int code = vt_local_open(cli, &chain);
 
-    if (exit_code == 0) {
-        const struct vt_machine *m = vt_machines_find(
-            vt_rules_machines(chain->rules), vt_view_str(VT_SDK_BYTECODE));
-
-        exit_code = m != NULL && m->stable != NULL
-                        ? probe(cli, name, m, files, interface)
-                        : vt_cli_failed(cli, "the plugin " VT_SDK_BYTECODE
-                                             " does not run packages");
+    if (code == 0) {
+        l.machine = vt_machines_find(vt_rules_machines(chain->rules),
+                                     vt_view_str(VT_SDK_BYTECODE));
+        code = l.machine != NULL && l.machine->stable != NULL
+                   ? examine(&l)
+                   : vt_cli_failed(cli, "the plugin " VT_SDK_BYTECODE
+                                        " does not run packages");
     }
     vt_target_close(chain);
-    return exit_code;
+    return code;
 }

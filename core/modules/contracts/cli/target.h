@@ -37,7 +37,7 @@ struct vt_target {
      */
     _Alignas(uint64_t) const struct vt_target_ops *ops;
     struct vt_cli *cli;
-    /* Those of a node's chain only suffice to check values. */
+    /* Those of a node's chain have the version, and suffice to check values. */
     const struct vt_rules *rules;
 };
 
@@ -81,6 +81,14 @@ static inline void vt_target_close(struct vt_target *t)
     if (t != NULL) {
         t->ops->close(t);
     }
+}
+
+/* Reads a package for this chain, or builds a folder if it has changed. */
+static inline int vt_target_package(const struct vt_target *t, const char *path,
+                                    struct vt_cli_package *out)
+{
+    return vt_cli_package_for(t->cli, path, VT_REBUILD_IF_CHANGED,
+                              vt_rules_version(t->rules), out);
 }
 
 /* How to run a method without any effect. `method` may be NULL. */

@@ -31,3 +31,8 @@ stranger-cancels-timer:
   old: ": vt_contract_require_owner(&c, &tx->sender)"
   new: ": VT_TX_DONE"
   workload: +keep-timer
+large-file-refused:
+  file: files.c
+  old: x->rules->version < VT_RULES_IMAGES
+  new: x->rules->version <= VT_RULES_IMAGES
+  workload: +probe-upgrade

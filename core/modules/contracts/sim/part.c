@@ -268,7 +268,7 @@ const struct vt_lsim_generator vt_invoke_generators[] = {
     {"probe-upgrade",
      "change:nothing|migration|lost-method|lost-view|other-result|longer-key|"
      "lost-value|new-field|bad-interface|bad-code|bad-hash|no-package|"
-     "no-machine|no-runtime",
+     "no-machine|no-runtime|image|bad-image|large-file",
      .run = vt_probe_upgrade, .rarity = 1},
     {0}};
 const struct vt_lsim_generator vt_manage_generators[] = {

@@ -21,6 +21,8 @@
 #define VT_TILL_LOAD_GAS_MAX 3100000u
 
 struct vt_view vt_till_code(void);
+/* Appends the same code as a runtime that needs rule version 3. */
+void vt_till_runtime(struct vt_buf *out);
 /* Appends the package of a till. Each version is another file. */
 void vt_till_package(uint32_t version, struct vt_buf *out);
 /* A call for this operation and its arguments, in which an apostrophe stands

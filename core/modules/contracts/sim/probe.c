@@ -7,6 +7,7 @@
 #include "modules/contracts/sim/part.h"
 
 #include "modules/certificates/sim/part.h"
+#include "modules/contracts/files.h"
 #include "modules/contracts/sim/model.h"
 
 #define TAKES_REQUEST ",'params':[{'name':'request','type':'string'}]}"
@@ -46,7 +47,14 @@ static const struct change {
     {"bad-hash", NULL, NULL, 0},
     {"no-package", NULL, NULL, 0},
     {"no-machine", NULL, NULL, 0},
-    {"no-runtime", NULL, NULL, 0}};
+    {"no-runtime", NULL, NULL, 0},
+    /* These three are refused before rule version 3. */
+    {"image", NULL, NULL, 1},
+    {"bad-image", NULL, NULL, 0},
+    {"large-file", NULL, NULL, 1}};
+
+/* It has no source, and changes nothing: one page, and three empty lists. */
+static const uint8_t image[29] = {'V', 'T', 'I', '1', [8] = 16, [12] = 16, 1};
 
 static int is_change(const struct change *change, const char *name)
 {
@@ -69,7 +77,22 @@ static void put_interface(const struct change *change, struct vt_buf *out)
     }
 }
 
-static void put_package(const struct change *change, struct vt_buf *out)
+static struct vt_hash store_runtime(struct vt_lsim_chain *c)
+{
+    struct vt_buf runtime = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx_upload p = {0};
+
+    vt_till_runtime(&runtime);
+    p.data = vt_buf_view(&runtime);
+    p.size = (uint32_t)runtime.len;
+    vt_hash_plain(runtime.data, runtime.len, &p.file);
+    (void)vt_lsim_send(c, VT_GRACE, VT_TX_UPLOAD, &p);
+    vt_buf_fini(&runtime);
+    return p.file;
+}
+
+static void put_package(struct vt_lsim_chain *c, const struct change *change,
+                        struct vt_buf *out)
 {
     struct vt_buf text = VT_BUF_INIT(VT_INTERFACE_MAX);
     struct vt_package package = {
@@ -82,6 +105,11 @@ static void put_package(const struct change *change, struct vt_buf *out)
     package.interface = vt_buf_view(&text);
     package.runtime.b[0] = (uint8_t)is_change(change, "no-runtime");
     package.code.len -= (size_t)is_change(change, "bad-code");
+    if (is_change(change, "image") || is_change(change, "bad-image")) {
+        package.runtime = store_runtime(c);
+        package.code = vt_view_of(
+            image, sizeof image - (size_t)is_change(change, "bad-image"));
+    }
     (void)vt_package_encode(&package, out);
     out->len -= (size_t)is_change(change, "no-package");
     vt_buf_fini(&text);
@@ -94,7 +122,7 @@ static struct vt_hash store(struct vt_lsim_chain *c,
     struct vt_buf package = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_upload p = {0};
 
-    put_package(change, &package);
+    put_package(c, change, &package);
     p.size = (uint32_t)package.len;
     vt_hash_plain(package.data, package.len, &p.file);
     p.file.b[0] ^= (uint8_t)is_change(change, "bad-hash");
@@ -124,13 +152,13 @@ static int find_probe(struct vt_lsim_chain *c, struct vt_address *out)
 
 /* Other codes mean that the chain has closed, or refuses the fee or the size.
  */
-static void expect(struct vt_lsim_chain *c, const struct vt_tx_invoke *p,
-                   int is_allowed, const char *what)
+static void judge(struct vt_lsim_chain *c, uint32_t code, int is_allowed,
+                  const char *what)
 {
-    const uint32_t code = vt_lsim_send(c, VT_CAROL, VT_TX_INVOKE, p);
     const int has_failed = code == VT_TX_RUN_REVERTED ||
                            code == VT_TX_RUN_FAILED ||
-                           code == VT_TX_INCOMPATIBLE || code == VT_TX_BAD_CODE;
+                           code == VT_TX_INCOMPATIBLE ||
+                           code == VT_TX_BAD_CODE || code == VT_TX_BAD_PAYLOAD;
 
     if (is_allowed ? has_failed : code == VT_TX_DONE) {
         vt_lsim_violation(c, "wrong verdict: %s %s %.100s", c->name,
@@ -138,15 +166,44 @@ static void expect(struct vt_lsim_chain *c, const struct vt_tx_invoke *p,
     }
 }
 
+/* Only the first piece is sent, which the garbage collector takes away. */
+static uint32_t begin_large_file(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_upload p = {
+        .size = VT_CODE_FILE_MAX + 1,
+        .data = vt_view_of(interface, VT_CODE_PIECE_MIN)};
+
+    return vt_lsim_send(c, VT_GRACE, VT_TX_UPLOAD, &p);
+}
+
+static void try_change(struct vt_lsim_chain *c, const struct change *change)
+{
+    const int is_large = is_change(change, "large-file");
+    const int is_new = is_large || is_change(change, "image");
+    const uint32_t rules = vt_rules_version(c->rules);
+    struct vt_tx_invoke p = {.act = VT_INVOKE_UPGRADE};
+    uint32_t code;
+
+    if (is_large) {
+        code = begin_large_file(c);
+    } else if (find_probe(c, &p.contract)) {
+        p.code = store(c, change);
+        code = vt_lsim_send(c, VT_CAROL, VT_TX_INVOKE, &p);
+    } else {
+        return;
+    }
+    if (!is_new || rules == vt_rules_version(c->rules)) {
+        judge(c, code,
+              change->is_allowed && (!is_new || rules >= VT_RULES_IMAGES),
+              change->name);
+    }
+}
+
 void vt_probe_upgrade(struct vt_lsim_chain *c)
 {
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {
-        struct vt_tx_invoke p = {.act = VT_INVOKE_UPGRADE};
-
-        if (vt_lsim_is(c, "change", changes[i].name) &&
-            find_probe(c, &p.contract)) {
-            p.code = store(c, &changes[i]);
-            expect(c, &p, changes[i].is_allowed, changes[i].name);
+        if (vt_lsim_is(c, "change", changes[i].name)) {
+            try_change(c, &changes[i]);
         }
     }
 }
@@ -276,7 +333,8 @@ void vt_probe_requests(struct vt_lsim_chain *c)
         if (vt_lsim_is(c, "topic", calls[i].topic)) {
             put_input(c, &calls[i], addresses, &input);
             p.input = vt_buf_view(&input);
-            expect(c, &p, calls[i].is_allowed, calls[i].request);
+            judge(c, vt_lsim_send(c, VT_CAROL, VT_TX_INVOKE, &p),
+                  calls[i].is_allowed, calls[i].request);
         }
         vt_buf_fini(&input);
     }

@@ -58,6 +58,18 @@ struct vt_view vt_till_code(void)
     return vt_view_of(code, sizeof code);
 }
 
+void vt_till_runtime(struct vt_buf *out)
+{
+    /* The section of exports, with the mark of a large runtime. */
+    static const char exports[] = "\x07\x13\x01\x0f"
+                                  "vt_cpython_call\0\x02";
+    const size_t from = 62, to = from + 22;
+
+    (void)vt_buf_put(out, code, from);
+    (void)vt_buf_put(out, exports, sizeof exports - 1);
+    (void)vt_buf_put(out, code + to, sizeof code - to);
+}
+
 void vt_till_package(uint32_t version, struct vt_buf *out)
 {
     struct vt_buf text = VT_BUF_INIT(VT_INTERFACE_MAX);

@@ -145,6 +145,72 @@ START_TEST(loading_is_paid_for_unless_the_code_is_warm)
 }
 END_TEST
 
+static uint32_t deploy_on(int contract, const struct vt_hash *runtime,
+                          const char *text)
+{
+    const struct vt_package package = {.magic = VT_PACKAGE_MAGIC,
+                                       .bytecode = vt_view_str("script"),
+                                       .runtime = *runtime,
+                                       .interface =
+                                           vt_view_str("{\"name\":\"A\"}"),
+                                       .code = vt_view_str(text)};
+    struct vt_buf bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
+    struct vt_hash id;
+
+    ck_assert_int_eq(vt_package_encode(&package, &bytes), VT_OK);
+    id = upload(vt_buf_view(&bytes));
+    vt_buf_fini(&bytes);
+    return DEPLOY(contract, &id, "");
+}
+
+START_TEST(only_a_runtime_is_large_and_only_from_rule_version_3)
+{
+    uint8_t *bytes = vt_alloc(VT_CODE_FILE_MAX + 2);
+    const struct vt_tx_upload piece = {.size = VT_CODE_FILE_MAX + 1,
+                                       .data = {bytes, 300}};
+    struct vt_hash id;
+
+    harness_begin();
+    ck_assert_uint_eq(submit(0, VT_TX_UPLOAD, &piece), VT_TX_BAD_PAYLOAD);
+    h.box.rules->version = 3;
+    id = upload(vt_view_of(bytes, VT_CODE_FILE_MAX + 1));
+    ck_assert_uint_eq(DEPLOY(0, &id, ""), VT_TX_BAD_CODE);
+    ck_assert_uint_eq(deploy_on(0, &id, "code"), VT_TX_DONE);
+    id = upload(vt_view_of(bytes, VT_CODE_FILE_MAX + 2));
+    ck_assert_uint_eq(deploy_on(1, &id, "code"), VT_TX_BAD_CODE);
+    ck_assert_ptr_nonnull(
+        strstr(output(), "too large for this virtual machine"));
+    vt_free(bytes);
+    harness_end();
+}
+END_TEST
+
+/* Each image takes 41 of the 128 places, and so does the runtime. */
+START_TEST(images_leave_the_warm_list_by_weight_and_keep_their_runtime)
+{
+    struct vt_hash runtime;
+    uint64_t warm, first;
+
+    harness_begin();
+    deploy(0);
+    (void)run("");
+    warm = h.run.gas_used;
+    h.box.rules->version = 3;
+    ck_assert(run("") == VT_TX_DONE && h.run.gas_used == warm);
+    ck_assert_uint_eq(h.loads, 2); /* once under each version */
+    runtime = upload(vt_view_str("runtime"));
+    h.weight = 160u << 20;
+    ck_assert_uint_eq(deploy_on(1, &runtime, "a"), VT_TX_DONE);
+    first = h.run.gas_used;
+    for (char name[] = "b"; name[0] < 'g'; name[0]++) {
+        ck_assert_uint_eq(deploy_on(1, &runtime, name), VT_TX_DONE);
+        ck_assert_uint_eq(first - h.run.gas_used, 30000 + 8 * 7 + LOAD_GAS);
+    }
+    ck_assert(run("") == VT_TX_DONE && h.run.gas_used > warm + LOAD_GAS);
+    harness_end();
+}
+END_TEST
+
 START_TEST(a_timer_runs_although_its_code_is_no_longer_warm)
 {
     harness_begin();
@@ -444,6 +510,8 @@ int main(void)
     const TTest *const tests[] = {
         files_arrive_in_pieces_and_unused_ones_are_collected,
         refused_code_says_why_and_leaves_no_contract,
+        only_a_runtime_is_large_and_only_from_rule_version_3,
+        images_leave_the_warm_list_by_weight_and_keep_their_runtime,
         a_timer_runs_although_its_code_is_no_longer_warm,
         an_upgrade_keeps_the_interface_or_migrates,
         the_owner_or_the_governors_pause,

@@ -139,6 +139,7 @@ static vt_status load(struct vt_vm *vm, const struct vt_vm_program *program,
         h.loaded++;
         loaded->gas_used = LOAD_GAS;
         loaded->footprint = 1u << 20;
+        loaded->weight = h.weight;
         loaded->code = (struct vt_code *)&h;
     }
     return VT_OK;
@@ -186,7 +187,8 @@ void harness_begin_with(const struct vt_signature *const *schemes,
                                              .destroy = destroy,
                                              .load = load,
                                              .release = release,
-                                             .execute = execute};
+                                             .execute = execute,
+                                             .runtime_max = VT_VM_CODE_MAX + 1};
     const struct vt_machine machine = {
         .stable = &table, .schemes = schemes, .scheme_count = count};
 

@@ -34,6 +34,7 @@ struct harness {
     struct vt_hash asset; /* sent with the next call */
     uint64_t amount;
     uint32_t loads, loaded;
+    uint64_t weight; /* of the code that is loaded next */
 };
 extern struct harness h;
 extern const char usual_interface[];

@@ -31,6 +31,12 @@ export async function fetchPackage(
   return decodeRecord('package', bytes);
 }
 
+/** The source that an image carries, or null if the code is not an image. */
+export function sourceOfImage(code: Uint8Array): Uint8Array | null {
+  if (code.length < 8 || new TextDecoder().decode(code.subarray(0, 4)) !== 'VTI1') return null;
+  return code.subarray(8, 8 + new DataView(code.buffer, code.byteOffset).getUint32(4, true));
+}
+
 /**
  * Splits the code of an interpreted contract into its files. Each is a line `SIZE PATH`, its
  * bytes and a line break. Returns null for any other code.

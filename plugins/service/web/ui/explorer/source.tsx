@@ -7,7 +7,7 @@ import {
   Badge, Card, client, Facts, formatNumber, Hash, href, Loaded, Notice, useQuery, UserText,
 } from '../common/index.js';
 import { useApplicationOf, type ContractProps } from './contracts.js';
-import { fetchPackage, sourceFiles, type SourceFile } from './package.js';
+import { fetchPackage, sourceFiles, sourceOfImage, type SourceFile } from './package.js';
 import type { ChainProps } from './parts.js';
 import { t } from './strings.js';
 
@@ -19,9 +19,14 @@ export function Source({ chain, contract }: ContractProps) {
   const application = useApplicationOf(chain, address);
   const query = useQuery(async (signal) => {
     if (!id || !runtime || contract.status === 'retired') return null;
-    return sourceFiles((await fetchPackage(client(chain), address, id, signal)).code);
+    const { code } = await fetchPackage(client(chain), address, id, signal);
+    const claimed = sourceOfImage(code);
+    const files = sourceFiles(claimed ?? code);
+    return files?.length ? { files, isImage: claimed !== null } : null;
   }, [chain, address, id]);
-  const mark = query.data && <Badge tone="good" icon="check">{t('sourceVerified')}</Badge>;
+  const mark = query.data && !query.data.isImage
+    && <Badge tone="good" icon="check">{t('sourceVerified')}</Badge>;
+  const verify = <p><code>vtchain contract verify {address} DIR --chain {chain}</code></p>;
   return (
     <Card title={t('source')} actions={mark}>
       <div class="stack">
@@ -30,12 +35,17 @@ export function Source({ chain, contract }: ContractProps) {
           !!id && [t('packageHash'), <Hash value={id} full />],
           !!runtime && [t('runtimeHash'), <Hash value={runtime} full />],
         ]} />
-        <Loaded query={query}>{(files) => files ? (
-          <><p class="muted">{t('sourceHelp')}</p><Files files={files} /></>
+        <Loaded query={query}>{(source) => source ? (
+          <>
+            {source.isImage
+              ? <Notice title={t('image')}><p>{t('imageHelp')}</p>{verify}</Notice>
+              : <p class="muted">{t('sourceHelp')}</p>}
+            <Files files={source.files} />
+          </>
         ) : (
           <Notice title={t('compiled')}>
             <p>{t('compiledHelp')}</p>
-            <p><code>vtchain contract verify {address} DIR --chain {chain}</code></p>
+            {verify}
             {application && (
               <a href={href([chain, 'application', application, 'source'])}>{t('appSource')}</a>
             )}

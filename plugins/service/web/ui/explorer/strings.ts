@@ -196,6 +196,12 @@ export const t = catalogue({
       + 'SHA-256.',
     '链上直接运行这份源代码。您的浏览器已核对其与合约包的 SHA-256 一致。',
   ],
+  image: ['The chain runs a memory image, not this source', '链上运行的是内存映像，而非这份源代码'],
+  imageHelp: [
+    'The package says that the image was built from these files, but the chain does not check '
+      + 'that. This command builds the source and compares the result with the chain:',
+    '合约包声明映像由这些文件构建，但链不会核实这一点。可用以下命令构建源代码并与链上代码比对：',
+  ],
   bytecode: ['Code format', '代码格式'],
   packageHash: ['SHA-256 of the package', '合约包 SHA-256'],
   runtimeHash: ['SHA-256 of the interpreter', '解释器 SHA-256'],
