@@ -223,9 +223,29 @@ same "$(json '.items | length')" 0 "holds after the award"
 
 echo "== verify, and the examples of the help"
 expect 0 vtchain contract verify "$vault" vault
-echo '// one more line' >>vault/contract.js
-refused 1 "the source, the SDK or the compiler differs" \
-    vtchain contract verify "$vault" vault
+# These SDKs claim other tools, and build the same code.
+mkdir -p claims/javascript
+cat >claims/javascript/build <<END
+#!/bin/sh
+"$VT_TEST_SRC_DIR/abi/contract/javascript/build" "\$@" || exit
+printf 'rustc 1.2.3\nodd\033[2J a;b\n\n' >"\$2/tools"
+seq -f 'library%g 1.0' 400 >>"\$2/tools"
+END
+chmod +x claims/javascript/build
+cp -R counter claimed
+expect 0 env VTCHAIN_SDK_DIR=claims vtchain contract deploy claimed --json
+claimed=$(json .contract)
+expect 0 vtchain contract show "$claimed" --json
+same "$(json '.tools | [.[0].name, .[1].version, .[2][], .[-1].name, length < 300] | join(" ")')" \
+    "vtchain 1.2.3 odd__2J a_b further-tools true" "the recorded tools"
+expect 0 vtchain contract show "$claimed"
+has "$out" "rustc 1.2.3"
+expect 0 vtchain contract verify "$claimed" claimed --json
+has "$(json '.differences[].text')" "rustc: 1.2.3 is recorded, and this build used none; set RUSTC"
+refused 1 "the tools differ" vtchain contract verify "$claimed" vault
+echo 'globalThis.more = 1;' >>vault/contract.js
+refused 1 "so the source differs" vtchain contract verify "$vault" vault
+has "$err" "contract.js: the packaged file differs from line"
 expect 0 vtchain contract deploy counter --json
 spare=$(json .contract)
 vtchain help contract --json | jq -r '.commands[] | select(.needs_node) | .example' |

@@ -9,6 +9,7 @@
 #include "cli/term.h"
 #include "modules/contracts/cli/commands.h"
 #include "modules/contracts/cli/remote.h"
+#include "modules/contracts/cli/tools.h"
 
 #define TEXT_MAX (8 * (size_t)VT_STORAGE_VALUE_MAX)
 
@@ -29,6 +30,18 @@ static void print_declarations(const char *title,
             }
         }
         (void)printf("%-7s  %s\n", i == 0 ? title : "", vt_buf_text(&text));
+    }
+}
+
+static void print_tools(const struct vt_json *tools)
+{
+    if (vt_json_count(tools) == 0) {
+        return;
+    }
+    (void)puts("\nbuilt with, as its deployer states:");
+    VT_JSON_FOR (tool, tools) {
+        (void)printf("  %s %s\n", vt_json_text_or(tool, "name", ""),
+                     vt_json_text_or(tool, "version", ""));
     }
 }
 
@@ -65,17 +78,20 @@ int vt_cmd_package_show(struct vt_cli *cli, const struct vt_json *contract)
         {"balance", "balance", 0},
         {"last timer", "last_timer.id", 0},
         {"  ran in", "last_timer.height", 0}};
+    SCOPED_JSON tools = vt_tools_of(vt_json_at(contract, "interface"));
     struct vt_interface *interface = NULL;
     int code;
 
     if (cli->json) {
-        return vt_cli_emit(cli, vt_json_hold(contract));
+        return vt_cli_emit_object(cli, MEMBERS_OF(contract),
+                                  AS_JSON("tools", tools));
     }
     code = vt_remote_interface(cli, contract, &interface);
     if (code == 0) {
         vt_cli_print_run(contract, vt_json_at(contract, "last_timer"),
                          VT_COLUMNS(fields));
         vt_cli_print_interface(interface);
+        print_tools(tools);
     }
     vt_interface_free(interface);
     return code;

@@ -7,8 +7,10 @@
 #include "modules/contracts/cli/commands.h"
 #include "modules/contracts/cli/remote.h"
 #include "modules/contracts/cli/sdk.h"
+#include "modules/contracts/cli/tools.h"
 #include "modules/contracts/files.h"
 
+#include <string.h>
 #include <unistd.h>
 
 int vt_cmd_contract_new(struct vt_cli *cli)
@@ -116,47 +118,139 @@ static uint64_t version_with(const struct vt_json *contract, const char *id)
     return 0;
 }
 
-static int explain_difference(struct vt_cli *cli,
-                              const struct vt_json *contract,
-                              const struct vt_cli_package *package,
-                              const char *id)
+/* Leaves *out empty if the chain holds no package for the contract. */
+static int download(struct vt_cli *cli, const struct vt_json *contract,
+                    struct vt_cli_package *out)
 {
-    const uint64_t version = version_with(contract, id);
-    struct vt_hash runtime = {{0}};
-    char why[96] = "the source, the SDK or the compiler differs";
+    SCOPED_BUF bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
+    struct vt_hash expected = {{0}};
+    struct vt_hash id;
 
-    (void)vt_json_get_hash(contract, "runtime", &runtime, NULL);
+    if (vt_json_at(contract, "package") == NULL ||
+        vt_json_text_is(contract, "status", "retired")) {
+        return 0;
+    }
+    for (uint64_t size = 1; bytes.len < size;) {
+        const size_t before = bytes.len;
+        SCOPED_JSON part = NULL;
+
+        if (vt_cli_query(cli, "contract.package", &part,
+                         AS_TEXT("address", vt_cli_arg(cli, 0)),
+                         AS_NUMBER("first", before)) != 0) {
+            return cli->exit_code;
+        }
+        (void)vt_json_get_hex(part, "bytes", &bytes, NULL);
+        size = bytes.len > before ? vt_json_u64_or(part, "size", 0) : 0;
+    }
+    (void)vt_json_get_hash(contract, "package", &expected, NULL);
+    vt_hash_plain(bytes.data, bytes.len, &id);
+    return vt_hash_eq(&id, &expected)
+               ? vt_cli_package_parse(cli, "the contract's package",
+                                      vt_buf_view(&bytes), out)
+               : vt_cli_failed(cli, "the node sent another package than the "
+                                    "contract's, perhaps during an upgrade; "
+                                    "try again");
+}
+
+static size_t count_tools(const struct vt_json *differences)
+{
+    size_t count = 0;
+
+    VT_JSON_FOR (item, differences) {
+        count += vt_json_text_is(item, "part", "tool") != 0;
+    }
+    return count;
+}
+
+static void print_differences(const struct vt_cli *cli,
+                              const struct vt_json *differences)
+{
+    VT_JSON_FOR (item, differences) {
+        vt_cli_note(cli, "  %s", vt_json_text_or(item, "text", ""));
+    }
+}
+
+static int mismatch(struct vt_cli *cli, const struct vt_json *contract,
+                    const char *id, const struct vt_json *differences)
+{
+    SCOPED_JSON tools = vt_tools_of(vt_json_at(contract, "interface"));
+    const uint64_t version = version_with(contract, id);
+    const char *why = "the recorded tools are the same, so the source differs, "
+                      "unless the record is false";
+    struct vt_json_maker m;
+    char earlier[64];
+
     if (version != 0) {
-        (void)snprintf(why, sizeof why,
+        (void)snprintf(earlier, sizeof earlier,
                        "this source gives its earlier version %llu",
                        (unsigned long long)version);
-    } else if (!vt_hash_eq(&runtime, &package->parts.runtime)) {
-        (void)snprintf(why, sizeof why, "it uses another runtime");
+        why = earlier;
+    } else if (vt_json_count(differences) == 0) {
+        why = "the chain holds no package to compare it with";
+    } else if (vt_json_count(tools) == 0) {
+        why = "it records no tools, like every package of VTChain 0.2.0, so "
+              "the source, the SDK or the compiler differs; verify it with the "
+              "deployer's compiler and release, whose SDKs VTCHAIN_SDK_DIR "
+              "can name";
+    } else if (count_tools(differences) > 0) {
+        why = "the tools differ, and the source may too; verify again with "
+              "the recorded tools";
     }
+    print_differences(cli, differences);
+    vt_json_begin(&m);
+    if (differences != NULL) {
+        vt_json_put(&m, "differences", differences);
+    }
+    (void)vt_cli_report(cli, VT_EXIT_FAILED, &m);
     return vt_cli_fail(cli, VT_EXIT_FAILED, "mismatch",
                        "%s gives the package %s, but the contract runs %s: %s",
                        vt_cli_arg(cli, 1), id,
                        vt_json_text_or(contract, "package", "no package"), why);
 }
 
-static int compare(struct vt_cli *cli, const struct vt_json *contract,
-                   const struct vt_cli_package *package)
+static int verified(struct vt_cli *cli, const struct vt_json *contract,
+                    const struct vt_json *differences)
 {
     static const struct vt_column fields[] = {{"contract", "contract", 0},
                                               {"version", "version", 0},
                                               {"package", "package", 0},
                                               {"verified", "verified", 0}};
-    char id[2 * VT_HASH_LEN + 1];
 
-    vt_hex_encode(package->id.b, VT_HASH_LEN, id);
-    if (!vt_json_text_is(contract, "package", id)) {
-        return explain_difference(cli, contract, package, id);
+    if (differences != NULL) {
+        vt_cli_note(cli, "the code, the runtime and the interface are the "
+                         "same; only the record of the tools differs");
+        print_differences(cli, differences);
     }
     return vt_cli_show_object(
         cli, fields,
         AS_TEXT("contract", vt_json_text_or(contract, "contract", "")),
         AS_NUMBER("version", vt_json_u64_or(contract, "version", 0)),
-        AS_TEXT("package", id), AS_BOOL("verified", 1));
+        AS_TEXT("package", vt_json_text_or(contract, "package", "")),
+        AS_BOOL("verified", 1),
+        AS_JSON(differences != NULL ? "differences" : NULL, differences));
+}
+
+static int compare(struct vt_cli *cli, const struct vt_json *contract,
+                   const struct vt_cli_package *deployed,
+                   const struct vt_cli_package *package)
+{
+    SCOPED_JSON differences = NULL;
+    char id[2 * VT_HASH_LEN + 1];
+
+    vt_hex_encode(package->id.b, VT_HASH_LEN, id);
+    if (vt_json_text_is(contract, "package", id)) {
+        return verified(cli, contract, NULL);
+    }
+    if (deployed->bytes.len == 0) {
+        return mismatch(cli, contract, id, NULL);
+    }
+    differences = vt_cli_package_compare(cli, deployed, package);
+    if (differences == NULL) {
+        return cli->exit_code;
+    }
+    return count_tools(differences) == vt_json_count(differences)
+               ? verified(cli, contract, differences)
+               : mismatch(cli, contract, id, differences);
 }
 
 static uint64_t version_of(const struct vt_json *contract,
@@ -168,14 +262,19 @@ static uint64_t version_of(const struct vt_json *contract,
     return version_with(contract, id);
 }
 
-/* Takes `other` over, and keeps the package of the contract's later version. */
-static void keep_better(const struct vt_json *contract,
+/* Takes `other` over, and keeps the package of the contract's later version. If
+ * neither is one, it keeps the one that has the deployed package's form. */
+static void keep_better(const struct vt_json *contract, struct vt_view deployed,
                         struct vt_cli_package *best,
                         struct vt_cli_package *other)
 {
     const struct vt_cli_package before = *best;
+    const int is_source =
+        deployed.len >= 4 && memcmp(deployed.ptr, "VTI1", 4) != 0;
 
-    if (version_of(contract, other) > version_of(contract, best)) {
+    if (version_of(contract, other) > version_of(contract, best) ||
+        (version_of(contract, best) == 0 && is_source &&
+         other->interface != NULL)) {
         *best = *other;
         *other = before;
     }
@@ -185,6 +284,7 @@ static void keep_better(const struct vt_json *contract,
 /* A folder may have been deployed as an image or as source, and under rule
  * version 2 perhaps with another runtime. */
 static int rebuild(struct vt_cli *cli, const struct vt_json *contract,
+                   const struct vt_cli_package *deployed,
                    struct vt_cli_package *out)
 {
     const char *path = vt_cli_arg(cli, 1);
@@ -204,13 +304,14 @@ static int rebuild(struct vt_cli *cli, const struct vt_json *contract,
     if (code != 0) {
         vt_cli_forget_error(cli); /* The source needs rule version 3. */
     }
-    keep_better(contract, out, &other);
+    keep_better(contract, deployed->parts.code, out, &other);
     return 0;
 }
 
 int vt_cmd_contract_verify(struct vt_cli *cli)
 {
-    struct vt_cli_package package;
+    struct vt_cli_package deployed = {0};
+    struct vt_cli_package package = {0};
     SCOPED_JSON contract = NULL;
     int code;
 
@@ -219,10 +320,10 @@ int vt_cmd_contract_verify(struct vt_cli *cli)
                      AS_TEXT("address", vt_cli_arg(cli, 0))) != 0) {
         return cli->exit_code;
     }
-    code = rebuild(cli, contract, &package);
-    if (code == 0) {
-        code = compare(cli, contract, &package);
-    }
+    code = download(cli, contract, &deployed);
+    code = code != 0 ? code : rebuild(cli, contract, &deployed, &package);
+    code = code != 0 ? code : compare(cli, contract, &deployed, &package);
+    vt_cli_package_fini(&deployed);
     vt_cli_package_fini(&package);
     return code;
 }

@@ -13,6 +13,7 @@
 #include "base/bytes.h"
 #include "modules/contracts/cli/sdk.h"
 #include "modules/contracts/cli/target.h"
+#include "modules/contracts/cli/tools.h"
 #include "modules/contracts/files.h"
 
 #include <errno.h>
@@ -150,7 +151,7 @@ static const char *output_path(const struct build *b, const char *name,
 static int compile(struct build *b)
 {
     static const char *const names[] = {"code", "runtime", "interface.json",
-                                        "sources"};
+                                        "sources", "tools"};
     struct vt_buf *const contents[] = {&b->code, &b->runtime, &b->interface};
     char path[PATH_MAX + 16];
     char rules[16];
@@ -173,7 +174,7 @@ static int compile(struct build *b)
     return code;
 }
 
-/* Checks the interface, and removes its white space. */
+/* Checks the interface, removes its white space and records the tools. */
 static int tidy_interface(struct build *b)
 {
     struct vt_interface *interface = NULL;
@@ -191,7 +192,7 @@ static int tidy_interface(struct build *b)
     }
     vt_interface_free(interface);
     return err.code == VT_OK
-               ? 0
+               ? vt_tools_record(b->cli, b->dir, &b->interface)
                : vt_cli_fail(b->cli, VT_EXIT_BAD_INPUT, "build_failed",
                              "%s: the interface is invalid: %s", b->project.dir,
                              err.text);

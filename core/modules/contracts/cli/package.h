@@ -40,6 +40,12 @@ int vt_cli_package_for(struct vt_cli *cli, const char *path,
 int vt_cli_package_parse(struct vt_cli *cli, const char *name,
                          struct vt_view bytes, struct vt_cli_package *out);
 void vt_cli_package_fini(struct vt_cli_package *package);
+/* compare.c: lists the differences as objects with `part` and `text`. Only the
+ * part "tool" leaves the contract's behaviour the same. The caller frees the
+ * list; it is NULL with the command's error set. */
+struct vt_json *vt_cli_package_compare(struct vt_cli *cli,
+                                       const struct vt_cli_package *deployed,
+                                       const struct vt_cli_package *built);
 
 /* Code that a compiler has written, for a chain of some rule version. */
 struct vt_cli_probe {

@@ -185,8 +185,9 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
     {.path = "contract verify",
      .summary = "check that a source gives a contract's code",
      .details = "Builds the folder and compares the package with the one that "
-                "the contract runs. It takes the same SDK and compiler "
-                "versions. Building runs the language's tools on the source, "
+                "the contract runs. It names each tool, declaration and "
+                "source file that differs. Building runs the language's tools "
+                "on the source, "
                 "so read a stranger's build settings first.",
      .args = {CONTRACT,
               {"DIR", "the contract's folder or package", 0, VT_COMPLETE_DIR}},

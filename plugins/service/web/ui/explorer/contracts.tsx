@@ -14,6 +14,7 @@ import {
   BlockLink, ContractLink, PagedTable, ProofMark, Sections, TransactionLink, useFrom,
   type ChainProps, type ViewProps,
 } from './parts.js';
+import { recordedTools } from './package.js';
 import { Source } from './source.js';
 import { stateLabel, t } from './strings.js';
 
@@ -92,6 +93,7 @@ function Summary({ chain, contract }: ContractProps) {
   const { status, owner, since, version } = contract;
   const application = useApplicationOf(chain, contract.contract);
   const help = interfaceOf(contract)?.help;
+  const tools = recordedTools(contract.interface).join(', ');
   return (
     <Card title={t('details')} actions={<ProofMark chain={chain} />}>
       <Facts items={[
@@ -103,6 +105,7 @@ function Summary({ chain, contract }: ContractProps) {
           <a href={href([chain, 'application', application])}>{application}</a>],
         [t('deployedIn'), <BlockLink chain={chain} height={since} />],
         [t('version'), version],
+        !!tools && [t('builtWith'), <UserText text={tools} />],
       ]} />
     </Card>
   );

@@ -54,3 +54,12 @@ export function sourceFiles(code: Uint8Array): SourceFile[] | null {
   }
   return files;
 }
+
+/** The lines `name version` of the tools that built a package, as its deployer states them. */
+export function recordedTools(description: unknown): string[] {
+  const record = (description as { methods?: { language?: string }[] } | undefined)
+    ?.methods?.[0]?.language;
+  if (!record?.startsWith('vtchain ')) return [];
+  return record.slice(0, 4096).split('\n')
+    .filter((line) => /^[\w@/.+:,=-]{1,80} [\w@/.+:,=-]{1,80}$/.test(line));
+}

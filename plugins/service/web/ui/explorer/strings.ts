@@ -203,6 +203,7 @@ export const t = catalogue({
     '合约包声明映像由这些文件构建，但链不会核实这一点。可用以下命令构建源代码并与链上代码比对：',
   ],
   bytecode: ['Code format', '代码格式'],
+  builtWith: ['Built with (as stated by the deployer)', '构建工具（由部署者声明）'],
   packageHash: ['SHA-256 of the package', '合约包 SHA-256'],
   runtimeHash: ['SHA-256 of the interpreter', '解释器 SHA-256'],
   compiled: ['The chain does not hold this contract’s source', '链上没有该合约的源代码'],

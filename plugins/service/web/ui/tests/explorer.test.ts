@@ -9,7 +9,7 @@ import {
 } from '@vtchain/client';
 import type { Page } from 'playwright-core';
 import { plainCell, textCell } from '../common/csv.js';
-import { sourceFiles } from '../explorer/package.js';
+import { recordedTools, sourceFiles } from '../explorer/package.js';
 import { fill, markup } from './explorer/content.js';
 import { card, falsify, marked, open, pay, refuse, shows } from './explorer/helpers.js';
 import {
@@ -291,6 +291,8 @@ test('explorer: cells, source files and size', async () => {
   // Whatever a damaged package is split into must join to the same bytes.
   const code = Buffer.from('3 a.js\n1\n2\n0 lib/b.py\n\n12 c\n4 d\nfake\nxyz\n');
   assert.deepEqual(sourceFiles(code)?.map(({ path }) => path), ['a.js', 'lib/b.py', 'c']);
+  assert.deepEqual(recordedTools({ methods: [{ language: 'vtchain 1.0\n<b> 1\ngo 1.24' }] }),
+    ['vtchain 1.0', 'go 1.24']);
   let seed = 27;
   const random = (limit: number) => (seed = (seed * 48_271) % 2_147_483_647) % limit;
   for (let round = 0; round < 5000; round++) {
