@@ -33,7 +33,8 @@ enum {
     CERTIFICATE,
     KEY,
     QUEUE,
-    TIMEOUT
+    TIMEOUT,
+    BLOCK_IN_ID
 };
 static const struct vt_key nats_keys[] = {
     {"url", VT_T_STRING, 0, "nats://127.0.0.1:4222", "1..500",
@@ -57,6 +58,10 @@ static const struct vt_key nats_keys[] = {
      "0.1"},
     {"timeout", VT_T_DURATION_NS, 0, "5s", "100ms..1m",
      "Wait for the server's answer.", "0.1"},
+    {"block_in_id", VT_T_BOOL, 0, "no", NULL,
+     "End each message's id in its block's id, so that a stream tells two "
+     "histories apart.",
+     "0.3"},
 };
 
 /* ---- the thread ---------------------------------------------------------- */
@@ -184,6 +189,7 @@ static void read_where(const struct vt_cfg *cfg, struct nats_where *where)
     text_of(cfg, CERTIFICATE, where->certificate, sizeof where->certificate);
     text_of(cfg, KEY, where->key, sizeof where->key);
     where->wait_ms = cfg->u64(cfg, TIMEOUT) / 1000000;
+    where->has_block_in_id = cfg->u64(cfg, BLOCK_IN_ID) != 0;
 }
 
 static vt_status nats_create(const struct vt_host *host,

@@ -173,9 +173,10 @@ static natsStatus connect_to(struct nats_sender *sender)
 /* ---- a batch ------------------------------------------------------------- */
 
 /* JetStream must not take different events for duplicates. Another history has
- * the same positions, so the block's id is added. Findings share the position
- * of the event before them, and get an FNV-1a hash of their data. */
-static void format_id(const struct sv_event *event, char out[NAME_SIZE])
+ * the same positions, so the block's id can be added. Findings share the
+ * position of the event before them, and get an FNV-1a hash of their data. */
+static void format_id(const struct nats_where *where,
+                      const struct sv_event *event, char out[NAME_SIZE])
 {
     static const char member[] = "\"block\":\"";
     const char *block = strstr(event->data, member);
@@ -187,7 +188,7 @@ static void format_id(const struct sv_event *event, char out[NAME_SIZE])
             hash = (hash ^ (uint8_t)event->data[i]) * UINT64_C(0x100000001b3);
         }
         (void)snprintf(suffix, sizeof suffix, "/%016" PRIx64, hash);
-    } else if (block != NULL) {
+    } else if (where->has_block_in_id && block != NULL) {
         (void)snprintf(suffix, sizeof suffix, "/%.64s", block + strlen(member));
     }
     (void)snprintf(out, NAME_SIZE, "%s/%s/%s%s", event->chain, event->name,
@@ -203,7 +204,7 @@ static natsStatus publish(struct nats_sender *sender, const struct sv_event *m)
 
     (void)snprintf(subject, sizeof subject, "%s.%s.%s", sender->where.subject,
                    m->chain, m->name);
-    format_id(m, id);
+    format_id(&sender->where, m, id);
     s = natsMsg_Create(&msg, subject, NULL, m->data, (int)m->len);
     if (s == NATS_OK) {
         s = natsMsgHeader_Set(msg, ID_HEADER, id);

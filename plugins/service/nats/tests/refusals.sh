@@ -44,11 +44,9 @@ is_refused()
 # recovers HEIGHT: the events of that block arrive, and the problem ends.
 recovers()
 {
-    require on_node 1 block show "$1" --json
-    block=$(json .id)
     configure_server secret none 1MB
-    eventually 60 grep -q " main/transaction/$1.1/$block$" received
-    eventually 60 grep -q " main/final/$1/$block$" received
+    eventually 60 grep -q " main/transaction/$1.1$" received
+    eventually 60 grep -q " main/final/$1$" received
     eventually 30 status_is 1 '.problems == []'
     has "$(metrics 1)" 'vtchain_nats_failing{chain="fanout"} 0'
 }
@@ -102,6 +100,14 @@ eventually 30 reloaded 4
 pay
 eventually 30 is_refused "Authorization Violation"
 recovers "$height"
+
+stop_node TERM 1
+set_option "$ini" service.fanout block_in_id yes
+start_node 1
+ready 1
+pay
+require on_node 1 block show "$height" --json
+eventually 60 grep -q " main/transaction/$height.1/$(json .id)$" received
 
 stop_node TERM 1
 set_option "$ini" service.fanout stream CHAINS
