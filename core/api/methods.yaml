@@ -611,7 +611,9 @@ methods:
       limit of a package is that of a block, up to 1000000000. For a draft VM it is 1000000, and at most 10000000.
     state: true
     params: address [input] [caller] [gas] [method] [args]
-    result: run
+    result:
+      include: run
+      height time_ms: number The height of the state that was read, and the node's present time, which the contract saw.
   contract.simulate:
     help: >-
       Runs a transaction of `caller` on the latest state at the present time, and discards its effects. `address`
@@ -624,6 +626,7 @@ methods:
       gas_used: number The gas that it used.
       gas_estimate: number A gas limit with room for small changes of the state and for loading the code again.
       run?: run The result, if code ran.
+      height time_ms: number The height of the state on which it ran, and the time that it saw.
   tx.fee:
     help: >-
       Returns the minimum fee of a transaction with this kind, payload and gas limit (0). The few transactions whose fee

@@ -26,6 +26,9 @@ void vt_show_receipt(struct vt_json_maker *m, const struct vt_rules *rules,
  * the output and the events also appear decoded. */
 void vt_show_run(struct vt_json_maker *m, const char *key,
                  const struct vt_rules *rules, struct vt_view result);
+/* The same, into the object that is open. */
+void vt_show_run_members(struct vt_json_maker *m, const struct vt_rules *rules,
+                         struct vt_view result);
 /* "result" or "error", from the output of a contract with an interface. */
 void vt_show_output(struct vt_json_maker *m, uint32_t outcome,
                     struct vt_view output);

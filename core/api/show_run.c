@@ -94,6 +94,18 @@ static void put_event(const struct vt_describe *d,
 void vt_show_run(struct vt_json_maker *m, const char *key,
                  const struct vt_rules *rules, struct vt_view result)
 {
+    struct vt_run_result run;
+
+    if (result.len > 0 && vt_run_result_decode(result, &run) == VT_OK) {
+        vt_json_open_object(m, key);
+        vt_show_run_members(m, rules, result);
+        vt_json_close(m);
+    }
+}
+
+void vt_show_run_members(struct vt_json_maker *m, const struct vt_rules *rules,
+                         struct vt_view result)
+{
     const struct vt_describe d = {.json = m, .rules = rules};
     struct vt_run_result run;
     struct vt_run_event event;
@@ -104,7 +116,6 @@ void vt_show_run(struct vt_json_maker *m, const char *key,
     }
     events = run.events;
     run.events.len = run.event_count = 0; /* They are replaced below. */
-    vt_json_open_object(m, key);
     vt_run_result_describe(&d, &run);
     vt_json_open_array(m, "events");
     while (vt_run_event_take(&events, &event)) {
@@ -115,5 +126,4 @@ void vt_show_run(struct vt_json_maker *m, const char *key,
     if (run.is_json.len > 0) {
         vt_show_output(m, run.outcome, run.output);
     }
-    vt_json_close(m);
 }

@@ -329,7 +329,9 @@ vt_status vt_chain_run_result(struct vt_chain *chain, const struct vt_hash *id,
  * result empty unless status is VT_OK (VT_E_NOTFOUND: there is no such
  * contract). Returns VT_OK; VT_E_LIMIT when too many ask, VT_E_STATE while the
  * chain goes from one epoch to the next or stops; done may be told that, too.
- * question is copied, of it input, contract, caller and gas count.
+ * question is copied, of it input, contract, caller and gas count. The result
+ * starts with the u64 height of the state and the u64 time that the code saw,
+ * which is the present one.
  *
  * If question->kind is not 0, this simulates the caller's transaction of that
  * kind with the payload question->input. `done` then gets the u32 receipt code,

@@ -185,29 +185,14 @@ void vt_index_put(struct vt_ledger_store *store, const struct vt_entry_key *key,
     vt_store_put(store, key, value);
 }
 
-int vt_index_next(struct vt_ledger_store *store, struct vt_scan *scan,
-                  void *out)
+/* Moves the scan to the leaf's current item, if that has the scan's prefix. */
+static int read_item(const struct path *path, const struct step *step,
+                     struct vt_scan *scan, void *out)
 {
-    struct path path;
-    struct step *step;
-    struct vt_view item;
-    struct vt_view key;
+    const struct vt_view item = step->page.items[step->at].key;
+    const struct vt_view key = key_of(path, &step->page.items[step->at]);
+    struct vt_ledger_store *store = path->store;
 
-    if (search(&path, store, &scan->key, &step) && scan->has_started) {
-        step->at++;
-    }
-    while (step->at == step->page.count) {
-        if (step == path.steps) {
-            return 0;
-        }
-        step--;
-        if (++step->at < step->page.count) {
-            step[1].number = step->page.items[step->at].child;
-            step = descend(&path, step + 1, vt_view_of(NULL, 0));
-        }
-    }
-    item = step->page.items[step->at].key;
-    key = key_of(&path, &step->page.items[step->at]);
     if (key.len < scan->prefix_len ||
         !vt_view_eq(vt_view_of(key.ptr, scan->prefix_len),
                     vt_view_of(scan->key.bytes, scan->prefix_len))) {
@@ -223,4 +208,50 @@ int vt_index_next(struct vt_ledger_store *store, struct vt_scan *scan,
         store, vt_record_decode(
                    scan->key.type->record,
                    vt_view_of(item.ptr + key.len, item.len - key.len), out));
+}
+
+int vt_index_next(struct vt_ledger_store *store, struct vt_scan *scan,
+                  void *out)
+{
+    struct path path;
+    struct step *step;
+
+    if (search(&path, store, &scan->key, &step) && scan->has_started) {
+        step->at++;
+    }
+    while (step->at == step->page.count) {
+        if (step == path.steps) {
+            return 0;
+        }
+        step--;
+        if (++step->at < step->page.count) {
+            step[1].number = step->page.items[step->at].child;
+            step = descend(&path, step + 1, vt_view_of(NULL, 0));
+        }
+    }
+    return read_item(&path, step, scan, out);
+}
+
+int vt_index_previous(struct vt_ledger_store *store, struct vt_scan *scan,
+                      void *out)
+{
+    uint8_t highest[VT_ENTRY_KEY_MAX + 1];
+    struct path path;
+    struct step *step;
+
+    (void)search(&path, store, &scan->key, &step);
+    while (step->at == 0) {
+        if (step == path.steps) {
+            return 0;
+        }
+        step--;
+        if (step->at > 0) {
+            memset(highest, 0xff, sizeof highest);
+            step[1].number = step->page.items[--step->at].child;
+            step =
+                descend(&path, step + 1, vt_view_of(highest, sizeof highest));
+        }
+    }
+    step->at--;
+    return read_item(&path, step, scan, out);
 }

@@ -31,5 +31,9 @@ void vt_index_put(struct vt_ledger_store *store, const struct vt_entry_key *key,
  */
 int vt_index_next(struct vt_ledger_store *store, struct vt_scan *scan,
                   void *out);
+/* Reads the last entry below the scan's key, whether the scan has started or
+ * not. Returns 0 if there is none. */
+int vt_index_previous(struct vt_ledger_store *store, struct vt_scan *scan,
+                      void *out);
 
 #endif

@@ -148,7 +148,7 @@ static void count_upgrade(struct vt_monitor *m, const struct vt_state *state,
     report->method = vt_view_str("migrate");
     vt_monitor_count(m, VT_COUNT_UPGRADES, 1);
     forget_code(m, report->contract);
-    if (interface != NULL &&
+    if (interface != NULL && interface->data_version == 0 &&
         vt_declaration_find(&interface->methods, report->method) != NULL) {
         vt_monitor_count(m, VT_COUNT_MIGRATIONS, 1);
         report->kind = VT_FINDING_MIGRATED;
@@ -217,6 +217,30 @@ static void review_timer(struct vt_monitor *m, const struct vt_state *state,
     vt_json_free(f.parsed);
 }
 
+static void review_migration(struct vt_monitor *m,
+                             const struct vt_chain_view *view,
+                             const struct vt_address *contract)
+{
+    struct vt_contract_migration migration;
+    struct failure f = {0};
+
+    if (vt_contract_migration_get(view->state, contract, &migration) != VT_OK ||
+        migration.error.len == 0) {
+        vt_findings_resolve(m->findings, VT_FINDING_CONTRACT_PAUSED, contract,
+                            "migration");
+        return;
+    }
+    read_failure(VT_OUT_REVERTED, migration.error, &f);
+    vt_findings_report(m->findings,
+                       &(struct vt_report){.kind = VT_FINDING_CONTRACT_PAUSED,
+                                           .contract = contract,
+                                           .cause = vt_view_str("migration"),
+                                           .height = view->height},
+                       "the contract's migration has stopped: %.*s",
+                       TEXT(f.message.len > 0 ? f.message : f.cause));
+    vt_json_free(f.parsed);
+}
+
 void vt_contract_review(struct vt_monitor *m, const struct vt_address *contract)
 {
     const struct vt_chain_view view = vt_view_get(m);
@@ -233,8 +257,9 @@ void vt_contract_review(struct vt_monitor *m, const struct vt_address *contract)
             now.paused_by_governors ? "the governors" : "its owner");
     } else {
         vt_findings_resolve(m->findings, VT_FINDING_CONTRACT_PAUSED, contract,
-                            NULL);
+                            "");
     }
+    review_migration(m, &view, contract);
     if (now.is_retired) {
         forget_code(m, contract);
         vt_findings_resolve(m->findings, VT_FINDING_TIMER_FAILED, contract,

@@ -88,12 +88,15 @@ static void on_scan(const struct search *search, struct frame *frame,
                     const struct vt_json *step)
 {
     const struct vt_json *page = vt_json_at(step, "answer");
-    const uint64_t size = vt_json_u64_or(step, "request[3]", 0);
+    const int is_range = is_step(step, "range");
+    const uint64_t size =
+        vt_json_u64_or(step, is_range ? "request[7]" : "request[3]", 0);
 
     if (!vt_json_is_array(page)) {
         return;
     }
-    if (vt_json_is_null(vt_json_at(step, "request[2]"))) {
+    if (vt_json_is_null(
+            vt_json_at(step, is_range ? "request[5]" : "request[2]"))) {
         frame->is_scanning = vt_json_count(page) > 0;
         frame->page_size = size;
     } else if (frame->is_scanning && vt_json_count(page) == 0 &&
@@ -112,7 +115,7 @@ static void on_operation(const struct search *search, struct frame *frame,
     } else if (is_step(step, "action") ||
                (is_step(step, "transfer") && is_positive(step, "request[1]"))) {
         on_payment(search, frame);
-    } else if (is_step(step, "scan")) {
+    } else if (is_step(step, "scan") || is_step(step, "range")) {
         on_scan(search, frame, step);
     } else if (is_step(step, "put") && frame->has_called &&
                has_flag(frame, VT_METHOD_REENTRANT)) {

@@ -76,7 +76,14 @@ static void inspect_entry(struct vt_monitor *m,
     const struct vt_view name =
         vt_view_of(key.ptr, strnlen((const char *)key.ptr, key.len));
     struct vt_err err = VT_ERR_INIT;
+    struct vt_migration_task task;
 
+    /* The chain keeps the entries of an index, whose name has a full stop. */
+    if (memchr(name.ptr, '.', name.len) != NULL ||
+        vt_migration_task_get(view->state, &m->scans.contract, 0, name,
+                              &task) == VT_OK) {
+        return;
+    }
     vt_monitor_count(m, VT_COUNT_VALUES_CHECKED, 1);
     if (check_entry(view->rules,
                     vt_declaration_find(&m->scans.interface->storage, name),

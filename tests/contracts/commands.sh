@@ -197,6 +197,48 @@ expect 0 vtchain contract retire "$ended"
 expect 0 vtchain contract timers "$ended"
 same "$out" "no timers" "the timers of a retired contract"
 
+echo "== pages, the time of a query, and a migration that stops"
+mkdir list
+cat >list/contract.js <<'END'
+import { chain, map } from 'vtchain';
+export default class List {
+  static types = { Page: { items: 'int32[]', next: 'int32?' } };
+  static methods = { init: '()', now: 'view () -> int', page: 'view (after: int32?) -> Page' };
+  rows = map('int32', 'int32');
+  init() { for (const key of [1, 2, 3]) this.rows.set(key, key); }
+  now() { return chain.time; }
+  page(after) {
+    const next = (after ?? 0) + 1;
+    return { items: [this.rows.get(next)], next: next < 3 ? next : null };
+  }
+}
+END
+printf '[contract]\nname = list\nlanguage = javascript\n' >list/contract.ini
+expect 0 vtchain contract deploy list
+asked_ms=$(date +%s%3N)
+expect 0 vtchain contract ask list now --json
+same "$(json ".result >= $asked_ms and .result == .time_ms and .height > 0")" true \
+    "the time of a query"
+refused 4 "--all needs a view" vtchain contract ask list now --all
+# The converter fails at row 2 while the contract has no funds.
+sed -i -e "s/init: '()',/& migrateRowsV2: 'internal (key: int32, old: int32) -> int32',/" \
+    -e 's/^  now()/  migrateRowsV2(key, old) {\
+    if (key == 2 \&\& chain.balance(chain.self) == 0n) throw new Error("not yet");\
+    return 10 * old;\
+  }\
+&/' list/contract.js
+echo 'data_version = 2' >>list/contract.ini
+refused 1 "stopped at rows[2] with Error: not yet" vtchain contract upgrade list list
+refused 1 Migrating vtchain contract ask list page
+expect 0 vtchain contract show list
+has "$out" migrating stopped "not yet"
+expect 0 vtchain contract show list --json
+expect 0 vtchain tx send "$(json .contract)" 1 --key alice
+expect 0 vtchain contract upgrade list list --json
+same "$(json .receipt.code)" "done" "the upgrade that continues"
+expect 0 vtchain contract ask list page --all --json
+same "$(json '[.result, .pages] | tojson')" '[[10,20,30],3]' "all pages"
+
 echo "== the governors award a payment that nobody can spend"
 nobody=vt1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqysfc409
 mkdir tips

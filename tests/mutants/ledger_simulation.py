@@ -54,6 +54,7 @@ COVERAGE_RUNS = [
     "+vote-by-id,+vote-registrar,+vote-pause,+vote-feeder,+report-prices --seeds 2",
     "+pause-with-orders --seeds 2 --txs 3",
     "+keep-calling-timers --seeds 2 --txs 6",
+    "+migrate-in-steps --seeds 2 --txs 5",
     "+move-in,+appoint-known,+appoint-stale,+recover,+forge-succession --seeds 3 "
     "--txs 20 --consensus raft",
 ]

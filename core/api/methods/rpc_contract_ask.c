@@ -23,13 +23,19 @@ struct ask_hop {
     struct vt_contract_question question;
     uint8_t *input;
     vt_status status;
+    uint64_t height, time_ms; /* for which it is answered */
     struct vt_buf result;
 };
 
 static void on_answer(void *ctx, vt_status status, struct vt_view result)
 {
     struct ask_hop *a = ctx;
+    struct vt_rd rd;
 
+    vt_rd_init(&rd, result);
+    a->height = vt_rd_u64(&rd);
+    a->time_ms = vt_rd_u64(&rd);
+    result = vt_rd_bytes(&rd, rd.left);
     a->status = status == VT_OK ? vt_buf_put(&a->result, result.ptr, result.len)
                                 : status;
     vt_hop_return(&a->hop);
@@ -53,20 +59,34 @@ static void put_verdict(struct vt_json_maker *m, struct vt_view result)
     vt_json_close(m);
 }
 
-static void put_simulation(struct vt_json_maker *m,
-                           const struct vt_rules *rules, struct vt_view result)
+static void put_moment(struct vt_json_maker *m, const struct ask_hop *a)
+{
+    vt_show_u64(m, "height", a->height);
+    vt_show_u64(m, "time_ms", a->time_ms);
+}
+
+static void put_answer(struct vt_json_maker *m, const struct ask_hop *a)
+{
+    vt_json_open_object(m, "result");
+    vt_show_run_members(m, a->hop.chain->rules, vt_buf_view(&a->result));
+    put_moment(m, a);
+    vt_json_close(m);
+}
+
+static void put_simulation(struct vt_json_maker *m, const struct ask_hop *a)
 {
     struct vt_rd rd;
     uint32_t code;
 
-    vt_rd_init(&rd, result);
+    vt_rd_init(&rd, vt_buf_view(&a->result));
     code = vt_rd_u32(&rd);
     vt_json_open_object(m, "result");
     vt_json_put_text(m, "code", vt_tx_code_name(code));
     vt_json_put_text(m, "text", vt_tx_code_text(code));
     vt_show_u64(m, "gas_used", vt_rd_u64(&rd));
     vt_show_u64(m, "gas_estimate", vt_rd_u64(&rd));
-    vt_show_run(m, "run", rules, vt_rd_bytes(&rd, rd.left));
+    vt_show_run(m, "run", a->hop.chain->rules, vt_rd_bytes(&rd, rd.left));
+    put_moment(m, a);
     vt_json_close(m);
 }
 
@@ -94,10 +114,9 @@ static void tell(struct vt_hop *hop)
     } else {
         vt_call_begin(hop->call, &m);
         if (a->question.kind != 0) {
-            put_simulation(&m, hop->chain->rules, vt_buf_view(&a->result));
+            put_simulation(&m, a);
         } else if (a->question.bytecode[0] == '\0') {
-            vt_show_run(&m, "result", hop->chain->rules,
-                        vt_buf_view(&a->result));
+            put_answer(&m, a);
         } else {
             put_verdict(&m, vt_buf_view(&a->result));
         }

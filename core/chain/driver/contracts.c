@@ -9,8 +9,8 @@
 #include "ledger/module.h"
 #include "modules/contracts/contracts.h"
 
-#define QUESTIONS_MAX 16u   /* that wait; one at a time is asked */
-#define SIMULATION_HEAD 20u /* bytes before the result; see chain.h */
+#define QUESTIONS_MAX 16u /* that wait; one at a time is asked */
+#define HEAD_MAX 36u      /* bytes before the result; see chain.h */
 
 struct question {
     struct vt_list list; /* in chain->questions; the first one runs */
@@ -133,19 +133,17 @@ static void done(struct vt_job *job)
 static vt_status start(struct question *q)
 {
     struct vt_chain *chain = q->chain;
+    struct vt_world *world = chain->ctx.args.world;
+    const int64_t now_ms = world->ops->wall_ms(world);
+    const int64_t last_ms = chain->ctx.tip.time_ms;
 
     q->about.chain_id = chain->ctx.chain_id;
-    q->about.height = chain->ctx.tip.height;
+    q->about.height = chain->ctx.tip.height + (uint64_t)is_simulation(q);
     q->about.seed = chain->ctx.args.seed;
-    q->about.time_ms = chain->ctx.tip.time_ms;
-    if (is_simulation(q)) { /* The last block of an idle chain may be old. */
-        struct vt_world *world = chain->ctx.args.world;
-        const int64_t now_ms = world->ops->wall_ms(world);
-
-        q->about.height++;
-        q->about.time_ms =
-            now_ms > q->about.time_ms ? now_ms : q->about.time_ms;
-    }
+    /* The last block of an idle chain may be old. */
+    q->about.time_ms = now_ms > last_ms ? now_ms : last_ms;
+    (void)vt_buf_put_u64(&q->result, chain->ctx.tip.height);
+    (void)vt_buf_put_u64(&q->result, (uint64_t)q->about.time_ms);
     q->state = vt_state_ref(chain->ctx.tip.state);
     return may_run(chain) ? vt_ctx_run(&chain->ctx, VT_LANE_POOL, &q->job,
                                        VT_STAGE_EXECUTE, run, done)
@@ -178,7 +176,7 @@ vt_status vt_chain_ask(struct vt_chain *chain,
         return VT_E_LIMIT;
     }
     vt_list_init(&q->list);
-    vt_buf_init(&q->result, VT_RUN_RESULT_MAX + SIMULATION_HEAD);
+    vt_buf_init(&q->result, VT_RUN_RESULT_MAX + HEAD_MAX);
     q->chain = chain;
     q->about = *question;
     q->input = vt_memdup(question->input.ptr, question->input.len);

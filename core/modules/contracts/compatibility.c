@@ -2,10 +2,12 @@
  *
  * compatibility.c - checks that an upgrade keeps a contract's methods and
  * stored types. Named types are compared by name, each once, so the work is
- * linear however they refer to each other.
+ * linear however they refer to each other. It also decides whether an upgrade
+ * migrates.
  */
 #include "base/bytes.h"
 #include "base/status.h"
+#include "modules/contracts/contracts.h"
 #include "modules/contracts/value.h"
 
 #define TYPES_MAX 256u
@@ -17,6 +19,7 @@ struct comparison {
     const struct vt_declaration *reached[TYPES_MAX];
     uint8_t is_reached[TYPES_MAX];
     uint32_t count;
+    int converts; /* The converters of `next` will run. */
 };
 
 static int keeps_type(struct comparison *c, const struct vt_type *old,
@@ -94,10 +97,21 @@ static int keeps(struct comparison *c, const char *kind,
         is_kept = breaks(c, "its key has another number of parts", none);
     } else {
         is_kept = keeps_members(c, old, next, list == &c->next->types) &&
-                  keeps_type(c, old->result, next->result);
+                  ((c->converts && next->converter != NULL) ||
+                   keeps_type(c, old->result, next->result));
     }
     if (!is_kept) {
         (void)vt_err_wrap(c->err, "%s %.*s", kind, VT_QUOTE(old->name));
+    }
+    return is_kept;
+}
+
+static int keeps_reached_types(struct comparison *c)
+{
+    int is_kept = 1;
+
+    for (uint32_t i = 0; is_kept && i < c->count; i++) {
+        is_kept = keeps(c, "type", c->reached[i], &c->next->types);
     }
     return is_kept;
 }
@@ -114,13 +128,121 @@ vt_status vt_interface_check_upgrade(const struct vt_interface *old,
 
         is_kept = vt_view_eq(method->name, vt_view_str("init")) ||
                   vt_view_eq(method->name, vt_view_str("migrate")) ||
+                  (old->data_version > 0 && method->converts_to > 0) ||
                   keeps(&c, "method", method, &next->methods);
     }
     for (uint32_t i = 0; is_kept && i < old->storage.count; i++) {
         is_kept = keeps(&c, "storage", &old->storage.items[i], &next->storage);
     }
-    for (uint32_t i = 0; is_kept && i < c.count; i++) {
-        is_kept = keeps(&c, "type", c.reached[i], &next->types);
+    return is_kept && keeps_reached_types(&c) ? VT_OK : VT_E_INVALID;
+}
+
+/* ---- migrations ---------------------------------------------------------- */
+
+static int has_migrate(const struct vt_interface *interface)
+{
+    return vt_declaration_find(&interface->methods, vt_view_str("migrate")) !=
+           NULL;
+}
+
+static uint32_t version_of(const struct vt_interface *interface)
+{
+    return interface->data_version == 0 ? 1 : interface->data_version;
+}
+
+/* A new data version may change the methods, and every empty storage. */
+static int keeps_rows(const struct vt_upgrade *u, struct vt_err *err)
+{
+    struct comparison c = {
+        .old = u->old, .next = u->next, .err = err, .converts = 1};
+
+    for (uint32_t i = 0; i < u->old->storage.count; i++) {
+        const struct vt_declaration *storage = &u->old->storage.items[i];
+
+        if (!u->is_empty(u->ctx, storage) &&
+            !keeps(&c, "storage", storage, &u->next->storage)) {
+            return 0;
+        }
     }
-    return is_kept ? VT_OK : VT_E_INVALID;
+    return keeps_reached_types(&c);
+}
+
+/* Returns a method that is new, but that only a higher data version would run.
+ */
+static const struct vt_declaration *find_idle_method(const struct vt_upgrade *u)
+{
+    for (uint32_t i = 0; i < u->next->methods.count; i++) {
+        const struct vt_declaration *method = &u->next->methods.items[i];
+        const struct vt_declaration *old =
+            vt_declaration_find(&u->old->methods, method->name);
+        int is_new = old == NULL && method->converts_to >= version_of(u->next);
+
+        /* Another language may spell the same converter differently. */
+        for (uint32_t k = 0; is_new && k < u->next->storage.count; k++) {
+            const struct vt_declaration *next = &u->next->storage.items[k];
+            const struct vt_declaration *was =
+                next->converter == method
+                    ? vt_declaration_find(&u->old->storage, next->name)
+                    : NULL;
+
+            is_new = was == NULL || was->converter == NULL;
+        }
+        if (is_new || (old == NULL && u->next->data_version > 0 &&
+                       vt_view_eq(method->name, vt_view_str("migrate")))) {
+            return method;
+        }
+    }
+    return NULL;
+}
+
+/* Without a data version, nothing tells a new `migrate` from one that was left
+ * in the source. The first upgrade of a package to itself can only be meant to
+ * run it. */
+static int may_repeat_migrate(const struct vt_upgrade *u)
+{
+    return u->is_repeated ||
+           (has_migrate(u->old) && (u->versions > 1 || !u->is_same_package));
+}
+
+static vt_status check_versions(const struct vt_upgrade *u, struct vt_err *err)
+{
+    const uint32_t version = version_of(u->old);
+    const struct vt_declaration *idle =
+        u->raises_version ? NULL : find_idle_method(u);
+
+    if (!u->raises_version && version_of(u->next) != version) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "the data has version %u, so data_version must be %u "
+                          "or %u, but it is %u",
+                          version, version, version + 1, version_of(u->next));
+    }
+    if (idle != NULL) {
+        return vt_err_set(
+            err, VT_E_INVALID,
+            "the new method %.*s would not run: a migration needs "
+            "data_version = %u",
+            VT_QUOTE(idle->name), version + 1);
+    }
+    if (u->runs_migrate && !u->raises_version && may_repeat_migrate(u)) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "migrate may convert the data a second time: remove "
+                          "it, or set data_version = 2 if it must run");
+    }
+    return VT_OK;
+}
+
+uint32_t vt_upgrade_judge(struct vt_upgrade *u, struct vt_err *err)
+{
+    u->raises_version = version_of(u->next) == version_of(u->old) + 1;
+    u->runs_migrate = has_migrate(u->next) &&
+                      (u->raises_version || u->next->data_version == 0);
+    if (check_versions(u, err) != VT_OK) {
+        return VT_TX_BAD_MIGRATION;
+    }
+    return (u->raises_version
+                ? keeps_rows(u, err)
+                : u->runs_migrate ||
+                      vt_interface_check_upgrade(u->old, u->next, err) == VT_OK)
+               ? VT_TX_DONE
+               : VT_TX_INCOMPATIBLE;
 }

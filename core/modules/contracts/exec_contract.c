@@ -4,7 +4,7 @@
  * its run came to goes into the receipt.
  */
 #include "base/bytes.h"
-#include "modules/contracts/job.h"
+#include "modules/contracts/migration.h"
 
 uint32_t vt_contract_permit(struct vt_exec *x, const struct vt_tx *tx)
 {
@@ -113,6 +113,10 @@ static uint32_t act(struct vt_contract_job *job, const struct vt_tx *tx,
     if (code == VT_TX_DONE && d.paused_by_owner &&
         job->x->rules->version >= VT_RULES_ENDINGS) {
         return VT_TX_SEAL_PAUSED;
+    }
+    /* Only an owner can pay for a migration, and mend it. */
+    if (code == VT_TX_DONE && vt_contract_is_migrating(job->x, &p->contract)) {
+        return VT_TX_MIGRATING;
     }
     if (code == VT_TX_DONE) {
         c.owner = vt_address_black_hole;

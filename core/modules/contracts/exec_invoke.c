@@ -10,6 +10,7 @@
 #include "modules/contracts/garbage.h"
 #include "modules/contracts/interface.h"
 #include "modules/contracts/job.h"
+#include "modules/contracts/migration.h"
 #include "modules/contracts/prices.h"
 
 struct opened {
@@ -44,8 +45,9 @@ static uint32_t open_package(struct vt_contract_job *job,
         return VT_TX_RUN_NO_GAS;
     }
     if (out->package.interface.len > 0) {
-        status =
-            vt_interface_parse(out->package.interface, &out->interface, &err);
+        status = vt_interface_parse_under(job->x->rules->version,
+                                          out->package.interface,
+                                          &out->interface, &err);
     }
     if (status != VT_OK) {
         vt_store_fail(store, status == VT_E_NOMEM ? status : VT_OK);
@@ -78,6 +80,7 @@ static vt_status compare(const struct vt_interface *old,
 static uint32_t check_upgrade(struct vt_contract_job *job,
                               const struct vt_contract *c,
                               const struct vt_deployment *d,
+                              const struct vt_hash *id,
                               const struct opened *next)
 {
     struct opened old = {.bytes = VT_BUF_INIT(VT_CODE_FILE_MAX)};
@@ -91,8 +94,12 @@ static uint32_t check_upgrade(struct vt_contract_job *job,
         return VT_TX_INCOMPATIBLE;
     }
     code = open_package(job, &c->code, &old);
-    if (code == VT_TX_DONE &&
-        compare(old.interface, next->interface, &err) != VT_OK) {
+    if (code == VT_TX_DONE && old.interface != NULL &&
+        next->interface != NULL &&
+        job->x->rules->version >= VT_RULES_CONTRACT_DATA) {
+        code = vt_migration_plan(job, c, id, old.interface, next->interface);
+    } else if (code == VT_TX_DONE &&
+               compare(old.interface, next->interface, &err) != VT_OK) {
         vt_contract_job_refuse(job, "Incompatible", err.text);
         code = VT_TX_INCOMPATIBLE;
     }
@@ -127,7 +134,7 @@ static uint32_t install(struct vt_contract_job *job, const struct vt_hash *id,
         code = check_needs(x, &next.package);
     }
     if (code == VT_TX_DONE && c->versions > 0) {
-        code = check_upgrade(job, c, d, &next);
+        code = check_upgrade(job, c, d, id, &next);
     }
     if (code == VT_TX_DONE) {
         vt_garbage_count_use(x, id, 1);
@@ -142,6 +149,9 @@ static uint32_t install(struct vt_contract_job *job, const struct vt_hash *id,
         /* This outlasts the ownership, so sealing gains no share. */
         vt_timers_set_owner(x, &job->message.to, &c->owner);
         vt_deployment_save(x->store, &job->message.to, d);
+        if (c->versions > 1) {
+            vt_migration_start(x, &job->message.to);
+        }
     }
     close_package(&next);
     return code;

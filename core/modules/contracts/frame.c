@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "base/stall.h"
 #include "base/status.h"
+#include "modules/contracts/migration.h"
 
 #define REASON_MAX                                                             \
     2048u /* Even if all of it is escaped, it fits the output.                 \
@@ -43,11 +44,23 @@ void vt_frame_fail(struct vt_frame *f, uint32_t outcome, const char *error,
     }
 }
 
+/* The answer to a query is in no receipt, so it can name the cure. */
+static const char *explain_long_output(const struct vt_frame *f)
+{
+    if (f->message->row != NULL) {
+        return "a value has at most 32768 bytes";
+    }
+    return f->context->run->is_query
+               ? "the output is longer than 16384 bytes; return it in pages, "
+                 "as `items` and `next` (see contract-data.md in the manual)"
+               : "the output is longer than 16384 bytes";
+}
+
 void vt_frame_end(struct vt_frame *f, uint32_t outcome, struct vt_view output)
 {
     if (output.len > f->output.max) {
         vt_frame_fail(f, VT_OUT_LIMIT, "TooLarge",
-                      vt_view_str("the output is longer than 16384 bytes"));
+                      vt_view_str(explain_long_output(f)));
     } else if (begin_end(f, outcome)) {
         (void)vt_buf_put(&f->output, output.ptr, output.len);
     }
@@ -198,8 +211,9 @@ static int admit_typed(struct vt_frame *f)
     const char *required = methods[f->message->kind];
     struct vt_view input = f->message->input;
 
-    if (required != NULL && input.len == 0) {
-        if (vt_declaration_find(&f->interface->methods,
+    if (required != NULL && (input.len == 0 || f->message->skips_migrate)) {
+        if (f->message->skips_migrate ||
+            vt_declaration_find(&f->interface->methods,
                                 vt_view_str(required)) == NULL) {
             vt_frame_end(f, VT_OUT_DONE, vt_view_str("null"));
             return 0;
@@ -228,8 +242,19 @@ static int passes_guards(struct vt_frame *f)
 
 static int admit(struct vt_frame *f, const struct vt_deployment *deployment)
 {
+    struct vt_view input;
+
+    if (f->message->row != NULL) {
+        return vt_frame_begin_row(f, &input) && check_input(f, input);
+    }
     if (f->interface != NULL && !admit_typed(f)) {
         return 0;
+    }
+    if (f->message->kind == VT_CALL_PLAIN &&
+        vt_contract_is_migrating(f->x, &f->message->to)) {
+        return obstruct(f, VT_OBSTACLE_PAUSED, "Migrating",
+                        "the contract is migrating its data; `vtchain contract "
+                        "show` tells how far it is");
     }
     if (vt_run_is_paused(f->context, deployment, f->message->kind)) {
         return obstruct(f, VT_OBSTACLE_PAUSED, "Paused",
@@ -305,7 +330,8 @@ void vt_frame_run(struct vt_xctx *context, const struct vt_contract *contract,
         .contract = contract,
         .machine = vt_machines_find(x->rules->machines, contract->bytecode),
         .input = VT_BUF_INIT(VT_VM_TEXT_MAX),
-        .output = VT_BUF_INIT(VT_RUN_OUTPUT_MAX),
+        .output = VT_BUF_INIT(message->row == NULL ? VT_RUN_OUTPUT_MAX
+                                                   : VT_STORAGE_VALUE_MAX),
         .answer = VT_BUF_INIT(VT_VM_TEXT_MAX),
         .scratch = VT_BUF_INIT(VT_VM_TEXT_MAX),
         .tokens = VT_TOKENS_INIT,
@@ -321,6 +347,9 @@ void vt_frame_run(struct vt_xctx *context, const struct vt_contract *contract,
     vt_trace_call(&f);
     if (is_admitted) {
         execute(&f, ready);
+    }
+    if (is_admitted && message->row != NULL && f.outcome == VT_OUT_DONE) {
+        vt_frame_end_row(&f);
     }
     if (f.outcome > VT_OUT_REVERTED) {
         f.shown.gas = 0;

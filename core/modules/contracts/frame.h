@@ -9,6 +9,7 @@
 #ifndef VT_MODULES_CONTRACTS_FRAME_H
 #define VT_MODULES_CONTRACTS_FRAME_H
 
+#include "ledger/index.h"
 #include "modules/contracts/prices.h"
 #include "modules/contracts/run.h"
 #include "modules/contracts/value.h"
@@ -59,6 +60,10 @@ const struct vt_ready *vt_frame_load(struct vt_frame *f,
 /* host.c */
 extern const struct vt_vm_host vt_frame_host;
 int vt_frame_put(struct vt_frame *f, struct vt_view key, struct vt_view value);
+/* Takes one step of a scan of the contract's storage. The key lies in the scan,
+ * and is empty at the end. */
+int vt_frame_step(struct vt_frame *f, struct vt_scan *scan, int is_reverse,
+                  struct vt_view *key, struct vt_view *value);
 int vt_frame_emit(struct vt_frame *f, struct vt_tab topics,
                   struct vt_view data);
 /* *has_funds is 0 if nothing was sent. */
@@ -67,6 +72,15 @@ int vt_frame_transfer(struct vt_frame *f, const struct vt_address *to,
                       int *has_funds);
 /* Sends a message from this contract. Its output replaces f->answer. */
 int vt_frame_call(struct vt_frame *f, struct vt_run_message *message);
+
+/* migration_row.c. The first indexes the message's row and ends the call, or
+ * returns the input of its converter. The second stores the converter's result.
+ */
+int vt_frame_begin_row(struct vt_frame *f, struct vt_view *input);
+void vt_frame_end_row(struct vt_frame *f);
+/* Whether a migration has yet to convert this storage or build this index. */
+int vt_frame_waits_for(const struct vt_frame *f,
+                       const struct vt_declaration *d);
 
 /* request.c */
 vt_status vt_frame_request(struct vt_vm_frame *frame, uint32_t operation,

@@ -7,6 +7,7 @@
 
 #include "base/bytes.h"
 #include "modules/contracts/kept.h"
+#include "modules/contracts/migration.h"
 
 void vt_garbage_add(struct vt_exec *x, struct vt_garbage *item,
                     uint64_t delay_ms)
@@ -96,7 +97,9 @@ static size_t delete_entry(struct vt_exec *x, struct vt_garbage *item)
                               vt_view_of(scan.key.bytes + VT_ADDRESS_LEN,
                                          scan.key.len - VT_ADDRESS_LEN));
         } else {
-            return vt_kept_timers_collect(x, &item->address);
+            const size_t size = vt_migration_collect(x, &item->address);
+
+            return size > 0 ? size : vt_kept_timers_collect(x, &item->address);
         }
     }
     return value.len;

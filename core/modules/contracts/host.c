@@ -28,10 +28,21 @@ static int require(struct vt_frame *f, int condition, const char *reason)
     return !f->has_ended;
 }
 
-static int may_write(struct vt_frame *f)
+static int may_store(struct vt_frame *f)
 {
     return require(f, !f->context->is_read_only,
                    "a read-only call cannot change anything");
+}
+
+static int is_no_converter(struct vt_frame *f)
+{
+    return require(f, f->message->row == NULL,
+                   "a converter can change only storage");
+}
+
+static int may_write(struct vt_frame *f)
+{
+    return may_store(f) && is_no_converter(f);
 }
 
 static int is_untyped(struct vt_frame *f)
@@ -135,7 +146,7 @@ int vt_frame_put(struct vt_frame *f, struct vt_view key, struct vt_view value)
     const struct vt_address *self = &f->context->self;
     struct vt_view old;
 
-    if (!may_write(f) || !is_key(f, key) ||
+    if (!may_store(f) || !is_key(f, key) ||
         !require(f, value.len <= VT_STORAGE_VALUE_MAX,
                  "a value has at most 32768 bytes") ||
         !touch(f, VT_GAS_WRITE, key.len + value.len)) {
@@ -195,6 +206,19 @@ static vt_status host_next(struct vt_vm_frame *frame, struct vt_view prefix,
         (void)vt_frame_charge(f, VT_GAS_READ_BYTE * value->len);
     }
     return proceed(f);
+}
+
+int vt_frame_step(struct vt_frame *f, struct vt_scan *scan, int is_reverse,
+                  struct vt_view *key, struct vt_view *value)
+{
+    *key = *value = vt_view_of(NULL, 0);
+    if (touch(f, VT_GAS_NEXT, 0) &&
+        (is_reverse ? vt_index_previous(f->x->store, scan, value)
+                    : vt_storage_next(f->x->store, scan, value))) {
+        *key = vt_view_of(scan->key.bytes + VT_ADDRESS_LEN,
+                          scan->key.len - VT_ADDRESS_LEN);
+    }
+    return vt_frame_charge(f, VT_GAS_READ_BYTE * value->len);
 }
 
 /* ---- accounts ------------------------------------------------------------ */
@@ -277,7 +301,8 @@ int vt_frame_call(struct vt_frame *f, struct vt_run_message *message)
     const int pays = !vt_amount_is_zero(message->amount);
     struct vt_sink sink;
 
-    if (!require(f,
+    if (!is_no_converter(f) ||
+        !require(f,
                  !pays || !(f->context->is_read_only || message->is_read_only),
                  "a read-only call cannot send assets") ||
         !touch_account(f,

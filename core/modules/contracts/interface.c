@@ -29,7 +29,7 @@ const struct vt_type vt_plain_types[VT_TYPE_OPTIONAL] = {
 struct reader {
     struct vt_interface *interface;
     struct vt_checker check; /* only its error is used */
-    int has_no_memory;
+    int has_no_memory, allows_data;
 };
 
 /* One of the five lists. `keys` has a space before and after each key. */
@@ -288,9 +288,110 @@ static int can_be_key(enum vt_type_kind kind)
             kind != VT_TYPE_DECIMAL);
 }
 
+static int read_flag(struct reader *r, const struct vt_token *token,
+                     uint32_t flag, struct vt_declaration *d)
+{
+    if (token != NULL && token->kind != VT_TOKEN_BOOL) {
+        return refuse(r, token, "true or false");
+    }
+    d->flags |= token != NULL && token->text.ptr[0] == 't' ? flag : 0;
+    return 1;
+}
+
+/* Without a name, the field is the value itself. */
+static int read_indexed_field(struct reader *r, const struct vt_token *name,
+                              const struct vt_type *value,
+                              struct vt_typed_name *out)
+{
+    const struct vt_declaration *record =
+        value->kind == VT_TYPE_RECORD ? value->declaration : NULL;
+
+    out->type = name == NULL ? value : NULL;
+    for (uint32_t i = 0; name != NULL && record != NULL && i < record->count;
+         i++) {
+        if (name->kind == VT_TOKEN_STRING &&
+            vt_view_eq(name->text, record->members[i].name)) {
+            *out = record->members[i];
+        }
+    }
+    if (out->type != NULL && out->type->kind == VT_TYPE_OPTIONAL) {
+        out->type = out->type->item;
+    }
+    return (out->type != NULL && can_be_key(out->type->kind)) ||
+           refuse(r, name,
+                  "a field of the value whose type can be part of a key");
+}
+
+static int read_index(struct reader *r, const struct vt_token *object,
+                      const struct vt_declaration *storage,
+                      struct vt_declaration *d)
+{
+    const struct vt_token *fields = member(object, "fields");
+    uint32_t count = 0;
+
+    if (read_list(r, fields, VT_KEY_PARTS_MAX, 0, &count) == NULL) {
+        return 0;
+    }
+    d->count = (count == 0 ? 1 : count) + storage->count;
+    d->members = allocate(r, d->count * sizeof *d->members);
+    for (uint32_t i = 0; d->members != NULL && i < d->count; i++) {
+        if (i + storage->count >= d->count) {
+            d->members[i] = storage->members[i + storage->count - d->count];
+        } else if (!read_indexed_field(r, count == 0 ? NULL : &fields[1 + i],
+                                       storage->result, &d->members[i])) {
+            return 0;
+        }
+    }
+    return d->members != NULL &&
+           read_flag(r, member(object, "unique"), VT_INDEX_UNIQUE, d);
+}
+
+static int name_index(struct reader *r, struct vt_view storage,
+                      struct vt_view name, struct vt_declaration *d)
+{
+    uint8_t *text = allocate(r, storage.len + 1 + name.len);
+
+    if (text != NULL) {
+        memcpy(text, storage.ptr, storage.len);
+        text[storage.len] = '.';
+        memcpy(text + storage.len + 1, name.ptr, name.len);
+        d->name = vt_view_of(text, storage.len + 1 + name.len);
+    }
+    return text != NULL;
+}
+
+static int read_indexes(struct reader *r, const struct vt_token *list,
+                        struct vt_declaration *d)
+{
+    const struct vt_token *item = list;
+    uint32_t count = 0;
+
+    d->indexes = read_list(r, list, d->count == 0 ? 0 : VT_INDEXES_MAX,
+                           sizeof *d->indexes, &count);
+    for (; d->indexes != NULL && d->index_count < count; d->index_count++) {
+        struct vt_declaration *index = &d->indexes[d->index_count];
+        struct vt_view name;
+
+        item = d->index_count == 0 ? list + 1 : vt_token_next(item);
+        if (!read_object(r, item, " fields unique ", &name)) {
+            return 0;
+        }
+        if (vt_storage_find_index(d, name) != NULL) {
+            return refuse(r, member(item, "name"),
+                          "a name that is not used yet");
+        }
+        if (!name_index(r, d->name, name, index) ||
+            !read_index(r, item, d, index)) {
+            return in_place(r, name);
+        }
+    }
+    return d->indexes != NULL;
+}
+
 static int read_storage(struct reader *r, const struct vt_token *object,
                         struct vt_declaration *d)
 {
+    const struct vt_token *indexes = member(object, "indexes");
     const struct vt_token *key = member(object, "key");
     const struct vt_token *value = member(object, "value");
 
@@ -307,7 +408,9 @@ static int read_storage(struct reader *r, const struct vt_token *object,
     }
     return d->members != NULL && read_type(r, value, &d->result) &&
            (d->result->kind != VT_TYPE_OPTIONAL ||
-            refuse(r, value, "a value that is not optional"));
+            refuse(r, value, "a value that is not optional")) &&
+           (indexes == NULL || read_indexes(r, indexes, d) ||
+            in_place(r, vt_view_str("indexes")));
 }
 
 static int read_method(struct reader *r, const struct vt_token *object,
@@ -319,12 +422,9 @@ static int read_method(struct reader *r, const struct vt_token *object,
     const struct vt_token *returns = member(object, "returns");
 
     for (uint32_t i = 0; i < sizeof flags / sizeof flags[0]; i++) {
-        const struct vt_token *flag = member(object, flags[i]);
-
-        if (flag != NULL && flag->kind != VT_TOKEN_BOOL) {
-            return refuse(r, flag, "true or false");
+        if (!read_flag(r, member(object, flags[i]), 1u << i, d)) {
+            return 0;
         }
-        d->flags |= flag != NULL && flag->text.ptr[0] == 't' ? 1u << i : 0;
     }
     if ((d->flags & VT_METHOD_VIEW) && (d->flags & VT_METHOD_PAYABLE)) {
         return refuse(r, object, "either \"view\" or \"payable\"");
@@ -365,18 +465,36 @@ static int read_section(struct reader *r, const struct vt_token *list,
     return out->items != NULL;
 }
 
+static int read_data_version(struct reader *r, const struct vt_token *token)
+{
+    uint32_t *version = &r->interface->data_version;
+    int is_good = token->kind == VT_TOKEN_NUMBER;
+
+    for (size_t i = 0; is_good && i < token->text.len; i++) {
+        const uint32_t digit = (uint32_t)token->text.ptr[i] - '0';
+
+        *version = 10 * *version + digit;
+        is_good = digit <= 9 && *version > 0 && *version <= VT_DATA_VERSION_MAX;
+    }
+    return is_good || refuse(r, token, "a data_version from 1 to 1000000");
+}
+
 static int read_interface(struct reader *r, const struct vt_token *root)
 {
     struct vt_interface *i = r->interface;
     const struct section sections[] = {
         {"types", " fields values ", &i->types, read_named_type},
-        {"storage", " key value ", &i->storage, read_storage},
+        {"storage", r->allows_data ? " key value indexes " : " key value ",
+         &i->storage, read_storage},
         {"methods", " params returns view payable reentrant internal ",
          &i->methods, read_method},
         {"events", " fields ", &i->events, read_event},
         {"errors", " ", &i->errors, read_fields}};
 
-    if (!read_object(r, root, " types storage methods events errors ",
+    if (!read_object(r, root,
+                     r->allows_data
+                         ? " types storage methods events errors data_version "
+                         : " types storage methods events errors ",
                      &i->name)) {
         return 0;
     }
@@ -385,13 +503,24 @@ static int read_interface(struct reader *r, const struct vt_token *root)
             return in_place(r, vt_view_str(sections[n].name));
         }
     }
-    return 1;
+    return (member(root, "data_version") == NULL ||
+            read_data_version(r, member(root, "data_version"))) &&
+           (!r->allows_data || vt_interface_find_converters(i, r->check.err));
 }
 
 vt_status vt_interface_parse(struct vt_view text, struct vt_interface **out,
                              struct vt_err *err)
 {
-    struct reader r = {.interface = vt_alloc(sizeof **out), .check.err = err};
+    return vt_interface_parse_under(VT_RULES_NEWEST, text, out, err);
+}
+
+vt_status vt_interface_parse_under(uint32_t rule_version, struct vt_view text,
+                                   struct vt_interface **out,
+                                   struct vt_err *err)
+{
+    struct reader r = {.interface = vt_alloc(sizeof **out),
+                       .check.err = err,
+                       .allows_data = rule_version >= VT_RULES_CONTRACT_DATA};
     struct vt_buf tokens = VT_TOKENS_INIT;
     const struct vt_token *root;
     vt_status status;
@@ -434,6 +563,22 @@ const struct vt_declaration *vt_declaration_find(
     for (uint32_t i = 0; i < list->count; i++) {
         if (vt_view_eq(list->items[i].name, name)) {
             return &list->items[i];
+        }
+    }
+    return NULL;
+}
+
+const struct vt_declaration *vt_storage_find_index(
+    const struct vt_declaration *storage, struct vt_view name)
+{
+    const size_t start = storage->name.len + 1;
+
+    for (uint32_t i = 0; i < storage->index_count; i++) {
+        const struct vt_view whole = storage->indexes[i].name;
+
+        if (vt_view_eq(vt_view_of(whole.ptr + start, whole.len - start),
+                       name)) {
+            return &storage->indexes[i];
         }
     }
     return NULL;

@@ -15,6 +15,9 @@
 #include "base/arena.h"
 #include "ledger/ledger.h"
 
+/* Ranges, indexes and migrations with a version. */
+#define VT_RULES_CONTRACT_DATA 3u
+
 #define VT_KEY_PARTS_MAX 4u
 #define VT_FIELDS_MAX 64u /* parameters or fields */
 
@@ -54,16 +57,25 @@ enum vt_declaration_flag {
     VT_METHOD_PAYABLE = 2,
     VT_METHOD_REENTRANT = 4,
     VT_METHOD_INTERNAL = 8,
-    VT_DECLARATION_ENUM = 16
+    VT_DECLARATION_ENUM = 16,
+    VT_INDEX_UNIQUE = 32
 };
 
-/* A type, a storage, a method, an event or an error. */
+/* A type, a storage, a method, an event, an error or an index. An index is
+ * named "storage.index". Its members are its fields, whose types are never
+ * optional, and then the parts of the storage's key. The value itself is a
+ * field without a name. */
 struct vt_declaration {
     struct vt_view name;
     struct vt_typed_name *members;
     uint32_t count, flags;
-    const struct vt_type *result; /* a storage's value; NULL for none */
-    struct vt_hash topic;         /* of an event */
+    const struct vt_type *result;   /* a storage's value; NULL for none */
+    struct vt_hash topic;           /* of an event */
+    struct vt_declaration *indexes; /* of a storage */
+    uint32_t index_count;
+    /* Of a storage: its converter to the interface's data version, or NULL. */
+    const struct vt_declaration *converter;
+    uint32_t converts_to; /* the data version of a converter, or else 0 */
 };
 
 struct vt_declarations {
@@ -74,20 +86,50 @@ struct vt_declarations {
 struct vt_interface {
     struct vt_view text, name;
     struct vt_declarations types, storage, methods, events, errors;
+    uint32_t data_version; /* 0 if it has none, which counts as 1 */
     struct vt_arena arena;
 };
 
 vt_status vt_interface_parse(struct vt_view text, struct vt_interface **out,
                              struct vt_err *err);
+/* The same, but it refuses what that rule version does not know. */
+vt_status vt_interface_parse_under(uint32_t rule_version, struct vt_view text,
+                                   struct vt_interface **out,
+                                   struct vt_err *err);
+/* For the parser: sets `converter` and `converts_to`. Returns 0 with `err`. */
+int vt_interface_find_converters(struct vt_interface *interface,
+                                 struct vt_err *err);
 void vt_interface_free(struct vt_interface *interface);
 /* Returns NULL if there is none of that name. */
 const struct vt_declaration *vt_declaration_find(
     const struct vt_declarations *list, struct vt_view name);
+/* Takes the index's own name. Returns NULL if there is none. */
+const struct vt_declaration *vt_storage_find_index(
+    const struct vt_declaration *storage, struct vt_view name);
 /* Checks that `next` keeps what callers and stored values of `old` rely on. It
  * does not look for a `migrate` method. */
 vt_status vt_interface_check_upgrade(const struct vt_interface *old,
                                      const struct vt_interface *next,
                                      struct vt_err *err);
+
+#define VT_UPGRADE_LOOK_BACK 1000u /* versions */
+
+/* An upgrade under VT_RULES_CONTRACT_DATA. */
+struct vt_upgrade {
+    /* The caller sets these. */
+    const struct vt_interface *old, *next;
+    uint64_t versions;   /* how many the contract has had */
+    int is_same_package; /* as the one that it runs now */
+    /* One of its last VT_UPGRADE_LOOK_BACK upgrades was to this package. */
+    int is_repeated;
+    int (*is_empty)(void *ctx, const struct vt_declaration *storage);
+    void *ctx;
+
+    int raises_version, runs_migrate;
+};
+/* Decides whether the upgrade is allowed, and what it runs. Returns VT_TX_DONE,
+ * or VT_TX_INCOMPATIBLE or VT_TX_BAD_MIGRATION with the reason in `err`. */
+uint32_t vt_upgrade_judge(struct vt_upgrade *upgrade, struct vt_err *err);
 
 /* Writes the canonical form of a JSON value. */
 vt_status vt_value_check(const struct vt_rules *rules,

@@ -10,6 +10,7 @@
 
 #include "base/bytes.h"
 #include "ledger/timer.h"
+#include "modules/contracts/migration.h"
 #include "modules/governance/governance.h"
 
 /* Lengths of the first parts of a key of timer_wait. */
@@ -145,7 +146,8 @@ static int has_cause_ended(struct vt_exec *x, const struct vt_kept_timer *timer)
         return 1; /* The timer learns that it has waited in vain. */
     }
     if (timer->reason == VT_OBSTACLE_PAUSED) {
-        return !d.paused_by_owner && !d.paused_by_governors;
+        return !d.paused_by_owner && !d.paused_by_governors &&
+               !vt_contract_is_migrating(x, &timer->subject);
     }
     if (timer->reason == VT_OBSTACLE_NO_FUNDS) {
         return vt_amount_cmp(vt_bank_balance(x, &timer->subject, &vt_asset_gas),

@@ -4,6 +4,7 @@
  */
 #include "modules/contracts/garbage.h"
 
+#include "modules/contracts/migration.h"
 #include "modules/governance/governance.h"
 
 enum vt_standing vt_contracts_standing(struct vt_ledger_store *store,
@@ -91,6 +92,9 @@ static uint32_t retire(struct vt_exec *x, const struct vt_tx *tx,
         vt_garbage_add(x, &item, 0);
     }
     vt_last_timer_delete(x->store, &p->contract);
+    if (vt_contract_is_migrating(x, &p->contract)) {
+        vt_contract_migration_delete(x->store, &p->contract);
+    }
     d->is_retired = 1;
     /* The modules return what they hold before the balances are read. */
     code = change(x, &p->contract, d);

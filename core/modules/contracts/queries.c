@@ -57,7 +57,7 @@ vt_status vt_contract_ask(const struct vt_rules *rules, struct vt_state *state,
     if (vt_contract_job_begin(&job, x, &question->caller, question->gas)) {
         job.message.to = question->contract;
         job.message.input = question->input;
-        job.message.is_read_only = 1;
+        job.message.is_read_only = job.run.is_query = 1;
         (void)vt_contract_job_call(&job);
         vt_contract_job_result(&job, out);
     }

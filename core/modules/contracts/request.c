@@ -475,7 +475,21 @@ static const struct operation {
                   {"verify", request_verify, READS},
                   {"roles", request_roles, READS},
                   {"log", request_log, READS},
-                  {"assets", request_assets, READS}};
+                  {"assets", request_assets, READS},
+                  {"range", vt_request_range, READS}};
+
+static int is_known(const struct vt_frame *f, uint32_t number)
+{
+    return number < sizeof operations / sizeof operations[0] &&
+           (operations[number].run != vt_request_range ||
+            f->x->rules->version >= VT_RULES_CONTRACT_DATA);
+}
+
+static int acts_outside_storage(const struct operation *operation)
+{
+    return operation->run == request_call ||
+           (operation->kind == WRITES && operation->run != vt_request_put);
+}
 
 /* *text is emptied unless it is JSON. */
 static int perform(struct vt_request *r, const struct operation *operation,
@@ -494,6 +508,11 @@ static int perform(struct vt_request *r, const struct operation *operation,
     if (operation->kind == WRITES && f->context->is_read_only) {
         return vt_request_fail(r, "ReadOnly",
                                "a view or a query cannot change anything");
+    }
+    if (f->message->row != NULL && acts_outside_storage(operation)) {
+        return vt_request_fail(r, "NotAllowed",
+                               "a converter cannot transfer, call, emit, "
+                               "schedule or cancel");
     }
     r->next = root + 1;
     r->left = root->count;
@@ -536,8 +555,7 @@ vt_status vt_frame_request(struct vt_vm_frame *frame, uint32_t operation,
 
     *verdict = VT_BAD;
     *answer = vt_view_of(NULL, 0);
-    if (f->interface == NULL ||
-        operation >= sizeof operations / sizeof operations[0]) {
+    if (f->interface == NULL || !is_known(f, operation)) {
         vt_frame_fail(
             f, VT_OUT_TRAP, "Trap",
             vt_view_str(

@@ -32,7 +32,22 @@ const struct vt_declaration *vt_request_declaration(
 int vt_request_fail(struct vt_request *r, const char *error,
                     const char *message);
 
-vt_operation vt_request_get, vt_request_put, vt_request_scan;
+vt_operation vt_request_get, vt_request_put, vt_request_scan, vt_request_range;
+
+/* indexes.c. These work as operations do, and use the answer as scratch space.
+ * The first is called before a row gets this canonical value, or none. */
+int vt_indexes_update(struct vt_request *r,
+                      const struct vt_declaration *storage, struct vt_view key,
+                      struct vt_view value);
+int vt_index_add_row(struct vt_request *r, const struct vt_declaration *storage,
+                     const struct vt_declaration *index, struct vt_view key,
+                     struct vt_view value);
+/* Writes the key of the row to which an entry of the index refers. */
+struct vt_view vt_index_row_key(const struct vt_declaration *storage,
+                                const struct vt_declaration *index,
+                                struct vt_view entry,
+                                uint8_t out[VT_STORAGE_KEY_MAX]);
+
 /* Works as an operation, for a call of vt_address_ledger with this input. */
 int vt_request_action(struct vt_request *r, const struct vt_run_message *m,
                       const struct vt_token *input);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * request_storage.c - the operations get, put and scan.
+ * request_storage.c - the operations get, put, scan and range.
  */
 #include "base/bytes.h"
 #include "base/status.h"
@@ -9,28 +9,34 @@
 #define SCAN_LIMIT_MAX 256u
 
 struct key {
-    uint8_t bytes[VT_STORAGE_KEY_MAX];
+    uint8_t bytes[VT_STORAGE_KEY_MAX + 1]; /* A bound may have one more. */
     struct vt_view view;
 };
 
-static const struct vt_declaration *take_storage(struct vt_request *r)
+/* Takes a storage or an index, or NULL after an error. */
+static const struct vt_declaration *require_ready(
+    struct vt_request *r, const struct vt_declaration *d)
 {
-    return vt_request_declaration(r, &r->f->interface->storage,
-                                  "the name of a storage");
+    if (d == NULL || !vt_frame_waits_for(r->f, d)) {
+        return d;
+    }
+    (void)vt_request_fail(r, "Migrating", "the migration has yet to finish it");
+    (void)vt_err_wrap(&r->err, "%.*s", VT_QUOTE(d->name));
+    return NULL;
 }
 
-static int encode_key(struct vt_request *r,
-                      const struct vt_declaration *storage,
-                      const struct vt_token *first, uint32_t count,
-                      struct key *out)
+static const struct vt_declaration *take_storage(struct vt_request *r)
+{
+    return require_ready(r, vt_request_declaration(r, &r->f->interface->storage,
+                                                   "the name of a storage"));
+}
+
+/* Moves a key out of the scratch buffer. */
+static int keep_key(struct vt_request *r, struct key *out)
 {
     struct vt_buf *scratch = r->check.out;
 
-    vt_buf_clear(scratch);
-    if (!vt_check_key(&r->check, storage, first, count)) {
-        return 0;
-    }
-    if (scratch->failed != VT_OK || scratch->len > sizeof out->bytes) {
+    if (scratch->failed != VT_OK || scratch->len > VT_STORAGE_KEY_MAX) {
         (void)vt_request_fail(
             r, "TooLarge",
             "a key with its storage's name has at most 224 bytes");
@@ -40,6 +46,15 @@ static int encode_key(struct vt_request *r,
     out->view = vt_view_of(out->bytes, scratch->len);
     vt_buf_clear(scratch);
     return 1;
+}
+
+static int encode_key(struct vt_request *r,
+                      const struct vt_declaration *storage,
+                      const struct vt_token *first, uint32_t count,
+                      struct key *out)
+{
+    vt_buf_clear(r->check.out);
+    return vt_check_key(&r->check, storage, first, count) && keep_key(r, out);
 }
 
 /* `others` arguments follow the key. */
@@ -116,7 +131,8 @@ int vt_request_put(struct vt_request *r)
     if (f->x->trace != NULL) {
         vt_storage_load(f->x->store, &f->context->self, key.view, &r->old);
     }
-    return vt_frame_put(f, key.view, vt_buf_view(&f->scratch));
+    return vt_indexes_update(r, storage, key.view, vt_buf_view(&f->scratch)) &&
+           vt_frame_put(f, key.view, vt_buf_view(&f->scratch));
 }
 
 /* An absent or null list leaves the key as the storage's name. */
@@ -150,6 +166,13 @@ static int answer_entry(struct vt_request *r,
            vt_buf_put_u8(answer, ']') == VT_OK;
 }
 
+static int take_limit(struct vt_request *r, uint64_t *out)
+{
+    return vt_read_count(&r->check, vt_request_take(r), out) &&
+           ((*out > 0 && *out <= SCAN_LIMIT_MAX) ||
+            vt_request_fail(r, "TooLarge", "a scan's limit is 1 to 256"));
+}
+
 int vt_request_scan(struct vt_request *r)
 {
     const struct vt_declaration *storage = take_storage(r);
@@ -161,12 +184,8 @@ int vt_request_scan(struct vt_request *r)
     uint64_t limit;
 
     if (storage == NULL || !take_key_list(r, storage, &prefix) ||
-        !take_key_list(r, storage, &after) ||
-        !vt_read_count(&r->check, vt_request_take(r), &limit)) {
+        !take_key_list(r, storage, &after) || !take_limit(r, &limit)) {
         return 0;
-    }
-    if (limit == 0 || limit > SCAN_LIMIT_MAX) {
-        return vt_request_fail(r, "TooLarge", "a scan's limit is 1 to 256");
     }
     /* No key is a prefix of another, so the name alone is below all of them. */
     key = after.view.len > storage->name.len + 1 ? after.view
@@ -182,6 +201,170 @@ int vt_request_scan(struct vt_request *r)
             break;
         }
         if (!answer_entry(r, storage, key, value)) {
+            return 0;
+        }
+    }
+    vt_put_literal(&f->answer, "]");
+    return 1;
+}
+
+/* ---- ranges -------------------------------------------------------------- */
+
+struct range {
+    const struct vt_declaration *storage;
+    const struct vt_declaration *order; /* the storage, or one of its indexes */
+    struct key prefix, from, to, after; /* `after` is empty without a cursor */
+    uint32_t prefix_parts;
+    int is_reverse;
+    uint64_t limit;
+};
+
+/* Returns NULL for an argument that is absent or null. */
+static const struct vt_token *take_optional(struct vt_request *r)
+{
+    const struct vt_token *token = vt_request_take(r);
+
+    return token == NULL || token->kind == VT_TOKEN_NULL ? NULL : token;
+}
+
+static int take_order(struct vt_request *r, struct range *range)
+{
+    const struct vt_token *name = take_optional(r);
+
+    range->order = name == NULL ? range->storage
+                   : name->kind == VT_TOKEN_STRING
+                       ? vt_storage_find_index(range->storage, name->text)
+                       : NULL;
+    if (range->order == NULL) {
+        (void)vt_check_fail(&r->check, name, "the name of an index");
+        return 0;
+    }
+    range->prefix_parts =
+        r->left > 0 && r->next->kind == VT_TOKEN_ARRAY ? r->next->count : 0;
+    return require_ready(r, range->order) != NULL;
+}
+
+/* Without parts, the bound is the prefix. */
+static int take_bound(struct vt_request *r, const struct range *range,
+                      struct key *out)
+{
+    const struct vt_token *list = take_optional(r);
+
+    if (list != NULL && list->kind != VT_TOKEN_ARRAY) {
+        (void)vt_check_fail(&r->check, list, "parts of a key");
+        return 0;
+    }
+    (void)vt_buf_put(r->check.out, range->prefix.bytes, range->prefix.view.len);
+    return (list == NULL ||
+            vt_check_key_parts(&r->check, range->order, range->prefix_parts,
+                               list + 1, list->count)) &&
+           keep_key(r, out);
+}
+
+/* A cursor is a key without the name, so it cannot lead to other storage. */
+static int take_cursor(struct vt_request *r, struct range *range)
+{
+    const struct vt_token *cursor = take_optional(r);
+
+    if (cursor == NULL) {
+        return 1;
+    }
+    (void)vt_check_key(&r->check, range->order, NULL, 0);
+    if (!vt_read_bytes(&r->check, cursor)) {
+        (void)vt_err_wrap(&r->err, "cursor");
+        return 0;
+    }
+    return keep_key(r, &range->after);
+}
+
+static int take_range(struct vt_request *r, struct range *range)
+{
+    const struct vt_token *reverse;
+
+    if (!take_order(r, range) ||
+        !take_key_list(r, range->order, &range->prefix) ||
+        !take_bound(r, range, &range->from) ||
+        !take_bound(r, range, &range->to) || !take_cursor(r, range)) {
+        return 0;
+    }
+    if (range->to.view.len == range->prefix.view.len) {
+        range->to.bytes[range->to.view.len++] =
+            0xff; /* No key has this byte. */
+    }
+    reverse = vt_request_take(r);
+    if (reverse == NULL || reverse->kind != VT_TOKEN_BOOL) {
+        (void)vt_check_fail(&r->check, reverse, "true or false");
+        return 0;
+    }
+    range->is_reverse = reverse->text.ptr[0] == 't';
+    return take_limit(r, &range->limit);
+}
+
+static int contains(const struct range *range, struct vt_view key)
+{
+    return vt_view_cmp(key, range->from.view) >= 0 &&
+           vt_view_cmp(key, range->to.view) < 0;
+}
+
+/* Returns 0 if the cursor lies beyond the end of the range. */
+static int seek(const struct vt_frame *f, const struct range *range,
+                struct vt_scan *out)
+{
+    const struct vt_view after = range->after.view;
+    const struct vt_view start =
+        range->is_reverse ? range->to.view : range->from.view;
+    const int continues = contains(range, after);
+
+    vt_storage_seek(&f->context->self, continues ? after : start,
+                    VT_ADDRESS_LEN + range->prefix.view.len, out);
+    out->has_started = continues;
+    return continues || after.len == 0 ||
+           (vt_view_cmp(after, start) >= 0) == range->is_reverse;
+}
+
+static int answer_row(struct vt_request *r, const struct range *range,
+                      struct vt_view entry, struct vt_view value)
+{
+    const size_t name = range->order->name.len + 1;
+    struct vt_buf *answer = &r->f->answer;
+    uint8_t bytes[VT_STORAGE_KEY_MAX];
+    struct vt_view key = entry;
+
+    if (range->order != range->storage) {
+        key = vt_index_row_key(range->storage, range->order, entry, bytes);
+        if (vt_frame_host.get(&r->f->shown, key, &value) != VT_OK) {
+            return 0;
+        }
+    }
+    if (!answer_entry(r, range->storage, key, value)) {
+        return 0;
+    }
+    answer->data[answer->len - 1] = ',';
+    vt_put_json_hex(answer, vt_view_of(entry.ptr + name, entry.len - name));
+    return vt_buf_put_u8(answer, ']') == VT_OK;
+}
+
+int vt_request_range(struct vt_request *r)
+{
+    struct range range = {.storage = take_storage(r)};
+    struct vt_frame *f = r->f;
+    struct vt_view key;
+    struct vt_view value;
+    struct vt_scan scan;
+    int has_more;
+
+    if (range.storage == NULL || !take_range(r, &range)) {
+        return 0;
+    }
+    has_more = seek(f, &range, &scan);
+    vt_put_literal(&f->answer, "[");
+    while (has_more && range.limit-- > 0 &&
+           f->answer.len < VT_VM_TEXT_MAX / 4) {
+        if (!vt_frame_step(f, &scan, range.is_reverse, &key, &value)) {
+            return 0;
+        }
+        has_more = contains(&range, key);
+        if (has_more && !answer_row(r, &range, key, value)) {
             return 0;
         }
     }

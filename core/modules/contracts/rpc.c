@@ -51,19 +51,47 @@ static void put_last_timer(struct vt_json_maker *m, const struct vt_args *args)
     }
 }
 
+static void put_migration(struct vt_json_maker *m,
+                          const struct vt_contract_migration *migration)
+{
+    const int has_stopped = migration->error.len > 0;
+
+    vt_json_open_object(m, "migration");
+    vt_json_put_text(m, "status", has_stopped ? "stopped" : "running");
+    vt_show_u64(m, "since", migration->since);
+    vt_show_u64(m, "rows", migration->rows);
+    vt_show_u64(m, "gas_used", migration->gas_used);
+    vt_json_put_view(m, "task", migration->task);
+    if (migration->row.len > 0) {
+        (void)vt_show_value(m, "row", migration->row);
+    }
+    if (has_stopped) {
+        vt_show_output(m, VT_OUT_REVERTED, migration->error);
+    }
+    vt_json_close(m);
+}
+
 static void put_deployment(struct vt_json_maker *m, const struct vt_args *args,
                            const struct vt_contract *c)
 {
     struct vt_buf bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
     struct vt_deployment d = {0};
     struct vt_package package;
+    struct vt_contract_migration migration;
+    const int is_migrating =
+        vt_contract_migration_get(args->snap->state, &args->address,
+                                  &migration) == VT_OK;
 
     (void)vt_deployment_get(args->snap->state, &args->address, &d);
     vt_json_put_text(m, "status",
                      d.is_retired            ? "retired"
                      : d.paused_by_governors ? "paused_by_governors"
                      : d.paused_by_owner     ? "paused"
+                     : is_migrating          ? "migrating"
                                              : "active");
+    if (is_migrating) {
+        put_migration(m, &migration);
+    }
     if (!d.is_package) {
         return;
     }
@@ -335,8 +363,9 @@ static void put_timer(struct vt_answer *a, const struct vt_args *args,
                                           [VT_OBSTACLE_SUSPENDED] = "suspended",
                                           [VT_OBSTACLE_USE_FEE] = "use_fee",
                                           [VT_OBSTACLE_NO_FUNDS] = "no_funds",
-                                          [VT_OBSTACLE_GAS_LIMIT] =
-                                              "gas_limit"};
+                                          [VT_OBSTACLE_GAS_LIMIT] = "gas_limit",
+                                          [VT_OBSTACLE_INVALID_WRITE] =
+                                              "invalid_write"};
     const struct vt_kept_timer *timer = &item->timer;
     const int is_due =
         timer->due_ms <= (uint64_t)args->snap->status.final_time_ms;

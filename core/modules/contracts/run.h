@@ -70,7 +70,7 @@ struct vt_run {
     size_t written;
     struct vt_buf files; /* the ids of the code used, only if it is traced */
     struct vt_obstacle obstacle; /* the last one */
-    int has_bad_code;
+    int has_bad_code, is_query;
     int is_over; /* a bound was met: the tree fails */
 };
 
@@ -91,6 +91,8 @@ struct vt_run_message {
     struct vt_amount amount; /* becomes what has arrived after the burn */
     enum vt_call_kind kind;
     int is_read_only;
+    int skips_migrate;            /* in an upgrade */
+    struct vt_migration_row *row; /* of a migration, instead of an input */
     int64_t gas;
     struct vt_view input;
     struct vt_vm_result result;

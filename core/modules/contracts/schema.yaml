@@ -33,6 +33,8 @@ limits:
   VT_TIMER_INPUT_MAX: 960
   VT_TIMER_RETRIES_MAX: 3
   VT_TIMER_CAUSES_PER_BLOCK: 64
+  VT_DATA_VERSION_MAX: 1000000
+  VT_INDEXES_MAX: 8
   VT_GARBAGE_GRACE_MS: 86400000
   VT_GARBAGE_STEPS: 256
 
@@ -155,6 +157,15 @@ transactions:
       contract: {type: address, history: address, help: The contract.}
       id: {type: u64, json: timer, help: The timer.}
       fee_max: {type: amount, when: [retry], format: gas, help: The most that the sender pays for the timer's gas.}
+  migration_step:
+    help: Convert or index the next rows of a contract that is migrating. Only the ledger itself sends it.
+    since: 3
+    kind: 119
+    permit: vt_wake_permit
+    fits: vt_migration_step_fits
+    hooks: [admit]
+    fields:
+      rows: {type: u64, help: The rows that earlier steps have handled.}
   contract_award:
     help: >-
       Name a recipient for what a contract has paid to an address that cannot spend. It applies when enough governors
@@ -370,6 +381,36 @@ state:
       reason: {type: u8, help: The reason.}
       contract: {type: address, help: The timer's contract.}
       passes: {type: u8, max: 2, help: How many passes must end before the chain may be idle.}
+  contract_migration:
+    help: A migration that has not ended. While it exists, the contract cannot be called.
+    since: 3
+    ledger: contract
+    tag: 190
+    domain: VTC/contractmigration/1
+    key: {address: address}
+    fields:
+      since: {type: u64, help: The height at which it began.}
+      rows: {type: u64, help: 'The rows that it has converted or indexed, and the index entries that it has deleted.'}
+      gas_used: {type: u64, help: The gas of its steps.}
+      timer: {type: u64, help: The number of the timer of its next step.}
+      due_ms: {type: u64, help: The due time of that timer.}
+      task: {type: bytes, length: u8, max: 128, help: The storage or index on which it worked last.}
+      row: {type: bytes, max: 1024, help: 'The key of the row on which it worked last, as a JSON array; may be empty.'}
+      error: {type: bytes, max: VT_RUN_OUTPUT_MAX, help: 'Why it has stopped, as the output of a failed call; empty while it runs.'}
+  migration_task:
+    help: A storage that a migration has yet to convert, or an index that it has yet to delete or build.
+    since: 3
+    ledger: contract
+    tag: 191
+    domain: VTC/migrationtask/1
+    key: {address: address, is_index: u8, name: bytes}
+    ordered: true
+    fields:
+      name: {type: bytes, length: u8, min: 1, max: 128, help: The name of the storage. An index adds a full stop and its own.}
+      place: {type: u32, help: Storages are converted in this order.}
+      deletes: {type: bool, help: Whether old entries of the index must be deleted first.}
+      visits: {type: bool, help: Whether the rows of the storage must be visited.}
+      cursor: {type: bytes, length: u8, max: VT_STORAGE_KEY_MAX, help: The key of the last row that is done; empty at first.}
   pause_motion: {help: A motion to pause or resume a contract., since: 2, ledger: contract, tag: 15, domain: VTC/pausemotion/1, key: {address: address}, like: motion}
 
 queries:
@@ -391,7 +432,13 @@ api:
         since version: number The height of its deployment and its current version.
         bytecode: string The code format.
         code: hex The current code; empty for a package.
-        status: (active|paused|paused_by_governors|retired) Whether it can be called.
+        status: (active|paused|paused_by_governors|migrating|retired) Whether it can be called.
+        migration?:
+          status: (running|stopped) A migration that has stopped continues after another upgrade with the same data version.
+          since rows gas_used: number The height at which it began, the rows that it has handled, and their gas.
+          task: string The storage or `storage.index` on which it worked last.
+          row?: value The key of the row on which it worked last, as an array.
+          error?: contract_error Why it has stopped at that row.
         package?: hash The SHA-256 of its package.
         runtime?: hash The SHA-256 of the runtime that the package needs.
         interface?: value Its interface description.
@@ -523,7 +570,7 @@ errors:
   no_file: {code: 101, text: "the package or its runtime is not on this chain: upload it first"}
   bad_piece: {code: 102, text: "the piece does not continue the upload: ask `contracts.upload` for the offset"}
   bad_file: {code: 103, text: "the uploaded file does not have the announced SHA-256: upload it again"}
-  incompatible: {code: 104, text: "the upgrade breaks the contract's methods or stored types: keep them, or add a `migrate` method"}
+  incompatible: {code: 104, text: "the upgrade breaks the contract's methods or stored types: keep them, or raise `data_version` and add a `migrate` method or converters"}
   retired: {code: 105, text: the contract is retired}
   not_timer: {code: 106, text: only a contract's timer can send this transaction}
   no_kept_timer: {code: 276, text: "the contract has no kept timer with this id; see `vtchain contract timers`"}
@@ -531,4 +578,6 @@ errors:
   cause_not_ended: {code: 278, text: "the cause for which the timer is kept has not ended, so only the contract's owner may retry it; see `vtchain contract timers`"}
   earlier_timer_waits: {code: 284, text: "an earlier timer of the contract waits for the same cause; retry that one, and this one follows"}
   frozen: {code: 108, text: "the governors have paused the contract, and only they can resume it"}
+  migrating: {code: 290, text: "the contract's migration has not ended; see `vtchain contract show`"}
+  bad_migration: {code: 291, text: "the upgrade would repeat or skip a migration: check `data_version` in contract.ini"}
   seal_paused: {code: 236, text: "the contract is paused, and without an owner it would stay so; resume it first"}

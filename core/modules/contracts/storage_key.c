@@ -49,15 +49,26 @@ static void encode_part(struct vt_buf *out, size_t start,
 int vt_check_key(struct vt_checker *c, const struct vt_declaration *storage,
                  const struct vt_token *first, uint32_t count)
 {
-    if (count > storage->count) {
+    /* What is written costs gas, also after a failure. */
+    if (count <= storage->count) {
+        (void)vt_buf_put(c->out, storage->name.ptr, storage->name.len);
+        (void)vt_buf_put_u8(c->out, 0);
+    }
+    return vt_check_key_parts(c, storage, 0, first, count);
+}
+
+int vt_check_key_parts(struct vt_checker *c,
+                       const struct vt_declaration *storage, uint32_t done,
+                       const struct vt_token *first, uint32_t count)
+{
+    if (done + count > storage->count) {
         (void)vt_err_set(c->err, VT_E_INVALID,
                          "a key of %.*s has %u parts, but got %u",
-                         VT_QUOTE(storage->name), storage->count, count);
+                         VT_QUOTE(storage->name), storage->count, done + count);
         return 0;
     }
-    (void)vt_buf_put(c->out, storage->name.ptr, storage->name.len);
-    (void)vt_buf_put_u8(c->out, 0);
-    for (uint32_t i = 0; i < count; i++, first = vt_token_next(first)) {
+    for (uint32_t i = done; i < done + count;
+         i++, first = vt_token_next(first)) {
         const size_t start = c->out->len;
 
         (void)vt_buf_put_u8(c->out, 0);

@@ -34,6 +34,10 @@ int vt_check_members(struct vt_checker *c, const struct vt_declaration *d,
 /* Encodes the first `count` parts of a storage key. */
 int vt_check_key(struct vt_checker *c, const struct vt_declaration *storage,
                  const struct vt_token *first, uint32_t count);
+/* Appends `count` parts to a key that has `done` of them. */
+int vt_check_key_parts(struct vt_checker *c,
+                       const struct vt_declaration *storage, uint32_t done,
+                       const struct vt_token *first, uint32_t count);
 /* As vt_input_check. */
 int vt_check_input(struct vt_checker *c, const struct vt_interface *interface,
                    const struct vt_token *root,

@@ -36,6 +36,9 @@ void vt_cli_failure_text(const struct vt_json *receipt,
                         message);
     if (location[0] != '\0') {
         (void)vt_buf_printf(out, " (%s)", location);
+    } else if (strcmp(message, "the output is longer than 16384 bytes") == 0) {
+        (void)vt_buf_printf(out, " (return it in pages, as `items` and `next`; "
+                                 "see contract-data.md in the manual)");
     } else if (strcmp(name, "UseFee") == 0) {
         (void)vt_buf_printf(out, " (`contract call --use-fee MAX` pays it, and "
                                  "`vtchain app list` has the price)");

@@ -241,7 +241,7 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
         bool after;                                                            \
         struct { VT_PAIRS(VT_AS_FIELD, __VA_ARGS__) } key;                     \
         T value;                                                               \
-        char *page;                                                            \
+        struct vt_page page;                                                   \
     } N##_scan;                                                                \
     VT_FUNCTION void vt_write_parts_##N(const N##_scan *vt_scan, int vt_parts) \
     {                                                                          \
@@ -253,24 +253,99 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
     {                                                                          \
         if (vt_scan->limit <= 0) { return false; }                             \
         vt_begin(vt_at);                                                       \
-        if (!vt_resume_page(vt_scan->page)) {                                  \
+        if (!vt_resume_page(&vt_scan->page)) {                                 \
             vt_write_name(#N);                                                 \
             vt_write_parts_##N(vt_scan, vt_scan->prefix);                      \
             vt_scan->after ? vt_write_parts_##N(vt_scan, 4)                    \
                            : vt_write_raw("null,");                            \
-            if (!vt_resume_page(vt_finish_scan(vt_scan->limit))) {             \
+            if (!vt_finish_scan(VT_OP_SCAN, vt_scan->limit, &vt_scan->page)) { \
                 return false;                                                  \
             }                                                                  \
         }                                                                      \
         VT_PAIRS(VT_READ_PART, __VA_ARGS__)                                    \
         vt_scan->value = T##_read();                                           \
         vt_read_close(']');                                                    \
-        vt_scan->page = vt_input;                                              \
+        vt_scan->page.next = vt_input;                                         \
         vt_scan->after = true;                                                 \
         vt_scan->limit--;                                                      \
         return true;                                                           \
     }                                                                          \
     VT_NEEDS_SEMICOLON
+
+#define VT_AS_OPTIONAL_FIELD(T, name) T##_optional name;
+#define VT_READ_KEY(T, name) vt_key->name = T##_read();
+#define VT_WRITE_BOUND(T, name)                                                \
+    if (vt_it->name.present) {                                                 \
+        vt_count_part(vt_part, &vt_count);                                     \
+        T##_write(vt_it->name.value);                                          \
+    }                                                                          \
+    vt_part++;
+
+/* What the ranges of a map and of its indexes share. */
+#define VT_DEFINE_ROW(T, N, ...)                                               \
+    struct vt_key_##N { VT_PAIRS(VT_AS_FIELD, __VA_ARGS__) };                  \
+    typedef T vt_value_##N;                                                    \
+    VT_FUNCTION T vt_read_row_##N(struct vt_key_##N *vt_key)                   \
+    {                                                                          \
+        VT_PAIRS(VT_READ_KEY, __VA_ARGS__)                                     \
+        return T##_read();                                                     \
+    }
+
+/* N is the map M or one of its indexes, and `write_index` writes which. */
+#define VT_DEFINE_RANGE(M, N, write_index, ...)                                \
+    struct vt_bound_##N { VT_PAIRS(VT_AS_OPTIONAL_FIELD, __VA_ARGS__) };       \
+    struct vt_range_##N {                                                      \
+        vt_int limit;                                                          \
+        bool reverse;                                                          \
+        struct vt_bound_##N match, from, to;                                   \
+        vt_string after;                                                       \
+        struct vt_key_##M key;                                                 \
+        vt_value_##M value;                                                    \
+        struct vt_page page;                                                   \
+    };                                                                         \
+    VT_FUNCTION int vt_write_bound_##N(const struct vt_bound_##N *vt_it,       \
+                                       int vt_count)                           \
+    {                                                                          \
+        int vt_part = 0;                                                       \
+        vt_write_raw("[");                                                     \
+        VT_PAIRS(VT_WRITE_BOUND, __VA_ARGS__)                                  \
+        vt_write_close(']');                                                   \
+        return vt_count;                                                       \
+    }                                                                          \
+    VT_FUNCTION bool vt_next_in_##N(const char *vt_at,                         \
+                                    struct vt_range_##N *vt_it)                \
+    {                                                                          \
+        if (vt_it->limit <= 0) { return false; }                               \
+        vt_begin(vt_at);                                                       \
+        if (!vt_resume_page(&vt_it->page)) {                                   \
+            vt_write_name(#M);                                                 \
+            write_index;                                                       \
+            int vt_matched = vt_write_bound_##N(&vt_it->match, 0);             \
+            vt_write_bound_##N(&vt_it->from, vt_matched);                      \
+            vt_write_bound_##N(&vt_it->to, vt_matched);                        \
+            vt_string_write(vt_it->after);                                     \
+            vt_bool_write(vt_it->reverse);                                     \
+            if (!vt_finish_scan(VT_OP_RANGE, vt_it->limit, &vt_it->page)) {    \
+                return false;                                                  \
+            }                                                                  \
+        }                                                                      \
+        vt_it->value = vt_read_row_##M(&vt_it->key);                           \
+        vt_it->after = vt_string_read();                                       \
+        vt_read_close(']');                                                    \
+        vt_it->page.next = vt_input;                                           \
+        vt_it->limit--;                                                        \
+        return true;                                                           \
+    }
+
+#define VT_DEFINE_INDEX(M, N, unique, fields, ...)                             \
+    VT_DEFINE_RANGE(M, N, vt_write_name(#N), __VA_ARGS__)                      \
+    VT_REGISTER(index_##N, .kind = VT_KIND_INDEX, .name = #N, .map = #M,       \
+                .is_unique = (unique), .members = (fields))                    \
+    VT_NEEDS_SEMICOLON
+
+#define VT_DEFINE_FIELD_INDEX(M, N, unique, ...)                               \
+    VT_MEMBERS(index_##N, __VA_ARGS__)                                         \
+    VT_DEFINE_INDEX(M, N, unique, vt_members_index_##N, __VA_ARGS__)
 
 /* ---- Events, errors and methods ---- */
 

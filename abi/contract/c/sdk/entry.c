@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-enum { KINDS = VT_KIND_ERROR + 1 };
+enum { KINDS = VT_KIND_INDEX + 1 };
 
 static struct vt_declaration *declarations[KINDS];
 
@@ -65,6 +65,39 @@ static void write_members(const struct vt_declaration *d)
     vt_write_close(']');
 }
 
+static void write_index(const struct vt_declaration *d)
+{
+    vt_write_raw("{\"name\":");
+    vt_write_name(d->name);
+    vt_write_field("unique");
+    vt_bool_write(d->is_unique);
+    vt_write_raw("\"fields\":[");
+    for (const struct vt_member *m = d->members; m != NULL && m->name != NULL;
+         m++) {
+        vt_write_name(m->name);
+    }
+    vt_write_close(']');
+    vt_write_close('}');
+}
+
+/* Rule version 2 would refuse even an empty list. */
+static void write_indexes(const char *map)
+{
+    bool has_any = false;
+
+    for (const struct vt_declaration *d = declarations[VT_KIND_INDEX];
+         d != NULL; d = d->next) {
+        if (strcmp(d->map, map) == 0) {
+            vt_write_raw(has_any ? "" : "\"indexes\":[");
+            write_index(d);
+            has_any = true;
+        }
+    }
+    if (has_any) {
+        vt_write_close(']');
+    }
+}
+
 static void write_declaration(const struct vt_declaration *d)
 {
     static const char *const flags[] = {"view", "payable", "reentrant",
@@ -78,6 +111,9 @@ static void write_declaration(const struct vt_declaration *d)
     }
     if (d->members != NULL) {
         write_members(d);
+    }
+    if (d->kind == VT_KIND_STORAGE) {
+        write_indexes(d->name);
     }
     if (d->result != NULL) {
         write_type(d->kind == VT_KIND_STORAGE ? "\"value\":" : "\"returns\":",

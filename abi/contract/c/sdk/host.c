@@ -17,6 +17,7 @@ __attribute__((import_module("vt"), import_name("answer"))) void vt_host_answer(
     char *out);
 
 const char *vt_where = "";
+static uint32_t changes;
 
 /* ---- Memory ---- */
 
@@ -87,6 +88,7 @@ bool vt_try_request(enum vt_operation operation, struct vt_error *error)
     vt_bytes request = vt_written();
     int32_t length = vt_host_request(operation, request.data, request.length);
 
+    changes += operation == VT_OP_PUT || operation == VT_OP_CALL;
     if (length >= 0 && (operation == VT_OP_PUT || operation == VT_OP_EMIT)) {
         return true;
     }
@@ -125,22 +127,41 @@ void vt_fail_at(const char *where, const char *error, vt_string message)
     __builtin_trap();
 }
 
-char *vt_finish_scan(vt_int limit)
+/* A loop that writes would read ahead in vain, again and again. */
+bool vt_finish_scan(enum vt_operation operation, vt_int limit,
+                    struct vt_page *page)
 {
-    vt_int_write(limit < SCAN_PAGE ? limit : SCAN_PAGE);
-    vt_request(VT_OP_SCAN);
+    const vt_int most = page->was_outdated ? 1 : SCAN_PAGE;
+
+    vt_int_write(limit < most ? limit : most);
+    vt_request(operation);
     vt_read_open('[');
-    return vt_input;
+    page->next = vt_input;
+    page->changes = changes;
+    return vt_resume_page(page);
 }
 
-bool vt_resume_page(char *page)
+bool vt_resume_page(struct vt_page *page)
 {
-    if (page == NULL || *page == ']') {
+    if (page->next == NULL) {
         return false;
     }
-    vt_input = page;
+    page->was_outdated |= page->changes != changes;
+    if (page->changes != changes || *page->next == ']') {
+        return false;
+    }
+    vt_input = page->next;
     vt_read_open('[');
     return true;
+}
+
+void vt_count_part(int part, int *count)
+{
+    if (part != (*count)++) {
+        vt_fail_at(vt_where, "TypeError",
+                   "`match` must have the first parts of a key, and `from` and "
+                   "`to` those that follow, without a gap");
+    }
 }
 
 void vt_begin_call(const char *where, const struct vt_call *call,

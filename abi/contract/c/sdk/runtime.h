@@ -63,7 +63,8 @@ enum vt_kind {
     VT_KIND_STORAGE,
     VT_KIND_METHOD,
     VT_KIND_EVENT,
-    VT_KIND_ERROR
+    VT_KIND_ERROR,
+    VT_KIND_INDEX
 };
 
 /* The name of a type is that of `inner`, if there is one, and then `text`. */
@@ -80,6 +81,8 @@ struct vt_member {
 struct vt_declaration {
     enum vt_kind kind;
     const char *name, *where;
+    const char *map; /* of an index */
+    bool is_unique;
     const struct vt_member *members; /* up to one without a name */
     const struct vt_type *result;
     unsigned flags;
@@ -113,7 +116,8 @@ enum vt_operation {
     VT_OP_VERIFY,
     VT_OP_ROLES,
     VT_OP_LOG,
-    VT_OP_ASSETS
+    VT_OP_ASSETS,
+    VT_OP_RANGE
 };
 
 /* The "file:line" that a failure in the current request is blamed on. */
@@ -131,10 +135,21 @@ void vt_begin_call(const char *where, const struct vt_call *call,
                    const char *method);
 bool vt_finish_call(const struct vt_call *call);
 
-/* Requests a page of at most `limit` entries and returns its first. */
-char *vt_finish_scan(vt_int limit);
-/* Starts to read the next entry of a page. Returns false at its end. */
-bool vt_resume_page(char *page);
+/* The entries that a scan has read ahead. */
+struct vt_page {
+    char *next;
+    uint32_t changes; /* the writes and calls before they were read */
+    bool was_outdated;
+};
+
+/* Requests a page of at most `limit` entries, and works as vt_resume_page. */
+bool vt_finish_scan(enum vt_operation operation, vt_int limit,
+                    struct vt_page *page);
+/* Starts to read the next entry of a page. Returns false at its end, and if the
+ * storage may have changed. */
+bool vt_resume_page(struct vt_page *page);
+/* Counts a part of a range's bound, which must be the next one. */
+void vt_count_part(int part, int *count);
 
 void *vt_allocate(size_t size);
 /* Returns `items`, or a larger copy, with room for one more. */

@@ -24,7 +24,17 @@
 #define VT_CELL(type, name) VT_DEFINE_STORAGE(type, name, ) VT_NEEDS_SEMICOLON
 #define VT_MAP(type, name, ...)                                                \
     VT_DEFINE_STORAGE(type, name, __VA_ARGS__)                                 \
+    VT_DEFINE_ROW(type, name, __VA_ARGS__)                                     \
+    VT_DEFINE_RANGE(name, name, vt_write_raw("null,"), __VA_ARGS__)            \
     VT_DEFINE_SCAN(type, name, __VA_ARGS__)
+/* An index of a map by fields of its record, or by its whole value. The type of
+ * an optional field is given without _optional. */
+#define VT_INDEX(map, name, ...)                                               \
+    VT_DEFINE_FIELD_INDEX(map, name, false, __VA_ARGS__)
+#define VT_UNIQUE_INDEX(map, name, ...)                                        \
+    VT_DEFINE_FIELD_INDEX(map, name, true, __VA_ARGS__)
+#define VT_VALUE_INDEX(map, name, type)                                        \
+    VT_DEFINE_INDEX(map, name, false, NULL, (type, value))
 
 #define VT_EVENT(name, ...) VT_DEFINE_EVENT(name, __VA_ARGS__)
 #define VT_ERROR(name) VT_DEFINE_ERROR(name)
@@ -60,6 +70,19 @@
  *   key      a member for each part; afterwards the entry's key, beside `value`
  */
 #define vt_next(name, scan) vt_next_##name(VT_HERE, scan)
+
+/* A range of a map or of an index. The caller zeroes it and sets some of these:
+ *
+ *   limit      as for a scan
+ *   reverse    visit the highest key first
+ *   match      the first parts, which every row must have, as optionals
+ *   from, to   bounds for the parts that follow; `to` is not included
+ *   after      start after this cursor
+ *
+ * vt_next_in sets `key` and `value` to the map's next row, and `after` to its
+ * cursor. It returns false at the end. */
+#define VT_RANGE(name) struct vt_range_##name
+#define vt_next_in(name, range) vt_next_in_##name(VT_HERE, range)
 
 /* ---- Events, errors and logs ---- */
 

@@ -9,6 +9,7 @@ language=c main=contract.c
 check_templates
 check_reproducible
 check_everything
+check_book
 
 ends_with 3 'apt install clang' \
     env CLANG="$tmp/none" "$sdk/build" "$tmp/counter" "$tmp/out"

@@ -289,6 +289,9 @@ static int ask_draft(struct vt_cli *cli)
         return vt_cli_usage(cli, "a query to a contract on a draft VM takes no "
                                  "--value, --asset or --key");
     }
+    if (vt_cli_flag(cli, "all")) {
+        return vt_cli_usage(cli, "--all needs a contract with an interface");
+    }
     if (vt_cli_raw_input(cli, 1, &input) != 0 ||
         vt_cli_query(cli, "contract.ask", &answer,
                      AS_TEXT("address", vt_cli_arg(cli, 0)),

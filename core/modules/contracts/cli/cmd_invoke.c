@@ -11,8 +11,10 @@
 #include "cli/multisig/multisig.h"
 #include "cli/run.h"
 #include "cli/send.h"
+#include "cli/term.h"
 #include "modules/compound/cli/compound.h"
 #include "modules/contracts/cli/commands.h"
+#include "modules/contracts/cli/pages.h"
 #include "modules/contracts/cli/remote.h"
 
 #include <inttypes.h>
@@ -28,6 +30,7 @@ struct job {
     size_t word_count;
     struct vt_buf input;
     struct vt_invocation call;
+    int may_migrate; /* in steps, after the upgrade */
 };
 
 static int begin(struct job *j, struct vt_cli *cli, enum vt_invoke_act act)
@@ -286,6 +289,20 @@ static int lacks_pass(struct job *j, uint16_t fee_kind)
     return lacks;
 }
 
+/* The one answer of --json waits for the migration's end. */
+static int follow_upgrade(struct job *j, const struct vt_json *outcome)
+{
+    int code = 0;
+
+    (void)fflush(stdout);
+    if (vt_json_text_is(outcome, "receipt.code", "done")) {
+        code = vt_remote_finish_migration(j->chain, &j->call.payload.contract);
+    }
+    return code == 0 && j->cli->json
+               ? vt_cli_emit(j->cli, vt_json_hold(outcome))
+               : code;
+}
+
 /* With an action `before`, the gas is estimated for both together. */
 static int send(struct job *j, const struct vt_action *before)
 {
@@ -298,6 +315,7 @@ static int send(struct job *j, const struct vt_action *before)
         .kind = VT_TX_INVOKE,
         .key = vt_remote_key(j->chain, vt_cli_text(cli, "key")),
         .outcome = &outcome,
+        .is_step = j->may_migrate && cli->json,
         .before = before};
     int code;
 
@@ -314,7 +332,9 @@ static int send(struct job *j, const struct vt_action *before)
         vt_cli_remember_contract(cli, vt_cli_arg(cli, 0),
                                  vt_json_text_or(outcome, "contract", ""));
     }
-    return code;
+    return code == 0 && j->may_migrate && outcome != NULL
+               ? follow_upgrade(j, outcome)
+               : code;
 }
 
 static int send_with_use_fee(struct job *j, const struct vt_cli_extension *e)
@@ -357,9 +377,80 @@ static void print_answer(const struct vt_json *run)
 {
     static const struct vt_column fields[] = {{"gas used", "gas_used", 0},
                                               {"gas limit", "gas_estimate", 0},
+                                              {"height", "height", 0},
+                                              {"time (UTC)", "time", 0},
                                               {"output", "output", 0}};
+    SCOPED_BUF time = VT_BUF_INIT(64);
+    SCOPED_JSON shown = NULL;
+    struct vt_json_maker m;
 
-    vt_cli_print_run(run, run, VT_COLUMNS(fields));
+    vt_json_begin(&m);
+    vt_json_put_members(&m, run);
+    if (vt_json_at(run, "time_ms") != NULL) {
+        vt_json_expand(run, "{time_ms:date}", &time);
+        vt_json_put_text(&m, "time", vt_buf_text(&time));
+    }
+    vt_cli_print_run(vt_json_end(&m, &shown) == VT_OK ? shown : run, run,
+                     VT_COLUMNS(fields));
+}
+
+static void print_items(const struct vt_json *answer)
+{
+    static char clean[8 * VT_RUN_OUTPUT_MAX];
+    SCOPED_BUF line = VT_BUF_INIT(sizeof clean);
+
+    VT_JSON_FOR (item, vt_json_at(answer, "result")) {
+        vt_buf_clear(&line);
+        (void)vt_json_print(item, 0, &line);
+        (void)puts(vt_text_clean(vt_buf_text(&line), clean, sizeof clean));
+    }
+}
+
+/* A node keeps only its newest state for queries. */
+static int show_pages(struct vt_cli *cli, const struct vt_pages *pages)
+{
+    const uint64_t height = vt_json_u64_or(pages->last, "run.height", 0);
+    SCOPED_JSON items = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_json_maker m;
+
+    if (!vt_outcome_is_done(pages->last)) {
+        return fail_with(cli, "contract_failed", "the contract failed with ",
+                         "", pages->last);
+    }
+    if (vt_json_parse(vt_buf_view(&pages->items), VT_PAGES_BYTES_MAX, &items,
+                      &err) != VT_OK) {
+        return vt_cli_bad_answer(cli, "contract.ask", &err);
+    }
+    if (height == pages->first_height) {
+        vt_cli_note(cli, "%" PRIu64 " pages at height %" PRIu64, pages->count,
+                    height);
+    } else {
+        vt_cli_note(
+            cli,
+            "the %" PRIu64 " pages are not of one height, but of %" PRIu64
+            " to %" PRIu64
+            "; a row that changed meanwhile may be old, missing or repeated",
+            pages->count, pages->first_height, height);
+    }
+    vt_json_begin(&m);
+    vt_json_put(&m, "result", items);
+    vt_json_put_u64(&m, "pages", pages->count);
+    vt_json_put_u64(&m, "gas_used", pages->gas_used);
+    vt_json_put_u64(&m, "first_height", pages->first_height);
+    vt_json_put_u64(&m, "height", height);
+    vt_json_put_bool(&m, "consistent", height == pages->first_height);
+    return vt_cli_show(cli, vt_cli_made(cli, &m), print_items);
+}
+
+static int ask_all(struct job *j)
+{
+    struct vt_pages pages;
+    int code = vt_pages_read(j->chain, j->deployed, &j->call, &pages);
+
+    code = code != 0 ? code : show_pages(j->cli, &pages);
+    vt_pages_fini(&pages);
+    return code;
 }
 
 int vt_cmd_package_ask(struct vt_cli *cli, const struct vt_json *contract)
@@ -375,6 +466,9 @@ int vt_cmd_package_ask(struct vt_cli *cli, const struct vt_json *contract)
         return end(&j, cli->exit_code);
     }
     j.call.mode = vt_ask_mode(j.method, j.call.payload.amount);
+    if (vt_cli_flag(cli, "all")) {
+        return end(&j, ask_all(&j));
+    }
     if (j.chain->ops->invoke(j.chain, &j.call, &outcome) != 0) {
         return end(&j, cli->exit_code);
     }
@@ -387,8 +481,16 @@ int vt_cmd_package_ask(struct vt_cli *cli, const struct vt_json *contract)
     if (j.call.mode == VT_MODE_SIMULATE) {
         vt_json_put_u64(&m, "gas_estimate",
                         vt_json_u64_or(outcome, "gas_estimate", 0));
+        if (vt_json_at(outcome, "time_ms") !=
+            NULL) { /* An older node has none. */
+            vt_json_put(&m, "height", vt_json_at(outcome, "height"));
+            vt_json_put(&m, "time_ms", vt_json_at(outcome, "time_ms"));
+        }
         vt_cli_note(cli, "this was a simulation; `vtchain contract call` makes "
                          "its changes");
+    } else if (vt_paged_items(j.method) != NULL &&
+               !vt_json_is_null(vt_json_at(outcome, "run.result.next"))) {
+        vt_cli_note(cli, "there are more pages; --all reads them");
     }
     return end(&j, vt_cli_show(cli, vt_cli_made(cli, &m), print_answer));
 }
@@ -427,6 +529,7 @@ static int upload(struct job *j)
 static int prepare(struct job *j, size_t at, const char *method)
 {
     if (vt_target_package(j->chain, vt_cli_arg(j->cli, at), &j->package) != 0 ||
+        vt_remote_check_rules(j->chain, j->package.interface) != 0 ||
         read_input(j, j->package.interface, method, at + 1) != 0) {
         return j->cli->exit_code;
     }
@@ -444,10 +547,9 @@ int vt_cmd_package_deploy(struct vt_cli *cli)
                        : send(&j, NULL));
 }
 
-static int judge_upgrade(struct job *j, const struct vt_json *contract)
+static int check_owner(struct job *j, const struct vt_json *contract)
 {
     const char *owner = vt_json_text_or(contract, "owner", NULL);
-    struct vt_err err = VT_ERR_INIT;
     struct vt_address address;
     uint32_t refusal = VT_TX_DONE;
 
@@ -456,42 +558,53 @@ static int judge_upgrade(struct job *j, const struct vt_json *contract)
     } else if (vt_address_parse(owner, &address, NULL) != VT_OK ||
                !vt_address_eq(&address, &j->call.caller)) {
         refusal = VT_TX_NOT_PUBLISHER;
-    } else if (j->method == NULL && j->deployed != NULL &&
-               j->package.interface != NULL &&
-               vt_interface_check_upgrade(j->deployed, j->package.interface,
-                                          &err) != VT_OK) {
-        refusal = VT_TX_INCOMPATIBLE;
     }
     return refusal == VT_TX_DONE
                ? 0
                : vt_cli_fail(j->cli, VT_EXIT_FAILED, vt_tx_code_name(refusal),
-                             "%s%s%s", err.text,
-                             err.text[0] == '\0' ? "" : "; ",
-                             vt_tx_code_text(refusal));
+                             "%s", vt_tx_code_text(refusal));
 }
 
-static int check_upgrade(struct job *j, int is_forced)
+static int check_upgrade(struct job *j, enum vt_migrate_wish wish,
+                         int is_forced)
 {
     SCOPED_JSON contract = NULL;
 
     if (vt_cli_query(j->cli, "contract.get", &contract,
                      AS_ADDRESS("address", &j->call.payload.contract)) != 0 ||
-        vt_remote_interface(j->cli, contract, &j->deployed) != 0) {
+        vt_remote_interface(j->cli, contract, &j->deployed) != 0 ||
+        (!is_forced && check_owner(j, contract) != 0)) {
         return j->cli->exit_code;
     }
-    return is_forced ? 0 : judge_upgrade(j, contract);
+    return j->deployed == NULL || j->package.interface == NULL
+               ? 0
+               : vt_remote_check_upgrade(
+                     j->chain, &(struct vt_upgrade_check){
+                                   &j->call.payload.contract, contract,
+                                   j->deployed, &j->package, wish, is_forced});
 }
 
 int vt_cmd_package_upgrade(struct vt_cli *cli)
 {
     struct job j;
 
-    return end(&j, begin(&j, cli, VT_INVOKE_UPGRADE) != 0 ||
-                           prepare(&j, 1, "migrate") != 0 ||
-                           check_upgrade(&j, vt_cli_given(cli, "gas")) != 0 ||
-                           upload(&j) != 0
-                       ? cli->exit_code
-                       : send(&j, NULL));
+    if (begin(&j, cli, VT_INVOKE_UPGRADE) != 0 ||
+        prepare(&j, 1, "migrate") != 0) {
+        return end(&j, cli->exit_code);
+    }
+    /* Under a request id that is used, the upgrade is shown but not repeated.
+     */
+    if (vt_cli_request_id_is_used(cli, vt_cli_chain(cli))
+            ? check_upgrade(&j, VT_MIGRATE_ANYWAY, 1)
+            : check_upgrade(&j,
+                            vt_cli_flag(cli, "run_migrate") ? VT_MIGRATE_ANYWAY
+                                                            : VT_MIGRATE_IF_NEW,
+                            vt_cli_given(cli, "gas"))) {
+        return end(&j, cli->exit_code);
+    }
+    j.may_migrate = vt_interface_uses_data(j.deployed) ||
+                    vt_interface_uses_data(j.package.interface);
+    return end(&j, upload(&j) != 0 ? cli->exit_code : send(&j, NULL));
 }
 
 int vt_cmd_package_upload(struct vt_cli *cli)
@@ -566,11 +679,16 @@ int vt_code_change_check(struct vt_target *t,
                          const struct vt_code_change *change)
 {
     struct job j;
-    const int code = begin_change(&j, t, change);
+    int code = begin_change(&j, t, change);
 
-    return end_change(
-        &j, change,
-        code != 0 || change->contract == NULL ? code : check_upgrade(&j, 0));
+    code =
+        code != 0 ? code : vt_remote_check_rules(t, change->package->interface);
+    if (code == 0 && change->contract != NULL) {
+        code = check_upgrade(
+            &j, change->method == NULL ? VT_MIGRATE_NEVER : VT_MIGRATE_IF_NEW,
+            0);
+    }
+    return end_change(&j, change, code);
 }
 
 int vt_code_change_send(struct vt_target *t,
@@ -593,6 +711,8 @@ int vt_code_change_send(struct vt_target *t,
     if (code == 0 && change->contract == NULL) {
         code = vt_cli_address(
             t->cli, vt_json_text_or(outcome, "run.contract", ""), out);
+    } else if (code == 0) {
+        code = vt_remote_finish_migration(t, change->contract);
     }
     return end_change(&j, change, code);
 }

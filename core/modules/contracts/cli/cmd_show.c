@@ -17,8 +17,8 @@
 static void print_declarations(const char *title,
                                const struct vt_declarations *list)
 {
-    static const char *const flags[] = {"view", "payable", "reentrant",
-                                        "internal", "enum"};
+    static const char *const flags[] = {"view",     "payable", "reentrant",
+                                        "internal", "enum",    "unique"};
     SCOPED_BUF text = VT_BUF_INIT(TEXT_MAX);
 
     for (uint32_t i = 0; i < list->count; i++) {
@@ -55,11 +55,31 @@ void vt_cli_print_interface(const struct vt_interface *interface)
     (void)printf("\n%.*s\n", VT_VIEW_ARGS(interface->name));
     print_declarations("methods", &interface->methods);
     print_declarations("storage", &interface->storage);
+    for (uint32_t i = 0; i < interface->storage.count; i++) {
+        const struct vt_declaration *storage = &interface->storage.items[i];
+
+        print_declarations(
+            "indexes",
+            &(struct vt_declarations){storage->indexes, storage->index_count});
+    }
     print_declarations("events", &interface->events);
     print_declarations("types", &interface->types);
     if (interface->errors.count > 0) {
         vt_names_text(&interface->errors, &errors);
         (void)printf("errors   %s\n", vt_buf_text(&errors));
+    }
+}
+
+static void print_migration(const struct vt_json *migration)
+{
+    static const struct vt_column fields[] = {
+        {"migration", "status", 0}, {"began in", "since", 0},
+        {"rows done", "rows", 0},   {"gas used", "gas_used", 0},
+        {"working on", "task", 0},  {"at key", "row", 0}};
+
+    if (migration != NULL) {
+        (void)putchar('\n');
+        vt_cli_print_run(migration, migration, VT_COLUMNS(fields));
     }
 }
 
@@ -75,6 +95,7 @@ int vt_cmd_package_show(struct vt_cli *cli, const struct vt_json *contract)
         {"runtime", "runtime", 0},
         {"published in", "since", 0},
         {"version", "version", 0},
+        {"data version", "interface.data_version", 0},
         {"balance", "balance", 0},
         {"last timer", "last_timer.id", 0},
         {"  ran in", "last_timer.height", 0}};
@@ -90,6 +111,7 @@ int vt_cmd_package_show(struct vt_cli *cli, const struct vt_json *contract)
     if (code == 0) {
         vt_cli_print_run(contract, vt_json_at(contract, "last_timer"),
                          VT_COLUMNS(fields));
+        print_migration(vt_json_at(contract, "migration"));
         vt_cli_print_interface(interface);
         print_tools(tools);
     }

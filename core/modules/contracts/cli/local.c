@@ -395,6 +395,38 @@ static int wait(struct vt_target *t, uint64_t ms, struct vt_json **outcome)
                             WAIT_BLOCKS_MAX);
 }
 
+/* No time passes, so no other timer becomes due. */
+static int await_migration(struct vt_target *t,
+                           const struct vt_address *contract,
+                           struct vt_json **outcome)
+{
+    struct local *l = (struct local *)t;
+    SCOPED_BUF result = VT_BUF_INIT(VT_RUN_RESULT_MAX);
+    struct vt_contract_migration migration;
+
+    while (vt_contract_migration_get(l->state, contract, &migration) == VT_OK) {
+        struct block b = {.time_ms = l->block.time_ms};
+        vt_status status;
+
+        if (migration.error.len > 0) {
+            (void)vt_run_result_encode(
+                &(struct vt_run_result){.outcome = VT_OUT_REVERTED,
+                                        .output = migration.error,
+                                        .is_json = vt_view_str("\1")},
+                &result);
+            return end_outcome(l, VT_TX_RUN_REVERTED, vt_buf_view(&result),
+                               outcome);
+        }
+        vt_buf_clear(&l->trace.steps);
+        status = run_block(l, &b);
+        if (status != VT_OK) {
+            return ledger_failed(l, status);
+        }
+    }
+    vt_buf_clear(&l->trace.steps);
+    return 0;
+}
+
 static int grant(struct vt_target *t, const struct vt_address *account,
                  struct vt_view roles, struct vt_json **outcome)
 {
@@ -481,8 +513,9 @@ static void write_genesis(struct vt_buf *text)
 int vt_local_open(struct vt_cli *cli, struct vt_target **out)
 {
     static const struct vt_target_ops ops = {
-        close_local,  find_account, find_asset, upload, invoke, send,
-        read_storage, balance,      wait,       grant,  reset};
+        close_local, find_account, find_asset,   upload,
+        invoke,      send,         read_storage, balance,
+        wait,        grant,        reset,        await_migration};
     struct local *l = vt_alloc(sizeof *l);
     SCOPED_BUF text = VT_BUF_INIT(4096);
     struct vt_err err = VT_ERR_INIT;

@@ -174,6 +174,21 @@ static int compile(struct build *b)
     return code;
 }
 
+static vt_status add_data_version(uint64_t version, struct vt_json **interface)
+{
+    struct vt_json_maker m;
+
+    if (version == 0 || !vt_json_is_object(*interface)) {
+        return VT_OK;
+    }
+    vt_json_begin(&m);
+    vt_json_put_members(&m, *interface);
+    vt_json_put_u64(&m, "data_version", version);
+    vt_json_free(*interface);
+    *interface = NULL;
+    return vt_json_end(&m, interface);
+}
+
 /* Checks the interface, removes its white space and records the tools. */
 static int tidy_interface(struct build *b)
 {
@@ -184,6 +199,9 @@ static int tidy_interface(struct build *b)
     if (vt_json_parse(vt_buf_view(&b->interface), INTERFACE_FILE_MAX, &json,
                       &err) == VT_OK) {
         vt_buf_clear(&b->interface);
+        err.code = add_data_version(b->project.data_version, &json);
+    }
+    if (err.code == VT_OK) {
         err.code = vt_json_print(json, 0, &b->interface);
     }
     if (err.code == VT_OK) {

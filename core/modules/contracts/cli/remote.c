@@ -338,7 +338,7 @@ int vt_remote_open(struct vt_cli *cli, struct vt_target **out)
     static const struct vt_target_ops ops = {
         close_remote, find_account, find_asset,   vt_remote_upload,
         invoke,       send,         read_storage, balance,
-        wait,         NULL,         NULL};
+        wait,         NULL,         NULL,         vt_remote_await_migration};
     struct remote *r = vt_alloc(sizeof *r);
     SCOPED_JSON status = NULL;
     int code;

@@ -144,8 +144,9 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
     {.path = "contract ask",
      .alias = "contract query",
      .summary = "query a contract without a transaction",
-     .details = "The query runs on one node against the latest state and "
-                "cannot change it. A method that is not a view is simulated.",
+     .details = "The query runs on one node against the latest state, at "
+                "the present time, and changes nothing. A method that is not a "
+                "view is simulated.",
      .args = {CONTRACT, INPUT("the method and its arguments")},
      .options = {CHAIN, RUNNING,
                  STRING("caller", "ADDRESS",
@@ -153,6 +154,8 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
                         "package also the name of a key"),
                  TEXT("key", "", "NAME", VT_COMPLETE_KEY,
                       "key whose address is the caller; nothing is signed"),
+                 FLAG("all",
+                      "follow `next` through all pages, and print their items"),
                  KEYS, PLUGINS},
      .example = "vtchain contract query " EXAMPLE_CONTRACT " get --chain gold",
      .run = vt_cmd_contract_ask,
@@ -222,11 +225,16 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
      .run = vt_cmd_contract_verify_proof},
     {.path = "contract upgrade",
      .summary = "replace the code of a contract",
-     .details = "The address and the storage are kept. Every version remains "
-                "provable. A package must keep the methods and stored types, "
-                "unless it has a method `migrate`.",
+     .details =
+         "The address and the storage are kept. Every version remains "
+         "provable. A package must keep the methods and stored types, "
+         "unless it raises `data_version` and converts the data. The "
+         "command follows such a migration to its end. If one has stopped, "
+         "an upgrade with the same data version continues it.",
      .args = {CONTRACT, CODE, INPUT("the arguments of `migrate`")},
-     .options = {SENDING, RUNNING, BYTECODE},
+     .options = {SENDING, RUNNING, BYTECODE,
+                 FLAG("run_migrate", "under rule version 2, run `migrate` "
+                                     "although the deployed code has one too")},
      .example = "vtchain contract upgrade " EXAMPLE_CONTRACT
                 " counter --chain gold --key alice",
      .run = vt_cmd_contract_upgrade,

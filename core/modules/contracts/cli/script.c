@@ -30,7 +30,7 @@ static const struct form {
     [VT_VERB_UPGRADE] = {"upgrade", "NAME [ARG...]", 1, ANY,
                          RUNS | OPTION(FROM)},
     [VT_VERB_CALL] = {"call", "NAME METHOD [ARG...]", 2, ANY, RUNS},
-    [VT_VERB_ASK] = {"ask", "NAME METHOD [ARG...]", 2, ANY, RUNS},
+    [VT_VERB_ASK] = {"ask", "NAME METHOD [ARG...]", 2, ANY, RUNS | OPTION(ALL)},
     [VT_VERB_PAUSE] = {"pause", "NAME", 1, 1, OPTION(AS) | MAY_FAIL},
     [VT_VERB_RESUME] = {"resume", "NAME", 1, 1, OPTION(AS) | MAY_FAIL},
     [VT_VERB_RETIRE] = {"retire", "NAME", 1, 1, OPTION(AS) | MAY_FAIL},
@@ -47,7 +47,7 @@ static const struct form {
     [VT_VERB_ROLES] = {"roles", "NAME [ROLE...]", 1, ANY, 0}};
 
 static const char *const option_names[VT_STEP_OPTIONS] = {
-    "--as", "--from", "--value", "--asset", "--gas"};
+    "--as", "--from", "--value", "--asset", "--gas", "--all"};
 
 struct line {
     struct vt_arena *arena;
@@ -191,6 +191,10 @@ static vt_status read_option(struct line *l, size_t at, struct vt_step *step)
             (form->flags & 1u << i) == 0) {
             continue;
         }
+        if (i == VT_STEP_ALL) {
+            step->option[i] = "";
+            return VT_OK;
+        }
         if (at + 1 == l->count || step->option[i] != NULL) {
             return vt_err_set(l->err, VT_E_INVALID,
                               "%s needs exactly one value", option_names[i]);
@@ -215,7 +219,8 @@ static vt_status read_words(struct line *l, struct vt_step *step)
             break;
         }
         if (word.len > 2 && memcmp(word.ptr, "--", 2) == 0) {
-            status = read_option(l, at++, step);
+            status = read_option(l, at, step);
+            at += !is_word(word, option_names[VT_STEP_ALL]);
         } else {
             step->words[step->count++] = keep(l, word);
         }

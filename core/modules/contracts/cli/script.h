@@ -36,6 +36,7 @@ enum vt_step_option {
     VT_STEP_VALUE,
     VT_STEP_ASSET,
     VT_STEP_GAS,
+    VT_STEP_ALL, /* It takes no value. */
     VT_STEP_OPTIONS
 };
 

@@ -5,6 +5,7 @@
 #include "modules/contracts/cli/sdk.h"
 
 #include "base/bytes.h"
+#include "base/typed.h"
 #include "base/utf8.h"
 #include "config/ini.h"
 #include "config/value.h"
@@ -99,10 +100,18 @@ static vt_status read_row(void *ctx, const char *section, const char *key,
         project->allows_unstored_changes = strcmp(word, "copies") == 0;
         return VT_OK;
     }
+    if (strcmp(key, "data_version") == 0) {
+        return vt_typed_u64(value, &project->data_version, NULL) == VT_OK &&
+                       project->data_version > 0
+                   ? VT_OK
+                   : vt_err_set(err, VT_E_INVALID,
+                                "%s: data_version is a whole number from 1",
+                                where);
+    }
     if (strcmp(key, "name") != 0) {
         return vt_err_set(err, VT_E_INVALID,
                           "%s: unknown key '%.40s'; [contract] has name, "
-                          "language and stored_values",
+                          "language, data_version and stored_values",
                           where, key);
     }
     if (len == 0 || len > VT_SDK_NAME_MAX || strspn(value, letters) != len) {

@@ -18,6 +18,7 @@ struct vt_project {
     const char *dir; /* borrowed */
     char name[VT_SDK_NAME_MAX + 1];
     char language[16];
+    uint64_t data_version;       /* 0 if it has none */
     int allows_unstored_changes; /* stored_values = copies */
 };
 

@@ -7,6 +7,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/typed.h"
+#include "modules/contracts/cli/pages.h"
 
 static void forget_outcomes(struct vt_tester *t)
 {
@@ -154,6 +155,55 @@ static int conclude(struct vt_tester *t, const struct vt_step *step, int code,
     return code != 0 ? code : vt_check_outcome(t, step, method, outcome);
 }
 
+/* The result is the list of the items of all pages. */
+static int ask_all(struct vt_tester *t, const struct vt_step *step,
+                   const struct vt_interface *interface,
+                   const struct vt_declaration *method,
+                   const struct vt_invocation *call)
+{
+    const struct vt_declaration joined = {.result = vt_paged_items(method)};
+    struct vt_json *outcome = NULL;
+    struct vt_json_maker m;
+    struct vt_pages pages;
+    int code = vt_pages_read(t->target, interface, call, &pages);
+
+    if (code == 0 && vt_outcome_is_done(pages.last)) {
+        vt_outcome_begin(&m, VT_TX_DONE);
+        vt_json_open_object(&m, "run");
+        vt_json_put_hex(&m, "output", vt_buf_view(&pages.items));
+        vt_json_put_u64(&m, "gas_used", pages.gas_used);
+        vt_json_close(&m);
+        outcome = vt_cli_made(t->target->cli, &m);
+        code = outcome != NULL ? 0 : t->target->cli->exit_code;
+    } else {
+        outcome = vt_json_hold(pages.last);
+    }
+    vt_pages_fini(&pages);
+    return conclude(t, step, code, &joined, outcome);
+}
+
+/* A migration that stops replaces the outcome, but the code stays upgraded. */
+static int await_migration(struct vt_tester *t,
+                           const struct vt_interface *interface,
+                           const struct vt_address *address,
+                           struct vt_json **outcome)
+{
+    struct vt_json *stopped = NULL;
+    const int code =
+        t->target->ops->await_migration(t->target, address, &stopped);
+
+    for (size_t i = 0; i < t->contract_count; i++) {
+        if (vt_address_eq(&t->contracts[i].address, address)) {
+            t->contracts[i].interface = interface;
+        }
+    }
+    if (stopped != NULL) {
+        vt_json_free(*outcome);
+        *outcome = stopped;
+    }
+    return code;
+}
+
 /* The arguments are sent unchecked, so that a test can expect a TypeError. */
 static int invoke(struct vt_tester *t, const struct vt_step *step,
                   const struct vt_interface *interface, const char *name,
@@ -182,10 +232,17 @@ static int invoke(struct vt_tester *t, const struct vt_step *step,
                          step->count - first, &input);
     }
     call.payload.input = vt_buf_view(&input);
+    if (step->option[VT_STEP_ALL] != NULL) {
+        return ask_all(t, step, interface, method, &call);
+    }
     code = input.failed == VT_OK
                ? t->target->ops->invoke(t->target, &call, &outcome)
                : vt_cli_bad_input(t->target->cli, "the arguments do not fit "
                                                   "into a transaction");
+    if (code == 0 && payload.act == VT_INVOKE_UPGRADE &&
+        vt_outcome_is_done(outcome)) {
+        code = await_migration(t, interface, &payload.contract, &outcome);
+    }
     return conclude(t, step, code, method, outcome);
 }
 
@@ -240,19 +297,14 @@ static int upgrade(struct vt_tester *t, const struct vt_step *step,
                    struct vt_test_contract *contract)
 {
     const struct vt_cli_package *package = upload(t, step);
-    int code;
 
     if (package == NULL) {
         return t->target->cli->exit_code;
     }
-    code = invoke(t, step, package->interface, "migrate",
+    return invoke(t, step, package->interface, "migrate",
                   (struct vt_tx_invoke){.act = VT_INVOKE_UPGRADE,
                                         .code = package->id,
                                         .contract = contract->address});
-    if (code == 0 && vt_outcome_is_done(t->last_tx)) {
-        contract->interface = package->interface;
-    }
-    return code;
 }
 
 /* Frees the payload. */

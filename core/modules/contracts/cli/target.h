@@ -70,6 +70,11 @@ struct vt_target_ops {
                  struct vt_view roles, struct vt_json **outcome);
     /* Returns to the genesis state. NULL on a node's chain. */
     int (*reset)(struct vt_target *t);
+    /* Waits until the contract's migration has ended or stopped. The outcome is
+     * NULL unless it has stopped. */
+    int (*await_migration)(struct vt_target *t,
+                           const struct vt_address *contract,
+                           struct vt_json **outcome);
 };
 
 /* Call vt_target_close on *out in any case. */

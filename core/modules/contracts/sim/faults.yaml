@@ -36,3 +36,13 @@ large-file-refused:
   old: x->rules->version < VT_RULES_IMAGES
   new: x->rules->version <= VT_RULES_IMAGES
   workload: +probe-upgrade
+migration-forgets-its-cursor:
+  file: migration_step.c
+  old: "    s->migration.task = s->task.name;"
+  new: "    s->migration.task = s->task.name;\n    s->task.cursor.len = 0;"
+  workload: +migrate-in-steps
+index-keeps-old-entry:
+  file: indexes.c
+  old: '!store(r, &before[i], "")'
+  new: '!store(r, &before[i], "1")'
+  workload: +migrate-in-steps

@@ -222,7 +222,7 @@ void vt_tills_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 {
     const struct vt_tx_invoke *p = o->payload;
 
-    if (vt_relay_predict(c, o)) {
+    if (vt_relay_predict(c, o) || vt_book_predict(c, o)) {
         return;
     }
     if (o->kind == VT_TX_MANAGE) {

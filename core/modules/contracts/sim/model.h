@@ -24,6 +24,8 @@ struct vt_tills {
     struct vt_till tills[TILLS_MAX];
     uint32_t count;
     struct vt_relay relay;
+    struct vt_address book; /* the newest one */
+    int has_probe_migrated;
 };
 
 struct vt_tills *vt_tills_of(struct vt_lsim_chain *c);

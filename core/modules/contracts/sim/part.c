@@ -289,6 +289,11 @@ const struct vt_lsim_generator vt_contract_generators[] = {
 const struct vt_lsim_generator vt_wake_generators[] = {
     {"forge-timer", "by:user", .run = forge_timer, .rarity = 5}, {0}};
 
+const struct vt_lsim_generator vt_migration_step_generators[] = {
+    {"migrate-in-steps", "then:finish|mend|mend|retire", .run = vt_book_migrate,
+     .rarity = 3},
+    {0}};
+
 /* ---- the drain ----------------------------------------------------------- */
 
 /* The owner repeats the retirement for each asset that is left. */

@@ -49,6 +49,12 @@ int vt_till_is_immutable(struct vt_lsim_chain *c,
 void vt_probe_requests(struct vt_lsim_chain *c);
 void vt_probe_upgrade(struct vt_lsim_chain *c);
 
+/* book.c: a generator that checks a migration in steps. Grace owns its
+ * contracts, which hold no funds and are no tills. */
+void vt_book_migrate(struct vt_lsim_chain *c);
+/* Returns 0 if the transaction is not about a book. */
+int vt_book_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o);
+
 /* timers.c: a generator that checks the fairness of timers. */
 void vt_till_flood_timers(struct vt_lsim_chain *c);
 

@@ -8,6 +8,7 @@
 
 #include "modules/certificates/sim/part.h"
 #include "modules/contracts/files.h"
+#include "modules/contracts/interface.h"
 #include "modules/contracts/sim/model.h"
 
 #define TAKES_REQUEST ",'params':[{'name':'request','type':'string'}]}"
@@ -155,10 +156,10 @@ static int find_probe(struct vt_lsim_chain *c, struct vt_address *out)
 static void judge(struct vt_lsim_chain *c, uint32_t code, int is_allowed,
                   const char *what)
 {
-    const int has_failed = code == VT_TX_RUN_REVERTED ||
-                           code == VT_TX_RUN_FAILED ||
-                           code == VT_TX_INCOMPATIBLE ||
-                           code == VT_TX_BAD_CODE || code == VT_TX_BAD_PAYLOAD;
+    const int has_failed =
+        code == VT_TX_RUN_REVERTED || code == VT_TX_RUN_FAILED ||
+        code == VT_TX_INCOMPATIBLE || code == VT_TX_BAD_MIGRATION ||
+        code == VT_TX_BAD_CODE || code == VT_TX_BAD_PAYLOAD;
 
     if (is_allowed ? has_failed : code == VT_TX_DONE) {
         vt_lsim_violation(c, "wrong verdict: %s %s %.100s", c->name,
@@ -180,6 +181,8 @@ static void try_change(struct vt_lsim_chain *c, const struct change *change)
 {
     const int is_large = is_change(change, "large-file");
     const int is_new = is_large || is_change(change, "image");
+    const int migrates = is_change(change, "migration");
+    const int repeats = migrates && vt_tills_of(c)->has_probe_migrated;
     const uint32_t rules = vt_rules_version(c->rules);
     struct vt_tx_invoke p = {.act = VT_INVOKE_UPGRADE};
     uint32_t code;
@@ -192,9 +195,11 @@ static void try_change(struct vt_lsim_chain *c, const struct change *change)
     } else {
         return;
     }
-    if (!is_new || rules == vt_rules_version(c->rules)) {
+    vt_tills_of(c)->has_probe_migrated |= migrates && code == VT_TX_DONE;
+    if (!(is_new || repeats) || rules == vt_rules_version(c->rules)) {
         judge(c, code,
-              change->is_allowed && (!is_new || rules >= VT_RULES_IMAGES),
+              change->is_allowed && (!is_new || rules >= VT_RULES_IMAGES) &&
+                  (!repeats || rules < VT_RULES_CONTRACT_DATA),
               change->name);
     }
 }

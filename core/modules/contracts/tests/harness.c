@@ -63,12 +63,13 @@ const char *output(void)
 static uint32_t operation_of(const char *line)
 {
     static const char *const names[] = {
-        "input",   "return",  "fail",     "get",  "put",   "scan",     "caller",
-        "context", "balance", "transfer", "call", "emit",  "schedule", "cancel",
-        "hash",    "verify",  "roles",    "log",  "assets"};
+        "input",  "return", "fail",     "get",     "put",
+        "scan",   "caller", "context",  "balance", "transfer",
+        "call",   "emit",   "schedule", "cancel",  "hash",
+        "verify", "roles",  "log",      "assets",  "range"};
     uint32_t i = 0;
 
-    while (i < 19 && !vt_view_eq(vt_view_str(names[i]),
+    while (i < 20 && !vt_view_eq(vt_view_str(names[i]),
                                  vt_view_of(line, strcspn(line, " ")))) {
         i++;
     }
@@ -102,6 +103,15 @@ static void run_script(const struct vt_vm_host *host, struct vt_vm_frame *frame,
     }
 }
 
+/* The arguments of a converter are a row, and name no script. */
+static int is_conversion(struct vt_view input)
+{
+    static const char start[] = "[\"migrate_";
+
+    return input.len >= sizeof start &&
+           memcmp(input.ptr, start, sizeof start - 1) == 0;
+}
+
 static vt_status execute(struct vt_vm *vm, struct vt_code *code,
                          const struct vt_vm_host *host,
                          struct vt_vm_frame *frame)
@@ -111,7 +121,7 @@ static vt_status execute(struct vt_vm *vm, struct vt_code *code,
 
     (void)vm;
     (void)code;
-    if (input.len > 0 && input.ptr[0] == '[') {
+    if (input.len > 0 && input.ptr[0] == '[' && !is_conversion(input)) {
         const uint8_t *comma = memchr(input.ptr, ',', input.len - 1);
         const size_t index = comma == NULL ? 0 : (size_t)comma[1] - '0';
 

@@ -29,6 +29,8 @@ const chinese: Record<Code, string> = {
   black_hole: '发送方是黑洞地址',
   dead_recipient: '收款地址既无密钥也无合约，或是已停用的合约，付款会丢失，请核对地址',
   move_undeliverable: '收款地址既无密钥也无合约，或是已停用的合约；截止时间过后可退回这笔转账',
+  migrating: '合约的数据迁移尚未结束',
+  bad_migration: '此次升级会重复或跳过数据迁移，请检查 contract.ini 中的 data_version',
   seal_paused: '合约已暂停，放弃所有权后将无法恢复，请先恢复合约',
   block_gas: '区块的剩余 Gas 不足',
   gas_limit: 'Gas 上限超过区块容量，请勿超过链参数 contracts.block_gas',

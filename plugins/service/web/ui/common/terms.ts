@@ -31,6 +31,7 @@ export const kindLabel = glossary<Kind>({
   invoke: ['Contract', '合约'],
   manage: ['Manage a contract', '管理合约'],
   wake: ['Contract timer', '合约定时器'],
+  migration_step: ['Contract migration step', '合约数据迁移步骤'],
   timer_control: ['Retry or cancel a timer', '重试或取消定时器'],
   contract_award: ['Award an undelivered payment', '裁定未送达的付款'],
   notarize: ['Notarise', '存证'],

@@ -461,6 +461,7 @@ export type Key = Parameters<typeof t>[0];
 export const stateLabel = glossary({
   active: ['Active', '正常'],
   paused: ['Paused', '已暂停'],
+  migrating: ['Migrating its data', '正在迁移数据'],
   paused_by_governors: ['Paused by the governors', '已被治理者暂停'],
   retired: ['Retired', '已停用'],
   rent_warning: ['Rent ends soon', '租金即将用完'],

@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * migration.h - the work on a contract's data that follows an upgrade. Private
+ * to this module. Ownership, threads and errors are as in ledger/module.h.
+ *
+ * An upgrade records a task for each storage to convert and each index to
+ * delete or build. A timer of the ledger then works through them, one step in a
+ * block. Each task has a cursor, which moves together with the row's change, so
+ * no row is handled twice. A row that fails stops the migration until the next
+ * upgrade.
+ */
+#ifndef VT_MODULES_CONTRACTS_MIGRATION_H
+#define VT_MODULES_CONTRACTS_MIGRATION_H
+
+#include "ledger/index.h"
+#include "modules/contracts/interface.h"
+#include "modules/contracts/job.h"
+
+/* What one call of a step works on. */
+struct vt_migration_row {
+    struct vt_view storage, index; /* names; no index means a conversion */
+    struct vt_view key, value;
+    struct vt_buf *shown; /* The call writes the key there, as JSON. */
+};
+
+/* Returns 0 before VT_RULES_CONTRACT_DATA. */
+int vt_contract_is_migrating(struct vt_exec *x,
+                             const struct vt_address *contract);
+
+/* Judges the upgrade of job->message.to from contract->code to `package`, and
+ * records its tasks. Returns the receipt's code, with the job's result after a
+ * refusal. The caller then undoes the effects. */
+uint32_t vt_migration_plan(struct vt_contract_job *job,
+                           const struct vt_contract *contract,
+                           const struct vt_hash *package,
+                           const struct vt_interface *old,
+                           const struct vt_interface *next);
+/* Starts or continues the migration, if there is something to do. */
+void vt_migration_start(struct vt_exec *x, const struct vt_address *contract);
+/* Deletes a task of a retired contract. Returns its size, or 0 if none is left.
+ */
+size_t vt_migration_collect(struct vt_exec *x,
+                            const struct vt_address *contract);
+
+/* Starts a scan of the contract's tasks of one kind. */
+void vt_migration_seek_tasks(const struct vt_address *contract, int is_index,
+                             struct vt_scan *out);
+/* Finds the first entry of a storage or an index after the key `after`, which
+ * may be empty. The key lies in the scan. Returns 0 if there is none. */
+int vt_migration_next_entry(struct vt_exec *x,
+                            const struct vt_address *contract,
+                            struct vt_view name, struct vt_view after,
+                            struct vt_scan *scan, struct vt_view *value);
+
+#endif

@@ -1,0 +1,252 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * migration_plan.c - turns an upgrade into the tasks of a migration.
+ */
+#include "base/bytes.h"
+#include "base/status.h"
+#include "modules/contracts/migration.h"
+#include "modules/contracts/prices.h"
+#include "modules/contracts/value.h"
+
+struct plan {
+    struct vt_exec *x;
+    const struct vt_address *contract;
+    struct vt_upgrade upgrade;
+    uint64_t gas;
+    struct vt_err err;
+};
+
+static int first_row(struct plan *p, struct vt_view name, struct vt_view *value)
+{
+    struct vt_scan scan;
+
+    p->gas += VT_GAS_NEXT;
+    return vt_migration_next_entry(p->x, p->contract, name, vt_view_of(NULL, 0),
+                                   &scan, value);
+}
+
+static int is_empty(void *plan, const struct vt_declaration *storage)
+{
+    struct vt_view value;
+
+    return !first_row(plan, storage->name, &value);
+}
+
+static int is_repeated(struct plan *p, uint32_t versions,
+                       const struct vt_hash *package)
+{
+    struct vt_contract_version version;
+
+    for (uint32_t i = versions; i > 1 && versions - i < VT_UPGRADE_LOOK_BACK;
+         i--) {
+        if (vt_contract_version_load(p->x->store, p->contract, i, &version) &&
+            vt_hash_eq(&version.code, package)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static void save_task(struct plan *p, int is_index,
+                      const struct vt_migration_task *task)
+{
+    p->gas +=
+        VT_GAS_WRITE + VT_GAS_INDEX + 2 * (VT_GAS_KEPT_BYTE * task->name.len);
+    vt_migration_task_save(p->x->store, p->contract, (uint8_t)is_index,
+                           task->name, task);
+}
+
+/* ---- conversions --------------------------------------------------------- */
+
+/* The rows of a storage that is half converted have two types, so only the
+ * converter for the same data version can go on. */
+static uint32_t check_unfinished(struct plan *p)
+{
+    struct vt_migration_task task;
+    struct vt_scan scan;
+
+    vt_migration_seek_tasks(p->contract, 0, &scan);
+    while (vt_migration_task_next(p->x->store, &scan, &task)) {
+        const struct vt_declaration *storage =
+            vt_declaration_find(&p->upgrade.next->storage, task.name);
+
+        p->gas += VT_GAS_NEXT;
+        if (p->upgrade.raises_version || storage == NULL ||
+            storage->converter == NULL) {
+            (void)vt_err_set(&p->err, VT_E_INVALID,
+                             "%.*s is not converted yet: keep its converter "
+                             "and data_version = %u until it is",
+                             VT_QUOTE(task.name), p->upgrade.old->data_version);
+            return VT_TX_MIGRATING;
+        }
+    }
+    return VT_TX_DONE;
+}
+
+/* A wrong type for the old value is better found before the contract stops. */
+static uint32_t check_old_type(struct plan *p,
+                               const struct vt_declaration *storage,
+                               struct vt_view value)
+{
+    const struct vt_declaration *converter = storage->converter;
+    struct vt_buf checked = VT_BUF_INIT(VT_VM_TEXT_MAX);
+    const vt_status status =
+        vt_value_check(p->x->rules, converter->members[storage->count].type,
+                       value, &checked, &p->err);
+
+    p->gas +=
+        (VT_GAS_JSON_BYTE + VT_GAS_JSON_TOKEN) * (value.len + checked.len);
+    vt_buf_fini(&checked);
+    vt_store_fail(p->x->store, status == VT_E_NOMEM ? status : VT_OK);
+    if (status == VT_OK) {
+        return VT_TX_DONE;
+    }
+    (void)vt_err_wrap(&p->err, "%.*s does not accept the stored values",
+                      VT_QUOTE(converter->name));
+    return VT_TX_INCOMPATIBLE;
+}
+
+static uint32_t plan_conversions(struct plan *p)
+{
+    const struct vt_declarations *list = &p->upgrade.next->storage;
+    uint32_t code = VT_TX_DONE;
+
+    for (uint32_t i = 0; code == VT_TX_DONE && i < list->count; i++) {
+        const struct vt_declaration *storage = &list->items[i];
+        struct vt_view value;
+
+        if (storage->converter != NULL && first_row(p, storage->name, &value)) {
+            code = check_old_type(p, storage, value);
+            save_task(p, 0,
+                      &(struct vt_migration_task){
+                          .name = storage->name, .place = i, .visits = 1});
+        }
+    }
+    return code;
+}
+
+/* ---- indexes ------------------------------------------------------------- */
+
+/* Returns the index of the same name in another interface, or NULL. */
+static const struct vt_declaration *counterpart(
+    const struct vt_interface *other, const struct vt_declaration *storage,
+    const struct vt_declaration *index)
+{
+    const struct vt_declaration *found =
+        vt_declaration_find(&other->storage, storage->name);
+
+    return found == NULL ? NULL
+                         : vt_declaration_find(
+                               &(struct vt_declarations){found->indexes,
+                                                         found->index_count},
+                               index->name);
+}
+
+/* The compatibility checks have compared the types. */
+static int is_same_index(const struct vt_declaration *old,
+                         const struct vt_declaration *next)
+{
+    int is_same =
+        old != NULL && old->count == next->count && old->flags == next->flags;
+
+    for (uint32_t i = 0; is_same && i < old->count; i++) {
+        is_same = vt_view_eq(old->members[i].name, next->members[i].name);
+    }
+    return is_same;
+}
+
+static int is_unfinished(struct plan *p, const struct vt_declaration *index)
+{
+    struct vt_migration_task task;
+
+    p->gas += VT_GAS_READ;
+    return vt_migration_task_load(p->x->store, p->contract, 1, index->name,
+                                  &task);
+}
+
+static void plan_index(struct plan *p, const struct vt_declaration *storage,
+                       const struct vt_declaration *index, int is_kept)
+{
+    if (is_unfinished(p, index) || !is_empty(p, storage)) {
+        save_task(p, 1,
+                  &(struct vt_migration_task){.name = index->name,
+                                              .deletes = 1,
+                                              .visits = is_kept != 0});
+    }
+}
+
+static int needs_building(struct plan *p, const struct vt_declaration *storage,
+                          const struct vt_declaration *index)
+{
+    const struct vt_upgrade *u = &p->upgrade;
+
+    if (!is_same_index(counterpart(u->old, storage, index), index)) {
+        return 1;
+    }
+    /* A migration may write to the rows that a half-built index has passed.
+     * Without a data version, `migrate` may change every type. */
+    return u->raises_version
+               ? storage->converter != NULL || is_unfinished(p, index)
+               : u->runs_migrate;
+}
+
+static void plan_indexes(struct plan *p, const struct vt_interface *interface,
+                         int is_next)
+{
+    for (uint32_t i = 0; i < interface->storage.count; i++) {
+        const struct vt_declaration *storage = &interface->storage.items[i];
+
+        for (uint32_t k = 0; k < storage->index_count; k++) {
+            const struct vt_declaration *index = &storage->indexes[k];
+
+            if (is_next
+                    ? needs_building(p, storage, index)
+                    : counterpart(p->upgrade.next, storage, index) == NULL) {
+                plan_index(p, storage, index, is_next);
+            }
+        }
+    }
+}
+
+uint32_t vt_migration_plan(struct vt_contract_job *job,
+                           const struct vt_contract *contract,
+                           const struct vt_hash *package,
+                           const struct vt_interface *old,
+                           const struct vt_interface *next)
+{
+    const int has_migrate =
+        vt_declaration_find(&next->methods, vt_view_str("migrate")) != NULL;
+    struct plan p = {
+        .x = job->x,
+        .contract = &job->message.to,
+        .upgrade = {.old = old,
+                    .next = next,
+                    .versions = contract->versions,
+                    .is_same_package = vt_hash_eq(&contract->code, package),
+                    .is_empty = is_empty,
+                    .ctx = &p},
+        .err = VT_ERR_INIT};
+    uint32_t code;
+
+    p.upgrade.is_repeated = has_migrate && next->data_version == 0 &&
+                            is_repeated(&p, contract->versions, package);
+    code = vt_upgrade_judge(&p.upgrade, &p.err);
+    code = code == VT_TX_DONE ? check_unfinished(&p) : code;
+    if (code == VT_TX_DONE && p.upgrade.raises_version) {
+        code = plan_conversions(&p);
+    }
+    if (code == VT_TX_DONE) {
+        plan_indexes(&p, old, 0);
+        plan_indexes(&p, next, 1);
+    }
+    if (!vt_contract_job_spend(job, p.gas)) {
+        return VT_TX_RUN_NO_GAS;
+    }
+    if (code != VT_TX_DONE) {
+        vt_contract_job_refuse(
+            job, code == VT_TX_MIGRATING ? "Migrating" : "Incompatible",
+            p.err.text);
+    }
+    job->message.skips_migrate = has_migrate && !p.upgrade.runs_migrate;
+    return code;
+}

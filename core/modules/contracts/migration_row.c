@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * migration_row.c - converts or indexes one row, as a call of the contract.
+ */
+#include "base/bytes.h"
+#include "base/status.h"
+#include "modules/contracts/migration.h"
+#include "modules/contracts/request.h"
+
+/* Nothing else can run while the contract has tasks. */
+int vt_frame_waits_for(const struct vt_frame *f, const struct vt_declaration *d)
+{
+    const int is_index = d->result == NULL;
+    struct vt_migration_task task;
+
+    return (f->message->row != NULL || f->message->kind == VT_CALL_UPGRADE) &&
+           f->x->rules->version >= VT_RULES_CONTRACT_DATA &&
+           vt_migration_task_load(f->x->store, &f->context->self,
+                                  (uint8_t)is_index, d->name, &task);
+}
+
+static void index_row(struct vt_frame *f, const struct vt_declaration *storage)
+{
+    const struct vt_migration_row *row = f->message->row;
+    struct vt_request r = {.f = f,
+                           .check = {f->x->rules, &f->scratch, &r.err, 0},
+                           .err = VT_ERR_INIT,
+                           .error = "TypeError"};
+    const int is_good = vt_index_add_row(
+        &r, storage, vt_storage_find_index(storage, row->index), row->key,
+        row->value);
+
+    if (vt_frame_charge(f, r.check.gas) && !is_good) {
+        vt_frame_fail(f, VT_OUT_REVERTED, r.error, vt_view_str(r.err.text));
+    }
+    vt_frame_end(f, VT_OUT_DONE, vt_view_str("null"));
+}
+
+/* The plan keeps tasks only for what the contract's interface has. */
+int vt_frame_begin_row(struct vt_frame *f, struct vt_view *input)
+{
+    const struct vt_migration_row *row = f->message->row;
+    const struct vt_declaration *storage =
+        vt_declaration_find(&f->interface->storage, row->storage);
+    struct vt_buf *parts = &f->scratch;
+
+    if (!vt_storage_key_decode(storage, row->key, parts)) {
+        vt_frame_fail(
+            f, VT_OUT_REVERTED, "TypeError",
+            vt_view_str("a stored key does not have the declared types"));
+        return 0;
+    }
+    vt_put_literal(row->shown, "[");
+    (void)vt_buf_put(row->shown, parts->data, parts->len - (parts->len > 0));
+    vt_put_literal(row->shown, "]");
+    if (row->index.len > 0) {
+        index_row(f, storage);
+        return 0;
+    }
+    vt_put_literal(&f->answer, "[");
+    vt_put_json_text(&f->answer, storage->converter->name);
+    vt_put_literal(&f->answer, ",");
+    (void)vt_buf_put(&f->answer, parts->data, parts->len);
+    (void)vt_buf_put(&f->answer, row->value.ptr, row->value.len);
+    vt_put_literal(&f->answer, "]");
+    *input = vt_buf_view(&f->answer);
+    return 1;
+}
+
+/* The indexes of a converted storage are built afterwards. */
+void vt_frame_end_row(struct vt_frame *f)
+{
+    const struct vt_migration_row *row = f->message->row;
+    const struct vt_view result = vt_buf_view(&f->output);
+    const int deletes = vt_view_eq(result, vt_view_str("null"));
+
+    f->has_ended = 0; /* The write can still make the call fail. */
+    if (vt_frame_put(f, row->key, deletes ? vt_view_of(NULL, 0) : result)) {
+        f->has_ended = 1;
+    }
+}

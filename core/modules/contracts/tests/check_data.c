@@ -1,0 +1,497 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_data.c - ranges, indexes and migrations in steps.
+ */
+#include "ledger/index.h"
+#include "ledger/timer.h"
+#include "modules/contracts/tests/harness.h"
+
+#include <stdlib.h>
+
+#define RUN "{'name':'run','params':[{'name':'s','type':'int32'}]}"
+#define CONVERTER(version)                                                     \
+    ",{'name':'migrate_rows_v" #version                                        \
+    "','internal':true,'returns':'int?','params':[{'name':'k','type':'int'},{" \
+    "'name':'old','type':'int'}]}"
+#define MIGRATE ",{'name':'migrate'}"
+#define BOOK(top, indexes, methods)                                            \
+    "{'name':'B'," top                                                         \
+    "'storage':[{'name':'rows','key':['int'],'value':'int'" indexes            \
+    "},{'name':'sum','value':'int'}],'methods':[" RUN methods "]}"
+#define VERSION(number) "'data_version':" #number ","
+#define INDEX ",'indexes':[{'name':'by'}]"
+#define UNIQUE ",'indexes':[{'name':'by','unique':true}]"
+#define OK(call) ck_assert_uint_eq(call, VT_TX_DONE)
+
+enum { OP_RETURN = 1, OP_FAIL = 2, OP_PUT = 4, OP_RANGE = 19, KEYS = 1500 };
+
+static long bad_key = -1;
+static const char *bad_request; /* NULL fails the converter */
+static uint32_t bad_operation, calls, owner;
+static uint64_t random_state;
+
+static long draw(long count)
+{
+    random_state = random_state * 6364136223846793005u + 1442695040888963407u;
+    return (long)((random_state >> 33) % (uint64_t)count);
+}
+
+/* Returns the answer, which lasts until the next request. */
+static const char *ask(const struct vt_vm_host *host, struct vt_vm_frame *frame,
+                       uint32_t operation, const char *request)
+{
+    struct vt_view answer = {NULL, 0};
+    uint32_t verdict;
+
+    (void)host->request(frame, operation, vt_view_str(expand(request)),
+                        &verdict, &answer);
+    vt_buf_clear(&h.answers);
+    (void)vt_buf_put(&h.answers, answer.ptr, answer.len);
+    return vt_buf_text(&h.answers);
+}
+
+/* It multiplies by 10, and so shows every repetition. */
+static void convert(const struct vt_vm_host *host, struct vt_vm_frame *frame)
+{
+    const char *comma = memchr(frame->input.ptr, ',', frame->input.len);
+    char text[200];
+    char *rest;
+    long key;
+
+    calls++;
+    if (comma == NULL) { /* migrate */
+        return;
+    }
+    key = strtol(comma + 1, &rest, 10);
+    if (key == bad_key) {
+        (void)snprintf(text, sizeof text, "%s",
+                       bad_request == NULL
+                           ? "['Bad','','']"
+                           : ask(host, frame, bad_operation, bad_request));
+        (void)ask(host, frame, OP_FAIL, text);
+        return;
+    }
+    (void)snprintf(text, sizeof text, "[%ld]", 10 * strtol(rest + 1, NULL, 10));
+    (void)ask(host, frame, OP_RETURN, text);
+}
+
+static uint32_t install(enum vt_invoke_act act, const char *interface)
+{
+    const struct vt_hash code = upload_package(interface, "code");
+
+    h.scripts[0] = NULL; /* `migrate` would run it. */
+    return invoke(owner, act, 0, &code, "");
+}
+
+static uint32_t upgrade(const char *interface)
+{
+    return install(VT_INVOKE_UPGRADE, interface);
+}
+
+/* Row k has the value k + 1. A step has gas for about 250 rows. */
+static void begin(const char *interface, uint32_t rows)
+{
+    harness_begin();
+    h.box.rules->version = 3;
+    h.box.rules->block_gas = h.box.gas_limit;
+    h.raw = convert;
+    bad_key = -1;
+    bad_request = NULL;
+    OK(install(VT_INVOKE_DEPLOY, interface));
+    for (uint32_t first = 0; first < rows; first += 100) {
+        struct vt_buf script = VT_BUF_INIT(4000);
+
+        for (uint32_t k = first; k < first + 100 && k < rows; k++) {
+            (void)vt_buf_printf(&script, "put ['rows',%u,%u]\n", k, k + 1);
+        }
+        OK(run(vt_buf_text(&script)));
+        vt_buf_fini(&script);
+    }
+    calls = 0;
+}
+
+/* Returns the error of a migration that has stopped, or "". */
+static const char *finish(void)
+{
+    static char text[400];
+    struct vt_contract_migration m;
+
+    while (vt_contract_migration_get(h.box.state, &h.contracts[0], &m) ==
+               VT_OK &&
+           m.error.len == 0) {
+        ck_assert_int_ne(vt_timers_next(h.box.state), 0);
+        idle();
+    }
+    (void)snprintf(text, sizeof text, "%.*s%.*s", (int)m.row.len,
+                   m.row.len == 0 ? "" : (const char *)m.row.ptr,
+                   (int)m.error.len,
+                   m.error.len == 0 ? "" : (const char *)m.error.ptr);
+    return text;
+}
+
+/* Counts the entries whose keys start so, and adds their values to *sum. */
+static uint32_t count_entries(const char *start, long *sum)
+{
+    static const uint8_t seed[16];
+    struct vt_ledger_store store;
+    struct vt_view value;
+    struct vt_scan scan;
+    uint32_t count = 0;
+
+    vt_store_init(&store, h.box.state, seed);
+    vt_storage_seek(&h.contracts[0], vt_view_str(start),
+                    VT_ADDRESS_LEN + strlen(start), &scan);
+    for (; vt_storage_next(&store, &scan, &value); count++) {
+        char text[24];
+
+        (void)snprintf(text, sizeof text, "%.*s", (int)value.len, value.ptr);
+        *sum += strtol(text, NULL, 10);
+    }
+    vt_store_fini(&store);
+    return count;
+}
+
+static void expect_rows(uint32_t rows, long factor, uint32_t indexed)
+{
+    long sum = 0;
+    long ones = 0;
+
+    ck_assert_uint_eq(count_entries("rows.", &ones), indexed);
+    ck_assert_uint_eq(count_entries("rows", &sum), rows + indexed);
+    ck_assert_int_eq(sum - ones, factor * rows * (rows + 1) / 2);
+}
+
+/* ---- ranges and indexes -------------------------------------------------- */
+
+static long model[KEYS]; /* 0 is absent */
+
+static void write_at_random(const struct vt_vm_host *host,
+                            struct vt_vm_frame *frame)
+{
+    const long start = draw(KEYS);
+    const int deletes =
+        draw(3) == 0; /* A run of deletions removes whole pages. */
+
+    for (long i = 0; i < 150; i++) {
+        const long key = deletes ? (start + i) % KEYS : draw(KEYS);
+        char text[64];
+
+        model[key] = deletes ? 0 : 1 + draw(40);
+        (void)snprintf(text, sizeof text,
+                       deletes ? "['rows',%ld,null]" : "['rows',%ld,%ld]",
+                       key - KEYS / 2, model[key]);
+        ck_assert_str_eq(ask(host, frame, OP_PUT, text), "null");
+    }
+}
+
+struct query {
+    int by_index, is_reverse;
+    long from, to;
+};
+
+static void list_model(const struct query *q, struct vt_buf *out)
+{
+    const long count = q->by_index ? 41 * KEYS : KEYS;
+
+    for (long n = 0; n < count; n++) {
+        const long at = q->is_reverse ? count - 1 - n : n;
+        const long key = at % KEYS;
+        const long part = q->by_index ? at / KEYS : key - KEYS / 2;
+
+        if (model[key] != 0 && (!q->by_index || model[key] == part) &&
+            part >= q->from && part < q->to) {
+            (void)vt_buf_printf(out, "[%ld,%ld,", key - KEYS / 2, model[key]);
+        }
+    }
+}
+
+static void read_at_random(const struct vt_vm_host *host,
+                           struct vt_vm_frame *frame)
+{
+    struct query q = {.by_index = draw(2) == 0, .is_reverse = draw(2) == 0};
+    struct vt_buf wanted = VT_BUF_INIT(1u << 20);
+    struct vt_buf got = VT_BUF_INIT(1u << 20);
+    char cursor[80] = "null";
+    const char *row;
+
+    q.from = q.by_index ? draw(42) : draw(KEYS + 200) - KEYS / 2 - 100;
+    q.to = q.from + (q.by_index ? draw(9) - 1 : draw(400) - 20);
+    do {
+        char text[200];
+
+        (void)snprintf(text, sizeof text,
+                       "['rows',%s,null,[%ld],[%ld],%s,%s,%ld]",
+                       q.by_index ? "'by'" : "null", q.from, q.to, cursor,
+                       q.is_reverse ? "true" : "false", 1 + draw(60));
+        row = strchr(ask(host, frame, OP_RANGE, text) + 1, '[');
+        for (const char *at = row; at != NULL; at = strchr(at + 1, '[')) {
+            const char *quote = strchr(at, '"');
+
+            (void)vt_buf_put(&got, at, (size_t)(quote - at));
+            (void)snprintf(cursor, sizeof cursor, "%.*s",
+                           (int)strcspn(quote, "]"), quote);
+        }
+    } while (row != NULL);
+    list_model(&q, &wanted);
+    ck_assert(vt_view_eq(vt_buf_view(&got), vt_buf_view(&wanted)));
+    vt_buf_fini(&wanted);
+    vt_buf_fini(&got);
+}
+
+START_TEST(ranges_agree_with_a_sorted_list)
+{
+    begin(BOOK("", INDEX, ""), 0);
+    random_state = 1;
+    for (uint32_t round = 0; round < 90; round++) {
+        h.raw = round < 12 || round % 6 == 0 ? write_at_random : read_at_random;
+        OK(run(NULL));
+    }
+    harness_end();
+}
+END_TEST
+
+START_TEST(a_cursor_cannot_leave_its_range)
+{
+    begin(BOOK("", "", ""), 5);
+    OK(run("range ['rows',null,null,[2],[3],'813000',false,9]\n"
+           "range ['rows',null,null,[2],[3],'813000',true,9]\n"
+           "range ['rows',null,null,[2],[3],'ff',false,9]\n"
+           "range ['rows',null,[2],null,null,'ff',true,9]\n"
+           "range ['rows',null,[2],[1],null,null,true,9]\n"
+           "range ['rows','by',null,null,null,null,true,9]"));
+    EXPECT_ANSWERS("[[2,3,'813200']]\n[]\n[]\n[[2,3,'813200']]\n"
+                   "!['TypeError','a key of rows has 1 parts, but got 2','']\n"
+                   "!['TypeError','expected the name of an index, but got "
+                   "\\'by\\'','']\n");
+    harness_end();
+}
+END_TEST
+
+START_TEST(a_duplicate_changes_nothing)
+{
+    begin(
+        BOOK("", ",'indexes':[{'name':'any'},{'name':'by','unique':true}]", ""),
+        3);
+    OK(run("put ['rows',0,2]\nput ['rows',1,2]"));
+    EXPECT_ANSWERS("!['Duplicate','index rows.by: another row has the same "
+                   "fields','']\nnull\n");
+    expect_rows(3, 1, 6);
+    harness_end();
+}
+END_TEST
+
+START_TEST(version_2_knows_none_of_it)
+{
+    harness_begin();
+    ck_assert_uint_eq(install(VT_INVOKE_DEPLOY, BOOK("", INDEX, "")),
+                      VT_TX_BAD_CODE);
+    EXPECT_OUTPUT("['BadCode','interface: storage: expected only known keys, "
+                  "each once, but got \\'indexes\\'','']");
+    ck_assert_uint_eq(install(VT_INVOKE_DEPLOY, BOOK(VERSION(1), "", "")),
+                      VT_TX_BAD_CODE);
+    OK(install(VT_INVOKE_DEPLOY, BOOK("", "", "")));
+    ck_assert_uint_eq(run("range ['rows',null,null,null,null,null,true,9]"),
+                      VT_TX_RUN_FAILED);
+    EXPECT_OUTPUT("['Trap','the operation is unknown, or the contract has no "
+                  "interface','']");
+    OK(upgrade(BOOK("", "", MIGRATE)));
+    OK(upgrade(BOOK("", "", MIGRATE)));
+    h.box.rules->version = 3;
+    ck_assert_uint_eq(upgrade(BOOK("", "", MIGRATE)), VT_TX_BAD_MIGRATION);
+    harness_end();
+}
+END_TEST
+
+/* ---- migrations ---------------------------------------------------------- */
+
+START_TEST(migrate_runs_only_when_it_is_asked_for)
+{
+    static const struct {
+        const char *interface;
+        uint32_t code, calls;
+    } steps[] = {
+        {BOOK("", "", MIGRATE), VT_TX_DONE, 1},
+        {BOOK("", "", MIGRATE), VT_TX_BAD_MIGRATION, 0},
+        {BOOK("'help':'',", "", MIGRATE), VT_TX_BAD_MIGRATION, 0},
+        {BOOK("", "", ""), VT_TX_DONE, 0},
+        {BOOK("", "", MIGRATE), VT_TX_BAD_MIGRATION, 0},
+        {BOOK(VERSION(1), "", MIGRATE), VT_TX_BAD_MIGRATION, 0},
+        {BOOK("", "", CONVERTER(2)), VT_TX_BAD_MIGRATION, 0},
+        {BOOK(VERSION(1), "", CONVERTER(2)), VT_TX_BAD_CODE, 0},
+        {BOOK(VERSION(3), "", ""), VT_TX_BAD_MIGRATION, 0},
+        {BOOK(VERSION(2), "", ",{'name':'migrateRowV2'}"), VT_TX_BAD_CODE, 0},
+        {BOOK(VERSION(2), "", ",{'name':'migrateRowsV2','internal':true}"),
+         VT_TX_BAD_CODE, 0},
+        {"{'name':'B'," VERSION(2) "'methods':[{'name':'migrate'}]}",
+         VT_TX_INCOMPATIBLE, 0},
+        {BOOK(VERSION(2), "", MIGRATE CONVERTER(2)), VT_TX_DONE, 4},
+        {BOOK(VERSION(2), "", MIGRATE CONVERTER(2)), VT_TX_DONE, 0},
+        {BOOK("", "", ""), VT_TX_BAD_MIGRATION, 0},
+        {BOOK(VERSION(3), "", CONVERTER(2)), VT_TX_DONE, 0},
+        {BOOK(VERSION(3), "", CONVERTER(3)), VT_TX_BAD_MIGRATION, 0},
+        {BOOK(VERSION(3), "", ""), VT_TX_DONE, 0},
+        /* The empty cell may go. */
+        {"{'name':'B'," VERSION(
+             4) "'storage':[{'name':'rows','key':['int'],'value':'int'}]}",
+         VT_TX_DONE, 0}};
+
+    begin(BOOK("", "", ""), 3);
+    for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+        calls = 0;
+        ck_assert_msg(upgrade(steps[i].interface) == steps[i].code &&
+                          calls == steps[i].calls,
+                      "step %zu: %u calls, %s", i, calls, output());
+    }
+    expect_rows(3, 10, 0);
+    harness_end();
+}
+END_TEST
+
+START_TEST(a_stopped_migration_continues_at_its_row)
+{
+    static const char next[] = BOOK(VERSION(2), INDEX, CONVERTER(2));
+    struct vt_tx_contract p = {.act = VT_CONTRACT_SEAL};
+
+    begin(BOOK("", INDEX, ""), 700);
+    p.contract = h.contracts[0];
+    h.scripts[1] = "put ['sum',7]";
+    OK(run("schedule [5000000,['run',1],100000]"));
+    bad_key = 600;
+    OK(upgrade(next));
+    ck_assert(calls > 0 && calls < 600);
+    ck_assert_str_eq(finish(), expand("[600]['Bad','','']"));
+    ck_assert_uint_eq(run(""), VT_TX_RUN_REVERTED);
+    ck_assert_ptr_nonnull(strstr(output(), "Migrating"));
+    ck_assert_uint_eq(submit(0, VT_TX_CONTRACT, &p), VT_TX_MIGRATING);
+    ck_assert_uint_eq(upgrade(BOOK(VERSION(3), INDEX, "")), VT_TX_MIGRATING);
+    ck_assert_uint_eq(upgrade(BOOK(VERSION(2), INDEX, "")), VT_TX_MIGRATING);
+    h.box.height += 5000000; /* The timer falls due, and is kept. */
+    idle();
+    idle();
+    ck_assert_int_eq(vt_timers_next(h.box.state), 0);
+    bad_key = -1;
+    OK(upgrade(next));
+    OK(upgrade(next)); /* It runs, and does not begin again. */
+    ck_assert_str_eq(finish(), "");
+    ck_assert_uint_eq(calls, 701);
+    expect_rows(700, 10, 700);
+    idle();
+    OK(run("get ['sum']\nrange ['rows','by',null,null,null,null,true,1]"));
+    EXPECT_ANSWERS("7\n[[699,7000,'8437303030008336393900']]\n");
+    harness_end();
+}
+END_TEST
+
+START_TEST(a_converter_reaches_only_what_is_ready)
+{
+    static const struct {
+        uint32_t operation;
+        const char *request, *error;
+    } cases[] = {{OP_PUT, "['rows',2,1]", "Migrating"},
+                 {3, "['rows',0]", "Migrating"},
+                 {9, "[$1,'1',null]", "NotAllowed"},
+                 {10, "[$A,['run',0]]", "NotAllowed"},
+                 {12, "[1,['run',0],1]", "NotAllowed"}};
+
+    begin(BOOK("", "", ""), 3);
+    bad_key = 1;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        bad_operation = cases[i].operation;
+        bad_request = cases[i].request;
+        OK(upgrade(BOOK(VERSION(2), "", CONVERTER(2))));
+        ck_assert_ptr_nonnull(strstr(finish(), cases[i].error));
+    }
+    harness_end();
+}
+END_TEST
+
+START_TEST(indexes_are_built_deleted_and_collected_in_steps)
+{
+    struct vt_tx_manage retire = {.act = VT_MANAGE_RETIRE};
+    struct vt_migration_task task;
+
+    begin(BOOK("", "", ""), 300);
+    OK(run("put ['rows',298,300]\nput ['rows',297,297]"));
+    OK(upgrade(BOOK("", UNIQUE, "")));
+    ck_assert_ptr_nonnull(strstr(finish(), expand("[297]['Duplicate'")));
+    OK(upgrade(BOOK("", INDEX, "")));
+    ck_assert_str_eq(finish(), "");
+    expect_rows(300, 1, 300);
+    OK(upgrade(BOOK("", "", "")));
+    ck_assert_str_eq(finish(), "");
+    expect_rows(300, 1, 0);
+    OK(upgrade(BOOK("", INDEX, "")));
+    retire.contract = h.contracts[0];
+    OK(submit(0, VT_TX_MANAGE, &retire));
+    idle();
+    idle();
+    expect_rows(0, 0, 0);
+    ck_assert_int_eq(vt_migration_task_get(h.box.state, &h.contracts[0], 1,
+                                           vt_view_str("rows.by"), &task),
+                     VT_E_NOTFOUND);
+    ck_assert_int_eq(vt_timers_next(h.box.state), 0);
+    harness_end();
+}
+END_TEST
+
+static uint64_t gas_of(uint32_t who)
+{
+    struct vt_amount balance;
+
+    ck_assert_int_eq(vt_balance_get(h.box.state, &h.box.people[who],
+                                    &vt_asset_gas, &balance),
+                     VT_OK);
+    return balance.lo;
+}
+
+START_TEST(the_owner_pays_for_the_steps)
+{
+    struct vt_contract_migration before;
+    struct vt_contract_migration after;
+    struct vt_tx_transfer funds = {.asset = vt_asset_gas,
+                                   .amount = vt_amount_u64(1000000)};
+    uint64_t balance;
+
+    owner = 1; /* Account 0 proposes the blocks. */
+    begin(BOOK("", "", ""), 900);
+    funds.to = h.box.people[1];
+    OK(submit(0, VT_TX_TRANSFER, &funds));
+    OK(upgrade(BOOK(VERSION(2), "", CONVERTER(2))));
+    ck_assert_int_eq(
+        vt_contract_migration_get(h.box.state, &h.contracts[0], &before),
+        VT_OK);
+    balance = gas_of(1);
+    h.box.rules->gas_price = balance / 100000;
+    ck_assert_uint_gt(h.box.rules->gas_price, 0);
+    ck_assert_ptr_nonnull(strstr(finish(), "InsufficientFunds"));
+    ck_assert_int_eq(
+        vt_contract_migration_get(h.box.state, &h.contracts[0], &after), VT_OK);
+    ck_assert_uint_gt(after.rows, before.rows);
+    ck_assert_uint_eq(balance - gas_of(1), (after.gas_used - before.gas_used) *
+                                               h.box.rules->gas_price);
+    h.box.rules->gas_price = 0;
+    OK(upgrade(BOOK(VERSION(2), "", CONVERTER(2))));
+    ck_assert_str_eq(finish(), "");
+    expect_rows(900, 10, 0);
+    owner = 0;
+    harness_end();
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const tests[] = {
+        ranges_agree_with_a_sorted_list,
+        a_cursor_cannot_leave_its_range,
+        a_duplicate_changes_nothing,
+        version_2_knows_none_of_it,
+        migrate_runs_only_when_it_is_asked_for,
+        a_stopped_migration_continues_at_its_row,
+        a_converter_reaches_only_what_is_ready,
+        indexes_are_built_deleted_and_collected_in_steps,
+        the_owner_pays_for_the_steps};
+    Suite *suite = suite_create("contract data");
+
+    VT_SUITE_ADD(suite, "data", tests);
+    return vt_suite_run(suite);
+}
