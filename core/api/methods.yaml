@@ -160,6 +160,7 @@ types:
     text: string The outcome in words.
     result?: value With an interface, the decoded `output`, under the same conditions as `fields`.
     error?: contract_error With an interface, why the call failed.
+    height? time_ms?: number Only from `contract.ask`. The height of the state that was read, and the node's present time, which the contract saw.
   placement: &placement
     height? index?: number The block and the position in it, once the transaction is final.
     receipt?: receipt|null The receipt; null while a light node has no proof of it.
@@ -611,9 +612,7 @@ methods:
       limit of a package is that of a block, up to 1000000000. For a draft VM it is 1000000, and at most 10000000.
     state: true
     params: address [input] [caller] [gas] [method] [args]
-    result:
-      include: run
-      height time_ms: number The height of the state that was read, and the node's present time, which the contract saw.
+    result: run
   contract.simulate:
     help: >-
       Runs a transaction of `caller` on the latest state at the present time, and discards its effects. `address`
@@ -626,7 +625,7 @@ methods:
       gas_used: number The gas that it used.
       gas_estimate: number A gas limit with room for small changes of the state and for loading the code again.
       run?: run The result, if code ran.
-      height time_ms: number The height of the state on which it ran, and the time that it saw.
+      height? time_ms?: number The height of the state on which it ran, and the time that it saw.
   tx.fee:
     help: >-
       Returns the minimum fee of a transaction with this kind, payload and gas limit (0). The few transactions whose fee

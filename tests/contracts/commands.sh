@@ -223,7 +223,7 @@ refused 4 "--all needs a view" vtchain contract ask list now --all
 # The converter fails at row 2 while the contract has no funds.
 sed -i -e "s/init: '()',/& migrateRowsV2: 'internal (key: int32, old: int32) -> int32',/" \
     -e 's/^  now()/  migrateRowsV2(key, old) {\
-    if (key == 2 \&\& chain.balance(chain.self) == 0n) throw new Error("not yet");\
+    if (key == 2 \&\& chain.balance(chain.address) == 0n) throw new Error("not yet");\
     return 10 * old;\
   }\
 &/' list/contract.js
