@@ -95,6 +95,11 @@ same "$(json .package)" "$source_id" "the package under version 2"
 expect 0 vtchain contract call shop add 1 "$@"
 expect 0 vtchain contract call shop add 1 "$@"
 before=$(json .gas_used)
+if [ -d small-python ]; then
+    expect 0 vtchain contract deploy small-python "$@"
+    expect 0 grep -q micropython small-python/build/tools
+    expect 0 vtchain contract call small-python add 1 "$@"
+fi
 
 # used by until_true
 # shellcheck disable=SC2317
@@ -111,6 +116,12 @@ same "$(json '"\(.result) \(.gas_used)"')" "3 $before" "the call"
 expect 0 vtchain contract upgrade shop shop "$@"
 expect 0 vtchain contract call shop add 1 "$@"
 same "$(json .result)" 4 "the call of the image"
+if [ -d small-python ]; then
+    expect 0 vtchain contract upgrade small-python small-python "$@"
+    expect 0 grep -q cpython small-python/build/tools
+    expect 0 vtchain contract call small-python add 1 "$@"
+    same "$(json .result)" 2 "the call on CPython"
+fi
 cp -R shop elsewhere
 rm -r elsewhere/build
 expect 0 vtchain contract verify shop elsewhere --json

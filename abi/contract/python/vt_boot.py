@@ -1,21 +1,33 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The first file of a Python contract, which the sandbox runs as __main__.
+"""The first file of a contract for MicroPython, which the sandbox runs as __main__.
 
 It mounts the other files as a read-only file system, so that MicroPython's own
-import statement finds them.
+import statement finds them. The other modules know it as vt_boot, and find the
+same names in vt_cpython.py.
 """
 import io
+import json
 import sys
+
+if sys.implementation.name != "micropython":
+    from typing import Any
 
 # These exist only in MicroPython.
 vfs = __import__("vfs")
 print_exception = getattr(sys, "print_exception")
+
+request = __import__("vt_request")
+dumps, loads = json.dumps, json.loads
 
 ENOENT = 2
 FOLDER = 0x4000
 FILE = 0x8000
 
 sources: dict[str, str] = {}
+
+
+class Decimal:
+    """MicroPython has no such type."""
 
 
 class Files:
@@ -51,16 +63,26 @@ def origin(error: BaseException) -> str | None:
     return where
 
 
+def here() -> str | None:
+    """MicroPython cannot look at its stack."""
+    return None
+
+
+def decode_stored(decode: "Any", stored: object) -> object:
+    return decode(stored)
+
+
 def vt_add(name: str, text: str) -> None:
     sources[name] = text
 
 
 def vt_load() -> str | None:
     global dispatch
+    sys.modules["vt_boot"] = __import__("__main__")
     vfs.umount("/")
     vfs.mount(Files(), "/")
     try:
-        dispatch = __import__("vt_contract").load()
+        dispatch = __import__("vt_micropython").load()
     except BaseException as error:
         where = getattr(error, "where", None) or origin(error) or "contract.py:1"
         return f"{where}: {type(error).__name__}: {error}"

@@ -1,61 +1,29 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Loads contract.py, makes its interface and dispatches calls."""
-import builtins
-import json
-import sys
+"""Makes the interface of a contract that was imported, and dispatches calls."""
+from typing import Any, Callable
 
-import vt_stdlib
-
-vt_stdlib.install(lambda: vtchain.chain.time)
-
-from typing import Any, Callable  # noqa: E402
-
-import vt_types  # noqa: E402
-import vtchain  # noqa: E402
-from vt_source import (  # noqa: E402
-    DeclarationError, Function, Variable, declaration, lineage,
-)
-from vtchain import _camel_case, _request, _send  # noqa: E402
+import vt_types
+import vtchain
+from vt_model import DeclarationError, Function, Variable, lineage
+from vtchain import _camel_case, _host, _plain, _request, _send
 
 FLAGS = ("view", "payable", "reentrant", "internal")
 MESSAGE_MAX = 1000
 
-build_class = builtins.__build_class__
-defined: list[Any] = []
-
-
-def build_and_record_class(*args: Any) -> Any:
-    """Takes the place of metaclasses, which MicroPython lacks."""
-    applied = len(vtchain._flags_applied)
-    cls = build_class(*args)
-    if vtchain._running or cls.__module__ not in sys.modules:
-        return cls
-    if issubclass(cls, vt_stdlib.Enum):
-        vt_stdlib.finish_enum(cls)
-    if len(vtchain._flags_applied) > applied:
-        check_flags(cls, len(vtchain._flags_applied) - applied)
-    name = cls.__name__
-    vt_types.classes[name] = None if name in vt_types.classes else cls
-    defined.append(cls)
-    return cls
-
-
-def check_flags(cls: type, applied: int) -> None:
-    """Flags are read from the source, where an alias would go unnoticed."""
-    functions = declaration(cls).functions
-    if applied != sum(name in FLAGS for each in functions for name in each.decorators):
-        raise TypeError("write @view, @payable, @reentrant and @internal by name")
+# The module vt_reflect or vt_micropython.
+reader: Any = None
 
 
 def subclasses(root: type) -> list[Any]:
-    return [cls for cls in defined if issubclass(cls, root)]
+    return [cls for cls in reader.defined if issubclass(cls, root)]
 
 
 def public_functions(cls: type, root: type) -> list[Function]:
     found: list[Function] = []
     for each in lineage(cls, root):
-        own = [f for f in declaration(each).functions if not f.name.startswith("_")]
-        found = [f for f in found if all(f.name != g.name for g in own)] + own
+        own = [f for f in reader.declaration(each).functions if f.name[0] != "_"]
+        names = {f.name for f in own}
+        found = [f for f in found if f.name not in names] + own
     return found
 
 
@@ -75,6 +43,11 @@ def result_type(function: Function) -> tuple[str, Callable[[Any], Any]] | None:
     return vt_types.parse(function.returns, function.where)
 
 
+def checks_changes() -> bool:
+    """The build adds this file for `stored_values = copies`."""
+    return "vt_copies" not in _host.sources
+
+
 class Method:
     def __init__(self, contract: object, function: Function) -> None:
         if any(n in function.decorators for n in ("property", "staticmethod")):
@@ -85,6 +58,7 @@ class Method:
         self.run = getattr(contract, function.name)
         self.where = function.where
         self.returns = result is not None
+        self.is_checked = "view" not in function.decorators and checks_changes()
         self.parameters = []
         self.described: dict[str, Any] = {
             "name": _camel_case(function.name), "params": []
@@ -110,11 +84,16 @@ class Method:
                 args.append(decode(value))
             elif value is not None:
                 kwargs[parameter.name] = decode(value)
+        vtchain._is_checking = self.is_checked
         result = self.run(*args, **kwargs)
         if type(result).__name__ == "generator":
             raise TypeError("a method cannot be a generator. Return a list.")
-        if self.returns:
-            _request(vtchain._RETURN, result)
+        # Dropping the result also reveals a coroutine that nothing has awaited.
+        result = [_plain(result)] if self.returns else None
+        reader.check_call()
+        vtchain._check_effects()
+        if result:
+            _send(vtchain._RETURN, _host.dumps(result))
 
 
 def remote_method(function: Function) -> Callable[..., Any]:
@@ -128,6 +107,7 @@ def remote_method(function: Function) -> Callable[..., Any]:
         values = list(args) + [kwargs.pop(name, None) for name in names[len(args):]]
         if kwargs:
             raise TypeError(f"{function.name} got an unexpected {min(kwargs)}")
+        vtchain._Storage._calls += 1
         answer = _request(
             vtchain._CALL, self._address, [method] + values, *self._options
         )
@@ -151,7 +131,8 @@ def declare_storage(cls: type, attribute: Variable) -> dict[str, Any] | None:
         arguments = parts + arguments[1:]
     types = [vt_types.parse(argument, attribute.where) for argument in arguments]
     name = _camel_case(attribute.name)
-    storage = getattr(vtchain, kind)(name, [decode for _, decode in types])
+    is_mutable = vt_types.is_mutable(types[-1][0])
+    storage = getattr(vtchain, kind)(name, [decode for _, decode in types], is_mutable)
     setattr(cls, attribute.name, storage)
     described: dict[str, Any] = {"name": name, "value": types[-1][0]}
     if kind == "Map":
@@ -159,16 +140,30 @@ def declare_storage(cls: type, attribute: Variable) -> dict[str, Any] | None:
     return described
 
 
+def declare_indexes(cls: type, storage: list[dict[str, Any]]) -> None:
+    maps = {each["name"]: each for each in storage if "key" in each}
+    for name in sorted(cls.__dict__):
+        index = cls.__dict__[name]
+        if not isinstance(index, vtchain.Index):
+            continue
+        if _camel_case(index._of) not in maps:
+            where = index._where or reader.declaration(cls).where
+            raise DeclarationError(where, f"the contract has no Map {index._of}")
+        index._index = _camel_case(name)
+        described = dict(index._described, name=index._index)
+        maps[_camel_case(index._of)].setdefault("indexes", []).append(described)
+        index._map = getattr(contract_class(), index._of)
+
+
 def describe_event(cls: Any) -> dict[str, Any]:
-    if "_declared" not in cls.__dict__:
-        raise DeclarationError(declaration(cls).where, "an event needs @dataclass")
+    if not reader.is_dataclass(cls):
+        where = reader.declaration(cls).where
+        raise DeclarationError(where, "an event needs @dataclass")
+    cls._fields = [field.name for field in reader.record_fields(cls)]
     return {"name": cls.__name__, "fields": vt_types.describe_fields(cls)}
 
 
 def contract_class() -> Any:
-    setattr(builtins, "__build_class__", build_and_record_class)
-    setattr(builtins, "print", vtchain.chain.log)
-    __import__("contract")
     own = [c for c in subclasses(vtchain.Contract) if c.__module__ == "contract"]
     leaves = [c for c in own if not any(c in other.__bases__ for other in own)]
     if len(leaves) != 1:
@@ -182,18 +177,28 @@ def fail(error: BaseException, method: Method) -> None:
         vtchain._FAIL,
         name or type(error).__name__,
         str(error)[:MESSAGE_MAX],
-        __import__("__main__").origin(error) or method.where,
+        getattr(error, "_where", None) or _host.origin(error) or method.where,
     )
 
 
-def load() -> Callable[[], None]:
-    """Returns the function that runs one call."""
-    cls = contract_class()
-    storage = [
+def describe_storage(cls: type) -> list[dict[str, Any]]:
+    declared = [
         declare_storage(cls, attribute)
         for each in lineage(cls, vtchain.Contract)
-        for attribute in declaration(each).attributes
+        for attribute in reader.declaration(each).attributes
     ]
+    storage = [each for each in declared if each]
+    for each in lineage(cls, vtchain.Contract):
+        declare_indexes(each, storage)
+    return storage
+
+
+def load(given_reader: Any) -> Callable[[], None]:
+    """Returns the function that runs one call."""
+    global reader
+    reader = vt_types.reader = given_reader
+    cls = contract_class()
+    storage = describe_storage(cls)
     for remote in subclasses(vtchain.Remote):
         for function in public_functions(remote, vtchain.Remote):
             setattr(remote, function.name, remote_method(function))
@@ -203,7 +208,7 @@ def load() -> Callable[[], None]:
     interface = {
         "name": cls.__name__,
         "language": "python",
-        "storage": [each for each in storage if each],
+        "storage": storage,
         "methods": [method.described for method in methods],
         "events": [describe_event(event) for event in subclasses(vtchain.Event)],
         "errors": [{"name": e.__name__} for e in subclasses(vtchain.ContractError)],
@@ -221,6 +226,6 @@ def load() -> Callable[[], None]:
             except BaseException as error:
                 fail(error, method)
         elif values == ["$interface"]:
-            _send(vtchain._RETURN, json.dumps([interface]))
+            _send(vtchain._RETURN, _host.dumps([interface]))
 
     return dispatch

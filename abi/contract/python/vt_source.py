@@ -6,65 +6,28 @@ The text has compiled by the time it is read here, so it is valid Python.
 """
 import sys
 
+from vt_model import Class, DeclarationError, Function, Variable, depth, split
+
 if sys.implementation.name != "micropython":
     from typing import Iterator
 
 
-class DeclarationError(Exception):
-    """A mistake in a declaration, with its file and line."""
-
-    def __init__(self, where: str, message: str) -> None:
-        super().__init__(message)
-        self.where = where
-
-
-class Variable:
-    """A parameter, or an attribute of a class: name [: annotation] [= value]."""
-
-    def __init__(self, where: str, text: str) -> None:
-        parts = split(text, "=")
-        name, _, annotation = parts[0].partition(":")
-        self.where = where
-        self.name = name.strip()
-        self.annotation = annotation.strip()
-        self.has_value = len(parts) > 1
+def read_variable(where: str, text: str) -> Variable:
+    """Reads name [: annotation] [= value]."""
+    parts = split(text, "=")
+    name, _, annotation = parts[0].partition(":")
+    return Variable(where, name.strip(), annotation.strip(), len(parts) > 1)
 
 
-class Function:
-    def __init__(self, where: str, text: str, decorators: list[str]) -> None:
-        head = split(split(text, ":")[0].replace("->", "\n"), "\n")
-        name, _, parameters = head[0].partition("(")
-        self.where = where
-        self.name = name.split()[-1]
-        self.is_async = name.startswith("async")
-        self.parameters = [
-            Variable(where, part) for part in split(parameters[:-1], ",")[1:] if part
-        ]
-        self.returns = head[1] if len(head) > 1 else ""
-        self.decorators = decorators
-
-
-class Class:
-    def __init__(self, where: str) -> None:
-        self.where = where
-        self.attributes: list[Variable] = []
-        self.functions: list[Function] = []
-
-
-def depth(text: str) -> int:
-    """Counts the brackets that the text leaves open."""
-    count = text.count
-    return count("(") + count("[") + count("{") - count(")") - count("]") - count("}")
-
-
-def split(text: str, separator: str) -> list[str]:
-    """Splits at the separators that are outside brackets."""
-    parts: list[str] = []
-    is_open = False
-    for piece in text.split(separator):
-        parts.append(parts.pop() + separator + piece if is_open else piece)
-        is_open = depth(parts[-1]) > 0
-    return [part.strip() for part in parts]
+def read_function(where: str, text: str, decorators: list[str]) -> Function:
+    head = split(split(text, ":")[0].replace("->", "\n"), "\n")
+    name, _, rest = head[0].partition("(")
+    function = Function(where, name.split()[-1], name.startswith("async"), decorators)
+    function.parameters = [
+        read_variable(where, part) for part in split(rest[:-1], ",")[1:] if part
+    ]
+    function.returns = head[1] if len(head) > 1 else ""
+    return function
 
 
 def string_end(text: bytes, start: int, quote: bytes) -> int:
@@ -125,6 +88,20 @@ def is_name(text: str) -> bool:
     return text != "" and all(c.isalpha() or c.isdigit() or c == "_" for c in text)
 
 
+def check_awaits(file: str, source: str) -> None:
+    """MicroPython does not notice a coroutine that never runs."""
+    lines = list(statements(source))
+    names = [
+        text.split("(")[0].split()[-1] for _, _, text in lines
+        if text.startswith("async def ")
+    ]
+    for line, _, text in lines:
+        target, _, name = text.split("(")[0].rpartition("=")
+        name = name.replace("self.", "").strip()
+        if "(" in text and name in names and not (target and ".send(" in source):
+            raise DeclarationError(f"{file}:{line}", f"{name} is never awaited")
+
+
 def read_classes(file: str, source: str) -> dict[str, Class]:
     """Returns the classes at the top level of a module."""
     classes: dict[str, Class] = {}
@@ -148,9 +125,9 @@ def read_classes(file: str, source: str) -> dict[str, Class]:
 
 def add_member(owner: Class, where: str, text: str, decorators: list[str]) -> None:
     if text.startswith(("def ", "async ")):
-        owner.functions.append(Function(where, text, decorators))
+        owner.functions.append(read_function(where, text, decorators))
     else:
-        variable = Variable(where, text)
+        variable = read_variable(where, text)
         if is_name(variable.name) and (variable.annotation or variable.has_value):
             owner.attributes.append(variable)
 
@@ -161,16 +138,10 @@ _modules: dict[str, dict[str, Class]] = {}
 def declaration(cls: type) -> Class:
     file = str(sys.modules[cls.__module__].__file__)
     if file not in _modules:
-        _modules[file] = read_classes(file, __import__("__main__").sources[file])
+        source = __import__("__main__").sources[file]
+        if "async def " in source:
+            check_awaits(file, source)
+        _modules[file] = read_classes(file, source)
     if cls.__name__ not in _modules[file]:
         raise TypeError(f"define {cls.__name__} at the top level of its module")
     return _modules[file][cls.__name__]
-
-
-def lineage(cls: type, root: type) -> list[type]:
-    """Returns the class and its ancestors below `root`, the oldest first."""
-    if cls is root or not issubclass(cls, root):
-        return []
-    bases = reversed(cls.__bases__)
-    older = [each for base in bases for each in lineage(base, root)]
-    return older + [cls]

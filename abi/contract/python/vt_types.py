@@ -6,10 +6,11 @@ A decoder turns parsed JSON into the value that a contract sees.
 from __future__ import annotations
 
 from binascii import unhexlify
+from enum import Enum
 from typing import Any, Callable
 
-from vt_source import DeclarationError, Variable, split
-from vtchain import _camel_case, _plain
+from vt_model import DeclarationError, Variable, split
+from vtchain import _camel_case, _host, _plain
 
 
 def same(value: Any) -> Any:
@@ -23,6 +24,7 @@ known: dict[str, tuple[str, Callable[[Any], Any]]] = {
     "Amount": ("amount", int),
     "BigInt": ("bigint", int),
     "DecimalStr": ("decimal", same),
+    "Decimal": ("decimal", _host.Decimal),
     "str": ("string", same),
     "bytes": ("bytes", unhexlify),
     "Address": ("address", same),
@@ -32,6 +34,23 @@ known: dict[str, tuple[str, Callable[[Any], Any]]] = {
 classes: dict[str, Any] = {}
 # The records and enums that the interface uses.
 described: list[dict[str, Any]] = []
+# The types of the records' fields; None if the record itself can be changed.
+records: dict[str, list[str] | None] = {}
+# The module vt_reflect or vt_micropython.
+reader: Any = None
+
+
+def add_class(name: str, cls: Any) -> None:
+    classes[name] = None if name in classes else cls
+
+
+def is_mutable(kind: str, outer: tuple[str, ...] = ()) -> bool:
+    """Can a value of this type of the interface be changed in place?"""
+    kind = kind.rstrip("?")
+    if kind not in records or kind in outer:
+        return kind.endswith("]")
+    fields = records[kind]
+    return fields is None or any(is_mutable(each, outer + (kind,)) for each in fields)
 
 
 def generic(annotation: str) -> tuple[str, list[str]]:
@@ -59,8 +78,9 @@ def parse(annotation: str, where: str) -> tuple[str, Callable[[Any], Any]]:
     if len(options) > 1 or arguments or not (name in known or declare(name)):
         raise DeclarationError(
             where,
-            f"the chain has no type {annotation}. Use bool, int, str, bytes, a type of "
-            "vtchain, a list, T | None, or a dataclass or Enum with a unique name.",
+            f"the chain has no type {annotation}. Use bool, int, str, bytes, Decimal, "
+            "a type of vtchain, a list, T | None, or a dataclass or Enum with a unique "
+            "name.",
         )
     return known[name]
 
@@ -76,34 +96,40 @@ def parse_variable(variable: Variable) -> tuple[str, Callable[[Any], Any]]:
 def describe_fields(cls: Any) -> list[dict[str, str]]:
     return [
         {"name": _camel_case(field.name), "type": parse_variable(field)[0]}
-        for field in cls._declared
+        for field in reader.record_fields(cls)
     ]
 
 
 def declare(name: str) -> bool:
     """Adds a dataclass or an enum to the interface."""
     cls = classes.get(name)
-    if hasattr(cls, "_members"):
+    if cls is not None and issubclass(cls, Enum):
         declare_enum(name, cls)
-    elif hasattr(cls, "_declared"):
+    elif cls is not None and reader.record_fields(cls) is not None:
         declare_record(name, cls)
     return name in known
 
 
 def declare_enum(name: str, cls: Any) -> None:
-    values = [_plain(member) for member in cls._members]
-    members = dict(zip(values, cls._members))
-    known[name] = (name, lambda value: members[value])
-    described.append({"name": name, "values": values})
+    values = [_plain(member) for member in reader.enum_members(cls)]
+    members = dict(zip(values, reader.enum_members(cls)))
+    known[name] = (cls.__name__, lambda value: members[value])
+    described.append({"name": cls.__name__, "values": values})
 
 
 def declare_record(name: str, cls: Any) -> None:
+    fields = reader.record_fields(cls)
+    make = reader.constructor(cls)
     steps: list[tuple[str, Callable[[Any], Any]]] = []
     # A record may refer to itself, so it is known before its fields are.
     known[name] = (
-        name, lambda record: cls(*[decode(record.get(key)) for key, decode in steps])
+        cls.__name__,
+        lambda record: make(*[decode(record.get(key)) for key, decode in steps]),
     )
-    cls._keys = [(field, _camel_case(field)) for field in cls._fields]
-    for field in cls._declared:
+    cls._keys = [(field.name, _camel_case(field.name)) for field in fields]
+    for field in fields:
         steps.append((_camel_case(field.name), parse_variable(field)[1]))
-    described.append({"name": name, "fields": describe_fields(cls)})
+    shown = describe_fields(cls)
+    described.append({"name": cls.__name__, "fields": shown})
+    kinds = [field["type"] for field in shown]
+    records[cls.__name__] = kinds if reader.is_frozen(cls) else None

@@ -1,17 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """The SDK for Python contracts, which README.md describes.
 
-It is published with each contract and runs on MicroPython. Type checkers read
-this same file. The node checks every value against the interface, so nothing
-here repeats those checks.
+It is published with each contract, and runs on CPython and on MicroPython. Type
+checkers read this same file. The node checks every value against the interface,
+so nothing here repeats those checks.
 """
 from __future__ import annotations
 
-import json
 from binascii import hexlify, unhexlify
+from enum import Enum
 from typing import Any, Callable, Generic, Iterator, TypeVar, overload
 
-# The names of these aliases select the type on the chain.
+# These select the type on the chain. Under CPython, vt_reflect makes them distinct.
 Amount = int
 Int32 = int
 BigInt = int
@@ -26,12 +26,21 @@ T = TypeVar("T")
 (
     _INPUT, _RETURN, _FAIL, _GET, _PUT, _SCAN, _CALLER, _CONTEXT, _BALANCE, _TRANSFER,
     _CALL, _EMIT, _SCHEDULE, _CANCEL, _HASH, _VERIFY, _ROLES, _LOG, _ASSETS,
-) = range(19)
+    _RANGE,
+) = range(20)
 _PAGE_ROWS = 64
+_COPIES_KEPT = 8
 
-_vt_request: Any = __import__("vt_request")
+_host: Any = __import__("vt_boot")
 _running = False
-_flags_applied: list[str] = []
+_flags_applied: list[tuple[str, Any]] = []
+
+# What a call that is no view has read and could change, by the value's id.
+_is_checking = False
+_copies: dict[int, _Copy] = {}
+# The copies inside the value that is being stored.
+_storing: list[_Copy] = []
+_unemitted: dict[int, tuple[Event, str | None]] = {}
 
 
 class ContractError(Exception):
@@ -52,39 +61,89 @@ def _plain(value: Any) -> Any:
         return value
     if kind is int:
         return value if -0x3FFFFFFF < value < 0x3FFFFFFF else str(value)
+    if id(value) in _copies:
+        _storing.append(_copies[id(value)])
     if kind is list or kind is tuple:
         return [_plain(item) for item in value]
     if kind is bytes or kind is bytearray:
         return hexlify(value).decode()
     if hasattr(kind, "_keys"):
         return {key: _plain(getattr(value, name)) for name, key in kind._keys}
-    if hasattr(kind, "_members"):
+    return _plain_other(value)
+
+
+def _plain_other(value: Any) -> Any:
+    if isinstance(value, Enum):
         return value.value if type(value.value) is str else value.name
-    advice = " Divide with //." if kind is float else ""
-    raise TypeError(f"the chain has no type for a {kind.__name__}.{advice}")
+    if isinstance(value, _host.Decimal):
+        return format(value, "f")
+    for kind in (int, str, list, tuple):
+        if isinstance(value, kind):
+            return _plain(kind(value))
+    advice = " Divide with //, or use Decimal." if type(value) is float else ""
+    raise TypeError(f"the chain has no type for a {type(value).__name__}.{advice}")
 
 
 def _send(operation: int, text: str) -> Any:
     if not _running:
         raise RuntimeError("the chain can be used only inside a method")
-    answer = _vt_request(operation, text)
+    answer = _host.request(operation, text)
     if answer == "null":
         return None
     if not answer.startswith("!"):
-        return json.loads(answer)
-    name, message = json.loads(answer[1:])[:2]
+        return _host.loads(answer)
+    name, message = _host.loads(answer[1:])[:2]
     error = ContractError(message)
     error.name = name
     raise error
 
 
 def _request(operation: int, *parts: Any) -> Any:
-    return _send(operation, json.dumps([_plain(part) for part in parts]))
+    return _send(operation, _host.dumps([_plain(part) for part in parts]))
+
+
+def _lost(name: str, where: str | None, message: str) -> ContractError:
+    error = ContractError(
+        message + " `stored_values = copies` in contract.ini turns this check off."
+    )
+    error.name = name
+    setattr(error, "_where", where)
+    return error
+
+
+class _Copy:
+    """A mutable value that was read, and its state when it last matched storage."""
+
+    def __init__(self, place: str, value: Any) -> None:
+        self.place = place
+        self.value = value
+        self.where = _host.here()
+        self.saved = self.state()
+
+    def state(self) -> Any:
+        try:
+            return _plain(self.value)
+        except (TypeError, AttributeError):
+            return None
+
+
+def _check_effects() -> None:
+    for copy in _copies.values():
+        if copy.state() != copy.saved:
+            raise _lost(
+                "UnstoredChange",
+                copy.where,
+                f"the value read from {copy.place} was changed and not stored. Store "
+                "it again, or change a copy.deepcopy() of it.",
+            )
+    for event, where in _unemitted.values():
+        name = type(event).__name__
+        raise _lost("UnemittedEvent", where, f"a {name} was made without .emit().")
 
 
 def _flag(name: str) -> Callable[[T], T]:
     def decorate(method: T) -> T:
-        _flags_applied.append(name)
+        _flags_applied.append((name, method))
         return method
 
     return decorate
@@ -110,7 +169,14 @@ class Event:
 
     _fields: list[str]
 
+    def __new__(cls, *args: Any, **kwargs: Any) -> Any:
+        event = object.__new__(cls)
+        if _is_checking and not hasattr(cls, "_keys"):  # which a record has
+            _unemitted[id(event)] = (event, _host.here())
+        return event
+
     def emit(self) -> None:
+        _unemitted.pop(id(self), None)
         values = [getattr(self, name) for name in self._fields]
         _request(_EMIT, type(self).__name__, *values)
 
@@ -130,23 +196,55 @@ class Remote:
 
 
 class _Storage:
-    def __init__(self, name: str, decoders: list[Callable[[Any], Any]]) -> None:
+    # Scans drop the rows that they have buffered when one of these counts changes.
+    _calls = 0
+    _writes: dict[str, int] = {}
+    _copies_at: dict[str, list[_Copy]] = {}
+
+    def __init__(
+        self, name: str, decoders: list[Callable[[Any], Any]], is_mutable: bool
+    ) -> None:
         self._name = name
         self._decoders = decoders  # of each part of the key, and of the value
+        self._is_mutable = is_mutable
+        self._written: Any = None  # the last key
+
+    def _place(self, key: tuple[Any, ...]) -> str:
+        return self._name + (str(_host.dumps(_plain(key))) if key else "")
+
+    def _decode(self, key: tuple[Any, ...], stored: Any) -> Any:
+        value = _host.decode_stored(self._decoders[-1], stored)
+        if self._is_mutable and _is_checking:
+            copy = _copies[id(value)] = _Copy(self._place(key), value)
+            self._copies_at.setdefault(copy.place, []).append(copy)
+        return value
 
     def _get(self, key: tuple[Any, ...], default: Any) -> Any:
         value = _request(_GET, self._name, *key)
-        return default if value is None else self._decoders[-1](value)
+        return default if value is None else self._decode(key, value)
+
+    def _put(self, key: tuple[Any, ...], value: Any) -> None:
+        _storing.clear()
+        _request(_PUT, self._name, *(key + (value,)))
+        self._writes[self._name] = self._writes.get(self._name, 0) + 1
+        self._written = key
+        if _copies:
+            same_key = self._copies_at.get(self._place(key), [])
+            # A loop that reads and writes one key would otherwise be quadratic.
+            while len(same_key) > _COPIES_KEPT:
+                del _copies[id(same_key.pop(0).value)]
+            for copy in set(_storing + same_key):
+                copy.saved = copy.state()
 
     def _set(self, key: tuple[Any, ...], value: Any) -> None:
         if value is None:
             raise TypeError(f"{self._name} cannot hold None. Delete the value.")
-        _request(_PUT, self._name, *(key + (value,)))
+        self._put(key, value)
 
     def stored_as(self, annotation: str) -> Any:
         """Returns this storage with the value type of the previous version."""
         decode = __import__("vt_types").parse(annotation, "")[1]
-        return type(self)(self._name, self._decoders[:-1] + [decode])
+        return type(self)(self._name, self._decoders[:-1] + [decode], False)
 
 
 class Cell(_Storage, Generic[V]):
@@ -165,11 +263,15 @@ class Cell(_Storage, Generic[V]):
         self._set((), value)
 
     def delete(self) -> None:
-        _request(_PUT, self._name, None)
+        self._put((), None)
 
 
 def _parts(key: Any) -> tuple[Any, ...]:
-    return key if type(key) is tuple else (key,)
+    return tuple(key) if isinstance(key, (tuple, list)) else (key,)
+
+
+def _bound(key: Any) -> Any:
+    return None if key is None else _parts(key)
 
 
 class Map(_Storage, Generic[K, V]):
@@ -197,29 +299,106 @@ class Map(_Storage, Generic[K, V]):
         self._set(_parts(key), value)
 
     def __delitem__(self, key: K) -> None:
-        _request(_PUT, self._name, *(_parts(key) + (None,)))
+        self._put(_parts(key), None)
 
     def __iter__(self) -> Iterator[K]:
         return (key for key, _ in self.items())
 
     def items(
         self,
-        prefix: tuple[Any, ...] = (),
+        prefix: Any = (),
         after: K | None = None,
         limit: int | None = None,
+        *,
+        start: Any = None,
+        stop: Any = None,
+        reverse: bool = False,
     ) -> Iterator[tuple[K, V]]:
-        last = None if after is None else _parts(after)
+        is_range = start is not None or stop is not None or reverse
+        if is_range and after is not None:
+            raise TypeError("after excludes start, stop and reverse. Use page().")
+        span = (None, _bound(start), _bound(stop), reverse) if is_range else None
+        return (row[:2] for row in self._rows(prefix, span, _bound(after), limit))
+
+    def page(
+        self, size: int, after: str | None = None, prefix: Any = (), **bounds: Any
+    ) -> tuple[list[tuple[K, V]], str | None]:
+        """Returns up to `size` rows, and the `after` of the next page or None."""
+        return self._page(None, size, after, prefix, **bounds)
+
+    def _page(
+        self, index: str | None, size: int, after: str | None, prefix: Any,
+        start: Any = None, stop: Any = None, reverse: bool = False,
+    ) -> tuple[list[tuple[K, V]], str | None]:
+        span = (index, _bound(start), _bound(stop), reverse)
+        rows = list(self._rows(prefix, span, after, size))
+        return [row[:2] for row in rows], rows[-1][2] if 0 < size == len(rows) else None
+
+    def _rows(
+        self, prefix: Any, span: Any, after: Any, limit: int | None
+    ) -> Iterator[tuple[K, V, Any]]:
+        """Yields key, value and cursor. A span is (index, start, stop, reverse);
+        without one, this uses the operation that rule version 2 has."""
+        name, prefix, parts = self._name, _bound(prefix), len(self._decoders) - 1
         left = (1 << 62) if limit is None else limit
+        size = _PAGE_ROWS
         while left > 0:
-            rows = _request(_SCAN, self._name, prefix, last, min(left, _PAGE_ROWS))
+            if span:
+                where = (span[0], prefix, span[1], span[2], after, span[3])
+                rows = _request(_RANGE, name, *(where + (min(left, size),)))
+            else:
+                rows = _request(_SCAN, name, prefix, after, min(left, size))
             if not rows:
                 return
-            left -= len(rows)
-            last = rows[-1][:-1]
+            size = min(2 * size, _PAGE_ROWS)
             for row in rows:
-                parts = [decode(part) for decode, part in zip(self._decoders, row)]
-                key: Any = parts[0] if len(parts) == 2 else tuple(parts[:-1])
-                yield key, parts[-1]
+                left -= 1
+                after = row[-1] if span else row[:parts]
+                key: Any = tuple(self._decoders[i](row[i]) for i in range(parts))
+                calls, writes = _Storage._calls, self._writes.get(name, 0)
+                yield key if parts > 1 else key[0], self._decode(key, row[parts]), after
+                writes = self._writes.get(name, 0) - writes
+                # In key order, writing the row itself leaves the others as they are.
+                if writes == 1 and self._written == key and not (span and span[0]):
+                    writes = 0
+                if writes or calls != _Storage._calls:
+                    size = 1
+                    break
+
+
+class Index(Generic[K, V]):
+    """The rows of the Map named `of`, in the order of some fields of their values."""
+
+    _map: Map[K, V]
+    _index: str
+
+    def __init__(self, of: str, *fields: str, unique: bool = False) -> None:
+        self._of = of
+        self._where = _host.here()
+        self._described: dict[str, Any] = {"unique": True} if unique else {}
+        if fields:
+            self._described["fields"] = [_camel_case(field) for field in fields]
+
+    def items(
+        self,
+        prefix: Any = (),
+        limit: int | None = None,
+        *,
+        start: Any = None,
+        stop: Any = None,
+        reverse: bool = False,
+    ) -> Iterator[tuple[K, V]]:
+        span = (self._index, _bound(start), _bound(stop), reverse)
+        return (row[:2] for row in self._map._rows(prefix, span, None, limit))
+
+    def first(self, prefix: Any = (), **bounds: Any) -> tuple[K, V] | None:
+        rows = list(self.items(prefix, 1, **bounds))
+        return rows[0] if rows else None
+
+    def page(
+        self, size: int, after: str | None = None, prefix: Any = (), **bounds: Any
+    ) -> tuple[list[tuple[K, V]], str | None]:
+        return self._map._page(self._index, size, after, prefix, **bounds)
 
 
 def _bytes(data: bytes | str) -> bytes:

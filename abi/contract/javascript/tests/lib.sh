@@ -57,8 +57,8 @@ project()
     else
         cat >"$tmp/$1/$main"
     fi
-    printf '[contract]\nname = %s\nlanguage = %s\n' "$1" "$language" \
-        >"$tmp/$1/contract.ini"
+    printf '[contract]\nname = %s\nlanguage = %s\n%s\n' "$1" "$language" \
+        "${settings:-}" >"$tmp/$1/contract.ini"
 }
 
 # refused TEXT: the contract on standard input does not build.

@@ -9,10 +9,12 @@ from pathlib import Path
 
 SDK = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(SDK))
+import vt_model  # noqa: E402
 import vt_source  # noqa: E402
 
 TEXTS = ["#", ")", "(", "[", ":", ",", "=", "->", "é", "\\\\", "\\'", '\\"', " ", "a"]
 TYPES = ["int", "list[str]", "Map[tuple[A, B], C]", "A | None", "m.A", '"Tree"']
+FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
 BREAKS = ["", " ", "\n", "  # it's (\n\t"]
 
 
@@ -55,11 +57,11 @@ def text_of(node: ast.AST | None) -> str:
     return ast.unparse(node) if node else ""
 
 
-def compare_function(read: vt_source.Function, node: ast.FunctionDef) -> None:
+def compare_function(read: vt_model.Function, node: ast.FunctionDef) -> None:
     assert (read.name, read.where) == (node.name, f"f:{node.lineno}")
     assert normal(read.returns) == text_of(node.returns)
     assert len(read.decorators) == len(node.decorator_list)
-    if node.args.vararg or node.args.kwarg:
+    if node.args.vararg or node.args.kwarg or node.args.kwonlyargs:
         return
     assert [(p.name, normal(p.annotation)) for p in read.parameters] == [
         (p.arg, text_of(p.annotation)) for p in node.args.args[1:]
@@ -72,7 +74,7 @@ def compare(source: str) -> None:
     nodes = [node for node in ast.parse(source).body if isinstance(node, ast.ClassDef)]
     assert list(classes) == [node.name for node in nodes]
     for read, node in zip(classes.values(), nodes):
-        functions = [each for each in node.body if isinstance(each, ast.FunctionDef)]
+        functions = [each for each in node.body if isinstance(each, FUNCTIONS)]
         for pair in zip(read.functions, functions, strict=True):
             compare_function(*pair)
         assert [

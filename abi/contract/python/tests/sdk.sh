@@ -5,9 +5,16 @@ main=contract.py
 # shellcheck source=../../javascript/tests/lib.sh
 . "$(dirname "$0")/../../javascript/tests/lib.sh"
 
+[ -f "$VTCHAIN_RUNTIME_DIR/python/cpython.wasm" ] || [ -f "$sdk/cpython.wasm" ] || {
+    echo "skipped: cpython.wasm is missing; run \`make runtimes\`"
+    exit 77
+}
+
 check_saved_forms
 check_plain_build
 check_everything
+project cpython "$sdk/tests/cpython"
+expect 0 '' "$vtchain" contract test "$tmp/cpython"
 
 # refused_class TEXT: standard input is the body of a contract, from line 3.
 refused_class()
@@ -21,6 +28,21 @@ refused_class()
 refused_class 'contract.py:4: SyntaxError' <<'END'
 def f(self) -> int:
     return 1 +* 2
+END
+
+# A chain at rule version 2 gets MicroPython, and so does the rest of this test.
+expect 0 'can differ from CPython' env VTCHAIN_RULE_VERSION=2 \
+    "$sdk/build" "$sdk/templates/counter" "$tmp/out"
+expect 0 '' grep -q micropython "$tmp/out/tools"
+settings='[python]
+interpreter = micropython'
+check_everything
+expect 0 '' grep -q micropython "$tmp/everything/build/tools"
+
+refused_class 'contract.py:5: DeclarationError: _check is never awaited' <<'END'
+async def _check(self): pass
+def f(self) -> None:
+    self._check()
 END
 refused_class 'contract.py:3: DeclarationError: the chain has no type float' <<'END'
 def f(self, price: float) -> None: pass
@@ -53,7 +75,7 @@ refused 'must define one subclass of vtchain.Contract' </dev/null
 
 # tests/lint/python.sh checks the SDK itself.
 need mypy python3
-for folder in templates/counter templates/token tests/everything tests/upgraded; do
+for folder in templates/counter templates/token tests/everything tests/book; do
     expect 0 '' env MYPYPATH="$sdk:$sdk/$folder" mypy --strict --cache-dir="$tmp/cache" \
         "$sdk/$folder/contract.py"
 done

@@ -6,9 +6,10 @@ import time
 from dataclasses import dataclass, replace
 from typing import cast
 
+from effects import Effects
 from model import Sample, State
 from vtchain import (
-    Address, Amount, Asset, Cell, Contract, ContractError, Event, Int32, Map, Remote,
+    Address, Amount, Asset, Cell, ContractError, Event, Int32, Map, Remote,
     chain, internal, payable, reentrant, view,
 )
 
@@ -31,7 +32,7 @@ class Peer(Remote):
         raise NotImplementedError
 
 
-class Base(Contract):
+class Base(Effects):
     count: Cell[int]
 
     @reentrant

@@ -1,0 +1,60 @@
+# SPDX-License-Identifier: Apache-2.0
+from dataclasses import dataclass
+
+from vtchain import Cell, Contract, Event, Map, view
+
+
+@dataclass
+class Order:
+    paid: bool
+    lines: list[int]
+
+
+@dataclass
+class Paid(Event):
+    key: int
+
+
+class Effects(Contract):
+    orders: Map[int, Order]
+    archive: Cell[list[Order]]
+
+    def order(self, count: int) -> None:
+        for key in range(count):
+            self.orders[key] = Order(False, [])
+
+    def pay(self, then: str) -> None:
+        order = self.orders[0]
+        if then == "write first":
+            self.orders[0] = order
+        order.lines.append(1)
+        if then == "store":
+            self.orders[0] = order
+        if then == "archive":
+            self.archive.set([order])
+        if then == "delete":
+            del self.orders[0]
+        if then == "undo":
+            order.lines.pop()
+
+    def pay_all(self) -> None:
+        for _, order in self.orders.items():
+            order.paid = True
+
+    def announce(self) -> None:
+        Paid(0)
+
+    @view
+    def preview(self) -> Order:
+        order = self.orders[0]
+        order.paid = True
+        return order
+
+    def sweep(self) -> list[int]:
+        seen = []
+        for key, order in self.orders.items():
+            seen.append(key + len(order.lines))
+            del self.orders[key + 1]
+            if key == 0:
+                self.orders[2] = Order(False, [0] * 10)
+        return seen

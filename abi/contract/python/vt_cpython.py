@@ -1,0 +1,157 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The first file of a contract for CPython, which the runtime runs as vt_boot.
+
+It makes the other files importable, and has the same names as vt_boot.py.
+"""
+import decimal
+import io
+import json
+import sys
+from importlib.machinery import ModuleSpec
+from types import CodeType, FrameType
+from typing import Any, Callable
+
+runtime: Any = sys.modules["__main__"]
+request = runtime.request
+Decimal = decimal.Decimal
+
+MISSING_MODULES = {
+    "asyncio": "contracts have no event loop. Storage and calls to other contracts "
+    "answer at once, so remove async and await.",
+    "zoneinfo": "contracts have no database of time zones, because it changes. Use "
+    "datetime.timezone with an offset.",
+}
+
+sources: dict[str, str] = {}
+compiled: dict[str, CodeType] = {}
+compiler_flags = 0
+is_decoding_stored = False
+
+# json.dumps and json.loads spend most of their time on making these anew.
+_json = __import__("_json")
+_encode = _json.make_encoder(
+    None, None, _json.encode_basestring_ascii, None, ":", ",", False, False, False
+)
+_scan = _json.make_scanner(json.JSONDecoder())
+
+
+def dumps(value: object) -> str:
+    return "".join(_encode(value, 0))
+
+
+def loads(text: str) -> Any:
+    return _scan(text, 0)[0]
+
+
+def decode_stored(decode: Callable[[Any], object], stored: object) -> object:
+    global is_decoding_stored
+    before, is_decoding_stored = is_decoding_stored, True
+    try:
+        return decode(stored)
+    finally:
+        is_decoding_stored = before
+
+
+def is_own(file: str) -> bool:
+    """Is this a file of the contract, and not of the SDK or the library?"""
+    return file in sources and not file.startswith(("vt_", "vtchain."))
+
+
+def code_of(file: str) -> Any:
+    if not is_own(file):
+        return compile(sources[file], file, "exec", optimize=2)
+    if file not in compiled:
+        compiled[file] = compile(sources[file], file, "exec", compiler_flags)
+    return compiled[file]
+
+
+class Files:
+    """Finds and loads the modules that were published."""
+
+    @classmethod
+    def find_spec(cls, name: str, path: object = None, target: object = None) -> Any:
+        stem = name.replace(".", "/")
+        loader: Any = cls
+        for file in (f"{stem}/__init__.py", f"{stem}.py"):
+            if file in sources:
+                is_package = file != f"{stem}.py"
+                spec = ModuleSpec(name, loader, origin=file, is_package=is_package)
+                spec.has_location = True
+                return spec
+        # As on a disk, a folder without __init__.py does not hide the library.
+        is_folder = any(file.startswith(f"{stem}/") for file in sources)
+        if is_folder and name not in sys.stdlib_module_names:
+            return ModuleSpec(name, loader, is_package=True)
+        if name in MISSING_MODULES:
+            raise ModuleNotFoundError(MISSING_MODULES[name], name=name)
+        return None
+
+    @staticmethod
+    def create_module(spec: ModuleSpec) -> None:
+        return None
+
+    @staticmethod
+    def exec_module(module: Any) -> None:
+        if module.__spec__.origin:
+            exec(code_of(module.__spec__.origin), vars(module))
+
+
+class Log(io.TextIOBase):
+    """Standard output and standard error. Each line goes to chain.log."""
+
+    line = ""
+
+    def write(self, text: str) -> int:
+        if runtime.is_loaded:
+            self.line += text
+            if text.endswith("\n"):
+                self.end_line()
+        return len(text)
+
+    def end_line(self) -> None:
+        line, self.line = self.line, ""
+        sys.modules["vtchain"].chain.log(line.removesuffix("\n"))
+
+
+log = Log()
+
+
+def origin(error: BaseException) -> str | None:
+    """Returns file:line of the innermost frame in the contract's own source."""
+    if isinstance(error, SyntaxError) and is_own(error.filename or ""):
+        return f"{error.filename}:{error.lineno}"
+    where = None
+    step = error.__traceback__
+    while step:
+        if is_own(step.tb_frame.f_code.co_filename):
+            where = f"{step.tb_frame.f_code.co_filename}:{step.tb_lineno}"
+        step = step.tb_next
+    return where
+
+
+def here() -> str | None:
+    """Returns file:line of the contract's own source that is running."""
+    frame: FrameType | None = sys._getframe(1)
+    while frame and not is_own(frame.f_code.co_filename):
+        frame = frame.f_back
+    return f"{frame.f_code.co_filename}:{frame.f_lineno}" if frame else None
+
+
+def vt_add(name: str, text: str) -> None:
+    sources[name] = text
+
+
+def vt_load() -> str | None:
+    global vt_call
+    sys.meta_path.insert(1, Files)
+    vars(sys).update(stdout=log, stderr=log)
+    try:
+        vt_call = __import__("vt_reflect").load()
+    except BaseException as error:
+        where = getattr(error, "where", None) or origin(error) or "contract.py:1"
+        text = error.msg if isinstance(error, SyntaxError) else error
+        return f"{where}: {type(error).__name__}: {text}"
+    return None
+
+
+vt_call: Callable[[], None]

@@ -1,0 +1,213 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Finds effects that would be lost under CPython: changes to variables that do not
+outlast the call, coroutines that are never awaited, and generators that never run.
+"""
+import ast
+import gc
+import inspect
+import itertools
+import random
+import sys
+import warnings
+from collections import defaultdict, deque
+from contextlib import suppress
+from copy import copy
+from enum import Enum
+from opcode import opmap
+from types import CodeType, ModuleType
+from typing import Any, Iterator
+
+import vtchain
+from vt_model import DeclarationError
+from vtchain import _host
+
+CONTAINERS = (list, dict, set, bytearray, deque)
+LAZY = inspect.CO_GENERATOR | inspect.CO_ASYNC_GENERATOR
+MISSING = object()
+
+unawaited: list[tuple[str, str]] = []
+has_coroutines = False
+
+
+class Variables:
+    """The contract's global and class variables, and what they held after loading.
+
+    A call compares whole lists, which is far cheaper than a loop in Python.
+    """
+
+    def __init__(self, classes: list[type]) -> None:
+        self.classes = set(classes)
+        self.seen: set[int] = set()
+        self.labels: dict[object, str] = {}
+        self.owners: list[object] = []
+        self.names: list[str] = []
+        self.values: list[object] = []
+        self.containers: list[Any] = []
+        self.copies: list[Any] = []
+        self.sequences: list[tuple[object, object]] = []
+
+    def add_attribute(self, label: str, owner: object, name: str) -> None:
+        value = getattr(owner, name, MISSING)
+        self.labels[id(owner), name] = label
+        self.owners.append(owner)
+        self.names.append(name)
+        self.values.append(value)
+        self.add(label, value)
+
+    def add_namespace(self, prefix: str, owner: object) -> None:
+        fields = getattr(owner, "__dataclass_fields__", {})
+        for name, value in vars(owner).items():
+            is_code = callable(value) or hasattr(type(value), "__get__")
+            is_sdk = name in ("_keys", "_fields") or type(value).__module__ == "vtchain"
+            if not (is_code or is_sdk or name in fields or name.startswith("__")):
+                if not isinstance(value, ModuleType):
+                    self.add_attribute(prefix + name, owner, name)
+
+    def add(self, label: str, value: Any) -> None:
+        if type(value) in (int, str) or id(value) in self.seen:
+            return
+        self.seen.add(id(value))
+        self.labels[id(value)] = label
+        if isinstance(value, CONTAINERS):
+            self.containers.append(value)
+            self.copies.append(copy(value))
+        if isinstance(value, (list, dict, deque, tuple)):
+            for item in value.values() if isinstance(value, dict) else value:
+                self.add(label, item)
+        elif isinstance(value, (itertools.count, random.Random)):
+            self.sequences.append((value, position(value)))
+        elif type(value) in self.classes and not isinstance(value, Enum):
+            slots = getattr(value, "__slots__", ())
+            for name in [*getattr(value, "__dict__", ()), *slots]:
+                self.add_attribute(f"{label}.{name}", value, name)
+
+    def changed(self) -> Iterator[str]:
+        now = list(map(getattr, self.owners, self.names, itertools.repeat(MISSING)))
+        if now != self.values:
+            for owner, name, new, old in zip(self.owners, self.names, now, self.values):
+                if [new] != [old]:
+                    yield self.labels[id(owner), name]
+        if self.containers != self.copies:
+            for new, old in zip(self.containers, self.copies):
+                if without_defaults(new) != without_defaults(old):
+                    yield self.labels[id(new)]
+        for sequence, before in self.sequences:
+            if position(sequence) != before:
+                yield self.labels[id(sequence)]
+
+
+variables: Variables | None = None
+
+
+def position(sequence: Any) -> object:
+    return sequence.getstate() if type(sequence) is random.Random else repr(sequence)
+
+
+def without_defaults(container: Any) -> Any:
+    """Merely reading a defaultdict adds keys to it."""
+    if not isinstance(container, defaultdict) or container.default_factory is None:
+        return container
+    default = container.default_factory()
+    return {key: value for key, value in container.items() if value != default}
+
+
+def all_code(code: CodeType) -> Iterator[CodeType]:
+    yield code
+    for constant in code.co_consts:
+        if type(constant) is CodeType:
+            yield from all_code(constant)
+
+
+def names_used(code: CodeType, operation: str) -> Iterator[str]:
+    """Yields the names that are operands of an operation. dis would take too long."""
+    operations, operands = code.co_code[::2], code.co_code[1::2]
+    at = -1
+    while (at := operations.find(opmap[operation], at + 1)) >= 0:
+        is_wide = operations[at - 1] == opmap["EXTENDED_ARG"]
+        yield code.co_names[operands[at] + (operands[at - 1] << 8 if is_wide else 0)]
+
+
+def check_generators(statements: list[Any], file: str, names: set[str]) -> None:
+    for each in statements:
+        if isinstance(each, ast.Expr) and isinstance(each.value, ast.Call):
+            name = ast.unparse(each.value.func).removeprefix("self.")
+            if name in names:
+                raise DeclarationError(
+                    f"{file}:{each.lineno}",
+                    f"{name} is a generator, so this runs nothing. Iterate over it.",
+                )
+        for part in ("body", "orelse", "finalbody", "handlers", "cases"):
+            check_generators(getattr(each, part, []), file, names)
+
+
+def examine(file: str, codes: list[CodeType]) -> None:
+    global has_coroutines
+    has_coroutines |= any(code.co_flags & inspect.CO_COROUTINE for code in codes)
+    names = {code.co_name for code in codes if code.co_flags & LAZY} - {"<genexpr>"}
+    names -= {code.co_name for code in codes if not code.co_flags & LAZY}
+    # Parsing again is slow, so this first looks for a line that could be such a call.
+    starts = tuple(f"{owner}{name}(" for name in names for owner in ("", "self."))
+    source = _host.sources[file]
+    if starts and any(line.lstrip().startswith(starts) for line in source.split("\n")):
+        check_generators(ast.parse(source).body, file, names)
+    # An import inside a function would otherwise run in every call.
+    for name in [name for code in codes for name in names_used(code, "IMPORT_NAME")]:
+        is_library = name in _host.runtime.modules
+        if is_library and not _host.Files.find_spec(name.split(".")[0]):
+            with suppress(Exception):
+                __import__(name)
+
+
+def prepare(classes: list[type]) -> None:
+    """Runs once the contract is loaded."""
+    global variables
+    found = Variables(classes)
+    modules = {getattr(each, "__file__", None): each for each in sys.modules.values()}
+    for file in [file for file in _host.sources if _host.is_own(file)]:
+        try:
+            codes = list(all_code(_host.code_of(file)))
+        except SyntaxError:
+            continue  # Nothing has imported this file so far.
+        examine(file, codes)
+        if file in modules:
+            found.add_namespace("", modules[file])
+            for code in codes:
+                for name in names_used(code, "STORE_GLOBAL"):
+                    found.add_attribute(name, modules[file], name)
+        _host.sources[file] = ""  # which would otherwise be in the image twice
+    for cls in classes:
+        if not issubclass(cls, (Enum, tuple)):
+            found.add_namespace(f"{cls.__name__}.", cls)
+    # With a seed from the top level, every call would draw the same numbers.
+    vars(random)["_inst"].is_seeded = False
+    variables = found if found.names else None
+    check_call()
+
+
+def notice_coroutines() -> None:
+    def notice(coroutine: Any) -> None:
+        code = coroutine.cr_code
+        where = _host.here() or f"{code.co_filename}:{code.co_firstlineno}"
+        unawaited.append((where, code.co_name))
+
+    setattr(warnings, "_warn_unawaited_coroutine", notice)
+
+
+def check_call() -> None:
+    """Runs after a method has returned."""
+    if has_coroutines:
+        gc.collect()
+    for where, name in unawaited:
+        error = RuntimeError(f"{name} is never awaited. Remove async and await.")
+        vars(error).update(where=where, _where=where)
+        raise error
+    if _host.log.line:
+        _host.log.end_line()
+    if variables and vtchain._is_checking:
+        for label in variables.changed():
+            raise vtchain._lost(
+                "UnstoredChange",
+                None,
+                f"{label} was changed, but only storage lasts beyond a call. Use a "
+                "Cell or a Map, a local variable, or functools.cache.",
+            )
