@@ -28,7 +28,7 @@ async function send(release: Release, dir: string, call?: FormCall): Promise<voi
 }
 
 function Deployment({ deployed, built }: { deployed: Deployed; built?: Package }) {
-  const isBehind = built && built.package !== deployed.package;
+  const isBehind = built && ![built.package, built.image_package].includes(deployed.package);
   return (
     <>
       <div class="row">
