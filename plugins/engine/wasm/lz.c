@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * lz.c - the compressor takes the longest match among the last few places that
+ * lz.c - the compressor takes the best match among the last few places that
  * begin with the same hash.
  */
 #include "lz.h"
@@ -10,11 +10,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define WINDOW 65536u
+#define WINDOW (1u << 21)
 #define MATCH_MIN 4u
 #define NUMBER_BYTES 4u
-#define HASH_BITS 16
-#define CANDIDATES 24u
+#define HASH_BITS 18
+#define CANDIDATES 16u
 /* Of a long match, which is mostly zeros, only the end is remembered. */
 #define REMEMBERED 64u
 
@@ -49,6 +49,14 @@ static void remember(struct compressor *c, size_t at)
     }
 }
 
+/* The length that remains if a far distance has to pay for its bytes. */
+static size_t worth(struct match m)
+{
+    size_t extra = (size_t)(m.distance > 1u << 7) + (m.distance > 1u << 14);
+
+    return m.length > extra ? m.length - extra : 0;
+}
+
 static struct match find(const struct compressor *c, size_t at)
 {
     const uint8_t *bytes = c->input.ptr;
@@ -60,15 +68,16 @@ static struct match find(const struct compressor *c, size_t at)
                        best.length < left;
          i++) {
         const uint8_t *from = bytes + place - 1;
-        size_t length = 0;
+        struct match next = {0, at - place + 1};
 
         if (from[best.length] == bytes[at + best.length]) {
-            while (length < left && from[length] == bytes[at + length]) {
-                length++;
+            while (next.length < left &&
+                   from[next.length] == bytes[at + next.length]) {
+                next.length++;
             }
         }
-        if (length > best.length) {
-            best = (struct match){length, at - place + 1};
+        if (worth(next) > worth(best)) {
+            best = next;
         }
         place = c->previous[(place - 1) % WINDOW];
     }
@@ -97,8 +106,7 @@ static void compress(struct compressor *c)
     for (size_t at = 0; at < c->input.len;) {
         struct match match = find(c, at);
 
-        /* A far match needs more bytes for its distance. */
-        if (match.length < MATCH_MIN + (match.distance > 0x80)) {
+        if (worth(match) < MATCH_MIN) {
             remember(c, at++);
             continue;
         }

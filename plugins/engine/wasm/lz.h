@@ -8,7 +8,7 @@
  *     literals  a count, and that many bytes
  *     a match   a length less 4, and a distance less 1
  *
- * A match repeats earlier output from at most 65,536 bytes back, and may
+ * A match repeats earlier output from at most 2 MiB back, and may
  * overlap itself. Numbers are unsigned LEB128 of at most four bytes.
  *
  * Threads: any.

@@ -28,7 +28,7 @@
 #define WASM_HOT_BLOCKS 128u
 #define WASM_GAS_PER_MISS 96u
 #define WASM_GAS_PER_BLOCK 2816u
-#define WASM_GAS_PER_LAZY_BLOCK 3072u /* which may have to be filled, too */
+#define WASM_GAS_PER_LAZY_BLOCK 3328u /* which may have to be filled, too */
 
 /* A processor cannot predict the interpreter's steps through much code, and a
  * wrong guess takes longer than a cheap instruction's gas says. So the

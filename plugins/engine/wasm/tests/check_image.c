@@ -330,7 +330,7 @@ START_TEST(damaged_images_are_refused_or_run_the_same_each_time)
 }
 END_TEST
 
-/* Noise with repeats of any length, from within and beyond the window. */
+/* Noise with repeats of any length, from near and far. */
 START_TEST(compression_loses_nothing)
 {
     static uint8_t data[200000];

@@ -8,6 +8,9 @@
  *   cold-         the same, with a new instance for each call
  *   load-         loading
  *
+ * After that, large- marks a large runtime, whose contract is an image of what
+ * the runtime's evaluation leaves. With load-, image- loads that image again.
+ *
  * Other work on the machine only ever adds time, so the fastest round counts,
  * and a pattern that misses the target gets more rounds before it fails.
  */
@@ -32,8 +35,48 @@ static bool is_kind(const char *name, const char *kind)
     return strncmp(name, kind, strlen(kind)) == 0;
 }
 
-/* Returns the least seconds per gas. Without code, it loads the bytes. */
-static double measure(struct mock *mock, struct vt_view bytes,
+static struct vt_vm_loaded load(struct mock *mock,
+                                const struct vt_vm_program *program)
+{
+    struct vt_vm_loaded loaded = {.size = sizeof loaded};
+    struct vt_err err = {.size = sizeof err};
+
+    if (mock->table->load(mock->vm, program, &loaded, &err) != VT_OK ||
+        loaded.outcome != VT_OUT_DONE) {
+        test_die("load", err.text);
+    }
+    return loaded;
+}
+
+static vt_status write_to_file(struct vt_sink *sink, const void *bytes,
+                               size_t len)
+{
+    return fwrite(bytes, 1, len, sink->ctx) == len ? VT_OK : VT_E_IO;
+}
+
+/* Turns the program of a runtime into that of an image on it. The caller frees
+ * the result, which is the image, and releases the runtime. */
+static char *make_image(struct mock *mock, struct vt_vm_program *program)
+{
+    static const uint8_t source[] = "1 a\nx\n";
+    char *image = NULL;
+    size_t size = 0;
+    struct vt_sink sink = {.ctx = open_memstream(&image, &size),
+                           .write = write_to_file};
+
+    program->runtime = load(mock, program).code;
+    program->is_runtime = 0;
+    program->code = (struct vt_view){source, sizeof source - 1};
+    program->image = &sink;
+    mock->table->release(mock->vm, load(mock, program).code);
+    (void)fclose(sink.ctx);
+    program->code = (struct vt_view){(const uint8_t *)image, size};
+    program->image = NULL;
+    return image;
+}
+
+/* Returns the least seconds per gas. Without code, it loads the program. */
+static double measure(struct mock *mock, const struct vt_vm_program *program,
                       struct vt_code *code, int64_t limit, uint32_t flags,
                       double ordinary)
 {
@@ -45,7 +88,7 @@ static double measure(struct mock *mock, struct vt_view bytes,
         int64_t gas = 0;
 
         while (gas < ROUND_GAS && code == NULL) {
-            struct vt_vm_loaded loaded = mock_load(mock, bytes, LOAD_GAS, NULL);
+            struct vt_vm_loaded loaded = load(mock, program);
 
             gas += loaded.gas_used;
             mock->table->release(mock->vm, loaded.code);
@@ -75,23 +118,37 @@ static void measure_file(const char *cache, const char *path, const char *name,
     struct vt_code *code = NULL;
     size_t size;
     uint8_t *file = test_read_file(path, &size);
-    struct vt_view bytes = {file, size};
+    struct vt_vm_program program = {.size = sizeof program,
+                                    .is_runtime =
+                                        strstr(name, "-large-") != NULL,
+                                    .revision = 1,
+                                    .gas = LOAD_GAS,
+                                    .code = {file, size},
+                                    .rules = 3};
+    char *image = NULL;
 
     mock_open(&mock);
+    if (program.is_runtime &&
+        (!is_kind(name, "load-") || strstr(name, "-image-") != NULL)) {
+        image = make_image(&mock, &program);
+    }
     if (!is_kind(name, "load-")) {
-        struct vt_vm_loaded loaded = mock_load(&mock, bytes, LOAD_GAS, NULL);
+        struct vt_vm_loaded loaded = load(&mock, &program);
 
         code = loaded.code;
         /* In a large memory, the steady state comes late. */
         limit += 3 * loaded.gas_used + (is_cold ? 10 * ROUND_GAS : 0);
     }
-    seconds[0] = measure(&mock, bytes, code, limit, VT_VM_INTERPRET, ordinary);
+    seconds[0] =
+        measure(&mock, &program, code, limit, VT_VM_INTERPRET, ordinary);
     if (compiles) {
         mock_await_native(&mock, code);
-        seconds[1] = measure(&mock, bytes, code, limit, 0, ordinary);
+        seconds[1] = measure(&mock, &program, code, limit, 0, ordinary);
     }
     mock.table->release(mock.vm, code);
+    mock.table->release(mock.vm, program.runtime);
     mock_close(&mock);
+    free(image);
     free(file);
 }
 

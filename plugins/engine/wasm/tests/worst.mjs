@@ -151,9 +151,33 @@ function loading() {
     load("sparse-data", `(memory ${MAX_PAGES}) ${many(8192, (i) => `(data (i32.const ${i * 4096}) "a")`)}`);
 }
 
+function images() {
+    const bytes = 1024 * 65536;
+    const runtime = (name, evaluation, call, rest = "") => write(name, `(memory 1024) ${rest}
+        (func (export "malloc") (param i32) (result i32) (i32.const 8))
+        (func (export "vt_cpython_evaluate") (param i32) (local $a i32) (local $b i32) ${evaluation})
+        (func (export "vt_cpython_call") (local $a i32) ${call})`);
+    const each = (name, step, end, body) => `(loop ${body} (br_if 0 (i32.lt_u
+        (local.tee ${name} (i32.add (local.get ${name}) (i32.const ${step}))) (i32.const ${end}))))`;
+    const fill = `(memory.fill (i32.const 0) (i32.const 1) (i32.const ${bytes}))`;
+    const anywhere = `(i32.and (i32.mul ${NEXT} (i32.const 4099)) (i32.const ${bytes - 1}))`;
+    runtime("cold-large-read-each-block", fill, each("$a", 4096, bytes, "(drop (i32.load (local.get $a)))"));
+    runtime("cold-large-write-each-block", fill,
+        each("$a", 4096, bytes, "(i32.store (local.get $a) (i32.const 1))"));
+    runtime("cold-large-fill", fill, fill);
+    runtime("run-large-random-stores", fill, forever(`(i32.store8 ${anywhere} (i32.const 1))`));
+    runtime("load-large-image-runs", fill, "");
+    // Words from a large vocabulary become short and far matches.
+    runtime("load-large-image-far-matches", each("$b", 8, 4 << 20, `(i64.store (local.get $b) (i64.mul
+        (i64.extend_i32_u (i32.shr_u ${NEXT} (i32.const 16))) (i64.const 0x9e3779b97f4a7c15)))`), "");
+    runtime("load-large-data", "", "", `(data (i32.const 0) "${"a".repeat(8 << 20)}")`);
+    runtime("load-large-segments", "", "", many(100000, () => '(data (i32.const 0) "a")'));
+}
+
 opcodes();
 control();
 unpredictable();
 memory();
 imports();
 loading();
+images();
