@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# images.sh - a contract of 10,000 lines costs a call no more than a small one,
+# images.sh - a contract of 10,000 lines costs a call little more than a small one,
 # and a chain gets images only once it has rule version 3.
 #
 # Evaluating that much Python takes a while: `make check-images` adds it.
@@ -15,7 +15,7 @@
 rule_javascript()
 {
     cat <<END
-globalThis.rule$1 = function (customer, amount, days) {
+export function rule$1(customer, amount, days) {
   if (days <= 0n || days > ${1}n + 360n) {
     throw new RangeError(\`a term of \${days} days is not offered\`);
   }
@@ -24,7 +24,7 @@ globalThis.rule$1 = function (customer, amount, days) {
     throw new RangeError(\`limit $1 of \${customer} is used up\`);
   }
   return { customer, fee, total: amount + fee };
-};
+}
 END
 }
 
@@ -74,8 +74,9 @@ for language in ${VT_TEST_LANGUAGES:-javascript}; do
     measure "small-$language"
     small=$call
     measure "large-$language"
-    # Where the call's objects happen to lie decides how many blocks it uses.
-    expect 0 test "$call" -le $((small + small / 3))
+    # The interpreter's tables are larger, and MicroPython searches its names.
+    [ "$language" = python ] && percent=160 || percent=135
+    expect 0 test "$call" -le $((small * percent / 100))
     expect 0 test "$deployment" -le 500000000
 done
 
