@@ -74,9 +74,8 @@ for language in ${VT_TEST_LANGUAGES:-javascript}; do
     measure "small-$language"
     small=$call
     measure "large-$language"
-    # The interpreter's tables are larger, and MicroPython searches its names.
-    [ "$language" = python ] && percent=160 || percent=135
-    expect 0 test "$call" -le $((small * percent / 100))
+    # The interpreter's tables and free memory are spread over more blocks.
+    expect 0 test "$call" -le $((small * 135 / 100))
     expect 0 test "$deployment" -le 500000000
 done
 
