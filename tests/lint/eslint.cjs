@@ -8,6 +8,7 @@ const typescript = require('typescript-eslint');
 const pages = ['abi/contract/applications/{kit,pages}/*', 'docs/site/*.js'];
 const contracts = [
   '**/contract.js', 'abi/contract/applications/contracts/*', 'abi/contract/javascript/vtchain.js',
+  'abi/contract/javascript/parts/*',
 ];
 
 module.exports = [
@@ -23,7 +24,7 @@ module.exports = [
   },
   { ignores: [...pages, ...contracts], languageOptions: { globals: globals.node } },
   { files: pages, languageOptions: { globals: { ...globals.browser, vtchain: 'readonly' } } },
-  { files: contracts, languageOptions: { globals: { console: 'readonly' } } },
+  { files: contracts, languageOptions: { globals: { console: 'readonly', structuredClone: 'readonly' } } },
   // Only `var` declares a property of globalThis.
   { files: ['**/*.d.ts'], rules: { 'no-var': 'off' } },
   // It shows that a contract cannot catch the end of its gas.

@@ -3,6 +3,9 @@
 // The SDK for JavaScript and TypeScript. It is published with each contract,
 // and README.md describes it. The node checks every value against the
 // interface, so nothing here repeats those checks.
+//
+// Loading costs gas for each token. What not every contract needs is therefore
+// in parts/, and the build adds the parts that the source uses.
 
 const [
   INPUT, RETURN, FAIL, GET, PUT, SCAN, CALLER, CONTEXT, BALANCE, TRANSFER,
@@ -13,7 +16,7 @@ const NAME = /^[A-Za-z_]\w{0,47}$/;
 const PAGE_ROWS = 64;
 const MESSAGE_MAX = 1000;
 
-const { vtRequest, vtShortcut } = globalThis;
+const { BigInt, vtRequest, vtShortcut } = globalThis;
 const { parse, stringify } = JSON;
 
 // ---- Errors and their places ----
@@ -26,30 +29,12 @@ export class ContractError extends Error {
   }
 }
 
-// For a bundle: rows of [first line in the bundle, source file, line in it].
-let bundleLines = [];
-
-function place(line) {
-  let [low, high] = [0, bundleLines.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (bundleLines[middle][0] <= line) low = middle + 1;
-    else high = middle;
-  }
-  const row = bundleLines[low - 1];
-  return row ? `${row[1]}:${row[2] + (line - row[0])}` : `${MAIN_FILE}:${line}`;
-}
-
+const place = (line) => loader.place(line);
 const placeOf = (code) => place(code.lineNumber);
 
 // The innermost frame in the contract's own source.
-function origin(error) {
-  for (const frame of String(error?.stack).split(`${MAIN_FILE}:`).slice(1)) {
-    const where = place(parseInt(frame, 10));
-    if (!where.includes('node_modules/')) return where;
-  }
-  return undefined;
-}
+const origin = (error) => error?.declaredAt ?? loader.places(error)
+  .find((where) => !where.includes('node_modules/'));
 
 function messageOf(error) {
   const text = String(error instanceof Error ? error.message : error);
@@ -202,18 +187,27 @@ function checkEntry(entry) {
   return entry;
 }
 
+// What may outdate the rows that a scan has read ahead: [storage, key...] for a
+// write, and [] for a call, which may come back to this contract.
+const writes = [];
+
 class Storage extends Field {
+  indexes;
+
   bind(name, description) {
     const key = this.types.slice(0, -1);
     this.name = name;
     this.decodeKey = key.map(decoderOf);
     this.decode = decoderOf(this.types.at(-1));
     this.get = shortcut(GET, [name], this.decode);
-    this.set = shortcut(PUT, [name], same, checkEntry);
+    this.set = this.put = shortcut(PUT, [name], same, checkEntry);
+    this.home = this;
     this.peek = shortcut(GET, [name]);
     description.storage.push({
       name, key: key.length > 0 ? key : undefined, value: this.types.at(-1),
+      indexes: this.indexes,
     });
+    loader.watch?.(this, this.types.at(-1), description);
   }
 
   has(...key) {
@@ -222,27 +216,55 @@ class Storage extends Field {
 
   delete(...key) {
     request(PUT, this.name, ...key, null);
+    writes.push([this.name, ...key]);
   }
 
   storedAs(type) {
     const decode = decoderOf(type);
     const get = shortcut(GET, [this.name], decode);
-    return Object.assign(Object.create(this), { decode, get });
+    const old = Object.assign(Object.create(this), { decode, get });
+    loader.watch?.(old, type);
+    return old;
   }
 }
 
 class StorageMap extends Storage {
-  * entries({ prefix = [], after = null, limit = Infinity } = {}) {
-    const decodeRow = [...this.decodeKey, this.decode];
-    let last = after === null ? null : [after].flat();
-    for (let left = Number(limit); left > 0;) {
-      const rows =
-        request(SCAN, this.name, prefix, last, Math.min(left, PAGE_ROWS));
+  entries(options = {}) {
+    const { prefix = [], after = null, limit = Infinity, index, from, to, reverse } = options;
+    if (index ?? from ?? to ?? reverse) throw new TypeError('use range() for these options');
+    return this.scan(limit, true, (last, count) => request(
+      SCAN, this.name, prefix, last?.slice(0, -1) ?? (after === null ? null : [after].flat()), count,
+    ));
+  }
+
+  // `fetch(row, count)` gives the rows that follow a row. In key order, a write
+  // to the current row cannot change those.
+  * scan(limit, isKeyOrder, fetch) {
+    const { name, put, decodeKey } = this;
+    // Only from here on does `set` pay for being noticed.
+    this.home.set = (...entry) => {
+      put(...entry);
+      writes.push([name, ...entry]);
+    };
+    for (let left = Number(limit), count = PAGE_ROWS, last; left > 0; count *= 2) {
+      const rows = fetch(last, Math.min(left, count, PAGE_ROWS));
       if (rows.length === 0) return;
-      left -= rows.length;
-      last = rows.at(-1).slice(0, -1);
-      for (const row of rows) yield row.map((part, i) => decodeRow[i](part));
+      for (last of rows) {
+        const key = decodeKey.map((decode, i) => decode(last[i]));
+        const seen = writes.length;
+        left--;
+        yield this.row(key, last);
+        if (writes.length > seen && writes.slice(seen).some(([storage = name, ...parts]) =>
+          storage === name && !(isKeyOrder && key.every((part, i) => part === parts[i])))) {
+          count = 0.5;
+          break;
+        }
+      }
     }
+  }
+
+  row(key, parts) {
+    return [...key, this.decode(parts[key.length])];
   }
 
   [Symbol.iterator]() {
@@ -277,8 +299,10 @@ class Remote extends Field {
   at(address, { amount = 0n, asset = null, gas = null } = {}) {
     return Object.fromEntries(this.results.map(([name, decode]) => [
       name,
-      (...args) =>
-        decode(request(CALL, address, [name, ...args], amount, asset, gas)),
+      (...args) => {
+        writes.push([]);
+        return decode(request(CALL, address, [name, ...args], amount, asset, gas));
+      },
     ]));
   }
 }
@@ -295,15 +319,6 @@ let caller;
 let context;
 const askCaller = shortcut(CALLER, []);
 const fromContext = (index) => (context ??= send(CONTEXT, '[]'))[index];
-
-function bytesOf(data) {
-  if (typeof data !== 'string') return data;
-  const octets = unescape(encodeURIComponent(data));
-  return Uint8Array.from(octets, (octet) => octet.charCodeAt(0));
-}
-
-const hash = (algorithm) => (data) =>
-  Uint8Array.fromHex(request(HASH, algorithm, bytesOf(data)));
 
 function show(value) {
   return typeof value === 'object' && !(value instanceof Error)
@@ -327,8 +342,8 @@ export const chain = Object.freeze({
   schedule: (time, method, args, gas) =>
     BigInt(request(SCHEDULE, time, [method, ...args], gas)),
   cancel: (id) => request(CANCEL, id),
-  sha256: hash('sha256'),
-  keccak256: hash('keccak256'),
+  sha256: (data) => loader.hash(HASH, 'sha256', data),
+  keccak256: (data) => loader.hash(HASH, 'keccak256', data),
   verify: (scheme, publicKey, digest, signature) =>
     request(VERIFY, scheme, publicKey, digest, signature),
   roles: (address) => request(ROLES, address),
@@ -345,9 +360,6 @@ Math.random = () => {
     'Let the parties commit to secrets, and hash them when they are revealed.',
   );
 };
-globalThis.console = Object.fromEntries(
-  ['log', 'debug', 'info', 'warn', 'error'].map((name) => [name, chain.log]),
-);
 
 // ---- Loading and running ----
 
@@ -394,15 +406,14 @@ function declareMethod(contract, name, signature) {
     throw new TypeError(`${name} is in "static methods", but is not a method`);
   }
   if (Symbol.toStringTag in run) {
-    throw new TypeError(
-      `${name} cannot be async or a generator. Storage and calls to other ` +
-      'contracts answer at once, so remove async and await.',
-    );
+    throw new TypeError(`${name} cannot be a generator. Return an array.`);
   }
   const described = parseSignature(name, signature);
   if (described.returns) decoderOf(described.returns);
   const decode = described.params.map(({ type }) => decoderOf(type));
-  return { run, described, invoke: invoker(contract, name, decode) };
+  let invoke = invoker(contract, name, decode);
+  for (const wrap of loader.wrappers) invoke = wrap(invoke, described, contract);
+  return { run, described, invoke };
 }
 
 function declareMethods(contract, classes, signatures, complete) {
@@ -419,6 +430,8 @@ function declareFields(contract, types, description) {
     if (!unbound.delete(field)) continue;
     field.types = types[name] ?? field.types;
     declare(() => origin(field.created), () => field.bind(name, description));
+    // Otherwise `this.balances[owner] = 5n` would be lost.
+    Object.seal(field);
   }
   for (const { created } of unbound) {
     const error = new TypeError(
@@ -442,7 +455,7 @@ function fail(error, method) {
   const kind = error instanceof Error && NAME.test(error.name)
     ? error.name
     : 'Error';
-  request(FAIL, kind, messageOf(error), origin(error) ?? placeOf(method.run));
+  request(FAIL, kind, messageOf(error), origin(error) ?? place(method?.run.lineNumber ?? 1));
 }
 
 // Returns vtCall. The engine passes the input if that is short and simple.
@@ -463,10 +476,8 @@ function dispatcher(methods, description) {
     try {
       const result =
         input ? method.invoke.apply(null, input) : method.invoke(a, b, c, d);
-      if (result !== undefined && result?.then instanceof Function) {
-        throw new TypeError(
-          `${name} returned a promise, which cannot be awaited`,
-        );
+      if (result !== undefined && typeof result?.then === 'function') {
+        throw new TypeError(`${name} returned a promise that cannot be awaited`);
       }
       if (method.described.returns) send(RETURN, stringify([result]));
     } catch (error) {
@@ -503,9 +514,24 @@ function start(exports, compiled) {
 }
 
 globalThis.vtExplain = (error) => {
-  const where = error?.declaredAt ?? origin(error) ?? place(1);
+  const where = origin(error) ?? place(1);
   return `${where}: ${error?.name ?? 'Error'}: ${messageOf(error)}`;
 };
 
 // For the files that the build adds.
-export const loader = { start, setLines(rows) { bundleLines = rows; } };
+export const loader = {
+  start, request, origin, StorageMap,
+  // Each gives a function that runs a method, from the one before it.
+  wrappers: [],
+  place: (line) => `${MAIN_FILE}:${line}`,
+  places: (error) => String(error?.stack).split(`${MAIN_FILE}:`).slice(1)
+    .map((frame) => place(parseInt(frame, 10))),
+  // For what Node.js would do and the SDK cannot. A handler must not hide that.
+  refuse(message) {
+    const error = Object.assign(new Error(message), { name: 'NotSupported' });
+    if (running) fail(error);
+    throw error;
+  },
+};
+// What the build has put into the contract's source calls these functions.
+globalThis.vt$ = {};

@@ -1,51 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// node describe.mjs FILE
+// node describe.mjs FILE FOLDER ESBUILD_VERSION
 //
 // Checks the types of a contract. Then prints, as JSON, the declarations that a
-// JavaScript contract would make by hand.
-import { createRequire } from 'node:module';
+// JavaScript contract would make by hand. Writes the compiler's version to
+// FOLDER/tools, and the options for esbuild to FOLDER/tsconfig.json. Creates
+// FOLDER/stores-objects if a stored value is a record, a list or bytes.
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { findCompiler, settingsOf } from './compiler.mjs';
 
 const FLAGS = ['view', 'payable', 'reentrant', 'internal'];
 const MARK = 'vtchain$';
-const entry = process.argv[2];
+const [entry, folder, esbuildVersion] = process.argv.slice(2);
 const sdkTypes = fileURLToPath(new URL('vtchain.d.ts', import.meta.url));
 
-// The project's own compiler comes before Debian's.
-function findCompiler() {
-  const require = createRequire(path.resolve(entry));
-  for (const name of ['typescript', '/usr/share/nodejs/typescript']) {
-    try {
-      const compiler = require(name);
-      if (compiler.createProgram) return compiler;
-    } catch (error) {
-      if (error.code !== 'MODULE_NOT_FOUND') throw error;
-    }
-  }
-  console.error(
-    'TypeScript is missing. Install it: sudo apt install node-typescript',
-  );
-  return process.exit(3);
-}
-
-const ts = findCompiler();
-const program = ts.createProgram([entry, sdkTypes], {
-  strict: true,
-  noEmit: true,
-  skipLibCheck: true,
-  isolatedModules: true,
-  esModuleInterop: true,
-  target: ts.ScriptTarget.ES2022,
-  module: ts.ModuleKind.ES2022,
-  moduleResolution:
-    ts.ModuleResolutionKind.Bundler ?? ts.ModuleResolutionKind.NodeJs,
-  lib: ['lib.esnext.d.ts'],
-  types: [],
-});
-const checker = program.getTypeChecker();
-const source = program.getSourceFile(entry);
+const compiler = await findCompiler();
+const { ts, symbolOf, aliasOf, membersOf, nodeOf } = compiler;
+const { options, bundler, declarations } = settingsOf(compiler);
+const { program, checker, problems } = compiler.compile([path.resolve(entry), sdkTypes, ...declarations], options);
+const source = program.getSourceFile(path.resolve(entry));
 
 function report(file, position, message) {
   const { line } = file.getLineAndCharacterOfPosition(position);
@@ -58,11 +33,19 @@ function refuse(node, message) {
 }
 
 function checkTypes() {
-  const problems = ts.getPreEmitDiagnostics(program);
-  for (const { file = source, start = 0, messageText } of problems) {
-    report(file, start, ts.flattenDiagnosticMessageText(messageText, '\n'));
-  }
+  for (const { file, start, text } of problems) report(file ?? source, start ?? 0, text);
   if (problems.length > 0) process.exit(1);
+}
+
+// esbuild, which writes the code, must not give a decorator another meaning.
+function checkDecorators(node) {
+  if (node.kind !== ts.SyntaxKind.Decorator) {
+    node.forEachChild(checkDecorators);
+  } else if (options.emitDecoratorMetadata) {
+    refuse(node, 'esbuild cannot write the metadata of decorators. Remove emitDecoratorMetadata from tsconfig.json.');
+  } else if (!options.experimentalDecorators && /^0\.(1?\d|20)\./.test(esbuildVersion)) {
+    refuse(node, `esbuild ${esbuildVersion} is too old for decorators. Run: npm install --save-dev esbuild`);
+  }
 }
 
 // ---- Types ----
@@ -71,9 +54,11 @@ const shapes = {};
 const names = new Map();
 const has = (type, flag) => (type.flags & ts.TypeFlags[flag]) !== 0;
 const typeOf = (symbol, node) => checker.getTypeOfSymbolAtLocation(symbol, node);
-const isFromLibrary = (type) => type.symbol?.declarations?.some(
-  (node) => program.isSourceFileDefaultLibrary(node.getSourceFile()),
+const isFromLibrary = (type) => symbolOf(type)?.declarations?.some(
+  (node) => program.isSourceFileDefaultLibrary(nodeOf(node).getSourceFile()),
 );
+const isClass = (type) => (type.objectFlags & ts.ObjectFlags.Class) !== 0;
+const isObject = (type) => type === 'bytes' || type.endsWith(']') || shapes[type]?.constructor === Object;
 
 // Declares a record or an enum. `hint` names one that has no name.
 function declare(identity, hint, node, makeShape) {
@@ -89,7 +74,7 @@ function declare(identity, hint, node, makeShape) {
 }
 
 function nameOf(type, hint) {
-  const { name } = type.aliasSymbol ?? type.symbol ?? {};
+  const { name } = aliasOf(type) ?? symbolOf(type) ?? {};
   return name && !name.startsWith('__')
     ? name
     : hint[0].toUpperCase() + hint.slice(1);
@@ -98,12 +83,12 @@ function nameOf(type, hint) {
 function fieldsOf(type, node) {
   return Object.fromEntries(type.getProperties().map((field) => [
     field.name,
-    describe(typeOf(field, node), field.valueDeclaration ?? node, field.name),
+    describe(typeOf(field, node), nodeOf(field.valueDeclaration) ?? node, field.name),
   ]));
 }
 
 function describeScalar(type, parts) {
-  const mark = type.isIntersection() &&
+  const mark = has(type, 'Intersection') &&
     type.getProperties().find(({ name }) => name.startsWith(MARK));
   if (mark) return mark.name.slice(MARK.length);
   if (parts.every((part) => has(part, 'BooleanLike'))) return 'bool';
@@ -111,15 +96,15 @@ function describeScalar(type, parts) {
   if (parts.every((part) => has(part, 'NumberLike'))) return 'int32';
   if (parts.every((part) => has(part, 'BigIntLike'))) return 'bigint';
   if (has(type, 'String')) return 'string';
-  return type.symbol?.name === 'Uint8Array' ? 'bytes' : undefined;
+  return symbolOf(type)?.name === 'Uint8Array' ? 'bytes' : undefined;
 }
 
 function describeObject(type, node, hint) {
-  if (isFromLibrary(type) && /^(Readonly)?Array$/.test(type.symbol.name)) {
+  if (isFromLibrary(type) && /^(Readonly)?Array$/.test(symbolOf(type).name)) {
     return `${describe(checker.getTypeArguments(type)[0], node, hint)}[]`;
   }
-  const isRecord = type.symbol && !type.isClass() &&
-    (!isFromLibrary(type) || type.aliasSymbol) &&
+  const isRecord = symbolOf(type) && !isClass(type) &&
+    (!isFromLibrary(type) || aliasOf(type)) &&
     type.getProperties().length > 0;
   return isRecord
     ? declare(type, nameOf(type, hint), node, () => fieldsOf(type, node))
@@ -128,14 +113,14 @@ function describeObject(type, node, hint) {
 
 // Returns the name that a type has in the interface.
 function describe(type, node, hint) {
-  const parts = type.isUnion() ? type.types : [type];
+  const parts = has(type, 'Union') ? membersOf(type) : [type];
   if (parts.some((part) => has(part, 'Null'))) {
     refuse(node, 'nothing is undefined here, so use that in place of null');
   }
   if (parts.length > 1 && parts.some((part) => has(part, 'Undefined'))) {
     return `${describe(type.getNonNullableType(), node, hint)}?`;
   }
-  if (parts.every((part) => part.isStringLiteral())) {
+  if (parts.every((part) => has(part, 'StringLiteral'))) {
     const values = enumValues(type, parts);
     return declare(values.join(), nameOf(type, hint), node, () => values);
   }
@@ -152,7 +137,7 @@ function describe(type, node, hint) {
 // The compiler orders a union by where it first saw each string, which any edit
 // can change. An upgrade must keep the order, so the declaration gives it.
 function enumValues(type, parts) {
-  const written = type.aliasSymbol?.declarations[0].type?.types
+  const written = nodeOf(aliasOf(type)?.declarations[0])?.type?.types
     ?.map((node) => checker.getTypeFromTypeNode(node).value);
   const values = parts.map(({ value }) => value);
   if (has(type, 'EnumLike')) return values;
@@ -166,16 +151,12 @@ function describeMethod(symbol, node) {
   if (!signature || overloads.length > 0) {
     refuse(node, `${symbol.name} must be a method with one signature`);
   }
-  const result = signature.getReturnType();
-  if (result.symbol?.name === 'Promise') {
-    refuse(
-      node,
-      `${symbol.name} cannot be async. Storage and calls to other contracts ` +
-      'answer at once, so remove async and await.',
-    );
-  }
-  const params = signature.parameters.map((parameter) => {
-    const { name, valueDeclaration: declaration } = parameter;
+  const declared = signature.getReturnType();
+  const result = symbolOf(declared)?.name === 'Promise' ? checker.getTypeArguments(declared)[0] : declared;
+  if (/Generator$/.test(symbolOf(result)?.name)) refuse(node, `${symbol.name} cannot be a generator. Return an array.`);
+  const params = signature.getParameters().map((parameter) => {
+    const { name } = parameter;
+    const declaration = nodeOf(parameter.valueDeclaration);
     if (declaration.dotDotDotToken || !ts.isIdentifier(declaration.name)) {
       refuse(declaration, 'a parameter must be a plain name');
     }
@@ -194,23 +175,27 @@ function describeMethod(symbol, node) {
 // Returns the arguments that the field would have in JavaScript.
 function describeField(symbol, node) {
   const type = typeOf(symbol, node);
-  const home = type.symbol?.declarations?.[0].getSourceFile();
-  if (home !== program.getSourceFile(sdkTypes)) return undefined;
+  const home = nodeOf(symbolOf(type)?.declarations?.[0])?.getSourceFile();
+  if (home?.fileName !== sdkTypes) return undefined;
   if (symbol.name.startsWith('#')) {
     refuse(node, `the SDK cannot see ${symbol.name}. Use "private" instead.`);
   }
   const [first, second] = checker.getTypeArguments(type);
   const each = (types) => types.map((one) => describe(one, node, symbol.name));
-  switch (type.symbol.name) {
+  const stored = (types) => {
+    if (isObject(types.at(-1))) writeFileSync(path.join(folder, 'stores-objects'), '');
+    return types;
+  };
+  switch (symbolOf(type).name) {
     case 'Cell':
-      return each([first]);
+      return stored(each([first]));
     case 'StorageMap':
-      return each([...checker.getTypeArguments(first), second]);
+      return stored(each([...checker.getTypeArguments(first), second]));
     case 'Event':
       return [fieldsOf(first, node)];
     case 'Remote':
       return [Object.fromEntries(first.getProperties().map((method) =>
-        [method.name, describeMethod(method, method.valueDeclaration)]))];
+        [method.name, describeMethod(method, nodeOf(method.valueDeclaration))]))];
     default:
       return undefined;
   }
@@ -218,11 +203,12 @@ function describeField(symbol, node) {
 
 function contractClass() {
   const module = checker.getSymbolAtLocation(source);
-  let symbol = module && checker.tryGetMemberInModuleExports('default', module);
+  let symbol = module && compiler.exportOf(checker, module, 'default');
   if (symbol && symbol.flags & ts.SymbolFlags.Alias) {
     symbol = checker.getAliasedSymbol(symbol);
   }
-  if (!symbol?.valueDeclaration || !ts.isClassLike(symbol.valueDeclaration)) {
+  const node = nodeOf(symbol?.valueDeclaration);
+  if (!node || !(ts.isClassDeclaration(node) || ts.isClassExpression(node))) {
     refuse(source, 'the contract must be a class: export default class');
   }
   return symbol;
@@ -231,23 +217,28 @@ function contractClass() {
 function describeContract() {
   const contract = contractClass();
   const result = {
-    name: contract.valueDeclaration.name?.text ?? 'Contract',
+    name: nodeOf(contract.valueDeclaration).name?.text ?? 'Contract',
     types: shapes, fields: {}, methods: {}, help: {},
   };
   const hidden = ts.ModifierFlags.Private | ts.ModifierFlags.Protected;
   for (const member of checker.getDeclaredTypeOfSymbol(contract).getProperties()) {
-    const { name, valueDeclaration: node } = member;
+    const { name } = member;
+    const node = nodeOf(member.valueDeclaration);
     if (!ts.isMethodDeclaration(node)) {
       result.fields[name] = describeField(member, node);
     } else if (!(ts.getCombinedModifierFlags(node) & hidden) && !/^[#_]/.test(name)) {
       result.methods[name] = describeMethod(member, node);
-      result.help[name] = ts.displayPartsToString(
-        member.getDocumentationComment(checker),
-      ).replace(/\s+/g, ' ') || undefined;
+      result.help[name] = compiler.helpOf(member, checker).replace(/\s+/g, ' ') || undefined;
     }
   }
   return result;
 }
 
 checkTypes();
+for (const name of program.getSourceFileNames?.() ?? program.getSourceFiles().map(({ fileName }) => fileName)) {
+  if (!name.endsWith('.d.ts')) checkDecorators(program.getSourceFile(name));
+}
 console.log(JSON.stringify(describeContract()));
+writeFileSync(path.join(folder, 'tools'), `typescript ${compiler.version}\n`);
+writeFileSync(path.join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions: bundler }));
+compiler.close();

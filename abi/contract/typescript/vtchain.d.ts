@@ -36,10 +36,32 @@ declare module 'vtchain' {
     limit?: number;
   }
 
+  export interface Query {
+    /** The name of an index. Without it, the parts are those of the key. */
+    index?: string;
+    /** The first parts. In these three, a single part needs no brackets. */
+    prefix?: unknown;
+    /** The parts that follow the prefix. `from` is included, and `to` is not. */
+    from?: unknown;
+    to?: unknown;
+    reverse?: boolean;
+    /** The `next` of the page before. */
+    after?: string;
+    limit?: number;
+  }
+
   export interface StorageMap<Key extends unknown[], Value>
     extends Storage<Key, Value>, Iterable<[...Key, Value]> {
     /** Rows in key order, which are read as they are needed. */
     entries(range?: Range<Key>): IterableIterator<[...Key, Value]>;
+    /** Declares an index on fields of the record, or without any on the value. */
+    index(name: string, ...fields: (keyof Value & string)[]): StorageMap<Key, Value>;
+    /** The same, but `set` throws `Duplicate` if another row has these fields. */
+    unique(name: string, ...fields: (keyof Value & string)[]): StorageMap<Key, Value>;
+    /** Rows between two bounds, in the order of the key or of an index. */
+    range(query?: Query): IterableIterator<[...Key, Value]>;
+    /** One page of them. `next` is absent once a page is not full. */
+    page(query: Query & { limit: number }): { items: [...Key, Value][]; next?: string };
     /** For `migrate`: this map with the value type of the previous version. */
     storedAs<Old>(type: string): StorageMap<Key, Old>;
   }
@@ -101,5 +123,65 @@ interface Console {
   info(...values: unknown[]): void;
   warn(...values: unknown[]): void;
   error(...values: unknown[]): void;
+  assert(condition: unknown, ...values: unknown[]): void;
+  dir(value: unknown, options?: { depth?: number | null }): void;
+  group(...values: unknown[]): void;
+  groupEnd(): void;
+  table(data: unknown, columns?: readonly string[]): void;
 }
 declare var console: Console;
+
+interface TextEncoder {
+  readonly encoding: string;
+  encode(text?: string): Uint8Array;
+}
+declare var TextEncoder: new () => TextEncoder;
+
+interface TextDecoder {
+  readonly encoding: string;
+  decode(data?: ArrayBufferView | ArrayBuffer): string;
+}
+declare var TextDecoder: new (label?: string, options?: { fatal?: boolean; ignoreBOM?: boolean }) => TextDecoder;
+
+interface URLSearchParams {
+  readonly size: number;
+  append(name: string, value: string): void;
+  delete(name: string, value?: string): void;
+  get(name: string): string | null;
+  getAll(name: string): string[];
+  has(name: string, value?: string): boolean;
+  set(name: string, value: string): void;
+  sort(): void;
+  forEach(action: (value: string, name: string, params: URLSearchParams) => void): void;
+  entries(): IterableIterator<[string, string]>;
+  keys(): IterableIterator<string>;
+  values(): IterableIterator<string>;
+  [Symbol.iterator](): IterableIterator<[string, string]>;
+}
+declare var URLSearchParams: new (init?: string | Record<string, string> | Iterable<string[]>) => URLSearchParams;
+
+interface URL {
+  readonly href: string;
+  readonly origin: string;
+  readonly protocol: string;
+  readonly username: string;
+  readonly password: string;
+  readonly host: string;
+  readonly hostname: string;
+  readonly port: string;
+  readonly searchParams: URLSearchParams;
+  pathname: string;
+  search: string;
+  hash: string;
+  toJSON(): string;
+}
+declare var URL: {
+  new (url: string | URL, base?: string | URL): URL;
+  canParse(url: string | URL, base?: string | URL): boolean;
+  parse(url: string | URL, base?: string | URL): URL | null;
+};
+
+declare function atob(base64: string): string;
+declare function btoa(octets: string): string;
+declare function queueMicrotask(job: () => void): void;
+declare function structuredClone<Value>(value: Value): Value;

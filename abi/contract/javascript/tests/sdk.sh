@@ -35,10 +35,10 @@ export default class A {
   f() {}
 }
 END
-refused 'contract.js:3: TypeError: f cannot be async' <<'END'
+refused 'contract.js:3: TypeError: f cannot be a generator' <<'END'
 export default class A {
   static methods = { f: '()' };
-  async f() {}
+  * f() {}
 }
 END
 refused 'contract.js:2: Error: the chain can be used only inside a method' <<'END'
@@ -53,7 +53,29 @@ refused 'export default class' <<'END'
 class A {}
 END
 
+refused 'contract.js:1: NotSupported: there is no present time' <<'END'
+const started = Date.now();
+export default class A {}
+END
+
+project book "$sdk/tests/book"
+project book2 "$sdk/tests/book2"
+echo 'data_version = 2' >>"$tmp/book2/contract.ini"
+cp "$sdks/scenarios/book.test" "$tmp/book"
+expect 0 '' "$vtchain" contract test "$tmp/book"
+
+project effects "$sdk/tests/effects"
+# The scenario expects each failure at the line that a comment marks.
+grep -no 'fails: [a-z]*' "$tmp/effects/contract.js" |
+    sed 's/\(.*\):fails: \(.*\)/s,@\2@,contract.js:\1,/' >"$tmp/places.sed"
+sed -f "$tmp/places.sed" "$sdk/tests/effects/effects.test" >"$tmp/effects/effects.test"
+expect 0 '' "$vtchain" contract test "$tmp/effects"
+echo 'stored_values = copies' >>"$tmp/effects/contract.ini"
+printf '%s\n' 'deploy it' 'call it change field' 'call it remember variable' >"$tmp/effects/effects.test"
+expect 0 '' "$vtchain" contract test "$tmp/effects"
+
 need node esbuild
+expect 0 '' node "$sdk/tests/compare.mjs" "$vtchain" "$sdk/tests/programs"
 project bundled <<'END'
 import half from 'halves';
 import {
@@ -74,6 +96,7 @@ printf '\357\273\277// é\r\n\r\nexport function check(n) {\r\n  if (n < 0) thro
     >"$tmp/bundled/lib/rules.js"
 echo 'module.exports = (n) => { if (n % 2) throw new Error("odd"); return n / 2; };' \
     >"$tmp/bundled/node_modules/halves/index.js"
+echo '{"version": "1.2.3"}' >"$tmp/bundled/node_modules/halves/package.json"
 cat >"$tmp/bundled/bundled.test" <<'END'
 deploy it
 call it half 8 => 4
@@ -85,6 +108,7 @@ cp -R "$tmp/bundled" "$tmp/a b/copy"
 expect 0 '' "$sdk/build" "$tmp/bundled" "$tmp/out"
 expect 0 '' "$sdk/build" "$tmp/a b/copy" "$tmp/a b/copy/deep/out"
 expect 0 '' cmp "$tmp/out/code" "$tmp/a b/copy/deep/out/code"
+expect 0 'halves 1.2.3' cat "$tmp/out/tools"
 
 only_tools sh
 expect 3 'apt install nodejs' env PATH="$tmp/bin" "$sdk/build" "$tmp/bundled" "$tmp/out"

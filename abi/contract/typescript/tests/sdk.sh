@@ -25,9 +25,9 @@ interface B {
 }
 export default class A { f(b: B) {} }
 END
-refused 'contract.ts:2: f cannot be async' <<'END'
+refused 'contract.ts:2: f cannot be a generator' <<'END'
 export default class A {
-  async f() {}
+  async * f() {}
 }
 END
 refused 'contract.ts:2: nothing is undefined here' <<'END'
@@ -38,11 +38,25 @@ END
 
 # The compiler itself would list "b" first.
 project unions <<'END'
-const first: 'b' = 'b';
+import { first } from '@lib/first';
 type Letter = 'c' | 'a' | 'b';
 export default class A {
-  f(letter?: Letter): Letter { return letter ?? first; }
+  async f(letter?: Letter): Promise<Letter> { return letter ?? first(0); }
 }
 END
+mkdir "$tmp/unions/lib"
+echo "export const first = (untyped): 'b' => 'b';" >"$tmp/unions/lib/first.ts"
+echo '{"compilerOptions": {"strict": false, "baseUrl": ".", "paths": {"@lib/*": ["lib/*"]}}}' \
+    >"$tmp/unions/tsconfig.json"
 expect 0 '' "$sdk/build" "$tmp/unions" "$tmp/out"
 expect 0 '' grep -F '"types":{"Letter":["c","a","b"]}' "$tmp/out/code"
+expect 0 '' grep -F '"f":"(letter: Letter?) -> Letter"' "$tmp/out/code"
+expect 0 'typescript ' cat "$tmp/out/tools"
+
+# No other compiler stands in for the project's own.
+echo '{"devDependencies": {"typescript": "7"}}' >"$tmp/unions/package.json"
+expect 3 'Run: npm install' "$sdk/build" "$tmp/unions" "$tmp/out"
+mkdir -p "$tmp/unions/node_modules/typescript"
+echo '{"version": "7.0.2"}' >"$tmp/unions/node_modules/typescript/package.json"
+: >"$tmp/unions/node_modules/typescript/index.js"
+expect 3 'TypeScript 7.0.2 in' "$sdk/build" "$tmp/unions" "$tmp/out"

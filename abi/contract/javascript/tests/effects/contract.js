@@ -1,0 +1,124 @@
+// Each way in which a call could lose an effect.
+import { cell, chain, map, remote } from 'vtchain';
+
+let visits = 0; // fails: variable
+const cache = new Map(); // fails: cache
+const seeded = [{ balance: 0 }]; // fails: seeded
+const RATES = { low: 1, high: 2 };
+
+class Tally {
+  #total = 0;
+
+  raise() { return ++this.#total; }
+}
+const tally = new Tally(); // fails: tally
+
+export default class Effects {
+  static types = {
+    Line: { count: 'int32' },
+    Order: { paid: 'bool', lines: 'Line[]', tag: 'bytes?', extra: 'Line?' },
+  };
+
+  static methods = {
+    init: '()', book: '(how: string) -> int', change: '(how: string)', peek: 'view () -> bool',
+    remember: '(how: string) -> int32', walk: '(how: string) -> int32[]', drop: 'reentrant (key: int32)',
+    sort: '(how: string) -> string',
+  };
+
+  static made = 0; // fails: static
+  #secret = 0; // fails: private
+  list = []; // fails: list
+
+  total = cell('int');
+  orders = map('string', 'Order');
+  archive = cell('Order[]');
+  rows = map('int32', 'int32');
+  self = remote({ drop: '(key: int32)' });
+
+  init() {
+    this.orders.set('a', { paid: false, lines: [{ count: 1 }], tag: Uint8Array.of(1) });
+    for (const key of [1, 2, 3]) this.rows.set(key, key);
+  }
+
+  async #add(amount) {
+    await null;
+    if (amount < 0n) throw new RangeError('negative'); // fails: rejected
+    this.total.set((this.total.get() ?? 0n) + amount);
+  }
+
+  async #stall() { // fails: stalled
+    await new Promise(() => {});
+  }
+
+  async book(how) {
+    await this.#add(1n);
+    if (how === 'later') this.#add(10n);
+    if (how === 'awaited') await this.#add(-1n);
+    if (how === 'unhandled') this.#add(-1n);
+    if (how === 'handled') this.#add(-1n).catch(() => this.#add(100n));
+    if (how === 'stalled') this.#stall();
+    return this.total.get();
+  }
+
+  change(how) {
+    const order = this.orders.get('a'); // fails: read
+    if (how === 'field') order.paid = true; // fails: field
+    if (how === 'deep') order.lines[0].count++; // fails: deep
+    if (how === 'bytes') order.tag[0] = 2;
+    if (how === 'scan') for (const [, each] of this.orders) each.lines.pop(); // fails: scan
+    if (how === 'index') this.orders['b'] = order; // fails: index
+    if (how === 'copy') structuredClone(order).lines.pop();
+    if (how === 'freeze') [order, order.lines].forEach(Object.freeze);
+    if (how === 'undone') order.lines.push(order.lines.pop());
+    if (!['stored', 'spread', 'moved', 'deleted', 'again', 'added'].includes(how)) return;
+    const extra = { count: 5 };
+    order.extra = extra; // fails: added
+    if (how === 'spread') this.orders.set('a', { ...order });
+    else if (how === 'moved') this.archive.set([order]);
+    else if (how === 'deleted') this.orders.delete('a');
+    else this.orders.set('a', order);
+    if (how === 'again') order.paid = true; // fails: again
+    if (how === 'added') extra.count++;
+  }
+
+  peek() {
+    visits++;
+    return (this.orders.get('a').paid = true);
+  }
+
+  remember(how) {
+    if (how === 'variable') visits += 1;
+    if (how === 'cache') cache.set(how, 1);
+    if (how === 'tally') tally.raise();
+    if (how === 'static') Effects.made++;
+    if (how === 'private') this.#secret = 1;
+    if (how === 'list') this.list.push(1);
+    if (how === 'frozen') Object.assign(this, { note: 1 });
+    for (const account of how === 'seeded' ? seeded : []) account.balance++;
+    return RATES.high + visits + this.#secret;
+  }
+
+  walk(how) {
+    const seen = [];
+    for (const [key, value] of this.rows) {
+      seen.push(value);
+      if (how === 'own') this.rows.set(key, 0);
+      if (how === 'ahead' && key < 4) this.rows.set(key + 1, 10 * value);
+      if (how === 'delete') this.rows.delete(key + 1);
+      if (how === 'call') this.self.at(chain.address).drop(key + 1);
+    }
+    return seen;
+  }
+
+  drop(key) {
+    this.rows.delete(key);
+  }
+
+  sort(how) {
+    try {
+      return `${'a'.localeCompare('B', how)}`; // fails: locale
+    } catch {
+      return 'hidden';
+    }
+  }
+}
