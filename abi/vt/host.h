@@ -167,10 +167,10 @@ struct vt_svc_clock {
  *         which outlives the process. *out is its path, valid until destroy
  *         returns. Returns VT_OK or VT_E_IO. Thread: init.
  * sha256  plain SHA-256, to name cached files. Returns nothing. Thread: any.
- * open    loads a shared library and binds all its symbols. Returns VT_OK and
- *         *out; VT_E_NOTFOUND; VT_E_DENIED if the file is outside the folder
- *         or others may write to it; VT_E_INVALID or VT_E_IO if it does not
- *         load. Thread: pool.
+ * open    loads a library from that folder, or since ABI 1.2 a name without a
+ *         slash from STEM.native beside the plugin. Returns VT_OK and *out;
+ *         VT_E_NOTFOUND; VT_E_DENIED if it is elsewhere or others may write to
+ *         it; VT_E_INVALID or VT_E_IO if it does not load. Thread: pool.
  * symbol  Returns the address of a symbol, or NULL. Thread: any.
  * close   unloads a library; do so before destroy returns. Returns VT_OK or
  *         VT_E_IO. Thread: any.

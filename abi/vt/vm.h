@@ -60,8 +60,8 @@ enum vt_outcome {
 #define VT_VM_READ_ONLY 1u
 /* Message only: the sender may be called again before this call returns. */
 #define VT_VM_ALLOW_REENTRY 2u
-/* Frame only: do not use native code. The monitor compares both modes. */
-#define VT_VM_INTERPRET 4u
+#define VT_VM_INTERPRET 4u /* frame only: do not use native code */
+#define VT_VM_SIMULATED 8u /* frame only, since ABI 1.2: nobody pays for it */
 
 /* One running call. The host owns it, and the VM writes only `gas`: it stores
  * what is left before it uses a host function and before it returns, and reads

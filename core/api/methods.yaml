@@ -122,6 +122,9 @@ types:
     height members: number The executed height and the number of validators.
     role: (member|observer) Whether this node is a validator (`member`) or not.
     problems: problem[] The chain's current problems.
+    compiler?:
+      units units_done: number The translation units of the contract or runtime that is being compiled to native code, and those that are finished. Both are 0 otherwise.
+      compiled failures: number The modules that were compiled since the node started, and those that could not be.
   plugin_state: &plugin_state
     trouble: text|null Why the plugin's publisher is no longer trusted.
   outer_anchor:

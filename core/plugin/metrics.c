@@ -148,6 +148,28 @@ void vt_metric_of_plugin(const char *stem, const char *chain,
     }
 }
 
+int vt_metric_sum(const char *chain, const char *name, int64_t *sum)
+{
+    const uint32_t used = atomic_load(&count);
+    const size_t len = strlen(name);
+    char labels[96];
+    int is_found = 0;
+
+    (void)snprintf(labels, sizeof labels, "chain=\"%s\"", chain);
+    *sum = 0;
+    for (const struct metric *m = &table[1]; m < &table[used]; m++) {
+        const size_t full = strlen(m->name);
+
+        if (full > len && m->name[full - len - 1] == '_' &&
+            strcmp(m->name + full - len, name) == 0 &&
+            strcmp(m->labels, labels) == 0) {
+            *sum += atomic_load_explicit(&m->value, memory_order_relaxed);
+            is_found = 1;
+        }
+    }
+    return is_found;
+}
+
 int vt_metric_get(uint32_t handle, struct vt_metric_row *out)
 {
     const struct metric *m;

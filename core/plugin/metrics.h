@@ -19,4 +19,8 @@ void vt_metric_escape_value(const char *text, char out[VT_METRIC_VALUE_SIZE]);
 uint32_t vt_metric_declare(const char *full_name, const char *labels,
                            const char *help, int is_counter);
 
+/* Adds up what the plugins of a chain have declared under this name, which
+ * includes the unit. Returns 0 if none has. */
+int vt_metric_sum(const char *chain, const char *name, int64_t *sum);
+
 #endif

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * native.c - vt.native/1: a cache folder for the machine code that a virtual
- * machine generates, and the only way to load that code.
+ * machine generates, and the only way to load that code or what was installed
+ * with the plugin.
  */
 #include "config.h"
 
@@ -11,6 +12,7 @@
 #include "base/file.h"
 #include "base/status.h"
 #include "plugin/loader.h"
+#include "plugin/validate.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -59,28 +61,64 @@ static void native_sha256(const void *bytes, size_t len, uint8_t out[32])
     memcpy(out, hash.b, sizeof hash.b);
 }
 
-static vt_status native_open(const struct vt_host *host, const char *path,
-                             void **out, struct vt_err *err)
+static vt_status resolve(const char *path, char out[static PATH_MAX],
+                         struct vt_err *err)
 {
-    static const struct vt_registry_policy strict;
-    char folder[PATH_MAX];
-    char file[PATH_MAX];
-    size_t len;
-    vt_status status;
+    return realpath(path, out) != NULL
+               ? VT_OK
+               : vt_refuse(err, errno == ENOENT ? VT_E_NOTFOUND : VT_E_IO, path,
+                           "find", "%s", strerror(errno));
+}
 
-    *out = NULL;
-    if (realpath(vt_host_native_folder(host), folder) == NULL ||
-        realpath(path, file) == NULL) {
-        return vt_refuse(err, errno == ENOENT ? VT_E_NOTFOUND : VT_E_IO, path,
-                         "find", "%s", strerror(errno));
+static vt_status find_installed(const struct vt_module *module,
+                                const char *name, char file[static PATH_MAX],
+                                struct vt_err *err)
+{
+    const char *plugin = module->is_builtin ? VT_PLUGINDIR "/" : module->file;
+    const char *slash = strrchr(plugin, '/');
+    char path[PATH_MAX];
+
+    if (snprintf(path, sizeof path, "%.*s%s.native/%s",
+                 slash == NULL ? 0 : (int)(slash + 1 - plugin), plugin,
+                 module->stem, name) >= (int)sizeof path) {
+        return vt_refuse(err, VT_E_NOTFOUND, name, "find", "%s",
+                         strerror(ENAMETOOLONG));
     }
-    len = strlen(folder);
-    if (strncmp(file, folder, len) != 0 || file[len] != '/') {
+    return resolve(path, file, err);
+}
+
+static vt_status find_cached(const char *cache, const char *path,
+                             char file[static PATH_MAX], struct vt_err *err)
+{
+    char folder[PATH_MAX];
+    vt_status status = resolve(cache, folder, err);
+
+    if (status == VT_OK) {
+        status = resolve(path, file, err);
+    }
+    if (status == VT_OK && (strncmp(file, folder, strlen(folder)) != 0 ||
+                            file[strlen(folder)] != '/')) {
         return vt_refuse(err, VT_E_DENIED, path, "find",
                          "it is outside the plugin's cache folder; only "
                          "libraries in that folder can be opened");
     }
-    status = vt_file_check(&strict, file, err);
+    return status;
+}
+
+static vt_status native_open(const struct vt_host *host, const char *path,
+                             void **out, struct vt_err *err)
+{
+    static const struct vt_registry_policy strict;
+    char file[PATH_MAX];
+    vt_status status =
+        strchr(path, '/') == NULL
+            ? find_installed(vt_host_module(host), path, file, err)
+            : find_cached(vt_host_native_folder(host), path, file, err);
+
+    *out = NULL;
+    if (status == VT_OK) {
+        status = vt_file_check(&strict, file, err);
+    }
     return status == VT_OK ? vt_library_open(file, out, err) : status;
 }
 

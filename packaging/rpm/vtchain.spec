@@ -80,7 +80,8 @@ Requires:       vtchain-abi-%{abi_major} >= %{abi_major}.%{abi_minor}
 
 %description plugins
 All plugins of VTChain that need no library of their own: the consensus
-engines, the WebAssembly VM, a log store and a store in memory.
+engines, the WebAssembly VM with native code for the runtimes of contracts, a
+log store and a store in memory.
 
 %package contract-sdk
 Summary:        Blockchains whose consensus is a plugin - contract SDKs
@@ -145,6 +146,7 @@ cd build
 %global _configure ../configure
 %configure --enable-desktop-ide --with-systemdsystemunitdir=%{_unitdir}
 %make_build
+%make_build native-runtimes NATIVE_JOBS=%{_smp_build_ncpus}
 
 %install
 %make_install -C build

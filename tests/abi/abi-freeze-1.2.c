@@ -1017,6 +1017,7 @@ NUMBER(VT_OUT_LIMIT, 6);
 NUMBER(VT_VM_READ_ONLY, 1);
 NUMBER(VT_VM_ALLOW_REENTRY, 2);
 NUMBER(VT_VM_INTERPRET, 4);
+NUMBER(VT_VM_SIMULATED, 8);
 NUMBER(VT_VM_SHA256, 1);
 NUMBER(VT_VM_KECCAK256, 2);
 /* NOLINTEND(bugprone-branch-clone,bugprone-sizeof-expression,misc-redundant-expression) */

@@ -42,12 +42,12 @@ while read -r _ key; do
     shift
 done <addresses
 
-# Compiling an interpreter takes minutes, so this compiler refuses large files.
+# Compiling an interpreter takes minutes, so this compiler refuses large modules.
 cat >small-cc <<END
 #!/bin/sh
 for word; do
     case \$word in
-    *.c) [ "\$(wc -c <"\$word")" -lt 1000000 ] || exit 1 ;;
+    *.c) grep -q '^/. Unit [0-9]* of [1-4] ' "\$word" || exit 1 ;;
     esac
 done
 exec ${VT_TEST_CC%% *} "\$@"

@@ -29,7 +29,7 @@ done
 # The folders of the instances lie inside that of the plain unit.
 load vtchaind.service
 has "$out" 'RuntimeDirectory: vtchain
-' 'RuntimeDirectoryPreserve: yes' 'PrivateDevices: yes'
+' 'RuntimeDirectoryPreserve: yes' 'PrivateDevices: yes' 'OOMPolicy: continue'
 for instance in one two; do
     load "vtchaind@$instance.service"
     has "$out" "RuntimeDirectory: vtchain/$instance" 'RuntimeDirectoryPreserve: no'
@@ -54,6 +54,7 @@ mkdir local
 : >local/usr.sbin.vtchaind
 profile --debug
 same "$(grep -c 'pcscd\|/dev/bus/usb' out.txt)" 0 "rules for tokens by default"
+has "$out" '/*.native/*.so' '/{cc1,collect2}'
 cat "$packaging/apparmor/vtchaind-pkcs11.apparmor" >>local/usr.sbin.vtchaind
 profile
 profile --debug

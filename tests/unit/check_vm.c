@@ -134,6 +134,9 @@ static vt_status open_and_close(const struct vt_svc_native *native,
 START_TEST(only_private_libraries_in_the_cache_folder_open)
 {
     const struct vt_svc_native *native;
+    struct vt_module module;
+    char plugin[64];
+    void *library = NULL;
     const char *cache = NULL;
     uint8_t digest[32];
     char hex[65];
@@ -154,6 +157,19 @@ START_TEST(only_private_libraries_in_the_cache_folder_open)
     ck_assert_int_eq(open_and_close(native, "test/../test.so"), VT_E_DENIED);
     ck_assert_int_eq(open_and_close(native, "test/link.so"), VT_E_DENIED);
     ck_assert_int_eq(open_and_close(native, "test/open.so"), VT_E_DENIED);
+
+    /* A plain name is looked for beside the plugin's file. */
+    module = *load(1, VT_PF_NATIVE_CODE, 0);
+    (void)snprintf(plugin, sizeof plugin, "%s/test.so", native_dir);
+    module.file = plugin;
+    module.is_builtin = 0;
+    native = native_of(&module, VT_KIND_ENGINE);
+    ck_assert_int_eq(native->open(host, "a.so", &library, &err), VT_E_NOTFOUND);
+    shell("mv native/test native/test.native");
+    ck_assert_int_eq(native->open(host, "open.so", &library, &err),
+                     VT_E_DENIED);
+    ck_assert_int_eq(native->open(host, "a.so", &library, &err), VT_OK);
+    ck_assert_int_eq(native->close(library), VT_OK);
     shell("rm -r native && rmdir \"$PWD\"");
 
     native->sha256("abc", 3, digest);

@@ -14,6 +14,7 @@
 #include "base/items.h"
 #include "base/utf8.h"
 #include "net/problems.h"
+#include "plugin/metrics.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -97,6 +98,28 @@ void vt_compute_peer_list(struct vt_answer *a, const struct vt_args *args)
 
 /* ---- chains -------------------------------------------------------------- */
 
+/* Virtual machines that compile report through metrics of these names. */
+static void put_compiler(struct vt_json_maker *m, const char *chain)
+{
+    static const struct {
+        const char *key, *metric;
+    } rows[] = {{"units", "compile_units"},
+                {"units_done", "compile_units_done"},
+                {"compiled", "compiled_modules_total"},
+                {"failures", "compile_failures_total"}};
+    int64_t value;
+
+    if (!vt_metric_sum(chain, rows[0].metric, &value)) {
+        return;
+    }
+    vt_json_open_object(m, "compiler");
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        (void)vt_metric_sum(chain, rows[i].metric, &value);
+        vt_show_u64(m, rows[i].key, (uint64_t)value);
+    }
+    vt_json_close(m);
+}
+
 static void put_chain(struct vt_api_chain *chain, struct vt_json_maker *m)
 {
     struct vt_snap snap;
@@ -112,6 +135,7 @@ static void put_chain(struct vt_api_chain *chain, struct vt_json_maker *m)
     vt_json_put_text(m, "role",
                      snap.status.self == VT_PEER_NONE ? "observer" : "member");
     put_problems(m, chain->name);
+    put_compiler(m, chain->name);
     vt_json_close(m);
     vt_api_snap_fini(&snap);
 }

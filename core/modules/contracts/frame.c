@@ -297,6 +297,7 @@ static void execute(struct vt_frame *f, const struct vt_ready *ready)
     const int64_t gas = f->shown.gas;
 
     f->shown.flags = (f->context->is_read_only ? VT_VM_READ_ONLY : 0) |
+                     (trace != NULL ? VT_VM_SIMULATED : 0) |
                      (trace != NULL && trace->interpret ? VT_VM_INTERPRET : 0);
     vt_stall_enter(f->machine->stable->bytecode);
     vt_store_fail(f->x->store,

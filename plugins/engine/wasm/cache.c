@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cache.c - a compiled module is named by the SHA-256 of its generated source.
- * The source contains the gas schedule, the layout of the engine's state and
- * the compiler's flags, so a change to any of them changes the name.
+ * cache.c - a library is named by the SHA-256 of all that determines its
+ * source: the module's bytes, the engine's own source and the compiler's flags.
  */
 #include "cache.h"
 
+#include "build.h"
 #include "emit.h"
-#include "toolchain.h"
 
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
@@ -20,27 +20,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#define NAME_BYTES (64 + sizeof ".so")
+#define HASH_DIGITS 64
 #define BUILD_PREFIX "build-"
-/* A build folder of this age was left behind by a process that died. */
-#define ABANDONED_SECONDS (24 * 60 * 60)
-
-struct job {
-    const struct wasm_compiler_options *options;
-    const atomic_bool *cancelled;
-    struct wasm_error *error;
-    char *source;
-    size_t source_size;
-    char name[NAME_BYTES];
-    char path[PATH_MAX];
-};
-
-static bool fail(struct wasm_error *error, const char *action, const char *path)
-{
-    (void)snprintf(error->text, sizeof error->text, "cannot %s %.160s: %s",
-                   action, path, strerror(errno));
-    return false;
-}
+/* After this time, nobody is going to resume a build. */
+#define ABANDONED_SECONDS (7 * 24 * 60 * 60)
 
 char *wasm_cache_open(const char *directory, struct wasm_error *error)
 {
@@ -49,7 +32,7 @@ char *wasm_cache_open(const char *directory, struct wasm_error *error)
 
     if ((mkdir(directory, 0700) != 0 && errno != EEXIST) ||
         stat(directory, &status) != 0) {
-        fail(error, "create", directory);
+        wasm_file_error(error, "create", directory);
         return NULL;
     }
     if (!S_ISDIR(status.st_mode) || status.st_uid != geteuid() ||
@@ -68,7 +51,7 @@ char *wasm_cache_open(const char *directory, struct wasm_error *error)
         errno = ENAMETOOLONG;
     }
     if (path == NULL) {
-        fail(error, "use", directory);
+        wasm_file_error(error, "use", directory);
     }
     return path;
 }
@@ -80,27 +63,48 @@ static const char *join(char path[static PATH_MAX], const char *folder,
     return path;
 }
 
-static bool generate(struct job *job, const struct wasm_module *module)
+static void print_hex(char *text, const uint8_t *bytes, size_t count)
 {
-    FILE *out = open_memstream(&job->source, &job->source_size);
-    uint8_t digest[32];
-    bool written;
+    for (size_t i = 0; i < count; i++) {
+        (void)snprintf(text + 2 * i, 3, "%02x", bytes[i]);
+    }
+}
 
-    if (out == NULL) {
-        return fail(job->error, "generate", WASM_SOURCE_FILE);
-    }
-    written = fprintf(out, "/* %s */\n", wasm_toolchain_flags) > 0 &&
-              wasm_emit(module, out);
-    if (fclose(out) != 0 || !written) {
-        return fail(job->error, "generate", WASM_SOURCE_FILE);
-    }
-    job->options->sha256(job->source, job->source_size, digest);
-    for (size_t i = 0; i < sizeof digest; i++) {
-        (void)snprintf(job->name + 2 * i, 3, "%02x", digest[i]);
-    }
-    memcpy(job->name + 2 * sizeof digest, ".so", sizeof ".so");
-    join(job->path, job->options->directory, job->name);
-    return true;
+struct wasm_key wasm_cache_key(const struct wasm_compiler_options *options,
+                               const struct wasm_module *module)
+{
+    struct wasm_key key;
+    uint8_t digest[HASH_DIGITS / 2];
+    char hash[HASH_DIGITS + 1];
+    char recipe[1024];
+
+    options->sha256(module->binary, module->binary_size, digest);
+    print_hex(hash, digest, sizeof digest);
+    print_hex(key.title, digest, sizeof key.title / 2);
+    (void)snprintf(recipe, sizeof recipe, "%s %s %" PRIu32 " %s", hash,
+                   wasm_engine_hash, options->unit_size, wasm_toolchain_flags);
+    options->sha256(recipe, strlen(recipe), digest);
+    print_hex(key.name, digest, sizeof digest);
+    memcpy(key.name + HASH_DIGITS, ".so", sizeof ".so");
+    return key;
+}
+
+static const char *build_folder(const struct wasm_compiler_options *options,
+                                const struct wasm_key *key,
+                                char path[static PATH_MAX])
+{
+    (void)snprintf(path, PATH_MAX, "%s/" BUILD_PREFIX "%.*s",
+                   options->directory, HASH_DIGITS, key->name);
+    return path;
+}
+
+bool wasm_cache_is_unfinished(const struct wasm_compiler_options *options,
+                              const struct wasm_key *key)
+{
+    char folder[PATH_MAX];
+
+    return options->directory != NULL &&
+           access(build_folder(options, key, folder), F_OK) == 0;
 }
 
 static void remove_folder(const char *folder)
@@ -116,64 +120,43 @@ static void remove_folder(const char *folder)
     (void)rmdir(folder);
 }
 
-static bool write_source(struct job *job, const char *path)
-{
-    FILE *out = fopen(path, "we");
-    size_t written;
-
-    if (out == NULL) {
-        return fail(job->error, "write", path);
-    }
-    written = fwrite(job->source, 1, job->source_size, out);
-    return (fclose(out) == 0 && written == job->source_size) ||
-           fail(job->error, "write", path);
-}
-
-/* A crash must not leave half a library under the final name. */
-static bool publish(struct job *job, const char *object)
-{
-    int fd = open(object, O_RDONLY | O_CLOEXEC);
-    bool done = fd >= 0 && fchmod(fd, 0700) == 0 && fsync(fd) == 0 &&
-                rename(object, job->path) == 0;
-
-    if (!done) {
-        fail(job->error, "store", job->path);
-    }
-    if (fd >= 0) {
-        (void)close(fd);
-    }
-    return done;
-}
-
-static bool build(struct job *job)
+/* The folder of an interrupted build stays, so that the next one resumes. */
+static bool build(const struct wasm_compiler_options *options,
+                  const struct wasm_key *key, const struct wasm_module *module,
+                  const atomic_bool *cancelled, struct wasm_error *error)
 {
     char folder[PATH_MAX];
-    char path[PATH_MAX];
-    bool done;
+    char library[PATH_MAX];
+    const struct wasm_order order = {
+        .options = options,
+        .module = module,
+        .title = key->title,
+        .folder = build_folder(options, key, folder),
+        .library = join(library, options->directory, key->name),
+        .cancelled = cancelled};
+    enum wasm_outcome outcome;
 
-    join(folder, job->options->directory, BUILD_PREFIX "XXXXXX");
-    if (mkdtemp(folder) == NULL) {
-        return fail(job->error, "create", folder);
+    if (mkdir(folder, 0700) != 0 && errno != EEXIST) {
+        return wasm_file_error(error, "create", folder);
     }
-    done =
-        write_source(job, join(path, folder, WASM_SOURCE_FILE)) &&
-        wasm_toolchain_run(job->options, folder, job->cancelled, job->error) &&
-        publish(job, join(path, folder, WASM_OBJECT_FILE));
-    remove_folder(folder);
-    return done;
+    outcome = wasm_build(&order, error);
+    if (outcome != WASM_INTERRUPTED) {
+        remove_folder(folder);
+    }
+    return outcome == WASM_COMPILED;
 }
 
 static bool is_object_name(const char *name)
 {
-    return strspn(name, "0123456789abcdef") == 64 &&
-           strcmp(name + 64, ".so") == 0;
+    return strspn(name, "0123456789abcdef") == HASH_DIGITS &&
+           strcmp(name + HASH_DIGITS, ".so") == 0;
 }
 
-/* Adds up the libraries and finds the oldest one other than the job's. It also
+/* Adds up the libraries and finds the oldest one other than `kept`. It also
  * clears away abandoned build folders. */
-static uint64_t survey(const struct job *job, char oldest[static PATH_MAX])
+static uint64_t survey(const char *directory, const char *kept,
+                       char oldest[static PATH_MAX])
 {
-    const char *directory = job->options->directory;
     DIR *listing = opendir(directory);
     time_t oldest_time = 0;
     uint64_t total = 0;
@@ -191,7 +174,7 @@ static uint64_t survey(const struct job *job, char oldest[static PATH_MAX])
         }
         if (is_object_name(e->d_name)) {
             total += (uint64_t)status.st_size;
-            if (strcmp(e->d_name, job->name) != 0 &&
+            if (strcmp(e->d_name, kept) != 0 &&
                 (oldest[0] == '\0' || status.st_mtime < oldest_time)) {
                 oldest_time = status.st_mtime;
                 join(oldest, directory, e->d_name);
@@ -207,19 +190,20 @@ static uint64_t survey(const struct job *job, char oldest[static PATH_MAX])
     return total;
 }
 
-static void evict(const struct job *job)
+static void evict(const struct wasm_compiler_options *options, const char *kept,
+                  const atomic_bool *cancelled)
 {
     char oldest[PATH_MAX];
 
-    while (survey(job, oldest) > job->options->cache_bytes &&
-           !atomic_load(job->cancelled) && unlink(oldest) == 0) {
+    while (survey(options->directory, kept, oldest) > options->cache_bytes &&
+           !atomic_load(cancelled) && unlink(oldest) == 0) {
     }
 }
 
-static bool attach(struct job *job, struct wasm_module *module)
+static bool attach(const struct wasm_compiler_options *options,
+                   const char *path, struct wasm_module *module)
 {
-    const struct wasm_compiler_options *options = job->options;
-    void *library = options->open(options->context, job->path);
+    void *library = options->open(options->context, path);
     void *symbol = library ? options->symbol(library, WASM_ENTRY_SYMBOL) : NULL;
     struct wasm_native *native = symbol ? malloc(sizeof *native) : NULL;
 
@@ -227,52 +211,99 @@ static bool attach(struct job *job, struct wasm_module *module)
         if (library != NULL) {
             (void)options->close(library);
         }
-        (void)snprintf(job->error->text, sizeof job->error->text,
-                       "cannot load %.180s: is its file system mounted noexec?",
-                       job->path);
         return false;
     }
     *native = (struct wasm_native){.library = library, .close = options->close};
     /* ISO C has no cast from an object pointer to a function pointer. */
     memcpy(&native->entry, &symbol, sizeof native->entry);
     atomic_store(&module->native, native);
-    /* The time of modification serves as the time of last use. */
-    (void)utimensat(AT_FDCWD, job->path, NULL, 0);
     return true;
 }
 
-/* Waits for its turn in the folder, so that chains which share it do not
- * compile the same module side by side. Closing the result ends the turn. Where
- * locks do not work, it returns at once. */
-static int take_turn(const struct job *job)
+static bool attach_cached(const struct wasm_compiler_options *options,
+                          const struct wasm_key *key,
+                          struct wasm_module *module)
 {
-    int fd = open(job->options->directory, O_RDONLY | O_CLOEXEC);
+    char path[PATH_MAX];
+
+    if (options->directory == NULL ||
+        !attach(options, join(path, options->directory, key->name), module)) {
+        return false;
+    }
+    /* The time of modification serves as the time of last use. */
+    (void)utimensat(AT_FDCWD, path, NULL, 0);
+    return true;
+}
+
+bool wasm_cache_find(const struct wasm_compiler_options *options,
+                     const struct wasm_key *key, struct wasm_module *module)
+{
+    return attach(options, key->name, module) ||
+           attach_cached(options, key, module);
+}
+
+/* Waits for its turn in the folder, so that chains which share it run one
+ * compiler at a time. Closing the result ends the turn. Where locks do not
+ * work, it returns at once. */
+static int take_turn(const char *directory, const atomic_bool *cancelled)
+{
+    int fd = open(directory, O_RDONLY | O_CLOEXEC);
 
     while (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0 &&
-           errno == EWOULDBLOCK && !atomic_load(job->cancelled)) {
+           errno == EWOULDBLOCK && !atomic_load(cancelled)) {
         (void)usleep(50000);
     }
     return fd;
 }
 
-bool wasm_cache_load(const struct wasm_compiler_options *options,
-                     struct wasm_module *module, const atomic_bool *cancelled,
-                     struct wasm_error *error)
+bool wasm_cache_fill(const struct wasm_compiler_options *options,
+                     const struct wasm_key *key, struct wasm_module *module,
+                     const atomic_bool *cancelled, struct wasm_error *error)
 {
-    struct job job = {
-        .options = options, .cancelled = cancelled, .error = error};
-    bool done = generate(&job, module);
-
+    const int turn = take_turn(options->directory, cancelled);
     /* A cached file that does not load is replaced. */
-    if (done && !attach(&job, module)) {
-        int turn = take_turn(&job);
+    bool done = attach_cached(options, key, module);
 
-        done = attach(&job, module) || (build(&job) && attach(&job, module));
-        evict(&job);
-        if (turn >= 0) {
-            (void)close(turn);
-        }
+    if (!done && atomic_load(cancelled)) {
+        (void)snprintf(error->text, sizeof error->text, "it was cancelled");
+    } else if (!done && build(options, key, module, cancelled, error)) {
+        done = attach_cached(options, key, module);
+        (void)snprintf(error->text, sizeof error->text,
+                       "cannot load a library from %.160s: is its file system "
+                       "mounted noexec?",
+                       options->directory);
     }
-    free(job.source);
+    evict(options, key->name, cancelled);
+    if (turn >= 0) {
+        (void)close(turn);
+    }
+    return done;
+}
+
+bool wasm_compile(const struct wasm_compiler_options *options,
+                  const struct wasm_module *module,
+                  char name[static WASM_LIBRARY_NAME_BYTES],
+                  struct wasm_error *error)
+{
+    static const atomic_bool never;
+    const struct wasm_key key = wasm_cache_key(options, module);
+    struct wasm_compiler_options resolved = *options;
+    char *directory = wasm_cache_open(options->directory, error);
+    char path[PATH_MAX];
+    bool done;
+    int turn;
+
+    if (directory == NULL) {
+        return false;
+    }
+    memcpy(name, key.name, sizeof key.name);
+    resolved.directory = directory;
+    turn = take_turn(directory, &never);
+    done = access(join(path, directory, name), F_OK) == 0 ||
+           build(&resolved, &key, module, &never, error);
+    if (turn >= 0) {
+        (void)close(turn);
+    }
+    free(directory);
     return done;
 }

@@ -10,12 +10,18 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define FAILURES_KEPT 1024u
+
 struct wasm_compiler {
     struct wasm_compiler_options options;
     char *program;
     char *directory;
     pthread_t worker;
     atomic_bool cancelled;
+    /* A ring that belongs to the worker. Without it, whoever can have a module
+     * unloaded and loaded again could repeat a failure without end. */
+    struct wasm_key failed[FAILURES_KEPT];
+    size_t failures;
 
     pthread_mutex_t lock; /* guards the queue */
     pthread_cond_t changed;
@@ -25,16 +31,36 @@ struct wasm_compiler {
     size_t count;
 };
 
+static bool has_failed(const struct wasm_compiler *c,
+                       const struct wasm_key *key)
+{
+    for (size_t i = 0; i < c->failures && i < FAILURES_KEPT; i++) {
+        if (strcmp(c->failed[i].name, key->name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool can_compile(const struct wasm_compiler *c)
+{
+    return c->program != NULL && c->directory != NULL;
+}
+
 static void compile(struct wasm_compiler *c, struct wasm_module *module)
 {
-    struct wasm_error error;
+    const struct wasm_key key = wasm_cache_key(&c->options, module);
+    struct wasm_error error = {"there is no compiler or no cache folder"};
 
-    if (!atomic_load(&c->cancelled) &&
-        !wasm_cache_load(&c->options, module, &c->cancelled, &error) &&
-        c->options.report != NULL && !atomic_load(&c->cancelled)) {
-        c->options.report(c->options.context, error.text);
+    if (wasm_cache_find(&c->options, &key, module) || has_failed(c, &key) ||
+        (can_compile(c) &&
+         wasm_cache_fill(&c->options, &key, module, &c->cancelled, &error))) {
+        return;
     }
-    wasm_module_free(module);
+    c->failed[c->failures++ % FAILURES_KEPT] = key;
+    if (c->options.report != NULL && !atomic_load(&c->cancelled)) {
+        c->options.report(c->options.context, key.title, error.text);
+    }
 }
 
 static void *work(void *argument)
@@ -50,7 +76,10 @@ static void *work(void *argument)
             continue;
         }
         pthread_mutex_unlock(&c->lock);
-        compile(c, module);
+        if (!atomic_load(&c->cancelled)) {
+            compile(c, module);
+        }
+        wasm_module_free(module);
         pthread_mutex_lock(&c->lock);
         c->first = (c->first + 1) % c->options.queue_length;
         c->count--;
@@ -96,19 +125,22 @@ struct wasm_compiler *wasm_compiler_new(
     }
     (void)snprintf(error->text, sizeof error->text,
                    "no memory or no thread is available for the compiler");
-    c = malloc(sizeof *c);
+    c = calloc(1, sizeof *c);
     if (c == NULL) {
         return NULL;
     }
-    *c = (struct wasm_compiler){.options = *options,
-                                .lock = PTHREAD_MUTEX_INITIALIZER,
-                                .changed = PTHREAD_COND_INITIALIZER};
-    c->program = strdup(options->program);
-    c->directory = wasm_cache_open(options->directory, error);
+    c->options = *options;
+    pthread_mutex_init(&c->lock, NULL);
+    pthread_cond_init(&c->changed, NULL);
+    c->program = options->program ? strdup(options->program) : NULL;
+    c->directory =
+        options->directory ? wasm_cache_open(options->directory, error) : NULL;
     c->queue = calloc(options->queue_length, sizeof *c->queue);
     c->options.program = c->program;
     c->options.directory = c->directory;
-    if (!c->program || !c->directory || !c->queue || !start_worker(c)) {
+    if ((options->program && !c->program) ||
+        (options->directory && !c->directory) || !c->queue ||
+        !start_worker(c)) {
         destroy(c);
         return NULL;
     }
@@ -146,6 +178,22 @@ bool wasm_compiler_submit(struct wasm_compiler *compiler,
     }
     pthread_mutex_unlock(&compiler->lock);
     return has_room;
+}
+
+bool wasm_compiler_find(struct wasm_compiler *compiler,
+                        struct wasm_module *module)
+{
+    const struct wasm_key key = wasm_cache_key(&compiler->options, module);
+
+    if (wasm_cache_find(&compiler->options, &key, module)) {
+        atomic_store(&module->submitted, true);
+        return true;
+    }
+    if (can_compile(compiler) &&
+        wasm_cache_is_unfinished(&compiler->options, &key)) {
+        (void)wasm_compiler_submit(compiler, module);
+    }
+    return false;
 }
 
 void wasm_compiler_wait(struct wasm_compiler *compiler)

@@ -444,6 +444,8 @@ static void read_module(struct wasm_loader *l, const void *bytes, size_t size)
                  "not a WebAssembly binary: the magic header is missing");
     /* Names and data segments point into this copy. */
     l->start = memcpy(wasm_allocate(l, size, 1), bytes, size);
+    l->module->binary = l->start;
+    l->module->binary_size = size;
     l->at = l->start + 4;
     l->end = l->start + size;
     l->work_left = WORK_BASE + WORK_PER_BYTE * (uint64_t)size;

@@ -11,9 +11,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The checks make short functions look too large to inline. */
-#define INLINE_INSTRUCTIONS 12u
-
 /* What the emitter knows about an instruction before it prints any. */
 struct note {
     bool is_target;
@@ -23,9 +20,11 @@ struct note {
 
 struct emitter {
     FILE *out;
+    const struct wasm_plan *plan;
     const struct wasm_module *module;
     struct note *notes;
-    uint32_t at; /* the index of the current instruction */
+    uint8_t *contents; /* of the unit */
+    uint32_t at;       /* the index of the current instruction */
 };
 
 /* Each form has a template. In it, $n is the instruction's name; $A, $B, $D
@@ -298,28 +297,6 @@ static void print_parameters(struct emitter *e, const struct wasm_type *type)
     print(e, ")");
 }
 
-static void print_function(struct emitter *e, uint32_t index)
-{
-    const struct wasm_code *code = &e->module->functions[index];
-    const struct wasm_ir *enter = &e->module->ir[code->start];
-
-    print(e, "\n%sFUNCTION f%" PRIu32,
-          code->end - code->start <= INLINE_INSTRUCTIONS ? "inline " : "",
-          index);
-    print_parameters(e, code->type);
-    print(e, "\n{\nif (CROWDED(%" PRIu32 ")) { ", enter->d);
-    print_engine_call(e, "return", index, 0);
-    print(e, " }\n");
-    for (uint32_t i = enter->a; i < enter->d; i++) {
-        print(e, "%s s%" PRIu32 " = 0;\n",
-              i < enter->b ? c_type(code->locals[i]) : "uint64_t", i);
-    }
-    for (e->at = code->start; e->at < code->end; e->at++) {
-        print_instruction(e);
-    }
-    print(e, "EXITS;\n}\n");
-}
-
 /* Lets equal entries of a jump table share one jump. Compilers take quadratic
  * time to discover that themselves. */
 static void share_entries(struct emitter *e, uint32_t table)
@@ -340,9 +317,9 @@ static void share_entries(struct emitter *e, uint32_t table)
     }
 }
 
-static void find_targets(struct emitter *e)
+static void find_targets(struct emitter *e, const struct wasm_code *code)
 {
-    for (uint32_t i = 0; i < e->module->ir_count; i++) {
+    for (uint32_t i = code->start; i < code->end; i++) {
         const struct wasm_ir *ir = &e->module->ir[i];
 
         if (ir->op == IR_jump_table) {
@@ -353,12 +330,42 @@ static void find_targets(struct emitter *e)
     }
 }
 
-/* Whether a function can be called other than directly. */
-static bool is_entry_point(const struct wasm_module *m, uint32_t index)
+static const char *linkage(const struct emitter *e, uint32_t index)
 {
-    return index >= m->imported[WASM_FUNCTION] &&
-           (m->functions[index].referenced ||
-            (m->has_start && m->start == index));
+    return e->plan->units == 1 || e->contents[index] == WASM_COPIED ? "static "
+                                                                    : "";
+}
+
+/* It does what any function does at the floor of the native stack. */
+static void print_stub(struct emitter *e, uint32_t index)
+{
+    print(e, "\n%sFUNCTION f%" PRIu32, linkage(e, index), index);
+    print_parameters(e, e->module->functions[index].type);
+    print(e, "\n{\n");
+    print_engine_call(e, "return", index, 0);
+    print(e, "\n}\n");
+}
+
+static void print_function(struct emitter *e, uint32_t index)
+{
+    const struct wasm_code *code = &e->module->functions[index];
+    const struct wasm_ir *enter = &e->module->ir[code->start];
+
+    find_targets(e, code);
+    print(e, "\n%s%sFUNCTION f%" PRIu32, linkage(e, index),
+          wasm_plan_is_short(e->plan, index) ? "inline " : "", index);
+    print_parameters(e, code->type);
+    print(e, "\n{\nif (CROWDED(%" PRIu32 ")) { ", enter->d);
+    print_engine_call(e, "return", index, 0);
+    print(e, " }\n");
+    for (uint32_t i = enter->a; i < enter->d; i++) {
+        print(e, "%s s%" PRIu32 " = 0;\n",
+              i < enter->b ? c_type(code->locals[i]) : "uint64_t", i);
+    }
+    for (e->at = code->start; e->at < code->end; e->at++) {
+        print_instruction(e);
+    }
+    print(e, "EXITS;\n}\n");
 }
 
 static void print_declarations(struct emitter *e)
@@ -370,14 +377,23 @@ static void print_declarations(struct emitter *e)
         print_parameters(e, &m->types[i]);
         print(e, ";\n");
     }
-    for (uint32_t i = m->imported[WASM_FUNCTION]; i < m->count[WASM_FUNCTION];
-         i++) {
-        print(e, "static t%" PRIu32 " f%" PRIu32 ";\n",
-              m->functions[i].type->id, i);
-    }
-    print(e, "static void (*const code[])(void) = {\n");
+    print(e, "#pragma GCC visibility push(hidden)\n");
     for (uint32_t i = 0; i < m->count[WASM_FUNCTION]; i++) {
-        if (is_entry_point(m, i)) {
+        if (e->contents[i] != WASM_ABSENT) {
+            print(e, "%st%" PRIu32 " f%" PRIu32 ";\n", linkage(e, i),
+                  m->functions[i].type->id, i);
+        }
+    }
+    print(e, "extern void (*const code[])(void);\n");
+}
+
+static void print_table(struct emitter *e)
+{
+    const struct wasm_module *m = e->module;
+
+    print(e, "void (*const code[])(void) = {\n");
+    for (uint32_t i = 0; i < m->count[WASM_FUNCTION]; i++) {
+        if (wasm_plan_is_entry_point(e->plan, i)) {
             print(e, "(void (*)(void))f%" PRIu32 ",\n", i);
         } else {
             print(e, "0,\n");
@@ -408,24 +424,43 @@ static void print_entry(struct emitter *e)
     print(e, "}\n__builtin_trap();\n}\n");
 }
 
-bool wasm_emit(const struct wasm_module *module, FILE *out)
+static void print_unit(struct emitter *e, uint32_t unit, bool interprets)
 {
-    struct emitter e = {.out = out, .module = module};
-
-    e.notes = calloc((size_t)module->ir_count + 1, sizeof *e.notes);
-    if (e.notes == NULL) {
-        return false;
-    }
-    find_targets(&e);
+    print(e, "/* Unit %" PRIu32 " of %" PRIu32 " */\n", unit + 1,
+          e->plan->units);
     for (const char *const *line = wasm_prelude; *line != NULL; line++) {
-        print(&e, "%s\n", *line);
+        print(e, "%s\n", *line);
     }
-    print_declarations(&e);
-    for (uint32_t i = module->imported[WASM_FUNCTION];
-         i < module->count[WASM_FUNCTION]; i++) {
-        print_function(&e, i);
+    print_declarations(e);
+    for (uint32_t i = 0; i < e->module->count[WASM_FUNCTION]; i++) {
+        if (e->contents[i] < WASM_COPIED) {
+            continue;
+        }
+        if (interprets || wasm_plan_is_oversized(e->plan, i)) {
+            print_stub(e, i);
+        } else {
+            print_function(e, i);
+        }
     }
-    print_entry(&e);
+    if (unit + 1 == e->plan->units) {
+        print_table(e);
+        print_entry(e);
+    }
+}
+
+bool wasm_emit(const struct wasm_plan *plan, uint32_t unit, bool interprets,
+               FILE *out)
+{
+    struct emitter e = {.out = out, .plan = plan, .module = plan->module};
+    bool has_memory;
+
+    e.notes = calloc((size_t)e.module->ir_count + 1, sizeof *e.notes);
+    e.contents = wasm_plan_contents(plan, unit);
+    has_memory = e.notes != NULL && e.contents != NULL;
+    if (has_memory) {
+        print_unit(&e, unit, interprets);
+    }
+    free(e.contents);
     free(e.notes);
-    return !ferror(out);
+    return has_memory && !ferror(out);
 }

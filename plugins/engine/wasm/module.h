@@ -88,6 +88,8 @@ struct wasm_module {
     struct wasm_allocation *allocations;
     size_t footprint;
     size_t longest_function;
+    const uint8_t *binary;
+    size_t binary_size;
 
     struct wasm_type *types;
     struct wasm_extern *imports;

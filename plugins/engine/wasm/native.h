@@ -22,7 +22,7 @@
 #define RARELY(condition)                                                      \
     __builtin_expect_with_probability(condition, 1, 0.0001)
 
-#define FUNCTION static struct wasm_result
+#define FUNCTION struct wasm_result
 #define STATE struct wasm_context *c, int64_t gas, uint64_t room
 #define EXPORTED __attribute__((visibility("default"))) struct wasm_result
 

@@ -30,15 +30,20 @@ struct precompile_heat {
     uint64_t threshold;
 };
 
-/* Returns NULL, and logs why, if this process will only interpret. */
+/* Returns NULL if this process will only interpret. Logs why it cannot compile.
+ */
 struct precompiler *precompiler_new(const struct vt_host *host,
                                     const struct precompile_options *options);
 /* Stops a running compiler without waiting for its result. */
 void precompiler_free(struct precompiler *p);
 
-/* These report that a module of `size` bytes was loaded, and that it ran. */
+/* Reports that a module of `size` bytes was loaded. A runtime gets its native
+ * code at once if that exists, and its interrupted compilation resumes. */
 void precompile_loaded(struct precompiler *p, struct wasm_module *module,
-                       size_t size, struct precompile_heat *heat);
+                       size_t size, bool is_runtime,
+                       struct precompile_heat *heat);
+/* Reports a call. Leave out simulations: they are free, and can run code that
+ * nobody has paid to deploy. */
 void precompile_used(struct precompiler *p, struct wasm_module *module,
                      uint64_t gas, struct precompile_heat *heat);
 

@@ -286,7 +286,7 @@ static void admit(struct vt_vm *vm, struct guest_run *run, struct vt_code *code,
     if (code->runtime == NULL) {
         loaded->footprint += wasm_module_footprint(code->module);
         precompile_loaded(vm->precompiler, code->module, program->code.len,
-                          &code->heat);
+                          program->is_runtime != 0, &code->heat);
     }
     if (code->is_lazy && VT_HAS(struct vt_vm_loaded, loaded, weight)) {
         loaded->weight = code->weight + wasm_snapshot_weight(code->snapshot);
@@ -420,8 +420,10 @@ vt_status program_execute(struct vt_vm *vm, struct vt_code *code,
         trap(&run, status);
     }
     count(vm, interpret ? METRIC_INTERPRETED : METRIC_PRECOMPILED);
-    precompile_used(vm->precompiler, code->module,
-                    gas - wasm_gas_left(run.thread), &owner->heat);
+    if ((frame->flags & VT_VM_SIMULATED) == 0) {
+        precompile_used(vm->precompiler, code->module,
+                        gas - wasm_gas_left(run.thread), &owner->heat);
+    }
     pool_put_thread(vm->pool, run.thread);
     recycle(vm, code, run.instance);
     return status == WASM_NO_MEMORY ? VT_E_NOMEM : VT_OK;

@@ -294,34 +294,73 @@ enum wasm_status wasm_snapshot_patch(struct wasm_snapshot *base,
 
 /* ---- Precompiled mode ---- */
 
-/* Only the strings are copied. The functions run on the compiler's thread. */
+#define WASM_UNIT_SIZE 6000u /* instructions of the IR */
+#define WASM_LIBRARY_NAME_BYTES (64 + sizeof ".so")
+
+enum wasm_stage { WASM_BEGUN, WASM_ADVANCED, WASM_ENDED };
+
+/* A compilation has succeeded if it ends with all units done. */
+struct wasm_progress {
+    enum wasm_stage stage;
+    const char *module; /* the start of its SHA-256 */
+    size_t bytes;
+    uint32_t units;
+    uint32_t units_done;
+    uint32_t interpreted; /* functions that are too large to compile */
+    uint64_t cpu_ms;
+};
+
+/* Only the strings are copied. The functions may run on any thread. */
 struct wasm_compiler_options {
+    /* Without either of these, only existing native code is used. */
     const char *program;   /* the C compiler, gcc or clang, found in PATH */
     const char *directory; /* the cache; created, and writable by nobody else */
     uint64_t cache_bytes;  /* beyond this, the least recently used files go */
     uint32_t queue_length;
+    uint32_t unit_size;   /* of a translation unit; normally WASM_UNIT_SIZE */
+    uint32_t jobs;        /* units that are compiled at once; 0 means 1 */
+    uint32_t cpu_seconds; /* for a whole module */
     /* Limits for each compiler process. */
-    uint32_t cpu_seconds;
     uint32_t wall_seconds;
     uint32_t memory_mib;
     uint32_t niceness;
+    bool may_run_unconfined; /* where seccomp fails, as under an emulator */
     /* Hashing and loading libraries belong to the embedder. The last three
-     * behave like dlopen with RTLD_NOW | RTLD_LOCAL, dlsym and dlclose. */
+     * behave like dlopen with RTLD_NOW | RTLD_LOCAL, dlsym and dlclose. A path
+     * without a slash names an installed library, which is tried first. */
     void (*sha256)(const void *bytes, size_t size, uint8_t digest[32]);
     void *(*open)(void *context, const char *path);
     void *(*symbol)(void *library, const char *name);
     int (*close)(void *library);
-    /* Optional. Says why a module stays interpreted. */
-    void (*report)(void *context, const char *problem);
+    /* Optional, and never called at the same time. `report` says why a module
+     * stays interpreted. */
+    void (*report)(void *context, const char *module, const char *problem);
+    void (*progress)(void *context, const struct wasm_progress *progress);
     void *context;
 };
 
+bool wasm_compiler_is_installed(const char *program);
+/* Whether the kernel has Landlock. Otherwise the compiler can reach all files
+ * of this user. */
+bool wasm_compiler_can_hide_files(void);
+
+/* Compiles a module for installing, on this thread and without loading it. The
+ * library is `name` in the directory. On failure it fills in `error`. */
+bool wasm_compile(const struct wasm_compiler_options *options,
+                  const struct wasm_module *module,
+                  char name[static WASM_LIBRARY_NAME_BYTES],
+                  struct wasm_error *error);
+
 /* Starts the background thread. Returns NULL and fills in `error` if it cannot
- * or the directory is unfit. Without a compiler, modules are interpreted. */
+ * or the directory is unfit. */
 struct wasm_compiler *wasm_compiler_new(
     const struct wasm_compiler_options *options, struct wasm_error *error);
 /* Stops a running compilation. Modules keep the native code that they have. */
 void wasm_compiler_free(struct wasm_compiler *compiler);
+/* Gives a module that was just loaded its native code, and returns true, if
+ * that is installed or cached. An interrupted compilation is queued again. */
+bool wasm_compiler_find(struct wasm_compiler *compiler,
+                        struct wasm_module *module);
 /* Queues a module and returns at once; false means that the queue is full. A
  * module is tried only once. Calls that start after it is ready run natively,
  * with the same results, traps and gas. */

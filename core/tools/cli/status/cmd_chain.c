@@ -78,6 +78,21 @@ static void print_problems(const struct vt_json *owner)
     }
 }
 
+static void print_compilers(const struct vt_json *chains)
+{
+    VT_JSON_FOR (chain, chains) {
+        if (vt_json_u64_or(chain, "compiler.units", 0) > 0) {
+            vt_json_show(chain, "{name}: compiling to native code, "
+                                "{compiler.units_done} of {compiler.units} "
+                                "units are done\n");
+        }
+        if (vt_json_u64_or(chain, "compiler.failures", 0) > 0) {
+            vt_json_show(chain, "{name}: modules that could not be compiled "
+                                "and are interpreted: {compiler.failures}\n");
+        }
+    }
+}
+
 static void print_status(const struct vt_json *status)
 {
     const int ready = vt_json_bool_or(status, "ready", 0);
@@ -100,6 +115,7 @@ static void print_status(const struct vt_json *status)
     print_alert("certificate", vt_json_at(status, "certificate.warning"));
     print_alert("warning:", vt_json_at(status, "certificate.crl_warning"));
     print_problems(status);
+    print_compilers(vt_json_at(status, "chains"));
     VT_JSON_FOR (plugin, vt_json_at(status, "plugins")) {
         print_alert("plugin", vt_json_at(plugin, "trouble"));
     }

@@ -253,6 +253,33 @@ static void check_switch(struct vt_doctor *doctor, const char *chain,
     }
 }
 
+static void check_compiler(struct vt_doctor *doctor, const char *chain,
+                           const struct vt_json *entry)
+{
+    const struct vt_finding busy = {
+        "compiling", "Wait; `vtchain status` shows the progress.", chain, 1};
+    const struct vt_finding failed = {
+        "not_compiled",
+        "Search the node's log for \"stays interpreted\". Remove that cause, "
+        "for example by installing gcc, then run `systemctl restart vtchaind`.",
+        chain, 1};
+    const uint64_t units = vt_json_u64_or(entry, "compiler.units", 0);
+    const uint64_t failures = vt_json_u64_or(entry, "compiler.failures", 0);
+
+    if (units > 0) {
+        vt_doctor_add(doctor, busy,
+                      "a module is interpreted while it is compiled: %" PRIu64
+                      " of %" PRIu64 " units are done",
+                      vt_json_u64_or(entry, "compiler.units_done", 0), units);
+    }
+    if (failures > 0) {
+        vt_doctor_add(doctor, failed,
+                      "much-used modules that could not be compiled, and run "
+                      "several times slower: %" PRIu64,
+                      failures);
+    }
+}
+
 static void check_chain(struct vt_doctor *doctor, const struct vt_json *entry)
 {
     const char *chain = vt_json_text_or(entry, "name", "");
@@ -263,6 +290,7 @@ static void check_chain(struct vt_doctor *doctor, const struct vt_json *entry)
     struct vt_json *status;
 
     add_problems(doctor, entry, chain);
+    check_compiler(doctor, chain, entry);
     status = doctor->errors == errors_before ? ask_chain(doctor, chain) : NULL;
     if (status == NULL) {
         return;

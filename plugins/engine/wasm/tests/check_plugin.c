@@ -426,17 +426,24 @@ END_TEST
 
 START_TEST(without_a_compiler_or_a_folder_it_interprets_and_says_so_once)
 {
-    struct mock mock = {.folder = _i == 0 ? folder : "/dev/null",
+    char *empty = test_folder_new();
+    struct mock mock = {.folder = _i == 0 ? empty : "/dev/null",
                         .compiler = _i == 0 ? "no-such-compiler" : NULL};
     struct vt_code *code;
 
     mock_open(&mock);
     code = mock_load(&mock, contract, GAS, NULL).code;
-    ck_assert_str_eq(mock_execute(&mock, code, "d", GAS, 0).output, "Bb1");
     ck_assert_uint_eq(mock.log_count, 1);
     ck_assert_ptr_nonnull(
         strstr(mock.log, _i == 0 ? "no-such-compiler" : "/dev/null"));
+    while (mock_metric(&mock, "compile_failures") == 0) {
+        ck_assert_str_eq(mock_execute(&mock, code, "d", GAS, 0).output, "Bb1");
+    }
+    ck_assert_str_eq(mock_execute(&mock, code, "d", GAS, 0).output, "Bb1");
+    ck_assert_uint_eq(mock.log_count, 2);
+    ck_assert_ptr_nonnull(strstr(mock.log, "stays interpreted"));
     close_with(&mock, code);
+    test_folder_free(empty);
 }
 END_TEST
 
@@ -450,7 +457,47 @@ START_TEST(much_used_code_is_compiled)
     /* A trap uses all its gas at once. */
     mock_execute(&mock, code, "z", 1000000000, 0);
     mock_await_native(&mock, code);
-    ck_assert_uint_eq(mock.log_count, 0);
+    ck_assert_uint_eq(mock_metric(&mock, "compile_failures"), 0);
+    close_with(&mock, code);
+}
+END_TEST
+
+/* The queue is in order, so the first module would be done before the second.
+ */
+START_TEST(a_simulation_gets_nothing_compiled)
+{
+    struct mock mock = {.folder = folder, .is_lazy = _i == 0};
+    struct vt_code *simulated;
+    struct vt_code *paid;
+
+    mock_open(&mock);
+    simulated = mock_load(&mock, contract, GAS, NULL).code;
+    paid = mock_load(&mock, contract, GAS, NULL).code;
+    mock_execute(&mock, simulated, "z", 1000000000, VT_VM_SIMULATED);
+    mock_execute(&mock, paid, "z", 1000000000, 0);
+    mock_await_native(&mock, paid);
+    mock_execute(&mock, simulated, "d", GAS, VT_VM_SIMULATED);
+    ck_assert_uint_eq(mock_metric(&mock, "precompiled_calls"), 1);
+    mock_execute(&mock, paid, "d", GAS, VT_VM_SIMULATED);
+    ck_assert_uint_eq(mock_metric(&mock, "precompiled_calls"), 2);
+    mock.table->release(mock.vm, simulated);
+    close_with(&mock, paid);
+}
+END_TEST
+
+START_TEST(installed_code_needs_no_compiler_and_no_folder)
+{
+    struct mock builder = {0};
+    struct mock mock = {.folder = "/dev/null",
+                        .installed = folder,
+                        .compiler = "no-such-compiler"};
+    struct vt_code *code;
+
+    close_with(&builder, open_native(&builder));
+    mock_open(&mock);
+    code = mock_load(&mock, contract, GAS, NULL).code;
+    mock_await_native(&mock, code);
+    ck_assert_str_eq(both(&mock, code, "d", GAS).output, "Bb1");
     close_with(&mock, code);
 }
 END_TEST
@@ -479,6 +526,7 @@ int main(void)
         much_cheap_code_pays_for_its_steps,
         the_gas_table_is_the_released_one,
         the_programs_for_conformance_work,
+        installed_code_needs_no_compiler_and_no_folder,
         much_used_code_is_compiled};
     Suite *suite;
     TCase *tcase;
@@ -494,6 +542,7 @@ int main(void)
         tcase_add_test(tcase, tests[i]);
     }
     tcase_add_loop_test(tcase, a_refusal_names_its_cause, 0, COUNT(refusals));
+    tcase_add_loop_test(tcase, a_simulation_gets_nothing_compiled, 0, 2);
     tcase_add_loop_test(
         tcase, without_a_compiler_or_a_folder_it_interprets_and_says_so_once, 0,
         2);

@@ -71,8 +71,15 @@ static vt_status native_folder(const struct vt_host *host, const char **out,
 static vt_status native_open(const struct vt_host *host, const char *path,
                              void **out, struct vt_err *err)
 {
-    (void)host;
+    const struct mock *mock = host->ctx;
+    char installed[4096];
+
     (void)err;
+    if (strchr(path, '/') == NULL && mock->installed != NULL) {
+        (void)snprintf(installed, sizeof installed, "%s/%s", mock->installed,
+                       path);
+        path = installed;
+    }
     *out = dlopen(path, RTLD_NOW | RTLD_LOCAL);
     return *out != NULL ? VT_OK : VT_E_NOTFOUND;
 }

@@ -18,7 +18,7 @@
 
 #define MOCK_REQUEST_GAS 1000
 #define MOCK_TEXT_BYTES 512
-#define MOCK_METRICS_MAX 8
+#define MOCK_METRICS_MAX 16
 
 /* The imports of a plain module, in the text format. */
 #define MOCK_IMPORTS                                                           \
@@ -28,7 +28,8 @@
 
 struct mock {
     /* The caller sets these, or leaves them zero for the defaults. */
-    const char *folder; /* for native code; without it, all is interpreted */
+    const char *folder;    /* for native code; without it, all is interpreted */
+    const char *installed; /* the folder of installed native code */
     const char *compiler;
     bool is_lazy; /* the mode is auto, and not precompiled */
     uint64_t pool_bytes;

@@ -3,6 +3,7 @@
 #
 # Runs the project's own .wast files and the differential tests against V8.
 # WASM_FIRST_SEED and WASM_SEEDS choose other modules, or more of them.
+# A small WASM_UNIT_SIZE splits them, and leaves functions to the interpreter.
 set -eu
 for tool in node wat2wasm "${WASM_CC:-cc}"; do
     if ! command -v "$tool" >/dev/null; then

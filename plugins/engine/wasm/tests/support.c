@@ -39,28 +39,33 @@ static void *open_library(void *context, const char *path)
     return dlopen(path, RTLD_NOW | RTLD_LOCAL);
 }
 
-static void print_problem(void *context, const char *problem)
+static void print_problem(void *context, const char *module,
+                          const char *problem)
 {
     (void)context;
-    (void)fprintf(stderr, "%s\n", problem);
+    (void)fprintf(stderr, "%s: %s\n", module, problem);
 }
 
 struct wasm_compiler_options test_compiler_options(const char *directory)
 {
     const char *program = getenv("WASM_CC");
+    const char *size = getenv("WASM_UNIT_SIZE");
 
-    return (struct wasm_compiler_options){.program = program ? program : "cc",
-                                          .directory = directory,
-                                          .cache_bytes = 256u << 20,
-                                          .queue_length = 4,
-                                          .cpu_seconds = 300,
-                                          .wall_seconds = 1800,
-                                          .memory_mib = 4096,
-                                          .sha256 = test_digest,
-                                          .open = open_library,
-                                          .symbol = dlsym,
-                                          .close = dlclose,
-                                          .report = print_problem};
+    return (struct wasm_compiler_options){
+        .program = program ? program : "cc",
+        .directory = directory,
+        .cache_bytes = 256u << 20,
+        .queue_length = 4,
+        .unit_size = size ? (uint32_t)strtoul(size, NULL, 10) : WASM_UNIT_SIZE,
+        .may_run_unconfined = true,
+        .cpu_seconds = 3600,
+        .wall_seconds = 1800,
+        .memory_mib = 4096,
+        .sha256 = test_digest,
+        .open = open_library,
+        .symbol = dlsym,
+        .close = dlclose,
+        .report = print_problem};
 }
 
 struct wasm_compiler *test_compiler(const struct wasm_compiler_options *options)
