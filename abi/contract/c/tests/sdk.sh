@@ -10,6 +10,7 @@ check_templates
 check_reproducible
 check_everything
 check_book
+check_effects
 
 ends_with 3 'apt install clang' \
     env CLANG="$tmp/none" "$sdk/build" "$tmp/counter" "$tmp/out"

@@ -18,6 +18,8 @@ check_templates
 export GOCACHE="${GOCACHE:-${XDG_CACHE_HOME:-${HOME:-$tmp}/.cache}/go-build}"
 check_reproducible
 check_everything
+check_effects
+check_book
 
 refused 's/c.count.Set(count)/c.count.Set("1")/' '"1"' 'cannot use'
 refused 's/^package counter/package main/' 'package main' 'another name than main'

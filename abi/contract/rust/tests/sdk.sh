@@ -9,6 +9,8 @@ language=rust main=src/lib.rs
 check_templates
 check_reproducible
 check_everything
+check_effects
+check_book
 
 ends_with 3 'rustup target add' \
     env RUSTC="$tmp/none" "$sdk/build" "$tmp/counter" "$tmp/out"

@@ -9,6 +9,8 @@ import (
 	"go/constant"
 	"go/token"
 	"go/types"
+	"reflect"
+	"slices"
 	"strings"
 )
 
@@ -59,8 +61,16 @@ func (g *generator) findContract() (contract *types.Named) {
 func (g *generator) contract() {
 	contract := g.findContract()
 	fmt.Fprintf(&g.variables, "var _vtcontract %s\n", g.spell(contract))
-	for field := range contract.Underlying().(*types.Struct).Fields() {
-		g.storage(field)
+	fields := contract.Underlying().(*types.Struct)
+	for field := range fields.Fields() {
+		if !isNamed(field.Type(), sdk, "Index") {
+			g.storage(field)
+		}
+	}
+	for i := range fields.NumFields() {
+		if isNamed(fields.Field(i).Type(), sdk, "Index") {
+			g.index(fields, i)
+		}
 	}
 	for _, file := range g.files {
 		for _, declaration := range file.Decls {
@@ -111,6 +121,48 @@ func (g *generator) storage(field *types.Var) {
 	g.write("_vtcontract.%s.Bind(%q, %s)", field.Name(), e.Name, codecs)
 }
 
+// fieldOf returns the field of a struct, or nil if there is none or t is no struct.
+func fieldOf(t types.Type, name string) *types.Var {
+	if s, ok := t.Underlying().(*types.Struct); ok {
+		for field := range s.Fields() {
+			if field.Name() == name {
+				return field
+			}
+		}
+	}
+	return nil
+}
+
+func typeArguments(t types.Type) []types.Type {
+	return slices.Collect(types.Unalias(t).(*types.Named).TypeArgs().Types())
+}
+
+// index declares the contract's field number i, which is a vt.Index.
+func (g *generator) index(contract *types.Struct, i int) {
+	field := contract.Field(i)
+	words := strings.Split(reflect.StructTag(contract.Tag(i)).Get("vt"), ",")
+	if len(words) < 2 || len(words) > 6 || words[0] != "index" && words[0] != "unique" {
+		g.fail(field.Pos(), "an Index needs the tag `vt:\"index,MAP,FIELD,...\"` or `vt:\"unique,...\"`, with at most four fields")
+	}
+	entries, arguments := fieldOf(contract, words[1]), typeArguments(field.Type())
+	if entries == nil || !isNamed(entries.Type(), sdk, "Map") ||
+		!slices.EqualFunc(typeArguments(entries.Type()), arguments, types.Identical) {
+		g.fail(field.Pos(), "the contract has no Map %s with the key and the value of this Index", words[1])
+	}
+	x := index{Name: camelCase(field.Name()), Unique: words[0] == "unique"}
+	for _, name := range words[2:] {
+		if fieldOf(arguments[1], name) == nil {
+			g.fail(field.Pos(), "%s has no field %s", g.show(arguments[1]), name)
+		}
+		x.Fields = append(x.Fields, camelCase(name))
+	}
+	storage := g.description.Storage
+	e := &storage[slices.IndexFunc(storage, func(e entry) bool { return e.Name == camelCase(words[1]) })]
+	e.Indexes = append(e.Indexes, x)
+	g.indexed[field.Name()] = words[1]
+	g.write("_vtcontract.%s.Bind(%q, &_vtcontract.%s)", field.Name(), x.Name, words[1])
+}
+
 func (g *generator) method(function *ast.FuncDecl, signature *types.Signature) {
 	at := function.Name.Pos()
 	e := entry{Name: camelCase(function.Name.Name), Help: help(function.Doc)}
@@ -121,6 +173,7 @@ func (g *generator) method(function *ast.FuncDecl, signature *types.Signature) {
 		}
 		*flags[word] = true
 	}
+	g.isView[function] = e.View
 	var arguments []string
 	for parameter := range signature.Params().Variables() {
 		c := g.value(parameter.Type(), parameter.Pos())
@@ -202,7 +255,7 @@ func (g *generator) call(call *ast.CallExpr) {
 		if name := constant.StringVal(value); !contains(g.description.Errors, name) {
 			g.add(&g.description.Errors, entry{Name: name}, call.Pos())
 		}
-	case "Call", "CallFor", "CallWith", "Schedule":
+	case "Call", "CallFor", "CallWith", "Schedule", "Match", "From", "To":
 		fixed := g.info.TypeOf(call.Fun).(*types.Signature).Params().Len() - 1
 		for _, argument := range call.Args[min(fixed, len(call.Args)):] {
 			if value := g.info.Types[argument]; !value.IsNil() {

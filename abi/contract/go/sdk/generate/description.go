@@ -32,12 +32,20 @@ type entry struct {
 	Values    []string `json:"values,omitempty"`
 	Key       []string `json:"key,omitempty"`
 	Value     string   `json:"value,omitempty"`
+	Indexes   []index  `json:"indexes,omitempty"`
 	Params    []entry  `json:"params,omitempty"`
 	Returns   string   `json:"returns,omitempty"`
 	View      bool     `json:"view,omitempty"`
 	Payable   bool     `json:"payable,omitempty"`
 	Reentrant bool     `json:"reentrant,omitempty"`
 	Internal  bool     `json:"internal,omitempty"`
+}
+
+// An index of a map.
+type index struct {
+	Name   string   `json:"name"`
+	Fields []string `json:"fields,omitempty"`
+	Unique bool     `json:"unique,omitempty"`
 }
 
 var validName = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]{0,47}$`)

@@ -34,6 +34,7 @@ func main() {
 	for _, file := range g.files {
 		ast.Inspect(file, g.visit)
 	}
+	g.checkEffects()
 	description, err := json.Marshal(g.description)
 	must(err)
 	must(os.WriteFile(os.Args[4], description, 0o666))
@@ -59,6 +60,9 @@ type generator struct {
 	info      types.Info
 
 	usedDirectives map[*ast.Comment]bool
+	// isView has every method on the chain, and indexed the Map of every Index.
+	isView  map[*ast.FuncDecl]bool
+	indexed map[string]string
 
 	description description
 	codecs      []codec
@@ -77,6 +81,7 @@ func load(module, exports string, names []string) *generator {
 		Instances: map[*ast.Ident]types.Instance{},
 	}}
 	g.usedDirectives = map[*ast.Comment]bool{}
+	g.isView, g.indexed = map[*ast.FuncDecl]bool{}, map[string]string{}
 	for _, name := range names {
 		file, err := parser.ParseFile(g.positions, name, nil, parser.ParseComments)
 		must(err)

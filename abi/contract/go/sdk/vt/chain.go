@@ -127,6 +127,7 @@ func CallWith[R any](options CallOptions, method string, arguments ...any) (resu
 	if options.Gas != 0 {
 		wire.WriteInt(options.Gas)
 	}
+	calls++
 	err = wire.TryRequest(wire.Call)
 	if _, ignored := any(&result).(*Nothing); err != nil || ignored {
 		return result, err

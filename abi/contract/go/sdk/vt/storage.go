@@ -8,8 +8,11 @@ import (
 	"vtchain/wire"
 )
 
-// pageSize is the number of entries that a scan requests at once.
+// pageSize is the most entries that a scan requests at once.
 const pageSize = 32
+
+// calls counts the calls to other contracts, which may call back and write.
+var calls int
 
 // A Cell is one stored value. It works only as a field of the contract.
 type Cell[V any] struct {
@@ -72,11 +75,13 @@ type Map[K, V any] struct {
 	name  string
 	key   *wire.Codec[K]
 	value *wire.Codec[V]
+	// writes counts the changes. Copies of the Map and its indexes share it.
+	writes *int
 }
 
 // Bind is for generated code.
 func (m *Map[K, V]) Bind(name string, key *wire.Codec[K], value *wire.Codec[V]) {
-	*m = Map[K, V]{name, key, value}
+	*m = Map[K, V]{name, key, value, new(int)}
 }
 
 // Lookup returns the value, and whether one is stored under the key.
@@ -94,16 +99,27 @@ func (m *Map[K, V]) Get(key K) V {
 
 // Set stores the value under the key.
 func (m *Map[K, V]) Set(key K, value V) {
-	begin(m.name)
-	m.key.Write(key)
+	m.beginWrite(key)
 	m.value.Write(value)
 	wire.Request(wire.Put)
 }
 
+// TrySet is like Set, but returns the node's error, such as Duplicate.
+func (m *Map[K, V]) TrySet(key K, value V) error {
+	m.beginWrite(key)
+	m.value.Write(value)
+	return wire.TryRequest(wire.Put)
+}
+
+func (m *Map[K, V]) beginWrite(key K) {
+	begin(m.name)
+	*m.writes++
+	m.key.Write(key)
+}
+
 // Delete removes the entry, if there is one.
 func (m *Map[K, V]) Delete(key K) {
-	begin(m.name)
-	m.key.Write(key)
+	m.beginWrite(key)
 	remove()
 }
 
@@ -118,8 +134,7 @@ type Range[K any] struct {
 	Parts  int
 }
 
-func (m *Map[K, V]) requestPage(r Range[K]) {
-	begin(m.name)
+func (m *Map[K, V]) writeScan(r Range[K]) {
 	wire.WriteRaw("[")
 	if m.key.WriteParts != nil {
 		m.key.WriteParts(r.Prefix, r.Parts)
@@ -134,32 +149,50 @@ func (m *Map[K, V]) requestPage(r Range[K]) {
 		m.key.Write(*r.After)
 		wire.Close(']')
 	}
-	wire.WriteInt(int64(min(r.Limit, pageSize)))
-	wire.Request(wire.Scan)
-	wire.Open('[')
 }
 
-// Scan visits entries in key order. The map may change meanwhile, but the scan
-// reads up to 32 entries ahead.
+// Scan visits entries in key order. It sees the changes that the call makes
+// meanwhile.
 func (m *Map[K, V]) Scan(selection Range[K]) iter.Seq2[K, V] {
 	return func(yield func(K, V) bool) {
-		var key K
-		for r := selection; r.Limit > 0; r.After = &key {
-			m.requestPage(r)
-			if !wire.More(']') {
+		var last K
+		r := selection
+		m.visit(wire.Scan, r.Limit, func() { m.writeScan(r) }, func(key K, value V, _ string) bool {
+			last, r.After = key, &last
+			return yield(key, value)
+		})
+	}
+}
+
+// visit requests pages of entries. The function where writes the arguments that
+// select the entries after the last one that yield has got.
+func (m *Map[K, V]) visit(operation wire.Operation, limit int, where func(), yield func(K, V, string) bool) {
+	for size := pageSize; limit > 0; {
+		begin(m.name)
+		where()
+		wire.WriteInt(int64(min(limit, size)))
+		wire.Request(operation)
+		if wire.Open('['); !wire.More(']') {
+			return
+		}
+		size = min(2*size, pageSize)
+		for changes := *m.writes + calls; wire.More(']'); {
+			wire.Open('[')
+			key, value, cursor := m.key.Read(), m.value.Read(), ""
+			if operation == wire.Range {
+				cursor = wire.ReadString()
+			}
+			wire.More(']')
+			rest := wire.Suspend()
+			if limit--; !yield(key, value, cursor) {
 				return
 			}
-			for ; wire.More(']'); r.Limit-- {
-				wire.Open('[')
-				key = m.key.Read()
-				value := m.value.Read()
-				wire.More(']')
-				rest := wire.Suspend()
-				if !yield(key, value) {
-					return
-				}
-				wire.Resume(rest)
+			if *m.writes+calls != changes {
+				// A loop that has written will write again, so reading ahead is wasted.
+				size = 1
+				break
 			}
+			wire.Resume(rest)
 		}
 	}
 }

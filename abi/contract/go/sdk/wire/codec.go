@@ -19,7 +19,7 @@ func (c *Codec[T]) writeAny(value any) bool {
 	return ok
 }
 
-const unknownType = "events and calls must come from the contract's own package, which declares their types"
+const unknownType = "events, calls and queries must come from the contract's own package, which declares their types"
 
 // Find returns the codec of T among Events or Values.
 func Find[T, Entry any](codecs []Entry) *Codec[T] {

@@ -33,6 +33,7 @@ const (
 	Roles
 	Log
 	Assets
+	Range
 )
 
 // Answers are cut from this block, because an allocation costs much more gas.

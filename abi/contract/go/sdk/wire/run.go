@@ -2,6 +2,8 @@
 
 package wire
 
+import "runtime"
+
 // A Method of the contract.
 type Method struct {
 	Name string
@@ -24,6 +26,7 @@ var (
 
 // Finish ends the call with a result.
 func Finish[T any](codec *Codec[T], result T) {
+	settle()
 	Begin()
 	codec.Write(result)
 	send(Return)
@@ -40,14 +43,53 @@ func run() {
 	name := ReadString()
 	for i := range Methods {
 		if method := &Methods[i]; method.Name == name {
+			running, goroutines = method, runtime.NumGoroutine()
 			defer reportPanic()
 			if err := method.Run(); err != nil {
 				abort(err, method.Place)
 			}
+			settle()
 			return
 		}
 	}
 	Abort("UnknownMethod", name)
+}
+
+// The running method, and the number of goroutines when it began.
+var (
+	running    *Method
+	goroutines int
+)
+
+// settle runs the goroutines that libraries have started, until each has ended
+// or waits for another. No time passes in a call, so none can wake from a sleep.
+func settle() {
+	var stacks []byte
+	for runtime.NumGoroutine() > goroutines {
+		if runtime.Gosched(); runtime.NumGoroutine() <= goroutines {
+			return
+		}
+		if stacks == nil {
+			stacks = make([]byte, 1<<16)
+		}
+		size := runtime.Stack(stacks, true)
+		if size < len(stacks) && hasState(stacks[:size], "runnable") {
+			continue
+		}
+		if size == len(stacks) || hasState(stacks[:size], "sleep") {
+			abort(&Error{name: "Unfinished", message: "goroutines outlast the method; wait for them"}, running.Place)
+		}
+		return
+	}
+}
+
+func hasState(stacks []byte, state string) bool {
+	for i := range len(stacks) - len(state) {
+		if stacks[i] == '[' && string(stacks[i+1:i+1+len(state)]) == state {
+			return true
+		}
+	}
+	return false
 }
 
 func reportPanic() {

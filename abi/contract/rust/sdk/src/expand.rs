@@ -95,14 +95,24 @@ macro_rules! __enum {
 #[macro_export]
 macro_rules! __storage {
     ($contract:ident $name:literal $help:tt
-     [$($field:ident $key:literal [$($about:tt)*] [$type:ty])*]) => {
+     [$($field:ident $key:literal [$($about:tt)*] [$type:ty])*]
+     $($index:ident $index_name:literal $index_help:tt $unique:literal
+       [$map:ident $map_name:literal $($by:ident $by_name:literal)*])*) => {
         impl $crate::internal::Storage for $contract {
             fn open() -> Self {
-                $contract { $($field: <$type as $crate::internal::Slot>::open($key),)* }
+                $(let $index = {
+                    let map = $crate::internal::open_field(|it: &Self| &it.$map, $map_name);
+                    $crate::Index::open(map, $index_name, |_value| { $(let _ = &_value.$by;)* })
+                };)*
+                $contract {
+                    $($field: <$type as $crate::internal::Slot>::open($key),)*
+                    $($index,)*
+                }
             }
 
             fn declare(interface: &mut $crate::internal::Interface) {
                 interface.contract($crate::__declaration!($name $help));
+                $(interface.index($map_name, $index_name, &[$($by_name),*], $unique);)*
                 $(<$type as $crate::internal::Slot>::declare(
                     interface, $key, concat!($($about),*));)*
             }

@@ -36,6 +36,7 @@ pub(crate) enum Operation {
     Roles,
     Log,
     Assets,
+    Range,
 }
 
 fn send(operation: Operation, mut request: Writer) -> i32 {
@@ -54,6 +55,9 @@ fn send(operation: Operation, mut request: Writer) -> i32 {
 /// Sends the elements that follow `Writer::array`.
 #[track_caller]
 pub(crate) fn try_request(operation: Operation, request: Writer) -> Result<Reader> {
+    if matches!(operation, Operation::Call) {
+        crate::scan::note_call();
+    }
     let length = send(operation, request);
     let mut bytes = Vec::new();
     if length < 0 || !matches!(operation, Operation::Put | Operation::Emit) {

@@ -29,6 +29,8 @@ pub struct Interface {
     type_names: Vec<(&'static str, &'static str)>,
     types: Writer,
     storage: Writer,
+    /// Each index with the name of its map.
+    indexes: Vec<(&'static str, Writer)>,
     methods: Writer,
     events: Writer,
     errors: Writer,
@@ -110,10 +112,30 @@ impl Interface {
         self.heading = start(declaration.name, declaration.help);
     }
 
+    /// Must come before the map's own declaration.
+    pub fn index(&mut self, map: &'static str, name: &str, fields: &[&str], unique: bool) {
+        let mut entry = start(name, "");
+        if !fields.is_empty() {
+            strings(&mut entry, "fields", fields);
+        }
+        if unique {
+            entry.raw("\"unique\":true,");
+        }
+        entry.close(b'}');
+        self.indexes.push((map, entry));
+    }
+
     pub(crate) fn slot(&mut self, name: &str, help: &str, key: &[String], value: &str) {
         let mut entry = start(name, help);
         strings(&mut entry, "key", key);
         text(&mut entry, "value", value);
+        if self.indexes.iter().any(|(map, _)| *map == name) {
+            entry.raw("\"indexes\":[");
+            for (_, index) in self.indexes.iter().filter(|(map, _)| *map == name) {
+                entry.bytes.extend_from_slice(&index.bytes);
+            }
+            entry.close(b']');
+        }
         append(&mut self.storage, entry);
     }
 

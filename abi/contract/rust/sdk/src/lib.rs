@@ -13,6 +13,7 @@ mod expand;
 mod host;
 mod interface;
 mod json;
+mod scan;
 mod storage;
 mod types;
 mod value;
@@ -22,7 +23,8 @@ pub use chain::{
     sha256, token, transfer, verify, Call, Context,
 };
 pub use error::{Error, Errors, Result};
-pub use storage::{Cell, Map, Scan};
+pub use scan::Scan;
+pub use storage::{Cell, Index, Map};
 pub use types::{Address, Amount, Asset, BigInt, Decimal};
 pub use value::{Arguments, Key, KeyPart, Prefix, Stored, Value};
 pub use vtchain_macros::{contract, Errors, Events, Storage, Value};
@@ -42,5 +44,5 @@ pub mod internal {
     pub use crate::host::{initialize, run};
     pub use crate::interface::{Declaration, Interface, Member};
     pub use crate::json::{Reader, Writer};
-    pub use crate::storage::{Slot, Storage};
+    pub use crate::storage::{open_field, Slot, Storage};
 }

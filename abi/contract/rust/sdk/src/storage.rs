@@ -2,14 +2,13 @@
 
 //! Typed storage. Nothing is cached: every access asks the node.
 
-use crate::host::{request, Operation};
+use crate::error::Result;
+use crate::host::{request, try_request, Operation};
 use crate::interface::Interface;
-use crate::json::{Reader, Writer};
-use crate::value::{write_optional, Key, Prefix, Stored, Value};
+use crate::json::Writer;
+use crate::scan::{note_write, Scan};
+use crate::value::{write_optional, Key, Stored, Value};
 use std::marker::PhantomData;
-
-/// The entries that a scan requests at once.
-const PAGE: usize = 32;
 
 /// The struct of a contract.
 pub trait Storage {
@@ -23,7 +22,12 @@ pub trait Slot {
     fn declare(interface: &mut Interface, name: &str, help: &str);
 }
 
-fn start(name: &str) -> Writer {
+/// Opens a slot that has the type of a field of the contract.
+pub fn open_field<C, S: Slot>(_: fn(&C) -> &S, name: &'static str) -> S {
+    S::open(name)
+}
+
+pub(crate) fn start(name: &str) -> Writer {
     let mut out = Writer::array();
     out.quoted(name.as_bytes());
     out
@@ -112,101 +116,58 @@ impl<K: Key, V: Stored> Map<K, V> {
     /// Stores the value under the key.
     #[track_caller]
     pub fn set(&mut self, key: &K, value: &V) {
+        note_write(self.name);
         put(self.start(key), Some(value));
+    }
+
+    /// Like `set`, but returns the node's error, such as `Duplicate`.
+    #[track_caller]
+    pub fn try_set(&mut self, key: &K, value: &V) -> Result<()> {
+        note_write(self.name);
+        let mut out = self.start(key);
+        value.write(&mut out);
+        try_request(Operation::Put, out).map(drop)
     }
 
     /// Deletes the entry, if there is one.
     #[track_caller]
     pub fn remove(&mut self, key: &K) {
+        note_write(self.name);
         put::<V>(self.start(key), None);
     }
 
     /// Visits at most `limit` entries in key order.
+    #[track_caller]
     pub fn scan(&self, limit: usize) -> Scan<K, V> {
-        Scan {
-            name: self.name,
-            prefix: Writer::default(),
-            after: Writer::default(),
-            limit,
-            page: None,
-            entry: PhantomData,
-        }
+        Scan::new(self.name, None, limit)
     }
 }
 
-/// An iterator over the entries of a [`Map`]. The map may change meanwhile, but
-/// the scan reads up to 32 entries ahead.
-#[must_use]
-pub struct Scan<K, V> {
+/// The entries of a `Map<K, V>` in the order of some fields of their values.
+/// Its attribute is `#[index(map, field, ...)]` or `#[unique_index(...)]`.
+pub struct Index<K, V> {
+    map: &'static str,
     name: &'static str,
-    prefix: Writer,
-    /// The parts of the last key; empty at the start.
-    after: Writer,
-    limit: usize,
-    page: Option<Reader>,
     entry: PhantomData<(K, V)>,
 }
 
-fn write_key(parts: &Writer, out: &mut Writer) {
-    out.raw("[");
-    out.bytes.extend_from_slice(&parts.bytes);
-    out.close(b']');
-}
-
-impl<K: Key, V: Stored> Scan<K, V> {
-    /// Visits only the keys that start with these parts.
-    pub fn prefix(mut self, parts: &impl Prefix<K>) -> Self {
-        self.prefix.bytes.clear();
-        parts.write_parts(&mut self.prefix);
-        self
+impl<K: Key, V: Stored> Index<K, V> {
+    /// The last argument only makes the compiler check the names of the fields.
+    #[doc(hidden)]
+    pub fn open(map: Map<K, V>, name: &'static str, _: fn(&V)) -> Self {
+        let (map, entry) = (map.name, PhantomData);
+        Index { map, name, entry }
     }
 
-    /// Starts after this key, or at the first with `None`.
-    pub fn after(mut self, key: Option<&K>) -> Self {
-        self.after.bytes.clear();
-        if let Some(key) = key {
-            key.write_parts(&mut self.after);
-        }
-        self
+    /// Returns the first entry that has these first fields.
+    #[track_caller]
+    pub fn get(&self, fields: &impl Key) -> Option<(K, V)> {
+        self.scan(1).matching(fields).next()
     }
 
-    fn request_page(&self) -> Reader {
-        let mut out = start(self.name);
-        write_key(&self.prefix, &mut out);
-        if self.after.bytes.is_empty() {
-            out.raw("null,");
-        } else {
-            write_key(&self.after, &mut out);
-        }
-        out.number(false, self.limit.min(PAGE) as u128);
-        let mut page = request(Operation::Scan, out);
-        page.open(b'[', "a page");
-        page
-    }
-}
-
-impl<K: Key, V: Stored> Iterator for Scan<K, V> {
-    type Item = (K, V);
-
-    fn next(&mut self) -> Option<(K, V)> {
-        if self.limit == 0 {
-            return None;
-        }
-        let mut page = match self.page.take() {
-            Some(page) if page.peek() != b']' => page,
-            _ => self.request_page(),
-        };
-        if page.close(b']') {
-            self.limit = 0;
-            return None;
-        }
-        page.open(b'[', "an entry");
-        let (key, value) = (K::read_parts(&mut page), V::read(&mut page));
-        page.close(b']');
-        self.after.bytes.clear();
-        key.write_parts(&mut self.after);
-        self.page = Some(page);
-        self.limit -= 1;
-        Some((key, value))
+    /// Visits at most `limit` entries in the order of the fields.
+    #[track_caller]
+    pub fn scan(&self, limit: usize) -> Scan<K, V> {
+        Scan::new(self.map, Some(self.name), limit)
     }
 }

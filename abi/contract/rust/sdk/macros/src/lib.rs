@@ -73,12 +73,46 @@ fn fields<'a>(items: impl Iterator<Item = Item<'a>>) -> Result<TokenTree> {
     Ok(bracket(&out))
 }
 
-/// `heading fields`
+/// `heading unique [map "map" field "field" ...]`, or nothing for another field.
+fn index(item: &Item) -> Result<Vec<TokenTree>> {
+    let (arguments, unique) = match &item.index {
+        Some(index) => index,
+        None => return Ok(Vec::new()),
+    };
+    let (name, _) = parse::typed_name(item)?;
+    let wrong = (
+        name.span(),
+        "expected `#[index(map, field, ...)]`, with at most four fields",
+    );
+    let mut names = Vec::new();
+    for argument in parse::list(arguments) {
+        match argument.rest {
+            [TokenTree::Ident(id)] => {
+                names.extend([id.clone().into(), Literal::string(&camel_case(id)).into()]);
+            }
+            _ => return Err(wrong),
+        }
+    }
+    if !(1..=5).contains(&(names.len() / 2)) {
+        return Err(wrong);
+    }
+    let mut out = heading(item, name, camel_case)?;
+    out.push(Ident::new(&unique.to_string(), name.span()).into());
+    out.push(bracket(&names));
+    Ok(out)
+}
+
+/// `heading fields index...`
 fn structure(item: &Item) -> Result<Vec<TokenTree>> {
     let message = "expected a struct with named fields and without generic parameters";
     let (name, body) = parse::definition(item, "struct").ok_or((item.rest[0].span(), message))?;
     let mut out = heading(item, name, plain)?;
-    out.push(fields(parse::list(&body))?);
+    out.push(fields(
+        parse::list(&body).filter(|field| field.index.is_none()),
+    )?);
+    for field in parse::list(&body) {
+        out.extend(index(&field)?);
+    }
     Ok(out)
 }
 
@@ -123,8 +157,8 @@ pub fn derive_value(input: TokenStream) -> TokenStream {
     }
 }
 
-/// Makes a struct of `Cell` and `Map` fields the storage of a contract.
-#[proc_macro_derive(Storage)]
+/// Makes a struct of `Cell`, `Map` and `Index` fields the storage of a contract.
+#[proc_macro_derive(Storage, attributes(index, unique_index))]
 pub fn derive_storage(input: TokenStream) -> TokenStream {
     let arguments = structure(&parse::item(&tokens(input)));
     invoke("::vtchain::__storage", arguments)

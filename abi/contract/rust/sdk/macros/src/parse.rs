@@ -14,6 +14,8 @@ pub struct Item<'a> {
     pub help: Vec<TokenTree>,
     /// The names of its other attributes.
     pub attributes: Vec<Ident>,
+    /// The arguments of `#[index]` or `#[unique_index]`, and whether it is unique.
+    pub index: Option<(Vec<TokenTree>, bool)>,
     pub public: bool,
     /// What follows the attributes and the visibility.
     pub rest: &'a [TokenTree],
@@ -37,6 +39,7 @@ pub fn tokens(stream: TokenStream) -> Vec<TokenTree> {
 
 pub fn item(mut rest: &[TokenTree]) -> Item<'_> {
     let (mut help, mut attributes) = (Vec::new(), Vec::new());
+    let mut index = None;
     // The first member of an `impl` follows its inner attributes.
     while rest.len() > 2 && is(&rest[0], "#") && is(&rest[1], "!") {
         rest = &rest[3..];
@@ -47,6 +50,9 @@ pub fn item(mut rest: &[TokenTree]) -> Item<'_> {
         }
         match &tokens(body.stream())[..] {
             [doc, _, text] if is(doc, "doc") => help.push(text.clone()),
+            [name, TokenTree::Group(list)] if is(name, "index") || is(name, "unique_index") => {
+                index = Some((tokens(list.stream()), is(name, "unique_index")));
+            }
             [TokenTree::Ident(name), ..] => attributes.push(name.clone()),
             _ => {}
         }
@@ -63,6 +69,7 @@ pub fn item(mut rest: &[TokenTree]) -> Item<'_> {
     Item {
         help,
         attributes,
+        index,
         public,
         rest,
     }
