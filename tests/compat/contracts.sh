@@ -5,6 +5,8 @@
 # on our ledger. The token is built with either SDK, and the contract that uses
 # the whole SDK is built with ours.
 : "${XDG_CACHE_HOME:=$HOME/.cache}" "${RUSTUP_HOME:=$HOME/.rustup}"
+# The release built C# with mcs.
+export VTCHAIN_CSHARP_COMPILER=mcs
 export XDG_CACHE_HOME RUSTUP_HOME
 # shellcheck source=tests/compat/lib.sh
 . "$VT_TEST_SRC_DIR/tests/compat/lib.sh"

@@ -13,6 +13,8 @@
 # shellcheck source=tests/system/net_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
 
+# The tests of C# cover Roslyn, which would take three times as long here.
+export VTCHAIN_CSHARP_COMPILER="${VTCHAIN_CSHARP_COMPILER:-mcs}"
 languages=
 missing=
 for language in ${VT_TEST_LANGUAGES:-c rust go java csharp javascript typescript python}; do

@@ -13,6 +13,7 @@ lint_need clang-tidy
 xargs -I FILE clang-tidy --quiet FILE -- -x c --target=wasm32-wasi -std=gnu17 \
     ${WASI_SYSROOT:+"--sysroot=$WASI_SYSROOT"} -DSTRING_ID=1 -DTYPE_WORDS=8 \
     -DDELEGATE_CODE=4 -DDELEGATE_TARGET=8 -DDELEGATE_LIST=12 -DEXCEPTION_LOCATION=4 \
+    -DREFUSAL_ID=2 -DSATURATES=1 -DSTACK_SIZE=65536 -Iabi/contract/gc \
     -DINITIALIZER_FAILED=initializer_failed <"$lint_tmp/list" >"$lint_tmp/out" 2>&1 || {
     sed -e '/ generated\.$/d' -e "s,^$lint_root/,," "$lint_tmp/out"
     exit 1

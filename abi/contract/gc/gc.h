@@ -100,6 +100,7 @@ static size_t gc_memory_reserve(uint64_t size)
 }
 
 /* With --stack-first, the static data lies between the stack and the heap. */
+#ifndef GC_OWN_GLOBALS
 static GC_COLD void gc_keep_globals(void)
 {
     char *volatile innermost = NULL;
@@ -109,6 +110,7 @@ static GC_COLD void gc_keep_globals(void)
     __asm__ volatile("" : "+r"(start) : : "memory");
     gc_keep_range((const void *)start, (uintptr_t)__heap_base - start);
 }
+#endif
 
 #endif
 

@@ -21,7 +21,9 @@ namespace VTChain.Runtime
             SetValueImpl(self, value, Position(self, indices));
 
         public static int GetLength(Array self, int dimension) =>
-            Checked(dimension, self.Rank) == 0 && self.Rank == 1 ? self.Length : Raw.Dimension(self, dimension);
+            Checked(dimension, self.Rank) == 0 && self.Rank == 1
+                ? self.Length
+                : Raw.Dimension(self, Element(self).SlotSize, dimension);
 
         public static void ClearInternal(Array array, int index, int count) =>
             Raw.Zero(Slot(array, index), count * Element(array).SlotSize);
@@ -73,6 +75,22 @@ namespace VTChain.Runtime
         {
             if (source == null || destination == null)
                 throw new ArgumentNullException(source == null ? "sourceArray" : "destinationArray");
+#if NET
+            if (source.Rank != destination.Rank)
+                throw new RankException("The specified arrays must have the same number of dimensions.");
+            if (length < 0)
+                throw Negative(nameof(length), length, "a non-negative value.");
+            if (sourceIndex < 0)
+                throw Negative(nameof(sourceIndex), sourceIndex, "greater than or equal to '0'.");
+            if (sourceIndex > source.Length - length)
+                throw new ArgumentException("Source array was not long enough. Check the source index, length, " +
+                                            "and the array's lower bounds.", "sourceArray");
+            if (destinationIndex < 0)
+                throw Negative(nameof(destinationIndex), destinationIndex, "greater than or equal to '0'.");
+            if (destinationIndex > destination.Length - length)
+                throw new ArgumentException("Destination array was not long enough. Check the destination index, " +
+                                            "length, and the array's lower bounds.", "destinationArray");
+#else
             if ((length | sourceIndex | destinationIndex) < 0)
                 throw new ArgumentOutOfRangeException(
                     length < 0 ? "length" : sourceIndex < 0 ? "sourceIndex" : "destinationIndex",
@@ -82,6 +100,7 @@ namespace VTChain.Runtime
             if (destinationIndex > destination.Length - length)
                 throw new ArgumentException("Destination array was not long enough. Check destIndex and length, " +
                                             "and the array's lower bounds", "destinationArray");
+#endif
             if (Element(source) == Element(destination))
             {
                 Raw.Copy(Slot(destination, destinationIndex), Slot(source, sourceIndex),
@@ -106,12 +125,15 @@ namespace VTChain.Runtime
                 Raw.Copy(slot, (byte*)&number, target.Size);
         }
 
+        static Exception Negative(string name, int value, string demand) =>
+            new ArgumentOutOfRangeException(name, value, name + " ('" + value.ToString() + "') must be " + demand);
+
         static TypeInfo Element(Array array) => Raw.TypeOf(array).Element;
         static byte* Slot(Array array, int index) => Raw.Data(array) + index * Element(array).SlotSize;
         static int Checked(int index, int length) =>
             (uint)index < (uint)length ? index : throw new IndexOutOfRangeException();
 
-        static int Position(Array array, int[] indices)
+        internal static int Position(Array array, int[] indices)
         {
             if (indices.Length != array.Rank)
                 throw new ArgumentException("Indices length does not match the array rank.");
@@ -138,13 +160,22 @@ namespace VTChain.Runtime
         public static void Insert<T>(T[] self, int index, T item) => throw FixedSize();
         public static bool Remove<T>(T[] self, T item) => throw FixedSize();
         public static void RemoveAt<T>(T[] self, int index) => throw FixedSize();
-        public static void Clear<T>(T[] self) => throw new NotSupportedException("Collection is read-only");
+        public static void Clear<T>(T[] self) => throw new NotSupportedException(ReadOnly);
         public static IEnumerator<T> GetEnumerator<T>(T[] self) => new Enumerator<T>(self);
 
-        static Exception FixedSize() => new NotSupportedException("Collection is of a fixed size");
+#if NET
+        const string ReadOnly = "Collection is read-only.", Fixed = "Collection was of a fixed size.";
+        const string BadIndex =
+            "Index was out of range. Must be non-negative and less than the size of the collection.";
+#else
+        const string ReadOnly = "Collection is read-only", Fixed = "Collection is of a fixed size";
+        const string BadIndex = "Specified argument was out of the range of valid values.";
+#endif
+
+        static Exception FixedSize() => new NotSupportedException(Fixed);
 
         static int Checked(Array array, int index) =>
-            (uint)index < (uint)array.Length ? index : throw new ArgumentOutOfRangeException(nameof(index));
+            (uint)index < (uint)array.Length ? index : throw new ArgumentOutOfRangeException(nameof(index), BadIndex);
 
         sealed class Enumerator<T> : IEnumerator<T>
         {

@@ -116,7 +116,7 @@ namespace VTChain.Runtime
         static void WriteInt32(JsonWriter json, int value) => json.Number(value);
         static void WriteInt(JsonWriter json, long value) => json.Number(value);
         static void WriteString(JsonWriter json, string value) => json.Text(value);
-        static void WriteBytes(JsonWriter json, byte[] value) => json.Bytes(value);
+        static void WriteBytes(JsonWriter json, byte[] value) => Copies.Writing(json, value).Bytes(value);
         static void WriteAmount(JsonWriter json, Amount value) => json.Text(value.ToString());
         static void WriteBigint(JsonWriter json, BigInteger value) => json.Text(value.ToString());
         static void WriteDecimal(JsonWriter json, decimal value) => json.Text(value.ToString());
@@ -143,7 +143,7 @@ namespace VTChain.Runtime
                 json.Null();
                 return;
             }
-            json.Open('[');
+            Copies.Writing(json, items).Open('[');
             foreach (T item in items)
                 Write(json, item);
             json.Close(']');
@@ -156,6 +156,8 @@ namespace VTChain.Runtime
                 json.Null();
                 return;
             }
+            if (Raw.HasSetters<T>())
+                Copies.Writing(json, record);
             WriteFields(json.Open('{'), record, true);
             json.Close('}');
         }

@@ -47,6 +47,14 @@ namespace VTChain.Runtime
             Output.AppendFormat(format, a, b, c).Append('\n');
         public static void WriteLine(string format, object[] values) =>
             Output.AppendFormat(format, values).Append('\n');
+#if NET
+        public static void Write(ReadOnlySpan<char> value) => Output.Append(value);
+        public static void Write(string format, ReadOnlySpan<object> values) => Write(format, values.ToArray());
+        public static void WriteLine(ReadOnlySpan<char> value) => Output.Append(value).Append('\n');
+        public static void WriteLine(string format, ReadOnlySpan<object> values) => WriteLine(format, values.ToArray());
+        public static System.IO.TextWriter get_Out() => new System.IO.StringWriter(Output);
+        public static void set_OutputEncoding(Encoding value) { }
+#endif
 
         internal static void Finish(JsonWriter result) => result.Text(Output.ToString());
     }

@@ -82,6 +82,12 @@ namespace VTChain.Runtime
     [Replaces(typeof(Enum))]
     static class EnumMethods
     {
+#if NET
+        const string ParsedName = "value";
+#else
+        const string ParsedName = null;
+#endif
+
         public static int get_hashcode(Enum self) => Enums.Bits(self).GetHashCode();
         public static bool HasFlag(Enum self, Enum flag) => (~Enums.Bits(self) & Enums.Bits(SameType(self, flag))) == 0;
         public static TypeCode GetTypeCode(Enum self) => Raw.TypeOf(self).Code;
@@ -118,17 +124,14 @@ namespace VTChain.Runtime
                     : Enums.NameOf(type, bits) ?? Enums.Number(type, bits);
                 case 'f': return Enums.Flags(type, bits);
                 case 'd': return Enums.Number(type, bits);
-                case 'x':
-                    var digits = new char[2 * type.Size];
-                    for (int i = digits.Length - 1; i >= 0; i--, bits >>= 4)
-                        digits[i] = "0123456789ABCDEF"[(int)bits & 15];
-                    return new string(digits);
+                case 'x': return Messages.Hex(bits & ulong.MaxValue >> (64 - 8 * type.Size), 2 * type.Size);
                 default:
                     throw new FormatException(
-                        "Format String can be only \"G\", \"g\", \"X\", \"x\", \"F\", \"f\", \"D\" or \"d\".");
+                        "Format string can be only \"G\", \"g\", \"X\", \"x\", \"F\", \"f\", \"D\" or \"d\".");
             }
         }
 
+#if !NET
         public static bool TryParseEnum(Type enumType, string value, bool ignoreCase, ref Enum.EnumResult result)
         {
             TypeInfo type = Enums.Checked(enumType);
@@ -138,14 +141,15 @@ namespace VTChain.Runtime
             result.parsedEnum = Enums.Box(type, bits);
             return failure == null;
         }
+#endif
 
-        static Exception Parse(TypeInfo type, string text, bool ignoreCase, out ulong bits)
+        internal static Exception Parse(TypeInfo type, string text, bool ignoreCase, out ulong bits)
         {
             bits = 0;
             if (text == null)
                 return new ArgumentNullException("value");
             if (text.Length == 0)
-                return new ArgumentException("Must specify valid information for parsing in the string.");
+                return new ArgumentException("Must specify valid information for parsing in the string.", ParsedName);
             if (long.TryParse(text, out long number))
             {
                 bits = (ulong)number;

@@ -6,10 +6,16 @@ namespace VTChain.Runtime
     /// <summary>Throws the exceptions that a CLR throws itself. Translated instructions call these.</summary>
     static class Faults
     {
+#if NET
+        public static void Null() => throw new NullReferenceException();
+        public static void Cast(object value, TypeInfo target) => throw new InvalidCastException(
+            "Unable to cast object of type '" + Raw.TypeOf(value).Text + "' to type '" + target.Text + "'.");
+#else
         public static void Null() =>
             throw new NullReferenceException("Object reference not set to an instance of an object");
+        public static void Cast(object value, TypeInfo target) => throw new InvalidCastException();
+#endif
         public static void Index() => throw new IndexOutOfRangeException();
-        public static void Cast() => throw new InvalidCastException();
         public static void Overflow() => throw new OverflowException();
         public static void DivideByZero() => throw new DivideByZeroException();
         public static void NoConstructor() => throw new NotSupportedException("The type has no default constructor.");
@@ -24,26 +30,26 @@ namespace VTChain.Runtime
         }
 
         public static Exception InitializerFailed(string type, Exception cause) =>
-            new TypeInitializationException(type, cause) { _stackTraceString = cause._stackTraceString };
+            At(Location(cause), new TypeInitializationException(type, cause));
+
+        /// <summary>The "File.cs:line" that blame() in runtime.h noted.</summary>
+        [C("$field(_stackTraceString)")] public static extern ref string Location(Exception error);
+
+        /// <summary>The message that the constructor was given.</summary>
+        [C("AT(ref, $field(_message))")] public static extern string GivenMessage(Exception error);
+
+        public static Exception At(string location, Exception error)
+        {
+            Location(error) = location;
+            return error;
+        }
     }
 
-    [Replaces(typeof(Exception))]
-    static class ExceptionMethods
+    /// <summary>
+    /// What a contract cannot do as the real runtime does. Once this is thrown, the call fails even if it is caught.
+    /// </summary>
+    sealed class PlatformNotSupportedException : System.PlatformNotSupportedException
     {
-        public static void Init(Exception self) => self._HResult = unchecked((int)0x80131500);
-
-        // The field holds the "File.cs:line" that blame() in runtime.h noted.
-        public static string GetStackTrace(Exception self, bool needFileInfo) => self._stackTraceString;
-
-        public static string get_Source(Exception self) => self._source;
-    }
-
-    [Replaces(typeof(System.Runtime.ExceptionServices.ExceptionDispatchInfo))]
-    static class ExceptionDispatchMethods
-    {
-        public static void Constructor(System.Runtime.ExceptionServices.ExceptionDispatchInfo self, Exception error) =>
-            self.m_Exception = error;
-
-        public static void Throw(System.Runtime.ExceptionServices.ExceptionDispatchInfo self) => throw self.m_Exception;
+        public PlatformNotSupportedException(string message) : base(message) { }
     }
 }

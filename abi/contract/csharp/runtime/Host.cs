@@ -7,7 +7,7 @@ namespace VTChain.Runtime
     enum Operation
     {
         Input, Return, Fail, Get, Put, Scan, Caller, Context, Balance, Transfer, Call, Emit, Schedule, Cancel,
-        Hash, Verify, Roles, Log, Assets,
+        Hash, Verify, Roles, Log, Assets, Range,
     }
 
     /// <summary>Sends requests to the node, and throws its errors.</summary>
@@ -31,14 +31,17 @@ namespace VTChain.Runtime
             return json;
         }
 
-        [C("vt_request($0, $1, $2)")] static extern int Request(Operation operation, byte* text, int length);
-        [C("vt_answer($0)")] static extern void Answer(byte* into);
+        [C("vt_request($0, (ref)$1, $2)")] static extern int Request(Operation operation, byte* text, int length);
+        [C("vt_answer((ref)$0)")] static extern void Answer(byte* into);
     }
 
     /// <summary>The body of the export vt_call.</summary>
     static class Entry
     {
         const int MaxMessage = 1000;
+
+        /// <summary>Runs what asynchronous code has left to do. It is null until there is such code.</summary>
+        public static Action Unfinished { get; set; }
 
         public static void Run()
         {
@@ -51,13 +54,25 @@ namespace VTChain.Runtime
                     throw new ContractException("UnknownMethod", "The contract has no method " + method + ".");
                 Host.Ask(Operation.Return, result);
             }
-            catch (Exception error)
+            catch (Exception caught)
             {
-                string message = error is ContractException known ? known._message ?? "" : error.Message ?? "";
+                Exception error = Refusal() ?? caught;
+                string message = (error is ContractException ? Faults.GivenMessage(error) : error.Message) ?? "";
                 Host.Ask(Operation.Fail, new JsonWriter().Text(NameOf(error)).Text(Printable(message))
-                                                         .Text(error._stackTraceString ?? ""));
+                                                         .Text(Faults.Location(error) ?? ""));
             }
         }
+
+        /// <summary>Ends a method that has returned, and throws if one of its effects would be lost.</summary>
+        public static void Settle()
+        {
+            Unfinished?.Invoke();
+            if (Refusal() != null)
+                throw Refusal();
+            Copies.Check();
+        }
+
+        [C("refusal")] static extern Exception Refusal();
 
         /// <summary>The user's exceptions lose their suffix, so that errors are named alike in all languages.</summary>
         public static string NameOf(Exception error)

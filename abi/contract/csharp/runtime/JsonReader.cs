@@ -7,6 +7,7 @@ namespace VTChain.Runtime
     /// </summary>
     sealed unsafe class JsonReader
     {
+        // The pointer keeps the text alive.
         byte* next;
 
         /// <summary>The text must end with a zero byte.</summary>
@@ -137,7 +138,7 @@ namespace VTChain.Runtime
             Advance(end);
             start += quotes;
             end -= quotes;
-            string text = string.FastAllocateString((int)(end - start));
+            string text = Raw.NewString((int)(end - start));
             char* first = (char*)Raw.Data(text), target = first;
             while (start < end)
             {
@@ -160,8 +161,7 @@ namespace VTChain.Runtime
                 }
                 *target++ = (char)c;
             }
-            text._stringLength = (int)(target - first);
-            return text;
+            return target - first == text.Length ? text : text.Substring(0, (int)(target - first));
         }
     }
 }

@@ -20,6 +20,22 @@ namespace VTChain.Runtime
         public byte* Start => Raw.Data(bytes);
         public int Length => length;
 
+        /// <summary>What is written now goes into storage.</summary>
+        public bool IsStoring { get; set; }
+
+        /// <summary>Tells whether the first bytes of two writers are the same.</summary>
+        public bool StartsLike(JsonWriter other, int count)
+        {
+            if (length < count || other.length < count)
+                return false;
+            for (byte* ours = Start, theirs = other.Start, end = ours + count; ours < end;)
+            {
+                if (*ours++ != *theirs++)
+                    return false;
+            }
+            return true;
+        }
+
         public JsonWriter Open(char bracket)
         {
             if (++depth > MaxDepth)

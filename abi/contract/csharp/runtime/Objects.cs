@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 using System;
+using System.Buffers;
 using System.Collections.Generic;
-using System.Runtime.CompilerServices;
 
 namespace VTChain.Runtime
 {
@@ -9,9 +9,6 @@ namespace VTChain.Runtime
     static unsafe class ObjectMethods
     {
         [C("type_object(ID($0))")] public static extern Type GetType(object self);
-
-        // Addresses are the same on every node, and objects never move.
-        [C("(u32)$0 >> 2")] public static new extern int InternalGetHashCode(object value);
 
         public static object MemberwiseClone(object self)
         {
@@ -80,60 +77,40 @@ namespace VTChain.Runtime
             type.IsValueType && !type.IsEnum ? ((TypeInfo)type).Element : null;
     }
 
-    [Replaces(typeof(Lazy<>))]
-    static class LazyMethods
+    sealed class EnumEquality<T> : EqualityComparer<T>
     {
-        public static T CreateViaDefaultConstructor<T>() => Raw.Construct<T>();
+        public override bool Equals(T x, T y) => Enums.Bits(ref x) == Enums.Bits(ref y);
+        public override int GetHashCode(T obj) => (int)Enums.Bits(ref obj);
     }
 
-    [Replaces(typeof(Delegate))]
-    static class DelegateMethods
+    sealed class EnumOrder<T> : Comparer<T>
     {
-        public static bool Equals(Delegate self, object other) =>
-            other is Delegate that && that.m_target == self.m_target && that.method_ptr == self.method_ptr;
-
-        public static int GetHashCode(Delegate self) =>
-            (int)self.method_ptr ^ RuntimeHelpers.GetHashCode(self.m_target);
-
-        public static MulticastDelegate AllocDelegateLike_internal(Delegate model) =>
-            (MulticastDelegate)Raw.NewObject(Raw.TypeOf(model).Id, Raw.TypeOf(model).Size);
+        public override int Compare(T x, T y) => Enums.Compare(typeof(T), Enums.Bits(ref x), Enums.Bits(ref y));
     }
 
-    [Replaces(typeof(EqualityComparer<>))]
-    static class EqualityComparerMethods
+    [Replaces(typeof(ArrayPool<>))]
+    static class ArrayPoolMethods
     {
-        public static EqualityComparer<T> CreateComparer<T>()
-        {
-            if (typeof(IEquatable<T>).IsAssignableFrom(typeof(T)))
-                return new GenericEqualityComparer<T>();
-            return typeof(T).IsEnum ? new EnumEquality<T>() : (EqualityComparer<T>)new ObjectEqualityComparer<T>();
-        }
+        public static void StaticConstructor<T>() { }
+        public static ArrayPool<T> get_Shared<T>() => Pool<T>.Instance;
 
-        sealed class EnumEquality<T> : EqualityComparer<T>
+        // Keeps the array that came back last. Lengths are powers of two, as in the real pool.
+        sealed class Pool<T> : ArrayPool<T>
         {
-            public override bool Equals(T x, T y) => Enums.Bits(ref x) == Enums.Bits(ref y);
-            public override int GetHashCode(T obj) => (int)Enums.Bits(ref obj);
-        }
-    }
+            public static readonly Pool<T> Instance = new Pool<T>();
+            T[] spare;
 
-    [Replaces(typeof(Comparer<>))]
-    static class ComparerMethods
-    {
-        public static Comparer<T> CreateComparer<T>()
-        {
-            if (typeof(IComparable<T>).IsAssignableFrom(typeof(T)))
-                return new GenericComparer<T>();
-            return typeof(T).IsEnum ? new EnumOrder<T>() : (Comparer<T>)new BoxedOrder<T>();
-        }
+            public override T[] Rent(int minimumLength)
+            {
+                int length = minimumLength > 0 ? 16 : minimumLength;
+                while (length > 0 && length < minimumLength)
+                    length *= 2;
+                T[] array = spare;
+                spare = null;
+                return array != null && array.Length == length ? array : new T[length];
+            }
 
-        sealed class EnumOrder<T> : Comparer<T>
-        {
-            public override int Compare(T x, T y) => Enums.Compare(typeof(T), Enums.Bits(ref x), Enums.Bits(ref y));
-        }
-
-        sealed class BoxedOrder<T> : Comparer<T>
-        {
-            public override int Compare(T x, T y) => System.Collections.Comparer.Default.Compare(x, y);
+            public override void Return(T[] array, bool clearArray) => spare = clearArray ? null : array;
         }
     }
 }

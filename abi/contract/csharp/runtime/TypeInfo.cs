@@ -4,18 +4,23 @@ using System;
 namespace VTChain.Runtime
 {
     /// <summary>
-    /// The Type object of every type: names and kinship, without members. The translator writes the objects as
-    /// constant data (StaticData.Describe). The class is abstract only because it leaves reflection out.
+    /// The Type object of every type: names and kinship. The translator writes the objects as constant data
+    /// (StaticData.Describe). The class is abstract only because it leaves most of reflection out.
     /// </summary>
-    abstract unsafe class TypeInfo : Type
+    abstract unsafe partial class TypeInfo : Type
     {
-        // Every field is one word.
+        // Every field holds one word.
         public int Id;
         public string Text;
         public TypeInfo Parent;
         public int Rank;
         public TypeCode Code;
         public int IsUsers;
+        public System.Reflection.TypeAttributes Flags;
+        public TypeInfo ArrayType;
+
+        /// <summary>For a generic type that typeof names: its definition, its arguments, and a null.</summary>
+        public byte* Generics;
 
         /// <summary>The element of an array, the integer type of an enum, or the value type of a Nullable.</summary>
         public TypeInfo Element;
@@ -24,17 +29,21 @@ namespace VTChain.Runtime
         public int Size;
 
         /// <summary>The Type objects that an allocated type can be cast to. A null ends the list.</summary>
-        public byte** Supertypes;
+        public byte* Supertypes;
 
         // For enums: in order of value, 8 bytes of value and then the name.
         public byte* Members;
         public int MemberCount;
         public int IsFlags;
-        public TypeInfo ArrayType;
 
-        const int MemberSize = 12;
+        const int MemberSize = 12, ReferenceSize = 4;
 
+#if NET
+        // It would name the assemblies of generic arguments.
+        public override string FullName => Text.Contains('`') && Text.EndsWith(']') ? throw NotDescribed() : Text;
+#else
         public override string FullName => Text;
+#endif
         public override Type BaseType => Parent;
         public override bool IsEnum => Parent == typeof(Enum);
 
@@ -63,7 +72,7 @@ namespace VTChain.Runtime
         }
 
         /// <summary>The size of a variable or an array element.</summary>
-        public int SlotSize => IsValueTypeImpl() ? Size : sizeof(void*);
+        public int SlotSize => IsValueTypeImpl() ? Size : ReferenceSize;
 
         public ulong MemberValue(int index) => *(ulong*)(Members + index * MemberSize);
         public string MemberName(int index) => Raw.At<string>(Members + index * MemberSize + sizeof(ulong));
@@ -75,9 +84,9 @@ namespace VTChain.Runtime
                 if (ancestor == this)
                     return true;
             }
-            for (byte** supertype = type.Supertypes; supertype != null && *supertype != null; supertype++)
+            for (byte* next = type.Supertypes; next != null && Raw.At<object>(next) != null; next += ReferenceSize)
             {
-                if (*supertype == Raw.Address(this))
+                if (Raw.At<object>(next) == (object)this)
                     return true;
             }
             return false;

@@ -5,10 +5,13 @@
  *
  * Every object starts with the id of its type. A box continues with its value,
  * and a string or an array with its length and elements. The dimensions of a
- * multidimensional array are stored in front of it.
+ * multidimensional array are stored after its elements.
  */
 #ifndef VT_ABI_CONTRACT_CSHARP_RUNTIME_RUNTIME_H
 #define VT_ABI_CONTRACT_CSHARP_RUNTIME_RUNTIME_H
+
+#define GC_OWN_GLOBALS
+#include "gc.h"
 
 typedef signed char i8;
 typedef unsigned char u8;
@@ -25,7 +28,6 @@ typedef char *ref;
 #define MAX_i32 0x7fffffff
 #define MIN_i32 (-MAX_i32 - 1)
 #define MIN_i64 (-0x7fffffffffffffffLL - 1)
-#define PAGE_SIZE 65536u
 #define OPERATION_FAIL 2
 
 #define AT(type, address) (*(type *)(address))
@@ -34,7 +36,12 @@ typedef char *ref;
 #define LENGTH(object) AT(i32, (object) + 4)
 #define DATA(object) ((object) + 8)
 #define ELEMENT(type, array, index) (DATA(array) + (index) * (i32)sizeof(type))
-#define DIMENSION(array, index) (((i32 *)(array))[-1 - (index)])
+#define DIMENSION(array, element_size, index)                                  \
+    (((i32 *)(DATA(array) + (element_size)*LENGTH(array)))[index])
+#define COPY(to, from, size) __builtin_memmove((ref)(to), (ref)(from), size)
+#define FILL(start, byte, size) __builtin_memset((ref)(start), byte, size)
+#define ROOT GC_ROOT __attribute__((section("roots")))
+#define NOINLINE __attribute__((noinline))
 #define TYPE(id) ((ref)types[id])
 #define STRING(name, length, text)                                             \
     static const struct {                                                      \
@@ -48,42 +55,73 @@ typedef char *ref;
 IMPORT("request") i32 vt_request(i32 operation, const char *text, i32 length);
 IMPORT("answer") void vt_answer(ref into);
 
-/* A call starts from a fresh snapshot, so memory is never freed, and what has
- * not been handed out is still zero. */
-/* NOLINTNEXTLINE(bugprone-reserved-identifier): the linker defines it */
-extern char __heap_base[];
-static ref heap_next = __heap_base, heap_end = __heap_base;
+/* The size is that of an element if the rank is not 0. */
+struct layout {
+    u32 size : 24, rank : 7, has_references : 1;
+};
 
-__attribute__((noinline)) static void grow_heap(u64 size)
+static struct layout layout_of(i32 id);
+
+/* The last byte lets a pointer to the end of the elements keep them alive. */
+static inline u64 array_size(u32 element_size, u32 length, u32 rank)
+{
+    return 8 + (u64)element_size * length + (rank > 1 ? 4 * rank : 0) + 1;
+}
+
+static size_t gc_size_of(const char *object)
+{
+    struct layout layout = layout_of(ID(object));
+
+    if (ID(object) == STRING_ID) {
+        return (size_t)array_size(2, (u32)LENGTH(object) + 1, 1);
+    }
+    return layout.rank == 0
+               ? layout.size
+               : (size_t)array_size(layout.size, (u32)LENGTH(object),
+                                    layout.rank);
+}
+
+static int gc_has_references(const char *object)
+{
+    return layout_of(ID(object)).has_references != 0;
+}
+
+/* NOLINTNEXTLINE(bugprone-reserved-identifier): the linker defines them */
+extern char __start_roots[], __stop_roots[];
+
+/* The stack is at the start of memory. Constant data is not scanned, because
+ * the tables of the libraries would keep most garbage alive. */
+static GC_COLD void gc_keep_globals(void)
+{
+    char *volatile innermost = NULL;
+    uintptr_t start = (uintptr_t)&innermost;
+
+    __asm__ volatile("" : "+r"(start) : : "memory");
+    gc_keep_range((const void *)start, STACK_SIZE - start);
+    gc_keep_range(__start_roots,
+                  (uintptr_t)__stop_roots - (uintptr_t)__start_roots);
+}
+
+static _Noreturn void gc_out_of_memory(void)
 {
     static const char failure[] =
         "[\"OutOfMemoryException\",\"The call used all of its memory.\",\"\"]";
-    u64 wanted = (u32)heap_next + size;
-    u64 pages = (wanted + PAGE_SIZE - 1) / PAGE_SIZE;
-    u32 present = __builtin_wasm_memory_size(0);
 
-    if (wanted > MAX_i32 ||
-        (pages > present &&
-         (i32)__builtin_wasm_memory_grow(0, (u32)pages - present) < 0)) {
-        vt_request(OPERATION_FAIL, failure, sizeof failure - 1);
-        __builtin_trap();
-    }
-    heap_end = (ref)(__builtin_wasm_memory_size(0) * PAGE_SIZE);
+    vt_request(OPERATION_FAIL, failure, sizeof failure - 1);
+    __builtin_trap();
 }
 
-static inline ref allocate(u64 size)
-{
-    size = (size + 3) & ~3ull;
-    if (size > (u32)(heap_end - heap_next)) {
-        grow_heap(size);
-    }
-    heap_next += size;
-    return heap_next - size;
-}
+/* Taking the address of a copy lets the variable itself stay in locals. */
+#define KEEP_STRUCT(variable)                                                  \
+    do {                                                                       \
+        __auto_type kept = (variable);                                         \
+        gc_keep_range(&kept, sizeof kept);                                     \
+    } while (0)
+#define FRAME_TIME const gc_time entered_at = gc_now()
 
 static inline ref new_object(i32 id, u32 size)
 {
-    ref object = allocate(size);
+    ref object = gc_allocate(size);
 
     ID(object) = id;
     return object;
@@ -91,7 +129,7 @@ static inline ref new_object(i32 id, u32 size)
 
 static inline ref new_array(i32 id, u32 element_size, u32 length)
 {
-    ref array = allocate(8 + (u64)element_size * length);
+    ref array = gc_allocate(array_size(element_size, length, 1));
 
     ID(array) = id;
     LENGTH(array) = (i32)length;
@@ -99,9 +137,10 @@ static inline ref new_array(i32 id, u32 element_size, u32 length)
 }
 
 /* The class libraries expect a zero after the last character. */
-static inline ref new_string(u32 length)
+static inline ref new_string(u64 length)
 {
-    ref text = new_array(STRING_ID, 2, length + 1);
+    ref text =
+        new_array(STRING_ID, 2, length < MAX_i32 ? (u32)length + 1 : MAX_i32);
 
     LENGTH(text) = (i32)length;
     return text;
@@ -110,22 +149,22 @@ static inline ref new_string(u32 length)
 static inline ref new_matrix(i32 id, u32 element_size, i32 rank,
                              const i32 *lengths)
 {
-    i32 *dimensions = (i32 *)allocate(4ull * (u32)rank);
     u64 count = 1;
 
     for (i32 i = 0; i < rank; i++) {
-        dimensions[rank - 1 - i] = lengths[i];
         count *= (u32)lengths[i];
         if (count > MAX_i32) {
             count = MAX_i32;
         }
     }
-    return new_array(id, element_size, (u32)count);
-}
+    ref array = gc_allocate(array_size(element_size, (u32)count, (u32)rank));
 
-static inline void copy(ref to, const char *from, u32 size)
-{
-    __builtin_memmove(to, from, size);
+    ID(array) = id;
+    LENGTH(array) = (i32)count;
+    for (i32 i = 0; rank > 1 && i < rank; i++) {
+        DIMENSION(array, element_size, i) = lengths[i];
+    }
+    return array;
 }
 
 static inline int same_string(ref left, ref right)
@@ -149,22 +188,48 @@ static inline void bind_delegate(ref delegate, ref target, ref code)
 
 #define f64_of_bits(bits) __builtin_bit_cast(double, (u64)(bits))
 
-/* C leaves these undefined out of range. The results are those of x86-64. */
+/* C leaves these undefined out of range. Since .NET 9 the results saturate.
+ * Before that, and on Mono, they are those of x86-64. */
 static inline i32 truncate_i32(f64 number)
 {
+#if SATURATES
+    return __builtin_wasm_trunc_saturate_s_i32_f64(number);
+#else
     return number > -0x1p31 && number < 0x1p31 ? (i32)number : MIN_i32;
+#endif
 }
 
 static inline i64 truncate_i64(f64 number)
 {
+#if SATURATES
+    return __builtin_wasm_trunc_saturate_s_i64_f64(number);
+#else
     return number > -0x1p63 && number < 0x1p63 ? (i64)number : MIN_i64;
+#endif
+}
+
+static inline u32 truncate_u32(f64 number)
+{
+#if SATURATES
+    return (u32)__builtin_wasm_trunc_saturate_u_i32_f64(number);
+#else
+    return (u32)truncate_i64(number);
+#endif
 }
 
 static inline u64 truncate_u64(f64 number)
 {
+#if SATURATES
+    return (u64)__builtin_wasm_trunc_saturate_u_i64_f64(number);
+#else
     return number >= 0x1p63 && number < 0x1p64 ? (u64)number
                                                : (u64)truncate_i64(number);
+#endif
 }
+
+/* For runtime/Copies.cs. */
+static i32 watching;
+static ref reading_at;
 
 /* A running method that has catch clauses. `probe` evaluates those around
  * `clause`, and sets `catches` if one of them accepts the exception. */
@@ -175,7 +240,9 @@ struct link {
 };
 
 static struct link *handlers;
-static ref pending;
+ROOT static ref pending;
+/* The first PlatformNotSupportedException of the runtime's own. */
+ROOT static ref refusal;
 
 static inline void leave_frame(struct link **link)
 {
@@ -191,6 +258,9 @@ __attribute__((noinline)) static void raise(ref exception)
 {
     struct link *innermost = handlers;
 
+    if (ID(exception) == REFUSAL_ID && !refusal) {
+        refusal = exception;
+    }
     /* An exception in a filter does not leave the filter. */
     handlers = 0;
     for (struct link *link = innermost; link; link = link->outer) {

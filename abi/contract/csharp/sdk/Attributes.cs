@@ -23,6 +23,19 @@ namespace VTChain
     [AttributeUsage(AttributeTargets.Method)]
     public sealed class InternalAttribute : Attribute { }
 
+    /// <summary>
+    /// Keeps a StorageMap in a second order too: by up to four fields of its values, or without fields by the
+    /// values themselves. An entry in which one of them is null is left out. This needs rule version 3.
+    /// </summary>
+    [AttributeUsage(AttributeTargets.Field | AttributeTargets.Property, AllowMultiple = true)]
+    public sealed class StorageIndexAttribute : Attribute
+    {
+        public StorageIndexAttribute(string name, params string[] fields) { }
+
+        /// <summary>Storing a second entry with the same fields throws the error Duplicate.</summary>
+        public bool Unique { get; set; }
+    }
+
     /// <summary>A string, array or object may be null here. On a method, this applies to the result.</summary>
     [AttributeUsage(AttributeTargets.Parameter | AttributeTargets.Field | AttributeTargets.Property |
                     AttributeTargets.Method)]

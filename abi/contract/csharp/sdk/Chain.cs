@@ -97,8 +97,11 @@ namespace VTChain
         static byte[] Hash(string algorithm, byte[] data) =>
             Host.Ask<byte[]>(Operation.Hash, new JsonWriter().Text(algorithm).Bytes(data));
 
-        static JsonWriter CallRequest(Address contract, Message message, Amount amount, Asset? asset, long? gas) =>
-            Append(new JsonWriter().With(contract), message).With(amount).With(asset).With(gas);
+        static JsonWriter CallRequest(Address contract, Message message, Amount amount, Asset? asset, long? gas)
+        {
+            Table.Calls++;
+            return Append(new JsonWriter().With(contract), message).With(amount).With(asset).With(gas);
+        }
 
         static JsonWriter Append(JsonWriter request, Message message) =>
             request.Open('[').Values(message?.Json ?? throw new ArgumentNullException(nameof(message))).Close(']');

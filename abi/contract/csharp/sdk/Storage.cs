@@ -5,71 +5,65 @@ using VTChain.Runtime;
 namespace VTChain
 {
     /// <summary>
-    /// One stored value. Declare it as a field of the contract, without an initializer. Reading gives a copy,
-    /// so assign a changed object back.
+    /// One stored value. Declare it as a field of the contract, without an initializer. Reading gives a copy.
+    /// Assign a changed object back, or the call fails with UnstoredChange.
     /// </summary>
     public sealed class StorageCell<T>
     {
-        readonly string name;
+        readonly Table table;
 
-        StorageCell(string name)
+        StorageCell(Table table)
         {
-            this.name = name;
+            this.table = table;
         }
 
-        public bool HasValue => !Host.Ask(Operation.Get, Request()).SkipNull();
+        public bool HasValue => !Host.Ask(Operation.Get, table.Request()).SkipNull();
 
         /// <summary>The value, or the type's default while there is none. Assigning null clears the cell.</summary>
         public T Value
         {
-            get
-            {
-                JsonReader json = Host.Ask(Operation.Get, Request());
-                return json.SkipNull() ? default(T) : Codec.Read<T>(json);
-            }
-            set => Host.Ask(Operation.Put, Request().With(value));
+            get => Table.TryGet(table.Request(), out T value) ? value : default(T);
+            set => table.Put(table.Request(), value);
         }
 
-        public void Clear() => Host.Ask(Operation.Put, Request().Null());
+        public void Clear() => table.Remove(table.Request());
 
         /// <summary>Lets Migrate read the value with the type that it was written with.</summary>
-        public StorageCell<TOld> As<TOld>() => new StorageCell<TOld>(name);
+        public StorageCell<TOld> As<TOld>() => new StorageCell<TOld>(table);
 
-        JsonWriter Request() => new JsonWriter().Text(name);
+        static StorageCell<T> Named(string name) => new StorageCell<T>(new Table(name));
     }
 
     /// <summary>
     /// Stored values in key order. A key of several parts is a tuple. Declare the map as a field of the contract,
-    /// without an initializer. Reading gives a copy, so assign a changed object back.
+    /// without an initializer. Reading gives a copy. Assign a changed object back, or the call fails with
+    /// UnstoredChange.
     /// </summary>
     public sealed class StorageMap<TKey, TValue>
     {
-        const int MaxPage = 256;
+        readonly Table table;
 
-        readonly string name;
-
-        StorageMap(string name)
+        StorageMap(Table table)
         {
-            this.name = name;
+            this.table = table;
         }
 
         /// <summary>The value, or the type's default if the key is absent. Assigning null removes the key.</summary>
         public TValue this[TKey key]
         {
             get => TryGetValue(key, out TValue value) ? value : default(TValue);
-            set => Host.Ask(Operation.Put, Request(key).With(value));
+            set => table.Put(table.Request(key), value);
         }
 
-        public bool ContainsKey(TKey key) => !Host.Ask(Operation.Get, Request(key)).SkipNull();
-        public void Remove(TKey key) => Host.Ask(Operation.Put, Request(key).Null());
+        public bool ContainsKey(TKey key) => !Host.Ask(Operation.Get, table.Request(key)).SkipNull();
+        public void Remove(TKey key) => table.Remove(table.Request(key));
+        public bool TryGetValue(TKey key, out TValue value) => Table.TryGet(table.Request(key), out value);
 
-        public bool TryGetValue(TKey key, out TValue value)
-        {
-            JsonReader json = Host.Ask(Operation.Get, Request(key));
-            bool found = !json.SkipNull();
-            value = found ? Codec.Read<TValue>(json) : default(TValue);
-            return found;
-        }
+        /// <summary>All entries in key order, to be narrowed or reversed. This needs rule version 3.</summary>
+        public StorageQuery<TKey, TValue> ByKey() => By(null);
+
+        /// <summary>All entries in the order of an index that [StorageIndex] declares.</summary>
+        public StorageQuery<TKey, TValue> By(string index) => new StorageQuery<TKey, TValue>(table, index);
 
         /// <summary>
         /// Up to <paramref name="limit"/> entries from the start. They are fetched as they are needed.
@@ -87,27 +81,31 @@ namespace VTChain
             Entries(Codec.WriteKey(new JsonWriter(), prefix), true, after, limit);
 
         /// <summary>Lets Migrate read values with the type that they were written with.</summary>
-        public StorageMap<TKey, TOld> As<TOld>() => new StorageMap<TKey, TOld>(name);
+        public StorageMap<TKey, TOld> As<TOld>() => new StorageMap<TKey, TOld>(table);
 
-        JsonWriter Request(TKey key) => Codec.WriteKey(new JsonWriter().Text(name), key);
+        static StorageMap<TKey, TValue> Named(string name) => new StorageMap<TKey, TValue>(new Table(name));
 
-        IEnumerable<KeyValuePair<TKey, TValue>> Entries(JsonWriter prefix, bool resume, TKey last, int limit)
+        IEnumerable<KeyValuePair<TKey, TValue>> Entries(JsonWriter prefix, bool resume, TKey after, int limit)
         {
-            for (; limit > 0; resume = true)
+            var source = new Scanner { Table = table, Prefix = prefix, Resume = resume, After = after };
+            return StorageQuery<TKey, TValue>.Pairs(table.Rows<TKey, TValue>(source, limit, limit, Copies.Line()));
+        }
+
+        sealed class Scanner : IRowSource<TKey>
+        {
+            public Table Table;
+            public JsonWriter Prefix;
+            public bool Resume;
+            public TKey After;
+
+            public bool IsInKeyOrder => true;
+
+            public JsonReader Fetch(bool resume, TKey after, string cursor, int count)
             {
-                JsonWriter request =
-                    new JsonWriter().Text(name).Open('[').Values(prefix ?? new JsonWriter()).Close(']');
-                request = resume ? Codec.WriteKey(request.Open('['), last).Close(']') : request.Null();
-                JsonReader page = Host.Ask(Operation.Scan, request.Number(limit < MaxPage ? limit : MaxPage)).Open('[');
-                if (page.AtEnd)
-                    yield break;
-                for (; !page.AtEnd; limit--)
-                {
-                    last = Codec.ReadKey<TKey>(page.Open('['));
-                    TValue value = Codec.Read<TValue>(page);
-                    page.Close();
-                    yield return new KeyValuePair<TKey, TValue>(last, value);
-                }
+                JsonWriter request = Table.Request().Open('[').Values(Prefix ?? new JsonWriter()).Close(']');
+                request = resume || Resume ? Codec.WriteKey(request.Open('['), resume ? after : After).Close(']')
+                                           : request.Null();
+                return Host.Ask(Operation.Scan, request.Number(count));
             }
         }
     }

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Build errors, missing tools and reproducible output.
+export VTCHAIN_CSHARP_COMPILER=mcs
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 
@@ -33,6 +34,9 @@ refused 'an event must be a class or struct' 'public void F() => Chain.Emit("tex
 refused 'exactly one class' '[Contract] class D { void F() { } }'
 refused 'List`1 nests generic types' \
     'void G<T>() => G<System.Collections.Generic.List<T>>(); public void F() => G<int>();'
+refused 'the result of G is never enumerated' \
+    'System.Collections.IEnumerable G() { yield break; } public void F() { G(); }'
+refused 'the index i needs the field size' '[StorageIndex("i", "Size")] StorageMap<int, int> m;'
 refused 'this line is not valid UTF-8' "$(printf 'const string S = "caf\351";')"
 
 expect 3 'apt install libmono-cecil-cil' env VTCHAIN_CECIL_DIR="$tmp" \
@@ -47,4 +51,6 @@ mkdir "$tmp/a b,c=é"
 sed 's/$/\r/' "$sdk/templates/counter/Counter.cs" | iconv -t UTF-16 >"$tmp/a b,c=é/Counter.cs"
 expect 0 '' "$sdk/build" "$tmp/a b,c=é" "$tmp/out"
 expect 0 '' cmp "$tmp/plain/code" "$tmp/out/code"
+expect 0 'mcs 6' cat "$tmp/out/tools"
+expect 1 '' grep / "$tmp/out/tools"
 echo passed

@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Runs the templates, and a contract that uses every operation and type.
+export VTCHAIN_CSHARP_COMPILER="${VTCHAIN_CSHARP_COMPILER:-mcs}"
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
-vtchain=${VTCHAIN:-$VT_TEST_BUILD_DIR/vtchain}
 
 for template in counter token; do
     "$vtchain" contract new "$tmp/$template" --language csharp --template $template

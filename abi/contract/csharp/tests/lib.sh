@@ -7,6 +7,8 @@ set -eu
 # shellcheck source=tests/support/supervised.sh
 . "$VT_TEST_SRC_DIR/tests/support/supervised.sh"
 sdk=$(cd "$(dirname "$0")/.." && pwd)
+# shellcheck disable=SC2034 # The tests use it.
+vtchain=${VTCHAIN:-${VT_TEST_BUILD_DIR:-}/vtchain}
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 VTCHAIN_SDK_DIR=${sdk%/*}

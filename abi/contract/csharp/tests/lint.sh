@@ -3,6 +3,7 @@
 #
 # Runs Gendarme on the translator, the SDK and the templates. The build already
 # treats the compiler's warnings about the first two as errors.
+export VTCHAIN_CSHARP_COMPILER=mcs
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 need gendarme

@@ -3,42 +3,113 @@
 #
 # usage: programs.sh [--engine] [DIR]
 #
-# Runs the programs in DIR on Mono and as one WebAssembly module, and compares
-# the output. By default the module is not optimised, and node runs it. With
+# Runs the programs in DIR as one WebAssembly module, and counts those that print
+# the same as on the real runtime, are refused with a line, or silently differ.
+# NAME.cs has one Main in the namespace NAME; NAME.out, if there is one, has its
+# real output. By default the module is not optimised, and node runs it. With
 # --engine it is built as a contract is, and `vtchain contract test` runs it.
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 
+# Splits "== NAME" and the lines after it into files NAME.SUFFIX.
+split_output()
+{
+    awk -v suffix="$1" '/^== / { file = $2 suffix; printf "" >file; next } { print >file }'
+}
+
+real_mcs()
+{
+    mcs -langversion:7.2 -r:System.Numerics -main:Reference -out:"$tmp/Real.exe" \
+        "$sdk/tests/Reference.cs" ./*.cs >&2
+    mono "$tmp/Real.exe" | without_warnings
+}
+
+real_roslyn()
+{
+    newest=$(dotnet --list-sdks | sed -n '$s/\(.*\) \[\(.*\)\]/\2\/\1/p')
+    version=${newest##*/}
+    for pack in "${newest%/sdk/*}/packs/Microsoft.NETCore.App.Ref/${version%%.*}".*; do
+        printf -- '-r:"%s"\n' "$pack"/ref/*/*.dll >"$tmp/framework"
+    done
+    printf 'global using System%s;\n' '' .Collections.Generic .IO .Linq .Threading \
+        .Threading.Tasks >"$tmp/Usings.cs"
+    dotnet "$newest/Roslyn/bincore/csc.dll" -nologo -optimize -warn:0 "@$tmp/framework" \
+        -analyzer:"$pack/analyzers/dotnet/cs/System.Text.RegularExpressions.Generator.dll" \
+        -main:Reference -out:"$tmp/Real.dll" "$sdk/tests/Reference.cs" "$tmp/Usings.cs" ./*.cs >&2
+    cp "$tools/Translator.runtimeconfig.json" "$tmp/Real.runtimeconfig.json"
+    sed -i 's/Invariant": true/Invariant": false/' "$tmp/Real.runtimeconfig.json"
+    env -u DOTNET_SYSTEM_GLOBALIZATION_INVARIANT TZ=UTC dotnet "$tmp/Real.dll"
+}
+
+# A program that the build refuses is left out of the next attempt.
+build_accepted()
+{
+    until "$sdk/build" --programs . "$tmp/out" 2>"$tmp/errors"; do
+        names=$(sed -n '/: warning /!s/^\([A-Za-z0-9]*\)\.cs:[0-9]*: .*/\1/p' "$tmp/errors" | sort -u)
+        [ -n "$names" ] || { cat "$tmp/errors" && exit 1; }
+        for name in $names; do
+            echo "failed: $(grep "^$name.cs:" "$tmp/errors" | grep -vm1 ': warning ')" >"$name.got"
+            rm "$name.cs"
+        done
+    done
+}
+
 on_node()
 {
     need node
-    VTCHAIN_CSHARP_OPTIMIZE=-O0 "$sdk/build" --programs "$programs" "$tmp/out"
-    node --liftoff-only "$sdk/tests/run-programs.js" "$tmp/out" >"$tmp/actual"
-    diff -u "$tmp/expected" "$tmp/actual"
+    VTCHAIN_CSHARP_OPTIMIZE=${VTCHAIN_CSHARP_OPTIMIZE:--O0}
+    export VTCHAIN_CSHARP_OPTIMIZE
+    build_accepted
+    node --liftoff-only --wasm-lazy-compilation "$sdk/tests/run-programs.js" "$tmp/out" | split_output .got
 }
 
 on_engine()
 {
     need jq
-    mkdir "$tmp/sdk" "$tmp/sdk/csharp" "$tmp/all"
-    printf '#!/bin/sh\nexec "%s" --programs "$@"\n' "$sdk/build" >"$tmp/sdk/csharp/build"
+    build_accepted
+    mkdir "$tmp/sdk" "$tmp/sdk/csharp"
+    # shellcheck disable=SC2016 # The new script expands its argument.
+    printf '#!/bin/sh\ncp "%s"/* "$2"\n' "$tmp/out" >"$tmp/sdk/csharp/build"
     chmod +x "$tmp/sdk/csharp/build"
-    cp "$programs"/*.cs "$sdk/tests/upgraded/contract.ini" "$tmp/all"
-    jq -Rsr '"deploy all", ("\n" + rtrimstr("\n") | split("\n== ")[1:][] | split("\n") |
-        "ask all \(.[0]) => \(.[1:] | map(. + "\n") | add | tojson)")' \
-        "$tmp/expected" >"$tmp/all/output.test"
-    VTCHAIN_SDK_DIR=$tmp/sdk "${VTCHAIN:-$VT_TEST_BUILD_DIR/vtchain}" contract test "$tmp/all"
+    cp "$sdk/tests/upgraded/contract.ini" .
+    for source in *.cs; do
+        name=${source%.cs}
+        printf 'deploy all\nask all %s => %s\n' "$name" "$(jq -Rs . "$name.out")" >output.test
+        if VTCHAIN_SDK_DIR=$tmp/sdk "$vtchain" contract test . >"$tmp/log" 2>&1; then
+            cp "$name.out" "$name.got"
+        else
+            sed -n 's/^ *got  *error/failed:/p; s/^ *got  *//p' "$tmp/log" >"$name.got"
+        fi
+    done
 }
 
 run=on_node
 [ "${1-}" != --engine ] || { run=on_engine && shift; }
+compiler=mcs
+[ ! -f "$tools/Translator.dll" ] || compiler=roslyn
+mkdir "$tmp/all"
 programs=${1:-$sdk/tests/programs}
-set -- "$programs"/*.cs
-
-mcs -warnaserror -out:"$tmp/Reference.exe" "$sdk/tests/Reference.cs"
-mcs -langversion:7.2 -r:System.Numerics -target:library -out:"$tmp/Programs.dll" "$@"
-mono "$tmp/Reference.exe" "$tmp/Programs.dll" >"$tmp/printed"
-without_warnings <"$tmp/printed" >"$tmp/expected"
-expect 0 '' test "$(grep -c '^== ' "$tmp/expected")" = $#
+find "$programs" -maxdepth 1 \( -name '*.cs' -o -name '*.out' \) -exec cp {} "$tmp/all" \;
+cd "$tmp/all"
+[ $compiler = mcs ] || grep -v '<Reference' "$sdk/templates/counter/Counter.csproj" >Programs.csproj
+set -- *.cs
+if [ ! -f "${1%.cs}.out" ]; then
+    "real_$compiler" >"$tmp/printed"
+    split_output .out <"$tmp/printed"
+fi
 $run
-echo "$# programs print the same as on Mono"
+
+same=0 refused=0 different=0
+for source; do
+    name=${source%.cs}
+    if cmp -s "$name.out" "$name.got"; then
+        same=$((same + 1))
+    elif grep "^failed: .*$name\.cs:[0-9]" "$name.got"; then
+        refused=$((refused + 1))
+    else
+        different=$((different + 1))
+        diff -u "$name.out" "$name.got" || true
+    fi
+done
+echo "$same the same, $refused refused with a line, $different silently different"
+[ $same = $# ]

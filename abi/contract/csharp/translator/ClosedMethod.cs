@@ -22,6 +22,9 @@ namespace VTChain.Translator
         public string Name => Definition.Name;
         public ClosedType Result => Close(Definition.ReturnType);
 
+        /// <summary>The C expression that the method stands for, or null.</summary>
+        public string Template => Owner.IsFramework ? Owner.System.Intrinsics.Of(Definition) : null;
+
         /// <summary>The parameter types, starting with that of <c>this</c> if there is one.</summary>
         public ClosedType[] Parameters
         {
@@ -43,26 +46,30 @@ namespace VTChain.Translator
         public ClosedMethod Close(MethodReference method)
         {
             var arguments = (method as GenericInstanceMethod)?.GenericArguments.Select(Close).ToArray();
-            return Owner.System.Method(Close(method.DeclaringType), Owner.System.Definition(method),
-                                       arguments ?? new ClosedType[0]);
+            MethodDefinition definition = Owner.System.Definition(method);
+
+            // A reference assembly may declare a method that the implementation inherits.
+            ClosedType owner = Close(method.DeclaringType).Lineage.First(t => t.Definition == definition.DeclaringType);
+            return Owner.System.Method(owner, definition, arguments ?? new ClosedType[0]);
         }
 
-        /// <summary>Finds what a virtual call of this method runs on an object of the given type.</summary>
+        /// <summary>Finds what a virtual call of this method runs for the given type, or returns null.</summary>
         public ClosedMethod ImplementationIn(ClosedType type)
         {
             if (type.IsArray && Owner.Arguments.Length == 1)
                 return type.System.Helper("ArrayInterfaces", Name, Owner.Arguments);
-            if (Owner.IsInterface)
-                return InterfaceMapping(type)?.ImplementationIn(type);
-            ClosedMethod found = this;
             if (!Definition.IsVirtual)
-                return found;
+                return this;
+            if (Owner.IsInterface)
+                return InterfaceMapping(type);
+            ClosedMethod found = this;
+            bool hidden = false;
             foreach (ClosedType derived in type.Lineage.TakeWhile(t => t.Definition != Owner.Definition).Reverse())
             {
-                ClosedMethod candidate = SameSignatureIn(derived);
-                if (candidate != null && candidate.Definition.IsNewSlot)
-                    break;
-                found = candidate ?? found;
+                // An override with a covariant result takes a new slot, and names the method that it overrides.
+                ClosedMethod named = found.ExplicitOverrideIn(derived), same = found.SameSignatureIn(derived);
+                hidden = named == null && (hidden || same?.Definition.IsNewSlot == true);
+                found = named ?? (hidden ? null : same) ?? found;
             }
             return found;
         }
@@ -71,23 +78,34 @@ namespace VTChain.Translator
 
         ClosedMethod InterfaceMapping(ClosedType type)
         {
-            ClosedType implemented = type.Supertypes.Contains(Owner)
-                ? Owner
-                : type.Supertypes.First(t => type.Matches(t, Owner));
+            ClosedType implemented =
+                type.Supertypes.Contains(Owner) ? Owner : type.Supertypes.Find(t => type.Matches(t, Owner));
+            if (implemented == null)
+                return null;
             ClosedMethod slot = type.System.Method(implemented, Definition, Arguments);
             var candidates = type.Lineage.SkipWhile(t => t.IsArray || !t.OwnInterfaces.Contains(implemented));
             foreach (ClosedType candidate in candidates)
             {
-                MethodDefinition named = candidate.Definition.Methods.FirstOrDefault(
-                    m => m.HasOverrides && m.Overrides.Any(o => type.System.Definition(o) == Definition &&
-                                                                candidate.Close(o.DeclaringType) == implemented));
+                ClosedMethod named = slot.ExplicitOverrideIn(candidate);
                 if (named != null)
-                    return type.System.Method(candidate, named, Arguments);
-                ClosedMethod matching = slot.SameSignatureIn(candidate);
+                    return named;
+                ClosedMethod matching = Definition.HasThis ? slot.SameSignatureIn(candidate) : null;
                 if (matching != null && matching.Definition.IsPublic)
-                    return matching;
+                    return matching.ImplementationIn(type);
             }
-            return null;
+
+            // The default implementation in the most specific interface.
+            var defaults = type.Supertypes.Where(t => t.IsInterface).Select(slot.ExplicitOverrideIn)
+                               .Where(m => m != null).ToList();
+            return defaults.Find(m => !defaults.Any(other => other.Owner.OwnInterfaces.Contains(m.Owner))) ?? slot;
+        }
+
+        ClosedMethod ExplicitOverrideIn(ClosedType type)
+        {
+            MethodDefinition named = type.Definition?.Methods.FirstOrDefault(
+                m => m.HasOverrides && m.Overrides.Any(o => o.Name == Name && type.System.Definition(o) == Definition &&
+                                                            type.Close(o.DeclaringType) == Owner));
+            return named == null ? null : type.System.Method(type, named, Arguments);
         }
 
         ClosedMethod SameSignatureIn(ClosedType type) =>

@@ -26,13 +26,14 @@ namespace VTChain.Translator
         static readonly Dictionary<string, string> Primitives = new Dictionary<string, string>
         {
             ["Void"] = "void", ["Boolean"] = "u8", ["Byte"] = "u8", ["SByte"] = "i8", ["Char"] = "u16",
-            ["UInt16"] = "u16", ["Int16"] = "i16", ["Int32"] = "i32", ["UInt32"] = "i32", ["IntPtr"] = "i32",
-            ["UIntPtr"] = "i32", ["Int64"] = "i64", ["UInt64"] = "i64", ["Single"] = "f32", ["Double"] = "f64",
+            ["UInt16"] = "u16", ["Int16"] = "i16", ["Int32"] = "i32", ["UInt32"] = "i32", ["Int64"] = "i64",
+            ["UInt64"] = "i64", ["Single"] = "f32", ["Double"] = "f64", ["IntPtr"] = TypeSystem.NativeInteger,
+            ["UIntPtr"] = TypeSystem.NativeInteger,
         };
 
-        readonly string primitive;
+        readonly string primitive, fullName;
         List<Field> fields;
-        List<ClosedType> interfaces;
+        List<ClosedType> interfaces, supertypes;
         ClosedType parent;
         string storage;
         int dataSize;
@@ -43,8 +44,11 @@ namespace VTChain.Translator
             Serial = serial;
             Definition = definition;
             Arguments = arguments;
+            fullName = definition.FullName;
+            IsUsers = system.Users.Contains(definition.Module);
+            IsFramework = !IsUsers && !system.Imported.Contains(definition.Module);
             Depth = arguments.Length == 0 ? 0 : 1 + arguments.Max(a => a.Depth);
-            IsValueType = definition.IsValueType && definition.FullName != "System.Enum";
+            IsValueType = definition.IsValueType && fullName != "System.Enum";
             if (definition.Module == system.Core && definition.Namespace == "System")
                 Primitives.TryGetValue(definition.Name, out primitive);
         }
@@ -55,6 +59,7 @@ namespace VTChain.Translator
             Serial = serial;
             Element = element;
             Rank = rank;
+            IsFramework = true;
             Arguments = new ClosedType[0];
             Depth = element.Depth + 1;
         }
@@ -70,6 +75,12 @@ namespace VTChain.Translator
         public TypeDefinition Definition { get; }
         public ClosedType Element { get; }
 
+        /// <summary>The type was compiled from the user's source.</summary>
+        public bool IsUsers { get; }
+
+        /// <summary>The type belongs to the class libraries or the SDK, and not to the user or a package.</summary>
+        public bool IsFramework { get; }
+
         public bool IsArray => Rank > 0;
         public bool IsPointer => Element != null && Rank == 0;
         public bool IsReference => !IsValueType && !IsPointer;
@@ -81,7 +92,6 @@ namespace VTChain.Translator
         public bool IsDelegate => Base != null && Base.Is("System.MulticastDelegate");
         public bool IsException => Lineage.Any(type => type.Is("System.Exception"));
         public bool IsOpen => Definition != null && Definition.GenericParameters.Count != Arguments.Length;
-        public bool IsUsers => Definition?.Module == System.User;
         public ClosedType Underlying => IsEnum ? Fields[0].Type : this;
         public string Name => Definition?.Name ?? Element.Name + Suffix;
 
@@ -104,7 +114,11 @@ namespace VTChain.Translator
             interfaces ?? (interfaces = NamedInterfaces().SelectMany(i => i.OwnInterfaces.Prepend(i))
                                                          .Distinct().ToList());
 
-        public IEnumerable<ClosedType> Supertypes => Lineage.Concat(Lineage.SelectMany(t => t.OwnInterfaces));
+        public List<ClosedType> Supertypes =>
+            supertypes ?? (supertypes = Lineage.Concat(Lineage.SelectMany(t => t.OwnInterfaces)).Distinct().ToList());
+
+        /// <summary>A variable of this type can keep an object alive.</summary>
+        public bool HasReferences => !IsValueType || (!IsPrimitive && Fields.Any(f => f.Type.HasReferences));
 
         /// <summary>The C type of a variable. Structs of one size share a C type.</summary>
         public string Storage =>
@@ -134,7 +148,7 @@ namespace VTChain.Translator
             }
         }
 
-        public bool Is(string fullName) => Definition != null && !IsUsers && Definition.FullName == fullName;
+        public bool Is(string name) => IsFramework && fullName == name;
         public ClosedType Close(TypeReference type) => System.Close(type, Arguments, null);
         public Field Field(string name) => Fields.Last(f => f.Definition.Name == name);
 
@@ -194,12 +208,18 @@ namespace VTChain.Translator
             int end = start, alignment = 1;
             foreach (FieldDefinition field in Definition.Fields.Where(f => !f.IsStatic))
             {
+                // The libraries see arrays through this class, and here nothing follows the length.
+                if (field.Name == "Padding" && Is("System.Runtime.CompilerServices.RawArrayData"))
+                    continue;
                 ClosedType type = Close(field.FieldType);
                 int offset = Definition.IsExplicitLayout ? start + field.Offset : RoundUp(end, type.Alignment);
                 all.Add(new Field { Definition = field, Type = type, Offset = offset });
                 end = Math.Max(end, offset + type.Size);
                 alignment = Math.Max(alignment, type.Alignment);
             }
+            CustomAttribute inline = Definition.Attribute("System.Runtime.CompilerServices.InlineArrayAttribute");
+            if (inline != null)
+                end *= (int)inline.ConstructorArguments[0].Value;
             dataSize = Math.Max(Math.Max(RoundUp(end, alignment), Definition.ClassSize), 1);
             return all;
         }

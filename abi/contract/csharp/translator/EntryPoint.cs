@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-using System;
 using System.Collections.Generic;
 using System.IO;
 using System.Linq;
@@ -15,6 +14,7 @@ namespace VTChain.Translator
     sealed class EntryPoint
     {
         readonly Linker linker;
+        readonly List<(Field Field, string Address)> transient = new List<(Field, string)>();
         readonly StringBuilder code = new StringBuilder();
 
         public EntryPoint(Linker linker)
@@ -46,7 +46,7 @@ namespace VTChain.Translator
         void DispatchPrograms()
         {
             Schema.ContractName = "Programs";
-            foreach (MethodDefinition main in System.User.GetTypes().SelectMany(t => t.Methods)
+            foreach (MethodDefinition main in System.UserTypes.SelectMany(t => t.Methods)
                                                     .Where(m => m.IsStatic && m.Name == "Main"))
             {
                 linker.Origin = System.Lines.Of(main);
@@ -55,18 +55,20 @@ namespace VTChain.Translator
                 string arguments = main.HasParameters
                     ? $"new_array({linker.Allocate(method.Parameters[0])}, 4, 0)"
                     : "";
-                Step($"{linker.Reach(method).Name}({arguments})");
+                string call = $"{linker.Reach(method).Name}({arguments})";
+                Step(Awaited(method.Result, call).Call);
+                Step(linker.Helper("Entry", "Settle") + "()");
                 code.Append($"{linker.Helper("ConsoleMethods", "Finish")}(a2); return 1; }}\n");
             }
         }
 
         void DispatchContract()
         {
-            var classes = System.User.GetTypes().Where(t => t.Has("Contract")).ToList();
+            var classes = System.UserTypes.Where(t => t.Has("Contract")).ToList();
             if (classes.Count != 1)
                 throw new BuildException(
                     $"exactly one class must have the attribute [Contract], but {classes.Count} do",
-                                         (classes.Count > 0 ? classes : System.User.GetTypes())
+                                         (classes.Count > 0 ? classes : System.UserTypes)
                                          .Select(System.Lines.Of).LastOrDefault(l => l != null));
             TypeDefinition definition = classes[0];
             linker.Origin = System.Lines.Of(definition);
@@ -81,8 +83,14 @@ namespace VTChain.Translator
             foreach (Field field in contract.Fields)
                 CreateStorage(field);
             Step($"{linker.Reach(System.Method(contract, constructor)).Name}(self)");
+
+            // An initializer such as "= null!" has just overwritten the storage.
+            foreach (Field field in contract.Fields.Where(f => IsStorage(f.Type)))
+                code.Append($"AT(ref, self + {field.Offset}) = storage{field.Offset};\n");
+            if (linker.ChecksChanges)
+                FindTransientFields(contract);
             foreach (ClosedMethod method in PublicMethods(contract))
-                DispatchMethod(method, method.ImplementationIn(contract));
+                DispatchMethod(method, contract);
         }
 
         static bool IsStorage(ClosedType type) => type.Is("VTChain.StorageCell`1") || type.Is("VTChain.StorageMap`2");
@@ -98,10 +106,66 @@ namespace VTChain.Translator
                                              "make it a StorageCell or a StorageMap, or else readonly");
                 return;
             }
-            string name = Metadata.CamelCase(field.Name), slot = $"AT(ref, self + {field.Offset})";
-            Schema.AddStorage(name, type.Arguments.Length == 2 ? type.Arguments[0] : null, type.Arguments.Last());
-            Step($"{linker.Reach(type.Method(".ctor")).Name}({slot} = " +
-                 $"new_object({linker.Allocate(type)}, {type.ObjectSize}), {linker.Data.Literal(name)})");
+            string name = Metadata.CamelCase(field.Name);
+            Schema.AddStorage(name, field);
+            Step($"ref storage{field.Offset} = AT(ref, self + {field.Offset}) = " +
+                 $"{linker.Reach(type.Method("Named")).Name}({linker.Data.Literal(name)})");
+        }
+
+        // The fields of the contract that look like state, but last only for one call.
+        void FindTransientFields(ClosedType contract)
+        {
+            transient.AddRange(contract.Fields.Select(field => (field, $"self + {field.Offset}")));
+            foreach (ClosedType type in contract.Lineage.Where(t => t.IsUsers))
+            {
+                foreach (FieldDefinition field in type.Definition.Fields.Where(f => f.IsStatic && !f.IsLiteral))
+                    transient.Add((new Field { Definition = field, Type = type.Close(field.FieldType) },
+                                   "(ref)&" + linker.Data.StaticField(type, field)));
+            }
+            transient.RemoveAll(t => t.Field.Type.IsDelegate || (t.Field.Definition.IsInitOnly &&
+                (t.Field.Type.IsValueType || Changes.FingerprintMethod(t.Field.Type) == "AddBits")));
+        }
+
+        // Notes how the transient fields are before the method runs.
+        void Watch(ClosedType contract)
+        {
+            code.Append("watching = 1;\n");
+            var owners = transient.Select(t => t.Field.Definition).Where(f => f.IsStatic).Select(f => f.DeclaringType);
+            foreach (ClosedType type in contract.Lineage.Where(t => owners.Contains(t.Definition)))
+            {
+                if (linker.Initializer(type) is Function initializer)
+                    Step(initializer.Name + "()");
+            }
+            for (int i = 0; i < transient.Count; i++)
+                code.Append($"i64 before{i} = {Fingerprint(i)};\n");
+        }
+
+        string Fingerprint(int index) =>
+            $"{linker.Helper("Fingerprint", "Of", transient[index].Field.Type)}({transient[index].Address})";
+
+        // Runs what is left of asynchronous code, and fails if a change would be lost.
+        void Settle(bool isView)
+        {
+            Step($"{linker.Helper("Entry", "Settle")}(); if (pending) blame({linker.Data.Literal(linker.Origin)})");
+            for (int i = 0; i < transient.Count && !isView; i++)
+            {
+                Field field = transient[i].Field;
+                string line = linker.Data.Literal(System.Lines.Of(field) ?? linker.Origin);
+                Step($"if ({Fingerprint(i)} != before{i}) {linker.Helper("Fingerprint", "Differs")}(" +
+                     $"{linker.Data.Literal(field.Name)}, {line})");
+            }
+        }
+
+        // A method that returns a task is run to its end, and has the task's result.
+        (ClosedType Result, string Call) Awaited(ClosedType type, string call)
+        {
+            string kind = new[] { "Task", "Task`1", "ValueTask", "ValueTask`1" }
+                .FirstOrDefault(name => Platform.IsDotNet && type.Is("System.Threading.Tasks." + name));
+            if (kind == null)
+                return (type, call);
+            ClosedMethod wait = System.Helper("Scheduler", "Await" + kind.Replace("`1", "Result"), type.Arguments);
+            return (wait.Result,
+                    $"({{ {type.Storage} task = {call}; if (pending) return 1; {linker.Reach(wait).Name}(task); }})");
         }
 
         // An override is reached through the method that it overrides. Those of object are not the contract's.
@@ -111,8 +175,9 @@ namespace VTChain.Translator
                             .Where(m => m.IsPublic && !m.IsSpecialName && (!m.IsVirtual || m.IsNewSlot))
                             .Select(m => System.Method(type, m, new ClosedType[0])));
 
-        void DispatchMethod(ClosedMethod declared, ClosedMethod method)
+        void DispatchMethod(ClosedMethod declared, ClosedType contract)
         {
+            ClosedMethod method = declared.ImplementationIn(contract);
             MethodDefinition definition = method.Definition;
             linker.Origin = System.Lines.Of(definition) ?? linker.Origin;
             if (definition.HasGenericParameters || definition.Parameters.Any(p => p.ParameterType.IsByReference))
@@ -120,21 +185,27 @@ namespace VTChain.Translator
                                          "parameters; make it private");
             JsonObject entry = BeginMethod(Metadata.CamelCase(method.Name));
             entry.Add("params",
-                      definition.Parameters.Select(p => ReadParameter(p, method.Close(p.ParameterType))).ToList());
+                      definition.Parameters.Select(p => ReadParameter(p, method)).ToList());
             var arguments = definition.Parameters.Select(p => "p" + p.Index);
             if (definition.HasThis)
                 arguments = arguments.Prepend("self");
-            string call = $"{linker.Reach(method).Name}({string.Join(", ", arguments)})";
-            if (method.Result.IsVoid)
+            bool isView = definition.Has("View") || declared.Definition.Has("View");
+            if (!isView && linker.ChecksChanges)
+                Watch(contract);
+            var awaited = Awaited(method.Result, $"{linker.Reach(method).Name}({string.Join(", ", arguments)})");
+            if (awaited.Result.IsVoid)
             {
-                Step(call);
+                Step(awaited.Call);
             }
             else
             {
-                entry.Add("returns", Schema.TypeName(method.Result, definition.Has("MaybeNull")));
-                Step($"{method.Result.Storage} result = {call}");
-                Step($"{linker.Helper("Codec", "Write", method.Result)}(a2, result)");
+                Nullability nulls = Nullability.Of(definition.MethodReturnType, definition.ReturnType, definition);
+                nulls = awaited.Result == method.Result ? nulls : nulls[0];
+                entry.Add("returns", Schema.TypeName(awaited.Result, nulls.Or(definition.Has("MaybeNull"))));
+                Step($"{awaited.Result.Storage} result = {awaited.Call}");
+                Step($"{linker.Helper("Codec", "Write", awaited.Result)}(a2, result)");
             }
+            Settle(isView);
             foreach (string flag in new[] { "View", "Payable", "Reentrant", "Internal" })
             {
                 if (definition.Has(flag) || declared.Definition.Has(flag))
@@ -143,36 +214,17 @@ namespace VTChain.Translator
             code.Append("return 1; }\n");
         }
 
-        JsonObject ReadParameter(ParameterDefinition parameter, ClosedType type)
+        JsonObject ReadParameter(ParameterDefinition parameter, ClosedMethod method)
         {
-            string name = Schema.TypeName(type, parameter.IsOptional || parameter.Has("MaybeNull"));
+            ClosedType type = method.Close(parameter.ParameterType);
+            Nullability nulls = Nullability.Of(parameter, parameter.ParameterType, method.Definition);
+            string name = Schema.TypeName(type, nulls.Or(parameter.IsOptional || parameter.Has("MaybeNull")));
             string read = $"{linker.Helper("Codec", "Read", type)}(a1)";
-            string fallback = parameter.IsOptional ? DefaultValue(parameter, type) : null;
+            string fallback = parameter.IsOptional ? new AttributeWriter(linker).Default(parameter, type) : null;
             if (fallback != null)
                 read = $"{linker.Helper("JsonReader", "SkipNull")}(a1) ? {fallback} : {read}";
             Step($"{type.Storage} p{parameter.Index} = {read}");
             return Schema.Named(Metadata.CamelCase(parameter.Name)).Add("type", name);
-        }
-
-        string DefaultValue(ParameterDefinition parameter, ClosedType type)
-        {
-            CustomAttribute number = parameter.Attribute("System.Runtime.CompilerServices.DecimalConstantAttribute");
-            if (number == null && parameter.Constant == null)
-                return $"({type.Storage}){{0}}";
-            if (type.IsNullable)
-            {
-                string wrap = linker.Helper("Structs", "Wrap", type.Arguments);
-                return $"{wrap}({DefaultValue(parameter, type.Arguments[0])})";
-            }
-            if (parameter.Constant is string text)
-                return linker.Data.Literal(text);
-            if (number == null)
-                return $"({type.Storage}){Convert.ToDecimal(parameter.Constant)}ull";
-
-            // The attribute has scale, sign, high, middle and low. A decimal has flags, high, low and middle.
-            long[] parts = number.ConstructorArguments.Select(a => Convert.ToInt64(a.Value)).ToArray();
-            long flags = parts[0] << 16 | (parts[1] == 0 ? 0 : 1L << 31);
-            return "(" + type.Storage + "){{" + string.Join(", ", flags, parts[2], parts[4], parts[3]) + "}}";
         }
     }
 }

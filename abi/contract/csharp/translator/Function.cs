@@ -10,6 +10,8 @@ namespace VTChain.Translator
         public List<Function> Callees { get; } = new List<Function>();
         public List<FlowNode> Successors { get; } = new List<FlowNode>();
         public bool Returns { get; set; }
+        public bool Throws { get; set; }
+        public bool Allocates { get; set; }
     }
 
     /// <summary>A C function of the output.</summary>
@@ -37,6 +39,12 @@ namespace VTChain.Translator
 
         /// <summary>Why every call of this function fails, or null.</summary>
         public string Objection { get; set; }
+
+        /// <summary>The function, or one that it calls, can allocate and then return.</summary>
+        public bool Allocates { get; set; }
+
+        /// <summary>The functions that this one calls on its way to a return.</summary>
+        public HashSet<Function> Callees { get; } = new HashSet<Function>();
 
         public IEnumerable<string> ParameterNames => Method.Parameters.Select((type, i) => "a" + i);
         public string Prototype => $"static {Method.Result.Storage} {Name}({Declare(Method.Parameters)})";

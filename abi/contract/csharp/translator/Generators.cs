@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 using System.Linq;
+using System.Text.RegularExpressions;
 
 namespace VTChain.Translator
 {
@@ -10,16 +11,18 @@ namespace VTChain.Translator
         public static string Body(Linker linker, Function function)
         {
             ClosedMethod method = function.Method;
+            if (method.Template != null)
+                return $"return {Expand(linker, method, function.ParameterNames.ToArray())};";
             if (method.Definition.HasCode())
                 return null;
-            if (method.Definition.Template() != null)
-                return $"return {Expand(linker, method, function.ParameterNames.ToArray())};";
             if (method.Owner.IsDelegate && method.Name == "Invoke")
                 return InvokeDelegate(function);
             switch (method.Owner.Is("VTChain.Runtime.Raw") ? method.Name : null)
             {
                 case "VisitFields": return VisitFields(linker, method.Arguments[0], method.Arguments[1]);
                 case "Construct": return Construct(linker, function);
+                case "Describe": return linker.Members.Describe(method.Arguments[0], method.Arguments[1]);
+                case "DescribeById": return linker.Members.DescribeById(function);
                 case "Dispatch": return new EntryPoint(linker).Dispatch();
                 default: return null;
             }
@@ -28,12 +31,18 @@ namespace VTChain.Translator
         /// <summary>Fills in the template of a [C] method. See runtime/Raw.cs for the placeholders.</summary>
         public static string Expand(Linker linker, ClosedMethod method, string[] arguments)
         {
-            string text = method.Definition.Template();
+            string text = method.Template.Length == 0 ? "0" : method.Template;
+            if (text == "default")
+                return $"({method.Result.Storage}){{0}}";
+            text = Regex.Replace(text, @"\$field\((?:([\w.]+)\.)?(\w+)\)", match => "$0 + " +
+                (match.Groups[1].Success ? linker.System.Named(match.Groups[1].Value) : method.Parameters[0])
+                .Field(match.Groups[2].Value).Offset);
+            text = text.Replace("$R", method.Result.Storage);
             if (text.Contains("$new"))
                 text =
                     text.Replace("$new", $"new_object({linker.Allocate(method.Result)}, {method.Result.ObjectSize})");
             if (text.Contains("$T"))
-                text = text.Replace("$T", method.Arguments[0].Storage);
+                text = text.Replace("$T", method.Arguments.FirstOrDefault()?.Storage ?? "u8");
             for (int i = 0; i < arguments.Length; i++)
                 text = text.Replace("$" + i, $"({arguments[i]})");
             return method.Result.Storage.StartsWith("struct") ? text : $"({method.Result.Storage})({text})";
@@ -68,9 +77,11 @@ namespace VTChain.Translator
         static string Construct(Linker linker, Function function)
         {
             ClosedType type = function.Method.Result;
-            if (type.IsValueType)
-                return function.Bail;
             var constructor = type.Definition?.Methods.FirstOrDefault(m => m.Name == ".ctor" && !m.HasParameters);
+            if (type.IsValueType)
+                return constructor == null ? function.Bail
+                    : $"{type.Storage} created = {{0}};\n" +
+                      $"{linker.Reach(linker.System.Method(type, constructor)).Name}((ref)&created);\nreturn created;";
             if (constructor == null || type.Definition.IsAbstract)
                 return $"{linker.Helper("Faults", "NoConstructor")}(); return 0;";
             return $"ref created = new_object({linker.Allocate(type)}, {type.ObjectSize});\n" +

@@ -31,8 +31,11 @@ namespace VTChain.Translator
             new List<(string, ClosedMethod, Function)>();
         readonly Replacements replacements;
 
-        public Linker(TypeSystem system, bool testMode)
+        public Linker(TypeSystem system, bool testMode, bool checksChanges)
         {
+            ChecksChanges = checksChanges;
+            Constants = new Constants(this);
+            Members = new Members(this);
             System = system;
             TestMode = testMode;
             replacements = new Replacements(system);
@@ -43,6 +46,11 @@ namespace VTChain.Translator
         public TypeSystem System { get; }
         public StaticData Data { get; }
         public Schema Schema { get; }
+        public Constants Constants { get; }
+        public Members Members { get; }
+
+        /// <summary>A call fails if it changes a value that it does not store.</summary>
+        public bool ChecksChanges { get; }
 
         /// <summary>In test mode the Main methods are the entry points, and Console works.</summary>
         public bool TestMode { get; }
@@ -55,10 +63,28 @@ namespace VTChain.Translator
         public IEnumerable<ClosedType> Allocated => allocated;
         public IEnumerable<Function> Initializers => initializers.Values.Where(f => f != null);
 
+        public bool HasWork => untranslated.Count > 0;
+
         public bool IsAllocated(ClosedType type) => allocated.Contains(type);
 
         /// <summary>Gives the method that really runs when this one is called.</summary>
-        public ClosedMethod Bind(ClosedMethod method) => Schema.Bind(replacements.Apply(method));
+        public ClosedMethod Bind(ClosedMethod method)
+        {
+            if (method.Owner.Is("VTChain.Runtime.Json") && (method.Name == "Of" || method.Name == "BuiltIn"))
+                return JsonShapes.Bind(method);
+            if (!method.Owner.Is("VTChain.Runtime.Fingerprint") || method.Name != "Add")
+                return Schema.Bind(replacements.Apply(method));
+            ClosedType type = method.Arguments[0];
+            return method.Owner.Method(Changes.FingerprintMethod(type), type.Rank == 1 ? type.Element : type);
+        }
+
+        public ClosedMethod Follow(ClosedMethod alias) => replacements.Follow(alias);
+
+        /// <summary>
+        /// The libraries' static constructors run before the memory snapshot is taken, so no call pays for them.
+        /// Generic ones wait, because they may run the user's code.
+        /// </summary>
+        public static bool IsInitializedEarly(ClosedType type) => type.IsFramework && type.Arguments.Length == 0;
 
         public Function Reach(ClosedMethod method)
         {
@@ -104,7 +130,7 @@ namespace VTChain.Translator
 
                 // The non-generic methods of Array box elements. The libraries' private structs never get there.
                 ClosedType element = type.Element?.IsNullable == true ? type.Element.Arguments[0] : type.Element;
-                if (element != null && element.IsValueType && (element.IsUsers || element.Definition.IsPublic))
+                if (element != null && element.IsValueType && (!element.IsFramework || element.Definition.IsPublic))
                     Allocate(element);
             }
             return Data.Id(type);
@@ -131,12 +157,12 @@ namespace VTChain.Translator
             ClosedMethod constructor = type.Definition.Methods.Any(m => m.Name == ".cctor")
                 ? type.Method(".cctor")
                 : null;
-            if (constructor != null && Support.Objection(constructor) == null)
+            if (constructor != null && constructor.Template == null && Support.Objection(constructor) == null)
             {
                 function = NewFunction(constructor);
                 string body = Reach(constructor).Name;
                 function.Define($"initialize_type(&{function.Name}_state, {body}, " +
-                                $"{(type.IsUsers ? Data.Literal(type.ToString()) : "0")});");
+                                $"{(type.IsFramework ? "0" : Data.Literal(type.ToString()))});");
             }
             return initializers[type] = function;
         }
@@ -158,16 +184,41 @@ namespace VTChain.Translator
             return adapter.Name;
         }
 
+        /// <summary>Stands for code of the libraries that cannot be translated, and fails the call.</summary>
+        public Function Refusal(ClosedMethod method, string reason)
+        {
+            Function function = NewFunction(System.Helper("Faults", "Null"));
+            Refuse(function, method, reason);
+            return function;
+        }
+
         /// <summary>Records a call from the user's code, for Errors to judge.</summary>
         public void NoteUserCall(ClosedMethod method, Function target) => libraryCalls.Add((Origin, method, target));
 
         public void Run()
         {
-            while (untranslated.Count > 0)
+            while (untranslated.Count > 0 || Members.DescribeNewTypes())
             {
                 Function function = untranslated.Dequeue();
                 Origin = function.Origin;
                 Translate(function);
+            }
+        }
+
+        /// <summary>Completes Function.Allocates, once everything is translated.</summary>
+        public void FindAllocations()
+        {
+            foreach (Dispatcher dispatcher in Dispatchers)
+                dispatcher.Function.Callees.UnionWith(dispatcher.Cases.Select(c => c.Target));
+            var callers = Output.SelectMany(f => f.Callees, (caller, callee) => (Caller: caller, Callee: callee))
+                                .ToLookup(call => call.Callee, call => call.Caller);
+            for (var open = new Stack<Function>(Output.Where(f => f.Allocates)); open.Count > 0;)
+            {
+                foreach (Function caller in callers[open.Pop()].Where(f => !f.Allocates))
+                {
+                    caller.Allocates = true;
+                    open.Push(caller);
+                }
             }
         }
 
@@ -197,11 +248,12 @@ namespace VTChain.Translator
         void Translate(Function function)
         {
             ClosedMethod method = function.Method;
-            function.Objection = Support.Objection(method);
+            function.Objection = method.Template == null ? Support.Objection(method) : null;
             string generated = function.Objection == null ? Generators.Body(this, function) : null;
             if (generated != null)
             {
                 function.Define(generated);
+                function.Allocates = true;
             }
             else if (function.Objection == null && method.Definition.HasCode())
             {
@@ -210,13 +262,18 @@ namespace VTChain.Translator
             else
             {
                 // The libraries reach such methods on paths that ordinary use never takes.
-                function.Objection = function.Objection ?? Support.Native;
-                function.Define(
-                    $"{Helper("Faults", "Unsupported")}({Data.Literal(Describe(method))}); {function.Bail}");
+                Refuse(function, method, function.Objection ?? Support.Native);
             }
         }
 
-        Function NewFunction(ClosedMethod method)
+        void Refuse(Function function, ClosedMethod method, string reason)
+        {
+            function.Objection = reason;
+            function.Define($"{Helper("Faults", "Unsupported")}({Data.Literal(Describe(method))}); {function.Bail}");
+        }
+
+        /// <summary>Adds a function with the signature of a method. The caller defines it.</summary>
+        public Function NewFunction(ClosedMethod method)
         {
             if (Output.Count == MaxFunctions)
                 throw new BuildException($"the contract needs more than {MaxFunctions} methods; split it");

@@ -20,12 +20,6 @@ namespace VTChain.Translator
         /// <summary>Cecil's HasBody is true for plain extern methods too.</summary>
         public static bool HasCode(this MethodDefinition method) => method.RVA != 0;
 
-        /// <summary>The C expression that an extern method of the runtime stands for, or null.</summary>
-        public static string Template(this MethodDefinition method) =>
-            method.HasCode()
-                ? null
-                : (string)method.Attribute("VTChain.Runtime.CAttribute")?.ConstructorArguments[0].Value;
-
         /// <summary>Turns PascalCase, snake_case and _field into camelCase.</summary>
         public static string CamelCase(string name)
         {

@@ -51,7 +51,11 @@ namespace VTChain.Translator
         {
             Value left = operands[0], right = operands[1];
             string operation = mnemonic[0], storage = Common(left, right), type = Operating(storage);
-            if (HasModifier("ovf"))
+            if (left.Constant is int a && right.Constant is int b && (operation == "and" || operation == "or"))
+            {
+                Push(Value.Of(operation == "and" ? a & b : a | b));
+            }
+            else if (HasModifier("ovf"))
             {
                 Value result = Temporary(storage);
                 FaultIf($"__builtin_{operation}_overflow({left.As(type)}, {right.As(type)}, ({type} *)&{result.Text})",
@@ -125,7 +129,7 @@ namespace VTChain.Translator
                 Push(storage, $"({storage})({target}){Truncate(Simple(value).Text, target)}");
             else if (HasModifier("ovf"))
                 Push(storage, $"({storage})" + Narrow(value.As(Operating(Common(value, value))), target));
-            else if (value.IsRef && mnemonic[1].Length == 1)
+            else if (value.IsRef && mnemonic[1].Length == 1 && storage == "i32")
                 Push(value);
             else if (value.IsFloat)
                 Push(storage, value.As(target));
@@ -153,7 +157,7 @@ namespace VTChain.Translator
                 FaultIf($"!(__builtin_trunc({number}) >= {(signed ? -limit : 0)}.0 && {number} < {limit}.0)",
                         "Overflow");
             }
-            string through = target == "u64" ? "u64" : target == "i64" || target == "u32" ? "i64" : "i32";
+            string through = target == "u64" || target == "i64" || target == "u32" ? target : "i32";
             return $"truncate_{through}({number})";
         }
     }

@@ -17,18 +17,66 @@ namespace VTChain.Translator
                 AccessMatrix(method.Close(Callee.DeclaringType));
                 return;
             }
-            ClosedMethod callee = method.Close(Callee);
+            ClosedMethod named = method.Close(Callee), callee = linker.Follow(named);
+            if (method.Owner.IsUsers)
+                PrepareUserCall(callee);
+            if (!method.Owner.IsFramework && JsonShapes.Serializes(callee))
+                Invoke(System.Helper("Json", "Register", callee.Arguments));
             Value[] arguments = Pop(callee.Parameters.Length);
-            if (Evaluated(callee, arguments))
-                return;
-            Function target;
-            if (current.Previous?.OpCode.Code == Code.Constrained)
-                target = CallConstrained(callee, arguments, method.Close((TypeReference)current.Previous.Operand));
-            else if (method.Owner.IsValueType && callee.Owner.Is("System.ValueType") && mnemonic[0] == "call")
+            Function target = null;
+            bool isVirtual = mnemonic[0] == "callvirt" || (callee != named && callee.Definition.HasThis);
+            if (Constraint != null && callee.Definition.HasThis)
+                target = CallConstrained(callee, arguments, Constraint);
+            else if (Constraint != null)
+                target = Invoke(Implementation(callee, Constraint), arguments);
+            else if (method.Owner.IsValueType && callee.Owner.Is("System.ValueType") && !isVirtual)
                 target = CallBaseOfStruct(callee, arguments);
-            else
-                target = mnemonic[0] == "callvirt" ? CallVirtual(callee, arguments) : Invoke(callee, arguments);
+            else if (!Evaluated(callee, arguments))
+                target = isVirtual ? CallVirtual(callee, arguments) : Invoke(callee, arguments);
+            else if (callee.Owner.Is("System.Type"))
+                return;
             NoteCall(callee, target);
+        }
+
+        ClosedType Constraint =>
+            current.Previous?.OpCode.Code == Code.Constrained ? method.Close((TypeReference)current.Previous.Operand)
+                                                              : null;
+
+        ClosedMethod Implementation(ClosedMethod callee, ClosedType type) =>
+            linker.Implementation(callee, type) ?? throw new BuildException($"{type} does not implement {callee}");
+
+        void PrepareUserCall(ClosedMethod callee)
+        {
+            if (current.Next.OpCode.Code == Code.Pop && linker.ChecksChanges && IsLazy(callee))
+                throw new BuildException($"the result of {callee.Name} is never enumerated, so its code would not " +
+                                         "run; use foreach or ToList()");
+
+            // A changed copy is reported with the line that read it.
+            if (Location != null && linker.ChecksChanges && callee.Definition.Module == System.Sdk &&
+                callee.Owner.Arguments.Length > 0 && Changes.CanChange(callee.Owner.Arguments.Last()))
+                Effect($"reading_at = {Data.Literal(Location)};");
+        }
+
+        // Roslyn marks an iterator with an attribute. With mcs, it makes an object with a telling name.
+        static bool IsLazy(ClosedMethod callee) =>
+            (callee.Owner.IsUsers && callee.Definition.HasCode() && callee.Definition.Body.Instructions.Any(
+                i => (i.Operand as MethodReference)?.DeclaringType.Name.Contains("c__Iterator") == true)) ||
+            callee.Definition.Attribute("System.Runtime.CompilerServices.IteratorStateMachineAttribute") != null ||
+            callee.Definition.Attribute("System.Runtime.CompilerServices.AsyncIteratorStateMachineAttribute") != null ||
+            (callee.Owner.Is("System.Linq.Enumerable") &&
+             callee.Definition.ReturnType.Name.EndsWith("Enumerable`1", global::System.StringComparison.Ordinal));
+
+        void CallIndirect(CallSite site)
+        {
+            if (site.CallingConvention != MethodCallingConvention.Default || site.HasThis)
+                throw new BuildException(Support.Native);
+            string code = Pop().As("ref"), result = method.Close(site.ReturnType).Storage;
+            var parameters = site.Parameters.Select(p => method.Close(p.ParameterType)).ToList();
+            var arguments = Pop(parameters.Count).Select((value, i) => value.As(parameters[i].Storage));
+            block.Flow.Allocates = true;
+            PushEffect(result,
+                       $"(({result} (*)({Function.Declare(parameters)})){code})({string.Join(", ", arguments)})");
+            CheckPending();
         }
 
         void NoteCall(ClosedMethod callee, Function target)
@@ -37,8 +85,10 @@ namespace VTChain.Translator
                 linker.NoteUserCall(callee, target);
         }
 
-        static bool IsOverridable(ClosedMethod callee) =>
-            callee.Definition.IsVirtual && !callee.Definition.IsFinal && !callee.Owner.Definition.IsSealed;
+        // Replacing an abstract method replaces all of its implementations.
+        bool IsOverridable(ClosedMethod callee) =>
+            callee.Definition.IsVirtual && !callee.Definition.IsFinal && !callee.Owner.Definition.IsSealed &&
+            !(callee.Definition.IsAbstract && linker.Bind(callee) != callee);
 
         Function CallVirtual(ClosedMethod callee, Value[] arguments)
         {
@@ -64,7 +114,7 @@ namespace VTChain.Translator
                 arguments[0] = receiver;
                 return CallVirtual(callee, arguments);
             }
-            ClosedMethod target = linker.Implementation(callee, type);
+            ClosedMethod target = Implementation(callee, type);
             if (!target.Parameters[0].IsPointer)
                 arguments[0] = NotNull(Box(receiver, type));
             return Invoke(target, arguments);
@@ -73,9 +123,10 @@ namespace VTChain.Translator
         Function Invoke(ClosedMethod callee, params Value[] arguments)
         {
             ClosedMethod bound = linker.Bind(callee);
-            string template = bound.Definition.Template();
+            string template = bound.Template;
             if (template == null)
                 return Invoke(linker.Reach(callee), arguments);
+            block.Flow.Allocates |= template.Contains("new");
             if (int.TryParse(template, out int constant))
                 Push(Value.Of(constant, Value.Widen(bound.Result.Storage)));
             else
@@ -105,6 +156,13 @@ namespace VTChain.Translator
                 return;
             }
             ClosedMethod constructor = method.Close(Callee);
+            if (Platform.IsDotNet && method.Owner.IsFramework && type.Is("System.Random") && arguments.Length == 0)
+            {
+                // The libraries use chance only to choose what a cache forgets.
+                constructor =
+                    System.Method(type, type.Definition.Methods.First(m => m.IsConstructor && m.HasParameters));
+                arguments = new[] { Value.Of(0) };
+            }
             if (type.IsDelegate)
             {
                 string code = linker.DelegateTarget((Function)arguments[1].Constant, type.Method("Invoke"));
@@ -114,7 +172,7 @@ namespace VTChain.Translator
             }
             else if (type.Is("System.String"))
             {
-                // Mono allocates a string in a static method with the constructor's parameters.
+                // The libraries allocate a string in a static method with the constructor's parameters.
                 NoteCall(constructor, Invoke(
                     type.Definition.Methods.Where(m => m.Name == "Ctor").Select(m => System.Method(type, m))
                         .First(m => m.Parameters.SequenceEqual(constructor.Parameters.Skip(1))), arguments));
@@ -132,6 +190,8 @@ namespace VTChain.Translator
         void LoadFunction()
         {
             ClosedMethod callee = method.Close(Callee);
+            if (Constraint != null)
+                callee = Implementation(callee, Constraint);
             bool isVirtual = mnemonic[0] == "ldvirtftn";
             if (isVirtual)
                 NotNull(Pop());
@@ -155,34 +215,41 @@ namespace VTChain.Translator
 
         bool Evaluated(ClosedMethod callee, Value[] arguments)
         {
-            object first = arguments.FirstOrDefault()?.Constant;
-            if (callee.Owner.Is("System.Type") && callee.Name == "GetTypeFromHandle")
-                Push(arguments[0]);
-            else if (first is ClosedType type &&
-                     Decide(callee.Name, type, arguments.Last().Constant as ClosedType) is bool answer &&
-                     callee.Owner.Is("System.Type"))
-                Push(Value.Of(answer ? 1 : 0));
-            else if (first is string name && callee.Name == "Resource" && callee.Owner.Is("VTChain.Runtime.Raw"))
-                PushAddress(Data.Resource(name));
-            else if (callee.Name == "InitializeArray" && arguments.Last().Constant is FieldDefinition field)
-                Effect($"copy(DATA({arguments[0].Text}), {arguments[1].Text}, {field.InitialValue.Length});");
-            else
+            object[] known = arguments.Select(value => value.Constant).ToArray();
+            object result = Collates(callee) ? 0 : linker.Constants.Of(callee, known);
+            if (result != null)
+                Push(result is int number ? Value.Of(number)
+                     : result is string text ? Literal(text) : TypeOf((ClosedType)result));
+            else if (callee.Owner.Is("VTChain.Runtime.Raw") && known.FirstOrDefault() is string name)
+                return EvaluateRaw(callee, name);
+            else if (!callee.Owner.Is("System.Runtime.CompilerServices.RuntimeHelpers") ||
+                     !(known.LastOrDefault() is FieldDefinition field))
                 return false;
+            else if (callee.Name == "InitializeArray")
+                Effect($"COPY(DATA({arguments[0].Text}), {arguments[1].Text}, {field.InitialValue.Length});");
+            else
+                Invoke(System.Helper("Spans", "Of", callee.Arguments), arguments[0],
+                       Value.Of(field.InitialValue.Length / callee.Arguments[0].Size));
             return true;
         }
 
-        // Answers a question about typeof(...) with a bool, or gives null if it must wait until run time.
-        static object Decide(string question, ClosedType type, ClosedType other)
+        // Only comparisons leave the invariant mode of .NET, for runtime/dotnet/Collation.cs.
+        bool Collates(ClosedMethod callee) =>
+            callee.Owner.Is("System.Globalization.GlobalizationMode") && Platform.IsDotNet &&
+            (method.Owner.Is("System.Globalization.CompareInfo") ||
+             method.Owner.Is("System.Globalization.Normalization")) &&
+            !System.Lines.SortsOrdinally;
+
+        bool EvaluateRaw(ClosedMethod callee, string name)
         {
-            switch (other == null || type.IsOpen || other.IsOpen ? null : question)
-            {
-                case "op_Equality": return type == other;
-                case "op_Inequality": return type != other;
-                case "IsAssignableFrom": return other.IsAssignableTo(type);
-                case "get_IsValueType": return type.IsValueType;
-                case "get_IsEnum": return type.IsEnum;
-                default: return null;
-            }
+            if (callee.Name == "Resource")
+                PushAddress(Data.Resource(name));
+            else if (callee.Name == "NewInternal")
+                Push(NewObject(System.Instance(System.Find(name) ?? throw new BuildException($"there is no {name}"),
+                                               callee.Arguments)));
+            else
+                return false;
+            return true;
         }
     }
 }

@@ -60,8 +60,8 @@ namespace VTChain.Translator
             return $"goto {label};";
         }
 
-        void FaultIf(string condition, string fault) =>
-            Line($"if ({condition}) {Unwind(linker.Helper("Faults", fault) + "(); ")}");
+        void FaultIf(string condition, string fault, string arguments = "") =>
+            Line($"if ({condition}) " + Unwind($"{linker.Helper("Faults", fault)}({arguments}); "));
 
         void CheckPending() => Line($"if (pending) {Unwind()}");
 
@@ -74,7 +74,11 @@ namespace VTChain.Translator
             return value;
         }
 
-        void Throw(string exception) => Line($"raise({exception}); {Unwind()}");
+        void Throw(string exception)
+        {
+            block.Flow.Throws = true;
+            Line($"raise({exception}); {Unwind()}");
+        }
 
         void Rethrow() => Throw(Caught(clauses.Find(c => c.Catches && c.Handles(current))));
 

@@ -12,8 +12,8 @@ namespace VTChain.Translator
         static readonly Dictionary<string, string> SuffixTypes = new Dictionary<string, string>
         {
             ["i1"] = "i8", ["u1"] = "u8", ["i2"] = "i16", ["u2"] = "u16", ["i4"] = "i32", ["u4"] = "u32",
-            ["i8"] = "i64", ["u8"] = "u64", ["i"] = "i32", ["u"] = "u32", ["r4"] = "f32", ["r8"] = "f64",
-            ["r"] = "f64", ["ref"] = "ref",
+            ["i8"] = "i64", ["u8"] = "u64", ["r4"] = "f32", ["r8"] = "f64", ["r"] = "f64", ["ref"] = "ref",
+            ["i"] = TypeSystem.NativeInteger, ["u"] = TypeSystem.NativeInteger.Replace('i', 'u'),
         };
 
         string[] mnemonic;
@@ -79,6 +79,7 @@ namespace VTChain.Translator
                 case "endfinally": EndFinally(); break;
                 case "endfilter": EndFilter(); break;
                 case "call": case "callvirt": Call(); break;
+                case "calli": CallIndirect((CallSite)current.Operand); break;
                 case "newobj": Construct(); break;
                 case "ldftn": case "ldvirtftn": LoadFunction(); break;
                 default: return false;
@@ -109,8 +110,9 @@ namespace VTChain.Translator
                 return Value.Known("ref", System.Definition(field), () => Data.InitialValue(System.Definition(field)));
             if (!(current.Operand is TypeReference))
                 throw new BuildException("expression trees are not supported: a contract has no reflection");
-            ClosedType type = OperandType;
-            return Value.Known("ref", type, () => Data.TypeObject(type));
+            return TypeOf(OperandType);
         }
+
+        Value TypeOf(ClosedType type) => Value.Known("ref", type, () => Data.TypeObject(type));
     }
 }

@@ -17,6 +17,10 @@ namespace VTChain.Translator
                 case "ldind": case "ldobj": Load(AccessedStorage, Pop().As("ref")); break;
                 case "stind": case "stobj": Store(AccessedStorage, Pop(), Pop().As("ref")); break;
                 case "initobj": Effect($"AT({AccessedStorage}, {Pop().As("ref")}) = ({AccessedStorage}){{0}};"); break;
+                case "cpblk": case "initblk":
+                    string operands = string.Join(", ", Pop(3).Select(v => v.Text));
+                    Effect((mnemonic[0] == "cpblk" ? "COPY" : "FILL") + $"({operands});");
+                    break;
                 case "localloc": PushEffect("ref", $"STACK_ALLOCATE({Simple(Pop()).As("i32")})"); break;
                 case "newarr": NewArray(System.Compound(OperandType, 1), Pop(1)); break;
                 case "ldlen": Push("i32", $"LENGTH({NotNull(Pop()).Text})"); break;
@@ -77,11 +81,13 @@ namespace VTChain.Translator
             ClosedType owner = method.Close(reference.DeclaringType);
             if (method.Owner.IsUsers && Support.Objection(owner, field.Name) is string objection)
                 throw new BuildException($"{owner}.{field.Name} is not supported: {objection}");
-            if (mnemonic[0] == "ldsfld" && owner.Is("System.String"))
+            if (mnemonic[0] == "ldsfld" && owner.Is("System.String") && field.Name == "Empty")
                 Push(Literal(""));
+            else if (mnemonic[0] == "ldsfld" && owner.IsFramework && System.Intrinsics.Of(field) is string constant)
+                Push(Value.Of(int.Parse(constant), owner.Close(field.FieldType).Storage));
             else if (mnemonic[0] == "ldsfld" && owner.Is("System.BitConverter") && field.Name == "IsLittleEndian")
                 Push(Value.Of(1));
-            else if (field.InitialValue.Length > 0)
+            else if (field.InitialValue.Length > 0 && mnemonic[0] == "ldsflda")
                 PushAddress(Data.InitialValue(field));
             else
                 AccessStatic(owner, Data.StaticField(owner, field), owner.Close(field.FieldType).Storage);
@@ -114,7 +120,7 @@ namespace VTChain.Translator
             PushEffect("ref", type.Rank == 1
                 ? $"new_array({linker.Allocate(type)}, {type.Element.Size}, {list})"
                 : $"new_matrix({linker.Allocate(type)}, {type.Element.Size}, {type.Rank}, (i32[]){{{list}}})");
-            stack.Last().IsNotNull = true;
+            stack.Last().IsNotNull = block.Flow.Allocates = true;
         }
 
         // The operands are the array and one index for each dimension.
@@ -124,7 +130,8 @@ namespace VTChain.Translator
             for (int i = 1; i < operands.Length; i++)
             {
                 Value index = Simple(operands[i]);
-                string length = operands.Length == 2 ? $"LENGTH({array})" : $"DIMENSION({array}, {i - 1})";
+                string length = operands.Length == 2 ? $"LENGTH({array})"
+                                                     : $"DIMENSION({array}, sizeof({storage}), {i - 1})";
                 FaultIf($"{index.As(Unsigned(Common(index, index)))} >= (u32){length}", "Index");
                 position = position == null ? index.As("i32") : $"({position} * {length} + {index.As("i32")})";
             }
@@ -140,17 +147,28 @@ namespace VTChain.Translator
             Store(storage, value, address);
         }
 
-        // Generic code boxes a value just to compare it with null, which needs no box.
+        // Generic code boxes a value just to test its type, to cast it or to compare it with null. None needs a box.
         Value BoxOperand(Value value)
         {
             ClosedType type = OperandType;
-            Code next = current.Next.OpCode.Code;
-            bool compared = next == Code.Brtrue || next == Code.Brfalse ||
-                            (next == Code.Ldnull &&
-                             current.Next.Next.OpCode.StackBehaviourPop == StackBehaviour.Pop1_pop1);
-            return compared && type.IsValueType && !type.IsNullable && !leaders.Contains(current.Next)
-                ? Value.Of(1, "ref")
-                : Box(value, type);
+            while (type.IsValueType && !type.IsNullable && !leaders.Contains(current.Next))
+            {
+                Instruction next = current.Next;
+                Code code = next.OpCode.Code;
+                if (code == Code.Brtrue || code == Code.Brfalse ||
+                    (code == Code.Ldnull && next.Next.OpCode.StackBehaviourPop == StackBehaviour.Pop1_pop1))
+                    return Value.Of(1, "ref");
+                ClosedType target =
+                    code == Code.Isinst || code == Code.Unbox_Any ? method.Close((TypeReference)next.Operand) : null;
+                if (target == null || target.IsNullable || (code == Code.Unbox_Any && target != type))
+                    break;
+                current = next;
+                if (code == Code.Unbox_Any)
+                    return value;
+                if (!type.IsAssignableTo(target))
+                    return Value.Of(0, "ref");
+            }
+            return Box(value, type);
         }
 
         Value Box(Value value, ClosedType type)
@@ -167,11 +185,20 @@ namespace VTChain.Translator
             return box;
         }
 
-        Value NewObject(ClosedType type) =>
-            Evaluate(new Value("ref", $"new_object({linker.Allocate(type)}, {type.ObjectSize})") { IsNotNull = true });
+        Value NewObject(ClosedType type)
+        {
+            block.Flow.Allocates = true;
+            return Evaluate(
+                new Value("ref", $"new_object({linker.Allocate(type)}, {type.ObjectSize})") { IsNotNull = true });
+        }
 
         void TestInstance(Value value, ClosedType type)
         {
+            if (type.Is("System.RuntimeType"))
+            {
+                Push(Value.Of(0, "ref"));
+                return;
+            }
             string name = Simple(value).Text;
             Push("ref",
                  $"{name} && {Data.InstanceTest(name, type.IsNullable ? type.Arguments[0] : type)} ? {name} : 0");
@@ -179,10 +206,15 @@ namespace VTChain.Translator
 
         Value Cast(Value value, ClosedType type)
         {
+            if (type.Is("System.RuntimeType"))
+                throw new BuildException(Support.Reflection);
             value = Simple(value);
-            FaultIf($"{value.Text} && !{Data.InstanceTest(value.Text, type)}", "Cast");
+            CastFaultIf($"{value.Text} && !{Data.InstanceTest(value.Text, type)}", value.Text, type);
             return value;
         }
+
+        void CastFaultIf(string condition, string value, ClosedType type) =>
+            FaultIf(condition, "Cast", $"{value}, TYPE({Data.Id(type)})");
 
         void Unbox(Value value, ClosedType type)
         {
@@ -199,7 +231,7 @@ namespace VTChain.Translator
                 return;
             }
             string box = NotNull(Simple(value)).Text;
-            FaultIf("!" + Data.InstanceTest(box, type, unboxing: true), "Cast");
+            CastFaultIf("!" + Data.InstanceTest(box, type, unboxing: true), box, type);
             if (HasModifier("any"))
                 Load(type.Storage, $"UNBOX({box})");
             else

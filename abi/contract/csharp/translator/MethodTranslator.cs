@@ -49,12 +49,15 @@ namespace VTChain.Translator
             while (untranslated.Count > 0)
                 TranslateBlock(untranslated.Dequeue());
 
+            NoteAllocations();
             var code = new StringBuilder();
             foreach (Block each in blocks.Values)
-                code.Append(each.Label).Append(":\n").Append(each.Code);
+                code.Append(each.Label).Append(":\n").Append(LoopSafePoint(each)).Append(each.Code);
             code.Append(LandingPads());
             var locals = body.Variables.Select(v => $"{method.Close(v.VariableType).Storage} l{v.Index}").ToList();
-            string declarations = string.Concat(variables.Select(v => $"{v.Value} {v.Key};\n"));
+            string declarations = string.Concat(variables.Select(v => $"{v.Value} {v.Key}{Initial(v.Value)};\n"));
+            if (hasSafePoint)
+                declarations += SafePoints.Prologue;
             if (hasFrame)
                 DefineWithFrame(locals, declarations, code.ToString());
             else
@@ -79,7 +82,7 @@ namespace VTChain.Translator
                 else if (instruction.Operand is Instruction[] targets)
                     leaders.UnionWith(targets);
                 if (location != null)
-                    locations[instruction] = location = SourceMap.Of(instruction) ?? location;
+                    locations[instruction] = location = System.Lines.Of(method.Definition, instruction) ?? location;
             }
             foreach (ExceptionHandler handler in body.ExceptionHandlers)
                 leaders.UnionWith(new[] { handler.TryStart, handler.TryEnd, handler.HandlerStart, handler.HandlerEnd });
@@ -111,14 +114,31 @@ namespace VTChain.Translator
                 if (stack.Count == 0)
                     temporaries = 0;
                 linker.Origin = Location ?? function.Origin;
-                TranslateInstruction();
-                if (EndsBlock(current))
+                if (!TryInstruction() || EndsBlock(current))
                     return;
                 if (leaders.Contains(current.Next))
                 {
                     Line(Jump(current.Next));
                     return;
                 }
+            }
+        }
+
+        // What cannot be translated in the libraries is an error only if a call gets there.
+        bool TryInstruction()
+        {
+            try
+            {
+                TranslateInstruction();
+                return true;
+            }
+            catch (BuildException error) when (!method.Owner.IsUsers && method.Definition.Module != System.Sdk &&
+                                               error.Location == null)
+            {
+                Function refusal = linker.Refusal(method, error.Message);
+                block.Flow.Callees.Add(refusal);
+                Line($"{refusal.Name}(); {Unwind()}");
+                return false;
             }
         }
 
@@ -129,6 +149,8 @@ namespace VTChain.Translator
         {
             Block next = BlockAt(target, stack.Select(value => value.Storage).ToArray());
             block.Flow.Successors.Add(next.Flow);
+            if (target.Offset <= current.Offset)
+                next.LoopEnd = global::System.Math.Max(next.LoopEnd, current.Offset + 1);
             var moves = next.Stack.Select((type, i) => $"{Slot(i, type)} = {stack[i].As(type)}; ");
             return $"{{ {string.Concat(moves)}goto {next.Label}; }}";
         }
@@ -144,15 +166,25 @@ namespace VTChain.Translator
 
         void Switch()
         {
-            string selector = Pop().As("i32");
-            var cases = ((Instruction[])current.Operand).Select((target, i) => $"case {i}: {Jump(target)}\n");
+            var targets = (Instruction[])current.Operand;
+            Value value = Pop();
+            if (value.Constant is int known)
+            {
+                Line(Jump(targets.ElementAtOrDefault(known) ?? current.Next));
+                return;
+            }
+            string selector = value.As("i32");
+            var cases = targets.Select((target, i) => $"case {i}: {Jump(target)}\n");
             Line($"switch ({selector}) {{\n{string.Concat(cases)}default: {Jump(current.Next)} }}");
         }
 
         void Return()
         {
             block.Flow.Returns = true;
-            Line(method.Result.IsVoid ? "return;" : $"return {Pop().As(method.Result.Storage)};");
+            Value result = method.Result.IsVoid ? null : Pop();
+            if (method.Owner.IsUsers)
+                result = ReturnSafePoint(result);
+            Line(result == null ? "return;" : $"return {result.As(method.Result.Storage)};");
         }
 
         void Line(string statement) => block.Code.Append(statement).Append('\n');
@@ -224,6 +256,10 @@ namespace VTChain.Translator
         {
             public Instruction Start { get; set; }
             public string[] Stack { get; set; }
+
+            /// <summary>The offset after the last jump back to this block, or 0.</summary>
+            public int LoopEnd { get; set; }
+
             public StringBuilder Code { get; } = new StringBuilder();
             public FlowNode Flow { get; } = new FlowNode();
             public string Label => "L" + Start.Offset;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+using System.Collections.Generic;
 using System.IO;
 using System.Linq;
 using System.Text.RegularExpressions;
@@ -15,26 +16,33 @@ namespace VTChain.Translator
             ClosedType multicast = system.Named("System.MulticastDelegate");
             linker.Allocate(info);
             int stringId = linker.Allocate(system.Named("System.String"));
+            int refusalId = linker.Data.Id(system.Named("VTChain.Runtime.PlatformNotSupportedException"));
             string main = linker.Helper("Entry", "Run"), wrap = linker.Helper("Faults", "InitializerFailed");
             string unsupported = linker.Helper("Faults", "Unsupported");
             linker.Run();
             foreach (Dispatcher dispatcher in linker.Dispatchers)
                 dispatcher.Function.Define(Dispatch(linker, dispatcher, unsupported));
 
+            linker.FindAllocations();
+            var allocating = new HashSet<string>(linker.Output.Where(f => f.Allocates).Select(f => f.Name));
+
             var rest = new StringWriter();
             foreach (Function function in linker.Output)
                 rest.WriteLine(function.Prototype + ";");
             foreach (Function initializer in linker.Initializers)
-                rest.WriteLine($"static ref {initializer.Name}_state;");
+                rest.WriteLine($"ROOT static ref {initializer.Name}_state;");
             linker.Data.Write(rest);
             foreach (Function function in linker.Output)
-                rest.Write($"// {function.Method}\n{function.Code}");
+                rest.Write($"// {function.Method}\n{SafePoints.Resolve(function.Code, allocating)}");
 
             output.WriteLine($"#define STRING_ID {stringId}");
+            output.WriteLine($"#define REFUSAL_ID {refusalId}");
+            output.WriteLine(
+                $"#define SATURATES {(Platform.IsDotNet && System.Environment.Version.Major >= 9 ? 1 : 0)}");
             output.WriteLine($"#define TYPE_WORDS {(info.ObjectSize + 3) / 4}");
-            output.WriteLine($"#define DELEGATE_CODE {multicast.Field("method_ptr").Offset}");
-            output.WriteLine($"#define DELEGATE_TARGET {multicast.Field("m_target").Offset}");
-            output.WriteLine($"#define DELEGATE_LIST {multicast.Field("delegates").Offset}");
+            output.WriteLine($"#define DELEGATE_CODE {multicast.Field(Platform.DelegateCode).Offset}");
+            output.WriteLine($"#define DELEGATE_TARGET {multicast.Field(Platform.DelegateTarget).Offset}");
+            output.WriteLine($"#define DELEGATE_LIST {multicast.Field(Platform.DelegateList).Offset}");
             output.WriteLine(
                 $"#define EXCEPTION_LOCATION {system.Named("System.Exception").Field("_stackTraceString").Offset}");
             output.WriteLine($"#define INITIALIZER_FAILED {wrap}");
@@ -48,14 +56,11 @@ namespace VTChain.Translator
             WriteExports(linker, main, output);
         }
 
-        // The libraries' static constructors run before the memory snapshot is taken, so no call pays for them.
-        // Generic ones wait, because they may run the user's code.
         static void WriteExports(Linker linker, string main, TextWriter output)
         {
             output.WriteLine("EXPORT(\"_initialize\") void initialize(void) {");
-            foreach (Function function in linker.Initializers.Where(f => !f.Method.Owner.IsUsers &&
-                                                                         f.Method.Owner.Arguments.Length == 0))
-                output.WriteLine($"{function.Name}(); pending = 0;");
+            foreach (Function function in linker.Initializers.Where(f => Linker.IsInitializedEarly(f.Method.Owner)))
+                output.WriteLine($"{function.Name}(); pending = refusal = 0;");
             output.WriteLine($"}}\nEXPORT(\"vt_call\") void call(void) {{ {main}(); if (pending) __builtin_trap(); }}");
         }
 

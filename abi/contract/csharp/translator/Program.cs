@@ -10,31 +10,32 @@ namespace VTChain.Translator
     /// <summary>The translator's command line, which only the script "build" uses.</summary>
     static class Program
     {
-        static int Main(string[] arguments)
+        public static int Run(string[] arguments)
         {
             CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
-            if (arguments.Length == 2 && arguments[0] == "open")
+            if (arguments.Length != 4)
             {
-                OpenLibrary.Write(arguments[1]);
-                return 0;
-            }
-            if (arguments.Length != 5)
-            {
-                Console.Error.WriteLine("usage: Translator.exe open COPY\n" +
-                                        "       Translator.exe contract|programs SDK ASSEMBLY C-FILE INTERFACE");
+                Console.Error.WriteLine("usage: Translator contract|copies|programs TOOLS WORK INTERFACE");
                 return 2;
             }
             Linker linker;
             try
             {
-                linker = new Linker(new TypeSystem(arguments[1], arguments[2]), arguments[0] == "programs");
+                string sdk = Path.Combine(arguments[1], "VTChain.dll");
+                var system = new TypeSystem(sdk, Platform.Compile(sdk, arguments[2]));
+                linker = new Linker(system, arguments[0] == "programs", arguments[0] == "contract");
+            }
+            catch (BuildException error)
+            {
+                Console.Error.WriteLine($"{error.Location}: {error.Message}");
+                return 1;
             }
             catch (NotSupportedException error)
             {
-                Console.Error.WriteLine("C# contracts need the class libraries of Mono 6.8: " + error.Message);
+                Console.Error.WriteLine("C# contracts need other class libraries: " + error.Message);
                 return 3;
             }
-            List<string> errors = Translate(linker, arguments[3], arguments[4]);
+            List<string> errors = Translate(linker, Path.Combine(arguments[2], "module.c"), arguments[3]);
             errors.ForEach(Console.Error.WriteLine);
             return errors.Count == 0 ? 0 : 1;
         }

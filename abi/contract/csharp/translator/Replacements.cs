@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-using System;
 using System.Collections.Generic;
 using System.Linq;
 using Mono.Cecil;
@@ -11,47 +10,73 @@ namespace VTChain.Translator
     {
         readonly Dictionary<MethodDefinition, MethodDefinition> map =
             new Dictionary<MethodDefinition, MethodDefinition>();
+        readonly ILookup<string, MethodDefinition> byName;
         readonly TypeSystem system;
 
         public Replacements(TypeSystem system)
         {
             this.system = system;
-            foreach (TypeDefinition type in system.Sdk.Types)
+            byName = system.Sdk.Types.Where(type => Target(type) != null)
+                           .SelectMany(type => type.Methods.Where(m => m.IsPublic))
+                           .ToLookup(m => Target(m.DeclaringType) + "::" + OriginalName(m));
+        }
+
+        public ClosedMethod Apply(ClosedMethod method)
+        {
+            MethodDefinition original = method.Definition;
+            if (!method.Owner.IsFramework)
+                return method;
+            if (!map.TryGetValue(original, out MethodDefinition replacement))
             {
-                CustomAttribute attribute = type.Attribute("VTChain.Runtime.ReplacesAttribute");
-                if (attribute == null)
-                    continue;
-                TypeDefinition target = Target(attribute.ConstructorArguments[0].Value);
-                foreach (MethodDefinition replacement in type.Methods.Where(m => m.IsPublic))
-                    map.Add(Original(target, replacement), replacement);
+                var candidates = byName[original.DeclaringType.FullName + "::" + original.Name];
+                map.Add(original, replacement = candidates.FirstOrDefault(m => Fits(m, original)));
             }
+            return replacement == null ? method
+                : system.Method(system.Instance(replacement.DeclaringType), replacement,
+                                method.Owner.Arguments.Concat(method.Arguments).ToArray());
         }
 
-        public ClosedMethod Apply(ClosedMethod method) =>
-            map.TryGetValue(method.Definition, out MethodDefinition replacement)
-                ? system.Method(system.Instance(replacement.DeclaringType), replacement,
-                                method.Owner.Arguments.Concat(method.Arguments).ToArray())
-                : method;
-
-        static MethodDefinition Original(TypeDefinition target, MethodDefinition replacement)
+        /// <summary>Gives the method that an extern method with the attribute [Calls] stands for.</summary>
+        public ClosedMethod Follow(ClosedMethod alias)
         {
-            bool instance = replacement.HasParameters && replacement.Parameters[0].Name == "self";
-            string name = replacement.Name == "Constructor" ? ".ctor"
-                        : replacement.Name == "StaticConstructor" ? ".cctor" : replacement.Name;
-            var parameters = replacement.Parameters.Skip(instance ? 1 : 0).Select(p => p.ParameterType.Name);
-            int generics = replacement.GenericParameters.Count - target.GenericParameters.Count;
-            return target.Methods.FirstOrDefault(
-                       m => m.Name == name && m.HasThis == instance && m.GenericParameters.Count == generics &&
-                            m.Parameters.Select(p => p.ParameterType.Name).SequenceEqual(parameters))
-                   ?? throw new NotSupportedException($"the installed ones have no match for {replacement}");
+            CustomAttribute attribute = alias.Definition.Attribute("VTChain.Runtime.CallsAttribute");
+            if (attribute == null)
+                return alias;
+            TypeDefinition owner = system.Find((string)attribute.ConstructorArguments[0].Value);
+            MethodDefinition target =
+                owner?.Methods.FirstOrDefault(m =>
+                    m.Name == OriginalName(alias.Definition) && Fits(alias.Definition, m))
+                ?? throw new BuildException($"the installed class libraries have no match for {alias}");
+            int split = owner.GenericParameters.Count;
+            return system.Method(system.Instance(owner, alias.Arguments.Take(split).ToArray()), target,
+                                 alias.Arguments.Skip(split).ToArray());
         }
 
-        TypeDefinition Target(object name)
+        static string Target(TypeDefinition type)
         {
-            if (name is TypeReference type)
-                return system.Definition(type);
-            string[] parts = ((string)name).Split(',');
-            return system.Resolve(new AssemblyNameReference(parts[1].Trim(), null)).MainModule.GetType(parts[0]);
+            object name = type.Attribute("VTChain.Runtime.ReplacesAttribute")?.ConstructorArguments[0].Value;
+            return (name as TypeReference)?.FullName ?? (string)name;
         }
+
+        static string OriginalName(MethodDefinition method) =>
+            (string)method.Attribute("VTChain.Runtime.NamedAttribute")?.ConstructorArguments[0].Value ??
+            (method.Name == "Constructor" ? ".ctor" : method.Name == "StaticConstructor" ? ".cctor" : method.Name);
+
+        static bool Fits(MethodDefinition ours, MethodDefinition original)
+        {
+            bool instance = ours.HasParameters && ours.Parameters[0].Name == "self";
+            var parameters = ours.Parameters.Skip(instance ? 1 : 0).ToList();
+            int generics = original.GenericParameters.Count + original.DeclaringType.GenericParameters.Count;
+            return original.HasThis == instance && ours.GenericParameters.Count == generics &&
+                   original.Parameters.Count == parameters.Count &&
+                   parameters.Zip(original.Parameters, Fits).All(fits => fits);
+        }
+
+        static bool Fits(ParameterDefinition ours, ParameterDefinition original) =>
+            ours.Name[0] == '_' || Name(ours.ParameterType) == Name(original.ParameterType);
+
+        static string Name(TypeReference type) =>
+            type.GetElementType().IsGenericParameter ? type.Name.Substring(type.GetElementType().Name.Length)
+                : type.Name;
     }
 }

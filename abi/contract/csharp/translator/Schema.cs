@@ -10,7 +10,7 @@ namespace VTChain.Translator
     /// </summary>
     sealed class Schema
     {
-        const int MaxKeyParts = 4;
+        const int MaxKeyParts = 4, MaxIndexes = 8;
 
         static readonly Dictionary<string, string> Scalars = new Dictionary<string, string>
         {
@@ -48,9 +48,9 @@ namespace VTChain.Translator
             ClosedType type = method.Arguments[0];
             if (method.Owner.Is("VTChain.Chain") && method.Name == "Emit" && events.Add(type))
             {
-                if (!type.IsUsers || type.IsEnum || type.Arguments.Length > 0)
+                if (type.IsFramework || type.IsEnum || type.Arguments.Length > 0)
                     throw new BuildException($"an event must be a class or struct of the contract, and not {type}");
-                Add("events", type.Name).Add("fields", Fields(type));
+                Add("events", type.Name).Add("fields", Fields(type, Nullability.None));
             }
             if (!method.Owner.Is("VTChain.Runtime.Codec") || method.Definition.HasCode())
                 return method;
@@ -78,23 +78,26 @@ namespace VTChain.Translator
             return new JsonObject().Add("name", name);
         }
 
-        public string TypeName(ClosedType type, bool optional = false)
+        public string TypeName(ClosedType type, Nullability nulls = null)
         {
-            if (optional && !type.IsNullable)
-                return TypeName(type) + "?";
+            nulls = nulls ?? Nullability.None;
+            if (nulls.IsOptional && !type.IsNullable)
+                return TypeName(type, nulls.With(false)) + "?";
             string codec = Codec(type);
             switch (codec)
             {
-                case "Nullable": return TypeName(type.Arguments[0]) + "?";
-                case "Array": return TypeName(type.Element) + "[]";
-                case "List": return TypeName(type.Arguments[0]) + "[]";
-                case "Enum": case "Record": return Declare(type);
+                case "Nullable": return TypeName(type.Arguments[0], nulls[0]) + "?";
+                case "Array": return TypeName(type.Element, nulls[0]) + "[]";
+                case "List": return TypeName(type.Arguments[0], nulls[0]) + "[]";
+                case "Enum": case "Record": return Declare(type, nulls);
                 default: return codec;
             }
         }
 
-        public void AddStorage(string name, ClosedType key, ClosedType value)
+        public void AddStorage(string name, Field field)
         {
+            ClosedType[] arguments = field.Type.Arguments;
+            ClosedType key = arguments.Length == 2 ? arguments[0] : null, value = arguments.Last();
             if (value.IsNullable)
                 throw new BuildException(
                     $"the values of {name} cannot be nullable; use TryGetValue to test for absence");
@@ -107,13 +110,20 @@ namespace VTChain.Translator
                                              $"Address, Asset or enum, or a tuple of up to {MaxKeyParts} of these");
                 entry.Add("key", parts.Select(part => TypeName(part)).ToList());
             }
-            entry.Add("value", TypeName(value));
+            entry.Add("value", TypeName(value, NullabilityOf(field, null)[arguments.Length - 1].With(false)));
+            var indexes = Declaration(field).CustomAttributes
+                .Where(a => a.AttributeType.FullName == "VTChain.StorageIndexAttribute").Select(a => Index(a, value))
+                    .ToList();
+            if (indexes.Count > (key == null ? 0 : MaxIndexes))
+                throw new BuildException($"a StorageMap has at most {MaxIndexes} indexes, and a StorageCell has none");
+            if (indexes.Count > 0)
+                entry.Add("indexes", indexes);
         }
 
         /// <summary>Names the errors as runtime/Entry.cs does.</summary>
         public void AddErrors(IEnumerable<ClosedType> allocated)
         {
-            foreach (ClosedType type in allocated.Where(t => t.IsUsers && t.IsException))
+            foreach (ClosedType type in allocated.Where(t => !t.IsFramework && t.IsException))
             {
                 string name =
                     System.Text.RegularExpressions.Regex.Replace(type.Name.Split('`')[0], "(?<=.)Exception$", "");
@@ -140,17 +150,19 @@ namespace VTChain.Translator
             if (Lists.Any(name => type.Is("System.Collections.Generic." + name)))
                 return "List";
             if (IsTuple(type) || type.Is("System.Collections.Generic.KeyValuePair`2") ||
-                (type.IsUsers && !type.Definition.IsAbstract && !type.IsDelegate))
+                type.Is("VTChain.StoragePage`1") ||
+                (!type.IsFramework && !type.Definition.IsAbstract && !type.IsDelegate))
                 return "Record";
             throw new BuildException($"the chain has no type for {type}; use bool, int, long, decimal, BigInteger, " +
                                      "Amount, Address, Asset, string, byte[], an enum, an array, a List, a tuple, " +
                                      "or a concrete class or struct of these");
         }
 
-        string Declare(ClosedType type)
+        string Declare(ClosedType type, Nullability nulls)
         {
             string name = type.Name.Split('`')[0].Replace("ValueTuple", "Tuple") + string.Concat(
-                type.Arguments.Select(a => "_" + TypeName(a).Replace("[]", "List").Replace("?", "Optional")));
+                type.Arguments.Select((a, i) =>
+                    "_" + TypeName(a, nulls[i]).Replace("[]", "List").Replace("?", "Optional")));
             if (declared.TryGetValue(name, out ClosedType known) && known == type)
                 return name;
             declared[name] = type;
@@ -158,17 +170,42 @@ namespace VTChain.Translator
             if (type.IsEnum)
                 entry.Add("values", type.Definition.Fields.Where(f => f.IsLiteral).Select(f => f.Name).ToList());
             else
-                entry.Add("fields", Fields(type));
+                entry.Add("fields", Fields(type, nulls));
             return name;
         }
 
-        List<JsonObject> Fields(ClosedType type) =>
-            type.Fields.Select(field =>
-            {
-                ICustomAttributeProvider property =
-                    field.Definition.DeclaringType.Properties.FirstOrDefault(p => p.Name == field.Name);
-                bool optional = (property ?? field.Definition).Has("MaybeNull");
-                return Named(Metadata.CamelCase(field.Name)).Add("type", TypeName(field.Type, optional));
-            }).ToList();
+        List<JsonObject> Fields(ClosedType type, Nullability arguments) =>
+            type.Fields.Select(field => Named(Metadata.CamelCase(field.Name))
+                                            .Add("type", TypeName(field.Type, NullabilityOf(field, arguments))))
+                                                .ToList();
+
+        static ICustomAttributeProvider Declaration(Field field) =>
+            field.Definition.DeclaringType.Properties.FirstOrDefault(p => p.Name == field.Name) ??
+            (ICustomAttributeProvider)field.Definition;
+
+        static Nullability NullabilityOf(Field field, Nullability arguments) =>
+            Nullability.Of(field.Definition, field.Definition.FieldType, field.Definition.DeclaringType, arguments)
+                       .Or(Declaration(field).Has("MaybeNull"));
+
+        static JsonObject Index(CustomAttribute attribute, ClosedType value)
+        {
+            string name = (string)attribute.ConstructorArguments[0].Value ?? "";
+            var fields =
+                (attribute.ConstructorArguments[1].Value as CustomAttributeArgument[] ?? new CustomAttributeArgument[0])
+                         .Select(field => Metadata.CamelCase((string)field.Value ?? "")).ToList();
+            var types = fields.Select(
+                field => (Codec(value) == "Record" ? value.Fields.Find(f => Metadata.CamelCase(f.Name) == field)?.Type
+                          : null)
+                         ?? throw new BuildException(
+                             $"the index {name} needs the field {field}, which {value.Name} lacks"));
+            if (fields.Count > MaxKeyParts ||
+                !types.DefaultIfEmpty(value).All(t => KeyCodecs.Contains(Codec(t.IsNullable ? t.Arguments[0] : t))))
+                throw new BuildException(
+                    $"the index {name} needs up to {MaxKeyParts} fields of the types that a key can have");
+            JsonObject index = Named(name);
+            if (fields.Count > 0)
+                index.Add("fields", fields);
+            return attribute.Properties.Any(p => (bool)p.Argument.Value) ? index.Add("unique", true) : index;
+        }
     }
 }

@@ -14,6 +14,7 @@ namespace VTChain.Translator
         readonly Dictionary<object, string> names = new Dictionary<object, string>();
         readonly Dictionary<ClosedType, int> ids = new Dictionary<ClosedType, int>();
         readonly Dictionary<(ClosedType, bool), string> tests = new Dictionary<(ClosedType, bool), string>();
+        readonly HashSet<ClosedType> named = new HashSet<ClosedType>();
         readonly StringBuilder definitions = new StringBuilder();
         readonly Linker linker;
 
@@ -23,6 +24,8 @@ namespace VTChain.Translator
         }
 
         TypeSystem System => linker.System;
+
+        public IEnumerable<ClosedType> Types => ids.Keys;
 
         public int Id(ClosedType type)
         {
@@ -38,8 +41,12 @@ namespace VTChain.Translator
         public string Literal(string text) =>
             "(ref)&" + Define(text, name => $"STRING({name}, {text.Length}, u\"{Escape(text)}\");");
 
-        public string StaticField(ClosedType owner, FieldDefinition field) =>
-            Define((owner, field), name => $"static {owner.Close(field.FieldType).Storage} {name};");
+        public string StaticField(ClosedType owner, FieldDefinition field)
+        {
+            ClosedType type = owner.Close(field.FieldType);
+            return Define((owner, field), name =>
+                $"{(type.HasReferences ? "ROOT " : "")}static {type.Storage} {name};");
+        }
 
         public string InitialValue(FieldDefinition field) => Bytes(field, field.InitialValue);
 
@@ -49,13 +56,19 @@ namespace VTChain.Translator
             return Bytes(resource, resource.GetResourceData());
         }
 
-        /// <summary>The value of typeof. Enum.Parse and Enum.GetValues make objects from it.</summary>
+        /// <summary>
+        /// The value of typeof. Enum.Parse and Enum.GetValues make objects from it, as does reflection.
+        /// </summary>
         public string TypeObject(ClosedType type)
         {
             if (type.IsEnum)
-            {
                 linker.Allocate(type);
+            if (type.IsEnum || (Platform.IsDotNet && type.Lineage.Any(t => t.Is("System.Attribute"))))
                 linker.Allocate(System.Compound(type, 1));
+            if (named.Add(type) && type.Arguments.Length > 0)
+            {
+                Id(System.Instance(type.Definition));
+                Array.ForEach(type.Arguments, argument => TypeObject(argument));
             }
             return $"TYPE({Id(type)})";
         }
@@ -75,11 +88,14 @@ namespace VTChain.Translator
 
         public void Write(TextWriter output)
         {
-            var rows = ids.Keys.Select(Describe).ToList();
+            var kinds = ids.Keys.Where(t => !t.IsPointer && !t.IsOpen).ToLookup(t => t.Definition);
+            var rows = ids.Keys.Select(type => Describe(type, kinds)).ToList();
             output.WriteLine($"static const ref types[{rows.Count}][TYPE_WORDS];");
             output.Write(definitions);
             output.WriteLine($"static const ref types[{rows.Count}][TYPE_WORDS] = {{\n{string.Join(",\n", rows)}}};");
             output.WriteLine("static ref type_object(i32 id) { return TYPE(id); }");
+            output.WriteLine("static struct layout layout_of(i32 id) { static const struct layout all[] = {" +
+                             string.Join(",", ids.Keys.Select(Layout)) + "}; return all[id]; }");
             foreach (var test in tests)
             {
                 ClosedType target = test.Key.Item1;
@@ -90,6 +106,12 @@ namespace VTChain.Translator
                     $"static int {test.Value}(i32 id) {{ switch (id) {{ case -1: {cases}return 1; }} return 0; }}");
             }
         }
+
+        // What the collector must know of an object.
+        string Layout(ClosedType type) =>
+            type.IsArray ? $"{{{type.Element.Size},{type.Rank},{(type.Element.HasReferences ? 1 : 0)}}}"
+            : type.IsVoid || type.IsOpen || !(type.IsValueType || linker.IsAllocated(type)) ? "{0}"
+            : $"{{{type.ObjectSize},0,{(type.Is("System.String") ? 0 : 1)}}}";
 
         static ClosedType Inner(ClosedType type) =>
             type.IsEnum ? type.Underlying : type.IsNullable ? type.Arguments[0] : type.Element;
@@ -122,7 +144,7 @@ namespace VTChain.Translator
         }
 
         // One row is an object of the class in runtime/TypeInfo.cs.
-        string Describe(ClosedType type)
+        string Describe(ClosedType type, ILookup<TypeDefinition, ClosedType> kinds)
         {
             ClosedType info = System.Named("VTChain.Runtime.TypeInfo");
             Func<ClosedType, string> link = t => t != null && ids.ContainsKey(t) ? $"TYPE({ids[t]})" : "0";
@@ -134,14 +156,22 @@ namespace VTChain.Translator
                 ["Parent"] = link(type.Base),
                 ["Element"] = link(Inner(type)),
                 ["Rank"] = type.Rank,
-                ["IsUsers"] = type.IsUsers ? 1 : 0,
+                ["IsUsers"] = type.IsFramework ? 0 : 1,
                 ["Code"] = (int)(code == TypeCode.Empty ? TypeCode.Object : code),
                 ["Size"] = type.IsVoid || type.IsOpen ? 0
                          : type.IsValueType ? type.Size
                          : linker.IsAllocated(type) && !type.IsArray ? type.ObjectSize : 0,
             };
-            if (linker.IsAllocated(type))
-                fields["Supertypes"] = Words(Supertypes(type).Append("0"));
+            if (linker.IsAllocated(type) || (named.Contains(type) && !type.IsOpen && !type.IsPointer))
+                fields["Supertypes"] = Words(Supertypes(type, kinds).Append("0"));
+            if (type.Definition != null)
+            {
+                fields["Flags"] = (int)type.Definition.Attributes;
+                fields["ArrayType"] = link(System.Compound(type, 1));
+            }
+            if (named.Contains(type) && type.Arguments.Length > 0)
+                fields["Generics"] =
+                    Words(type.Arguments.Prepend(System.Instance(type.Definition)).Select(link).Append("0"));
             if (type.IsEnum && linker.IsAllocated(type))
             {
                 var members = type.Definition.Fields.Where(f => f.IsLiteral).OrderBy(f => Bits(f.Constant)).ToList();
@@ -149,19 +179,14 @@ namespace VTChain.Translator
                 fields["Members"] = Words(members.SelectMany(
                     f => new[] { (uint)Bits(f.Constant) + "u", (Bits(f.Constant) >> 32) + "u", Literal(f.Name) }));
                 fields["IsFlags"] = type.Definition.Attribute("System.FlagsAttribute") == null ? 0 : 1;
-                fields["ArrayType"] = link(System.Compound(type, 1));
             }
             return $"{{(ref){ids[info]}" +
                    string.Concat(fields.Select(f => $", [{info.Field(f.Key).Offset / 4}] = (ref){f.Value}")) + "}";
         }
 
         // For checks whose target is known only at run time, such as a store into a covariant array.
-        IEnumerable<string> Supertypes(ClosedType type)
-        {
-            var kinds = new HashSet<TypeDefinition>(type.Supertypes.Select(t => t.Definition));
-            return ids.Where(t => kinds.Contains(t.Key.Definition) && !t.Key.IsPointer && !t.Key.IsOpen &&
-                                  type.IsAssignableTo(t.Key))
-                      .Select(t => $"TYPE({t.Value})");
-        }
+        IEnumerable<string> Supertypes(ClosedType type, ILookup<TypeDefinition, ClosedType> kinds) =>
+            type.Supertypes.Select(t => t.Definition).Distinct().SelectMany(kind => kinds[kind])
+                .Where(type.IsAssignableTo).Select(t => $"TYPE({ids[t]})");
     }
 }

@@ -3,7 +3,7 @@ using System.Collections.Generic;
 using System.IO;
 using System.Linq;
 using Mono.Cecil;
-using Mono.Cecil.Mdb;
+using Mono.Cecil.Cil;
 
 namespace VTChain.Translator
 {
@@ -17,22 +17,48 @@ namespace VTChain.Translator
         readonly Dictionary<(object, string), ClosedType> types = new Dictionary<(object, string), ClosedType>();
         readonly Dictionary<(object, string), ClosedMethod> methods = new Dictionary<(object, string), ClosedMethod>();
 
-        public TypeSystem(string sdkPath, string userPath)
+        public TypeSystem(string sdkPath, Sources sources)
         {
-            Core = Library("mscorlib").MainModule;
+            Lines = sources;
+            Core = Library(Platform.CoreLibrary).MainModule;
+            assemblies["mscorlib"] = Core.Assembly;
             Sdk = Load(sdkPath, null).MainModule;
-            User = Load(userPath, new MdbReaderProvider()).MainModule;
+            Imported = sources.References.Select(path => Load(path, null).MainModule).ToList();
+            Users = sources.Assemblies.Select(path => Load(path, sources.Symbols).MainModule).ToList();
+            Intrinsics = new Intrinsics(Path.Combine(Path.GetDirectoryName(sdkPath), "intrinsics.txt"));
         }
 
         public static string LibraryFolder => Path.GetDirectoryName(typeof(object).Assembly.Location);
+
+        /// <summary>
+        /// The C type of a native integer. .NET's libraries are compiled for 64 bits, so there it has 64, as have
+        /// unmanaged pointers. Object references and managed pointers always have 32.
+        /// </summary>
+        public static string NativeInteger => Platform.IsDotNet ? "i64" : "i32";
+
         public ModuleDefinition Core { get; }
         public ModuleDefinition Sdk { get; }
-        public ModuleDefinition User { get; }
-        public SourceMap Lines { get; } = new SourceMap();
+
+        /// <summary>The modules that were compiled from the user's source.</summary>
+        public List<ModuleDefinition> Users { get; }
+
+        /// <summary>The modules of the user's references and packages.</summary>
+        public List<ModuleDefinition> Imported { get; }
+
+        public IEnumerable<TypeDefinition> UserTypes => Users.SelectMany(module => module.GetTypes());
+        public Sources Lines { get; }
+        public Intrinsics Intrinsics { get; }
 
         public override AssemblyDefinition Resolve(AssemblyNameReference name) => Library(name.Name);
 
-        /// <summary>Finds a type of mscorlib or the SDK by its full name.</summary>
+        /// <summary>Finds a library's type by "Name" or "Name, Assembly", or returns null.</summary>
+        public TypeDefinition Find(string name)
+        {
+            string[] parts = name.Split(',');
+            return parts.Length == 1 ? Core.GetType(name) : Library(parts[1].Trim()).MainModule.GetType(parts[0]);
+        }
+
+        /// <summary>Finds a type of the core library or the SDK by its full name.</summary>
         public ClosedType Named(string name, params ClosedType[] arguments) =>
             Instance(Core.GetType(name) ?? Sdk.GetType(name), arguments);
 
@@ -78,6 +104,8 @@ namespace VTChain.Translator
             if (type is GenericInstanceType generic)
                 return Instance(Definition(generic.ElementType),
                                 generic.GenericArguments.Select(a => Close(a, ofType, ofMethod)).ToArray());
+            if (type.IsFunctionPointer || (type.IsPointer && Platform.IsDotNet))
+                return Named("System.UIntPtr");
             if (!(type is TypeSpecification wrapper))
                 return Instance(Definition(type));
             ClosedType element = Close(wrapper.ElementType, ofType, ofMethod);
@@ -100,15 +128,20 @@ namespace VTChain.Translator
             return (T)found ?? throw new BuildException($"{member.FullName} is not in the installed class libraries");
         }
 
-        AssemblyDefinition Library(string name) =>
-            assemblies.TryGetValue(name, out AssemblyDefinition found)
-                ? found
-                : Load(Path.Combine(LibraryFolder, name + ".dll"), null);
+        AssemblyDefinition Library(string name)
+        {
+            if (assemblies.TryGetValue(name, out AssemblyDefinition found))
+                return found;
+            string path = Path.Combine(LibraryFolder, name + ".dll");
+            return File.Exists(path) ? Load(path, null)
+                                     : throw new BuildException(
+                                         $"the assembly {name} is missing; add a reference to it");
+        }
 
-        AssemblyDefinition Load(string path, MdbReaderProvider symbols)
+        AssemblyDefinition Load(string path, ISymbolReaderProvider symbols)
         {
             var options = new ReaderParameters { AssemblyResolver = this, SymbolReaderProvider = symbols };
-            AssemblyDefinition assembly = AssemblyDefinition.ReadAssembly(path, options);
+            AssemblyDefinition assembly = AssemblyDefinition.ReadAssembly(Platform.Open(path), options);
             return assemblies[assembly.Name.Name] = assembly;
         }
     }

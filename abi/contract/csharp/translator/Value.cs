@@ -50,7 +50,13 @@ namespace VTChain.Translator
             storage == "i8" || storage == "u8" || storage == "i16" || storage == "u16" ? "i32" : storage;
 
         /// <summary>The expression, converted to a C type.</summary>
-        public string As(string storage) =>
-            storage == Storage ? Text : IsRef && storage != "i32" ? $"({storage})(u32){Text}" : $"({storage}){Text}";
+        public string As(string storage)
+        {
+            if (storage == Storage)
+                return Text;
+            if (storage[0] == 's' || Storage[0] == 's')
+                throw new BuildException("a contract has no handles of types, methods or fields");
+            return IsRef && storage != "i32" ? $"({storage})(u32){Text}" : $"({storage}){Text}";
+        }
     }
 }

@@ -38,27 +38,6 @@ namespace VTChain.Runtime
         public static void StaticConstructor() { }
     }
 
-    /// <summary>
-    /// Fills in the libraries' error messages. With string.Format, every contract would contain all formats.
-    /// </summary>
-    static class Messages
-    {
-        public static string Format(string format, params object[] values)
-        {
-            string text = "";
-            int start = 0;
-            for (int i = 0; i + 2 < format.Length; i++)
-            {
-                int index = format[i + 1] - '0';
-                if (format[i] != '{' || format[i + 2] != '}' || (uint)index >= values.Length)
-                    continue;
-                text = text + format.Substring(start, i - start) + values[index]?.ToString();
-                start = i + 3;
-            }
-            return text + format.Substring(start);
-        }
-    }
-
     [Replaces(typeof(SR))]
     static class ResourceMethods
     {

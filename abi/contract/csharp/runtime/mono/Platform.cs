@@ -22,7 +22,7 @@ namespace VTChain.Runtime
             DateTimeParse.AdjustTimeZoneToUniversal(ref result);
     }
 
-    [Replaces("System.Text.RegularExpressions.Regex, System")]
+    [Replaces("System.Text.RegularExpressions.Regex")]
     static class RegexMethods
     {
         // Gas limits a match.
@@ -30,7 +30,7 @@ namespace VTChain.Runtime
         [C("0")] public static extern bool UseOptionC(object self);
     }
 
-    // Objects are never collected, so a weak reference is an address. The offset tells null from a freed handle.
+    // A weak reference is an address, which keeps its object alive. The offset tells null from a freed handle.
     [Replaces(typeof(GCHandle))]
     static class HandleMethods
     {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 using System;
-using System.Buffers;
 using System.Runtime;
 using System.Runtime.CompilerServices;
 
@@ -31,7 +30,7 @@ namespace VTChain.Runtime
         [C("AT($T, $0)")] public static extern T ReadUnaligned<T>(ref byte source);
         [C("AT($T, $0) = $1")] public static extern void WriteUnaligned<T>(void* target, T value);
         [C("AT($T, $0) = $1")] public static extern void WriteUnaligned<T>(ref byte target, T value);
-        [C("copy($0, $1, $2)")] public static extern void CopyBlock(ref byte target, ref byte source, uint size);
+        [C("COPY($0, $1, $2)")] public static extern void CopyBlock(ref byte target, ref byte source, uint size);
         [C("__builtin_memset($0, $1, $2)")]
         public static extern void InitBlockUnaligned(ref byte start, byte value, uint size);
         [C("__builtin_memset($0, $1, $2)")]
@@ -51,7 +50,7 @@ namespace VTChain.Runtime
         [C("8")] public static extern int get_OffsetToStringData();
         [C("1")] public static extern bool SufficientExecutionStack();
 
-        // The libraries ask this to help a garbage collector, and there is none.
+        // The libraries ask this to clear stale references, which would only free some objects sooner.
         [C("0")] public static extern bool IsReferenceOrContainsReferences<T>();
     }
 
@@ -64,9 +63,9 @@ namespace VTChain.Runtime
     [Replaces(typeof(Buffer))]
     static unsafe class BufferMethods
     {
-        [C("copy($0, $1, $2)")] public static extern void Memcpy(byte* target, byte* source, int size);
-        [C("copy($0, $1, $2)")] public static extern void Memmove(byte* target, byte* source, uint size);
-        [C("copy($0, $1, $2 * sizeof($T))")]
+        [C("COPY($0, $1, $2)")] public static extern void Memcpy(byte* target, byte* source, int size);
+        [C("COPY($0, $1, $2)")] public static extern void Memmove(byte* target, byte* source, uint size);
+        [C("COPY($0, $1, $2 * sizeof($T))")]
         public static extern void Memmove<T>(ref T target, ref T source, ulong count);
 
         public static int _ByteLength(Array array)
@@ -81,29 +80,6 @@ namespace VTChain.Runtime
                 return false;
             Raw.Copy(Raw.Data(target) + targetOffset, Raw.Data(source) + sourceOffset, size);
             return true;
-        }
-    }
-
-    [Replaces(typeof(ArrayPool<>))]
-    static class ArrayPoolMethods
-    {
-        public static void StaticConstructor<T>() { }
-        public static ArrayPool<T> get_Shared<T>() => Pool<T>.Instance;
-
-        // Keeps the array that came back last.
-        sealed class Pool<T> : ArrayPool<T>
-        {
-            public static readonly Pool<T> Instance = new Pool<T>();
-            T[] spare;
-
-            public override T[] Rent(int minimumLength)
-            {
-                T[] array = spare;
-                spare = null;
-                return array != null && array.Length >= minimumLength ? array : new T[minimumLength];
-            }
-
-            public override void Return(T[] array, bool clearArray) => spare = clearArray ? null : array;
         }
     }
 

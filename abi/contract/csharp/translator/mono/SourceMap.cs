@@ -14,7 +14,7 @@ namespace VTChain.Translator
     /// Gives the "File.cs:line" of the user's code. The debug symbols have statements, but neither types nor
     /// fields nor members with an expression body, so the parser of mcs finds those in the current folder.
     /// </summary>
-    sealed class SourceMap
+    sealed class SourceMap : Sources
     {
         const int HiddenLine = 0xfeefee;
 
@@ -41,21 +41,24 @@ namespace VTChain.Translator
             AddContainer(module, "");
         }
 
-        /// <summary>The location of the statement that starts here, or null.</summary>
-        public static string Of(Instruction instruction)
+        public override ISymbolReaderProvider Symbols => new Mono.Cecil.Mdb.MdbReaderProvider();
+
+        public override string Of(MethodDefinition method, Instruction instruction)
         {
             SequencePoint point = instruction.SequencePoint;
             return point == null || point.StartLine == HiddenLine ? null : Format(point.Document.Url, point.StartLine);
         }
 
-        public string Of(TypeDefinition type) => Find(Key(type), 0);
-        public string Of(Field field) => Find(Key(field.Definition.DeclaringType) + "." + field.Name, 0);
+        public override string Of(TypeDefinition type) => Find(Key(type), 0);
+        public override string Of(Field field) => Find(Key(field.Definition.DeclaringType) + "." + field.Name, 0);
 
-        public string Of(MethodDefinition method)
+        public override string Of(MethodDefinition method)
         {
             int overload = method.DeclaringType.Methods.TakeWhile(m => m != method).Count(m => Key(m) == Key(method));
             return Find(Key(method.DeclaringType) + "." + Key(method), overload) ??
-                   (method.HasCode() ? method.Body.Instructions.Select(Of).FirstOrDefault(line => line != null) : null);
+                   (method.HasCode()
+                    ? method.Body.Instructions.Select(i => Of(method, i)).FirstOrDefault(l => l != null)
+                                     : null);
         }
 
         static string Format(string path, int line) => Regex.Replace(path, @"^\./", "") + ":" + line;

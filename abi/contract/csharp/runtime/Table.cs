@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+using System;
+using System.Collections.Generic;
+
+namespace VTChain.Runtime
+{
+    /// <summary>Reads and writes one cell or map, whatever types it is seen with.</summary>
+    sealed class Table
+    {
+        const int MaxPage = 256;
+
+        readonly string name;
+
+        // What a scan needs to notice that the rows which it has fetched may be stale.
+        int writes, lastKeyLength;
+        JsonWriter lastWrite;
+
+        public Table(string name)
+        {
+            this.name = name;
+        }
+
+        /// <summary>Counts the calls of other contracts, which may call back and write.</summary>
+        public static int Calls { get; set; }
+
+        public JsonWriter Request() => new JsonWriter().Text(name);
+        public JsonWriter Request<TKey>(TKey key) => Codec.WriteKey(Request(), key);
+
+        public static bool TryGet<T>(JsonWriter request, out T value)
+        {
+            JsonWriter key = Copies.IsWatching<T>() ? new JsonWriter().Values(request) : null;
+            JsonReader json = Host.Ask(Operation.Get, request);
+            bool found = !json.SkipNull();
+            value = found ? Codec.Read<T>(json) : default(T);
+            if (Raw.CanChange<T>() && key != null)
+                Copies.Watch(value, key, Copies.Line());
+            return found;
+        }
+
+        public void Put<T>(JsonWriter request, T value)
+        {
+            int keyLength = request.Length;
+            request.IsStoring = true;
+            Send(request.With(value), keyLength);
+        }
+
+        public void Remove(JsonWriter request)
+        {
+            int keyLength = request.Length;
+            Send(request.Null(), keyLength);
+        }
+
+        /// <summary>Fetches rows as they are needed, and again if the call may have changed them since.</summary>
+        public IEnumerable<Row<TKey, TValue>> Rows<TKey, TValue>(IRowSource<TKey> source, int limit, int size,
+                                                                 string line)
+        {
+            for (var last = new Row<TKey, TValue>(); limit > 0;)
+            {
+                size = Math.Min(Math.Min(size, limit), MaxPage);
+                JsonReader page = source.Fetch(last.Exists, last.Key, last.Cursor, size).Open('[');
+                if (page.AtEnd)
+                    yield break;
+                for (size *= 2; !page.AtEnd && limit > 0; limit--)
+                {
+                    int seen = writes + Calls;
+                    yield return last = ReadRow<TKey, TValue>(page, line);
+                    if (seen == writes + Calls ||
+                        (seen + 1 == writes + Calls && source.IsInKeyOrder && WroteLast(last.Key)))
+                        continue;
+                    size = 1;
+                    limit--;
+                    break;
+                }
+            }
+        }
+
+        Row<TKey, TValue> ReadRow<TKey, TValue>(JsonReader page, string line)
+        {
+            var row = new Row<TKey, TValue>
+            {
+                Exists = true, Key = Codec.ReadKey<TKey>(page.Open('[')), Value = Codec.Read<TValue>(page),
+                Cursor = page.Text(),
+            };
+            page.Close();
+            lastWrite = null;
+            if (Raw.CanChange<TValue>() && Copies.IsWatching<TValue>())
+                Copies.Watch(row.Value, Request(row.Key), line);
+            return row;
+        }
+
+        bool WroteLast<TKey>(TKey key)
+        {
+            JsonWriter request = Request(key);
+            return lastWrite != null && request.Length == lastKeyLength && request.StartsLike(lastWrite, lastKeyLength);
+        }
+
+        void Send(JsonWriter request, int keyLength)
+        {
+            Copies.Written(request, keyLength);
+            Host.Ask(Operation.Put, request);
+            writes++;
+            lastWrite = request;
+            lastKeyLength = keyLength;
+        }
+    }
+
+    struct Row<TKey, TValue>
+    {
+        public bool Exists;
+        public TKey Key;
+        public TValue Value;
+
+        /// <summary>Only the operation "range" gives one.</summary>
+        public string Cursor;
+    }
+
+    interface IRowSource<TKey>
+    {
+        /// <summary>Writing a row does not move it.</summary>
+        bool IsInKeyOrder { get; }
+
+        JsonReader Fetch(bool resume, TKey after, string cursor, int count);
+    }
+}
