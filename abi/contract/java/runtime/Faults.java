@@ -1,11 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.runtime;
 
+import vtchain.ChainException;
 import vtchain.runtime.LangPatches.ThrowablePatch;
 
 /** Throws the exceptions that the JVM itself would throw, with the same messages. */
 public final class Faults {
+    private static final int MAX_CAUSES = 16;
+
+    /**
+     * The first report of something unsupported that has reached the user's code. It fails the
+     * call even if it was caught, because a JVM would have gone another way.
+     */
+    public static Throwable fatal;
+
     private Faults() {}
+
+    /** The error for a change that the end of the call would lose. */
+    public static ChainException unstoredChange(String text, String file, int line) {
+        ChainException error = new ChainException("UnstoredChange",
+                text + ". stored_values = copies in contract.ini turns this check off");
+        setLocation((ThrowablePatch) (Object) error, file, line);
+        return error;
+    }
 
     /** The first line of the user's source that an exception passed, or an empty string. */
     public static String location(Throwable error) {
@@ -15,9 +32,19 @@ public final class Faults {
 
     @Export("set_location")
     static void setLocation(ThrowablePatch thrown, String file, int line) {
-        if (thrown.sourceFile == null) {
-            thrown.sourceFile = file;
-            thrown.sourceLine = line;
+        if (thrown.sourceFile != null) {
+            return;
+        }
+        thrown.sourceFile = file;
+        thrown.sourceLine = line;
+        ThrowablePatch at = thrown;
+        for (int i = 0; i < MAX_CAUSES && at != null && fatal == null; i++) {
+            if (at.isUnsupported) {
+                at.sourceFile = file;
+                at.sourceLine = line;
+                fatal = (Throwable) (Object) at;
+            }
+            at = at.cause == at ? null : at.cause;
         }
     }
 
@@ -62,7 +89,9 @@ public final class Faults {
 
     @Export("throw_unsupported")
     static void unsupported(String subject) {
-        throw new UnsupportedOperationException(subject + " is not supported in a contract");
+        var error = new UnsupportedOperationException(subject + " is not supported in a contract");
+        ((ThrowablePatch) (Object) error).isUnsupported = true;
+        throw error;
     }
 
     /** {@code cause} is null if the class's initialiser has failed before. */

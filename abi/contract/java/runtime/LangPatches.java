@@ -82,6 +82,9 @@ final class LangPatches {
     static final class ThrowablePatch {
         String sourceFile;
         int sourceLine;
+        ThrowablePatch cause;
+        /** Whether it reports something that a JVM could have done. */
+        boolean isUnsupported;
 
         ThrowablePatch fillInStackTrace() {
             return this;
@@ -110,6 +113,10 @@ final class LangPatches {
     static final class StringCodingPatch {
         @Intrinsic("has_negatives")
         static native boolean hasNegatives(byte[] text, int start, int length);
+
+        @Jdk("21")
+        @Intrinsic("count_positives")
+        static native int countPositives(byte[] text, int start, int length);
     }
 
     private static final class Interner {
@@ -153,6 +160,11 @@ final class LangPatches {
 
         native Object initialValue();
 
+        /** The original's counter depends on what the translator's JVM has done. */
+        static int nextHashCode() {
+            return 0;
+        }
+
         Object get() {
             if (!isSet) {
                 set(initialValue());
@@ -167,6 +179,14 @@ final class LangPatches {
 
         void remove() {
             isSet = false;
+        }
+    }
+
+    /** Libraries keep a logger in a static field. Only using one is refused. */
+    @Patch("java.util.logging.Logger")
+    static final class LoggerPatch {
+        static LoggerPatch getLogger(String name) {
+            return null;
         }
     }
 }

@@ -53,11 +53,13 @@ final class MathPatches {
     /** The C library's results are closer to HotSpot's than those of StrictMath are. */
     @Patch("java.lang.Math")
     static final class MathPatch {
-        @Intrinsic("exp")
-        static native double exp(double x);
-
-        @Intrinsic("java_pow")
-        static native double pow(double x, double y);
+        @Intrinsic("exp") static native double exp(double x);
+        @Intrinsic("java_pow") static native double pow(double x, double y);
+        @Intrinsic("log") static native double log(double x);
+        @Intrinsic("log10") static native double log10(double x);
+        @Intrinsic("sin") static native double sin(double x);
+        @Intrinsic("cos") static native double cos(double x);
+        @Intrinsic("tan") static native double tan(double x);
     }
 
     @Patch("java.lang.StrictMath")
@@ -65,6 +67,12 @@ final class MathPatches {
         @Intrinsic("sqrt") static native double sqrt(double x);
         @Intrinsic("floor") static native double floor(double x);
         @Intrinsic("ceil") static native double ceil(double x);
+    }
+
+    /** JDK 21 has these in Java. */
+    @Jdk("17")
+    @Patch("java.lang.StrictMath")
+    static final class NativeMathPatch {
         @Intrinsic("log") static native double log(double x);
         @Intrinsic("log10") static native double log10(double x);
         @Intrinsic("log1p") static native double log1p(double x);

@@ -11,11 +11,7 @@ import java.time.Month;
 import java.time.format.TextStyle;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalField;
-import java.util.ArrayList;
-import java.util.Formatter;
-import java.util.List;
 import java.util.Locale;
-import java.util.UnknownFormatConversionException;
 
 /** Formats text as in the United States on every node, without the JDK's locale data. */
 final class TextPatches {
@@ -143,128 +139,6 @@ final class TextPatches {
                     : "#,##0.###", new DecimalFormatSymbols(locale));
             format.setParseIntegerOnly(style == INTEGERSTYLE);
             return format;
-        }
-    }
-
-    /** The original parses with a regular expression, which would double a contract's size. */
-    @Patch("java.util.Formatter")
-    static final class FormatterPatch {
-        List<Object> parse(String format) {
-            Formatter self = (Formatter) (Object) this;
-            List<Object> parts = new ArrayList<>();
-            for (int start = 0; start < format.length();) {
-                int percent = format.indexOf('%', start);
-                int end = percent < 0 ? format.length() : percent;
-                if (end > start) {
-                    parts.add(new FixedStringPatch(self, format, start, end));
-                } else {
-                    SpecifierPatch specifier = new SpecifierPatch(self, 's');
-                    end = specifier.parse(format, percent + 1);
-                    parts.add(specifier);
-                }
-                start = end;
-            }
-            return parts;
-        }
-    }
-
-    @Patch("java.util.Formatter$FixedString")
-    static final class FixedStringPatch {
-        FixedStringPatch(Formatter formatter, String format, int start, int end) {}
-    }
-
-    @Patch("java.util.Formatter$Flags")
-    static final class FlagsPatch {
-        static FlagsPatch GROUP, ZERO_PAD;
-
-        native boolean contains(FlagsPatch flags);
-    }
-
-    @Patch("java.util.Formatter$FormatSpecifier")
-    static final class SpecifierPatch {
-        char c;
-
-        SpecifierPatch(Formatter formatter, char conversion) {}
-
-        native void index(String format, int start, int end);
-        native void flags(String format, int start, int end);
-        native void width(String format, int start, int end);
-        native void precision(String format, int start, int end);
-        native void conversion(char letter);
-        native void checkGeneral();
-        native void checkCharacter();
-        native void checkInteger();
-        native void checkFloat();
-        native void checkText();
-
-        /** Reads {@code [index$][flags][width][.precision]conversion}, and returns its end. */
-        @Added
-        int parse(String format, int start) {
-            String digits = "0123456789";
-            int flags = skip(format, start, digits);
-            flags = flags > start && format.startsWith("$", flags) ? flags + 1 : start;
-            int width = skip(format, flags, "-#+ 0,(<");
-            int precision = skip(format, width, digits);
-            int letter = format.startsWith(".", precision) ? skip(format, precision + 1, digits)
-                    : precision;
-            if (letter == format.length() || letter == precision + 1) {
-                throw new UnknownFormatConversionException(
-                        start == format.length() ? "%" : format.substring(start, start + 1));
-            }
-            index(format, flags > start ? start : -1, flags);
-            flags(format, flags, width);
-            width(format, precision > width ? width : -1, precision);
-            precision(format, letter > precision ? precision : -1, letter);
-            conversion(format.charAt(letter));
-            switch (c) {
-                case 'b', 'h', 's' -> checkGeneral();
-                case 'c' -> checkCharacter();
-                case 'd', 'o', 'x' -> checkInteger();
-                case '%', 'n' -> checkText();
-                default -> checkFloat();
-            }
-            return letter + 1;
-        }
-
-        @Added
-        static int skip(String format, int start, String characters) {
-            int end = start;
-            while (end < format.length() && characters.indexOf(format.charAt(end)) >= 0) {
-                end++;
-            }
-            return end;
-        }
-
-        /** The original would bring DecimalFormat into the contract. */
-        StringBuilder localizedMagnitude(StringBuilder target, CharSequence digits, int start,
-                FlagsPatch flags, int width, Locale locale) {
-            checkLocale(locale);
-            StringBuilder out = target != null ? target : new StringBuilder();
-            int begin = out.length();
-            int point = start;
-            while (point < digits.length() && digits.charAt(point) != '.') {
-                point++;
-            }
-            for (int i = start; i < digits.length(); i++) {
-                if (flags.contains(FlagsPatch.GROUP) && i > start && i < point
-                        && (point - i) % 3 == 0) {
-                    out.append(',');
-                }
-                out.append(digits.charAt(i));
-            }
-            while (flags.contains(FlagsPatch.ZERO_PAD) && out.length() < width) {
-                out.insert(begin, '0');
-            }
-            return out;
-        }
-
-        String hexDouble(double value, int precision) {
-            Faults.unsupported("%a");
-            return null;
-        }
-
-        void printDateTime(Object argument, Locale locale) {
-            Faults.unsupported("%t");
         }
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.runtime;
 
+import java.util.List;
 import java.util.function.BiFunction;
 
 /** Takes randomness, reflection and raw memory access out of the collections. */
@@ -33,24 +34,42 @@ final class UtilPatches {
     /** The original's messages would bring Formatter into every contract. */
     @Patch("jdk.internal.util.Preconditions")
     static final class PreconditionsPatch {
+        /** JDK 17 has neither of these. */
+        static BiFunction<?, ?, ?> SIOOBE_FORMATTER, AIOOBE_FORMATTER;
+
         static RuntimeException outOfBoundsCheckIndex(
                 BiFunction<?, ?, ?> factory, int index, int length) {
-            return outside("Index " + index, length);
+            return outside(factory, "Index " + index, length);
         }
 
         static RuntimeException outOfBoundsCheckFromToIndex(
                 BiFunction<?, ?, ?> factory, int from, int to, int length) {
-            return outside("Range [" + from + ", " + to + ")", length);
+            return outside(factory, "Range [" + from + ", " + to + ")", length);
         }
 
         static RuntimeException outOfBoundsCheckFromIndexSize(
                 BiFunction<?, ?, ?> factory, int from, int size, int length) {
-            return outside("Range [" + from + ", " + from + " + " + size + ")", length);
+            return outside(factory, "Range [" + from + ", " + from + " + " + size + ")", length);
         }
 
         @Added
-        static RuntimeException outside(String subject, int length) {
-            return new IndexOutOfBoundsException(subject + " out of bounds for length " + length);
+        static RuntimeException outside(BiFunction<?, ?, ?> factory, String subject, int length) {
+            String message = subject + " out of bounds for length " + length;
+            if (factory != null && factory == SIOOBE_FORMATTER) {
+                return new StringIndexOutOfBoundsException(message);
+            }
+            return factory != null && factory == AIOOBE_FORMATTER
+                    ? new ArrayIndexOutOfBoundsException(message)
+                    : new IndexOutOfBoundsException(message);
+        }
+
+        /** Only the checks of long indexes still come here. */
+        static String outOfBoundsMessage(String check, List<?> numbers) {
+            Object first = numbers.get(0);
+            return (check.equals("checkIndex") ? "Index " + first
+                    : "Range [" + first + ", " + (check.equals("checkFromIndexSize") ? first + " + " : "")
+                            + numbers.get(1) + ")")
+                    + " out of bounds for length " + numbers.get(numbers.size() - 1);
         }
     }
 

@@ -10,6 +10,8 @@
 #ifndef VT_ABI_CONTRACT_JAVA_RUNTIME_RUNTIME_H
 #define VT_ABI_CONTRACT_JAVA_RUNTIME_RUNTIME_H
 
+#include "../../gc/gc.h"
+
 #include <math.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -23,7 +25,7 @@ typedef int64_t i64;
 typedef uint64_t u64;
 typedef char *ref;
 
-enum { PAGE_BYTES = 65536, ARRAY_HEADER = 8 };
+enum { ARRAY_HEADER = 8 };
 
 #define FIELD(type, object, offset) (*(type *)((ref)(object) + (offset)))
 #define CLASS_OF(object) FIELD(i32, object, 0)
@@ -61,6 +63,7 @@ IMPORT("answer") void vt_answer(void *target);
 static void contract_create(void);
 static void contract_call(void);
 static ref class_object(i32 number);
+static u32 class_shape(i32 number);
 static COLD void set_location(ref thrown, ref file, i32 line);
 static COLD void throw_null_pointer(void);
 static COLD void throw_index(i32 index, i32 length);
@@ -70,6 +73,7 @@ static COLD void throw_class_cast(ref object, ref type);
 static COLD void throw_unsupported(ref subject);
 static COLD void throw_initializer(ref cause);
 
+/* It is null at every safe point, so the collector need not see it. */
 static ref pending;
 
 /* Exceptions */
@@ -116,40 +120,53 @@ static int end_initializer(enum class_state *state)
     return 1;
 }
 
-/* Memory. Every call starts from the same snapshot, so nothing is ever freed,
- * and new memory is always zero. */
+/* The line of the user's source that last called a cell or a map. The compiler
+ * removes the stores if nothing asks for it. */
+static ref site_file;
+static i32 site_line;
 
-/* NOLINTNEXTLINE(bugprone-reserved-identifier): the linker defines it */
-extern char __heap_base[];
-static uintptr_t heap_next, heap_end;
+#define set_call_site(file, line) (site_file = (file), site_line = (line))
+#define call_site_file() site_file
+#define call_site_line() site_line
+
+/* Memory */
+
+/* The size is that of an instance, or of an array's element. */
+#define SHAPE(size, is_array, has_references)                                  \
+    ((size) << 2 | (is_array) << 1 | (has_references))
+
 static int in_call;
 
-static COLD void grow_heap(u64 size)
+static size_t gc_size_of(const char *object)
+{
+    u32 shape = class_shape(CLASS_OF(object));
+
+    return shape & SHAPE(0, 1, 0)
+               ? ARRAY_HEADER + (shape >> 2) * (u32)LENGTH(object)
+               : shape >> 2;
+}
+
+static int gc_has_references(const char *object)
+{
+    return (class_shape(CLASS_OF(object)) & SHAPE(0, 0, 1)) != 0;
+}
+
+static _Noreturn void gc_out_of_memory(void)
 {
     static const char failure[] =
         "[\"OutOfMemoryError\",\"the call needs more memory than a contract "
         "has\",\"\"]";
-    u64 pages = (heap_next + size - heap_end + PAGE_BYTES - 1) / PAGE_BYTES;
 
-    if (pages > UINT16_MAX ||
-        __builtin_wasm_memory_grow(0, (size_t)pages) == SIZE_MAX) {
-        if (in_call) {
-            vt_request(2 /* fail */, failure, sizeof failure - 1);
-        }
-        __builtin_trap();
+    if (in_call) {
+        vt_request(2 /* fail */, failure, sizeof failure - 1);
     }
-    heap_end += (uintptr_t)pages * PAGE_BYTES;
+    __builtin_trap();
 }
 
-/* The size is a multiple of 8. */
 static COLD ref new_object(i32 class, u64 size)
 {
-    ref object = (ref)heap_next;
+    ref object = gc_allocate(size);
 
-    if (size > heap_end - heap_next) {
-        grow_heap(size);
-    }
-    heap_next += (uintptr_t)size;
     CLASS_OF(object) = class;
     return object;
 }
@@ -160,8 +177,8 @@ static COLD ref new_array(i32 class, i32 element_size, i32 length)
         throw_negative_size(length);
         return NULL;
     }
-    u64 size = ARRAY_HEADER + (u64)length * (u64)element_size;
-    ref array = new_object(class, (size + 7) & ~7ull);
+    ref array =
+        new_object(class, ARRAY_HEADER + (u64)length * (u64)element_size);
 
     LENGTH(array) = length;
     return array;
@@ -203,8 +220,7 @@ static void move_elements(ref source, i32 from, ref target, i32 to, i32 length,
 
 static ref copy_object(ref object, i32 size)
 {
-    return __builtin_memcpy(new_object(0, (u32)(size + 7) & ~7u), object,
-                            (size_t)size);
+    return __builtin_memcpy(new_object(0, (u32)size), object, (size_t)size);
 }
 
 static ref copy_array(ref array, i32 element_size)
@@ -221,6 +237,19 @@ static ref get_class(ref object)
 static i32 identity_hash(ref object)
 {
     return (i32)((u32)(uintptr_t)object / 8 * 0x9e3779b1u >> 1);
+}
+
+/* The padding after the last element is zero. */
+static i64 hash_of_array(ref array)
+{
+    const u64 *words = (const u64 *)array;
+    size_t count = (gc_size_of(array) + 7) / 8;
+    u64 hash = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        hash = ((hash << 31 | hash >> 33) + words[i]) * 0x9e3779b97f4a7c15ull;
+    }
+    return (i64)hash;
 }
 
 /* Arithmetic where Java defines what C leaves open */
@@ -300,6 +329,19 @@ static i32 has_negatives(ref array, i32 start, i32 length)
     return (bits & EACH_BYTE(0x80)) != 0;
 }
 
+static i32 count_positives(ref array, i32 start, i32 length)
+{
+    i32 at = start, end = start + length;
+
+    while (at + 8 <= end && (word_at(array, at) & EACH_BYTE(0x80)) == 0) {
+        at += 8;
+    }
+    while (at < end && ELEMENT(i8, array, at) >= 0) {
+        at++;
+    }
+    return at - start;
+}
+
 /* See JsonWriter.skipPlainWords. A subtraction sets the top bit of a byte that
  * is smaller than what is subtracted. */
 static i32 skip_plain_words(ref array, i32 start)
@@ -331,8 +373,6 @@ static void host_answer(ref target)
 
 __attribute__((export_name("_initialize"))) void vt_initialize(void)
 {
-    heap_next = (uintptr_t)__heap_base;
-    heap_end = __builtin_wasm_memory_size(0) * PAGE_BYTES;
     contract_create();
 }
 

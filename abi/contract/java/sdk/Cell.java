@@ -17,12 +17,12 @@ public final class Cell<V> extends Storage<Void, V> {
     }
 
     public V get() {
-        return orFallback(load(null));
+        return load(null, true);
     }
 
     /** The value, or nothing if the cell is not set. */
     public Optional<V> find() {
-        return Optional.ofNullable(load(null));
+        return Optional.ofNullable(load(null, false));
     }
 
     public void set(V value) {

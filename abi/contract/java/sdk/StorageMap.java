@@ -2,10 +2,9 @@
 package vtchain;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
 import vtchain.internal.Storage;
 
@@ -14,9 +13,6 @@ import vtchain.internal.Storage;
  * as the key type gives a key of up to four parts. Values are copies: to change one, put it back.
  */
 public final class StorageMap<K, V> extends Storage<K, V> {
-    private static final int MAX_BATCH = 256;
-    private static final int ITERATOR_BATCH = 32;
-
     /** Creates a map whose absent keys read as null. */
     public StorageMap() {
         this(null);
@@ -28,15 +24,15 @@ public final class StorageMap<K, V> extends Storage<K, V> {
     }
 
     public V get(K key) {
-        return orFallback(load(key));
+        return load(key, true);
     }
 
     public Optional<V> find(K key) {
-        return Optional.ofNullable(load(key));
+        return Optional.ofNullable(load(key, false));
     }
 
     public boolean containsKey(K key) {
-        return load(key) != null;
+        return exists(key);
     }
 
     public void put(K key, V value) {
@@ -54,8 +50,8 @@ public final class StorageMap<K, V> extends Storage<K, V> {
     public List<Map.Entry<K, V>> page(K after, int limit, Object... prefix) {
         List<Map.Entry<K, V>> entries = new ArrayList<>();
         K last = after;
-        while (entries.size() < limit
-                && scan(prefix, last, Math.min(limit - entries.size(), MAX_BATCH), entries)) {
+        while (entries.size() < limit && scan(prefix, last,
+                Math.min(limit - entries.size(), MAX_BATCH), entries, site())) {
             last = entries.get(entries.size() - 1).getKey();
         }
         return entries;
@@ -63,29 +59,16 @@ public final class StorageMap<K, V> extends Storage<K, V> {
 
     /** All entries whose keys start with {@code prefix}. They are read as the loop needs them. */
     public Iterable<Map.Entry<K, V>> entries(Object... prefix) {
-        return () -> new Iterator<>() {
-            private final List<Map.Entry<K, V>> batch = new ArrayList<>();
-            private int position;
-            private K last;
+        return range().prefix(prefix);
+    }
 
-            @Override
-            public boolean hasNext() {
-                if (position == batch.size()) {
-                    batch.clear();
-                    position = 0;
-                    return scan(prefix, last, ITERATOR_BATCH, batch);
-                }
-                return true;
-            }
+    /** All entries in the order of their keys, to be narrowed, reversed or paged. */
+    public StorageRange<K, V> range() {
+        return new StorageRange<>(select(null));
+    }
 
-            @Override
-            public Map.Entry<K, V> next() {
-                if (!hasNext()) {
-                    throw new NoSuchElementException();
-                }
-                last = batch.get(position).getKey();
-                return batch.get(position++);
-            }
-        };
+    /** The entries in the order of a {@link StorageIndex}. */
+    public StorageRange<K, V> index(String name) {
+        return new StorageRange<>(select(Objects.requireNonNull(name)));
     }
 }

@@ -6,18 +6,6 @@
 # shellcheck source=abi/contract/java/tests/lib.sh
 . "$(dirname "$0")/lib.sh"
 
-# expect STATUS TEXT COMMAND...
-expect() {
-    wanted=$1
-    text=$2
-    shift 2
-    status=0
-    "$@" >"$work/log" 2>&1 || status=$?
-    if [ $status != "$wanted" ] || ! grep -qF -- "$text" "$work/log"; then
-        fail "expected status $wanted and '$text', got $status: $(cat "$work/log")"
-    fi
-}
-
 # refused TEXT MEMBER: a contract with this member on line 2 does not build.
 refused() {
     mkdir -p "$work/wrong"
@@ -30,16 +18,19 @@ refused "the chain has no type for double" 'public void set(double x) {}'
 refused "changes to the field count are lost" 'long count;'
 refused "the chain calls methods by name" 'public void f() {} public void f(int x) {}'
 refused "a key must be" 'final StorageMap<java.math.BigDecimal, Long> map = null;'
+refused "an index names the field x" \
+    '@StorageIndex(name = "i", fields = "x") final StorageMap<Long, Long> map = null;'
 
 # Each line that ends in a comment must be reported, with that text.
-expect 1 "" "$sdk/build" "$sdk/tests/unsupported" "$work/out"
-grep -n '; // ' "$sdk/tests/unsupported/Unsupported.java" |
-    sed 's|:.*; // |: .*|; s|^|Unsupported.java:|' >"$work/patterns"
-while read -r pattern; do
-    grep -q -- "$pattern" "$work/log" || fail "no '$pattern' in $(cat "$work/log")"
-done <"$work/patterns"
-[ "$(wc -l <"$work/log")" = "$(wc -l <"$work/patterns")" ] ||
-    fail "too many errors: $(cat "$work/log")"
+for file in unsupported/Unsupported.java lost/Lost.java; do
+    expect 1 "" "$sdk/build" "$sdk/tests/${file%/*}" "$work/out"
+    grep -n '; // ' "$sdk/tests/$file" | sed "s|:.*; // |: .*|; s|^|$file:|" >"$work/patterns"
+    while read -r pattern; do
+        grep -q -- "$pattern" "$work/log" || fail "no '$pattern' in $(cat "$work/log")"
+    done <"$work/patterns"
+    [ "$(wc -l <"$work/log")" = "$(wc -l <"$work/patterns")" ] ||
+        fail "too many errors: $(cat "$work/log")"
+done
 
 expect 3 "apt install libasm-java" env ASM_HOME="$work" "$sdk/build" . "$work/out"
 expect 3 "apt install clang" env CLANG=no-such-clang "$sdk/build" . "$work/out"
@@ -47,8 +38,13 @@ expect 3 "apt install clang" env CLANG=no-such-clang "$sdk/build" . "$work/out"
 mkdir "$work/windows copy"
 printf '// \351\n' >"$work/windows copy/Counter.java"
 expect 1 "Counter.java:1: the text is not UTF-8" "$sdk/build" "$work/windows copy" "$work/out"
-sed 's/$/\r/' "$sdk/templates/counter/Counter.java" | iconv -f UTF-8 -t UTF-16 \
-    >"$work/windows copy/Counter.java"
+sed 's/$/\r/' "$sdk/templates/counter/src/main/java/Counter.java" |
+    iconv -f UTF-8 -t UTF-16 >"$work/windows copy/Counter.java"
+mkdir -p "$work/windows copy/src/test/java"
+echo 'import org.junit.Test;' >"$work/windows copy/src/test/java/CounterTest.java"
 "$sdk/build" "$sdk/templates/counter" "$work/first"
 (cd "$work/windows copy" && TZ=Asia/Tokyo LC_ALL=C "$sdk/build" . ../second)
 diff -r "$work/first" "$work/second"
+[ "$(cut -d' ' -f1 "$work/first/tools" | xargs)" = \
+    "jdk asm clang wasm-ld wasi-libc compiler-rt vtchain-java-sdk VTCHAIN_JAVA_OPTIMIZE" ] ||
+    fail "the tools are: $(cat "$work/first/tools")"

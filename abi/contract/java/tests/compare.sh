@@ -2,46 +2,27 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Do ordinary Java programs print the same as a contract as on the JVM?
-# Usage: compare.sh [--engine] [FILE.java...]
+# Usage: compare.sh [--engine | --stress] [FILE.java...]
 # Each file has a class of its name with a main method. All become one contract.
-# It runs on V8, or with --engine optimised and on the node's engine.
+# It runs on V8, or with --engine optimised and on the node's engine. With
+# --stress it is optimised, and collects garbage at every safe point.
 # shellcheck source=abi/contract/java/tests/lib.sh
 . "$(dirname "$0")/lib.sh"
 
 need node
-engine=no
-if [ "${1:-}" = --engine ]; then
-    engine=yes
+mode=plain
+case ${1:-} in
+--engine | --stress)
+    mode=${1#--}
     unset VTCHAIN_JAVA_OPTIMIZE
     shift
+    ;;
+esac
+if [ $# = 0 ]; then
+    set -- "$sdk"/tests/programs/*.java
+    ! grep -q '^JAVA_VERSION="21' "$jdk/release" || set -- "$@" "$sdk"/tests/programs/21/*.java
 fi
-[ $# -gt 0 ] || set -- "$sdk"/tests/programs/*.java
-mkdir "$work/source"
-cp "$@" "$sdk/tests/Console.java" "$work/source"
-names=$(for file in "$@"; do basename "$file" .java; done)
-cat >"$work/source/Programs.java" <<END
-@vtchain.Contract
-public class Programs {
-    @vtchain.View
-    public String run(String name) throws Throwable {
-        start(name);
-        return Console.TEXT.toString();
-    }
-
-    public static void main(String[] names) throws Throwable {
-        for (String name : names) {
-            System.out.println("== " + name);
-            start(name);
-        }
-    }
-
-    private static void start(String name) throws Throwable {
-        switch (name) {
-$(echo "$names" | sed 's/.*/case "&" -> &.main(new String[0]);/')
-        }
-    }
-}
-END
+programs_contract "$work/source" "$@"
 
 "$jdk/bin/javac" -J-XX:TieredStopAtLevel=1 -encoding UTF-8 -cp "$classes/sdk" \
     -d "$work/jvm" "$work"/source/*.java
@@ -49,12 +30,18 @@ END
 "$jdk/bin/java" -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -Duser.language=en \
     -Duser.country=US -cp "$work/jvm:$classes/sdk" Programs $names >"$work/expected"
 
-if [ $engine = yes ]; then
+if [ $mode = engine ]; then
     node "$sdk/tests/run.js" --scenario "$work/expected" >"$work/programs.test"
     scenario "$work/source" "$work/programs.test"
     exit
 fi
-"$sdk/build" "$work/source" "$work/out"
+if [ $mode = stress ]; then
+    mkdir "$work/out"
+    translate "$work/source" "$work/out"
+    compile_c "$work/out/program.c" "$work/out/code" -Os -DGC_STRESS
+else
+    "$sdk/build" "$work/source" "$work/out"
+fi
 # shellcheck disable=SC2086
 node "$sdk/tests/run.js" "$work/out/code" $names >"$work/actual"
 diff -u -F '^== ' "$work/expected" "$work/actual"

@@ -18,4 +18,10 @@ final class Annotations {
         }
         return null;
     }
+
+    static void keepOnlySdk(List<AnnotationNode> annotations) {
+        if (annotations != null) {
+            annotations.removeIf(found -> !found.desc.startsWith("Lvtchain/"));
+        }
+    }
 }

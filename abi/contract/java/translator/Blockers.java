@@ -1,18 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.translator;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Finds the user's lines that need something unsupported. The JDK has many paths to threads, files
@@ -32,15 +27,11 @@ final class Blockers {
                 blockers.report(method);
             }
         }
-        if (!blockers.errors.isEmpty()) {
-            throw new BuildError(blockers.errors.entrySet().stream()
-                    .map(error -> error.getKey() + ": " + error.getValue())
-                    .collect(Collectors.joining("\n")));
-        }
+        BuildError.throwIfAny(blockers.errors);
     }
 
     private void report(JavaMethod method) {
-        walk(method.entry, step -> {
+        method.entry.walk(step -> {
             String message = step.unsupported;
             if (message == null && step.callee != null) {
                 message = verdict(step.callee).map(cause -> step.callee.targets().iterator().next()
@@ -75,7 +66,7 @@ final class Blockers {
 
     private Optional<String> judge(JavaMethod method) {
         List<String> causes = new ArrayList<>();
-        Set<Step> passed = walk(method.entry, step -> {
+        Set<Step> passed = method.entry.walk(step -> {
             Optional<String> cause = step.callee != null ? verdict(step.callee)
                     : Optional.ofNullable(step.unsupported);
             cause.ifPresent(causes::add);
@@ -83,18 +74,5 @@ final class Blockers {
         });
         return passed.stream().anyMatch(step -> step.returns) ? Optional.empty()
                 : causes.stream().findFirst();
-    }
-
-    /** Returns the steps that can be reached through those that pass the test. */
-    private static Set<Step> walk(Step entry, Predicate<Step> passes) {
-        Set<Step> seen = new HashSet<>(List.of(entry));
-        Deque<Step> queue = new ArrayDeque<>(seen);
-        while (!queue.isEmpty()) {
-            Step step = queue.remove();
-            if (passes.test(step)) {
-                step.next.stream().filter(seen::add).forEach(queue::add);
-            }
-        }
-        return seen;
     }
 }

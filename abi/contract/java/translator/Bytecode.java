@@ -11,6 +11,8 @@ import org.objectweb.asm.tree.MethodNode;
 /** Generates a method. The translator does not verify code, so access rules do not apply. */
 final class Bytecode extends GeneratorAdapter {
     static final Type OBJECT = Type.getType(Object.class);
+    static final Type STRING = Type.getType(String.class);
+    private static final Type BUILDER = Type.getType(StringBuilder.class);
 
     final MethodNode node;
 
@@ -33,6 +35,28 @@ final class Bytecode extends GeneratorAdapter {
     void call(int opcode, Class<?> owner, String name, Type result, Type... parameters) {
         visitMethodInsn(opcode, Type.getInternalName(owner), name,
                 Type.getMethodDescriptor(result, parameters), false);
+    }
+
+    /** Pushes a StringBuilder that starts with a text. */
+    void startText(String text) {
+        newInstance(BUILDER);
+        dup();
+        push(text);
+        call(Opcodes.INVOKESPECIAL, StringBuilder.class, "<init>", Type.VOID_TYPE, STRING);
+    }
+
+    /** Appends the top operand to the StringBuilder below it. */
+    void append(Type type) {
+        Type parameter = switch (type.getSort()) {
+            case Type.BYTE, Type.SHORT -> Type.INT_TYPE;
+            case Type.OBJECT, Type.ARRAY -> OBJECT;
+            default -> type;
+        };
+        call(Opcodes.INVOKEVIRTUAL, StringBuilder.class, "append", BUILDER, parameter);
+    }
+
+    void endText() {
+        call(Opcodes.INVOKEVIRTUAL, StringBuilder.class, "toString", STRING);
     }
 
     /** Converts the top operand by casting, boxing, unboxing or widening. */

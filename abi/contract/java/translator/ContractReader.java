@@ -4,9 +4,6 @@ package vtchain.translator;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -35,23 +32,27 @@ import vtchain.translator.Types.Mapped;
 
 /** Derives a contract's interface and its {@link Dispatcher} from the user's classes. */
 final class ContractReader {
-    private static final int MAX_KEY_PARTS = 4;
-
     private final Declarations declarations;
     private final Glue glue;
     private final Types types;
+    private final StorageReader storage;
     private final Class<?> contract;
     private final Description description;
     private final List<Signature> signatures = new ArrayList<>();
-    private final List<Storage.Binding> bindings = new ArrayList<>();
     private final List<Dispatcher.EventType> events = new ArrayList<>();
 
-    ContractReader(Sources sources, Classes classes) throws ClassNotFoundException {
+    ContractReader(Sources sources, Classes classes, boolean checksChanges)
+            throws ClassNotFoundException {
         List<Class<?>> all = sources.reflect();
         declarations = sources.declarations();
         glue = new Glue(classes);
         types = new Types(declarations, glue);
+        storage = new StorageReader(declarations, types, glue, checksChanges);
         contract = findContract(all, sources.start());
+        FieldWatch fields = new FieldWatch(all, declarations, classes);
+        if (checksChanges) {
+            fields.instrument(contract);
+        }
         Declaration where = declarations.of(contract);
         description = new Description(contract.getSimpleName(), where)
                 .with("help", where.help())
@@ -62,10 +63,10 @@ final class ContractReader {
                 .with("errors", concrete(all, Throwable.class).map(this::named).toList())
                 .with("types", types.descriptions());
         glue.finish(new Dispatcher(glue.construct(contract), signatures.toArray(Signature[]::new),
-                bindings.toArray(Storage.Binding[]::new),
-                events.toArray(Dispatcher.EventType[]::new),
+                storage.bindings(), storage.changes(), events.toArray(Dispatcher.EventType[]::new),
                 all.stream().filter(type -> type.isAnnotationPresent(Remote.class))
-                        .map(this::remote).toArray(Dispatcher.RemoteType[]::new)));
+                        .map(this::remote).toArray(Dispatcher.RemoteType[]::new)),
+                fields.fieldAdder());
     }
 
     Place place() {
@@ -121,7 +122,7 @@ final class ContractReader {
                 } else if (Modifier.isStatic(field.getModifiers()) || !names.add(field.getName())) {
                     throw where.error("storage must be an instance field with its own name");
                 } else {
-                    found.add(storage(field, where));
+                    found.add(storage.read(field, where));
                 }
             }
         }
@@ -143,36 +144,6 @@ final class ContractReader {
             throw where.error(text);
         }
         System.err.println(where.place() + ": warning: " + text);
-    }
-
-    private Description storage(Field field, Declaration where) {
-        if (!(field.getGenericType() instanceof ParameterizedType generic)) {
-            throw where.error("storage needs type arguments, such as Cell<Long>");
-        }
-        Type[] arguments = generic.getActualTypeArguments();
-        Mapped value = types.map(arguments[arguments.length - 1], where);
-        if (value.name().endsWith("?")) {
-            throw where.error("a stored value cannot be Optional; find() tells whether it is set");
-        }
-        List<Type> parts = List.of(arguments).subList(0, arguments.length - 1);
-        Codecs.OfRecord composite = null;
-        if (!parts.isEmpty() && parts.get(0) instanceof Class<?> key && key.isRecord()
-                && declarations.of(key) != null) {
-            composite = types.recordCodec(key);
-            types.fields(key, composite);
-            parts = Arrays.stream(key.getRecordComponents())
-                    .map(RecordComponent::getGenericType).toList();
-        }
-        List<Mapped> key = parts.stream().map(part -> types.map(part, where)).toList();
-        if (key.size() > MAX_KEY_PARTS || !key.stream().allMatch(Mapped::isKey)
-                || composite != null && key.isEmpty()) {
-            throw where.error("a key must be a Boolean, Integer, Long, Amount, String, byte[],"
-                    + " Address, Asset or enum, or a record of one to four of these");
-        }
-        bindings.add(new Storage.Binding(glue.read(field), field.getName(),
-                key.stream().map(Mapped::codec).toArray(Codec[]::new), composite, value.codec()));
-        return new Description(field.getName(), where).with("help", where.help())
-                .with("key", key.stream().map(Mapped::name).toList()).with("value", value.name());
     }
 
     /** The user's public instance methods, in the order of the source. */
@@ -243,7 +214,8 @@ final class ContractReader {
                 .map(type -> types.map(type, declarations.of(method)).codec())
                 .toArray(Codec[]::new);
         return new Signature(method.getName(), parameters,
-                result(method).map(Mapped::codec).orElse(null), member);
+                result(method).map(Mapped::codec).orElse(null), member,
+                method.isAnnotationPresent(View.class));
     }
 
     private Description event(Class<?> type) {

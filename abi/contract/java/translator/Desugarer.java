@@ -18,15 +18,14 @@ import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Replaces invokedynamic by ordinary code: classes for lambdas, and methods for records. */
+/** Replaces invokedynamic by ordinary code: classes for lambdas, and methods for the rest. */
 final class Desugarer {
-    private static final Type STRING = Type.getType(String.class);
-    private static final Type BUILDER = Type.getType(StringBuilder.class);
     private static final int[] OPCODE_OF_HANDLE = {Opcodes.INVOKEVIRTUAL, Opcodes.INVOKESTATIC,
         Opcodes.INVOKESPECIAL, Opcodes.INVOKESPECIAL, Opcodes.INVOKEINTERFACE};
 
     private final Classes classes;
     private int lambdas;
+    private int sites;
 
     Desugarer(Classes classes) {
         this.classes = classes;
@@ -37,21 +36,31 @@ final class Desugarer {
         for (AbstractInsnNode instruction : method.node.instructions.toArray()) {
             line = instruction instanceof LineNumberNode number ? number.line : line;
             if (instruction instanceof InvokeDynamicInsnNode site) {
-                Bytecode code = new Bytecode(Opcodes.ACC_STATIC, "$" + site.name, site.desc);
-                JavaClass owner = method.owner;
-                switch (site.bsm.getOwner()) {
-                    case "java/lang/invoke/LambdaMetafactory" ->
-                        owner = lambda(owner, site, line, code);
-                    case "java/lang/runtime/ObjectMethods" -> recordMethod(owner, site, code);
-                    default -> {
-                        continue;
-                    }
+                try {
+                    replace(method, site, line);
+                } catch (Unresolved e) {
+                    // The instruction stays, and is reported if it can be reached.
+                    continue;
                 }
-                owner.add(code.node);
-                method.node.instructions.set(site, new MethodInsnNode(
-                        Opcodes.INVOKESTATIC, owner.node.name, code.node.name, site.desc));
             }
         }
+    }
+
+    private void replace(JavaMethod method, InvokeDynamicInsnNode site, int line) {
+        Bytecode code = new Bytecode(Opcodes.ACC_STATIC, "$" + site.name + sites++, site.desc);
+        JavaClass owner = method.owner;
+        switch (site.bsm.getOwner()) {
+            case "java/lang/invoke/LambdaMetafactory" -> owner = lambda(owner, site, line, code);
+            case "java/lang/invoke/StringConcatFactory" -> Bootstraps.concatenation(site, code);
+            case "java/lang/runtime/ObjectMethods" -> recordMethod(owner, site, code);
+            case "java/lang/runtime/SwitchBootstraps" -> Bootstraps.patternSwitch(site, code);
+            default -> {
+                return;
+            }
+        }
+        owner.add(code.node);
+        method.node.instructions.set(site, new MethodInsnNode(
+                Opcodes.INVOKESTATIC, owner.node.name, code.node.name, site.desc));
     }
 
     /** Defines the class of a lambda, and writes the code that creates an instance. */
@@ -135,27 +144,15 @@ final class Desugarer {
     }
 
     private static void recordToString(JavaClass type, List<Handle> components, Bytecode code) {
-        code.newInstance(BUILDER);
-        code.dup();
-        code.push(type.simpleName() + "[");
-        code.call(Opcodes.INVOKESPECIAL, StringBuilder.class, "<init>", Type.VOID_TYPE, STRING);
+        code.startText(type.simpleName() + "[");
         for (Handle component : components) {
             code.push((component == components.get(0) ? "" : ", ") + component.getName() + "=");
-            append(code, STRING);
-            append(code, load(code, 0, component));
+            code.append(Bytecode.STRING);
+            code.append(load(code, 0, component));
         }
         code.push("]");
-        append(code, STRING);
-        code.call(Opcodes.INVOKEVIRTUAL, StringBuilder.class, "toString", STRING);
-    }
-
-    private static void append(Bytecode code, Type type) {
-        Type parameter = switch (type.getSort()) {
-            case Type.BYTE, Type.SHORT -> Type.INT_TYPE;
-            case Type.OBJECT, Type.ARRAY -> Bytecode.OBJECT;
-            default -> type;
-        };
-        code.call(Opcodes.INVOKEVIRTUAL, StringBuilder.class, "append", BUILDER, parameter);
+        code.append(Bytecode.STRING);
+        code.endText();
     }
 
     private static void recordHashCode(List<Handle> components, Bytecode code) {

@@ -35,6 +35,8 @@ final class Flow {
     private final InsnList code;
     private final int[] lines;
     private final Set<AbstractInsnNode> targets = new HashSet<>();
+    /** The last instruction of the loop that starts at each of these. */
+    private final Map<Integer, Integer> loops = new HashMap<>();
     private final Map<Integer, Block> blocks = new TreeMap<>();
     private final Deque<Block> queue = new ArrayDeque<>();
     private final Map<String, String> landings = new HashMap<>();
@@ -56,11 +58,16 @@ final class Flow {
             line = instruction instanceof LineNumberNode number ? number.line : line;
             lines[code.indexOf(instruction)] = line;
             targets.addAll(targetsOf(instruction));
+            if (instruction instanceof JumpInsnNode jump
+                    && code.indexOf(jump.label) < code.indexOf(jump)) {
+                loops.put(code.indexOf(jump.label), code.indexOf(jump));
+            }
         }
         method.node.tryCatchBlocks.forEach(handler -> targets.add(handler.handler));
         block = blockAt(0, List.of());
         step = block.entry;
         method.entry = step;
+        method.safePoints.clear();
     }
 
     /** The labels that an instruction can jump to. A switch's default is the last. */
@@ -86,6 +93,9 @@ final class Flow {
             operands.startBlock(block.stack);
             notNull.clear();
             ended = false;
+            if (loops.containsKey(block.start)) {
+                markSafePoint(block.start, block.start, loops.get(block.start));
+            }
             for (position = block.start; !ended; position++) {
                 AbstractInsnNode instruction = code.get(position);
                 if (method.owner.isUsers() && lines[position] > 0) {
@@ -128,21 +138,40 @@ final class Flow {
     }
 
     void endWithReturn(String value) {
-        step = step.then(lines[position]);
+        step = step.then(lines[position], position);
         step.returns = true;
         end("return " + value + ";");
     }
 
     void endUnsupported(String message) {
-        step = step.then(lines[position]);
+        step = step.then(lines[position], position);
         step.unsupported = message;
         String subject = message.substring(0, message.indexOf(" is not supported"));
         end("throw_unsupported(" + program.image.reference(subject) + "); " + raise());
     }
 
     void noteCall(Callee callee) {
-        step = step.then(lines[position]);
+        step = step.then(lines[position], position);
         step.callee = callee;
+    }
+
+    void noteAllocation() {
+        step = step.then(lines[position], position);
+        step.allocates = true;
+    }
+
+    /** Lets the user's code collect after this instruction, which recursive code needs. */
+    void allowCollection() {
+        if (method.owner.isUsers() && lines[position] > 0) {
+            markSafePoint(position + 1, position, position);
+        }
+    }
+
+    /** Tells the SDK which line of the user's source calls it. */
+    void publishLine() {
+        if (method.owner.isUsers() && lines[position] > 0) {
+            emit("set_call_site(" + fileAndLine() + ");");
+        }
     }
 
     /** Returns the statement that jumps to a label. It must be the next one to run. */
@@ -174,11 +203,11 @@ final class Flow {
     private String landing() {
         StringBuilder text = new StringBuilder();
         if (method.owner.isUsers() && lines[position] > 0) {
-            String file = Path.of(method.owner.file).getFileName().toString();
-            text.append("locate(" + program.image.reference(file) + ", " + lines[position] + "); ");
+            text.append("locate(" + fileAndLine() + "); ");
         }
         for (TryCatchBlockNode handler : method.node.tryCatchBlocks) {
-            if (code.indexOf(handler.start) <= position && position < code.indexOf(handler.end)) {
+            if (code.indexOf(handler.start) <= position && position < code.indexOf(handler.end)
+                    && (handler.type == null || program.classes.exists(handler.type))) {
                 Block target = blockAt(code.indexOf(handler.handler), List.of(Kind.REFERENCE));
                 if (method.owner.isUsers()) {
                     step.next.add(target.entry);
@@ -191,6 +220,18 @@ final class Flow {
         }
         text.append(method.result() == Kind.VOID ? "return;" : "return 0;");
         return landings.computeIfAbsent(text.toString(), key -> "E" + landings.size());
+    }
+
+    private String fileAndLine() {
+        String file = Path.of(method.owner.file).getFileName().toString();
+        return program.image.reference(file) + ", " + lines[position];
+    }
+
+    private void markSafePoint(int next, int first, int last) {
+        var candidate = new SafePoints.Candidate(next, first, last, lines[first],
+                operands.references());
+        method.safePoints.add(candidate);
+        emit(candidate.mark());
     }
 
     private Block blockAt(int start, List<Kind> stack) {

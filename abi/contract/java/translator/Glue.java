@@ -3,7 +3,6 @@ package vtchain.translator;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
 import vtchain.internal.Dispatcher;
 import vtchain.internal.Generated;
 import vtchain.internal.RemoteStub;
@@ -54,17 +54,18 @@ final class Glue {
     }
 
     int read(Field field) {
-        return read(field.getDeclaringClass(), field.getName(), field.getType());
+        Type type = Type.getType(field.getType());
+        return addCase(type, () -> {
+            code.loadArg(1);
+            code.getField(Type.getType(field.getDeclaringClass()), field.getName(), type);
+        });
     }
 
-    /** Adds the constructor of a record, and after it one case for each field. */
-    int recordAccess(Class<?> type) {
-        RecordComponent[] components = type.getRecordComponents();
-        int first = construct(type,
-                Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
-        for (RecordComponent component : components) {
-            read(type, component.getName(), component.getType());
-        }
+    /** Adds the creation of an object from the values of its fields, and then a case for each. */
+    int recordAccess(Class<?> type, List<Field> fields) {
+        int first = !type.isRecord() ? allocate(type, fields)
+                : construct(type, fields.stream().map(Field::getType).toArray(Class<?>[]::new));
+        fields.forEach(this::read);
         return first;
     }
 
@@ -90,7 +91,7 @@ final class Glue {
     }
 
     /** Defines the class. The dispatcher is copied into the contract's memory as it is now. */
-    void finish(Dispatcher dispatcher) {
+    void finish(Dispatcher dispatcher, MethodNode fieldAdder) {
         code.mark(selection);
         code.loadArg(0);
         code.visitTableSwitchInsn(0, cases.size() - 1, cases.get(0), cases.toArray(Label[]::new));
@@ -100,14 +101,20 @@ final class Glue {
         getter.returnValue();
         ClassNode node = Bytecode.newClass(
                 Type.getInternalName(Generated.class), OBJECT.getInternalName(), List.of());
-        node.methods.addAll(List.of(code.node, getter.node));
+        node.methods.addAll(List.of(code.node, getter.node, fieldAdder));
         classes.define(node, null);
     }
 
-    private int read(Class<?> owner, String name, Class<?> type) {
-        return addCase(Type.getType(type), () -> {
-            code.loadArg(1);
-            code.getField(Type.getType(owner), name, Type.getType(type));
+    /** As in Java's serialisation, no constructor of the class runs. */
+    private int allocate(Class<?> owner, List<Field> fields) {
+        return addCase(OBJECT, () -> {
+            code.newInstance(Type.getType(owner));
+            for (Field field : fields) {
+                Type type = Type.getType(field.getType());
+                code.dup();
+                loadArgument(fields.indexOf(field), type);
+                code.putField(Type.getType(field.getDeclaringClass()), field.getName(), type);
+            }
         });
     }
 
@@ -121,10 +128,14 @@ final class Glue {
 
     private void loadArguments(Type[] types) {
         for (int i = 0; i < types.length; i++) {
-            code.loadArg(2);
-            code.push(i);
-            code.arrayLoad(OBJECT);
-            code.convert(OBJECT, types[i]);
+            loadArgument(i, types[i]);
         }
+    }
+
+    private void loadArgument(int index, Type type) {
+        code.loadArg(2);
+        code.push(index);
+        code.arrayLoad(OBJECT);
+        code.convert(OBJECT, type);
     }
 }

@@ -49,7 +49,8 @@ final class HostHeap {
         }
         if (object instanceof HashMap || object instanceof ConcurrentHashMap) {
             return ((Map<?, ?>) object).keySet().stream()
-                    .allMatch(key -> key instanceof String || key instanceof Number);
+                    .allMatch(key -> key instanceof String || key instanceof Number
+                            || key.getClass().getName().equals("sun.util.locale.BaseLocale"));
         }
         return !object.getClass().isHidden();
     }
@@ -78,6 +79,10 @@ final class HostHeap {
         if (object instanceof String text && field.node.name.startsWith("hash")) {
             // The cached hash must not depend on what this JVM has done with the string.
             return field.node.name.equals("hash") ? text.hashCode() : 0;
+        }
+        if (object instanceof Enum && field.toString().equals("java.lang.Enum.hash")) {
+            // JDK 21 caches the identity hash, which differs in each run of this JVM.
+            return 0;
         }
         try {
             Field host = Class.forName(field.owner.toString()).getDeclaredField(field.node.name);

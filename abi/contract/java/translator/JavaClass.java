@@ -159,8 +159,8 @@ final class JavaClass {
         return node.name.substring(0, node.name.lastIndexOf('/') + 1);
     }
 
-    private IllegalStateException missing(String member) {
-        return new IllegalStateException(this + " has no member " + member);
+    private Unresolved missing(String member) {
+        return new Unresolved(this + "." + member);
     }
 
     @Override

@@ -11,6 +11,7 @@ final class JavaField {
     final Type type;
     boolean used;
     boolean read;
+    boolean written;
     int offset;
 
     JavaField(JavaClass owner, FieldNode node) {

@@ -20,6 +20,7 @@ final class JavaMethod implements Callee {
     final String intrinsic;
     /** The start of the method's flow graph, once it is translated. */
     Step entry;
+    final List<SafePoints.Candidate> safePoints = new ArrayList<>();
     private final String symbol;
 
     JavaMethod(JavaClass owner, MethodNode node, int index) {

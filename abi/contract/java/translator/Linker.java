@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /** Writes the analysed program as one C file, with the tables that need all of it to be known. */
 final class Linker {
@@ -34,7 +36,9 @@ final class Linker {
         program.initialized.forEach(linker::initializer);
         linker.enumValues();
         program.virtualCalls.values().forEach(linker::dispatcher);
-        program.functions.values().forEach(linker.out::append);
+        SafePoints safePoints = new SafePoints(program);
+        program.functions.forEach(
+                (method, function) -> linker.out.append(safePoints.complete(method, function)));
         return linker.out.toString();
     }
 
@@ -55,9 +59,26 @@ final class Linker {
         line("static ref class_object(i32 number) {\nstatic const ref table[] = {NULL,");
         layout.classes().forEach(type -> line(program.image.reference(type) + ","));
         line("};\nreturn table[number];\n}");
+        line("static u32 class_shape(i32 number) {\nstatic const u32 table[] = {0,");
+        layout.classes().forEach(type -> line(shape(type) + ","));
+        line("};\nreturn table[number];\n}");
         line("static ref string_literal(i32 index) {\nstatic const ref table[] = {");
         program.literals.forEach(text -> line(program.image.reference(text) + ","));
         line("NULL};\nreturn table[index];\n}");
+    }
+
+    /** What the garbage collector needs to know about a class. */
+    private String shape(JavaClass type) {
+        if (type.component != null) {
+            Type element = type.component.type;
+            return "SHAPE(" + Kind.storedSize(element) + ", 1, "
+                    + (Kind.of(element) == Kind.REFERENCE ? 1 : 0) + ")";
+        }
+        boolean hasReferences = type.supertypes.stream()
+                .flatMap(parent -> parent.fields.values().stream())
+                .anyMatch(field -> field.used && !field.is(Opcodes.ACC_STATIC)
+                        && Kind.of(field.type) == Kind.REFERENCE);
+        return "SHAPE(" + type.symbol + "_size, 0, " + (hasReferences ? 1 : 0) + ")";
     }
 
     private void staticField(JavaField field) {
@@ -69,7 +90,8 @@ final class Linker {
                     .replace("Infinity", "INFINITY").replace("NaN", "NAN");
             default -> CText.number(value);
         };
-        line("static " + kind.cType + " " + field.symbol() + " = " + initial + ";");
+        String root = kind == Kind.REFERENCE && field.written && field.read ? "GC_ROOT " : "";
+        line("static " + root + kind.cType + " " + field.symbol() + " = " + initial + ";");
     }
 
     private void typeTest(JavaClass type) {

@@ -4,29 +4,57 @@ package vtchain.translator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.objectweb.asm.ClassReader;
 
-/** Turns a contract's Java sources into {@code program.c} and {@code interface.json}. */
+/** Turns a contract's folder into {@code program.c}, {@code interface.json} and {@code tools}. */
 public final class Main {
+    /** The exit status that asks the build script to start again with this JDK. */
+    private static final int NEEDS_JDK_21 = 21;
+
     private Main() {}
 
     /** The arguments are the sources, the output folder, the SDK's classes and library.txt. */
     public static void main(String[] arguments) throws IOException, ClassNotFoundException {
-        Path folder = Path.of(arguments[0]);
-        Path out = Path.of(arguments[1]);
-        Path sdk = Path.of(arguments[2]);
+        List<Repository.Problem> missing = List.of();
         try {
-            Sources sources = new Sources(folder, sdk);
-            Classes classes = new Classes(sources, sdk);
-            ContractReader contract = new ContractReader(sources, classes);
-            Files.writeString(out.resolve("interface.json"), contract.interfaceJson() + "\n");
-            Library library = new Library(classes, Path.of(arguments[3]));
-            Program program = new Program(classes, library, contract.place());
-            program.analyze();
-            Blockers.check(program);
-            Files.writeString(out.resolve("program.c"), Linker.link(program));
+            Project project = new Project(Path.of(arguments[0]));
+            if (project.release() > Runtime.version().feature()) {
+                System.exit(NEEDS_JDK_21);
+            }
+            missing = project.missingDependencies();
+            translate(project, Path.of(arguments[1]), Path.of(arguments[2]), Path.of(arguments[3]));
+            missing.forEach(it -> System.err.println(it.place() + ": warning: " + it.text()));
         } catch (BuildError e) {
+            missing.forEach(it -> System.err.println(it.place() + ": " + it.text()));
             System.err.println(e.getMessage());
             System.exit(1);
         }
+    }
+
+    private static void translate(Project project, Path out, Path sdk, Path rules)
+            throws IOException, ClassNotFoundException {
+        boolean checksChanges = !"copies".equals(System.getenv("VTCHAIN_STORED_VALUES"));
+        Sources sources = new Sources(project, sdk, checksChanges);
+        Classes classes = new Classes(sources, project.jars, sdk);
+        try {
+            ContractReader contract = new ContractReader(sources, classes, checksChanges);
+            Files.writeString(out.resolve("interface.json"), contract.interfaceJson() + "\n");
+            Program program = new Program(classes, new Library(classes, rules), contract.place());
+            program.analyze();
+            Blockers.check(program);
+            Files.writeString(out.resolve("program.c"), Linker.link(program));
+        } catch (LinkageError | TypeNotPresentException | Unresolved e) {
+            throw new BuildError(sources.start(),
+                    "a library is missing or has the wrong version: " + e.getMessage());
+        }
+        List<String> tools = new ArrayList<>(List.of("jdk " + Runtime.version(),
+                "asm " + ClassReader.class.getPackage().getImplementationVersion()));
+        tools.addAll(project.jars.versions());
+        if (!checksChanges) {
+            tools.add("stored_values copies");
+        }
+        Files.write(out.resolve("tools"), tools);
     }
 }

@@ -2,6 +2,8 @@
 package vtchain.translator;
 
 import java.util.List;
+import org.objectweb.asm.ConstantDynamic;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -42,7 +44,13 @@ final class MethodTranslator {
         if (objection != null) {
             flow.endUnsupported(objection);
         } else {
-            flow.run(this::instruction);
+            flow.run(instruction -> {
+                try {
+                    instruction(instruction);
+                } catch (Unresolved e) {
+                    flow.endUnsupported(e.getMessage());
+                }
+            });
         }
         return flow.function();
     }
@@ -89,6 +97,11 @@ final class MethodTranslator {
 
     /** Generated code can load any object of the translator's JVM. */
     private void loadConstant(Object value) {
+        if (value instanceof Handle || value instanceof ConstantDynamic
+                || value instanceof Type signature && signature.getSort() == Type.METHOD) {
+            flow.endUnsupported("a dynamic constant is not supported: it needs reflection");
+            return;
+        }
         if (value instanceof Type type) {
             JavaClass named = program.classes.get(type);
             if (named.component != null) {
@@ -98,7 +111,8 @@ final class MethodTranslator {
             objects.pushConstant(Kind.REFERENCE, named);
             return;
         }
-        if (value instanceof String text && method.owner.isUsers()) {
+        if (value instanceof String text
+                && (method.owner.isUsers() || program.classes.isFromJar(method.owner))) {
             program.literals.add(text);
         }
         objects.pushConstant(value instanceof Integer ? Kind.INT : value instanceof Long ? Kind.LONG

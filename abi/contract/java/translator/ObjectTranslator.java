@@ -148,6 +148,9 @@ final class ObjectTranslator {
         }
         Callee callee = direct ? program.reach(declared) : program.virtualCall(receiver, declared);
         flow.noteCall(callee);
+        if (receiver.extendsClass("vtchain/internal/Storage")) {
+            flow.publishLine();
+        }
         String expression = callee.symbol() + "(" + join(arguments) + ")";
         if (declared.result() == Kind.VOID) {
             flow.emit(expression + ";");
@@ -155,6 +158,7 @@ final class ObjectTranslator {
             operands.pushResult(declared.result(), expression);
         }
         flow.raiseIf("pending");
+        flow.allowCollection();
     }
 
     private void typed(int opcode, JavaClass type) {
@@ -174,6 +178,7 @@ final class ObjectTranslator {
                     + "); " + flow.raise() + " }");
         } else if (!refuses(program.library.objection(type))) {
             initialize(type, false);
+            flow.noteAllocation();
             String allocation = "NEW(" + program.instantiate(type) + ")";
             flow.notNull.add(operands.pushResult(Kind.REFERENCE, allocation).text());
         }
@@ -184,6 +189,8 @@ final class ObjectTranslator {
                 + ", " + Kind.storedSize(type.component.type) + ", " + operands.pop() + ")");
         flow.raiseIf("!" + array);
         flow.notNull.add(array.text());
+        flow.noteAllocation();
+        flow.allowCollection();
     }
 
     private void newArrays(JavaClass type, int dimensions) {
@@ -195,6 +202,8 @@ final class ObjectTranslator {
         }
         flow.raiseIf("!" + operands.pushResult(
                 Kind.REFERENCE, "new_arrays(dimensions, " + dimensions + ")"));
+        flow.noteAllocation();
+        flow.allowCollection();
     }
 
     /** Checks the array and the index, which are the first two operands. */
@@ -206,7 +215,8 @@ final class ObjectTranslator {
 
     private void storeElement(Type type, List<Value> arguments) {
         String element = element(type, arguments);
-        if (Kind.of(type) == Kind.REFERENCE && method.owner.isUsers()) {
+        if (Kind.of(type) == Kind.REFERENCE
+                && (method.owner.isUsers() || classes.isFromJar(method.owner))) {
             flow.raiseIf("(check_store(" + arguments.get(0) + ", " + arguments.get(2)
                     + "), pending)");
         }

@@ -66,6 +66,12 @@ final class Operands {
         return stack.stream().map(Value::kind).toList();
     }
 
+    /** The operands that can refer to an object in the heap. */
+    List<String> references() {
+        return stack.stream().filter(value -> value.kind() == Kind.REFERENCE).map(Value::text)
+                .filter(text -> !text.equals("NULL") && !text.startsWith("OBJECT(")).toList();
+    }
+
     boolean isEmpty() {
         return stack.isEmpty();
     }

@@ -11,11 +11,13 @@ import java.util.function.Predicate;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.SimpleRemapper;
+import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodNode;
 import vtchain.runtime.Added;
 import vtchain.runtime.Intrinsic;
+import vtchain.runtime.Jdk;
 import vtchain.runtime.Patch;
 
 /** Merges the classes that are marked {@link Patch} into the JDK's classes. */
@@ -35,10 +37,11 @@ final class Patches {
         for (ClassNode node : nodes) {
             ClassNode renamed = new ClassNode();
             node.accept(new ClassRemapper(renamed, new SimpleRemapper(targets)));
-            if (targets.containsKey(node.name)) {
-                byTarget.computeIfAbsent(renamed.name, name -> new ArrayList<>()).add(renamed);
-            } else {
+            if (!targets.containsKey(node.name)) {
                 ordinary.add(renamed);
+            } else if (isForThisJdk(node.invisibleAnnotations)) {
+                renamed.methods.removeIf(method -> !isForThisJdk(method.invisibleAnnotations));
+                byTarget.computeIfAbsent(renamed.name, name -> new ArrayList<>()).add(renamed);
             }
         }
     }
@@ -59,6 +62,11 @@ final class Patches {
             patch.methods.forEach(method -> merge(target, method));
         }
         return target;
+    }
+
+    private static boolean isForThisJdk(List<AnnotationNode> annotations) {
+        String release = Annotations.value(annotations, Jdk.class);
+        return release == null || Integer.parseInt(release) == Runtime.version().feature();
     }
 
     private void merge(ClassNode target, FieldNode field) {

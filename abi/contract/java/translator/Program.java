@@ -98,6 +98,7 @@ final class Program {
     void use(JavaField field, boolean reads) {
         field.used = true;
         field.read |= reads;
+        field.written |= !reads;
         (field.is(Opcodes.ACC_STATIC) ? statics : instanceFields).add(field);
         if (field.is(Opcodes.ACC_STATIC) && Kind.of(field.type) == Kind.REFERENCE) {
             image.reference(field.initialValue());

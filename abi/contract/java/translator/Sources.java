@@ -30,35 +30,48 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.tree.ClassNode;
 
 /** Compiles the user's sources in memory with javac, and loads the classes for reflection. */
 final class Sources extends ClassLoader {
     private static final int MAX_FILE_BYTES = 4 << 20;
     private static final List<String> OPTIONS = List.of(
             "-parameters", "-g:source,lines", "-proc:none", "-XDstringConcat=inline");
+    private static final String NEWER = "\n  Contracts can use Java 21 without its previews: set"
+            + " maven.compiler.release to 21 in pom.xml, or JAVA_HOME to a JDK 21.";
 
     private final Map<String, byte[]> classes = new TreeMap<>();
     private final Map<String, String> files = new HashMap<>();
     private final Declarations declarations;
     private final Place start;
+    private final Jars jars;
 
-    /** Compiles every Java file under {@code folder} against the SDK's classes. */
-    Sources(Path folder, Path sdk) throws IOException {
+    /** Compiles the project against the SDK's classes and its libraries. */
+    Sources(Project project, Path sdk, boolean checksChanges) throws IOException {
         super(Sources.class.getClassLoader());
-        List<JavaFileObject> inputs = read(folder);
+        List<JavaFileObject> inputs = read(project);
+        List<String> options = new ArrayList<>(OPTIONS);
+        if (project.release() < Runtime.version().feature()) {
+            options.addAll(List.of("--release", Integer.toString(project.release())));
+        }
+        jars = project.jars;
         start = new Place(inputs.get(0).getName(), 1);
         JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
         var diagnostics = new DiagnosticCollector<JavaFileObject>();
         try (var disk = javac.getStandardFileManager(diagnostics, Locale.ROOT, null)) {
-            disk.setLocationFromPaths(StandardLocation.CLASS_PATH, List.of(sdk));
+            disk.setLocationFromPaths(StandardLocation.CLASS_PATH,
+                    Stream.concat(Stream.of(sdk), jars.paths().stream()).toList());
+            disk.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
             var task = (JavacTask) javac.getTask(
-                    null, new Memory(disk), diagnostics, OPTIONS, null, inputs);
+                    null, new Memory(disk), diagnostics, options, null, inputs);
             declarations = new Declarations(task);
             var units = task.parse();
             check(diagnostics);
             task.analyze();
             check(diagnostics);
             units.forEach(unit -> declarations.scan(unit, null));
+            new LostEffects(task, checksChanges).check(units);
             task.generate();
             check(diagnostics);
         }
@@ -98,10 +111,20 @@ final class Sources extends ClassLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        byte[] code = classes.get(name.replace('.', '/'));
+        String internalName = name.replace('.', '/');
+        byte[] code = classes.containsKey(internalName) ? classes.get(internalName)
+                : jars.read(internalName);
         if (code == null) {
             throw new ClassNotFoundException(name);
         }
+        // Reading an annotation would run the initialisers of the enums that it names.
+        ClassNode node = Classes.parse(code, 0);
+        Annotations.keepOnlySdk(node.visibleAnnotations);
+        node.fields.forEach(field -> Annotations.keepOnlySdk(field.visibleAnnotations));
+        node.methods.forEach(method -> Annotations.keepOnlySdk(method.visibleAnnotations));
+        ClassWriter writer = new ClassWriter(0);
+        node.accept(writer);
+        code = writer.toByteArray();
         return defineClass(name, code, 0, code.length);
     }
 
@@ -111,7 +134,8 @@ final class Sources extends ClassLoader {
             if (found.getKind() == Diagnostic.Kind.ERROR) {
                 Place place = found.getSource() == null ? start
                         : new Place(found.getSource().getName(), (int) found.getLineNumber());
-                errors.add(place + ": " + found.getMessage(Locale.ROOT));
+                boolean isTooNew = found.getCode().matches(".*(preview.feature|feature.not.supp).*");
+                errors.add(place + ": " + found.getMessage(Locale.ROOT) + (isTooNew ? NEWER : ""));
             }
         }
         if (errors.length() > 0) {
@@ -119,18 +143,14 @@ final class Sources extends ClassLoader {
         }
     }
 
-    private static List<JavaFileObject> read(Path folder) throws IOException {
+    private static List<JavaFileObject> read(Project project) throws IOException {
         List<JavaFileObject> found = new ArrayList<>();
-        try (Stream<Path> all = Files.walk(folder.resolve("."))) {
-            for (Path path : all.map(Path::normalize).sorted().toList()) {
-                String below = "/" + folder.normalize().relativize(path);
-                if (below.endsWith(".java") && !below.contains("/.") && Files.isRegularFile(path)) {
-                    found.add(new Source(path, decode(path)));
-                }
-            }
+        for (Path path : project.sources()) {
+            found.add(new Source(path, decode(path)));
         }
         if (found.isEmpty()) {
-            throw new BuildError(new Place(folder.toString(), 1), "the folder has no .java file");
+            throw new BuildError(new Place(project.folder.toString(), 1),
+                    "the folder has no .java file");
         }
         return found;
     }

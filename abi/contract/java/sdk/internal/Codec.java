@@ -5,6 +5,9 @@ import java.util.Objects;
 
 /** Converts the values of one type to and from JSON. The translator creates the instances. */
 public abstract class Codec {
+    /** Whether a value, or anything in it, can be changed in place. The translator sets it. */
+    public boolean changeable;
+
     abstract Object read(JsonReader in);
 
     abstract void writeValue(JsonWriter out, Object value);
@@ -17,5 +20,30 @@ public abstract class Codec {
     final void write(JsonWriter out, Object value) {
         writeValue(out, Objects.requireNonNull(value,
                 "the chain cannot take null; use Optional for a value that may be absent"));
+    }
+
+    /** Writes a part of a prefix or a bound, whose type the compiler has not checked. */
+    void writePart(JsonWriter out, Object value) {
+        write(out, value);
+    }
+
+    /** Whether {@link #parts} can give another result for the same value. */
+    public boolean isMutable() {
+        return false;
+    }
+
+    /** A new array of the values that one directly consists of. */
+    Object[] parts(Object value) {
+        return new Object[0];
+    }
+
+    /** The codecs of the parts. A list has one for all. */
+    public Codec[] partCodecs() {
+        return new Codec[0];
+    }
+
+    Codec partCodec(int index) {
+        Codec[] codecs = partCodecs();
+        return codecs[Math.min(index, codecs.length - 1)];
     }
 }

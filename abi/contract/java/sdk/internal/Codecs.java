@@ -10,6 +10,7 @@ import java.util.Optional;
 import vtchain.Address;
 import vtchain.Amount;
 import vtchain.Asset;
+import vtchain.StoragePage;
 
 /** One class for each type, so that a contract holds only the conversions that it needs. */
 public final class Codecs {
@@ -20,6 +21,16 @@ public final class Codecs {
         @Override
         void writeValue(JsonWriter out, Object value) {
             out.string(value.toString());
+        }
+
+        @Override
+        void writePart(JsonWriter out, Object value) {
+            if (value instanceof Optional || value instanceof Record
+                    && !(value instanceof Address || value instanceof Asset)) {
+                throw new IllegalArgumentException("a prefix or a bound takes the parts of a key"
+                        + " one by one, not a " + value.getClass().getSimpleName());
+            }
+            write(out, value);
         }
     }
 
@@ -103,6 +114,8 @@ public final class Codecs {
     }
 
     public static final class OfBytes extends Codec {
+        private final Codec[] text = {new OfString()};
+
         @Override
         Object read(JsonReader in) {
             return in.bytes();
@@ -111,6 +124,22 @@ public final class Codecs {
         @Override
         void writeValue(JsonWriter out, Object value) {
             out.bytes((byte[]) value);
+        }
+
+        @Override
+        public boolean isMutable() {
+            return true;
+        }
+
+        @Override
+        @SuppressWarnings("deprecation")
+        Object[] parts(Object value) {
+            return new Object[] {new String((byte[]) value, 0)};
+        }
+
+        @Override
+        public Codec[] partCodecs() {
+            return text;
         }
     }
 
@@ -164,6 +193,16 @@ public final class Codecs {
                 out.nullable(null);
             }
         }
+
+        @Override
+        Object[] parts(Object value) {
+            return new Object[] {((Optional<?>) value).orElse(null)};
+        }
+
+        @Override
+        public Codec[] partCodecs() {
+            return new Codec[] {present};
+        }
     }
 
     public static class OfList extends Codec {
@@ -189,6 +228,26 @@ public final class Codecs {
                 element.write(out, item);
             }
             out.close(']');
+        }
+
+        @Override
+        public boolean isMutable() {
+            return true;
+        }
+
+        @Override
+        Object[] parts(Object value) {
+            return ((List<?>) value).toArray();
+        }
+
+        @Override
+        public Codec[] partCodecs() {
+            return new Codec[] {element};
+        }
+
+        @Override
+        Codec partCodec(int index) {
+            return element;
         }
     }
 
@@ -221,6 +280,15 @@ public final class Codecs {
 
         @Override
         void writeValue(JsonWriter out, Object array) {
+            super.writeValue(out, toList(array));
+        }
+
+        @Override
+        Object[] parts(Object array) {
+            return toList(array).toArray();
+        }
+
+        private static List<Object> toList(Object array) {
             List<Object> list = new ArrayList<>();
             for (int i = 0; i < Array.getLength(array); i++) {
                 list.add(array instanceof int[] ints ? (Object) ints[i]
@@ -228,14 +296,14 @@ public final class Codecs {
                         : array instanceof boolean[] flags ? (Object) flags[i]
                         : ((Object[]) array)[i]);
             }
-            super.writeValue(out, list);
+            return list;
         }
     }
 
-    public static final class OfRecord extends Codec {
+    public static class OfRecord extends Codec {
         /** The translator fills these in later, because a record may contain itself. */
         public final Codec[] codecs;
-        private final String[] names;
+        final String[] names;
         /** The number of the constructor in {@link Generated}. The fields follow it. */
         private final int constructor;
 
@@ -276,6 +344,20 @@ public final class Codecs {
             out.close('}');
         }
 
+        @Override
+        Object[] parts(Object value) {
+            Object[] fields = new Object[codecs.length];
+            for (int i = 0; i < fields.length; i++) {
+                fields[i] = field(value, i);
+            }
+            return fields;
+        }
+
+        @Override
+        public Codec[] partCodecs() {
+            return codecs;
+        }
+
         /** Reads the fields without names or braces, as in a key. */
         Object readFields(JsonReader in) {
             Object[] fields = new Object[codecs.length];
@@ -292,8 +374,92 @@ public final class Codecs {
             }
         }
 
-        private Object field(Object value, int index) {
+        final Object field(Object value, int index) {
             return Generated.invoke(constructor + 1 + index, value, null);
+        }
+    }
+
+    /** A plain class. The chain sees a record of its fields. */
+    public static final class OfClass extends OfRecord {
+        private static final int MAX_DEPTH = 32;
+
+        private final Class<?> type;
+        private final boolean mutable;
+
+        public OfClass(String[] names, int constructor, Class<?> type, boolean mutable) {
+            super(names, constructor);
+            this.type = type;
+            this.mutable = mutable;
+        }
+
+        @Override
+        void writeValue(JsonWriter out, Object value) {
+            if (value.getClass() != type) {
+                throw new IllegalArgumentException("a " + value.getClass().getName() + " would come"
+                        + " back as a " + type.getName() + "; pass an object of exactly that class");
+            }
+            if (++out.depth > MAX_DEPTH) {
+                throw new IllegalArgumentException("a " + type.getName() + " contains itself, or"
+                        + " nests too deeply; refer to other objects by their keys");
+            }
+            out.open('{');
+            for (int i = 0; i < names.length; i++) {
+                Object part = field(value, i);
+                if (part == null) {
+                    throw new NullPointerException(type.getName() + "." + names[i] + " is null,"
+                            + " which the chain cannot take; use Optional or an empty value");
+                }
+                codecs[i].writeValue(out.key(names[i]), part);
+            }
+            out.close('}');
+            out.depth--;
+        }
+
+        @Override
+        public boolean isMutable() {
+            return mutable;
+        }
+    }
+
+    public static final class OfPage extends Codec {
+        private final Codec items;
+        private final Codec next = new OfOptional(new OfString());
+
+        public OfPage(Codec item) {
+            items = new OfList(item);
+        }
+
+        @Override
+        @SuppressWarnings("unchecked")
+        Object read(JsonReader in) {
+            Object list = null;
+            Object cursor = next.absent();
+            for (in.open(); in.hasNext();) {
+                switch (in.text()) {
+                    case "items" -> list = items.read(in);
+                    case "next" -> cursor = next.read(in);
+                    default -> in.skip();
+                }
+            }
+            return new StoragePage<>((List<Object>) (list != null ? list : items.absent()),
+                    (Optional<String>) cursor);
+        }
+
+        @Override
+        void writeValue(JsonWriter out, Object value) {
+            items.write(out.open('{').key("items"), ((StoragePage<?>) value).items());
+            next.write(out.key("next"), ((StoragePage<?>) value).next());
+            out.close('}');
+        }
+
+        @Override
+        Object[] parts(Object value) {
+            return new Object[] {((StoragePage<?>) value).items()};
+        }
+
+        @Override
+        public Codec[] partCodecs() {
+            return new Codec[] {items};
         }
     }
 }

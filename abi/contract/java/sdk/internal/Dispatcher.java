@@ -14,6 +14,8 @@ import vtchain.runtime.Faults;
 public final class Dispatcher {
     private final Signature[] methods;
     private final Storage.Binding[] storage;
+    /** Null if all stored values are immutable. */
+    private final Changes changes;
     private final EventType[] events;
     private final RemoteType[] remotes;
     private final int constructor;
@@ -26,10 +28,11 @@ public final class Dispatcher {
     public record RemoteType(Class<?> type, int constructor, Signature[] methods) {}
 
     public Dispatcher(int constructor, Signature[] methods, Storage.Binding[] storage,
-            EventType[] events, RemoteType[] remotes) {
+            Changes changes, EventType[] events, RemoteType[] remotes) {
         this.constructor = constructor;
         this.methods = methods;
         this.storage = storage;
+        this.changes = changes;
         this.events = events;
         this.remotes = remotes;
     }
@@ -75,6 +78,9 @@ public final class Dispatcher {
             for (Storage.Binding field : self.storage) {
                 ((Storage<?, ?>) Generated.invoke(field.member(), self.contract, null)).bind(field);
             }
+            if (WatchedField.first != null) {
+                WatchedField.first.acceptAll();
+            }
         } catch (Throwable e) {
             self.broken = e;
         }
@@ -87,7 +93,7 @@ public final class Dispatcher {
             Generated.dispatcher().dispatch();
         } catch (Throwable e) {
             boolean wrapped = e instanceof ExceptionInInitializerError && e.getCause() != null;
-            fail(wrapped ? e.getCause() : e);
+            fail(Faults.fatal != null ? Faults.fatal : wrapped ? e.getCause() : e);
         }
     }
 
@@ -100,11 +106,29 @@ public final class Dispatcher {
             return;
         }
         Signature method = method(input.text());
+        if (method.view()) {
+            WatchedField.idle = true;
+        } else if (changes != null) {
+            changes.start();
+        }
         Object result = Generated.invoke(method.member(), contract, method.readArguments(input));
+        checkNothingIsLost();
         if (method.result() != null) {
             JsonWriter request = Host.request();
             method.result().write(request, result);
             Host.send(Operation.RETURN, request);
+        }
+    }
+
+    private void checkNothingIsLost() throws Throwable {
+        if (Faults.fatal != null) {
+            throw Faults.fatal;
+        }
+        if (changes != null) {
+            changes.check();
+        }
+        if (WatchedField.first != null && !WatchedField.idle) {
+            WatchedField.first.checkAll();
         }
     }
 

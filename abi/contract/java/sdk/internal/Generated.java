@@ -9,4 +9,7 @@ public final class Generated {
 
     /** Calls a method or a constructor of the user's, or reads a field. */
     static native Object invoke(int member, Object target, Object[] arguments);
+
+    /** Adds the fields that an object has from the user's classes. */
+    static native void addFields(Object object, Fingerprint fingerprint);
 }

@@ -12,6 +12,8 @@ public final class JsonWriter {
 
     byte[] buffer = new byte[192];
     int length;
+    /** How many objects of plain classes are open. */
+    int depth;
     private boolean needsComma;
 
     public JsonWriter open(char bracket) {

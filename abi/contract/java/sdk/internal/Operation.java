@@ -22,6 +22,7 @@ public final class Operation {
     public static final int ROLES = 16;
     public static final int LOG = 17;
     public static final int ASSETS = 18;
+    public static final int RANGE = 19;
 
     private Operation() {}
 }

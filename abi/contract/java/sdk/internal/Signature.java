@@ -5,7 +5,7 @@ package vtchain.internal;
  * A method on the chain. {@code result} is null for void, and {@code member} is its number in
  * {@link Generated}.
  */
-public record Signature(String name, Codec[] parameters, Codec result, int member) {
+public record Signature(String name, Codec[] parameters, Codec result, int member, boolean view) {
     /** Writes {@code [method, argument...]}. */
     public void writeCall(JsonWriter out, Object[] arguments) {
         if (arguments.length != parameters.length) {

@@ -26,6 +26,11 @@ public class Unsupported {
             case 13 -> new java.util.Random(); // randomness
             case 14 -> java.util.UUID.randomUUID(); // randomness
             case 15 -> outside(); // native code
+            case 16 -> java.util.concurrent.CompletableFuture.runAsync(() -> {}); // one thread
+            case 17 -> new java.util.concurrent.CompletableFuture<Long>(); // one thread
+            case 18 -> new java.util.concurrent.FutureTask<>(() -> 1); // one thread
+            case 19 -> new java.util.Timer(); // one thread
+            case 20 -> java.util.logging.Logger.getLogger("").info(""); // Chain.log
             default -> {
                 LongSupplier clock = System::nanoTime; // Chain.time
                 clock.getAsLong();

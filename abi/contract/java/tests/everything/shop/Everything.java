@@ -24,7 +24,7 @@ import vtchain.View;
 
 /** Uses every operation of the ABI and every type. */
 @Contract
-public class Everything extends Owned {
+public class Everything extends Orders {
     private enum State { OPEN, CLOSED }
 
     private record Values(boolean flag, int small, long large, Amount amount, BigInteger big,

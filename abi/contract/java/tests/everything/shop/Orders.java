@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package shop;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import vtchain.Cell;
+import vtchain.StorageMap;
+import vtchain.View;
+
+/** Plain classes in storage, and the ways to lose a change. */
+abstract class Orders extends Owned {
+    abstract static class Document {
+        private final String number;
+
+        Document(String number) {
+            this.number = number;
+        }
+    }
+
+    static class Order extends Document {
+        boolean paid;
+        List<Line> lines = new ArrayList<>();
+        Optional<Order> replaces = Optional.empty();
+        transient int seen = 1;
+
+        Order(String number) {
+            super(number);
+        }
+    }
+
+    record Line(String item, int[] counts) {}
+
+    static final class Numbers {
+        static long next;
+    }
+
+    private final StorageMap<String, Order> orders = new StorageMap<>();
+    private final StorageMap<Integer, List<String>> tags = new StorageMap<>(new ArrayList<>());
+    private final Cell<List<Line>> archive = new Cell<>();
+    private final Cell<byte[]> seal = new Cell<>(new byte[1]);
+    private final Line sample = new Line("tea", new int[] {1});
+    private final transient Map<String, Long> cache = new HashMap<>();
+
+    public void place(String number) {
+        Order order = new Order(number);
+        order.lines.add(sample);
+        orders.put(number, order);
+    }
+
+    public int change(String how) {
+        Order order = orders.get("a");
+        switch (how) {
+            case "field" -> order.paid = true;
+            case "deep" -> order.lines.get(0).counts()[0]++;
+            case "same" -> order.paid = false;
+            case "stored" -> {
+                order.paid = true;
+                orders.put("a", order);
+            }
+            case "late" -> {
+                orders.put("a", order);
+                order.paid = true;
+            }
+            case "moved" -> {
+                order.lines.add(sample);
+                archive.set(order.lines);
+            }
+            case "deleted" -> {
+                order.paid = true;
+                orders.remove("a");
+            }
+            case "new" -> {
+                Order other = new Order("b");
+                orders.put("b", other);
+                other.paid = true;
+            }
+            case "scan" -> orders.entries().forEach(entry -> entry.getValue().lines.clear());
+            case "fallback" -> tags.get(7).add("x");
+            case "bytes" -> seal.get()[0] = 1;
+            case "static" -> Numbers.next++;
+            case "member" -> sample.counts()[0]++;
+            case "cache" -> cache.put("a", 1L);
+            case "subclass" -> orders.put("a", new Order("a") {});
+            case "null" -> orders.put("a", new Order(null));
+            default -> {
+                order.replaces = Optional.of(order);
+                orders.put("a", order);
+            }
+        }
+        return order.seen;
+    }
+
+    @View
+    public boolean preview() {
+        Numbers.next++;
+        return orders.get("a").paid = true;
+    }
+
+    public List<String> tag(int key, String tag) {
+        List<String> list = tags.get(key);
+        list.add(tag);
+        tags.put(key, list);
+        return tags.get(key + 1);
+    }
+
+    /** Each row deletes the next one, and changes the one after that. */
+    public List<String> skim() {
+        List<String> seen = new ArrayList<>();
+        for (int key = 0; key < 5; key++) {
+            tags.put(key, List.of("old"));
+        }
+        for (var entry : tags.entries()) {
+            seen.add(entry.getKey() + entry.getValue().get(0));
+            tags.remove(entry.getKey() + 1);
+            if (entry.getKey() < 3) {
+                tags.put(entry.getKey() + 2, List.of("new"));
+            }
+        }
+        return seen;
+    }
+
+    public String hideUnsupported(String pattern) {
+        try {
+            return String.format(pattern, 1.0);
+        } catch (RuntimeException e) {
+            return "invalid";
+        }
+    }
+}
