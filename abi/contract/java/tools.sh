@@ -127,7 +127,7 @@ compile_c() {
     c_file=$1
     module=$2
     shift 2
-    "$clang" --target=wasm32-wasi -std=gnu11 -w "$@" -I "$sdk/runtime" \
+    "$clang" --target=wasm32-wasi -std=gnu11 -w "$@" -I "$sdk/runtime" -I "$sdk/../gc" \
         -fwrapv -fno-strict-aliasing -fno-delete-null-pointer-checks \
         -ffp-contract=off -mbulk-memory -mnontrapping-fptoint -msign-ext \
         -Xclang -disable-lifetime-markers -c -o "$module.o" "$c_file"

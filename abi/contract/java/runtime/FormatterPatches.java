@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.runtime;
 
+import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.Formatter;
 import java.util.List;
@@ -12,7 +13,17 @@ import java.util.UnknownFormatConversionException;
  * size. The internals differ between the JDKs, so each has patches that call the common ones.
  */
 final class FormatterPatches {
+    private static final String DATE_CONVERSION =
+            "%t, except in a constant and with a value of java.time,";
+
     private FormatterPatches() {}
+
+    /** The zero, the decimal separator, the separator of groups, and their size. */
+    static String marks(Locale locale) {
+        boolean english = locale == null || Locale.US.equals(locale) || Locale.ROOT.equals(locale)
+                || Locale.ENGLISH.equals(locale) || Locale.UK.equals(locale);
+        return english ? "0.,\3" : (String) JdkData.find(JdkData.numberMarks(), locale);
+    }
 
     @Patch("java.util.Formatter")
     static final class FormatterPatch {
@@ -78,13 +89,7 @@ final class FormatterPatches {
         }
 
         static char getZero(Locale locale) {
-            TextPatches.checkLocale(locale);
-            return '0';
-        }
-
-        static char getDecimalSeparator(Locale locale) {
-            TextPatches.checkLocale(locale);
-            return '.';
+            return marks(locale).charAt(0);
         }
     }
 
@@ -98,6 +103,7 @@ final class FormatterPatches {
     @Patch("java.util.Formatter$FormatSpecifier")
     static final class SpecifierPatch {
         char c;
+        boolean dt;
 
         SpecifierPatch(Formatter formatter, char conversion) {}
 
@@ -113,6 +119,7 @@ final class FormatterPatches {
         native void checkInteger();
         native void checkFloat();
         native void checkText();
+        native void checkDateTime();
 
         /** Reads {@code [index$][flags][width][.precision]conversion}, and returns its end. */
         @Added
@@ -132,7 +139,16 @@ final class FormatterPatches {
             flags(format, flags, width);
             width(format, precision > width ? width : -1, precision);
             precision(format, letter > precision ? precision : -1, letter);
-            conversion(format.charAt(letter));
+            char conversion = format.charAt(letter);
+            if ((conversion == 't' || conversion == 'T') && letter + 1 < format.length()) {
+                // This sets the flag for upper case.
+                conversion(conversion == 'T' ? 'S' : 's');
+                dt = true;
+                conversion(format.charAt(letter + 1));
+                checkDateTime();
+                return letter + 2;
+            }
+            conversion(conversion);
             switch (c) {
                 case 'b', 'h', 's' -> checkGeneral();
                 case 'c' -> checkCharacter();
@@ -155,7 +171,8 @@ final class FormatterPatches {
         @Added
         static StringBuilder magnitude(StringBuilder target, CharSequence digits, int start,
                 boolean grouped, int width, Locale locale) {
-            TextPatches.checkLocale(locale);
+            String marks = marks(locale);
+            int group = grouped ? marks.charAt(3) : 0;
             StringBuilder out = target != null ? target : new StringBuilder();
             int begin = out.length();
             int point = start;
@@ -163,13 +180,14 @@ final class FormatterPatches {
                 point++;
             }
             for (int i = start; i < digits.length(); i++) {
-                if (grouped && i > start && i < point && (point - i) % 3 == 0) {
-                    out.append(',');
+                if (group > 0 && i > start && i < point && (point - i) % group == 0) {
+                    out.append(marks.charAt(2));
                 }
-                out.append(digits.charAt(i));
+                out.append(i == point ? marks.charAt(1)
+                        : (char) (digits.charAt(i) - '0' + marks.charAt(0)));
             }
             while (out.length() < width) {
-                out.insert(begin, '0');
+                out.insert(begin, marks.charAt(0));
             }
             return out;
         }
@@ -191,6 +209,14 @@ final class FormatterPatches {
     @Jdk("17")
     @Patch("java.util.Formatter$FormatSpecifier")
     static final class Specifier17 {
+        char c;
+
+        native void print(TemporalAccessor time, char conversion, Locale locale);
+
+        char getZero(Locale locale) {
+            return marks(locale).charAt(0);
+        }
+
         StringBuilder localizedMagnitude(StringBuilder target, CharSequence digits, int start,
                 Flags17 flags, int width, Locale locale) {
             return SpecifierPatch.magnitude(target, digits, start, flags.contains(Flags17.GROUP),
@@ -198,7 +224,11 @@ final class FormatterPatches {
         }
 
         void printDateTime(Object argument, Locale locale) {
-            Faults.unsupported("%t");
+            if (JdkData.formatsDates() && argument instanceof TemporalAccessor time) {
+                print(time, c, locale);
+            } else {
+                Faults.unsupported(DATE_CONVERSION);
+            }
         }
     }
 
@@ -208,6 +238,11 @@ final class FormatterPatches {
         private static final int ZERO_PAD_FLAG = 1 << 5;
         private static final int GROUP_FLAG = 1 << 6;
 
+        char c;
+
+        native void print(Formatter formatter, TemporalAccessor time, char conversion,
+                Locale locale);
+
         StringBuilder localizedMagnitude(Formatter formatter, StringBuilder target,
                 CharSequence digits, int start, int flags, int width, Locale locale) {
             return SpecifierPatch.magnitude(target, digits, start, (flags & GROUP_FLAG) != 0,
@@ -215,7 +250,11 @@ final class FormatterPatches {
         }
 
         void printDateTime(Formatter formatter, Object argument, Locale locale) {
-            Faults.unsupported("%t");
+            if (JdkData.formatsDates() && argument instanceof TemporalAccessor time) {
+                print(formatter, time, c, locale);
+            } else {
+                Faults.unsupported(DATE_CONVERSION);
+            }
         }
     }
 }

@@ -67,7 +67,8 @@ final class UtilPatches {
         static String outOfBoundsMessage(String check, List<?> numbers) {
             Object first = numbers.get(0);
             return (check.equals("checkIndex") ? "Index " + first
-                    : "Range [" + first + ", " + (check.equals("checkFromIndexSize") ? first + " + " : "")
+                    : "Range [" + first + ", "
+                    + (check.equals("checkFromIndexSize") ? first + " + " : "")
                             + numbers.get(1) + ")")
                     + " out of bounds for length " + numbers.get(numbers.size() - 1);
         }

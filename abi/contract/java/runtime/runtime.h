@@ -10,7 +10,7 @@
 #ifndef VT_ABI_CONTRACT_JAVA_RUNTIME_RUNTIME_H
 #define VT_ABI_CONTRACT_JAVA_RUNTIME_RUNTIME_H
 
-#include "../../gc/gc.h"
+#include "gc.h"
 
 #include <math.h>
 #include <stddef.h>

@@ -65,7 +65,8 @@ public final class StorageRange<K, V> implements Iterable<Map.Entry<K, V>> {
     /** Up to {@code size} rows. {@code after} is empty, or the previous page's {@code next}. */
     public StoragePage<Map.Entry<K, V>> page(int size, Optional<String> after) {
         if (size < 1) {
-            throw new IllegalArgumentException("the size of a page must be at least 1, not " + size);
+            throw new IllegalArgumentException("the size of a page must be at least 1, not "
+                    + size);
         }
         Rows<K, V> rows = new Rows<>(selection, size).withCursors(after.orElse(null));
         List<Map.Entry<K, V>> items = new ArrayList<>();

@@ -20,6 +20,8 @@ case ${1:-} in
 esac
 if [ $# = 0 ]; then
     set -- "$sdk"/tests/programs/*.java
+    # These take as long to build as all the others.
+    [ "$mode" = plain ] || set -- "$@" "$sdk"/tests/programs/data/*.java
     ! grep -q '^JAVA_VERSION="21' "$jdk/release" || set -- "$@" "$sdk"/tests/programs/21/*.java
 fi
 programs_contract "$work/source" "$@"
@@ -30,12 +32,12 @@ programs_contract "$work/source" "$@"
 "$jdk/bin/java" -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -Duser.language=en \
     -Duser.country=US -cp "$work/jvm:$classes/sdk" Programs $names >"$work/expected"
 
-if [ $mode = engine ]; then
+if [ "$mode" = engine ]; then
     node "$sdk/tests/run.js" --scenario "$work/expected" >"$work/programs.test"
     scenario "$work/source" "$work/programs.test"
     exit
 fi
-if [ $mode = stress ]; then
+if [ "$mode" = stress ]; then
     mkdir "$work/out"
     translate "$work/source" "$work/out"
     compile_c "$work/out/program.c" "$work/out/code" -Os -DGC_STRESS

@@ -4,9 +4,10 @@
 // Usage: node run.js MODULE PROGRAM...
 //    or: node run.js --scenario OUTPUT, which turns such output into a test file.
 "use strict";
+const crypto = require("crypto");
 const fs = require("fs");
 
-const [INPUT, RETURN, FAIL] = [0, 1, 2];
+const [INPUT, RETURN, FAIL, HASH] = [0, 1, 2, 14];
 
 class Ended {
     constructor(text) {
@@ -15,17 +16,22 @@ class Ended {
 }
 
 function run(code, program) {
-    const input = Buffer.from(JSON.stringify(["run", program]));
+    let reply = Buffer.from(JSON.stringify(["run", program]));
     const memory = () => Buffer.from(exports.memory.buffer);
     const request = (operation, start, length) => {
         const text = memory().toString("utf8", start, start + length);
         if (operation === INPUT) {
-            return input.length;
+            return reply.length;
+        }
+        if (operation === HASH) {
+            const hash = crypto.createHash("sha256").update(JSON.parse(text)[1], "hex");
+            reply = Buffer.from(JSON.stringify(hash.digest("hex")));
+            return reply.length;
         }
         throw new Ended(operation === RETURN ? JSON.parse(text)[0]
             : `${operation === FAIL ? "failed" : "unexpected request"}: ${text}\n`);
     };
-    const answer = (start) => input.copy(memory(), start);
+    const answer = (start) => reply.copy(memory(), start);
     const { exports } = new WebAssembly.Instance(code, { vt: { request, answer } });
     try {
         exports._initialize();

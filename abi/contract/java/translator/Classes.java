@@ -76,6 +76,10 @@ final class Classes {
         return defined.get(Type.getInternalName(type));
     }
 
+    List<ClassNode> usersDefinitions() {
+        return defined.values().stream().filter(node -> files.get(node.name) != null).toList();
+    }
+
     boolean isFromJdk(JavaClass type) {
         return !defined.containsKey(type.node.name) && !isFromJar(type) && type.component == null;
     }

@@ -84,7 +84,8 @@ final class FieldWatch {
 
     private static Stream<Field> lastingFields(Class<?> type) {
         return Arrays.stream(type.getDeclaredFields())
-                .filter(field -> !field.isSynthetic() && !Modifier.isTransient(field.getModifiers()));
+                .filter(field -> !field.isSynthetic()
+                        && !Modifier.isTransient(field.getModifiers()));
     }
 
     private static Stream<Field> instanceFields(Class<?> type) {
@@ -92,7 +93,8 @@ final class FieldWatch {
     }
 
     private boolean needsWatching(Field field) {
-        if (!Modifier.isFinal(field.getModifiers()) && field.getType() != field.getDeclaringClass()) {
+        if (!Modifier.isFinal(field.getModifiers())
+                && field.getType() != field.getDeclaringClass()) {
             return true;
         }
         if (field.getGenericType() instanceof ParameterizedType generic && isUnmodifiable(field)) {
@@ -133,7 +135,8 @@ final class FieldWatch {
         for (MethodNode method : owner.methods) {
             for (AbstractInsnNode at : method.instructions) {
                 if (at instanceof FieldInsnNode store && store.name.equals(field.getName())
-                        && (at.getOpcode() == Opcodes.PUTSTATIC || at.getOpcode() == Opcodes.PUTFIELD)
+                        && (at.getOpcode() == Opcodes.PUTSTATIC
+                                || at.getOpcode() == Opcodes.PUTFIELD)
                         && !(at.getPrevious() instanceof MethodInsnNode call
                                 && call.getOpcode() == Opcodes.INVOKESTATIC
                                 && call.owner.matches("java/util/(List|Set|Map)"))) {
@@ -147,7 +150,8 @@ final class FieldWatch {
     /** An initialiser without parameters. A missing static one is added. */
     private MethodNode method(Class<?> type, String name) {
         List<MethodNode> methods = classes.definition(type).methods;
-        return methods.stream().filter(method -> method.name.equals(name) && method.desc.equals("()V"))
+        return methods.stream()
+                .filter(method -> method.name.equals(name) && method.desc.equals("()V"))
                 .findFirst().orElseGet(() -> {
                     MethodNode empty = new MethodNode(Opcodes.ACC_STATIC, name, "()V", null, null);
                     empty.instructions.add(new InsnNode(Opcodes.RETURN));

@@ -3,6 +3,7 @@ package vtchain.translator;
 
 import java.lang.reflect.Field;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,7 +51,7 @@ final class HostHeap {
         if (object instanceof HashMap || object instanceof ConcurrentHashMap) {
             return ((Map<?, ?>) object).keySet().stream()
                     .allMatch(key -> key instanceof String || key instanceof Number
-                            || key.getClass().getName().equals("sun.util.locale.BaseLocale"));
+                            || key instanceof Locale);
         }
         return !object.getClass().isHidden();
     }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.objectweb.asm.Opcodes;
 
@@ -12,18 +13,28 @@ import org.objectweb.asm.Opcodes;
 final class Library {
     private static final String AVAILABLE = "available";
 
+    private static final String ON_REQUEST = "available if the sources use one on the same line";
+
+    final HostData data;
     private final Map<String, String> rules = new HashMap<>();
     private final Classes classes;
 
-    Library(Classes classes, Path table) throws IOException {
+    Library(Classes classes, Jars jars, Path table) throws IOException {
         this.classes = classes;
+        Mentions mentions = new Mentions(classes.usersDefinitions(), jars);
+        data = new HostData(mentions);
         String section = null;
         for (String line : Files.readAllLines(table)) {
             if (line.startsWith("[")) {
                 section = line.substring(1, line.length() - 1);
             } else if (!line.isBlank() && !line.startsWith("#")) {
-                for (String name : line.split(" ")) {
-                    rules.put(name, section);
+                List<String> names = List.of(line.split(" "));
+                for (String name : names) {
+                    if (!section.equals(ON_REQUEST)) {
+                        rules.put(name, section);
+                    } else if (names.stream().anyMatch(mentions::has)) {
+                        rules.put(name, AVAILABLE);
+                    }
                 }
             }
         }

@@ -98,7 +98,8 @@ final class LostEffects extends TreePathScanner<Void, Void> {
 
     private boolean is(Tree tree, String className) {
         TypeMirror type = trees.getTypeMirror(new TreePath(getCurrentPath(), tree));
-        return type != null && type.getKind() == TypeKind.DECLARED && task.getTypes().isSubtype(type,
+        return type != null && type.getKind() == TypeKind.DECLARED && task.getTypes()
+                .isSubtype(type,
                 task.getTypes().erasure(task.getElements().getTypeElement(className).asType()));
     }
 

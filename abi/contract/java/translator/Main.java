@@ -41,7 +41,8 @@ public final class Main {
         try {
             ContractReader contract = new ContractReader(sources, classes, checksChanges);
             Files.writeString(out.resolve("interface.json"), contract.interfaceJson() + "\n");
-            Program program = new Program(classes, new Library(classes, rules), contract.place());
+            Library library = new Library(classes, project.jars, rules);
+            Program program = new Program(classes, library, contract.place());
             program.analyze();
             Blockers.check(program);
             Files.writeString(out.resolve("program.c"), Linker.link(program));

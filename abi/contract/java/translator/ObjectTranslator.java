@@ -132,6 +132,10 @@ final class ObjectTranslator {
         if (refuses(program.library.objection(declared))) {
             return;
         }
+        if ("jdk_data".equals(declared.intrinsic)) {
+            pushConstant(declared.result(), program.library.data.get(call.name));
+            return;
+        }
         List<Value> arguments = operands.pop(declared.parameters().size());
         if (call.getOpcode() == Opcodes.INVOKESTATIC) {
             initialize(declared.owner, false);

@@ -94,7 +94,8 @@ final class Repository {
             }
             if (Files.isDirectory(folder)) {
                 try (Stream<Path> all = Files.list(folder)) {
-                    all.filter(Files::isDirectory).forEach(at -> versions.add("" + at.getFileName()));
+                    all.filter(Files::isDirectory)
+                            .forEach(at -> versions.add("" + at.getFileName()));
                 }
             }
         }

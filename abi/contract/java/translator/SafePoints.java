@@ -53,7 +53,8 @@ final class SafePoints {
     String complete(JavaMethod method, String function) {
         Map<Object, Candidate> chosen = new LinkedHashMap<>();
         method.safePoints.stream().filter(candidate -> isNeeded(method, candidate)).forEach(
-                candidate -> chosen.put(candidate.isLoop() ? candidate : candidate.line, candidate));
+                candidate ->
+                        chosen.put(candidate.isLoop() ? candidate : candidate.line, candidate));
         if (chosen.isEmpty()) {
             return function;
         }

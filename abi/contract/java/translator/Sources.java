@@ -134,7 +134,8 @@ final class Sources extends ClassLoader {
             if (found.getKind() == Diagnostic.Kind.ERROR) {
                 Place place = found.getSource() == null ? start
                         : new Place(found.getSource().getName(), (int) found.getLineNumber());
-                boolean isTooNew = found.getCode().matches(".*(preview.feature|feature.not.supp).*");
+                boolean isTooNew = found.getCode()
+                        .matches(".*(preview.feature|feature.not.supp).*");
                 errors.add(place + ": " + found.getMessage(Locale.ROOT) + (isTooNew ? NEWER : ""));
             }
         }

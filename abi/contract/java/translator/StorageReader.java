@@ -82,13 +82,15 @@ final class StorageReader {
                         .toList());
     }
 
-    private Storage.Index bind(StorageIndex index, List<Mapped> key, Type value, Declaration where) {
+    private Storage.Index bind(StorageIndex index, List<Mapped> key, Type value,
+            Declaration where) {
         if (key.isEmpty() || index.fields().length > MAX_KEY_PARTS) {
             throw where.error("only a StorageMap can have an index, with at most four fields");
         }
         Stream<Type> fields = index.fields().length == 0 ? Stream.of(value)
                 : Arrays.stream(index.fields()).map(name -> fieldType(value, name, where));
-        List<Mapped> parts = fields.map(type -> types.map(Types.withoutOptional(type), where)).toList();
+        List<Mapped> parts = fields.map(type -> types.map(Types.withoutOptional(type), where))
+                .toList();
         if (!parts.stream().allMatch(Mapped::isKey)) {
             throw where.error("each field of the index " + index.name() + " must be " + KEY_TYPES);
         }

@@ -68,7 +68,8 @@ final class Types {
             return SCALARS.get(type);
         }
         if (type instanceof ParameterizedType generic
-                && (generic.getRawType() == List.class || generic.getRawType() == ArrayList.class)) {
+                && (generic.getRawType() == List.class
+                        || generic.getRawType() == ArrayList.class)) {
             Mapped element = map(generic.getActualTypeArguments()[0], where);
             return new Mapped(element.name + "[]", new Codecs.OfList(element.codec), false);
         }
@@ -83,7 +84,8 @@ final class Types {
             Object empty = Array.newInstance(plain.getComponentType(), 0);
             return new Mapped(element.name + "[]", new Codecs.OfArray(element.codec, empty), false);
         }
-        if (type instanceof ParameterizedType generic && generic.getRawType() == StoragePage.class) {
+        if (type instanceof ParameterizedType generic
+                && generic.getRawType() == StoragePage.class) {
             return page(generic, where);
         }
         if (type instanceof Class<?> plain && !plain.isInterface()
@@ -114,7 +116,8 @@ final class Types {
         List<Field> fields = storedFields(type);
         String[] names = fields.stream().map(Field::getName).toArray(String[]::new);
         int access = glue.recordAccess(type, fields);
-        return type.isRecord() ? new Codecs.OfRecord(names, access) : new Codecs.OfClass(names, access,
+        return type.isRecord() ? new Codecs.OfRecord(names, access)
+                : new Codecs.OfClass(names, access,
                 type, fields.stream().anyMatch(field -> !Modifier.isFinal(field.getModifiers())));
     }
 
@@ -174,7 +177,8 @@ final class Types {
             base = base.getSuperclass();
         }
         List<Field> fields = storedFields(type);
-        String fault = Modifier.isAbstract(type.getModifiers()) ? "is abstract; use a concrete class"
+        String fault = Modifier.isAbstract(type.getModifiers())
+                ? "is abstract; use a concrete class"
                 : type.isMemberClass() && !Modifier.isStatic(type.getModifiers())
                         ? "is an inner class; make it static"
                 : base != Object.class ? "extends " + base.getName() + "; put that into a field"

@@ -396,7 +396,8 @@ public final class Codecs {
         void writeValue(JsonWriter out, Object value) {
             if (value.getClass() != type) {
                 throw new IllegalArgumentException("a " + value.getClass().getName() + " would come"
-                        + " back as a " + type.getName() + "; pass an object of exactly that class");
+                        + " back as a " + type.getName()
+                        + "; pass an object of exactly that class");
             }
             if (++out.depth > MAX_DEPTH) {
                 throw new IllegalArgumentException("a " + type.getName() + " contains itself, or"

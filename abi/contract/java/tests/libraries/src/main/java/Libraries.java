@@ -45,7 +45,8 @@ public class Libraries {
     }
 
     static void guava() {
-        List<String> words = Splitter.on(',').trimResults().omitEmptyStrings().splitToList("b, a,,b");
+        List<String> words = Splitter.on(',').trimResults().omitEmptyStrings()
+                .splitToList("b, a,,b");
         System.out.println(Joiner.on('+').join(words) + Lists.partition(words, 2)
                 + TreeMultiset.create(words) + ImmutableList.sortedCopyOf(words)
                 + Sets.difference(ImmutableSet.copyOf(words), ImmutableSet.of("a")));
