@@ -78,6 +78,11 @@ final class ClassPatch {
         return simpleNameLength == 0;
     }
 
+    /** JDK 17 asks this to tell whether it can trust a character set. */
+    ClassLoader getClassLoader0() {
+        return null;
+    }
+
     /** As on a JVM that is started without options. */
     boolean desiredAssertionStatus() {
         return false;

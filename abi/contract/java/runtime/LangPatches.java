@@ -39,6 +39,11 @@ final class LangPatches {
 
         static void gc() {}
 
+        @SuppressWarnings("removal")
+        static SecurityManager getSecurityManager() {
+            return null;
+        }
+
         static void arraycopy(Object source, int from, Object target, int to, int length) {
             ClassPatch type = ClassPatch.of(target);
             boolean same = ClassPatch.of(source) == type;
