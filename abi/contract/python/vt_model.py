@@ -43,15 +43,21 @@ class Class:
 
 def depth(text: str) -> int:
     """Counts the brackets that the text leaves open."""
-    count = text.count
-    return count("(") + count("[") + count("{") - count(")") - count("]") - count("}")
+    total = text.count("(") - text.count(")")
+    if "[" in text or "]" in text or "{" in text or "}" in text:
+        total += text.count("[") + text.count("{") - text.count("]") - text.count("}")
+    return total
 
 
 def split(text: str, separator: str) -> list[str]:
     """Splits at the separators that are outside brackets."""
+    pieces = text.split(separator)
+    # Under rule version 2 this runs on the chain, where counting brackets is dear.
+    if len(pieces) == 1 or not ("(" in text or "[" in text or "{" in text):
+        return [piece.strip() for piece in pieces]
     parts: list[str] = []
     is_open = False
-    for piece in text.split(separator):
+    for piece in pieces:
         parts.append(parts.pop() + separator + piece if is_open else piece)
         is_open = depth(parts[-1]) > 0
     return [part.strip() for part in parts]

@@ -63,8 +63,9 @@ def without_text(source: str) -> str:
             quote *= 3
         end = string_end(text, start + len(quote), quote)
         body = text[start + len(quote):end].decode()
-        if depth(body) != 0 or any(c in body for c in "\n:=#\\()>"):
-            body = "(" + "\n" * body.count("\n") + ")"
+        is_prose = len(quote) == 3 or text[start - 1] == ord("f")
+        if is_prose or depth(body) != 0 or any(c in body for c in "\n:=#\\()>"):
+            body = "(" + "\n" * body.count("\n") + ")" if "\n" in body else ""
         kept.append(b'"' + body.replace(",", ";").encode() + b'"')
         position = end + len(quote)
     return b"".join(kept).decode()
@@ -77,7 +78,8 @@ def statements(source: str) -> Iterator[tuple[int, int, str]]:
         if not text:
             first, indentation = number, len(line) - len(line.lstrip())
         text += line.strip()
-        if text.endswith("\\") or depth(text) > 0:
+        has_bracket = "(" in text or "[" in text or "{" in text
+        if text.endswith("\\") or has_bracket and depth(text) > 0:
             text = text.rstrip("\\") + " "
         elif text:
             yield first, indentation, text

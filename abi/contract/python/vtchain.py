@@ -50,6 +50,8 @@ class ContractError(Exception):
 
 
 def _camel_case(name: str) -> str:
+    if "_" not in name:
+        return name
     words = name.rstrip("_").split("_")
     return words[0] + "".join(word[:1].upper() + word[1:] for word in words[1:])
 
