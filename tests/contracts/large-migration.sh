@@ -80,7 +80,8 @@ book=$(json .contract)
 echo "== filling $rows rows"
 for first in $(seq 0 "$batch" $((rows - 1))); do
     expect 0 vtchain contract call "$book" fill "$first" --key alice \
-        --gas 400000000 --timeout 5m
+        --gas 400000000 --timeout 60s
+    [ "$code" = 0 ] || finish
 done
 
 # migration FILTER: reads the book's migration.
@@ -92,7 +93,13 @@ migration()
 # shellcheck disable=SC2317
 has_passed()
 {
-    [ "$(migration '.rows // 0')" -ge "$1" ]
+    [ "$(migration '.rows // 0')" -ge "$1" ] || ! kill -0 "$upgrade" 2>/dev/null
+}
+
+# await_rows COUNT: also returns if the command has ended.
+await_rows()
+{
+    until_true "$patience" has_passed "$1"
 }
 
 # Each round that begins and ends while the migration runs adds a line to `served`.
@@ -100,8 +107,8 @@ serve_others()
 {
     while load_goes_on; do
         before=$(migration .status)
-        if ! vtchain tx send "$carol" 0.01 --key bob --timeout 5m ||
-            ! vtchain contract call counter add 1 --key bob --timeout 5m; then
+        if ! vtchain tx send "$carol" 0.01 --key bob --timeout 60s ||
+            ! vtchain contract call counter add 1 --key bob --timeout 60s; then
             echo failed >>served
         elif [ "$before $(migration .status)" = "running running" ]; then
             echo served >>served
@@ -114,18 +121,18 @@ echo "== the migration, with a node killed"
 serve_others &
 load=$!
 began=$(date +%s)
-vtchain contract upgrade "$book" failing --key alice --timeout 5m >upgrade.log 2>&1 &
+vtchain contract upgrade "$book" failing --key alice --timeout 60s >upgrade.log 2>&1 &
 upgrade=$!
-until_true "$patience" has_passed $((rows / 5))
+await_rows $((rows / 5))
 stop_node KILL 3
-until_true "$patience" has_passed $((rows / 2))
+await_rows $((rows / 2))
 start_node 3
 wait "$upgrade"
 same "$?" 1 "the exit code of the failing upgrade"
 has "$(cat upgrade.log)" "rows are done" "stopped at invoices[$bad_row] with Unexpected"
 same "$(migration .rows)" "$bad_row" "the rows before the failure"
 refused 1 Migrating vtchain contract ask "$book" cheapest
-expect 0 vtchain contract upgrade "$book" mended --key alice --timeout 5m
+expect 0 vtchain contract upgrade "$book" mended --key alice --timeout 60s
 echo "the migration took $(($(date +%s) - began)) s"
 touch "$work/load.stop"
 wait "$load"
