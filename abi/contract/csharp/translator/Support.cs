@@ -168,7 +168,8 @@ namespace VTChain.Translator
         static readonly HashSet<string> DotNetAllowed = new HashSet<string>(
             ("GetArrayRank GetField GetFields GetGenericArguments GetGenericTypeDefinition GetMember GetProperties " +
              "GetProperty get_Attributes get_GenericTypeArguments get_HasElementType get_IsAbstract get_IsByRef " +
-             "get_IsClass get_IsGenericType get_IsInterface get_IsSealed get_MemberType")
+             "get_IsClass get_IsConstructedGenericType get_IsGenericType get_IsGenericTypeDefinition get_IsInterface " +
+             "get_IsSealed get_MemberType")
             .Split(' ').Select(name => "System.Type." + name).Concat(
                 from type in new[] { "MemberInfo", "PropertyInfo", "FieldInfo" }
                 from name in ("Equals GetCustomAttributes GetHashCode GetIndexParameters GetValue IsDefined SetValue " +

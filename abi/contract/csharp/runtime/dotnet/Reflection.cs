@@ -168,6 +168,9 @@ abstract unsafe partial class TypeInfo
     public override bool IsGenericType => Rank == 0 && Text.Contains('`');
     public override bool IsByRefLike => false;
     public override bool ContainsGenericParameters => IsGenericType && !Text.EndsWith(']');
+    public override bool IsGenericTypeDefinition => ContainsGenericParameters;
+    public override bool IsConstructedGenericType => IsGenericType && !ContainsGenericParameters;
+    public override bool IsGenericParameter => false;
     public override Type[] GenericTypeArguments => GetGenericArguments();
 
     public override int GetArrayRank() => Rank > 0 ? Rank : throw new ArgumentException("Must be an array type.");
