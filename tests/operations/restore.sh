@@ -128,18 +128,18 @@ has "$(row gold .undone.known_from)" "on chain main"
 expect 1 vtchain backup restore parent "$alone"
 has "$err" "lacks the chains gold"
 
-echo "== an archive that cannot be read needs consent only without peers"
+echo "== an archive that cannot be read needs consent, even with peers"
 sed "s|$work/archive|$work/unreadable|" "$ini" >"$net/node1/unreadable.ini"
 cp -a archive unreadable
 for first in unreadable/*/blocks/000000/000; do
     echo damaged >"$first"
 done
-expect 0 vtchain backup restore early "$net/node1/unreadable.ini" --chain main --json
-same "$(row main '.awaited | "\(.last_height) \(.fork)"')" "null false" "awaited"
-sed -i '/^node2 = /d' "$net/node1/unreadable.ini"
-expect 1 vtchain backup restore early "$net/node1/unreadable.ini" --chain main \
-    --replace --json
+expect 1 vtchain backup restore early "$net/node1/unreadable.ini" --chain main --json
 same "$(json .error.code)" undoes_blocks "code"
+has "$(json .error.message)" "Make it readable"
+same "$(row main '"\(.result) \(.undone.last_height)"')" "unchanged null" "the chain"
+expect 0 vtchain backup restore early "$net/node1/unreadable.ini" --chain main \
+    --accept-loss
 
 echo "== the vote record and the index know of later blocks"
 cp votes/main-* "$net/node1/node.key.votes"

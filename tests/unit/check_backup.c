@@ -15,6 +15,7 @@
 #include "sim/disk.h"
 #include "unit/suite.h"
 
+#include <fcntl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -111,10 +112,27 @@ static void change_runs(struct model *model)
 
 static uint32_t fatal_space = UINT32_MAX;
 
+/* The hosted files go on until the backup is killed. */
+static vt_status read_hosted(struct vt_view after, struct vt_buf *page)
+{
+    const uint8_t key = after.len == 0 ? 1 : (uint8_t)(after.ptr[0] + 1);
+    const struct vt_dump_record record = {.key = vt_view_of(&key, 1),
+                                          .value = value_of(16)};
+
+    if (key > VT_UPLOAD_PART / LARGE + 16) {
+        _exit(0);
+    }
+    vt_buf_clear(page);
+    return vt_dump_put(page, &record);
+}
+
 static vt_status read_or_die(void *source, uint32_t space, struct vt_view after,
                              struct vt_view guess, struct vt_buf *page,
                              struct vt_err *err)
 {
+    if (space == VT_DUMP_FILES) {
+        return read_hosted(after, page);
+    }
     if (space == fatal_space) {
         _exit(0);
     }
@@ -134,7 +152,8 @@ static uint64_t back_up(void)
     ck_assert(vt_dump_begin(&dump, &live, &err) == VT_OK);
     ck_assert_msg(vt_backup_begin(&w, &repository, "node1", "", 1, 0, &err) ==
                           VT_OK &&
-                      vt_backup_add(&w, &chain, 0, &diff, &err) == VT_OK &&
+                      vt_backup_add(&w, &chain, fatal_space == VT_DUMP_FILES,
+                                    &diff, &err) == VT_OK &&
                       vt_backup_finish(&w, &err) == VT_OK &&
                       vt_backup_commit(&w, &err) == VT_OK,
                   "%s", err.text);
@@ -495,6 +514,16 @@ START_TEST(a_gap_in_the_catalog_hides_no_backup)
 }
 END_TEST
 
+static void flip_bit(const char *path, off_t at)
+{
+    const int fd = open(path, O_RDWR | O_CLOEXEC);
+    uint8_t byte = 0;
+
+    ck_assert(pread(fd, &byte, 1, at) == 1);
+    byte ^= 1;
+    ck_assert(pwrite(fd, &byte, 1, at) == 1 && close(fd) == 0);
+}
+
 START_TEST(the_newest_backup_outlives_its_catalog_object)
 {
     char path[96];
@@ -504,6 +533,12 @@ START_TEST(the_newest_backup_outlives_its_catalog_object)
     (void)back_up();
     (void)back_up();
     (void)snprintf(path, sizeof path, "%s/catalog/00000002", dir);
+    /* Each byte is damaged in turn: the magic, the size and the upload. */
+    for (off_t at = 0; at < 32; at++) {
+        flip_bit(path, at);
+        ck_assert_uint_eq(opened_number(0), 2);
+        flip_bit(path, at);
+    }
     ck_assert_int_eq(unlink(path), 0);
     ck_assert_uint_eq(opened_number(0), 2);
     (void)back_up();
@@ -514,6 +549,7 @@ END_TEST
 
 static void kill_backup_at(uint32_t space)
 {
+    const uint64_t before = opened_number(0);
     const pid_t child = fork();
     int status = 1;
 
@@ -523,7 +559,19 @@ static void kill_backup_at(uint32_t space)
         _exit(1);
     }
     ck_assert(waitpid(child, &status, 0) == child && status == 0);
-    ck_assert_uint_eq(opened_number(0), 1);
+    ck_assert_uint_eq(opened_number(0), before);
+}
+
+/* Returns the bytes that it had kept of interrupted attempts. */
+static uint64_t fail_backup(unsigned flags)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_backup_writer w;
+
+    ck_assert(vt_backup_begin(&w, &repository, "node1", "", 1, flags, &err) ==
+              VT_OK);
+    vt_backup_fini(&w);
+    return w.kept_bytes;
 }
 
 /* Each of two spaces is larger than a part, and the source changes meanwhile.
@@ -543,6 +591,7 @@ static void resume_twice(void)
     set(&model, 0, 0, 0);
     set(&model, 0, 1, 7);
     kill_backup_at(spaces[2]);
+    ck_assert_uint_gt(fail_backup(VT_BACKUP_NO_HOSTED_FILES), 0);
     set(&model, 0, 1, 0);
     set(&model, 1, 0, 9);
     set(&model, 1, KEYS - 1, 0);
@@ -550,6 +599,9 @@ static void resume_twice(void)
     expect_backup(2, &model);
     ck_assert_uint_eq(back_up(), 0);
     expect_backup(3, &model);
+    kill_backup_at(VT_DUMP_FILES);
+    ck_assert_uint_gt(fail_backup(0), 0);
+    ck_assert_uint_eq(fail_backup(VT_BACKUP_NO_HOSTED_FILES), 0);
     tear_down();
 }
 

@@ -52,9 +52,12 @@ static void omit(struct creation *c, const char *name)
 static vt_status begin(struct creation *c, const char *node,
                        struct vt_diff *diff, struct vt_err *err)
 {
-    const vt_status status = vt_backup_begin(
-        &c->writer, c->repository, node, c->omitted,
-        (uint64_t)vt_clock_wall_ms(), vt_cli_flag(c->cli, "full"), err);
+    const unsigned flags =
+        (vt_cli_flag(c->cli, "full") ? VT_BACKUP_FULL : 0U) |
+        (c->has_hosted_files ? 0U : VT_BACKUP_NO_HOSTED_FILES);
+    const vt_status status =
+        vt_backup_begin(&c->writer, c->repository, node, c->omitted,
+                        (uint64_t)vt_clock_wall_ms(), flags, err);
 
     c->has_begun = 1;
     if (c->writer.kept_bytes > 0) {

@@ -110,12 +110,14 @@ static vt_status check_places(const struct vt_restore *r, struct vt_err *err)
 
 /* Blocks are only undone if the validators go on without them. Only a staged
  * chain gets the mark that prevents this, which an absent one would need, as
- * would one against whose missing blocks a move was paid. */
+ * would one against whose missing blocks a move was paid. The mark needs a
+ * height, which an unreadable archive does not give. */
 static int can_await(const struct vt_restore *r,
                      const struct vt_restore_chain *c)
 {
     return r->node.config->peer_count > 0 &&
            !vt_cli_flag(r->cli, "no_roll_forward") && c->loss.forked == NULL &&
+           !c->loss.is_unknown &&
            (c->role == VT_RESTORE_STAGED ||
             (c->role != VT_RESTORE_ABSENT && !c->loss.was_paid_against));
 }
@@ -129,6 +131,16 @@ static const struct vt_restore_chain *find_abandoned(const struct vt_restore *r)
         if (c->loss.forked != NULL && c->loss.forked == c->sources &&
             c->sources->is_survivor) {
             return c;
+        }
+    }
+    return NULL;
+}
+
+static const struct vt_restore_chain *find_unknown(const struct vt_restore *r)
+{
+    for (size_t i = 0; i < r->count; i++) {
+        if (r->chains[i]->loss.is_unknown) {
+            return r->chains[i];
         }
     }
     return NULL;
@@ -280,6 +292,7 @@ static void advise(const struct vt_restore *r, enum decision decision)
 static vt_status refuse(struct vt_restore *r, enum decision decision)
 {
     const struct vt_restore_chain *c = find_abandoned(r);
+    const struct vt_restore_chain *unknown = find_unknown(r);
 
     if (c != NULL) {
         (void)vt_cli_fail(r->cli, VT_EXIT_FAILED, "other_history",
@@ -294,6 +307,14 @@ static vt_status refuse(struct vt_restore *r, enum decision decision)
                           "that has that block, or begin with an earlier "
                           "backup (--number)",
                           r->imbalance.text);
+    } else if (unknown != NULL) {
+        (void)vt_cli_fail(
+            r->cli, VT_EXIT_FAILED, "undoes_blocks",
+            "the archive of chain %s cannot be read and may have "
+            "later final blocks, so no chain was changed. Make it "
+            "readable, remove [archive] from the INI if a running "
+            "peer has all blocks, or consent with --accept-loss",
+            unknown->name);
     } else {
         (void)vt_cli_fail(
             r->cli, VT_EXIT_FAILED, "undoes_blocks",

@@ -101,17 +101,16 @@ static void name_part(const struct vt_blob *blob, uint64_t offset,
 }
 
 /* Fills in the size and the upload of a blob. */
-static vt_status read_entry(struct vt_blob *blob, struct vt_err *err)
+static vt_status read_copy(struct vt_blob *blob, int is_copy,
+                           struct vt_err *err)
 {
     SCOPED_BUF entry = VT_BUF_INIT(ENTRY_LEN + 1);
     char name[VT_OBJECT_NAME_MAX];
-    vt_status status = VT_E_NOTFOUND;
+    vt_status status;
 
-    for (int is_copy = 0; is_copy <= 1 && status == VT_E_NOTFOUND; is_copy++) {
-        name_entry(blob->number, is_copy, name);
-        status = blob->bucket->read(blob->bucket, name, 0, ENTRY_LEN + 1,
-                                    &entry, err);
-    }
+    name_entry(blob->number, is_copy, name);
+    status =
+        blob->bucket->read(blob->bucket, name, 0, ENTRY_LEN + 1, &entry, err);
     if (status != VT_OK) {
         return status;
     }
@@ -123,6 +122,42 @@ static vt_status read_entry(struct vt_blob *blob, struct vt_err *err)
     memcpy(blob->upload, entry.data + ENTRY_LEN - VT_UPLOAD_ID_LEN,
            VT_UPLOAD_ID_LEN);
     return VT_OK;
+}
+
+static vt_status read_entry(struct vt_blob *blob, struct vt_err *err)
+{
+    const vt_status status = read_copy(blob, 0, err);
+    struct vt_err unused = VT_ERR_INIT;
+
+    if (status == VT_E_CORRUPT && read_copy(blob, 1, &unused) == VT_OK) {
+        return VT_OK;
+    }
+    return status == VT_E_NOTFOUND ? read_copy(blob, 1, err) : status;
+}
+
+/* An entry has no checksum, so only its upload shows damage to its fields. */
+static int fits_upload(const struct vt_blob *blob)
+{
+    SCOPED_BUF tail = VT_BUF_INIT(2);
+    struct vt_err unused = VT_ERR_INIT;
+    char name[VT_OBJECT_NAME_MAX];
+
+    name_part(blob, blob->size - 1, name);
+    return blob->bucket->read(blob->bucket, name,
+                              (blob->size - 1) % VT_UPLOAD_PART, 2, &tail,
+                              &unused) == VT_OK &&
+           tail.len == 1;
+}
+
+static vt_status open_upload(struct vt_blob *blob, struct vt_err *err)
+{
+    const vt_status status = read_entry(blob, err);
+    struct vt_err unused = VT_ERR_INIT;
+
+    if (status == VT_OK && !fits_upload(blob)) {
+        (void)read_copy(blob, 1, &unused);
+    }
+    return status;
 }
 
 /* ---- numbers ------------------------------------------------------------- */
@@ -246,7 +281,7 @@ vt_status vt_blob_open(const struct vt_repository *repository, uint64_t number,
     *out = (struct vt_blob){
         .bucket = repository->bucket, .fd = -1, .number = number};
     if (out->bucket != NULL) {
-        return read_entry(out, err);
+        return open_upload(out, err);
     }
     vt_backup_path(repository->name, number, path);
     out->fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
@@ -495,6 +530,7 @@ static vt_status resume_file(struct vt_new_blob *draft, uint64_t size,
         return VT_E_NOTFOUND;
     }
     draft->blob.size = size;
+    draft->must_stay = 1;
     return adopt(draft, fd, err);
 }
 
@@ -659,17 +695,20 @@ vt_status vt_new_blob_publish(struct vt_new_blob *draft, struct vt_err *err)
         return write_entry(draft, err);
     }
     vt_backup_path(".", draft->blob.number, path);
-    return fsync(fileno(draft->file)) == 0 &&
-                   renameat(draft->dir_fd, PARTIAL, draft->dir_fd, path) == 0 &&
-                   fsync(draft->dir_fd) == 0
-               ? VT_OK
-               : io_error(draft, err);
+    if (fsync(fileno(draft->file)) != 0 ||
+        renameat(draft->dir_fd, PARTIAL, draft->dir_fd, path) != 0) {
+        return io_error(draft, err);
+    }
+    draft->must_stay = 0;
+    return fsync(draft->dir_fd) == 0 ? VT_OK : io_error(draft, err);
 }
 
 void vt_new_blob_fini(struct vt_new_blob *draft)
 {
     if (draft->file != NULL) {
         (void)fclose(draft->file);
+    }
+    if (draft->file != NULL && !draft->must_stay) {
         remove_partial(draft);
     }
     if (draft->dir_fd >= 0) {

@@ -71,6 +71,7 @@ struct vt_new_blob {
     struct vt_buf part; /* that is uploaded next */
     struct vt_blob blob;
     uint64_t checkpoints; /* on S3, how many this number has */
+    int must_stay;        /* the file has the pages of an interrupted attempt */
 };
 
 /* Makes and locks the folder. fini follows in every case. */
@@ -100,7 +101,8 @@ vt_status vt_new_blob_put(struct vt_new_blob *draft, struct vt_view bytes,
 vt_status vt_new_blob_flush(struct vt_new_blob *draft, struct vt_blob *out,
                             struct vt_err *err);
 vt_status vt_new_blob_publish(struct vt_new_blob *draft, struct vt_err *err);
-/* Removes an unpublished file. On S3 its parts and checkpoints stay. */
+/* Removes an unpublished file, unless it was resumed. On S3 its parts and
+ * checkpoints stay. */
 void vt_new_blob_fini(struct vt_new_blob *draft);
 
 #endif

@@ -29,10 +29,29 @@ static void push(struct vt_series *series, struct vt_backup_file *file)
     series->files[0] = file;
 }
 
-static int can_resume(const struct vt_backup_file *file,
-                      const struct vt_backup_index *head)
+static int has_hosted_files(const struct vt_backup_index *index)
 {
+    const struct vt_backup_page *pages = (const void *)index->pages.data;
+
+    for (size_t i = index->node_files.page_count;
+         i < index->pages.len / sizeof *pages; i++) {
+        if (pages[i].space == VT_DUMP_FILES) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static int can_resume(const struct vt_backup_file *file,
+                      const struct vt_backup_index *head, unsigned flags)
+{
+    int has_files = has_hosted_files(&file->index);
+
+    for (size_t i = 0; i < file->earlier_count; i++) {
+        has_files |= has_hosted_files(file->earlier[i]);
+    }
     return file->earlier_count < VT_RESUMES_MAX &&
+           !(has_files && (flags & VT_BACKUP_NO_HOSTED_FILES)) &&
            file->index.number == head->number &&
            vt_hash_eq(&file->index.previous, &head->previous) &&
            strcmp(file->index.node, head->node) == 0 &&
@@ -43,7 +62,8 @@ static int can_resume(const struct vt_backup_file *file,
  * which this attempt adds the changes. So the backup is a cut of this moment.
  * Returns VT_E_NOTFOUND if it has to begin anew. */
 static vt_status resume(struct vt_backup_writer *w,
-                        struct vt_backup_index *head, struct vt_err *err)
+                        struct vt_backup_index *head, unsigned flags,
+                        struct vt_err *err)
 {
     struct vt_backup_file *file = NULL;
     struct vt_err why = VT_ERR_INIT;
@@ -51,7 +71,7 @@ static vt_status resume(struct vt_backup_writer *w,
         vt_backup_open_checkpoint(&w->draft, head->number, &file, &why);
 
     if (status == VT_OK) {
-        status = can_resume(file, head)
+        status = can_resume(file, head, flags)
                      ? vt_new_blob_resume(&w->draft, file->index.pages_end,
                                           &file->blob, &why)
                      : VT_E_NOTFOUND;
@@ -71,9 +91,10 @@ static vt_status resume(struct vt_backup_writer *w,
 }
 
 static vt_status begin_file(struct vt_backup_writer *w,
-                            struct vt_backup_index *head, struct vt_err *err)
+                            struct vt_backup_index *head, unsigned flags,
+                            struct vt_err *err)
 {
-    vt_status status = resume(w, head, err);
+    vt_status status = resume(w, head, flags, err);
 
     vt_backup_put_head(&w->index, head);
     if (status != VT_E_NOTFOUND) {
@@ -87,7 +108,7 @@ static vt_status begin_file(struct vt_backup_writer *w,
 vt_status vt_backup_begin(struct vt_backup_writer *w,
                           const struct vt_repository *repository,
                           const char *node, const char *omitted,
-                          uint64_t time_ms, int is_full, struct vt_err *err)
+                          uint64_t time_ms, unsigned flags, struct vt_err *err)
 {
     struct vt_backup_index head = {.time_ms = time_ms};
     vt_status status;
@@ -103,7 +124,7 @@ vt_status vt_backup_begin(struct vt_backup_writer *w,
                             "%s has no number left; use another folder",
                             repository->name);
     }
-    if (status == VT_OK && head.number > 0 && !is_full &&
+    if (status == VT_OK && head.number > 0 && !(flags & VT_BACKUP_FULL) &&
         vt_series_open(repository, head.number, &w->series, err) != VT_OK) {
         status = vt_err_wrap(err, USE_FULL);
     }
@@ -122,7 +143,7 @@ vt_status vt_backup_begin(struct vt_backup_writer *w,
         *c = (char)(*c < ' ' || *c > '~' ? '?' : *c);
     }
     (void)snprintf(head.omitted, sizeof head.omitted, "%s", omitted);
-    return begin_file(w, &head, err);
+    return begin_file(w, &head, flags, err);
 }
 
 /* A checkpoint is the index so far, ended as if nothing followed. */

@@ -26,15 +26,17 @@ struct vt_backup_writer {
     uint64_t checkpoint_at; /* the file's size at the last checkpoint */
 };
 
+enum { VT_BACKUP_FULL = 1, VT_BACKUP_NO_HOSTED_FILES = 2 };
+
 /* Makes the folder if need be, and borrows the repository. The backup is a full
- * one if is_full is set, or if there is no series that can grow. It goes on
+ * one with VT_BACKUP_FULL, or if there is no series that can grow. It goes on
  * from the checkpoint of an interrupted one. `omitted` is as in the index. fini
  * follows in every case. Returns VT_OK; VT_E_STATE if another backup is being
  * written there; or what vt_series_open returns. */
 vt_status vt_backup_begin(struct vt_backup_writer *w,
                           const struct vt_repository *repository,
                           const char *node, const char *omitted,
-                          uint64_t time_ms, int is_full, struct vt_err *err);
+                          uint64_t time_ms, unsigned flags, struct vt_err *err);
 /* The caller of these two sets the source and progress of the diff. They return
  * as vt_diff_run, or VT_E_IO. The first reads only the space VT_DUMP_FILES. */
 vt_status vt_backup_add_node_files(struct vt_backup_writer *w,
