@@ -116,6 +116,7 @@ vt_status outside_call(struct outside_rpc *rpc, const char *method,
 
     *result = NULL;
     rpc->code = 0;
+    rpc->http_status = http_status;
     if (status == VT_OK) {
         status = take_result(rpc, method, http_status, answer, result, err);
     }

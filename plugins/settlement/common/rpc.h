@@ -16,6 +16,7 @@ struct outside_rpc {
     const char *url;
     /* The node's error code in the last call, or 0 if it gave none. */
     json_int_t code;
+    uint32_t http_status; /* of the last call, or 0 if it had no answer */
 };
 
 /* Sets the text of an error; err may be NULL. Returns status. */

@@ -16,6 +16,8 @@
 #define ETH_GWEI UINT64_C(1000000000)
 /* As many transactions of one account as geth's pool promises to keep. */
 #define ETH_PENDING_MAX 16u
+/* After so many failures, a relayed payout counts without its trace. */
+#define ETH_TRACE_ATTEMPTS 30u
 
 /* What was last sent with a nonce. Forgetting it costs only a fee bump. */
 struct eth_sent {
@@ -29,7 +31,8 @@ struct vt_ad {
     char url[ETH_URL_MAX + 1];
     uint64_t chain_id;
     uint64_t log_blocks;
-    uint64_t price_cap; /* in wei per gas */
+    uint64_t price_cap;      /* in wei per gas */
+    uint32_t trace_failures; /* since payouts were last checked to the end */
     struct eth_key key;
     struct eth_sent sent[ETH_PENDING_MAX]; /* indexed by nonce, as a ring */
 };

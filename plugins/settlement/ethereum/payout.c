@@ -10,6 +10,7 @@
 #include "vault.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
@@ -286,28 +287,85 @@ static const char *find_traced(const json_t *call, const uint8_t *vault,
     return input;
 }
 
-/* Anybody may relay a payout, so a missing trace must neither stop the scan nor
- * return an amount that was paid. */
-static int differs(struct vt_ad *ad, const json_t *transaction,
-                   const struct eth_log *log, const char *expected)
+/* Whether the node has said that it lacks the method or the old state. */
+static int is_final_refusal(const struct outside_rpc *rpc, const char *text)
 {
-    const char *input = pay_input(transaction, log->vault, expected);
-    struct vt_err unused = {.size = sizeof unused};
-    json_t *trace = NULL;
-    int result;
+    static const char *const phrases[] = {
+        "missing trie node", "historical state", "pruned", "not supported"};
+    int result = rpc->code == -32601 || rpc->code == -32602 ||
+                 rpc->code == -32004 || rpc->http_status == 501 ||
+                 (rpc->http_status / 100 == 4 && rpc->http_status != 408);
 
-    if (input == NULL &&
-        outside_call(&ad->rpc, "debug_traceTransaction",
-                     json_pack("[o, {s:s}]",
-                               eth_json_data(log->transaction, 32), "tracer",
-                               "callTracer"),
-                     &trace, &unused) == VT_OK) {
-        input = find_traced(trace, log->vault, expected);
+    for (size_t i = 0; i < sizeof phrases / sizeof phrases[0]; i++) {
+        result |= rpc->code != 0 && strstr(text, phrases[i]) != NULL;
     }
-    result =
-        input != NULL && strncasecmp(input, expected, strlen(expected)) != 0;
-    json_decref(trace);
     return result;
+}
+
+/* Anybody may relay a payout in a transaction that is too large to trace, so
+ * only throttling holds the scan up without a limit. */
+static int may_pass(struct vt_ad *ad, const char *text)
+{
+    return ad->rpc.http_status == 429 ||
+           (!is_final_refusal(&ad->rpc, text) &&
+            ++ad->trace_failures < ETH_TRACE_ATTEMPTS);
+}
+
+static void warn_untraced(const struct vt_ad *ad, const struct eth_log *log,
+                          const char *why)
+{
+    const struct vt_host *host = ad->rpc.host;
+    const struct vt_svc_log *out =
+        host->service(host, VT_SVC_LOG, VT_UPTO(struct vt_svc_log, put));
+    char transaction[2 + 2 * 32 + 1];
+    char line[512];
+
+    eth_to_text(log->transaction, 32, transaction);
+    (void)snprintf(line, sizeof line,
+                   "payout %" PRIu64 " counts as paid, but transaction %s "
+                   "relayed it and cannot be traced; after a restore, compare "
+                   "its recipient and amount: %.256s",
+                   log->subject, transaction, why);
+    if (out != NULL) {
+        out->put(host, VT_LOG_WARN, line, strlen(line));
+    }
+}
+
+static int differs(const char *input, const char *expected)
+{
+    return strncasecmp(input, expected, strlen(expected)) != 0;
+}
+
+/* A trace that the node will never give must neither stop the scan nor return
+ * an amount that was paid. */
+static vt_status compare_relayed(struct vt_ad *ad, const struct eth_log *log,
+                                 const char *expected, int *is_other,
+                                 struct vt_err *err)
+{
+    static const char method[] = "debug_traceTransaction";
+    struct vt_err why = {.size = sizeof why};
+    json_t *trace = NULL;
+    vt_status status = outside_call(
+        &ad->rpc, method,
+        json_pack("[o, {s:s}]", eth_json_data(log->transaction, 32), "tracer",
+                  "callTracer"),
+        &trace, &why);
+    const char *input = find_traced(trace, log->vault, expected);
+
+    *is_other = input != NULL && differs(input, expected);
+    if (status == VT_OK && input == NULL) {
+        status = eth_malformed(&why, method);
+    }
+    json_decref(trace);
+    if (status != VT_OK && may_pass(ad, why.text)) {
+        return outside_fail(err, VT_E_IO,
+                            "cannot trace payout %" PRIu64 ": %.200s",
+                            log->subject, why.text);
+    }
+    if (status != VT_OK) {
+        warn_untraced(ad, log, why.text);
+    }
+    return VT_OK;
 }
 
 /* The log has only the number, so the rest comes from the call. Its gas is no
@@ -343,7 +401,11 @@ vt_status eth_is_other_payout(struct vt_ad *ad,
         eth_put_selector(&call, pay_function);
         eth_put(&call, order.fields.at, order.fields.len - ETH_WORD);
         eth_to_text(call.at, call.len, expected);
-        *is_other = differs(ad, result, log, expected);
+        if (pay_input(result, log->vault, expected) != NULL) {
+            *is_other = differs(input, expected);
+        } else {
+            status = compare_relayed(ad, log, expected, is_other, err);
+        }
     }
     json_decref(result);
     return status;

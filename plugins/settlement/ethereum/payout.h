@@ -16,7 +16,7 @@ vt_status eth_send(struct vt_ad *ad, const struct vt_ad_payout *payout,
                    struct vt_tab signatures, struct vt_err *err);
 /* Tells whether the transaction of a log with the payout's number paid
  * something else. A call that another contract made is seen only if the node
- * traces calls. */
+ * traces calls. Returns VT_E_IO if a later attempt may get that trace. */
 vt_status eth_is_other_payout(struct vt_ad *ad,
                               const struct vt_ad_payout *payout,
                               const struct eth_log *log, int *is_other,

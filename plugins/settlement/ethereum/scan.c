@@ -222,6 +222,9 @@ static vt_status check_payments(struct vt_ad *ad, const struct reading *reading,
             memset(log->amount_be, 0, sizeof log->amount_be);
         }
     }
+    if (status == VT_OK) {
+        ad->trace_failures = 0;
+    }
     return status;
 }
 

@@ -294,6 +294,24 @@ static uint32_t outcome(void)
     return events.last_kind;
 }
 
+static void expect_failures(uint32_t status, const char *error, unsigned count)
+{
+    node.trace_status = status;
+    node.trace_error = error;
+    node.warning[0] = '\0';
+    for (unsigned i = 0; i < count; i++) {
+        ck_assert_int_eq(scan_from(0), VT_E_IO);
+        ck_assert_uint_eq(events.count, 0);
+    }
+}
+
+static void expect_untraced(void)
+{
+    ck_assert_uint_eq(outcome(), VT_AD_PAID);
+    ck_assert_ptr_nonnull(
+        strstr(node.warning, "counts as paid, but transaction 0x01"));
+}
+
 START_TEST(a_payout_fails_only_if_another_one_took_its_number)
 {
     add_log(PAID, payout.number, 101, 0, 1);
@@ -304,13 +322,20 @@ START_TEST(a_payout_fails_only_if_another_one_took_its_number)
         node.transaction = call_of("CALL", amount);
         ck_assert_uint_eq(outcome(), kind);
         json_object_set_new(node.transaction, "to", json_null());
-        ck_assert_uint_eq(outcome(), VT_AD_PAID);
+        expect_failures(200, NULL, 0);
+        expect_untraced();
+        expect_failures(200, "required historical state unavailable", 0);
+        expect_untraced();
+        expect_failures(200, "execution timeout", ETH_TRACE_ATTEMPTS - 1);
+        expect_untraced();
+        expect_failures(429, "too many requests", ETH_TRACE_ATTEMPTS + 1);
         node.trace = json_pack(
             "{s:s, s:[{s:s, s:s, s:[o]}, o, o]}", "type", "CREATE", "calls",
             "type", "CALL", "error", "execution reverted", "calls",
             call_of("CALL", 1 - amount), call_of("DELEGATECALL", 1 - amount),
             call_of("CALL", amount));
         ck_assert_uint_eq(outcome(), kind);
+        ck_assert_str_eq(node.warning, "");
         json_decref(node.trace);
         json_decref(node.transaction);
     }

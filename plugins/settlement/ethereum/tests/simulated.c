@@ -8,10 +8,12 @@
 
 #include <check.h>
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 struct simulated node;
+static uint32_t answer_status = 200;
 
 void simulated_block(uint64_t height, uint8_t hash[32])
 {
@@ -137,6 +139,11 @@ static json_t *answer_to(const char *method, const json_t *first)
     if (strcmp(method, "debug_traceTransaction") == 0 && node.trace != NULL) {
         return result(json_incref(node.trace));
     }
+    if (strcmp(method, "debug_traceTransaction") == 0 &&
+        node.trace_error != NULL) {
+        answer_status = node.trace_status;
+        return refuse(-32000, node.trace_error);
+    }
     if (strcmp(method, "eth_getStorageAt") == 0) {
         return result(eth_json_data(node.creator, ETH_ADDRESS));
     }
@@ -163,19 +170,31 @@ static vt_status ask(const struct vt_host *host,
 
     (void)host;
     (void)err;
-    *http_status = 200;
+    *http_status = answer_status;
+    answer_status = 200;
     free(text);
     json_decref(answer);
     json_decref(call);
     return status;
 }
 
+static void put_line(const struct vt_host *host, uint32_t level,
+                     const char *line, size_t len)
+{
+    (void)host, (void)level;
+    (void)snprintf(node.warning, sizeof node.warning, "%.*s", (int)len, line);
+}
+
 static const void *service(const struct vt_host *self, const char *id,
                            uint32_t min_size)
 {
     static const struct vt_svc_net net = {sizeof net, 0, ask};
+    static const struct vt_svc_log log = {.size = sizeof log, .put = put_line};
 
     (void)self;
+    if (strcmp(id, VT_SVC_LOG) == 0) {
+        return &log;
+    }
     return strcmp(id, VT_SVC_HTTP) == 0 && min_size <= sizeof net ? &net : NULL;
 }
 

@@ -20,6 +20,9 @@ struct simulated {
     const char *refusal;          /* of every transaction, or NULL */
     json_t *logs;                 /* the answer to every request for logs */
     json_t *transaction, *trace;  /* of every log; NULL if refused */
+    const char *trace_error;      /* its message, if there is no trace */
+    uint32_t trace_status;        /* the HTTP status of that error */
+    char warning[512];            /* the last line of the adapter's log */
     uint8_t creator[ETH_ADDRESS]; /* storage slot 0 of every account */
     unsigned offers;
     struct {
