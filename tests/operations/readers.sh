@@ -210,4 +210,25 @@ require on_node 1 chain status main --json
 pruned=$(($(json .first_height) - 1))
 expect 1 on_node 1 block show "$pruned"
 expect 0 chain_is 1 '.executed_height > .first_height'
+
+echo "== a node with its log in memory keeps an index until a block differs"
+make_chain pbft 2
+rm index.sqlite*
+set_option "$net/main.ini" chain storage memory
+set_option "$net/main.ini" chain log_storage memory
+set_option "$ini" services index sql
+set_option "$ini" service.index file "$work/index.sqlite"
+start_node 2
+start
+pay 9
+eventually 60 is_indexed "$id"
+stop_all TERM
+start_node 1
+eventually 60 reports 'which this node lacks'
+expect 0 is_indexed "$id"
+start_node 2
+ready 1 2
+pay 10
+eventually 60 is_indexed "$id"
+has "$(cat "$net/node1/node.log")" "rebuilding the index"
 finish

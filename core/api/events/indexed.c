@@ -40,6 +40,9 @@ void vt_indexed_start(struct vt_api_chain *chain, uint64_t height,
     vt_json_put_hash(&m, "tip_id", &snap.status.final_id);
     vt_json_put_bool(&m, "fills_gaps", 1);
     vt_json_put_bool(&m, "volatile", snap.status.has_volatile_log);
+    vt_json_put_bool(&m, "alone",
+                     snap.status.member_count == 1 && snap.status.self == 0 &&
+                         snap.status.peers_up == 0);
     vt_show_line(&m, out);
     vt_api_snap_fini(&snap);
 }

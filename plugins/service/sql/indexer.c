@@ -251,15 +251,19 @@ static int is_ahead(const struct sql_indexer *x)
     return x->position.newest_height > x->tip_height;
 }
 
-/* Another node that writes to the database may be ahead for a moment. */
+/* Another node that writes to the database may be ahead for a moment. Only a
+ * node that is alone can never get the blocks. */
 static int check_node_catches_up(struct sql_indexer *x)
 {
+    int is_late;
+
     if (!is_ahead(x) || x->tip_height >= x->awaited_height) {
         x->awaited_height = x->position.newest_height;
         x->awaited_since_ms = sv_now_ms();
     }
-    x->db.is_stale = sv_now_ms() - x->awaited_since_ms >= AHEAD_MS;
-    return !x->db.is_stale ||
+    is_late = sv_now_ms() - x->awaited_since_ms >= AHEAD_MS;
+    x->db.is_stale = is_late && x->is_alone;
+    return !is_late ||
            sql_fail(&x->db,
                     "the database has held block %" PRIu64 ", which this node "
                     "lacks; if the chain has gone back, rebuild with "
@@ -270,6 +274,7 @@ static int check_node_catches_up(struct sql_indexer *x)
 static int on_start(struct sql_indexer *x, struct sql_json data)
 {
     x->is_volatile = flag_at(data, "volatile");
+    x->is_alone = flag_at(data, "alone");
     stop_following(x);
     if ((x->db.connection == NULL && !x->db.driver->open(&x->db)) ||
         !load_position(x, data) || !check_node_can_continue(x, data)) {
@@ -496,6 +501,9 @@ static int start_over(struct sql_indexer *x)
     if (!is_due) {
         return 0;
     }
+    sv_worker_log(&x->worker,
+                  "rebuilding the index, because the chain's log is in memory "
+                  "and has begun anew");
     sql_close(&x->db);
     return x->db.driver->open(&x->db) &&
            sql_query(&x->db, "UPDATE indexed_chain SET next_height = 0",

@@ -19,6 +19,7 @@ struct sql_indexer {
     struct sql_position position; /* with the blocks that are not committed */
     int is_following;             /* the events continue that position */
     int is_volatile; /* the chain loses its blocks when the node stops */
+    int is_alone;    /* the node is the only validator, and has no peer */
     int is_in_transaction, is_in_block;
     struct sql_rows rows;
     uint64_t began_ms;
