@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { RESPONSE_MAX, type Connection } from './connection.js';
-import { UnavailableError } from './errors.js';
+import { AccessError, UnavailableError } from './errors.js';
 import type { ApiRun, ApiTransaction, ApiTxProof } from './generated/api.js';
 import { sleep, type Transport } from './transport.js';
 
@@ -9,6 +9,7 @@ const SILENCE_MAX_MS = 40_000;
 const RECONNECT_MS = 100;
 /** A busy node is behind for moments, which is no outage. */
 const GRACE_MS = 1000;
+const BAD_ID = 'HTTP 400: Last-Event-ID is not an event id';
 
 interface Placed {
   chain: string;
@@ -62,19 +63,17 @@ export async function* subscribe<T extends EventType>(
     const query = new URLSearchParams({
       chain: node.chain, types: types.join(), from: String(from), proof: String(proof),
     });
-    const [id, block] = (after ?? '').split('@');
-    const headers: Record<string, string> = id ? { 'Last-Event-ID': id } : {};
-    const request = async (more: Record<string, string>) => {
-      const init = { headers: { ...headers, ...more } };
-      const chunks = node.read(`/events?${String(query)}`, init, () => SILENCE_MAX_MS);
+    const request = async (id: string | undefined) => {
+      const headers: Record<string, string> = id ? { 'Last-Event-ID': id } : {};
+      const chunks = node.read(`/events?${String(query)}`, { headers }, () => SILENCE_MAX_MS);
       await chunks.next();
       return { node, chunks };
     };
-    if (!block) return request({});
-    return request({ 'Last-Event-Block': block }).catch((error: unknown) => {
-      // A node of release 0.2.0 does not allow this header to pages of other origins. A browser
-      // reports that like any failure of the network, as a TypeError without a cause.
-      if (error instanceof UnavailableError && error.cause instanceof TypeError) return request({});
+    // Only a node of release 0.2.0 refuses a well-formed id with a block. It would ignore the
+    // header Last-Event-Block, but does not allow that to pages of other origins.
+    return request(after).catch((error: unknown) => {
+      const [, id] = /^(.+)@[0-9a-f]{64}$/i.exec(after ?? '') ?? [];
+      if (id && error instanceof AccessError && error.message.includes(BAD_ID)) return request(id);
       throw error;
     });
   };

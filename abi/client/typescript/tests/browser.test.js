@@ -43,5 +43,7 @@ test('a page pays and proves it', { timeout: 120_000 }, async (t) => {
     server.closeAllConnections();
   });
   const [result] = await once(server, 'result');
-  assert.deepEqual(result, { isHeard: true, isResumed: true, code: 'done', units: '25000' });
+  assert.deepEqual(result, {
+    isHeard: true, isResumed: true, namesBlock: [true, true, false], code: 'done', units: '25000',
+  });
 });

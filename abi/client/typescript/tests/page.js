@@ -10,12 +10,16 @@ async function run({ nodes, genesis, chainId, keyFile }) {
   const events = client.events(['transaction'], { after: String(height - 1) });
   const { value: event } = await events.next();
   await events.return();
-  // A node of release 0.2.0 does not allow Last-Event-Block, and none allows this header.
-  const likeOldNode = (url, init) => fetch(url, 'Last-Event-Block' in init.headers
-    ? { ...init, headers: { ...init.headers, 'X-Not-Allowed': '1' } } : init);
-  const onOutage = (error) => { throw error; };
+  // The network fails once. Then the node answers like one of release 0.2.0.
+  const sent = [];
+  const likeOldNode = async (url, init) => {
+    const last = init.headers['Last-Event-ID'];
+    if (last && sent.push(last) === 1) throw new TypeError('Failed to fetch');
+    return last?.includes('@')
+      ? new Response('Last-Event-ID is not an event id\n', { status: 400 }) : fetch(url, init);
+  };
   const { id: block } = await client.call('block.get', { height: height - 1 });
-  const resumed = new Client({ nodes, chain: 'trade', fetch: likeOldNode, onOutage })
+  const resumed = new Client({ nodes, chain: 'trade', fetch: likeOldNode })
     .events(['transaction'], { after: `${height - 1}@${block}` });
   const { value: again } = await resumed.next();
   await resumed.return();
@@ -23,6 +27,7 @@ async function run({ nodes, genesis, chainId, keyFile }) {
   return {
     isHeard: event.data.tx.id === id,
     isResumed: again.data.tx.id === id,
+    namesBlock: sent.map((last) => last.endsWith(block)),
     code: (await light.transaction(id)).receipt.code,
     units: String((await light.balance(recipient.address)).value),
   };
