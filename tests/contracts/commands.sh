@@ -238,6 +238,16 @@ expect 0 vtchain contract upgrade list list --json
 same "$(json .receipt.code)" "done" "the upgrade that continues"
 expect 0 vtchain contract ask list page --all --json
 same "$(json '[.result, .pages] | tojson')" '[[10,20,30],3]' "all pages"
+sed -i -e "s/init: '()',/& migrate: '(n: int32)',/" -e 's/^  now()/  migrate(n) {}\
+&/' list/contract.js
+sed -i 's/^data_version = 2/data_version = 3/' list/contract.ini
+expect 0 vtchain contract upgrade list list 5
+refused 1 "would not run with these arguments" vtchain contract upgrade list list 5
+expect 0 vtchain contract upgrade list list
+has "$err" "migrate does not run"
+sed -i 's/^data_version = 3/data_version = 4/' list/contract.ini
+refused 1 "use --run-migrate" vtchain contract upgrade list list 5
+expect 0 vtchain contract upgrade list list 5 --run-migrate
 
 echo "== the governors award a payment that nobody can spend"
 nobody=vt1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqysfc409

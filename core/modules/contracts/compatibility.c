@@ -8,9 +8,12 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "modules/contracts/contracts.h"
+#include "modules/contracts/migration.h"
 #include "modules/contracts/value.h"
 
 #define TYPES_MAX 256u
+/* A confirmed input is {"confirmed":["migrate",argument...]}. */
+#define CONFIRMED "{\"confirmed\":"
 
 struct comparison {
     const struct vt_interface *old, *next;
@@ -139,10 +142,15 @@ vt_status vt_interface_check_upgrade(const struct vt_interface *old,
 
 /* ---- migrations ---------------------------------------------------------- */
 
+static const struct vt_declaration *find_migrate(
+    const struct vt_interface *interface)
+{
+    return vt_declaration_find(&interface->methods, vt_view_str("migrate"));
+}
+
 static int has_migrate(const struct vt_interface *interface)
 {
-    return vt_declaration_find(&interface->methods, vt_view_str("migrate")) !=
-           NULL;
+    return find_migrate(interface) != NULL;
 }
 
 static uint32_t version_of(const struct vt_interface *interface)
@@ -167,6 +175,40 @@ static int keeps_rows(const struct vt_upgrade *u, struct vt_err *err)
     return keeps_reached_types(&c);
 }
 
+static int has_same_parameters(const struct vt_declaration *old,
+                               const struct vt_declaration *next)
+{
+    int is_same = old != NULL && old->count == next->count;
+
+    for (uint32_t i = 0; is_same && i < old->count; i++) {
+        is_same =
+            vt_view_eq(old->members[i].type->text, next->members[i].type->text);
+    }
+    return is_same;
+}
+
+/* Returns a converter that is new, but for a data version that has passed. */
+static const struct vt_declaration *find_late_converter(
+    const struct vt_upgrade *u)
+{
+    for (uint32_t i = 0; i < u->next->methods.count; i++) {
+        const struct vt_declaration *method = &u->next->methods.items[i];
+        int is_late = method->converts_to > 0 &&
+                      method->converts_to < u->next->data_version;
+
+        for (uint32_t k = 0; is_late && k < u->old->methods.count; k++) {
+            const struct vt_declaration *old = &u->old->methods.items[k];
+
+            is_late = old->converts_to != method->converts_to ||
+                      !vt_is_same_converter(old->name, method->name);
+        }
+        if (is_late) {
+            return method;
+        }
+    }
+    return NULL;
+}
+
 /* Returns a method that is new, but that only a higher data version would run.
  */
 static const struct vt_declaration *find_idle_method(const struct vt_upgrade *u)
@@ -187,8 +229,9 @@ static const struct vt_declaration *find_idle_method(const struct vt_upgrade *u)
 
             is_new = was == NULL || was->converter == NULL;
         }
-        if (is_new || (old == NULL && u->next->data_version > 0 &&
-                       vt_view_eq(method->name, vt_view_str("migrate")))) {
+        if (is_new || (u->next->data_version > 0 &&
+                       vt_view_eq(method->name, vt_view_str("migrate")) &&
+                       !has_same_parameters(old, method))) {
             return method;
         }
     }
@@ -209,6 +252,9 @@ static vt_status check_versions(const struct vt_upgrade *u, struct vt_err *err)
     const uint32_t version = version_of(u->old);
     const struct vt_declaration *idle =
         u->raises_version ? NULL : find_idle_method(u);
+    /* Code that the contract has had before may return with its converters. */
+    const struct vt_declaration *late =
+        u->is_repeated ? NULL : find_late_converter(u);
 
     if (!u->raises_version && version_of(u->next) != version) {
         return vt_err_set(err, VT_E_INVALID,
@@ -223,10 +269,17 @@ static vt_status check_versions(const struct vt_upgrade *u, struct vt_err *err)
             "data_version = %u",
             VT_QUOTE(idle->name), version + 1);
     }
+    if (late != NULL) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "the new converter %.*s would not run: remove it, or "
+                          "name it for data_version = %u",
+                          VT_QUOTE(late->name), version + 1);
+    }
     if (u->runs_migrate && !u->raises_version && may_repeat_migrate(u)) {
         return vt_err_set(err, VT_E_INVALID,
                           "migrate may convert the data a second time: remove "
-                          "it, or set data_version = 2 if it must run");
+                          "it, or set data_version = 2 and use --run-migrate "
+                          "if it must run");
     }
     return VT_OK;
 }
@@ -245,4 +298,50 @@ uint32_t vt_upgrade_judge(struct vt_upgrade *u, struct vt_err *err)
                       vt_interface_check_upgrade(u->old, u->next, err) == VT_OK)
                ? VT_TX_DONE
                : VT_TX_INCOMPATIBLE;
+}
+
+void vt_upgrade_confirm(struct vt_buf *input)
+{
+    const size_t len = input->len;
+    const size_t mark = sizeof CONFIRMED - 1;
+
+    if (len > 0 && vt_buf_put(input, CONFIRMED "}", mark + 1) == VT_OK) {
+        memmove(input->data + mark, input->data, len);
+        memcpy(input->data, CONFIRMED, mark);
+    }
+}
+
+uint32_t vt_upgrade_judge_input(const struct vt_interface *old,
+                                const struct vt_interface *next,
+                                struct vt_view *input, struct vt_err *err)
+{
+    const size_t mark = sizeof CONFIRMED - 1;
+    const int is_confirmed = input->len > mark &&
+                             memcmp(input->ptr, CONFIRMED, mark) == 0 &&
+                             input->ptr[input->len - 1] == '}';
+
+    if (is_confirmed) {
+        *input = vt_view_of(input->ptr + mark, input->len - mark - 1);
+    }
+    if (!has_migrate(next) || next->data_version == 0) {
+        return VT_TX_DONE;
+    }
+    if (next->data_version == version_of(old) + 1 && has_migrate(old) &&
+        !is_confirmed) {
+        (void)vt_err_set(err, VT_E_INVALID,
+                         "the deployed code has a migrate too, so it may "
+                         "convert the data a second time: remove it, or use "
+                         "--run-migrate if it must run");
+        return VT_TX_BAD_MIGRATION;
+    }
+    /* Only an argument puts a comma into ["migrate"]. */
+    if (next->data_version == version_of(old) && input->len > 0 &&
+        memchr(input->ptr, ',', input->len) != NULL) {
+        (void)vt_err_set(err, VT_E_INVALID,
+                         "migrate would not run with these arguments: leave "
+                         "them out, or set data_version = %u if it must run",
+                         next->data_version + 1);
+        return VT_TX_BAD_MIGRATION;
+    }
+    return VT_TX_DONE;
 }

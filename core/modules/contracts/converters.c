@@ -5,6 +5,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "modules/contracts/contracts.h"
+#include "modules/contracts/migration.h"
 #include "modules/contracts/value.h"
 
 #define NAME_SIZE 49u
@@ -22,6 +23,16 @@ static void simplify(struct vt_view name, char out[NAME_SIZE])
         }
     }
     out[len] = '\0';
+}
+
+int vt_is_same_converter(struct vt_view a, struct vt_view b)
+{
+    char first[NAME_SIZE];
+    char second[NAME_SIZE];
+
+    simplify(a, first);
+    simplify(b, second);
+    return strcmp(first, second) == 0;
 }
 
 /* Takes the storage's name from "migrateNameV2". Returns the version, or 0 if

@@ -71,6 +71,21 @@ static uint32_t govern(struct vt_exec *x, const struct vt_tx_manage *p,
     return change(x, &p->contract, d);
 }
 
+/* The owner pays for a migration's steps, and so may suspend them. */
+static uint32_t pause_or_resume(struct vt_exec *x, const struct vt_tx_manage *p,
+                                struct vt_deployment *d)
+{
+    d->paused_by_owner = p->act == VT_MANAGE_PAUSE;
+    if (d->paused_by_governors && !d->paused_by_owner) {
+        return VT_TX_FROZEN;
+    }
+    if (vt_contract_is_migrating(x, &p->contract)) {
+        (d->paused_by_owner ? vt_migration_suspend
+                            : vt_migration_start)(x, &p->contract);
+    }
+    return change(x, &p->contract, d);
+}
+
 static uint32_t retire(struct vt_exec *x, const struct vt_tx *tx,
                        const struct vt_tx_manage *p, struct vt_deployment *d)
 {
@@ -126,10 +141,7 @@ uint32_t vt_manage_execute(struct vt_exec *x, const struct vt_tx *tx,
     } else if (d.is_retired) {
         code = VT_TX_RETIRED;
     } else if (!p->as_governor) {
-        d.paused_by_owner = p->act == VT_MANAGE_PAUSE;
-        code = d.paused_by_governors && p->act == VT_MANAGE_RESUME
-                   ? VT_TX_FROZEN
-                   : change(x, &p->contract, &d);
+        code = pause_or_resume(x, p, &d);
     } else if (is_approved(x, tx, &p->contract)) {
         code = govern(x, p, &d);
     } else {

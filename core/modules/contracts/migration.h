@@ -6,8 +6,8 @@
  * An upgrade records a task for each storage to convert and each index to
  * delete or build. A timer of the ledger then works through them, one step in a
  * block. Each task has a cursor, which moves together with the row's change, so
- * no row is handled twice. A row that fails stops the migration until the next
- * upgrade.
+ * no row is handled twice. A row that fails, or the owner's pause, stops the
+ * migration until the owner upgrades or resumes the contract.
  */
 #ifndef VT_MODULES_CONTRACTS_MIGRATION_H
 #define VT_MODULES_CONTRACTS_MIGRATION_H
@@ -21,7 +21,27 @@ struct vt_migration_row {
     struct vt_view storage, index; /* names; no index means a conversion */
     struct vt_view key, value;
     struct vt_buf *shown; /* The call writes the key there, as JSON. */
+    int *is_skipped;      /* The call sets it if the key has other types. */
 };
+
+/* The key in the contract's storage that counts the rows which its last
+ * migration has skipped. No storage or index can have this name. */
+#define VT_SKIPPED_ROWS_KEY vt_view_of(".skipped", sizeof ".skipped")
+
+/* Marks the input of an upgrade: its owner states that `migrate` is to run. */
+void vt_upgrade_confirm(struct vt_buf *input);
+/* Removes that mark, and refuses an input with which `migrate` would be
+ * repeated by mistake, or whose arguments would be lost. Returns VT_TX_DONE, or
+ * VT_TX_BAD_MIGRATION with the reason in `err`. */
+uint32_t vt_upgrade_judge_input(const struct vt_interface *old,
+                                const struct vt_interface *next,
+                                struct vt_view *input, struct vt_err *err);
+/* Whether two names of methods differ only in case and underscores. */
+int vt_is_same_converter(struct vt_view a, struct vt_view b);
+/* Whether a stored key has the types that its storage declares now. */
+int vt_migration_key_fits(struct vt_exec *x,
+                          const struct vt_declaration *storage,
+                          struct vt_view key);
 
 /* Returns 0 before VT_RULES_CONTRACT_DATA. */
 int vt_contract_is_migrating(struct vt_exec *x,
@@ -37,6 +57,8 @@ uint32_t vt_migration_plan(struct vt_contract_job *job,
                            const struct vt_interface *next);
 /* Starts or continues the migration, if there is something to do. */
 void vt_migration_start(struct vt_exec *x, const struct vt_address *contract);
+/* Stops a migration that runs, because its owner has paused the contract. */
+void vt_migration_suspend(struct vt_exec *x, const struct vt_address *contract);
 /* Deletes a task of a retired contract. Returns its size, or 0 if none is left.
  */
 size_t vt_migration_collect(struct vt_exec *x,

@@ -16,20 +16,20 @@ struct plan {
     struct vt_err err;
 };
 
-static int first_row(struct plan *p, struct vt_view name, struct vt_view *value)
+static int first_row(struct plan *p, struct vt_view name, struct vt_scan *scan,
+                     struct vt_view *value)
 {
-    struct vt_scan scan;
-
     p->gas += VT_GAS_NEXT;
     return vt_migration_next_entry(p->x, p->contract, name, vt_view_of(NULL, 0),
-                                   &scan, value);
+                                   scan, value);
 }
 
 static int is_empty(void *plan, const struct vt_declaration *storage)
 {
     struct vt_view value;
+    struct vt_scan scan;
 
-    return !first_row(plan, storage->name, &value);
+    return !first_row(plan, storage->name, &scan, &value);
 }
 
 static int is_repeated(struct plan *p, uint32_t versions,
@@ -114,9 +114,16 @@ static uint32_t plan_conversions(struct plan *p)
     for (uint32_t i = 0; code == VT_TX_DONE && i < list->count; i++) {
         const struct vt_declaration *storage = &list->items[i];
         struct vt_view value;
+        struct vt_scan scan;
 
-        if (storage->converter != NULL && first_row(p, storage->name, &value)) {
-            code = check_old_type(p, storage, value);
+        if (storage->converter != NULL &&
+            first_row(p, storage->name, &scan, &value)) {
+            const struct vt_view key = vt_view_of(
+                scan.key.bytes + VT_ADDRESS_LEN, scan.key.len - VT_ADDRESS_LEN);
+
+            if (vt_migration_key_fits(p->x, storage, key)) {
+                code = check_old_type(p, storage, value);
+            }
             save_task(p, 0,
                       &(struct vt_migration_task){
                           .name = storage->name, .place = i, .visits = 1});
@@ -228,9 +235,12 @@ uint32_t vt_migration_plan(struct vt_contract_job *job,
         .err = VT_ERR_INIT};
     uint32_t code;
 
-    p.upgrade.is_repeated = has_migrate && next->data_version == 0 &&
+    p.upgrade.is_repeated = (has_migrate || next->data_version > 0) &&
                             is_repeated(&p, contract->versions, package);
     code = vt_upgrade_judge(&p.upgrade, &p.err);
+    if (code == VT_TX_DONE) {
+        code = vt_upgrade_judge_input(old, next, &job->message.input, &p.err);
+    }
     code = code == VT_TX_DONE ? check_unfinished(&p) : code;
     if (code == VT_TX_DONE && p.upgrade.raises_version) {
         code = plan_conversions(&p);

@@ -36,6 +36,31 @@ static void index_row(struct vt_frame *f, const struct vt_declaration *storage)
     vt_frame_end(f, VT_OUT_DONE, vt_view_str("null"));
 }
 
+/* An upgrade without a data version may have left rows with any key. Decoding
+ * alone does not tell a string from an address, or an int from an int32. */
+int vt_migration_key_fits(struct vt_exec *x,
+                          const struct vt_declaration *storage,
+                          struct vt_view key)
+{
+    struct vt_buf json = VT_BUF_INIT(VT_VM_TEXT_MAX);
+    struct vt_buf encoded = VT_BUF_INIT(VT_VM_TEXT_MAX);
+    struct vt_err err = VT_ERR_INIT;
+    vt_status status = VT_E_INVALID;
+
+    vt_put_literal(&json, "[");
+    if (vt_storage_key_decode(storage, key, &json)) {
+        json.len -= json.len > 1; /* the last comma */
+        vt_put_literal(&json, "]");
+        status = vt_storage_key_encode(x->rules, storage, vt_buf_view(&json),
+                                       &encoded, &err);
+    }
+    vt_store_fail(x->store, status == VT_E_NOMEM ? status : VT_OK);
+    vt_run_check_memory(x, &json);
+    vt_buf_fini(&encoded);
+    vt_buf_fini(&json);
+    return status == VT_OK;
+}
+
 /* The plan keeps tasks only for what the contract's interface has. */
 int vt_frame_begin_row(struct vt_frame *f, struct vt_view *input)
 {
@@ -44,12 +69,13 @@ int vt_frame_begin_row(struct vt_frame *f, struct vt_view *input)
         vt_declaration_find(&f->interface->storage, row->storage);
     struct vt_buf *parts = &f->scratch;
 
-    if (!vt_storage_key_decode(storage, row->key, parts)) {
-        vt_frame_fail(
-            f, VT_OUT_REVERTED, "TypeError",
-            vt_view_str("a stored key does not have the declared types"));
+    /* No converter could take such a key, so stopping would be final. */
+    if (!vt_migration_key_fits(f->x, storage, row->key)) {
+        *row->is_skipped = 1;
+        vt_frame_end(f, VT_OUT_DONE, vt_view_str("null"));
         return 0;
     }
+    (void)vt_storage_key_decode(storage, row->key, parts);
     vt_put_literal(row->shown, "[");
     (void)vt_buf_put(row->shown, parts->data, parts->len - (parts->len > 0));
     vt_put_literal(row->shown, "]");

@@ -8,6 +8,9 @@
 #include "modules/contracts/frame.h"
 #include "modules/contracts/migration.h"
 
+#include <inttypes.h>
+#include <stdio.h>
+
 /* A step begins no row after it has used this part of block_gas. */
 #define STEP_SHARE 8u
 #define SHOWN_KEY_MAX 1024u
@@ -21,6 +24,7 @@ struct step {
     int is_index;
     uint8_t cursor[VT_STORAGE_KEY_MAX];
     uint64_t used, affordable; /* gas */
+    uint64_t skipped;          /* rows, in this step */
     struct vt_buf row, error;
 };
 
@@ -102,6 +106,7 @@ void vt_migration_start(struct vt_exec *x, const struct vt_address *contract)
 {
     struct vt_contract_migration migration;
     struct vt_migration_task task;
+    struct vt_view skipped;
 
     if (find_any_task(x, contract, &task) < 0) {
         return;
@@ -110,10 +115,28 @@ void vt_migration_start(struct vt_exec *x, const struct vt_address *contract)
         vt_timer_cancel(x, migration.due_ms, migration.timer);
     } else {
         migration.since = x->block.height;
+        if (vt_storage_load(x->store, contract, VT_SKIPPED_ROWS_KEY,
+                            &skipped)) {
+            vt_storage_delete(x->store, contract, VT_SKIPPED_ROWS_KEY);
+        }
     }
     migration.error.len = 0;
     schedule(x, contract, &migration);
     vt_contract_migration_save(x->store, contract, &migration);
+}
+
+void vt_migration_suspend(struct vt_exec *x, const struct vt_address *contract)
+{
+    struct vt_contract_migration migration;
+
+    if (vt_contract_migration_load(x->store, contract, &migration) &&
+        migration.error.len == 0) {
+        vt_timer_cancel(x, migration.due_ms, migration.timer);
+        migration.row.len = 0;
+        migration.error = vt_view_str(
+            "[\"Paused\",\"the owner has paused the contract\",\"\"]");
+        vt_contract_migration_save(x->store, contract, &migration);
+    }
 }
 
 /* ---- one step ------------------------------------------------------------ */
@@ -202,7 +225,9 @@ static void visit_row(struct step *s)
 {
     const struct vt_view name = s->task.name;
     const uint8_t *stop = memchr(name.ptr, '.', name.len);
-    struct vt_migration_row row = {.storage = name, .shown = &s->row};
+    int is_skipped = 0;
+    struct vt_migration_row row = {
+        .storage = name, .shown = &s->row, .is_skipped = &is_skipped};
     struct vt_scan scan;
 
     if (stop != NULL) {
@@ -217,6 +242,7 @@ static void visit_row(struct step *s)
         memcpy(s->cursor, row.key.ptr, row.key.len);
         s->task.cursor = vt_view_of(s->cursor, row.key.len);
         s->migration.rows++;
+        s->skipped += is_skipped != 0;
     }
 }
 
@@ -271,6 +297,23 @@ static void pay(struct step *s)
     x->receipt.gas_used = s->used;
 }
 
+/* The count outlasts the migration, which may end in its upgrade's block. */
+static void count_skipped(struct step *s)
+{
+    struct vt_view stored;
+    uint64_t count = 0;
+    char text[24];
+
+    vt_storage_load(s->x->store, s->contract, VT_SKIPPED_ROWS_KEY, &stored);
+    for (size_t i = 0; i < stored.len; i++) {
+        count = 10 * count + (uint64_t)(stored.ptr[i] - '0');
+    }
+    (void)snprintf(text, sizeof text, "%" PRIu64, count + s->skipped);
+    vt_storage_save(s->x->store, s->contract, VT_SKIPPED_ROWS_KEY,
+                    vt_view_str(text));
+    s->used += VT_GAS_WRITE;
+}
+
 static void save(struct step *s)
 {
     struct vt_exec *x = s->x;
@@ -318,7 +361,8 @@ uint32_t vt_migration_step_execute(struct vt_exec *x, const struct vt_tx *tx,
 
     (void)p;
     if (!vt_store_fail(x->store, vt_run_begin(x, &run)) &&
-        vt_contract_migration_load(x->store, s.contract, &s.migration)) {
+        vt_contract_migration_load(x->store, s.contract, &s.migration) &&
+        s.migration.error.len == 0) {
         find_payer(&s);
         choose_task(&s);
         do {
@@ -326,6 +370,9 @@ uint32_t vt_migration_step_execute(struct vt_exec *x, const struct vt_tx *tx,
         } while (s.task.name.len > 0 && s.error.len == 0 &&
                  s.used < x->rules->block_gas / STEP_SHARE &&
                  vt_block_has_room(run.block) && x->store->failed == VT_OK);
+        if (s.skipped > 0) {
+            count_skipped(&s);
+        }
         vt_run_check_memory(x, &s.row);
         vt_run_check_memory(x, &s.error);
         run.block->timer_gas += s.used + 1;

@@ -10,6 +10,7 @@
 #include "modules/contracts/files.h"
 #include "modules/contracts/interface.h"
 #include "modules/contracts/kept.h"
+#include "modules/contracts/migration.h"
 
 /* ---- contract.get -------------------------------------------------------- */
 
@@ -78,6 +79,7 @@ static void put_deployment(struct vt_json_maker *m, const struct vt_args *args,
     struct vt_deployment d = {0};
     struct vt_package package;
     struct vt_contract_migration migration;
+    struct vt_view skipped;
     const int is_migrating =
         vt_contract_migration_get(args->snap->state, &args->address,
                                   &migration) == VT_OK;
@@ -102,6 +104,12 @@ static void put_deployment(struct vt_json_maker *m, const struct vt_args *args,
     if (vt_contract_package(args->snap->state, &args->address, &bytes,
                             &package) == VT_OK) {
         (void)vt_show_value(m, "interface", package.interface);
+        /* Without an interface, a contract may use any key itself. */
+        if (package.interface.len > 0 &&
+            vt_storage_get(args->snap->state, &args->address,
+                           VT_SKIPPED_ROWS_KEY, &skipped) == VT_OK) {
+            (void)vt_show_value(m, "skipped_rows", skipped);
+        }
     }
     vt_buf_fini(&bytes);
     put_last_timer(m, args);

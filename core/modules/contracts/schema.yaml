@@ -434,11 +434,12 @@ api:
         code: hex The current code; empty for a package.
         status: (active|paused|paused_by_governors|migrating|retired) Whether it can be called.
         migration?:
-          status: (running|stopped) A migration that has stopped continues after another upgrade with the same data version.
+          status: (running|stopped) A migration that has stopped continues when the owner resumes the contract or upgrades it with the same data version.
           since rows gas_used: number The height at which it began, the rows that it has handled, and their gas.
           task: string The storage or `storage.index` on which it worked last.
           row?: value The key of the row on which it worked last, as an array.
           error?: contract_error Why it has stopped at that row.
+        skipped_rows?: number How often its last migration has skipped a row because the key has other types than the storage declares.
         package?: hash The SHA-256 of its package.
         runtime?: hash The SHA-256 of the runtime that the package needs.
         interface?: value Its interface description.

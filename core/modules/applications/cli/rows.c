@@ -17,7 +17,10 @@
                 "UI template names")
 #define APP_VERSION(help) OPTIONAL_ARG("VERSION", "a label or a number; " help)
 #define STEPS CHAIN, SIGNER, KEYS, PASSWORD_FILE, REQUEST_ID, TIMEOUT, PLUGINS
-#define RELEASE STEPS, FLAG("dry_run", "show the costs, and send nothing")
+#define RELEASE                                                                \
+    STEPS, FLAG("dry_run", "show the costs, and send nothing"),                \
+        FLAG("run_migrate", "run a contract's `migrate` although its "         \
+                            "deployed code has one too")
 
 const struct vt_cli_command vt_cli_app_commands[] = {
     {.path = "app new",

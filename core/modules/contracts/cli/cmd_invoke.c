@@ -16,6 +16,7 @@
 #include "modules/contracts/cli/commands.h"
 #include "modules/contracts/cli/pages.h"
 #include "modules/contracts/cli/remote.h"
+#include "modules/contracts/migration.h"
 
 #include <inttypes.h>
 
@@ -159,6 +160,32 @@ static int read_input(struct job *j, const struct vt_interface *interface,
                    first < j->word_count) {
             code = no_such_method(j, interface, name);
         }
+    }
+    j->call.payload.input = vt_buf_view(&j->input);
+    return code;
+}
+
+/* Reads the arguments of `init` or `migrate`. With a data version, `migrate`
+ * may not run, and then it needs none. */
+static int read_setup(struct job *j, const char *name, size_t first)
+{
+    const struct vt_interface *interface = j->package.interface;
+    int code = 0;
+
+    if (j->call.payload.act != VT_INVOKE_UPGRADE || interface == NULL ||
+        interface->data_version == 0) {
+        return read_input(j, interface, name, first);
+    }
+    j->method = vt_declaration_find(&interface->methods, vt_view_str(name));
+    if (first < j->word_count) {
+        code = read_input(j, interface, name, first);
+    } else if (j->method != NULL) {
+        (void)vt_buf_printf(&j->input, "[\"%s\"]", name);
+    }
+    /* `app dev` does not have the option. */
+    if (vt_options_index(j->cli->options, "run_migrate") >= 0 &&
+        vt_cli_flag(j->cli, "run_migrate")) {
+        vt_upgrade_confirm(&j->input);
     }
     j->call.payload.input = vt_buf_view(&j->input);
     return code;
@@ -530,7 +557,7 @@ static int prepare(struct job *j, size_t at, const char *method)
 {
     if (vt_target_package(j->chain, vt_cli_arg(j->cli, at), &j->package) != 0 ||
         vt_remote_check_rules(j->chain, j->package.interface) != 0 ||
-        read_input(j, j->package.interface, method, at + 1) != 0) {
+        read_setup(j, method, at + 1) != 0) {
         return j->cli->exit_code;
     }
     j->call.payload.code = j->package.id;
@@ -569,6 +596,8 @@ static int check_upgrade(struct job *j, enum vt_migrate_wish wish,
                          int is_forced)
 {
     SCOPED_JSON contract = NULL;
+    struct vt_view input = j->call.payload.input;
+    struct vt_err err = VT_ERR_INIT;
 
     if (vt_cli_query(j->cli, "contract.get", &contract,
                      AS_ADDRESS("address", &j->call.payload.contract)) != 0 ||
@@ -576,11 +605,18 @@ static int check_upgrade(struct job *j, enum vt_migrate_wish wish,
         (!is_forced && check_owner(j, contract) != 0)) {
         return j->cli->exit_code;
     }
-    return j->deployed == NULL || j->package.interface == NULL
-               ? 0
-               : vt_remote_check_upgrade(
-                     j->chain, &(struct vt_upgrade_check){
-                                   &j->call.payload.contract, contract,
+    if (j->deployed == NULL || j->package.interface == NULL) {
+        return 0;
+    }
+    if (!is_forced && vt_upgrade_judge_input(j->deployed, j->package.interface,
+                                             &input, &err) != VT_TX_DONE) {
+        return vt_cli_fail(j->cli, VT_EXIT_FAILED,
+                           vt_tx_code_name(VT_TX_BAD_MIGRATION), "%s",
+                           err.text);
+    }
+    return vt_remote_check_upgrade(
+        j->chain,
+        &(struct vt_upgrade_check){&j->call.payload.contract, contract,
                                    j->deployed, &j->package, wish, is_forced});
 }
 
@@ -656,7 +692,7 @@ static int begin_change(struct job *j, struct vt_target *t,
     }
     return interface == NULL || change->method == NULL
                ? 0
-               : read_input(j, interface, change->method, 0);
+               : read_setup(j, change->method, 0);
 }
 
 static int end_change(struct job *j, const struct vt_code_change *change,

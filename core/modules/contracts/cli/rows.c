@@ -233,8 +233,8 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
          "an upgrade with the same data version continues it.",
      .args = {CONTRACT, CODE, INPUT("the arguments of `migrate`")},
      .options = {SENDING, RUNNING, BYTECODE,
-                 FLAG("run_migrate", "under rule version 2, run `migrate` "
-                                     "although the deployed code has one too")},
+                 FLAG("run_migrate", "run `migrate` although the deployed "
+                                     "code has one too")},
      .example = "vtchain contract upgrade " EXAMPLE_CONTRACT
                 " counter --chain gold --key alice",
      .run = vt_cmd_contract_upgrade,

@@ -28,7 +28,7 @@ static const struct form {
     [VT_VERB_TEST] = {"test", "TITLE", 0, ANY, 0},
     [VT_VERB_DEPLOY] = {"deploy", "NAME [ARG...]", 1, ANY, RUNS | OPTION(FROM)},
     [VT_VERB_UPGRADE] = {"upgrade", "NAME [ARG...]", 1, ANY,
-                         RUNS | OPTION(FROM)},
+                         RUNS | OPTION(FROM) | OPTION(RUN_MIGRATE)},
     [VT_VERB_CALL] = {"call", "NAME METHOD [ARG...]", 2, ANY, RUNS},
     [VT_VERB_ASK] = {"ask", "NAME METHOD [ARG...]", 2, ANY, RUNS | OPTION(ALL)},
     [VT_VERB_PAUSE] = {"pause", "NAME", 1, 1, OPTION(AS) | MAY_FAIL},
@@ -47,7 +47,7 @@ static const struct form {
     [VT_VERB_ROLES] = {"roles", "NAME [ROLE...]", 1, ANY, 0}};
 
 static const char *const option_names[VT_STEP_OPTIONS] = {
-    "--as", "--from", "--value", "--asset", "--gas", "--all"};
+    "--as", "--from", "--value", "--asset", "--gas", "--all", "--run-migrate"};
 
 struct line {
     struct vt_arena *arena;
@@ -191,7 +191,7 @@ static vt_status read_option(struct line *l, size_t at, struct vt_step *step)
             (form->flags & 1u << i) == 0) {
             continue;
         }
-        if (i == VT_STEP_ALL) {
+        if (i >= VT_STEP_ALL) {
             step->option[i] = "";
             return VT_OK;
         }
@@ -220,7 +220,8 @@ static vt_status read_words(struct line *l, struct vt_step *step)
         }
         if (word.len > 2 && memcmp(word.ptr, "--", 2) == 0) {
             status = read_option(l, at, step);
-            at += !is_word(word, option_names[VT_STEP_ALL]);
+            at += !is_word(word, option_names[VT_STEP_ALL]) &&
+                  !is_word(word, option_names[VT_STEP_RUN_MIGRATE]);
         } else {
             step->words[step->count++] = keep(l, word);
         }

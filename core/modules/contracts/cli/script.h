@@ -36,7 +36,8 @@ enum vt_step_option {
     VT_STEP_VALUE,
     VT_STEP_ASSET,
     VT_STEP_GAS,
-    VT_STEP_ALL, /* It takes no value. */
+    VT_STEP_ALL, /* It and those after it take no value. */
+    VT_STEP_RUN_MIGRATE,
     VT_STEP_OPTIONS
 };
 

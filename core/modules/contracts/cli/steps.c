@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/typed.h"
 #include "modules/contracts/cli/pages.h"
+#include "modules/contracts/migration.h"
 
 static void forget_outcomes(struct vt_tester *t)
 {
@@ -230,6 +231,10 @@ static int invoke(struct vt_tester *t, const struct vt_step *step,
     if (payload.act == VT_INVOKE_CALL || method != NULL || step->count > 1) {
         vt_words_to_json(&reader, name, method, step->words + first,
                          step->count - first, &input);
+    }
+    if (step->option[VT_STEP_RUN_MIGRATE] != NULL &&
+        interface->data_version > 0) {
+        vt_upgrade_confirm(&input);
     }
     call.payload.input = vt_buf_view(&input);
     if (step->option[VT_STEP_ALL] != NULL) {

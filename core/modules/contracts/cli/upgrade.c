@@ -134,6 +134,13 @@ int vt_remote_check_upgrade(struct vt_target *t,
                            vt_tx_code_name(VT_TX_BAD_MIGRATION),
                            "restoring this code would run its migrate again");
     }
+    if (refusal == VT_TX_DONE && !upgrade.runs_migrate &&
+        check->wish != VT_MIGRATE_NEVER &&
+        vt_declaration_find(&upgrade.next->methods, vt_view_str("migrate")) !=
+            NULL) {
+        vt_cli_note(t->cli, "migrate does not run, because data_version stays "
+                            "the same");
+    }
     if (refusal == VT_TX_BAD_MIGRATION) {
         return check_repetition(t->cli, check, &err);
     }
@@ -144,6 +151,18 @@ int vt_remote_check_upgrade(struct vt_target *t,
 }
 
 /* ---- following ----------------------------------------------------------- */
+
+static void note_skipped(struct vt_cli *cli, const struct vt_json *contract)
+{
+    const uint64_t count = vt_json_u64_or(contract, "skipped_rows", 0);
+
+    if (count > 0) {
+        vt_cli_note(cli,
+                    "the last migration has skipped %" PRIu64
+                    " rows, whose keys have other types than declared",
+                    count);
+    }
+}
 
 int vt_remote_await_migration(struct vt_target *t,
                               const struct vt_address *contract,
@@ -162,6 +181,7 @@ int vt_remote_await_migration(struct vt_target *t,
         }
         migration = vt_json_at(answer, "migration");
         if (migration == NULL) {
+            note_skipped(t->cli, answer);
             return 0;
         }
         if (vt_json_text_is(migration, "status", "stopped")) {
@@ -207,8 +227,9 @@ int vt_remote_finish_migration(struct vt_target *t,
     (void)vt_cli_fail(
         t->cli, VT_EXIT_FAILED, "migration_stopped",
         "the migration has stopped at %.700s; the contract cannot be called "
-        "until you remove the cause and run `vtchain contract upgrade` with "
-        "the same data_version, which continues there",
+        "until you remove the cause and run `vtchain contract resume`, or "
+        "`vtchain contract upgrade` with the same data_version and no "
+        "arguments; both continue there",
         vt_buf_text(&text));
     vt_json_begin(&m);
     vt_json_put(&m, "migration", migration);

@@ -330,6 +330,10 @@ START_TEST(migrate_runs_only_when_it_is_asked_for)
         {BOOK(VERSION(3), "", CONVERTER(2)), VT_TX_DONE, 0},
         {BOOK(VERSION(3), "", CONVERTER(3)), VT_TX_BAD_MIGRATION, 0},
         {BOOK(VERSION(3), "", ""), VT_TX_DONE, 0},
+        /* A converter for a version that has passed cannot be new. */
+        {BOOK(VERSION(4), "", CONVERTER(3)), VT_TX_BAD_MIGRATION, 0},
+        {BOOK(VERSION(3), "", CONVERTER(1)), VT_TX_BAD_MIGRATION, 0},
+        {BOOK(VERSION(3), "", CONVERTER(2)), VT_TX_DONE, 0}, /* a rollback */
         /* The empty cell may go. */
         {"{'name':'B'," VERSION(
              4) "'storage':[{'name':'rows','key':['int'],'value':'int'}]}",
@@ -343,6 +347,123 @@ START_TEST(migrate_runs_only_when_it_is_asked_for)
                       "step %zu: %u calls, %s", i, calls, output());
     }
     expect_rows(3, 10, 0);
+    harness_end();
+}
+END_TEST
+
+static void count_call(const struct vt_vm_host *host, struct vt_vm_frame *frame)
+{
+    (void)host;
+    (void)frame;
+    calls++;
+}
+
+#define MIGRATE_WITH(type)                                                     \
+    ",{'name':'migrate','params':[{'name':'n','type':'" type "'}]}"
+
+START_TEST(migrate_is_neither_repeated_nor_dropped_silently)
+{
+    static const char second[] = BOOK(VERSION(2), "", MIGRATE_WITH("int"));
+    static const char third[] = BOOK(VERSION(3), "", MIGRATE_WITH("int"));
+    static const char confirmed[] = "{'confirmed':['migrate',5]}";
+    static const struct {
+        const char *interface, *input;
+        uint32_t code, calls;
+    } steps[] = {{second, "['migrate',5]", VT_TX_DONE, 1},
+                 {second, "['migrate',5]", VT_TX_BAD_MIGRATION, 0},
+                 {second, "['migrate']", VT_TX_DONE, 0},
+                 {BOOK(VERSION(2), "", MIGRATE_WITH("bool")), "",
+                  VT_TX_BAD_MIGRATION, 0},
+                 {BOOK(VERSION(2), "", MIGRATE), "", VT_TX_BAD_MIGRATION, 0},
+                 {BOOK(VERSION(3), "", MIGRATE), "", VT_TX_BAD_MIGRATION, 0},
+                 {third, "['migrate',5]", VT_TX_BAD_MIGRATION, 0},
+                 {third, "{'confirmed':['run',5]}", VT_TX_RUN_REVERTED, 0},
+                 {third, confirmed, VT_TX_DONE, 1},
+                 {third, confirmed, VT_TX_BAD_MIGRATION, 0}};
+
+    begin(BOOK("", "", ""), 0);
+    h.raw = count_call;
+    for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+        const struct vt_hash code = upload_package(steps[i].interface, "code");
+
+        calls = 0;
+        ck_assert_msg(invoke(0, VT_INVOKE_UPGRADE, 0, &code, steps[i].input) ==
+                              steps[i].code &&
+                          calls == steps[i].calls,
+                      "step %zu: %u calls, %s", i, calls, output());
+    }
+    harness_end();
+}
+END_TEST
+
+static long count_skipped(void)
+{
+    long count = 0;
+
+    (void)count_entries(".skipped", &count);
+    return count;
+}
+
+#define KEYED(key, value, methods)                                             \
+    "{'name':'B','storage':[{'name':'rows','key':['" key "'],'value':'" value  \
+    "'}],'methods':[" RUN methods "]}"
+
+START_TEST(rows_with_older_keys_are_skipped_and_counted)
+{
+    long sum = 0;
+
+    harness_begin();
+    OK(install(VT_INVOKE_DEPLOY, KEYED("string", "bool", "")));
+    OK(run("put ['rows','ann',true]"));
+    /* This key decodes, but is too large for an int. */
+    OK(upgrade(KEYED("amount", "bool", MIGRATE)));
+    OK(run("put ['rows','99999999999999999999',true]"));
+    OK(upgrade(BOOK("", "", MIGRATE)));
+    OK(run("put ['rows',1,5]"));
+    h.box.rules->version = 3;
+    h.box.rules->block_gas = h.box.gas_limit;
+    h.raw = convert;
+    bad_key = -1;
+    OK(upgrade(BOOK(VERSION(2), "", CONVERTER(2))));
+    ck_assert_str_eq(finish(), "");
+    ck_assert_uint_eq(count_entries("rows", &sum), 3);
+    ck_assert_int_eq(sum, 50);
+    ck_assert_int_eq(count_skipped(), 2);
+    OK(upgrade(BOOK(VERSION(2), INDEX, "")));
+    ck_assert_str_eq(finish(), "");
+    ck_assert_uint_eq(count_entries("rows.", &sum), 1);
+    ck_assert_int_eq(count_skipped(), 2);
+    OK(run("get ['rows',1]"));
+    EXPECT_ANSWERS("50\n");
+    harness_end();
+}
+END_TEST
+
+START_TEST(the_owners_pause_suspends_the_steps)
+{
+    struct vt_tx_manage p = {.act = VT_MANAGE_PAUSE};
+    uint32_t before;
+
+    begin(BOOK("", "", ""), 900);
+    p.contract = h.contracts[0];
+    OK(upgrade(BOOK(VERSION(2), "", CONVERTER(2))));
+    OK(submit(0, VT_TX_MANAGE, &p));
+    before = calls;
+    idle();
+    ck_assert(calls == before && calls < 900);
+    ck_assert_ptr_nonnull(strstr(finish(), "Paused"));
+    ck_assert_int_eq(vt_timers_next(h.box.state), 0);
+    p.act = VT_MANAGE_RESUME;
+    OK(submit(0, VT_TX_MANAGE, &p));
+    ck_assert_str_eq(finish(), "");
+    expect_rows(900, 10, 0);
+    /* An upgrade during a pause migrates, and the pause lasts. */
+    p.act = VT_MANAGE_PAUSE;
+    OK(submit(0, VT_TX_MANAGE, &p));
+    OK(upgrade(BOOK(VERSION(3), "", CONVERTER(3))));
+    ck_assert_str_eq(finish(), "");
+    expect_rows(900, 100, 0);
+    ck_assert_uint_eq(run(""), VT_TX_RUN_REVERTED);
     harness_end();
 }
 END_TEST
@@ -486,6 +607,9 @@ int main(void)
         a_duplicate_changes_nothing,
         version_2_knows_none_of_it,
         migrate_runs_only_when_it_is_asked_for,
+        migrate_is_neither_repeated_nor_dropped_silently,
+        rows_with_older_keys_are_skipped_and_counted,
+        the_owners_pause_suspends_the_steps,
         a_stopped_migration_continues_at_its_row,
         a_converter_reaches_only_what_is_ready,
         indexes_are_built_deleted_and_collected_in_steps,
