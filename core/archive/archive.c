@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/queue.h"
 #include "base/status.h"
+#include "chain/restored.h"
 #include "chain/stored.h"
 #include "wire/archive_note.h"
 
@@ -99,6 +100,7 @@ vt_status vt_archive_new(const struct vt_archive_args *args,
     vt_cond_init(&a->wake);
     /* Nothing is pruned before the archive says what it has. */
     (void)vt_chain_hold(args->chain, VT_ARCHIVER_HOLD, 0);
+    vt_chain_expect_archive(args->chain);
     *out = a;
     return VT_OK;
 }

@@ -16,6 +16,7 @@
 #include "base/log.h"
 #include "base/status.h"
 #include "chain/cut.h"
+#include "chain/restored.h"
 #include "chain/stored.h"
 #include "net/problems.h"
 
@@ -35,6 +36,7 @@ struct archiver {
     struct vt_chain *chain;
     const char *name; /* the chain's */
     int is_open;
+    int has_told_end; /* to the chain, whose validator may wait for that */
     struct vt_checks checks;
     struct vt_draft draft;
     uint64_t draft_began_ns;
@@ -117,7 +119,8 @@ static void drop_ahead(struct archiver *w)
     vt_buf_fini(&w->ahead_seal);
 }
 
-/* Appends the receipts of a block, and checks them against the header above. */
+/* Appends the receipts of a block, and checks them against the header above.
+ * That may be NULL for a block without transactions. */
 static vt_status put_receipts(struct archiver *w, const struct vt_block *block,
                               const struct vt_header *above,
                               struct vt_buf *record, uint64_t *work)
@@ -140,8 +143,9 @@ static vt_status put_receipts(struct archiver *w, const struct vt_block *block,
         *work = vt_replay_work(block, receipts);
         status = vt_merkle_root(leaves, count, &root);
     }
-    if (status == VT_OK && (!vt_hash_eq(&root, &above->receipts_root) ||
-                            !vt_hash_eq(&block->id, &above->parent))) {
+    if (status == VT_OK && above != NULL &&
+        (!vt_hash_eq(&root, &above->receipts_root) ||
+         !vt_hash_eq(&block->id, &above->parent))) {
         status = VT_E_CORRUPT;
     }
     if (status == VT_OK) {
@@ -153,19 +157,46 @@ static vt_status put_receipts(struct archiver *w, const struct vt_block *block,
     return status == VT_OK ? record->failed : status;
 }
 
+struct newest {
+    uint64_t height;
+    struct vt_buf *record;
+    int is_executed;
+};
+
+/* The state store gets a block's effects only with the next block. */
+static void give_effects(struct vt_chain *chain, void *arg)
+{
+    struct newest *newest = arg;
+    uint64_t executed;
+
+    vt_state_unref(vt_chain_state(chain, &executed));
+    newest->is_executed = executed >= newest->height;
+    if (newest->is_executed) {
+        vt_archived_put_newest_effects(newest->record, chain, newest->height);
+    }
+}
+
+/* `above` is NULL for the newest block. That gives VT_E_NOTFOUND until the
+ * chain has handed over its effects. */
 static vt_status add_record(struct archiver *w, const struct vt_header *above,
                             struct vt_err *err)
 {
     struct vt_buf record = VT_BUF_INIT(VT_OBJECT_FRAME_MAX);
+    struct newest newest = {.height = w->next, .record = &record};
     uint64_t work = 0;
     vt_status status;
 
     vt_archived_put_block(&record, w->ahead, vt_buf_view(&w->ahead_seal));
     status = put_receipts(w, w->ahead, above, &record, &work);
-    if (status == VT_OK) {
+    if (status == VT_OK && above != NULL) {
         vt_archived_put_stored_effects(&record, w->chain, w->next);
-        status = record.failed;
+    } else if (status == VT_OK &&
+               (ask_chain(w, give_effects, &newest, err) != VT_OK ||
+                !newest.is_executed)) {
+        vt_buf_fini(&record);
+        return VT_E_NOTFOUND;
     }
+    status = status == VT_OK ? record.failed : status;
     if (status == VT_OK) {
         if (w->draft.first == 0) {
             w->draft_began_ns = vt_clock_mono_ns();
@@ -182,7 +213,8 @@ static vt_status add_record(struct archiver *w, const struct vt_header *above,
 }
 
 /* Returns VT_E_NOTFOUND until the block's receipts are in the state store and
- * the header that proves them is in the log. */
+ * the header that proves them is in the log. A block without transactions needs
+ * neither, and it is the one with which an idle chain ends. */
 static vt_status add_block(struct archiver *w, struct vt_err *err)
 {
     struct vt_buf seal = VT_BUF_INIT(VT_SEAL_MAX);
@@ -201,6 +233,10 @@ static vt_status add_block(struct archiver *w, struct vt_err *err)
     if (status == VT_OK) {
         status = vt_stored_block(w->chain, w->next + 1, &above, &seal, err);
     }
+    if (status == VT_E_NOTFOUND && w->ahead != NULL &&
+        w->ahead->header.tx_count == 0) {
+        status = VT_OK;
+    }
     /* A backfill may have closed the gap that kept the two from being compared.
      */
     if (status == VT_OK && w->draft.first == 0 &&
@@ -208,7 +244,7 @@ static vt_status add_block(struct archiver *w, struct vt_err *err)
         status = vt_checks_follows(w->archive, w->ahead, err);
     }
     if (status == VT_OK) {
-        status = add_record(w, &above->header, err);
+        status = add_record(w, above == NULL ? NULL : &above->header, err);
     }
     if (status == VT_OK) {
         drop_ahead(w);
@@ -426,6 +462,53 @@ static vt_status snapshot_if_due(struct archiver *w, struct vt_err *err)
 
 /* ---- the thread ---------------------------------------------------------- */
 
+struct end {
+    uint64_t height;
+    int64_t time_ms; /* 1, the earliest, if that block cannot be read */
+    int was_waiting;
+};
+
+static void give_end(struct vt_chain *chain, void *arg)
+{
+    struct end *end = arg;
+
+    end->was_waiting =
+        vt_chain_await_archived(chain, end->height, end->time_ms);
+}
+
+/* Tells the chain which block a validator that has lost data must have before
+ * it votes. A damaged archive had at least one. One that does not answer must
+ * not stop a new network. */
+static vt_status tell_end(struct archiver *w, vt_status opened,
+                          struct vt_err *err)
+{
+    struct vt_catalog *catalog = &w->archive->catalog;
+    struct end end = {.height = opened == VT_E_CORRUPT, .time_ms = 1};
+    struct vt_cursor cursor = {.reads_all = 1};
+    struct vt_archived newest = {0};
+    struct vt_err unused = VT_ERR_INIT;
+    vt_status status;
+
+    if (opened == VT_OK && !w->archive->is_forked) {
+        end.height = vt_catalog_contents(catalog).segments.newest.last;
+        if (end.height > 0 && vt_segments_read(catalog, &cursor, end.height,
+                                               &newest, &unused) == VT_OK) {
+            end.time_ms = newest.block->header.time_ms;
+        }
+    }
+    vt_archived_fini(&newest);
+    vt_cursor_fini(&cursor);
+    status = ask_chain(w, give_end, &end, err);
+    w->has_told_end |= status == VT_OK;
+    if (end.was_waiting && opened != VT_OK && end.height == 0) {
+        vt_log("archive", VT_LOG_WARN,
+               "%s: the archive cannot be read, so this validator may vote "
+               "without the blocks that it holds",
+               w->name);
+    }
+    return status;
+}
+
 static vt_status open_archive(struct archiver *w, struct vt_err *err)
 {
     vt_status status;
@@ -435,6 +518,13 @@ static vt_status open_archive(struct archiver *w, struct vt_err *err)
     w->is_draft_planned = 0;
     w->checks = (struct vt_checks){0};
     status = vt_segments_open(&w->archive->catalog, err);
+    if (status == VT_OK) {
+        status = tell_end(w, status, err);
+    } else if (!w->has_told_end && !w->archive->is_stopping) {
+        struct vt_err unused = VT_ERR_INIT;
+
+        (void)tell_end(w, status, &unused);
+    }
     if (status == VT_OK) {
         w->is_open = 1;
         vt_order_stored(
@@ -450,8 +540,13 @@ static vt_status open_archive(struct archiver *w, struct vt_err *err)
 static vt_status check_archive(struct archiver *w, struct vt_err *err)
 {
     const int was_open = w->checks.agreement == VT_AGREEMENT_OPEN;
+    const int was_forked = w->archive->is_forked;
     const vt_status status = vt_checks_compare(w->archive, &w->checks, err);
 
+    /* The blocks of another history will never come. */
+    if (w->archive->is_forked && !was_forked) {
+        (void)tell_end(w, VT_OK, err);
+    }
     if (was_open || w->archive->is_forked) {
         announce(w);
     }

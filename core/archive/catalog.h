@@ -33,7 +33,7 @@ struct vt_catalog {
     struct vt_hash chain_id;
     uint64_t gap; /* the last height of the gap that it fills, or 0 */
     /* A scan leaves out the newest segments if only their index objects are
-     * left, because the writer stores them again. */
+     * left. The writer stores them again, and a restore reports them. */
     int rewrites_newest;
     /* Readers get no block from this height on, because it may belong to
      * another history. 0 refuses nothing. */

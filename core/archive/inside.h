@@ -104,6 +104,11 @@ void vt_gaps_free(struct vt_archive *archive);
 void vt_archived_put_stored_effects(struct vt_buf *out,
                                     const struct vt_chain *chain,
                                     uint64_t height);
+/* The same for an executed block that the store may lack. Thread: the chain's.
+ */
+void vt_archived_put_newest_effects(struct vt_buf *out,
+                                    const struct vt_chain *chain,
+                                    uint64_t height);
 
 /* ---- streams.c ----------------------------------------------------------- */
 

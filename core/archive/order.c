@@ -140,7 +140,7 @@ int vt_order_may_store(struct vt_order *order, uint64_t last, uint64_t now_ns)
            now_ns - order->progress_ns >= VT_ORDER_PATIENCE_NS;
 }
 
-/* An archive lacks the newest block of its chain. */
+/* An archive may lack the newest block of its chain. */
 const struct vt_order_need *vt_order_missed(const struct vt_order *order)
 {
     const struct vt_order *other;

@@ -8,13 +8,17 @@
 #include "archive/snapshots.h"
 #include "base/bytes.h"
 #include "base/status.h"
+#include "chain/statement.h"
 
 /* A record must fit a frame of a segment. Larger lists are left to a replay. */
 #define EFFECT_MAX ((size_t)32 << 20)
 
-void vt_archived_put_stored_effects(struct vt_buf *out,
-                                    const struct vt_chain *chain,
-                                    uint64_t height)
+typedef vt_status read_effect_fn(const struct vt_chain *chain, uint64_t height,
+                                 enum vt_block_effect effect,
+                                 struct vt_buf *out);
+
+static void put_effects(struct vt_buf *out, const struct vt_chain *chain,
+                        uint64_t height, read_effect_fn *read_effect)
 {
     struct vt_buf lists[] = {VT_BUF_INIT(EFFECT_MAX), VT_BUF_INIT(EFFECT_MAX),
                              VT_BUF_INIT(EFFECT_MAX)};
@@ -25,7 +29,7 @@ void vt_archived_put_stored_effects(struct vt_buf *out,
         const enum vt_block_effect effect = (enum vt_block_effect)(1u << i);
 
         if ((found.effects & effect) != 0 &&
-            vt_stored_effect(chain, height, effect, &lists[i]) != VT_OK) {
+            read_effect(chain, height, effect, &lists[i]) != VT_OK) {
             found.effects &= ~(uint32_t)effect;
         }
     }
@@ -38,6 +42,32 @@ void vt_archived_put_stored_effects(struct vt_buf *out,
     for (size_t i = 0; i < count; i++) {
         vt_buf_fini(&lists[i]);
     }
+}
+
+void vt_archived_put_stored_effects(struct vt_buf *out,
+                                    const struct vt_chain *chain,
+                                    uint64_t height)
+{
+    put_effects(out, chain, height, vt_stored_effect);
+}
+
+static vt_status read_newest_effect(const struct vt_chain *chain,
+                                    uint64_t height,
+                                    enum vt_block_effect effect,
+                                    struct vt_buf *out)
+{
+    if (effect == VT_BLOCK_TIMERS) {
+        return vt_chain_timers(chain, height, out);
+    }
+    return effect == VT_BLOCK_POSTINGS ? vt_chain_postings(chain, height, out)
+                                       : vt_chain_balances(chain, height, out);
+}
+
+void vt_archived_put_newest_effects(struct vt_buf *out,
+                                    const struct vt_chain *chain,
+                                    uint64_t height)
+{
+    put_effects(out, chain, height, read_newest_effect);
 }
 
 static vt_status put_stored_receipts(const struct vt_chain *chain,

@@ -4,6 +4,7 @@
  */
 #include "archive/reader.h"
 
+#include "archive/index.h"
 #include "archive/inside.h"
 #include "base/alloc.h"
 #include "base/status.h"
@@ -12,7 +13,8 @@ struct vt_archive_reader {
     const struct vt_archive_config *config;
     struct vt_catalog own, gap; /* Each is open once it has a bucket. */
     struct vt_cursor cursor;
-    _Atomic int stop; /* never set */
+    uint64_t lost_last; /* of the lost segments that end the archive; or 0 */
+    _Atomic int stop;   /* never set */
 };
 
 static void close_catalog(struct vt_catalog *catalog)
@@ -21,6 +23,32 @@ static void close_catalog(struct vt_catalog *catalog)
         vt_catalog_fini(catalog);
         catalog->bucket = NULL;
     }
+}
+
+/* After a scan has met damage: finds the intact segments, provided that the
+ * first one tells whose they are, and that the archive's last height is known.
+ */
+static int salvage(struct vt_catalog *catalog, struct vt_contents *out)
+{
+    const struct vt_object_name first = {VT_OBJECT_SEGMENT, 0, 0};
+    struct vt_series *segments = &out->segments;
+    struct vt_err unused = VT_ERR_INIT;
+    uint64_t low;
+    uint64_t high;
+    uint64_t count;
+
+    if (vt_catalog_survey(catalog, out, &unused) != VT_OK ||
+        vt_catalog_confirm(catalog, first, &unused) != VT_OK) {
+        return 0;
+    }
+    count = segments->count;
+    segments->count = segments->newest.name.number + 1;
+    for (uint64_t n = segments->count; n < count; n++) {
+        if (vt_index_heights(catalog, n, &low, &high, &unused) != VT_OK) {
+            return 0;
+        }
+    }
+    return 1;
 }
 
 static vt_status open_catalog(struct vt_archive_reader *reader,
@@ -43,7 +71,11 @@ static vt_status open_catalog(struct vt_archive_reader *reader,
     bucket->sync = NULL; /* The folder may be mounted read-only. */
     vt_catalog_init(catalog, bucket, chain_id);
     catalog->gap = gap;
+    catalog->rewrites_newest = 1;
     status = vt_catalog_scan(catalog, &contents, err);
+    if (status == VT_E_CORRUPT && salvage(catalog, &contents)) {
+        status = VT_OK;
+    }
     if (status == VT_OK) {
         vt_catalog_publish(catalog, &contents);
     }
@@ -55,6 +87,32 @@ static struct vt_object_header newest_of(struct vt_catalog *catalog)
     return catalog->bucket == NULL
                ? (struct vt_object_header){0}
                : vt_catalog_contents(catalog).segments.newest;
+}
+
+static struct vt_object_name name_after(struct vt_catalog *catalog)
+{
+    return (struct vt_object_name){VT_OBJECT_SEGMENT, 0,
+                                   vt_catalog_contents(catalog).segments.count};
+}
+
+/* A segment that a running node has added since the scan is not lost. */
+static vt_status find_lost_end(struct vt_archive_reader *reader,
+                               struct vt_err *err)
+{
+    struct vt_catalog *own = &reader->own;
+    vt_status status = VT_OK;
+
+    for (struct vt_object_name name = name_after(own); status == VT_OK;
+         name.number++) {
+        uint64_t first;
+        uint64_t last;
+
+        status = vt_index_heights(own, name.number, &first, &last, err);
+        if (status == VT_OK && vt_catalog_confirm(own, name, err) != VT_OK) {
+            reader->lost_last = last;
+        }
+    }
+    return status == VT_E_NOTFOUND ? VT_OK : status;
 }
 
 vt_status vt_archive_reader_open(const struct vt_archive_config *config,
@@ -72,7 +130,9 @@ vt_status vt_archive_reader_open(const struct vt_archive_config *config,
     }
     reader->config = config;
     status = open_catalog(reader, &reader->own, chain_id, 0, err);
-    *last = newest_of(&reader->own).last;
+    status = status == VT_OK ? find_lost_end(reader, err) : status;
+    *last = reader->lost_last > 0 ? reader->lost_last
+                                  : newest_of(&reader->own).last;
     return status;
 }
 
@@ -120,6 +180,12 @@ vt_status vt_archive_reader_read(struct vt_archive_reader *reader,
     vt_status status = vt_segments_read(is_in_gap ? &reader->gap : &reader->own,
                                         &reader->cursor, height, out, err);
 
+    if (status == VT_E_NOTFOUND && height > newest_of(&reader->own).last &&
+        height <= reader->lost_last) {
+        status =
+            vt_catalog_confirm(&reader->own, name_after(&reader->own), err);
+        return status == VT_OK ? VT_E_NOTFOUND : status;
+    }
     if (status != VT_E_NOTFOUND || is_in_gap ||
         height >= newest_of(&reader->own).since) {
         return status;

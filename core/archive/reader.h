@@ -13,8 +13,9 @@
 struct vt_archive_reader;
 
 /* Borrows `config`. *last is the newest archived height, or 0 if there is none.
- * Returns VT_OK, VT_E_INVALID, VT_E_IO, VT_E_CORRUPT or VT_E_NOMEM. The caller
- * closes *out in every case. */
+ * That includes lost segments at the end, whose index objects tell their
+ * heights. Returns VT_OK, VT_E_INVALID, VT_E_IO, VT_E_CORRUPT or VT_E_NOMEM.
+ * The caller closes *out in every case. */
 vt_status vt_archive_reader_open(const struct vt_archive_config *config,
                                  const struct vt_hash *chain_id,
                                  struct vt_archive_reader **out, uint64_t *last,

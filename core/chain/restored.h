@@ -40,6 +40,16 @@ int vt_tx_has_kind(const struct vt_tx *tx, const char *const *names);
 
 /* ---- Thread: the chain's ------------------------------------------------- */
 
+/* Before the start: a validator that has lost data does not vote until
+ * vt_chain_await_archived has been called. */
+void vt_chain_expect_archive(struct vt_chain *chain);
+/* Gives the newest block of the node's own archive, or the height 0 if there is
+ * none to wait for. Such a validator awaits it, unless the operator has given
+ * up the other histories since the block's time. Returns 1 if the chain was
+ * still waiting for this call. Nothing is stored. */
+int vt_chain_await_archived(struct vt_chain *chain, uint64_t height,
+                            int64_t time_ms);
+
 uint64_t vt_chain_custody_paused_ms(const struct vt_chain *chain);
 /* Returns VT_OK; VT_E_NOTFOUND if custody is not paused; VT_E_STATE while the
  * chain is halted or between epochs. */

@@ -44,9 +44,11 @@ static const struct {
          "NODE.ini`), then run `systemctl reload vtchaind`."},
     [VT_CAUSE_RESTART_REQUIRED] = {"restart_required",
                                    "Run `systemctl restart vtchaind`."},
-    [VT_CAUSE_SERVICE] = {"service",
-                          "Check the other system and the service's section in "
-                          "the INI. The service retries and loses no event."},
+    [VT_CAUSE_SERVICE] =
+        {"service",
+         "If the message names a fork or a rebuild, retrying does not help; "
+         "see \"Forks\" in recovery.md. Otherwise check the other system and "
+         "the service's section in the INI; the service then catches up."},
     [VT_CAUSE_STORAGE] =
         {"storage",
          "Check free space (`df -h`), limits (`prlimit --pid PID`) and the "
@@ -67,9 +69,9 @@ static const struct {
                        "blocks conflict. Agree on one history with the "
                        "other operators; see \"Forks\" in recovery.md."},
     [VT_CAUSE_READER_FORK] =
-        {"reader_fork", "It has stopped, because it holds blocks that this "
-                        "chain lacks. Find out what was undone before you "
-                        "reset it; see \"Forks\" in recovery.md."},
+        {"reader_fork", "The chain goes on; only that archive, service or "
+                        "other reader has stopped. Find out what was undone "
+                        "before you reset it; see \"Forks\" in recovery.md."},
     [VT_CAUSE_PEER_FORK] =
         {"peer_fork", "This node ignores that history. Agree on one with the "
                       "other operator; see \"Forks\" in recovery.md."},
@@ -81,7 +83,7 @@ static const struct {
                        "Otherwise restore a backup with hosted files, or have "
                        "the owners repeat `vtchain file put`."},
     [VT_CAUSE_READER] =
-        {"reader", "Start its subscriber, or mend its service. `vtchain rpc "
+        {"reader", "`vtchain rpc "
                    "events.cursors` lists the cursors, events.seek moves one, "
                    "and events.release deletes abandoned ones."},
     [VT_CAUSE_PROPOSAL_TIME] = {"proposal_time", FIX_CLOCKS

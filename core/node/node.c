@@ -511,11 +511,8 @@ static vt_status make(struct node *n, struct vt_err *err)
                      ? use_copy_of_data(n, err)
                      : vt_node_lock(n->config->data_dir, &n->lock_fd, err);
     }
-    if (status == VT_OK && vt_is_restoring(n->config)) {
-        status = vt_err_set(err, VT_E_STATE,
-                            "a restore was interrupted, so the chains may not "
-                            "fit together; run `vtchain backup restore` again "
-                            "with --replace");
+    if (status == VT_OK) {
+        status = vt_check_restored(n->config, err);
     }
     if (status == VT_OK) {
         status = vt_health_new(n->config, &n->health, err);

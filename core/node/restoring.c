@@ -15,27 +15,31 @@
 #include <unistd.h>
 
 static const char *path_of(const struct vt_node_config *config,
-                           char out[PATH_MAX])
+                           enum vt_restore_step step, char out[PATH_MAX])
 {
-    (void)snprintf(out, PATH_MAX, "%.4000s/.restoring", config->data_dir);
+    (void)snprintf(out, PATH_MAX, "%.4000s/%s", config->data_dir,
+                   step == VT_RESTORE_BEGUN ? VT_RESTORE_BEGUN_FILE
+                                            : ".restoring");
     return out;
 }
 
-int vt_is_restoring(const struct vt_node_config *config)
+int vt_is_restoring(const struct vt_node_config *config,
+                    enum vt_restore_step step)
 {
     char path[PATH_MAX];
 
-    return access(path_of(config, path), F_OK) == 0;
+    return access(path_of(config, step, path), F_OK) == 0;
 }
 
-vt_status vt_set_restoring(const struct vt_node_config *config, int is_on,
+vt_status vt_set_restoring(const struct vt_node_config *config,
+                           enum vt_restore_step step, int is_on,
                            struct vt_err *err)
 {
     char path[PATH_MAX];
     int error = 0;
 
-    (void)path_of(config, path);
-    if (is_on && !vt_is_restoring(config)) {
+    (void)path_of(config, step, path);
+    if (is_on && !vt_is_restoring(config, step)) {
         error = vt_file_create(path, vt_view_of(NULL, 0), 0600);
     } else if (!is_on && unlink(path) != 0) {
         error = errno;
@@ -44,4 +48,24 @@ vt_status vt_set_restoring(const struct vt_node_config *config, int is_on,
     return error == 0
                ? VT_OK
                : vt_err_set(err, VT_E_IO, "%s: %s", path, strerror(error));
+}
+
+vt_status vt_check_restored(const struct vt_node_config *config,
+                            struct vt_err *err)
+{
+    if (vt_is_restoring(config, VT_RESTORE_MOVING)) {
+        return vt_err_set(err, VT_E_STATE,
+                          "a restore was interrupted, so the chains may not "
+                          "fit together; run `vtchain backup restore` again "
+                          "with --replace");
+    }
+    if (vt_is_restoring(config, VT_RESTORE_BEGUN)) {
+        return vt_err_set(err, VT_E_STATE,
+                          "a restore did not finish; run `vtchain backup "
+                          "restore` again. To start without it, and with no "
+                          "block of the chains that have no data, "
+                          "delete " VT_RESTORE_BEGUN_FILE
+                          " in the data folder");
+    }
+    return VT_OK;
 }

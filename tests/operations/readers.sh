@@ -124,6 +124,8 @@ eventually 60 cursors_are 'all(.forked)'
 eventually 60 has_problem 1 reader_fork
 eventually 60 reports 'service shop: it has stopped at a fork'
 eventually 60 reports 'service index: SQLite: fork at height'
+expect 0 on_node 1 status --json
+has "$out" "retrying does not help" "The chain goes on; only that"
 has "$(subscribe cursor=books)" '"code":-32008' "cursor books has block ${position#*@}"
 has "$(subscribe from=1 -H "Last-Event-ID: $position")" "the client has block ${position#*@}"
 expect 1 is_delivered "$id"
@@ -210,6 +212,18 @@ require on_node 1 chain status main --json
 pruned=$(($(json .first_height) - 1))
 expect 1 on_node 1 block show "$pruned"
 expect 0 chain_is 1 '.executed_height > .first_height'
+
+echo "== a service that is ahead of the chain is told the way back"
+stop_node TERM 1
+rm -r "$data" "$net/node1/node.key.votes" index.sqlite*
+sed -i '/^heartbeat = /d' "$net/main.ini"
+start
+pay 1
+eventually 60 cursors_are "any(.block and (.event | tonumber) >= $height)"
+stop_node TERM 1
+rm -r "$data/main" "$net/node1/node.key.votes"
+start
+eventually 60 reports 'service shop has had block .* rolled back: rewind'
 
 echo "== a node with its log in memory keeps an index until a block differs"
 make_chain pbft 2

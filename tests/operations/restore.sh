@@ -88,6 +88,29 @@ same "$(row main .backup_height) $(row gold .result)" "$backed_up restored" "the
 archived=$(row main .height)
 expect 0 test "$archived" -ge "$moved"
 
+echo "== the loss of the newest segment leaves the others usable"
+main_id=$(vtchain db check "$alone" --chain main --json | jq -r '.chains[0].chain_id')
+cp -a archive short
+newest=$(printf '%s\n' "short/$main_id"/blocks/000000/[0-9][0-9][0-9] | tail -n 1)
+# The header of a segment has its first height at byte 72.
+lost=$(od -An -tu8 -j 72 -N 8 "$newest" | tr -d ' ')
+expect 0 test "$lost" -gt $((backed_up + 1))
+for damage in rm touch; do
+    "$damage" "$newest"
+    restores 1 --archive short
+    same "$(row main '"\(.height) \(.undone.first_height) \(.undone.last_height)"')" \
+        "$((lost - 1)) $lost $archived" "the heights after $damage"
+    has "$(row main .undone.obstacle)" "${newest##*/blocks}"
+done
+
+echo "== the node's archive folder may not be mounted"
+sed "s|$work/archive|$work/unmounted|; /^node2 = /d" "$ini" >"$net/node1/unmounted.ini"
+rm -r "$data"
+expect 1 vtchain backup restore backups "$net/node1/unmounted.ini" --json
+has "$(row main .undone.known_from)" "does not exist; mount it"
+mkdir unmounted
+expect 0 vtchain backup restore backups "$net/node1/unmounted.ini"
+
 echo "== a left subchain is reported, or restored if it has later blocks"
 rm -r "$data"
 mkdir -p "$data/subchains"

@@ -92,9 +92,31 @@ wait "$load"
 rm -rf "$net"
 mkdir "$net"
 
+echo "== an unfinished restore does not let the chain begin again"
+export HOME_DIR="$net"
+run env SECRETS=secrets1.tar NODE_INI="$ini" BACKUPS=backups ARCHIVE=archvie \
+    sh -c "$(commands 1)"
+same "$code" 4 "the page's commands with a wrong archive"
+run timeout 60 "$vtchain" node "$ini"
+has "$err" "a restore did not finish" restore-unfinished
+rm -r "$data"
+run vtchain backup restore bakcups "$ini"
+has "$err" "will not start"
+rm "$data/restore-unfinished" || fail "an early failure leaves no mark"
+
+echo "== neither do empty validators, if one has an archive"
+tar -xpf secrets2.tar -C "$net"
+start_all
+eventually 60 chain_is 1 '.voting_paused | test("which its archive holds")'
+eventually 60 chain_is 2 '.voting_paused | test("which a peer knows to be final")'
+expect 1 on_node 1 chain resume-voting main
+stop_all KILL
+rm -rf "$net"
+mkdir "$net"
+
 echo "== the page"
 same "$({ commands 1 && commands 2; } | wc -l)" 5 "the number of commands"
-export HOME_DIR="$net" BACKUPS=backups ARCHIVE=archive
+export BACKUPS=backups ARCHIVE=archive
 for n in 1 2; do
     SECRETS=secrets$n.tar NODE_INI=$net/node$n/node.ini \
         sh -ec "$(commands 1)
@@ -124,5 +146,16 @@ same "$(site /explorer/)" explorer "the explorer's page"
 expect 0 on_node 2 app show shop --json
 same "$(json .state)" active "the application"
 eventually 60 on_node 1 file get "$bundle" bundle
-expect 0 pay_bob 2 1
+expect 0 on_node 2 tx send "$bob" 1 --key alice --timeout 60s --json
+
+echo "== the empty block with which an idle chain ends is archived"
+last=$(($(json .height) + 1))
+eventually 60 is_archived "$last"
+
+echo "== an emptied validator gets the archived blocks from its peer"
+stop_node KILL 1
+rm -r "$data"
+start_node 1
+ready 1
+expect 0 pay_bob 1 1
 finish

@@ -374,10 +374,11 @@ static void report_held(struct vt_events *events, struct vt_api_chain *chain,
             vt_cursor_describe(cursor, who);
         }
     }
-    vt_problem_report(VT_CAUSE_READER, chain->name,
-                      "%s has held pruning at height %" PRIu64
-                      " for more than a minute",
-                      is_index ? "an index" : who, retention->held_at);
+    vt_problem_report(
+        VT_CAUSE_READER, chain->name,
+        "%s has held pruning at height %" PRIu64
+        " for more than a minute; start its subscriber, or mend its service",
+        is_index ? "an index" : who, retention->held_at);
 }
 
 void vt_seen_watch(struct vt_events *events, struct vt_api_chain *chain)
@@ -403,10 +404,14 @@ void vt_seen_watch(struct vt_events *events, struct vt_api_chain *chain)
         ahead == NULL ? 0 : chain->readers.ahead_ticks + 1;
     if (ahead != NULL && chain->readers.ahead_ticks > AHEAD_TICKS) {
         vt_cursor_describe(ahead, who);
-        vt_problem_report(VT_CAUSE_READER, chain->name,
-                          "%s has had block %" PRIu64 ", but the chain is at "
-                          "height %" PRIu64 "; it gets no events meanwhile",
-                          who, vt_place_block(&ahead->at), newest);
+        vt_problem_report(
+            VT_CAUSE_READER, chain->name,
+            "%s has had block %" PRIu64 ", but the chain is at "
+            "height %" PRIu64
+            "; it gets no events meanwhile. Unless this node is catching up, "
+            "the chain was rolled back: rewind the cursor with events.seek to "
+            "a height that both histories share",
+            who, vt_place_block(&ahead->at), newest);
     } else if (held_ticks > HELD_TICKS) {
         report_held(events, chain, &retention);
     } else {

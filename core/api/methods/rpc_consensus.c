@@ -98,7 +98,8 @@ void vt_compute_chain_resume_voting(struct vt_answer *a,
     if (status == VT_E_DENIED) {
         vt_answer_fail(a, VT_RPC_DENIED,
                        "chain %s lacks blocks that were final before its "
-                       "restore; to undo them, run `vtchain backup restore` "
+                       "restore or are in its archive; to undo them, run "
+                       "`vtchain backup restore` "
                        "again with --replace --accept-loss",
                        args->chain->name);
     }

@@ -20,6 +20,7 @@ struct vt_rejoin {
     uint64_t warn_at_ns;
     int has_warned;          /* of the pause, so its end is logged, too */
     uint64_t checked_height; /* against the block that a restore awaits */
+    int expects_archive;     /* which has not told its newest block yet */
 };
 
 struct vt_dump_session {

@@ -69,6 +69,11 @@ static int awaits_block(const struct vt_chain *chain)
     return chain->ctx.tip.height < chain->disk.mark.awaited_height;
 }
 
+static int awaits_archived(const struct vt_chain *chain)
+{
+    return chain->ctx.tip.height < chain->disk.archived_height;
+}
+
 /* The highest such block that a peer has reported and this node lacks, or 0. */
 static uint64_t awaited_by_peers(const struct vt_chain *chain)
 {
@@ -271,7 +276,8 @@ void vt_rejoin_update(struct vt_chain *chain)
         return;
     }
     now_ns = vt_ctx_now(&chain->ctx);
-    if (awaits_block(chain)) {
+    if (awaits_block(chain) || awaits_archived(chain) ||
+        chain->rejoin.expects_archive) {
         chain->rejoin.settled_ns = 0;
     } else if (is_new_chain(chain)) {
         resume(chain, 0, "the chain is new to a quorum of validators");
@@ -290,6 +296,31 @@ void vt_rejoin_update(struct vt_chain *chain)
     }
 }
 
+void vt_chain_expect_archive(struct vt_chain *chain)
+{
+    chain->rejoin.expects_archive = 1;
+}
+
+int vt_chain_await_archived(struct vt_chain *chain, uint64_t height,
+                            int64_t time_ms)
+{
+    const int was_waiting =
+        chain->rejoin.expects_archive && chain->engine.is_paused;
+
+    chain->rejoin.expects_archive = 0;
+    if (loss_of(chain) == VT_LOSS_NONE) {
+        return 0;
+    }
+    chain->disk.archived_height =
+        time_ms > chain->sync.abandoned_ms ? height : 0;
+    if (vt_ctx_works(&chain->ctx)) {
+        vt_rejoin_update(chain);
+        vt_sync_poll(&chain->sync);
+        vt_ctx_leave(&chain->ctx);
+    }
+    return was_waiting;
+}
+
 vt_status vt_chain_resume_voting(struct vt_chain *chain, int discard)
 {
     if (chain->disk.votes == NULL || !(chain->engine.is_paused || discard)) {
@@ -298,7 +329,7 @@ vt_status vt_chain_resume_voting(struct vt_chain *chain, int discard)
     if (!vt_ctx_works(&chain->ctx) || chain->sync.taking != NULL) {
         return VT_E_STATE;
     }
-    if (awaits_block(chain)) {
+    if (awaits_block(chain) || awaits_archived(chain)) {
         return VT_E_DENIED;
     }
     resume(chain, discard, "the operator has asked for it");
@@ -333,6 +364,9 @@ int vt_rejoin_forbids(struct vt_chain *chain,
 
 static const char *awaited(const struct vt_chain *chain)
 {
+    if (chain->rejoin.expects_archive) {
+        return "its archive has answered";
+    }
     if (loss_of(chain) == VT_LOSS_EMPTY && chain->pipe.decided_height == 0) {
         return "enough validators are connected";
     }
@@ -366,10 +400,19 @@ void vt_rejoin_describe(const struct vt_chain *chain, char out[VT_PAUSE_TEXT])
                        "`vtchain backup restore` again with --replace "
                        "--accept-loss",
                        chain->disk.mark.awaited_height);
+    } else if (chain->engine.is_paused && awaits_archived(chain)) {
+        (void)snprintf(
+            out, VT_PAUSE_TEXT,
+            "this validator does not vote until it has block "
+            "%" PRIu64
+            ", which its archive holds; start a node that has it, or run "
+            "`vtchain backup restore --replace`. To give those blocks up, "
+            "give [archive] an empty folder or prefix",
+            chain->disk.archived_height);
     } else if (chain->engine.is_paused && awaited_by_peers(chain) != 0) {
         (void)snprintf(out, VT_PAUSE_TEXT,
                        "this validator does not vote until it has block "
-                       "%" PRIu64 ", which a restored peer knows to be final; "
+                       "%" PRIu64 ", which a peer knows to be final; "
                        "start a node that has it, or restore all nodes with "
                        "--replace --accept-loss",
                        awaited_by_peers(chain));

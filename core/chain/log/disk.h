@@ -29,6 +29,8 @@ struct vt_disk {
     struct vt_guard *guard;
     struct vt_vote_record *votes; /* NULL: none is kept */
     struct vt_restore_mark mark;
+    /* The newest block of its archive, if the node began with lost data. */
+    uint64_t archived_height;
     struct vt_behind *behind;
     uint64_t base_height; /* the log begins there; 0: genesis (base.h) */
     /* The base, or where pruning or a backfill has come. Any thread reads it.

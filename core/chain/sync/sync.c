@@ -91,14 +91,17 @@ static uint32_t ask_count(const struct vt_sync *sync)
 }
 
 /* No block id begins with this many zeros. They say that voting is paused, and
- * the rest is the height that the node awaits after a restore, or 0. Release
+ * the rest is the height that the node awaits after a loss, or 0. Release
  * 0.2.0 takes such a height for an id, so it does not count that node among
  * those that have lost their votes. */
 #define PAUSE_ZEROS 24u
 
 static void say_status(struct vt_sync *sync, uint32_t peer, int wants_answer)
 {
-    const uint64_t awaited = sync->pipe->disk->mark.awaited_height;
+    const struct vt_disk *disk = sync->pipe->disk;
+    const uint64_t awaited = disk->mark.awaited_height > disk->archived_height
+                                 ? disk->mark.awaited_height
+                                 : disk->archived_height;
     uint8_t bytes[STATUS_LEN] = {0};
 
     vt_put_u64(bytes, sync->ctx->tip.height);

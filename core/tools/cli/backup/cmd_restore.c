@@ -11,6 +11,7 @@
 #include "cli/extension.h"
 #include "cli/scoped.h"
 #include "net/loop.h"
+#include "node/restoring.h"
 
 #include <inttypes.h>
 
@@ -375,8 +376,9 @@ static vt_status prepare(struct vt_restore *r, struct vt_err *err)
     return status;
 }
 
-static vt_status run(struct vt_restore *r, struct vt_json_maker *answer,
-                     struct vt_err *err)
+/* A fault of the backup is reported before one of the node. */
+static vt_status restore(struct vt_restore *r, const struct vt_err *node_error,
+                         struct vt_json_maker *answer, struct vt_err *err)
 {
     struct vt_cli *cli = r->cli;
     vt_status status = vt_report_open_series(cli, &r->series, err);
@@ -387,7 +389,9 @@ static vt_status run(struct vt_restore *r, struct vt_json_maker *answer,
     }
     if (status == VT_OK) {
         vt_json_put_u64(answer, "number", r->series.files[0]->index.number);
-        status = vt_stopped_open(cli, vt_cli_arg(cli, 1), &r->node, err);
+    }
+    if (status == VT_OK && node_error->code != VT_OK) {
+        status = vt_err_set(err, node_error->code, "%s", node_error->text);
     }
     status = status == VT_OK ? check_targets(r, err) : status;
     if (status == VT_OK) {
@@ -397,6 +401,66 @@ static vt_status run(struct vt_restore *r, struct vt_json_maker *answer,
     vt_json_open_array(answer, "chains");
     status = status == VT_OK ? prepare(r, err) : status;
     return status == VT_OK ? conclude(r, answer, err) : status;
+}
+
+static int lacks_log(struct vt_restore *r, const char *name)
+{
+    struct vt_stopped_chain chain;
+
+    vt_stopped_chain_init(&r->node, name, &chain);
+    return vt_report_selects(r->cli, name) &&
+           !vt_stopped_has(&chain, VT_LOG_FOLDERS);
+}
+
+static int lacks_chains(struct vt_restore *r)
+{
+    const struct vt_node_config *config = r->node.config;
+    struct vt_chain_entry hosted[VT_CHAINS_MAX];
+    const size_t count = vt_hosted_list(&r->node.hosted, hosted, VT_CHAINS_MAX);
+    int result = 0;
+
+    for (size_t i = 0; i < config->chain_count; i++) {
+        result |= lacks_log(r, config->chains[i].name);
+    }
+    for (size_t i = 0; i < count; i++) {
+        result |= lacks_log(r, hosted[i].name);
+        vt_hosted_entry_fini(&hosted[i]);
+    }
+    return result;
+}
+
+/* The data folder is marked before anything else can fail. A failure lifts the
+ * mark only from a node that could start before, and has all its chains. */
+static vt_status run(struct vt_restore *r, struct vt_json_maker *answer,
+                     struct vt_err *err)
+{
+    struct vt_err node_error = VT_ERR_INIT;
+    vt_status status =
+        vt_stopped_open(r->cli, vt_cli_arg(r->cli, 1), &r->node, &node_error);
+    const struct vt_node_config *config = r->node.config;
+    const int is_locked =
+        status == VT_OK || (r->node.lock_fd >= 0 && status != VT_E_STATE);
+    const int is_repeated =
+        is_locked && vt_is_restoring(config, VT_RESTORE_BEGUN);
+
+    node_error.code = status;
+    if (!is_locked) {
+        return restore(r, &node_error, answer, err);
+    }
+    if (vt_set_restoring(config, VT_RESTORE_BEGUN, 1, err) != VT_OK) {
+        return VT_E_IO;
+    }
+    status = restore(r, &node_error, answer, err);
+    if (status == VT_OK) {
+        return vt_set_restoring(config, VT_RESTORE_BEGUN, 0, err);
+    }
+    if (is_repeated || lacks_chains(r)) {
+        vt_cli_note(r->cli,
+                    "the node will not start until a restore has finished");
+    } else {
+        (void)vt_set_restoring(config, VT_RESTORE_BEGUN, 0, &node_error);
+    }
+    return status;
 }
 
 int vt_cmd_backup_restore(struct vt_cli *cli)

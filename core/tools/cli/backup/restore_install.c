@@ -134,7 +134,7 @@ vt_status vt_restore_install(struct vt_restore *r, struct vt_err *err)
     status =
         status == VT_OK ? vt_restore_files_install(&r->files, err) : status;
     if (status == VT_OK) {
-        status = vt_set_restoring(r->node.config, 1, err);
+        status = vt_set_restoring(r->node.config, VT_RESTORE_MOVING, 1, err);
     }
     for (size_t i = 0; i < r->count && status == VT_OK; i++) {
         struct vt_restore_chain *c = r->chains[i];
@@ -145,5 +145,7 @@ vt_status vt_restore_install(struct vt_restore *r, struct vt_err *err)
             c->has_new_ini = 0;
         }
     }
-    return status == VT_OK ? vt_set_restoring(r->node.config, 0, err) : status;
+    return status == VT_OK
+               ? vt_set_restoring(r->node.config, VT_RESTORE_MOVING, 0, err)
+               : status;
 }

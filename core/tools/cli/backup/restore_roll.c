@@ -30,8 +30,8 @@ struct roller {
 
 /* ---- the gate ------------------------------------------------------------ */
 
-/* An archive lacks the newest block of a chain. If that
- * block changed nothing, the state below it will do. */
+/* An archive may lack the newest block of a chain. If that block changed
+ * nothing, the state below it will do. */
 int vt_restore_has_attested(struct vt_restore *r, struct vt_restore_chain *c,
                             const struct vt_state *state, uint64_t height)
 {

@@ -4,6 +4,9 @@
  */
 #include "cli/backup/restore.h"
 
+#include <errno.h>
+#include <unistd.h>
+
 static struct vt_block_source **end_of(struct vt_restore_chain *c)
 {
     struct vt_block_source **link = &c->sources;
@@ -41,11 +44,22 @@ static void add_own_archive(const struct vt_restore *r,
     const char *place = own->folder[0] != '\0' ? own->folder : own->s3;
     struct vt_block_source **link = end_of(c);
     struct vt_err why = VT_ERR_INIT;
+    vt_status status;
 
     if (place[0] == '\0') {
         return;
     }
-    if (vt_block_source_of_archive(place, own, &c->id, link, &why) != VT_OK) {
+    /* Its disk may not be mounted. */
+    if (place == own->folder && access(place, F_OK) != 0 && errno == ENOENT) {
+        (void)vt_err_set(&why, VT_E_IO,
+                         "the folder %.80s does not exist; mount it, or make "
+                         "an empty one if its blocks are lost",
+                         place);
+        status = VT_E_IO;
+    } else {
+        status = vt_block_source_of_archive(place, own, &c->id, link, &why);
+    }
+    if (status != VT_OK) {
         c->loss.is_unknown = 1;
         (void)snprintf(c->loss.known_from, sizeof c->loss.known_from, "%.159s",
                        why.text);

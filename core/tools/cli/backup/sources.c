@@ -101,7 +101,7 @@ static void find_old_log(const struct vt_stopped_chain *chain,
     (void)vt_dir_each(old->dir, "", note_folder, &search);
     for (unsigned long n = search.replaced;
          n > 0 && old->plugin[0] == '\0' &&
-         vt_is_restoring(chain->node->config);
+         vt_is_restoring(chain->node->config, VT_RESTORE_MOVING);
          n--) {
         (void)snprintf(old->dir, PATH_MAX, "%.3960s/replaced-%lu", chain->dir,
                        n);
