@@ -195,8 +195,8 @@ struct vt_vm_loaded {
     int64_t gas_used;
     uint64_t footprint;   /* bytes that the code holds while no call runs */
     struct vt_code *code; /* only with VT_OUT_DONE */
-    /* Since 1.2: 0 for code that rule version 2 accepts. Otherwise an estimate
-     * of the footprint that is equal on all nodes. */
+    /* Since 1.2: an upper bound of the footprint that is equal on all nodes, or
+     * 0 if the VM has none. The host uses it from rule version 3. */
     uint64_t weight;
 };
 

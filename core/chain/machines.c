@@ -6,9 +6,19 @@
 
 #include "base/status.h"
 #include "modules/contracts/contracts.h"
+#include "modules/contracts/files.h"
 #include "modules/governance/amendment.h"
 
 #include <inttypes.h>
+#include <string.h>
+
+/* The rule version added images to this bytecode without a new revision. A VM
+ * from before would refuse them, and so record other receipts than its peers.
+ */
+static int lacks_images(const struct vt_vm_table *vm)
+{
+    return strcmp(vm->bytecode, "wasm") == 0 && vm->runtime_max == 0;
+}
 
 vt_status vt_setup_runs(const struct vt_module *module,
                         const struct vt_rules *rules, uint64_t want,
@@ -28,6 +38,14 @@ vt_status vt_setup_runs(const struct vt_module *module,
                           "`vtchain chain upgrade` and then add the engine "
                           "with `vtchain chain set`",
                           module->stem);
+    }
+    if (vm != NULL && rules != NULL &&
+        vt_rules_version(rules) >= VT_RULES_IMAGES && lacks_images(vm)) {
+        return vt_err_set(err, VT_E_UNSUPPORTED,
+                          "engine %s: this plugin is too old for rule version "
+                          "%u; install the plugin that matches this release "
+                          "and restart the node",
+                          module->stem, (unsigned)vt_rules_version(rules));
     }
     if (want >= min && want <= max) {
         return VT_OK;

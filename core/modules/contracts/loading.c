@@ -13,8 +13,9 @@
 #include "modules/contracts/frame.h"
 
 #define ID_BYTES sizeof(struct vt_hash)
-/* So that the files on the list fit the default of `contracts.cache`. */
-#define WEIGHT_PER_PLACE (4u << 20)
+/* The files on the list weigh at most three quarters of the default of
+ * `contracts.cache`. The rest is for their interfaces and for other code. */
+#define WEIGHT_PER_PLACE (3u << 20)
 
 /* A contract's runtime. */
 struct shared {
@@ -44,26 +45,47 @@ static int is_warm(struct vt_ledger_store *store, const struct vt_hash *id)
     return 0;
 }
 
-/* Moves a file to the end of the list, with as many places as it weighs. */
+/* The bytes of the places that the last file of a list has. */
+static size_t last_run(struct vt_view ids)
+{
+    const uint8_t *last = ids.ptr + ids.len - ID_BYTES;
+    size_t run = ID_BYTES;
+
+    while (run + ID_BYTES <= ids.len &&
+           memcmp(last - run, last, ID_BYTES) == 0) {
+        run += ID_BYTES;
+    }
+    return run;
+}
+
+/* Moves a file to the end of the list, with as many places as it weighs. A file
+ * has all its places or none, so one that outweighs the list empties it. */
 static void make_warm(struct vt_ledger_store *store, const struct vt_hash *id,
                       uint64_t weight)
 {
     uint8_t next[VT_WARM_CODE_MAX * ID_BYTES];
     size_t at = sizeof next;
-    struct vt_view ids;
+    struct vt_view ids = {NULL, 0};
 
-    for (uint64_t i = 0; i <= weight / WEIGHT_PER_PLACE && at > 0; i++) {
-        at -= ID_BYTES;
-        memcpy(next + at, id->b, ID_BYTES);
-    }
-    vt_warm_code_load(store, &ids);
-    for (size_t end = ids.len; end >= ID_BYTES && at > 0; end -= ID_BYTES) {
-        const uint8_t *other = ids.ptr + end - ID_BYTES;
-
-        if (memcmp(other, id->b, ID_BYTES) != 0) {
+    if (weight / WEIGHT_PER_PLACE < VT_WARM_CODE_MAX) {
+        for (uint64_t i = 0; i <= weight / WEIGHT_PER_PLACE; i++) {
             at -= ID_BYTES;
-            memcpy(next + at, other, ID_BYTES);
+            memcpy(next + at, id->b, ID_BYTES);
         }
+        vt_warm_code_load(store, &ids);
+    }
+    while (ids.len >= ID_BYTES) {
+        const size_t run = last_run(ids);
+
+        ids.len -= run;
+        if (memcmp(ids.ptr + ids.len, id->b, ID_BYTES) == 0) {
+            continue;
+        }
+        if (run > at) {
+            break;
+        }
+        at -= run;
+        memcpy(next + at, ids.ptr + ids.len, run);
     }
     vt_warm_code_save(store, vt_view_of(next + at, sizeof next - at));
 }

@@ -10,6 +10,26 @@
 
 #include <string.h>
 
+#define WEIGHT_PER_IR 20u
+
+_Static_assert(sizeof(struct wasm_ir) + sizeof(uint32_t) <= WEIGHT_PER_IR,
+               "a module must not occupy more than it weighs");
+
+/* The most instructions of the IR that an instruction can cause, at once or
+ * when its operand is settled. The translator may change within this bound. */
+static uint64_t most_ir(const struct wasm_instruction *in)
+{
+    switch (in->code) {
+    case OP_br_table:
+        return (uint64_t)in->x + 2;
+    case OP_br_if:
+    case OP_local_tee:
+        return 2;
+    default:
+        return 1;
+    }
+}
+
 /* Returns the types of a function's parameters and locals as a string. */
 static const char *read_locals(struct wasm_loader *l,
                                const struct wasm_type *type)
@@ -27,6 +47,7 @@ static const char *read_locals(struct wasm_loader *l,
     total += type->param_count;
     wasm_limit(l, total, l->limits->locals, "locals");
     wasm_spend(l, total + type->result_count);
+    l->module->code_weight += total;
     locals = wasm_allocate(l, (size_t)total + 1, 1);
     memcpy(locals, type->signature, type->param_count);
     l->at = first_run;
@@ -65,10 +86,12 @@ void wasm_read_code(struct wasm_loader *l)
         code->locals = read_locals(l, code->type);
         wasm_validate_begin(validator, code);
         wasm_lower_begin(lowering, code);
+        m->code_weight += WEIGHT_PER_IR;
         do {
             wasm_read_instruction(l, &in);
             more = wasm_validate(validator, &in);
             wasm_lower(lowering, &in);
+            m->code_weight += most_ir(&in) * WEIGHT_PER_IR;
         } while (more);
         wasm_lower_end(lowering, code, wasm_validator_slots(validator));
         wasm_leave_part(l, section_end);

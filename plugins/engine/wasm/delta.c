@@ -239,6 +239,8 @@ static uint64_t take_value(struct reader *r, const struct wasm_module *m,
                 value == 0 || (value <= m->count[WASM_FUNCTION] &&
                                m->functions[value - 1].referenced),
                 "it refers to a function that the runtime does not expose");
+    } else if (type == 'e') {
+        require(r, value == 0, "it holds an externref that is not null");
     } else {
         require(r, type == 'I' || type == 'F' || value <= UINT32_MAX,
                 "a value is too large for its type");

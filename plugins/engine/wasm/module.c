@@ -7,6 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* These weights and that of code.c are consensus rules. */
+#define WEIGHT_BASE 4096u
+#define WEIGHT_PER_DEFINITION 128u
+#define WEIGHT_PER_ELEMENT 16u
+
 #define COMMON_LIMITS                                                          \
     .function_bytes = 1u << 20, .types = 4096, .imports = 1024,                \
     .functions = 65536, .globals = 4096, .segments = 131072, .tables = 8,      \
@@ -166,6 +171,27 @@ size_t wasm_module_footprint(const struct wasm_module *module)
 {
     return module->footprint +
            module->ir_count * (sizeof *module->ir + sizeof *module->ir_offsets);
+}
+
+uint64_t wasm_module_weight(const struct wasm_module *module)
+{
+    const struct wasm_module *m = module;
+    uint64_t weight = WEIGHT_BASE + m->code_weight + m->binary_size;
+    uint64_t definitions = (uint64_t)m->type_count + m->import_count +
+                           m->export_count + m->element_count + m->data_count +
+                           m->count[WASM_FUNCTION] + m->count[WASM_TABLE] +
+                           m->count[WASM_GLOBAL];
+
+    for (const struct wasm_custom *c = m->customs; c; c = c->next) {
+        definitions++;
+    }
+    for (uint32_t i = 0; i < m->type_count; i++) {
+        weight += m->types[i].param_count + m->types[i].result_count;
+    }
+    for (uint32_t i = 0; i < m->element_count; i++) {
+        weight += (uint64_t)m->elements[i].size * WEIGHT_PER_ELEMENT;
+    }
+    return weight + definitions * WEIGHT_PER_DEFINITION;
 }
 
 bool wasm_module_is_native(const struct wasm_module *module)

@@ -87,6 +87,7 @@ struct wasm_module {
     struct wasm_limits limits;
     struct wasm_allocation *allocations;
     size_t footprint;
+    uint64_t code_weight; /* of the locals and instructions of all functions */
     size_t longest_function;
     const uint8_t *binary;
     size_t binary_size;

@@ -14,8 +14,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* About what a byte of a module, other than data, becomes in the IR. */
-#define WEIGHT_PER_CODE_BYTE 8u
+/* What a snapshot occupies beyond the bytes that a copy of it is charged for.
+ */
+#define WEIGHT_BASE 1024u
+#define WEIGHT_PER_PAGE 256u
 
 struct vt_code {
     atomic_size_t references;
@@ -23,8 +25,7 @@ struct vt_code {
     struct vt_code *runtime;    /* NULL if the code is a module itself */
     struct wasm_module *module; /* the runtime's, if there is one */
     struct wasm_snapshot *snapshot;
-    bool is_lazy;    /* an image, a large runtime, or a contract on one */
-    uint64_t weight; /* of a large runtime's module */
+    bool is_lazy; /* an image, a large runtime, or a contract on one */
     uint64_t call_gas;
     struct pool_shelf idle;
     struct precompile_heat heat; /* of its own module */
@@ -141,7 +142,6 @@ static enum wasm_status pay_for_module(struct guest_run *run,
     code->is_lazy = program->is_runtime && allows_images(program) &&
                     outline_is_large(program->code, &outline);
     others = program->code.len - outline.data_bytes;
-    code->weight = outline.data_bytes + others * WEIGHT_PER_CODE_BYTE;
     return wasm_gas_charge(run->thread,
                            others * PRICE_LOAD_PER_BYTE +
                                outline.data_bytes * PRICE_DATA_PER_BYTE +
@@ -276,6 +276,13 @@ static void refuse(const struct guest_run *run, enum wasm_status status,
     }
 }
 
+static uint64_t weigh(const struct vt_code *code)
+{
+    return WEIGHT_BASE + wasm_snapshot_weight(code->snapshot) +
+           wasm_snapshot_pages(code->snapshot) * WEIGHT_PER_PAGE +
+           (code->runtime == NULL ? wasm_module_weight(code->module) : 0);
+}
+
 static void admit(struct vt_vm *vm, struct guest_run *run, struct vt_code *code,
                   const struct vt_vm_program *program,
                   struct vt_vm_loaded *loaded)
@@ -288,8 +295,8 @@ static void admit(struct vt_vm *vm, struct guest_run *run, struct vt_code *code,
         precompile_loaded(vm->precompiler, code->module, program->code.len,
                           program->is_runtime != 0, &code->heat);
     }
-    if (code->is_lazy && VT_HAS(struct vt_vm_loaded, loaded, weight)) {
-        loaded->weight = code->weight + wasm_snapshot_weight(code->snapshot);
+    if (VT_HAS(struct vt_vm_loaded, loaded, weight)) {
+        loaded->weight = weigh(code);
     }
     if (!program->is_runtime && run->instance != NULL) {
         pool_put(vm->pool, &code->idle, run->instance);

@@ -140,6 +140,8 @@ const uint8_t *wasm_module_section(const struct wasm_module *module,
                                    struct wasm_name name, size_t *size);
 /* The bytes that the module occupies, for callers that keep a cache. */
 size_t wasm_module_footprint(const struct wasm_module *module);
+/* An upper bound of that, which depends only on the module's bytes. */
+uint64_t wasm_module_weight(const struct wasm_module *module);
 
 /* ---- Threads: the gas and the stacks that calls run on ---- */
 

@@ -15,6 +15,7 @@
 #include <linux/filter.h>
 #include <linux/landlock.h>
 #include <linux/seccomp.h>
+#include <linux/sockios.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -161,9 +162,9 @@ int wasm_sandbox_files(const char *program, const char *folder)
 #define X32_BIT 0x40000000u
 /* Newer than some headers, and the same on all these architectures. */
 #define CALL_FCHMODAT2 452
-/* The lower half of the first argument. */
-#define FIRST_ARGUMENT                                                         \
-    (offsetof(struct seccomp_data, args) +                                     \
+/* The lower half of an argument. */
+#define ARGUMENT(index)                                                        \
+    (offsetof(struct seccomp_data, args) + (index) * sizeof(uint64_t) +        \
      (__BYTE_ORDER__ == __ORDER_BIG_ENDIAN__ ? 4 : 0))
 
 #define FETCH(offset) BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offset)
@@ -174,7 +175,14 @@ int wasm_sandbox_files(const char *program, const char *folder)
 #define FORBID(call) SKIP_UNLESS(call, 1), REFUSE
 /* The process id 0 stands for the caller or its group. */
 #define ONLY_ITSELF(call)                                                      \
-    SKIP_UNLESS(call, 4), FETCH(FIRST_ARGUMENT), SKIP_IF(0, 1), REFUSE, ALLOW
+    SKIP_UNLESS(call, 4), FETCH(ARGUMENT(0)), SKIP_IF(0, 1), REFUSE, ALLOW
+/* In the node's process group, a signal to its own group would hit the node. */
+#define ONLY_A_NEW_GROUP                                                       \
+    SKIP_UNLESS(SYS_setpgid, 6), FETCH(ARGUMENT(0)), SKIP_UNLESS(0, 2),        \
+        FETCH(ARGUMENT(1)), SKIP_IF(0, 1), REFUSE, ALLOW
+#define FORBID_COMMANDS(call, one, other)                                      \
+    SKIP_UNLESS(call, 5), FETCH(ARGUMENT(1)), SKIP_IF(one, 1),                 \
+        SKIP_UNLESS(other, 1), REFUSE, ALLOW
 
 /* Compilers differ too much for a list of what is allowed. */
 int wasm_sandbox_calls(void)
@@ -195,7 +203,13 @@ int wasm_sandbox_calls(void)
         FORBID(SYS_rt_sigqueueinfo), FORBID(SYS_rt_tgsigqueueinfo),
         FORBID(SYS_setsid), FORBID(SYS_keyctl), FORBID(SYS_add_key),
         FORBID(SYS_request_key), ONLY_ITSELF(SYS_kill),
-        ONLY_ITSELF(SYS_prlimit64),
+        ONLY_ITSELF(SYS_prlimit64), ONLY_A_NEW_GROUP,
+        /* The kernel sends signals to the owner of a descriptor. */
+        FORBID_COMMANDS(SYS_fcntl, F_SETOWN, F_SETOWN_EX),
+#ifdef SYS_fcntl64
+        FORBID_COMMANDS(SYS_fcntl64, F_SETOWN, F_SETOWN_EX),
+#endif
+        FORBID_COMMANDS(SYS_ioctl, FIOSETOWN, SIOCSPGRP),
         /* Changes of files that Landlock does not cover */
         FORBID(SYS_truncate), FORBID(SYS_fchmodat), FORBID(CALL_FCHMODAT2),
 #ifdef SYS_truncate64

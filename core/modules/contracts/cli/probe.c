@@ -176,6 +176,27 @@ static void unload(const struct loader *l, struct vt_vm_loaded *loaded)
     }
 }
 
+/* Whether the rule version before images accepts the runtime. */
+static int has_portable_runtime(const struct loader *l)
+{
+    const struct vt_machine *m = l->machine;
+    const struct vt_vm_program program = {.size = sizeof program,
+                                          .is_runtime = 1,
+                                          .revision = m->revision,
+                                          .gas = VT_CONTRACT_BLOCK_GAS,
+                                          .code = l->probe->runtime,
+                                          .rules = VT_RULES_IMAGES - 1};
+    struct vt_vm_loaded loaded = {.size = sizeof loaded};
+    struct vt_err err = VT_ERR_INIT;
+    const int is_accepted =
+        program.code.len <= VT_VM_CODE_MAX &&
+        m->stable->load(m->vm, &program, &loaded, &err) == VT_OK &&
+        loaded.outcome == VT_OUT_DONE;
+
+    unload(l, &loaded);
+    return is_accepted;
+}
+
 static int load_contract(struct loader *l)
 {
     struct vt_cli_probe *p = l->probe;
@@ -188,8 +209,8 @@ static int load_contract(struct loader *l)
         return l->cli->exit_code;
     }
     p->is_portable =
-        l->contract.weight == 0 &&
-        l->runtime.gas_used + l->contract.gas_used <= VT_CONTRACT_BLOCK_GAS;
+        l->runtime.gas_used + l->contract.gas_used <= VT_CONTRACT_BLOCK_GAS &&
+        (!makes_image || has_portable_runtime(l));
     if (p->image->len == 0) {
         return p->is_portable ? 0 : too_slow(l, VT_CONTRACT_BLOCK_GAS);
     }

@@ -81,6 +81,34 @@ START_TEST(only_a_change_that_concerns_the_machines_makes_new_ones)
 }
 END_TEST
 
+/* Readiness, the start of an epoch and the start of a node all ask this. */
+START_TEST(an_old_vm_for_webassembly_cannot_run_rule_version_3)
+{
+    static const struct {
+        const char *bytecode;
+        uint64_t runtime_max;
+        uint32_t version;
+        vt_status status;
+    } cases[] = {{"wasm", 0, 2, VT_OK},
+                 {"wasm", 0, 3, VT_E_UNSUPPORTED},
+                 {"wasm", 32u << 20, 3, VT_OK},
+                 {"other", 0, 3, VT_OK}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const struct vt_vm_table vm = {.bytecode = cases[i].bytecode,
+                                       .runtime_max = cases[i].runtime_max};
+        const struct vt_module module = {.stem = "old", .vm = &vm};
+        const struct vt_rules rules = {.version = cases[i].version};
+        struct vt_err err = VT_ERR_INIT;
+
+        ck_assert_int_eq(vt_setup_runs(&module, &rules, 0, &err),
+                         cases[i].status);
+        ck_assert(cases[i].status == VT_OK ||
+                  strstr(err.text, "install the plugin that matches") != NULL);
+    }
+}
+END_TEST
+
 static void begin_epoch(struct vt_epochs *epochs, const struct vt_rules *rules)
 {
     struct vt_epoch *epoch = vt_alloc(sizeof *epoch);
@@ -114,6 +142,7 @@ END_TEST
 int main(void)
 {
     const TTest *const tests[] = {
+        an_old_vm_for_webassembly_cannot_run_rule_version_3,
         code_is_unloaded_when_an_epoch_begins_with_other_machines};
     const TTest *const with_plugin[] = {
         only_a_change_that_concerns_the_machines_makes_new_ones};

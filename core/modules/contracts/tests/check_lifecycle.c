@@ -199,7 +199,7 @@ START_TEST(images_leave_the_warm_list_by_weight_and_keep_their_runtime)
     ck_assert(run("") == VT_TX_DONE && h.run.gas_used == warm);
     ck_assert_uint_eq(h.loads, 2); /* once under each version */
     runtime = upload(vt_view_str("runtime"));
-    h.weight = 160u << 20;
+    h.weight = 120u << 20;
     ck_assert_uint_eq(deploy_on(1, &runtime, "a"), VT_TX_DONE);
     first = h.run.gas_used;
     for (char name[] = "b"; name[0] < 'g'; name[0]++) {
@@ -207,6 +207,41 @@ START_TEST(images_leave_the_warm_list_by_weight_and_keep_their_runtime)
         ck_assert_uint_eq(first - h.run.gas_used, 30000 + 8 * 7 + LOAD_GAS);
     }
     ck_assert(run("") == VT_TX_DONE && h.run.gas_used > warm + LOAD_GAS);
+    harness_end();
+}
+END_TEST
+
+/* Of nine files, those that count as warm must be in a cache of the default
+ * size. Under rule version 2 each has one place, whatever it weighs. */
+START_TEST(a_file_has_all_its_places_on_the_warm_list_or_none)
+{
+    static const struct {
+        uint32_t version, mib, warm_files;
+    } cases[] = {{3, 2, 9}, {3, 64, 5}, {3, 383, 1}, {3, 384, 0}, {2, 48, 9}};
+    struct vt_address contracts[9];
+    uint32_t warm_files = 0;
+
+    harness_begin();
+    vt_machines_limit(h.machines, 512u << 20);
+    h.box.rules->version = cases[_i].version;
+    h.weight = (uint64_t)cases[_i].mib << 20;
+    for (uint32_t i = 0; i < 9; i++) {
+        const struct vt_hash code =
+            upload_package(usual_interface, (char[]){(char)('a' + i), '\0'});
+
+        ck_assert_uint_eq(DEPLOY(0, &code, ""), VT_TX_DONE);
+        contracts[i] = h.contracts[0];
+    }
+    h.box.gas_limit = LOAD_GAS; /* too little for a cold file */
+    for (uint32_t i = 0; i < 9; i++) {
+        h.contracts[0] = contracts[i];
+        h.loads = 0;
+        if (run("") == VT_TX_DONE) {
+            ck_assert_uint_eq(h.loads, 0);
+            warm_files++;
+        }
+    }
+    ck_assert_uint_eq(warm_files, cases[_i].warm_files);
     harness_end();
 }
 END_TEST
@@ -526,6 +561,8 @@ int main(void)
     VT_SUITE_ADD(suite, "lifecycle", tests);
     tcase_add_loop_test(loading, loading_is_paid_for_unless_the_code_is_warm, 0,
                         3);
+    tcase_add_loop_test(
+        loading, a_file_has_all_its_places_on_the_warm_list_or_none, 0, 5);
     tcase_set_timeout(loading, 120);
     suite_add_tcase(suite, loading);
     tcase_add_loop_test(endings, only_an_address_that_can_spend_is_paid, 2, 4);

@@ -148,7 +148,7 @@ static vt_status load(struct vt_vm *vm, const struct vt_vm_program *program,
     } else {
         h.loaded++;
         loaded->gas_used = LOAD_GAS;
-        loaded->footprint = 1u << 20;
+        loaded->footprint = h.weight > 0 ? h.weight : 1u << 20;
         loaded->weight = h.weight;
         loaded->code = (struct vt_code *)&h;
     }

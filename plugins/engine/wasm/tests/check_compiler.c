@@ -5,9 +5,11 @@
  */
 #include "runtime.h"
 
+#include "sandbox.h"
 #include "support.h"
 #include "unit/suite.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <glob.h>
 #include <inttypes.h>
@@ -17,6 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -197,6 +200,44 @@ START_TEST(a_compiler_is_confined)
     ck_assert(!compile_and_call(2));
     ck_assert_str_eq(strstr(problem, "failed: "), "failed: writes its own ");
     ck_assert_int_eq(close(listener), 0);
+}
+END_TEST
+
+static bool is_refused(int result)
+{
+    return result == -1 && errno == EPERM;
+}
+
+/* Each call names only this process, and would succeed outside the sandbox.
+ * Returns a bit for each one that has the wrong result. */
+static int try_groups_and_owners(void)
+{
+    const pid_t self = getpid();
+    const struct f_owner_ex owner = {F_OWNER_PID, self};
+    const int own = socket(AF_UNIX, SOCK_DGRAM, 0);
+
+    if (own < 0 || wasm_sandbox_calls() != 0 || setpgid(0, 0) != 0 ||
+        fcntl(own, F_SETFD, FD_CLOEXEC) != 0) {
+        return 1;
+    }
+    return !is_refused(setpgid(0, self)) << 1 |
+           !is_refused(setpgid(self, 0)) << 2 |
+           !is_refused(fcntl(own, F_SETOWN, self)) << 3 |
+           !is_refused(fcntl(own, F_SETOWN_EX, &owner)) << 4 |
+           !is_refused(ioctl(own, FIOSETOWN, &self)) << 5 |
+           !is_refused(ioctl(own, SIOCSPGRP, &self)) << 6;
+}
+
+START_TEST(a_compiler_can_neither_join_a_group_nor_direct_signals)
+{
+    const pid_t child = fork();
+    int status;
+
+    if (child == 0) {
+        _exit(try_groups_and_owners());
+    }
+    ck_assert_int_eq(waitpid(child, &status, 0), child);
+    ck_assert_int_eq(status, 0);
 }
 END_TEST
 
@@ -425,6 +466,8 @@ int main(void)
     tcase_add_test(tcase, the_cache_is_used_repaired_and_bounded);
     tcase_add_test(tcase, a_compiler_runs_under_its_limits);
     tcase_add_test(tcase, a_compiler_is_confined);
+    tcase_add_test(tcase,
+                   a_compiler_can_neither_join_a_group_nor_direct_signals);
     tcase_add_test(tcase, a_module_that_has_failed_is_not_tried_again);
     tcase_add_test(tcase,
                    a_killed_compilation_resumes_when_the_module_is_loaded);

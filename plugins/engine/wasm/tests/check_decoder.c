@@ -69,6 +69,8 @@ static enum wasm_status load(const uint8_t *bytes, size_t size,
     /* Memory is linear in the size, whatever the module looks like. */
     ck_assert(status != WASM_OK ||
               wasm_module_footprint(module) < 32 * size + 4096);
+    ck_assert(status != WASM_OK ||
+              wasm_module_footprint(module) <= wasm_module_weight(module));
     wasm_module_free(module);
     return status;
 }
@@ -174,6 +176,33 @@ START_TEST(few_bytes_cannot_cause_much_work)
 }
 END_TEST
 
+#define LOCALS_8 "i32 i32 i32 i32 i32 i32 i32 i32 "
+#define LOCALS_32 LOCALS_8 LOCALS_8 LOCALS_8 LOCALS_8
+
+/* Each repeated part is what makes its module large. */
+START_TEST(no_module_occupies_more_than_it_weighs)
+{
+    static const char *const shapes[][3] = {
+        {"(module (func (block (br_table ", "0 ", "(i32.const 0)))))"},
+        {"(module ", "(func (local " LOCALS_32 LOCALS_32 LOCALS_32 "))", ")"},
+        {"(module (func (local i32 i32) (local.get 0) ",
+         "local.tee 1 local.tee 0 ", "drop))"},
+        {"(module (func (result i32) (local i32) i32.const 1 i32.const 2 ",
+         "local.get 0 br_if 0 ", "drop))"},
+        {"(module (func) (elem func ", "0 ", "))"},
+        {"(module ", "(func)", ")"},
+        {"(module ", "(elem func)", ")"},
+        {"(module ", "(import \"\" \"\" (func))", ")"}};
+    struct wasm_error error;
+
+    for (size_t i = 0; i < sizeof shapes / sizeof shapes[0]; i++) {
+        ck_assert_msg(load_repeated(shapes[i][0], shapes[i][1], 600,
+                                    shapes[i][2], &error) == WASM_OK,
+                      "%zu: %s", i, error.text);
+    }
+}
+END_TEST
+
 START_TEST(a_refusal_names_place_and_cause)
 {
     /* One function whose body is i64.const 0, i32.eqz; and a custom section. */
@@ -201,9 +230,11 @@ END_TEST
 
 int main(void)
 {
-    const TTest *const tests[] = {
-        mutants_are_refused_or_run_safely, each_limit_is_exact,
-        few_bytes_cannot_cause_much_work, a_refusal_names_place_and_cause};
+    const TTest *const tests[] = {mutants_are_refused_or_run_safely,
+                                  each_limit_is_exact,
+                                  few_bytes_cannot_cause_much_work,
+                                  no_module_occupies_more_than_it_weighs,
+                                  a_refusal_names_place_and_cause};
     Suite *suite;
 
     test_need("wat2wasm");

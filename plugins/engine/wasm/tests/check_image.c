@@ -24,6 +24,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 static const char runtime_text[] =
     "(module " MOCK_IMPORTS "(memory 2 1024) (table 1 2 funcref)"
     "(global $mark (mut i32) (i32.const 0)) (global i32 (i32.const 0))"
+    "(global (mut externref) (ref.null extern))"
     "(data (i32.const 8190) \"base\") (data $spare \"x\") (elem declare func "
     "$t)"
     "(func $t (result i32) (i32.const 116)) (func $hidden)"
@@ -102,6 +103,7 @@ static struct vt_vm_loaded load(struct vt_view code, struct vt_code *on,
 
     err = (struct vt_err){.size = sizeof err};
     ck_assert_int_eq(mock.table->load(mock.vm, &program, &loaded, &err), VT_OK);
+    ck_assert_uint_le(loaded.footprint, loaded.weight);
     return loaded;
 }
 
@@ -234,6 +236,35 @@ START_TEST(rule_version_2_knows_neither_images_nor_large_runtimes)
 }
 END_TEST
 
+/* The weight decides what later calls pay, so it is a consensus rule. */
+START_TEST(an_ordinary_module_has_a_fixed_weight)
+{
+    size_t size;
+    uint8_t *bytes = test_assemble(
+        "(module (memory 1) (func (export \"vt_call\") (local i32 i32)"
+        " (block (br_if 0 (local.tee 1 (local.get 0)))"
+        "  (br_table 0 0 0 (local.get 0)))))",
+        &size);
+    const struct vt_vm_program program = {.size = sizeof program,
+                                          .revision = 1,
+                                          .gas = GAS,
+                                          .code = {bytes, size},
+                                          .rules = 3};
+    struct vt_vm_loaded loaded = {.size = sizeof loaded};
+
+    begin(0, NULL);
+    ck_assert_int_eq(mock.table->load(mock.vm, &program, &loaded, &err), VT_OK);
+    ck_assert_msg(loaded.code != NULL, "%s", err.text);
+    /* The module has 3 definitions, 2 locals and up to 14 instructions of the
+     * IR. The snapshot has a function and a page. */
+    ck_assert_uint_eq(loaded.weight, (4096 + size + 3 * 128 + 2 + 14 * 20) +
+                                         (1024 + 64 + 512));
+    mock.table->release(mock.vm, loaded.code);
+    free(bytes);
+    end();
+}
+END_TEST
+
 /* Differences in the format of delta.c, as 32-bit words. */
 static const struct {
     const char *problem;
@@ -249,7 +280,9 @@ static const struct {
     {"of that size", 6, {2, 0, 3, 0, 0, 0}},
     {"immutable global", 9, {2, 1, 1, 7, 0, 1, 0, 0, 0}},
     {"too large for its type", 9, {2, 1, 0, 7, 1, 1, 0, 0, 0}},
-    {"out of range", 9, {2, 1, 2, 7, 0, 1, 0, 0, 0}},
+    {"", 9, {2, 1, 2, 0, 0, 1, 0, 0, 0}},
+    {"externref that is not null", 9, {2, 1, 2, 7, 0, 1, 0, 0, 0}},
+    {"out of range", 9, {2, 1, 3, 7, 0, 1, 0, 0, 0}},
     {"immutable global", 12, {2, 2, 0, 7, 0, 0, 7, 0, 1, 0, 0, 0}},
     {"", 9, {2, 0, 1, 1, 0, 3, 0, 0, 0}},
     {"does not expose", 9, {2, 0, 1, 1, 0, 4, 0, 0, 0}},
@@ -359,6 +392,7 @@ int main(void)
     const TTest *const tests[] = {
         native_code_fills_memory_like_the_interpreter,
         rule_version_2_knows_neither_images_nor_large_runtimes,
+        an_ordinary_module_has_a_fixed_weight,
         an_image_holds_only_what_the_runtime_could_have_stored,
         damaged_images_are_refused_or_run_the_same_each_time,
         compression_loses_nothing};

@@ -152,6 +152,9 @@ enum wasm_status exercise_module(const uint8_t *bytes, size_t size)
         REQUIRE(module == NULL && strstr(error.text, "byte 0x") != NULL);
         return status;
     }
+    REQUIRE(module->ir_count * (sizeof *module->ir + sizeof(uint32_t)) <=
+            module->code_weight);
+    REQUIRE(wasm_module_footprint(module) <= wasm_module_weight(module));
     for (uint32_t i = module->imported[WASM_FUNCTION];
          i < module->count[WASM_FUNCTION]; i++) {
         check_function(module, &module->functions[i]);
