@@ -283,6 +283,7 @@ export const termLabel = glossary<Term>({
   entry: ['State entry', '状态条目'],
   tick: ['Price step', '最小价格变动'],
   minimum: ['Minimum quantity', '最小数量'],
+  rows: ['Rows', '行数'],
 });
 
 /** The consensus plugins of this release. A switch names them in lower case. */
