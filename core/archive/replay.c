@@ -8,7 +8,7 @@
 
 #include "base/bytes.h"
 #include "base/status.h"
-#include "modules/bank/changes.h"
+#include "modules/contracts/changes.h"
 #include "modules/contracts/contracts.h"
 
 #include <inttypes.h>
@@ -51,7 +51,7 @@ static vt_status keep_effects(const struct vt_exec *exec,
 
     (void)vt_buf_put(storage, timers.ptr, timers.len);
     (void)vt_buf_put(storage, postings.ptr, postings.len);
-    vt_bank_list_changes(exec, storage);
+    vt_block_list_changes(exec, storage);
     vt_rd_init(&rd, vt_buf_view(storage));
     block->timers = vt_rd_bytes(&rd, timers.len);
     block->postings = vt_rd_bytes(&rd, postings.len);

@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/map.h"
 #include "ledger/schema.h"
+#include "ledger/store_writes.h"
 
 /* Both are far above what the block limits let a block use. */
 #define CACHE_ENTRIES_MAX (1u << 23)
@@ -24,6 +25,7 @@ struct cache_key {
 struct value {
     struct vt_view bytes; /* empty if the entry is absent */
     uint8_t *owned;       /* NULL unless this store wrote the bytes */
+    struct vt_posting_origin writer;
 };
 
 struct vt_cached {
@@ -293,6 +295,7 @@ void vt_store_put(struct vt_ledger_store *store, const struct vt_entry_key *key,
     entry->value.owned =
         value == NULL ? NULL : vt_memdup(encoded->data, encoded->len);
     entry->value.bytes = vt_view_of(entry->value.owned, encoded->len);
+    entry->value.writer = store->origin;
     if (value != NULL && entry->value.owned == NULL) {
         vt_store_fail(store, VT_E_NOMEM);
     }
@@ -419,6 +422,7 @@ int vt_store_adopt(struct vt_ledger_store *store, struct vt_ledger_store *fork)
 
             vt_free(entry->value.owned);
             entry->value = written->value;
+            entry->value.writer = store->origin;
             written->value.owned = NULL;
         }
     }
@@ -438,6 +442,24 @@ void vt_store_visit_assets(const struct vt_ledger_store *store,
         if (entry->type->ledger == VT_LEDGER_ASSET && is_changed(entry)) {
             visit(ctx, entry->type->record, key_of(entry), entry->before,
                   entry->value.bytes);
+        }
+    }
+}
+
+void vt_store_visit_writes(const struct vt_ledger_store *store,
+                           const struct vt_record_type *record,
+                           vt_write_visitor *visit, void *ctx)
+{
+    size_t position = 0;
+    void *next;
+
+    while (store->cache != NULL &&
+           vt_map_next(store->cache, &position, NULL, &next)) {
+        const struct vt_cached *entry = next;
+
+        if (entry->type->record == record && is_changed(entry) &&
+            !vt_view_eq(entry->before, entry->value.bytes)) {
+            visit(ctx, key_of(entry), entry->value.bytes, entry->value.writer);
         }
     }
 }

@@ -302,7 +302,7 @@ expect 0 vtchain contract deploy counter --json
 spare=$(json .contract)
 vtchain help contract --json | jq -r '.commands[] | select(.needs_node) | .example' |
     sed "s/ --chain gold//; s/vs1[a-z0-9]*/counter/; /immutable/s/counter/$spare/" |
-    grep -v -e -timer -e award >examples
+    grep -v -e -timer -e award -e history >examples
 while read -r example; do
     expect 0 sh -c "$example"
 done <examples

@@ -54,3 +54,33 @@ refused()
     expect "$refusal" "$@"
     has "$err" "$reason"
 }
+
+# make_indexed_net: one node, not yet started, with a SQLite index and the web
+# service at $explorer. Its keys become the user's. Needs net_lib.sh.
+make_indexed_net()
+{
+    for plugin in sql web; do
+        [ -f "$VT_TEST_PLUGIN_DIR/$plugin.so" ] || exit 77
+    done
+    nodes=1
+    net_vms=wasm
+    make_net
+    ini=$net/node1/node.ini
+    port=$((${api_1##*:} + 1))
+    explorer=127.0.0.1:$port
+    mkdir -p pages "$XDG_DATA_HOME/vtchain/keys"
+    cp -p "$net"/keys/*.key "$XDG_DATA_HOME/vtchain/keys"
+    cat >>"$ini" <<END
+[services]
+index = sql
+web = web
+[service.web]
+listen = $explorer
+wallet_listen = 127.0.0.1:$((port + 1))
+nodes = http://$api_1
+events = halted
+pages = $work/pages
+END
+    VTCHAIN_NODE=$api_1
+    export VTCHAIN_NODE
+}

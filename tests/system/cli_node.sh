@@ -213,7 +213,7 @@ sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     /^vtchain \(file\|data-node\) /d
     /chain \(params\|upgrade\|set\|recover\|appoint\) /d
     /contract \(upload\|verify\|prove\|pause\|resume\|retire\) /d
-    /contract \(timers\|retry-timer\|cancel-timer\|award\) /d
+    /contract \(history\|timers\|retry-timer\|cancel-timer\|award\) /d
     /move send/s/$/ --dry-run/
     s/stake vote [^ ]*/stake vote none/
     s/[0-9a-f]\{64\}/'"$id/" examples

@@ -209,8 +209,8 @@ static int send_balances(struct vt_sub *sub)
     const struct vt_place behind = sub->next;
     int is_there;
 
-    vt_indexed_balances(sub->chain, behind.height, &sub->told->balances_unsent,
-                        &data);
+    vt_indexed_balances(sub->chain, &sub->told->block->header,
+                        &sub->told->balances_unsent, &data);
     is_there = send_event(sub, "balances", &data, &behind);
     vt_buf_fini(&data);
     return is_there;

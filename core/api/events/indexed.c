@@ -11,8 +11,10 @@
 #include "base/bytes.h"
 #include "ledger/rules.h"
 #include "modules/bank/changes.h"
+#include "modules/contracts/changes.h"
 
 #define CHANGES_PER_EVENT 200u
+#define STORAGE_BYTES_PER_EVENT 32768u /* and one more change */
 
 static void begin(struct vt_json_maker *m, const struct vt_api_chain *chain,
                   uint64_t height)
@@ -90,18 +92,66 @@ static void put_changes(struct vt_json_maker *m, struct vt_api_chain *chain,
     vt_api_snap_fini(&snap);
 }
 
-void vt_indexed_balances(struct vt_api_chain *chain, uint64_t height,
-                         struct vt_view *list, struct vt_buf *out)
+static void put_writer(struct vt_json_maker *m, const struct vt_header *header,
+                       struct vt_posting_origin writer)
 {
-    const size_t most = (size_t)CHANGES_PER_EVENT * VT_BANK_CHANGE_LEN;
-    const struct vt_view part =
-        vt_view_of(list->ptr, list->len < most ? list->len : most);
+    if (writer.kind == VT_POSTED_BY_TRANSACTION) {
+        vt_json_put_text(m, "origin", "transaction");
+        vt_json_put_u64(m, "index", writer.index);
+    } else if (writer.kind == VT_POSTED_BY_TIMER) {
+        vt_json_put_text(m, "origin", "timer");
+        vt_json_put_u64(m, "index", (uint64_t)header->tx_count + writer.index);
+    } else {
+        vt_json_put_text(m, "origin",
+                         writer.index == VT_MIGRATION_WRITER_INDEX ? "migration"
+                                                                   : "block");
+    }
+}
+
+static void put_storage(struct vt_json_maker *m, const struct vt_rules *rules,
+                        const struct vt_header *header, struct vt_view *list)
+{
+    const size_t whole = list->len;
+    struct vt_storage_change change;
+    struct vt_hash entry;
+
+    vt_json_open_array(m, "storage");
+    while (whole - list->len < STORAGE_BYTES_PER_EVENT &&
+           vt_storage_change_take(list, &change)) {
+        vt_storage_key(&change.contract, change.key, &entry);
+        vt_json_open_object(m, NULL);
+        vt_json_put_hash(m, "entry", &entry);
+        vt_show_address(m, "contract", rules, &change.contract);
+        vt_json_put_hex(m, "key_hex", change.key);
+        put_writer(m, header, change.writer);
+        if (change.value.len > 0 && !vt_show_value(m, "value", change.value)) {
+            vt_json_put_hex(m, "value_hex", change.value);
+        }
+        vt_json_close(m);
+    }
+    vt_json_close(m);
+}
+
+void vt_indexed_balances(struct vt_api_chain *chain,
+                         const struct vt_header *header, struct vt_view *list,
+                         struct vt_buf *out)
+{
+    struct vt_view part = vt_view_of(list->ptr, 0);
     struct vt_json_maker m;
 
+    while (part.len < (size_t)CHANGES_PER_EVENT * VT_BANK_CHANGE_LEN &&
+           part.len < list->len &&
+           list->ptr[part.len] != VT_STORAGE_CHANGES_MARK) {
+        part.len += VT_BANK_CHANGE_LEN;
+    }
+    part.len = part.len < list->len ? part.len : list->len;
     *list = vt_view_of(list->ptr + part.len, list->len - part.len);
-    begin(&m, chain, height);
+    begin(&m, chain, header->height);
     put_changes(&m, chain, part, 0);
     put_changes(&m, chain, part, 1);
+    if (list->len > 0 && list->ptr[0] == VT_STORAGE_CHANGES_MARK) {
+        put_storage(&m, chain->rules, header, list);
+    }
     vt_show_line(&m, out);
 }
 

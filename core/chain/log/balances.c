@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "chain/log/behind_space.h"
 #include "modules/bank/changes.h"
+#include "modules/contracts/changes.h"
 
 /* A node that runs without the lists leaves this height behind its checkpoint.
  */
@@ -19,7 +20,7 @@ void vt_balances_put(struct vt_writer *w, uint64_t height,
     uint8_t key[8];
 
     vt_put_u64be(key, height);
-    vt_bank_list_changes(exec, &list);
+    vt_block_list_changes(exec, &list);
     if (list.len > 0 || list.failed != VT_OK) {
         vt_writer_put_buf(w, STATE_BALANCES, vt_view_of(key, sizeof key),
                           &list);

@@ -7,7 +7,7 @@
 #include "chain/log/behind_queue.h"
 #include "chain/log/history.h"
 #include "chain/log/tx_index.h"
-#include "modules/bank/changes.h"
+#include "modules/contracts/changes.h"
 #include "modules/contracts/contracts.h"
 
 #include <string.h>
@@ -134,7 +134,7 @@ vt_status vt_behind_balances(const struct vt_behind *behind, uint64_t height,
     const struct vt_exec *exec = vt_behind_unwritten(behind, height);
 
     if (exec != NULL) {
-        vt_bank_list_changes(exec, out);
+        vt_block_list_changes(exec, out);
         return out->failed;
     }
     return vt_balances_read(&behind->ctx->args.ledger[VT_LEDGER_ASSET], height,

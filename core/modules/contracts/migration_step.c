@@ -5,6 +5,7 @@
 #include "base/bytes.h"
 #include "ledger/ending.h"
 #include "ledger/timer.h"
+#include "modules/contracts/changes.h"
 #include "modules/contracts/frame.h"
 #include "modules/contracts/migration.h"
 
@@ -357,6 +358,7 @@ uint32_t vt_migration_step_execute(struct vt_exec *x, const struct vt_tx *tx,
                      .contract = &tx->sender,
                      .row = VT_BUF_INIT(SHOWN_KEY_MAX),
                      .error = VT_BUF_INIT(VT_RUN_OUTPUT_MAX)};
+    const struct vt_posting_origin outer = x->store->origin;
     struct vt_run run;
 
     (void)p;
@@ -365,6 +367,9 @@ uint32_t vt_migration_step_execute(struct vt_exec *x, const struct vt_tx *tx,
         s.migration.error.len == 0) {
         find_payer(&s);
         choose_task(&s);
+        /* Converters cannot pay, so no posting gets this origin. */
+        x->store->origin = (struct vt_posting_origin){
+            VT_POSTED_BY_BLOCK, VT_MIGRATION_WRITER_INDEX};
         do {
             advance(&s);
         } while (s.task.name.len > 0 && s.error.len == 0 &&
@@ -373,6 +378,7 @@ uint32_t vt_migration_step_execute(struct vt_exec *x, const struct vt_tx *tx,
         if (s.skipped > 0) {
             count_skipped(&s);
         }
+        x->store->origin = outer;
         vt_run_check_memory(x, &s.row);
         vt_run_check_memory(x, &s.error);
         run.block->timer_gas += s.used + 1;

@@ -96,6 +96,20 @@
     "first_height BIGINT NOT NULL PRIMARY KEY, "                               \
     "newest_height BIGINT NOT NULL, newest_id TEXT NOT NULL)"
 
+/* The changes of contracts' storage are complete from `first_height` to before
+ * `next_height`. That falls behind while release 0.2.0 writes the database. */
+#define SQL_CREATE_STORAGE_POSITION                                            \
+    "CREATE TABLE IF NOT EXISTS indexed_storage ("                             \
+    "first_height BIGINT NOT NULL PRIMARY KEY, next_height BIGINT NOT NULL)"
+
+#define SQL_STORAGE_SCHEMA                                                     \
+    ("CREATE TABLE storage_changes (entry TEXT NOT NULL, "                     \
+     "height BIGINT NOT NULL, contract TEXT NOT NULL, key_hex TEXT NOT NULL, " \
+     "origin TEXT NOT NULL, tx_index INTEGER, value TEXT, value_hex TEXT, "    \
+     "PRIMARY KEY (entry, height))"),                                          \
+        "CREATE INDEX storage_changes_by_height ON storage_changes (height)",  \
+        "INSERT INTO indexed_storage VALUES (0, 0)", NULL
+
 /* Only a database with a retention needs it. */
 #define SQL_CREATE_HISTORY_BY_HEIGHT                                           \
     "CREATE INDEX IF NOT EXISTS history_by_height ON history (height)"

@@ -361,6 +361,9 @@ static int on_block(struct sql_indexer *x, const struct sql_event *data,
     if (is_stored && !sql_store_block(&x->rows, data)) {
         return 0;
     }
+    if (!lacks_only_postings(at)) {
+        sql_end_storage(&x->rows, at->next_height);
+    }
     x->tip_height = number_at(data->whole, "tip_height");
     return end_block(x);
 }
@@ -380,7 +383,8 @@ static int store(struct sql_indexer *x, const char *name,
         return on_block(x, data, is_new && is_kept);
     }
     if (strcmp(name, "balances") == 0) {
-        return !is_new || sql_store_balances(&x->rows, data);
+        return !is_new || (sql_store_balances(&x->rows, data) &&
+                           (!is_kept || sql_store_storage(&x->rows, data)));
     }
     if (strcmp(name, "timer") == 0) {
         return !is_new || !is_kept || sql_store_events(&x->rows, data);

@@ -82,6 +82,7 @@ int sql_position_commit(struct sql_database *db,
                    "UPDATE indexed_chain SET next_height = $1, "
                    "stored_height = $2",
                    text_of(written, next), text_of(written - 1, stored)) &&
+           SQL_RUN(db, "UPDATE indexed_storage SET next_height = $1", next) &&
            (!position->has_postings ||
             SQL_RUN(db, "UPDATE indexed_postings SET next_height = $1",
                     text_of((int64_t)position->next_height, next))) &&
@@ -268,6 +269,25 @@ static int rewind_tables(struct sql_database *db)
            (was_moved[0] == '\0' || run_each(db, statements));
 }
 
+/* Blocks that release 0.2.0 wrote lack their changes of storage, and a rewind
+ * may bring missing ones. Either way they are complete from the position on. */
+static int load_storage(struct sql_database *db)
+{
+    static const char *const schema[] = {SQL_STORAGE_SCHEMA};
+    static const char *const statements[] = {
+        DELETE_AHEAD("storage_changes"),
+        ("UPDATE indexed_storage SET first_height = c.next_height "
+         "FROM indexed_chain c WHERE first_height > c.next_height OR "
+         "indexed_storage.next_height < c.next_height"),
+        NULL};
+    char exists[SQL_VALUE_SIZE];
+
+    return sql_run(db, SQL_CREATE_STORAGE_POSITION, NULL, 0) &&
+           sql_query(db, "SELECT 1 FROM indexed_storage", exists) &&
+           (exists[0] != '\0' || run_each(db, schema)) &&
+           run_each(db, statements);
+}
+
 /* ---- where the postings begin -------------------------------------------- */
 
 static uint64_t larger(uint64_t a, uint64_t b)
@@ -343,7 +363,7 @@ int sql_position_load(struct sql_database *db, const struct sql_source *source,
            sql_run(db, SQL_CREATE_BLOCKS_POSITION, NULL, 0) &&
            check_rewind(db) && load_newest(db, out) &&
            check_tip(db, source, out) && rewind_tables(db) &&
-           load_postings(db, source, out) &&
+           load_storage(db) && load_postings(db, source, out) &&
            (out->next_height == 0 ||
             find_block_id(db, out, out->next_height - 1, out->parent)) &&
            sql_position_commit(db, out);

@@ -216,7 +216,9 @@ static int delete_blocks(struct sql_database *db, uint64_t first, uint64_t end)
     " AND height NOT IN (SELECT height FROM transactions" IN_STEP ")"
     static const char *const deletions[] = {
         ("DELETE FROM transactions" IN_STEP " AND NOT (" SQL_IS_DEPLOYMENT ")"),
-        ("DELETE FROM history" IN_STEP), ("DELETE FROM events" IN_STEP),
+        ("DELETE FROM history" IN_STEP),
+        ("DELETE FROM events" IN_STEP),
+        ("DELETE FROM storage_changes" IN_STEP),
         ("DELETE FROM blocks" IN_STEP WITHOUT_DEPLOYMENT),
         ("DELETE FROM totals" IN_STEP WITHOUT_DEPLOYMENT)};
     char texts[2][HEIGHT_SIZE];
@@ -227,10 +229,15 @@ static int delete_blocks(struct sql_database *db, uint64_t first, uint64_t end)
     for (size_t i = 0; ok && i < sizeof deletions / sizeof deletions[0]; i++) {
         ok = sql_run(db, deletions[i], range, 2);
     }
-    return ok && SQL_RUN(db,
-                         "UPDATE indexed_blocks SET first_height = $1 "
-                         "WHERE first_height < $1",
-                         range[1]);
+    return ok &&
+           SQL_RUN(db,
+                   "UPDATE indexed_storage SET first_height = $1 "
+                   "WHERE first_height < $1",
+                   range[1]) &&
+           SQL_RUN(db,
+                   "UPDATE indexed_blocks SET first_height = $1 "
+                   "WHERE first_height < $1",
+                   range[1]);
 }
 
 /* Leaves *out alone if the query finds no row. */
@@ -268,9 +275,9 @@ static int limit_step(struct sql_database *db, uint64_t first, uint64_t *end)
 #define END_AFTER(rows, table)                                                 \
     ("SELECT height + 1 FROM " table " WHERE height >= $1 "                    \
      "ORDER BY height LIMIT 1 OFFSET " rows)
-    static const char *const limits[] = {END_AFTER("2000", "blocks"),
-                                         END_AFTER("2000", "transactions"),
-                                         END_AFTER("8000", "postings")};
+    static const char *const limits[] = {
+        END_AFTER("2000", "blocks"), END_AFTER("2000", "transactions"),
+        END_AFTER("8000", "postings"), END_AFTER("8000", "storage_changes")};
 
     for (size_t i = 0; i < sizeof limits / sizeof limits[0]; i++) {
         uint64_t limit = *end;

@@ -312,6 +312,39 @@ int sql_store_balances(struct sql_rows *rows, const struct sql_event *event)
     return ok;
 }
 
+int sql_store_storage(struct sql_rows *rows, const struct sql_event *event)
+{
+    static const struct sql_insert into = {
+        "INSERT INTO storage_changes (height, entry, contract, key_hex, "
+        "origin, tx_index, value, value_hex)",
+        "ittttitt", ""};
+    static const struct field fields[] = {
+        {"entry", add_scalar},  {"contract", add_scalar}, {"key_hex", add_text},
+        {"origin", add_scalar}, {"index", add_scalar},    {"value", add_json},
+        {"value_hex", add_text}};
+    const struct sql_json list = sql_json_get(event->whole, "storage");
+    struct sql_json item = {0};
+    struct row row = {0};
+    int ok = 1;
+
+    rows->block_has_storage |= list.len > 0;
+    while (ok && sql_json_next(list, &item)) {
+        add_scalar(&row, event->height);
+        add_fields(&row, item, fields, COUNT(fields));
+        ok = insert(rows->db, &into, &row);
+    }
+    return ok;
+}
+
+/* The genesis state has no contracts. */
+void sql_end_storage(struct sql_rows *rows, uint64_t height)
+{
+    if (!rows->block_has_storage && height > 0) {
+        rows->storage_from = height + 1;
+    }
+    rows->block_has_storage = 0;
+}
+
 int sql_rows_are_many(const struct sql_rows *rows)
 {
     return json_object_size(rows->balances) >= BALANCES_MANY;
@@ -321,8 +354,14 @@ int sql_rows_finish(struct sql_rows *rows)
 {
     const char *key;
     const json_t *change;
+    struct row row = {0};
     int ok = 1;
 
+    if (rows->storage_from > 0) {
+        add_integer(&row, rows->storage_from);
+        ok =
+            run(rows->db, "UPDATE indexed_storage SET first_height = $1", &row);
+    }
     json_object_foreach (rows->balances, key, change) {
         ok = ok && store_balance(rows->db, change);
     }

@@ -28,6 +28,8 @@ struct sql_rows {
     json_t *balances; /* the last change of each, which is not written yet */
     uint64_t block_txs;
     double block_fees;
+    int block_has_storage; /* The node knows its changes of storage. */
+    uint64_t storage_from; /* follows the last block without them, or is 0 */
 };
 
 /* It must follow the block's other events. */
@@ -40,6 +42,10 @@ int sql_store_posting(struct sql_rows *rows, const struct sql_event *event);
 /* Stores what the call of a transaction or a timer emitted. */
 int sql_store_events(struct sql_rows *rows, const struct sql_event *event);
 int sql_store_balances(struct sql_rows *rows, const struct sql_event *event);
+/* Stores the changes of contracts' storage in an event "balances". */
+int sql_store_storage(struct sql_rows *rows, const struct sql_event *event);
+/* Notes whether that has been done for the new block that ends here. */
+void sql_end_storage(struct sql_rows *rows, uint64_t height);
 
 /* Returns 1 if so much is gathered that the transaction should end. */
 int sql_rows_are_many(const struct sql_rows *rows);

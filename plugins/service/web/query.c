@@ -132,8 +132,8 @@ static const char *choose(struct web_query *q, const char *name, size_t len,
                           const struct evkeyvalq *given)
 {
     const char *flaw = "there is no such query; the queries are status, "
-                       "transactions, events, contracts, holders, assets and "
-                       "series";
+                       "transactions, events, contracts, changes, holders, "
+                       "assets and series";
 
     for (const struct web_statement *s = web_statements; s->name != NULL; s++) {
         if (strlen(s->name) != len || memcmp(s->name, name, len) != 0) {
@@ -239,6 +239,25 @@ static int add_page(const struct web_query *q, struct sql_database *db,
                   sql_fail(db, "a row is malformed, or there is no memory"));
 }
 
+/* It follows the page, so a deletion in between can only raise the height. */
+static int add_coverage(struct sql_database *db, json_t *answer)
+{
+    char first[SQL_VALUE_SIZE];
+    char id[SQL_VALUE_SIZE];
+
+    return sql_query(db,
+                     "SELECT CASE WHEN s.next_height < c.next_height THEN "
+                     "c.next_height ELSE s.first_height END "
+                     "FROM indexed_storage s, indexed_chain c",
+                     first) &&
+           sql_query(db, "SELECT id FROM indexed_chain", id) &&
+           ((json_object_set_new(answer, "chain_id", json_string(id)) == 0 &&
+             json_object_set_new(answer, "complete_from",
+                                 json_integer(strtoll(first, NULL, 10))) ==
+                 0) ||
+            sql_fail(db, "out of memory"));
+}
+
 json_t *web_query_run(const struct web_query *query, struct sql_database *db)
 {
     char height[SQL_VALUE_SIZE];
@@ -251,7 +270,10 @@ json_t *web_query_run(const struct web_query *query, struct sql_database *db)
         json_pack("{s:I}", "height", (json_int_t)strtoll(height, NULL, 10));
     if (answer == NULL) {
         (void)sql_fail(db, "out of memory");
-    } else if (query->statement != NULL && !add_page(query, db, answer)) {
+    } else if (query->statement != NULL &&
+               (!add_page(query, db, answer) ||
+                (strcmp(query->statement->name, "changes") == 0 &&
+                 !add_coverage(db, answer)))) {
         json_decref(answer);
         return NULL;
     }

@@ -16,6 +16,9 @@ static const char *const event_fields[] = {
     "s:name",   "j:fields", "j:topics",      "s:data",    NULL};
 static const char *const contract_fields[] = {
     "s:address", "s:deployer", "j:height", "j:time_ms", "s:tx", NULL};
+static const char *const change_fields[] = {
+    "j:height", "j:time_ms",   "s:origin",  "j:index", "s:tx",
+    "j:value",  "s:value_hex", "j:deleted", NULL};
 static const char *const holder_fields[] = {"s:address", "s:amount", NULL};
 static const char *const asset_fields[] = {
     "s:id",     "s:symbol", "s:name",       "j:decimals",
@@ -94,6 +97,13 @@ const struct web_statement web_statements[] = {
      "SELECT contract, sender, height, " TIME_OF("t") ", id, "
      "height || '.' || tx_index FROM transactions t "
      "WHERE " SQL_IS_DEPLOYMENT " AND " NEWEST("$1", "$2", "$3")},
+    {"changes", {"t:entry"}, "h", change_fields,
+     "SELECT height, " TIME_OF("c") ", origin, tx_index, "
+     "(SELECT id FROM transactions "
+     "WHERE height = c.height AND tx_index = c.tx_index), value, value_hex, "
+     "CASE WHEN value IS NULL AND value_hex IS NULL THEN 'true' "
+     "ELSE 'false' END, height FROM storage_changes c "
+     "WHERE entry = $1 AND height < $2 ORDER BY height DESC LIMIT $3"},
     {"holders", {"t:asset"}, "ut", holder_fields,
      "SELECT address, amount, units || '.' || address FROM balances "
      "WHERE asset = $1 AND (units, address) < ($2, $3) "

@@ -273,6 +273,13 @@ int vt_cmd_contract_prove(struct vt_cli *cli)
                : route(cli, vt_cmd_package_prove, vt_cli_no_named_storage);
 }
 
+int vt_cmd_contract_history(struct vt_cli *cli)
+{
+    return vt_cli_recall_contract(cli) != 0
+               ? cli->exit_code
+               : route(cli, vt_cmd_package_history, vt_cli_no_named_storage);
+}
+
 /* ---- asking -------------------------------------------------------------- */
 
 static int ask_draft(struct vt_cli *cli)

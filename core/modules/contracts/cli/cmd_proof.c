@@ -102,9 +102,9 @@ static int print_proof(struct vt_cli *cli, struct vt_view key)
         cli, vt_cli_object(cli, MEMBERS_OF(proof), AS_HEX(STORAGE_KEY, key)));
 }
 
-int vt_cmd_package_prove(struct vt_cli *cli, const struct vt_json *contract)
+int vt_cli_whole_key(struct vt_cli *cli, const struct vt_json *contract,
+                     struct vt_buf *out)
 {
-    SCOPED_BUF key = VT_BUF_INIT(VT_STORAGE_KEY_MAX);
     struct vt_interface *interface = NULL;
     struct vt_target *chain = NULL;
     int code = vt_remote_interface(cli, contract, &interface);
@@ -113,11 +113,18 @@ int vt_cmd_package_prove(struct vt_cli *cli, const struct vt_json *contract)
         return vt_cli_no_named_storage(cli);
     }
     code = code != 0 ? code : vt_remote_open(cli, &chain);
-    code = code != 0 ? code : encode_key(chain, interface, &key);
-    code = code != 0 ? code : print_proof(cli, vt_buf_view(&key));
+    code = code != 0 ? code : encode_key(chain, interface, out);
     vt_target_close(chain);
     vt_interface_free(interface);
     return code;
+}
+
+int vt_cmd_package_prove(struct vt_cli *cli, const struct vt_json *contract)
+{
+    SCOPED_BUF key = VT_BUF_INIT(VT_STORAGE_KEY_MAX);
+    const int code = vt_cli_whole_key(cli, contract, &key);
+
+    return code != 0 ? code : print_proof(cli, vt_buf_view(&key));
 }
 
 /* ---- verifying ----------------------------------------------------------- */

@@ -180,7 +180,7 @@ int vt_cli_storage_key(struct vt_target *chain,
     return code;
 }
 
-static int show_with_cursor(struct vt_cli *cli, const struct vt_json *page,
+int vt_cli_show_with_cursor(struct vt_cli *cli, const struct vt_json *page,
                             void (*print)(const struct vt_json *page))
 {
     const int code = vt_cli_show(cli, vt_json_hold(page), print);
@@ -202,7 +202,7 @@ static int show_page(struct vt_cli *cli, const struct vt_json *prefix)
                        AS_TEXT("address", vt_cli_arg(cli, 0)),
                        AS_TEXT("storage", vt_cli_arg(cli, 1)),
                        AS_JSON("prefix", prefix), PAGE_PARAMS(cli));
-    return show_with_cursor(cli, page, vt_cli_print_storage);
+    return vt_cli_show_with_cursor(cli, page, vt_cli_print_storage);
 }
 
 int vt_cli_no_named_storage(struct vt_cli *cli)
@@ -273,5 +273,5 @@ int vt_cmd_contract_timers(struct vt_cli *cli)
                      PAGE_PARAMS(cli)) != 0) {
         return cli->exit_code;
     }
-    return show_with_cursor(cli, page, print_timers);
+    return vt_cli_show_with_cursor(cli, page, print_timers);
 }

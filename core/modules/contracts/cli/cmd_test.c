@@ -267,20 +267,25 @@ int vt_cmd_contract_test(struct vt_cli *cli)
     const char *dir = cli->arg_count > 0 ? vt_cli_arg(cli, 0) : ".";
     struct suite s = {.cli = cli, .last = &s.files, .tester.dir = dir};
     const struct vt_cli_package *package = NULL;
+    const int serves = vt_cli_flag(cli, "serve");
     int code;
 
+    if (serves && (cli->arg_count > 1 || vt_cli_flag(cli, "on_chain"))) {
+        return vt_cli_usage(cli, "--serve takes neither files nor --on-chain");
+    }
     vt_arena_init(&s.arena, MEMORY_MAX);
-    code = find_files(&s, dir);
+    code = serves ? 0 : find_files(&s, dir);
     if (code == 0) {
         code = vt_cli_flag(cli, "on_chain")
                    ? vt_remote_open(cli, &s.tester.target)
                    : vt_local_open(cli, &s.tester.target);
     }
-    if (code == 0) {
+    if (code == 0 && !serves) {
         code = vt_tester_package(&s.tester, dir, &package);
     }
     if (code == 0) {
-        code = s.files != NULL
+        code = serves ? vt_tester_serve(&s.tester)
+               : s.files != NULL
                    ? run_files(&s)
                    : vt_cli_bad_input(cli,
                                       "%s: there is no *.test file in it or in "

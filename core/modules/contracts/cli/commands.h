@@ -22,6 +22,12 @@ int vt_cmd_contract_bindings(struct vt_cli *cli);
 /* cmd_proof.c */
 int vt_cmd_package_prove(struct vt_cli *cli, const struct vt_json *contract);
 int vt_cmd_contract_verify_proof(struct vt_cli *cli);
+/* Appends the encoded key that the arguments from the second on name. */
+int vt_cli_whole_key(struct vt_cli *cli, const struct vt_json *contract,
+                     struct vt_buf *out);
+
+/* cmd_history.c */
+int vt_cmd_package_history(struct vt_cli *cli, const struct vt_json *contract);
 
 /* cmd_test.c */
 int vt_cmd_contract_test(struct vt_cli *cli);
@@ -51,6 +57,9 @@ int vt_cli_storage_key(struct vt_target *chain,
                        struct vt_json **key);
 /* Prints the `items` of an answer of contract.storage. */
 void vt_cli_print_storage(const struct vt_json *page);
+/* Shows a borrowed page, and tells how to get the next. */
+int vt_cli_show_with_cursor(struct vt_cli *cli, const struct vt_json *page,
+                            void (*print)(const struct vt_json *page));
 int vt_cli_no_named_storage(struct vt_cli *cli);
 int vt_cmd_package_show(struct vt_cli *cli, const struct vt_json *contract);
 int vt_cmd_package_storage(struct vt_cli *cli, const struct vt_json *contract);
@@ -62,6 +71,7 @@ int vt_cmd_contract_call(struct vt_cli *cli);
 int vt_cmd_contract_ask(struct vt_cli *cli);
 int vt_cmd_contract_show(struct vt_cli *cli);
 int vt_cmd_contract_prove(struct vt_cli *cli);
+int vt_cmd_contract_history(struct vt_cli *cli);
 int vt_cmd_contract_upgrade(struct vt_cli *cli);
 /* Appends the arguments from number `first` on as raw bytes. */
 int vt_cli_raw_input(struct vt_cli *cli, size_t first, struct vt_buf *out);

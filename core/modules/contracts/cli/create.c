@@ -130,6 +130,18 @@ static int write_settings(struct vt_cli *cli, const char *dir,
                : write_new(cli, dir, ".gitignore", vt_view_str("/build/\n"));
 }
 
+/* The counter gets a unit test and its client, if the language has them. */
+static int add_unit_test(struct vt_cli *cli, const char *root,
+                         const char *language, const char *dir)
+{
+    char from[PATH_MAX + 64];
+
+    (void)snprintf(from, sizeof from, "%s/testing/%s", root,
+                   strcmp(language, "typescript") == 0 ? "javascript"
+                                                       : language);
+    return access(from, X_OK) == 0 ? copy_folder(cli, from, dir) : 0;
+}
+
 int vt_project_create(struct vt_cli *cli, const char *dir, const char *language,
                       const char *template_name)
 {
@@ -156,5 +168,7 @@ int vt_project_create(struct vt_cli *cli, const char *dir, const char *language,
     (void)snprintf(from, sizeof from, "%s/scenarios", root);
     (void)snprintf(test, sizeof test, "%s.test", template_name);
     copy_entry(&scenario, test);
-    return scenario.code;
+    return scenario.code == 0 && strcmp(template_name, "counter") == 0
+               ? add_unit_test(cli, root, language, dir)
+               : scenario.code;
 }

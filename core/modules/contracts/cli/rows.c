@@ -46,7 +46,7 @@
 const struct vt_cli_command vt_cli_contract_commands[] = {
     {.path = "contract new",
      .summary = "create a contract's folder from a template",
-     .details = "The folder gets the source, contract.ini and a test file.",
+     .details = "The folder gets the source, contract.ini and tests.",
      .args = {{"DIR", "a new or empty folder", 0, VT_COMPLETE_DIR}},
      .options = {OPTION("language", VT_T_ENUM, 0, "javascript",
                         VT_SDK_LANGUAGES, "NAME", VT_COMPLETE_NONE,
@@ -103,6 +103,8 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
                VT_ARG_OPTIONAL | VT_ARG_MANY, VT_COMPLETE_FILE}},
      .options = {FLAG("on_chain", "run the steps on a node's chain, with your "
                                   "keys and real fees"),
+                 FLAG("serve", "take steps as lines of JSON on standard input, "
+                               "for unit tests in the contract's language"),
                  CHAIN, KEYS, PASSWORD_FILE, TIMEOUT, PLUGINS},
      .example = "vtchain contract test counter",
      .run = vt_cmd_contract_test},
@@ -173,6 +175,23 @@ const struct vt_cli_command vt_cli_contract_commands[] = {
                  KEYS, PLUGINS},
      .example = "vtchain contract show " EXAMPLE_CONTRACT " --chain gold",
      .run = vt_cmd_contract_show,
+     .flags = TAKES_INPUT},
+    {.path = "contract history",
+     .summary = "list the changes of one stored key, newest first",
+     .details = "Each block that changed the value is listed once, with the "
+                "value at its end and the last transaction, timer or migration "
+                "that wrote it. The list comes from the SQL index through the "
+                "web service, and says from which block on it is complete.",
+     .args = {CONTRACT, ARG("STORAGE", "the name of a cell or a map"),
+              WORDS("KEY", "all parts of the key")},
+     .options = {CHAIN, COUNT("count", "50", "1..200", "changes on a page"),
+                 STRING("after", "CURSOR", "continue after an earlier page"),
+                 TEXT("explorer", "127.0.0.1:7217", "URL", VT_COMPLETE_NONE,
+                      "address of the web service that reads the index"),
+                 KEYS, PLUGINS},
+     .example =
+         "vtchain contract history " EXAMPLE_CONTRACT " count --chain gold",
+     .run = vt_cmd_contract_history,
      .flags = TAKES_INPUT},
     {.path = "contract timers",
      .summary = "list a contract's timers, and why any of them is kept",

@@ -163,9 +163,18 @@ static int is_source(const struct walk *walk, const char *name)
     const char *ending = strrchr(name, '.');
 
     return strcmp(name, ".") != 0 && strcmp(name, "..") != 0 &&
-           strcmp(name, ".git") != 0 &&
+           strcmp(name, ".git") != 0 && strcmp(name, "__pycache__") != 0 &&
            (ending == NULL || strcmp(ending, ".test") != 0) &&
            (walk->depth > 0 || strcmp(name, "build") != 0);
+}
+
+/* Cargo and pytest mark the folders that they write while unit tests run. */
+static int is_cache(const char *path)
+{
+    char tag[PATH_MAX + 16];
+
+    (void)snprintf(tag, sizeof tag, "%s/CACHEDIR.TAG", path);
+    return access(tag, F_OK) == 0;
 }
 
 static void list_entry(void *ctx, const char *name)
@@ -187,6 +196,8 @@ static void list_entry(void *ctx, const char *name)
                             name, (long long)info.st_size,
                             (long long)info.st_ctim.tv_sec,
                             info.st_ctim.tv_nsec);
+    } else if (is_cache(path)) {
+        return;
     } else if (S_ISLNK(link.st_mode) || below.depth > FOLDER_DEPTH_MAX ||
                vt_buf_printf(walk->list, "%s/\n", name) != VT_OK ||
                vt_dir_each(path, "", list_entry, &below) != 0) {

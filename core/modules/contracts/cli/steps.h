@@ -52,6 +52,9 @@ int vt_tester_begin(struct vt_tester *t, const char *file);
 int vt_tester_step(struct vt_tester *t, const struct vt_step *step);
 void vt_tester_fini(struct vt_tester *t);
 
+/* serve.c. Runs the steps that arrive on standard input, until it ends. */
+int vt_tester_serve(struct vt_tester *t);
+
 /* ---- checks.c, for steps.c ----------------------------------------------- */
 
 /* Reads words with the names of the test's accounts and contracts. */

@@ -178,5 +178,5 @@ forget_postings()
     query "$1" "DELETE FROM history WHERE subject <> (SELECT sender FROM transactions t
             WHERE t.height = history.height AND t.tx_index = history.tx_index);
         DROP VIEW account_entries; DROP TABLE postings; DROP TABLE indexed_postings;
-        DROP TABLE indexed_blocks"
+        DROP TABLE indexed_blocks; DROP TABLE storage_changes; DROP TABLE indexed_storage"
 }
