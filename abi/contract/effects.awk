@@ -12,6 +12,8 @@
 BEGIN {
     is_rust = language == "rust"
     is_checked = ENVIRON["VTCHAIN_STORED_VALUES"] != "copies"
+    # Sources of release 0.2.0 have no stored_values, and must still build.
+    is_strict = is_checked && ENVIRON["VTCHAIN_STORED_VALUES"] != "warn"
     way_out = " `stored_values = copies` under [contract] in contract.ini turns this check off."
     words("= += -= *= /= %= |= &= ^= <<= >>= ++ --", assigns)
     words("unwrap expect ok_or ok_or_else unwrap_or unwrap_or_else unwrap_or_default", unwraps)
@@ -415,7 +417,7 @@ function check_c_scan(i,    name) {
 # ---- Globals, events and errors ----
 
 function check_global(name,    f) {
-    for (f = 1; f <= functions && is_checked; f++) {
+    for (f = 1; f <= functions && is_strict; f++) {
         if ((f, name) in reads && !((F[f], "global " name) in writes)) {
             say(changed_at[name], "error", "`" name "` is reset for every call, so " F[f] " at " \
                 place[reads[f, name]] " never sees this change. Keep it in storage." way_out)
@@ -427,8 +429,9 @@ function check_global(name,    f) {
 function check_dropped(i,    end) {
     end = T[i + 3] == "{" ? M[i + 3] + 1 : T[i + 4] == "because" ? M[i + 5] + 1 : i + 3
     if (starts_statement(i) && T[i + 1] == "::" && T[end] == ";") {
-        say(i, "error", derives[T[i]] == "Events" ? "this event is dropped; pass it to emit" \
-                                                  : "this error is dropped; return it in Err")
+        say(i, is_strict ? "error" : "warning",
+            derives[T[i]] == "Events" ? "this event is dropped; pass it to emit" \
+                                      : "this error is dropped; return it in Err")
     }
 }
 

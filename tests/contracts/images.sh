@@ -96,6 +96,7 @@ expect 0 vtchain contract call shop add 1 "$@"
 expect 0 vtchain contract call shop add 1 "$@"
 before=$(json .gas_used)
 if [ -d small-python ]; then
+    expect 0 vtchain contract deploy small-python/build/small_python.vtc "$@"
     expect 0 vtchain contract deploy small-python "$@"
     expect 0 grep -q micropython small-python/build/tools
     expect 0 vtchain contract call small-python add 1 "$@"

@@ -90,8 +90,8 @@ class Method:
             raise TypeError("a method cannot be a generator. Return a list.")
         # Dropping the result also reveals a coroutine that nothing has awaited.
         result = [_plain(result)] if self.returns else None
-        reader.check_call()
-        vtchain._check_effects()
+        reader.check_call(self.where)
+        vtchain._check_effects(self.where)
         if result:
             _send(vtchain._RETURN, _host.dumps(result))
 

@@ -193,7 +193,7 @@ def notice_coroutines() -> None:
     setattr(warnings, "_warn_unawaited_coroutine", notice)
 
 
-def check_call() -> None:
+def check_call(method_place: str = "") -> None:
     """Runs after a method has returned."""
     if has_coroutines:
         gc.collect()
@@ -205,9 +205,10 @@ def check_call() -> None:
         _host.log.end_line()
     if variables and vtchain._is_checking:
         for label in variables.changed():
-            raise vtchain._lost(
+            error = vtchain._lost(
                 "UnstoredChange",
-                None,
+                method_place,
                 f"{label} was changed, but only storage lasts beyond a call. Use a "
                 "Cell or a Map, a local variable, or functools.cache.",
             )
+            vtchain._object(error)

@@ -61,7 +61,7 @@ def enum_members(cls: Any) -> Any:
     return cls._members
 
 
-def check_call() -> None:
+def check_call(method_place: str) -> None:
     pass
 
 

@@ -113,6 +113,13 @@ def _lost(name: str, where: str | None, message: str) -> ContractError:
     return error
 
 
+def _object(error: ContractError) -> None:
+    """Without `stored_values` the build adds vt_warn, and the call goes on."""
+    if "vt_warn" not in _host.sources:
+        raise error
+    chain.log(f"{getattr(error, '_where')}: warning: {error}")
+
+
 class _Copy:
     """A mutable value that was read, and its state when it last matched storage."""
 
@@ -129,7 +136,7 @@ class _Copy:
             return None
 
 
-def _check_effects() -> None:
+def _check_effects(method_place: str) -> None:
     for copy in _copies.values():
         if copy.state() != copy.saved:
             raise _lost(
@@ -140,7 +147,8 @@ def _check_effects() -> None:
             )
     for event, where in _unemitted.values():
         name = type(event).__name__
-        raise _lost("UnemittedEvent", where, f"a {name} was made without .emit().")
+        message = f"a {name} was made without .emit()."
+        _object(_lost("UnemittedEvent", where or method_place, message))
 
 
 def _flag(name: str) -> Callable[[T], T]:

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Fails a call that leaves a variable or a field changed, because the next call
-// would not see that. state.awk has found the variables and the private fields.
-import { loader } from 'vtchain';
+// Fails or warns a call that leaves a variable or a field changed, because the next
+// call would not see that. state.awk has found the variables and the private fields.
+import { chain, loader } from 'vtchain';
+import isStrict from './strict.js';
 
 // Comparing costs gas in every call. A larger table is compared only if the
 // source visibly changes it.
@@ -93,11 +94,11 @@ function check({ name, line, list, contents }) {
   let i = now.length === contents.length ? 0 : Infinity;
   while (i < now.length && (now[i] === contents[i] || Object.is(now[i], contents[i]))) i++;
   if (i === now.length) return;
-  const error = new Error(
+  const message =
     `${name} was changed, but only storage lasts beyond a call. Declare a cell() or a map(), or use a local ` +
-    'variable. "stored_values = copies" under [contract] in contract.ini turns this check off.',
-  );
-  throw Object.assign(error, { name: 'UnstoredChange', declaredAt: loader.place(line) });
+    'variable. "stored_values = copies" under [contract] in contract.ini turns this check off.';
+  if (isStrict) throw Object.assign(new Error(message), { name: 'UnstoredChange', declaredAt: loader.place(line) });
+  chain.log(`${loader.place(line)}: warning: ${message}`);
 }
 
 let watched;

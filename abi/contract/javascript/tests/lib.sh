@@ -57,8 +57,14 @@ project()
     else
         cat >"$tmp/$1/$main"
     fi
-    printf '[contract]\nname = %s\nlanguage = %s\n%s\n' "$1" "$language" \
-        "${settings:-}" >"$tmp/$1/contract.ini"
+    printf '[contract]\nname = %s\nlanguage = %s\nstored_values = checked\n%s\n' \
+        "$1" "$language" "${settings:-}" >"$tmp/$1/contract.ini"
+}
+
+# as_old NAME: a project of release 0.2.0 has no stored_values.
+as_old()
+{
+    sed -i /stored_values/d "$tmp/$1/contract.ini"
 }
 
 # refused TEXT: the contract on standard input does not build.

@@ -70,6 +70,10 @@ grep -no 'fails: [a-z]*' "$tmp/effects/contract.js" |
     sed 's/\(.*\):fails: \(.*\)/s,@\2@,contract.js:\1,/' >"$tmp/places.sed"
 sed -f "$tmp/places.sed" "$sdk/tests/effects/effects.test" >"$tmp/effects/effects.test"
 expect 0 '' "$vtchain" contract test "$tmp/effects"
+as_old effects
+printf '%s\n' 'deploy it' 'call it change field => error UnstoredChange' \
+    'call it remember variable' >"$tmp/effects/effects.test"
+expect 0 'contract.js:4: warning: visits was changed' "$vtchain" contract test "$tmp/effects"
 echo 'stored_values = copies' >>"$tmp/effects/contract.ini"
 printf '%s\n' 'deploy it' 'call it change field' 'call it remember variable' >"$tmp/effects/effects.test"
 expect 0 '' "$vtchain" contract test "$tmp/effects"

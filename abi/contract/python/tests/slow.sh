@@ -30,8 +30,17 @@ class A(Contract):
     rates: Cell[dict[str, int]]
 END
 
-settings='stored_values = copies'
 project scratch "$sdk/tests/everything"
+sed -i s/checked/copies/ "$tmp/scratch/contract.ini"
 printf '%s\n' 'deploy c' 'call c order 1' 'call c pay nothing' 'call c announce' \
     >"$tmp/scratch/effects.test"
 expect 0 '' "$vtchain" contract test "$tmp/scratch"
+
+# An old source that only MicroPython can load still runs, and always says so.
+project micro "$sdk/templates/counter"
+as_old micro
+echo 'import micropython' >>"$tmp/micro/contract.py"
+printf '%s\n' 'deploy c' 'call c add 5 => 5' >"$tmp/micro/micro.test"
+for _ in built unchanged; do
+    expect 0 'because CPython failed: contract.py:' "$vtchain" contract test "$tmp/micro"
+done

@@ -88,6 +88,14 @@ int vt_cmd_contract_build(struct vt_cli *cli)
                                   is_old ? VT_RULES_IMAGES - 1 : 0, &package);
 
     code = code != 0 ? code : open_image(cli, &package, &image);
+    if (code == 0 &&
+        !vt_hash_eq(&image.parts.runtime, &package.parts.runtime)) {
+        vt_cli_note(cli,
+                    "warning: %s runs on MicroPython, for chains at rule "
+                    "version 2, and its answers can differ from CPython's. "
+                    "Tests use CPython, and so does the image file.",
+                    package.path);
+    }
     if (code == 0) {
         describe(&package, &image, &m);
         code =

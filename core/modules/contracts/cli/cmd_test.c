@@ -9,6 +9,7 @@
 #include "modules/contracts/cli/steps.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #define MEMORY_MAX (256u << 20)
 
@@ -27,6 +28,7 @@ struct suite {
     struct vt_tester tester;
     struct vt_json_maker report;
     unsigned passed, failed;
+    struct vt_buf warnings; /* that were shown, one on each line */
 };
 
 /* ---- files --------------------------------------------------------------- */
@@ -106,6 +108,22 @@ static void print_logs(const struct vt_tester *t)
     }
 }
 
+/* The SDKs log "file:line: warning: text". Each such line is shown once. */
+static void print_warnings(struct suite *s)
+{
+    const struct vt_json *logs = vt_json_at(s->tester.last_run, "logs");
+
+    VT_JSON_FOR (log, logs) {
+        const char *text = vt_json_text_or(log, "", "");
+
+        if (strstr(text, ": warning: ") != NULL &&
+            strstr(vt_buf_text(&s->warnings), text) == NULL) {
+            (void)vt_buf_printf(&s->warnings, "%s\n", text);
+            print_line("", text);
+        }
+    }
+}
+
 static void report_step(struct suite *s, const struct vt_step *step)
 {
     const struct vt_tester *t = &s->tester;
@@ -120,6 +138,9 @@ static void report_step(struct suite *s, const struct vt_step *step)
         vt_json_put(&s->report, "logs", vt_json_at(t->last_run, "logs"));
     }
     vt_json_close(&s->report);
+    if (!s->cli->json) {
+        print_warnings(s);
+    }
     if (s->cli->verbose && !s->cli->json) {
         (void)snprintf(label, sizeof label, "%12" PRIu64 " gas  ", t->gas_used);
         print_line(label, step->text);
@@ -274,6 +295,7 @@ int vt_cmd_contract_test(struct vt_cli *cli)
         return vt_cli_usage(cli, "--serve takes neither files nor --on-chain");
     }
     vt_arena_init(&s.arena, MEMORY_MAX);
+    vt_buf_init(&s.warnings, VT_TEST_TEXT_MAX);
     code = serves ? 0 : find_files(&s, dir);
     if (code == 0) {
         code = vt_cli_flag(cli, "on_chain")
@@ -294,6 +316,7 @@ int vt_cmd_contract_test(struct vt_cli *cli)
     }
     vt_tester_fini(&s.tester);
     vt_target_close(s.tester.target);
+    vt_buf_fini(&s.warnings);
     vt_arena_fini(&s.arena);
     return code;
 }

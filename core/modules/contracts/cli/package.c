@@ -6,6 +6,8 @@
  *   DIR/build/NAME.vtc                        the package
  *   DIR/build/NAME.vti                        the package with an image, unless
  *                                             NAME.vtc has to be that one
+ *   DIR/build/image-runtime                   that of NAME.vti, if it differs
+ *   DIR/build/messages                        what the compiler said
  *   DIR/build/sources                         what it was built from
  */
 #include "modules/contracts/cli/package.h"
@@ -74,19 +76,22 @@ static int read_file(struct vt_cli *cli, const char *path, int is_optional,
                : vt_cli_bad_input(cli, "%s: %s", path, strerror(error));
 }
 
-static void read_runtime(struct vt_cli_package *p)
+static int read_runtime(struct vt_cli_package *p, const char *name)
 {
     const char *slash = strrchr(p->path, '/');
-    char path[PATH_MAX + 8];
+    char path[PATH_MAX + 16];
     struct vt_hash id;
 
-    (void)snprintf(path, sizeof path, "%.*sruntime",
-                   slash == NULL ? 0 : (int)(slash + 1 - p->path), p->path);
+    (void)snprintf(path, sizeof path, "%.*s%s",
+                   slash == NULL ? 0 : (int)(slash + 1 - p->path), p->path,
+                   name);
     (void)vt_file_read(path, &p->runtime);
     vt_hash_plain(p->runtime.data, p->runtime.len, &id);
     if (!vt_hash_eq(&id, &p->parts.runtime)) {
         vt_buf_fini(&p->runtime);
+        vt_buf_init(&p->runtime, VT_RUNTIME_FILE_MAX);
     }
+    return p->runtime.len > 0;
 }
 
 static int decode_package(struct vt_cli *cli, struct vt_cli_package *p)
@@ -114,8 +119,8 @@ static int read_package(struct vt_cli *cli, struct vt_cli_package *p)
         decode_package(cli, p) != 0) {
         return cli->exit_code;
     }
-    if (!vt_hash_is_zero(&p->parts.runtime)) {
-        read_runtime(p);
+    if (!vt_hash_is_zero(&p->parts.runtime) && !read_runtime(p, "runtime")) {
+        (void)read_runtime(p, "image-runtime");
     }
     return 0;
 }
@@ -138,7 +143,26 @@ struct build {
     char root[PATH_MAX], dir[PATH_MAX];
     char package[PATH_MAX], image_package[PATH_MAX];
     struct vt_buf code, runtime, interface, image;
+    struct vt_buf *messages; /* NULL for a build that shows none */
+    int is_portable;
 };
+
+static void init_outputs(struct build *b)
+{
+    vt_buf_init(&b->code, VT_CODE_FILE_MAX);
+    vt_buf_init(&b->runtime, b->rules >= VT_RULES_IMAGES ? VT_RUNTIME_FILE_MAX
+                                                         : VT_CODE_FILE_MAX);
+    vt_buf_init(&b->interface, INTERFACE_FILE_MAX);
+    vt_buf_init(&b->image, IMAGE_MAX);
+}
+
+static void free_outputs(struct build *b)
+{
+    vt_buf_fini(&b->code);
+    vt_buf_fini(&b->runtime);
+    vt_buf_fini(&b->interface);
+    vt_buf_fini(&b->image);
+}
 
 static const char *output_path(const struct build *b, const char *name,
                                char out[PATH_MAX + 16])
@@ -150,8 +174,9 @@ static const char *output_path(const struct build *b, const char *name,
 /* A failed build must not leave an older result that could be published. */
 static int compile(struct build *b)
 {
-    static const char *const names[] = {"code", "runtime", "interface.json",
-                                        "sources", "tools"};
+    static const char *const names[] = {
+        "code",  "runtime",  "interface.json", "sources",
+        "tools", "messages", "image-runtime"};
     struct vt_buf *const contents[] = {&b->code, &b->runtime, &b->interface};
     char path[PATH_MAX + 16];
     char rules[16];
@@ -166,7 +191,8 @@ static int compile(struct build *b)
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         (void)unlink(output_path(b, names[i], path));
     }
-    code = vt_project_compile(b->cli, &b->project, b->root, b->dir);
+    code =
+        vt_project_compile(b->cli, &b->project, b->root, b->dir, b->messages);
     for (size_t i = 0; i < 3 && code == 0; i++) {
         code = read_file(b->cli, output_path(b, names[i], path), i > 0,
                          contents[i]);
@@ -238,19 +264,28 @@ static int write_package(struct build *b, const struct vt_buf *code,
                               &err);
 }
 
-static int write_packages(struct build *b)
+static int compile_and_load(struct build *b)
 {
     struct vt_cli_probe probe = {.name = b->project.dir,
                                  .rules = b->rules,
-                                 .runtime = vt_buf_view(&b->runtime),
-                                 .code = vt_buf_view(&b->code),
                                  .interface = &b->interface,
                                  .image = &b->image};
 
-    if (vt_cli_probe(b->cli, &probe) != 0 || tidy_interface(b) != 0) {
+    if (compile(b) != 0) {
         return b->cli->exit_code;
     }
-    if (!probe.is_portable) {
+    probe.runtime = vt_buf_view(&b->runtime);
+    probe.code = vt_buf_view(&b->code);
+    if (vt_cli_probe(b->cli, &probe) != 0) {
+        return b->cli->exit_code;
+    }
+    b->is_portable = probe.is_portable;
+    return tidy_interface(b);
+}
+
+static int write_packages(struct build *b)
+{
+    if (!b->is_portable) {
         return write_package(b, &b->image, b->package);
     }
     /* Source that fits must not be refused for the size of its image. */
@@ -262,9 +297,76 @@ static int write_packages(struct build *b)
     return write_package(b, &b->code, b->package);
 }
 
+static int write_output(struct build *b, const char *name,
+                        const struct vt_buf *content)
+{
+    struct vt_err err = VT_ERR_INIT;
+    char path[PATH_MAX + 16];
+
+    return vt_cli_check(
+        b->cli,
+        vt_file_replace(output_path(b, name, path), content, 0666, &err), &err);
+}
+
+/* Turns the error of the build for CPython into a warning. */
+static void fall_back(struct build *b)
+{
+    vt_buf_clear(b->messages);
+    (void)vt_buf_printf(b->messages,
+                        "warning: %s runs on MicroPython, whose answers can "
+                        "differ from CPython's, because CPython failed: %s\n",
+                        b->package, b->cli->message);
+    vt_cli_forget_error(b->cli);
+    vt_project_show_warnings(b->cli, vt_buf_text(b->messages));
+}
+
+/* Scripts for release 0.2.0 deploy NAME.vtc and `runtime` to chains that cannot
+ * run CPython. So these files are MicroPython's, whose build `old` is. */
+static int build_beside(struct build *b, struct build *old)
+{
+    if (compile_and_load(b) == 0) {
+        if (write_output(b, "image-runtime", &b->runtime) != 0 ||
+            write_package(b, &b->image, b->image_package) != 0) {
+            return b->cli->exit_code;
+        }
+    } else if (b->project.stored_values == VT_STORED_CHECKED) {
+        return b->cli->exit_code;
+    } else {
+        fall_back(b);
+    }
+    return write_output(old, "runtime", &old->runtime) != 0 ||
+                   write_output(old, "code", &old->code) != 0
+               ? b->cli->exit_code
+               : write_packages(old);
+}
+
+static int build_packages(struct build *b)
+{
+    struct build old = *b;
+    int has_old = 0;
+    int code;
+
+    old.rules = VT_RULES_IMAGES - 1;
+    old.messages = NULL;
+    init_outputs(&old);
+    if (b->rules >= VT_RULES_IMAGES && !b->project.names_interpreter &&
+        strcmp(b->project.language, "python") == 0) {
+        has_old = compile_and_load(&old) == 0;
+        vt_cli_forget_error(b->cli);
+    }
+    if (has_old) {
+        code = build_beside(b, &old);
+    } else {
+        code = compile_and_load(b) != 0 ? b->cli->exit_code : write_packages(b);
+    }
+    free_outputs(&old);
+    return code;
+}
+
 static int update(struct build *b, enum vt_rebuild rebuild)
 {
     char stamp[PATH_MAX + 16];
+    char path[PATH_MAX + 16];
     char now[2 * VT_HASH_LEN + 1];
     char before[sizeof now];
     struct vt_hash sources;
@@ -275,11 +377,15 @@ static int update(struct build *b, enum vt_rebuild rebuild)
     (void)vt_file_head(output_path(b, "sources", stamp), before, sizeof before);
     if (rebuild == VT_REBUILD_IF_CHANGED && is_known &&
         strcmp(now, before) == 0 && access(b->package, R_OK) == 0) {
+        (void)vt_file_read(output_path(b, "messages", path), b->messages);
+        vt_project_show_warnings(b->cli, vt_buf_text(b->messages));
         return 0;
     }
     vt_cli_note(b->cli, "building %s (%s)", b->project.dir,
                 b->project.language);
-    if (compile(b) != 0 || write_packages(b) != 0) {
+    if (build_packages(b) != 0 ||
+        (b->messages->len > 0 &&
+         write_output(b, "messages", b->messages) != 0)) {
         return b->cli->exit_code;
     }
     (void)vt_file_create(stamp, vt_view_str(now), 0666);
@@ -297,16 +403,12 @@ static int name_package(struct build *b, const char *ending, char out[PATH_MAX])
 static int build(struct vt_cli *cli, const char *dir, enum vt_rebuild rebuild,
                  uint32_t rules, struct vt_cli_package *out)
 {
-    struct build b = {
-        .cli = cli,
-        .rules =
-            rules == 0 || rules > VT_RULES_NEWEST ? VT_RULES_NEWEST : rules,
-        .code = VT_BUF_INIT(VT_CODE_FILE_MAX),
-        .runtime = VT_BUF_INIT(rules == 0 || rules >= VT_RULES_IMAGES
-                                   ? VT_RUNTIME_FILE_MAX
-                                   : VT_CODE_FILE_MAX),
-        .interface = VT_BUF_INIT(INTERFACE_FILE_MAX),
-        .image = VT_BUF_INIT(IMAGE_MAX)};
+    SCOPED_BUF messages = VT_BUF_INIT(VT_SDK_OUTPUT_MAX + 1);
+    struct build b = {.cli = cli,
+                      .rules = rules == 0 || rules > VT_RULES_NEWEST
+                                   ? VT_RULES_NEWEST
+                                   : rules,
+                      .messages = &messages};
     int lock;
     int code;
 
@@ -324,6 +426,7 @@ static int build(struct vt_cli *cli, const char *dir, enum vt_rebuild rebuild,
         return vt_cli_failed(cli, "%s: %s", b.dir, strerror(errno));
     }
     (void)flock(lock, LOCK_EX); /* Two commands may build the same folder. */
+    init_outputs(&b);
     code = update(&b, rebuild);
     if (code == 0) {
         memcpy(out->path,
@@ -334,10 +437,7 @@ static int build(struct vt_cli *cli, const char *dir, enum vt_rebuild rebuild,
         code = read_package(cli, out);
     }
     (void)close(lock);
-    vt_buf_fini(&b.code);
-    vt_buf_fini(&b.runtime);
-    vt_buf_fini(&b.interface);
-    vt_buf_fini(&b.image);
+    free_outputs(&b);
     return code;
 }
 

@@ -17,8 +17,8 @@ struct vt_cli_package {
     struct vt_buf bytes;
     struct vt_hash id;
     struct vt_package parts; /* borrows from `bytes` */
-    /* The file `runtime` beside the package; empty if it is not the one that
-     * the package names. */
+    /* The file `runtime` or `image-runtime` beside the package; empty if
+     * neither is the one that the package names. */
     struct vt_buf runtime;
     struct vt_interface *interface; /* NULL if the contract reads raw bytes */
 };

@@ -19,7 +19,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define OUTPUT_MAX 65536u /* bytes of a compiler's messages that are kept */
 #define FOLDER_DEPTH_MAX 32u
 #define EXIT_BAD_SOURCE 1
 #define EXIT_MISSING_TOOL 3
@@ -82,6 +81,7 @@ static vt_status read_row(void *ctx, const char *section, const char *key,
     char word[VT_VALUE_SIZE];
 
     if (strcmp(section, "contract") != 0) {
+        project->names_interpreter |= strcmp(section, "python") == 0;
         return VT_OK; /* Other sections belong to the language's SDK. */
     }
     if (strcmp(key, "language") == 0) {
@@ -97,7 +97,8 @@ static vt_status read_row(void *ctx, const char *section, const char *key,
             VT_OK) {
             return vt_err_wrap(err, "%s: stored_values", where);
         }
-        project->allows_unstored_changes = strcmp(word, "copies") == 0;
+        project->stored_values =
+            strcmp(word, "copies") == 0 ? VT_STORED_COPIES : VT_STORED_CHECKED;
         return VT_OK;
     }
     if (strcmp(key, "data_version") == 0) {
@@ -232,7 +233,8 @@ static void read_output(int fd, struct vt_buf *out)
         if (len < 0 && errno != EINTR) {
             return;
         }
-        if (len > 0 && out->len + (size_t)len < OUTPUT_MAX) {
+        if (len > 0 && out != NULL &&
+            out->len + (size_t)len < VT_SDK_OUTPUT_MAX) {
             (void)vt_buf_put(out, chunk, (size_t)len);
         }
     }
@@ -297,11 +299,26 @@ static void show_output(struct vt_cli *cli, const char *text, int has_failed,
     }
 }
 
+void vt_project_show_warnings(const struct vt_cli *cli, const char *text)
+{
+    char line[1024];
+
+    while (*text != '\0') {
+        const size_t len = strcspn(text, "\n");
+
+        vt_utf8_clean(vt_view_of(text, len), line, sizeof line);
+        if (strstr(line, "warning: ") != NULL) {
+            vt_cli_note(cli, "%s", line);
+        }
+        text += len + (text[len] == '\n');
+    }
+}
+
 static int judge(struct vt_cli *cli, const struct vt_project *project,
                  int status, const char *output)
 {
     const int code = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
-    SCOPED_BUF summary = VT_BUF_INIT(2 * (size_t)OUTPUT_MAX);
+    SCOPED_BUF summary = VT_BUF_INIT(2 * (size_t)VT_SDK_OUTPUT_MAX);
     const char *said;
 
     show_output(cli, output, code != 0, &summary);
@@ -342,9 +359,12 @@ static void offer_runtimes(const char *language)
 }
 
 int vt_project_compile(struct vt_cli *cli, const struct vt_project *project,
-                       const char *root, const char *out_dir)
+                       const char *root, const char *out_dir,
+                       struct vt_buf *output)
 {
-    SCOPED_BUF output = VT_BUF_INIT(OUTPUT_MAX + 1);
+    static const char *const modes[] = {[VT_STORED_WARN] = "warn",
+                                        [VT_STORED_CHECKED] = "checked",
+                                        [VT_STORED_COPIES] = "copies"};
     char program[PATH_MAX + 32];
     char source[PATH_MAX];
     char target[PATH_MAX];
@@ -354,16 +374,16 @@ int vt_project_compile(struct vt_cli *cli, const struct vt_project *project,
 
     if (realpath(project->dir, source) == NULL ||
         realpath(out_dir, target) == NULL ||
-        setenv("VTCHAIN_STORED_VALUES",
-               project->allows_unstored_changes ? "copies" : "checked",
-               1) != 0) {
+        setenv("VTCHAIN_STORED_VALUES", modes[project->stored_values], 1) !=
+            0) {
         return vt_cli_failed(cli, "%s: %s", out_dir, strerror(errno));
     }
     (void)snprintf(program, sizeof program, "%s/%s/build", root,
                    project->language);
     offer_runtimes(project->language);
-    code = run_program(argv, &output, &status);
-    return code == 0 ? judge(cli, project, status, vt_buf_text(&output))
+    code = run_program(argv, output, &status);
+    return code == 0 ? judge(cli, project, status,
+                             output == NULL ? "" : vt_buf_text(output))
                      : vt_cli_fail(cli, VT_EXIT_FAILED, "no_sdk",
                                    "%s cannot be run: %s; install the SDK for "
                                    "%s",

@@ -12,14 +12,19 @@
 
 #define VT_SDK_LANGUAGES "javascript|typescript|python|go|java|csharp|c|rust"
 #define VT_SDK_NAME_MAX 48u
+#define VT_SDK_OUTPUT_MAX 65536u /* bytes of a compiler's messages */
+
+/* The key stored_values. A source of release 0.2.0 has none. */
+enum vt_stored_values { VT_STORED_WARN, VT_STORED_CHECKED, VT_STORED_COPIES };
 
 /* A folder with a contract.ini. */
 struct vt_project {
     const char *dir; /* borrowed */
     char name[VT_SDK_NAME_MAX + 1];
     char language[16];
-    uint64_t data_version;       /* 0 if it has none */
-    int allows_unstored_changes; /* stored_values = copies */
+    uint64_t data_version; /* 0 if it has none */
+    enum vt_stored_values stored_values;
+    int names_interpreter; /* under [python] */
 };
 
 /* Joins a folder and a name. */
@@ -35,9 +40,13 @@ int vt_project_read(struct vt_cli *cli, const char *dir,
  * 0 if they cannot all be seen, and sets no error. */
 int vt_project_fingerprint(const struct vt_project *project, const char *root,
                            struct vt_hash *out);
-/* Runs the language's `build` program, which writes to the folder out_dir. */
+/* Runs the language's `build` program, which writes to the folder out_dir. Its
+ * messages are shown and added to `output`, or dropped if that is NULL. */
 int vt_project_compile(struct vt_cli *cli, const struct vt_project *project,
-                       const char *root, const char *out_dir);
+                       const char *root, const char *out_dir,
+                       struct vt_buf *output);
+/* Shows the warnings among the messages of an earlier build. */
+void vt_project_show_warnings(const struct vt_cli *cli, const char *text);
 
 /* Creates a folder, or accepts one that has only hidden files. */
 int vt_project_make_folder(struct vt_cli *cli, const char *dir);

@@ -19,6 +19,8 @@ const wayOut = "`stored_values = copies` under [contract] in contract.ini turns 
 type effects struct {
 	*generator
 	isChecked bool
+	// isStrict is false for sources of release 0.2.0, which must still build.
+	isStrict  bool
 	functions []*ast.FuncDecl
 	// named finds functions by name alone, which covers calls through interfaces.
 	named map[string][]*ast.FuncDecl
@@ -28,7 +30,8 @@ type effects struct {
 }
 
 func (g *generator) checkEffects() {
-	e := &effects{generator: g, isChecked: os.Getenv("VTCHAIN_STORED_VALUES") != "copies"}
+	mode := os.Getenv("VTCHAIN_STORED_VALUES")
+	e := &effects{generator: g, isChecked: mode != "copies", isStrict: mode != "copies" && mode != "warn"}
 	e.named, e.changes = map[string][]*ast.FuncDecl{}, map[types.Object]bool{}
 	for _, file := range g.files {
 		for _, declaration := range file.Decls {
@@ -68,6 +71,15 @@ func (e *effects) refuse(at token.Pos, format string, arguments ...any) {
 }
 
 func (e *effects) warn(at token.Pos, text string) { fmt.Println(e.place(at) + ": warning: " + text) }
+
+// object refuses a statement that does nothing, or only warns about it.
+func (e *effects) object(at token.Pos, text string) {
+	if e.isStrict {
+		e.refuse(at, "%s", text)
+	} else {
+		e.warn(at, text)
+	}
+}
 
 // base strips fields, subscripts and pointer operations from an expression.
 func base(x ast.Expr) ast.Expr {
@@ -231,7 +243,7 @@ func (e *effects) checkVariables() {
 	for i, method := range methods {
 		for node := range ast.Preorder(method.Body) {
 			id, _ := node.(*ast.Ident)
-			if v := e.info.Uses[id]; e.isChecked && changedAt[v] != token.NoPos && !mayChange[i][v] {
+			if v := e.info.Uses[id]; e.isStrict && changedAt[v] != token.NoPos && !mayChange[i][v] {
 				e.refuse(changedAt[v], "%s is reset for every call, so %s at %s never sees this change. Keep it in a vt.Cell or a vt.Map. %s",
 					v.Name(), method.Name, e.place(id.Pos()), wayOut)
 			}
@@ -261,11 +273,11 @@ func (e *effects) checkDropped(node ast.Node) bool {
 	switch t := cmp.Or(e.info.TypeOf(call), types.Type(types.Typ[types.Invalid])); {
 	case f == nil:
 	case f.FullName() == "time.AfterFunc":
-		e.refuse(call.Pos(), "no time passes in a call, so this function would never run; use vt.Schedule")
+		e.object(call.Pos(), "no time passes in a call, so this function would never run; use vt.Schedule")
 	case isDropped && f.FullName() == "(*vtchain/wire.Error).With":
-		e.refuse(call.Pos(), "this error is dropped; return it")
+		e.object(call.Pos(), "this error is dropped; return it")
 	case isDropped && (isNamed(t, sdk, "Query") || isNamed(t, "iter", "Seq2") && f.Pkg().Path() == sdk):
-		e.refuse(call.Pos(), "%s changes nothing; use its result", f.Name())
+		e.object(call.Pos(), f.Name()+" changes nothing; use its result")
 	case isDropped && isNamed(t, sdk, "Amount") && f.Pkg().Path() == sdk && f.Name() != "Get":
 		e.warn(call.Pos(), f.Name()+" returns a new amount, which is dropped here")
 	}
