@@ -169,9 +169,13 @@ namespace VTChain.Runtime
         }
 
         public static void Differs(string field, string line) =>
-            throw Faults.At(line, new ContractException("UnstoredChange",
-                "The field " + field + " was changed, but it lasts only for one call. " +
-                "Make it a StorageCell or a StorageMap, or a local variable." + Copies.Escape));
+            throw Faults.At(line, new ContractException("UnstoredChange", Explain(field)));
+
+        public static void Warn(string field, string line) => Chain.Log(line + ": warning: " + Explain(field));
+
+        static string Explain(string field) =>
+            "The field " + field + " was changed, but it lasts only for one call. " +
+            "Make it a StorageCell or a StorageMap, or a local variable." + Copies.Escape;
 
         // The collections make the objects for these fields when they are first read.
         public void Visit<T>(string name, ref T field)

@@ -151,8 +151,8 @@ namespace VTChain.Translator
             {
                 Field field = transient[i].Field;
                 string line = linker.Data.Literal(System.Lines.Of(field) ?? linker.Origin);
-                Step($"if ({Fingerprint(i)} != before{i}) {linker.Helper("Fingerprint", "Differs")}(" +
-                     $"{linker.Data.Literal(field.Name)}, {line})");
+                string report = linker.Helper("Fingerprint", linker.OnlyWarns ? "Warn" : "Differs");
+                Step($"if ({Fingerprint(i)} != before{i}) {report}({linker.Data.Literal(field.Name)}, {line})");
             }
         }
 

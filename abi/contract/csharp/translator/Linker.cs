@@ -52,6 +52,9 @@ namespace VTChain.Translator
         /// <summary>A call fails if it changes a value that it does not store.</summary>
         public bool ChecksChanges { get; }
 
+        /// <summary>Changed fields and dropped iterators give warnings instead of errors.</summary>
+        public bool OnlyWarns { get; set; }
+
         /// <summary>In test mode the Main methods are the entry points, and Console works.</summary>
         public bool TestMode { get; }
 

@@ -48,8 +48,13 @@ namespace VTChain.Translator
         void PrepareUserCall(ClosedMethod callee)
         {
             if (current.Next.OpCode.Code == Code.Pop && linker.ChecksChanges && IsLazy(callee))
-                throw new BuildException($"the result of {callee.Name} is never enumerated, so its code would not " +
-                                         "run; use foreach or ToList()");
+            {
+                string text = $"the result of {callee.Name} is never enumerated, so its code would not run; " +
+                              "use foreach or ToList()";
+                if (!linker.OnlyWarns)
+                    throw new BuildException(text);
+                global::System.Console.Error.WriteLine($"{linker.Origin}: warning: {text}");
+            }
 
             // A changed copy is reported with the line that read it.
             if (Location != null && linker.ChecksChanges && callee.Definition.Module == System.Sdk &&

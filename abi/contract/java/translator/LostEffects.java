@@ -26,6 +26,7 @@ final class LostEffects extends TreePathScanner<Void, Void> {
     private static final String NOT_EMITTED = "this event is never emitted; pass it to Chain.emit";
 
     private final Map<Place, String> errors = new TreeMap<>();
+    private final Map<Place, String> unstored = new TreeMap<>();
     private final Map<Element, Place> unusedEvents = new HashMap<>();
     private final JavacTask task;
     private final Trees trees;
@@ -40,6 +41,11 @@ final class LostEffects extends TreePathScanner<Void, Void> {
     void check(Iterable<? extends CompilationUnitTree> units) {
         units.forEach(unit -> scan(unit, null));
         unusedEvents.values().forEach(place -> errors.put(place, NOT_EMITTED));
+        if (!Main.isStrict()) {
+            errors.forEach((place, text) -> System.err.println(place + ": warning: " + text));
+            errors.clear();
+        }
+        errors.putAll(unstored);
         BuildError.throwIfAny(errors);
     }
 
@@ -55,7 +61,7 @@ final class LostEffects extends TreePathScanner<Void, Void> {
                 errors.put(place(statement), "this stream never runs, because it has no terminal"
                         + " operation; use forEach");
             } else if (checksChanges && isNumber(call) && isStoredNumber(method.getExpression())) {
-                errors.put(place(statement), method.getIdentifier() + " returns a new value and"
+                unstored.put(place(statement), method.getIdentifier() + " returns a new value and"
                         + " does not change the stored one; store the result with put or set, or"
                         + " allow this with stored_values = copies in contract.ini");
             }

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.internal;
 
+import vtchain.Chain;
 import vtchain.runtime.Faults;
 
 /**
- * Fails a call that changes an ordinary field, whose new value the next call would not see. The
- * translator generates a subclass for each such field.
+ * Fails or warns a call that changes an ordinary field, whose new value the next call would not
+ * see. The translator generates a subclass for each such field.
  */
 public abstract class WatchedField {
     /** The start of the list of all. It is null in a contract that has no such field. */
@@ -18,17 +19,20 @@ public abstract class WatchedField {
     private String name;
     private String file;
     private int line;
+    private boolean fails;
     private long fingerprint;
 
     /** The owner is null for a static field. */
     public abstract Object value(Object fieldOwner);
 
-    final void watch(Object fieldOwner, String fieldName, String sourceFile, int sourceLine) {
+    final void watch(Object fieldOwner, String fieldName, String sourceFile, int sourceLine,
+            boolean isStrict) {
         if (!idle) {
             owner = fieldOwner;
             name = fieldName;
             file = sourceFile;
             line = sourceLine;
+            fails = isStrict;
             fingerprint = Fingerprint.of(value(owner));
             next = first;
             first = this;
@@ -45,9 +49,13 @@ public abstract class WatchedField {
     void checkAll() {
         for (WatchedField field = this; field != null; field = field.next) {
             if (field.fingerprint != Fingerprint.of(field.value(field.owner))) {
-                throw Faults.unstoredChange("the field " + field.name + " was changed, but only"
-                        + " storage lasts beyond a call; keep state in a Cell or a StorageMap, or"
-                        + " mark the field transient", field.file, field.line);
+                String text = "the field " + field.name + " was changed, but only storage lasts"
+                        + " beyond a call; keep state in a Cell or a StorageMap, or mark the field"
+                        + " transient";
+                if (field.fails) {
+                    throw Faults.unstoredChange(text, field.file, field.line);
+                }
+                Chain.log(field.file + ":" + field.line + ": warning: " + text);
             }
         }
     }
