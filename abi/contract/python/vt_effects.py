@@ -205,10 +205,10 @@ def check_call(method_place: str = "") -> None:
         _host.log.end_line()
     if variables and vtchain._is_checking:
         for label in variables.changed():
-            error = vtchain._lost(
+            lost = vtchain._lost(
                 "UnstoredChange",
                 method_place,
                 f"{label} was changed, but only storage lasts beyond a call. Use a "
                 "Cell or a Map, a local variable, or functools.cache.",
             )
-            vtchain._object(error)
+            vtchain._object(lost)
