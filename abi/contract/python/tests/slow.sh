@@ -42,5 +42,5 @@ as_old micro
 echo 'import micropython' >>"$tmp/micro/contract.py"
 printf '%s\n' 'deploy c' 'call c add 5 => 5' >"$tmp/micro/micro.test"
 for _ in built unchanged; do
-    expect 0 'because CPython failed: contract.py:' "$vtchain" contract test "$tmp/micro"
+    expect 0 'because CPython failed' "$vtchain" contract test "$tmp/micro"
 done
