@@ -15,11 +15,13 @@ const FLAGS = ['view', 'payable', 'reentrant', 'internal'];
 const MARK = 'vtchain$';
 const [entry, folder, esbuildVersion] = process.argv.slice(2);
 const sdkTypes = fileURLToPath(new URL('vtchain.d.ts', import.meta.url));
+const globalTypes = fileURLToPath(new URL('globals.d.ts', import.meta.url));
 
 const compiler = await findCompiler();
 const { ts, symbolOf, aliasOf, membersOf, nodeOf } = compiler;
 const { options, bundler, declarations } = settingsOf(compiler);
-const { program, checker, problems } = compiler.compile([path.resolve(entry), sdkTypes, ...declarations], options);
+const { program, checker, problems } = compiler.compile(
+  [path.resolve(entry), sdkTypes, globalTypes, ...declarations], options);
 const source = program.getSourceFile(path.resolve(entry));
 
 function report(file, position, message) {
