@@ -66,26 +66,26 @@ programs_contract() {
     cp "$@" "$sdk/tests/Console.java" "$folder"
     names=$(for file in "$@"; do basename "$file" .java; done)
     cat >"$folder/Programs.java" <<END
-@vtchain.Contract
-public class Programs {
-    @vtchain.View
-    public String run(String name) throws Throwable {
-        start(name);
-        return Console.TEXT.toString();
-    }
-
-    public static void main(String[] names) throws Throwable {
-        for (String name : names) {
-            System.out.println("== " + name);
+    @vtchain.Contract
+    public class Programs {
+        @vtchain.View
+        public String run(String name) throws Throwable {
             start(name);
+            return Console.TEXT.toString();
         }
-    }
 
-    private static void start(String name) throws Throwable {
-        switch (name) {
+        public static void main(String[] names) throws Throwable {
+            for (String name : names) {
+                System.out.println("== " + name);
+                start(name);
+            }
+        }
+
+        private static void start(String name) throws Throwable {
+            switch (name) {
 $(echo "$names" | sed 's/.*/case "&" -> &.main(new String[0]);/')
+            }
         }
     }
-}
 END
 }

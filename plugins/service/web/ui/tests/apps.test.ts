@@ -282,7 +282,8 @@ test('apps: an altered bundle or version is refused', async ({ page, network }) 
   };
   await page.route('**/files/**', async (route) => {
     const body = await (await route.fetch()).body();
-    body.write('evil', body.indexOf('window.show'));
+    // A large bundle comes in several pieces.
+    if (body.includes('window.show')) body.write('evil', body.indexOf('window.show'));
     await route.fulfill({ body });
   });
   await page.goto(`${network.urls.apps}#/trade/gallery`);
