@@ -92,10 +92,10 @@ for n in 2 3 4; do
     require vtchain backup restore early "$net/node$n/node.ini"
 done
 start_all
-eventually 60 is_paused "block $awaited, which a restored peer" 2
+eventually 60 is_paused "block $awaited, which a peer knows" 2
 sleep 4 # longer than they would wait otherwise
 for n in 2 3 4; do
-    eventually 60 is_paused "block $awaited, which a restored peer" "$n"
+    eventually 60 is_paused "block $awaited, which a peer knows" "$n"
 done
 
 echo "== and it stops if they make that block anew"
