@@ -97,7 +97,8 @@ kinds_without()
 }
 # Only validators send valid evidence, and only if one of them equivocates.
 same "$(kinds_without 'done' '["evidence"]')" '[]' 'kinds that never succeeded'
-same "$(kinds_without failed '[]')" '[]' 'kinds that never failed'
+# Only the ledger sends a migration's step, and a converter's error stops the migration instead.
+same "$(kinds_without failed '["migration_step"]')" '[]' 'kinds that never failed'
 
 seeds 2 --workload call-at-once,deposit,set-timer --txs 30
 same "$(json '.calls_adopted > 0 and .calls_discarded > 0')" true 'speculation'

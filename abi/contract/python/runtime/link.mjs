@@ -25,7 +25,9 @@ const GAP = 64;
 
 function stub(name, signature) {
   const value = CONSTANT_RESULTS.find(([pattern]) => pattern.test(name))?.[1];
-  const results = { '': '', i: `i32.const ${value}`, F: `i32.const ${value} f64.convert_i32_s`, e: `ref.null ${TYPE.e}` };
+  const results = {
+    '': '', i: `i32.const ${value}`, F: `i32.const ${value} f64.convert_i32_s`, e: `ref.null ${TYPE.e}`,
+  };
   return [signature, value === undefined ? 'unreachable' : results[signature.split(':')[1]]];
 }
 
