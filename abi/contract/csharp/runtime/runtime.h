@@ -83,7 +83,7 @@ static size_t gc_size_of(const char *object)
 
 static int gc_has_references(const char *object)
 {
-    return layout_of((i32)ID(object)).has_references != 0;
+    return (int)layout_of(ID(object)).has_references;
 }
 
 /* NOLINTNEXTLINE(bugprone-reserved-identifier): the linker defines them */
