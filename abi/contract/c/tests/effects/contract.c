@@ -37,9 +37,9 @@ VT_METHOD(void, forgets, (vt_int, id))
 
     order.paid = true; /* lost */
     vt_put(revenue, order.total);
-    found.value.total++;                   /* lost */
-    mark(&other);                          /* lost */
-    vt_append(&order.lines, 1);            /* lost */
+    found.value.total++;        /* lost */
+    mark(&other);               /* lost */
+    vt_append(&order.lines, 1); /* lost */
     /* This file is never run, so an empty list does no harm. */
     /* NOLINTNEXTLINE(clang-analyzer-core.NullDereference) */
     vt_get(orders, id).lines.items[0] = 1; /* lost */
