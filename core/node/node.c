@@ -670,7 +670,7 @@ vt_status vt_node_main(const struct vt_node_run *run, struct vt_err *err)
 
     vt_log_set_clock(vt_clock_wall_ms);
     vt_crash_watch();
-    vt_alloc_keep_freed();
+    vt_alloc_tune();
     /* A write beyond the limit on file sizes must fail like any other. */
     (void)signal(SIGXFSZ, SIG_IGN);
     if (!run->check_only) {
