@@ -42,14 +42,16 @@ follows()
     until_true 30 is_at 4 "$at" || fail "$1: node4 is not at $at of trade"
 }
 
-# hears_nothing: it does not, though it asks for it.
+# hears_nothing: it does not, though it asks for it. The block that took its right
+# away may still be on its way, so only the next one counts.
 hears_nothing()
 {
-    was=$(height_of 4 trade)
     pay
+    first=$(json .height)
     pay
     sleep 2
-    same "$(height_of 4 trade)" "$was" "$1: height of trade on node4"
+    checks=$((checks + 1))
+    [ "$(height_of 4 trade)" -lt "$first" ] || fail "$1: node4 has block $first of trade"
 }
 
 set_channel()

@@ -107,8 +107,9 @@ remembers()
 # is_proven N: what node N shows convinces openssl
 is_proven()
 {
-    expect 0 vtchain settlement proof notary "proof$1" --node "$(api_of "$1")"
-    block=$(field "$1" .settled.block)
+    expect 0 vtchain settlement proof notary "proof$1" --node "$(api_of "$1")" \
+        --json
+    block=$(json .block)
     expect 0 openssl ts -verify -digest "$block" -in "proof$1" \
         -CAfile tsa/root.crt -untrusted tsa/tsa.crt
     run openssl ts -verify -digest "$(echo "$block" | tr '0-9a-f' '1-9a-f0')" \
