@@ -74,6 +74,13 @@ class Method:
         if result:
             self.described["returns"] = result[0]
         self.described.update({f: True for f in function.decorators if f in FLAGS})
+        stem = self.described["name"].rstrip("0123456789")
+        self.is_converter = (
+            stem[:7] + stem[-1] == "migrateV" and "internal" in function.decorators
+        )
+
+    def decode(self, decode: Callable[[Any], Any], raw: Any) -> Any:
+        return _host.decode_stored(decode, raw) if self.is_converter else decode(raw)
 
     def call(self, values: list[Any]) -> None:
         args: list[Any] = []
@@ -81,9 +88,9 @@ class Method:
         for index, (parameter, decode) in enumerate(self.parameters):
             value = values[index] if index < len(values) else None
             if not parameter.has_value:
-                args.append(decode(value))
+                args.append(self.decode(decode, value))
             elif value is not None:
-                kwargs[parameter.name] = decode(value)
+                kwargs[parameter.name] = self.decode(decode, value)
         vtchain._is_checking = self.is_checked
         result = self.run(*args, **kwargs)
         if type(result).__name__ == "generator":
@@ -111,7 +118,7 @@ def remote_method(function: Function) -> Callable[..., Any]:
         answer = _request(
             vtchain._CALL, self._address, [method] + values, *self._options
         )
-        return result[1](answer) if result else None
+        return _host.decode_stored(result[1], answer) if result else None
 
     return call
 

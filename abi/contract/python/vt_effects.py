@@ -13,8 +13,9 @@ from collections import defaultdict, deque
 from contextlib import suppress
 from copy import copy
 from enum import Enum
+from functools import cached_property
 from opcode import opmap
-from types import CodeType, ModuleType
+from types import CodeType, FunctionType, ModuleType, SimpleNamespace
 from typing import Any, Iterator
 
 import vtchain
@@ -30,13 +31,13 @@ has_coroutines = False
 
 
 class Variables:
-    """The contract's global and class variables, and what they held after loading.
+    """The contract's global, class and closure variables, as they were after loading.
 
     A call compares whole lists, which is far cheaper than a loop in Python.
     """
 
     def __init__(self, classes: list[type]) -> None:
-        self.classes = set(classes)
+        self.classes = {*classes, SimpleNamespace}
         self.seen: set[int] = set()
         self.labels: dict[object, str] = {}
         self.owners: list[object] = []
@@ -45,6 +46,10 @@ class Variables:
         self.containers: list[Any] = []
         self.copies: list[Any] = []
         self.sequences: list[tuple[object, object]] = []
+        # Objects and classes can also get attributes that they do not have yet.
+        self.extensible: list[tuple[str, object, set[str]]] = []
+        self.namespaces: list[Any] = []
+        self.sizes: list[int] = []
 
     def add_attribute(self, label: str, owner: object, name: str) -> None:
         value = getattr(owner, name, MISSING)
@@ -57,11 +62,23 @@ class Variables:
     def add_namespace(self, prefix: str, owner: object) -> None:
         fields = getattr(owner, "__dataclass_fields__", {})
         for name, value in vars(owner).items():
-            is_code = callable(value) or hasattr(type(value), "__get__")
-            is_sdk = name in ("_keys", "_fields") or type(value).__module__ == "vtchain"
-            if not (is_code or is_sdk or name in fields or name.startswith("__")):
-                if not isinstance(value, ModuleType):
-                    self.add_attribute(prefix + name, owner, name)
+            if is_variable(name, value) and name not in fields:
+                self.add_attribute(prefix + name, owner, name)
+
+    def add_extensible(self, prefix: str, owner: object) -> None:
+        self.extensible.append((prefix, owner, set(vars(owner))))
+        self.namespaces.append(vars(owner))
+        self.sizes.append(len(vars(owner)))
+
+    def add_function(self, function: FunctionType) -> None:
+        cells = function.__closure__ or ()
+        for name, cell in zip(function.__code__.co_freevars, cells):
+            with suppress(ValueError):  # an empty cell
+                if is_variable(name, cell.cell_contents):
+                    self.add_attribute(name, cell, "cell_contents")
+        for default in (function.__defaults__, function.__kwdefaults__):
+            for value in default.values() if type(default) is dict else default or ():
+                self.add(f"a default argument of {function.__name__}", value)
 
     def add(self, label: str, value: Any) -> None:
         if type(value) in (int, str) or id(value) in self.seen:
@@ -80,6 +97,15 @@ class Variables:
             slots = getattr(value, "__slots__", ())
             for name in [*getattr(value, "__dict__", ()), *slots]:
                 self.add_attribute(f"{label}.{name}", value, name)
+            if hasattr(value, "__dict__"):
+                self.add_extensible(f"{label}.", value)
+
+    def added(self) -> Iterator[str]:
+        for prefix, owner, names in self.extensible:
+            for name, value in vars(owner).items():
+                is_cache = isinstance(getattr(type(owner), name, None), cached_property)
+                if name not in names and is_variable(name, value) and not is_cache:
+                    yield prefix + name
 
     def changed(self) -> Iterator[str]:
         now = list(map(getattr, self.owners, self.names, itertools.repeat(MISSING)))
@@ -94,9 +120,18 @@ class Variables:
         for sequence, before in self.sequences:
             if position(sequence) != before:
                 yield self.labels[id(sequence)]
+        if list(map(len, self.namespaces)) != self.sizes:
+            yield from self.added()
 
 
 variables: Variables | None = None
+
+
+def is_variable(name: str, value: object) -> bool:
+    is_code = callable(value) or hasattr(type(value), "__get__")
+    is_sdk = name in ("_keys", "_fields") or type(value).__module__ == "vtchain"
+    is_module = isinstance(value, ModuleType)
+    return not (is_code or is_sdk or is_module or name.startswith("__"))
 
 
 def position(sequence: Any) -> object:
@@ -158,9 +193,23 @@ def examine(file: str, codes: list[CodeType]) -> None:
                 __import__(name)
 
 
+def watch(found: Variables, classes: list[type]) -> None:
+    """Adds the variables of classes and functions to those of the modules."""
+    global variables
+    classes = [cls for cls in classes if not issubclass(cls, (Enum, tuple))]
+    for cls in classes:
+        found.add_namespace(f"{cls.__name__}.", cls)
+    for each in gc.get_objects():
+        if type(each) is FunctionType and _host.is_own(each.__code__.co_filename):
+            found.add_function(each)
+    if found.names or found.containers:
+        variables = found
+        for cls in classes:
+            found.add_extensible(f"{cls.__name__}.", cls)
+
+
 def prepare(classes: list[type]) -> None:
     """Runs once the contract is loaded."""
-    global variables
     found = Variables(classes)
     modules = {getattr(each, "__file__", None): each for each in sys.modules.values()}
     for file in [file for file in _host.sources if _host.is_own(file)]:
@@ -175,12 +224,9 @@ def prepare(classes: list[type]) -> None:
                 for name in names_used(code, "STORE_GLOBAL"):
                     found.add_attribute(name, modules[file], name)
         _host.sources[file] = ""  # which would otherwise be in the image twice
-    for cls in classes:
-        if not issubclass(cls, (Enum, tuple)):
-            found.add_namespace(f"{cls.__name__}.", cls)
+    watch(found, classes)
     # With a seed from the top level, every call would draw the same numbers.
     vars(random)["_inst"].is_seeded = False
-    variables = found if found.names else None
     check_call()
 
 

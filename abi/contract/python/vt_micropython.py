@@ -53,8 +53,8 @@ def is_frozen(cls: Any) -> bool:
     return False
 
 
-def constructor(cls: Any) -> Any:
-    return cls
+def decoder(cls: Any, steps: Any) -> Any:
+    return lambda record: cls(*[decode(record.get(key)) for key, decode in steps])
 
 
 def enum_members(cls: Any) -> Any:

@@ -17,7 +17,7 @@ import vt_effects
 import vt_types
 import vtchain
 from vt_model import Class, DeclarationError, Function, Variable
-from vtchain import _host
+from vtchain import _host, _plain, chain
 
 BUILT_IN_NAMES = frozenset(vt_types.known)
 VARIADIC = {inspect.Parameter.VAR_POSITIONAL: "*", inspect.Parameter.VAR_KEYWORD: "**"}
@@ -30,6 +30,8 @@ defined: list[Any] = []
 first_lines: dict[tuple[str, str], int] = {}
 members: dict[tuple[str, str], dict[str, Any]] = {}
 flags: dict[Any, list[str]] = {}
+# Each use of a flag: its name, what it got, and the lines that were running.
+flags_applied: list[tuple[str, Any, list[tuple[str, int]]]] = []
 
 
 class Alias(type):
@@ -105,11 +107,16 @@ def read_attribute(cls: type, name: str) -> Variable:
     return Variable(place(owner, f"{name}:"), name, annotation, name in vars(owner))
 
 
-def read_function(cls: type, function: Any) -> Function:
-    code = function.__code__
+def line_of_def(code: types.CodeType) -> int:
     lines, line = lines_of(code.co_filename), code.co_firstlineno
     while not lines[line - 1].lstrip().startswith(("def ", "async ")):
         line += 1  # past the decorators
+    return line
+
+
+def read_function(cls: type, function: Any) -> Function:
+    code = function.__code__
+    line = line_of_def(code)
     decorators = list(flags.get(function, ()))
     member = vars(cls)[function.__name__]
     if isinstance(member, (property, functools.cached_property, staticmethod)):
@@ -163,27 +170,43 @@ def is_frozen(cls: Any) -> bool:
     return issubclass(cls, tuple) or cls.__dataclass_params__.frozen
 
 
-def constructor(cls: Any) -> Any:
-    """Returns a function that makes a record from the values of all its fields."""
+def decoder(cls: Any, steps: list[tuple[str, Callable[[Any], Any]]]) -> Any:
+    """Returns a function that makes a record. `steps` decode its fields."""
     fields = () if issubclass(cls, tuple) else dataclasses.fields(cls)
     is_plain = all(field.init and not field.kw_only for field in fields)
     if is_plain and not hasattr(cls, "__post_init__"):
-        return cls
+        return lambda record: cls(*[decode(record.get(key)) for key, decode in steps])
 
-    def make(*values: Any) -> Any:
+    def construct(values: list[Any]) -> Any:
         given = [pair for pair in zip(fields, values) if pair[0].init]
-        record = cls(
+        return cls(
             *(value for field, value in given if not field.kw_only),
             **{field.name: value for field, value in given if field.kw_only},
         )
-        # __post_init__ ran before the value was stored, and may not change it twice.
-        if _host.is_decoding_stored:
-            for field, value in zip(fields, values):
-                if value is not None:
-                    object.__setattr__(record, field.name, value)
-        return record
+
+    def make(record: dict[str, Any]) -> Any:
+        values = [decode(record.get(key)) for key, decode in steps]
+        # The arguments of a timer come from the contract itself.
+        if not _host.is_decoding_stored and chain.caller != chain.address:
+            return construct(values)
+        # __post_init__ ran when the value was first made, and may not change it twice.
+        # It runs again for its checks, and for attributes that are no fields.
+        states = _plain(values)
+        made = construct(values)
+        for field, value, state, (key, decode) in zip(fields, values, states, steps):
+            if not has_state(value, state):
+                value = decode(record.get(key))
+            object.__setattr__(made, field.name, value)
+        return made
 
     return make
+
+
+def has_state(value: Any, state: Any) -> bool:
+    try:
+        return bool(_plain(value) == state)
+    except TypeError:
+        return False
 
 
 def enum_members(cls: Any) -> list[Any]:
@@ -206,10 +229,20 @@ def find_members() -> None:
             members.setdefault(key, {})[name] = function
 
 
-def flagged_member(decorated: Any, ages: dict[Any, tuple[int, int]]) -> Any:
-    """Looks through wrappers for the function that a flag is meant for. A wrapper
-    may refer to other members too, but those were defined before it.
-    """
+def flag(name: str) -> Callable[[Any], Any]:
+    def decorate(method: Any) -> Any:
+        lines = []
+        frame: Any = sys._getframe()
+        while frame := frame.f_back:
+            lines.append((frame.f_code.co_filename, frame.f_lineno))
+        flags_applied.append((name, method, lines))
+        return method
+
+    return decorate
+
+
+def wrapped_members(decorated: Any, functions: set[Any]) -> list[Any]:
+    """Looks through wrappers for those of the functions that they refer to."""
     queue, seen, found = [decorated], set(), []
     for each in queue:  # which grows meanwhile
         if id(each) in seen or isinstance(each, (type, types.ModuleType)):
@@ -217,28 +250,39 @@ def flagged_member(decorated: Any, ages: dict[Any, tuple[int, int]]) -> Any:
         seen.add(id(each))
         if not isinstance(each, types.FunctionType):
             queue += gc.get_referents(each)
-        elif each in ages:
+        elif each in functions:
             found.append(each)
         else:
             queue += [vars(each), each.__closure__, each.__defaults__]
-    return max(found, key=ages.__getitem__, default=None)
+    return found
 
 
 def read_flags() -> None:
-    ages = {
-        function: (age, function.__code__.co_firstlineno)
-        for age, cls in enumerate(defined)
-        for function in members.get((cls.__module__, cls.__qualname__), {}).values()
+    """A flag belongs to the function whose decorators were being applied."""
+    functions = {each for own in members.values() for each in own.values()}
+    below = {
+        (each.__code__.co_filename, line): each
+        for each in functions
+        for line in range(each.__code__.co_firstlineno, line_of_def(each.__code__))
     }
-    for name, decorated in vtchain._flags_applied:
-        flags.setdefault(flagged_member(decorated, ages), []).insert(0, name)
+    for name, decorated, lines in flags_applied:
+        found = [below[line] for line in lines if line in below][:1]
+        found = found or wrapped_members(decorated, functions)
+        if len(found) > 1:
+            file, line = next(each for each in lines if _host.is_own(each[0]))
+            raise DeclarationError(
+                f"{file}:{line}",
+                f"{name} could mean several methods here. Write @{name} above one.",
+            )
+        for function in found:
+            flags.setdefault(function, []).insert(0, name)
 
 
 def import_contract() -> None:
     stems = {file.split("/")[0].removesuffix(".py") for file in own_modules()}
     for name in [name for name in sys.modules if name.split(".")[0] in stems]:
         del sys.modules[name]  # A module of the contract hides one of the library.
-    for each in (defined, vtchain._flags_applied, _host.compiled):
+    for each in (defined, flags_applied, _host.compiled):
         each.clear()
     setattr(builtins, "__build_class__", build_and_record_class)
     try:
@@ -268,6 +312,8 @@ def final_class(cls: type) -> Any:
 def load() -> Callable[[], None]:
     for name in ("Amount", "Int32", "BigInt", "Address", "Asset", "DecimalStr"):
         setattr(vtchain, name, Alias(name, (getattr(vtchain, name),), {}))
+    for name in vt_contract.FLAGS:
+        setattr(vtchain, name, flag(name))
     vt_effects.notice_coroutines()
     try:
         import_contract()
@@ -286,7 +332,7 @@ def load() -> Callable[[], None]:
     read_flags()
     dispatch = vt_contract.load(sys.modules[__name__])
     vt_effects.prepare(defined)
-    vtchain._flags_applied.clear()
+    flags_applied.clear()
     lines_of.cache_clear()
     declaration.cache_clear()
     return dispatch

@@ -119,13 +119,9 @@ def declare_enum(name: str, cls: Any) -> None:
 
 def declare_record(name: str, cls: Any) -> None:
     fields = reader.record_fields(cls)
-    make = reader.constructor(cls)
     steps: list[tuple[str, Callable[[Any], Any]]] = []
     # A record may refer to itself, so it is known before its fields are.
-    known[name] = (
-        cls.__name__,
-        lambda record: make(*[decode(record.get(key)) for key, decode in steps]),
-    )
+    known[name] = (cls.__name__, reader.decoder(cls, steps))
     cls._keys = [(field.name, _camel_case(field.name)) for field in fields]
     for field in fields:
         steps.append((_camel_case(field.name), parse_variable(field)[1]))

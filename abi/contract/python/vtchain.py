@@ -29,13 +29,12 @@ T = TypeVar("T")
     _RANGE,
 ) = range(20)
 _PAGE_ROWS = 64
-_COPIES_KEPT = 8
 
 _host: Any = __import__("vt_boot")
 _running = False
 _flags_applied: list[tuple[str, Any]] = []
 
-# What a call that is no view has read and could change, by the value's id.
+# What a call that is no view has read or stored and could change, by the value's id.
 _is_checking = False
 _copies: dict[int, _Copy] = {}
 # The copies inside the value that is being stored.
@@ -121,13 +120,19 @@ def _object(error: ContractError) -> None:
 
 
 class _Copy:
-    """A mutable value that was read, and its state when it last matched storage."""
+    """A mutable value that stands for keys, and its state when it was last stored."""
 
-    def __init__(self, place: str, value: Any) -> None:
-        self.place = place
+    def __init__(self, value: Any, saved: Any, is_new: bool) -> None:
+        self.places: list[str] = []
         self.value = value
+        self.saved = saved
+        self.is_new = is_new
         self.where = _host.here()
-        self.saved = self.state()
+        _copies[id(value)] = self
+
+    def stand_for(self, place: str) -> None:
+        self.places.append(place)
+        _Storage._copies_at.setdefault(place, []).append(self)
 
     def state(self) -> Any:
         try:
@@ -139,12 +144,16 @@ class _Copy:
 def _check_effects(method_place: str) -> None:
     for copy in _copies.values():
         if copy.state() != copy.saved:
-            raise _lost(
+            error = _lost(
                 "UnstoredChange",
-                copy.where,
-                f"the value read from {copy.place} was changed and not stored. Store "
-                "it again, or change a copy.deepcopy() of it.",
+                copy.where or method_place,
+                f"the value of {copy.places[-1]} is a copy, which was changed and not "
+                "stored. Store it again, or change a copy.deepcopy() of it.",
             )
+            # Older sources may rightly reuse an object that they have made and stored.
+            if not copy.is_new:
+                raise error
+            _object(error)
     for event, where in _unemitted.values():
         name = type(event).__name__
         message = f"a {name} was made without .emit()."
@@ -209,6 +218,7 @@ class _Storage:
     # Scans drop the rows that they have buffered when one of these counts changes.
     _calls = 0
     _writes: dict[str, int] = {}
+    _last_keys: dict[str, Any] = {}
     _copies_at: dict[str, list[_Copy]] = {}
 
     def __init__(
@@ -217,7 +227,11 @@ class _Storage:
         self._name = name
         self._decoders = decoders  # of each part of the key, and of the value
         self._is_mutable = is_mutable
-        self._written: Any = None  # the last key
+
+    def __setattr__(self, name: str, value: object) -> None:
+        if name[0] != "_":
+            raise AttributeError(f"{self._name}.{name} is not stored. Use set() or [].")
+        object.__setattr__(self, name, value)
 
     def _place(self, key: tuple[Any, ...]) -> str:
         return self._name + (str(_host.dumps(_plain(key))) if key else "")
@@ -225,8 +239,7 @@ class _Storage:
     def _decode(self, key: tuple[Any, ...], stored: Any) -> Any:
         value = _host.decode_stored(self._decoders[-1], stored)
         if self._is_mutable and _is_checking:
-            copy = _copies[id(value)] = _Copy(self._place(key), value)
-            self._copies_at.setdefault(copy.place, []).append(copy)
+            _Copy(value, _plain(value), False).stand_for(self._place(key))
         return value
 
     def _get(self, key: tuple[Any, ...], default: Any) -> Any:
@@ -235,16 +248,23 @@ class _Storage:
 
     def _put(self, key: tuple[Any, ...], value: Any) -> None:
         _storing.clear()
-        _request(_PUT, self._name, *(key + (value,)))
+        parts = _plain((self._name,) + key + (value,))
+        _send(_PUT, _host.dumps(parts))
         self._writes[self._name] = self._writes.get(self._name, 0) + 1
-        self._written = key
-        if _copies:
-            same_key = self._copies_at.get(self._place(key), [])
-            # A loop that reads and writes one key would otherwise be quadratic.
-            while len(same_key) > _COPIES_KEPT:
-                del _copies[id(same_key.pop(0).value)]
-            for copy in set(_storing + same_key):
-                copy.saved = copy.state()
+        self._last_keys[self._name] = key
+        is_mutable = self._is_mutable and value is not None or type(value) is bytearray
+        if _copies or is_mutable and _is_checking:
+            for each in _storing[:]:
+                each.saved = parts[-1] if each.value is value else each.state()
+            place = self._place(key)
+            released = self._copies_at.pop(place, ())
+            if is_mutable:
+                copy = _copies.get(id(value)) or _Copy(value, parts[-1], True)
+                copy.stand_for(place)
+            for each in released:
+                each.places.remove(place)
+                if not each.places:
+                    del _copies[id(each.value)]
 
     def _set(self, key: tuple[Any, ...], value: Any) -> None:
         if value is None:
@@ -369,8 +389,8 @@ class Map(_Storage, Generic[K, V]):
                 yield key if parts > 1 else key[0], self._decode(key, row[parts]), after
                 writes = self._writes.get(name, 0) - writes
                 # In key order, writing the row itself leaves the others as they are.
-                if writes == 1 and self._written == key and not (span and span[0]):
-                    writes = 0
+                if writes == 1 and not (span and span[0]):
+                    writes = self._last_keys[name] != key
                 if writes or calls != _Storage._calls:
                     size = 1
                     break

@@ -17,16 +17,21 @@ project cpython "$sdk/tests/cpython"
 expect 0 '' "$vtchain" contract test "$tmp/cpython"
 
 project old <<'END'
-from vtchain import Contract
+from vtchain import Cell, Contract
 memo = {}
 class A(Contract):
     def f(self) -> int:
+        items = [1]
+        self.items.set(items)
+        items.clear()
         return memo.setdefault(1, 2)
+    items: Cell[list[int]]
 END
 as_old old
 printf '%s\n' 'deploy c' 'call c f => 2' >"$tmp/old/old.test"
 expect 0 'old.vtc runs on MicroPython' "$vtchain" contract build "$tmp/old"
 expect 0 'contract.py:4: warning: memo was changed' "$vtchain" contract test "$tmp/old"
+grep -q 'contract.py:6: warning: the value of items' "$tmp/log" || fail "no warning about items"
 ! grep -q MicroPython "$tmp/log" || fail "the test warns about MicroPython"
 
 # refused_class TEXT: standard input is the body of a contract, from line 3.

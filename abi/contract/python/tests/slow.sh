@@ -29,6 +29,13 @@ from vtchain import Cell, Contract
 class A(Contract):
     rates: Cell[dict[str, int]]
 END
+refused 'contract.py:5: DeclarationError: internal could mean several' <<'END'
+from vtchain import Contract, internal
+class A(Contract):
+    def f(self) -> None: pass
+    def g(self) -> None: pass
+    g = internal(lambda self, both=(f, g): both[1](self))
+END
 
 project scratch "$sdk/tests/everything"
 sed -i s/checked/copies/ "$tmp/scratch/contract.ini"

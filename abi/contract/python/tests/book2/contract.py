@@ -15,9 +15,15 @@ class OldInvoice:
     due: int
     number: str | None
 
+    def __post_init__(self) -> None:
+        self.due += 1  # which the converter must not see
+
 
 @dataclass
-class Invoice(OldInvoice):
+class Invoice:
+    customer: str
+    due: int
+    number: str | None
     currency: str
 
 

@@ -5,10 +5,11 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from decimal import Decimal
 from enum import IntEnum
+from types import SimpleNamespace
 from typing import NamedTuple, NewType
 
 import vtchain
-from vtchain import Amount, Contract, Map, view
+from vtchain import Amount, Cell, Contract, Map, Remote, chain, view
 
 import calendar
 
@@ -24,6 +25,56 @@ calls = 0
 
 def without_wraps(method):
     return lambda *args: method(*args)
+
+
+def make_counter():
+    count = 0
+
+    def step():
+        nonlocal count
+        count += 1
+
+    return step
+
+
+def remember(item, seen=[]):
+    seen.append(item)
+
+
+class Audit:
+    paused = False
+
+    def __init__(self):
+        self.known = []
+
+    @functools.cached_property
+    def size(self):
+        return len(self.known)
+
+    def track(self, method):
+        self.known.append(method)
+        return lambda *args: self.known and method(*args)
+
+
+audit = Audit()
+step = make_counter()
+STATE = SimpleNamespace(total=0)
+
+
+@dataclass
+class Bill:
+    fees: list[int]
+    claim: int | None = None
+    paid: int = field(init=False, default=0)
+
+    def __post_init__(self):
+        self.fees.append(5)
+        if self.claim is None:
+            self.claim = 100
+
+
+class Biller(Remote):
+    def last_bill(self) -> Bill: ...
 
 
 class Level(IntEnum):
@@ -57,6 +108,7 @@ def depth(n):
 
 class Checks(Contract):
     prices: Map[str, Price]
+    bill: Cell[Bill]
     members: list[str] = []
 
     @view
@@ -75,6 +127,34 @@ class Checks(Contract):
     @view
     def same(self, amount: Money) -> Money:
         return Amount(amount) if isinstance(amount, Amount) else 0
+
+    @hidden
+    @audit.track
+    def payout(self) -> None:
+        pass
+
+    @audit.track
+    def ping(self) -> None:
+        pass
+
+    def charge(self) -> list[Bill]:
+        bill = Bill([])
+        bill.claim, bill.paid = None, 40
+        self.bill.set(bill)
+        self.bill.set(self.bill.get())
+        return [self.bill.get(), Biller(chain.address).last_bill()]
+
+    @view
+    @vtchain.reentrant
+    def last_bill(self) -> Bill:
+        return self.bill.get()
+
+    def remind(self) -> None:
+        chain.schedule(chain.time + 1000, "keep_bill", [Bill([1])], 20_000_000)
+
+    @hidden
+    def keep_bill(self, bill: Bill) -> None:
+        self.bill.set(bill)
 
     def keep(self, price: Price) -> Price:
         self.prices["a"] = price
@@ -95,6 +175,19 @@ class Checks(Contract):
         if what == "async":
             self._check()
         print(DEFAULTS[what], end="")
+
+    def assign(self, what: str) -> int:
+        if what == "attribute":
+            audit.paused = True
+        if what == "namespace":
+            STATE.total += 5
+        if what == "class":
+            Audit.latest = what
+        if what == "closure":
+            step()
+        if what == "default":
+            remember(what)
+        return audit.size
 
     async def _check(self) -> None:
         raise ValueError

@@ -37,6 +37,21 @@ class Effects(Contract):
         if then == "undo":
             order.lines.pop()
 
+    def reuse(self, then: str) -> None:
+        order = self.orders[0] if then.startswith("read") else Order(False, [])
+        self.orders[0] = order
+        if then.endswith("move"):
+            self.orders[1] = order
+        if then.endswith(("delete", "move")):
+            del self.orders[0]
+        if then.endswith("replace"):
+            self.orders[0] = Order(False, [])
+        order.lines.append(1)
+        if then == "store":
+            self.orders[1] = order
+        if then == "assign":
+            setattr(self.archive, "value", [order])
+
     def pay_all(self) -> None:
         for _, order in self.orders.items():
             order.paid = True
