@@ -71,11 +71,12 @@ add_parts()
             select_locales >"$work/locales.js"
             add_source parts/locales.js <"$work/locales.js"
             ;;
-        state)
+        strict)
             strict=true
             [ "${VTCHAIN_STORED_VALUES:-}" != warn ] || strict=false
             echo "export default $strict;" >"$work/strict.js"
             add_source parts/strict.js <"$work/strict.js"
+            continue
             ;;
         esac
         add_source "parts/$part.js" <"$scripts/parts/$part.js"

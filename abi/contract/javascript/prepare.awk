@@ -27,10 +27,11 @@ function list_parts(state,    dates, numbers, order, words)
     numbers = uses("NumberFormat toLocaleString PluralRules RelativeTimeFormat")
     order = uses("Collator localeCompare")
     need("places", is_bundle)
-    need("hashes", uses("sha256 keccak256"))
+    need("hashes", uses("sha256 keccak256 chain["))
     need("ranges", uses(".index( .unique( .range( .page("))
     need("messages", has_catch || uses(".catch( allSettled"))
     need("promises", uses("async Promise queueMicrotask fromAsync AsyncDisposableStack"))
+    need("strict", is_checked && stores_objects || state != "")
     need("copies", is_checked && stores_objects)
     need("state", state != "")
     need("json", uses("JSON") && has_replacer)
@@ -65,7 +66,10 @@ function may_store_objects(i)
 function note_use(i,    name)
 {
     name = word[i] ? text[i] : substr(text[i], 2, length(text[i]) - 2)
-    if (word[i] || text[i] ~ /^["']to(Locale[A-Za-z]*|Sorted).$/) used[name] = 1
+    if (word[i] || text[i] ~ /^["'](to(Locale[A-Za-z]*|Sorted)|sha256|keccak256).$/) used[name] = 1
+    if (word[i] && tok[i + 1] == "[") used[name "["] = 1
+    # A `set` that was taken from a map before a scan must tell that scan of its writes.
+    if (name == "set" && tok[i + 1] != "(" && !foreign[i]) keeps_set = 1
     if (tok[i] == "name" && tok[i + 1] == "(") used["." name "("] = 1
     if (text[i] ~ /^["'][A-Za-z][A-Za-z](-[A-Za-z-]+)?.$/) tags = tags "tag " tolower(name) "\n"
     if (name == "stringify" && (tok[i + 1] != "(" || tok[expression_end(i + 2) + 1] == ",")) has_replacer = 1
@@ -104,6 +108,7 @@ END {
     printf "%s", tags >ENVIRON["VT_NEEDS"]
     for (i = 1; i <= n; i++) printf "%s%s%s%s", gap[i], before[i], blank[i] ? "" : text[i], after[i]
     printf "%s", pending
+    if (keeps_set) ending = ending ";vt$.keepsSet=true;"
     # Most likely the source is wrong, and then the interpreter says so first.
     if (lost) {
         ending = ";import { loader as vt$l } from 'vtchain'; throw Object.assign(new SyntaxError(" \

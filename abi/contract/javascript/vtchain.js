@@ -231,21 +231,26 @@ class Storage extends Field {
 class StorageMap extends Storage {
   entries(options = {}) {
     const { prefix = [], after = null, limit = Infinity, index, from, to, reverse } = options;
-    if (index ?? from ?? to ?? reverse) throw new TypeError('use range() for these options');
+    if ((index ?? from ?? to ?? null) !== null || reverse) throw new TypeError('use range() for these options');
     return this.scan(limit, true, (last, count) => request(
       SCAN, this.name, prefix, last?.slice(0, -1) ?? (after === null ? null : [after].flat()), count,
     ));
   }
 
-  // `fetch(row, count)` gives the rows that follow a row. In key order, a write
-  // to the current row cannot change those.
-  * scan(limit, isKeyOrder, fetch) {
-    const { name, put, decodeKey } = this;
-    // Only from here on does `set` pay for being noticed.
+  // This makes `set` cost more, so it waits for the first scan if it can.
+  noteWrites() {
+    const { name, put } = this;
     this.home.set = (...entry) => {
       put(...entry);
       writes.push([name, ...entry]);
     };
+  }
+
+  // `fetch(row, count)` gives the rows that follow a row. In key order, a write
+  // to the current row cannot change those.
+  * scan(limit, isKeyOrder, fetch) {
+    const { name, decodeKey } = this;
+    this.noteWrites();
     for (let left = Number(limit), count = PAGE_ROWS, last; left > 0; count *= 2) {
       const rows = fetch(last, Math.min(left, count, PAGE_ROWS));
       if (rows.length === 0) return;
@@ -430,6 +435,7 @@ function declareFields(contract, types, description) {
     if (!unbound.delete(field)) continue;
     field.types = types[name] ?? field.types;
     declare(() => origin(field.created), () => field.bind(name, description));
+    if (globalThis.vt$.keepsSet) field.noteWrites?.();
     // Otherwise `this.balances[owner] = 5n` would be lost.
     Object.seal(field);
   }

@@ -1,42 +1,50 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Fails a call that changes a value from storage and does not store it.
+// Fails a call that changes an object which stands for a key, and does not store it.
+// An object stands for a key from when it is read from it or stored in it, until the
+// key is deleted or gets another object.
 //
-// Each record and list of such a value is behind a proxy, which notes the first
-// change. Bytes, and objects that the call has put into the value, cannot be
-// wrapped, so their JSON is compared at the end.
-import { loader } from 'vtchain';
+// Each record and list that was read is behind a proxy, which notes the first
+// change. Bytes, and objects that the call has made, cannot be wrapped, so their
+// JSON is compared at the end.
+import { chain, loader } from 'vtchain';
+import isStrict from './strict.js';
 
 const { stringify } = JSON;
 
 let isWatching = false;
-// From an object to { read, at }, where `at` is an error with the place.
+// From a whole value to its copy, which is { value, storage, key, get, time } if it was
+// read. Once it is stored, it has `writes`; and once it is changed, `suspects`.
+const copies = new Map();
+// From an object to { copy, at }, where `at` is an error with the place.
 const changed = new Map();
 // The same, and `json` is what the object was when it was last read or stored.
 const unwrapped = new Map();
-// From a storage and a key to those of their objects that are in these two maps.
-const suspects = new Map();
+// The same for whole values that were stored without having been read.
+const made = new Map();
+// From a storage and a key to the last write, which is { storage, key, get, time }.
+const lastWrites = new Map();
+let time = 0;
 
 const isObject = (value) => typeof value === 'object' && value !== null;
 const idOf = (storage, key) => `${storage.name}\0${key.join('\0')}`;
 
 function suspect(list, object, entry) {
-  const id = idOf(entry.read.storage, entry.read.key);
   list.set(object, entry);
-  if (!suspects.get(id)?.add(object)) suspects.set(id, new Set([object]));
+  (entry.copy.suspects ??= new Set()).add(object);
 }
 
 // The handler of one proxy.
 class Watcher {
-  constructor(read, target) {
-    this.read = read;
+  constructor(copy, target) {
+    this.copy = copy;
     this.proxy = new Proxy(target, this);
   }
 
   note(value) {
-    const { read, proxy } = this;
-    if (!changed.has(proxy)) suspect(changed, proxy, { read, at: new Error() });
-    if (isObject(value)) suspect(unwrapped, value, { read, at: changed.get(proxy).at });
+    const { copy, proxy } = this;
+    if (!changed.has(proxy)) suspect(changed, proxy, { copy, at: new Error() });
+    if (isObject(value)) suspect(unwrapped, value, { copy, at: changed.get(proxy).at });
   }
 
   set(target, name, value, receiver) {
@@ -56,10 +64,10 @@ class Watcher {
   }
 }
 
-// ---- From a type to (value, read) => watched value, or undefined for a scalar ----
+// ---- From a type to (value, copy) => watched value, or undefined for a scalar ----
 
-const wrappers = new Map([['bytes', (bytes, read) => {
-  suspect(unwrapped, bytes, { read, at: (read.at ??= new Error()), json: stringify(bytes) });
+const wrappers = new Map([['bytes', (bytes, copy) => {
+  suspect(unwrapped, bytes, { copy, at: (copy.at ??= new Error()), json: stringify(bytes) });
   return bytes;
 }]]);
 let records;
@@ -67,18 +75,18 @@ let records;
 function wrapperOf(type) {
   if (type.endsWith('?')) {
     const wrap = wrapperOf(type.slice(0, -1));
-    return wrap && ((value, read) => value && wrap(value, read));
+    return wrap && ((value, copy) => value && wrap(value, copy));
   }
   if (type.endsWith('[]')) {
     const wrap = wrapperOf(type.slice(0, -2));
-    return (list, read) => new Watcher(read, wrap ? list.map((item) => wrap(item, read)) : list).proxy;
+    return (list, copy) => new Watcher(copy, wrap ? list.map((item) => wrap(item, copy)) : list).proxy;
   }
   const fields = records.find(({ name }) => name === type)?.fields;
   if (fields && !wrappers.has(type)) {
     const steps = [];
-    wrappers.set(type, (record, read) => {
-      for (let i = 0; i < steps.length; i += 2) record[steps[i]] = steps[i + 1](record[steps[i]], read);
-      return new Watcher(read, record).proxy;
+    wrappers.set(type, (record, copy) => {
+      for (let i = 0; i < steps.length; i += 2) record[steps[i]] = steps[i + 1](record[steps[i]], copy);
+      return new Watcher(copy, record).proxy;
     });
     for (const field of fields) {
       const wrap = wrapperOf(field.type);
@@ -92,34 +100,46 @@ function wrapperOf(type) {
 
 function forgive(object) {
   changed.delete(object);
-  const entry = unwrapped.get(object);
-  if (entry) entry.json = stringify(object);
+  const part = unwrapped.get(object);
+  if (part) part.json = stringify(object);
+  const whole = made.get(object);
+  if (whole) whole.json = stringify(object);
 }
 
-function forgiveAll(value) {
-  forgive(value);
-  if (value instanceof Uint8Array) return;
-  for (const part of Object.values(value)) if (isObject(part)) forgiveAll(part);
-}
-
-function written(storage, key, value) {
-  if (suspects.size === 0) return;
-  const own = suspects.get(idOf(storage, key));
-  own?.forEach(forgive);
-  if (isObject(value) && (changed.size > 0 || (unwrapped.size > 0 && suspects.size > (own ? 1 : 0)))) {
-    forgiveAll(value);
+function forEachPart(value, action) {
+  if (value.toJSON) return;
+  for (const part of Object.values(value)) {
+    if (!isObject(part)) continue;
+    action(part);
+    forEachPart(part, action);
   }
 }
 
-function watchWrites(storage) {
+function written(storage, get, key, value) {
+  if (!isWatching) return;
+  const write = { storage, key, get, time: ++time };
+  lastWrites.set(idOf(storage, key), write);
+  if (!isObject(value)) return;
+  let copy = copies.get(value);
+  copy?.suspects?.forEach(forgive);
+  forgive(value);
+  if (changed.size + unwrapped.size > 0) forEachPart(value, forgive);
+  if (!copy) {
+    copies.set(value, (copy = { value }));
+    made.set(value, { copy, at: new Error(), json: stringify(value) });
+  }
+  (copy.writes ??= []).push(write);
+}
+
+function watchWrites(storage, get) {
   const { put, delete: remove } = storage;
   storage.set = storage.put = (...entry) => {
     put(...entry);
-    written(storage, entry.slice(0, -1), entry.at(-1));
+    written(storage, get, entry.slice(0, -1), entry.at(-1));
   };
   storage.delete = (...key) => {
     remove.apply(storage, key);
-    written(storage, key);
+    written(storage, get, key);
   };
 }
 
@@ -131,33 +151,56 @@ loader.watch = (storage, type, description) => {
   const { get } = storage;
   const watched = (key, value) => {
     if (!isWatching || !wrap || value === undefined) return value;
-    const read = { storage, key, get };
-    return (read.value = wrap(value, read));
+    const copy = { storage, key, get, time };
+    copies.set((copy.value = wrap(value, copy)), copy);
+    return copy.value;
   };
   storage.get = (...key) => watched(key, get(...key));
   storage.row = (key, parts) => [...key, watched(key, storage.decode(parts[key.length]))];
-  if (description) watchWrites(storage);
+  if (description) watchWrites(storage, get);
 };
 
-function check({ read: { storage, key, value, get }, at }) {
-  // A migration has replaced an old object with a scalar, whose writes are not watched.
-  if (storage !== storage.home && !Object.hasOwn(storage.home, 'delete') && !isObject(storage.peek(...key))) return;
-  // The change may have been undone, or stored under another spelling of the key.
-  if (stringify(value) === stringify(get(...key))) return;
-  const name = `${storage.name}${key.length > 0 ? stringify(key) : ''}`;
-  throw Object.assign(at, {
-    name: 'UnstoredChange',
-    message: `the value of ${name} is a copy, which was changed and not stored. Store it with set(), or ` +
-      'change a copy of it. "stored_values = copies" under [contract] in contract.ini turns this check off.',
+// The copy's read and writes, of those keys that it still stands for.
+function placesOf(copy) {
+  const places = [...(copy.storage ? [copy] : []), ...(copy.writes ?? [])];
+  return places.filter((place) => {
+    const { storage, key } = place;
+    // A migration has replaced an old object with a scalar, whose writes are not watched.
+    if (!Object.hasOwn(storage.home, 'delete')) return isObject(storage.peek(...key));
+    return (lastWrites.get(idOf(storage, key))?.time ?? 0) <= place.time;
   });
+}
+
+function check({ copy, at }) {
+  const places = placesOf(copy);
+  // The change may have been undone, or stored under another spelling of the key.
+  if (places.length === 0 || places.some(({ get, key }) => stringify(get(...key)) === stringify(copy.value))) return;
+  const { storage, key } = places.at(-1);
+  const message = `the value of ${storage.name}${key.length > 0 ? stringify(key) : ''} is a copy, which was changed ` +
+    'and not stored. Store it with set(), or change a copy of it. "stored_values = copies" under [contract] in ' +
+    'contract.ini turns this check off.';
+  // Older sources may rightly reuse an object that they have made and stored.
+  if (isStrict || copy.storage) throw Object.assign(at, { name: 'UnstoredChange', message });
+  chain.log(`${loader.origin(at)}: warning: ${message}`);
+}
+
+function checkMade() {
+  const altered = new Map();
+  made.forEach((entry, value) => entry.json === stringify(value) || altered.set(value, entry));
+  if (altered.size === 0) return;
+  // A change is also stored if the object has since become part of another value.
+  const intact = [...made.keys()].filter((value) => !altered.has(value));
+  for (const value of intact) forEachPart(value, (part) => altered.delete(part));
+  altered.forEach(check);
 }
 
 loader.wrappers.push((invoke, { view }) => (view ? invoke : (...args) => {
   isWatching = true;
   const result = invoke(...args);
-  if (suspects.size > 0) {
+  if (copies.size > 0) {
     changed.forEach(check);
     unwrapped.forEach((entry, object) => entry.json === stringify(object) || check(entry));
+    checkMade();
   }
   return result;
 }));

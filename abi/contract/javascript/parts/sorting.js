@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// A comparison such as `a > b ? 1 : -1` never reports a tie, so the order of equal
-// items depends on how the engine asks. Node.js asks whether the later item is
-// less than the earlier one, and so does this merge sort.
+// For a comparison such as `a > b ? 1 : -1` or `a > b ? -1 : 0`, the result depends
+// on how the engine asks. Node.js asks only whether the later item is less than the
+// earlier one, and so does this merge sort.
 const { sort } = Array.prototype;
 
 function merged(items, compare) {
@@ -17,22 +17,25 @@ function merged(items, compare) {
   return items;
 }
 
-// The interpreter's sort takes far less gas, and agrees if ties are reported.
-function reportsTies(compare, item) {
-  try {
-    return compare(item, item) === 0;
-  } catch {
-    return false;
+// The interpreter's sort takes far less gas. It agrees if the comparison gives the
+// opposite answer for swapped items, which the neighbors in its result reveal.
+function sorted(items, compare) {
+  const result = sort.call(items.slice(), compare);
+  for (let i = 1; i < result.length; i++) {
+    const forward = compare(result[i - 1], result[i]);
+    const back = compare(result[i], result[i - 1]);
+    if (!(forward < 0 ? back > 0 : forward === 0 && back === 0)) return merged(items, compare);
   }
+  return result;
 }
 
 const methods = {
   sort(compare) {
-    if (typeof compare !== 'function' || !Array.isArray(this) || this.length < 2 ||
-        this.includes(undefined) || reportsTies(compare, this[0])) {
-      return sort.call(this, compare);
-    }
-    const items = merged(Array.from(this), compare);
+    if (typeof compare !== 'function' || !Array.isArray(this)) return sort.call(this, compare);
+    const hasGaps = this.includes(undefined);
+    const items = sorted(hasGaps ? [...this].filter((item) => item !== undefined) : [...this], compare);
+    // This moves undefined items and holes to the end.
+    if (hasGaps) sort.call(this, () => 0);
     for (let i = 0; i < items.length; i++) this[i] = items[i];
     return this;
   },

@@ -22,7 +22,7 @@ export default class Effects {
   static methods = {
     init: '()', book: '(how: string) -> int', change: '(how: string)', peek: 'view () -> bool',
     remember: '(how: string) -> int32', walk: '(how: string) -> int32[]', drop: 'reentrant (key: int32)',
-    sort: '(how: string) -> string',
+    sort: '(how: string) -> string', reuse: '(how: string)', digest: 'view (how: string) -> int32',
   };
 
   static made = 0; // fails: static
@@ -81,6 +81,22 @@ export default class Effects {
     if (how === 'added') extra.count++;
   }
 
+  reuse(how) {
+    const fresh = () => ({ paid: false, lines: [] });
+    const order = how.startsWith('read') ? this.orders.get('a') : fresh();
+    if (!how.startsWith('read')) this.orders.set('a', order); // fails: reused
+    if (how.endsWith('move')) this.orders.set('b', order);
+    if (/delete|move/.test(how)) this.orders.delete('a');
+    if (how.endsWith('replace')) this.orders.set('a', fresh());
+    order.lines.push({ count: 1 }); // fails: pushed
+    if (how === 'store') this.orders.set('b', order);
+    if (how === 'nest') this.archive.set([order]);
+  }
+
+  digest(how) {
+    return chain[how]('').length;
+  }
+
   peek() {
     visits++;
     return (this.orders.get('a').paid = true);
@@ -100,8 +116,11 @@ export default class Effects {
 
   walk(how) {
     const seen = [];
+    const { set } = this.rows;
+    if (how === 'bounded') this.rows.entries({ from: 0, to: 2 });
     for (const [key, value] of this.rows) {
       seen.push(value);
+      if (how === 'taken' && key === 1) set(2, 20);
       if (how === 'own') this.rows.set(key, 0);
       if (how === 'ahead' && key < 4) this.rows.set(key + 1, 10 * value);
       if (how === 'delete') this.rows.delete(key + 1);

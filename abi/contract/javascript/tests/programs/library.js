@@ -58,6 +58,8 @@ function texts() {
   log([...words].sort(new Intl.Collator('sv', { numeric: true, sensitivity: 'base' }).compare).join());
   log(['张', '李', 'a', '王'].sort((a, b) => a.localeCompare(b, 'zh')).join());
   log(['b1', 'a1', 'b2', 'a2'].sort((a, b) => (a[0] > b[0] ? 1 : -1)).join());
+  log([1, 3, 2].sort((a, b) => (a > b ? -1 : 0)), [1, 3, 2].sort((a, b) => (a > b ? 1 : 0)));
+  log(Object.assign(new Array(5), { 0: 1, 1: undefined, 3: 3, 4: 2 }).sort((a, b) => (a > b ? -1 : 0)));
   log(Array.from(new Intl.Segmenter().segment('e\u0301👩🏽‍🚀🇩🇪🇫🇷\r\n'), ({ index }) => index));
   log(new TextEncoder().encode('é😀\ud800').join(), new TextDecoder().decode(Uint8Array.of(0xe2, 0x82, 65, 0xc3, 0xa9)));
 }
