@@ -47,7 +47,7 @@ function to_generator(first, last, head, tail)
 
 function rewrite_arrow(params, arrow,    last, names)
 {
-    last = tok[arrow + 1] == "{" ? mate[arrow + 1] : expression_end(arrow + 1)
+    last = arrow_end(arrow)
     if (mentions(arrow, last, "arguments")) {
         to_generator(arrow, last, "=>vt$.run(this,arguments,", "")
         before[arrow] = before[arrow] "()"

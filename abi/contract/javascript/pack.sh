@@ -36,7 +36,7 @@ prepare()
     [ "${VTCHAIN_STORED_VALUES:-}" != copies ] || is_checked=0
     VT_NEEDS=$work/needs awk -v is_bundle=$is_bundle -v is_checked=$is_checked \
         -v stores_objects="$1" -f "$scripts/tokens.awk" -f "$scripts/async.awk" \
-        -f "$scripts/state.awk" -f "$scripts/prepare.awk" \
+        -f "$scripts/state.awk" -f "$scripts/reach.awk" -f "$scripts/prepare.awk" \
         <"$work/contract.js" >"$work/prepared.js"
 }
 

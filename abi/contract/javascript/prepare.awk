@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# awk -f tokens.awk -f async.awk -f state.awk -f prepare.awk FILE
+# awk -f tokens.awk -f async.awk -f state.awk -f reach.awk -f prepare.awk FILE
 #
 # Prints the module as it will be published. Writes the names of the files in
 # parts/ that it needs to the file $VT_NEEDS, in their order of loading, and
@@ -88,19 +88,20 @@ function visit(    i, level, until, inside)
     for (i = 1; i <= n; i++) {
         while (level > 0 && i > until[level]) level--
         if (tok[i] == "=>" || is_body(i) || i in kind) {
-            until[++level] = tok[i] == "{" ? mate[i] : tok[i + 1] == "{" ? mate[i + 1] : expression_end(i + 1)
+            until[++level] = tok[i] == "{" ? mate[i] : arrow_end(i)
             inside[level] = i in kind ? kind[i] : "plain"
         }
         if (opens(i)) stack[++depth] = i
         else if (closes(i)) depth--
         note_use(i)
+        add_reports(i)
         rewrite(i, inside[level])
-        if (is_checked && !foreign[i]) find_state(i, inside[level], depth == 0)
     }
 }
 
 END {
     if (!lost && depth > 0) lost = line[stack[depth]]
+    if (!lost && is_checked) find_state()
     if (!lost) visit()
     ending = is_checked && !lost ? state_statement() : ""
     printf "" >ENVIRON["VT_NEEDS"]

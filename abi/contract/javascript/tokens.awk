@@ -24,6 +24,8 @@ BEGIN {
     set_of("await catch for if switch while with", CONTROL)
     CLOSER["("] = ")"; CLOSER["["] = "]"; CLOSER["{"] = "}"
     CLOSER["${"] = "}"; CLOSER["`"] = "'"
+    # A bundle starts with the helpers of esbuild.
+    in_package = is_bundle
 }
 
 function opens(i) { return mate[i] > i }
@@ -174,6 +176,8 @@ function operand_end(i)
         else return i + (tok[i + 1] ~ /^(\+\+|--)$/ && line[i + 1] == line[i])
     }
 }
+
+function arrow_end(arrow) { return tok[arrow + 1] == "{" ? mate[arrow + 1] : expression_end(arrow + 1) }
 
 function next_brace(i)
 {

@@ -2,12 +2,17 @@
 //
 // Fails or warns a call that leaves a variable or a field changed, because the next
 // call would not see that. state.awk has found the variables and the private fields.
+//
+// After loading, each variable and each object in one gets a snapshot. Comparing costs
+// gas, so a call compares what it has reached, which reach.awk makes the source report,
+// and little else.
 import { chain, loader } from 'vtchain';
 import isStrict from './strict.js';
 
-// Comparing costs gas in every call. A larger table is compared only if the
-// source visibly changes it.
 const SMALL = 64;
+// A source without `stored_values` must still load within one block of rule version 2.
+// So this limits its closures, and the values of a table that it does not visibly change.
+const ROOM = isStrict ? Infinity : 256;
 
 // From a class to its rows of [name, line, isStatic, read].
 const classFields = new Map();
@@ -16,80 +21,200 @@ let variables = [];
 let changes;
 let declarations;
 
-Object.assign(globalThis.vt$, {
+// From an object to { name, line, list, contents, parts }, where `parts` are snapshots.
+const snapshots = new Map();
+// The snapshots that this call compares, together with their parts.
+const due = new Set();
+
+// The variables of the module, or those that closures share with one run of a function.
+class Scope {
+  rows = [];
+  byName = new Map();
+
+  add(name, line, read, when) {
+    if (vt$.scope && this.rows.length < ROOM) this.rows.push([name, line, read, when]);
+  }
+
+  use(name) {
+    const found = this.byName.get(name);
+    if (found) for (let i = 0; i < found.length; i++) due.add(found[i]);
+  }
+}
+
+// Most scopes end with their function, and then need no snapshot.
+let scopes = [];
+let scopesMax = SMALL;
+
+function addScope() {
+  if (scopes.length > scopesMax) {
+    scopes = scopes.filter((each) => each.deref());
+    scopesMax = SMALL + 2 * scopes.length;
+  }
+  if (scopes.length > ROOM) return undefined;
+  const scope = new Scope();
+  scopes.push(new WeakRef(scope));
+  return scope;
+}
+
+function reach(value) {
+  if (typeof value === 'object' && snapshots.has(value)) due.add(snapshots.get(value));
+  return value;
+}
+
+const vt$ = Object.assign(globalThis.vt$, {
   fields: (type, rows) => classFields.set(type, rows),
   variables(rows, changed, declared) {
     [variables, changes, declarations] = [rows, new Map(changed), new Map(declared)];
   },
+  module: new Scope(),
+  // This is removed after loading.
+  scope: addScope,
+  reach,
+  // The built-in get(), has() and their kin change nothing.
+  lookup: (value) => (snapshots.get(value)?.isCollection ? value : reach(value)),
+  // A bound function does not report when it uses its arguments.
+  bound(line, ...args) {
+    vt$.module.add('an argument of bind()', line, () => args, 'always');
+    return args;
+  },
+  deletable(object) {
+    if (!(object instanceof Object.getPrototypeOf(loader.StorageMap))) return object;
+    throw new TypeError(`the operator delete does not change storage. Use ${object.name}.delete().`);
+  },
 });
 
-const isOwnClass = (type) => type?.fileName === 'contract.js' &&
-  !loader.place(type.lineNumber).includes('node_modules/');
+const isOwn = (code) => code?.fileName === 'contract.js' &&
+  !loader.place(code.lineNumber).includes('node_modules/');
 
 const privateFields = (object) => [...classFields]
   .flatMap(([type, rows]) => (object instanceof type ? rows.filter(([, , isStatic]) => !isStatic) : []));
+
+// An iterator hides its position, so this counts its steps.
+function stepLister(iterator) {
+  const { next } = iterator;
+  let steps = 0;
+  Reflect.defineProperty(iterator, 'next', {
+    value(...args) {
+      steps++;
+      return next.apply(this, args);
+    },
+    writable: true,
+    configurable: true,
+  });
+  return () => [steps];
+}
+
+// Declared static fields are variables of their own.
+function functionLister(code) {
+  const known = ['methods', 'types', ...(classFields.get(code) ?? []).map(([name]) => name)];
+  return () => Object.keys(code).filter((key) => !known.includes(key)).map((key) => code[key]);
+}
+
+function objectLister(object) {
+  const getters = Object.entries(Object.getOwnPropertyDescriptors(object)).filter(([, { get }]) => get);
+  // Other getters are how a bundle exports the contents of a package.
+  if (!getters.every(([, { get }]) => isOwn(get) && get.name.startsWith('get '))) return undefined;
+  const fields = privateFields(object);
+  if (getters.length + fields.length === 0) return () => Object.values(object);
+  return () => Object.keys(object).map((key) => Object.getOwnPropertyDescriptor(object, key).value)
+    .concat(fields.map(([, , , read]) => read(object)));
+}
 
 // Returns a function that lists an object's contents, unless a package or the SDK owns it.
 function listerOf(object) {
   if (object instanceof Map) return () => [...object.keys(), ...object.values()];
   if (object instanceof Set) return () => [...object];
   if (object instanceof Date) return () => [object.getTime()];
+  if (object instanceof DataView) return listerOf(new Uint8Array(object.buffer));
   if (ArrayBuffer.isView(object)) return () => Array.from(object);
   if (Array.isArray(object)) return () => object.slice();
+  if (object instanceof Iterator) return stepLister(object);
   if (object === globalThis) {
     return () => Object.keys(object).filter((key) => key !== 'vtCall').map((key) => object[key]);
   }
   const type = Object.getPrototypeOf(object)?.constructor ?? Object;
-  if (type !== Object && !isOwnClass(type)) return undefined;
-  if (Object.values(Object.getOwnPropertyDescriptors(object)).some(({ get }) => get)) return undefined;
-  const fields = privateFields(object);
-  return fields.length === 0
-    ? () => Object.values(object)
-    : () => Object.values(object).concat(fields.map(([, , , read]) => read(object)));
+  return type === Object || isOwn(type) ? objectLister(object) : undefined;
 }
 
-// Returns rows of [list, contents] for all that a variable holds, or none if
-// that is more than `limit` values.
-function record(read, limit) {
-  const rows = [[() => [read()], [read()]]];
-  const seen = new Set();
-  let size = 0;
-  for (const [, contents] of rows) {
-    size += contents.length;
-    if (size > limit) return [];
-    if (seen.has(globalThis)) break;
+const isCollection = (object) => !isOwn(object.constructor) &&
+  (Array.isArray(object) || object instanceof Map || object instanceof Set || ArrayBuffer.isView(object));
+
+// Returns the snapshot of a variable, and takes those of all that it holds.
+function snapshotOf(name, line, read) {
+  const take = (list) => ({ name, line, list, contents: list(), parts: [], isCollection: false });
+  const queue = [take(() => [read()])];
+  if (typeof read() === 'function' && isOwn(read())) {
+    queue[0].parts.push(take(functionLister(read())));
+    queue.push(queue[0].parts[0]);
+  }
+  let room = changes.has(name) ? Infinity : ROOM;
+  for (const { contents, parts } of queue) {
     for (const value of contents) {
-      if (typeof value !== 'object' || value === null || seen.has(value)) continue;
-      seen.add(value);
-      const list = listerOf(value);
-      if (list) rows.push([list, list()]);
+      if (typeof value !== 'object' || value === null) continue;
+      const list = room < 0 || snapshots.has(value) ? undefined : listerOf(value);
+      const snapshot = list && take(list);
+      if (snapshot && (room -= snapshot.contents.length) >= 0) {
+        snapshot.isCollection = isCollection(value);
+        // A frozen array or object cannot change, but its parts can.
+        if (isFixed(value)) snapshot.list = undefined;
+        snapshots.set(value, snapshot);
+        if (value !== globalThis) queue.push(snapshot);
+      }
+      if (snapshots.has(value)) parts.push(snapshots.get(value));
     }
   }
-  return rows;
+  return queue[0];
 }
 
-function watch(name, line, read) {
-  const isChanged = changes.has(name);
-  const rows = record(read, isChanged ? Infinity : SMALL);
-  // A filled list or table of scalars that the source never visibly changes is a constant.
-  const isConstant = rows.length < 2 ||
-    (rows.length === 2 && rows[1][1].length > 0 && !isOwnClass(read().constructor));
-  return isChanged || !isConstant ? rows.map(([list, contents]) => ({ name, line, list, contents })) : [];
+const isFixed = (object) => (Array.isArray(object) || object.constructor === Object) && Object.isFrozen(object);
+
+// A small table is always compared, if the top level may have given it to a package.
+// That excludes a filled one of scalars, which is nearly always a constant.
+function isSmallTable(variable) {
+  const all = new Set([variable]);
+  let size = 0;
+  for (const { contents, parts } of all) {
+    size += contents.length;
+    if (size > SMALL) return false;
+    for (const part of parts) all.add(part);
+  }
+  const [value] = variable.contents;
+  return typeof value === 'object' && (all.size > 2 || (all.size === 2 && (size === 1 || isOwn(value.constructor))));
+}
+
+function watch(scope, [name, line, read, when]) {
+  try {
+    read();
+  } catch {
+    return; // The function has returned before this declaration.
+  }
+  const variable = snapshotOf(name, line, read);
+  if (!scope.byName.get(name)?.push(variable)) scope.byName.set(name, [variable]);
+  if (when === 'always' || (when === 'if small' && isSmallTable(variable))) due.add(variable);
 }
 
 function watchAll(contract) {
   const fieldLine = (name) => declarations.get(name) ?? changes.get(name) ?? contract.constructor.lineNumber;
-  return [
-    ...variables,
-    ...[...classFields].flatMap(([type, rows]) =>
-      rows.filter(([, , isStatic]) => isStatic).map(([name, line, , read]) => [name, line, () => read(type)])),
+  const rows = [
+    ...[...classFields].flatMap(([type, fields]) =>
+      fields.filter(([, , isStatic]) => isStatic).map(([name, line, , read]) => [name, line, () => read(type)])),
     ...privateFields(contract).map(([name, line, , read]) => [name, line, () => read(contract)]),
     ...Object.entries(contract).filter(([, value]) => typeof value === 'object' && value && listerOf(value))
       .map(([name, value]) => [name, fieldLine(name), () => value]),
-  ].flatMap(([name, line, read]) => watch(name, line, read));
+  ];
+  // The fields of the contract are variables of their own.
+  snapshots.set(contract, { contents: [], parts: [] });
+  for (const row of variables) watch(vt$.module, row);
+  for (const row of rows) watch(vt$.module, [...row, changes.has(row[0]) ? 'always' : 'if small']);
+  for (const scope of [vt$.module, ...scopes.map((each) => each.deref())]) {
+    for (const row of scope?.rows.splice(0) ?? []) watch(scope, row);
+  }
+  vt$.scope = scopes = undefined;
 }
 
-function check({ name, line, list, contents }) {
+function check({ name, line, list, contents, parts }) {
+  for (let k = 0; k < parts.length; k++) due.add(parts[k]);
+  if (!list) return;
   const now = list();
   let i = now.length === contents.length ? 0 : Infinity;
   while (i < now.length && (now[i] === contents[i] || Object.is(now[i], contents[i]))) i++;
@@ -101,13 +226,11 @@ function check({ name, line, list, contents }) {
   chain.log(`${loader.place(line)}: warning: ${message}`);
 }
 
-let watched;
-
 loader.wrappers.push((invoke, { view }, contract) => {
-  watched ??= watchAll(contract);
-  return view || watched.length === 0 ? invoke : (...args) => {
+  if (vt$.scope) watchAll(contract);
+  return view ? invoke : (...args) => {
     const result = invoke(...args);
-    watched.forEach(check);
+    if (due.size > 0) due.forEach(check);
     return result;
   };
 });

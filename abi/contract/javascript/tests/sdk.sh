@@ -79,6 +79,14 @@ echo 'stored_values = copies' >>"$tmp/effects/contract.ini"
 printf '%s\n' 'deploy it' 'call it change field' 'call it remember variable' >"$tmp/effects/effects.test"
 expect 0 '' "$vtchain" contract test "$tmp/effects"
 
+# The check of variables leaves an older source the room that it had under rule version 2.
+project table <<'END'
+const ROWS = Array.from({ length: 3000 }, (_, id) => ({ id }));
+export default class A { static methods = { f: '() -> int32' }; f() { return ROWS.at(7).id; } }
+END
+as_old table
+expect 0 '' "$vtchain" contract build --rules 2 "$tmp/table"
+
 need node esbuild
 expect 0 '' node "$sdk/tests/compare.mjs" "$vtchain" "$sdk/tests/programs"
 project bundled <<'END'

@@ -4,14 +4,37 @@ import { cell, chain, map, remote } from 'vtchain';
 let visits = 0; // fails: variable
 const cache = new Map(); // fails: cache
 const seeded = [{ balance: 0 }]; // fails: seeded
-const RATES = { low: 1, high: 2 };
+const RATES = { low: 1, high: 2 }; // fails: alias
 
-class Tally {
+class Tally { // fails: class
   #total = 0;
 
   raise() { return ++this.#total; }
 }
 const tally = new Tally(); // fails: tally
+
+const next = (() => {
+  let last = 0; // fails: closure
+  return () => ++last;
+})();
+const makeCounter = (count) => ({ step: async () => count++, read: () => count }); // fails: factory
+const counter = makeCounter(0);
+const steps = [];
+for (let step of [0]) steps.push(() => step++); // fails: loop
+const square = (function () {
+  const squares = [0, 1, 4]; // fails: squares
+  return (n, change) => (change ? change(squares) : squares[n]);
+})();
+const ids = (function* () { yield 1; })(); // fails: generator
+let { fee } = { fee: 1 }; // fails: pattern
+const ACCOUNTS = new Map(Array.from({ length: 2000 }, (_, id) => [id, { funds: 0 }])); // fails: large
+const { tick } = new (class { // fails: arrow
+  ticks = 0;
+  tick = () => this.ticks++;
+})();
+const append = Array.prototype.push.bind([1]); // fails: bound
+const bump = (table, key) => table[key]++;
+Tally.sum = 0; // fails: property
 
 export default class Effects {
   static types = {
@@ -23,10 +46,12 @@ export default class Effects {
     init: '()', book: '(how: string) -> int', change: '(how: string)', peek: 'view () -> bool',
     remember: '(how: string) -> int32', walk: '(how: string) -> int32[]', drop: 'reentrant (key: int32)',
     sort: '(how: string) -> string', reuse: '(how: string)', digest: 'view (how: string) -> int32',
+    hide: '(how: string) -> int32',
   };
 
   static made = 0; // fails: static
   #secret = 0; // fails: private
+  limits = [1, 2]; // fails: limits
   list = []; // fails: list
 
   total = cell('int');
@@ -106,12 +131,32 @@ export default class Effects {
     if (how === 'variable') visits += 1;
     if (how === 'cache') cache.set(how, 1);
     if (how === 'tally') tally.raise();
-    if (how === 'static') Effects.made++;
+    if (how === 'static') ++Effects.made;
     if (how === 'private') this.#secret = 1;
     if (how === 'list') this.list.push(1);
     if (how === 'frozen') Object.assign(this, { note: 1 });
     for (const account of how === 'seeded' ? seeded : []) account.balance++;
     return RATES.high + visits + this.#secret;
+  }
+
+  hide(how) {
+    const account = ACCOUNTS.get(7);
+    if (how === 'closure') next();
+    if (how === 'factory') counter.step();
+    if (how === 'local') makeCounter(0).step();
+    if (how === 'loop') steps[0]();
+    if (how === 'squares') square(0, (list) => list.pop());
+    if (how === 'generator') ids.next();
+    if (how === 'arrow') tick();
+    if (how === 'bound') append(2);
+    if (how === 'pattern') fee = 9;
+    if (how === 'property') Tally.sum += 5;
+    if (how === 'added') Tally.extra = 5;
+    if (how === 'alias') bump(RATES, 'low');
+    if (how === 'large') bump(account, 'funds');
+    if (how === 'limits') bump(this.limits, 0);
+    if (how === 'delete') delete this.rows[1]; // fails: operator
+    return square(2) + counter.read() + fee + account.funds;
   }
 
   walk(how) {
