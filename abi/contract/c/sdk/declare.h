@@ -312,7 +312,7 @@ VT_DEFINE_BASIC(vt_asset, "asset", VT_USE_KEY, NULL)
         vt_write_close(']');                                                   \
         return vt_count;                                                       \
     }                                                                          \
-    VT_FUNCTION bool vt_next_in_##N(const char *vt_at,                         \
+    VT_FUNCTION bool vt_advance_##N(const char *vt_at,                         \
                                     struct vt_range_##N *vt_it)                \
     {                                                                          \
         if (vt_it->limit <= 0) { return false; }                               \

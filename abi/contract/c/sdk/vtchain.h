@@ -82,7 +82,7 @@
  * vt_next_in sets `key` and `value` to the map's next row, and `after` to its
  * cursor. It returns false at the end. */
 #define VT_RANGE(name) struct vt_range_##name
-#define vt_next_in(name, range) vt_next_in_##name(VT_HERE, range)
+#define vt_next_in(name, range) vt_advance_##name(VT_HERE, range)
 
 /* ---- Events, errors and logs ---- */
 
