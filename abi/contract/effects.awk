@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# awk -v language=c|rust -f effects.awk FILE...
+# awk -v language=c|rust -f effects.awk -f flow.awk FILE...
 #
 # Refuses code whose effect would be lost: a change to a copy of a stored value,
 # a global that is used as storage, and an event or an error that is dropped.
 # Neither language lets the SDK notice these while a contract runs.
 #
-# The files have compiled already. This program sees only their tokens, so it
-# accepts a change if any later statement could store it.
+# The files have compiled already. This program reads their tokens, and looks for
+# a path from a change to a successful end on which nothing stores it.
 
 BEGIN {
     is_rust = language == "rust"
@@ -23,6 +23,9 @@ BEGIN {
         "swap_remove take truncate", mutators)
     words("set try_set remove", setters)
     words("get scan", getters)
+    words("as_ref as_slice clone into into_iter to_owned to_vec", conversions)
+    words(is_rust ? "panic todo unimplemented unreachable" \
+                  : "vt_fail vt_rethrow abort exit __builtin_trap __builtin_unreachable", fails)
 }
 
 function words(text, set,    list, n) {
@@ -30,13 +33,28 @@ function words(text, set,    list, n) {
 }
 
 function say(at, kind, text) {
-    if (!said[place[at]]++) print place[at] ": " kind ": " text
+    if (!said[place[at], kind]++) print place[at] ": " kind ": " text
     if (kind == "error") status = 1
 }
 
 # ---- Tokens: T is the text, and M the position of the matching bracket ----
 
+# The parameters of a macro are none of its words.
+function add_macro_word(name, text) {
+    if (!macro_size[name]++) in_parameters = text == "("
+    if (in_parameters) is_parameter[name, text] = 1
+    else if (!((name, text) in is_parameter)) macro_has[name, text] = 1
+    if (text == ")") in_parameters = 0
+}
+
 function add(text) {
+    # The brackets of a directive need not match, so only its words are kept.
+    if (directive != "") {
+        if (directive == "#" && text != "#") directive = text
+        else if (directive == "define") is_macro[directive = text] = 1
+        else if (directive in is_macro) add_macro_word(directive, text)
+        return
+    }
     # In C, the member `value` of an optional or a scan is the stored value.
     if (!is_rust && text == "value" && T[count] == "." && is_name(count - 1)) {
         delete T[count--]
@@ -80,6 +98,10 @@ function scan(rest,    size) {
         } else if (is_rust && match(rest, /^b?r#*"/)) {
             closer = substr(rest, 1, RLENGTH - 1)
             sub(/b?r/, "\"", closer)
+        } else if (match(rest, /^"([^"\\]|\\.)*"/)) {
+            size = RLENGTH
+            add(substr(rest, 1, size))
+            RLENGTH = size
         } else if (match(rest, /^"/)) {
             closer = "quote"
         } else if (!match(rest, /^([ \t\r]+|'([^\\']|\\.[^']*)')/)) {
@@ -92,11 +114,9 @@ function scan(rest,    size) {
     }
 }
 
-!is_rust && closer == "" && (in_directive || /^[ \t]*#/) {
-    in_directive = /\\\r?$/
-    next
-}
+!is_rust && closer == "" && directive == "" && /^[ \t]*#/ { directive = "#" }
 { scan($0) }
+!/\\\r?$/ { directive = "" }
 
 function is_name(i) { return T[i] ~ /^[A-Za-z_]/ }
 function is_call(i) { return T[i + 1] == "(" }
@@ -107,6 +127,12 @@ function after(i) { return M[i] > i ? M[i] + 1 : i + 1 }
 function find(i, pattern) {
     while (i <= count && T[i] !~ pattern && !(i in M && M[i] && M[i] < i)) i = after(i)
     return i
+}
+
+# Returns the nearest such token before i, or else the bracket around i.
+function find_back(i, pattern,    j) {
+    for (j = i - 1; j > parent[i] && T[j] !~ pattern; j = M[j] && M[j] < j ? M[j] - 1 : j - 1) {}
+    return j
 }
 
 function contains(first, last, text) {
@@ -147,6 +173,12 @@ function declare_rust(    i, body, f) {
             body = find(M[parent[parent[i]]] + 1, "^[{;]$")
             if (T[i] == "Storage") declare_rust_storage(body)
             else derives[T[body - 1]] = T[i]
+        } else if (T[i] == "macro_rules") {
+            is_macro[T[i + 2]] = 1
+            for (body = i + 3; body < M[i + 3]; body++) {
+                if (T[body - 1] != "$") macro_has[T[i + 2], T[body]] = 1
+            }
+            i = body
         } else if (T[i] == "contract" && T[parent[i] - 1] == "#") {
             contract_body = find(M[parent[i]] + 1, "^[{]$")
         } else if (T[i] == "fn" && is_name(i + 1) && T[body = find(i, "^[{;]$")] == "{") {
@@ -172,7 +204,7 @@ function declare_c(    i, f, name, start) {
         if (T[i] ~ /^VT_(CELL|MAP)$/) {
             storage[T[i + 4]] = T[i + 4]
             holds[T[i + 4]] = T[i + 2]
-        } else if (T[i] ~ /^VT_(UNIQUE_)?INDEX$/) {
+        } else if (T[i] ~ /^VT_(UNIQUE_|VALUE_)?INDEX$/) {
             storage[T[i + 4]] = T[i + 2]
         } else if (T[i] == "{" && T[i - 1] == ")") {
             name = M[i - 1] - 1
@@ -194,21 +226,27 @@ function declare_c(    i, f, name, start) {
 
 # ---- What each function writes, also through the functions that it calls ----
 
-# Returns the storage that is written at i, or "".
-function written_at(i) {
-    if (!is_rust) return T[i] ~ /^vt_(put|delete)$/ ? T[i + 2] : ""
-    if (!(T[i] in storage) || T[i - 1] != ".") return ""
-    if (T[i + 1] == "." && T[i + 2] in setters) return T[i]
-    return T[i - 4] T[i - 3] == "&mut" && T[i - 2] == "self" ? T[i] : ""
+# Returns the storage that the Rust field or variable at i stands for, or "".
+function storage_at(i) {
+    if (T[i - 1] == ".") return T[i] in storage ? storage[T[i]] : ""
+    return (inside[i], T[i]) in borrowed ? borrowed[inside[i], T[i]] : ""
 }
+
+# Returns the storage that the call at i writes, "?" if that is unknown, or "".
+function written_at(i) {
+    if (!is_call(i)) return ""
+    if (!is_rust) return T[i] ~ /^vt_(put|delete)$/ ? T[i + 2] : ""
+    if (!(T[i] in setters) || T[i - 1] != ".") return ""
+    return storage_at(i - 2) != "" ? storage_at(i - 2) : T[i] == "remove" ? "" : "?"
+}
+
+function is_delete(i) { return T[i] ~ /^(vt_delete|remove)$/ }
 
 # Returns the storage that the call at i reads a value of, or "".
 function read_at(i) {
     if (!is_call(i)) return ""
     if (T[i] ~ /^vt_(get|find)$/) return T[i + 2]
-    if (is_rust && T[i] in getters && T[i - 3] T[i - 1] == ".." && T[i - 2] in storage) {
-        return storage[T[i - 2]]
-    }
+    if (is_rust && T[i] in getters && T[i - 1] == ".") return storage_at(i - 2)
     return T[i] in reader && T[i - 1] != "fn" ? reader[T[i]] : ""
 }
 
@@ -238,6 +276,37 @@ function summarize_global(f, i,    end) {
     }
 }
 
+function note_write(function_name, name, is_put) {
+    writes[function_name, name] = writes[function_name, ""] = 1
+    if (is_put) writes[function_name, "put " name] = 1
+}
+
+# Notes the other names under which Rust code can reach storage.
+function summarize_borrow(f, i,    start) {
+    if (T[i] in storage && T[i - 2] T[i - 1] == "self." && T[i + 1] != ".") {
+        start = T[i - 3] == "mut" ? i - 4 : i - 3
+        if (T[start - 1] == "=") borrowed[f, T[start - 2]] = storage[T[i]]
+        else if (T[i - 3] == "mut" && is_name(parent[i] - 1)) note_write(T[parent[i] - 1], T[i], 1)
+    } else if (T[i] in storage && T[M[parent[i]] + 1] == "=" && T[parent[i]] == "{") {
+        borrowed[f, T[i + 1] == ":" ? T[i + 2] : T[i]] = storage[T[i]]
+    } else if (T[i + 1] == "=" && T[i + 2] ~ /^([|]|move)$/) {
+        # A closure may store its argument.
+        note_write(T[i], "?", 1)
+    }
+}
+
+function summarize_macros(    entry, pair, name, word) {
+    for (entry in macro_has) {
+        split(entry, pair, SUBSEP)
+        name = pair[1]
+        word = pair[2]
+        if (word in is_function || word in is_macro) calls[name, word] = is_called[word] = 1
+        if (word ~ /^(vt_put|set|try_set)$/) note_write(name, "?", 1)
+        if ((word in fails || word == "Err") && !((name, "if") in macro_has) &&
+            !((name, "?") in macro_has) && !((name, "match") in macro_has)) failing_macro[name] = 1
+    }
+}
+
 function summarize(f,    i, name, is_local) {
     for (i = head[f]; i < M[begin[f]]; i++) {
         if (T[i] in global && T[i - 1] !~ /^(\.|->)$/) {
@@ -246,8 +315,9 @@ function summarize(f,    i, name, is_local) {
             if (!(T[i] in is_local)) summarize_global(f, i)
         }
         if (i < begin[f]) continue
-        if ((name = written_at(i)) != "") writes[F[f], name] = writes[F[f], ""] = 1
-        if (T[i] in is_function) calls[F[f], T[i]] = is_called[T[i]] = 1
+        if (is_rust) summarize_borrow(f, i)
+        if ((name = written_at(i)) != "") note_write(F[f], name, !is_delete(i))
+        if (T[i] in is_function || T[i] in is_macro) calls[F[f], T[i]] = is_called[T[i]] = 1
         if ((name = read_at(i)) != "" && returns(f, holds[name])) reader[F[f]] = name
         if (!is_rust && T[i + 1] == "->" && is_assigned(i) && !contains(head[f], begin[f], "const")) {
             mutators[F[f]] = 1
@@ -273,82 +343,245 @@ function spread(    more, call, pair, name) {
         for (call in calls) {
             split(call, pair, SUBSEP)
             more += inherit(pair[1], pair[2], "")
-            for (name in storage) more += inherit(pair[1], pair[2], name)
+            if (pair[1] in may_store && !(pair[2] in may_store)) more += may_store[pair[2]] = 1
+            for (name in storage) {
+                more += inherit(pair[1], pair[2], name) + inherit(pair[1], pair[2], "put " name)
+            }
             for (name in changed_at) more += inherit(pair[1], pair[2], "global " name)
         }
     } while (more)
 }
 
 # ---- Changed copies ----
+#
+# One copy is checked at a time. It came from the storage `source`, under `key`,
+# which is "" if unknown. `mention` has the tokens that name it, `released` those
+# after which it stands for no key, `rewritten` those that store it under its key,
+# and `replaced` those that overwrite the variable.
 
-function refuse(at, name) {
-    say(at, "error", "UnstoredChange: this changes a copy of a value in `" name "`, and nothing " \
-        "stores it. Store it with " (is_rust ? "set" : "vt_put") ", or change " \
-        (is_rust ? "a clone" : "a second variable") "." way_out)
+# A source without stored_values is refused only if the loss is certain.
+function report(at, is_certain, is_partial) {
+    say(at, is_strict || is_certain ? "error" : "warning",
+        "UnstoredChange: this changes a copy of a value in `" source "`, and " \
+        (is_partial ? "the call can succeed without storing it" : "nothing stores it") \
+        ". Store it with " (is_rust ? "set" : "vt_put") (is_partial ? " on every path" : "") \
+        ", or change " (is_rust ? "a clone" : "a second variable") "." way_out)
 }
 
-# Notes what the tokens do with the variable and with storage.
-function observe(i, last, variable, field, name) {
+# Returns the comma before the value that the call at i stores.
+function value_comma(i) { return find_back(M[i + 1] - (T[M[i + 1] - 1] == ","), "^,$") }
+
+# Returns the text of the key in the call of the SDK at i.
+function key_at(i,    last, text) {
+    last = T[i] ~ /^(vt_put|set|try_set)$/ ? value_comma(i) : M[i + 1]
+    for (i += is_rust ? 2 : 3; i < last; i++) if (T[i] !~ /^[&,]$/) text = text " " T[i]
+    return "key" text
+}
+
+function is_declared(i) {
+    if (is_rust) return T[i - 1] ~ /^(let|for)$/ || T[i - 1] == "mut" && T[i - 2] != "&"
+    if (T[i - 1] == "*") return is_name(i - 2) && (starts_statement(i - 2) || T[i - 3] == "const")
+    return is_name(i - 1) && T[i - 1] !~ /^(return|else|do|sizeof)$/
+}
+
+function block_of(i) {
+    while (parent[i] && T[parent[i]] != "{") i = parent[i]
+    return parent[i] ? parent[i] : begin[inside[i]]
+}
+
+# Returns where the variable at i is declared, or else where its function begins.
+function declaration_of(i,    j) {
+    for (j = i; j > head[inside[i]]; j = T[j] == "}" ? M[j] - 1 : j - 1) {
+        if (T[j] == T[i] && is_declared(j)) return j
+    }
+    return begin[inside[i]] + 1
+}
+
+# Returns the variable that receives the address of the token at i, or "".
+function pointer_to(i) {
+    if (T[i - 1] == "mut") i--
+    if (T[i - 2] T[i - 1] != "=&") return ""
+    if (is_rust && T[find_back(i, "^[:;}]$")] == ":") return T[find_back(i, "^let$") + 1]
+    return is_name(i - 3) ? T[i - 3] : T[i - 5] T[i - 3] == "()" ? T[i - 4] : ""
+}
+
+# If a new variable is declared at i, adds the tokens of its scope to `hidden`.
+function hides(i, hidden,    j, end) {
+    for (j = i; is_rust && T[parent[j]] == "(" && T[j - 1] T[j + 1] != "||"; j = parent[j]) {}
+    if (is_rust && T[j - 1] T[j + 1] == "||") {
+        end = find(j, "^[;,]$")
+    } else if (j < i && T[after(j)] == "=>") {
+        j = after(j)
+        end = T[j + 1] == "{" ? M[j + 1] : find(j, "^,$")
+    } else if (j < i && T[after(j)] ~ /^(=|in)$/ || is_declared(i)) {
+        for (; parent[j] != block_of(i); j = parent[j]) {}
+        end = find_back(j, "^(if|while|for|[;}])$")
+        j = find(j, T[end] ~ /^(if|while|for)$/ ? "^[;{]$" : "^;$")
+        end = M[T[j] == "{" ? j : block_of(i)]
+    } else {
+        return 0
+    }
+    for (; j < end; j++) hidden[j] = 1
+    return 1
+}
+
+function is_scanned(i) { return T[i - 5] ~ /^vt_next(_in)?$/ && T[i - 1] == "&" }
+
+# Fills `mention` with "copy" or "pointer", and leaves out variables that shadow.
+function find_mentions(variable, i, last,    name, pointers, hidden) {
     for (; i <= last; i++) {
-        if (written_at(i) == name || (T[i], name) in writes && is_call(i)) seen["same"] = 1
-        if (written_at(i) != "" || (T[i], "") in writes && is_call(i)) seen["write"] = 1
-        if (T[i] != variable && T[i] ".value" != variable || T[i - 1] == ".") continue
-        seen["use"] = 1
-        if (T[i + 1] != "." || is_call(i + 2) || T[i + 2] == field || field == "") seen["whole"] = 1
+        name = T[i]
+        sub(/\.value$/, "", name)
+        if (i in hidden || T[i - 1] ~ /^(\.|->)$/ || is_scanned(i)) continue
+        if (name in pointers) {
+            mention[i] = "pointer"
+        } else if ((name, variable) in macro_has || name ~ /^"/ && index(name, "{" variable)) {
+            mention[i] = "text"
+        } else if (name != variable || hides(i, hidden)) {
+            continue
+        } else if (T[i] == variable && T[i + 1] == "=" && T[i - 1] != "*") {
+            replaced[find(i, "^[;,]$")] = 1
+        } else if (T[i] != variable || T[i + 1] != "." || !is_scan) {
+            mention[i] = "copy"
+            if (pointer_to(i) != "") pointers[pointer_to(i)] = 1
+        }
     }
 }
 
-function is_loop(block,    i) {
-    for (i = block - 1; i > parent[block] && T[i] !~ /^[;}]$/; i = M[i] ? M[i] - 1 : i - 1) {
-        if (T[i] ~ /^(for|while|loop|do)$/) return 1
-    }
+function is_mentioned(i, last) {
+    for (; i < last; i++) if (i in mention) return 1
     return 0
 }
 
-# Observes all that can run after the change at `at`.
-function follow(at, declared, field, name,    f, i, block, end) {
-    f = inside[at]
-    split("", seen)
-    i = at + 1
-    for (block = parent[at]; block >= begin[f]; block = parent[block]) {
-        end = T[block] == "{" ? find(i, "^return$") : M[block]
-        if (T[end] == "return" && T[end - 1] ~ /^[;}]$/) {
-            observe(i, find(end, "^;$"), T[at], field, name)
-            if (T[end + 1] == "Err") seen["same"] = 1
-            return
+# Keys are compared as text. An unknown key may be any that is deleted.
+function find_writes(f,    i, end) {
+    last_write = 0
+    for (i = begin[f]; i < M[begin[f]]; i++) {
+        if (written_at(i) == "" && !((T[i], "") in writes && T[i + 1] ~ /^[(!]$/)) continue
+        end = M[is_call(i) ? i + 1 : i + 2]
+        if (end > last_write) last_write = end
+        if (written_at(i) == source && (key_at(i) == key || key == "" && is_delete(i))) {
+            if (is_delete(i) || !is_mentioned(value_comma(i), end)) released[end] = 1
+            else rewritten[end] = 1
+        } else if (written_at(i) == "" && (T[i], source) in writes && !((T[i], "put " source) in writes)) {
+            released[end] = 1
         }
-        observe(i, M[block], T[at], field, name)
-        if (T[block] == "{" && block > declared && is_loop(block)) {
-            observe(block, at - 1, T[at], field, name)
-        }
-        for (i = M[block] + 1; T[i] == "else" && is_rust; i = after(find(i, "^[{]$"))) {}
     }
 }
 
-function is_change(i,    end, callee) {
+function writes_source(i) { return written_at(i) == source || (T[i], source) in writes }
+
+function field_at(i) { return mention[i] == "copy" && T[i + 1] == "." && !is_call(i + 2) ? T[i + 2] : "" }
+
+function is_whole(i) {
+    if (T[i + 1] == "." && is_call(i + 2)) {
+        return T[i + 2] in unwraps || T[i + 2] in conversions || (T[i + 2], holds[source]) in results
+    }
+    return after_path(i) == i + 1
+}
+
+# Returns "stored" if the mention at i is stored, "moved" if the whole value goes
+# to another variable or to the caller, or "".
+function fate(i,    body, whole, callee, is_moved) {
+    if (mention[i] == "text") return (T[i], "") in writes ? "stored" : ""
+    if (T[i + 1] == "." && (T[i + 2], "") in writes && is_call(i + 2) && written_at(i + 2) == "") return "stored"
+    whole = is_whole(i) && pointer_to(i) == ""
+    for (body = begin[inside[i]]; i > body && (T[parent[i]] != "{" || T[find(i, "^[;{]$")] == "}"); i = parent[i]) {
+        callee = parent[i] - 1 - (T[parent[i] - 1] == "!")
+        if (T[parent[i]] == "{") is_moved = is_rust
+        if (T[parent[i]] == "{" || !is_name(callee) || T[callee] == "return") continue
+        if (writes_source(callee) || whole && (written_at(callee) != "" || (T[callee], "") in writes)) return "stored"
+        if (T[callee] in mutators && !(T[callee] in is_function) || T[callee] == "vt_append") return whole ? "moved" : ""
+        if ((!is_rust || T[callee] in is_function || T[callee] == "emit") &&
+            !((T[callee], holds[source]) in results)) return ""
+    }
+    if (T[callee = find_back(i, "^(=|return|match|[;}])$")] == "return" || i == body) {
+        return whole && is_helper ? "moved" : ""
+    }
+    return whole && (is_moved || T[callee] ~ /^(=|match)$/) ? "moved" : ""
+}
+
+# Returns the last token of the change that the mention at i makes, or 0. Sets
+# `change` to "plain" if a whole statement does nothing else, to "tested" if a
+# result may tell whether anything has changed, and otherwise to "other".
+function change_at(i,    end, callee, start) {
     end = after_path(i)
-    if (T[i - 1] == "&" && !is_rust || T[i - 2] T[i - 1] == "&mut") {
-        callee = T[parent[i] - 1]
-        return !((callee, "") in writes) && (is_rust || callee == "vt_append" || callee in mutators)
+    start = T[i - 1] ~ /^(\*|\+\+|--)$/ ? i - 1 : i
+    if (mention[i] == "text" || pointer_to(i) != "") return 0
+    if (is_assigned(i) && (end > i + 1 || T[i] ~ /\.value$/ || T[i - 1] == "*")) {
+        change = starts_statement(start) || T[start - 1] == "=>" ? "plain" : "other"
+        return T[end] ~ /^[-+][-+]$/ || !(T[end] in assigns) ? end - 1 : find(end, "^[;,]$") - 1
     }
-    if (is_rust && T[end] == "." && T[end + 1] in mutators) return !((T[end + 1], "") in writes)
-    return end > i + 1 && is_assigned(i)
+    if (is_rust && T[end] == "." && T[end + 1] in mutators) {
+        callee = end + 1
+    } else if (T[i - 1] == "&" && !is_rust || T[i - 2] T[i - 1] == "&mut" ||
+               mention[i] == "pointer" && !is_rust && end == i + 1) {
+        start = callee = parent[i] - 1
+        if (!is_rust && T[callee] != "vt_append" && !(T[callee] in mutators)) return 0
+        change = "tested"
+        if (!is_call(callee)) return i
+        while (T[start - 1] ~ /^(\.|::)$/) start -= 2
+    } else {
+        return 0
+    }
+    if ((T[callee], "") in writes) return 0
+    end = M[callee + 1]
+    if (!starts_statement(start) || T[end + 1 + (T[end + 1] == "?")] !~ /^[;}]$/) change = "tested"
+    else change = T[callee] in is_function || is_rust && callee < i ? "other" : "plain"
+    return end
 }
 
-# The variable that is declared at `declared` holds a value of the storage.
-function check_variable(declared, variable, name, last,    f, i, field) {
-    f = inside[declared]
-    for (i = declared + 1; i < last; i++) {
-        if (T[i] != variable && T[i] != variable ".value" || T[i - 1] ~ /^(\.|->)$/) continue
-        # From here on, the name may stand for another value.
-        if (T[i + 1] == "=" && T[i] == variable || T[i - 1] == "let" || T[i - 1] == "mut" && T[i - 2] != "&") return
-        if (!is_change(i)) continue
-        field = T[i + 1] == "." && !is_call(i + 2) ? T[i + 2] : ""
-        follow(i, declared, field, name)
-        if ("same" in seen || is_view[f] && "use" in seen) continue
-        if ("whole" in seen && ("write" in seen || !is_entry[f] || F[f] in is_called)) continue
-        refuse(i, name)
+# Follows the change of the mention `at`, which is complete at `end`.
+function check_change(at, end, is_shared,    i, stops, uses, reached, is_lost, is_stored, is_used) {
+    for (i in mention) {
+        if (field_at(i + 0) != "" && field_at(at) != "" && field_at(i + 0) != field_at(at)) continue
+        uses[i] = 1
+        if (fates[i] == "stored" || fates[i] == "moved" && (is_helper || last_write > i + 0)) stops[i] = "stored"
     }
+    for (i in replaced) stops[i] = "lost"
+    for (i in released) stops[i] = "stored"
+    for (i in rewritten) stops[i] = "stored"
+    stops["end"] = "lost"
+    walk(end, stops, reached)
+    for (i in reached) {
+        if (i in stops && stops[i] == "lost") is_lost = 1
+        if (i in stops && stops[i] == "stored") is_stored = 1
+        if (i in uses && i + 0 != at) is_used = 1
+        if (T[i] in is_macro || writes_source(i + 0)) is_shared = 1
+    }
+    if (!is_lost || is_stored && change == "tested" || is_view[inside[at]] && (is_used || change != "plain")) return
+    # In C, copies of a list share its items.
+    if (!is_rust && contains(at, after_path(at), "[")) is_shared = 1
+    report(at, change == "plain" && !is_used && !is_stored && !is_shared, is_stored)
+}
+
+# From the token `bound` on, the variable stands for `key` in `source`. Its scope
+# is from `first` to `last`. `is_new` says that it was stored instead of read.
+function check_variable(bound, variable, first, last, is_new,    i, end, stops, reached, is_shared) {
+    split("", mention)
+    split("", fates)
+    split("", replaced)
+    split("", released)
+    split("", rewritten)
+    replaced[bound] = 1
+    find_mentions(variable, first, last)
+    find_writes(inside[bound])
+    for (i in mention) {
+        fates[i] = fate(i + 0)
+        if (fates[i] == "moved" || mention[i] == "pointer") is_shared = 1
+    }
+    for (i in replaced) stops[i] = 1
+    for (i in released) stops[i] = 1
+    walk(bound, stops, reached)
+    for (i = first; i <= last; i++) {
+        if (i in mention && i in reached && (end = change_at(i))) check_change(i, end, is_shared || is_new)
+    }
+}
+
+# Checks the variable at i, which may have been declared earlier.
+function check_name(bound, i, is_new,    declared) {
+    declared = declaration_of(i)
+    if (!(T[i] in global)) check_variable(bound, T[i], declared + 1, M[block_of(declared)], is_new)
 }
 
 # Returns the token after a read and whatever only unwraps its value.
@@ -361,57 +594,69 @@ function after_value(i) {
     }
 }
 
-function check_pattern(first, last, name, scope_end) {
+function check_pattern(first, last, bound, scope_end) {
     for (; first < last; first++) {
-        if (T[first] == "mut") check_variable(last, T[first + 1], name, scope_end)
+        if (T[first] == "mut") check_variable(bound, T[first + 1], bound, scope_end)
     }
 }
 
-function check_rust_binding(start, end, name, is_scan,    i) {
-    for (i = start - 1; i > parent[start] && T[i] !~ /^(let|for|match|[;}])$/; i = M[i] ? M[i] - 1 : i - 1) {}
+function check_rust_binding(start, end, is_many,    i) {
+    i = find_back(start, "^(let|for|match|[;}])$")
     if (T[i] == "for" && T[start - 1] == "in") {
-        check_pattern(i, start, name, M[find(start, "^[{]$")])
+        check_pattern(i, start, start, M[find(start, "^[{]$")])
     } else if (T[end + 1] ~ /^(map|for_each)$/ && T[end + 3] == "|") {
-        check_pattern(end + 3, find(end + 4, "^[|]$"), name, M[end + 2])
-    } else if (is_scan) {
+        i = find(end + 4, "^[|]$")
+        check_pattern(end + 3, i, i, M[end + 2])
+    } else if (is_many) {
         return
     } else if (T[i] == "let" && T[start - 1] == "=" && T[end] ~ /^([;{]|else)$/) {
-        check_pattern(i, start, name, M[T[end] == "{" ? end : parent[start]])
+        check_pattern(i, start, end - 1, M[T[end] == "{" ? end : parent[start]])
     } else if (T[i] == "let" && T[start - 3] T[start - 2] T[start - 1] == "=&mut" && T[end] == ";") {
-        check_variable(end, T[i + 1], name, M[parent[start]])
+        check_variable(end, T[i + 1], end, M[parent[start]])
     } else if (T[start - 1] == "match" && T[end] == "{") {
         for (i = end + 1; i < M[end]; i = after(i)) {
-            if (T[i] == "(" && T[M[i] + 1] ~ /^(=>|if)$/) check_pattern(i, M[i], name, M[end])
+            if (T[i] == "(" && T[M[i] + 1] ~ /^(=>|if)$/) check_pattern(i, M[i], M[i], M[end])
         }
         if (T[start - 2] == "=" && T[start - 4] == "mut") {
-            check_variable(M[end], T[start - 3], name, M[parent[start]])
+            check_variable(M[end] + 1, T[start - 3], M[end], M[parent[start]])
         }
     }
 }
 
-function check_read(i, name,    start, end) {
+function check_read(i,    start, end) {
     for (start = i; T[start - 1] == "."; start -= 2) {}
     end = after_value(i)
-    if (T[end] in assigns || starts_statement(start) && T[end] == "." &&
-        T[end + 1] in mutators && T[M[end + 2] + 1] == ";") {
-        refuse(i, name)
+    # The key of an index or of a function's result is unknown.
+    key = T[i] ~ /^vt_(get|find)$/ || T[i] == "get" && T[i - 2] == source ? key_at(i) : ""
+    if (T[end] in assigns) {
+        report(i, starts_statement(start - (T[start - 1] == "*")))
+    } else if (starts_statement(start) && T[end] == "." && T[end + 1] in mutators && T[M[end + 2] + 1] == ";") {
+        if (!((T[end + 1], "") in writes)) report(i, !(T[end + 1] in is_function))
+    } else if (T[start - 1] == "=" && is_name(start - 2) && T[start - 3] !~ /^(\.|->|\*)$/ && T[end] ~ /^[;,]$/ &&
+               (!is_rust || starts_statement(start - 2) && T[i] != "scan")) {
+        check_name(end, start - 2)
     } else if (is_rust) {
-        check_rust_binding(start, end, name, T[i] == "scan")
-    } else if (T[start - 1] == "=" && is_name(start - 2) && T[start - 3] !~ /^(\.|->|\*)$/ &&
-               T[end] ~ /^[;,]$/ && !(T[start - 2] in global)) {
-        check_variable(end, T[start - 2], name, M[parent[start]])
+        check_rust_binding(start, end, T[i] == "scan")
     }
 }
 
-function check_c_scan(i,    name) {
-    name = T[i]
-    if (name == "VT_RANGE") {
-        name = T[i + 2]
-        i += 3
-    } else if (!sub(/_scan$/, "", name)) {
-        return
+function check_copies(i,    f, value) {
+    f = inside[i]
+    # The node stores what a converter returns.
+    is_helper = !is_entry[f] || F[f] in is_called || F[f] ~ /^migrate_.*_v[0-9]+$/
+    if ((source = read_at(i)) != "") {
+        check_read(i)
+    } else if (is_scanned(i + 5) && T[i + 2] in storage) {
+        source = storage[T[i + 2]]
+        key = ""
+        is_scan = 1
+        check_name(M[i + 1], i + 5)
+        is_scan = 0
+    } else if ((source = written_at(i)) in storage && !is_delete(i)) {
+        key = key_at(i)
+        value = value_comma(i) + 1 + is_rust
+        if (is_name(value) && T[value + 1] ~ /^[,)]$/) check_name(M[i + 1], value, 1)
     }
-    if (name in storage) check_variable(i + 1, T[i + 1] ".value", storage[name], M[parent[i]])
 }
 
 # ---- Globals, events and errors ----
@@ -438,15 +683,23 @@ function check_dropped(i,    end) {
 END {
     if (is_rust) declare_rust()
     else declare_c()
-    for (f = 1; f <= functions; f++) summarize(f)
+    summarize_macros()
+    for (f = 1; f <= functions; f++) {
+        summarize(f)
+        if (is_entry[f] && !is_view[f]) may_store[F[f]] = 1
+        for (name in holds) if (returns(f, holds[name])) results[F[f], holds[name]] = 1
+    }
     spread()
+    # The second round knows which functions always fail.
+    for (round = 1; round <= 2; round++) {
+        split("", edges)
+        for (f = 1; f <= functions; f++) link_function(f)
+    }
     for (i = 1; i <= count; i++) {
         if (!(i in inside) || i < begin[f = inside[i]]) continue
         if (T[i] in derives) check_dropped(i)
         if (T[i] in changed_at && changed_at[T[i]] == i) check_global(T[i])
-        if (!is_checked || is_entry[f] && is_view[f]) continue
-        if ((name = read_at(i)) != "") check_read(i, name)
-        if (!is_rust) check_c_scan(i)
+        if (is_checked && F[f] in may_store && !(is_entry[f] && is_view[f])) check_copies(i)
     }
     exit status
 }

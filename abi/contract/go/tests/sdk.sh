@@ -19,6 +19,7 @@ export GOCACHE="${GOCACHE:-${XDG_CACHE_HOME:-${HOME:-$tmp}/.cache}/go-build}"
 check_reproducible
 check_everything
 check_effects
+ends_with 0 'library/library.go:9: warning: no time passes' cat "$tmp/copies"
 check_book
 
 refused 's/c.count.Set(count)/c.count.Set("1")/' '"1"' 'cannot use'

@@ -7,39 +7,127 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
+	"regexp"
 	"slices"
 )
 
-// A loaded value came from storage. Variables that share its memory share this.
-type loaded struct {
+// A held value is a copy that stands for a key in storage. Go copies structs
+// freely, so the SDK cannot notice changes to one while a contract runs. Instead,
+// the build looks for a path from a change to a successful end without a store.
+type held struct {
+	*flow
 	storage string
-	at      token.Pos
+	// key is the source text of the key, or "" if it is unknown.
+	key string
+	// bound is the step from which the variable holds the value.
+	bound *step
+	// variables has that variable, and then those that share its memory.
+	variables []types.Object
+	// isNew is true if the value was stored there instead of read.
+	isNew bool
+	// isHelper is true if the function's caller may store its result.
+	isHelper bool
 }
 
-// copies checks one function for changes to loaded values that nothing stores.
-// Go copies structs freely, so the SDK cannot notice them while a contract runs.
-// A change is accepted if any later statement could store it.
-type copies struct {
-	*effects
-	function *ast.FuncDecl
-	holders  map[types.Object]*loaded
-	path     []ast.Node
-}
+var converter = regexp.MustCompile(`^Migrate.+V[0-9]+$`)
 
+// checkCopies checks a function and its closures, unless only views use it.
 func (e *effects) checkCopies(function *ast.FuncDecl) {
-	c := &copies{effects: e, function: function, holders: map[types.Object]*loaded{}}
-	ast.Inspect(function.Body, func(node ast.Node) bool {
-		if node == nil {
-			c.path = c.path[:len(c.path)-1]
-			return true
+	object, isForWrites := e.info.Defs[function.Name], false
+	for method, isView := range e.isView {
+		isForWrites = isForWrites || !isView && slices.Contains(e.reach(method.Body), ast.Node(function.Body))
+	}
+	if !isForWrites {
+		return
+	}
+	// The node stores what a converter returns.
+	isHelper := !e.isMethod(function) || converter.MatchString(function.Name.Name)
+	for _, used := range e.info.Uses {
+		isHelper = isHelper || used == object
+	}
+	e.checkFlow(e.flowOf(function.Body, object.Type().(*types.Signature)), isHelper)
+	for node := range ast.Preorder(function.Body) {
+		if closure, ok := node.(*ast.FuncLit); ok {
+			e.checkFlow(e.flowOf(closure.Body, e.info.TypeOf(closure).(*types.Signature)), true)
 		}
-		c.path = append(c.path, node)
-		for _, target := range e.changed(node) {
-			c.check(target)
+	}
+}
+
+// checkFlow finds the values that a function reads or stores, and checks each.
+func (e *effects) checkFlow(f *flow, isHelper bool) {
+	for _, s := range f.steps {
+		ast.Inspect(s.node, func(node ast.Node) bool {
+			h := held{flow: f, bound: s, isHelper: isHelper}
+			for _, target := range e.changed(node) {
+				if h.storage, _, _ = e.origin(target); h.storage != "" && !h.isPassedOn(s, node) {
+					h.report(target.Pos(), e.isPlain(s, node), false)
+				}
+			}
+			variables, values := assignment(node)
+			for i, x := range values {
+				var result int
+				if h.storage, h.key, result = e.origin(x); h.storage != "" {
+					h.check(receiverOf(node, variables, i+result))
+				}
+			}
+			if call, ok := node.(*ast.CallExpr); ok {
+				if h.storage, h.key, h.isNew = e.writtenBy(call); h.isNew {
+					h.check(call.Args[len(call.Args)-1])
+				}
+			}
+			_, isClosure := node.(*ast.FuncLit)
+			return !isClosure
+		})
+	}
+}
+
+// assignment returns both sides of an assignment or of a declaration.
+func assignment(node ast.Node) (variables, values []ast.Expr) {
+	switch node := node.(type) {
+	case *ast.AssignStmt:
+		return node.Lhs, node.Rhs
+	case *ast.ValueSpec:
+		for _, name := range node.Names {
+			variables = append(variables, name)
 		}
-		c.track(node)
-		return true
-	})
+		return variables, node.Values
+	}
+	return nil, nil
+}
+
+func isRange(node ast.Node) bool {
+	statement, ok := node.(*ast.AssignStmt)
+	return ok && statement.Tok == token.RANGE
+}
+
+// receiverOf returns the variable that receives a result, or nil.
+func receiverOf(node ast.Node, variables []ast.Expr, result int) ast.Expr {
+	if isRange(node) {
+		result = 1
+	}
+	if result >= len(variables) {
+		return nil
+	}
+	return variables[result]
+}
+
+// isStatement reports whether the node is all of the step, so that no result of it is used.
+func isStatement(s *step, node ast.Node) bool {
+	if statement, ok := s.node.(*ast.ExprStmt); ok {
+		return statement.X == node
+	}
+	_, isCall := node.(*ast.CallExpr)
+	return !isCall && s.node == node
+}
+
+// isPlain reports whether the step does nothing besides the change that the node makes.
+func (e *effects) isPlain(s *step, node ast.Node) bool {
+	if call, ok := node.(*ast.CallExpr); ok {
+		if f, _ := e.callee(call); f != nil && f.Pkg() == e.pkg {
+			return false
+		}
+	}
+	return isStatement(s, node)
 }
 
 // storageOf returns the name of the Cell or the Map that x is or selects from.
@@ -89,209 +177,341 @@ func (e *effects) firstResult(x ast.Expr) types.Type {
 	return t
 }
 
-// origin returns the loaded value that x is a part of, or nil.
-func (c *copies) origin(x ast.Expr) (value *loaded, result int) {
+func keyOf(arguments []ast.Expr) string {
+	if len(arguments) == 0 {
+		return "cell"
+	}
+	return "key " + types.ExprString(arguments[0])
+}
+
+// origin returns the storage and the key that x is read from, and which result it is.
+func (e *effects) origin(x ast.Expr) (storage, key string, result int) {
 	call, ok := base(x).(*ast.CallExpr)
 	if !ok {
-		id, _ := base(x).(*ast.Ident)
-		return c.holders[c.info.Uses[id]], 0
+		return "", "", 0
 	}
-	if storage, result := c.readBy(call); storage != "" {
-		return &loaded{storage, call.Pos()}, result
+	if storage, result = e.readBy(call); storage != "" {
+		if result == 0 {
+			key = keyOf(call.Args)
+		}
+		return storage, key, result
 	}
 	// A function that reads a value and returns its type is taken to return it.
-	if f, _ := c.callee(call); f != nil && f.Pkg() == c.pkg {
-		for _, node := range c.reach(call.Fun) {
-			if storage, _ := c.readBy(node); storage != "" && types.Identical(c.firstResult(node.(ast.Expr)), c.firstResult(call)) {
-				return &loaded{storage, call.Pos()}, 0
+	if f, _ := e.callee(call); f != nil && f.Pkg() == e.pkg {
+		for _, node := range e.reach(call.Fun) {
+			if storage, _ := e.readBy(node); storage != "" && types.Identical(e.firstResult(node.(ast.Expr)), e.firstResult(call)) {
+				return storage, "", 0
 			}
 		}
 	}
-	return nil, 0
+	return "", "", 0
 }
 
-func (c *copies) hold(variable ast.Expr, value *loaded) {
-	if id, ok := variable.(*ast.Ident); ok && c.info.ObjectOf(id) != nil && c.variable(id) == nil {
-		c.holders[c.info.ObjectOf(id)] = value
+// writtenBy returns the storage and the key that a call of the SDK sets or deletes.
+func (e *effects) writtenBy(call *ast.CallExpr) (storage, key string, isSet bool) {
+	f, receiver := e.callee(call)
+	if receiver == nil || f.Pkg().Path() != sdk {
+		return "", "", false
 	}
+	switch f.Name() {
+	case "Set", "TrySet":
+		return e.storageOf(receiver), keyOf(call.Args[:len(call.Args)-1]), true
+	case "Delete":
+		return e.storageOf(receiver), keyOf(call.Args), false
+	}
+	return "", "", false
 }
 
-// track follows loaded values into variables.
-func (c *copies) track(node ast.Node) {
-	switch node := node.(type) {
-	case *ast.RangeStmt:
-		value, _ := c.origin(node.X)
-		c.hold(node.Value, value)
-	case *ast.ValueSpec:
-		if len(node.Values) > 0 {
-			c.assign([]ast.Expr{node.Names[0]}, node.Values[0])
-		}
-	case *ast.AssignStmt:
-		for i, x := range node.Rhs {
-			c.assign(node.Lhs[i:], x)
-		}
+// writes returns the storages that a call writes or is lent, also through the
+// functions that it calls. A storage is true unless it is only deleted from.
+func (e *effects) writes(call *ast.CallExpr) map[string]bool {
+	storages := map[string]bool{}
+	if _, isVariable := e.info.ObjectOf(identifier(call.Fun)).(*types.Var); isVariable {
+		// A function value may store its argument.
+		storages["?"] = true
 	}
-}
-
-func (c *copies) assign(variables []ast.Expr, x ast.Expr) {
-	if call, ok := x.(*ast.CallExpr); ok && types.ExprString(call.Fun) == "append" &&
-		len(call.Args) > 0 && types.ExprString(base(call.Args[0])) == types.ExprString(variables[0]) {
-		c.check(variables[0])
-		return
-	}
-	value, result := c.origin(x)
-	// Assigning a struct to a second variable is how one asks for a scratch copy.
-	if _, isVariable := base(x).(*ast.Ident); isVariable && value != nil && !isReference(c.info.TypeOf(x)) {
-		value = nil
-	}
-	if result < len(variables) {
-		c.hold(variables[result], value)
-	}
-}
-
-// following returns all that can run after the current node, and whether the call
-// is sure to fail there.
-func (c *copies) following(value *loaded) (nodes []ast.Node, fails bool) {
-	for node := range ast.Preorder(c.function.Body) {
-		switch node.(type) {
-		case *ast.DeferStmt, *ast.FuncLit:
-			nodes = append(nodes, node)
-		case *ast.LabeledStmt:
-			return []ast.Node{c.function.Body}, false
-		}
-	}
-	at := c.path[len(c.path)-1]
-	for _, node := range slices.Backward(c.path) {
-		var statements []ast.Stmt
-		switch node := node.(type) {
-		case *ast.FuncLit:
-			return []ast.Node{c.function.Body}, false
-		case *ast.BlockStmt:
-			statements = node.List
-		case *ast.CaseClause:
-			statements = node.Body
-		case *ast.ForStmt, *ast.RangeStmt:
-			if value.at < node.Pos() {
-				nodes = append(nodes, node)
-			}
-		case *ast.IfStmt, *ast.SwitchStmt, *ast.CallExpr, *ast.AssignStmt, *ast.ReturnStmt:
-			// A call that makes the change may store it, and so may what uses its result.
-			if _, isCall := at.(*ast.CallExpr); isCall && !c.isInBlockOf(node) {
-				nodes = append(nodes, node)
-			}
-		}
-		for _, statement := range statements {
-			if statement.Pos() < at.End() {
-				continue
-			}
-			nodes = append(nodes, statement)
-			if exit, ok := statement.(*ast.ReturnStmt); ok {
-				return nodes, len(exit.Results) > 0 && c.isError(exit.Results[len(exit.Results)-1])
+	for _, node := range append(e.reach(call.Fun), call) {
+		if call, ok := node.(*ast.CallExpr); ok {
+			storage, _, isSet := e.writtenBy(call)
+			storages[storage] = storages[storage] || isSet
+			for _, x := range call.Args {
+				storages[e.storageOf(x)] = true
 			}
 		}
 	}
-	return nodes, false
-}
-
-// isError reports whether x is a named error, or one that is made on the spot.
-func (c *copies) isError(x ast.Expr) bool {
-	if call, ok := x.(*ast.CallExpr); ok {
-		f, _ := c.callee(call)
-		return f != nil && slices.Contains([]string{"(*vtchain/wire.Error).With", "errors.New", "fmt.Errorf"}, f.FullName())
-	}
-	pointer, ok := c.info.TypeOf(x).(*types.Pointer)
-	return ok && isNamed(pointer.Elem(), "vtchain/wire", "Error")
-}
-
-// isInBlockOf reports whether a block lies between a node of the path and its end.
-func (c *copies) isInBlockOf(node ast.Node) bool {
-	return slices.ContainsFunc(c.path[slices.Index(c.path, node):], func(node ast.Node) bool {
-		_, ok := node.(*ast.BlockStmt)
-		return ok
-	})
-}
-
-// writes returns the storages that the nodes write, or lend to a function.
-func (c *copies) writes(nodes []ast.Node) (storages []string) {
-	for _, node := range c.reach(slices.Clone(nodes)...) {
-		call, ok := node.(*ast.CallExpr)
-		if !ok {
-			continue
-		}
-		lent := slices.Clone(call.Args)
-		if f, receiver := c.callee(call); receiver != nil && slices.Contains([]string{"Set", "TrySet", "Delete"}, f.Name()) {
-			lent = append(lent, receiver)
-		}
-		for _, x := range lent {
-			if storage := c.storageOf(x); storage != "" {
-				storages = append(storages, storage)
-			}
-		}
-	}
+	delete(storages, "")
 	return storages
 }
 
-// isPassedOn reports whether the nodes use the changed part, or all of the value.
-func (c *copies) isPassedOn(nodes []ast.Node, target ast.Expr, value *loaded) (found bool) {
-	variable, field := base(target), ""
-	for node := range ast.Preorder(target) {
-		if selector, ok := node.(*ast.SelectorExpr); ok && selector.X == variable {
-			field = selector.Sel.Name
+func identifier(x ast.Expr) *ast.Ident {
+	id, _ := x.(*ast.Ident)
+	return id
+}
+
+// holds reports whether x is one of the variables, or a part of one.
+func (h *held) holds(x ast.Expr) bool {
+	return slices.Contains(h.variables, h.info.ObjectOf(identifier(base(x))))
+}
+
+// findAliases adds the variables that point into the value. Assigning a struct to
+// a second variable makes no alias: it is how one asks for a scratch copy.
+func (h *held) findAliases() {
+	for count := 0; count != len(h.variables); {
+		count = len(h.variables)
+		for _, s := range h.steps {
+			for node := range ast.Preorder(s.node) {
+				variables, values := assignment(node)
+				for i, x := range values {
+					to := identifier(receiverOf(node, variables, i))
+					if to == nil || to.Name == "_" || !h.holds(x) || h.holds(to) || !isReference(h.info.TypeOf(x)) {
+						continue
+					}
+					if _, isBasic := h.info.TypeOf(to).Underlying().(*types.Basic); !isBasic {
+						h.variables = append(h.variables, h.info.ObjectOf(to))
+					}
+				}
+			}
 		}
 	}
-	for _, root := range nodes {
-		ast.Inspect(root, func(node ast.Node) bool {
-			switch node := node.(type) {
-			case *ast.SelectorExpr:
-				_, isField := c.info.Uses[node.Sel].(*types.Var)
-				return field == "" || !isField || node.Sel.Name == field || types.ExprString(node.X) != types.ExprString(variable)
-			case *ast.ReturnStmt:
-				found = found || len(node.Results) == 0 && c.function.Type.Results != nil
-			case *ast.Ident:
-				found = found || c.holders[c.info.Uses[node]] == value
+}
+
+// uses reports whether the node reads the field of the value, or any part if field is "".
+func (h *held) uses(root ast.Node, field string) (found bool) {
+	ast.Inspect(root, func(node ast.Node) bool {
+		switch node := node.(type) {
+		case *ast.SelectorExpr:
+			if other := h.fieldOf(node); field != "" && other != "" && other != field {
+				return false
 			}
-			return true
-		})
-	}
+		case *ast.ReturnStmt:
+			found = found || h.returnsByName(node)
+		case *ast.Ident:
+			found = found || h.holds(node)
+		}
+		return true
+	})
 	return found
 }
 
-// isCalled reports whether the package itself uses the function.
-func (c *copies) isCalled() bool {
-	for _, object := range c.info.Uses {
-		if object == c.info.Defs[c.function.Name] {
+func (h *held) returnsByName(s *ast.ReturnStmt) bool {
+	return len(s.Results) == 0 && slices.ContainsFunc(slices.Collect(h.signature.Results().Variables()),
+		func(result *types.Var) bool { return slices.Contains(h.variables, types.Object(result)) })
+}
+
+// fieldOf returns the field of the first variable that x is a part of, or "".
+func (h *held) fieldOf(x ast.Expr) string {
+	for node := range ast.Preorder(x) {
+		if selector, ok := node.(*ast.SelectorExpr); ok && base(x) == selector.X && h.info.Uses[identifier(selector.X)] == h.variables[0] {
+			if _, isField := h.info.Uses[selector.Sel].(*types.Var); isField {
+				return selector.Sel.Name
+			}
+		}
+	}
+	return ""
+}
+
+// carries reports whether the whole value is in x.
+func (h *held) carries(x ast.Expr) bool {
+	switch x := ast.Unparen(x).(type) {
+	case *ast.Ident:
+		return h.holds(x)
+	case *ast.StarExpr:
+		return h.carries(x.X)
+	case *ast.UnaryExpr:
+		return h.carries(x.X)
+	case *ast.SliceExpr:
+		return h.carries(x.X)
+	case *ast.IndexExpr:
+		_, isRecord := h.info.TypeOf(x).Underlying().(*types.Struct)
+		return isRecord && h.carries(x.X)
+	case *ast.KeyValueExpr:
+		return h.carries(x.Value)
+	case *ast.CompositeLit:
+		return slices.ContainsFunc(x.Elts, h.carries)
+	case *ast.CallExpr:
+		return slices.ContainsFunc(h.operands(x), func(operand ast.Expr) bool {
+			return h.carries(operand) && (types.ExprString(x.Fun) == "append" || h.info.Types[x.Fun].IsType() ||
+				types.Identical(h.firstResult(operand), h.firstResult(x)))
+		})
+	}
+	return false
+}
+
+func (h *held) operands(call *ast.CallExpr) []ast.Expr {
+	if _, receiver := h.callee(call); receiver != nil {
+		return append([]ast.Expr{receiver}, call.Args...)
+	}
+	return call.Args
+}
+
+// has reports whether the step has a node that passes the test.
+func has[N ast.Node](s *step, test func(N) bool) bool {
+	if s.node == nil {
+		return false
+	}
+	for node := range ast.Preorder(s.node) {
+		if node, ok := node.(N); ok && test(node) {
 			return true
 		}
 	}
-	return !c.isMethod(c.function)
+	return false
 }
 
-// isForViews reports whether no method that may change storage uses the function.
-func (c *copies) isForViews() bool {
-	for method, isView := range c.isView {
-		if !isView && slices.Contains(c.reach(method.Body), ast.Node(c.function.Body)) {
-			return false
+// isPassedOn reports whether a call that changes a value without a variable stores
+// it, or has a result that may be stored.
+func (h *held) isPassedOn(s *step, change ast.Node) bool {
+	return has(s, func(call *ast.CallExpr) bool {
+		return len(h.writes(call)) > 0 && (call == change || !isStatement(s, change))
+	}) ||
+		!isStatement(s, change) && (h.isHelper || h.writesAfter(s, ""))
+}
+
+// stores reports whether the step stores the whole value anywhere, or the field
+// in the storage that it came from.
+func (h *held) stores(s *step, field string) bool {
+	return has(s, func(call *ast.CallExpr) bool {
+		storages := h.writes(call)
+		return len(storages) > 0 && slices.ContainsFunc(h.operands(call), h.carries) || storages[h.storage] && h.uses(call, field)
+	})
+}
+
+// moves reports whether the step passes the whole value to another variable or to the caller.
+func (h *held) moves(s *step) bool {
+	return has(s, func(node ast.Node) bool {
+		if exit, ok := node.(*ast.ReturnStmt); ok {
+			return h.isHelper && (h.returnsByName(exit) || slices.ContainsFunc(exit.Results, h.carries))
+		}
+		variables, values := assignment(node)
+		for i, x := range values {
+			if to := receiverOf(node, variables, i); h.carries(x) && to != nil && !h.holds(to) && types.ExprString(to) != "_" {
+				return true
+			}
+		}
+		return false
+	})
+}
+
+// releases reports whether the step deletes the key, or stores another value under
+// it. Keys are compared as text, and an unknown key may be any that is deleted.
+func (h *held) releases(s *step) bool {
+	return has(s, func(call *ast.CallExpr) bool {
+		storage, key, isSet := h.writtenBy(call)
+		if storage == "" {
+			isSet, isWritten := h.writes(call)[h.storage]
+			return isWritten && !isSet
+		}
+		if isSet {
+			return storage == h.storage && key == h.key && !h.uses(call.Args[len(call.Args)-1], "")
+		}
+		return storage == h.storage && (key == h.key || h.key == "")
+	})
+}
+
+// replaces reports whether the step gives the variable another value.
+func (h *held) replaces(s *step) bool {
+	variables, values := assignment(s.node)
+	return s == h.bound || !slices.ContainsFunc(values, h.carries) &&
+		slices.ContainsFunc(variables, func(x ast.Expr) bool { return h.info.ObjectOf(identifier(x)) == h.variables[0] })
+}
+
+// changes returns the parts of the value that the node changes.
+func (h *held) changes(node ast.Node) []ast.Expr {
+	targets := slices.Clone(h.changed(node))
+	variables, values := assignment(node)
+	for i, x := range values {
+		if call, ok := x.(*ast.CallExpr); ok && !isRange(node) && types.ExprString(call.Fun) == "append" && h.holds(call.Args[0]) {
+			targets = append(targets, variables[i])
 		}
 	}
-	return true
+	return slices.DeleteFunc(targets, func(x ast.Expr) bool { return !h.holds(x) })
 }
 
-func (c *copies) check(target ast.Expr) {
-	value, _ := c.origin(target)
-	if value == nil {
+// check follows each change of the value in the variable.
+func (h held) check(variable ast.Expr) {
+	object, ok := h.info.ObjectOf(identifier(variable)).(*types.Var)
+	if !ok || h.variable(variable) != nil {
 		return
 	}
-	nodes, fails := c.following(value)
-	storages := c.writes(nodes)
-	if fails || slices.Contains(storages, value.storage) || c.isForViews() {
+	h.variables = []types.Object{object}
+	h.findAliases()
+	// A closure may run at any time, and so may a deferred call that gets a pointer.
+	isLate := func(node ast.Node) bool {
+		later, isDeferred := node.(*ast.DeferStmt)
+		_, isClosure := node.(*ast.FuncLit)
+		return (isClosure || isDeferred && slices.ContainsFunc(h.operands(later.Call), func(x ast.Expr) bool {
+			return h.holds(x) && (isReference(h.info.TypeOf(x)) || !slices.Contains(later.Call.Args, x))
+		})) && h.uses(node, "")
+	}
+	isShared := h.isNew || len(h.variables) > 1
+	for _, s := range h.steps {
+		if has(s, func(node ast.Node) bool { return isLate(node) && h.stores(&step{node: node}, "") }) {
+			return
+		}
+		isShared = isShared || h.moves(s) || has(s, isLate)
+	}
+	ends := func(s *step) bool { return h.replaces(s) || h.releases(s) }
+	reached := walk(h.bound, ends)
+	for _, s := range h.steps {
+		for node := range ast.Preorder(s.node) {
+			for _, target := range h.changes(node) {
+				if reached[s] && !ends(s) {
+					h.checkChange(s, node, target, isShared)
+				}
+			}
+		}
+	}
+}
+
+func (h *held) checkChange(at *step, change ast.Node, target ast.Expr, isShared bool) {
+	field := h.fieldOf(target)
+	if _, isCall := change.(*ast.CallExpr); isCall && (h.stores(at, field) || h.moves(at)) {
 		return
 	}
-	_, isVariable := base(target).(*ast.Ident)
-	_, isStatement := c.path[len(c.path)-2].(*ast.ExprStmt)
-	_, isCall := c.path[len(c.path)-1].(*ast.CallExpr)
-	isUsed := isVariable && c.isPassedOn(nodes, target, value) || isCall && !isStatement
-	if !isUsed || len(storages) == 0 && !c.isCalled() {
-		c.refuse(target.Pos(), "UnstoredChange: this changes a copy of a value in %s, and nothing stores it. Store it with Set, or change a copy of your own. %s",
-			value.storage, wayOut)
+	// A value that has moved is not followed, so any later write may store it.
+	isSaved := func(s *step) bool {
+		return h.stores(s, field) || h.releases(s) || h.moves(s) && (h.isHelper || h.writesAfter(s, ""))
+	}
+	var isLost, isStored, isUsed bool
+	for s := range walk(at, func(s *step) bool { return isSaved(s) || h.replaces(s) }) {
+		if isSaved(s) {
+			isStored = true
+		} else if s == h.end || h.replaces(s) {
+			isLost = true
+		}
+		isUsed = isUsed || s != at && s != h.bound && s.node != nil && h.uses(s.node, field)
+	}
+	// The result of a call may tell whether it has changed anything.
+	if isLost && (!isStored || isStatement(at, change)) {
+		isCertain := h.isPlain(at, change) && !isUsed && !isStored && !isShared && !h.writesAfter(at, h.storage)
+		h.report(target.Pos(), isCertain, isStored)
+	}
+}
+
+// writesAfter reports whether a later step writes the storage, or any if that is "".
+func (h *held) writesAfter(start *step, storage string) bool {
+	for s := range walk(start, func(*step) bool { return false }) {
+		if has(s, func(call *ast.CallExpr) bool {
+			storages := h.writes(call)
+			_, isWritten := storages[storage]
+			return isWritten || storage == "" && len(storages) > 0
+		}) {
+			return true
+		}
+	}
+	return false
+}
+
+// report refuses a source without stored_values only if the loss is certain.
+func (h *held) report(at token.Pos, isCertain, isPartial bool) {
+	problem := "nothing stores it. Store it with Set"
+	if isPartial {
+		problem = "the call can succeed without storing it. Store it with Set on every path"
+	}
+	text := "UnstoredChange: this changes a copy of a value in " + h.storage + ", and " + problem +
+		", or change a copy of your own. " + wayOut
+	if isCertain {
+		h.refuse(at, "%s", text)
+	} else {
+		h.object(at, text)
 	}
 }

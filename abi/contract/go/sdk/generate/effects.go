@@ -26,13 +26,17 @@ type effects struct {
 	named map[string][]*ast.FuncDecl
 	// changes has the variables that a function changes a part of.
 	changes  map[types.Object]bool
+	flows    map[*ast.BlockStmt]*flow
 	refusals []string
+	warnings []string
 }
 
 func (g *generator) checkEffects() {
 	mode := os.Getenv("VTCHAIN_STORED_VALUES")
 	e := &effects{generator: g, isChecked: mode != "copies", isStrict: mode != "copies" && mode != "warn"}
 	e.named, e.changes = map[string][]*ast.FuncDecl{}, map[types.Object]bool{}
+	e.flows = map[*ast.BlockStmt]*flow{}
+	g.write("_vtwire.IsStrict = %t", e.isStrict)
 	for _, file := range g.files {
 		for _, declaration := range file.Decls {
 			if f, ok := declaration.(*ast.FuncDecl); ok && f.Body != nil {
@@ -62,17 +66,24 @@ func (g *generator) checkEffects() {
 		}
 	}
 	if len(e.refusals) > 0 {
-		exit(strings.Join(slices.Compact(e.refusals), "\n"))
+		exit(strings.Join(e.refusals, "\n"))
 	}
 }
 
 func (e *effects) refuse(at token.Pos, format string, arguments ...any) {
-	e.refusals = append(e.refusals, e.place(at)+": "+fmt.Sprintf(format, arguments...))
+	if line := e.place(at) + ": " + fmt.Sprintf(format, arguments...); !slices.Contains(e.refusals, line) {
+		e.refusals = append(e.refusals, line)
+	}
 }
 
-func (e *effects) warn(at token.Pos, text string) { fmt.Println(e.place(at) + ": warning: " + text) }
+func (e *effects) warn(at token.Pos, text string) {
+	if line := e.place(at) + ": warning: " + text; !slices.Contains(e.warnings, line) {
+		e.warnings = append(e.warnings, line)
+		fmt.Println(line)
+	}
+}
 
-// object refuses a statement that does nothing, or only warns about it.
+// object refuses a statement, or only warns if the source has no stored_values.
 func (e *effects) object(at token.Pos, text string) {
 	if e.isStrict {
 		e.refuse(at, "%s", text)

@@ -22,6 +22,8 @@ var (
 	// or exchanges with other contracts.
 	Events []any
 	Values []interface{ writeAny(any) bool }
+	// IsStrict is true under `stored_values = checked`.
+	IsStrict bool
 )
 
 // Finish ends the call with a result.
@@ -61,12 +63,15 @@ var (
 	goroutines int
 )
 
-// settle runs the goroutines that libraries have started, until each has ended
-// or waits for another. No time passes in a call, so none can wake from a sleep.
+// ownGoroutines is the number of goroutines in a call if no library has started one.
+const ownGoroutines = 1
+
+// settle runs the goroutines that libraries have started, in this call or while
+// the contract was loaded, until none can go on. No time passes in a call.
 func settle() {
 	var stacks []byte
-	for runtime.NumGoroutine() > goroutines {
-		if runtime.Gosched(); runtime.NumGoroutine() <= goroutines {
+	for runtime.NumGoroutine() > ownGoroutines {
+		if runtime.Gosched(); runtime.NumGoroutine() <= ownGoroutines {
 			return
 		}
 		if stacks == nil {
@@ -76,10 +81,22 @@ func settle() {
 		if size < len(stacks) && hasState(stacks[:size], "runnable") {
 			continue
 		}
-		if size == len(stacks) || hasState(stacks[:size], "sleep") {
-			abort(&Error{name: "Unfinished", message: "goroutines outlast the method; wait for them"}, running.Place)
-		}
+		reportUnfinished(runtime.NumGoroutine() > goroutines, size == len(stacks) || hasState(stacks[:size], "sleep"))
 		return
+	}
+}
+
+// reportUnfinished fails the call if work is sure to be lost. A goroutine that
+// waits for a timer looks like one that waits for a job, and an old one may sleep
+// between rounds of housekeeping, so sources without stored_values get a warning.
+func reportUnfinished(hasNew, hasSleeper bool) {
+	const message = "goroutines outlast the method; wait for them"
+	if hasNew && hasSleeper || IsStrict && (hasNew || hasSleeper) {
+		abort(&Error{name: "Unfinished", message: message}, running.Place)
+	} else if hasNew || hasSleeper {
+		Begin()
+		WriteString(running.Place + ": warning: " + message)
+		Request(Log)
 	}
 }
 

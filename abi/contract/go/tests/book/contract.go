@@ -61,6 +61,10 @@ func (b *Book) Later(count int32, pause int64) {
 	background.Run(pause, func() { b.Fill(1, 8/count) })
 }
 
+func (b *Book) OnTimer() { background.After(func() { b.Fill(1, 1) }) }
+
+func (b *Book) Queue(id int32) { background.Jobs <- func() { b.Fill(id, 1) } }
+
 //vt:view
 func (b *Book) Due(id int32) int64 { return b.invoices.Get(id).Due }
 

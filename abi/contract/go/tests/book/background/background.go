@@ -18,3 +18,22 @@ func Run(pause int64, work func()) {
 		work()
 	}()
 }
+
+// After starts the work when a timer fires.
+func After(work func()) {
+	go func() {
+		<-time.After(time.Second)
+		work()
+	}()
+}
+
+// Jobs is served by a goroutine that starts while the contract is loaded.
+var Jobs = make(chan func(), 1)
+
+func init() {
+	go func() {
+		for job := range Jobs {
+			job()
+		}
+	}()
+}
