@@ -243,18 +243,18 @@ static const struct vt_declaration *find_idle_method(const struct vt_upgrade *u)
  * run it. */
 static int may_repeat_migrate(const struct vt_upgrade *u)
 {
-    return u->is_repeated ||
+    return u->former_version > 1 ||
            (has_migrate(u->old) && (u->versions > 1 || !u->is_same_package));
 }
 
 static vt_status check_versions(const struct vt_upgrade *u, struct vt_err *err)
 {
     const uint32_t version = version_of(u->old);
-    const struct vt_declaration *idle =
-        u->raises_version ? NULL : find_idle_method(u);
     /* Code that the contract has had before may return with its converters. */
-    const struct vt_declaration *late =
-        u->is_repeated ? NULL : find_late_converter(u);
+    const int returns = u->former_version > 0 && u->next->data_version > 0;
+    const struct vt_declaration *idle =
+        u->raises_version || returns ? NULL : find_idle_method(u);
+    const struct vt_declaration *late = returns ? NULL : find_late_converter(u);
 
     if (!u->raises_version && version_of(u->next) != version) {
         return vt_err_set(err, VT_E_INVALID,

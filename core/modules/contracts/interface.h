@@ -120,8 +120,9 @@ struct vt_upgrade {
     const struct vt_interface *old, *next;
     uint64_t versions;   /* how many the contract has had */
     int is_same_package; /* as the one that it runs now */
-    /* One of its last VT_UPGRADE_LOOK_BACK upgrades was to this package. */
-    int is_repeated;
+    /* The newest of its last VT_UPGRADE_LOOK_BACK versions that had this
+     * package, or 0. Version 1 is the deployment. */
+    uint64_t former_version;
     int (*is_empty)(void *ctx, const struct vt_declaration *storage);
     void *ctx;
 

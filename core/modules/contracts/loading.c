@@ -32,17 +32,17 @@ struct load {
     struct vt_err err;
 };
 
-static int is_warm(struct vt_ledger_store *store, const struct vt_hash *id)
+static uint64_t count_places(struct vt_ledger_store *store,
+                             const struct vt_hash *id)
 {
+    uint64_t count = 0;
     struct vt_view ids;
 
     vt_warm_code_load(store, &ids);
     for (size_t at = 0; at + ID_BYTES <= ids.len; at += ID_BYTES) {
-        if (memcmp(ids.ptr + at, id->b, ID_BYTES) == 0) {
-            return 1;
-        }
+        count += memcmp(ids.ptr + at, id->b, ID_BYTES) == 0;
     }
-    return 0;
+    return count;
 }
 
 /* The bytes of the places that the last file of a list has. */
@@ -214,7 +214,8 @@ static const struct vt_ready *acquire(struct vt_frame *f,
                                       const struct vt_hash *id, int is_runtime,
                                       struct shared runtime)
 {
-    const int is_paid = is_warm(f->x->store, id);
+    const uint64_t places = count_places(f->x->store, id);
+    const int is_paid = places > 0;
     struct load l = {
         .f = f,
         .id = id,
@@ -242,7 +243,8 @@ static const struct vt_ready *acquire(struct vt_frame *f,
     if (!is_paid && ready->weight > 0 && runtime.ready != NULL) {
         make_warm(f->x->store, runtime.id, runtime.ready->weight);
     }
-    if (!is_paid) {
+    /* A file that was listed under rule version 2 has only one place so far. */
+    if (places <= ready->weight / WEIGHT_PER_PLACE) {
         make_warm(f->x->store, id, ready->weight);
     }
     vt_trace_load(f, id, ready->load_gas, is_paid);

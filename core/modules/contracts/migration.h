@@ -38,7 +38,8 @@ uint32_t vt_upgrade_judge_input(const struct vt_interface *old,
                                 struct vt_view *input, struct vt_err *err);
 /* Whether two names of methods differ only in case and underscores. */
 int vt_is_same_converter(struct vt_view a, struct vt_view b);
-/* Whether a stored key has the types that its storage declares now. */
+/* Whether a stored key is a canonical one of the types that its storage
+ * declares now. */
 int vt_migration_key_fits(struct vt_exec *x,
                           const struct vt_declaration *storage,
                           struct vt_view key);

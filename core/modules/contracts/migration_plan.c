@@ -32,16 +32,17 @@ static int is_empty(void *plan, const struct vt_declaration *storage)
     return !first_row(plan, storage->name, &scan, &value);
 }
 
-static int is_repeated(struct plan *p, uint32_t versions,
-                       const struct vt_hash *package)
+/* Returns the newest version that had this package, or 0. */
+static uint32_t find_version(struct plan *p, uint32_t versions,
+                             const struct vt_hash *package)
 {
     struct vt_contract_version version;
 
-    for (uint32_t i = versions; i > 1 && versions - i < VT_UPGRADE_LOOK_BACK;
+    for (uint32_t i = versions; i > 0 && versions - i < VT_UPGRADE_LOOK_BACK;
          i--) {
         if (vt_contract_version_load(p->x->store, p->contract, i, &version) &&
             vt_hash_eq(&version.code, package)) {
-            return 1;
+            return i;
         }
     }
     return 0;
@@ -59,16 +60,19 @@ static void save_task(struct plan *p, int is_index,
 /* ---- conversions --------------------------------------------------------- */
 
 /* The rows of a storage that is half converted have two types, so only the
- * converter for the same data version can go on. */
-static uint32_t check_unfinished(struct plan *p)
+ * converter for the same data version can go on. It does so in the order of the
+ * new code, which may be what mends the migration. */
+static uint32_t plan_unfinished(struct plan *p)
 {
+    const struct vt_declarations *list = &p->upgrade.next->storage;
     struct vt_migration_task task;
     struct vt_scan scan;
 
     vt_migration_seek_tasks(p->contract, 0, &scan);
     while (vt_migration_task_next(p->x->store, &scan, &task)) {
         const struct vt_declaration *storage =
-            vt_declaration_find(&p->upgrade.next->storage, task.name);
+            vt_declaration_find(list, task.name);
+        uint32_t place;
 
         p->gas += VT_GAS_NEXT;
         if (p->upgrade.raises_version || storage == NULL ||
@@ -78,6 +82,11 @@ static uint32_t check_unfinished(struct plan *p)
                              "and data_version = %u until it is",
                              VT_QUOTE(task.name), p->upgrade.old->data_version);
             return VT_TX_MIGRATING;
+        }
+        place = (uint32_t)(storage - list->items);
+        if (task.place != place) {
+            task.place = place;
+            save_task(p, 0, &task);
         }
     }
     return VT_TX_DONE;
@@ -235,13 +244,15 @@ uint32_t vt_migration_plan(struct vt_contract_job *job,
         .err = VT_ERR_INIT};
     uint32_t code;
 
-    p.upgrade.is_repeated = (has_migrate || next->data_version > 0) &&
-                            is_repeated(&p, contract->versions, package);
+    if (has_migrate || next->data_version > 0) {
+        p.upgrade.former_version =
+            find_version(&p, contract->versions, package);
+    }
     code = vt_upgrade_judge(&p.upgrade, &p.err);
     if (code == VT_TX_DONE) {
         code = vt_upgrade_judge_input(old, next, &job->message.input, &p.err);
     }
-    code = code == VT_TX_DONE ? check_unfinished(&p) : code;
+    code = code == VT_TX_DONE ? plan_unfinished(&p) : code;
     if (code == VT_TX_DONE && p.upgrade.raises_version) {
         code = plan_conversions(&p);
     }

@@ -37,7 +37,9 @@ static void index_row(struct vt_frame *f, const struct vt_declaration *storage)
 }
 
 /* An upgrade without a data version may have left rows with any key. Decoding
- * alone does not tell a string from an address, or an int from an int32. */
+ * alone does not tell a string from an address, or an int from an int32. A key
+ * must also be spelt as `get` would spell it, or two rows could have the same.
+ */
 int vt_migration_key_fits(struct vt_exec *x,
                           const struct vt_declaration *storage,
                           struct vt_view key)
@@ -46,6 +48,7 @@ int vt_migration_key_fits(struct vt_exec *x,
     struct vt_buf encoded = VT_BUF_INIT(VT_VM_TEXT_MAX);
     struct vt_err err = VT_ERR_INIT;
     vt_status status = VT_E_INVALID;
+    int fits;
 
     vt_put_literal(&json, "[");
     if (vt_storage_key_decode(storage, key, &json)) {
@@ -54,11 +57,12 @@ int vt_migration_key_fits(struct vt_exec *x,
         status = vt_storage_key_encode(x->rules, storage, vt_buf_view(&json),
                                        &encoded, &err);
     }
+    fits = status == VT_OK && vt_view_eq(vt_buf_view(&encoded), key);
     vt_store_fail(x->store, status == VT_E_NOMEM ? status : VT_OK);
     vt_run_check_memory(x, &json);
     vt_buf_fini(&encoded);
     vt_buf_fini(&json);
-    return status == VT_OK;
+    return fits;
 }
 
 /* The plan keeps tasks only for what the contract's interface has. */

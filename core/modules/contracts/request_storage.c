@@ -4,9 +4,13 @@
  */
 #include "base/bytes.h"
 #include "base/status.h"
+#include "modules/contracts/migration.h"
 #include "modules/contracts/request.h"
 
 #define SCAN_LIMIT_MAX 256u
+/* For decoding, parsing and encoding a key, whose parts may be addresses. */
+#define GAS_KEY_PART 700u
+#define GAS_KEY_BYTE (3 * (uint64_t)VT_GAS_JSON_BYTE)
 
 struct key {
     uint8_t bytes[VT_STORAGE_KEY_MAX + 1]; /* A bound may have one more. */
@@ -166,6 +170,20 @@ static int answer_entry(struct vt_request *r,
            vt_buf_put_u8(answer, ']') == VT_OK;
 }
 
+/* Converters skip the rows whose keys have older types, so their values may be
+ * in an older form too. No converter runs before data version 2. */
+static int is_left_over(struct vt_request *r,
+                        const struct vt_declaration *storage,
+                        struct vt_view key)
+{
+    if (r->f->interface->data_version < 2) {
+        return 0;
+    }
+    r->check.gas +=
+        (uint64_t)GAS_KEY_PART * storage->count + GAS_KEY_BYTE * key.len;
+    return !vt_migration_key_fits(r->f->x, storage, key);
+}
+
 static int take_limit(struct vt_request *r, uint64_t *out)
 {
     return vt_read_count(&r->check, vt_request_take(r), out) &&
@@ -192,7 +210,7 @@ int vt_request_scan(struct vt_request *r)
                                                  : vt_view_of(NULL, 0);
     vt_put_literal(&f->answer, "[");
     /* A page ends while the largest entry would still fit. */
-    while (limit-- > 0 && f->answer.len < VT_VM_TEXT_MAX / 4) {
+    while (limit > 0 && f->answer.len < VT_VM_TEXT_MAX / 4) {
         if (vt_frame_host.next(&f->shown, prefix.view, key, &key, &value) !=
             VT_OK) {
             return 0;
@@ -200,9 +218,13 @@ int vt_request_scan(struct vt_request *r)
         if (key.len == 0) {
             break;
         }
+        if (is_left_over(r, storage, key)) {
+            continue;
+        }
         if (!answer_entry(r, storage, key, value)) {
             return 0;
         }
+        limit--;
     }
     vt_put_literal(&f->answer, "]");
     return 1;
@@ -358,15 +380,20 @@ int vt_request_range(struct vt_request *r)
     }
     has_more = seek(f, &range, &scan);
     vt_put_literal(&f->answer, "[");
-    while (has_more && range.limit-- > 0 &&
-           f->answer.len < VT_VM_TEXT_MAX / 4) {
+    while (has_more && range.limit > 0 && f->answer.len < VT_VM_TEXT_MAX / 4) {
         if (!vt_frame_step(f, &scan, range.is_reverse, &key, &value)) {
             return 0;
         }
         has_more = contains(&range, key);
-        if (has_more && !answer_row(r, &range, key, value)) {
+        /* An index has no entries for such rows. */
+        if (!has_more || (range.order == range.storage &&
+                          is_left_over(r, range.storage, key))) {
+            continue;
+        }
+        if (!answer_row(r, &range, key, value)) {
             return 0;
         }
+        range.limit--;
     }
     vt_put_literal(&f->answer, "]");
     return 1;

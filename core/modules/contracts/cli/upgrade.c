@@ -122,8 +122,9 @@ int vt_remote_check_upgrade(struct vt_target *t,
     uint32_t refusal;
 
     VT_JSON_FOR (version, vt_json_at(check->contract, "versions")) {
-        upgrade.is_repeated |= vt_json_u64_or(version, "number", 0) > 1 &&
-                               is_package(version, "code", check->package);
+        if (is_package(version, "code", check->package)) {
+            upgrade.former_version = vt_json_u64_or(version, "number", 0);
+        }
     }
     refusal = vt_upgrade_judge(&upgrade, &err);
     if (asker.code != 0) {

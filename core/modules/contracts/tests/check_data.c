@@ -6,6 +6,7 @@
 #include "ledger/timer.h"
 #include "modules/contracts/tests/harness.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 
 #define RUN "{'name':'run','params':[{'name':'s','type':'int32'}]}"
@@ -429,12 +430,116 @@ START_TEST(rows_with_older_keys_are_skipped_and_counted)
     ck_assert_uint_eq(count_entries("rows", &sum), 3);
     ck_assert_int_eq(sum, 50);
     ck_assert_int_eq(count_skipped(), 2);
+    OK(run("scan ['rows',null,null,9]"));
+    EXPECT_ANSWERS("[[1,50]]\n");
     OK(upgrade(BOOK(VERSION(2), INDEX, "")));
     ck_assert_str_eq(finish(), "");
     ck_assert_uint_eq(count_entries("rows.", &sum), 1);
     ck_assert_int_eq(count_skipped(), 2);
     OK(run("get ['rows',1]"));
     EXPECT_ANSWERS("50\n");
+    harness_end();
+}
+END_TEST
+
+#define BY_ADDRESS(top, methods)                                               \
+    "{'name':'B'," top "'storage':[{'name':'rows','key':['address'],'value':"  \
+    "'int'}],'methods':[" RUN methods "]}"
+#define ADDRESS_CONVERTER                                                      \
+    ",{'name':'migrate_rows_v2','internal':true,'returns':'int','params':[{"   \
+    "'name':'k','type':'address'},{'name':'old','type':'int'}]}"
+
+static void convert_to_50(const struct vt_vm_host *host,
+                          struct vt_vm_frame *frame)
+{
+    calls++;
+    (void)ask(host, frame, OP_RETURN, "[50]");
+}
+
+START_TEST(scans_pass_over_the_rows_that_a_migration_has_skipped)
+{
+    char capitals[200];
+
+    harness_begin();
+    OK(install(VT_INVOKE_DEPLOY, KEYED("string", "int", "")));
+    OK(run("put ['rows','bob',5]\nput ['rows',$1,5]\nput ['rows','zoe',5]"));
+    /* This is an address too, but `get` would look for it in lower case. */
+    (void)snprintf(capitals, sizeof capitals, "put ['rows',%s,5]",
+                   expand("$1"));
+    for (char *at = strchr(capitals, ','); *at != '\0'; at++) {
+        *at = (char)toupper((unsigned char)*at);
+    }
+    OK(run(capitals));
+    OK(upgrade(BY_ADDRESS("", MIGRATE)));
+    h.box.rules->version = 3;
+    h.box.rules->block_gas = h.box.gas_limit;
+    /* A contract without a data version keeps its results. */
+    OK(run("scan ['rows',null,[$1],9]"));
+    EXPECT_ANSWERS("[['zoe',5]]\n");
+    h.raw = convert_to_50;
+    calls = 0;
+    OK(upgrade(BY_ADDRESS(VERSION(2), ADDRESS_CONVERTER)));
+    ck_assert_str_eq(finish(), "");
+    ck_assert_uint_eq(calls, 1);
+    ck_assert_int_eq(count_skipped(), 3);
+    OK(run("scan ['rows',null,null,1]\nscan ['rows',null,[$1],9]"));
+    EXPECT_ANSWERS("[[$1,50]]\n[]\n");
+    OK(run("range ['rows',null,null,null,null,null,true,1]"));
+    ck_assert_ptr_nonnull(strstr(vt_buf_text(&h.answers), expand("[[$1,50,")));
+    harness_end();
+}
+END_TEST
+
+START_TEST(the_code_of_the_deployment_can_be_restored)
+{
+    static const char *const deployed[] = {BOOK(VERSION(3), "", CONVERTER(2)),
+                                           BOOK(VERSION(3), "", CONVERTER(3))};
+
+    for (size_t i = 0; i < sizeof deployed / sizeof *deployed; i++) {
+        begin(deployed[i], 3);
+        OK(upgrade(BOOK(VERSION(3), "", "")));
+        OK(upgrade(deployed[i]));
+        ck_assert_str_eq(finish(), "");
+        expect_rows(3, 1, 0);
+        harness_end();
+    }
+}
+END_TEST
+
+#define MAP(name) "{'name':'" name "','key':['int'],'value':'int'}"
+#define TWO_MAPS(top, first, second, methods)                                  \
+    "{'name':'B'," top                                                         \
+    "'storage':[" MAP(first) "," MAP(second) "],'methods':[" RUN methods "]}"
+#define BOTH_CONVERTERS                                                        \
+    CONVERTER(2)                                                               \
+    ",{'name':'migrate_rates_v2','internal':true,'returns':'int','params':[{"  \
+    "'name':'k','type':'int'},{'name':'old','type':'int'}]}"
+
+/* The converter of row 1 of `rows` needs the rate. */
+static void convert_with_rate(const struct vt_vm_host *host,
+                              struct vt_vm_frame *frame)
+{
+    const struct vt_view start = vt_view_str("[\"migrate_rows_v2\",1,");
+    const int needs_rate = frame->input.len > start.len &&
+                           memcmp(frame->input.ptr, start.ptr, start.len) == 0;
+
+    if (needs_rate && strcmp(ask(host, frame, 3, "['rates',0]"), "70") != 0) {
+        (void)ask(host, frame, OP_FAIL, "['NoRate','','']");
+    } else {
+        convert(host, frame);
+    }
+}
+
+START_TEST(a_stopped_migration_follows_a_new_order_of_the_storages)
+{
+    begin(TWO_MAPS("", "rows", "rates", ""), 3);
+    OK(run("put ['rates',0,7]"));
+    h.raw = convert_with_rate;
+    OK(upgrade(TWO_MAPS(VERSION(2), "rows", "rates", BOTH_CONVERTERS)));
+    ck_assert_str_eq(finish(), expand("[1]['NoRate','','']"));
+    OK(upgrade(TWO_MAPS(VERSION(2), "rates", "rows", BOTH_CONVERTERS)));
+    ck_assert_str_eq(finish(), "");
+    expect_rows(3, 10, 0);
     harness_end();
 }
 END_TEST
@@ -609,6 +714,9 @@ int main(void)
         migrate_runs_only_when_it_is_asked_for,
         migrate_is_neither_repeated_nor_dropped_silently,
         rows_with_older_keys_are_skipped_and_counted,
+        scans_pass_over_the_rows_that_a_migration_has_skipped,
+        the_code_of_the_deployment_can_be_restored,
+        a_stopped_migration_follows_a_new_order_of_the_storages,
         the_owners_pause_suspends_the_steps,
         a_stopped_migration_continues_at_its_row,
         a_converter_reaches_only_what_is_ready,

@@ -246,6 +246,30 @@ START_TEST(a_file_has_all_its_places_on_the_warm_list_or_none)
 }
 END_TEST
 
+/* Each of the two files weighs 67 of the 128 places. */
+START_TEST(a_file_from_rule_version_2_is_weighed_at_its_next_call)
+{
+    struct vt_address first;
+    struct vt_hash code;
+
+    harness_begin();
+    h.weight = 200u << 20;
+    deploy(0);
+    first = h.contracts[0];
+    code = upload_package(usual_interface, "second");
+    ck_assert_uint_eq(DEPLOY(0, &code, ""), VT_TX_DONE);
+    h.box.rules->version = 3;
+    h.box.gas_limit = LOAD_GAS; /* too little for a cold file */
+    ck_assert_uint_eq(run(""), VT_TX_DONE);
+    h.contracts[1] = h.contracts[0];
+    h.contracts[0] = first;
+    ck_assert_uint_eq(run(""), VT_TX_DONE);
+    h.contracts[0] = h.contracts[1];
+    ck_assert_uint_eq(run(""), VT_TX_RUN_NO_GAS);
+    harness_end();
+}
+END_TEST
+
 START_TEST(a_timer_runs_although_its_code_is_no_longer_warm)
 {
     harness_begin();
@@ -547,6 +571,7 @@ int main(void)
         refused_code_says_why_and_leaves_no_contract,
         only_a_runtime_is_large_and_only_from_rule_version_3,
         images_leave_the_warm_list_by_weight_and_keep_their_runtime,
+        a_file_from_rule_version_2_is_weighed_at_its_next_call,
         a_timer_runs_although_its_code_is_no_longer_warm,
         an_upgrade_keeps_the_interface_or_migrates,
         the_owner_or_the_governors_pause,
