@@ -218,6 +218,30 @@ static struct vt_code_change change_of(struct naming *n)
                                    .word_count = words->count};
 }
 
+/* A package that differs only in its record of tools is no change. The deployed
+ * one then takes its place, so that the bundle holds what the contract runs. */
+static int prefer_deployed(struct vt_cli *cli, const struct vt_json *contract,
+                           struct vt_cli_package *package)
+{
+    struct vt_cli_package other = {0};
+    SCOPED_JSON differences = NULL;
+    int code = vt_cli_package_download(cli, contract, &other);
+
+    if (code == 0 && other.bytes.len > 0) {
+        differences = vt_cli_package_compare(cli, &other, package);
+        code = differences == NULL ? cli->exit_code : 0;
+    }
+    if (differences != NULL &&
+        vt_cli_count_tools(differences) == vt_json_count(differences)) {
+        const struct vt_cli_package built = *package;
+
+        *package = other;
+        other = built;
+    }
+    vt_cli_package_fini(&other);
+    return code;
+}
+
 static int choose_step(struct vt_release *r, struct vt_release_contract *c)
 {
     SCOPED_JSON contract = NULL;
@@ -238,6 +262,9 @@ static int choose_step(struct vt_release *r, struct vt_release_contract *c)
             "contract %s belongs to the application %s", c->row->name, name);
     }
     (void)vt_json_get_hash(contract, "package", &package, NULL);
+    if (code == 0 && !vt_hash_eq(&package, &c->package.id)) {
+        code = prefer_deployed(r->cli, contract, &c->package);
+    }
     c->step =
         vt_hash_eq(&package, &c->package.id) ? VT_CODE_KEEP : VT_CODE_UPGRADE;
     return code;

@@ -81,6 +81,19 @@ same "$(json '"\(.repeated) \(.contracts)"')" "true $published" "a repeated publ
 expect 0 vtchain contract query "$(json .contracts.second.address)" get --json
 same "$(json .result)" 7 "the argument of init"
 
+echo "== the same code from other tools is no change"
+mkdir -p claims/javascript
+cat >claims/javascript/build <<END
+#!/bin/sh
+"$VT_TEST_SRC_DIR/abi/contract/javascript/build" "\$@" || exit
+echo 'rustc 1.2.3' >>"\$2/tools"
+END
+chmod +x claims/javascript/build
+rm -r copy/contracts/counter/build
+expect 0 env VTCHAIN_SDK_DIR=claims vtchain app publish copy --json
+same "$(json '"\(.number) \(.costs) \(.contracts)"')" "1 null $published" "nothing to do"
+expect 0 grep -q rustc copy/contracts/counter/build/tools
+
 echo "== fetch refuses what another packer wrote"
 for name in escape link twice large index; do
     $bundles archive $name

@@ -126,50 +126,6 @@ static uint64_t version_with(const struct vt_json *contract, const char *id)
     return 0;
 }
 
-/* Leaves *out empty if the chain holds no package for the contract. */
-static int download(struct vt_cli *cli, const struct vt_json *contract,
-                    struct vt_cli_package *out)
-{
-    SCOPED_BUF bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
-    struct vt_hash expected = {{0}};
-    struct vt_hash id;
-
-    if (vt_json_at(contract, "package") == NULL ||
-        vt_json_text_is(contract, "status", "retired")) {
-        return 0;
-    }
-    for (uint64_t size = 1; bytes.len < size;) {
-        const size_t before = bytes.len;
-        SCOPED_JSON part = NULL;
-
-        if (vt_cli_query(cli, "contract.package", &part,
-                         AS_TEXT("address", vt_cli_arg(cli, 0)),
-                         AS_NUMBER("first", before)) != 0) {
-            return cli->exit_code;
-        }
-        (void)vt_json_get_hex(part, "bytes", &bytes, NULL);
-        size = bytes.len > before ? vt_json_u64_or(part, "size", 0) : 0;
-    }
-    (void)vt_json_get_hash(contract, "package", &expected, NULL);
-    vt_hash_plain(bytes.data, bytes.len, &id);
-    return vt_hash_eq(&id, &expected)
-               ? vt_cli_package_parse(cli, "the contract's package",
-                                      vt_buf_view(&bytes), out)
-               : vt_cli_failed(cli, "the node sent another package than the "
-                                    "contract's, perhaps during an upgrade; "
-                                    "try again");
-}
-
-static size_t count_tools(const struct vt_json *differences)
-{
-    size_t count = 0;
-
-    VT_JSON_FOR (item, differences) {
-        count += vt_json_text_is(item, "part", "tool") != 0;
-    }
-    return count;
-}
-
 static void print_differences(const struct vt_cli *cli,
                               const struct vt_json *differences)
 {
@@ -200,7 +156,7 @@ static int mismatch(struct vt_cli *cli, const struct vt_json *contract,
               "the source, the SDK or the compiler differs; verify it with the "
               "deployer's compiler and release, whose SDKs VTCHAIN_SDK_DIR "
               "can name";
-    } else if (count_tools(differences) > 0) {
+    } else if (vt_cli_count_tools(differences) > 0) {
         why = "the tools differ, and the source may too; verify again with "
               "the recorded tools";
     }
@@ -256,7 +212,7 @@ static int compare(struct vt_cli *cli, const struct vt_json *contract,
     if (differences == NULL) {
         return cli->exit_code;
     }
-    return count_tools(differences) == vt_json_count(differences)
+    return vt_cli_count_tools(differences) == vt_json_count(differences)
                ? verified(cli, contract, differences)
                : mismatch(cli, contract, id, differences);
 }
@@ -328,7 +284,7 @@ int vt_cmd_contract_verify(struct vt_cli *cli)
                      AS_TEXT("address", vt_cli_arg(cli, 0))) != 0) {
         return cli->exit_code;
     }
-    code = download(cli, contract, &deployed);
+    code = vt_cli_package_download(cli, contract, &deployed);
     code = code != 0 ? code : rebuild(cli, contract, &deployed, &package);
     code = code != 0 ? code : compare(cli, contract, &deployed, &package);
     vt_cli_package_fini(&deployed);

@@ -4,8 +4,10 @@
  */
 #include "base/bytes.h"
 #include "cli/common.h"
+#include "cli/node.h"
 #include "modules/contracts/cli/package.h"
 #include "modules/contracts/cli/tools.h"
+#include "modules/contracts/files.h"
 
 #include <stdarg.h>
 #include <string.h>
@@ -315,4 +317,48 @@ struct vt_json *vt_cli_package_compare(struct vt_cli *cli,
     compare_interfaces(&m, one, two);
     compare_code(&m, &deployed->parts, &built->parts);
     return vt_cli_made(cli, &m);
+}
+
+int vt_cli_package_download(struct vt_cli *cli, const struct vt_json *contract,
+                            struct vt_cli_package *out)
+{
+    SCOPED_BUF bytes = VT_BUF_INIT(VT_CODE_FILE_MAX);
+    struct vt_hash expected = {{0}};
+    struct vt_hash id;
+
+    if (vt_json_at(contract, "package") == NULL ||
+        vt_json_text_is(contract, "status", "retired")) {
+        return 0;
+    }
+    for (uint64_t size = 1; bytes.len < size;) {
+        const size_t before = bytes.len;
+        SCOPED_JSON part = NULL;
+
+        if (vt_cli_query(
+                cli, "contract.package", &part,
+                AS_TEXT("address", vt_json_text_or(contract, "contract", "")),
+                AS_NUMBER("first", before)) != 0) {
+            return cli->exit_code;
+        }
+        (void)vt_json_get_hex(part, "bytes", &bytes, NULL);
+        size = bytes.len > before ? vt_json_u64_or(part, "size", 0) : 0;
+    }
+    (void)vt_json_get_hash(contract, "package", &expected, NULL);
+    vt_hash_plain(bytes.data, bytes.len, &id);
+    return vt_hash_eq(&id, &expected)
+               ? vt_cli_package_parse(cli, "the contract's package",
+                                      vt_buf_view(&bytes), out)
+               : vt_cli_failed(cli, "the node sent another package than the "
+                                    "contract's, perhaps during an upgrade; "
+                                    "try again");
+}
+
+size_t vt_cli_count_tools(const struct vt_json *differences)
+{
+    size_t count = 0;
+
+    VT_JSON_FOR (item, differences) {
+        count += vt_json_text_is(item, "part", "tool") != 0;
+    }
+    return count;
 }

@@ -46,6 +46,12 @@ void vt_cli_package_fini(struct vt_cli_package *package);
 struct vt_json *vt_cli_package_compare(struct vt_cli *cli,
                                        const struct vt_cli_package *deployed,
                                        const struct vt_cli_package *built);
+/* How many of these differences have the part "tool". */
+size_t vt_cli_count_tools(const struct vt_json *differences);
+/* Fetches the package that an answer of contract.get names into a zeroed *out,
+ * which stays empty if the chain holds none. */
+int vt_cli_package_download(struct vt_cli *cli, const struct vt_json *contract,
+                            struct vt_cli_package *out);
 
 /* Code that a compiler has written, for a chain of some rule version. */
 struct vt_cli_probe {
