@@ -12,6 +12,7 @@
 #define PIECE_BYTES ((size_t)48 << 10)
 /* How often other uploads of the same file and sender may set ours back. */
 #define SETBACKS_MAX 32u
+#define MIGRATION_POLL_MS 250u
 
 struct vtc_contract {
     vtc_client *client;
@@ -317,4 +318,42 @@ vtc_text vtc_upload(vtc_client *client, const vtc_key *key, const void *file,
         }
     }
     return sdk_ok(error) ? id : (vtc_text){""};
+}
+
+uint64_t vtc_wait_for_migration(vtc_client *client, const char *contract,
+                                vtc_error *error)
+{
+    struct vt_address parsed;
+    uint64_t rows = UINT64_MAX;
+    uint64_t since = 0;
+
+    if (!sdk_parse_address(contract, &parsed, error)) {
+        return 0;
+    }
+    for (;; sdk_sleep(MIGRATION_POLL_MS)) {
+        VTC_AUTO(vtc_value)
+        found = vtc_rpc(client, "contract.get", error,
+                        "{\"address\":\"%s\",\"count\":1}", contract);
+        const struct vt_json *migration =
+            vt_json_at(sdk_json(found), "migration");
+
+        if (migration == NULL) {
+            return vt_json_u64_or(sdk_json(found), "skipped_rows", 0);
+        }
+        if (vt_json_at(migration, "error") != NULL) {
+            sdk_fail_run(error, migration, "migrating",
+                         "the migration has stopped");
+            return 0;
+        }
+        if (vt_json_u64_or(migration, "rows", 0) != rows) {
+            rows = vt_json_u64_or(migration, "rows", 0);
+            since = sdk_now_ms();
+        } else if (sdk_now_ms() - since >= client->timeout_ms) {
+            sdk_fail(error, VTC_UNAVAILABLE,
+                     "the migration of %s does not advance; check the chain's "
+                     "status, and wait again",
+                     contract);
+            return 0;
+        }
+    }
 }

@@ -353,6 +353,10 @@ vtc_text vtc_upload(vtc_client *client, const vtc_key *key, const void *file,
 void vtc_tx_deploy(vtc_tx *tx, const void *package, size_t size,
                    const char *amount, const char *asset, vtc_error *error,
                    const char *format, ...) VTC_FORMAT(7);
+/* Waits for the migration that an upgrade has begun, and returns how many rows
+ * it has skipped. The timeout begins again whenever it advances. */
+uint64_t vtc_wait_for_migration(vtc_client *client, const char *contract,
+                                vtc_error *error);
 
 /* ---- events -------------------------------------------------------------- */
 

@@ -23,11 +23,13 @@ class Gateway:
     `account` replaces members of account.get. `clock_offset` shifts the node's clock.
     `on_statement` gets the parameters and the result of each account.statement, and may
     change the result. `error_message` replaces the message of the node's errors.
+    Each contract.get takes the first of `contracts`, which replaces its members.
     """
 
     def __init__(self, target: str, **status: Any) -> None:
         self.status = status
         self.account: dict[str, Any] = {}
+        self.contracts: list[dict[str, Any]] = []
         self.on_submit: Callable[[str], str | None] = lambda _: None
         self.on_statement: Callable[[Any, Any], object] = lambda _, __: None
         self.clock_offset = 0.0
@@ -62,6 +64,8 @@ class Gateway:
                     reply["result"] |= gateway.status
                 if method == "account.get" and "result" in reply:
                     reply["result"] |= gateway.account
+                if method == "contract.get" and gateway.contracts:
+                    reply["result"] |= gateway.contracts.pop(0)
                 if method == "account.statement" and "result" in reply:
                     gateway.on_statement(call["params"], reply["result"])
                 if gateway.error_message and "error" in reply:

@@ -586,6 +586,28 @@ class Scenario:
              42)
         self.call_id, self.probe = self.sdk.ok("last_signed")["id"], address
 
+    def a_migration_is_awaited(self) -> None:
+        def migrating(rows: int, **more: object) -> dict[str, object]:
+            return {"status": "migrating", "migration": {
+                "status": "running", "since": 1, "rows": rows, "gas_used": 9,
+                "task": "rows", **more}}
+
+        gateway = Gateway(self.nodes[WITNESS])
+        # Only a migration that does not advance runs into this timeout.
+        self.connect(gateway.url, timeout_ms=1, request_timeout_ms=60_000)
+        same(self.sdk.ok("wait_for_migration", contract=self.probe), "0n")
+        gateway.contracts = [migrating(1), migrating(2), {"skipped_rows": 3}]
+        same(self.sdk.ok("wait_for_migration", contract=self.probe), "3n")
+        gateway.contracts = [migrating(2)] * 2
+        self.sdk.fails("UnavailableError", "wait_for_migration", "does not advance",
+                       contract=self.probe)
+        gateway.contracts = [migrating(2, status="stopped", row=[7], error={
+            "name": "NoRate", "message": "no rate for 7", "location": ""})]
+        failed = self.sdk.fails("ContractError", "wait_for_migration", "no rate for 7",
+                                contract=self.probe)
+        same((failed["reason"], failed["code"]), ("NoRate", "migrating"))
+        self.connect()
+
     def actions_are_atomic(self):
         before, nonce = self.balance(self.carol), self.nonce()
         pay = {"to": self.carol, "amount": "2"}
@@ -1504,6 +1526,7 @@ class Scenario:
              reads_include_the_own_writes, a_subscription_leaves_a_cut_off_node,
              the_command_line_chooses_a_healthy_node,
              the_command_line_admits_a_lost_answer, contracts_are_called_by_interface,
+             a_migration_is_awaited,
              actions_are_atomic, a_sponsor_pays_fees_and_charges,
              an_equal_payment_gets_no_earlier_receipt, the_command_line_salts_too,
              the_salt_never_raises_the_fee, the_options_choose_the_guard,

@@ -473,6 +473,12 @@ static json_t *op_deploy(json_t *r, vtc_error *e)
     return json_string(vtc_value_text(vtc_tx_outcome(tx), "run.contract"));
 }
 
+static json_t *op_wait_for_migration(json_t *r, vtc_error *e)
+{
+    return json_sprintf("%llun", (unsigned long long)vtc_wait_for_migration(
+                                     client, text(r, "contract"), e));
+}
+
 static vtc_contract *contract_of(const json_t *r, vtc_error *e)
 {
     return vtc_contract_at(client, text(r, "contract"), e);
@@ -655,6 +661,7 @@ static const struct {
                   {"multisig_send", op_multisig_send},
                   {"multisig_pay", op_multisig_pay},
                   {"deploy", op_deploy},
+                  {"wait_for_migration", op_wait_for_migration},
                   {"view", op_view},
                   {"call", op_call},
                   {"compound", op_compound},

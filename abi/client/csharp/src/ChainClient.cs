@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Runtime.CompilerServices;
 
 namespace VTChain.Client;
@@ -22,6 +23,8 @@ public sealed partial class ChainClient : IDisposable
 
     /// <summary>The id of the asset that pays fees.</summary>
     public const string GasAsset = "0100000000000000000000000000000000000000000000000000000000000000";
+
+    private const int MigrationPollMs = 250;
 
     private readonly Transport _transport;
     private readonly ConcurrentDictionary<string, ApiAssetGetResult> _assets = new();
@@ -80,6 +83,34 @@ public sealed partial class ChainClient : IDisposable
     public Task<Statement> GetStatementAsync(string address, StatementOptions? options = null,
         CancellationToken cancellationToken = default) =>
         Statement.OpenAsync(_transport, address, options ?? new(), cancellationToken);
+
+    /// <summary>
+    /// Waits for the migration that an upgrade has begun, and returns how many rows it has skipped.
+    /// The timeout begins again whenever it advances.
+    /// </summary>
+    public async Task<ulong> WaitForMigrationAsync(string contract, CancellationToken cancellationToken = default)
+    {
+        var clock = new Stopwatch();
+        for (ulong? rows = null; ; await Task.Delay(MigrationPollMs, cancellationToken).ConfigureAwait(false))
+        {
+            var found = await Rpc.ContractGetAsync(contract, count: 1,
+                cancellationToken: cancellationToken).ConfigureAwait(false);
+            if (found.Migration is not { } migration)
+                return found.SkippedRows ?? 0;
+            if (migration.Error is { } error)
+                throw new ContractException(error, "migrating", null);
+            if (migration.Rows != rows)
+            {
+                rows = migration.Rows;
+                clock.Restart();
+            }
+            else if (_transport.IsOver(clock))
+            {
+                throw new UnavailableException(
+                    $"the migration of {contract} does not advance; check the chain's status, and wait again");
+            }
+        }
+    }
 
     /// <summary>Yields each event once and in order, across reconnections and failovers.</summary>
     /// <param name="start">The first height; by default, the next when the enumeration begins.</param>

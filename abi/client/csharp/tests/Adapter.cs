@@ -68,6 +68,7 @@ sealed class Adapter
             "deploy" => (await Contract.DeployAsync(_client, Signer(), File.ReadAllBytes(Text("package")),
                 Arguments(request), File.ReadAllBytes(Text("runtime")), options: Options())).Address,
             "view" => (await (await AtAsync(request)).ViewAsync(Text("method"), Arguments(request))).ToObject(),
+            "wait_for_migration" => await _client.WaitForMigrationAsync(Text("contract")),
             "call" => await CallAsync(),
             "contract_event" =>
                 Plain((await (await AtAsync(request)).SubscribeAsync((ulong)request["start"]!).FirstAsync()).Events),

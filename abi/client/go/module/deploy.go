@@ -8,6 +8,7 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"time"
 
 	"vtchain/client/api"
 	"vtchain/client/internal/wire"
@@ -19,6 +20,8 @@ const (
 	pieceBytesMin = 256
 	// setbacksMax is how often other uploads of the same file and sender may set ours back.
 	setbacksMax = 32
+
+	migrationPoll = 250 * time.Millisecond
 )
 
 // A Deployment is a new contract.
@@ -135,4 +138,27 @@ func (c *Client) uploadedBytes(ctx context.Context, signer Signer, id Hash, size
 		return int(min(uint64(begun.Value.Received), uint64(size))), err
 	}
 	return 0, err
+}
+
+// WaitForMigration waits for the migration that an upgrade has begun, and returns how many
+// rows it has skipped. The client's timeout begins again whenever it advances.
+func (c *Client) WaitForMigration(ctx context.Context, contract Address) (uint64, error) {
+	var rows api.Number
+	for since := time.Now(); ; sleep(ctx, migrationPoll) {
+		found, err := c.RPC.ContractGet(ctx, api.ContractGetParams{Address: contract, Count: api.Uint64(1)})
+		if err != nil {
+			return 0, err
+		}
+		switch m := found.Migration; {
+		case m == nil:
+			return uint64(*cmp.Or(found.SkippedRows, new(api.Number))), nil
+		case m.Error != nil:
+			return 0, failureOf("migrating", "", &api.Run{Error: m.Error}, nil)
+		case m.Rows != rows:
+			rows, since = m.Rows, time.Now()
+		case time.Since(since) >= c.timeout:
+			return 0, &UnavailableError{Reason: fmt.Sprintf(
+				"the migration of %v does not advance; check the chain's status, and wait again", contract)}
+		}
+	}
 }

@@ -88,6 +88,10 @@ public final class AsyncClient {
         return run(blocking -> Contract.deploy(blocking, signer, code, options, args));
     }
 
+    public CompletableFuture<Long> awaitMigration(String contract) {
+        return run(blocking -> blocking.awaitMigration(contract));
+    }
+
     public CompletableFuture<Object> view(Contract contract, String method, Object... args) {
         return Call.start(executor, () -> contract.view(method, args));
     }

@@ -22,6 +22,8 @@ import javax.net.ssl.SSLContext;
  * {@link VTChainException}, and may be called by any number of threads.
  */
 public final class Client implements AutoCloseable {
+    private static final long MIGRATION_POLL_MS = 250;
+
     private final Transport transport;
     private final Sender sender;
     private final Rpc rpc;
@@ -124,6 +126,30 @@ public final class Client implements AutoCloseable {
      */
     public Outcome await(SignedTransaction transaction, SendOptions options) {
         return sender.await(transaction, options);
+    }
+
+    /**
+     * Waits for the migration that an upgrade has begun, and returns how many rows it has skipped.
+     * The timeout begins again whenever it advances.
+     */
+    public long awaitMigration(String contract) {
+        for (long rows = -1, since = 0; ; transport.sleep(MIGRATION_POLL_MS)) {
+            Api.ContractGetResult found = rpc.contractGet(contract).count(1).send();
+            Api.ContractGetResultMigration migration = found.migration();
+            if (migration == null) {
+                return Objects.requireNonNullElse(found.skippedRows(), 0L);
+            }
+            if (migration.error() != null) {
+                throw new ContractException(migration.error(), "migrating", null);
+            }
+            if (migration.rows() != rows) {
+                rows = migration.rows();
+                since = System.nanoTime();
+            } else if (transport.isOver(since, null)) {
+                throw new UnavailableException("the migration of " + contract
+                        + " does not advance; check the chain's status, and wait again", null);
+            }
+        }
     }
 
     /** Opens the statement of an account. One of the nodes must be a coordinator. */

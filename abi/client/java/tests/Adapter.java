@@ -188,6 +188,7 @@ public final class Adapter {
             case "view" -> args.text("method").equals("get")
                     ? contract(args).bind(Probe.class, null).get()
                     : contract(args).view(args.text("method"), args.values());
+            case "wait_for_migration" -> client.awaitMigration(args.text("contract"));
             case "call" -> call(args);
             case "contract_event" -> contractEvent(args);
             case "subscribe" -> subscribe(args);

@@ -176,6 +176,9 @@ class Operations:
             self.client, vt.Key.load(key), Path(package).read_bytes(), *args,
             runtime=Path(runtime).read_bytes(), options=self.options(**options)).address
 
+    def wait_for_migration(self, contract):
+        return self.client.wait_for_migration(contract)
+
     def view(self, contract, method, args):
         return vt.Contract.at(self.client, contract).view(method, *args)
 

@@ -127,6 +127,9 @@ class AsyncClient:
     async def contract(self, address: str) -> "AsyncContract":
         return AsyncContract(self, await self.run(Contract.at, self.client, address))
 
+    async def wait_for_migration(self, contract: str) -> int:
+        return await self.run(self.client.wait_for_migration, contract)
+
     async def deploy(self, signer: AnySigner, package: bytes, *args: Any,
                      runtime: bytes | None = None, amount: str | Decimal | int = "0",
                      asset: str = TOKEN,

@@ -48,6 +48,7 @@ EXPIRY_ALWAYS_MS = 600_000
 NODE_LEAD_MAX_MS = 7_200_000
 UNIT_MS = {"ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
 EXPIRY_DEFAULT = 300
+MIGRATION_POLL = 0.25
 RESIGN_PAUSE_FIRST = 0.1
 RESIGN_PAUSE_MAX = 2.0
 CANNOT_AWAIT = ("a Client cannot await `on_signed`, so the transaction was not sent; "
@@ -250,6 +251,23 @@ class Client:
         These bytes run at most once, but may run now even if a node has rejected them.
         """
         return self._settle(transaction, stage, True, timeout)
+
+    def wait_for_migration(self, contract: str) -> int:
+        """Waits for the migration that an upgrade has begun, and returns how many
+        rows it has skipped. The timeout begins again whenever it advances."""
+        rows, since = None, 0.0
+        while True:
+            found = self.rpc.contract_get(address=contract, count=1)
+            if (migration := found.get("migration")) is None:
+                return int(found.get("skipped_rows", 0))
+            if "error" in migration:
+                raise ContractError(migration["error"], "migrating")
+            if migration["rows"] != rows:
+                rows, since = migration["rows"], time.monotonic()
+            elif time.monotonic() - since >= self._transport.timeout:
+                raise UnavailableError(f"the migration of {contract} does not advance; "
+                                       "check the chain's status, and wait again")
+            time.sleep(MIGRATION_POLL)
 
     def _settle(self, transaction: SignedTransaction, stage: Finality,
                 may_be_held: bool, timeout: float | None) -> Outcome:

@@ -9,7 +9,8 @@ import {
   type Plan, type Simulation,
 } from './envelopes.js';
 import {
-  ContractError, ExecutionError, InputError, OutcomeUnknownError, RejectedError, type VTChainError,
+  ContractError, ExecutionError, InputError, OutcomeUnknownError, RejectedError, UnavailableError,
+  type VTChainError,
 } from './errors.js';
 import { subscribe, type ChainEvent, type EventOptions, type EventType } from './events.js';
 import type { ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods } from './generated/api.js';
@@ -26,6 +27,7 @@ import { sleep, Transport, type CallOptions, type ConnectOptions } from './trans
 
 const RESIGN_PAUSE_FIRST_MS = 100;
 const RESIGN_PAUSE_MAX_MS = 2000;
+const MIGRATION_POLL_MS = 250;
 
 export interface ClientOptions extends ConnectOptions {
   /** If given, the client signs only for the chain with this id. */
@@ -240,6 +242,26 @@ export class Client {
     if (receipt.code !== 'done') throw new ExecutionError(receipt.text, receipt.code, receipt);
     const repeated = result.repeated === true;
     return { id, height: Number(height), index: Number(index), receipt, run, repeated };
+  }
+
+  /**
+   * Waits for the migration that an upgrade has begun, and returns how many rows it has skipped.
+   * The timeout begins again whenever it advances.
+   */
+  async waitForMigration(contract: string, options: CallOptions = {}): Promise<bigint> {
+    for (let rows, deadline = 0; ; await sleep(MIGRATION_POLL_MS, options.signal)) {
+      const found = await this.call('contract.get', { address: contract, count: 1 }, options);
+      const { migration } = found;
+      if (!migration) return BigInt(found.skipped_rows ?? 0);
+      if (migration.error) throw new ContractError(migration.error, 'migrating');
+      if (migration.rows !== rows) {
+        rows = migration.rows;
+        deadline = this.#transport.deadline(options);
+      } else if (performance.now() >= deadline) {
+        throw new UnavailableError(`the migration of ${contract} does not advance; ` +
+          "check the chain's status, and wait again");
+      }
+    }
   }
 
   /** Yields each event once and in order, across reconnections and failovers. */

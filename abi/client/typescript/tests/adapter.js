@@ -126,6 +126,7 @@ const operations = {
     const options = { ...sendOptions(rest), args, runtime: read(runtime) };
     return (await vt.Contract.deploy(client, await vt.loadKey(key), read(file), options)).address;
   },
+  wait_for_migration: ({ contract }) => client.waitForMigration(contract),
   view: async ({ contract, method, args }) =>
     (await vt.Contract.at(client, contract)).view(method, args),
   async call({ key, contract, method, args, amount, ...rest }) {

@@ -173,6 +173,9 @@ var operations = map[string]func(request) any{
 			Package: client.Must(os.ReadFile(r.Package)), Runtime: client.Must(os.ReadFile(r.Runtime)), Args: r.args(),
 		}, r.options()...)).Address
 	},
+	"wait_for_migration": func(r request) any {
+		return client.Must(chain.WaitForMigration(ctx, r.Contract))
+	},
 	"view": func(r request) any { return client.Must(r.contract().View(ctx, r.Method, r.args()...)) },
 	"call": func(r request) any {
 		done := client.Must(r.contract().Call(ctx, r.signer(), r.invocation(), r.options()...))
