@@ -285,6 +285,9 @@ vt_status vt_archive_find(struct vt_archive *a, const struct vt_hash *id,
     for (size_t i = 0; i < a->gap_count && status == VT_E_NOTFOUND; i++) {
         status = vt_segments_find(&a->gaps[i]->catalog, id, out, index, err);
     }
+    if (status == VT_E_CORRUPT) {
+        a->is_suspect = 1;
+    }
     *is_certain =
         status == VT_E_NOTFOUND && since == 1 && a->since == 1 &&
         (refused == 0 || refused >= vt_archive_log_begin(a)) &&

@@ -292,10 +292,11 @@ static vt_status fetch_block(struct archiver *w, uint64_t first,
         const struct vt_object_name name = {
             VT_OBJECT_SEGMENT, 0,
             vt_catalog_contents(&w->archive->catalog).segments.count};
+        struct vt_object_header unused;
 
         /* The history reports the gap, and the operator may put it back. */
         w->mender.must_reopen =
-            vt_catalog_has(&w->archive->catalog, name, err) == VT_OK;
+            vt_catalog_probe(&w->archive->catalog, name, &unused, err) == VT_OK;
         return VT_E_NOTFOUND;
     }
     if (fetch.answer == VT_HISTORY_MISSING) {
@@ -476,6 +477,21 @@ static void give_end(struct vt_chain *chain, void *arg)
         vt_chain_await_archived(chain, end->height, end->time_ms);
 }
 
+/* Segments that are lost from the end held final blocks, too. */
+static uint64_t lost_end(struct vt_catalog *catalog, uint64_t height)
+{
+    uint64_t number = vt_catalog_contents(catalog).segments.count;
+    struct vt_err unused = VT_ERR_INIT;
+    uint64_t first;
+    uint64_t last;
+
+    while (vt_index_heights(catalog, number++, &first, &last, &unused) ==
+           VT_OK) {
+        height = last;
+    }
+    return height;
+}
+
 /* Tells the chain which block a validator that has lost data must have before
  * it votes. A damaged archive had at least one. One that does not answer must
  * not stop a new network. */
@@ -495,6 +511,7 @@ static vt_status tell_end(struct archiver *w, vt_status opened,
                                                &newest, &unused) == VT_OK) {
             end.time_ms = newest.block->header.time_ms;
         }
+        end.height = lost_end(catalog, end.height);
     }
     vt_archived_fini(&newest);
     vt_cursor_fini(&cursor);

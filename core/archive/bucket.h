@@ -27,6 +27,10 @@ struct vt_bucket {
     vt_status (*sync)(struct vt_bucket *bucket, const char *name,
                       struct vt_err *err);
     void (*close)(struct vt_bucket *bucket);
+    /* As create, but takes the place of a damaged object. After VT_E_IO, the
+     * name has either the old bytes or the new ones. */
+    vt_status (*replace)(struct vt_bucket *bucket, const char *name,
+                         struct vt_view bytes, struct vt_err *err);
 };
 
 /* Neither function touches the storage. They borrow their arguments, and return

@@ -6,12 +6,14 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/log.h"
 #include "base/status.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
 #define FIRST_READ 4096u /* bytes, enough for most tables */
+#define COPY_STEP ((size_t)8 << 20)
 #define CACHED_FRAMES_MAX 256u
 #define PER_FOLDER 1000u
 #define NUMBER_BITS 48
@@ -140,10 +142,10 @@ static vt_status read_prefix(struct vt_bucket *bucket, const char *path,
                : status;
 }
 
-/* Also returns VT_E_NOTFOUND. The archive's id is not checked. */
-static vt_status fetch(const struct vt_catalog *catalog,
-                       struct vt_object_name name, struct vt_object *out,
-                       struct vt_err *err)
+/* Also returns VT_E_NOTFOUND. VT_E_CORRUPT always means damaged bytes. */
+static vt_status read_table(const struct vt_catalog *catalog,
+                            struct vt_object_name name, struct vt_object *out,
+                            struct vt_err *err)
 {
     struct vt_buf prefix = VT_BUF_INIT(VT_OBJECT_MAX);
     char path[VT_OBJECT_NAME_MAX];
@@ -155,15 +157,32 @@ static vt_status fetch(const struct vt_catalog *catalog,
         vt_object_parse(vt_buf_view(&prefix), out, err) != VT_OK) {
         status = blame(catalog, name, err);
     }
-    if (status == VT_OK &&
-        (!is_same_name(out->header.name, name) ||
-         !vt_hash_eq(&out->header.chain_id, &catalog->chain_id))) {
-        vt_object_fini(out);
-        status = vt_err_set(err, VT_E_CORRUPT,
-                            "%s: it was written under another name", path);
-    }
     vt_buf_fini(&prefix);
     return status;
+}
+
+/* Empties an object that belongs elsewhere. */
+static vt_status check_name(const struct vt_catalog *catalog,
+                            struct vt_object_name name,
+                            struct vt_object *object, struct vt_err *err)
+{
+    if (is_same_name(object->header.name, name) &&
+        vt_hash_eq(&object->header.chain_id, &catalog->chain_id)) {
+        return VT_OK;
+    }
+    vt_object_fini(object);
+    (void)vt_err_set(err, VT_E_CORRUPT, "it was written under another name");
+    return blame(catalog, name, err);
+}
+
+/* Also returns VT_E_NOTFOUND. The archive's id is not checked. */
+static vt_status fetch(const struct vt_catalog *catalog,
+                       struct vt_object_name name, struct vt_object *out,
+                       struct vt_err *err)
+{
+    const vt_status status = read_table(catalog, name, out, err);
+
+    return status == VT_OK ? check_name(catalog, name, out, err) : status;
 }
 
 /* Empties an object of another archive. */
@@ -215,6 +234,65 @@ static struct vt_object *slot_of(struct vt_catalog *catalog,
     return &catalog->cache[(mixed >> 40) % VT_CATALOG_CACHE];
 }
 
+static void uncache(struct vt_catalog *catalog, struct vt_object_name name)
+{
+    (void)pthread_mutex_lock(&catalog->lock);
+    vt_object_fini(slot_of(catalog, name));
+    (void)pthread_mutex_unlock(&catalog->lock);
+}
+
+/* The caller holds the lock. */
+static struct vt_damage *damage_of(struct vt_catalog *catalog,
+                                   struct vt_object_name name)
+{
+    for (size_t i = 0; i < VT_CATALOG_DAMAGES; i++) {
+        if (is_same_name(catalog->damages[i].name, name)) {
+            return &catalog->damages[i];
+        }
+    }
+    return NULL;
+}
+
+static void note_damage(struct vt_catalog *catalog, struct vt_object_name name,
+                        uint32_t frame)
+{
+    struct vt_damage *damage;
+
+    (void)pthread_mutex_lock(&catalog->lock);
+    damage = damage_of(catalog, name);
+    if (damage == NULL) {
+        damage =
+            &catalog->damages[catalog->damage_count++ % VT_CATALOG_DAMAGES];
+    }
+    *damage = (struct vt_damage){name, frame};
+    (void)pthread_mutex_unlock(&catalog->lock);
+}
+
+/* Reads an object's table, and the frame that a read has found damaged, because
+ * it may have been put back since. Returns as read_table. */
+static vt_status inspect(struct vt_catalog *catalog, struct vt_object_name name,
+                         struct vt_object *out, struct vt_err *err)
+{
+    struct vt_buf plain = VT_BUF_INIT(VT_OBJECT_FRAME_MAX);
+    const struct vt_damage *damage;
+    vt_status status = read_table(catalog, name, out, err);
+    uint32_t frame;
+
+    (void)pthread_mutex_lock(&catalog->lock);
+    damage = damage_of(catalog, name);
+    frame = damage != NULL ? damage->frame : UINT32_MAX;
+    (void)pthread_mutex_unlock(&catalog->lock);
+    if (status == VT_OK && frame < out->count &&
+        is_same_name(out->header.name, name)) {
+        status = vt_catalog_read(catalog, out, frame, &plain, err);
+    }
+    if (status != VT_OK) {
+        vt_object_fini(out);
+    }
+    vt_buf_fini(&plain);
+    return status;
+}
+
 vt_status vt_catalog_open(struct vt_catalog *catalog,
                           struct vt_object_name name, struct vt_object *out,
                           struct vt_err *err)
@@ -254,17 +332,20 @@ vt_status vt_catalog_probe(struct vt_catalog *catalog,
                            struct vt_object_header *out, struct vt_err *err)
 {
     struct vt_object object;
-    vt_status status = fetch(catalog, name, &object, err);
+    vt_status status = inspect(catalog, name, &object, err);
 
+    if (status == VT_OK) {
+        status = check_name(catalog, name, &object, err);
+    } else if (status == VT_E_CORRUPT) {
+        status = VT_E_NOTFOUND;
+    }
     if (status == VT_OK) {
         status = check_owner(catalog, name, &object, err);
     }
     *out = object.header;
     vt_object_fini(&object);
     if (status != VT_OK) {
-        (void)pthread_mutex_lock(&catalog->lock);
-        vt_object_fini(slot_of(catalog, name));
-        (void)pthread_mutex_unlock(&catalog->lock);
+        uncache(catalog, name);
     }
     return status;
 }
@@ -354,6 +435,8 @@ vt_status vt_catalog_read(struct vt_catalog *catalog,
         vt_object_unpack(&object->frames[frame], vt_buf_view(&stored), out,
                          err) != VT_OK) {
         status = blame(catalog, name, err);
+        note_damage(catalog, name, frame);
+        uncache(catalog, name); /* It may have come back with another table. */
     }
     vt_buf_fini(&stored);
     return status;
@@ -440,12 +523,14 @@ static vt_status check_end(const struct vt_catalog *catalog,
     return status == VT_E_NOTFOUND ? VT_OK : status;
 }
 
-static vt_status omit_lost_newest(const struct vt_catalog *catalog,
-                                  uint64_t *count, struct vt_err *err)
+static vt_status omit_lost_newest(struct vt_catalog *catalog,
+                                  enum vt_object_kind kind, uint64_t *count,
+                                  struct vt_err *err)
 {
     for (; *count > 0; --*count) {
-        const struct vt_object_name name = {VT_OBJECT_SEGMENT, 0, *count - 1};
-        vt_status status = vt_catalog_has(catalog, name, err);
+        const struct vt_object_name name = {kind, 0, *count - 1};
+        struct vt_object_header unused;
+        vt_status status = vt_catalog_probe(catalog, name, &unused, err);
 
         if (status != VT_E_NOTFOUND) {
             return status;
@@ -472,9 +557,8 @@ static vt_status scan_series(struct vt_catalog *catalog,
     if (status == VT_OK) {
         status = check_end(catalog, name, err);
     }
-    if (status == VT_OK && kind == VT_OBJECT_SEGMENT &&
-        catalog->rewrites_newest) {
-        status = omit_lost_newest(catalog, &out->count, err);
+    if (status == VT_OK && catalog->rewrites_newest) {
+        status = omit_lost_newest(catalog, kind, &out->count, err);
     }
     if (status != VT_OK || out->count == 0) {
         return status;
@@ -488,20 +572,42 @@ static vt_status scan_series(struct vt_catalog *catalog,
                : status;
 }
 
+/* Takes the archive's id from the first intact segment or index object. Returns
+ * VT_E_NOTFOUND for an empty archive. */
+static vt_status find_id(const struct vt_catalog *catalog, uint8_t id[16],
+                         struct vt_err *err)
+{
+    struct vt_err damage = VT_ERR_INIT;
+    uint32_t absent = 0; /* objects in a row */
+
+    for (uint32_t i = 0; i < 2 * LOST_RUN_MAX && absent < 2; i++) {
+        const struct vt_object_name name = {
+            i % 2 == 0 ? VT_OBJECT_SEGMENT : VT_OBJECT_INDEX, 0, i / 2};
+        struct vt_object object;
+        const vt_status status = fetch(catalog, name, &object, err);
+
+        memcpy(id, object.header.archive_id, 16);
+        vt_object_fini(&object);
+        if (status != VT_E_NOTFOUND && status != VT_E_CORRUPT) {
+            return status;
+        }
+        absent = status == VT_E_NOTFOUND ? absent + 1 : 0;
+        if (status == VT_E_CORRUPT && damage.code == VT_OK) {
+            damage = *err;
+        }
+    }
+    return damage.code == VT_OK
+               ? VT_E_NOTFOUND
+               : vt_err_set(err, VT_E_CORRUPT, "%s", damage.text);
+}
+
 vt_status vt_catalog_scan(struct vt_catalog *catalog, struct vt_contents *out,
                           struct vt_err *err)
 {
-    const struct vt_object_name name = {VT_OBJECT_SEGMENT, 0, 0};
-    struct vt_object first;
-    vt_status status = fetch(catalog, name, &first, err);
+    vt_status status;
 
-    if (status == VT_E_NOTFOUND) {
-        status = fetch(catalog, (struct vt_object_name){VT_OBJECT_INDEX, 0, 0},
-                       &first, err);
-    }
     memset(out, 0, sizeof *out);
-    memcpy(out->archive_id, first.header.archive_id, sizeof out->archive_id);
-    vt_object_fini(&first);
+    status = find_id(catalog, out->archive_id, err);
     if (status == VT_E_NOTFOUND) {
         status = vt_random(out->archive_id, sizeof out->archive_id) == VT_OK
                      ? VT_OK
@@ -600,6 +706,62 @@ static vt_status compare(struct vt_bucket *bucket, const char *path,
     return status == VT_E_NOTFOUND ? VT_E_IO : status;
 }
 
+/* The copy is named after its content, so that a repeated attempt finds it and
+ * a second damage gets a copy of its own. */
+static vt_status keep_damaged(struct vt_bucket *bucket, const char *path,
+                              struct vt_err *err)
+{
+    struct vt_buf old = VT_BUF_INIT(VT_OBJECT_MAX);
+    char copy[VT_OBJECT_NAME_MAX];
+    struct vt_hash checksum;
+    vt_status status = VT_OK;
+
+    for (size_t at = 0; status == VT_OK && old.len == at && at < VT_OBJECT_MAX;
+         at += COPY_STEP) {
+        status = bucket->read(bucket, path, at, COPY_STEP, &old, err);
+    }
+    if (status == VT_OK) {
+        vt_hash_plain(old.data, old.len, &checksum);
+        (void)snprintf(copy, sizeof copy, "%.142s.damaged-%08" PRIx32, path,
+                       vt_get_u32(checksum.b));
+        status = bucket->create(bucket, copy, vt_buf_view(&old), err);
+    }
+    vt_buf_fini(&old);
+    return status == VT_E_STATE ? VT_OK : status;
+}
+
+/* Deals with a name that is taken. */
+static vt_status compare_or_replace(struct vt_catalog *catalog,
+                                    struct vt_object_name name,
+                                    struct vt_view bytes, struct vt_err *err)
+{
+    struct vt_bucket *bucket = catalog->bucket;
+    char path[VT_OBJECT_NAME_MAX];
+    struct vt_object stored;
+    vt_status status = inspect(catalog, name, &stored, err);
+
+    vt_object_fini(&stored);
+    (void)path_of(catalog, name, path);
+    if (status == VT_OK) {
+        return compare(bucket, path, bytes, err);
+    }
+    if (status == VT_E_CORRUPT) {
+        status = keep_damaged(bucket, path, err);
+        status = status == VT_OK ? bucket->replace(bucket, path, bytes, err)
+                                 : status;
+        if (status != VT_OK) {
+            (void)vt_err_wrap(err, "a damaged object cannot be replaced");
+        }
+    }
+    if (status != VT_OK) {
+        return status == VT_E_NOMEM ? status : VT_E_IO;
+    }
+    vt_log("archive", VT_LOG_WARN,
+           "%s was damaged and has been replaced; its old bytes lie beside it",
+           path);
+    return VT_OK;
+}
+
 vt_status vt_catalog_write(struct vt_catalog *catalog,
                            struct vt_object_header *header,
                            const struct vt_object_writer *writer,
@@ -620,8 +782,10 @@ vt_status vt_catalog_write(struct vt_catalog *catalog,
                  : vt_err_set(err, status, "%s cannot be made: %s", path,
                               vt_status_text(status));
     if (status == VT_E_STATE) {
-        status = compare(bucket, path, vt_buf_view(&bytes), err);
+        status =
+            compare_or_replace(catalog, header->name, vt_buf_view(&bytes), err);
     }
+    uncache(catalog, header->name);
     vt_buf_fini(&bytes);
     return status;
 }

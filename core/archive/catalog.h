@@ -16,6 +16,13 @@
 #include <pthread.h>
 
 #define VT_CATALOG_CACHE 256u
+#define VT_CATALOG_DAMAGES 16u
+
+/* A frame whose checksum has failed. It is free while the kind is 0. */
+struct vt_damage {
+    struct vt_object_name name;
+    uint32_t frame;
+};
 
 /* The segments or the snapshots that are complete. */
 struct vt_series {
@@ -32,8 +39,8 @@ struct vt_catalog {
     struct vt_bucket *bucket;
     struct vt_hash chain_id;
     uint64_t gap; /* the last height of the gap that it fills, or 0 */
-    /* A scan leaves out the newest segments if only their index objects are
-     * left. The writer stores them again, and a restore reports them. */
+    /* A scan leaves out the newest objects if they are lost or damaged. The
+     * writer stores them again, and a restore reports the segments. */
     int rewrites_newest;
     /* Readers get no block from this height on, because it may belong to
      * another history. 0 refuses nothing. */
@@ -41,6 +48,10 @@ struct vt_catalog {
     pthread_mutex_t lock; /* of all below */
     struct vt_contents contents;
     struct vt_object cache[VT_CATALOG_CACHE]; /* tables of at most 16 KiB */
+    /* What reads have found. An entry that is pushed out comes back with the
+     * next read of its frame. */
+    struct vt_damage damages[VT_CATALOG_DAMAGES];
+    uint32_t damage_count; /* so far */
 };
 
 /* Takes over the bucket. The catalog is empty until it is published. */
@@ -70,8 +81,8 @@ vt_status vt_catalog_has(const struct vt_catalog *catalog,
 /* Asks the bucket, not the cache, whether the object is still there. */
 vt_status vt_catalog_confirm(struct vt_catalog *catalog,
                              struct vt_object_name name, struct vt_err *err);
-/* The same with its header. Returns VT_E_NOTFOUND for one that is missing, and
- * drops it from the cache. */
+/* The same with its header. Returns VT_E_NOTFOUND for one that must be written
+ * again: it is missing, or its table or a frame that was read is damaged. */
 vt_status vt_catalog_probe(struct vt_catalog *catalog,
                            struct vt_object_name name,
                            struct vt_object_header *out, struct vt_err *err);
@@ -89,8 +100,8 @@ vt_status vt_catalog_malformed(const struct vt_catalog *catalog,
                                struct vt_object_name name, struct vt_err *err);
 
 /* Stores an object durably, after adding both ids to the header. It may be
- * repeated. Also returns VT_E_STATE if the name has other content, and
- * VT_E_LIMIT. */
+ * repeated. It replaces a damaged object, whose bytes get another name. Also
+ * returns VT_E_STATE if the name has other, intact content, and VT_E_LIMIT. */
 vt_status vt_catalog_write(struct vt_catalog *catalog,
                            struct vt_object_header *header,
                            const struct vt_object_writer *writer,

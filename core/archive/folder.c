@@ -2,6 +2,7 @@
  *
  * folder.c - a bucket in a folder. An object is written and synced under a
  * temporary name, and then linked to its own, which never replaces a file.
+ * Only the replacement of a damaged object is renamed.
  */
 #include "archive/bucket.h"
 
@@ -93,8 +94,10 @@ static int make_root(const struct vt_bucket *bucket)
     return sync_folder(parent);
 }
 
-static vt_status create_object(struct vt_bucket *bucket, const char *name,
-                               struct vt_view bytes, struct vt_err *err)
+static vt_status put_object(struct vt_bucket *bucket, const char *name,
+                            struct vt_view bytes,
+                            int (*move)(const char *from, const char *to),
+                            struct vt_err *err)
 {
     char path[PATH_MAX];
     char temporary[PATH_MAX + 8];
@@ -111,7 +114,7 @@ static vt_status create_object(struct vt_bucket *bucket, const char *name,
         error = vt_file_create(temporary, bytes, 0400);
     }
     if (error == 0) {
-        error = link(temporary, path) == 0 ? 0 : errno;
+        error = move(temporary, path) == 0 ? 0 : errno;
         is_taken = error == EEXIST;
         (void)unlink(temporary);
     }
@@ -122,6 +125,18 @@ static vt_status create_object(struct vt_bucket *bucket, const char *name,
         return VT_E_IO;
     }
     return is_taken ? failed(VT_E_STATE, path, error, err) : VT_OK;
+}
+
+static vt_status create_object(struct vt_bucket *bucket, const char *name,
+                               struct vt_view bytes, struct vt_err *err)
+{
+    return put_object(bucket, name, bytes, link, err);
+}
+
+static vt_status replace_object(struct vt_bucket *bucket, const char *name,
+                                struct vt_view bytes, struct vt_err *err)
+{
+    return put_object(bucket, name, bytes, rename, err);
 }
 
 static vt_status read_object(struct vt_bucket *bucket, const char *name,
@@ -173,7 +188,7 @@ vt_status vt_folder_new(const char *path, struct vt_bucket **out,
         return vt_err_set(err, VT_E_NOMEM, "no memory for an archive");
     }
     folder->bucket = (struct vt_bucket){create_object, read_object, sync_object,
-                                        close_folder};
+                                        close_folder, replace_object};
     folder->root = path;
     *out = &folder->bucket;
     return VT_OK;

@@ -39,6 +39,7 @@ static vt_status find_gap(struct vt_archive *a, uint64_t last,
     (*out)->last = last;
     vt_catalog_init(&(*out)->catalog, bucket, &a->catalog.chain_id);
     (*out)->catalog.gap = last;
+    (*out)->catalog.rewrites_newest = 1;
     a->gaps[a->gap_count] = *out;
     a->gap_count++;
     return VT_OK;
@@ -65,9 +66,12 @@ static vt_status look_below(struct vt_archive *a, uint64_t since,
                             struct vt_err *err)
 {
     vt_status status = seek(&a->catalog, since - 1, below, err);
+    /* A lost segment must not hide the gap beside it. */
+    const int is_unsure = status == VT_E_CORRUPT;
+    const struct vt_err why = *err;
     struct vt_series filled;
 
-    if (status != VT_OK || below->last + 1 >= since) {
+    if ((status != VT_OK && !is_unsure) || below->last + 1 >= since) {
         return status;
     }
     status = find_gap(a, since - 1, gap, err);
@@ -80,6 +84,9 @@ static vt_status look_below(struct vt_archive *a, uint64_t since,
     if (filled.newest.last + 1 < since) {
         status = vt_segments_open(&(*gap)->catalog, err);
         filled = vt_catalog_contents(&(*gap)->catalog).segments;
+    }
+    if (is_unsure && filled.count == 0) {
+        return vt_err_set(err, VT_E_CORRUPT, "%s", why.text);
     }
     *below = filled.count > 0 ? filled.newest : *below;
     return status;

@@ -32,7 +32,7 @@ static void end_mending(struct vt_mending *job)
 {
     vt_draft_fini(&job->draft);
     job->next = job->last = job->end = job->after_gap = 0;
-    job->is_closed = 0;
+    job->is_closed = job->is_planned = 0;
 }
 
 void vt_mender_fini(struct vt_mender *m)
@@ -111,6 +111,25 @@ static vt_status survey(struct vt_mender *m, struct vt_err *err)
     return status;
 }
 
+/* An index object beyond the gap's last segment shows that its segment is lost,
+ * and which heights the new one must have. */
+static vt_status plan_skipped(struct vt_mender *m, struct vt_err *err)
+{
+    struct vt_catalog *catalog = &m->gap->catalog;
+    struct vt_mending *job = &m->skipped;
+    uint64_t first;
+    const vt_status status =
+        vt_index_heights(catalog, vt_catalog_contents(catalog).segments.count,
+                         &first, &job->end, err);
+
+    if (status == VT_OK) {
+        job->next = first > job->next ? first : job->next;
+        job->end = job->end < job->next ? job->next : job->end;
+    }
+    job->is_planned = status == VT_OK || status == VT_E_NOTFOUND;
+    return job->is_planned ? VT_OK : status;
+}
+
 /* Each of these returns VT_E_NOTFOUND if it has nothing to do for now. */
 static vt_status mend_skipped(struct vt_mender *m, struct vt_err *err)
 {
@@ -125,21 +144,26 @@ static vt_status mend_skipped(struct vt_mender *m, struct vt_err *err)
     if (job->last == 0) {
         return VT_E_NOTFOUND;
     }
-    status = collect(m, job, job->last, a->config->segment_bytes, &fetch, err);
+    if (!job->is_planned) {
+        return plan_skipped(m, err);
+    }
+    status = job->end > 0 ? collect(m, job, job->end, UINT64_MAX, &fetch, err)
+                          : collect(m, job, job->last, a->config->segment_bytes,
+                                    &fetch, err);
     if (status != VT_OK) {
         return status;
     }
     /* What lies above the missing block is stored now, and the rest later. */
     if (fetch.answer == VT_HISTORY_MISSING && job->draft.first == 0 &&
-        job->next < fetch.missing && fetch.missing < job->last &&
-        a->gap_count < VT_GAPS_MAX / 2) {
+        job->end == 0 && job->next < fetch.missing &&
+        fetch.missing < job->last && a->gap_count < VT_GAPS_MAX / 2) {
         job->next = fetch.missing + 1;
     }
     if (!job->is_closed) {
         return fetch.answer == VT_HISTORY_FOUND ? VT_OK : VT_E_NOTFOUND;
     }
     status = vt_segments_append(&m->gap->catalog, &job->draft, err);
-    job->is_closed = status != VT_OK;
+    job->is_closed = job->is_planned = status != VT_OK;
     if (status == VT_OK ? job->next > job->last : status != VT_E_IO) {
         m->surveyed = 0;
     }
@@ -171,7 +195,8 @@ static void plan_restoring(struct vt_mender *m)
     m->lost.last = last;
     m->lost.after_gap = first > m->below.last + 1 ? first : 0;
     vt_log("archive", VT_LOG_WARN,
-           "%s: the archive has lost %" PRIu64 " of its segments; it fetches "
+           "%s: %" PRIu64
+           " of the archive's segments are lost or damaged; it fetches "
            "blocks %" PRIu64 " to %" PRIu64 " again",
            vt_chain_conf(m->archive->args.chain)->name, count, first, last);
 }
@@ -181,14 +206,14 @@ static vt_status probe(struct vt_mender *m, uint64_t number,
 {
     const struct vt_object_name name = {VT_OBJECT_SEGMENT, 0, number};
 
-    return vt_catalog_probe(&m->archive->catalog, name, out, err);
+    return vt_catalog_probe(m->catalog, name, out, err);
 }
 
-/* Damage is left to the operator, because nothing is ever replaced. */
+/* An object of another archive is left to the operator. */
 static vt_status check_index(struct vt_mender *m, uint64_t number,
                              struct vt_err *err)
 {
-    const vt_status status = vt_index_probe(&m->archive->catalog, number, err);
+    const vt_status status = vt_index_probe(m->catalog, number, err);
 
     if (status == VT_E_NOTFOUND) {
         m->unindexed = number;
@@ -200,8 +225,7 @@ static vt_status check_index(struct vt_mender *m, uint64_t number,
 /* It goes upwards, because an object is merged from earlier ones. */
 static vt_status restore_index(struct vt_mender *m, struct vt_err *err)
 {
-    const vt_status status =
-        vt_segments_reindex(&m->archive->catalog, m->unindexed, err);
+    const vt_status status = vt_segments_reindex(m->catalog, m->unindexed, err);
 
     if (status != VT_E_IO && ++m->unindexed == m->unindexed_end) {
         m->unindexed_end = 0;
@@ -242,29 +266,57 @@ static vt_status check_segment(struct vt_mender *m, struct vt_err *err)
     return VT_OK;
 }
 
+/* A catalog that has lost its newest segment is opened again. For a gap, the
+ * survey does that, and then fills it like one that was never complete. */
+static vt_status begin_check(struct vt_mender *m, struct vt_err *err)
+{
+    struct vt_archive *a = m->archive;
+    const int is_own = m->next_catalog == 0;
+    struct vt_object_header unused;
+    struct vt_contents contents;
+
+    m->catalog = is_own ? &a->catalog : &a->gaps[m->next_catalog - 1]->catalog;
+    m->next_catalog = m->next_catalog < a->gap_count ? m->next_catalog + 1 : 0;
+    if (is_own) {
+        a->is_suspect = 0;
+    }
+    contents = vt_catalog_contents(m->catalog);
+    if (contents.segments.count == 0) {
+        return VT_OK;
+    }
+    m->above = contents.segments.newest;
+    m->unchecked = m->above.name.number;
+    m->is_checking = probe(m, m->unchecked, &unused, err) != VT_E_NOTFOUND;
+    if (m->is_checking) {
+        return check_index(m, m->unchecked, err);
+    }
+    m->check_at_ns = 0;
+    m->must_reopen = is_own;
+    if (!is_own) {
+        contents.segments = (struct vt_series){0};
+        vt_catalog_publish(m->catalog, &contents);
+        m->surveyed = 0;
+    }
+    return VT_OK;
+}
+
 static vt_status check_segments(struct vt_mender *m, struct vt_err *err)
 {
-    const struct vt_series all =
-        vt_catalog_contents(&m->archive->catalog).segments;
+    const uint64_t count =
+        vt_catalog_contents(&m->archive->catalog).segments.count;
     const uint64_t now_ns = vt_clock_mono_ns();
-    struct vt_object_header unused;
     vt_status status = VT_OK;
 
-    if (!m->is_checking && all.count > 0 &&
-        (now_ns >= m->check_at_ns || m->archive->is_suspect)) {
-        m->is_checking = 1;
-        m->above = all.newest;
-        m->unchecked = all.newest.name.number;
-        m->must_reopen = probe(m, m->unchecked, &unused, err) == VT_E_NOTFOUND;
-        status = check_index(m, m->unchecked, err);
+    if (!m->is_checking && (m->next_catalog > 0 || now_ns >= m->check_at_ns ||
+                            m->archive->is_suspect)) {
+        status = begin_check(m, err);
     }
     for (uint32_t i = 0; i < CHECKS_PER_STEP && m->is_checking &&
                          m->lost.last == 0 && status == VT_OK;
          i++) {
         status = check_segment(m, err);
-        m->archive->is_suspect = 0;
-        m->check_at_ns = now_ns + (CHECK_PAUSE_S + all.count) * NS_PER_S;
-        if (!m->is_checking) {
+        m->check_at_ns = now_ns + (CHECK_PAUSE_S + count) * NS_PER_S;
+        if (!m->is_checking && m->next_catalog == 0) {
             m->lost.due_ns = now_ns + RETRY_NS;
         }
     }
@@ -291,8 +343,8 @@ static vt_status choose_end(struct vt_mender *m, struct vt_err *err)
     uint64_t end = 0;
 
     while (status != VT_OK && unknown < lost_count(m)) {
-        status = vt_index_heights(&m->archive->catalog, m->unchecked + unknown,
-                                  &first, &end, err);
+        status = vt_index_heights(m->catalog, m->unchecked + unknown, &first,
+                                  &end, err);
         if (status == VT_E_IO || status == VT_E_NOMEM) {
             return status;
         }
@@ -334,7 +386,7 @@ static vt_status restore_lost(struct vt_mender *m, struct vt_err *err)
     if (!job->is_closed) {
         return fetch.answer == VT_HISTORY_FOUND ? VT_OK : VT_E_NOTFOUND;
     }
-    status = vt_segments_restore(&m->archive->catalog, m->unchecked, &m->below,
+    status = vt_segments_restore(m->catalog, m->unchecked, &m->below,
                                  &job->draft, err);
     job->is_closed = status != VT_OK;
     m->unchecked += status == VT_OK;
@@ -377,6 +429,7 @@ int vt_mender_step(struct vt_mender *m)
     int has_more;
 
     m->is_waiting = 0;
-    has_more = attempt(m, &m->lost, mend_lost);
-    return attempt(m, &m->skipped, mend_skipped) || has_more;
+    /* This opens the gaps, which the first check then includes. */
+    has_more = attempt(m, &m->skipped, mend_skipped);
+    return attempt(m, &m->lost, mend_lost) || has_more;
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * mender.h - finds the blocks that an archive lacks, and fetches them: those
- * that it once had to skip, and those of segments that have been lost. Private
- * to core/archive. Thread: the archiver's.
+ * that it once had to skip, and those of segments that are lost or damaged.
+ * Private to core/archive. Thread: the archiver's.
  */
 #ifndef VT_ARCHIVE_MENDER_H
 #define VT_ARCHIVE_MENDER_H
@@ -13,6 +13,7 @@
 struct vt_mending {
     uint64_t next, last;
     uint64_t end;       /* of the draft of a lost segment; 0: not chosen yet */
+    int is_planned;     /* a gap's index was asked for that end */
     uint64_t after_gap; /* a height with no archived block right below, or 0 */
     struct vt_draft draft;
     int is_closed; /* the draft may be in the bucket, so it must not change */
@@ -28,7 +29,10 @@ struct vt_mender {
     uint64_t surveyed, since;
     struct vt_gap *gap;
     struct vt_mending skipped;
-    /* The check of the segments, which goes down from `above`. */
+    /* The check of the segments, which goes down from `above`. It takes the
+     * archive's own catalog, and then that of each gap. */
+    struct vt_catalog *catalog;
+    size_t next_catalog; /* 0 for the archive's own, or the gap's number + 1 */
     int is_checking;
     struct vt_object_header above;
     uint64_t unchecked;  /* the number of those below the absent ones */

@@ -26,11 +26,9 @@ static void close_catalog(struct vt_catalog *catalog)
 }
 
 /* After a scan has met damage: finds the intact segments, provided that the
- * first one tells whose they are, and that the archive's last height is known.
- */
+ * archive's last height is known. */
 static int salvage(struct vt_catalog *catalog, struct vt_contents *out)
 {
-    const struct vt_object_name first = {VT_OBJECT_SEGMENT, 0, 0};
     struct vt_series *segments = &out->segments;
     struct vt_err unused = VT_ERR_INIT;
     uint64_t low;
@@ -38,7 +36,7 @@ static int salvage(struct vt_catalog *catalog, struct vt_contents *out)
     uint64_t count;
 
     if (vt_catalog_survey(catalog, out, &unused) != VT_OK ||
-        vt_catalog_confirm(catalog, first, &unused) != VT_OK) {
+        segments->newest.last == 0) {
         return 0;
     }
     count = segments->count;
@@ -111,6 +109,14 @@ static vt_status find_lost_end(struct vt_archive_reader *reader,
         if (status == VT_OK && vt_catalog_confirm(own, name, err) != VT_OK) {
             reader->lost_last = last;
         }
+        /* A damaged segment without an index object had at least one block. */
+        if (status == VT_E_NOTFOUND &&
+            vt_catalog_has(own, name, err) == VT_OK &&
+            vt_catalog_confirm(own, name, err) != VT_OK) {
+            reader->lost_last =
+                1 + (reader->lost_last > 0 ? reader->lost_last
+                                           : newest_of(own).last);
+        }
     }
     return status == VT_E_NOTFOUND ? VT_OK : status;
 }
@@ -152,6 +158,11 @@ static vt_status find_above(struct vt_catalog *own, uint64_t height,
         *out = object.header.first;
         vt_object_fini(&object);
     }
+    /* A lost segment must not hide the newest gap. */
+    if (status == VT_E_CORRUPT) {
+        *out = segments.newest.since;
+        return VT_OK;
+    }
     return status;
 }
 
@@ -171,6 +182,27 @@ static vt_status open_gap(struct vt_archive_reader *reader, uint64_t height,
     return status;
 }
 
+/* `outcome` and err tell why the archive's own segments lack the block. They
+ * stay unless a gap knows better. */
+static vt_status read_gap(struct vt_archive_reader *reader, uint64_t height,
+                          vt_status outcome, struct vt_archived *out,
+                          struct vt_err *err)
+{
+    struct vt_err why = VT_ERR_INIT;
+    vt_status status = open_gap(reader, height, &why);
+
+    if (status == VT_OK) {
+        status = reader->gap.bucket == NULL
+                     ? VT_E_NOTFOUND
+                     : vt_segments_read(&reader->gap, &reader->cursor, height,
+                                        out, &why);
+    }
+    if (status == VT_OK || status == VT_E_NOTFOUND) {
+        return status == VT_OK ? VT_OK : outcome;
+    }
+    return vt_err_set(err, status, "%s", why.text);
+}
+
 vt_status vt_archive_reader_read(struct vt_archive_reader *reader,
                                  uint64_t height, struct vt_archived *out,
                                  struct vt_err *err)
@@ -186,17 +218,11 @@ vt_status vt_archive_reader_read(struct vt_archive_reader *reader,
             vt_catalog_confirm(&reader->own, name_after(&reader->own), err);
         return status == VT_OK ? VT_E_NOTFOUND : status;
     }
-    if (status != VT_E_NOTFOUND || is_in_gap ||
+    if ((status != VT_E_NOTFOUND && status != VT_E_CORRUPT) || is_in_gap ||
         height >= newest_of(&reader->own).since) {
         return status;
     }
-    status = open_gap(reader, height, err);
-    if (status == VT_OK && reader->gap.bucket == NULL) {
-        return VT_E_NOTFOUND;
-    }
-    return status == VT_OK ? vt_segments_read(&reader->gap, &reader->cursor,
-                                              height, out, err)
-                           : status;
+    return read_gap(reader, height, status, out, err);
 }
 
 void vt_archive_reader_close(struct vt_archive_reader *reader)

@@ -53,6 +53,7 @@ struct request {
     struct s3 *s3;
     const char *name;
     struct vt_view body; /* of a PUT */
+    int replaces;        /* the same */
     struct vt_buf *out;  /* of a GET */
     uint64_t offset;     /* the same */
     size_t len;          /* the same */
@@ -156,7 +157,8 @@ static int set_method(struct request *r)
     vt_md5_base64(r->body, text);
     return add_header(r, "Content-MD5", text) &&
            add_header(r, "Content-Type", "application/octet-stream") &&
-           add_header(r, "If-None-Match", "*") && SET(CUSTOMREQUEST, "PUT") &&
+           (r->replaces || add_header(r, "If-None-Match", "*")) &&
+           SET(CUSTOMREQUEST, "PUT") &&
            SET(POSTFIELDSIZE_LARGE, (curl_off_t)r->body.len) &&
            SET(POSTFIELDS, r->body.ptr);
 }
@@ -399,6 +401,16 @@ static vt_status create_object(struct vt_bucket *bucket, const char *name,
                : status;
 }
 
+/* Under Object Lock this adds a version, and the locked one stays. */
+static vt_status replace_object(struct vt_bucket *bucket, const char *name,
+                                struct vt_view bytes, struct vt_err *err)
+{
+    struct request r = {
+        .s3 = (struct s3 *)bucket, .name = name, .body = bytes, .replaces = 1};
+
+    return perform(&r, err) == VT_OK ? VT_OK : VT_E_IO;
+}
+
 static void close_s3(struct vt_bucket *bucket)
 {
     struct s3 *s3 = (struct s3 *)bucket;
@@ -465,7 +477,8 @@ vt_status vt_s3_new(const struct vt_archive_config *config,
     if (s3 == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for an archive");
     }
-    s3->bucket = (struct vt_bucket){create_object, read_object, NULL, close_s3};
+    s3->bucket = (struct vt_bucket){create_object, read_object, NULL, close_s3,
+                                    replace_object};
     s3->config = config;
     s3->stop = stop;
     (void)pthread_mutex_init(&s3->lock, NULL);

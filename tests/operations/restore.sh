@@ -151,12 +151,20 @@ has "$(row gold .undone.known_from)" "on chain main"
 expect 1 vtchain backup restore parent "$alone"
 has "$err" "lacks the chains gold"
 
-echo "== an archive that cannot be read needs consent, even with peers"
+echo "== a damaged first segment hides no others"
 sed "s|$work/archive|$work/unreadable|" "$ini" >"$net/node1/unreadable.ini"
 cp -a archive unreadable
 for first in unreadable/*/blocks/000000/000; do
     echo damaged >"$first"
 done
+expect 1 vtchain archive verify unreadable
+has "$err" 'blocks/000000/000: it is cut short'
+expect 0 vtchain backup restore early "$net/node1/unreadable.ini" --chain main --json
+same "$(row main "(.awaited.last_height // .height) >= $archived")" true "$out"
+rm -r "$data"
+
+echo "== an archive that cannot be read needs consent, even with peers"
+find unreadable -type f -exec truncate -s 1 {} +
 expect 1 vtchain backup restore early "$net/node1/unreadable.ini" --chain main --json
 same "$(json .error.code)" undoes_blocks "code"
 has "$(json .error.message)" "Make it readable"

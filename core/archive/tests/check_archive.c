@@ -3,9 +3,8 @@
  * check_archive.c - the format and the index, on a bucket in memory that can
  * fail, lose its answers and be damaged.
  */
-#include "archive/credentials.h"
-
 #include "archive/checks.h"
+
 #include "archive/index.h"
 #include "archive/segments.h"
 #include "archive/snapshots.h"
@@ -16,7 +15,6 @@
 #include "base/rng.h"
 #include "base/status.h"
 #include "unit/suite.h"
-#include "wire/archive_note.h"
 
 #include <stdio.h>
 
@@ -38,6 +36,7 @@ static struct stored {
 } objects[OBJECTS_MAX];
 static size_t object_count, reads;
 static uint64_t failure_percent;
+static int refuses_replacing;
 
 static struct stored *find(const char *name)
 {
@@ -102,7 +101,22 @@ static void close_nothing(struct vt_bucket *bucket)
     (void)bucket;
 }
 
-static struct vt_bucket memory = {create, read_range, NULL, close_nothing};
+static vt_status replace(struct vt_bucket *bucket, const char *name,
+                         struct vt_view bytes, struct vt_err *why)
+{
+    struct vt_buf *stored = &find(name)->bytes;
+
+    (void)bucket;
+    if (refuses_replacing) {
+        return vt_err_set(why, VT_E_IO, "refused");
+    }
+    vt_buf_fini(stored);
+    vt_buf_init(stored, bytes.len);
+    return vt_buf_put(stored, bytes.ptr, bytes.len);
+}
+
+static struct vt_bucket memory = {create, read_range, NULL, close_nothing,
+                                  replace};
 
 static void set_up(void)
 {
@@ -380,6 +394,56 @@ START_TEST(lost_segments_hide_no_others_and_can_be_restored)
 }
 END_TEST
 
+static void damage(const char *name, int is_in_frame)
+{
+    struct vt_buf *bytes = &named(name)->bytes;
+
+    bytes->data[is_in_frame ? bytes->len - 1 : 20] ^= 1;
+}
+
+/* The damage is in the table or in the frame. */
+START_TEST(a_damaged_first_segment_hides_no_others_and_is_replaced)
+{
+    const struct vt_object_name name = {VT_OBJECT_SEGMENT, 0, 0};
+    struct vt_object_header below = {0};
+    struct vt_buf damaged = VT_BUF_INIT(VT_OBJECT_MAX);
+    struct vt_object_header found;
+    struct vt_draft draft;
+    size_t count;
+
+    for (uint64_t h = 1; h <= 3; h++) {
+        OK(append(h, h, 1));
+    }
+    damage("blocks/000000/000", _i);
+    OK(vt_buf_put(&damaged, objects[0].bytes.data, objects[0].bytes.len));
+    count = object_count;
+    OK(vt_segments_open(&catalog, &err));
+    ck_assert_int_eq(read_height(1), VT_E_CORRUPT);
+    check_found(2);
+    ck_assert_int_eq(vt_catalog_probe(&catalog, name, &found, &err),
+                     VT_E_NOTFOUND);
+    vt_draft_init(&draft);
+    add_block(&draft, 1, 1);
+    refuses_replacing = 1;
+    ck_assert_int_eq(vt_segments_restore(&catalog, 0, &below, &draft, &err),
+                     VT_E_IO);
+    ck_assert_ptr_nonnull(strstr(err.text, "cannot be replaced"));
+    refuses_replacing = 0;
+    OK(vt_segments_restore(&catalog, 0, &below, &draft, &err));
+    check_found(1);
+    ck_assert_uint_eq(object_count, count + 1);
+    ck_assert(
+        vt_view_eq(vt_buf_view(&objects[count].bytes), vt_buf_view(&damaged)));
+    /* Now that it is intact, nothing replaces it. */
+    add_block(&draft, 2, 1);
+    ck_assert_int_eq(vt_segments_restore(&catalog, 0, &below, &draft, &err),
+                     VT_E_STATE);
+    check_found(1);
+    vt_draft_fini(&draft);
+    vt_buf_fini(&damaged);
+}
+END_TEST
+
 /* Returns the length of the record without its effects, and has no seal. */
 static size_t make_record(struct vt_buf *record, struct vt_commitment *above)
 {
@@ -525,44 +589,6 @@ START_TEST(a_snapshot_gives_its_state_back)
 }
 END_TEST
 
-START_TEST(credentials_are_read_and_never_quoted)
-{
-    static const char *const bad[] = {
-        "AWS_ACCESS_KEY_ID=a\nhush\n",
-        "AWS_ACCESS_KEY_ID=a\nAWS_SECRET_ACCESS_KEY=hush hush\n",
-        "aws_access_key_id=hush\naws_access_key_id=hush\n"};
-    struct vt_s3_credentials keys;
-
-    OK(vt_s3_credentials_parse(
-        vt_view_str("[default]\naws_access_key_id = id\n"
-                    "AWS_SECRET_ACCESS_KEY=\"a/b+c=\"\n"),
-        &keys, &err));
-    ck_assert_str_eq(keys.value[VT_S3_KEY_ID], "id");
-    ck_assert_str_eq(keys.value[VT_S3_SECRET], "a/b+c=");
-    ck_assert_str_eq(keys.value[VT_S3_SESSION], "");
-    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
-        ck_assert_int_eq(
-            vt_s3_credentials_parse(vt_view_str(bad[i]), &keys, &err),
-            VT_E_INVALID);
-        ck_assert_ptr_null(strstr(err.text, "hush"));
-    }
-}
-END_TEST
-
-START_TEST(a_note_names_only_a_host_and_a_port)
-{
-    static const char *const bad[] = {
-        "unix:/run/node", "http://host",   "http://u@host:1", "http://:1",
-        "http://host:1/", "http://[::1:1", "http://a b:1",    "ftp://host:1"};
-
-    ck_assert(vt_archive_url_ok(vt_view_str("https://data-1.example:7201")));
-    ck_assert(vt_archive_url_ok(vt_view_str("http://[::1]:7201")));
-    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
-        ck_assert_msg(!vt_archive_url_ok(vt_view_str(bad[i])), "%s", bad[i]);
-    }
-}
-END_TEST
-
 /* ---- verifying ----------------------------------------------------------- */
 
 static char findings[4096];
@@ -699,10 +725,13 @@ START_TEST(the_writer_replaces_the_newest_segments_and_index_objects)
         OK(append(h, h + 1, 1));
     }
     lose("blocks/000000/010");
-    lose("blocks/000000/011");
+    damage("blocks/000000/011", 1);
+    damage("index/0/000000/004", 0);
     lose("index/0/000000/003"); /* The merge of the next start needs it. */
     lose("index/1/000000/000");
     catalog.rewrites_newest = 1;
+    /* A damaged frame is known only after it was read. */
+    ck_assert_int_eq(read_height(24), VT_E_CORRUPT);
     OK(vt_segments_open(&catalog, &err));
     ck_assert_uint_eq(last_height(), 20);
     for (uint64_t number = 10; number < 12; number++) {
@@ -737,12 +766,9 @@ END_TEST
 
 int main(void)
 {
-    const TTest *const texts[] = {credentials_are_read_and_never_quoted,
-                                  a_note_names_only_a_host_and_a_port};
     Suite *suite = suite_create("archive");
     TCase *stored = tcase_create("objects");
 
-    VT_SUITE_ADD(suite, "texts", texts);
     tcase_set_timeout(stored, 120);
     tcase_add_checked_fixture(stored, set_up, tear_down);
     tcase_add_test(stored,
@@ -755,6 +781,8 @@ int main(void)
                         lost_segments_hide_no_others_and_can_be_restored, 0, 8);
     tcase_add_test(stored,
                    only_what_the_next_header_names_is_taken_from_a_peer);
+    tcase_add_loop_test(
+        stored, a_damaged_first_segment_hides_no_others_and_is_replaced, 0, 2);
     tcase_add_test(stored, a_gap_begins_a_new_range);
     tcase_add_test(stored, a_transfer_takes_less_than_six_fifths_of_its_bytes);
     tcase_add_test(stored, a_snapshot_gives_its_state_back);

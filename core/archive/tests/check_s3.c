@@ -5,10 +5,12 @@
  */
 #include "archive/bucket.h"
 
+#include "archive/credentials.h"
 #include "base/bytes.h"
 #include "base/md5.h"
 #include "base/status.h"
 #include "unit/suite.h"
+#include "wire/archive_note.h"
 
 #include <netinet/in.h>
 #include <pthread.h>
@@ -92,7 +94,7 @@ static const char *store(const char *head, const char *body)
         strstr(head, "Content-MD5: ") == NULL) {
         return "400 InvalidRequest";
     }
-    if (object[0] != '\0') {
+    if (object[0] != '\0' && strstr(head, "If-None-Match: *") != NULL) {
         return "412 PreconditionFailed";
     }
     (void)snprintf(object, sizeof object, "%s", body);
@@ -222,6 +224,19 @@ static const char *const transient[] = {"500 InternalError",
                                         "409 OperationAborted",
                                         "reset"};
 
+START_TEST(only_a_replacement_overwrites)
+{
+    OK(create("abc"));
+    ck_assert_int_eq(create("def"), VT_E_STATE);
+    SCRIPT("403 AccessDenied");
+    ck_assert_int_eq(bucket->replace(bucket, "name", vt_view_str("def"), &err),
+                     VT_E_IO);
+    expect_read(0, ">abc");
+    OK(bucket->replace(bucket, "name", vt_view_str("def"), &err));
+    expect_read(0, ">def");
+}
+END_TEST
+
 START_TEST(a_transient_failure_is_retried)
 {
     SCRIPT(transient[_i]);
@@ -311,16 +326,58 @@ START_TEST(a_stop_ends_the_retries)
 }
 END_TEST
 
+START_TEST(credentials_are_read_and_never_quoted)
+{
+    static const char *const bad[] = {
+        "AWS_ACCESS_KEY_ID=a\nhush\n",
+        "AWS_ACCESS_KEY_ID=a\nAWS_SECRET_ACCESS_KEY=hush hush\n",
+        "aws_access_key_id=hush\naws_access_key_id=hush\n"};
+    struct vt_s3_credentials keys;
+
+    OK(vt_s3_credentials_parse(
+        vt_view_str("[default]\naws_access_key_id = id\n"
+                    "AWS_SECRET_ACCESS_KEY=\"a/b+c=\"\n"),
+        &keys, &err));
+    ck_assert_str_eq(keys.value[VT_S3_KEY_ID], "id");
+    ck_assert_str_eq(keys.value[VT_S3_SECRET], "a/b+c=");
+    ck_assert_str_eq(keys.value[VT_S3_SESSION], "");
+    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
+        ck_assert_int_eq(
+            vt_s3_credentials_parse(vt_view_str(bad[i]), &keys, &err),
+            VT_E_INVALID);
+        ck_assert_ptr_null(strstr(err.text, "hush"));
+    }
+}
+END_TEST
+
+START_TEST(a_note_names_only_a_host_and_a_port)
+{
+    static const char *const bad[] = {
+        "unix:/run/node", "http://host",   "http://u@host:1", "http://:1",
+        "http://host:1/", "http://[::1:1", "http://a b:1",    "ftp://host:1"};
+
+    ck_assert(vt_archive_url_ok(vt_view_str("https://data-1.example:7201")));
+    ck_assert(vt_archive_url_ok(vt_view_str("http://[::1]:7201")));
+    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
+        ck_assert_msg(!vt_archive_url_ok(vt_view_str(bad[i])), "%s", bad[i]);
+    }
+}
+END_TEST
+
 int main(void)
 {
+    const TTest *const texts[] = {credentials_are_read_and_never_quoted,
+                                  a_note_names_only_a_host_and_a_port};
     Suite *suite = suite_create("s3");
     TCase *served = tcase_create("requests");
 
+    VT_SUITE_ADD(suite, "texts", texts);
     tcase_set_timeout(served, 120);
     tcase_add_checked_fixture(served, set_up, tear_down);
     tcase_add_test(served, the_checksum_is_that_of_rfc_1321);
     tcase_add_loop_test(served, a_transient_failure_is_retried, 0,
                         COUNT(transient));
+    tcase_add_test(served, only_a_replacement_overwrites);
     tcase_add_test(served, half_a_response_is_discarded);
     tcase_add_loop_test(served, a_create_recognises_its_own_object, 0, 2);
     tcase_add_loop_test(served, a_create_takes_no_other_object_for_its_own, 0,

@@ -185,6 +185,19 @@ eventually 120 test -e "$newest"
 eventually 120 vtchain archive verify first
 stop_node TERM 2
 
+echo "== a gap's lost segments and damaged ones are fetched, too"
+set -- second/*/gaps/*/blocks/000000/[0-9][0-9][0-9]
+expect 0 test $# -ge 2
+eval "rm \"\$1\" \"\${$#}\""
+damaged=$(echo second/*/blocks/000000/000)
+rm "$damaged"
+echo damaged >"$damaged"
+start_node 2
+eventually 120 vtchain archive verify second
+same "$(cat "$damaged".damaged-*)" damaged "the old bytes"
+eventually 60 announces 2 '. == 0'
+stop_node TERM 2
+
 echo "== a longer retention is filled from the node's own archive"
 chain_option 1 retain all
 restart TERM 1

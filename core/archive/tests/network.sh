@@ -134,7 +134,7 @@ same "$(json .error.code)" -32603 'a damaged block'
 expect 0 logged 2 'blocks/000000/000: a frame is damaged'
 bob_owned $((height - 1)) 15
 cat intact >"$segment"
-expect 0 on_node 1 block show 1
+eventually 60 on_node 1 block show 1
 
 expect 0 vtchain archive verify "$archive_ini" --json
 same "$(json '.chains[0] | "\(.name) \(.first_height) \(.snapshots > 0)"')" \
