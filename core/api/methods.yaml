@@ -328,6 +328,7 @@ methods:
       quorum_reachable: bool Whether enough validators are connected.
       validators_unreachable: string[] The others, up to 255 bytes of names.
       voting_paused switch_obstacle: text|null Why this node does not vote, and why it was not ready for the last switch.
+      awaits_epoch?: bool True while this validator does not vote until the next epoch, and otherwise absent.
       custody_paused_ms?: number Since when custody is paused on this node after a restore. It is absent without a pause.
       emitted burned: decimal The gas asset minted and the token burned so far.
       token: native_asset The token.

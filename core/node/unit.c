@@ -44,6 +44,7 @@ struct vt_unit {
     struct vt_setup *setup;
     struct vt_signer signer;
     struct vt_vote_file *votes;
+    char *peers[VT_PEERS_MAX + 1]; /* copies, which outlive a reload */
     struct vt_stores stores;
     struct vt_runner *runner;
     struct vt_chain *chain;
@@ -332,6 +333,20 @@ static vt_status check_owner(const char *chain, uint64_t epoch,
                       chain, name, owner);
 }
 
+static vt_status expect_peers(struct vt_unit *unit, struct vt_err *err)
+{
+    const struct vt_node_config *config = unit->args.node;
+
+    for (size_t i = 0; i < config->peer_count; i++) {
+        unit->peers[i] = vt_strdup(config->peers[i].name);
+        if (unit->peers[i] == NULL) {
+            return vt_err_set(err, VT_E_NOMEM, "no memory for the peers");
+        }
+    }
+    vt_chain_expect_peers(unit->chain, (const char *const *)unit->peers);
+    return VT_OK;
+}
+
 /* A member whose key this is not votes nowhere. */
 static vt_status check_identity(const struct vt_unit *unit, struct vt_err *err)
 {
@@ -430,7 +445,10 @@ static vt_status open_all(struct vt_unit *unit, struct vt_err *err)
             .disk_max_bytes = unit->disk.max_bytes,
             .check_reserve = vt_disk_check_reserve};
 
-        status = vt_archive_new(&args, &unit->archive, err);
+        status = expect_peers(unit, err);
+        if (status == VT_OK) {
+            status = vt_archive_new(&args, &unit->archive, err);
+        }
         if (status == VT_OK) {
             status = vt_history_open(&args, unit->archive, &unit->history, err);
         }
@@ -450,6 +468,10 @@ static void close_chain(struct vt_unit *unit)
     vt_runner_free(unit->runner);
     vt_vote_file_close(unit->votes);
     unit->votes = NULL;
+    for (size_t i = 0; i < VT_PEERS_MAX; i++) {
+        vt_free(unit->peers[i]);
+        unit->peers[i] = NULL;
+    }
     unit->monitor = NULL;
     unit->chain = unit->forks.chain = NULL;
     unit->runner = NULL;

@@ -43,9 +43,11 @@ for engine in pbft universal; do
     require on_node 1 tx send "$bob" 8 --key carol --wait received
     start_node 3
     start_node 4
+    expect 0 chain_is 2 '.awaits_epoch == null'
     if [ "$engine" = universal ]; then
         expect 0 pay_bob 2 1 carol
         expect 0 is_paused "until the next epoch"
+        expect 0 chain_is 1 .awaits_epoch
         require on_node 2 chain switch main --to pbft --at +40 --key alice
     fi
     eventually 60 sh -c "vtchain tx send $bob 1 --key carol --node $(api_of 2) &&

@@ -74,4 +74,29 @@ ready 1 2 3
 expect 0 pay_bob 1 5
 expect 0 bob_owns 1 5
 expect 0 logged 1 'rolled back to block'
+
+echo "== but not before a data node has said what it holds"
+make_chain raft 1 2
+set_option "$net/node2/node.ini" node roles data
+set_option "$net/node2/node.ini" archive folder "$work/archive"
+set_option "$net/node2/node.ini" archive interval 500ms
+start_node 1
+ready 1 # A new network does not wait for it.
+require pay_bob 1 7
+start_node 2
+eventually 60 vtchain archive verify archive
+stop_all TERM
+rm -r "$net/node1/data"
+mv "$data" kept
+start_node 1
+eventually 60 chain_is 1 '.voting_paused | test("while node2, which may have them")'
+expect 1 on_node 1 tx send "$alice" 1 --key carol --timeout 4s
+start_node 2
+eventually 60 chain_is 1 '.voting_paused | test("which a peer knows to be final")'
+stop_node TERM 2
+rm -r "$data"
+mv kept "$data"
+start_node 2
+ready 1
+eventually 60 bob_owns 1 7
 finish

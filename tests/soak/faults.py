@@ -189,7 +189,7 @@ class Operator:
             status = partial(insist, f"the status of {chain}", ask)
             wait_for(f"node {host.name} to catch up with {chain}",
                      lambda: None if status()["caught_up"] else "it is behind")
-            if "next epoch" in (status()["voting_paused"] or ""):
+            if status().get("awaits_epoch"):
                 self._switch(chain)
 
     def refuse_webhooks(self) -> None:

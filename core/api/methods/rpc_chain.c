@@ -24,6 +24,7 @@ struct status_hop {
     struct vt_hop hop;
     struct vt_chain_status status;
     uint64_t custody_paused_ms;
+    int awaits_epoch;
     vt_status failed; /* nobody knows the status of a far chain */
     struct vt_err err;
 };
@@ -46,6 +47,7 @@ static int ask_status(struct vt_hop *hop)
     s->failed = get_status(hop->chain, &s->status, &s->err);
     if (hop->chain->far == NULL) {
         s->custody_paused_ms = vt_chain_custody_paused_ms(hop->chain->chain);
+        s->awaits_epoch = vt_chain_awaits_epoch(hop->chain->chain);
     }
     return 1;
 }
@@ -221,6 +223,9 @@ static void tell_status(struct vt_hop *hop)
     vt_show_retention(&m, hop->chain);
     put_members(&m, s);
     put_health(&m, s);
+    if (asked->awaits_epoch) {
+        vt_json_put_bool(&m, "awaits_epoch", 1);
+    }
     if (asked->custody_paused_ms != 0) {
         vt_json_put_u64(&m, "custody_paused_ms", asked->custody_paused_ms);
     }

@@ -28,6 +28,50 @@ static enum vt_vote_loss loss_of(const struct vt_chain *chain)
     return vt_vote_record_loss(chain->disk.votes);
 }
 
+/* A log in memory is meant to begin anew. */
+static int has_empty_log(const struct vt_chain *chain)
+{
+    return chain->pipe.decided_height == 0 &&
+           (chain->ctx.args.log.table->flags & VT_SF_VOLATILE) == 0;
+}
+
+/* A node that only follows the chain may keep no vote record. */
+static int may_have_lost_data(const struct vt_chain *chain)
+{
+    return loss_of(chain) != VT_LOSS_NONE || has_empty_log(chain);
+}
+
+/* Returns a configured peer that may hold the blocks of a chain that this
+ * validator has run and lost, or NULL. On a new network no record names a
+ * block, so nobody waits. */
+static const char *absent_peer(const struct vt_chain *chain)
+{
+    struct vt_world *world = chain->ctx.args.world;
+    const char *const *name = chain->rejoin.peers;
+
+    if (name == NULL || !chain->engine.is_paused ||
+        loss_of(chain) == VT_LOSS_NONE || !has_empty_log(chain) ||
+        vt_vote_record_height(chain->disk.votes) == 0) {
+        return NULL;
+    }
+    while (*name != NULL && world->ops->link(world, *name) != VT_LINK_DOWN) {
+        name++;
+    }
+    return *name;
+}
+
+/* The peers are told of this height, so that validators which know nothing
+ * themselves wait, too. */
+static void presume(struct vt_chain *chain)
+{
+    const int is_unsure =
+        absent_peer(chain) != NULL ||
+        (chain->rejoin.expects_archive && may_have_lost_data(chain));
+
+    chain->disk.presumed_height =
+        is_unsure ? chain->pipe.decided_height + 1 : 0;
+}
+
 void vt_rejoin_start(struct vt_chain *chain)
 {
     struct vt_world *world = chain->ctx.args.world;
@@ -37,6 +81,7 @@ void vt_rejoin_start(struct vt_chain *chain)
     chain->rejoin.warn_at_ns =
         vt_ctx_now(&chain->ctx) +
         (loss_of(chain) == VT_LOSS_EMPTY ? SETTLE_NS : 0);
+    presume(chain);
 }
 
 /* Whether nothing would stop a second signature, and it would cost stake. */
@@ -63,15 +108,10 @@ static int is_rolled_back(const struct vt_chain *chain)
            vt_vote_record_height(chain->disk.votes);
 }
 
-/* A restore knew of this block, and nobody has consented to undo it. */
+/* Nobody has consented to undo that block. */
 static int awaits_block(const struct vt_chain *chain)
 {
-    return chain->ctx.tip.height < chain->disk.mark.awaited_height;
-}
-
-static int awaits_archived(const struct vt_chain *chain)
-{
-    return chain->ctx.tip.height < chain->disk.archived_height;
+    return chain->ctx.tip.height < vt_disk_awaited_height(&chain->disk);
 }
 
 /* The highest such block that a peer has reported and this node lacks, or 0. */
@@ -268,6 +308,7 @@ void vt_rejoin_update(struct vt_chain *chain)
     char text[VT_PAUSE_TEXT];
     uint64_t now_ns;
 
+    presume(chain);
     if (vt_ctx_works(&chain->ctx) && chain->sync.taking == NULL) {
         check_awaited(chain);
     }
@@ -276,8 +317,7 @@ void vt_rejoin_update(struct vt_chain *chain)
         return;
     }
     now_ns = vt_ctx_now(&chain->ctx);
-    if (awaits_block(chain) || awaits_archived(chain) ||
-        chain->rejoin.expects_archive) {
+    if (awaits_block(chain)) {
         chain->rejoin.settled_ns = 0;
     } else if (is_new_chain(chain)) {
         resume(chain, 0, "the chain is new to a quorum of validators");
@@ -301,14 +341,20 @@ void vt_chain_expect_archive(struct vt_chain *chain)
     chain->rejoin.expects_archive = 1;
 }
 
+void vt_chain_expect_peers(struct vt_chain *chain, const char *const *names)
+{
+    chain->rejoin.peers = names;
+}
+
 int vt_chain_await_archived(struct vt_chain *chain, uint64_t height,
                             int64_t time_ms)
 {
     const int was_waiting =
         chain->rejoin.expects_archive && chain->engine.is_paused;
+    const int has_told_peers = vt_disk_awaited_height(&chain->disk) != 0;
 
     chain->rejoin.expects_archive = 0;
-    if (loss_of(chain) == VT_LOSS_NONE) {
+    if (!may_have_lost_data(chain) && !has_told_peers) {
         return 0;
     }
     chain->disk.archived_height =
@@ -329,7 +375,9 @@ vt_status vt_chain_resume_voting(struct vt_chain *chain, int discard)
     if (!vt_ctx_works(&chain->ctx) || chain->sync.taking != NULL) {
         return VT_E_STATE;
     }
-    if (awaits_block(chain) || awaits_archived(chain)) {
+    /* The operator may overrule what is only presumed. */
+    chain->disk.presumed_height = 0;
+    if (awaits_block(chain)) {
         return VT_E_DENIED;
     }
     resume(chain, discard, "the operator has asked for it");
@@ -362,6 +410,14 @@ int vt_rejoin_forbids(struct vt_chain *chain,
     return 1;
 }
 
+int vt_chain_awaits_epoch(const struct vt_chain *chain)
+{
+    return loss_of(chain) != VT_LOSS_NONE && needs_new_epoch(chain) &&
+           !awaits_block(chain) && awaited_by_peers(chain) == 0 &&
+           !(loss_of(chain) == VT_LOSS_EMPTY &&
+             chain->pipe.decided_height == 0);
+}
+
 static const char *awaited(const struct vt_chain *chain)
 {
     if (chain->rejoin.expects_archive) {
@@ -390,9 +446,14 @@ void vt_rejoin_describe(const struct vt_chain *chain, char out[VT_PAUSE_TEXT])
         [VT_LOSS_EMPTY] = "was empty",
         [VT_LOSS_UNKNOWN] = "was copied or restored",
         [VT_LOSS_RESTORED] = "was restored from a backup or repaired"};
+    const uint64_t tip = chain->ctx.tip.height;
+    const char *absent = absent_peer(chain);
 
     out[0] = '\0';
-    if (chain->engine.is_paused && awaits_block(chain)) {
+    if (!chain->engine.is_paused) {
+        return;
+    }
+    if (tip < chain->disk.mark.awaited_height) {
         (void)snprintf(out, VT_PAUSE_TEXT,
                        "this validator was restored from a backup, and does "
                        "not vote until it has block %" PRIu64
@@ -400,7 +461,7 @@ void vt_rejoin_describe(const struct vt_chain *chain, char out[VT_PAUSE_TEXT])
                        "`vtchain backup restore` again with --replace "
                        "--accept-loss",
                        chain->disk.mark.awaited_height);
-    } else if (chain->engine.is_paused && awaits_archived(chain)) {
+    } else if (tip < chain->disk.archived_height) {
         (void)snprintf(
             out, VT_PAUSE_TEXT,
             "this validator does not vote until it has block "
@@ -409,14 +470,23 @@ void vt_rejoin_describe(const struct vt_chain *chain, char out[VT_PAUSE_TEXT])
             "`vtchain backup restore --replace`. To give those blocks up, "
             "give [archive] an empty folder or prefix",
             chain->disk.archived_height);
-    } else if (chain->engine.is_paused && awaited_by_peers(chain) != 0) {
+    } else if (absent != NULL) {
         (void)snprintf(out, VT_PAUSE_TEXT,
-                       "this validator does not vote until it has block "
-                       "%" PRIu64 ", which a peer knows to be final; "
-                       "start a node that has it, or restore all nodes with "
-                       "--replace --accept-loss",
-                       awaited_by_peers(chain));
-    } else if (chain->engine.is_paused && loss_of(chain) != VT_LOSS_NONE) {
+                       "this validator has lost all blocks, and does not begin "
+                       "the chain anew while %.64s, which may have them, is "
+                       "away; start that node, or read `vtchain help chain "
+                       "resume-voting`",
+                       absent);
+    } else if (awaited_by_peers(chain) != 0) {
+        (void)snprintf(
+            out, VT_PAUSE_TEXT,
+            "this validator does not vote until it has block "
+            "%" PRIu64 ", which a peer knows to be final or still looks for; "
+            "see its status, "
+            "start a node that has the block, or restore all nodes with "
+            "--replace --accept-loss",
+            awaited_by_peers(chain));
+    } else if (loss_of(chain) != VT_LOSS_NONE) {
         (void)snprintf(out, VT_PAUSE_TEXT,
                        "this validator's data folder %s, so it does not vote "
                        "until %s; if that cannot happen, read `vtchain help "

@@ -195,6 +195,15 @@ vt_status vt_disk_open(struct vt_disk *disk, struct vt_base *base,
     return status;
 }
 
+uint64_t vt_disk_awaited_height(const struct vt_disk *disk)
+{
+    const uint64_t known = disk->mark.awaited_height > disk->archived_height
+                               ? disk->mark.awaited_height
+                               : disk->archived_height;
+
+    return known > disk->presumed_height ? known : disk->presumed_height;
+}
+
 vt_status vt_disk_open_votes(struct vt_disk *disk, struct vt_err *err)
 {
     const vt_status status =

@@ -31,6 +31,8 @@ struct vt_disk {
     struct vt_restore_mark mark;
     /* The newest block of its archive, if the node began with lost data. */
     uint64_t archived_height;
+    /* A block that a silent archive or peer may hold, or 0; see rejoin.c. */
+    uint64_t presumed_height;
     struct vt_behind *behind;
     uint64_t base_height; /* the log begins there; 0: genesis (base.h) */
     /* The base, or where pruning or a backfill has come. Any thread reads it.
@@ -38,6 +40,9 @@ struct vt_disk {
     _Atomic uint64_t first_height;
     struct vt_holds *holds;
 };
+
+/* The final block without which no validator that has lost data may vote. */
+uint64_t vt_disk_awaited_height(const struct vt_disk *disk);
 
 /* Returns VT_OK, VT_E_NOMEM. vt_disk_fini() follows a failure, too. */
 vt_status vt_disk_init(struct vt_disk *disk, struct vt_ctx *ctx);

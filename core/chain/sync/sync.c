@@ -98,10 +98,7 @@ static uint32_t ask_count(const struct vt_sync *sync)
 
 static void say_status(struct vt_sync *sync, uint32_t peer, int wants_answer)
 {
-    const struct vt_disk *disk = sync->pipe->disk;
-    const uint64_t awaited = disk->mark.awaited_height > disk->archived_height
-                                 ? disk->mark.awaited_height
-                                 : disk->archived_height;
+    const uint64_t awaited = vt_disk_awaited_height(sync->pipe->disk);
     uint8_t bytes[STATUS_LEN] = {0};
 
     vt_put_u64(bytes, sync->ctx->tip.height);
