@@ -27,6 +27,8 @@ struct eth_log {
     uint64_t subject; /* the slot of a deposit, or the number of a payout */
     uint64_t height, index;
     uint64_t place; /* of its transaction in the block; 0 if unknown */
+    int is_alone;   /* no other log of the vaults is in its block; the scan sets
+                       it */
     uint8_t vault[ETH_ADDRESS], token[ETH_ADDRESS];
     uint8_t amount_be[32], block[32], transaction[32];
 };

@@ -16,7 +16,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { KEY_URL, KEY_LOG_BLOCKS, KEY_GAS_PRICE_MAX };
+enum {
+    KEY_URL,
+    KEY_LOG_BLOCKS,
+    KEY_GAS_PRICE_MAX,
+    KEY_UNDONE_UNTIL,
+    KEY_RELAYED
+};
 static const struct vt_key ethereum_keys[] = {
     {"url", VT_T_STRING, VT_KF_SECRET, "http://127.0.0.1:8545", "1..512",
      "URL of the node's JSON-RPC interface; its host must be in `hosts`.",
@@ -26,6 +32,13 @@ static const struct vt_key ethereum_keys[] = {
      "0.1"},
     {"gas_price_max", VT_T_UINT, 0, "200", "1..1000000",
      "The most that the operator pays for a unit of gas, in gwei.", "0.1"},
+    {"undone_until", VT_T_UINT, 0, "0", "0..1000000000000",
+     "The highest number that a payout can have which a restore has undone.",
+     "0.3"},
+    {"relayed", VT_T_STRING, 0, "", "0..256",
+     "The outcomes of relayed payouts that nothing proves, such as `7:paid "
+     "9:failed`.",
+     "0.3"},
 };
 
 /* "eip155:" and a decimal number without leading zeros. */
@@ -59,6 +72,7 @@ static vt_status ethereum_open(const struct vt_host *host,
                                struct vt_ad **out, struct vt_err *err)
 {
     const struct vt_view url = cfg->bytes(cfg, KEY_URL);
+    const struct vt_view relayed = cfg->bytes(cfg, KEY_RELAYED);
     const struct vt_svc_net *net =
         host->service(host, VT_SVC_HTTP, VT_UPTO(struct vt_svc_net, ask));
     uint64_t chain_id = 0;
@@ -86,6 +100,9 @@ static vt_status ethereum_open(const struct vt_host *host,
     ad->chain_id = chain_id;
     ad->log_blocks = cfg->u64(cfg, KEY_LOG_BLOCKS);
     ad->price_cap = cfg->u64(cfg, KEY_GAS_PRICE_MAX) * ETH_GWEI;
+    ad->undone_until = cfg->u64(cfg, KEY_UNDONE_UNTIL);
+    (void)snprintf(ad->relayed, sizeof ad->relayed, " %.*s ", (int)relayed.len,
+                   relayed.len == 0 ? "" : (const char *)relayed.ptr);
     *out = ad;
     return VT_OK;
 }

@@ -16,7 +16,7 @@
 #define ETH_GWEI UINT64_C(1000000000)
 /* As many transactions of one account as geth's pool promises to keep. */
 #define ETH_PENDING_MAX 16u
-/* After so many failures, a relayed payout counts without its trace. */
+/* After so many failures, a relayed payout is judged without its trace. */
 #define ETH_TRACE_ATTEMPTS 30u
 
 /* What was last sent with a nonce. Forgetting it costs only a fee bump. */
@@ -33,6 +33,8 @@ struct vt_ad {
     uint64_t log_blocks;
     uint64_t price_cap;      /* in wei per gas */
     uint32_t trace_failures; /* since payouts were last checked to the end */
+    uint64_t undone_until;
+    char relayed[256 + 3]; /* the option, between two spaces */
     struct eth_key key;
     struct eth_sent sent[ETH_PENDING_MAX]; /* indexed by nonce, as a ring */
 };

@@ -36,6 +36,13 @@ struct order {
     uint8_t digest[32];
 };
 
+enum field { FIELD_TOKEN = 1, FIELD_TO, FIELD_AMOUNT };
+
+static const uint8_t *field_of(const struct order *order, enum field field)
+{
+    return order->fields.at + (size_t)field * ETH_WORD;
+}
+
 static vt_status read_recipient(struct vt_ad *ad,
                                 const struct vt_ad_payout *payout,
                                 uint8_t to[ETH_ADDRESS], struct vt_err *err)
@@ -323,12 +330,64 @@ static void warn_untraced(const struct vt_ad *ad, const struct eth_log *log,
     eth_to_text(log->transaction, 32, transaction);
     (void)snprintf(line, sizeof line,
                    "payout %" PRIu64 " counts as paid, but transaction %s "
-                   "relayed it and cannot be traced; after a restore, compare "
-                   "its recipient and amount: %.256s",
+                   "relayed it and cannot be traced; after a restore, set "
+                   "undone_until to have such payouts proven: %.256s",
                    log->subject, transaction, why);
     if (out != NULL) {
         out->put(host, VT_LOG_WARN, line, strlen(line));
     }
+}
+
+/* ---- without a trace ----------------------------------------------------- */
+
+/* A transaction in which another contract has called `pay`. */
+struct relay {
+    const struct vt_ad_payout *payout;
+    const struct order *order;
+    const struct eth_log *log;
+    const char *input;
+    const char *expected; /* the call of the payout, up to its gas */
+};
+
+/* Reads bytes from the middle of a hexadecimal text. */
+static int read_part(const char *text, size_t offset, uint8_t *out, size_t len)
+{
+    char part[2 + 2 * PAYOUT_WORDS * ETH_WORD + 1] = "0x";
+
+    if (strnlen(text, 2 * (offset + len)) < 2 * (offset + len)) {
+        return 0;
+    }
+    memcpy(part + 2, text + 2 * offset, 2 * len);
+    return eth_read_data(part, out, len);
+}
+
+/* Reads a call of `pay`, if the vault would take its signatures. */
+static int read_signed(const struct vt_ad *ad, const struct vt_ad_vault *vault,
+                       const char *call, struct order *out)
+{
+    const size_t signatures_at = 4 + (PAYOUT_WORDS + 2) * ETH_WORD;
+    uint8_t signature[ETH_SIGNATURE];
+    uint32_t count = 0;
+
+    out->fields.len = (size_t)PAYOUT_WORDS * ETH_WORD;
+    if (!read_part(call, 4, out->fields.at, out->fields.len)) {
+        return 0;
+    }
+    memcpy(out->token, field_of(out, FIELD_TOKEN) + ETH_WORD - ETH_ADDRESS,
+           ETH_ADDRESS);
+    memcpy(out->to, field_of(out, FIELD_TO) + ETH_WORD - ETH_ADDRESS,
+           ETH_ADDRESS);
+    set_digest(out, ad->chain_id, vault->locator.ptr);
+    for (uint32_t i = 0;
+         i < vault->keys.count && count < vault->threshold &&
+         read_part(call, signatures_at + (size_t)count * ETH_SIGNATURE,
+                   signature, sizeof signature);
+         i++) {
+        count += eth_is_signed(&ad->key, out->digest,
+                               (struct vt_view){signature, sizeof signature},
+                               VT_AT(struct vt_view, vault->keys, i)->ptr) != 0;
+    }
+    return count == vault->threshold;
 }
 
 static int differs(const char *input, const char *expected)
@@ -336,12 +395,161 @@ static int differs(const char *input, const char *expected)
     return strncasecmp(input, expected, strlen(expected)) != 0;
 }
 
-/* A trace that the node will never give must neither stop the scan nor return
- * an amount that was paid. */
-static vt_status compare_relayed(struct vt_ad *ad, const struct eth_log *log,
-                                 const char *expected, int *is_other,
-                                 struct vt_err *err)
+/* Signatures in the input prove that an undone payout has this number. They do
+ * not prove that it was paid, because a relay may pass on something else. */
+static int find_undone(const struct vt_ad *ad, const struct relay *r,
+                       struct order *out)
 {
+    for (const char *at = r->input; *at != '\0'; at++) {
+        if (strncasecmp(at, r->expected + 2, (size_t)2 * (4 + ETH_WORD)) == 0 &&
+            differs(at, r->expected + 2) &&
+            read_signed(ad, r->payout->vault, at, out)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static int has_data(const json_t *value, const uint8_t *expected, size_t len)
+{
+    uint8_t found[ETH_WORD];
+
+    return eth_read_data(json_string_value(value), found, len) &&
+           memcmp(found, expected, len) == 0;
+}
+
+/* Whether the token logged this transfer between the vault's previous event and
+ * that of the payout. */
+static int shows_transfer(struct vt_ad *ad, const struct eth_log *log,
+                          const struct order *order)
+{
+    static const char event[] = "Transfer(address,address,uint256)";
+    struct vt_err ignored = {.size = sizeof ignored};
+    uint8_t from[ETH_WORD] = {0};
+    json_t *receipt = NULL;
+    const json_t *logs;
+    uint8_t topic[32];
+    int is_shown = 0;
+
+    (void)outside_call(&ad->rpc, "eth_getTransactionReceipt",
+                       json_pack("[o]", eth_json_data(log->transaction, 32)),
+                       &receipt, &ignored);
+    logs = json_object_get(receipt, "logs");
+    eth_keccak(event, strlen(event), topic);
+    memcpy(from + ETH_WORD - ETH_ADDRESS, log->vault, ETH_ADDRESS);
+    for (size_t i = 0; i < json_array_size(logs); i++) {
+        const json_t *item = json_array_get(logs, i);
+        const json_t *address = json_object_get(item, "address");
+        const json_t *topics = json_object_get(item, "topics");
+        uint64_t index;
+
+        if (!eth_read_u64(json_string_value(json_object_get(item, "logIndex")),
+                          &index) ||
+            index >= log->index) {
+            break;
+        }
+        is_shown &= !has_data(address, log->vault, ETH_ADDRESS);
+        is_shown |= has_data(address, order->token, ETH_ADDRESS) &&
+                    has_data(json_array_get(topics, 0), topic, ETH_WORD) &&
+                    has_data(json_array_get(topics, 1), from, ETH_WORD) &&
+                    has_data(json_array_get(topics, 2),
+                             field_of(order, FIELD_TO), ETH_WORD) &&
+                    has_data(json_object_get(item, "data"),
+                             field_of(order, FIELD_AMOUNT), ETH_WORD);
+    }
+    is_shown &= has_data(json_object_get(receipt, "blockHash"), log->block, 32);
+    json_decref(receipt);
+    return is_shown;
+}
+
+/* Whether an account had exactly this much more ETH at one height than at the
+ * other. */
+static int has_more_by(struct vt_ad *ad, const uint8_t *account,
+                       uint64_t richer, uint64_t poorer,
+                       const uint8_t amount_be[32])
+{
+    struct vt_err ignored = {.size = sizeof ignored};
+    const uint64_t heights[] = {richer, poorer};
+    uint8_t balances[2][ETH_WORD];
+    unsigned sum = 0;
+    int result = 1;
+
+    for (size_t i = 0; i < 2 && result; i++) {
+        result = eth_ask_quantity(ad, "eth_getBalance",
+                                  json_pack("[o, o]",
+                                            eth_json_data(account, ETH_ADDRESS),
+                                            eth_json_quantity(heights[i])),
+                                  balances[i], &ignored) == VT_OK;
+    }
+    for (size_t i = ETH_WORD; i > 0 && result; i--) {
+        sum = (sum >> 8) + balances[1][i - 1] + amount_be[i - 1];
+        result = (uint8_t)sum == balances[0][i - 1];
+    }
+    return result;
+}
+
+/* Whether the ledger shows the effect of an order. Anybody can pay a recipient,
+ * so the vault must have lost the ETH, too, with no deposit to hide a loss. */
+static int shows_effect(struct vt_ad *ad, const struct eth_log *log,
+                        const struct order *order)
+{
+    const uint8_t *amount = field_of(order, FIELD_AMOUNT);
+
+    if (!eth_fits(field_of(order, FIELD_TOKEN), 0)) {
+        return shows_transfer(ad, log, order);
+    }
+    return log->is_alone &&
+           has_more_by(ad, log->vault, log->height - 1, log->height, amount) &&
+           has_more_by(ad, order->to, log->height, log->height - 1, amount);
+}
+
+static int is_listed(const struct vt_ad *ad, uint64_t number,
+                     const char *outcome)
+{
+    char entry[40];
+
+    (void)snprintf(entry, sizeof entry, " %" PRIu64 ":%s ", number, outcome);
+    return strstr(ad->relayed, entry) != NULL;
+}
+
+/* Anybody may relay a payout, so that alone must not stop the scan. It stops
+ * only if an undone payout may have the number, and nothing tells which was
+ * paid. */
+static vt_status judge_untraced(struct vt_ad *ad, const struct relay *r,
+                                const char *why, int *is_other,
+                                struct vt_err *err)
+{
+    const uint64_t number = r->payout->number;
+    char transaction[2 + 2 * 32 + 1];
+    struct order undone = {0};
+    const int has_undone = find_undone(ad, r, &undone);
+
+    if (!has_undone && number > ad->undone_until) {
+        warn_untraced(ad, r->log, why);
+        return VT_OK;
+    }
+    *is_other = has_undone && shows_effect(ad, r->log, &undone);
+    if (*is_other != shows_effect(ad, r->log, r->order)) {
+        return VT_OK;
+    }
+    *is_other = is_listed(ad, number, "failed");
+    if (*is_other != is_listed(ad, number, "paid")) {
+        return VT_OK;
+    }
+    eth_to_text(r->log->transaction, 32, transaction);
+    return outside_fail(err, VT_E_DENIED,
+                        "transaction %s relayed payout %" PRIu64
+                        " or an undone one; use a node with "
+                        "traces, or set relayed = %" PRIu64 ":paid or %" PRIu64
+                        ":failed",
+                        transaction, number, number, number);
+}
+
+static vt_status compare_relayed(struct vt_ad *ad, const struct relay *r,
+                                 int *is_other, struct vt_err *err)
+{
+    const struct eth_log *log = r->log;
+    const char *expected = r->expected;
     static const char method[] = "debug_traceTransaction";
     struct vt_err why = {.size = sizeof why};
     json_t *trace = NULL;
@@ -362,10 +570,8 @@ static vt_status compare_relayed(struct vt_ad *ad, const struct eth_log *log,
                             "cannot trace payout %" PRIu64 ": %.200s",
                             log->subject, why.text);
     }
-    if (status != VT_OK) {
-        warn_untraced(ad, log, why.text);
-    }
-    return VT_OK;
+    return status == VT_OK ? VT_OK
+                           : judge_untraced(ad, r, why.text, is_other, err);
 }
 
 /* The log has only the number, so the rest comes from the call. Its gas is no
@@ -404,7 +610,9 @@ vt_status eth_is_other_payout(struct vt_ad *ad,
         if (pay_input(result, log->vault, expected) != NULL) {
             *is_other = differs(input, expected);
         } else {
-            status = compare_relayed(ad, log, expected, is_other, err);
+            const struct relay relay = {payout, &order, log, input, expected};
+
+            status = compare_relayed(ad, &relay, is_other, err);
         }
     }
     json_decref(result);

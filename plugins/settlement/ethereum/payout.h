@@ -15,8 +15,8 @@ vt_status eth_sign_payout(struct vt_ad *ad, const struct vt_ad_payout *payout,
 vt_status eth_send(struct vt_ad *ad, const struct vt_ad_payout *payout,
                    struct vt_tab signatures, struct vt_err *err);
 /* Tells whether the transaction of a log with the payout's number paid
- * something else. A call that another contract made is seen only if the node
- * traces calls. Returns VT_E_IO if a later attempt may get that trace. */
+ * something else. Returns VT_E_IO if a later attempt may get the trace of a
+ * relayed call, and VT_E_DENIED if nothing tells it from an undone payout. */
 vt_status eth_is_other_payout(struct vt_ad *ad,
                               const struct vt_ad_payout *payout,
                               const struct eth_log *log, int *is_other,

@@ -214,6 +214,9 @@ static vt_status check_payments(struct vt_ad *ad, const struct reading *reading,
             log->kind == VT_AD_PAID ? payout_of(reading->scan, log) : NULL;
         int is_other = 0;
 
+        log->is_alone =
+            (i == 0 || log[-1].height != log->height) &&
+            (i + 1 == reading->count || log[1].height != log->height);
         if (payout != NULL) {
             status = eth_is_other_payout(ad, payout, log, &is_other, err);
         }

@@ -4,6 +4,7 @@
  */
 #include <vt/plugin.h>
 
+#include "../answer.h"
 #include "simulated.h"
 #include "unit/suite.h"
 
@@ -30,20 +31,27 @@ static struct {
     uint8_t ids[8][VT_AD_ID_MAX];
 } events;
 
+static uint64_t undone_until;
+static const char *relayed = "";
+
 static uint64_t option_number(const struct vt_cfg *self, uint32_t index)
 {
     const struct vt_key *option =
         VT_AT(struct vt_key, VT_PLUGIN_SYMBOL(ethereum).keys, index);
 
     (void)self;
+    if (strcmp(option->name, "undone_until") == 0) {
+        return undone_until;
+    }
     return strcmp(option->name, "log_blocks") == 0 ? 64 : CAP_GWEI;
 }
 
 static struct vt_view option_text(const struct vt_cfg *self, uint32_t index)
 {
+    const char *text = index == 0 ? "simulated" : relayed;
+
     (void)self;
-    (void)index;
-    return (struct vt_view){(const uint8_t *)"simulated", 9};
+    return (struct vt_view){(const uint8_t *)text, strlen(text)};
 }
 
 static vt_status restart_on(const char *network)
@@ -76,7 +84,8 @@ static void set_up(void)
                               .is_mining = 1,
                               .syncing = "false",
                               .logs = json_array()};
-    key_bytes.len = locator.len = 0;
+    key_bytes.len = locator.len = undone_until = 0;
+    relayed = "";
     ck_assert_int_eq(restart_on("eip155:1"), VT_OK);
     ck_assert_int_eq(adapter->public_key(ad, SINK(&key_bytes), &err), VT_OK);
     key = (struct vt_view){key_bytes.at, key_bytes.len};
@@ -342,6 +351,102 @@ START_TEST(a_payout_fails_only_if_another_one_took_its_number)
 }
 END_TEST
 
+#define RECIPIENT "0x1111111111111111111111111111111111111111"
+#define UNDONE "0x2222222222222222222222222222222222222222"
+#define TOKEN "0x3333333333333333333333333333333333333333"
+
+static void put_address(struct eth_bytes *out, const char *text)
+{
+    uint8_t address[ETH_ADDRESS] = {0};
+
+    (void)eth_read_data(text, address, sizeof address);
+    eth_put_word(out, address, sizeof address);
+}
+
+/* A relay's input has a payout of the same amount to another recipient. */
+static void relay_undone(int is_signed)
+{
+    struct vt_ad_payout undone = payout;
+    struct eth_bytes signature = {0};
+    struct eth_bytes input = {3, {1, 2, 3}};
+
+    undone.address = is_signed ? UNDONE : TOKEN;
+    ck_assert_int_eq(adapter->sign(ad, &undone, SINK(&signature), &err), VT_OK);
+    eth_put_selector(&input,
+                     "pay((uint64,address,address,uint128,bool,uint32),bytes)");
+    eth_put_number(&input, payout.number);
+    put_address(&input, payout.token);
+    put_address(&input, UNDONE);
+    eth_put(&input, payout.amount_be, ETH_WORD);
+    eth_put_number(&input, 0);
+    eth_put_number(&input, 400000);
+    eth_put_last_bytes(&input, 6, &signature);
+    json_decref(node.transaction);
+    node.transaction = call_of("CALL", 0);
+    json_object_set_new(node.transaction, "to", json_null());
+    json_object_set_new(node.transaction, "input",
+                        eth_json_data(input.at, input.len));
+}
+
+/* The vault has lost `lost`, and that address has got the payout's amount. */
+static void show_payment(const char *to, uint8_t lost)
+{
+    static const char event[] = "Transfer(address,address,uint256)";
+    char from[ETH_ADDRESS_TEXT];
+    struct eth_bytes words = {0};
+    uint8_t block[32];
+
+    eth_to_text(locator.at, ETH_ADDRESS, from);
+    eth_put_hash(&words, event, strlen(event));
+    put_address(&words, from);
+    put_address(&words, to);
+    eth_put_number(&words, lost);
+    simulated_block(101, block);
+    json_decref(node.receipt);
+    json_decref(node.balances);
+    node.receipt = json_pack(
+        "{s:o, s:[{s:s, s:s, s:[o, o, o], s:o}]}", "blockHash",
+        eth_json_data(block, 32), "logs", "address", TOKEN, "logIndex", "0x0",
+        "topics", eth_json_data(words.at, 32), eth_json_data(words.at + 32, 32),
+        eth_json_data(words.at + 64, 32), "data",
+        eth_json_data(words.at + 96, 32));
+    node.balances =
+        json_pack("{s:[s, o], s:[s, s]}", from, "0x100",
+                  eth_json_quantity(256u - lost), to, "0xff", "0x106");
+}
+
+/* For ETH, and for a token. */
+START_TEST(an_untraced_payout_needs_proof_if_an_undone_one_may_exist)
+{
+    payout.token = _i == 0 ? "" : TOKEN;
+    payout.amount_be[31] = 7;
+    add_log(PAID, payout.number, 101, 1, 1);
+    relay_undone(0);
+    expect_untraced();
+    relay_undone(1);
+    expect(scan_from(0), VT_E_DENIED, "relayed = 5:paid or 5:failed");
+    show_payment(UNDONE, 7);
+    ck_assert_uint_eq(outcome(), VT_AD_FAILED);
+    show_payment(RECIPIENT, 7); /* The input was a decoy. */
+    ck_assert_uint_eq(outcome(), VT_AD_PAID);
+
+    undone_until = payout.number;
+    ck_assert_int_eq(restart_on("eip155:1"), VT_OK);
+    relay_undone(0);
+    ck_assert_uint_eq(outcome(), VT_AD_PAID);
+    show_payment(RECIPIENT, 8);
+    expect(scan_from(0), VT_E_DENIED, "or an undone one");
+    for (int is_paid = 0; is_paid < 2; is_paid++) {
+        relayed = is_paid ? "15:failed 5:paid" : "5:failed 15:paid";
+        ck_assert_int_eq(restart_on("eip155:1"), VT_OK);
+        ck_assert_uint_eq(outcome(), is_paid ? VT_AD_PAID : VT_AD_FAILED);
+    }
+    json_decref(node.transaction);
+    json_decref(node.receipt);
+    json_decref(node.balances);
+}
+END_TEST
+
 START_TEST(a_deposit_keeps_its_id_in_another_block)
 {
     uint8_t first[2][VT_AD_ID_MAX];
@@ -444,6 +549,8 @@ int main(void)
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         tcase_add_test(tcase, tests[i]);
     }
+    tcase_add_loop_test(
+        tcase, an_untraced_payout_needs_proof_if_an_undone_one_may_exist, 0, 2);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);
 }

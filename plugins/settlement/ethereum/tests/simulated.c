@@ -105,8 +105,20 @@ static json_t *take_transaction(const char *text)
     return result(json_string("0x"));
 }
 
-static json_t *answer_to(const char *method, const json_t *first)
+static json_t *get_balance(const json_t *params)
 {
+    const json_t *pair = json_object_get(
+        node.balances, json_string_value(json_array_get(params, 0)));
+
+    return pair == NULL
+               ? refuse(-32000, "missing trie node")
+               : result(json_incref(json_array_get(
+                     pair, number_of(json_array_get(params, 1)) > 100)));
+}
+
+static json_t *answer_to(const char *method, const json_t *params)
+{
+    const json_t *first = json_array_get(params, 0);
     static const uint8_t zero[32];
     const struct {
         const char *method;
@@ -144,6 +156,13 @@ static json_t *answer_to(const char *method, const json_t *first)
         answer_status = node.trace_status;
         return refuse(-32000, node.trace_error);
     }
+    if (strcmp(method, "eth_getTransactionReceipt") == 0 &&
+        node.receipt != NULL) {
+        return result(json_incref(node.receipt));
+    }
+    if (strcmp(method, "eth_getBalance") == 0 && node.balances != NULL) {
+        return get_balance(params);
+    }
     if (strcmp(method, "eth_getStorageAt") == 0) {
         return result(eth_json_data(node.creator, ETH_ADDRESS));
     }
@@ -164,7 +183,7 @@ static vt_status ask(const struct vt_host *host,
         json_loadb((const char *)request->body.ptr, request->body.len, 0, NULL);
     json_t *answer =
         answer_to(json_string_value(json_object_get(call, "method")),
-                  json_array_get(json_object_get(call, "params"), 0));
+                  json_object_get(call, "params"));
     char *text = json_dumps(answer, 0);
     const vt_status status = sink->write(sink, text, strlen(text));
 

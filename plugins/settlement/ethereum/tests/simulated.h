@@ -12,17 +12,19 @@
 
 struct simulated {
     uint64_t chain_id, height, nonce, price, tip;
-    uint64_t fork;                /* part of the id of every block */
-    uint64_t span_max;            /* of a request for logs */
-    int forks_at_logs;            /* the fork changes during that request */
-    int is_mining;                /* a transaction is mined at once */
-    const char *syncing;          /* JSON; NULL if the method is missing */
-    const char *refusal;          /* of every transaction, or NULL */
-    json_t *logs;                 /* the answer to every request for logs */
-    json_t *transaction, *trace;  /* of every log; NULL if refused */
-    const char *trace_error;      /* its message, if there is no trace */
-    uint32_t trace_status;        /* the HTTP status of that error */
-    char warning[512];            /* the last line of the adapter's log */
+    uint64_t fork;               /* part of the id of every block */
+    uint64_t span_max;           /* of a request for logs */
+    int forks_at_logs;           /* the fork changes during that request */
+    int is_mining;               /* a transaction is mined at once */
+    const char *syncing;         /* JSON; NULL if the method is missing */
+    const char *refusal;         /* of every transaction, or NULL */
+    json_t *logs;                /* the answer to every request for logs */
+    json_t *transaction, *trace; /* of every log; NULL if refused */
+    json_t *receipt;             /* the same */
+    json_t *balances;        /* by address: before block 101, and from it on */
+    const char *trace_error; /* its message, if there is no trace */
+    uint32_t trace_status;   /* the HTTP status of that error */
+    char warning[512];       /* the last line of the adapter's log */
     uint8_t creator[ETH_ADDRESS]; /* storage slot 0 of every account */
     unsigned offers;
     struct {
