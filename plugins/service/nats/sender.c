@@ -179,7 +179,8 @@ static void format_id(const struct nats_where *where,
                       const struct sv_event *event, char out[NAME_SIZE])
 {
     static const char member[] = "\"block\":\"";
-    const char *block = strstr(event->data, member);
+    const char *block =
+        where->has_block_in_id ? strstr(event->data, member) : NULL;
     uint64_t hash = UINT64_C(0xcbf29ce484222325);
     char suffix[66] = "";
 
@@ -188,7 +189,7 @@ static void format_id(const struct nats_where *where,
             hash = (hash ^ (uint8_t)event->data[i]) * UINT64_C(0x100000001b3);
         }
         (void)snprintf(suffix, sizeof suffix, "/%016" PRIx64, hash);
-    } else if (where->has_block_in_id && block != NULL) {
+    } else if (block != NULL) {
         (void)snprintf(suffix, sizeof suffix, "/%.64s", block + strlen(member));
     }
     (void)snprintf(out, NAME_SIZE, "%s/%s/%s%s", event->chain, event->name,
