@@ -74,6 +74,12 @@ struct vt_sv_event {
  *        of the old one may arrive until "start". Returns nothing. Thread: any.
  * path   how the names of the instance's files begin, as "DATA/NAME"; "" if the
  *        node has no data folder.
+ *
+ * Since ABI 1.2:
+ *
+ * forked (an index) says that the failure which it has just reported is a fork:
+ *        at this height the chain has one block, and the index another. The
+ *        next report ends that. Returns nothing. Thread: any.
  */
 struct vt_sv_feed {
     uint32_t size;
@@ -82,6 +88,9 @@ struct vt_sv_feed {
     void (*report)(const struct vt_sv_feed *feed, const char *failure) VT_ANY;
     void (*seek)(const struct vt_sv_feed *feed, uint64_t height) VT_ANY;
     const char *path;
+    void (*forked)(const struct vt_sv_feed *feed, uint64_t height,
+                   const uint8_t chain_block[32],
+                   const uint8_t index_block[32]) VT_ANY;
 };
 
 /*

@@ -78,6 +78,21 @@ static void f_seek(const struct vt_sv_feed *feed, uint64_t height)
     }
 }
 
+static void f_forked(const struct vt_sv_feed *feed, uint64_t height,
+                     const uint8_t chain_block[32],
+                     const uint8_t index_block[32])
+{
+    const struct vt_sv *sv = (const struct vt_sv *)(const void *)feed;
+
+    if (atomic_load(&sv->is_over)) {
+        vt_violation(sv->w->stem, 0, "R32: forked: called after destroy");
+    } else if ((own(sv->w)->flags & VT_SV_INDEX) == 0) {
+        vt_violation(sv->w->stem, 0, "R46: forked: it is not an index");
+    } else {
+        sv->real->forked(sv->real, height, chain_block, index_block);
+    }
+}
+
 static vt_status v_create(const struct vt_host *host, const struct vt_cfg *cfg,
                           const struct vt_sv_feed *feed, struct vt_sv **out,
                           struct vt_err *err)
@@ -97,6 +112,10 @@ static vt_status v_create(const struct vt_host *host, const struct vt_cfg *cfg,
         sv->feed.report = f_report;
         sv->feed.seek = f_seek;
         sv->feed.path = feed->path;
+    }
+    if (VT_HAS(struct vt_sv_feed, feed, forked)) {
+        sv->feed.size = VT_UPTO(struct vt_sv_feed, forked);
+        sv->feed.forked = f_forked;
     }
     sv->real = feed;
     sv->w = w;

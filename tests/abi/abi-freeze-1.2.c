@@ -581,7 +581,8 @@ MEMBER(vt_sv_feed, taken, 8, 8, 8, 4, 8, 4, void (*)(const struct vt_sv_feed *fe
 MEMBER(vt_sv_feed, report, 16, 8, 12, 4, 12, 4, void (*)(const struct vt_sv_feed *feed, const char *failure));
 MEMBER(vt_sv_feed, seek, 24, 8, 16, 4, 16, 4, void (*)(const struct vt_sv_feed *feed, uint64_t height));
 MEMBER(vt_sv_feed, path, 32, 8, 20, 4, 20, 4, const char *);
-STRUCT(vt_sv_feed, path, 40, 40, 24, 24, 24, 24);
+MEMBER(vt_sv_feed, forked, 40, 8, 24, 4, 24, 4, void (*)(const struct vt_sv_feed *feed, uint64_t height, const uint8_t chain_block[32], const uint8_t index_block[32]));
+STRUCT(vt_sv_feed, forked, 48, 48, 28, 28, 28, 28);
 
 MEMBER(vt_service, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_service, flags, 4, 4, 4, 4, 4, 4, uint32_t);

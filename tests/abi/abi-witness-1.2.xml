@@ -1667,7 +1667,7 @@
         <var-decl name='data' type-id='type-id-39' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_sv_feed' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-189'>
+    <class-decl name='vt_sv_feed' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-189'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-31' visibility='default'/>
       </data-member>
@@ -1686,8 +1686,11 @@
       <data-member access='public' layout-offset-in-bits='256'>
         <var-decl name='path' type-id='type-id-33' visibility='default'/>
       </data-member>
+      <data-member access='public' layout-offset-in-bits='320'>
+        <var-decl name='forked' type-id='type-id-192' visibility='default'/>
+      </data-member>
     </class-decl>
-    <class-decl name='vt_sv_request' size-in-bits='576' is-struct='yes' visibility='default' id='type-id-192'>
+    <class-decl name='vt_sv_request' size-in-bits='576' is-struct='yes' visibility='default' id='type-id-193'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-31' visibility='default'/>
       </data-member>
@@ -1710,12 +1713,12 @@
         <var-decl name='body' type-id='type-id-39' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_sv_response' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-193'>
+    <class-decl name='vt_sv_response' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-194'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-31' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='32'>
-        <var-decl name='error' type-id='type-id-194' visibility='default'/>
+        <var-decl name='error' type-id='type-id-195' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
         <var-decl name='message' type-id='type-id-33' visibility='default'/>
@@ -1733,7 +1736,7 @@
         <var-decl name='reserved' type-id='type-id-31' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_svc_clock' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-195'>
+    <class-decl name='vt_svc_clock' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-196'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-31' visibility='default'/>
       </data-member>
@@ -1741,13 +1744,13 @@
         <var-decl name='reserved' type-id='type-id-31' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='mono_ns' type-id='type-id-196' visibility='default'/>
+        <var-decl name='mono_ns' type-id='type-id-197' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='wall_ms' type-id='type-id-197' visibility='default'/>
+        <var-decl name='wall_ms' type-id='type-id-198' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_svc_crypto' size-in-bits='448' is-struct='yes' visibility='default' id='type-id-198'>
+    <class-decl name='vt_svc_crypto' size-in-bits='448' is-struct='yes' visibility='default' id='type-id-199'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-31' visibility='default'/>
       </data-member>
@@ -1755,25 +1758,25 @@
         <var-decl name='reserved' type-id='type-id-31' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='hash' type-id='type-id-199' visibility='default'/>
+        <var-decl name='hash' type-id='type-id-200' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='verify' type-id='type-id-200' visibility='default'/>
+        <var-decl name='verify' type-id='type-id-201' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='vrf_verify' type-id='type-id-201' visibility='default'/>
+        <var-decl name='vrf_verify' type-id='type-id-202' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='aggregate' type-id='type-id-202' visibility='default'/>
+        <var-decl name='aggregate' type-id='type-id-203' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='320'>
-        <var-decl name='verify_aggregate' type-id='type-id-203' visibility='default'/>
+        <var-decl name='verify_aggregate' type-id='type-id-204' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='384'>
-        <var-decl name='check_flaw' type-id='type-id-204' visibility='default'/>
+        <var-decl name='check_flaw' type-id='type-id-205' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_svc_log' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-205'>
+    <class-decl name='vt_svc_log' size-in-bits='192' is-struct='yes' visibility='default' id='type-id-206'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-31' visibility='default'/>
       </data-member>
@@ -1781,13 +1784,13 @@
         <var-decl name='reserved' type-id='type-id-31' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='put' type-id='type-id-206' visibility='default'/>
+        <var-decl name='put' type-id='type-id-207' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='enabled' type-id='type-id-207' visibility='default'/>
+        <var-decl name='enabled' type-id='type-id-208' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_svc_metrics' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-208'>
+    <class-decl name='vt_svc_metrics' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-209'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-31' visibility='default'/>
       </data-member>
@@ -1795,19 +1798,19 @@
         <var-decl name='reserved' type-id='type-id-31' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='counter' type-id='type-id-209' visibility='default'/>
+        <var-decl name='counter' type-id='type-id-210' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='gauge' type-id='type-id-209' visibility='default'/>
+        <var-decl name='gauge' type-id='type-id-210' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='add' type-id='type-id-210' visibility='default'/>
+        <var-decl name='add' type-id='type-id-211' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='set' type-id='type-id-211' visibility='default'/>
+        <var-decl name='set' type-id='type-id-212' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_svc_native' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-212'>
+    <class-decl name='vt_svc_native' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-213'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-31' visibility='default'/>
       </data-member>
@@ -1815,22 +1818,22 @@
         <var-decl name='reserved' type-id='type-id-31' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='folder' type-id='type-id-213' visibility='default'/>
+        <var-decl name='folder' type-id='type-id-214' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='sha256' type-id='type-id-214' visibility='default'/>
+        <var-decl name='sha256' type-id='type-id-215' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='open' type-id='type-id-215' visibility='default'/>
+        <var-decl name='open' type-id='type-id-216' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='symbol' type-id='type-id-216' visibility='default'/>
+        <var-decl name='symbol' type-id='type-id-217' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='320'>
-        <var-decl name='close' type-id='type-id-217' visibility='default'/>
+        <var-decl name='close' type-id='type-id-218' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_svc_net' size-in-bits='128' is-struct='yes' visibility='default' id='type-id-218'>
+    <class-decl name='vt_svc_net' size-in-bits='128' is-struct='yes' visibility='default' id='type-id-219'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-31' visibility='default'/>
       </data-member>
@@ -1838,7 +1841,7 @@
         <var-decl name='reserved' type-id='type-id-31' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='ask' type-id='type-id-219' visibility='default'/>
+        <var-decl name='ask' type-id='type-id-220' visibility='default'/>
       </data-member>
     </class-decl>
     <class-decl name='vt_tab' size-in-bits='128' is-struct='yes' visibility='default' id='type-id-37'>
@@ -1852,7 +1855,7 @@
         <var-decl name='stride' type-id='type-id-31' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_verify_item' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-220'>
+    <class-decl name='vt_verify_item' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-221'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='member' type-id='type-id-31' visibility='default'/>
       </data-member>
@@ -1871,10 +1874,10 @@
         <var-decl name='ptr' type-id='type-id-146' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='len' type-id='type-id-221' visibility='default'/>
+        <var-decl name='len' type-id='type-id-222' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_vm_frame' size-in-bits='1984' is-struct='yes' visibility='default' id='type-id-222'>
+    <class-decl name='vt_vm_frame' size-in-bits='1984' is-struct='yes' visibility='default' id='type-id-223'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-31' visibility='default'/>
       </data-member>
@@ -1918,7 +1921,7 @@
         <var-decl name='input' type-id='type-id-39' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_vm_host' size-in-bits='960' is-struct='yes' visibility='default' id='type-id-223'>
+    <class-decl name='vt_vm_host' size-in-bits='960' is-struct='yes' visibility='default' id='type-id-224'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-31' visibility='default'/>
       </data-member>
@@ -1926,49 +1929,49 @@
         <var-decl name='reserved' type-id='type-id-31' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='64'>
-        <var-decl name='finish' type-id='type-id-224' visibility='default'/>
+        <var-decl name='finish' type-id='type-id-225' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='128'>
-        <var-decl name='request' type-id='type-id-225' visibility='default'/>
+        <var-decl name='request' type-id='type-id-226' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='get' type-id='type-id-226' visibility='default'/>
+        <var-decl name='get' type-id='type-id-227' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='put' type-id='type-id-227' visibility='default'/>
+        <var-decl name='put' type-id='type-id-228' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='320'>
-        <var-decl name='next' type-id='type-id-228' visibility='default'/>
+        <var-decl name='next' type-id='type-id-229' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='384'>
-        <var-decl name='balance' type-id='type-id-229' visibility='default'/>
+        <var-decl name='balance' type-id='type-id-230' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='448'>
-        <var-decl name='code' type-id='type-id-230' visibility='default'/>
+        <var-decl name='code' type-id='type-id-231' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='512'>
-        <var-decl name='call' type-id='type-id-231' visibility='default'/>
+        <var-decl name='call' type-id='type-id-232' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='576'>
-        <var-decl name='event' type-id='type-id-232' visibility='default'/>
+        <var-decl name='event' type-id='type-id-233' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='640'>
-        <var-decl name='schedule' type-id='type-id-233' visibility='default'/>
+        <var-decl name='schedule' type-id='type-id-234' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='704'>
-        <var-decl name='cancel' type-id='type-id-234' visibility='default'/>
+        <var-decl name='cancel' type-id='type-id-235' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='768'>
-        <var-decl name='hash' type-id='type-id-235' visibility='default'/>
+        <var-decl name='hash' type-id='type-id-236' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='832'>
-        <var-decl name='verify' type-id='type-id-236' visibility='default'/>
+        <var-decl name='verify' type-id='type-id-237' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='896'>
-        <var-decl name='roles' type-id='type-id-237' visibility='default'/>
+        <var-decl name='roles' type-id='type-id-238' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_vm_loaded' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-238'>
+    <class-decl name='vt_vm_loaded' size-in-bits='320' is-struct='yes' visibility='default' id='type-id-239'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-31' visibility='default'/>
       </data-member>
@@ -1982,13 +1985,13 @@
         <var-decl name='footprint' type-id='type-id-41' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='192'>
-        <var-decl name='code' type-id='type-id-239' visibility='default'/>
+        <var-decl name='code' type-id='type-id-240' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
         <var-decl name='weight' type-id='type-id-41' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_vm_message' size-in-bits='1024' is-struct='yes' visibility='default' id='type-id-240'>
+    <class-decl name='vt_vm_message' size-in-bits='1024' is-struct='yes' visibility='default' id='type-id-241'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-31' visibility='default'/>
       </data-member>
@@ -2011,7 +2014,7 @@
         <var-decl name='input' type-id='type-id-39' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_vm_program' size-in-bits='512' is-struct='yes' visibility='default' id='type-id-241'>
+    <class-decl name='vt_vm_program' size-in-bits='512' is-struct='yes' visibility='default' id='type-id-242'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-31' visibility='default'/>
       </data-member>
@@ -2028,16 +2031,16 @@
         <var-decl name='code' type-id='type-id-39' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='320'>
-        <var-decl name='runtime' type-id='type-id-239' visibility='default'/>
+        <var-decl name='runtime' type-id='type-id-240' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='384'>
         <var-decl name='rules' type-id='type-id-41' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='448'>
-        <var-decl name='image' type-id='type-id-242' visibility='default'/>
+        <var-decl name='image' type-id='type-id-243' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_vm_table' size-in-bits='960' is-struct='yes' visibility='default' id='type-id-243'>
+    <class-decl name='vt_vm_table' size-in-bits='960' is-struct='yes' visibility='default' id='type-id-244'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-31' visibility='default'/>
       </data-member>
@@ -2054,22 +2057,22 @@
         <var-decl name='revision_max' type-id='type-id-41' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='256'>
-        <var-decl name='create' type-id='type-id-244' visibility='default'/>
+        <var-decl name='create' type-id='type-id-245' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='320'>
-        <var-decl name='destroy' type-id='type-id-245' visibility='default'/>
+        <var-decl name='destroy' type-id='type-id-246' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='384'>
-        <var-decl name='load' type-id='type-id-246' visibility='default'/>
+        <var-decl name='load' type-id='type-id-247' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='448'>
-        <var-decl name='release' type-id='type-id-247' visibility='default'/>
+        <var-decl name='release' type-id='type-id-248' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='512'>
-        <var-decl name='execute' type-id='type-id-248' visibility='default'/>
+        <var-decl name='execute' type-id='type-id-249' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='576'>
-        <var-decl name='gas_table' type-id='type-id-249' visibility='default'/>
+        <var-decl name='gas_table' type-id='type-id-250' visibility='default'/>
       </data-member>
       <data-member access='public' layout-offset-in-bits='640'>
         <var-decl name='sample' type-id='type-id-39' visibility='default'/>
@@ -2081,1209 +2084,1217 @@
         <var-decl name='runtime_max' type-id='type-id-41' visibility='default'/>
       </data-member>
     </class-decl>
-    <typedef-decl name='__int32_t' type-id='type-id-28' id='type-id-250'/>
-    <typedef-decl name='__int64_t' type-id='type-id-29' id='type-id-251'/>
-    <typedef-decl name='__uint16_t' type-id='type-id-252' id='type-id-253'/>
-    <typedef-decl name='__uint32_t' type-id='type-id-254' id='type-id-255'/>
-    <typedef-decl name='__uint64_t' type-id='type-id-3' id='type-id-256'/>
-    <typedef-decl name='__uint8_t' type-id='type-id-257' id='type-id-258'/>
-    <typedef-decl name='int32_t' type-id='type-id-250' id='type-id-194'/>
-    <typedef-decl name='int64_t' type-id='type-id-251' id='type-id-79'/>
-    <typedef-decl name='size_t' type-id='type-id-3' id='type-id-221'/>
-    <typedef-decl name='uint16_t' type-id='type-id-253' id='type-id-123'/>
-    <typedef-decl name='uint32_t' type-id='type-id-255' id='type-id-31'/>
-    <typedef-decl name='uint64_t' type-id='type-id-256' id='type-id-41'/>
-    <typedef-decl name='uint8_t' type-id='type-id-258' id='type-id-259'/>
-    <typedef-decl name='vt_status' type-id='type-id-194' id='type-id-104'/>
-    <array-type-def dimensions='1' type-id='type-id-259' size-in-bits='256' id='type-id-34'>
-      <subrange length='32' type-id='type-id-3' id='type-id-260'/>
+    <typedef-decl name='__int32_t' type-id='type-id-28' id='type-id-251'/>
+    <typedef-decl name='__int64_t' type-id='type-id-29' id='type-id-252'/>
+    <typedef-decl name='__uint16_t' type-id='type-id-253' id='type-id-254'/>
+    <typedef-decl name='__uint32_t' type-id='type-id-255' id='type-id-256'/>
+    <typedef-decl name='__uint64_t' type-id='type-id-3' id='type-id-257'/>
+    <typedef-decl name='__uint8_t' type-id='type-id-258' id='type-id-259'/>
+    <typedef-decl name='int32_t' type-id='type-id-251' id='type-id-195'/>
+    <typedef-decl name='int64_t' type-id='type-id-252' id='type-id-79'/>
+    <typedef-decl name='size_t' type-id='type-id-3' id='type-id-222'/>
+    <typedef-decl name='uint16_t' type-id='type-id-254' id='type-id-123'/>
+    <typedef-decl name='uint32_t' type-id='type-id-256' id='type-id-31'/>
+    <typedef-decl name='uint64_t' type-id='type-id-257' id='type-id-41'/>
+    <typedef-decl name='uint8_t' type-id='type-id-259' id='type-id-260'/>
+    <typedef-decl name='vt_status' type-id='type-id-195' id='type-id-104'/>
+    <array-type-def dimensions='1' type-id='type-id-260' size-in-bits='256' id='type-id-34'>
+      <subrange length='32' type-id='type-id-3' id='type-id-261'/>
     </array-type-def>
     <type-decl name='unnamed-enum-underlying-type-32' is-anonymous='yes' size-in-bits='32' alignment-in-bits='32' id='type-id-10'/>
-    <type-decl name='unsigned char' size-in-bits='8' id='type-id-257'/>
-    <type-decl name='unsigned int' size-in-bits='32' id='type-id-254'/>
+    <type-decl name='unsigned char' size-in-bits='8' id='type-id-258'/>
+    <type-decl name='unsigned int' size-in-bits='32' id='type-id-255'/>
     <type-decl name='unsigned long int' size-in-bits='64' id='type-id-3'/>
-    <type-decl name='unsigned short int' size-in-bits='16' id='type-id-252'/>
-    <qualified-type-def type-id='type-id-1' const='yes' id='type-id-261'/>
-    <pointer-type-def type-id='type-id-261' size-in-bits='64' id='type-id-33'/>
-    <pointer-type-def type-id='type-id-33' size-in-bits='64' id='type-id-262'/>
-    <qualified-type-def type-id='type-id-259' const='yes' id='type-id-263'/>
-    <pointer-type-def type-id='type-id-263' size-in-bits='64' id='type-id-146'/>
-    <qualified-type-def type-id='type-id-32' const='yes' id='type-id-264'/>
-    <pointer-type-def type-id='type-id-264' size-in-bits='64' id='type-id-265'/>
-    <qualified-type-def type-id='type-id-35' const='yes' id='type-id-266'/>
-    <pointer-type-def type-id='type-id-266' size-in-bits='64' id='type-id-267'/>
-    <qualified-type-def type-id='type-id-40' const='yes' id='type-id-268'/>
-    <pointer-type-def type-id='type-id-268' size-in-bits='64' id='type-id-269'/>
-    <qualified-type-def type-id='type-id-42' const='yes' id='type-id-270'/>
-    <pointer-type-def type-id='type-id-270' size-in-bits='64' id='type-id-271'/>
-    <qualified-type-def type-id='type-id-43' const='yes' id='type-id-272'/>
-    <pointer-type-def type-id='type-id-272' size-in-bits='64' id='type-id-273'/>
-    <qualified-type-def type-id='type-id-45' const='yes' id='type-id-274'/>
-    <pointer-type-def type-id='type-id-274' size-in-bits='64' id='type-id-36'/>
-    <qualified-type-def type-id='type-id-59' const='yes' id='type-id-275'/>
-    <pointer-type-def type-id='type-id-275' size-in-bits='64' id='type-id-77'/>
-    <qualified-type-def type-id='type-id-276' const='yes' id='type-id-277'/>
-    <pointer-type-def type-id='type-id-277' size-in-bits='64' id='type-id-278'/>
-    <qualified-type-def type-id='type-id-76' const='yes' id='type-id-279'/>
-    <pointer-type-def type-id='type-id-279' size-in-bits='64' id='type-id-81'/>
-    <qualified-type-def type-id='type-id-78' const='yes' id='type-id-280'/>
-    <pointer-type-def type-id='type-id-280' size-in-bits='64' id='type-id-281'/>
-    <qualified-type-def type-id='type-id-80' const='yes' id='type-id-282'/>
-    <pointer-type-def type-id='type-id-282' size-in-bits='64' id='type-id-283'/>
-    <qualified-type-def type-id='type-id-82' const='yes' id='type-id-284'/>
-    <pointer-type-def type-id='type-id-284' size-in-bits='64' id='type-id-285'/>
-    <qualified-type-def type-id='type-id-105' const='yes' id='type-id-286'/>
-    <pointer-type-def type-id='type-id-286' size-in-bits='64' id='type-id-287'/>
-    <qualified-type-def type-id='type-id-122' const='yes' id='type-id-288'/>
-    <pointer-type-def type-id='type-id-288' size-in-bits='64' id='type-id-289'/>
-    <qualified-type-def type-id='type-id-129' const='yes' id='type-id-290'/>
-    <pointer-type-def type-id='type-id-290' size-in-bits='64' id='type-id-291'/>
-    <qualified-type-def type-id='type-id-134' const='yes' id='type-id-292'/>
-    <pointer-type-def type-id='type-id-292' size-in-bits='64' id='type-id-117'/>
-    <qualified-type-def type-id='type-id-138' const='yes' id='type-id-293'/>
-    <pointer-type-def type-id='type-id-293' size-in-bits='64' id='type-id-47'/>
-    <qualified-type-def type-id='type-id-145' const='yes' id='type-id-294'/>
-    <pointer-type-def type-id='type-id-294' size-in-bits='64' id='type-id-295'/>
-    <qualified-type-def type-id='type-id-147' const='yes' id='type-id-296'/>
-    <pointer-type-def type-id='type-id-296' size-in-bits='64' id='type-id-297'/>
-    <qualified-type-def type-id='type-id-166' const='yes' id='type-id-298'/>
-    <pointer-type-def type-id='type-id-298' size-in-bits='64' id='type-id-299'/>
-    <qualified-type-def type-id='type-id-167' const='yes' id='type-id-300'/>
-    <pointer-type-def type-id='type-id-300' size-in-bits='64' id='type-id-301'/>
-    <qualified-type-def type-id='type-id-184' const='yes' id='type-id-302'/>
-    <pointer-type-def type-id='type-id-302' size-in-bits='64' id='type-id-303'/>
-    <qualified-type-def type-id='type-id-188' const='yes' id='type-id-304'/>
-    <pointer-type-def type-id='type-id-304' size-in-bits='64' id='type-id-305'/>
-    <qualified-type-def type-id='type-id-189' const='yes' id='type-id-306'/>
-    <pointer-type-def type-id='type-id-306' size-in-bits='64' id='type-id-307'/>
-    <qualified-type-def type-id='type-id-192' const='yes' id='type-id-308'/>
-    <pointer-type-def type-id='type-id-308' size-in-bits='64' id='type-id-309'/>
-    <qualified-type-def type-id='type-id-193' const='yes' id='type-id-310'/>
-    <pointer-type-def type-id='type-id-310' size-in-bits='64' id='type-id-311'/>
-    <qualified-type-def type-id='type-id-39' const='yes' id='type-id-312'/>
-    <pointer-type-def type-id='type-id-312' size-in-bits='64' id='type-id-313'/>
-    <qualified-type-def type-id='type-id-223' const='yes' id='type-id-314'/>
-    <pointer-type-def type-id='type-id-314' size-in-bits='64' id='type-id-315'/>
-    <qualified-type-def type-id='type-id-240' const='yes' id='type-id-316'/>
-    <pointer-type-def type-id='type-id-316' size-in-bits='64' id='type-id-317'/>
-    <qualified-type-def type-id='type-id-241' const='yes' id='type-id-318'/>
-    <pointer-type-def type-id='type-id-318' size-in-bits='64' id='type-id-319'/>
-    <pointer-type-def type-id='type-id-194' size-in-bits='64' id='type-id-320'/>
-    <pointer-type-def type-id='type-id-321' size-in-bits='64' id='type-id-63'/>
-    <pointer-type-def type-id='type-id-322' size-in-bits='64' id='type-id-61'/>
-    <pointer-type-def type-id='type-id-323' size-in-bits='64' id='type-id-197'/>
-    <pointer-type-def type-id='type-id-324' size-in-bits='64' id='type-id-209'/>
-    <pointer-type-def type-id='type-id-325' size-in-bits='64' id='type-id-207'/>
-    <pointer-type-def type-id='type-id-326' size-in-bits='64' id='type-id-62'/>
-    <pointer-type-def type-id='type-id-327' size-in-bits='64' id='type-id-196'/>
-    <pointer-type-def type-id='type-id-328' size-in-bits='64' id='type-id-159'/>
-    <pointer-type-def type-id='type-id-329' size-in-bits='64' id='type-id-150'/>
-    <pointer-type-def type-id='type-id-330' size-in-bits='64' id='type-id-154'/>
-    <pointer-type-def type-id='type-id-331' size-in-bits='64' id='type-id-160'/>
-    <pointer-type-def type-id='type-id-332' size-in-bits='64' id='type-id-149'/>
-    <pointer-type-def type-id='type-id-333' size-in-bits='64' id='type-id-68'/>
-    <pointer-type-def type-id='type-id-334' size-in-bits='64' id='type-id-213'/>
-    <pointer-type-def type-id='type-id-335' size-in-bits='64' id='type-id-199'/>
-    <pointer-type-def type-id='type-id-336' size-in-bits='64' id='type-id-203'/>
-    <pointer-type-def type-id='type-id-337' size-in-bits='64' id='type-id-202'/>
-    <pointer-type-def type-id='type-id-338' size-in-bits='64' id='type-id-200'/>
+    <type-decl name='unsigned short int' size-in-bits='16' id='type-id-253'/>
+    <qualified-type-def type-id='type-id-1' const='yes' id='type-id-262'/>
+    <pointer-type-def type-id='type-id-262' size-in-bits='64' id='type-id-33'/>
+    <pointer-type-def type-id='type-id-33' size-in-bits='64' id='type-id-263'/>
+    <qualified-type-def type-id='type-id-260' const='yes' id='type-id-264'/>
+    <pointer-type-def type-id='type-id-264' size-in-bits='64' id='type-id-146'/>
+    <qualified-type-def type-id='type-id-32' const='yes' id='type-id-265'/>
+    <pointer-type-def type-id='type-id-265' size-in-bits='64' id='type-id-266'/>
+    <qualified-type-def type-id='type-id-35' const='yes' id='type-id-267'/>
+    <pointer-type-def type-id='type-id-267' size-in-bits='64' id='type-id-268'/>
+    <qualified-type-def type-id='type-id-40' const='yes' id='type-id-269'/>
+    <pointer-type-def type-id='type-id-269' size-in-bits='64' id='type-id-270'/>
+    <qualified-type-def type-id='type-id-42' const='yes' id='type-id-271'/>
+    <pointer-type-def type-id='type-id-271' size-in-bits='64' id='type-id-272'/>
+    <qualified-type-def type-id='type-id-43' const='yes' id='type-id-273'/>
+    <pointer-type-def type-id='type-id-273' size-in-bits='64' id='type-id-274'/>
+    <qualified-type-def type-id='type-id-45' const='yes' id='type-id-275'/>
+    <pointer-type-def type-id='type-id-275' size-in-bits='64' id='type-id-36'/>
+    <qualified-type-def type-id='type-id-59' const='yes' id='type-id-276'/>
+    <pointer-type-def type-id='type-id-276' size-in-bits='64' id='type-id-77'/>
+    <qualified-type-def type-id='type-id-277' const='yes' id='type-id-278'/>
+    <pointer-type-def type-id='type-id-278' size-in-bits='64' id='type-id-279'/>
+    <qualified-type-def type-id='type-id-76' const='yes' id='type-id-280'/>
+    <pointer-type-def type-id='type-id-280' size-in-bits='64' id='type-id-81'/>
+    <qualified-type-def type-id='type-id-78' const='yes' id='type-id-281'/>
+    <pointer-type-def type-id='type-id-281' size-in-bits='64' id='type-id-282'/>
+    <qualified-type-def type-id='type-id-80' const='yes' id='type-id-283'/>
+    <pointer-type-def type-id='type-id-283' size-in-bits='64' id='type-id-284'/>
+    <qualified-type-def type-id='type-id-82' const='yes' id='type-id-285'/>
+    <pointer-type-def type-id='type-id-285' size-in-bits='64' id='type-id-286'/>
+    <qualified-type-def type-id='type-id-105' const='yes' id='type-id-287'/>
+    <pointer-type-def type-id='type-id-287' size-in-bits='64' id='type-id-288'/>
+    <qualified-type-def type-id='type-id-122' const='yes' id='type-id-289'/>
+    <pointer-type-def type-id='type-id-289' size-in-bits='64' id='type-id-290'/>
+    <qualified-type-def type-id='type-id-129' const='yes' id='type-id-291'/>
+    <pointer-type-def type-id='type-id-291' size-in-bits='64' id='type-id-292'/>
+    <qualified-type-def type-id='type-id-134' const='yes' id='type-id-293'/>
+    <pointer-type-def type-id='type-id-293' size-in-bits='64' id='type-id-117'/>
+    <qualified-type-def type-id='type-id-138' const='yes' id='type-id-294'/>
+    <pointer-type-def type-id='type-id-294' size-in-bits='64' id='type-id-47'/>
+    <qualified-type-def type-id='type-id-145' const='yes' id='type-id-295'/>
+    <pointer-type-def type-id='type-id-295' size-in-bits='64' id='type-id-296'/>
+    <qualified-type-def type-id='type-id-147' const='yes' id='type-id-297'/>
+    <pointer-type-def type-id='type-id-297' size-in-bits='64' id='type-id-298'/>
+    <qualified-type-def type-id='type-id-166' const='yes' id='type-id-299'/>
+    <pointer-type-def type-id='type-id-299' size-in-bits='64' id='type-id-300'/>
+    <qualified-type-def type-id='type-id-167' const='yes' id='type-id-301'/>
+    <pointer-type-def type-id='type-id-301' size-in-bits='64' id='type-id-302'/>
+    <qualified-type-def type-id='type-id-184' const='yes' id='type-id-303'/>
+    <pointer-type-def type-id='type-id-303' size-in-bits='64' id='type-id-304'/>
+    <qualified-type-def type-id='type-id-188' const='yes' id='type-id-305'/>
+    <pointer-type-def type-id='type-id-305' size-in-bits='64' id='type-id-306'/>
+    <qualified-type-def type-id='type-id-189' const='yes' id='type-id-307'/>
+    <pointer-type-def type-id='type-id-307' size-in-bits='64' id='type-id-308'/>
+    <qualified-type-def type-id='type-id-193' const='yes' id='type-id-309'/>
+    <pointer-type-def type-id='type-id-309' size-in-bits='64' id='type-id-310'/>
+    <qualified-type-def type-id='type-id-194' const='yes' id='type-id-311'/>
+    <pointer-type-def type-id='type-id-311' size-in-bits='64' id='type-id-312'/>
+    <qualified-type-def type-id='type-id-39' const='yes' id='type-id-313'/>
+    <pointer-type-def type-id='type-id-313' size-in-bits='64' id='type-id-314'/>
+    <qualified-type-def type-id='type-id-224' const='yes' id='type-id-315'/>
+    <pointer-type-def type-id='type-id-315' size-in-bits='64' id='type-id-316'/>
+    <qualified-type-def type-id='type-id-241' const='yes' id='type-id-317'/>
+    <pointer-type-def type-id='type-id-317' size-in-bits='64' id='type-id-318'/>
+    <qualified-type-def type-id='type-id-242' const='yes' id='type-id-319'/>
+    <pointer-type-def type-id='type-id-319' size-in-bits='64' id='type-id-320'/>
+    <pointer-type-def type-id='type-id-195' size-in-bits='64' id='type-id-321'/>
+    <pointer-type-def type-id='type-id-322' size-in-bits='64' id='type-id-63'/>
+    <pointer-type-def type-id='type-id-323' size-in-bits='64' id='type-id-61'/>
+    <pointer-type-def type-id='type-id-324' size-in-bits='64' id='type-id-198'/>
+    <pointer-type-def type-id='type-id-325' size-in-bits='64' id='type-id-210'/>
+    <pointer-type-def type-id='type-id-326' size-in-bits='64' id='type-id-208'/>
+    <pointer-type-def type-id='type-id-327' size-in-bits='64' id='type-id-62'/>
+    <pointer-type-def type-id='type-id-328' size-in-bits='64' id='type-id-197'/>
+    <pointer-type-def type-id='type-id-329' size-in-bits='64' id='type-id-159'/>
+    <pointer-type-def type-id='type-id-330' size-in-bits='64' id='type-id-150'/>
+    <pointer-type-def type-id='type-id-331' size-in-bits='64' id='type-id-154'/>
+    <pointer-type-def type-id='type-id-332' size-in-bits='64' id='type-id-160'/>
+    <pointer-type-def type-id='type-id-333' size-in-bits='64' id='type-id-149'/>
+    <pointer-type-def type-id='type-id-334' size-in-bits='64' id='type-id-68'/>
+    <pointer-type-def type-id='type-id-335' size-in-bits='64' id='type-id-214'/>
+    <pointer-type-def type-id='type-id-336' size-in-bits='64' id='type-id-200'/>
+    <pointer-type-def type-id='type-id-337' size-in-bits='64' id='type-id-204'/>
+    <pointer-type-def type-id='type-id-338' size-in-bits='64' id='type-id-203'/>
     <pointer-type-def type-id='type-id-339' size-in-bits='64' id='type-id-201'/>
-    <pointer-type-def type-id='type-id-340' size-in-bits='64' id='type-id-215'/>
-    <pointer-type-def type-id='type-id-341' size-in-bits='64' id='type-id-204'/>
-    <pointer-type-def type-id='type-id-342' size-in-bits='64' id='type-id-169'/>
-    <pointer-type-def type-id='type-id-343' size-in-bits='64' id='type-id-48'/>
-    <pointer-type-def type-id='type-id-344' size-in-bits='64' id='type-id-65'/>
-    <pointer-type-def type-id='type-id-345' size-in-bits='64' id='type-id-143'/>
-    <pointer-type-def type-id='type-id-346' size-in-bits='64' id='type-id-135'/>
-    <pointer-type-def type-id='type-id-347' size-in-bits='64' id='type-id-139'/>
-    <pointer-type-def type-id='type-id-348' size-in-bits='64' id='type-id-244'/>
-    <pointer-type-def type-id='type-id-349' size-in-bits='64' id='type-id-72'/>
-    <pointer-type-def type-id='type-id-350' size-in-bits='64' id='type-id-70'/>
-    <pointer-type-def type-id='type-id-351' size-in-bits='64' id='type-id-73'/>
-    <pointer-type-def type-id='type-id-352' size-in-bits='64' id='type-id-74'/>
-    <pointer-type-def type-id='type-id-353' size-in-bits='64' id='type-id-71'/>
-    <pointer-type-def type-id='type-id-354' size-in-bits='64' id='type-id-69'/>
-    <pointer-type-def type-id='type-id-355' size-in-bits='64' id='type-id-75'/>
-    <pointer-type-def type-id='type-id-356' size-in-bits='64' id='type-id-219'/>
-    <pointer-type-def type-id='type-id-357' size-in-bits='64' id='type-id-133'/>
-    <pointer-type-def type-id='type-id-358' size-in-bits='64' id='type-id-162'/>
-    <pointer-type-def type-id='type-id-359' size-in-bits='64' id='type-id-161'/>
-    <pointer-type-def type-id='type-id-360' size-in-bits='64' id='type-id-185'/>
-    <pointer-type-def type-id='type-id-361' size-in-bits='64' id='type-id-186'/>
-    <pointer-type-def type-id='type-id-362' size-in-bits='64' id='type-id-157'/>
-    <pointer-type-def type-id='type-id-363' size-in-bits='64' id='type-id-152'/>
-    <pointer-type-def type-id='type-id-364' size-in-bits='64' id='type-id-156'/>
-    <pointer-type-def type-id='type-id-365' size-in-bits='64' id='type-id-158'/>
-    <pointer-type-def type-id='type-id-366' size-in-bits='64' id='type-id-151'/>
-    <pointer-type-def type-id='type-id-367' size-in-bits='64' id='type-id-155'/>
-    <pointer-type-def type-id='type-id-368' size-in-bits='64' id='type-id-153'/>
-    <pointer-type-def type-id='type-id-369' size-in-bits='64' id='type-id-217'/>
-    <pointer-type-def type-id='type-id-370' size-in-bits='64' id='type-id-371'/>
-    <pointer-type-def type-id='type-id-372' size-in-bits='64' id='type-id-373'/>
-    <pointer-type-def type-id='type-id-374' size-in-bits='64' id='type-id-58'/>
-    <pointer-type-def type-id='type-id-375' size-in-bits='64' id='type-id-57'/>
-    <pointer-type-def type-id='type-id-376' size-in-bits='64' id='type-id-55'/>
-    <pointer-type-def type-id='type-id-377' size-in-bits='64' id='type-id-56'/>
-    <pointer-type-def type-id='type-id-378' size-in-bits='64' id='type-id-54'/>
-    <pointer-type-def type-id='type-id-379' size-in-bits='64' id='type-id-53'/>
-    <pointer-type-def type-id='type-id-380' size-in-bits='64' id='type-id-51'/>
-    <pointer-type-def type-id='type-id-381' size-in-bits='64' id='type-id-52'/>
-    <pointer-type-def type-id='type-id-382' size-in-bits='64' id='type-id-50'/>
-    <pointer-type-def type-id='type-id-383' size-in-bits='64' id='type-id-67'/>
-    <pointer-type-def type-id='type-id-384' size-in-bits='64' id='type-id-181'/>
-    <pointer-type-def type-id='type-id-385' size-in-bits='64' id='type-id-171'/>
-    <pointer-type-def type-id='type-id-386' size-in-bits='64' id='type-id-182'/>
-    <pointer-type-def type-id='type-id-387' size-in-bits='64' id='type-id-183'/>
-    <pointer-type-def type-id='type-id-388' size-in-bits='64' id='type-id-176'/>
-    <pointer-type-def type-id='type-id-389' size-in-bits='64' id='type-id-177'/>
-    <pointer-type-def type-id='type-id-390' size-in-bits='64' id='type-id-174'/>
-    <pointer-type-def type-id='type-id-391' size-in-bits='64' id='type-id-173'/>
-    <pointer-type-def type-id='type-id-392' size-in-bits='64' id='type-id-172'/>
-    <pointer-type-def type-id='type-id-393' size-in-bits='64' id='type-id-175'/>
-    <pointer-type-def type-id='type-id-394' size-in-bits='64' id='type-id-179'/>
-    <pointer-type-def type-id='type-id-395' size-in-bits='64' id='type-id-131'/>
-    <pointer-type-def type-id='type-id-396' size-in-bits='64' id='type-id-164'/>
-    <pointer-type-def type-id='type-id-397' size-in-bits='64' id='type-id-144'/>
-    <pointer-type-def type-id='type-id-398' size-in-bits='64' id='type-id-141'/>
-    <pointer-type-def type-id='type-id-399' size-in-bits='64' id='type-id-142'/>
-    <pointer-type-def type-id='type-id-400' size-in-bits='64' id='type-id-118'/>
-    <pointer-type-def type-id='type-id-401' size-in-bits='64' id='type-id-137'/>
-    <pointer-type-def type-id='type-id-402' size-in-bits='64' id='type-id-119'/>
-    <pointer-type-def type-id='type-id-403' size-in-bits='64' id='type-id-246'/>
-    <pointer-type-def type-id='type-id-404' size-in-bits='64' id='type-id-249'/>
-    <pointer-type-def type-id='type-id-405' size-in-bits='64' id='type-id-248'/>
-    <pointer-type-def type-id='type-id-406' size-in-bits='64' id='type-id-229'/>
+    <pointer-type-def type-id='type-id-340' size-in-bits='64' id='type-id-202'/>
+    <pointer-type-def type-id='type-id-341' size-in-bits='64' id='type-id-216'/>
+    <pointer-type-def type-id='type-id-342' size-in-bits='64' id='type-id-205'/>
+    <pointer-type-def type-id='type-id-343' size-in-bits='64' id='type-id-169'/>
+    <pointer-type-def type-id='type-id-344' size-in-bits='64' id='type-id-48'/>
+    <pointer-type-def type-id='type-id-345' size-in-bits='64' id='type-id-65'/>
+    <pointer-type-def type-id='type-id-346' size-in-bits='64' id='type-id-143'/>
+    <pointer-type-def type-id='type-id-347' size-in-bits='64' id='type-id-135'/>
+    <pointer-type-def type-id='type-id-348' size-in-bits='64' id='type-id-139'/>
+    <pointer-type-def type-id='type-id-349' size-in-bits='64' id='type-id-245'/>
+    <pointer-type-def type-id='type-id-350' size-in-bits='64' id='type-id-72'/>
+    <pointer-type-def type-id='type-id-351' size-in-bits='64' id='type-id-70'/>
+    <pointer-type-def type-id='type-id-352' size-in-bits='64' id='type-id-73'/>
+    <pointer-type-def type-id='type-id-353' size-in-bits='64' id='type-id-74'/>
+    <pointer-type-def type-id='type-id-354' size-in-bits='64' id='type-id-71'/>
+    <pointer-type-def type-id='type-id-355' size-in-bits='64' id='type-id-69'/>
+    <pointer-type-def type-id='type-id-356' size-in-bits='64' id='type-id-75'/>
+    <pointer-type-def type-id='type-id-357' size-in-bits='64' id='type-id-220'/>
+    <pointer-type-def type-id='type-id-358' size-in-bits='64' id='type-id-133'/>
+    <pointer-type-def type-id='type-id-359' size-in-bits='64' id='type-id-162'/>
+    <pointer-type-def type-id='type-id-360' size-in-bits='64' id='type-id-161'/>
+    <pointer-type-def type-id='type-id-361' size-in-bits='64' id='type-id-185'/>
+    <pointer-type-def type-id='type-id-362' size-in-bits='64' id='type-id-186'/>
+    <pointer-type-def type-id='type-id-363' size-in-bits='64' id='type-id-157'/>
+    <pointer-type-def type-id='type-id-364' size-in-bits='64' id='type-id-152'/>
+    <pointer-type-def type-id='type-id-365' size-in-bits='64' id='type-id-156'/>
+    <pointer-type-def type-id='type-id-366' size-in-bits='64' id='type-id-158'/>
+    <pointer-type-def type-id='type-id-367' size-in-bits='64' id='type-id-151'/>
+    <pointer-type-def type-id='type-id-368' size-in-bits='64' id='type-id-155'/>
+    <pointer-type-def type-id='type-id-369' size-in-bits='64' id='type-id-153'/>
+    <pointer-type-def type-id='type-id-370' size-in-bits='64' id='type-id-218'/>
+    <pointer-type-def type-id='type-id-371' size-in-bits='64' id='type-id-372'/>
+    <pointer-type-def type-id='type-id-373' size-in-bits='64' id='type-id-374'/>
+    <pointer-type-def type-id='type-id-375' size-in-bits='64' id='type-id-58'/>
+    <pointer-type-def type-id='type-id-376' size-in-bits='64' id='type-id-57'/>
+    <pointer-type-def type-id='type-id-377' size-in-bits='64' id='type-id-55'/>
+    <pointer-type-def type-id='type-id-378' size-in-bits='64' id='type-id-56'/>
+    <pointer-type-def type-id='type-id-379' size-in-bits='64' id='type-id-54'/>
+    <pointer-type-def type-id='type-id-380' size-in-bits='64' id='type-id-53'/>
+    <pointer-type-def type-id='type-id-381' size-in-bits='64' id='type-id-51'/>
+    <pointer-type-def type-id='type-id-382' size-in-bits='64' id='type-id-52'/>
+    <pointer-type-def type-id='type-id-383' size-in-bits='64' id='type-id-50'/>
+    <pointer-type-def type-id='type-id-384' size-in-bits='64' id='type-id-67'/>
+    <pointer-type-def type-id='type-id-385' size-in-bits='64' id='type-id-181'/>
+    <pointer-type-def type-id='type-id-386' size-in-bits='64' id='type-id-171'/>
+    <pointer-type-def type-id='type-id-387' size-in-bits='64' id='type-id-182'/>
+    <pointer-type-def type-id='type-id-388' size-in-bits='64' id='type-id-183'/>
+    <pointer-type-def type-id='type-id-389' size-in-bits='64' id='type-id-176'/>
+    <pointer-type-def type-id='type-id-390' size-in-bits='64' id='type-id-177'/>
+    <pointer-type-def type-id='type-id-391' size-in-bits='64' id='type-id-174'/>
+    <pointer-type-def type-id='type-id-392' size-in-bits='64' id='type-id-173'/>
+    <pointer-type-def type-id='type-id-393' size-in-bits='64' id='type-id-172'/>
+    <pointer-type-def type-id='type-id-394' size-in-bits='64' id='type-id-175'/>
+    <pointer-type-def type-id='type-id-395' size-in-bits='64' id='type-id-179'/>
+    <pointer-type-def type-id='type-id-396' size-in-bits='64' id='type-id-131'/>
+    <pointer-type-def type-id='type-id-397' size-in-bits='64' id='type-id-164'/>
+    <pointer-type-def type-id='type-id-398' size-in-bits='64' id='type-id-144'/>
+    <pointer-type-def type-id='type-id-399' size-in-bits='64' id='type-id-141'/>
+    <pointer-type-def type-id='type-id-400' size-in-bits='64' id='type-id-142'/>
+    <pointer-type-def type-id='type-id-401' size-in-bits='64' id='type-id-118'/>
+    <pointer-type-def type-id='type-id-402' size-in-bits='64' id='type-id-137'/>
+    <pointer-type-def type-id='type-id-403' size-in-bits='64' id='type-id-119'/>
+    <pointer-type-def type-id='type-id-404' size-in-bits='64' id='type-id-247'/>
+    <pointer-type-def type-id='type-id-405' size-in-bits='64' id='type-id-250'/>
+    <pointer-type-def type-id='type-id-406' size-in-bits='64' id='type-id-249'/>
     <pointer-type-def type-id='type-id-407' size-in-bits='64' id='type-id-230'/>
-    <pointer-type-def type-id='type-id-408' size-in-bits='64' id='type-id-237'/>
-    <pointer-type-def type-id='type-id-409' size-in-bits='64' id='type-id-231'/>
+    <pointer-type-def type-id='type-id-408' size-in-bits='64' id='type-id-231'/>
+    <pointer-type-def type-id='type-id-409' size-in-bits='64' id='type-id-238'/>
     <pointer-type-def type-id='type-id-410' size-in-bits='64' id='type-id-232'/>
-    <pointer-type-def type-id='type-id-411' size-in-bits='64' id='type-id-227'/>
-    <pointer-type-def type-id='type-id-412' size-in-bits='64' id='type-id-236'/>
-    <pointer-type-def type-id='type-id-413' size-in-bits='64' id='type-id-228'/>
-    <pointer-type-def type-id='type-id-414' size-in-bits='64' id='type-id-226'/>
-    <pointer-type-def type-id='type-id-415' size-in-bits='64' id='type-id-233'/>
-    <pointer-type-def type-id='type-id-416' size-in-bits='64' id='type-id-224'/>
+    <pointer-type-def type-id='type-id-411' size-in-bits='64' id='type-id-233'/>
+    <pointer-type-def type-id='type-id-412' size-in-bits='64' id='type-id-228'/>
+    <pointer-type-def type-id='type-id-413' size-in-bits='64' id='type-id-237'/>
+    <pointer-type-def type-id='type-id-414' size-in-bits='64' id='type-id-229'/>
+    <pointer-type-def type-id='type-id-415' size-in-bits='64' id='type-id-227'/>
+    <pointer-type-def type-id='type-id-416' size-in-bits='64' id='type-id-234'/>
     <pointer-type-def type-id='type-id-417' size-in-bits='64' id='type-id-225'/>
-    <pointer-type-def type-id='type-id-418' size-in-bits='64' id='type-id-235'/>
-    <pointer-type-def type-id='type-id-419' size-in-bits='64' id='type-id-234'/>
-    <pointer-type-def type-id='type-id-31' size-in-bits='64' id='type-id-420'/>
-    <pointer-type-def type-id='type-id-41' size-in-bits='64' id='type-id-421'/>
-    <pointer-type-def type-id='type-id-259' size-in-bits='64' id='type-id-422'/>
-    <pointer-type-def type-id='type-id-423' size-in-bits='64' id='type-id-206'/>
-    <pointer-type-def type-id='type-id-424' size-in-bits='64' id='type-id-211'/>
-    <pointer-type-def type-id='type-id-425' size-in-bits='64' id='type-id-210'/>
-    <pointer-type-def type-id='type-id-426' size-in-bits='64' id='type-id-191'/>
-    <pointer-type-def type-id='type-id-427' size-in-bits='64' id='type-id-190'/>
-    <pointer-type-def type-id='type-id-428' size-in-bits='64' id='type-id-214'/>
-    <pointer-type-def type-id='type-id-429' size-in-bits='64' id='type-id-49'/>
-    <pointer-type-def type-id='type-id-430' size-in-bits='64' id='type-id-66'/>
-    <pointer-type-def type-id='type-id-431' size-in-bits='64' id='type-id-170'/>
-    <pointer-type-def type-id='type-id-432' size-in-bits='64' id='type-id-178'/>
-    <pointer-type-def type-id='type-id-433' size-in-bits='64' id='type-id-180'/>
-    <pointer-type-def type-id='type-id-434' size-in-bits='64' id='type-id-140'/>
-    <pointer-type-def type-id='type-id-435' size-in-bits='64' id='type-id-136'/>
-    <pointer-type-def type-id='type-id-436' size-in-bits='64' id='type-id-121'/>
-    <pointer-type-def type-id='type-id-437' size-in-bits='64' id='type-id-120'/>
-    <pointer-type-def type-id='type-id-438' size-in-bits='64' id='type-id-245'/>
-    <pointer-type-def type-id='type-id-439' size-in-bits='64' id='type-id-247'/>
-    <pointer-type-def type-id='type-id-440' size-in-bits='64' id='type-id-60'/>
-    <pointer-type-def type-id='type-id-441' size-in-bits='64' id='type-id-124'/>
-    <pointer-type-def type-id='type-id-442' size-in-bits='64' id='type-id-216'/>
-    <pointer-type-def type-id='type-id-60' size-in-bits='64' id='type-id-443'/>
-    <pointer-type-def type-id='type-id-444' size-in-bits='64' id='type-id-445'/>
-    <pointer-type-def type-id='type-id-445' size-in-bits='64' id='type-id-446'/>
-    <pointer-type-def type-id='type-id-30' size-in-bits='64' id='type-id-447'/>
-    <pointer-type-def type-id='type-id-32' size-in-bits='64' id='type-id-448'/>
-    <pointer-type-def type-id='type-id-35' size-in-bits='64' id='type-id-449'/>
-    <pointer-type-def type-id='type-id-38' size-in-bits='64' id='type-id-450'/>
-    <pointer-type-def type-id='type-id-40' size-in-bits='64' id='type-id-451'/>
-    <pointer-type-def type-id='type-id-9' size-in-bits='64' id='type-id-452'/>
-    <pointer-type-def type-id='type-id-42' size-in-bits='64' id='type-id-453'/>
-    <pointer-type-def type-id='type-id-43' size-in-bits='64' id='type-id-454'/>
-    <pointer-type-def type-id='type-id-44' size-in-bits='64' id='type-id-455'/>
-    <pointer-type-def type-id='type-id-45' size-in-bits='64' id='type-id-456'/>
-    <pointer-type-def type-id='type-id-46' size-in-bits='64' id='type-id-457'/>
-    <pointer-type-def type-id='type-id-11' size-in-bits='64' id='type-id-458'/>
-    <pointer-type-def type-id='type-id-59' size-in-bits='64' id='type-id-459'/>
-    <pointer-type-def type-id='type-id-460' size-in-bits='64' id='type-id-239'/>
-    <pointer-type-def type-id='type-id-64' size-in-bits='64' id='type-id-461'/>
-    <pointer-type-def type-id='type-id-276' size-in-bits='64' id='type-id-462'/>
-    <pointer-type-def type-id='type-id-462' size-in-bits='64' id='type-id-463'/>
-    <pointer-type-def type-id='type-id-76' size-in-bits='64' id='type-id-464'/>
-    <pointer-type-def type-id='type-id-78' size-in-bits='64' id='type-id-465'/>
-    <pointer-type-def type-id='type-id-12' size-in-bits='64' id='type-id-466'/>
-    <pointer-type-def type-id='type-id-80' size-in-bits='64' id='type-id-467'/>
-    <pointer-type-def type-id='type-id-468' size-in-bits='64' id='type-id-469'/>
-    <pointer-type-def type-id='type-id-469' size-in-bits='64' id='type-id-470'/>
+    <pointer-type-def type-id='type-id-418' size-in-bits='64' id='type-id-226'/>
+    <pointer-type-def type-id='type-id-419' size-in-bits='64' id='type-id-236'/>
+    <pointer-type-def type-id='type-id-420' size-in-bits='64' id='type-id-235'/>
+    <pointer-type-def type-id='type-id-31' size-in-bits='64' id='type-id-421'/>
+    <pointer-type-def type-id='type-id-41' size-in-bits='64' id='type-id-422'/>
+    <pointer-type-def type-id='type-id-260' size-in-bits='64' id='type-id-423'/>
+    <pointer-type-def type-id='type-id-424' size-in-bits='64' id='type-id-207'/>
+    <pointer-type-def type-id='type-id-425' size-in-bits='64' id='type-id-212'/>
+    <pointer-type-def type-id='type-id-426' size-in-bits='64' id='type-id-211'/>
+    <pointer-type-def type-id='type-id-427' size-in-bits='64' id='type-id-191'/>
+    <pointer-type-def type-id='type-id-428' size-in-bits='64' id='type-id-190'/>
+    <pointer-type-def type-id='type-id-429' size-in-bits='64' id='type-id-192'/>
+    <pointer-type-def type-id='type-id-430' size-in-bits='64' id='type-id-215'/>
+    <pointer-type-def type-id='type-id-431' size-in-bits='64' id='type-id-49'/>
+    <pointer-type-def type-id='type-id-432' size-in-bits='64' id='type-id-66'/>
+    <pointer-type-def type-id='type-id-433' size-in-bits='64' id='type-id-170'/>
+    <pointer-type-def type-id='type-id-434' size-in-bits='64' id='type-id-178'/>
+    <pointer-type-def type-id='type-id-435' size-in-bits='64' id='type-id-180'/>
+    <pointer-type-def type-id='type-id-436' size-in-bits='64' id='type-id-140'/>
+    <pointer-type-def type-id='type-id-437' size-in-bits='64' id='type-id-136'/>
+    <pointer-type-def type-id='type-id-438' size-in-bits='64' id='type-id-121'/>
+    <pointer-type-def type-id='type-id-439' size-in-bits='64' id='type-id-120'/>
+    <pointer-type-def type-id='type-id-440' size-in-bits='64' id='type-id-246'/>
+    <pointer-type-def type-id='type-id-441' size-in-bits='64' id='type-id-248'/>
+    <pointer-type-def type-id='type-id-442' size-in-bits='64' id='type-id-60'/>
+    <pointer-type-def type-id='type-id-443' size-in-bits='64' id='type-id-124'/>
+    <pointer-type-def type-id='type-id-444' size-in-bits='64' id='type-id-217'/>
+    <pointer-type-def type-id='type-id-60' size-in-bits='64' id='type-id-445'/>
+    <pointer-type-def type-id='type-id-446' size-in-bits='64' id='type-id-447'/>
+    <pointer-type-def type-id='type-id-447' size-in-bits='64' id='type-id-448'/>
+    <pointer-type-def type-id='type-id-30' size-in-bits='64' id='type-id-449'/>
+    <pointer-type-def type-id='type-id-32' size-in-bits='64' id='type-id-450'/>
+    <pointer-type-def type-id='type-id-35' size-in-bits='64' id='type-id-451'/>
+    <pointer-type-def type-id='type-id-38' size-in-bits='64' id='type-id-452'/>
+    <pointer-type-def type-id='type-id-40' size-in-bits='64' id='type-id-453'/>
+    <pointer-type-def type-id='type-id-9' size-in-bits='64' id='type-id-454'/>
+    <pointer-type-def type-id='type-id-42' size-in-bits='64' id='type-id-455'/>
+    <pointer-type-def type-id='type-id-43' size-in-bits='64' id='type-id-456'/>
+    <pointer-type-def type-id='type-id-44' size-in-bits='64' id='type-id-457'/>
+    <pointer-type-def type-id='type-id-45' size-in-bits='64' id='type-id-458'/>
+    <pointer-type-def type-id='type-id-46' size-in-bits='64' id='type-id-459'/>
+    <pointer-type-def type-id='type-id-11' size-in-bits='64' id='type-id-460'/>
+    <pointer-type-def type-id='type-id-59' size-in-bits='64' id='type-id-461'/>
+    <pointer-type-def type-id='type-id-462' size-in-bits='64' id='type-id-240'/>
+    <pointer-type-def type-id='type-id-64' size-in-bits='64' id='type-id-463'/>
+    <pointer-type-def type-id='type-id-277' size-in-bits='64' id='type-id-464'/>
+    <pointer-type-def type-id='type-id-464' size-in-bits='64' id='type-id-465'/>
+    <pointer-type-def type-id='type-id-76' size-in-bits='64' id='type-id-466'/>
+    <pointer-type-def type-id='type-id-78' size-in-bits='64' id='type-id-467'/>
+    <pointer-type-def type-id='type-id-12' size-in-bits='64' id='type-id-468'/>
+    <pointer-type-def type-id='type-id-80' size-in-bits='64' id='type-id-469'/>
+    <pointer-type-def type-id='type-id-470' size-in-bits='64' id='type-id-471'/>
     <pointer-type-def type-id='type-id-471' size-in-bits='64' id='type-id-472'/>
-    <pointer-type-def type-id='type-id-472' size-in-bits='64' id='type-id-473'/>
+    <pointer-type-def type-id='type-id-473' size-in-bits='64' id='type-id-474'/>
     <pointer-type-def type-id='type-id-474' size-in-bits='64' id='type-id-475'/>
-    <pointer-type-def type-id='type-id-475' size-in-bits='64' id='type-id-476'/>
-    <pointer-type-def type-id='type-id-82' size-in-bits='64' id='type-id-477'/>
-    <pointer-type-def type-id='type-id-83' size-in-bits='64' id='type-id-478'/>
-    <pointer-type-def type-id='type-id-84' size-in-bits='64' id='type-id-479'/>
-    <pointer-type-def type-id='type-id-85' size-in-bits='64' id='type-id-480'/>
-    <pointer-type-def type-id='type-id-86' size-in-bits='64' id='type-id-481'/>
-    <pointer-type-def type-id='type-id-87' size-in-bits='64' id='type-id-482'/>
-    <pointer-type-def type-id='type-id-88' size-in-bits='64' id='type-id-483'/>
-    <pointer-type-def type-id='type-id-89' size-in-bits='64' id='type-id-484'/>
-    <pointer-type-def type-id='type-id-90' size-in-bits='64' id='type-id-485'/>
-    <pointer-type-def type-id='type-id-91' size-in-bits='64' id='type-id-486'/>
-    <pointer-type-def type-id='type-id-92' size-in-bits='64' id='type-id-487'/>
-    <pointer-type-def type-id='type-id-93' size-in-bits='64' id='type-id-488'/>
-    <pointer-type-def type-id='type-id-94' size-in-bits='64' id='type-id-489'/>
-    <pointer-type-def type-id='type-id-95' size-in-bits='64' id='type-id-490'/>
-    <pointer-type-def type-id='type-id-96' size-in-bits='64' id='type-id-491'/>
-    <pointer-type-def type-id='type-id-97' size-in-bits='64' id='type-id-492'/>
-    <pointer-type-def type-id='type-id-98' size-in-bits='64' id='type-id-493'/>
-    <pointer-type-def type-id='type-id-99' size-in-bits='64' id='type-id-494'/>
-    <pointer-type-def type-id='type-id-100' size-in-bits='64' id='type-id-495'/>
-    <pointer-type-def type-id='type-id-13' size-in-bits='64' id='type-id-496'/>
-    <pointer-type-def type-id='type-id-101' size-in-bits='64' id='type-id-497'/>
-    <pointer-type-def type-id='type-id-102' size-in-bits='64' id='type-id-498'/>
-    <pointer-type-def type-id='type-id-103' size-in-bits='64' id='type-id-499'/>
-    <pointer-type-def type-id='type-id-105' size-in-bits='64' id='type-id-500'/>
-    <pointer-type-def type-id='type-id-106' size-in-bits='64' id='type-id-501'/>
-    <pointer-type-def type-id='type-id-107' size-in-bits='64' id='type-id-502'/>
-    <pointer-type-def type-id='type-id-108' size-in-bits='64' id='type-id-503'/>
-    <pointer-type-def type-id='type-id-109' size-in-bits='64' id='type-id-504'/>
-    <pointer-type-def type-id='type-id-110' size-in-bits='64' id='type-id-505'/>
-    <pointer-type-def type-id='type-id-111' size-in-bits='64' id='type-id-506'/>
-    <pointer-type-def type-id='type-id-112' size-in-bits='64' id='type-id-507'/>
-    <pointer-type-def type-id='type-id-113' size-in-bits='64' id='type-id-508'/>
-    <pointer-type-def type-id='type-id-114' size-in-bits='64' id='type-id-509'/>
-    <pointer-type-def type-id='type-id-115' size-in-bits='64' id='type-id-510'/>
-    <pointer-type-def type-id='type-id-14' size-in-bits='64' id='type-id-511'/>
-    <pointer-type-def type-id='type-id-116' size-in-bits='64' id='type-id-512'/>
-    <pointer-type-def type-id='type-id-15' size-in-bits='64' id='type-id-513'/>
-    <pointer-type-def type-id='type-id-122' size-in-bits='64' id='type-id-514'/>
-    <pointer-type-def type-id='type-id-125' size-in-bits='64' id='type-id-515'/>
-    <pointer-type-def type-id='type-id-126' size-in-bits='64' id='type-id-516'/>
-    <pointer-type-def type-id='type-id-16' size-in-bits='64' id='type-id-517'/>
-    <pointer-type-def type-id='type-id-17' size-in-bits='64' id='type-id-518'/>
-    <pointer-type-def type-id='type-id-127' size-in-bits='64' id='type-id-519'/>
-    <pointer-type-def type-id='type-id-128' size-in-bits='64' id='type-id-520'/>
-    <pointer-type-def type-id='type-id-129' size-in-bits='64' id='type-id-521'/>
-    <pointer-type-def type-id='type-id-130' size-in-bits='64' id='type-id-522'/>
-    <pointer-type-def type-id='type-id-18' size-in-bits='64' id='type-id-523'/>
-    <pointer-type-def type-id='type-id-132' size-in-bits='64' id='type-id-524'/>
-    <pointer-type-def type-id='type-id-19' size-in-bits='64' id='type-id-525'/>
-    <pointer-type-def type-id='type-id-20' size-in-bits='64' id='type-id-526'/>
-    <pointer-type-def type-id='type-id-21' size-in-bits='64' id='type-id-527'/>
-    <pointer-type-def type-id='type-id-134' size-in-bits='64' id='type-id-528'/>
-    <pointer-type-def type-id='type-id-138' size-in-bits='64' id='type-id-529'/>
-    <pointer-type-def type-id='type-id-145' size-in-bits='64' id='type-id-530'/>
-    <pointer-type-def type-id='type-id-147' size-in-bits='64' id='type-id-531'/>
-    <pointer-type-def type-id='type-id-148' size-in-bits='64' id='type-id-532'/>
-    <pointer-type-def type-id='type-id-163' size-in-bits='64' id='type-id-242'/>
-    <pointer-type-def type-id='type-id-165' size-in-bits='64' id='type-id-533'/>
-    <pointer-type-def type-id='type-id-534' size-in-bits='64' id='type-id-535'/>
-    <pointer-type-def type-id='type-id-535' size-in-bits='64' id='type-id-536'/>
-    <pointer-type-def type-id='type-id-22' size-in-bits='64' id='type-id-537'/>
-    <pointer-type-def type-id='type-id-166' size-in-bits='64' id='type-id-538'/>
-    <pointer-type-def type-id='type-id-167' size-in-bits='64' id='type-id-539'/>
-    <pointer-type-def type-id='type-id-23' size-in-bits='64' id='type-id-540'/>
-    <pointer-type-def type-id='type-id-168' size-in-bits='64' id='type-id-541'/>
-    <pointer-type-def type-id='type-id-542' size-in-bits='64' id='type-id-543'/>
-    <pointer-type-def type-id='type-id-543' size-in-bits='64' id='type-id-544'/>
-    <pointer-type-def type-id='type-id-184' size-in-bits='64' id='type-id-545'/>
-    <pointer-type-def type-id='type-id-187' size-in-bits='64' id='type-id-546'/>
-    <pointer-type-def type-id='type-id-24' size-in-bits='64' id='type-id-547'/>
-    <pointer-type-def type-id='type-id-188' size-in-bits='64' id='type-id-548'/>
-    <pointer-type-def type-id='type-id-189' size-in-bits='64' id='type-id-549'/>
-    <pointer-type-def type-id='type-id-192' size-in-bits='64' id='type-id-550'/>
-    <pointer-type-def type-id='type-id-193' size-in-bits='64' id='type-id-551'/>
-    <pointer-type-def type-id='type-id-25' size-in-bits='64' id='type-id-552'/>
-    <pointer-type-def type-id='type-id-195' size-in-bits='64' id='type-id-553'/>
-    <pointer-type-def type-id='type-id-198' size-in-bits='64' id='type-id-554'/>
-    <pointer-type-def type-id='type-id-205' size-in-bits='64' id='type-id-555'/>
-    <pointer-type-def type-id='type-id-208' size-in-bits='64' id='type-id-556'/>
-    <pointer-type-def type-id='type-id-212' size-in-bits='64' id='type-id-557'/>
-    <pointer-type-def type-id='type-id-218' size-in-bits='64' id='type-id-558'/>
-    <pointer-type-def type-id='type-id-37' size-in-bits='64' id='type-id-559'/>
-    <pointer-type-def type-id='type-id-26' size-in-bits='64' id='type-id-560'/>
-    <pointer-type-def type-id='type-id-220' size-in-bits='64' id='type-id-561'/>
-    <pointer-type-def type-id='type-id-39' size-in-bits='64' id='type-id-562'/>
-    <pointer-type-def type-id='type-id-563' size-in-bits='64' id='type-id-564'/>
-    <pointer-type-def type-id='type-id-564' size-in-bits='64' id='type-id-565'/>
-    <pointer-type-def type-id='type-id-222' size-in-bits='64' id='type-id-566'/>
-    <pointer-type-def type-id='type-id-27' size-in-bits='64' id='type-id-567'/>
+    <pointer-type-def type-id='type-id-476' size-in-bits='64' id='type-id-477'/>
+    <pointer-type-def type-id='type-id-477' size-in-bits='64' id='type-id-478'/>
+    <pointer-type-def type-id='type-id-82' size-in-bits='64' id='type-id-479'/>
+    <pointer-type-def type-id='type-id-83' size-in-bits='64' id='type-id-480'/>
+    <pointer-type-def type-id='type-id-84' size-in-bits='64' id='type-id-481'/>
+    <pointer-type-def type-id='type-id-85' size-in-bits='64' id='type-id-482'/>
+    <pointer-type-def type-id='type-id-86' size-in-bits='64' id='type-id-483'/>
+    <pointer-type-def type-id='type-id-87' size-in-bits='64' id='type-id-484'/>
+    <pointer-type-def type-id='type-id-88' size-in-bits='64' id='type-id-485'/>
+    <pointer-type-def type-id='type-id-89' size-in-bits='64' id='type-id-486'/>
+    <pointer-type-def type-id='type-id-90' size-in-bits='64' id='type-id-487'/>
+    <pointer-type-def type-id='type-id-91' size-in-bits='64' id='type-id-488'/>
+    <pointer-type-def type-id='type-id-92' size-in-bits='64' id='type-id-489'/>
+    <pointer-type-def type-id='type-id-93' size-in-bits='64' id='type-id-490'/>
+    <pointer-type-def type-id='type-id-94' size-in-bits='64' id='type-id-491'/>
+    <pointer-type-def type-id='type-id-95' size-in-bits='64' id='type-id-492'/>
+    <pointer-type-def type-id='type-id-96' size-in-bits='64' id='type-id-493'/>
+    <pointer-type-def type-id='type-id-97' size-in-bits='64' id='type-id-494'/>
+    <pointer-type-def type-id='type-id-98' size-in-bits='64' id='type-id-495'/>
+    <pointer-type-def type-id='type-id-99' size-in-bits='64' id='type-id-496'/>
+    <pointer-type-def type-id='type-id-100' size-in-bits='64' id='type-id-497'/>
+    <pointer-type-def type-id='type-id-13' size-in-bits='64' id='type-id-498'/>
+    <pointer-type-def type-id='type-id-101' size-in-bits='64' id='type-id-499'/>
+    <pointer-type-def type-id='type-id-102' size-in-bits='64' id='type-id-500'/>
+    <pointer-type-def type-id='type-id-103' size-in-bits='64' id='type-id-501'/>
+    <pointer-type-def type-id='type-id-105' size-in-bits='64' id='type-id-502'/>
+    <pointer-type-def type-id='type-id-106' size-in-bits='64' id='type-id-503'/>
+    <pointer-type-def type-id='type-id-107' size-in-bits='64' id='type-id-504'/>
+    <pointer-type-def type-id='type-id-108' size-in-bits='64' id='type-id-505'/>
+    <pointer-type-def type-id='type-id-109' size-in-bits='64' id='type-id-506'/>
+    <pointer-type-def type-id='type-id-110' size-in-bits='64' id='type-id-507'/>
+    <pointer-type-def type-id='type-id-111' size-in-bits='64' id='type-id-508'/>
+    <pointer-type-def type-id='type-id-112' size-in-bits='64' id='type-id-509'/>
+    <pointer-type-def type-id='type-id-113' size-in-bits='64' id='type-id-510'/>
+    <pointer-type-def type-id='type-id-114' size-in-bits='64' id='type-id-511'/>
+    <pointer-type-def type-id='type-id-115' size-in-bits='64' id='type-id-512'/>
+    <pointer-type-def type-id='type-id-14' size-in-bits='64' id='type-id-513'/>
+    <pointer-type-def type-id='type-id-116' size-in-bits='64' id='type-id-514'/>
+    <pointer-type-def type-id='type-id-15' size-in-bits='64' id='type-id-515'/>
+    <pointer-type-def type-id='type-id-122' size-in-bits='64' id='type-id-516'/>
+    <pointer-type-def type-id='type-id-125' size-in-bits='64' id='type-id-517'/>
+    <pointer-type-def type-id='type-id-126' size-in-bits='64' id='type-id-518'/>
+    <pointer-type-def type-id='type-id-16' size-in-bits='64' id='type-id-519'/>
+    <pointer-type-def type-id='type-id-17' size-in-bits='64' id='type-id-520'/>
+    <pointer-type-def type-id='type-id-127' size-in-bits='64' id='type-id-521'/>
+    <pointer-type-def type-id='type-id-128' size-in-bits='64' id='type-id-522'/>
+    <pointer-type-def type-id='type-id-129' size-in-bits='64' id='type-id-523'/>
+    <pointer-type-def type-id='type-id-130' size-in-bits='64' id='type-id-524'/>
+    <pointer-type-def type-id='type-id-18' size-in-bits='64' id='type-id-525'/>
+    <pointer-type-def type-id='type-id-132' size-in-bits='64' id='type-id-526'/>
+    <pointer-type-def type-id='type-id-19' size-in-bits='64' id='type-id-527'/>
+    <pointer-type-def type-id='type-id-20' size-in-bits='64' id='type-id-528'/>
+    <pointer-type-def type-id='type-id-21' size-in-bits='64' id='type-id-529'/>
+    <pointer-type-def type-id='type-id-134' size-in-bits='64' id='type-id-530'/>
+    <pointer-type-def type-id='type-id-138' size-in-bits='64' id='type-id-531'/>
+    <pointer-type-def type-id='type-id-145' size-in-bits='64' id='type-id-532'/>
+    <pointer-type-def type-id='type-id-147' size-in-bits='64' id='type-id-533'/>
+    <pointer-type-def type-id='type-id-148' size-in-bits='64' id='type-id-534'/>
+    <pointer-type-def type-id='type-id-163' size-in-bits='64' id='type-id-243'/>
+    <pointer-type-def type-id='type-id-165' size-in-bits='64' id='type-id-535'/>
+    <pointer-type-def type-id='type-id-536' size-in-bits='64' id='type-id-537'/>
+    <pointer-type-def type-id='type-id-537' size-in-bits='64' id='type-id-538'/>
+    <pointer-type-def type-id='type-id-22' size-in-bits='64' id='type-id-539'/>
+    <pointer-type-def type-id='type-id-166' size-in-bits='64' id='type-id-540'/>
+    <pointer-type-def type-id='type-id-167' size-in-bits='64' id='type-id-541'/>
+    <pointer-type-def type-id='type-id-23' size-in-bits='64' id='type-id-542'/>
+    <pointer-type-def type-id='type-id-168' size-in-bits='64' id='type-id-543'/>
+    <pointer-type-def type-id='type-id-544' size-in-bits='64' id='type-id-545'/>
+    <pointer-type-def type-id='type-id-545' size-in-bits='64' id='type-id-546'/>
+    <pointer-type-def type-id='type-id-184' size-in-bits='64' id='type-id-547'/>
+    <pointer-type-def type-id='type-id-187' size-in-bits='64' id='type-id-548'/>
+    <pointer-type-def type-id='type-id-24' size-in-bits='64' id='type-id-549'/>
+    <pointer-type-def type-id='type-id-188' size-in-bits='64' id='type-id-550'/>
+    <pointer-type-def type-id='type-id-189' size-in-bits='64' id='type-id-551'/>
+    <pointer-type-def type-id='type-id-193' size-in-bits='64' id='type-id-552'/>
+    <pointer-type-def type-id='type-id-194' size-in-bits='64' id='type-id-553'/>
+    <pointer-type-def type-id='type-id-25' size-in-bits='64' id='type-id-554'/>
+    <pointer-type-def type-id='type-id-196' size-in-bits='64' id='type-id-555'/>
+    <pointer-type-def type-id='type-id-199' size-in-bits='64' id='type-id-556'/>
+    <pointer-type-def type-id='type-id-206' size-in-bits='64' id='type-id-557'/>
+    <pointer-type-def type-id='type-id-209' size-in-bits='64' id='type-id-558'/>
+    <pointer-type-def type-id='type-id-213' size-in-bits='64' id='type-id-559'/>
+    <pointer-type-def type-id='type-id-219' size-in-bits='64' id='type-id-560'/>
+    <pointer-type-def type-id='type-id-37' size-in-bits='64' id='type-id-561'/>
+    <pointer-type-def type-id='type-id-26' size-in-bits='64' id='type-id-562'/>
+    <pointer-type-def type-id='type-id-221' size-in-bits='64' id='type-id-563'/>
+    <pointer-type-def type-id='type-id-39' size-in-bits='64' id='type-id-564'/>
+    <pointer-type-def type-id='type-id-565' size-in-bits='64' id='type-id-566'/>
+    <pointer-type-def type-id='type-id-566' size-in-bits='64' id='type-id-567'/>
     <pointer-type-def type-id='type-id-223' size-in-bits='64' id='type-id-568'/>
-    <pointer-type-def type-id='type-id-238' size-in-bits='64' id='type-id-569'/>
-    <pointer-type-def type-id='type-id-240' size-in-bits='64' id='type-id-570'/>
-    <pointer-type-def type-id='type-id-241' size-in-bits='64' id='type-id-571'/>
-    <pointer-type-def type-id='type-id-243' size-in-bits='64' id='type-id-572'/>
-    <class-decl name='vt_ad' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-444'/>
-    <class-decl name='vt_code' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-460'/>
-    <class-decl name='vt_cs' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-276'/>
-    <class-decl name='vt_db' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-468'/>
-    <class-decl name='vt_db_cursor' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-471'/>
-    <class-decl name='vt_db_tx' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-474'/>
-    <class-decl name='vt_st' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-534'/>
-    <class-decl name='vt_sv' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-542'/>
-    <class-decl name='vt_vm' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-563'/>
-    <type-decl name='void' id='type-id-440'/>
+    <pointer-type-def type-id='type-id-27' size-in-bits='64' id='type-id-569'/>
+    <pointer-type-def type-id='type-id-224' size-in-bits='64' id='type-id-570'/>
+    <pointer-type-def type-id='type-id-239' size-in-bits='64' id='type-id-571'/>
+    <pointer-type-def type-id='type-id-241' size-in-bits='64' id='type-id-572'/>
+    <pointer-type-def type-id='type-id-242' size-in-bits='64' id='type-id-573'/>
+    <pointer-type-def type-id='type-id-244' size-in-bits='64' id='type-id-574'/>
+    <class-decl name='vt_ad' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-446'/>
+    <class-decl name='vt_code' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-462'/>
+    <class-decl name='vt_cs' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-277'/>
+    <class-decl name='vt_db' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-470'/>
+    <class-decl name='vt_db_cursor' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-473'/>
+    <class-decl name='vt_db_tx' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-476'/>
+    <class-decl name='vt_st' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-536'/>
+    <class-decl name='vt_sv' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-544'/>
+    <class-decl name='vt_vm' is-struct='yes' visibility='default' is-declaration-only='yes' id='type-id-565'/>
+    <type-decl name='void' id='type-id-442'/>
     <function-decl name='vt_abi_witness' mangled-name='vt_abi_witness' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='vt_abi_witness'>
-      <parameter type-id='type-id-448'/>
-      <parameter type-id='type-id-456'/>
-      <parameter type-id='type-id-447'/>
       <parameter type-id='type-id-450'/>
-      <parameter type-id='type-id-453'/>
-      <parameter type-id='type-id-454'/>
-      <parameter type-id='type-id-455'/>
-      <parameter type-id='type-id-452'/>
-      <parameter type-id='type-id-451'/>
+      <parameter type-id='type-id-458'/>
       <parameter type-id='type-id-449'/>
+      <parameter type-id='type-id-452'/>
+      <parameter type-id='type-id-455'/>
+      <parameter type-id='type-id-456'/>
       <parameter type-id='type-id-457'/>
-      <parameter type-id='type-id-519'/>
-      <parameter type-id='type-id-464'/>
-      <parameter type-id='type-id-465'/>
-      <parameter type-id='type-id-500'/>
+      <parameter type-id='type-id-454'/>
+      <parameter type-id='type-id-453'/>
+      <parameter type-id='type-id-451'/>
+      <parameter type-id='type-id-459'/>
+      <parameter type-id='type-id-521'/>
+      <parameter type-id='type-id-466'/>
+      <parameter type-id='type-id-467'/>
+      <parameter type-id='type-id-502'/>
+      <parameter type-id='type-id-513'/>
       <parameter type-id='type-id-511'/>
       <parameter type-id='type-id-509'/>
       <parameter type-id='type-id-507'/>
       <parameter type-id='type-id-505'/>
-      <parameter type-id='type-id-503'/>
-      <parameter type-id='type-id-502'/>
-      <parameter type-id='type-id-506'/>
-      <parameter type-id='type-id-510'/>
-      <parameter type-id='type-id-508'/>
       <parameter type-id='type-id-504'/>
-      <parameter type-id='type-id-501'/>
-      <parameter type-id='type-id-477'/>
-      <parameter type-id='type-id-496'/>
-      <parameter type-id='type-id-489'/>
-      <parameter type-id='type-id-527'/>
-      <parameter type-id='type-id-491'/>
-      <parameter type-id='type-id-495'/>
-      <parameter type-id='type-id-481'/>
+      <parameter type-id='type-id-508'/>
+      <parameter type-id='type-id-512'/>
+      <parameter type-id='type-id-510'/>
+      <parameter type-id='type-id-506'/>
+      <parameter type-id='type-id-503'/>
       <parameter type-id='type-id-479'/>
-      <parameter type-id='type-id-487'/>
-      <parameter type-id='type-id-486'/>
-      <parameter type-id='type-id-480'/>
-      <parameter type-id='type-id-492'/>
-      <parameter type-id='type-id-490'/>
-      <parameter type-id='type-id-561'/>
-      <parameter type-id='type-id-497'/>
-      <parameter type-id='type-id-482'/>
-      <parameter type-id='type-id-484'/>
-      <parameter type-id='type-id-466'/>
-      <parameter type-id='type-id-493'/>
-      <parameter type-id='type-id-478'/>
-      <parameter type-id='type-id-483'/>
-      <parameter type-id='type-id-485'/>
       <parameter type-id='type-id-498'/>
+      <parameter type-id='type-id-491'/>
+      <parameter type-id='type-id-529'/>
+      <parameter type-id='type-id-493'/>
+      <parameter type-id='type-id-497'/>
+      <parameter type-id='type-id-483'/>
+      <parameter type-id='type-id-481'/>
+      <parameter type-id='type-id-489'/>
       <parameter type-id='type-id-488'/>
+      <parameter type-id='type-id-482'/>
       <parameter type-id='type-id-494'/>
-      <parameter type-id='type-id-522'/>
-      <parameter type-id='type-id-533'/>
-      <parameter type-id='type-id-467'/>
-      <parameter type-id='type-id-513'/>
-      <parameter type-id='type-id-525'/>
-      <parameter type-id='type-id-461'/>
-      <parameter type-id='type-id-547'/>
+      <parameter type-id='type-id-492'/>
+      <parameter type-id='type-id-563'/>
+      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-484'/>
+      <parameter type-id='type-id-486'/>
+      <parameter type-id='type-id-468'/>
+      <parameter type-id='type-id-495'/>
+      <parameter type-id='type-id-480'/>
+      <parameter type-id='type-id-485'/>
+      <parameter type-id='type-id-487'/>
+      <parameter type-id='type-id-500'/>
+      <parameter type-id='type-id-490'/>
+      <parameter type-id='type-id-496'/>
+      <parameter type-id='type-id-524'/>
+      <parameter type-id='type-id-535'/>
+      <parameter type-id='type-id-469'/>
+      <parameter type-id='type-id-515'/>
+      <parameter type-id='type-id-527'/>
+      <parameter type-id='type-id-463'/>
+      <parameter type-id='type-id-549'/>
+      <parameter type-id='type-id-554'/>
+      <parameter type-id='type-id-548'/>
       <parameter type-id='type-id-552'/>
-      <parameter type-id='type-id-546'/>
+      <parameter type-id='type-id-553'/>
+      <parameter type-id='type-id-547'/>
+      <parameter type-id='type-id-514'/>
+      <parameter type-id='type-id-516'/>
+      <parameter type-id='type-id-520'/>
+      <parameter type-id='type-id-557'/>
+      <parameter type-id='type-id-558'/>
+      <parameter type-id='type-id-556'/>
+      <parameter type-id='type-id-555'/>
+      <parameter type-id='type-id-559'/>
+      <parameter type-id='type-id-461'/>
+      <parameter type-id='type-id-519'/>
+      <parameter type-id='type-id-518'/>
+      <parameter type-id='type-id-517'/>
+      <parameter type-id='type-id-522'/>
+      <parameter type-id='type-id-526'/>
       <parameter type-id='type-id-550'/>
       <parameter type-id='type-id-551'/>
-      <parameter type-id='type-id-545'/>
-      <parameter type-id='type-id-512'/>
-      <parameter type-id='type-id-514'/>
-      <parameter type-id='type-id-518'/>
-      <parameter type-id='type-id-555'/>
-      <parameter type-id='type-id-556'/>
-      <parameter type-id='type-id-554'/>
-      <parameter type-id='type-id-553'/>
-      <parameter type-id='type-id-557'/>
-      <parameter type-id='type-id-459'/>
-      <parameter type-id='type-id-517'/>
-      <parameter type-id='type-id-516'/>
-      <parameter type-id='type-id-515'/>
-      <parameter type-id='type-id-520'/>
-      <parameter type-id='type-id-524'/>
-      <parameter type-id='type-id-548'/>
-      <parameter type-id='type-id-549'/>
-      <parameter type-id='type-id-528'/>
-      <parameter type-id='type-id-521'/>
-      <parameter type-id='type-id-558'/>
-      <parameter type-id='type-id-537'/>
-      <parameter type-id='type-id-539'/>
-      <parameter type-id='type-id-538'/>
-      <parameter type-id='type-id-529'/>
-      <parameter type-id='type-id-526'/>
-      <parameter type-id='type-id-531'/>
       <parameter type-id='type-id-530'/>
-      <parameter type-id='type-id-532'/>
-      <parameter type-id='type-id-540'/>
-      <parameter type-id='type-id-499'/>
-      <parameter type-id='type-id-560'/>
-      <parameter type-id='type-id-541'/>
-      <parameter type-id='type-id-562'/>
-      <parameter type-id='type-id-559'/>
-      <parameter type-id='type-id-242'/>
-      <parameter type-id='type-id-458'/>
       <parameter type-id='type-id-523'/>
-      <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-570'/>
-      <parameter type-id='type-id-567'/>
+      <parameter type-id='type-id-560'/>
+      <parameter type-id='type-id-539'/>
+      <parameter type-id='type-id-541'/>
+      <parameter type-id='type-id-540'/>
+      <parameter type-id='type-id-531'/>
+      <parameter type-id='type-id-528'/>
+      <parameter type-id='type-id-533'/>
+      <parameter type-id='type-id-532'/>
+      <parameter type-id='type-id-534'/>
+      <parameter type-id='type-id-542'/>
+      <parameter type-id='type-id-501'/>
+      <parameter type-id='type-id-562'/>
+      <parameter type-id='type-id-543'/>
+      <parameter type-id='type-id-564'/>
+      <parameter type-id='type-id-561'/>
+      <parameter type-id='type-id-243'/>
+      <parameter type-id='type-id-460'/>
+      <parameter type-id='type-id-525'/>
       <parameter type-id='type-id-568'/>
-      <parameter type-id='type-id-571'/>
-      <parameter type-id='type-id-569'/>
       <parameter type-id='type-id-572'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-569'/>
+      <parameter type-id='type-id-570'/>
+      <parameter type-id='type-id-573'/>
+      <parameter type-id='type-id-571'/>
+      <parameter type-id='type-id-574'/>
+      <return type-id='type-id-442'/>
     </function-decl>
-    <function-type size-in-bits='64' id='type-id-321'>
+    <function-type size-in-bits='64' id='type-id-322'>
       <parameter type-id='type-id-77'/>
       <parameter type-id='type-id-31'/>
       <return type-id='type-id-39'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-362'>
-      <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-420'/>
-      <return type-id='type-id-104'/>
-    </function-type>
     <function-type size-in-bits='64' id='type-id-363'>
       <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-422'/>
-      <return type-id='type-id-104'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-365'>
-      <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-422'/>
-      <parameter type-id='type-id-420'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-421'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-364'>
       <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-422'/>
-      <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-420'/>
-      <return type-id='type-id-104'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-367'>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-422'/>
-      <parameter type-id='type-id-420'/>
+      <parameter type-id='type-id-423'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-366'>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-146'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-420'/>
+      <parameter type-id='type-id-37'/>
+      <parameter type-id='type-id-423'/>
+      <parameter type-id='type-id-421'/>
+      <return type-id='type-id-104'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-365'>
+      <parameter type-id='type-id-37'/>
+      <parameter type-id='type-id-423'/>
+      <parameter type-id='type-id-31'/>
+      <parameter type-id='type-id-421'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-368'>
       <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-420'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-423'/>
+      <parameter type-id='type-id-421'/>
       <return type-id='type-id-104'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-330'>
+    <function-type size-in-bits='64' id='type-id-367'>
+      <parameter type-id='type-id-39'/>
       <parameter type-id='type-id-146'/>
       <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-422'/>
-      <parameter type-id='type-id-422'/>
+      <parameter type-id='type-id-421'/>
       <return type-id='type-id-104'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-328'>
+    <function-type size-in-bits='64' id='type-id-369'>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-421'/>
+      <return type-id='type-id-104'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-331'>
       <parameter type-id='type-id-146'/>
-      <parameter type-id='type-id-146'/>
-      <parameter type-id='type-id-297'/>
-      <parameter type-id='type-id-422'/>
-      <parameter type-id='type-id-422'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-423'/>
+      <parameter type-id='type-id-423'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-329'>
       <parameter type-id='type-id-146'/>
       <parameter type-id='type-id-146'/>
-      <parameter type-id='type-id-422'/>
-      <parameter type-id='type-id-420'/>
+      <parameter type-id='type-id-298'/>
+      <parameter type-id='type-id-423'/>
+      <parameter type-id='type-id-423'/>
       <return type-id='type-id-104'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-331'>
+    <function-type size-in-bits='64' id='type-id-330'>
       <parameter type-id='type-id-146'/>
-      <parameter type-id='type-id-422'/>
-      <parameter type-id='type-id-295'/>
-      <parameter type-id='type-id-422'/>
+      <parameter type-id='type-id-146'/>
+      <parameter type-id='type-id-423'/>
+      <parameter type-id='type-id-421'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-332'>
       <parameter type-id='type-id-146'/>
-      <parameter type-id='type-id-422'/>
-      <parameter type-id='type-id-422'/>
+      <parameter type-id='type-id-423'/>
+      <parameter type-id='type-id-296'/>
+      <parameter type-id='type-id-423'/>
       <return type-id='type-id-104'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-322'>
-      <parameter type-id='type-id-77'/>
-      <parameter type-id='type-id-31'/>
-      <return type-id='type-id-79'/>
-    </function-type>
     <function-type size-in-bits='64' id='type-id-333'>
-      <parameter type-id='type-id-278'/>
-      <parameter type-id='type-id-422'/>
+      <parameter type-id='type-id-146'/>
+      <parameter type-id='type-id-423'/>
+      <parameter type-id='type-id-423'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-323'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-77'/>
+      <parameter type-id='type-id-31'/>
       <return type-id='type-id-79'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-334'>
-      <parameter type-id='type-id-289'/>
-      <parameter type-id='type-id-262'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-279'/>
+      <parameter type-id='type-id-423'/>
       <return type-id='type-id-104'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-336'>
-      <parameter type-id='type-id-289'/>
-      <parameter type-id='type-id-33'/>
-      <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-420'/>
+    <function-type size-in-bits='64' id='type-id-324'>
+      <parameter type-id='type-id-290'/>
+      <return type-id='type-id-79'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-335'>
+      <parameter type-id='type-id-290'/>
+      <parameter type-id='type-id-263'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-337'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-33'/>
       <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-422'/>
-      <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-420'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-421'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-338'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-33'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-420'/>
+      <parameter type-id='type-id-37'/>
+      <parameter type-id='type-id-423'/>
+      <parameter type-id='type-id-31'/>
+      <parameter type-id='type-id-421'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-339'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-33'/>
       <parameter type-id='type-id-39'/>
       <parameter type-id='type-id-39'/>
       <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-422'/>
-      <parameter type-id='type-id-420'/>
-      <return type-id='type-id-104'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-335'>
-      <parameter type-id='type-id-289'/>
-      <parameter type-id='type-id-33'/>
-      <parameter type-id='type-id-313'/>
-      <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-422'/>
+      <parameter type-id='type-id-421'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-340'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-33'/>
-      <parameter type-id='type-id-443'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-423'/>
+      <parameter type-id='type-id-421'/>
+      <return type-id='type-id-104'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-336'>
+      <parameter type-id='type-id-290'/>
+      <parameter type-id='type-id-33'/>
+      <parameter type-id='type-id-314'/>
+      <parameter type-id='type-id-31'/>
+      <parameter type-id='type-id-423'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-341'>
-      <parameter type-id='type-id-289'/>
-      <parameter type-id='type-id-146'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-420'/>
+      <parameter type-id='type-id-290'/>
+      <parameter type-id='type-id-33'/>
+      <parameter type-id='type-id-445'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-342'>
-      <parameter type-id='type-id-289'/>
-      <parameter type-id='type-id-77'/>
-      <parameter type-id='type-id-33'/>
-      <parameter type-id='type-id-470'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-290'/>
+      <parameter type-id='type-id-146'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-421'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-343'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-77'/>
-      <parameter type-id='type-id-265'/>
-      <parameter type-id='type-id-446'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-33'/>
+      <parameter type-id='type-id-472'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-344'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-77'/>
-      <parameter type-id='type-id-283'/>
-      <parameter type-id='type-id-463'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-266'/>
+      <parameter type-id='type-id-448'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-345'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-77'/>
-      <parameter type-id='type-id-299'/>
-      <parameter type-id='type-id-420'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-284'/>
+      <parameter type-id='type-id-465'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-346'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-77'/>
-      <parameter type-id='type-id-307'/>
-      <parameter type-id='type-id-544'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-300'/>
+      <parameter type-id='type-id-421'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-347'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-77'/>
-      <parameter type-id='type-id-536'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-308'/>
+      <parameter type-id='type-id-546'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-348'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-77'/>
-      <parameter type-id='type-id-565'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-538'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-349'>
-      <parameter type-id='type-id-289'/>
-      <parameter type-id='type-id-81'/>
-      <parameter type-id='type-id-281'/>
-      <parameter type-id='type-id-281'/>
-      <parameter type-id='type-id-320'/>
+      <parameter type-id='type-id-290'/>
+      <parameter type-id='type-id-77'/>
+      <parameter type-id='type-id-567'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-350'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-81'/>
-      <parameter type-id='type-id-281'/>
-      <parameter type-id='type-id-281'/>
-      <parameter type-id='type-id-420'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-282'/>
+      <parameter type-id='type-id-282'/>
+      <parameter type-id='type-id-321'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-351'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-81'/>
-      <parameter type-id='type-id-281'/>
-      <parameter type-id='type-id-422'/>
-      <parameter type-id='type-id-420'/>
-      <return type-id='type-id-104'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-353'>
-      <parameter type-id='type-id-289'/>
-      <parameter type-id='type-id-81'/>
-      <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-420'/>
-      <parameter type-id='type-id-420'/>
-      <parameter type-id='type-id-499'/>
-      <return type-id='type-id-104'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-354'>
-      <parameter type-id='type-id-289'/>
-      <parameter type-id='type-id-81'/>
-      <parameter type-id='type-id-41'/>
-      <parameter type-id='type-id-146'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-420'/>
-      <parameter type-id='type-id-499'/>
-      <return type-id='type-id-104'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-355'>
-      <parameter type-id='type-id-289'/>
-      <parameter type-id='type-id-81'/>
-      <parameter type-id='type-id-41'/>
-      <parameter type-id='type-id-146'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-242'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-282'/>
+      <parameter type-id='type-id-282'/>
+      <parameter type-id='type-id-421'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-352'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-290'/>
+      <parameter type-id='type-id-81'/>
+      <parameter type-id='type-id-282'/>
+      <parameter type-id='type-id-423'/>
+      <parameter type-id='type-id-421'/>
+      <return type-id='type-id-104'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-354'>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-81'/>
       <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-281'/>
       <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-420'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-421'/>
+      <parameter type-id='type-id-421'/>
+      <parameter type-id='type-id-501'/>
+      <return type-id='type-id-104'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-355'>
+      <parameter type-id='type-id-290'/>
+      <parameter type-id='type-id-81'/>
+      <parameter type-id='type-id-41'/>
+      <parameter type-id='type-id-146'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-421'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-356'>
-      <parameter type-id='type-id-289'/>
-      <parameter type-id='type-id-291'/>
-      <parameter type-id='type-id-420'/>
-      <parameter type-id='type-id-242'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-290'/>
+      <parameter type-id='type-id-81'/>
+      <parameter type-id='type-id-41'/>
+      <parameter type-id='type-id-146'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-243'/>
+      <parameter type-id='type-id-501'/>
+      <return type-id='type-id-104'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-353'>
+      <parameter type-id='type-id-290'/>
+      <parameter type-id='type-id-81'/>
+      <parameter type-id='type-id-31'/>
+      <parameter type-id='type-id-282'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-421'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-357'>
-      <parameter type-id='type-id-289'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-290'/>
+      <parameter type-id='type-id-292'/>
+      <parameter type-id='type-id-421'/>
+      <parameter type-id='type-id-243'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-358'>
-      <parameter type-id='type-id-295'/>
-      <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-422'/>
-      <parameter type-id='type-id-420'/>
+      <parameter type-id='type-id-290'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-359'>
-      <parameter type-id='type-id-295'/>
-      <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-420'/>
+      <parameter type-id='type-id-296'/>
+      <parameter type-id='type-id-37'/>
+      <parameter type-id='type-id-423'/>
+      <parameter type-id='type-id-421'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-360'>
-      <parameter type-id='type-id-303'/>
+      <parameter type-id='type-id-296'/>
+      <parameter type-id='type-id-31'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-421'/>
+      <return type-id='type-id-104'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-361'>
+      <parameter type-id='type-id-304'/>
       <parameter type-id='type-id-41'/>
       <parameter type-id='type-id-33'/>
       <parameter type-id='type-id-39'/>
       <parameter type-id='type-id-41'/>
       <return type-id='type-id-104'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-361'>
-      <parameter type-id='type-id-303'/>
+    <function-type size-in-bits='64' id='type-id-362'>
+      <parameter type-id='type-id-304'/>
       <parameter type-id='type-id-41'/>
-      <parameter type-id='type-id-311'/>
-      <return type-id='type-id-104'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-369'>
-      <parameter type-id='type-id-60'/>
+      <parameter type-id='type-id-312'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-370'>
       <parameter type-id='type-id-60'/>
-      <parameter type-id='type-id-269'/>
       <return type-id='type-id-104'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-372'>
+    <function-type size-in-bits='64' id='type-id-371'>
       <parameter type-id='type-id-60'/>
-      <parameter type-id='type-id-299'/>
+      <parameter type-id='type-id-270'/>
       <return type-id='type-id-104'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-374'>
-      <parameter type-id='type-id-445'/>
-      <parameter type-id='type-id-267'/>
-      <parameter type-id='type-id-422'/>
-      <parameter type-id='type-id-499'/>
+    <function-type size-in-bits='64' id='type-id-373'>
+      <parameter type-id='type-id-60'/>
+      <parameter type-id='type-id-300'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-375'>
-      <parameter type-id='type-id-445'/>
-      <parameter type-id='type-id-271'/>
-      <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-447'/>
+      <parameter type-id='type-id-268'/>
+      <parameter type-id='type-id-423'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-376'>
-      <parameter type-id='type-id-445'/>
-      <parameter type-id='type-id-271'/>
-      <parameter type-id='type-id-421'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-447'/>
+      <parameter type-id='type-id-272'/>
+      <parameter type-id='type-id-37'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-377'>
-      <parameter type-id='type-id-445'/>
-      <parameter type-id='type-id-271'/>
-      <parameter type-id='type-id-242'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-447'/>
+      <parameter type-id='type-id-272'/>
+      <parameter type-id='type-id-422'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-378'>
-      <parameter type-id='type-id-445'/>
-      <parameter type-id='type-id-273'/>
-      <parameter type-id='type-id-371'/>
-      <parameter type-id='type-id-60'/>
-      <parameter type-id='type-id-455'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-447'/>
+      <parameter type-id='type-id-272'/>
+      <parameter type-id='type-id-243'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-379'>
-      <parameter type-id='type-id-445'/>
-      <parameter type-id='type-id-36'/>
-      <parameter type-id='type-id-31'/>
       <parameter type-id='type-id-447'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-274'/>
+      <parameter type-id='type-id-372'/>
+      <parameter type-id='type-id-60'/>
+      <parameter type-id='type-id-457'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-380'>
-      <parameter type-id='type-id-445'/>
+      <parameter type-id='type-id-447'/>
       <parameter type-id='type-id-36'/>
-      <parameter type-id='type-id-242'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-31'/>
+      <parameter type-id='type-id-449'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-381'>
-      <parameter type-id='type-id-445'/>
-      <parameter type-id='type-id-421'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-447'/>
+      <parameter type-id='type-id-36'/>
+      <parameter type-id='type-id-243'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-382'>
-      <parameter type-id='type-id-445'/>
-      <parameter type-id='type-id-242'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-447'/>
+      <parameter type-id='type-id-422'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-383'>
-      <parameter type-id='type-id-462'/>
-      <parameter type-id='type-id-287'/>
-      <parameter type-id='type-id-522'/>
+      <parameter type-id='type-id-447'/>
+      <parameter type-id='type-id-243'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-384'>
-      <parameter type-id='type-id-469'/>
-      <parameter type-id='type-id-33'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-464'/>
+      <parameter type-id='type-id-288'/>
+      <parameter type-id='type-id-524'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-385'>
-      <parameter type-id='type-id-469'/>
-      <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-476'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-471'/>
+      <parameter type-id='type-id-33'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-386'>
-      <parameter type-id='type-id-469'/>
+      <parameter type-id='type-id-471'/>
       <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-478'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-387'>
-      <parameter type-id='type-id-469'/>
-      <parameter type-id='type-id-242'/>
+      <parameter type-id='type-id-471'/>
+      <parameter type-id='type-id-31'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-388'>
-      <parameter type-id='type-id-472'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-562'/>
-      <parameter type-id='type-id-562'/>
+      <parameter type-id='type-id-471'/>
+      <parameter type-id='type-id-243'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-389'>
-      <parameter type-id='type-id-472'/>
-      <parameter type-id='type-id-194'/>
-      <parameter type-id='type-id-562'/>
-      <parameter type-id='type-id-562'/>
+      <parameter type-id='type-id-474'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-564'/>
+      <parameter type-id='type-id-564'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-390'>
-      <parameter type-id='type-id-475'/>
-      <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-474'/>
+      <parameter type-id='type-id-195'/>
+      <parameter type-id='type-id-564'/>
+      <parameter type-id='type-id-564'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-391'>
-      <parameter type-id='type-id-475'/>
+      <parameter type-id='type-id-477'/>
       <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-39'/>
       <parameter type-id='type-id-39'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-392'>
-      <parameter type-id='type-id-475'/>
+      <parameter type-id='type-id-477'/>
       <parameter type-id='type-id-31'/>
       <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-562'/>
+      <parameter type-id='type-id-39'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-393'>
-      <parameter type-id='type-id-475'/>
+      <parameter type-id='type-id-477'/>
       <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-473'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-564'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-394'>
-      <parameter type-id='type-id-475'/>
+      <parameter type-id='type-id-477'/>
       <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-475'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-395'>
-      <parameter type-id='type-id-522'/>
-      <parameter type-id='type-id-285'/>
+      <parameter type-id='type-id-477'/>
+      <parameter type-id='type-id-31'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-396'>
-      <parameter type-id='type-id-242'/>
-      <parameter type-id='type-id-60'/>
-      <parameter type-id='type-id-221'/>
+      <parameter type-id='type-id-524'/>
+      <parameter type-id='type-id-286'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-397'>
-      <parameter type-id='type-id-535'/>
-      <parameter type-id='type-id-301'/>
-      <parameter type-id='type-id-422'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-243'/>
+      <parameter type-id='type-id-60'/>
+      <parameter type-id='type-id-222'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-398'>
-      <parameter type-id='type-id-535'/>
-      <parameter type-id='type-id-301'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-537'/>
+      <parameter type-id='type-id-302'/>
+      <parameter type-id='type-id-423'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-399'>
-      <parameter type-id='type-id-535'/>
-      <parameter type-id='type-id-41'/>
-      <parameter type-id='type-id-421'/>
-      <parameter type-id='type-id-373'/>
-      <parameter type-id='type-id-60'/>
+      <parameter type-id='type-id-537'/>
+      <parameter type-id='type-id-302'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-400'>
-      <parameter type-id='type-id-543'/>
-      <parameter type-id='type-id-303'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-537'/>
+      <parameter type-id='type-id-41'/>
+      <parameter type-id='type-id-422'/>
+      <parameter type-id='type-id-374'/>
+      <parameter type-id='type-id-60'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-401'>
-      <parameter type-id='type-id-543'/>
-      <parameter type-id='type-id-305'/>
+      <parameter type-id='type-id-545'/>
+      <parameter type-id='type-id-304'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-402'>
-      <parameter type-id='type-id-543'/>
-      <parameter type-id='type-id-309'/>
+      <parameter type-id='type-id-545'/>
+      <parameter type-id='type-id-306'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-403'>
-      <parameter type-id='type-id-564'/>
-      <parameter type-id='type-id-319'/>
-      <parameter type-id='type-id-569'/>
-      <parameter type-id='type-id-499'/>
+      <parameter type-id='type-id-545'/>
+      <parameter type-id='type-id-310'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-404'>
-      <parameter type-id='type-id-564'/>
-      <parameter type-id='type-id-41'/>
-      <parameter type-id='type-id-242'/>
+      <parameter type-id='type-id-566'/>
+      <parameter type-id='type-id-320'/>
+      <parameter type-id='type-id-571'/>
+      <parameter type-id='type-id-501'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-405'>
-      <parameter type-id='type-id-564'/>
-      <parameter type-id='type-id-239'/>
-      <parameter type-id='type-id-315'/>
       <parameter type-id='type-id-566'/>
-      <return type-id='type-id-104'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-410'>
-      <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-37'/>
-      <parameter type-id='type-id-39'/>
-      <return type-id='type-id-104'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-411'>
-      <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-39'/>
-      <return type-id='type-id-104'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-412'>
-      <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-422'/>
-      <return type-id='type-id-104'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-413'>
-      <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-562'/>
-      <parameter type-id='type-id-562'/>
-      <return type-id='type-id-104'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-414'>
-      <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-562'/>
+      <parameter type-id='type-id-41'/>
+      <parameter type-id='type-id-243'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-406'>
       <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-146'/>
-      <parameter type-id='type-id-146'/>
-      <parameter type-id='type-id-422'/>
+      <parameter type-id='type-id-240'/>
+      <parameter type-id='type-id-316'/>
+      <parameter type-id='type-id-568'/>
       <return type-id='type-id-104'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-407'>
-      <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-146'/>
-      <parameter type-id='type-id-422'/>
+    <function-type size-in-bits='64' id='type-id-411'>
+      <parameter type-id='type-id-568'/>
+      <parameter type-id='type-id-37'/>
+      <parameter type-id='type-id-39'/>
       <return type-id='type-id-104'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-408'>
-      <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-146'/>
-      <parameter type-id='type-id-562'/>
+    <function-type size-in-bits='64' id='type-id-412'>
+      <parameter type-id='type-id-568'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-39'/>
       <return type-id='type-id-104'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-409'>
-      <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-317'/>
-      <parameter type-id='type-id-420'/>
-      <parameter type-id='type-id-562'/>
+    <function-type size-in-bits='64' id='type-id-413'>
+      <parameter type-id='type-id-568'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-423'/>
+      <return type-id='type-id-104'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-414'>
+      <parameter type-id='type-id-568'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-564'/>
+      <parameter type-id='type-id-564'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-415'>
-      <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-79'/>
+      <parameter type-id='type-id-568'/>
       <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-79'/>
-      <parameter type-id='type-id-421'/>
+      <parameter type-id='type-id-564'/>
       <return type-id='type-id-104'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-419'>
-      <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-41'/>
+    <function-type size-in-bits='64' id='type-id-407'>
+      <parameter type-id='type-id-568'/>
+      <parameter type-id='type-id-146'/>
+      <parameter type-id='type-id-146'/>
+      <parameter type-id='type-id-423'/>
+      <return type-id='type-id-104'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-408'>
+      <parameter type-id='type-id-568'/>
+      <parameter type-id='type-id-146'/>
+      <parameter type-id='type-id-423'/>
+      <return type-id='type-id-104'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-409'>
+      <parameter type-id='type-id-568'/>
+      <parameter type-id='type-id-146'/>
+      <parameter type-id='type-id-564'/>
+      <return type-id='type-id-104'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-410'>
+      <parameter type-id='type-id-568'/>
+      <parameter type-id='type-id-318'/>
+      <parameter type-id='type-id-421'/>
+      <parameter type-id='type-id-564'/>
       <return type-id='type-id-104'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-416'>
-      <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-31'/>
+      <parameter type-id='type-id-568'/>
+      <parameter type-id='type-id-79'/>
       <parameter type-id='type-id-39'/>
-      <return type-id='type-id-104'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-417'>
-      <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-39'/>
-      <parameter type-id='type-id-420'/>
-      <parameter type-id='type-id-562'/>
-      <return type-id='type-id-104'/>
-    </function-type>
-    <function-type size-in-bits='64' id='type-id-418'>
-      <parameter type-id='type-id-566'/>
-      <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-79'/>
       <parameter type-id='type-id-422'/>
       <return type-id='type-id-104'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-326'>
+    <function-type size-in-bits='64' id='type-id-420'>
+      <parameter type-id='type-id-568'/>
+      <parameter type-id='type-id-41'/>
+      <return type-id='type-id-104'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-417'>
+      <parameter type-id='type-id-568'/>
+      <parameter type-id='type-id-31'/>
+      <parameter type-id='type-id-39'/>
+      <return type-id='type-id-104'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-418'>
+      <parameter type-id='type-id-568'/>
+      <parameter type-id='type-id-31'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-421'/>
+      <parameter type-id='type-id-564'/>
+      <return type-id='type-id-104'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-419'>
+      <parameter type-id='type-id-568'/>
+      <parameter type-id='type-id-31'/>
+      <parameter type-id='type-id-39'/>
+      <parameter type-id='type-id-423'/>
+      <return type-id='type-id-104'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-327'>
       <parameter type-id='type-id-77'/>
       <parameter type-id='type-id-31'/>
       <return type-id='type-id-41'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-327'>
-      <parameter type-id='type-id-289'/>
+    <function-type size-in-bits='64' id='type-id-328'>
+      <parameter type-id='type-id-290'/>
       <return type-id='type-id-41'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-324'>
-      <parameter type-id='type-id-289'/>
-      <parameter type-id='type-id-33'/>
-      <parameter type-id='type-id-33'/>
-      <parameter type-id='type-id-33'/>
-      <return type-id='type-id-31'/>
-    </function-type>
     <function-type size-in-bits='64' id='type-id-325'>
-      <parameter type-id='type-id-289'/>
-      <parameter type-id='type-id-31'/>
+      <parameter type-id='type-id-290'/>
+      <parameter type-id='type-id-33'/>
+      <parameter type-id='type-id-33'/>
+      <parameter type-id='type-id-33'/>
       <return type-id='type-id-31'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-423'>
-      <parameter type-id='type-id-289'/>
+    <function-type size-in-bits='64' id='type-id-326'>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-33'/>
-      <parameter type-id='type-id-221'/>
-      <return type-id='type-id-440'/>
+      <return type-id='type-id-31'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-424'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-79'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-33'/>
+      <parameter type-id='type-id-222'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-425'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-31'/>
-      <parameter type-id='type-id-41'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-79'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-426'>
-      <parameter type-id='type-id-307'/>
-      <parameter type-id='type-id-33'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-290'/>
+      <parameter type-id='type-id-31'/>
+      <parameter type-id='type-id-41'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-427'>
-      <parameter type-id='type-id-307'/>
-      <parameter type-id='type-id-41'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-308'/>
+      <parameter type-id='type-id-33'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-428'>
-      <parameter type-id='type-id-60'/>
-      <parameter type-id='type-id-221'/>
-      <parameter type-id='type-id-422'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-308'/>
+      <parameter type-id='type-id-41'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-429'>
-      <parameter type-id='type-id-445'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-308'/>
+      <parameter type-id='type-id-41'/>
+      <parameter type-id='type-id-146'/>
+      <parameter type-id='type-id-146'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-430'>
-      <parameter type-id='type-id-462'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-60'/>
+      <parameter type-id='type-id-222'/>
+      <parameter type-id='type-id-423'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-431'>
-      <parameter type-id='type-id-469'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-447'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-432'>
-      <parameter type-id='type-id-472'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-464'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-433'>
-      <parameter type-id='type-id-475'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-471'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-434'>
-      <parameter type-id='type-id-535'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-474'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-435'>
-      <parameter type-id='type-id-543'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-477'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-436'>
-      <parameter type-id='type-id-543'/>
-      <parameter type-id='type-id-41'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-537'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-437'>
-      <parameter type-id='type-id-543'/>
-      <parameter type-id='type-id-41'/>
-      <parameter type-id='type-id-311'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-545'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-438'>
-      <parameter type-id='type-id-564'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-545'/>
+      <parameter type-id='type-id-41'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-439'>
-      <parameter type-id='type-id-564'/>
-      <parameter type-id='type-id-239'/>
-      <return type-id='type-id-440'/>
+      <parameter type-id='type-id-545'/>
+      <parameter type-id='type-id-41'/>
+      <parameter type-id='type-id-312'/>
+      <return type-id='type-id-442'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-440'>
+      <parameter type-id='type-id-566'/>
+      <return type-id='type-id-442'/>
     </function-type>
     <function-type size-in-bits='64' id='type-id-441'>
-      <parameter type-id='type-id-289'/>
+      <parameter type-id='type-id-566'/>
+      <parameter type-id='type-id-240'/>
+      <return type-id='type-id-442'/>
+    </function-type>
+    <function-type size-in-bits='64' id='type-id-443'>
+      <parameter type-id='type-id-290'/>
       <parameter type-id='type-id-33'/>
       <parameter type-id='type-id-31'/>
       <return type-id='type-id-60'/>
     </function-type>
-    <function-type size-in-bits='64' id='type-id-442'>
+    <function-type size-in-bits='64' id='type-id-444'>
       <parameter type-id='type-id-60'/>
       <parameter type-id='type-id-33'/>
       <return type-id='type-id-60'/>

@@ -75,8 +75,10 @@ struct vt_feed {
     char name[VT_FEED_NAME_SIZE];
     char path[4096 + 1 + VT_FEED_NAME_SIZE];
     int is_of_group;
-    pthread_mutex_t lock; /* of failure */
+    pthread_mutex_t lock; /* of failure and fork */
     char failure[FAILURE_SIZE];
+    int has_fork; /* the failure of an index is this fork */
+    struct vt_fork fork;
 };
 
 static void apply_seek(struct vt_feed *feed);
@@ -187,6 +189,20 @@ static void report(const struct vt_sv_feed *door, const char *failure)
 
     (void)pthread_mutex_lock(&feed->lock);
     vt_utf8_clean(vt_view_str(failure), feed->failure, sizeof feed->failure);
+    feed->has_fork = 0;
+    (void)pthread_mutex_unlock(&feed->lock);
+}
+
+static void forked(const struct vt_sv_feed *door, uint64_t height,
+                   const uint8_t chain_block[32], const uint8_t index_block[32])
+{
+    struct vt_feed *feed = feed_of(door);
+
+    (void)pthread_mutex_lock(&feed->lock);
+    feed->has_fork = 1;
+    feed->fork.height = height;
+    memcpy(feed->fork.id.b, chain_block, VT_HASH_LEN);
+    memcpy(feed->fork.other_id.b, index_block, VT_HASH_LEN);
     (void)pthread_mutex_unlock(&feed->lock);
 }
 
@@ -220,45 +236,17 @@ static const char *failure_of(const struct vt_feed *feed)
     return feed->failure;
 }
 
-/* Takes a label and the block id after it from the text. */
-static int take_id(const char **text, const char *label, struct vt_hash *out)
-{
-    const size_t len = strlen(label);
-    const size_t digits = 2 * sizeof out->b;
-
-    if (strncmp(*text, label, len) != 0 || strlen(*text) < len + digits) {
-        return 0;
-    }
-    *text += len + digits;
-    return vt_hex_decode(*text - digits, digits, out->b, sizeof out->b) == 0;
-}
-
-/* An index compares its own blocks, and tells of a fork in the words
- * "fork at height HEIGHT: chain ID, index ID". Returns 0 for other failures. */
-static int read_fork(const char *failure, struct vt_fork *out)
-{
-    static const char opening[] = "fork at height ";
-    const char *text = strstr(failure, opening);
-
-    if (text == NULL) {
-        return 0;
-    }
-    text += strlen(opening);
-    out->height = strtoull(text, NULL, 10);
-    text += strspn(text, "0123456789");
-    return take_id(&text, ": chain ", &out->id) &&
-           take_id(&text, ", index ", &out->other_id);
-}
-
 static void watch_index(struct outlet *outlet)
 {
     struct vt_feed *feed = outlet->feed;
-    struct vt_fork fork = {.effect = VT_FORK_STOPS_READER};
+    struct vt_fork fork;
 
-    (void)snprintf(fork.other, sizeof fork.other, "service %.70s", feed->name);
     (void)pthread_mutex_lock(&feed->lock);
-    outlet->is_forked = read_fork(feed->failure, &fork) && !is_dormant(feed);
+    fork = feed->fork;
+    outlet->is_forked = feed->has_fork && !is_dormant(feed);
     (void)pthread_mutex_unlock(&feed->lock);
+    fork.effect = VT_FORK_STOPS_READER;
+    (void)snprintf(fork.other, sizeof fork.other, "service %.70s", feed->name);
     if (outlet->is_forked) {
         vt_fork_report(outlet->name, &fork, "rebuild the index");
     } else {
@@ -650,11 +638,12 @@ static void make_door(struct vt_feed *feed)
         (void)snprintf(feed->path, sizeof feed->path, "%.4096s/%s", dir,
                        feed->name);
     }
-    feed->door = (struct vt_sv_feed){.size = VT_UPTO(struct vt_sv_feed, path),
+    feed->door = (struct vt_sv_feed){.size = VT_UPTO(struct vt_sv_feed, forked),
                                      .taken = take,
                                      .report = report,
                                      .seek = seek,
-                                     .path = feed->path};
+                                     .path = feed->path,
+                                     .forked = forked};
     atomic_init(&feed->seek, NO_SEEK);
     (void)pthread_mutex_init(&feed->lock, NULL);
 }

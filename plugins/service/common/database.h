@@ -58,14 +58,22 @@ struct sql_driver {
 };
 extern const struct sql_driver sql_sqlite, sql_postgresql;
 
+/* Where the chain and an index have different blocks. */
+struct sql_fork {
+    int is_found;
+    uint64_t height;
+    uint8_t chain_block[32], index_block[32];
+};
+
 struct sql_database {
     const struct sql_driver *driver;
     const struct sv_worker *worker; /* waits end when it stops */
     char *location;                 /* a path or a URL; may hold a password */
     uint64_t timeout_ms;
     uint64_t cache_bytes; /* of a writer of SQLite */
-    int is_reader;    /* it creates no file, and leaves its settings alone */
-    int is_stale;     /* the error is that it holds another history */
+    int is_reader; /* it creates no file, and leaves its settings alone */
+    int is_stale;  /* the error is that it holds another history */
+    struct sql_fork fork; /* if that is known to be the error */
     size_t host;      /* the place in the URL of the last one that answered */
     void *connection; /* the driver's; NULL while closed */
     const char *prepared[SQL_STATEMENTS_MAX];

@@ -516,8 +516,11 @@ static int start_over(struct sql_indexer *x)
 
 static void recover(struct sql_indexer *x)
 {
+    const struct vt_sv_feed *feed = x->worker.feed;
+    const struct sql_fork fork = x->db.fork;
     char message[SV_MESSAGE_SIZE + 16];
 
+    x->db.fork.is_found = 0;
     if (start_over(x)) {
         resubscribe(x, 0);
         return;
@@ -525,6 +528,9 @@ static void recover(struct sql_indexer *x)
     (void)snprintf(message, sizeof message, "%s: %s", x->db.driver->name,
                    x->db.error);
     sv_worker_fail(&x->worker, message);
+    if (fork.is_found && VT_HAS(struct vt_sv_feed, feed, forked)) {
+        feed->forked(feed, fork.height, fork.chain_block, fork.index_block);
+    }
     sql_close(&x->db);
     sv_worker_back_off(&x->worker, RETRY_MIN_MS, RETRY_MAX_MS);
     resubscribe(x, x->position.next_height);

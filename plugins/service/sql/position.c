@@ -97,11 +97,32 @@ int sql_position_commit(struct sql_database *db,
 
 /* ---- the history --------------------------------------------------------- */
 
+/* What is no id stays zero, which stands for an unknown block. */
+static void read_id(const char *text, uint8_t out[32])
+{
+    const int is_id = strspn(text, "0123456789abcdef") == 64;
+
+    for (size_t i = 0; i < 32; i++) {
+        char digits[3] = "0";
+
+        if (is_id) {
+            memcpy(digits, text + 2 * i, 2);
+        }
+        out[i] = (uint8_t)strtoul(digits, NULL, 16);
+    }
+}
+
 int sql_position_compare(struct sql_database *db, uint64_t height,
                          const char *chain_id, const char *stored_id)
 {
     db->is_stale = chain_id[0] != '\0' && stored_id[0] != '\0' &&
                    strcmp(chain_id, stored_id) != 0;
+    db->fork.is_found = db->is_stale;
+    if (db->is_stale) {
+        db->fork.height = height;
+        read_id(chain_id, db->fork.chain_block);
+        read_id(stored_id, db->fork.index_block);
+    }
     return !db->is_stale ||
            sql_fail(db,
                     "fork at height %" PRIu64 ": chain %.64s, index %.64s; "
