@@ -89,14 +89,13 @@ test_python()
         { ! command -v pytest-3 || pytest-3 -q | shown | grep '^1 passed'; }
 }
 
+# Maven runs offline, on links to Debian's repository.
 test_java()
 {
-    jars=$(printf '%s:' /usr/share/java/junit-jupiter-*[a-z].jar \
-        /usr/share/java/junit-platform-*[a-z].jar /usr/share/java/opentest4j*[a-z].jar \
-        /usr/share/java/picocli.jar /usr/share/java/apiguardian-api.jar \
-        /usr/share/java/univocity-parsers.jar)build/tests
-    javac -cp "$jars" -d build/tests src/test/java/*.java &&
-        java -cp "$jars" org.junit.platform.console.ConsoleLauncher -c CounterTest
+    cp -Rs /usr/share/maven-repo ../repository
+    set -- ../repository/org/apache/maven/surefire/surefire-junit-platform/[0-9]*
+    mvn --offline --batch-mode -Dmaven.repo.local=../repository -Dsurefire.version="${1##*/}" test |
+        shown | grep 'Tests run: 1, Failures: 0, Errors: 0, Skipped: 0'
 }
 
 test_csharp()
@@ -114,7 +113,7 @@ has_framework()
     case $1 in
     javascript | typescript) command -v node ;;
     python) command -v python3 ;;
-    java) ls /usr/share/java/junit-platform-console.jar ;;
+    java) command -v mvn && ls /usr/share/maven-repo/org/apache/maven/surefire ;;
     rust) command -v cargo ;;
     csharp) command -v dotnet ;;
     *) command -v "$1" ;;

@@ -9,6 +9,7 @@
     <!-- Write 17 or 21 here to fix the version of Java. -->
     <maven.compiler.release>${java.specification.version}</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <surefire.version>3.2.5</surefire.version>
   </properties>
 
   <dependencies>
@@ -38,7 +39,7 @@
       <!-- Nor does this one's default version find the tests of JUnit 5. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.2.5</version>
+        <version>${surefire.version}</version>
       </plugin>
     </plugins>
   </build>
