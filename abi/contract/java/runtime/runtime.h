@@ -10,6 +10,9 @@
 #ifndef VT_ABI_CONTRACT_JAVA_RUNTIME_RUNTIME_H
 #define VT_ABI_CONTRACT_JAVA_RUNTIME_RUNTIME_H
 
+/* The translator lists the roots. The C stack has none, because Java has no
+ * pointers to local variables. */
+#define GC_OWN_GLOBALS
 #include "gc.h"
 
 #include <math.h>

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,19 +61,31 @@ final class Image {
         } while (entries.size() != before);
     }
 
-    /** Writes the array {@code image}, and each object's offset in it. */
+    /** Writes the array {@code image}, and each object's offset in it. The roots come first. */
     void write(StringBuilder out, Layout layout) {
+        List<Entry> sorted =
+                entries.stream().sorted(Comparator.comparing(entry -> !isRoot(entry))).toList();
         int size = 0;
+        int rootsSize = 0;
         out.append("enum {\n");
-        for (Entry entry : entries) {
+        for (Entry entry : sorted) {
             out.append("o").append(entry.index).append(" = ").append(size).append(",\n");
             size += size(entry, layout);
+            rootsSize = isRoot(entry) ? size : rootsSize;
         }
+        out.append("image_roots_size = ").append(rootsSize).append("\n");
         out.append("};\nstatic _Alignas(8) uintptr_t image[").append(size / 4).append("] = {\n");
-        for (Entry entry : entries) {
+        for (Entry entry : sorted) {
             out.append(String.join(",", words(entry, layout))).append(",\n");
         }
         out.append("};\n");
+    }
+
+    /** Whether a call can make the object refer to one on the heap. */
+    private static boolean isRoot(Entry entry) {
+        return entry.object instanceof Object[] || fieldsRead(entry).stream()
+                .anyMatch(field -> field.written && !field.is(Opcodes.ACC_FINAL)
+                        && Kind.of(field.type) == Kind.REFERENCE);
     }
 
     private Entry entry(Object given) {

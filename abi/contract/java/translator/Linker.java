@@ -29,6 +29,7 @@ final class Linker {
         program.image.write(linker.out, linker.layout);
         linker.tables();
         program.statics.forEach(linker::staticField);
+        linker.roots();
         program.functions.keySet().forEach(
                 method -> linker.line(method.prototype(method.symbol()) + ";"));
         program.tested.forEach(linker::typeTest);
@@ -90,8 +91,21 @@ final class Linker {
                     .replace("Infinity", "INFINITY").replace("NaN", "NAN");
             default -> CText.number(value);
         };
-        String root = kind == Kind.REFERENCE && field.written && field.read ? "GC_ROOT " : "";
+        String root = isRoot(field) ? "GC_ROOT " : "";
         line("static " + root + kind.cType + " " + field.symbol() + " = " + initial + ";");
+    }
+
+    private static boolean isRoot(JavaField field) {
+        return Kind.of(field.type) == Kind.REFERENCE && field.written && field.read;
+    }
+
+    /** Texts and tables of numbers are left out, because their words can look like addresses. */
+    private void roots() {
+        line("static GC_COLD void gc_keep_globals(void) {");
+        line("gc_keep_range(image, image_roots_size);");
+        program.statics.stream().filter(Linker::isRoot)
+                .forEach(field -> line("gc_keep(" + field.symbol() + ");"));
+        line("}");
     }
 
     private void typeTest(JavaClass type) {
