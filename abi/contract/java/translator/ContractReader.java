@@ -47,7 +47,8 @@ final class ContractReader {
         declarations = sources.declarations();
         glue = new Glue(classes);
         types = new Types(declarations, glue);
-        storage = new StorageReader(declarations, types, glue, checksChanges);
+        storage = new StorageReader(
+                declarations, types, glue, sources.storageWithMarkers(), checksChanges);
         contract = findContract(all, sources.start());
         FieldWatch fields = new FieldWatch(all, declarations, classes);
         if (checksChanges) {

@@ -61,9 +61,13 @@ final class LostEffects extends TreePathScanner<Void, Void> {
                 errors.put(place(statement), "this stream never runs, because it has no terminal"
                         + " operation; use forEach");
             } else if (checksChanges && isNumber(call) && isStoredNumber(method.getExpression())) {
-                unstored.put(place(statement), method.getIdentifier() + " returns a new value and"
-                        + " does not change the stored one; store the result with put or set, or"
-                        + " allow this with stored_values = copies in contract.ini");
+                // Older sources subtract only to have a balance that is too small throw.
+                boolean mayBeGuard = is(call, "vtchain.Amount")
+                        && method.getIdentifier().contentEquals("subtract");
+                (mayBeGuard ? errors : unstored).put(place(statement), method.getIdentifier()
+                        + " returns a new value and does not change the stored one; store the"
+                        + " result with put or set, or allow this with stored_values = copies in"
+                        + " contract.ini");
             }
         }
         return super.visitExpressionStatement(statement, null);

@@ -2,25 +2,25 @@
 package vtchain.internal;
 
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.ConcurrentModificationException;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import vtchain.Chain;
 import vtchain.runtime.Faults;
 import vtchain.runtime.Intrinsic;
 
 /**
- * Finds values that a call took from storage, changed in place and did not store. It remembers the
- * direct parts of each list, array and object in such a value.
+ * Finds changes that a call makes in place and does not store. A value stands for a key from when it
+ * is read or stored until the key is written again. For that time, this class remembers the direct
+ * parts of each list, array and object in it.
  *
  * <p>The class is not final, so a contract without an instance of it has none of its code.
  */
 public class Changes {
-    /** A loop that reads and writes one key must not get slower with each turn. */
-    private static final int COPIES_KEPT_AT_A_WRITE = 8;
-
     private final boolean enabled;
+    private final boolean isStrict;
     /** The copies of each key's value. Both maps are null in a view. */
     private Map<String, List<Copy>> byKey;
     private Map<Object, Snapshot> byValue;
@@ -33,15 +33,25 @@ public class Changes {
     private static final class Snapshot {
         private final Codec codec;
         private final Object value;
+        private final boolean wasRead;
         private Object[] parts;
+        /** The number of places in copies that hold it. */
+        private int uses;
 
-        Snapshot(Codec codec, Object value) {
+        Snapshot(Codec codec, Object value, boolean wasRead) {
             this.codec = codec;
             this.value = value;
+            this.wasRead = wasRead;
         }
 
         boolean differs() {
-            Object[] now = codec.parts(value);
+            Object[] now;
+            try {
+                now = codec.parts(value);
+            } catch (ConcurrentModificationException e) {
+                // A sublist ends its life when the whole list changes.
+                return false;
+            }
             boolean same = now.length == parts.length;
             for (int i = 0; same && i < now.length; i++) {
                 same = now[i] == parts[i] || !codec.partCodec(i).changeable
@@ -51,8 +61,10 @@ public class Changes {
         }
     }
 
-    public Changes(boolean enabled) {
+    /** Unless it is strict, a late change to an object that the call has made only warns. */
+    public Changes(boolean enabled, boolean isStrict) {
         this.enabled = enabled;
+        this.isStrict = isStrict;
     }
 
     /** Begins a call that is no view. */
@@ -70,14 +82,7 @@ public class Changes {
 
     /** Each absent key needs a fallback of its own, or a change to one would show in all. */
     Object copy(Codec codec, Object fallback) {
-        JsonWriter out = new JsonWriter();
-        try {
-            codec.write(out, fallback);
-        } catch (NullPointerException e) {
-            // A fallback that only marks absence may contain null.
-            return fallback;
-        }
-        return codec.read(new JsonReader(Arrays.copyOf(out.buffer, out.length)));
+        return codec.copy(fallback);
     }
 
     <K> void noteRead(Storage<K, ?> storage, K key, Object value, Site site) {
@@ -93,22 +98,18 @@ public class Changes {
         if (byKey == null) {
             return;
         }
-        List<Copy> copies = copiesOf(storage, key);
-        for (Copy copy : copies) {
-            for (Snapshot snapshot : copy.snapshots) {
-                snapshot.parts = snapshot.codec.parts(snapshot.value);
-            }
-        }
-        while (copies.size() > COPIES_KEPT_AT_A_WRITE) {
-            for (Snapshot snapshot : copies.remove(0).snapshots) {
-                byValue.remove(snapshot.value);
-            }
-        }
         Copy written = new Copy(site(), new ArrayList<>());
         remember(storage.binding().value(), value, written, false);
-        if (!written.snapshots.isEmpty()) {
-            copies.add(written);
+        List<Copy> copies = copiesOf(storage, key);
+        for (Copy released : copies) {
+            for (Snapshot snapshot : released.snapshots) {
+                if (--snapshot.uses == 0) {
+                    byValue.remove(snapshot.value);
+                }
+            }
         }
+        copies.clear();
+        copies.add(written);
     }
 
     /** Ends a call, and throws if it would lose a change. */
@@ -119,37 +120,42 @@ public class Changes {
         for (Map.Entry<String, List<Copy>> entry : byKey.entrySet()) {
             for (Copy copy : entry.getValue()) {
                 for (Snapshot snapshot : copy.snapshots) {
-                    if (snapshot.differs()) {
-                        throw Faults.unstoredChange("the value of " + describe(entry.getKey())
-                                + " was changed, but not stored afterwards; store it with put or"
-                                + " set, or work on a copy", copy.site.file, copy.site.line);
+                    if (byValue.remove(snapshot.value) != null && snapshot.differs()) {
+                        report(entry.getKey(), copy.site, isStrict || snapshot.wasRead);
                     }
                 }
             }
         }
     }
 
-    /**
-     * Takes or renews the snapshots of a value. Of what is only written, just the objects of plain
-     * classes get one, since a list is often cleared and used again.
-     */
-    private void remember(Codec codec, Object value, Copy copy, boolean wasRead) {
+    private static void report(String key, Site site, boolean fails) {
+        String text = "the value of " + describe(key) + " was changed, but not stored afterwards;"
+                + " store it with put or set, or work on a copy";
+        if (fails) {
+            throw Faults.unstoredChange(text, site.file, site.line);
+        }
+        Chain.log(site.file + ":" + site.line + ": warning: " + text);
+    }
+
+    /** Adds the snapshots of a value to a copy. Storing a value anywhere renews them. */
+    private void remember(Codec codec, Object value, Copy copy, boolean isRead) {
         if (!codec.changeable || value == null) {
             return;
         }
-        boolean adds = wasRead || codec instanceof Codecs.OfClass;
         Object[] parts = codec.parts(value);
-        Snapshot snapshot = byValue.get(value);
-        if (snapshot == null && adds && codec.isMutable()) {
-            snapshot = new Snapshot(codec, value);
-            byValue.put(value, snapshot);
+        if (codec.isMutable()) {
+            Snapshot snapshot = byValue.get(value);
+            if (snapshot == null) {
+                snapshot = new Snapshot(codec, value, isRead);
+                byValue.put(value, snapshot);
+            }
+            if (snapshot.uses++ == 0 || !isRead) {
+                snapshot.parts = parts;
+            }
             copy.snapshots.add(snapshot);
         }
-        if (snapshot != null) {
-            snapshot.parts = parts;
-        }
         for (int i = 0; i < parts.length; i++) {
-            remember(codec.partCodec(i), parts[i], copy, adds);
+            remember(codec.partCodec(i), parts[i], copy, isRead);
         }
     }
 

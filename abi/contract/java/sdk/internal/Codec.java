@@ -37,6 +37,23 @@ public abstract class Codec {
         return new Object[0];
     }
 
+    /** An equal value that shares nothing changeable with the given one, which may contain null. */
+    final Object copy(Object value) {
+        if (!changeable || value == null) {
+            return value;
+        }
+        Object[] parts = parts(value);
+        for (int i = 0; i < parts.length; i++) {
+            parts[i] = partCodec(i).copy(parts[i]);
+        }
+        return rebuild(value, parts);
+    }
+
+    /** A new value like the model, but of these parts. A type without parts needs none. */
+    Object rebuild(Object model, Object[] parts) {
+        return model;
+    }
+
     /** The codecs of the parts. A list has one for all. */
     public Codec[] partCodecs() {
         return new Codec[0];

@@ -5,6 +5,7 @@ import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import vtchain.Address;
@@ -138,6 +139,11 @@ public final class Codecs {
         }
 
         @Override
+        Object rebuild(Object model, Object[] parts) {
+            return ((byte[]) model).clone();
+        }
+
+        @Override
         public Codec[] partCodecs() {
             return text;
         }
@@ -200,6 +206,11 @@ public final class Codecs {
         }
 
         @Override
+        Object rebuild(Object model, Object[] parts) {
+            return Optional.ofNullable(parts[0]);
+        }
+
+        @Override
         public Codec[] partCodecs() {
             return new Codec[] {present};
         }
@@ -241,6 +252,13 @@ public final class Codecs {
         }
 
         @Override
+        Object rebuild(Object model, Object[] parts) {
+            List<Object> list = new ArrayList<>();
+            Collections.addAll(list, parts);
+            return list;
+        }
+
+        @Override
         public Codec[] partCodecs() {
             return new Codec[] {element};
         }
@@ -262,17 +280,21 @@ public final class Codecs {
 
         @Override
         Object read(JsonReader in) {
-            List<?> list = (List<?>) super.read(in);
-            Object array = Array.newInstance(empty.getClass().getComponentType(), list.size());
-            for (int i = 0; i < list.size(); i++) {
+            return rebuild(empty, ((List<?>) super.read(in)).toArray());
+        }
+
+        @Override
+        Object rebuild(Object model, Object[] parts) {
+            Object array = Array.newInstance(empty.getClass().getComponentType(), parts.length);
+            for (int i = 0; i < parts.length; i++) {
                 if (array instanceof int[] ints) {
-                    ints[i] = (Integer) list.get(i);
+                    ints[i] = (Integer) parts[i];
                 } else if (array instanceof long[] longs) {
-                    longs[i] = (Long) list.get(i);
+                    longs[i] = (Long) parts[i];
                 } else if (array instanceof boolean[] flags) {
-                    flags[i] = (Boolean) list.get(i);
+                    flags[i] = (Boolean) parts[i];
                 } else {
-                    ((Object[]) array)[i] = list.get(i);
+                    ((Object[]) array)[i] = parts[i];
                 }
             }
             return array;
@@ -354,6 +376,11 @@ public final class Codecs {
         }
 
         @Override
+        Object rebuild(Object model, Object[] parts) {
+            return Generated.invoke(constructor, null, parts);
+        }
+
+        @Override
         public Codec[] partCodecs() {
             return codecs;
         }
@@ -393,12 +420,14 @@ public final class Codecs {
         }
 
         @Override
+        Object rebuild(Object model, Object[] parts) {
+            requireExactClass(model);
+            return super.rebuild(model, parts);
+        }
+
+        @Override
         void writeValue(JsonWriter out, Object value) {
-            if (value.getClass() != type) {
-                throw new IllegalArgumentException("a " + value.getClass().getName() + " would come"
-                        + " back as a " + type.getName()
-                        + "; pass an object of exactly that class");
-            }
+            requireExactClass(value);
             if (++out.depth > MAX_DEPTH) {
                 throw new IllegalArgumentException("a " + type.getName() + " contains itself, or"
                         + " nests too deeply; refer to other objects by their keys");
@@ -419,6 +448,14 @@ public final class Codecs {
         @Override
         public boolean isMutable() {
             return mutable;
+        }
+
+        private void requireExactClass(Object value) {
+            if (value.getClass() != type) {
+                throw new IllegalArgumentException("a " + value.getClass().getName() + " would come"
+                        + " back as a " + type.getName()
+                        + "; pass an object of exactly that class");
+            }
         }
     }
 
@@ -456,6 +493,11 @@ public final class Codecs {
         @Override
         Object[] parts(Object value) {
             return new Object[] {((StoragePage<?>) value).items()};
+        }
+
+        @Override
+        Object rebuild(Object model, Object[] parts) {
+            return new StoragePage<>((List<?>) parts[0], ((StoragePage<?>) model).next());
         }
 
         @Override

@@ -17,10 +17,10 @@ public abstract class Storage<K, V> {
 
     /**
      * A field of the contract. {@code composite} is null unless the key is a record, and
-     * {@code changes} is null if the values are immutable.
+     * {@code changes} is null if the values are immutable. A fallback that is a marker is not copied.
      */
     public record Binding(int member, String name, Codec[] keyParts, Codecs.OfRecord composite,
-            Codec value, Changes changes, Index[] indexes) {}
+            Codec value, Changes changes, boolean hasMarker, Index[] indexes) {}
 
     /** The parts are the indexed fields, and then those of the key. */
     public record Index(String name, Codec[] parts) {}
@@ -46,7 +46,8 @@ public abstract class Storage<K, V> {
         if (!answer.takeNull()) {
             value = binding.value.read(answer);
         } else if (usesFallback && fallback != null) {
-            value = changes == null ? fallback : changes.copy(binding.value, fallback);
+            value = changes == null || binding.hasMarker ? fallback
+                    : changes.copy(binding.value, fallback);
         } else {
             return null;
         }

@@ -129,4 +129,53 @@ abstract class Orders extends Owned {
             return "invalid";
         }
     }
+
+    static class Account {
+        String owner;
+        long balance;
+        Optional<long[]> limits = Optional.of(new long[1]);
+    }
+
+    private static final Line NONE = new Line("", new int[1]);
+
+    private final StorageMap<String, Account> accounts = new StorageMap<>(new Account());
+    private final StorageMap<Integer, Line> offers = new StorageMap<>(NONE);
+
+    public long credit(List<String> owners) {
+        long total = 0;
+        for (String owner : owners) {
+            Account account = accounts.get(owner);
+            account.owner = owner;
+            total += (account.balance += 100) + ++account.limits.get()[0];
+            accounts.put(owner, account);
+        }
+        return total;
+    }
+
+    public boolean lacksOffers() {
+        return offers.get(1) == NONE && NONE.equals(offers.get(2));
+    }
+
+    /** Changes a list after its key was written. */
+    public void changeAfter(String how) {
+        tags.put(1, List.of("a", "b"));
+        List<String> list = tags.get(1);
+        switch (how) {
+            case "delete" -> tags.remove(1);
+            case "replace" -> tags.put(1, List.copyOf(list));
+            case "sublist" -> tags.put(1, list.subList(0, 1));
+            case "move" -> {
+                tags.put(2, list);
+                tags.remove(1);
+            }
+            case "reads" -> {
+                for (int i = 0; i < 20; i++) {
+                    tags.get(1);
+                    tags.put(2, List.of());
+                }
+            }
+            default -> tags.put(2, list = new ArrayList<>(list));
+        }
+        list.remove(0);
+    }
 }
