@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.runtime;
 
-/** With one thread, atomic variables are plain ones. Lambdas often use them as counters. */
+/** With one thread, atomic variables are plain ones, and a lock is always free to take. */
 final class AtomicPatches {
     private AtomicPatches() {}
 
@@ -20,6 +20,20 @@ final class AtomicPatches {
         @Intrinsic("UNSAFE_PUT_LONG")
         native void putLongVolatile(Object object, long offset, long value);
 
+        @Intrinsic("UNSAFE_GET_REF")
+        native Object getReferenceVolatile(Object object, long offset);
+
+        @Intrinsic("UNSAFE_PUT_REF")
+        native void putReferenceVolatile(Object object, long offset, Object value);
+
+        boolean compareAndSetReference(Object object, long offset, Object expected, Object next) {
+            boolean equal = getReferenceVolatile(object, offset) == expected;
+            if (equal) {
+                putReferenceVolatile(object, offset, next);
+            }
+            return equal;
+        }
+
         boolean compareAndSetInt(Object object, long offset, int expected, int next) {
             boolean equal = getIntVolatile(object, offset) == expected;
             if (equal) {
@@ -34,6 +48,57 @@ final class AtomicPatches {
                 putLongVolatile(object, offset, next);
             }
             return equal;
+        }
+    }
+
+    /** Locks need an owner. Waiting for another thread is not supported. */
+    @Patch("java.lang.Thread")
+    static class ThreadPatch {
+        @Added
+        ThreadPatch(OnlyThread unused) {}
+
+        static ThreadPatch currentThread() {
+            return OnlyThread.INSTANCE;
+        }
+
+        static boolean interrupted() {
+            return false;
+        }
+
+        @Jdk("21")
+        boolean isVirtual() {
+            return false;
+        }
+    }
+
+    private static final class OnlyThread extends ThreadPatch {
+        static final OnlyThread INSTANCE = new OnlyThread();
+
+        OnlyThread() {
+            super(null);
+        }
+    }
+
+    @Patch("java.util.concurrent.ForkJoinPool")
+    static final class PoolPatch {
+        static int getCommonPoolParallelism() {
+            return 1;
+        }
+    }
+
+    /** The base of the adders and accumulators. */
+    @Patch("java.util.concurrent.atomic.Striped64")
+    static final class AdderPatch {
+        long base;
+
+        boolean casBase(long expected, long next) {
+            return base == expected && getAndSetBase(next) == expected;
+        }
+
+        long getAndSetBase(long next) {
+            long previous = base;
+            base = next;
+            return previous;
         }
     }
 
@@ -73,6 +138,10 @@ final class AtomicPatches {
             return previous;
         }
 
+        void lazySet(boolean next) {
+            getAndSet(next);
+        }
+
         boolean compareAndSet(boolean expected, boolean next) {
             return value != 0 == expected && getAndSet(next) == expected;
         }
@@ -86,6 +155,10 @@ final class AtomicPatches {
             Object previous = value;
             value = next;
             return previous;
+        }
+
+        void lazySet(Object next) {
+            value = next;
         }
 
         boolean compareAndSet(Object expected, Object next) {

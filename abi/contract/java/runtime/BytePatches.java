@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.runtime;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
-import java.security.Key;
-import java.security.MessageDigest;
-import java.util.Arrays;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CharsetEncoder;
 import java.util.Objects;
-import vtchain.Chain;
 
-/** Byte buffers, streams in memory, checksums, and the hash that the node computes. */
+/** Byte buffers, and streams in memory. */
 final class BytePatches {
     private BytePatches() {}
 
@@ -101,6 +98,14 @@ final class BytePatches {
         }
     }
 
+    /** Buffered streams and writers ask this when they choose their size. */
+    @Patch("jdk.internal.misc.VM")
+    static final class MachinePatch {
+        static boolean isBooted() {
+            return true;
+        }
+    }
+
     /** The original keeps its decoder in a weak reference. */
     @Patch("java.nio.charset.CharsetEncoder")
     static final class EncoderPatch {
@@ -112,129 +117,75 @@ final class BytePatches {
         }
     }
 
-    @Patch("java.util.zip.CRC32")
-    static final class ChecksumPatch {
-        private static final int POLYNOMIAL = 0xedb88320;
-
-        static int update(int checksum, int value) {
-            int bits = ~checksum ^ value & 0xff;
-            for (int i = 0; i < Byte.SIZE; i++) {
-                bits = bits >>> 1 ^ POLYNOMIAL & -(bits & 1);
-            }
-            return ~bits;
+    @Patch("sun.nio.cs.ThreadLocalCoders")
+    static final class CodersPatch {
+        static CharsetDecoder decoderFor(Object charset) {
+            return ((Charset) charset).newDecoder();
         }
 
-        static int updateBytes0(int checksum, byte[] bytes, int start, int length) {
-            int result = checksum;
-            for (int i = start; i < start + length; i++) {
-                result = update(result, bytes[i]);
-            }
-            return result;
+        static CharsetEncoder encoderFor(Object charset) {
+            return ((Charset) charset).newEncoder();
         }
     }
 
-    private static final class Sha256 extends MessageDigest {
-        private final ByteArrayOutputStream input = new ByteArrayOutputStream();
-
-        Sha256(String name) {
-            super(name);
+    /** Data streams use these. The originals use variable handles. */
+    @Jdk("21")
+    @Patch("jdk.internal.util.ByteArray")
+    static final class ByteArrayPatch {
+        static char getChar(byte[] bytes, int at) {
+            return ByteBuffer.wrap(bytes).getChar(at);
         }
 
-        @Override
-        protected void engineUpdate(byte value) {
-            input.write(value);
+        static void setChar(byte[] bytes, int at, char value) {
+            ByteBuffer.wrap(bytes).putChar(at, value);
         }
 
-        @Override
-        protected void engineUpdate(byte[] bytes, int start, int length) {
-            input.write(bytes, start, length);
+        static short getShort(byte[] bytes, int at) {
+            return ByteBuffer.wrap(bytes).getShort(at);
         }
 
-        @Override
-        protected int engineGetDigestLength() {
-            return 32;
+        static void setShort(byte[] bytes, int at, short value) {
+            ByteBuffer.wrap(bytes).putShort(at, value);
         }
 
-        @Override
-        protected byte[] engineDigest() {
-            byte[] hash = Chain.sha256(input.toByteArray());
-            input.reset();
-            return hash;
+        static int getUnsignedShort(byte[] bytes, int at) {
+            return ByteBuffer.wrap(bytes).getChar(at);
         }
 
-        @Override
-        protected void engineReset() {
-            input.reset();
-        }
-    }
-
-    @Patch("java.security.MessageDigest")
-    static final class DigestPatch {
-        static MessageDigest getInstance(String name) {
-            if (!name.equalsIgnoreCase("SHA-256") && !name.equalsIgnoreCase("SHA256")) {
-                Faults.unsupported(name + ", unlike SHA-256,");
-            }
-            return new Sha256(name);
-        }
-    }
-
-    /** HMAC as in RFC 2104. Only the methods that are declared here are available. */
-    @Patch("javax.crypto.Mac")
-    static final class MacPatch {
-        private static final int BLOCK = 64;
-        private static final int INNER_PAD = 0x36;
-        private static final int OUTER_PAD = 0x5c;
-
-        MessageDigest hash;
-        byte[] secret;
-
-        @Added
-        MacPatch() {}
-
-        static MacPatch getInstance(String name) {
-            if (!name.equalsIgnoreCase("HmacSHA256")) {
-                Faults.unsupported(name + ", unlike HmacSHA256,");
-            }
-            return new MacPatch();
+        static void setUnsignedShort(byte[] bytes, int at, int value) {
+            ByteBuffer.wrap(bytes).putChar(at, (char) value);
         }
 
-        void init(Key key) {
-            hash = DigestPatch.getInstance("SHA-256");
-            byte[] bytes = key.getEncoded();
-            secret = Arrays.copyOf(bytes.length > BLOCK ? hash.digest(bytes) : bytes, BLOCK);
-            begin(INNER_PAD);
+        static int getInt(byte[] bytes, int at) {
+            return ByteBuffer.wrap(bytes).getInt(at);
         }
 
-        void update(byte[] bytes) {
-            started().update(bytes);
+        static void setInt(byte[] bytes, int at, int value) {
+            ByteBuffer.wrap(bytes).putInt(at, value);
         }
 
-        byte[] doFinal(byte[] bytes) {
-            update(bytes);
-            return doFinal();
+        static long getLong(byte[] bytes, int at) {
+            return ByteBuffer.wrap(bytes).getLong(at);
         }
 
-        byte[] doFinal() {
-            byte[] inner = started().digest();
-            begin(OUTER_PAD);
-            byte[] result = hash.digest(inner);
-            begin(INNER_PAD);
-            return result;
+        static void setLong(byte[] bytes, int at, long value) {
+            ByteBuffer.wrap(bytes).putLong(at, value);
         }
 
-        @Added
-        MessageDigest started() {
-            if (hash == null) {
-                throw new IllegalStateException("MAC not initialized");
-            }
-            return hash;
+        static float getFloat(byte[] bytes, int at) {
+            return ByteBuffer.wrap(bytes).getFloat(at);
         }
 
-        @Added
-        void begin(int pad) {
-            for (byte value : secret) {
-                hash.update((byte) (value ^ pad));
-            }
+        static void setFloat(byte[] bytes, int at, float value) {
+            ByteBuffer.wrap(bytes).putInt(at, Float.floatToIntBits(value));
+        }
+
+        static double getDouble(byte[] bytes, int at) {
+            return ByteBuffer.wrap(bytes).getDouble(at);
+        }
+
+        static void setDouble(byte[] bytes, int at, double value) {
+            ByteBuffer.wrap(bytes).putLong(at, Double.doubleToLongBits(value));
         }
     }
 }

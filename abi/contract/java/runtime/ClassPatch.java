@@ -46,6 +46,11 @@ final class ClassPatch {
         return simpleNameLength == 0 ? null : getTypeName().replace('$', '.');
     }
 
+    String getPackageName() {
+        return isArray() ? componentType.getPackageName()
+                : primitive ? "java.lang" : name.substring(0, Math.max(0, name.lastIndexOf('.')));
+    }
+
     ClassPatch getSuperclass() {
         return parent;
     }

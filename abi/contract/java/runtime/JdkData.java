@@ -16,6 +16,10 @@ final class JdkData {
     /** Whether a string constant has a conversion such as {@code %tY}. */
     @Intrinsic(DATA) static native boolean formatsDates();
     @Intrinsic(DATA) static native boolean hasUtf16();
+    /** Whether the sources name another hash than SHA-256. */
+    @Intrinsic(DATA) static native boolean hasOtherHashes();
+    /** The standard names of the character sets that the sources call by an alias. */
+    @Intrinsic(DATA) static native Object[] charsetAliases();
     /** The zero, the two separators and the size of a group, for other locales than English. */
     @Intrinsic(DATA) static native Object[] numberMarks();
     @Intrinsic(DATA) static native Object[] numberSymbols();
@@ -34,6 +38,9 @@ final class JdkData {
     /** The ids of all zones, each between spaces. */
     @Intrinsic(DATA) static native String zoneIds();
     @Intrinsic(DATA) static native Object[] zoneRules();
+    @Intrinsic(DATA) static native Object[] zoneNames();
+    /** Each locale's word for GMT. */
+    @Intrinsic(DATA) static native Object[] zeroOffsets();
     @Intrinsic(DATA) static native Object[] timeZones();
 
     /** {@code kind} says what the key is, for the error if the table lacks it. */

@@ -35,8 +35,12 @@ final class MathPatches {
             int twos = last.getLowestSetBit();
             Random random = given != null ? given : new Random(self.hashCode());
             for (int round = 0; round < rounds; round++) {
-                BigInteger witness = new BigInteger(self.bitLength() + 8, random).mod(last);
-                BigInteger power = witness.add(BigInteger.ONE).modPow(last.shiftRight(twos), self);
+                // A given generator must end in the same state as on a JVM.
+                BigInteger witness;
+                do {
+                    witness = new BigInteger(self.bitLength(), random);
+                } while (witness.compareTo(BigInteger.ONE) <= 0 || witness.compareTo(self) >= 0);
+                BigInteger power = witness.modPow(last.shiftRight(twos), self);
                 boolean passes = power.equals(BigInteger.ONE);
                 for (int i = 0; i < twos && !passes; i++) {
                     passes = power.equals(last);
@@ -47,6 +51,24 @@ final class MathPatches {
                 }
             }
             return true;
+        }
+    }
+
+    /** The algorithm for the largest numbers runs as tasks of a pool of threads. */
+    @Jdk("21")
+    @Patch("java.math.BigInteger")
+    static final class LargeProductPatch {
+        static native BigInteger multiplyKaratsuba(BigInteger a, BigInteger b);
+
+        native BigInteger squareKaratsuba();
+
+        static BigInteger multiplyToomCook3(
+                BigInteger a, BigInteger b, boolean parallel, int depth) {
+            return multiplyKaratsuba(a, b);
+        }
+
+        BigInteger squareToomCook3(boolean parallel, int depth) {
+            return squareKaratsuba();
         }
     }
 

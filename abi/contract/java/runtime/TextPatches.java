@@ -30,10 +30,14 @@ final class TextPatches {
                     }
                 }
             }
-            if (!name.equalsIgnoreCase("UTF8")) {
-                Faults.unsupported("the character set " + name);
+            Object[] aliases = JdkData.charsetAliases();
+            for (int i = 0; i < aliases.length; i += 2) {
+                if (name.equalsIgnoreCase((String) aliases[i])) {
+                    return lookup((String) aliases[i + 1]);
+                }
             }
-            return StandardCharsets.UTF_8;
+            Faults.unsupported("the character set " + name);
+            return null;
         }
     }
 

@@ -12,11 +12,15 @@ import java.time.zone.ZoneRules;
 import java.time.zone.ZoneRulesException;
 import java.util.ArrayList;
 import java.util.Calendar;
+import java.util.Collections;
 import java.util.Date;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.StringTokenizer;
 import java.util.TimeZone;
 import vtchain.Chain;
 
@@ -36,10 +40,56 @@ final class TimePatches {
             }
             return (ZoneRules) JdkData.find(JdkData.zoneRules(), "time zone", id);
         }
+
+        static Set<String> getAvailableZoneIds() {
+            return Collections.unmodifiableSet(Zones.IDS);
+        }
+    }
+
+    private static final class Zones {
+        static final Set<String> IDS = new LinkedHashSet<>();
+
+        static {
+            for (var ids = new StringTokenizer(JdkData.zoneIds()); ids.hasMoreTokens();) {
+                IDS.add(ids.nextToken());
+            }
+        }
+    }
+
+    /** The kinds are standard time, daylight saving time, and both. */
+    static String zoneName(String id, int kind, boolean isShort, Locale locale) {
+        Object byZone = JdkData.find(JdkData.zoneNames(), locale);
+        return ((String[]) JdkData.find(byZone, "time zone", id))[kind * 2 + (isShort ? 1 : 0)];
+    }
+
+    @Patch("java.time.format.DateTimeFormatterBuilder$ZoneTextPrinterParser")
+    static final class ZoneTextPatch {
+        TextStyle textStyle;
+
+        String getDisplayName(String id, int kind, Locale locale) {
+            return textStyle == TextStyle.NARROW ? null
+                    : zoneName(id, kind, textStyle.asNormal() != TextStyle.FULL, locale);
+        }
+    }
+
+    @Patch("sun.util.locale.provider.TimeZoneNameUtility")
+    static final class ZoneNamePatch {
+        /** The caller describes a zone that has no name by its offset. */
+        static String retrieveDisplayName(String id, boolean isSummer, int style, Locale locale) {
+            return id.startsWith("GMT") && !isZone(id) ? null
+                    : zoneName(id, isSummer ? 1 : 0, style == TimeZone.SHORT, locale);
+        }
     }
 
     @Patch("java.time.format.DateTimeTextProvider")
     static final class TextPatch {
+        static Object getLocalizedResource(String key, Locale locale) {
+            if (!key.equals("timezone.gmtZeroFormat")) {
+                Faults.unsupported("the text " + key);
+            }
+            return JdkData.find(JdkData.zeroOffsets(), locale);
+        }
+
         String getText(TemporalField field, long value, TextStyle style, Locale locale) {
             return texts(field, style, locale)[(int) (value - field.range().getMinimum())];
         }

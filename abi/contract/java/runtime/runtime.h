@@ -39,6 +39,9 @@ enum { ARRAY_HEADER = 8 };
 #define NEW(class) new_object(class, class##_size)
 #define UNSAFE_GET_INT(self, object, offset) FIELD(i32, object, offset)
 #define UNSAFE_GET_LONG(self, object, offset) FIELD(i64, object, offset)
+#define UNSAFE_GET_REF(self, object, offset) FIELD(ref, object, offset)
+#define UNSAFE_PUT_REF(self, object, offset, x)                                \
+    (FIELD(ref, object, offset) = (x))
 #define UNSAFE_PUT_INT(self, object, offset, x)                                \
     (FIELD(i32, object, offset) = (x))
 #define UNSAFE_PUT_LONG(self, object, offset, x)                               \

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.translator;
 
+import java.nio.charset.Charset;
 import java.text.Collator;
 import java.text.DateFormatSymbols;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.text.NumberFormat;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.chrono.IsoChronology;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -58,6 +62,9 @@ final class HostData {
             case "formatsDates" -> mentions.hasLiteral("%[-\\d$<]*[tT][a-zA-Z]") ? 1 : 0;
             case "hasUtf16" -> Stream.of("", "BE", "LE").anyMatch(order -> mentions.has(
                     "java.nio.charset.StandardCharsets.UTF_16" + order)) ? 1 : 0;
+            case "hasOtherHashes" -> mentions.has("java.util.UUID.nameUUIDFromBytes")
+                    || mentions.hasLiteral("^(?i)(Hmac)?(MD5|SHA-?(1|224|384|512)?)$") ? 1 : 0;
+            case "charsetAliases" -> charsetAliases();
             case "numberMarks" -> table(
                     locales.keySet().stream().filter(key -> !ENGLISH.contains(locales.get(key))),
                     key -> numberMarks(locales.get(key)));
@@ -81,9 +88,11 @@ final class HostData {
             case "weeks" -> byLocale(locale -> new int[] {
                 WeekFields.of(locale).getFirstDayOfWeek().getValue() % 7 + 1,
                 WeekFields.of(locale).getMinimalDaysInFirstWeek()});
-            case "zoneIds" -> " " + String.join(" ", new TreeSet<>(ZoneId.getAvailableZoneIds()))
-                    + " ";
+            case "zoneIds" -> " " + String.join(" ", ZoneId.getAvailableZoneIds()) + " ";
             case "zoneRules" -> table(zones(), id -> ZoneId.of(id).getRules());
+            case "zoneNames" -> byLocale(locale -> table(zones(), id -> zoneNames(id, locale)));
+            case "zeroOffsets" -> byLocale(
+                    locale -> DateTimeFormatter.ofPattern("O", locale).format(ZoneOffset.UTC));
             case "timeZones" -> table(Stream.concat(zones(), mentions.words.stream()
                     .filter(word -> word.matches("GMT[-+][\\d:]+"))), TimeZone::getTimeZone);
             default -> throw new IllegalStateException("there is no table " + name);
@@ -112,6 +121,27 @@ final class HostData {
     private Stream<String> zones() {
         return Stream.concat(Stream.of("UTC"),
                 mentions.words.stream().filter(ZoneId.getAvailableZoneIds()::contains));
+    }
+
+    /** The long and the short name for standard time, daylight saving time, and both. */
+    private static String[] zoneNames(String id, Locale locale) {
+        TimeZone zone = TimeZone.getTimeZone(id);
+        ZonedDateTime time = Instant.EPOCH.atZone(ZoneId.of(id));
+        return new String[] {
+            zone.getDisplayName(false, TimeZone.LONG, locale),
+            zone.getDisplayName(false, TimeZone.SHORT, locale),
+            zone.getDisplayName(true, TimeZone.LONG, locale),
+            zone.getDisplayName(true, TimeZone.SHORT, locale),
+            DateTimeFormatter.ofPattern("vvvv", locale).format(time),
+            DateTimeFormatter.ofPattern("v", locale).format(time)};
+    }
+
+    private Object[] charsetAliases() {
+        return Stream.of("UTF-8", "US-ASCII", "ISO-8859-1", "UTF-16", "UTF-16BE", "UTF-16LE")
+                .flatMap(name -> Charset.forName(name).aliases().stream().sorted()
+                        .filter(alias -> alias.equals("UTF8")
+                                || mentions.words.stream().anyMatch(alias::equalsIgnoreCase))
+                        .flatMap(alias -> Stream.of(alias, name))).toArray();
     }
 
     private static DecimalFormatSymbols numberSymbols(Locale locale) {

@@ -12,9 +12,9 @@ import vtchain.runtime.Faults;
 import vtchain.runtime.Intrinsic;
 
 /**
- * Finds changes that a call makes in place and does not store. A value stands for a key from when it
- * is read or stored until the key is written again. For that time, this class remembers the direct
- * parts of each list, array and object in it.
+ * Finds changes that a call makes in place and does not store. A value stands for a key from when
+ * it is read or stored until the key is written again. For that time, this class remembers the
+ * direct parts of each list, array and object in it.
  *
  * <p>The class is not final, so a contract without an instance of it has none of its code.
  */

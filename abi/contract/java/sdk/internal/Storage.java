@@ -17,7 +17,8 @@ public abstract class Storage<K, V> {
 
     /**
      * A field of the contract. {@code composite} is null unless the key is a record, and
-     * {@code changes} is null if the values are immutable. A fallback that is a marker is not copied.
+     * {@code changes} is null if the values are immutable. A fallback that marks absence is not
+     * copied.
      */
     public record Binding(int member, String name, Codec[] keyParts, Codecs.OfRecord composite,
             Codec value, Changes changes, boolean hasMarker, Index[] indexes) {}

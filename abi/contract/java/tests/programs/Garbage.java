@@ -6,7 +6,8 @@ import java.util.Map;
 /** Each part allocates more than a contract has, and holds objects in another kind of place. */
 public class Garbage {
     /** Each four of these characters look like an address in another MiB of the heap. */
-    private static final String DECOYS = "\0\0\20\0\0\0\40\0\0\0\60\0\0\0\100\0\0\0\120\0\0\0\140\0\0\0\160\0\0\0\200\0"
+    private static final String DECOYS =
+            "\0\0\20\0\0\0\40\0\0\0\60\0\0\0\100\0\0\0\120\0\0\0\140\0\0\0\160\0\0\0\200\0"
             + "\0\0\220\0\0\0\240\0\0\0\260\0\0\0\300\0\0\0\320\0\0\0\340\0\0\0\360\0\0\0\0\1"
             + "\0\0\20\1\0\0\40\1\0\0\60\1\0\0\100\1\0\0\120\1\0\0\140\1\0\0\160\1\0\0\200\1"
             + "\0\0\220\1\0\0\240\1\0\0\260\1\0\0\300\1\0\0\320\1\0\0\340\1\0\0\360\1";

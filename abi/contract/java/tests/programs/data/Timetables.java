@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import java.text.SimpleDateFormat;
+import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -10,6 +11,7 @@ import java.time.format.FormatStyle;
 import java.time.temporal.WeekFields;
 import java.util.Calendar;
 import java.util.GregorianCalendar;
+import java.util.List;
 import java.util.Locale;
 import java.util.TimeZone;
 
@@ -28,6 +30,8 @@ public class Timetables {
             System.out.println(night.format(full) + " " + LocalDate.parse(night.format(full), full)
                     + night.format(DateTimeFormatter.ofPattern(" QQQQ LLL a G", locale))
                     + night.get(WeekFields.of(locale).weekOfYear()));
+            var zones = DateTimeFormatter.ofPattern("z, zzzz, v, vvvv, O", locale);
+            System.out.println(night.format(zones) + " " + night.minusDays(1).format(zones));
         }
         SimpleDateFormat format = new SimpleDateFormat("EEE, d MMM yyyy HH:mm Z");
         format.setTimeZone(TimeZone.getTimeZone("Europe/Paris"));
@@ -36,5 +40,9 @@ public class Timetables {
         due.setTime(format.parse("Sat, 31 Jan 2032 10:00 +0100"));
         due.add(Calendar.MONTH, 5);
         System.out.println(format.format(due.getTime()) + " " + due.get(Calendar.WEEK_OF_YEAR));
+        format.applyPattern("z zzzz");
+        System.out.println(format.format(due.getTime()) + " " + ZonedDateTime.parse("" + night)
+                + LocalDate.now(Clock.fixed(night.toInstant(), night.getZone()))
+                + List.copyOf(ZoneId.getAvailableZoneIds()).hashCode());
     }
 }
