@@ -143,6 +143,11 @@ namespace VTChain.Runtime
                 json.Null();
                 return;
             }
+            if (json.IsComparing && !(items is ICollection<T>) && !(items is IReadOnlyCollection<T>))
+            {
+                json.Number((long)Raw.Address(items));
+                return;
+            }
             Copies.Writing(json, items).Open('[');
             foreach (T item in items)
                 Write(json, item);

@@ -2,8 +2,9 @@
 namespace VTChain.Runtime
 {
     /// <summary>
-    /// Watches the objects that were read from storage, and fails a call that changes one without storing it.
-    /// An object is compared with its JSON as of the moment when it was read, it was stored, or its key was written.
+    /// Fails a call that changes a stored object without storing it again. An object stands for a key from when it
+    /// is read from it or stored in it, until the key is removed or gets another value. It is compared with its JSON
+    /// as of the moment when it was last read or stored.
     /// </summary>
     static unsafe class Copies
     {
@@ -12,58 +13,77 @@ namespace VTChain.Runtime
 
         const int Buckets = 64;
 
-        static Copy newest;
-        static Copy[] byKey, byObject;
+        static Link[] byKey;
+        static Copy[] byObject;
 
         /// <summary>The user's line that is using storage whose values can change.</summary>
         [C("reading_at")] public static extern string Line();
 
+        /// <summary>The running method is no view.</summary>
+        [C("watching")] public static extern bool Watching();
+
         public static bool IsWatching<T>() => Raw.CanChange<T>() && Watching();
 
         /// <summary><paramref name="key"/> holds the name of the storage and the parts of the key.</summary>
-        public static void Watch<T>(T value, JsonWriter key, string line)
+        public static void Read<T>(T value, JsonWriter key, string line)
         {
-            var finder = new Finder { Key = key, Line = line };
+            var finder = new Finder { Key = key, Line = line, IsReading = true };
+            finder.Visit(null, ref value);
+        }
+
+        /// <summary>Watches a value that was stored. <paramref name="released"/> is the result of Written.</summary>
+        public static void Stored<T>(T value, JsonWriter key, string line, Link released)
+        {
+            var finder = new Finder { Key = key, Line = line, Released = released };
             finder.Visit(null, ref value);
         }
 
         /// <summary>The codecs call this for each object that can change.</summary>
         public static JsonWriter Writing(JsonWriter json, object value)
         {
-            if (json.IsStoring && newest != null)
-            {
-                for (Copy copy = byObject[Bucket(value)]; copy != null; copy = copy.NextByObject)
-                {
-                    if (copy.Value == value)
-                        copy.Accept(json);
-                }
-            }
+            if (json.IsStoring && Find(value) is Copy copy)
+                json.Contents = new Link { Copy = copy, Next = json.Contents };
             return json;
         }
 
-        /// <summary>The key at the start of a request is being written or deleted.</summary>
-        public static void Written(JsonWriter request, int keyLength)
+        /// <summary>
+        /// The node has written or removed the key at the start of a request. Returns the links that the key had.
+        /// </summary>
+        public static Link Written(JsonWriter request, int keyLength)
         {
-            for (Copy copy = byKey?[Bucket(request, keyLength)]; copy != null; copy = copy.NextByKey)
+            if (byKey == null)
+                return null;
+            Link released = Release(request, keyLength);
+            for (Link link = request.Contents; link != null; link = link.Next)
             {
-                if (copy.Key.Length == keyLength && copy.Key.StartsLike(request, keyLength))
-                    copy.Accept(request);
+                if (link.Copy.Keys > 0)
+                    link.Copy.Known = link.Copy.Encode();
             }
+            return released;
         }
 
         public static void Check()
         {
-            for (Copy copy = newest; copy != null; copy = copy.Older)
+            Link reused = null;
+            for (int i = 0; byKey != null && i < Buckets; i++)
             {
-                JsonWriter now = copy.Encode();
-                if (now.Length != copy.Known.Length || !now.StartsLike(copy.Known, now.Length))
-                    throw Faults.At(copy.Line, new ContractException("UnstoredChange",
-                        "The value of " + Describe(copy.Key) + " that was read here was changed, but not stored. " +
-                        "Assign it back, or change a copy of it." + Escape));
+                for (Link link = byKey[i]; link != null; link = link.Next)
+                {
+                    if (!link.Copy.HasChanged())
+                        continue;
+                    if (link.WasRead || !Raw.OnlyWarns())
+                        throw Faults.At(link.Line, new ContractException("UnstoredChange", Explain(link)));
+                    reused = link;
+                }
             }
+            if (Raw.OnlyWarns() && reused != null)
+                Chain.Log(reused.Line + ": warning: " + Explain(reused));
         }
 
-        [C("watching")] static extern bool Watching();
+        static string Explain(Link link) =>
+            "The value of " + Describe(link.Key) +
+            (link.WasRead ? " that was read here was changed, but not stored. Assign it back, or change a copy of it."
+                          : " was changed after it was stored here. Store it after the last change.") + Escape;
 
         static int Bucket(object value) => (int)((uint)Raw.Address(value) / 8 % Buckets);
 
@@ -88,16 +108,56 @@ namespace VTChain.Runtime
             return end + 1 == text.Length ? name : name + "[" + new string(text, end + 2, text.Length - end - 2) + "]";
         }
 
-        static void Add(Copy copy)
+        static Copy Find(object value)
         {
-            byKey = byKey ?? new Copy[Buckets];
+            Copy copy = byObject?[Bucket(value)];
+            while (copy != null && copy.Value != value)
+                copy = copy.Next;
+            return copy;
+        }
+
+        static Copy Remember(Copy copy)
+        {
+            byKey = byKey ?? new Link[Buckets];
             byObject = byObject ?? new Copy[Buckets];
-            int ofKey = Bucket(copy.Key, copy.Key.Length), ofObject = Bucket(copy.Value);
             copy.Known = copy.Encode();
-            copy.Older = newest;
-            copy.NextByKey = byKey[ofKey];
-            copy.NextByObject = byObject[ofObject];
-            newest = byKey[ofKey] = byObject[ofObject] = copy;
+            copy.Next = byObject[Bucket(copy.Value)];
+            return byObject[Bucket(copy.Value)] = copy;
+        }
+
+        static void Forget(Copy copy)
+        {
+            int bucket = Bucket(copy.Value);
+            Copy before = null;
+            for (Copy each = byObject[bucket]; each != copy; each = each.Next)
+                before = each;
+            if (before == null)
+                byObject[bucket] = copy.Next;
+            else
+                before.Next = copy.Next;
+        }
+
+        // Takes the links of a key out of their bucket.
+        static Link Release(JsonWriter request, int keyLength)
+        {
+            int bucket = Bucket(request, keyLength);
+            Link released = null, kept = null;
+            for (Link link = byKey[bucket], next; link != null; link = next)
+            {
+                next = link.Next;
+                if (link.Key.Length != keyLength || !link.Key.StartsLike(request, keyLength))
+                {
+                    link.Next = kept;
+                    kept = link;
+                    continue;
+                }
+                link.Next = released;
+                released = link;
+                if (--link.Copy.Keys == 0)
+                    Forget(link.Copy);
+            }
+            byKey[bucket] = kept;
+            return released;
         }
 
         // Looks through structs and immutable records for the outermost objects that can change.
@@ -105,31 +165,58 @@ namespace VTChain.Runtime
         {
             public JsonWriter Key;
             public string Line;
+            public bool IsReading;
+            public Link Released;
 
             public void Visit<T>(string name, ref T field)
             {
                 if (!Raw.CanChange<T>() || (!typeof(T).IsValueType && field == null))
                     return;
                 if (Raw.HasSetters<T>())
-                    Add(new Copy<T> { Value = field, Key = Key, Line = Line });
+                    Add((IsReading ? null : Find(field)) ?? Remember(new Copy<T> { Value = field }));
                 else
                     Raw.VisitFields(ref field, ref this);
             }
+
+            // An object that goes back to its key keeps the link that it got when it was read.
+            void Add(Copy copy)
+            {
+                Link old = Released;
+                while (old != null && !(old.WasRead && old.Copy.Value == copy.Value))
+                    old = old.Next;
+                int bucket = Bucket(Key, Key.Length);
+                copy.Keys++;
+                byKey[bucket] = new Link
+                {
+                    Copy = copy, Key = Key, Line = old?.Line ?? Line, WasRead = IsReading || old != null,
+                    Next = byKey[bucket],
+                };
+            }
         }
 
-        abstract class Copy
+        /// <summary>Says that an object stands for a key.</summary>
+        public sealed class Link
+        {
+            public Copy Copy;
+            public JsonWriter Key;
+            public string Line;
+            public bool WasRead;
+            public Link Next;
+        }
+
+        public abstract class Copy
         {
             public object Value;
-            public JsonWriter Key, Known;
-            public string Line;
-            public Copy Older, NextByKey, NextByObject;
-            JsonWriter acceptedFor;
+            public JsonWriter Known;
+            public int Keys;
+            public Copy Next;
+            JsonWriter last;
 
-            public void Accept(JsonWriter request)
+            /// <summary>Only for the end of the call, because it encodes the object once for all of its keys.</summary>
+            public bool HasChanged()
             {
-                if (acceptedFor != request)
-                    Known = Encode();
-                acceptedFor = request;
+                last = last ?? Encode();
+                return last.Length != Known.Length || !last.StartsLike(Known, last.Length);
             }
 
             public abstract JsonWriter Encode();
@@ -142,76 +229,13 @@ namespace VTChain.Runtime
             {
                 try
                 {
-                    return new JsonWriter().With((T)Value);
+                    return new JsonWriter { IsComparing = true }.With((T)Value);
                 }
                 catch (ContractException)
                 {
                     return new JsonWriter();
                 }
             }
-        }
-    }
-
-    /// <summary>Notices changes to the fields of the contract that are not storage.</summary>
-    unsafe struct Fingerprint : IFieldVisitor
-    {
-        // Objects may refer to each other in circles.
-        const int MaxDepth = 8;
-
-        ulong hash;
-        int depth;
-
-        public static ulong Of<T>(ref T field)
-        {
-            var fingerprint = new Fingerprint();
-            fingerprint.Add(ref field);
-            return fingerprint.hash;
-        }
-
-        public static void Differs(string field, string line) =>
-            throw Faults.At(line, new ContractException("UnstoredChange", Explain(field)));
-
-        public static void Warn(string field, string line) => Chain.Log(line + ": warning: " + Explain(field));
-
-        static string Explain(string field) =>
-            "The field " + field + " was changed, but it lasts only for one call. " +
-            "Make it a StorageCell or a StorageMap, or a local variable." + Copies.Escape;
-
-        // The collections make the objects for these fields when they are first read.
-        public void Visit<T>(string name, ref T field)
-        {
-            if (!typeof(System.Collections.ICollection).IsAssignableFrom(typeof(T)) || !IsView(typeof(T).Name))
-                Add(ref field);
-        }
-
-        static bool IsView(string type) => type == "KeyCollection" || type == "ValueCollection";
-
-        /// <summary>The translator redirects this to one of the following.</summary>
-        extern void Add<T>(ref T variable);
-
-        void AddBits<T>(ref T variable)
-        {
-            byte* bits = Raw.Address(ref variable);
-            for (int i = 0; i < Raw.SizeOf<T>(); i++)
-                hash = (hash + bits[i] + 1) * 0x100000001b3;
-        }
-
-        void AddFields<T>(ref T variable)
-        {
-            if (!typeof(T).IsValueType)
-                AddBits(ref variable);
-            if (depth == MaxDepth || (!typeof(T).IsValueType && variable == null))
-                return;
-            depth++;
-            Raw.VisitFields(ref variable, ref this);
-            depth--;
-        }
-
-        void AddArray<T>(ref T[] array)
-        {
-            AddBits(ref array);
-            for (int i = 0; array != null && i < array.Length; i++)
-                Add(ref array[i]);
         }
     }
 }

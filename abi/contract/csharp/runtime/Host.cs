@@ -70,6 +70,7 @@ namespace VTChain.Runtime
             if (Refusal() != null)
                 throw Refusal();
             Copies.Check();
+            TransientField.Check();
         }
 
         [C("refusal")] static extern Exception Refusal();

@@ -23,6 +23,12 @@ namespace VTChain.Runtime
         /// <summary>What is written now goes into storage.</summary>
         public bool IsStoring { get; set; }
 
+        /// <summary>The watched objects that are part of what is being stored.</summary>
+        public Copies.Link Contents { get; set; }
+
+        /// <summary>What is written is only compared, so writing it must not run the user's code.</summary>
+        public bool IsComparing { get; set; }
+
         /// <summary>Tells whether the first bytes of two writers are the same.</summary>
         public bool StartsLike(JsonWriter other, int count)
         {

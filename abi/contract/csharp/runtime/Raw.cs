@@ -83,6 +83,9 @@ namespace VTChain.Runtime
         public static extern bool CanChange<T>();
         public static extern bool HasSetters<T>();
 
+        /// <summary>A constant: contract.ini has no stored_values, so some lost changes only give a warning.</summary>
+        public static extern bool OnlyWarns();
+
         /// <summary>Does what <c>new T()</c> does.</summary>
         public static extern T Construct<T>();
 

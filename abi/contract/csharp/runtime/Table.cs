@@ -33,15 +33,19 @@ namespace VTChain.Runtime
             bool found = !json.SkipNull();
             value = found ? Codec.Read<T>(json) : default(T);
             if (Raw.CanChange<T>() && key != null)
-                Copies.Watch(value, key, Copies.Line());
+                Copies.Read(value, key, Copies.Line());
             return found;
         }
 
         public void Put<T>(JsonWriter request, T value)
         {
             int keyLength = request.Length;
+            JsonWriter key = Copies.IsWatching<T>() ? new JsonWriter().Values(request) : null;
+            string line = Copies.Line();
             request.IsStoring = true;
-            Send(request.With(value), keyLength);
+            Copies.Link released = Send(request.With(value), keyLength);
+            if (Raw.CanChange<T>() && key != null)
+                Copies.Stored(value, key, line, released);
         }
 
         public void Remove(JsonWriter request)
@@ -84,7 +88,7 @@ namespace VTChain.Runtime
             page.Close();
             lastWrite = null;
             if (Raw.CanChange<TValue>() && Copies.IsWatching<TValue>())
-                Copies.Watch(row.Value, Request(row.Key), line);
+                Copies.Read(row.Value, Request(row.Key), line);
             return row;
         }
 
@@ -94,13 +98,13 @@ namespace VTChain.Runtime
             return lastWrite != null && request.Length == lastKeyLength && request.StartsLike(lastWrite, lastKeyLength);
         }
 
-        void Send(JsonWriter request, int keyLength)
+        Copies.Link Send(JsonWriter request, int keyLength)
         {
-            Copies.Written(request, keyLength);
             Host.Ask(Operation.Put, request);
             writes++;
             lastWrite = request;
             lastKeyLength = keyLength;
+            return Copies.Written(request, keyLength);
         }
     }
 

@@ -31,6 +31,9 @@ namespace VTChain.Runtime
         /// <summary>The Type objects that an allocated type can be cast to. A null ends the list.</summary>
         public byte* Supertypes;
 
+        /// <summary>Where a Fingerprint finds the data of an object, or null.</summary>
+        public byte* Shape;
+
         // For enums: in order of value, 8 bytes of value and then the name.
         public byte* Members;
         public int MemberCount;

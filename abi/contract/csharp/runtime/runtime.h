@@ -227,8 +227,8 @@ static inline u64 truncate_u64(f64 number)
 #endif
 }
 
-/* For runtime/Copies.cs. */
-static i32 watching;
+/* For runtime/Copies.cs and runtime/TransientField.cs. */
+static i32 watching, initializing;
 static ref reading_at;
 
 /* A running method that has catch clauses. `probe` evaluates those around
@@ -296,7 +296,9 @@ static inline void initialize_type(ref *state, void (*constructor)(void),
 
         *state = READY;
         handlers = 0;
+        initializing++;
         constructor();
+        initializing--;
         handlers = outer;
         if (pending) {
             *state = pending;

@@ -13,13 +13,8 @@ refused()
     expect 1 "C.cs:3: $1" "$sdk/build" "$tmp/wrong" "$tmp/out"
 }
 
-expect 1 'is not supported' "$sdk/build" "$sdk/tests/errors" "$tmp/out"
-grep -n '; // ' "$sdk/tests/errors/Unsupported.cs" | sed 's,:.*; // , ,' >"$tmp/marked"
-without_warnings <"$tmp/log" >"$tmp/errors"
-while read -r line text; do
-    expect 0 "$text" grep "^Unsupported.cs:$line: " "$tmp/errors"
-done <"$tmp/marked"
-expect 0 '' test "$(cut -d: -f2 "$tmp/errors" | sort -u | wc -l)" = "$(wc -l <"$tmp/marked")"
+refuses_marked errors Unsupported.cs
+refuses_marked lost Lost.cs
 
 mkdir "$tmp/wrong"
 expect 1 'no .cs file' "$sdk/build" "$tmp/wrong" "$tmp/out"

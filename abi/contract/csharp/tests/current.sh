@@ -16,6 +16,14 @@ grep -no 'fails: [a-z]*' Current.cs | sed 's/\(.*\):fails: \(.*\)/s,@\2@,Current
 sed -i -f "$tmp/places" current.test
 VTCHAIN_CSHARP_OPTIMIZE=-O0 "$vtchain" contract test .
 
+# What .NET's tools write beside a project causes no second build.
+mkdir -p obj/Debug Tests/bin
+touch obj/Debug/Current.dll Tests/bin/Tests.dll "$tmp/before"
+expect 0 '' "$vtchain" contract bindings . --language csharp
+expect 0 '' test -z "$(find build -name code -newer "$tmp/before")"
+
+refuses_marked lost Lost.cs
+
 # refused TEXT XML: a project with this on line 2 does not build.
 refused()
 {

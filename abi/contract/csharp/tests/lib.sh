@@ -42,6 +42,19 @@ expect()
     fi
 }
 
+# refuses_marked FOLDER FILE: the build refuses exactly those lines of FILE that
+# end in a comment, and the comment is part of the message.
+refuses_marked()
+{
+    expect 1 "$2:" "$sdk/build" "$sdk/tests/$1" "$tmp/out"
+    grep -n '; // ' "$sdk/tests/$1/$2" | sed 's,:.*; // , ,' >"$tmp/marked"
+    without_warnings <"$tmp/log" | grep -v ': warning CS' >"$tmp/errors"
+    while read -r line comment; do
+        expect 0 "$comment" grep "^$2:$line: " "$tmp/errors"
+    done <"$tmp/marked"
+    expect 0 '' test "$(cut -d: -f2 "$tmp/errors" | sort -u | wc -l)" = "$(wc -l <"$tmp/marked")"
+}
+
 status=0
 tools=$("$sdk/build" --tools) || status=$?
 [ $status != 3 ] || exit 77

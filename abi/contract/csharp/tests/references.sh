@@ -17,6 +17,17 @@ cp "$sdk/tests/current/Rules/Fees.cs" rules
 grep -v '<Reference' "$sdk/templates/counter/Counter.csproj" >rules/Rules.csproj
 dotnet pack rules --disable-build-servers --output feed
 
+# A package that depends on the first, and has a type for storage.
+mkdir billing
+sed 's|</ItemGroup>|<PackageReference Include="Rules" Version="1.0" />&|' rules/Rules.csproj >billing/Billing.csproj
+cat >billing/Bill.cs <<END
+public record Bill(int Net, string? Note = null)
+{
+    public int Gross => Net > 0 ? Fees.Twice(Net) : throw new ArgumentException("The bill is empty.");
+}
+END
+dotnet pack billing --disable-build-servers --output feed
+
 "$vtchain" contract new shop --language csharp
 sed -i 's/count.Value + n/count.Value + Fees.Twice((int)n)/' shop/Counter.cs
 printf 'deploy c\ncall c add 4 => 8\n' >shop/counter.test
@@ -27,10 +38,34 @@ use()
 
 use "<Reference Include=\"Rules\" HintPath=\"$(echo "$tmp"/rules/bin/*/*/Rules.dll)\" />"
 "$vtchain" contract test shop
-use '<PackageReference Include="Rules" Version="1.0.0" />'
+
+# A change outside the contract's folder is noticed.
+use '<ProjectReference Include="../rules/Rules.csproj" />'
+"$vtchain" contract test shop
+echo 'not C#' >rules/Broken.cs
+expect 4 'Broken.cs:1' "$vtchain" contract test shop
+
+use '<PackageReference Include="billing" Version="1.0.0" />'
+cat >shop/Counter.cs <<END
+[VTChain.Contract]
+public class Counter
+{
+    readonly VTChain.StorageCell<Bill> last;
+
+    public int Add(int n) => (last.Value = new Bill(n)).Gross;
+}
+END
+cat >>shop/counter.test <<END
+storage c last => {"net": 4, "note": null}
+call c add 0 => error ArgumentException Counter.cs:6
+END
 expect 1 'dotnet restore' "$sdk/build" shop out
+dotnet restore shop --disable-build-servers
+"$vtchain" contract test shop
+expect 0 'Rules.dll 1.0.0.0+' cat shop/build/tools
+
+touch before
 dotnet build shop --disable-build-servers -warnaserror
 "$vtchain" contract test shop
-expect 0 '' "$sdk/build" shop out
-expect 0 'Rules.dll 1.0.0.0+' cat out/tools
+expect 0 '' test -z "$(find shop/build -name code -newer before)"
 echo passed

@@ -15,17 +15,6 @@ namespace VTChain.Translator
         /// </summary>
         public static bool CanChange(ClosedType type) => CanChange(type, new HashSet<ClosedType>());
 
-        /// <summary>The name of the method of Fingerprint that looks at a variable of this type.</summary>
-        public static string FingerprintMethod(ClosedType type)
-        {
-            if (type.Rank == 1)
-                return "AddArray";
-            bool isData = type.Definition != null && !type.IsPrimitive && !type.IsInterface && !type.IsDelegate &&
-                          (type.IsValueType || !type.IsFramework || type.Is("System.Text.StringBuilder") ||
-                           type.ToString().StartsWith("System.Collections.Generic.", System.StringComparison.Ordinal));
-            return isData ? "AddFields" : "AddBits";
-        }
-
         static bool CanChange(ClosedType type, HashSet<ClosedType> seen)
         {
             if (type.IsPrimitive || type.Is("System.Numerics.BigInteger") || !seen.Add(type))

@@ -38,6 +38,8 @@ namespace VTChain.Translator
                 return Message(callee.Definition);
             if (callee.Owner.Is("VTChain.Runtime.Raw") && (callee.Name == "CanChange" || callee.Name == "HasSetters"))
                 return linker.ChecksChanges && Changes.Answer(callee.Name, callee.Arguments[0]) ? 1 : 0;
+            if (callee.Owner.Is("VTChain.Runtime.Raw") && callee.Name == "OnlyWarns")
+                return linker.OnlyWarns ? 1 : 0;
             if (callee.Template == "sizeof($T)")
                 return callee.Arguments[0].Size;
             if (arguments.Length > 0 && !callee.Owner.Is("System.Diagnostics.Tracing.EventSource"))

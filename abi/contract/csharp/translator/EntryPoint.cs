@@ -14,7 +14,6 @@ namespace VTChain.Translator
     sealed class EntryPoint
     {
         readonly Linker linker;
-        readonly List<(Field Field, string Address)> transient = new List<(Field, string)>();
         readonly StringBuilder code = new StringBuilder();
 
         public EntryPoint(Linker linker)
@@ -87,10 +86,10 @@ namespace VTChain.Translator
             // An initializer such as "= null!" has just overwritten the storage.
             foreach (Field field in contract.Fields.Where(f => IsStorage(f.Type)))
                 code.Append($"AT(ref, self + {field.Offset}) = storage{field.Offset};\n");
-            if (linker.ChecksChanges)
-                FindTransientFields(contract);
             foreach (ClosedMethod method in PublicMethods(contract))
                 DispatchMethod(method, contract);
+            if (linker.ChecksChanges)
+                FindLostEffects(contract);
         }
 
         static bool IsStorage(ClosedType type) => type.Is("VTChain.StorageCell`1") || type.Is("VTChain.StorageMap`2");
@@ -112,47 +111,29 @@ namespace VTChain.Translator
                  $"{linker.Reach(type.Method("Named")).Name}({linker.Data.Literal(name)})");
         }
 
-        // The fields of the contract that look like state, but last only for one call.
-        void FindTransientFields(ClosedType contract)
+        static bool IsView(ClosedMethod declared, ClosedType contract) =>
+            declared.Definition.Has("View") || declared.ImplementationIn(contract).Definition.Has("View");
+
+        void FindLostEffects(ClosedType contract)
         {
-            transient.AddRange(contract.Fields.Select(field => (field, $"self + {field.Offset}")));
-            foreach (ClosedType type in contract.Lineage.Where(t => t.IsUsers))
-            {
-                foreach (FieldDefinition field in type.Definition.Fields.Where(f => f.IsStatic && !f.IsLiteral))
-                    transient.Add((new Field { Definition = field, Type = type.Close(field.FieldType) },
-                                   "(ref)&" + linker.Data.StaticField(type, field)));
-            }
-            transient.RemoveAll(t => t.Field.Type.IsDelegate || (t.Field.Definition.IsInitOnly &&
-                (t.Field.Type.IsValueType || Changes.FingerprintMethod(t.Field.Type) == "AddBits")));
+            var user = new UserCode(System);
+            var methods = PublicMethods(contract).ToLookup(m => IsView(m, contract),
+                                                           m => m.ImplementationIn(contract).Definition);
+            var flows = user.Reachable(methods[false].Concat(methods[true])).Select(m => new ValueFlow(m, System))
+                            .ToList();
+            var writing = new HashSet<MethodDefinition>(user.Reachable(methods[false]));
+            new StructCopies(linker, user, flows.FindAll(flow => writing.Contains(flow.Method))).Check();
+            new DroppedObjects(linker, user, flows).Check();
         }
 
-        // Notes how the transient fields are before the method runs.
+        // Notes how the fields that are not storage are before the method runs.
         void Watch(ClosedType contract)
         {
             code.Append("watching = 1;\n");
-            var owners = transient.Select(t => t.Field.Definition).Where(f => f.IsStatic).Select(f => f.DeclaringType);
-            foreach (ClosedType type in contract.Lineage.Where(t => owners.Contains(t.Definition)))
+            foreach (Field field in contract.Fields.Where(f => Shapes.IsWatched(contract, f)))
             {
-                if (linker.Initializer(type) is Function initializer)
-                    Step(initializer.Name + "()");
-            }
-            for (int i = 0; i < transient.Count; i++)
-                code.Append($"i64 before{i} = {Fingerprint(i)};\n");
-        }
-
-        string Fingerprint(int index) =>
-            $"{linker.Helper("Fingerprint", "Of", transient[index].Field.Type)}({transient[index].Address})";
-
-        // Runs what is left of asynchronous code, and fails if a change would be lost.
-        void Settle(bool isView)
-        {
-            Step($"{linker.Helper("Entry", "Settle")}(); if (pending) blame({linker.Data.Literal(linker.Origin)})");
-            for (int i = 0; i < transient.Count && !isView; i++)
-            {
-                Field field = transient[i].Field;
-                string line = linker.Data.Literal(System.Lines.Of(field) ?? linker.Origin);
-                string report = linker.Helper("Fingerprint", linker.OnlyWarns ? "Warn" : "Differs");
-                Step($"if ({Fingerprint(i)} != before{i}) {report}({linker.Data.Literal(field.Name)}, {line})");
+                string[] arguments = linker.Data.WatchArguments(contract, field, $"self + {field.Offset}");
+                Step($"{linker.Helper("TransientField", "Use")}({string.Join(", ", arguments)})");
             }
         }
 
@@ -189,8 +170,7 @@ namespace VTChain.Translator
             var arguments = definition.Parameters.Select(p => "p" + p.Index);
             if (definition.HasThis)
                 arguments = arguments.Prepend("self");
-            bool isView = definition.Has("View") || declared.Definition.Has("View");
-            if (!isView && linker.ChecksChanges)
+            if (!IsView(declared, contract) && linker.ChecksChanges)
                 Watch(contract);
             var awaited = Awaited(method.Result, $"{linker.Reach(method).Name}({string.Join(", ", arguments)})");
             if (awaited.Result.IsVoid)
@@ -205,7 +185,7 @@ namespace VTChain.Translator
                 Step($"{awaited.Result.Storage} result = {awaited.Call}");
                 Step($"{linker.Helper("Codec", "Write", awaited.Result)}(a2, result)");
             }
-            Settle(isView);
+            Step($"{linker.Helper("Entry", "Settle")}(); if (pending) blame({linker.Data.Literal(linker.Origin)})");
             foreach (string flag in new[] { "View", "Payable", "Reentrant", "Internal" })
             {
                 if (definition.Has(flag) || declared.Definition.Has(flag))

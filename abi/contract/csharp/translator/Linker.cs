@@ -29,6 +29,8 @@ namespace VTChain.Translator
         readonly Queue<Function> untranslated = new Queue<Function>();
         readonly List<(string Location, ClosedMethod Method, Function Target)> libraryCalls =
             new List<(string, ClosedMethod, Function)>();
+        readonly HashSet<string> losses = new HashSet<string>();
+        readonly List<string> errors = new List<string>();
         readonly Replacements replacements;
 
         public Linker(TypeSystem system, bool testMode, bool checksChanges)
@@ -52,7 +54,7 @@ namespace VTChain.Translator
         /// <summary>A call fails if it changes a value that it does not store.</summary>
         public bool ChecksChanges { get; }
 
-        /// <summary>Changed fields and dropped iterators give warnings instead of errors.</summary>
+        /// <summary>The source has no stored_values, so most lost effects give warnings instead of errors.</summary>
         public bool OnlyWarns { get; set; }
 
         /// <summary>In test mode the Main methods are the entry points, and Console works.</summary>
@@ -75,10 +77,7 @@ namespace VTChain.Translator
         {
             if (method.Owner.Is("VTChain.Runtime.Json") && (method.Name == "Of" || method.Name == "BuiltIn"))
                 return JsonShapes.Bind(method);
-            if (!method.Owner.Is("VTChain.Runtime.Fingerprint") || method.Name != "Add")
-                return Schema.Bind(replacements.Apply(method));
-            ClosedType type = method.Arguments[0];
-            return method.Owner.Method(Changes.FingerprintMethod(type), type.Rank == 1 ? type.Element : type);
+            return Schema.Bind(replacements.Apply(method));
         }
 
         public ClosedMethod Follow(ClosedMethod alias) => replacements.Follow(alias);
@@ -198,6 +197,17 @@ namespace VTChain.Translator
         /// <summary>Records a call from the user's code, for Errors to judge.</summary>
         public void NoteUserCall(ClosedMethod method, Function target) => libraryCalls.Add((Origin, method, target));
 
+        /// <summary>Reports code whose effect would be lost. A certain loss is an error in every source.</summary>
+        public void ReportLoss(string location, string text, bool isCertain = false)
+        {
+            if (!losses.Add(location + text))
+                return;
+            if (OnlyWarns && !isCertain)
+                global::System.Console.Error.WriteLine($"{location}: warning: {text}");
+            else
+                errors.Add($"{location}: {text}");
+        }
+
         public void Run()
         {
             while (untranslated.Count > 0 || Members.DescribeNewTypes())
@@ -225,9 +235,13 @@ namespace VTChain.Translator
             }
         }
 
-        /// <summary>Lists the user's calls of what is forbidden, or cannot return without reaching it.</summary>
+        /// <summary>
+        /// Lists the lost effects, and the user's calls of what is forbidden or cannot return without reaching it.
+        /// </summary>
         public IEnumerable<string> Errors()
         {
+            foreach (string error in errors)
+                yield return error;
             var library = Output.Where(f => !f.Method.Owner.IsUsers).ToList();
             bool changed = true;
             while (changed)

@@ -45,32 +45,6 @@ namespace VTChain.Translator
         ClosedMethod Implementation(ClosedMethod callee, ClosedType type) =>
             linker.Implementation(callee, type) ?? throw new BuildException($"{type} does not implement {callee}");
 
-        void PrepareUserCall(ClosedMethod callee)
-        {
-            if (current.Next.OpCode.Code == Code.Pop && linker.ChecksChanges && IsLazy(callee))
-            {
-                string text = $"the result of {callee.Name} is never enumerated, so its code would not run; " +
-                              "use foreach or ToList()";
-                if (!linker.OnlyWarns)
-                    throw new BuildException(text);
-                global::System.Console.Error.WriteLine($"{linker.Origin}: warning: {text}");
-            }
-
-            // A changed copy is reported with the line that read it.
-            if (Location != null && linker.ChecksChanges && callee.Definition.Module == System.Sdk &&
-                callee.Owner.Arguments.Length > 0 && Changes.CanChange(callee.Owner.Arguments.Last()))
-                Effect($"reading_at = {Data.Literal(Location)};");
-        }
-
-        // Roslyn marks an iterator with an attribute. With mcs, it makes an object with a telling name.
-        static bool IsLazy(ClosedMethod callee) =>
-            (callee.Owner.IsUsers && callee.Definition.HasCode() && callee.Definition.Body.Instructions.Any(
-                i => (i.Operand as MethodReference)?.DeclaringType.Name.Contains("c__Iterator") == true)) ||
-            callee.Definition.Attribute("System.Runtime.CompilerServices.IteratorStateMachineAttribute") != null ||
-            callee.Definition.Attribute("System.Runtime.CompilerServices.AsyncIteratorStateMachineAttribute") != null ||
-            (callee.Owner.Is("System.Linq.Enumerable") &&
-             callee.Definition.ReturnType.Name.EndsWith("Enumerable`1", global::System.StringComparison.Ordinal));
-
         void CallIndirect(CallSite site)
         {
             if (site.CallingConvention != MethodCallingConvention.Default || site.HasThis)

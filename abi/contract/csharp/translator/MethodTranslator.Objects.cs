@@ -97,6 +97,7 @@ namespace VTChain.Translator
         {
             if (owner != method.Owner || method.Name != ".cctor")
                 Initialize(owner);
+            WatchStatic((FieldReference)current.Operand);
             if (mnemonic[0] == "ldsflda")
                 Push(AddressOf(name));
             else if (mnemonic[0] == "ldsfld")

@@ -181,6 +181,8 @@ namespace VTChain.Translator
         void Return()
         {
             block.Flow.Returns = true;
+            if (LazyField() is FieldReference field)
+                WatchStatic(field, atReturn: true);
             Value result = method.Result.IsVoid ? null : Pop();
             if (method.Owner.IsUsers)
                 result = ReturnSafePoint(result);

@@ -24,6 +24,17 @@ namespace VTChain.Translator
         /// <summary>The place of the statement that starts at an instruction.</summary>
         public abstract string Of(MethodDefinition method, Instruction instruction);
 
+        /// <summary>The place of the statement that holds an instruction.</summary>
+        public string Near(MethodDefinition method, Instruction instruction)
+        {
+            for (; instruction != null; instruction = instruction.Previous)
+            {
+                if (Of(method, instruction) is string place)
+                    return place;
+            }
+            return Of(method);
+        }
+
         public abstract string Of(TypeDefinition type);
         public abstract string Of(Field field);
         public abstract string Of(MethodDefinition method);

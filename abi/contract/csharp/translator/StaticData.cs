@@ -17,6 +17,7 @@ namespace VTChain.Translator
         readonly HashSet<ClosedType> named = new HashSet<ClosedType>();
         readonly StringBuilder definitions = new StringBuilder();
         readonly Linker linker;
+        bool watchesFields;
 
         public StaticData(Linker linker)
         {
@@ -47,6 +48,21 @@ namespace VTChain.Translator
             return Define((owner, field), name =>
                 $"{(type.HasReferences ? "ROOT " : "")}static {type.Storage} {name};");
         }
+
+        /// <summary>The variable in which runtime/TransientField.cs keeps what it knows of a field.</summary>
+        public string WatchState(ClosedType owner, Field field)
+        {
+            watchesFields = true;
+            return Define((field.Definition, owner), name => $"ROOT static ref {name};");
+        }
+
+        /// <summary>The arguments of TransientField.Use.</summary>
+        public string[] WatchArguments(ClosedType owner, Field field, string address) =>
+            new[]
+            {
+                "(ref)&" + WatchState(owner, field), address, "(ref)" + Shape(Shapes.OfVariable(field.Type)),
+                Literal(field.Name), Literal(System.Lines.Of(field) ?? linker.Origin),
+            };
 
         public string InitialValue(FieldDefinition field) => Bytes(field, field.InitialValue);
 
@@ -143,6 +159,8 @@ namespace VTChain.Translator
             return Define(Tuple.Create(list), name => $"static const ref {name}[] = {{{list}}};");
         }
 
+        string Shape(IEnumerable<int> numbers) => Words(numbers.Select(number => $"({number})"));
+
         // One row is an object of the class in runtime/TypeInfo.cs.
         string Describe(ClosedType type, ILookup<TypeDefinition, ClosedType> kinds)
         {
@@ -164,6 +182,8 @@ namespace VTChain.Translator
             };
             if (linker.IsAllocated(type) || (named.Contains(type) && !type.IsOpen && !type.IsPointer))
                 fields["Supertypes"] = Words(Supertypes(type, kinds).Append("0"));
+            if (watchesFields && linker.IsAllocated(type) && Shapes.OfObject(type) is IEnumerable<int> shape)
+                fields["Shape"] = Shape(shape);
             if (type.Definition != null)
             {
                 fields["Flags"] = (int)type.Definition.Attributes;

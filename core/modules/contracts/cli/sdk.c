@@ -178,6 +178,43 @@ static int is_cache(const char *path)
     return access(tag, F_OK) == 0;
 }
 
+static void note_found(void *ctx, const char *name)
+{
+    (void)name;
+    *(int *)ctx = 1;
+}
+
+/* Every build of a .NET project writes into these folders beside it. */
+static int is_dotnet_output(const char *dir, const char *name)
+{
+    int has_project = 0;
+
+    if (strcmp(name, "bin") == 0 || strcmp(name, "obj") == 0) {
+        (void)vt_dir_each(dir, ".csproj", note_found, &has_project);
+    }
+    return has_project;
+}
+
+static void list_file(const struct walk *walk, const char *name,
+                      const struct stat *info)
+{
+    (void)vt_buf_printf(walk->list, "%u %s %lld %lld.%ld\n", walk->depth, name,
+                        (long long)info->st_size,
+                        (long long)info->st_ctim.tv_sec, info->st_ctim.tv_nsec);
+}
+
+/* The one input in a .NET project's output is its list of packages. */
+static void list_packages(const struct walk *walk)
+{
+    char path[PATH_MAX + 32];
+    struct stat info;
+
+    (void)snprintf(path, sizeof path, "%s/project.assets.json", walk->dir);
+    if (stat(path, &info) == 0) {
+        list_file(walk, "project.assets.json", &info);
+    }
+}
+
 static void list_entry(void *ctx, const char *name)
 {
     const struct walk *walk = ctx;
@@ -193,10 +230,9 @@ static void list_entry(void *ctx, const char *name)
         lstat(path, &link) != 0 || stat(path, &info) != 0) {
         walk->list->failed = VT_E_IO;
     } else if (!S_ISDIR(info.st_mode)) {
-        (void)vt_buf_printf(walk->list, "%u %s %lld %lld.%ld\n", walk->depth,
-                            name, (long long)info.st_size,
-                            (long long)info.st_ctim.tv_sec,
-                            info.st_ctim.tv_nsec);
+        list_file(walk, name, &info);
+    } else if (is_dotnet_output(walk->dir, name)) {
+        list_packages(&below);
     } else if (is_cache(path)) {
         return;
     } else if (S_ISLNK(link.st_mode) || below.depth > FOLDER_DEPTH_MAX ||

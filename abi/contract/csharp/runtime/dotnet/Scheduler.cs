@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 using System;
 using System.Collections.Generic;
+using System.Runtime.ExceptionServices;
 using System.Threading;
 using System.Threading.Tasks;
 
@@ -8,7 +9,7 @@ namespace VTChain.Runtime;
 
 /// <summary>
 /// Runs .NET's tasks on the one thread. Work that the thread pool would get waits in a queue, until a task is
-/// waited for or the method has returned. A failure that nobody looked at then fails the call.
+/// waited for or the method has returned. A failure or a cancellation that nobody looked at then fails the call.
 /// </summary>
 static class Scheduler
 {
@@ -26,6 +27,13 @@ static class Scheduler
     public static void NoteStart(Task task) => Armed(Started).Add(task);
     public static void NoteFailure(Task task, object holder) => Armed(Failed).Add((task, holder));
     public static void NoteUnhandled(Exception error) => unhandled ??= Armed(error);
+
+    /// <summary>The libraries do not record whether a cancellation was seen.</summary>
+    public static void NoteObserved(Task task)
+    {
+        if (task.IsCanceled)
+            Failed.RemoveAll(failure => failure.Task == task);
+    }
 
     public static bool RunOne()
     {
@@ -57,7 +65,7 @@ static class Scheduler
             throw unhandled;
         foreach (var (task, holder) in Failed)
         {
-            if (task.IsFaulted && !HolderMethods.IsHandled(holder))
+            if (task.IsCanceled || (task.IsFaulted && !HolderMethods.IsHandled(holder)))
                 AwaitTask(task);
         }
         if (Started.Exists(task => !task.IsCompleted))
@@ -91,6 +99,32 @@ static class TaskMethods
 
     public static bool WaitAllBlockingCore(List<Task> tasks, int timeout, CancellationToken cancellation) =>
         tasks.TrueForAll(task => SpinThenBlockingWait(task, timeout, cancellation));
+
+    public static void ThrowIfExceptional(Task self, bool withCancellation)
+    {
+        if (Observe(self, withCancellation) is AggregateException errors)
+            throw errors;
+    }
+
+    public static void AddExceptionsForCompletedTask(ref List<Exception> all, Task task)
+    {
+        if (Observe(task, true) is AggregateException errors)
+            (all ??= []).AddRange(errors.InnerExceptions);
+    }
+
+    static AggregateException Observe(Task task, bool withCancellation)
+    {
+        AggregateException errors = GetExceptions(task, withCancellation);
+        if (errors != null)
+        {
+            UpdateExceptionObservedStatus(task);
+            Scheduler.NoteObserved(task);
+        }
+        return errors;
+    }
+
+    [Calls("System.Threading.Tasks.Task")] static extern AggregateException GetExceptions(Task self, bool all);
+    [Calls("System.Threading.Tasks.Task")] static extern void UpdateExceptionObservedStatus(Task self);
 }
 
 [Replaces("System.Threading.Tasks.TaskExceptionHolder")]
@@ -101,6 +135,15 @@ static class HolderMethods
         Owner(self) = task;
         Scheduler.NoteFailure(task, self);
     }
+
+    public static ExceptionDispatchInfo GetCancellationExceptionDispatchInfo(object self)
+    {
+        Scheduler.NoteObserved(Owner(self));
+        return Cancellation(self);
+    }
+
+    [C("AT(ref, $field(System.Threading.Tasks.TaskExceptionHolder.m_cancellationException))")]
+    static extern ExceptionDispatchInfo Cancellation(object holder);
 
     [C("AT(u8, $field(System.Threading.Tasks.TaskExceptionHolder.m_isHandled))")]
     internal static extern bool IsHandled(object holder);

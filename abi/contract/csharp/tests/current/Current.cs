@@ -10,6 +10,34 @@ public class Order
 
 public record Shelf(string Name, List<int> Items);
 public record Archive(Order Order);
+public record Paid(int Order);
+
+public class Batch
+{
+    public IEnumerable<int> Ids = [];
+}
+
+public record struct Account(int Balance)
+{
+    public void Add(int amount) => Balance += amount;
+}
+
+static class Registry
+{
+    public static readonly List<string> Names = []; // fails: names
+    [NonSerialized] public static readonly Dictionary<int, int> Cache = [];
+    static List<int>? rates; // fails: rates
+
+    public static int Next { get; set; } // fails: next
+    public static List<int> Rates => rates ??= [1, 2];
+}
+
+static class Plugin
+{
+    static Plugin() => Registry.Names.Add("plugin");
+
+    public static int Load() => Registry.Names.Count;
+}
 
 /// <summary>
 /// Current C#, and the ways in which a call could lose an effect. A comment marks each line that fails.
@@ -23,6 +51,13 @@ public class Current
     readonly StorageMap<int, int> counts;
     readonly List<int> notStorage = []; // fails: list
     static int calls; // fails: static
+    readonly StorageCell<Batch> batch;
+    readonly StorageMap<int, Account> accounts;
+    [StorageIndex("byNote", nameof(Order.Note), Unique = true)] readonly StorageMap<int, Order> unique;
+    readonly IDictionary<int, int> behindInterface = new Dictionary<int, int>(); // fails: interface
+    readonly (int, List<Order> Orders) inTuple = (0, [new()]); // fails: tuple
+    readonly long[,] matrix = new long[2, 2]; // fails: matrix
+    static readonly SortedList<int, int> Tiers = new() { [0] = 30, [1000] = 20 };
 
     public void Init()
     {
@@ -63,6 +98,94 @@ public class Current
             order.Note = "too late";
     }
 
+    public int Change(string what) => what switch
+    {
+        "interface" => behindInterface[1] = 1,
+        "tuple" => (inTuple.Orders[0].Note = what).Length,
+        "matrix" => (int)++matrix[1, 1],
+        "next" => ++Registry.Next,
+        "rates" => ++Registry.Rates[0],
+        "names" => ((System.Collections.IList)Registry.Names).Add("x") + Plugin.Load(),
+        _ => Registry.Cache[1] = Registry.Names.Count + Plugin.Load() + Registry.Rates[1] + Tiers.Values[0] +
+                                 behindInterface.Keys.Count,
+    };
+
+    public void Open(string then)
+    {
+        Order order = orders[2] = new(); // fails: open
+        if (then == "remove")
+            orders.Remove(2);
+        else if (then == "replace")
+            orders[2] = new();
+        order.Paid = true;
+        if (then == "store")
+            orders[2] = order;
+    }
+
+    public int Repeat(int count)
+    {
+        for (int i = 0; i < count; i++)
+        {
+            Order order = orders[1];
+            order.Paid = !order.Paid;
+            orders[1] = order;
+        }
+        return count;
+    }
+
+    public int Issue()
+    {
+        batch.Value = new();
+        Batch stored = batch.Value;
+        stored.Ids = new[] { 1, 2 }.Select(_ => ++counts[9]);
+        batch.Value = stored;
+        return counts[9];
+    }
+
+    public void Collide()
+    {
+        (unique[1], unique[2]) = (new() { Note = "a" }, new() { Note = "b" });
+        Order order = unique[2]; // fails: collide
+        order.Note = "a";
+        try
+        {
+            unique[2] = order;
+        }
+        catch (ContractException)
+        {
+            Chain.Log("taken");
+        }
+    }
+
+    // None of these changes of structs is lost.
+    public async Task<int> Save()
+    {
+        accounts.TryGetValue(1, out Account first);
+        first.Add(1);
+        await Task.Yield();
+        Put(1, first);
+        accounts[2] = Raised(accounts[1]);
+        foreach (var (key, account) in accounts.Scan(2))
+        {
+            Account copy = account;
+            copy.Balance *= 10;
+            accounts[key] = copy;
+        }
+        var paid = new Paid(1);
+        Chain.Emit(paid);
+        return accounts[2].Balance + (accounts[1] with { Balance = 5 }).Balance;
+    }
+
+    [View] public int Forecast() => Raised(accounts[1]).Balance;
+
+    void Put(int key, Account account) => accounts[key] = account;
+
+    static Account Raised(Account account)
+    {
+        account.Balance++;
+        return account;
+    }
+
     public IEnumerable<int> Sweep()
     {
         foreach (var (key, count) in counts.Scan(9))
@@ -85,6 +208,28 @@ public class Current
     public void Drop(int amount) => _ = Credit(amount);
     public async void Fire(int amount) => await Credit(amount);
     public async void Hang() => await new TaskCompletionSource().Task; // fails: hang
+
+    public void Cancel(string how)
+    {
+        Task task = Frozen();
+        try
+        {
+            if (how == "wait")
+                task.Wait();
+            else if (how == "await")
+                task.GetAwaiter().GetResult();
+        }
+        catch (Exception error) when (error is AggregateException or OperationCanceledException)
+        {
+            Chain.Log("cancelled");
+        }
+    }
+
+    static async Task Frozen()
+    {
+        await Task.Yield();
+        throw new OperationCanceledException("frozen"); // fails: frozen
+    }
 
     [View]
     public int Append(int count)

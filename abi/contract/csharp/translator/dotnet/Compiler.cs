@@ -36,6 +36,8 @@ sealed class Compiler(string sdk, string work) : Sources
         var project = Project.InCurrentFolder();
         SortsOrdinally = project.IsOn("InvariantGlobalization");
         Compile(project);
+        if (project.ReadsOtherFiles)
+            File.WriteAllText(Path.Combine(work, "reads-others"), "");
         File.WriteAllLines(Path.Combine(work, "references"), References.Select(
             path => $"{Path.GetFileName(path)} {AssemblyName.GetAssemblyName(path).Version}+" +
                     Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(path)), 0, 8).ToLowerInvariant()));

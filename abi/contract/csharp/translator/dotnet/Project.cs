@@ -60,6 +60,9 @@ sealed class Project
         if (IsOn("ImplicitUsings"))
             usings.AddRange(ImplicitUsings);
         var packages = settings.Items.Where(item => !Add(item)).ToList();
+        ReadsOtherFiles = Projects.Any(project => project.ReadsOtherFiles) ||
+            settings.Files.Concat(Files).Concat(Libraries).Any(
+                file => Regex.IsMatch(file, @"^(\.\.|build)/|(^|/)(bin|obj)/"));
         if (packages.Count > 0)
             Libraries.AddRange(Packages.Restored(folder, packages, settings));
         if (Files.Count == 0)
@@ -71,6 +74,12 @@ sealed class Project
     public List<string> Files { get; } = [];
     public List<Project> Projects { get; } = [];
     public List<string> Libraries { get; } = [];
+
+    /// <summary>
+    /// An input is outside the contract's folder or among the results of builds, where the command does not look
+    /// for changes. Packages do not count, because their versions never change.
+    /// </summary>
+    public bool ReadsOtherFiles { get; }
 
     public string GeneratedSource =>
         string.Concat(usings.Distinct().Select(u => $"global using {u}; ").Concat(attributes));

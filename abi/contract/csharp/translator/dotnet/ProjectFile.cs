@@ -44,6 +44,9 @@ sealed class ProjectFile
     /// <summary>The assignments of properties whose conditions hold.</summary>
     public List<XElement> Properties { get; } = [];
 
+    /// <summary>The project and the files that it imports.</summary>
+    public List<string> Files { get; } = [];
+
     public IEnumerable<XElement> Items => itemGroups.Where(Holds).SelectMany(group => group.Elements()).Where(Holds);
 
     public string this[string property] => values.GetValueOrDefault(property, "");
@@ -74,7 +77,8 @@ sealed class ProjectFile
 
     XElement Import(string path)
     {
-        XElement root = Load(Path.GetRelativePath(".", path));
+        Files.Add(Path.GetRelativePath(".", path));
+        XElement root = Load(Files[^1]);
         foreach (XElement element in root.Elements())
         {
             string kind = element.Name.LocalName;
