@@ -249,7 +249,7 @@ namespace VTChain.Translator
             foreach (var call in libraryCalls)
             {
                 bool console = TestMode && call.Method.Owner.Is("System.Console");
-                string objection = (console ? null : Support.Objection(call.Method)) ?? call.Target?.Objection;
+                string objection = (console ? null : Support.ObjectionToUser(call.Method)) ?? call.Target?.Objection;
                 if (objection != null)
                     yield return $"{call.Location}: {Describe(call.Method)} is not supported: {objection}";
             }

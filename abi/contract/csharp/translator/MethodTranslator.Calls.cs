@@ -17,14 +17,15 @@ namespace VTChain.Translator
                 AccessMatrix(method.Close(Callee.DeclaringType));
                 return;
             }
-            ClosedMethod named = method.Close(Callee), callee = linker.Follow(named);
+            ClosedMethod named = ForDates(method.Close(Callee)), callee = linker.Follow(named);
             if (method.Owner.IsUsers)
                 PrepareUserCall(callee);
             if (!method.Owner.IsFramework && JsonShapes.Serializes(callee))
                 Invoke(System.Helper("Json", "Register", callee.Arguments));
+            EnableCultures(callee);
             Value[] arguments = Pop(callee.Parameters.Length);
             Function target = null;
-            bool isVirtual = mnemonic[0] == "callvirt" || (callee != named && callee.Definition.HasThis);
+            bool isVirtual = callee.Definition.HasThis && (mnemonic[0] == "callvirt" || callee != named);
             if (Constraint != null && callee.Definition.HasThis)
                 target = CallConstrained(callee, arguments, Constraint);
             else if (Constraint != null)
@@ -44,6 +45,23 @@ namespace VTChain.Translator
 
         ClosedMethod Implementation(ClosedMethod callee, ClosedType type) =>
             linker.Implementation(callee, type) ?? throw new BuildException($"{type} does not implement {callee}");
+
+        // See DateWords in runtime/dotnet/Cultures.cs.
+        ClosedMethod ForDates(ClosedMethod callee)
+        {
+            if (!Platform.IsDotNet || callee.Name != "Compare" ||
+                !callee.Owner.Is("System.Globalization.CompareInfo") ||
+                !(method.Owner.Is("System.Globalization.DateTimeFormatInfo") || method.Owner.Is("System.__DTString")))
+                return callee;
+            return new[] { "Spans", "Strings", "Parts" }.Select(name => System.Helper("DateWords", name))
+                .FirstOrDefault(ours => ours.Parameters.SequenceEqual(callee.Parameters)) ?? callee;
+        }
+
+        void EnableCultures(ClosedMethod callee)
+        {
+            if (!method.Owner.IsFramework && Support.NamesCulture(callee) && !System.Lines.SortsOrdinally)
+                Invoke(System.Helper("Cultures", "Enable"));
+        }
 
         void CallIndirect(CallSite site)
         {
@@ -135,6 +153,7 @@ namespace VTChain.Translator
                 return;
             }
             ClosedMethod constructor = method.Close(Callee);
+            EnableCultures(constructor);
             if (Platform.IsDotNet && method.Owner.IsFramework && type.Is("System.Random") && arguments.Length == 0)
             {
                 // The libraries use chance only to choose what a cache forgets.
@@ -169,6 +188,7 @@ namespace VTChain.Translator
         void LoadFunction()
         {
             ClosedMethod callee = method.Close(Callee);
+            EnableCultures(callee);
             if (Constraint != null)
                 callee = Implementation(callee, Constraint);
             bool isVirtual = mnemonic[0] == "ldvirtftn";

@@ -13,6 +13,7 @@ namespace VTChain.Translator
         const string Clock = "a contract has no clock or time zone; use Chain.Time";
         const string Timers = "no time passes during a call; use Chain.Schedule";
         const string Culture = "the only culture is CultureInfo.InvariantCulture";
+        const string Formats = "a contract's cultures have only their names, formats and order of strings";
         const string Randomness = "every node must compute the same result, so there is no randomness";
 
         public const string Reflection = "a contract has no reflection of this kind";
@@ -82,8 +83,9 @@ namespace VTChain.Translator
             ["System.Collections.Concurrent"] = null,
             ["System.Diagnostics.CodeAnalysis"] = null,
             ["System.Environment.get_TickCount64"] = Clock,
-            ["System.Globalization.CultureInfo.CreateSpecificCulture"] = Culture,
-            ["System.Globalization.RegionInfo"] = Culture,
+            ["System.Globalization.CultureInfo..ctor"] = null,
+            ["System.Globalization.CultureInfo.GetCultureInfo"] = null,
+            ["System.Globalization.RegionInfo"] = Formats,
             ["System.Guid.CreateVersion7"] = Randomness,
             ["System.IO.BinaryReader"] = null,
             ["System.IO.BinaryWriter"] = null,
@@ -177,15 +179,28 @@ namespace VTChain.Translator
                               "get_MemberType get_PropertyType op_Equality op_Inequality").Split(' ')
                 select $"System.Reflection.{type}.{name}"));
 
+        // The libraries may ask these, but would give the user the answers of the invariant culture.
+        static readonly HashSet<string> CultureDetails = new HashSet<string>(
+            ("GetCultures get_DisplayName get_EnglishName get_KeyboardLayoutId get_LCID get_NativeName " +
+             "get_OptionalCalendars get_Parent get_ThreeLetterISOLanguageName get_ThreeLetterWindowsLanguageName")
+            .Split(' '));
+
+        /// <summary>The user's code asks for a culture by its name.</summary>
+        public static bool NamesCulture(ClosedMethod method) =>
+            Platform.IsDotNet && method.Owner.Is("System.Globalization.CultureInfo") &&
+            method.Parameters.Any(type => type.Is("System.String"));
+
+        /// <summary>Like Objection, for a call from the user's code.</summary>
+        public static string ObjectionToUser(ClosedMethod method) =>
+            Platform.IsDotNet && method.Owner.Is("System.Globalization.CultureInfo") &&
+            CultureDetails.Contains(method.Name) ? Formats : Objection(method);
+
         /// <summary>Says why a method may not be used, or returns null.</summary>
         public static string Objection(ClosedMethod method)
         {
             bool isNew = method.Arguments.Length == 1 && method.Owner.Is("System.Activator");
             if (method.Owner.Is("System.Random") && method.Name == ".ctor" && !method.Definition.HasParameters)
                 return Randomness;
-            if (method.Owner.Is("System.Globalization.CultureInfo") && method.Name == ".ctor" && Platform.IsDotNet &&
-                method.Parameters.ElementAtOrDefault(1)?.Is("System.String") != true)
-                return null;
             if (method.Owner.IsFramework && method.Template == null && IsPlaceholder(method.Definition))
                 return Native;
             return method.Definition.IsPInvokeImpl ? Native : isNew ? null : Objection(method.Owner, method.Name);

@@ -96,6 +96,8 @@ static unsafe class Collation
             throw Refusal("these CompareOptions");
         if (left.SequenceEqual(right))
             return 0;
+        if (Cultures.HasOwnOrder(self) && !(IsAscii(left) && IsAscii(right)))
+            throw Refusal("letters that this language orders in its own way");
         left = Spell(left);
         right = Spell(right);
         int order = CompareLevel(left, right, 1);
@@ -186,13 +188,18 @@ static unsafe class Collation
         return count == part.Length;
     }
 
-    // Writes letters and their marks apart. In Russian, й is a letter of its own.
-    static ReadOnlySpan<char> Spell(ReadOnlySpan<char> text)
+    static bool IsAscii(ReadOnlySpan<char> text)
     {
         int plain = 0;
         while (plain < text.Length && text[plain] < 0x80)
             plain++;
-        if (plain == text.Length)
+        return plain == text.Length;
+    }
+
+    // Writes letters and their marks apart. In Russian, й is a letter of its own.
+    static ReadOnlySpan<char> Spell(ReadOnlySpan<char> text)
+    {
+        if (IsAscii(text))
             return text;
         string spelled = Accents.Decompose(text);
         foreach (string rule in Spellings)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 using System;
 using System.Collections.Generic;
-using System.Globalization;
 using System.Runtime.CompilerServices;
 
 // What .NET does with its method tables or by reflection.
@@ -209,14 +208,6 @@ static class DependentHandleMethods
         dependent = Handle.At(handle).Dependent;
         return Handle.At(handle).Target;
     }
-}
-
-[Replaces(typeof(CultureInfo))]
-static class CultureMethods
-{
-    public static CultureInfo GetCultureInfo(string name) =>
-        name == "" ? CultureInfo.InvariantCulture
-            : throw new PlatformNotSupportedException("The only culture is the invariant one.");
 }
 
 // Parsing a time without a date asks for today. The user's own calls of these are refused.
