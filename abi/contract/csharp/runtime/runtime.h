@@ -280,6 +280,10 @@ __attribute__((noinline)) static void blame(ref location)
     if (!AT(ref, pending + EXCEPTION_LOCATION)) {
         AT(ref, pending + EXCEPTION_LOCATION) = location;
     }
+    /* The call reports a refusal even if a library has wrapped it. */
+    if (refusal && !AT(ref, refusal + EXCEPTION_LOCATION)) {
+        AT(ref, refusal + EXCEPTION_LOCATION) = location;
+    }
 }
 
 /* The state of a static constructor is null before it starts, then READY, or

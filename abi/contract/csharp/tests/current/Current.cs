@@ -72,6 +72,8 @@ public class Current
 #endif
     [View] public string?[] Notes(string? first, List<string?> rest) => [first, .. rest, orders[1].Note];
 
+    [View] public void Sort(List<string> words) => words.Sort(); // fails: sort
+
     public void Forget() => orders[1].Paid = true; // fails: forget
     public void ForgetInside() => shelf.Value.Items.Add(1); // fails: inside
     public void AddToField() => notStorage.Add(1);
