@@ -332,7 +332,7 @@ size_t wasm_instance_footprint(const struct wasm_instance *instance)
     if (memory != NULL) {
         /* The header, its marks and the system's page tables come on top. */
         bytes += (memory->resident_count + 12) * WASM_BLOCK_BYTES +
-                 memory->size / 256;
+                 memory->size / 192;
     }
     return (size_t)bytes;
 }

@@ -220,10 +220,9 @@ WASM_INLINE enum wasm_status step_global_set(struct machine *m)
 /* The effective address of an access, which may need 33 bits. */
 #define ADDRESS(addend) ((uint64_t)(uint32_t)(A + (addend)) + m->ip->k)
 #define CARD(name) ((at + width_##name - 1) >> WASM_CARD_SHIFT)
-#define BLOCK(name) ((at + width_##name - 1) >> WASM_BLOCK_SHIFT)
 #define LOAD(name, address)                                                    \
-    (at = (address), WASM_UNLIKELY(!m->memory->hot[BLOCK(name)])               \
-                         ? miss(m, BLOCK(name) * WASM_CARDS_PER_BLOCK, false)  \
+    (at = (address), WASM_UNLIKELY(!m->memory->hot[CARD(name)])                \
+                         ? miss(m, CARD(name), false)                          \
                          : result(m, op_##name(m->memory->bytes + at)))
 #define STORE(name, address, value)                                            \
     (at = (address), WASM_UNLIKELY(!m->memory->writable[CARD(name)])           \

@@ -36,8 +36,8 @@ struct wasm_memory {
     bool is_lazy;
     uint32_t ring[WASM_HOT_BLOCKS]; /* the hot blocks */
     /* These two cover all 33 bits of an address. See access.h. */
-    bool hot[2 * WASM_BLOCK_COUNT + 1];
-    bool writable[2 * WASM_CARD_COUNT + 1]; /* dirty, and in a hot block */
+    bool hot[2 * WASM_CARD_COUNT + 1];
+    bool writable[2 * WASM_CARD_COUNT + 1]; /* dirty and hot */
     /* These two start afresh with each snapshot or reset. */
     bool used[WASM_BLOCK_COUNT];
     uint8_t dirty[WASM_CARD_COUNT];

@@ -64,9 +64,9 @@
     }
 
 /* Compilers see which registers these use, and keep the others alive. */
-#define ADMIT(flags, card, writes)                                             \
+#define ADMIT(flags, writes)                                                   \
     static __attribute__((noinline, flatten, unused))                          \
-    int32_t admit_##flags(struct wasm_context *c, uint64_t index)              \
+    int32_t admit_##flags(struct wasm_context *c, uint64_t card)               \
     {                                                                          \
         int32_t price =                                                        \
             wasm_admit(c->memory, c->miss_allowance, card, writes);            \
@@ -76,14 +76,14 @@
         return price;                                                          \
     }
 
-ADMIT(hot, (index * WASM_CARDS_PER_BLOCK), false)
-ADMIT(writable, index, true)
+ADMIT(hot, false)
+ADMIT(writable, true)
 
-#define ADDRESS(name, base, addend, offset, flags, shift)                      \
+#define ADDRESS(name, base, addend, offset, flags)                             \
     uint64_t at = (uint64_t)(uint32_t)((base) + (addend)) + (offset);          \
-    uint64_t index = (at + width_##name - 1) >> (shift);                       \
-    if (RARELY(!m->flags[index])) {                                            \
-        int32_t price = admit_##flags(c, index);                               \
+    uint64_t card = (at + width_##name - 1) >> WASM_CARD_SHIFT;                \
+    if (RARELY(!m->flags[card])) {                                             \
+        int32_t price = admit_##flags(c, card);                                \
         if (price < 0) {                                                       \
             goto stop;                                                         \
         }                                                                      \
@@ -92,13 +92,13 @@ ADMIT(writable, index, true)
 
 #define LOAD(name, base, addend, offset, to)                                   \
     {                                                                          \
-        ADDRESS(name, base, addend, offset, hot, WASM_BLOCK_SHIFT)             \
+        ADDRESS(name, base, addend, offset, hot)                               \
         (to) = op_##name(m->bytes + at);                                       \
     }
 
 #define STORE(name, base, addend, offset, value)                               \
     {                                                                          \
-        ADDRESS(name, base, addend, offset, writable, WASM_CARD_SHIFT)         \
+        ADDRESS(name, base, addend, offset, writable)                          \
         op_##name(m->bytes + at, value);                                       \
     }
 

@@ -24,7 +24,9 @@
 /* An access to memory pays for the block of 4 KiB that holds its last byte,
  * unless that is one of the last WASM_HOT_BLOCKS blocks that were paid for. The
  * first one since a snapshot or a reset also pays for a page fault and for the
- * next reset, of that block and of the one below, where an access may begin. */
+ * next reset, of that block and of the one below, where an access may begin.
+ * Lazy memory pays for the one below only when an access ends in the block's
+ * first KiB, and that access may be a second miss. */
 #define WASM_HOT_BLOCKS 128u
 #define WASM_GAS_PER_MISS 96u
 #define WASM_GAS_PER_BLOCK 2816u

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 /* Each instance is a mapping, and a process may have only so many. It also
- * reserves up to 79 MiB of addresses, which a 32-bit process is short of. */
+ * reserves up to 85 MiB of addresses, which a 32-bit process is short of. */
 #define INSTANCES_MAX (SIZE_MAX > UINT32_MAX ? 2048u : 8u)
 /* Enough for the deepest nesting of calls, and a few calls beside it. */
 #define THREADS_MAX 24u

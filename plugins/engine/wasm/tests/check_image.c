@@ -184,6 +184,47 @@ START_TEST(an_image_runs_like_its_source_and_pays_for_what_it_touches)
 }
 END_TEST
 
+/* A call loads 4 bytes from each address, and checks the second value. */
+static int64_t gas_of_loads(uint32_t first, uint32_t second)
+{
+    struct vt_code *on, *code;
+    struct mock_call call;
+    char text[512];
+
+    (void)snprintf(
+        text, sizeof text,
+        "(module (memory 1) (data (i32.const 16382) \"base\")"
+        "(func (export \"malloc\") (param i32) (result i32) (i32.const 100))"
+        "(func (export \"vt_cpython_evaluate\") (param i32))"
+        "(func (export \"vt_cpython_call\") (drop (i32.load (i32.const %u)))"
+        " (if (i32.ne (i32.load (i32.const %u)) (i32.const %u))"
+        "  (then unreachable))))",
+        first, second, second == 16382 ? 0x65736162u : 0);
+    on = load_runtime(text, 3).code;
+    code = load(VIEW("1 a\nx\n"), on, 3, NULL).code;
+    ck_assert_msg(code != NULL, "%s", err.text);
+    call = mock_execute(&mock, code, "", GAS, 0);
+    ck_assert_str_eq(call.output, "[]");
+    mock.table->release(mock.vm, code);
+    mock.table->release(mock.vm, on);
+    return call.gas_used;
+}
+
+/* The block of these addresses starts at 16384. */
+START_TEST(lazy_memory_fills_the_block_below_only_for_the_first_kib)
+{
+    int64_t one_block;
+
+    begin(1, NULL);
+    one_block = gas_of_loads(17408, 17408);
+    ck_assert_int_eq(gas_of_loads(17408, 20476), one_block);
+    ck_assert_int_eq(gas_of_loads(17404, 17408), one_block + 3328);
+    ck_assert_int_eq(gas_of_loads(17408, 16382), one_block + 3328 + 96);
+    ck_assert_int_eq(gas_of_loads(16000, 16382), one_block + 3328 + 96);
+    end();
+}
+END_TEST
+
 START_TEST(native_code_fills_memory_like_the_interpreter)
 {
     char *folder = test_folder_new();
@@ -390,6 +431,7 @@ END_TEST
 int main(void)
 {
     const TTest *const tests[] = {
+        lazy_memory_fills_the_block_below_only_for_the_first_kib,
         native_code_fills_memory_like_the_interpreter,
         rule_version_2_knows_neither_images_nor_large_runtimes,
         an_ordinary_module_has_a_fixed_weight,
