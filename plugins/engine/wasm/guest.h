@@ -34,6 +34,9 @@ struct guest_run {
     struct vt_vm_frame *frame;     /* the same */
     void *state;                   /* the guest's own; NULL at first */
     uint32_t scratch; /* the same, as an address in its memory; 0 at first */
+    /* The step makes an image, or runs on one. Only then may a guest arrange
+     * its memory for cheaper calls, because source has to keep its gas. */
+    bool is_image;
     /* The answer to the last request, valid until the next one. */
     struct vt_view answer;
     bool answer_is_error;

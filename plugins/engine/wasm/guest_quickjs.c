@@ -13,9 +13,12 @@
  *                               input is at most five plain strings
  *   vtExplain(error, file)      optional: says why a file did not load
  *
+ * An image is arranged so that its calls touch few blocks; see `evaluate`.
+ *
  * The runtime passes JavaScript values as handles. Only those of a request are
  * freed, because everything else happens a bounded number of times.
  */
+#include "quickjs_heap.h"
 #include "quickjs_values.h"
 
 #include <string.h>
@@ -30,6 +33,12 @@ enum { PROMISE_PENDING, PROMISE_FULFILLED, PROMISE_REJECTED };
 #define SPARE_BYTES (64u << 10)
 #define BYTES_BEFORE_COLLECTION (1u << 20)
 
+#define LITERAL(text)                                                          \
+    {                                                                          \
+        (const uint8_t *)(text), sizeof(text) - 1                              \
+    }
+
+static const char call_name[] = "vtCall";
 static const char request_name[] = "vtRequest";
 static const char shortcut_name[] = "vtShortcut";
 
@@ -145,13 +154,46 @@ static enum wasm_status initialize(struct guest_run *run)
     return s.status;
 }
 
+static uint64_t get_property(struct script *s, uint64_t object,
+                             const char *name)
+{
+    return SCRIPT_CALL(s, "qjs_get_prop_string", "ii:i", object,
+                       script_literal(s, name));
+}
+
 static uint64_t call_global(struct script *s, const char *name, uint32_t count,
                             uint32_t arguments)
 {
     uint64_t global = SCRIPT_CALL(s, "qjs_get_global", ":i", 0);
-    uint64_t function = SCRIPT_CALL(s, "qjs_get_prop_string", "ii:i", global,
-                                    script_literal(s, name));
+    uint64_t function = get_property(s, global, name);
 
+    return SCRIPT_CALL(s, "qjs_call", "iiii:i", function, global, count,
+                       arguments);
+}
+
+/* Looking a name up reaches into tables that grow with the code. So an image
+ * keeps the handle of vtCall as the opaque pointer of its context. */
+static void keep_entry(struct script *s)
+{
+    uint64_t global = SCRIPT_CALL(s, "qjs_get_global", ":i", 0);
+    uint64_t function = get_property(s, global, call_name);
+    uint64_t context = SCRIPT_CALL(s, "qjs_get_context_ptr", ":i", 0);
+
+    SCRIPT_CALL(s, "JS_SetContextOpaque", "ii:", context, function);
+}
+
+static uint64_t call_entry(struct script *s, uint32_t count, uint32_t arguments)
+{
+    uint64_t function = 0, global;
+
+    if (s->run->is_image) {
+        function = SCRIPT_CALL(s, "JS_GetContextOpaque", "i:i",
+                               SCRIPT_CALL(s, "qjs_get_context_ptr", ":i", 0));
+    }
+    if (function == 0) {
+        return call_global(s, call_name, count, arguments);
+    }
+    global = SCRIPT_CALL(s, "qjs_get_global", ":i", 0);
     return SCRIPT_CALL(s, "qjs_call", "iiii:i", function, global, count,
                        arguments);
 }
@@ -201,6 +243,15 @@ static void evaluate_file(struct script *s, const struct script_file *file)
     }
 }
 
+/* QuickJS makes a built-in function when it is first read, and so would make it
+ * again in every call. This reads the common ones. */
+static const struct script_file built_ins = {
+    LITERAL("vt:built-ins"),
+    LITERAL("[Array, BigInt, Function, Map, Number, Object, Set, String]"
+            ".flatMap((type) => [type, type.prototype])"
+            ".concat(JSON, Math, Reflect)"
+            ".forEach(Object.getOwnPropertyDescriptors);")};
+
 static enum wasm_status evaluate(struct guest_run *run, struct vt_view code)
 {
     struct script s = {run, WASM_OK};
@@ -208,8 +259,19 @@ static enum wasm_status evaluate(struct guest_run *run, struct vt_view code)
     size_t count = script_files(&s, code, files);
     uint32_t used;
 
+    if (run->is_image) {
+        evaluate_file(&s, &built_ins);
+    }
     for (size_t i = 0; i < count; i++) {
+        /* The last file makes the objects through which every call passes. */
+        bool is_apart = run->is_image && i == count - 1;
+        uint32_t holes = is_apart ? quickjs_close_holes(&s) : 0;
+
         evaluate_file(&s, &files[i]);
+        quickjs_reopen_holes(&s, holes);
+    }
+    if (run->is_image) {
+        keep_entry(&s);
     }
     SCRIPT_CALL(&s, "free", "i:", script_allocate(&s, SPARE_BYTES));
     used = (uint32_t)SCRIPT_CALL(&s, "qjs_get_allocated_size", ":i", 0);
@@ -224,7 +286,7 @@ static enum wasm_status call(struct guest_run *run)
     uint32_t arguments = 0;
     uint32_t count = quickjs_strings(&s, run->frame->input, &arguments);
 
-    if (is_exception(&s, call_global(&s, "vtCall", count, arguments))) {
+    if (is_exception(&s, call_entry(&s, count, arguments))) {
         trap_with(&s, SCRIPT_CALL(&s, "qjs_get_exception", ":i", 0));
     }
     return s.status;

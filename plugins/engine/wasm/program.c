@@ -25,6 +25,7 @@ struct vt_code {
     struct vt_code *runtime;    /* NULL if the code is a module itself */
     struct wasm_module *module; /* the runtime's, if there is one */
     struct wasm_snapshot *snapshot;
+    bool is_image;
     bool is_lazy; /* an image, a large runtime, or a contract on one */
     uint64_t call_gas;
     struct pool_shelf idle;
@@ -104,6 +105,13 @@ static bool allows_images(const struct vt_vm_program *program)
 {
     return VT_HAS(struct vt_vm_program, program, rules) &&
            program->rules >= IMAGE_RULES;
+}
+
+static bool wants_image(const struct vt_vm_program *program)
+{
+    return VT_HAS(struct vt_vm_program, program, image) &&
+           program->image != NULL && allows_images(program) &&
+           program->runtime != NULL && !image_is(program->code);
 }
 
 static enum wasm_status decode(struct guest_run *run, struct vt_code *code,
@@ -189,7 +197,6 @@ static enum wasm_status prepare_contract(struct guest_run *run,
                                          const struct vt_vm_program *program)
 {
     struct vt_code *runtime = program->runtime;
-    bool is_image = allows_images(program) && image_is(program->code);
     enum wasm_status status;
 
     if (program->is_runtime || runtime->runtime != NULL ||
@@ -201,11 +208,12 @@ static enum wasm_status prepare_contract(struct guest_run *run,
     code->runtime = runtime;
     code->guest = runtime->guest;
     code->module = runtime->module;
-    code->is_lazy = is_image || runtime->is_lazy;
+    code->is_image = allows_images(program) && image_is(program->code);
+    code->is_lazy = code->is_image || runtime->is_lazy;
     status = wasm_gas_charge(run->thread,
                              copy_kib(runtime->snapshot, code->is_lazy) *
                                  PRICE_SNAPSHOT_PER_KIB);
-    if (status == WASM_OK && is_image) {
+    if (status == WASM_OK && code->is_image) {
         return apply_image(run, code, program->code);
     }
     if (status == WASM_OK) {
@@ -309,9 +317,7 @@ static void admit(struct vt_vm *vm, struct guest_run *run, struct vt_code *code,
 static vt_status offer_image(const struct vt_code *code,
                              const struct vt_vm_program *program)
 {
-    return VT_HAS(struct vt_vm_program, program, image) &&
-                   program->image != NULL && allows_images(program) &&
-                   code->runtime != NULL && !image_is(program->code)
+    return wants_image(program)
                ? image_write(program->code, code->runtime->snapshot,
                              code->snapshot, program->image)
                : VT_OK;
@@ -320,7 +326,7 @@ static vt_status offer_image(const struct vt_code *code,
 vt_status program_load(struct vt_vm *vm, const struct vt_vm_program *program,
                        struct vt_vm_loaded *loaded, struct vt_err *err)
 {
-    struct guest_run run = {0};
+    struct guest_run run = {.is_image = wants_image(program)};
     struct vt_code *code;
     enum wasm_status status;
     vt_status fault;
@@ -408,7 +414,8 @@ vt_status program_execute(struct vt_vm *vm, struct vt_code *code,
                           const struct vt_vm_host *host,
                           struct vt_vm_frame *frame)
 {
-    struct guest_run run = {.host = host, .frame = frame};
+    struct guest_run run = {
+        .host = host, .frame = frame, .is_image = code->is_image};
     struct vt_code *owner = code->runtime != NULL ? code->runtime : code;
     bool interpret = (frame->flags & VT_VM_INTERPRET) != 0 ||
                      !wasm_module_is_native(code->module);

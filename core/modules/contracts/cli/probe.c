@@ -176,16 +176,20 @@ static void unload(const struct loader *l, struct vt_vm_loaded *loaded)
     }
 }
 
-/* Whether the rule version before images accepts the runtime. */
-static int has_portable_runtime(const struct loader *l)
+/* Whether the rule version before images accepts the code. Without `on`, the
+ * code is a runtime. */
+static int is_portable(const struct loader *l, struct vt_view code,
+                       const struct vt_vm_loaded *on)
 {
     const struct vt_machine *m = l->machine;
-    const struct vt_vm_program program = {.size = sizeof program,
-                                          .is_runtime = 1,
-                                          .revision = m->revision,
-                                          .gas = VT_CONTRACT_BLOCK_GAS,
-                                          .code = l->probe->runtime,
-                                          .rules = VT_RULES_IMAGES - 1};
+    const struct vt_vm_program program = {
+        .size = sizeof program,
+        .is_runtime = on == NULL,
+        .revision = m->revision,
+        .gas = VT_CONTRACT_BLOCK_GAS - (on != NULL ? on->gas_used : 0),
+        .code = code,
+        .runtime = on != NULL ? on->code : NULL,
+        .rules = VT_RULES_IMAGES - 1};
     struct vt_vm_loaded loaded = {.size = sizeof loaded};
     struct vt_err err = VT_ERR_INIT;
     const int is_accepted =
@@ -209,8 +213,13 @@ static int load_contract(struct loader *l)
         return l->cli->exit_code;
     }
     p->is_portable =
-        l->runtime.gas_used + l->contract.gas_used <= VT_CONTRACT_BLOCK_GAS &&
-        (!makes_image || has_portable_runtime(l));
+        l->runtime.gas_used + l->contract.gas_used <= VT_CONTRACT_BLOCK_GAS;
+    if (makes_image) {
+        /* Making an image can take more gas than loading the source does. */
+        p->is_portable =
+            is_portable(l, p->runtime, NULL) &&
+            (p->is_portable || is_portable(l, p->code, &l->runtime));
+    }
     if (p->image->len == 0) {
         return p->is_portable ? 0 : too_slow(l, VT_CONTRACT_BLOCK_GAS);
     }
