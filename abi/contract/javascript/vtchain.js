@@ -277,10 +277,13 @@ class StorageMap extends Storage {
   }
 }
 
+// A name in brackets would be looked up among all the names of the code.
+const member = (name) => (NAME.test(name) ? `.${name}` : `[${stringify(name)}]`);
+
 // Compiles `(values) => send(values.from, values.to)`, which takes a fraction
 // of the gas of a loop over the names.
 function emitter(send, fields) {
-  const values = fields.map(({ name }) => `values[${stringify(name)}]`);
+  const values = fields.map(({ name }) => `values${member(name)}`);
   return new Function('send', `return (values) => send(${values});`)(send);
 }
 
@@ -391,14 +394,17 @@ function publicMethods(classes) {
       .map(([name, { value }]) => [name, value]));
 }
 
-// Compiles `(p0, p1) => contract.transfer(p0, decode[1](p1))`, like emitter.
+// Compiles `(input) => contract.pay(input[1], decode[1](input[2]))`, like
+// emitter. The input is the method's name and its arguments.
 function invoker(contract, name, decode) {
-  const params = decode.map((_, i) => `p${i}`);
-  const values = params.map((param, i) =>
-    (decode[i] === same ? param : `decode[${i}](${param})`));
-  const code = `(${params}) => contract[${stringify(name)}](${values})`;
+  const values = decode.map((each, i) =>
+    (each === same ? `input[${i + 1}]` : `decode[${i}](input[${i + 1}])`));
+  const code = `(input) => contract${member(name)}(${values})`;
   return new Function('contract', 'decode', `return ${code};`)(contract, decode);
 }
+
+const returnInteger = shortcut(RETURN, []);
+const returnAny = (result) => send(RETURN, stringify([result]));
 
 function declareMethod(contract, name, signature) {
   const run = contract[name];
@@ -414,11 +420,13 @@ function declareMethod(contract, name, signature) {
     throw new TypeError(`${name} cannot be a generator. Return an array.`);
   }
   const described = parseSignature(name, signature);
-  if (described.returns) decoderOf(described.returns);
+  const finish = described.returns
+    ? (decoderOf(described.returns) === BigInt ? returnInteger : returnAny)
+    : undefined;
   const decode = described.params.map(({ type }) => decoderOf(type));
   let invoke = invoker(contract, name, decode);
   for (const wrap of loader.wrappers) invoke = wrap(invoke, described, contract);
-  return { run, described, invoke };
+  return { run, described, invoke, finish };
 }
 
 function declareMethods(contract, classes, signatures, complete) {
@@ -466,26 +474,21 @@ function fail(error, method) {
 
 // Returns vtCall. The engine passes the input if that is short and simple.
 function dispatcher(methods, description) {
-  const byName = Object.setPrototypeOf(Object.fromEntries(methods), null);
-  return (name, a, b, c, d) => {
-    let input;
+  return (...given) => {
     running = true;
-    if (name === undefined) {
-      input = parse(vtRequest(INPUT, '[]'));
-      name = input.shift();
-    }
-    const method = byName[name];
+    const input = given.length > 0 ? given : parse(vtRequest(INPUT, '[]'));
+    const name = input[0];
+    const method = methods.get(name);
     if (!method) {
       if (name === '$interface') request(RETURN, description);
       return; // a deployment without init, or an upgrade without migrate
     }
     try {
-      const result =
-        input ? method.invoke.apply(null, input) : method.invoke(a, b, c, d);
+      const result = method.invoke(input);
       if (result !== undefined && typeof result?.then === 'function') {
         throw new TypeError(`${name} returned a promise that cannot be awaited`);
       }
-      if (method.described.returns) send(RETURN, stringify([result]));
+      method.finish?.(result);
     } catch (error) {
       fail(error, method);
     }
@@ -527,7 +530,7 @@ globalThis.vtExplain = (error) => {
 // For the files that the build adds.
 export const loader = {
   start, request, origin, StorageMap,
-  // Each gives a function that runs a method, from the one before it.
+  // Each gives a function that runs a method on the input, from the one before it.
   wrappers: [],
   place: (line) => `${MAIN_FILE}:${line}`,
   places: (error) => String(error?.stack).split(`${MAIN_FILE}:`).slice(1)

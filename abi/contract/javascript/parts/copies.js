@@ -194,9 +194,9 @@ function checkMade() {
   altered.forEach(check);
 }
 
-loader.wrappers.push((invoke, { view }) => (view ? invoke : (...args) => {
+loader.wrappers.push((invoke, { view }) => (view ? invoke : (input) => {
   isWatching = true;
-  const result = invoke(...args);
+  const result = invoke(input);
   if (copies.size > 0) {
     changed.forEach(check);
     unwrapped.forEach((entry, object) => entry.json === stringify(object) || check(entry));

@@ -345,7 +345,7 @@ function neverSettles(code) {
 function outcomeOf(result) {
   const promise = isFunction(result?.then) ? Promise.resolve(result) : undefined;
   runJobs();
-  const [state, value] = promise ? stateOf(promise) : [FULFILLED, result];
+  const { 0: state, 1: value } = promise ? stateOf(promise) : [FULFILLED, result];
   if (state === REJECTED) throw value;
   if (unhandled.size > 0) throw unhandled.values().next().value;
   if (state === PENDING || waiting.size > 0) throw neverSettles(waiting.values().next().value?.code);
@@ -353,8 +353,12 @@ function outcomeOf(result) {
   return value;
 }
 
-loader.wrappers.push((invoke) => (...args) => {
+loader.wrappers.push((invoke) => (input) => {
   isCalling = true;
   waiting.clear();
-  return outcomeOf(invoke(...args));
+  const result = invoke(input);
+  // Packages bring this part to many contracts whose calls never use a promise.
+  const isDone = typeof result !== 'object' && typeof result !== 'function' &&
+    jobs.length + unhandled.size + waiting.size === 0;
+  return isDone ? result : outcomeOf(result);
 });

@@ -228,8 +228,8 @@ function check({ name, line, list, contents, parts }) {
 
 loader.wrappers.push((invoke, { view }, contract) => {
   if (vt$.scope) watchAll(contract);
-  return view ? invoke : (...args) => {
-    const result = invoke(...args);
+  return view ? invoke : (input) => {
+    const result = invoke(input);
     if (due.size > 0) due.forEach(check);
     return result;
   };
