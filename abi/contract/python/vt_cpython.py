@@ -4,8 +4,11 @@
 It makes the other files importable, and has the same names as vt_boot.py.
 """
 import decimal
+import gc
 import io
 import json
+import marshal
+import re
 import sys
 from importlib.machinery import ModuleSpec
 from types import CodeType, FrameType
@@ -22,8 +25,14 @@ MISSING_MODULES = {
     "datetime.timezone with an offset.",
 }
 
+HOLE_MAX = 16384
+# A bytes object has a header and a final zero, and malloc adds a word.
+BYTES_OVERHEAD = bytes.__basicsize__ + 4
+
+fillers: list[object] = []
 sources: dict[str, str] = {}
 compiled: dict[str, CodeType] = {}
+sdk: dict[str, bytes] = {}
 compiler_flags = 0
 is_decoding_stored = False
 
@@ -52,12 +61,48 @@ def decode_stored(decode: Callable[[Any], object], stored: object) -> object:
         is_decoding_stored = before
 
 
+def close_holes() -> None:
+    """Fills the small holes that compiling has left all over the heap. A call pays
+    for each block that it touches, so the objects that come next should lie together.
+
+    malloc takes the smallest hole that fits. So the small ones are gone once many
+    objects in a row are neighbours.
+    """
+    gc.collect()  # which also frees the objects that CPython keeps for reuse
+    for size in (4096, 1024, *range(256, 8, -8)):
+        start = last = count = 0
+        while last - start < size * (8 if size < 256 else HOLE_MAX // size):
+            filler = bytes(size - BYTES_OVERHEAD) if size > 16 else object()
+            fillers.append(filler)
+            # The numbers of this loop may come between two neighbours.
+            if not 0 < id(filler) - last < size + 128:
+                start, count = id(filler), 0
+            last, count = id(filler), count + 1
+        del fillers[-count:], filler
+
+
 def is_own(file: str) -> bool:
     """Is this a file of the contract, and not of the SDK or the library?"""
     return file in sources and not file.startswith(("vt_", "vtchain."))
 
 
+def compile_sdk() -> None:
+    """Every call runs the SDK. Compiling it in place would scatter its names and its
+    code among the compiler's own objects.
+    """
+    files = [file for file in sources if not is_own(file)]
+    close_holes()
+    for file in files:
+        for word in re.finditer(r"\w+", sources[file]):
+            sys.intern(word[0])
+    for file in files:
+        sdk[file] = marshal.dumps(code_of(file))
+    close_holes()
+
+
 def code_of(file: str) -> Any:
+    if file in sdk:
+        return marshal.loads(sdk.pop(file))
     if not is_own(file):
         return compile(sources[file], file, "exec", optimize=2)
     if file not in compiled:
@@ -146,6 +191,7 @@ def vt_load() -> str | None:
     sys.meta_path.insert(1, Files)
     vars(sys).update(stdout=log, stderr=log)
     try:
+        compile_sdk()
         vt_call = __import__("vt_reflect").load()
     except BaseException as error:
         where = getattr(error, "where", None) or origin(error) or "contract.py:1"
