@@ -67,15 +67,20 @@ measure()
 
 build_vault
 for language in ${VT_TEST_LANGUAGES:-javascript}; do
-    case $language in javascript | python) ;; *) continue ;; esac
+    case $language in
+    javascript) limit=330000 ;;
+    python) limit=1350000 ;;
+    *) continue ;;
+    esac
     echo "== 10,000 lines of $language"
     counter "small-$language" "$language" 0
     counter "large-$language" "$language" 1000
     measure "small-$language"
     small=$call
     measure "large-$language"
-    # The interpreter's tables and free memory are spread over more blocks.
-    expect 0 test "$call" -le $((small * 135 / 100))
+    # The contract's own objects share fewer blocks with each other.
+    expect 0 test "$call" -le $((small * 108 / 100))
+    expect 0 test "$call" -le "$limit"
     expect 0 test "$deployment" -le 500000000
 done
 
