@@ -71,6 +71,8 @@ add_parts()
             select_locales >"$work/locales.js"
             add_source parts/locales.js <"$work/locales.js"
             ;;
+        # Sources of release 0.2.0 keep the interpreter's order, as in a seeded shuffle.
+        sorting) [ "${VTCHAIN_STORED_VALUES:-}" != warn ] || continue ;;
         strict)
             strict=true
             [ "${VTCHAIN_STORED_VALUES:-}" != warn ] || strict=false

@@ -174,7 +174,7 @@ function add_entry(f, code)
 
 function note_entry(f, scope, name)
 {
-    add_entry(f, name == "this" ? "vt$.reach(this)" : scope_of(scope) "?.use(\"" name "\")")
+    add_entry(f, name == "this" ? "vt$.reachThis(()=>this)" : scope_of(scope) "?.use(\"" name "\")")
 }
 
 # The expression at token i leads to the variable or field at token `at`. If possible,
@@ -265,5 +265,5 @@ function add_reports(i)
     if (i in has_scope || i in entries) begin_function(i)
     if (i in reach_end && !blank[i]) report_reach(i, reach_end[i])
     if (i in is_binding) surround(i + 1, mate[i] - 1, "...vt$.bound(" line[i] ",", ")")
-    if (i in deleted_from) surround(i + 1, deleted_from[i], "vt$.deletable(", ")")
+    if (i in deleted_from) surround(i + 1, deleted_from[i], " vt$.deletable(", ")")
 }

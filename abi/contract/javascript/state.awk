@@ -97,7 +97,13 @@ function find_top_level(i)
 # `delete this.rows[key]` would succeed, and leave the row.
 function find_deletion(i,    end, k)
 {
+    # A key or a field can have the name delete.
+    if (tok[i + 1] ~ /^[:=;]$/) return
     end = operand_end(i + 1)
+    while (tok[i + 1] == "(" && mate[i + 1] == end && operand_end(i + 2) == end - 1) {
+        i++
+        end--
+    }
     for (k = i + 1; k <= end; k++) if (tok[k] ~ /^(\?\.|super|await)$/) return
     k = tok[end] == "]" ? mate[end] - 1 : tok[end] == "name" ? end - 2 : i
     if (k <= i) return

@@ -31,7 +31,7 @@ function sorted(items, compare) {
 
 const methods = {
   sort(compare) {
-    if (typeof compare !== 'function' || !Array.isArray(this)) return sort.call(this, compare);
+    if (typeof compare !== 'function' || !Array.isArray(this) || this.length < 2) return sort.call(this, compare);
     const hasGaps = this.includes(undefined);
     const items = sorted(hasGaps ? [...this].filter((item) => item !== undefined) : [...this], compare);
     // This moves undefined items and holes to the end.

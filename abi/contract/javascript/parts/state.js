@@ -70,6 +70,14 @@ const vt$ = Object.assign(globalThis.vt$, {
   // This is removed after loading.
   scope: addScope,
   reach,
+  reachThis(read) {
+    try {
+      reach(read());
+    } catch (error) {
+      // An arrow can run before super() has returned.
+      if (!(error instanceof ReferenceError)) throw error;
+    }
+  },
   // The built-in get(), has() and their kin change nothing.
   lookup: (value) => (snapshots.get(value)?.isCollection ? value : reach(value)),
   // A bound function does not report when it uses its arguments.

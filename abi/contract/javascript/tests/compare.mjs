@@ -28,7 +28,8 @@ function writeContract(file) {
         run(): void { return main() as never; }
       }`);
   }
-  write('contract.ini', `[contract]\nlanguage = ${file.endsWith('.js') ? 'javascript' : 'typescript'}\n`);
+  const language = file.endsWith('.js') ? 'javascript' : 'typescript';
+  write('contract.ini', `[contract]\nlanguage = ${language}\nstored_values = checked\n`);
 }
 
 function judge(file) {

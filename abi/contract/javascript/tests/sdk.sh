@@ -72,7 +72,8 @@ sed -f "$tmp/places.sed" "$sdk/tests/effects/effects.test" >"$tmp/effects/effect
 expect 0 '' "$vtchain" contract test "$tmp/effects"
 as_old effects
 printf '%s\n' 'deploy it' 'call it change field => error UnstoredChange' \
-    'call it reuse nothing' 'call it remember variable' >"$tmp/effects/effects.test"
+    'call it reuse nothing' 'call it remember variable' \
+    'ask it shuffle => "1,3,2,5,4"' >"$tmp/effects/effects.test"
 expect 0 'contract.js:4: warning: visits was changed' "$vtchain" contract test "$tmp/effects"
 grep -q 'warning: the value of orders' "$tmp/log" || fail "no warning about a reused object"
 echo 'stored_values = copies' >>"$tmp/effects/contract.ini"

@@ -36,6 +36,17 @@ const append = Array.prototype.push.bind([1]); // fails: bound
 const bump = (table, key) => table[key]++;
 Tally.sum = 0; // fails: property
 
+class Base {
+  static RIGHTS = { delete: ['admin'] };
+  delete = [1];
+
+  constructor(f) { this.first = f(1); }
+}
+class Early extends Base {
+  constructor() { super((x) => (x ? 1 : bump(this, 'first'))); }
+}
+const early = new Early();
+
 export default class Effects {
   static types = {
     Line: { count: 'int32' },
@@ -46,7 +57,7 @@ export default class Effects {
     init: '()', book: '(how: string) -> int', change: '(how: string)', peek: 'view () -> bool',
     remember: '(how: string) -> int32', walk: '(how: string) -> int32[]', drop: 'reentrant (key: int32)',
     sort: '(how: string) -> string', reuse: '(how: string)', digest: 'view (how: string) -> int32',
-    hide: '(how: string) -> int32',
+    hide: '(how: string) -> int32', rare: '() -> string', shuffle: 'view () -> string',
   };
 
   static made = 0; // fails: static
@@ -156,7 +167,20 @@ export default class Effects {
     if (how === 'large') bump(account, 'funds');
     if (how === 'limits') bump(this.limits, 0);
     if (how === 'delete') delete this.rows[1]; // fails: operator
+    if (how === 'parentheses') delete (this.rows[1]); // fails: parentheses
     return square(2) + counter.read() + fee + account.funds;
+  }
+
+  rare() {
+    const table = { row: { kept: 1, gone: 2 } };
+    delete(table.row).gone;
+    const sorted = Object.freeze([7]).sort((a, b) => a - b);
+    return [Base.RIGHTS.delete, early.delete, new Early().first, Object.keys(table.row), sorted].join();
+  }
+
+  shuffle() {
+    let seed = 7;
+    return [1, 2, 3, 4, 5].sort(() => (seed = seed * 48271 % 2147483647) / 2147483647 - 0.5).join();
   }
 
   walk(how) {
