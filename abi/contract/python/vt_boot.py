@@ -9,9 +9,6 @@ import io
 import json
 import sys
 
-if sys.implementation.name != "micropython":
-    from typing import Any
-
 # These exist only in MicroPython.
 vfs = __import__("vfs")
 print_exception = getattr(sys, "print_exception")
@@ -66,10 +63,6 @@ def origin(error: BaseException) -> str | None:
 def here() -> str | None:
     """MicroPython cannot look at its stack."""
     return None
-
-
-def decode_stored(decode: "Any", stored: object) -> object:
-    return decode(stored)
 
 
 def vt_add(name: str, text: str) -> None:

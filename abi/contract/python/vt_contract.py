@@ -5,7 +5,7 @@ from typing import Any, Callable
 import vt_types
 import vtchain
 from vt_model import DeclarationError, Function, Variable, lineage
-from vtchain import _camel_case, _host, _plain, _request, _send
+from vtchain import _camel_case, _decode_stored, _host, _plain, _request, _send
 
 FLAGS = ("view", "payable", "reentrant", "internal")
 MESSAGE_MAX = 1000
@@ -80,7 +80,7 @@ class Method:
         )
 
     def decode(self, decode: Callable[[Any], Any], raw: Any) -> Any:
-        return _host.decode_stored(decode, raw) if self.is_converter else decode(raw)
+        return _decode_stored(decode, raw) if self.is_converter else decode(raw)
 
     def call(self, values: list[Any]) -> None:
         args: list[Any] = []
@@ -118,7 +118,7 @@ def remote_method(function: Function) -> Callable[..., Any]:
         answer = _request(
             vtchain._CALL, self._address, [method] + values, *self._options
         )
-        return _host.decode_stored(result[1], answer) if result else None
+        return _decode_stored(result[1], answer) if result else None
 
     return call
 

@@ -34,7 +34,6 @@ sources: dict[str, str] = {}
 compiled: dict[str, CodeType] = {}
 sdk: dict[str, bytes] = {}
 compiler_flags = 0
-is_decoding_stored = False
 
 # json.dumps and json.loads spend most of their time on making these anew.
 _json = __import__("_json")
@@ -50,15 +49,6 @@ def dumps(value: object) -> str:
 
 def loads(text: str) -> Any:
     return _scan(text, 0)[0]
-
-
-def decode_stored(decode: Callable[[Any], object], stored: object) -> object:
-    global is_decoding_stored
-    before, is_decoding_stored = is_decoding_stored, True
-    try:
-        return decode(stored)
-    finally:
-        is_decoding_stored = before
 
 
 def close_holes() -> None:

@@ -54,6 +54,12 @@ def is_frozen(cls: Any) -> bool:
 
 
 def decoder(cls: Any, steps: Any) -> Any:
+    # Loading is expensive, so only a source that needs this module gets it.
+    if hasattr(cls, "__post_init__"):
+        names, where = cls._fields, declaration(cls).where
+        return __import__("vt_records").decoder(
+            lambda values: cls(*values), names, names, steps, where
+        )
     return lambda record: cls(*[decode(record.get(key)) for key, decode in steps])
 
 

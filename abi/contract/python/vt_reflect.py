@@ -14,10 +14,11 @@ from typing import Any, Callable
 
 import vt_contract
 import vt_effects
+import vt_records
 import vt_types
 import vtchain
 from vt_model import Class, DeclarationError, Function, Variable
-from vtchain import _host, _plain, chain
+from vtchain import _host
 
 BUILT_IN_NAMES = frozenset(vt_types.known)
 VARIADIC = {inspect.Parameter.VAR_POSITIONAL: "*", inspect.Parameter.VAR_KEYWORD: "**"}
@@ -184,29 +185,9 @@ def decoder(cls: Any, steps: list[tuple[str, Callable[[Any], Any]]]) -> Any:
             **{field.name: value for field, value in given if field.kw_only},
         )
 
-    def make(record: dict[str, Any]) -> Any:
-        values = [decode(record.get(key)) for key, decode in steps]
-        # The arguments of a timer come from the contract itself.
-        if not _host.is_decoding_stored and chain.caller != chain.address:
-            return construct(values)
-        # __post_init__ ran when the value was first made, and may not change it twice.
-        # It runs again for its checks, and for attributes that are no fields.
-        states = _plain(values)
-        made = construct(values)
-        for field, value, state, (key, decode) in zip(fields, values, states, steps):
-            if not has_state(value, state):
-                value = decode(record.get(key))
-            object.__setattr__(made, field.name, value)
-        return made
-
-    return make
-
-
-def has_state(value: Any, state: Any) -> bool:
-    try:
-        return bool(_plain(value) == state)
-    except TypeError:
-        return False
+    names = [field.name for field in fields]
+    parameters = [field.name for field in fields if field.init]
+    return vt_records.decoder(construct, names, parameters, steps, place(cls))
 
 
 def enum_members(cls: Any) -> list[Any]:

@@ -32,6 +32,7 @@ _PAGE_ROWS = 64
 
 _host: Any = __import__("vt_boot")
 _running = False
+_is_decoding_stored = False
 _flags_applied: list[tuple[str, Any]] = []
 
 # What a call that is no view has read or stored and could change, by the value's id.
@@ -83,6 +84,15 @@ def _plain_other(value: Any) -> Any:
             return _plain(kind(value))
     advice = " Divide with //, or use Decimal." if type(value) is float else ""
     raise TypeError(f"the chain has no type for a {type(value).__name__}.{advice}")
+
+
+def _decode_stored(decode: Callable[[Any], Any], stored: Any) -> Any:
+    global _is_decoding_stored
+    before, _is_decoding_stored = _is_decoding_stored, True
+    try:
+        return decode(stored)
+    finally:
+        _is_decoding_stored = before
 
 
 def _send(operation: int, text: str) -> Any:
@@ -237,7 +247,7 @@ class _Storage:
         return self._name + (str(_host.dumps(_plain(key))) if key else "")
 
     def _decode(self, key: tuple[Any, ...], stored: Any) -> Any:
-        value = _host.decode_stored(self._decoders[-1], stored)
+        value = _decode_stored(self._decoders[-1], stored)
         if self._is_mutable and _is_checking:
             _Copy(value, _plain(value), False).stand_for(self._place(key))
         return value

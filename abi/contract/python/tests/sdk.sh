@@ -17,7 +17,7 @@ project cpython "$sdk/tests/cpython"
 expect 0 '' "$vtchain" contract test "$tmp/cpython"
 
 project old <<'END'
-from vtchain import Cell, Contract
+from vtchain import Cell, Contract; from records import Line
 memo = {}
 class A(Contract):
     def f(self) -> int:
@@ -26,12 +26,32 @@ class A(Contract):
         items.clear()
         return memo.setdefault(1, 2)
     items: Cell[list[int]]
+    line: Cell[Line]
+    def g(self, line: Line) -> Line:
+        line.count, line.limit = 3, None
+        self.line.set(line)
+        return self.line.get()
+END
+cat >"$tmp/old/records.py" <<'END'
+from dataclasses import dataclass
+@dataclass
+class Line:
+    due: int
+    count: int
+    total: int | None = None
+    limit: int | None = None
+    def __post_init__(self):
+        self.due += 1
+        self.total = 10 * self.count
+        self.limit = self.limit or 100
 END
 as_old old
-printf '%s\n' 'deploy c' 'call c f => 2' >"$tmp/old/old.test"
+call='call c g {"due": 1, "count": 1} => {"due": 2, "count": 3,'
+printf '%s\n' 'deploy c' 'call c f => 2' "$call"' "total": 30, "limit": 100}' >"$tmp/old/old.test"
 expect 0 'old.vtc runs on MicroPython' "$vtchain" contract build "$tmp/old"
 expect 0 'contract.py:4: warning: memo was changed' "$vtchain" contract test "$tmp/old"
 grep -q 'contract.py:6: warning: the value of items' "$tmp/log" || fail "no warning about items"
+grep -q 'records.py:3: warning: .* total' "$tmp/log" || fail "no warning about total"
 ! grep -q MicroPython "$tmp/log" || fail "the test warns about MicroPython"
 
 # refused_class TEXT: standard input is the body of a contract, from line 3.
@@ -56,6 +76,11 @@ settings='[python]
 interpreter = micropython'
 check_everything
 expect 0 '' grep -q micropython "$tmp/everything/build/tools"
+echo "$settings" >>"$tmp/old/contract.ini"
+expect 0 'replaced the stored value of total' "$vtchain" contract test "$tmp/old"
+project records "$tmp/old"
+printf '%s\n' 'deploy c' "$call"' "total": 10}' >"$tmp/records/old.test"
+expect 0 '' "$vtchain" contract test "$tmp/records"
 
 refused_class 'contract.py:5: DeclarationError: _check is never awaited' <<'END'
 async def _check(self): pass
