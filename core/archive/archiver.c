@@ -391,6 +391,10 @@ static vt_status write_draft(struct archiver *w, struct vt_err *err)
         return VT_E_NOTFOUND;
     }
     status = vt_segments_append(&w->archive->catalog, &w->draft, err);
+    if (status == VT_E_DENIED) {
+        vt_checks_stop(w->archive, w->draft.fork_height, &w->draft.fork_id);
+        return VT_E_NOTFOUND;
+    }
     if (status == VT_OK) {
         vt_order_stored(&w->order, w->next - 1);
         w->is_draft_closed = 0;
@@ -477,21 +481,6 @@ static void give_end(struct vt_chain *chain, void *arg)
         vt_chain_await_archived(chain, end->height, end->time_ms);
 }
 
-/* Segments that are lost from the end held final blocks, too. */
-static uint64_t lost_end(struct vt_catalog *catalog, uint64_t height)
-{
-    uint64_t number = vt_catalog_contents(catalog).segments.count;
-    struct vt_err unused = VT_ERR_INIT;
-    uint64_t first;
-    uint64_t last;
-
-    while (vt_index_heights(catalog, number++, &first, &last, &unused) ==
-           VT_OK) {
-        height = last;
-    }
-    return height;
-}
-
 /* Tells the chain which block a validator that has lost data must have before
  * it votes. A damaged archive had at least one. One that does not answer must
  * not stop a new network. */
@@ -503,7 +492,7 @@ static vt_status tell_end(struct archiver *w, vt_status opened,
     struct vt_cursor cursor = {.reads_all = 1};
     struct vt_archived newest = {0};
     struct vt_err unused = VT_ERR_INIT;
-    vt_status status;
+    vt_status status = VT_OK;
 
     if (opened == VT_OK && !w->archive->is_forked) {
         end.height = vt_catalog_contents(catalog).segments.newest.last;
@@ -511,11 +500,13 @@ static vt_status tell_end(struct archiver *w, vt_status opened,
                                                &newest, &unused) == VT_OK) {
             end.time_ms = newest.block->header.time_ms;
         }
-        end.height = lost_end(catalog, end.height);
+        status = vt_segments_end(catalog, &end.height, err);
     }
     vt_archived_fini(&newest);
     vt_cursor_fini(&cursor);
-    status = ask_chain(w, give_end, &end, err);
+    if (status == VT_OK) {
+        status = ask_chain(w, give_end, &end, err);
+    }
     w->has_told_end |= status == VT_OK;
     if (end.was_waiting && opened != VT_OK && end.height == 0) {
         vt_log("archive", VT_LOG_WARN,

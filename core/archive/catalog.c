@@ -6,14 +6,12 @@
 
 #include "base/alloc.h"
 #include "base/bytes.h"
-#include "base/log.h"
 #include "base/status.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
 #define FIRST_READ 4096u /* bytes, enough for most tables */
-#define COPY_STEP ((size_t)8 << 20)
 #define CACHED_FRAMES_MAX 256u
 #define PER_FOLDER 1000u
 #define NUMBER_BITS 48
@@ -75,9 +73,9 @@ struct vt_contents vt_catalog_contents(struct vt_catalog *catalog)
 
 /* ---- names --------------------------------------------------------------- */
 
-static const char *path_of(const struct vt_catalog *catalog,
-                           struct vt_object_name name,
-                           char out[VT_OBJECT_NAME_MAX])
+const char *vt_catalog_path(const struct vt_catalog *catalog,
+                            struct vt_object_name name,
+                            char out[VT_OBJECT_NAME_MAX])
 {
     static const char *const folders[] = {[VT_OBJECT_SEGMENT] = "blocks",
                                           [VT_OBJECT_INDEX] = "index",
@@ -111,7 +109,7 @@ static vt_status blame(const struct vt_catalog *catalog,
 {
     char path[VT_OBJECT_NAME_MAX];
 
-    return vt_err_wrap(err, "%s", path_of(catalog, name, path));
+    return vt_err_wrap(err, "%s", vt_catalog_path(catalog, name, path));
 }
 
 static vt_status missing(const struct vt_catalog *catalog,
@@ -142,15 +140,15 @@ static vt_status read_prefix(struct vt_bucket *bucket, const char *path,
                : status;
 }
 
-/* Also returns VT_E_NOTFOUND. VT_E_CORRUPT always means damaged bytes. */
+/* Also returns VT_E_NOTFOUND, and otherwise as vt_object_parse. */
 static vt_status read_table(const struct vt_catalog *catalog,
                             struct vt_object_name name, struct vt_object *out,
                             struct vt_err *err)
 {
     struct vt_buf prefix = VT_BUF_INIT(VT_OBJECT_MAX);
     char path[VT_OBJECT_NAME_MAX];
-    vt_status status = read_prefix(catalog->bucket,
-                                   path_of(catalog, name, path), &prefix, err);
+    vt_status status = read_prefix(
+        catalog->bucket, vt_catalog_path(catalog, name, path), &prefix, err);
 
     memset(out, 0, sizeof *out);
     if (status == VT_OK &&
@@ -175,12 +173,19 @@ static vt_status check_name(const struct vt_catalog *catalog,
     return blame(catalog, name, err);
 }
 
+/* To callers, an object of an unknown format is a foreign one. */
+static vt_status as_foreign(vt_status status, struct vt_err *err)
+{
+    return status == VT_E_UNSUPPORTED ? (err->code = VT_E_CORRUPT) : status;
+}
+
 /* Also returns VT_E_NOTFOUND. The archive's id is not checked. */
 static vt_status fetch(const struct vt_catalog *catalog,
                        struct vt_object_name name, struct vt_object *out,
                        struct vt_err *err)
 {
-    const vt_status status = read_table(catalog, name, out, err);
+    const vt_status status =
+        as_foreign(read_table(catalog, name, out, err), err);
 
     return status == VT_OK ? check_name(catalog, name, out, err) : status;
 }
@@ -234,7 +239,7 @@ static struct vt_object *slot_of(struct vt_catalog *catalog,
     return &catalog->cache[(mixed >> 40) % VT_CATALOG_CACHE];
 }
 
-static void uncache(struct vt_catalog *catalog, struct vt_object_name name)
+void vt_catalog_uncache(struct vt_catalog *catalog, struct vt_object_name name)
 {
     (void)pthread_mutex_lock(&catalog->lock);
     vt_object_fini(slot_of(catalog, name));
@@ -268,29 +273,25 @@ static void note_damage(struct vt_catalog *catalog, struct vt_object_name name,
     (void)pthread_mutex_unlock(&catalog->lock);
 }
 
-/* Reads an object's table, and the frame that a read has found damaged, because
- * it may have been put back since. Returns as read_table. */
-static vt_status inspect(struct vt_catalog *catalog, struct vt_object_name name,
-                         struct vt_object *out, struct vt_err *err)
+/* Reads the frame that a read has found damaged, because it may have been put
+ * back since. Returns VT_E_NOTFOUND if it still is. */
+static vt_status recheck(struct vt_catalog *catalog,
+                         const struct vt_object *object, struct vt_err *err)
 {
     struct vt_buf plain = VT_BUF_INIT(VT_OBJECT_FRAME_MAX);
     const struct vt_damage *damage;
-    vt_status status = read_table(catalog, name, out, err);
+    vt_status status = VT_OK;
     uint32_t frame;
 
     (void)pthread_mutex_lock(&catalog->lock);
-    damage = damage_of(catalog, name);
+    damage = damage_of(catalog, object->header.name);
     frame = damage != NULL ? damage->frame : UINT32_MAX;
     (void)pthread_mutex_unlock(&catalog->lock);
-    if (status == VT_OK && frame < out->count &&
-        is_same_name(out->header.name, name)) {
-        status = vt_catalog_read(catalog, out, frame, &plain, err);
-    }
-    if (status != VT_OK) {
-        vt_object_fini(out);
+    if (frame < object->count) {
+        status = vt_catalog_read(catalog, object, frame, &plain, err);
     }
     vt_buf_fini(&plain);
-    return status;
+    return status == VT_E_CORRUPT ? VT_E_NOTFOUND : status;
 }
 
 vt_status vt_catalog_open(struct vt_catalog *catalog,
@@ -332,20 +333,22 @@ vt_status vt_catalog_probe(struct vt_catalog *catalog,
                            struct vt_object_header *out, struct vt_err *err)
 {
     struct vt_object object;
-    vt_status status = inspect(catalog, name, &object, err);
+    vt_status status = read_table(catalog, name, &object, err);
 
+    status = status == VT_E_CORRUPT ? VT_E_NOTFOUND : as_foreign(status, err);
     if (status == VT_OK) {
         status = check_name(catalog, name, &object, err);
-    } else if (status == VT_E_CORRUPT) {
-        status = VT_E_NOTFOUND;
     }
     if (status == VT_OK) {
         status = check_owner(catalog, name, &object, err);
     }
-    *out = object.header;
+    if (status == VT_OK) {
+        status = recheck(catalog, &object, err);
+    }
+    *out = status == VT_OK ? object.header : (struct vt_object_header){0};
     vt_object_fini(&object);
     if (status != VT_OK) {
-        uncache(catalog, name);
+        vt_catalog_uncache(catalog, name);
     }
     return status;
 }
@@ -424,10 +427,10 @@ vt_status vt_catalog_read(struct vt_catalog *catalog,
     if (frame >= object->count) {
         return vt_catalog_malformed(catalog, name, err);
     }
-    status =
-        catalog->bucket->read(catalog->bucket, path_of(catalog, name, path),
-                              object->frames[frame].offset,
-                              object->frames[frame].stored_len, &stored, err);
+    status = catalog->bucket->read(
+        catalog->bucket, vt_catalog_path(catalog, name, path),
+        object->frames[frame].offset, object->frames[frame].stored_len, &stored,
+        err);
     if (status == VT_E_NOTFOUND) {
         status = missing(catalog, name, err);
     }
@@ -436,7 +439,8 @@ vt_status vt_catalog_read(struct vt_catalog *catalog,
                          err) != VT_OK) {
         status = blame(catalog, name, err);
         note_damage(catalog, name, frame);
-        uncache(catalog, name); /* It may have come back with another table. */
+        vt_catalog_uncache(
+            catalog, name); /* It may have come back with another table. */
     }
     vt_buf_fini(&stored);
     return status;
@@ -450,7 +454,8 @@ vt_status vt_catalog_has(const struct vt_catalog *catalog,
     struct vt_buf byte = VT_BUF_INIT(1);
     char path[VT_OBJECT_NAME_MAX];
     const vt_status status = catalog->bucket->read(
-        catalog->bucket, path_of(catalog, name, path), 0, 1, &byte, err);
+        catalog->bucket, vt_catalog_path(catalog, name, path), 0, 1, &byte,
+        err);
 
     vt_buf_fini(&byte);
     return status;
@@ -568,7 +573,7 @@ static vt_status scan_series(struct vt_catalog *catalog,
     out->newest = newest.header;
     vt_object_fini(&newest);
     return status == VT_OK && bucket->sync != NULL
-               ? bucket->sync(bucket, path_of(catalog, name, path), err)
+               ? bucket->sync(bucket, vt_catalog_path(catalog, name, path), err)
                : status;
 }
 
@@ -682,110 +687,5 @@ vt_status vt_catalog_survey(struct vt_catalog *catalog, struct vt_contents *out,
     memcpy(out->archive_id, first.archive_id, sizeof out->archive_id);
     reset(catalog, NULL);
     vt_catalog_publish(catalog, out);
-    return status;
-}
-
-/* ---- writing ------------------------------------------------------------- */
-
-/* The prefix has the checksums of all frames, so it stands for the object. */
-static vt_status compare(struct vt_bucket *bucket, const char *path,
-                         struct vt_view bytes, struct vt_err *err)
-{
-    const size_t len = vt_object_prefix_len(bytes);
-    struct vt_buf stored = VT_BUF_INIT(len);
-    vt_status status = bucket->read(bucket, path, 0, len, &stored, err);
-
-    if (status == VT_OK &&
-        !vt_view_eq(vt_buf_view(&stored), vt_view_of(bytes.ptr, len))) {
-        status = vt_err_set(err, VT_E_STATE,
-                            "%s exists with other content; does another node "
-                            "write to this archive?",
-                            path);
-    }
-    vt_buf_fini(&stored);
-    return status == VT_E_NOTFOUND ? VT_E_IO : status;
-}
-
-/* The copy is named after its content, so that a repeated attempt finds it and
- * a second damage gets a copy of its own. */
-static vt_status keep_damaged(struct vt_bucket *bucket, const char *path,
-                              struct vt_err *err)
-{
-    struct vt_buf old = VT_BUF_INIT(VT_OBJECT_MAX);
-    char copy[VT_OBJECT_NAME_MAX];
-    struct vt_hash checksum;
-    vt_status status = VT_OK;
-
-    for (size_t at = 0; status == VT_OK && old.len == at && at < VT_OBJECT_MAX;
-         at += COPY_STEP) {
-        status = bucket->read(bucket, path, at, COPY_STEP, &old, err);
-    }
-    if (status == VT_OK) {
-        vt_hash_plain(old.data, old.len, &checksum);
-        (void)snprintf(copy, sizeof copy, "%.142s.damaged-%08" PRIx32, path,
-                       vt_get_u32(checksum.b));
-        status = bucket->create(bucket, copy, vt_buf_view(&old), err);
-    }
-    vt_buf_fini(&old);
-    return status == VT_E_STATE ? VT_OK : status;
-}
-
-/* Deals with a name that is taken. */
-static vt_status compare_or_replace(struct vt_catalog *catalog,
-                                    struct vt_object_name name,
-                                    struct vt_view bytes, struct vt_err *err)
-{
-    struct vt_bucket *bucket = catalog->bucket;
-    char path[VT_OBJECT_NAME_MAX];
-    struct vt_object stored;
-    vt_status status = inspect(catalog, name, &stored, err);
-
-    vt_object_fini(&stored);
-    (void)path_of(catalog, name, path);
-    if (status == VT_OK) {
-        return compare(bucket, path, bytes, err);
-    }
-    if (status == VT_E_CORRUPT) {
-        status = keep_damaged(bucket, path, err);
-        status = status == VT_OK ? bucket->replace(bucket, path, bytes, err)
-                                 : status;
-        if (status != VT_OK) {
-            (void)vt_err_wrap(err, "a damaged object cannot be replaced");
-        }
-    }
-    if (status != VT_OK) {
-        return status == VT_E_NOMEM ? status : VT_E_IO;
-    }
-    vt_log("archive", VT_LOG_WARN,
-           "%s was damaged and has been replaced; its old bytes lie beside it",
-           path);
-    return VT_OK;
-}
-
-vt_status vt_catalog_write(struct vt_catalog *catalog,
-                           struct vt_object_header *header,
-                           const struct vt_object_writer *writer,
-                           struct vt_err *err)
-{
-    const struct vt_contents contents = vt_catalog_contents(catalog);
-    struct vt_bucket *bucket = catalog->bucket;
-    struct vt_buf bytes = VT_BUF_INIT(VT_OBJECT_MAX);
-    char path[VT_OBJECT_NAME_MAX];
-    vt_status status;
-
-    header->chain_id = catalog->chain_id;
-    memcpy(header->archive_id, contents.archive_id, sizeof header->archive_id);
-    (void)path_of(catalog, header->name, path);
-    status = vt_object_finish(writer, header, &bytes);
-    status = status == VT_OK
-                 ? bucket->create(bucket, path, vt_buf_view(&bytes), err)
-                 : vt_err_set(err, status, "%s cannot be made: %s", path,
-                              vt_status_text(status));
-    if (status == VT_E_STATE) {
-        status =
-            compare_or_replace(catalog, header->name, vt_buf_view(&bytes), err);
-    }
-    uncache(catalog, header->name);
-    vt_buf_fini(&bytes);
     return status;
 }

@@ -5,7 +5,7 @@
  * core/archive. Thread: any, but only one thread writes.
  *
  * Functions return VT_OK, VT_E_IO, VT_E_NOMEM, or VT_E_CORRUPT for an object
- * that is damaged, foreign or missing. Errors name the object.
+ * that is damaged, foreign, missing or of an unknown format. Errors name it.
  */
 #ifndef VT_ARCHIVE_CATALOG_H
 #define VT_ARCHIVE_CATALOG_H
@@ -71,6 +71,12 @@ void vt_catalog_publish(struct vt_catalog *catalog,
                         const struct vt_contents *contents);
 struct vt_contents vt_catalog_contents(struct vt_catalog *catalog);
 
+/* Gives the object's name in the bucket, and returns `out`. */
+const char *vt_catalog_path(const struct vt_catalog *catalog,
+                            struct vt_object_name name,
+                            char out[VT_OBJECT_NAME_MAX]);
+void vt_catalog_uncache(struct vt_catalog *catalog, struct vt_object_name name);
+
 /* Reads the table of an object; the caller ends it with vt_object_fini. */
 vt_status vt_catalog_open(struct vt_catalog *catalog,
                           struct vt_object_name name, struct vt_object *out,
@@ -101,7 +107,8 @@ vt_status vt_catalog_malformed(const struct vt_catalog *catalog,
 
 /* Stores an object durably, after adding both ids to the header. It may be
  * repeated. It replaces a damaged object, whose bytes get another name. Also
- * returns VT_E_STATE if the name has other, intact content, and VT_E_LIMIT. */
+ * returns VT_E_STATE if the name has other content that is intact, foreign or
+ * of an unknown format, and VT_E_LIMIT. */
 vt_status vt_catalog_write(struct vt_catalog *catalog,
                            struct vt_object_header *header,
                            const struct vt_object_writer *writer,

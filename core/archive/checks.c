@@ -290,6 +290,17 @@ vt_status vt_checks_follows(struct vt_archive *a, const struct vt_block *block,
     return a->is_forked ? VT_E_NOTFOUND : VT_OK;
 }
 
+void vt_checks_stop(struct vt_archive *a, uint64_t height,
+                    const struct vt_hash *id)
+{
+    const struct vt_fork fork = {.effect = VT_FORK_STOPS_READER,
+                                 .other = OTHER_SIDE,
+                                 .height = height,
+                                 .id = *id};
+
+    stop_at(a, &fork);
+}
+
 void vt_checks_limit(const struct vt_archive *a, const struct vt_checks *checks,
                      struct vt_archive_info *info)
 {

@@ -29,6 +29,9 @@ vt_status vt_checks_compare(struct vt_archive *archive,
  * or on none; VT_E_NOTFOUND after reporting a fork; or the error of a read. */
 vt_status vt_checks_follows(struct vt_archive *archive,
                             const struct vt_block *block, struct vt_err *err);
+/* Reports that the archive had another block than this one of the chain. */
+void vt_checks_stop(struct vt_archive *archive, uint64_t height,
+                    const struct vt_hash *id);
 /* Narrows an announcement to what was compared. */
 void vt_checks_limit(const struct vt_archive *archive,
                      const struct vt_checks *checks,

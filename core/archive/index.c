@@ -355,6 +355,20 @@ vt_status vt_index_heights(struct vt_catalog *catalog, uint64_t segment,
     return status;
 }
 
+vt_status vt_index_holds(struct vt_catalog *catalog, uint64_t segment,
+                         const struct vt_hash *id, int *out, struct vt_err *err)
+{
+    const struct vt_contents contents = vt_catalog_contents(catalog);
+    const struct vt_object_name name = {VT_OBJECT_INDEX, 0, segment};
+    const uint64_t key = key_of(contents.archive_id, id);
+    struct vt_index_entries found = {0};
+    const vt_status status = read_range(catalog, name, key, key, &found, err);
+
+    *out = found.count > 0;
+    vt_index_entries_fini(&found);
+    return status;
+}
+
 vt_status vt_index_verify(struct vt_catalog *catalog, uint64_t segment,
                           struct vt_index_entries *entries, int may_lack,
                           struct vt_err *err)

@@ -31,6 +31,10 @@ vt_status vt_index_probe(struct vt_catalog *catalog, uint64_t segment,
  * VT_E_NOTFOUND, and two zeros, if it has no index object. */
 vt_status vt_index_heights(struct vt_catalog *catalog, uint64_t segment,
                            uint64_t *first, uint64_t *last, struct vt_err *err);
+/* Tells whether a segment had this id when it was indexed. */
+vt_status vt_index_holds(struct vt_catalog *catalog, uint64_t segment,
+                         const struct vt_hash *id, int *out,
+                         struct vt_err *err);
 /* Compares the same objects with what they should hold. With `may_lack`, absent
  * ones are accepted. */
 vt_status vt_index_verify(struct vt_catalog *catalog, uint64_t segment,

@@ -20,8 +20,7 @@ size_t vt_object_prefix_len(struct vt_view start)
 {
     uint32_t count;
 
-    if (start.len < VT_OBJECT_HEADER_LEN || memcmp(start.ptr, MAGIC, 4) != 0 ||
-        vt_get_u16(start.ptr + 4) != VERSION) {
+    if (start.len < VT_OBJECT_HEADER_LEN || memcmp(start.ptr, MAGIC, 4) != 0) {
         return 0;
     }
     count = vt_get_u32(start.ptr + VT_OBJECT_HEADER_LEN - 4);
@@ -72,35 +71,70 @@ static int read_table(struct vt_rd *rd, uint64_t offset, struct vt_object *out)
     return offset <= VT_OBJECT_MAX;
 }
 
+/* The version counts as this release's, so that a damaged version number is not
+ * taken for a newer format. Returns VT_OK, VT_E_CORRUPT or VT_E_NOMEM. */
+static vt_status check_prefix(struct vt_view start, size_t len)
+{
+    struct vt_hash checksum;
+    uint8_t *copy;
+
+    if (len == 0 || len > start.len) {
+        return VT_E_CORRUPT;
+    }
+    copy = vt_memdup(start.ptr, len);
+    if (copy == NULL) {
+        return VT_E_NOMEM;
+    }
+    vt_put_u16(copy + 4, VERSION);
+    vt_hash_plain(copy, len - CHECKSUM_LEN, &checksum);
+    vt_free(copy);
+    return memcmp(checksum.b, start.ptr + len - CHECKSUM_LEN, CHECKSUM_LEN) == 0
+               ? VT_OK
+               : VT_E_CORRUPT;
+}
+
+static vt_status unknown_format(struct vt_object *object, struct vt_err *err)
+{
+    vt_object_fini(object);
+    return vt_err_set(err, VT_E_UNSUPPORTED,
+                      "its format is unknown; use the release that wrote it");
+}
+
 vt_status vt_object_parse(struct vt_view start, struct vt_object *out,
                           struct vt_err *err)
 {
     const size_t len = vt_object_prefix_len(start);
-    struct vt_hash checksum;
+    const vt_status status = check_prefix(start, len);
+    const uint16_t version = start.len >= 6 && memcmp(start.ptr, MAGIC, 4) == 0
+                                 ? vt_get_u16(start.ptr + 4)
+                                 : 0;
     struct vt_rd rd;
 
     memset(out, 0, sizeof *out);
+    if (status == VT_E_NOMEM) {
+        return vt_err_set(err, status, "no memory for its table");
+    }
+    if (status != VT_OK && version > VERSION) {
+        return unknown_format(out, err);
+    }
     if (len == 0 || len > start.len) {
         return vt_err_set(err, VT_E_CORRUPT,
                           "it is cut short, or no archive object of version %u",
                           VERSION);
     }
-    vt_hash_plain(start.ptr, len - CHECKSUM_LEN, &checksum);
-    vt_rd_init(&rd, start);
-    if (memcmp(checksum.b, start.ptr + len - CHECKSUM_LEN, CHECKSUM_LEN) != 0 ||
-        !read_header(&rd, &out->header)) {
+    if (status != VT_OK || version != VERSION) {
         return vt_err_set(err, VT_E_CORRUPT, "its header is damaged");
+    }
+    vt_rd_init(&rd, start);
+    if (!read_header(&rd, &out->header)) {
+        return unknown_format(out, err);
     }
     out->count = vt_rd_u32(&rd);
     out->frames = vt_alloc_array(out->count, sizeof *out->frames);
     if (out->frames == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for its table");
     }
-    if (!read_table(&rd, len, out)) {
-        vt_object_fini(out);
-        return vt_err_set(err, VT_E_CORRUPT, "its table is malformed");
-    }
-    return VT_OK;
+    return read_table(&rd, len, out) ? VT_OK : unknown_format(out, err);
 }
 
 void vt_object_fini(struct vt_object *object)
@@ -142,6 +176,23 @@ vt_status vt_object_unpack(const struct vt_object_frame *frame,
         return vt_err_set(err, VT_E_CORRUPT, "a frame cannot be decompressed");
     }
     return VT_OK;
+}
+
+int vt_object_is_whole(const struct vt_object *object, struct vt_view bytes)
+{
+    for (uint32_t i = 0; i < object->count; i++) {
+        const struct vt_object_frame *frame = &object->frames[i];
+        struct vt_hash checksum;
+
+        if (frame->offset + frame->stored_len > bytes.len) {
+            return 0;
+        }
+        vt_hash_plain(bytes.ptr + frame->offset, frame->stored_len, &checksum);
+        if (!vt_hash_eq(&checksum, &frame->checksum)) {
+            return 0;
+        }
+    }
+    return 1;
 }
 
 void vt_object_writer_init(struct vt_object_writer *writer)

@@ -54,9 +54,10 @@ struct vt_object {
 };
 
 /* Returns the length of header, table and checksum, given the start of an
- * object; 0 if that is no object of this format. */
+ * object; 0 if that cannot be an object of this format. */
 size_t vt_object_prefix_len(struct vt_view start);
-/* Ignores bytes after the prefix. Returns VT_OK, VT_E_CORRUPT, VT_E_NOMEM. */
+/* Ignores bytes after the prefix. Returns VT_OK, VT_E_NOMEM, VT_E_CORRUPT for
+ * damage, or VT_E_UNSUPPORTED for what a later release may have written. */
 vt_status vt_object_parse(struct vt_view start, struct vt_object *out,
                           struct vt_err *err);
 void vt_object_fini(struct vt_object *object);
@@ -67,6 +68,8 @@ uint32_t vt_object_find(const struct vt_object *object, uint64_t key);
 vt_status vt_object_unpack(const struct vt_object_frame *frame,
                            struct vt_view stored, struct vt_buf *out,
                            struct vt_err *err);
+/* Whether the checksums of all frames hold, given the object's bytes. */
+int vt_object_is_whole(const struct vt_object *object, struct vt_view bytes);
 
 /* An object being made. Failures are reported by vt_object_finish. */
 struct vt_object_writer {

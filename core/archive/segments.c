@@ -7,6 +7,8 @@
 #include "archive/index.h"
 #include "base/status.h"
 
+#include <inttypes.h>
+
 #define FRAME_BYTES ((size_t)256 << 10) /* after this no further block */
 
 /* ---- reading ------------------------------------------------------------- */
@@ -290,6 +292,106 @@ vt_status vt_segments_open(struct vt_catalog *catalog, struct vt_err *err)
     return status;
 }
 
+vt_status vt_segments_end(struct vt_catalog *catalog, uint64_t *out,
+                          struct vt_err *err)
+{
+    const struct vt_series segments = vt_catalog_contents(catalog).segments;
+    struct vt_object_name name = {VT_OBJECT_SEGMENT, 0, segments.count};
+
+    for (*out = segments.newest.last;; name.number++) {
+        uint64_t first;
+        uint64_t last;
+        vt_status status =
+            vt_index_heights(catalog, name.number, &first, &last, err);
+
+        if (status == VT_E_NOTFOUND) {
+            status = vt_catalog_has(catalog, name, err);
+        }
+        if (status != VT_OK && status != VT_E_CORRUPT) {
+            return status == VT_E_NOTFOUND ? VT_OK : status;
+        }
+        *out = last > *out ? last : *out + 1;
+    }
+}
+
+/* Reads a block of a draft whose last frame has ended. */
+static vt_status read_draft(struct vt_catalog *catalog,
+                            const struct vt_object_header *header,
+                            const struct vt_draft *draft, uint64_t height,
+                            struct vt_archived *out, struct vt_err *err)
+{
+    struct vt_buf bytes = VT_BUF_INIT(VT_OBJECT_MAX);
+    struct vt_cursor c = {.frame = VT_BUF_INIT(VT_OBJECT_FRAME_MAX)};
+    vt_status status = vt_object_finish(&draft->writer, header, &bytes);
+
+    status = status == VT_OK
+                 ? vt_object_parse(vt_buf_view(&bytes), &c.segment, err)
+                 : vt_err_set(err, status, "a segment cannot be made: %s",
+                              vt_status_text(status));
+    if (status == VT_OK) {
+        const uint32_t at = vt_object_find(&c.segment, height);
+        const struct vt_object_frame *frame = &c.segment.frames[at];
+
+        c.frame_end = at + 1;
+        status = vt_object_unpack(
+            frame, vt_view_of(bytes.data + frame->offset, frame->stored_len),
+            &c.frame, err);
+    }
+    if (status == VT_OK) {
+        status = read_record(catalog, &c, height, out, err);
+    }
+    vt_cursor_fini(&c);
+    vt_buf_fini(&bytes);
+    return status;
+}
+
+/* The index object of a lost or damaged segment still tells its history. The
+ * highest block that both have stands for those below it. */
+static vt_status check_history(struct vt_catalog *catalog,
+                               const struct vt_object_header *header,
+                               struct vt_draft *draft, struct vt_err *err)
+{
+    const uint64_t number = header->name.number;
+    struct vt_archived own = {0};
+    uint64_t first;
+    uint64_t height;
+    int is_held = 0;
+    vt_status status = vt_index_heights(catalog, number, &first, &height, err);
+
+    height = height < draft->last ? height : draft->last;
+    if (status != VT_OK || height < first || height < draft->first) {
+        return status == VT_E_NOTFOUND || status == VT_E_CORRUPT ? VT_OK
+                                                                 : status;
+    }
+    status = read_draft(catalog, header, draft, height, &own, err);
+    if (status == VT_OK) {
+        status = vt_index_holds(catalog, number, &own.block->id, &is_held, err);
+    }
+    if (status == VT_OK && !is_held) {
+        draft->fork_height = height;
+        draft->fork_id = own.block->id;
+        status = vt_err_set(err, VT_E_DENIED,
+                            "segment %" PRIu64 " had another block %" PRIu64
+                            "; give [archive] an empty folder or prefix",
+                            number, height);
+    }
+    vt_archived_fini(&own);
+    return status;
+}
+
+static vt_status store(struct vt_catalog *catalog,
+                       struct vt_object_header *header, struct vt_draft *draft,
+                       struct vt_err *err)
+{
+    vt_status status;
+
+    end_frame(draft);
+    status = check_history(catalog, header, draft, err);
+    return status == VT_OK
+               ? vt_catalog_write(catalog, header, &draft->writer, err)
+               : status;
+}
+
 static struct vt_object_header header_after(
     const struct vt_object_header *before, uint64_t number,
     const struct vt_draft *draft)
@@ -316,9 +418,8 @@ vt_status vt_segments_append(struct vt_catalog *catalog, struct vt_draft *draft,
                            ? VT_OK
                            : vt_catalog_confirm(catalog, before->name, err);
 
-    end_frame(draft);
     if (status == VT_OK) {
-        status = vt_catalog_write(catalog, &header, &draft->writer, err);
+        status = store(catalog, &header, draft, err);
     }
     if (status == VT_OK) {
         status = index_segment(catalog, &header, err);
@@ -338,10 +439,8 @@ vt_status vt_segments_restore(struct vt_catalog *catalog, uint64_t number,
 {
     struct vt_object_header header = header_after(below, number, draft);
     struct vt_index_entries entries = {0};
-    vt_status status;
+    vt_status status = store(catalog, &header, draft, err);
 
-    end_frame(draft);
-    status = vt_catalog_write(catalog, &header, &draft->writer, err);
     if (status == VT_OK) {
         status = read_back(catalog, &header, &entries, err);
     }

@@ -12,6 +12,10 @@
 
 /* Scans the bucket, completes what an earlier writer left, and publishes. */
 vt_status vt_segments_open(struct vt_catalog *catalog, struct vt_err *err);
+/* Gives the last height, including the segments that are lost or damaged at the
+ * end. Each of those counts for one block if its index does not tell. */
+vt_status vt_segments_end(struct vt_catalog *catalog, uint64_t *out,
+                          struct vt_err *err);
 /* Writes the index objects that are due with a segment again, if one is lost.
  * That needs the objects of the earlier segments. */
 vt_status vt_segments_reindex(struct vt_catalog *catalog, uint64_t number,
@@ -24,6 +28,9 @@ struct vt_draft {
     uint64_t frame_first;
     uint64_t first, last; /* 0 while it is empty */
     uint64_t bytes, work;
+    /* After VT_E_DENIED, its block that the lost segment did not have. */
+    uint64_t fork_height;
+    struct vt_hash fork_id;
 };
 void vt_draft_init(struct vt_draft *draft);
 /* Leaves the draft empty and usable. */
@@ -32,7 +39,8 @@ void vt_draft_fini(struct vt_draft *draft);
 void vt_draft_add(struct vt_draft *draft, uint64_t height,
                   struct vt_view record, uint64_t work);
 /* Stores and publishes a draft, and empties it. After VT_E_IO the call may be
- * repeated with the unchanged draft; after other errors, open again. */
+ * repeated with the unchanged draft; after other errors, open again. Returns
+ * VT_E_DENIED if it would take the place of a segment of another history. */
 vt_status vt_segments_append(struct vt_catalog *catalog, struct vt_draft *draft,
                              struct vt_err *err);
 /* The same for a segment that was lost, which it does not index.

@@ -10,6 +10,7 @@
 #include "archive/snapshots.h"
 #include "archive/sources.h"
 #include "archive/verify.h"
+#include "archive/tests/memory.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/rng.h"
@@ -18,111 +19,17 @@
 
 #include <stdio.h>
 
-#define OBJECTS_MAX 4096u
 #define HEIGHTS_MAX 1024u
-#define OK(call) ck_assert_msg((call) == VT_OK, "%s: %s", #call, err.text)
 
-static struct vt_err err = VT_ERR_INIT;
 static const struct vt_hash chain_id = {{7}};
 static struct vt_catalog catalog;
-static struct vt_rng rng;
 static struct vt_block *blocks[HEIGHTS_MAX];
-
-/* ---- a bucket in memory -------------------------------------------------- */
-
-static struct stored {
-    char name[VT_OBJECT_NAME_MAX];
-    struct vt_buf bytes;
-} objects[OBJECTS_MAX];
-static size_t object_count, reads;
-static uint64_t failure_percent;
-static int refuses_replacing;
-
-static struct stored *find(const char *name)
-{
-    for (size_t i = 0; i < object_count; i++) {
-        if (strcmp(objects[i].name + 65, name + 65) == 0) {
-            return &objects[i];
-        }
-    }
-    return NULL;
-}
-
-/* The name follows the chain's id. */
-static struct stored *named(const char *name)
-{
-    char whole[VT_OBJECT_NAME_MAX];
-
-    (void)snprintf(whole, sizeof whole, "%064d/%s", 0, name);
-    return find(whole);
-}
-
-static int fails(void)
-{
-    return vt_rng_chance(&rng, failure_percent, 100);
-}
-
-static vt_status create(struct vt_bucket *bucket, const char *name,
-                        struct vt_view bytes, struct vt_err *why)
-{
-    struct stored *object = &objects[object_count];
-
-    (void)bucket;
-    if (fails() || find(name) != NULL) {
-        return vt_err_set(why, find(name) ? VT_E_STATE : VT_E_IO, "refused");
-    }
-    ck_assert_uint_lt(object_count++, OBJECTS_MAX);
-    (void)snprintf(object->name, sizeof object->name, "%s", name);
-    vt_buf_init(&object->bytes, bytes.len);
-    OK(vt_buf_put(&object->bytes, bytes.ptr, bytes.len));
-    return fails() ? vt_err_set(why, VT_E_IO, "the answer is lost") : VT_OK;
-}
-
-static vt_status read_range(struct vt_bucket *bucket, const char *name,
-                            uint64_t offset, size_t len, struct vt_buf *out,
-                            struct vt_err *why)
-{
-    const struct stored *object = find(name);
-    size_t left;
-
-    (void)bucket;
-    reads++;
-    if (object == NULL) {
-        return vt_err_set(why, VT_E_NOTFOUND, "absent");
-    }
-    left = offset < object->bytes.len ? object->bytes.len - (size_t)offset : 0;
-    return left == 0 ? VT_OK
-                     : vt_buf_put(out, object->bytes.data + offset,
-                                  len < left ? len : left);
-}
-
-static void close_nothing(struct vt_bucket *bucket)
-{
-    (void)bucket;
-}
-
-static vt_status replace(struct vt_bucket *bucket, const char *name,
-                         struct vt_view bytes, struct vt_err *why)
-{
-    struct vt_buf *stored = &find(name)->bytes;
-
-    (void)bucket;
-    if (refuses_replacing) {
-        return vt_err_set(why, VT_E_IO, "refused");
-    }
-    vt_buf_fini(stored);
-    vt_buf_init(stored, bytes.len);
-    return vt_buf_put(stored, bytes.ptr, bytes.len);
-}
-
-static struct vt_bucket memory = {create, read_range, NULL, close_nothing,
-                                  replace};
 
 static void set_up(void)
 {
     vt_rng_init(&rng, 30);
     object_count = 0;
-    failure_percent = 0;
+    failure_percent = short_read = 0;
     vt_catalog_init(&catalog, &memory, &chain_id);
     OK(vt_segments_open(&catalog, &err));
 }
@@ -398,10 +305,10 @@ static void damage(const char *name, int is_in_frame)
 {
     struct vt_buf *bytes = &named(name)->bytes;
 
-    bytes->data[is_in_frame ? bytes->len - 1 : 20] ^= 1;
+    bytes->data[is_in_frame ? bytes->len - 1 : 4] ^= 2;
 }
 
-/* The damage is in the table or in the frame. */
+/* The damage is in the version number or in the frame. */
 START_TEST(a_damaged_first_segment_hides_no_others_and_is_replaced)
 {
     const struct vt_object_name name = {VT_OBJECT_SEGMENT, 0, 0};
@@ -747,6 +654,72 @@ START_TEST(the_writer_replaces_the_newest_segments_and_index_objects)
 }
 END_TEST
 
+/* The version, the kind or the archive's id is another one. */
+START_TEST(a_newer_or_foreign_object_is_not_replaced)
+{
+    struct vt_buf *bytes;
+    struct vt_hash checksum;
+    size_t len;
+
+    OK(append(1, 1, 1));
+    OK(append(2, 2, 1));
+    damage("blocks/000000/001", 1);
+    ck_assert_int_eq(read_height(2), VT_E_CORRUPT);
+    catalog.rewrites_newest = 1;
+    OK(vt_segments_open(&catalog, &err));
+    bytes = &named("blocks/000000/001")->bytes;
+    len = vt_object_prefix_len(vt_buf_view(bytes)) - sizeof checksum;
+    bytes->data[(size_t[]){4, 6, 56}[_i]] ^= 8;
+    vt_hash_plain(bytes->data, len, &checksum);
+    memcpy(bytes->data + len, checksum.b, sizeof checksum);
+    ck_assert_int_eq(append(2, 2, 1), VT_E_STATE);
+    ck_assert_int_eq(vt_segments_open(&catalog, &err), VT_E_CORRUPT);
+    ck_assert_ptr_nonnull(strstr(err.text, _i < 2 ? "format" : "another"));
+    ck_assert_uint_eq(object_count, 4);
+}
+END_TEST
+
+START_TEST(one_short_read_replaces_nothing)
+{
+    OK(append(1, 1, 1));
+    for (size_t i = 1; i < 8; i++) {
+        struct vt_object_header below = {0};
+        struct vt_draft draft;
+
+        vt_draft_init(&draft);
+        add_block(&draft, 2, 1);
+        short_read = reads + i;
+        ck_assert_int_ne(vt_segments_restore(&catalog, 0, &below, &draft, &err),
+                         VT_OK);
+        ck_assert_uint_eq(object_count, 2);
+        vt_draft_fini(&draft);
+    }
+}
+END_TEST
+
+START_TEST(a_damaged_end_keeps_its_height_and_its_history)
+{
+    uint64_t end;
+
+    OK(append(1, 3, 1));
+    damage("blocks/000000/000", 0);
+    catalog.rewrites_newest = 1;
+    OK(vt_segments_open(&catalog, &err));
+    OK(vt_segments_end(&catalog, &end, &err));
+    ck_assert(end == 3 && last_height() == 0);
+    vt_block_unref(blocks[3]);
+    blocks[3] = NULL;
+    ck_assert_int_eq(append(1, 4, 1), VT_E_DENIED);
+    ck_assert_uint_eq(object_count, 2);
+    damage("index/0/000000/000", 1);
+    OK(vt_segments_end(&catalog, &end, &err));
+    ck_assert_uint_eq(end, 1);
+    lose("index/0/000000/000");
+    OK(vt_segments_end(&catalog, &end, &err));
+    ck_assert_uint_eq(end, 1);
+}
+END_TEST
+
 /* Counting by doubling looks at segment 6, and takes the hole for the end. */
 START_TEST(adjacent_and_last_segments_are_missed)
 {
@@ -790,6 +763,10 @@ int main(void)
     tcase_add_test(stored, verifying_finds_every_damaged_object);
     tcase_add_test(stored,
                    the_writer_replaces_the_newest_segments_and_index_objects);
+    tcase_add_loop_test(stored, a_newer_or_foreign_object_is_not_replaced, 0,
+                        3);
+    tcase_add_test(stored, one_short_read_replaces_nothing);
+    tcase_add_test(stored, a_damaged_end_keeps_its_height_and_its_history);
     tcase_add_test(stored, adjacent_and_last_segments_are_missed);
     tcase_add_test(stored, no_block_follows_one_that_cannot_be_read);
     suite_add_tcase(suite, stored);
