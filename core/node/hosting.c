@@ -132,6 +132,7 @@ static vt_status start_chain(struct vt_hosting *h, const struct job *job,
         vt_hosting_refuse(h, job->name, err->text);
         return status;
     }
+    vt_units_admit_peers(h->args.units, job->name, s);
     set_why(h, job->name, "");
     vt_log("node", VT_LOG_INFO, "subchain %s of %s runs here now", job->name,
            job->parent);
@@ -204,6 +205,9 @@ static void decide(struct vt_hosting *h, const struct job *job)
                        ? "it is archived"
                        : "the registration no longer lists this node");
         return;
+    }
+    if (runs) {
+        vt_units_admit_peers(h->args.units, job->name, &s);
     }
     if (runs || !is_wanted) {
         return;

@@ -10,9 +10,11 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "chain/peer_directory.h"
 #include "chain/restored.h"
 #include "chain/setup.h"
 #include "modules/channels/channels.h"
+#include "modules/subchains/subchains.h"
 #include "net/clocks.h"
 #include "net/problems.h"
 #include "net/resources.h"
@@ -45,6 +47,8 @@ struct vt_unit {
     struct vt_signer signer;
     struct vt_vote_file *votes;
     char *peers[VT_PEERS_MAX + 1]; /* copies, which outlive a reload */
+    _Atomic int is_admitted[VT_PEERS_MAX];
+    struct vt_peer_directory directory;
     struct vt_stores stores;
     struct vt_runner *runner;
     struct vt_chain *chain;
@@ -333,16 +337,45 @@ static vt_status check_owner(const char *chain, uint64_t epoch,
                       chain, name, owner);
 }
 
+static int is_peer_admitted(void *ctx, uint32_t index)
+{
+    struct vt_unit *unit = ctx;
+
+    return unit->is_admitted[index];
+}
+
+static int name_peer(void *ctx, uint32_t peer, char out[65])
+{
+    const struct vt_unit *unit = ctx;
+
+    return unit->args.links != NULL &&
+           vt_links_peer_name(unit->args.links, vt_chain_id(unit->chain), peer,
+                              out);
+}
+
+void vt_unit_admit_peers(struct vt_unit *unit,
+                         const struct vt_subchain *registration)
+{
+    for (size_t i = 0; unit->peers[i] != NULL; i++) {
+        unit->is_admitted[i] =
+            vt_subchain_admits(registration, vt_view_str(unit->peers[i]));
+    }
+}
+
 static vt_status expect_peers(struct vt_unit *unit, struct vt_err *err)
 {
     const struct vt_node_config *config = unit->args.node;
 
     for (size_t i = 0; i < config->peer_count; i++) {
+        unit->is_admitted[i] = 1;
         unit->peers[i] = vt_strdup(config->peers[i].name);
         if (unit->peers[i] == NULL) {
             return vt_err_set(err, VT_E_NOMEM, "no memory for the peers");
         }
     }
+    unit->directory =
+        (struct vt_peer_directory){is_peer_admitted, name_peer, unit};
+    vt_chain_set_peer_directory(unit->chain, &unit->directory);
     vt_chain_expect_peers(unit->chain, (const char *const *)unit->peers);
     return VT_OK;
 }

@@ -69,6 +69,10 @@ int vt_unit_should_reopen(struct vt_unit *unit);
 vt_status vt_unit_reopen(struct vt_unit *unit, struct vt_err *err);
 /* Frees chain and runner of a stopped unit, which then waits for a reopen. */
 void vt_unit_close(struct vt_unit *unit, const char *why);
+/* After a loss, the subchain no longer waits for peers that may not run it. */
+struct vt_subchain;
+void vt_unit_admit_peers(struct vt_unit *unit,
+                         const struct vt_subchain *registration);
 /* Reports clock problems; for vt_runner_post. Thread: the chain's. */
 void vt_unit_check_clock(void *arg);
 

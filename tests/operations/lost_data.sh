@@ -80,6 +80,7 @@ make_chain raft 1 2
 set_option "$net/node2/node.ini" node roles data
 set_option "$net/node2/node.ini" archive folder "$work/archive"
 set_option "$net/node2/node.ini" archive interval 500ms
+set_option "$net/node1/node.ini" subchains accept auto
 start_node 1
 ready 1 # A new network does not wait for it.
 require pay_bob 1 7
@@ -92,11 +93,41 @@ start_node 1
 eventually 60 chain_is 1 '.voting_paused | test("while node2, which may have them")'
 expect 1 on_node 1 tx send "$alice" 1 --key carol --timeout 4s
 start_node 2
-eventually 60 chain_is 1 '.voting_paused | test("which a peer knows to be final")'
+eventually 60 chain_is 1 '.voting_paused | test("final; see the status of node2")'
+eventually 60 chain_is 2 '.voting_paused | test("empty folder or prefix on this node")'
+eventually 60 logged 2 'validators wait for block'
 stop_node TERM 2
 rm -r "$data"
 mv kept "$data"
 start_node 2
 ready 1
 eventually 60 bob_owns 1 7
+
+echo "== a subchain does not wait for a peer that may not run it"
+printf '%s\n' '[chain]' 'name = gold' 'parent = main' 'consensus = raft' \
+    "genesis_time = $(($(date +%s) - 60))000" '[governors]' "alice = $alice" \
+    '[economy]' 'token = GLD' 'token_supply = 1000' \
+    '[genesis]' "$alice = 1000 GLD" >gold.ini
+require on_node 1 chain create gold --genesis gold.ini --key alice \
+    --validators "node1 = $(public_key_of 1)"
+eventually 60 on_node 1 chain status gold
+require on_node 1 tx send "$bob" 1 GLD --chain gold --key alice --timeout 60s
+stop_node TERM 1
+require rm -r "$net/node1/data/subchains/gold"
+start_node 1
+eventually 60 logged 1 'gold: the chain is rolled back'
+
+echo "== a validator that leaves takes a mere doubt with it"
+make_chain raft 3
+start_all
+ready 1 2 3
+require pay_bob 1 1
+stop_all TERM
+rm -r "$net"/node*/data "$net"/node[23]/node.key.votes
+start_node 1
+start_node 2
+eventually 60 chain_is 2 '.voting_paused | test("while node1 waits for")'
+stop_node KILL 1
+start_node 3
+ready 2 3
 finish

@@ -22,6 +22,7 @@ struct vt_rejoin {
     uint64_t checked_height;  /* against the block that a restore awaits */
     int expects_archive;      /* which has not told its newest block yet */
     const char *const *peers; /* see vt_chain_expect_peers; may be NULL */
+    const struct vt_peer_directory *directory; /* may be NULL */
 };
 
 struct vt_dump_session {

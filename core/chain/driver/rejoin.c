@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "chain/driver/driver.h"
+#include "chain/peer_directory.h"
 #include "modules/staking/staking.h"
 
 #include <inttypes.h>
@@ -47,17 +48,21 @@ static int may_have_lost_data(const struct vt_chain *chain)
 static const char *absent_peer(const struct vt_chain *chain)
 {
     struct vt_world *world = chain->ctx.args.world;
-    const char *const *name = chain->rejoin.peers;
+    const struct vt_peer_directory *directory = chain->rejoin.directory;
+    const char *const *names = chain->rejoin.peers;
 
-    if (name == NULL || !chain->engine.is_paused ||
+    if (names == NULL || !chain->engine.is_paused ||
         loss_of(chain) == VT_LOSS_NONE || !has_empty_log(chain) ||
         vt_vote_record_height(chain->disk.votes) == 0) {
         return NULL;
     }
-    while (*name != NULL && world->ops->link(world, *name) != VT_LINK_DOWN) {
-        name++;
+    for (uint32_t i = 0; names[i] != NULL; i++) {
+        if ((directory == NULL || directory->is_admitted(directory->ctx, i)) &&
+            world->ops->link(world, names[i]) == VT_LINK_DOWN) {
+            return names[i];
+        }
     }
-    return *name;
+    return NULL;
 }
 
 /* The peers are told of this height, so that validators which know nothing
@@ -114,19 +119,38 @@ static int awaits_block(const struct vt_chain *chain)
     return chain->ctx.tip.height < vt_disk_awaited_height(&chain->disk);
 }
 
-/* The highest such block that a peer has reported and this node lacks, or 0. */
-static uint64_t awaited_by_peers(const struct vt_chain *chain)
+/* The peer that awaits the highest such block that this node lacks, or NULL. */
+static const struct vt_peer_state *awaiting_peer(const struct vt_chain *chain)
 {
-    uint64_t height = 0;
+    const struct vt_peer_state *found = NULL;
+    uint64_t height = chain->pipe.decided_height;
 
     for (size_t i = 0; i < chain->sync.peer_count; i++) {
         const struct vt_peer_state *peer = &chain->sync.peers[i];
 
         if (!vt_peer_is_forked(peer) && peer->awaited_height > height) {
             height = peer->awaited_height;
+            found = peer;
         }
     }
-    return height > chain->pipe.decided_height ? height : 0;
+    return found;
+}
+
+/* Whether this node keeps a validator waiting without being paused itself, for
+ * a block that no connected node has. */
+static int holds_others_up(const struct vt_chain *chain)
+{
+    if (chain->engine.is_paused || chain->sync.quorum.peers_ahead > 0 ||
+        chain->pipe.decided_height >= vt_disk_awaited_height(&chain->disk)) {
+        return 0;
+    }
+    for (size_t i = 0; i < chain->sync.peer_count; i++) {
+        if (chain->sync.peers[i].is_paused &&
+            chain->sync.peers[i].id < VT_PEER_OBSERVER) {
+            return 1;
+        }
+    }
+    return 0;
 }
 
 /* Without the awaited id, a block up to that height shows by its time that the
@@ -190,7 +214,7 @@ static int is_new_chain(const struct vt_chain *chain)
 {
     return loss_of(chain) == VT_LOSS_EMPTY && chain->pipe.decided_height == 0 &&
            chain->sync.quorum.peers_ahead == 0 &&
-           awaited_by_peers(chain) == 0 &&
+           awaiting_peer(chain) == NULL &&
            vt_power_is_quorum(&chain->sync.quorum.level, chain->epochs.current);
 }
 
@@ -264,7 +288,7 @@ static int all_validators_agree(struct vt_chain *chain, uint64_t now_ns)
 
     if (chain->sync.quorum.level.count <
             chain->epochs.current->cs.members.count ||
-        chain->sync.quorum.peers_ahead > 0 || awaited_by_peers(chain) != 0) {
+        chain->sync.quorum.peers_ahead > 0 || awaiting_peer(chain) != NULL) {
         rejoin->settled_ns = 0;
         return 0;
     }
@@ -303,14 +327,32 @@ static void resume(struct vt_chain *chain, int discard, const char *reason)
     vt_ctx_dirty(&chain->ctx);
 }
 
+static void warn_of_wait(struct vt_chain *chain)
+{
+    const uint64_t now_ns = vt_ctx_now(&chain->ctx);
+    char text[VT_PAUSE_TEXT];
+
+    if (now_ns < chain->rejoin.warn_at_ns) {
+        return;
+    }
+    vt_rejoin_describe(chain, text);
+    if (text[0] != '\0') {
+        chain->rejoin.warn_at_ns = now_ns + WARN_NS;
+        chain->rejoin.has_warned = 1;
+        VT_CTX_LOG(&chain->ctx, VT_LOG_WARN, "%s", text);
+    }
+}
+
 void vt_rejoin_update(struct vt_chain *chain)
 {
-    char text[VT_PAUSE_TEXT];
     uint64_t now_ns;
 
     presume(chain);
     if (vt_ctx_works(&chain->ctx) && chain->sync.taking == NULL) {
         check_awaited(chain);
+        if (holds_others_up(chain)) {
+            warn_of_wait(chain);
+        }
     }
     if (loss_of(chain) == VT_LOSS_NONE || !vt_ctx_works(&chain->ctx) ||
         chain->sync.taking != NULL) {
@@ -327,12 +369,8 @@ void vt_rejoin_update(struct vt_chain *chain)
         resume(chain, all_have_lost_votes(chain),
                "it has the final blocks of all validators");
     }
-    if (loss_of(chain) != VT_LOSS_NONE && chain->engine.is_paused &&
-        now_ns >= chain->rejoin.warn_at_ns) {
-        chain->rejoin.warn_at_ns = now_ns + WARN_NS;
-        chain->rejoin.has_warned = 1;
-        vt_rejoin_describe(chain, text);
-        VT_CTX_LOG(&chain->ctx, VT_LOG_WARN, "%s", text);
+    if (loss_of(chain) != VT_LOSS_NONE && chain->engine.is_paused) {
+        warn_of_wait(chain);
     }
 }
 
@@ -344,6 +382,12 @@ void vt_chain_expect_archive(struct vt_chain *chain)
 void vt_chain_expect_peers(struct vt_chain *chain, const char *const *names)
 {
     chain->rejoin.peers = names;
+}
+
+void vt_chain_set_peer_directory(struct vt_chain *chain,
+                                 const struct vt_peer_directory *directory)
+{
+    chain->rejoin.directory = directory;
 }
 
 int vt_chain_await_archived(struct vt_chain *chain, uint64_t height,
@@ -413,7 +457,7 @@ int vt_rejoin_forbids(struct vt_chain *chain,
 int vt_chain_awaits_epoch(const struct vt_chain *chain)
 {
     return loss_of(chain) != VT_LOSS_NONE && needs_new_epoch(chain) &&
-           !awaits_block(chain) && awaited_by_peers(chain) == 0 &&
+           !awaits_block(chain) && awaiting_peer(chain) == NULL &&
            !(loss_of(chain) == VT_LOSS_EMPTY &&
              chain->pipe.decided_height == 0);
 }
@@ -439,6 +483,56 @@ static const char *awaited(const struct vt_chain *chain)
                : "all validators are connected or the others finalise a block";
 }
 
+static void describe_holding(const struct vt_chain *chain,
+                             char out[VT_PAUSE_TEXT])
+{
+    const uint64_t tip = chain->ctx.tip.height;
+    const int is_restored = tip < chain->disk.mark.awaited_height;
+
+    if (is_restored || tip < chain->disk.archived_height) {
+        (void)snprintf(
+            out, VT_PAUSE_TEXT,
+            "validators wait for block %" PRIu64 ", because this node's %s; "
+            "start a node that has it. To give it up, %s",
+            is_restored ? chain->disk.mark.awaited_height
+                        : chain->disk.archived_height,
+            is_restored ? "restore knew of it" : "archive holds it",
+            is_restored
+                ? "restore this node again with --replace --accept-loss"
+                : "give [archive] an empty folder or prefix on this node");
+    }
+}
+
+static void describe_peer(const struct vt_chain *chain,
+                          const struct vt_peer_state *peer,
+                          char out[VT_PAUSE_TEXT])
+{
+    const struct vt_peer_directory *directory = chain->rejoin.directory;
+    char name[65] = "unnamed";
+
+    if (peer->id < chain->epochs.current->cs.members.count) {
+        (void)snprintf(name, sizeof name, "%s",
+                       chain->epochs.current->names[peer->id]);
+    } else if (directory != NULL) {
+        (void)directory->name(directory->ctx, peer->id, name);
+    }
+    if (peer->only_presumes) {
+        (void)snprintf(out, VT_PAUSE_TEXT,
+                       "this validator does not vote while %s waits for its "
+                       "archive or for a peer, which may have blocks; see that "
+                       "node's status, or read `vtchain help chain "
+                       "resume-voting`",
+                       name);
+    } else {
+        (void)snprintf(out, VT_PAUSE_TEXT,
+                       "this validator does not vote until it has block "
+                       "%" PRIu64 ", which a peer knows to be final; %s %s, or "
+                       "start a node that has the block",
+                       peer->awaited_height,
+                       peer->up ? "see the status of" : "start and ask", name);
+    }
+}
+
 void vt_rejoin_describe(const struct vt_chain *chain, char out[VT_PAUSE_TEXT])
 {
     static const char *const causes[] = {
@@ -450,6 +544,9 @@ void vt_rejoin_describe(const struct vt_chain *chain, char out[VT_PAUSE_TEXT])
     const char *absent = absent_peer(chain);
 
     out[0] = '\0';
+    if (holds_others_up(chain)) {
+        describe_holding(chain, out);
+    }
     if (!chain->engine.is_paused) {
         return;
     }
@@ -474,18 +571,11 @@ void vt_rejoin_describe(const struct vt_chain *chain, char out[VT_PAUSE_TEXT])
         (void)snprintf(out, VT_PAUSE_TEXT,
                        "this validator has lost all blocks, and does not begin "
                        "the chain anew while %.64s, which may have them, is "
-                       "away; start that node, or read `vtchain help chain "
-                       "resume-voting`",
+                       "away or does not run it; start it there, or read "
+                       "`vtchain help chain resume-voting`",
                        absent);
-    } else if (awaited_by_peers(chain) != 0) {
-        (void)snprintf(
-            out, VT_PAUSE_TEXT,
-            "this validator does not vote until it has block "
-            "%" PRIu64 ", which a peer knows to be final or still looks for; "
-            "see its status, "
-            "start a node that has the block, or restore all nodes with "
-            "--replace --accept-loss",
-            awaited_by_peers(chain));
+    } else if (awaiting_peer(chain) != NULL) {
+        describe_peer(chain, awaiting_peer(chain), out);
     } else if (loss_of(chain) != VT_LOSS_NONE) {
         (void)snprintf(out, VT_PAUSE_TEXT,
                        "this validator's data folder %s, so it does not vote "

@@ -61,6 +61,8 @@ int vt_peer_set(struct vt_sync *sync, uint32_t peer, int up)
     if (!up) {
         state->has_reported = state->is_paused = state->was_paused = 0;
         state->first_height = 0;
+        state->awaited_height =
+            state->only_presumes ? 0 : state->awaited_height;
         state->branch = (struct vt_branch){0};
     }
     return 1;
@@ -95,15 +97,21 @@ static uint32_t ask_count(const struct vt_sync *sync)
  * 0.2.0 takes such a height for an id, so it does not count that node among
  * those that have lost their votes. */
 #define PAUSE_ZEROS 24u
+/* It is set in that height if the node does not know that the block exists. */
+#define PRESUMED (UINT64_C(1) << 63)
 
 static void say_status(struct vt_sync *sync, uint32_t peer, int wants_answer)
 {
-    const uint64_t awaited = vt_disk_awaited_height(sync->pipe->disk);
+    const struct vt_disk *disk = sync->pipe->disk;
+    const uint64_t awaited = vt_disk_awaited_height(disk);
+    const int is_known = awaited == disk->mark.awaited_height ||
+                         awaited == disk->archived_height;
     uint8_t bytes[STATUS_LEN] = {0};
 
     vt_put_u64(bytes, sync->ctx->tip.height);
     if (sync->pipe->decided_height < awaited) {
-        vt_put_u64(bytes + 8 + PAUSE_ZEROS, awaited);
+        vt_put_u64(bytes + 8 + PAUSE_ZEROS,
+                   awaited | (is_known ? 0 : PRESUMED));
     } else if (!sync->engine->is_paused) {
         memcpy(bytes + 8, sync->ctx->tip.id.b, 32);
     }
@@ -164,7 +172,8 @@ void vt_sync_status(struct vt_sync *sync, uint32_t peer, struct vt_view payload)
         state->has_reported = 1;
         state->is_paused = vt_hash_is_zero(&id);
         state->was_paused |= state->is_paused;
-        state->awaited_height = awaited;
+        state->awaited_height = awaited & ~PRESUMED;
+        state->only_presumes = (awaited & PRESUMED) != 0;
     }
     if (payload.ptr[40] == 1) {
         say_status(sync, peer, 0);

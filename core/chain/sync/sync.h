@@ -43,6 +43,7 @@ struct vt_peer_state {
         was_paused;          /* see rejoin.c; the second: on this connection */
     uint64_t target_height;  /* this node is level with it from there on */
     uint64_t awaited_height; /* a final block that its restore knew of; or 0 */
+    int only_presumes;       /* that block, so the claim ends with the link */
     struct vt_branch branch;
 };
 
