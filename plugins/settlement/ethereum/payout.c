@@ -512,9 +512,9 @@ static int is_listed(const struct vt_ad *ad, uint64_t number,
     return strstr(ad->relayed, entry) != NULL;
 }
 
-/* Anybody may relay a payout, so that alone must not stop the scan. It stops
- * only if an undone payout may have the number, and nothing tells which was
- * paid. */
+/* Anybody may relay a payout, so that alone must not hold it. The scan is
+ * refused only if an undone payout may have the number, and nothing tells which
+ * was paid. The operator then reads on without this payout. */
 static vt_status judge_untraced(struct vt_ad *ad, const struct relay *r,
                                 const char *why, int *is_other,
                                 struct vt_err *err)

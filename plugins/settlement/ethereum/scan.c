@@ -207,6 +207,7 @@ static vt_status check_payments(struct vt_ad *ad, const struct reading *reading,
                                 struct vt_err *err)
 {
     vt_status status = VT_OK;
+    int has_payout = 0;
 
     for (size_t i = 0; i < reading->count && status == VT_OK; i++) {
         struct eth_log *log = &reading->logs[i];
@@ -218,6 +219,7 @@ static vt_status check_payments(struct vt_ad *ad, const struct reading *reading,
             (i == 0 || log[-1].height != log->height) &&
             (i + 1 == reading->count || log[1].height != log->height);
         if (payout != NULL) {
+            has_payout = 1;
             status = eth_is_other_payout(ad, payout, log, &is_other, err);
         }
         if (is_other) {
@@ -225,7 +227,8 @@ static vt_status check_payments(struct vt_ad *ad, const struct reading *reading,
             memset(log->amount_be, 0, sizeof log->amount_be);
         }
     }
-    if (status == VT_OK) {
+    /* Scans that leave out a held payout must not prolong its attempts. */
+    if (status == VT_OK && has_payout) {
         ad->trace_failures = 0;
     }
     return status;

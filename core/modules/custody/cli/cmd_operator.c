@@ -109,6 +109,7 @@ static int cmd_operate(struct vt_cli *cli)
         .bump_after_ms = vt_cli_u64(cli, "bump_after") / 1000000,
         .handover_ms = vt_cli_u64(cli, "handover") / 1000000,
         .audit_every_ms = vt_cli_u64(cli, "audit_every") / 1000000,
+        .held = VT_BUF_INIT(VT_HELD_BYTES_MAX),
         .known_troubles = VT_BUF_INIT(TROUBLES_MAX),
         .troubles = VT_BUF_INIT(TROUBLES_MAX)};
     int code = vt_cli_adapter_open(cli, &op.adapter);
@@ -116,6 +117,7 @@ static int cmd_operate(struct vt_cli *cli)
     code = code != 0 ? code : operate(&op);
     vt_cli_adapter_close(&op.adapter);
     vt_buf_fini(&op.known_troubles);
+    vt_buf_fini(&op.held);
     vt_buf_fini(&op.troubles);
     return code;
 }

@@ -58,6 +58,7 @@ static void review_asset(struct review *r, const struct vt_json *asset)
 static int review_deposits(struct review *r)
 {
     struct vt_operator op = {.cli = r->cli,
+                             .held = VT_BUF_INIT(VT_HELD_BYTES_MAX),
                              .known_troubles = VT_BUF_INIT(OBSTACLES_MAX),
                              .troubles = VT_BUF_INIT(OBSTACLES_MAX)};
     int code =
@@ -75,6 +76,7 @@ static int review_deposits(struct review *r)
     }
     vt_cli_adapter_close(&op.adapter);
     vt_buf_fini(&op.known_troubles);
+    vt_buf_fini(&op.held);
     vt_buf_fini(&op.troubles);
     return code;
 }

@@ -12,9 +12,11 @@
 #include "modules/custody/cli/snapshot.h"
 
 #define VT_UNOWNED_MAX 10u
+#define VT_HELD_BYTES_MAX ((size_t)64 << 20)
 
 /* How far the outside ledger has been read. During the pause after a restore,
- * this may be ahead of the progress on the chain. It is only a cache. */
+ * and while a payout is held, this may be ahead of the progress on the chain.
+ * It is only a cache. */
 struct vt_reading {
     uint64_t premises; /* a digest of what decides which events are found */
     uint64_t height;
@@ -30,6 +32,8 @@ struct vt_operator {
     uint64_t bump_after_ms, handover_ms, audit_every_ms;
     struct vt_buf known_troubles; /* those of the round before */
     struct vt_reading reading;
+    struct vt_buf held; /* the payouts that this reading leaves out; watch.c */
+    size_t held_turn;
 
     /* Of the current round. */
     struct vt_custody_snapshot now;

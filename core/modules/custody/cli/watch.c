@@ -245,33 +245,160 @@ static struct vt_tab watched_vaults(const struct vt_custody_snapshot *now,
     return (struct vt_tab){copy, now->vault_count, sizeof *copy};
 }
 
-/* Moves op->reading on. Returns 0 if it has to stay. */
+/* Asks the adapter for the blocks of `range`, with these payouts. */
+static vt_status scan_blocks(struct vt_operator *op, struct vt_ad_scan range,
+                             struct vt_tab payouts, take_event_fn take,
+                             struct vt_ad_scanned *done, struct vt_err *err)
+{
+    struct vt_ad_vault vaults[VT_VAULTS_MAX];
+
+    range.vaults = watched_vaults(&op->now, vaults);
+    range.payouts = payouts;
+    *done =
+        (struct vt_ad_scanned){.size = VT_UPTO(struct vt_ad_scanned, block)};
+    return op->adapter.table->scan(op->adapter.instance, &range, take, op, done,
+                                   err);
+}
+
+/* ---- held payouts -------------------------------------------------------- */
+
+/* A payout whose outcome the adapter refuses to tell. The reading goes on
+ * without it, but the stored progress stays below it, so a restart finds it. */
+struct held {
+    uint64_t number;
+    struct vt_ad_scan range;
+    struct vt_err why;
+};
+
+static size_t held_count(const struct vt_operator *op)
+{
+    return op->held.len / sizeof(struct held);
+}
+
+static struct held *held_at(const struct vt_operator *op, size_t at)
+{
+    return (struct held *)(void *)op->held.data + at;
+}
+
+static int is_held(const struct vt_operator *op, uint64_t number)
+{
+    for (size_t i = 0; i < held_count(op); i++) {
+        if (held_at(op, i)->number == number) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static vt_status ignore_event(void *ctx, const struct vt_ad_event *event)
+{
+    (void)ctx;
+    (void)event;
+    return VT_OK;
+}
+
+/* Whether the blocks can be read with only this payout, or with none. */
+static int can_read(struct vt_operator *op, const struct vt_ad_payout *payout,
+                    struct held *trial)
+{
+    const struct vt_tab payouts = {payout, payout != NULL, sizeof *payout};
+    struct vt_ad_scanned unused;
+
+    trial->why = (struct vt_err)VT_ERR_INIT;
+    return scan_blocks(op, trial->range, payouts, ignore_event, &unused,
+                       &trial->why) == VT_OK;
+}
+
+/* After a refused scan, holds the payouts that are its cause, and returns 1 if
+ * there are any. With coins, later events depend on a payout's change. */
+static int hold_payouts(struct vt_operator *op, struct vt_ad_scan range,
+                        struct vt_tab started)
+{
+    const size_t before = held_count(op);
+    struct held trial = {.range = range};
+
+    if (op->now.has_coins || started.count == 0 ||
+        !can_read(op, NULL, &trial)) {
+        return 0;
+    }
+    for (uint32_t i = 0; i < started.count; i++) {
+        const struct vt_ad_payout *payout =
+            VT_AT(struct vt_ad_payout, started, i);
+
+        if (!can_read(op, payout, &trial)) {
+            trial.number = payout->number;
+            (void)vt_buf_put(&op->held, &trial, sizeof trial);
+        }
+    }
+    return held_count(op) > before;
+}
+
+static const struct vt_ad_payout *queued(const struct vt_custody_snapshot *now,
+                                         uint64_t number)
+{
+    for (size_t i = 0; i < vt_json_count(now->queue); i++) {
+        if (now->payouts[i].number == number) {
+            return &now->payouts[i];
+        }
+    }
+    return NULL;
+}
+
+/* Forgets the payouts that other operators have settled, warns of the rest, and
+ * tries one of them again. Returns 1 if that one can be read now. */
+static int review_held(struct vt_operator *op)
+{
+    struct held *next;
+    size_t kept = 0;
+
+    for (size_t i = 0; i < held_count(op); i++) {
+        const struct held one = *held_at(op, i);
+
+        if (queued(&op->now, one.number) != NULL) {
+            *held_at(op, kept++) = one;
+            vt_operator_warn(op, "payout %" PRIu64 " is held: %s", one.number,
+                             one.why.text);
+        }
+    }
+    op->held.len = kept * sizeof *next;
+    if (kept == 0) {
+        return 0;
+    }
+    next = held_at(op, op->held_turn++ % kept);
+    return can_read(op, queued(&op->now, next->number), next);
+}
+
+/* ---- reading ------------------------------------------------------------- */
+
+/* Moves op->reading on, or holds a payout. Returns 0 if it can do neither. */
 static int read_blocks(struct vt_operator *op, uint64_t until,
                        take_event_fn take)
 {
     const struct vt_custody_snapshot *now = &op->now;
     const uint32_t unowned_count = op->reading.unowned_count;
-    struct vt_ad_vault vaults[VT_VAULTS_MAX];
     struct vt_ad_payout *started = vt_arena_alloc(
         &op->now.arena, (vt_json_count(now->queue) + 1) * sizeof *started);
-    struct vt_ad_scan scan = {.size = VT_UPTO(struct vt_ad_scan, payouts),
-                              .height = op->reading.height,
-                              .until = until,
-                              .vaults = watched_vaults(now, vaults),
-                              .payouts = {started, 0, sizeof *started}};
-    struct vt_ad_scanned done = {.size = VT_UPTO(struct vt_ad_scanned, block)};
+    struct vt_tab payouts = {started, 0, sizeof *started};
+    struct vt_ad_scan range = {.size = VT_UPTO(struct vt_ad_scan, payouts),
+                               .height = op->reading.height,
+                               .until = until};
+    struct vt_ad_scanned done = {0};
     struct vt_err err = VT_ERR_INIT;
     vt_status status = VT_E_NOMEM;
 
-    memcpy(scan.block, op->reading.block.b, sizeof scan.block);
+    memcpy(range.block, op->reading.block.b, sizeof range.block);
     if (started != NULL) {
         for (size_t i = 0; i < vt_json_count(now->queue); i++) {
-            if (now->payouts[i].rate != 0) {
-                started[scan.payouts.count++] = now->payouts[i];
+            if (now->payouts[i].rate != 0 &&
+                !is_held(op, now->payouts[i].number)) {
+                started[payouts.count++] = now->payouts[i];
             }
         }
-        status = op->adapter.table->scan(op->adapter.instance, &scan, take, op,
-                                         &done, &err);
+        status = scan_blocks(op, range, payouts, take, &done, &err);
+    }
+    if (status == VT_E_DENIED && hold_payouts(op, range, payouts)) {
+        op->reading.unowned_count = unowned_count;
+        return 1;
     }
     if (must_yield(op) ||
         !vt_operator_check(op, status, &err, "go on to later blocks")) {
@@ -307,21 +434,23 @@ int vt_operator_find_unowned(struct vt_operator *op)
     return is_read;
 }
 
-/* It changes when a payout starts, a slot is given out, an asset is added, or
- * the stored position moves. */
+/* It changes when the stored position moves, and during the pause also when a
+ * payout starts, a slot is given out, or an asset is added. */
 static uint64_t digest_premises(const struct vt_custody_snapshot *now,
                                 const struct vt_tx_report_progress *stored)
 {
     const uint64_t prime = UINT64_C(1099511628211);
+    const int is_paused = now->paused_ms != 0;
     const uint64_t parts[] = {now->paused_ms, stored->resets,
-                              stored->outside_height, next_slot(now),
-                              vt_json_count(now->assets)};
+                              stored->outside_height,
+                              is_paused ? next_slot(now) : 0,
+                              is_paused ? vt_json_count(now->assets) : 0};
     uint64_t digest = 0;
 
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
         digest = (digest + parts[i]) * prime;
     }
-    for (size_t i = 0; i < vt_json_count(now->queue); i++) {
+    for (size_t i = 0; is_paused && i < vt_json_count(now->queue); i++) {
         if (now->payouts[i].rate == 0) {
             digest = (digest + now->payouts[i].number) * prime;
         }
@@ -353,7 +482,9 @@ void vt_operator_scan(struct vt_operator *op)
     const uint64_t premises = digest_premises(&op->now, &p);
     struct vt_reading *r = &op->reading;
 
-    if (op->now.paused_ms == 0 || r->premises != premises) {
+    if ((op->now.paused_ms == 0 && held_count(op) == 0) ||
+        r->premises != premises || review_held(op)) {
+        vt_buf_clear(&op->held);
         *r = (struct vt_reading){.premises = premises,
                                  .height = stored_height,
                                  .block = p.outside_block};
@@ -367,8 +498,9 @@ void vt_operator_scan(struct vt_operator *op)
         }
         op->has_acted |= op->now.paused_ms != 0;
     }
-    if (op->now.paused_ms == 0 ||
-        (r->unowned_count == 0 && !has_waiting_payout(&op->now))) {
+    if (held_count(op) == 0 &&
+        (op->now.paused_ms == 0 ||
+         (r->unowned_count == 0 && !has_waiting_payout(&op->now)))) {
         p.outside_height = r->height;
         p.outside_block = r->block;
     }

@@ -1,14 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """ETH and tokens from anvil through a chain with three operators, and back."""
 
+import json
 import re
+import threading
 from decimal import Decimal
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, Callable
 
 import contracts
 from contracts import ETHER, NOBODY, Evm
 from harness import Chain, Network, wait_until
-from outside import Anvil, Refused
+from outside import Anvil, Node, Refused
 
 OUTSIDER = "0x" + "12" * 20
 OPERATORS = ("op1", "op2", "op3")
@@ -18,6 +21,40 @@ TOKENS = {
     "STUCK": contracts.RETURNS_FALSE,
 }
 UNIT = 10**6  # of each token
+
+
+class Pruned(Node):
+    """anvil behind a gateway that gives neither traces nor old balances."""
+    adapter = "ethereum"
+
+    def __init__(self, evm: Evm) -> None:
+        super().__init__("pruned")
+        self.relayed = ""
+
+        class Gateway(BaseHTTPRequestHandler):
+            def do_POST(self) -> None:
+                call = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+                method, params = call["method"], call.get("params", [])
+                reply = {"jsonrpc": "2.0", "id": call["id"]}
+                try:
+                    if method == "debug_traceTransaction" or (
+                            method == "eth_getBalance" and params[1].startswith("0x")):
+                        raise Refused("missing trie node")
+                    reply["result"] = evm.call(method, *params)
+                except (Refused, OSError) as refusal:
+                    reply["error"] = {"code": -32000, "message": str(refusal)}
+                self.send_response(200)
+                self.end_headers()
+                self.wfile.write(json.dumps(reply, default=float).encode())
+
+            def log_message(self, *_: object) -> None:
+                """The test's output needs no line for each request."""
+
+        server = ThreadingHTTPServer(("127.0.0.1", self.port), Gateway)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+
+    def options(self) -> dict[str, str]:
+        return {**super().options(), "relayed": self.relayed}
 
 
 class Scenario:
@@ -47,7 +84,7 @@ class Scenario:
     def await_log(self, words: str, operator: str = "op1") -> None:
         wait_until(words, lambda: words in self.network.log(operator))
 
-    def restart(self, operator: str, node: Anvil | None = None) -> None:
+    def restart(self, operator: str, node: Node | None = None) -> None:
         self.network.kill(operator)
         self.network.start(operator, node)
 
@@ -253,12 +290,30 @@ class Scenario:
         evm.call("anvil_dropAllTransactions")
         evm.call("evm_setAutomine", True)
         evm.deploy("Relay", "address,bytes", pending["to"], pending["input"])
-        for operator in operators:
-            network.start(operator)
-        self.await_state(payout, "failed")
+        self.held_withdrawal(operators, payout)
         assert (evm.balance(undone_to), evm.balance(new_to)) == (ETHER, 0)
         assert chain.balance("bob", "ETH") == self.ether - Decimal("0.003")
         wait_until("a shortfall", lambda: chain.asset("ETH")["missing"] == "1")
+
+    def held_withdrawal(self, operators: list[str], payout: Callable[[], Any]) -> None:
+        """Without proof only that withdrawal waits, for a trace or for `relayed`."""
+        network, pruned, number = self.network, Pruned(self.evm), payout()["number"]
+        for operator in operators:
+            network.start(operator, pruned)
+        before = self.chain.balance("bob", "ETH")
+        self.deposit(1)
+        self.ether += 1
+        network.mine_until("a later deposit", lambda: (
+            self.chain.balance("bob", "ETH") == before + 1))
+        self.await_log(f"payout {number} is held: transaction 0x", "op4")
+        assert payout()["state"] == "started"
+        pruned.relayed = f"{number}:failed"
+        self.restart("op2", pruned)
+        self.restart("op3")
+        self.await_state(payout, "failed")
+        tip = int(self.evm.call("eth_blockNumber"), 16)
+        network.mine_until("every operator's progress", lambda: all(
+            row["height"] >= tip for row in network.entry()["progress"]))
 
     def reserves(self) -> None:
         for symbol, token in self.tokens.items():
