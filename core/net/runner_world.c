@@ -64,6 +64,10 @@ static enum vt_link link_to(struct vt_world *world, const char *name)
 {
     struct vt_runner *runner = runner_of(world);
 
+    /* The status is also asked for before the start, when no peer shares it. */
+    if (runner->links != NULL && runner->chain == NULL) {
+        return VT_LINK_DOWN;
+    }
     /* Without links there is no other node to mistake this one for. */
     return runner->links == NULL
                ? VT_LINK_SELF

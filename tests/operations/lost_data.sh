@@ -117,6 +117,13 @@ require rm -r "$net/node1/data/subchains/gold"
 start_node 1
 eventually 60 logged 1 'gold: the chain is rolled back'
 
+echo "== nor does it crash a node that joins it again with its vote record"
+require on_node 1 tx send "$bob" 1 GLD --chain gold --key alice --timeout 60s
+stop_node TERM 1
+rm -r "$net/node1/data/subchains"
+start_node 1
+eventually 60 on_node 1 chain status gold
+
 echo "== a validator that leaves takes a mere doubt with it"
 make_chain raft 3
 start_all
