@@ -3,6 +3,7 @@ package vtchain.runtime;
 
 import java.util.HashMap;
 import java.util.Map;
+import vtchain.internal.Fallbacks;
 
 /** Replaces what java.lang asks of the JVM. A contract has one thread and no stack traces. */
 final class LangPatches {
@@ -11,11 +12,14 @@ final class LangPatches {
     @Patch("java.lang.Object")
     static final class ObjectPatch {
         @Override
-        @Intrinsic("identity_hash")
-        public native int hashCode();
+        public int hashCode() {
+            return System.identityHashCode(Fallbacks.original(this));
+        }
 
         @Override
-        public native boolean equals(Object other);
+        public boolean equals(Object other) {
+            return Fallbacks.same(this, other);
+        }
 
         @Override
         protected Object clone() throws CloneNotSupportedException {

@@ -47,8 +47,7 @@ final class ContractReader {
         declarations = sources.declarations();
         glue = new Glue(classes);
         types = new Types(declarations, glue);
-        storage = new StorageReader(
-                declarations, types, glue, sources.storageWithMarkers(), checksChanges);
+        storage = new StorageReader(declarations, types, glue, checksChanges);
         contract = findContract(all, sources.start());
         FieldWatch fields = new FieldWatch(all, declarations, classes);
         if (checksChanges) {
@@ -63,6 +62,9 @@ final class ContractReader {
                 .with("events", concrete(all, Event.class).map(this::event).toList())
                 .with("errors", concrete(all, Throwable.class).map(this::named).toList())
                 .with("types", types.descriptions());
+        if (storage.changes() != null) {
+            classes.usersDefinitions().forEach(Comparisons::rewrite);
+        }
         glue.finish(new Dispatcher(glue.construct(contract), signatures.toArray(Signature[]::new),
                 storage.bindings(), storage.changes(), events.toArray(Dispatcher.EventType[]::new),
                 all.stream().filter(type -> type.isAnnotationPresent(Remote.class))

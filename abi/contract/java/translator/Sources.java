@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -45,7 +44,6 @@ final class Sources extends ClassLoader {
     private final Map<String, byte[]> classes = new TreeMap<>();
     private final Map<String, String> files = new HashMap<>();
     private final Declarations declarations;
-    private final Set<String> storageWithMarkers;
     private final Place start;
     private final Jars jars;
 
@@ -74,7 +72,6 @@ final class Sources extends ClassLoader {
             check(diagnostics);
             units.forEach(unit -> declarations.scan(unit, null));
             new LostEffects(task, checksChanges).check(units);
-            storageWithMarkers = Markers.find(task, units);
             task.generate();
             check(diagnostics);
         }
@@ -82,10 +79,6 @@ final class Sources extends ClassLoader {
 
     Declarations declarations() {
         return declarations;
-    }
-
-    Set<String> storageWithMarkers() {
-        return storageWithMarkers;
     }
 
     /** The place for errors that concern no particular line. */

@@ -8,7 +8,6 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import vtchain.StorageIndex;
 import vtchain.internal.Changes;
@@ -27,16 +26,13 @@ final class StorageReader {
     private final Declarations declarations;
     private final Types types;
     private final Glue glue;
-    private final Set<String> withMarkers;
     private final Changes changes;
     private final List<Storage.Binding> bindings = new ArrayList<>();
 
-    StorageReader(Declarations declarations, Types types, Glue glue, Set<String> withMarkers,
-            boolean checksChanges) {
+    StorageReader(Declarations declarations, Types types, Glue glue, boolean checksChanges) {
         this.declarations = declarations;
         this.types = types;
         this.glue = glue;
-        this.withMarkers = withMarkers;
         changes = new Changes(checksChanges, Main.isStrict());
     }
 
@@ -77,7 +73,6 @@ final class StorageReader {
         List<StorageIndex> indexes = List.of(field.getAnnotationsByType(StorageIndex.class));
         bindings.add(new Storage.Binding(glue.read(field), field.getName(), codecs(key.stream()),
                 composite, value.codec(), Types.markChangeable(value.codec()) ? changes : null,
-                withMarkers.contains(field.getName()),
                 indexes.stream().map(index -> bind(index, key, valueType, where))
                         .toArray(Storage.Index[]::new)));
         return new Description(field.getName(), where).with("help", where.help())

@@ -80,9 +80,9 @@ public class Changes {
         return new Site(callSiteFile(), callSiteLine());
     }
 
-    /** Each absent key needs a fallback of its own, or a change to one would show in all. */
+    /** It is called through an instance, so that other contracts have no code for copying. */
     Object copy(Codec codec, Object fallback) {
-        return codec.copy(fallback);
+        return Fallbacks.copy(codec, fallback);
     }
 
     <K> void noteRead(Storage<K, ?> storage, K key, Object value, Site site) {

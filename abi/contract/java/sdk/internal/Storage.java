@@ -17,11 +17,10 @@ public abstract class Storage<K, V> {
 
     /**
      * A field of the contract. {@code composite} is null unless the key is a record, and
-     * {@code changes} is null if the values are immutable. A fallback that marks absence is not
-     * copied.
+     * {@code changes} is null if the values are immutable.
      */
     public record Binding(int member, String name, Codec[] keyParts, Codecs.OfRecord composite,
-            Codec value, Changes changes, boolean hasMarker, Index[] indexes) {}
+            Codec value, Changes changes, Index[] indexes) {}
 
     /** The parts are the indexed fields, and then those of the key. */
     public record Index(String name, Codec[] parts) {}
@@ -47,8 +46,7 @@ public abstract class Storage<K, V> {
         if (!answer.takeNull()) {
             value = binding.value.read(answer);
         } else if (usesFallback && fallback != null) {
-            value = changes == null || binding.hasMarker ? fallback
-                    : changes.copy(binding.value, fallback);
+            value = changes == null ? fallback : changes.copy(binding.value, fallback);
         } else {
             return null;
         }

@@ -134,11 +134,27 @@ abstract class Orders extends Owned {
         String owner;
         long balance;
         Optional<long[]> limits = Optional.of(new long[1]);
+
+        static Account none() {
+            return NOBODY;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return this == other
+                    || other instanceof Account that && owner != null && owner.equals(that.owner);
+        }
+
+        @Override
+        public int hashCode() {
+            return owner == null ? 0 : owner.hashCode();
+        }
     }
 
+    private static final Account NOBODY = new Account();
     private static final Line NONE = new Line("", new int[1]);
 
-    private final StorageMap<String, Account> accounts = new StorageMap<>(new Account());
+    private final StorageMap<String, Account> accounts = new StorageMap<>(Account.none());
     private final StorageMap<Integer, Line> offers = new StorageMap<>(NONE);
 
     public long credit(List<String> owners) {
@@ -153,7 +169,31 @@ abstract class Orders extends Owned {
     }
 
     public boolean lacksOffers() {
-        return offers.get(1) == NONE && NONE.equals(offers.get(2));
+        return offers.get(1) == NONE && NONE.equals(offers.get(2))
+                && offers.get(3).counts() == NONE.counts()
+                && offers.get(4).hashCode() == NONE.hashCode();
+    }
+
+    /** Changes the values of two keys that were both read before either is stored. */
+    public List<Integer> offerBoth(int key) {
+        Line first = offers.get(key);
+        Line second = offers.get(key + 1);
+        first.counts()[0] += 100;
+        second.counts()[0] += 5;
+        offers.put(key, first);
+        offers.put(key + 1, second);
+        return List.of(offers.get(key).counts()[0], offers.get(key + 1).counts()[0],
+                offers.get(key + 2).counts()[0]);
+    }
+
+    @View
+    public List<Boolean> compare(String owner) {
+        Account account = accounts.get(owner);
+        Account none = Account.none();
+        boolean wasEqual = account.equals(none);
+        account.balance++;
+        return List.of(account == none, none != account, wasEqual, account.equals(none),
+                account == accounts.get("other"));
     }
 
     /** Changes a list after its key was written. */

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package vtchain.internal;
+
+import java.util.IdentityHashMap;
+
+/**
+ * Each read of an absent key gets its own copy of the fallback, so no change reaches another key.
+ * A copy has the identity of the fallback, but not that of another copy, so that
+ * {@code orders.get(id) == NONE} holds. The same goes for the parts of a copy.
+ */
+public final class Fallbacks {
+    /** From a copy to what it was made of. It is null until the first copy is made. */
+    private static IdentityHashMap<Object, Origin> origins;
+
+    private record Origin(Codec codec, Object original) {}
+
+    private Fallbacks() {}
+
+    static Object copy(Codec codec, Object fallback) {
+        if (origins == null) {
+            origins = new IdentityHashMap<>();
+        }
+        Object copy = codec.copy(fallback);
+        // A record's constructor may replace its arguments, so only now are the parts known.
+        noteOrigins(codec, copy, fallback);
+        return copy;
+    }
+
+    /** The object whose identity this one has. */
+    public static Object original(Object object) {
+        Origin origin = origins == null ? null : origins.get(object);
+        return origin == null ? object : origin.original;
+    }
+
+    /** Replaces {@code ==} in the user's classes and in {@link Object#equals}. */
+    public static boolean same(Object a, Object b) {
+        return a == b || origins != null && (original(a) == b || original(b) == a);
+    }
+
+    /** Replaces {@code ==} in the user's {@code equals}, which takes it to mean equal contents. */
+    public static boolean sameAndUnchanged(Object a, Object b) {
+        if (a == b || !same(a, b)) {
+            return a == b;
+        }
+        return haveEqualParts(origins.get(original(a) == b ? a : b).codec, a, b);
+    }
+
+    private static void noteOrigins(Codec codec, Object copy, Object original) {
+        if (!codec.changeable || copy == original || copy == null || original == null) {
+            return;
+        }
+        origins.put(copy, new Origin(codec, original));
+        Object[] copies = codec.parts(copy);
+        Object[] originals = codec.parts(original);
+        for (int i = 0; i < Math.min(copies.length, originals.length); i++) {
+            noteOrigins(codec.partCodec(i), copies[i], originals[i]);
+        }
+    }
+
+    private static boolean haveEqualParts(Codec codec, Object a, Object b) {
+        if (a == null || b == null) {
+            return a == b;
+        }
+        if (!codec.changeable) {
+            return a.equals(b);
+        }
+        Object[] left = codec.parts(a);
+        Object[] right = codec.parts(b);
+        boolean equal = left.length == right.length;
+        for (int i = 0; equal && i < left.length; i++) {
+            equal = haveEqualParts(codec.partCodec(i), left[i], right[i]);
+        }
+        return equal;
+    }
+}
