@@ -9,6 +9,7 @@
  */
 #include "base/bytes.h"
 #include "base/status.h"
+#include "modules/contracts/loops.h"
 #include "modules/contracts/request.h"
 
 struct entry {
@@ -167,6 +168,8 @@ int vt_indexes_update(struct vt_request *r,
         if (!store(r, &before[i], "") || !store(r, &after[i], "1")) {
             return 0;
         }
+        vt_loops_note_removal(r->f, &storage->indexes[i], key,
+                              key_of(&before[i]));
     }
     return 1;
 }

@@ -4,6 +4,7 @@
  */
 #include "base/bytes.h"
 #include "base/status.h"
+#include "modules/contracts/loops.h"
 #include "modules/contracts/migration.h"
 #include "modules/contracts/request.h"
 
@@ -232,6 +233,11 @@ int vt_request_scan(struct vt_request *r)
 
 /* ---- ranges -------------------------------------------------------------- */
 
+/* A cursor of a loop starts with this byte, which no key has, and the number of
+ * its batch. */
+#define BATCH_MARK 0xffu
+#define BATCH_MARK_LEN 5u
+
 struct range {
     const struct vt_declaration *storage;
     const struct vt_declaration *order; /* the storage, or one of its indexes */
@@ -239,6 +245,10 @@ struct range {
     uint32_t prefix_parts;
     int is_reverse;
     uint64_t limit;
+    uint32_t cursor_batch;  /* 0 if the cursor names none */
+    int may_move;           /* whether rows can move while the loop runs */
+    struct vt_batch batch;  /* only if they can */
+    struct key first, last; /* the bytes of that batch's views */
 };
 
 /* Returns NULL for an argument that is absent or null. */
@@ -287,6 +297,8 @@ static int take_bound(struct vt_request *r, const struct range *range,
 static int take_cursor(struct vt_request *r, struct range *range)
 {
     const struct vt_token *cursor = take_optional(r);
+    const size_t name = range->order->name.len + 1;
+    struct vt_buf *key = r->check.out;
 
     if (cursor == NULL) {
         return 1;
@@ -295,6 +307,12 @@ static int take_cursor(struct vt_request *r, struct range *range)
     if (!vt_read_bytes(&r->check, cursor)) {
         (void)vt_err_wrap(&r->err, "cursor");
         return 0;
+    }
+    if (key->len > name + BATCH_MARK_LEN && key->data[name] == BATCH_MARK) {
+        range->cursor_batch = vt_get_u32(key->data + name + 1);
+        key->len -= BATCH_MARK_LEN;
+        memmove(key->data + name, key->data + name + BATCH_MARK_LEN,
+                key->len - name);
     }
     return keep_key(r, &range->after);
 }
@@ -344,25 +362,54 @@ static int seek(const struct vt_frame *f, const struct range *range,
            (vt_view_cmp(after, start) >= 0) == range->is_reverse;
 }
 
-static int answer_row(struct vt_request *r, const struct range *range,
-                      struct vt_view entry, struct vt_view value)
+static void put_cursor(const struct range *range, struct vt_view entry,
+                       struct vt_buf *out)
 {
     const size_t name = range->order->name.len + 1;
+    const size_t mark = range->may_move ? BATCH_MARK_LEN : 0;
+    uint8_t bytes[BATCH_MARK_LEN + VT_STORAGE_KEY_MAX] = {BATCH_MARK};
+
+    vt_put_u32(bytes + 1, range->batch.number);
+    memcpy(bytes + mark, entry.ptr + name, entry.len - name);
+    vt_put_json_hex(out, vt_view_of(bytes, mark + entry.len - name));
+}
+
+static struct vt_view copy_key(struct vt_view key, struct key *out)
+{
+    memcpy(out->bytes, key.ptr, key.len);
+    return out->view = vt_view_of(out->bytes, key.len);
+}
+
+/* Answers the row of this entry, unless the range leaves it out. */
+static int answer_row(struct vt_request *r, struct range *range,
+                      struct vt_view entry, struct vt_view value)
+{
     struct vt_buf *answer = &r->f->answer;
     uint8_t bytes[VT_STORAGE_KEY_MAX];
     struct vt_view key = entry;
 
     if (range->order != range->storage) {
         key = vt_index_row_key(range->storage, range->order, entry, bytes);
+        if (range->may_move &&
+            vt_batch_has_passed(r->f, &range->batch, range->order, key)) {
+            return !r->f->has_ended;
+        }
         if (vt_frame_host.get(&r->f->shown, key, &value) != VT_OK) {
             return 0;
         }
+    } else if (is_left_over(r, range->storage, key)) {
+        return 1; /* An index has no entries for such rows. */
     }
     if (!answer_entry(r, range->storage, key, value)) {
         return 0;
     }
+    if (range->batch.first.len == 0) {
+        range->batch.first = copy_key(entry, &range->first);
+    }
+    range->batch.last = copy_key(entry, &range->last);
+    range->limit--;
     answer->data[answer->len - 1] = ',';
-    vt_put_json_hex(answer, vt_view_of(entry.ptr + name, entry.len - name));
+    put_cursor(range, entry, answer);
     return vt_buf_put_u8(answer, ']') == VT_OK;
 }
 
@@ -378,6 +425,9 @@ int vt_request_range(struct vt_request *r)
     if (range.storage == NULL || !take_range(r, &range)) {
         return 0;
     }
+    range.may_move = range.order != range.storage && !f->context->is_read_only;
+    vt_batch_begin(f, range.cursor_batch, range.after.view, range.is_reverse,
+                   &range.batch);
     has_more = seek(f, &range, &scan);
     vt_put_literal(&f->answer, "[");
     while (has_more && range.limit > 0 && f->answer.len < VT_VM_TEXT_MAX / 4) {
@@ -385,15 +435,12 @@ int vt_request_range(struct vt_request *r)
             return 0;
         }
         has_more = contains(&range, key);
-        /* An index has no entries for such rows. */
-        if (!has_more || (range.order == range.storage &&
-                          is_left_over(r, range.storage, key))) {
-            continue;
-        }
-        if (!answer_row(r, &range, key, value)) {
+        if (has_more && !answer_row(r, &range, key, value)) {
             return 0;
         }
-        range.limit--;
+    }
+    if (range.may_move && range.batch.first.len > 0) {
+        vt_batch_keep(f, &range.batch);
     }
     vt_put_literal(&f->answer, "]");
     return 1;

@@ -9,6 +9,7 @@
 #include "base/bytes.h"
 #include "base/stall.h"
 #include "modules/contracts/frame.h"
+#include "modules/contracts/loops.h"
 
 #include <string.h>
 
@@ -52,6 +53,7 @@ void vt_run_end(struct vt_run *run)
     vt_buf_fini(&run->events);
     vt_buf_fini(&run->changes);
     vt_buf_fini(&run->files);
+    vt_loops_free(run->loops);
 }
 
 void vt_contracts_release(void *scratch)
@@ -115,7 +117,7 @@ void vt_run_count_changes(struct vt_run *run, const struct vt_slot_usage *slot,
 /* ---- the parts of a call ------------------------------------------------- */
 
 struct mark {
-    size_t savepoint, undos, floor, events;
+    size_t savepoint, undos, floor, events, removals;
     uint32_t event_count;
     int64_t refund;
     struct vt_amount burned;
@@ -127,6 +129,7 @@ static struct mark here(const struct vt_run *run)
                               run->changes.len,
                               run->floor,
                               run->events.len,
+                              vt_loops_time(run->loops),
                               run->event_count,
                               run->refund,
                               run->burned};
@@ -137,6 +140,7 @@ static struct mark here(const struct vt_run *run)
 static void go_back(struct vt_run *run, const struct mark *mark)
 {
     vt_store_rollback(run->x->store, mark->savepoint);
+    vt_loops_undo(run->loops, mark->removals);
     run->changes.len = mark->undos;
     run->events.len = mark->events;
     run->event_count = mark->event_count;

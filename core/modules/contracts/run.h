@@ -70,6 +70,7 @@ struct vt_run {
     size_t written;
     struct vt_buf files; /* the ids of the code used, only if it is traced */
     struct vt_obstacle obstacle; /* the last one */
+    struct vt_loops *loops;      /* see loops.h; NULL before the first */
     int has_bad_code, is_query;
     int is_over; /* a bound was met: the tree fails */
 };

@@ -268,6 +268,154 @@ START_TEST(a_cursor_cannot_leave_its_range)
 }
 END_TEST
 
+/* A loop over the index that reads ahead, as an SDK does. */
+struct loop {
+    char cursor[80];
+    int is_reverse;
+};
+
+/* Returns the key of the next row, or -1 at the end. */
+static long advance(const struct vt_vm_host *host, struct vt_vm_frame *frame,
+                    struct loop *loop)
+{
+    const char *quote;
+    const char *row;
+    char text[200];
+
+    (void)snprintf(text, sizeof text, "['rows','by',null,null,null,%s,%s,3]",
+                   loop->cursor, loop->is_reverse ? "true" : "false");
+    row = ask(host, frame, OP_RANGE, text);
+    if (strcmp(row, "[]") == 0) {
+        return -1;
+    }
+    ck_assert_msg(row[1] == '[', "%s", row);
+    quote = strchr(row, '"');
+    (void)snprintf(loop->cursor, sizeof loop->cursor, "%.*s",
+                   (int)strcspn(quote, "]"), quote);
+    return strtol(row + 2, NULL, 10);
+}
+
+enum { LOOP_ROWS = 12 };
+
+/* What one loop must do, by the places of the rows in its direction. */
+struct expectation {
+    struct loop loop;
+    long start, cursor; /* 0 before the first row */
+    int has_passed[LOOP_ROWS];
+};
+
+static long place_of(const struct expectation *e, long key)
+{
+    const long place = model[key] * LOOP_ROWS + key;
+
+    return e->loop.is_reverse ? 1000 - place : place;
+}
+
+/* Returns the key that the loop has visited. */
+static long expect_next(const struct vt_vm_host *host,
+                        struct vt_vm_frame *frame, struct expectation *e)
+{
+    long next = -1;
+
+    for (long key = 0; key < LOOP_ROWS; key++) {
+        if (model[key] != 0 && !e->has_passed[key] &&
+            place_of(e, key) > e->cursor &&
+            (next < 0 || place_of(e, key) < place_of(e, next))) {
+            next = key;
+        }
+    }
+    ck_assert_int_eq(advance(host, frame, &e->loop), next);
+    if (next >= 0) {
+        e->cursor = place_of(e, next);
+        e->start = e->start == 0 ? e->cursor : e->start;
+    }
+    return next;
+}
+
+/* Moves or deletes the row, under the eyes of both loops. */
+static void move_at_random(const struct vt_vm_host *host,
+                           struct vt_vm_frame *frame, long key,
+                           struct expectation loops[2])
+{
+    char text[64];
+
+    for (struct expectation *e = loops; e < loops + 2; e++) {
+        e->has_passed[key] |= model[key] != 0 && place_of(e, key) >= e->start &&
+                              place_of(e, key) <= e->cursor;
+    }
+    model[key] = draw(30);
+    (void)snprintf(text, sizeof text,
+                   model[key] == 0 ? "['rows',%ld,null]" : "['rows',%ld,%ld]",
+                   key, model[key]);
+    ck_assert_str_eq(ask(host, frame, OP_PUT, text), "null");
+}
+
+static void loop_at_random(const struct vt_vm_host *host,
+                           struct vt_vm_frame *frame)
+{
+    struct expectation loops[2] = {{.loop = {"null", 0}},
+                                   {.loop = {"null", 1}}};
+
+    for (uint32_t turn = 0; turn < 60; turn++) {
+        const long which = draw(2);
+        const long key = expect_next(host, frame, &loops[which]);
+
+        if (key < 0) {
+            loops[which] = (struct expectation){.loop = {"null", draw(2) == 0}};
+            continue;
+        }
+        move_at_random(host, frame, draw(3) == 0 ? draw(LOOP_ROWS) : key,
+                       loops);
+        if (draw(8) == 0) { /* Both go on from one cursor. */
+            loops[!which] = loops[which];
+        }
+    }
+}
+
+START_TEST(loops_agree_with_a_model_while_rows_move)
+{
+    begin(BOOK("", INDEX, ""), 0);
+    memset(model, 0, sizeof model);
+    OK(run("put ['rows',0,1]\nput ['rows',1,2]\nput ['rows',2,3]"));
+    model[0] = 1;
+    model[1] = 2;
+    model[2] = 3;
+    random_state = 1;
+    h.raw = loop_at_random;
+    for (uint32_t round = 0; round < 30; round++) {
+        OK(run(NULL));
+    }
+    harness_end();
+}
+END_TEST
+
+#define MOVE                                                                   \
+    ",{'name':'move','reentrant':true,'params':[{'name':'s','type':'int32'}]}"
+#define BY_FROM(cursor)                                                        \
+    "range ['rows','by',null,null,null," cursor ",false,1]\n"
+#define FIRST_CURSOR "'ff01000000813100813000'"
+
+START_TEST(a_loop_knows_its_inner_calls_but_no_earlier_call)
+{
+    begin(BOOK("", INDEX, MOVE), 1);
+    h.scripts[1] = "put ['rows',0,5]";
+    h.scripts[2] = "put ['rows',1,1]\nput ['rows',1,7]\nfail ['No','','']";
+    OK(run(BY_FROM("null") "call [$A,['move',1]]\n" BY_FROM(FIRST_CURSOR)));
+    EXPECT_ANSWERS("[[0,1," FIRST_CURSOR "]]\nnull\nnull\n[]\n");
+    OK(run(BY_FROM(FIRST_CURSOR)));
+    EXPECT_ANSWERS("[[0,5,'ff01000000813500813000']]\n");
+
+    /* Row 1 lies behind the cursor only in the call that fails. */
+    OK(run("put ['rows',0,1]\nput ['rows',1,3]\nput ['rows',2,2]"));
+    OK(run("range ['rows','by',null,null,null,null,false,2]\n"
+           "call [$A,['move',2]]\n" BY_FROM("'ff01000000813200813200'")));
+    EXPECT_ANSWERS("[[0,1," FIRST_CURSOR "],[2,2,'ff01000000813200813200']]\n"
+                   "null\nnull\n!['No','','']\n"
+                   "[[1,3,'ff02000000813300813100']]\n");
+    harness_end();
+}
+END_TEST
+
 START_TEST(a_duplicate_changes_nothing)
 {
     begin(
@@ -603,7 +751,7 @@ START_TEST(a_stopped_migration_continues_at_its_row)
     expect_rows(700, 10, 700);
     idle();
     OK(run("get ['sum']\nrange ['rows','by',null,null,null,null,true,1]"));
-    EXPECT_ANSWERS("7\n[[699,7000,'8437303030008336393900']]\n");
+    EXPECT_ANSWERS("7\n[[699,7000,'ff010000008437303030008336393900']]\n");
     harness_end();
 }
 END_TEST
@@ -709,6 +857,8 @@ int main(void)
     const TTest *const tests[] = {
         ranges_agree_with_a_sorted_list,
         a_cursor_cannot_leave_its_range,
+        loops_agree_with_a_model_while_rows_move,
+        a_loop_knows_its_inner_calls_but_no_earlier_call,
         a_duplicate_changes_nothing,
         version_2_knows_none_of_it,
         migrate_runs_only_when_it_is_asked_for,

@@ -42,6 +42,24 @@ VT_METHOD(vt_int32_list, drain)
     return ids;
 }
 
+VT_METHOD(vt_int32_list, charge, (vt_string, customer), (vt_int, fee))
+{
+    VT_RANGE(by_customer)
+    range = {.limit = 100, .match.customer = {true, customer}};
+    VT_RANGE(by_customer) again = range;
+    vt_int32_list ids = {0};
+
+    while (vt_next_in(by_customer, &range)) {
+        vt_append(&ids, range.key.id);
+        range.value.due += fee;
+        vt_put(invoices, range.key.id, range.value);
+    }
+    while (vt_next_in(by_customer, &again)) {
+        vt_append(&ids, again.key.id);
+    }
+    return ids;
+}
+
 VT_VIEW(vt_int, due, (vt_int32, id))
 {
     return vt_get(invoices, id).due;

@@ -37,6 +37,17 @@ public class Book
         }
     }
 
+    public IEnumerable<int> Charge(string customer, long fee)
+    {
+        var ids = new List<int>();
+        foreach (var entry in invoices.By("byCustomer").Prefix(customer))
+        {
+            ids.Add(entry.Key);
+            Add(entry.Key, customer, entry.Value.Due + fee, entry.Value.Number);
+        }
+        return ids.Concat(OfCustomer(customer, null, null, false));
+    }
+
     [View] public long Due(int id) => invoices[id].Due;
     [View] public IEnumerable<int> Between(int? low, int? high, bool reverse) =>
         Keys(invoices.ByKey().From(low).Below(high), reverse);

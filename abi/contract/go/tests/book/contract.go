@@ -46,6 +46,15 @@ func (b *Book) Drain() (ids []int32) {
 	return ids
 }
 
+func (b *Book) Charge(customer string, fee int64) (ids []int32) {
+	for id, invoice := range b.byCustomer.Select(100).Match(customer).All() {
+		ids = append(ids, id)
+		invoice.Due += fee
+		b.invoices.Set(id, invoice)
+	}
+	return append(ids, b.OfCustomer(customer, nil, nil, false)...)
+}
+
 // Thin deletes the entry after each one, and adds one that the scan must reach.
 func (b *Book) Thin() (ids []int32) {
 	for id := range b.invoices.Scan(vt.Range[int32]{Limit: 100}) {

@@ -43,6 +43,16 @@ public class Book {
         return ids;
     }
 
+    public List<Integer> charge(String customer, long fee) {
+        List<Integer> ids = new ArrayList<>();
+        for (var row : invoices.index("byCustomer").prefix(customer)) {
+            ids.add(row.getKey());
+            add(row.getKey(), customer, row.getValue().due() + fee, row.getValue().number());
+        }
+        ids.addAll(ofCustomer(customer, Optional.empty(), Optional.empty(), false));
+        return ids;
+    }
+
     @View
     public long due(int id) {
         return invoices.get(id).due();

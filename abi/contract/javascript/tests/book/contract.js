@@ -14,6 +14,7 @@ export default class Book {
     remove: '(id: int32)',
     fill: '(first: int32, count: int32)',
     drain: '() -> int32[]',
+    charge: '(customer: string, fee: int) -> int32[]',
     due: 'view (id: int32) -> int',
     between: 'view (low: int32?, high: int32?, reverse: bool) -> int32[]',
     ofCustomer: 'view (customer: string, low: int?, high: int?, reverse: bool) -> int32[]',
@@ -40,6 +41,16 @@ export default class Book {
       this.remove(id - 1);
       return id;
     });
+  }
+
+  charge(prefix, fee) {
+    const ids = [];
+    for (const [id, invoice] of this.invoices.range({ index: 'byCustomer', prefix })) {
+      ids.push(id);
+      invoice.due += fee;
+      this.invoices.set(id, invoice);
+    }
+    return [...ids, ...this.ofCustomer(prefix)];
   }
 
   due(id) {

@@ -40,6 +40,14 @@ class Book(Contract):
             del self.invoices[id - 1]
         return seen
 
+    def charge(self, customer: str, fee: int) -> list[Int32]:
+        seen = []
+        for id, invoice in self.by_customer.items(customer):
+            seen.append(id)
+            invoice.due += fee
+            self.invoices[id] = invoice
+        return seen + self.of_customer(customer, None, None, False)
+
     @view
     def due(self, id: Int32) -> int:
         return self.invoices[id].due

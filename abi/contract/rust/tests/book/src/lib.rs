@@ -67,6 +67,17 @@ impl Book {
         ids
     }
 
+    pub fn charge(&mut self, customer: String, fee: i64) -> Vec<i32> {
+        let mut ids = Vec::new();
+        for (id, mut invoice) in self.by_customer.scan(100).matching(&customer) {
+            ids.push(id);
+            invoice.due += fee;
+            self.invoices.set(&id, &invoice);
+        }
+        ids.extend(self.of_customer(customer, None, None, false));
+        ids
+    }
+
     /// Deletes the entry after each one, and adds one that the scan must reach.
     pub fn thin(&mut self) -> Result<Vec<i32>> {
         let mut ids = Vec::new();
