@@ -36,8 +36,8 @@ prepare()
     [ "${VTCHAIN_STORED_VALUES:-}" != copies ] || is_checked=0
     VT_NEEDS=$work/needs awk -v is_bundle=$is_bundle -v is_checked=$is_checked \
         -v stores_objects="$1" -f "$scripts/tokens.awk" -f "$scripts/async.awk" \
-        -f "$scripts/state.awk" -f "$scripts/reach.awk" -f "$scripts/prepare.awk" \
-        <"$work/contract.js" >"$work/prepared.js"
+        -f "$scripts/state.awk" -f "$scripts/reach.awk" -f "$scripts/fields.awk" \
+        -f "$scripts/prepare.awk" <"$work/contract.js" >"$work/prepared.js"
 }
 
 # Prints the lines of locales.txt that the parts need, for American English and

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# awk -f tokens.awk -f async.awk -f state.awk -f reach.awk -f prepare.awk FILE
+# awk -f tokens.awk -f async.awk -f state.awk -f reach.awk -f fields.awk -f prepare.awk FILE
 #
 # Prints the module as it will be published. Writes the names of the files in
 # parts/ that it needs to the file $VT_NEEDS, in their order of loading, and
@@ -31,9 +31,10 @@ function list_parts(state,    dates, numbers, order, words)
     need("ranges", uses(".index( .unique( .range( .page("))
     need("messages", has_catch || uses(".catch( allSettled"))
     need("promises", uses("async Promise queueMicrotask fromAsync AsyncDisposableStack"))
-    need("strict", is_checked && stores_objects || state != "")
+    need("strict", is_checked && stores_objects || state != "" || shares_fields)
     need("copies", is_checked && stores_objects)
     need("state", state != "")
+    need("fields", shares_fields)
     need("json", uses("JSON") && has_replacer)
     need("sorting", uses(".sort( .toSorted("))
     need("dates", uses("Date"))
@@ -101,7 +102,9 @@ function visit(    i, level, until, inside)
 
 END {
     if (!lost && depth > 0) lost = line[stack[depth]]
+    if (!lost) find_functions()
     if (!lost && is_checked) find_state()
+    if (!lost) find_plain_uses()
     if (!lost) visit()
     ending = is_checked && !lost ? state_statement() : ""
     printf "" >ENVIRON["VT_NEEDS"]

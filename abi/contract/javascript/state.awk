@@ -136,7 +136,6 @@ function find_fields(body,    i, is_static, readers)
 
 function find_state(    i)
 {
-    find_functions()
     for (i = 1; i <= n; i++) {
         if (foreign[i]) continue
         find_declarations(i)

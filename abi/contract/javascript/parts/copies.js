@@ -2,7 +2,8 @@
 //
 // Fails a call that changes an object which stands for a key, and does not store it.
 // An object stands for a key from when it is read from it or stored in it, until the
-// key is deleted or gets another object.
+// key is deleted or gets another object. Storing it elsewhere does not change the key
+// that it was read from.
 //
 // Each record and list that was read is behind a proxy, which notes the first
 // change. Bytes, and objects that the call has made, cannot be wrapped, so their
@@ -22,6 +23,10 @@ const changed = new Map();
 const unwrapped = new Map();
 // The same for whole values that were stored without having been read.
 const made = new Map();
+// The entries of those changes that were stored under another key than their own.
+const stored = [];
+// The copy that the last write has put back under its own key.
+let returned;
 // From a storage and a key to the last write, which is { storage, key, get, time }.
 const lastWrites = new Map();
 let time = 0;
@@ -99,9 +104,14 @@ function wrapperOf(type) {
 // ---- Reads and writes ----
 
 function forgive(object) {
-  changed.delete(object);
+  const change = changed.get(object);
+  if (changed.delete(object) && change.copy !== returned) stored.push(change);
   const part = unwrapped.get(object);
-  if (part) part.json = stringify(object);
+  if (part) {
+    const json = stringify(object);
+    if (json !== part.json && part.copy !== returned) stored.push(part);
+    part.json = json;
+  }
   const whole = made.get(object);
   if (whole) whole.json = stringify(object);
 }
@@ -121,6 +131,8 @@ function written(storage, get, key, value) {
   lastWrites.set(idOf(storage, key), write);
   if (!isObject(value)) return;
   let copy = copies.get(value);
+  // This only saves gas. Keys of several parts are left to checkOwnKey.
+  returned = copy?.storage === storage && key.length < 2 && copy.key[0] === key[0] ? copy : undefined;
   copy?.suspects?.forEach(forgive);
   forgive(value);
   if (changed.size + unwrapped.size > 0) forEachPart(value, forgive);
@@ -160,28 +172,34 @@ loader.watch = (storage, type, description) => {
   if (description) watchWrites(storage, get);
 };
 
-// The copy's read and writes, of those keys that it still stands for.
-function placesOf(copy) {
-  const places = [...(copy.storage ? [copy] : []), ...(copy.writes ?? [])];
-  return places.filter((place) => {
-    const { storage, key } = place;
-    // A migration has replaced an old object with a scalar, whose writes are not watched.
-    if (!Object.hasOwn(storage.home, 'delete')) return isObject(storage.peek(...key));
-    return (lastWrites.get(idOf(storage, key))?.time ?? 0) <= place.time;
-  });
+// Has nothing written the key since this read or write?
+function isLatest(place) {
+  const { storage, key } = place;
+  // A migration has replaced an old object with a scalar, whose writes are not watched.
+  if (!Object.hasOwn(storage.home, 'delete')) return isObject(storage.peek(...key));
+  return (lastWrites.get(idOf(storage, key))?.time ?? 0) <= place.time;
+}
+
+function report({ storage, key }, at, problem, isCertain) {
+  const message = `the value of ${storage.name}${key.length > 0 ? stringify(key) : ''} is a copy, which was changed ` +
+    `and ${problem}, or change a copy of it. "stored_values = copies" under [contract] in ` +
+    'contract.ini turns this check off.';
+  if (isStrict || isCertain) throw Object.assign(at, { name: 'UnstoredChange', message });
+  chain.log(`${loader.origin(at)}: warning: ${message}`);
+}
+
+// Older sources may rightly use a row as the pattern for another one.
+function checkOwnKey({ copy, at }) {
+  if (!copy.storage || !isLatest(copy) || stringify(copy.get(...copy.key)) === stringify(copy.value)) return;
+  report(copy, at, 'stored only under another key. Set or delete its own key', false);
 }
 
 function check({ copy, at }) {
-  const places = placesOf(copy);
+  const places = [...(copy.storage ? [copy] : []), ...(copy.writes ?? [])].filter(isLatest);
   // The change may have been undone, or stored under another spelling of the key.
   if (places.length === 0 || places.some(({ get, key }) => stringify(get(...key)) === stringify(copy.value))) return;
-  const { storage, key } = places.at(-1);
-  const message = `the value of ${storage.name}${key.length > 0 ? stringify(key) : ''} is a copy, which was changed ` +
-    'and not stored. Store it with set(), or change a copy of it. "stored_values = copies" under [contract] in ' +
-    'contract.ini turns this check off.';
   // Older sources may rightly reuse an object that they have made and stored.
-  if (isStrict || copy.storage) throw Object.assign(at, { name: 'UnstoredChange', message });
-  chain.log(`${loader.origin(at)}: warning: ${message}`);
+  report(places.at(-1), at, 'not stored. Store it with set()', Boolean(copy.storage));
 }
 
 function checkMade() {
@@ -201,6 +219,7 @@ loader.wrappers.push((invoke, { view }) => (view ? invoke : (input) => {
     changed.forEach(check);
     unwrapped.forEach((entry, object) => entry.json === stringify(object) || check(entry));
     checkMade();
+    if (stored.length > 0) stored.forEach(checkOwnKey);
   }
   return result;
 }));

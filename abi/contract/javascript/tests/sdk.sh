@@ -58,6 +58,44 @@ const started = Date.now();
 export default class A {}
 END
 
+refused 'contract.js:4: TypeError: Paid is not a plain value or a function. It is an event' <<'END'
+import { event } from 'vtchain';
+export default class A {
+  static methods = { f: '()' };
+  f() { this.Paid({}); }
+  Paid = event({});
+}
+END
+
+# An older source gets a warning for each line that a new one would be refused for.
+project misuse <<'END'
+import { cell, map } from 'vtchain';
+class Form { open = Boolean(1); check() { return this.open ? 1 : 0; } }
+export default class A {
+  static methods = { f: '(a: bool)' };
+  open = cell('bool');
+  rows = map('int', 'int');
+  f(a) {
+    if (!this.open) return; // wrong
+    if (a && (this.open)) a = 1; // wrong
+    a = [1].some(() => a === this.open); // wrong
+    a = this.open ? 1 : 2; // wrong
+    for (const key in this.rows) a = key; // wrong
+    a = Object.keys(this.rows); // wrong
+    a = this.open.get() ? this.rows : this.open;
+    for (const row of this.rows) a = (a || this.rows).get(row[0]);
+    if (Object.is(a, this.rows) || typeof this.open === 'object') new Form().check();
+  }
+}
+END
+! "$vtchain" contract build "$tmp/misuse" >"$tmp/log" 2>&1 || fail "a tested cell builds"
+grep -q 'contract.js:8: TypeError: open is not a plain value' "$tmp/log" || fail "no error about open"
+as_old misuse
+printf '%s\n' 'deploy it' 'call it f true' >"$tmp/misuse/misuse.test"
+expect 0 '' "$vtchain" contract test "$tmp/misuse"
+[ "$(sed -n 's/.*contract.js:\([0-9]*\): warning.*/\1/p' "$tmp/log" | sort -nu)" = \
+    "$(sed -n '/wrong/=' "$tmp/misuse/contract.js")" ] || fail "the warnings are at other lines"
+
 project book "$sdk/tests/book"
 project book2 "$sdk/tests/book2"
 echo 'data_version = 2' >>"$tmp/book2/contract.ini"
@@ -72,10 +110,11 @@ sed -f "$tmp/places.sed" "$sdk/tests/effects/effects.test" >"$tmp/effects/effect
 expect 0 '' "$vtchain" contract test "$tmp/effects"
 as_old effects
 printf '%s\n' 'deploy it' 'call it change field => error UnstoredChange' \
-    'call it reuse nothing' 'call it remember variable' \
-    'ask it shuffle => "1,3,2,5,4"' >"$tmp/effects/effects.test"
+    'call it reuse nothing' 'call it remember variable' 'call it change copied' \
+    'ask it confuse size => "undefined"' 'ask it shuffle => "1,3,2,5,4"' >"$tmp/effects/effects.test"
 expect 0 'contract.js:4: warning: visits was changed' "$vtchain" contract test "$tmp/effects"
 grep -q 'warning: the value of orders' "$tmp/log" || fail "no warning about a reused object"
+grep -q 'warning: .* another key' "$tmp/log" || fail "no warning about a copied row"
 echo 'stored_values = copies' >>"$tmp/effects/contract.ini"
 printf '%s\n' 'deploy it' 'call it change field' 'call it remember variable' >"$tmp/effects/effects.test"
 expect 0 '' "$vtchain" contract test "$tmp/effects"

@@ -36,6 +36,14 @@ export default class A {
 }
 END
 
+refused 'contract.ts:4: TypeError: open is not a plain value' <<'END'
+import { cell } from 'vtchain';
+export default class A {
+  open = cell<boolean>();
+  f(): boolean { return !this.open; }
+}
+END
+
 # The compiler itself would list "b" first.
 project unions <<'END'
 import { first } from '@lib/first';

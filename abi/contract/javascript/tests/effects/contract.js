@@ -58,6 +58,7 @@ export default class Effects {
     remember: '(how: string) -> int32', walk: '(how: string) -> int32[]', drop: 'reentrant (key: int32)',
     sort: '(how: string) -> string', reuse: '(how: string)', digest: 'view (how: string) -> int32',
     hide: '(how: string) -> int32', rare: '() -> string', shuffle: 'view () -> string',
+    confuse: 'view (how: string) -> string',
   };
 
   static made = 0; // fails: static
@@ -106,13 +107,14 @@ export default class Effects {
     if (how === 'copy') structuredClone(order).lines.pop();
     if (how === 'freeze') [order, order.lines].forEach(Object.freeze);
     if (how === 'undone') order.lines.push(order.lines.pop());
-    if (!['stored', 'spread', 'moved', 'deleted', 'again', 'added'].includes(how)) return;
+    if (!['stored', 'spread', 'moved', 'copied', 'deleted', 'again', 'added'].includes(how)) return;
     const extra = { count: 5 };
     order.extra = extra; // fails: added
     if (how === 'spread') this.orders.set('a', { ...order });
-    else if (how === 'moved') this.archive.set([order]);
+    else if (how === 'moved' || how === 'copied') this.archive.set([order]);
     else if (how === 'deleted') this.orders.delete('a');
     else this.orders.set('a', order);
+    if (how === 'moved') this.init();
     if (how === 'again') order.paid = true; // fails: again
     if (how === 'added') extra.count++;
   }
@@ -127,6 +129,13 @@ export default class Effects {
     order.lines.push({ count: 1 }); // fails: pushed
     if (how === 'store') this.orders.set('b', order);
     if (how === 'nest') this.archive.set([order]);
+  }
+
+  confuse(how) {
+    const { total, rows } = this;
+    if (how === 'compare') return `${total > 0n}`; // fails: compare
+    if (how === 'keys') rows.keys();
+    return how === 'nothing' ? `${rows.get(1)}` : `${rows[how]}`; // fails: missing
   }
 
   digest(how) {
