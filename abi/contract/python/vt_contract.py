@@ -9,6 +9,18 @@ from vtchain import _camel_case, _decode_stored, _host, _plain, _request, _send
 
 FLAGS = ("view", "payable", "reentrant", "internal")
 MESSAGE_MAX = 1000
+# The node refuses other results too, but it does not know the method's line.
+BOUNDS = {
+    "int32": (-(1 << 31), 1 << 31),
+    "int": (-(1 << 63), 1 << 63),
+    "amount": (0, 1 << 128),
+}
+# For the errors in which the interpreter names one of these classes.
+ADVICE = {
+    "'Cell'": ". Use get(), set() or delete().",
+    "'Map'": ". Use [], in, del, get() or items(), and count its rows in a Cell.",
+    "'Index'": ". Use items(), first() or page().",
+}
 
 # The module vt_reflect or vt_micropython.
 reader: Any = None
@@ -58,6 +70,7 @@ class Method:
         self.run = getattr(contract, function.name)
         self.where = function.where
         self.returns = result is not None
+        self.bounds = BOUNDS.get(result[0].rstrip("?")) if result else None
         self.is_checked = "view" not in function.decorators and checks_changes()
         self.parameters = []
         self.described: dict[str, Any] = {
@@ -92,13 +105,21 @@ class Method:
             elif value is not None:
                 kwargs[parameter.name] = self.decode(decode, value)
         vtchain._is_checking = self.is_checked
+        vtchain._method_place = self.where
         result = self.run(*args, **kwargs)
         if type(result).__name__ == "generator":
             raise TypeError("a method cannot be a generator. Return a list.")
+        if self.bounds and type(result) is int:
+            low, high = self.bounds
+            if not low <= result < high:
+                raise TypeError(
+                    f"the result {result} is not from {low} to {high - 1}. For other "
+                    "numbers, declare it as BigInt."
+                )
         # Dropping the result also reveals a coroutine that nothing has awaited.
         result = [_plain(result)] if self.returns else None
         reader.check_call(self.where)
-        vtchain._check_effects(self.where)
+        vtchain._check_effects()
         if result:
             _send(vtchain._RETURN, _host.dumps(result))
 
@@ -178,12 +199,19 @@ def contract_class() -> Any:
     return leaves[0]
 
 
+def message_of(error: BaseException) -> str:
+    text = str(error)[:MESSAGE_MAX]
+    if isinstance(error, (TypeError, AttributeError)):
+        text += "".join([ADVICE[kind] for kind in ADVICE if kind in text][:1])
+    return text
+
+
 def fail(error: BaseException, method: Method) -> None:
     name = isinstance(error, vtchain.ContractError) and error.name
     _request(
         vtchain._FAIL,
         name or type(error).__name__,
-        str(error)[:MESSAGE_MAX],
+        message_of(error),
         getattr(error, "_where", None) or _host.origin(error) or method.where,
     )
 

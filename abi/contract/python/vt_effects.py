@@ -15,6 +15,7 @@ from copy import copy
 from enum import Enum
 from functools import cached_property
 from opcode import opmap
+from operator import length_hint
 from types import CodeType, FunctionType, ModuleType, SimpleNamespace
 from typing import Any, Iterator
 
@@ -50,6 +51,8 @@ class Variables:
         self.extensible: list[tuple[str, object, set[str]]] = []
         self.namespaces: list[Any] = []
         self.sizes: list[int] = []
+        # The functions to whose attributes the source assigns.
+        self.targets: set[FunctionType] = set()
 
     def add_attribute(self, label: str, owner: object, name: str) -> None:
         value = getattr(owner, name, MISSING)
@@ -71,8 +74,14 @@ class Variables:
         self.sizes.append(len(vars(owner)))
 
     def add_function(self, function: FunctionType) -> None:
+        code = function.__code__
+        # Watching every function for new attributes would cost each call too much.
+        is_target = function in self.targets or code.co_name in code.co_freevars
+        if is_target or any(is_variable(*each) for each in vars(function).items()):
+            self.add_namespace(f"{function.__name__}.", function)
+            self.add_extensible(f"{function.__name__}.", function)
         cells = function.__closure__ or ()
-        for name, cell in zip(function.__code__.co_freevars, cells):
+        for name, cell in zip(code.co_freevars, cells):
             with suppress(ValueError):  # an empty cell
                 if is_variable(name, cell.cell_contents):
                     self.add_attribute(name, cell, "cell_contents")
@@ -91,7 +100,7 @@ class Variables:
         if isinstance(value, (list, dict, deque, tuple)):
             for item in value.values() if isinstance(value, dict) else value:
                 self.add(label, item)
-        elif isinstance(value, (itertools.count, random.Random)):
+        elif isinstance(value, random.Random) or is_iterator(value):
             self.sequences.append((value, position(value)))
         elif type(value) in self.classes and not isinstance(value, Enum):
             slots = getattr(value, "__slots__", ())
@@ -134,8 +143,23 @@ def is_variable(name: str, value: object) -> bool:
     return not (is_code or is_sdk or is_module or name.startswith("__"))
 
 
-def position(sequence: Any) -> object:
-    return sequence.getstate() if type(sequence) is random.Random else repr(sequence)
+def is_iterator(value: object) -> bool:
+    kind = type(value)
+    return kind.__module__ in ("builtins", "itertools") and hasattr(kind, "__next__")
+
+
+def position(sequence: Any, outer: tuple[int, ...] = ()) -> object:
+    """An iterator hides its position, but what it refers to shows when it moves."""
+    if type(sequence) is random.Random:
+        return sequence.getstate()
+    if isinstance(sequence, (itertools.count, random.Random)):
+        return repr(sequence)
+    if not is_iterator(sequence) or id(sequence) in outer:
+        return sequence
+    frame = getattr(sequence, "gi_frame", None)
+    outer += (id(sequence),)
+    parts = [position(part, outer) for part in gc.get_referents(sequence)]
+    return frame and frame.f_lasti, length_hint(sequence), parts
 
 
 def without_defaults(container: Any) -> Any:
@@ -153,13 +177,30 @@ def all_code(code: CodeType) -> Iterator[CodeType]:
             yield from all_code(constant)
 
 
+def operand(operations: bytes, operands: bytes, at: int) -> int:
+    is_wide = operations[at - 1] == opmap["EXTENDED_ARG"]
+    return operands[at] + (operands[at - 1] << 8 if is_wide else 0)
+
+
 def names_used(code: CodeType, operation: str) -> Iterator[str]:
     """Yields the names that are operands of an operation. dis would take too long."""
     operations, operands = code.co_code[::2], code.co_code[1::2]
     at = -1
     while (at := operations.find(opmap[operation], at + 1)) >= 0:
-        is_wide = operations[at - 1] == opmap["EXTENDED_ARG"]
-        yield code.co_names[operands[at] + (operands[at - 1] << 8 if is_wide else 0)]
+        yield code.co_names[operand(operations, operands, at)]
+
+
+def assigned_globals(code: CodeType) -> Iterator[str]:
+    """Yields the `name` of each `name.attribute = value`, or more for setattr."""
+    if "setattr" in code.co_names:
+        yield from code.co_names
+    operations, operands = code.co_code[::2], code.co_code[1::2]
+    padding = bytes([opmap["CACHE"], opmap["EXTENDED_ARG"]])
+    at = -1
+    while (at := operations.find(opmap["STORE_ATTR"], at + 1)) >= 0:
+        load = len(operations[:at].rstrip(padding)) - 1
+        if operations[load] == opmap["LOAD_GLOBAL"]:
+            yield code.co_names[operand(operations, operands, load) >> 1]
 
 
 def check_generators(statements: list[Any], file: str, names: set[str]) -> None:
@@ -202,7 +243,7 @@ def watch(found: Variables, classes: list[type]) -> None:
     for each in gc.get_objects():
         if type(each) is FunctionType and _host.is_own(each.__code__.co_filename):
             found.add_function(each)
-    if found.names or found.containers:
+    if found.names or found.containers or found.extensible:
         variables = found
         for cls in classes:
             found.add_extensible(f"{cls.__name__}.", cls)
@@ -223,6 +264,9 @@ def prepare(classes: list[type]) -> None:
             for code in codes:
                 for name in names_used(code, "STORE_GLOBAL"):
                     found.add_attribute(name, modules[file], name)
+                for value in map(vars(modules[file]).get, assigned_globals(code)):
+                    if type(value) is FunctionType:
+                        found.targets.add(value)
         _host.sources[file] = ""  # which would otherwise be in the image twice
     watch(found, classes)
     # With a seed from the top level, every call would draw the same numbers.

@@ -10,7 +10,7 @@ from enum import Enum
 from typing import Any, Callable
 
 from vt_model import DeclarationError, Variable, split
-from vtchain import _camel_case, _host, _plain
+from vtchain import _camel_case, _host, _plain, _records
 
 
 def same(value: Any) -> Any:
@@ -123,6 +123,7 @@ def declare_record(name: str, cls: Any) -> None:
     # A record may refer to itself, so it is known before its fields are.
     known[name] = (cls.__name__, reader.decoder(cls, steps))
     cls._keys = [(field.name, _camel_case(field.name)) for field in fields]
+    _records[cls] = ({field.name for field in fields}, known[name][1])
     for field in fields:
         steps.append((_camel_case(field.name), parse_variable(field)[1]))
     shown = describe_fields(cls)

@@ -32,6 +32,7 @@ _PAGE_ROWS = 64
 
 _host: Any = __import__("vt_boot")
 _running = False
+_method_place = ""
 _is_decoding_stored = False
 _flags_applied: list[tuple[str, Any]] = []
 
@@ -40,6 +41,10 @@ _is_checking = False
 _copies: dict[int, _Copy] = {}
 # The copies inside the value that is being stored.
 _storing: list[_Copy] = []
+# By the class of a record: the attributes that may be there, and its decoder.
+_records: dict[type, tuple[set[str], Callable[[Any], Any]]] = {}
+# The copy that is being checked after the method has returned.
+_examined: _Copy | None = None
 _unemitted: dict[int, tuple[Event, str | None]] = {}
 
 
@@ -70,8 +75,32 @@ def _plain(value: Any) -> Any:
     if kind is bytes or kind is bytearray:
         return hexlify(value).decode()
     if hasattr(kind, "_keys"):
-        return {key: _plain(getattr(value, name)) for name, key in kind._keys}
+        plain = {key: _plain(getattr(value, name)) for name, key in kind._keys}
+        if _examined and kind in _records:
+            if not _records[kind][0].issuperset(getattr(value, "__dict__", ())):
+                _check_attributes(value, plain, _examined.where)
+        return plain
     return _plain_other(value)
+
+
+def _check_attributes(record: Any, plain: Any, where: str | None) -> None:
+    """Only fields are kept. A constructor or a cached_property makes its own again."""
+    kind = type(record)
+    known, decode = _records[kind]
+    for name in [name for name in record.__dict__ if name not in known]:
+        known.add(name)
+        if name[0] == "_" or hasattr(getattr(kind, name, None), "__get__"):
+            continue
+        try:
+            if name in _decode_stored(decode, plain).__dict__:
+                continue
+        except Exception:
+            continue  # The constructor refuses these values, so nothing is known.
+        message = (
+            f"{kind.__name__} has no field {name}, so its value would be lost. "
+            "Correct the name, declare the field, or start the name with _."
+        )
+        _object(_lost("UnstoredChange", where, message))
 
 
 def _plain_other(value: Any) -> Any:
@@ -122,20 +151,22 @@ def _lost(name: str, where: str | None, message: str) -> ContractError:
     return error
 
 
-def _object(error: ContractError) -> None:
+def _object(error: Exception) -> None:
     """Without `stored_values` the build adds vt_warn, and the call goes on."""
     if "vt_warn" not in _host.sources:
         raise error
-    chain.log(f"{getattr(error, '_where')}: warning: {error}")
+    where = getattr(error, "_where", None) or _host.here() or _method_place
+    chain.log(f"{where}: warning: {error}")
 
 
 class _Copy:
     """A mutable value that stands for keys, and its state when it was last stored."""
 
-    def __init__(self, value: Any, saved: Any, is_new: bool) -> None:
+    def __init__(self, value: Any, saved: Any, is_new: bool, home: str = "") -> None:
+        self.home = home  # the key that it was read from, until that is written
         self.places: list[str] = []
         self.value = value
-        self.saved = saved
+        self.saved = self.first = saved
         self.is_new = is_new
         self.where = _host.here()
         _copies[id(value)] = self
@@ -151,12 +182,14 @@ class _Copy:
             return None
 
 
-def _check_effects(method_place: str) -> None:
+def _check_effects() -> None:
+    global _examined
     for copy in _copies.values():
+        _examined = copy
         if copy.state() != copy.saved:
             error = _lost(
                 "UnstoredChange",
-                copy.where or method_place,
+                copy.where,
                 f"the value of {copy.places[-1]} is a copy, which was changed and not "
                 "stored. Store it again, or change a copy.deepcopy() of it.",
             )
@@ -164,10 +197,17 @@ def _check_effects(method_place: str) -> None:
             if not copy.is_new:
                 raise error
             _object(error)
+        elif copy.home and copy.saved != copy.first:
+            # Older sources may rightly use a row as the pattern for another one.
+            message = (
+                f"the value of {copy.home} was changed and stored only under another "
+                "key. Write or delete its own key, or change a copy.deepcopy() of it."
+            )
+            _object(_lost("UnstoredChange", copy.where, message))
     for event, where in _unemitted.values():
         name = type(event).__name__
         message = f"a {name} was made without .emit()."
-        _object(_lost("UnemittedEvent", where or method_place, message))
+        _object(_lost("UnemittedEvent", where, message))
 
 
 def _flag(name: str) -> Callable[[T], T]:
@@ -224,7 +264,31 @@ class Remote:
         self._options = (amount, asset, gas)
 
 
-class _Storage:
+class _Handle:
+    """A Cell, a Map or an Index, which must not pass for the value that it holds."""
+
+    def _misused(self) -> None:
+        # Older sources may rightly test a variable that holds a storage or None.
+        _object(TypeError(f"a '{type(self).__name__}' is not a plain value"))
+
+    def __bool__(self) -> bool:
+        self._misused()
+        return True
+
+    def __eq__(self, other: object) -> bool:
+        if not isinstance(other, _Handle):
+            self._misused()
+        return self is other
+
+    def __hash__(self) -> int:
+        return id(self)
+
+    def __str__(self) -> str:
+        self._misused()
+        return repr(self)
+
+
+class _Storage(_Handle):
     # Scans drop the rows that they have buffered when one of these counts changes.
     _calls = 0
     _writes: dict[str, int] = {}
@@ -249,12 +313,22 @@ class _Storage:
     def _decode(self, key: tuple[Any, ...], stored: Any) -> Any:
         value = _decode_stored(self._decoders[-1], stored)
         if self._is_mutable and _is_checking:
-            _Copy(value, _plain(value), False).stand_for(self._place(key))
+            place = self._place(key)
+            _Copy(value, _plain(value), False, place).stand_for(place)
         return value
 
     def _get(self, key: tuple[Any, ...], default: Any) -> Any:
         value = _request(_GET, self._name, *key)
-        return default if value is None else self._decode(key, value)
+        if value is not None:
+            return self._decode(key, value)
+        if self._is_mutable and _is_checking and default is not None:
+            place = self._place(key)
+            copy = _copies.get(id(default))
+            if not copy:
+                copy = _Copy(default, None, True, place)
+                copy.saved = copy.first = copy.state()
+            copy.stand_for(place)
+        return default
 
     def _put(self, key: tuple[Any, ...], value: Any) -> None:
         _storing.clear()
@@ -273,6 +347,8 @@ class _Storage:
                 copy.stand_for(place)
             for each in released:
                 each.places.remove(place)
+                if each.home == place:
+                    each.home = ""
                 if not each.places:
                     del _copies[id(each.value)]
 
@@ -406,7 +482,7 @@ class Map(_Storage, Generic[K, V]):
                     break
 
 
-class Index(Generic[K, V]):
+class Index(_Handle, Generic[K, V]):
     """The rows of the Map named `of`, in the order of some fields of their values."""
 
     _map: Map[K, V]

@@ -17,7 +17,7 @@ project cpython "$sdk/tests/cpython"
 expect 0 '' "$vtchain" contract test "$tmp/cpython"
 
 project old <<'END'
-from vtchain import Cell, Contract; from records import Line
+from vtchain import Cell, Contract, Map; from records import Line
 memo = {}
 class A(Contract):
     def f(self) -> int:
@@ -31,6 +31,17 @@ class A(Contract):
         line.count, line.limit = 3, None
         self.line.set(line)
         return self.line.get()
+    lists: Map[int, list[int]]
+    def h(self) -> int:
+        self.lists.get(3, []).append(1)
+        self.lists[1] = [1]
+        pattern = self.lists[1]
+        pattern.append(2)
+        self.lists[2] = pattern
+        line = Line(1, 1)
+        line.note = 1
+        self.line.set(line)
+        return len((self.lists or None)[2])
 END
 cat >"$tmp/old/records.py" <<'END'
 from dataclasses import dataclass
@@ -42,16 +53,22 @@ class Line:
     limit: int | None = None
     def __post_init__(self):
         self.due += 1
+        self.is_late = self.due > 9
         self.total = 10 * self.count
         self.limit = self.limit or 100
 END
 as_old old
 call='call c g {"due": 1, "count": 1} => {"due": 2, "count": 3,'
-printf '%s\n' 'deploy c' 'call c f => 2' "$call"' "total": 30, "limit": 100}' >"$tmp/old/old.test"
+printf '%s\n' 'deploy c' 'call c f => 2' 'call c h => 2' \
+    "$call"' "total": 30, "limit": 100}' >"$tmp/old/old.test"
 expect 0 'old.vtc runs on MicroPython' "$vtchain" contract build "$tmp/old"
 expect 0 'contract.py:4: warning: memo was changed' "$vtchain" contract test "$tmp/old"
 grep -q 'contract.py:6: warning: the value of items' "$tmp/log" || fail "no warning about items"
 grep -q 'records.py:3: warning: .* total' "$tmp/log" || fail "no warning about total"
+for warning in '17: warning: the value of lists.3' '19: warning: .* another key' \
+    '24: warning: Line has no field note' "25: warning: a 'Map' is not"; do
+    grep -q "contract.py:$warning" "$tmp/log" || fail "no contract.py:$warning"
+done
 ! grep -q MicroPython "$tmp/log" || fail "the test warns about MicroPython"
 
 # refused_class TEXT: standard input is the body of a contract, from line 3.

@@ -187,6 +187,14 @@ class Checks(Contract):
             step()
         if what == "default":
             remember(what)
+        if what == "generator":
+            next(tickets)
+        if what == "iterator":
+            next(turns)
+        if what == "function":
+            without_wraps.calls += 1
+        if what == "mark":
+            remember.last = what
         return audit.size
 
     async def _check(self) -> None:
@@ -198,3 +206,13 @@ class Checks(Contract):
             cycle = [[] for _ in range(50)]
             cycle += [cycle, bytes(1 << 20)]
         return len(cycle)
+
+
+def issue():
+    yield from range(100)
+
+
+tickets = issue()
+next(tickets)
+turns = itertools.cycle("ab")
+without_wraps.calls = 0

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 from dataclasses import dataclass
+from typing import Any
 
 from vtchain import Cell, Contract, Event, Map, view
 
@@ -30,9 +31,12 @@ class Effects(Contract):
         order.lines.append(1)
         if then == "store":
             self.orders[0] = order
-        if then == "archive":
+        if then.startswith("archive"):
             self.archive.set([order])
-        if then == "delete":
+        if then == "misplace":
+            self.orders[1] = order
+            self.orders[1] = Order(False, [])
+        if then.endswith("delete"):
             del self.orders[0]
         if then == "undo":
             order.lines.pop()
@@ -51,6 +55,33 @@ class Effects(Contract):
             self.orders[1] = order
         if then == "assign":
             setattr(self.archive, "value", [order])
+
+    def mistype(self, name: str, then: str) -> None:
+        order = self.orders[1]
+        setattr(order, name, True)
+        if then == "store":
+            self.orders[1] = order
+
+    def start(self, then: str) -> None:
+        order = self.orders.get(9, Order(False, []))
+        order.paid = then != "read"
+        if then == "store":
+            self.orders[9] = order
+            del self.orders[9]
+
+    def confuse(self, how: str) -> int:
+        orders: Any = self.orders
+        if how == "test" and not self.archive or how == "compare" and orders != 0:
+            return 0
+        if how == "format":
+            return len(f"{self.archive}")
+        if how == "count":
+            return len(orders)
+        if how == "values":
+            orders.values()
+        if how == "overflow":
+            return 1 << 63
+        return len(list(orders)) if orders == self.orders and {orders} else 0
 
     def pay_all(self) -> None:
         for _, order in self.orders.items():
