@@ -248,6 +248,13 @@ has "$err" "migrate does not run"
 sed -i 's/^data_version = 3/data_version = 4/' list/contract.ini
 refused 1 "use --run-migrate" vtchain contract upgrade list list 5
 expect 0 vtchain contract upgrade list list 5 --run-migrate
+sed -i -e "s/ migrate: '(n: int32)',/ migrateRows: 'internal (key: int32, old: int32) -> int32?',/" \
+    -e 's/^  migrate(n) {}/  migrateRows(key, old) { return key == 2 ? null : old; }/' list/contract.js
+sed -i 's/^data_version = 4/data_version = 5/' list/contract.ini
+refused 1 "name it migrateRowsV5" vtchain contract upgrade list list
+sed -i 's/migrateRows\([:(]\)/migrateRowsV5\1/' list/contract.js
+expect 0 vtchain contract upgrade list list
+has "$err" "has deleted 1 row"
 
 echo "== the governors award a payment that nobody can spend"
 nobody=vt1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqysfc409

@@ -420,9 +420,13 @@ function declareMethod(contract, name, signature) {
     throw new TypeError(`${name} cannot be a generator. Return an array.`);
   }
   const described = parseSignature(name, signature);
-  const finish = described.returns
+  let finish = described.returns
     ? (decoderOf(described.returns) === BigInt ? returnInteger : returnAny)
     : undefined;
+  // The node refuses a converter that returns nothing, and deletes the row for null.
+  if (finish && described.internal && name.toLowerCase().startsWith('migrate')) {
+    finish = (result) => result === undefined || returnAny(result);
+  }
   const decode = described.params.map(({ type }) => decoderOf(type));
   let invoke = invoker(contract, name, decode);
   for (const wrap of loader.wrappers) invoke = wrap(invoke, described, contract);

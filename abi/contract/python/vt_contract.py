@@ -87,13 +87,21 @@ class Method:
         if result:
             self.described["returns"] = result[0]
         self.described.update({f: True for f in function.decorators if f in FLAGS})
-        stem = self.described["name"].rstrip("0123456789")
+        stem = self.described["name"].lower().rstrip("0123456789")
         self.is_converter = (
-            stem[:7] + stem[-1] == "migrateV" and "internal" in function.decorators
+            stem[:7] + stem[-1] == "migratev" and "internal" in function.decorators
         )
 
     def decode(self, decode: Callable[[Any], Any], raw: Any) -> Any:
         return _decode_stored(decode, raw) if self.is_converter else decode(raw)
+
+    def encode(self, result: Any) -> list[Any]:
+        # The node refuses a converter that returns nothing, and deletes for null.
+        if self.is_converter and result is None:
+            return []
+        if self.is_converter and result is vtchain.DELETE_ROW:
+            return [None]
+        return [_plain(result)]
 
     def call(self, values: list[Any]) -> None:
         args: list[Any] = []
@@ -117,7 +125,7 @@ class Method:
                     "numbers, declare it as BigInt."
                 )
         # Dropping the result also reveals a coroutine that nothing has awaited.
-        result = [_plain(result)] if self.returns else None
+        result = self.encode(result) if self.returns else None
         reader.check_call(self.where)
         vtchain._check_effects()
         if result:

@@ -19,6 +19,10 @@ Address = str
 Asset = str
 DecimalStr = str
 
+# A converter returns this to delete its row. None would not do, because it is also
+# the result of a forgotten `return`.
+DELETE_ROW: Any = object()
+
 K = TypeVar("K")
 V = TypeVar("V")
 T = TypeVar("T")

@@ -148,6 +148,14 @@ function enumValues(type, parts) {
 
 // ---- The class ----
 
+// A converter returns null to delete its row, because undefined may be a forgotten return.
+function describeResult(type, node, name) {
+  const deletes = /^migrate./i.test(name) && has(type, 'Union') && membersOf(type).some((part) => has(part, 'Null'));
+  return deletes
+    ? `${describe(type.getNonNullableType(), node, `${name}Result`)}?`
+    : describe(type, node, `${name}Result`);
+}
+
 function describeMethod(symbol, node) {
   const [signature, ...overloads] = typeOf(symbol, node).getCallSignatures();
   if (!signature || overloads.length > 0) {
@@ -168,7 +176,7 @@ function describeMethod(symbol, node) {
   });
   const returns = has(result, 'VoidLike') || has(result, 'Never')
     ? ''
-    : ` -> ${describe(result, node, `${symbol.name}Result`)}`;
+    : ` -> ${describeResult(result, node, symbol.name)}`;
   const flags = symbol.getJsDocTags(checker).map(({ name }) => name)
     .filter((name) => FLAGS.includes(name));
   return [...flags, `(${params.join(', ')})${returns}`].join(' ');

@@ -119,6 +119,15 @@ static int keeps_reached_types(struct comparison *c)
     return is_kept;
 }
 
+/* The next version need not keep such a method. */
+static int is_for_one_version(const struct vt_interface *interface,
+                              const struct vt_declaration *method)
+{
+    return vt_view_eq(method->name, vt_view_str("init")) ||
+           vt_view_eq(method->name, vt_view_str("migrate")) ||
+           (interface->data_version > 0 && method->converts_to > 0);
+}
+
 vt_status vt_interface_check_upgrade(const struct vt_interface *old,
                                      const struct vt_interface *next,
                                      struct vt_err *err)
@@ -129,15 +138,34 @@ vt_status vt_interface_check_upgrade(const struct vt_interface *old,
     for (uint32_t i = 0; is_kept && i < old->methods.count; i++) {
         const struct vt_declaration *method = &old->methods.items[i];
 
-        is_kept = vt_view_eq(method->name, vt_view_str("init")) ||
-                  vt_view_eq(method->name, vt_view_str("migrate")) ||
-                  (old->data_version > 0 && method->converts_to > 0) ||
+        is_kept = is_for_one_version(old, method) ||
                   keeps(&c, "method", method, &next->methods);
     }
     for (uint32_t i = 0; is_kept && i < old->storage.count; i++) {
         is_kept = keeps(&c, "storage", &old->storage.items[i], &next->storage);
     }
     return is_kept && keeps_reached_types(&c) ? VT_OK : VT_E_INVALID;
+}
+
+int vt_interface_keeps_inputs(const struct vt_interface *old,
+                              const struct vt_interface *next)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct comparison c = {.old = old, .next = next, .err = &err};
+
+    for (uint32_t i = 0; i < old->methods.count; i++) {
+        const struct vt_declaration *was = &old->methods.items[i];
+        const struct vt_declaration *is =
+            vt_declaration_find(&next->methods, was->name);
+
+        if (!is_for_one_version(old, was) &&
+            (was->flags & VT_METHOD_VIEW) == 0 &&
+            (is == NULL || (is->flags & VT_METHOD_VIEW) != 0 ||
+             !keeps_members(&c, was, is, 0))) {
+            return 0;
+        }
+    }
+    return keeps_reached_types(&c);
 }
 
 /* ---- migrations ---------------------------------------------------------- */
@@ -281,7 +309,9 @@ static vt_status check_versions(const struct vt_upgrade *u, struct vt_err *err)
                           "it, or set data_version = 2 and use --run-migrate "
                           "if it must run");
     }
-    return VT_OK;
+    return returns || u->next->data_version == 0
+               ? VT_OK
+               : vt_upgrade_check_names(u, version + 1, err);
 }
 
 uint32_t vt_upgrade_judge(struct vt_upgrade *u, struct vt_err *err)

@@ -81,28 +81,41 @@ static struct vt_declaration *find_storage(const struct vt_interface *interface,
     return count == 1 ? found : NULL;
 }
 
-/* These return NULL, or what is wrong. */
-static const char *check_signature(const struct vt_declaration *method,
-                                   const struct vt_declaration *storage)
+static int takes_row(const struct vt_declaration *method,
+                     const struct vt_declaration *storage)
 {
-    const struct vt_type *result = method->result;
     int has_key = method->count == storage->count + 1;
 
     for (uint32_t i = 0; has_key && i < storage->count; i++) {
         has_key = vt_view_eq(method->members[i].type->text,
                              storage->members[i].type->text);
     }
+    return has_key;
+}
+
+static int returns_row(const struct vt_declaration *method,
+                       const struct vt_declaration *storage)
+{
+    const struct vt_type *result = method->result;
+
     if (result != NULL && result->kind == VT_TYPE_OPTIONAL) {
         result = result->item;
     }
+    return result != NULL && vt_view_eq(result->text, storage->result->text);
+}
+
+/* These return NULL, or what is wrong. */
+static const char *check_signature(const struct vt_declaration *method,
+                                   const struct vt_declaration *storage)
+{
     if ((method->flags & (VT_METHOD_INTERNAL | VT_METHOD_VIEW)) !=
         VT_METHOD_INTERNAL) {
         return "must be internal, and no view";
     }
-    if (!has_key) {
+    if (!takes_row(method, storage)) {
         return "must take the parts of the storage's key, and the old value";
     }
-    return result != NULL && vt_view_eq(result->text, storage->result->text)
+    return returns_row(method, storage)
                ? NULL
                : "must return the storage's value type, which may be optional";
 }
@@ -118,6 +131,83 @@ static const char *attach(const struct vt_declaration *method,
     }
     storage->converter = method;
     return check_signature(method, storage);
+}
+
+/* Returns the storage without a converter for which a method seems to be meant,
+ * or NULL. The signature must fit, and the name decides among several. */
+static const struct vt_declaration *guess_storage(
+    const struct vt_interface *interface, const struct vt_declaration *method)
+{
+    const struct vt_declaration *found = NULL;
+    char name[NAME_SIZE];
+
+    simplify(method->name, name);
+    for (uint32_t i = 0; i < interface->storage.count; i++) {
+        const struct vt_declaration *storage = &interface->storage.items[i];
+        char own[NAME_SIZE];
+
+        if (storage->converter != NULL || !takes_row(method, storage) ||
+            !returns_row(method, storage)) {
+            continue;
+        }
+        simplify(storage->name, own);
+        if (found == NULL || strstr(name, own) != NULL) {
+            found = storage;
+        }
+    }
+    return found;
+}
+
+static vt_status propose_name(const struct vt_declaration *method,
+                              const struct vt_declaration *storage,
+                              uint32_t version, struct vt_err *err)
+{
+    const char first = (char)storage->name.ptr[0];
+
+    return vt_err_set(err, VT_E_INVALID,
+                      "%.*s looks like a converter, but would not run: name it "
+                      "migrate%c%.*sV%u, with data_version = %u",
+                      VT_QUOTE(method->name),
+                      first >= 'a' && first <= 'z' ? first - 'a' + 'A' : first,
+                      (int)storage->name.len - 1,
+                      (const char *)storage->name.ptr + 1, version, version);
+}
+
+/* An ordinary method may have a converter's signature by chance, so it takes
+ * more signs: two if the upgrade uses up a data version, and else all three. */
+static int has_signs_of_converter(const struct vt_upgrade *u,
+                                  const struct vt_declaration *method)
+{
+    const int is_new =
+        vt_declaration_find(&u->old->methods, method->name) == NULL;
+    const int is_internal = (method->flags & VT_METHOD_INTERNAL) != 0;
+    char name[NAME_SIZE];
+    int signs;
+
+    /* The storage of an earlier converter may have been dropped. */
+    if (method->converts_to > 0 || (method->flags & VT_METHOD_VIEW) != 0 ||
+        (!is_new && split_name(method->name, name) > 0)) {
+        return 0;
+    }
+    simplify(method->name, name);
+    signs = is_new + is_internal + (strstr(name, "migrate") == name);
+    return signs >= (u->raises_version ? 2 : 3);
+}
+
+vt_status vt_upgrade_check_names(const struct vt_upgrade *u, uint32_t version,
+                                 struct vt_err *err)
+{
+    for (uint32_t i = 0; i < u->next->methods.count; i++) {
+        const struct vt_declaration *method = &u->next->methods.items[i];
+        const struct vt_declaration *storage =
+            has_signs_of_converter(u, method) ? guess_storage(u->next, method)
+                                              : NULL;
+
+        if (storage != NULL) {
+            return propose_name(method, storage, version, err);
+        }
+    }
+    return VT_OK;
 }
 
 int vt_interface_find_converters(struct vt_interface *interface,
@@ -138,6 +228,12 @@ int vt_interface_find_converters(struct vt_interface *interface,
             problem = version > interface->data_version
                           ? "is for a later version; raise data_version"
                           : attach(method, storage);
+        }
+        if (problem != NULL && storage == NULL &&
+            guess_storage(interface, method) != NULL) {
+            (void)propose_name(method, guess_storage(interface, method),
+                               interface->data_version, err);
+            return 0;
         }
         if (problem != NULL) {
             (void)vt_err_set(err, VT_E_INVALID, "the converter %.*s %s",

@@ -81,7 +81,8 @@ static uint32_t check_upgrade(struct vt_contract_job *job,
                               const struct vt_contract *c,
                               const struct vt_deployment *d,
                               const struct vt_hash *id,
-                              const struct opened *next)
+                              const struct opened *next,
+                              struct vt_buf *stranded)
 {
     struct opened old = {.bytes = VT_BUF_INIT(VT_CODE_FILE_MAX)};
     struct vt_err err = VT_ERR_INIT;
@@ -97,7 +98,8 @@ static uint32_t check_upgrade(struct vt_contract_job *job,
     if (code == VT_TX_DONE && old.interface != NULL &&
         next->interface != NULL &&
         job->x->rules->version >= VT_RULES_CONTRACT_DATA) {
-        code = vt_migration_plan(job, c, id, old.interface, next->interface);
+        code = vt_migration_plan(job, c, id, old.interface, next->interface,
+                                 stranded);
     } else if (code == VT_TX_DONE &&
                compare(old.interface, next->interface, &err) != VT_OK) {
         vt_contract_job_refuse(job, "Incompatible", err.text);
@@ -124,7 +126,8 @@ static uint32_t check_needs(struct vt_exec *x, const struct vt_package *package)
 
 /* A new contract has no code and no runtime in *c and *d. */
 static uint32_t install(struct vt_contract_job *job, const struct vt_hash *id,
-                        struct vt_contract *c, struct vt_deployment *d)
+                        struct vt_contract *c, struct vt_deployment *d,
+                        struct vt_buf *stranded)
 {
     struct opened next = {.bytes = VT_BUF_INIT(VT_CODE_FILE_MAX)};
     struct vt_exec *x = job->x;
@@ -134,7 +137,7 @@ static uint32_t install(struct vt_contract_job *job, const struct vt_hash *id,
         code = check_needs(x, &next.package);
     }
     if (code == VT_TX_DONE && c->versions > 0) {
-        code = check_upgrade(job, c, d, id, &next);
+        code = check_upgrade(job, c, d, id, &next, stranded);
     }
     if (code == VT_TX_DONE) {
         vt_garbage_count_use(x, id, 1);
@@ -162,6 +165,7 @@ static uint32_t act(struct vt_contract_job *job, const struct vt_tx *tx,
 {
     struct vt_run_message *m = &job->message;
     struct vt_contract c = {.owner = tx->sender, .since = job->x->block.height};
+    struct vt_buf stranded = VT_BUF_INIT(SIZE_MAX); /* Gas limits it. */
     struct vt_deployment d;
     uint32_t code = VT_TX_DONE;
 
@@ -179,9 +183,15 @@ static uint32_t act(struct vt_contract_job *job, const struct vt_tx *tx,
         vt_deployment_load(job->x->store, &m->to, &d);
         code = vt_contract_require_owner(&c, &tx->sender);
         code = code == VT_TX_DONE ? vt_deployment_allows_upgrade(&d) : code;
-        code = code == VT_TX_DONE ? install(job, &p->code, &c, &d) : code;
+        code = code == VT_TX_DONE ? install(job, &p->code, &c, &d, &stranded)
+                                  : code;
     }
-    return code == VT_TX_DONE ? vt_contract_job_call(job) : code;
+    code = code == VT_TX_DONE ? vt_contract_job_call(job) : code;
+    if (code == VT_TX_DONE && stranded.len > 0) {
+        code = vt_migration_check_timers(job, vt_buf_view(&stranded));
+    }
+    vt_buf_fini(&stranded);
+    return code;
 }
 
 static int carries_payment(const struct vt_tx *tx)

@@ -102,6 +102,14 @@ int vt_frame_return(struct vt_frame *f, struct vt_checker *c,
     const struct vt_type *type = f->method->result;
 
     vt_buf_clear(c->out);
+    /* Only a null that was really returned may delete a row. */
+    if (f->message->row != NULL && result == NULL) {
+        (void)vt_err_set(c->err, VT_E_INVALID,
+                         "%.*s returned nothing: return the new value, or null "
+                         "(DELETE_ROW in Python) to delete the row",
+                         VT_QUOTE(f->method->name));
+        return 0;
+    }
     if (type == NULL) {
         vt_put_literal(c->out, "null");
     }

@@ -16,17 +16,21 @@
 #include "modules/contracts/interface.h"
 #include "modules/contracts/job.h"
 
+enum vt_row_fate { VT_ROW_KEPT, VT_ROW_SKIPPED, VT_ROW_DELETED, VT_ROW_FATES };
+
 /* What one call of a step works on. */
 struct vt_migration_row {
     struct vt_view storage, index; /* names; no index means a conversion */
     struct vt_view key, value;
-    struct vt_buf *shown; /* The call writes the key there, as JSON. */
-    int *is_skipped;      /* The call sets it if the key has other types. */
+    struct vt_buf *shown;   /* The call writes the key there, as JSON. */
+    enum vt_row_fate *fate; /* The call sets it unless the row is kept. */
 };
 
-/* The key in the contract's storage that counts the rows which its last
- * migration has skipped. No storage or index can have this name. */
+/* The keys in the contract's storage that count the rows which its last
+ * migration has skipped and deleted. No storage or index can have such a name.
+ */
 #define VT_SKIPPED_ROWS_KEY vt_view_of(".skipped", sizeof ".skipped")
+#define VT_DELETED_ROWS_KEY vt_view_of(".deleted", sizeof ".deleted")
 
 /* Marks the input of an upgrade: its owner states that `migrate` is to run. */
 void vt_upgrade_confirm(struct vt_buf *input);
@@ -38,6 +42,14 @@ uint32_t vt_upgrade_judge_input(const struct vt_interface *old,
                                 struct vt_view *input, struct vt_err *err);
 /* Whether two names of methods differ only in case and underscores. */
 int vt_is_same_converter(struct vt_view a, struct vt_view b);
+/* Returns VT_E_INVALID, with the right name in `err`, if a method of the new
+ * code seems to be meant as a converter but would not run. */
+vt_status vt_upgrade_check_names(const struct vt_upgrade *upgrade,
+                                 uint32_t version, struct vt_err *err);
+/* Whether every input that can change state under `old` is valid under `next`.
+ */
+int vt_interface_keeps_inputs(const struct vt_interface *old,
+                              const struct vt_interface *next);
 /* Whether a stored key is a canonical one of the types that its storage
  * declares now. */
 int vt_migration_key_fits(struct vt_exec *x,
@@ -50,12 +62,18 @@ int vt_contract_is_migrating(struct vt_exec *x,
 
 /* Judges the upgrade of job->message.to from contract->code to `package`, and
  * records its tasks. Returns the receipt's code, with the job's result after a
- * refusal. The caller then undoes the effects. */
+ * refusal. The caller then undoes the effects. `stranded` receives the timers
+ * that the new code could not run. */
 uint32_t vt_migration_plan(struct vt_contract_job *job,
                            const struct vt_contract *contract,
                            const struct vt_hash *package,
                            const struct vt_interface *old,
-                           const struct vt_interface *next);
+                           const struct vt_interface *next,
+                           struct vt_buf *stranded);
+/* Refuses the upgrade if one of those timers still waits. It follows the call,
+ * because `migrate` may cancel them. */
+uint32_t vt_migration_check_timers(struct vt_contract_job *job,
+                                   struct vt_view stranded);
 /* Starts or continues the migration, if there is something to do. */
 void vt_migration_start(struct vt_exec *x, const struct vt_address *contract);
 /* Stops a migration that runs, because its owner has paused the contract. */

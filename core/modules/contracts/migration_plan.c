@@ -8,11 +8,14 @@
 #include "modules/contracts/prices.h"
 #include "modules/contracts/value.h"
 
+#include <inttypes.h>
+
 struct plan {
     struct vt_exec *x;
     const struct vt_address *contract;
     struct vt_upgrade upgrade;
-    uint64_t gas;
+    uint64_t gas, gas_max;
+    struct vt_buf *stranded; /* each timer's id, and the reason as text */
     struct vt_err err;
 };
 
@@ -224,11 +227,133 @@ static void plan_indexes(struct plan *p, const struct vt_interface *interface,
     }
 }
 
+/* ---- timers -------------------------------------------------------------- */
+
+/* Whether the input names a method that can change state, and fits it. */
+static int can_run(struct plan *p, const struct vt_interface *interface,
+                   struct vt_view input, struct vt_err *err)
+{
+    struct vt_buf checked = VT_BUF_INIT(VT_VM_TEXT_MAX);
+    const struct vt_declaration *method;
+    const vt_status status =
+        vt_input_check(p->x->rules, interface, input, &method, &checked, err);
+
+    p->gas +=
+        (VT_GAS_JSON_BYTE + VT_GAS_JSON_TOKEN) * (input.len + checked.len) +
+        (uint64_t)VT_GAS_JSON_TOKEN * interface->methods.count;
+    vt_buf_fini(&checked);
+    vt_store_fail(p->x->store, status == VT_E_NOMEM ? status : VT_OK);
+    if (status == VT_OK && (method->flags & VT_METHOD_VIEW) != 0) {
+        (void)vt_err_set(err, VT_E_INVALID, "%.*s is a view",
+                         VT_QUOTE(method->name));
+        return 0;
+    }
+    return status == VT_OK;
+}
+
+static void plan_timer(struct plan *p, uint64_t id, struct vt_view input)
+{
+    struct vt_err reason = VT_ERR_INIT;
+    struct vt_err ignored = VT_ERR_INIT;
+
+    if (!can_run(p, p->upgrade.next, input, &reason) &&
+        can_run(p, p->upgrade.old, input, &ignored)) {
+        p->gas += VT_GAS_READ + VT_GAS_KEPT_BYTE * strlen(reason.text);
+        (void)vt_buf_put_u64(p->stranded, id);
+        vt_store_fail(p->x->store,
+                      vt_buf_put_var(p->stranded, vt_view_str(reason.text)));
+    }
+}
+
+static void plan_queued_timer(struct plan *p, const struct vt_timer *timer)
+{
+    struct vt_tx_wake wake;
+
+    if (timer->kind == VT_TX_WAKE &&
+        vt_address_eq(&timer->sender, p->contract) &&
+        vt_tx_wake_decode(timer->payload, &wake) == VT_OK) {
+        plan_timer(p, wake.id, wake.input);
+    }
+}
+
+static int pays_for_next(struct plan *p)
+{
+    p->gas += VT_GAS_NEXT;
+    return p->gas <= p->gas_max;
+}
+
+static void plan_timers(struct plan *p)
+{
+    struct vt_ledger_store *store = p->x->store;
+    struct vt_kept_timer kept;
+    struct vt_timer_slot slot;
+    struct vt_timer timer;
+    struct vt_scan scan;
+
+    vt_kept_timer_seek(p->contract, 0, 0, VT_ADDRESS_LEN, &scan);
+    while (pays_for_next(p) && vt_kept_timer_next(store, &scan, &kept)) {
+        plan_timer(p, kept.id, kept.input);
+    }
+    vt_timer_slot_seek(p->contract, VT_TX_WAKE, 0, 0,
+                       VT_ADDRESS_LEN + sizeof timer.kind, &scan);
+    while (pays_for_next(p) && vt_timer_slot_next(store, &scan, &slot) &&
+           vt_queued_timer_load(store, slot.number, &timer)) {
+        p->gas += VT_GAS_READ;
+        plan_queued_timer(p, &timer);
+    }
+    /* The queue of rule version 2 empties in the first blocks of version 3. */
+    vt_timer_seek(0, 0, 0, &scan);
+    while (pays_for_next(p) && vt_timer_next(store, &scan, &timer)) {
+        plan_queued_timer(p, &timer);
+    }
+}
+
+/* The call has succeeded, and its gas stays used. */
+static void refuse_after_call(struct vt_contract_job *job, const char *message)
+{
+    const int64_t gas_left = job->message.result.gas_left;
+
+    vt_buf_clear(&job->output);
+    vt_buf_clear(&job->run.events);
+    job->run.event_count = 0;
+    memset(&job->run.burned, 0, sizeof job->run.burned);
+    vt_contract_job_refuse(job, "Incompatible", message);
+    job->message.result.gas_left = gas_left;
+}
+
+uint32_t vt_migration_check_timers(struct vt_contract_job *job,
+                                   struct vt_view stranded)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_rd rd;
+
+    vt_rd_init(&rd, stranded);
+    for (uint64_t id = vt_rd_u64(&rd); id != 0; id = vt_rd_u64(&rd)) {
+        const struct vt_view reason = vt_rd_var(&rd, sizeof err.text);
+        uint64_t due_ms;
+
+        if (vt_contract_timer_load(job->x->store, &job->message.to, id,
+                                   &due_ms)) {
+            (void)vt_err_set(&err, VT_E_INVALID,
+                             "the waiting timer %" PRIu64
+                             " would fail: keep its "
+                             "method, or cancel it in migrate (%.*s)",
+                             id, (int)reason.len, (const char *)reason.ptr);
+            refuse_after_call(job, err.text);
+            return VT_TX_INCOMPATIBLE;
+        }
+    }
+    return VT_TX_DONE;
+}
+
+/* ---- the whole plan ------------------------------------------------------ */
+
 uint32_t vt_migration_plan(struct vt_contract_job *job,
                            const struct vt_contract *contract,
                            const struct vt_hash *package,
                            const struct vt_interface *old,
-                           const struct vt_interface *next)
+                           const struct vt_interface *next,
+                           struct vt_buf *stranded)
 {
     const int has_migrate =
         vt_declaration_find(&next->methods, vt_view_str("migrate")) != NULL;
@@ -241,6 +366,8 @@ uint32_t vt_migration_plan(struct vt_contract_job *job,
                     .is_same_package = vt_hash_eq(&contract->code, package),
                     .is_empty = is_empty,
                     .ctx = &p},
+        .gas_max = job->gas_limit,
+        .stranded = stranded,
         .err = VT_ERR_INIT};
     uint32_t code;
 
@@ -259,6 +386,9 @@ uint32_t vt_migration_plan(struct vt_contract_job *job,
     if (code == VT_TX_DONE) {
         plan_indexes(&p, old, 0);
         plan_indexes(&p, next, 1);
+    }
+    if (code == VT_TX_DONE && !vt_interface_keeps_inputs(old, next)) {
+        plan_timers(&p);
     }
     if (!vt_contract_job_spend(job, p.gas)) {
         return VT_TX_RUN_NO_GAS;

@@ -75,7 +75,7 @@ int vt_frame_begin_row(struct vt_frame *f, struct vt_view *input)
 
     /* No converter could take such a key, so stopping would be final. */
     if (!vt_migration_key_fits(f->x, storage, row->key)) {
-        *row->is_skipped = 1;
+        *row->fate = VT_ROW_SKIPPED;
         vt_frame_end(f, VT_OUT_DONE, vt_view_str("null"));
         return 0;
     }
@@ -104,6 +104,7 @@ void vt_frame_end_row(struct vt_frame *f)
     const struct vt_view result = vt_buf_view(&f->output);
     const int deletes = vt_view_eq(result, vt_view_str("null"));
 
+    *row->fate = deletes ? VT_ROW_DELETED : VT_ROW_KEPT;
     f->has_ended = 0; /* The write can still make the call fail. */
     if (vt_frame_put(f, row->key, deletes ? vt_view_of(NULL, 0) : result)) {
         f->has_ended = 1;

@@ -24,8 +24,8 @@ struct step {
     struct vt_migration_task task; /* It has no name if none is left. */
     int is_index;
     uint8_t cursor[VT_STORAGE_KEY_MAX];
-    uint64_t used, affordable; /* gas */
-    uint64_t skipped;          /* rows, in this step */
+    uint64_t used, affordable;    /* gas */
+    uint64_t fates[VT_ROW_FATES]; /* rows, in this step */
     struct vt_buf row, error;
 };
 
@@ -103,11 +103,20 @@ static void schedule(struct vt_exec *x, const struct vt_address *contract,
     vt_buf_fini(&payload);
 }
 
+static void clear_count(struct vt_exec *x, const struct vt_address *contract,
+                        struct vt_view key)
+{
+    struct vt_view count;
+
+    if (vt_storage_load(x->store, contract, key, &count)) {
+        vt_storage_delete(x->store, contract, key);
+    }
+}
+
 void vt_migration_start(struct vt_exec *x, const struct vt_address *contract)
 {
     struct vt_contract_migration migration;
     struct vt_migration_task task;
-    struct vt_view skipped;
 
     if (find_any_task(x, contract, &task) < 0) {
         return;
@@ -116,10 +125,8 @@ void vt_migration_start(struct vt_exec *x, const struct vt_address *contract)
         vt_timer_cancel(x, migration.due_ms, migration.timer);
     } else {
         migration.since = x->block.height;
-        if (vt_storage_load(x->store, contract, VT_SKIPPED_ROWS_KEY,
-                            &skipped)) {
-            vt_storage_delete(x->store, contract, VT_SKIPPED_ROWS_KEY);
-        }
+        clear_count(x, contract, VT_SKIPPED_ROWS_KEY);
+        clear_count(x, contract, VT_DELETED_ROWS_KEY);
     }
     migration.error.len = 0;
     schedule(x, contract, &migration);
@@ -226,9 +233,9 @@ static void visit_row(struct step *s)
 {
     const struct vt_view name = s->task.name;
     const uint8_t *stop = memchr(name.ptr, '.', name.len);
-    int is_skipped = 0;
+    enum vt_row_fate fate = VT_ROW_KEPT;
     struct vt_migration_row row = {
-        .storage = name, .shown = &s->row, .is_skipped = &is_skipped};
+        .storage = name, .shown = &s->row, .fate = &fate};
     struct vt_scan scan;
 
     if (stop != NULL) {
@@ -243,7 +250,7 @@ static void visit_row(struct step *s)
         memcpy(s->cursor, row.key.ptr, row.key.len);
         s->task.cursor = vt_view_of(s->cursor, row.key.len);
         s->migration.rows++;
-        s->skipped += is_skipped != 0;
+        s->fates[fate]++;
     }
 }
 
@@ -299,19 +306,21 @@ static void pay(struct step *s)
 }
 
 /* The count outlasts the migration, which may end in its upgrade's block. */
-static void count_skipped(struct step *s)
+static void add_count(struct step *s, struct vt_view key, uint64_t rows)
 {
     struct vt_view stored;
     uint64_t count = 0;
     char text[24];
 
-    vt_storage_load(s->x->store, s->contract, VT_SKIPPED_ROWS_KEY, &stored);
+    if (rows == 0) {
+        return;
+    }
+    vt_storage_load(s->x->store, s->contract, key, &stored);
     for (size_t i = 0; i < stored.len; i++) {
         count = 10 * count + (uint64_t)(stored.ptr[i] - '0');
     }
-    (void)snprintf(text, sizeof text, "%" PRIu64, count + s->skipped);
-    vt_storage_save(s->x->store, s->contract, VT_SKIPPED_ROWS_KEY,
-                    vt_view_str(text));
+    (void)snprintf(text, sizeof text, "%" PRIu64, count + rows);
+    vt_storage_save(s->x->store, s->contract, key, vt_view_str(text));
     s->used += VT_GAS_WRITE;
 }
 
@@ -375,9 +384,8 @@ uint32_t vt_migration_step_execute(struct vt_exec *x, const struct vt_tx *tx,
         } while (s.task.name.len > 0 && s.error.len == 0 &&
                  s.used < x->rules->block_gas / STEP_SHARE &&
                  vt_block_has_room(run.block) && x->store->failed == VT_OK);
-        if (s.skipped > 0) {
-            count_skipped(&s);
-        }
+        add_count(&s, VT_SKIPPED_ROWS_KEY, s.fates[VT_ROW_SKIPPED]);
+        add_count(&s, VT_DELETED_ROWS_KEY, s.fates[VT_ROW_DELETED]);
         x->store->origin = outer;
         vt_run_check_memory(x, &s.row);
         vt_run_check_memory(x, &s.error);

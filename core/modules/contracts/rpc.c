@@ -72,6 +72,17 @@ static void put_migration(struct vt_json_maker *m,
     vt_json_close(m);
 }
 
+static void put_count(struct vt_json_maker *m, const struct vt_args *args,
+                      const char *name, struct vt_view key)
+{
+    struct vt_view count;
+
+    if (vt_storage_get(args->snap->state, &args->address, key, &count) ==
+        VT_OK) {
+        (void)vt_show_value(m, name, count);
+    }
+}
+
 static void put_deployment(struct vt_json_maker *m, const struct vt_args *args,
                            const struct vt_contract *c)
 {
@@ -79,7 +90,6 @@ static void put_deployment(struct vt_json_maker *m, const struct vt_args *args,
     struct vt_deployment d = {0};
     struct vt_package package;
     struct vt_contract_migration migration;
-    struct vt_view skipped;
     const int is_migrating =
         vt_contract_migration_get(args->snap->state, &args->address,
                                   &migration) == VT_OK;
@@ -105,10 +115,9 @@ static void put_deployment(struct vt_json_maker *m, const struct vt_args *args,
                             &package) == VT_OK) {
         (void)vt_show_value(m, "interface", package.interface);
         /* Without an interface, a contract may use any key itself. */
-        if (package.interface.len > 0 &&
-            vt_storage_get(args->snap->state, &args->address,
-                           VT_SKIPPED_ROWS_KEY, &skipped) == VT_OK) {
-            (void)vt_show_value(m, "skipped_rows", skipped);
+        if (package.interface.len > 0) {
+            put_count(m, args, "skipped_rows", VT_SKIPPED_ROWS_KEY);
+            put_count(m, args, "deleted_rows", VT_DELETED_ROWS_KEY);
         }
     }
     vt_buf_fini(&bytes);

@@ -440,6 +440,7 @@ api:
           row?: value The key of the row on which it worked last, as an array.
           error?: contract_error Why it has stopped at that row.
         skipped_rows?: number How often its last migration has skipped a row because the key has other types than the storage declares.
+        deleted_rows?: number How many rows the converters of its last migration have deleted.
         package?: hash The SHA-256 of its package.
         runtime?: hash The SHA-256 of the runtime that the package needs.
         interface?: value Its interface description.

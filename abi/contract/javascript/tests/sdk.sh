@@ -100,6 +100,8 @@ project book "$sdk/tests/book"
 project book2 "$sdk/tests/book2"
 echo 'data_version = 2' >>"$tmp/book2/contract.ini"
 cp "$sdks/scenarios/book.test" "$tmp/book"
+printf '%s\n' 'test a forgotten return deletes nothing' 'call book add 1 forgotten 1 null' \
+    'upgrade book --from ../book2 => error TypeError "returned nothing"' >>"$tmp/book/book.test"
 expect 0 '' "$vtchain" contract test "$tmp/book"
 
 project effects "$sdk/tests/effects"

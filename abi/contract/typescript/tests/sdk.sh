@@ -68,3 +68,12 @@ mkdir -p "$tmp/unions/node_modules/typescript"
 echo '{"version": "7.0.2"}' >"$tmp/unions/node_modules/typescript/package.json"
 : >"$tmp/unions/node_modules/typescript/index.js"
 expect 3 'TypeScript 7.0.2 in' "$sdk/build" "$tmp/unions" "$tmp/out"
+
+project deletes <<'END'
+export default class A {
+  /** @internal */
+  migrateRowsV2(id: number, old: string): string | null { return id > 0 ? old : null; }
+}
+END
+expect 0 '' "$sdk/build" "$tmp/deletes" "$tmp/out"
+expect 0 '' grep -F 'old: string) -> string?"' "$tmp/out/code"

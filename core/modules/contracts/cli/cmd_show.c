@@ -97,6 +97,7 @@ int vt_cmd_package_show(struct vt_cli *cli, const struct vt_json *contract)
         {"version", "version", 0},
         {"data version", "interface.data_version", 0},
         {"skipped rows", "skipped_rows", 0},
+        {"deleted rows", "deleted_rows", 0},
         {"balance", "balance", 0},
         {"last timer", "last_timer.id", 0},
         {"  ran in", "last_timer.height", 0}};

@@ -153,15 +153,20 @@ int vt_remote_check_upgrade(struct vt_target *t,
 
 /* ---- following ----------------------------------------------------------- */
 
-static void note_skipped(struct vt_cli *cli, const struct vt_json *contract)
+static void note_counts(struct vt_cli *cli, const struct vt_json *contract)
 {
-    const uint64_t count = vt_json_u64_or(contract, "skipped_rows", 0);
+    const uint64_t skipped = vt_json_u64_or(contract, "skipped_rows", 0);
+    const uint64_t deleted = vt_json_u64_or(contract, "deleted_rows", 0);
 
-    if (count > 0) {
+    if (deleted > 0) {
+        vt_cli_note(cli, "the last migration has deleted %" PRIu64 " row%s",
+                    deleted, deleted == 1 ? "" : "s");
+    }
+    if (skipped > 0) {
         vt_cli_note(cli,
                     "the last migration has skipped %" PRIu64
                     " rows, whose keys have other types than declared",
-                    count);
+                    skipped);
     }
 }
 
@@ -182,7 +187,7 @@ int vt_remote_await_migration(struct vt_target *t,
         }
         migration = vt_json_at(answer, "migration");
         if (migration == NULL) {
-            note_skipped(t->cli, answer);
+            note_counts(t->cli, answer);
             return 0;
         }
         if (vt_json_text_is(migration, "status", "stopped")) {

@@ -545,6 +545,74 @@ START_TEST(migrate_is_neither_repeated_nor_dropped_silently)
 }
 END_TEST
 
+/* It deletes the odd rows, and forgets to return anything for `bad_key`. */
+static void delete_odd(const struct vt_vm_host *host, struct vt_vm_frame *frame)
+{
+    const char *comma = memchr(frame->input.ptr, ',', frame->input.len);
+    const long key = strtol(comma + 1, NULL, 10);
+
+    if (key != bad_key) {
+        (void)ask(host, frame, OP_RETURN, key % 2 == 1 ? "[null]" : "[1]");
+    }
+}
+
+START_TEST(only_null_deletes_a_row_and_deletions_are_counted)
+{
+    long deleted = 0;
+    long sum = 0;
+
+    begin(BOOK("", "", ""), 6);
+    h.raw = delete_odd;
+    bad_key = 3;
+    OK(upgrade(BOOK(VERSION(2), "", CONVERTER(2))));
+    ck_assert_ptr_nonnull(strstr(
+        finish(), expand("[3]['TypeError','migrate_rows_v2 returned nothing")));
+    ck_assert_uint_eq(count_entries("rows", &sum), 5);
+    bad_key = -1;
+    OK(upgrade(BOOK(VERSION(2), "", CONVERTER(2))));
+    ck_assert_str_eq(finish(), "");
+    ck_assert_uint_eq(count_entries("rows", &sum), 3);
+    (void)count_entries(".deleted", &deleted);
+    ck_assert_int_eq(deleted, 3);
+    OK(upgrade(BOOK(VERSION(3), "", CONVERTER(3))));
+    ck_assert_str_eq(finish(), "");
+    ck_assert_uint_eq(count_entries(".deleted", &deleted), 0);
+    harness_end();
+}
+END_TEST
+
+#define LIKE_CONVERTER(name, flags)                                            \
+    ",{'name':'" name "'," flags "'returns':'int','params':[{'name':'k',"      \
+    "'type':'int'},{'name':'old','type':'int'}]}"
+#define INTERNAL "'internal':true,"
+
+START_TEST(a_misnamed_converter_is_refused_with_its_right_name)
+{
+    static const char *const misnamed[] = {
+        BOOK(VERSION(2), "", LIKE_CONVERTER("migrateRows", INTERNAL)),
+        BOOK(VERSION(2), "", LIKE_CONVERTER("migrate_rows", "")),
+        BOOK(VERSION(2), "", LIKE_CONVERTER("migrateRows2", INTERNAL)),
+        BOOK(VERSION(2), "", LIKE_CONVERTER("migrateV2", INTERNAL)),
+        BOOK(VERSION(2), "", LIKE_CONVERTER("migrateRowV1", INTERNAL)),
+        BOOK(VERSION(2), "", LIKE_CONVERTER("migrateRowV2", INTERNAL)),
+        BOOK(VERSION(2), "", LIKE_CONVERTER("convertRowsV2", INTERNAL)),
+        BOOK(VERSION(1), "", LIKE_CONVERTER("migrateRows", INTERNAL))};
+
+    begin(BOOK("", "", ""), 3);
+    for (size_t i = 0; i < sizeof misnamed / sizeof *misnamed; i++) {
+        ck_assert_uint_ne(upgrade(misnamed[i]), VT_TX_DONE);
+        ck_assert_msg(strstr(output(), "name it migrateRowsV2") != NULL,
+                      "case %zu: %s", i, output());
+    }
+    /* A source without a data version may use any name, until it gets one. */
+    OK(upgrade(BOOK("", "", LIKE_CONVERTER("migrateRows", INTERNAL))));
+    ck_assert_uint_eq(upgrade(misnamed[0]), VT_TX_BAD_MIGRATION);
+    OK(upgrade(BOOK(VERSION(2), "", LIKE_CONVERTER("add", ""))));
+    expect_rows(3, 1, 0);
+    harness_end();
+}
+END_TEST
+
 static long count_skipped(void)
 {
     long count = 0;
@@ -863,6 +931,8 @@ int main(void)
         version_2_knows_none_of_it,
         migrate_runs_only_when_it_is_asked_for,
         migrate_is_neither_repeated_nor_dropped_silently,
+        only_null_deletes_a_row_and_deletions_are_counted,
+        a_misnamed_converter_is_refused_with_its_right_name,
         rows_with_older_keys_are_skipped_and_counted,
         scans_pass_over_the_rows_that_a_migration_has_skipped,
         the_code_of_the_deployment_can_be_restored,

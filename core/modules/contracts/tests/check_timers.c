@@ -275,6 +275,49 @@ START_TEST(a_pause_loses_timers_only_under_version_2)
 }
 END_TEST
 
+#define VERSION_2(methods)                                                     \
+    "{'name':'B','data_version':2,'methods':[" methods "]}"
+#define TICK(flags, type)                                                      \
+    "{'name':'tick'," flags "'params':[{'name':'n','type':'" type "'}]}"
+#define MIGRATE "{'name':'migrate','params':[{'name':'s','type':'int32'}]}"
+
+static uint32_t upgrade(const char *interface, const char *input)
+{
+    const struct vt_hash code = upload_package(interface, "code");
+
+    return invoke(0, VT_INVOKE_UPGRADE, A, &code, input);
+}
+
+START_TEST(an_upgrade_cannot_strand_a_timer)
+{
+    static const char *const breaking[] = {
+        VERSION_2(""), VERSION_2(TICK("", "bool")),
+        VERSION_2(TICK("'view':true,", "int32")),
+        "{'name':'B','methods':[{'name':'migrate'}]}"};
+
+    for (int is_kept = 0; is_kept <= 1; is_kept++) {
+        begin(3);
+        schedule(A, 1, 10, 10000, 0);
+        if (is_kept) {
+            manage(A, VT_MANAGE_PAUSE);
+            reach_due_time();
+            ck_assert_uint_eq(kept(1).reason, VT_OBSTACLE_PAUSED);
+        }
+        for (size_t i = 0; i < sizeof breaking / sizeof *breaking; i++) {
+            ck_assert_uint_eq(upgrade(breaking[i], ""), VT_TX_INCOMPATIBLE);
+            ck_assert_ptr_nonnull(strstr(output(), "timer 1 would fail"));
+        }
+        h.scripts[3] = "cancel [1]";
+        ck_assert_uint_eq(is_kept
+                              ? upgrade(VERSION_2(TICK("", "int")), "")
+                              : upgrade(VERSION_2(MIGRATE), "['migrate',3]"),
+                          VT_TX_DONE);
+        ck_assert_uint_eq(kept(1).id, (uint64_t)is_kept);
+        harness_end();
+    }
+}
+END_TEST
+
 START_TEST(a_retry_overtakes_no_timer_of_the_same_pause)
 {
     struct vt_buf retry = VT_BUF_INIT(VT_TX_MAX);
@@ -679,6 +722,7 @@ int main(void)
         timers_of_version_2_keep_their_order_after_the_upgrade,
         a_backlog_of_version_2_is_migrated_in_steps,
         a_pause_loses_timers_only_under_version_2,
+        an_upgrade_cannot_strand_a_timer,
         a_retry_overtakes_no_timer_of_the_same_pause,
         a_timer_waits_for_its_callee_without_holding_up_later_ones,
         a_timer_waits_for_a_suspension_or_a_use_fee,

@@ -21,7 +21,8 @@ export default class Book {
 
   migrateInvoicesV2(id, old) {
     if (old.due < 0n) throw new Negative(`invoice ${id} is negative`);
-    if (old.due === 0n) return undefined;
+    if (old.due === 0n) return null;
+    if (old.customer === 'forgotten') return;
     const due = old.due * 100n;
     this.total.set((this.total.get() ?? 0n) + due);
     return { ...old, due, currency: 'CNY' };

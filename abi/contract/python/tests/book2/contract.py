@@ -2,7 +2,9 @@
 """Version 2 of the contract that scenarios/book.test describes."""
 from dataclasses import dataclass
 
-from vtchain import Cell, Contract, ContractError, Index, Int32, Map, internal, view
+from vtchain import (
+    DELETE_ROW, Cell, Contract, ContractError, Index, Int32, Map, internal, view,
+)
 
 
 class Negative(ContractError):
@@ -39,6 +41,8 @@ class Book(Contract):
         if old.due < 0:
             raise Negative(f"invoice {id}")
         if old.due == 0:
+            return DELETE_ROW
+        if old.customer == "forgotten":
             return None
         self.total.set(self.total.get(0) + old.due * 100)
         return Invoice(old.customer, old.due * 100, old.number, "CNY")
