@@ -19,6 +19,7 @@
  * freed, because everything else happens a bounded number of times.
  */
 #include "quickjs_heap.h"
+
 #include "quickjs_values.h"
 
 #include <string.h>
