@@ -18,6 +18,7 @@
 #define ETH_PENDING_MAX 16u
 /* After so many failures, a relayed payout is judged without its trace. */
 #define ETH_TRACE_ATTEMPTS 30u
+#define ETH_HELD_MAX 64u
 
 /* What was last sent with a nonce. Forgetting it costs only a fee bump. */
 struct eth_sent {
@@ -33,6 +34,8 @@ struct vt_ad {
     uint64_t log_blocks;
     uint64_t price_cap;      /* in wei per gas */
     uint32_t trace_failures; /* since payouts were last checked to the end */
+    uint64_t held[ETH_HELD_MAX]; /* a ring of the payouts that lacked proof */
+    uint64_t held_count;
     uint64_t undone_until;
     char relayed[256 + 3]; /* the option, between two spaces */
     struct eth_key key;

@@ -309,12 +309,23 @@ static int is_final_refusal(const struct outside_rpc *rpc, const char *text)
     return result;
 }
 
+static int is_held(const struct vt_ad *ad, uint64_t number)
+{
+    int result = 0;
+
+    for (uint64_t i = 0; i < ad->held_count && i < ETH_HELD_MAX; i++) {
+        result |= ad->held[i] == number;
+    }
+    return result;
+}
+
 /* Anybody may relay a payout in a transaction that is too large to trace, so
- * only throttling holds the scan up without a limit. */
-static int may_pass(struct vt_ad *ad, const char *text)
+ * only throttling holds the scan up without a limit. A held payout is tried for
+ * ever, and must not use up the attempts of the others. */
+static int may_pass(struct vt_ad *ad, uint64_t number, const char *text)
 {
     return ad->rpc.http_status == 429 ||
-           (!is_final_refusal(&ad->rpc, text) &&
+           (!is_final_refusal(&ad->rpc, text) && !is_held(ad, number) &&
             ++ad->trace_failures < ETH_TRACE_ATTEMPTS);
 }
 
@@ -565,13 +576,19 @@ static vt_status compare_relayed(struct vt_ad *ad, const struct relay *r,
         status = eth_malformed(&why, method);
     }
     json_decref(trace);
-    if (status != VT_OK && may_pass(ad, why.text)) {
+    if (status != VT_OK && may_pass(ad, log->subject, why.text)) {
         return outside_fail(err, VT_E_IO,
                             "cannot trace payout %" PRIu64 ": %.200s",
                             log->subject, why.text);
     }
-    return status == VT_OK ? VT_OK
-                           : judge_untraced(ad, r, why.text, is_other, err);
+    if (status != VT_OK) {
+        status = judge_untraced(ad, r, why.text, is_other, err);
+    }
+    if (status == VT_E_DENIED && !is_held(ad, log->subject)) {
+        ad->held[ad->held_count++ % ETH_HELD_MAX] = log->subject;
+        ad->trace_failures = 0;
+    }
+    return status;
 }
 
 /* The log has only the number, so the rest comes from the call. Its gas is no

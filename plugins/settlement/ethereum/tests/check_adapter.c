@@ -447,6 +447,23 @@ START_TEST(an_untraced_payout_needs_proof_if_an_undone_one_may_exist)
 }
 END_TEST
 
+START_TEST(a_held_payout_leaves_the_next_one_its_attempts)
+{
+    add_log(PAID, payout.number, 101, 1, 1);
+    relay_undone(1);
+    expect_failures(200, "execution timeout", ETH_TRACE_ATTEMPTS - 1);
+    for (int i = 0; i < 3; i++) {
+        expect(scan_from(0), VT_E_DENIED, "or an undone one");
+    }
+    json_array_clear(node.logs);
+    add_log(PAID, ++payout.number, 101, 1, 1);
+    relay_undone(0);
+    expect_failures(200, "execution timeout", ETH_TRACE_ATTEMPTS - 1);
+    expect_untraced();
+    json_decref(node.transaction);
+}
+END_TEST
+
 START_TEST(a_deposit_keeps_its_id_in_another_block)
 {
     uint8_t first[2][VT_AD_ID_MAX];
@@ -537,6 +554,7 @@ int main(void)
         a_repeated_or_stray_log_stops_a_scan,
         only_the_vaults_own_slots_and_payouts_count,
         a_payout_fails_only_if_another_one_took_its_number,
+        a_held_payout_leaves_the_next_one_its_attempts,
         a_deposit_keeps_its_id_in_another_block,
         a_stuck_payout_is_bumped_up_to_the_cap,
         payouts_take_the_lowest_free_nonce,
