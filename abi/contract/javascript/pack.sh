@@ -85,12 +85,38 @@ add_parts()
     done <"$work/needs"
 }
 
+# The last resort for a source of release 0.2.0 under rule version 2: it is published
+# as it was written, with only the parts that the SDK itself refers to.
+make_lean()
+{
+    hashes=/dev/null
+    ! grep -qx 'part hashes' "$work/needs" || hashes=$scripts/parts/hashes.js
+    words=$(grep -Eow 'event|remote' "$work/contract.js" | sort -u | tr '\n' ' ')
+    awk -v words=" $words" '{ sub(/^ */, "") }
+        /^\/\/ full:/ { is_full = NF == 2 || !index(words, " " $3 " ") }
+        sub(/^\/\/ lean:/, "") { is_full = 0 }
+        !is_full && !/^(\/\/|import |$)/' "$scripts/vtchain.js" "$hashes" >"$work/sdk.js"
+    if grep -qw console "$work/contract.js"; then
+        echo '{const{log}=chain;globalThis.console={log,debug:log,info:log,warn:log,error:log}}'
+    fi >>"$work/sdk.js"
+    ! grep -qF 'vt$.keepsSet=true' "$work/prepared.js" ||
+        echo 'vt$.keepsSet=true;' >>"$work/sdk.js"
+    cat "$work/contract.js" >"$work/prepared.js"
+    awk '/^part places$/' "$work/needs" >"$work/kept"
+    mv "$work/kept" "$work/needs"
+}
+
 # pack TYPES STORES_OBJECTS: TYPES is the JSON that the TypeScript build has
 # made, or undefined. STORES_OBJECTS is 1 if a stored value may be an object.
 pack()
 {
     prepare "$2"
-    add_source vtchain <"$scripts/vtchain.js"
+    if [ -n "${VTCHAIN_LEAN:-}" ]; then
+        make_lean
+    else
+        cat "$scripts/vtchain.js" >"$work/sdk.js"
+    fi
+    add_source vtchain <"$work/sdk.js"
     add_parts
     add_source contract.js <"$work/prepared.js"
     : >>"$work/tools"

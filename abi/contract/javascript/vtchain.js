@@ -5,7 +5,10 @@
 // interface, so nothing here repeats those checks.
 //
 // Loading costs gas for each token. What not every contract needs is therefore
-// in parts/, and the build adds the parts that the source uses.
+// in parts/, and the build adds the parts that the source uses. If a source of
+// release 0.2.0 is still too large for rule version 2, the build also replaces
+// the lines from each "full:" to the next "lean:" by the code after the latter.
+// A word after "full:" keeps those lines for a source that has it.
 
 const [
   INPUT, RETURN, FAIL, GET, PUT, SCAN, CALLER, CONTEXT, BALANCE, TRANSFER,
@@ -207,7 +210,9 @@ class Storage extends Field {
       name, key: key.length > 0 ? key : undefined, value: this.types.at(-1),
       indexes: this.indexes,
     });
+    // full:
     loader.watch?.(this, this.types.at(-1), description);
+    // lean:
   }
 
   has(...key) {
@@ -223,7 +228,9 @@ class Storage extends Field {
     const decode = decoderOf(type);
     const get = shortcut(GET, [this.name], decode);
     const old = Object.assign(Object.create(this), { decode, get });
+    // full:
     loader.watch?.(old, type);
+    // lean:
     return old;
   }
 }
@@ -231,7 +238,9 @@ class Storage extends Field {
 class StorageMap extends Storage {
   entries(options = {}) {
     const { prefix = [], after = null, limit = Infinity, index, from, to, reverse } = options;
+    // full:
     if ((index ?? from ?? to ?? null) !== null || reverse) throw new TypeError('use range() for these options');
+    // lean:
     return this.scan(limit, true, (last, count) => request(
       SCAN, this.name, prefix, last?.slice(0, -1) ?? (after === null ? null : [after].flat()), count,
     ));
@@ -277,6 +286,7 @@ class StorageMap extends Storage {
   }
 }
 
+// full:
 // A name in brackets would be looked up among all the names of the code.
 const member = (name) => (NAME.test(name) ? `.${name}` : `[${stringify(name)}]`);
 
@@ -286,7 +296,9 @@ function emitter(send, fields) {
   const values = fields.map(({ name }) => `values${member(name)}`);
   return new Function('send', `return (values) => send(${values});`)(send);
 }
+// lean: const emitter = (send, fields) => (values) => send(...fields.map(({ name }) => values[name]));
 
+// full: event
 class Event extends Field {
   bind(name, description) {
     const fields = namedTypes(this.types[0] ?? {});
@@ -295,7 +307,9 @@ class Event extends Field {
     description.events.push({ name, fields });
   }
 }
+// lean:
 
+// full: remote
 class Remote extends Field {
   bind() {
     this.results = Object.entries(this.types[0]).map(([name, signature]) => {
@@ -314,6 +328,7 @@ class Remote extends Field {
     ]));
   }
 }
+// lean:
 
 export const cell = (type) => new Storage([type]);
 export const map = (...types) => new StorageMap(types);
@@ -394,6 +409,7 @@ function publicMethods(classes) {
       .map(([name, { value }]) => [name, value]));
 }
 
+// full:
 // Compiles `(input) => contract.pay(input[1], decode[1](input[2]))`, like
 // emitter. The input is the method's name and its arguments.
 function invoker(contract, name, decode) {
@@ -402,6 +418,7 @@ function invoker(contract, name, decode) {
   const code = `(input) => contract${member(name)}(${values})`;
   return new Function('contract', 'decode', `return ${code};`)(contract, decode);
 }
+// lean: const invoker = (contract, name, decode) => (input) => contract[name](...decode.map((each, i) => each(input[i + 1])));
 
 const returnInteger = shortcut(RETURN, []);
 const returnAny = (result) => send(RETURN, stringify([result]));
@@ -429,7 +446,9 @@ function declareMethod(contract, name, signature) {
   }
   const decode = described.params.map(({ type }) => decoderOf(type));
   let invoke = invoker(contract, name, decode);
+  // full:
   for (const wrap of loader.wrappers) invoke = wrap(invoke, described, contract);
+  // lean:
   return { run, described, invoke, finish };
 }
 
@@ -489,9 +508,11 @@ function dispatcher(methods, description) {
     }
     try {
       const result = method.invoke(input);
+      // full:
       if (result !== undefined && typeof result?.then === 'function') {
         throw new TypeError(`${name} returned a promise that cannot be awaited`);
       }
+      // lean:
       method.finish?.(result);
     } catch (error) {
       fail(error, method);
@@ -539,12 +560,14 @@ export const loader = {
   place: (line) => `${MAIN_FILE}:${line}`,
   places: (error) => String(error?.stack).split(`${MAIN_FILE}:`).slice(1)
     .map((frame) => place(parseInt(frame, 10))),
+  // full:
   // For what Node.js would do and the SDK cannot. A handler must not hide that.
   refuse(message) {
     const error = Object.assign(new Error(message), { name: 'NotSupported' });
     if (running) fail(error);
     throw error;
   },
+  // lean:
 };
 // What the build has put into the contract's source calls these functions.
 globalThis.vt$ = {};

@@ -35,7 +35,7 @@ class Files:
         path = path.lstrip("/")
         if path in sources:
             return (FILE,) + (0,) * 9
-        if any(name.startswith(path + "/") for name in sources):
+        if "\n" + path + "/" in "\n" + "\n".join(sources):
             return (FOLDER,) + (0,) * 9
         raise OSError(ENOENT)
 

@@ -62,7 +62,7 @@ def checks_changes() -> bool:
 
 class Method:
     def __init__(self, contract: object, function: Function) -> None:
-        if any(n in function.decorators for n in ("property", "staticmethod")):
+        if "property" in function.decorators or "staticmethod" in function.decorators:
             raise DeclarationError(
                 function.where, f"make {function.name} a plain method, or private"
             )
@@ -86,14 +86,18 @@ class Method:
             )
         if result:
             self.described["returns"] = result[0]
-        self.described.update({f: True for f in function.decorators if f in FLAGS})
-        stem = self.described["name"].lower().rstrip("0123456789")
-        self.is_converter = (
-            stem[:7] + stem[-1] == "migratev" and "internal" in function.decorators
-        )
+        for flag in function.decorators:
+            if flag in FLAGS:
+                self.described[flag] = True
+        self.is_converter = False
+        if "internal" in function.decorators:
+            stem = self.described["name"].lower().rstrip("0123456789")
+            self.is_converter = stem[:7] + stem[-1] == "migratev"
 
     def decode(self, decode: Callable[[Any], Any], raw: Any) -> Any:
-        return _decode_stored(decode, raw) if self.is_converter else decode(raw)
+        if self.is_converter:
+            return _decode_stored(decode, raw)
+        return decode(raw)
 
     def encode(self, result: Any) -> list[Any]:
         # The node refuses a converter that returns nothing, and deletes for null.
@@ -167,8 +171,8 @@ def declare_storage(cls: type, attribute: Variable) -> dict[str, Any] | None:
         arguments = parts + arguments[1:]
     types = [vt_types.parse(argument, attribute.where) for argument in arguments]
     name = _camel_case(attribute.name)
-    is_mutable = vt_types.is_mutable(types[-1][0])
-    storage = getattr(vtchain, kind)(name, [decode for _, decode in types], is_mutable)
+    storage = getattr(vtchain, kind)(name, [decode for _, decode in types])
+    storage._is_mutable = vt_types.is_mutable(types[-1][0])
     setattr(cls, attribute.name, storage)
     described: dict[str, Any] = {"name": name, "value": types[-1][0]}
     if kind == "Map":

@@ -55,7 +55,8 @@ def is_frozen(cls: Any) -> bool:
 
 def decoder(cls: Any, steps: Any) -> Any:
     # Loading is expensive, so only a source that needs this module gets it.
-    if hasattr(cls, "__post_init__"):
+    has_post_init = hasattr(cls, "__post_init__")
+    if has_post_init:
         names, where = cls._fields, declaration(cls).where
         return __import__("vt_records").decoder(
             lambda values: cls(*values), names, names, steps, where

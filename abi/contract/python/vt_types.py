@@ -10,7 +10,8 @@ from enum import Enum
 from typing import Any, Callable
 
 from vt_model import DeclarationError, Variable, split
-from vtchain import _camel_case, _host, _plain, _records
+from vtchain import _camel_case, _host, _plain
+from vtchain import _records
 
 
 def same(value: Any) -> Any:

@@ -298,13 +298,11 @@ class _Storage(_Handle):
     _writes: dict[str, int] = {}
     _last_keys: dict[str, Any] = {}
     _copies_at: dict[str, list[_Copy]] = {}
+    _is_mutable = False
 
-    def __init__(
-        self, name: str, decoders: list[Callable[[Any], Any]], is_mutable: bool
-    ) -> None:
+    def __init__(self, name: str, decoders: list[Callable[[Any], Any]]) -> None:
         self._name = name
         self._decoders = decoders  # of each part of the key, and of the value
-        self._is_mutable = is_mutable
 
     def __setattr__(self, name: str, value: object) -> None:
         if name[0] != "_":
@@ -364,7 +362,7 @@ class _Storage(_Handle):
     def stored_as(self, annotation: str) -> Any:
         """Returns this storage with the value type of the previous version."""
         decode = __import__("vt_types").parse(annotation, "")[1]
-        return type(self)(self._name, self._decoders[:-1] + [decode], False)
+        return type(self)(self._name, self._decoders[:-1] + [decode])
 
 
 class Cell(_Storage, Generic[V]):

@@ -133,6 +133,18 @@ check_everything()
     expect 0 '' "$vtchain" contract test "$tmp/everything"
 }
 
+# check_old_size OPTION...: the source on standard input is as large as release 0.2.0
+# could load under rule version 2. Its method f7 adds to a row, up to a total of 7.
+check_old_size()
+{
+    project largest
+    as_old largest
+    expect 0 'leaves out the checks' "$vtchain" contract build "$@" "$tmp/largest"
+    ! grep -q VTI1 "$tmp/largest/build/largest.vtc" || fail "the package is an image"
+    printf '%s\n' 'deploy c' 'call c f7 1 3 => 3' 'call c f7 1 4 => 7' >"$tmp/largest.test"
+    expect 0 '' "$vtchain" contract test "$tmp/largest/build/largest.vtc" "$tmp/largest.test"
+}
+
 for runtime in javascript/quickjs.wasm python/micropython.wasm; do
     [ -f "$VTCHAIN_RUNTIME_DIR/$runtime" ] || [ -f "$sdks/$runtime" ] || {
         echo "skipped: $runtime is missing; run \`make runtimes\`"

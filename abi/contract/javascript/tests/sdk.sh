@@ -129,6 +129,27 @@ END
 as_old table
 expect 0 '' "$vtchain" contract build --rules 2 "$tmp/table"
 
+{
+    echo "import { map } from 'vtchain';
+export default class A {
+  rows = map('int', 'int');
+  #trace() { console.log(new Date().toLocaleString()); }
+  static methods = {"
+    seq 256 | sed "s/.*/    f&: '(key: int, amount: int) -> int',/"
+    echo '  };'
+    for i in $(seq 1667); do
+        [ "$i" -le 256 ] && name=f$i || name=_f$i # An interface has at most 256.
+        echo "  $name(key, amount) {
+    const total = (this.rows.get(key) ?? 0n) + amount;
+    if (total > ${i}n) throw new RangeError('too much');
+    this.rows.set(key, total);
+    return total;
+  }"
+    done
+    echo '}'
+} >"$tmp/source"
+check_old_size --rules 3 <"$tmp/source"
+
 need node esbuild
 expect 0 '' node "$sdk/tests/compare.mjs" "$vtchain" "$sdk/tests/programs"
 project bundled <<'END'

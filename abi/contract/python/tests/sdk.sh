@@ -71,6 +71,20 @@ for warning in '17: warning: the value of lists.3' '19: warning: .* another key'
 done
 ! grep -q MicroPython "$tmp/log" || fail "the test warns about MicroPython"
 
+{
+    printf '%s\n' 'from vtchain import Cell, Contract, Map' 'class A(Contract):' \
+        '    rows: Map[int, int]'
+    for i in $(seq 113); do
+        echo "    def f$i(self, key: int, amount: int) -> int:
+        total = self.rows.get(key, 0) + amount
+        if total > $i:
+            raise ValueError('too much')
+        self.rows[key] = total
+        return total"
+    done
+} >"$tmp/source"
+check_old_size --rules 2 <"$tmp/source"
+
 # refused_class TEXT: standard input is the body of a contract, from line 3.
 refused_class()
 {

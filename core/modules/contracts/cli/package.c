@@ -145,6 +145,7 @@ struct build {
     struct vt_buf code, runtime, interface, image;
     struct vt_buf *messages; /* NULL for a build that shows none */
     int is_portable;
+    int is_lean; /* The SDK leaves out what release 0.2.0 did not have. */
 };
 
 static void init_outputs(struct build *b)
@@ -183,7 +184,8 @@ static int compile(struct build *b)
     int code;
 
     (void)snprintf(rules, sizeof rules, "%u", b->rules);
-    if (setenv("VTCHAIN_RULE_VERSION", rules, 1) != 0) {
+    if (setenv("VTCHAIN_RULE_VERSION", rules, 1) != 0 ||
+        setenv("VTCHAIN_LEAN", b->is_lean ? "1" : "", 1) != 0) {
         return vt_cli_no_memory(b->cli);
     }
     (void)unlink(b->package);
@@ -270,17 +272,64 @@ static int compile_and_load(struct build *b)
                                  .rules = b->rules,
                                  .interface = &b->interface,
                                  .image = &b->image};
+    int code;
 
     if (compile(b) != 0) {
         return b->cli->exit_code;
     }
     probe.runtime = vt_buf_view(&b->runtime);
     probe.code = vt_buf_view(&b->code);
-    if (vt_cli_probe(b->cli, &probe) != 0) {
-        return b->cli->exit_code;
-    }
+    code = vt_cli_probe(b->cli, &probe);
     b->is_portable = probe.is_portable;
-    return tidy_interface(b);
+    return code != 0 ? code : tidy_interface(b);
+}
+
+/* A source of release 0.2.0 must fit in a block although the SDK has grown. */
+static int needs_lean_sdk(const struct build *b)
+{
+    return b->runtime.len > 0 && !b->is_portable &&
+           b->project.stored_values == VT_STORED_WARN;
+}
+
+static int compile_to_fit(struct build *b)
+{
+    struct vt_buf *const messages = b->messages;
+    char reason[PATH_MAX + 256];
+    int code = compile_and_load(b);
+
+    if (b->rules >= VT_RULES_IMAGES || !needs_lean_sdk(b)) {
+        return code;
+    }
+    (void)snprintf(reason, sizeof reason, "%s", b->cli->message);
+    vt_cli_forget_error(b->cli);
+    free_outputs(b);
+    init_outputs(b);
+    b->is_lean = 1;
+    b->messages = NULL; /* They would repeat those of the first build. */
+    code = compile_and_load(b);
+    b->messages = messages;
+    if (code == 0) {
+        return 0;
+    }
+    /* The lean SDK may lack what the source uses, but the fault is its size. */
+    vt_cli_forget_error(b->cli);
+    return vt_cli_fail(b->cli, VT_EXIT_BAD_INPUT, "bad_code", "%s", reason);
+}
+
+static void warn_of_lean_sdk(struct build *b)
+{
+    const size_t start = b->messages->len;
+
+    (void)vt_buf_printf(
+        b->messages,
+        "warning: to load within a block under rule version 2, %s.vtc leaves "
+        "out the checks for lost changes%s. Shorten the source, or run "
+        "`vtchain chain upgrade` and deploy the folder.\n",
+        b->project.name,
+        strcmp(b->project.language, "python") == 0
+            ? ", and runs __post_init__ on each read as release 0.2.0 did"
+            : ", and has the promises and built-in functions of release 0.2.0");
+    vt_project_show_warnings(b->cli, vt_buf_text(b->messages) + start);
 }
 
 static int write_packages(struct build *b)
@@ -340,8 +389,24 @@ static int build_beside(struct build *b, struct build *old)
                : write_packages(old);
 }
 
+/* Those scripts need a source in NAME.vtc, even if only the lean one fits. */
+static int build_lean_beside(struct build *b, struct build *old)
+{
+    old->is_lean = 1;
+    if (compile_and_load(old) == 0) {
+        return write_package(b, &b->image, b->image_package) != 0
+                   ? b->cli->exit_code
+                   : write_packages(old);
+    }
+    old->is_lean = 0;
+    vt_cli_forget_error(b->cli);
+    return write_output(b, "code", &b->code) != 0 ? b->cli->exit_code
+                                                  : write_packages(b);
+}
+
 static int build_packages(struct build *b)
 {
+    const int is_python = strcmp(b->project.language, "python") == 0;
     struct build old = *b;
     int has_old = 0;
     int code;
@@ -350,14 +415,21 @@ static int build_packages(struct build *b)
     old.messages = NULL;
     init_outputs(&old);
     if (b->rules >= VT_RULES_IMAGES && !b->project.names_interpreter &&
-        strcmp(b->project.language, "python") == 0) {
-        has_old = compile_and_load(&old) == 0;
+        is_python) {
+        has_old = compile_to_fit(&old) == 0;
         vt_cli_forget_error(b->cli);
     }
     if (has_old) {
         code = build_beside(b, &old);
+    } else if (compile_to_fit(b) != 0) {
+        code = b->cli->exit_code;
+    } else if (!is_python && needs_lean_sdk(b)) {
+        code = build_lean_beside(b, &old);
     } else {
-        code = compile_and_load(b) != 0 ? b->cli->exit_code : write_packages(b);
+        code = write_packages(b);
+    }
+    if (code == 0 && (b->is_lean || (old.is_lean && old.is_portable))) {
+        warn_of_lean_sdk(b);
     }
     free_outputs(&old);
     return code;

@@ -120,6 +120,7 @@ static int too_slow(const struct loader *l, int64_t gas)
               "instead: run `vtchain chain upgrade`"
             : "do less outside of its methods";
 
+    l->probe->is_portable = 0;
     return gas == BUILD_GAS
                ? vt_cli_fail(
                      l->cli, VT_EXIT_BAD_INPUT, "bad_code",
@@ -247,6 +248,7 @@ int vt_cli_probe(struct vt_cli *cli, struct vt_cli_probe *probe)
     struct vt_target *chain = NULL;
     int code = vt_local_open(cli, &chain);
 
+    probe->is_portable = 1; /* until loading shows otherwise */
     if (code == 0) {
         l.machine = vt_machines_find(vt_rules_machines(chain->rules),
                                      vt_view_str(VT_SDK_BYTECODE));
