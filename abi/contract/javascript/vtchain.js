@@ -418,7 +418,7 @@ function invoker(contract, name, decode) {
   const code = `(input) => contract${member(name)}(${values})`;
   return new Function('contract', 'decode', `return ${code};`)(contract, decode);
 }
-// lean: const invoker = (contract, name, decode) => (input) => contract[name](...decode.map((each, i) => each(input[i + 1])));
+// lean: const invoker = (self, name, decode) => (input) => self[name](...decode.map((each, i) => each(input[i + 1])));
 
 const returnInteger = shortcut(RETURN, []);
 const returnAny = (result) => send(RETURN, stringify([result]));
