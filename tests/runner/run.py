@@ -27,6 +27,11 @@ RECORDED = durations.recorded()
 # priority is that of the miners, which a higher one would starve.
 FOREGROUND_JOBS = 2 * CORES
 BACKGROUND = re.compile(r"tests/lint/|tests/scenario/|abi/contract/")
+# The linters and the seeded campaigns take a quarter of the suite's processor time.
+NOT_QUICK = re.compile(
+    r"tests/lint/(shellcheck|python|javascript|solidity|clang-format)|/tests/lint\.sh$"
+    r"|tests/scenario/sim_|tests/soak/|campaign|check_(fuzz|mutants)$"
+)
 
 
 def duration_of(test: str) -> Duration:
@@ -54,6 +59,13 @@ def run(tests: list[str]) -> int:
         lane.wait()
     Path("test-suite.log").unlink(missing_ok=True)
     return subprocess.call([*MAKE, "test-suite.log", "TESTS=" + " ".join(tests)])
+
+
+def quick_part(tests: list[str]) -> list[str]:
+    kept = [test for test in tests if not NOT_QUICK.search(test)]
+    print(f"== leaving out {len(tests) - len(kept)} linters and seeded campaigns;",
+          "`make check` and `quickstart check --no-skips` run them", flush=True)
+    return kept
 
 
 def git(*arguments: str) -> list[str]:
@@ -117,7 +129,7 @@ def main() -> int:
     parser.add_argument("--base", default="")
     parser.add_argument("--budget", type=int, default=300)
     parser.add_argument("--lints", type=str.split, default=[])
-    parser.add_argument("mode", choices=["all", "changed", "record"])
+    parser.add_argument("mode", choices=["all", "quick", "changed", "record"])
     parser.add_argument("tests", nargs="+")
     options = parser.parse_args()
     # The lanes have their own numbers of jobs.
@@ -127,7 +139,7 @@ def main() -> int:
         return 0
     if options.mode == "changed":
         return run_changed(options.tests, options.lints, options.base, options.budget)
-    return run(options.tests)
+    return run(quick_part(options.tests) if options.mode == "quick" else options.tests)
 
 
 if __name__ == "__main__":

@@ -90,6 +90,11 @@ class RunnerTest(unittest.TestCase):
             self.assertEqual(said, result)
             self.assertEqual(durations.measured("t") is not None, program == "true")
 
+    def test_the_quick_suite_keeps_all_but_linters_and_campaigns(self):
+        kept = ["tests/scenario/scenarios.sh", "tests/lint/include-walls.sh"]
+        others = ["tests/scenario/sim_pbft.sh", "abi/contract/go/tests/lint.sh"]
+        self.assertEqual(run.quick_part(kept + others), kept)
+
     def test_check_all_goes_on_after_a_failure_and_fails(self):
         command = [run.TOP / "tests/runner/check-all", "env", "false", "true"]
         done = subprocess.run(command, capture_output=True, text=True)
