@@ -12,6 +12,9 @@ import { chain, loader } from 'vtchain';
 import isStrict from './strict.js';
 
 const { stringify } = JSON;
+// Watching a new object triples the gas for storing it. Older sources only get warnings
+// from that, and their large batches must still fit into a block.
+const MADE_MAX = 64;
 
 let isWatching = false;
 // From a whole value to its copy, which is { value, storage, key, get, time } if it was
@@ -127,6 +130,8 @@ function forEachPart(value, action) {
 
 function written(storage, get, key, value) {
   if (!isWatching) return;
+  const isFull = !isStrict && made.size >= MADE_MAX;
+  if (isFull && copies.size === made.size) return; // No object was read.
   const write = { storage, key, get, time: ++time };
   lastWrites.set(idOf(storage, key), write);
   if (!isObject(value)) return;
@@ -137,6 +142,7 @@ function written(storage, get, key, value) {
   forgive(value);
   if (changed.size + unwrapped.size > 0) forEachPart(value, forgive);
   if (!copy) {
+    if (isFull) return;
     copies.set(value, (copy = { value }));
     made.set(value, { copy, at: new Error(), json: stringify(value) });
   }

@@ -121,6 +121,20 @@ echo 'stored_values = copies' >>"$tmp/effects/contract.ini"
 printf '%s\n' 'deploy it' 'call it change field' 'call it remember variable' >"$tmp/effects/effects.test"
 expect 0 '' "$vtchain" contract test "$tmp/effects"
 
+# A batch of an older source still fits into a block.
+project batch <<'END'
+import { map } from 'vtchain';
+export default class A {
+  static types = { Row: { due: 'int' } };
+  static methods = { fill: '()' };
+  rows = map('int32', 'Row');
+  fill() { for (let i = 0; i < 2500; i++) this.rows.set(i, { due: 5n }); }
+}
+END
+as_old batch
+printf '%s\n' 'deploy it' 'call it fill' >"$tmp/batch/batch.test"
+expect 0 '' "$vtchain" contract test "$tmp/batch"
+
 # The check of variables leaves an older source the room that it had under rule version 2.
 project table <<'END'
 const ROWS = Array.from({ length: 3000 }, (_, id) => ({ id }));
