@@ -324,10 +324,12 @@ static vt_status read_draft(struct vt_catalog *catalog,
     struct vt_cursor c = {.frame = VT_BUF_INIT(VT_OBJECT_FRAME_MAX)};
     vt_status status = vt_object_finish(&draft->writer, header, &bytes);
 
-    status = status == VT_OK
-                 ? vt_object_parse(vt_buf_view(&bytes), &c.segment, err)
-                 : vt_err_set(err, status, "a segment cannot be made: %s",
-                              vt_status_text(status));
+    if (status == VT_OK) {
+        status = vt_object_parse(vt_buf_view(&bytes), &c.segment, err);
+    } else {
+        (void)vt_err_set(err, status, "a segment cannot be made: %s",
+                         vt_status_text(status));
+    }
     if (status == VT_OK) {
         const uint32_t at = vt_object_find(&c.segment, height);
         const struct vt_object_frame *frame = &c.segment.frames[at];
