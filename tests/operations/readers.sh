@@ -218,7 +218,10 @@ stop_node TERM 1
 rm -r "$data" "$net/node1/node.key.votes" index.sqlite*
 sed -i '/^heartbeat = /d' "$net/main.ini"
 start
-pay 1
+# The new chain may make a first block by itself, which must not reach the cursor.
+for amount in 1 2 3; do
+    pay "$amount"
+done
 eventually 60 cursors_are "any(.block and (.event | tonumber) >= $height)"
 stop_node TERM 1
 rm -r "$data/main" "$net/node1/node.key.votes"
