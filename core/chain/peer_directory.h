@@ -11,7 +11,10 @@
 struct vt_chain;
 
 struct vt_peer_directory {
-    /* Whether the node at this place of vt_chain_expect_peers may run it. */
+    /* A validator whose vote record shows that the chain had blocks does not
+     * begin it anew while one of these nodes is away. NULL ends the list. */
+    const char *const *names;
+    /* Whether the node at this place of the list may run the chain. */
     int (*is_admitted)(void *ctx, uint32_t index);
     /* Names a connected peer. Returns 0 if it has gone. */
     int (*name)(void *ctx, uint32_t peer, char out[65]);

@@ -43,10 +43,6 @@ int vt_tx_has_kind(const struct vt_tx *tx, const char *const *names);
 /* Before the start: a validator that has lost data does not vote until
  * vt_chain_await_archived has been called. */
 void vt_chain_expect_archive(struct vt_chain *chain);
-/* Before the start: a validator whose vote record shows that the chain had
- * blocks does not begin it anew while one of these nodes is away. The list ends
- * with NULL, and is borrowed as long as the chain lives. */
-void vt_chain_expect_peers(struct vt_chain *chain, const char *const *names);
 /* Gives the newest block of the node's own archive, or the height 0 if there is
  * none to wait for. A node that has lost data awaits it and tells its peers,
  * unless the operator has given up the other histories since the block's time.

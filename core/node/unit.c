@@ -373,10 +373,9 @@ static vt_status expect_peers(struct vt_unit *unit, struct vt_err *err)
             return vt_err_set(err, VT_E_NOMEM, "no memory for the peers");
         }
     }
-    unit->directory =
-        (struct vt_peer_directory){is_peer_admitted, name_peer, unit};
+    unit->directory = (struct vt_peer_directory){
+        (const char *const *)unit->peers, is_peer_admitted, name_peer, unit};
     vt_chain_set_peer_directory(unit->chain, &unit->directory);
-    vt_chain_expect_peers(unit->chain, (const char *const *)unit->peers);
     return VT_OK;
 }
 

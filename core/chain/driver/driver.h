@@ -18,10 +18,9 @@ struct vt_rejoin {
     uint64_t new_epoch;  /* the first epoch that began after the start; or 0 */
     uint64_t settled_ns; /* set while all validators are level; else 0 */
     uint64_t warn_at_ns;
-    int has_warned;           /* of the pause, so its end is logged, too */
-    uint64_t checked_height;  /* against the block that a restore awaits */
-    int expects_archive;      /* which has not told its newest block yet */
-    const char *const *peers; /* see vt_chain_expect_peers; may be NULL */
+    int has_warned;          /* of the pause, so its end is logged, too */
+    uint64_t checked_height; /* against the block that a restore awaits */
+    int expects_archive;     /* which has not told its newest block yet */
     const struct vt_peer_directory *directory; /* may be NULL */
 };
 

@@ -49,17 +49,16 @@ static const char *absent_peer(const struct vt_chain *chain)
 {
     struct vt_world *world = chain->ctx.args.world;
     const struct vt_peer_directory *directory = chain->rejoin.directory;
-    const char *const *names = chain->rejoin.peers;
 
-    if (names == NULL || !chain->engine.is_paused ||
+    if (directory == NULL || !chain->engine.is_paused ||
         loss_of(chain) == VT_LOSS_NONE || !has_empty_log(chain) ||
         vt_vote_record_height(chain->disk.votes) == 0) {
         return NULL;
     }
-    for (uint32_t i = 0; names[i] != NULL; i++) {
-        if ((directory == NULL || directory->is_admitted(directory->ctx, i)) &&
-            world->ops->link(world, names[i]) == VT_LINK_DOWN) {
-            return names[i];
+    for (uint32_t i = 0; directory->names[i] != NULL; i++) {
+        if (directory->is_admitted(directory->ctx, i) &&
+            world->ops->link(world, directory->names[i]) == VT_LINK_DOWN) {
+            return directory->names[i];
         }
     }
     return NULL;
@@ -377,11 +376,6 @@ void vt_rejoin_update(struct vt_chain *chain)
 void vt_chain_expect_archive(struct vt_chain *chain)
 {
     chain->rejoin.expects_archive = 1;
-}
-
-void vt_chain_expect_peers(struct vt_chain *chain, const char *const *names)
-{
-    chain->rejoin.peers = names;
 }
 
 void vt_chain_set_peer_directory(struct vt_chain *chain,
