@@ -69,9 +69,10 @@ namespace VTChain.Runtime
             {
                 for (Link link = byKey[i]; link != null; link = link.Next)
                 {
-                    if (!link.Copy.HasChanged())
+                    bool isChanged = link.Copy.HasChanged();
+                    if (!isChanged && (link.AsRead == null || AreEqual(link.AsRead, link.Copy.Known)))
                         continue;
-                    if (link.WasRead || !Raw.OnlyWarns())
+                    if ((isChanged && link.WasRead) || !Raw.OnlyWarns())
                         throw Faults.At(link.Line, new ContractException("UnstoredChange", Explain(link)));
                     reused = link;
                 }
@@ -79,6 +80,8 @@ namespace VTChain.Runtime
             if (Raw.OnlyWarns() && reused != null)
                 Chain.Log(reused.Line + ": warning: " + Explain(reused));
         }
+
+        static bool AreEqual(JsonWriter a, JsonWriter b) => a == b || (a.Length == b.Length && a.StartsLike(b, a.Length));
 
         static string Explain(Link link) =>
             "The value of " + Describe(link.Key) +
@@ -189,7 +192,7 @@ namespace VTChain.Runtime
                 byKey[bucket] = new Link
                 {
                     Copy = copy, Key = Key, Line = old?.Line ?? Line, WasRead = IsReading || old != null,
-                    Next = byKey[bucket],
+                    AsRead = IsReading ? copy.Known : null, Next = byKey[bucket],
                 };
             }
         }
@@ -201,6 +204,8 @@ namespace VTChain.Runtime
             public JsonWriter Key;
             public string Line;
             public bool WasRead;
+            /// <summary>What the key holds, if the call has not written it. Storing elsewhere does not renew it.</summary>
+            public JsonWriter AsRead;
             public Link Next;
         }
 
@@ -216,7 +221,7 @@ namespace VTChain.Runtime
             public bool HasChanged()
             {
                 last = last ?? Encode();
-                return last.Length != Known.Length || !last.StartsLike(Known, last.Length);
+                return !AreEqual(last, Known);
             }
 
             public abstract JsonWriter Encode();

@@ -28,34 +28,43 @@ public class Changes {
     /** A line of the user's source. */
     public record Site(String file, int line) {}
 
-    private record Copy(Site site, List<Snapshot> snapshots) {}
+    private record Copy(Site site, boolean wasRead, List<Snapshot> snapshots) {}
 
     private static final class Snapshot {
         private final Codec codec;
         private final Object value;
         private final boolean wasRead;
+        /** Its parts when it was first seen, and when it was last stored under any key. */
+        private final Object[] firstParts;
         private Object[] parts;
         /** The number of places in copies that hold it. */
         private int uses;
 
-        Snapshot(Codec codec, Object value, boolean wasRead) {
+        Snapshot(Codec codec, Object value, boolean wasRead, Object[] parts) {
             this.codec = codec;
             this.value = value;
             this.wasRead = wasRead;
+            this.firstParts = parts;
         }
 
         boolean differs() {
-            Object[] now;
             try {
-                now = codec.parts(value);
+                return differsFrom(codec.parts(value));
             } catch (ConcurrentModificationException e) {
                 // A sublist ends its life when the whole list changes.
                 return false;
             }
-            boolean same = now.length == parts.length;
-            for (int i = 0; same && i < now.length; i++) {
-                same = now[i] == parts[i] || !codec.partCodec(i).changeable
-                        && parts[i] != null && parts[i].equals(now[i]);
+        }
+
+        boolean wasStoredChanged() {
+            return parts != firstParts && differsFrom(firstParts);
+        }
+
+        private boolean differsFrom(Object[] other) {
+            boolean same = other.length == parts.length;
+            for (int i = 0; same && i < other.length; i++) {
+                same = other[i] == parts[i] || !codec.partCodec(i).changeable
+                        && parts[i] != null && parts[i].equals(other[i]);
             }
             return !same;
         }
@@ -87,7 +96,7 @@ public class Changes {
 
     <K> void noteRead(Storage<K, ?> storage, K key, Object value, Site site) {
         if (byKey != null) {
-            Copy copy = new Copy(site, new ArrayList<>());
+            Copy copy = new Copy(site, true, new ArrayList<>());
             remember(storage.binding().value(), value, copy, true);
             copiesOf(storage, key).add(copy);
         }
@@ -98,7 +107,7 @@ public class Changes {
         if (byKey == null) {
             return;
         }
-        Copy written = new Copy(site(), new ArrayList<>());
+        Copy written = new Copy(site(), false, new ArrayList<>());
         remember(storage.binding().value(), value, written, false);
         List<Copy> copies = copiesOf(storage, key);
         for (Copy released : copies) {
@@ -122,6 +131,9 @@ public class Changes {
                 for (Snapshot snapshot : copy.snapshots) {
                     if (byValue.remove(snapshot.value) != null && snapshot.differs()) {
                         report(entry.getKey(), copy.site, isStrict || snapshot.wasRead);
+                    } else if (copy.wasRead && snapshot.wasStoredChanged()) {
+                        // Its own key has not been written since, or the copy would be gone.
+                        report(entry.getKey(), copy.site, isStrict);
                     }
                 }
             }
@@ -129,8 +141,8 @@ public class Changes {
     }
 
     private static void report(String key, Site site, boolean fails) {
-        String text = "the value of " + describe(key) + " was changed, but not stored afterwards;"
-                + " store it with put or set, or work on a copy";
+        String text = "the value of " + describe(key) + " was changed, but not stored there"
+                + " afterwards; store it with put or set, or work on a copy";
         if (fails) {
             throw Faults.unstoredChange(text, site.file, site.line);
         }
@@ -146,7 +158,7 @@ public class Changes {
         if (codec.isMutable()) {
             Snapshot snapshot = byValue.get(value);
             if (snapshot == null) {
-                snapshot = new Snapshot(codec, value, isRead);
+                snapshot = new Snapshot(codec, value, isRead, parts);
                 byValue.put(value, snapshot);
             }
             if (snapshot.uses++ == 0 || !isRead) {

@@ -5,8 +5,8 @@ import java.util.IdentityHashMap;
 
 /**
  * Each read of an absent key gets its own copy of the fallback, so no change reaches another key.
- * A copy has the identity of the fallback, but not that of another copy, so that
- * {@code orders.get(id) == NONE} holds. The same goes for the parts of a copy.
+ * A copy has the identity of the fallback, so that {@code orders.get(id) == NONE} holds, and that
+ * of another copy while neither is changed. The same goes for the parts of a copy.
  */
 public final class Fallbacks {
     /** From a copy to what it was made of. It is null until the first copy is made. */
@@ -34,15 +34,24 @@ public final class Fallbacks {
 
     /** Replaces {@code ==} in the user's classes and in {@link Object#equals}. */
     public static boolean same(Object a, Object b) {
-        return a == b || origins != null && (original(a) == b || original(b) == a);
+        if (a == b || origins == null) {
+            return a == b;
+        }
+        Object fallback = original(a);
+        if (fallback != original(b)) {
+            return false;
+        }
+        return a == fallback || b == fallback || isUnchanged(a) && isUnchanged(b);
     }
 
     /** Replaces {@code ==} in the user's {@code equals}, which takes it to mean equal contents. */
     public static boolean sameAndUnchanged(Object a, Object b) {
-        if (a == b || !same(a, b)) {
-            return a == b;
-        }
-        return haveEqualParts(origins.get(original(a) == b ? a : b).codec, a, b);
+        return a == b || same(a, b) && isUnchanged(a) && isUnchanged(b);
+    }
+
+    private static boolean isUnchanged(Object object) {
+        Origin origin = origins.get(object);
+        return origin == null || haveEqualParts(origin.codec, object, origin.original);
     }
 
     private static void noteOrigins(Codec codec, Object copy, Object original) {

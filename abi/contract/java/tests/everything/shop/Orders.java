@@ -171,7 +171,7 @@ abstract class Orders extends Owned {
     public boolean lacksOffers() {
         return offers.get(1) == NONE && NONE.equals(offers.get(2))
                 && offers.get(3).counts() == NONE.counts()
-                && offers.get(4).hashCode() == NONE.hashCode();
+                && offers.get(4).hashCode() == NONE.hashCode() && offers.get(5) == offers.get(6);
     }
 
     /** Changes the values of two keys that were both read before either is stored. */
