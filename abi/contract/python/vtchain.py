@@ -185,12 +185,19 @@ class _Copy:
         except (TypeError, AttributeError):
             return None
 
+    def examine(self) -> Any:
+        """Returns the state, and objects to attributes that are not fields."""
+        global _examined
+        _examined = self
+        try:
+            return self.state()
+        finally:
+            _examined = None
+
 
 def _check_effects() -> None:
-    global _examined
     for copy in _copies.values():
-        _examined = copy
-        if copy.state() != copy.saved:
+        if copy.examine() != copy.saved:
             error = _lost(
                 "UnstoredChange",
                 copy.where,
@@ -329,7 +336,9 @@ class _Storage(_Handle):
             if not copy:
                 copy = _Copy(default, None, True, place)
                 copy.saved = copy.first = copy.state()
-            copy.stand_for(place)
+            # A row that serves as the default still belongs to its own key alone.
+            if copy.is_new:
+                copy.stand_for(place)
         return default
 
     def _put(self, key: tuple[Any, ...], value: Any) -> None:
@@ -352,6 +361,8 @@ class _Storage(_Handle):
                 if each.home == place:
                     each.home = ""
                 if not each.places:
+                    if value is not None and each.saved is not each.first:
+                        each.examine()  # It was stored, and the end will not see it.
                     del _copies[id(each.value)]
 
     def _set(self, key: tuple[Any, ...], value: Any) -> None:

@@ -59,8 +59,15 @@ class Effects(Contract):
     def mistype(self, name: str, then: str) -> None:
         order = self.orders[1]
         setattr(order, name, True)
-        if then == "store":
+        if then != "nothing":
             self.orders[1] = order
+        if then == "twice":
+            self.orders[1] = self.orders[1]
+
+    def settle(self) -> None:
+        order = self.orders.get(9, self.orders[0])
+        del self.orders[0]
+        order.paid = True
 
     def start(self, then: str) -> None:
         order = self.orders.get(9, Order(False, []))
