@@ -9,7 +9,7 @@
 #include "chain/chain.h"
 
 #define VT_RESTORE_MARK_KEY "restored"
-#define VT_RESTORE_MARK_LEN 56u
+#define VT_RESTORE_MARK_LEN 64u
 
 struct vt_restore_mark {
     /* A final block that the log lacks. A validator waits for it. */
@@ -17,6 +17,9 @@ struct vt_restore_mark {
     uint64_t custody_paused_ms; /* Unix time; 0 if custody is not paused */
     struct vt_hash awaited_id;  /* zero if the restore could not read it */
     uint64_t awaited_since_ms;  /* Unix time at which that block existed */
+    /* When the last pause of custody began. It stays after that pause, because
+     * the signatures of an undone payout never expire. */
+    uint64_t custody_restored_ms;
 };
 
 void vt_restore_mark_encode(const struct vt_restore_mark *mark,
@@ -55,6 +58,7 @@ int vt_chain_await_archived(struct vt_chain *chain, uint64_t height,
 int vt_chain_awaits_epoch(const struct vt_chain *chain);
 
 uint64_t vt_chain_custody_paused_ms(const struct vt_chain *chain);
+uint64_t vt_chain_custody_restored_ms(const struct vt_chain *chain);
 /* Returns VT_OK; VT_E_NOTFOUND if custody is not paused; VT_E_STATE while the
  * chain is halted or between epochs. */
 vt_status vt_chain_resume_custody(struct vt_chain *chain);

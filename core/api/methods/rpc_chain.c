@@ -23,7 +23,7 @@
 struct status_hop {
     struct vt_hop hop;
     struct vt_chain_status status;
-    uint64_t custody_paused_ms;
+    uint64_t custody_paused_ms, custody_restored_ms;
     int awaits_epoch;
     vt_status failed; /* nobody knows the status of a far chain */
     struct vt_err err;
@@ -47,6 +47,8 @@ static int ask_status(struct vt_hop *hop)
     s->failed = get_status(hop->chain, &s->status, &s->err);
     if (hop->chain->far == NULL) {
         s->custody_paused_ms = vt_chain_custody_paused_ms(hop->chain->chain);
+        s->custody_restored_ms =
+            vt_chain_custody_restored_ms(hop->chain->chain);
         s->awaits_epoch = vt_chain_awaits_epoch(hop->chain->chain);
     }
     return 1;
@@ -228,6 +230,9 @@ static void tell_status(struct vt_hop *hop)
     }
     if (asked->custody_paused_ms != 0) {
         vt_json_put_u64(&m, "custody_paused_ms", asked->custody_paused_ms);
+    }
+    if (asked->custody_restored_ms != 0) {
+        vt_json_put_u64(&m, "custody_restored_ms", asked->custody_restored_ms);
     }
     vt_json_put_amount(&m, "emitted", s->emitted,
                        vt_rules_asset_decimals(rules, 1));

@@ -586,6 +586,11 @@ uint64_t vt_chain_custody_paused_ms(const struct vt_chain *chain)
     return chain->disk.mark.custody_paused_ms;
 }
 
+uint64_t vt_chain_custody_restored_ms(const struct vt_chain *chain)
+{
+    return chain->disk.mark.custody_restored_ms;
+}
+
 vt_status vt_chain_resume_custody(struct vt_chain *chain)
 {
     struct vt_restore_mark resumed = chain->disk.mark;

@@ -15,6 +15,7 @@ void vt_restore_mark_encode(const struct vt_restore_mark *mark,
     vt_put_u64(out + 8, mark->custody_paused_ms);
     vt_put_u64(out + 16, mark->awaited_since_ms);
     memcpy(out + 24, mark->awaited_id.b, VT_HASH_LEN);
+    vt_put_u64(out + 56, mark->custody_restored_ms);
 }
 
 vt_status vt_restore_mark_read(const struct vt_store *log,
@@ -32,6 +33,7 @@ vt_status vt_restore_mark_read(const struct vt_store *log,
     out->custody_paused_ms = vt_get_u64(bytes + 8);
     out->awaited_since_ms = vt_get_u64(bytes + 16);
     memcpy(out->awaited_id.b, bytes + 24, VT_HASH_LEN);
+    out->custody_restored_ms = vt_get_u64(bytes + 56);
     vt_buf_fini(&value);
     return status == VT_OK || status == VT_E_NOTFOUND
                ? VT_OK

@@ -13,22 +13,22 @@
 /* Operators count at least twice as often. */
 #define AUDIT_AGE_MAX_MS UINT64_C(7200000)
 
-enum { RESERVES_SHORT, RESERVES_UNCHECKED, CUSTODY_PAUSED };
+enum { RESERVES_SHORT, RESERVES_UNCHECKED, CUSTODY_PAUSED, PAYOUT_HELD };
 
 static void judge(const struct vt_check_run *run, uint32_t type,
-                  const char *symbol, const char *trouble)
+                  const char *subject, const char *trouble)
 {
     const enum vt_finding_kind kind = run->first_kind + type;
 
     if (trouble == NULL) {
-        vt_findings_resolve(run->findings, kind, NULL, symbol);
+        vt_findings_resolve(run->findings, kind, NULL, subject);
         return;
     }
     vt_findings_report(run->findings,
                        &(struct vt_report){.kind = kind,
-                                           .cause = vt_view_str(symbol),
+                                           .cause = vt_view_str(subject),
                                            .height = run->height},
-                       "%s: %s", symbol, trouble);
+                       "%s: %s", subject, trouble);
 }
 
 static void review(const struct vt_check_run *run,
@@ -59,14 +59,40 @@ static void review(const struct vt_check_run *run,
     judge(run, CUSTODY_PAUSED, symbol, pauses[asset->paused]);
 }
 
+static void review_network(const struct vt_check_run *run,
+                           const struct vt_network *network)
+{
+    const int may_hold =
+        network->payouts > 0 && network->ledger.model == VT_MODEL_ACCOUNTS;
+    uint32_t stalled_count = 0;
+    char trouble[128];
+
+    for (uint32_t i = 0; may_hold && i < network->progress_count; i++) {
+        stalled_count += vt_operator_is_stalled(network->progress[i].height,
+                                                network->progress[i].tip,
+                                                network->ledger.depth) != 0;
+    }
+    (void)snprintf(trouble, sizeof trouble,
+                   "%u of %u operators are stalled with a payout open; see "
+                   "`vtchain settlement networks`",
+                   stalled_count, network->progress_count);
+    judge(run, PAYOUT_HELD, network->ledger.name,
+          stalled_count > 0 ? trouble : NULL);
+}
+
 static void review_all(const struct vt_check_run *run)
 {
     struct vt_outside_asset asset;
+    struct vt_network network;
     struct vt_scan scan;
 
     vt_outside_asset_seek(&(struct vt_hash){{0}}, 0, &scan);
     while (vt_outside_asset_next(run->store, &scan, &asset)) {
         review(run, &asset);
+    }
+    vt_network_seek(0, 0, &scan);
+    while (vt_network_next(run->store, &scan, &network)) {
+        review_network(run, &network);
     }
 }
 
@@ -87,4 +113,6 @@ const struct vt_module_check vt_custody_monitor = {
          .is_condition = 1,
          .fix = "Find the cause in the operators' logs. The governors can then "
                 "run `vtchain settlement resume`."},
+    .types[PAYOUT_HELD] = {"payout_held", VT_DUTY_CHAIN, VT_SEVERITY_WARNING,
+                           .is_condition = 1, .fix = VT_STALL_CURE},
 };

@@ -20,7 +20,7 @@ enum {
     KEY_URL,
     KEY_LOG_BLOCKS,
     KEY_GAS_PRICE_MAX,
-    KEY_UNDONE_UNTIL,
+    KEY_AFTER_RESTORE,
     KEY_RELAYED
 };
 static const struct vt_key ethereum_keys[] = {
@@ -32,8 +32,9 @@ static const struct vt_key ethereum_keys[] = {
      "0.1"},
     {"gas_price_max", VT_T_UINT, 0, "200", "1..1000000",
      "The most that the operator pays for a unit of gas, in gwei.", "0.1"},
-    {"undone_until", VT_T_UINT, 0, "0", "0..1000000000000",
-     "The highest number that a payout can have which a restore has undone.",
+    {"after_restore", VT_T_BOOL, 0, "no", NULL,
+     "Whether a restore may have undone payouts. The operator turns it on if "
+     "its node was restored.",
      "0.3"},
     {"relayed", VT_T_STRING, 0, "", "0..256",
      "The outcomes of relayed payouts that nothing proves, such as `7:paid "
@@ -100,7 +101,7 @@ static vt_status ethereum_open(const struct vt_host *host,
     ad->chain_id = chain_id;
     ad->log_blocks = cfg->u64(cfg, KEY_LOG_BLOCKS);
     ad->price_cap = cfg->u64(cfg, KEY_GAS_PRICE_MAX) * ETH_GWEI;
-    ad->undone_until = cfg->u64(cfg, KEY_UNDONE_UNTIL);
+    ad->is_after_restore = cfg->u64(cfg, KEY_AFTER_RESTORE) != 0;
     (void)snprintf(ad->relayed, sizeof ad->relayed, " %.*s ", (int)relayed.len,
                    relayed.len == 0 ? "" : (const char *)relayed.ptr);
     *out = ad;

@@ -34,9 +34,10 @@ struct vt_ad {
     uint64_t log_blocks;
     uint64_t price_cap;      /* in wei per gas */
     uint32_t trace_failures; /* since payouts were last checked to the end */
-    uint64_t held[ETH_HELD_MAX]; /* a ring of the payouts that lacked proof */
+    /* A ring of the payouts that have used up their attempts to be traced. */
+    uint64_t held[ETH_HELD_MAX];
     uint64_t held_count;
-    uint64_t undone_until;
+    int is_after_restore;  /* so an undone payout may have any number */
     char relayed[256 + 3]; /* the option, between two spaces */
     struct eth_key key;
     struct eth_sent sent[ETH_PENDING_MAX]; /* indexed by nonce, as a ring */

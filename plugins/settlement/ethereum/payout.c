@@ -341,8 +341,8 @@ static void warn_untraced(const struct vt_ad *ad, const struct eth_log *log,
     eth_to_text(log->transaction, 32, transaction);
     (void)snprintf(line, sizeof line,
                    "payout %" PRIu64 " counts as paid, but transaction %s "
-                   "relayed it and cannot be traced; after a restore, set "
-                   "undone_until to have such payouts proven: %.256s",
+                   "relayed it and cannot be traced; if a restore has ever "
+                   "undone blocks, set after_restore = yes: %.256s",
                    log->subject, transaction, why);
     if (out != NULL) {
         out->put(host, VT_LOG_WARN, line, strlen(line));
@@ -535,7 +535,7 @@ static vt_status judge_untraced(struct vt_ad *ad, const struct relay *r,
     struct order undone = {0};
     const int has_undone = find_undone(ad, r, &undone);
 
-    if (!has_undone && number > ad->undone_until) {
+    if (!has_undone && !ad->is_after_restore) {
         warn_untraced(ad, r->log, why);
         return VT_OK;
     }

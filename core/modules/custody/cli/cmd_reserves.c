@@ -6,9 +6,32 @@
 #include "modules/custody/cli/vault_args.h"
 
 #include "cli/hooks.h"
+#include "modules/custody/custody.h"
 #include "net/loop.h"
 
 #include <inttypes.h>
+
+static void print_stalled(const struct vt_json *network)
+{
+    int has_stalled = 0;
+
+    if (vt_json_u64_or(network, "payouts", 0) == 0 ||
+        !vt_json_text_is(network, "ledger.model", "accounts")) {
+        return;
+    }
+    VT_JSON_FOR (row, vt_json_at(network, "progress")) {
+        if (vt_operator_is_stalled(
+                vt_json_u64_or(row, "height", 0), vt_json_u64_or(row, "tip", 0),
+                vt_json_u64_or(network, "ledger.depth", 0))) {
+            has_stalled = 1;
+            (void)printf("%s is stalled.\n",
+                         vt_json_text_or(row, "account", ""));
+        }
+    }
+    if (has_stalled) {
+        (void)puts(VT_STALL_CURE);
+    }
+}
 
 void vt_cli_print_networks(const struct vt_json *networks)
 {
@@ -35,6 +58,7 @@ void vt_cli_print_networks(const struct vt_json *networks)
         (void)vt_table_fields(one, VT_COLUMNS(fields), stdout);
         (void)vt_table_array(vt_json_at(one, "progress"), VT_COLUMNS(operators),
                              "no vault yet", stdout);
+        print_stalled(one);
     }
 }
 

@@ -252,13 +252,26 @@ static void work(struct vt_operator *op)
     }
 }
 
+/* Nothing bounds the numbers of undone payouts: the lost blocks may be unknown,
+ * and a signed payout leaves no mark on the outside ledger until it is sent. */
+static int pass_on_restore(struct vt_operator *op)
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    return !op->now.is_restored ||
+           vt_operator_check(op,
+                             vt_cli_adapter_note_restore(&op->adapter, &err),
+                             &err, "tell the adapter of the restore");
+}
+
 static int take_snapshot(struct vt_operator *op)
 {
     const uint32_t network =
         (uint32_t)vt_json_u64_or(op->adapter.network, "number", 0);
 
-    return vt_operator_check_node(op,
-                                  vt_snapshot_take(op->cli, network, &op->now));
+    return vt_operator_check_node(
+               op, vt_snapshot_take(op->cli, network, &op->now)) &&
+           pass_on_restore(op);
 }
 
 int vt_operator_survey(struct vt_operator *op)

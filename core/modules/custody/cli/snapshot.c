@@ -160,6 +160,7 @@ static int ask(struct vt_cli *cli, struct vt_custody_snapshot *s)
         return cli->exit_code;
     }
     s->paused_ms = vt_json_u64_or(status, "custody_paused_ms", 0);
+    s->is_restored = vt_json_u64_or(status, "custody_restored_ms", 0) != 0;
     return vt_cli_scan(cli, "custody.assets", &s->assets, NO_MEMBERS);
 }
 

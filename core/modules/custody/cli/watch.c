@@ -290,6 +290,12 @@ static int is_held(const struct vt_operator *op, uint64_t number)
     return 0;
 }
 
+static void warn_held(struct vt_operator *op, const struct held *one)
+{
+    vt_operator_warn(op, "payout %" PRIu64 " is held: %s", one->number,
+                     one->why.text);
+}
+
 static vt_status ignore_event(void *ctx, const struct vt_ad_event *event)
 {
     (void)ctx;
@@ -328,6 +334,7 @@ static int hold_payouts(struct vt_operator *op, struct vt_ad_scan range,
         if (!can_read(op, payout, &trial)) {
             trial.number = payout->number;
             (void)vt_buf_put(&op->held, &trial, sizeof trial);
+            warn_held(op, &trial);
         }
     }
     return held_count(op) > before;
@@ -356,8 +363,7 @@ static int review_held(struct vt_operator *op)
 
         if (queued(&op->now, one.number) != NULL) {
             *held_at(op, kept++) = one;
-            vt_operator_warn(op, "payout %" PRIu64 " is held: %s", one.number,
-                             one.why.text);
+            warn_held(op, &one);
         }
     }
     op->held.len = kept * sizeof *next;

@@ -195,13 +195,15 @@ static void set_mark(const struct vt_restore *r, struct vt_restore_chain *c,
     if (decision == AWAIT && c->loss.last > c->height) {
         vt_restore_await(c);
     } else {
-        c->mark = (struct vt_restore_mark){.custody_paused_ms =
-                                               c->mark.custody_paused_ms};
+        c->mark = (struct vt_restore_mark){
+            .custody_paused_ms = c->mark.custody_paused_ms,
+            .custody_restored_ms = c->mark.custody_restored_ms};
     }
     c->has_consent = vt_cli_flag(r->cli, "accept_loss");
     if (concerns_custody(r, c) && has_custody(c) &&
         (decision == GO_ON || vt_cli_flag(r->cli, "pause_custody"))) {
         c->mark.custody_paused_ms = (uint64_t)vt_clock_wall_ms();
+        c->mark.custody_restored_ms = c->mark.custody_paused_ms;
     }
     if (decision == AWAIT && c->role == VT_RESTORE_DROPPED) {
         c->role = VT_RESTORE_KEPT;

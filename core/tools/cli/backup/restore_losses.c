@@ -58,6 +58,7 @@ void vt_restore_await(struct vt_restore_chain *c)
     struct vt_restore_mark found = {
         .awaited_height = c->loss.last,
         .custody_paused_ms = c->mark.custody_paused_ms,
+        .custody_restored_ms = c->mark.custody_restored_ms,
         .awaited_since_ms = (uint64_t)vt_clock_wall_ms()};
     const struct vt_restore_mark *earlier = &c->mark;
 
@@ -105,6 +106,9 @@ static void compare_source(struct vt_restore_chain *c,
     vt_restore_know(c, source->mark.awaited_height, "an earlier restore");
     if (source->mark.custody_paused_ms > c->mark.custody_paused_ms) {
         c->mark.custody_paused_ms = source->mark.custody_paused_ms;
+    }
+    if (source->mark.custody_restored_ms > c->mark.custody_restored_ms) {
+        c->mark.custody_restored_ms = source->mark.custody_restored_ms;
     }
     if (c->loss.forked != NULL || !differs(c, source, high)) {
         return;

@@ -220,6 +220,8 @@ static vt_status meet(struct survivor *s, const struct vt_hash *chain_id,
     s->source.last = vt_json_u64_or(answer, "executed_height", 0);
     s->source.mark.custody_paused_ms =
         vt_json_u64_or(answer, "custody_paused_ms", 0);
+    s->source.mark.custody_restored_ms =
+        vt_json_u64_or(answer, "custody_restored_ms", 0);
     return begin_session(s, err) == VT_OK ? VT_OK : VT_E_IO;
 }
 

@@ -97,9 +97,12 @@ contract Recipient {
     }
 }
 
-/// Passes a call on in the transaction that creates it.
-contract Relay {
+/// Passes a call on in the transaction that creates it. Its input hides that call by inverting it.
+contract HidingRelay {
     constructor(address target, bytes memory data) {
+        for (uint256 i = 0; i < data.length; i++) {
+            data[i] = ~data[i];
+        }
         (bool isDone,) = target.call(data);
         require(isDone);
     }

@@ -31,7 +31,7 @@ static struct {
     uint8_t ids[8][VT_AD_ID_MAX];
 } events;
 
-static uint64_t undone_until;
+static uint64_t after_restore;
 static const char *relayed = "";
 
 static uint64_t option_number(const struct vt_cfg *self, uint32_t index)
@@ -40,8 +40,8 @@ static uint64_t option_number(const struct vt_cfg *self, uint32_t index)
         VT_AT(struct vt_key, VT_PLUGIN_SYMBOL(ethereum).keys, index);
 
     (void)self;
-    if (strcmp(option->name, "undone_until") == 0) {
-        return undone_until;
+    if (strcmp(option->name, "after_restore") == 0) {
+        return after_restore;
     }
     return strcmp(option->name, "log_blocks") == 0 ? 64 : CAP_GWEI;
 }
@@ -84,7 +84,7 @@ static void set_up(void)
                               .is_mining = 1,
                               .syncing = "false",
                               .logs = json_array()};
-    key_bytes.len = locator.len = undone_until = 0;
+    key_bytes.len = locator.len = after_restore = 0;
     relayed = "";
     ck_assert_int_eq(restart_on("eip155:1"), VT_OK);
     ck_assert_int_eq(adapter->public_key(ad, SINK(&key_bytes), &err), VT_OK);
@@ -430,7 +430,7 @@ START_TEST(an_untraced_payout_needs_proof_if_an_undone_one_may_exist)
     show_payment(RECIPIENT, 7); /* The input was a decoy. */
     ck_assert_uint_eq(outcome(), VT_AD_PAID);
 
-    undone_until = payout.number;
+    after_restore = 1;
     ck_assert_int_eq(restart_on("eip155:1"), VT_OK);
     relay_undone(0);
     ck_assert_uint_eq(outcome(), VT_AD_PAID);

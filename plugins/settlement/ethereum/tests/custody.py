@@ -3,6 +3,7 @@
 
 import json
 import re
+import subprocess
 import threading
 from decimal import Decimal
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -262,7 +263,7 @@ class Scenario:
         } == {("STUCK", "waiting")})
 
     def undone_withdrawal(self) -> None:
-        """Another contract relays it after a new withdrawal has got its number."""
+        """A relay hides its signatures, after a new withdrawal has got its number."""
         chain, network, evm = self.chain, self.network, self.evm
         operators = list(network.running)
         undone_to, new_to = "0x" + "34" * 20, "0x" + "56" * 20
@@ -289,7 +290,10 @@ class Scenario:
             network.kill(operator)
         evm.call("anvil_dropAllTransactions")
         evm.call("evm_setAutomine", True)
-        evm.deploy("Relay", "address,bytes", pending["to"], pending["input"])
+        hidden = bytes(byte ^ 0xFF for byte in bytes.fromhex(pending["input"][2:]))
+        evm.deploy("HidingRelay", "address,bytes", pending["to"], "0x" + hidden.hex())
+        chain.stop()  # The record of the restore must outlive the node, too.
+        chain.start()
         self.held_withdrawal(operators, payout)
         assert (evm.balance(undone_to), evm.balance(new_to)) == (ETHER, 0)
         assert chain.balance("bob", "ETH") == self.ether - Decimal("0.003")
@@ -307,13 +311,23 @@ class Scenario:
             self.chain.balance("bob", "ETH") == before + 1))
         self.await_log(f"payout {number} is held: transaction 0x", "op4")
         assert payout()["state"] == "started"
+        self.evm.mine(40)
+        wait_until("the finding", lambda: "payout_held" in self.chain.findings())
+        listing = subprocess.check_output(
+            ["vtchain", "settlement", "networks"], text=True)
+        assert "is stalled" in listing and "set `relayed`" in listing, listing
+        network.kill("op2")
+        self.chain.refused(
+            f"relayed = {number}:paid", "settlement", "operate", network.name,
+            "--once", "--ini", network.ini("op2", pruned), key="op2")
         pruned.relayed = f"{number}:failed"
-        self.restart("op2", pruned)
+        network.start("op2", pruned)
         self.restart("op3")
         self.await_state(payout, "failed")
         tip = int(self.evm.call("eth_blockNumber"), 16)
         network.mine_until("every operator's progress", lambda: all(
             row["height"] >= tip for row in network.entry()["progress"]))
+        wait_until("its end", lambda: "payout_held" not in self.chain.findings())
 
     def reserves(self) -> None:
         for symbol, token in self.tokens.items():

@@ -496,5 +496,6 @@ export const findingLabel = glossary({
   misbehaviour: ['A validator has misbehaved', '验证者存在违规行为'],
   reserves_short: ['A vault lacks funds', '金库储备不足'],
   reserves_unchecked: ['The vaults have not been counted lately', '金库近期未经盘点'],
+  payout_held: ['An operator may be holding a payout', '运营方可能搁置了一笔付款'],
   custody_paused: ['Deposits and withdrawals are paused', '充值和提现已暂停'],
 });
