@@ -122,7 +122,8 @@ namespace VTChain.Translator
             var flows = user.Reachable(methods[false].Concat(methods[true])).Select(m => new ValueFlow(m, System))
                             .ToList();
             var writing = new HashSet<MethodDefinition>(user.Reachable(methods[false]));
-            new StructCopies(linker, user, flows.FindAll(flow => writing.Contains(flow.Method))).Check();
+            new StructCopies(linker, user, flows.FindAll(flow => writing.Contains(flow.Method)), methods[false])
+                .Check();
             new DroppedObjects(linker, user, flows).Check();
         }
 

@@ -8,15 +8,17 @@ using static VTChain.Translator.ValueFlow;
 namespace VTChain.Translator
 {
     /// <summary>
-    /// Finds changes to structs from storage that cannot be stored. A struct has no identity that the runtime could
+    /// Finds changes to structs from storage that may not be stored. A struct has no identity that the runtime could
     /// watch, so this reads the code. A change counts as stored if the variable is then read and storage that can
-    /// hold its type is then written, or if a key of such storage is removed.
+    /// hold its type is then written, or if a key of such storage is removed. ChangePaths demands that of every path.
     /// </summary>
     sealed class StructCopies
     {
         readonly Linker linker;
         readonly UserCode code;
         readonly List<ValueFlow> flows;
+        readonly Dictionary<MethodDefinition, ValueFlow> flowOf;
+        readonly HashSet<MethodDefinition> entries;
         readonly ILookup<MethodDefinition, (MethodDefinition Method, Instruction Call)> callers;
 
         // The variables, methods and instructions whose values may come from storage.
@@ -25,12 +27,14 @@ namespace VTChain.Translator
         // The parameters, "this" among them, through which a method changes its caller's variable.
         readonly HashSet<object> changed = new HashSet<object>();
 
-        /// <summary><paramref name="flows"/> are the methods that a call which is no view may run.</summary>
-        public StructCopies(Linker linker, UserCode code, List<ValueFlow> flows)
+        /// <summary><paramref name="flows"/> are all that may run from the entries, which are no views.</summary>
+        public StructCopies(Linker linker, UserCode code, List<ValueFlow> flows, IEnumerable<MethodDefinition> entries)
         {
             this.linker = linker;
             this.code = code;
             this.flows = flows;
+            this.entries = new HashSet<MethodDefinition>(entries);
+            flowOf = flows.ToDictionary(flow => flow.Method);
             callers = (from flow in flows
                        from call in flow.Instructions
                        from target in code.Targets(call)
@@ -63,6 +67,35 @@ namespace VTChain.Translator
                 }
             }
         }
+
+        public ValueFlow Flow(MethodDefinition method) => flowOf[method];
+        public bool IsEntry(MethodDefinition method) => entries.Contains(method);
+
+        /// <summary>An async method names its builder several times, but starts its state machine once.</summary>
+        public IEnumerable<(MethodDefinition Method, Instruction Call)> Callers(MethodDefinition method) =>
+            callers[method].Where(site => !Is(site.Call, Code.Ldflda))
+                           .Concat(callers[method].Where(site => Is(site.Call, Code.Ldflda)).Reverse().Take(1));
+
+        /// <summary>The methods of which delegates are made, and which may write storage that holds the type.</summary>
+        public IEnumerable<MethodDefinition> WritingDelegates(string type) =>
+            callers.Where(sites => sites.Any(site => Is(site.Call, Code.Ldftn, Code.Ldvirtftn)) &&
+                                   Writes(sites.Key.Body.Instructions, type, "set_")).Select(sites => sites.Key);
+
+        /// <summary>The changes that a called method makes to a variable whose address it receives.</summary>
+        public IEnumerable<(ValueFlow Flow, Instruction Change, object Variable)> ChangesInside(
+            ValueFlow flow, Instruction call, object variable) =>
+            from target in code.Targets(call).Where(target => Callee(call) != null)
+            from index in Enumerable.Range(0, flow.Operands(call).Length)
+            where flow.Pointee(flow.Operands(call)[index]) == variable
+            let parameter = (object)Parameter(target, call, index)
+            from change in target.Body.Instructions
+            where Changed(Flow(target), change).Contains(parameter)
+            select (Flow(target), change, parameter);
+
+        /// <summary>The instruction calls one of these methods of storage that can hold the type.</summary>
+        public bool IsWrite(Instruction instruction, string type, params string[] methods) =>
+            StoredType(instruction) is TypeReference value && methods.Any(Callee(instruction).Name.StartsWith) &&
+            Contents(value).Any(part => part.IsGenericParameter || part.FullName == type);
 
         bool IsStruct(object variable) =>
             !(variable is ParameterDefinition parameter && IsAddress(parameter)) &&
@@ -190,16 +223,33 @@ namespace VTChain.Translator
             if (isShared || !(StartsStatement(flow, change.Next) || Is(change.Next, Code.Pop, Code.Br, Code.Leave) ||
                               (Is(change.Next, Code.Ret) && flow.Operands(change.Next).Length == 0)))
                 reads.Add(change);
-            if (Writes(new[] { change }, type, "set_") ||
-                Writes(Later(flow.Method, new[] { change }), type, "Remove", "Clear") ||
-                Writes(Later(flow.Method, reads), type, "set_"))
+            string place = linker.System.Lines.Near(flow.Method, change);
+            string text = $"UnstoredChange: this changes a copy of a stored {TypeOf(variable).Name.Split('`')[0]}, ";
+            if (!Writes(new[] { change }, type, "set_") &&
+                !Writes(Later(flow.Method, new[] { change }), type, "Remove", "Clear") &&
+                !Writes(Later(flow.Method, reads), type, "set_"))
+            {
+                bool isUseless = !reads.Except(flow.Instructions.Where(i => Changed(flow, i).Contains(variable))
+                                                   .SelectMany(i => Sources(flow, i))).Any();
+                linker.ReportLoss(place, text + "which is never stored; assign it back, or make a new value instead",
+                                  isUseless);
                 return;
-            bool isUseless = !reads.Except(flow.Instructions.Where(i => Changed(flow, i).Contains(variable))
-                                               .SelectMany(i => Sources(flow, i))).Any();
-            linker.ReportLoss(linker.System.Lines.Near(flow.Method, change),
-                              $"UnstoredChange: this changes a copy of a stored {TypeOf(variable).Name.Split('`')[0]}" +
-                              ", which is never stored; assign it back, or make a new value instead", isUseless);
+            }
+            var paths = new ChangePaths(this, code, type, reads.Except(Inspections(flow)), overwrites);
+            if (paths.CanBeLost(flow, change, variable, reads.Contains(change)))
+            {
+                linker.ReportLoss(place, text + "which is stored on some paths only; assign it back on every path " +
+                                         "that does not throw, or change it only after deciding to store it");
+            }
         }
+
+        // What only serves to compute a condition, and so takes no value to storage.
+        static IEnumerable<Instruction> Inspections(ValueFlow flow) =>
+            flow.Instructions.Where(i => i.OpCode.FlowControl == FlowControl.Cond_Branch)
+                .Select(i => Sources(flow, i).ToList())
+                .Where(sources => sources.Select(Callee).All(
+                    callee => callee == null || callee.Name.StartsWith("get_") || callee.Name.StartsWith("op_")))
+                .SelectMany(sources => sources);
 
         static IEnumerable<Instruction> Sources(ValueFlow flow, Instruction instruction) =>
             UserCode.Closure(flow.Operands(instruction).SelectMany(sources => sources),
@@ -215,10 +265,7 @@ namespace VTChain.Translator
         {
             var direct = instructions.ToList();
             return direct.Concat(code.Reachable(direct.SelectMany(code.Targets)).SelectMany(m => m.Body.Instructions))
-                .Any(i => StoredType(i) is TypeReference value
-                    ? methods.Any(Callee(i).Name.StartsWith) &&
-                      Contents(value).Any(part => part.IsGenericParameter || part.FullName == type)
-                    : Callee(i)?.Name == "Invoke" && methods.Contains("set_"));
+                .Any(i => IsWrite(i, type, methods) || (Callee(i)?.Name == "Invoke" && methods.Contains("set_")));
         }
     }
 }

@@ -165,7 +165,7 @@ public class Current
         accounts.TryGetValue(1, out Account first);
         first.Add(1);
         await Task.Yield();
-        Put(1, first);
+        await PutAndWait(1, first);
         accounts[2] = Raised(accounts[1]);
         foreach (var (key, account) in accounts.Scan(2))
         {
@@ -181,6 +181,12 @@ public class Current
     [View] public int Forecast() => Raised(accounts[1]).Balance;
 
     void Put(int key, Account account) => accounts[key] = account;
+
+    async Task PutAndWait(int key, Account account)
+    {
+        Put(key, account);
+        await Task.Yield();
+    }
 
     static Account Raised(Account account)
     {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 using System;
+using System.Collections.Generic;
 using System.Linq;
 using VTChain;
 
@@ -10,6 +11,14 @@ public struct Account
     public long Limit { get; set; }
 
     public void Add(long amount) => Balance += amount;
+
+    public bool TryDebit(long amount)
+    {
+        if (amount > Balance)
+            return false;
+        Balance -= amount;
+        return true;
+    }
 }
 
 public struct Moved
@@ -24,7 +33,7 @@ public class Closed
     public int Key { get; set; }
 }
 
-/// <summary>Effects that the build can tell are lost. A comment has the start of the message for each.</summary>
+/// <summary>Effects that the build can tell are lost. A comment has a part of the message for each.</summary>
 [Contract]
 public class Lost
 {
@@ -102,7 +111,158 @@ public class Lost
         last.Limit = own.Balance;
         if (remove)
             accounts.Remove(2);
+        else
+            accounts[2] = last;
     }
+
+    public void Sometimes(bool save)
+    {
+        Account account = accounts[1];
+        account.Balance += 5; // stored on some paths only
+        if (save)
+            accounts[1] = account;
+    }
+
+    public void OtherIsStored()
+    {
+        Account from = accounts[1], to = accounts[2];
+        from.Balance -= 5;
+        to.Balance += 5; // stored on some paths only
+        if (to.Balance < 100)
+            accounts[2] = to;
+        accounts[1] = from;
+    }
+
+    public void Skipped()
+    {
+        foreach (var entry in accounts.Scan(9))
+        {
+            Account account = entry.Value;
+            account.Add(5); // stored on some paths only
+            if (account.Limit == 0)
+                continue;
+            accounts[entry.Key] = account;
+        }
+    }
+
+    public void InCallee()
+    {
+        Account account = accounts[1];
+        account.Limit = 5; // stored on some paths only
+        TrySave(account);
+    }
+
+    public void InCaller(bool save)
+    {
+        Account account = Doubled(1);
+        if (save)
+            accounts[1] = account;
+    }
+
+    public void Caught(long divisor)
+    {
+        Account account = accounts[1];
+        try
+        {
+            account.Add(5); // stored on some paths only
+            accounts[(int)(10 / divisor)] = account;
+        }
+        catch (DivideByZeroException)
+        {
+            Chain.Log("ignored");
+        }
+    }
+
+    public void EmptyLoop(int[] keys)
+    {
+        Account account = accounts[1];
+        account.Add(5); // stored on some paths only
+        foreach (int key in keys)
+            accounts[key] = account;
+    }
+
+    public void WrongFlag(long amount)
+    {
+        Account account = accounts[1];
+        bool isDebited = account.TryDebit(amount); // stored on some paths only
+        if (!isDebited)
+            accounts[1] = account;
+    }
+
+    public void RightWithFailures(long amount)
+    {
+        Account account = accounts[1];
+        account.Add(amount);
+        if (account.Balance < 0)
+            throw new ArgumentException("The balance is negative.");
+        if (account.Balance > 100)
+            Refuse();
+        else if (!TrySave(account))
+            Refuse();
+        if (amount > 10)
+            Chain.Emit(new Moved { Left = amount });
+    }
+
+    public void RightWithFlags(long[] amounts)
+    {
+        Account account = accounts[1];
+        bool changed = false;
+        foreach (long amount in amounts)
+            changed |= account.TryDebit(amount);
+        if (amounts.Length > 3)
+        {
+            changed = true;
+            account.Limit = 0;
+        }
+        if (changed)
+            accounts[1] = account;
+    }
+
+    public void RightWithFinally(long amount)
+    {
+        Account account = accounts[1];
+        try
+        {
+            account.Add(amount);
+            if (amount > 5)
+                return;
+            account.Limit = amount;
+        }
+        finally
+        {
+            accounts[1] = account;
+        }
+    }
+
+    public void RightInBatches()
+    {
+        var batch = new Dictionary<int, Account>();
+        foreach (var entry in accounts.Scan(9))
+        {
+            Account account = entry.Value;
+            account.Add(1);
+            batch[entry.Key] = account;
+        }
+        foreach (var entry in batch)
+            accounts[entry.Key] = entry.Value;
+    }
+
+    bool TrySave(Account account)
+    {
+        if (account.Limit > 9)
+            return false;
+        accounts[1] = account;
+        return true;
+    }
+
+    Account Doubled(int key)
+    {
+        Account account = accounts[key];
+        account.Balance *= 2; // stored on some paths only
+        return account;
+    }
+
+    static void Refuse() => throw new InvalidOperationException("This is refused.");
 
     [View]
     public long Preview()

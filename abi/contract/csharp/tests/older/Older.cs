@@ -50,4 +50,12 @@ public class Older
     }
 
     public void Forget() => rows[1].Value++;
+
+    public void TryDebit(int amount)
+    {
+        Account copy = account.Value;
+        copy.Balance -= amount;
+        if (copy.Balance >= 0)
+            account.Value = copy;
+    }
 }
