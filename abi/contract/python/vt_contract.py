@@ -8,6 +8,7 @@ from vt_model import DeclarationError, Function, Variable, lineage
 from vtchain import _camel_case, _decode_stored, _host, _plain, _request, _send
 
 FLAGS = ("view", "payable", "reentrant", "internal")
+GENERATOR = type(flag for flag in FLAGS)
 MESSAGE_MAX = 1000
 # The node refuses other results too, but it does not know the method's line.
 BOUNDS = {
@@ -60,6 +61,10 @@ def checks_changes() -> bool:
     return "vt_copies" not in _host.sources
 
 
+def as_stored(decode: Callable[[Any], Any]) -> Callable[[Any], Any]:
+    return lambda raw: _decode_stored(decode, raw)
+
+
 class Method:
     def __init__(self, contract: object, function: Function) -> None:
         if "property" in function.decorators or "staticmethod" in function.decorators:
@@ -93,11 +98,8 @@ class Method:
         if "internal" in function.decorators:
             stem = self.described["name"].lower().rstrip("0123456789")
             self.is_converter = stem[:7] + stem[-1] == "migratev"
-
-    def decode(self, decode: Callable[[Any], Any], raw: Any) -> Any:
         if self.is_converter:
-            return _decode_stored(decode, raw)
-        return decode(raw)
+            self.parameters = [(p, as_stored(read)) for p, read in self.parameters]
 
     def encode(self, result: Any) -> list[Any]:
         # The node refuses a converter that returns nothing, and deletes for null.
@@ -110,16 +112,16 @@ class Method:
     def call(self, values: list[Any]) -> None:
         args: list[Any] = []
         kwargs = {}
-        for index, (parameter, decode) in enumerate(self.parameters):
-            value = values[index] if index < len(values) else None
+        for parameter, decode in self.parameters:
+            value = values.pop(0) if values else None
             if not parameter.has_value:
-                args.append(self.decode(decode, value))
+                args.append(decode(value))
             elif value is not None:
-                kwargs[parameter.name] = self.decode(decode, value)
+                kwargs[parameter.name] = decode(value)
         vtchain._is_checking = self.is_checked
         vtchain._method_place = self.where
         result = self.run(*args, **kwargs)
-        if type(result).__name__ == "generator":
+        if type(result) is GENERATOR:
             raise TypeError("a method cannot be a generator. Return a list.")
         if self.bounds and type(result) is int:
             low, high = self.bounds
@@ -131,7 +133,8 @@ class Method:
         # Dropping the result also reveals a coroutine that nothing has awaited.
         result = self.encode(result) if self.returns else None
         reader.check_call(self.where)
-        vtchain._check_effects()
+        if vtchain._copies or vtchain._unemitted:
+            vtchain._check_effects()
         if result:
             _send(vtchain._RETURN, _host.dumps(result))
 

@@ -76,4 +76,8 @@ def load() -> Callable[[], None]:
     setattr(builtins, "__build_class__", build_and_record_class)
     setattr(builtins, "print", vtchain.chain.log)
     __import__("contract")
+    # Built-in names are found by a linear search, and a module's own by their hash.
+    for module in (vtchain, vt_contract):
+        for name in "bool bytearray dict id int len list str type".split():
+            setattr(module, name, getattr(builtins, name))
     return vt_contract.load(sys.modules[__name__])

@@ -320,6 +320,9 @@ class _Storage(_Handle):
         return self._name + (str(_host.dumps(_plain(key))) if key else "")
 
     def _decode(self, key: tuple[Any, ...], stored: Any) -> Any:
+        kind = type(stored)
+        if kind is not dict and kind is not list:  # No record, and it cannot change.
+            return self._decoders[-1](stored)
         value = _decode_stored(self._decoders[-1], stored)
         if self._is_mutable and _is_checking:
             place = self._place(key)
@@ -327,7 +330,10 @@ class _Storage(_Handle):
         return value
 
     def _get(self, key: tuple[Any, ...], default: Any) -> Any:
-        value = _request(_GET, self._name, *key)
+        parts = [self._name]
+        for part in key:
+            parts.append(_plain(part))
+        value = _send(_GET, _host.dumps(parts))
         if value is not None:
             return self._decode(key, value)
         if self._is_mutable and _is_checking and default is not None:
@@ -343,10 +349,13 @@ class _Storage(_Handle):
 
     def _put(self, key: tuple[Any, ...], value: Any) -> None:
         _storing.clear()
-        parts = _plain((self._name,) + key + (value,))
+        parts = [self._name]
+        for part in key + (value,):
+            parts.append(_plain(part))
         _send(_PUT, _host.dumps(parts))
-        self._writes[self._name] = self._writes.get(self._name, 0) + 1
-        self._last_keys[self._name] = key
+        if key:  # Only a Map has scans.
+            self._writes[self._name] = self._writes.get(self._name, 0) + 1
+            self._last_keys[self._name] = key
         is_mutable = self._is_mutable and value is not None or type(value) is bytearray
         if _copies or is_mutable and _is_checking:
             for each in _storing[:]:

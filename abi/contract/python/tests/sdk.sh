@@ -105,6 +105,14 @@ expect 0 'can differ from CPython' env VTCHAIN_RULE_VERSION=2 \
 expect 0 '' grep -q micropython "$tmp/out/tools"
 settings='[python]
 interpreter = micropython'
+
+# The checks for lost changes must cost a call nothing if it has no records or lists.
+project cheap "$sdk/templates/counter"
+printf '%s\n' 'deploy c' 'call c add 5 => 5' 'call c add 2 => 7' >"$tmp/cheap/cheap.test"
+"$vtchain" contract test "$tmp/cheap" --json >"$tmp/cheap.json" 2>"$tmp/log"
+expect 0 '' grep -q micropython "$tmp/cheap/build/tools"
+expect 0 '' jq -e '.tests[0].steps[2].gas_used | . > 0 and . <= 760000' "$tmp/cheap.json"
+
 check_everything
 expect 0 '' grep -q micropython "$tmp/everything/build/tools"
 echo "$settings" >>"$tmp/old/contract.ini"
