@@ -68,8 +68,8 @@ measure()
 build_vault
 for language in ${VT_TEST_LANGUAGES:-javascript}; do
     case $language in
-    javascript) limit=330000 ;;
-    python) limit=1350000 ;;
+    javascript) limit=330000 percent=108 ;;
+    python) limit=1200000 percent=102 ;;
     *) continue ;;
     esac
     echo "== 10,000 lines of $language"
@@ -79,7 +79,7 @@ for language in ${VT_TEST_LANGUAGES:-javascript}; do
     small=$call
     measure "large-$language"
     # The contract's own objects share fewer blocks with each other.
-    expect 0 test "$call" -le $((small * 108 / 100))
+    expect 0 test "$call" -le $((small * percent / 100))
     expect 0 test "$call" -le "$limit"
     expect 0 test "$deployment" -le 500000000
 done

@@ -10,9 +10,10 @@ import json
 import marshal
 import re
 import sys
+from contextlib import contextmanager
 from importlib.machinery import ModuleSpec
 from types import CodeType, FrameType
-from typing import Any, Callable
+from typing import Any, Callable, Iterator
 
 runtime: Any = sys.modules["__main__"]
 request = runtime.request
@@ -25,7 +26,8 @@ MISSING_MODULES = {
     "datetime.timezone with an offset.",
 }
 
-HOLE_MAX = 16384
+SMALL_HOLE_MAX = 16384
+LARGE_HOLE_MAX = 1 << 19
 # A bytes object has a header and a final zero, and malloc adds a word.
 BYTES_OVERHEAD = bytes.__basicsize__ + 4
 
@@ -51,24 +53,44 @@ def loads(text: str) -> Any:
     return _scan(text, 0)[0]
 
 
-def close_holes() -> None:
-    """Fills the small holes that compiling has left all over the heap. A call pays
-    for each block that it touches, so the objects that come next should lie together.
+def fill(size: int, hole_max: int) -> list[object]:
+    """Returns objects that fill the holes from size to hole_max. malloc takes the
+    smallest hole that fits, so they are gone once that many bytes are neighbours.
+    """
+    made = []
+    start = last = count = 0
+    while last - start < hole_max:
+        filler = bytes(size - BYTES_OVERHEAD) if size > 16 else object()
+        made.append(filler)
+        # The numbers of this loop may come between two neighbours.
+        if not 0 < id(filler) - last < size + 128:
+            start, count = id(filler), 0
+        last, count = id(filler), count + 1
+    return made[:-count]
 
-    malloc takes the smallest hole that fits. So the small ones are gone once many
-    objects in a row are neighbours.
+
+@contextmanager
+def side_by_side() -> Iterator[None]:
+    """Makes new objects lie together, and not in the holes that compiling has left all
+    over the heap. A call pays for each block that it touches.
+
+    Small holes stay filled. Large ones are free again afterwards.
     """
     gc.collect()  # which also frees the objects that CPython keeps for reuse
+    large = fill(SMALL_HOLE_MAX, LARGE_HOLE_MAX)
     for size in (4096, 1024, *range(256, 8, -8)):
-        start = last = count = 0
-        while last - start < size * (8 if size < 256 else HOLE_MAX // size):
-            filler = bytes(size - BYTES_OVERHEAD) if size > 16 else object()
-            fillers.append(filler)
-            # The numbers of this loop may come between two neighbours.
-            if not 0 < id(filler) - last < size + 128:
-                start, count = id(filler), 0
-            last, count = id(filler), count + 1
-        del fillers[-count:], filler
+        fillers.extend(fill(size, 8 * size if size < 256 else SMALL_HOLE_MAX))
+    yield
+    large.clear()
+
+
+def prepare_for_calls() -> None:
+    # malloc keeps large holes in a tree, and a call touches each one that it passes
+    # there. These two are the smallest, so it finds them first.
+    with side_by_side():
+        fillers.extend([bytes(size) for size in (6144, 512, 14336, 512)][1::2])
+    # A lookup that replaces an entry would touch the old name, wherever that is.
+    sys._clear_type_cache()
 
 
 def is_own(file: str) -> bool:
@@ -81,13 +103,12 @@ def compile_sdk() -> None:
     code among the compiler's own objects.
     """
     files = [file for file in sources if not is_own(file)]
-    close_holes()
-    for file in files:
-        for word in re.finditer(r"\w+", sources[file]):
-            sys.intern(word[0])
+    text = " ".join(sources[file] for file in files)
+    names = " ".join(dict.fromkeys(re.findall(r"\w+", text)))
+    with side_by_side():
+        fillers.extend(map(sys.intern, names.split()))
     for file in files:
         sdk[file] = marshal.dumps(code_of(file))
-    close_holes()
 
 
 def code_of(file: str) -> Any:
@@ -97,6 +118,11 @@ def code_of(file: str) -> Any:
         return compile(sources[file], file, "exec", optimize=2)
     if file not in compiled:
         compiled[file] = compile(sources[file], file, "exec", compiler_flags)
+        if file == "contract.py":
+            # A copy has each method's parts together, whatever the size of the file.
+            packed = marshal.dumps(compiled.pop(file))
+            with side_by_side():
+                compiled[file] = marshal.loads(packed)
     return compiled[file]
 
 
@@ -182,7 +208,10 @@ def vt_load() -> str | None:
     vars(sys).update(stdout=log, stderr=log)
     try:
         compile_sdk()
-        vt_call = __import__("vt_reflect").load()
+        with side_by_side():
+            reader = __import__("vt_reflect")
+        vt_call = reader.load()
+        prepare_for_calls()
     except BaseException as error:
         where = getattr(error, "where", None) or origin(error) or "contract.py:1"
         text = error.msg if isinstance(error, SyntaxError) else error

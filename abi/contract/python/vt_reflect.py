@@ -311,8 +311,8 @@ def load() -> Callable[[], None]:
         vt_types.add_class(name_in_annotations(cls), cls)
     find_members()
     read_flags()
-    _host.close_holes()
-    dispatch = vt_contract.load(sys.modules[__name__])
+    with _host.side_by_side():
+        dispatch = vt_contract.load(sys.modules[__name__])
     vt_effects.prepare(defined)
     flags_applied.clear()
     lines_of.cache_clear()
