@@ -266,7 +266,8 @@ static enum wasm_status evaluate(struct guest_run *run, struct vt_view code)
     for (size_t i = 0; i < count; i++) {
         /* The last file makes the objects through which every call passes. */
         bool is_apart = run->is_image && i == count - 1;
-        uint32_t holes = is_apart ? quickjs_close_holes(&s) : 0;
+        struct quickjs_holes holes =
+            is_apart ? quickjs_close_holes(&s) : (struct quickjs_holes){0, 0};
 
         evaluate_file(&s, &files[i]);
         quickjs_reopen_holes(&s, holes);

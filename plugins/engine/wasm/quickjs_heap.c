@@ -32,10 +32,11 @@ static void close_hole(struct script *s, uint32_t size, uint32_t *holes)
     }
 }
 
-/* Returns the address of the last chunk. */
-static uint64_t close_chunks(struct script *s, uint64_t chunk, uint32_t *holes)
+/* Stops at `limit` or at the last chunk, and returns that address. */
+static uint64_t close_chunks(struct script *s, uint64_t chunk, uint64_t limit,
+                             uint32_t *holes)
 {
-    while (s->status == WASM_OK) {
+    while (s->status == WASM_OK && chunk < limit) {
         uint32_t word = script_load(s, chunk + 4);
         uint32_t size = word & ~CHUNK_FLAGS;
 
@@ -65,32 +66,42 @@ static void fill_arenas(struct script *s, uint64_t runtime, uint32_t size,
     SCRIPT_CALL(s, "js_free_rt", "ii:", runtime, object);
 }
 
-uint32_t quickjs_close_holes(struct script *script)
+static uint64_t close_below(struct script *s, uint64_t limit, uint32_t *holes)
 {
     /* The runtime's own structure is the first that it allocates. */
-    uint64_t runtime = SCRIPT_CALL(script, "qjs_get_runtime_ptr", ":i", 0);
-    uint32_t holes = 0;
+    uint64_t runtime = SCRIPT_CALL(s, "qjs_get_runtime_ptr", ":i", 0);
     uint64_t end;
 
     /* A later collection would open new holes. */
-    SCRIPT_CALL(script, "JS_RunGC", "i:", runtime);
-    end = close_chunks(script, runtime - CHUNK_HEADER_BYTES, &holes);
+    SCRIPT_CALL(s, "JS_RunGC", "i:", runtime);
+    end = close_chunks(s, runtime - CHUNK_HEADER_BYTES, limit, holes);
     for (uint32_t size = SMALL_MAX_BYTES; size > 0; size -= SMALL_STEP_BYTES) {
-        fill_arenas(script, runtime, size, end);
+        fill_arenas(s, runtime, size, end);
     }
+    return end;
+}
+
+struct quickjs_holes quickjs_close_holes(struct script *script)
+{
+    struct quickjs_holes holes = {0, 0};
+
+    holes.end = close_below(script, UINT64_MAX, &holes.large);
     /* What follows starts at the same place in a block, whatever came before.
      */
     (void)script_allocate(script,
-                          2 * WASM_BLOCK_BYTES - end % WASM_BLOCK_BYTES);
+                          2 * WASM_BLOCK_BYTES - holes.end % WASM_BLOCK_BYTES);
     return holes;
 }
 
-void quickjs_reopen_holes(struct script *script, uint32_t holes)
+void quickjs_reopen_holes(struct script *script, struct quickjs_holes holes)
 {
-    while (holes != 0) {
-        uint32_t next = script_load(script, holes);
+    if (holes.end != 0) {
+        (void)close_below(script, holes.end, &holes.large);
+    }
+    while (holes.large != 0) {
+        uint32_t next = script_load(script, holes.large);
 
-        SCRIPT_CALL(script, "free", "i:", holes);
-        holes = next;
+        SCRIPT_CALL(script, "free", "i:", holes.large);
+        holes.large = next;
     }
 }

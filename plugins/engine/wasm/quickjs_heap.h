@@ -13,11 +13,17 @@
 
 #include "guest_script.h"
 
-/* Allocates all free memory below the end of the heap, so that what follows is
- * laid out alike for any code. Returns a list of the large holes. */
-uint32_t quickjs_close_holes(struct script *script);
+struct quickjs_holes {
+    uint64_t end;   /* of the heap when its holes were closed, or 0 */
+    uint32_t large; /* a list of the large holes */
+};
 
-/* Frees that list, which is worth keeping for calls that need much memory. */
-void quickjs_reopen_holes(struct script *script, uint32_t holes);
+/* Allocates all free memory below the end of the heap, so that what follows is
+ * laid out alike for any code. */
+struct quickjs_holes quickjs_close_holes(struct script *script);
+
+/* Closes the holes that have opened below `end` since, and then frees the large
+ * ones, which are worth keeping for calls that need much memory. */
+void quickjs_reopen_holes(struct script *script, struct quickjs_holes holes);
 
 #endif
