@@ -68,7 +68,7 @@ measure()
 build_vault
 for language in ${VT_TEST_LANGUAGES:-javascript}; do
     case $language in
-    javascript) limit=330000 percent=108 ;;
+    javascript) limit=300000 percent=108 ;;
     python) limit=1200000 percent=102 ;;
     *) continue ;;
     esac
@@ -83,6 +83,19 @@ for language in ${VT_TEST_LANGUAGES:-javascript}; do
     expect 0 test "$call" -le "$limit"
     expect 0 test "$deployment" -le 500000000
 done
+
+echo "== a call pays for no check that it does not need"
+counter plain javascript 0
+measure plain
+small=$call
+counter checked javascript 0
+cat >>checked/contract.js <<'END'
+const fees = new Map([['low', 1n]]);
+export const fee = async (kind) => fees.get(kind);
+END
+measure checked
+# Running the checks for promises and variables would add more than 25 %.
+expect 0 test "$call" -le $((small * 108 / 100))
 
 echo "== a chain with rule version 2 gets the source"
 counter shop javascript 0

@@ -31,12 +31,15 @@ bundle()
 # prepare STORES_OBJECTS: writes prepared.js and needs into $work.
 prepare()
 {
-    is_bundle=0 is_checked=1
+    is_bundle=0 is_checked=1 is_strict=1
     [ ! -f "$work/lines.js" ] || is_bundle=1
     [ "${VTCHAIN_STORED_VALUES:-}" != copies ] || is_checked=0
+    [ "${VTCHAIN_STORED_VALUES:-}" != warn ] || is_strict=0
     VT_NEEDS=$work/needs awk -v is_bundle=$is_bundle -v is_checked=$is_checked \
-        -v stores_objects="$1" -f "$scripts/tokens.awk" -f "$scripts/async.awk" \
+        -v is_strict=$is_strict -v stores_objects="$1" \
+        -f "$scripts/tokens.awk" -f "$scripts/async.awk" \
         -f "$scripts/state.awk" -f "$scripts/reach.awk" -f "$scripts/fields.awk" \
+        -f "$scripts/aliases.awk" -f "$scripts/packages.awk" \
         -f "$scripts/prepare.awk" <"$work/contract.js" >"$work/prepared.js"
 }
 
@@ -86,7 +89,9 @@ add_parts()
 }
 
 # The last resort for a source of release 0.2.0 under rule version 2: it is published
-# as it was written, with only the parts that the SDK itself refers to.
+# as it was written, with only the parts that the SDK itself refers to. In the SDK,
+# the code after each "lean:" replaces the lines since the "full:" before it. A word after
+# "full:" keeps those lines for a source that has it.
 make_lean()
 {
     hashes=/dev/null
@@ -106,6 +111,15 @@ make_lean()
     mv "$work/kept" "$work/needs"
 }
 
+# Loading costs gas, so a source without parts does without the lines from
+# "full: parts" to "lean:".
+trim_sdk()
+{
+    awk -v parts="$(grep -c '^part ' "$work/needs")" '
+        /^ *\/\/ (full|lean):/ { is_unused = $3 == "parts" && parts == 0; next }
+        !is_unused' "$scripts/vtchain.js"
+}
+
 # pack TYPES STORES_OBJECTS: TYPES is the JSON that the TypeScript build has
 # made, or undefined. STORES_OBJECTS is 1 if a stored value may be an object.
 pack()
@@ -114,7 +128,7 @@ pack()
     if [ -n "${VTCHAIN_LEAN:-}" ]; then
         make_lean
     else
-        cat "$scripts/vtchain.js" >"$work/sdk.js"
+        trim_sdk >"$work/sdk.js"
     fi
     add_source vtchain <"$work/sdk.js"
     add_parts

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# awk -f tokens.awk -f async.awk -f state.awk -f reach.awk -f fields.awk -f prepare.awk FILE
+# awk -f tokens.awk -f async.awk -f state.awk -f reach.awk -f fields.awk -f aliases.awk \
+#     -f packages.awk -f prepare.awk FILE
 #
 # Prints the module as it will be published. Writes the names of the files in
 # parts/ that it needs to the file $VT_NEEDS, in their order of loading, and
@@ -8,6 +9,7 @@
 # The variables are:
 #   is_bundle       esbuild has made the file
 #   is_checked      contract.ini does not say stored_values = copies
+#   is_strict       contract.ini has the key stored_values
 #   stores_objects  a stored value may be a record, a list or bytes
 
 function uses(words,    list, i)
@@ -34,7 +36,9 @@ function list_parts(state,    dates, numbers, order, words)
     need("strict", is_checked && stores_objects || state != "" || shares_fields)
     need("copies", is_checked && stores_objects)
     need("state", state != "")
+    need("packages", has_packages)
     need("fields", shares_fields)
+    need("aliases", has_aliases)
     need("json", uses("JSON") && has_replacer)
     need("sorting", uses(".sort( .toSorted("))
     need("dates", uses("Date"))
@@ -95,6 +99,9 @@ function visit(    i, level, until, inside)
         if (opens(i)) stack[++depth] = i
         else if (closes(i)) depth--
         note_use(i)
+        add_registrations(i)
+        if (has_aliases) add_guards(i)
+        if (has_packages) add_counting(i)
         add_reports(i)
         rewrite(i, inside[level])
     }
@@ -103,8 +110,10 @@ function visit(    i, level, until, inside)
 END {
     if (!lost && depth > 0) lost = line[stack[depth]]
     if (!lost) find_functions()
+    if (!lost && is_strict && is_bundle) find_package_variables()
     if (!lost && is_checked) find_state()
     if (!lost) find_plain_uses()
+    if (!lost && is_strict) find_escapes()
     if (!lost) visit()
     ending = is_checked && !lost ? state_statement() : ""
     printf "" >ENVIRON["VT_NEEDS"]

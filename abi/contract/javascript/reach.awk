@@ -226,7 +226,7 @@ function find_use(i,    has_base)
 function find_registrations(    i, f, code)
 {
     for (i = 1; i <= n; i++) {
-        if (!(i in binds) || !site_of[i] || !((binds[i], text[i]) in is_reached)) continue
+        if (foreign[i] || !(i in binds) || !site_of[i] || !((binds[i], text[i]) in is_reached)) continue
         f = binds[i]
         code = sprintf("%s?.add(\"%s\",%d,()=>%s);", scope_of(f), text[i], line[i], text[i])
         if (site_of[i] < 0) at_start[f] = at_start[f] code
@@ -258,10 +258,14 @@ function report_reach(i, end)
     surround(i, end, "vt$.lookup(", ")")
 }
 
-function add_reports(i)
+function add_registrations(i)
 {
     if (i in at_site && tok[i - 1] == ")" && tok[i] !~ /^(const|let)$/) surround(i, statement_end(i), "{" at_site[i], "}")
     else if (i in at_site) before[i] = before[i] at_site[i]
+}
+
+function add_reports(i)
+{
     if (i in has_scope || i in entries) begin_function(i)
     if (i in reach_end && !blank[i]) report_reach(i, reach_end[i])
     if (i in is_binding) surround(i + 1, mate[i] - 1, "...vt$.bound(" line[i] ",", ")")

@@ -86,7 +86,7 @@ function find_property(i)
 
 function find_top_level(i)
 {
-    if (i in binds && !site_of[i]) find_variable(i)
+    if (i in binds && !site_of[i] && !(i in is_namespace)) find_variable(i)
     if (!outer[i] && word[i] && tok[i - 1] ~ /^(class|function)$/ && tok[i] != "extends" && tok[i - 2] != "=") {
         is_code[text[i]] = 1
         if (text[i] in changed) add_variable(text[i], line[i], text[i], "always")
@@ -145,6 +145,7 @@ function find_state(    i)
     }
     find_loading()
     for (i = 1; i <= n; i++) if (!foreign[i]) find_top_level(i)
+    if (is_strict && is_bundle) find_package_state()
     for (i = 1; i <= n; i++) if (!foreign[i]) find_use(i)
     find_registrations()
 }

@@ -1,14 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The SDK for JavaScript and TypeScript. It is published with each contract,
-// and README.md describes it. The node checks every value against the
-// interface, so nothing here repeats those checks.
-//
-// Loading costs gas for each token. What not every contract needs is therefore
-// in parts/, and the build adds the parts that the source uses. If a source of
-// release 0.2.0 is still too large for rule version 2, the build also replaces
-// the lines from each "full:" to the next "lean:" by the code after the latter.
-// A word after "full:" keeps those lines for a source that has it.
+// The SDK for JavaScript and TypeScript. The node checks every value against the
+// interface. Loading costs gas, so what not every contract needs is in parts/.
+// pack.sh explains "full:" and "lean:".
 
 const [
   INPUT, RETURN, FAIL, GET, PUT, SCAN, CALLER, CONTEXT, BALANCE, TRANSFER,
@@ -52,7 +46,7 @@ function messageOf(error) {
 BigInt.prototype.toJSON = function () { return `${this}`; };
 Uint8Array.prototype.toJSON = function () { return this.toHex(); };
 
-let running = false;
+export let running = false;
 
 function readAnswer(answer) {
   if (answer === 'null') return undefined;
@@ -168,8 +162,7 @@ function parseSignature(name, signature) {
 
 // ---- The fields of a contract ----
 
-// A field learns its name, and in TypeScript its types, when the contract has
-// been constructed. `bind` then adds it to the interface.
+// A field learns its name, and in TypeScript its types, after construction.
 const unbound = new Set();
 
 class Field {
@@ -210,7 +203,7 @@ class Storage extends Field {
       name, key: key.length > 0 ? key : undefined, value: this.types.at(-1),
       indexes: this.indexes,
     });
-    // full:
+    // full: parts
     loader.watch?.(this, this.types.at(-1), description);
     // lean:
   }
@@ -228,7 +221,7 @@ class Storage extends Field {
     const decode = decoderOf(type);
     const get = shortcut(GET, [this.name], decode);
     const old = Object.assign(Object.create(this), { decode, get });
-    // full:
+    // full: parts
     loader.watch?.(old, type);
     // lean:
     return old;
@@ -446,7 +439,7 @@ function declareMethod(contract, name, signature) {
   }
   const decode = described.params.map(({ type }) => decoderOf(type));
   let invoke = invoker(contract, name, decode);
-  // full:
+  // full: parts
   for (const wrap of loader.wrappers) invoke = wrap(invoke, described, contract);
   // lean:
   return { run, described, invoke, finish };
@@ -495,6 +488,12 @@ function fail(error, method) {
   request(FAIL, kind, messageOf(error), origin(error) ?? place(method?.run.lineNumber ?? 1));
 }
 
+// full:
+// A part sets these when a call first needs them, so other calls pay nothing.
+export let hasJobs;
+let check;
+// lean:
+
 // Returns vtCall. The engine passes the input if that is short and simple.
 function dispatcher(methods, description) {
   return (...given) => {
@@ -507,11 +506,12 @@ function dispatcher(methods, description) {
       return; // a deployment without init, or an upgrade without migrate
     }
     try {
-      const result = method.invoke(input);
+      let result = method.invoke(input);
       // full:
-      if (result !== undefined && typeof result?.then === 'function') {
-        throw new TypeError(`${name} returned a promise that cannot be awaited`);
+      if (hasJobs || (typeof result === 'object' && typeof result?.then === 'function')) {
+        result = loader.settle(result, name);
       }
+      if (check && !method.described.view) check();
       // lean:
       method.finish?.(result);
     } catch (error) {
@@ -545,6 +545,9 @@ function start(exports, compiled) {
   description.methods = methods.values().map(({ described }) =>
     ({ ...described, help: compiled?.help[described.name] })).toArray();
   globalThis.vtCall = dispatcher(methods, description);
+  // full: parts
+  for (const action of loader.afterStart) action(contract);
+  // lean:
 }
 
 globalThis.vtExplain = (error) => {
@@ -561,6 +564,13 @@ export const loader = {
   places: (error) => String(error?.stack).split(`${MAIN_FILE}:`).slice(1)
     .map((frame) => place(parseInt(frame, 10))),
   // full:
+  settle(_, name) {
+    throw new TypeError(`${name} returned a promise that cannot be awaited`);
+  },
+  // full: parts
+  afterStart: [],
+  expectJobs() { hasJobs = true; },
+  atEnd(action) { check = action; },
   // For what Node.js would do and the SDK cannot. A handler must not hide that.
   refuse(message) {
     const error = Object.assign(new Error(message), { name: 'NotSupported' });

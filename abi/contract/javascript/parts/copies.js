@@ -8,7 +8,7 @@
 // Each record and list that was read is behind a proxy, which notes the first
 // change. Bytes, and objects that the call has made, cannot be wrapped, so their
 // JSON is compared at the end.
-import { chain, loader } from 'vtchain';
+import { chain, hasJobs, loader } from 'vtchain';
 import isStrict from './strict.js';
 
 const { stringify } = JSON;
@@ -218,14 +218,18 @@ function checkMade() {
   altered.forEach(check);
 }
 
+loader.checkCopies = () => {
+  if (copies.size === 0) return;
+  if (changed.size > 0) changed.forEach(check);
+  if (unwrapped.size > 0) unwrapped.forEach((entry, object) => entry.json === stringify(object) || check(entry));
+  if (made.size > 0) checkMade();
+  if (stored.length > 0) stored.forEach(checkOwnKey);
+};
+
 loader.wrappers.push((invoke, { view }) => (view ? invoke : (input) => {
   isWatching = true;
   const result = invoke(input);
-  if (copies.size > 0) {
-    changed.forEach(check);
-    unwrapped.forEach((entry, object) => entry.json === stringify(object) || check(entry));
-    checkMade();
-    if (stored.length > 0) stored.forEach(checkOwnKey);
-  }
+  // Otherwise promises.js checks, after the jobs.
+  if (copies.size > 0 && !hasJobs) loader.checkCopies();
   return result;
 }));

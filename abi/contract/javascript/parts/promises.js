@@ -3,13 +3,12 @@
 // Promises and async functions whose jobs the SDK runs itself, in the order
 // that ECMAScript prescribes. async.awk has turned async functions into
 // generators. A call ends when no job is left.
-import { loader } from 'vtchain';
+import { hasJobs, loader, running } from 'vtchain';
 
 const { queueMicrotask: queueNativeJob, vt$ } = globalThis;
 const [PENDING, FULFILLED, REJECTED] = ['pending', 'fulfilled', 'rejected'];
 
 let jobs = [];
-let isCalling = false;
 // The rejected promises that have no handler yet, with their reasons.
 const unhandled = new Map();
 // The reactions that the source has registered and that have not run yet.
@@ -24,8 +23,10 @@ function runJobs() {
 }
 
 function queueJob(job) {
+  if (jobs.push(job) > 1) return;
   // While the code is loaded, the engine runs the interpreter's own jobs.
-  if (jobs.push(job) === 1 && !isCalling) queueNativeJob(runJobs);
+  if (!running) queueNativeJob(runJobs);
+  else if (!hasJobs) loader.expectJobs();
 }
 
 const isFunction = (value) => typeof value === 'function';
@@ -82,6 +83,7 @@ class Promise {
     if (state === REJECTED) {
       vt$.caught?.(result);
       if (this.#reactions.length === 0) unhandled.set(this, result);
+      if (!hasJobs) loader.expectJobs();
     }
     for (const reaction of this.#reactions.splice(0)) this.#notify(reaction);
   }
@@ -97,7 +99,8 @@ class Promise {
       const reaction = { fulfilled, rejected, code };
       if (promise.#state === PENDING) {
         promise.#reactions.push(reaction);
-        if (code?.fileName === 'contract.js') waiting.add(reaction);
+        if (running && code?.fileName === 'contract.js') waiting.add(reaction);
+        if (running && !hasJobs) loader.expectJobs();
       } else {
         unhandled.delete(promise);
         promise.#notify(reaction);
@@ -342,7 +345,7 @@ function neverSettles(code) {
   return Object.assign(error, { name: 'UnsettledPromise', declaredAt: code && loader.place(code.lineNumber) });
 }
 
-function outcomeOf(result) {
+loader.settle = (result) => {
   const promise = isFunction(result?.then) ? Promise.resolve(result) : undefined;
   runJobs();
   const { 0: state, 1: value } = promise ? stateOf(promise) : [FULFILLED, result];
@@ -350,15 +353,6 @@ function outcomeOf(result) {
   if (unhandled.size > 0) throw unhandled.values().next().value;
   if (state === PENDING || waiting.size > 0) throw neverSettles(waiting.values().next().value?.code);
   if (value instanceof AsyncGenerator) throw new TypeError('a public method cannot be a generator. Return an array.');
+  loader.checkCopies?.();
   return value;
-}
-
-loader.wrappers.push((invoke) => (input) => {
-  isCalling = true;
-  waiting.clear();
-  const result = invoke(input);
-  // Packages bring this part to many contracts whose calls never use a promise.
-  const isDone = typeof result !== 'object' && typeof result !== 'function' &&
-    jobs.length + unhandled.size + waiting.size === 0;
-  return isDone ? result : outcomeOf(result);
-});
+};

@@ -2,10 +2,8 @@
 //
 // Fails or warns a call that leaves a variable or a field changed, because the next
 // call would not see that. state.awk has found the variables and the private fields.
-//
-// After loading, each variable and each object in one gets a snapshot. Comparing costs
-// gas, so a call compares what it has reached, which reach.awk makes the source report,
-// and little else.
+// After loading, they and their objects get snapshots. A call compares what it has
+// reached, which reach.awk makes the source report.
 import { chain, loader } from 'vtchain';
 import isStrict from './strict.js';
 
@@ -22,9 +20,15 @@ let changes;
 let declarations;
 
 // From an object to { name, line, list, contents, parts }, where `parts` are snapshots.
-const snapshots = new Map();
+export const snapshots = new Map();
 // The snapshots that this call compares, together with their parts.
 const due = new Set();
+let isDue;
+
+export function note(snapshot) {
+  if (!isDue) loader.atEnd((isDue = checkAll));
+  due.add(snapshot);
+}
 
 // The variables of the module, or those that closures share with one run of a function.
 class Scope {
@@ -37,7 +41,7 @@ class Scope {
 
   use(name) {
     const found = this.byName.get(name);
-    if (found) for (let i = 0; i < found.length; i++) due.add(found[i]);
+    while (found?.length) note(found.pop());
   }
 }
 
@@ -57,7 +61,8 @@ function addScope() {
 }
 
 function reach(value) {
-  if (typeof value === 'object' && snapshots.has(value)) due.add(snapshots.get(value));
+  const snapshot = typeof value === 'object' && snapshots.get(value);
+  if (snapshot) isDue ? due.add(snapshot) : note(snapshot);
   return value;
 }
 
@@ -91,10 +96,10 @@ const vt$ = Object.assign(globalThis.vt$, {
   },
 });
 
-const isOwn = (code) => code?.fileName === 'contract.js' &&
+export const isOwn = (code) => code?.fileName === 'contract.js' &&
   !loader.place(code.lineNumber).includes('node_modules/');
 
-const privateFields = (object) => [...classFields]
+export const privateFields = (object) => [...classFields]
   .flatMap(([type, rows]) => (object instanceof type ? rows.filter(([, , isStatic]) => !isStatic) : []));
 
 // An iterator hides its position, so this counts its steps.
@@ -148,7 +153,7 @@ const isCollection = (object) => !isOwn(object.constructor) &&
   (Array.isArray(object) || object instanceof Map || object instanceof Set || ArrayBuffer.isView(object));
 
 // Returns the snapshot of a variable, and takes those of all that it holds.
-function snapshotOf(name, line, read) {
+export function snapshotOf(name, line, read) {
   const take = (list) => ({ name, line, list, contents: list(), parts: [], isCollection: false });
   const queue = [take(() => [read()])];
   if (typeof read() === 'function' && isOwn(read())) {
@@ -158,8 +163,10 @@ function snapshotOf(name, line, read) {
   let room = changes.has(name) ? Infinity : ROOM;
   for (const { contents, parts } of queue) {
     for (const value of contents) {
-      if (typeof value !== 'object' || value === null) continue;
-      const list = room < 0 || snapshots.has(value) ? undefined : listerOf(value);
+      const isObject = typeof value === 'object';
+      if (isObject ? !value : typeof value !== 'function' || contents !== queue[0].contents) continue;
+      const list = room >= 0 && !snapshots.has(value) &&
+        ((isObject && listerOf(value)) || vt$.packageLister?.(value, name, line));
       const snapshot = list && take(list);
       if (snapshot && (room -= snapshot.contents.length) >= 0) {
         snapshot.isCollection = isCollection(value);
@@ -187,7 +194,8 @@ function isSmallTable(variable) {
     for (const part of parts) all.add(part);
   }
   const [value] = variable.contents;
-  return typeof value === 'object' && (all.size > 2 || (all.size === 2 && (size === 1 || isOwn(value.constructor))));
+  return typeof value === 'object' && !vt$.isPackaged?.(value) &&
+    (all.size > 2 || (all.size === 2 && (size === 1 || isOwn(value.constructor))));
 }
 
 function watch(scope, [name, line, read, when]) {
@@ -198,7 +206,7 @@ function watch(scope, [name, line, read, when]) {
   }
   const variable = snapshotOf(name, line, read);
   if (!scope.byName.get(name)?.push(variable)) scope.byName.set(name, [variable]);
-  if (when === 'always' || (when === 'if small' && isSmallTable(variable))) due.add(variable);
+  if (when === 'always' || (when === 'if small' && isSmallTable(variable))) note(variable);
 }
 
 function watchAll(contract) {
@@ -207,7 +215,8 @@ function watchAll(contract) {
     ...[...classFields].flatMap(([type, fields]) =>
       fields.filter(([, , isStatic]) => isStatic).map(([name, line, , read]) => [name, line, () => read(type)])),
     ...privateFields(contract).map(([name, line, , read]) => [name, line, () => read(contract)]),
-    ...Object.entries(contract).filter(([, value]) => typeof value === 'object' && value && listerOf(value))
+    ...Object.entries(contract).filter(([, value]) =>
+      typeof value === 'object' && value && (listerOf(value) || vt$.isPackaged?.(value)))
       .map(([name, value]) => [name, fieldLine(name), () => value]),
   ];
   // The fields of the contract are variables of their own.
@@ -220,25 +229,22 @@ function watchAll(contract) {
   vt$.scope = scopes = undefined;
 }
 
-function check({ name, line, list, contents, parts }) {
+function check(snapshot) {
+  const { list, contents, parts } = snapshot;
   for (let k = 0; k < parts.length; k++) due.add(parts[k]);
   if (!list) return;
   const now = list();
   let i = now.length === contents.length ? 0 : Infinity;
   while (i < now.length && (now[i] === contents[i] || Object.is(now[i], contents[i]))) i++;
   if (i === now.length) return;
+  const place = snapshot.at ? loader.origin(snapshot.at) : loader.place(snapshot.line);
   const message =
-    `${name} was changed, but only storage lasts beyond a call. Declare a cell() or a map(), or use a local ` +
+    `${snapshot.name} was changed, but only storage lasts beyond a call. Declare a cell() or a map(), or use a local ` +
     'variable. "stored_values = copies" under [contract] in contract.ini turns this check off.';
-  if (isStrict) throw Object.assign(new Error(message), { name: 'UnstoredChange', declaredAt: loader.place(line) });
-  chain.log(`${loader.place(line)}: warning: ${message}`);
+  if (isStrict) throw Object.assign(new Error(message), { name: 'UnstoredChange', declaredAt: place });
+  chain.log(`${place}: warning: ${message}`);
 }
 
-loader.wrappers.push((invoke, { view }, contract) => {
-  if (vt$.scope) watchAll(contract);
-  return view ? invoke : (input) => {
-    const result = invoke(input);
-    if (due.size > 0) due.forEach(check);
-    return result;
-  };
-});
+const checkAll = () => due.forEach(check);
+
+loader.afterStart.push(watchAll);

@@ -104,11 +104,19 @@ printf '%s\n' 'test a forgotten return deletes nothing' 'call book add 1 forgott
     'upgrade book --from ../book2 => error TypeError "returned nothing"' >>"$tmp/book/book.test"
 expect 0 '' "$vtchain" contract test "$tmp/book"
 
-project effects "$sdk/tests/effects"
-# The scenario expects each failure at the line that a comment marks.
-grep -no 'fails: [a-z]*' "$tmp/effects/contract.js" |
-    sed 's/\(.*\):fails: \(.*\)/s,@\2@,contract.js:\1,/' >"$tmp/places.sed"
-sed -f "$tmp/places.sed" "$sdk/tests/effects/effects.test" >"$tmp/effects/effects.test"
+# marked_project NAME: its scenario expects each failure at the line that a comment marks.
+marked_project()
+{
+    project "$1" "$sdk/tests/$1"
+    grep -no 'fails: [a-z]*' "$tmp/$1/contract.js" |
+        sed 's/\(.*\):fails: \(.*\)/s,@\2@,contract.js:\1,/' >"$tmp/places.sed"
+    sed -f "$tmp/places.sed" "$sdk/tests/$1/$1.test" >"$tmp/$1/$1.test"
+}
+
+marked_project aliases
+expect 0 '' "$vtchain" contract test "$tmp/aliases"
+
+marked_project effects
 expect 0 '' "$vtchain" contract test "$tmp/effects"
 as_old effects
 printf '%s\n' 'deploy it' 'call it change field => error UnstoredChange' \
@@ -166,6 +174,14 @@ check_old_size --rules 3 <"$tmp/source"
 
 need node esbuild
 expect 0 '' node "$sdk/tests/compare.mjs" "$vtchain" "$sdk/tests/programs"
+marked_project packages
+mv "$tmp/packages/modules" "$tmp/packages/node_modules"
+expect 0 '' "$vtchain" contract test "$tmp/packages"
+# An older source keeps its results.
+as_old packages
+printf '%s\n' 'deploy it' 'call it use setting => 4' 'call it use tested' >"$tmp/packages/packages.test"
+expect 0 '' "$vtchain" contract test "$tmp/packages"
+
 project bundled <<'END'
 import half from 'halves';
 import {

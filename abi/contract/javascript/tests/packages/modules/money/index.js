@@ -1,0 +1,7 @@
+// A CommonJS package that is configured through a property.
+let serial = 0;
+
+function Money(value) { this.value = value; }
+Money.digits = 2;
+Money.serial = () => (serial += 1);
+module.exports = Money;
