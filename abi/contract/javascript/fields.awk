@@ -27,6 +27,8 @@ function class_of_this(i,    f)
 # Is the expression from `first` to `last` tested, calculated with, or enumerated?
 function is_plain_use(first, last)
 {
+    # The SDK's own properties exist, so a running program takes them for the record's.
+    if (tok[last + 1] == "." && text[last + 2] ~ /^(name|created|types|home|indexes)$/) return 1
     if (tok[first - 1] == "typeof" || continues(last)) return tok[last + 1] == "("
     if (is_operand(first, last) || tok[first - 1] == "in" || tok[last + 1] ~ /^(\?|\?\?|&&|\|\|)$/) return 1
     if (tok[last + 1] != ")" || tok[first - 1] !~ /^(\(|&&|\|\|)$/) return 0

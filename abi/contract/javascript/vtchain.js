@@ -512,7 +512,7 @@ function dispatcher(methods, description) {
         result = loader.settle(result, name);
       }
       if (check && !method.described.view) check();
-      // lean:
+      // lean: if (result?.then) throw new TypeError(`${name} returned a promise`);
       method.finish?.(result);
     } catch (error) {
       fail(error, method);

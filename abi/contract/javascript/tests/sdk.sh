@@ -82,6 +82,7 @@ export default class A {
     a = this.open ? 1 : 2; // wrong
     for (const key in this.rows) a = key; // wrong
     a = Object.keys(this.rows); // wrong
+    a = this.open.name; // wrong
     a = this.open.get() ? this.rows : this.open;
     for (const row of this.rows) a = (a || this.rows).get(row[0]);
     if (Object.is(a, this.rows) || typeof this.open === 'object') new Form().check();
@@ -156,11 +157,13 @@ expect 0 '' "$vtchain" contract build --rules 2 "$tmp/table"
 export default class A {
   rows = map('int', 'int');
   #trace() { console.log(new Date().toLocaleString()); }
-  static methods = {"
-    seq 256 | sed "s/.*/    f&: '(key: int, amount: int) -> int',/"
+  late() { return Promise.reject(); }
+  static methods = {
+    late: '()',"
+    seq 255 | sed "s/.*/    f&: '(key: int, amount: int) -> int',/"
     echo '  };'
-    for i in $(seq 1667); do
-        [ "$i" -le 256 ] && name=f$i || name=_f$i # An interface has at most 256.
+    for i in $(seq 1666); do
+        [ "$i" -le 255 ] && name=f$i || name=_f$i # An interface has at most 256.
         echo "  $name(key, amount) {
     const total = (this.rows.get(key) ?? 0n) + amount;
     if (total > ${i}n) throw new RangeError('too much');
@@ -171,6 +174,8 @@ export default class A {
     echo '}'
 } >"$tmp/source"
 check_old_size --rules 3 <"$tmp/source"
+printf '%s\n' 'deploy c' 'call c late => error TypeError promise' >"$tmp/largest.test"
+expect 0 '' "$vtchain" contract test "$tmp/largest/build/largest.vtc" "$tmp/largest.test"
 
 need node esbuild
 expect 0 '' node "$sdk/tests/compare.mjs" "$vtchain" "$sdk/tests/programs"
