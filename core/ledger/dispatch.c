@@ -169,6 +169,9 @@ uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
         x->rules->version < VT_RULES_REQUEST_IDS) {
         return VT_TX_BAD_ENCODING;
     }
+    if (tx->form != VT_FORM_KEY) {
+        return VT_TX_BAD_ENCODING;
+    }
     if (!vt_hash_eq(&tx->chain_id, &x->block.chain_id)) {
         return VT_TX_WRONG_CHAIN;
     }

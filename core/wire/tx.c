@@ -16,9 +16,6 @@
 #define TX_TAG "VTC/tx/1"
 #define LEAF_TAG "VTC/txleaf/1"
 
-/* The only form of version 3: the sender is its key's address, and signs the
- * id. Another form may define all the bytes after it anew. */
-#define FORM_NATIVE 0u
 #define QUEUE_SCHEME 0xffu /* above the code of every signature scheme */
 
 static void put_guard(const struct vt_tx *tx, struct vt_buf *out)
@@ -35,13 +32,27 @@ static void put_guard(const struct vt_tx *tx, struct vt_buf *out)
     }
 }
 
+void vt_tx_set_sender(struct vt_tx *tx, const struct vt_address *account)
+{
+    vt_address_from_key(tx->scheme, tx->pk, &tx->signer);
+    tx->sender = account == NULL ? tx->signer : *account;
+    tx->form = VT_FORM_KEY;
+    if (!vt_address_eq(&tx->sender, &tx->signer)) {
+        tx->version = VT_TX_VERSION_3;
+        tx->form = VT_FORM_ACCOUNT;
+    }
+}
+
 vt_status vt_tx_encode_unsigned(const struct vt_tx *tx, struct vt_buf *out)
 {
     (void)vt_buf_put_u16(out, tx->version);
     if (tx->version == VT_TX_VERSION_3) {
-        (void)vt_buf_put_u8(out, FORM_NATIVE);
+        (void)vt_buf_put_u8(out, tx->form);
     }
     (void)vt_buf_put(out, tx->chain_id.b, 32);
+    if (tx->form == VT_FORM_ACCOUNT) {
+        (void)vt_buf_put(out, tx->sender.b, VT_ADDRESS_LEN);
+    }
     (void)vt_buf_put_u8(out, tx->scheme);
     (void)vt_buf_put_var(out, tx->pk);
     put_guard(tx, out);
@@ -114,6 +125,9 @@ static void read_fields(struct vt_rd *rd, struct vt_tx *tx)
     uint32_t sig_max = is_large ? VT_TX_LARGE_SIG_MAX : VT_TX_SIG_MAX;
 
     vt_rd_copy(rd, tx->chain_id.b, 32);
+    if (tx->form == VT_FORM_ACCOUNT) {
+        vt_rd_copy(rd, tx->sender.b, VT_ADDRESS_LEN);
+    }
     tx->scheme = vt_rd_u8(rd);
     if (tx->scheme == VT_SCHEME_LISTED) {
         pk_max = VT_LISTED_PK_MAX;
@@ -170,9 +184,10 @@ vt_status vt_tx_parse(struct vt_view bytes, struct vt_tx *out,
     memset(out, 0, sizeof *out);
     vt_rd_init(&rd, bytes);
     out->version = vt_rd_u16(&rd);
-    if (out->version == VT_TX_VERSION_3 && vt_rd_u8(&rd) != FORM_NATIVE) {
+    out->form = out->version == VT_TX_VERSION_3 ? vt_rd_u8(&rd) : VT_FORM_KEY;
+    if (out->form > VT_FORM_ACCOUNT) {
         return vt_err_set(err, VT_E_CORRUPT,
-                          "transaction has a reserved form; only 0 is known");
+                          "transaction has a reserved form; 0 and 1 are known");
     }
     read_fields(&rd, out);
     if (!vt_rd_end(&rd)) {
@@ -184,7 +199,14 @@ vt_status vt_tx_parse(struct vt_view bytes, struct vt_tx *out,
         return VT_E_CORRUPT;
     }
     out->raw = bytes;
-    vt_address_from_key(out->scheme, out->pk, &out->sender);
+    vt_address_from_key(out->scheme, out->pk, &out->signer);
+    if (out->form == VT_FORM_KEY) {
+        out->sender = out->signer;
+    } else if (vt_address_eq(&out->sender, &out->signer)) {
+        return vt_err_set(err, VT_E_CORRUPT,
+                          "transaction of form 1 names the address of its own "
+                          "key; use form 0");
+    }
     if (vt_tx_has_request_id(out)) {
         derive_queue(out);
     }

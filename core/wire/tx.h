@@ -38,12 +38,19 @@ enum vt_tx_guard {
     VT_GUARD_REQUEST_KEY = 2 /* remembered for the chain's `request_memory` */
 };
 
+/* Who the sender is. Version 1 has only the first form. */
+enum vt_tx_form {
+    VT_FORM_KEY = 0,    /* the address of the key that signs */
+    VT_FORM_ACCOUNT = 1 /* another account, which the envelope names */
+};
+
 /* Decoded transaction; views borrow from the encoded bytes. */
 struct vt_tx {
     uint16_t version;
     struct vt_hash chain_id;
     uint8_t scheme; /* enum vt_scheme_code */
     uint8_t guard;  /* enum vt_tx_guard */
+    uint8_t form;   /* enum vt_tx_form */
     struct vt_view pk;
     uint64_t nonce;       /* the sender's next, from 0 */
     uint64_t valid_until; /* last height it may be in; 0 = no limit */
@@ -59,7 +66,10 @@ struct vt_tx {
     struct vt_hash id;   /* of everything before the signature, and what the
                             signature signs */
     struct vt_hash leaf; /* of the whole encoding, for a block's Merkle tree */
+    /* The account. With VT_FORM_ACCOUNT it is only a claim until the ledger has
+     * checked that the signer may act for it. */
     struct vt_address sender;
+    struct vt_address signer;        /* the address of `scheme` and `pk` */
     struct vt_address request_queue; /* see vt_tx_queue() */
     struct vt_view raw;              /* whole encoding */
 };
@@ -98,6 +108,9 @@ void vt_txs_hash(struct vt_tx *txs, size_t count);
 /* The same transaction over a copy of its bytes at `raw`. */
 void vt_tx_rebase(const struct vt_tx *tx, const uint8_t *raw,
                   struct vt_tx *out);
+/* Sets `signer` from `scheme` and `pk`, and `sender` to `account`, or to the
+ * signer if that is NULL. If they differ, it selects version 3 and form 1. */
+void vt_tx_set_sender(struct vt_tx *tx, const struct vt_address *account);
 /* Appends everything but the signature, then vt_tx_sign_finish() adds it. */
 vt_status vt_tx_encode_unsigned(const struct vt_tx *tx, struct vt_buf *out);
 /* The id, which is also the hash to sign, of the unsigned bytes. */

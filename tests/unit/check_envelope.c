@@ -37,11 +37,12 @@ static void check_request(json_t *v, const struct vt_tx *tx)
 
 START_TEST(version_3_transactions)
 {
+    const char *list =
+        _i == VT_FORM_KEY ? "version_3_transactions" : "form_1_transactions";
     json_t *v;
     size_t i;
 
-    json_array_foreach (vt_vector_get(vectors, "version_3_transactions"), i,
-                        v) {
+    json_array_foreach (vt_vector_get(vectors, list), i, v) {
         struct vt_buf raw = vt_vector_bytes(v, "encoded");
         struct vt_buf again = VT_BUF_INIT(VT_TX_MAX);
         struct vt_tx tx;
@@ -51,6 +52,8 @@ START_TEST(version_3_transactions)
         ck_assert_uint_eq(tx.gas_limit, vt_vector_u64(v, "gas_limit"));
         vt_vector_equal(v, "id", vt_view_of(tx.id.b, 32));
         vt_vector_equal(v, "sender", vt_view_of(tx.sender.b, VT_ADDRESS_LEN));
+        vt_vector_equal(v, _i == VT_FORM_KEY ? "sender" : "signer",
+                        vt_view_of(tx.signer.b, VT_ADDRESS_LEN));
         vt_vector_equal(v, "payload", tx.payload);
         vt_vector_equal(v, "signature", tx.sig);
         if (vt_tx_has_request_id(&tx)) {
@@ -91,7 +94,8 @@ int main(void)
     TCase *tcase = tcase_create("vectors");
 
     tcase_add_checked_fixture(tcase, load, drop);
-    tcase_add_test(tcase, version_3_transactions);
+    tcase_add_loop_test(tcase, version_3_transactions, VT_FORM_KEY,
+                        VT_FORM_ACCOUNT + 1);
     tcase_add_test(tcase, wrong_transactions);
     suite_add_tcase(suite, tcase);
     return vt_suite_run(suite);

@@ -205,6 +205,7 @@ def unsigned(tx):
     return (
         (u(3, 2) + u(tx.get("form", 0), 1) if "guard" in tx else u(1, 2))
         + tx["chain"]
+        + tx.get("sender", b"")
         + u(tx["scheme"], 1)
         + var(tx["public_key"])
         + guard(tx)
@@ -261,12 +262,12 @@ def make_tx(kind, payload, **more):
     return tx
 
 
-def listed_tx(need, secrets, signers, payload):
+def listed_tx(need, secrets, signers, payload, **more):
     """Of an account of which `need` of these keys must sign."""
     secrets = sorted(secrets, key=schnorr_public)
     keys = b"".join(schnorr_public(secret) for secret in secrets)
     tx = make_tx(1, payload, scheme=3, signature=b"",
-                 public_key=u(1, 1) + u(need, 1) + u(len(secrets), 1) + keys)
+                 public_key=u(1, 1) + u(need, 1) + u(len(secrets), 1) + keys, **more)
     signed = [schnorr_sign(secrets[i], tx_id(tx)) for i in signers]
     tx["signature"] = u(sum(1 << i for i in signers), 2) + b"".join(
         u(len(one), 2) + one for one in signed)
@@ -767,10 +768,46 @@ def version_3_transactions():
     ]
 
 
+def form_1_transactions():
+    """Alice's key, or a list of keys, signs for Bob's account."""
+    named = {"form": 1, "sender": BOB, "guard": 0}
+    pay = transfer(ALICE, TOKEN, 5, b"")
+    other = address(1, filler("other", 32))
+    soon = 1767225900000
+    budgets = u(2, 1) + TOKEN + u(500, 16) + GAS + u(70, 16)
+    cases = [
+        ("transfer", make_tx(1, pay, **named)),
+        ("random id", make_tx(1, pay, **{**named, "guard": 1},
+                              request_id=filler("id", 32), expires_ms=soon)),
+        ("2 of 3", listed_tx(2, [filler(n, 32) for n in "abc"], [0, 2], pay, **named)),
+        ("key_offer", make_tx(160, other, **named)),
+        ("key_accept", make_tx(161, ALICE, **named)),
+        ("guardians_set", make_tx(162, u(2, 1) + u(86400000, 8) + u(2, 1)
+                                  + b"".join(sorted([ALICE, other])), **named)),
+        ("recovery_approve", make_tx(163, ALICE + other, **named)),
+        ("recovery_cancel", make_tx(164, other, **named)),
+        ("key_limit", make_tx(165, other + u(soon, 8) + budgets, **named)),
+        ("key_revoke", make_tx(166, other, **named)),
+    ]
+    out = []
+    for name, tx in cases:
+        shown = show_tx(name, tx, guard=tx["guard"])
+        shown.update(signer=shown["sender"], sender=BOB.hex())
+        if "request_id" in tx:
+            del shown["nonce"], shown["valid_until"]
+            shown.update(
+                request_id=tx["request_id"].hex(), expires_ms=str(soon),
+                intent=tagged("VTC/intent/1", u(1, 2), pay).hex())
+        out.append(shown)
+    return out
+
+
 def wrong_transactions():
     request = {"request_id": filler("id", 32), "expires_ms": 1}
     cases = [
-        ("a reserved form", {"guard": 0, "form": 1}),
+        ("a reserved form", {"guard": 0, "form": 2}),
+        ("form 1 without a sender", {"guard": 0, "form": 1}),
+        ("form 1 with the key's own address", {"guard": 0, "form": 1, "sender": ALICE}),
         ("an unknown guard", {"guard": 3, **request}),
         ("a request id under the guard of nonces", {"guard": 0, **request}),
         ("a nonce under the guard of request ids", {"guard": 1}),
@@ -816,6 +853,7 @@ def wire():
         "wrong_addresses": wrong_texts(text),
         "transactions": shown,
         "version_3_transactions": version_3_transactions(),
+        "form_1_transactions": form_1_transactions(),
         "wrong_transactions": wrong_transactions(),
         "blocks": blocks,
         "compact_blocks": [
