@@ -32,7 +32,18 @@ VT_BEGIN_DECLS
 enum vt_scheme_code {
     VT_SCHEME_SCHNORR = 1, /* BIP340 over secp256k1 */
     VT_SCHEME_ED25519 = 2,
-    VT_SCHEME_LISTED = 3 /* k of n keys of another scheme; no plugin has it */
+    VT_SCHEME_LISTED = 3, /* k of n keys of another scheme; no plugin has it */
+    /* A compressed key of 33 bytes; r and a low s, big-endian, in 64 bytes.
+     * The message is ECDSA's digest and is not hashed again. */
+    VT_SCHEME_P256 = 4,
+    /* The same sizes, any s; SM3 with the identifier 1234567812345678. */
+    VT_SCHEME_SM2 = 5,
+    VT_SCHEME_MLDSA = 6, /* pure ML-DSA-65 with an empty context */
+    /* A P-256 key in a WebAuthn authenticator. A signature has at most 1,024
+     * bytes: r and a low s, the length of authenticatorData (2 bytes,
+     * little-endian), authenticatorData with the flags UP and UV, and
+     * clientDataJSON, whose challenge is the message in base64url. */
+    VT_SCHEME_PASSKEY = 7
 };
 
 struct vt_sig_item {
