@@ -16,6 +16,7 @@
 #include <vt/service.h>
 #include <vt/settlement.h>
 #include <vt/signature.h>
+#include <vt/signer.h>
 #include <vt/status.h>
 #include <vt/storage.h>
 #include <vt/types.h>

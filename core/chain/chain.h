@@ -25,6 +25,7 @@
 #include "modules/anchors/schema.h"
 #include "modules/governance/governance.h"
 #include "plugin/host.h"
+#include "plugin/signer.h"
 
 struct vt_chain;
 
@@ -33,13 +34,6 @@ struct vt_chain;
 struct vt_store {
     const struct vt_storage *table;
     struct vt_db *db;
-};
-
-/* Secret for votes; the sign function may be a hardware key. Thread: pool. */
-struct vt_signer {
-    const struct vt_signature *scheme;
-    const uint8_t *sk; /* borrowed until vt_chain_free */
-    struct vt_view pk;
 };
 
 /* How far a stored vote record can be trusted. */

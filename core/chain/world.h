@@ -16,8 +16,9 @@
 struct vt_world;
 
 /* Where a job runs. Jobs of one chain on the STORE lane run one after the
- * other in the order given; POOL jobs run at once and in any order. */
-enum vt_lane { VT_LANE_POOL = 0, VT_LANE_STORE = 1 };
+ * other in the order given; POOL jobs run at once and in any order. The SIGNER
+ * lane is for one job at a time that waits for an external signer. */
+enum vt_lane { VT_LANE_POOL = 0, VT_LANE_STORE = 1, VT_LANE_SIGNER = 2 };
 
 /* What a job's processor time is booked under, for the bench and metrics. */
 enum vt_stage {

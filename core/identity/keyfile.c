@@ -220,6 +220,48 @@ vt_status vt_keyfile_write(const struct vt_keyfile_args *args,
     return status;
 }
 
+static int is_uri_storable(const char *uri)
+{
+    size_t len = 0;
+
+    while (uri[len] > ' ' && uri[len] <= '~') {
+        len++;
+    }
+    return uri[len] == '\0' && len > 0 && len <= VT_SIGNER_URI_MAX;
+}
+
+vt_status vt_keyfile_write_reference(const struct vt_keyfile_args *args,
+                                     const char *uri, struct vt_view pk,
+                                     struct vt_err *err)
+{
+    struct vt_secret *text;
+    vt_status status;
+
+    if (!is_uri_storable(uri)) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "a signer's URI has 1 to %u ASCII characters and no "
+                          "spaces; percent-encode other characters",
+                          VT_SIGNER_URI_MAX);
+    }
+    if (pk.len != args->scheme->pk_len || pk.len > VT_TX_LARGE_PK_MAX ||
+        strlen(args->stem) > VT_KEY_SCHEME_MAX) {
+        return vt_err_set(err, VT_E_INVALID,
+                          "the signer's key is not a %s key; name another one",
+                          args->stem);
+    }
+    text = vt_secret_new(VT_KEY_TEXT_MAX);
+    if (text == NULL) {
+        return vt_err_set(err, VT_E_NOMEM, "%s: out of memory", args->path);
+    }
+    text->len = 0;
+    put_clear(text, args, pk.ptr);
+    put(text, "protection = %s\nsigner = %s\n",
+        args->password.ptr == NULL ? VT_KEY_SIGNER : VT_KEY_SIGNER_PIN, uri);
+    status = store(args->path, text, args->replace, err);
+    vt_secret_free(text);
+    return status;
+}
+
 /* A random seed fails once in 2^128 at the most; a plugin that never gives a
  * key must not hang us. */
 static vt_status draw(const struct vt_signature *scheme, struct vt_secret *seed,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * keyfile.h - a key pair in a file of mode 0600, sealed with a password or, on
- * request, plain.
+ * request, plain. In place of the secret it may name an external signer.
  *
  * The secret in the file is the seed from which the signature plugin makes the
  * pair; README.md has the format line by line. The encoding, line ends,
@@ -12,6 +12,7 @@
 #define VT_IDENTITY_KEYFILE_H
 
 #include <vt/signature.h>
+#include <vt/signer.h>
 
 #include "identity/secret.h"
 #include "wire/tx.h"
@@ -27,6 +28,9 @@ struct vt_keyfile {
     uint8_t pk[VT_TX_LARGE_PK_MAX];
     uint32_t pk_len;
     struct vt_address address;
+    /* The URI of the signer that holds the secret, or "". The password of such
+     * a file is the signer's PIN. */
+    char signer[VT_SIGNER_URI_MAX + 1];
     int is_plain;           /* no password */
     struct vt_secret *text; /* the whole file */
     size_t clear_len;       /* bytes of text before the secret's line */
@@ -46,7 +50,8 @@ void vt_keyfile_free(struct vt_keyfile *file); /* NULL is fine */
  * file. scheme must be the table of file->scheme: the pair is made anew and
  * its public key compared. Returns VT_OK and *out (vt_secret_free it);
  * VT_E_DENIED for a wrong password or changed bytes; VT_E_CORRUPT when the
- * seed does not give the public key; VT_E_NOMEM (scrypt takes 32 MiB).
+ * seed does not give the public key; VT_E_UNSUPPORTED when a signer holds the
+ * secret; VT_E_NOMEM (scrypt takes 32 MiB).
  */
 vt_status vt_keyfile_seed(const struct vt_keyfile *file,
                           struct vt_view password,
@@ -76,6 +81,14 @@ struct vt_keyfile_args {
  */
 vt_status vt_keyfile_write(const struct vt_keyfile_args *args,
                            struct vt_err *err);
+
+/* The same for a file that names a signer. The seed of args is not used, and a
+ * password is not stored: it only marks that the signer needs a PIN. Returns
+ * VT_E_INVALID for a URI that is too long or is not printable ASCII without
+ * spaces. */
+vt_status vt_keyfile_write_reference(const struct vt_keyfile_args *args,
+                                     const char *uri, struct vt_view pk,
+                                     struct vt_err *err);
 
 /* A fresh random seed that gives a key. Returns VT_OK and *out (vt_secret_free
  * it); VT_E_IO, VT_E_NOMEM. */

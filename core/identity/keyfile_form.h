@@ -11,7 +11,9 @@
     "; VTChain key: whoever can open it can spend. Keep a copy elsewhere."
 #define VT_KEY_SEALED "scrypt-aes-256-gcm"
 #define VT_KEY_PLAIN "plain"
-#define VT_KEY_TEXT_MAX (2048u + 2 * VT_TX_LARGE_PK_MAX)
+#define VT_KEY_SIGNER "signer"
+#define VT_KEY_SIGNER_PIN "signer-with-pin"
+#define VT_KEY_TEXT_MAX (2048u + VT_SIGNER_URI_MAX + 2 * VT_TX_LARGE_PK_MAX)
 
 /* Lives in a struct vt_secret: for a plain file `secret` is the seed. */
 struct vt_key_seal {

@@ -130,6 +130,11 @@ static void read_protection(struct lines *in, struct vt_keyfile *file,
     if (file->is_plain) {
         return;
     }
+    file->is_plain = strcmp(word, VT_KEY_SIGNER) == 0;
+    if (file->is_plain || strcmp(word, VT_KEY_SIGNER_PIN) == 0) {
+        read_word(in, "signer", file->signer, sizeof file->signer);
+        return;
+    }
     (void)expect(in, strcmp(word, VT_KEY_SEALED) == 0,
                  "protection = " VT_KEY_SEALED);
     len = read_hex(in, "salt", seal->salt, sizeof seal->salt);
@@ -152,10 +157,12 @@ static vt_status read_lines(struct vt_keyfile *file, struct vt_key_seal *seal,
     read_identity(&in, file);
     read_protection(&in, file, seal);
     file->clear_len = (size_t)(in.at - start);
-    seal->secret_len =
-        read_hex(&in, "secret", seal->secret, sizeof seal->secret);
-    if (!file->is_plain) {
-        tag_len = read_hex(&in, "tag", seal->tag, sizeof seal->tag);
+    if (file->signer[0] == '\0') {
+        seal->secret_len =
+            read_hex(&in, "secret", seal->secret, sizeof seal->secret);
+        if (!file->is_plain) {
+            tag_len = read_hex(&in, "tag", seal->tag, sizeof seal->tag);
+        }
     }
     in.number++;
     (void)expect(
@@ -384,8 +391,10 @@ static vt_status read_seed(const struct vt_keyfile *file,
 int vt_keyfile_opens(const void *file, struct vt_view password)
 {
     struct vt_secret *seed = vt_secret_new(VT_KEY_SEED_MAX);
+    /* Only a signer can check its PIN, and wrong guesses may lock it. */
     const int opens =
-        seed != NULL && read_seed(file, password, seed, NULL) == VT_OK;
+        ((const struct vt_keyfile *)file)->signer[0] != '\0' ||
+        (seed != NULL && read_seed(file, password, seed, NULL) == VT_OK);
 
     vt_secret_free(seed);
     return opens;
@@ -399,6 +408,12 @@ static vt_status unlock(const struct vt_keyfile *file, struct vt_view password,
 {
     vt_status status;
 
+    if (file->signer[0] != '\0') {
+        return vt_err_set(err, VT_E_UNSUPPORTED,
+                          "%s: this needs the secret, which an external signer "
+                          "holds; use a key that is stored in a file",
+                          file->path);
+    }
     if (seed == NULL || sk == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "%s: out of memory", file->path);
     }

@@ -528,7 +528,7 @@ static vt_status make(struct node *n, struct vt_err *err)
         status = make_hosting(n, err);
     }
     for (size_t i = 0; vt_module_services[i] != NULL && status == VT_OK; i++) {
-        const struct vt_signer signer = {n->scheme, n->key.sk, n->key.pk};
+        const struct vt_signer signer = {n->scheme, n->key.sk, n->key.pk, NULL};
 
         status = vt_module_services[i]->create(
             n->config, n->has_key ? &signer : NULL, &n->modules[i], err);

@@ -435,6 +435,15 @@ static int base_is_incomplete(const struct reader *r, const void *table)
            (t->flags != 0 && t->put == NULL);
 }
 
+static int signer_is_incomplete(const struct reader *r, const void *table)
+{
+    const struct vt_signer_table *t = table;
+
+    (void)r;
+    return t->open == NULL || t->close == NULL || t->public_key == NULL ||
+           t->sign == NULL;
+}
+
 /* The interfaces that this host knows. */
 #define KIND(id, member, T, last)                                              \
     {                                                                          \
@@ -458,6 +467,7 @@ static const struct kind {
     KIND(VT_IF_ADAPTER, adapter, vt_adapter, audit),
     KIND(VT_IF_SERVICE, service, vt_service, put),
     KIND(VT_IF_EXTENSION, extension, vt_extension, cancel),
+    KIND(VT_IF_SIGNER, signer, vt_signer_table, sign),
 };
 #define KINDS (sizeof kinds / sizeof kinds[0])
 
@@ -632,6 +642,7 @@ void vt_descriptor_drop(struct vt_module *m)
     free_copy(m->settlement);
     free_copy(m->adapter);
     free_copy(m->extension);
+    free_copy(m->signer);
     free_copy(m->service);
 }
 

@@ -315,7 +315,7 @@ static const void *find_service(const struct vt_host *host, const char *id,
     const struct vt_host_args *args = &own(host)->args;
     int timed =
         (args->kind == VT_KIND_STORAGE || args->kind == VT_KIND_SETTLEMENT ||
-         args->kind == VT_KIND_SERVICE) &&
+         args->kind == VT_KIND_SERVICE || args->kind == VT_KIND_SIGNER) &&
         args->mono_ns != NULL && args->wall_ms != NULL;
     int has_net = args->kind == VT_KIND_SETTLEMENT && args->net.ask != NULL;
 

@@ -48,7 +48,8 @@ struct vt_registry {
 const char *vt_plugin_kind_name(enum vt_plugin_kind kind)
 {
     static const char *const names[VT_KIND_COUNT] = {
-        "consensus", "storage", "signature", "engine", "settlement", "service"};
+        "consensus",  "storage", "signature", "engine",
+        "settlement", "service", "signer"};
 
     return kind < VT_KIND_COUNT ? names[kind] : "unknown";
 }
@@ -123,7 +124,8 @@ int vt_module_offers(const struct vt_module *m, enum vt_plugin_kind kind)
         [VT_KIND_ENGINE] = m->engine,
         [VT_KIND_SETTLEMENT] =
             m->settlement != NULL ? (const void *)m->settlement : m->adapter,
-        [VT_KIND_SERVICE] = m->service};
+        [VT_KIND_SERVICE] = m->service,
+        [VT_KIND_SIGNER] = m->signer};
 
     return (kind < VT_KIND_COUNT && tables[kind] != NULL) ||
            (kind == VT_KIND_ENGINE && m->vm != NULL);
@@ -145,7 +147,7 @@ enum vt_plugin_kind vt_module_kind(const struct vt_module *module)
 {
     enum vt_plugin_kind kind = VT_KIND_CONSENSUS;
 
-    while (kind < VT_KIND_SERVICE && !vt_module_offers(module, kind)) {
+    while (kind < VT_KIND_SIGNER && !vt_module_offers(module, kind)) {
         kind++;
     }
     return kind;

@@ -17,6 +17,7 @@
 #include <vt/service.h>
 #include <vt/settlement.h>
 #include <vt/signature.h>
+#include <vt/signer.h>
 #include <vt/storage.h>
 #include <vt/vm.h>
 
@@ -30,7 +31,8 @@ enum vt_plugin_kind {
     VT_KIND_ENGINE = 3,
     VT_KIND_SETTLEMENT = 4,
     VT_KIND_SERVICE = 5,
-    VT_KIND_COUNT = 6
+    VT_KIND_SIGNER = 6,
+    VT_KIND_COUNT = 7
 };
 
 /* "consensus" ...; the section prefix of the INI. */
@@ -113,6 +115,7 @@ struct vt_module {
     /* The base table of either interface, and the rest of the stable one. */
     const struct vt_service *service;
     const struct vt_extension *extension;
+    const struct vt_signer_table *signer;
     /* It runs in processes of its own (isolate/isolate.h); NULL: in this one.
      */
     struct vt_isolated *isolated;

@@ -685,6 +685,44 @@ MEMBER(vt_signature, group_check, 184, 8, 124, 4, 124, 4, vt_status (*)(const st
 MEMBER(vt_signature, group_finish, 192, 8, 128, 4, 128, 4, vt_status (*)(const struct vt_sig_group *group, struct vt_tab parts, uint8_t *sig, uint32_t *blame));
 STRUCT(vt_signature, group_finish, 200, 200, 132, 132, 132, 132);
 
+MEMBER(vt_signer_args, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_signer_args, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_signer_args, uri, 8, 8, 8, 4, 8, 4, const char *);
+MEMBER(vt_signer_args, scheme, 16, 8, 12, 4, 12, 4, const char *);
+MEMBER(vt_signer_args, folder, 24, 8, 16, 4, 16, 4, const char *);
+MEMBER(vt_signer_args, pin, 32, 16, 20, 8, 20, 8, struct vt_view);
+STRUCT(vt_signer_args, pin, 48, 48, 28, 28, 28, 28);
+
+MEMBER(vt_signer_info, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_signer_info, flags, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_signer_info, scheme, 8, 36, 8, 36, 8, 36, char [36]);
+MEMBER(vt_signer_info, pk_len, 44, 4, 44, 4, 44, 4, uint32_t);
+MEMBER(vt_signer_info, pk, 48, 4096, 48, 4096, 48, 4096, uint8_t [VT_SIGNER_KEY_MAX]);
+STRUCT(vt_signer_info, pk, 4144, 4144, 4144, 4144, 4144, 4144);
+
+MEMBER(vt_sign_request, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_sign_request, purpose, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_sign_request, timeout_ns, 8, 8, 8, 8, 8, 8, uint64_t);
+MEMBER(vt_sign_request, digest, 16, 32, 16, 32, 16, 32, uint8_t [32]);
+MEMBER(vt_sign_request, message, 48, 16, 48, 8, 48, 8, struct vt_view);
+MEMBER(vt_sign_request, chain_id, 64, 32, 56, 32, 56, 32, uint8_t [32]);
+MEMBER(vt_sign_request, epoch_digest, 96, 32, 88, 32, 88, 32, uint8_t [32]);
+MEMBER(vt_sign_request, epoch, 128, 8, 120, 8, 120, 8, uint64_t);
+MEMBER(vt_sign_request, major, 136, 8, 128, 8, 128, 8, uint64_t);
+MEMBER(vt_sign_request, minor, 144, 8, 136, 8, 136, 8, uint64_t);
+MEMBER(vt_sign_request, exclusive_roles, 152, 8, 144, 8, 144, 8, uint64_t);
+MEMBER(vt_sign_request, role, 160, 4, 152, 4, 152, 4, uint32_t);
+MEMBER(vt_sign_request, reserved, 164, 4, 156, 4, 156, 4, uint32_t);
+STRUCT(vt_sign_request, reserved, 168, 168, 160, 160, 160, 160);
+
+MEMBER(vt_signer_table, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_signer_table, flags, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_signer_table, open, 8, 8, 8, 4, 8, 4, vt_status (*)(const struct vt_host *host, const struct vt_signer_args *args, struct vt_signer_key **out, struct vt_err *err));
+MEMBER(vt_signer_table, close, 16, 8, 12, 4, 12, 4, void (*)(struct vt_signer_key *key));
+MEMBER(vt_signer_table, public_key, 24, 8, 16, 4, 16, 4, vt_status (*)(struct vt_signer_key *key, uint64_t timeout_ns, struct vt_signer_info *out, struct vt_err *err));
+MEMBER(vt_signer_table, sign, 32, 8, 20, 4, 20, 4, vt_status (*)(struct vt_signer_key *key, const struct vt_sign_request *request, uint8_t *out, uint32_t *out_len, struct vt_err *err));
+STRUCT(vt_signer_table, sign, 40, 40, 24, 24, 24, 24);
+
 MEMBER(vt_err, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_err, code, 4, 4, 4, 4, 4, 4, vt_status);
 MEMBER(vt_err, text, 8, 248, 8, 248, 8, 248, char [248]);
@@ -976,6 +1014,23 @@ NUMBER(VT_AGGREGATE_MAX, 65535);
 NUMBER(VT_SCHEME_SCHNORR, 1);
 NUMBER(VT_SCHEME_ED25519, 2);
 NUMBER(VT_SCHEME_LISTED, 3);
+NUMBER(VT_SCHEME_P256, 4);
+NUMBER(VT_SCHEME_SM2, 5);
+NUMBER(VT_SCHEME_MLDSA, 6);
+NUMBER(VT_SCHEME_PASSKEY, 7);
+STRING(VT_IF_SIGNER, "vt.signer/1");
+STRING(VT_SIGNER_ECDSA, "secp256k1-ecdsa");
+NUMBER(VT_SIGNER_URI_MAX, 1024);
+NUMBER(VT_SIGNER_KEY_MAX, 4096);
+NUMBER(VT_SIGNER_OUTPUT_MAX, 8192);
+NUMBER(VT_SIGNER_MESSAGE_MAX, 131072);
+NUMBER(VT_SIGNER_HAS_VRF, 1);
+NUMBER(VT_SIGNER_HAS_GUARD, 2);
+NUMBER(VT_SIGN_TRANSACTION, 1);
+NUMBER(VT_SIGN_VOTE, 2);
+NUMBER(VT_SIGN_VRF, 3);
+NUMBER(VT_SIGN_FILE_PASS, 4);
+NUMBER(VT_SIGN_DIGEST, 5);
 NUMBER(VT_OK, 0);
 NUMBER(VT_E_INVALID, -1);
 NUMBER(VT_E_NOMEM, -2);

@@ -100,22 +100,27 @@ VT_EXPORT void vt_abi_witness(
     struct vt_sig_item *a88,
     struct vt_sig_group *a89,
     struct vt_signature *a90,
-    enum vt_status_code *a91,
-    struct vt_err *a92,
-    enum vt_verdict *a93,
-    struct vt_storage *a94,
-    struct vt_view *a95,
-    struct vt_tab *a96,
-    struct vt_sink *a97,
-    enum vt_call_kind *a98,
-    enum vt_outcome *a99,
-    struct vt_vm_frame *a100,
-    struct vt_vm_message *a101,
-    enum vt_vm_hash *a102,
-    struct vt_vm_host *a103,
-    struct vt_vm_program *a104,
-    struct vt_vm_loaded *a105,
-    struct vt_vm_table *a106);
+    enum vt_sign_purpose *a91,
+    struct vt_signer_args *a92,
+    struct vt_signer_info *a93,
+    struct vt_sign_request *a94,
+    struct vt_signer_table *a95,
+    enum vt_status_code *a96,
+    struct vt_err *a97,
+    enum vt_verdict *a98,
+    struct vt_storage *a99,
+    struct vt_view *a100,
+    struct vt_tab *a101,
+    struct vt_sink *a102,
+    enum vt_call_kind *a103,
+    enum vt_outcome *a104,
+    struct vt_vm_frame *a105,
+    struct vt_vm_message *a106,
+    enum vt_vm_hash *a107,
+    struct vt_vm_host *a108,
+    struct vt_vm_program *a109,
+    struct vt_vm_loaded *a110,
+    struct vt_vm_table *a111);
 void vt_abi_witness(
     struct vt_ad_args *a1,
     struct vt_ad_vault *a2,
@@ -207,22 +212,27 @@ void vt_abi_witness(
     struct vt_sig_item *a88,
     struct vt_sig_group *a89,
     struct vt_signature *a90,
-    enum vt_status_code *a91,
-    struct vt_err *a92,
-    enum vt_verdict *a93,
-    struct vt_storage *a94,
-    struct vt_view *a95,
-    struct vt_tab *a96,
-    struct vt_sink *a97,
-    enum vt_call_kind *a98,
-    enum vt_outcome *a99,
-    struct vt_vm_frame *a100,
-    struct vt_vm_message *a101,
-    enum vt_vm_hash *a102,
-    struct vt_vm_host *a103,
-    struct vt_vm_program *a104,
-    struct vt_vm_loaded *a105,
-    struct vt_vm_table *a106)
+    enum vt_sign_purpose *a91,
+    struct vt_signer_args *a92,
+    struct vt_signer_info *a93,
+    struct vt_sign_request *a94,
+    struct vt_signer_table *a95,
+    enum vt_status_code *a96,
+    struct vt_err *a97,
+    enum vt_verdict *a98,
+    struct vt_storage *a99,
+    struct vt_view *a100,
+    struct vt_tab *a101,
+    struct vt_sink *a102,
+    enum vt_call_kind *a103,
+    enum vt_outcome *a104,
+    struct vt_vm_frame *a105,
+    struct vt_vm_message *a106,
+    enum vt_vm_hash *a107,
+    struct vt_vm_host *a108,
+    struct vt_vm_program *a109,
+    struct vt_vm_loaded *a110,
+    struct vt_vm_table *a111)
 {
     (void)a1;
     (void)a2;
@@ -330,4 +340,9 @@ void vt_abi_witness(
     (void)a104;
     (void)a105;
     (void)a106;
+    (void)a107;
+    (void)a108;
+    (void)a109;
+    (void)a110;
+    (void)a111;
 }

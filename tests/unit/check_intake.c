@@ -362,7 +362,8 @@ static void begin_with_signer(void)
     static const uint8_t key[32] = {1};
     static const struct vt_signature scheme = {.code = VT_SCHEME_SCHNORR,
                                                .sign = sign};
-    static const struct vt_signer signer = {&scheme, NULL, {key, sizeof key}};
+    static const struct vt_signer signer = {
+        &scheme, NULL, {key, sizeof key}, NULL};
 
     begin();
     node.ctx.args.signer = &signer;

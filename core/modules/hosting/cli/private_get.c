@@ -125,7 +125,8 @@ static int open_permit(struct vt_cli *cli, const struct vt_hosted_file *file,
     if (code == 0 &&
         vt_file_pass_make(
             &(struct vt_signer){key.scheme, key.secret->bytes,
-                                vt_view_of(key.file->pk, key.scheme->pk_len)},
+                                vt_view_of(key.file->pk, key.scheme->pk_len),
+                                NULL},
             vt_cli_chain(cli), &file->id, vt_clock_wall_ms(),
             &out->pass) != VT_OK) {
         code = vt_cli_failed(cli, "the key cannot sign a download pass");

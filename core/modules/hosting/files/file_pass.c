@@ -8,14 +8,23 @@
 #include "modules/hosting/hosting.h"
 
 #define KEY_OFFSET 10u /* after the expiry, the scheme and the key's length */
+#define MESSAGE_MAX (32u + 8u + 128u)
 
-static void hash_to_sign(const uint8_t expiry[8], const char *chain,
-                         const struct vt_hash *file, struct vt_hash *out)
+/* The request borrows message. */
+static struct vt_sign_request request_for(const uint8_t expiry[8],
+                                          const char *chain,
+                                          const struct vt_hash *file,
+                                          uint8_t message[MESSAGE_MAX])
 {
-    const struct vt_view parts[] = {
-        {file->b, sizeof file->b}, {expiry, 8}, vt_view_str(chain)};
+    const size_t name_len = strnlen(chain, MESSAGE_MAX - 40);
+    struct vt_sign_request request = {.purpose = VT_SIGN_FILE_PASS,
+                                      .message = {message, 40 + name_len}};
 
-    vt_hash_tagged("VTC/filepass/1", parts, 3, out);
+    memcpy(message, file->b, 32);
+    memcpy(message + 32, expiry, 8);
+    memcpy(message + 40, chain, name_len);
+    (void)vt_sign_request_complete(&request);
+    return request;
 }
 
 vt_status vt_file_pass_make(const struct vt_signer *signer, const char *chain,
@@ -25,7 +34,8 @@ vt_status vt_file_pass_make(const struct vt_signer *signer, const char *chain,
     uint8_t bytes[VT_FILE_PASS_BYTES_MAX];
     const size_t head = KEY_OFFSET + signer->pk.len;
     uint32_t len = VT_TX_SIG_MAX;
-    struct vt_hash hash;
+    uint8_t message[MESSAGE_MAX];
+    struct vt_sign_request request;
     vt_status status;
 
     if (vt_tx_sizes_are_large(signer->scheme->pk_len,
@@ -37,8 +47,8 @@ vt_status vt_file_pass_make(const struct vt_signer *signer, const char *chain,
     bytes[8] = (uint8_t)signer->scheme->code;
     bytes[9] = (uint8_t)signer->pk.len;
     memcpy(bytes + KEY_OFFSET, signer->pk.ptr, signer->pk.len);
-    hash_to_sign(bytes, chain, file, &hash);
-    status = signer->scheme->sign(signer->sk, hash.b, bytes + head, &len);
+    request = request_for(bytes, chain, file, message);
+    status = vt_signer_sign(signer, &request, bytes + head, &len, NULL);
     vt_hex_encode(bytes, status == VT_OK ? head + len : 0, out->text);
     return status;
 }
@@ -51,7 +61,8 @@ int vt_file_pass_check(struct vt_view text, const struct vt_schemes *schemes,
     const size_t len = text.len / 2;
     const struct vt_signature *scheme;
     uint32_t verdict = VT_BAD;
-    struct vt_hash hash;
+    uint8_t message[MESSAGE_MAX];
+    struct vt_sign_request request;
     struct vt_view pk;
 
     if (len <= KEY_OFFSET || len > sizeof bytes ||
@@ -64,10 +75,10 @@ int vt_file_pass_check(struct vt_view text, const struct vt_schemes *schemes,
         pk.len >= len - KEY_OFFSET || vt_get_u64(bytes) < (uint64_t)now_ms) {
         return 0;
     }
-    hash_to_sign(bytes, chain, file, &hash);
+    request = request_for(bytes, chain, file, message);
     vt_address_from_key(bytes[8], pk, out);
     return scheme->verify(
-               pk, hash.b,
+               pk, request.digest,
                vt_view_of(pk.ptr + pk.len, len - KEY_OFFSET - pk.len),
                &verdict) == VT_OK &&
            verdict == VT_GOOD;

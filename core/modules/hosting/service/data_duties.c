@@ -72,17 +72,10 @@ static void add_tx(struct pass *p, uint16_t kind, struct vt_amount fee,
                              .scheme = (uint8_t)signer->scheme->code,
                              .pk = signer->pk};
     struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
-    uint8_t signature[VT_TX_SIG_MAX];
-    uint32_t len = sizeof signature;
-    struct vt_hash hash;
 
     if (payload->failed == VT_OK && vt_tx_encode_unsigned(&tx, &raw) == VT_OK) {
-        vt_tx_sign_hash(vt_buf_view(&raw), &hash);
-        p->tx_count +=
-            signer->scheme->sign(signer->sk, hash.b, signature, &len) ==
-                VT_OK &&
-            vt_tx_append_sig(&raw, vt_view_of(signature, len)) == VT_OK &&
-            vt_buf_put_var(&p->txs, vt_buf_view(&raw)) == VT_OK;
+        p->tx_count += vt_signer_sign_tx(signer, &raw, NULL) == VT_OK &&
+                       vt_buf_put_var(&p->txs, vt_buf_view(&raw)) == VT_OK;
     }
     vt_buf_fini(&raw);
     vt_buf_fini(payload);

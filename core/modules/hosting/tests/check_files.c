@@ -301,7 +301,7 @@ START_TEST(a_pass_is_for_one_account_file_and_day)
     const int64_t end_ms = 5 + (int64_t)VT_DAY_MS;
     uint8_t sk[256];
     uint8_t pk[VT_TX_PK_MAX];
-    const struct vt_signer signer = {scheme, sk, {pk, scheme->pk_len}};
+    const struct vt_signer signer = {scheme, sk, {pk, scheme->pk_len}, NULL};
     struct vt_file_pass pass;
     struct vt_address who;
     struct vt_view text;
