@@ -42,6 +42,7 @@ formats:
   origin_closed: {type: boolean, description: "Present and true if the subchain that issues the asset has closed, so that it cannot be redeemed. Only the parent reports it."}
   asset_amount: {<<: *decimal, or: {symbol: text, label: label, origin_chain: origin_chain, origin_closed: origin_closed, units: units}, description: "An amount in whole units, with `symbol`. For an unknown asset, `units` appears instead."}
   moved_amount: {<<: *decimal, or: {symbol: text, label: label, origin_chain: origin_chain, origin_closed: origin_closed, units: units}, description: "An amount in whole units, with `symbol`. For an unknown asset, `units` appears instead."}
+  controls: {type: array, items: {enum: [freeze, clawback, allowlist, pause]}, description: The controls of an asset's issuer.}
   stage: {enum: [received, witnessed, notarized, final, executed], description: How far a transaction has come.}
   counters: {type: object, additionalProperties: {type: integer}, description: Integers by name.}
   value: {type: &any [object, array, string, integer, boolean, "null"], description: "A contract's value as canonical JSON; see the page on the contract ABI."}
@@ -196,6 +197,9 @@ types:
     symbol: symbol Its symbol.
     amount: decimal The amount that is available.
     held?: decimal Only from `account.get` with `holds`, the sum of the listed holds in this asset. It is not a part of `amount`.
+    controls?: controls The issuer's controls, if there are any. Only a full node adds this and the next two fields, and no proof covers them.
+    restriction?: (paused|frozen|not_allowed) Why the account cannot spend the amount now.
+    restriction_reason?: string The reason that was recorded for that.
   hold:
     kind: name What keeps the funds, such as `order`, `stake` or `move`. Later releases may add kinds.
     id: string|null The number or hash of the order, file, transfer, withdrawal or deposit.
@@ -602,6 +606,13 @@ methods:
       origin_closed?: origin_closed Whether that chain has closed, so that the asset cannot be redeemed.
       origin_name?: string That chain's name, if it is known here.
       source_chain? source_asset?: hash The chain that has locked it for this one, and its id there.
+      controls?: controls The issuer's controls, if the asset has had any or was offered to a new issuer.
+      registered_by?: address The first issuer, if that is not `issuer`. The id and the name ISSUER/SYMBOL derive from it.
+      offered_to?: address The account that may accept the ownership.
+      freeze_role? clawback_role? allowlist_role? pause_role?: address Who may use that control.
+      paused?: bool Whether nobody can send it; only with the control pause.
+      pause_reason?: string Why it is paused.
+      controls_proof?: hex With `proof`, the path from the entry of `bank.controls`, or from its absence, to the same root.
       height?: &height number The height of the state that was read.
       state_root? key?: hash As in `balance.get`.
       proof? header?: hex As in `balance.get`.

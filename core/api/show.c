@@ -4,6 +4,7 @@
  */
 #include "api/show.h"
 
+#include "modules/bank/controls.h"
 #include "base/bytes.h"
 #include "base/utf8.h"
 #include "modules/contracts/contracts.h"
@@ -68,15 +69,17 @@ void vt_show_symbol(struct vt_json_maker *m, const struct vt_rules *rules,
                              "symbol", id, asset);
 }
 
-void vt_show_asset(struct vt_json_maker *m, const struct vt_rules *rules,
-                   const struct vt_state *state, const struct vt_hash *id,
-                   const struct vt_asset *asset)
+static void show_asset(const struct vt_describe *d, const struct vt_hash *id,
+                       const struct vt_asset *asset,
+                       const struct vt_address *issuer)
 {
+    struct vt_json_maker *m = d->json;
+    const struct vt_rules *rules = d->rules;
     struct vt_asset_label label;
 
-    vt_asset_label(rules, state, id, asset, &label);
+    vt_asset_label(rules, d->state, id, asset, &label);
     vt_json_put_hash(m, "id", id);
-    vt_show_symbol(m, rules, state, id, asset);
+    vt_show_symbol(m, rules, d->state, id, asset);
     if (label.origin_name[0] != '\0') {
         vt_json_put_text(m, "origin_name", label.origin_name);
     }
@@ -89,10 +92,37 @@ void vt_show_asset(struct vt_json_maker *m, const struct vt_rules *rules,
     if (vt_hash_eq(id, &vt_asset_gas) || vt_hash_eq(id, &vt_asset_token)) {
         vt_json_put_null(m, "issuer");
     } else {
-        vt_show_address(m, "issuer", rules, &asset->issuer);
+        vt_show_address(m, "issuer", rules, issuer);
     }
     vt_json_put_amount(m, "supply", asset->supply, asset->decimals);
     vt_json_put_amount(m, "supply_max", asset->supply_max, asset->decimals);
+}
+
+void vt_show_asset(struct vt_json_maker *m, const struct vt_rules *rules,
+                   const struct vt_state *state, const struct vt_hash *id,
+                   const struct vt_asset *asset)
+{
+    show_asset(&(struct vt_describe){m, rules, state, NULL}, id, asset,
+               &asset->issuer);
+}
+
+void vt_show_controlled_asset(const struct vt_describe *d,
+                              const struct vt_hash *id,
+                              const struct vt_asset *asset,
+                              const struct vt_asset_controls *controls)
+{
+    const int has_new_issuer =
+        controls != NULL && vt_asset_is_home(id, asset) &&
+        !vt_address_eq(&controls->issuer, &asset->issuer);
+
+    show_asset(d, id, asset,
+               has_new_issuer ? &controls->issuer : &asset->issuer);
+    if (has_new_issuer) {
+        vt_describe_address(d, "registered_by", asset->issuer);
+    }
+    if (controls != NULL) {
+        vt_describe_asset_roles(d, controls);
+    }
 }
 
 void vt_show_tx(struct vt_json_maker *m, const char *key,

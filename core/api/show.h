@@ -48,6 +48,13 @@ void vt_show_tx(struct vt_json_maker *m, const char *key,
 void vt_show_symbol(struct vt_json_maker *m, const struct vt_rules *rules,
                     const struct vt_state *state, const struct vt_hash *id,
                     const struct vt_asset *asset);
+struct vt_asset_controls;
+/* As vt_show_asset, with the current issuer and the controls unless those are
+ * NULL. */
+void vt_show_controlled_asset(const struct vt_describe *d,
+                              const struct vt_hash *id,
+                              const struct vt_asset *asset,
+                              const struct vt_asset_controls *controls);
 /* Members of asset.get's result. */
 void vt_show_asset(struct vt_json_maker *m, const struct vt_rules *rules,
                    const struct vt_state *state, const struct vt_hash *id,

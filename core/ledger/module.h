@@ -137,6 +137,15 @@ typedef uint32_t vt_defer_archive_hook(struct vt_exec *x,
                                        const struct vt_hash *chain,
                                        int *is_deferred);
 
+/* Ends holds of an account in an asset with controls, and refunds them. With
+ * `needed`, it stops once the balance has that amount. With NULL, the account
+ * may no longer send or receive the asset, and all that would do so must end.
+ * It cannot fail, so the module has to limit the number of such holds. */
+typedef void vt_end_holds_hook(struct vt_exec *x,
+                               const struct vt_address *owner,
+                               const struct vt_hash *asset,
+                               const struct vt_amount *needed);
+
 struct vt_refusal {
     const char *name, *message;
 };
@@ -162,6 +171,7 @@ struct vt_ledger_module {
     vt_merge_hook *merge;
     vt_holds_hook *holds; /* hold.h describes these two */
     vt_list_holds_hook *list_holds;
+    vt_end_holds_hook *end_holds;
     vt_held_asset_hook *held_asset;
     vt_paid_contracts_hook *paid_contracts;
     vt_invariants_hook *invariants;

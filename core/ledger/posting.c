@@ -256,11 +256,11 @@ const char *vt_posting_origin_name(enum vt_posting_origin_kind kind)
 const char *vt_reason_name(enum vt_reason reason)
 {
     static const char *const names[] = {
-        "genesis",   "transfer",   "burn",         "fee",    "fee_refund",
-        "emission",  "reward",     "issue",        "redeem", "contract",
-        "timer_fee", "order",      "order_refund", "trade",  "payment",
-        "invoice",   "stake",      "unstake",      "slash",  "move",
-        "deposit",   "withdrawal", "rent",         "use_fee"};
+        "genesis",   "transfer",   "burn",         "fee",     "fee_refund",
+        "emission",  "reward",     "issue",        "redeem",  "contract",
+        "timer_fee", "order",      "order_refund", "trade",   "payment",
+        "invoice",   "stake",      "unstake",      "slash",   "move",
+        "deposit",   "withdrawal", "rent",         "use_fee", "clawback"};
 
     _Static_assert(sizeof names / sizeof names[0] == VT_REASONS,
                    "each reason has a name");

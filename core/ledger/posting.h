@@ -59,6 +59,7 @@ enum vt_reason {
     VT_REASON_WITHDRAWAL,
     VT_REASON_RENT,
     VT_REASON_USE_FEE,
+    VT_REASON_CLAWBACK,
     VT_REASONS
 };
 

@@ -12,7 +12,8 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "ledger/query.h"
-#include "modules/bank/bank.h"
+#include "ledger/rules.h"
+#include "modules/bank/controls.h"
 
 #include <string.h>
 #include <time.h>
@@ -136,8 +137,42 @@ static void remember_asset(struct vt_light *light, const struct vt_hash *id,
     (void)pthread_mutex_unlock(&light->lock);
 }
 
+struct asset_get {
+    struct vt_hash id;
+    struct vt_asset asset;
+    int has_controls;
+    struct vt_asset_controls controls;
+};
+
+/* A node of an earlier release sends no such proof, and knows no controls. */
+static vt_status prove_controls(struct vt_ask *ask, const struct entry *e,
+                                struct asset_get *a)
+{
+    struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
+    struct vt_view bytes;
+    struct vt_hash key;
+    vt_status status = VT_OK;
+
+    a->has_controls = 0;
+    vt_asset_controls_key(&a->id, &key);
+    if ((vt_json_at(e->answer, "controls_proof") != NULL ||
+         ask->light->setup->rules->version >= VT_RULES_CONTROLS) &&
+        (vt_json_get_hex(e->answer, "controls_proof", &proof, NULL) != VT_OK ||
+         vt_state_check_proof(&e->head.state_root, VT_LEDGER_LOG, &key,
+                              vt_buf_view(&proof), &a->has_controls,
+                              &bytes) != VT_OK ||
+         (a->has_controls &&
+          vt_asset_controls_decode(bytes, &a->controls) != VT_OK))) {
+        status = vt_err_set(&ask->err, VT_E_CORRUPT,
+                            "the proof of the asset's controls is damaged");
+    }
+    vt_buf_fini(&proof);
+    return status;
+}
+
+/* `whole` may be NULL, and otherwise gets the controls. */
 static vt_status ask_asset(struct vt_ask *ask, const struct vt_hash *id,
-                           struct vt_asset *out)
+                           struct vt_asset *out, struct asset_get *whole)
 {
     char hex[65];
     struct entry e = {.method = "asset.get", .asset = hex};
@@ -151,6 +186,9 @@ static vt_status ask_asset(struct vt_ask *ask, const struct vt_hash *id,
                                 &ask->err);
         vt_proof_fini(&p);
     }
+    if (status == VT_OK && whole != NULL) {
+        status = prove_controls(ask, &e, whole);
+    }
     if (status == VT_OK) {
         remember_asset(ask->light, id, out);
     }
@@ -161,7 +199,8 @@ static vt_status ask_asset(struct vt_ask *ask, const struct vt_hash *id,
 static vt_status know_asset(struct vt_ask *ask, const struct vt_hash *id,
                             struct vt_asset *out)
 {
-    return find_asset(ask->light, id, out) ? VT_OK : ask_asset(ask, id, out);
+    return find_asset(ask->light, id, out) ? VT_OK
+                                           : ask_asset(ask, id, out, NULL);
 }
 
 /* Finds an asset that this node has shown with a label. */
@@ -475,16 +514,11 @@ void vt_light_balance_get(struct vt_light *light, const struct vt_json *params,
 
 /* ---- asset.get ----------------------------------------------------------- */
 
-struct asset_get {
-    struct vt_hash id;
-    struct vt_asset asset;
-};
-
 static vt_status get_asset(struct vt_ask *ask, void *what)
 {
     struct asset_get *a = what;
 
-    return ask_asset(ask, &a->id, &a->asset);
+    return ask_asset(ask, &a->id, &a->asset, a);
 }
 
 /* All of the token is there from the beginning; gas grows with the time in
@@ -501,7 +535,7 @@ static struct vt_amount gas_supply(struct vt_light *light)
 void vt_light_asset_get(struct vt_light *light, const struct vt_json *params,
                         struct vt_far_answer *out)
 {
-    struct asset_get a;
+    struct asset_get a = {.has_controls = 0};
     struct vt_json_maker m;
 
     if (!read_asset(light, params, &a.id, out)) {
@@ -516,7 +550,9 @@ void vt_light_asset_get(struct vt_light *light, const struct vt_json *params,
         return;
     }
     vt_json_begin(&m);
-    vt_show_asset(&m, light->setup->rules, NULL, &a.id, &a.asset);
+    vt_show_controlled_asset(
+        &(struct vt_describe){&m, light->setup->rules, NULL, NULL}, &a.id,
+        &a.asset, a.has_controls ? &a.controls : NULL);
     vt_far_finish(out, &m);
 }
 

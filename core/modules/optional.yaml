@@ -29,7 +29,7 @@ exchange:
   since: 2
   kinds: [54, 55, 56, 113]
   callable: [order, order_cancel, pay]
-  tags: {asset: [8], log: [63, 64, 65, 66, 102, 145, 160, 161, 162, 163]}
+  tags: {asset: [8], log: [63, 64, 65, 66, 102, 145, 160, 161, 162, 163, 212]}
 custody:
   code: 1004
   since: 2

@@ -205,6 +205,7 @@ vtchain help --json | jq -r '.commands[] | select(.needs_node) | .example' |
 sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     /-validator /s/$/ --dry-run/
     /tx compound /d
+    /^vtchain asset .*\/DEP"/d
     /^vtchain exit /d
     /account \(holds\|statement\) /d
     /^vtchain proposal /d

@@ -15,7 +15,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/status.h"
-#include "modules/bank/bank.h"
+#include "modules/bank/controls.h"
 #include "net/loop.h"
 
 #include <stdio.h>
@@ -120,6 +120,9 @@ static void put_balance(struct vt_json_maker *m, const struct account_hop *a,
         vt_json_put_amount(m, "held", vt_hold_page_sum(a->holds, id),
                            asset.decimals);
     }
+    vt_describe_restriction(
+        &(struct vt_describe){m, a->hop.chain->rules, state, NULL}, &a->address,
+        id);
     vt_json_close(m);
 }
 
@@ -337,6 +340,22 @@ void vt_rpc_balance_get(struct vt_call *call, struct vt_args *args)
 
 /* ---- asset.get ----------------------------------------------------------- */
 
+static void put_controls_proof(struct vt_json_maker *m,
+                               const struct vt_state *state,
+                               const struct vt_hash *id)
+{
+    struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
+    struct vt_hash key;
+
+    vt_asset_controls_key(id, &key);
+    if (vt_state_prove(state, VT_LEDGER_LOG, &key, &proof) == VT_OK) {
+        vt_json_put_hex(m, "controls_proof", vt_buf_view(&proof));
+    } else {
+        vt_json_put_text(m, "controls_proof", NULL); /* fails the making */
+    }
+    vt_buf_fini(&proof);
+}
+
 void vt_rpc_asset_get(struct vt_call *call, struct vt_args *args)
 {
     const struct vt_snap *snap = args->snap;
@@ -344,6 +363,7 @@ void vt_rpc_asset_get(struct vt_call *call, struct vt_args *args)
     const struct vt_state *state =
         vt_api_choose_state(call, snap, args->proof, &height);
     struct vt_json_maker m;
+    struct vt_asset_controls controls;
     struct vt_asset asset;
     struct vt_hash id;
     struct vt_hash key;
@@ -359,11 +379,15 @@ void vt_rpc_asset_get(struct vt_call *call, struct vt_args *args)
                                              snap->status.final_time_ms);
     }
     vt_call_begin_object(call, &m);
-    vt_show_asset(&m, args->chain->rules, state, &id, &asset);
+    vt_show_controlled_asset(
+        &(struct vt_describe){&m, args->chain->rules, state, NULL}, &id, &asset,
+        vt_asset_controls_get(state, &id, &controls) == VT_OK ? &controls
+                                                              : NULL);
     vt_show_state_root(&m, state, height);
     if (args->proof) {
         vt_asset_key(&id, &key);
         vt_show_state_proof(&m, snap, VT_LEDGER_ASSET, &key);
+        put_controls_proof(&m, state, &id);
     }
     vt_call_end(call, &m);
 }

@@ -8,6 +8,7 @@
 
 #include "base/bytes.h"
 #include "ledger/internal.h"
+#include "modules/bank/controls.h"
 #include "modules/bank/internal.h"
 
 const struct vt_address vt_address_outside = {{[VT_ADDRESS_LEN - 1] = 2}};
@@ -224,7 +225,11 @@ uint32_t vt_bank_debit(struct vt_exec *x, const struct vt_address *from,
                        const struct vt_hash *asset, struct vt_amount amount,
                        struct vt_posting_cause cause)
 {
-    return post(x, party_of(from), VT_ESCROW, asset, amount, cause);
+    const uint32_t code = vt_controls_may_send(x, from, asset);
+
+    return code != VT_TX_DONE
+               ? code
+               : post(x, party_of(from), VT_ESCROW, asset, amount, cause);
 }
 
 uint32_t vt_bank_credit(struct vt_exec *x, const struct vt_address *to,
@@ -232,6 +237,42 @@ uint32_t vt_bank_credit(struct vt_exec *x, const struct vt_address *to,
                         struct vt_posting_cause cause)
 {
     return post(x, VT_ESCROW, party_of(to), asset, amount, cause);
+}
+
+uint32_t vt_bank_pay_out(struct vt_exec *x, const struct vt_address *to,
+                         const struct vt_hash *asset, struct vt_amount amount,
+                         struct vt_posting_cause cause)
+{
+    const uint32_t code = vt_controls_may_receive(x, to, asset);
+
+    return code != VT_TX_DONE ? code
+                              : vt_bank_credit(x, to, asset, amount, cause);
+}
+
+static uint32_t destroy(struct vt_exec *x, const struct vt_address *from,
+                        const struct vt_hash *asset, struct vt_amount amount,
+                        struct vt_posting_cause cause)
+{
+    struct vt_asset entry;
+
+    if (!vt_asset_load(x->store, asset, &entry) ||
+        !vt_amount_sub(entry.supply, amount, &entry.supply) ||
+        post(x, party_of(from), VT_SUPPLY, asset, amount, cause) !=
+            VT_TX_DONE) {
+        return VT_TX_NO_FUNDS;
+    }
+    vt_asset_save(x->store, asset, &entry);
+    return VT_TX_DONE;
+}
+
+uint32_t vt_bank_force(struct vt_exec *x, const struct vt_address *from,
+                       const struct vt_address *to, const struct vt_hash *asset,
+                       struct vt_amount amount, struct vt_posting_cause cause)
+{
+    vt_controls_end_holds(x, from, asset, &amount);
+    return to == NULL
+               ? destroy(x, from, asset, amount, cause)
+               : post(x, party_of(from), party_of(to), asset, amount, cause);
 }
 
 /* Two balances always add up to less than 2^128, but one balance counted twice
@@ -262,8 +303,12 @@ uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
                            .to = party_of(to),
                            .asset = *asset,
                            .cause = cause};
+    const uint32_t code = vt_controls_check(x, from, to, asset, is_payment);
     struct vt_amount rest;
 
+    if (code != VT_TX_DONE) {
+        return code;
+    }
     /* A contract pays addresses that its users chose, often in somebody else's
      * call. If that could fail, one user could stop the contract for all. */
     if (is_dead && vt_address_standing(x->store, from) == VT_STANDING_NONE) {
@@ -354,15 +399,9 @@ uint32_t vt_bank_burn(struct vt_exec *x, const struct vt_address *from,
                       const struct vt_hash *id, struct vt_amount amount,
                       struct vt_posting_cause cause)
 {
-    struct vt_asset asset;
+    const uint32_t code = vt_controls_may_send(x, from, id);
 
-    if (!vt_asset_load(x->store, id, &asset) ||
-        !vt_amount_sub(asset.supply, amount, &asset.supply) ||
-        post(x, party_of(from), VT_SUPPLY, id, amount, cause) != VT_TX_DONE) {
-        return VT_TX_NO_FUNDS;
-    }
-    vt_asset_save(x->store, id, &asset);
-    return VT_TX_DONE;
+    return code != VT_TX_DONE ? code : destroy(x, from, id, amount, cause);
 }
 
 const char *vt_bank_invariants(const struct vt_rules *rules,

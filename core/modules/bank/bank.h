@@ -2,7 +2,8 @@
  *
  * bank.h - balances and assets. Other modules move funds only through it.
  *
- * Each change of a balance becomes a posting with the given cause.
+ * Each change of a balance becomes a posting with the given cause. These
+ * functions also enforce an asset's controls (controls.h).
  * Functions with a context return VT_TX_DONE or an error code. After an error
  * the caller fails its transaction or rolls back. Ownership and threads are as
  * in ledger/module.h.
@@ -46,17 +47,22 @@ struct vt_amount vt_bank_balance(struct vt_exec *x,
                                  const struct vt_hash *asset);
 /* A module that keeps funds in entries of its own takes and returns them with
  * these two, which post to and from the escrow account. It reports them through
- * its `holds` hook. */
+ * its `holds` hook. A credit is a refund, which no control stops. */
 uint32_t vt_bank_debit(struct vt_exec *x, const struct vt_address *from,
                        const struct vt_hash *asset, struct vt_amount amount,
                        struct vt_posting_cause cause);
 uint32_t vt_bank_credit(struct vt_exec *x, const struct vt_address *to,
                         const struct vt_hash *asset, struct vt_amount amount,
                         struct vt_posting_cause cause);
+/* A credit of funds that were somebody else's, so the controls apply. */
+uint32_t vt_bank_pay_out(struct vt_exec *x, const struct vt_address *to,
+                         const struct vt_hash *asset, struct vt_amount amount,
+                         struct vt_posting_cause cause);
 /* With `burned` it is a payment: the recipient must pass
  * vt_exec_check_recipient unless a contract pays, the burn rate applies to the
  * token, and the burned amount is reported there. With NULL it is a refund or a
- * module's own booking, and the whole amount arrives at any address. */
+ * module's own booking, and the whole amount arrives at any address.
+ * vt_controls_check says which controls apply. */
 uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
                       const struct vt_address *to, const struct vt_hash *asset,
                       struct vt_amount amount, struct vt_amount *burned,
@@ -79,7 +85,8 @@ uint32_t vt_undelivered_redirect(struct vt_exec *x,
 struct vt_amount vt_payment_charge(const struct vt_rules *rules,
                                    const struct vt_tx *tx);
 
-/* Registered assets only. The caller checks that the sender is authorised. */
+/* Registered assets only. The caller checks that the sender is authorised.
+ * Controls can stop a burn but not a mint, which may be a move that arrives. */
 uint32_t vt_bank_register(struct vt_exec *x, const struct vt_hash *id,
                           const struct vt_asset *asset);
 uint32_t vt_bank_mint(struct vt_exec *x, const struct vt_address *to,
@@ -104,6 +111,9 @@ uint64_t vt_economy_price_max(const struct vt_rules *rules, int64_t time_ms);
 
 /* A `history` of the schema: the asset that the sender registers. */
 void vt_concerns_new_asset(const struct vt_concerns *d, struct vt_view symbol);
+/* A JSON format: the names of the controls, as an array. */
+void vt_describe_controls(const struct vt_describe *d, const char *key,
+                          uint32_t controls);
 /* A JSON format: `symbol` and whole units, or `units` of an unknown asset. */
 void vt_describe_asset_amount(const struct vt_describe *d, const char *key,
                               struct vt_amount amount, struct vt_hash id);

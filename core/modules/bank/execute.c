@@ -4,6 +4,7 @@
  */
 #include "base/bytes.h"
 #include "base/status.h"
+#include "modules/bank/controls.h"
 #include "modules/bank/internal.h"
 
 vt_status vt_bank_configure(const struct vt_chain_config *config,
@@ -82,19 +83,93 @@ uint32_t vt_asset_register_execute(struct vt_exec *x, const struct vt_tx *tx,
     return vt_bank_register(x, &id, &asset);
 }
 
+uint32_t vt_asset_register_controlled_execute(
+    struct vt_exec *x, const struct vt_tx *tx,
+    const struct vt_tx_asset_register_controlled *p)
+{
+    const struct vt_tx_asset_register plain = {p->symbol, p->name, p->decimals,
+                                               p->supply_max};
+    const uint32_t code = vt_asset_register_execute(x, tx, &plain);
+    struct vt_hash id;
+
+    if (code == VT_TX_DONE) {
+        vt_asset_id(&tx->sender, p->symbol, &id);
+        vt_controls_register(
+            x, &id,
+            &(struct vt_asset_controls){.controls = p->controls,
+                                        .issuer = tx->sender});
+    }
+    return code;
+}
+
 uint32_t vt_asset_issue_execute(struct vt_exec *x, const struct vt_tx *tx,
                                 const struct vt_tx_asset_issue *p)
 {
     struct vt_asset asset;
+    uint32_t code;
 
     if (vt_amount_is_zero(p->amount)) {
         return VT_TX_BAD_AMOUNT;
     }
     if (vt_asset_load(x->store, &p->asset, &asset) &&
-        !vt_address_eq(&asset.issuer, &tx->sender)) {
+        !vt_asset_is_issuer(x, &p->asset, &asset, &tx->sender)) {
         return VT_TX_NOT_ISSUER;
     }
-    return vt_exec_check_recipient(x, &p->to) != VT_TX_DONE
-               ? VT_TX_DEAD_RECIPIENT
+    code = vt_exec_check_recipient(x, &p->to);
+    if (code == VT_TX_DONE) {
+        code = vt_controls_may_receive(x, &p->to, &p->asset);
+    }
+    return code != VT_TX_DONE
+               ? code
                : vt_bank_mint(x, &p->to, &p->asset, p->amount, VT_CAUSE(ISSUE));
+}
+
+/* The units of other assets stand for funds in an escrow or a vault, which
+ * would stay there for good. */
+static uint32_t check_burn(struct vt_exec *x, const struct vt_hash *id,
+                           struct vt_amount amount, struct vt_asset *asset)
+{
+    if (vt_amount_is_zero(amount)) {
+        return VT_TX_BAD_AMOUNT;
+    }
+    if (!vt_bank_asset(x, id, asset)) {
+        return VT_TX_NO_ASSET;
+    }
+    return vt_asset_is_home(id, asset) ? VT_TX_DONE : VT_TX_NOT_BURNABLE;
+}
+
+uint32_t vt_asset_burn_execute(struct vt_exec *x, const struct vt_tx *tx,
+                               const struct vt_tx_asset_burn *p)
+{
+    struct vt_asset asset;
+    const uint32_t code = check_burn(x, &p->asset, p->amount, &asset);
+
+    return code != VT_TX_DONE ? code
+                              : vt_bank_burn(x, &tx->sender, &p->asset,
+                                             p->amount, VT_CAUSE(BURN));
+}
+
+/* The amount passes through the issuer's account, so that the issuer's
+ * statement shows who is to be paid. */
+uint32_t vt_asset_redeem_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                 const struct vt_tx_asset_redeem *p)
+{
+    const struct vt_posting_cause cause = {VT_REASON_REDEEM, p->reference};
+    struct vt_asset_controls controls;
+    struct vt_asset asset;
+    uint32_t code = check_burn(x, &p->asset, p->amount, &asset);
+    const struct vt_address *issuer = vt_controls_load(x, &p->asset, &controls)
+                                          ? &controls.issuer
+                                          : &asset.issuer;
+
+    if (code == VT_TX_DONE && vt_address_eq(issuer, &tx->sender)) {
+        return vt_bank_burn(x, issuer, &p->asset, p->amount, cause);
+    }
+    if (code == VT_TX_DONE) {
+        code = vt_bank_send(x, &tx->sender, issuer, &p->asset, p->amount, NULL,
+                            cause);
+    }
+    return code != VT_TX_DONE
+               ? code
+               : vt_bank_force(x, issuer, NULL, &p->asset, p->amount, cause);
 }

@@ -7,7 +7,7 @@ help: >-
   The token's id is 32 zero bytes, the gas asset's is 01 and 31 zero bytes, and a registered asset's
   is H("VTC/asset/1", issuer, symbol).
 hooks: [configure, prefetch, end_block, holds, list_holds, held_asset, invariants, check_rules]
-limits: {VT_MEMO_MAX: 256, VT_ASSET_NAME_MAX: 32}
+limits: {VT_MEMO_MAX: 256, VT_ASSET_NAME_MAX: 32, VT_CONTROL_REASON_MAX: 128, VT_CONTROLS_ALL: 15}
 
 params:
   fees:
@@ -41,7 +41,7 @@ transactions:
     kind: 2
     charge: vt_bank_charge
     flags: [action]
-    fields:
+    fields: &registration
       symbol: {type: text, min: 1, max: VT_SYMBOL_MAX, check: vt_symbol_is_good, help: One of A-Z and then A-Z or 0-9.}
       name: {type: text, min: 1, max: VT_ASSET_NAME_MAX, check: vt_utf8_is_plain, help: The display name in plain UTF-8.}
       decimals: {type: u8, max: 18, help: The number of decimal places.}
@@ -55,6 +55,86 @@ transactions:
       asset: {type: hash, history: asset, help: The id of the asset.}
       to: {type: address, history: address, help: The recipient.}
       amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The amount; more than zero.}
+  asset_register_controlled:
+    help: Register an asset with controls, which its issuer can give up later but never add.
+    since: 3
+    kind: 140
+    charge: vt_bank_charge
+    flags: [action]
+    fields:
+      <<: *registration
+      controls: &controls {type: u8, min: 1, max: VT_CONTROLS_ALL, format: controls, help: "The sum of 1 for freeze, 2 for clawback, 4 for allowlist and 8 for pause."}
+  asset_control:
+    help: Freeze an account, change the allowlist or pause an asset, or undo that. The sender needs the role of that control.
+    since: 3
+    kind: 141
+    flags: [action, rehearsed]
+    valid: p->reason.len > 0 || p->act == VT_DECISION_UNFREEZE || p->act == VT_DECISION_ALLOW || p->act == VT_DECISION_RESUME
+    fields:
+      act: {type: u8, enum: decision_kind, values: {freeze: 0, unfreeze: 1, allow: 2, disallow: 3, pause: 4, resume: 5}, help: What to do.}
+      asset: &asset {type: hash, history: asset, help: The id of the asset.}
+      address: {type: address, when: [freeze, unfreeze, allow, disallow], history: address, help: The account.}
+      reason: {type: text, max: VT_CONTROL_REASON_MAX, check: vt_utf8_is_plain, help: "A public reason; required for freeze, disallow and pause."}
+  asset_clawback:
+    help: Move an amount from an account and its open orders to the issuer. The sender needs the role clawback.
+    since: 3
+    kind: 142
+    flags: [action, rehearsed]
+    fields:
+      asset: *asset
+      from: {type: address, history: address, help: The account.}
+      amount: &amount {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The amount; more than zero.}
+      reason: {type: text, min: 1, max: VT_CONTROL_REASON_MAX, check: vt_utf8_is_plain, help: A public reason.}
+  asset_assign:
+    help: Give the roles of some controls to an account, in place of those who have them. Only the issuer may.
+    since: 3
+    kind: 143
+    flags: [action, rehearsed]
+    fields:
+      asset: *asset
+      controls: *controls
+      to: {type: address, history: address, help: The account.}
+  asset_renounce:
+    help: Give up controls for good, which lifts all their restrictions. Only the issuer may.
+    since: 3
+    kind: 144
+    flags: [action, rehearsed]
+    fields:
+      asset: *asset
+      controls: *controls
+  asset_burn:
+    help: Destroy an amount of the sender's balance, which lowers the supply.
+    since: 3
+    kind: 145
+    flags: [action]
+    fields:
+      asset: *asset
+      amount: *amount
+  asset_redeem:
+    help: Return an amount to the issuer, where it is destroyed at once. The statements of both show the reference.
+    since: 3
+    kind: 146
+    charge: vt_payment_charge
+    flags: [action]
+    fields:
+      asset: *asset
+      amount: *amount
+      reference: {type: text, min: 1, max: VT_MEMO_MAX, help: "A public note for the issuer, such as the number of a payout order."}
+  asset_offer:
+    help: Offer the issuer's rights to another account, in place of an earlier offer.
+    since: 3
+    kind: 147
+    flags: [action, rehearsed]
+    fields:
+      asset: *asset
+      to: {type: address, format: optional_address, history: address, help: The account; all zero withdraws the offer.}
+  asset_accept:
+    help: Accept the offer to become an asset's issuer.
+    since: 3
+    kind: 148
+    flags: [action, rehearsed]
+    fields:
+      asset: *asset
 
 state:
   holding:
@@ -74,7 +154,7 @@ state:
     domain: VTC/assetentry/1
     key: {id: hash}
     fields:
-      issuer: {type: address, format: optional_address, help: The account that may issue it.}
+      issuer: {type: address, format: optional_address, help: "The account that registered it. It is the issuer, unless `asset_controls` names another."}
       decimals: {type: u8, help: The number of decimal places.}
       supply: {type: amount, format: decimal, value: "p->supply, p->decimals", help: The amount in circulation.}
       supply_max: {type: amount, format: decimal, value: "p->supply_max, p->decimals", help: The supply limit; 0 for none.}
@@ -93,6 +173,40 @@ state:
       paid_to: {type: address, help: The address.}
       asset: {type: hash, help: The id of the asset.}
       amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The sum that has not been awarded.}
+  asset_controls:
+    help: The controls and roles of an asset. It exists if the asset has had controls, or its ownership was offered.
+    since: 3
+    tag: 210
+    domain: VTC/assetcontrols/1
+    key: {asset: hash}
+    fields:
+      controls: {<<: *controls, min: 0}
+      issuer: {type: address, help: The current issuer.}
+      offered_to: {type: address, format: optional_address, help: The account that may accept the ownership.}
+      freeze_role: {type: address, format: optional_address, help: Who may freeze; all zero for the issuer.}
+      clawback_role: {type: address, format: optional_address, help: Who may claw back; all zero for the issuer.}
+      allowlist_role: {type: address, format: optional_address, help: Who may change the allowlist; all zero for the issuer.}
+      pause_role: {type: address, format: optional_address, help: Who may pause; all zero for the issuer.}
+      is_paused: {type: bool, json: paused, help: Whether nobody can send the asset.}
+      pause_reason: {type: string, length: u8, max: VT_CONTROL_REASON_MAX, help: The reason for the last pause or resumption.}
+  asset_holder:
+    help: What was last decided about an account. A decision has no effect once its control has been given up.
+    since: 3
+    tag: 211
+    domain: VTC/assetholder/1
+    key: {asset: hash, address: address}
+    ordered: true
+    fields:
+      address: {type: address, help: The account.}
+      is_frozen: {type: bool, json: frozen, help: Whether it is frozen.}
+      listing: {type: u8, enum: listing, values: {unlisted: 0, allowed: 1, removed: 2}, help: Its place on the allowlist.}
+      freeze_reason: {type: string, length: u8, max: VT_CONTROL_REASON_MAX, help: The reason for the last freeze or its end.}
+      listing_reason: {type: string, length: u8, max: VT_CONTROL_REASON_MAX, help: The reason for the last change of its listing.}
+
+queries:
+  controls: {entry: asset_controls, help: Look up the controls and roles of an asset.}
+  holder: {entry: asset_holder, help: Look up whether an account was frozen or allowed.}
+  holders: {entry: asset_holder, scan: [asset], help: List the accounts that were ever frozen or allowed.}
 
 api:
   params:
@@ -193,13 +307,120 @@ commands:
       AMOUNT: {type: amount, help: "in whole units, such as 12.5"}
       ASSET: {type: asset, read: vt_cli_read_issued_asset, help: "id, or ISSUER/SYMBOL"}
     example: vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp 100 "$(vtchain key address alice)/GOLD" --key alice
+  asset freeze:
+    send: asset_control
+    set: {act: freeze}
+    help: stop an account from sending and receiving an asset
+    details: Its open orders in the asset are cancelled. Needs the role freeze.
+    args: &stop
+      ADDRESS: &account {type: account, help: "the account's address, or the name of a key"}
+      ASSET: &asset_name {type: asset, help: "id, or ISSUER/SYMBOL"}
+      --reason: &reason {read: vt_cli_read_reason, help: "why, in up to 128 bytes that everybody can read; required"}
+    example: 'bob "$(vtchain key address alice)/DEP" --reason "court order 17" --key alice'
+  asset unfreeze:
+    send: asset_control
+    set: {act: unfreeze}
+    help: end the freeze of an account
+    args: &release
+      ADDRESS: *account
+      ASSET: *asset_name
+      --reason: &note {help: "why, in up to 128 bytes that everybody can read"}
+    example: 'bob "$(vtchain key address alice)/DEP" --key alice'
+  asset allow:
+    send: asset_control
+    set: {act: allow}
+    help: put an account on an asset's allowlist
+    args: *release
+    example: 'bob "$(vtchain key address alice)/DEP" --key alice'
+  asset disallow:
+    send: asset_control
+    set: {act: disallow}
+    help: remove an account from an asset's allowlist
+    details: The account keeps its balance but cannot use it, and its open orders in the asset are cancelled.
+    args: *stop
+    example: 'bob "$(vtchain key address alice)/DEP" --reason "account closed" --key alice'
+  asset pause:
+    send: asset_control
+    set: {act: pause}
+    help: stop all payments and trades of an asset
+    args: {ASSET: *asset_name, --reason: *reason}
+    example: '"$(vtchain key address alice)/DEP" --reason "incident 4" --key alice'
+  asset resume:
+    send: asset_control
+    set: {act: resume}
+    help: end the pause of an asset
+    args: {ASSET: *asset_name, --reason: *note}
+    example: '"$(vtchain key address alice)/DEP" --key alice'
+  asset clawback:
+    send: asset_clawback
+    help: move an amount from an account to the issuer
+    details: If the balance is too small, the account's open orders are cancelled until it is enough. Needs the role clawback.
+    args:
+      ADDRESS: {<<: *account, field: from}
+      AMOUNT: &units {type: amount, help: "in whole units, such as 12.5"}
+      ASSET: *asset_name
+      --reason: *reason
+    example: 'bob 10 "$(vtchain key address alice)/DEP" --reason "court order 17" --key alice'
+  asset assign:
+    send: asset_assign
+    help: give the roles of an asset's controls to an account
+    details: Each role has one account. To take a role back, the issuer assigns it to itself.
+    args:
+      CONTROLS: &control_names {read: vt_cli_read_controls, help: "some of freeze,clawback,allowlist,pause"}
+      ADDRESS: {<<: *account, field: to}
+      ASSET: *asset_name
+    example: 'freeze,allowlist carol "$(vtchain key address alice)/DEP" --key alice'
+  asset renounce:
+    send: asset_renounce
+    help: give up controls of an asset for good
+    details: This lifts every freeze, pause or allowlist of those controls, and cannot be undone.
+    args: {CONTROLS: *control_names, ASSET: *asset_name}
+    example: 'clawback "$(vtchain key address alice)/DEP" --key alice'
+  asset burn:
+    send: asset_burn
+    help: destroy an amount that you hold
+    args: {AMOUNT: *units, ASSET: *asset_name}
+    example: '5 "$(vtchain key address alice)/DEP" --key bob'
+  asset redeem:
+    send: asset_redeem
+    help: return an amount to the issuer, which lowers the supply
+    details: The issuer's statement shows the amount, the sender and the reference. The chain does not make the issuer pay.
+    args:
+      AMOUNT: *units
+      ASSET: *asset_name
+      --reference: {help: "a public note for the issuer; required", invalid: "give --reference with 1 to 256 bytes that tell the issuer what to pay"}
+    example: '5 "$(vtchain key address alice)/DEP" --reference "payout 2041" --key bob'
+  asset transfer-ownership:
+    send: asset_offer
+    help: offer an asset to a new issuer
+    details: Nothing changes until that account runs `vtchain asset accept-ownership`. The asset keeps its id and its ISSUER/SYMBOL name.
+    args:
+      ASSET: *asset_name
+      TO: {type: account, none: none, help: "the new issuer, or `none` to withdraw the offer"}
+    example: '"$(vtchain key address alice)/DEP" carol --key alice'
+  asset accept-ownership:
+    send: asset_accept
+    help: become the issuer of an asset that was offered to you
+    args: {ASSET: *asset_name}
+    example: '"$(vtchain key address alice)/DEP" --key carol'
+  asset decisions:
+    call: bank.holders
+    help: list the accounts that were frozen or allowed, with the reasons
+    details: A decision has no effect once its control has been given up; see `vtchain asset show`.
+    args: {ASSET: *asset_name}
+    rows: items
+    columns: {ADDRESS: address, FROZEN: frozen, FREEZE REASON: freeze_reason, ALLOWLIST: listing, ALLOWLIST REASON: listing_reason}
+    empty: no account was frozen or allowed
+    example: '"$(vtchain key address alice)/DEP"'
   asset show:
     call: asset.get
     help: show an asset
     args:
       ASSET: {type: asset, help: "a label such as BVC or GLD@gold, an id, or ISSUER/SYMBOL"}
     fields: {symbol: symbol, name: name, id: id, decimals: decimals, supply: supply, supply limit: supply_max,
-      issuer: issuer, from chain: origin_name, id of that chain: origin_chain}
+      issuer: issuer, registered by: registered_by, offered to: offered_to, controls: controls, may freeze: freeze_role,
+      may claw back: clawback_role, may allow: allowlist_role, may pause: pause_role, paused: paused,
+      paused because: pause_reason, from chain: origin_name, id of that chain: origin_chain}
     example: BVC
 
 errors:
@@ -208,3 +429,14 @@ errors:
   not_issuer: {code: 14, text: only the issuer may issue this asset}
   supply_max: {code: 15, text: asset's maximum supply would be exceeded}
   not_undelivered: {code: 243, text: "the contract has not paid this much to that address, or the address can spend it now; see `vtchain account holds`"}
+  sender_frozen: {code: 320, text: "the issuer has frozen this asset in the paying account; `vtchain account show` has the reason"}
+  recipient_frozen: {code: 321, text: "the issuer has frozen this asset in the recipient's account; ask the recipient for another way to pay"}
+  sender_not_allowed: {code: 322, text: "the paying account is not on the asset's allowlist; ask the issuer for `vtchain asset allow`"}
+  recipient_not_allowed: {code: 323, text: "the recipient is not on the asset's allowlist; ask the issuer for `vtchain asset allow`"}
+  transfers_paused: {code: 324, text: "the issuer has paused this asset; `vtchain asset show` has the reason"}
+  no_control: {code: 325, text: "the asset does not have this control, and controls cannot be added; see `vtchain asset show`"}
+  not_controller: {code: 326, text: "the sender does not have the role of this control; see `vtchain asset show`"}
+  not_asset_owner: {code: 327, text: "only the asset's issuer may do this; see `vtchain asset show`"}
+  no_asset_offer: {code: 328, text: "the asset has not been offered to the sender; its issuer must first run `vtchain asset transfer-ownership`"}
+  not_burnable: {code: 329, text: "only an asset that an account has registered on this chain can be burned or redeemed here; move it to its own chain first"}
+  no_clawback_source: {code: 330, text: "a clawback cannot take from the issuer, from an escrow or from an undelivered payment; name the holder's account"}

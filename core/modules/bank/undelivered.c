@@ -9,6 +9,7 @@
 #include "modules/bank/internal.h"
 
 #include "ledger/ending.h"
+#include "modules/bank/controls.h"
 
 static const struct vt_hold_kind undelivered = {
     "undelivered", VT_HOLD_BY_ADDRESS,
@@ -39,6 +40,7 @@ uint32_t vt_undelivered_check(struct vt_exec *x,
                               const struct vt_address *recipient)
 {
     struct vt_undelivered u;
+    uint32_t code;
 
     if (vt_amount_is_zero(part->amount)) {
         return VT_TX_BAD_AMOUNT;
@@ -50,7 +52,8 @@ uint32_t vt_undelivered_check(struct vt_exec *x,
         vt_exec_check_recipient(x, &part->paid_to) == VT_TX_DONE) {
         return VT_TX_NOT_UNDELIVERED;
     }
-    return vt_exec_check_recipient(x, recipient);
+    code = vt_controls_check(x, &part->paid_to, recipient, &part->asset, 1);
+    return code != VT_TX_DONE ? code : vt_exec_check_recipient(x, recipient);
 }
 
 uint32_t vt_undelivered_redirect(struct vt_exec *x,

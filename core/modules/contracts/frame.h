@@ -66,10 +66,10 @@ int vt_frame_step(struct vt_frame *f, struct vt_scan *scan, int is_reverse,
                   struct vt_view *key, struct vt_view *value);
 int vt_frame_emit(struct vt_frame *f, struct vt_tab topics,
                   struct vt_view data);
-/* *has_funds is 0 if nothing was sent. */
+/* *code is that of vt_run_pay. */
 int vt_frame_transfer(struct vt_frame *f, const struct vt_address *to,
                       const struct vt_hash *asset, struct vt_amount amount,
-                      int *has_funds);
+                      uint32_t *code);
 /* Sends a message from this contract. Its output replaces f->answer. */
 int vt_frame_call(struct vt_frame *f, struct vt_run_message *message);
 

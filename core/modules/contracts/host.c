@@ -283,7 +283,7 @@ static struct vt_address heir_of(struct vt_exec *x, const struct vt_address *to)
 
 int vt_frame_transfer(struct vt_frame *f, const struct vt_address *to,
                       const struct vt_hash *asset, struct vt_amount amount,
-                      int *has_funds)
+                      uint32_t *code)
 {
     struct vt_address heir;
 
@@ -291,8 +291,8 @@ int vt_frame_transfer(struct vt_frame *f, const struct vt_address *to,
         return 0;
     }
     heir = heir_of(f->x, to);
-    *has_funds = vt_run_pay(f->context->run, &f->context->self, &heir, asset,
-                            &amount) == VT_TX_DONE;
+    *code =
+        vt_run_pay(f->context->run, &f->context->self, &heir, asset, &amount);
     return vt_frame_charge(f, 0);
 }
 

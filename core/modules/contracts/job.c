@@ -35,13 +35,15 @@ int vt_contract_job_spend(struct vt_contract_job *job, uint64_t gas)
 uint32_t vt_contract_job_call(struct vt_contract_job *job)
 {
     job->message.gas = (int64_t)(job->gas_limit - job->prepared);
+    job->message.refusal = 0;
     vt_run_call(&job->run, &job->message, &job->output);
     job->has_result = 1;
     switch (job->message.result.outcome) {
     case VT_OUT_DONE:
         return VT_TX_DONE;
     case VT_OUT_REVERTED:
-        return VT_TX_RUN_REVERTED;
+        return job->message.refusal != 0 ? job->message.refusal
+                                         : VT_TX_RUN_REVERTED;
     case VT_OUT_NO_FUNDS:
         return VT_TX_NO_FUNDS;
     case VT_OUT_NO_GAS:

@@ -8,6 +8,7 @@
  */
 #include "modules/contracts/kept.h"
 
+#include "modules/bank/controls.h"
 #include "base/bytes.h"
 #include "ledger/timer.h"
 #include "modules/contracts/migration.h"
@@ -68,6 +69,7 @@ void vt_timer_keep(struct vt_exec *x, const struct vt_address *contract,
     timer->subject = obstacle->subject;
     timer->caller = obstacle->caller;
     timer->needed = obstacle->needed;
+    timer->asset = obstacle->asset;
     timer->height = x->block.height;
     timer->is_queued = 0;
     if (timer->reason == VT_OBSTACLE_NO_FUNDS) {
@@ -140,6 +142,10 @@ static int has_cause_ended(struct vt_exec *x, const struct vt_kept_timer *timer)
     }
     if (timer->reason == VT_OBSTACLE_GAS_LIMIT) {
         return timer->gas <= vt_timer_gas_max(x->rules);
+    }
+    if (timer->reason == VT_OBSTACLE_ASSET_CONTROL) {
+        return vt_controls_may_send(x, &timer->subject, &timer->asset) ==
+               VT_TX_DONE;
     }
     vt_deployment_load(x->store, &timer->subject, &d);
     if (d.is_retired) {

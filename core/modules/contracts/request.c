@@ -3,6 +3,7 @@
  * request.c - the operations of docs/contract-abi.md, on top of the functions
  * that every stable VM has.
  */
+#include "modules/bank/controls.h"
 #include "modules/contracts/request.h"
 
 #include "base/bytes.h"
@@ -207,13 +208,16 @@ static int request_transfer(struct vt_request *r)
     struct vt_address to;
     struct vt_amount amount;
     struct vt_hash asset;
-    int has_funds = 0;
+    uint32_t code = VT_TX_DONE;
 
     return vt_read_address(&r->check, vt_request_take(r), &to) &&
            vt_read_amount(&r->check, vt_request_take(r), &amount) &&
            vt_read_asset(&r->check, vt_request_take(r), &asset) &&
-           vt_frame_transfer(r->f, &to, &asset, amount, &has_funds) &&
-           (has_funds || lacks_funds(r));
+           vt_frame_transfer(r->f, &to, &asset, amount, &code) &&
+           (code == VT_TX_DONE ||
+            (vt_code_is_restriction(code)
+                 ? vt_request_fail(r, "AssetRestricted", vt_tx_code_text(code))
+                 : lacks_funds(r)));
 }
 
 static int request_roles(struct vt_request *r)

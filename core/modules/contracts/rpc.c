@@ -376,13 +376,14 @@ static int next_item(struct vt_ledger_store *store,
 static void put_timer(struct vt_answer *a, const struct vt_args *args,
                       const struct item *item)
 {
-    static const char *const reasons[] = {[VT_OBSTACLE_PAUSED] = "paused",
-                                          [VT_OBSTACLE_SUSPENDED] = "suspended",
-                                          [VT_OBSTACLE_USE_FEE] = "use_fee",
-                                          [VT_OBSTACLE_NO_FUNDS] = "no_funds",
-                                          [VT_OBSTACLE_GAS_LIMIT] = "gas_limit",
-                                          [VT_OBSTACLE_INVALID_WRITE] =
-                                              "invalid_write"};
+    static const char *const reasons[] = {
+        [VT_OBSTACLE_PAUSED] = "paused",
+        [VT_OBSTACLE_SUSPENDED] = "suspended",
+        [VT_OBSTACLE_USE_FEE] = "use_fee",
+        [VT_OBSTACLE_NO_FUNDS] = "no_funds",
+        [VT_OBSTACLE_GAS_LIMIT] = "gas_limit",
+        [VT_OBSTACLE_ASSET_CONTROL] = "asset_control",
+        [VT_OBSTACLE_INVALID_WRITE] = "invalid_write"};
     const struct vt_kept_timer *timer = &item->timer;
     const int is_due =
         timer->due_ms <= (uint64_t)args->snap->status.final_time_ms;

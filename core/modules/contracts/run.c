@@ -5,6 +5,7 @@
  */
 #include "modules/contracts/run.h"
 
+#include "modules/bank/controls.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/stall.h"
@@ -164,6 +165,13 @@ uint32_t vt_run_pay(struct vt_run *run, const struct vt_address *from,
     savepoint = vt_store_savepoint(run->x->store);
     code = vt_bank_send(run->x, from, to, asset, *amount, &burned,
                         VT_CAUSE(CONTRACT));
+    if (vt_code_is_restriction(code)) {
+        run->obstacle = (struct vt_obstacle){
+            .reason = VT_OBSTACLE_ASSET_CONTROL,
+            .subject = code == VT_TX_RECIPIENT_NOT_ALLOWED ? *to : *from,
+            .caller = *from,
+            .asset = *asset};
+    }
     if (code != VT_TX_DONE) {
         vt_store_rollback(run->x->store, savepoint);
         return code;
@@ -392,7 +400,9 @@ static void enter(struct vt_xctx *frame, struct vt_run_message *m,
         vt_frame_run(frame, &contract, &deployment, m, output);
     } else if (vt_run_is_paused(frame, &deployment, m->kind)) {
         frame->run->obstacle =
-            (struct vt_obstacle){VT_OBSTACLE_PAUSED, m->to, m->caller, {0, 0}};
+            (struct vt_obstacle){.reason = VT_OBSTACLE_PAUSED,
+                                 .subject = m->to,
+                                 .caller = m->caller};
         refuse(frame, m, output, "Paused", "the contract is paused");
     } else if (!vt_hash_is_zero(&m->asset) && !vt_amount_is_zero(m->amount)) {
         refuse(frame, m, output, "NotPayable",
@@ -428,6 +438,9 @@ void vt_run_send(struct vt_run *run, const struct vt_xctx *from,
     } else if (code == VT_TX_DEAD_RECIPIENT) {
         refuse(&frame, m, output, "NoContract",
                "the contract is retired or does not exist");
+    } else if (vt_code_is_restriction(code)) {
+        m->refusal = code;
+        refuse(&frame, m, output, "AssetRestricted", vt_tx_code_text(code));
     } else {
         m->result.outcome = VT_OUT_NO_FUNDS;
     }

@@ -51,6 +51,7 @@ struct vt_obstacle {
     enum vt_obstacle_kind reason; /* 0: there was none */
     struct vt_address subject, caller;
     struct vt_amount needed; /* to set a timer */
+    struct vt_hash asset;    /* that a control has stopped */
 };
 
 struct vt_run {
@@ -97,7 +98,8 @@ struct vt_run_message {
     int64_t gas;
     struct vt_view input;
     struct vt_vm_result result;
-    int is_json; /* the output, which then explains every outcome */
+    int is_json;      /* the output, which then explains every outcome */
+    uint32_t refusal; /* the code of a control that stopped the payment, or 0 */
 };
 
 /* Returns VT_OK or VT_E_NOMEM. vt_run_end follows in both cases. */

@@ -344,12 +344,13 @@ state:
     key: {address: address, due_ms: u64, id: u64}
     ordered: true
     fields:
-      reason: {type: u8, enum: obstacle_kind, values: {paused: 1, suspended: 2, use_fee: 3, no_funds: 4, gas_limit: 5, invalid_write: 6}, help: What kept it from running.}
+      reason: {type: u8, enum: obstacle_kind, values: {paused: 1, suspended: 2, use_fee: 3, no_funds: 4, gas_limit: 5, invalid_write: 6, asset_control: 7}, help: What kept it from running.}
       id: {type: u64, help: The timer.}
       due_ms: {type: u64, help: The Unix time in milliseconds.}
       gas: {type: u64, help: The prepaid gas.}
       input: {type: text, max: VT_TIMER_INPUT_MAX, help: The input of the call.}
-      subject: {type: address, help: The contract to which the reason applies.}
+      subject: {type: address, help: The contract or account to which the reason applies.}
+      asset: {type: hash, when: [asset_control], help: The asset that the subject could not send or receive.}
       caller: {type: address, help: The contract whose call was refused.}
       needed: {type: amount, format: gas, help: The balance that the subject needs to set a timer.}
       height: {type: u64, help: The block in which it failed last.}
@@ -482,7 +483,7 @@ api:
           input?: string The input of its call, unless that is binary.
           input_hex?: hex A binary input.
           status: (scheduled|queued|kept) Whether its time is to come, it waits for its share of a block, or it has failed and is kept.
-          reason?: (paused|suspended|use_fee|no_funds|gas_limit|invalid_write) Why it is kept. This and the following fields are only for a kept timer.
+          reason?: (paused|suspended|use_fee|no_funds|gas_limit|invalid_write|asset_control) Why it is kept. This and the following fields are only for a kept timer.
           subject?: address The contract to which the reason applies.
           failed_at?: number The block in which it failed last.
           automatic?: bool Whether it runs by itself when the cause ends.

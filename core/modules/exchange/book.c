@@ -193,6 +193,7 @@ void vt_order_end(struct vt_exec *x, const struct vt_open_order *order,
     delete_item(x, order, book_number(order->type, order->side));
     if (has_size_books(x)) {
         remove_from_index(x, order);
+        vt_controlled_order_remove(x, order);
     }
     if (!vt_amount_is_zero(refund)) {
         /* The escrow and the balance are parts of one supply. */

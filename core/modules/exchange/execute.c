@@ -79,7 +79,7 @@ static uint32_t check_order(struct vt_exec *x, const struct vt_tx *tx,
     }
     return vt_open_order_load(x->store, &tx->sender, p->id, &existing)
                ? VT_TX_ORDER_EXISTS
-               : VT_TX_DONE;
+               : vt_trader_check(x, &tx->sender, &p->base, &p->quote);
 }
 
 /* Puts an order into the book, with the quantity that the match has left. The
@@ -120,6 +120,9 @@ static uint32_t rest(struct vt_exec *x, const struct vt_tx *tx,
     if (code == VT_TX_DONE) {
         code = vt_bank_debit(x, &tx->sender, vt_order_escrow_asset(&order),
                              order.escrow, VT_CAUSE(ORDER));
+    }
+    if (code == VT_TX_DONE) {
+        code = vt_controlled_order_add(x, &order);
     }
     if (code == VT_TX_DONE) {
         market->orders++;
@@ -262,8 +265,12 @@ uint32_t vt_exchange_pay(struct vt_exec *x, const struct vt_address *payer,
 {
     struct vt_search search = search_of(x, payer);
     struct vt_route route;
-    uint32_t code = find_within_limit(&search, p, &route);
+    uint32_t code = vt_trader_check(x, payer, &p->limit.asset, &p->asset);
 
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    code = find_within_limit(&search, p, &route);
     /* Void orders cost more gas only if the payment would fail otherwise. */
     if (code != VT_TX_DONE && search.is_truncated) {
         search.is_thorough = 1;

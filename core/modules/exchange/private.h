@@ -125,6 +125,17 @@ const char *vt_cancel_reason_name(enum vt_cancel_reason reason);
 /* stopped.c: cancels orders of paused and retired contracts. */
 void vt_stopped_orders_cancel(struct vt_exec *x);
 
+/* controlled.c */
+/* Whether the controls of both assets let the account trade them. */
+uint32_t vt_trader_check(struct vt_exec *x, const struct vt_address *trader,
+                         const struct vt_hash *one,
+                         const struct vt_hash *other);
+/* Lists a new order under its assets with controls. Returns a receipt code. */
+uint32_t vt_controlled_order_add(struct vt_exec *x,
+                                 const struct vt_open_order *order);
+void vt_controlled_order_remove(struct vt_exec *x,
+                                const struct vt_open_order *order);
+
 /* sweep.c */
 /* Has all open orders checked, from the end of this block on. */
 void vt_sweep_request(struct vt_exec *x);

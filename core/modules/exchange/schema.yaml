@@ -6,9 +6,10 @@ help: >-
   beyond its limit. Each trade is an event of the market's address.
 since: 2
 uses: [bank, governance, contracts, rates]
-hooks: [holds, list_holds, held_asset, notice, end_block, check_rules]
+hooks: [holds, list_holds, end_holds, held_asset, notice, end_block, check_rules]
 limits: {VT_MATCHES_MAX: 32, VT_REMOVALS_MAX: 16, VT_ORDER_READS_MAX: 512, VT_VOID_READS_MAX: 160, VT_SPREAD_MAX: 5000,
-  VT_CANDLES_KEPT: 1000, VT_TRADES_KEPT: 100, VT_CANCELS_AT_ONCE: 32, VT_CANCELS_PER_BLOCK: 256, VT_SWEEP_PER_BLOCK: 256}
+  VT_CANDLES_KEPT: 1000, VT_TRADES_KEPT: 100, VT_CANCELS_AT_ONCE: 32, VT_CANCELS_PER_BLOCK: 256, VT_SWEEP_PER_BLOCK: 256,
+  VT_CONTROLLED_ORDERS_MAX: 128}
 
 records:
   pay_limit:
@@ -162,6 +163,16 @@ state:
     key: {owner: address}
     ordered: true
     like: address_item
+  controlled_order:
+    help: An open order that buys or sells an asset with the control freeze, clawback or allowlist.
+    since: 3
+    tag: 212
+    domain: VTC/controlledorder/1
+    key: {owner: address, asset: hash, id: u64}
+    ordered: true
+    in_index: true
+    fields:
+      id: {type: u64, help: The id of the order.}
   pegged_order:
     help: An open order that follows the rate.
     since: 3
@@ -379,3 +390,4 @@ errors:
   order_below_minimum: {code: 261, text: "the quantity is below the market's minimum; see `vtchain exchange markets`"}
   order_off_tick: {code: 262, text: "the price is not a multiple of the market's tick; see `vtchain exchange markets`"}
   not_market_owner: {code: 263, text: only the issuer of the base asset or the governors set the terms of a market}
+  controlled_orders_full: {code: 331, text: "an account can have 128 open orders in an asset with controls; cancel one first"}

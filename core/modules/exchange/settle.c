@@ -96,19 +96,20 @@ static void reduce_cap(struct vt_exec *x, const struct vt_fill *fill)
 
 /* A buyer's escrow covers every fill: it is the total at the worst price,
  * rounded up, and the total of each fill is rounded down. */
-static void fill_order(struct vt_exec *x, const struct vt_fill *fill)
+static uint32_t fill_order(struct vt_exec *x, const struct vt_fill *fill)
 {
     struct vt_open_order order = fill->offer.order;
     const int buys = order.side == VT_SIDE_BUY;
+    uint32_t code = VT_TX_DONE;
 
     if (!vt_amount_is_zero(fill->quantity)) {
         (void)!vt_amount_sub(order.escrow, buys ? fill->total : fill->quantity,
                              &order.escrow);
         (void)!vt_amount_sub(order.quantity, fill->quantity, &order.quantity);
         (void)!vt_amount_add(order.filled, fill->quantity, &order.filled);
-        (void)vt_bank_credit(x, &order.owner, buys ? &order.base : &order.quote,
-                             buys ? fill->quantity : fill->total,
-                             VT_CAUSE(TRADE));
+        code = vt_bank_pay_out(
+            x, &order.owner, buys ? &order.base : &order.quote,
+            buys ? fill->quantity : fill->total, VT_CAUSE(TRADE));
     }
     if (fill->removal == VT_NOT_CANCELLED &&
         !vt_amount_is_zero(order.quantity)) {
@@ -117,6 +118,7 @@ static void fill_order(struct vt_exec *x, const struct vt_fill *fill)
     } else {
         vt_order_end(x, &fill->offer.order, order.escrow);
     }
+    return code;
 }
 
 uint32_t vt_match_settle(struct vt_exec *x, const struct vt_address *taker,
@@ -136,8 +138,8 @@ uint32_t vt_match_settle(struct vt_exec *x, const struct vt_address *taker,
     for (uint32_t i = 0; i < match->count && code == VT_TX_DONE; i++) {
         const struct vt_fill *fill = &match->fills[i];
 
-        fill_order(x, fill);
-        if (!vt_amount_is_zero(fill->quantity)) {
+        code = fill_order(x, fill);
+        if (code == VT_TX_DONE && !vt_amount_is_zero(fill->quantity)) {
             keep_trade(x, match, fill);
             code = emit_trade(x, taker, match, fill);
         }
@@ -150,7 +152,7 @@ uint32_t vt_match_settle(struct vt_exec *x, const struct vt_address *taker,
     }
     vt_candles_add(x, match);
     vt_market_save(x->store, &market->base, &market->quote, market);
-    return vt_bank_credit(x, taker, buys ? &market->base : &market->quote,
-                          buys ? match->quantity : match->total,
-                          VT_CAUSE(TRADE));
+    return vt_bank_pay_out(x, taker, buys ? &market->base : &market->quote,
+                           buys ? match->quantity : match->total,
+                           VT_CAUSE(TRADE));
 }

@@ -216,6 +216,23 @@ static int wait_for_header(struct vt_cli *cli)
     return code;
 }
 
+static void print_controls(const struct vt_json *balances)
+{
+    VT_JSON_FOR (balance, balances) {
+        if (vt_json_at(balance, "controls") != NULL) {
+            vt_json_show(balance,
+                         "{symbol}: its issuer has the controls {controls}\n");
+        }
+        if (vt_json_at(balance, "restriction") != NULL) {
+            vt_json_show(balance, "{symbol}: cannot be spent ({restriction})");
+            vt_json_show(balance, *vt_json_text_or(
+                                      balance, "restriction_reason", "") == '\0'
+                                      ? "\n"
+                                      : ": {restriction_reason}\n");
+        }
+    }
+}
+
 static void print_account(const struct vt_json *account)
 {
     static const struct vt_column fields[] = {
@@ -239,10 +256,12 @@ static void print_account(const struct vt_json *account)
     if (vt_json_count(holds) == 0) {
         (void)vt_table_array(balances, VT_COLUMNS(columns), "no balances",
                              stdout);
+        print_controls(balances);
         return;
     }
     (void)vt_table_array(balances, VT_COLUMNS(with_holds),
                          "nothing is available", stdout);
+    print_controls(balances);
     (void)putchar('\n');
     vt_cli_print_holds(holds);
 }

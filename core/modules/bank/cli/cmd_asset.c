@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_asset.c - registers assets.
+ * cmd_asset.c - registers assets, and reads the arguments of their controls.
  */
 #include "base/bytes.h"
+#include "base/items.h"
+#include "base/utf8.h"
 #include "cli/commands.h"
 #include "cli/hooks.h"
 #include "cli/send.h"
 #include "cli/tx.h"
-#include "modules/bank/bank.h"
+#include "modules/bank/controls.h"
 
 #include <string.h>
 
@@ -23,6 +25,63 @@ static int check_symbol(struct vt_cli *cli, const char *symbol)
                                 symbol, VT_SYMBOL_MAX);
     }
     return 0;
+}
+
+static int parse_controls(struct vt_cli *cli, const char *text, uint8_t *out)
+{
+    const char *rest = text;
+    const char *item;
+    size_t len;
+
+    *out = 0;
+    while ((len = vt_item_next(&rest, &item)) > 0) {
+        uint8_t control = 1;
+
+        while (control <= VT_CONTROLS_ALL &&
+               !vt_view_eq(vt_view_of(item, len),
+                           vt_view_str(vt_control_name(control)))) {
+            control *= 2;
+        }
+        *out |= control;
+    }
+    return *out > 0 && *out <= VT_CONTROLS_ALL
+               ? 0
+               : vt_cli_bad_input(cli,
+                                  "controls '%.60s': name some of freeze, "
+                                  "clawback, allowlist and pause, separated by "
+                                  "commas",
+                                  text);
+}
+
+int vt_cli_read_controls(struct vt_cli_form *form, const char *text, void *out)
+{
+    return parse_controls(form->cli, text, out);
+}
+
+int vt_cli_read_reason(struct vt_cli_form *form, const char *text, void *out)
+{
+    const struct vt_view reason = vt_view_str(text == NULL ? "" : text);
+
+    *(struct vt_view *)out = reason;
+    return reason.len > 0 && reason.len <= VT_CONTROL_REASON_MAX &&
+                   vt_utf8_is_plain(reason)
+               ? 0
+               : vt_cli_bad_input(form->cli,
+                                  "the chain records why this is done; give "
+                                  "--reason with 1 to %u bytes of plain text",
+                                  VT_CONTROL_REASON_MAX);
+}
+
+static int send_controlled(struct vt_cli *cli,
+                           const struct vt_tx_asset_register *plain)
+{
+    struct vt_tx_asset_register_controlled p = {
+        plain->symbol, plain->name, plain->decimals, plain->supply_max, 0};
+    const int code =
+        parse_controls(cli, vt_cli_text(cli, "controls"), &p.controls);
+
+    return code != 0 ? code
+                     : vt_cli_send(cli, VT_TX_ASSET_REGISTER_CONTROLLED, &p);
 }
 
 static int vt_cmd_asset_register(struct vt_cli *cli)
@@ -49,7 +108,9 @@ static int vt_cmd_asset_register(struct vt_cli *cli)
     }
     reg.symbol = vt_view_str(symbol);
     reg.name = vt_view_str(name);
-    return vt_cli_send(cli, VT_TX_ASSET_REGISTER, &reg);
+    return vt_cli_given(cli, "controls")
+               ? send_controlled(cli, &reg)
+               : vt_cli_send(cli, VT_TX_ASSET_REGISTER, &reg);
 }
 
 int vt_cli_read_issued_asset(struct vt_cli_form *form, const char *text,
@@ -78,7 +139,10 @@ const struct vt_cli_command vt_cli_asset_commands[] = {
                  STRING("name", "TEXT", "display name; the symbol by default"),
                  COUNT("decimals", "2", "0..18", "decimal places"),
                  STRING("supply_max", "AMOUNT",
-                        "maximum supply; unlimited by default")},
+                        "maximum supply; unlimited by default"),
+                 STRING("controls", "LIST",
+                        "some of freeze,clawback,allowlist,pause; none can be "
+                        "added later")},
      .example = "vtchain asset register GOLD --name \"Fine gold\" --key alice",
      .run = vt_cmd_asset_register,
      .flags = VT_CLI_NEEDS_NODE | VT_CLI_FOR_EACH},

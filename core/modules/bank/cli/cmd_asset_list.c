@@ -16,7 +16,7 @@
 struct listing {
     struct vt_cli *cli;
     struct vt_json_maker rows;
-    int has_moved_assets;
+    int has_moved_assets, has_controls;
 };
 
 /* The stored name of a foreign asset tells only the last chain on its way, and
@@ -48,6 +48,7 @@ static int add(struct listing *l, const struct vt_hash *id)
     char name[VT_ASSET_NAME_MAX + VT_CHAIN_NAME_MAX + 32];
 
     if (code == 0) {
+        l->has_controls |= vt_json_at(asset, "controls") != NULL;
         name_asset(asset, name, sizeof name);
         vt_json_put_object(&l->rows, NULL, MEMBERS_OF(asset),
                            AS_TEXT(l->cli->json ? NULL : "shown_name", name));
@@ -87,7 +88,8 @@ static int cmd_asset_list(struct vt_cli *cli)
     static const struct vt_column columns[] = {{"SYMBOL", "symbol", 0},
                                                {"NAME", "shown_name", 0},
                                                {"SUPPLY", "supply", 1},
-                                               {"ID", "id", 0}};
+                                               {"ID", "id", 0},
+                                               {"CONTROLS", "controls", 0}};
     struct listing l = {.cli = cli};
     int code;
 
@@ -100,7 +102,9 @@ static int cmd_asset_list(struct vt_cli *cli)
         code = vt_cli_entries(cli, VT_LEDGER_LOG, &vt_asset_origin_record,
                               add_moved, &l);
     }
-    return vt_cli_show_rows(cli, code, &l.rows, VT_COLUMNS(columns), "");
+    return vt_cli_show_rows(cli, code, &l.rows, columns,
+                            sizeof columns / sizeof *columns - !l.has_controls,
+                            "");
 }
 
 const struct vt_cli_command vt_cli_asset_list_commands[] = {

@@ -2,7 +2,7 @@
  *
  * part.c - transfers and assets in the ledger simulation.
  */
-#include "modules/bank/bank.h"
+#include "modules/bank/sim/part.h"
 
 #include "modules/contracts/contracts.h"
 #include "sim/parts.h"
@@ -11,12 +11,6 @@
 #include <string.h>
 
 #define FIRST_ISSUE 1000000u
-
-struct model {
-    struct vt_address issuers[VT_LSIM_ASSETS_MAX];
-    /* The first payment to an address that has neither a key nor code. */
-    struct vt_lsim_claim lost;
-};
 
 /* ---- generators ---------------------------------------------------------- */
 
@@ -88,14 +82,9 @@ static void issue(struct vt_lsim_chain *c)
     const struct vt_tx_asset_issue p = {vt_lsim_asset(c, "asset"),
                                         vt_lsim_address(c, "to"),
                                         vt_lsim_amount(c, "amount")};
-    struct vt_asset asset;
-    uint32_t issuer;
 
-    vt_asset_load(c->store, &p.asset, &asset);
-    issuer = vt_address_find(c->actors, VT_LSIM_USERS, &asset.issuer);
-    (void)vt_lsim_offer(
-        c, issuer == UINT32_MAX ? VT_ALICE : (enum vt_lsim_actor)issuer,
-        VT_TX_ASSET_ISSUE, &p);
+    (void)vt_lsim_offer(c, vt_bank_sim_issuer(c, &p.asset), VT_TX_ASSET_ISSUE,
+                        &p);
 }
 
 const struct vt_lsim_generator vt_transfer_generators[] = {
@@ -131,20 +120,11 @@ static void start(struct vt_lsim_chain *c)
 
 /* ---- the model ----------------------------------------------------------- */
 
-static struct vt_address *issuer_of(struct vt_lsim_chain *c,
-                                    const struct vt_hash *id)
-{
-    const struct vt_lsim_asset *asset = vt_lsim_find_asset(c, id);
-    struct model *m = vt_lsim_data(c, &vt_bank_sim);
-
-    return &m->issuers[asset == NULL ? 0 : asset - c->assets];
-}
-
 static void predict_transfer(struct vt_lsim_chain *c,
                              const struct vt_address *sender,
                              const struct vt_tx_transfer *p)
 {
-    struct model *m = vt_lsim_data(c, &vt_bank_sim);
+    struct vt_bank_model *m = vt_lsim_data(c, &vt_bank_sim);
     const uint64_t arrived =
         vt_lsim_pay(c, sender, &p->to, &p->asset, p->amount.lo);
     const int is_keyless = (p->to.b[0] == 0 || p->to.b[0] == UINT8_MAX) &&
@@ -168,7 +148,7 @@ static void predict_register(struct vt_lsim_chain *c,
 
     vt_asset_id(sender, symbol, &id);
     vt_lsim_add_asset(c, &id, strcmp(name, token) == 0 ? "FAKE" : name, NULL);
-    *issuer_of(c, &id) = *sender;
+    vt_bank_sim_asset(c, &id)->issuer = *sender;
 }
 
 static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
@@ -179,15 +159,21 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         const struct vt_tx_asset_register *p = o->payload;
 
         predict_register(c, &o->tx->sender, p->symbol);
+    } else if (o->kind == VT_TX_ASSET_REGISTER_CONTROLLED) {
+        const struct vt_tx_asset_register_controlled *p = o->payload;
+
+        predict_register(c, &o->tx->sender, p->symbol);
     } else if (o->kind == VT_TX_ASSET_ISSUE) {
         const struct vt_tx_asset_issue *p = o->payload;
 
-        if (!vt_address_eq(issuer_of(c, &p->asset), &o->tx->sender)) {
+        if (!vt_address_eq(&vt_bank_sim_asset(c, &p->asset)->issuer,
+                           &o->tx->sender)) {
             vt_lsim_violation(c, "unauthorised: a stranger issued %s on %s",
                               vt_lsim_asset_name(c, &p->asset), c->name);
         }
         vt_lsim_book(c, NULL, &p->to, &p->asset, p->amount.lo);
     }
+    vt_bank_sim_predict_controls(c, o);
 }
 
 static void check_supply(struct vt_lsim_chain *c, const struct vt_hash *id)
@@ -213,17 +199,19 @@ static void check_supply(struct vt_lsim_chain *c, const struct vt_hash *id)
 
 static void check(struct vt_lsim_chain *c)
 {
-    const struct model *m = vt_lsim_data(c, &vt_bank_sim);
+    const struct vt_bank_model *m = vt_lsim_data(c, &vt_bank_sim);
 
     for (uint32_t i = 0; i < c->asset_count; i++) {
         check_supply(c, &c->assets[i].id);
     }
     vt_lsim_debt(c, m->lost);
+    vt_bank_sim_check_controls(c);
 }
 
 const struct vt_lsim_part vt_bank_sim = {
-    .data_size = sizeof(struct model),
+    .data_size = sizeof(struct vt_bank_model),
     .ini = "[fees]\ntransfer = 3\nasset = 5\n",
     .start = start,
     .predict = predict,
-    .check = check};
+    .check = check,
+    .drain = vt_bank_sim_drain};

@@ -118,7 +118,7 @@ static void check_rest(struct vt_lsim_chain *c, struct order *o)
     const uint64_t left = o->is_capped ? cap_of(c, &open) : open.quantity.lo;
 
     if (!is_open &&
-        (may_end_by_rate(c, o) || may_break_terms(c, o) ||
+        (o->may_be_seized || may_end_by_rate(c, o) || may_break_terms(c, o) ||
          (p->expires_ms != 0 && p->expires_ms <= c->time_ms) ||
          vt_address_find(c->actors, VT_LSIM_ACTORS, &o->owner) == UINT32_MAX)) {
         forget(o);
@@ -131,6 +131,7 @@ static void check_rest(struct vt_lsim_chain *c, struct order *o)
                           vt_lsim_account_name(c, &o->owner), c->name);
     }
     o->seen = open;
+    o->may_be_seized = 0;
 }
 
 static uint32_t count_pegged(const struct model *m)

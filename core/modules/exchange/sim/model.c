@@ -6,7 +6,7 @@
  */
 #include "modules/exchange/sim/model.h"
 
-#include "modules/bank/bank.h"
+#include "modules/bank/sim/part.h"
 #include "modules/contracts/sim/part.h"
 
 #include <inttypes.h>
@@ -338,14 +338,52 @@ static void predict_terms(struct vt_lsim_chain *c,
                           const struct vt_lsim_outcome *o)
 {
     const struct vt_tx_market_set *p = o->payload;
-    struct vt_asset base;
 
     model_of(c)->has_new_terms = 1;
-    vt_asset_load(c->store, &p->base, &base);
     if (vt_address_eq(&o->tx->sender, &c->actors[VT_DAVE]) &&
-        !vt_address_eq(&o->tx->sender, &base.issuer)) {
+        !vt_address_eq(&o->tx->sender,
+                       &vt_bank_sim_asset(c, &p->base)->issuer)) {
         vt_lsim_violation(c, "unauthorised: dave set a market's terms on %s",
                           c->name);
+    }
+}
+
+/* An account that is stopped loses its orders in that asset. A clawback may
+ * cancel them. */
+static void predict_control(struct vt_lsim_chain *c,
+                            const struct vt_address *owner,
+                            const struct vt_hash *asset, int is_clawback)
+{
+    struct order *orders = model_of(c)->orders;
+
+    for (struct order *o = orders; o < orders + ORDERS_MAX; o++) {
+        if (!vt_address_eq(&o->owner, owner) ||
+            (!vt_hash_eq(&o->terms.base, asset) &&
+             !vt_hash_eq(&o->terms.quote, asset))) {
+            continue;
+        }
+        if (is_clawback) {
+            o->may_be_seized = 1;
+        } else {
+            forget(o);
+        }
+    }
+}
+
+static void predict_controls(struct vt_lsim_chain *c,
+                             const struct vt_lsim_outcome *o)
+{
+    if (o->kind == VT_TX_ASSET_CLAWBACK) {
+        const struct vt_tx_asset_clawback *p = o->payload;
+
+        predict_control(c, &p->from, &p->asset, 1);
+    } else if (o->kind == VT_TX_ASSET_CONTROL) {
+        const struct vt_tx_asset_control *p = o->payload;
+
+        if (p->act == VT_DECISION_FREEZE ||
+            p->act == VT_DECISION_DISALLOW) {
+            predict_control(c, &p->address, &p->asset, 0);
+        }
     }
 }
 
@@ -372,6 +410,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         m->converts_for_self = vt_address_eq(&p->to, &o->tx->sender);
         vt_lsim_predict_payment(c, o, p);
     }
+    predict_controls(c, o);
     m->has_matched |= o->kind == VT_TX_ORDER || o->kind == VT_TX_INVOKE;
     m->has_rates |= o->kind == VT_TX_REPORT;
     m->has_new_rates |= o->kind == VT_TX_REPORT || o->kind == VT_TX_FEEDERS;

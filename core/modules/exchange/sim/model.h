@@ -15,6 +15,7 @@ struct order {
     struct vt_tx_order terms; /* with the open quantity; zero frees the place */
     uint64_t traded, total;   /* as the taker */
     int is_capped; /* It is pegged and converted, and keeps its signed terms. */
+    int may_be_seized;         /* There was a clawback since the last check. */
     struct vt_open_order seen; /* at the last check; zero before the first */
 };
 

@@ -81,6 +81,7 @@ export const reasonLabel = glossary({
   deposit: ['Deposit', '充值'],
   withdrawal: ['Withdrawal', '提现'],
   rent: ['Rent', '租金'],
+  clawback: ['Clawback by the issuer', '发行方追回'],
   use_fee: ['Fee of an application', '应用使用费'],
 });
 

@@ -1,0 +1,264 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * issuer.c - the transactions of an asset's issuer and of its roles.
+ */
+#include "base/bytes.h"
+#include "modules/bank/controls.h"
+#include "modules/bank/internal.h"
+
+static const struct vt_address nobody;
+
+static struct vt_address *role_in(struct vt_asset_controls *c, uint32_t control)
+{
+    return control == VT_CONTROL_FREEZE      ? &c->freeze_role
+           : control == VT_CONTROL_CLAWBACK  ? &c->clawback_role
+           : control == VT_CONTROL_ALLOWLIST ? &c->allowlist_role
+                                             : &c->pause_role;
+}
+
+struct vt_address vt_controls_role(const struct vt_asset_controls *controls,
+                                   uint32_t control)
+{
+    struct vt_asset_controls c = *controls;
+    const struct vt_address *role = role_in(&c, control);
+
+    return vt_address_eq(role, &nobody) ? c.issuer : *role;
+}
+
+/* An asset without the entry has no controls, and its first issuer. */
+static uint32_t load(struct vt_exec *x, const struct vt_hash *id,
+                     struct vt_asset_controls *out)
+{
+    struct vt_asset asset;
+
+    if (vt_controls_load(x, id, out)) {
+        return VT_TX_DONE;
+    }
+    if (!vt_bank_asset(x, id, &asset)) {
+        return VT_TX_NO_ASSET;
+    }
+    out->issuer = asset.issuer;
+    return VT_TX_DONE;
+}
+
+uint32_t vt_controls_authorise(struct vt_exec *x, const struct vt_hash *asset,
+                               uint32_t control,
+                               const struct vt_address *sender)
+{
+    struct vt_asset_controls c;
+    const uint32_t code = load(x, asset, &c);
+    const struct vt_address role = vt_controls_role(&c, control);
+
+    return code != VT_TX_DONE             ? code
+           : (c.controls & control) == 0  ? VT_TX_NO_CONTROL
+           : vt_address_eq(&role, sender) ? VT_TX_DONE
+                                          : VT_TX_NOT_CONTROLLER;
+}
+
+/* A role that the issuer has is stored as zero, so that it goes with the
+ * ownership. A control that is gone leaves neither a role nor a pause. */
+static void normalise(struct vt_asset_controls *c)
+{
+    for (uint32_t control = 1; control <= VT_CONTROLS_ALL; control *= 2) {
+        struct vt_address *role = role_in(c, control);
+
+        if ((c->controls & control) == 0 || vt_address_eq(role, &c->issuer)) {
+            *role = nobody;
+        }
+    }
+    if ((c->controls & VT_CONTROL_PAUSE) == 0) {
+        c->is_paused = 0;
+        c->pause_reason[0] = '\0';
+    }
+}
+
+void vt_controls_register(struct vt_exec *x, const struct vt_hash *asset,
+                          const struct vt_asset_controls *controls)
+{
+    struct vt_asset_controls c = *controls;
+    struct vt_asset_controls before;
+    struct vt_asset_holder holder;
+
+    if (vt_controls_load(x, asset, &before)) {
+        c.controls &= before.controls;
+    }
+    normalise(&c);
+    vt_asset_controls_save(x->store, asset, &c);
+    if ((c.controls & VT_CONTROL_ALLOWLIST) != 0 &&
+        !vt_address_eq(&c.issuer, &before.issuer)) {
+        vt_asset_holder_load(x->store, asset, &c.issuer, &holder);
+        holder.address = c.issuer;
+        holder.listing = VT_LISTING_ALLOWED;
+        vt_asset_holder_save(x->store, asset, &c.issuer, &holder);
+    }
+}
+
+/* ---- the roles ----------------------------------------------------------- */
+
+static uint32_t control_of(enum vt_decision_kind act)
+{
+    return act <= VT_DECISION_UNFREEZE   ? VT_CONTROL_FREEZE
+           : act <= VT_DECISION_DISALLOW ? VT_CONTROL_ALLOWLIST
+                                            : VT_CONTROL_PAUSE;
+}
+
+static void set_reason(char out[VT_CONTROL_REASON_MAX + 1], struct vt_view text)
+{
+    memset(out, 0, VT_CONTROL_REASON_MAX + 1);
+    if (text.len > 0 && text.len <= VT_CONTROL_REASON_MAX) {
+        memcpy(out, text.ptr, text.len);
+    }
+}
+
+static void change_holder(struct vt_exec *x,
+                          const struct vt_tx_asset_control *p)
+{
+    struct vt_asset_holder holder;
+
+    vt_asset_holder_load(x->store, &p->asset, &p->address, &holder);
+    holder.address = p->address;
+    if (control_of(p->act) == VT_CONTROL_FREEZE) {
+        holder.is_frozen = p->act == VT_DECISION_FREEZE;
+        set_reason(holder.freeze_reason, p->reason);
+    } else {
+        /* Contracts can pay a removed account, but not an unlisted one. */
+        if (p->act == VT_DECISION_ALLOW) {
+            holder.listing = VT_LISTING_ALLOWED;
+        } else if (holder.listing == VT_LISTING_ALLOWED) {
+            holder.listing = VT_LISTING_REMOVED;
+        }
+        set_reason(holder.listing_reason, p->reason);
+    }
+    vt_asset_holder_save(x->store, &p->asset, &p->address, &holder);
+    if (p->act == VT_DECISION_FREEZE || p->act == VT_DECISION_DISALLOW) {
+        vt_controls_end_holds(x, &p->address, &p->asset, NULL);
+    }
+}
+
+uint32_t vt_controls_apply(struct vt_exec *x,
+                           const struct vt_tx_asset_control *change)
+{
+    const uint32_t control = control_of(change->act);
+    struct vt_asset_controls c;
+
+    vt_controls_load(x, &change->asset, &c);
+    if ((c.controls & control) == 0) {
+        return VT_TX_NO_CONTROL;
+    }
+    if (control == VT_CONTROL_PAUSE) {
+        c.is_paused = change->act == VT_DECISION_PAUSE;
+        set_reason(c.pause_reason, change->reason);
+        vt_asset_controls_save(x->store, &change->asset, &c);
+    } else {
+        change_holder(x, change);
+    }
+    return VT_TX_DONE;
+}
+
+uint32_t vt_asset_control_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                  const struct vt_tx_asset_control *p)
+{
+    const uint32_t code =
+        vt_controls_authorise(x, &p->asset, control_of(p->act), &tx->sender);
+
+    return code != VT_TX_DONE ? code : vt_controls_apply(x, p);
+}
+
+uint32_t vt_asset_clawback_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                   const struct vt_tx_asset_clawback *p)
+{
+    const uint32_t code =
+        vt_controls_authorise(x, &p->asset, VT_CONTROL_CLAWBACK, &tx->sender);
+    struct vt_asset_controls c;
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    if (vt_amount_is_zero(p->amount)) {
+        return VT_TX_BAD_AMOUNT;
+    }
+    vt_controls_load(x, &p->asset, &c);
+    /* A module's account holds what the module owes to others. */
+    if (vt_address_eq(&p->from, &c.issuer) ||
+        vt_address_is_module_account(x, &p->from)) {
+        return VT_TX_NO_CLAWBACK_SOURCE;
+    }
+    return vt_bank_force(
+        x, &p->from, &c.issuer, &p->asset, p->amount,
+        (struct vt_posting_cause){VT_REASON_CLAWBACK, p->reason});
+}
+
+/* ---- the issuer ---------------------------------------------------------- */
+
+/* Loads an asset of the sender that has all these controls. */
+static uint32_t load_own(struct vt_exec *x, const struct vt_tx *tx,
+                         const struct vt_hash *asset, uint32_t controls,
+                         struct vt_asset_controls *out)
+{
+    const uint32_t code = load(x, asset, out);
+
+    return code != VT_TX_DONE                          ? code
+           : !vt_address_eq(&out->issuer, &tx->sender) ? VT_TX_NOT_ASSET_OWNER
+           : (out->controls & controls) != controls    ? VT_TX_NO_CONTROL
+                                                       : VT_TX_DONE;
+}
+
+uint32_t vt_asset_assign_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                 const struct vt_tx_asset_assign *p)
+{
+    struct vt_asset_controls c;
+    const uint32_t code = load_own(x, tx, &p->asset, p->controls, &c);
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    for (uint32_t control = 1; control <= VT_CONTROLS_ALL; control *= 2) {
+        if ((p->controls & control) != 0) {
+            *role_in(&c, control) = p->to;
+        }
+    }
+    vt_controls_register(x, &p->asset, &c);
+    return vt_exec_check_recipient(x, &p->to);
+}
+
+uint32_t vt_asset_renounce_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                   const struct vt_tx_asset_renounce *p)
+{
+    struct vt_asset_controls c;
+    const uint32_t code = load_own(x, tx, &p->asset, p->controls, &c);
+
+    if (code == VT_TX_DONE) {
+        c.controls ^= p->controls;
+        vt_controls_register(x, &p->asset, &c);
+    }
+    return code;
+}
+
+uint32_t vt_asset_offer_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                const struct vt_tx_asset_offer *p)
+{
+    struct vt_asset_controls c;
+    const uint32_t code = load_own(x, tx, &p->asset, 0, &c);
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    c.offered_to = p->to;
+    vt_controls_register(x, &p->asset, &c);
+    return vt_exec_check_recipient(x, &p->to);
+}
+
+uint32_t vt_asset_accept_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                 const struct vt_hash *p)
+{
+    struct vt_asset_controls c;
+
+    if (!vt_controls_load(x, p, &c) ||
+        !vt_address_eq(&c.offered_to, &tx->sender)) {
+        return VT_TX_NO_ASSET_OFFER;
+    }
+    c.issuer = tx->sender;
+    c.offered_to = nobody;
+    vt_controls_register(x, p, &c);
+    return VT_TX_DONE;
+}
