@@ -143,7 +143,7 @@ function in_plugin(name, line,    part)
     if (part[2] == "consensus" && name ~ /^(\.\.\/)?common\/[a-z0-9_]+\.h$/) {
         return
     }
-    if (part[2] ~ /^(service|settlement|storage)$/ && name ~ /^\.\.\/common\/[a-z0-9_]+\.h$/) {
+    if (part[2] ~ /^(service|settlement|signature|storage)$/ && name ~ /^\.\.\/common\/[a-z0-9_]+\.h$/) {
         return
     }
     if (name ~ /\//) {

@@ -76,10 +76,13 @@ function doors(name)
         return "core/net/"
     }
     if (name ~ /^openssl\/(x509|x509v3|x509_vfy|pem|asn1|bio|bn|ec|err|objects)\.h$/) {
-        return "core/identity/ core/net/ plugins/settlement/timestamp/"
+        return "core/identity/ core/net/ plugins/settlement/timestamp/ " \
+            "plugins/signature/common/ plugins/signature/mldsa/"
     }
     if (name ~ /^openssl\//) {
         return "core/base/ core/identity/ plugins/signature/ed25519/ " \
+            "plugins/signature/common/ plugins/signature/mldsa/ " \
+            "plugins/signature/passkey/ " \
             "plugins/settlement/ plugins/service/webhook/ " \
             "packaging/kit/signature/"
     }

@@ -43,10 +43,10 @@ has "$(tab vtchain c)" completion config chain
 has " $(tab vtchain --)" " --json " " --node " " --help "
 has " $(tab vtchain key new --)" " --scheme " " --no-password " " --json "
 offers "--password-file" vtchain key new --pass
-offers "ed25519 schnorr" vtchain key new bob --scheme ""
+has " $(tab vtchain key new bob --scheme "")" " ed25519 " " p256 " " schnorr "
 offers "schnorr" vtchain key new bob --scheme sch
 offers "schnorr" vtchain key new bob --scheme = sch
-offers "ed25519 schnorr" vtchain key new bob --scheme =
+has " $(tab vtchain key new bob --scheme =)" " ed25519 " " p256 " " schnorr "
 has " $(tab vtchain key show al)" " alice " " albert "
 has " $(tab vtchain tx send --key ali)" " alice "
 offers "ed25519" vtchain plugin info ed

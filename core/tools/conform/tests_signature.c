@@ -118,6 +118,25 @@ static const struct answer answers[] = {
     {"rfc8032",
      "c5aa8df43f9f837bedb7442f31dcb7b166d38535076f094b85ce3a2e0b4458f7",
      "fc51cd8e6218a1a38da47ed00230f0580816ed13ba3303ac5deb911548908025", NULL,
+     NULL, VT_GOOD},
+    /* RFC 6979, A.2.5, with SHA-256: "test", and "sample", whose s is high. */
+    {"ecdsa-p256-low-s",
+     "c9afa9d845ba75166b5c215767b1d6934e50c3db36e89b127b8a622b120f6721",
+     "0360fed4ba255a9d31c961eb74c6356d68c049b8923b61fa6ce669622e60f29fb6",
+     "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
+     "f1abb023518351cd71d881567b1ea663ed3efcf6c5132b354f28d3b0b7d38367"
+     "019f4113742a2b14bd25926b49c649155f267e60d3814b4c0cc84250e46f0083",
+     VT_GOOD},
+    {"ecdsa-p256-low-s", NULL,
+     "0360fed4ba255a9d31c961eb74c6356d68c049b8923b61fa6ce669622e60f29fb6",
+     "af2bdbe1aa9b6ec1e2ade1d694f41fc71a831d0268e9891562113d8a62add1bf",
+     "efd48b2aacb6a8fd1140dd9cd45e81d69d2c877b56aaf991c34d0ea84eaf3716"
+     "f7cb1c942d657c41d436c7a1b6e29f65f3e900dbb9aff4064dc4ab2f843acda8",
+     VT_BAD},
+    /* GB/T 32918.5, annex A: the key pair. Its message has 14 bytes. */
+    {"gbt32918-sm3",
+     "3945208f7b2144b13f36e38ac6d39f95889393692860b51a42fb81ef4df7c5b8",
+     "0309f9df311e5421a150dd7d161e4bc5c672179fad1833fc076bb08ff356f35020", NULL,
      NULL, VT_GOOD}};
 
 static size_t decode(const char *hex, uint8_t *out)
