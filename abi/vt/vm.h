@@ -87,7 +87,8 @@ struct vt_vm_message {
     struct vt_view input;
 };
 
-enum vt_vm_hash { VT_VM_SHA256 = 1, VT_VM_KECCAK256 = 2 };
+/* VT_VM_SM3 needs a chain at rule version 3. */
+enum vt_vm_hash { VT_VM_SHA256 = 1, VT_VM_KECCAK256 = 2, VT_VM_SM3 = 3 };
 
 /*
  * What a contract can do. Each function takes its price from frame->gas before

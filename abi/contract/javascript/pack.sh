@@ -112,11 +112,15 @@ make_lean()
 }
 
 # Loading costs gas, so a source without parts does without the lines from
-# "full: parts" to "lean:".
+# "full: parts" to "lean:", and one without the word sm3 does without "full: sm3".
 trim_sdk()
 {
-    awk -v parts="$(grep -c '^part ' "$work/needs")" '
-        /^ *\/\/ (full|lean):/ { is_unused = $3 == "parts" && parts == 0; next }
+    awk -v parts="$(grep -c '^part ' "$work/needs")" \
+        -v sm3="$(grep -cw sm3 "$work/contract.js")" '
+        /^ *\/\/ (full|lean):/ {
+            is_unused = $3 == "parts" && parts == 0 || $3 == "sm3" && sm3 == 0
+            next
+        }
         !is_unused' "$scripts/vtchain.js"
 }
 

@@ -29,7 +29,7 @@ function list_parts(state,    dates, numbers, order, words)
     numbers = uses("NumberFormat toLocaleString PluralRules RelativeTimeFormat")
     order = uses("Collator localeCompare")
     need("places", is_bundle)
-    need("hashes", uses("sha256 keccak256 chain["))
+    need("hashes", uses("sha256 keccak256 sm3 chain["))
     need("ranges", uses(".index( .unique( .range( .page("))
     need("messages", has_catch || uses(".catch( allSettled"))
     need("promises", uses("async Promise queueMicrotask fromAsync AsyncDisposableStack"))
@@ -71,7 +71,7 @@ function may_store_objects(i)
 function note_use(i,    name)
 {
     name = word[i] ? text[i] : substr(text[i], 2, length(text[i]) - 2)
-    if (word[i] || text[i] ~ /^["'](to(Locale[A-Za-z]*|Sorted)|sha256|keccak256).$/) used[name] = 1
+    if (word[i] || text[i] ~ /^["'](to(Locale[A-Za-z]*|Sorted)|sha256|keccak256|sm3).$/) used[name] = 1
     if (word[i] && tok[i + 1] == "[") used[name "["] = 1
     # A `set` that was taken from a map before a scan must tell that scan of its writes.
     if (name == "set" && tok[i + 1] != "(" && !foreign[i]) keeps_set = 1

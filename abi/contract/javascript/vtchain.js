@@ -360,6 +360,9 @@ export const chain = Object.freeze({
   cancel: (id) => request(CANCEL, id),
   sha256: (data) => loader.hash(HASH, 'sha256', data),
   keccak256: (data) => loader.hash(HASH, 'keccak256', data),
+  // full: sm3
+  sm3: (data) => loader.hash(HASH, 'sm3', data),
+  // lean:
   verify: (scheme, publicKey, digest, signature) =>
     request(VERIFY, scheme, publicKey, digest, signature),
   roles: (address) => request(ROLES, address),

@@ -612,6 +612,9 @@ class _Chain:
     def keccak256(self, data: bytes | str) -> bytes:
         return unhexlify(_request(_HASH, "keccak256", _bytes(data)))
 
+    def sm3(self, data: bytes | str) -> bytes:
+        return unhexlify(_request(_HASH, "sm3", _bytes(data)))
+
     def verify(
         self, scheme: str, public_key: bytes, digest: bytes, signature: bytes
     ) -> Address | None:

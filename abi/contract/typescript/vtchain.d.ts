@@ -108,6 +108,8 @@ declare module 'vtchain' {
     cancel(timer: bigint): void;
     sha256(data: Uint8Array | string): Uint8Array;
     keccak256(data: Uint8Array | string): Uint8Array;
+    /** Needs rule version 3. */
+    sm3(data: Uint8Array | string): Uint8Array;
     verify(
       scheme: string, publicKey: Uint8Array, digest: Uint8Array,
       signature: Uint8Array,

@@ -4,6 +4,7 @@
  */
 #include "base/bytes.h"
 #include "base/keccak.h"
+#include "base/sm3.h"
 #include "base/status.h"
 #include "ledger/timer.h"
 #include "modules/certificates/certificates.h"
@@ -460,9 +461,12 @@ static vt_status host_hash(struct vt_vm_frame *frame, uint32_t algorithm,
                            struct vt_view data, uint8_t out[32])
 {
     struct vt_frame *f = own(frame);
-    struct vt_hash hash;
+    const int has_sm3 = f->x->rules->version >= VT_RULES_SCHEMES;
+    struct vt_hash hash = {{0}};
 
-    if (!require(f, algorithm == VT_VM_SHA256 || algorithm == VT_VM_KECCAK256,
+    if (!require(f,
+                 algorithm == VT_VM_SHA256 || algorithm == VT_VM_KECCAK256 ||
+                     (algorithm == VT_VM_SM3 && has_sm3),
                  "unknown hash algorithm") ||
         !vt_frame_charge(f,
                          VT_GAS_HASH + VT_GAS_HASH_BYTE * (uint64_t)data.len)) {
@@ -470,11 +474,45 @@ static vt_status host_hash(struct vt_vm_frame *frame, uint32_t algorithm,
     }
     if (algorithm == VT_VM_SHA256) {
         vt_hash_plain(data.ptr, data.len, &hash);
-    } else {
+    } else if (algorithm == VT_VM_KECCAK256) {
         vt_keccak256(data, hash.b);
+    } else {
+        /* A node without SM3 must stop rather than reach another result. */
+        vt_store_fail(f->x->store, vt_sm3(data, hash.b));
     }
     memcpy(out, hash.b, sizeof hash.b);
-    return VT_OK;
+    return proceed(f);
+}
+
+static uint64_t scheme_price(uint32_t code)
+{
+    switch (code) {
+    case VT_SCHEME_SCHNORR:
+    case VT_SCHEME_ED25519:
+    case VT_SCHEME_P256:
+        return VT_GAS_VERIFY;
+    case VT_SCHEME_PASSKEY:
+        return VT_GAS_VERIFY_PASSKEY;
+    case VT_SCHEME_MLDSA:
+        return VT_GAS_VERIFY_MLDSA;
+    default:
+        return VT_GAS_VERIFY_SLOW;
+    }
+}
+
+static uint64_t verify_price(const struct vt_frame *f, struct vt_view scheme)
+{
+    if (f->x->rules->version < VT_RULES_SCHEMES) {
+        return VT_GAS_VERIFY;
+    }
+    for (uint32_t i = 0; i < f->machine->scheme_count; i++) {
+        const struct vt_signature *s = f->machine->schemes[i];
+
+        if (vt_view_eq(scheme, vt_view_str(s->scheme))) {
+            return scheme_price(s->code);
+        }
+    }
+    return VT_GAS_VERIFY;
 }
 
 static vt_status host_verify(struct vt_vm_frame *frame, struct vt_view scheme,
@@ -484,7 +522,7 @@ static vt_status host_verify(struct vt_vm_frame *frame, struct vt_view scheme,
     struct vt_frame *f = own(frame);
 
     memset(signer, 0, 32);
-    if (!vt_frame_charge(f, VT_GAS_VERIFY)) {
+    if (!vt_frame_charge(f, verify_price(f, scheme))) {
         return VT_E_STATE;
     }
     for (uint32_t i = 0; i < f->machine->scheme_count; i++) {

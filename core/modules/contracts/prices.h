@@ -7,6 +7,10 @@
 #ifndef VT_MODULES_CONTRACTS_PRICES_H
 #define VT_MODULES_CONTRACTS_PRICES_H
 
+/* The first rule version with SM3, and with a price for each signature scheme.
+ * Before it, every scheme costs VT_GAS_VERIFY. */
+#define VT_RULES_SCHEMES 3u
+
 enum vt_gas_price {
     VT_GAS_FRAME = 5000,
     VT_GAS_REQUEST = 300,
@@ -26,8 +30,11 @@ enum vt_gas_price {
     VT_GAS_TIMER = 60000,
     VT_GAS_HASH = 4000,
     VT_GAS_HASH_BYTE = 15,
-    VT_GAS_VERIFY = 200000, /* for the slowest scheme, Ed25519 */
-    VT_GAS_FILE = 30000,    /* for loading it, and updating the warm list */
+    VT_GAS_VERIFY = 200000, /* Schnorr, Ed25519 and P-256 */
+    VT_GAS_VERIFY_PASSKEY = 250000,
+    VT_GAS_VERIFY_MLDSA = 400000,
+    VT_GAS_VERIFY_SLOW = 800000, /* SM2, and the schemes of other vendors */
+    VT_GAS_FILE = 30000, /* for loading it, and updating the warm list */
     VT_GAS_FILE_BYTE = 8,
     VT_GAS_INTERFACE_BYTE = 100,
     VT_GAS_LOAD_MAX = 2000000000 /* what a VM may use to load one file */

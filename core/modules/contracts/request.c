@@ -397,24 +397,38 @@ static int request_cancel(struct vt_request *r)
 
 /* ---- cryptography -------------------------------------------------------- */
 
+/* Returns 0 for an unknown name. */
+static uint32_t hash_named(struct vt_view name, int has_sm3)
+{
+    if (vt_view_eq(name, vt_view_str("sha256"))) {
+        return VT_VM_SHA256;
+    }
+    if (vt_view_eq(name, vt_view_str("keccak256"))) {
+        return VT_VM_KECCAK256;
+    }
+    return has_sm3 && vt_view_eq(name, vt_view_str("sm3")) ? VT_VM_SM3 : 0;
+}
+
 static int request_hash(struct vt_request *r)
 {
-    static const char expected[] = "\"sha256\" or \"keccak256\"";
+    const int has_sm3 = r->f->x->rules->version >= VT_RULES_SCHEMES;
+    /* Contracts can read this text, so it is part of the rules. */
+    const char *expected = has_sm3 ? "\"sha256\", \"keccak256\" or \"sm3\""
+                                   : "\"sha256\" or \"keccak256\"";
     const struct vt_token *name = take_kind(r, VT_TOKEN_STRING, expected);
     uint8_t hash[32];
-    int is_sha;
+    uint32_t algorithm;
 
     if (name == NULL) {
         return 0;
     }
-    is_sha = vt_view_eq(name->text, vt_view_str("sha256"));
-    if (!is_sha && !vt_view_eq(name->text, vt_view_str("keccak256"))) {
+    algorithm = hash_named(name->text, has_sm3);
+    if (algorithm == 0) {
         return vt_check_fail(&r->check, name, expected);
     }
     if (!vt_read_bytes(&r->check, vt_request_take(r)) ||
-        vt_frame_host.hash(&r->f->shown,
-                           is_sha ? VT_VM_SHA256 : VT_VM_KECCAK256,
-                           vt_buf_view(r->check.out), hash) != VT_OK) {
+        vt_frame_host.hash(&r->f->shown, algorithm, vt_buf_view(r->check.out),
+                           hash) != VT_OK) {
         return 0;
     }
     vt_put_json_hex(&r->f->answer, vt_view_of(hash, sizeof hash));

@@ -123,6 +123,7 @@ vt_asset vt_gas_asset(void);
  * can be a compound literal. */
 #define vt_sha256(...) vt_hash_at(VT_HERE, "sha256", __VA_ARGS__)
 #define vt_keccak256(...) vt_hash_at(VT_HERE, "keccak256", __VA_ARGS__)
+#define vt_sm3(...) vt_hash_at(VT_HERE, "sm3", __VA_ARGS__)
 /* Takes the scheme, and the public key, the message and the signature as
  * vt_bytes. Returns the signer as a vt_address_optional. */
 #define vt_verify(...) vt_verify_at(VT_HERE, __VA_ARGS__)

@@ -81,6 +81,7 @@ namespace VTChain
 
         public static byte[] Sha256(byte[] data) => Hash("sha256", data);
         public static byte[] Keccak256(byte[] data) => Hash("keccak256", data);
+        public static byte[] Sm3(byte[] data) => Hash("sm3", data);
 
         /// <summary>Checks the signature of a 32-byte hash. Returns the signer, or null if it is not valid.</summary>
         public static Address? Verify(string scheme, byte[] publicKey, byte[] hash, byte[] signature) =>

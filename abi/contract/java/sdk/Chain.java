@@ -116,6 +116,11 @@ public final class Chain {
         return Host.send(Operation.HASH, Host.request().string("keccak256").bytes(data)).bytes();
     }
 
+    /** Needs rule version 3. */
+    public static byte[] sm3(byte[] data) {
+        return Host.send(Operation.HASH, Host.request().string("sm3").bytes(data)).bytes();
+    }
+
     /** Returns the signer's address if the signature of a 32-byte hash is valid. */
     public static Optional<Address> verify(
             String scheme, byte[] publicKey, byte[] hash, byte[] signature) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// chain.sha256 and chain.keccak256.
+// The hash functions of chain.
 import { loader } from 'vtchain';
 
 function bytesOf(data) {

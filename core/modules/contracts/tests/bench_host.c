@@ -46,8 +46,13 @@ static const struct load {
     {"keccak256, 30 KB", 14, 30000, "['keccak256','", "00", "']"},
     {"sha256, empty", 14, 0, "['sha256','']", "", ""},
     {"sha256, 30 KB", 14, 30000, "['sha256','", "00", "']"},
+    {"sm3, empty", 14, 0, "['sm3','']", "", ""},
+    {"sm3, 30 KB", 14, 30000, "['sm3','", "00", "']"},
     {"verify, schnorr", VERIFY, 0, "schnorr", "", ""},
     {"verify, ed25519", VERIFY, 0, "ed25519", "", ""},
+    {"verify, p256", VERIFY, 0, "p256", "", ""},
+    {"verify, passkey", VERIFY, 0, "passkey", "", ""},
+    {"verify, sm2", VERIFY, 0, "sm2", "", ""},
     {"cancel, absent", 13, 0, "[#]", "", ""},
     {"assets", 18, 0, "[]", "", ""},
     {"input", 0, 0, "[]", "", ""},
@@ -98,7 +103,7 @@ static void sign_request(const struct vt_signature *scheme, struct vt_buf *out)
     uint8_t seed[64] = {1};
     uint8_t secret[128];
     uint8_t key[128];
-    uint8_t signature[128];
+    uint8_t signature[1024];
     uint32_t signature_len;
     struct vt_hash message;
 

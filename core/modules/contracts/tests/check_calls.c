@@ -243,6 +243,68 @@ START_TEST(hashes_and_signatures)
 }
 END_TEST
 
+/* The digest of "abc" is the first example in GB/T 32905. */
+START_TEST(sm3_needs_rule_version_3)
+{
+    begin();
+    ck_assert_uint_eq(run("hash ['sm3','616263']"), VT_TX_DONE);
+    EXPECT_ANSWERS("!['TypeError','expected \\'sha256\\' or \\'keccak256\\', "
+                   "but got \\'sm3\\'','']\n");
+    h.box.rules->version = 3;
+    ck_assert_uint_eq(run("hash ['sm3','616263']\nhash ['sm3','']"),
+                      VT_TX_DONE);
+    EXPECT_ANSWERS(
+        "'66c7f0f462eeedd9d1f2d46bdc10e4e24167c4875cf2f7a2297da02b8f4ba8e0'\n"
+        "'1ab21d8355cfa17f8e61194831e81a8f22bec8c728fefb747ed035eb5082aa2b'\n");
+    harness_end();
+}
+END_TEST
+
+/* An empty signature is refused before the scheme is called. */
+static uint64_t gas_to_verify(const char *scheme)
+{
+    char script[128];
+
+    (void)snprintf(script, sizeof script, "verify ['%s','','07" ZEROS "','']",
+                   scheme);
+    ck_assert_uint_eq(run(script), VT_TX_DONE);
+    EXPECT_ANSWERS("null\n");
+    return h.run.gas_used;
+}
+
+START_TEST(the_scheme_sets_the_gas_from_rule_version_3)
+{
+    static const struct vt_signature schemes[] = {
+        {.scheme = "a", .code = VT_SCHEME_SCHNORR},
+        {.scheme = "b", .code = VT_SCHEME_ED25519},
+        {.scheme = "c", .code = VT_SCHEME_P256},
+        {.scheme = "d", .code = VT_SCHEME_PASSKEY},
+        {.scheme = "e", .code = VT_SCHEME_MLDSA},
+        {.scheme = "f", .code = VT_SCHEME_SM2},
+        {.scheme = "g", .code = 64}};
+    static const uint64_t surcharges[] = {0,      0,      0,     50000,
+                                          200000, 600000, 600000};
+    const struct vt_signature *list[7];
+
+    for (size_t i = 0; i < 7; i++) {
+        list[i] = &schemes[i];
+    }
+    harness_begin_with(list, 7);
+    deploy(0);
+    for (uint32_t version = 2; version <= 3; version++) {
+        h.box.rules->version = version;
+        (void)gas_to_verify("z"); /* The first call may load the code. */
+        for (size_t i = 0; i < 7; i++) {
+            const uint64_t unknown = gas_to_verify("z");
+
+            ck_assert_uint_eq(gas_to_verify(schemes[i].scheme) - unknown,
+                              version == 3 ? surcharges[i] : 0);
+        }
+    }
+    harness_end();
+}
+END_TEST
+
 START_TEST(roles_end_with_their_certificate)
 {
     struct vt_tx_certificate certificate = {.state = VT_CERTIFICATE_GOOD,
@@ -358,6 +420,8 @@ int main(void)
         timers_run_once_unless_cancelled,
         timers_that_do_not_fit_wait_for_the_next_block,
         hashes_and_signatures,
+        sm3_needs_rule_version_3,
+        the_scheme_sets_the_gas_from_rule_version_3,
         a_contract_without_an_interface_uses_bytes,
         a_trace_changes_nothing_and_shows_each_step};
     Suite *suite = suite_create("contract calls");

@@ -198,6 +198,12 @@ pub fn keccak256(data: &[u8]) -> Vec<u8> {
     hash("keccak256", data)
 }
 
+/// Returns the SM3 hash of the data. It needs rule version 3.
+#[track_caller]
+pub fn sm3(data: &[u8]) -> Vec<u8> {
+    hash("sm3", data)
+}
+
 /// Returns the signer's address if the signature is valid.
 #[track_caller]
 pub fn verify(scheme: &str, key: &[u8], message: &[u8], signature: &[u8]) -> Option<Address> {

@@ -20,7 +20,7 @@ mod value;
 
 pub use chain::{
     balance, call, caller, cancel, context, emit, gas_asset, keccak256, log, roles, schedule,
-    sha256, token, transfer, verify, Call, Context,
+    sha256, sm3, token, transfer, verify, Call, Context,
 };
 pub use error::{Error, Errors, Result};
 pub use scan::Scan;
