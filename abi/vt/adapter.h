@@ -37,7 +37,31 @@ VT_BEGIN_DECLS
 #define VT_AD_SIGNATURE_MAX 2048u /* bytes of an operator's signature */
 #define VT_AD_TEXT_SIZE 128u      /* printable ASCII and a NUL */
 
+/* In vt_adapter.flags: `open` accepts a signer. Since ABI 1.3. */
+#define VT_ADF_SIGNER 1u
+
 struct vt_ad;
+
+/*
+ * An operator's secp256k1 key that the adapter never sees, such as one in a
+ * hardware security module. It has no child keys. The table stays valid until
+ * `close`, and is used only within calls of the instance. Since ABI 1.3.
+ *
+ * public_key  writes the compressed point. It works while the signer is away.
+ *             Returns VT_OK, or a failure with a text in err. Thread: any.
+ * sign        writes the ECDSA signature of a digest: r and s, big-endian. It
+ *             may differ with each call, s may be high, and there is no
+ *             recovery bit. Returns VT_OK; VT_E_IO, with a text in err, if the
+ *             signer is away or refuses. Thread: pool.
+ */
+struct vt_ad_signer {
+    uint32_t size;
+    uint32_t reserved;
+    vt_status (*public_key)(const struct vt_ad_signer *self, uint8_t point[33],
+                            struct vt_err *err) VT_ANY;
+    vt_status (*sign)(const struct vt_ad_signer *self, const uint8_t digest[32],
+                      uint8_t signature[64], struct vt_err *err) VT_POOL;
+};
 
 /* One operator on one outside ledger. */
 struct vt_ad_args {
@@ -45,6 +69,10 @@ struct vt_ad_args {
     uint32_t reserved;
     const char *network; /* its CAIP-2 id, such as "eip155:1" */
     uint8_t secret[32];  /* random; all of the operator's keys come from it */
+    /* NULL unless the adapter has VT_ADF_SIGNER; ask VT_HAS first. With a
+     * signer, `secret` is public and only differs for each chain and network,
+     * so no key may come from it. Since ABI 1.3. */
+    const struct vt_ad_signer *signer;
 };
 
 /* A slot is a number that ties a deposit to an account. No two vaults of a
@@ -154,8 +182,8 @@ struct vt_ad_audit {
  * open        makes an instance, without asking the outside node. Returns VT_OK
  *             and *out. Thread: init.
  * close       Returns nothing. Thread: init.
- * public_key  writes the operator's key, which depends only on the secret. It
- *             asks no node. Returns VT_OK. Thread: pool.
+ * public_key  writes the operator's key, which depends only on the secret and
+ *             the signer. It asks no node. Returns VT_OK. Thread: pool.
  * deploy      creates a vault with these keys and this threshold on the outside
  *             ledger, at the operator's cost, and writes its locator. NULL if
  *             the keys alone make a vault. Returns VT_OK. Thread: pool.
@@ -187,7 +215,7 @@ struct vt_ad_audit {
  */
 struct vt_adapter {
     uint32_t size;
-    uint32_t flags;
+    uint32_t flags;                      /* VT_ADF_ */
     const struct vt_settlement *anchors; /* may be NULL */
     vt_status (*open)(const struct vt_host *host, const struct vt_cfg *cfg,
                       const struct vt_ad_args *args, struct vt_ad **out,

@@ -117,7 +117,7 @@ static vt_status bitcoin_open(const struct vt_host *host,
     }
     status = open_node(host, cfg, args->network, &ad->node, err);
     if (status == VT_OK) {
-        status = btc_keys_open(&ad->keys, args->secret, err);
+        status = outside_signer(args) != NULL ? btc_keys_link(&ad->keys, args->signer, args->secret, err) : btc_keys_open(&ad->keys, args->secret, err);
     }
     if (status != VT_OK) {
         bitcoin_close(ad);
@@ -294,6 +294,7 @@ static vt_status bitcoin_audit(struct vt_ad *ad,
 
 static const struct vt_adapter bitcoin_table = {
     .size = VT_UPTO(struct vt_adapter, audit),
+    .flags = VT_ADF_SIGNER,
     .open = bitcoin_open,
     .close = bitcoin_close,
     .public_key = bitcoin_public_key,

@@ -147,7 +147,7 @@ vt_status btc_payout_read(const struct btc_network *network,
 
 uint64_t btc_payout_size(const struct btc_payout *payout)
 {
-    const uint64_t script = 3 + 34 * (uint64_t)payout->vault.key_count;
+    const uint64_t script = 3 + 34 * (uint64_t)payout->vault.script_key_count;
     /* The count, an empty item, the signatures and the script. */
     const uint64_t witness = 2 + 73 * (uint64_t)payout->vault.threshold +
                              (script < 253 ? 1 : 3) + script;

@@ -73,12 +73,69 @@ vt_status btc_keys_open(struct btc_keys *keys, const uint8_t seed[32],
     return is_good ? VT_OK : no_key(err);
 }
 
+/* Reads the point of a BIP32 key or a fixed one. */
+static int read_point(const secp256k1_context *curve, const uint8_t *key,
+                      secp256k1_pubkey *out)
+{
+    uint8_t point[BTC_POINT_SIZE];
+
+    memcpy(point, key, sizeof point);
+    point[0] &= (uint8_t)~BTC_KEY_FIXED;
+    return secp256k1_ec_pubkey_parse(curve, out, point, sizeof point);
+}
+
+vt_status btc_keys_link(struct btc_keys *keys, const struct vt_ad_signer *signer,
+                        const uint8_t salt[32], struct vt_err *err)
+{
+    secp256k1_pubkey point;
+    vt_status status;
+
+    keys->signer = signer;
+    keys->curve = secp256k1_context_create(SECP256K1_CONTEXT_VERIFY);
+    status = keys->curve == NULL
+                 ? no_key(err)
+                 : signer->public_key(signer, keys->public_key, err);
+    if (status != VT_OK) {
+        return status;
+    }
+    keys->public_key[0] |= BTC_KEY_FIXED;
+    memcpy(keys->public_key + BTC_POINT_SIZE, salt, 32);
+    return read_point(keys->curve, keys->public_key, &point)
+               ? VT_OK
+               : outside_fail(err, VT_E_INVALID, OUTSIDE_NOT_SECP256K1);
+}
+
 void btc_keys_close(struct btc_keys *keys)
 {
     if (keys->curve != NULL) {
         secp256k1_context_destroy(keys->curve);
     }
     OPENSSL_cleanse(keys, sizeof *keys);
+}
+
+/* Nodes relay only signatures with a low s. */
+static vt_status ask_signer(const struct btc_keys *keys,
+                            const uint8_t digest[32],
+                            uint8_t out[BTC_SIGNATURE_SIZE], struct vt_err *err)
+{
+    const vt_status status = keys->signer->sign(keys->signer, digest, out, err);
+    secp256k1_ecdsa_signature signature;
+    secp256k1_pubkey point;
+
+    if (status != VT_OK) {
+        return status;
+    }
+    /* A signature that cannot be parsed is left as one that never verifies. */
+    (void)secp256k1_ecdsa_signature_parse_compact(keys->curve, &signature, out);
+    (void)secp256k1_ecdsa_signature_normalize(keys->curve, &signature,
+                                              &signature);
+    (void)secp256k1_ecdsa_signature_serialize_compact(keys->curve, out,
+                                                      &signature);
+    return read_point(keys->curve, keys->public_key, &point) &&
+                   secp256k1_ecdsa_verify(keys->curve, &signature, digest,
+                                          &point)
+               ? VT_OK
+               : outside_fail(err, VT_E_IO, OUTSIDE_OTHER_KEY);
 }
 
 vt_status btc_keys_sign(const struct btc_keys *keys, uint32_t slot,
@@ -90,6 +147,9 @@ vt_status btc_keys_sign(const struct btc_keys *keys, uint32_t slot,
     uint8_t child[32];
     int is_good;
 
+    if (keys->signer != NULL) {
+        return ask_signer(keys, digest, out, err);
+    }
     memcpy(child, keys->secret, sizeof child);
     is_good = child_tweak(keys->public_key, slot, tweak) &&
               secp256k1_ec_seckey_tweak_add(keys->curve, child, tweak) &&
@@ -105,8 +165,7 @@ static vt_status read_key(struct btc_vault *vault, uint32_t index,
                           struct vt_view key, struct vt_err *err)
 {
     if (key.len != BTC_KEY_SIZE ||
-        !secp256k1_ec_pubkey_parse(vault->curve, &vault->points[index], key.ptr,
-                                   BTC_POINT_SIZE)) {
+        !read_point(vault->curve, key.ptr, &vault->points[index])) {
         return outside_fail(err, VT_E_INVALID,
                             "key %u of the vault is not one that `vtchain "
                             "settlement key` prints for this network",
@@ -125,6 +184,27 @@ static vt_status read_key(struct btc_vault *vault, uint32_t index,
     return VT_OK;
 }
 
+/* The point is BIP341's H, whose secret nobody knows. The chain code depends on
+ * all keys, so that no operator alone can make two chains share addresses. */
+static void add_filler(struct btc_vault *vault)
+{
+    static const char point[] =
+        "0250929b74c1a04954b78b4b6035e97a5e078a5a0f28ec96d547bfee9ace803ac0";
+    struct vt_view parts[VT_AD_KEYS_MAX];
+    int has_fixed = 0;
+
+    for (uint32_t i = 0; i < vault->key_count; i++) {
+        parts[i] = (struct vt_view){vault->keys[i], BTC_KEY_SIZE};
+        has_fixed |= (vault->keys[i][0] & BTC_KEY_FIXED) != 0;
+    }
+    if (has_fixed) {
+        (void)outside_from_hex(point, vault->filler, BTC_POINT_SIZE);
+        btc_hash_parts(parts, vault->key_count, vault->filler + BTC_POINT_SIZE);
+        (void)read_point(vault->curve, vault->filler,
+                         &vault->points[vault->script_key_count++]);
+    }
+}
+
 vt_status btc_vault_read(const secp256k1_context *curve,
                          const struct vt_ad_vault *vault, struct btc_vault *out,
                          struct vt_err *err)
@@ -134,6 +214,7 @@ vt_status btc_vault_read(const secp256k1_context *curve,
     *out = (struct btc_vault){.curve = curve,
                               .threshold = vault->threshold,
                               .key_count = vault->keys.count,
+                              .script_key_count = vault->keys.count,
                               .first_slot = vault->first_slot};
     if (out->threshold == 0 || out->threshold > out->key_count ||
         out->key_count > VT_AD_KEYS_MAX || vault->locator.len != 0 ||
@@ -147,7 +228,26 @@ vt_status btc_vault_read(const secp256k1_context *curve,
     for (uint32_t i = 0; i < out->key_count && status == VT_OK; i++) {
         status = read_key(out, i, *VT_AT(struct vt_view, vault->keys, i), err);
     }
+    if (status == VT_OK) {
+        add_filler(out);
+    }
     return status;
+}
+
+static int write_slot_key(const struct btc_vault *vault, uint32_t index,
+                          uint32_t slot, uint8_t out[BTC_POINT_SIZE])
+{
+    const uint8_t *key =
+        index < vault->key_count ? vault->keys[index] : vault->filler;
+    secp256k1_pubkey point = vault->points[index];
+    uint8_t tweak[64];
+
+    if ((key[0] & BTC_KEY_FIXED) == 0 &&
+        (!child_tweak(key, slot, tweak) ||
+         !secp256k1_ec_pubkey_tweak_add(vault->curve, &point, tweak))) {
+        return 0;
+    }
+    return write_point(vault->curve, &point, out);
 }
 
 vt_status btc_vault_multisig(const struct btc_vault *vault, uint32_t slot,
@@ -159,19 +259,14 @@ vt_status btc_vault_multisig(const struct btc_vault *vault, uint32_t slot,
                             slot);
     }
     out->bytes[out->len++] = (uint8_t)(OP_NUMBER + vault->threshold);
-    for (uint32_t i = 0; i < vault->key_count; i++) {
-        secp256k1_pubkey child = vault->points[i];
-        uint8_t tweak[64];
-
+    for (uint32_t i = 0; i < vault->script_key_count; i++) {
         out->bytes[out->len++] = BTC_POINT_SIZE;
-        if (!child_tweak(vault->keys[i], slot, tweak) ||
-            !secp256k1_ec_pubkey_tweak_add(vault->curve, &child, tweak) ||
-            !write_point(vault->curve, &child, out->bytes + out->len)) {
+        if (!write_slot_key(vault, i, slot, out->bytes + out->len)) {
             return no_key(err);
         }
         out->len += BTC_POINT_SIZE;
     }
-    out->bytes[out->len++] = (uint8_t)(OP_NUMBER + vault->key_count);
+    out->bytes[out->len++] = (uint8_t)(OP_NUMBER + vault->script_key_count);
     out->bytes[out->len++] = OP_CHECKMULTISIG;
     return VT_OK;
 }

@@ -10,6 +10,12 @@
 
 #include <jansson.h>
 
+#define OUTSIDE_NOT_SECP256K1                                                  \
+    "the signer's public key is not on the curve secp256k1; link another key"
+#define OUTSIDE_OTHER_KEY                                                      \
+    "the signer's signature does not fit the operator's public key; put the "  \
+    "operator's key back into the signer"
+
 struct outside_rpc {
     const struct vt_host *host;
     const struct vt_svc_net *net;
@@ -18,6 +24,13 @@ struct outside_rpc {
     json_int_t code;
     uint32_t http_status; /* of the last call, or 0 if it had no answer */
 };
+
+/* The operator's signer, or NULL if its key comes from the secret. */
+static inline const struct vt_ad_signer *
+outside_signer(const struct vt_ad_args *args)
+{
+    return VT_HAS(struct vt_ad_args, args, signer) ? args->signer : NULL;
+}
 
 /* Sets the text of an error; err may be NULL. Returns status. */
 vt_status outside_fail(struct vt_err *err, vt_status status, const char *format,

@@ -6,6 +6,8 @@
 
 #include "crypto.h"
 
+#include "../common/rpc.h"
+
 #include <nettle/sha3.h>
 #include <secp256k1_recovery.h>
 
@@ -74,6 +76,7 @@ int eth_key_open(struct eth_key *key, const uint8_t seed[32])
     uint8_t blinding[32];
     int is_good;
 
+    key->signer = NULL;
     derive(seed, FOR_KEY, key->secret);
     derive(seed, FOR_BLINDING, blinding);
     key->context = secp256k1_context_create(SECP256K1_CONTEXT_SIGN);
@@ -87,6 +90,30 @@ int eth_key_open(struct eth_key *key, const uint8_t seed[32])
     return is_good;
 }
 
+vt_status eth_key_link(struct eth_key *key, const struct vt_ad_signer *signer,
+                       struct vt_err *err)
+{
+    secp256k1_pubkey point;
+    uint8_t bytes[33];
+    vt_status status;
+
+    *key = (struct eth_key){
+        .context = secp256k1_context_create(SECP256K1_CONTEXT_VERIFY),
+        .signer = signer};
+    if (key->context == NULL) {
+        return outside_fail(err, VT_E_NOMEM, "no memory for a key");
+    }
+    status = signer->public_key(signer, bytes, err);
+    if (status != VT_OK) {
+        return status;
+    }
+    if (!secp256k1_ec_pubkey_parse(key->context, &point, bytes, sizeof bytes)) {
+        return outside_fail(err, VT_E_INVALID, OUTSIDE_NOT_SECP256K1);
+    }
+    address_of(key->context, &point, key->address);
+    return VT_OK;
+}
+
 void eth_key_close(struct eth_key *key)
 {
     if (key->context != NULL) {
@@ -95,18 +122,47 @@ void eth_key_close(struct eth_key *key)
     explicit_bzero(key, sizeof *key);
 }
 
-void eth_sign(const struct eth_key *key, const uint8_t digest[32],
-              uint8_t out[ETH_SIGNATURE])
+/* A signer gives only r and s. Ethereum wants the low s, and the recovery bit,
+ * which is found by trying both values. */
+static vt_status ask_signer(const struct eth_key *key, const uint8_t digest[32],
+                            uint8_t out[ETH_SIGNATURE], struct vt_err *err)
+{
+    const struct vt_view whole = {out, ETH_SIGNATURE};
+    const vt_status status = key->signer->sign(key->signer, digest, out, err);
+    secp256k1_ecdsa_signature plain;
+
+    if (status != VT_OK) {
+        return status;
+    }
+    if (secp256k1_ecdsa_signature_parse_compact(key->context, &plain, out)) {
+        (void)secp256k1_ecdsa_signature_normalize(key->context, &plain, &plain);
+        (void)secp256k1_ecdsa_signature_serialize_compact(key->context, out,
+                                                          &plain);
+        for (out[64] = 27; out[64] <= 28; out[64]++) {
+            if (eth_is_signed(key, digest, whole, key->address)) {
+                return VT_OK;
+            }
+        }
+    }
+    return outside_fail(err, VT_E_IO, OUTSIDE_OTHER_KEY);
+}
+
+vt_status eth_sign(const struct eth_key *key, const uint8_t digest[32],
+                   uint8_t out[ETH_SIGNATURE], struct vt_err *err)
 {
     secp256k1_ecdsa_recoverable_signature signature;
     int parity = 0;
 
+    if (key->signer != NULL) {
+        return ask_signer(key, digest, out, err);
+    }
     /* Signing fails only for a bad key, which eth_key_open has ruled out. */
     (void)secp256k1_ecdsa_sign_recoverable(key->context, &signature, digest,
                                            key->secret, NULL, NULL);
     (void)secp256k1_ecdsa_recoverable_signature_serialize_compact(
         key->context, out, &parity, &signature);
     out[64] = (uint8_t)(27 + parity);
+    return VT_OK;
 }
 
 int eth_is_signed(const struct eth_key *key, const uint8_t digest[32],

@@ -6,7 +6,7 @@
 #ifndef VT_SETTLEMENT_ETHEREUM_CRYPTO_H
 #define VT_SETTLEMENT_ETHEREUM_CRYPTO_H
 
-#include <vt/types.h>
+#include <vt/adapter.h>
 
 #include <secp256k1.h>
 
@@ -15,6 +15,7 @@
 
 struct eth_key {
     secp256k1_context *context;
+    const struct vt_ad_signer *signer; /* NULL: the secret signs */
     uint8_t secret[32];
     uint8_t address[ETH_ADDRESS];
 };
@@ -26,11 +27,15 @@ void eth_hash_to_address(const void *bytes, size_t len,
 
 /* Derives a key from a seed, and returns 0 if that fails. Close it anyway. */
 int eth_key_open(struct eth_key *key, const uint8_t seed[32]);
+/* Uses a signer, which must outlive the key. Returns VT_OK, VT_E_INVALID,
+ * VT_E_NOMEM or the signer's failure. Close the key anyway. */
+vt_status eth_key_link(struct eth_key *key, const struct vt_ad_signer *signer,
+                       struct vt_err *err);
 void eth_key_close(struct eth_key *key);
 
-/* The same digest always gives the same signature (RFC 6979). */
-void eth_sign(const struct eth_key *key, const uint8_t digest[32],
-              uint8_t out[ETH_SIGNATURE]);
+/* Returns VT_OK, or VT_E_IO if a signer fails or uses another key. */
+vt_status eth_sign(const struct eth_key *key, const uint8_t digest[32],
+                   uint8_t out[ETH_SIGNATURE], struct vt_err *err);
 /* Returns 1 if the vault would take this for a signature of `signer`. */
 int eth_is_signed(const struct eth_key *key, const uint8_t digest[32],
                   struct vt_view signature, const uint8_t signer[ETH_ADDRESS]);

@@ -119,13 +119,14 @@ static struct vt_view view_of(const struct eth_bytes *bytes)
     return (struct vt_view){bytes->at, bytes->len};
 }
 
-void eth_put_transaction(struct eth_bytes *out, const struct eth_key *key,
-                         const struct eth_transaction *transaction)
+vt_status eth_put_transaction(struct eth_bytes *out, const struct eth_key *key,
+                         const struct eth_transaction *transaction, struct vt_err *err)
 {
     const size_t start = out->len;
     struct eth_bytes fields = {0};
     uint8_t digest[32];
     uint8_t signature[ETH_SIGNATURE];
+    vt_status status;
 
     rlp_number(&fields, transaction->chain_id);
     rlp_number(&fields, transaction->nonce);
@@ -140,12 +141,16 @@ void eth_put_transaction(struct eth_bytes *out, const struct eth_key *key,
     rlp_item(out, RLP_LIST, view_of(&fields));
 
     eth_keccak(out->at + start, out->len - start, digest);
-    eth_sign(key, digest, signature);
+    status = eth_sign(key, digest, signature, err);
+    if (status != VT_OK) {
+        return status;
+    }
     rlp_number(&fields, signature[64] - 27u);
     rlp_item(&fields, RLP_STRING, trimmed(signature, 32));
     rlp_item(&fields, RLP_STRING, trimmed(signature + 32, 32));
     out->len = start + 1;
     rlp_item(out, RLP_LIST, view_of(&fields));
+    return VT_OK;
 }
 
 void eth_created_address(const uint8_t sender[ETH_ADDRESS], uint64_t nonce,

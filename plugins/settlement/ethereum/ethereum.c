@@ -67,6 +67,17 @@ static void ethereum_close(struct vt_ad *ad)
     }
 }
 
+static vt_status open_key(struct eth_key *key, const struct vt_ad_args *args,
+                          struct vt_err *err)
+{
+    if (outside_signer(args) != NULL) {
+        return eth_key_link(key, args->signer, err);
+    }
+    return eth_key_open(key, args->secret)
+               ? VT_OK
+               : outside_fail(err, VT_E_NOMEM, "no memory for a key");
+}
+
 static vt_status ethereum_open(const struct vt_host *host,
                                const struct vt_cfg *cfg,
                                const struct vt_ad_args *args,
@@ -78,6 +89,7 @@ static vt_status ethereum_open(const struct vt_host *host,
         host->service(host, VT_SVC_HTTP, VT_UPTO(struct vt_svc_net, ask));
     uint64_t chain_id = 0;
     struct vt_ad *ad;
+    vt_status status;
 
     *out = NULL;
     if (net == NULL) {
@@ -91,9 +103,13 @@ static vt_status ethereum_open(const struct vt_host *host,
                             args->network);
     }
     ad = calloc(1, sizeof *ad);
-    if (ad == NULL || !eth_key_open(&ad->key, args->secret)) {
-        ethereum_close(ad);
+    if (ad == NULL) {
         return outside_fail(err, VT_E_NOMEM, "no memory for an adapter");
+    }
+    status = open_key(&ad->key, args, err);
+    if (status != VT_OK) {
+        ethereum_close(ad);
+        return status;
     }
     (void)snprintf(ad->url, sizeof ad->url, "%.*s", (int)url.len,
                    (const char *)url.ptr);
@@ -117,6 +133,7 @@ static vt_status ethereum_public_key(struct vt_ad *ad, struct vt_sink *key,
 
 static const struct vt_adapter ethereum_table = {
     .size = VT_UPTO(struct vt_adapter, audit),
+    .flags = VT_ADF_SIGNER,
     .open = ethereum_open,
     .close = ethereum_close,
     .public_key = ethereum_public_key,

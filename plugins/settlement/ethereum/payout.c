@@ -167,13 +167,12 @@ vt_status eth_sign_payout(struct vt_ad *ad, const struct vt_ad_payout *payout,
 {
     struct order order = {0};
     uint8_t bytes[ETH_SIGNATURE];
-    const vt_status status = make_order(ad, payout, &order, err);
+    vt_status status = make_order(ad, payout, &order, err);
 
-    if (status != VT_OK) {
-        return status;
+    if (status == VT_OK) {
+        status = eth_sign(&ad->key, order.digest, bytes, err);
     }
-    eth_sign(&ad->key, order.digest, bytes);
-    return signature->write(signature, bytes, sizeof bytes);
+    return status == VT_OK ? signature->write(signature, bytes, sizeof bytes) : status;
 }
 
 /* The call of `pay` with the first valid signatures. */

@@ -114,9 +114,11 @@ static vt_status offer(struct vt_ad *ad,
 {
     struct eth_bytes raw = {0};
     json_t *result = NULL;
-    vt_status status;
+    vt_status status = eth_put_transaction(&raw, &ad->key, transaction, err);
 
-    eth_put_transaction(&raw, &ad->key, transaction);
+    if (status != VT_OK) {
+        return status;
+    }
     status = outside_call(&ad->rpc, "eth_sendRawTransaction",
                           json_pack("[o]", eth_json_data(raw.at, raw.len)),
                           &result, err);

@@ -2,6 +2,7 @@
  *
  * check_payout.c - keys, slots, fees and signatures.
  */
+#include "../../common/fake_signer.h"
 #include "../../common/rpc.h"
 #include "../signing.h"
 #include "../slots.h"
@@ -264,6 +265,42 @@ START_TEST(only_valid_signatures_of_this_attempt_count)
 }
 END_TEST
 
+/* The largest vault, in which every operator has a signer with a high s. */
+START_TEST(fixed_keys_sign_and_still_give_each_slot_its_own_script)
+{
+    static struct btc_buffer buffer;
+    static struct fake_signer signers[VT_AD_KEYS_MAX];
+    static struct btc_keys own[VT_AD_KEYS_MAX];
+    const struct vt_ad_vault vault = make_vault(VT_AD_KEYS_MAX, VT_AD_KEYS_MAX);
+    const struct vt_ad_payout given = make_payout(&vault, VT_AD_COINS_MAX);
+    uint8_t signature[BTC_SIGNATURE_SIZE];
+    struct btc_payout payout;
+    struct btc_script other;
+
+    memcpy(own, keys, sizeof own);
+    for (uint32_t i = 0; i < VT_AD_KEYS_MAX; i++) {
+        signers[i] = fake_signer_of(own[i].curve, own[i].secret);
+        signers[i].is_high = 1;
+        ck_assert_int_eq(btc_keys_link(&keys[i], &signers[i].table, (uint8_t[32]){0}, &err), VT_OK);
+    }
+    ck_assert_int_eq(read_payout(&given, &payout), VT_OK);
+    ck_assert_int_eq(btc_assemble(&payout, 1000, sign_all(&payout, 1000), &buffer, &err), VT_OK);
+    ck_assert_uint_ge(4 * btc_payout_size(&payout), buffer.len);
+    ck_assert_int_eq(btc_vault_script(&payout.vault, 1, &other, &err), VT_OK);
+    ck_assert_mem_ne(other.bytes, payout.change.bytes, other.len);
+    keys[3].public_key[BTC_KEY_SIZE - 1] ^= 1; /* as on another chain */
+    other = payout.change;
+    ck_assert_int_eq(read_payout(&given, &payout), VT_OK);
+    ck_assert_mem_ne(other.bytes, payout.change.bytes, other.len);
+    signers[0].secret[31] ^= 1;
+    ck_assert_int_eq(btc_keys_sign(&keys[0], 0, other.bytes, signature, &err), VT_E_IO);
+    for (uint32_t i = 0; i < VT_AD_KEYS_MAX; i++) {
+        btc_keys_close(&keys[i]);
+        keys[i] = own[i];
+    }
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
@@ -272,7 +309,8 @@ int main(void)
         what_cannot_be_paid_is_refused,
         a_fee_keeps_its_limit_leaves_no_dust_and_can_be_replaced,
         the_largest_transaction_fits_its_size_and_is_recognised,
-        only_valid_signatures_of_this_attempt_count};
+        only_valid_signatures_of_this_attempt_count,
+        fixed_keys_sign_and_still_give_each_slot_its_own_script};
     Suite *suite = suite_create("settlement/bitcoin");
 
     VT_SUITE_ADD(suite, "payouts", tests);

@@ -12,6 +12,7 @@ from harness import next_port, spawn
 from outside import Coins, Node
 
 BASE58 = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz"
+FILLER_POINT = "0250929b74c1a04954b78b4b6035e97a5e078a5a0f28ec96d547bfee9ace803ac0"
 
 
 def extended_key(key):
@@ -28,8 +29,13 @@ def extended_key(key):
 
 def descriptor(vault):
     terms = vault["terms"]
-    keys = ",".join(extended_key(row["key"]) + "/*" for row in terms["operators"])
-    return f"wsh(multi({terms['threshold']},{keys}))"
+    keys = [row["key"] for row in terms["operators"]]
+    if any(key[0] == "1" for key in keys):
+        once = hashlib.sha256(bytes.fromhex("".join(keys))).digest()
+        keys.append(FILLER_POINT + hashlib.sha256(once).hexdigest())
+    shown = ("0" + key[1:66] if key[0] == "1" else extended_key(key) + "/*"
+             for key in keys)
+    return f"wsh(multi({terms['threshold']},{','.join(shown)}))"
 
 
 def derive(node, text, *slots):

@@ -3,6 +3,7 @@
  * check_ethereum.c - hashes, transactions and parsers. The known values are
  * those of Foundry's `cast`.
  */
+#include "../../common/fake_signer.h"
 #include "../answer.h"
 #include "../encode.h"
 #include "fuzz.h"
@@ -70,7 +71,7 @@ START_TEST(the_key_and_its_transactions_are_known)
     expect_hex(key.address, ETH_ADDRESS,
                "0x19845913c9e50af65ee855dfa8360200a11cedfb");
     memset(address, 0x11, sizeof address);
-    eth_put_transaction(&raw, &key, &transaction);
+    ck_assert_int_eq(eth_put_transaction(&raw, &key, &transaction, NULL), VT_OK);
     expect_hex(raw.at, raw.len,
                "0x02f863017f808180825208941111111111111111111111111111111111111"
                "1118000c001a0303645b5dfadd84a9a43efb24f084c52f5c71207520e234aa2"
@@ -94,7 +95,7 @@ START_TEST(only_the_signature_that_the_vault_takes_is_valid)
     struct eth_key key;
 
     open_key(&key);
-    eth_sign(&key, digest, bytes);
+    ck_assert_int_eq(eth_sign(&key, digest, bytes, NULL), VT_OK);
     ck_assert(eth_is_signed(&key, digest, signature, key.address));
     ck_assert(
         !eth_is_signed(&key, digest, (struct vt_view){bytes, 64}, key.address));
@@ -108,6 +109,33 @@ START_TEST(only_the_signature_that_the_vault_takes_is_valid)
     bytes[64] = (uint8_t)(27 + 28 - bytes[64]);
     ck_assert(!eth_is_signed(&key, digest, signature, key.address));
     eth_key_close(&key);
+}
+END_TEST
+
+/* Both values of s, and of the recovery bit, occur among these digests. */
+START_TEST(a_signer_gives_the_signature_that_the_secret_gives)
+{
+    struct fake_signer signer;
+    struct eth_key own;
+    struct eth_key linked;
+    uint8_t expected[ETH_SIGNATURE];
+    uint8_t found[ETH_SIGNATURE];
+    uint8_t digest[32] = {0};
+
+    open_key(&own);
+    signer = fake_signer_of(own.context, own.secret);
+    ck_assert_int_eq(eth_key_link(&linked, &signer.table, NULL), VT_OK);
+    ck_assert_mem_eq(linked.address, own.address, ETH_ADDRESS);
+    for (; digest[0] < 16; digest[0]++) {
+        signer.is_high = digest[0] % 2;
+        ck_assert_int_eq(eth_sign(&own, digest, expected, NULL), VT_OK);
+        ck_assert_int_eq(eth_sign(&linked, digest, found, NULL), VT_OK);
+        ck_assert_mem_eq(found, expected, sizeof found);
+    }
+    signer.secret[31] ^= 1;
+    ck_assert_int_eq(eth_sign(&linked, digest, found, NULL), VT_E_IO);
+    eth_key_close(&linked);
+    eth_key_close(&own);
 }
 END_TEST
 
@@ -222,6 +250,7 @@ int main(void)
         keccak_is_right_around_the_block_size,
         the_key_and_its_transactions_are_known,
         only_the_signature_that_the_vault_takes_is_valid,
+        a_signer_gives_the_signature_that_the_secret_gives,
         the_three_events_are_read,
         no_damage_makes_a_parser_misread,
         refusals_are_told_apart};
