@@ -63,9 +63,9 @@
  *   VT_ANY    any thread at any time: pure, or internally locked; must not
  *             block
  *
- * Threads of its own are for stores, adapters, services and virtual machines
- * with VT_PF_NATIVE_CODE. All signals are blocked in them, and they end before
- * the instance does: R32.
+ * Threads of its own are for stores, adapters, services, signers and virtual
+ * machines with VT_PF_NATIVE_CODE. All signals are blocked in them, and they
+ * end before the instance does: R32.
  */
 #if defined(__clang__)
 #define VT_DOMAIN(d) __attribute__((annotate("vt:" #d)))

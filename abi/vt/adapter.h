@@ -37,7 +37,7 @@ VT_BEGIN_DECLS
 #define VT_AD_SIGNATURE_MAX 2048u /* bytes of an operator's signature */
 #define VT_AD_TEXT_SIZE 128u      /* printable ASCII and a NUL */
 
-/* In vt_adapter.flags: `open` accepts a signer. Since ABI 1.3. */
+/* In vt_adapter.flags: `open` accepts a signer. Since ABI 1.2. */
 #define VT_ADF_SIGNER 1u
 
 struct vt_ad;
@@ -45,7 +45,7 @@ struct vt_ad;
 /*
  * An operator's secp256k1 key that the adapter never sees, such as one in a
  * hardware security module. It has no child keys. The table stays valid until
- * `close`, and is used only within calls of the instance. Since ABI 1.3.
+ * `close`, and is used only within calls of the instance. Since ABI 1.2.
  *
  * public_key  writes the compressed point. It works while the signer is away.
  *             Returns VT_OK, or a failure with a text in err. Thread: any.
@@ -71,7 +71,7 @@ struct vt_ad_args {
     uint8_t secret[32];  /* random; all of the operator's keys come from it */
     /* NULL unless the adapter has VT_ADF_SIGNER; ask VT_HAS first. With a
      * signer, `secret` is public and only differs for each chain and network,
-     * so no key may come from it. Since ABI 1.3. */
+     * so no key may come from it. Since ABI 1.2. */
     const struct vt_ad_signer *signer;
 };
 

@@ -109,6 +109,15 @@ static vt_status open_instance(struct vt_external_key *key,
     return key->table->open(key->host, &open, &key->instance, err);
 }
 
+/* A PIN belongs in the query, but older PKCS#11 URIs have it in the path. */
+static int shown_len(const char *uri)
+{
+    const char *pin = strstr(uri, "pin-value");
+    const char *query = uri + strcspn(uri, "?");
+
+    return (int)((pin != NULL && pin < query ? pin : query) - uri);
+}
+
 /* Passes on what a plugin said, with the signer's name. */
 static vt_status report(const struct vt_external_key *key, vt_status status,
                         const struct vt_err *cause, struct vt_err *err)
@@ -149,7 +158,7 @@ vt_status vt_external_key_open(struct vt_registry *registry,
     key->health.is_available = 1;
     key->health.has_vrf = (key->table->flags & VT_SIGNER_HAS_VRF) != 0;
     (void)snprintf(key->health.name, sizeof key->health.name, "%.*s",
-                   (int)strcspn(args->uri, "?"), args->uri);
+                   shown_len(args->uri), args->uri);
     status = report(key, open_instance(key, module, args, &cause), &cause, err);
     if (status != VT_OK) {
         key->instance = NULL;

@@ -92,6 +92,9 @@ function doors(name)
     if (name ~ /^secp256k1/) {
         return "plugins/signature/schnorr/ plugins/settlement/"
     }
+    if (name ~ /^p11-kit\//) {
+        return "plugins/signer/pkcs11/"
+    }
     if (name ~ /^nettle\//) {
         return "plugins/settlement/ethereum/"
     }

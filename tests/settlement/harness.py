@@ -170,9 +170,14 @@ class Network:
             f"{key} = {value}\n" for key, value in node.options().items()))
         return path
 
+    def key_options(self, operator: str) -> list[str]:
+        """More options of each command that uses this operator's outside key."""
+        return []
+
     def identity(self, operator):
         self.chain.account(operator)
-        return self.chain.run("settlement", "key", self.name, key=operator)["operator"]
+        return self.chain.run("settlement", "key", self.name,
+                              *self.key_options(operator), key=operator)["operator"]
 
     def add_vault(self, threshold, *operators):
         """Makes the first vault or rotates, and starts the new operators."""
@@ -181,7 +186,8 @@ class Network:
             for identity in args[2:]:
                 self.node.give_gas("0x" + identity.split(":")[1])
             made = self.chain.run("settlement", "deploy", *args, "--ini",
-                                  self.ini(operators[0]), key=operators[0])
+                                  self.ini(operators[0]),
+                                  *self.key_options(operators[0]), key=operators[0])
             args += ["--locator", made["locator"]]
         self.chain.run("settlement", "vault", *args, key="alice")
         for operator in operators:
@@ -197,7 +203,7 @@ class Network:
         self.running[operator] = spawn(f"{self.name}-{operator}", [
             "vtchain", "settlement", "operate", self.name, "--key", operator,
             "--ini", self.ini(operator, node), "--every=200ms", "--handover=1s",
-            "--audit-every=2s", *self.options])
+            "--audit-every=2s", *self.key_options(operator), *self.options])
 
     def kill(self, operator):
         process = self.running.pop(operator)

@@ -9,6 +9,7 @@
 #include "cli/plugins.h"
 #include "cli/table.h"
 #include "identity/password.h"
+#include "plugin/external_key.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -36,6 +37,53 @@ static int read_password(struct vt_cli *cli, const char *name,
 struct vt_view vt_cli_password_view(const struct vt_secret *password)
 {
     return password != NULL ? vt_secret_view(password) : vt_view_of(NULL, 0);
+}
+
+int vt_cli_external_open(struct vt_cli *cli,
+                         const struct vt_external_key_args *args,
+                         struct vt_cli_external *out)
+{
+    struct vt_err err = VT_ERR_INIT;
+    int code;
+
+    *out = (struct vt_cli_external){0};
+    code = vt_cli_registry(cli, &out->registry);
+    return code != 0 ? code
+                     : vt_cli_check(cli,
+                                    vt_external_key_open(out->registry, args,
+                                                         &out->key, &err),
+                                    &err);
+}
+
+void vt_cli_external_close(struct vt_cli_external *external)
+{
+    vt_external_key_close(external->key);
+    vt_registry_free(external->registry);
+    *external = (struct vt_cli_external){0};
+}
+
+static int open_linked(struct vt_cli *cli, const char *name,
+                       struct vt_cli_key *key)
+{
+    const struct vt_keyfile *file = key->file;
+    struct vt_secret *pin = NULL;
+    int code =
+        file->is_plain
+            ? 0
+            : read_password(cli, name, (struct vt_password_args){0}, &pin);
+
+    if (code == 0) {
+        const struct vt_external_key_args args = {
+            .uri = file->signer,
+            .key_file = file->path,
+            .pin = vt_cli_password_view(pin),
+            .scheme = key->scheme,
+            .pk = vt_view_of(file->pk, file->pk_len)};
+
+        code = vt_cli_external_open(cli, &args, &key->external);
+    }
+    vt_secret_free(pin);
+    return code;
 }
 
 static int unlock(struct vt_cli *cli, const char *name, int want_seed,
@@ -78,7 +126,37 @@ static int open_key(struct vt_cli *cli, const char *name, int want_seed,
         return vt_cli_fail_err(cli, &err);
     }
     code = vt_cli_scheme(cli, out->file->scheme, &out->scheme);
-    return code != 0 ? code : unlock(cli, name, want_seed, out, seed);
+    if (code != 0) {
+        return code;
+    }
+    if (out->file->signer[0] == '\0') {
+        return unlock(cli, name, want_seed, out, seed);
+    }
+    if (seed != NULL) {
+        *seed = NULL;
+    }
+    return want_seed
+               ? vt_cli_bad_input(
+                     cli,
+                     "`%s` needs the secret of %.100s, which never leaves its "
+                     "signer; use a key that is stored in a file",
+                     vt_cli_name(cli->command), name)
+               : open_linked(cli, name, out);
+}
+
+struct vt_signer vt_cli_key_signer(const struct vt_cli_key *key)
+{
+    return (struct vt_signer){
+        key->scheme, key->secret != NULL ? key->secret->bytes : NULL,
+        vt_view_of(key->file->pk, key->file->pk_len), key->external.key};
+}
+
+const char *vt_cli_key_protection(const struct vt_keyfile *file)
+{
+    if (file->signer[0] != '\0') {
+        return "signer";
+    }
+    return file->is_plain ? "plain" : "password";
 }
 
 int vt_cli_key_open(struct vt_cli *cli, const char *name, int want_seed,
@@ -95,6 +173,7 @@ int vt_cli_key_open_with_seed(struct vt_cli *cli, const char *name,
 
 void vt_cli_key_free(struct vt_cli_key *key)
 {
+    vt_cli_external_close(&key->external);
     vt_keyfile_free(key->file);
     vt_secret_free(key->secret);
     memset(key, 0, sizeof *key);
@@ -174,7 +253,10 @@ static void put_key(struct vt_json_maker *m, const struct vt_keyfile *file)
     vt_json_put_text(m, "subchain_address", address);
     vt_json_put_text(m, "scheme", file->scheme);
     vt_json_put_hex(m, "public_key", vt_view_of(file->pk, file->pk_len));
-    vt_json_put_text(m, "protection", file->is_plain ? "plain" : "password");
+    vt_json_put_text(m, "protection", vt_cli_key_protection(file));
+    if (file->signer[0] != '\0') {
+        vt_json_put_text(m, "signer", file->signer);
+    }
     vt_json_put_text(m, "file", file->path);
 }
 
@@ -186,6 +268,7 @@ int vt_cli_key_print(struct vt_cli *cli, const char *path)
         {"scheme", "scheme", 0},
         {"public key", "public_key", 0},
         {"protection", "protection", 0},
+        {"signer", "signer", 0},
         {"file", "file", 0}};
     struct vt_keyfile *file = NULL;
     struct vt_json_maker m;

@@ -7,22 +7,44 @@
 
 #include "cli/cli.h"
 #include "identity/keyfile.h"
+#include "plugin/signer.h"
+
+struct vt_external_key_args;
+struct vt_registry;
+
+/* A key in a signer plugin, and the registry that holds the plugin. */
+struct vt_cli_external {
+    struct vt_registry *registry;
+    struct vt_external_key *key;
+};
 
 /* An opened key, ready to sign. */
 struct vt_cli_key {
     struct vt_keyfile *file;
     const struct vt_signature *scheme;
     struct vt_secret *secret; /* the signing key, or the seed if asked for */
+    struct vt_cli_external external; /* in place of the secret */
 };
 
 /* name is that of a key or a path; the password is asked for when the file has
- * one. want_seed: the secret is the seed. Returns 0 or an exit code; free it
- * in both cases. */
+ * one. want_seed: the secret is the seed, which a key in a signer refuses.
+ * Returns 0 or an exit code; free it in both cases. */
 int vt_cli_key_open(struct vt_cli *cli, const char *name, int want_seed,
                     struct vt_cli_key *out);
-/* The same for signing, but the caller also gets the seed, and frees it. */
+/* The same for signing, but the caller also gets the seed, and frees it.
+ * The seed of a key in a signer is NULL. */
 int vt_cli_key_open_with_seed(struct vt_cli *cli, const char *name,
                               struct vt_cli_key *out, struct vt_secret **seed);
+/* Signs with the key, wherever its secret is. It borrows from the key. */
+struct vt_signer vt_cli_key_signer(const struct vt_cli_key *key);
+/* Does not contact the signer. Returns 0 or an exit code; close it in both
+ * cases. */
+int vt_cli_external_open(struct vt_cli *cli,
+                         const struct vt_external_key_args *args,
+                         struct vt_cli_external *out);
+void vt_cli_external_close(struct vt_cli_external *external);
+/* "plain", "password" or "signer". */
+const char *vt_cli_key_protection(const struct vt_keyfile *file);
 /* Reads a file's text into locked memory; "-" is stdin. Returns 0 or an exit
  * code. */
 int vt_cli_read_secret(struct vt_cli *cli, const char *path,

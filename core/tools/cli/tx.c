@@ -487,19 +487,12 @@ static int encode(struct vt_cli *cli, const struct vt_tx *tx,
 int vt_cli_tx_append_signature(struct vt_cli *cli, const struct vt_cli_key *key,
                                struct vt_buf *bytes)
 {
-    uint8_t sig[VT_TX_LARGE_SIG_MAX];
-    uint32_t sig_len = 0;
-    struct vt_hash hash;
+    const struct vt_signer signer = vt_cli_key_signer(key);
+    struct vt_err err = VT_ERR_INIT;
 
-    vt_tx_sign_hash(vt_buf_view(bytes), &hash);
-    if (key->scheme->sig_max > sizeof sig ||
-        key->scheme->sign(key->secret->bytes, hash.b, sig, &sig_len) != VT_OK) {
-        return vt_cli_failed(cli, "the %s plugin cannot sign with this key",
-                             key->file->scheme);
-    }
-    return vt_tx_append_sig(bytes, vt_view_of(sig, sig_len)) == VT_OK
+    return vt_signer_sign_tx(&signer, bytes, &err) == VT_OK
                ? 0
-               : vt_cli_no_memory(cli);
+               : vt_cli_failed(cli, "%s", err.text);
 }
 
 static void print_raw(const struct vt_json *tx)
@@ -674,7 +667,7 @@ static int send_by_key(struct vt_cli *cli, const struct vt_cli_send *send,
     }
     if (send != NULL && send->key != NULL) {
         key = *send->key;
-        *send->key = (struct vt_cli_key){NULL, NULL, NULL};
+        *send->key = (struct vt_cli_key){0};
     } else {
         code = vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &key);
     }

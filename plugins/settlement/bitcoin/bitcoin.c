@@ -117,7 +117,9 @@ static vt_status bitcoin_open(const struct vt_host *host,
     }
     status = open_node(host, cfg, args->network, &ad->node, err);
     if (status == VT_OK) {
-        status = outside_signer(args) != NULL ? btc_keys_link(&ad->keys, args->signer, args->secret, err) : btc_keys_open(&ad->keys, args->secret, err);
+        status = outside_signer(args) != NULL
+                     ? btc_keys_link(&ad->keys, args->signer, args->secret, err)
+                     : btc_keys_open(&ad->keys, args->secret, err);
     }
     if (status != VT_OK) {
         bitcoin_close(ad);

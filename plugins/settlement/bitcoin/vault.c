@@ -84,7 +84,8 @@ static int read_point(const secp256k1_context *curve, const uint8_t *key,
     return secp256k1_ec_pubkey_parse(curve, out, point, sizeof point);
 }
 
-vt_status btc_keys_link(struct btc_keys *keys, const struct vt_ad_signer *signer,
+vt_status btc_keys_link(struct btc_keys *keys,
+                        const struct vt_ad_signer *signer,
                         const uint8_t salt[32], struct vt_err *err)
 {
     secp256k1_pubkey point;

@@ -54,7 +54,8 @@ vt_status btc_keys_open(struct btc_keys *keys, const uint8_t seed[32],
                         struct vt_err *err);
 /* The same with a signer, which must outlive the keys. It may also return
  * VT_E_INVALID or the signer's failure. */
-vt_status btc_keys_link(struct btc_keys *keys, const struct vt_ad_signer *signer,
+vt_status btc_keys_link(struct btc_keys *keys,
+                        const struct vt_ad_signer *signer,
                         const uint8_t salt[32], struct vt_err *err);
 /* Wipes the secret. */
 void btc_keys_close(struct btc_keys *keys);

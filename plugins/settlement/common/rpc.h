@@ -26,8 +26,8 @@ struct outside_rpc {
 };
 
 /* The operator's signer, or NULL if its key comes from the secret. */
-static inline const struct vt_ad_signer *
-outside_signer(const struct vt_ad_args *args)
+static inline const struct vt_ad_signer *outside_signer(
+    const struct vt_ad_args *args)
 {
     return VT_HAS(struct vt_ad_args, args, signer) ? args->signer : NULL;
 }

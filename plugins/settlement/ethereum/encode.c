@@ -120,7 +120,8 @@ static struct vt_view view_of(const struct eth_bytes *bytes)
 }
 
 vt_status eth_put_transaction(struct eth_bytes *out, const struct eth_key *key,
-                         const struct eth_transaction *transaction, struct vt_err *err)
+                              const struct eth_transaction *transaction,
+                              struct vt_err *err)
 {
     const size_t start = out->len;
     struct eth_bytes fields = {0};

@@ -41,7 +41,8 @@ struct eth_transaction {
 
 /* Signs and appends it. Returns as eth_sign. */
 vt_status eth_put_transaction(struct eth_bytes *out, const struct eth_key *key,
-                         const struct eth_transaction *transaction, struct vt_err *err);
+                              const struct eth_transaction *transaction,
+                              struct vt_err *err);
 /* The address of the contract that a transaction creates. */
 void eth_created_address(const uint8_t sender[ETH_ADDRESS], uint64_t nonce,
                          uint8_t out[ETH_ADDRESS]);

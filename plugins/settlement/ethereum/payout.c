@@ -172,7 +172,8 @@ vt_status eth_sign_payout(struct vt_ad *ad, const struct vt_ad_payout *payout,
     if (status == VT_OK) {
         status = eth_sign(&ad->key, order.digest, bytes, err);
     }
-    return status == VT_OK ? signature->write(signature, bytes, sizeof bytes) : status;
+    return status == VT_OK ? signature->write(signature, bytes, sizeof bytes)
+                           : status;
 }
 
 /* The call of `pay` with the first valid signatures. */

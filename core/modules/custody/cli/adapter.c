@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * adapter.c - loads an adapter, reads its options and derives its secret.
+ * adapter.c - loads an adapter, reads its options and gives it a secret or a
+ * signer.
  */
 #include "modules/custody/cli/adapter.h"
 
@@ -8,6 +9,7 @@
 #include "cli/plugins.h"
 #include "config/ini.h"
 #include "net/loop.h"
+#include "plugin/external_key.h"
 #include "plugin/host.h"
 
 static const struct vt_key own_keys[] = {
@@ -90,13 +92,82 @@ static vt_status load(struct vt_cli_adapter *a, const char *ini,
     return a->host != NULL ? VT_OK : vt_err_set(err, VT_E_NOMEM, "no memory");
 }
 
+static vt_status signer_public_key(const struct vt_ad_signer *self,
+                                   uint8_t point[33], struct vt_err *err)
+{
+    const struct vt_cli_payout_signer *signer = (const void *)self;
+
+    (void)err;
+    memcpy(point, signer->point, sizeof signer->point);
+    return VT_OK;
+}
+
+/* Adapters take other statuses for verdicts on the payout or the outside node.
+ */
+static vt_status signer_sign(const struct vt_ad_signer *self,
+                             const uint8_t digest[32], uint8_t signature[64],
+                             struct vt_err *err)
+{
+    const struct vt_cli_payout_signer *signer = (const void *)self;
+    struct vt_sign_request request = {.purpose = VT_SIGN_DIGEST};
+    struct vt_err cause = VT_ERR_INIT;
+    uint32_t len = 0;
+
+    memcpy(request.digest, digest, sizeof request.digest);
+    return vt_external_key_sign(signer->external.key, &request, signature, &len,
+                                &cause) == VT_OK
+               ? VT_OK
+               : vt_err_set(err, VT_E_IO, "%s", cause.text);
+}
+
+static int open_signer(struct vt_cli *cli, struct vt_cli_adapter *a)
+{
+    const struct vt_external_key_args args = {
+        .uri = vt_cli_text(cli, "payout_signer"),
+        .scheme_name = VT_SIGNER_ECDSA};
+    struct vt_cli_payout_signer *signer = &a->signer;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_signer_info info;
+
+    if (args.uri[0] == '\0') {
+        return a->key.secret != NULL
+                   ? 0
+                   : vt_cli_usage(cli, "the outside key comes from the secret "
+                                       "of --key, which never leaves its "
+                                       "signer; add --payout-signer URI");
+    }
+    if ((a->table->flags & VT_ADF_SIGNER) == 0) {
+        return vt_cli_failed(
+            cli, "this network's adapter cannot use a signer; leave out "
+                 "--payout-signer, and use a key that is stored in a file");
+    }
+    if (vt_cli_external_open(cli, &args, &signer->external) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_external_key_describe(signer->external.key, &info, &err) != VT_OK) {
+        return vt_cli_failed(cli, "%s", err.text);
+    }
+    if (strcmp(info.scheme, VT_SIGNER_ECDSA) != 0 ||
+        info.pk_len != sizeof signer->point) {
+        return vt_cli_bad_input(cli,
+                                "--payout-signer names a key for %s; payouts "
+                                "need a secp256k1 key for ECDSA",
+                                info.scheme);
+    }
+    memcpy(signer->point, info.pk, sizeof signer->point);
+    signer->table = (struct vt_ad_signer){VT_UPTO(struct vt_ad_signer, sign), 0,
+                                          signer_public_key, signer_sign};
+    return 0;
+}
+
 /* With other keys on each chain and network, no two of them share a vault. */
 static vt_status start(struct vt_cli_adapter *a, const struct vt_hash *chain_id,
                        const struct vt_secret *seed, struct vt_err *err)
 {
+    const int has_signer = a->signer.external.key != NULL;
     const struct vt_view parts[] = {
         {chain_id->b, sizeof chain_id->b},
-        vt_secret_view(seed),
+        has_signer ? vt_view_str("") : vt_secret_view(seed),
         vt_view_str(vt_json_text_or(a->network, "ledger.name", ""))};
     struct vt_hash secret;
     struct vt_sink sink;
@@ -104,9 +175,11 @@ static vt_status start(struct vt_cli_adapter *a, const struct vt_hash *chain_id,
     vt_status status;
 
     a->args = (struct vt_ad_args){
-        .size = VT_UPTO(struct vt_ad_args, secret),
-        .network = vt_json_text_or(a->network, "ledger.identity", "")};
-    vt_hash_tagged("VTC/custodykey/1", parts, 3, &secret);
+        .size = VT_UPTO(struct vt_ad_args, signer),
+        .network = vt_json_text_or(a->network, "ledger.identity", ""),
+        .signer = has_signer ? &a->signer.table : NULL};
+    vt_hash_tagged(has_signer ? "VTC/custodysalt/1" : "VTC/custodykey/1", parts,
+                   3, &secret);
     memcpy(a->args.secret, secret.b, sizeof a->args.secret);
     vt_options_cfg(a->options, &cfg);
     status = a->table->open(a->host, &cfg, &a->args, &a->instance, err);
@@ -132,6 +205,7 @@ int vt_cli_adapter_open(struct vt_cli *cli, struct vt_cli_adapter *out)
             0 ||
         vt_cli_key_open_with_seed(cli, vt_cli_text(cli, "key"), &out->key,
                                   &seed) != 0 ||
+        open_signer(cli, out) != 0 ||
         vt_cli_check(cli, start(out, &chain_id, seed, &err), &err) != 0;
     vt_secret_free(seed);
     return has_failed ? cli->exit_code : 0;
@@ -183,6 +257,7 @@ void vt_cli_adapter_close(struct vt_cli_adapter *adapter)
     if (adapter->instance != NULL) {
         adapter->table->close(adapter->instance);
     }
+    vt_cli_external_close(&adapter->signer.external);
     vt_host_free(adapter->host);
     vt_options_free(adapter->own);
     vt_options_free(adapter->options);

@@ -10,6 +10,13 @@
 #include "modules/custody/cli/lookup.h"
 #include "plugin/registry.h"
 
+/* The key of --payout-signer, as the adapter sees it. */
+struct vt_cli_payout_signer {
+    struct vt_ad_signer table;
+    struct vt_cli_external external;
+    uint8_t point[33];
+};
+
 struct vt_cli_adapter {
     struct vt_json *network; /* as it was at the start */
     struct vt_cli_key key;
@@ -22,6 +29,7 @@ struct vt_cli_adapter {
     struct vt_options *own, *options;
     struct vt_outside outside;
     struct vt_ad_args args;
+    struct vt_cli_payout_signer signer;
     int knows_restore;
 };
 
@@ -35,9 +43,12 @@ vt_status vt_cli_adapter_note_restore(struct vt_cli_adapter *adapter,
                                       struct vt_err *err);
 void vt_cli_adapter_close(struct vt_cli_adapter *adapter);
 
+#define PAYOUT_SIGNER                                                          \
+    STRING("payout_signer", "URI",                                             \
+           "the operator's secp256k1 key in a token or a remote signer")
 #define ADAPTER_OPTIONS                                                        \
     PATH("ini", "FILE", VT_COMPLETE_FILE,                                      \
          "file with the adapter's section [settlement.PLUGIN]"),               \
-        CHAIN, KEY, KEYS, PASSWORD_FILE, PLUGINS
+        PAYOUT_SIGNER, CHAIN, KEY, KEYS, PASSWORD_FILE, PLUGINS
 
 #endif

@@ -191,7 +191,7 @@ const struct vt_cli_command vt_cli_reconcile_commands[] = {
                "with NETWORK: an operator's file with the adapter's section"),
           TEXT("key", "", "NAME", VT_COMPLETE_KEY,
                "with NETWORK: any key; nothing is signed"),
-          CHAIN, KEYS, PASSWORD_FILE, PLUGINS},
+          PAYOUT_SIGNER, CHAIN, KEYS, PASSWORD_FILE, PLUGINS},
      .example = "vtchain settlement reconcile",
      .run = cmd_reconcile,
      .flags = VT_CLI_NEEDS_NODE},

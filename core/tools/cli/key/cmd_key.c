@@ -53,8 +53,7 @@ static void put_row(const struct vt_cli *cli, struct vt_json_maker *m,
     if (vt_keyfile_read(path, &file, &err) == VT_OK) {
         (void)vt_address_format("vt", &file->address, address);
         vt_json_put_text(m, "scheme", file->scheme);
-        vt_json_put_text(m, "protection",
-                         file->is_plain ? "plain" : "password");
+        vt_json_put_text(m, "protection", vt_cli_key_protection(file));
         vt_json_put_text(m, "address", address);
     } else {
         vt_json_put_text(m, "error", err.text);

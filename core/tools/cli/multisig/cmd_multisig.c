@@ -173,14 +173,16 @@ static void begin_out(struct signing *s, const char *what)
 
 static int sign_listed(struct signing *s)
 {
-    uint8_t sig[VT_TX_SIG_MAX];
+    const struct vt_signer signer = vt_cli_key_signer(&s->key);
+    const struct vt_sign_request request = {.purpose = VT_SIGN_TRANSACTION,
+                                            .message =
+                                                vt_buf_view(&s->request.bytes)};
+    struct vt_err err = VT_ERR_INIT;
+    uint8_t sig[VT_SIGNER_OUTPUT_MAX];
     uint32_t len = 0;
 
-    if (s->key.scheme->sig_max > sizeof sig ||
-        s->key.scheme->sign(s->key.secret->bytes, s->request.tx.id.b, sig,
-                            &len) != VT_OK) {
-        return vt_cli_failed(s->cli, "the %s plugin cannot sign with this key",
-                             s->key.file->scheme);
+    if (vt_signer_sign(&signer, &request, sig, &len, &err) != VT_OK) {
+        return vt_cli_failed(s->cli, "%s", err.text);
     }
     begin_out(s, "signature");
     vt_json_put_hex(&s->out, "signature", vt_view_of(sig, len));
@@ -302,6 +304,12 @@ static int sign_round(struct signing *s)
                    ? vt_cli_usage(s->cli, "a threshold account signs in one "
                                           "round and takes no nonces")
                    : sign_listed(s);
+    }
+    if (s->key.secret == NULL) {
+        return vt_cli_bad_input(s->cli,
+                                "an account made with --all signs with MuSig2, "
+                                "which needs the secret that this key's signer "
+                                "holds; use an account with --threshold");
     }
     return s->cli->arg_count > 1 ? second_round(s, self) : first_round(s);
 }

@@ -281,10 +281,14 @@ START_TEST(fixed_keys_sign_and_still_give_each_slot_its_own_script)
     for (uint32_t i = 0; i < VT_AD_KEYS_MAX; i++) {
         signers[i] = fake_signer_of(own[i].curve, own[i].secret);
         signers[i].is_high = 1;
-        ck_assert_int_eq(btc_keys_link(&keys[i], &signers[i].table, (uint8_t[32]){0}, &err), VT_OK);
+        ck_assert_int_eq(
+            btc_keys_link(&keys[i], &signers[i].table, (uint8_t[32]){0}, &err),
+            VT_OK);
     }
     ck_assert_int_eq(read_payout(&given, &payout), VT_OK);
-    ck_assert_int_eq(btc_assemble(&payout, 1000, sign_all(&payout, 1000), &buffer, &err), VT_OK);
+    ck_assert_int_eq(
+        btc_assemble(&payout, 1000, sign_all(&payout, 1000), &buffer, &err),
+        VT_OK);
     ck_assert_uint_ge(4 * btc_payout_size(&payout), buffer.len);
     ck_assert_int_eq(btc_vault_script(&payout.vault, 1, &other, &err), VT_OK);
     ck_assert_mem_ne(other.bytes, payout.change.bytes, other.len);
@@ -293,7 +297,8 @@ START_TEST(fixed_keys_sign_and_still_give_each_slot_its_own_script)
     ck_assert_int_eq(read_payout(&given, &payout), VT_OK);
     ck_assert_mem_ne(other.bytes, payout.change.bytes, other.len);
     signers[0].secret[31] ^= 1;
-    ck_assert_int_eq(btc_keys_sign(&keys[0], 0, other.bytes, signature, &err), VT_E_IO);
+    ck_assert_int_eq(btc_keys_sign(&keys[0], 0, other.bytes, signature, &err),
+                     VT_E_IO);
     for (uint32_t i = 0; i < VT_AD_KEYS_MAX; i++) {
         btc_keys_close(&keys[i]);
         keys[i] = own[i];

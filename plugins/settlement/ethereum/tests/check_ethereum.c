@@ -71,7 +71,8 @@ START_TEST(the_key_and_its_transactions_are_known)
     expect_hex(key.address, ETH_ADDRESS,
                "0x19845913c9e50af65ee855dfa8360200a11cedfb");
     memset(address, 0x11, sizeof address);
-    ck_assert_int_eq(eth_put_transaction(&raw, &key, &transaction, NULL), VT_OK);
+    ck_assert_int_eq(eth_put_transaction(&raw, &key, &transaction, NULL),
+                     VT_OK);
     expect_hex(raw.at, raw.len,
                "0x02f863017f808180825208941111111111111111111111111111111111111"
                "1118000c001a0303645b5dfadd84a9a43efb24f084c52f5c71207520e234aa2"

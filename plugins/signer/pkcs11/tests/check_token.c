@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_token.c - what SoftHSM cannot show: a token that locks its PIN, and the
+ * encodings of other tokens.
+ */
+#include "config.h"
+
+#include "../curve.h"
+#include "../login.h"
+#include "unit/suite.h"
+
+#include <string.h>
+
+#define RIGHT_PIN "482913"
+#define ATTEMPTS_MAX 3u
+#define P256 "\x06\x08\x2a\x86\x48\xce\x3d\x03\x01\x07"
+#define VIEW(text) ((struct vt_view){(const uint8_t *)(text), sizeof(text) - 1})
+
+static unsigned wrong_attempts;
+
+static CK_RV get_session_info(CK_SESSION_HANDLE session, CK_SESSION_INFO *out)
+{
+    (void)session;
+    out->state = CKS_RO_PUBLIC_SESSION;
+    return CKR_OK;
+}
+
+static CK_RV get_token_info(CK_SLOT_ID slot, CK_TOKEN_INFO *out)
+{
+    (void)slot;
+    out->flags =
+        CKF_LOGIN_REQUIRED | (wrong_attempts > 0 ? CKF_USER_PIN_COUNT_LOW : 0) |
+        (wrong_attempts == ATTEMPTS_MAX - 1 ? CKF_USER_PIN_FINAL_TRY : 0);
+    return CKR_OK;
+}
+
+static CK_RV log_in(CK_SESSION_HANDLE session, CK_USER_TYPE user, CK_BYTE *pin,
+                    CK_ULONG len)
+{
+    const int is_right =
+        len == strlen(RIGHT_PIN) && memcmp(pin, RIGHT_PIN, len) == 0;
+
+    (void)session;
+    (void)user;
+    wrong_attempts = is_right ? 0 : wrong_attempts + 1;
+    return is_right ? CKR_OK : CKR_PIN_INCORRECT;
+}
+
+static vt_status try_with(struct login *login, const char *pin)
+{
+    CK_FUNCTION_LIST module = {.C_GetSessionInfo = get_session_info,
+                               .C_GetTokenInfo = get_token_info,
+                               .C_Login = log_in};
+    struct vt_err err = {.size = sizeof err};
+    vt_status status;
+
+    login->given.len = strlen(pin);
+    memcpy(login->given.bytes, pin, login->given.len);
+    status = login_ensure(login, &module, 1, &err);
+    ck_assert_ptr_null(strstr(err.text, pin));
+    return status;
+}
+
+START_TEST(a_wrong_pin_is_tried_once_and_a_corrected_one_works)
+{
+    struct login login = {0};
+
+    wrong_attempts = 0;
+    for (int i = 0; i < 5; i++) {
+        ck_assert_int_eq(try_with(&login, "111111"), VT_E_DENIED);
+        ck_assert_int_eq(try_with(&(struct login){0}, "111111"), VT_E_DENIED);
+    }
+    ck_assert_uint_eq(wrong_attempts, 1);
+    ck_assert_int_eq(try_with(&login, RIGHT_PIN), VT_OK);
+    ck_assert_int_eq(try_with(&(struct login){0}, RIGHT_PIN), VT_OK);
+}
+END_TEST
+
+START_TEST(the_last_attempt_is_left_to_a_person)
+{
+    struct login login = {0};
+
+    wrong_attempts = 0;
+    for (char pin[] = "000000"; pin[0] <= '9'; pin[0]++) {
+        ck_assert_int_eq(try_with(&login, pin), VT_E_DENIED);
+    }
+    ck_assert_uint_eq(wrong_attempts, ATTEMPTS_MAX - 1);
+}
+END_TEST
+
+START_TEST(a_point_is_read_bare_or_wrapped_and_at_no_other_length)
+{
+    const struct curve *ed25519 = curve_find(VIEW("\023\014edwards25519"));
+    const struct curve *p256 = curve_find(VIEW(P256));
+    uint8_t point[80] = {4, 65, 4, 0xaa};
+    uint8_t key[CURVE_KEY_MAX];
+
+    ck_assert_ptr_eq(ed25519, curve_find(VIEW("\x06\x03\x2b\x65\x70")));
+    ck_assert_ptr_null(curve_find(VIEW(P256 "\0")));
+    point[66] = 1;
+    for (size_t len = 0; len <= sizeof point; len++) {
+        const struct vt_view view = {point, len};
+
+        ck_assert_int_eq(curve_public_key(ed25519, view, key), len == 32);
+        ck_assert_int_eq(curve_public_key(p256, view, key),
+                         len == 65 || len == 67);
+    }
+    ck_assert_mem_eq(key, "\x03\xaa", 2);
+}
+END_TEST
+
+/* The order is odd, so (n - 1) / 2 is the highest low value. */
+START_TEST(s_is_normalised_exactly_above_half_the_order)
+{
+    const struct curve *curve = curve_find(VIEW(P256));
+    uint8_t half[CURVE_SIGNATURE_SIZE] = {0};
+    uint8_t signature[CURVE_SIGNATURE_SIZE];
+
+    for (size_t i = 0; i < 32; i++) {
+        half[32 + i] = (uint8_t)(curve->order[i] >> 1 |
+                                 (i > 0 ? curve->order[i - 1] << 7 : 0));
+    }
+    for (uint8_t above = 0; above < 2; above++) {
+        memcpy(signature, half, sizeof half);
+        signature[63] = (uint8_t)(signature[63] + above);
+        curve_normalise(curve, signature);
+        ck_assert_mem_eq(signature, half, sizeof half);
+    }
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const tests[] = {
+        a_wrong_pin_is_tried_once_and_a_corrected_one_works,
+        the_last_attempt_is_left_to_a_person,
+        a_point_is_read_bare_or_wrapped_and_at_no_other_length,
+        s_is_normalised_exactly_above_half_the_order};
+    Suite *suite = suite_create("signer/pkcs11");
+
+    VT_SUITE_ADD(suite, "token", tests);
+    return vt_suite_run(suite);
+}
