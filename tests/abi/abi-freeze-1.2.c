@@ -52,11 +52,18 @@ _Static_assert(SAME_TEXT(STR(VT_PLUGIN_SYMBOL(stem)), "stem_LTX_vt_plugin_v1"),
                "name of the exported symbol");
 _Static_assert(sizeof(enum vt_status_code) == sizeof(vt_status), "status");
 
+MEMBER(vt_ad_signer, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_ad_signer, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_ad_signer, public_key, 8, 8, 8, 4, 8, 4, vt_status (*)(const struct vt_ad_signer *self, uint8_t point[33], struct vt_err *err));
+MEMBER(vt_ad_signer, sign, 16, 8, 12, 4, 12, 4, vt_status (*)(const struct vt_ad_signer *self, const uint8_t digest[32], uint8_t signature[64], struct vt_err *err));
+STRUCT(vt_ad_signer, sign, 24, 24, 16, 16, 16, 16);
+
 MEMBER(vt_ad_args, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_ad_args, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
 MEMBER(vt_ad_args, network, 8, 8, 8, 4, 8, 4, const char *);
 MEMBER(vt_ad_args, secret, 16, 32, 12, 32, 12, 32, uint8_t [32]);
-STRUCT(vt_ad_args, secret, 48, 48, 44, 44, 44, 44);
+MEMBER(vt_ad_args, signer, 48, 8, 44, 4, 44, 4, const struct vt_ad_signer *);
+STRUCT(vt_ad_args, signer, 56, 56, 48, 48, 48, 48);
 
 MEMBER(vt_ad_vault, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_ad_vault, threshold, 4, 4, 4, 4, 4, 4, uint32_t);
@@ -855,6 +862,7 @@ NUMBER(VT_AD_ID_MAX, 64);
 NUMBER(VT_AD_COINS_MAX, 16);
 NUMBER(VT_AD_SIGNATURE_MAX, 2048);
 NUMBER(VT_AD_TEXT_SIZE, 128);
+NUMBER(VT_ADF_SIGNER, 1);
 NUMBER(VT_AD_DEPOSIT, 1);
 NUMBER(VT_AD_PAID, 2);
 NUMBER(VT_AD_FAILED, 3);
@@ -1076,4 +1084,5 @@ NUMBER(VT_VM_INTERPRET, 4);
 NUMBER(VT_VM_SIMULATED, 8);
 NUMBER(VT_VM_SHA256, 1);
 NUMBER(VT_VM_KECCAK256, 2);
+NUMBER(VT_VM_SM3, 3);
 /* NOLINTEND(bugprone-branch-clone,bugprone-sizeof-expression,misc-redundant-expression) */
