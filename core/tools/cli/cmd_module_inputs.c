@@ -125,8 +125,11 @@ static int read_input(struct vt_cli_form *f, void *out)
     if (f->input->read != NULL) {
         return f->input->read(f, text, out);
     }
+    /* A required text that is left out is refused as an empty one is. */
     if (text == NULL) {
-        return 0;
+        return f->field->layout == VT_LAYOUT_VIEW && f->field->min > 0
+                   ? read_plain(f, "", out)
+                   : 0;
     }
     switch (type) {
     case VT_INPUT_ACCOUNT:
