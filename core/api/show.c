@@ -4,9 +4,9 @@
  */
 #include "api/show.h"
 
-#include "modules/bank/controls.h"
 #include "base/bytes.h"
 #include "base/utf8.h"
+#include "modules/bank/controls.h"
 #include "modules/contracts/contracts.h"
 
 #include <stdio.h>

@@ -8,9 +8,9 @@
  */
 #include "modules/contracts/kept.h"
 
-#include "modules/bank/controls.h"
 #include "base/bytes.h"
 #include "ledger/timer.h"
+#include "modules/bank/controls.h"
 #include "modules/contracts/migration.h"
 #include "modules/governance/governance.h"
 

@@ -3,11 +3,11 @@
  * request.c - the operations of docs/contract-abi.md, on top of the functions
  * that every stable VM has.
  */
-#include "modules/bank/controls.h"
 #include "modules/contracts/request.h"
 
 #include "base/bytes.h"
 #include "base/status.h"
+#include "modules/bank/controls.h"
 
 const struct vt_token *vt_request_take(struct vt_request *r)
 {

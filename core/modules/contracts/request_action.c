@@ -5,6 +5,7 @@
  */
 #include "base/bytes.h"
 #include "ledger/missing.h"
+#include "modules/bank/controls.h"
 #include "modules/contracts/request.h"
 
 const struct vt_address vt_address_ledger = {{[VT_ADDRESS_LEN - 1] = 1}};
@@ -36,6 +37,21 @@ static int read_integer(struct vt_request *r, const struct vt_field_type *field,
     return (field->values == NULL && vt_read_count(&r->check, token, out) &&
             (field->width == 8 || *out >> (8 * field->width) == 0)) ||
            vt_check_fail(&r->check, token, field->name);
+}
+
+/* An action in an asset that the contract may not use fails. A timer then waits
+ * for the end of that restriction. */
+static void note_restriction(struct vt_frame *f, const struct vt_hash *asset)
+{
+    const struct vt_address *self = &f->context->self;
+
+    if (vt_controls_may_send(f->x, self, asset) != VT_TX_DONE) {
+        f->context->run->obstacle =
+            (struct vt_obstacle){.reason = VT_OBSTACLE_ASSET_CONTROL,
+                                 .subject = *self,
+                                 .caller = *self,
+                                 .asset = *asset};
+    }
 }
 
 static int put_field(struct vt_request *r, const struct vt_field_type *field,
@@ -71,6 +87,9 @@ static int put_field(struct vt_request *r, const struct vt_field_type *field,
     } else {
         is_good = vt_read_asset(&r->check, token, &asset);
         (void)vt_buf_put(out, asset.b, VT_HASH_LEN);
+        if (is_good) {
+            note_restriction(r->f, &asset);
+        }
     }
     return is_good;
 }

@@ -5,10 +5,10 @@
  */
 #include "modules/contracts/run.h"
 
-#include "modules/bank/controls.h"
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/stall.h"
+#include "modules/bank/controls.h"
 #include "modules/contracts/frame.h"
 #include "modules/contracts/loops.h"
 

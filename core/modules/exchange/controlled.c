@@ -7,6 +7,7 @@
  * matching need not read any maker's standing.
  */
 #include "modules/bank/controls.h"
+
 #include "modules/exchange/private.h"
 
 #define OWNER_AND_ASSET_LEN (VT_ADDRESS_LEN + VT_HASH_LEN)

@@ -26,3 +26,13 @@ undelivered-forgotten:
   old: vt_undelivered_add(x, &p);
   new: ""
   workload: +pay-nobody
+freeze-ignored:
+  file: controls.c
+  old: "return side == SENDER ? VT_TX_SENDER_FROZEN : VT_TX_RECIPIENT_FROZEN;"
+  new: ""
+  workload: +control-asset,+transfer
+stranger-controls:
+  file: issuer.c
+  old: ": VT_TX_NOT_CONTROLLER;"
+  new: ": VT_TX_DONE;"
+  workload: +control-asset

@@ -1,0 +1,696 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_controls.c - each control of an asset against each way in which money
+ * moves on one chain. It is in this module, which uses all the others.
+ * Accounts 0 to 2 govern, and account 0 owns the asset and the contract.
+ */
+#include "modules/bank/controls.h"
+
+#include "modules/compound/tests/actions.h"
+#include "modules/exchange/exchange.h"
+#include "modules/invoices/schema.h"
+#include "modules/sponsor/sponsor.h"
+
+#include <string.h>
+
+#define EXPECT(call, code)                                                     \
+    ck_assert_str_eq(vt_tx_code_name(call), vt_tx_code_name(code))
+#define DONE(call) EXPECT(call, VT_TX_DONE)
+#define DUE_MS 2000000
+
+enum {
+    OP_FAIL = 2,
+    OP_TRANSFER = 9,
+    OP_CALL = 10
+}; /* as in docs/contract-abi.md */
+enum { LOT = 1000, FUNDS = 1000 * LOT };
+enum party {
+    ISSUER,
+    OFFICER,
+    SPONSOR,
+    PAYER,
+    PAYEE,
+    MAKER,
+    TILL, /* the contract */
+    DEAD, /* an address that cannot spend */
+    NOBODY
+};
+
+static const struct vt_amount lot = {LOT, 0};
+static struct vt_hash dep;
+static char dep_text[2 * VT_HASH_LEN + 1];
+
+static struct vt_address at(enum party party)
+{
+    return party == TILL   ? h.contracts[0]
+           : party == DEAD ? h.contracts[1]
+                           : h.box.people[party];
+}
+
+static uint64_t available(enum party party, const struct vt_hash *asset)
+{
+    const struct vt_address address = at(party);
+    struct vt_amount amount;
+
+    ck_assert_int_eq(vt_balance_get(h.box.state, &address, asset, &amount),
+                     VT_OK);
+    return amount.lo;
+}
+
+/* The balance, and the escrow of order 0. */
+static uint64_t funds(enum party party, const struct vt_hash *asset)
+{
+    const struct vt_address address = at(party);
+    struct vt_open_order order;
+    const int is_held =
+        vt_open_order_get(h.box.state, &address, 0, &order) == VT_OK &&
+        vt_hash_eq(vt_order_escrow_asset(&order), asset);
+
+    return available(party, asset) + (is_held ? order.escrow.lo : 0);
+}
+
+static uint64_t supply(void)
+{
+    struct vt_amount total;
+    struct vt_asset asset;
+
+    ck_assert_int_eq(vt_asset_get(h.box.state, &dep, &asset), VT_OK);
+    ck_assert_int_eq(vt_ledger_total(h.box.state, &dep, &total), VT_OK);
+    ck_assert_uint_eq(total.lo, asset.supply.lo);
+    return total.lo;
+}
+
+static uint32_t decide(enum party by, enum vt_decision_kind act,
+                       enum party about)
+{
+    return submit(by, VT_TX_ASSET_CONTROL,
+                  &(struct vt_tx_asset_control){act, dep, at(about),
+                                                vt_view_str("case 17")});
+}
+
+static uint32_t claw_back(enum party by, enum party from, uint64_t units)
+{
+    return submit(by, VT_TX_ASSET_CLAWBACK,
+                  &(struct vt_tx_asset_clawback){
+                      dep, at(from), {units, 0}, vt_view_str("case 17")});
+}
+
+static uint32_t issue_to(enum party by, enum party to, uint64_t units)
+{
+    return submit(by, VT_TX_ASSET_ISSUE,
+                  &(struct vt_tx_asset_issue){dep, at(to), {units, 0}});
+}
+
+static uint32_t renounce(enum party by, uint8_t controls)
+{
+    return submit(by, VT_TX_ASSET_RENOUNCE,
+                  &(struct vt_tx_asset_renounce){dep, controls});
+}
+
+static uint32_t register_with(uint8_t controls)
+{
+    const struct vt_view symbol = vt_view_str("DEP");
+
+    vt_asset_id(&h.box.people[ISSUER], symbol, &dep);
+    vt_hex_encode(dep.b, sizeof dep.b, dep_text);
+    return submit(
+        ISSUER, VT_TX_ASSET_REGISTER_CONTROLLED,
+        &(struct vt_tx_asset_register_controlled){
+            .symbol = symbol,
+            .name = symbol,
+            .decimals = (uint8_t)vt_rules_asset_decimals(h.box.rules, 0),
+            .controls = controls});
+}
+
+/* All parties but `unlisted` are allowed. */
+static void begin(enum party unlisted)
+{
+    harness_begin();
+    h.box.rules->version = 3;
+    h.box.rules->burn_rate = 0;
+    deploy(0);
+    h.contracts[1] = (struct vt_address){{0, 1}};
+    DONE(register_with(VT_CONTROLS_ALL));
+    for (enum party party = PAYER; party < NOBODY; party++) {
+        const struct vt_address to = at(party);
+
+        if (party != unlisted) {
+            add(VT_TX_ASSET_CONTROL,
+                &(struct vt_tx_asset_control){VT_DECISION_ALLOW, dep, to, {0}});
+        }
+        if (party != unlisted && party != DEAD) {
+            add(VT_TX_ASSET_ISSUE,
+                &(struct vt_tx_asset_issue){dep, to, {FUNDS, 0}});
+        }
+        if (party < TILL) {
+            add_transfer(party, &vt_asset_token, FUNDS);
+        }
+    }
+    DONE(send_actions(ISSUER, NULL));
+}
+
+/* ---- the ways ------------------------------------------------------------ */
+
+static struct vt_tx_order order_of(enum vt_order_type type, enum vt_side side)
+{
+    return (struct vt_tx_order){.type = type,
+                                .side = side,
+                                .base = dep,
+                                .quote = vt_asset_token,
+                                .quantity = lot,
+                                .price = vt_power_of_ten(VT_PRICE_DECIMALS)};
+}
+
+static uint32_t order(enum party by, enum vt_order_type type, enum vt_side side)
+{
+    const struct vt_tx_order p = order_of(type, side);
+
+    return submit(by, VT_TX_ORDER, &p);
+}
+
+/* Places order 0, unless it is still open. */
+static void quote(enum party by, enum vt_side side)
+{
+    if (order(by, VT_ORDER_LIMIT, side) != VT_TX_ORDER_EXISTS) {
+        DONE(h.box.last.code);
+    }
+}
+
+static uint32_t transfer(void)
+{
+    return submit(
+        PAYER, VT_TX_TRANSFER,
+        &(struct vt_tx_transfer){.to = at(PAYEE), .asset = dep, .amount = lot});
+}
+
+static uint32_t compound(void)
+{
+    add_transfer(MAKER, &vt_asset_token, 1);
+    add_transfer(PAYEE, &dep, LOT);
+    return send_actions(PAYER, NULL);
+}
+
+static uint32_t sponsored(void)
+{
+    DONE(
+        submit(SPONSOR, VT_TX_SPONSOR, &(struct vt_tx_sponsor){.budget = lot}));
+    add_transfer(PAYEE, &dep, LOT);
+    return send_actions(PAYER, &h.box.people[SPONSOR]);
+}
+
+static uint32_t issue(void)
+{
+    return issue_to(ISSUER, PAYEE, LOT);
+}
+
+static uint32_t burn(void)
+{
+    return submit(PAYER, VT_TX_ASSET_BURN,
+                  &(struct vt_tx_asset_burn){dep, lot});
+}
+
+static uint32_t redeem(void)
+{
+    return submit(PAYER, VT_TX_ASSET_REDEEM,
+                  &(struct vt_tx_asset_redeem){dep, lot, vt_view_str("A-1")});
+}
+
+static void payer_asks(void)
+{
+    quote(PAYER, VT_SIDE_SELL);
+}
+
+static void payee_bids(void)
+{
+    quote(PAYEE, VT_SIDE_BUY);
+}
+
+static void maker_asks(void)
+{
+    quote(MAKER, VT_SIDE_SELL);
+}
+
+static uint32_t sell(void)
+{
+    return order(PAYER, VT_ORDER_MARKET, VT_SIDE_SELL);
+}
+
+static uint32_t buy(void)
+{
+    return order(PAYEE, VT_ORDER_MARKET, VT_SIDE_BUY);
+}
+
+static uint32_t convert(void)
+{
+    return submit(PAYER, VT_TX_PAY,
+                  &(struct vt_tx_pay){.to = at(PAYEE),
+                                      .asset = dep,
+                                      .amount = lot,
+                                      .limit = {vt_asset_token, lot}});
+}
+
+static uint32_t pay_invoice_with(struct vt_hash asset)
+{
+    const struct vt_view reference = vt_view_str("A-1");
+
+    (void)submit(PAYEE, VT_TX_INVOICE_CREATE,
+                 &(struct vt_tx_invoice_create){reference, dep, lot, DUE_MS});
+    return submit(PAYER, VT_TX_INVOICE_PAY,
+                  &(struct vt_tx_invoice_pay){
+                      at(PAYEE), reference, dep, lot, {asset, lot}});
+}
+
+static uint32_t pay_invoice(void)
+{
+    return pay_invoice_with(dep);
+}
+
+static uint32_t convert_for_invoice(void)
+{
+    return pay_invoice_with(vt_asset_token);
+}
+
+static uint32_t attach(void)
+{
+    h.asset = dep;
+    h.amount = LOT;
+    return invoke(PAYER, VT_INVOKE_CALL, 0, NULL, "['pay',3]");
+}
+
+/* The code in the error that the contract got last. */
+static uint32_t answer(void)
+{
+    const char *text = vt_buf_text(&h.answers);
+
+    for (uint32_t code = VT_TX_SENDER_FROZEN; vt_code_is_restriction(code);
+         code++) {
+        if (strstr(text, vt_tx_code_text(code)) != NULL ||
+            strstr(text, vt_tx_code_name(code)) != NULL) {
+            return code;
+        }
+    }
+    ck_assert_msg(strchr(text, '!') == NULL, "%s", text);
+    return VT_TX_DONE;
+}
+
+static const char *payout_to(const char *recipient)
+{
+    static char script[256];
+
+    (void)snprintf(script, sizeof script, "transfer [%s,%d,'%s']", recipient,
+                   LOT, dep_text);
+    return script;
+}
+
+static uint32_t pay_out(void)
+{
+    DONE(run(payout_to("$4")));
+    return answer();
+}
+
+static const char *sale(void)
+{
+    static char script[320];
+    char ledger[91];
+
+    (void)vt_address_format("vt", &vt_address_ledger, ledger);
+    (void)snprintf(script, sizeof script,
+                   "call ['%s',['order',0,'limit','sell','%s','BVC','%d',"
+                   "'1000000000000000000',0,0]]",
+                   ledger, dep_text, LOT);
+    return script;
+}
+
+static uint32_t till_sells(void)
+{
+    DONE(run(sale()));
+    return answer();
+}
+
+static const char *timer_script;
+
+/* Runs that one line, and fails as a contract does that catches no error. */
+static void tick(const struct vt_vm_host *host, struct vt_vm_frame *frame)
+{
+    const uint32_t operation = timer_script[0] == 'c' ? OP_CALL : OP_TRANSFER;
+    const char *request = expand(strchr(timer_script, '['));
+    struct vt_view reply;
+    uint32_t verdict;
+
+    ck_assert_int_eq(
+        host->request(frame, operation, vt_view_str(request), &verdict, &reply),
+        VT_OK);
+    if (verdict != VT_GOOD) {
+        (void)vt_buf_put(&h.answers, reply.ptr, reply.len);
+        (void)host->request(frame, OP_FAIL, vt_view_str(expand("['No','','']")),
+                            &verdict, &reply);
+    }
+}
+
+/* The second call sets no timer, because the first one has been kept. */
+static uint32_t wake(const char *script)
+{
+    timer_script = script;
+    if (h.raw == NULL) {
+        DONE(run("schedule [2000000,['tick',9],5000000]"));
+        h.raw = tick;
+        h.box.gap_ms = DUE_MS / 2;
+    }
+    idle();
+    return answer();
+}
+
+static uint32_t timer_pays(void)
+{
+    return wake(payout_to("$4"));
+}
+
+static uint32_t timer_sells(void)
+{
+    return wake(sale());
+}
+
+static uint32_t retire(void)
+{
+    return submit(ISSUER, VT_TX_MANAGE,
+                  &(struct vt_tx_manage){.act = VT_MANAGE_RETIRE,
+                                         .contract = at(TILL),
+                                         .asset = dep});
+}
+
+static void pay_the_dead(void)
+{
+    if (available(DEAD, &dep) == 0) {
+        DONE(run(payout_to("$B")));
+    }
+}
+
+static uint32_t award(void)
+{
+    const struct vt_tx_contract_award p = {at(TILL), at(DEAD), dep, lot,
+                                           at(PAYEE)};
+    const uint32_t code = submit(1, VT_TX_CONTRACT_AWARD, &p);
+
+    return code != VT_TX_DONE ? code : submit(2, VT_TX_CONTRACT_AWARD, &p);
+}
+
+/* ---- the table ----------------------------------------------------------- */
+
+enum column {
+    FREEZE_FROM,
+    FREEZE_TO,
+    DISALLOW_FROM,
+    DISALLOW_TO,
+    UNLISTED_TO,
+    PAUSE,
+    COLUMNS
+};
+
+#define NONE UINT32_MAX         /* This case cannot be set up. */
+#define ARRIVES VT_TX_DONE      /* but the recipient cannot spend it */
+#define GONE VT_TX_NO_LIQUIDITY /* The resting order has been cancelled. */
+#define S_FROZEN VT_TX_SENDER_FROZEN
+#define R_FROZEN VT_TX_RECIPIENT_FROZEN
+#define S_BARRED VT_TX_SENDER_NOT_ALLOWED
+#define R_BARRED VT_TX_RECIPIENT_NOT_ALLOWED
+#define PAUSED VT_TX_TRANSFERS_PAUSED
+#define USUAL                                                                  \
+    {                                                                          \
+        S_FROZEN, R_FROZEN, S_BARRED, R_BARRED, R_BARRED, PAUSED               \
+    }
+#define NO_RECIPIENT                                                           \
+    {                                                                          \
+        S_FROZEN, NONE, S_BARRED, NONE, NONE, PAUSED                           \
+    }
+#define BY_CONTRACT                                                            \
+    {                                                                          \
+        S_FROZEN, ARRIVES, S_BARRED, ARRIVES, R_BARRED, PAUSED                 \
+    }
+
+static const struct way {
+    uint32_t (*move)(void);
+    void (*prepare)(void); /* may be NULL */
+    enum party from, to;
+    uint32_t codes[COLUMNS];
+} ways[] = {{transfer, NULL, PAYER, PAYEE, USUAL},
+            {compound, NULL, PAYER, PAYEE, USUAL},
+            {sponsored, NULL, PAYER, PAYEE, USUAL},
+            {issue,
+             NULL,
+             NOBODY,
+             PAYEE,
+             {NONE, R_FROZEN, NONE, R_BARRED, R_BARRED, PAUSED}},
+            {burn, NULL, PAYER, NOBODY, NO_RECIPIENT},
+            {redeem, NULL, PAYER, NOBODY, NO_RECIPIENT},
+            {sell,
+             payee_bids,
+             PAYER,
+             PAYEE,
+             {S_FROZEN, GONE, S_BARRED, GONE, NONE, PAUSED}},
+            {buy,
+             payer_asks,
+             PAYER,
+             PAYEE,
+             {GONE, S_FROZEN, GONE, S_BARRED, S_BARRED, PAUSED}},
+            {convert, maker_asks, PAYER, PAYEE, USUAL},
+            {pay_invoice, NULL, PAYER, PAYEE, USUAL},
+            {convert_for_invoice, maker_asks, PAYER, PAYEE, USUAL},
+            {attach, NULL, PAYER, TILL, USUAL},
+            {pay_out, NULL, TILL, PAYEE, BY_CONTRACT},
+            {timer_pays, NULL, TILL, PAYEE, BY_CONTRACT},
+            {timer_sells, payee_bids, TILL, PAYEE, NO_RECIPIENT},
+            {till_sells, payee_bids, TILL, PAYEE, NO_RECIPIENT},
+            {retire,
+             NULL,
+             TILL,
+             ISSUER,
+             {S_FROZEN, R_FROZEN, S_BARRED, R_BARRED, NONE, PAUSED}},
+            {award, pay_the_dead, DEAD, PAYEE, USUAL}};
+
+struct snapshot {
+    uint64_t deposits[NOBODY + 1], tokens[NOBODY]; /* NOBODY has the supply. */
+};
+
+static struct snapshot snapshot(void)
+{
+    struct snapshot s = {.deposits[NOBODY] = supply()};
+
+    for (enum party party = ISSUER; party < NOBODY; party++) {
+        s.deposits[party] = funds(party, &dep);
+        s.tokens[party] = funds(party, &vt_asset_token);
+    }
+    return s;
+}
+
+static void check_case(const struct way *way, enum column column)
+{
+    static const enum vt_decision_kind stops[COLUMNS] = {
+        VT_DECISION_FREEZE,   VT_DECISION_FREEZE,   VT_DECISION_DISALLOW,
+        VT_DECISION_DISALLOW, VT_DECISION_DISALLOW, VT_DECISION_PAUSE};
+    static const enum vt_decision_kind lifts[COLUMNS] = {
+        VT_DECISION_UNFREEZE, VT_DECISION_UNFREEZE, VT_DECISION_ALLOW,
+        VT_DECISION_ALLOW,    VT_DECISION_ALLOW,    VT_DECISION_RESUME};
+    const enum party target = column == PAUSE ? ISSUER
+                              : column == FREEZE_FROM || column == DISALLOW_FROM
+                                  ? way->from
+                                  : way->to;
+    struct snapshot before;
+    struct snapshot after;
+
+    begin(column == UNLISTED_TO ? way->to : NOBODY);
+    if (way->prepare != NULL) {
+        way->prepare();
+    }
+    before = snapshot();
+    DONE(decide(ISSUER, stops[column], target));
+    EXPECT(way->move(), way->codes[column]);
+    after = snapshot();
+    if (way->codes[column] == ARRIVES) {
+        ck_assert_uint_ne(submit(PAYEE, VT_TX_ASSET_BURN,
+                                 &(struct vt_tx_asset_burn){dep, lot}),
+                          VT_TX_DONE);
+    } else {
+        ck_assert_mem_eq(&before, &after, sizeof before);
+        DONE(decide(ISSUER, lifts[column], target));
+        if (way->prepare != NULL) {
+            way->prepare();
+        }
+        DONE(way->move());
+    }
+    after = snapshot();
+    ck_assert_uint_eq(after.deposits[way->to],
+                      way->to == NOBODY
+                          ? before.deposits[NOBODY] - LOT
+                          : before.deposits[way->to] +
+                                (way->move == retire ? FUNDS : LOT));
+    harness_end();
+}
+
+START_TEST(a_control_stops_the_money_and_loses_none)
+{
+    for (enum column column = FREEZE_FROM; column < COLUMNS; column++) {
+        if (ways[_i].codes[column] != NONE) {
+            check_case(&ways[_i], column);
+        }
+    }
+}
+END_TEST
+
+/* ---- orders -------------------------------------------------------------- */
+
+static void fill_the_book(void)
+{
+    struct vt_tx_order p = order_of(VT_ORDER_LIMIT, VT_SIDE_SELL);
+
+    for (; p.id < VT_CONTROLLED_ORDERS_MAX; p.id++) {
+        add(VT_TX_ORDER, &p);
+        if (p.id % 32 == 31) {
+            DONE(send_actions(PAYER, NULL));
+        }
+    }
+    EXPECT(submit(PAYER, VT_TX_ORDER, &p), VT_TX_CONTROLLED_ORDERS_FULL);
+}
+
+START_TEST(the_orders_of_a_frozen_account_hide_no_others)
+{
+    begin(NOBODY);
+    fill_the_book();
+    maker_asks();
+    DONE(decide(ISSUER, VT_DECISION_FREEZE, PAYER));
+    ck_assert_uint_eq(available(PAYER, &dep), FUNDS);
+    EXPECT(order(PAYER, VT_ORDER_LIMIT, VT_SIDE_SELL), S_FROZEN);
+    EXPECT(order(PAYER, VT_ORDER_LIMIT, VT_SIDE_BUY), S_FROZEN);
+    DONE(buy());
+    ck_assert_uint_eq(funds(MAKER, &dep), FUNDS - LOT);
+    DONE(decide(ISSUER, VT_DECISION_UNFREEZE, PAYER));
+    fill_the_book();
+    harness_end();
+}
+END_TEST
+
+START_TEST(a_refund_arrives_during_a_pause)
+{
+    begin(NOBODY);
+    payer_asks();
+    DONE(decide(ISSUER, VT_DECISION_PAUSE, ISSUER));
+    DONE(submit(PAYER, VT_TX_ORDER_CANCEL, &(uint64_t){0}));
+    ck_assert_uint_eq(available(PAYER, &dep), FUNDS);
+    EXPECT(transfer(), PAUSED);
+    harness_end();
+}
+END_TEST
+
+START_TEST(a_clawback_cancels_only_the_orders_that_it_needs)
+{
+    const uint64_t held = (uint64_t)VT_CONTROLLED_ORDERS_MAX * LOT;
+
+    begin(NOBODY);
+    fill_the_book();
+    DONE(decide(ISSUER, VT_DECISION_PAUSE, ISSUER));
+    EXPECT(claw_back(ISSUER, PAYER, FUNDS + 1), VT_TX_NO_FUNDS);
+    ck_assert_uint_eq(available(PAYER, &dep), FUNDS - held);
+    DONE(claw_back(ISSUER, PAYER, FUNDS - held + 1));
+    ck_assert_uint_eq(available(PAYER, &dep), LOT - 1);
+    DONE(claw_back(ISSUER, PAYER, held - 1));
+    DONE(claw_back(ISSUER, TILL, FUNDS));
+    ck_assert_uint_eq(available(ISSUER, &dep), 2 * (uint64_t)FUNDS);
+    ck_assert_uint_eq(supply(), 4 * (uint64_t)FUNDS);
+    EXPECT(claw_back(ISSUER, DEAD, 1), VT_TX_NO_CLAWBACK_SOURCE);
+    harness_end();
+}
+END_TEST
+
+/* ---- the issuer ---------------------------------------------------------- */
+
+START_TEST(a_role_has_one_account_and_one_control)
+{
+    struct vt_tx_asset_assign role;
+
+    begin(NOBODY);
+    role = (struct vt_tx_asset_assign){dep, VT_CONTROL_FREEZE, at(OFFICER)};
+    EXPECT(submit(OFFICER, VT_TX_ASSET_ASSIGN, &role), VT_TX_NOT_ASSET_OWNER);
+    DONE(submit(ISSUER, VT_TX_ASSET_ASSIGN, &role));
+    EXPECT(decide(ISSUER, VT_DECISION_FREEZE, PAYER), VT_TX_NOT_CONTROLLER);
+    DONE(decide(OFFICER, VT_DECISION_FREEZE, PAYER));
+    EXPECT(decide(OFFICER, VT_DECISION_ALLOW, PAYER), VT_TX_NOT_CONTROLLER);
+    EXPECT(decide(OFFICER, VT_DECISION_PAUSE, PAYER), VT_TX_NOT_CONTROLLER);
+    EXPECT(claw_back(OFFICER, PAYER, 1), VT_TX_NOT_CONTROLLER);
+    EXPECT(renounce(OFFICER, VT_CONTROL_FREEZE), VT_TX_NOT_ASSET_OWNER);
+    harness_end();
+}
+END_TEST
+
+START_TEST(giving_up_a_control_lifts_it_for_good)
+{
+    begin(PAYEE);
+    DONE(decide(ISSUER, VT_DECISION_FREEZE, PAYER));
+    DONE(decide(ISSUER, VT_DECISION_PAUSE, ISSUER));
+    DONE(renounce(ISSUER, VT_CONTROL_PAUSE));
+    EXPECT(transfer(), S_FROZEN);
+    DONE(renounce(ISSUER, VT_CONTROL_FREEZE));
+    EXPECT(transfer(), R_BARRED);
+    DONE(renounce(ISSUER, VT_CONTROL_ALLOWLIST | VT_CONTROL_CLAWBACK));
+    DONE(transfer());
+    EXPECT(decide(ISSUER, VT_DECISION_FREEZE, PAYER), VT_TX_NO_CONTROL);
+    EXPECT(claw_back(ISSUER, PAYER, 1), VT_TX_NO_CONTROL);
+    EXPECT(renounce(ISSUER, VT_CONTROL_PAUSE), VT_TX_NO_CONTROL);
+    EXPECT(register_with(VT_CONTROLS_ALL), VT_TX_ASSET_EXISTS);
+    harness_end();
+}
+END_TEST
+
+START_TEST(the_issuer_changes_when_the_offer_is_accepted)
+{
+    struct vt_tx_asset_offer offer;
+
+    begin(NOBODY);
+    offer = (struct vt_tx_asset_offer){dep, at(OFFICER)};
+    DONE(submit(ISSUER, VT_TX_ASSET_OFFER, &offer));
+    DONE(submit(ISSUER, VT_TX_ASSET_OFFER,
+                &(struct vt_tx_asset_offer){.asset = dep}));
+    EXPECT(submit(OFFICER, VT_TX_ASSET_ACCEPT, &dep), VT_TX_NO_ASSET_OFFER);
+    DONE(submit(ISSUER, VT_TX_ASSET_OFFER, &offer));
+    EXPECT(issue_to(OFFICER, PAYEE, 1), VT_TX_NOT_ISSUER);
+    EXPECT(submit(PAYER, VT_TX_ASSET_ACCEPT, &dep), VT_TX_NO_ASSET_OFFER);
+    DONE(submit(OFFICER, VT_TX_ASSET_ACCEPT, &dep));
+    EXPECT(issue(), VT_TX_NOT_ISSUER);
+    EXPECT(claw_back(ISSUER, PAYER, 1), VT_TX_NOT_CONTROLLER);
+    DONE(issue_to(OFFICER, OFFICER, 1));
+    DONE(claw_back(OFFICER, PAYER, 1));
+    ck_assert_uint_eq(available(OFFICER, &dep), 2);
+    harness_end();
+}
+END_TEST
+
+START_TEST(only_version_3_has_controls_and_only_for_registered_assets)
+{
+    harness_begin();
+    EXPECT(register_with(VT_CONTROLS_ALL), VT_TX_UNKNOWN_KIND);
+    h.box.rules->version = 3;
+    dep = vt_asset_token;
+    EXPECT(burn(), VT_TX_NOT_BURNABLE);
+    EXPECT(decide(ISSUER, VT_DECISION_FREEZE, PAYER), VT_TX_NO_CONTROL);
+    harness_end();
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const tests[] = {
+        the_orders_of_a_frozen_account_hide_no_others,
+        a_refund_arrives_during_a_pause,
+        a_clawback_cancels_only_the_orders_that_it_needs,
+        a_role_has_one_account_and_one_control,
+        giving_up_a_control_lifts_it_for_good,
+        the_issuer_changes_when_the_offer_is_accepted,
+        only_version_3_has_controls_and_only_for_registered_assets};
+    Suite *suite = suite_create("controls of an asset");
+    TCase *table = tcase_create("table");
+
+    tcase_set_timeout(table, 60);
+    tcase_add_loop_test(table, a_control_stops_the_money_and_loses_none, 0,
+                        sizeof ways / sizeof *ways);
+    suite_add_tcase(suite, table);
+    VT_SUITE_ADD(suite, "rules", tests);
+    return vt_suite_run(suite);
+}
