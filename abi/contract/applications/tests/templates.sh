@@ -11,7 +11,7 @@ expect 0 vtchain app new --list --json
 same "$(json 'all(.title.zh and .title.en and .description.zh and .description.en)')" \
     true "both languages"
 templates=$(json '.[].name' | grep -vx -e auction -e lending)
-same "$(json 'length')" 9 "the number of templates"
+same "$(json 'length')" 10 "the number of templates"
 for name in $templates; do
     expect 0 vtchain app new "$name" --template "$name"
     run vtchain contract test "$name/contracts/$name" --json

@@ -104,6 +104,29 @@ static vt_status add_text(struct plan *p, const char *path, struct vt_buf *text)
     return status;
 }
 
+/* Follows the section of the contract. The symbol is the application's name, so
+ * that a publisher's tokens differ. */
+static void put_asset(const char *name, const char *controls,
+                      struct vt_buf *text)
+{
+    char symbol[VT_SYMBOL_MAX + 1] = "";
+
+    for (size_t len = 0; *name != '\0' && len < VT_SYMBOL_MAX; name++) {
+        if (*name != '-') {
+            symbol[len++] = (char)toupper((unsigned char)*name);
+        }
+    }
+    (void)vt_buf_printf(
+        text,
+        "; The symbol below stands for the asset's id.\n"
+        "init = %s\n\n"
+        "; The first publication registers it. Controls can be given up later, "
+        "but not added.\n"
+        "[asset]\nsymbol   = %s\ndecimals = 2\nsupply   = 1000000\n"
+        "controls = %s\n",
+        symbol, symbol, controls);
+}
+
 static vt_status add_manifest(struct plan *p, const char *name)
 {
     static const char *const drop[] = {NULL};
@@ -126,6 +149,9 @@ static vt_status add_manifest(struct plan *p, const char *name)
     if (!is_example) {
         (void)vt_buf_printf(&text, "\n[contract.%s]\npath = contracts/%s\n",
                             p->kind, p->kind);
+    }
+    if (vt_json_at(p->json, "controls") != NULL) {
+        put_asset(name, vt_json_text_or(p->json, "controls", ""), &text);
     }
     return add_text(p, VT_MANIFEST_FILE, &text);
 }

@@ -155,6 +155,13 @@ int vt_release_show_costs(struct vt_release *r, uint16_t kind,
     vt_json_begin(&b.json);
     vt_json_put_text(&b.json, "asset", r->target->rules->gas_name);
     vt_json_open_array(&b.json, "items");
+    if (r->asset.must_register) {
+        put_row(&b, "register the asset",
+                with_fees(&b, vt_amount_u64(r->prices.fees.asset), 1));
+    }
+    if (r->asset.must_issue) {
+        put_row(&b, "issue its supply", with_fees(&b, vt_amount_u64(0), 1));
+    }
     for (size_t i = 0; i < r->manifest.contract_count && code == 0; i++) {
         if (r->contracts[i].step != VT_CODE_KEEP) {
             code = add_contract(&b, &r->contracts[i]);

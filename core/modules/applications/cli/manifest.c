@@ -41,6 +41,17 @@ static const struct vt_setting hosting_keys[] = {
     KEY(copies, "copies", VT_T_UINT, 0, "0", "0..8", "The number of copies."),
     KEY(days, "days", VT_T_UINT, 0, "90", "1..36500", "The days of rent.")};
 
+#define ASSET_KEY(member, ...)                                                 \
+    VT_SETTING(struct vt_app_manifest, member, __VA_ARGS__, "0.3")
+static const struct vt_setting asset_keys[] = {
+    ASSET_KEY(symbol, "symbol", OPTIONAL, "The symbol of its asset."),
+    ASSET_KEY(asset_name, "name", OPTIONAL, "The display name."),
+    ASSET_KEY(decimals, "decimals", VT_T_UINT, 0, "2", "0..18",
+              "The decimal places."),
+    ASSET_KEY(supply, "supply", VT_T_STRING, 0, "0", NULL,
+              "What the publisher gets at first."),
+    ASSET_KEY(controls, "controls", OPTIONAL, "The issuer's controls.")};
+
 #define CONTRACT_KEY(member, ...)                                              \
     VT_SETTING(struct vt_manifest_contract, member, __VA_ARGS__, "0.2")
 static const struct vt_setting contract_keys[] = {
@@ -55,7 +66,8 @@ static const struct {
     struct vt_tab table;
 } sections[VT_MANIFEST_SECTIONS] = {{"application", VT_TAB(application_keys)},
                                     {"use_fee", VT_TAB(use_fee_keys)},
-                                    {"hosting", VT_TAB(hosting_keys)}};
+                                    {"hosting", VT_TAB(hosting_keys)},
+                                    {"asset", VT_TAB(asset_keys)}};
 
 static vt_status find_contract(struct vt_app_manifest *m, const char *section,
                                struct vt_options **out, struct vt_err *err)
@@ -104,10 +116,11 @@ static vt_status read_row(void *ctx, const char *section, const char *key,
     }
     return options != NULL
                ? vt_options_set(options, key, value, where, err)
-               : vt_err_set(err, VT_E_INVALID,
-                            "%s: unknown section [%.40s]; there are "
-                            "application, use_fee, hosting and contract.NAME",
-                            where, section);
+               : vt_err_set(
+                     err, VT_E_INVALID,
+                     "%s: unknown section [%.40s]; there are "
+                     "application, use_fee, hosting, asset and contract.NAME",
+                     where, section);
 }
 
 static const char *origin(const struct vt_options *options, const char *key)

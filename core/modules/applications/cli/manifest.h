@@ -10,7 +10,7 @@
 #include "modules/contracts/cli/script.h"
 
 #define VT_MANIFEST_FILE "app.ini"
-#define VT_MANIFEST_SECTIONS 3u /* besides those of the contracts */
+#define VT_MANIFEST_SECTIONS 4u /* besides those of the contracts */
 
 struct vt_manifest_contract {
     char name[VT_APP_NAME_MAX + 1];
@@ -29,6 +29,9 @@ struct vt_app_manifest {
     char exit_methods[VT_APP_EXITS_MAX + 1]; /* exit_list without spaces */
     /* [hosting] */
     uint64_t copies, days;
+    /* [asset]; the symbol is empty without one. */
+    char *symbol, *asset_name, *supply, *controls;
+    uint64_t decimals;
     struct vt_manifest_contract contracts[VT_APP_CONTRACTS_MAX];
     size_t contract_count;
     struct vt_options *sections[VT_MANIFEST_SECTIONS];

@@ -64,13 +64,12 @@ static int fail_as(struct vt_cli *cli, const struct vt_json *outcome)
                        "refused: %s", vt_json_text_or(outcome, "text", ""));
 }
 
-int vt_release_send(struct vt_target *t, const char *sender, uint16_t kind,
-                    struct vt_buf *payload)
+int vt_release_send_step(struct vt_target *t, const char *sender, uint16_t kind,
+                         struct vt_buf *payload)
 {
     SCOPED_JSON outcome = NULL;
     int code;
 
-    vt_cli_name_step(t->cli, VT_CLI_MAIN_STEP);
     code = payload->failed != VT_OK
                ? vt_cli_no_memory(t->cli)
                : t->ops->send(t, sender, kind, vt_buf_view(payload), &outcome);
@@ -78,6 +77,13 @@ int vt_release_send(struct vt_target *t, const char *sender, uint16_t kind,
         code = fail_as(t->cli, outcome);
     }
     return code;
+}
+
+int vt_release_send(struct vt_target *t, const char *sender, uint16_t kind,
+                    struct vt_buf *payload)
+{
+    vt_cli_name_step(t->cli, VT_CLI_MAIN_STEP);
+    return vt_release_send_step(t, sender, kind, payload);
 }
 
 /* ---- checks -------------------------------------------------------------- */
@@ -257,6 +263,7 @@ static int send_all(struct vt_release *r, struct vt_buf *payload)
     const uint64_t count = vt_json_u64_or(r->app, "application.versions", 0);
 
     if (vt_remote_unlock(r->target, r->sender) != 0 ||
+        vt_release_send_asset(r) != 0 ||
         vt_release_send_contracts(r, VT_CODE_DEPLOY) != 0 ||
         vt_release_pack(r) != 0 || store(r, "bundle", &r->bundle) != 0 ||
         store(r, "source", &r->source) != 0 ||
@@ -297,8 +304,8 @@ int vt_release_run(struct vt_release *r)
 
     if (vt_release_read_manifest(r->cli, r->dir, &r->manifest) != 0 ||
         read_chain(r) != 0 || check_rights(r) != 0 ||
-        vt_release_plan_contracts(r) != 0 || vt_release_pack(r) != 0 ||
-        find_version(r) != 0) {
+        vt_release_plan_asset(r) != 0 || vt_release_plan_contracts(r) != 0 ||
+        vt_release_pack(r) != 0 || find_version(r) != 0) {
         return r->cli->exit_code;
     }
     if (is_repeat) {

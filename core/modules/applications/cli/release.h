@@ -14,6 +14,7 @@
 #include "ledger/rules.h"
 #include "modules/applications/cli/lookup.h"
 #include "modules/applications/cli/manifest.h"
+#include "modules/bank/schema.h"
 #include "modules/contracts/cli/remote.h"
 #include "modules/hosting/cli/files.h"
 
@@ -39,6 +40,14 @@ struct vt_release_file {
     struct vt_hash id;
 };
 
+struct vt_release_asset {
+    struct vt_tx_asset_register_controlled terms;
+    struct vt_amount supply;
+    struct vt_hash id;
+    char id_text[2 * VT_HASH_LEN + 1];
+    int must_register, must_issue;
+};
+
 struct vt_release {
     /* The caller sets these, and zeroes the rest. */
     struct vt_cli *cli;
@@ -53,6 +62,7 @@ struct vt_release {
     struct vt_address owner;
     struct vt_amount use_fee;
     struct vt_release_contract contracts[VT_APP_CONTRACTS_MAX];
+    struct vt_release_asset asset;
     struct vt_release_file bundle, source;
     struct vt_json *costs; /* NULL if nothing had to be done */
     uint64_t number;       /* of the version; 0 until it is on the chain */
@@ -69,6 +79,13 @@ int vt_release_await_nonce(const struct vt_release *r, uint64_t *out);
 /* Sends a transaction that uses no gas, and fails if it has no effect. */
 int vt_release_send(struct vt_target *t, const char *sender, uint16_t kind,
                     struct vt_buf *payload);
+/* The same for one that is not the command's main transaction. */
+int vt_release_send_step(struct vt_target *t, const char *sender, uint16_t kind,
+                         struct vt_buf *payload);
+
+/* asset.c: the first also gives the contracts' arguments the asset's id. */
+int vt_release_plan_asset(struct vt_release *r);
+int vt_release_send_asset(struct vt_release *r);
 
 /* contracts.c: builds them, finds their addresses, and chooses their steps. */
 int vt_release_plan_contracts(struct vt_release *r);

@@ -66,6 +66,29 @@ rm copy/web/App.json
 truncate -s 65M copy/web/film.mp4
 refused_with "'web/film.mp4' is past a bundle's limit of 64 MiB" ''
 
+echo "== the token template is an asset with controls"
+expect 0 vtchain app new air-miles --template asset
+sed -i 's/^supply .*/supply = 1.234/' air-miles/app.ini
+refused 4 "[asset] supply" vtchain app publish air-miles
+sed -i 's/^supply .*/supply = 500/' air-miles/app.ini
+expect 0 vtchain app publish air-miles --request-id miles
+expect 0 vtchain contract ask air-miles/contracts/asset asset --json
+miles=$(json .result)
+signer="--key alice --keys $net/keys"
+holder=$(vtchain key address bob --keys "$net/keys")
+# shellcheck disable=SC2086
+{
+    expect 0 vtchain contract call air-miles/contracts/asset transfer "$holder" \
+        --value 120 --asset "$miles"
+    expect 0 vtchain asset clawback "$holder" 120 "$miles" --reason test $signer
+    expect 0 vtchain asset burn 500 "$miles" $signer
+}
+sed -i 's/^version .*/version = 1.0.1/' air-miles/app.ini
+expect 0 vtchain app upgrade air-miles
+expect 0 vtchain asset show "$miles" --json
+same "$(json '"\(.symbol) \(.supply) \(.controls | join(","))"')" \
+    "AIRMILES 0 freeze,clawback,pause" "the asset after an upgrade"
+
 echo "== a contract gets the address of another"
 rm copy/web/film.mp4
 cp -R copy/contracts/counter copy/contracts/second

@@ -1,0 +1,112 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * asset.c - registers and issues the asset that a manifest describes.
+ */
+#include "modules/applications/cli/release.h"
+
+#include "base/bytes.h"
+#include "base/typed.h"
+#include "base/utf8.h"
+#include "cli/hooks.h"
+#include "ledger/module.h"
+#include "modules/bank/bank.h"
+
+static int read_terms(struct vt_release *r)
+{
+    const struct vt_app_manifest *m = &r->manifest;
+    struct vt_tx_asset_register_controlled *p = &r->asset.terms;
+    struct vt_err err = VT_ERR_INIT;
+
+    p->symbol = vt_view_str(m->symbol);
+    p->name = m->asset_name[0] == '\0' ? p->symbol : vt_view_str(m->asset_name);
+    p->decimals = (uint8_t)m->decimals;
+    if (p->symbol.len > VT_SYMBOL_MAX || !vt_symbol_is_good(p->symbol) ||
+        p->name.len > VT_ASSET_NAME_MAX || !vt_utf8_is_plain(p->name)) {
+        return vt_cli_bad_input(r->cli,
+                                VT_MANIFEST_FILE
+                                ": [asset]: a symbol has 1 to %u of A-Z and "
+                                "0-9 and starts with a letter, and a name has "
+                                "up to %u bytes",
+                                VT_SYMBOL_MAX, VT_ASSET_NAME_MAX);
+    }
+    if (vt_typed_amount(m->supply, p->decimals, &r->asset.supply, &err) !=
+        VT_OK) {
+        return vt_cli_bad_input(r->cli, VT_MANIFEST_FILE ": [asset] supply: %s",
+                                err.text);
+    }
+    return m->controls[0] == '\0'
+               ? 0
+               : vt_cli_read_controls(&(struct vt_cli_form){.cli = r->cli},
+                                      m->controls, &p->controls);
+}
+
+static void replace_symbol(struct vt_release *r, struct vt_step *arguments)
+{
+    for (size_t i = 0; i < arguments->count; i++) {
+        if (strcmp(arguments->words[i], r->manifest.symbol) == 0) {
+            arguments->words[i] = r->asset.id_text;
+        }
+    }
+}
+
+/* A first publication may have stopped between the two transactions. Later, a
+ * supply of zero means that the holders have burned it. */
+int vt_release_plan_asset(struct vt_release *r)
+{
+    struct vt_release_asset *a = &r->asset;
+    SCOPED_JSON found = NULL;
+
+    if (r->manifest.symbol[0] == '\0' || read_terms(r) != 0) {
+        return r->cli->exit_code;
+    }
+    vt_asset_id(&r->owner, a->terms.symbol, &a->id);
+    vt_hex_encode(a->id.b, VT_HASH_LEN, a->id_text);
+    for (size_t i = 0; i < r->manifest.contract_count; i++) {
+        replace_symbol(r, &r->manifest.contracts[i].init);
+        replace_symbol(r, &r->manifest.contracts[i].migrate);
+    }
+    if (vt_cli_query(r->cli, "asset.get", &found, AS_HASH("asset", &a->id)) !=
+        0) {
+        if (strcmp(r->cli->code, "not_found") != 0) {
+            return r->cli->exit_code;
+        }
+        vt_cli_forget_error(r->cli);
+    } else if (vt_json_u64_or(r->app, "application.versions", 0) == 0) {
+        vt_cli_note(r->cli, "%s is registered already, and keeps its settings",
+                    r->manifest.symbol);
+    }
+    a->must_register = found == NULL;
+    a->must_issue = !vt_amount_is_zero(a->supply) &&
+                    (found == NULL ||
+                     (vt_json_u64_or(r->app, "application.versions", 0) == 0 &&
+                      vt_json_text_is(found, "supply", "0")));
+    return 0;
+}
+
+static int send_record(struct vt_release *r, uint16_t kind, const void *record)
+{
+    SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
+
+    (void)vt_record_encode(vt_tx_type_find(kind)->record, record, &payload);
+    return vt_release_send_step(r->target, r->sender, kind, &payload);
+}
+
+int vt_release_send_asset(struct vt_release *r)
+{
+    const struct vt_release_asset *a = &r->asset;
+    const struct vt_tx_asset_register plain = {.symbol = a->terms.symbol,
+                                               .name = a->terms.name,
+                                               .decimals = a->terms.decimals};
+    int code = 0;
+
+    if (a->must_register) {
+        code = a->terms.controls == 0
+                   ? send_record(r, VT_TX_ASSET_REGISTER, &plain)
+                   : send_record(r, VT_TX_ASSET_REGISTER_CONTROLLED, &a->terms);
+    }
+    return code != 0 || !a->must_issue
+               ? code
+               : send_record(
+                     r, VT_TX_ASSET_ISSUE,
+                     &(struct vt_tx_asset_issue){a->id, r->owner, a->supply});
+}
