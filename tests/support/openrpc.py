@@ -32,7 +32,7 @@ import jsonschema
 Json = dict[str, Any]
 NEEDS_FIXTURE = """subchain.ini subchain.join subchain.leave move.proof contract.get
 contract.check contract.ask events.ack events.forget events.seek exit.get
-exit.proofs""".split()
+exit.proofs move.prove_controls""".split()
 NEEDS_MARKET = ["exchange.ticker", "exchange.depth", "exchange.trades",
                 "exchange.quote"]
 NEEDS_PACKAGE = ["contract.package", "contract.simulate", "contract.storage",
@@ -177,6 +177,7 @@ def ask_recorded(node: Node, record: Path, address: str) -> Json:
     chains = {chain["name"]: chain["id"] for chain in node.results["chain.list"]}
     about = {"chain": "main", "id": chains["raft"]}
     height = node.call("move.proof", about | {"number": 0})["height"]
+    node.call("move.prove_controls", about)
     node.call("exit.proofs", about | {"address": address, "height": height})
     return samples
 

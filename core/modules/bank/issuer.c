@@ -99,7 +99,7 @@ static uint32_t control_of(enum vt_decision_kind act)
 {
     return act <= VT_DECISION_UNFREEZE   ? VT_CONTROL_FREEZE
            : act <= VT_DECISION_DISALLOW ? VT_CONTROL_ALLOWLIST
-                                            : VT_CONTROL_PAUSE;
+                                         : VT_CONTROL_PAUSE;
 }
 
 static void set_reason(char out[VT_CONTROL_REASON_MAX + 1], struct vt_view text)
@@ -196,11 +196,17 @@ static uint32_t load_own(struct vt_exec *x, const struct vt_tx *tx,
                          struct vt_asset_controls *out)
 {
     const uint32_t code = load(x, asset, out);
+    struct vt_asset entry;
 
-    return code != VT_TX_DONE                          ? code
-           : !vt_address_eq(&out->issuer, &tx->sender) ? VT_TX_NOT_ASSET_OWNER
-           : (out->controls & controls) != controls    ? VT_TX_NO_CONTROL
-                                                       : VT_TX_DONE;
+    if (code != VT_TX_DONE || !vt_address_eq(&out->issuer, &tx->sender)) {
+        return code != VT_TX_DONE ? code : VT_TX_NOT_ASSET_OWNER;
+    }
+    /* A copy follows its issuing chain, which would undo a change here. */
+    if (!vt_bank_asset(x, asset, &entry) || !vt_asset_is_home(asset, &entry)) {
+        return VT_TX_NOT_ISSUING_CHAIN;
+    }
+    return (out->controls & controls) == controls ? VT_TX_DONE
+                                                  : VT_TX_NO_CONTROL;
 }
 
 uint32_t vt_asset_assign_execute(struct vt_exec *x, const struct vt_tx *tx,

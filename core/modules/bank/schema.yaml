@@ -438,5 +438,6 @@ errors:
   not_controller: {code: 326, text: "the sender does not have the role of this control; see `vtchain asset show`"}
   not_asset_owner: {code: 327, text: "only the asset's issuer may do this; see `vtchain asset show`"}
   no_asset_offer: {code: 328, text: "the asset has not been offered to the sender; its issuer must first run `vtchain asset transfer-ownership`"}
+  not_issuing_chain: {code: 344, text: "an asset's controls, roles and issuer change only on the chain that issues it; name that one with --chain"}
   not_burnable: {code: 329, text: "only an asset that an account has registered on this chain can be burned or redeemed here; move it to its own chain first"}
   no_clawback_source: {code: 330, text: "a clawback cannot take from the issuer, from an escrow or from an undelivered payment; name the holder's account"}

@@ -6,6 +6,7 @@
 
 #include "modules/governance/recovery.h"
 #include "modules/moves/attesters.h"
+#include "modules/moves/copies.h"
 #include "modules/moves/exit_rules.h"
 #include "modules/moves/route.h"
 
@@ -136,9 +137,13 @@ static uint32_t check_claim(struct vt_exec *x, const struct vt_tx_move *p,
                             struct vt_moved *moved)
 {
     struct vt_moved_arrived arrived;
+    uint32_t code;
 
+    /* Older rules cannot enforce controls, and never knew this flag. */
     if (vt_moved_claimed(&there->state, &x->block.chain_id, p, moved) !=
-        VT_OK) {
+            VT_OK ||
+        ((moved->flags & VT_MOVED_CONTROLLED) != 0 &&
+         x->rules->version < VT_RULES_CONTROLS)) {
         return VT_TX_BAD_PROOF;
     }
     if ((moved->flags & VT_MOVED_RETURNED) != 0 ||
@@ -148,9 +153,14 @@ static uint32_t check_claim(struct vt_exec *x, const struct vt_tx_move *p,
     if (x->block.time_ms > (int64_t)moved->until_ms) {
         return VT_TX_MOVE_LATE;
     }
-    return vt_exec_check_recipient(x, &moved->to) == VT_TX_DONE
-               ? vt_move_route_check_claim(x, p, moved)
-               : VT_TX_MOVE_UNDELIVERABLE;
+    if (vt_exec_check_recipient(x, &moved->to) != VT_TX_DONE) {
+        return VT_TX_MOVE_UNDELIVERABLE;
+    }
+    code = (moved->flags & VT_MOVED_HOME) != 0
+               ? VT_TX_DONE
+               : vt_move_route_check_source(x, &p->chain);
+    return code != VT_TX_DONE ? code
+                              : vt_copy_check_arrival(x, &p->chain, moved);
 }
 
 /* A transfer that is missing from a state after its deadline never arrives. */
@@ -201,6 +211,7 @@ uint32_t vt_move_check(struct vt_exec *x, const struct vt_tx *tx,
                        const struct vt_tx_move *p, struct vt_moved *moved)
 {
     struct attesters attesters;
+    uint32_t code;
 
     if (vt_hash_eq(&p->chain, &x->block.chain_id)) {
         return VT_TX_BAD_PAYLOAD;
@@ -230,7 +241,10 @@ uint32_t vt_move_check(struct vt_exec *x, const struct vt_tx *tx,
         return VT_TX_MOVE_ROUTE;
     }
     if (p->act == VT_MOVE_SEND || p->act == VT_MOVE_SHOW) {
-        return find_attesters(x, &p->chain, &attesters);
+        code = find_attesters(x, &p->chain, &attesters);
+        return code == VT_TX_DONE && p->act == VT_MOVE_SEND
+                   ? vt_copy_check_send(x, &tx->sender, p)
+                   : code;
     }
     if (p->act == VT_MOVE_VOUCH) {
         return check_vouch(x, tx, p);

@@ -11,6 +11,7 @@
 #include "ledger/hold.h"
 #include "ledger/missing.h"
 #include "modules/bank/bank.h"
+#include "modules/moves/copies.h"
 #include "modules/moves/exit_rules.h"
 
 /* Whether nobody can spend here for this account of the subchain. An address of
@@ -32,7 +33,9 @@ static int is_released(struct vt_exec *x, const struct vt_hash *chain,
     return total.is_released;
 }
 
+/* `root` is the exit root, or NULL for a release. */
 static uint32_t check_escrow(struct vt_exec *x, const struct vt_tx_exit *p,
+                             const struct vt_hash *root,
                              struct vt_amount amount)
 {
     struct vt_address escrow;
@@ -40,7 +43,7 @@ static uint32_t check_escrow(struct vt_exec *x, const struct vt_tx_exit *p,
     vt_moved_escrow(&p->chain, &escrow);
     return vt_amount_cmp(vt_bank_balance(x, &escrow, &p->asset), amount) < 0
                ? VT_TX_NO_FUNDS
-               : VT_TX_DONE;
+               : vt_copy_check_exit(x, p, root);
 }
 
 /* ---- transfers that were under way --------------------------------------- */
@@ -68,8 +71,8 @@ int vt_exit_settles_move(struct vt_exec *x, const struct vt_tx_move *p)
 }
 
 /* The subchain can no longer refund it, so its deadline does not apply, and the
- * sender is paid here if the recipient could never spend it. Returns
- * VT_TX_EXIT_KEYLESS, with the transfer, if neither could. */
+ * sender is paid here if the recipient could never spend it or may not get it.
+ * Returns VT_TX_EXIT_KEYLESS, with the transfer, if the sender cannot spend. */
 static uint32_t check_withdrawal(struct vt_exec *x, const struct vt_tx_move *p,
                                  const struct vt_exit_root *root,
                                  struct vt_moved *moved)
@@ -87,10 +90,17 @@ static uint32_t check_withdrawal(struct vt_exec *x, const struct vt_tx_move *p,
         return VT_TX_EXIT_RELEASED;
     }
     if (vt_exec_check_recipient(x, &moved->to) == VT_TX_DONE) {
-        return VT_TX_DONE;
+        const uint32_t code = vt_copy_check_arrival(x, &p->chain, moved);
+
+        if (code != VT_TX_RECIPIENT_NOT_ALLOWED &&
+            code != VT_TX_SENDER_FROZEN) {
+            return code;
+        }
     }
     moved->to = moved->sender;
-    return is_keyless(x, &moved->sender) ? VT_TX_EXIT_KEYLESS : VT_TX_DONE;
+    return is_keyless(x, &moved->sender)
+               ? VT_TX_EXIT_KEYLESS
+               : vt_copy_check_arrival(x, &p->chain, moved);
 }
 
 /* Gives the claim that the award replaces, and the transfer to its recipient.
@@ -114,7 +124,9 @@ static uint32_t prepare_award(struct vt_exec *x, const struct vt_tx_exit *p,
         return code == VT_TX_DONE ? VT_TX_EXIT_HAS_KEY : code;
     }
     moved->to = p->to;
-    return vt_exec_check_recipient(x, &p->to);
+    code = vt_exec_check_recipient(x, &p->to);
+    return code != VT_TX_DONE ? code
+                              : vt_copy_check_arrival(x, &p->chain, moved);
 }
 
 uint32_t vt_exit_check_award_move(struct vt_exec *x, const struct vt_tx_exit *p)
@@ -250,8 +262,9 @@ uint32_t vt_exit_check_claim(struct vt_exec *x, const struct vt_tx_exit *p,
     if (needs_award && vt_exec_check_recipient(x, &p->to) != VT_TX_DONE) {
         return VT_TX_DEAD_RECIPIENT;
     }
-    return is_released(x, &p->chain, &p->asset) ? VT_TX_EXIT_RELEASED
-                                                : check_escrow(x, p, *out);
+    return is_released(x, &p->chain, &p->asset)
+               ? VT_TX_EXIT_RELEASED
+               : check_escrow(x, p, &root.state, *out);
 }
 
 uint32_t vt_exit_pay(struct vt_exec *x, const struct vt_tx_exit *p,
@@ -285,7 +298,7 @@ uint32_t vt_exit_check_release(struct vt_exec *x, const struct vt_tx_exit *p)
     }
     return vt_exec_check_recipient(x, &p->to) != VT_TX_DONE
                ? VT_TX_DEAD_RECIPIENT
-               : check_escrow(x, p, p->amount);
+               : check_escrow(x, p, NULL, p->amount);
 }
 
 uint32_t vt_exit_release(struct vt_exec *x, const struct vt_tx_exit *p)

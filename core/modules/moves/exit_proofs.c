@@ -23,26 +23,34 @@ struct page {
     vt_status status;
 };
 
-static void open_claim(struct page *page, const char *kind,
-                       enum vt_ledger_kind ledger, const struct vt_hash *key)
+static void put_proof(struct page *page, const char *name,
+                      enum vt_ledger_kind ledger, const struct vt_hash *key)
 {
     struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
     const vt_status status = vt_state_prove(page->d.state, ledger, key, &proof);
 
     page->status = page->status == VT_OK ? status : page->status;
     page->proof_count++;
+    vt_describe_hex(&page->d, name, vt_buf_view(&proof));
+    vt_buf_fini(&proof);
+}
+
+static void open_claim(struct page *page, const char *kind,
+                       enum vt_ledger_kind ledger, const struct vt_hash *key)
+{
     vt_json_open_object(page->d.json, NULL);
     vt_describe_name(&page->d, "kind", kind);
-    vt_describe_hex(&page->d, "proof", vt_buf_view(&proof));
-    vt_buf_fini(&proof);
+    put_proof(page, "proof", ledger, key);
 }
 
 static void put_hold(struct page *page, const struct vt_hash *key,
                      const struct vt_hold *hold)
 {
     const struct vt_describe *d = &page->d;
+    struct vt_asset_controls controls;
     struct vt_asset_origin origin;
     struct vt_asset asset;
+    struct vt_hash holder;
 
     if (!vt_address_eq(&hold->beneficiary, &page->query->owner) ||
         vt_asset_origin_get(d->state, &hold->asset, &origin) != VT_OK ||
@@ -51,6 +59,10 @@ static void put_hold(struct page *page, const struct vt_hash *key,
     }
     (void)vt_asset_get(d->state, &hold->asset, &asset);
     open_claim(page, hold->kind->name, VT_LEDGER_ASSET, key);
+    if (vt_asset_controls_get(d->state, &hold->asset, &controls) == VT_OK) {
+        vt_asset_holder_key(&hold->asset, &hold->beneficiary, &holder);
+        put_proof(page, "holder_proof", VT_LEDGER_LOG, &holder);
+    }
     vt_describe_hash(d, "entry", *key);
     vt_describe_hash(d, "asset", origin.asset);
     vt_describe_decimal(d, "amount", hold->amount, asset.decimals);

@@ -7,11 +7,10 @@
 #include "base/bytes.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/check.h"
+#include "modules/moves/copies.h"
 #include "modules/moves/exit_rules.h"
 #include "modules/moves/route.h"
 #include "modules/subchains/subchains.h"
-
-#include <stdio.h>
 
 void vt_moved_asset(const struct vt_hash *chain, const struct vt_hash *asset,
                     struct vt_hash *out)
@@ -62,19 +61,10 @@ int vt_block_asks_vouch(const struct vt_block *block,
 static uint32_t mint(struct vt_exec *x, const struct vt_hash *chain,
                      const struct vt_moved *m, const struct vt_address *to)
 {
-    const struct vt_asset_origin origin = {*chain, m->asset};
-    struct vt_asset asset = {.decimals = m->decimals};
     struct vt_hash id;
 
-    vt_moved_asset(chain, &m->asset, &id);
-    vt_moved_escrow(chain, &asset.issuer);
-    memcpy(asset.symbol, m->symbol.ptr, m->symbol.len);
-    (void)snprintf(asset.name, sizeof asset.name,
-                   VT_MOVED_NAME "%02x%02x%02x%02x", chain->b[0], chain->b[1],
-                   chain->b[2], chain->b[3]);
-    if (vt_bank_register(x, &id, &asset) == VT_TX_DONE) {
-        vt_asset_origin_save(x->store, &id, &origin);
-    }
+    vt_copy_register(x, &(struct vt_asset_origin){*chain, m->asset}, m->symbol,
+                     m->decimals, &id);
     return vt_bank_mint(x, to, &id, m->amount, VT_CAUSE(MOVE));
 }
 
@@ -125,6 +115,8 @@ static uint32_t send_out(struct vt_exec *x, const struct vt_tx *tx,
                vt_hash_eq(&origin.chain, &p->chain)) {
         m.flags = VT_MOVED_HOME;
         m.asset = origin.asset;
+    } else if (vt_copy_needs_controls(x, &p->asset)) {
+        m.flags = VT_MOVED_CONTROLLED;
     }
     m.symbol = vt_view_str(asset.symbol);
     m.decimals = asset.decimals;

@@ -11,6 +11,7 @@
 /* Bits of vt_moved.flags. */
 #define VT_MOVED_RETURNED 1u
 #define VT_MOVED_HOME 2u
+#define VT_MOVED_CONTROLLED 4u
 /* A minted asset is named so, with the start of its chain's id. */
 #define VT_MOVED_NAME "from chain "
 

@@ -53,13 +53,10 @@ uint32_t vt_move_route_check_send(struct vt_exec *x, const struct vt_tx_move *p)
     return vt_hash_eq(&origin.chain, &p->chain) ? VT_TX_DONE : VT_TX_MOVE_ROUTE;
 }
 
-uint32_t vt_move_route_check_claim(struct vt_exec *x,
-                                   const struct vt_tx_move *p,
-                                   const struct vt_moved *moved)
+uint32_t vt_move_route_check_source(struct vt_exec *x,
+                                    const struct vt_hash *chain)
 {
-    return has_routes(x) && (moved->flags & VT_MOVED_HOME) == 0
-               ? check_parent(x, &p->chain)
-               : VT_TX_DONE;
+    return has_routes(x) ? check_parent(x, chain) : VT_TX_DONE;
 }
 
 /* ---- the free second leg ------------------------------------------------- */

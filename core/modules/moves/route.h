@@ -15,9 +15,9 @@
 
 uint32_t vt_move_route_check_send(struct vt_exec *x,
                                   const struct vt_tx_move *p);
-uint32_t vt_move_route_check_claim(struct vt_exec *x,
-                                   const struct vt_tx_move *p,
-                                   const struct vt_moved *moved);
+/* Whether this chain may take copies of the assets of that one. */
+uint32_t vt_move_route_check_source(struct vt_exec *x,
+                                    const struct vt_hash *chain);
 
 /* A transfer to the sender's own account on a main chain earns one send of that
  * asset without a fee. So the way through the parent needs no gas there. */

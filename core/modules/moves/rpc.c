@@ -37,6 +37,9 @@ static void put_moved(const struct vt_describe *d, const struct vt_hash *chain,
     vt_describe_number(d, "until_ms", moved->until_ms);
     vt_describe_bool(d, "home", (moved->flags & VT_MOVED_HOME) != 0);
     vt_describe_bool(d, "returned", (moved->flags & VT_MOVED_RETURNED) != 0);
+    if ((moved->flags & VT_MOVED_CONTROLLED) != 0) {
+        vt_describe_bool(d, "controlled", 1);
+    }
     vt_json_close(d->json);
 }
 
@@ -69,30 +72,63 @@ void vt_compute_move_get(struct vt_answer *a, const struct vt_args *args)
     }
 }
 
-void vt_compute_move_proof(struct vt_answer *a, const struct vt_args *args)
+struct wanted_proof {
+    const char *name;
+    enum vt_ledger_kind ledger;
+    struct vt_hash key;
+};
+
+/* Against the newest state that was shown to other chains. */
+static void put_proofs(struct vt_answer *a, const struct vt_args *args,
+                       const struct wanted_proof *wanted, size_t count)
 {
-    struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
     uint64_t height = 0;
     struct vt_state *attested = vt_chain_shown(args->chain->chain, &height);
-    struct vt_hash key;
+    vt_status status = VT_OK;
 
-    if (args->arrived) {
-        vt_moved_arrived_key(&args->id, args->number, &key);
-    } else {
-        vt_moved_key(&args->id, args->number, &key);
-    }
     if (attested == NULL) {
         vt_answer_fail(a, VT_RPC_NOT_FOUND,
                        "no state was attested to other chains since this node "
                        "started; `vtchain move finish` requests one");
-    } else if (vt_state_prove(attested, VT_LEDGER_LOG, &key, &proof) != VT_OK) {
-        vt_answer_fail(a, VT_RPC_INTERNAL, "the proof cannot be built");
-    } else {
-        vt_describe_number(&a->d, "height", height);
-        vt_describe_hex(&a->d, "proof", vt_buf_view(&proof));
+        return;
     }
-    vt_buf_fini(&proof);
+    vt_describe_number(&a->d, "height", height);
+    for (size_t i = 0; i < count && status == VT_OK; i++) {
+        struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
+
+        status =
+            vt_state_prove(attested, wanted[i].ledger, &wanted[i].key, &proof);
+        vt_describe_hex(&a->d, wanted[i].name, vt_buf_view(&proof));
+        vt_buf_fini(&proof);
+    }
+    if (status != VT_OK) {
+        vt_answer_fail(a, VT_RPC_INTERNAL, "the proof cannot be built");
+    }
     vt_state_unref(attested);
+}
+
+void vt_compute_move_proof(struct vt_answer *a, const struct vt_args *args)
+{
+    struct wanted_proof wanted = {.name = "proof", .ledger = VT_LEDGER_LOG};
+
+    if (args->arrived) {
+        vt_moved_arrived_key(&args->id, args->number, &wanted.key);
+    } else {
+        vt_moved_key(&args->id, args->number, &wanted.key);
+    }
+    put_proofs(a, args, &wanted, 1);
+}
+
+void vt_compute_move_prove_controls(struct vt_answer *a,
+                                    const struct vt_args *args)
+{
+    struct wanted_proof wanted[] = {
+        {.name = "asset_proof", .ledger = VT_LEDGER_ASSET},
+        {.name = "controls_proof", .ledger = VT_LEDGER_LOG}};
+
+    vt_asset_key(&args->id, &wanted[0].key);
+    vt_asset_controls_key(&args->id, &wanted[1].key);
+    put_proofs(a, args, wanted, sizeof wanted / sizeof *wanted);
 }
 
 /* ---- exits --------------------------------------------------------------- */

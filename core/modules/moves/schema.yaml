@@ -6,6 +6,7 @@ help: >-
   proof against that state completes the transfer (`claim`) or refunds an expired one (`return`).
   Those validators could steal at most what is locked for their own chain. The burn rate does not apply.
   An asset from another chain has the id H("VTC/movedasset/1", chain id, id there).
+  From rule version 3, an asset with controls arrives only where `controls_sync` has proven them.
   From rule version 3, a subchain that closes or dies has an exit on its main chain.
   From rule version 3 a subchain exchanges assets only with its parent, so an asset has one id on each chain.
   Its validators name the parent, and the issuers of what the parent passes on, in attestations of height 1 whose
@@ -52,6 +53,19 @@ transactions:
       number: {type: u64, when: [claim, return], help: The number of the transfer.}
       proof: {type: bytes, when: [claim, return], max: VT_MOVE_PROOF_MAX, json: false, history: arrival, value: p, help: A state proof against that root.}
       proof_bytes: {type: derived, when: [claim, return], format: number, value: p->proof.len, help: Its size.}
+  controls_sync:
+    help: >-
+      Register or update the controls, roles and issuer of an asset that comes from another chain, by proofs against an
+      attested state of that chain. Anybody may send it, and one that changes something is free.
+    kind: 150
+    since: 3
+    hooks: [admit, waive_fee]
+    fields:
+      chain: {type: hash, help: The id of the other chain.}
+      asset: {type: hash, help: The id of the asset there.}
+      height: {type: u64, help: An attested height of that chain.}
+      asset_proof: {type: bytes, max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of the asset's entry.}
+      controls_proof: {type: bytes, max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of its controls.}
   succession:
     help: >-
       A validator's vote that its subchain has reached an epoch. It takes effect with a quorum of the validators that
@@ -108,6 +122,7 @@ transactions:
       until_ms: {type: u64, when: [cancel, extend], help: The present deadline of the request.}
       number: {type: u64, when: [award_move], help: The number of the withdrawal.}
       proof: {type: bytes, when: [claim, award, award_move], max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of that entry against the exit root.}
+      holder_proof: {type: bytes, when: [claim, award], max: VT_MOVE_PROOF_MAX, json: false, help: "If the asset can be frozen, a proof of the owner's `asset_holder` entry against the exit root, or of its absence."}
       to: {type: address, when: [award, award_move, release], history: address, help: The recipient.}
 
 state:
@@ -142,7 +157,7 @@ state:
     domain: VTC/moved/1
     key: {chain: hash, number: u64}
     fields:
-      flags: {type: u8, max: 3, help: The sum of 1 if it was refunded and 2 if the destination issues the asset.}
+      flags: {type: u8, max: 7, help: "The sum of 1 if it was refunded, 2 if the destination issues the asset, and from rule version 3, 4 if the destination must have its controls."}
       sender: {type: address, help: The sender.}
       to: {type: address, format: remote_address, help: The recipient.}
       asset: {type: hash, help: The id of the asset on the chain that issues it.}
@@ -208,6 +223,13 @@ state:
     fields:
       chain: {type: hash, help: The id of the issuing chain.}
       asset: {type: hash, help: The id of the asset there.}
+  controls_synced:
+    help: The time of the other chain's state from which an asset has its controls.
+    since: 3
+    tag: 220
+    domain: VTC/controlssynced/1
+    key: {asset: hash}
+    like: counter
   transit:
     help: How many sends of an asset an account may make without a fee, one for each transfer to itself that arrived on this main chain.
     since: 3
@@ -348,6 +370,7 @@ api:
           issued?: bool True if this chain issues the asset of a withdrawal.
           amount?: decimal The amount.
           proof: hex The state proof.
+          holder_proof?: hex For a balance or a hold of an asset with controls, the proof of whether the account is frozen.
         next: hex|null The value of `after` for the next page; null on the last.
     move.list:
       help: Lists the cross-chain transfers to the chain `id`, by default the newest 1000.
@@ -361,6 +384,7 @@ api:
         number until_ms: number The number of the transfer and its deadline.
         sender to: address The sender, and the recipient on the other chain.
         home returned: bool Whether the other chain issues the asset, and whether the transfer was refunded.
+        controlled?: bool True if it can arrive only where the asset's controls are proven.
     move.get:
       help: Returns the status of an incoming transfer from the chain `id`.
       compute: state
@@ -375,8 +399,19 @@ api:
       result:
         height: number The latest height that this chain's validators attest on other chains.
         proof: hex The state proof.
+    move.prove_controls:
+      help: Proves the asset `id` and its controls, for a `controls_sync` on another chain.
+      params: id
+      compute: chain
+      result:
+        height: number As in `move.proof`.
+        asset_proof controls_proof: hex The state proofs.
 
 errors:
+  controls_missing: {code: 340, text: "the asset has controls that this chain does not know yet; `vtchain move finish` proves them"}
+  controls_outdated: {code: 341, text: this chain has the asset's controls from that state or a later one}
+  controls_from_copy: {code: 342, text: "that chain has the asset from this one; run `vtchain asset sync`, which starts at the issuing chain"}
+  exit_frozen: {code: 343, text: "the account was frozen on the subchain; the claim is paid once the issuer has also frozen it here with `vtchain asset freeze`"}
   move_undeliverable: {code: 237, text: "the recipient has no key and no contract, or is a retired contract; after the transfer's deadline, `vtchain move finish` refunds it"}
   not_member: {code: 60, text: only a chain's validators may attest to its state}
   vouched: {code: 61, text: sender has already attested this height or a higher one}

@@ -20,15 +20,22 @@ int vt_cli_is_for_each(const struct vt_cli *cli)
            strchr(vt_cli_text(cli, "chain"), ',') != NULL;
 }
 
+struct work {
+    const char *list;
+    int (*run)(struct vt_cli *cli, void *ctx);
+    void *ctx;
+};
+
 /* What became of it on one chain, as a row. */
-static int run_on(struct vt_cli *cli, const char *name, struct vt_json_maker *m)
+static int run_on(struct vt_cli *cli, const struct work *work, const char *name,
+                  struct vt_json_maker *m)
 {
     struct vt_cli_each each = {.chain = name};
     int code;
 
     cli->each = &each;
-    cli->code[0] = '\0';
-    code = vt_cli_run(cli);
+    vt_cli_forget_error(cli);
+    code = work->run(cli, work->ctx);
     if (code == VT_EXIT_OK && each.answer != NULL) {
         vt_json_put(m, NULL, each.answer);
     } else {
@@ -46,24 +53,25 @@ static int run_on(struct vt_cli *cli, const char *name, struct vt_json_maker *m)
 }
 
 /* One after the other: no chain waits for another one. */
-static void run_all(struct vt_cli *cli, struct vt_json_maker *m,
-                    uint32_t *refused, uint32_t *count)
+static void run_all(struct vt_cli *cli, const struct work *work,
+                    struct vt_json_maker *m, uint32_t *refused, uint32_t *count)
 {
-    const char *list = vt_cli_text(cli, "chain");
+    const char *list = work->list;
     int is_json = cli->json;
     char name[NAME_MAX_BYTES];
 
     cli->json = 1;
     vt_json_open_array(m, "chains");
     while (vt_item_copy(&list, name, sizeof name) > 0) {
-        *refused += run_on(cli, name, m) != VT_EXIT_OK;
+        *refused += run_on(cli, work, name, m) != VT_EXIT_OK;
         ++*count;
     }
     vt_json_close(m);
     cli->json = is_json;
 }
 
-int vt_cli_run_for_each(struct vt_cli *cli)
+int vt_cli_run_on_chains(struct vt_cli *cli, const char *list,
+                         int (*run)(struct vt_cli *cli, void *ctx), void *ctx)
 {
     static const struct vt_column columns[] = {{"CHAIN", "chain", 0},
                                                {"STAGE", "stage", 0},
@@ -76,7 +84,7 @@ int vt_cli_run_for_each(struct vt_cli *cli)
     uint32_t count = 0;
 
     vt_json_begin(&m);
-    run_all(cli, &m, &refused, &count);
+    run_all(cli, &(struct work){list, run, ctx}, &m, &refused, &count);
     if (vt_json_end(&m, &made) != VT_OK) {
         return vt_cli_no_memory(cli);
     }
@@ -96,4 +104,16 @@ int vt_cli_run_for_each(struct vt_cli *cli)
         cli, VT_EXIT_FAILED, "refused_by_some",
         "%u of %u chains rejected the transaction; the others accepted it",
         (unsigned)refused, (unsigned)count);
+}
+
+static int run_command(struct vt_cli *cli, void *ctx)
+{
+    (void)ctx;
+    return vt_cli_run(cli);
+}
+
+int vt_cli_run_for_each(struct vt_cli *cli)
+{
+    return vt_cli_run_on_chains(cli, vt_cli_text(cli, "chain"), run_command,
+                                NULL);
 }

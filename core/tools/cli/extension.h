@@ -11,7 +11,7 @@
 #include "cli/cli.h"
 
 #define VT_CLI_EXTENSIONS_MAX 16u
-#define VT_CLI_EXTENSION_OPTIONS_MAX 2u
+#define VT_CLI_EXTENSION_OPTIONS_MAX 10u
 
 struct vt_devnet;
 struct vt_devnet_child;
@@ -54,6 +54,11 @@ struct vt_cli_extension {
      * it would strand funds. An error does not stop the command. */
     int (*warn_of_loss)(struct vt_cli *cli, const char *chain,
                         const struct vt_tx *tx);
+
+    /* For vt_cli_send: may send the record in its own way, and then sets
+     * *is_sent. */
+    int (*send)(struct vt_cli *cli, uint16_t kind, const void *record,
+                int *is_sent);
 
     /* For `backup restore`: returns 1 if the chain holds outside funds. */
     int (*has_custody)(const struct vt_state *state);

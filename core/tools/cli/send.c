@@ -4,6 +4,7 @@
  */
 #include "cli/send.h"
 
+#include "cli/extension.h"
 #include "ledger/module.h"
 
 int vt_cli_send_as(struct vt_cli *cli, struct vt_cli_send send,
@@ -23,6 +24,16 @@ int vt_cli_send_as(struct vt_cli *cli, struct vt_cli_send send,
 
 int vt_cli_send(struct vt_cli *cli, uint16_t kind, const void *record)
 {
+    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+        const struct vt_cli_extension *e = vt_cli_extensions[i];
+        int is_sent = 0;
+        const int code =
+            e->send == NULL ? 0 : e->send(cli, kind, record, &is_sent);
+
+        if (code != 0 || is_sent) {
+            return code;
+        }
+    }
     return vt_cli_send_as(cli, (struct vt_cli_send){.kind = kind}, record);
 }
 

@@ -12,7 +12,8 @@
 /* Works as vt_cli_tx_send_as. A NULL send.chain is the command's chain. */
 int vt_cli_send_as(struct vt_cli *cli, struct vt_cli_send send,
                    const void *record);
-/* Works as vt_cli_tx_send. */
+/* Works as vt_cli_tx_send, unless a module's `send` (extension.h) takes over.
+ */
 int vt_cli_send(struct vt_cli *cli, uint16_t kind, const void *record);
 /* Works as vt_cli_step. */
 int vt_cli_send_step(struct vt_cli *cli, struct vt_cli_key *key, uint16_t kind,

@@ -6,6 +6,7 @@
 #include "cli/commands.h"
 #include "cli/send.h"
 #include "cli/table.h"
+#include "modules/bank/schema.h"
 #include "modules/moves/cli/exit_source.h"
 #include "modules/moves/moves.h"
 
@@ -17,6 +18,7 @@ struct claimer {
     struct vt_tx_exit terms; /* all but the asset, the entry and the proof */
     struct vt_json_maker rows;
     char rival[128]; /* who was paid before, in place of an award's recipient */
+    uint32_t held;   /* the first refusal by an asset's controls, or 0 */
 };
 
 static int read_proofs(struct vt_cli *cli, const struct claimer *c,
@@ -180,22 +182,44 @@ static int settle(struct vt_cli *cli, struct claimer *c,
     const char *kind = vt_json_text_or(claim, "kind", "");
     const int is_move = vt_json_at(claim, "number") != NULL;
     SCOPED_BUF proof = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
+    SCOPED_BUF holder = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
     struct vt_err err = VT_ERR_INIT;
     struct vt_tx_exit p = c->terms;
 
     if (vt_json_get_hex(claim, "proof", &proof, &err) != VT_OK ||
+        (vt_json_at(claim, "holder_proof") != NULL &&
+         vt_json_get_hex(claim, "holder_proof", &holder, &err) != VT_OK) ||
         (!is_move &&
          (vt_json_get_hash(claim, "entry", &p.entry, &err) != VT_OK ||
           vt_json_get_hash(claim, "asset", &p.asset, &err) != VT_OK))) {
         return vt_cli_bad_input(cli, "a proof is damaged: %s", err.text);
     }
     p.proof = vt_buf_view(&proof);
+    p.holder_proof = vt_buf_view(&holder);
     if (is_move) {
         return p.act == VT_EXIT_AWARD && strcmp(kind, "withdrawal") == 0
                    ? award_move(cli, c, claim, p.proof)
                    : settle_move(cli, c, kind, claim, p.proof);
     }
     return settle_entry(cli, c, kind, claim, &p);
+}
+
+/* The controls of one asset must not keep an account from its other funds. */
+static int pass_over_controls(struct vt_cli *cli, struct claimer *c, int code)
+{
+    static const uint32_t refusals[] = {
+        VT_TX_SENDER_FROZEN, VT_TX_RECIPIENT_NOT_ALLOWED,
+        VT_TX_TRANSFERS_PAUSED, VT_TX_EXIT_FROZEN, VT_TX_CONTROLS_MISSING};
+
+    for (size_t i = 0; code != 0 && i < sizeof refusals / sizeof *refusals;
+         i++) {
+        if (strcmp(cli->code, vt_tx_code_name(refusals[i])) == 0) {
+            c->held = c->held == 0 ? refusals[i] : c->held;
+            vt_cli_forget_error(cli);
+            return 0;
+        }
+    }
+    return code;
 }
 
 static int settle_all(struct vt_cli *cli, struct claimer *c,
@@ -221,7 +245,14 @@ static int settle_all(struct vt_cli *cli, struct claimer *c,
         }
     }
     VT_JSON_FOR (claim, claims) {
-        code = code != 0 ? code : settle(cli, c, claim);
+        code = code != 0 ? code
+                         : pass_over_controls(cli, c, settle(cli, c, claim));
+    }
+    if (code == 0 && c->held != 0) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, vt_tx_code_name(c->held),
+                           "some funds stay locked, and the others were "
+                           "claimed: %s",
+                           vt_tx_code_text(c->held));
     }
     if (code == 0 && c->rival[0] != '\0') {
         return vt_cli_fail(cli, VT_EXIT_FAILED, "exit_paid",

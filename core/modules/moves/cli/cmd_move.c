@@ -11,6 +11,7 @@
 #include "cli/send.h"
 #include "cli/table.h"
 #include "cli/tx.h"
+#include "modules/moves/cli/copies.h"
 #include "modules/moves/cli/journey.h"
 #include "modules/moves/cli/legs.h"
 #include "modules/moves/moves.h"
@@ -271,6 +272,7 @@ static int vt_cmd_move_send(struct vt_cli *cli)
     if (!vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_MOVE, &first) &&
         (vt_cli_move_check_recipient(cli, j.to, &p.to) != 0 ||
          vt_cli_move_check_open(cli, &legs) != 0 ||
+         vt_cli_move_check_controls(cli, &legs, &p.to) != 0 ||
          vt_cli_move_check_attesters(cli, &legs.at[legs.count - 1]) != 0)) {
         return cli->exit_code;
     }

@@ -8,6 +8,7 @@
 #include "cli/commands.h"
 #include "cli/node.h"
 #include "cli/table.h"
+#include "modules/moves/cli/copies.h"
 #include "modules/moves/moves.h"
 #include "net/loop.h"
 
@@ -112,6 +113,17 @@ static int show(struct vt_cli *cli, const struct vt_journey *j, int is_there)
     return say(cli, is_there ? j->to : j->from, &p);
 }
 
+int vt_journey_ask_attestation(struct vt_cli *cli, const struct vt_journey *j)
+{
+    return show(cli, j, 0);
+}
+
+int vt_journey_is_attested(struct vt_cli *cli, const struct vt_journey *j,
+                           uint64_t height, int *out)
+{
+    return ask_flag(cli, j, 1, height, "vouched", out);
+}
+
 /* The last step, with a proof of one chain's state on the other, once members
  * vouch for it there. */
 static int carry_proof(struct vt_cli *cli, struct vt_journey *j, int is_back)
@@ -176,6 +188,10 @@ static int look(struct vt_cli *cli, struct vt_journey *j, const char **out)
         code = vt_cli_bad_answer(cli, "move.list", &err);
     }
     *out = is_over ? "returned" : NULL;
+    if (vt_json_bool_or(row, "controlled", 0) && vt_hash_is_zero(&j->asset)) {
+        j->needs_controls =
+            vt_json_get_hash(row, "asset", &j->asset, NULL) == VT_OK;
+    }
     vt_json_free(rows);
     return code;
 }
@@ -185,13 +201,21 @@ static int step(struct vt_cli *cli, struct vt_journey *j)
 {
     int is_back = (uint64_t)vt_clock_wall_ms() > j->until_ms;
     int *has_asked = is_back ? &j->has_asked_to : &j->has_asked_from;
-    int code;
+    int code = 0;
 
     if (is_back && !*has_asked) { /* a block later than its time */
         *has_asked = 1;
         return show(cli, j, 1);
     }
-    code = carry_proof(cli, j, is_back);
+    if (j->needs_controls && !is_back) {
+        int is_done = 0;
+
+        code = vt_cli_controls_carry(cli, j, &is_done);
+        j->needs_controls = !is_done;
+    }
+    if (is_back || !j->needs_controls) {
+        code = carry_proof(cli, j, is_back);
+    }
     if (code != 0 && strcmp(cli->code, "not_found") == 0 && !*has_asked) {
         *has_asked = 1; /* the node was started since */
         return show(cli, j, is_back);
@@ -332,7 +356,7 @@ int vt_journey_finish(struct vt_cli *cli, struct vt_journey *j, int must_arrive)
 
     j->is_sent |= code == 0;
     while (code == 0 && end == NULL && vt_clock_mono_ns() < end_ns) {
-        cli->code[0] = '\0';
+        vt_cli_forget_error(cli);
         code = step(cli, j);
         vt_sleep_ms(LOOK_MS);
         if (code == 0) {

@@ -24,6 +24,8 @@ struct vt_journey {
     int has_asked_from, has_asked_to; /* for the members' word */
     const struct vt_cargo *cargo;     /* NULL in `move finish` */
     int is_sent;                      /* The amount has left `from`. */
+    struct vt_hash asset;             /* its id on `from`, if it has controls */
+    int needs_controls;               /* They may differ on `to`. */
     /* For a route of several legs: */
     const char *start; /* the first chain, once this leg begins elsewhere */
     const struct vt_address *sender;
@@ -42,6 +44,11 @@ int vt_journey_open(struct vt_cli *cli, struct vt_journey *j);
  * has paid that number already, because the source was rolled back. */
 int vt_journey_is_number_used(struct vt_cli *cli, struct vt_journey *j,
                               int *out);
+/* Asks the validators to attest the state of `from` on `to`, and tells whether
+ * they have done so for a height. */
+int vt_journey_ask_attestation(struct vt_cli *cli, const struct vt_journey *j);
+int vt_journey_is_attested(struct vt_cli *cli, const struct vt_journey *j,
+                           uint64_t height, int *out);
 /* Works until the transfer has arrived or is refunded, for up to --timeout, and
  * prints the outcome of a last leg. With `must_arrive`, a refund is a failure.
  */

@@ -88,6 +88,24 @@ static void add_due(const struct census *s, const struct vt_lsim_due *due)
     vt_buf_fini(&proof);
 }
 
+static void add_holder(const struct census *s, const struct vt_hash *voucher,
+                       struct vt_lsim_due *due)
+{
+    struct vt_buf proof = VT_BUF_INIT(VT_LSIM_PROOF_MAX);
+    struct vt_asset_holder holder;
+    struct vt_hash key;
+
+    due->was_frozen =
+        vt_asset_holder_get(s->root, voucher, &due->owner, &holder) == VT_OK &&
+        holder.is_frozen;
+    vt_asset_holder_key(voucher, &due->owner, &key);
+    if (vt_state_prove(s->root, VT_LEDGER_LOG, &key, &proof) == VT_OK) {
+        due->holder_proof_len = proof.len;
+        memcpy(due->holder_proof, proof.data, proof.len);
+    }
+    vt_buf_fini(&proof);
+}
+
 static void add_holds(const struct census *s, const struct vt_hash *key,
                       struct vt_view value, const struct vt_address *owner)
 {
@@ -101,10 +119,13 @@ static void add_holds(const struct census *s, const struct vt_hash *key,
 
         if (a != NULL && a->origin != NULL &&
             vt_address_eq(&h->beneficiary, owner)) {
-            add_due(s, &(struct vt_lsim_due){.entry = *key,
-                                             .amount = h->amount.lo,
-                                             .owner = *owner,
-                                             .asset = a->origin});
+            struct vt_lsim_due due = {.entry = *key,
+                                      .amount = h->amount.lo,
+                                      .owner = *owner,
+                                      .asset = a->origin};
+
+            add_holder(s, &h->asset, &due);
+            add_due(s, &due);
         }
     }
 }
@@ -141,6 +162,7 @@ static void add_moves(const struct census *s, enum vt_lsim_due_kind kind)
             (is_deposit ? vt_moved_arrived_key : vt_moved_key)(
                 &s->chain->parent->id, due.number, &due.entry);
             due.owner = is_deposit ? m.sender : m.to;
+            due.sender = m.sender;
             due.amount = m.amount.lo;
             due.asset = vt_lsim_find_asset(
                 (m.flags & VT_MOVED_HOME) != 0 ? to : from, &m.asset);

@@ -23,11 +23,13 @@ struct vt_lsim_due {
     struct vt_hash entry;
     uint64_t number, amount;
     struct vt_address owner;
+    struct vt_address sender; /* of a transfer */
+    int was_frozen;           /* The exit root has its owner as frozen. */
     const struct vt_lsim_asset *asset; /* on the chain that issues it */
     int is_paid;
     int needs_release; /* The claims for its asset have ended. */
-    size_t proof_len;
-    uint8_t proof[VT_LSIM_PROOF_MAX];
+    size_t proof_len, holder_proof_len;
+    uint8_t proof[VT_LSIM_PROOF_MAX], holder_proof[VT_LSIM_PROOF_MAX];
 };
 
 struct vt_lsim_exit {

@@ -6,7 +6,7 @@
 #include "modules/bank/bank.h"
 
 #include "modules/moves/exit.h"
-#include "modules/moves/sim/exit.h"
+#include "modules/moves/sim/model.h"
 
 #include <inttypes.h>
 
@@ -28,13 +28,15 @@ static void claim(struct vt_lsim_chain *c, const struct vt_lsim_due *due,
         .height = vt_lsim_exit_of(c)->height,
         .number = due->number,
         .proof = proof};
-    struct vt_tx_exit p = {.act = VT_EXIT_CLAIM,
-                           .chain = c->id,
-                           .owner = thief != NULL ? *thief : due->owner,
-                           .asset = due->asset->id,
-                           .entry = due->entry,
-                           .proof = proof,
-                           .to = c->actors[VT_CAROL]};
+    struct vt_tx_exit p = {
+        .act = VT_EXIT_CLAIM,
+        .chain = c->id,
+        .owner = thief != NULL ? *thief : due->owner,
+        .asset = due->asset->id,
+        .entry = due->entry,
+        .proof = proof,
+        .holder_proof = vt_view_of(due->holder_proof, due->holder_proof_len),
+        .to = c->actors[VT_CAROL]};
 
     if (due->kind != VT_DUE_ENTRY) {
         vt_lsim_post(c->parent, VT_GRACE, VT_TX_MOVE, &move);
@@ -245,8 +247,26 @@ static void predict_exit(struct vt_lsim_chain *c, const struct vt_tx *tx,
                           c->parent, tx,
                           vt_lsim_text(c, "award %s %td", c->name,
                                        due - vt_lsim_exit_of(c)->dues)))) {
-        pay(c, due, is_award ? &p->to : &p->owner);
+        const struct vt_address *to = is_award ? &p->to : &p->owner;
+
+        vt_lsim_check_arrival(c->parent, &p->asset, &p->owner, to,
+                              due->was_frozen);
+        pay(c, due, to);
     }
+}
+
+/* A withdrawal that the controls keep from its recipient goes to its sender. */
+static void pay_move(struct vt_lsim_chain *c, struct vt_lsim_due *due)
+{
+    const struct vt_hash *asset = &due->asset->id;
+    const struct vt_address *to = &due->owner;
+
+    if (due->kind == VT_DUE_WITHDRAWAL && due->asset->chain != c &&
+        !vt_lsim_may_arrive(c->parent, asset, &due->sender, to, 0)) {
+        to = &due->sender;
+        vt_lsim_check_arrival(c->parent, asset, to, to, 0);
+    }
+    pay(c, due, to);
 }
 
 int vt_lsim_exit_predict(struct vt_lsim_chain *parent,
@@ -270,7 +290,7 @@ int vt_lsim_exit_predict(struct vt_lsim_chain *parent,
                                          .number = move->number});
 
             if (due != NULL) {
-                pay(c, due, &due->owner);
+                pay_move(c, due);
             }
             return 1;
         }

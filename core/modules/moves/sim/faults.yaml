@@ -21,3 +21,8 @@ claim-after-release:
   old: total.is_released = 1;
   new: ""
   workload: +move-in,+close-subchain,+release-exit
+arrival-ignores-allowlist:
+  file: copies.c
+  old: if (recipient.is_barred) {
+  new: if (0) {
+  workload: +register-controlled,+move-controlled

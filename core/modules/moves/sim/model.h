@@ -6,6 +6,7 @@
 #ifndef VT_MODULES_MOVES_SIM_MODEL_H
 #define VT_MODULES_MOVES_SIM_MODEL_H
 
+#include "modules/moves/schema.h"
 #include "modules/moves/sim/exit.h"
 
 #define VT_LSIM_MOVES_MAX 512u /* from one chain */
@@ -16,6 +17,7 @@ struct vt_lsim_move {
     struct vt_address sender, to;
     const struct vt_lsim_asset *asset; /* on the chain that it leaves */
     int is_open;
+    int is_controlled; /* when it was sent */
 };
 
 struct vt_lsim_moves {
@@ -28,7 +30,24 @@ struct vt_lsim_moves {
 };
 
 struct vt_lsim_moves *vt_lsim_moves_of(struct vt_lsim_chain *c);
-/* steps.c: the part's `drain`. */
+/* steps.c: the part's `drain`, and relaying. The last returns as vt_lsim_send.
+ */
 void vt_lsim_moves_drain(struct vt_lsim_chain *c);
+void vt_lsim_claim_sent(struct vt_lsim_chain *from, struct vt_lsim_chain *to);
+uint32_t vt_lsim_relay_controls(struct vt_lsim_chain *from,
+                                struct vt_lsim_chain *to,
+                                const struct vt_hash *asset);
+
+/* copies.c. Whether the controls of this chain let funds come from another one,
+ * where `from` may have been frozen. The second makes that an invariant. */
+int vt_lsim_may_arrive(struct vt_lsim_chain *c, const struct vt_hash *asset,
+                       const struct vt_address *from,
+                       const struct vt_address *to, int was_frozen);
+void vt_lsim_check_arrival(struct vt_lsim_chain *c, const struct vt_hash *asset,
+                           const struct vt_address *from,
+                           const struct vt_address *to, int was_frozen);
+void vt_lsim_predict_sync(struct vt_lsim_chain *c,
+                          const struct vt_tx_controls_sync *p);
+void vt_lsim_copies_drain(struct vt_lsim_chain *c);
 
 #endif

@@ -5,6 +5,7 @@
  */
 #include "modules/bank/bank.h"
 
+#include "modules/bank/sim/part.h"
 #include "modules/moves/moves.h"
 #include "modules/moves/origin.h"
 #include "modules/moves/sim/model.h"
@@ -70,6 +71,7 @@ static void predict_send(struct vt_lsim_chain *c, struct vt_lsim_chain *other,
     for (uint32_t i = 0; i < m->count; i++) {
         v.number += m->moves[i].to_chain == other;
     }
+    v.is_controlled = vt_bank_sim_asset(c, &p->asset)->controls != 0;
     m->moves[m->count++] = v;
     vt_lsim_book(c, &v.sender, goes_home(&v) ? NULL : &escrow, &p->asset,
                  v.amount);
@@ -105,10 +107,17 @@ static void predict_arrival(struct vt_lsim_chain *c,
                           c->name);
     }
     if (goes_home(v)) {
+        vt_lsim_check_arrival(c, &v->asset->origin->id, &v->sender, &v->to, 0);
         vt_lsim_book(c, &escrow, &v->to, &v->asset->origin->id, v->amount);
         return;
     }
     vt_moved_arrived_load(c->store, &v->asset->chain->id, v->number, &arrived);
+    if (v->is_controlled && vt_lsim_find_asset(c, &arrived.asset) == NULL) {
+        vt_lsim_violation(c,
+                          "control ignored: %s reached %s before its controls",
+                          v->asset->name, c->name);
+    }
+    vt_lsim_check_arrival(c, &arrived.asset, &v->sender, &v->to, 0);
     vt_lsim_add_asset(c, &arrived.asset, v->asset->name, v->asset);
     vt_lsim_book(c, NULL, &v->to, &arrived.asset, v->amount);
 }
@@ -142,6 +151,9 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     struct vt_lsim_chain *other = NULL;
     const struct vt_lsim_move *v;
 
+    if (o->kind == VT_TX_CONTROLS_SYNC) {
+        vt_lsim_predict_sync(c, o->payload);
+    }
     if (vt_lsim_exit_predict(c, o)) {
         return;
     }

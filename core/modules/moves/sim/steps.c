@@ -5,6 +5,7 @@
  */
 #include "modules/moves/moves.h"
 
+#include "modules/bank/schema.h"
 #include "modules/moves/origin.h"
 #include "modules/moves/sim/model.h"
 #include "sim/parts.h"
@@ -121,6 +122,43 @@ static void claim_all(struct vt_lsim_chain *from, struct vt_lsim_chain *to,
         }
         vt_lsim_settle(to);
     }
+}
+
+void vt_lsim_claim_sent(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
+{
+    claim_all(from, to, 1);
+}
+
+uint32_t vt_lsim_relay_controls(struct vt_lsim_chain *from,
+                                struct vt_lsim_chain *to,
+                                const struct vt_hash *asset)
+{
+    const struct need n = {.from = from, .to = to, .height = from->height + 1};
+    struct vt_tx_controls_sync p = {.chain = from->id, .asset = *asset};
+    struct vt_buf controls = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
+    struct vt_buf entry = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
+    uint32_t code = VT_LSIM_NO_OUTCOME;
+    struct vt_state *state;
+    struct vt_hash key;
+
+    if (to->is_closed) {
+        return code;
+    }
+    ask_for_attestation(&n);
+    if (await_attestation(&n) &&
+        (state = attested_state(&n, &p.height)) != NULL) {
+        vt_asset_key(asset, &key);
+        (void)vt_state_prove(state, VT_LEDGER_ASSET, &key, &entry);
+        vt_asset_controls_key(asset, &key);
+        (void)vt_state_prove(state, VT_LEDGER_LOG, &key, &controls);
+        vt_state_unref(state);
+        p.asset_proof = vt_buf_view(&entry);
+        p.controls_proof = vt_buf_view(&controls);
+        code = vt_lsim_send(to, VT_GRACE, VT_TX_CONTROLS_SYNC, &p);
+    }
+    vt_buf_fini(&controls);
+    vt_buf_fini(&entry);
+    return code;
 }
 
 /* Asks for the refund of every open move, also before its deadline. */
@@ -373,6 +411,7 @@ static void drain_towards(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
 void vt_lsim_moves_drain(struct vt_lsim_chain *c)
 {
     if (c->parent != NULL) {
+        vt_lsim_copies_drain(c);
         drain_towards(c->parent, c);
         drain_towards(c, c->parent);
     } else {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * exit_fixture.h - the ledgers and the steps of check_exit.c.
+ * exit_fixture.h - the ledgers and the steps of the tests of exits and copies.
  */
 #ifndef VT_MODULES_MOVES_TESTS_EXIT_FIXTURE_H
 #define VT_MODULES_MOVES_TESTS_EXIT_FIXTURE_H
@@ -44,8 +44,8 @@ static uint64_t now_ms;
 /* ---- blocks -------------------------------------------------------------- */
 
 /* Without a record the block is empty. The fee is zero. */
-static uint32_t send(struct ledger *l, enum person who, uint16_t kind,
-                     const void *record)
+static inline uint32_t send(struct ledger *l, enum person who, uint16_t kind,
+                            const void *record)
 {
     static const uint64_t weight = 1;
     const struct vt_exec_block block = {.chain_id = l->id,
@@ -91,18 +91,18 @@ static uint32_t send(struct ledger *l, enum person who, uint16_t kind,
 
 #define ck_done(call) ck_assert_uint_eq(call, VT_TX_DONE)
 
-static void pass(uint64_t ms)
+static inline void pass(uint64_t ms)
 {
     now_ms += ms;
     (void)send(&parent, ALICE, 0, NULL);
 }
 
-static struct ledger *other(const struct ledger *l)
+static inline struct ledger *other(const struct ledger *l)
 {
     return l == &parent ? &gold : &parent;
 }
 
-static void set_rules(struct ledger *l, uint32_t version, unsigned fee)
+static inline void set_rules(struct ledger *l, uint32_t version, unsigned fee)
 {
     struct vt_err err = VT_ERR_INIT;
     char alice[91];
@@ -129,7 +129,7 @@ static void set_rules(struct ledger *l, uint32_t version, unsigned fee)
                   "%s", err.text);
 }
 
-static void register_gold(void)
+static inline void register_gold(void)
 {
     const struct vt_switch_member member = {vt_view_str("n1"),
                                             vt_view_of(keys[VALIDATOR], 32), 1};
@@ -151,7 +151,7 @@ static void register_gold(void)
 }
 
 /* The subchain keeps version 2, because an exit needs nothing of its rules. */
-static void begin(void)
+static inline void begin(void)
 {
     struct vt_err err = VT_ERR_INIT;
 
@@ -171,7 +171,7 @@ static void begin(void)
     register_gold();
 }
 
-static void end_ledger(struct ledger *l)
+static inline void end_ledger(struct ledger *l)
 {
     ck_assert_ptr_null(vt_ledger_violation(l->rules, l->state));
     vt_state_unref(l->state);
@@ -180,7 +180,7 @@ static void end_ledger(struct ledger *l)
     vt_chain_config_free(l->config);
 }
 
-static void end(void)
+static inline void end(void)
 {
     end_ledger(&parent);
     end_ledger(&gold);
@@ -188,8 +188,9 @@ static void end(void)
 
 /* ---- steps --------------------------------------------------------------- */
 
-static uint32_t move(struct ledger *from, enum person sender, enum person to,
-                     const struct vt_hash *asset, uint64_t amount)
+static inline uint32_t move(struct ledger *from, enum person sender,
+                            enum person to, const struct vt_hash *asset,
+                            uint64_t amount)
 {
     return send(from, sender, VT_TX_MOVE,
                 &(struct vt_tx_move){.act = VT_MOVE_SEND,
@@ -201,7 +202,7 @@ static uint32_t move(struct ledger *from, enum person sender, enum person to,
 }
 
 /* Attests a new block of this ledger on the other. */
-static uint32_t attest(struct ledger *l)
+static inline uint32_t attest(struct ledger *l)
 {
     struct vt_tx_move p = {.act = VT_MOVE_VOUCH, .chain = l->id};
     uint32_t code;
@@ -220,7 +221,8 @@ static uint32_t attest(struct ledger *l)
 }
 
 /* Claims or returns on this ledger, with a proof of the other. */
-static uint32_t relay(struct ledger *l, enum vt_move_act act, uint64_t number)
+static inline uint32_t relay(struct ledger *l, enum vt_move_act act,
+                             uint64_t number)
 {
     struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
     struct vt_tx_move p = {.act = act,
@@ -242,14 +244,14 @@ static uint32_t relay(struct ledger *l, enum vt_move_act act, uint64_t number)
 }
 
 /* The first transfer gives Bob 300 on the subchain. */
-static void deposit(void)
+static inline void deposit(void)
 {
     ck_done(move(&parent, ALICE, BOB, &vt_asset_token, 300));
     ck_done(attest(&parent));
     ck_done(relay(&gold, VT_MOVE_CLAIM, 0));
 }
 
-static void bob_pays(const struct vt_address *to, uint64_t amount)
+static inline void bob_pays(const struct vt_address *to, uint64_t amount)
 {
     ck_done(send(&gold, BOB, VT_TX_TRANSFER,
                  &(struct vt_tx_transfer){.to = *to,
@@ -257,22 +259,23 @@ static void bob_pays(const struct vt_address *to, uint64_t amount)
                                           .amount = vt_amount_u64(amount)}));
 }
 
-static uint32_t archive(void)
+static inline uint32_t archive(void)
 {
     return send(&parent, ALICE, VT_TX_SUBCHAIN,
                 &(struct vt_tx_subchain){.act = VT_SUBCHAIN_ARCHIVE,
                                          .name = vt_view_str("gold")});
 }
 
-static uint32_t act(enum person who, enum vt_exit_act what)
+static inline uint32_t act(enum person who, enum vt_exit_act what)
 {
     return send(&parent, who, VT_TX_EXIT,
                 &(struct vt_tx_exit){.act = what, .chain = gold.id});
 }
 
 /* Presents the balance of `holder` in this state as that of p.owner. */
-static uint32_t present(enum person who, const struct vt_state *state,
-                        const struct vt_address *holder, struct vt_tx_exit p)
+static inline uint32_t present(enum person who, const struct vt_state *state,
+                               const struct vt_address *holder,
+                               struct vt_tx_exit p)
 {
     struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
     uint32_t code;
@@ -286,14 +289,14 @@ static uint32_t present(enum person who, const struct vt_state *state,
     return code;
 }
 
-static uint32_t claim(enum person owner)
+static inline uint32_t claim(enum person owner)
 {
     return present(
         CAROL, gold.attested, &people[owner],
         (struct vt_tx_exit){.act = VT_EXIT_CLAIM, .owner = people[owner]});
 }
 
-static uint32_t phase(void)
+static inline uint32_t phase(void)
 {
     struct vt_exit_status status;
 
@@ -301,14 +304,14 @@ static uint32_t phase(void)
     return status.phase;
 }
 
-static void let_die(void)
+static inline void let_die(void)
 {
     ck_done(act(CAROL, VT_EXIT_REQUEST));
     pass(CHALLENGE_MS);
     ck_assert_uint_eq(phase(), VT_EXIT_CLOSED);
 }
 
-static int is_archived(void)
+static inline int is_archived(void)
 {
     struct vt_subchain s;
 
@@ -316,8 +319,8 @@ static int is_archived(void)
     return s.is_archived;
 }
 
-static uint64_t balance(const struct vt_address *owner,
-                        const struct vt_hash *asset)
+static inline uint64_t balance(const struct vt_address *owner,
+                               const struct vt_hash *asset)
 {
     struct vt_amount amount;
 
@@ -325,12 +328,12 @@ static uint64_t balance(const struct vt_address *owner,
     return amount.lo;
 }
 
-static uint64_t tokens(enum person who)
+static inline uint64_t tokens(enum person who)
 {
     return balance(&people[who], &vt_asset_token);
 }
 
-static uint64_t locked(void)
+static inline uint64_t locked(void)
 {
     struct vt_address escrow;
 
@@ -338,8 +341,8 @@ static uint64_t locked(void)
     return balance(&escrow, &vt_asset_token);
 }
 
-static uint32_t award_move(enum person who, uint64_t number,
-                           const struct vt_address *to)
+static inline uint32_t award_move(enum person who, uint64_t number,
+                                  const struct vt_address *to)
 {
     struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
     struct vt_tx_exit p = {.act = VT_EXIT_AWARD_MOVE,
@@ -357,14 +360,15 @@ static uint32_t award_move(enum person who, uint64_t number,
     return code;
 }
 
-static uint32_t defer(enum person who, enum vt_exit_act what, uint64_t until_ms)
+static inline uint32_t defer(enum person who, enum vt_exit_act what,
+                             uint64_t until_ms)
 {
     return send(&parent, who, VT_TX_EXIT,
                 &(struct vt_tx_exit){
                     .act = what, .chain = gold.id, .until_ms = until_ms});
 }
 
-static int64_t closes_ms(void)
+static inline int64_t closes_ms(void)
 {
     struct vt_exit_demand demand;
 
@@ -372,8 +376,8 @@ static int64_t closes_ms(void)
     return demand.closes_ms;
 }
 
-static uint32_t release(struct ledger *l, enum person who, enum person to,
-                        uint64_t amount)
+static inline uint32_t release(struct ledger *l, enum person who,
+                               enum person to, uint64_t amount)
 {
     return send(l, who, VT_TX_EXIT,
                 &(struct vt_tx_exit){.act = VT_EXIT_RELEASE,
@@ -385,8 +389,8 @@ static uint32_t release(struct ledger *l, enum person who, enum person to,
 /* Sends the validator's succession or a governor's appointment. With a height,
  * it names epoch 1, which a recovery began there. `found` has what the governor
  * says about the attested states. */
-static uint32_t name_epoch_with(enum person who, uint64_t recovered_at,
-                                struct vt_tx_appointment found)
+static inline uint32_t name_epoch_with(enum person who, uint64_t recovered_at,
+                                       struct vt_tx_appointment found)
 {
     const struct vt_switch_member member = {vt_view_str("n1"),
                                             vt_view_of(keys[VALIDATOR], 32), 1};
@@ -425,14 +429,14 @@ static uint32_t name_epoch_with(enum person who, uint64_t recovered_at,
     return code;
 }
 
-static uint32_t name_epoch(enum person who, uint64_t recovered_at)
+static inline uint32_t name_epoch(enum person who, uint64_t recovered_at)
 {
     return name_epoch_with(who, recovered_at, (struct vt_tx_appointment){0});
 }
 
 /* Bob has 300 and withdraws 100, which is attested and perhaps paid. The
  * subchain is then recovered from a backup. Returns the recovery's height. */
-static uint64_t lose_a_withdrawal(int is_paid)
+static inline uint64_t lose_a_withdrawal(int is_paid)
 {
     const uint64_t height = gold.height + 1;
     struct vt_state *backup = vt_state_ref(gold.state);
@@ -457,7 +461,7 @@ static uint64_t lose_a_withdrawal(int is_paid)
     return height;
 }
 
-static uint64_t root_height(void)
+static inline uint64_t root_height(void)
 {
     struct vt_exit_root root;
 
@@ -465,12 +469,12 @@ static uint64_t root_height(void)
     return root.height;
 }
 
-static void keep_command(void *out, const struct vt_hold *hold)
+static inline void keep_command(void *out, const struct vt_hold *hold)
 {
     *(const char **)out = hold->kind->command;
 }
 
-static const char *command_for_deposit(void)
+static inline const char *command_for_deposit(void)
 {
     const struct vt_hold_peer peer = {gold.id, "gold", gold.state};
     const char *command = "";

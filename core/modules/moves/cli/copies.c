@@ -1,0 +1,286 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * copies.c - see copies.h.
+ */
+#include "modules/moves/cli/copies.h"
+
+#include "base/bytes.h"
+#include "cli/node.h"
+#include "cli/scoped.h"
+#include "ledger/module.h"
+#include "modules/bank/controls.h"
+#include "modules/moves/moves.h"
+#include "net/loop.h"
+
+#include <string.h>
+
+#define LOOK_MS 100u
+
+static int ask_has_rules(struct vt_cli *cli, const char *chain, int *out)
+{
+    SCOPED_JSON status = NULL;
+    const int code = vt_cli_chain_status(cli, chain, &status);
+
+    *out = vt_json_u64_or(status, "rules", 0) >= VT_RULES_CONTROLS;
+    return code;
+}
+
+static int require_rules(struct vt_cli *cli, const char *chain)
+{
+    int has_rules = 0;
+    const int code = ask_has_rules(cli, chain, &has_rules);
+
+    return code != 0 || has_rules
+               ? code
+               : vt_cli_fail(cli, VT_EXIT_FAILED, "controls_unsupported",
+                             "%s cannot enforce the controls of this asset, so "
+                             "it takes none of it; its governors can run "
+                             "`vtchain chain upgrade`",
+                             chain);
+}
+
+static int look_up(struct vt_cli *cli, const char *chain,
+                   const struct vt_hash *asset, struct vt_json **out)
+{
+    return vt_cli_look_up(cli, "bank.controls", out, AS_TEXT("chain", chain),
+                          AS_HASH("asset", asset));
+}
+
+int vt_cli_controls_get(struct vt_cli *cli, const char *chain,
+                        const struct vt_hash *asset, struct vt_json **out)
+{
+    SCOPED_JSON entry = NULL;
+    int has_rules = 0;
+    int code =
+        vt_asset_is_native(asset) ? 0 : ask_has_rules(cli, chain, &has_rules);
+
+    if (has_rules) {
+        code = look_up(cli, chain, asset, &entry);
+    }
+    *out = vt_json_count(vt_json_at(entry, "controls")) > 0
+               ? vt_json_hold(entry)
+               : NULL;
+    return code;
+}
+
+/* Chains write addresses with different prefixes. An absent one is zero. */
+static struct vt_address address_in(const struct vt_json *entry,
+                                    const char *key)
+{
+    struct vt_address address;
+
+    return vt_address_parse(vt_json_text_or(entry, key, ""), &address, NULL) ==
+                   VT_OK
+               ? address
+               : (struct vt_address){{0}};
+}
+
+/* ---- what a destination would refuse ------------------------------------- */
+
+static int has_control(const struct vt_json *entry, uint32_t control)
+{
+    VT_JSON_FOR (name, vt_json_at(entry, "controls")) {
+        if (vt_json_text_is(name, "", vt_control_name(control))) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static int refuse(struct vt_cli *cli, const char *chain, uint32_t code)
+{
+    return vt_cli_fail(cli, VT_EXIT_FAILED, vt_tx_code_name(code),
+                       "nothing was sent, because of the controls on %s: %s",
+                       chain, vt_tx_code_text(code));
+}
+
+/* `source` are the controls with which a first copy would begin. */
+static int check_holder(struct vt_cli *cli, const char *chain,
+                        const struct vt_hash *asset,
+                        const struct vt_json *source,
+                        const struct vt_address *to)
+{
+    const struct vt_address issuer = address_in(source, "issuer");
+    SCOPED_JSON controls = NULL;
+    SCOPED_JSON holder = NULL;
+
+    if (require_rules(cli, chain) != 0 ||
+        look_up(cli, chain, asset, &controls) != 0 ||
+        vt_cli_look_up(cli, "bank.holder", &holder, AS_TEXT("chain", chain),
+                       AS_HASH("asset", asset),
+                       AS_ADDRESS("address", to)) != 0) {
+        return cli->exit_code;
+    }
+    if (has_control(source, VT_CONTROL_PAUSE) &&
+        vt_json_bool_or(controls, "paused", 0)) {
+        return refuse(cli, chain, VT_TX_TRANSFERS_PAUSED);
+    }
+    if (has_control(source, VT_CONTROL_FREEZE) &&
+        vt_json_bool_or(holder, "frozen", 0)) {
+        return refuse(cli, chain, VT_TX_RECIPIENT_FROZEN);
+    }
+    if (!has_control(source, VT_CONTROL_ALLOWLIST) ||
+        vt_json_text_is(holder, "listing", "allowed") ||
+        (holder == NULL && vt_address_eq(to, &issuer))) {
+        return 0;
+    }
+    (void)refuse(cli, chain, VT_TX_RECIPIENT_NOT_ALLOWED);
+    if (controls == NULL) {
+        vt_journey_advise(cli, "That chain has no allowlist until somebody has "
+                               "run `vtchain asset sync` with --to-chain");
+    }
+    return cli->exit_code;
+}
+
+static int find_id_there(struct vt_cli *cli, const struct vt_move_leg *leg,
+                         struct vt_hash *out)
+{
+    SCOPED_JSON asset = NULL;
+    struct vt_hash source;
+    struct vt_hash from;
+    struct vt_hash to;
+
+    if (vt_cli_chain_id(cli, leg->from, &from) != 0 ||
+        vt_cli_chain_id(cli, leg->to, &to) != 0 ||
+        vt_cli_query(cli, "asset.get", &asset, AS_TEXT("chain", leg->from),
+                     AS_HASH("asset", &leg->asset)) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_json_get_hash(asset, "source_chain", &source, NULL) != VT_OK ||
+        !vt_hash_eq(&source, &to) ||
+        vt_json_get_hash(asset, "source_asset", out, NULL) != VT_OK) {
+        vt_moved_asset(&from, &leg->asset, out);
+    }
+    return 0;
+}
+
+/* Between two legs the sender is the recipient. The first leg of a route may
+ * bring the asset to the parent, so the second cannot ask for it there. */
+int vt_cli_move_check_controls(struct vt_cli *cli,
+                               const struct vt_move_legs *legs,
+                               const struct vt_address *to)
+{
+    const struct vt_move_leg *last = &legs->at[legs->count - 1];
+    SCOPED_JSON source = NULL;
+    struct vt_address sender;
+    struct vt_hash id;
+    int code =
+        vt_cli_controls_get(cli, legs->at[0].from, &legs->at[0].asset, &source);
+
+    if (source == NULL) {
+        return code;
+    }
+    if (legs->count == 1) {
+        code = find_id_there(cli, last, &id);
+    } else if (vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender) &&
+               (code = check_holder(cli, last->from, &last->asset, source,
+                                    &sender)) == 0) {
+        code = vt_cli_chain_id(cli, last->from, &id);
+        vt_moved_asset(&id, &last->asset, &id);
+    }
+    return code != 0 ? code : check_holder(cli, last->to, &id, source, to);
+}
+
+/* ---- following the issuing chain ----------------------------------------- */
+
+static int compare(struct vt_cli *cli, const struct vt_journey *j,
+                   int *is_different)
+{
+    static const char *const roles[] = {"issuer", "freeze_role",
+                                        "clawback_role", "allowlist_role",
+                                        "pause_role"};
+    SCOPED_JSON source = NULL;
+    SCOPED_JSON copy = NULL;
+    struct vt_hash id;
+
+    vt_moved_asset(&j->from_id, &j->asset, &id);
+    if (require_rules(cli, j->to) != 0 ||
+        look_up(cli, j->from, &j->asset, &source) != 0 ||
+        look_up(cli, j->to, &id, &copy) != 0) {
+        return cli->exit_code;
+    }
+    *is_different = vt_json_count(vt_json_at(copy, "controls")) >
+                    vt_json_count(vt_json_at(source, "controls"));
+    for (size_t i = 0; i < sizeof roles / sizeof *roles; i++) {
+        const struct vt_address here = address_in(source, roles[i]);
+        const struct vt_address there = address_in(copy, roles[i]);
+
+        *is_different |= !vt_address_eq(&here, &there);
+    }
+    return 0;
+}
+
+/* It is no failure if somebody else was faster. */
+static int prove(struct vt_cli *cli, const struct vt_journey *j, int is_free,
+                 int *is_done)
+{
+    const struct vt_cli_send send = {.chain = j->to,
+                                     .kind = VT_TX_CONTROLS_SYNC,
+                                     .is_free = is_free,
+                                     .is_step = 1,
+                                     .is_follow_up = 1};
+    struct vt_tx_controls_sync p = {.chain = j->from_id, .asset = j->asset};
+    SCOPED_BUF controls = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
+    SCOPED_BUF asset = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
+    SCOPED_JSON proofs = NULL;
+    struct vt_err err = VT_ERR_INIT;
+
+    if (vt_cli_query(cli, "move.prove_controls", &proofs,
+                     AS_TEXT("chain", j->from),
+                     AS_HASH("id", &j->asset)) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_json_get_u64(proofs, "height", &p.height, &err) != VT_OK ||
+        vt_json_get_hex(proofs, "asset_proof", &asset, &err) != VT_OK ||
+        vt_json_get_hex(proofs, "controls_proof", &controls, &err) != VT_OK) {
+        return vt_cli_bad_answer(cli, "move.prove_controls", &err);
+    }
+    if (vt_journey_is_attested(cli, j, p.height, is_done) != 0 || !*is_done) {
+        return cli->exit_code;
+    }
+    p.asset_proof = vt_buf_view(&asset);
+    p.controls_proof = vt_buf_view(&controls);
+    if (vt_cli_send_as(cli, send, &p) != 0 &&
+        (strcmp(cli->code, "controls_outdated") == 0 ||
+         (is_free && strcmp(cli->code, "fee_too_low") == 0))) {
+        vt_cli_forget_error(cli);
+    }
+    *is_done = cli->exit_code == 0;
+    return cli->exit_code;
+}
+
+int vt_cli_controls_carry(struct vt_cli *cli, const struct vt_journey *j,
+                          int *is_done)
+{
+    int is_different = 0;
+    const int code = compare(cli, j, &is_different);
+
+    *is_done = code == 0 && !is_different;
+    return is_different ? prove(cli, j, 1, is_done) : code;
+}
+
+int vt_cli_controls_sync(struct vt_cli *cli, const struct vt_journey *j,
+                         int is_forced)
+{
+    const uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
+    int is_different = 0;
+    int is_done = 0;
+    int code = compare(cli, j, &is_different);
+
+    if (code != 0 || !(is_different || is_forced)) {
+        return code;
+    }
+    code = vt_journey_ask_attestation(cli, j);
+    while (code == 0 && (code = prove(cli, j, is_different, &is_done)) == 0 &&
+           !is_done) {
+        if (vt_clock_mono_ns() >= end_ns) {
+            return vt_cli_fail(cli, VT_EXIT_FAILED, "time_over",
+                               "%s still has the earlier controls, because a "
+                               "chain has stalled or too few validators have "
+                               "attested %s; run `vtchain asset sync` later",
+                               j->to, j->from);
+        }
+        vt_sleep_ms(LOOK_MS);
+    }
+    return code;
+}

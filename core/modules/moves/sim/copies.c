@@ -1,0 +1,230 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * copies.c - an issuer's controls across chains in the ledger simulation. The
+ * bank's model follows each copy, and finds a stopped user who sends.
+ */
+#include "modules/bank/sim/part.h"
+
+#include "modules/moves/moves.h"
+#include "modules/moves/sim/model.h"
+
+#define DEADLINE_MS 3000u
+
+/* ---- the model ----------------------------------------------------------- */
+
+static struct vt_bank_model_holder holder_of(
+    struct vt_lsim_chain *c, const struct vt_bank_model_asset *a,
+    const struct vt_address *account)
+{
+    const uint32_t user = vt_address_find(c->actors, VT_LSIM_USERS, account);
+    struct vt_bank_model_holder h = {0};
+
+    if (user != UINT32_MAX) {
+        h = a->holders[user];
+    }
+    h.is_frozen &= (a->controls & VT_CONTROL_FREEZE) != 0;
+    h.is_allowed |= (a->controls & VT_CONTROL_ALLOWLIST) == 0;
+    return h;
+}
+
+int vt_lsim_may_arrive(struct vt_lsim_chain *c, const struct vt_hash *asset,
+                       const struct vt_address *from,
+                       const struct vt_address *to, int was_frozen)
+{
+    const struct vt_bank_model_asset *a = vt_bank_sim_asset(c, asset);
+    const struct vt_bank_model_holder recipient = holder_of(c, a, to);
+    const int is_frozen =
+        holder_of(c, a, from).is_frozen ||
+        (was_frozen && (a->controls & VT_CONTROL_FREEZE) != 0);
+
+    return !((a->controls & VT_CONTROL_PAUSE) != 0 && a->is_paused) &&
+           recipient.is_allowed && (recipient.is_frozen || !is_frozen);
+}
+
+void vt_lsim_check_arrival(struct vt_lsim_chain *c, const struct vt_hash *asset,
+                           const struct vt_address *from,
+                           const struct vt_address *to, int was_frozen)
+{
+    if (!vt_lsim_may_arrive(c, asset, from, to, was_frozen)) {
+        vt_lsim_violation(c, "control ignored: %s reached %s from elsewhere",
+                          vt_lsim_asset_name(c, asset), c->name);
+    }
+}
+
+/* The model keeps no history, so it takes the controls from the proof.
+ * sync_controls() compares them with those of the source's model. */
+void vt_lsim_predict_sync(struct vt_lsim_chain *c,
+                          const struct vt_tx_controls_sync *p)
+{
+    const struct vt_lsim_asset *source =
+        c->parent == NULL ? NULL : vt_lsim_find_asset(c->parent, &p->asset);
+    struct vt_asset_controls proven = {0};
+    struct vt_bank_model_asset *a;
+    struct vt_view value;
+    struct vt_hash root;
+    struct vt_hash key;
+    int is_present = 0;
+
+    vt_asset_controls_key(&p->asset, &key);
+    if (source == NULL ||
+        vt_state_proof_root(p->controls_proof, &root) != VT_OK ||
+        vt_state_check_proof(&root, VT_LEDGER_LOG, &key, p->controls_proof,
+                             &is_present, &value) != VT_OK ||
+        !is_present || vt_asset_controls_decode(value, &proven) != VT_OK) {
+        vt_lsim_violation(c, "unauthorised: %s took unproven controls",
+                          c->name);
+        return;
+    }
+    vt_moved_asset(&p->chain, &p->asset, &key);
+    is_present = vt_lsim_find_asset(c, &key) != NULL;
+    vt_lsim_add_asset(c, &key, source->name, source);
+    a = vt_bank_sim_asset(c, &key);
+    a->controls = proven.controls & (is_present ? a->controls : UINT32_MAX);
+    a->is_paused = is_present ? a->is_paused : proven.is_paused;
+    for (uint32_t control = 1; control <= VT_CONTROLS_ALL; control *= 2) {
+        a->roles[control] = vt_controls_role(&proven, control);
+    }
+    for (uint32_t user = 0; user < VT_LSIM_USERS; user++) {
+        a->holders[user].is_allowed |=
+            !vt_address_eq(&a->issuer, &proven.issuer) &&
+            vt_address_eq(&c->actors[user], &proven.issuer);
+        a->holders[user].locked = 0;
+    }
+    a->issuer = proven.issuer;
+}
+
+/* ---- generators ---------------------------------------------------------- */
+
+/* The asset that the bank's steps register on the parent, and its copy. */
+struct deposit {
+    struct vt_hash there, here;
+};
+
+static struct deposit deposit_of(const struct vt_lsim_chain *c)
+{
+    struct deposit d;
+
+    vt_asset_id(&c->actors[VT_CAROL], vt_view_str("DEP"), &d.there);
+    vt_moved_asset(&c->parent->id, &d.there, &d.here);
+    return d;
+}
+
+static enum vt_lsim_actor officer_of(struct vt_lsim_chain *c,
+                                     const struct vt_hash *asset,
+                                     uint32_t control)
+{
+    const uint32_t user = vt_address_find(
+        c->actors, VT_LSIM_USERS, &vt_bank_sim_asset(c, asset)->roles[control]);
+
+    return user == UINT32_MAX ? vt_bank_sim_issuer(c, asset)
+                              : (enum vt_lsim_actor)user;
+}
+
+static void sync_controls(struct vt_lsim_chain *c)
+{
+    const struct deposit d = deposit_of(c);
+    const struct vt_bank_model_asset *source;
+    const struct vt_bank_model_asset *copy;
+    int is_same;
+
+    vt_lsim_settle(c->parent);
+    if (vt_lsim_find_asset(c->parent, &d.there) == NULL ||
+        vt_lsim_relay_controls(c->parent, c, &d.there) != VT_TX_DONE) {
+        return;
+    }
+    source = vt_bank_sim_asset(c->parent, &d.there);
+    copy = vt_bank_sim_asset(c, &d.here);
+    is_same = source->controls == copy->controls &&
+              vt_address_eq(&source->issuer, &copy->issuer);
+    for (uint32_t control = 1; control <= VT_CONTROLS_ALL; control *= 2) {
+        is_same &= (source->controls & control) == 0 ||
+                   officer_of(c->parent, &d.there, control) ==
+                       officer_of(c, &d.here, control);
+    }
+    if (!is_same) {
+        vt_lsim_violation(c, "wrong controls: %s has not followed %s", c->name,
+                          c->parent->name);
+    }
+}
+
+static void decide(struct vt_lsim_chain *c, const struct vt_hash *asset,
+                   enum vt_decision_kind act, struct vt_address account)
+{
+    const uint32_t control = act <= VT_DECISION_UNFREEZE ? VT_CONTROL_FREEZE
+                             : act <= VT_DECISION_DISALLOW
+                                 ? VT_CONTROL_ALLOWLIST
+                                 : VT_CONTROL_PAUSE;
+
+    (void)vt_lsim_send(
+        c, officer_of(c, asset, control), VT_TX_ASSET_CONTROL,
+        &(struct vt_tx_asset_control){.act = act,
+                                      .asset = *asset,
+                                      .address = account,
+                                      .reason = vt_view_str("case")});
+}
+
+static void move_controlled(struct vt_lsim_chain *c)
+{
+    const struct deposit d = deposit_of(c);
+    const int is_in = vt_lsim_is(c, "way", "in");
+    struct vt_lsim_chain *from = is_in ? c->parent : c;
+    struct vt_lsim_chain *to = is_in ? c : c->parent;
+    struct vt_tx_move p = {.act = VT_MOVE_SEND,
+                           .chain = to->id,
+                           .to = vt_lsim_address(c, "to"),
+                           .asset = is_in ? d.there : d.here,
+                           .amount = vt_amount_u64(vt_lsim_number(c, "units"))};
+
+    if (vt_lsim_find_asset(c, &d.here) == NULL) {
+        sync_controls(c);
+    }
+    if (vt_lsim_is(c, "allow", "yes")) {
+        decide(c, &d.here, VT_DECISION_ALLOW, p.to);
+    }
+    p.until_ms = vt_lsim_now_ms(c) + DEADLINE_MS;
+    if (vt_lsim_offer(from, vt_lsim_user(c, "by"), VT_TX_MOVE, &p) ==
+        VT_TX_DONE) {
+        vt_lsim_claim_sent(from, to);
+    }
+}
+
+/* The words of `act` are the numbers of enum vt_decision_kind. */
+static void control_copy(struct vt_lsim_chain *c)
+{
+    const struct deposit d = deposit_of(c);
+
+    decide(c, &d.here, (enum vt_decision_kind)vt_lsim_number(c, "act"),
+           vt_lsim_address(c, "of"));
+}
+
+static void claw_back_copy(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_asset_clawback p = {.asset = deposit_of(c).here,
+                                           .from = vt_lsim_address(c, "from"),
+                                           .amount = vt_amount_u64(5),
+                                           .reason = vt_view_str("case")};
+
+    (void)vt_lsim_offer(c, officer_of(c, &p.asset, VT_CONTROL_CLAWBACK),
+                        VT_TX_ASSET_CLAWBACK, &p);
+}
+
+const struct vt_lsim_generator vt_controls_sync_generators[] = {
+    {"sync-controls", "", sync_controls, VT_ON_SUBCHAIN, 1},
+    {"move-controlled",
+     "way:in|in|out by:user to:user units:10|500 allow:yes|yes|no",
+     move_controlled, VT_ON_SUBCHAIN, 0},
+    {"control-copy", "act:0|0|1|2|3|4|5|5 of:user", control_copy,
+     VT_ON_SUBCHAIN, 1},
+    {"claw-back-copy", "from:user", claw_back_copy, VT_ON_SUBCHAIN, 2},
+    {0}};
+
+/* The bank's drain gives up the controls on the parent. */
+void vt_lsim_copies_drain(struct vt_lsim_chain *c)
+{
+    const struct deposit d = deposit_of(c);
+
+    if (vt_bank_sim_asset(c, &d.here)->controls !=
+        vt_bank_sim_asset(c->parent, &d.there)->controls) {
+        sync_controls(c);
+    }
+}
