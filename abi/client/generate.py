@@ -82,9 +82,14 @@ def context(schemas: list[Path]) -> Spec:
     api = methods.Api(METHODS, modules)
     named = NamedTypes(api.formats | api.types)
     entries = [entry for module in modules for entry in module.entries]
+    # A released record keeps its members, so readers only pass over such a flag.
+    flagged = {name for name, record in api.records.items() if record.members[-1].omit_zero}
+    for name in flagged:
+        api.records[name].members.pop()
     return {
         "records": api.records,
         "layouts": {name: {"tag": getattr(record, "tag", 0), "bare": record.is_bare,
+                           "flagged": name in flagged,
                            "fields": [field_layout(f, limits) for f in record.members]}
                     for name, record in api.records.items()},
         "transactions": [tx for module in modules for tx in module.transactions],

@@ -125,6 +125,9 @@ void vt_describe_tx(const struct vt_describe *d, const char *key,
     vt_json_open_object(d->json, key);
     vt_describe_hash(d, "id", tx->id);
     vt_describe_address(d, "sender", tx->sender);
+    if (tx->form == VT_FORM_ACCOUNT) {
+        vt_describe_address(d, "signer", tx->signer);
+    }
     vt_describe_number(d, "nonce", tx->nonce);
     vt_describe_number(d, "valid_until", tx->valid_until);
     if (vt_tx_has_request_id(tx)) {

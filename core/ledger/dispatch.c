@@ -158,6 +158,40 @@ static uint32_t check_guard(struct vt_exec *x, const struct vt_tx *tx,
                : VT_TX_DONE;
 }
 
+static uint32_t authorize(struct vt_exec *x, const struct vt_tx *tx,
+                          const struct vt_account *sender)
+{
+    uint32_t code = VT_TX_DONE;
+
+    if (tx->form == VT_FORM_KEY && !sender->is_rotated) {
+        return VT_TX_DONE;
+    }
+    for (size_t i = 0; i < vt_ledger_module_count && code == VT_TX_DONE; i++) {
+        if (vt_ledger_modules[i].authorize != NULL) {
+            code = vt_ledger_modules[i].authorize(x, tx);
+        }
+    }
+    return code;
+}
+
+uint32_t vt_dispatch_spend(struct vt_exec *x, const struct vt_tx *tx,
+                           size_t from)
+{
+    const struct vt_buf *all = &x->store->postings;
+    uint32_t code = VT_TX_DONE;
+
+    if (tx->form == VT_FORM_KEY || from >= all->len) {
+        return VT_TX_DONE;
+    }
+    for (size_t i = 0; i < vt_ledger_module_count && code == VT_TX_DONE; i++) {
+        if (vt_ledger_modules[i].spend != NULL) {
+            code = vt_ledger_modules[i].spend(
+                x, tx, vt_view_of(all->data + from, all->len - from));
+        }
+    }
+    return code;
+}
+
 uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
                                     const struct vt_dispatch *d,
                                     const struct vt_account *sender)
@@ -167,9 +201,6 @@ uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
 
     if (tx->version == VT_TX_VERSION_3 &&
         x->rules->version < VT_RULES_REQUEST_IDS) {
-        return VT_TX_BAD_ENCODING;
-    }
-    if (tx->form != VT_FORM_KEY) {
         return VT_TX_BAD_ENCODING;
     }
     if (!vt_hash_eq(&tx->chain_id, &x->block.chain_id)) {
@@ -190,7 +221,8 @@ uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
         !is_fee_waived(x, d)) {
         return VT_TX_FEE_TOO_LOW;
     }
-    return find_payer(x, d, sender);
+    code = find_payer(x, d, sender);
+    return code == VT_TX_DONE ? authorize(x, tx, sender) : code;
 }
 
 static uint32_t run_hook(struct vt_exec *x, const struct vt_dispatch *d,
@@ -226,16 +258,21 @@ static uint32_t execute(struct vt_exec *x, const struct vt_dispatch *d)
 uint32_t vt_dispatch_execute(struct vt_exec *x, const struct vt_dispatch *d)
 {
     const int had_invalid_write = x->store->has_invalid_write;
+    const size_t posted = x->store->postings.len;
     uint32_t code;
 
     x->savepoint = vt_store_savepoint(x->store);
     x->listed = x->spent = vt_amount_u64(0);
     x->store->has_invalid_write = 0;
     code = execute(x, d);
-    if (code == VT_TX_DONE && x->store->has_invalid_write) {
-        code = VT_TX_INVALID_WRITE;
-        x->receipt.burned = vt_amount_u64(0);
-        x->result.len = 0;
+    if (code == VT_TX_DONE) {
+        code = x->store->has_invalid_write
+                   ? VT_TX_INVALID_WRITE
+                   : vt_dispatch_spend(x, d->tx, posted);
+        if (code != VT_TX_DONE) {
+            x->receipt.burned = vt_amount_u64(0);
+            x->result.len = 0;
+        }
     }
     x->store->has_invalid_write = had_invalid_write;
     if (code != VT_TX_DONE) {

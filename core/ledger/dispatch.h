@@ -17,11 +17,14 @@ struct vt_dispatch {
 
 void vt_dispatch_init(struct vt_dispatch *d, const struct vt_rules *rules,
                       const struct vt_tx *tx);
-/* Checks the chain id, the nonce's lower bound, the expiry and the fee, and
- * sets x->payer. */
+/* Checks the chain id, the nonce's lower bound, the expiry, the fee and the
+ * signer, and sets x->payer. */
 uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
                                     const struct vt_dispatch *d,
                                     const struct vt_account *sender);
+/* Passes the store's postings from this byte on to the `spend` hooks. */
+uint32_t vt_dispatch_spend(struct vt_exec *x, const struct vt_tx *tx,
+                           size_t from);
 /* Takes the fee and the nonce, or returns a void code and changes nothing. */
 uint32_t vt_exec_charge(struct vt_exec *x, const struct vt_dispatch *d);
 /* Runs the transaction's effect, and rolls it back if it fails. */

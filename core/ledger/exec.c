@@ -117,6 +117,7 @@ uint32_t vt_exec_charge(struct vt_exec *x, const struct vt_dispatch *d)
 {
     const struct vt_tx *tx = d->tx;
     const int has_nonce = !vt_tx_has_request_id(tx);
+    const size_t posted = x->store->postings.len;
     struct vt_account account;
     uint32_t code;
 
@@ -142,7 +143,18 @@ uint32_t vt_exec_charge(struct vt_exec *x, const struct vt_dispatch *d)
     vt_account_save(x->store, &x->payer, &account);
     post_gas(x, vt_party_at(&x->payer, account.gas), VT_FEES, tx->fee,
              VT_REASON_FEE);
+    (void)vt_dispatch_spend(x, tx, posted);
     return VT_TX_DONE;
+}
+
+void vt_exec_mark_rotated(struct vt_exec *x, const struct vt_address *address,
+                          int is_rotated)
+{
+    struct vt_account account;
+
+    vt_account_load(x->store, address, &account);
+    account.is_rotated = is_rotated;
+    vt_account_save(x->store, address, &account);
 }
 
 /* Returns unused gas and the unused part of the charge. The fee covered both.
@@ -152,6 +164,7 @@ static void settle_fee(struct vt_exec *x, const struct vt_tx *tx)
     struct vt_amount refund = vt_amount_add_or_max(
         vt_tx_gas_price(x->rules, tx, tx->gas_limit - x->receipt.gas_used),
         vt_tx_charge(x->rules, tx));
+    const size_t posted = x->store->postings.len;
     struct vt_account payer;
 
     (void)!vt_amount_sub(refund, x->listed, &refund);
@@ -166,6 +179,7 @@ static void settle_fee(struct vt_exec *x, const struct vt_tx *tx)
         vt_account_save(x->store, &x->payer, &payer);
         post_gas(x, VT_FEES, vt_party_at(&x->payer, payer.gas), refund,
                  VT_REASON_FEE_REFUND);
+        (void)vt_dispatch_spend(x, tx, posted);
     }
     post_gas(x, VT_FEES, VT_ESCROW, x->spent, VT_REASON_USE_FEE);
 }

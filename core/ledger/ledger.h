@@ -69,7 +69,9 @@ enum vt_kind_flag {
     VT_KIND_SPENDS_CHARGE = 32,
     VT_KIND_CALLABLE = 64, /* It is an action that contracts may take. */
     /* Admission executes it on a store that is then discarded. */
-    VT_KIND_REHEARSED = 128
+    VT_KIND_REHEARSED = 128,
+    /* A limited key may sign it: it gives nobody a lasting authority. */
+    VT_KIND_DELEGABLE = 256
 };
 /* The name of a kind, or NULL; the kind of a name, or 0. */
 const char *vt_tx_kind_name(uint16_t kind);
@@ -119,9 +121,9 @@ struct vt_amount vt_tx_charge(const struct vt_rules *rules,
  * not used comes back. */
 struct vt_amount vt_tx_gas_price(const struct vt_rules *rules,
                                  const struct vt_tx *tx, uint64_t gas);
-/* Checks the chain id, the nonce's lower bound, the expiry, and that the fee is
- * enough and can be paid. Of `next`, it needs the chain id, the height, the
- * times and the electorate. Returns the code. */
+/* Checks the chain id, the nonce's lower bound, the expiry, the signer, and
+ * that the fee is enough and can be paid. Of `next`, it needs the chain id, the
+ * height, the times and the electorate. Returns the code. */
 struct vt_exec_block;
 uint32_t vt_ledger_check_envelope(const struct vt_rules *rules,
                                   const struct vt_state *state,

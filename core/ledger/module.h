@@ -146,6 +146,15 @@ typedef void vt_end_holds_hook(struct vt_exec *x,
                                const struct vt_hash *asset,
                                const struct vt_amount *needed);
 
+/* Runs only if the envelope names its sender or the account is rotated, and
+ * once x->payer is known. It writes nothing, and its errors are void. */
+typedef uint32_t vt_authorize_hook(struct vt_exec *x, const struct vt_tx *tx);
+/* If the envelope names its sender, it gets the postings of the fee, of the
+ * effect and of the refund in turn. Only the second call may fail, which undoes
+ * the effect. */
+typedef uint32_t vt_spend_hook(struct vt_exec *x, const struct vt_tx *tx,
+                               struct vt_view postings);
+
 struct vt_refusal {
     const char *name, *message;
 };
@@ -164,6 +173,8 @@ struct vt_ledger_module {
     vt_end_block_hook *end_block;
     vt_standing_hook *standing; /* ending.h describes these two */
     vt_notice_hook *notice;
+    vt_authorize_hook *authorize;
+    vt_spend_hook *spend;
     vt_guard_call_hook *guard_call;
     vt_label_asset_hook *label_asset;
     vt_defer_archive_hook *defer_archive;
@@ -195,6 +206,9 @@ uint32_t vt_exec_action(struct vt_exec *x, const struct vt_tx *action);
 /* For a kind with VT_KIND_SPENDS_CHARGE: takes a part of its charge out of the
  * fee. The caller credits it to somebody. */
 void vt_exec_spend(struct vt_exec *x, struct vt_amount amount);
+/* While an account is marked, its original key needs `authorize`, too. */
+void vt_exec_mark_rotated(struct vt_exec *x, const struct vt_address *address,
+                          int is_rotated);
 /* Returns the first refusal of the modules' guard_call hooks, or NULL. */
 vt_guard_call_hook vt_exec_guard_call;
 /* Returns the first answer of the modules' held_asset hooks, or 0. */

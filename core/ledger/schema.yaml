@@ -45,6 +45,7 @@ state:
       nonce: {type: u64, help: The nonce of the next transaction.}
       token: {type: amount, help: The token balance.}
       gas: {type: amount, format: gas, help: The balance of the gas asset.}
+      is_rotated: {type: bool, omit_zero: true, json: false, help: Whether the key of the address has been replaced. The byte exists only if so.}
   index_page:
     help: A page of the B+ tree of an ordered collection, which is named by its domain.
     since: 2

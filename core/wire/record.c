@@ -61,7 +61,9 @@ static void put_field(const struct vt_field_type *f, const uint8_t *value,
 
     switch (f->layout) {
     case VT_LAYOUT_INTEGER:
-        put_integer(out, vt_field_integer(f, value), f->width);
+        if (!f->omits_zero || vt_field_integer(f, value) != 0) {
+            put_integer(out, vt_field_integer(f, value), f->width);
+        }
         return;
     case VT_LAYOUT_AMOUNT:
         (void)vt_buf_put_amount(out, *(const struct vt_amount *)at);
@@ -142,6 +144,7 @@ static int read_integer(const struct vt_field_type *f, struct vt_rd *rd,
         *(uint8_t *)at = (uint8_t)number;
     }
     return number >= f->min && number <= f->max &&
+           (number != 0 || !f->omits_zero) &&
            (f->values == NULL || vt_field_value_name(f, number) != NULL);
 }
 
@@ -207,7 +210,7 @@ static int read_field(const struct vt_field_type *f, struct vt_rd *rd,
 
     switch (f->layout) {
     case VT_LAYOUT_INTEGER:
-        return read_integer(f, rd, at);
+        return (f->omits_zero && rd->left == 0) || read_integer(f, rd, at);
     case VT_LAYOUT_AMOUNT:
         *(struct vt_amount *)at = vt_rd_amount(rd);
         return 1;

@@ -35,6 +35,8 @@ struct vt_field_type {
      * the rest of the input. */
     uint8_t width;
     uint8_t is_ascending;
+    /* The last field of an entry, an integer, has no bytes while it is 0. */
+    uint8_t omits_zero;
     /* If not 0, the field exists only when the record's first field has a value
      * whose bit is set here. */
     uint32_t variants;

@@ -149,6 +149,8 @@ without_modules()
     printf '%s\n' '^vtchain app [^n]' '^vtchain rewards' '^vtchain ide' \
         '^vtchain \(pay\|exchange\|rates\) ' '^vtchain \(backup\|db\) ' \
         '^vtchain \(archive\|chain keep-history\) ' >>module.patterns
+    printf '^vtchain account %s \n' keys rotate accept withdraw-offer guardians \
+        recover object limit revoke >>module.patterns
     grep -v -f module.patterns
 }
 

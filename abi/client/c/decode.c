@@ -19,7 +19,7 @@ static void put_fields(struct vt_json_maker *m, const struct sdk_record *record,
     for (uint32_t i = 0; i < record->type->field_count; i++) {
         const struct vt_field_type *f = &record->type->fields[i];
 
-        if (vt_field_is_present(record->type, f, value)) {
+        if (!f->omits_zero && vt_field_is_present(record->type, f, value)) {
             put_field(m, f->name, &record->fields[i], f, value);
         }
     }

@@ -222,6 +222,8 @@ static void put_record(const struct sdk_record *record,
 
         if (i == 0) {
             variant = put_field(record->fields, f, value, out, error);
+        } else if (f->omits_zero) {
+            continue; /* As in the other SDKs, the flag is no field. */
         } else if (f->variants == 0 ||
                    (variant < 32 && (f->variants >> variant & 1) != 0)) {
             (void)put_field(&record->fields[i], f, value, out, error);

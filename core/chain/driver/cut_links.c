@@ -204,7 +204,7 @@ static vt_status statements_of(struct vt_cut_link *link,
 {
     *out = NULL;
     for (uint32_t i = 0; i < v->count; i++) {
-        if (vt_view_eq(v->at[i].key, tx->pk)) {
+        if (tx->form == VT_FORM_KEY && vt_view_eq(v->at[i].key, tx->pk)) {
             if (link->statements == NULL) {
                 link->statements = vt_alloc(v->count * sizeof **out);
             }

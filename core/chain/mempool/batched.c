@@ -18,7 +18,8 @@ int vt_batched_is_pending(const struct vt_candidate *c)
 }
 
 /* Any peer can send a batch that names any sender. Its signatures are good only
- * once this node has verified them or consensus has certified the batch. */
+ * once this node has verified them or consensus has certified the batch. Even
+ * then, nobody has checked that a signer may act for its sender. */
 static int is_authentic(const struct vt_candidate *c)
 {
     return c->stage == VT_BLOCK_GOOD || c->is_marked;
@@ -38,7 +39,8 @@ uint64_t vt_batched_next_nonce(const struct vt_intake *in,
             const struct vt_tx *tx = &c->block->txs[i];
 
             if (tx->nonce == nonce && vt_address_eq(&tx->sender, sender) &&
-                vt_hash_eq(&tx->chain_id, &in->ctx->chain_id)) {
+                vt_hash_eq(&tx->chain_id, &in->ctx->chain_id) &&
+                vt_intake_is_authorized(in, tx)) {
                 nonce = vt_mempool_next_nonce(in->pool, sender, nonce + 1);
             }
         }

@@ -101,6 +101,11 @@ int vt_unpayable_holds(const struct vt_intake *in,
                        const struct vt_address *sender, uint64_t nonce);
 /* Drops everything once no block takes transactions any more. */
 void vt_intake_drop_if_closed(struct vt_intake *in);
+/* Whether a transaction that has passed no admission is its sender's own. */
+int vt_intake_is_authorized(const struct vt_intake *in, const struct vt_tx *tx);
+/* Drops the transactions of the keys that this block, the tip, has ended. */
+void vt_intake_drop_ended_keys(struct vt_intake *in,
+                               const struct vt_block *block);
 /* Checks the next part of the mempool. */
 void vt_unpayable_sweep(struct vt_intake *in);
 

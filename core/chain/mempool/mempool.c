@@ -235,7 +235,7 @@ static struct sender *sender_new(struct vt_mempool *pool,
     }
     s->address = *vt_tx_queue(tx);
     if (vt_tx_has_request_id(tx)) {
-        s->requester = count_request(pool, &tx->sender);
+        s->requester = count_request(pool, &tx->signer);
     }
     if ((vt_tx_has_request_id(tx) && s->requester == NULL) ||
         vt_map_put(pool->senders, s->address.b, s, NULL) != VT_OK) {
@@ -254,7 +254,7 @@ static int is_sender_full(const struct vt_mempool *pool, const struct sender *s,
     if (!vt_tx_has_request_id(tx)) {
         return s != NULL && s->count >= pool->limits.per_sender_max;
     }
-    r = vt_map_get(pool->requesters, tx->sender.b);
+    r = vt_map_get(pool->requesters, tx->signer.b);
     return r != NULL && r->count >= pool->limits.per_sender_max;
 }
 

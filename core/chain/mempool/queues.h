@@ -9,7 +9,8 @@
 #include "base/map.h"
 #include "chain/mempool/mempool.h"
 
-/* How many request ids of one account are waiting. */
+/* How many request ids of one key are waiting. They are not counted by account,
+ * so that a limited key cannot crowd out its own revocation. */
 struct requester {
     struct vt_address address;
     uint64_t count;

@@ -334,7 +334,8 @@ void vt_submit_readd(struct vt_intake *in, const struct vt_block *block)
         struct vt_pooled *p;
 
         if (vt_mempool_get(in->pool, &block->txs[i].id) == NULL &&
-            admit_request(in, &block->txs[i]) == VT_TX_DONE) {
+            admit_request(in, &block->txs[i]) == VT_TX_DONE &&
+            vt_intake_is_authorized(in, &block->txs[i])) {
             (void)add(in, &block->txs[i], &p);
         }
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * unpayable.c - removes transactions whose fee can no longer be paid, such as
- * those of a sponsor whose budget has ended.
+ * those of a sponsor whose budget has ended, or of a key that was replaced.
  *
  * No block can take such a transaction, but only a node that builds one finds
  * that out. On all others it would hold its nonce, and the account's later
@@ -9,6 +9,7 @@
  */
 #include "chain/mempool/intake.h"
 
+#include "modules/accounts/schema.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/schema.h"
 
@@ -18,18 +19,32 @@
 /* A transfer that waits for less is not worth a check under load. */
 #define TRANSFER_AGE_NS (2000 * VT_MS)
 
+static uint32_t check_envelope(const struct vt_intake *in,
+                               const struct vt_tx *tx)
+{
+    const struct vt_exec_block next = vt_intake_next_block(in);
+
+    return vt_ledger_check_envelope(vt_epochs_rules(in->epochs),
+                                    in->ctx->tip.state, &next, tx);
+}
+
+int vt_intake_is_authorized(const struct vt_intake *in, const struct vt_tx *tx)
+{
+    struct vt_account account;
+
+    if (tx->form != VT_FORM_KEY) {
+        return check_envelope(in, tx) == VT_TX_DONE;
+    }
+    (void)vt_account_get(in->ctx->tip.state, &tx->sender, &account);
+    return !account.is_rotated;
+}
+
 /* Returns VT_TX_DONE, or why it is unpayable. */
 static uint32_t check(const struct vt_intake *in, const struct vt_pooled *p)
 {
-    struct vt_exec_block next;
-    uint32_t code;
+    const uint32_t code =
+        p->in_blocks > 0 ? VT_TX_DONE : check_envelope(in, &p->tx);
 
-    if (p->in_blocks > 0) {
-        return VT_TX_DONE;
-    }
-    next = vt_intake_next_block(in);
-    code = vt_ledger_check_envelope(vt_epochs_rules(in->epochs),
-                                    in->ctx->tip.state, &next, &p->tx);
     return code == VT_TX_NODE_FAILURE ? VT_TX_DONE : code;
 }
 
@@ -90,6 +105,50 @@ void vt_intake_drop_if_closed(struct vt_intake *in)
 {
     if (vt_ctx_is_past_exit(in->ctx, in->ctx->tip.time_ms)) {
         vt_mempool_remove_if(in->pool, tell_closed, in);
+    }
+}
+
+struct key_changes {
+    const struct vt_intake *in;
+    struct vt_map *accounts; /* a set */
+};
+
+static int tell_if_ended(const void *ctx, const struct vt_pooled *p)
+{
+    const struct key_changes *changes = ctx;
+    const uint32_t code = vt_map_get(changes->accounts, p->tx.sender.b) == NULL
+                              ? VT_TX_DONE
+                              : check(changes->in, p);
+
+    if (code == VT_TX_NOT_SIGNER) {
+        tell_dropped(changes->in, p, code);
+    }
+    return code == VT_TX_NOT_SIGNER;
+}
+
+/* Without memory, it leaves them to the sweeps. */
+void vt_intake_drop_ended_keys(struct vt_intake *in,
+                               const struct vt_block *block)
+{
+    struct key_changes changes = {in, NULL};
+
+    for (uint32_t i = 0; i < block->header.tx_count; i++) {
+        const struct vt_tx *tx = &block->txs[i];
+
+        if (tx->kind != VT_TX_KEY_ACCEPT && tx->kind != VT_TX_KEY_REVOKE) {
+            continue;
+        }
+        if (changes.accounts == NULL) {
+            changes.accounts = vt_map_new(
+                VT_ADDRESS_LEN, block->header.tx_count, in->ctx->args.seed);
+        }
+        if (changes.accounts != NULL) {
+            (void)vt_map_put(changes.accounts, tx->sender.b, in, NULL);
+        }
+    }
+    if (changes.accounts != NULL) {
+        vt_mempool_remove_if(in->pool, tell_if_ended, &changes);
+        vt_map_free(changes.accounts);
     }
 }
 

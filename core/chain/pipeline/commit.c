@@ -457,6 +457,7 @@ static void publish_one(struct vt_pipeline *pipe, struct vt_decided *d)
     vt_mempool_block_final(pipe->intake->pool, c->block);
     pipe->ctx->hooks->final(pipe->ctx->chain, c->block);
     announce(pipe, d);
+    vt_intake_drop_ended_keys(pipe->intake, c->block);
     done.block = c->block;
     done.exec = c->exec;
     done.receipts = c->receipts;

@@ -30,7 +30,7 @@ transactions:
     help: Send an amount of an asset to another account.
     kind: 1
     charge: vt_bank_charge
-    flags: [action]
+    flags: [action, delegable]
     fields:
       to: {type: address, history: address, help: The recipient.}
       asset: {type: hash, history: asset, help: The id of the asset.}

@@ -25,7 +25,7 @@ transactions:
       of version 2 is converted if the pair's market has the other direction.
     kind: 54
     fits: vt_contract_fits
-    flags: [metered, action, callable]
+    flags: [metered, action, callable, delegable]
     valid: p->type == VT_ORDER_PEGGED || p->spread == 0
     fields:
       id: {type: u64, json: order_id, help: A number that none of the sender's open orders has.}
@@ -46,7 +46,7 @@ transactions:
   order_cancel:
     help: Cancel one of the sender's orders, and take back its escrow.
     kind: 55
-    flags: [action, callable]
+    flags: [action, callable, delegable]
     fields:
       id: {type: u64, json: order_id, help: The order's id.}
   pay:
@@ -56,7 +56,7 @@ transactions:
     kind: 56
     charge: vt_payment_charge
     fits: vt_contract_fits
-    flags: [metered, action, callable]
+    flags: [metered, action, callable, delegable]
     fields:
       to: {type: address, history: address, help: The recipient; the sender itself for a conversion.}
       asset: {type: hash, history: asset, help: The id of the asset that the recipient gets.}

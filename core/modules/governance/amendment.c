@@ -98,6 +98,15 @@ static vt_status check_governors(const struct vt_rules *before,
             continue;
         }
         (void)vt_account_get(state, &after->governors[i], &account);
+        if (account.is_rotated &&
+            vt_governor_index(before, now, &after->governors[i]) ==
+                UINT32_MAX) {
+            return vt_err_set(
+                err, VT_E_INVALID,
+                "governor %u has replaced its key, which could still approve a "
+                "recovery of the chain; name the address of a current key",
+                i + 1);
+        }
         proven +=
             account.nonce > 0 ||
             vt_governor_index(before, now, &after->governors[i]) != UINT32_MAX;

@@ -7,7 +7,7 @@ help: >-
   At the end of a period the reward pool is divided by the sizes of the files that were proven.
 ledger: application
 since: 2
-uses: [bank, certificates]
+uses: [bank, certificates, accounts]
 hooks: [end_block, holds, list_holds, check_rules]
 node: [settings, service]
 limits:

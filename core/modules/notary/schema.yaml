@@ -10,7 +10,7 @@ transactions:
   notarize:
     help: Record the hash of a document.
     kind: 32
-    flags: [action]
+    flags: [action, delegable]
     hooks: [admit]
     fields:
       hash: {type: hash, help: The SHA-256 of the document.}

@@ -224,7 +224,10 @@ uint32_t vt_candidate_execute(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_nominee self;
     struct vt_stake stake;
 
-    if (tx->scheme != x->block.now.scheme) {
+    /* A validator's account is the address of its key. Any key of the account
+     * may resign. */
+    if (tx->form == VT_FORM_KEY ? tx->scheme != x->block.now.scheme
+                                : p->len > 0) {
         return VT_TX_BAD_PAYLOAD; /* This key could not sign votes. */
     }
     vt_nominee_load(x->store, &tx->sender, &self);

@@ -123,6 +123,9 @@
 #define ENVELOPE KEY, ENVELOPE_BUT_KEY
 #define ENVELOPE_BUT_KEY                                                       \
     KEYS, PASSWORD_FILE,                                                       \
+        TEXT("account", "", "ADDRESS", VT_COMPLETE_KEY,                        \
+             "account to sign for; by default the key's own, or the one that " \
+             "it has taken over"),                                             \
         STRING("fee", "AMOUNT",                                                \
                "fee in whole units of the gas asset; the chain's minimum by "  \
                "default"),                                                     \

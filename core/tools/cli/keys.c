@@ -5,6 +5,7 @@
 #include "cli/keys.h"
 
 #include "base/bytes.h"
+#include "cli/acting.h"
 #include "cli/paths.h"
 #include "cli/plugins.h"
 #include "cli/table.h"
@@ -124,6 +125,10 @@ static int open_key(struct vt_cli *cli, const char *name, int want_seed,
     if (vt_path_key(cli, name, path, &err) != VT_OK ||
         vt_keyfile_read(path, &out->file, &err) != VT_OK) {
         return vt_cli_fail_err(cli, &err);
+    }
+    if (vt_cli_acting_account(cli, name, &out->file->address, &out->account) !=
+        0) {
+        return cli->exit_code;
     }
     code = vt_cli_scheme(cli, out->file->scheme, &out->scheme);
     if (code != 0) {

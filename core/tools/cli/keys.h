@@ -24,6 +24,7 @@ struct vt_cli_key {
     const struct vt_signature *scheme;
     struct vt_secret *secret; /* the signing key, or the seed if asked for */
     struct vt_cli_external external; /* in place of the secret */
+    struct vt_address account;       /* for which it signs; see acting.h */
 };
 
 /* name is that of a key or a path; the password is asked for when the file has

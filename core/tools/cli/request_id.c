@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "cli/multisig/multisig.h"
 #include "cli/paths.h"
+#include "cli/acting.h"
 #include "cli/plugins.h"
 #include "cli/tx.h"
 #include "config/value.h"
@@ -219,6 +220,7 @@ static int is_own_step(struct vt_cli *cli, const char *step,
         .scheme = {signer_scheme(cli)}, .count = 1, .accepts_version_3 = 1};
     struct vt_address sender;
     struct vt_hash request_id;
+    struct vt_address signer;
     struct vt_hash chain_id;
     uint8_t verdict = VT_BAD;
 
@@ -227,6 +229,8 @@ static int is_own_step(struct vt_cli *cli, const char *step,
            vt_hash_eq(&tx->request_id, &request_id) &&
            vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender) &&
            vt_address_eq(&tx->sender, &sender) &&
+           vt_cli_key_address(cli, vt_cli_text(cli, "key"), &signer) &&
+           vt_address_eq(&tx->signer, &signer) &&
            vt_cli_chain_id(cli, vt_cli_chain(cli), &chain_id) == 0 &&
            vt_hash_eq(&tx->chain_id, &chain_id) &&
            (!cli->request.has_first ||

@@ -8,6 +8,7 @@
 #include "base/items.h"
 #include "base/text.h"
 #include "base/typed.h"
+#include "cli/acting.h"
 #include "cli/multisig/multisig.h"
 #include "cli/paths.h"
 #include "cli/table.h"
@@ -59,30 +60,6 @@ int vt_cli_addresses(struct vt_cli *cli, const char *text, const char *what,
         }
     }
     return code;
-}
-
-int vt_cli_signer_address(struct vt_cli *cli, const char *name,
-                          struct vt_address *out)
-{
-    struct vt_err err = VT_ERR_INIT;
-    struct vt_cli_account account;
-    struct vt_keyfile *file = NULL;
-    char path[PATH_MAX];
-
-    if (vt_path_key(cli, name, path, &err) != VT_OK) {
-        return 0;
-    }
-    if (vt_keyfile_read(path, &file, &err) == VT_OK) {
-        *out = file->address;
-        vt_keyfile_free(file);
-        return 1;
-    }
-    if (!vt_cli_account_exists(cli, name) ||
-        vt_cli_account_read(cli, name, &account) != 0) {
-        return 0;
-    }
-    *out = account.address;
-    return 1;
 }
 
 int vt_cli_key_or_address(struct vt_cli *cli, const char *text,
@@ -541,6 +518,7 @@ static int send_by_account(struct vt_cli *cli, const struct vt_cli_send *send,
 {
     const char *path = vt_cli_text(cli, "unsigned");
     struct vt_cli_account account;
+    struct vt_address sender;
     int code;
 
     if (path[0] == '\0') {
@@ -551,9 +529,13 @@ static int send_by_account(struct vt_cli *cli, const struct vt_cli_send *send,
     }
     code = vt_cli_account_read(cli, vt_cli_text(cli, "key"), &account);
     if (code == 0) {
+        code = vt_cli_acting_account(cli, vt_cli_text(cli, "key"),
+                                     &account.address, &sender);
+    }
+    if (code == 0) {
         tx->scheme = account.code;
         tx->pk = vt_view_of(account.pk, account.pk_len);
-        tx->sender = account.address;
+        vt_tx_set_sender(tx, send == NULL ? NULL : &sender);
         code = send == NULL ? 0 : fill(cli, send, tx);
     }
     if (code == 0) {
@@ -651,7 +633,7 @@ void vt_cli_tx_set_sender(const struct vt_cli_key *key, struct vt_tx *tx)
     }
     tx->scheme = key->file->address.b[0];
     tx->pk = vt_view_of(key->file->pk, key->file->pk_len);
-    tx->sender = key->file->address;
+    vt_tx_set_sender(tx, &key->account);
 }
 
 static int send_by_key(struct vt_cli *cli, const struct vt_cli_send *send,
@@ -672,6 +654,7 @@ static int send_by_key(struct vt_cli *cli, const struct vt_cli_send *send,
         code = vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &key);
     }
     if (code == 0) {
+        key.account = send == NULL ? key.file->address : key.account;
         vt_cli_tx_set_sender(&key, tx);
         code = send == NULL ? encode(cli, tx, bytes)
                             : send_in_turn(cli, send, &key, tx, bytes);

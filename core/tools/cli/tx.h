@@ -46,7 +46,7 @@ int vt_cli_address(struct vt_cli *cli, const char *text,
  * them in errors. Returns 0 or an exit code. */
 int vt_cli_addresses(struct vt_cli *cli, const char *text, const char *what,
                      uint32_t max, struct vt_address *list, uint32_t *count);
-/* The address of a key or a multisig account, without asking for a password.
+/* The account for which a key or a multisig list signs (acting.h).
  * Returns 0 if there is none of this name. */
 int vt_cli_signer_address(struct vt_cli *cli, const char *name,
                           struct vt_address *out);
@@ -129,9 +129,9 @@ int vt_cli_tx_step(struct vt_cli *cli, const struct vt_cli_send *send,
  * approved switch only with --instead. */
 int vt_cli_switch_send(struct vt_cli *cli, struct vt_view payload,
                        int has_instead);
-/* Completes `tx` with the sender and signature of --key and appends it to *out,
- * without asking a node. For a multisig account it writes --unsigned instead.
- * Returns 0 or an exit code. */
+/* Completes `tx` with the signature and own address of --key and appends it to
+ * *out, without asking a node. For a multisig account it writes --unsigned
+ * instead. Returns 0 or an exit code. */
 int vt_cli_tx_sign(struct vt_cli *cli, struct vt_tx *tx, struct vt_buf *out);
 
 /* The steps of signing, for commands that choose nonces themselves. */

@@ -29,12 +29,13 @@ PARAM_TYPES: dict[str, tuple[str, Spec]] = {
 ENVELOPE = {
     "id": "hash The transaction id.",
     "sender": "address The account that sent it.",
+    "signer?": "address The key that signed it, if that is not the key of the sender's address.",
     "nonce valid_until gas_limit": "number Its nonce, last height and gas limit.",
     "request_id?": "hash Its request id, if it has one; `nonce` is then 2^53 - 1.",
     "request_expires_ms?": "number With a request id, its last block time.",
     "fee": "gas The fee offered.",
     "scheme size_bytes": "number Its signature scheme and encoded size.",
-    "public_key signature": "hex The sender's public key and signature.",
+    "public_key signature": "hex The signer's public key and signature.",
 }
 
 

@@ -104,6 +104,7 @@ class Field(Value):
     of: str = ""
     count: str = ""
     ascending: bool = False
+    omit_zero: bool = False
     enum: str = ""
     values: dict[str, int] = field(default_factory=dict)
     when: list[str] = field(default_factory=list)
@@ -139,6 +140,9 @@ class Field(Value):
     def bind(self, record: Record) -> None:
         """Completes the C expressions, in which `p` points to the record."""
         first = record.members[0]
+        if self.omit_zero and not (self.type == "bool" and self is record.members[-1]
+                                   and isinstance(record, Entry)):
+            raise SchemaError("`omit_zero` is only for a bool at the end of an entry")
         self.variants = sum(1 << first.values[name] for name in self.when)
         if self.when and not self.condition:
             self.condition = f"({self.variants}u >> p->{first.name} & 1) != 0"

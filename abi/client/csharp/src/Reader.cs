@@ -41,6 +41,13 @@ internal sealed class Reader
         return this;
     }
 
+    /// <summary>Passes over the byte 1 with which some entries may end.</summary>
+    public void SkipFlag()
+    {
+        if (Left == 1 && _source.Span[_offset] == 1)
+            _offset++;
+    }
+
     public void Tag(byte tag)
     {
         if (Take(1)[0] != tag)

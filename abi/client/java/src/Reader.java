@@ -59,6 +59,13 @@ final class Reader {
         }
     }
 
+    /** Passes over the byte 1 with which some entries may end. */
+    void skipFlag() {
+        if (left() == 1 && number(1) != 1) {
+            throw new InputException("1 bytes are left over");
+        }
+    }
+
     long number(int width) {
         byte[] data = fixed(width).data;
         long value = 0;

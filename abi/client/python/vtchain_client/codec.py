@@ -25,6 +25,8 @@ def decode_record(cls: type[R], data: bytes, prefix: str = "vt") -> R:
     with _within(cls.NAME):
         reader = Reader(data)
         values = _read_record(cls, reader, prefix)
+        if cls.FLAGGED and reader.left == 1 and data[-1] == 1:
+            reader.take(1)
         reader.end()
         return cls(**values)
 

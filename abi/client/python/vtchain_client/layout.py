@@ -29,6 +29,8 @@ class Record:
     # Whether another record holds it as the value of its only field.
     BARE: ClassVar[bool]
     TAG: ClassVar[int] = 0
+    # Whether it may end with a byte 1, which is no field.
+    FLAGGED: ClassVar[bool] = False
 
 
 class Payload(Record):

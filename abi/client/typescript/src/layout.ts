@@ -20,6 +20,8 @@ export interface Layout {
   tag: number;
   /** Whether another record holds it as the value of its only field. */
   bare: boolean;
+  /** Whether it may end with a byte 1, which is no field. */
+  flagged?: boolean;
   fields: Field[];
 }
 

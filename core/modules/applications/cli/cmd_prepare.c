@@ -182,7 +182,7 @@ static int read_account(struct vt_cli *cli, const char *name,
     const int code = vt_cli_key_open(cli, name, 0, &key);
 
     if (code == 0) {
-        out->address = key.file->address;
+        out->address = key.account;
     }
     vt_cli_key_free(&key);
     return code;

@@ -83,7 +83,7 @@ static int add_file(struct bill *b, const char *name,
     const struct vt_release *r = b->r;
     /* A quote needs only the address, so no password is asked for yet. */
     struct vt_keyfile owner = {.address = r->owner};
-    struct vt_cli_key key = {.file = &owner};
+    struct vt_cli_key key = {.file = &owner, .account = r->owner};
     const struct vt_cli_file_put put = {.name = name,
                                         .copies = (uint32_t)r->manifest.copies,
                                         .days = r->manifest.days,

@@ -20,7 +20,7 @@ static int cmd_key(struct vt_cli *cli)
         char text[VT_BECH32_TEXT_MAX + 2 * VT_AD_KEY_MAX + 1];
         size_t len;
 
-        (void)vt_address_format("vt", &adapter.key.file->address, text);
+        (void)vt_address_format("vt", &adapter.key.account, text);
         len = strlen(text);
         text[len] = ':';
         vt_hex_encode(adapter.public_key.data, adapter.public_key.len,

@@ -223,7 +223,7 @@ int vt_cli_file_quote(struct vt_cli *cli, const struct vt_cli_file_put *put,
     struct vt_hosted_file file;
 
     *out = (struct vt_cli_file_quote){
-        .id = vt_file_id(&put->key->file->address, &list->root, list->size),
+        .id = vt_file_id(&put->key->account, &list->root, list->size),
         .store = {.root = list->root,
                   .size = list->size,
                   .is_private = put->is_private != 0,

@@ -131,6 +131,9 @@ static int open_permit(struct vt_cli *cli, const struct vt_hosted_file *file,
             &out->pass) != VT_OK) {
         code = vt_cli_failed(cli, "the key cannot sign a download pass");
     }
+    if (code == 0 && !vt_address_eq(&key.account, &key.file->address)) {
+        vt_file_pass_add_account(&out->pass, &key.account);
+    }
     vt_cli_keyring_free(&keyring);
     vt_cli_key_free(&key);
     return code;

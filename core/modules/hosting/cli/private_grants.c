@@ -78,7 +78,7 @@ int vt_cli_keyring_open(struct vt_cli *cli, struct vt_cli_key *key,
     if (has_failed) {
         return vt_cli_no_memory(cli);
     }
-    out->self.account = key->file->address;
+    out->self.account = key->account;
     out->self.key = out->identity->public_key;
     (void)vt_address_format("vt", &out->self.account, out->self.address);
     return 0;

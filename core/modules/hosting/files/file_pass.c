@@ -53,6 +53,27 @@ vt_status vt_file_pass_make(const struct vt_signer *signer, const char *chain,
     return status;
 }
 
+void vt_file_pass_add_account(struct vt_file_pass *pass,
+                              const struct vt_address *account)
+{
+    char *end = pass->text + strlen(pass->text);
+
+    *end = '.';
+    vt_hex_encode(account->b, VT_ADDRESS_LEN, end + 1);
+}
+
+int vt_file_pass_take_account(struct vt_file_pass *pass, struct vt_address *out)
+{
+    char *dot = strchr(pass->text, '.');
+
+    *out = (struct vt_address){{0}};
+    if (dot == NULL) {
+        return 1;
+    }
+    *dot = '\0';
+    return vt_hex_decode(dot + 1, strlen(dot + 1), out->b, VT_ADDRESS_LEN) == 0;
+}
+
 int vt_file_pass_check(struct vt_view text, const struct vt_schemes *schemes,
                        const char *chain, const struct vt_hash *file,
                        int64_t now_ms, struct vt_address *out)

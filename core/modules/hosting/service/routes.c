@@ -3,6 +3,7 @@
  * routes.c - checks a request for a hosted file on the loop, and lets the data
  * service's workers do the disk work.
  */
+#include "modules/accounts/accounts.h"
 #include "modules/hosting/service/routes.h"
 
 #include "api/auth.h"
@@ -137,6 +138,7 @@ static int may_download(struct vt_api_chain *chain, struct file_hop *f)
     struct vt_snap snap;
     struct vt_file_pass pass;
     char key[sizeof pass.text];
+    struct vt_address signer;
     struct vt_address account;
 
     if (!request->file.is_private) {
@@ -149,10 +151,16 @@ static int may_download(struct vt_api_chain *chain, struct file_hop *f)
     vt_registry_each(add_scheme, &search);
     if (vt_http_query(f->http, 0, key, pass.text, sizeof key) != VT_OK ||
         strcmp(key, "pass") != 0 ||
+        !vt_file_pass_take_account(&pass, &account) ||
         !vt_file_pass_check(vt_view_str(pass.text), &search.found, chain->name,
-                            &request->file.id, vt_clock_wall_ms(), &account)) {
+                            &request->file.id, vt_clock_wall_ms(), &signer)) {
         return refuse(f, 403,
                       "the file is private, and the request has no valid pass");
+    }
+    account = vt_key_is_none(&account) ? signer : account;
+    if (!vt_key_owns(request->state, &signer, &account)) {
+        return refuse(f, 403,
+                      "the pass's key is not its account's current key");
     }
     return vt_file_is_for(request->state, &request->file, &account) ||
            refuse(f, 403, "the pass's account has no grant for this file");

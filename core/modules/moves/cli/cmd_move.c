@@ -5,6 +5,7 @@
  */
 #include "base/bytes.h"
 #include "base/typed.h"
+#include "cli/acting.h"
 #include "cli/commands.h"
 #include "cli/node.h"
 #include "cli/request_id.h"
@@ -203,6 +204,38 @@ static int find_sender(struct vt_cli *cli, const struct vt_move_legs *legs,
                                   key);
 }
 
+/* Each chain has its own record of an account's keys. Where the sender's own
+ * account has another key, that may be the one that was lost or stolen. */
+static int check_own_key(struct vt_cli *cli, const struct vt_move_legs *legs,
+                         const struct vt_address *to)
+{
+    struct vt_address sender;
+    struct vt_address here;
+    struct vt_address there;
+
+    if (vt_cli_flag(cli, "other_key") ||
+        !vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender)) {
+        return 0;
+    }
+    for (size_t i = 0; i + !vt_address_eq(to, &sender) < legs->count; i++) {
+        const struct vt_move_leg *leg = &legs->at[i];
+
+        if (vt_cli_owner_key(cli, leg->from, &sender, &here) != 0 ||
+            vt_cli_owner_key(cli, leg->to, &sender, &there) != 0) {
+            return cli->exit_code;
+        }
+        if (!vt_address_eq(&here, &there)) {
+            return vt_cli_fail(cli, VT_EXIT_FAILED, "other_key",
+                               "nothing was sent, because your account has "
+                               "another key on %s than on %s; "
+                               "run `vtchain account rotate` there, or give "
+                               "--other-key if you trust that key",
+                               leg->to, leg->from);
+        }
+    }
+    return 0;
+}
+
 static void advise_sending_on(struct vt_cli *cli, const char *where,
                               const struct vt_move_leg *leg)
 {
@@ -271,6 +304,7 @@ static int vt_cmd_move_send(struct vt_cli *cli)
      */
     if (!vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_MOVE, &first) &&
         (vt_cli_move_check_recipient(cli, j.to, &p.to) != 0 ||
+         check_own_key(cli, &legs, &p.to) != 0 ||
          vt_cli_move_check_open(cli, &legs) != 0 ||
          vt_cli_move_check_controls(cli, &legs, &p.to) != 0 ||
          vt_cli_move_check_attesters(cli, &legs.at[legs.count - 1]) != 0)) {
@@ -344,14 +378,17 @@ const struct vt_cli_command vt_cli_move_commands[] = {
          "registered (`chain create`).",
      .args = {ARG("TO", "recipient's address on the destination chain"),
               ARG("AMOUNT", "in whole units, such as 12.5")},
-     .options = {TX_OPTIONS, TO_CHAIN,
-                 TEXT("asset", "BVC", "ASSET", VT_COMPLETE_NONE,
-                      "a label such as BVC or GLD@gold, an id, or "
-                      "ISSUER/SYMBOL"),
-                 DURATION("within", "1h", "1s..720h",
-                          "time after which the transfer is refunded"),
-                 FLAG("force", "send although a rollback has reused the "
-                               "transfer's number, and lose the amount")},
+     .options =
+         {TX_OPTIONS, TO_CHAIN,
+          TEXT("asset", "BVC", "ASSET", VT_COMPLETE_NONE,
+               "a label such as BVC or GLD@gold, an id, or "
+               "ISSUER/SYMBOL"),
+          DURATION("within", "1h", "1s..720h",
+                   "time after which the transfer is refunded"),
+          FLAG("other_key",
+               "send to your own account although another key rules it there"),
+          FLAG("force", "send although a rollback has reused the "
+                        "transfer's number, and lose the amount")},
      .example =
          "vtchain move send " EXAMPLE_ADDRESS " 5 --to-chain gold --key alice",
      .run = vt_cmd_move_send,

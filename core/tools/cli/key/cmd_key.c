@@ -9,6 +9,7 @@
 #include "cli/multisig/multisig.h"
 #include "cli/paths.h"
 #include "cli/table.h"
+#include "cli/tx.h"
 
 #include <string.h>
 
@@ -162,6 +163,7 @@ static int vt_cmd_key_address(struct vt_cli *cli)
     if (code != 0) {
         return code;
     }
+    (void)vt_cli_signer_address(cli, vt_cli_arg(cli, 0), &address);
     (void)vt_address_format(hrp, &address, text);
     return vt_cli_show_text(cli, "address", text);
 }
@@ -187,7 +189,7 @@ const struct vt_cli_command vt_cli_key_commands[] = {
      .example = "vtchain key show alice",
      .run = vt_cmd_key_show},
     {.path = "key address",
-     .summary = "print only the address of a key",
+     .summary = "print only the address of a key's account",
      .args = {{"NAME", "name or path of a key or account", 0, VT_COMPLETE_KEY}},
      .options = {FLAG("subchain", "use the address prefix of subchains"), KEYS,
                  PLUGINS},

@@ -128,7 +128,7 @@ static int take_bytes(struct vt_cli *cli, const char *path,
     if (vt_tx_decode(vt_buf_view(&out->with_sig), &out->tx, &err) != VT_OK) {
         return vt_cli_bad_input(cli, "%s: %s", path, err.text);
     }
-    return vt_address_eq(&out->tx.sender, &out->account.address)
+    return vt_address_eq(&out->tx.signer, &out->account.address)
                ? 0
                : vt_cli_bad_input(
                      cli, "%s: the transaction's sender is not this account",

@@ -4,6 +4,7 @@
  * another, until it is final or refused.
  */
 #include "ledger/request.h"
+#include "modules/accounts/accounts.h"
 #include "sim/ledger/world.h"
 
 #define RETRY_NS (700 * VT_SIM_MS)
@@ -11,6 +12,7 @@
 #define GAS_LIMIT 20000000u
 /* More than the governors add to any minimum fee while a transaction waits. */
 #define FEE_MARGIN 1000u
+#define CURRENT_KEY VT_LSIM_ACTORS /* as a signer */
 
 struct vt_lsim_count *vt_lsim_count_of(struct lsim_world *w, uint16_t kind)
 {
@@ -65,7 +67,7 @@ static void sign(struct lsim_pending *p, struct vt_tx tx)
     struct vt_buf old = p->raw;
 
     vt_buf_init(&p->raw, VT_TX_MAX);
-    if (!vt_sim_sign(cluster, &cluster->clients[p->sender], &tx, &p->raw) ||
+    if (!vt_sim_sign(cluster, &cluster->clients[p->signer], &tx, &p->raw) ||
         vt_tx_decode(vt_buf_view(&p->raw), &p->tx, NULL) != VT_OK) {
         p->chain->world->failed = VT_E_INTERNAL;
     }
@@ -197,9 +199,19 @@ static struct lsim_pending *free_place(struct lsim_world *w)
     return NULL;
 }
 
+static enum vt_lsim_actor key_of(struct lsim_chain *c,
+                                 enum vt_lsim_actor account)
+{
+    struct vt_account_keys keys;
+
+    vt_keys_of(&c->store, &c->shown.actors[account], &keys);
+    return (enum vt_lsim_actor)vt_address_find(c->shown.actors, VT_LSIM_ACTORS,
+                                               &keys.key);
+}
+
 /* Takes the kind and the payload from `tx`. */
 static uint32_t transmit(struct lsim_chain *c, enum vt_lsim_actor sender,
-                         struct vt_tx tx, int waits)
+                         enum vt_lsim_actor signer, struct vt_tx tx, int waits)
 {
     struct lsim_world *w = c->world;
     struct lsim_pending *p = free_place(w);
@@ -214,10 +226,15 @@ static uint32_t transmit(struct lsim_chain *c, enum vt_lsim_actor sender,
     tx.fee = vt_amount_add_or_max(vt_tx_fee_min(c->shown.rules, &tx),
                                   vt_amount_u64(tx.gas_limit + FEE_MARGIN));
     set_guard(c, !waits, &tx);
+    signer = signer == CURRENT_KEY ? key_of(c, sender) : signer;
+    if (signer != sender) {
+        tx.version = VT_TX_VERSION_3;
+        tx.form = VT_FORM_ACCOUNT;
+    }
     vt_buf_fini(&p->raw);
     *p = (struct lsim_pending){.chain = c,
                                .raw = VT_BUF_INIT(VT_TX_MAX),
-                               .sender = sender,
+                               .signer = signer,
                                .code = VT_LSIM_NO_OUTCOME,
                                .give_up_ns =
                                    (w->now_ns > calm_ns ? w->now_ns : calm_ns) +
@@ -234,7 +251,8 @@ static uint32_t transmit(struct lsim_chain *c, enum vt_lsim_actor sender,
 }
 
 static uint32_t encode_and_transmit(struct vt_lsim_chain *c,
-                                    enum vt_lsim_actor sender, uint16_t kind,
+                                    enum vt_lsim_actor sender,
+                                    enum vt_lsim_actor signer, uint16_t kind,
                                     const void *record, int waits)
 {
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
@@ -242,7 +260,7 @@ static uint32_t encode_and_transmit(struct vt_lsim_chain *c,
 
     (void)vt_record_encode(vt_tx_type_find(kind)->record, record, &payload);
     code = transmit(
-        vt_lsim_inside(c), sender,
+        vt_lsim_inside(c), sender, signer,
         (struct vt_tx){.kind = kind, .payload = vt_buf_view(&payload)}, waits);
     vt_buf_fini(&payload);
     return code;
@@ -251,13 +269,20 @@ static uint32_t encode_and_transmit(struct vt_lsim_chain *c,
 uint32_t vt_lsim_send(struct vt_lsim_chain *c, enum vt_lsim_actor sender,
                       uint16_t kind, const void *payload)
 {
-    return encode_and_transmit(c, sender, kind, payload, 1);
+    return encode_and_transmit(c, sender, CURRENT_KEY, kind, payload, 1);
+}
+
+uint32_t vt_lsim_send_by(struct vt_lsim_chain *c, enum vt_lsim_actor sender,
+                         enum vt_lsim_actor signer, uint16_t kind,
+                         const void *payload)
+{
+    return encode_and_transmit(c, sender, signer, kind, payload, 1);
 }
 
 void vt_lsim_post(struct vt_lsim_chain *c, enum vt_lsim_actor sender,
                   uint16_t kind, const void *payload)
 {
-    (void)encode_and_transmit(c, sender, kind, payload, 0);
+    (void)encode_and_transmit(c, sender, CURRENT_KEY, kind, payload, 0);
 }
 
 uint32_t vt_lsim_offer(struct vt_lsim_chain *c, enum vt_lsim_actor sender,
@@ -279,8 +304,8 @@ uint32_t vt_lsim_offer(struct vt_lsim_chain *c, enum vt_lsim_actor sender,
     bytes.len -= twist == VT_TWIST_TRUNCATED && bytes.len > 0;
     tx.payload = vt_buf_view(&bytes);
     code = transmit(vt_lsim_inside(c),
-                    twist == VT_TWIST_STRANGER ? VT_DAVE : sender, tx,
-                    twist != VT_TWIST_NO_WAIT);
+                    twist == VT_TWIST_STRANGER ? VT_DAVE : sender, CURRENT_KEY,
+                    tx, twist != VT_TWIST_NO_WAIT);
     vt_buf_fini(&bytes);
     return code;
 }

@@ -155,6 +155,11 @@ uint32_t vt_lsim_send(struct vt_lsim_chain *c, enum vt_lsim_actor sender,
  * damage it, change its sender, or return before it has an outcome. */
 uint32_t vt_lsim_offer(struct vt_lsim_chain *c, enum vt_lsim_actor sender,
                        uint16_t kind, const void *payload);
+/* As vt_lsim_send, but with the key of `signer`. All other functions sign with
+ * the account's current key. */
+uint32_t vt_lsim_send_by(struct vt_lsim_chain *c, enum vt_lsim_actor sender,
+                         enum vt_lsim_actor signer, uint16_t kind,
+                         const void *payload);
 /* Does not wait for the outcome. vt_lsim_settle() waits for all of them. */
 void vt_lsim_post(struct vt_lsim_chain *c, enum vt_lsim_actor sender,
                   uint16_t kind, const void *payload);

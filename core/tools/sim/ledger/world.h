@@ -61,7 +61,7 @@ struct lsim_pending {
     struct lsim_chain *chain; /* NULL marks a free place */
     struct vt_buf raw;
     struct vt_tx tx; /* borrows from `raw` */
-    enum vt_lsim_actor sender;
+    enum vt_lsim_actor signer;
     uint32_t code, refusal;
     uint64_t retry_ns, give_up_ns;
 };

@@ -95,6 +95,13 @@ func (c *codec) tag(tag uint64) {
 	c.require(c.uint(tag, 1) == tag, "it is another kind of entry")
 }
 
+// skipFlag passes over the byte 1 with which some entries may end.
+func (c *codec) skipFlag() {
+	if c.input != nil && len(c.input.Rest) == 1 && c.input.Rest[0] == 1 {
+		c.input.Take(1)
+	}
+}
+
 func (c *codec) fixed(f field, value []byte) {
 	c.within(f.name, func() {
 		if c.input != nil {

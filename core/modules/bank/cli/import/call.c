@@ -229,7 +229,7 @@ int vt_import_check_call(struct vt_import *im, struct vt_import_row *row,
 int vt_import_estimate(struct vt_import *im, struct vt_import_row *row)
 {
     struct vt_invocation call = {.mode = VT_MODE_SIMULATE,
-                                 .caller = im->key.file->address};
+                                 .caller = im->key.account};
     struct vt_json *outcome = NULL;
     struct vt_buf cause = VT_BUF_INIT(VT_VM_TEXT_MAX);
     int code;

@@ -255,7 +255,7 @@ static int check_parties(struct vt_import *im, struct vt_import_row *row)
     struct vt_address sender;
 
     if (from[0] != '\0' && (vt_read_account(from, &sender, NULL) != VT_OK ||
-                            !vt_address_eq(&sender, &im->key.file->address))) {
+                            !vt_address_eq(&sender, &im->key.account))) {
         vt_import_problem(im, record, VT_FIELD_FROM,
                           "'%.60s' is not the address of --key; import each "
                           "sender's rows with that sender's key",

@@ -173,7 +173,7 @@ static int open_key(struct vt_import *im)
     if (vt_cli_key_open(im->cli, name, 0, &im->key) != 0) {
         return im->cli->exit_code;
     }
-    vt_import_address(im, &im->key.file->address, im->sender);
+    vt_import_address(im, &im->key.account, im->sender);
     return 0;
 }
 

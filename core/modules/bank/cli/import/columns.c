@@ -74,7 +74,7 @@ static int is_other_account(const struct vt_import *im, const char *cell,
     struct vt_address address;
 
     return vt_read_account(cell, &address, NULL) == VT_OK &&
-           !vt_address_eq(&address, &im->key.file->address) &&
+           !vt_address_eq(&address, &im->key.account) &&
            (recipient == NULL || !vt_address_eq(&address, recipient));
 }
 

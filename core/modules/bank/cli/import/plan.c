@@ -41,7 +41,7 @@ static int read_balances(struct vt_import *im)
         struct vt_json_maker m;
         struct vt_json *answer = NULL;
 
-        vt_remote_params(im->cli, &im->key.file->address, &m);
+        vt_remote_params(im->cli, &im->key.account, &m);
         vt_json_put_hash(&m, "asset", &a->asset.id);
         code = vt_cli_call(im->cli, "balance.get", &m, 0, &answer);
         if (code == 0 && vt_json_get_amount(answer, "amount", a->asset.decimals,

@@ -282,7 +282,7 @@ static int take_verdict(void *ctx, size_t index, const struct vt_json *answer)
 static int close_gap(struct vt_import *im)
 {
     const uint64_t gap = im->account.next_nonce;
-    const struct vt_tx_transfer transfer = {.to = im->key.file->address,
+    const struct vt_tx_transfer transfer = {.to = im->key.account,
                                             .asset = vt_asset_gas,
                                             .amount = vt_amount_u64(1)};
     const struct vt_tx guard = nonce_guard(im, gap);

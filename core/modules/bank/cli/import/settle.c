@@ -155,7 +155,7 @@ int vt_import_is_sender_of(const struct vt_import *im, const struct vt_json *tx)
 
     return vt_address_parse(vt_json_text_or(tx, "sender", ""), &sender, NULL) ==
                VT_OK &&
-           vt_address_eq(&sender, &im->key.file->address);
+           vt_address_eq(&sender, &im->key.account);
 }
 
 /* `tx` is a final transaction of the sender. An attempt that turns out to be

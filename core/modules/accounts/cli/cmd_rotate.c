@@ -1,0 +1,229 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_rotate.c - `account rotate` and `account accept`.
+ */
+#include "cli/acting.h"
+#include "cli/commands.h"
+#include "cli/multisig/multisig.h"
+#include "cli/send.h"
+#include "cli/table.h"
+#include "modules/accounts/accounts.h"
+
+#define CHAIN_LIST_MAX 16384u
+
+/* Runs the command again for each chain of the node. */
+static int run_on_all_chains(struct vt_cli *cli)
+{
+    SCOPED_BUF names = VT_BUF_INIT(CHAIN_LIST_MAX);
+    struct vt_err err = VT_ERR_INIT;
+    SCOPED_JSON chains = NULL;
+
+    if (vt_cli_given(cli, "chain") || vt_cli_given(cli, "unsigned") ||
+        vt_cli_given(cli, "nonce")) {
+        return vt_cli_usage(cli, "--all-chains excludes --chain, --unsigned "
+                                 "and --nonce, which are for one chain");
+    }
+    if (vt_cli_call(cli, "chain.list", NULL, 0, &chains) != 0) {
+        return cli->exit_code;
+    }
+    VT_JSON_FOR (chain, chains) {
+        (void)vt_buf_printf(&names, "%s%s", names.len > 0 ? "," : "",
+                            vt_json_text_or(chain, "name", ""));
+    }
+    if (names.len == 0 || names.failed != VT_OK) {
+        return vt_cli_failed(cli, "the node lists no chain that you may read, "
+                                  "or too many; name them with --chain");
+    }
+    if (vt_options_set(cli->options, "chain", vt_buf_text(&names),
+                       "--all-chains", &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    return vt_cli_run_for_each(cli);
+}
+
+static int is_for_all_chains(const struct vt_cli *cli)
+{
+    return vt_cli_flag(cli, "all_chains") && cli->each == NULL;
+}
+
+/* The answer of a repeat, so that a command which failed on some chains can be
+ * run again. */
+static int say_owned(struct vt_cli *cli, const struct vt_address *account,
+                     const struct vt_address *key)
+{
+    return vt_cli_say(
+        cli,
+        vt_cli_object(cli, AS_TEXT("chain", vt_cli_chain(cli)),
+                      AS_TEXT("stage", "final"), AS_BOOL("repeated", 1),
+                      AS_ADDRESS("account", account), AS_ADDRESS("key", key)),
+        "{key} is already the key of {account} on {chain}\n");
+}
+
+/* `opened` is NULL if --key is the new key. */
+static int accept_as(struct vt_cli *cli, const char *name,
+                     const struct vt_address *key, struct vt_cli_key *opened,
+                     const struct vt_address *account)
+{
+    const struct vt_cli_send send = {.kind = VT_TX_KEY_ACCEPT, .key = opened};
+
+    if (vt_cli_send_as(cli, send, key) != 0) {
+        return cli->exit_code;
+    }
+    if (!vt_cli_flag(cli, "dry_run")) {
+        vt_cli_remember_account(cli, name, key, account);
+    }
+    return 0;
+}
+
+static int offer_and_accept(struct vt_cli *cli,
+                            const struct vt_address *account,
+                            const struct vt_address *key)
+{
+    const char *name = vt_cli_text(cli, "to");
+    struct vt_cli_key old = {0};
+    struct vt_cli_key fresh = {0};
+    int code = vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &old);
+
+    if (code == 0) {
+        code = vt_cli_key_open(cli, name, 0, &fresh);
+    }
+    if (code == 0) {
+        code = vt_cli_send_step(cli, &old, VT_TX_KEY_OFFER, key, 1);
+    }
+    vt_cli_key_free(&old);
+    if (code == 0) {
+        fresh.account = *account;
+        code = accept_as(cli, name, key, &fresh, account);
+    }
+    vt_cli_key_free(&fresh);
+    return code;
+}
+
+static int offer(struct vt_cli *cli, const struct vt_address *account,
+                 const struct vt_address *key)
+{
+    char text[91] = "";
+
+    if (vt_cli_send(cli, VT_TX_KEY_OFFER, key) != 0) {
+        return cli->exit_code;
+    }
+    (void)vt_address_format("vt", account, text);
+    vt_cli_note(
+        cli,
+        "this is only the offer; the old key rules until the new one "
+        "runs `vtchain account accept --account %s --key NAME --chain %s`",
+        text, vt_cli_chain(cli));
+    return 0;
+}
+
+static int can_sign_both(struct vt_cli *cli)
+{
+    const char *to = vt_cli_text(cli, "to");
+    struct vt_address key;
+
+    return !vt_cli_flag(cli, "dry_run") && !vt_cli_given(cli, "nonce") &&
+           !vt_cli_given(cli, "unsigned") &&
+           vt_cli_key_address(cli, to, &key) &&
+           !vt_cli_account_exists(cli, to) &&
+           !vt_cli_account_exists(cli, vt_cli_text(cli, "key"));
+}
+
+static int no_such_key(struct vt_cli *cli)
+{
+    return vt_cli_bad_input(
+        cli,
+        "--key '%.60s' names no key that can be read; see `vtchain key list`",
+        vt_cli_text(cli, "key"));
+}
+
+static int vt_cmd_account_rotate(struct vt_cli *cli)
+{
+    const char *to = vt_cli_text(cli, "to");
+    struct vt_address account;
+    struct vt_address current;
+    struct vt_address key;
+    int code;
+
+    if (is_for_all_chains(cli)) {
+        return run_on_all_chains(cli);
+    }
+    if (!vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &account)) {
+        return no_such_key(cli);
+    }
+    if ((!vt_cli_key_address(cli, to, &key) &&
+         vt_cli_address(cli, to, &key) != 0) ||
+        vt_cli_owner_key(cli, vt_cli_chain(cli), &account, &current) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_address_eq(&current, &key)) {
+        return say_owned(cli, &account, &key);
+    }
+    if (!can_sign_both(cli)) {
+        return offer(cli, &account, &key);
+    }
+    code = offer_and_accept(cli, &account, &key);
+    if (code == 0) {
+        vt_cli_note(cli,
+                    "the key has changed on %s only; --all-chains changes it "
+                    "on the others. Guardians and limited keys stay, so review "
+                    "them with `vtchain account keys`",
+                    vt_cli_chain(cli));
+    }
+    return code;
+}
+
+static int vt_cmd_account_accept(struct vt_cli *cli)
+{
+    const char *name = vt_cli_text(cli, "key");
+    struct vt_address account;
+    struct vt_address current;
+    struct vt_address key;
+
+    if (is_for_all_chains(cli)) {
+        return run_on_all_chains(cli);
+    }
+    if (!vt_cli_given(cli, "account")) {
+        return vt_cli_usage(cli, "account accept: --account ADDRESS is missing "
+                                 "(the account to take over)");
+    }
+    if (!vt_cli_key_address(cli, name, &key)) {
+        return no_such_key(cli);
+    }
+    if (vt_cli_acting_account(cli, name, &key, &account) != 0 ||
+        vt_cli_owner_key(cli, vt_cli_chain(cli), &account, &current) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_address_eq(&current, &key)) {
+        vt_cli_remember_account(cli, name, &key, &account);
+        return say_owned(cli, &account, &key);
+    }
+    return accept_as(cli, name, &key, NULL, &account);
+}
+
+#define ALL_CHAINS FLAG("all_chains", "do it on every chain of the node")
+
+const struct vt_cli_command vt_cli_rotate_commands[] = {
+    {.path = "account rotate",
+     .summary = "replace the key of an account, which keeps its address",
+     .details =
+         "The account offers itself to the new key, which then accepts. If "
+         "both keys are here, this command does both. Otherwise, and for a "
+         "multisig list, the new key runs `account accept`. Each chain has "
+         "its own record of an account's keys.",
+     .options = {TX_OPTIONS, ALL_CHAINS,
+                 OPTION("to", VT_T_STRING, VT_KF_REQUIRED, NULL, NULL, "KEY",
+                        VT_COMPLETE_KEY,
+                        "name or address of the new key or multisig list")},
+     .example = "vtchain account rotate --to spare --key carol",
+     .run = vt_cmd_account_rotate,
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_FOR_EACH},
+    {.path = "account accept",
+     .summary = "take over an account after an offer or a recovery",
+     .details = "--key is the new key, and --account is required. The account "
+                "pays the fee. A key that has no funds of its own then signs "
+                "for this account without --account.",
+     .options = {TX_OPTIONS, ALL_CHAINS},
+     .example = "vtchain account accept --account carol --key spare",
+     .run = vt_cmd_account_accept,
+     .flags = VT_CLI_NEEDS_NODE | VT_CLI_FOR_EACH},
+    {0}};

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * rpc.c - the method account.keys.
+ */
+#include "api/methods.h"
+#include "modules/accounts/accounts.h"
+
+void vt_compute_account_keys(struct vt_answer *a, const struct vt_args *args)
+{
+    struct vt_ledger_store *store = vt_answer_store(a);
+    struct vt_account_keys keys;
+
+    vt_keys_of(store, &args->address, &keys);
+    vt_describe_address(&a->d, "address", args->address);
+    vt_account_keys_describe(&a->d, &keys);
+    vt_json_open_array(&a->json, "limited_keys");
+    for (uint32_t i = 0; i < keys.limited_count; i++) {
+        struct vt_tx_key_limit terms;
+
+        vt_limited_key_load(store, &args->address, &keys.limited[i], &terms);
+        VT_ANSWER_RECORD(a, NULL, limited_key, &terms);
+    }
+    vt_json_close(&a->json);
+}

@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * signers.c - decides who may sign for an account, and charges the budgets of
+ * limited keys.
+ */
+#include "modules/accounts/internal.h"
+#include "modules/compound/compound.h"
+
+void vt_keys_of(struct vt_ledger_store *store, const struct vt_address *account,
+                struct vt_account_keys *out)
+{
+    if (!vt_account_keys_load(store, account, out)) {
+        out->key = *account;
+    }
+}
+
+int vt_key_owns(const struct vt_state *state, const struct vt_address *key,
+                const struct vt_address *account)
+{
+    struct vt_account_keys keys;
+    const vt_status status = vt_account_keys_get(state, account, &keys);
+
+    return status == VT_OK
+               ? vt_address_eq(key, &keys.key)
+               : status == VT_E_NOTFOUND && vt_address_eq(key, account);
+}
+
+/* Returns NULL for an asset without a budget. */
+static struct vt_amount *budget_of(struct vt_tx_key_limit *terms,
+                                   const struct vt_hash *asset)
+{
+    for (uint32_t i = 0; i < terms->count; i++) {
+        if (vt_hash_eq(&terms->budgets[i].asset, asset)) {
+            return &terms->budgets[i].amount;
+        }
+    }
+    return NULL;
+}
+
+static int is_delegable(const struct vt_tx *tx)
+{
+    struct vt_tx_compound p;
+    struct vt_tx action;
+
+    if (tx->kind != VT_TX_COMPOUND ||
+        vt_tx_compound_decode(tx->payload, &p) != VT_OK) {
+        return vt_tx_has_flag(tx, VT_KIND_DELEGABLE);
+    }
+    while (vt_compound_take(tx, &p.actions, &action)) {
+        if (!vt_tx_has_flag(&action, VT_KIND_DELEGABLE)) {
+            return 0;
+        }
+    }
+    return 1;
+}
+
+static uint32_t authorize_limited(struct vt_exec *x, const struct vt_tx *tx)
+{
+    struct vt_tx_key_limit terms;
+    const struct vt_amount *gas;
+
+    if (!vt_limited_key_load(x->store, &tx->sender, &tx->signer, &terms)) {
+        return VT_TX_NOT_SIGNER;
+    }
+    if (x->block.time_ms > (int64_t)terms.expires_ms) {
+        return VT_TX_KEY_EXPIRED;
+    }
+    if (!is_delegable(tx)) {
+        return VT_TX_KEY_LIMITED;
+    }
+    if (!vt_address_eq(&x->payer, &tx->sender) || vt_amount_is_zero(tx->fee)) {
+        return VT_TX_DONE;
+    }
+    gas = budget_of(&terms, &vt_asset_gas);
+    return gas != NULL && vt_amount_cmp(tx->fee, *gas) <= 0
+               ? VT_TX_DONE
+               : VT_TX_FEE_OVER_BUDGET;
+}
+
+uint32_t vt_accounts_authorize(struct vt_exec *x, const struct vt_tx *tx)
+{
+    /* Anything else could fail, and would cost the account a fee each time. */
+    const int accepts =
+        tx->kind == VT_TX_KEY_ACCEPT &&
+        vt_view_eq(tx->payload, vt_view_of(tx->signer.b, VT_ADDRESS_LEN));
+    struct vt_account_keys keys;
+
+    vt_keys_of(x->store, &tx->sender, &keys);
+    if (vt_address_eq(&tx->signer, &keys.key) ||
+        (accepts && vt_address_eq(&tx->signer, &keys.offered))) {
+        return VT_TX_DONE;
+    }
+    if (accepts && vt_address_eq(&tx->signer, &keys.recovery_key)) {
+        return x->block.time_ms < (int64_t)keys.recovery_ms
+                   ? VT_TX_RECOVERY_DELAY
+                   : VT_TX_DONE;
+    }
+    return authorize_limited(x, tx);
+}
+
+/* The postings show every way in which funds leave, so no module can forget to
+ * charge the budget. Only the unused part of the fee is given back to it. */
+uint32_t vt_accounts_spend(struct vt_exec *x, const struct vt_tx *tx,
+                           struct vt_view postings)
+{
+    struct vt_tx_key_limit terms;
+    struct vt_posting p;
+
+    if (tx->kind == VT_TX_KEY_ACCEPT ||
+        !vt_limited_key_load(x->store, &tx->sender, &tx->signer, &terms)) {
+        return VT_TX_DONE;
+    }
+    while (vt_posting_take(&postings, &p)) {
+        struct vt_amount *left = budget_of(&terms, &p.asset);
+
+        if (vt_party_is(&p.from, &tx->sender) &&
+            (left == NULL || !vt_amount_sub(*left, p.amount, left))) {
+            return VT_TX_OVER_BUDGET;
+        }
+        if (p.cause.reason == VT_REASON_FEE_REFUND && left != NULL &&
+            vt_party_is(&p.to, &tx->sender)) {
+            *left = vt_amount_add_or_max(*left, p.amount);
+        }
+    }
+    vt_limited_key_save(x->store, &tx->sender, &tx->signer, &terms);
+    return VT_TX_DONE;
+}

@@ -1,0 +1,247 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * part.c - keys in the ledger simulation. An actor's key also serves as the new
+ * or limited key of other accounts. Clients sign with an account's current key,
+ * so the other parts go on using rotated accounts, and nothing needs a drain.
+ */
+#include "modules/accounts/accounts.h"
+#include "sim/parts.h"
+
+#define DELAY_MS 2000u
+#define FEE_BUDGET 100000u
+
+struct allowance {
+    uint64_t token, gas, expires_ms;
+};
+
+struct owner {
+    struct vt_address key, offered, approved;
+    uint64_t due_ms; /* of the approved key */
+    struct allowance limited[VT_LSIM_ACTORS];
+};
+
+struct model {
+    struct owner owners[VT_LSIM_ACTORS];
+};
+
+static uint32_t actor_of(struct vt_lsim_chain *c, const struct vt_address *a)
+{
+    return vt_address_find(c->actors, VT_LSIM_ACTORS, a);
+}
+
+static void accept_as(struct vt_lsim_chain *c, enum vt_lsim_actor account,
+                      enum vt_lsim_actor key)
+{
+    (void)vt_lsim_send_by(c, account, key, VT_TX_KEY_ACCEPT, &c->actors[key]);
+}
+
+static void offer_key(struct vt_lsim_chain *c)
+{
+    const struct vt_address key = vt_lsim_address(c, "key");
+
+    (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_KEY_OFFER, &key);
+}
+
+static void rotate(struct vt_lsim_chain *c)
+{
+    offer_key(c);
+    accept_as(c, vt_lsim_user(c, "by"), vt_lsim_user(c, "key"));
+}
+
+/* Bob guards every account. */
+static struct vt_tx_guardians_set guardians(struct vt_lsim_chain *c)
+{
+    return (struct vt_tx_guardians_set){
+        .threshold = 1,
+        .delay_ms = DELAY_MS,
+        .guardians = vt_view_of(&c->actors[VT_BOB], VT_ADDRESS_LEN),
+        .count = 1};
+}
+
+static void set_guardians(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_guardians_set p = guardians(c);
+
+    (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_GUARDIANS_SET, &p);
+}
+
+static void start_recovery(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_guardians_set set = guardians(c);
+    const struct vt_tx_recovery_approve p = {vt_lsim_address(c, "by"),
+                                             vt_lsim_address(c, "key")};
+
+    (void)vt_lsim_send(c, vt_lsim_user(c, "by"), VT_TX_GUARDIANS_SET, &set);
+    (void)vt_lsim_offer(c, VT_BOB, VT_TX_RECOVERY_APPROVE, &p);
+}
+
+static void recover(struct vt_lsim_chain *c)
+{
+    start_recovery(c);
+    (void)vt_lsim_wait(c, vt_lsim_is(c, "wait", "yes") ? DELAY_MS : 0);
+    accept_as(c, vt_lsim_user(c, "by"), vt_lsim_user(c, "key"));
+}
+
+static void object(struct vt_lsim_chain *c)
+{
+    start_recovery(c);
+    (void)vt_lsim_send(c, vt_lsim_user(c, "by"), VT_TX_RECOVERY_CANCEL,
+                       &vt_address_black_hole);
+    (void)vt_lsim_wait(c, DELAY_MS);
+    accept_as(c, vt_lsim_user(c, "by"), vt_lsim_user(c, "key"));
+}
+
+static void pay_by_key(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_transfer p = {.to = c->actors[VT_ALICE],
+                                     .amount = vt_amount_u64(40)};
+
+    (void)vt_lsim_send_by(c, vt_lsim_user(c, "by"), vt_lsim_user(c, "key"),
+                          VT_TX_TRANSFER, &p);
+}
+
+static void grant(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_key_limit p = {
+        .key = vt_lsim_address(c, "key"),
+        .expires_ms = vt_lsim_now_ms(c) + vt_lsim_number(c, "ms"),
+        .budgets = {{vt_asset_token, vt_amount_u64(100)},
+                    {vt_asset_gas, vt_amount_u64(FEE_BUDGET)}},
+        .count = 2};
+
+    (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_KEY_LIMIT, &p);
+}
+
+/* Two payments fit into the budget, and the third does not. */
+static void limit_key(struct vt_lsim_chain *c)
+{
+    grant(c);
+    for (uint32_t i = 0; i < 3; i++) {
+        pay_by_key(c);
+    }
+}
+
+static void revoke_key(struct vt_lsim_chain *c)
+{
+    const struct vt_address key = vt_lsim_address(c, "key");
+
+    grant(c);
+    (void)vt_lsim_send(c, vt_lsim_user(c, "by"), VT_TX_KEY_REVOKE, &key);
+    pay_by_key(c);
+}
+
+/* The sole governor of a subchain keeps her key, for its recovery. */
+#define WHO "by:carol|dave|dave key:user"
+
+const struct vt_lsim_generator vt_key_offer_generators[] = {
+    {"offer-key", WHO, .run = offer_key, .rarity = 1}, {0}};
+const struct vt_lsim_generator vt_key_accept_generators[] = {
+    {"rotate-key", WHO, .run = rotate}, {0}};
+const struct vt_lsim_generator vt_guardians_set_generators[] = {
+    {"set-guardians", "by:user", .run = set_guardians, .rarity = 1}, {0}};
+const struct vt_lsim_generator vt_recovery_approve_generators[] = {
+    {"recover-account", "by:dave key:user wait:yes|yes|no", .run = recover,
+     .rarity = 1},
+    {0}};
+const struct vt_lsim_generator vt_recovery_cancel_generators[] = {
+    {"object-to-recovery", "by:dave key:user", .run = object, .rarity = 1},
+    {0}};
+const struct vt_lsim_generator vt_key_limit_generators[] = {
+    {"limit-key", WHO " ms:600000|600000|300", .run = limit_key}, {0}};
+const struct vt_lsim_generator vt_key_revoke_generators[] = {
+    {"revoke-key", WHO " ms:600000", .run = revoke_key, .rarity = 1}, {0}};
+
+static int may_accept(const struct owner *o, const struct vt_address *key)
+{
+    return vt_address_eq(key, &o->offered) || vt_address_eq(key, &o->approved);
+}
+
+static void charge(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o,
+                   struct allowance *a)
+{
+    const struct vt_tx_transfer *p = o->payload;
+    const uint64_t amount = o->kind == VT_TX_TRANSFER ? p->amount.lo : 0;
+
+    if (c->time_ms > a->expires_ms || amount > a->token ||
+        o->receipt->fee.lo > a->gas) {
+        vt_lsim_violation(c, "unauthorised: a key has signed for %s on %s",
+                          vt_lsim_account_name(c, &o->tx->sender), c->name);
+        return;
+    }
+    a->token -= amount;
+    a->gas -= o->receipt->fee.lo;
+}
+
+static void check_signer(struct vt_lsim_chain *c,
+                         const struct vt_lsim_outcome *o, struct owner *owner)
+{
+    const struct vt_tx *tx = o->tx;
+
+    if (!vt_address_eq(&tx->signer, &owner->key) &&
+        (tx->kind != VT_TX_KEY_ACCEPT || !may_accept(owner, &tx->signer))) {
+        charge(c, o, &owner->limited[actor_of(c, &tx->signer)]);
+    }
+}
+
+static void take_over(struct vt_lsim_chain *c, struct owner *owner,
+                      const struct vt_address *key)
+{
+    const int is_due =
+        vt_address_eq(key, &owner->approved) && c->time_ms >= owner->due_ms;
+
+    if (!is_due && !vt_address_eq(key, &owner->offered)) {
+        vt_lsim_violation(c, "unauthorised: an early recovery on %s", c->name);
+    }
+    if (is_due) {
+        memset(owner->limited, 0, sizeof owner->limited);
+    }
+    owner->limited[actor_of(c, key)] = (struct allowance){0};
+    owner->key = *key;
+    owner->offered = owner->approved = vt_address_black_hole;
+}
+
+static void predict_approval(struct vt_lsim_chain *c, struct model *m,
+                             const struct vt_tx_recovery_approve *p)
+{
+    struct owner *owner = &m->owners[actor_of(c, &p->account)];
+
+    if (!vt_address_eq(&owner->approved, &p->key)) {
+        owner->approved = p->key;
+        owner->due_ms = c->time_ms + DELAY_MS;
+    }
+}
+
+static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
+{
+    struct model *m = vt_lsim_data(c, &vt_accounts_sim);
+    const uint32_t sender = actor_of(c, &o->tx->sender);
+    const struct vt_tx_key_limit *limit = o->payload;
+    const struct vt_address *key = o->payload;
+    struct owner *owner;
+
+    if (sender == UINT32_MAX || o->receipt == NULL) {
+        return;
+    }
+    owner = &m->owners[sender];
+    owner->key = vt_key_is_none(&owner->key) ? o->tx->sender : owner->key;
+    check_signer(c, o, owner);
+    if (o->kind == VT_TX_KEY_OFFER) {
+        owner->offered = *key;
+    } else if (o->kind == VT_TX_KEY_ACCEPT) {
+        take_over(c, owner, key);
+    } else if (o->kind == VT_TX_RECOVERY_APPROVE) {
+        predict_approval(c, m, o->payload);
+    } else if (o->kind == VT_TX_GUARDIANS_SET ||
+               o->kind == VT_TX_RECOVERY_CANCEL) {
+        owner->approved = vt_address_black_hole;
+    } else if (o->kind == VT_TX_KEY_LIMIT) {
+        owner->limited[actor_of(c, &limit->key)] =
+            (struct allowance){limit->budgets[0].amount.lo,
+                               limit->budgets[1].amount.lo, limit->expires_ms};
+    } else if (o->kind == VT_TX_KEY_REVOKE) {
+        owner->limited[actor_of(c, key)] = (struct allowance){0};
+    }
+}
+
+const struct vt_lsim_part vt_accounts_sim = {.data_size = sizeof(struct model),
+                                             .predict = predict};

@@ -1,0 +1,122 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# accounts.sh - rotation, guardians and limited keys on a node with two chains.
+# shellcheck source=tests/system/cli_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
+# shellcheck source=tests/system/net_lib.sh
+. "$VT_TEST_SRC_DIR/tests/system/net_lib.sh"
+
+# example COMMAND: runs its example, which the manual must have, too.
+example()
+{
+    line=$(vtchain help account --json |
+        jq -r --arg path "account $1" '.commands[] | select(.path == $path).example')
+    has "$(cat "$VT_TEST_SRC_DIR/docs/key-rotation.md")" "$line"
+    expect 0 sh -c "$line"
+}
+
+# refused CODE ARGUMENTS...
+refused()
+{
+    reason=$1
+    shift
+    expect 1 vtchain "$@" --json
+    same "$(json .error.code)" "$reason" "vtchain $*"
+}
+
+keys_of()
+{
+    vtchain account keys "$1" --chain "${3:-main}" --json | jq -r "$2"
+}
+
+own_address()
+{
+    vtchain key show "$1" --json | jq -r .address
+}
+
+# sign_by FILE KEY...: the members of a list sign, and the transaction is sent.
+sign_by()
+{
+    request=$1
+    shift
+    for member; do
+        expect 0 vtchain tx sign "$request" --key "$member" --out "$request.$member"
+    done
+    expect 0 vtchain tx combine "$request" "$request".*
+    expect 0 vtchain tx submit "$out"
+}
+
+start_single_node 3
+for name in spare till second third; do
+    expect 0 vtchain key new "$name" --no-password
+done
+expect 0 vtchain key new edwards --scheme ed25519 --no-password
+alice=$(vtchain key address alice)
+bob=$(vtchain key address bob)
+carol=$(vtchain key address carol)
+
+# Limited keys.
+example limit
+expect 0 vtchain tx send "$bob" 30 --key till --account alice --json
+expect 0 vtchain tx show "$(json .id)" --json
+has "$out" "\"$alice\"" '"signer"' "$(own_address till)"
+refused over_budget tx send "$bob" 30 --key till --account alice
+refused key_limited account rotate --to "$bob" --key till --account alice
+refused not_signer tx send "$bob" 1 --key till --account carol
+example keys
+has "$out" "$(own_address till)" "20 BVC left"
+example revoke
+refused not_signer tx send "$bob" 1 --key till --account alice
+
+example guardians
+example recover
+refused recovery_delay account accept --account alice --key spare
+example keys
+has "$out" RECOVERY "$bob approves"
+example object
+same "$(keys_of alice .recovery_key)" null "the recovery after an objection"
+refused key_holds_office account rotate --to spare --key alice
+
+# A rotation drops what the old key has queued, and holds on one chain only.
+expect 0 vtchain tx send "$bob" 1 --key carol --nonce 2 --wait received --json
+queued=$(json .id)
+example rotate
+example accept
+expect 1 vtchain tx show "$queued"
+same "$(vtchain key address spare)" "$carol" "the account that the key remembers"
+refused not_signer tx send "$bob" 1 --key carol
+expect 0 vtchain tx send "$bob" 1 --key spare --request-id once
+expect 0 vtchain tx send "$bob" 1 --key spare --request-id once --json
+same "$(json .repeated)" true "a repeat under the new key"
+same "$(keys_of "$carol" .key trade)" "$carol" "the key on another chain"
+refused other_key move send "$carol" 1 --to-chain trade --key spare
+expect 0 vtchain move send "$carol" 1 --to-chain trade --key spare --other-key --dry-run
+expect 0 vtchain account rotate --to spare --key carol --all-chains
+same "$(keys_of "$carol" .key trade)" "$(own_address spare)" "the key on all chains"
+expect 0 vtchain move send "$carol" 1 --to-chain trade --key spare --dry-run
+
+# A recovery, to a key of another scheme.
+expect 0 vtchain account guardians bob --delay 1s --key spare
+expect 0 vtchain account recover "$carol" edwards --key bob
+until_true 60 vtchain account accept --account "$carol" --key edwards
+refused not_signer tx send "$bob" 1 --key spare
+expect 0 vtchain tx send "$bob" 1 --key edwards
+
+# A multisig changes its members.
+expect 0 vtchain key multisig board bob till --threshold 2
+expect 0 vtchain key multisig council bob second third --threshold 2
+board=$(vtchain key address board)
+expect 0 vtchain tx send "$board" 1 --asset BVG --key alice
+expect 0 vtchain account rotate --to council --key board --unsigned offer
+sign_by offer bob till
+expect 0 vtchain account accept --account board --key council --unsigned acceptance
+sign_by acceptance second third
+same "$(keys_of "$board" .key)" "$(own_address council)" "the list that rules"
+same "$(vtchain key address council)" "$board" "the address of the new list"
+
+expect 0 vtchain account rotate --to "$alice" --key edwards
+same "$(keys_of "$carol" .offered)" "$alice" "an offer to an address"
+expect 0 vtchain account withdraw-offer --key edwards
+same "$(keys_of "$carol" .offered)" null "a withdrawn offer"
+finish

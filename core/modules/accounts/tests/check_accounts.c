@@ -1,0 +1,349 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * check_accounts.c - who may sign for an account, inside of blocks.
+ */
+#include "base/bytes.h"
+#include "ledger/module.h"
+#include "modules/accounts/accounts.h"
+#include "modules/compound/schema.h"
+#include "modules/governance/recovery.h"
+#include "support/ledger_box.h"
+#include "unit/suite.h"
+
+enum person { OWNER, NEW, ANN, BEN, TILL };
+#define DELAY_MS 5000u
+#define FOREVER ((uint64_t)INT64_MAX)
+#define EXPECT(call, code) ck_assert_str_eq(vt_tx_code_name(call), #code)
+
+static struct vt_ledger_box box;
+static const struct vt_address *const who = box.people;
+
+static struct vt_account account_of(enum person person)
+{
+    struct vt_account account;
+
+    ck_assert_int_eq(vt_account_get(box.state, &who[person], &account), VT_OK);
+    return account;
+}
+
+/* Makes a block in which this key signs for the owner's account. */
+static uint32_t sign(enum person key, uint16_t kind, const void *record)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_tx tx = {.version = VT_TX_VERSION_3,
+                       .form = key == OWNER ? VT_FORM_KEY : VT_FORM_ACCOUNT,
+                       .scheme = 1,
+                       .nonce = account_of(OWNER).nonce,
+                       .gas_limit = box.gas_limit,
+                       .fee = vt_amount_u64(box.fee),
+                       .kind = kind,
+                       .sender = who[OWNER],
+                       .signer = who[key]};
+    uint32_t code = 0;
+
+    ck_assert_int_eq(
+        vt_record_encode(vt_tx_type_find(kind)->record, record, &payload),
+        VT_OK);
+    tx.payload = vt_buf_view(&payload);
+    vt_box_open(&box);
+    ck_assert_int_eq(vt_exec_tx(box.exec, &tx, &code), VT_OK);
+    vt_box_close(&box);
+    vt_buf_fini(&payload);
+    return code;
+}
+
+static uint32_t pay(enum person key, uint64_t amount)
+{
+    const struct vt_tx_transfer p = {.to = who[ANN], .amount = {.lo = amount}};
+
+    return sign(key, VT_TX_TRANSFER, &p);
+}
+
+static uint32_t take_over(enum person key)
+{
+    return sign(key, VT_TX_KEY_ACCEPT, &who[key]);
+}
+
+static uint32_t limit(enum person key, uint64_t gas, uint64_t expires_ms)
+{
+    const struct vt_tx_key_limit p = {
+        .key = who[key],
+        .expires_ms = expires_ms,
+        .budgets = {{vt_asset_token, {.lo = 100}}, {vt_asset_gas, {.lo = gas}}},
+        .count = 2};
+
+    return sign(OWNER, VT_TX_KEY_LIMIT, &p);
+}
+
+static uint64_t left_of(uint32_t budget)
+{
+    struct vt_tx_key_limit terms;
+
+    ck_assert_int_eq(
+        vt_limited_key_get(box.state, &who[OWNER], &who[TILL], &terms), VT_OK);
+    return terms.budgets[budget].amount.lo;
+}
+
+static uint32_t approve(enum person guardian, const struct vt_address *key)
+{
+    const struct vt_tx_recovery_approve p = {who[OWNER], *key};
+
+    return vt_box_send(&box, guardian, VT_TX_RECOVERY_APPROVE, &p, NULL);
+}
+
+static uint32_t guard(uint8_t threshold)
+{
+    const int is_ascending = memcmp(&who[ANN], &who[BEN], VT_ADDRESS_LEN) < 0;
+    const struct vt_address list[] = {who[is_ascending ? ANN : BEN],
+                                      who[is_ascending ? BEN : ANN]};
+    const struct vt_tx_guardians_set p = {.threshold = threshold,
+                                          .delay_ms = DELAY_MS,
+                                          .guardians =
+                                              vt_view_of(list, sizeof list),
+                                          .count = 2};
+
+    return sign(OWNER, VT_TX_GUARDIANS_SET, &p);
+}
+
+static void begin(void)
+{
+    vt_box_begin(&box, NULL, 0);
+    box.rules->version = 3;
+}
+
+static size_t entry_size(void)
+{
+    const struct vt_account account = account_of(OWNER);
+    struct vt_buf bytes = VT_BUF_INIT(100);
+    size_t size;
+
+    ck_assert_int_eq(vt_account_encode(&account, &bytes), VT_OK);
+    size = bytes.len;
+    vt_buf_fini(&bytes);
+    return size;
+}
+
+START_TEST(the_new_key_rules_once_it_has_accepted)
+{
+    begin();
+    EXPECT(pay(NEW, 1), not_signer);
+    EXPECT(take_over(NEW), not_signer);
+    EXPECT(sign(OWNER, VT_TX_KEY_OFFER, &who[NEW]), done);
+    EXPECT(pay(NEW, 1), not_signer);
+    EXPECT(sign(NEW, VT_TX_KEY_ACCEPT, &who[ANN]), not_signer);
+    EXPECT(sign(OWNER, VT_TX_KEY_ACCEPT, &who[NEW]), no_key_offer);
+    EXPECT(sign(OWNER, VT_TX_KEY_OFFER, &vt_address_black_hole), done);
+    EXPECT(take_over(NEW), not_signer);
+    EXPECT(sign(OWNER, VT_TX_KEY_OFFER, &who[NEW]), done);
+    ck_assert_uint_eq(entry_size(), 41);
+    EXPECT(take_over(NEW), done);
+    ck_assert_uint_eq(entry_size(), 42);
+    EXPECT(pay(OWNER, 1), not_signer);
+    EXPECT(pay(NEW, 7), done);
+    ck_assert_uint_eq(account_of(ANN).token.lo, 7);
+    ck_assert(vt_key_owns(box.state, &who[NEW], &who[OWNER]));
+    ck_assert(!vt_key_owns(box.state, &who[OWNER], &who[OWNER]));
+
+    EXPECT(sign(NEW, VT_TX_KEY_LIMIT,
+                &(struct vt_tx_key_limit){.key = who[OWNER],
+                                          .expires_ms = FOREVER}),
+           unfit_key);
+    EXPECT(sign(NEW, VT_TX_KEY_OFFER, &who[OWNER]), done);
+    EXPECT(take_over(OWNER), done);
+    ck_assert_uint_eq(entry_size(), 41);
+    EXPECT(pay(NEW, 1), not_signer);
+    EXPECT(pay(OWNER, 1), done);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(the_flag_has_one_encoding)
+{
+    uint8_t bytes[42] = {1};
+    struct vt_account account;
+
+    ck_assert_int_eq(vt_account_decode(vt_view_of(bytes, 41), &account), VT_OK);
+    for (bytes[41] = 0; bytes[41] < 3; bytes[41]++) {
+        ck_assert_int_eq(vt_account_decode(vt_view_of(bytes, 42), &account),
+                         bytes[41] == 1 ? VT_OK : VT_E_CORRUPT);
+    }
+}
+END_TEST
+
+START_TEST(older_rules_have_none_of_it)
+{
+    begin();
+    box.rules->version = 2;
+    EXPECT(vt_box_send(&box, OWNER, VT_TX_KEY_OFFER, &who[NEW], NULL),
+           unknown_kind);
+    EXPECT(pay(NEW, 1), bad_encoding);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(a_governor_keeps_its_key)
+{
+    vt_box_begin(&box, "governors", 1);
+    box.rules->version = 3;
+    EXPECT(sign(OWNER, VT_TX_KEY_OFFER, &who[NEW]), key_holds_office);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(an_approval_of_a_chain_recovery_cannot_name_its_sender)
+{
+    static const uint8_t key[32] = {9};
+    static const struct vt_address governor = {{1, 2}};
+    struct vt_tx tx = {.version = VT_TX_VERSION_3,
+                       .scheme = 1,
+                       .pk = {key, sizeof key},
+                       .kind = VT_TX_SWITCH};
+
+    for (int names = 0; names <= 1; names++) {
+        struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
+        struct vt_buf list = VT_BUF_INIT(VT_TX_MAX);
+        struct vt_view rest;
+        struct vt_tx taken;
+
+        vt_tx_set_sender(&tx, names ? &governor : NULL);
+        (void)vt_tx_encode_unsigned(&tx, &raw);
+        (void)vt_tx_append_sig(&raw, tx.pk);
+        (void)vt_buf_put_var(&list, vt_buf_view(&raw));
+        rest = vt_buf_view(&list);
+        ck_assert_int_eq(
+            vt_approval_take(&tx.chain_id, tx.payload, &rest, &taken), !names);
+        vt_buf_fini(&raw);
+        vt_buf_fini(&list);
+    }
+}
+END_TEST
+
+START_TEST(guardians_recover_after_the_delay)
+{
+    begin();
+    EXPECT(guard(3), bad_guardians);
+    EXPECT(guard(2), done);
+    EXPECT(limit(TILL, 0, FOREVER), done);
+    EXPECT(approve(TILL, &who[NEW]), not_guardian);
+    EXPECT(approve(ANN, &who[NEW]), done);
+    EXPECT(approve(ANN, &who[NEW]), done);
+    EXPECT(approve(BEN, &who[TILL]), done);
+    box.gap_ms = DELAY_MS;
+    EXPECT(take_over(NEW), not_signer);
+    EXPECT(approve(BEN, &who[NEW]), done);
+    EXPECT(take_over(NEW), recovery_delay);
+    box.gap_ms = DELAY_MS;
+    EXPECT(pay(NEW, 1), not_signer);
+    EXPECT(pay(TILL, 1), done);
+    EXPECT(take_over(NEW), done);
+    EXPECT(pay(TILL, 1), not_signer);
+    EXPECT(pay(OWNER, 1), not_signer);
+    EXPECT(pay(NEW, 1), done);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(an_objection_a_withdrawal_or_new_guardians_end_a_recovery)
+{
+    begin();
+    EXPECT(guard(1), done);
+    EXPECT(sign(OWNER, VT_TX_RECOVERY_CANCEL, &who[NEW]), no_recovery);
+    for (int way = 0; way < 3; way++) {
+        EXPECT(approve(ANN, &who[NEW]), done);
+        EXPECT(take_over(NEW), recovery_delay);
+        EXPECT(way == 0   ? sign(OWNER, VT_TX_RECOVERY_CANCEL, &who[NEW])
+               : way == 1 ? approve(ANN, &vt_address_black_hole)
+                          : guard(1),
+               done);
+        box.gap_ms = DELAY_MS;
+        EXPECT(take_over(NEW), not_signer);
+    }
+    vt_box_end(&box);
+}
+END_TEST
+
+static uint32_t twice(uint16_t kind, const void *record)
+{
+    struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_buf list = VT_BUF_INIT(VT_TX_MAX);
+    struct vt_action action = {.kind = kind};
+    uint32_t code;
+
+    (void)vt_record_encode(vt_tx_type_find(kind)->record, record, &payload);
+    action.payload = vt_buf_view(&payload);
+    (void)vt_action_encode(&action, &list);
+    (void)vt_action_encode(&action, &list);
+    code = sign(
+        TILL, VT_TX_COMPOUND,
+        &(struct vt_tx_compound){.actions = vt_buf_view(&list), .count = 2});
+    vt_buf_fini(&payload);
+    vt_buf_fini(&list);
+    return code;
+}
+
+START_TEST(a_limited_key_stays_within_its_terms)
+{
+    const struct vt_tx_asset_issue issue = {.amount = {.lo = 1}};
+
+    begin();
+    EXPECT(limit(TILL, 0, 1), bad_key_terms);
+    EXPECT(limit(TILL, 0, 1000000 + DELAY_MS), done);
+    EXPECT(pay(TILL, 60), done);
+    EXPECT(pay(TILL, 41), over_budget);
+    ck_assert_uint_eq(account_of(ANN).token.lo, 60);
+    ck_assert_uint_eq(left_of(0), 40);
+    EXPECT(sign(TILL, VT_TX_KEY_OFFER, &who[TILL]), key_limited);
+    EXPECT(take_over(TILL), key_limited);
+    EXPECT(twice(VT_TX_ASSET_ISSUE, &issue), key_limited);
+    box.gap_ms = DELAY_MS;
+    EXPECT(pay(TILL, 1), key_expired);
+    EXPECT(limit(TILL, 0, FOREVER), done);
+    EXPECT(pay(TILL, 100), done);
+    EXPECT(sign(OWNER, VT_TX_KEY_REVOKE, &who[TILL]), done);
+    EXPECT(sign(OWNER, VT_TX_KEY_REVOKE, &who[TILL]), no_limited_key);
+    EXPECT(pay(TILL, 1), not_signer);
+    vt_box_end(&box);
+}
+END_TEST
+
+/* The owner proposes the box's blocks, and so earns gas. */
+START_TEST(fees_and_all_actions_count_against_the_budget)
+{
+    struct vt_tx_transfer p = {.amount = {.lo = 51}};
+
+    begin();
+    p.to = who[ANN];
+    box.rules->gas_price = 1;
+    box.gap_ms = 1000000;
+    EXPECT(limit(TILL, 450000, FOREVER), done);
+    box.gas_limit = box.fee = 300000;
+    EXPECT(twice(VT_TX_TRANSFER, &p), over_budget);
+    ck_assert_uint_eq(account_of(ANN).token.lo, 0);
+    ck_assert_uint_eq(box.last.fee.lo, 100000);
+    ck_assert_uint_eq(left_of(1), 350000);
+    p.amount.lo = 50;
+    EXPECT(twice(VT_TX_TRANSFER, &p), done);
+    ck_assert_uint_eq(left_of(0), 0);
+    ck_assert_uint_eq(left_of(1), 250000);
+    EXPECT(twice(VT_TX_TRANSFER, &p), fee_over_budget);
+    vt_box_end(&box);
+}
+END_TEST
+
+int main(void)
+{
+    const TTest *const tests[] = {
+        the_new_key_rules_once_it_has_accepted,
+        the_flag_has_one_encoding,
+        older_rules_have_none_of_it,
+        a_governor_keeps_its_key,
+        an_approval_of_a_chain_recovery_cannot_name_its_sender,
+        guardians_recover_after_the_delay,
+        an_objection_a_withdrawal_or_new_guardians_end_a_recovery,
+        a_limited_key_stays_within_its_terms,
+        fees_and_all_actions_count_against_the_budget};
+    Suite *suite = suite_create("accounts");
+
+    VT_SUITE_ADD(suite, "accounts", tests);
+    return vt_suite_run(suite);
+}

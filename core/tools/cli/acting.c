@@ -1,0 +1,166 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * acting.c - see acting.h. A key remembers its account in a file beside its
+ * own, which has both addresses, so that a new key of the same name ignores it.
+ */
+#include "cli/acting.h"
+
+#include "cli/multisig/multisig.h"
+#include "cli/paths.h"
+#include "cli/tx.h"
+
+#include <string.h>
+
+#define ENDING ".acts-for"
+#define ROTATIONS_SINCE 3u
+
+int vt_cli_key_address(struct vt_cli *cli, const char *name,
+                       struct vt_address *out)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_cli_account account;
+    struct vt_keyfile *file = NULL;
+    char path[PATH_MAX];
+
+    if (vt_path_key(cli, name, path, &err) != VT_OK) {
+        return 0;
+    }
+    if (vt_keyfile_read(path, &file, &err) == VT_OK) {
+        *out = file->address;
+        vt_keyfile_free(file);
+        return 1;
+    }
+    if (!vt_cli_account_exists(cli, name) ||
+        vt_cli_account_read(cli, name, &account) != 0) {
+        return 0;
+    }
+    *out = account.address;
+    return 1;
+}
+
+static int memory_path(struct vt_cli *cli, const char *name,
+                       char out[PATH_MAX + sizeof ENDING])
+{
+    char path[PATH_MAX];
+
+    if (vt_cli_account_exists(cli, name)
+            ? vt_cli_account_path(cli, name, path) != 0
+            : vt_path_key(cli, name, path, NULL) != VT_OK) {
+        return 0;
+    }
+    (void)snprintf(out, PATH_MAX + sizeof ENDING, "%s" ENDING, path);
+    return 1;
+}
+
+static struct vt_address recall(struct vt_cli *cli, const char *name,
+                                const struct vt_address *key)
+{
+    char path[PATH_MAX + sizeof ENDING];
+    char text[200];
+    char words[2][91];
+    struct vt_address account;
+    struct vt_address signer;
+
+    return memory_path(cli, name, path) &&
+                   vt_file_head(path, text, sizeof text) > 0 &&
+                   sscanf(text, "key %90s account %90s", words[0], words[1]) ==
+                       2 &&
+                   vt_address_parse(words[0], &signer, NULL) == VT_OK &&
+                   vt_address_parse(words[1], &account, NULL) == VT_OK &&
+                   vt_address_eq(&signer, key)
+               ? account
+               : *key;
+}
+
+int vt_cli_acting_account(struct vt_cli *cli, const char *name,
+                          const struct vt_address *key, struct vt_address *out)
+{
+    struct vt_address named;
+    const char *text;
+
+    if (cli->options == NULL || vt_options_index(cli->options, "account") < 0 ||
+        !vt_cli_given(cli, "account") ||
+        strcmp(name, vt_cli_text(cli, "key")) != 0) {
+        *out = recall(cli, name, key);
+        return 0;
+    }
+    text = vt_cli_text(cli, "account");
+    if (!vt_cli_key_address(cli, text, &named)) {
+        return vt_cli_address(cli, text, out);
+    }
+    *out = recall(cli, text, &named);
+    return 0;
+}
+
+int vt_cli_signer_address(struct vt_cli *cli, const char *name,
+                          struct vt_address *out)
+{
+    struct vt_address key;
+
+    return vt_cli_key_address(cli, name, &key) &&
+           vt_cli_acting_account(cli, name, &key, out) == 0;
+}
+
+/* If the node cannot tell, the account counts as used. */
+static int is_unused(struct vt_cli *cli, const struct vt_address *address)
+{
+    SCOPED_JSON account = NULL;
+
+    if (vt_cli_query(cli, "account.get", &account,
+                     AS_ADDRESS("address", address)) != 0) {
+        vt_cli_forget_error(cli);
+        return 0;
+    }
+    VT_JSON_FOR (balance, vt_json_at(account, "balances")) {
+        const char *amount = vt_json_text_or(balance, "amount", "1");
+
+        if (amount[strspn(amount, "0.")] != '\0') {
+            return 0;
+        }
+    }
+    return vt_json_u64_or(account, "nonce", 1) == 0;
+}
+
+void vt_cli_remember_account(struct vt_cli *cli, const char *name,
+                             const struct vt_address *key,
+                             const struct vt_address *account)
+{
+    const struct vt_address known = recall(cli, name, key);
+    SCOPED_BUF text = VT_BUF_INIT(256);
+    char path[PATH_MAX + sizeof ENDING];
+    char words[2][91] = {"", ""};
+
+    if (vt_address_eq(&known, account)) {
+        return;
+    }
+    (void)vt_address_format("vt", key, words[0]);
+    (void)vt_address_format("vt", account, words[1]);
+    (void)vt_buf_printf(&text, "key %s\naccount %s\n", words[0], words[1]);
+    if (vt_address_eq(&known, key) && is_unused(cli, key) &&
+        memory_path(cli, name, path) &&
+        vt_file_replace(path, &text, 0600, NULL) == VT_OK) {
+        vt_cli_note(cli, "%s now signs for %s, as %s records", name, words[1],
+                    path);
+    } else {
+        vt_cli_note(cli, "to sign for this account, give --key %s --account %s",
+                    name, words[1]);
+    }
+}
+
+int vt_cli_owner_key(struct vt_cli *cli, const char *chain,
+                     const struct vt_address *account, struct vt_address *out)
+{
+    SCOPED_JSON status = NULL;
+    SCOPED_JSON keys = NULL;
+
+    *out = *account;
+    if (vt_cli_chain_status(cli, chain, &status) != 0 ||
+        (vt_json_u64_or(status, "rules", 1) >= ROTATIONS_SINCE &&
+         vt_cli_look_up(cli, "accounts.get", &keys, AS_TEXT("chain", chain),
+                        AS_ADDRESS("account", account)) != 0)) {
+        return cli->exit_code;
+    }
+    return keys == NULL
+               ? 0
+               : vt_cli_address(cli, vt_json_text_or(keys, "key", ""), out);
+}
