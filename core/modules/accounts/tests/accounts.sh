@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# accounts.sh - rotation, guardians and limited keys on a node with two chains.
+# accounts.sh - rotation, guardians and limited keys on a node with subchains.
 # shellcheck source=tests/system/cli_lib.sh
 . "$VT_TEST_SRC_DIR/tests/system/cli_lib.sh"
 # shellcheck source=tests/system/net_lib.sh
@@ -11,7 +11,7 @@
 example()
 {
     line=$(vtchain help account --json |
-        jq -r --arg path "account $1" '.commands[] | select(.path == $path).example')
+        jq -r --arg name "account $1" '.commands[] | select(.command == $name).example')
     has "$(cat "$VT_TEST_SRC_DIR/docs/key-rotation.md")" "$line"
     expect 0 sh -c "$line"
 }
@@ -47,7 +47,16 @@ sign_by()
     expect 0 vtchain tx submit "$out"
 }
 
-start_single_node 3
+nodes=1
+make_net
+sed -i 's/^signatures .*/signatures = schnorr, ed25519/' "$net/chains/main.ini"
+rm -rf "$net/node1/data"
+mkdir -p "$XDG_DATA_HOME/vtchain"
+cp -Rp "$net/keys" "$XDG_DATA_HOME/vtchain"
+VTCHAIN_NODE=$(api_of 1)
+export VTCHAIN_NODE
+start_all
+ready 1
 for name in spare till second third; do
     expect 0 vtchain key new "$name" --no-password
 done
@@ -89,17 +98,21 @@ refused not_signer tx send "$bob" 1 --key carol
 expect 0 vtchain tx send "$bob" 1 --key spare --request-id once
 expect 0 vtchain tx send "$bob" 1 --key spare --request-id once --json
 same "$(json .repeated)" true "a repeat under the new key"
-same "$(keys_of "$carol" .key trade)" "$carol" "the key on another chain"
+same "$(keys_of "$carol" .key trade)" "$(vtchain key address carol --subchain)" "the key on trade"
 refused other_key move send "$carol" 1 --to-chain trade --key spare
 expect 0 vtchain move send "$carol" 1 --to-chain trade --key spare --other-key --dry-run
+refused refused_by_some account rotate --to spare --key carol --all-chains
+has "$out" no_fee_funds
+expect 0 vtchain tx send "$carol" 1 TGAS --key alice --chain trade
 expect 0 vtchain account rotate --to spare --key carol --all-chains
-same "$(keys_of "$carol" .key trade)" "$(own_address spare)" "the key on all chains"
+same "$(keys_of "$carol" .key trade)" "$(vtchain key show spare --json | jq -r .subchain_address)" \
+    "the key on all chains"
 expect 0 vtchain move send "$carol" 1 --to-chain trade --key spare --dry-run
 
 # A recovery, to a key of another scheme.
 expect 0 vtchain account guardians bob --delay 1s --key spare
 expect 0 vtchain account recover "$carol" edwards --key bob
-until_true 60 vtchain account accept --account "$carol" --key edwards
+until_true 20 vtchain account accept --account "$carol" --key edwards
 refused not_signer tx send "$bob" 1 --key spare
 expect 0 vtchain tx send "$bob" 1 --key edwards
 
@@ -107,7 +120,6 @@ expect 0 vtchain tx send "$bob" 1 --key edwards
 expect 0 vtchain key multisig board bob till --threshold 2
 expect 0 vtchain key multisig council bob second third --threshold 2
 board=$(vtchain key address board)
-expect 0 vtchain tx send "$board" 1 --asset BVG --key alice
 expect 0 vtchain account rotate --to council --key board --unsigned offer
 sign_by offer bob till
 expect 0 vtchain account accept --account board --key council --unsigned acceptance

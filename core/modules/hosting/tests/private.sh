@@ -110,6 +110,20 @@ same "$(find . -name 'denied*')" "" "files after refusals"
 refused 4 bad_input file get "$id" busy --key bob
 has "$out" busy.part
 
+# A replaced key gets no download, and the new one does with a new grant.
+expect 0 vtchain key new successor --no-password
+expect 0 vtchain account rotate --to successor --key bob
+expect 1 vtchain file get "$id" denied --key bob
+has "$err" "current key"
+expect 0 vtchain file reader-key publish --key successor
+expect 0 vtchain file grant "$id" "$bob" --key alice
+expect 0 vtchain file get "$id" inherited --key successor
+expect 0 cmp inherited record
+rm -f denied*
+expect 0 vtchain account rotate --to bob --key successor
+expect 0 vtchain file reader-key publish --key bob
+expect 0 vtchain file grant "$id" "$bob" --key alice
+
 # ---- age reads it: the owner as it is, a reader with its grant as the header ---
 identity alice
 identity bob
