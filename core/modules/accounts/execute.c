@@ -4,6 +4,7 @@
  * checked that the signer may send each of these transactions.
  */
 #include "modules/accounts/internal.h"
+
 #include "modules/governance/governance.h"
 #include "modules/staking/schema.h"
 

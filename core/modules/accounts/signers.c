@@ -4,6 +4,7 @@
  * limited keys.
  */
 #include "modules/accounts/internal.h"
+
 #include "modules/compound/compound.h"
 
 void vt_keys_of(struct vt_ledger_store *store, const struct vt_address *account,

@@ -5,9 +5,9 @@
 #include "cli/request_id.h"
 
 #include "base/bytes.h"
+#include "cli/acting.h"
 #include "cli/multisig/multisig.h"
 #include "cli/paths.h"
-#include "cli/acting.h"
 #include "cli/plugins.h"
 #include "cli/tx.h"
 #include "config/value.h"

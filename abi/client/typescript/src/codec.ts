@@ -26,7 +26,8 @@ export function decodeRecord<N extends keyof Records>(
   return within(name, () => {
     const reader = new Reader(bytes);
     const value: unknown = readRecord(layouts[name], reader, prefix);
-    if (layouts[name].flagged && reader.left === 1 && bytes[bytes.length - 1] === 1) reader.bytes(1);
+    const hasFlag = reader.left === 1 && bytes[bytes.length - 1] === 1;
+    if (layouts[name].flagged && hasFlag) reader.bytes(1);
     reader.end();
     return value as Records[N];
   });

@@ -5,6 +5,7 @@
  * so the other parts go on using rotated accounts, and nothing needs a drain.
  */
 #include "modules/accounts/accounts.h"
+
 #include "sim/parts.h"
 
 #define DELAY_MS 2000u

@@ -3,7 +3,6 @@
  * routes.c - checks a request for a hosted file on the loop, and lets the data
  * service's workers do the disk work.
  */
-#include "modules/accounts/accounts.h"
 #include "modules/hosting/service/routes.h"
 
 #include "api/auth.h"
@@ -11,6 +10,7 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/status.h"
+#include "modules/accounts/accounts.h"
 #include "modules/hosting/files/file_pass.h"
 #include "modules/hosting/service/data_chain.h"
 #include "net/loop.h"
