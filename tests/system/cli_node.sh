@@ -17,10 +17,12 @@ bob=$(vtchain key address bob)
 node=$!
 trap 'kill $node 2>/dev/null; rm -rf "$work"' EXIT
 tries=0
-while [ ! -s endpoint ] && [ $tries -lt 100 ]; do
+while [ ! -s endpoint ] && [ $tries -lt 600 ] && kill -0 "$node" 2>/dev/null; do
     sleep 0.1
     tries=$((tries + 1))
 done
+# Without an endpoint, the commands would go to whatever has the default address.
+[ -s endpoint ] || { echo "FAIL: fake_node has not started"; exit 1; }
 VTCHAIN_NODE=$(cat endpoint)
 export VTCHAIN_NODE
 
