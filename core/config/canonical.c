@@ -21,6 +21,14 @@ static void put_people(const char *section, const struct vt_people *people,
     }
 }
 
+static int is_open_to_anybody(const struct vt_permission_config *p)
+{
+    return strcmp(p->transact, "anybody") == 0 &&
+           strcmp(p->deploy, "anybody") == 0 &&
+           strcmp(p->register_assets, "anybody") == 0 &&
+           strcmp(p->create_chains, "anybody") == 0;
+}
+
 vt_status vt_chain_config_canonical(const struct vt_chain_config *config,
                                     struct vt_view extra, struct vt_buf *out)
 {
@@ -48,6 +56,10 @@ vt_status vt_chain_config_canonical(const struct vt_chain_config *config,
     if (config->rule_version >= 3) {
         (void)vt_options_consensus(vt_sections_find(&config->sections, "exits"),
                                    out);
+    }
+    if (!is_open_to_anybody(&config->permissions)) {
+        (void)vt_options_consensus(
+            vt_sections_find(&config->sections, "permissions"), out);
     }
     for (size_t i = 0; i < config->validator_count; i++) {
         const struct vt_validator_entry *v = &config->validators[i];

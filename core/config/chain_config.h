@@ -125,6 +125,7 @@ struct vt_chain_config {
     uint64_t block_gas; /* units all calls of a block may use */
     struct vt_fee_config fees;
     struct vt_exit_config exits;
+    struct vt_permission_config permissions;
     /* [validators], [genesis] */
     struct vt_validator_entry *validators;
     size_t validator_count;

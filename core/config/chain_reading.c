@@ -55,6 +55,7 @@ static const struct {
              {"economy", "burn_max", FORM_TOKENS},
              {"economy", "gas_supply", FORM_GAS},
              {"election", "candidate_stake", FORM_TOKENS},
+             {"permissions", "*", FORM_WORDS},
              {"channel", "organisations", FORM_NAMES},
              {"channel", "roles", FORM_NAMES},
              {"channel", "certificates", FORM_NAMES},

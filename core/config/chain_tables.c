@@ -195,6 +195,7 @@ static const struct vt_setting contracts_keys[] = {
 
 static const struct vt_setting fee_keys[] = {VT_FEES_SETTINGS};
 static const struct vt_setting exit_keys[] = {VT_EXITS_SETTINGS};
+static const struct vt_setting permission_keys[] = {VT_PERMISSIONS_SETTINGS};
 
 static const struct {
     const char *name;
@@ -211,6 +212,7 @@ static const struct {
     {"contracts", VT_TAB(contracts_keys)},
     {"fees", VT_TAB(fee_keys)},
     {"exits", VT_TAB(exit_keys)},
+    {"permissions", VT_TAB(permission_keys)},
 };
 _Static_assert(sizeof sections / sizeof sections[0] <= VT_SECTIONS_MAX,
                "raise VT_SECTIONS_MAX");

@@ -30,8 +30,9 @@ static const char *const governed[] = {"chain.rules",
                                        "engine."};
 
 /* These join the list in VT_RULES_PLUGINS. */
-static const char *const governed_plugins[] = {
-    "chain.signatures", "chain.request_memory", "exits.", "publishers."};
+static const char *const governed_plugins[] = {"chain.signatures",
+                                               "chain.request_memory", "exits.",
+                                               "permissions.", "publishers."};
 
 static const char *const other_commands[][2] = {
     {"chain.consensus", "chain switch"},
@@ -85,7 +86,8 @@ int vt_is_governed(uint32_t version, const char *section, const char *key)
 }
 
 /* Transactions change the channel, so the INI is out of date. Older rules have
- * no request keys or exits, and their list stays as their release gave it. */
+ * no request keys, exits or permissions, and their list stays as their release
+ * gave it. */
 static int is_listed(const struct vt_chain_config *config, const char *section,
                      const struct vt_key *key)
 {
@@ -93,7 +95,8 @@ static int is_listed(const struct vt_chain_config *config, const char *section,
            strcmp(section, "channel") != 0 &&
            (config->rule_version >= VT_RULES_PLUGINS ||
             (!matches("chain.request_memory", section, key->name) &&
-             !matches("exits.", section, key->name)));
+             !matches("exits.", section, key->name) &&
+             !matches("permissions.", section, key->name)));
 }
 
 void vt_governed_list(const struct vt_chain_config *config, vt_ini_row_fn fn,

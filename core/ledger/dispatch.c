@@ -137,6 +137,18 @@ static uint32_t find_payer(struct vt_exec *x, const struct vt_dispatch *d,
                : code;
 }
 
+static uint32_t screen(struct vt_exec *x, const struct vt_tx *tx)
+{
+    uint32_t code = VT_TX_DONE;
+
+    for (size_t i = 0; i < vt_ledger_module_count && code == VT_TX_DONE; i++) {
+        if (vt_ledger_modules[i].screen != NULL) {
+            code = vt_ledger_modules[i].screen(x, tx);
+        }
+    }
+    return code;
+}
+
 static int is_fee_waived(struct vt_exec *x, const struct vt_dispatch *d)
 {
     return d->is_decoded && d->type->waive_fee != NULL &&
@@ -216,6 +228,10 @@ uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
     /* From here on, the answer depends on the module. */
     if (!d->is_decoded && vt_exec_lacks(x, vt_missing_kind(tx->kind))) {
         return VT_TX_NODE_FAILURE;
+    }
+    code = screen(x, tx);
+    if (code != VT_TX_DONE) {
+        return code;
     }
     if (vt_amount_cmp(tx->fee, vt_tx_fee_min(x->rules, tx)) < 0 &&
         !is_fee_waived(x, d)) {

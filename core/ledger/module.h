@@ -76,6 +76,9 @@ struct vt_tx_type {
     /* Runs after the refund, when x->receipt.fee is known, also if the
      * transaction failed. Its writes stay, and its result is ignored. */
     vt_payload_hook *settle;
+    /* Returns the permissions that its sender needs, in place of a code; see
+     * modules/permissions/permissions.h. It writes nothing. */
+    vt_payload_hook *needs;
     /* A void code leaves the transaction for a later block. */
     vt_envelope_hook *fits;
     /* Runs before `admit` and `execute`, even if the payload is malformed. */
@@ -155,6 +158,18 @@ typedef uint32_t vt_authorize_hook(struct vt_exec *x, const struct vt_tx *tx);
 typedef uint32_t vt_spend_hook(struct vt_exec *x, const struct vt_tx *tx,
                                struct vt_view postings);
 
+/* Runs before the fee is checked. It writes nothing, and its errors are void.
+ */
+typedef vt_envelope_hook vt_screen_hook;
+
+/* Takes the exit of one hold, as if its owner had sent `as_owner`, which has
+ * only a sender. The kind and the id are those of hold.h. Returns VT_TX_DONE
+ * also for another module's kind. The caller undoes a failure. */
+typedef uint32_t vt_take_exit_hook(struct vt_exec *x,
+                                   const struct vt_tx *as_owner,
+                                   struct vt_view kind, uint64_t number,
+                                   const struct vt_hash *hash);
+
 struct vt_refusal {
     const char *name, *message;
 };
@@ -175,6 +190,7 @@ struct vt_ledger_module {
     vt_notice_hook *notice;
     vt_authorize_hook *authorize;
     vt_spend_hook *spend;
+    vt_screen_hook *screen;
     vt_guard_call_hook *guard_call;
     vt_label_asset_hook *label_asset;
     vt_defer_archive_hook *defer_archive;
@@ -183,6 +199,7 @@ struct vt_ledger_module {
     vt_holds_hook *holds; /* hold.h describes these two */
     vt_list_holds_hook *list_holds;
     vt_end_holds_hook *end_holds;
+    vt_take_exit_hook *take_exit;
     vt_held_asset_hook *held_asset;
     vt_paid_contracts_hook *paid_contracts;
     vt_invariants_hook *invariants;

@@ -260,7 +260,8 @@ const char *vt_reason_name(enum vt_reason reason)
         "emission",  "reward",     "issue",        "redeem",  "contract",
         "timer_fee", "order",      "order_refund", "trade",   "payment",
         "invoice",   "stake",      "unstake",      "slash",   "move",
-        "deposit",   "withdrawal", "rent",         "use_fee", "clawback"};
+        "deposit",   "withdrawal", "rent",         "use_fee", "clawback",
+        "return"};
 
     _Static_assert(sizeof names / sizeof names[0] == VT_REASONS,
                    "each reason has a name");

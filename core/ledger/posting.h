@@ -60,6 +60,7 @@ enum vt_reason {
     VT_REASON_RENT,
     VT_REASON_USE_FEE,
     VT_REASON_CLAWBACK,
+    VT_REASON_RETURN,
     VT_REASONS
 };
 

@@ -46,6 +46,7 @@ struct vt_rules {
     struct election_rules election;
     struct fee_rules fees;
     struct exit_rules exits;
+    struct permission_rules permissions;
     struct vt_buf channel; /* the policy a chain begins with */
 };
 

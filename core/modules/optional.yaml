@@ -12,12 +12,12 @@ hosting:
   since: 2
   ledger: application
   kinds: [40, 41, 42, 43, 44, 45, 46, 47]
-  tags: {asset: [6, 7], application: [3, 4], log: [56, 57, 142, 143]}
+  tags: {asset: [6, 7], application: [3, 4, 202], log: [56, 57, 142, 143]}
 applications:
   code: 1001
   since: 2
   ledger: application
-  kinds: [48, 49, 50]
+  kinds: [48, 49, 50, 134]
   tags: {application: [5, 6, 7, 8]}
 rates:
   code: 1002

@@ -58,11 +58,12 @@ while read -r path && read -r name && read -r example; do
 done <rows
 [ "$commands" -ge 30 ] || fail "only $commands commands"
 # Whatever can unlock a key and reach a node has --request-id, but for these.
-# They send nothing to the chain, run for good, or set up a development network.
+# They send nothing to the chain, run for good, set up a development network, or
+# are safe to repeat.
 same "$(jq -r '.commands[] | select(.needs_node) | [.options[].name] as $names |
     select(($names | index("--password-file")) and ($names | index("--request-id") | not)) |
     .command' table.json | sort | paste -sd,)" \
-    "app prepare,chain recover,file get,settlement deploy,settlement key,settlement operate,settlement reconcile" \
+    "app prepare,chain recover,file get,permissions collect,settlement deploy,settlement key,settlement operate,settlement reconcile" \
     "commands without --request-id"
 
 # help shows an alias and mentions the original name once; JSON has both

@@ -217,6 +217,8 @@ sed -i 's/register GOLD/register SILVER/; s/ trade/ main/
     /chain \(params\|upgrade\|set\|recover\|appoint\) /d
     /contract \(upload\|verify\|prove\|pause\|resume\|retire\) /d
     /contract \(history\|timers\|retry-timer\|cancel-timer\|award\) /d
+    /^vtchain \(permissions\|certificates \(enroll\|revoke\)\) /d
+    /\(contract\|app\|chain\) [a-z]*-ownership /d
     /move send/s/$/ --dry-run/
     s/stake vote [^ ]*/stake vote none/
     s/[0-9a-f]\{64\}/'"$id/" examples

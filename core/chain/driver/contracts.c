@@ -88,11 +88,13 @@ static vt_status execute(struct question *q, struct vt_exec *x)
 
 static vt_status simulate(struct question *q, const struct vt_rules *rules)
 {
-    const struct vt_exec_block block = {.chain_id = q->about.chain_id,
-                                        .height = q->about.height,
-                                        .time_ms = q->about.time_ms,
-                                        .parent_time_ms = q->about.time_ms,
-                                        .seed = q->about.seed};
+    const struct vt_exec_block block = {
+        .chain_id = q->about.chain_id,
+        .height = q->about.height,
+        .time_ms = q->about.time_ms,
+        .parent_time_ms = q->about.time_ms,
+        .now = q->chain->epochs.current->electorate,
+        .seed = q->about.seed};
     struct vt_exec *x = NULL;
     vt_status status = vt_exec_new(rules, q->state, &block, &x);
 

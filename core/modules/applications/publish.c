@@ -8,18 +8,20 @@
 #include "modules/certificates/certificates.h"
 #include "modules/contracts/contracts.h"
 #include "modules/hosting/hosting.h"
+#include "modules/permissions/permissions.h"
 #include "wire/names.h"
 
 static uint32_t check_file(struct vt_exec *x, const struct vt_address *owner,
                            const struct vt_hash *id)
 {
     struct vt_hosted_file file;
+    struct vt_address keeper;
 
     if (!vt_hosted_file_load(x->store, id, &file) || file.copies == 0) {
         return VT_TX_NO_HOSTED_FILE;
     }
-    return vt_address_eq(&file.owner, owner) ? VT_TX_DONE
-                                             : VT_TX_NOT_FILE_OWNER;
+    keeper = vt_file_keeper(x->store, &file);
+    return vt_address_eq(&keeper, owner) ? VT_TX_DONE : VT_TX_NOT_FILE_OWNER;
 }
 
 /* A contract that is in the application already may stay, even if it has become
@@ -196,4 +198,18 @@ uint32_t vt_app_select_execute(struct vt_exec *x, const struct vt_tx *tx,
     app.current = 0;
     vt_application_save(x->store, p->name, &app);
     return VT_TX_DONE;
+}
+
+uint32_t vt_app_publish_needs(struct vt_exec *x, const struct vt_tx *tx,
+                              const struct vt_tx_app_publish *p)
+{
+    (void)x, (void)tx, (void)p;
+    return VT_MAY_TRANSACT | VT_MAY_DEPLOY;
+}
+
+uint32_t vt_app_select_needs(struct vt_exec *x, const struct vt_tx *tx,
+                             const struct vt_tx_app_select *p)
+{
+    (void)x, (void)tx;
+    return VT_MAY_TRANSACT | (p->version > 0 ? VT_MAY_DEPLOY : 0);
 }

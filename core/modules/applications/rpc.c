@@ -8,6 +8,7 @@
 #include "ledger/rules.h"
 #include "modules/applications/applications.h"
 #include "modules/hosting/hosting.h"
+#include "modules/ownership/ownership.h"
 
 /* Readers would lose digits of later times, which never come anyway. */
 #define TIME_MAX_MS (INT64_C(1) << 52)
@@ -59,6 +60,7 @@ void vt_compute_app_status(struct vt_answer *a, const struct vt_args *args)
                      app.entry.versions == 0 ? "unknown" : state_names[state]);
     if (app.entry.versions > 0) {
         VT_ANSWER_RECORD(a, "application", application, &app.entry);
+        vt_describe_offer(&a->d, VT_TX_APP_OWNERSHIP, app.entry.name);
     }
     if (state != VT_APP_RETIRED) {
         put_bundle(a, &app);

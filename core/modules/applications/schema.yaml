@@ -6,14 +6,15 @@ help: >-
   A retired application has no contracts; they go on as plain contracts.
 ledger: application
 since: 2
-uses: [bank, certificates, contracts, hosting]
+uses: [bank, certificates, contracts, hosting, permissions, ownership]
 hooks: [guard_call, paid_contracts]
-limits: {VT_APP_NAME_MAX: 32, VT_APP_TITLE_MAX: 200, VT_APP_CONTRACTS_MAX: 32, VT_APP_EXITS_MAX: 512, VT_USE_COUNT_MAX: 1000000, VT_USE_PERIOD_MAX_MS: 315576000000}
+limits: {VT_APP_NAME_MAX: 32, VT_APP_TITLE_MAX: 200, VT_APP_CONTRACTS_MAX: 32, VT_APP_EXITS_MAX: 512, VT_APP_VERSIONS_PASSED: 20, VT_USE_COUNT_MAX: 1000000, VT_USE_PERIOD_MAX_MS: 315576000000}
 
 transactions:
   app_publish:
     help: Publish an application, or a new version of one of the sender's. The sender must be bound to a valid certificate with the role `application`.
     kind: 48
+    hooks: [needs]
     charge: vt_app_publish_charge
     flags: [action, pays_per_kib]
     fields:
@@ -30,6 +31,7 @@ transactions:
   app_select:
     help: Make an earlier or later version current, or retire the application. The code of its contracts does not change.
     kind: 49
+    hooks: [needs]
     flags: [action]
     fields:
       name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, check: vt_chain_name_is_good, help: The application.}
@@ -43,6 +45,15 @@ transactions:
       name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, check: vt_chain_name_is_good, help: The application.}
       count: {type: u32, min: 1, max: VT_USE_COUNT_MAX, help: The number of calls or periods.}
       fee_max: {type: amount, format: gas, help: The most that the sender will pay for all of them.}
+  app_ownership:
+    help: Offer an application to a new owner, withdraw the offer, or accept it. Its contracts and the files of its current and its newest VT_APP_VERSIONS_PASSED versions go with it.
+    since: 3
+    kind: 134
+    flags: [rehearsed]
+    fields:
+      act: {type: u8, values: {offer: 1, accept: 2}, help: The step.}
+      name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, check: vt_chain_name_is_good, help: The application.}
+      to: {type: address, when: [offer], format: optional_address, history: address, help: The new owner; zeros withdraw the offer.}
 
 state:
   application:
@@ -54,7 +65,7 @@ state:
     ordered: true
     fields:
       name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, help: Its name.}
-      owner: {type: address, help: The account that published it and gets its use fees.}
+      owner: {type: address, help: "The account that published or accepted it, and gets its use fees."}
       current: {type: u32, help: The number of its current version; 0 if it is retired.}
       versions: {type: u32, help: The number of its versions.}
       certificate: {type: hash, help: The certificate with which its current version was published or selected.}
@@ -97,6 +108,7 @@ api:
       result:
         state: (active|rent_warning|rent_grace|rent_unpaid|erased|no_certificate|retired|unknown) It runs in the first three, and is suspended in the next three.
         application?: application The application, unless it is unknown.
+        offered_to?: address The account that may accept its ownership.
         version?: app_version Its current version, unless it is retired.
         bundle?: hosted_file The bundle of that version.
         rent_due_ms? grace_end_ms?: integer When the bundle's deposit and its grace period end, if they ever do.
@@ -113,6 +125,23 @@ commands:
     args:
       NAME: {read: vt_cli_read_app, help: "the application, or @SUBCHAIN for the one that a subchain's UI template names"}
     example: shop --key alice
+  app transfer-ownership:
+    send: app_ownership
+    set: {act: offer}
+    default_key: true
+    help: offer an application to a new owner
+    details: Nothing changes until that account runs `vtchain app accept-ownership`. A new offer replaces this one.
+    args:
+      NAME: &owned {read: vt_cli_read_app, help: "the application, or @SUBCHAIN for the one that a subchain's UI template names"}
+      NEW_OWNER: {field: to, type: account, none: none, help: "an address or the name of a key, or `none` to withdraw the offer"}
+    example: shop bob --key alice
+  app accept-ownership:
+    send: app_ownership
+    set: {act: accept}
+    help: become the owner of an application that was offered to you
+    details: You need a publisher's certificate. The application's contracts, files and later use fees become yours.
+    args: {NAME: *owned}
+    example: shop --key bob
 
 errors:
   no_app_certificate: {code: 123, text: "the sender is not bound to a valid certificate with the role `application`; a registrar binds one with `vtchain certificates grant`"}
@@ -123,3 +152,4 @@ errors:
   use_fee_too_high: {code: 128, text: the use fee is above the most that the sender agreed to pay}
   exit_removed: {code: 129, text: "the application has an immutable contract, so a version must keep all exit methods and immutable contracts of the current one"}
   use_fee_raised: {code: 238, text: "the application has an immutable contract, so a version can neither raise the use fee nor shorten its period"}
+  contract_elsewhere: {code: 314, text: "a third account owns one of the application's contracts; accept the ownership of that contract first"}

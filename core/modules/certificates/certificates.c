@@ -6,9 +6,11 @@
 #include "modules/certificates/certificates.h"
 
 #include "base/bytes.h"
+#include "config/roles.h"
 #include "modules/certificates/internal.h"
 #include "modules/governance/governance.h"
 
+#define DAY_MS UINT64_C(86400000)
 #define REASON_FIELD (&vt_tx_certificate_record.fields[1])
 
 int vt_revocation_number(const char *name, uint8_t *out)
@@ -43,15 +45,21 @@ vt_status vt_registrars_get(const struct vt_rules *rules,
     return VT_OK;
 }
 
-static int is_registrar(struct vt_exec *x, const struct vt_address *address)
+int vt_is_registrar(struct vt_ledger_store *store, const struct vt_rules *rules,
+                    const struct vt_address *address)
 {
     struct vt_tx_registrars set;
 
-    if (!vt_registrar_set_load(x->store, &set)) {
-        set = genesis_registrars(x->rules);
+    if (!vt_registrar_set_load(store, &set)) {
+        set = genesis_registrars(rules);
     }
     return vt_address_find(vt_address_list(set.list), set.count, address) !=
            UINT32_MAX;
+}
+
+static int is_registrar(struct vt_exec *x, const struct vt_address *address)
+{
+    return vt_is_registrar(x->store, x->rules, address);
 }
 
 uint32_t vt_certificate_permit(struct vt_exec *x, const struct vt_tx *tx)
@@ -66,8 +74,8 @@ uint32_t vt_certificate_admit(struct vt_exec *x, const struct vt_tx *tx,
     return vt_certificate_permit(x, tx);
 }
 
-uint32_t vt_certificate_execute(struct vt_exec *x, const struct vt_tx *tx,
-                                const struct vt_tx_certificate *p)
+static uint32_t set_state(struct vt_exec *x, const struct vt_tx *tx,
+                          const struct vt_tx_certificate *p, int tells_nodes)
 {
     struct vt_certificate c;
     uint64_t number;
@@ -91,12 +99,20 @@ uint32_t vt_certificate_execute(struct vt_exec *x, const struct vt_tx *tx,
         c.issued_at = x->block.height;
     } else {
         c.revoked_at = x->block.height;
+    }
+    if (p->state == VT_CERTIFICATE_REVOKED && tells_nodes) {
         vt_revocation_count_load(x->store, &number);
         vt_revocation_count_save(x->store, number + 1);
         vt_revocation_save(x->store, number, &p->id);
     }
     vt_certificate_save(x->store, &p->id, &c);
     return VT_TX_DONE;
+}
+
+uint32_t vt_certificate_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                const struct vt_tx_certificate *p)
+{
+    return set_state(x, tx, p, 1);
 }
 
 uint32_t vt_registrars_admit(struct vt_exec *x, const struct vt_tx *tx,
@@ -221,4 +237,59 @@ uint32_t vt_participant_execute(struct vt_exec *x, const struct vt_tx *tx,
     }
     vt_participant_save(x->store, &p->account, p);
     return VT_TX_DONE;
+}
+
+/* ---- accounts that are no nodes ------------------------------------------ */
+
+static struct vt_hash enrollment_id(const struct vt_address *account,
+                                    uint64_t height, uint64_t not_after_ms)
+{
+    uint8_t numbers[16];
+    const struct vt_view parts[] = {{account->b, sizeof account->b},
+                                    {numbers, sizeof numbers}};
+    struct vt_hash id;
+
+    vt_put_u64(numbers, height);
+    vt_put_u64(numbers + 8, not_after_ms);
+    vt_hash_tagged("VTC/enrollment/1", parts, 2, &id);
+    return id;
+}
+
+uint32_t vt_enrollment_execute(struct vt_exec *x, const struct vt_tx *tx,
+                               const struct vt_tx_enrollment *p)
+{
+    struct vt_tx_certificate c = {
+        .state = VT_CERTIFICATE_GOOD,
+        .not_after_ms = (uint64_t)x->block.time_ms + p->days * DAY_MS,
+        .roles = p->publisher ? VT_ROLE_APPLICATION : 0,
+        .name = vt_view_str("account")};
+    uint32_t code;
+
+    c.id = enrollment_id(&p->account, x->block.height, c.not_after_ms);
+    code = vt_certificate_execute(x, tx, &c);
+    return code != VT_TX_DONE
+               ? code
+               : vt_participant_execute(
+                     x, tx,
+                     &(struct vt_tx_participant){p->account, c.id, p->roles});
+}
+
+uint32_t vt_account_revocation_execute(struct vt_exec *x,
+                                       const struct vt_tx *tx,
+                                       const struct vt_address *p)
+{
+    struct vt_tx_certificate revocation = {.state = VT_CERTIFICATE_REVOKED};
+    struct vt_tx_participant binding;
+    struct vt_certificate c;
+    struct vt_hash enrolled;
+
+    if (!vt_participant_load(x->store, p, &binding)) {
+        return VT_TX_NOT_CERTIFIED;
+    }
+    revocation.id = binding.certificate;
+    vt_certificate_load(x->store, &revocation.id, &c);
+    enrolled = enrollment_id(p, c.issued_at, c.not_after_ms);
+    /* Nodes keep only so many revocations, and no peer can have this id. */
+    return set_state(x, tx, &revocation,
+                     !vt_hash_eq(&enrolled, &revocation.id));
 }

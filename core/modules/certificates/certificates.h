@@ -15,6 +15,8 @@
 vt_status vt_registrars_get(const struct vt_rules *rules,
                             const struct vt_state *state,
                             struct vt_tx_registrars *out);
+int vt_is_registrar(struct vt_ledger_store *store, const struct vt_rules *rules,
+                    const struct vt_address *address);
 /* Returns 0 for an unknown name. */
 int vt_revocation_number(const char *name, uint8_t *out);
 

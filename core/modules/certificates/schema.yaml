@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 help: >-
-  The register of node certificates. Only registrars write to it. The registrar that recorded a
+  The register of the certificates of nodes and accounts. Only registrars write to it. The registrar that recorded a
   certificate revokes it; any registrar may if that one was removed or the certificate was never
   recorded. A revocation is permanent. The ledger reads no X.509; nodes compare ids.
 ledger: log
@@ -43,6 +43,27 @@ transactions:
       account: {type: address, history: address, help: The account.}
       certificate: {type: hash, help: The id of the certificate.}
       roles: {type: text, max: VT_ROLES_MAX, check: vt_roles_are_good, help: 'Names in a-z, 0-9, _ and -, separated by commas; none removes the binding.'}
+  enrollment:
+    help: >-
+      Record a new certificate that exists only on this chain, and bind an account to it. Its id is
+      H("VTC/enrollment/1", account, u64 height, u64 expiry).
+    since: 3
+    kind: 130
+    permit: vt_certificate_permit
+    flags: [participant, rehearsed]
+    fields:
+      account: {type: address, history: address, help: The account.}
+      roles: {type: text, min: 1, max: VT_ROLES_MAX, check: vt_roles_are_good, help: 'Names in a-z, 0-9, _ and -, separated by commas.'}
+      days: {type: u32, min: 1, max: 36500, help: How long the certificate is valid.}
+      publisher: {type: bool, help: Whether the certificate also serves to publish applications.}
+  account_revocation:
+    help: Revoke the certificate to which an account is bound.
+    since: 3
+    kind: 136
+    permit: vt_certificate_permit
+    flags: [participant, rehearsed]
+    fields:
+      account: {type: address, history: address, help: The account.}
 
 state:
   certificate:
@@ -113,10 +134,30 @@ commands:
     args:
       ADDRESSES: {field: list, type: addresses, none: nobody, invalid: "to remove all registrars, say nobody", help: "separated by commas, or nobody"}
     example: main vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp --key alice
+  enroll:
+    send: enrollment
+    help: certify an account, such as a customer's, and give it roles
+    details: Only a registrar may. It needs no CA and no file. Run it again to renew the certificate or to change the roles.
+    args:
+      ACCOUNT: &account {type: account, help: an address or the name of a key}
+      ROLES: {invalid: "roles are names in a-z, 0-9, _ and -, separated by commas", help: "such as customer,seller"}
+      --days: {type: count, default: "365", range: 1..36500, help: days for which the certificate is valid}
+      --publisher: {type: flag, help: the certificate also serves to publish applications}
+    example: bob customer --key alice
+  revoke:
+    send: account_revocation
+    help: permanently revoke the certificate of an account
+    details: Its roles end at once. If a node or another account uses the same certificate, they lose it too.
+    args: {ACCOUNT: *account}
+    example: bob --key alice
   grant:
     send: participant
     help: give an account roles that contracts see
     details: Only a registrar may. The roles end when the certificate expires or is revoked.
+    args:
+      ACCOUNT: *account
+      CERTIFICATE: {read: vt_cli_read_certificate, complete: file, help: "a recorded certificate: its file, or its id as 64 hexadecimal digits"}
+      --roles: {help: "names in a-z, 0-9, _ and -, separated by commas; none removes the binding"}
     example: $(vtchain key address bob) 7d1a54127b222502f5b79b5fb0803061152a44f92b37e23c6527baf665d4da9a --roles seller,auditor --key alice
   roles: {query: participant, help: show the certificate and the roles of an account, example: $(vtchain key address bob)}
   registrars show:
@@ -132,3 +173,4 @@ errors:
   cert_known: {code: 52, text: certificate is recorded already}
   cert_revoked: {code: 53, text: certificate is revoked already}
   cert_invalid: {code: 107, text: "the certificate is not recorded, has expired or is revoked"}
+  not_certified: {code: 309, text: "the account is bound to no certificate; see `vtchain permissions show ACCOUNT`"}

@@ -8,6 +8,7 @@
 #include "ledger/missing.h"
 #include "modules/compound/internal.h"
 #include "modules/contracts/contracts.h"
+#include "modules/permissions/permissions.h"
 #include "modules/sponsor/sponsor.h"
 
 static int is_nobody(const struct vt_address *address)
@@ -123,6 +124,21 @@ uint32_t vt_compound_settle(struct vt_exec *x, const struct vt_tx *tx,
         vt_sponsor_count(x, &p->sponsor, &tx->sender, x->receipt.fee);
     }
     return VT_TX_DONE;
+}
+
+uint32_t vt_compound_needs(struct vt_exec *x, const struct vt_tx *tx,
+                           const struct vt_tx_compound *p)
+{
+    struct vt_view list = p->actions;
+    uint32_t needs = VT_MAY_TRANSACT;
+    struct vt_tx action;
+
+    while (vt_compound_take(tx, &list, &action)) {
+        if (vt_tx_has_flag(&action, VT_KIND_ACTION)) {
+            needs |= vt_permissions_needed(x, &action);
+        }
+    }
+    return needs;
 }
 
 uint32_t vt_compound_admit(struct vt_exec *x, const struct vt_tx *tx,

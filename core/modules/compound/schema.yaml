@@ -5,7 +5,7 @@ help: >-
   share the gas limit and the limits of one contract call, and each that is no call costs 50,000 gas.
   The result has the events of all calls and the output of the last.
 since: 2
-uses: [contracts, sponsor]
+uses: [contracts, sponsor, permissions]
 limits: {VT_ACTIONS_MAX: 64}
 
 records:
@@ -22,7 +22,7 @@ transactions:
     kind: 39
     charge: vt_compound_charge
     fits: vt_contract_fits
-    hooks: [admit, choose_payer, settle]
+    hooks: [admit, choose_payer, settle, needs]
     flags: [metered, pays_per_kib, spends_charge]
     fields:
       sponsor: {type: address, format: optional_address, history: sponsor, help: The account that pays the fee; all zero for the sender.}

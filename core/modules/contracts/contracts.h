@@ -34,6 +34,11 @@ uint32_t vt_contract_require_owner(const struct vt_contract *contract,
                                    const struct vt_address *sender);
 uint32_t vt_deployment_allows_upgrade(const struct vt_deployment *deployment);
 
+/* Changes the owner of an existing contract, and ends any offer of it. The
+ * caller authorises that. The black hole makes the contract immutable. */
+void vt_contract_set_owner(struct vt_exec *x, const struct vt_address *address,
+                           const struct vt_address *owner);
+
 /* "out of gas" */
 const char *vt_outcome_text(uint32_t outcome);
 

@@ -119,8 +119,7 @@ static uint32_t act(struct vt_contract_job *job, const struct vt_tx *tx,
         return VT_TX_MIGRATING;
     }
     if (code == VT_TX_DONE) {
-        c.owner = vt_address_black_hole;
-        vt_contract_save(job->x->store, &p->contract, &c);
+        vt_contract_set_owner(job->x, &p->contract, &vt_address_black_hole);
     }
     return code;
 }

@@ -7,6 +7,7 @@
 #include "ledger/missing.h"
 #include "modules/bank/controls.h"
 #include "modules/contracts/request.h"
+#include "modules/permissions/permissions.h"
 
 const struct vt_address vt_address_ledger = {{[VT_ADDRESS_LEN - 1] = 1}};
 
@@ -119,8 +120,9 @@ static int act(struct vt_request *r, const struct vt_tx *action)
     const size_t savepoint = vt_store_savepoint(f->x->store);
     struct vt_meter meter = {.run = run, .gas_left = (uint64_t)f->shown.gas};
     const struct vt_amount listed = f->x->listed;
-    const uint32_t code = vt_meter_act(&meter, action);
+    uint32_t code = vt_permissions_check(f->x, action);
 
+    code = code != VT_TX_DONE ? code : vt_meter_act(&meter, action);
     /* A contract's payment costs gas. The sender's fee covers no charge for it.
      */
     f->x->listed = listed;

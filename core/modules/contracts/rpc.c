@@ -11,6 +11,7 @@
 #include "modules/contracts/interface.h"
 #include "modules/contracts/kept.h"
 #include "modules/contracts/migration.h"
+#include "modules/ownership/ownership.h"
 
 /* ---- contract.get -------------------------------------------------------- */
 
@@ -139,6 +140,8 @@ void vt_compute_contract_get(struct vt_answer *a, const struct vt_args *args)
     }
     vt_describe_address(&a->d, "contract", args->address);
     vt_describe_optional_address(&a->d, "owner", c.owner);
+    vt_describe_offer(&a->d, VT_TX_CONTRACT_OWNERSHIP,
+                      vt_view_of(args->address.b, VT_ADDRESS_LEN));
     vt_describe_number(&a->d, "since", c.since);
     vt_json_put_view(&a->json, "bytecode", c.bytecode);
     (void)vt_code_get(state, &c.code, &code);

@@ -8,7 +8,7 @@ help: >-
   and VT_BLOCK_*; other calls wait. The limits count nested calls, storage slots read, balances read or paid,
   changes to undo, and bytes of output, of event data and of results. A failed call has no effect but its fee.
 ledger: contract
-uses: [bank, governance, certificates]
+uses: [bank, governance, certificates, permissions, ownership]
 hooks: [release, merge, end_block, standing, notice, check_rules]
 limits:
   VT_RUN_DEPTH_MAX: 16
@@ -74,7 +74,7 @@ transactions:
     charge: vt_contract_charge
     permit: vt_contract_permit
     fits: vt_contract_fits
-    hooks: [admit]
+    hooks: [admit, needs]
     flags: [metered, pays_per_kib]
     fields:
       act: {type: u8, enum: contract_act, values: {publish: 1, upgrade: 2, seal: 3, call: 4}, help: The action.}
@@ -91,6 +91,7 @@ transactions:
       A piece at offset 0 starts again, and pieces of a file that is stored already are ignored.
     since: 2
     kind: 33
+    hooks: [needs]
     permit: vt_contract_permit
     flags: [pays_per_kib]
     valid: p->offset < p->size && p->data.len <= p->size - p->offset && (p->data.len >= VT_CODE_PIECE_MIN || p->offset + p->data.len == p->size)
@@ -107,7 +108,7 @@ transactions:
     charge: vt_contract_charge
     permit: vt_contract_permit
     fits: vt_contract_fits
-    hooks: [admit]
+    hooks: [admit, needs]
     flags: [metered, pays_per_kib, action]
     fields:
       act: {type: u8, enum: invoke_act, values: {deploy: 1, upgrade: 2, call: 4}, help: The action.}
@@ -180,6 +181,15 @@ transactions:
       asset: {type: hash, history: asset, help: The id of the asset.}
       amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: All of the payments or a part.}
       to: {type: address, history: address, help: The recipient.}
+  contract_ownership:
+    help: Offer a contract to a new owner, withdraw the offer, or accept it.
+    since: 3
+    kind: 133
+    flags: [rehearsed]
+    fields:
+      act: {type: u8, values: {offer: 1, accept: 2}, help: The step.}
+      contract: {type: address, history: address, help: The contract.}
+      to: {type: address, when: [offer], format: optional_address, history: address, help: The new owner; zeros withdraw the offer.}
 
 state:
   contract:
@@ -430,6 +440,7 @@ api:
       result:
         contract: address The contract.
         owner: optional_address The account that may upgrade it; null if it is immutable.
+        offered_to?: address The account that may accept its ownership.
         since version: number The height of its deployment and its current version.
         bytecode: string The code format.
         code: hex The current code; empty for a package.
@@ -560,6 +571,23 @@ commands:
     details: Resume a paused contract first, because it has no owner afterwards.
     args: {CONTRACT: *contract}
     example: *example
+  contract transfer-ownership:
+    send: contract_ownership
+    set: {act: offer}
+    default_key: true
+    help: offer a contract to a new owner
+    details: Nothing changes until that account runs `vtchain contract accept-ownership`. A new offer replaces this one.
+    args:
+      CONTRACT: &owned {read: vt_cli_read_contract, help: "the contract's address, or the folder it was deployed from"}
+      NEW_OWNER: {field: to, type: account, none: none, help: "an address or the name of a key, or `none` to withdraw the offer"}
+    example: vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa bob --chain gold --key alice
+  contract accept-ownership:
+    send: contract_ownership
+    set: {act: accept}
+    help: become the owner of a contract that was offered to you
+    details: The address stays. You also pay for the rest of a migration that is under way.
+    args: {CONTRACT: *owned}
+    example: vs1qxjuyccrwswsched0ltdzl9uhnaje7xmnursftxa --chain gold --key bob
 
 errors:
   no_contract: {code: 72, text: there is no contract at this address}

@@ -3,6 +3,7 @@
  * holds.c - payouts under way and delayed deposits as holds. Each has two
  * entries, of which only the account's own counts.
  */
+#include "base/bytes.h"
 #include "modules/custody/private.h"
 
 static const struct vt_hold_kind waiting = {
@@ -69,4 +70,20 @@ void vt_custody_list_holds(struct vt_hold_search *search)
     vt_hold_source_scan(search, &scan, add_payout);
     vt_own_deposit_seek(&search->owner, 0, VT_ADDRESS_LEN, &scan);
     vt_hold_source_scan(search, &scan, add_deposit);
+}
+
+uint32_t vt_custody_take_exit(struct vt_exec *x, const struct vt_tx *as_owner,
+                              struct vt_view kind, uint64_t number,
+                              const struct vt_hash *hash)
+{
+    const struct vt_tx_withdraw_cancel p = {.owner = as_owner->sender,
+                                            .number = number};
+    struct vt_payout payout;
+
+    (void)hash;
+    return vt_view_eq(kind, vt_view_str(waiting.name)) &&
+                   vt_own_payout_load(x->store, &p.owner, number, &payout) &&
+                   payout.state == VT_PAYOUT_WAITING
+               ? vt_withdraw_cancel_execute(x, as_owner, &p)
+               : VT_TX_DONE;
 }

@@ -5,7 +5,7 @@ help: >-
   zero bytes and a two, which has no key. Its supply and its waiting deposits always add up to what the vaults hold.
 since: 2
 uses: [bank, governance]
-hooks: [holds, list_holds, invariants, check_rules]
+hooks: [holds, list_holds, invariants, check_rules, take_exit]
 node: [monitor]
 limits:
   VT_NETWORKS_MAX: 32

@@ -245,7 +245,9 @@ static enum vt_cancel_reason void_reason_of(const struct vt_book *book,
         order->expires_ms <= (uint64_t)book->time_ms) {
         return VT_CANCEL_EXPIRED;
     }
-    if (vt_address_is_stopped(book->version, book->store, &order->owner)) {
+    if (vt_address_is_stopped(book->version, book->store, &order->owner) ||
+        vt_permissions_lacking(book->policy, book->store, book->time_ms,
+                               &order->owner, VT_MAY_TRANSACT) != 0) {
         return VT_CANCEL_OWNER_STOPPED;
     }
     if (vt_amount_is_zero(offer->price) ||
@@ -301,6 +303,7 @@ enum vt_cancel_reason vt_order_void_reason(struct vt_exec *x,
 
     vt_book_open(&book, x->store, market, order->side, x->block.time_ms,
                  x->rules->version);
+    book.policy = vt_policy_of(x);
     if (order->type == VT_ORDER_PEGGED && book.lacks_rate) {
         return VT_NOT_CANCELLED;
     }

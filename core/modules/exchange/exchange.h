@@ -9,6 +9,7 @@
 #include "ledger/index.h"
 #include "ledger/ledger.h"
 #include "modules/exchange/schema.h"
+#include "modules/permissions/permissions.h"
 #include "modules/rates/rates.h"
 
 /* Gas, besides that of an action and of its events. */
@@ -102,6 +103,7 @@ struct vt_book {
     struct vt_ledger_store *store;
     int64_t time_ms;
     uint32_t version;
+    struct vt_policy policy; /* open at first */
     enum vt_side side;
     struct vt_amount rate;
     struct vt_amount divisor; /* of a quantity times a price, for a total */
@@ -146,6 +148,7 @@ struct vt_search {
     struct vt_ledger_store *store;
     int64_t time_ms;
     uint32_t version;
+    struct vt_policy policy;
     struct vt_address taker;
     int takes_own;    /* The taker's own orders count like any others. */
     int met_own;      /* It has passed over one of them. */

@@ -14,6 +14,7 @@ static struct vt_search search_of(struct vt_exec *x,
     return (struct vt_search){.store = x->store,
                               .time_ms = x->block.time_ms,
                               .version = x->rules->version,
+                              .policy = vt_policy_of(x),
                               .taker = *taker,
                               .reads_max =
                                   vt_meter_gas_left(x) / VT_GAS_ORDER_READ};

@@ -2,6 +2,7 @@
  *
  * holds.c - the escrow of an open order as a hold.
  */
+#include "base/bytes.h"
 #include "modules/exchange/private.h"
 
 static const struct vt_hold_kind order_kind = {
@@ -45,4 +46,14 @@ void vt_exchange_list_holds(struct vt_hold_search *search)
 
     vt_open_order_seek(&search->owner, 0, VT_ADDRESS_LEN, &scan);
     vt_hold_source_scan(search, &scan, add_order);
+}
+
+uint32_t vt_exchange_take_exit(struct vt_exec *x, const struct vt_tx *as_owner,
+                               struct vt_view kind, uint64_t number,
+                               const struct vt_hash *hash)
+{
+    (void)hash;
+    return vt_view_eq(kind, vt_view_str(order_kind.name))
+               ? vt_order_cancel_execute(x, as_owner, &number)
+               : VT_TX_DONE;
 }

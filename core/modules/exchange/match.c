@@ -294,6 +294,7 @@ static int plan(struct vt_search *search, const struct vt_goal *goal,
 
     vt_book_open(&p.book, search->store, &match->market,
                  vt_other_side(match->side), search->time_ms, search->version);
+    p.book.policy = search->policy;
     if (search->is_thorough) {
         p.book.void_reads_max = UINT32_MAX;
     }

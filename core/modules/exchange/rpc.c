@@ -18,6 +18,7 @@ struct reader {
     struct vt_ledger_store *store;
     int64_t time_ms;
     uint32_t version;
+    struct vt_policy policy;
     int is_inverted; /* The answer has the opposite direction. */
 };
 
@@ -108,6 +109,7 @@ static int begin_market(struct vt_answer *a, const struct vt_args *args,
     r->store = vt_answer_store(a);
     r->time_ms = vt_api_next_time_ms(args->snap);
     r->version = a->d.rules->version;
+    r->policy = (struct vt_policy){a->d.rules, args->snap->status.electorate};
     VT_ANSWER_RECORD(a, "market", market, &shown);
     if (r->is_inverted) {
         vt_json_put_bool(&a->json, "inverted", 1);
@@ -150,6 +152,7 @@ static void open_levels(const struct reader *r, enum vt_side side,
     vt_book_open(&l->book, r->store, &r->market,
                  r->is_inverted ? vt_other_side(side) : side, r->time_ms,
                  r->version);
+    l->book.policy = r->policy;
     l->reader = r;
     l->side = side;
     l->reads_left = ORDERS_READ_MAX;
@@ -364,12 +367,13 @@ void vt_compute_exchange_quote(struct vt_answer *a, const struct vt_args *args)
 {
     const int64_t time_ms = vt_api_next_time_ms(args->snap);
     struct vt_ledger_store *store = vt_answer_store(a);
-    struct vt_search search = {.store = store,
-                               .time_ms = time_ms,
-                               .version = a->d.rules->version,
-                               .taker = args->caller,
-                               .reads_max =
-                                   UINT64_MAX}; /* Each market has a limit. */
+    struct vt_search search = {
+        .store = store,
+        .time_ms = time_ms,
+        .version = a->d.rules->version,
+        .policy = {a->d.rules, args->snap->status.electorate},
+        .taker = args->caller,
+        .reads_max = UINT64_MAX}; /* Each market has a limit. */
     struct vt_asset wanted;
     struct vt_asset spent;
     struct vt_amount amount;

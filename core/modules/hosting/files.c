@@ -141,6 +141,42 @@ static uint32_t add_deposit(struct vt_exec *x, const struct vt_address *from,
 
 /* ---- transactions -------------------------------------------------------- */
 
+struct vt_address vt_file_keeper(struct vt_ledger_store *store,
+                                 const struct vt_hosted_file *file)
+{
+    struct vt_address keeper;
+
+    return vt_handed_file_load(store, &file->id, &keeper) ? keeper
+                                                          : file->owner;
+}
+
+int vt_file_is_handed_over(struct vt_ledger_store *store,
+                           const struct vt_hosted_file *file)
+{
+    const struct vt_address keeper = vt_file_keeper(store, file);
+
+    return !vt_address_eq(&keeper, &file->owner);
+}
+
+void vt_file_hand_over(struct vt_exec *x, const struct vt_hash *id,
+                       const struct vt_address *from,
+                       const struct vt_address *to)
+{
+    struct vt_hosted_file file;
+    struct vt_address keeper;
+
+    vt_hosted_file_load(x->store, id, &file);
+    keeper = vt_file_keeper(x->store, &file);
+    if (file.copies == 0 || file.is_private || !vt_address_eq(&keeper, from)) {
+        return;
+    }
+    if (vt_address_eq(to, &file.owner)) {
+        vt_handed_file_delete(x->store, id);
+    } else {
+        vt_handed_file_save(x->store, id, to);
+    }
+}
+
 /* Grants outlive an erasure. A new subject would inherit readers that it has
  * not chosen, and storing an erased file again would serve its old readers. */
 static uint32_t check_subject(const struct vt_tx_file_store *p,
@@ -169,6 +205,9 @@ uint32_t vt_file_store_execute(struct vt_exec *x, const struct vt_tx *tx,
 
     if (code != VT_TX_DONE) {
         return code;
+    }
+    if (is_known && vt_file_is_handed_over(x->store, &file)) {
+        return VT_TX_FILE_HANDED_OVER;
     }
     if (!is_known) {
         vt_file_index_add(x, &tx->sender, &id);
@@ -214,12 +253,18 @@ uint32_t vt_file_erase_execute(struct vt_exec *x, const struct vt_tx *tx,
                                const struct vt_hash *p)
 {
     struct vt_hosted_file file;
+    struct vt_address keeper;
     uint32_t code;
 
     if (!vt_hosted_file_load(x->store, p, &file)) {
         return VT_TX_NO_HOSTED_FILE;
     }
-    if (!vt_file_is_party(&file, &tx->sender)) {
+    if (vt_handed_file_load(x->store, p, &keeper)) {
+        if (!vt_address_eq(&keeper, &tx->sender)) {
+            return VT_TX_FILE_HANDED_OVER;
+        }
+        vt_handed_file_delete(x->store, p);
+    } else if (!vt_file_is_party(&file, &tx->sender)) {
         return VT_TX_NOT_FILE_OWNER;
     }
     vt_rent_collect(x, &file);

@@ -3,6 +3,7 @@
  * holds.c - the deposits of files, and the reward pool, as holds, and the
  * index that finds an owner's files.
  */
+#include "base/bytes.h"
 #include "modules/hosting/private.h"
 
 #include <string.h>
@@ -13,6 +14,10 @@ static const struct vt_hold_kind rent = {
     "rent", VT_HOLD_BY_HASH, "file erase {id}",
     "Its owner can erase the file at any time, and gets it back less the rent "
     "that is due."};
+static const struct vt_hold_kind handed_rent = {
+    "rent", VT_HOLD_BY_HASH, NULL,
+    "The file has changed hands with its application. What is left comes back "
+    "when the new owner erases it."};
 static const struct vt_hold_kind reward_pool = {.name = "reward_pool"};
 
 static void add_file(const struct vt_hosted_file *file, struct vt_holds *out)
@@ -87,6 +92,9 @@ static int list_file(struct vt_hold_search *search,
     struct vt_holds holds = {0};
 
     add_file(file, &holds);
+    if (vt_file_is_handed_over(search->store, file)) {
+        holds.items[0].kind = &handed_rent;
+    }
     return vt_hold_source_add(search, vt_view_of(file->id.b, VT_HASH_LEN),
                               &holds);
 }
@@ -121,4 +129,18 @@ void vt_hosting_list_holds(struct vt_hold_search *search)
            vt_hosted_file_next(search->store, &scan, &file)) {
         has_room = list_file(search, &file);
     }
+}
+
+uint32_t vt_hosting_take_exit(struct vt_exec *x, const struct vt_tx *as_owner,
+                              struct vt_view kind, uint64_t number,
+                              const struct vt_hash *hash)
+{
+    struct vt_hosted_file file;
+
+    (void)number;
+    return vt_view_eq(kind, vt_view_str(rent.name)) &&
+                   vt_hosted_file_load(x->store, hash, &file) &&
+                   vt_address_eq(&file.owner, &as_owner->sender)
+               ? vt_file_erase_execute(x, as_owner, hash)
+               : VT_TX_DONE;
 }

@@ -51,6 +51,17 @@ uint64_t vt_rent_daily(const struct vt_rules *rules, uint64_t size,
 struct vt_amount vt_hosting_share(struct vt_exec *x, const struct vt_hash *id,
                                   struct vt_amount amount);
 
+/* The account that may erase or change the file: its owner, unless it was
+ * handed over. */
+struct vt_address vt_file_keeper(struct vt_ledger_store *store,
+                                 const struct vt_hosted_file *file);
+/* Hands over a public file that `from` keeps, and leaves any other alone. The
+ * caller authorises that. The field `owner` stays, because clients check the
+ * id against it, and so the deposit stays that account's. */
+void vt_file_hand_over(struct vt_exec *x, const struct vt_hash *id,
+                       const struct vt_address *from,
+                       const struct vt_address *to);
+
 /* The address of zeros stands for no subject. */
 int vt_subject_is_set(const struct vt_address *subject);
 static inline int vt_file_has_subject(const struct vt_hosted_file *file)

@@ -6,6 +6,7 @@
 #include "config/roles.h"
 #include "modules/certificates/certificates.h"
 #include "modules/hosting/private.h"
+#include "modules/permissions/permissions.h"
 
 int vt_data_node_url_is_good(struct vt_view url)
 {
@@ -43,6 +44,13 @@ uint32_t vt_data_node_admit(struct vt_exec *x, const struct vt_tx *tx,
                         : is_certified(x, &tx->sender))
                ? VT_TX_DONE
                : VT_TX_NOT_DATA_NODE;
+}
+
+/* A data node's own certificate is its permission. */
+uint32_t vt_data_node_needs(struct vt_exec *x, const struct vt_tx *tx,
+                            const struct vt_view *p)
+{
+    return vt_data_node_admit(x, tx, p) == VT_TX_DONE ? 0 : VT_MAY_TRANSACT;
 }
 
 uint32_t vt_data_node_execute(struct vt_exec *x, const struct vt_tx *tx,

@@ -11,6 +11,8 @@
 /* Takes the rent up to now from file->deposit and applies the current price.
  * The caller saves the file. */
 void vt_rent_collect(struct vt_exec *x, struct vt_hosted_file *file);
+int vt_file_is_handed_over(struct vt_ledger_store *store,
+                           const struct vt_hosted_file *file);
 /* Adds a new file, and a few older ones, to the index by owner. It does nothing
  * before rule version 3. */
 void vt_file_index_add(struct vt_exec *x, const struct vt_address *owner,

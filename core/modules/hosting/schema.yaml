@@ -7,8 +7,8 @@ help: >-
   At the end of a period the reward pool is divided by the sizes of the files that were proven.
 ledger: application
 since: 2
-uses: [bank, certificates, accounts]
-hooks: [end_block, holds, list_holds, check_rules]
+uses: [bank, certificates, permissions, accounts]
+hooks: [end_block, holds, list_holds, check_rules, take_exit]
 node: [settings, service]
 limits:
   VT_PIECE_BYTES: 4096
@@ -34,7 +34,7 @@ transactions:
   data_node:
     help: Register the sender as a data node, change its address, or leave. Leaving forfeits the reward of the current period.
     kind: 40
-    hooks: [admit]
+    hooks: [admit, needs]
     fields:
       url: {type: text, length: u8, max: VT_DATA_NODE_URL_MAX, check: vt_data_node_url_is_good, help: The http or https address of its API; empty to leave.}
   file_store:
@@ -113,6 +113,15 @@ state:
       daily_rent: {type: u64, help: "The rent of a day for all copies, in smallest units of the gas asset."}
       charged_ms: {type: u64, help: The time until which rent was taken from the deposit.}
       holders: {type: array, of: file_holder, count: holder_count, length: u8, max: VT_COPIES_MAX, help: The nodes that took a copy; some may have lapsed.}
+  handed_file:
+    help: Who keeps a file that has changed hands with its application, in place of its owner.
+    since: 3
+    ledger: application
+    tag: 202
+    domain: VTC/handedfile/1
+    key: {id: hash}
+    fields:
+      keeper: {type: address, help: The account that may erase it.}
   owned_file:
     help: A file in the index by owner.
     since: 3
@@ -243,3 +252,4 @@ errors:
   permanent_reader: {code: 197, text: the owner and the subject of this file keep their grants; erase the file instead}
   wrong_subject: {code: 198, text: "only a private file can have a subject, and it cannot change once the file was stored"}
   erased_for_good: {code: 199, text: "this file about a person was erased, and cannot be stored again"}
+  file_handed_over: {code: 315, text: "the file has changed hands with its application, so only that application's owner may erase it"}

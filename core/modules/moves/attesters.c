@@ -55,6 +55,25 @@ uint32_t vt_attesters_find(struct vt_exec *x, const struct vt_hash *chain,
     return s.is_archived ? VT_TX_CHAIN_ARCHIVED : VT_TX_DONE;
 }
 
+int vt_is_attester(struct vt_exec *x, const struct vt_hash *chain,
+                   const struct vt_address *account)
+{
+    struct vt_switch_member member;
+    struct vt_attesters known;
+    struct vt_address address;
+
+    if (vt_attesters_find(x, chain, &known) != VT_TX_DONE) {
+        return 0;
+    }
+    while (vt_switch_member_take(&known.members, &member)) {
+        vt_address_from_key(x->block.now.scheme, member.pk, &address);
+        if (vt_address_eq(&address, account)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 int vt_attesters_have_diverged(struct vt_exec *x, const struct vt_hash *chain)
 {
     struct vt_attesters known;

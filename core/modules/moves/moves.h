@@ -34,6 +34,9 @@ vt_status vt_moved_claimed(const struct vt_hash *root,
  * the other chain, or on any chain if `other` is NULL. */
 int vt_block_asks_vouch(const struct vt_block *block,
                         const struct vt_hash *other);
+/* Whether the account is a validator of a subchain that is not archived. */
+int vt_is_attester(struct vt_exec *x, const struct vt_hash *chain,
+                   const struct vt_address *account);
 /* A `history` of the schema: a claim concerns the recipient and the asset,
  * whoever brings the proof. */
 void vt_concerns_arrival(const struct vt_concerns *d,

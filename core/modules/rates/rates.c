@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "modules/bank/bank.h"
 #include "modules/governance/governance.h"
+#include "modules/permissions/permissions.h"
 #include "modules/rates/internal.h"
 
 uint32_t vt_feeders_admit(struct vt_exec *x, const struct vt_tx *tx,
@@ -137,6 +138,13 @@ uint32_t vt_report_admit(struct vt_exec *x, const struct vt_tx *tx,
         }
     }
     return VT_TX_DONE;
+}
+
+/* The governors have named the feeders, so their reports need no role. */
+uint32_t vt_report_needs(struct vt_exec *x, const struct vt_tx *tx,
+                         const struct vt_tx_report *p)
+{
+    return vt_report_admit(x, tx, p) == VT_TX_DONE ? 0 : VT_MAY_TRANSACT;
 }
 
 uint32_t vt_report_execute(struct vt_exec *x, const struct vt_tx *tx,

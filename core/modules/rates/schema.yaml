@@ -4,7 +4,7 @@ help: >-
   feeders agree on. An asset's rate is the median of the fresh reports, the lower one for an even number, and
   needs those of n - floor((n - 1) / 3) of the n feeders. A price has 18 decimal places and at most 8 significant digits.
 since: 2
-uses: [bank, governance]
+uses: [bank, governance, permissions]
 limits: {VT_FEEDERS_MAX: 16, VT_REPORT_PRICES_MAX: 32}
 
 records:
@@ -34,7 +34,7 @@ transactions:
   report:
     help: Report prices as a feeder.
     kind: 53
-    hooks: [admit]
+    hooks: [admit, needs]
     fields:
       time_ms: {type: u64, help: When the feeder read them.}
       prices: {type: list, of: asset_price, count: count, length: u8, min: 1, max: VT_REPORT_PRICES_MAX, help: The prices.}

@@ -3,7 +3,7 @@ help: >-
   An account can offer to pay the fees of others, so that a new user needs no funds. A `compound` transaction
   names its sponsor. The budget is an allowance: it stays in the sponsor's account until it is spent.
 since: 2
-uses: [bank, certificates]
+uses: [bank, certificates, permissions]
 limits: {VT_SPONSOR_CONTRACTS_MAX: 16, VT_SPONSOR_ROLE_MAX: 64}
 
 transactions:

@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "modules/bank/bank.h"
 #include "modules/certificates/certificates.h"
+#include "modules/permissions/permissions.h"
 #include "modules/sponsor/internal.h"
 
 int vt_role_is_good(struct vt_view role)
@@ -53,6 +54,9 @@ uint32_t vt_sponsor_check(struct vt_exec *x, const struct vt_address *sponsor,
 
     if (!vt_sponsorship_load(x->store, sponsor, &terms)) {
         return VT_TX_NO_SPONSORSHIP;
+    }
+    if (!vt_may_transact(x, sponsor)) {
+        return VT_TX_SPONSOR_NOT_PERMITTED;
     }
     for (uint32_t i = 0; i < count; i++) {
         if (!pays_for(&terms, &callees[i])) {

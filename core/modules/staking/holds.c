@@ -60,3 +60,18 @@ void vt_staking_list_holds(struct vt_hold_search *search)
         (void)vt_hold_source_add(search, vt_view_of("", 1), &holds);
     }
 }
+
+uint32_t vt_staking_take_exit(struct vt_exec *x, const struct vt_tx *as_owner,
+                              struct vt_view kind, uint64_t number,
+                              const struct vt_hash *hash)
+{
+    struct vt_stake stake = {0};
+
+    (void)number, (void)hash;
+    if (vt_view_eq(kind, vt_view_str(staked.name))) {
+        vt_stake_load(x->store, &as_owner->sender, &stake);
+    } else if (!vt_view_eq(kind, vt_view_str(unbonding.name))) {
+        return VT_TX_DONE;
+    }
+    return vt_unstake_execute(x, as_owner, &stake.staked);
+}

@@ -11,7 +11,7 @@ help: >-
   once per validator, epoch and rule, and bars it for `jail` epochs. Evidence is valid for two epochs, so
   `unbond` is at least three.
 uses: [bank, governance]
-hooks: [configure, end_block, holds, list_holds, invariants]
+hooks: [configure, end_block, holds, list_holds, invariants, take_exit]
 limits: {VT_LEAVING_MAX: 8, VT_NOMINEES_MAX: 1000}
 
 params:

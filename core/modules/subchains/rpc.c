@@ -7,6 +7,7 @@
 #include "api/methods.h"
 #include "base/bytes.h"
 #include "modules/governance/governance.h"
+#include "modules/ownership/ownership.h"
 #include "modules/subchains/subchains.h"
 
 #include <stdio.h>
@@ -71,22 +72,24 @@ static void put_here(const struct vt_call *call, struct vt_json_maker *m,
     vt_show_words(m, "why", "why_hex", vt_view_str(why));
 }
 
-static void put_subchain(const struct vt_call *call, struct vt_json_maker *m,
-                         const struct vt_api_chain *parent, const char *name,
-                         const struct vt_subchain *s)
+static void put_subchain(struct vt_answer *a, const struct vt_api_chain *parent,
+                         const char *name, const struct vt_subchain *s)
 {
+    struct vt_json_maker *m = &a->json;
+
     vt_json_open_object(m, NULL);
     vt_json_put_text(m, "name", name);
     vt_json_put_hash(m, "id", &s->what.chain);
     vt_json_put_hash(m, "params", &s->what.params);
     vt_show_address(m, "owner", parent->rules, &s->owner);
+    vt_describe_offer(&a->d, VT_TX_SUBCHAIN_OWNERSHIP, vt_view_str(name));
     vt_show_u64(m, "since", s->since);
     vt_json_put_bool(m, "archived", s->is_archived);
     vt_json_put_view(m, "plugins", s->what.plugins);
     vt_json_put_view(m, "ui", s->what.ui);
     vt_json_put_bool(m, "has_ini", s->what.ini.len > 0);
     put_names(m, s);
-    put_here(call, m, name, s);
+    put_here(a->call, m, name, s);
     vt_json_close(m);
 }
 
@@ -105,7 +108,7 @@ void vt_compute_subchain_list(struct vt_answer *a, const struct vt_args *args)
             vt_subchain_get(state, view, &s) == VT_OK) {
             (void)snprintf(name, sizeof name, "%.*s", (int)view.len,
                            (const char *)view.ptr);
-            put_subchain(a->call, &a->json, args->chain, name, &s);
+            put_subchain(a, args->chain, name, &s);
         }
     }
 }

@@ -3,7 +3,7 @@ help: >-
   The register of subchains on a main chain, and the nodes that may run each. The ledger does not read
   their genesis files; a node compares its file with the registered id, parameter hash, validators and quorum.
 ledger: log
-uses: [governance]
+uses: [governance, ownership]
 limits: {VT_SUBCHAIN_PLUGINS_MAX: 1024, VT_SUBCHAIN_UI_MAX: 256, VT_SUBCHAIN_INI_MAX: 24576, VT_SUBCHAIN_GUESTS_MAX: 256}
 
 records:
@@ -29,6 +29,15 @@ transactions:
       ini: {type: text, when: [register], max: VT_SUBCHAIN_INI_MAX, check: vt_rows_are_good, json: false, help: The genesis file; empty if it is private.}
       ini_bytes: {type: derived, when: [register], format: number, value: p->ini.len, help: Its size.}
       members: {type: bytes, when: [register], min: 1, max: VT_TX_MAX, check: vt_members_are_good, json: false, help: 'A switch payload with height 0, no plugin, no options and some validators.'}
+  subchain_ownership:
+    help: Offer a subchain to a new owner, withdraw the offer, or accept it.
+    since: 3
+    kind: 135
+    flags: [rehearsed]
+    fields:
+      act: {type: u8, values: {offer: 1, accept: 2}, help: The step.}
+      name: {type: text, min: 1, max: VT_CHAIN_NAME_MAX, check: vt_chain_name_is_good, help: The subchain.}
+      to: {type: address, when: [offer], format: optional_address, history: address, help: The new owner; zeros withdraw the offer.}
 
 state:
   subchain:
@@ -37,7 +46,7 @@ state:
     domain: VTC/subchainentry/1
     key: {name: text}
     fields:
-      owner: {type: address, help: The account that registered it.}
+      owner: {type: address, help: The account that registered or accepted it.}
       since: {type: u64, help: The height of the registration.}
       is_archived: {type: bool, help: Whether it has been stopped for good.}
       what: {type: record, of: tx_subchain, help: The registration with the current nodes.}
@@ -72,7 +81,8 @@ api:
       result[]:
         name plugins ui: string Its name, its plugins as lines of `kind id protocol`, and its UI template.
         id params: hash Its chain id and the hash of its consensus parameters.
-        owner: address The account that registered it.
+        owner: address The account that registered or accepted it.
+        offered_to?: address The account that may accept its ownership.
         since: number The height of the registration.
         archived has_ini: bool Whether it has been stopped for good, and whether its genesis file is public.
         members guests: string[] Its validators and its non-validator nodes.
@@ -99,7 +109,7 @@ commands:
   chain registry:
     call: subchain.list
     help: list the registered subchains and whether this node runs them
-    columns: {CHAIN: name, OWNER: owner, SINCE: since, HERE: here, WHY: why}
+    columns: {CHAIN: name, OWNER: owner, SINCE: since, HERE: here, WHY: why, OFFERED TO: offered_to}
     right: [since]
     empty: no chains are registered below this one
   chain ini:
@@ -111,6 +121,22 @@ commands:
     args:
       NAME: {complete: chain, help: name of the subchain}
     example: gold
+  chain transfer-ownership:
+    send: subchain_ownership
+    set: {act: offer}
+    help: offer a subchain to a new owner
+    details: Nothing changes until that account runs `vtchain chain accept-ownership`. A new offer replaces this one.
+    args:
+      NAME: &owned {complete: chain, help: name of the subchain}
+      NEW_OWNER: {field: to, type: account, none: none, help: "an address or the name of a key, or `none` to withdraw the offer"}
+    example: gold bob --key alice
+  chain accept-ownership:
+    send: subchain_ownership
+    set: {act: accept}
+    help: become the owner of a subchain that was offered to you
+    details: The owner adds and removes nodes, and archives it. Its governors and validators stay.
+    args: {NAME: *owned}
+    example: gold --key bob
 
 errors:
   chain_exists: {code: 41, text: a chain of this name or id is registered}

@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "config/chain_config.h"
 #include "modules/governance/recovery.h"
+#include "modules/ownership/ownership.h"
 #include "modules/subchains/internal.h"
 
 static int has_guest(struct vt_view guests, struct vt_view node)
@@ -202,4 +203,28 @@ uint32_t vt_subchain_execute(struct vt_exec *x, const struct vt_tx *tx,
     }
     return p->act == VT_SUBCHAIN_ARCHIVE ? archive(x, &s.what.chain)
                                          : change_guests(x, &s, p);
+}
+
+uint32_t vt_subchain_ownership_execute(struct vt_exec *x,
+                                       const struct vt_tx *tx,
+                                       const struct vt_tx_subchain_ownership *p)
+{
+    struct vt_subchain s;
+    uint32_t code;
+
+    if (!vt_subchain_load(x->store, p->name, &s)) {
+        return x->rules->is_subchain ? VT_TX_NOT_MAIN : VT_TX_NO_CHAIN;
+    }
+    if (s.is_archived) {
+        return VT_TX_CHAIN_ARCHIVED;
+    }
+    code =
+        vt_ownership_take(x, tx,
+                          &(struct vt_ownership_step){p->act, p->name, s.owner,
+                                                      p->to, VT_TX_NOT_OWNER});
+    if (code == VT_TX_DONE && p->act == VT_OWNERSHIP_ACCEPT) {
+        s.owner = tx->sender;
+        vt_subchain_save(x->store, p->name, &s);
+    }
+    return code;
 }

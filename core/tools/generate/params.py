@@ -13,6 +13,7 @@ TYPES = {
     "choice": ("ENUM", "int", "int"),
     "duration": ("DURATION_NS", "uint64_t", "int64_t"),
     "amount": ("STRING", "char *", "struct vt_amount"),
+    "text": ("STRING", "char *", "char"),
 }
 
 
@@ -31,6 +32,8 @@ class Key:
         member, is_duration = self.member or self.name, self.type == "duration"
         self.config_member = member + "_ns" * is_duration
         self.rules_member = member + "_ms" * is_duration
+        if self.type == "text":
+            self.rules_member += f"[{self.range.split('..')[1]} + 1]"
 
 
 class Section:

@@ -147,6 +147,7 @@ static void print_app(const struct vt_json *app)
     static const struct vt_column fields[] = {
         {"application", "application.name", 0},
         {"owner", "application.owner", 0},
+        {"offered to", "offered_to", 0},
         {"state", "state_text", 0},
         {"cure", "cure", 0},
         {"use fees paid", "application.earned", 0}};

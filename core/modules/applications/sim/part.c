@@ -8,6 +8,7 @@
 #include "modules/certificates/sim/part.h"
 #include "modules/contracts/sim/part.h"
 #include "modules/hosting/sim/part.h"
+#include "modules/ownership/sim/part.h"
 
 #include <string.h>
 
@@ -81,6 +82,32 @@ const struct vt_lsim_generator vt_app_select_generators[] = {
     {"select-app", "version:0|1|1|2", .run = select_version, .rarity = 1}, {0}};
 const struct vt_lsim_generator vt_app_pay_generators[] = {
     {"pay-app", "by:user count:1|3 limit:5000|5000|150", .run = pay}, {0}};
+
+static uint32_t send_ownership(struct vt_lsim_chain *c,
+                               enum vt_lsim_actor sender, uint8_t act,
+                               struct vt_address to)
+{
+    const struct vt_tx_app_ownership p = {act, vt_view_str(name), to};
+
+    return vt_lsim_send(c, sender, VT_TX_APP_OWNERSHIP, &p);
+}
+
+static void hand_over(struct vt_lsim_chain *c)
+{
+    if (model_of(c)->versions == 0) {
+        publish_with(c, 0, 0);
+    }
+    vt_lsim_settle(c);
+    if (vt_lsim_enroll(c, VT_BOB) == VT_TX_DONE &&
+        vt_lsim_enroll(c, VT_GRACE) == VT_TX_DONE) {
+        vt_lsim_hand_over(c, VT_BOB, send_ownership);
+    }
+}
+
+const struct vt_lsim_generator vt_app_ownership_generators[] = {
+    {"hand-over-app", VT_LSIM_HAND_OVER " period:0 exit:yes", hand_over,
+     VT_ON_ANY_CHAIN, 4},
+    {0}};
 
 /* The price is a part of the sender's fee. */
 static void predict_payment(struct vt_lsim_chain *c,

@@ -5,6 +5,7 @@
 #include "base/bytes.h"
 #include "cli/ca/ca.h"
 #include "cli/commands.h"
+#include "cli/common.h"
 #include "cli/hooks.h"
 #include "cli/send.h"
 #include "cli/table.h"
@@ -49,6 +50,22 @@ static int vt_cmd_tx_revoke(struct vt_cli *cli)
 
     (void)vt_revocation_number(vt_cli_text(cli, "reason"), &reason);
     return send_certificate(cli, VT_CERTIFICATE_REVOKED, reason);
+}
+
+int vt_cli_read_certificate(struct vt_cli_form *form, const char *text,
+                            void *out)
+{
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_cert_info info;
+
+    if (vt_read_id(text, out)) {
+        return 0;
+    }
+    if (vt_cert_info_load(text, &info, &err) != VT_OK) {
+        return vt_cli_fail_err(form->cli, &err);
+    }
+    (void)vt_read_id(info.id, out);
+    return 0;
 }
 
 /* ---- registrars ---------------------------------------------------------- */

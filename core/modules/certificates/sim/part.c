@@ -74,6 +74,43 @@ static void bind_account(struct vt_lsim_chain *c)
     (void)vt_lsim_offer(c, model_of(c)->registrar, VT_TX_PARTICIPANT, &p);
 }
 
+static struct vt_tx_enrollment enrollment_of(struct vt_address account)
+{
+    return (struct vt_tx_enrollment){account, vt_view_str("member"), 365, 1};
+}
+
+uint32_t vt_lsim_enroll(struct vt_lsim_chain *c, enum vt_lsim_actor actor)
+{
+    const struct vt_tx_enrollment p = enrollment_of(c->actors[actor]);
+
+    return vt_lsim_send(c, model_of(c)->registrar, VT_TX_ENROLLMENT, &p);
+}
+
+uint32_t vt_lsim_revoke(struct vt_lsim_chain *c, enum vt_lsim_actor actor)
+{
+    return vt_lsim_send(c, model_of(c)->registrar, VT_TX_ACCOUNT_REVOCATION,
+                        &c->actors[actor]);
+}
+
+static void enroll(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_enrollment p =
+        enrollment_of(vt_lsim_address(c, "account"));
+
+    (void)vt_lsim_offer(c, model_of(c)->registrar, VT_TX_ENROLLMENT, &p);
+}
+
+static void revoke_account(struct vt_lsim_chain *c)
+{
+    const struct vt_address account = vt_lsim_address(c, "account");
+
+    if (vt_lsim_is(c, "enrolled", "yes")) {
+        (void)vt_lsim_enroll(c, vt_lsim_user(c, "account"));
+    }
+    (void)vt_lsim_offer(c, model_of(c)->registrar, VT_TX_ACCOUNT_REVOCATION,
+                        &account);
+}
+
 static struct vt_tx_registrars chosen_registrar(struct vt_lsim_chain *c)
 {
     return (struct vt_tx_registrars){
@@ -103,6 +140,12 @@ const struct vt_lsim_generator vt_participant_generators[] = {
     {"bind", "account:alice|bob|carol|erin role:member|member|none",
      .run = bind_account},
     {0}};
+const struct vt_lsim_generator vt_enrollment_generators[] = {
+    {"enroll", "account:bob|carol|dave", .run = enroll, .rarity = 2}, {0}};
+const struct vt_lsim_generator vt_account_revocation_generators[] = {
+    {"revoke-account", "account:bob|carol|dave enrolled:yes|no",
+     .run = revoke_account, .rarity = 2},
+    {0}};
 const struct vt_lsim_generator vt_registrars_generators[] = {
     {"appoint-registrar", "for:alice|bob", .run = appoint, .rarity = 2},
     {"vote-registrar", "by:alice|bob|carol for:alice|bob|carol", .run = vote},
@@ -117,7 +160,8 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         model_of(c)->registrar = (enum vt_lsim_actor)vt_address_find(
             c->actors, VT_LSIM_USERS, vt_address_list(p->list));
     }
-    if ((o->kind == VT_TX_CERTIFICATE || o->kind == VT_TX_PARTICIPANT) &&
+    if ((o->kind == VT_TX_CERTIFICATE || o->kind == VT_TX_PARTICIPANT ||
+         o->kind == VT_TX_ENROLLMENT || o->kind == VT_TX_ACCOUNT_REVOCATION) &&
         vt_address_eq(&o->tx->sender, &c->actors[VT_DAVE])) {
         vt_lsim_violation(c, "unauthorised: dave acted as a registrar of %s",
                           c->name);

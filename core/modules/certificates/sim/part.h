@@ -11,5 +11,9 @@
 /* Waits, and binds the actor to a valid certificate for a data node and for
  * applications, unless it has one. */
 void vt_lsim_certify(struct vt_lsim_chain *c, enum vt_lsim_actor actor);
+/* Both wait. The first gives the actor the role `member` with a certificate of
+ * its own, and the second revokes that. They return as vt_lsim_send(). */
+uint32_t vt_lsim_enroll(struct vt_lsim_chain *c, enum vt_lsim_actor actor);
+uint32_t vt_lsim_revoke(struct vt_lsim_chain *c, enum vt_lsim_actor actor);
 
 #endif

@@ -352,10 +352,11 @@ static int read_key(struct vt_cli *cli, const char *text, uint8_t key[32])
 int vt_cmd_contract_show(struct vt_cli *cli)
 {
     static const struct vt_column fields[] = {
-        {"contract", "contract", 0},  {"status", "status", 0},
-        {"owner", "owner", 0},        {"bytecode", "bytecode", 0},
-        {"published in", "since", 0}, {"version", "version", 0},
-        {"balance", "balance", 0},    {"entry", "entry", 0}};
+        {"contract", "contract", 0}, {"status", "status", 0},
+        {"owner", "owner", 0},       {"offered to", "offered_to", 0},
+        {"bytecode", "bytecode", 0}, {"published in", "since", 0},
+        {"version", "version", 0},   {"balance", "balance", 0},
+        {"entry", "entry", 0}};
     SCOPED_JSON answer = NULL;
     const char *entry = vt_cli_text(cli, "entry");
     uint8_t key[32] = {0};

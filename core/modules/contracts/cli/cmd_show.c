@@ -89,6 +89,7 @@ int vt_cmd_package_show(struct vt_cli *cli, const struct vt_json *contract)
         {"contract", "contract", 0},
         {"status", "status", 0},
         {"owner", "owner", 0},
+        {"offered to", "offered_to", 0},
         {"language", "interface.language", 0},
         {"bytecode", "bytecode", 0},
         {"package", "package", 0},

@@ -5,6 +5,7 @@
 #include "modules/contracts/sim/part.h"
 
 #include "modules/contracts/sim/model.h"
+#include "modules/ownership/sim/part.h"
 
 #include <inttypes.h>
 
@@ -292,6 +293,24 @@ const struct vt_lsim_generator vt_wake_generators[] = {
 const struct vt_lsim_generator vt_migration_step_generators[] = {
     {"migrate-in-steps", "then:finish|mend|mend|retire", .run = vt_book_migrate,
      .rarity = 3},
+    {0}};
+
+static uint32_t send_ownership(struct vt_lsim_chain *c,
+                               enum vt_lsim_actor sender, uint8_t act,
+                               struct vt_address to)
+{
+    const struct vt_tx_contract_ownership p = {act, vt_till_of(c, VT_BOB), to};
+
+    return vt_lsim_send(c, sender, VT_TX_CONTRACT_OWNERSHIP, &p);
+}
+
+static void hand_over(struct vt_lsim_chain *c)
+{
+    vt_lsim_hand_over(c, VT_BOB, send_ownership);
+}
+
+const struct vt_lsim_generator vt_contract_ownership_generators[] = {
+    {"hand-over-contract", VT_LSIM_HAND_OVER, hand_over, VT_ON_ANY_CHAIN, 4},
     {0}};
 
 /* ---- the drain ----------------------------------------------------------- */

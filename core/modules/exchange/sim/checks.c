@@ -5,6 +5,7 @@
 #include "modules/contracts/sim/part.h"
 
 #include "modules/exchange/sim/model.h"
+#include "modules/permissions/sim/part.h"
 
 #include <inttypes.h>
 
@@ -119,6 +120,7 @@ static void check_rest(struct vt_lsim_chain *c, struct order *o)
 
     if (!is_open &&
         (o->may_be_seized || may_end_by_rate(c, o) || may_break_terms(c, o) ||
+         vt_lsim_was_excluded(c, &o->owner) ||
          (p->expires_ms != 0 && p->expires_ms <= c->time_ms) ||
          vt_address_find(c->actors, VT_LSIM_ACTORS, &o->owner) == UINT32_MAX)) {
         forget(o);

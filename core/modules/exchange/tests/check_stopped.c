@@ -5,6 +5,7 @@
  */
 #include "modules/contracts/tests/harness.h"
 
+#include "modules/certificates/schema.h"
 #include "modules/exchange/exchange.h"
 
 #define DONE(code) ck_assert_uint_eq(code, VT_TX_DONE)
@@ -180,6 +181,42 @@ START_TEST(a_converting_payment_needs_a_recipient_that_can_spend)
 }
 END_TEST
 
+static void sell(uint32_t who, uint64_t id)
+{
+    DONE(submit(
+        who, VT_TX_ORDER,
+        &(struct vt_tx_order){.id = id,
+                              .type = VT_ORDER_LIMIT,
+                              .side = VT_SIDE_SELL,
+                              .base = vt_asset_token,
+                              .quote = vt_asset_gas,
+                              .quantity = {LOT, 0},
+                              .price = vt_power_of_ten(VT_PRICE_DECIMALS)}));
+}
+
+/* The contract's one order still trades. The buyer becomes a registrar. */
+START_TEST(the_orders_of_an_account_without_permission_do_not_trade)
+{
+    const struct vt_address *seller = &h.box.people[5];
+
+    begin(3, 1);
+    DONE(submit(0, VT_TX_TRANSFER,
+                &(struct vt_tx_transfer){.to = *seller, .amount = {LOT, 0}}));
+    sell(5, 1);
+    h.box.rules->permissions = (struct permission_rules){
+        .transact = "customer", .restricted = VT_MAY_TRANSACT};
+    for (uint32_t who = 0; who < 2; who++) {
+        DONE(submit(who, VT_TX_REGISTRARS,
+                    &(struct vt_tx_registrars){
+                        1, vt_view_of(h.box.people[BUYER].b, VT_ADDRESS_LEN)}));
+    }
+    ck_assert_uint_eq(buy(), LOT);
+    ck_assert_uint_eq(buy(), LOT);
+    ck_assert_uint_eq(tokens(seller), LOT);
+    harness_end();
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
@@ -189,6 +226,7 @@ int main(void)
         retiring_gives_the_owner_what_the_orders_held,
         retiring_again_releases_the_orders_of_version_2,
         the_orders_of_a_paused_contract_hide_no_others,
+        the_orders_of_an_account_without_permission_do_not_trade,
         a_converting_payment_needs_a_recipient_that_can_spend};
     Suite *suite = suite_create("orders of stopped contracts");
 

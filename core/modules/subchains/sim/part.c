@@ -5,6 +5,7 @@
  */
 #include "modules/subchains/schema.h"
 
+#include "modules/ownership/sim/part.h"
 #include "sim/parts.h"
 
 /* `like` lends its validators. */
@@ -68,6 +69,28 @@ const struct vt_lsim_generator vt_subchain_generators[] = {
     {"change-guests", "act:invite|dismiss node:north|south", change_guests,
      VT_ON_SUBCHAIN, 1},
     {0}};
+
+static uint32_t send_ownership(struct vt_lsim_chain *c,
+                               enum vt_lsim_actor sender, uint8_t act,
+                               struct vt_address to)
+{
+    const struct vt_tx_subchain_ownership p = {act, vt_view_str("lead"), to};
+
+    return vt_lsim_send(c, sender, VT_TX_SUBCHAIN_OWNERSHIP, &p);
+}
+
+static void hand_over(struct vt_lsim_chain *c)
+{
+    struct vt_hash id;
+
+    /* No node runs it, so it cannot be archived while Grace has it. */
+    vt_hash_plain("lead", 4, &id);
+    (void)register_as(c, "lead", id, VT_CAROL);
+    vt_lsim_hand_over(c, VT_CAROL, send_ownership);
+}
+
+const struct vt_lsim_generator vt_subchain_ownership_generators[] = {
+    {"hand-over-subchain", VT_LSIM_HAND_OVER, hand_over, VT_ON_PARENT, 4}, {0}};
 
 static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 {

@@ -82,6 +82,7 @@ export const reasonLabel = glossary({
   withdrawal: ['Withdrawal', '提现'],
   rent: ['Rent', '租金'],
   clawback: ['Clawback by the issuer', '发行方追回'],
+  return: ['Return by the governors', '治理者退还'],
   use_fee: ['Fee of an application', '应用使用费'],
 });
 

@@ -1,0 +1,241 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * cmd_permissions.c - prints the policy, and collects returned funds.
+ */
+#include "base/bytes.h"
+#include "base/typed.h"
+#include "cli/commands.h"
+#include "cli/common.h"
+#include "cli/hooks.h"
+#include "cli/send.h"
+#include "modules/bank/schema.h"
+#include "modules/permissions/permissions.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define PAGES_MAX 10000u /* of holds, and of balances */
+
+/* ---- show ---------------------------------------------------------------- */
+
+static void print_account(const struct vt_json *account)
+{
+    if (vt_json_text_is(account, "status", "none")) {
+        vt_json_show(account, "\n{address} has no certificate. A registrar can "
+                              "run `vtchain certificates enroll`.\n");
+    } else if (vt_json_text_is(account, "status", "valid")) {
+        vt_json_show(account, "\n{address} has the roles {roles} until "
+                              "{not_after_ms:date} UTC.\n");
+    } else {
+        vt_json_show(account, "\n{address} has no roles, because its "
+                              "certificate is {status}. It had {roles}.\n");
+    }
+    if (vt_json_at(account, "exempt_as") != NULL) {
+        vt_json_show(account,
+                     "As a {exempt_as}, it may transact without a role.\n");
+    }
+    if (vt_json_at(account, "return") != NULL) {
+        vt_json_show(account, "Until {return.until_ms:date} UTC, its funds can "
+                              "be returned to {return.to}.\n");
+    }
+}
+
+void vt_cli_print_permissions(const struct vt_json *answer)
+{
+    static const struct vt_column columns[] = {{"PERMISSION", "name", 0},
+                                               {"ROLES", "roles", 0},
+                                               {"GRANTED", "granted", 0}};
+    const struct vt_json *account = vt_json_at(answer, "account");
+
+    (void)vt_table_array(vt_json_at(answer, "permissions"), columns,
+                         account == NULL ? 2 : 3, "", stdout);
+    if (account != NULL) {
+        print_account(account);
+    } else if (!vt_json_text_is(answer, "permissions[0].roles", "anybody")) {
+        (void)puts("\nGovernors, registrars and validators may transact "
+                   "without a role.");
+    }
+}
+
+/* ---- collect ------------------------------------------------------------- */
+
+struct collection {
+    struct vt_cli *cli;
+    struct vt_cli_key key;
+    struct vt_address account;
+    struct vt_json_maker report;
+};
+
+typedef int page_fn(struct collection *c, const struct vt_json *page);
+
+static int for_each_page(struct collection *c, const char *method,
+                         page_fn *handle)
+{
+    char after[2 * (1 + VT_ENTRY_KEY_MAX) + 1] = "";
+
+    for (uint32_t i = 0; i < PAGES_MAX; i++) {
+        SCOPED_JSON page = NULL;
+
+        if (vt_cli_query(c->cli, method, &page,
+                         AS_ADDRESS("address", &c->account),
+                         AS_NUMBER("count", 1000),
+                         AS_TEXT(i == 0 ? NULL : "after", after)) != 0 ||
+            handle(c, page) != 0 || vt_json_is_null(vt_json_at(page, "next"))) {
+            return c->cli->exit_code;
+        }
+        (void)snprintf(after, sizeof after, "%s",
+                       vt_json_text_or(page, "next", ""));
+    }
+    return vt_cli_failed(c->cli, "%s has more than %u pages; run this again",
+                         method, PAGES_MAX);
+}
+
+static struct vt_hold_name name_of(const struct vt_json *hold)
+{
+    struct vt_hold_name name = {
+        .kind = vt_view_str(vt_json_text_or(hold, "kind", "unknown"))};
+
+    if (vt_json_get_hash(hold, "id", &name.hash, NULL) != VT_OK) {
+        (void)vt_typed_u64(vt_json_text_or(hold, "id", "0"), &name.number,
+                           NULL);
+    }
+    return name;
+}
+
+static int send_names(struct collection *c, struct vt_buf *names,
+                      uint32_t count)
+{
+    const struct vt_tx_return_step p = {.act = VT_RETURN_RELEASE,
+                                        .account = c->account,
+                                        .hold_count = count,
+                                        .holds = vt_buf_view(names)};
+    const int code = count == 0 ? 0
+                                : vt_cli_send_step(c->cli, &c->key,
+                                                   VT_TX_RETURN_STEP, &p, 1);
+
+    vt_buf_clear(names);
+    return code;
+}
+
+static int release(struct collection *c, const struct vt_json *page)
+{
+    SCOPED_BUF names = VT_BUF_INIT(VT_TX_MAX);
+    uint32_t count = 0;
+
+    VT_JSON_FOR (hold, vt_json_at(page, "items")) {
+        const struct vt_hold_name name = name_of(hold);
+
+        if (vt_json_text_is(hold, "kind", "rent") &&
+            !vt_cli_flag(c->cli, "erase_files")) {
+            continue;
+        }
+        (void)vt_hold_name_encode(&name, &names);
+        count = (count + 1) % VT_RETURN_HOLDS_MAX;
+        if (count == 0 && send_names(c, &names, VT_RETURN_HOLDS_MAX) != 0) {
+            return c->cli->exit_code;
+        }
+    }
+    return send_names(c, &names, count);
+}
+
+/* One asset whose issuer objects must not keep the others from returning. */
+static int is_issuers_refusal(const struct vt_cli *cli)
+{
+    static const uint32_t codes[] = {
+        VT_TX_SENDER_FROZEN, VT_TX_RECIPIENT_FROZEN, VT_TX_SENDER_NOT_ALLOWED,
+        VT_TX_RECIPIENT_NOT_ALLOWED, VT_TX_TRANSFERS_PAUSED};
+
+    for (size_t i = 0; i < sizeof codes / sizeof *codes; i++) {
+        if (strcmp(cli->code, vt_tx_code_name(codes[i])) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static int pay_one(struct collection *c, const struct vt_json *balance)
+{
+    struct vt_tx_return_step p = {.act = VT_RETURN_PAY, .account = c->account};
+    const char *amount = vt_json_text_or(balance, "amount", "0");
+    struct vt_cli_asset asset;
+    int code;
+
+    if (strspn(amount, "0.") == strlen(amount)) {
+        return 0;
+    }
+    if (vt_cli_asset_get(c->cli, vt_json_text_or(balance, "asset", ""),
+                         &asset) != 0) {
+        return c->cli->exit_code;
+    }
+    p.asset = asset.id;
+    (void)vt_amount_parse(amount, asset.decimals, &p.amount, NULL);
+    code = vt_cli_send_step(c->cli, &c->key, VT_TX_RETURN_STEP, &p, 1);
+    if (code != 0 && !is_issuers_refusal(c->cli)) {
+        return code;
+    }
+    vt_json_open_object(&c->report, NULL);
+    vt_json_put_members(&c->report, balance);
+    vt_json_put_text(&c->report, "outcome",
+                     code == 0 ? "returned" : c->cli->code);
+    vt_json_close(&c->report);
+    vt_cli_forget_error(c->cli);
+    return 0;
+}
+
+static int pay(struct collection *c, const struct vt_json *page)
+{
+    VT_JSON_FOR (balance, vt_json_at(page, "balances")) {
+        if (pay_one(c, balance) != 0) {
+            return c->cli->exit_code;
+        }
+    }
+    return 0;
+}
+
+static int report_holds(struct collection *c, const struct vt_json *page)
+{
+    VT_JSON_FOR (hold, vt_json_at(page, "items")) {
+        vt_json_open_object(&c->report, NULL);
+        vt_json_put_members(&c->report, hold);
+        vt_json_put_text(&c->report, "outcome", "held");
+        vt_json_close(&c->report);
+    }
+    return 0;
+}
+
+static int vt_cmd_permissions_collect(struct vt_cli *cli)
+{
+    static const struct vt_column columns[] = {{"AMOUNT", "amount", 1},
+                                               {"ASSET", "symbol", 0},
+                                               {"OUTCOME", "outcome", 0},
+                                               {"HOLD", "kind", 0}};
+    struct collection c = {.cli = cli};
+    int code;
+
+    if (vt_cli_key_or_address(cli, vt_cli_arg(cli, 0), &c.account) != 0 ||
+        vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &c.key) != 0) {
+        return cli->exit_code;
+    }
+    vt_json_begin_array(&c.report);
+    code = for_each_page(&c, "account.holds", release);
+    code = code != 0 ? code : for_each_page(&c, "account.get", pay);
+    code = code != 0 ? code : for_each_page(&c, "account.holds", report_holds);
+    vt_cli_key_free(&c.key);
+    return vt_cli_show_rows(cli, code, &c.report, VT_COLUMNS(columns),
+                            "the account has no funds");
+}
+
+const struct vt_cli_command vt_cli_permissions_commands[] = {
+    {.path = "permissions collect",
+     .summary = "return all funds of an account, as the governors have decided",
+     .details = "Sign as a governor or as the recipient. It cancels orders and "
+                "waiting withdrawals, starts to unbond stake, sends all "
+                "balances on, and lists what is left. Run it again for that.",
+     .args = {ARG("ACCOUNT", "the account that may not transact")},
+     .options = {CHAIN, KEY, KEYS, PASSWORD_FILE, TIMEOUT, PLUGINS,
+                 FLAG("erase_files",
+                      "also erase the account's files, for their deposits")},
+     .example = "vtchain permissions collect " EXAMPLE_ADDRESS " --key alice",
+     .run = vt_cmd_permissions_collect,
+     .flags = VT_CLI_NEEDS_NODE},
+    {0}};
