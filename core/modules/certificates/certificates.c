@@ -278,7 +278,8 @@ uint32_t vt_account_revocation_execute(struct vt_exec *x,
                                        const struct vt_tx *tx,
                                        const struct vt_address *p)
 {
-    struct vt_tx_certificate revocation = {.state = VT_CERTIFICATE_REVOKED};
+    struct vt_tx_certificate revocation = {.state = VT_CERTIFICATE_REVOKED,
+                                           .name = vt_view_str("account")};
     struct vt_tx_participant binding;
     struct vt_certificate c;
     struct vt_hash enrolled;
