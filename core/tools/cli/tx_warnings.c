@@ -45,6 +45,12 @@ static int has_option(const struct vt_cli *cli, const char *name)
 static enum vt_cli_recipient judge_scheme(struct vt_cli *cli, const char *chain,
                                           uint8_t scheme)
 {
+    static const char *const stems[] = {
+        [VT_SCHEME_SCHNORR] = "schnorr", [VT_SCHEME_ED25519] = "ed25519",
+        [VT_SCHEME_P256] = "p256",       [VT_SCHEME_SM2] = "sm2",
+        [VT_SCHEME_MLDSA] = "mldsa",     [VT_SCHEME_PASSKEY] = "passkey"};
+    const char *stem =
+        scheme < sizeof stems / sizeof stems[0] ? stems[scheme] : NULL;
     SCOPED_JSON answer = NULL;
     const char *list = NULL;
 
@@ -57,16 +63,14 @@ static enum vt_cli_recipient judge_scheme(struct vt_cli *cli, const char *chain,
             list = vt_json_text_or(row, "value", NULL);
         }
     }
-    if (list == NULL || vt_schemes_have_other(list)) {
+    if (list == NULL) {
         return VT_RECIPIENT_GOOD;
     }
-    if (scheme > VT_SCHEME_LISTED) {
+    if (scheme > VT_SCHEME_LISTED && !vt_schemes_have_other(list)) {
         return VT_RECIPIENT_KEYLESS;
     }
-    return strstr(list, scheme == VT_SCHEME_SCHNORR ? "schnorr" : "ed25519") !=
-                   NULL
-               ? VT_RECIPIENT_GOOD
-               : VT_RECIPIENT_UNLISTED;
+    return stem == NULL || strstr(list, stem) != NULL ? VT_RECIPIENT_GOOD
+                                                      : VT_RECIPIENT_UNLISTED;
 }
 
 enum vt_cli_recipient vt_cli_judge_recipient(struct vt_cli *cli,

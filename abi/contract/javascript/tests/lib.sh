@@ -133,6 +133,18 @@ check_everything()
     expect 0 '' "$vtchain" contract test "$tmp/everything"
 }
 
+# The contract on standard input has the view `hash`. Loading costs gas, so only
+# such a contract gets the SDK's SM3. This follows check_saved_forms.
+check_sm3()
+{
+    project national
+    printf '%s\n' 'deploy c' \
+        'ask c hash abc => 66c7f0f462eeedd9d1f2d46bdc10e4e24167c4875cf2f7a2297da02b8f4ba8e0' \
+        >"$tmp/national/sm3.test"
+    expect 0 '' "$vtchain" contract test "$tmp/national"
+    expect 1 '' grep -q sm3 "$tmp/plain/code"
+}
+
 # check_old_size OPTION...: the source on standard input is as large as release 0.2.0
 # could load under rule version 2. Its method f7 adds to a row, up to a total of 7.
 check_old_size()

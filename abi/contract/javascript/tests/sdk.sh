@@ -8,6 +8,13 @@ main=contract.js
 check_saved_forms
 check_plain_build
 check_everything
+check_sm3 <<'END'
+import { chain } from 'vtchain';
+export default class A {
+  static methods = { hash: 'view (text: string) -> bytes' };
+  hash(text) { return chain.sm3(text); }
+}
+END
 
 refused 'contract.js:3: SyntaxError' <<'END'
 export default class A {

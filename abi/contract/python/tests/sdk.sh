@@ -13,6 +13,13 @@ main=contract.py
 check_saved_forms
 check_plain_build
 check_everything
+check_sm3 <<'END'
+from vtchain import Contract, chain, view
+class A(Contract):
+    @view
+    def hash(self, text: str) -> bytes:
+        return chain.sm3(text)
+END
 project cpython "$sdk/tests/cpython"
 expect 0 '' "$vtchain" contract test "$tmp/cpython"
 

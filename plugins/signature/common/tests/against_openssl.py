@@ -43,7 +43,7 @@ def to_der(signature: bytes) -> bytes:
 
 def from_der(signature: bytes) -> tuple[int, int]:
     end = 4 + signature[3]
-    r, s = signature[4:end], signature[end + 2 :]
+    r, s = signature[4:end], signature[end:][2:]
     return int.from_bytes(r, "big"), int.from_bytes(s, "big")
 
 

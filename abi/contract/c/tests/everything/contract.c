@@ -163,6 +163,11 @@ VT_METHOD(void, migrate, (vt_int, n))
     vt_put(tick_sum, n);
 }
 
+VT_VIEW(vt_bytes, national, (vt_bytes, data))
+{
+    return vt_sm3(data);
+}
+
 VT_VIEW(vt_bytes, digest, (vt_bytes, data), (vt_bool, keccak))
 {
     return keccak ? vt_keccak256(data) : vt_sha256(data);

@@ -129,7 +129,8 @@ public class Everything : Owned
     public void Ring(string text) => motto.Value = text;
 
     [View] public byte[][] Hashes(string text) =>
-        new[] { Chain.Sha256(Encoding.UTF8.GetBytes(text)), Chain.Keccak256(new byte[0]) };
+        new[] { Chain.Sha256(Encoding.UTF8.GetBytes(text)), Chain.Keccak256(new byte[0]),
+                Chain.Sm3(new byte[0]) };
     [View] public bool Signed(byte[] key, byte[] signature) =>
         Chain.Verify("schnorr", key, new byte[32], signature) != null;
     [View] public Asset[] NativeAssets() => new[] { Chain.Token, Chain.GasAsset };

@@ -187,6 +187,9 @@ func (e *Everything) Later(n int64, cancel bool) error {
 func (e *Everything) Migrate(n int64) { e.tickSum.Set(n) }
 
 //vt:view
+func (e *Everything) National(data []byte) []byte { return vt.SM3(data) }
+
+//vt:view
 func (e *Everything) Digest(data []byte, keccak bool) []byte {
 	if keccak {
 		return vt.Keccak256(data)

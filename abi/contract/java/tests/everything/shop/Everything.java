@@ -188,7 +188,7 @@ public class Everything extends Orders {
 
     @View
     public List<byte[]> hashes(byte[] data) {
-        return List.of(Chain.sha256(data), Chain.keccak256(data));
+        return List.of(Chain.sha256(data), Chain.keccak256(data), Chain.sm3(data));
     }
 
     @View

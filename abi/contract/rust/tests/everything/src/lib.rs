@@ -182,6 +182,10 @@ impl Everything {
         self.tick_sum.set(&n);
     }
 
+    pub fn national(&self, data: Vec<u8>) -> Vec<u8> {
+        vtchain::sm3(&data)
+    }
+
     pub fn digest(&self, data: Vec<u8>, keccak: bool) -> Vec<u8> {
         match keccak {
             true => vtchain::keccak256(&data),
