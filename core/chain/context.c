@@ -19,6 +19,7 @@ vt_status vt_ctx_init(struct vt_ctx *ctx, const struct vt_chain_args *args,
 
     ctx->args = *args;
     ctx->wake_ns = UINT64_MAX;
+    vt_list_init(&ctx->signing.waiting);
     vt_params_hash(args->canonical, &ctx->params);
     status = vt_genesis_make(args->config, args->rules, &ctx->params,
                              &ctx->genesis, &ctx->tip.state, err);
@@ -31,6 +32,7 @@ vt_status vt_ctx_init(struct vt_ctx *ctx, const struct vt_chain_args *args,
 
 void vt_ctx_fini(struct vt_ctx *ctx)
 {
+    vt_sign_queue_cancel(ctx, NULL);
     vt_state_unref(ctx->tip.state);
     vt_state_unref(ctx->tip.below);
     vt_block_unref(ctx->genesis);

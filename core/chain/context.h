@@ -10,6 +10,7 @@
 #include "base/log.h"
 #include "chain/chain.h"
 #include "chain/conflicts.h"
+#include "chain/sign_queue.h"
 
 #define VT_MS UINT64_C(1000000) /* nanoseconds */
 
@@ -65,6 +66,7 @@ struct vt_ctx {
     char halted_why[256];
     vt_status halted_status;
     struct vt_fork_evidence conflict; /* at which it has halted */
+    struct vt_sign_queue signing;
 };
 
 /* The tip is the genesis block. Returns as vt_genesis_make(). */

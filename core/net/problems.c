@@ -49,6 +49,9 @@ static const struct {
          "If the message names a fork or a rebuild, retrying does not help; "
          "see \"Forks\" in recovery.md. Otherwise check the other system and "
          "the service's section in the INI; the service then catches up."},
+    [VT_CAUSE_SIGNER] = {"signer", "Start the signer or restore the connection "
+                                   "to it; see signers.md. The node resumes "
+                                   "voting by itself."},
     [VT_CAUSE_STORAGE] =
         {"storage",
          "Check free space (`df -h`), limits (`prlimit --pid PID`) and the "

@@ -23,6 +23,7 @@ enum vt_cause {
     VT_CAUSE_RELOAD_FAILED,
     VT_CAUSE_RESTART_REQUIRED,
     VT_CAUSE_SERVICE,
+    VT_CAUSE_SIGNER,
     /* Problems of one chain. */
     VT_CAUSE_STORAGE,
     VT_CAUSE_DISK_MAX,

@@ -359,6 +359,8 @@ void vt_runner_stop(struct vt_runner *runner)
     vt_miner_free(runner->miner);
     runner->miner = NULL;
     vt_pool_free(runner->store);
+    vt_pool_free(runner->signer);
+    runner->signer = NULL;
     /* a worker whose job came back may not have let go of the inbox yet */
     while (atomic_load(&runner->touching) > 0) {
         (void)sched_yield();

@@ -37,7 +37,8 @@ struct vt_runner {
     struct vt_miner *miner; /* made with the first search */
     struct vt_speculator speculator;
     struct vt_inbox inbox;
-    struct vt_pool *store; /* the lane whose jobs run one after the other */
+    struct vt_pool *store;  /* the lane whose jobs run one after the other */
+    struct vt_pool *signer; /* made for the first job of its lane */
     struct vt_item stop_item;
     pthread_t thread;
     int started; /* the thread is to be joined */

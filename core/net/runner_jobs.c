@@ -42,6 +42,18 @@ static void work(void *arg)
     atomic_fetch_sub(&runner->touching, 1);
 }
 
+/* Returns NULL if there is no thread for the lane. */
+static struct vt_pool *pool_of(struct vt_runner *runner, enum vt_lane lane)
+{
+    if (lane != VT_LANE_SIGNER) {
+        return lane == VT_LANE_STORE ? runner->store : runner->pool;
+    }
+    if (runner->signer == NULL) {
+        runner->signer = vt_pool_new_serial("vt-signer", 2, runner->gives_way);
+    }
+    return runner->signer;
+}
+
 vt_status vt_runner_run_job(struct vt_runner *runner, enum vt_lane lane,
                             struct vt_job *job)
 {
@@ -62,8 +74,9 @@ vt_status vt_runner_run_job(struct vt_runner *runner, enum vt_lane lane,
         vt_inbox_put_item(&runner->inbox, &item->item);
         status = VT_OK;
     } else {
-        status = vt_pool_submit(
-            lane == VT_LANE_STORE ? runner->store : runner->pool, work, item);
+        struct vt_pool *pool = pool_of(runner, lane);
+
+        status = pool == NULL ? VT_E_LIMIT : vt_pool_submit(pool, work, item);
     }
     if (status != VT_OK) {
         item->item.next = runner->spare_jobs;

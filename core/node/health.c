@@ -32,6 +32,7 @@
 struct vt_health {
     const struct vt_node_config *config;
     struct vt_units *units;
+    struct vt_external_key *signer; /* may be NULL */
     struct vt_pool *disk_thread;
     _Atomic int is_checking_disk;
     _Atomic int needs_review; /* a shortage has ended */
@@ -152,6 +153,29 @@ static void check_api_address(const char *listen)
     }
 }
 
+/* ---- the signer ---------------------------------------------------------- */
+
+static void check_signer(struct vt_external_key *signer)
+{
+    struct vt_signer_health health;
+
+    vt_external_key_health(signer, &health);
+    if (health.is_available) {
+        (void)vt_problem_resolve(VT_CAUSE_SIGNER, VT_WHOLE_NODE);
+    } else {
+        vt_problem_report(VT_CAUSE_SIGNER, VT_WHOLE_NODE,
+                          "voting is paused, because the signer %s is "
+                          "unavailable: %s",
+                          health.name, health.problem);
+    }
+}
+
+void vt_health_watch_signer(struct vt_health *health,
+                            struct vt_external_key *signer)
+{
+    health->signer = signer;
+}
+
 /* ---- life cycle ---------------------------------------------------------- */
 
 static void on_tick(void *arg)
@@ -161,6 +185,9 @@ static void on_tick(void *arg)
     check_descriptors(m);
     check_clock_step(m);
     check_api_address(m->config->api_listen);
+    if (m->signer != NULL) {
+        check_signer(m->signer);
+    }
     if (m->units != NULL) {
         vt_units_check_clocks(m->units);
     }

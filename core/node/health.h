@@ -9,6 +9,7 @@
 #define VT_NODE_HEALTH_H
 
 #include "node/units.h"
+#include "plugin/external_key.h"
 
 struct vt_health;
 
@@ -16,6 +17,9 @@ struct vt_health;
  * borrowed until vt_health_free. Returns VT_OK or VT_E_NOMEM. */
 vt_status vt_health_new(const struct vt_node_config *config,
                         struct vt_health **out, struct vt_err *err);
+/* Also reports whether this signer is available. It is borrowed. */
+void vt_health_watch_signer(struct vt_health *health,
+                            struct vt_external_key *signer);
 /* Call it before the loop runs. units is borrowed, or NULL in a light
  * node. Returns VT_OK or VT_E_NOMEM. */
 vt_status vt_health_start(struct vt_health *health, struct vt_loop *loop,

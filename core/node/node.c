@@ -40,6 +40,7 @@
 
 #define POOL_JOBS_MAX 65536u
 #define SIGNATURE_ENFORCED 2u /* [plugins] signature */
+#define SIGNER_TIMEOUT_NS UINT64_C(5000000000)
 #define PATH_LEN 4096u
 /* An ordinary node's threads mostly wait for data nodes. */
 #define LIGHT_THREADS 4u
@@ -220,6 +221,29 @@ vt_status vt_node_registry(const struct vt_node_config *config,
     return vt_registry_new(&policy, out, err);
 }
 
+/* The node starts even if the signer is absent. */
+static vt_status open_signer(struct node *n, const struct vt_signature *scheme,
+                             struct vt_view pin, struct vt_err *err)
+{
+    const struct vt_external_key_args args = {
+        .uri = n->keyfile->signer,
+        .key_file = n->keyfile->path,
+        .pin = pin,
+        .timeout_ns = SIGNER_TIMEOUT_NS,
+        .scheme = scheme,
+        .pk = {n->keyfile->pk, n->keyfile->pk_len}};
+    const vt_status status =
+        vt_external_key_open(n->registry, &args, &n->key.external, err);
+
+    if (status != VT_OK || n->run.check_only) {
+        return status;
+    }
+    vt_health_watch_signer(n->health, n->key.external);
+    return vt_external_key_watch(n->key.external) == VT_OK
+               ? VT_OK
+               : vt_err_set(err, VT_E_NOMEM, "no thread to watch the signer");
+}
+
 static vt_status unlock_key(struct node *n, const struct vt_module *module,
                             struct vt_err *err)
 {
@@ -238,8 +262,10 @@ static vt_status unlock_key(struct node *n, const struct vt_module *module,
         }
     }
     if (status == VT_OK) {
-        status = vt_keyfile_unlock(n->keyfile, text, module->signature,
-                                   &n->secret, err);
+        status = n->keyfile->signer[0] != '\0'
+                     ? open_signer(n, module->signature, text, err)
+                     : vt_keyfile_unlock(n->keyfile, text, module->signature,
+                                         &n->secret, err);
     }
     vt_secret_free(password);
     return status;
@@ -274,7 +300,7 @@ static vt_status open_key(struct node *n, struct vt_err *err)
     if (status == VT_OK) {
         (void)snprintf(n->key.scheme, sizeof n->key.scheme, "%s",
                        n->keyfile->scheme);
-        n->key.sk = vt_secret_view(n->secret).ptr;
+        n->key.sk = n->secret == NULL ? NULL : n->secret->bytes;
         n->key.pk.ptr = n->keyfile->pk;
         n->key.pk.len = n->keyfile->pk_len;
         n->key.path = n->run.check_only ? NULL : n->config->key_file;
@@ -528,7 +554,8 @@ static vt_status make(struct node *n, struct vt_err *err)
         status = make_hosting(n, err);
     }
     for (size_t i = 0; vt_module_services[i] != NULL && status == VT_OK; i++) {
-        const struct vt_signer signer = {n->scheme, n->key.sk, n->key.pk, NULL};
+        const struct vt_signer signer = {n->scheme, n->key.sk, n->key.pk,
+                                         n->key.external};
 
         status = vt_module_services[i]->create(
             n->config, n->has_key ? &signer : NULL, &n->modules[i], err);
@@ -652,6 +679,7 @@ static void unmake(struct node *n)
     }
     vt_loop_free(n->loop);
     vt_secret_free(n->secret);
+    vt_external_key_close(n->key.external);
     vt_keyfile_free(n->keyfile);
     vt_registry_free(n->registry);
     vt_plugin_watch_free(n->watch);

@@ -109,6 +109,7 @@ static const struct vt_signer *choose_signer(struct vt_unit *unit)
     }
     unit->signer.scheme = unit->setup->schemes.scheme[0];
     unit->signer.sk = key->sk;
+    unit->signer.external = key->external;
     unit->signer.pk = key->pk;
     return &unit->signer;
 }

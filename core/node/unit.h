@@ -19,6 +19,7 @@
 struct vt_node_key {
     char scheme[64]; /* stem of its signature plugin */
     const uint8_t *sk;
+    struct vt_external_key *external; /* in place of sk */
     struct vt_view pk;
     const char *path; /* vote records lie beside it; NULL: none are written */
 };

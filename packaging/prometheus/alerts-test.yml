@@ -182,3 +182,12 @@ tests:
       - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
         eval_time: 20m
         exp_samples: [{labels: '{alertname="VTChainCrlUnusable",instance="bad"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vtchain_problem{instance="bad",cause="signer"}', values: 1x30}
+      - {series: 'vtchain_problem{instance="good",cause="signer"}', values: 0x30}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [{labels: '{alertname="VTChainSignerUnavailable",instance="bad"}', value: 1}]

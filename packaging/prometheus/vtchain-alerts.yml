@@ -85,8 +85,15 @@ groups:
         annotations:
           summary: The node lacks disk space or file descriptors. Run `vtchain doctor`.
 
+      - alert: VTChainSignerUnavailable
+        expr: vtchain_problem{cause="signer"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The node cannot reach its signer and does not vote. Run `vtchain doctor`.
+
       - alert: VTChainMachineProblem
-        expr: vtchain_problem{cause!~"disk_full|disk_max|storage|chain_closed|file_descriptors|.*fork"} == 1
+        expr: vtchain_problem{cause!~"disk_full|disk_max|storage|chain_closed|file_descriptors|signer|.*fork"} == 1
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -185,6 +185,7 @@ build/vtchain --version
 %license COPYING
 %{_sbindir}/vtchaind
 %{_mandir}/man8/*
+%{_unitdir}/vtchain-signer.service
 %{_unitdir}/vtchaind.service
 %{_unitdir}/vtchaind@.service
 %{_sysusersdir}/vtchain.conf

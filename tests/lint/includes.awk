@@ -59,7 +59,7 @@ function doors(name)
         return "core/json/ plugins/service/ plugins/settlement/"
     }
     if (name ~ /^curl\//) {
-        return "core/net/libcurl.h plugins/service/webhook/ " \
+        return "core/net/libcurl.h plugins/service/webhook/ plugins/signer/remote/ " \
             "plugins/service/web/upstream.c"
     }
     if (name == "libpq-fe.h") {

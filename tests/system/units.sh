@@ -13,12 +13,13 @@ tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"' EXIT
 trap 'exit 130' INT TERM
 make -s -C "$VT_TEST_BUILD_DIR" packaging/systemd/vtchaind.service \
-    packaging/systemd/vtchaind@.service MAKEFLAGS= >"$tmp/log" 2>&1 || {
+    packaging/systemd/vtchaind@.service \
+    packaging/systemd/vtchain-signer.service MAKEFLAGS= >"$tmp/log" 2>&1 || {
     cat "$tmp/log"
     exit 1
 }
 failed=0
-for name in vtchaind.service vtchaind@.service; do
+for name in vtchaind.service vtchaind@.service vtchain-signer.service; do
     unit=$tmp/$(echo "$name" | sed 's/@/@one/')
     # the program is not installed here, nor is its manual
     sed 's,^ExecStart=[^ ]*,ExecStart=/bin/true,' \

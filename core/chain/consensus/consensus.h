@@ -147,9 +147,17 @@ void vt_engine_verify(struct vt_engine *engine,
 /* What SIGN signs and VERIFY checks. */
 void vt_vote_hash(const struct vt_cs_epoch *epoch, uint32_t role,
                   struct vt_view msg, struct vt_hash *out);
-/* A proof of the random value that belongs to this node's key, at once. */
+/* A proof of the random value that belongs to this node's key. */
 void vt_engine_prove(struct vt_engine *engine,
                      const struct vt_eff_prove *prove);
+/* A vote for an external signer, whose answer goes to the engine. Returns as
+ * vt_signing_new. */
+struct vt_signing *vt_engine_vote_new(struct vt_engine *engine,
+                                      const struct vt_eff_sign *vote);
+/* Returns VT_E_UNSUPPORTED if this validator needs the scheme's VRF and its
+ * external signer has none, else VT_OK. */
+vt_status vt_engine_check_signer(const struct vt_engine *engine,
+                                 struct vt_err *err);
 
 /* ---- restart.c: from one process of an engine to the next ---------------- */
 /* step() failed: the chain halts, or its engine starts again. */

@@ -46,7 +46,7 @@ vt_status vt_engine_init(struct vt_engine *engine, int is_paused,
     engine->out.emit = vt_engine_emit;
     return engine->timers == NULL || engine->slot_sizes == NULL
                ? vt_err_set(err, VT_E_NOMEM, "no memory for the engine")
-               : VT_OK;
+               : vt_engine_check_signer(engine, err);
 }
 
 /* ---- waking up with what was persisted ----------------------------------- */
@@ -157,6 +157,7 @@ void vt_engine_fini(struct vt_engine *engine)
         engine->table->destroy(engine->cs);
         engine->cs = NULL;
     }
+    vt_sign_queue_cancel(engine->ctx, engine);
     vt_engine_forget(engine);
     vt_heap_fini(&engine->deadlines);
     vt_map_free(engine->timers);

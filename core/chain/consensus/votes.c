@@ -6,56 +6,133 @@
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
+#include "base/status.h"
 #include "chain/consensus/consensus.h"
+#include "plugin/external_key.h"
+#include "plugin/fault_model.h"
 
 #include <string.h>
 
 #define INLINE_MAX 4u
 #define VRF_ROOM 256u
 
-static void hash_of(const char *tag, const struct vt_cs_epoch *epoch,
-                    uint32_t role, struct vt_view msg, struct vt_hash *out)
+static struct vt_sign_request request_for(uint32_t purpose,
+                                          const struct vt_cs_epoch *epoch,
+                                          uint32_t role, struct vt_view msg)
 {
-    uint8_t role_bytes[4];
-    struct vt_view parts[4];
+    struct vt_sign_request request = {.purpose = purpose,
+                                      .message = msg,
+                                      .epoch = epoch->epoch,
+                                      .role = role};
 
-    vt_put_u32(role_bytes, role);
-    parts[0] = vt_view_of(epoch->chain_id, 32);
-    parts[1] = vt_view_of(epoch->digest, 32);
-    parts[2] = vt_view_of(role_bytes, sizeof role_bytes);
-    parts[3] = msg;
-    vt_hash_tagged(tag, parts, 4, out);
+    memcpy(request.chain_id, epoch->chain_id, 32);
+    memcpy(request.epoch_digest, epoch->digest, 32);
+    return request;
 }
 
 void vt_vote_hash(const struct vt_cs_epoch *epoch, uint32_t role,
                   struct vt_view msg, struct vt_hash *out)
 {
-    hash_of(VT_VOTE_TAG, epoch, role, msg, out);
+    struct vt_sign_request request =
+        request_for(VT_SIGN_VOTE, epoch, role, msg);
+
+    (void)vt_sign_request_complete(&request);
+    memcpy(out->b, request.digest, 32);
+}
+
+static int needs_vrf(const struct vt_plugin *plugin)
+{
+    for (uint32_t i = 0; i < plugin->needs.count; i++) {
+        const struct vt_need *need = VT_AT(struct vt_need, plugin->needs, i);
+
+        if (!need->optional && strcmp(need->id, VT_NEED_PROVE) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+vt_status vt_engine_check_signer(const struct vt_engine *engine,
+                                 struct vt_err *err)
+{
+    const struct vt_signer *signer = engine->ctx->args.signer;
+    struct vt_signer_health health;
+
+    /* If the scheme itself has no VRF, the plugin decides what that means. */
+    if (signer == NULL || signer->external == NULL ||
+        engine->self == VT_PEER_NONE || !vt_scheme_has_vrf(signer->scheme) ||
+        !needs_vrf(&engine->of->parts->module->desc)) {
+        return VT_OK;
+    }
+    vt_external_key_health(signer->external, &health);
+    return health.has_vrf
+               ? VT_OK
+               : vt_err_set(err, VT_E_UNSUPPORTED,
+                            "the consensus plugin %s needs a verifiable random "
+                            "function, which the signer %s lacks; use a key "
+                            "file or the remote signer",
+                            engine->of->parts->module->stem, health.name);
+}
+
+static void on_answer(void *owner, uint64_t token, vt_status status,
+                      const struct vt_sign_request *request,
+                      struct vt_view output)
+{
+    struct vt_engine *engine = owner;
+    struct vt_err err = VT_ERR_INIT;
+
+    /* A signer that was absent at the start is only known by now. */
+    if (status == VT_E_UNSUPPORTED &&
+        vt_engine_check_signer(engine, &err) != VT_OK) {
+        vt_ctx_fail_with(engine->ctx, "this node cannot vote", &err);
+        return;
+    }
+    vt_engine_done(
+        engine, request->purpose == VT_SIGN_VRF ? VT_EV_PROVED : VT_EV_SIGNED,
+        token, status, output);
+}
+
+struct vt_signing *vt_engine_vote_new(struct vt_engine *engine,
+                                      const struct vt_eff_sign *vote)
+{
+    struct vt_sign_request request =
+        request_for(VT_SIGN_VOTE, &engine->epoch, vote->role, vote->msg);
+
+    request.major = vote->major;
+    request.minor = vote->minor;
+    request.exclusive_roles = vt_fault_model_of(engine->table).exclusive_roles;
+    return vt_signing_new(engine->ctx, &request, on_answer, engine);
 }
 
 /* One value per key and question: the guard has nothing to guard here. */
 void vt_engine_prove(struct vt_engine *engine, const struct vt_eff_prove *prove)
 {
     const struct vt_signer *signer = engine->ctx->args.signer;
+    const struct vt_sign_request request =
+        request_for(VT_SIGN_VRF, &engine->epoch, prove->role, prove->msg);
     uint8_t proof[VRF_ROOM];
-    uint8_t value[32];
-    struct vt_hash alpha;
-    vt_status status = VT_E_DENIED;
-    size_t len = 0;
+    uint32_t len = 0;
+    vt_status status;
 
-    if (signer != NULL && engine->self != VT_PEER_NONE) {
+    if (signer == NULL || engine->self == VT_PEER_NONE) {
+        status = VT_E_DENIED;
+    } else if (!vt_scheme_has_vrf(signer->scheme) ||
+               signer->scheme->vrf_len > sizeof proof) {
         status = VT_E_UNSUPPORTED;
-        if (vt_scheme_has_vrf(signer->scheme) &&
-            signer->scheme->vrf_len <= sizeof proof) {
-            hash_of(VT_VRF_TAG, &engine->epoch, prove->role, prove->msg,
-                    &alpha);
-            status = signer->scheme->vrf_prove(
-                signer->sk, vt_view_of(alpha.b, 32), proof, value);
-            len = status == VT_OK ? signer->scheme->vrf_len : 0;
+    } else if (signer->external == NULL) {
+        status = vt_signer_sign(signer, &request, proof, &len, NULL);
+    } else {
+        struct vt_signing *signing =
+            vt_signing_new(engine->ctx, &request, on_answer, engine);
+
+        if (signing != NULL) {
+            vt_sign_queue_add(signing, prove->h.token);
+            return;
         }
+        status = VT_E_NOMEM;
     }
     vt_engine_done(engine, VT_EV_PROVED, prove->h.token, status,
-                   vt_view_of(proof, len));
+                   vt_view_of(proof, status == VT_OK ? len : 0));
 }
 
 struct votes {

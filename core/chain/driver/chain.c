@@ -306,6 +306,8 @@ static uint64_t next_wake(const struct vt_chain *chain)
     at = other < at ? other : at;
     other = vt_dump_session_deadline(&chain->dump);
     at = other < at ? other : at;
+    other = vt_sign_queue_deadline(&chain->ctx);
+    at = other < at ? other : at;
     other = timer_deadline(&chain->ctx);
     at = other < at ? other : at;
     return chain->ctx.is_dirty ? 0 : at;
@@ -385,6 +387,7 @@ void vt_chain_tick(struct vt_chain *chain)
         vt_branches_tick(&chain->sync, now);
     }
     if (vt_ctx_works(&chain->ctx)) {
+        vt_sign_queue_run(&chain->ctx);
         vt_engine_tick(&chain->engine, now);
         vt_fetch_tick(&chain->sync, now);
         vt_sync_tick(&chain->sync, now);

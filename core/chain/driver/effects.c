@@ -95,6 +95,33 @@ static void on_signed(void *ctx, uint64_t token, struct vt_view signature)
     vt_ctx_leave(&chain->ctx);
 }
 
+static void enqueue_vote(void *signing, uint64_t token)
+{
+    vt_sign_queue_add(signing, token);
+}
+
+static void drop_vote(void *signing, uint64_t token)
+{
+    (void)token;
+    vt_free(signing);
+}
+
+/* The signer learns of a vote only when the node's own record is durable. */
+static vt_status sign_externally(struct vt_chain *chain,
+                                 const struct vt_eff_sign *e)
+{
+    struct vt_signing *signing = vt_engine_vote_new(&chain->engine, e);
+    const vt_status status =
+        signing == NULL ? VT_E_NOMEM
+                        : vt_journal_then(chain->disk.journal, enqueue_vote,
+                                          drop_vote, signing, e->h.token);
+
+    if (status != VT_OK) {
+        vt_free(signing);
+    }
+    return status;
+}
+
 static void do_sign(struct vt_chain *chain, const struct vt_eff_sign *e)
 {
     struct vt_guard_position at = {e->role, e->major, e->minor};
@@ -112,8 +139,10 @@ static void do_sign(struct vt_chain *chain, const struct vt_eff_sign *e)
                                 &digest);
     }
     if (status == VT_OK) {
-        status = vt_journal_sign(chain->disk.journal, digest.b, on_signed,
-                                 chain, e->h.token);
+        status = chain->ctx.args.signer->external != NULL
+                     ? sign_externally(chain, e)
+                     : vt_journal_sign(chain->disk.journal, digest.b, on_signed,
+                                       chain, e->h.token);
         vt_ctx_dirty(&chain->ctx);
     }
     if (status != VT_OK) {
@@ -133,6 +162,11 @@ static void send_now(struct vt_chain *chain, const struct vt_eff_send *e)
     struct vt_block *block = NULL;
     const struct vt_hash id = id_of(e->attach);
 
+    /* A validator that cannot sign must look absent. A leader would otherwise
+     * keep its place with unsigned heartbeats. */
+    if (chain->ctx.signing.is_stalled) {
+        return;
+    }
     if (e->has_attach) {
         block = vt_block_in_memory(&chain->pipe, &id);
         if (block == NULL) {

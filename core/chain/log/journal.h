@@ -57,8 +57,8 @@ vt_status vt_journal_del(struct vt_journal *journal, uint32_t space,
 typedef void (*vt_journal_fn)(void *ctx, uint64_t arg);
 vt_status vt_journal_then(struct vt_journal *journal, vt_journal_fn fn,
                           vt_journal_fn drop, void *ctx, uint64_t arg);
-/* Sign digest once all that was put so far is durable. An empty signature says
- * that the signer failed. */
+/* Sign digest with a secret in memory once all that was put so far is durable.
+ * An empty signature says that the signer failed. */
 typedef void (*vt_journal_signed_fn)(void *ctx, uint64_t arg,
                                      struct vt_view signature);
 vt_status vt_journal_sign(struct vt_journal *journal, const uint8_t digest[32],

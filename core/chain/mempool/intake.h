@@ -17,8 +17,9 @@
 /* This node's own transactions, of which one at a time is being verified. */
 struct vt_own_txs {
     int is_submitting;
-    int has_more;    /* a duty had to wait for that */
-    uint32_t code;   /* of the last submission */
+    int has_more;          /* a duty had to wait for that */
+    uint32_t code;         /* of the last submission */
+    struct vt_hash intent; /* of the last one that went to an external signer */
     uint64_t due_ns; /* when the duties look again; UINT64_MAX: at no time */
 };
 

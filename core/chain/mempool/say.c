@@ -59,31 +59,80 @@ static void on_submitted(void *ctx, const struct vt_hash *id, uint32_t code,
     in->own.code = is_refusal_temporary(code) ? VT_TX_DONE : code;
 }
 
+static void submit(struct vt_intake *in, const struct vt_buf *raw)
+{
+    if (raw->failed == VT_OK) {
+        in->own.is_submitting = 1; /* on_submitted() may run at once. */
+        vt_submit(in, vt_buf_view(raw), 1, on_submitted, in);
+    } else if (raw->failed == VT_E_LIMIT) {
+        in->own.code = VT_TX_TOO_LARGE;
+    }
+}
+
+static void on_signed(void *owner, uint64_t token, vt_status status,
+                      const struct vt_sign_request *request,
+                      struct vt_view signature)
+{
+    struct vt_intake *in = owner;
+    struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
+
+    (void)token;
+    in->own.is_submitting = 0;
+    if (status == VT_OK && vt_ctx_is_open(in->ctx)) {
+        (void)vt_buf_put(&raw, request->message.ptr, request->message.len);
+        (void)vt_tx_append_sig(&raw, signature);
+        submit(in, &raw);
+    }
+    vt_buf_fini(&raw);
+}
+
+/* A refusal comes too late for the caller, who learns of it on repeating the
+ * same message. */
+static uint32_t sign_externally(struct vt_intake *in, const struct vt_tx *tx,
+                                struct vt_view unsigned_bytes)
+{
+    const struct vt_sign_request request = {.purpose = VT_SIGN_TRANSACTION,
+                                            .message = unsigned_bytes};
+    const uint32_t last_code = in->own.code;
+    struct vt_signing *signing;
+    struct vt_hash intent;
+
+    vt_tx_intent(tx, &intent);
+    in->own.code = VT_TX_DONE;
+    if (last_code != VT_TX_DONE && vt_hash_eq(&intent, &in->own.intent)) {
+        return last_code;
+    }
+    signing = vt_signing_new(in->ctx, &request, on_signed, in);
+    if (signing != NULL) {
+        in->own.intent = intent;
+        in->own.is_submitting = 1;
+        vt_sign_queue_add(signing, 0);
+    }
+    return VT_TX_DONE;
+}
+
 static uint32_t sign_and_submit(struct vt_intake *in, struct vt_tx *tx)
 {
     const struct vt_signer *signer = in->ctx->args.signer;
     struct vt_buf raw = VT_BUF_INIT(VT_TX_MAX);
-    uint8_t sig[VT_TX_SIG_MAX];
-    uint32_t sig_len = sizeof sig;
-    struct vt_hash hash;
+    uint32_t code;
 
     tx->version = VT_TX_VERSION;
     tx->chain_id = in->ctx->chain_id;
     tx->scheme = (uint8_t)signer->scheme->code;
     tx->pk = signer->pk;
-    (void)vt_tx_encode_unsigned(tx, &raw);
-    vt_tx_sign_hash(vt_buf_view(&raw), &hash);
-    in->own.code = VT_TX_DONE;
-    if (raw.failed == VT_OK &&
-        signer->scheme->sign(signer->sk, hash.b, sig, &sig_len) == VT_OK &&
-        vt_tx_append_sig(&raw, vt_view_of(sig, sig_len)) == VT_OK) {
-        in->own.is_submitting = 1; /* on_submitted() may run at once. */
-        vt_submit(in, vt_buf_view(&raw), 1, on_submitted, in);
-    } else if (raw.failed == VT_E_LIMIT) {
-        in->own.code = VT_TX_TOO_LARGE;
+    if (vt_tx_encode_unsigned(tx, &raw) == VT_OK && signer->external != NULL) {
+        code = sign_externally(in, tx, vt_buf_view(&raw));
+    } else {
+        in->own.code = VT_TX_DONE;
+        if (vt_signer_sign_tx(signer, &raw, NULL) == VT_OK ||
+            raw.failed != VT_OK) {
+            submit(in, &raw);
+        }
+        code = in->own.code;
     }
     vt_buf_fini(&raw);
-    return in->own.code;
+    return code;
 }
 
 /* A duty does not wait for the sweep of unpayable.c, which also keeps a READY

@@ -86,4 +86,5 @@ static void keeps_the_contract_in_every_call(struct vt_trial *t)
 }
 
 const struct vt_conform_test vt_tests_checked[] = {
-    VT_TEST(keeps_the_contract_in_every_call, "R27", 5, VT_FOR_ANY, 0, 0), {0}};
+    VT_TEST(keeps_the_contract_in_every_call, "R27", 5, VT_FOR_HOSTED, 0, 0),
+    {0}};

@@ -104,9 +104,14 @@ static vt_status take_row(void *ctx, const char *section, const char *key,
                           struct vt_err *err)
 {
     static const char prefix[] = "ledger.";
+    static const char signer[] = "signer.";
     const struct vt_trial *t = ctx;
 
     (void)section;
+    if (strncmp(key, signer, sizeof signer - 1) == 0) {
+        return vt_options_set_typed(t->signer, key + sizeof signer - 1, value,
+                                    where, err);
+    }
     return strncmp(key, prefix, sizeof prefix - 1) == 0
                ? vt_options_set_typed(t->ledger, key + sizeof prefix - 1, value,
                                       where, err)
@@ -178,6 +183,8 @@ void vt_trial_load(struct vt_trial *t)
     if (vt_options_new(t->stem, t->module->desc.keys, "/", &t->options, &err) !=
             VT_OK ||
         vt_options_new("ledger", vt_driver_keys, "/", &t->ledger, &err) !=
+            VT_OK ||
+        vt_options_new("signer", vt_signer_test_keys, "/", &t->signer, &err) !=
             VT_OK ||
         set_rows(t, t->args->options, &err) != VT_OK) {
         vt_trial_fail(t, "options: %s", err.text);

@@ -35,7 +35,9 @@ typedef void (*vt_trial_fn)(struct vt_trial *t);
      VT_FOR(VT_KIND_SIGNATURE) | VT_FOR(VT_KIND_ENGINE) |                      \
      VT_FOR(VT_KIND_SETTLEMENT))
 /* And services, whose threads have lives of their own. */
-#define VT_FOR_ANY (VT_FOR_ALL | VT_FOR(VT_KIND_SERVICE))
+#define VT_FOR_HOSTED (VT_FOR_ALL | VT_FOR(VT_KIND_SERVICE))
+/* And signers, which need something outside the process. */
+#define VT_FOR_ANY (VT_FOR_HOSTED | VT_FOR(VT_KIND_SIGNER))
 /* The test looks at the file and does not want it loaded before. */
 #define VT_TEST_UNLOADED 1u
 
@@ -70,6 +72,7 @@ struct vt_trial {
     struct vt_options *options;
     struct vt_cfg cfg;
     struct vt_options *ledger; /* the rows "ledger.*"; see driver.h */
+    struct vt_options *signer; /* the rows "signer.*" */
 };
 
 /* The tables of tests, each ended by a row without a name. */
@@ -91,6 +94,8 @@ extern const struct vt_conform_test vt_tests_settlement[];
 extern const struct vt_conform_test vt_tests_custody[];
 extern const struct vt_conform_test vt_tests_round_trip[];
 extern const struct vt_conform_test vt_tests_service[];
+extern const struct vt_conform_test vt_tests_signer[];
+extern const struct vt_tab vt_signer_test_keys;
 
 _Noreturn void vt_trial_fail(struct vt_trial *t, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));

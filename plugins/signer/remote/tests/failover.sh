@@ -1,0 +1,74 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck disable=SC2154,SC2317
+#
+# failover.sh - two nodes share one validator's key, and a Raft leader loses its
+# signer.
+# shellcheck source=plugins/signer/remote/tests/lib.sh
+. "$VT_TEST_SRC_DIR/plugins/signer/remote/tests/lib.sh"
+
+is_locked_out()
+{
+    status_is "$1" 'any(.problems[]; .message | test("another process votes"))'
+}
+
+echo "node2 is a twin of the only validator, and they cannot see each other"
+make_fast_chain pbft 1 2
+move_key 1
+wear 2 "$net/node1"
+cp -p "$net/node1/node.key" "$net/node2"
+sed -i '/^node[0-9] =/d; s/^name = .*/name = node1/' "$net"/node?/node.ini
+start_signer --lease 1h
+start_node 1
+ready 1
+require pay_bob 1 1
+start_node 2
+ready 2
+expect 0 on_node 2 tx send "$bob" 7 --key carol --wait received
+eventually 60 is_locked_out 2
+
+echo "a restart of the signer does not let the twin in"
+kill -STOP "$(pid_of 1)"
+kill_signer
+eventually 60 status_is 2 'any(.problems[]; .message | test("another") | not)'
+start_signer --lease 1h
+eventually 60 is_locked_out 2
+kill -CONT "$(pid_of 1)"
+expect 0 pay_bob 1 1
+expect 0 metric_is 2 signer_signatures_total 0
+
+echo "it takes over, but cannot vote where node1 has voted"
+stop_node TERM 1
+eventually 60 metric_is 2 signer_refused_votes_total '[1-9][0-9]*'
+expect 0 logged 2 'the guard refuses the vote'
+kill_signer
+
+echo "a crashed node gets its key back when its lease ends; a command signs, too"
+make_fast_chain pbft 1
+move_key 1
+cp -p "$XDG_DATA_HOME/vtchain/keys/alice.key" "$net/signer/valice.key"
+start_signer --lease 2s
+start_all
+ready 1
+expect 0 pay_bob 1 1
+stop_node KILL 1
+start_node 1
+ready 1
+require vtchain key link "$net/node1/alice.key" "$(uri_of valice)"
+expect 0 pay_bob 1 1 "$net/node1/alice.key"
+kill_signer
+
+echo "each Raft validator in turn loses its signer, so the leader does too"
+make_fast_chain raft 3
+for n in 1 2 3; do move_key "$n"; done
+start_signer
+start_all
+ready 1 2 3
+for n in 1 2 3; do
+    kill_signer
+    mv "$net/signer/v$n.key" absent.key
+    start_signer
+    expect 0 pay_bob $((n % 3 + 1)) 1
+    mv absent.key "$net/signer/v$n.key"
+done
+finish
