@@ -93,9 +93,10 @@ vt_status btc_keys_link(struct btc_keys *keys,
 
     keys->signer = signer;
     keys->curve = secp256k1_context_create(SECP256K1_CONTEXT_VERIFY);
-    status = keys->curve == NULL
-                 ? no_key(err)
-                 : signer->public_key(signer, keys->public_key, err);
+    if (keys->curve == NULL) {
+        return no_key(err);
+    }
+    status = signer->public_key(signer, keys->public_key, err);
     if (status != VT_OK) {
         return status;
     }

@@ -95,6 +95,21 @@ def refusals() -> None:
         chain.refused("never leaves its signer", *command)
 
 
+def conformance() -> None:
+    """A semicolon ends a row of --options, so each key has its own token."""
+    plugin = os.environ["VT_TEST_PLUGIN_DIR"] + "/pkcs11.so"
+    cases = {"absent_uri = pkcs11:token=absent": 1}
+    for algorithm in ("ed25519", "p256", "secp256k1"):
+        single = Token(algorithm)
+        single.add_key("only", algorithm)
+        cases[f"uri = pkcs11:token={algorithm}?pin-source={single.pin_file}"] = 2
+    for option, passes in cases.items():
+        report = chain.run("plugin", "check", "--conformance", plugin,
+                           "--options", f"signer.{option}")
+        assert sum((test["rule"], test["result"]) == ("R47", "pass")
+                   for test in report["files"][0]["tests"]) == passes, report
+
+
 def start_on_a_token_that_hangs() -> "subprocess.Popen[bytes]":
     """SoftHSM waits for a lock that this process holds until it ends."""
     Path("hung").mkdir()
@@ -109,7 +124,8 @@ def start_on_a_token_that_hangs() -> "subprocess.Popen[bytes]":
 need("softhsm2-util", "p11tool", "openssl")
 with start_on_a_token_that_hangs() as waiting, TokenChain() as chain:
     token = Token("bank")
-    for step in (payments, two_of_two, sources_of_the_pin, a_wrong_pin, refusals):
+    for step in (payments, two_of_two, sources_of_the_pin, a_wrong_pin, refusals,
+                 conformance):
         step()
         print(f"ok: {step.__name__}", flush=True)
     assert b"does not answer in time" in waiting.communicate(timeout=150)[1]

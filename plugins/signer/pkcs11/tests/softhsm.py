@@ -7,7 +7,7 @@ import subprocess
 from decimal import Decimal
 from pathlib import Path
 
-from harness import Chain
+from harness import Chain, wait_until
 
 PIN = "pin-482913"
 ALGORITHMS = {
@@ -85,4 +85,5 @@ class TokenChain(Chain):
         """The command must bring bob 1 BVC, less what the chain burns."""
         before = self.balance("bob", "BVC")
         receipt = self.run(*command, "--wait=executed")["receipt"]
-        assert self.balance("bob", "BVC") == before + 1 - Decimal(receipt["burned"])
+        expected = before + 1 - Decimal(receipt["burned"])
+        wait_until("bob is paid", lambda: self.balance("bob", "BVC") == expected)

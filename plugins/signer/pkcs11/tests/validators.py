@@ -35,8 +35,9 @@ def is_paused() -> bool:
     return "token is not present" in str(chain.attempt("status")[1])
 
 
-def pay() -> None:
-    chain.pay_bob("tx", "send", chain.account("bob"), 1, "--key=alice", "--timeout=5m")
+def pay(*options: str) -> None:
+    chain.pay_bob("tx", "send", chain.account("bob"), 1, "--key=alice", "--timeout=60s",
+                  *options)
 
 
 need("softhsm2-util", "openssl")
@@ -44,7 +45,8 @@ with TokenValidators(nodes=4) as chain:
     pay()
     chain.tokens[1].remove()
     wait_until("node1 shows the missing token", is_paused)
-    pay()
+    host, port = chain.api.split(":")
+    pay(f"--node={host}:{int(port) + 1}")
     # From here on, no block is made without the votes of node1.
     chain.running[3].kill()
     chain.tokens[1].insert()
