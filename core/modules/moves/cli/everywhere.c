@@ -246,7 +246,7 @@ static int share_out(struct tour *t, const struct vt_tx_asset_clawback *order)
     struct vt_amount left = order->amount;
 
     for (size_t i = 0; i < 2 * t->count && !vt_amount_is_zero(left); i++) {
-        struct place *p = &t->places[i % t->count];
+        struct place *p = &t->places[i < t->count ? i : i - t->count];
         SCOPED_JSON controls = NULL;
 
         if (!p->is_running ||
