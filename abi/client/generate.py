@@ -5,6 +5,7 @@ Renders the templates of one client SDK from the node's schemas. Everything here
 independent of the language. PYTHONPATH must name core/tools/generate.
 """
 import json
+import keyword
 import re
 import sys
 from pathlib import Path
@@ -110,12 +111,17 @@ def context(schemas: list[Path]) -> Spec:
     }
 
 
+def python_name(name: str) -> str:
+    return name + "_" if keyword.iskeyword(name) else name
+
+
 def main(templates: Path, output: Path, *schemas: Path) -> None:
     environment = jinja2.Environment(
         loader=jinja2.FileSystemLoader(templates), trim_blocks=True,
         lstrip_blocks=True, keep_trailing_newline=True,
         undefined=jinja2.StrictUndefined)
-    environment.filters.update(quote=json.dumps, pascal=pascal, repr=repr)
+    environment.filters.update(quote=json.dumps, pascal=pascal, repr=repr,
+                               python_name=python_name)
     environment.globals.update(context(list(schemas)))
     output.mkdir(parents=True, exist_ok=True)
     for name in environment.list_templates(["j2"]):

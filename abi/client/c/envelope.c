@@ -64,6 +64,9 @@ struct vt_json *sdk_describe_tx(const struct vt_tx *tx, vtc_error *error)
     vt_json_begin(&m);
     vt_json_put_hash(&m, "id", &tx->id);
     vt_json_put_text(&m, "sender", sdk_address_text(&tx->sender).text);
+    if (tx->form == VT_FORM_ACCOUNT) {
+        vt_json_put_text(&m, "signer", sdk_address_text(&tx->signer).text);
+    }
     vt_json_put_u64(&m, "version", tx->version);
     vt_json_put_hash(&m, "chain_id", &tx->chain_id);
     sdk_put_number(&m, "nonce", tx->nonce);

@@ -144,7 +144,7 @@ struct vtc_key {
     const struct vt_signature *scheme;
     const char *scheme_name;
     uint8_t public_key[VT_LISTED_PK_MAX];
-    struct vt_address address;
+    struct vt_address address;       /* of the account that it signs for */
     struct vt_secret *seed, *secret; /* NULL for an external key */
     vtc_sign_fn *sign;
     void *context;
@@ -174,7 +174,7 @@ void sdk_append_signature(struct vt_buf *raw, struct vt_view signature,
 void sdk_append_signatures(const vtc_key *account,
                            const struct sdk_signatures *given,
                            struct vt_buf *raw, vtc_error *error);
-/* Sets the scheme and the public key, which borrows from `key`. */
+/* Sets the sender, the scheme and the public key, which borrows from `key`. */
 void sdk_key_describe(const vtc_key *key, struct vt_tx *tx);
 /* Fills the empty buffer `raw`, and sets the key, the id and, unless it is set,
  * the version. */

@@ -37,6 +37,41 @@ vtc_key *sdk_key_new(const char *scheme, vtc_error *error)
     return NULL;
 }
 
+/* The library has no P-256 of its own, so such a key is always external. */
+static vtc_key *new_p256(vtc_error *error)
+{
+    static const struct vt_signature sizes = {.code = VT_SCHEME_P256,
+                                              .pk_len = 33};
+    vtc_key *key = sdk_alloc(sizeof *key, error);
+
+    if (key != NULL) {
+        key->scheme = &sizes;
+        key->scheme_name = "p256";
+    }
+    return key;
+}
+
+/* A chain accepts only the lower of s and the curve's order minus s. */
+static void lower_s(uint8_t s[32])
+{
+    static const uint8_t order[32] = {
+        0xff, 0xff, 0xff, 0xff, 0x00, 0x00, 0x00, 0x00, 0xff, 0xff, 0xff,
+        0xff, 0xff, 0xff, 0xff, 0xff, 0xbc, 0xe6, 0xfa, 0xad, 0xa7, 0x17,
+        0x9e, 0x84, 0xf3, 0xb9, 0xca, 0xc2, 0xfc, 0x63, 0x25, 0x51};
+    uint8_t other[32];
+    int borrow = 0;
+
+    for (size_t i = sizeof other; i-- > 0;) {
+        const int digit = order[i] - s[i] - borrow;
+
+        other[i] = (uint8_t)digit;
+        borrow = digit < 0;
+    }
+    if (memcmp(other, s, sizeof other) < 0) {
+        memcpy(s, other, sizeof other);
+    }
+}
+
 static struct vt_view public_key_of(const vtc_key *key)
 {
     return vt_view_of(key->public_key,
@@ -144,8 +179,10 @@ void vtc_key_save(const vtc_key *key, const char *path, const char *password,
 vtc_key *vtc_key_external(const char *scheme, const char *public_key,
                           vtc_sign_fn *sign, void *context, vtc_error *error)
 {
-    vtc_key *key = sdk_key_new(scheme, error);
-    struct vt_hash bytes;
+    vtc_key *key = scheme != NULL && strcmp(scheme, "p256") == 0
+                       ? new_p256(error)
+                       : sdk_key_new(scheme, error);
+    SDK_BUF bytes = VT_BUF_INIT(VT_LISTED_PK_MAX);
 
     if (key == NULL) {
         return NULL;
@@ -153,12 +190,27 @@ vtc_key *vtc_key_external(const char *scheme, const char *public_key,
     if (sign == NULL) {
         sdk_fail(error, VTC_INPUT, "the function that signs is missing");
     }
-    if (sdk_parse_hash(public_key, "the public key", &bytes, error)) {
-        memcpy(key->public_key, bytes.b, sizeof bytes.b);
+    if (sdk_parse_hex(public_key, "the public key", &bytes, error) &&
+        bytes.len == key->scheme->pk_len) {
+        memcpy(key->public_key, bytes.data, bytes.len);
+    } else {
+        sdk_fail(error, VTC_INPUT,
+                 "the public key must have %u hexadecimal digits",
+                 2 * key->scheme->pk_len);
     }
     key->sign = sign;
     key->context = context;
     return sdk_key_complete(key, error);
+}
+
+void vtc_key_set_account(vtc_key *key, const char *account, vtc_error *error)
+{
+    struct vt_address address;
+
+    if (sdk_given(key, "the key", error) &&
+        sdk_parse_address(account, &address, error)) {
+        key->address = address;
+    }
 }
 
 void vtc_key_free(vtc_key *key)
@@ -199,6 +251,7 @@ void sdk_key_describe(const vtc_key *key, struct vt_tx *tx)
 {
     tx->scheme = code_of(key);
     tx->pk = public_key_of(key);
+    vt_tx_set_sender(tx, &key->address);
 }
 
 static void check_size(const struct vt_buf *raw, vtc_error *error)
@@ -237,6 +290,8 @@ void sdk_sign_digest(const vtc_key *key, const struct vt_hash *digest,
             VTC_SYSTEM, NULL, error);
     } else if (key->sign(key->context, digest->b, out) != 0) {
         sdk_fail(error, VTC_INPUT, "the external key did not sign");
+    } else if (key->scheme->code == VT_SCHEME_P256) {
+        lower_s(out + 32);
     }
 }
 

@@ -340,7 +340,7 @@ static int open_proposal(const vtc_value *file, struct proposal *p,
     sdk_append_signature(&p->raw, vt_view_of(NULL, 0), error);
     if (sdk_check(vt_tx_decode(vt_buf_view(&p->raw), &p->tx, &why), VTC_INPUT,
                   &why, error) &&
-        !vt_address_eq(&p->tx.sender, &p->account->address)) {
+        !vt_address_eq(&p->tx.signer, &p->account->address)) {
         sdk_fail(error, VTC_INPUT,
                  "the transaction's sender is not this account");
     }

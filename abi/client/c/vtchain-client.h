@@ -130,11 +130,17 @@ vtc_key *vtc_key_load(const char *path, const char *password, vtc_error *error);
 void vtc_key_save(const vtc_key *key, const char *path, const char *password,
                   vtc_error *error);
 /* A key whose secret is elsewhere, such as in an HSM. `sign` runs on the thread
- * that sends, and returns 0 on success. `context` must outlive the key. */
+ * that sends, and returns 0 on success. `context` must outlive the key. The
+ * scheme may also be "p256": the public key is then a compressed point, and
+ * `sign` writes r and s of ECDSA as PKCS#11's CKM_ECDSA does. */
 typedef int vtc_sign_fn(void *context, const uint8_t digest[32],
                         uint8_t signature[64]);
 vtc_key *vtc_key_external(const char *scheme, const char *public_key,
                           vtc_sign_fn *sign, void *context, vtc_error *error);
+/* Makes the key sign for an account whose first key it has replaced, or of
+ * which it is a limited key. vtc_key_address then returns that account. Call it
+ * before threads share the key. */
+void vtc_key_set_account(vtc_key *key, const char *account, vtc_error *error);
 /* Wipes the secret. */
 void vtc_key_free(vtc_key *key);
 vtc_text vtc_key_address(const vtc_key *key);
@@ -147,7 +153,8 @@ vtc_text vtc_key_file_address(const char *path, vtc_error *error);
  * valid_until, gas_limit, fee, kind, payload}, without verifying its signature.
  * `fee` is in smallest units. A payload that this release cannot decode stays
  * hexadecimal, and its kind a number. A transaction with a request id also has
- * {request_id, is_keyed, expires_ms}, and the placeholder nonce 2^53 - 1. */
+ * {request_id, is_keyed, expires_ms}, and the placeholder nonce 2^53 - 1.
+ * `signer` is the address of the key, if that is not the sender's. */
 vtc_value *vtc_decode_transaction(const char *raw, vtc_error *error);
 /* Signs such an object without a node, and returns {id, raw}. `version` is
  * optional. In place of `nonce` and `valid_until` it may have `expires_ms`,

@@ -41,6 +41,7 @@ END
         trap - EXIT
         return
     fi
+    need softhsm2-util p11tool openssl
     for VTCHAIN_RUNTIME_DIR in "$VT_TEST_BUILD_DIR" "$VT_TEST_SRC_DIR"; do
         VTCHAIN_RUNTIME_DIR=$VTCHAIN_RUNTIME_DIR/abi/contract
         [ -f "$VTCHAIN_RUNTIME_DIR/javascript/quickjs.wasm" ] || continue

@@ -22,6 +22,7 @@ from pathlib import Path
 from typing import Any
 
 import pruned
+import signers
 from driver import Adapter
 from gateway import Gateway
 from lagging import lagging_node
@@ -83,7 +84,8 @@ def expiry_of(raw: str) -> int:
 
 
 class Scenario:
-    def __init__(self, network, sdk):
+    def __init__(self, network, sdk, token):
+        self.token = token
         self.network, self.sdk, self.nodes = network, sdk, network.addresses
         self.alice, self.carol = network.accounts["alice"], network.accounts["carol"]
 
@@ -133,12 +135,15 @@ class Scenario:
         for vector, reply in zip(vectors, self.sdk.ask_all("record", valid)):
             assert "result" in reply, f"{vector}: {reply}"
             got = reply["result"]
+            # Readers pass over the flag with which a rotated account's entry ends.
+            if vector["value"].pop("is_rotated", "0n") == "1n":
+                vector["bytes"] = vector["bytes"][:-2]
             assert is_value(got["value"], vector["value"]), f"{got} is not {vector}"
             same(got["bytes"], vector["bytes"])
         # Other bytes are refused, or they are the only encoding of their value.
         rng, damaged = random.Random(1), []
-        for request in valid:
-            data = bytes.fromhex(request["bytes"][2:])
+        for request, vector in zip(valid, vectors):
+            data = bytes.fromhex(vector["bytes"][2:])
             changed = bytearray(data or b"\0")
             changed[rng.randrange(len(changed))] = rng.choice([0, 1, 2, 255])
             damaged += [request | {"bytes": "0x" + other.hex()}
@@ -208,10 +213,20 @@ class Scenario:
             if row["public_key"] == WIRE["key"]["public"]:
                 signed = self.sdk.ok("sign", key="vector.key", raw=row["encoded"])
                 same(signed["id"], row["id"])
+        for row in WIRE["form_1_transactions"]:
+            if row["public_key"] == WIRE["key"]["public"]:
+                key = f"vector.key@{self.sdk.ok('decode', raw=row['encoded'])[1]}"
+                same(self.sdk.ok("sign", key=key, raw=row["encoded"])["id"], row["id"])
+        # A key that is named with its own account signs as it always has.
+        same(self.sdk.ok("sign", key=f"{ERIN}@{self.network.accounts['erin']}",
+                         raw=raw)["raw"], raw)
 
     def envelopes_are_decoded_strictly(self):
-        for row in WIRE["transactions"] + WIRE["version_3_transactions"]:
+        for row in (WIRE["transactions"] + WIRE["version_3_transactions"]
+                    + WIRE["form_1_transactions"]):
             tx, sender, *fields = self.sdk.ok("decode", raw=row["encoded"])
+            if "signer" in row:
+                same(self.sdk.ok("address", text=fields.pop()), "0x" + row["signer"])
             same(tx, row["id"])
             same(self.sdk.ok("address", text=sender), "0x" + row["sender"])
             expected = [row.get("nonce", 2**53 - 1), row.get("valid_until", 0),
@@ -1475,6 +1490,54 @@ class Scenario:
         self.sdk.fails("InputError", "call", "is retired", key=ALICE,
                        contract=self.probe, method="later", args=[])
 
+    def fund(self, address: str) -> None:
+        self.cli("tx", "send", address, "100")
+        self.cli("tx", "send", address, "1", "TGAS")
+
+    def send_key_kind(self, kind: str, new: str, key: str) -> None:
+        """The SDK builds the kind's record from a vector that gets another address."""
+        [row] = (row for row in WIRE["form_1_transactions"] if row["name"] == kind)
+        payload = self.sdk.ok("address", text=new)[2:]
+        self.sdk.ok("send", key=key,
+                    raw=row["encoded"].replace(row["payload"], payload))
+
+    def a_new_key_signs_for_its_account(self) -> None:
+        self.connect()
+        account, new = (vtchain("key", "new", file, "--no-password")["address"]
+                        for file in ("./old.key", "./new.key"))
+        self.fund(account)
+        key = f"new.key@{account}"
+        same(self.pay("1", key=key)[0]["error"], "RejectedError")
+        self.send_key_kind("key_offer", new, "old.key")
+        self.send_key_kind("key_accept", new, key)
+        same(self.pay("1", key="old.key")[0]["error"], "RejectedError")
+        for options in ({}, {"ordered": True}, {"request_id": "after the rotation"}):
+            paid = self.paid("1", key=key, wait="executed", **options)["id"]
+        same((self.balance(account), self.balance(new)), (97, 0))
+        proof = self.rpc("tx.proof", id=paid)
+        block = self.rpc("block.get", height=proof["height"] + 1)
+        same(self.sdk.ok("verify_transaction", proof=proof, block=block["id"]),
+             {"id": paid, "code": "done"})
+        found = self.rpc("account.get", address=account, proof=True)
+        same(self.sdk.ok("verify_account", address=account, proof=found["proof"],
+                         root=found["state_root"]), "970000n")
+
+    def a_token_signs(self) -> None:
+        self.connect()
+        # The PKCS#11 libraries of the other languages have no Ed25519.
+        has_ed25519 = sys.argv[2].endswith((".c", ".js", ".py"))
+        raw = WIRE["transactions"][0]["encoded"]
+        for scheme in ["p256", "ed25519"][:1 + has_ed25519]:
+            key = f"pkcs11:{scheme}"
+            signed = self.sdk.ok("sign", key=key, raw=raw)["raw"]
+            address = self.sdk.ok("decode", raw=signed)[1]
+            same(self.sdk.ok("address", text=address), "0x" + self.token[scheme])
+            self.fund(address)
+            # Half of a token's ECDSA signatures have the high s that a chain refuses.
+            replies = self.pay(*["1"] * 16, key=key)
+            assert all("result" in reply for reply in replies), replies
+            same(self.balance(address), 84)
+
     def a_killed_node_costs_nothing(self):
         count, nonce = 40, self.nonce()
         before = self.balance(self.carol), self.balance(self.alice, "TGAS")
@@ -1547,7 +1610,8 @@ class Scenario:
              python_passes_its_own_checks, markets_and_invoices_are_reached,
              arguments_are_canonical,
              proofs_are_checked, tls_and_tokens_are_honoured, archives_are_followed,
-             a_retired_contract_is_named, a_killed_node_costs_nothing)
+             a_retired_contract_is_named, a_new_key_signs_for_its_account,
+             a_token_signs, a_killed_node_costs_nothing)
 
 
 def serve_tls(config):
@@ -1570,11 +1634,15 @@ def main():
         # The file has smallest units, of which the gas asset has 10^8 to one.
         configure("net/chains/trade.ini", "fees", transfer=int(CHARGE * 10**8))
         configure("net/chains/scratch.ini", "chain", rules=2)
+        configure("net/chains/trade.ini", "chain", signatures="schnorr, ed25519, p256")
         network.start()
+        token = signers.make_token()
         sdk = Adapter(sys.argv[4])
         network.processes.append(sdk.process)
-        scenario = Scenario(network, sdk)
+        scenario = Scenario(network, sdk, token)
         for step in Scenario.STEPS:
+            if not re.search(os.environ.get("VT_ONLY", ""), step.__name__):
+                continue
             began = time.monotonic()
             step(scenario)
             print(f"ok: {step.__name__} ({time.monotonic() - began:.1f} s)", flush=True)

@@ -9,9 +9,9 @@ export default [
   ...typescript.configs.recommended,
   { rules: { eqeqeq: 'error', 'max-len': ['error', 100] } },
   {
-    // Only node.ts may use what browsers lack.
+    // Only these two may use what browsers lack.
     files: ['src/**/*.ts'],
-    ignores: ['src/node.ts'],
+    ignores: ['src/node.ts', 'src/pkcs11.ts'],
     rules: {
       'no-restricted-imports': ['error', { patterns: ['node:*'] }],
       'no-restricted-globals': ['error', 'Buffer', 'process'],

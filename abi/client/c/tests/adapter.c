@@ -4,6 +4,7 @@
  * abi/client/README.md has the protocol.
  */
 #include "neutral.h"
+#include "token.h"
 
 #include <pthread.h>
 #include <stdlib.h>
@@ -90,6 +91,21 @@ static json_t *op_amount(json_t *r, vtc_error *e)
                      vtc_amount_from_units(units.text, decimals, e).text);
 }
 
+static vtc_key *signer_of(const json_t *r, vtc_error *e)
+{
+    const char *account = strchr(text(r, "key"), '@');
+    char *name = strndup(text(r, "key"), strcspn(text(r, "key"), "@"));
+    vtc_key *key = strncmp(name, "pkcs11:", 7) == 0
+                       ? token_key(name + 7, e)
+                       : vtc_key_load(name, NULL, e);
+
+    if (account != NULL) {
+        vtc_key_set_account(key, account + 1, e);
+    }
+    free(name);
+    return key;
+}
+
 static json_t *op_load_key(json_t *r, vtc_error *e)
 {
     const char *file = text(r, "file");
@@ -109,8 +125,8 @@ static json_t *op_new_key(json_t *r, vtc_error *e)
 static json_t *op_decode(json_t *r, vtc_error *e)
 {
     static const char *const names[] = {
-        "id",  "sender",     "nonce",    "valid_until",
-        "fee", "request_id", "is_keyed", "expires_ms"};
+        "id",         "sender",   "nonce",      "valid_until", "fee",
+        "request_id", "is_keyed", "expires_ms", "signer"};
     json_t *tx = from_value(vtc_decode_transaction(text(r, "raw"), e), e);
     json_t *fields = json_array();
 
@@ -124,7 +140,7 @@ static json_t *op_decode(json_t *r, vtc_error *e)
 
 static json_t *op_sign(json_t *r, vtc_error *e)
 {
-    VTC_AUTO(vtc_key) key = vtc_key_load(text(r, "key"), NULL, e);
+    VTC_AUTO(vtc_key) key = signer_of(r, e);
     VTC_AUTO(vtc_value) decoded = vtc_decode_transaction(text(r, "raw"), e);
     char *printed = vtc_value_json(decoded, e);
     vtc_value *signed_tx = vtc_sign_transaction(key, e, "%s", printed);
@@ -282,7 +298,7 @@ static json_t *send_tx(vtc_tx *tx, const json_t *r, vtc_error *e)
         .wait_for_proof = stage != NULL && strcmp(stage, "executed") == 0,
         .on_signed =
             json_is_true(json_object_get(r, "unobserved")) ? NULL : remember};
-    VTC_AUTO(vtc_key) key = file ? vtc_key_load(file, NULL, e) : NULL;
+    VTC_AUTO(vtc_key) key = file ? signer_of(r, e) : NULL;
 
     vtc_tx_send(tx, key, &options, e);
     return outcome_of(tx, e);

@@ -10,6 +10,8 @@ public enum SignatureScheme
     Ed25519 = 2,
     /// <summary>That of a <see cref="MultisigAccount"/>. No single key has it.</summary>
     Multisig = 3,
+    /// <summary>ECDSA on the curve P-256, for the keys of an <see cref="ECDsaSigner"/>.</summary>
+    P256 = 4,
 }
 
 /// <summary>What signs for an account: a <see cref="Key"/>, or your bridge to an HSM.</summary>

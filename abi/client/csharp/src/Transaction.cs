@@ -59,6 +59,8 @@ public sealed record Transaction(string Id, string Sender, Envelope Envelope, us
     private const ushort Version = 1;
     private const ushort Version3 = 3;
     private const int Version3SizeMax = 65_536;
+    private const byte FormOwnKey = 0;
+    private const byte FormAccount = 1;
     private const byte GuardNonce = 0;
     private const byte GuardRandomId = 1;
     private const byte GuardRequestKey = 2;
@@ -67,10 +69,13 @@ public sealed record Transaction(string Id, string Sender, Envelope Envelope, us
     /// <summary>If it is not null, the envelope has the placeholder nonce 2^53 - 1.</summary>
     public TransactionRequestId? RequestId { get; init; }
 
+    /// <summary>The address of the key that signs, if that is not the sender's.</summary>
+    public string? Signer { get; init; }
+
     public static async Task<SignedTransaction> SignAsync(ISigner signer, Payload payload,
         Envelope envelope, CancellationToken cancellationToken = default)
     {
-        var body = EncodeUnsigned(signer.Scheme, signer.PublicKey, payload, envelope);
+        var body = EncodeUnsigned(AccountSigner.NamedBy(signer), signer.Scheme, signer.PublicKey, payload, envelope);
         var id = Wire.TaggedHash(Domain, body);
         return Assemble(body, await signer.SignAsync(id, cancellationToken).ConfigureAwait(false));
     }
@@ -81,11 +86,17 @@ public sealed record Transaction(string Id, string Sender, Envelope Envelope, us
         Reader.Run(Wire.FromHex(raw), prefix, r =>
         {
             var isVersion3 = ReadIsVersion3(r);
+            var form = isVersion3 ? (byte)r.Number(new(1)) : FormOwnKey;
+            if (form > FormAccount)
+                throw new InputException("the transaction has a reserved form");
             var chainId = r.Hash();
+            var account = form == FormAccount ? r.Address() : null;
             var scheme = (SignatureScheme)(byte)r.Number(new(1));
             var (keyMax, signatureMax) =
                 scheme == SignatureScheme.Multisig ? (1027, 4130) : isVersion3 ? (4096, 8192) : (64, 256);
-            var sender = Addresses.Of(scheme, ReadAtMost(r, keyMax, "public key"), prefix);
+            var signer = Addresses.Of(scheme, ReadAtMost(r, keyMax, "public key"), prefix);
+            if (account == signer)
+                throw new InputException("the transaction names its key's own account");
             var requestId = isVersion3 ? ReadRequestId(r) : null;
             var (nonce, validUntil) = requestId is null ? (r.UInt64(), r.UInt64()) : (Envelope.NoNonce, 0UL);
             var envelope = new Envelope(chainId, nonce, validUntil, r.UInt64(), r.Number(new(16)))
@@ -98,22 +109,27 @@ public sealed record Transaction(string Id, string Sender, Envelope Envelope, us
             ReadAtMost(r, signatureMax, "signature");
             if (isVersion3 && r.Consumed.Length > Version3SizeMax)
                 throw new InputException($"the transaction has more than {Version3SizeMax} bytes");
-            return new Transaction(id, sender, envelope, kind, data, TryDecode(kind, data, prefix))
+            return new Transaction(id, account ?? signer, envelope, kind, data, TryDecode(kind, data, prefix))
             {
+                Signer = account is null ? null : signer,
                 RequestId = requestId,
             };
         });
 
-    /// <summary>Encodes everything before the signature.</summary>
-    internal static byte[] EncodeUnsigned(SignatureScheme scheme, ReadOnlyMemory<byte> publicKey,
+    /// <summary>Encodes everything before the signature. The account is null if it is the key's own.</summary>
+    internal static byte[] EncodeUnsigned(string? account, SignatureScheme scheme, ReadOnlyMemory<byte> publicKey,
         Payload payload, Envelope envelope) => Writer.Run(w =>
         {
             if (envelope is not ({ Version: Version3 } or { Version: Version, RequestId: null }))
                 throw new InputException("an envelope has version 1 or 3, and only 3 has a request id");
+            if (account is not null)
+                envelope = envelope with { Version = Version3 };
             w.Number(envelope.Version, new(2));
             if (envelope.Version == Version3)
-                w.Number(0, new(1));
+                w.Number(account is null ? FormOwnKey : FormAccount, new(1));
             w.Hash(envelope.ChainId);
+            if (account is not null)
+                w.Address(account);
             w.Number((byte)scheme, new(1));
             w.Bytes(publicKey.Span, Layout.Sized);
             WriteGuard(w, envelope);
@@ -151,8 +167,6 @@ public sealed record Transaction(string Id, string Sender, Envelope Envelope, us
             return false;
         if (version != Version3)
             throw new InputException("the transaction has an unknown version");
-        if (r.Number(new(1)) != 0)
-            throw new InputException("the transaction has a reserved form");
         return true;
     }
 

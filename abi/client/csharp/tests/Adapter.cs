@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -114,12 +115,24 @@ sealed class Adapter
         return new { statement.Opening, statement.Closing, amounts = await statement.Select(e => e.Amount).ToListAsync() };
     }
 
-    Key Signer() => Key.Load(Text("key"));
+    ISigner Signer() => Text("key").Split('@') is [var name, var account]
+        ? new AccountSigner(account, KeyNamed(name)) : KeyNamed(Text("key"));
+
+    static ISigner KeyNamed(string name)
+    {
+        if (!name.StartsWith("pkcs11:") || !OperatingSystem.IsLinux())
+            return Key.Load(name);
+        using var handle = SafeEvpPKeyHandle.OpenPrivateKeyFromEngine("pkcs11",
+            $"pkcs11:token=sdk;object={name["pkcs11:".Length..]};pin-value={Environment.GetEnvironmentVariable("VT_PKCS11_PIN")}");
+        return new ECDsaSigner(new ECDsaOpenSsl(handle));
+    }
 
     static object[] Fields(Transaction tx)
     {
         object[] fields = [tx.Id, tx.Sender, tx.Envelope.Nonce, tx.Envelope.ValidUntil, tx.Envelope.Fee];
-        return tx.RequestId is { } found ? [.. fields, found.Id, found.IsKeyed, found.ExpiresMs] : fields;
+        if (tx.RequestId is { } found)
+            fields = [.. fields, found.Id, found.IsKeyed, found.ExpiresMs];
+        return tx.Signer is null ? fields : [.. fields, tx.Signer];
     }
 
     Transaction Decoded() => Transaction.Decode(Text("raw"));
@@ -195,7 +208,7 @@ sealed class Adapter
 
     string Param(string name) => (string)_request["params"]![name]!;
 
-    Task<object[]> PayAsync(Key signer) => Task.WhenAll(_request["amounts"]!.AsArray().Select(amount =>
+    Task<object[]> PayAsync(ISigner signer) => Task.WhenAll(_request["amounts"]!.AsArray().Select(amount =>
         AttemptAsync(() => _client.TransferAsync(signer, Text("to"), BigDecimal.Parse($"{amount}"),
             memo: (string?)_request["memo"] ?? "", options: Options()))));
 

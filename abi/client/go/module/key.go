@@ -21,6 +21,9 @@ const (
 	Ed25519 Scheme = 2
 )
 
+// P256 is ECDSA on the curve P-256, for the keys of [NewCryptoSigner].
+const P256 Scheme = 4
+
 // A Signer signs for an account. It is a [*Key], or your own bridge to an HSM.
 type Signer interface {
 	Scheme() Scheme
@@ -41,11 +44,33 @@ func AddressOf(scheme Scheme, publicKey []byte) Address {
 type identity struct {
 	scheme    Scheme
 	publicKey []byte
+	// account is nil if the sender has the address of the public key.
+	account *Address
 }
 
-func identityOf(signer Signer) identity { return identity{signer.Scheme(), signer.PublicKey()} }
+type accountSigner struct {
+	Signer
+	account Address
+}
 
-func (i identity) address() Address { return AddressOf(i.scheme, i.publicKey) }
+// SignerFor signs for an account with the key that has replaced its first one, or with a limited
+// key. Wrap your own [Signer] in it, not the other way round.
+func SignerFor(account Address, key Signer) Signer { return accountSigner{key, account} }
+
+func identityOf(signer Signer) identity {
+	own := identity{scheme: signer.Scheme(), publicKey: signer.PublicKey()}
+	if named, ok := signer.(accountSigner); ok && named.account != own.address() {
+		own.account = &named.account
+	}
+	return own
+}
+
+func (i identity) address() Address {
+	if i.account != nil {
+		return *i.account
+	}
+	return AddressOf(i.scheme, i.publicKey)
+}
 
 // threshold returns how many members of a multisig account sign, or 0 for a single key.
 func (i identity) threshold() uint64 {

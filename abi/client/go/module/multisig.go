@@ -82,7 +82,7 @@ func (a *MultisigAccount) Address() Address { return a.identity().address() }
 
 func (a *MultisigAccount) identity() identity {
 	head := []byte{byte(a.scheme), byte(a.threshold), byte(len(a.keys))}
-	return identity{multisigScheme, append(head, slices.Concat(a.keys...)...)}
+	return identity{scheme: multisigScheme, publicKey: append(head, slices.Concat(a.keys...)...)}
 }
 
 func (a *MultisigAccount) placeOf(key []byte) (int, error) {
@@ -188,7 +188,7 @@ func decodeProposal(account *MultisigAccount, unsigned []byte) (*Proposal, error
 	if err != nil {
 		return nil, err
 	}
-	if tx.Sender != account.Address() {
+	if tx.Signer != account.Address() {
 		return nil, badInput("the transaction's sender is not this account")
 	}
 	return &Proposal{tx, account, unsigned}, nil

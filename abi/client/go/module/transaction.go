@@ -17,6 +17,8 @@ const (
 	transactionVersion3 = 3
 	version3SizeMax     = 65536
 	multisigScheme      = 3
+	formOwnKey          = 0
+	formAccount         = 1
 	guardNonce          = 0
 	guardRandomID       = 1
 	guardRequestKey     = 2
@@ -54,6 +56,8 @@ type DecodedTransaction struct {
 	// Payload is nil if the kind is newer than this SDK, or if PayloadBytes is malformed.
 	Payload      records.Payload
 	PayloadBytes []byte
+	// Signer is the address of the key that signs. It differs from Sender for [SignerFor].
+	Signer Address
 }
 
 // SignTransaction signs without a node. [Client.Send] fills in the envelope for you.
@@ -79,17 +83,20 @@ func encodeUnsigned(sender identity, payload records.Payload, envelope Envelope)
 	if err != nil {
 		return nil, badInput("fee: %w", err)
 	}
+	form, account := byte(formOwnKey), []byte(nil)
+	if sender.account != nil {
+		form, account, envelope.Version3 = formAccount, sender.account[:], true
+	}
 	guard, err := envelope.encodeGuard()
 	if err != nil {
 		return nil, err
 	}
 	version := wire.Uint(transactionVersion, 2)
 	if envelope.Version3 || envelope.RequestID != nil {
-		const form = 0
 		version = append(wire.Uint(transactionVersion3, 2), form)
 	}
 	return slices.Concat(
-		version, envelope.ChainID[:], wire.Uint(uint64(sender.scheme), 1), wire.Sized(sender.publicKey),
+		version, envelope.ChainID[:], account, wire.Uint(uint64(sender.scheme), 1), wire.Sized(sender.publicKey),
 		guard, wire.Uint(envelope.GasLimit, 8), fee,
 		wire.Uint(uint64(records.KindOf(payload)), 2), wire.Sized(data)), nil
 }
@@ -134,20 +141,24 @@ func DecodeRequestID(raw []byte) (*RequestID, error) {
 func decodeEnvelope(raw []byte) (tx *DecodedTransaction, request *RequestID, err error) {
 	r := wire.Reader{Rest: raw}
 	version := r.Uint(2)
-	keyMax, signatureMax := 64, 256
+	keyMax, signatureMax, form := 64, 256, uint64(formOwnKey)
 	switch {
 	case version == transactionVersion:
 	case version != transactionVersion3:
 		return nil, nil, badInput("the transaction has an unknown version")
-	case r.Uint(1) != 0:
-		return nil, nil, badInput("the transaction has a reserved form")
 	case len(raw) > version3SizeMax:
 		return nil, nil, badInput("the transaction has more than %d bytes", version3SizeMax)
 	default:
-		keyMax, signatureMax = 4096, 8192
+		keyMax, signatureMax, form = 4096, 8192, r.Uint(1)
+	}
+	if form > formAccount {
+		return nil, nil, badInput("the transaction has a reserved form")
 	}
 	tx = new(DecodedTransaction)
 	tx.ChainID = r.Hash()
+	if form == formAccount {
+		r.Fill(tx.Sender[:])
+	}
 	scheme, key := Scheme(r.Uint(1)), r.Sized()
 	if scheme == multisigScheme {
 		keyMax, signatureMax = 1027, 4130
@@ -155,7 +166,12 @@ func decodeEnvelope(raw []byte) (tx *DecodedTransaction, request *RequestID, err
 	if len(key) > keyMax {
 		return nil, nil, badInput("the public key has more than %d bytes", keyMax)
 	}
-	tx.Sender = AddressOf(scheme, key)
+	tx.Signer = AddressOf(scheme, key)
+	if form == formOwnKey {
+		tx.Sender = tx.Signer
+	} else if tx.Sender == tx.Signer {
+		return nil, nil, badInput("the transaction names its key's own account")
+	}
 	if version == transactionVersion3 {
 		if request, err = readRequestID(&r); err != nil {
 			return nil, nil, err

@@ -26,6 +26,7 @@ public final class Key implements Signer {
                 Ed25519.generatePublicKey(secret.data, 0, point, 0);
                 yield new Bytes(point);
             }
+            case P256 -> throw new InputException("use a JcaSigner for a P-256 key");
         };
     }
 
@@ -86,14 +87,12 @@ public final class Key implements Signer {
         if (digest.size() != Hashes.SIZE) {
             throw new InputException("a key signs a hash of 32 bytes");
         }
-        return switch (scheme) {
-            case SCHNORR -> Schnorr.sign(secret, digest);
-            case ED25519 -> {
-                var signature = new byte[Ed25519.SIGNATURE_SIZE];
-                Ed25519.sign(secret.data, 0, digest.data, 0, Hashes.SIZE, signature, 0);
-                yield new Bytes(signature);
-            }
-        };
+        if (scheme == Scheme.SCHNORR) {
+            return Schnorr.sign(secret, digest);
+        }
+        var signature = new byte[Ed25519.SIGNATURE_SIZE];
+        Ed25519.sign(secret.data, 0, digest.data, 0, Hashes.SIZE, signature, 0);
+        return new Bytes(signature);
     }
 
     @Override

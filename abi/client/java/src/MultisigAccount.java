@@ -53,6 +53,9 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys) {
     }
 
     public MultisigAccount {
+        if (scheme == Scheme.P256) {
+            throw new InputException("the scheme must be schnorr or ed25519");
+        }
         keys = keys.stream().sorted().toList();
         if (keys.size() < 2 || keys.size() > KEYS_MAX
                 || keys.stream().distinct().count() < keys.size()) {
@@ -166,11 +169,11 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys) {
 
     boolean verifies(int index, Bytes digest, Bytes signature) {
         Bytes key = keys.get(index);
-        return switch (scheme) {
-            case SCHNORR -> Schnorr.verify(key, digest, signature);
-            case ED25519 -> signature.size() == Ed25519.SIGNATURE_SIZE
-                    && Ed25519.verify(signature.data, 0, key.data, 0, digest.data, 0, Hashes.SIZE);
-        };
+        if (scheme == Scheme.SCHNORR) {
+            return Schnorr.verify(key, digest, signature);
+        }
+        return signature.size() == Ed25519.SIGNATURE_SIZE
+                && Ed25519.verify(signature.data, 0, key.data, 0, digest.data, 0, Hashes.SIZE);
     }
 
     /** Joins exactly {@code threshold} of the signatures, which are given by key index. */

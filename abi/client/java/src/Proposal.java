@@ -21,7 +21,7 @@ public final class Proposal {
         this.unsigned = unsigned;
         this.transaction =
                 SignedTransaction.decode(SignedTransaction.assemble(unsigned, Bytes.EMPTY).raw());
-        if (!transaction.sender().equals(account.address())) {
+        if (!transaction.signer().equals(account.address())) {
             throw new InputException("the transaction's sender is not this account");
         }
     }
@@ -29,7 +29,7 @@ public final class Proposal {
     /** Makes a proposal without a node. {@link Client#propose} finds the envelope for you. */
     public static Proposal of(MultisigAccount account, Payload payload, Envelope envelope) {
         return new Proposal(account, SignedTransaction.unsigned(
-                MultisigAccount.SCHEME, account.publicKey(), payload, envelope));
+                null, MultisigAccount.SCHEME, account.publicKey(), payload, envelope));
     }
 
     public static Proposal load(Path file) {

@@ -9,14 +9,26 @@ public record SignedTransaction(String id, String raw) implements Serializable {
     private static final int VERSION = 1;
     private static final int VERSION_3 = 3;
     private static final int VERSION_3_SIZE_MAX = 65_536;
+    private static final int FORM_OWN_KEY = 0;
+    private static final int FORM_ACCOUNT = 1;
     private static final int GUARD_NONCE = 0;
     private static final int GUARD_RANDOM_ID = 1;
     private static final int GUARD_REQUEST_KEY = 2;
     private static final int KEY_SIZE_MAX = 256;
     private static final String DOMAIN = "VTC/tx/1";
 
-    /** The content of a transaction. */
-    public record Decoded(String id, String sender, Envelope envelope, Payload payload) {}
+    /**
+     * The content of a transaction.
+     *
+     * @param signer The address of the key that signs; see {@link Signer#forAccount}.
+     */
+    public record Decoded(
+            String id, String sender, Envelope envelope, Payload payload, String signer) {
+        /** A transaction that the sender's first key signs. */
+        public Decoded(String id, String sender, Envelope envelope, Payload payload) {
+            this(id, sender, envelope, payload, sender);
+        }
+    }
 
     /**
      * What protects a transaction of version 3 against replay in place of a nonce.
@@ -40,26 +52,31 @@ public record SignedTransaction(String id, String raw) implements Serializable {
 
     /** Signs without a node. */
     public static SignedTransaction sign(Signer signer, Payload payload, Envelope envelope) {
-        Bytes body = unsigned(signer.schemeCode(), signer.publicKey(), payload, envelope);
+        Bytes body = unsigned(AccountSigner.namedBy(signer), signer.schemeCode(),
+                signer.publicKey(), payload, envelope);
         return assemble(body, signer.sign(idOf(body)));
     }
 
-    /** Encodes everything before the signature. */
-    static Bytes unsigned(int scheme, Bytes publicKey, Payload payload, Envelope envelope) {
+    /** Encodes everything before the signature. The account is null if it is the key's own. */
+    static Bytes unsigned(
+            String account, int scheme, Bytes publicKey, Payload payload, Envelope envelope) {
         Bytes data = payload.encode();
-        boolean isVersion3 = envelope.version() == VERSION_3;
+        boolean isVersion3 = envelope.version() == VERSION_3 || account != null;
         if (!isVersion3 && (envelope.version() != VERSION || envelope.requestId() != null)) {
             throw new InputException("an envelope has version 1 or 3, and only 3 has a request id");
         }
         return Writer.encode("transaction", out -> {
-            out.number(envelope.version(), 2);
+            out.number(isVersion3 ? VERSION_3 : VERSION, 2);
             if (isVersion3) {
-                out.number(0, 1);
+                out.number(account == null ? FORM_OWN_KEY : FORM_ACCOUNT, 1);
             }
             out.at("chain_id", envelope.chainId()).hash(envelope.chainId());
+            if (account != null) {
+                out.address(account);
+            }
             out.number(scheme, 1);
             out.bytes(publicKey, Limits.SIZED);
-            writeGuard(out, envelope);
+            writeGuard(out, envelope, isVersion3);
             out.number(envelope.gasLimit(), 8);
             out.at("fee", envelope.fee()).amount(envelope.fee(), Limits.AMOUNT);
             out.at("payload", data).number(payload.transactionKind(), 2);
@@ -87,7 +104,7 @@ public record SignedTransaction(String id, String raw) implements Serializable {
         return Hashes.tagged("VTC/requestkey/1", data).toString();
     }
 
-    private static void writeGuard(Writer out, Envelope envelope) {
+    private static void writeGuard(Writer out, Envelope envelope, boolean isVersion3) {
         RequestId request = envelope.requestId();
         if (request != null) {
             if (envelope.validUntil() != 0
@@ -101,7 +118,7 @@ public record SignedTransaction(String id, String raw) implements Serializable {
                     .number(request.expiresMs(), new Limits(8, 0, Long.MAX_VALUE));
             return;
         }
-        if (envelope.version() == VERSION_3) {
+        if (isVersion3) {
             out.number(GUARD_NONCE, 1);
         }
         out.number(envelope.nonce(), 8);
@@ -124,12 +141,20 @@ public record SignedTransaction(String id, String raw) implements Serializable {
     private static Decoded read(Bytes raw) {
         return Reader.decode("transaction", raw, in -> {
             boolean isVersion3 = readVersion(in, raw.size()) == VERSION_3;
+            long form = isVersion3 ? in.number(1) : FORM_OWN_KEY;
+            if (form > FORM_ACCOUNT) {
+                throw new InputException("it has a reserved form");
+            }
             String chainId = in.hash();
+            String account = form == FORM_ACCOUNT ? in.address() : null;
             int scheme = (int) in.number(1);
             boolean isMultisig = scheme == MultisigAccount.SCHEME;
             var keyLimits = new Limits(4, 0, isMultisig ? 1027 : isVersion3 ? 4096 : 64);
             var signatureLimits = new Limits(4, 0, isMultisig ? 4130 : isVersion3 ? 8192 : 256);
-            String sender = Addresses.of(scheme, in.bytes(keyLimits));
+            String signer = Addresses.of(scheme, in.bytes(keyLimits));
+            if (signer.equals(account)) {
+                throw new InputException("it names its key's own account");
+            }
             Optional<RequestId> requestId = isVersion3 ? readRequestId(in) : Optional.empty();
             long nonce = requestId.isPresent() ? Envelope.NO_NONCE : in.number(8);
             long validUntil = requestId.isPresent() ? 0 : in.number(8);
@@ -139,7 +164,8 @@ public record SignedTransaction(String id, String raw) implements Serializable {
             var payload = new Payload.Raw((int) in.number(2), in.bytes(Limits.SIZED));
             Bytes id = idOf(in.consumed());
             in.at("signature").bytes(signatureLimits);
-            return new Decoded(id.toString(), sender, envelope, typed(payload));
+            return new Decoded(id.toString(), account == null ? signer : account, envelope,
+                    typed(payload), signer);
         });
     }
 
@@ -150,9 +176,6 @@ public record SignedTransaction(String id, String raw) implements Serializable {
         }
         if (version != VERSION_3) {
             throw new InputException("its version is not known");
-        }
-        if (in.number(1) != 0) {
-            throw new InputException("it has a reserved form");
         }
         if (size > VERSION_3_SIZE_MAX) {
             throw new InputException("it has more than " + VERSION_3_SIZE_MAX + " bytes");

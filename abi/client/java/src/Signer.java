@@ -19,4 +19,12 @@ public interface Signer {
     default String address() {
         return Addresses.of(schemeCode(), publicKey());
     }
+
+    /**
+     * Returns a signer for an account whose first key this one has replaced, or of which it is a
+     * limited key.
+     */
+    default Signer forAccount(String account) {
+        return new AccountSigner(Addresses.format(Addresses.parse(account)), this);
+    }
 }

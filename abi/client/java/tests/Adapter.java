@@ -14,6 +14,12 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.Provider;
+import java.security.Security;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,6 +43,7 @@ import vtchain.client.Client;
 import vtchain.client.Contract;
 import vtchain.client.Event;
 import vtchain.client.EventOptions;
+import vtchain.client.JcaSigner;
 import vtchain.client.Json;
 import vtchain.client.Key;
 import vtchain.client.Ledger;
@@ -50,6 +57,7 @@ import vtchain.client.Rpc;
 import vtchain.client.Scheme;
 import vtchain.client.SendOptions;
 import vtchain.client.SignedTransaction;
+import vtchain.client.Signer;
 import vtchain.client.StatementOptions;
 import vtchain.client.Tls;
 import vtchain.client.Uploads;
@@ -60,6 +68,19 @@ public final class Adapter {
     /** The method of probe.js that the scenario's view "get" reaches through a proxy. */
     interface Probe {
         long get();
+    }
+
+    private static Signer tokenKey(String label) {
+        try {
+            Provider token = Security.getProvider("SunPKCS11").configure(
+                    "--name=sdk\nslotListIndex=0\nlibrary=" + System.getenv("VT_PKCS11_MODULE"));
+            KeyStore store = KeyStore.getInstance("PKCS11", token);
+            store.load(null, System.getenv("VT_PKCS11_PIN").toCharArray());
+            return new JcaSigner(new KeyPair(store.getCertificate(label).getPublicKey(),
+                    (PrivateKey) store.getKey(label, null)), token);
+        } catch (GeneralSecurityException | IOException error) {
+            throw new IllegalStateException(error);
+        }
     }
 
     /** The arguments of an operation. An absent one is null. */
@@ -84,8 +105,11 @@ public final class Adapter {
             return json.getAsJsonArray(name).asList().stream();
         }
 
-        Key key() {
-            return Key.load(text("key"));
+        Signer key() {
+            String[] parts = text("key").split("@");
+            Signer key = parts[0].startsWith("pkcs11:")
+                    ? tokenKey(parts[0].substring("pkcs11:".length())) : Key.load(parts[0]);
+            return parts.length == 1 ? key : key.forAccount(parts[1]);
         }
 
         MultisigAccount account() {
@@ -240,10 +264,11 @@ public final class Adapter {
                 Long.toUnsignedString(tx.envelope().validUntil()), tx.envelope().fee());
         Stream<Object> request = SignedTransaction.decodeRequestId(raw).stream()
                 .flatMap(found -> Stream.of(found.id(), found.isKeyed(), found.expiresMs()));
-        return Stream.concat(fields, request).toList();
+        Stream<String> signer = Stream.of(tx.signer()).filter(key -> !key.equals(tx.sender()));
+        return Stream.concat(Stream.concat(fields, request), signer).toList();
     }
 
-    private static Object sign(Key key, SignedTransaction.Decoded decoded) {
+    private static Object sign(Signer key, SignedTransaction.Decoded decoded) {
         return SignedTransaction.sign(key, decoded.payload(), decoded.envelope());
     }
 
@@ -321,14 +346,14 @@ public final class Adapter {
     }
 
     private Object pay(Args args) {
-        Key key = args.key();
+        Signer key = args.key();
         var payments = args.list("amounts").map(amount -> CompletableFuture.supplyAsync(
                 () -> attempt(() -> pay(key, Amounts.parse(amount.getAsString()), args)),
                 pool)).toList();
         return payments.stream().map(CompletableFuture::join).toList();
     }
 
-    private Object pay(Key key, BigDecimal amount, Args args) {
+    private Object pay(Signer key, BigDecimal amount, Args args) {
         String to = args.text("to");
         String memo = args.has("memo") ? args.text("memo") : "";
         if (!args.flag("asynchronous")) {

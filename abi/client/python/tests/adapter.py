@@ -2,6 +2,7 @@
 """Connects the shared scenario to this SDK; abi/client/README.md has the protocol."""
 import asyncio
 import json
+import os
 import re
 import ssl
 import sys
@@ -9,8 +10,10 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import is_dataclass
 from datetime import datetime, timezone
 from decimal import Decimal
+from functools import cache
 from itertools import islice
 from pathlib import Path
+from typing import Any
 
 import vtchain_client as vt
 from vtchain_client.records import RECORDS, Account
@@ -32,7 +35,8 @@ def from_neutral(value):
 def to_neutral(value):
     match vars(value) if is_dataclass(value) else value:
         case dict(items):
-            return {key: to_neutral(item) for key, item in items.items()}
+            return {key.removesuffix("_"): to_neutral(item)
+                    for key, item in items.items()}
         case list():
             return [to_neutral(item) for item in value]
         case int() if not isinstance(value, bool):
@@ -53,6 +57,27 @@ def attempt(work, *args, **named):
         return {"result": work(*args, **named)}
     except vt.VTChainError as error:
         return describe(error)
+
+
+@cache
+def token_session() -> tuple[Any, Any]:
+    """The module must live as long as its session."""
+    import PyKCS11
+    module = PyKCS11.PyKCS11Lib()
+    module.load(os.environ["VT_PKCS11_MODULE"])
+    session = module.openSession(module.getSlotList(tokenPresent=True)[0])
+    session.login(os.environ["VT_PKCS11_PIN"])
+    return module, session
+
+
+def signer_of(key: str) -> Any:
+    if "@" in key:
+        name, account = key.split("@")
+        return vt.AccountSigner(account, signer_of(name))
+    if key.startswith("pkcs11:"):
+        from vtchain_client.pkcs11 import Pkcs11Signer
+        return Pkcs11Signer(token_session()[1], key.removeprefix("pkcs11:"))
+    return vt.Key.load(key)
 
 
 class Operations:
@@ -86,11 +111,11 @@ class Operations:
         tx = vt.decode_transaction(raw)
         request = vars(tx.request_id).values() if tx.request_id else ()
         return [tx.id, tx.sender, tx.envelope.nonce, tx.envelope.valid_until,
-                tx.envelope.fee, *request]
+                tx.envelope.fee, *request, *filter(None, [tx.signer])]
 
     def sign(self, key, raw):
         decoded = vt.decode_transaction(raw)
-        return vt.sign_transaction(vt.Key.load(key), decoded.payload, decoded.envelope)
+        return vt.sign_transaction(signer_of(key), decoded.payload, decoded.envelope)
 
     def connect(self, ca=None, certificate=None, certificate_key=None,
                 timeout_ms=30_000, request_timeout_ms=10_000, **options):
@@ -109,7 +134,7 @@ class Operations:
 
     def pay(self, key, to, amounts, asset=vt.TOKEN, memo="", asynchronous=False,
             **options):
-        signer = vt.Key.load(key)
+        signer = signer_of(key)
 
         def transfer(client, amount):
             return client.transfer(signer, to, amount, asset=asset, memo=memo,
@@ -131,7 +156,7 @@ class Operations:
                                amounts)]
 
     def send(self, key, raw, **options):
-        return self.client.send(vt.Key.load(key), vt.decode_transaction(raw).payload,
+        return self.client.send(signer_of(key), vt.decode_transaction(raw).payload,
                                 self.options(**options))
 
     def statement(self, from_ms=None, to_ms=None, **query):
@@ -149,7 +174,7 @@ class Operations:
                             self.client.payment(to, amount)).save(out)
 
     def multisig_sign(self, file, key, out):
-        vt.Proposal.load(file).sign(vt.Key.load(key)).save(out)
+        vt.Proposal.load(file).sign(signer_of(key)).save(out)
 
     def multisig_send(self, files):
         signatures = map(vt.Signature.load, files[1:])
@@ -173,7 +198,7 @@ class Operations:
 
     def deploy(self, key, package, runtime, args, **options):
         return vt.Contract.deploy(
-            self.client, vt.Key.load(key), Path(package).read_bytes(), *args,
+            self.client, signer_of(key), Path(package).read_bytes(), *args,
             runtime=Path(runtime).read_bytes(), options=self.options(**options)).address
 
     def wait_for_migration(self, contract):
@@ -184,7 +209,7 @@ class Operations:
 
     def call(self, key, contract, method, args, amount="0", **options):
         done = vt.Contract.at(self.client, contract).call(
-            vt.Key.load(key), method, *args, amount=amount,
+            signer_of(key), method, *args, amount=amount,
             options=self.options(**options))
         return {"result": done.result, "events": done.events}
 
@@ -194,7 +219,7 @@ class Operations:
                 return self.client.payment(to, amount)
             return vt.Contract.at(self.client, contract).action(method, *args)
 
-        return self.client.send(vt.Key.load(key), [action(**a) for a in actions],
+        return self.client.send(signer_of(key), [action(**a) for a in actions],
                                 self.options(**options))
 
     def contract_event(self, contract, start):

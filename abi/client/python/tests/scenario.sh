@@ -8,6 +8,7 @@
 
 need mypy
 "$python" -c 'import cryptography' || skip "python3-cryptography is not installed"
+"$python" -c 'import PyKCS11' || skip "python3-pykcs11 is not installed"
 set -- "$built"/python/*.whl
 [ -f "$1" ] || skip "the wheel is not built; it needs python3-pip and python3-wheel"
 

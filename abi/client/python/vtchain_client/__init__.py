@@ -11,7 +11,7 @@ from .errors import (AccessError, ContractError, ExecutionError, InputError,
                      OutcomeUnknownError, ProofError, RejectedError, RpcError,
                      UnavailableError, VTChainError)
 from .events import Event
-from .key import Key, Signer
+from .key import AccountSigner, Key, Signer
 from .multisig import MultisigAccount, MultisigSigner, Proposal, Signature
 from .proof import Header, decode_header, verify_entry, verify_transaction
 from .salt import random_salt
@@ -20,12 +20,12 @@ from .transaction import (Envelope, RequestId, SignedTransaction, decode_transac
                           sign_transaction)
 
 __all__ = [
-    "AccessError", "AsyncClient", "AsyncContract", "CallResult", "Client", "Contract",
-    "ContractError", "ContractEvent", "Endpoint", "Envelope", "Event",
-    "ExecutionError", "GAS", "Header", "InputError", "Key", "MultisigAccount",
-    "MultisigSigner", "Outcome", "OutcomeUnknownError", "ProofError", "Proposal",
-    "RejectedError", "RequestId", "RpcError", "SendOptions", "Signature",
-    "SignedTransaction", "Signer", "Statement",
+    "AccessError", "AccountSigner", "AsyncClient", "AsyncContract", "CallResult",
+    "Client", "Contract", "ContractError", "ContractEvent", "Endpoint", "Envelope",
+    "Event", "ExecutionError", "GAS", "Header", "InputError", "Key",
+    "MultisigAccount", "MultisigSigner", "Outcome", "OutcomeUnknownError",
+    "ProofError", "Proposal", "RejectedError", "RequestId", "RpcError", "SendOptions",
+    "Signature", "SignedTransaction", "Signer", "Statement",
     "TOKEN", "UnavailableError", "VTChainError", "address_of", "decode_header",
     "decode_record", "decode_transaction", "encode_record", "entry_key",
     "format_address", "format_amount", "parse_address", "parse_amount",

@@ -12,11 +12,12 @@ from cryptography.hazmat.primitives.kdf.scrypt import Scrypt
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from . import schnorr
-from .address import address_of
+from .address import address_of, format_address, parse_address
 from .errors import InputError
 
 Scheme = Literal["schnorr", "ed25519"]
-SCHEME_CODES = {"schnorr": 1, "ed25519": 2, "multisig": 3}
+SCHEME_CODES = {"schnorr": 1, "ed25519": 2, "multisig": 3, "p256": 4}
+AnyScheme = Scheme | Literal["multisig", "p256"]
 
 HEADING = "; VTChain key: whoever can open it can spend. Keep a copy elsewhere."
 ENCRYPTED = "scrypt-aes-256-gcm"
@@ -33,14 +34,14 @@ class Sender(Protocol):
     """The public identity of an account with one key or several."""
 
     @property
-    def scheme(self) -> Scheme | Literal["multisig"]: ...
+    def scheme(self) -> AnyScheme: ...
 
     @property
     def public_key(self) -> bytes: ...
 
 
 class AnySigner(Sender, Protocol):
-    """A `Signer` or a `MultisigSigner`."""
+    """A `Signer`, `MultisigSigner`, `AccountSigner` or `Pkcs11Signer`."""
 
     def sign(self, digest: bytes) -> bytes: ...
 
@@ -55,8 +56,32 @@ class Signer(Protocol):
         """Signs the 32 bytes of a transaction's id."""
 
 
-def sender_of(signer: Sender) -> str:
+class AccountSigner:
+    """Signs for an account with a key that has replaced its first, or a limited key."""
+
+    def __init__(self, account: str, key: AnySigner) -> None:
+        self.address = format_address(parse_address(account))
+        self.scheme: AnyScheme = key.scheme
+        self.public_key = key.public_key
+        self._key = key
+
+    def sign(self, digest: bytes) -> bytes:
+        return self._key.sign(digest)
+
+
+def key_address(signer: Sender) -> str:
     return address_of(SCHEME_CODES[signer.scheme], signer.public_key)
+
+
+def sender_of(signer: Sender) -> str:
+    return signer.address if isinstance(signer, AccountSigner) else key_address(signer)
+
+
+def named_account(signer: Sender) -> bytes:
+    """Returns the account's address, or nothing if it follows from the key."""
+    if isinstance(signer, AccountSigner) and signer.address != key_address(signer):
+        return parse_address(signer.address)
+    return b""
 
 
 def _cipher(password: str, salt: bytes) -> AESGCM:

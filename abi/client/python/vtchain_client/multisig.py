@@ -188,7 +188,7 @@ class Proposal(_File):
     def __init__(self, account: MultisigAccount, unsigned: bytes) -> None:
         self.account, self.unsigned = account, unsigned
         self.transaction = decode_transaction((unsigned + sized(b"")).hex())
-        if self.transaction.sender != account.address:
+        if (self.transaction.signer or self.transaction.sender) != account.address:
             raise InputError("the transaction's sender is not this account")
 
     @classmethod

@@ -4,10 +4,10 @@ import secrets
 from contextlib import suppress
 from dataclasses import dataclass
 
-from .address import address_of
+from .address import address_of, format_address
 from .codec import decode_record, encode_record
 from .errors import InputError
-from .key import SCHEME_CODES, AnySigner, Sender
+from .key import SCHEME_CODES, AnySigner, Sender, named_account
 from .layout import Payload
 from .records import KINDS
 from .wire import Reader, from_hex, sized, tagged_hash, uint
@@ -16,6 +16,8 @@ VERSION = 1
 _VERSION_3 = 3
 _VERSION_3_SIZE_MAX = 65_536
 _MULTISIG_SCHEME = 3
+_FORM_OWN_KEY = 0
+_FORM_ACCOUNT = 1
 _GUARD_NONCE = 0
 _GUARD_RANDOM_ID = 1
 _GUARD_REQUEST_KEY = 2
@@ -86,6 +88,8 @@ class DecodedTransaction:
     payload: Payload | bytes
     # With one, the envelope has the placeholder nonce 2^53 - 1 and `valid_until` 0.
     request_id: RequestId | None = None
+    # The address of the key that signs, if that is not the sender's.
+    signer: str | None = None
 
 
 def sign_transaction(signer: AnySigner, payload: Payload,
@@ -96,19 +100,23 @@ def sign_transaction(signer: AnySigner, payload: Payload,
 
 
 def encode_unsigned(sender: Sender, payload: Payload, envelope: Envelope) -> bytes:
+    account = named_account(sender)
+    head = uint(_VERSION_3, 2) + uint(_FORM_ACCOUNT if account else _FORM_OWN_KEY, 1)
     if request := envelope.request_id:
         if envelope.nonce not in (0, _NO_NONCE) or envelope.valid_until:
             raise InputError("a request id replaces `nonce` and `valid_until`; "
                              "set both to 0")
         _check_expiry(request)
-        head = uint(_VERSION_3, 2) + b"\0"
         guard = (uint(_GUARD_REQUEST_KEY if request.is_keyed else _GUARD_RANDOM_ID, 1)
                  + from_hex(request.id, 32) + uint(request.expires_ms, 8))
     else:
-        head = uint(VERSION, 2)
         guard = uint(envelope.nonce, 8) + uint(envelope.valid_until, 8)
+        if account:
+            guard = uint(_GUARD_NONCE, 1) + guard
+        else:
+            head = uint(VERSION, 2)
     return b"".join((
-        head, from_hex(envelope.chain_id, 32),
+        head, from_hex(envelope.chain_id, 32), account,
         uint(SCHEME_CODES[sender.scheme], 1), sized(sender.public_key), guard,
         uint(envelope.gas_limit, 8), uint(envelope.fee, 16),
         uint(payload.KIND, 2), sized(encode_record(payload))))
@@ -118,10 +126,17 @@ def decode_transaction(raw: str, prefix: str = "vt") -> DecodedTransaction:
     """It does not verify the signature."""
     reader = Reader(from_hex(raw))
     is_version_3 = _read_version(reader) == _VERSION_3
-    chain_id, scheme = reader.hash(), reader.number(1)
+    form = reader.number(1) if is_version_3 else _FORM_OWN_KEY
+    if form > _FORM_ACCOUNT:
+        raise InputError("the transaction has a reserved form")
+    chain_id = reader.hash()
+    account = format_address(reader.take(21), prefix) if form == _FORM_ACCOUNT else None
+    scheme = reader.number(1)
     key_max, signature_max = ((1027, 4130) if scheme == _MULTISIG_SCHEME
                               else (4096, 8192) if is_version_3 else (64, 256))
-    sender = address_of(scheme, _read_at_most(reader, key_max, "public key"), prefix)
+    signer = address_of(scheme, _read_at_most(reader, key_max, "public key"), prefix)
+    if account == signer:
+        raise InputError("the transaction names its key's own account")
     request_id = _read_request_id(reader) if is_version_3 else None
     nonce, until = (_NO_NONCE, 0) if request_id else map(reader.number, (8, 8))
     envelope = Envelope(chain_id, nonce, until, reader.number(8), reader.number(16),
@@ -134,7 +149,8 @@ def decode_transaction(raw: str, prefix: str = "vt") -> DecodedTransaction:
     # A block may hold a transaction of a newer kind, or one with `bad_payload`.
     with suppress(KeyError, InputError):
         payload = decode_record(KINDS[kind], data, prefix)
-    return DecodedTransaction(digest.hex(), sender, envelope, kind, payload, request_id)
+    return DecodedTransaction(digest.hex(), account or signer, envelope, kind, payload,
+                              request_id, signer if account else None)
 
 
 def _read_version(reader: Reader) -> int:
@@ -143,8 +159,6 @@ def _read_version(reader: Reader) -> int:
         return version
     if version != _VERSION_3:
         raise InputError("the transaction has an unknown version")
-    if reader.number(1) != 0:
-        raise InputError("the transaction has a reserved form")
     if len(reader.source) > _VERSION_3_SIZE_MAX:
         raise InputError(f"the transaction has more than {_VERSION_3_SIZE_MAX} bytes")
     return version

@@ -6,7 +6,7 @@ import { hkdf } from '@noble/hashes/hkdf.js';
 import { scryptAsync } from '@noble/hashes/scrypt.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { randomBytes } from '@noble/hashes/utils.js';
-import { addressOf } from './address.js';
+import { addressOf, formatAddress, parseAddress } from './address.js';
 import { concat, fromHex, toHex, utf8 } from './bytes.js';
 import { InputError } from './errors.js';
 
@@ -14,6 +14,8 @@ export const schemeCodes = { schnorr: 1, ed25519: 2 } as const;
 export type Scheme = keyof typeof schemeCodes;
 /** The scheme of an account for which any k of n listed keys sign. */
 export const MULTISIG_SCHEME = 3;
+export const P256_SCHEME = 4;
+export const PASSKEY_SCHEME = 7;
 
 const curves = { schnorr, ed25519 };
 
@@ -32,19 +34,39 @@ export interface Sender {
   readonly address: string;
   /** How many signatures the fee must cover. */
   readonly signatures: number;
+  /** The address of the public key, if that is not the account's. It needs rule version 3. */
+  readonly signer?: string;
 }
 
-/** Signs for an account of several keys; `MultisigAccount.signer` makes one. */
-export interface MultisigSigner extends Pick<Signer, 'sign'> {
+/** Signs for the account that `sender` names. */
+export interface AccountSigner extends Pick<Signer, 'sign'> {
   readonly sender: Sender;
 }
 
-export type AnySigner = Signer | MultisigSigner;
+/** Signs for an account of several keys; `MultisigAccount.signer` makes one. */
+export type MultisigSigner = AccountSigner;
 
-export function senderOf(signer: Omit<Signer, 'sign'> | Pick<MultisigSigner, 'sender'>): Sender {
+export type AnySigner = Signer | AccountSigner;
+
+export function senderOf(signer: Omit<Signer, 'sign'> | Pick<AccountSigner, 'sender'>): Sender {
   if (!('scheme' in signer)) return signer.sender;
-  const [scheme, publicKey] = [schemeCodes[signer.scheme], signer.publicKey];
+  return senderOfKey(schemeCodes[signer.scheme], signer.publicKey);
+}
+
+/** Returns the account that has the address of one key. */
+export function senderOfKey(scheme: number, publicKey: Uint8Array): Sender {
   return { scheme, publicKey, address: addressOf(scheme, publicKey), signatures: 1 };
+}
+
+/** Returns what stands for another account that the same keys act for. */
+export function senderFor(account: string, { signer, ...keys }: Sender): Sender {
+  const [address, own] = [formatAddress(parseAddress(account)), signer ?? keys.address];
+  return { ...keys, address, ...(address !== own && { signer: own }) };
+}
+
+/** Signs for an account with the key that has replaced its first one, or with a limited key. */
+export function signerFor(account: string, key: AnySigner): AccountSigner {
+  return { sender: senderFor(account, senderOf(key)), sign: (hash) => key.sign(hash) };
 }
 
 export function verifySignature(

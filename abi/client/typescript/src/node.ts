@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What only Node.js can do: files, private CAs and client certificates.
+// What only Node.js can do: files, tokens, private CAs and client certificates.
 import { webcrypto } from 'node:crypto';
 import { open, writeFile } from 'node:fs/promises';
 import { Agent, request, type AgentOptions } from 'node:https';
@@ -9,6 +9,7 @@ import { InputError, messageOf } from './errors.js';
 import { Key } from './key.js';
 
 export * from './index.js';
+export { pkcs11Signer, type Pkcs11Module } from './pkcs11.js';
 
 const KEY_FILE_MAX = 4096;
 

@@ -13,6 +13,11 @@ import type { CallOptions } from './transport.js';
 
 /** It leaves room for a clock that is behind the data node's. */
 const PASS_MS = 86_400_000;
+
+export interface ReaderOptions extends CallOptions {
+  /** The account that the key has taken over, if it is not the key's own. */
+  account?: string;
+}
 const PAGE_GRANTS = 200;
 
 function isSame(first: string, second: string): boolean {
@@ -76,16 +81,17 @@ export class PrivateFileClient extends FileClient {
   }
 
   /** Downloads and decrypts a private file. */
-  async read(file: HostedFile, key: Key, options: CallOptions = {}): Promise<Uint8Array> {
+  async read(file: HostedFile, key: Key, options: ReaderOptions = {}): Promise<Uint8Array> {
     const fileKey = await this.#fileKey(checkKept(file), key, options);
-    const stored = await this.download(file, { ...options, pass: this.#pass(file.id, key) });
+    const pass = this.#pass(file.id, key, options.account);
+    const stored = await this.download(file, { ...options, pass });
     return attempt('Damaged', 'the owner stored a damaged file', () =>
       age.decrypt(stored, fileKey));
   }
 
   /** The action holds the file's key for the reader, so show it to no node before it is meant. */
-  async grant(file: HostedFile, key: Key, reader: string, options?: CallOptions): Promise<Action> {
-    checkGrantor(checkKept(file), key.address, reader);
+  async grant(file: HostedFile, key: Key, reader: string, options?: ReaderOptions) {
+    checkGrantor(checkKept(file), options?.account ?? key.address, reader);
     const fileKey = await this.#fileKey(file, key, options);
     return grantAction(file.id, reader, await this.#wrap(fileKey, reader, options));
   }
@@ -122,16 +128,18 @@ export class PrivateFileClient extends FileClient {
       age.wrap(fileKey, fromHex(recipient)));
   }
 
-  async #fileKey({ id }: HostedFile, key: Key, options?: CallOptions): Promise<Uint8Array> {
-    const grant = await this.findGrant(id, key.address, options);
+  async #fileKey({ id }: HostedFile, key: Key, options?: ReaderOptions): Promise<Uint8Array> {
+    const grant = await this.findGrant(id, options?.account ?? key.address, options);
     return attempt('Damaged', 'the grant is damaged or was made for another reader key', () =>
       age.unwrap(grant, key.readerIdentity()));
   }
 
-  #pass(id: string, key: Key): string {
+  #pass(id: string, key: Key, account = key.address): string {
     const expiry = uint(Date.now() + PASS_MS, 8);
     const signature = key.sign(taggedHash('VTC/filepass/1', fromHex(id), expiry, utf8(this.chain)));
     const form = Uint8Array.of(schemeCodes[key.scheme], key.publicKey.length);
-    return toHex(concat(expiry, form, key.publicKey, signature));
+    const pass = toHex(concat(expiry, form, key.publicKey, signature));
+    const [named, own] = [account, key.address].map((address) => toHex(parseAddress(address)));
+    return named === own ? pass : `${pass}.${named}`;
   }
 }

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-import { addressOf, type Prefix } from './address.js';
+import { addressOf, formatAddress, parseAddress, type Prefix } from './address.js';
 import { concat, fromHex, Reader, sized, taggedHash, toHex, uint } from './bytes.js';
 import { decodeRecord, encodeRecord } from './codec.js';
 import { InputError } from './errors.js';
 import { kinds, type Payloads, type Records } from './generated/records.js';
-import { MULTISIG_SCHEME, senderOf, type AnySigner } from './key.js';
+import { MULTISIG_SCHEME, PASSKEY_SCHEME, senderOf, type AnySigner, type Sender } from './key.js';
 
 const VERSION = 1;
 const VERSION_3 = 3;
 const VERSION_3_SIZE_MAX = 65_536;
+const FORM_OWN_KEY = 0;
+const FORM_ACCOUNT = 1;
 const GUARD_NONCE = 0;
 const GUARD_RANDOM_ID = 1;
 const GUARD_REQUEST_KEY = 2;
@@ -59,6 +61,8 @@ export interface DecodedTransaction extends Envelope {
   requestId?: RequestId;
   id: string;
   sender: string;
+  /** The address of the key that signs, if that is not the sender's. */
+  signer?: string;
   /** The kind is a number if this release cannot decode the payload. */
   action: Action | { kind: number; payload: Uint8Array };
 }
@@ -85,10 +89,10 @@ export function withSignature(unsigned: Uint8Array, signature: Uint8Array): stri
   return toHex(concat(unsigned, sized(signature)));
 }
 
-function encodeGuard(envelope: Envelope | RequestEnvelope): Uint8Array {
-  const { requestId, version, nonce, validUntil } = envelope as Envelope;
+function encodeGuard(envelope: Envelope | RequestEnvelope, isVersion3: boolean): Uint8Array {
+  const { requestId, nonce, validUntil } = envelope as Envelope;
   if (!requestId) {
-    const guard = Uint8Array.from(version === VERSION_3 ? [GUARD_NONCE] : []);
+    const guard = Uint8Array.from(isVersion3 ? [GUARD_NONCE] : []);
     return concat(guard, uint(nonce, 8), uint(validUntil, 8));
   }
   const { id, isKeyed, expiresMs } = requestId;
@@ -102,18 +106,23 @@ function encodeGuard(envelope: Envelope | RequestEnvelope): Uint8Array {
 
 /** Returns the bytes before the signature. The sender may be an account of several keys. */
 export function encodeUnsigned(
-  sender: { scheme: number; publicKey: Uint8Array },
+  sender: Pick<Sender, 'scheme' | 'publicKey'> & Partial<Sender>,
   kind: number,
   payload: Uint8Array,
   envelope: Envelope | RequestEnvelope,
 ): Uint8Array {
-  const isVersion3 = envelope.requestId || envelope.version === VERSION_3;
+  const account = sender.signer === undefined ? undefined : parseAddress(sender.address!);
+  // Version 1 has no room for an account, or for the signature of a passkey.
+  const isVersion3 = Boolean(account ?? envelope.requestId) || envelope.version === VERSION_3 ||
+    sender.scheme === PASSKEY_SCHEME;
+  const form = account ? FORM_ACCOUNT : FORM_OWN_KEY;
   return concat(
-    isVersion3 ? concat(uint(VERSION_3, 2), uint(0, 1)) : uint(VERSION, 2),
+    isVersion3 ? concat(uint(VERSION_3, 2), uint(form, 1)) : uint(VERSION, 2),
     fromHex(envelope.chainId, 32),
+    account ?? new Uint8Array(),
     uint(sender.scheme, 1),
     sized(sender.publicKey),
-    encodeGuard(envelope),
+    encodeGuard(envelope, isVersion3),
     uint(envelope.gasLimit, 8),
     uint(envelope.fee, 16),
     uint(kind, 2),
@@ -125,14 +134,20 @@ export function encodeUnsigned(
 export function decodeTransaction(raw: string, prefix?: Prefix): DecodedTransaction {
   const reader = new Reader(fromHex(raw));
   const isVersion3 = readVersion(reader) === VERSION_3;
+  const form = isVersion3 ? reader.number(1) : FORM_OWN_KEY;
+  if (form > FORM_ACCOUNT) throw new InputError('the transaction has a reserved form');
   const chainId = reader.hash();
+  const account = form === FORM_ACCOUNT ? formatAddress(reader.bytes(21), prefix) : undefined;
   const scheme = reader.number(1);
   const [keyMax, signatureMax]: [number, number] =
     scheme === MULTISIG_SCHEME ? [1027, 4130] : isVersion3 ? [4096, 8192] : [64, 256];
+  const signer = addressOf(scheme, readAtMost(reader, keyMax, 'public key'), prefix);
+  if (account === signer) throw new InputError("the transaction names its key's own account");
   const fields = {
     chainId,
     ...(isVersion3 && { version: VERSION_3 } as const),
-    sender: addressOf(scheme, readAtMost(reader, keyMax, 'public key'), prefix),
+    sender: account ?? signer,
+    ...(account && { signer }),
     ...readGuard(reader, isVersion3 ? reader.number(1) : GUARD_NONCE),
     gasLimit: reader.bigint(8),
     fee: reader.bigint(16),
@@ -148,7 +163,6 @@ function readVersion(reader: Reader): number {
   const version = reader.number(2);
   if (version === VERSION) return version;
   if (version !== VERSION_3) throw new InputError('the transaction has an unknown version');
-  if (reader.number(1) !== 0) throw new InputError('the transaction has a reserved form');
   if (reader.source.length > VERSION_3_SIZE_MAX) {
     throw new InputError(`the transaction has more than ${VERSION_3_SIZE_MAX} bytes`);
   }

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import * as vt from '@vtchain/client/node';
 
-let client, lastSigned, collected;
+let client, lastSigned, collected, token;
 
 const read = (path) => path && readFileSync(path);
 const onSigned = (transaction) => { lastSigned = transaction; };
@@ -22,6 +22,23 @@ function toNeutral(_, value) {
 
 const text = (path) => readFileSync(path, 'utf8');
 const loadAccount = (path) => vt.MultisigAccount.parse(text(path));
+
+async function openToken() {
+  const { PKCS11, CKF_SERIAL_SESSION, CKU_USER } = (await import('pkcs11js')).default;
+  const module = new PKCS11();
+  module.load(process.env.VT_PKCS11_MODULE);
+  module.C_Initialize();
+  const session = module.C_OpenSession(module.C_GetSlotList(true)[0], CKF_SERIAL_SESSION);
+  module.C_Login(session, CKU_USER, process.env.VT_PKCS11_PIN);
+  return [module, session];
+}
+
+async function signerOf(key) {
+  const [name, account] = key.split('@');
+  if (account) return vt.signerFor(account, await signerOf(name));
+  if (!name.startsWith('pkcs11:')) return vt.loadKey(name);
+  return vt.pkcs11Signer(...await (token ??= openToken()), name.slice('pkcs11:'.length));
+}
 
 function sendOptions({ fee, wait, sponsor, ordered, ...request }) {
   if ('instead' in request) return request.instead;
@@ -73,13 +90,14 @@ const operations = {
     return key.address;
   },
   decode({ raw }) {
-    const { id, sender, nonce, validUntil, fee, requestId: found } = vt.decodeTransaction(raw);
+    const { id, sender, signer, nonce, validUntil, fee, requestId: found } =
+      vt.decodeTransaction(raw);
     const request = found ? [found.id, found.isKeyed, found.expiresMs] : [];
-    return [id, sender, nonce, validUntil, fee, ...request];
+    return [id, sender, nonce, validUntil, fee, ...request, ...signer ? [signer] : []];
   },
   async sign({ key, raw }) {
     const decoded = vt.decodeTransaction(raw);
-    return vt.signTransaction(await vt.loadKey(key), decoded.action, decoded);
+    return vt.signTransaction(await signerOf(key), decoded.action, decoded);
   },
   connect({ nodes, chain, token, ca, certificate, certificate_key, ...rest }) {
     const tls = { ca: read(ca), cert: read(certificate), key: read(certificate_key) };
@@ -92,12 +110,12 @@ const operations = {
   rpc: ({ method, params }) => client.call(method, params),
   balance: ({ address, asset }) => client.balance(address, asset),
   async pay({ key, to, amounts, memo, ...rest }) {
-    const signer = await vt.loadKey(key);
+    const signer = await signerOf(key);
     return Promise.all(amounts.map((amount) =>
       attempt(() => client.transfer(signer, { to, amount, memo }, sendOptions(rest)))));
   },
   send: async ({ key, raw, ...rest }) =>
-    client.send(await vt.loadKey(key), vt.decodeTransaction(raw).action, sendOptions(rest)),
+    client.send(await signerOf(key), vt.decodeTransaction(raw).action, sendOptions(rest)),
   async statement({ address, asset, from_ms: from, to_ms: to, page_size: pageSize }) {
     const statement = await client.statement(address, { asset, from, to, pageSize });
     const amounts = [];
@@ -111,7 +129,7 @@ const operations = {
     writeFileSync(out, proposal.export());
   },
   async multisig_sign({ file, key, out }) {
-    writeFileSync(out, await vt.Proposal.parse(text(file)).sign(await vt.loadKey(key)));
+    writeFileSync(out, await vt.Proposal.parse(text(file)).sign(await signerOf(key)));
   },
   multisig_send: ({ files }) => client.wait(vt.Proposal.parse(...files.map(text)).signed()),
   async multisig_pay({ account, keys, to, amount, ...rest }) {
@@ -124,7 +142,7 @@ const operations = {
     .map((error) => error ? describe(error) : { result: null }),
   async deploy({ key, package: file, runtime, args, ...rest }) {
     const options = { ...sendOptions(rest), args, runtime: read(runtime) };
-    return (await vt.Contract.deploy(client, await vt.loadKey(key), read(file), options)).address;
+    return (await vt.Contract.deploy(client, await signerOf(key), read(file), options)).address;
   },
   wait_for_migration: ({ contract }) => client.waitForMigration(contract),
   view: async ({ contract, method, args }) =>
@@ -133,14 +151,14 @@ const operations = {
     const target = await vt.Contract.at(client, contract);
     const options = { ...sendOptions(rest), amount };
     const { result, events, repeated } =
-      await target.call(await vt.loadKey(key), method, args, options);
+      await target.call(await signerOf(key), method, args, options);
     return { result, events, repeated };
   },
   async compound({ key, actions, ...rest }) {
     const list = await Promise.all(actions.map(async ({ to, amount, contract, method, args }) =>
       to ? client.payment({ to, amount })
         : (await vt.Contract.at(client, contract)).action(method, args)));
-    return client.send(await vt.loadKey(key), list, sendOptions(rest));
+    return client.send(await signerOf(key), list, sendOptions(rest));
   },
   async contract_event({ contract, start }) {
     const target = await vt.Contract.at(client, contract);

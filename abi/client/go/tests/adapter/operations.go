@@ -12,6 +12,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/ThalesIgnite/crypto11"
+
 	"vtchain/client"
 	"vtchain/client/api"
 	"vtchain/client/records"
@@ -60,7 +62,21 @@ var (
 	collected  = make(chan func() any)
 )
 
-func (r request) signer() *client.Key { return client.Must(client.LoadKey(r.Key, "")) }
+var token = sync.OnceValue(func() *crypto11.Context {
+	return client.Must(crypto11.Configure(&crypto11.Config{
+		Path: os.Getenv("VT_PKCS11_MODULE"), TokenLabel: "sdk", Pin: os.Getenv("VT_PKCS11_PIN"),
+	}))
+})
+
+func (r request) signer() client.Signer {
+	if name, account, isNamed := strings.Cut(r.Key, "@"); isNamed {
+		return client.SignerFor(client.Must(records.ParseAddress(account)), request{Key: name}.signer())
+	}
+	if label, isInToken := strings.CutPrefix(r.Key, "pkcs11:"); isInToken {
+		return client.Must(client.NewCryptoSigner(client.Must(token().FindKeyPair(nil, []byte(label)))))
+	}
+	return client.Must(client.LoadKey(r.Key, ""))
+}
 
 func (r request) contract() *client.Contract { return client.Must(chain.Contract(ctx, r.Contract)) }
 
@@ -127,6 +143,9 @@ var operations = map[string]func(request) any{
 		fields := []any{tx.ID, tx.Sender, tx.Nonce, tx.ValidUntil, tx.Fee}
 		if found := client.Must(client.DecodeRequestID(r.Raw)); found != nil {
 			fields = append(fields, found.ID, found.Keyed, found.ExpiresMs)
+		}
+		if tx.Signer != tx.Sender {
+			fields = append(fields, tx.Signer)
 		}
 		return fields
 	},

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+namespace VTChain.Client;
+
+/// <summary>Signs for an account with the key that has replaced its first one, or with a limited key.</summary>
+/// <exception cref="InputException">The account is no address.</exception>
+public sealed class AccountSigner(string account, ISigner key) : ISigner
+{
+    /// <summary>The account's address in the form <c>vt1...</c>.</summary>
+    public string Address { get; } = Addresses.Format(Addresses.Parse(account));
+
+    public SignatureScheme Scheme => key.Scheme;
+
+    public ReadOnlyMemory<byte> PublicKey => key.PublicKey;
+
+    public ValueTask<byte[]> SignAsync(ReadOnlyMemory<byte> digest, CancellationToken cancellationToken = default) =>
+        key.SignAsync(digest, cancellationToken);
+
+    /// <summary>Returns the account that a transaction must name, or null if it follows from the key.</summary>
+    internal static string? NamedBy(ISigner signer) =>
+        signer is AccountSigner named && named.Address != Addresses.Of(named.Scheme, named.PublicKey.Span)
+            ? named.Address : null;
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package vtchain.client;
+
+/** What {@link Signer#forAccount} returns. */
+record AccountSigner(String address, Signer key) implements Signer {
+    /** Returns the account that a transaction must name, or null if it follows from the key. */
+    static String namedBy(Signer signer) {
+        return signer instanceof AccountSigner named
+                && !named.address.equals(Addresses.of(named.schemeCode(), named.publicKey()))
+                ? named.address : null;
+    }
+
+    @Override
+    public Scheme scheme() {
+        return key.scheme();
+    }
+
+    @Override
+    public int schemeCode() {
+        return key.schemeCode();
+    }
+
+    @Override
+    public Bytes publicKey() {
+        return key.publicKey();
+    }
+
+    @Override
+    public Bytes sign(Bytes digest) {
+        return key.sign(digest);
+    }
+}

@@ -1,0 +1,62 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Signs with a key in a PKCS#11 token. Only this module needs the package PyKCS11."""
+import threading
+from typing import Any, Literal
+
+import PyKCS11  # type: ignore[import]
+
+from .errors import InputError
+from .key import key_address
+
+_CKM_EDDSA = 0x1057
+_P256_ORDER = 0xFFFFFFFF00000000FFFFFFFFFFFFFFFFBCE6FAADA7179E84F3B9CAC2FC632551
+# Tokens name Ed25519 by its object identifier or in words.
+_CURVES: dict[bytes, Literal["p256", "ed25519"]] = {
+    bytes.fromhex("06082a8648ce3d030107"): "p256",
+    bytes.fromhex("06032b6570"): "ed25519",
+    b"\x13\x0cedwards25519": "ed25519",
+}
+# A session runs one operation at a time, and several signers may share one.
+_lock = threading.Lock()
+
+
+def _find(session: Any, kind: int, name: str, label: str) -> Any:
+    found = session.findObjects([(PyKCS11.CKA_CLASS, kind), (PyKCS11.CKA_LABEL, label)])
+    if len(found) != 1:
+        raise InputError(f"the token needs exactly one {name} key with the label "
+                         f"{label!r}; check the label, and log in first")
+    return found[0]
+
+
+class Pkcs11Signer:
+    """The P-256 or Ed25519 key pair with this label. Threads may share it.
+
+    The session must be logged in, and stays the caller's. Errors of the token are
+    those of PyKCS11.
+    """
+
+    def __init__(self, session: Any, label: str) -> None:
+        self._session = session
+        with _lock:
+            self._key = _find(session, PyKCS11.CKO_PRIVATE_KEY, "private", label)
+            curve, point = (bytes(value or b"") for value in session.getAttributeValue(
+                _find(session, PyKCS11.CKO_PUBLIC_KEY, "public", label),
+                [PyKCS11.CKA_EC_PARAMS, PyKCS11.CKA_EC_POINT]))
+        if curve not in _CURVES:
+            raise InputError(f"the key {label!r} is neither a P-256 nor an Ed25519 key")
+        self.scheme = _CURVES[curve]
+        # Most tokens wrap the point in an octet string, so it is taken from the end.
+        self.public_key = (point[-32:] if self.scheme == "ed25519"
+                           else bytes([2 + point[-1] % 2]) + point[-64:-32])
+        self.address = key_address(self)
+
+    def sign(self, digest: bytes) -> bytes:
+        mechanism = PyKCS11.CKM_ECDSA if self.scheme == "p256" else _CKM_EDDSA
+        with _lock:
+            signature = bytes(
+                self._session.sign(self._key, digest, PyKCS11.Mechanism(mechanism)))
+        if self.scheme == "ed25519":
+            return signature
+        # A chain accepts only the lower of the two values of s.
+        s = int.from_bytes(signature[32:], "big")
+        return signature[:32] + min(s, _P256_ORDER - s).to_bytes(32, "big")
