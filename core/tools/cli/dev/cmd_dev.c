@@ -162,11 +162,12 @@ static void print_extras(const struct vt_devnet *net, int has_context,
     }
 }
 
-static void put_page(struct vt_json_maker *m, const char *name, unsigned port)
+static void put_page(struct vt_json_maker *m, const char *name,
+                     const char *host, unsigned port)
 {
     char url[64];
 
-    (void)snprintf(url, sizeof url, "http://127.0.0.1:%u/%s/", port, name);
+    (void)snprintf(url, sizeof url, "http://%s:%u/%s/", host, port, name);
     vt_json_put_text(m, name, url);
 }
 
@@ -201,9 +202,11 @@ static struct vt_json *describe(struct vt_cli *cli, const struct vt_devnet *net,
     vt_json_close(&m);
     if (net->web.is_on) {
         vt_json_open_object(&m, "web");
-        put_page(&m, "explorer", net->web.port);
-        put_page(&m, "wallet", net->web.port + 1u);
-        put_page(&m, "apps", net->web.port);
+        put_page(&m, "explorer", "127.0.0.1", net->web.port);
+        put_page(&m, "wallet",
+                 net->web.is_localhost ? "localhost" : "127.0.0.1",
+                 net->web.port + 1u);
+        put_page(&m, "apps", "127.0.0.1", net->web.port);
         vt_json_close(&m);
     }
     for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
@@ -356,6 +359,7 @@ static int vt_cmd_dev(struct vt_cli *cli)
             vt_cli_given(cli, "engines") ? vt_cli_text(cli, "engines") : NULL,
         .port = (uint16_t)vt_cli_u64(cli, "port"),
         .has_coordinator = 1,
+        .wants_localhost = vt_cli_flag(cli, "localhost"),
         .wants_web = !vt_cli_flag(cli, "no_web")};
 
     for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
@@ -377,23 +381,26 @@ const struct vt_cli_command vt_cli_dev_commands[] = {
          "Prints funded accounts, commands to try, and the addresses of the "
          "explorer, the wallet and the application client. Ctrl-C stops the "
          "network and removes its files unless --keep is given.",
-     .options = {COUNT("nodes", "4", "1..16",
-                       "number of nodes, all of them validators"),
-                 STRING("chain", "LIST",
-                        "more subchains with their consensus plugins, such as "
-                        "`fast=raft`"),
-                 SET,
-                 STRING("engines", "LIST",
-                        "virtual machines of new chains; wasm by default, and "
-                        "'' for none"),
-                 PATH("keep", "DIR", VT_COMPLETE_DIR,
-                      "folder to use and keep; run again to resume"),
-                 COUNT("port", "0", "0..65000",
-                       "first port; 0 picks free ports from 7101"),
-                 DURATION("for", "0s", "0s..24h",
-                          "stop after this time; 0 is never"),
-                 FLAG("no_web", "serve no web pages, and keep no SQL index"),
-                 PLUGINS},
+     .options =
+         {COUNT("nodes", "4", "1..16",
+                "number of nodes, all of them validators"),
+          STRING("chain", "LIST",
+                 "more subchains with their consensus plugins, such as "
+                 "`fast=raft`"),
+          SET,
+          STRING("engines", "LIST",
+                 "virtual machines of new chains; wasm by default, and "
+                 "'' for none"),
+          PATH("keep", "DIR", VT_COMPLETE_DIR,
+               "folder to use and keep; run again to resume"),
+          COUNT("port", "0", "0..65000",
+                "first port; 0 picks free ports from 7101"),
+          DURATION("for", "0s", "0s..24h", "stop after this time; 0 is never"),
+          FLAG("no_web", "serve no web pages, and keep no SQL index"),
+          FLAG(
+              "localhost",
+              "serve the wallet under the name localhost, which passkeys need"),
+          PLUGINS},
      .example = "vtchain dev --for 2s",
      .run = vt_cmd_dev},
     {0}};

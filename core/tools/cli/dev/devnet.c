@@ -331,6 +331,7 @@ vt_status vt_devnet_make(const struct vt_devnet_args *args,
     net->node_count = args->nodes;
     if (args->wants_web) {
         vt_devnet_web_find(args->registry, &net->web);
+        net->web.is_localhost = args->wants_localhost;
     }
     status = vt_devnet_list_chains(net, args->chains, err);
     if (status == VT_OK && args->rows != NULL) {

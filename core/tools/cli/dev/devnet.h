@@ -50,7 +50,8 @@ struct vt_devnet_row {
 
 struct vt_devnet_web {
     int is_on, has_index;
-    uint16_t port; /* of the explorer; the wallet has the next */
+    int is_localhost; /* the wallet has that name, which passkeys need */
+    uint16_t port;    /* of the explorer; the wallet has the next */
     char pages[PATH_MAX];
 };
 
@@ -77,6 +78,7 @@ struct vt_devnet_args {
     uint32_t nodes;      /* 1..VT_DEVNET_NODES_MAX */
     uint16_t port;       /* of node1; API is port + 100. 0 = find a free one */
     int has_coordinator; /* node1 keeps the history of its chains */
+    int wants_localhost; /* for the wallet */
     int wants_web;       /* serve the pages, if they are installed */
     struct vt_registry *registry;
     int64_t now_ms;

@@ -101,6 +101,10 @@ static void put_server(const struct vt_devnet *net, struct vt_buf *ini)
                             net->nodes[i].api);
     }
     (void)vt_buf_printf(ini, "\n");
+    if (net->web.is_localhost) {
+        (void)vt_buf_printf(ini, "wallet_origin = http://localhost:%u\n",
+                            net->web.port + 1u);
+    }
 }
 
 void vt_devnet_web_append(const struct vt_devnet *net, uint32_t node,

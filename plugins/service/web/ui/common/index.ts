@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 export * from './action.js';
+export * from './asset-controls.js';
 export * from './assets.js';
 export * from './contract-form.js';
 export * from './controls.js';

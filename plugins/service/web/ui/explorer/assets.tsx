@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { GAS, TOKEN, type ApiAssetGetResult } from '@vtchain/client';
 import {
-  Address, Amount, Badge, Card, client, Facts, Hash, Heading, href, labelOf, Loaded, locale,
-  OriginWarning, useAsset, UserText,
+  Address, Amount, Badge, Card, client, ControlFacts, controlText, Facts, Hash, Heading, href,
+  labelOf, Loaded, locale, OriginWarning, useAsset, UserText,
 } from '../common/index.js';
 import { useIndex, useLive } from './data.js';
 import {
@@ -82,6 +82,11 @@ export function Asset({ chain, id, tab }: ViewProps) {
             ]} />
             {verdict && <ProofNote verdict={verdict} />}
           </Card>
+          {!!answer.controls?.length && (
+            <Card title={controlText('controls')} actions={<ProofMark chain={chain} />}>
+              <ControlFacts asset={answer} />
+            </Card>
+          )}
           <Sections path={[chain, 'asset', id]} tab={tab} views={{
             holders: () => <Holders chain={chain} asset={answer} />,
             ...(!isNative && {

@@ -149,7 +149,11 @@ export async function checkAsset(
     supply: formatAmount(value.supply, value.decimals),
     supply_max: formatAmount(value.supply_max, value.decimals),
   };
-  const proven = { ...value, ...amounts };
+  // The asset's entry keeps its first issuer. A node of an earlier release sends no such proof.
+  const { header, controls_proof: proof } = answer;
+  const later = proof === undefined ? undefined
+    : (await provenEntry(chain, 'asset_controls', { asset: id }, { header, proof }, options)).value;
+  const proven = { ...value, ...amounts, issuer: later?.issuer ?? value.issuer };
   checkEqual('symbol', symbolIn(labelOf(answer), String(value.symbol)), value.symbol);
   for (const name of ['decimals', 'issuer', 'supply'] as const) {
     checkEqual(name, answer[name], proven[name]);

@@ -101,6 +101,7 @@ export const t = catalogue({
   // Transactions
   allKinds: ['All kinds', '全部类型'],
   noTransactions: ['No transactions', '暂无交易'],
+  signer: ['Signed by the key', '签名密钥'],
   from: ['From', '发送方'],
   to: ['To', '接收方'],
   amount: ['Amount', '金额'],

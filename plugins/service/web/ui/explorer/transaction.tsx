@@ -105,12 +105,13 @@ function Details({ chain, found, prefix }: ChainProps & { found: Found; prefix: 
       </Card>
     );
   }
-  const { action, sender, nonce, validUntil, requestId, gasLimit, fee } = decoded;
+  const { action, sender, signer, nonce, validUntil, requestId, gasLimit, fee } = decoded;
   return (
     <Card title={actionTitle(action)} actions={<ProofMark chain={chain} verdict={verdict} />}>
       <Facts items={[
         receipt && [t('result'), <ResultBadge code={receipt.code} />],
         [t('from'), <Address value={sender} full />],
+        !!signer && [t('signer'), <Address value={signer} full />],
       ]} />
       <ActionView chain={chain} action={action} prefix={prefix} />
       <Facts items={[

@@ -128,6 +128,26 @@ export async function confirm(page: Page, sentence: string, result = 'Final in b
   await press(dialog, 'Done');
 }
 
+/** Fills in the view Send, and opens the review. */
+export async function reviewPayment(page: Page, to: string, amount: string): Promise<void> {
+  await page.getByLabel('Recipient').fill(to);
+  await page.getByLabel('Amount').fill(amount);
+  await press(page, 'Review');
+}
+
+/** Adds the account with this address, and the key of the account `holder`. */
+export async function useKeyFor(page: Page, holder: string, address: string, name: string) {
+  const dialog = page.getByRole('dialog');
+  await go(page, 'Accounts');
+  await press(page.getByRole('row').filter({ hasText: holder }), 'Manage');
+  await dialog.getByText('Use this key for another account').click();
+  await dialog.getByLabel('Address of that account').fill(address);
+  await dialog.getByLabel('What to call it').fill(name);
+  await look(page, 'use-key');
+  await press(dialog, 'Add');
+  await dialog.waitFor({ state: 'detached' });
+}
+
 /** Speaks the protocol by hand, so that it can also send what WalletLink never would. */
 export function ask(page: Page, origin: string, request: unknown) {
   return page.evaluate(

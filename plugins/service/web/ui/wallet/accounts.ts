@@ -5,14 +5,22 @@ import {
   fromHex,
   InputError,
   Key,
+  MultisigAccount,
   parseAddress,
+  PASSKEY_SCHEME,
+  senderOf,
+  senderOfKey,
   toHex,
+  type Sender,
   type Signer,
 } from '@vtchain/client';
 import { keyFromWords } from '@vtchain/client/recovery';
 import { client } from '../common/index.js';
+import type { Passkey } from './passkey.js';
 import { t } from './strings.js';
-import { contents, update, type Account, type Contents, type KeyAccount } from './vault.js';
+import {
+  contents, update, type Account, type Contents, type KeyAccount, type SoleAccount,
+} from './vault.js';
 
 const ACCOUNTS_MAX = 100;
 /** Restoring stops after so many unused accounts in a row. */
@@ -34,6 +42,22 @@ export function currentAccount({ accounts, current }: Contents): Account {
 
 export function keyAccounts({ accounts }: Contents): KeyAccount[] {
   return accounts.filter((account) => account.kind === 'key');
+}
+
+export function signsAlone(account: Account): account is SoleAccount {
+  return account.kind === 'key' || account.kind === 'passkey';
+}
+
+/** The account's keys as a sender of their own. Its address differs if they have taken over. */
+export function keysOf(account: Exclude<Account, { kind: 'watch' }>): Sender {
+  if (account.kind === 'multisig') return new MultisigAccount(account.policy).sender;
+  if (account.kind === 'key') return senderOf(signerOf(account));
+  return senderOfKey(PASSKEY_SCHEME, fromHex(account.publicKey));
+}
+
+export function passkeyAccount(name: string, passkey: Passkey): Account {
+  const { address } = senderOfKey(PASSKEY_SCHEME, fromHex(passkey.publicKey));
+  return { kind: 'passkey', name, address, ...passkey };
 }
 
 export function nameOf({ accounts, contacts }: Contents, address: string): string | undefined {
@@ -102,7 +126,10 @@ export function secretOf(address: string): Uint8Array {
   return fromHex(account.secret);
 }
 
-/** The signer holds no secret, so work that goes on in the background keeps none alive. */
+/**
+ * Signs as the key's own address. The signer holds no secret, so work that goes on in the
+ * background keeps none alive.
+ */
 export function signerOf({ address, scheme, publicKey }: KeyAccount): Signer {
   const sign = (hash: Uint8Array) => new Key(secretOf(address), scheme).sign(hash);
   return { scheme, publicKey: fromHex(publicKey), sign };

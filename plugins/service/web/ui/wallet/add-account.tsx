@@ -1,13 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // The ways to add an account.
-import { MultisigAccount, type Scheme } from '@vtchain/client';
+import { InputError, MultisigAccount, type Scheme } from '@vtchain/client';
 import { useState } from 'preact/hooks';
-import { Checkbox, Dialog, Field } from '../common/index.js';
-import { addAccount, keyAccount, keyAccounts, nextIndex, wordsAccount } from './accounts.js';
+import { Checkbox, Dialog, Field, Notice, useQuery } from '../common/index.js';
+import {
+  addAccount, keyAccount, keyAccounts, nextIndex, passkeyAccount, wordsAccount,
+} from './accounts.js';
+import { loadChains } from './chains.js';
 import { fold, readAddress, readKeyFile, readText, stemOf } from './input.js';
 import { FileField, NameField, TaskForm, useFields } from './parts.js';
+import { acceptsPasskeys, createPasskey, findPasskey, passkeyObstacle } from './passkey.js';
 import { t } from './strings.js';
 import { useContents, type Account, type Contents } from './vault.js';
+
+const WAYS = [
+  'words', 'keyFile', 'passkey', 'oldPasskey', 'watch', 'multisig', 'multisigFile',
+] as const;
 
 type Typed = Record<
   'way' | 'name' | 'password' | 'address' | 'keys' | 'threshold' | 'scheme',
@@ -37,6 +45,21 @@ function readMultisig(wallet: Contents, typed: Typed, all: boolean): MultisigAcc
   });
 }
 
+/** Says why a new passkey would be useless here, if it would be. */
+async function obstacleToNewPasskey(): Promise<string | undefined> {
+  if (passkeyObstacle()) return passkeyObstacle();
+  const answers = await Promise.all((await loadChains()).map(acceptsPasskeys));
+  return answers.includes(true) ? undefined : t('passkeyNoChain');
+}
+
+function PasskeyAdvice({ isNew }: { isNew: boolean }) {
+  const obstacle =
+    useQuery(async () => (isNew ? obstacleToNewPasskey() : passkeyObstacle()), [isNew]);
+  if (obstacle.data) return <Notice tone="warning">{obstacle.data}</Notice>;
+  const host = location.hostname;
+  return <Notice>{t(isNew ? 'passkeyDomain' : 'oldPasskeyHelp', { host })}</Notice>;
+}
+
 async function makeAccount(
   wallet: Contents,
   typed: Typed,
@@ -50,6 +73,13 @@ async function makeAccount(
       return wordsAccount(wallet.words!, nextIndex(wallet), typed.name.trim());
     case 'keyFile':
       return keyAccount(fileName, await readKeyFile(file, typed.password));
+    case 'passkey': {
+      const obstacle = await obstacleToNewPasskey();
+      if (obstacle) throw new InputError(obstacle);
+      return passkeyAccount(name, await createPasskey(name));
+    }
+    case 'oldPasskey':
+      return passkeyAccount(name, await findPasskey());
     case 'watch':
       return { kind: 'watch', name, address: readAddress(typed.address) };
     case 'multisig':
@@ -61,9 +91,7 @@ async function makeAccount(
 
 export function AddAccountDialog({ onClose }: { onClose: () => void }) {
   const wallet = useContents();
-  const ways = (['words', 'keyFile', 'watch', 'multisig', 'multisigFile'] as const).filter(
-    (way) => way !== 'words' || wallet.words,
-  );
+  const ways = WAYS.filter((way) => way !== 'words' || wallet.words);
   const [typed, bind] = useFields<keyof Typed>({
     way: ways[0]!,
     name: '',
@@ -105,6 +133,7 @@ export function AddAccountDialog({ onClose }: { onClose: () => void }) {
             {...bind('password')}
           />
         )}
+        {/passkey/i.test(typed.way) && <PasskeyAdvice isNew={typed.way === 'passkey'} />}
         {typed.way === 'watch' && (
           <Field label={t('address')} required maxLength={200} {...bind('address')} />
         )}

@@ -72,7 +72,7 @@ async function addFiles(files: File[]): Promise<void> {
 
 function Signers({ collection, canSign }: { collection: Collection; canSign: boolean }) {
   const { account: { policy }, id } = collection;
-  const own = keyAccounts(useContents()).map(({ address }) => address);
+  const own = keyAccounts(useContents()).filter(({ scheme }) => scheme === policy.scheme);
   const rows = policy.keys.map((key) => ({
     key,
     address: addressOf(schemeCodes[policy.scheme], fromHex(key)),
@@ -90,8 +90,9 @@ function Signers({ collection, canSign }: { collection: Collection; canSign: boo
     ) : (
       <Badge tone={given ? 'info' : 'neutral'}>{t(given ? 'firstRoundDone' : 'waiting')}</Badge>
     );
-  const buttons = ({ key, address, given }: (typeof rows)[0]) => {
-    const step = own.includes(address) && canSign ? collection.nextStep(key) : undefined;
+  const buttons = ({ key, given }: (typeof rows)[0]) => {
+    const holder = own.find(({ publicKey }) => publicKey === key);
+    const step = holder && canSign ? collection.nextStep(key) : undefined;
     const name = `${id.slice(0, 8)}-${key.slice(0, 8)}.${given?.what}`;
     if (!given && !step) return null;
     return (
@@ -102,7 +103,7 @@ function Signers({ collection, canSign }: { collection: Collection; canSign: boo
           </Button>
         )}
         {step && (
-          <Button variant="primary" onClick={() => signing.run(address)}>
+          <Button variant="primary" onClick={() => signing.run(holder!.address)}>
             {t(step === 'nonce' ? 'firstRound' : 'sign')}
           </Button>
         )}

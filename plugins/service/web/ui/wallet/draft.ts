@@ -4,9 +4,8 @@ import {
   decodeTransaction,
   fromHex,
   InputError,
-  MultisigAccount,
   randomRequest,
-  senderOf,
+  senderFor,
   type DecodedTransaction,
   type Envelope,
   type RequestEnvelope,
@@ -17,12 +16,13 @@ import { isMetered, salted } from '@vtchain/client/salt';
 import { encodeUnsigned, withSignature } from '@vtchain/client/transaction';
 import { client, decodeAction, type AnyAction } from '../common/index.js';
 import type { LinkTransaction } from '../common/wallet-link.js';
-import { signerOf } from './accounts.js';
+import { keysOf, signerOf } from './accounts.js';
 import { prefixOf, unlessRefused, type Chain } from './chains.js';
 import { isTrade } from './gateway/flows.js';
+import { acceptsPasskeys, signWithPasskey } from './passkey.js';
 import { simulate } from './simulate.js';
 import { t } from './strings.js';
-import type { Account, KeyAccount } from './vault.js';
+import type { Account, SoleAccount } from './vault.js';
 
 /** As in the CLI: enough for eight more orders in each of two books that move meanwhile. */
 const SPARE_TRADE_GAS = 8 * 2 * 60_000;
@@ -81,8 +81,10 @@ export async function prepare(
     node.call('account.get', { address: account.address, count: 1 }),
   ]);
   if (state.next_nonce === null) throw new InputError(t('catchingUp'));
-  const sender =
-    senderOf(account.kind === 'multisig' ? new MultisigAccount(account.policy) : signerOf(account));
+  if (account.kind === 'passkey' && !(await acceptsPasskeys(chain))) {
+    throw new InputError(t('passkeyChain', { chain: chain.name }));
+  }
+  const sender = senderFor(account.address, keysOf(account));
   const rules = Number(status.rules);
   const expiresMs = isSentAtOnce && rules >= REQUEST_ID_RULES && (await node.time()) + LIFETIME_MS;
   const height = Number(state.height);
@@ -129,7 +131,10 @@ export function actionsOf(chain: Chain, { action }: DecodedTransaction): AnyActi
       );
 }
 
-export async function sign(draft: Draft, account: KeyAccount): Promise<SignedTransaction> {
+export async function sign(draft: Draft, account: SoleAccount): Promise<SignedTransaction> {
   const { id } = draft.decoded;
-  return { id, raw: withSignature(draft.bytes, await signerOf(account).sign(fromHex(id))) };
+  const signature = account.kind === 'passkey'
+    ? signWithPasskey(account, fromHex(id))
+    : signerOf(account).sign(fromHex(id));
+  return { id, raw: withSignature(draft.bytes, await signature) };
 }

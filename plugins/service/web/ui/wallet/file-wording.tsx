@@ -10,7 +10,7 @@ import { ownReaderKey } from './private-files.js';
 import { t } from './strings.js';
 import { contents } from './vault.js';
 
-interface Wording {
+export interface Wording {
   sentence: ComponentChildren;
   facts: (Fact | false)[];
 }

@@ -20,6 +20,7 @@ import { InvoiceHint, PayInvoiceView } from './gateway/pay-invoice.js';
 import { GatewayView } from './gateway/view.js';
 import { GovernanceView } from './governance.js';
 import { HistoryView } from './history.js';
+import { KeysView, RecoveryWarnings } from './keys.js';
 import { asked, isLinked } from './link.js';
 import { Overview } from './overview.js';
 import type { ViewProps } from './parts.js';
@@ -44,6 +45,7 @@ const VIEWS = {
   staking: StakingView,
   governance: GovernanceView,
   cosign: CosignView,
+  keys: KeysView,
   contacts: ContactsView,
   accounts: SettingsView,
 } satisfies Record<string, FunctionComponent<ViewProps>>;
@@ -89,6 +91,7 @@ function Unlocked({ wallet }: { wallet: Contents }) {
   }
   return (
     <Frame name={t('wallet')} nav={nav} tools={<Tools wallet={wallet} />} withToken>
+      <RecoveryWarnings chains={chains.data ?? []} />
       <PendingList chains={chains.data ?? []} />
       {/* Keys can be backed up without a node. */}
       {name === 'accounts' || name === 'contacts' ? (

@@ -6,6 +6,7 @@ import {
   Address,
   Amount,
   Badge,
+  BalanceControls,
   Button,
   Card,
   ErrorNotice,
@@ -37,6 +38,7 @@ export function useBalances(chain: Chain, address: string) {
 export function AccountKind({ account }: { account: Account }) {
   if (account.kind === 'key')
     return <Badge>{t(account.index === undefined ? 'imported' : 'fromWords')}</Badge>;
+  if (account.kind === 'passkey') return <Badge>{t('passkey')}</Badge>;
   if (account.kind === 'watch') return <Badge tone="warning">{t('watch')}</Badge>;
   const { threshold, keys } = account.policy;
   return <Badge tone="info">{t('someOf', { threshold, count: keys.length })}</Badge>;
@@ -75,6 +77,7 @@ function Holdings({ chain, account, exit }: { chain: Chain; account: Account; ex
                       {kindOf(asset)}
                       <AssetId chain={chain} asset={asset} />
                     </span>
+                    <BalanceControls {...named} />
                   </span>
                   <span class="sums">
                     <Amount value={amount} />

@@ -28,7 +28,8 @@ export function findFile(chain: Chain, id: string): Promise<HostedFile> {
 }
 
 export function readFile(chain: Chain, account: KeyAccount, file: HostedFile) {
-  return filesOf(chain).read(file, keyOf(account)).catch(explainFileError);
+  const options = { account: account.address };
+  return filesOf(chain).read(file, keyOf(account), options).catch(explainFileError);
 }
 
 export function ownReaderKey(account: KeyAccount): string {
@@ -40,7 +41,8 @@ async function actionOf(chain: Chain, account: KeyAccount, what: KeyedAction): P
     return { kind: 'reader_key', payload: { key: ownReaderKey(account) } };
   }
   const file = await findFile(chain, what.file);
-  return filesOf(chain).grant(file, keyOf(account), what.reader).catch(explainFileError);
+  const options = { account: account.address };
+  return filesOf(chain).grant(file, keyOf(account), what.reader, options).catch(explainFileError);
 }
 
 /** Builds the transaction of a request that needs the reader identity, and its review. */

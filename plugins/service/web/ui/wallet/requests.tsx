@@ -17,7 +17,7 @@ import {
   type Parent,
 } from '../common/index.js';
 import type { LinkRequest, ReadRequest } from '../common/wallet-link.js';
-import { canonical, keyAccounts } from './accounts.js';
+import { canonical, signsAlone } from './accounts.js';
 import { pagesOrigin, type Chain } from './chains.js';
 import { recordHandedOver } from './delivery.js';
 import { sign } from './draft.js';
@@ -28,7 +28,7 @@ import { findFile, loadKeyedReview, readFile } from './private-files.js';
 import { loadReview } from './review.js';
 import { t } from './strings.js';
 import { Summary } from './summary.js';
-import { useContents, type KeyAccount } from './vault.js';
+import { useContents, type KeyAccount, type SoleAccount } from './vault.js';
 
 /** A click that was meant for something else must not answer a request that has just appeared. */
 const ARMING_MS = 500;
@@ -89,7 +89,7 @@ function Decision(props: Parent & { which: Asked; onApprove?: () => Promise<void
 interface SignProps {
   which: Asked;
   request: Exclude<LinkRequest, { method: 'account' | 'read' }>;
-  account: KeyAccount;
+  account: SoleAccount;
   chain: Chain;
   chains: Chain[];
 }
@@ -99,7 +99,7 @@ function SignRequest({ which, request, account, chain, chains }: SignProps) {
     () =>
       request.method === 'sign'
         ? loadReview(chain, account, request.transactions)
-        : loadKeyedReview(chain, account, request),
+        : loadKeyedReview(chain, account as KeyAccount, request),
     [account.address],
   );
   const hasGasLimits = request.method === 'sign' && request.transactions.every((tx) => tx.gasLimit);
@@ -107,7 +107,9 @@ function SignRequest({ which, request, account, chain, chains }: SignProps) {
   // With a gas limit of its own, a developer may want the failure and its trace on the chain.
   const canSign = data && (!willFail || hasGasLimits);
   const approve = async () => {
-    const signed = await Promise.all(data!.drafts.map((draft) => sign(draft, account)));
+    // A browser shows one passkey prompt at a time.
+    const signed = [];
+    for (const draft of data!.drafts) signed.push(await sign(draft, account));
     await recordHandedOver(chain, signed, data!.effects, which.origin);
     answer(which, signed);
   };
@@ -127,7 +129,7 @@ function SignRequest({ which, request, account, chain, chains }: SignProps) {
   );
 }
 
-type ReadProps = Omit<SignProps, 'request' | 'chains'> & { request: ReadRequest };
+type ReadProps = Pick<SignProps, 'which' | 'chain'> & { request: ReadRequest; account: KeyAccount };
 
 function FileRequest({ which, request, account, chain }: ReadProps) {
   const { data: file, error } = useQuery(() => findFile(chain, request.file), []);
@@ -156,7 +158,10 @@ function Request({ which, chains }: { which: Asked; chains: Chain[] }) {
   const wallet = useContents();
   const wanted =
     request.method !== 'account' && request.account ? canonical(request.account) : undefined;
-  const choices = keyAccounts(wallet).filter(({ address }) => !wanted || address === wanted);
+  // A reader identity comes from a secret key, which a passkey never reveals.
+  const needsSecret = request.method !== 'account' && request.method !== 'sign';
+  const choices = wallet.accounts.filter(signsAlone).filter(({ kind, address }) =>
+    (!wanted || address === wanted) && (kind === 'key' || !needsSecret));
   const [chosen, choose] = useState(wallet.current);
   const account = choices.find(({ address }) => address === chosen) ?? choices[0];
   const chain = chains.find(({ name }) => request.method !== 'account' && name === request.chain);
@@ -199,7 +204,7 @@ function Request({ which, chains }: { which: Asked; chains: Chain[] }) {
     <>
       {choices.length > 1 && choice}
       {request.method === 'read' ? (
-        <FileRequest {...{ which, request, account, chain }} />
+        <FileRequest {...{ which, request, chain }} account={account as KeyAccount} />
       ) : (
         <SignRequest {...{ which, request, account, chain, chains }} />
       )}

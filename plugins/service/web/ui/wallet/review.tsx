@@ -5,6 +5,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { Button, Dialog, href, Loading, navigate, useQuery } from '../common/index.js';
 import { encodeAction, type LinkTransaction } from '../common/wallet-link.js';
+import { signsAlone } from './accounts.js';
 import type { Chain } from './chains.js';
 import { startCosigning } from './cosign-session.js';
 import { checkPending, send } from './delivery.js';
@@ -67,7 +68,7 @@ export function ReviewDialog({
   onClose,
 }: ReviewProps) {
   // Several signers may take days, so their transaction does not expire.
-  const isKey = account.kind === 'key';
+  const isKey = signsAlone(account);
   const review = useQuery(() => loadReview(chain, account, [encodeAction(action)], isKey), []);
   // The review is built again when the node comes back, but what was signed must stay.
   const signed = useRef<typeof review.data>();
@@ -95,11 +96,17 @@ export function ReviewDialog({
   }
   const proceed = () => {
     const draft = data!.drafts[0]!;
-    if (account.kind === 'key') {
+    if (signsAlone(account)) {
+      const earlier = signed.current;
       signed.current = data;
-      return sending.run(async () =>
-        send(chain, await sign(draft, account), data!.effects, draft.height),
-      );
+      return sending.run(async () => {
+        const transaction = await sign(draft, account).catch((error) => {
+          // The user may decline a passkey's prompt, and the review must then renew itself again.
+          signed.current = earlier;
+          throw error;
+        });
+        return send(chain, transaction, data!.effects, draft.height);
+      });
     }
     startCosigning(new MultisigAccount(account.policy), draft.bytes);
     navigate(href(['cosign']));

@@ -18,11 +18,13 @@ import {
   Table,
   UserText,
 } from '../common/index.js';
-import { secretOf } from './accounts.js';
+import { addAccount, keysOf, secretOf, signsAlone } from './accounts.js';
 import { AddAccountDialog } from './add-account.js';
-import { readNewPassword } from './input.js';
+import type { Spender } from './draft.js';
+import { readAddress, readNewPassword } from './input.js';
 import { AccountKind } from './overview.js';
 import {
+  NAME_MAX,
   NameField,
   NewPasswordFields,
   PasswordField,
@@ -66,6 +68,25 @@ function ExportKey({ account }: { account: KeyAccount }) {
   );
 }
 
+/** Adds an account with the same keys and another address. */
+function UseForAccount({ account, onClose }: DialogProps & { account: Spender }) {
+  const [{ name, address }, bind] = useFields({ name: '', address: '' });
+  const add = () => {
+    addAccount({ ...account, name: name.trim() || account.name, address: readAddress(address) });
+    onClose();
+  };
+  return (
+    <details>
+      <summary>{t('useForAccount')}</summary>
+      <TaskForm submit={t('add')} onSubmit={add}>
+        <p class="muted small">{t('useForAccountHelp')}</p>
+        <Field label={t('otherAddress')} required maxLength={200} {...bind('address')} />
+        <Field label={t('otherName')} maxLength={NAME_MAX} {...bind('name')} />
+      </TaskForm>
+    </details>
+  );
+}
+
 function RemoveAccount({ account, onClose }: DialogProps & { account: Account }) {
   const needsCopy = account.kind === 'key' && account.index === undefined;
   const [isSure, setSure] = useState(false);
@@ -99,6 +120,7 @@ function AccountDialog({ account, onClose }: DialogProps & { account: Account })
     onClose();
   };
   const policy = account.kind === 'multisig' ? account.policy : undefined;
+  const keyAddress = account.kind === 'watch' ? account.address : keysOf(account).address;
   const savePolicy = () =>
     saveFile(`${account.name}.account`, new MultisigAccount(policy!).export());
   return (
@@ -117,7 +139,9 @@ function AccountDialog({ account, onClose }: DialogProps & { account: Account })
         <Facts
           items={[
             [t('address'), <Address value={account.address} full />],
-            account.kind === 'key' && [t('publicKey'), <Hash value={account.publicKey} full />],
+            keyAddress !== account.address &&
+              [t('keyAddress'), <Address value={keyAddress} full />],
+            signsAlone(account) && [t('publicKey'), <Hash value={account.publicKey} full />],
             account.kind === 'key' &&
               account.index !== undefined && [
                 t('path'),
@@ -135,6 +159,7 @@ function AccountDialog({ account, onClose }: DialogProps & { account: Account })
         />
       </TaskForm>
       {account.kind === 'key' && <ExportKey account={account} />}
+      {account.kind !== 'watch' && <UseForAccount account={account} onClose={onClose} />}
       <RemoveAccount account={account} onClose={onClose} />
     </Dialog>
   );

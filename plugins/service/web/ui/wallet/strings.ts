@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import { catalogue } from '../common/index.js';
+import { keyStrings } from './key-strings.js';
 
 export const t = catalogue({
+  ...keyStrings,
   // Navigation and words that many views use
   wallet: ['Wallet', '钱包'],
   overview: ['Overview', '总览'],
@@ -125,6 +127,9 @@ export const t = catalogue({
   watchType: ['Watch an address', '观察某个地址'],
   multisigType: ['Set up a multi-signature account', '创建多签账户'],
   multisigFileType: ['Import a multi-signature account file', '导入多签账户文件'],
+  passkeyType: ['Create a passkey', '创建通行密钥'],
+  oldPasskeyType: ['Use a passkey that I already have', '使用已有的通行密钥'],
+  passkey: ['Passkey', '通行密钥'],
   fromWords: ['Recovery words', '助记词'],
   imported: ['Key file', '密钥文件'],
   watch: ['Watch-only', '仅观察'],
@@ -139,6 +144,14 @@ export const t = catalogue({
   publicKey: ['Public key', '公钥'],
   path: ['Derivation path', '派生路径'],
   removeAccount: ['Remove the account', '移除账户'],
+  useForAccount: ['Use this key for another account', '将此密钥用于其他账户'],
+  useForAccountHelp: [
+    "Do this if the key replaces that account's key, or is one of its limited keys.",
+    '如果此密钥取代该账户原有的密钥，或是其受限密钥，请使用此功能。',
+  ],
+  otherAddress: ['Address of that account', '该账户的地址'],
+  otherName: ['What to call it', '该账户的称呼'],
+  keyAddress: ['Address of the key', '密钥地址'],
   removeHelp: ['Its funds stay on the chains.', '其资产仍保留在链上。'],
   removeSure: ['I have a copy of its key file', '我已备份其密钥文件'],
   lastAccount: ['This is the last account. Erase the wallet instead.', '这是最后一个账户，请改为清除钱包。'],

@@ -28,6 +28,7 @@ import { fileWording } from './file-wording.js';
 import { isTrade } from './gateway/flows.js';
 import { OwnOrdersWarning } from './gateway/quote.js';
 import { wordingOf } from './gateway/wording.js';
+import { keyWording } from './key-wording.js';
 import { AssetId, fill, Money, Party } from './parts.js';
 import { PendingWarning } from './pending.js';
 import { Arguments, sentenceOf } from './sentence.js';
@@ -109,7 +110,8 @@ function factsOf(chain: Chain, action: AnyAction, effects?: Effects): (Fact | fa
 /** One action: a sentence and its facts or, for the rarer kinds, its title and every field. */
 export function ActionSummary(props: Place & { action: AnyAction; effects?: Effects }) {
   const { chain, action, effects } = props;
-  const wording = wordingOf(chain, action, effects) ?? fileWording(chain, action, effects?.sender);
+  const wording = wordingOf(chain, action, effects) ??
+    fileWording(chain, action, effects?.sender) ?? keyWording(chain, action);
   const sentence = wording?.sentence ?? sentenceOf(props);
   return (
     <div class="action">

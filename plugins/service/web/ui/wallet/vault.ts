@@ -6,6 +6,7 @@ import { randomBytes } from '@noble/hashes/utils.js';
 import { fromHex, InputError, toHex, type MultisigPolicy, type Scheme } from '@vtchain/client';
 import { utf8 } from '@vtchain/client/bytes';
 import { Store, useStore } from '../common/index.js';
+import type { Passkey } from './passkey.js';
 import { t } from './strings.js';
 
 const ENTRY = 'vtchain.wallet';
@@ -18,6 +19,7 @@ export interface Contact {
   address: string;
 }
 
+/** If the account's key was replaced, `address` is not the address of `publicKey`. */
 export interface KeyAccount extends Contact {
   kind: 'key';
   scheme: Scheme;
@@ -27,8 +29,15 @@ export interface KeyAccount extends Contact {
   index?: number;
 }
 
+export interface PasskeyAccount extends Contact, Passkey {
+  kind: 'passkey';
+}
+
+/** An account for which this wallet signs alone. */
+export type SoleAccount = KeyAccount | PasskeyAccount;
+
 export type Account =
-  | KeyAccount
+  | SoleAccount
   | (Contact & { kind: 'watch' })
   | (Contact & { kind: 'multisig'; policy: MultisigPolicy });
 

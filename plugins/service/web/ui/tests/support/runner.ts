@@ -20,7 +20,7 @@ function launch() {
   return chromium.launch({
     executablePath: process.env.VT_CHROMIUM,
     args: ['--disable-gpu', '--no-proxy-server',
-      '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
+      '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost'],
   });
 }
 
@@ -29,6 +29,7 @@ export async function runTests(): Promise<number> {
   const chosen = tests.filter(({ name }) => new RegExp(process.env.VT_ONLY ?? '').test(name));
   const network = await Network.start([
     ...process.env.VT_SETTLEMENT ? ['--settlement'] : [],
+    ...process.env.VT_PASSKEY_PAYMENTS ? ['--localhost'] : [],
     ...process.env.VT_APP ? ['--app', process.env.VT_APP] : [],
   ]);
   const failures: string[] = [];

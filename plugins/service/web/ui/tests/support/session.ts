@@ -20,7 +20,7 @@ export interface Session {
 
 function isLocal(url: string): boolean {
   const { protocol, hostname } = new URL(url);
-  return !/^(http|ws)s?:$/.test(protocol) || hostname === '127.0.0.1';
+  return !/^(http|ws)s?:$/.test(protocol) || ['127.0.0.1', 'localhost'].includes(hostname);
 }
 
 /** Runs one test, and throws if it fails or if any of its pages misbehaves. */

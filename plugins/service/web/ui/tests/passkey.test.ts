@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+// Passkeys in Chromium's virtual authenticator.
+import assert from 'node:assert/strict';
+import type { Page } from 'playwright-core';
+import { test, until, type Network } from './support/index.js';
+import {
+  addAccount, confirm, fundedKey, go, look, openWallet, press, reviewPayment, useKeyFor,
+} from './wallet.js';
+
+const PAYMENTS = Number(process.env.VT_PASSKEY_PAYMENTS ?? 0);
+
+/** Returns the switch that makes the user pass or fail the authenticator's verification. */
+async function addAuthenticator(page: Page) {
+  const debug = await page.context().newCDPSession(page);
+  await debug.send('WebAuthn.enable');
+  const { authenticatorId } = await debug.send('WebAuthn.addVirtualAuthenticator', {
+    options: {
+      protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true,
+      isUserVerified: true,
+    },
+  });
+  return (isUserVerified: boolean) =>
+    debug.send('WebAuthn.setUserVerified', { authenticatorId, isUserVerified });
+}
+
+async function expectObstacle(page: Page, text: string): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  await go(page, 'Accounts');
+  await press(page, 'Add an account');
+  await dialog.getByLabel('Type').selectOption('passkey');
+  await press(dialog, 'Add');
+  await dialog.getByRole('alert').getByText(text).waitFor();
+  await look(page, 'no-passkey');
+  await page.keyboard.press('Escape');
+}
+
+async function allowPasskeys(network: Network): Promise<void> {
+  const listed = async () => (await network.client().call('chain.params', {})).parameters
+    .find(({ name }) => name === 'chain.signatures')!.value;
+  await network.cli('chain', 'set', 'main', `chain.signatures=${await listed()}, passkey`,
+    '--at', '+100', '--key', 'alice');
+  await until('the chain has passkeys', async () => (await listed()).includes('passkey'));
+}
+
+async function shownAddress(page: Page): Promise<string> {
+  await go(page, 'Overview');
+  return /vt1\w{40}/.exec(await page.locator('.hero').innerText())![0];
+}
+
+if (PAYMENTS === 0) {
+  test('passkey: the wallet says that an IP address cannot have one', async (session) => {
+    await openWallet(session);
+    await expectObstacle(session.page, '127.0.0.1 is an IP address');
+  });
+} else {
+  test('passkey: it pays, is found again, and takes over an account', async (session) => {
+    const { network, page } = session;
+    const [node, dialog] = [network.client(), page.getByRole('dialog')];
+    const setVerified = await addAuthenticator(page);
+    const nothing = async () => undefined;
+    await openWallet(session);
+    await expectObstacle(page, 'No chain of this node accepts passkeys');
+    await allowPasskeys(network);
+    await addAccount(page, 'passkey', 'Phone', async () => {
+      await dialog.getByText('A passkey works only on localhost').waitFor();
+      await look(page, 'new-passkey');
+    });
+    const phone = await shownAddress(page);
+    await network.cli('tx', 'send', phone, '1000', '--key', 'alice');
+    const shop = await fundedKey(network, 'shop', '1');
+    const before = Number(await node.balance(shop));
+
+    await go(page, 'Send');
+    await reviewPayment(page, shop, '1');
+    await setVerified(false);
+    await press(dialog, 'Sign and send');
+    await dialog.getByText('The passkey did not answer').waitFor();
+    await setVerified(true);
+    await confirm(page, 'Pay 1 BVC');
+    for (let paid = 1; paid < PAYMENTS; paid++) {
+      await reviewPayment(page, shop, '1');
+      await confirm(page, 'Pay 1 BVC');
+    }
+    // The main chain burns 0.001 % of a payment.
+    await until('the shop has every payment, once', async () =>
+      Math.abs(Number(await node.balance(shop)) - before - PAYMENTS * 0.99999) < 1e-6);
+    console.log(`  ${PAYMENTS} passkey payments of ${PAYMENTS} succeeded`);
+
+    await page.getByLabel('Chain', { exact: true }).selectOption('trade');
+    await reviewPayment(page, shop, '1');
+    await dialog.getByText('The chain trade does not accept passkeys').waitFor();
+
+    // A browser that has lost its storage still has the passkey.
+    await page.evaluate(() => localStorage.clear());
+    await page.goto('about:blank');
+    await openWallet(session);
+    await addAccount(page, 'oldPasskey', 'Found', nothing);
+    assert.equal(await shownAddress(page), phone);
+
+    await network.cli('account', 'rotate', '--to', phone, '--key', network.keyFile('shop'));
+    await useKeyFor(page, 'Found', shop, 'Shop');
+    await go(page, 'Keys');
+    await press(page, 'Take over the account');
+    await confirm(page, 'Take over this account');
+    await page.getByText('Prepare for a lost key').waitFor();
+    await look(page, 'passkey-keys');
+    await until('the passkey owns the account', async () =>
+      (await node.call('account.keys', { address: shop })).key === phone);
+  });
+}

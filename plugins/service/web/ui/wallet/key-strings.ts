@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+// The part of strings.ts about passkeys, replaced keys and guardians.
+export const keyStrings = {
+  // Passkeys
+  passkeyDomain: [
+    'A passkey works only on {host}, and recovery words do not restore it. Name guardians or ' +
+      'a second key under Keys, or the account is lost with the passkey or the domain.',
+    '通行密钥只能在 {host} 上使用，且无法用助记词恢复。请在“密钥”页指定监护人或第二把密钥，否则一旦丢失通行密钥或该域名，账户也将丢失。',
+  ],
+  oldPasskeyHelp: [
+    'Choose a passkey of {host}. The browser asks for it twice, and nothing is sent.',
+    '请选择 {host} 的通行密钥。浏览器会请求两次，不会发送任何内容。',
+  ],
+  passkeyAddress: [
+    'Passkeys need a domain name, and {host} is an IP address. The operator must set ' +
+      'wallet_origin to a domain or to localhost; vtchain dev has --localhost.',
+    '通行密钥需要域名，而 {host} 是 IP 地址。运营方须将 wallet_origin 设为域名或 localhost；vtchain dev 可使用 --localhost。',
+  ],
+  passkeyInsecure: ['Passkeys need a page that is served over HTTPS.', '通行密钥要求页面通过 HTTPS 提供。'],
+  passkeyBrowser: ['This browser has no passkeys. Use another one.', '此浏览器不支持通行密钥，请换用其他浏览器。'],
+  passkeyNoChain: [
+    'No chain of this node accepts passkeys. Its governors can add passkey to chain.signatures.',
+    '此节点上没有接受通行密钥的链。链的治理者可将 passkey 加入 chain.signatures。',
+  ],
+  passkeyChain: [
+    'The chain {chain} does not accept passkeys. Its governors can add passkey to ' +
+      'chain.signatures.',
+    '链 {chain} 不接受通行密钥。其治理者可将 passkey 加入 chain.signatures。',
+  ],
+  passkeyRefused: [
+    'The passkey did not answer. You may have cancelled, or this device may not have it. Try ' +
+      'again.',
+    '通行密钥没有响应。可能是您已取消，或此设备上没有该密钥。请重试。',
+  ],
+  passkeyFailed: ['The browser could not use a passkey: {reason}', '浏览器无法使用通行密钥：{reason}'],
+  passkeyTooLong: [
+    'The signature has more than the 1,024 bytes that a chain accepts. Use another browser or ' +
+      'device.',
+    '签名超过了链所接受的 1,024 字节。请换用其他浏览器或设备。',
+  ],
+
+  // The view Keys
+  keys: ['Keys', '密钥'],
+  keysHelp: ["Each chain has its own record of an account's keys.", '每条链各自记录账户的密钥。'],
+  noKeyRules: [
+    'Keys cannot be replaced on {chain}. That needs rule version 3 and a full node.',
+    '无法在 {chain} 上更换密钥。此功能需要第 3 版规则和全节点。',
+  ],
+  currentKey: ['Key', '当前密钥'],
+  offeredTo: ['Offered to', '待接管的密钥'],
+  limitedKeys: ['Limited keys', '受限密钥'],
+  guardians: ['Guardians', '监护人'],
+  noGuardians: ['None', '无'],
+  guardiansHelp: [
+    'One address or name on each line. A second key of your own can be one. An empty list ' +
+      'removes them.',
+    '每行一个地址或名称，也可以是您自己的第二把密钥。留空则移除所有监护人。',
+  ],
+  setGuardians: ['Prepare for a lost key', '防范密钥丢失'],
+  reviewGuardians: ['Review the guardians', '核对监护人'],
+  approvalsNeeded: ['Approvals needed', '所需批准数'],
+  objectionTime: ['Time to object', '异议期'],
+  badGuardianThreshold: [
+    'The approvals must be a number from 1 to {count}.',
+    '所需批准数须为 1 到 {count} 之间的整数。',
+  ],
+  replaceKey: ['Replace the key', '更换密钥'],
+  newKey: ['New key', '新密钥'],
+  newKeyHelp: [
+    "The new key's own address. The present key signs until the new one accepts.",
+    '新密钥自身的地址。在新密钥接受之前，仍由当前密钥签名。',
+  ],
+  reviewOffer: ['Review the offer', '核对移交'],
+  takeOver: ['Take over the account', '接管账户'],
+  keyIsOffered: ["The account is on offer to this wallet's key.", '该账户正等待此钱包的密钥接管。'],
+  keyIsRecovering: [
+    "The guardians have approved this wallet's key. It can take over from this time on: {time}",
+    '监护人已批准此钱包的密钥。可接管的起始时间：{time}',
+  ],
+  keyIsLimited: ["This wallet's key is a limited key of the account.", '此钱包的密钥是该账户的受限密钥。'],
+  keyIsOther: [
+    "This wallet's key cannot sign for the account on this chain. Remove the account under " +
+      "Accounts, and use the right key for it.",
+    '此钱包的密钥无法在该链上为此账户签名。请在“账户管理”中移除该账户，再为其使用正确的密钥。',
+  ],
+
+  // A recovery
+  recoveryTitle: ['Guardians are recovering {name} on {chain}', '监护人正在 {chain} 上恢复账户 {name}'],
+  recoveryAgreed: [
+    'If you did not ask for this, object now. The key {key} can take over the account from ' +
+      'this time on: {time}',
+    '如果这不是您本人的请求，请立即提出异议。密钥 {key} 可接管账户的起始时间：{time}',
+  ],
+  recoveryBegun: [
+    'If you did not ask for this, object now. Too few guardians have approved the key {key} ' +
+      'so far.',
+    '如果这不是您本人的请求，请立即提出异议。目前批准密钥 {key} 的监护人还不够。',
+  ],
+  object: ['Object', '提出异议'],
+
+  // The review
+  sayOffer: ['Offer this account to another key.', '将此账户移交给另一把密钥。'],
+  offerWarning: [
+    'Whoever has that key can take the account and all its funds, and your key then stops working.',
+    '持有该密钥的人可以接管账户及其全部资金，届时您的密钥将失效。',
+  ],
+  sayNoOffer: ['Withdraw the offer of this account.', '撤回此账户的移交。'],
+  sayTakeOver: ['Take over this account with a new key.', '用新密钥接管此账户。'],
+  sayGuardians: [
+    'Let {threshold} of these guardians give this account to a new key, unless you object ' +
+      'within {delay}.',
+    '允许以下监护人中的 {threshold} 位将此账户交给新密钥，除非您在 {delay} 内提出异议。',
+  ],
+  sayNoGuardians: ['Remove all guardians of this account.', '移除此账户的所有监护人。'],
+  sayObject: ['Stop the recovery of this account.', '终止对此账户的恢复。'],
+  sayLimitedKey: ['Let another key spend from this account.', '允许另一把密钥使用此账户的资金。'],
+  keyBudget: ['Budget', '额度'],
+  keyExpiry: ['Until', '有效期至'],
+} as const;
