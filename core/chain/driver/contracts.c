@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "chain/driver/driver.h"
 #include "ledger/module.h"
+#include "modules/accounts/accounts.h"
 #include "modules/contracts/contracts.h"
 
 #define QUESTIONS_MAX 16u /* that wait; one at a time is asked */
@@ -63,10 +64,14 @@ static vt_status execute(struct question *q, struct vt_exec *x)
                        .gas_limit = q->about.gas,
                        .payload = q->about.input};
     struct vt_account sender = {0};
+    struct vt_account_keys keys;
     uint32_t code = VT_TX_DONE;
     uint64_t estimate;
     vt_status status = vt_account_get(q->state, &tx.sender, &sender);
 
+    /* The trial is signed by whichever key owns the account now. */
+    vt_keys_of(x->store, &tx.sender, &keys);
+    tx.signer = keys.key;
     tx.nonce = sender.nonce;
     tx.fee = vt_tx_fee_min(x->rules, &tx);
     (void)vt_bank_credit(x, &tx.sender, &vt_asset_gas, tx.fee, VT_CAUSE(FEE));
