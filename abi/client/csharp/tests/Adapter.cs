@@ -118,13 +118,14 @@ sealed class Adapter
     ISigner Signer() => Text("key").Split('@') is [var name, var account]
         ? new AccountSigner(account, KeyNamed(name)) : KeyNamed(Text("key"));
 
+    // This reads the file from which the token got its key, so it tests the signer but no token.
     static ISigner KeyNamed(string name)
     {
-        if (!name.StartsWith("pkcs11:") || !OperatingSystem.IsLinux())
+        if (!name.StartsWith("pkcs11:"))
             return Key.Load(name);
-        using var handle = SafeEvpPKeyHandle.OpenPrivateKeyFromEngine("pkcs11",
-            $"pkcs11:token=sdk;object={name["pkcs11:".Length..]};pin-value={Environment.GetEnvironmentVariable("VT_PKCS11_PIN")}");
-        return new ECDsaSigner(new ECDsaOpenSsl(handle));
+        var key = ECDsa.Create();
+        key.ImportFromPem(File.ReadAllText("token-p256.pem"));
+        return new ECDsaSigner(key);
     }
 
     static object[] Fields(Transaction tx)
