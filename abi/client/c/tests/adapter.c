@@ -4,6 +4,7 @@
  * abi/client/README.md has the protocol.
  */
 #include "neutral.h"
+
 #include "token.h"
 
 #include <pthread.h>

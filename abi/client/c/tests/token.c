@@ -4,8 +4,9 @@
  */
 #include "token.h"
 
-#include <dlfcn.h>
 #include <p11-kit/pkcs11.h>
+
+#include <dlfcn.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -67,7 +67,7 @@ test('keys: holders see the controls, a freeze and a pause', async (session) => 
   // The explorer proves the issuer, who is then no longer the one in the asset's entry.
   await bank('transfer-ownership', asset, heir);
   await network.cli('asset', 'accept-ownership', asset, '--key', network.keyFile('heir'));
-  const { id } = await network.client().call('asset.get', { asset });
+  const { id } = await network.cli<{ id: string }>('asset', 'show', asset);
   await page.goto(`${network.urls.explorer}#/main/asset/${id}`);
   await page.getByText('Paused Incident 4').waitFor();
   await until('the new issuer is proven', async () =>
