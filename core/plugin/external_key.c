@@ -138,7 +138,7 @@ vt_status vt_external_key_open(struct vt_registry *registry,
     struct vt_external_key *key;
     vt_status status = load_plugin(registry, args->uri, &module, err);
 
-    if (status != VT_OK) {
+    if (module == NULL || status != VT_OK) {
         return status;
     }
     key = args->pk.len > VT_SIGNER_KEY_MAX ? NULL : vt_alloc(sizeof *key);

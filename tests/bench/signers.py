@@ -33,6 +33,7 @@ def remote(tool: Tool, network: Path) -> Iterator[None]:
     with contextlib.ExitStack() as signers:
         for reference in sorted(network.glob("node*/node.key")):
             node = reference.parent.name
+            shutil.copy(network / "ca/ca.crt", reference.parent)
             key = reference.rename(reference.with_name("votes.key"))
             process = subprocess.Popen(
                 [tool.path, "signer", "serve", str(key), "--identity", str(key.parent),
@@ -104,7 +105,8 @@ def rate(tool: Tool, setup: Setup, args: argparse.Namespace) -> float:
     with tempfile.TemporaryDirectory() as folder:
         network = Path(folder) / "network"
         size = ("--keep", str(network), "--nodes", str(args.nodes))
-        tool("dev", *size, "--chain", "", "--engines", "", "--no-web", "--for", "1ms")
+        tool("dev", *size, "--chain", "", "--engines", "", "--no-web", "--for", "1ms",
+             "--port", str(args.port))
         with setup(tool, network):
             result = tool("bench", *size, "--seconds", str(args.seconds), "--binary",
                           timeout=args.seconds + 300)
@@ -117,6 +119,7 @@ def main() -> int:
     parser.add_argument("--seconds", type=int, default=20)
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--signers", nargs="+", choices=SIGNERS, default=list(SIGNERS))
+    parser.add_argument("--port", type=int, default=7100, help="as for `vtchain dev`")
     parser.add_argument("--json", action="store_true")
     parser.add_argument("vtchain")
     args = parser.parse_args()

@@ -12,7 +12,6 @@
 #include "plugin/external_key.h"
 #include "plugin/host.h"
 
-#include <stdio.h>
 #include <string.h>
 
 enum http_status {
@@ -73,18 +72,36 @@ static int authenticate(const struct vt_signer_server *server,
     return status == VT_OK ? HTTP_OK : HTTP_FORBIDDEN;
 }
 
+/* Returns the key's name in "/v1/VERB/KEY", or NULL for another form. */
+static const char *split_path(const char *path, struct exchange *x)
+{
+    static const char prefix[] = "/v1/";
+    size_t len;
+
+    if (strncmp(path, prefix, sizeof prefix - 1) != 0) {
+        return NULL;
+    }
+    path += sizeof prefix - 1;
+    len = strcspn(path, "/");
+    if (path[len] != '/' || len >= sizeof x->verb) {
+        return NULL;
+    }
+    memcpy(x->verb, path, len);
+    x->verb[len] = '\0';
+    return path + len + 1;
+}
+
 static int route(const struct vt_signer_server *server, struct exchange *x)
 {
     char path[VT_HEAD_LINE_MAX];
     char name[sizeof x->session];
-    int name_at = 0;
+    const char *key_name;
     const vt_status query =
         vt_http_query(x->call, 0, name, x->session, sizeof x->session);
 
     vt_http_decode_path(x->call, path);
-    if (vt_http_method(x->call) != VT_HTTP_POST ||
-        sscanf(path, "/v1/%15[a-z-]/%n", x->verb, &name_at) != 1 ||
-        name_at == 0) {
+    key_name = split_path(path, x);
+    if (vt_http_method(x->call) != VT_HTTP_POST || key_name == NULL) {
         return refuse(x, HTTP_BAD_REQUEST, "expected POST /v1/VERB/KEY");
     }
     if (query == VT_E_NOTFOUND) {
@@ -97,7 +114,7 @@ static int route(const struct vt_signer_server *server, struct exchange *x)
             "the only parameter is session, of 32 hexadecimal digits");
     }
     for (size_t i = 0; i < server->key_count; i++) {
-        if (strcmp(server->keys[i].name, path + name_at) == 0) {
+        if (strcmp(server->keys[i].name, key_name) == 0) {
             x->key = &server->keys[i];
             return HTTP_OK;
         }
