@@ -118,7 +118,10 @@ export const termLabel = glossary<Term>({
   name: ['Name', '名称'],
   decimals: ['Decimal places', '小数位数'],
   supply_max: ['Supply limit', '发行上限'],
-  controls: ['Controls (1 freeze + 2 clawback + 4 allowlist + 8 pause)', '管控（1 冻结 + 2 追回 + 4 许可名单 + 8 暂停）'],
+  controls: [
+    'Controls (1 freeze + 2 clawback + 4 allowlist + 8 pause)',
+    '管控（1 冻结 + 2 追回 + 4 许可名单 + 8 暂停）',
+  ],
   address: ['Account', '账户'],
   from: ['From', '付款方'],
   freeze: ['Freeze', '冻结'],

@@ -77,13 +77,13 @@ function Holdings({ chain, account, exit }: { chain: Chain; account: Account; ex
                       {kindOf(asset)}
                       <AssetId chain={chain} asset={asset} />
                     </span>
-                    <BalanceControls {...named} />
                   </span>
                   <span class="sums">
                     <Amount value={amount} />
                     {heldNote(asset)}
                   </span>
                 </a>
+                <div class="terms"><BalanceControls {...named} /></div>
               </li>
             ))}
           </ul>
