@@ -197,7 +197,7 @@ types:
     symbol: symbol Its symbol.
     amount: decimal The amount that is available.
     held?: decimal Only from `account.get` with `holds`, the sum of the listed holds in this asset. It is not a part of `amount`.
-    controls?: controls The issuer's controls, if there are any. Only a full node adds this and the next two fields, and no proof covers them.
+    controls?: controls The issuer's controls, if there are any. Only `account.get` adds this and the next two fields. A light node proves them.
     restriction?: (paused|frozen|not_allowed) Why the account cannot spend the amount now.
     restriction_reason?: string The reason that was recorded for that.
   hold:

@@ -98,14 +98,6 @@ static void show_asset(const struct vt_describe *d, const struct vt_hash *id,
     vt_json_put_amount(m, "supply_max", asset->supply_max, asset->decimals);
 }
 
-void vt_show_asset(struct vt_json_maker *m, const struct vt_rules *rules,
-                   const struct vt_state *state, const struct vt_hash *id,
-                   const struct vt_asset *asset)
-{
-    show_asset(&(struct vt_describe){m, rules, state, NULL}, id, asset,
-               &asset->issuer);
-}
-
 void vt_show_controlled_asset(const struct vt_describe *d,
                               const struct vt_hash *id,
                               const struct vt_asset *asset,

@@ -49,16 +49,12 @@ void vt_show_symbol(struct vt_json_maker *m, const struct vt_rules *rules,
                     const struct vt_state *state, const struct vt_hash *id,
                     const struct vt_asset *asset);
 struct vt_asset_controls;
-/* As vt_show_asset, with the current issuer and the controls unless those are
- * NULL. */
+/* Members of asset.get's result. `controls` is NULL if the asset has no such
+ * entry. */
 void vt_show_controlled_asset(const struct vt_describe *d,
                               const struct vt_hash *id,
                               const struct vt_asset *asset,
                               const struct vt_asset_controls *controls);
-/* Members of asset.get's result. */
-void vt_show_asset(struct vt_json_maker *m, const struct vt_rules *rules,
-                   const struct vt_state *state, const struct vt_hash *id,
-                   const struct vt_asset *asset);
 /* Members of a block's header. */
 void vt_show_header(struct vt_json_maker *m, const struct vt_rules *rules,
                     const struct vt_header *header, const struct vt_hash *id);

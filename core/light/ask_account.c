@@ -144,6 +144,17 @@ struct asset_get {
     struct vt_asset_controls controls;
 };
 
+/* The governors may have raised the rule version since the genesis. */
+static int may_have_controls(struct vt_light *light)
+{
+    uint32_t version;
+
+    (void)pthread_mutex_lock(&light->follow_lock);
+    version = vt_follow_rules(light->follow)->version;
+    (void)pthread_mutex_unlock(&light->follow_lock);
+    return version >= VT_RULES_CONTROLS;
+}
+
 /* A node of an earlier release sends no such proof, and knows no controls. */
 static vt_status prove_controls(struct vt_ask *ask, const struct entry *e,
                                 struct asset_get *a)
@@ -156,7 +167,7 @@ static vt_status prove_controls(struct vt_ask *ask, const struct entry *e,
     a->has_controls = 0;
     vt_asset_controls_key(&a->id, &key);
     if ((vt_json_at(e->answer, "controls_proof") != NULL ||
-         ask->light->setup->rules->version >= VT_RULES_CONTROLS) &&
+         may_have_controls(ask->light)) &&
         (vt_json_get_hex(e->answer, "controls_proof", &proof, NULL) != VT_OK ||
          vt_state_check_proof(&e->head.state_root, VT_LEDGER_LOG, &key,
                               vt_buf_view(&proof), &a->has_controls,
@@ -176,6 +187,7 @@ static vt_status ask_asset(struct vt_ask *ask, const struct vt_hash *id,
 {
     char hex[65];
     struct entry e = {.method = "asset.get", .asset = hex};
+    struct vt_asset known;
     struct vt_proven p;
     vt_status status;
 
@@ -189,7 +201,7 @@ static vt_status ask_asset(struct vt_ask *ask, const struct vt_hash *id,
     if (status == VT_OK && whole != NULL) {
         status = prove_controls(ask, &e, whole);
     }
-    if (status == VT_OK) {
+    if (status == VT_OK && !find_asset(ask->light, id, &known)) {
         remember_asset(ask->light, id, out);
     }
     vt_json_free(e.answer);
@@ -314,6 +326,59 @@ struct account_get {
     int wants_proof, wants_holds;
 };
 
+/* Leaves *out as it is if the issuer has decided nothing about the account. */
+static vt_status ask_holder(struct vt_ask *ask, const struct balance *b,
+                            struct vt_asset_holder *out)
+{
+    char hex[65];
+    struct entry e = {
+        .method = "bank.holder", .address = b->address_text, .asset = hex};
+    struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
+    struct vt_view bytes;
+    struct vt_hash key;
+    int exists = 0;
+    vt_status status;
+
+    vt_hex_encode(b->id.b, sizeof b->id.b, hex);
+    vt_asset_holder_key(&b->id, b->address, &key);
+    status = ask_entry(ask, &e);
+    if (status == VT_OK &&
+        (vt_json_get_hex(e.answer, "proof", &proof, NULL) != VT_OK ||
+         vt_state_check_proof(&e.head.state_root, VT_LEDGER_LOG, &key,
+                              vt_buf_view(&proof), &exists, &bytes) != VT_OK ||
+         (exists && vt_asset_holder_decode(bytes, out) != VT_OK))) {
+        status =
+            vt_err_set(&ask->err, VT_E_CORRUPT,
+                       "the proof of the account's restriction is damaged");
+    }
+    vt_buf_fini(&proof);
+    vt_json_free(e.answer);
+    return status;
+}
+
+/* A node could hide a restriction by leaving it out of its answer, so this asks
+ * for the proofs whatever the answer says. */
+static vt_status put_restriction(struct vt_ask *ask, const struct balance *b,
+                                 struct vt_json_maker *m)
+{
+    struct asset_get a = {.id = b->id};
+    struct vt_asset_holder holder = {0};
+    vt_status status = may_have_controls(ask->light)
+                           ? ask_asset(ask, &a.id, &a.asset, &a)
+                           : VT_OK;
+
+    if (status == VT_OK && (a.controls.controls &
+                            (VT_CONTROL_FREEZE | VT_CONTROL_ALLOWLIST)) != 0) {
+        status = ask_holder(ask, b, &holder);
+    }
+    if (status == VT_OK) {
+        vt_describe_holder(
+            &(struct vt_describe){m, ask->light->setup->rules, NULL, NULL},
+            &a.controls, &holder);
+    }
+    return status;
+}
+
 /* Balances of issued assets are entries of their own. */
 static vt_status put_issued(struct vt_ask *ask, const struct account_get *a,
                             const struct vt_json *row, struct vt_json_maker *m)
@@ -328,6 +393,7 @@ static vt_status put_issued(struct vt_ask *ask, const struct account_get *a,
     if (status == VT_OK && !vt_amount_is_zero(b.amount)) {
         vt_json_open_object(m, NULL);
         put_amount(m, ask->light, &b.id, &b.asset, b.amount);
+        status = put_restriction(ask, &b, m);
         vt_json_close(m);
     }
     vt_json_free(b.entry.answer);

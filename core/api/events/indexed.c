@@ -56,8 +56,14 @@ static void put_change(struct vt_json_maker *m, const struct vt_rules *rules,
 {
     vt_json_open_object(m, NULL);
     if (change->is_supply) {
+        struct vt_asset_controls controls;
+        const int has_controls =
+            vt_asset_controls_get(state, &change->asset, &controls) == VT_OK;
+
         asset->supply = change->amount;
-        vt_show_asset(m, rules, state, &change->asset, asset);
+        vt_show_controlled_asset(&(struct vt_describe){m, rules, state, NULL},
+                                 &change->asset, asset,
+                                 has_controls ? &controls : NULL);
         if (vt_asset_is_native(&change->asset)) {
             vt_json_put_null(m, "supply"); /* The state has no such entry. */
         }
@@ -70,7 +76,8 @@ static void put_change(struct vt_json_maker *m, const struct vt_rules *rules,
     vt_json_close(m);
 }
 
-/* Only an asset's supply ever changes, so the newest state has the rest. */
+/* An asset has its supply after the block, and the rest from the newest state.
+ * A block that changes its issuer lists it again. */
 static void put_changes(struct vt_json_maker *m, struct vt_api_chain *chain,
                         struct vt_view list, int wants_supplies)
 {

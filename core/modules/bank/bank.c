@@ -270,6 +270,10 @@ uint32_t vt_bank_force(struct vt_exec *x, const struct vt_address *from,
                        struct vt_amount amount, struct vt_posting_cause cause)
 {
     vt_controls_end_holds(x, from, asset, &amount);
+    if (x->refusal != VT_TX_DONE) {
+        return x
+            ->refusal; /* Such as a lack of gas, which is not one of funds. */
+    }
     return to == NULL
                ? destroy(x, from, asset, amount, cause)
                : post(x, party_of(from), party_of(to), asset, amount, cause);

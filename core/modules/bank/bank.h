@@ -70,6 +70,10 @@ uint32_t vt_bank_send(struct vt_exec *x, const struct vt_address *from,
 
 /* For vt_bank_send: records a contract's payment to a dead address. */
 void vt_undelivered_add(struct vt_exec *x, const struct vt_posting *payment);
+/* Whether that much of such payments is still undelivered. */
+int vt_undelivered_covers(struct vt_exec *x, const struct vt_undelivered *part);
+/* Takes a covered part off the record. Returns 1 if something is left. */
+int vt_undelivered_lower(struct vt_exec *x, const struct vt_undelivered *part);
 /* Returns VT_TX_DONE if this part of such payments can go to the recipient. */
 uint32_t vt_undelivered_check(struct vt_exec *x,
                               const struct vt_undelivered *part,

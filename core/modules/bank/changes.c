@@ -5,6 +5,7 @@
 #include "modules/bank/changes.h"
 
 #include "base/bytes.h"
+#include "ledger/store_writes.h"
 #include "modules/bank/internal.h"
 
 struct listing {
@@ -106,8 +107,40 @@ static void list_change(void *out, const struct vt_bank_change *change,
     put(out, change);
 }
 
+struct issuer_listing {
+    const struct vt_state *before;
+    struct vt_buf *out;
+};
+
+/* An asset with a new issuer is listed with the supply that it had before the
+ * block. One that the block has registered is listed anyway. */
+static void list_new_issuer(void *ctx, struct vt_view key, struct vt_view value,
+                            struct vt_posting_origin writer)
+{
+    const struct issuer_listing *l = ctx;
+    struct vt_bank_change change = {.is_supply = 1};
+    struct vt_asset_controls before;
+    struct vt_asset_controls after;
+    struct vt_asset asset;
+
+    (void)writer;
+    memcpy(&change.asset, key.ptr, VT_HASH_LEN);
+    if (vt_asset_controls_decode(value, &after) != VT_OK ||
+        vt_asset_get(l->before, &change.asset, &asset) != VT_OK) {
+        return;
+    }
+    if (vt_asset_controls_get(l->before, &change.asset, &before) != VT_OK ||
+        !vt_address_eq(&before.issuer, &after.issuer)) {
+        change.amount = asset.supply;
+        put(l->out, &change);
+    }
+}
+
 void vt_bank_list_changes(const struct vt_exec *x, struct vt_buf *out)
 {
+    /* These come first, so that a change of the supply replaces them. */
+    vt_store_visit_writes(x->store, &vt_asset_controls_record, list_new_issuer,
+                          &(struct issuer_listing){x->store->parent, out});
     vt_bank_visit_changes(x, list_change, out);
 }
 

@@ -183,32 +183,38 @@ void vt_describe_asset_roles(const struct vt_describe *d,
     }
 }
 
+void vt_describe_holder(const struct vt_describe *d,
+                        const struct vt_asset_controls *controls,
+                        const struct vt_asset_holder *holder)
+{
+    const uint32_t code = judge(controls, holder, SENDER);
+    const int is_frozen = code == VT_TX_SENDER_FROZEN;
+
+    if (controls->controls != 0) {
+        vt_describe_controls(d, "controls", controls->controls);
+    }
+    if (code != VT_TX_DONE) {
+        vt_describe_name(d, "restriction",
+                         controls->is_paused ? "paused"
+                         : is_frozen         ? "frozen"
+                                             : "not_allowed");
+        vt_describe_name(d, "restriction_reason",
+                         controls->is_paused ? controls->pause_reason
+                         : is_frozen         ? holder->freeze_reason
+                                             : holder->listing_reason);
+    }
+}
+
 void vt_describe_restriction(const struct vt_describe *d,
                              const struct vt_address *owner,
                              const struct vt_hash *asset)
 {
     struct vt_asset_controls c;
     struct vt_asset_holder holder;
-    uint32_t code;
 
-    if (vt_asset_is_native(asset) ||
-        vt_asset_controls_get(d->state, asset, &c) != VT_OK ||
-        c.controls == 0) {
-        return;
-    }
-    (void)vt_asset_holder_get(d->state, asset, owner, &holder);
-    code = judge(&c, &holder, SENDER);
-    vt_describe_controls(d, "controls", c.controls);
-    if (code != VT_TX_DONE) {
-        const int is_frozen = code == VT_TX_SENDER_FROZEN;
-
-        vt_describe_name(d, "restriction",
-                         c.is_paused ? "paused"
-                         : is_frozen ? "frozen"
-                                     : "not_allowed");
-        vt_describe_name(d, "restriction_reason",
-                         c.is_paused ? c.pause_reason
-                         : is_frozen ? holder.freeze_reason
-                                     : holder.listing_reason);
+    if (!vt_asset_is_native(asset) &&
+        vt_asset_controls_get(d->state, asset, &c) == VT_OK) {
+        (void)vt_asset_holder_get(d->state, asset, owner, &holder);
+        vt_describe_holder(d, &c, &holder);
     }
 }

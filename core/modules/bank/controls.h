@@ -93,7 +93,11 @@ void vt_controls_end_holds(struct vt_exec *x, const struct vt_address *owner,
 /* The controls and roles in asset.get. */
 void vt_describe_asset_roles(const struct vt_describe *d,
                              const struct vt_asset_controls *controls);
-/* What controls mean for one balance. It needs the state. */
+/* What controls mean for one balance. */
+void vt_describe_holder(const struct vt_describe *d,
+                        const struct vt_asset_controls *controls,
+                        const struct vt_asset_holder *holder);
+/* The same from the entries in d->state. */
 void vt_describe_restriction(const struct vt_describe *d,
                              const struct vt_address *owner,
                              const struct vt_hash *asset);

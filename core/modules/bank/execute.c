@@ -166,8 +166,16 @@ uint32_t vt_asset_redeem_execute(struct vt_exec *x, const struct vt_tx *tx,
         return vt_bank_burn(x, issuer, &p->asset, p->amount, cause);
     }
     if (code == VT_TX_DONE) {
-        code = vt_bank_send(x, &tx->sender, issuer, &p->asset, p->amount, NULL,
-                            cause);
+        code = vt_controls_may_send(x, &tx->sender, &p->asset);
+    }
+    /* The issuer keeps nothing, so its own restrictions do not matter. Unlike a
+     * clawback, a redemption must not reach into the holder's orders. */
+    if (code == VT_TX_DONE) {
+        code = vt_amount_cmp(vt_bank_balance(x, &tx->sender, &p->asset),
+                             p->amount) < 0
+                   ? VT_TX_NO_FUNDS
+                   : vt_bank_force(x, &tx->sender, issuer, &p->asset, p->amount,
+                                   cause);
     }
     return code != VT_TX_DONE
                ? code

@@ -155,20 +155,35 @@ uint32_t vt_controls_apply(struct vt_exec *x,
     return VT_TX_DONE;
 }
 
+/* Admission is free, so it must not cancel orders as a rehearsal would. */
+uint32_t vt_asset_control_admit(struct vt_exec *x, const struct vt_tx *tx,
+                                const struct vt_tx_asset_control *p)
+{
+    return vt_controls_authorise(x, &p->asset, control_of(p->act), &tx->sender);
+}
+
 uint32_t vt_asset_control_execute(struct vt_exec *x, const struct vt_tx *tx,
                                   const struct vt_tx_asset_control *p)
 {
-    const uint32_t code =
-        vt_controls_authorise(x, &p->asset, control_of(p->act), &tx->sender);
+    const uint32_t code = vt_asset_control_admit(x, tx, p);
 
     return code != VT_TX_DONE ? code : vt_controls_apply(x, p);
 }
 
-uint32_t vt_asset_clawback_execute(struct vt_exec *x, const struct vt_tx *tx,
-                                   const struct vt_tx_asset_clawback *p)
+static struct vt_undelivered payment_of(const struct vt_tx_asset_clawback *p)
+{
+    return (struct vt_undelivered){.contract = p->paid_by,
+                                   .paid_to = p->from,
+                                   .asset = p->asset,
+                                   .amount = p->amount};
+}
+
+uint32_t vt_asset_clawback_admit(struct vt_exec *x, const struct vt_tx *tx,
+                                 const struct vt_tx_asset_clawback *p)
 {
     const uint32_t code =
         vt_controls_authorise(x, &p->asset, VT_CONTROL_CLAWBACK, &tx->sender);
+    const struct vt_undelivered payment = payment_of(p);
     struct vt_asset_controls c;
 
     if (code != VT_TX_DONE) {
@@ -177,12 +192,32 @@ uint32_t vt_asset_clawback_execute(struct vt_exec *x, const struct vt_tx *tx,
     if (vt_amount_is_zero(p->amount)) {
         return VT_TX_BAD_AMOUNT;
     }
+    if (!vt_address_eq(&p->paid_by, &nobody)) {
+        return vt_undelivered_covers(x, &payment) ? VT_TX_DONE
+                                                  : VT_TX_NOT_UNDELIVERED;
+    }
     vt_controls_load(x, &p->asset, &c);
     /* A module's account holds what the module owes to others. */
-    if (vt_address_eq(&p->from, &c.issuer) ||
-        vt_address_is_module_account(x, &p->from)) {
-        return VT_TX_NO_CLAWBACK_SOURCE;
+    return vt_address_eq(&p->from, &c.issuer) ||
+                   vt_address_is_module_account(x, &p->from)
+               ? VT_TX_NO_CLAWBACK_SOURCE
+               : VT_TX_DONE;
+}
+
+uint32_t vt_asset_clawback_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                   const struct vt_tx_asset_clawback *p)
+{
+    const uint32_t code = vt_asset_clawback_admit(x, tx, p);
+    const struct vt_undelivered payment = payment_of(p);
+    struct vt_asset_controls c;
+
+    if (code != VT_TX_DONE) {
+        return code;
     }
+    if (!vt_address_eq(&p->paid_by, &nobody)) {
+        (void)vt_undelivered_lower(x, &payment);
+    }
+    vt_controls_load(x, &p->asset, &c);
     return vt_bank_force(
         x, &p->from, &c.issuer, &p->asset, p->amount,
         (struct vt_posting_cause){VT_REASON_CLAWBACK, p->reason});

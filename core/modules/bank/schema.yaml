@@ -68,7 +68,8 @@ transactions:
     help: Freeze an account, change the allowlist or pause an asset, or undo that. The sender needs the role of that control.
     since: 3
     kind: 141
-    flags: [action, rehearsed]
+    hooks: [admit]
+    flags: [action]
     valid: p->reason.len > 0 || p->act == VT_DECISION_UNFREEZE || p->act == VT_DECISION_ALLOW || p->act == VT_DECISION_RESUME
     fields:
       act: {type: u8, enum: decision_kind, values: {freeze: 0, unfreeze: 1, allow: 2, disallow: 3, pause: 4, resume: 5}, help: What to do.}
@@ -79,12 +80,14 @@ transactions:
     help: Move an amount from an account and its open orders to the issuer. The sender needs the role clawback.
     since: 3
     kind: 142
-    flags: [action, rehearsed]
+    hooks: [admit]
+    flags: [action]
     fields:
       asset: *asset
       from: {type: address, history: address, help: The account.}
       amount: &amount {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The amount; more than zero.}
       reason: {type: text, min: 1, max: VT_CONTROL_REASON_MAX, check: vt_utf8_is_plain, help: A public reason.}
+      paid_by: {type: address, format: optional_address, help: "To take an undelivered payment, the contract that made it; otherwise all zero."}
   asset_assign:
     help: Give the roles of some controls to an account, in place of those who have them. Only the issuer may.
     since: 3
@@ -360,6 +363,7 @@ commands:
       AMOUNT: &units {type: amount, help: "in whole units, such as 12.5"}
       ASSET: *asset_name
       --reason: *reason
+      --paid-by: {type: account, field: paid_by, optional: true, value: CONTRACT, help: take what this contract has paid to an ADDRESS without a key or code}
     example: 'bob 10 "$(vtchain key address alice)/DEP" --reason "court order 17" --key alice'
   asset assign:
     send: asset_assign
@@ -440,4 +444,4 @@ errors:
   no_asset_offer: {code: 328, text: "the asset has not been offered to the sender; its issuer must first run `vtchain asset transfer-ownership`"}
   not_issuing_chain: {code: 344, text: "an asset's controls, roles and issuer change only on the chain that issues it; name that one with --chain"}
   not_burnable: {code: 329, text: "only an asset that an account has registered on this chain can be burned or redeemed here; move it to its own chain first"}
-  no_clawback_source: {code: 330, text: "a clawback cannot take from the issuer, from an escrow or from an undelivered payment; name the holder's account"}
+  no_clawback_source: {code: 330, text: "a clawback cannot take from the issuer or from an escrow; name the holder's account or, for an undelivered payment, also the contract that paid"}

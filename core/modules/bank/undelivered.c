@@ -35,25 +35,45 @@ void vt_undelivered_add(struct vt_exec *x, const struct vt_posting *payment)
     vt_undelivered_save(x->store, from, to, &u.asset, &u);
 }
 
+int vt_undelivered_covers(struct vt_exec *x, const struct vt_undelivered *part)
+{
+    struct vt_undelivered u;
+
+    vt_undelivered_load(x->store, &part->contract, &part->paid_to, &part->asset,
+                        &u);
+    return vt_amount_cmp(part->amount, u.amount) <= 0 &&
+           vt_address_is_module_account(x, &part->paid_to);
+}
+
 uint32_t vt_undelivered_check(struct vt_exec *x,
                               const struct vt_undelivered *part,
                               const struct vt_address *recipient)
 {
-    struct vt_undelivered u;
     uint32_t code;
 
     if (vt_amount_is_zero(part->amount)) {
         return VT_TX_BAD_AMOUNT;
     }
-    vt_undelivered_load(x->store, &part->contract, &part->paid_to, &part->asset,
-                        &u);
-    if (vt_amount_cmp(part->amount, u.amount) > 0 ||
-        vt_address_standing(x->store, &part->paid_to) != VT_STANDING_NONE ||
-        vt_exec_check_recipient(x, &part->paid_to) == VT_TX_DONE) {
+    if (!vt_undelivered_covers(x, part)) {
         return VT_TX_NOT_UNDELIVERED;
     }
     code = vt_controls_check(x, &part->paid_to, recipient, &part->asset, 1);
     return code != VT_TX_DONE ? code : vt_exec_check_recipient(x, recipient);
+}
+
+int vt_undelivered_lower(struct vt_exec *x, const struct vt_undelivered *part)
+{
+    struct vt_undelivered u;
+
+    vt_undelivered_load(x->store, &part->contract, &part->paid_to, &part->asset,
+                        &u);
+    (void)!vt_amount_sub(u.amount, part->amount, &u.amount);
+    if (vt_amount_is_zero(u.amount)) {
+        vt_undelivered_delete(x->store, &u.contract, &u.paid_to, &u.asset);
+        return 0;
+    }
+    vt_undelivered_save(x->store, &u.contract, &u.paid_to, &u.asset, &u);
+    return 1;
 }
 
 uint32_t vt_undelivered_redirect(struct vt_exec *x,
@@ -61,19 +81,9 @@ uint32_t vt_undelivered_redirect(struct vt_exec *x,
                                  const struct vt_address *recipient,
                                  int *is_rest_left)
 {
-    struct vt_undelivered u;
-
-    vt_undelivered_load(x->store, &part->contract, &part->paid_to, &part->asset,
-                        &u);
-    (void)!vt_amount_sub(u.amount, part->amount, &u.amount);
-    *is_rest_left = !vt_amount_is_zero(u.amount);
-    if (*is_rest_left) {
-        vt_undelivered_save(x->store, &u.contract, &u.paid_to, &u.asset, &u);
-    } else {
-        vt_undelivered_delete(x->store, &u.contract, &u.paid_to, &u.asset);
-    }
-    return vt_bank_send(x, &u.paid_to, recipient, &u.asset, part->amount, NULL,
-                        VT_CAUSE(CONTRACT));
+    *is_rest_left = vt_undelivered_lower(x, part);
+    return vt_bank_send(x, &part->paid_to, recipient, &part->asset,
+                        part->amount, NULL, VT_CAUSE(CONTRACT));
 }
 
 /* A payment has arrived after all once a contract exists at its address. */

@@ -7,6 +7,7 @@
 #include "base/sm3.h"
 #include "base/status.h"
 #include "ledger/timer.h"
+#include "modules/bank/controls.h"
 #include "modules/certificates/certificates.h"
 #include "modules/contracts/frame.h"
 #include "modules/contracts/kept.h"
@@ -270,14 +271,20 @@ static vt_status host_roles(struct vt_vm_frame *frame,
 
 /* Contracts pay refunds in the calls of other users, as an auction repays the
  * last bidder. If that could fail, a bidder could stop the auction by retiring,
- * so the payment goes to the last owner, as the contract's balances did. */
-static struct vt_address heir_of(struct vt_exec *x, const struct vt_address *to)
+ * so the payment goes to the last owner, as the contract's balances did. If a
+ * control stops either of them, it stays with the contract under that control,
+ * and the owner can collect it later. */
+static struct vt_address heir_of(struct vt_exec *x, const struct vt_address *to,
+                                 const struct vt_hash *asset)
 {
     struct vt_contract contract;
 
     return x->rules->version >= VT_RULES_ENDINGS &&
                    vt_address_standing(x->store, to) == VT_STANDING_RETIRED &&
-                   vt_contract_load(x->store, to, &contract)
+                   vt_contract_load(x->store, to, &contract) &&
+                   vt_controls_may_send(x, to, asset) == VT_TX_DONE &&
+                   vt_controls_may_receive(x, &contract.owner, asset) ==
+                       VT_TX_DONE
                ? contract.owner
                : *to;
 }
@@ -291,7 +298,7 @@ int vt_frame_transfer(struct vt_frame *f, const struct vt_address *to,
     if (!may_write(f) || !touch_account(f, VT_GAS_TRANSFER)) {
         return 0;
     }
-    heir = heir_of(f->x, to);
+    heir = heir_of(f->x, to, asset);
     *code =
         vt_run_pay(f->context->run, &f->context->self, &heir, asset, &amount);
     return vt_frame_charge(f, 0);

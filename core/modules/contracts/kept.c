@@ -16,7 +16,7 @@
 
 /* Lengths of the first parts of a key of timer_wait. */
 #define SUBJECT_AND_REASON (VT_ADDRESS_LEN + 1)
-#define WHOLE_CAUSE (SUBJECT_AND_REASON + VT_ADDRESS_LEN)
+#define WHOLE_CAUSE (SUBJECT_AND_REASON + VT_ADDRESS_LEN + VT_HASH_LEN)
 
 uint64_t vt_timer_gas(const struct vt_rules *rules, uint64_t prepaid)
 {
@@ -62,6 +62,7 @@ void vt_timer_keep(struct vt_exec *x, const struct vt_address *contract,
     const struct vt_timer_wait wait = {.subject = obstacle->subject,
                                        .reason = obstacle->reason,
                                        .contract = *contract,
+                                       .asset = obstacle->asset,
                                        .due_ms = timer->due_ms,
                                        .id = timer->id};
 
@@ -85,7 +86,7 @@ void vt_timer_keep(struct vt_exec *x, const struct vt_address *contract,
     vt_kept_timer_save(x->store, contract, timer->due_ms, timer->id, timer);
     if (vt_kept_timer_is_automatic(contract, timer)) {
         vt_timer_wait_save(x->store, &wait.subject, (uint8_t)wait.reason,
-                           contract, wait.due_ms, wait.id, &wait);
+                           contract, &wait.asset, wait.due_ms, wait.id, &wait);
     }
 }
 
@@ -93,7 +94,7 @@ static void stop_waiting(struct vt_exec *x, const struct vt_address *contract,
                          const struct vt_kept_timer *timer)
 {
     vt_timer_wait_delete(x->store, &timer->subject, (uint8_t)timer->reason,
-                         contract, timer->due_ms, timer->id);
+                         contract, &timer->asset, timer->due_ms, timer->id);
 }
 
 static void enqueue(struct vt_exec *x, const struct vt_address *contract,
@@ -192,8 +193,8 @@ static int first_waiting(struct vt_exec *x, const struct vt_address *contract,
 {
     struct vt_scan scan;
 
-    vt_timer_wait_seek(&like->subject, (uint8_t)like->reason, contract, 0, 0,
-                       WHOLE_CAUSE, &scan);
+    vt_timer_wait_seek(&like->subject, (uint8_t)like->reason, contract,
+                       &like->asset, 0, 0, WHOLE_CAUSE, &scan);
     return vt_timer_wait_next(x->store, &scan, out);
 }
 
@@ -235,7 +236,8 @@ static int check_causes(struct vt_exec *x, struct vt_timer_wait *at,
         struct vt_scan scan;
 
         vt_timer_wait_seek(&at->subject, (uint8_t)at->reason, &at->contract,
-                           UINT64_MAX, UINT64_MAX, prefix_len, &scan);
+                           &at->asset, UINT64_MAX, UINT64_MAX, prefix_len,
+                           &scan);
         if (!vt_timer_wait_next(x->store, &scan, at)) {
             return 0;
         }
@@ -269,7 +271,8 @@ static int waits_across_epochs(struct vt_exec *x)
     struct vt_switch sw;
     struct vt_scan scan;
 
-    vt_timer_wait_seek(&wait.subject, 0, &wait.contract, 0, 0, 0, &scan);
+    vt_timer_wait_seek(&wait.subject, 0, &wait.contract, &wait.asset, 0, 0, 0,
+                       &scan);
     return vt_timer_wait_next(x->store, &scan, &wait) &&
            (x->block.recovery.len > 0 ||
             (vt_switch_load(x->store, &sw) && sw.phase == VT_SWITCH_SEALING &&
@@ -291,7 +294,8 @@ void vt_kept_timers_review(struct vt_exec *x)
     vt_timer_review_load(x->store, &review);
     at = (struct vt_timer_wait){.subject = review.subject,
                                 .reason = review.reason,
-                                .contract = review.contract};
+                                .contract = review.contract,
+                                .asset = review.asset};
     passes = (uint8_t)review.passes;
     if (x->has_activity) {
         passes = at.reason == 0 ? 1 : 2;
@@ -308,6 +312,7 @@ void vt_kept_timers_review(struct vt_exec *x)
                              &(struct vt_timer_review){.subject = at.subject,
                                                        .reason = at.reason,
                                                        .contract = at.contract,
+                                                       .asset = at.asset,
                                                        .passes = passes});
     } else {
         vt_timer_review_delete(x->store);

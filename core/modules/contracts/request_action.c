@@ -40,18 +40,31 @@ static int read_integer(struct vt_request *r, const struct vt_field_type *field,
            vt_check_fail(&r->check, token, field->name);
 }
 
-/* An action in an asset that the contract may not use fails. A timer then waits
- * for the end of that restriction. */
-static void note_restriction(struct vt_frame *f, const struct vt_hash *asset)
+/* A timer that fails now waits until the subject may use the asset. */
+static void note_restriction(struct vt_frame *f,
+                             const struct vt_address *subject,
+                             const struct vt_hash *asset)
 {
-    const struct vt_address *self = &f->context->self;
+    f->context->run->obstacle =
+        (struct vt_obstacle){.reason = VT_OBSTACLE_ASSET_CONTROL,
+                             .subject = *subject,
+                             .caller = f->context->self,
+                             .asset = *asset};
+}
 
-    if (vt_controls_may_send(f->x, self, asset) != VT_TX_DONE) {
-        f->context->run->obstacle =
-            (struct vt_obstacle){.reason = VT_OBSTACLE_ASSET_CONTROL,
-                                 .subject = *self,
-                                 .caller = *self,
-                                 .asset = *asset};
+/* The payload of an action that pays somebody begins with the recipient and the
+ * asset that it gets. */
+static void note_unlisted_recipient(struct vt_frame *f, struct vt_view payload)
+{
+    struct vt_address recipient = {{0}};
+    struct vt_hash asset = {{0}};
+    struct vt_rd rd;
+
+    vt_rd_init(&rd, payload);
+    vt_rd_copy(&rd, &recipient, VT_ADDRESS_LEN);
+    vt_rd_copy(&rd, &asset, VT_HASH_LEN);
+    if (vt_controls_may_receive(f->x, &recipient, &asset) != VT_TX_DONE) {
+        note_restriction(f, &recipient, &asset);
     }
 }
 
@@ -88,8 +101,9 @@ static int put_field(struct vt_request *r, const struct vt_field_type *field,
     } else {
         is_good = vt_read_asset(&r->check, token, &asset);
         (void)vt_buf_put(out, asset.b, VT_HASH_LEN);
-        if (is_good) {
-            note_restriction(r->f, &asset);
+        if (is_good && vt_controls_may_send(r->f->x, &r->f->context->self,
+                                            &asset) != VT_TX_DONE) {
+            note_restriction(r->f, &r->f->context->self, &asset);
         }
     }
     return is_good;
@@ -133,6 +147,9 @@ static int act(struct vt_request *r, const struct vt_tx *action)
         run->burned = before.burned;
     } else if (meter.has_result) {
         vt_put_json_amount(&f->answer, meter.result);
+    }
+    if (code == VT_TX_RECIPIENT_NOT_ALLOWED) {
+        note_unlisted_recipient(f, action->payload);
     }
     return vt_frame_charge(f, (uint64_t)f->shown.gas - meter.gas_left +
                                   (code == VT_TX_RUN_NO_GAS)) &&

@@ -372,13 +372,14 @@ state:
     ledger: contract
     tag: 177
     domain: VTC/timerwait/1
-    key: {subject: address, reason: u8, contract: address, due_ms: u64, id: u64}
+    key: {subject: address, reason: u8, contract: address, asset: hash, due_ms: u64, id: u64}
     ordered: true
     in_index: true
     fields:
       subject: {type: address, help: The contract to which the reason applies.}
       reason: {type: u8, help: The reason.}
       contract: {type: address, help: The timer's contract.}
+      asset: {type: hash, help: The asset whose control stopped it; all zero for other reasons.}
       due_ms: {type: u64, help: The Unix time in milliseconds.}
       id: {type: u64, help: The timer.}
   timer_review:
@@ -391,6 +392,7 @@ state:
       subject: {type: address, help: The contract to which the reason applies.}
       reason: {type: u8, help: The reason.}
       contract: {type: address, help: The timer's contract.}
+      asset: {type: hash, help: The asset whose control stopped it; all zero for other reasons.}
       passes: {type: u8, max: 2, help: How many passes must end before the chain may be idle.}
   contract_migration:
     help: A migration that has not ended. While it exists, the contract cannot be called.

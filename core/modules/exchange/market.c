@@ -6,7 +6,7 @@
  * programs rely on the direction of rule version 2, so orders in that one are
  * converted if the market has the other.
  */
-#include "modules/bank/bank.h"
+#include "modules/bank/controls.h"
 
 #include "modules/exchange/private.h"
 #include "modules/governance/governance.h"
@@ -111,7 +111,7 @@ static int is_issuer(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_asset asset;
 
     return vt_bank_asset(x, id, &asset) &&
-           vt_address_eq(&asset.issuer, &tx->sender);
+           vt_asset_is_issuer(x, id, &asset, &tx->sender);
 }
 
 /* One issuer cannot replace terms that were set for the other's asset. */

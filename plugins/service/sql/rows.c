@@ -290,6 +290,7 @@ static int store_asset(struct sql_database *db, struct sql_json height,
                "supply, supply_max, height) "
                "VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT (id) "
                "DO UPDATE SET symbol = excluded.symbol, "
+               "issuer = excluded.issuer, "
                "supply = excluded.supply, height = excluded.height",
                &row) &&
            store_label(db, height, asset);

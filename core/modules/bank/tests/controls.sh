@@ -30,6 +30,29 @@ has "$err" transfers_paused
 expect 0 vtchain account show "$bob" --json
 same "$(json '.balances[] | select(.controls) | [.amount, .restriction, .restriction_reason] | join(" ")')" \
     "50 paused incident 4" "a balance during a pause"
+
+# A light node shows the same from proofs.
+light_api=127.0.0.1:$(reserve_ports)
+"$vtchain" light --connect "$VTCHAIN_NODE" --genesis main.ini --data light \
+    --listen "$light_api" >light.log 2>&1 &
+light=$!
+# until_true calls this function.
+# shellcheck disable=SC2317
+light_shows()
+{
+    vtchain account show "$bob" --node "$light_api" --json 2>/dev/null |
+        satisfies ".balances[] | select(.controls) | [.restriction, .restriction_reason] == $1"
+}
+until_true 60 light_shows '["paused", "incident 4"]' || fail "no pause: $(cat light.log)"
+expect 0 vtchain asset resume "$dep" --key carol
+expect 0 vtchain asset freeze bob "$dep" --reason "case 5" --key carol
+until_true 60 light_shows '["frozen", "case 5"]' || fail "no freeze: $(cat light.log)"
+expect 0 vtchain asset unfreeze bob "$dep" --key carol
+kill "$light"
+wait "$light"
+
+expect 1 vtchain asset clawback bob 1 "$dep" --paid-by "$alice" --reason "case 6" --key carol
+has "$err" not_undelivered
 expect 4 vtchain asset freeze bob "$dep" --key carol
 has "$err" "give --reason"
 expect 4 vtchain asset redeem 1 "$dep" --key bob

@@ -2,152 +2,14 @@
  *
  * check_controls.c - each control of an asset against each way in which money
  * moves on one chain. It is in this module, which uses all the others.
- * Accounts 0 to 2 govern, and account 0 owns the asset and the contract.
  */
 #include "modules/bank/controls.h"
 
-#include "modules/compound/tests/actions.h"
-#include "modules/exchange/exchange.h"
 #include "modules/invoices/schema.h"
+#include "modules/invoices/tests/controlled_asset.h"
 #include "modules/sponsor/sponsor.h"
 
 #include <string.h>
-
-#define EXPECT(call, code)                                                     \
-    ck_assert_str_eq(vt_tx_code_name(call), vt_tx_code_name(code))
-#define DONE(call) EXPECT(call, VT_TX_DONE)
-#define DUE_MS 2000000
-
-enum {
-    OP_FAIL = 2,
-    OP_TRANSFER = 9,
-    OP_CALL = 10
-}; /* as in docs/contract-abi.md */
-enum { LOT = 1000, FUNDS = 1000 * LOT };
-enum party {
-    ISSUER,
-    OFFICER,
-    SPONSOR,
-    PAYER,
-    PAYEE,
-    MAKER,
-    TILL, /* the contract */
-    DEAD, /* an address that cannot spend */
-    NOBODY
-};
-
-static const struct vt_amount lot = {LOT, 0};
-static struct vt_hash dep;
-static char dep_text[2 * VT_HASH_LEN + 1];
-
-static struct vt_address at(enum party party)
-{
-    return party == TILL   ? h.contracts[0]
-           : party == DEAD ? h.contracts[1]
-                           : h.box.people[party];
-}
-
-static uint64_t available(enum party party, const struct vt_hash *asset)
-{
-    const struct vt_address address = at(party);
-    struct vt_amount amount;
-
-    ck_assert_int_eq(vt_balance_get(h.box.state, &address, asset, &amount),
-                     VT_OK);
-    return amount.lo;
-}
-
-/* The balance, and the escrow of order 0. */
-static uint64_t funds(enum party party, const struct vt_hash *asset)
-{
-    const struct vt_address address = at(party);
-    struct vt_open_order order;
-    const int is_held =
-        vt_open_order_get(h.box.state, &address, 0, &order) == VT_OK &&
-        vt_hash_eq(vt_order_escrow_asset(&order), asset);
-
-    return available(party, asset) + (is_held ? order.escrow.lo : 0);
-}
-
-static uint64_t supply(void)
-{
-    struct vt_amount total;
-    struct vt_asset asset;
-
-    ck_assert_int_eq(vt_asset_get(h.box.state, &dep, &asset), VT_OK);
-    ck_assert_int_eq(vt_ledger_total(h.box.state, &dep, &total), VT_OK);
-    ck_assert_uint_eq(total.lo, asset.supply.lo);
-    return total.lo;
-}
-
-static uint32_t decide(enum party by, enum vt_decision_kind act,
-                       enum party about)
-{
-    return submit(by, VT_TX_ASSET_CONTROL,
-                  &(struct vt_tx_asset_control){act, dep, at(about),
-                                                vt_view_str("case 17")});
-}
-
-static uint32_t claw_back(enum party by, enum party from, uint64_t units)
-{
-    return submit(by, VT_TX_ASSET_CLAWBACK,
-                  &(struct vt_tx_asset_clawback){
-                      dep, at(from), {units, 0}, vt_view_str("case 17")});
-}
-
-static uint32_t issue_to(enum party by, enum party to, uint64_t units)
-{
-    return submit(by, VT_TX_ASSET_ISSUE,
-                  &(struct vt_tx_asset_issue){dep, at(to), {units, 0}});
-}
-
-static uint32_t renounce(enum party by, uint8_t controls)
-{
-    return submit(by, VT_TX_ASSET_RENOUNCE,
-                  &(struct vt_tx_asset_renounce){dep, controls});
-}
-
-static uint32_t register_with(uint8_t controls)
-{
-    const struct vt_view symbol = vt_view_str("DEP");
-
-    vt_asset_id(&h.box.people[ISSUER], symbol, &dep);
-    vt_hex_encode(dep.b, sizeof dep.b, dep_text);
-    return submit(
-        ISSUER, VT_TX_ASSET_REGISTER_CONTROLLED,
-        &(struct vt_tx_asset_register_controlled){
-            .symbol = symbol,
-            .name = symbol,
-            .decimals = (uint8_t)vt_rules_asset_decimals(h.box.rules, 0),
-            .controls = controls});
-}
-
-/* All parties but `unlisted` are allowed. */
-static void begin(enum party unlisted)
-{
-    harness_begin();
-    h.box.rules->version = 3;
-    h.box.rules->burn_rate = 0;
-    deploy(0);
-    h.contracts[1] = (struct vt_address){{0, 1}};
-    DONE(register_with(VT_CONTROLS_ALL));
-    for (enum party party = PAYER; party < NOBODY; party++) {
-        const struct vt_address to = at(party);
-
-        if (party != unlisted) {
-            add(VT_TX_ASSET_CONTROL,
-                &(struct vt_tx_asset_control){VT_DECISION_ALLOW, dep, to, {0}});
-        }
-        if (party != unlisted && party != DEAD) {
-            add(VT_TX_ASSET_ISSUE,
-                &(struct vt_tx_asset_issue){dep, to, {FUNDS, 0}});
-        }
-        if (party < TILL) {
-            add_transfer(party, &vt_asset_token, FUNDS);
-        }
-    }
-    DONE(send_actions(ISSUER, NULL));
-}
 
 /* ---- the ways ------------------------------------------------------------ */
 
@@ -370,6 +232,29 @@ static uint32_t timer_sells(void)
     return wake(sale());
 }
 
+static uint32_t timer_converts(void)
+{
+    static char script[320];
+    char ledger[91];
+
+    (void)vt_address_format("vt", &vt_address_ledger, ledger);
+    (void)snprintf(script, sizeof script,
+                   "call ['%s',['pay',$4,'%s','%d','BVC','%d','']]", ledger,
+                   dep_text, LOT, LOT);
+    return wake(script);
+}
+
+static void fund_the_till(void)
+{
+    maker_asks();
+    if (available(TILL, &vt_asset_token) == 0) {
+        DONE(submit(ISSUER, VT_TX_TRANSFER,
+                    &(struct vt_tx_transfer){.to = at(TILL),
+                                             .asset = vt_asset_token,
+                                             .amount = lot}));
+    }
+}
+
 static uint32_t retire(void)
 {
     return submit(ISSUER, VT_TX_MANAGE,
@@ -459,6 +344,11 @@ static const struct way {
             {pay_out, NULL, TILL, PAYEE, BY_CONTRACT},
             {timer_pays, NULL, TILL, PAYEE, BY_CONTRACT},
             {timer_sells, payee_bids, TILL, PAYEE, NO_RECIPIENT},
+            {timer_converts,
+             fund_the_till,
+             TILL,
+             PAYEE,
+             {NONE, NONE, NONE, NONE, R_BARRED, NONE}},
             {till_sells, payee_bids, TILL, PAYEE, NO_RECIPIENT},
             {retire,
              NULL,
@@ -600,7 +490,125 @@ START_TEST(a_clawback_cancels_only_the_orders_that_it_needs)
 }
 END_TEST
 
+START_TEST(an_action_pays_for_the_orders_that_it_cancels)
+{
+    const uint64_t gas =
+        (uint64_t)VT_CONTROLLED_ORDERS_MAX * VT_GAS_ORDER_WRITE;
+    struct vt_tx_asset_clawback all = {.amount = {FUNDS + 1, 0},
+                                       .reason = vt_view_str("case 17")};
+
+    begin(NOBODY);
+    fill_the_book();
+    all.asset = dep;
+    all.from = at(PAYER);
+    h.box.gas_limit = gas;
+    add(VT_TX_ASSET_CLAWBACK, &all);
+    EXPECT(send_actions(ISSUER, NULL), VT_TX_NO_FUNDS);
+    all.amount.lo = FUNDS;
+    add(VT_TX_ASSET_CLAWBACK, &all);
+    EXPECT(send_actions(ISSUER, NULL), VT_TX_RUN_NO_GAS);
+    add(VT_TX_ASSET_CONTROL,
+        &(struct vt_tx_asset_control){VT_DECISION_FREEZE, dep, all.from,
+                                      all.reason});
+    EXPECT(send_actions(ISSUER, NULL), VT_TX_RUN_NO_GAS);
+    h.box.gas_limit = 2 * gas;
+    add(VT_TX_ASSET_CLAWBACK, &all);
+    DONE(send_actions(ISSUER, NULL));
+    harness_end();
+}
+END_TEST
+
+/* ---- contracts ----------------------------------------------------------- */
+
+START_TEST(a_clawback_reaches_an_undelivered_payment)
+{
+    struct vt_tx_asset_clawback p = {.amount = {LOT + 1, 0},
+                                     .reason = vt_view_str("case 17")};
+
+    begin(NOBODY);
+    pay_the_dead();
+    p.asset = dep;
+    p.from = at(DEAD);
+    p.paid_by = at(TILL);
+    EXPECT(submit(ISSUER, VT_TX_ASSET_CLAWBACK, &p), VT_TX_NOT_UNDELIVERED);
+    p.amount = lot;
+    DONE(submit(ISSUER, VT_TX_ASSET_CLAWBACK, &p));
+    ck_assert_uint_eq(available(ISSUER, &dep), LOT);
+    EXPECT(award(), VT_TX_NOT_UNDELIVERED);
+    harness_end();
+}
+END_TEST
+
+START_TEST(
+    a_payment_stays_with_a_retired_contract_if_it_or_its_owner_is_stopped)
+{
+    const enum party heir = ISSUER;
+    const enum party retired = DEAD;
+
+    begin(NOBODY);
+    deploy(1);
+    DONE(decide(ISSUER, VT_DECISION_ALLOW, retired));
+    DONE(submit(heir, VT_TX_MANAGE,
+                &(struct vt_tx_manage){.act = VT_MANAGE_RETIRE,
+                                       .contract = at(retired)}));
+    DONE(run(payout_to("$B")));
+    DONE(decide(ISSUER, VT_DECISION_FREEZE, retired));
+    DONE(run(payout_to("$B")));
+    DONE(decide(ISSUER, VT_DECISION_UNFREEZE, retired));
+    DONE(decide(ISSUER, VT_DECISION_DISALLOW, heir));
+    DONE(run(payout_to("$B")));
+    ck_assert_uint_eq(available(heir, &dep), LOT);
+    ck_assert_uint_eq(available(retired, &dep), 2 * (uint64_t)LOT);
+    harness_end();
+}
+END_TEST
+
+START_TEST(a_timer_that_waits_for_one_asset_holds_back_no_other)
+{
+    struct vt_tx_asset_register_controlled other = {.symbol = vt_view_str("X"),
+                                                    .name = vt_view_str("X"),
+                                                    .controls =
+                                                        VT_CONTROL_PAUSE};
+    char stuck[128];
+    char hex[sizeof dep_text];
+    struct vt_hash id;
+
+    begin(NOBODY);
+    vt_asset_id(&h.box.people[ISSUER], other.symbol, &id);
+    vt_hex_encode(id.b, sizeof id.b, hex);
+    (void)snprintf(stuck, sizeof stuck, "transfer [$4,1,'%s']", hex);
+    DONE(submit(ISSUER, VT_TX_ASSET_REGISTER_CONTROLLED, &other));
+    DONE(submit(ISSUER, VT_TX_ASSET_CONTROL,
+                &(struct vt_tx_asset_control){VT_DECISION_PAUSE, id, at(ISSUER),
+                                              other.name}));
+    DONE(decide(ISSUER, VT_DECISION_PAUSE, ISSUER));
+    EXPECT(wake(stuck), PAUSED);
+    h.raw = NULL;
+    h.box.gap_ms = 1;
+    EXPECT(timer_pays(), PAUSED);
+    DONE(decide(ISSUER, VT_DECISION_RESUME, ISSUER));
+    DONE(timer_pays());
+    ck_assert_uint_eq(available(PAYEE, &dep), FUNDS + LOT);
+    harness_end();
+}
+END_TEST
+
 /* ---- the issuer ---------------------------------------------------------- */
+
+START_TEST(a_redemption_needs_only_the_holder_and_its_balance)
+{
+    begin(NOBODY);
+    payer_asks();
+    DONE(decide(ISSUER, VT_DECISION_FREEZE, ISSUER));
+    DONE(redeem());
+    ck_assert_uint_eq(supply(), 4 * (uint64_t)FUNDS - LOT);
+    EXPECT(submit(PAYER, VT_TX_ASSET_REDEEM,
+                  &(struct vt_tx_asset_redeem){
+                      dep, {FUNDS - LOT, 0}, vt_view_str("A-2")}),
+           VT_TX_NO_FUNDS);
+    harness_end();
+}
+END_TEST
 
 START_TEST(a_role_has_one_account_and_one_control)
 {
@@ -641,6 +649,7 @@ END_TEST
 
 START_TEST(the_issuer_changes_when_the_offer_is_accepted)
 {
+    struct vt_tx_market_set terms = {.quote = vt_asset_token};
     struct vt_tx_asset_offer offer;
 
     begin(NOBODY);
@@ -658,6 +667,13 @@ START_TEST(the_issuer_changes_when_the_offer_is_accepted)
     DONE(issue_to(OFFICER, OFFICER, 1));
     DONE(claw_back(OFFICER, PAYER, 1));
     ck_assert_uint_eq(available(OFFICER, &dep), 2);
+    /* Unlike the officer, the payer has no rights as a governor. */
+    terms.base = dep;
+    offer.to = at(PAYER);
+    DONE(submit(OFFICER, VT_TX_ASSET_OFFER, &offer));
+    DONE(submit(PAYER, VT_TX_ASSET_ACCEPT, &dep));
+    DONE(submit(PAYER, VT_TX_MARKET_SET, &terms));
+    EXPECT(submit(PAYEE, VT_TX_MARKET_SET, &terms), VT_TX_NOT_MARKET_OWNER);
     harness_end();
 }
 END_TEST
@@ -680,6 +696,11 @@ int main(void)
         the_orders_of_a_frozen_account_hide_no_others,
         a_refund_arrives_during_a_pause,
         a_clawback_cancels_only_the_orders_that_it_needs,
+        an_action_pays_for_the_orders_that_it_cancels,
+        a_clawback_reaches_an_undelivered_payment,
+        a_payment_stays_with_a_retired_contract_if_it_or_its_owner_is_stopped,
+        a_timer_that_waits_for_one_asset_holds_back_no_other,
+        a_redemption_needs_only_the_holder_and_its_balance,
         a_role_has_one_account_and_one_control,
         giving_up_a_control_lifts_it_for_good,
         the_issuer_changes_when_the_offer_is_accepted,

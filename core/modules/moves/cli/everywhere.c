@@ -352,8 +352,13 @@ static const struct vt_hash *asset_of(uint16_t kind, const void *record)
     switch (kind) {
     case VT_TX_ASSET_CONTROL:
         return &((const struct vt_tx_asset_control *)record)->asset;
-    case VT_TX_ASSET_CLAWBACK:
-        return &((const struct vt_tx_asset_clawback *)record)->asset;
+    case VT_TX_ASSET_CLAWBACK: {
+        const struct vt_tx_asset_clawback *order = record;
+
+        return vt_address_eq(&order->paid_by, &vt_address_black_hole)
+                   ? &order->asset
+                   : NULL;
+    }
     case VT_TX_ASSET_ASSIGN:
         return &((const struct vt_tx_asset_assign *)record)->asset;
     case VT_TX_ASSET_RENOUNCE:

@@ -61,9 +61,10 @@ static uint32_t claw_back(struct ledger *l, const struct vt_address *from,
                           uint64_t amount)
 {
     return send(l, ALICE, VT_TX_ASSET_CLAWBACK,
-                &(struct vt_tx_asset_clawback){*dep_on(l), *from,
-                                               vt_amount_u64(amount),
-                                               vt_view_str("case")});
+                &(struct vt_tx_asset_clawback){.asset = *dep_on(l),
+                                               .from = *from,
+                                               .amount = vt_amount_u64(amount),
+                                               .reason = vt_view_str("case")});
 }
 
 /* Proves on this ledger what a state of the other has for the asset. */

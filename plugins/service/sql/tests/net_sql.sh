@@ -175,6 +175,8 @@ expect 0 vtchain asset register BVC --chain branch --key bob
 expect 0 vtchain asset issue "$bob" 4 "$bob/BVC" --chain branch --key bob
 expect 0 vtchain move send "$alice" 4 --chain branch --to-chain main --asset "$bob/BVC" \
     --key bob
+expect 0 vtchain asset transfer-ownership "$bob/TIN" alice --key bob
+expect 0 vtchain asset accept-ownership "$bob/TIN" --key alice
 branch_id=$(vtchain chain status branch --json | jq -r .chain_id)
 
 # Both are killed under load.
@@ -216,6 +218,7 @@ first=$(jq -sr '.[0] | "\(.height).\(.index + 1)"' timers.json)
 same "$(timers 2 -H "Last-Event-ID: $first" | jq -sc 'map(.timer)')" '[2,3]' \
     "the timers after $first"
 both "SELECT supply FROM assets WHERE symbol = 'GOLD'" "$largest"
+both "SELECT issuer, CAST(supply AS INTEGER) FROM assets WHERE symbol = 'TIN'" "$alice|5"
 both "SELECT count(*) FROM assets WHERE symbol = 'BVC'" 1
 both "SELECT substr(label, 1, 11), origin_name, origin_chain FROM asset_labels
       JOIN assets ON id = asset WHERE symbol = label" "BVC@branch#|branch|$branch_id"
