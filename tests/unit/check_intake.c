@@ -23,7 +23,8 @@
 #define VALID 'v'
 #define FORGED 'f'
 #define OF_OTHER_CHAIN 'o'
-#define SPONSORED 's' /* by the second person */
+#define BY_STRANGER 'k' /* a good signature by another key */
+#define SPONSORED 's'   /* by the second person */
 
 #define ROLE_ENDS_MS 2000000
 
@@ -185,6 +186,13 @@ static struct vt_buf make_transfer(uint64_t nonce, char letter)
                        .kind = VT_TX_TRANSFER};
 
     ck_assert_int_eq(vt_tx_transfer_encode(&transfer, &payload), VT_OK);
+    if (letter == BY_STRANGER) {
+        static const uint8_t other[32] = {9};
+
+        tx.version = VT_TX_VERSION_3;
+        tx.pk = vt_view_of(other, sizeof other);
+        vt_tx_set_sender(&tx, &node.box.people[0]);
+    }
     if (letter == SPONSORED) {
         tx.kind = VT_TX_COMPOUND;
         add_sponsor(&payload);
@@ -286,6 +294,24 @@ START_TEST(a_transfer_of_another_chain_is_neither_counted_nor_adopted)
     begin();
     receive_batch("vo")->stage = VT_BLOCK_GOOD;
     ck_assert_uint_eq(next_nonce(), 1);
+    pass_a_minute();
+    run_jobs();
+    ck_assert_uint_eq(vt_mempool_count(node.intake.pool), 1);
+    end();
+}
+END_TEST
+
+START_TEST(a_key_that_only_names_the_sender_is_not_counted_or_kept)
+{
+    struct vt_candidate *c;
+
+    begin();
+    node.box.rules->version = 3;
+    c = receive_batch("vk");
+    c->stage = VT_BLOCK_GOOD;
+    ck_assert_uint_eq(next_nonce(), 1);
+    vt_submit_readd(&node.intake, c->block);
+    ck_assert_uint_eq(vt_mempool_count(node.intake.pool), 1);
     pass_a_minute();
     run_jobs();
     ck_assert_uint_eq(vt_mempool_count(node.intake.pool), 1);
@@ -561,6 +587,7 @@ int main(void)
     const TTest *const tests[] = {
         only_a_verified_or_certified_batch_moves_the_next_nonce,
         a_transfer_of_another_chain_is_neither_counted_nor_adopted,
+        a_key_that_only_names_the_sender_is_not_counted_or_kept,
         an_unverified_batch_is_adopted_without_its_forgeries,
         a_verified_batch_is_not_verified_again_but_its_neighbours_are,
         accepted_transactions_are_answered_once_and_together,

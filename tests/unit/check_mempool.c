@@ -291,6 +291,14 @@ START_TEST(one_sender_has_a_limit)
     ck_assert_uint_eq(add_new(pool, 1, 1, 5), VT_TX_DONE);
     ck_assert_uint_eq(add_new(pool, 1, 2, 5), VT_TX_POOL_SENDER_FULL);
     ck_assert_uint_eq(add_new(pool, 2, 0, 5), VT_TX_DONE);
+    /* Transactions behind a gap give way, but only to the next one. */
+    ck_assert_uint_eq(add_new(pool, 3, 8, 5), VT_TX_DONE);
+    ck_assert_uint_eq(add_new(pool, 3, 9, 5), VT_TX_DONE);
+    ck_assert_uint_eq(add_new(pool, 3, 1, 5), VT_TX_POOL_SENDER_FULL);
+    ck_assert_uint_eq(foresee(pool, 3, 0, 1, 0), VT_TX_DONE);
+    ck_assert_uint_eq(add_new(pool, 3, 0, 1), VT_TX_DONE);
+    ck_assert_uint_eq(vt_mempool_count(pool), 5);
+    ck_assert_uint_eq(vt_mempool_ready(pool), 4);
     vt_mempool_free(pool);
 }
 END_TEST

@@ -483,7 +483,12 @@ static uint32_t add(struct vt_mempool *pool,
         return replace(pool, s, at, arrival, out);
     }
     if (is_sender_full(pool, s, tx)) {
-        return VT_TX_POOL_SENDER_FULL;
+        if (s == NULL || !is_next(s, arrival) || !ends_in_gap(s)) {
+            return VT_TX_POOL_SENDER_FULL;
+        }
+        /* Otherwise a limited key could block its own revocation for free. */
+        cut(pool, s, s->count - 1, 1);
+        s = sender_of(pool, tx);
     }
     if (!make_room(pool, arrival, is_next(s, arrival))) {
         return VT_TX_POOL_FULL;
