@@ -127,8 +127,7 @@ enum vt_vm_hash { VT_VM_SHA256 = 1, VT_VM_KECCAK256 = 2, VT_VM_SM3 = 3 };
  *           Thread: the same.
  * hash      algorithm: enum vt_vm_hash. Returns as above. Thread: the same.
  * verify    checks a signature of one of the chain's schemes. `signer` becomes
- *           the key's account, or zeros, also if that account has replaced the
- *           key. Returns as above. Thread: the same.
+ *           the key's account, or zeros. Returns as above. Thread: the same.
  * roles     the certified roles of an account, separated by commas. Returns as
  *           above. Thread: the same.
  */

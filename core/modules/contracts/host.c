@@ -522,17 +522,8 @@ static uint64_t verify_price(const struct vt_frame *f, struct vt_view scheme)
     return VT_GAS_VERIFY;
 }
 
-/* A replaced key no longer speaks for the account of its address. */
-static int is_replaced(struct vt_exec *x, const struct vt_address *key)
-{
-    struct vt_account account = {0};
-
-    if (x->rules->version >= 3) {
-        vt_account_load(x->store, key, &account);
-    }
-    return account.is_rotated;
-}
-
+/* It ignores rotations. Otherwise a signer could void a cheque that a contract
+ * has yet to pay, by replacing the key. */
 static vt_status host_verify(struct vt_vm_frame *frame, struct vt_view scheme,
                              struct vt_view public_key, struct vt_view message,
                              struct vt_view signature, uint8_t signer[32])
@@ -556,8 +547,6 @@ static vt_status host_verify(struct vt_vm_frame *frame, struct vt_view scheme,
         }
         if (verdict == VT_GOOD) {
             vt_address_from_key((uint8_t)s->code, public_key, &address);
-        }
-        if (verdict == VT_GOOD && !is_replaced(f->x, &address)) {
             vt_run_account(&address, signer);
         }
     }

@@ -2,8 +2,8 @@
  *
  * check_calls.c - the operations that contracts on stable VMs can use.
  */
+#include "ledger/module.h"
 #include "modules/certificates/certificates.h"
-
 #include "modules/contracts/tests/harness.h"
 
 #define CALL(who, contract, input)                                             \
@@ -243,6 +243,21 @@ START_TEST(hashes_and_signatures)
 }
 END_TEST
 
+START_TEST(a_rotation_voids_no_signature)
+{
+    begin();
+    h.box.rules->version = 3;
+    vt_box_open(&h.box);
+    vt_exec_mark_rotated(h.box.exec, &h.box.people[1], 1);
+    vt_box_close(&h.box);
+    ck_assert_uint_eq(
+        run("verify ['echo','02" ZEROS "','07" ZEROS "','07" ZEROS "']"),
+        VT_TX_DONE);
+    EXPECT_ANSWERS("$1\n");
+    harness_end();
+}
+END_TEST
+
 /* The digest of "abc" is the first example in GB/T 32905. */
 START_TEST(sm3_needs_rule_version_3)
 {
@@ -420,6 +435,7 @@ int main(void)
         timers_run_once_unless_cancelled,
         timers_that_do_not_fit_wait_for_the_next_block,
         hashes_and_signatures,
+        a_rotation_voids_no_signature,
         sm3_needs_rule_version_3,
         the_scheme_sets_the_gas_from_rule_version_3,
         a_contract_without_an_interface_uses_bytes,
