@@ -30,7 +30,8 @@
 
 #define VT_TX_PROOF_FORM 1u /* vtchain_proof */
 
-/* What a proof shows. */
+/* What a proof shows. Before final, it shows tx.signer, but not that this key
+ * may act for tx.sender. */
 struct vt_tx_proven {
     struct vt_buf raw;
     struct vt_tx tx; /* borrows from raw */

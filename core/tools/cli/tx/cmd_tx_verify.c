@@ -120,11 +120,19 @@ static int verify(struct vt_cli *cli, const struct vt_json *proof,
 {
     struct vt_tx_proven proven;
     struct vt_err err = VT_ERR_INIT;
+    const vt_status status =
+        vt_tx_proof_check(proof, setup->config->name, follow, &proven, &err);
     int code;
 
     (void)context;
-    if (vt_tx_proof_check(proof, setup->config->name, follow, &proven, &err) !=
-        VT_OK) {
+    /* Witnesses check the signature, but not whom its key may sign for. */
+    if (proven.stage > 0 && proven.tx.form != VT_FORM_KEY) {
+        code = vt_cli_fail(cli, VT_EXIT_FAILED, "sender_unproven",
+                           "%s: an early proof does not show that the signer "
+                           "may act for the sender; get a new one with "
+                           "`vtchain tx show ID --proof` once it is final",
+                           vt_cli_arg(cli, 0));
+    } else if (status != VT_OK) {
         code = vt_cli_fail(cli, VT_EXIT_FAILED, "bad_proof",
                            "%s: the proof is invalid: %s", vt_cli_arg(cli, 0),
                            err.text);
