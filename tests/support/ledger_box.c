@@ -67,6 +67,7 @@ void vt_box_open(struct vt_ledger_box *box)
     box->height += 1 + box->gap_ms;
     box->gap_ms = 0;
     block.height = box->height;
+    block.now.scheme = box->scheme;
     block.time_ms = 1000000 + (int64_t)box->height;
     ck_assert_int_eq(vt_exec_new(box->rules, box->state, &block, &box->exec),
                      VT_OK);

@@ -16,6 +16,18 @@ static inline int vt_key_is_none(const struct vt_address *key)
     return vt_address_eq(key, &vt_address_black_hole);
 }
 
+/* Whether the guardian approves this key, or any if `key` is none. */
+static inline int vt_guardian_approves(const struct vt_guardian *guardian,
+                                       const struct vt_address *key)
+{
+    return !vt_key_is_none(&guardian->approves) &&
+           (vt_key_is_none(key) || vt_address_eq(&guardian->approves, key));
+}
+
+/* Returns the code that a key_accept with an authorised signer would get. */
+uint32_t vt_key_accept_check(struct vt_exec *x, const struct vt_tx *tx,
+                             const struct vt_address *key);
+
 /* Works as vt_account_keys_load, but an account without an entry gets the key
  * of its address. */
 void vt_keys_of(struct vt_ledger_store *store, const struct vt_address *account,

@@ -47,6 +47,17 @@ static int is_other_key(const struct vt_account_keys *keys,
     return key->b[0] != 0 && !vt_address_eq(key, &keys->key);
 }
 
+/* As a key, the address of a rotated account means the key that it gave up,
+ * which may be stolen. Only that account itself may return to it. */
+static int is_replaced(struct vt_exec *x, const struct vt_address *account,
+                       const struct vt_address *key)
+{
+    struct vt_account other;
+
+    vt_account_load(x->store, key, &other);
+    return other.is_rotated && !vt_address_eq(key, account);
+}
+
 static int are_good_terms(const struct vt_exec *x,
                           const struct vt_tx_key_limit *p)
 {
@@ -67,6 +78,9 @@ uint32_t vt_key_limit_execute(struct vt_exec *x, const struct vt_tx *tx,
     /* The original key signs in form 0, for which no budget is charged. */
     if (!is_other_key(&keys, &p->key) || vt_address_eq(&p->key, &tx->sender)) {
         return VT_TX_UNFIT_KEY;
+    }
+    if (is_replaced(x, &tx->sender, &p->key)) {
+        return VT_TX_REPLACED_KEY;
     }
     if (!are_good_terms(x, p)) {
         return VT_TX_BAD_KEY_TERMS;
@@ -136,11 +150,8 @@ static uint32_t clear_approvals(const struct vt_exec *x,
     uint32_t count = 0;
 
     for (uint32_t i = 0; i < keys->guardian_count; i++) {
-        struct vt_address *approved = &keys->guardians[i].approves;
-
-        if (!vt_key_is_none(approved) &&
-            (vt_key_is_none(key) || vt_address_eq(approved, key))) {
-            *approved = none;
+        if (vt_guardian_approves(&keys->guardians[i], key)) {
+            keys->guardians[i].approves = none;
             count++;
         }
     }
@@ -192,6 +203,9 @@ uint32_t vt_recovery_approve_execute(struct vt_exec *x, const struct vt_tx *tx,
     if (!vt_key_is_none(&p->key) && !is_other_key(&keys, &p->key)) {
         return VT_TX_UNFIT_KEY;
     }
+    if (is_replaced(x, &p->account, &p->key)) {
+        return VT_TX_REPLACED_KEY;
+    }
     for (uint32_t i = 0; i < keys.guardian_count; i++) {
         if (vt_address_eq(&keys.guardians[i].address, &tx->sender)) {
             keys.guardians[i].approves = p->key;
@@ -226,7 +240,8 @@ static int holds_office(struct vt_exec *x, const struct vt_address *account)
 
     vt_nominee_load(x->store, account, &nominee);
     return nominee.stands || vt_is_validator(&x->block.now, account) ||
-           vt_governor_index(x->rules, &x->block.now, account) != UINT32_MAX;
+           vt_governor_index(x->rules, &x->block.now, account) != UINT32_MAX ||
+           vt_switch_appoints(x, account);
 }
 
 uint32_t vt_key_offer_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -241,6 +256,8 @@ uint32_t vt_key_offer_execute(struct vt_exec *x, const struct vt_tx *tx,
         }
     } else if (!is_other_key(&keys, p)) {
         return VT_TX_UNFIT_KEY;
+    } else if (is_replaced(x, &tx->sender, p)) {
+        return VT_TX_REPLACED_KEY;
     } else if (!vt_address_eq(p, &tx->sender) && holds_office(x, &tx->sender)) {
         return VT_TX_KEY_HOLDS_OFFICE;
     }
@@ -249,25 +266,44 @@ uint32_t vt_key_offer_execute(struct vt_exec *x, const struct vt_tx *tx,
     return VT_TX_DONE;
 }
 
-uint32_t vt_key_accept_execute(struct vt_exec *x, const struct vt_tx *tx,
-                               const struct vt_address *p)
+static int is_recovery_by(const struct vt_exec *x,
+                          const struct vt_account_keys *keys,
+                          const struct vt_address *key)
 {
-    const int is_rotated = !vt_address_eq(p, &tx->sender);
+    return !vt_address_eq(key, &keys->offered) ||
+           (vt_address_eq(key, &keys->recovery_key) &&
+            x->block.time_ms >= (int64_t)keys->recovery_ms);
+}
+
+uint32_t vt_key_accept_check(struct vt_exec *x, const struct vt_tx *tx,
+                             const struct vt_address *key)
+{
     struct vt_account_keys keys;
-    int is_recovery;
 
     vt_keys_of(x->store, &tx->sender, &keys);
-    if (!vt_address_eq(p, &tx->signer) || !is_other_key(&keys, p)) {
+    if (!vt_address_eq(key, &tx->signer) || !is_other_key(&keys, key)) {
         return VT_TX_NO_KEY_OFFER;
     }
     /* A recovery goes ahead in spite of an office, which nobody else could give
      * up for a lost key. */
-    is_recovery = !vt_address_eq(p, &keys.offered) ||
-                  (vt_address_eq(p, &keys.recovery_key) &&
-                   x->block.time_ms >= (int64_t)keys.recovery_ms);
-    if (!is_recovery && is_rotated && holds_office(x, &tx->sender)) {
-        return VT_TX_KEY_HOLDS_OFFICE;
+    return !is_recovery_by(x, &keys, key) && !vt_address_eq(key, &tx->sender) &&
+                   holds_office(x, &tx->sender)
+               ? VT_TX_KEY_HOLDS_OFFICE
+               : VT_TX_DONE;
+}
+
+uint32_t vt_key_accept_execute(struct vt_exec *x, const struct vt_tx *tx,
+                               const struct vt_address *p)
+{
+    const uint32_t code = vt_key_accept_check(x, tx, p);
+    struct vt_account_keys keys;
+    int is_recovery;
+
+    if (code != VT_TX_DONE) {
+        return code;
     }
+    vt_keys_of(x->store, &tx->sender, &keys);
+    is_recovery = is_recovery_by(x, &keys, p);
     end_limited(x, &tx->sender, &keys, *p);
     while (is_recovery && keys.limited_count > 0) {
         end_limited(x, &tx->sender, &keys, keys.limited[0]);
@@ -276,6 +312,6 @@ uint32_t vt_key_accept_execute(struct vt_exec *x, const struct vt_tx *tx,
     keys.key = *p;
     keys.offered = none;
     vt_account_keys_save(x->store, &tx->sender, &keys);
-    vt_exec_mark_rotated(x, &tx->sender, is_rotated);
+    vt_exec_mark_rotated(x, &tx->sender, !vt_address_eq(p, &tx->sender));
     return VT_TX_DONE;
 }

@@ -3,7 +3,7 @@ help: >-
   An account keeps its address when its keys change. Its owner can replace the key, name guardians who recover the
   account after a delay, and add limited keys with a budget and an expiry. A key is given as its own address.
 since: 3
-uses: [bank, governance, staking, compound]
+uses: [bank, governance, staking, compound, permissions]
 hooks: [authorize, spend]
 limits: {VT_GUARDIANS_MAX: 16, VT_LIMITED_KEYS_MAX: 16, VT_BUDGETS_MAX: 8, VT_RECOVERY_DELAY_MIN_MS: 1000,
   VT_RECOVERY_DELAY_MAX_MS: 31536000000}
@@ -24,18 +24,21 @@ transactions:
   key_offer:
     help: Offer the sender's account to a new key. Nothing changes until that key accepts.
     kind: 160
+    hooks: [needs]
     flags: [rehearsed]
     fields:
       key: {type: address, format: optional_address, help: The new key; all zero withdraws the offer.}
   key_accept:
     help: Take over the account, signed by the offered key, or by the key of a recovery whose delay has passed.
     kind: 161
+    hooks: [needs]
     flags: [rehearsed]
     fields:
       key: {type: address, help: The key that signs this transaction.}
   guardians_set:
     help: Replace the sender's guardians, which ends any recovery. With all fields zero, remove them.
     kind: 162
+    hooks: [needs]
     flags: [rehearsed]
     fields:
       threshold: {type: u8, help: How many must approve the same key.}
@@ -51,6 +54,7 @@ transactions:
   recovery_cancel:
     help: Object to a recovery of the sender's account. The guardians' approvals are deleted.
     kind: 164
+    hooks: [needs]
     flags: [rehearsed]
     fields:
       key: {type: address, format: optional_address, help: The key that they approved; all zero for any.}
@@ -65,6 +69,7 @@ transactions:
   key_revoke:
     help: End a limited key of the sender's account.
     kind: 166
+    hooks: [needs]
     flags: [rehearsed]
     fields:
       key: {type: address, help: The key.}
@@ -132,7 +137,7 @@ commands:
       The delay starts when enough guardians approve the same key. After it, that key runs `vtchain account accept`.
     args:
       ACCOUNT: {type: account, complete: key, help: the account whose key is lost}
-      KEY: {read: vt_cli_read_key, none: none, complete: key, help: "name or address of the new key, or none to withdraw your approval"}
+      KEY: {read: vt_cli_read_recovery_key, none: none, complete: key, help: "name or address of the new key, or none to withdraw your approval"}
     example: alice spare --key bob
   account object:
     send: recovery_cancel

@@ -37,6 +37,34 @@ uint32_t vt_amendment_version(const struct vt_tx_switch *p)
     return i < text.len && text.ptr[i] == '\n' ? version : 0;
 }
 
+int vt_amendment_names(const struct vt_tx_switch *p,
+                       const struct vt_address *address)
+{
+    const struct vt_view text = p->options;
+    char word[91];
+    size_t len = 0;
+
+    if (vt_amendment_version(p) == 0) {
+        return 0;
+    }
+    for (size_t i = 0; i <= text.len; i++) {
+        struct vt_address named;
+
+        if (i < text.len && strchr("\n\t =,\"", text.ptr[i]) == NULL) {
+            word[len] = (char)text.ptr[i];
+            len += len + 1 < sizeof word;
+            continue;
+        }
+        word[len] = '\0';
+        len = 0;
+        if (vt_address_parse(word, &named, NULL) == VT_OK &&
+            vt_address_eq(&named, address)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 void vt_amendment_begin(uint32_t version, struct vt_buf *out)
 {
     (void)vt_buf_printf(out, "%s%u\n", opening, version);

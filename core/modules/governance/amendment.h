@@ -34,4 +34,8 @@ vt_status vt_amendment_add(struct vt_view assignment, struct vt_buf *out,
 vt_status vt_amendment_check(struct vt_rules_change *change,
                              const struct vt_state *state, struct vt_err *err);
 
+/* Returns 1 for an amendment that contains this address, in any spelling. */
+int vt_amendment_names(const struct vt_tx_switch *p,
+                       const struct vt_address *address);
+
 #endif

@@ -69,6 +69,9 @@ int vt_members_are_good(struct vt_view payload);
 uint32_t vt_switch_member(const struct vt_switch *sw,
                           const struct vt_electorate *now,
                           const struct vt_address *address);
+/* Returns 1 if a scheduled switch makes this account a validator, or its
+ * amendment names it, as it does a new governor. */
+int vt_switch_appoints(struct vt_exec *x, const struct vt_address *account);
 /* Returns 1 if the switch still waits for this READY. */
 int vt_switch_awaits(const struct vt_switch *sw,
                      const struct vt_electorate *now,

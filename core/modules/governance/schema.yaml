@@ -278,6 +278,7 @@ errors:
   not_awaited: {code: 28, text: no scheduled switch awaits this node's readiness}
   switch_unable: {code: 40, text: this node cannot run the next epoch}
   no_switch: {code: 54, text: no switch is under way}
+  replaced_key: {code: 365, text: "the account of this address has replaced its key; name a current key, which `vtchain key show` prints"}
   no_proposal: {code: 245, text: there is no proposal with this id}
   proposal_closed: {code: 246, text: the voting on this proposal has ended}
   no_vote: {code: 247, text: the sender has no vote on this proposal}

@@ -3,6 +3,7 @@
  * switch.c - the life of a switch: proposed, scheduled, sealing, next epoch.
  */
 #include "base/bytes.h"
+#include "modules/bank/bank.h"
 #include "modules/governance/amendment.h"
 #include "modules/governance/internal.h"
 #include "modules/governance/switch_rules.h"
@@ -211,6 +212,38 @@ void vt_switch_show_proposals(struct vt_exec *x, uint64_t preferred)
     }
 }
 
+/* A replaced key could vote and approve a recovery, but not speak for its
+ * account. A validator whose account was recovered may stay. */
+static int adds_replaced_key(struct vt_exec *x, const struct vt_tx_switch *p)
+{
+    struct vt_view members = p->members;
+    struct vt_switch_member member;
+
+    while (has_proposals(x) && vt_switch_member_take(&members, &member)) {
+        struct vt_address address;
+        struct vt_account account;
+
+        vt_address_from_key(x->block.now.scheme, member.pk, &address);
+        vt_account_load(x->store, &address, &account);
+        if (account.is_rotated && !vt_is_validator(&x->block.now, &address)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+int vt_switch_appoints(struct vt_exec *x, const struct vt_address *account)
+{
+    struct vt_tx_switch spec;
+    struct vt_switch sw;
+
+    vt_switch_load(x->store, &sw);
+    return sw.phase >= VT_SWITCH_SCHEDULED &&
+           (vt_switch_member(&sw, &x->block.now, account) != UINT32_MAX ||
+            (vt_tx_switch_decode(sw.spec, &spec) == VT_OK &&
+             vt_amendment_names(&spec, account)));
+}
+
 uint32_t vt_switch_admit(struct vt_exec *x, const struct vt_tx *tx,
                          const struct vt_tx_switch *p)
 {
@@ -230,6 +263,9 @@ uint32_t vt_switch_admit(struct vt_exec *x, const struct vt_tx *tx,
         return is_pending || next_open(x, CHANGE, 0, &proposal)
                    ? VT_TX_DONE
                    : VT_TX_NO_SWITCH;
+    }
+    if (adds_replaced_key(x, p)) {
+        return VT_TX_REPLACED_KEY;
     }
     if (load_proposal(x, tx->payload, VT_PROPOSAL_OPEN, &proposal)) {
         return VT_TX_DONE;

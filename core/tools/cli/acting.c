@@ -38,6 +38,25 @@ int vt_cli_key_address(struct vt_cli *cli, const char *name,
     return 1;
 }
 
+int vt_cli_new_key(struct vt_cli *cli, const char *text,
+                   const struct vt_address *account, struct vt_address *out)
+{
+    if (vt_cli_key_address(cli, text, out)) {
+        return 0;
+    }
+    if (vt_cli_address(cli, text, out) != 0) {
+        return cli->exit_code;
+    }
+    return vt_address_eq(out, account)
+               ? vt_cli_bad_input(
+                     cli,
+                     "%.90s is the account itself, and as a key it means the "
+                     "original one; give the name of the key, or the address "
+                     "that `vtchain key show` prints for a new one",
+                     text)
+               : 0;
+}
+
 static int memory_path(struct vt_cli *cli, const char *name,
                        char out[PATH_MAX + sizeof ENDING])
 {

@@ -13,6 +13,11 @@
  * no key of this name. */
 int vt_cli_key_address(struct vt_cli *cli, const char *name,
                        struct vt_address *out);
+/* Reads the name or address of a new key for `account`. It refuses the
+ * account's own address, which means its original key but is easily mistaken
+ * for the current one. Returns 0 or an exit code. */
+int vt_cli_new_key(struct vt_cli *cli, const char *text,
+                   const struct vt_address *account, struct vt_address *out);
 /* The account of the key with this name and address. --account applies only to
  * --key. Returns 0 or an exit code. */
 int vt_cli_acting_account(struct vt_cli *cli, const char *name,

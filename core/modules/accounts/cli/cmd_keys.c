@@ -28,6 +28,14 @@ int vt_cli_read_key(struct vt_cli_form *form, const char *text, void *out)
     return text == NULL ? 0 : read_key(form->cli, text, out);
 }
 
+int vt_cli_read_recovery_key(struct vt_cli_form *form, const char *text,
+                             void *out)
+{
+    const struct vt_tx_recovery_approve *p = form->record;
+
+    return text == NULL ? 0 : vt_cli_new_key(form->cli, text, &p->account, out);
+}
+
 static int has_text(const struct vt_json *json, const char *path)
 {
     return vt_json_text_or(json, path, NULL) != NULL;

@@ -142,6 +142,7 @@ static int vt_cmd_account_rotate(struct vt_cli *cli)
     struct vt_address account;
     struct vt_address current;
     struct vt_address key;
+    int signs_both;
     int code;
 
     if (is_for_all_chains(cli)) {
@@ -150,19 +151,23 @@ static int vt_cmd_account_rotate(struct vt_cli *cli)
     if (!vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &account)) {
         return no_such_key(cli);
     }
-    if ((!vt_cli_key_address(cli, to, &key) &&
-         vt_cli_address(cli, to, &key) != 0) ||
+    if (vt_cli_new_key(cli, to, &account, &key) != 0 ||
         vt_cli_owner_key(cli, vt_cli_chain(cli), &account, &current) != 0) {
         return cli->exit_code;
     }
     if (vt_address_eq(&current, &key)) {
         return say_owned(cli, &account, &key);
     }
-    if (!can_sign_both(cli)) {
-        return offer(cli, &account, &key);
-    }
-    code = offer_and_accept(cli, &account, &key);
+    signs_both = can_sign_both(cli);
+    code = signs_both ? offer_and_accept(cli, &account, &key)
+                      : offer(cli, &account, &key);
     if (code == 0) {
+        vt_cli_note(cli,
+                    "the old key still signs for multisig lists and other "
+                    "accounts that have listed it, and contracts still "
+                    "accept its signatures; ask their owners to remove it");
+    }
+    if (code == 0 && signs_both) {
         vt_cli_note(cli,
                     "the key has changed on %s only; --all-chains changes it "
                     "on the others. Guardians and limited keys stay, so review "

@@ -201,11 +201,27 @@ static void take_over(struct vt_lsim_chain *c, struct owner *owner,
     owner->offered = owner->approved = vt_address_black_hole;
 }
 
+/* No account lists a key that another one has replaced. */
+static void check_listed(struct vt_lsim_chain *c, const struct model *m,
+                         const struct vt_address *account,
+                         const struct vt_address *key)
+{
+    const uint32_t i = actor_of(c, key);
+
+    if (i != UINT32_MAX && !vt_address_eq(key, account) &&
+        !vt_key_is_none(&m->owners[i].key) &&
+        !vt_address_eq(&m->owners[i].key, key)) {
+        vt_lsim_violation(c, "unauthorised: the replaced key of %s on %s",
+                          vt_lsim_account_name(c, key), c->name);
+    }
+}
+
 static void predict_approval(struct vt_lsim_chain *c, struct model *m,
                              const struct vt_tx_recovery_approve *p)
 {
     struct owner *owner = &m->owners[actor_of(c, &p->account)];
 
+    check_listed(c, m, &p->account, &p->key);
     if (!vt_address_eq(&owner->approved, &p->key)) {
         owner->approved = p->key;
         owner->due_ms = c->time_ms + DELAY_MS;
@@ -227,6 +243,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     owner->key = vt_key_is_none(&owner->key) ? o->tx->sender : owner->key;
     check_signer(c, o, owner);
     if (o->kind == VT_TX_KEY_OFFER) {
+        check_listed(c, m, &o->tx->sender, key);
         owner->offered = *key;
     } else if (o->kind == VT_TX_KEY_ACCEPT) {
         take_over(c, owner, key);
@@ -236,6 +253,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
                o->kind == VT_TX_RECOVERY_CANCEL) {
         owner->approved = vt_address_black_hole;
     } else if (o->kind == VT_TX_KEY_LIMIT) {
+        check_listed(c, m, &o->tx->sender, &limit->key);
         owner->limited[actor_of(c, &limit->key)] =
             (struct allowance){limit->budgets[0].amount.lo,
                                limit->budgets[1].amount.lo, limit->expires_ms};

@@ -68,8 +68,15 @@ carol=$(vtchain key address carol)
 # Limited keys.
 example limit
 expect 0 vtchain tx send "$bob" 30 --key till --account alice --json
-expect 0 vtchain tx show "$(json .id)" --json
+paid=$(json .id)
+expect 0 vtchain tx show "$paid" --json
 has "$out" "\"$alice\"" '"signer"' "$(own_address till)"
+# Only a final proof shows the sender. No seal can change that, so any will do.
+expect 0 vtchain tx show "$paid" --proof
+printf '%s\n' "$out" >final.json
+expect 0 vtchain tx verify final.json --genesis "$net/chains/main.ini"
+jq '.stage = "witnessed" | .early = .block | del(.block, .executed)' final.json >early.json
+refused sender_unproven tx verify early.json --genesis "$net/chains/main.ini"
 refused over_budget tx send "$bob" 30 --key till --account alice
 refused key_limited account rotate --to "$bob" --key till --account alice
 refused not_signer tx send "$bob" 1 --key till --account carol
@@ -91,10 +98,18 @@ refused key_holds_office account rotate --to spare --key alice
 expect 0 vtchain tx send "$bob" 1 --key carol --nonce 2 --wait received --json
 queued=$(json .id)
 example rotate
+has "$err" "multisig lists"
 example accept
 expect 1 vtchain tx show "$queued"
 same "$(vtchain key address spare)" "$carol" "the account that the key remembers"
 refused not_signer tx send "$bob" 1 --key carol
+# As a key, that address means the replaced one.
+for mistake in "rotate --to $carol --key carol --chain trade" "rotate --to $carol --key spare" \
+    "recover spare $carol --key bob"; do
+    expect 4 sh -c "vtchain account $mistake"
+    has "$err" "is the account itself"
+done
+refused replaced_key account limit "$carol" BVC=1 --for 1d --key alice
 expect 0 vtchain tx send "$bob" 1 --key spare --request-id once
 expect 0 vtchain tx send "$bob" 1 --key spare --request-id once --json
 same "$(json .repeated)" true "a repeat under the new key"

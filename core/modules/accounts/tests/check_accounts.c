@@ -3,12 +3,19 @@
  * check_accounts.c - who may sign for an account, inside of blocks.
  */
 #include "base/bytes.h"
+#include "base/status.h"
 #include "ledger/module.h"
 #include "modules/accounts/accounts.h"
 #include "modules/compound/schema.h"
+#include "modules/governance/amendment.h"
 #include "modules/governance/recovery.h"
+#include "modules/permissions/permissions.h"
+#include "modules/staking/schema.h"
 #include "support/ledger_box.h"
 #include "unit/suite.h"
+
+#include <stdio.h>
+#include <string.h>
 
 enum person { OWNER, NEW, ANN, BEN, TILL };
 #define DELAY_MS 5000u
@@ -190,6 +197,153 @@ START_TEST(a_governor_keeps_its_key)
 }
 END_TEST
 
+static void rotate(void)
+{
+    EXPECT(sign(OWNER, VT_TX_KEY_OFFER, &who[NEW]), done);
+    EXPECT(take_over(NEW), done);
+}
+
+START_TEST(no_other_account_can_list_a_replaced_key)
+{
+    struct vt_tx_key_limit terms = {.expires_ms = FOREVER};
+    struct vt_tx_recovery_approve approval;
+
+    begin();
+    approval.account = who[BEN];
+    approval.key = terms.key = who[OWNER];
+    EXPECT(vt_box_send(&box, ANN, VT_TX_KEY_LIMIT, &terms, NULL), done);
+    rotate();
+    EXPECT(vt_box_send(&box, ANN, VT_TX_KEY_LIMIT, &terms, NULL), replaced_key);
+    EXPECT(vt_box_send(&box, ANN, VT_TX_KEY_OFFER, &who[OWNER], NULL),
+           replaced_key);
+    EXPECT(vt_box_send(&box, ANN, VT_TX_RECOVERY_APPROVE, &approval, NULL),
+           replaced_key);
+    EXPECT(vt_box_send(&box, ANN, VT_TX_KEY_REVOKE, &who[OWNER], NULL), done);
+    vt_box_end(&box);
+}
+END_TEST
+
+/* Ann is the sole governor. */
+static void begin_governed(void)
+{
+    vt_box_begin(&box, "governors", 1);
+    box.rules->version = 3;
+    box.rules->governors[0] = who[ANN];
+    box.scheme = 1;
+}
+
+static uint32_t make_owner_validator(void)
+{
+    static const uint8_t key[32] = {OWNER + 1};
+    const struct vt_switch_member member = {
+        vt_view_str("n"), {key, sizeof key}, 1};
+    struct vt_tx_switch p = {.at = 1000, .member_count = 1};
+    struct vt_buf list = VT_BUF_INIT(VT_TX_MAX);
+    uint32_t code;
+
+    (void)vt_switch_member_encode(&member, &list);
+    p.members = vt_buf_view(&list);
+    code = vt_box_send(&box, ANN, VT_TX_SWITCH, &p, NULL);
+    vt_buf_fini(&list);
+    return code;
+}
+
+START_TEST(a_rotated_account_takes_no_office)
+{
+    const struct vt_view name = vt_view_str("n");
+    static const struct vt_electorate nobody;
+    struct vt_address governor;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_rules after;
+
+    begin_governed();
+    rotate();
+    EXPECT(make_owner_validator(), replaced_key);
+    box.rules->election.every = 1000;
+    EXPECT(sign(OWNER, VT_TX_CANDIDATE, &name), not_signer);
+    EXPECT(sign(NEW, VT_TX_CANDIDATE, &name), bad_payload);
+    governor = who[OWNER];
+    after = *box.rules;
+    after.governors = &governor;
+    ck_assert_int_eq(
+        vt_amendment_check(&(struct vt_rules_change){.before = box.rules,
+                                                     .after = &after,
+                                                     .now = &nobody},
+                           box.state, &err),
+        VT_E_INVALID);
+    ck_assert_ptr_nonnull(strstr(err.text, "has replaced its key"));
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(a_scheduled_office_keeps_the_key)
+{
+    struct vt_tx_switch p = {.at = 2000,
+                             .engine = vt_view_str(VT_AMENDMENT_NAME)};
+    char text[200];
+    char address[91];
+
+    begin_governed();
+    EXPECT(sign(OWNER, VT_TX_KEY_OFFER, &who[NEW]), done);
+    EXPECT(make_owner_validator(), done);
+    EXPECT(take_over(NEW), key_holds_office);
+    (void)vt_address_format("vs", &who[OWNER], address);
+    (void)snprintf(text, sizeof text,
+                   "[chain]\nrules = 3\n[governors]\nowner=%s\n", address);
+    p.options = vt_view_str(text);
+    EXPECT(vt_box_send(&box, ANN, VT_TX_SWITCH, &p, NULL), done);
+    EXPECT(take_over(NEW), key_holds_office);
+    EXPECT(
+        vt_box_send(&box, ANN, VT_TX_SWITCH, &(struct vt_tx_switch){0}, NULL),
+        done);
+    EXPECT(take_over(NEW), done);
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(an_excluded_owner_can_defend_the_account_once)
+{
+    const struct vt_address *const none = &vt_address_black_hole;
+    const struct vt_tx_guardians_set nobody = {0};
+
+    begin();
+    EXPECT(guard(1), done);
+    EXPECT(limit(TILL, 0, FOREVER), done);
+    EXPECT(approve(ANN, &who[NEW]), done);
+    EXPECT(sign(OWNER, VT_TX_KEY_OFFER, &who[NEW]), done);
+    box.rules->permissions.restricted = VT_MAY_TRANSACT;
+    box.gap_ms = 1000000;
+    EXPECT(sign(OWNER, VT_TX_KEY_OFFER, &who[BEN]), may_not_transact);
+    EXPECT(guard(2), may_not_transact);
+    box.fee = 1;
+    EXPECT(sign(OWNER, VT_TX_RECOVERY_CANCEL, none), may_not_transact);
+    box.fee = 0;
+    for (int i = 0; i < 2; i++) {
+        const uint32_t code = i == 0 ? VT_TX_DONE : VT_TX_MAY_NOT_TRANSACT;
+
+        ck_assert_uint_eq(sign(OWNER, VT_TX_RECOVERY_CANCEL, none), code);
+        ck_assert_uint_eq(sign(OWNER, VT_TX_KEY_REVOKE, &who[TILL]), code);
+        ck_assert_uint_eq(sign(OWNER, VT_TX_KEY_OFFER, none), code);
+        ck_assert_uint_eq(sign(OWNER, VT_TX_GUARDIANS_SET, &nobody), code);
+    }
+    vt_box_end(&box);
+}
+END_TEST
+
+START_TEST(a_recovery_does_not_open_an_excluded_account)
+{
+    begin();
+    EXPECT(guard(1), done);
+    EXPECT(approve(ANN, &who[NEW]), done);
+    box.rules->permissions.restricted = VT_MAY_TRANSACT;
+    box.gap_ms = DELAY_MS;
+    EXPECT(take_over(NEW), done);
+    EXPECT(take_over(NEW), may_not_transact);
+    EXPECT(pay(NEW, 1), may_not_transact);
+    vt_box_end(&box);
+}
+END_TEST
+
 START_TEST(an_approval_of_a_chain_recovery_cannot_name_its_sender)
 {
     static const uint8_t key[32] = {9};
@@ -337,6 +491,11 @@ int main(void)
         the_flag_has_one_encoding,
         older_rules_have_none_of_it,
         a_governor_keeps_its_key,
+        no_other_account_can_list_a_replaced_key,
+        a_rotated_account_takes_no_office,
+        a_scheduled_office_keeps_the_key,
+        an_excluded_owner_can_defend_the_account_once,
+        a_recovery_does_not_open_an_excluded_account,
         an_approval_of_a_chain_recovery_cannot_name_its_sender,
         guardians_recover_after_the_delay,
         an_objection_a_withdrawal_or_new_guardians_end_a_recovery,

@@ -190,6 +190,8 @@ const struct vt_cli_command vt_cli_key_commands[] = {
      .run = vt_cmd_key_show},
     {.path = "key address",
      .summary = "print only the address of a key's account",
+     .details = "After a rotation, the key has another address than its "
+                "account. `key show` prints that of the key.",
      .args = {{"NAME", "name or path of a key or account", 0, VT_COMPLETE_KEY}},
      .options = {FLAG("subchain", "use the address prefix of subchains"), KEYS,
                  PLUGINS},

@@ -183,6 +183,7 @@ const chinese: Record<Code, string> = {
   over_budget: '金额超过受限密钥的预算',
   recovery_delay: '找回账户的异议期尚未结束',
   no_key_offer: '账户未提议更换为该密钥',
+  replaced_key: '该地址的账户已更换密钥，请指定现用的密钥',
   unfit_key: '该地址不能用作此账户的新密钥',
   key_holds_office: '治理者、验证者和候选人须先将职务交给其他地址',
   bad_guardians: '监护人、门槛或异议期无效',
