@@ -45,12 +45,30 @@ static void pass_files(struct vt_exec *x, const struct vt_application *app,
     }
 }
 
+/* If the current bundle stayed behind, another account could erase it, or
+ * decide whether it is ever stored again. */
+static uint32_t check_bundle(struct vt_exec *x,
+                             const struct vt_application *app)
+{
+    struct vt_tx_app_publish version;
+    struct vt_hosted_file bundle;
+    struct vt_address keeper;
+
+    if (!vt_app_version_load(x->store, app->current, app->name, &version)) {
+        return VT_TX_DONE;
+    }
+    vt_hosted_file_load(x->store, &version.bundle, &bundle);
+    keeper = vt_file_keeper(x->store, &bundle);
+    return bundle.copies > 0 && vt_address_eq(&keeper, &app->owner)
+               ? VT_TX_DONE
+               : VT_TX_BUNDLE_ELSEWHERE;
+}
+
 static uint32_t take_over(struct vt_exec *x, struct vt_application *app,
                           const struct vt_address *to)
 {
     uint32_t code;
 
-    /* From now on, the old owner's certificate cannot suspend it. */
     if (!vt_participant_certificate(x->store, to, x->block.time_ms,
                                     VT_ROLE_APPLICATION, &app->certificate)) {
         return VT_TX_NO_APP_CERTIFICATE;
@@ -62,7 +80,7 @@ static uint32_t take_over(struct vt_exec *x, struct vt_application *app,
     }
     app->owner = *to;
     vt_application_save(x->store, app->name, app);
-    return code;
+    return code == VT_TX_DONE ? check_bundle(x, app) : code;
 }
 
 uint32_t vt_app_ownership_execute(struct vt_exec *x, const struct vt_tx *tx,

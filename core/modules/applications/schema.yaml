@@ -68,7 +68,7 @@ state:
       owner: {type: address, help: "The account that published or accepted it, and gets its use fees."}
       current: {type: u32, help: The number of its current version; 0 if it is retired.}
       versions: {type: u32, help: The number of its versions.}
-      certificate: {type: hash, help: The certificate with which its current version was published or selected.}
+      certificate: {type: hash, help: The certificate with which its current version was published or selected. From rule version 3 the one to which its owner is bound counts instead.}
       earned: {type: amount, format: gas, help: "All use fees paid for it, with the data nodes' share."}
   app_version: {help: "A version of an application, counted from 1.", ledger: application, tag: 6, domain: VTC/appversion/1, key: {version: u64, name: text}, like: tx_app_publish}
   app_contract:
@@ -153,3 +153,4 @@ errors:
   exit_removed: {code: 129, text: "the application has an immutable contract, so a version must keep all exit methods and immutable contracts of the current one"}
   use_fee_raised: {code: 238, text: "the application has an immutable contract, so a version can neither raise the use fee nor shorten its period"}
   contract_elsewhere: {code: 314, text: "a third account owns one of the application's contracts; accept the ownership of that contract first"}
+  bundle_elsewhere: {code: 316, text: "the application's bundle is private, is erased or has gone with another application, so it cannot change hands; the owner must first publish a version with a new public bundle"}

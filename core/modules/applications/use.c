@@ -4,11 +4,26 @@
  * contracts.
  */
 #include "base/bytes.h"
+#include "config/roles.h"
 #include "modules/applications/internal.h"
 #include "modules/bank/bank.h"
 #include "modules/certificates/certificates.h"
 #include "modules/contracts/contracts.h"
 #include "modules/hosting/hosting.h"
+
+/* A renewal leaves the old certificate valid, and revoking an account ends only
+ * the one to which it is bound. */
+static int is_certified(struct vt_ledger_store *store,
+                        const struct vt_rules *rules,
+                        const struct vt_application *app, int64_t time_ms)
+{
+    struct vt_hash present;
+
+    return rules->version >= VT_RULES_ENROLLMENTS
+               ? vt_participant_certificate(store, &app->owner, time_ms,
+                                            VT_ROLE_APPLICATION, &present)
+               : vt_certificate_is_valid(store, &app->certificate, time_ms);
+}
 
 enum vt_app_state vt_app_find(struct vt_ledger_store *store,
                               const struct vt_rules *rules, struct vt_view name,
@@ -26,7 +41,7 @@ enum vt_app_state vt_app_find(struct vt_ledger_store *store,
         return VT_APP_RETIRED;
     }
     vt_hosted_file_load(store, &out->version.bundle, &out->bundle);
-    if (!vt_certificate_is_valid(store, &out->entry.certificate, time_ms)) {
+    if (!is_certified(store, rules, &out->entry, time_ms)) {
         return VT_APP_NO_CERTIFICATE;
     }
     return by_rent[vt_rent_state(rules, &out->bundle, time_ms)];

@@ -11,6 +11,7 @@
 #include "modules/governance/governance.h"
 
 #define DAY_MS UINT64_C(86400000)
+#define ENROLLMENTS_PER_BLOCK 16u /* of one account, with one expiry */
 #define REASON_FIELD (&vt_tx_certificate_record.fields[1])
 
 int vt_revocation_number(const char *name, uint8_t *out)
@@ -214,6 +215,16 @@ static int is_of_another(struct vt_exec *x, const struct vt_tx *tx,
            is_registrar(x, &c->registrar);
 }
 
+/* A registrar keeps the accounts that it has certified, and those that it has
+ * revoked. Another could otherwise undo the revocation. */
+static int keeps_account(struct vt_exec *x, const struct vt_hash *id,
+                         struct vt_certificate *c)
+{
+    return load_valid(x->store, id, x->block.time_ms, c) ||
+           (x->rules->version >= VT_RULES_ENROLLMENTS &&
+            c->state == VT_CERTIFICATE_REVOKED);
+}
+
 uint32_t vt_participant_execute(struct vt_exec *x, const struct vt_tx *tx,
                                 const struct vt_tx_participant *p)
 {
@@ -221,8 +232,7 @@ uint32_t vt_participant_execute(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_certificate c;
 
     if (vt_participant_load(x->store, &p->account, &old) &&
-        load_valid(x->store, &old.certificate, x->block.time_ms, &c) &&
-        is_of_another(x, tx, &c)) {
+        keeps_account(x, &old.certificate, &c) && is_of_another(x, tx, &c)) {
         return VT_TX_OTHER_REGISTRAR;
     }
     if (p->roles.len == 0) {
@@ -263,9 +273,17 @@ uint32_t vt_enrollment_execute(struct vt_exec *x, const struct vt_tx *tx,
         .not_after_ms = (uint64_t)x->block.time_ms + p->days * DAY_MS,
         .roles = p->publisher ? VT_ROLE_APPLICATION : 0,
         .name = vt_view_str("account")};
+    struct vt_certificate known;
     uint32_t code;
 
-    c.id = enrollment_id(&p->account, x->block.height, c.not_after_ms);
+    /* A correction in the same block lasts a millisecond longer, so that it has
+     * an id of its own. */
+    for (uint32_t i = 0; i < ENROLLMENTS_PER_BLOCK; i++, c.not_after_ms++) {
+        c.id = enrollment_id(&p->account, x->block.height, c.not_after_ms);
+        if (!vt_certificate_load(x->store, &c.id, &known)) {
+            break;
+        }
+    }
     code = vt_certificate_execute(x, tx, &c);
     return code != VT_TX_DONE
                ? code

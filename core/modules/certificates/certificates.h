@@ -8,6 +8,7 @@
 #include "ledger/ledger.h"
 #include "modules/certificates/schema.h"
 
+#define VT_RULES_ENROLLMENTS 3u
 #define VT_REGISTRARS_BYTES (1u + VT_REGISTRARS_MAX * VT_ADDRESS_LEN)
 
 /* The current registrars, borrowed from the rules or the state. Returns VT_OK

@@ -169,7 +169,7 @@ commands:
 
 errors:
   not_registrar: {code: 50, text: only the chain's registrars record and revoke certificates}
-  other_registrar: {code: 51, text: another registrar recorded this certificate}
+  other_registrar: {code: 51, text: "another registrar recorded this certificate, or the one to which the account is bound"}
   cert_known: {code: 52, text: certificate is recorded already}
   cert_revoked: {code: 53, text: certificate is revoked already}
   cert_invalid: {code: 107, text: "the certificate is not recorded, has expired or is revoked"}

@@ -211,6 +211,13 @@ uint32_t vt_permissions_needed(struct vt_exec *x, const struct vt_tx *tx)
                                : needs_of_used_modules(tx->kind, &payload);
 }
 
+/* An account that may not transact could otherwise spend its gas as the fee of
+ * something that needs no role, before the governors return its funds. */
+static int overpays(const struct vt_exec *x, const struct vt_tx *tx)
+{
+    return vt_amount_cmp(tx->fee, vt_tx_fee_min(x->rules, tx)) > 0;
+}
+
 /* The ledger waives the fee of what must never be prevented, such as an
  * attestation or an exit claim, and only while it is valid. A stranger can
  * therefore not repeat it. */
@@ -221,8 +228,15 @@ static int is_essential(struct vt_exec *x, const struct vt_tx *tx)
     const struct vt_tx_anchor *anchor = (const void *)&payload;
     const struct vt_tx_move *move = (const void *)&payload;
 
+    if (overpays(x, tx)) {
+        return 0;
+    }
     if (type != NULL && tx->kind == VT_TX_ANCHOR) {
-        return vt_is_attester(x, &anchor->chain, &tx->sender);
+        struct vt_anchor last;
+
+        vt_anchor_load(x->store, &anchor->chain, &tx->sender, &last);
+        return anchor->height > last.height &&
+               vt_is_attester(x, &anchor->chain, &tx->sender);
     }
     /* A transfer that passes through this chain is free, but it is a payment.
      */
@@ -238,9 +252,9 @@ uint32_t vt_permissions_check(struct vt_exec *x, const struct vt_tx *tx)
     if (x->rules->permissions.restricted == 0) {
         return VT_TX_DONE;
     }
-    lacking =
-        vt_permissions_lacking(vt_policy_of(x), x->store, x->block.time_ms,
-                               &tx->sender, vt_permissions_needed(x, tx));
+    lacking = vt_permissions_lacking(
+        vt_policy_of(x), x->store, x->block.time_ms, &tx->sender,
+        vt_permissions_needed(x, tx) | (overpays(x, tx) ? VT_MAY_TRANSACT : 0));
     return lacking == 0 || is_essential(x, tx)
                ? VT_TX_DONE
                : permissions[__builtin_ctz(lacking)].refusal;

@@ -78,8 +78,8 @@ static void put_state(struct vt_json_maker *m, const struct vt_json *app)
          "the owner runs `vtchain app upgrade` in its folder"},
         {"no_certificate",
          "suspended; its certificate has expired or is revoked",
-         "with a new one from a registrar, the owner runs `vtchain app "
-         "upgrade` in its folder"},
+         "a registrar certifies the owner as a publisher; before rule version "
+         "3, the owner then runs `vtchain app upgrade` in its folder"},
         {"retired", "retired by its owner",
          "the owner can run `vtchain app rollback {application.name} "
          "VERSION`"}};

@@ -5,6 +5,7 @@
  */
 #include "modules/applications/schema.h"
 
+#include "modules/certificates/schema.h"
 #include "modules/certificates/sim/part.h"
 #include "modules/contracts/sim/part.h"
 #include "modules/hosting/sim/part.h"
@@ -20,6 +21,7 @@ struct model {
         struct vt_address till;
     } terms[VT_LSIM_STEPS_MAX + 1];
     uint32_t versions, current;
+    int is_revoked; /* Bob's account */
 };
 
 static const char name[] = "shop";
@@ -119,6 +121,11 @@ static void predict_payment(struct vt_lsim_chain *c,
     if (price > p->fee_max.lo) {
         vt_lsim_violation(c, "beyond the signed use fee: on %s", c->name);
     }
+    if (model_of(c)->is_revoked) {
+        vt_lsim_violation(
+            c, "without permission: a revoked publisher earns a use fee on %s",
+            c->name);
+    }
     vt_lsim_book(c, NULL, &c->actors[VT_BOB], &vt_asset_gas, price);
     vt_lsim_may_spend(c, &c->actors[VT_BOB], &vt_asset_gas,
                       price * PROVIDER_SHARE / 100);
@@ -136,6 +143,22 @@ static void make_current(struct vt_lsim_chain *c, uint32_t number)
                           c->name);
     }
     m->current = number;
+}
+
+/* Whether a registrar binds or revokes his account. */
+static int names_bob(const struct vt_lsim_chain *c,
+                     const struct vt_lsim_outcome *o)
+{
+    const struct vt_tx_participant *binding = o->payload;
+    const struct vt_tx_enrollment *enrollment = o->payload;
+    const struct vt_address *bob = &c->actors[VT_BOB];
+
+    return (o->kind == VT_TX_PARTICIPANT &&
+            vt_address_eq(&binding->account, bob)) ||
+           (o->kind == VT_TX_ENROLLMENT &&
+            vt_address_eq(&enrollment->account, bob)) ||
+           (o->kind == VT_TX_ACCOUNT_REVOCATION &&
+            vt_address_eq(o->payload, bob));
 }
 
 static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
@@ -162,6 +185,8 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         make_current(c, p->version);
     } else if (o->kind == VT_TX_APP_PAY) {
         predict_payment(c, o->payload);
+    } else if (names_bob(c, o)) {
+        m->is_revoked = o->kind == VT_TX_ACCOUNT_REVOCATION;
     }
 }
 

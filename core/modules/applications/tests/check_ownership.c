@@ -36,11 +36,11 @@ static uint32_t manage(uint32_t who, enum vt_manage_act act)
         &(struct vt_tx_manage){.act = act, .contract = h.contracts[0]});
 }
 
-static void enroll_heir(void)
+static void enroll(uint32_t who, uint32_t days)
 {
     DONE(submit(PROPOSER, VT_TX_ENROLLMENT,
-                &(struct vt_tx_enrollment){h.box.people[HEIR],
-                                           vt_view_str("publisher"), 9, 1}));
+                &(struct vt_tx_enrollment){h.box.people[who],
+                                           vt_view_str("publisher"), days, 1}));
 }
 
 START_TEST(a_contract_changes_owner_only_when_the_offer_is_accepted)
@@ -92,7 +92,7 @@ START_TEST(the_former_owner_has_no_power_over_an_application)
     DONE(app_step(OWNER, OFFER));
     DONE(contract_step(OWNER, OFFER, USER));
     IS(app_step(HEIR, ACCEPT), NO_APP_CERTIFICATE);
-    enroll_heir();
+    enroll(HEIR, 9);
     DONE(app_step(HEIR, ACCEPT));
     IS(contract_step(USER, ACCEPT, 0), NO_OFFER);
     IS(publish(terms(0)), NOT_APP_OWNER);
@@ -117,12 +117,79 @@ START_TEST(an_application_is_not_accepted_without_its_contracts)
     begin_shop(0);
     h.box.rules->version = 3;
     DONE(publish(terms(0)));
-    enroll_heir();
+    enroll(HEIR, 9);
     DONE(app_step(OWNER, OFFER));
     DONE(contract_step(OWNER, OFFER, USER));
     DONE(contract_step(USER, ACCEPT, 0));
     IS(app_step(HEIR, ACCEPT), CONTRACT_ELSEWHERE);
     DONE(select_version(OWNER, 1));
+    end();
+}
+END_TEST
+
+START_TEST(an_application_is_not_accepted_without_its_bundle)
+{
+    begin_shop(0);
+    h.box.rules->version = 3;
+    DONE(publish(terms(0)));
+    enroll(HEIR, 9);
+    DONE(app_step(OWNER, OFFER));
+    DONE(submit(OWNER, VT_TX_FILE_ERASE, &file_id));
+    IS(app_step(HEIR, ACCEPT), BUNDLE_ELSEWHERE);
+    is_private = 1;
+    DONE(store(2, 0));
+    IS(app_step(HEIR, ACCEPT), BUNDLE_ELSEWHERE);
+    DONE(select_version(OWNER, 0));
+    DONE(app_step(HEIR, ACCEPT));
+    end();
+}
+END_TEST
+
+START_TEST(a_shared_bundle_goes_with_the_first_application)
+{
+    struct vt_tx_app_publish twin;
+    struct vt_tx_app_ownership step = {OFFER, vt_view_str("twin"), {{0}}};
+
+    begin_shop(0);
+    h.box.rules->version = 3;
+    twin = terms(0);
+    twin.name = step.name;
+    twin.contract_count = 0;
+    twin.contracts.len = 0;
+    DONE(publish(terms(0)));
+    DONE(publish(twin));
+    enroll(HEIR, 9);
+    enroll(USER, 9);
+    DONE(app_step(OWNER, OFFER));
+    DONE(app_step(HEIR, ACCEPT));
+    step.to = h.box.people[USER];
+    DONE(submit(OWNER, VT_TX_APP_OWNERSHIP, &step));
+    step.act = ACCEPT;
+    IS(submit(USER, VT_TX_APP_OWNERSHIP, &step), BUNDLE_ELSEWHERE);
+    root.b[0] ^= 1;
+    DONE(store(2, 0));
+    twin.bundle = vt_file_id(&h.box.people[OWNER], &root, SIZE);
+    DONE(publish(twin));
+    DONE(submit(USER, VT_TX_APP_OWNERSHIP, &step));
+    end();
+}
+END_TEST
+
+START_TEST(an_application_follows_the_present_certificate_of_its_owner)
+{
+    begin_shop(0);
+    h.box.rules->version = 3;
+    enroll(OWNER, 1);
+    DONE(publish(terms(0)));
+    enroll(OWNER, 9);
+    DONE(submit(PROPOSER, VT_TX_ACCOUNT_REVOCATION, &h.box.people[OWNER]));
+    ck_assert_ptr_nonnull(strstr(use(), "revoked"));
+    h.box.rules->version = 2;
+    ck_assert_str_eq(use(), "");
+    h.box.rules->version = 3;
+    enroll(OWNER, 9);
+    wait_ms(2 * VT_DAY_MS);
+    ck_assert_str_eq(use(), "");
     end();
 }
 END_TEST
@@ -137,6 +204,9 @@ START_TEST(a_policy_restricts_publishers_but_no_data_node)
     IS(publish(terms(0)), MAY_NOT_DEPLOY);
     IS(select_version(OWNER, 1), MAY_NOT_DEPLOY);
     DONE(select_version(OWNER, 0));
+    h.box.fee = 1;
+    IS(enrol(NODE_A, "http://other.example"), MAY_NOT_TRANSACT);
+    h.box.fee = 0;
     DONE(enrol(NODE_A, "http://other.example"));
     DONE(enrol(NODE_B, ""));
     DONE(prove(NODE_C, 0));
@@ -153,6 +223,9 @@ int main(void)
         sealing_ends_an_offer,
         the_former_owner_has_no_power_over_an_application,
         an_application_is_not_accepted_without_its_contracts,
+        an_application_is_not_accepted_without_its_bundle,
+        a_shared_bundle_goes_with_the_first_application,
+        an_application_follows_the_present_certificate_of_its_owner,
         a_policy_restricts_publishers_but_no_data_node};
     Suite *suite = suite_create("ownership");
 

@@ -143,6 +143,25 @@ expect 0 vtchain app show @gold --json
 same "$(json .application.name)" my-shop "the template's application"
 refused 1 "has no UI template" vtchain app show @main
 
+echo "== a contract and its application change their owner"
+owner=$(vtchain key address alice --keys "$net/keys")
+# shellcheck disable=SC2086
+{
+    heir="--key bob --keys $net/keys"
+    expect 0 vtchain contract transfer-ownership "$counter" "$holder" $signer
+    expect 0 vtchain contract show "$counter" --json
+    same "$(json '"\(.owner) \(.offered_to)"')" "$owner $holder" "the contract's offer"
+    expect 0 vtchain contract accept-ownership "$counter" $heir
+    refused 1 "only the contract's owner" vtchain contract pause "$counter" $signer
+    expect 0 vtchain app transfer-ownership my-shop "$holder" $signer
+    expect 0 vtchain app show my-shop --json
+    same "$(json .offered_to)" "$holder" "the application's offer"
+    expect 0 vtchain certificates enroll "$holder" publisher --publisher $signer
+    expect 0 vtchain app accept-ownership my-shop $heir
+}
+expect 0 vtchain app show my-shop --json
+same "$(json '"\(.application.owner) \(.offered_to)"')" "$holder null" "the new owner"
+
 stop_node TERM 1
 same "$node_code" 0 "the exit code of app dev"
 expect 3 vtchain chain list

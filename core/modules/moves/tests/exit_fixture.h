@@ -33,6 +33,7 @@ struct ledger {
     struct vt_state *state, *attested;
     struct vt_hash id;
     uint64_t height, time_ms, attested_height;
+    uint64_t fee; /* of what is sent to it */
 };
 
 static struct ledger parent, gold;
@@ -43,7 +44,7 @@ static uint64_t now_ms;
 
 /* ---- blocks -------------------------------------------------------------- */
 
-/* Without a record the block is empty. The fee is zero. */
+/* Without a record the block is empty. */
 static inline uint32_t send(struct ledger *l, enum person who, uint16_t kind,
                             const void *record)
 {
@@ -61,6 +62,7 @@ static inline uint32_t send(struct ledger *l, enum person who, uint16_t kind,
                        .chain_id = l->id,
                        .scheme = VT_SCHEME_SCHNORR,
                        .kind = kind,
+                       .fee = vt_amount_u64(l->fee),
                        .sender = people[who]};
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     const struct vt_receipt *receipts;

@@ -69,6 +69,22 @@ static uint32_t pay(uint32_t who)
                   &(struct vt_tx_transfer){.to = AT(1), .amount = {1, 0}});
 }
 
+/* The second registrar, if there is one, is REGISTRAR. */
+static void appoint(uint32_t first, uint32_t count)
+{
+    struct vt_address list[] = {AT(first), AT(REGISTRAR)};
+
+    if (count == 2 && memcmp(&list[0], &list[1], sizeof *list) > 0) {
+        list[0] = AT(REGISTRAR);
+        list[1] = AT(first);
+    }
+    for (uint32_t who = 0; who < 2; who++) {
+        DONE(submit(who, VT_TX_REGISTRARS,
+                    &(struct vt_tx_registrars){
+                        count, vt_view_of(list, count * sizeof *list)}));
+    }
+}
+
 static void begin(void)
 {
     struct vt_err err = VT_ERR_INIT;
@@ -82,11 +98,7 @@ static void begin(void)
         add_transfer(who, &vt_asset_gas, 1000);
     }
     DONE(send_actions(GOVERNOR, NULL));
-    for (uint32_t who = 0; who < 2; who++) {
-        DONE(submit(who, VT_TX_REGISTRARS,
-                    &(struct vt_tx_registrars){
-                        1, vt_view_of(AT(REGISTRAR).b, VT_ADDRESS_LEN)}));
-    }
+    appoint(REGISTRAR, 1);
     ck_assert_msg(read_policy(closed, NULL, &err) == VT_OK, "%s", err.text);
     DONE(enroll(CUSTOMER, "seller,customer"));
 }
@@ -193,6 +205,58 @@ START_TEST(revocation_and_expiry_end_the_permission)
 }
 END_TEST
 
+START_TEST(a_registrar_cannot_undo_the_revocation_of_another)
+{
+    struct vt_tx_enrollment again = {.roles = vt_view_str("bank"), .days = 1};
+
+    begin();
+    again.account = AT(CUSTOMER);
+    appoint(GOVERNOR, 2);
+    DONE(revoke_account(CUSTOMER));
+    IS(submit(GOVERNOR, VT_TX_ENROLLMENT, &again), OTHER_REGISTRAR);
+    IS(submit(GOVERNOR, VT_TX_PARTICIPANT,
+              &(struct vt_tx_participant){.account = AT(CUSTOMER)}),
+       OTHER_REGISTRAR);
+    appoint(GOVERNOR, 1);
+    DONE(submit(GOVERNOR, VT_TX_ENROLLMENT, &again));
+    DONE(pay(CUSTOMER));
+    harness_end();
+}
+END_TEST
+
+static uint32_t enroll_in_open_block(const char *roles)
+{
+    struct vt_buf payload = VT_BUF_INIT(256);
+    uint32_t code;
+
+    (void)vt_tx_enrollment_encode(
+        &(struct vt_tx_enrollment){AT(STRANGER), vt_view_str(roles), 1, 0},
+        &payload);
+    code =
+        vt_box_say(&h.box, REGISTRAR, VT_TX_ENROLLMENT, vt_buf_view(&payload));
+    vt_buf_fini(&payload);
+    return code;
+}
+
+START_TEST(an_enrollment_can_be_corrected_in_its_block)
+{
+    uint64_t revocations;
+
+    begin();
+    vt_box_open(&h.box);
+    DONE(enroll_in_open_block("auditor"));
+    DONE(enroll_in_open_block("seller"));
+    DONE(vt_box_say(&h.box, REGISTRAR, VT_TX_ACCOUNT_REVOCATION,
+                    vt_view_of(AT(STRANGER).b, VT_ADDRESS_LEN)));
+    DONE(enroll_in_open_block("customer"));
+    vt_box_close(&h.box);
+    DONE(pay(STRANGER));
+    (void)vt_revocation_count_get(h.box.state, &revocations);
+    ck_assert_uint_eq(revocations, 0);
+    harness_end();
+}
+END_TEST
+
 static const struct vt_tx_asset_register gold = {
     .symbol = {(const uint8_t *)"GLD", 3}, .name = {(const uint8_t *)"G", 1}};
 
@@ -270,7 +334,11 @@ START_TEST(a_validator_of_a_subchain_may_only_serve_that_chain)
     IS(anchor(STRANGER, 7), MAY_NOT_TRANSACT);
     DONE(enroll(CUSTOMER, "bank"));
     DONE(create_chain(CUSTOMER));
+    h.box.fee = 1000;
+    IS(anchor(STRANGER, 7), MAY_NOT_TRANSACT);
+    h.box.fee = 0;
     DONE(anchor(STRANGER, 7));
+    IS(anchor(STRANGER, 7), MAY_NOT_TRANSACT);
     IS(anchor(STRANGER, 8), MAY_NOT_TRANSACT);
     IS(pay(STRANGER), MAY_NOT_TRANSACT);
     harness_end();
@@ -425,6 +493,8 @@ int main(void)
         a_stranger_stays_out_of_the_mempool_and_of_blocks,
         an_open_payment_reads_nothing_for_the_policy,
         revocation_and_expiry_end_the_permission,
+        a_registrar_cannot_undo_the_revocation_of_another,
+        an_enrollment_can_be_corrected_in_its_block,
         each_further_permission_needs_its_role,
         a_validator_of_a_subchain_may_only_serve_that_chain,
         neither_actions_nor_sponsors_lead_around_the_policy,

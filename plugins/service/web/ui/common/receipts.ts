@@ -46,6 +46,7 @@ const chinese: Record<Code, string> = {
   nothing_offered: '没有可撤回的转让，它可能已被接受',
   offer_without_key: '该地址没有密钥，无法接受转让',
   contract_elsewhere: '应用的某个合约属于第三方账户，请先接受该合约的转让',
+  bundle_elsewhere: '应用包是私有文件、已被删除或已随其他应用转让，所有者须先用新的公开应用包发布一个版本',
   file_handed_over: '文件已随应用转让，只有该应用的所有者可以删除',
   seal_paused: '合约已暂停，放弃所有权后将无法恢复，请先恢复合约',
   block_gas: '区块的剩余 Gas 不足',
