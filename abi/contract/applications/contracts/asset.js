@@ -1,14 +1,12 @@
-import { cell, chain, ContractError } from 'vtchain';
-
-export class WrongAsset extends ContractError {}
+import { cell } from 'vtchain';
 
 // The chain keeps the balances of this token and enforces its issuer's controls, so wallets, the
-// exchange and other chains know it. This contract only lets the page name the token and send it.
+// exchange and other chains know it. This contract only tells the page which token it is. It relays
+// no payments, because a contract's payment also reaches a frozen account.
 export default class Asset {
   static methods = {
     init: '(id: asset)',
     asset: 'view () -> asset',
-    transfer: 'payable (to: address)',
   };
 
   id = cell('asset');
@@ -19,10 +17,5 @@ export default class Asset {
 
   asset() {
     return this.id.get();
-  }
-
-  transfer(to) {
-    if (chain.asset !== this.asset()) throw new WrongAsset(`send ${this.asset()}`);
-    chain.transfer(to, chain.amount, chain.asset);
   }
 }

@@ -1,4 +1,4 @@
-import { button, card, contract, facts, figure, form, h, page, short, t } from './kit.js';
+import { button, card, contract, facts, figure, h, page, short, t } from './kit.js';
 
 const token = contract('asset');
 
@@ -11,16 +11,9 @@ async function ownBalance(asset) {
 page({
   heading: () => [
     vtchain.app.title,
-    t('A token that your wallet shows, and that you can trade or move to other chains.',
-      '可在钱包中查看、可交易并可转往其他链的通证。'),
+    t('A token that you send from your wallet, and that you can trade.',
+      '可在钱包中转账、也可交易的通证。'),
   ],
-  actions: () => form(t('Transfer', '转让'), [
-    { label: t('Recipient', '接收方'), type: 'address' },
-    { label: t('Amount', '数量'), type: 'decimal' },
-  ], async (to, amount) => {
-    const asset = await token.ask('asset');
-    return vtchain.call('asset', 'transfer', [to], { amount, asset, check: true });
-  }, 'main'),
   async body() {
     const { id, symbol } = await vtchain.asset(await token.ask('asset'));
     return h('div', { className: 'cards' },

@@ -49,37 +49,69 @@ static void replace_symbol(struct vt_release *r, struct vt_step *arguments)
     }
 }
 
-/* A first publication may have stopped between the two transactions. Later, a
- * supply of zero means that the holders have burned it. */
-int vt_release_plan_asset(struct vt_release *r)
+static int choose_id(struct vt_release *r)
 {
     struct vt_release_asset *a = &r->asset;
-    SCOPED_JSON found = NULL;
 
-    if (r->manifest.symbol[0] == '\0' || read_terms(r) != 0) {
-        return r->cli->exit_code;
-    }
     vt_asset_id(&r->owner, a->terms.symbol, &a->id);
+    if (r->manifest.asset_id[0] != '\0' &&
+        vt_hex_decode(r->manifest.asset_id, strlen(r->manifest.asset_id),
+                      a->id.b, VT_HASH_LEN) != 0) {
+        return vt_cli_bad_input(r->cli, VT_MANIFEST_FILE
+                                ": [asset] id: write the 64 hexadecimal "
+                                "digits that `vtchain asset show` prints");
+    }
     vt_hex_encode(a->id.b, VT_HASH_LEN, a->id_text);
     for (size_t i = 0; i < r->manifest.contract_count; i++) {
         replace_symbol(r, &r->manifest.contracts[i].init);
         replace_symbol(r, &r->manifest.contracts[i].migrate);
     }
-    if (vt_cli_query(r->cli, "asset.get", &found, AS_HASH("asset", &a->id)) !=
-        0) {
-        if (strcmp(r->cli->code, "not_found") != 0) {
-            return r->cli->exit_code;
-        }
-        vt_cli_forget_error(r->cli);
-    } else if (vt_json_u64_or(r->app, "application.versions", 0) == 0) {
+    return 0;
+}
+
+/* Only a first publication creates an asset: a later publisher may be a new
+ * owner, who would get a second asset with the same symbol. It may have stopped
+ * between its two transactions. */
+int vt_release_plan_asset(struct vt_release *r)
+{
+    const struct vt_app_manifest *m = &r->manifest;
+    struct vt_release_asset *a = &r->asset;
+    SCOPED_JSON found = NULL;
+
+    if (m->symbol[0] == '\0' || read_terms(r) != 0 || choose_id(r) != 0 ||
+        (vt_cli_query(r->cli, "asset.get", &found, AS_HASH("asset", &a->id)) !=
+             0 &&
+         strcmp(r->cli->code, "not_found") != 0)) {
+        return r->cli->exit_code;
+    }
+    vt_cli_forget_error(r->cli);
+    if (m->asset_id[0] != '\0') {
+        return vt_json_text_is(found, "symbol", m->symbol)
+                   ? 0
+                   : vt_cli_bad_input(r->cli,
+                                      VT_MANIFEST_FILE
+                                      ": [asset] id: the chain has no %s with "
+                                      "this id; see `vtchain asset list`",
+                                      m->symbol);
+    }
+    if (vt_json_u64_or(r->app, "application.versions", 0) > 0) {
+        return found != NULL
+                   ? 0
+                   : vt_cli_bad_input(r->cli,
+                                      VT_MANIFEST_FILE
+                                      ": [asset]: you have not registered %s, "
+                                      "and an upgrade registers nothing; set "
+                                      "[asset] id to the application's asset, "
+                                      "or run `vtchain asset register` first",
+                                      m->symbol);
+    }
+    if (found != NULL) {
         vt_cli_note(r->cli, "%s is registered already, and keeps its settings",
-                    r->manifest.symbol);
+                    m->symbol);
     }
     a->must_register = found == NULL;
     a->must_issue = !vt_amount_is_zero(a->supply) &&
-                    (found == NULL ||
-                     (vt_json_u64_or(r->app, "application.versions", 0) == 0 &&
-                      vt_json_text_is(found, "supply", "0")));
+                    (found == NULL || vt_json_text_is(found, "supply", "0"));
     return 0;
 }
 

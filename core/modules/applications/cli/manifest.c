@@ -50,7 +50,8 @@ static const struct vt_setting asset_keys[] = {
               "The decimal places."),
     ASSET_KEY(supply, "supply", VT_T_STRING, 0, "0", NULL,
               "What the publisher gets at first."),
-    ASSET_KEY(controls, "controls", OPTIONAL, "The issuer's controls.")};
+    ASSET_KEY(controls, "controls", OPTIONAL, "The issuer's controls."),
+    ASSET_KEY(asset_id, "id", OPTIONAL, "The id of an existing asset.")};
 
 #define CONTRACT_KEY(member, ...)                                              \
     VT_SETTING(struct vt_manifest_contract, member, __VA_ARGS__, "0.2")

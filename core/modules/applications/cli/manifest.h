@@ -30,7 +30,7 @@ struct vt_app_manifest {
     /* [hosting] */
     uint64_t copies, days;
     /* [asset]; the symbol is empty without one. */
-    char *symbol, *asset_name, *supply, *controls;
+    char *symbol, *asset_name, *supply, *controls, *asset_id;
     uint64_t decimals;
     struct vt_manifest_contract contracts[VT_APP_CONTRACTS_MAX];
     size_t contract_count;

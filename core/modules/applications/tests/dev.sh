@@ -78,8 +78,7 @@ signer="--key alice --keys $net/keys"
 holder=$(vtchain key address bob --keys "$net/keys")
 # shellcheck disable=SC2086
 {
-    expect 0 vtchain contract call air-miles/contracts/asset transfer "$holder" \
-        --value 120 --asset "$miles"
+    expect 0 vtchain tx send "$holder" 120 "$miles" $signer
     expect 0 vtchain asset clawback "$holder" 120 "$miles" --reason test $signer
     expect 0 vtchain asset burn 500 "$miles" $signer
 }
@@ -88,6 +87,17 @@ expect 0 vtchain app upgrade air-miles
 expect 0 vtchain asset show "$miles" --json
 same "$(json '"\(.symbol) \(.supply) \(.controls | join(","))"')" \
     "AIRMILES 0 freeze,clawback,pause" "the asset after an upgrade"
+
+echo "== an upgrade needs the id of an asset that another account has registered"
+expect 0 vtchain asset register POINTS --key bob --keys "$net/keys"
+sed -i 's/^version .*/version = 1.0.2/; s/AIRMILES/POINTS/' air-miles/app.ini
+refused 4 "an upgrade registers nothing" vtchain app upgrade air-miles
+sed -i "s/^symbol .*/&\nid = $miles/" air-miles/app.ini
+refused 4 "no POINTS with this id" vtchain app upgrade air-miles
+expect 0 vtchain asset show "$holder/POINTS" --json
+sed -i "s/^id = .*/id = $(json .id)/" air-miles/app.ini
+expect 0 vtchain app upgrade air-miles
+expect 1 vtchain asset show "$(vtchain key address alice --keys "$net/keys")/POINTS"
 
 echo "== a contract gets the address of another"
 rm copy/web/film.mp4
