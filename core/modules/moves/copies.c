@@ -35,6 +35,52 @@ int vt_copy_needs_controls(struct vt_exec *x, const struct vt_hash *asset)
     return vt_controls_load(x, asset, &c) && c.controls != 0;
 }
 
+/* ---- where an asset may go ----------------------------------------------- */
+
+uint32_t vt_asset_destination_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                      const struct vt_tx_asset_destination *p)
+{
+    const struct vt_destination next = {p->chain,
+                                        p->act == VT_DESTINATION_APPROVE};
+    struct vt_destination before;
+    struct vt_asset_controls c;
+
+    if (!vt_controls_load(x, &p->asset, &c) || c.controls == 0) {
+        return VT_TX_NO_CONTROL;
+    }
+    if (!vt_address_eq(&c.issuer, &tx->sender)) {
+        return VT_TX_NOT_ASSET_OWNER;
+    }
+    if (vt_hash_eq(&p->chain, &x->block.chain_id)) {
+        return VT_TX_BAD_PAYLOAD;
+    }
+    if (!next.is_approved &&
+        !vt_destination_load(x->store, &p->asset, &p->chain, &before)) {
+        return VT_TX_CHAIN_NOT_APPROVED;
+    }
+    vt_destination_save(x->store, &p->asset, &p->chain, &next);
+    return VT_TX_DONE;
+}
+
+/* Controls reach neither a chain that ignores them nor a transfer under way, so
+ * a holder must not be free to choose the chain or the deadline. */
+static uint32_t check_way(struct vt_exec *x, const struct vt_tx_move *p)
+{
+    struct vt_destination destination;
+    struct vt_asset_origin origin;
+    const int goes_home = vt_asset_origin_load(x->store, &p->asset, &origin) &&
+                          vt_hash_eq(&origin.chain, &p->chain);
+
+    if (!goes_home &&
+        !(vt_destination_load(x->store, &p->asset, &p->chain, &destination) &&
+          destination.is_approved)) {
+        return VT_TX_CHAIN_NOT_APPROVED;
+    }
+    return p->until_ms > (uint64_t)x->block.time_ms + VT_CONTROLLED_MOVE_MS_MAX
+               ? VT_TX_MOVE_TOO_LONG
+               : VT_TX_DONE;
+}
+
 /* ---- whom the controls stop ---------------------------------------------- */
 
 /* What the controls of this chain say about an account. */
@@ -63,10 +109,11 @@ uint32_t vt_copy_check_send(struct vt_exec *x, const struct vt_address *sender,
     struct vt_asset_controls c;
     uint32_t code;
 
-    if (!vt_controls_load(x, &p->asset, &c)) {
+    if (!vt_controls_load(x, &p->asset, &c) || c.controls == 0) {
         return VT_TX_DONE;
     }
     code = vt_controls_may_send(x, sender, &p->asset);
+    code = code != VT_TX_DONE ? code : check_way(x, p);
     return code == VT_TX_DONE && judge(x, &p->asset, &c, &p->to).is_frozen
                ? VT_TX_RECIPIENT_FROZEN
                : code;
@@ -212,8 +259,9 @@ static int differs(const struct vt_asset_controls *before,
     return is_different;
 }
 
-/* A new copy begins with the pause of its source and then keeps its own. One
- * whose holders got it without controls never gets any. */
+/* A copy has its own pause, also at first: anybody can prove an older state, in
+ * which the source was paused. One whose holders got it without controls never
+ * gets any. */
 static void merge(struct vt_exec *x, struct update *u)
 {
     struct vt_asset_controls *c = &u->controls;
@@ -224,9 +272,9 @@ static void merge(struct vt_exec *x, struct update *u)
     c->offered_to = (struct vt_address){{0}};
     if (vt_asset_load(x->store, &u->id, &existing)) {
         c->controls &= before.controls;
-        c->is_paused = before.is_paused;
-        memcpy(c->pause_reason, before.pause_reason, sizeof c->pause_reason);
     }
+    c->is_paused = before.is_paused;
+    memcpy(c->pause_reason, before.pause_reason, sizeof c->pause_reason);
     u->is_change = is_first || differs(&before, c);
 }
 

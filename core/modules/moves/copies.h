@@ -4,7 +4,8 @@
  * Private to this module.
  *
  * Controls, roles and the issuer are decided on the issuing chain, and follow
- * by proof. Who is frozen or allowed, and a pause, are decided on each chain.
+ * by proof. Who is frozen or allowed, and a pause, are decided on each chain,
+ * and so are the chains to which the asset may go from there.
  * Before rule version 3 no asset has controls, so the checks allow everything.
  * Ownership, threads and errors are as in ledger/module.h.
  */

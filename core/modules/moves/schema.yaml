@@ -6,7 +6,8 @@ help: >-
   proof against that state completes the transfer (`claim`) or refunds an expired one (`return`).
   Those validators could steal at most what is locked for their own chain. The burn rate does not apply.
   An asset from another chain has the id H("VTC/movedasset/1", chain id, id there).
-  From rule version 3, an asset with controls arrives only where `controls_sync` has proven them.
+  From rule version 3, an asset with controls goes only to chains that its issuer has approved, and arrives once
+  `controls_sync` has proven them there.
   From rule version 3, a subchain that closes or dies has an exit on its main chain.
   From rule version 3 a subchain exchanges assets only with its parent, so an asset has one id on each chain.
   Its validators name the parent, and the issuers of what the parent passes on, in attestations of height 1 whose
@@ -14,7 +15,7 @@ help: >-
 uses: [bank, governance, subchains]
 hooks: [configure, defer_archive, label_asset, list_holds, check_rules]
 limits: {VT_MOVE_PROOF_MAX: 49152, VT_VOUCHED_MAX: 16, VT_SUCCESSION_WINDOW: 16, VT_SUBCHAIN_GOVERNORS_MAX: 64,
-  VT_RECOVERY_POINTS_MAX: 256}
+  VT_RECOVERY_POINTS_MAX: 256, VT_CONTROLLED_MOVE_MS_MAX: 604800000}
 
 records:
   recovery_point:
@@ -66,6 +67,17 @@ transactions:
       height: {type: u64, help: An attested height of that chain.}
       asset_proof: {type: bytes, max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of the asset's entry.}
       controls_proof: {type: bytes, max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of its controls.}
+  asset_destination:
+    help: >-
+      Let an asset with controls move from this chain to another, or stop further transfers there. Only its issuer may.
+      The way back to the chain that an asset came from is always open.
+    kind: 151
+    since: 3
+    flags: [action, rehearsed]
+    fields:
+      act: {type: u8, enum: destination_act, values: {approve: 1, revoke: 2}, help: What to do.}
+      asset: {type: hash, history: asset, help: The id of the asset on this chain.}
+      chain: {type: hash, help: The id of the other chain.}
   succession:
     help: >-
       A validator's vote that its subchain has reached an epoch. It takes effect with a quorum of the validators that
@@ -230,6 +242,16 @@ state:
     domain: VTC/controlssynced/1
     key: {asset: hash}
     like: counter
+  destination:
+    help: A chain that an asset's issuer has approved. The entry outlasts the approval, because funds may remain there.
+    since: 3
+    tag: 221
+    domain: VTC/destination/1
+    key: {asset: hash, id: hash}
+    ordered: true
+    fields:
+      chain: {type: hash, help: The id of the other chain.}
+      is_approved: {type: bool, json: approved, help: Whether the asset may move there now.}
   transit:
     help: How many sends of an asset an account may make without a fee, one for each transfer to itself that arrived on this main chain.
     since: 3
@@ -310,6 +332,8 @@ state:
       is_released: {type: bool, help: Whether the governors have released some of it without a proof.}
 
 queries:
+  destination: {entry: destination, help: Look up whether an asset with controls may move to a chain.}
+  destinations: {entry: destination, scan: [asset], help: List the chains that an asset's issuer has ever approved.}
   free_sends: {entry: transit, help: Look up how many sends of an asset an account may make without a fee.}
   payout: {entry: exit_payout, help: Look up to whom an entry of a closed subchain was paid.}
 
@@ -407,11 +431,39 @@ api:
         height: number As in `move.proof`.
         asset_proof controls_proof: hex The state proofs.
 
+commands:
+  asset approve-chain:
+    send: asset_destination
+    set: {act: approve}
+    help: let an asset with controls move to another chain
+    details: The controls there are only as safe as that chain's validators and governors. Only the issuer may do this.
+    args: &destination
+      NAME: {field: chain, read: vt_cli_read_destination, complete: chain, help: "the other chain's name or id"}
+      ASSET: &asset {type: asset, help: "a label, an id, or ISSUER/SYMBOL"}
+    example: 'gold "$(vtchain key address alice)/DEP" --key alice'
+  asset revoke-chain:
+    send: asset_destination
+    set: {act: revoke}
+    help: stop further transfers of an asset to another chain
+    details: What is there or under way stays usable, and can come back.
+    args: *destination
+    example: 'gold "$(vtchain key address alice)/DEP" --key alice'
+  asset chains:
+    call: moves.destinations
+    help: list the chains that an asset's issuer has approved
+    args: {ASSET: *asset}
+    rows: items
+    columns: {CHAIN ID: chain, APPROVED: approved}
+    empty: no chain was approved
+    example: '"$(vtchain key address alice)/DEP"'
+
 errors:
   controls_missing: {code: 340, text: "the asset has controls that this chain does not know yet; `vtchain move finish` proves them"}
   controls_outdated: {code: 341, text: this chain has the asset's controls from that state or a later one}
   controls_from_copy: {code: 342, text: "that chain has the asset from this one; run `vtchain asset sync`, which starts at the issuing chain"}
   exit_frozen: {code: 343, text: "the account was frozen on the subchain; the claim is paid once the issuer has also frozen it here with `vtchain asset freeze`"}
+  chain_not_approved: {code: 345, text: "the asset has controls, and its issuer has not approved the destination; ask the issuer for `vtchain asset approve-chain`"}
+  move_too_long: {code: 346, text: "a transfer of an asset with controls must end within 7 days; give a shorter --within"}
   move_undeliverable: {code: 237, text: "the recipient has no key and no contract, or is a retired contract; after the transfer's deadline, `vtchain move finish` refunds it"}
   not_member: {code: 60, text: only a chain's validators may attest to its state}
   vouched: {code: 61, text: sender has already attested this height or a higher one}

@@ -5,6 +5,7 @@
 #include "modules/moves/cli/copies.h"
 
 #include "base/bytes.h"
+#include "cli/hooks.h"
 #include "cli/node.h"
 #include "cli/scoped.h"
 #include "ledger/module.h"
@@ -61,6 +62,23 @@ int vt_cli_controls_get(struct vt_cli *cli, const char *chain,
                ? vt_json_hold(entry)
                : NULL;
     return code;
+}
+
+int vt_cli_destination_get(struct vt_cli *cli, const char *from,
+                           const struct vt_hash *asset,
+                           const struct vt_hash *to, struct vt_json **out)
+{
+    return vt_cli_look_up(cli, "moves.destination", out, AS_TEXT("chain", from),
+                          AS_HASH("asset", asset), AS_HASH("id", to));
+}
+
+/* An id also names a chain that the node does not run. */
+int vt_cli_read_destination(struct vt_cli_form *form, const char *text,
+                            void *out)
+{
+    return vt_hex_decode(text, strlen(text), out, VT_HASH_LEN) == 0
+               ? 0
+               : vt_cli_chain_id(form->cli, text, out);
 }
 
 /* Chains write addresses with different prefixes. An absent one is zero. */
@@ -154,6 +172,35 @@ static int find_id_there(struct vt_cli *cli, const struct vt_move_leg *leg,
     return 0;
 }
 
+/* Its refusal would leave the funds on the parent. The way home needs no
+ * approval, and the parent has the asset if the leg takes it. */
+static int check_second_leg(struct vt_cli *cli, const struct vt_move_leg *leg)
+{
+    SCOPED_JSON destination = NULL;
+    SCOPED_JSON asset = NULL;
+    struct vt_hash source;
+    struct vt_hash to;
+
+    if (vt_cli_chain_id(cli, leg->to, &to) != 0 ||
+        vt_cli_destination_get(cli, leg->from, &leg->asset, &to,
+                               &destination) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_json_bool_or(destination, "approved", 0)) {
+        return 0;
+    }
+    if (vt_cli_query(cli, "asset.get", &asset, AS_TEXT("chain", leg->from),
+                     AS_HASH("asset", &leg->asset)) != 0 &&
+        strcmp(cli->code, "not_found") != 0) {
+        return cli->exit_code;
+    }
+    vt_cli_forget_error(cli);
+    return vt_json_get_hash(asset, "source_chain", &source, NULL) == VT_OK &&
+                   vt_hash_eq(&source, &to)
+               ? 0
+               : refuse(cli, leg->from, VT_TX_CHAIN_NOT_APPROVED);
+}
+
 /* Between two legs the sender is the recipient. The first leg of a route may
  * bring the asset to the parent, so the second cannot ask for it there. */
 int vt_cli_move_check_controls(struct vt_cli *cli,
@@ -172,7 +219,8 @@ int vt_cli_move_check_controls(struct vt_cli *cli,
     }
     if (legs->count == 1) {
         code = find_id_there(cli, last, &id);
-    } else if (vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender) &&
+    } else if ((code = check_second_leg(cli, last)) == 0 &&
+               vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &sender) &&
                (code = check_holder(cli, last->from, &last->asset, source,
                                     &sender)) == 0) {
         code = vt_cli_chain_id(cli, last->from, &id);

@@ -12,6 +12,11 @@
 /* Gives a result of bank.controls, or NULL if the asset has no controls. */
 int vt_cli_controls_get(struct vt_cli *cli, const char *chain,
                         const struct vt_hash *asset, struct vt_json **out);
+/* Gives a result of moves.destination on `from`, or NULL if the issuer has
+ * never approved `to`. */
+int vt_cli_destination_get(struct vt_cli *cli, const char *from,
+                           const struct vt_hash *asset,
+                           const struct vt_hash *to, struct vt_json **out);
 /* Fails if the controls on a chain of the route would refuse the transfer. */
 int vt_cli_move_check_controls(struct vt_cli *cli,
                                const struct vt_move_legs *legs,

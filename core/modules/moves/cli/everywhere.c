@@ -97,21 +97,35 @@ static int ask_balance(struct vt_cli *cli, const struct place *p,
                : vt_cli_bad_answer(cli, "balance.get", &err);
 }
 
-/* Funds that are locked for a chain may still be on their way there. A chain
+/* Anybody can create a chain and prove the controls there, so only those that
+ * the issuer has approved are asked. One that does not answer gets its turn,
+ * and so a row with the error.
+ *
+ * Funds that are locked for a chain may still be on their way there. A chain
  * that cannot enforce controls will never take them. */
 static int has_asset(struct tour *t, const struct place *p, int *out)
 {
+    SCOPED_JSON destination = NULL;
     SCOPED_JSON controls = NULL;
     SCOPED_JSON status = NULL;
     struct vt_amount locked = {0, 0};
     struct vt_address escrow;
 
     vt_moved_escrow(&p->chain, &escrow);
-    if (ask_balance(t->cli, p->source, &escrow, &locked) != 0 ||
-        (p->is_running &&
-         (vt_cli_chain_status(t->cli, p->name, &status) != 0 ||
-          vt_cli_controls_get(t->cli, p->name, &p->asset, &controls) != 0))) {
+    if (vt_cli_destination_get(t->cli, p->source->name, &p->source->asset,
+                               &p->chain, &destination) != 0 ||
+        destination == NULL ||
+        ask_balance(t->cli, p->source, &escrow, &locked) != 0 ||
+        (!vt_json_bool_or(destination, "approved", 0) &&
+         vt_amount_is_zero(locked))) {
         return t->cli->exit_code;
+    }
+    if (p->is_running &&
+        (vt_cli_chain_status(t->cli, p->name, &status) != 0 ||
+         vt_cli_controls_get(t->cli, p->name, &p->asset, &controls) != 0)) {
+        vt_cli_forget_error(t->cli);
+        *out = 1;
+        return 0;
     }
     *out = controls != NULL ||
            (!vt_amount_is_zero(locked) &&
@@ -130,6 +144,21 @@ static int is_closed(struct tour *t, const struct place *parent,
            vt_json_text_is(exit, "phase", "archived");
 }
 
+/* Whether the user has named the chain, or one that lies behind it. */
+static int is_named(const struct tour *t, const char *name, int is_subchain)
+{
+    const char *start = vt_cli_chain(t->cli);
+    const char *end = t->kind == 0 && vt_cli_given(t->cli, "to_chain")
+                          ? vt_cli_text(t->cli, "to_chain")
+                          : start;
+
+    if (is_subchain) {
+        return strcmp(name, start) == 0 || strcmp(name, end) == 0;
+    }
+    return strcmp(t->places[0].name, start) != 0 ||
+           strcmp(t->places[0].name, end) != 0;
+}
+
 /* `row` has the name and the id of a chain. */
 static int consider(struct tour *t, const struct place *source,
                     const struct vt_json *row, int is_subchain)
@@ -146,9 +175,7 @@ static int consider(struct tour *t, const struct place *source,
         has_asset(t, &p, &is_there) != 0) {
         return t->cli->exit_code;
     }
-    is_there |=
-        t->kind == 0 && vt_cli_given(t->cli, "to_chain") &&
-        (!is_subchain || strcmp(p.name, vt_cli_text(t->cli, "to_chain")) == 0);
+    is_there |= is_named(t, p.name, is_subchain);
     if (!is_there || (is_subchain && is_closed(t, source, p.name))) {
         return t->cli->exit_code;
     }
@@ -240,7 +267,8 @@ static int ask_funds(struct vt_cli *cli, const struct place *p,
     return code;
 }
 
-/* The chain of --chain pays first. */
+/* The chain of --chain pays first. Another that does not answer pays nothing.
+ */
 static int share_out(struct tour *t, const struct vt_tx_asset_clawback *order)
 {
     struct vt_amount left = order->amount;
@@ -256,7 +284,12 @@ static int share_out(struct tour *t, const struct vt_tx_asset_clawback *order)
         if (vt_cli_controls_get(t->cli, p->name, &p->asset, &controls) != 0 ||
             (controls != NULL &&
              ask_funds(t->cli, p, &order->from, &p->share) != 0)) {
-            return t->cli->exit_code;
+            if (i < t->count) {
+                return t->cli->exit_code;
+            }
+            vt_cli_note(t->cli, "%s is left out: %s", p->name, t->cli->message);
+            vt_cli_forget_error(t->cli);
+            p->share = vt_amount_u64(0);
         }
         p->share = vt_amount_cmp(p->share, left) < 0 ? p->share : left;
         (void)!vt_amount_sub(left, p->share, &left);

@@ -51,6 +51,38 @@ void vt_lsim_check_arrival(struct vt_lsim_chain *c, const struct vt_hash *asset,
     }
 }
 
+void vt_lsim_check_way(struct vt_lsim_chain *c, const struct vt_lsim_move *v,
+                       int goes_home)
+{
+    if (!goes_home && !vt_lsim_moves_of(v->to_chain)->is_approved) {
+        vt_lsim_violation(c, "control ignored: %s went to %s without approval",
+                          v->asset->name, v->to_chain->name);
+    }
+    if (v->until_ms > c->time_ms + VT_CONTROLLED_MOVE_MS_MAX) {
+        vt_lsim_violation(c, "control ignored: %s left %s for too long",
+                          v->asset->name, c->name);
+    }
+}
+
+void vt_lsim_predict_destination(struct vt_lsim_chain *c,
+                                 const struct vt_lsim_outcome *o)
+{
+    const struct vt_tx_asset_destination *p = o->payload;
+    struct vt_lsim_chain *other;
+
+    if (!vt_address_eq(&vt_bank_sim_asset(c, &p->asset)->issuer,
+                       &o->tx->sender)) {
+        vt_lsim_violation(c, "unauthorised: a stranger chose where %s may go",
+                          vt_lsim_asset_name(c, &p->asset));
+    }
+    for (uint32_t i = 0; (other = vt_lsim_chain_at(c, i)) != NULL; i++) {
+        if (vt_hash_eq(&other->id, &p->chain)) {
+            vt_lsim_moves_of(other)->is_approved =
+                p->act == VT_DESTINATION_APPROVE;
+        }
+    }
+}
+
 /* The model keeps no history, so it takes the controls from the proof.
  * sync_controls() compares them with those of the source's model. */
 void vt_lsim_predict_sync(struct vt_lsim_chain *c,
@@ -80,7 +112,6 @@ void vt_lsim_predict_sync(struct vt_lsim_chain *c,
     vt_lsim_add_asset(c, &key, source->name, source);
     a = vt_bank_sim_asset(c, &key);
     a->controls = proven.controls & (is_present ? a->controls : UINT32_MAX);
-    a->is_paused = is_present ? a->is_paused : proven.is_paused;
     for (uint32_t control = 1; control <= VT_CONTROLS_ALL; control *= 2) {
         a->roles[control] = vt_controls_role(&proven, control);
     }
@@ -163,6 +194,26 @@ static void decide(struct vt_lsim_chain *c, const struct vt_hash *asset,
                                       .reason = vt_view_str("case")});
 }
 
+static void choose_destination(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_asset_destination p = {
+        .act = vt_lsim_is(c, "act", "approve") ? VT_DESTINATION_APPROVE
+                                               : VT_DESTINATION_REVOKE,
+        .asset = deposit_of(c).there,
+        .chain = c->id};
+
+    (void)vt_lsim_offer(c->parent, vt_bank_sim_issuer(c->parent, &p.asset),
+                        VT_TX_ASSET_DESTINATION, &p);
+}
+
+static void approve(struct vt_lsim_chain *c, const struct vt_hash *asset)
+{
+    (void)vt_lsim_send(c->parent, vt_bank_sim_issuer(c->parent, asset),
+                       VT_TX_ASSET_DESTINATION,
+                       &(struct vt_tx_asset_destination){VT_DESTINATION_APPROVE,
+                                                         *asset, c->id});
+}
+
 static void move_controlled(struct vt_lsim_chain *c)
 {
     const struct deposit d = deposit_of(c);
@@ -177,6 +228,9 @@ static void move_controlled(struct vt_lsim_chain *c)
 
     if (vt_lsim_find_asset(c, &d.here) == NULL) {
         sync_controls(c);
+    }
+    if (vt_lsim_is(c, "approve", "yes") && !vt_lsim_moves_of(c)->is_approved) {
+        approve(c, &d.there);
     }
     if (vt_lsim_is(c, "allow", "yes")) {
         decide(c, &d.here, VT_DECISION_ALLOW, p.to);
@@ -211,11 +265,16 @@ static void claw_back_copy(struct vt_lsim_chain *c)
 const struct vt_lsim_generator vt_controls_sync_generators[] = {
     {"sync-controls", "", sync_controls, VT_ON_SUBCHAIN, 1},
     {"move-controlled",
-     "way:in|in|out by:user to:user units:10|500 allow:yes|yes|no",
+     "way:in|in|out by:user to:user units:10|500 allow:yes|yes|no "
+     "approve:yes|yes|no",
      move_controlled, VT_ON_SUBCHAIN, 0},
     {"control-copy", "act:0|0|1|2|3|4|5|5 of:user", control_copy,
      VT_ON_SUBCHAIN, 1},
     {"claw-back-copy", "from:user", claw_back_copy, VT_ON_SUBCHAIN, 2},
+    {0}};
+const struct vt_lsim_generator vt_asset_destination_generators[] = {
+    {"choose-destination", "act:approve|approve|revoke", choose_destination,
+     VT_ON_SUBCHAIN, 2},
     {0}};
 
 /* The bank's drain gives up the controls on the parent. */

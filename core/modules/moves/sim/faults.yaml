@@ -26,3 +26,8 @@ arrival-ignores-allowlist:
   old: if (recipient.is_barred) {
   new: if (0) {
   workload: +register-controlled,+move-controlled
+send-ignores-approval:
+  file: copies.c
+  old: if (!goes_home &&
+  new: if (0 && !goes_home &&
+  workload: +register-controlled,+move-controlled

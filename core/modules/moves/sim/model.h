@@ -27,6 +27,8 @@ struct vt_lsim_moves {
      * its parent, and to the parent about it. */
     uint64_t parent_attested_ms, own_attested_ms;
     struct vt_lsim_exit exit;
+    /* Of a subchain: whether the parent's asset with controls may come here. */
+    int is_approved;
 };
 
 struct vt_lsim_moves *vt_lsim_moves_of(struct vt_lsim_chain *c);
@@ -48,6 +50,11 @@ void vt_lsim_check_arrival(struct vt_lsim_chain *c, const struct vt_hash *asset,
                            const struct vt_address *to, int was_frozen);
 void vt_lsim_predict_sync(struct vt_lsim_chain *c,
                           const struct vt_tx_controls_sync *p);
+void vt_lsim_predict_destination(struct vt_lsim_chain *c,
+                                 const struct vt_lsim_outcome *o);
+/* The invariants of a send of an asset with controls. */
+void vt_lsim_check_way(struct vt_lsim_chain *c, const struct vt_lsim_move *v,
+                       int goes_home);
 void vt_lsim_copies_drain(struct vt_lsim_chain *c);
 
 #endif

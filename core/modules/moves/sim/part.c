@@ -72,6 +72,9 @@ static void predict_send(struct vt_lsim_chain *c, struct vt_lsim_chain *other,
         v.number += m->moves[i].to_chain == other;
     }
     v.is_controlled = vt_bank_sim_asset(c, &p->asset)->controls != 0;
+    if (v.is_controlled) {
+        vt_lsim_check_way(c, &v, goes_home(&v));
+    }
     m->moves[m->count++] = v;
     vt_lsim_book(c, &v.sender, goes_home(&v) ? NULL : &escrow, &p->asset,
                  v.amount);
@@ -153,6 +156,8 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
 
     if (o->kind == VT_TX_CONTROLS_SYNC) {
         vt_lsim_predict_sync(c, o->payload);
+    } else if (o->kind == VT_TX_ASSET_DESTINATION) {
+        vt_lsim_predict_destination(c, o);
     }
     if (vt_lsim_exit_predict(c, o)) {
         return;

@@ -67,6 +67,13 @@ static uint32_t claw_back(struct ledger *l, const struct vt_address *from,
                                                .reason = vt_view_str("case")});
 }
 
+static uint32_t choose(struct ledger *l, enum person by,
+                       enum vt_destination_act act, const struct vt_hash *chain)
+{
+    return send(l, by, VT_TX_ASSET_DESTINATION,
+                &(struct vt_tx_asset_destination){act, *dep_on(l), *chain});
+}
+
 /* Proves on this ledger what a state of the other has for the asset. */
 static uint32_t prove(struct ledger *l, const struct vt_state *state,
                       uint64_t height)
@@ -124,6 +131,8 @@ static void issue(void)
     ck_done(send(&parent, ALICE, VT_TX_ASSET_ISSUE,
                  &(struct vt_tx_asset_issue){original, people[BOB],
                                              vt_amount_u64(1000)}));
+    ck_code(move(&parent, BOB, BOB, &original, 300), CHAIN_NOT_APPROVED);
+    ck_done(choose(&parent, ALICE, VT_DESTINATION_APPROVE, &gold.id));
     ck_done(move(&parent, BOB, BOB, &original, 300));
 }
 
@@ -161,6 +170,18 @@ START_TEST(an_asset_arrives_only_after_its_controls)
     decide(&gold, VT_DECISION_ALLOW, BOB);
     ck_done(arrive(&gold, 0));
     ck_backed(300);
+}
+END_TEST
+
+START_TEST(a_stranger_cannot_bring_a_pause_that_has_ended)
+{
+    set_rules(&gold, 3, 0);
+    decide(&parent, VT_DECISION_PAUSE, BOB);
+    ck_done(attest(&parent));
+    decide(&parent, VT_DECISION_RESUME, BOB);
+    ck_done(prove(&gold, parent.attested, parent.attested_height));
+    decide(&gold, VT_DECISION_ALLOW, BOB);
+    ck_done(arrive(&gold, 0));
 }
 END_TEST
 
@@ -245,6 +266,48 @@ START_TEST(a_copy_keeps_its_backing)
 END_TEST
 
 /* ---- transfers ----------------------------------------------------------- */
+
+START_TEST(only_the_issuer_chooses_the_chains)
+{
+    const struct vt_hash unknown = {{7}};
+
+    ck_code(choose(&parent, ALICE, VT_DESTINATION_REVOKE, &unknown),
+            CHAIN_NOT_APPROVED);
+    ck_code(choose(&parent, BOB, VT_DESTINATION_REVOKE, &gold.id),
+            NOT_ASSET_OWNER);
+    ck_done(choose(&parent, ALICE, VT_DESTINATION_REVOKE, &gold.id));
+    ck_code(choose(&parent, BOB, VT_DESTINATION_APPROVE, &gold.id),
+            NOT_ASSET_OWNER);
+    ck_done(choose(&parent, ALICE, VT_DESTINATION_APPROVE, &unknown));
+    ck_code(move(&parent, BOB, BOB, &original, 1), CHAIN_NOT_APPROVED);
+
+    ck_done(move(&gold, BOB, BOB, &copy, 300));
+    ck_done(arrive(&parent, 0));
+    ck_backed(0);
+
+    ck_done(send(&parent, ALICE, VT_TX_ASSET_RENOUNCE,
+                 &(struct vt_tx_asset_renounce){original, VT_CONTROLS_ALL}));
+    ck_code(choose(&parent, ALICE, VT_DESTINATION_APPROVE, &gold.id),
+            NO_CONTROL);
+    ck_done(move(&parent, BOB, BOB, &original, 1));
+}
+END_TEST
+
+START_TEST(a_transfer_ends_within_a_week)
+{
+    struct ledger *from = _i == 0 ? &parent : &gold;
+    struct vt_tx_move p = {.act = VT_MOVE_SEND,
+                           .chain = other(from)->id,
+                           .to = people[BOB],
+                           .asset = *dep_on(from),
+                           .amount = vt_amount_u64(1),
+                           .until_ms = now_ms + VT_CONTROLLED_MOVE_MS_MAX};
+
+    ck_done(send(from, BOB, VT_TX_MOVE, &p));
+    p.until_ms = now_ms + VT_CONTROLLED_MOVE_MS_MAX + DEADLINE_MS;
+    ck_code(send(from, BOB, VT_TX_MOVE, &p), MOVE_TOO_LONG);
+}
+END_TEST
 
 /* A loop test takes each stop, with the parent and then the subchain as the
  * source of the transfer. */
@@ -398,7 +461,10 @@ int main(void)
     tcase_add_checked_fixture(first, issue, end);
     tcase_add_test(first, older_rules_take_no_controlled_asset);
     tcase_add_test(first, an_asset_arrives_only_after_its_controls);
+    tcase_add_test(first, a_stranger_cannot_bring_a_pause_that_has_ended);
     tcase_add_checked_fixture(tc, spread, end);
+    tcase_add_test(tc, only_the_issuer_chooses_the_chains);
+    tcase_add_loop_test(tc, a_transfer_ends_within_a_week, 0, 2);
     tcase_add_test(tc, roles_the_issuer_and_given_up_controls_follow);
     tcase_add_test(tc, only_a_change_is_free);
     tcase_add_test(tc, a_copy_keeps_its_backing);

@@ -120,6 +120,8 @@ const chinese: Record<Code, string> = {
   controls_missing: '本链尚不知道该资产的管控设置；`vtchain move finish` 会提交其证明',
   controls_outdated: '本链已有来自该状态或更晚状态的资产管控设置',
   controls_from_copy: '那条链上的该资产来自本链；请执行 `vtchain asset sync`，它从发行链开始同步',
+  chain_not_approved: '该资产受管控，而发行方尚未批准目标链；请发行方运行 `vtchain asset approve-chain`',
+  move_too_long: '受管控资产的跨链转账必须在 7 天内结束；请缩短 --within',
   exit_frozen: '该账户在子链上已被冻结；发行方用 `vtchain asset freeze` 在本链也冻结它之后才可领取',
   exit_has_key: '该账户有密钥，可自行领取资产',
   guests_full: '子链的节点名单已满',

@@ -34,6 +34,7 @@ export const kindLabel = glossary<Kind>({
   appointment: ['Appoint validators of a subchain', '指定子链验证者'],
   subchain: ['Subchain', '子链'],
   move: ['Transfer between chains', '跨链转账'],
+  asset_destination: ['Choose the chains of an asset', '设置资产可转往的链'],
   controls_sync: ['Copy the controls of an asset', '同步资产管控设置'],
   exit: ['Subchain exit', '子链退出'],
   contract: ['Bytecode contract', '字节码合约'],
