@@ -22,14 +22,26 @@ int vt_address_is_void(const struct vt_address *address)
             address->b[last] != 0);
 }
 
+static int is_bundled(struct vt_view stem)
+{
+    static const char *const stems[] = {"schnorr", "ed25519", "p256",
+                                        "sm2",     "mldsa",   "passkey"};
+
+    for (size_t i = 0; i < sizeof stems / sizeof stems[0]; i++) {
+        if (vt_view_eq(stem, vt_view_str(stems[i]))) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 int vt_schemes_have_other(const char *list)
 {
     const char *item;
     size_t len;
 
     while ((len = vt_item_next(&list, &item)) > 0) {
-        if (!vt_view_eq(vt_view_of(item, len), vt_view_str("schnorr")) &&
-            !vt_view_eq(vt_view_of(item, len), vt_view_str("ed25519"))) {
+        if (!is_bundled(vt_view_of(item, len))) {
             return 1;
         }
     }
@@ -38,12 +50,13 @@ int vt_schemes_have_other(const char *list)
 
 /* Governors can add a scheme of this release to any chain, so its keys count
  * even before they have. The code of another plugin is not in the chain's
- * parameters, so with such a plugin every code may be in use. */
+ * parameters, so with such a plugin every code may be in use. Both
+ * the stems and the highest code belong to the rule version. */
 static int may_have_key(const struct vt_rules *rules, uint8_t scheme)
 {
     return scheme != 0 &&
            scheme <= (rules->has_other_schemes ? SCHEME_CODE_MAX
-                                               : (uint32_t)VT_SCHEME_LISTED);
+                                               : (uint32_t)VT_SCHEME_PASSKEY);
 }
 
 enum vt_standing vt_address_standing(struct vt_ledger_store *store,

@@ -66,7 +66,7 @@ static enum vt_cli_recipient judge_scheme(struct vt_cli *cli, const char *chain,
     if (list == NULL) {
         return VT_RECIPIENT_GOOD;
     }
-    if (scheme > VT_SCHEME_LISTED && !vt_schemes_have_other(list)) {
+    if (stem == NULL && !vt_schemes_have_other(list)) {
         return VT_RECIPIENT_KEYLESS;
     }
     return stem == NULL || strstr(list, stem) != NULL ? VT_RECIPIENT_GOOD

@@ -470,13 +470,13 @@ START_TEST(only_an_address_that_can_spend_is_paid)
     deploy(0);
     ck_assert_uint_eq(pay(vt_address_ledger), dead);
     ck_assert_uint_eq(pay((struct vt_address){{0, 7}}), dead);
-    ck_assert_uint_eq(pay((struct vt_address){{4, 7}}), dead);
-    ck_assert_uint_eq(pay((struct vt_address){{VT_SCHEME_ED25519, 7}}),
-                      VT_TX_DONE);
-    ck_assert_uint_eq(pay((struct vt_address){{VT_SCHEME_LISTED, 7}}),
-                      VT_TX_DONE);
+    ck_assert_uint_eq(pay((struct vt_address){{8, 7}}), dead);
+    for (uint8_t code = VT_SCHEME_ED25519; code <= VT_SCHEME_PASSKEY; code++) {
+        ck_assert_uint_eq(pay((struct vt_address){{code, 7}}), VT_TX_DONE);
+    }
     ck_assert_uint_eq(pay(vt_address_black_hole), VT_TX_DONE);
-    ck_assert(!vt_schemes_have_other("schnorr, ed25519"));
+    ck_assert(
+        !vt_schemes_have_other("schnorr, ed25519, p256, sm2, mldsa, passkey"));
     h.box.rules->has_other_schemes = vt_schemes_have_other("schnorr ed448");
     ck_assert_uint_eq(pay((struct vt_address){{127, 7}}), VT_TX_DONE);
     ck_assert_uint_eq(pay((struct vt_address){{128, 7}}), dead);

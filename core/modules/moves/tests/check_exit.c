@@ -302,12 +302,16 @@ END_TEST
 START_TEST(governors_award_only_the_funds_of_keyless_accounts)
 {
     const struct vt_address contract = {{0, 7}};
-    struct vt_tx_exit p = {.act = VT_EXIT_CLAIM, .owner = contract};
+    const struct vt_address unlisted = {{VT_SCHEME_SM2, 7}};
+    struct vt_tx_exit p = {.act = VT_EXIT_CLAIM, .owner = unlisted};
 
     deposit();
     bob_pays(&contract, 60);
+    bob_pays(&unlisted, 5);
     ck_done(attest(&gold));
     let_die();
+    ck_done(present(CAROL, gold.attested, &unlisted, p));
+    p.owner = contract;
     ck_assert_uint_eq(present(CAROL, gold.attested, &contract, p),
                       VT_TX_EXIT_KEYLESS);
     p.act = VT_EXIT_AWARD;
@@ -333,7 +337,7 @@ START_TEST(governors_award_only_the_funds_of_keyless_accounts)
 }
 END_TEST
 
-/* The subchain has a scheme that the parent lacks. */
+/* The subchain has another vendor's scheme, which the parent lacks. */
 START_TEST(nothing_is_paid_to_a_key_that_the_parent_cannot_use)
 {
     const struct vt_address foreign = {{40, 7}};
