@@ -291,14 +291,15 @@ static int combine(struct curve *c, const BIGNUM *u, const BIGNUM *v)
                                                   c->ctx));
 }
 
-/* r = x((digest / s)G + (r / s)P), modulo the order. */
+/* r = x((digest / s)G + (r / s)P), modulo the order. Anyone could sign a digest
+ * of zero for any key, so that is refused. */
 static int ecdsa_holds(struct curve *c, const uint8_t *digest)
 {
     return low_s(c) == c->s && read_number(c, digest, c->u) &&
            did(c, BN_mod_inverse(c->v, c->s, c->order, c->ctx) != NULL &&
                       BN_mod_mul(c->u, c->u, c->v, c->order, c->ctx) &&
                       BN_mod_mul(c->v, c->r, c->v, c->order, c->ctx)) &&
-           combine(c, c->u, c->v) &&
+           !BN_is_zero(c->u) && combine(c, c->u, c->v) &&
            did(c, BN_nnmod(c->v, c->x, c->order, c->ctx)) &&
            BN_cmp(c->v, c->r) == 0;
 }

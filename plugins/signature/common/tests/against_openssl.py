@@ -32,6 +32,13 @@ def halves(signature: bytes) -> tuple[int, int]:
     return int.from_bytes(signature[:32], "big"), int.from_bytes(signature[32:], "big")
 
 
+def p256_add(p: tuple[int, int], q: tuple[int, int]) -> tuple[int, int]:
+    """The points must differ in x."""
+    slope = (q[1] - p[1]) * pow(q[0] - p[0], -1, P256_PRIME)
+    x = (slope**2 - p[0] - q[0]) % P256_PRIME
+    return x, (slope * (p[0] - x) - p[1]) % P256_PRIME
+
+
 def der(tag: int, body: bytes) -> bytes:
     return bytes([tag, len(body)]) + body
 
@@ -181,20 +188,31 @@ class P256(Curve):
         self.use(number(1))
         self.assertFalse(self.accepts(number(5) + number(7), number(self.order - 5)))
 
-    def test_the_digest_is_reduced(self) -> None:
-        for message in number(0), number(self.order), b"\xff" * 32:
-            self.assertTrue(self.accepts(self.openssl_sign(message), message))
+    def test_the_digest_is_reduced_and_is_not_zero(self) -> None:
+        for digest in 0, 1, self.order, self.order + 1, 2**256 - 1:
+            message = number(digest)
+            is_good = self.accepts(self.openssl_sign(message), message)
+            self.assertEqual(is_good, digest % self.order != 0, digest)
+
+    def accepts_sum(self, key: tuple[int, int], r: int, excess: int = 0) -> bool:
+        """The digest is r, and s is r or -r, so r must be the x of G + key."""
+        self.key = bytes([2 + key[1] % 2]) + number(key[0])
+        signature = number(r + excess) + number(min(r, self.order - r))
+        return self.accepts(signature, number(r))
 
     def test_coordinates_and_scalars_are_reduced(self) -> None:
-        # With a zero digest and r = s, the sum is the key. A point has x = 5.
-        self.key = b"\2" + number(5)
-        self.assertTrue(self.accepts(number(5) * 2, number(0)))
-        self.assertFalse(self.accepts(number(5 + self.order) + number(5), number(0)))
-        self.key = b"\2" + number(5 + P256_PRIME)
-        self.assertFalse(self.accepts(number(5) * 2, number(0)))
-        # No point has x = 1.
-        self.key = b"\2" + number(1)
-        self.assertFalse(self.accepts(number(1) * 2, number(0)))
+        self.use(number(1))
+        gx, gy = halves(self.public_der()[-64:])
+        b = gy**2 - gx**3 + 3 * gx
+        # A point has x = 5, and none has x = 1.
+        root = (P256_PRIME + 1) // 4
+        y5, y1 = (pow(x**3 - 3 * x + b, root, P256_PRIME) for x in (5, 1))
+        key = p256_add((5, y5), (gx, -gy))
+        self.assertTrue(self.accepts_sum(key, 5))
+        self.assertFalse(self.accepts_sum(key, 5, excess=self.order))
+        for key in (5, y5), (5 + P256_PRIME, y5), (1, y1):
+            r = p256_add(key, (gx, gy))[0]
+            self.assertEqual(self.accepts_sum(key, r), key[0] == 5, key)
 
 
 class Sm2(Curve):
