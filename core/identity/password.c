@@ -318,11 +318,13 @@ static vt_status ask(int fd, const struct vt_password_args *args,
 static vt_status read_into(const struct vt_password_args *args,
                            struct vt_secret *out, struct vt_err *err)
 {
+    const int uses_environment = !args->ignore_environment && !args->is_pin;
+    const char *what = args->ignore_environment ? "new password" : "password";
     const char *file = args->file;
     vt_status status;
     int tty;
 
-    if ((file == NULL || file[0] == '\0') && !args->ignore_environment) {
+    if ((file == NULL || file[0] == '\0') && uses_environment) {
         file = secure_getenv("VTCHAIN_PASSWORD_FILE");
     }
     if (file != NULL && file[0] != '\0') {
@@ -331,11 +333,10 @@ static vt_status read_into(const struct vt_password_args *args,
     tty = open("/dev/tty", O_RDWR | O_CLOEXEC | O_NOCTTY);
     if (tty < 0) {
         return vt_err_set(
-            err, VT_E_NOTFOUND,
-            "no terminal to ask for the %spassword: give %s FILE%s",
-            args->ignore_environment ? "new " : "",
+            err, VT_E_NOTFOUND, "no terminal to ask for the %s: give %s FILE%s",
+            args->is_pin ? "PIN" : what,
             args->option == NULL ? "--password-file" : args->option,
-            args->ignore_environment ? "" : " or set VTCHAIN_PASSWORD_FILE");
+            uses_environment ? " or set VTCHAIN_PASSWORD_FILE" : "");
     }
     status = ask(tty, args, out, err);
     (void)close(tty);

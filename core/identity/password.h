@@ -17,6 +17,9 @@ struct vt_password_args {
     int confirm;        /* 1: the terminal is asked twice, a new password */
     int ignore_environment; /* 1: VTCHAIN_PASSWORD_FILE holds another one */
     const char *option;     /* then: names the file, "--new-password-file" */
+    /* 1: a signer's PIN. A token counts wrong attempts, so it never gets
+     * VTCHAIN_PASSWORD_FILE, which may be meant for another key. */
+    int is_pin;
     /* For a key that exists: does this password open `key`? Release 0.1.0 took
      * the raw bytes of a file's first line, with any byte-order mark and in any
      * encoding. If only those open the key, they are returned and a warning is

@@ -247,10 +247,14 @@ static vt_status open_signer(struct node *n, const struct vt_signature *scheme,
 static vt_status unlock_key(struct node *n, const struct vt_module *module,
                             struct vt_err *err)
 {
-    const struct vt_password_args ask = {.file = n->config->key_password_file,
-                                         .prompt = "Password of the node's key",
-                                         .opens = vt_keyfile_opens,
-                                         .key = n->keyfile};
+    const int is_linked = n->keyfile->signer[0] != '\0';
+    const struct vt_password_args ask = {
+        .file = n->config->key_password_file,
+        .option = is_linked ? "[node] key_password =" : NULL,
+        .is_pin = is_linked,
+        .prompt = "Password of the node's key",
+        .opens = vt_keyfile_opens,
+        .key = n->keyfile};
     struct vt_secret *password = NULL;
     struct vt_view text = {NULL, 0};
     vt_status status = VT_OK;
@@ -262,7 +266,7 @@ static vt_status unlock_key(struct node *n, const struct vt_module *module,
         }
     }
     if (status == VT_OK) {
-        status = n->keyfile->signer[0] != '\0'
+        status = is_linked
                      ? open_signer(n, module->signature, text, err)
                      : vt_keyfile_unlock(n->keyfile, text, module->signature,
                                          &n->secret, err);

@@ -57,6 +57,39 @@ int vt_cli_new_key(struct vt_cli *cli, const char *text,
                : 0;
 }
 
+int vt_cli_password_file_is_ambiguous(struct vt_cli *cli, const char *one,
+                                      const char *other)
+{
+    const char *const names[] = {one, other};
+    int both_ask = vt_cli_given(cli, "password_file");
+    int has_signer = 0;
+
+    for (size_t i = 0; i < 2 && both_ask; i++) {
+        struct vt_err err = VT_ERR_INIT;
+        struct vt_keyfile *file = NULL;
+        char path[PATH_MAX];
+
+        both_ask = vt_path_key(cli, names[i], path, &err) == VT_OK &&
+                   vt_keyfile_read(path, &file, &err) == VT_OK &&
+                   !file->is_plain;
+        has_signer |= both_ask && file->signer[0] != '\0';
+        vt_keyfile_free(file);
+    }
+    return both_ask && has_signer;
+}
+
+int vt_cli_check_password_file(struct vt_cli *cli, const char *one,
+                               const char *other)
+{
+    return vt_cli_password_file_is_ambiguous(cli, one, other)
+               ? vt_cli_usage(cli,
+                              "%.60s and %.60s cannot share --password-file, "
+                              "because it would serve as a PIN; link the key "
+                              "with a pin-source in its URI",
+                              one, other)
+               : 0;
+}
+
 static int memory_path(struct vt_cli *cli, const char *name,
                        char out[PATH_MAX + sizeof ENDING])
 {

@@ -31,7 +31,10 @@ static int read_password(struct vt_cli *cli, const char *name,
     args.file = vt_cli_text(cli, "password_file");
     args.prompt = prompt;
     (void)snprintf(prompt, sizeof prompt, "%s of %.100s",
-                   args.confirm ? "New password" : "Password", name);
+                   args.is_pin    ? "PIN"
+                   : args.confirm ? "New password"
+                                  : "Password",
+                   name);
     return vt_cli_check(cli, vt_password_read(&args, out, &err), &err);
 }
 
@@ -71,7 +74,8 @@ static int open_linked(struct vt_cli *cli, const char *name,
     int code =
         file->is_plain
             ? 0
-            : read_password(cli, name, (struct vt_password_args){0}, &pin);
+            : read_password(cli, name, (struct vt_password_args){.is_pin = 1},
+                            &pin);
 
     if (code == 0) {
         const struct vt_external_key_args args = {

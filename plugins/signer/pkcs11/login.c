@@ -20,6 +20,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+/* Some modules report a wrong PIN with a general error. */
+#define DOUBTS_MAX 2u
+
 static vt_status read_file(const char *path, struct pin *out,
                            struct vt_err *err)
 {
@@ -94,6 +97,18 @@ static vt_status wrong_pin(const struct login *login, struct vt_err *err)
                       source_of(login));
 }
 
+static int is_same(const struct pin *a, const struct pin *b)
+{
+    return a->len == b->len && memcmp(a->bytes, b->bytes, a->len) == 0;
+}
+
+/* Whether a login failed before the token could count it. */
+static int is_absence(CK_RV rv)
+{
+    return rv == CKR_DEVICE_REMOVED || rv == CKR_TOKEN_NOT_PRESENT ||
+           rv == CKR_SESSION_CLOSED || rv == CKR_SESSION_HANDLE_INVALID;
+}
+
 static vt_status check_risk(const struct login *login, const struct pin *pin,
                             CK_FLAGS flags, struct vt_err *err)
 {
@@ -102,9 +117,15 @@ static vt_status check_risk(const struct login *login, const struct pin *pin,
                           "the token's PIN is locked; its security officer "
                           "must set a new one");
     }
-    if (pin->len == login->rejected.len &&
-        memcmp(pin->bytes, login->rejected.bytes, pin->len) == 0) {
+    if (is_same(pin, &login->rejected)) {
         return wrong_pin(login, err);
+    }
+    if (login->doubts >= DOUBTS_MAX && is_same(pin, &login->doubted)) {
+        return token_fail(
+            err, VT_E_DENIED,
+            "%u logins with this PIN failed, so it will not be tried again; "
+            "check the token and the PIN in %.100s, and restart",
+            DOUBTS_MAX, source_of(login));
     }
     if ((flags & CKF_USER_PIN_FINAL_TRY) != 0 ||
         ((flags & CKF_USER_PIN_COUNT_LOW) != 0 && !login->has_tried)) {
@@ -125,6 +146,7 @@ static vt_status try_pin(struct login *login, CK_FUNCTION_LIST *module,
     if (rv == CKR_OK || rv == CKR_USER_ALREADY_LOGGED_IN) {
         login->has_tried = 1;
         explicit_bzero(&login->rejected, sizeof login->rejected);
+        explicit_bzero(&login->doubted, sizeof login->doubted);
         return VT_OK;
     }
     if (rv == CKR_PIN_INCORRECT || rv == CKR_PIN_INVALID ||
@@ -135,6 +157,10 @@ static vt_status try_pin(struct login *login, CK_FUNCTION_LIST *module,
     }
     /* The attempt may have counted, so the token's record decides again. */
     login->has_tried = 0;
+    if (!is_absence(rv)) {
+        login->doubts = is_same(pin, &login->doubted) ? login->doubts + 1 : 1;
+        login->doubted = *pin;
+    }
     return token_fail(err, VT_E_IO, "cannot log in to the token: %s",
                       p11_kit_strerror(rv));
 }

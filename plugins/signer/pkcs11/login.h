@@ -25,6 +25,8 @@ struct login {
     struct pin given;    /* may be empty */
     int has_tried;       /* the token has judged a PIN of ours */
     struct pin rejected; /* the last wrong PIN, or empty */
+    struct pin doubted; /* the last PIN whose login failed for another reason */
+    unsigned doubts;    /* how often it did */
 };
 
 /* Logs in unless the session needs no login. The PIN is read each time, so a

@@ -4,7 +4,8 @@
  *
  * Many modules notice a token's return only when they are initialised again,
  * which p11-kit does after their last user has let go. So a key whose token is
- * away disconnects all other keys of the process, which connect again on use.
+ * away disconnects the other keys that may use its module. They connect again
+ * on use.
  */
 #include "config.h"
 
@@ -24,8 +25,15 @@
 #define ATTRIBUTE_MAX 128u
 #define FILE_SCHEME "file:"
 
+/* The keys whose URIs have the same module-path, or none. */
+struct group {
+    pthread_mutex_t lock; /* held over their calls; taken before list_lock */
+    unsigned key_count;   /* guarded by list_lock */
+};
+
 struct token_key {
     struct token_key *next;
+    struct group *group; /* NULL until it is in the list */
     P11KitUri *uri;
     struct login login;
     /* While it is connected: */
@@ -43,7 +51,7 @@ struct search {
     CK_SLOT_ID slot;
 };
 
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+static pthread_mutex_t list_lock = PTHREAD_MUTEX_INITIALIZER;
 static struct token_key *all_keys;
 
 /* ---- the URI ------------------------------------------------------------- */
@@ -91,6 +99,53 @@ static const char *parse(struct token_key *key, const char *text)
         return "needs full paths in pin-source and module-path";
     }
     return NULL;
+}
+
+static const char *path_of(const struct token_key *key)
+{
+    const char *path = p11_kit_uri_get_module_path(key->uri);
+
+    return path == NULL ? "" : path;
+}
+
+/* ---- the list of keys ---------------------------------------------------- */
+
+/* Returns 0 if there is no memory. */
+static int join_list(struct token_key *key)
+{
+    (void)pthread_mutex_lock(&list_lock);
+    for (struct token_key *other = all_keys; other; other = other->next) {
+        if (strcmp(path_of(key), path_of(other)) == 0) {
+            key->group = other->group;
+        }
+    }
+    if (key->group == NULL &&
+        (key->group = malloc(sizeof *key->group)) != NULL) {
+        *key->group = (struct group){PTHREAD_MUTEX_INITIALIZER, 0};
+    }
+    if (key->group != NULL) {
+        key->group->key_count++;
+        key->next = all_keys;
+        all_keys = key;
+    }
+    (void)pthread_mutex_unlock(&list_lock);
+    return key->group != NULL;
+}
+
+static void leave_list(struct token_key *key)
+{
+    struct token_key **link = &all_keys;
+
+    (void)pthread_mutex_lock(&list_lock);
+    while (*link != key) {
+        link = &(*link)->next;
+    }
+    *link = key->next;
+    if (--key->group->key_count == 0) {
+        (void)pthread_mutex_destroy(&key->group->lock);
+        free(key->group);
+    }
+    (void)pthread_mutex_unlock(&list_lock);
 }
 
 /* ---- the token ----------------------------------------------------------- */
@@ -344,19 +399,40 @@ static vt_status connect_once(struct token_key *key, struct vt_err *err)
     return status;
 }
 
+/* A key without module-path may use any module. A busy key of another group is
+ * left alone, because its token may hang. Returns whether any was connected. */
+static int disconnect_others(const struct token_key *key)
+{
+    int has_others = 0;
+
+    (void)pthread_mutex_lock(&list_lock);
+    for (struct token_key *other = all_keys; other; other = other->next) {
+        const int is_foreign = other->group != key->group;
+
+        if (is_foreign &&
+            ((path_of(key)[0] != '\0' && path_of(other)[0] != '\0') ||
+             pthread_mutex_trylock(&other->group->lock) != 0)) {
+            continue;
+        }
+        has_others |= other->module != NULL;
+        disconnect(other);
+        if (is_foreign) {
+            (void)pthread_mutex_unlock(&other->group->lock);
+        }
+    }
+    (void)pthread_mutex_unlock(&list_lock);
+    return has_others;
+}
+
 static vt_status ensure_connected(struct token_key *key, struct vt_err *err)
 {
-    vt_status status = key->module != NULL ? VT_OK : connect_once(key, err);
-    int has_others = 0;
+    const vt_status status =
+        key->module != NULL ? VT_OK : connect_once(key, err);
 
     if (status != VT_E_IO && status != VT_E_NOTFOUND) {
         return status;
     }
-    for (struct token_key *other = all_keys; other; other = other->next) {
-        has_others |= other->module != NULL;
-        disconnect(other);
-    }
-    return has_others ? connect_once(key, err) : status;
+    return disconnect_others(key) ? connect_once(key, err) : status;
 }
 
 static vt_status sign_once(struct token_key *key, const uint8_t message[32],
@@ -409,14 +485,14 @@ vt_status token_key_new(const char *uri, struct vt_view pin,
         memcpy(key->login.given.bytes, pin.ptr, pin.len);
     }
     p11_kit_be_quiet(); /* it would write to stderr, R21 */
-    (void)pthread_mutex_lock(&lock);
-    key->next = all_keys;
-    all_keys = key;
-    (void)pthread_mutex_unlock(&lock);
     fault = parse(key, uri);
     if (fault != NULL) {
         token_key_free(key);
         return token_fail(err, VT_E_INVALID, "the pkcs11: URI %s", fault);
+    }
+    if (!join_list(key)) {
+        token_key_free(key);
+        return token_fail(err, VT_E_NOMEM, "no memory for a signer");
     }
     *out = key;
     return VT_OK;
@@ -424,18 +500,15 @@ vt_status token_key_new(const char *uri, struct vt_view pin,
 
 void token_key_free(struct token_key *key)
 {
-    struct token_key **link = &all_keys;
-
     if (key == NULL) {
         return;
     }
-    (void)pthread_mutex_lock(&lock);
-    disconnect(key);
-    while (*link != key) {
-        link = &(*link)->next;
+    if (key->group != NULL) {
+        (void)pthread_mutex_lock(&key->group->lock);
+        disconnect(key);
+        (void)pthread_mutex_unlock(&key->group->lock);
+        leave_list(key);
     }
-    *link = key->next;
-    (void)pthread_mutex_unlock(&lock);
     p11_kit_uri_free(key->uri);
     explicit_bzero(key, sizeof *key);
     free(key);
@@ -448,13 +521,13 @@ vt_status token_key_public(struct token_key *key, struct token_public *out,
 {
     vt_status status = VT_OK;
 
-    (void)pthread_mutex_lock(&lock);
+    (void)pthread_mutex_lock(&key->group->lock);
     if (key->module == NULL || find_key(key, NULL) != VT_OK) {
         disconnect(key);
         status = ensure_connected(key, err);
     }
     *out = key->public_key;
-    (void)pthread_mutex_unlock(&lock);
+    (void)pthread_mutex_unlock(&key->group->lock);
     return status;
 }
 
@@ -463,10 +536,10 @@ vt_status token_key_sign(struct token_key *key, const uint8_t message[32],
 {
     vt_status status = VT_OK;
 
-    (void)pthread_mutex_lock(&lock);
+    (void)pthread_mutex_lock(&key->group->lock);
     if (key->module == NULL || sign_once(key, message, out, NULL) != VT_OK) {
         status = sign_once(key, message, out, err);
     }
-    (void)pthread_mutex_unlock(&lock);
+    (void)pthread_mutex_unlock(&key->group->lock);
     return status;
 }

@@ -2,7 +2,8 @@
  *
  * token.h - a key in a PKCS#11 token. Each call connects and logs in when that
  * is needed, so a token may go away and return. Arguments are borrowed.
- * Thread: any; the calls of a process take turns, and block on the token.
+ * Thread: any; calls block on the token, and take turns if their URIs have the
+ * same module-path or none.
  */
 #ifndef VT_SIGNER_PKCS11_TOKEN_H
 #define VT_SIGNER_PKCS11_TOKEN_H

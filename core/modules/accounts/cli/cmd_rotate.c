@@ -124,6 +124,8 @@ static int can_sign_both(struct vt_cli *cli)
     return !vt_cli_flag(cli, "dry_run") && !vt_cli_given(cli, "nonce") &&
            !vt_cli_given(cli, "unsigned") &&
            vt_cli_key_address(cli, to, &key) &&
+           !vt_cli_password_file_is_ambiguous(cli, vt_cli_text(cli, "key"),
+                                              to) &&
            !vt_cli_account_exists(cli, to) &&
            !vt_cli_account_exists(cli, vt_cli_text(cli, "key"));
 }

@@ -16,8 +16,10 @@
 
 static int read_pin(struct vt_cli *cli, struct vt_secret **out)
 {
-    const struct vt_password_args args = {
-        .file = vt_cli_text(cli, "password_file"), .prompt = "PIN"};
+    const struct vt_password_args args = {.file =
+                                              vt_cli_text(cli, "password_file"),
+                                          .prompt = "PIN",
+                                          .is_pin = 1};
     struct vt_err err = VT_ERR_INIT;
 
     return vt_cli_flag(cli, "pin") || vt_cli_given(cli, "password_file")

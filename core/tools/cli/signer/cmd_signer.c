@@ -5,6 +5,7 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "base/file.h"
+#include "cli/acting.h"
 #include "cli/commands.h"
 #include "cli/keys.h"
 #include "cli/signer/server.h"
@@ -65,8 +66,13 @@ static int open_key(struct vt_cli *cli, struct service *s, size_t index)
     const int is_custody = vt_cli_flag(cli, "custody");
     struct vt_cli_key *opened = &s->opened[index];
     struct vt_served_key *key = &s->keys[index];
-    int code = vt_cli_key_open(cli, vt_cli_arg(cli, index), is_custody, opened);
+    const char *name = vt_cli_arg(cli, index);
+    int code = 0;
 
+    for (size_t i = 0; i < index && code == 0; i++) {
+        code = vt_cli_check_password_file(cli, vt_cli_arg(cli, i), name);
+    }
+    code = code != 0 ? code : vt_cli_key_open(cli, name, is_custody, opened);
     code = code != 0 ? code : name_key(cli, s, index);
     if (code != 0) {
         return code;

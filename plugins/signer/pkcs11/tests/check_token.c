@@ -1,14 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * check_token.c - what SoftHSM cannot show: a token that locks its PIN, and the
- * encodings of other tokens.
+ * check_token.c - what SoftHSM cannot show: a token that locks its PIN, a
+ * second module, and the encodings of other tokens.
  */
 #include "config.h"
 
 #include "../curve.h"
 #include "../login.h"
+#include "../token.h"
 #include "unit/suite.h"
 
+#include <p11-kit/p11-kit.h>
+
+#include <pthread.h>
+#include <semaphore.h>
 #include <string.h>
 
 #define RIGHT_PIN "482913"
@@ -17,6 +22,9 @@
 #define VIEW(text) ((struct vt_view){(const uint8_t *)(text), sizeof(text) - 1})
 
 static unsigned wrong_attempts;
+static CK_RV refusal = CKR_PIN_INCORRECT;
+static int reports_attempts = 1;
+static sem_t has_entered, may_return;
 
 static CK_RV get_session_info(CK_SESSION_HANDLE session, CK_SESSION_INFO *out)
 {
@@ -31,6 +39,9 @@ static CK_RV get_token_info(CK_SLOT_ID slot, CK_TOKEN_INFO *out)
     out->flags =
         CKF_LOGIN_REQUIRED | (wrong_attempts > 0 ? CKF_USER_PIN_COUNT_LOW : 0) |
         (wrong_attempts == ATTEMPTS_MAX - 1 ? CKF_USER_PIN_FINAL_TRY : 0);
+    if (!reports_attempts) {
+        out->flags = CKF_LOGIN_REQUIRED;
+    }
     return CKR_OK;
 }
 
@@ -43,7 +54,7 @@ static CK_RV log_in(CK_SESSION_HANDLE session, CK_USER_TYPE user, CK_BYTE *pin,
     (void)session;
     (void)user;
     wrong_attempts = is_right ? 0 : wrong_attempts + 1;
-    return is_right ? CKR_OK : CKR_PIN_INCORRECT;
+    return is_right ? CKR_OK : refusal;
 }
 
 static vt_status try_with(struct login *login, const char *pin)
@@ -85,6 +96,67 @@ START_TEST(the_last_attempt_is_left_to_a_person)
         ck_assert_int_eq(try_with(&login, pin), VT_E_DENIED);
     }
     ck_assert_uint_eq(wrong_attempts, ATTEMPTS_MAX - 1);
+}
+END_TEST
+
+START_TEST(an_unexplained_failure_is_repeated_once_and_a_removal_always)
+{
+    struct login login = {0};
+
+    reports_attempts = 0;
+    refusal = CKR_DEVICE_REMOVED;
+    for (int i = 0; i < 5; i++) {
+        ck_assert_int_eq(try_with(&login, "111111"), VT_E_IO);
+    }
+    wrong_attempts = 0;
+    refusal = CKR_FUNCTION_FAILED;
+    for (int i = 0; i < 5; i++) {
+        ck_assert_int_eq(try_with(&login, "111111"),
+                         i < 2 ? VT_E_IO : VT_E_DENIED);
+    }
+    ck_assert_uint_eq(wrong_attempts, 2);
+    ck_assert_int_eq(try_with(&login, RIGHT_PIN), VT_OK);
+    reports_attempts = 1;
+    refusal = CKR_PIN_INCORRECT;
+}
+END_TEST
+
+/* Replaces p11-kit's function. No module loads, and one of them hangs first. */
+CK_FUNCTION_LIST *p11_kit_module_load(const char *module_path, int flags)
+{
+    (void)flags;
+    if (strcmp(module_path, "/hung.so") == 0) {
+        (void)sem_post(&has_entered);
+        (void)sem_wait(&may_return);
+    }
+    return NULL;
+}
+
+static void *ask_module(void *uri)
+{
+    struct vt_err err = {.size = sizeof err};
+    struct token_public public_key;
+    struct token_key *key;
+
+    ck_assert_int_eq(token_key_new(uri, VIEW(""), &key, &err), VT_OK);
+    ck_assert_int_eq(token_key_public(key, &public_key, &err), VT_E_IO);
+    token_key_free(key);
+    return NULL;
+}
+
+START_TEST(a_module_that_hangs_does_not_block_another)
+{
+    char hung[] = "pkcs11:token=a?module-path=/hung.so";
+    char other[] = "pkcs11:token=b?module-path=/other.so";
+    pthread_t thread;
+
+    ck_assert_int_eq(sem_init(&has_entered, 0, 0), 0);
+    ck_assert_int_eq(sem_init(&may_return, 0, 0), 0);
+    ck_assert_int_eq(pthread_create(&thread, NULL, ask_module, hung), 0);
+    ck_assert_int_eq(sem_wait(&has_entered), 0);
+    (void)ask_module(other);
+    ck_assert_int_eq(sem_post(&may_return), 0);
+    ck_assert_int_eq(pthread_join(thread, NULL), 0);
 }
 END_TEST
 
@@ -134,6 +206,8 @@ int main(void)
     const TTest *const tests[] = {
         a_wrong_pin_is_tried_once_and_a_corrected_one_works,
         the_last_attempt_is_left_to_a_person,
+        an_unexplained_failure_is_repeated_once_and_a_removal_always,
+        a_module_that_hangs_does_not_block_another,
         a_point_is_read_bare_or_wrapped_and_at_no_other_length,
         s_is_normalised_exactly_above_half_the_order};
     Suite *suite = suite_create("signer/pkcs11");

@@ -63,6 +63,22 @@ def sources_of_the_pin() -> None:
     token.pin_file.chmod(0o600)
 
 
+def a_password_is_not_tried_as_a_pin() -> None:
+    """After a wrong attempt, the token would refuse the last step."""
+    password = write_secret("old.password", "a password of the old key")
+    option = f"--password-file={password}"
+    account = chain.run("key", "new", "old", option)["address"]
+    fund(account)
+    answer = subprocess.run(
+        ["vtchain", "tx", "send", account, "1", "--key=typed"], text=True,
+        capture_output=True, start_new_session=True,
+        env={**os.environ, "VTCHAIN_PASSWORD_FILE": str(password)})
+    assert "no terminal to ask for the PIN" in answer.stderr, answer
+    chain.run("account", "rotate", "--to=typed", option, "--wait=executed", key="old")
+    chain.run("account", "accept", "--account", account,
+              f"--password-file={token.pin_file}", key="typed")
+
+
 def a_wrong_pin() -> None:
     wrong = write_secret("wrong.pin", "pin-111111")
     refuse_payment("rejected the PIN", "typed", f"--password-file={wrong}")
@@ -124,8 +140,8 @@ def start_on_a_token_that_hangs() -> "subprocess.Popen[bytes]":
 need("softhsm2-util", "p11tool", "openssl")
 with start_on_a_token_that_hangs() as waiting, TokenChain() as chain:
     token = Token("bank")
-    for step in (payments, two_of_two, sources_of_the_pin, a_wrong_pin, refusals,
-                 conformance):
+    for step in (payments, two_of_two, sources_of_the_pin,
+                 a_password_is_not_tried_as_a_pin, a_wrong_pin, refusals, conformance):
         step()
         print(f"ok: {step.__name__}", flush=True)
     assert b"does not answer in time" in waiting.communicate(timeout=150)[1]
