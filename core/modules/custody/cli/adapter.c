@@ -6,6 +6,7 @@
 #include "modules/custody/cli/adapter.h"
 
 #include "base/bytes.h"
+#include "cli/acting.h"
 #include "cli/plugins.h"
 #include "config/ini.h"
 #include "net/loop.h"
@@ -120,7 +121,36 @@ static vt_status signer_sign(const struct vt_ad_signer *self,
                : vt_err_set(err, VT_E_IO, "%s", cause.text);
 }
 
-static int open_signer(struct vt_cli *cli, struct vt_cli_adapter *a)
+/* The seed is NULL if it would come from a key in a signer. */
+static int open_keys(struct vt_cli *cli, struct vt_cli_adapter *a,
+                     struct vt_secret **seed)
+{
+    const char *name = vt_cli_text(cli, "key");
+    struct vt_cli_key payout = {0};
+    const char *other;
+    int code;
+
+    if (vt_options_index(cli->options, "payout_key") < 0 ||
+        !vt_cli_given(cli, "payout_key")) {
+        return vt_cli_key_open_with_seed(cli, name, &a->key, seed);
+    }
+    other = vt_cli_text(cli, "payout_key");
+    if (vt_cli_given(cli, "payout_signer")) {
+        return vt_cli_usage(
+            cli, "--payout-key and --payout-signer exclude each other");
+    }
+    if (vt_cli_check_password_file(cli, name, other) != 0) {
+        return cli->exit_code;
+    }
+    code = vt_cli_key_open(cli, other, 1, &payout);
+    *seed = payout.secret;
+    payout.secret = NULL;
+    vt_cli_key_free(&payout);
+    return code != 0 ? code : vt_cli_key_open(cli, name, 0, &a->key);
+}
+
+static int open_signer(struct vt_cli *cli, struct vt_cli_adapter *a,
+                       int has_seed)
 {
     const struct vt_external_key_args args = {
         .uri = vt_cli_text(cli, "payout_signer"),
@@ -130,11 +160,12 @@ static int open_signer(struct vt_cli *cli, struct vt_cli_adapter *a)
     struct vt_signer_info info;
 
     if (args.uri[0] == '\0') {
-        return a->key.secret != NULL
+        return has_seed
                    ? 0
                    : vt_cli_usage(cli, "the outside key comes from the secret "
                                        "of --key, which never leaves its "
-                                       "signer; add --payout-signer URI");
+                                       "signer; add --payout-signer URI, or "
+                                       "--payout-key NAME");
     }
     if ((a->table->flags & VT_ADF_SIGNER) == 0) {
         return vt_cli_failed(
@@ -203,9 +234,8 @@ int vt_cli_adapter_open(struct vt_cli *cli, struct vt_cli_adapter *out)
         vt_cli_registry(cli, &out->registry) != 0 ||
         vt_cli_check(cli, load(out, vt_cli_text(cli, "ini"), &err), &err) !=
             0 ||
-        vt_cli_key_open_with_seed(cli, vt_cli_text(cli, "key"), &out->key,
-                                  &seed) != 0 ||
-        open_signer(cli, out) != 0 ||
+        open_keys(cli, out, &seed) != 0 ||
+        open_signer(cli, out, seed != NULL) != 0 ||
         vt_cli_check(cli, start(out, &chain_id, seed, &err), &err) != 0;
     vt_secret_free(seed);
     return has_failed ? cli->exit_code : 0;

@@ -49,6 +49,8 @@ void vt_cli_adapter_close(struct vt_cli_adapter *adapter);
 #define ADAPTER_OPTIONS                                                        \
     PATH("ini", "FILE", VT_COMPLETE_FILE,                                      \
          "file with the adapter's section [settlement.PLUGIN]"),               \
+        TEXT("payout_key", "", "NAME", VT_COMPLETE_KEY,                        \
+             "key from which the outside key comes, if that is not --key"),    \
         PAYOUT_SIGNER, CHAIN, KEY, KEYS, PASSWORD_FILE, PLUGINS
 
 #endif

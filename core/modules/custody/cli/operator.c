@@ -151,9 +151,10 @@ static int has_vault(struct vt_operator *op)
             return 1;
         }
     }
-    vt_operator_warn(op,
-                     "no vault of this network has this operator's key; give "
-                     "the governors what `vtchain settlement key` prints");
+    vt_operator_warn(
+        op, "no vault of this network has this operator's key; give "
+            "the governors what `vtchain settlement key` prints, or after "
+            "`account rotate` name the old key with --payout-key");
     return 0;
 }
 

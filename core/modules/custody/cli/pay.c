@@ -182,13 +182,18 @@ static void sign(struct vt_operator *op, const struct vt_json *json,
     }
 }
 
+static const struct vt_json *operators_of(const struct vt_operator *op,
+                                          const struct vt_ad_payout *payout)
+{
+    return vt_json_at(vt_json_item(op->now.vault_list,
+                                   (size_t)(payout->vault - op->now.vaults)),
+                      "terms.operators");
+}
+
 static void submit(struct vt_operator *op, const struct vt_json *json,
                    const struct vt_ad_payout *payout)
 {
-    const struct vt_json *operators =
-        vt_json_at(vt_json_item(op->now.vault_list,
-                                (size_t)(payout->vault - op->now.vaults)),
-                   "terms.operators");
+    const struct vt_json *operators = operators_of(op, payout);
     struct vt_view signatures[VT_AD_KEYS_MAX] = {{NULL, 0}};
     const struct vt_tab table = {signatures, payout->vault->keys.count,
                                  sizeof *signatures};
@@ -209,6 +214,26 @@ static void submit(struct vt_operator *op, const struct vt_json *json,
         &err, "send", payout->number);
 }
 
+/* A process has one outside key, but an account may have a different one in
+ * each vault. */
+static void warn_of_other_key(struct vt_operator *op,
+                              const struct vt_json *json,
+                              const struct vt_ad_payout *payout)
+{
+    const struct vt_json *signatures = vt_json_at(json, "signatures");
+
+    if (vt_json_count(signatures) < payout->vault->threshold &&
+        vt_operator_own(op, signatures) == NULL &&
+        vt_operator_own(op, operators_of(op, payout)) != NULL) {
+        vt_operator_warn(op,
+                         "cannot sign payout %" PRIu64
+                         ", because vault %" PRIu64
+                         " has another outside key of this operator; run a "
+                         "second `settlement operate` with that key",
+                         payout->number, vt_json_u64_or(json, "vault", 0));
+    }
+}
+
 void vt_operator_pay(struct vt_operator *op)
 {
     for (size_t i = 0; i < vt_json_count(op->now.queue); i++) {
@@ -220,7 +245,11 @@ void vt_operator_pay(struct vt_operator *op)
         const uint64_t turn =
             (place + payout->number) % payout->vault->keys.count;
 
-        if (payout->rate == 0 || place == UINT32_MAX || is_paused(op, json)) {
+        if (payout->rate == 0 || is_paused(op, json)) {
+            continue;
+        }
+        if (place == UINT32_MAX) {
+            warn_of_other_key(op, json, payout);
             continue;
         }
         if (vt_operator_own(op, signatures) == NULL) {

@@ -20,6 +20,7 @@ class TokenNetwork(Network):
         self.chain, self.node, self.options = chain, node, ()
         self.name, self.running = node.network, {}
         self.token = Token(self.name)
+        self.payout_keys: dict[str, str] = {}
         self.operator = f"{self.name}-token"
         self.token.add_key("account", "ed25519")
         self.token.add_key("payouts", "secp256k1")
@@ -29,6 +30,8 @@ class TokenNetwork(Network):
         self.add_vault(2, self.operator, "paper")
 
     def key_options(self, operator: str) -> list[str]:
+        if operator in self.payout_keys:
+            return ["--payout-key", self.payout_keys[operator]]
         return ["--payout-signer", self.token.uri("payouts")] * (
             operator == self.operator)
 
@@ -37,6 +40,26 @@ class TokenNetwork(Network):
         self.node.deposit(target, 2)
         self.mine_until("the credit", lambda: self.chain.balance("bob", symbol) == 2)
         return str(target["address"])
+
+    def rotate_account(self, old: str, new: str) -> None:
+        identity = self.identity(old)
+        self.kill(old)
+        self.chain.account(new)
+        self.chain.run("tx", "send", self.chain.account(old), 9, "--wait=executed",
+                       key="alice")
+        self.chain.run("account", "rotate", "--to", new, "--wait=executed", key=old)
+        self.payout_keys[new] = old
+        assert self.identity(new) == identity
+        self.start(new)
+
+    def change_outside_key(self, operator: str) -> None:
+        """The sweep of the old vault then lacks this operator's signature."""
+        self.payout_keys[operator] = "carol"
+        self.add_vault(2, self.operator, operator)
+        self.mine_until("the warning",
+                        lambda: "has another outside key" in self.log(operator))
+        for name in list(self.running):
+            self.kill(name)
 
     def pay_out(self, symbol: str, to: str) -> None:
         """The token is away when the withdrawal starts, and then returns."""
@@ -74,8 +97,10 @@ def ethereum() -> None:
     network.add_asset("ETH", 18, minimum="0.01", fee="0.003")
     network.credit("ETH")
     to = "0x" + "12" * 20
+    network.rotate_account("paper", "heir")
     network.pay_out("ETH", to)
     assert int(node.call("eth_getBalance", to, "latest"), 16) == 10**18
+    network.change_outside_key("heir")
 
 
 need("softhsm2-util", "openssl")
