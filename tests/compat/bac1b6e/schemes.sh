@@ -1,9 +1,9 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# The chain that release bac1b6e stored adds SM2, and such keys pay. Node 4
-# lacks the plugin at first, node 5 replays the changes afterwards, and node 2 is
-# a light node.
+# The chain that release bac1b6e stored adds SM2, and an account moves to an SM2
+# key at the same address. Node 4 lacks the plugin at first, node 5 replays the
+# changes afterwards, and node 2 is a light node.
 # shellcheck source=tests/compat/clock.sh
 . "$VT_TEST_SRC_DIR/tests/compat/clock.sh"
 # shellcheck source=tests/compat/lib.sh
@@ -15,7 +15,8 @@ add_sm2=chain.signatures=schnorr,ed25519,sm2
 open_fixture bac1b6e
 mkdir older
 cp -RL "$current/plugins-built" older
-rm older/plugins-built/sm2.so
+# An empty file also hides a plugin that is installed on this machine.
+: >older/plugins-built/sm2.so
 ln -s "$current/vtchain" "$current/vtchain-plugin-host" older
 start_from "$current" 1 3
 start_from "$PWD/older" 4
@@ -32,7 +33,7 @@ printf '%s\n' '[chain]' 'name = branch' 'parent = main' 'rules = 3' 'consensus =
 transact alice chain create branch --ini branch.ini
 
 echo "== a validator without the plugin says so, and is not ready"
-transact alice chain set main "$add_sm2" --at +80
+transact alice chain set main "$add_sm2" --at +80 --wait executed
 eventually 300 answer_is 1 '.switch == null' chain status main || finish
 expect 0 logged 4 'cannot take part in the epoch.*sm2'
 expect 0 answer_is 1 '.parameters[] | select(.name == "chain.signatures") | .value
@@ -42,16 +43,18 @@ start_from "$current" 4
 require_ready 4
 next_epoch main set "$add_sm2"
 
-echo "== an SM2 key pays"
+echo "== an account moves to SM2"
 require vtchain key new national --scheme sm2 --no-password
 require vtchain key new heir --no-password
 bob=$(vtchain key address heir)
-transact carol tx send "$(vtchain key address national)" 10 --wait executed
-transact carol tx send "$(vtchain key address national)" 10 BVG --wait executed
-transact national tx send "$bob" 1 --wait executed
+carol=$(vtchain key address carol)
+transact carol account rotate --to national --wait executed
+expect 1 on_node 1 tx send "$bob" 1 --key carol
+transact national tx send "$bob" 1 --account "$carol" --wait executed
 require on_node 1 tx show "$(json .id)" --proof
 cp out.txt proof.json
 expect 0 vtchain tx verify proof.json --genesis "$net/main.ini" --plugins plugins
+has "$out" "$carol"
 
 echo "== SM2 keys move funds to a subchain that is older than the change, and back"
 require vtchain key new clerk --scheme sm2 --no-password

@@ -288,7 +288,7 @@ static int prove(struct vt_cli *cli, const struct vt_journey *j, int is_free,
     }
     p.asset_proof = vt_buf_view(&asset);
     p.controls_proof = vt_buf_view(&controls);
-    if (vt_cli_send_as(cli, send, &p) != 0 &&
+    if (vt_journey_send(cli, send, &p) != 0 &&
         (strcmp(cli->code, "controls_outdated") == 0 ||
          (is_free && strcmp(cli->code, "fee_too_low") == 0))) {
         vt_cli_forget_error(cli);

@@ -5,7 +5,9 @@
 #include "modules/moves/cli/journey.h"
 
 #include "base/bytes.h"
+#include "cli/acting.h"
 #include "cli/commands.h"
+#include "cli/multisig/multisig.h"
 #include "cli/node.h"
 #include "cli/table.h"
 #include "modules/moves/cli/copies.h"
@@ -89,6 +91,30 @@ int vt_journey_is_number_used(struct vt_cli *cli, struct vt_journey *j,
 
 /* ---- saying -------------------------------------------------------------- */
 
+int vt_journey_send(struct vt_cli *cli, struct vt_cli_send send,
+                    const void *record)
+{
+    const char *name = vt_cli_text(cli, "key");
+    struct vt_cli_key key;
+    struct vt_address owner;
+    int code;
+
+    if (!send.is_free || vt_cli_account_exists(cli, name)) {
+        return vt_cli_send_as(cli, send, record);
+    }
+    code = vt_cli_key_open(cli, name, 0, &key);
+    if (code == 0 && !vt_address_eq(&key.account, &key.file->address)) {
+        code = vt_cli_owner_key(cli, send.chain, &key.account, &owner);
+        if (code == 0 && !vt_address_eq(&owner, &key.file->address)) {
+            key.account = key.file->address;
+        }
+    }
+    send.key = &key;
+    code = code != 0 ? code : vt_cli_send_as(cli, send, record);
+    vt_cli_key_free(&key);
+    return code;
+}
+
 /* A step on one of the chains; quietly. */
 static int say(struct vt_cli *cli, const char *chain,
                const struct vt_tx_move *p)
@@ -100,7 +126,7 @@ static int say(struct vt_cli *cli, const char *chain,
                                      .is_step = 1,
                                      .is_follow_up = 1};
 
-    return vt_cli_send_as(cli, send, p);
+    return vt_journey_send(cli, send, p);
 }
 
 /* Members vouch for a state that somebody asked to show. The fee is that of any

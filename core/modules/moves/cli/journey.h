@@ -61,5 +61,9 @@ void vt_journey_advise_finishing(struct vt_cli *cli, const struct vt_journey *j,
                                  const char *number);
 int vt_journey_add_details(struct vt_cli *cli, const struct vt_journey *j,
                            int has_number);
+/* Sends a step that anyone may send, on send.chain. If the step is free and
+ * --key does not own its account there, the key signs for its own address. */
+int vt_journey_send(struct vt_cli *cli, struct vt_cli_send send,
+                    const void *record);
 
 #endif
