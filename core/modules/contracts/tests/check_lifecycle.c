@@ -471,8 +471,9 @@ START_TEST(only_an_address_that_can_spend_is_paid)
     ck_assert_uint_eq(pay(vt_address_ledger), dead);
     ck_assert_uint_eq(pay((struct vt_address){{0, 7}}), dead);
     ck_assert_uint_eq(pay((struct vt_address){{8, 7}}), dead);
-    for (uint8_t code = VT_SCHEME_ED25519; code <= VT_SCHEME_PASSKEY; code++) {
-        ck_assert_uint_eq(pay((struct vt_address){{code, 7}}), VT_TX_DONE);
+    for (int code = VT_SCHEME_ED25519; code <= VT_SCHEME_PASSKEY; code++) {
+        ck_assert_uint_eq(pay((struct vt_address){{(uint8_t)code, 7}}),
+                          VT_TX_DONE);
     }
     ck_assert_uint_eq(pay(vt_address_black_hole), VT_TX_DONE);
     ck_assert(
