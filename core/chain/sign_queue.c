@@ -21,6 +21,8 @@ struct vt_signing {
     vt_signed_fn fn; /* NULL once cancelled */
     void *owner;
     uint64_t token;
+    int is_released; /* its token has been answered, and there is no new one */
+    int is_held_up;  /* the signer is absent; alike in all pending requests */
     struct vt_sign_request request;
     vt_status status;
     struct vt_err err;
@@ -59,11 +61,54 @@ static void take_out(struct vt_signing *s)
 
 static void answer(struct vt_signing *s, vt_status status)
 {
-    if (s->fn != NULL) {
+    if (s->fn != NULL && !s->is_released) {
         s->fn(s->owner, s->token, status, &s->request,
               vt_view_of(s->output, status == VT_OK ? s->output_len : 0));
     }
     vt_free(s);
+}
+
+/* Consensus plugins take the wait for a vote as this host's lag, and stretch
+ * their timeouts by it. So a vote's token does not wait for an absent signer.
+ * The vote keeps its turn, and the plugin asks for it again. */
+static void release_token(struct vt_signing *s)
+{
+    if (s->request.purpose == VT_SIGN_VOTE && s->fn != NULL &&
+        !s->is_released) {
+        s->is_released = 1;
+        s->fn(s->owner, s->token, VT_E_IO, &s->request, vt_view_of(NULL, 0));
+    }
+}
+
+static int is_signer_absent(const struct vt_sign_queue *queue)
+{
+    if (queue->running != NULL) {
+        return queue->running->is_held_up;
+    }
+    return queue->count > 0 &&
+           VT_CONTAINER(queue->waiting.next, struct vt_signing, list)
+               ->is_held_up;
+}
+
+/* A transaction alone is no stall: consensus may need no signature here. */
+static int stalls_consensus(const struct vt_signing *s)
+{
+    return s != NULL && s->is_held_up && s->fn != NULL &&
+           s->request.purpose != VT_SIGN_TRANSACTION;
+}
+
+static void set_signer_absent(struct vt_sign_queue *queue, int is_absent)
+{
+    queue->is_stalled = stalls_consensus(queue->running);
+    VT_LIST_FOR (item, &queue->waiting) {
+        struct vt_signing *s = VT_CONTAINER(item, struct vt_signing, list);
+
+        s->is_held_up = is_absent;
+        queue->is_stalled |= stalls_consensus(s);
+        if (is_absent) {
+            release_token(s);
+        }
+    }
 }
 
 static void refuse_oldest_vote(struct vt_sign_queue *queue)
@@ -104,21 +149,29 @@ static struct vt_signing *find_same(const struct vt_sign_queue *queue,
 void vt_sign_queue_add(struct vt_signing *signing, uint64_t token)
 {
     struct vt_ctx *ctx = signing->ctx;
-    struct vt_signing *same = find_same(&ctx->signing, signing);
+    struct vt_sign_queue *queue = &ctx->signing;
+    struct vt_signing *same = find_same(queue, signing);
+    const int is_absent = is_signer_absent(queue);
 
     /* Engines repeat what is not answered. The copies must not push the
      * original out, because its position could then never be signed. */
     if (same != NULL) {
-        same->token = token;
         vt_free(signing);
-        return;
-    }
-    if (ctx->signing.count >= VT_SIGN_QUEUE_MAX) {
-        refuse_oldest_vote(&ctx->signing);
+        signing = same;
+    } else {
+        if (queue->count >= VT_SIGN_QUEUE_MAX) {
+            refuse_oldest_vote(queue);
+        }
+        vt_list_append(&queue->waiting, &signing->list);
+        queue->count++;
     }
     signing->token = token;
-    vt_list_append(&ctx->signing.waiting, &signing->list);
-    ctx->signing.count++;
+    signing->is_released = 0;
+    signing->is_held_up = is_absent;
+    if (is_absent) {
+        queue->is_stalled |= stalls_consensus(signing);
+        release_token(signing);
+    }
     vt_sign_queue_run(ctx);
 }
 
@@ -137,12 +190,16 @@ static void on_signed(struct vt_job *job)
     struct vt_sign_queue *queue = &ctx->signing;
 
     queue->running = NULL;
-    queue->is_stalled = s->status == VT_E_IO && s->fn != NULL;
-    if (queue->is_stalled) {
+    if (s->status == VT_E_IO && s->fn != NULL) {
         vt_list_insert(&queue->waiting, &s->list); /* It keeps its turn. */
         queue->count++;
         queue->retry_ns = vt_ctx_now(ctx) + RETRY_NS;
+        set_signer_absent(queue, 1);
+        vt_ctx_dirty(ctx);
         return;
+    }
+    if (s->is_held_up && s->status != VT_E_IO) {
+        set_signer_absent(queue, 0);
     }
     if (s->status != VT_OK && s->fn != NULL) {
         VT_CTX_LOG(ctx, VT_LOG_WARN, "a signature was refused: %s",
@@ -188,6 +245,7 @@ void vt_sign_queue_cancel(struct vt_ctx *ctx, const void *owner)
         queue->running->fn = NULL;
     }
     if (queue->count == 0) {
+        queue->is_stalled = stalls_consensus(queue->running);
         return;
     }
     VT_LIST_FOR_SAFE (item, next, &queue->waiting) {
@@ -198,5 +256,5 @@ void vt_sign_queue_cancel(struct vt_ctx *ctx, const void *owner)
             vt_free(s);
         }
     }
-    queue->is_stalled = queue->is_stalled && queue->count > 0;
+    set_signer_absent(queue, is_signer_absent(queue));
 }

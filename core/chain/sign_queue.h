@@ -22,11 +22,12 @@ struct vt_sign_queue {
     size_t count;
     struct vt_signing *running; /* no longer in the list; may be NULL */
     uint64_t retry_ns;          /* 0 unless the first request has to wait */
-    int is_stalled;             /* the last attempt found no signer */
+    int is_stalled;             /* a vote or proof waits for an absent signer */
 };
 
-/* status is as of vt_signer_sign, but never VT_E_IO, and VT_E_DENIED if a guard
- * has refused. The request and the output are borrowed. */
+/* status is as of vt_signer_sign, but VT_E_DENIED if a guard has refused. Only
+ * a vote gets VT_E_IO: it keeps its turn, and is to be asked for again. The
+ * request and the output are borrowed. */
 typedef void (*vt_signed_fn)(void *owner, uint64_t token, vt_status status,
                              const struct vt_sign_request *request,
                              struct vt_view output);
@@ -36,7 +37,8 @@ typedef void (*vt_signed_fn)(void *owner, uint64_t token, vt_status status,
 VT_MUST_USE struct vt_signing *vt_signing_new(
     struct vt_ctx *ctx, const struct vt_sign_request *request, vt_signed_fn fn,
     void *owner);
-/* Takes the request over. Its function runs later, at most once. If the same
+/* Takes the request over. Its function runs at most once for each token, and
+ * for a vote perhaps before this returns. If the same
  * request is pending already, that one is answered with the new token. */
 void vt_sign_queue_add(struct vt_signing *signing, uint64_t token);
 

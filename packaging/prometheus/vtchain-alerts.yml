@@ -57,7 +57,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: The validator may have lost its votes and does not vote. Run `vtchain doctor`.
+          summary: The validator does not vote, as it may have lost its votes or its signer. Run `vtchain doctor`.
 
       - alert: VTChainPeerDown
         expr: vtchain_net_peer_up == 0

@@ -107,6 +107,11 @@ void vt_chain_get_status(const struct vt_chain *chain,
     out->self = chain->engine.self;
     vt_quorum_status(&chain->sync, out);
     vt_rejoin_describe(chain, out->voting_paused);
+    if (out->voting_paused[0] == '\0' && chain->ctx.signing.is_stalled) {
+        (void)snprintf(out->voting_paused, sizeof out->voting_paused,
+                       "this validator does not vote while its signer is "
+                       "unavailable; `vtchain status` shows the cause");
+    }
     (void)snprintf(out->switch_obstacle, sizeof out->switch_obstacle, "%s",
                    chain->duties.readiness.obstacle.text);
     count_money(chain, out);

@@ -60,7 +60,7 @@ void vt_gossip_add(struct vt_intake *in, struct vt_pooled *p)
 
     p->gossip_ns = now_ns;
     p->gossip_height = in->ctx->tip.height + 1;
-    if (lanes != NULL &&
+    if (lanes != NULL && !in->ctx->signing.is_stalled &&
         (lanes->wait_ns == 0 || now_ns - p->received_ns < lanes->wait_ns)) {
         owner = vt_lanes_owner(lanes, vt_lane_key(p));
     }
@@ -82,10 +82,11 @@ int vt_gossip_has_own_lane(const struct vt_intake *in)
            in->engine->self < lanes->count;
 }
 
-/* What clients bring beyond VT_KEPT_MAX the lanes share. */
+/* What clients bring beyond VT_KEPT_MAX the lanes share. A node without its
+ * signer can make no batch. */
 static int is_kept(const struct vt_intake *in, const struct vt_pooled *p)
 {
-    return vt_gossip_has_own_lane(in) &&
+    return vt_gossip_has_own_lane(in) && !in->ctx->signing.is_stalled &&
            vt_mempool_ready(in->pool) <= VT_KEPT_MAX &&
            p->len <= vt_batch_tx_max(&p->tx);
 }
@@ -140,6 +141,9 @@ enum urgency {
 static enum urgency urgency_of(const struct vt_intake *in,
                                const struct vt_pooled *p, int is_busy)
 {
+    if (p->is_kept && in->ctx->signing.is_stalled) {
+        return MISSED_OWN; /* Its batch cannot be signed. */
+    }
     if (p->in_blocks > 0 ||
         (is_busy && in->ctx->tip.height < p->gossip_height + MISSED_BLOCKS)) {
         return DELAYED;
@@ -161,7 +165,8 @@ static void say_again(struct vt_intake *in, uint64_t now_ns)
 
     while ((p = vt_mempool_next(in->pool, &pos)) != NULL) {
         enum urgency urgency = urgency_of(in, p, is_busy);
-        uint64_t turns = p->is_kept || urgency == DELAYED ? KEPT_TURNS : 1;
+        const int is_in_lane = p->is_kept && !in->ctx->signing.is_stalled;
+        uint64_t turns = is_in_lane || urgency == DELAYED ? KEPT_TURNS : 1;
 
         if (spent[urgency] < AGAIN_BYTES &&
             now_ns - p->gossip_ns >= turns * age_ns) {

@@ -189,6 +189,22 @@ static vt_status hand_over(struct job *job, const struct vt_transfer *transfer,
                : vt_err_set(err, VT_E_NOMEM, "its chunk list cannot be read");
 }
 
+/* Only an external signer can fail to sign a pass that a peer would accept. */
+static vt_status make_pass(const struct job *job, struct vt_file_pass *pass,
+                           struct vt_err *err)
+{
+    const struct vt_signer *signer = &job->chain->service->signer;
+    const vt_status status = vt_file_pass_make(
+        signer, job->chain->name, &job->file.id, vt_clock_wall_ms(), pass);
+
+    return status == VT_OK || signer->external == NULL
+               ? VT_OK
+               : vt_err_set(err, status,
+                            "this node's signer did not sign the request (%s); "
+                            "`vtchain status` shows the cause",
+                            vt_status_text(status));
+}
+
 static void run(void *arg)
 {
     struct job *job = arg;
@@ -204,14 +220,13 @@ static void run(void *arg)
                                          .ctx = job,
                                          .stop = &service->stop};
     struct vt_err err = VT_ERR_INIT;
-    struct vt_chunk_list list;
+    struct vt_chunk_list list = {0};
     char id[2 * VT_HASH_LEN + 1];
 
     vt_hex_encode(job->file.id.b, VT_HASH_LEN, id);
-    (void)vt_file_pass_make(&service->signer, job->chain->name, &job->file.id,
-                            vt_clock_wall_ms(), &pass);
-    if ((job->is_handover ? hand_over : fetch)(job, &transfer, &list, &err) ==
-        VT_OK) {
+    if (make_pass(job, &pass, &err) == VT_OK &&
+        (job->is_handover ? hand_over : fetch)(job, &transfer, &list, &err) ==
+            VT_OK) {
         VT_DATA_LOG(job->chain, VT_LOG_INFO, "%s file %s",
                     job->is_handover ? "handed over" : "fetched", id);
         job->task->failure = err;

@@ -28,6 +28,10 @@ outage()
     # shellcheck disable=SC2086
     ready $all
     expect 0 pay_bob 1 1
+    # The problem from the start must not pass for that of the next outage.
+    for n in $all; do
+        eventually 60 status_is "$n" 'all(.problems[]; .cause != "signer")'
+    done
 
     rm -f load.stop
     offer_load &
