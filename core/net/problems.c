@@ -50,8 +50,8 @@ static const struct {
          "see \"Forks\" in recovery.md. Otherwise check the other system and "
          "the service's section in the INI; the service then catches up."},
     [VT_CAUSE_SIGNER] = {"signer", "Start the signer or restore the connection "
-                                   "to it; see signers.md. The node resumes "
-                                   "voting by itself."},
+                                   "to it, and the node resumes voting. For "
+                                   "refused votes, see signers.md."},
     [VT_CAUSE_STORAGE] =
         {"storage",
          "Check free space (`df -h`), limits (`prlimit --pid PID`) and the "

@@ -160,8 +160,12 @@ static void check_signer(struct vt_external_key *signer)
     struct vt_signer_health health;
 
     vt_external_key_health(signer, &health);
-    if (health.is_available) {
+    if (health.is_available && health.problem[0] == '\0') {
         (void)vt_problem_resolve(VT_CAUSE_SIGNER, VT_WHOLE_NODE);
+    } else if (health.is_available) {
+        vt_problem_report(VT_CAUSE_SIGNER, VT_WHOLE_NODE,
+                          "the signer keeps refusing votes: %s",
+                          health.problem);
     } else {
         vt_problem_report(VT_CAUSE_SIGNER, VT_WHOLE_NODE,
                           "voting is paused, because the signer %s is "

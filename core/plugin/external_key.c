@@ -23,6 +23,7 @@
 #define DEFAULT_TIMEOUT_NS (10 * SECOND_NS)
 #define PROBE_INTERVAL_NS (SECOND_NS / 2)
 #define ECDSA_SIGNATURE_LEN 64u
+#define REFUSALS_REPORTED 3u /* in a row, on one chain */
 
 struct vt_external_key {
     const struct vt_signer_table *table;
@@ -35,6 +36,11 @@ struct vt_external_key {
     pthread_mutex_t call_lock; /* held during each call of the plugin */
     pthread_mutex_t health_lock;
     struct vt_signer_health health;
+    /* The chain that was refused last, and how often since its last signed
+     * vote. They are under health_lock. */
+    uint8_t refused_chain[32];
+    uint64_t refusals;
+    char refusal[248];
     _Atomic uint64_t last_call_ns;
     /* Set by vt_external_key_watch. Closing the queue stops the watcher. */
     struct vt_queue *stop;
@@ -193,6 +199,9 @@ void vt_external_key_health(struct vt_external_key *key,
 {
     (void)pthread_mutex_lock(&key->health_lock);
     *out = key->health;
+    if (out->is_available && key->refusals >= REFUSALS_REPORTED) {
+        (void)snprintf(out->problem, sizeof out->problem, "%s", key->refusal);
+    }
     (void)pthread_mutex_unlock(&key->health_lock);
 }
 
@@ -291,6 +300,29 @@ static int is_answer_valid(const struct vt_external_key *key,
            verdict == VT_GOOD;
 }
 
+/* refusal is NULL if the vote was signed. Once a chain is reported, the
+ * occasional refusal on another one does not displace it. */
+static void note_vote(struct vt_external_key *key,
+                      const struct vt_sign_request *vote,
+                      const struct vt_err *refusal)
+{
+    (void)pthread_mutex_lock(&key->health_lock);
+    if (refusal != NULL) {
+        key->health.refused_votes++;
+        if (key->refusals < REFUSALS_REPORTED &&
+            memcmp(key->refused_chain, vote->chain_id, 32) != 0) {
+            memcpy(key->refused_chain, vote->chain_id, 32);
+            key->refusals = 0;
+        }
+    }
+    if (memcmp(key->refused_chain, vote->chain_id, 32) == 0) {
+        key->refusals = refusal != NULL ? key->refusals + 1 : 0;
+        (void)snprintf(key->refusal, sizeof key->refusal, "%.247s",
+                       refusal != NULL ? refusal->text : "");
+    }
+    (void)pthread_mutex_unlock(&key->health_lock);
+}
+
 /* The caller holds call_lock. */
 static vt_status call_sign(struct vt_external_key *key,
                            const struct vt_sign_request *request, uint8_t *out,
@@ -313,10 +345,11 @@ static vt_status call_sign(struct vt_external_key *key,
         memcpy(out, answer, len);
         *out_len = len;
         vt_metric_add(key->signed_metric, 1);
+        if (request->purpose == VT_SIGN_VOTE) {
+            note_vote(key, request, NULL);
+        }
     } else if (status == VT_E_STATE) {
-        (void)pthread_mutex_lock(&key->health_lock);
-        key->health.refused_votes++;
-        (void)pthread_mutex_unlock(&key->health_lock);
+        note_vote(key, request, cause);
         vt_metric_add(key->refused_metric, 1);
     } else if (status != VT_E_UNSUPPORTED && status != VT_E_LIMIT) {
         set_available(key, status, cause);

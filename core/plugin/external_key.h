@@ -59,7 +59,7 @@ struct vt_signer_health {
     int is_available;
     int has_vrf;            /* the plugin's claim until the signer answers */
     uint64_t refused_votes; /* by the signer's guard */
-    char problem[248];      /* why it is unavailable, or "" */
+    char problem[248];      /* why it is unavailable or keeps refusing, or "" */
 };
 /* Never waits for the signer. */
 void vt_external_key_health(struct vt_external_key *key,

@@ -96,11 +96,12 @@ listen = 127.0.0.1:7201
 END
 # (`tx sign`, `tx combine` and `tx verify` want what a node made:
 # net_multisig.sh and net_proof.sh; contracts need a runtime: tests/contracts;
-# `key link` needs a signer: plugins/signer)
+# `key link` and `signer forget` need a signer: plugins/signer)
 jq -r '.commands[] | select(.needs_node | not) | .example' table.json |
     without_modules | grep -v -e 'tx sign' -e 'tx combine' -e 'tx verify' \
     -e 'contract build' -e 'contract test' -e 'contract verify-proof' \
-    -e 'key link' -e 'contract bindings' -e 'account verify-statement' >examples
+    -e 'key link' -e 'signer forget' \
+    -e 'contract bindings' -e 'account verify-statement' >examples
 [ "$(wc -l <examples)" -ge 14 ] || fail "few examples: $(cat examples)"
 while read -r example; do
     expect 0 sh -c "$example"

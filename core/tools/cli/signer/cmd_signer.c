@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * cmd_signer.c - `signer serve`: opens the keys, their guards and the socket.
+ * cmd_signer.c - `signer serve`, which opens the keys, their guards and the
+ * socket, and `signer forget`.
  */
 #include "base/alloc.h"
 #include "base/bytes.h"
@@ -89,16 +90,25 @@ static int open_key(struct vt_cli *cli, struct service *s, size_t index)
 }
 
 /* The files are named after the address, so a renamed key keeps its guard. */
+static void state_path(struct vt_cli *cli, const struct vt_address *key,
+                       const char *extension, char out[PATH_MAX])
+{
+    char address[91] = "";
+
+    (void)vt_address_format("vt", key, address);
+    (void)snprintf(out, PATH_MAX, "%s/%s.%s", vt_cli_text(cli, "state"),
+                   address, extension);
+}
+
 static vt_status open_guard(struct vt_cli *cli, struct service *s, size_t index,
                             struct vt_err *err)
 {
-    char address[91] = "";
+    const struct vt_address *key = &s->opened[index].file->address;
     char path[PATH_MAX];
 
-    (void)vt_address_format("vt", &s->opened[index].file->address, address);
-    (void)snprintf(path, sizeof path, "%s/%s.lease", s->state, address);
+    state_path(cli, key, "lease", path);
     vt_lease_init(&s->keys[index].lease, path, vt_cli_u64(cli, "lease"));
-    (void)snprintf(path, sizeof path, "%s/%s.guard", s->state, address);
+    state_path(cli, key, "guard", path);
     return vt_signer_guard_open(path, &s->keys[index].guard, err);
 }
 
@@ -240,6 +250,45 @@ static int vt_cmd_signer_serve(struct vt_cli *cli)
     return code;
 }
 
+static int vt_cmd_signer_forget(struct vt_cli *cli)
+{
+    const char *id = vt_cli_arg(cli, 1);
+    struct vt_signer_guard *guard = NULL;
+    struct vt_err err = VT_ERR_INIT;
+    struct vt_address key;
+    uint8_t chain_id[32];
+    char path[PATH_MAX];
+    vt_status status;
+
+    if (strlen(vt_cli_text(cli, "state")) > DIR_MAX) {
+        return vt_cli_usage(cli, "--state is too long");
+    }
+    if (vt_hex_decode(id, strlen(id), chain_id, sizeof chain_id) != 0) {
+        return vt_cli_usage(cli, "CHAIN_ID has 64 hexadecimal digits; "
+                                 "`vtchain chain status` shows it");
+    }
+    if (!vt_cli_key_address(cli, vt_cli_arg(cli, 0), &key)) {
+        return vt_cli_bad_input(cli,
+                                "%s is not a readable key; name it as for "
+                                "`vtchain signer serve`",
+                                vt_cli_arg(cli, 0));
+    }
+    state_path(cli, &key, "guard", path);
+    if (access(path, F_OK) != 0) {
+        return vt_cli_bad_input(
+            cli, "cannot find %s; check the key and --state", path);
+    }
+    status = vt_signer_guard_open(path, &guard, &err);
+    if (status == VT_OK) {
+        status = vt_signer_guard_forget(guard, chain_id, &err);
+    }
+    vt_signer_guard_free(guard);
+    return status == VT_OK
+               ? vt_cli_show_text(cli, "status",
+                                  "the votes on this chain are forgotten")
+               : vt_cli_fail_err(cli, &err);
+}
+
 #define REQUIRED_DIR(name, help)                                               \
     OPTION(name, VT_T_PATH, VT_KF_REQUIRED, NULL, NULL, "DIR",                 \
            VT_COMPLETE_DIR, help)
@@ -275,4 +324,19 @@ const struct vt_cli_command vt_cli_signer_commands[] = {
      .example = "vtchain signer serve alice --identity nodes/node3 --clients "
                 "node1 --state votes --check",
      .run = vt_cmd_signer_serve},
+    {.path = "signer forget",
+     .summary = "drop a key's votes on one chain from a stopped signer's guard",
+     .details =
+         "Use it when a chain is closed, or when all its validators were "
+         "rolled back or began anew. On any other chain the key could then "
+         "sign twice, and be slashed. Other chains stay protected.",
+     .args = {{"KEY", "name or path of a key", 0, VT_COMPLETE_KEY},
+              {"CHAIN_ID", "the chain's id, as in `chain status`", 0,
+               VT_COMPLETE_NONE}},
+     .options = {REQUIRED_DIR("state", "the same folder as for `signer serve`"),
+                 KEYS},
+     .example = "vtchain signer forget alice "
+                "5f0c3a9e7b1d48c2a6e4f8091b3d5c7e"
+                "2a4c6e80d1f3b5a79c8e0f2143658a7b --state votes",
+     .run = vt_cmd_signer_forget},
     {0}};

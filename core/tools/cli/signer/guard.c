@@ -40,6 +40,8 @@ struct history {
     uint32_t role;
     struct vote *votes;
     size_t count, capacity;
+    int has_inherited;
+    struct vote inherited; /* the last one before the current process began */
 };
 
 struct vt_signer_guard {
@@ -127,6 +129,9 @@ static const char *conflict_with(const struct history *history,
     if (!is_exclusive(vote, vote->role) || !is_exclusive(vote, history->role)) {
         return NULL;
     }
+    if (history->has_inherited && compare(&history->inherited, vote) >= 0) {
+        return "an earlier vote of another role excludes it";
+    }
     if (history->count == VT_SIGNER_GUARD_KEEP &&
         compare(&history->votes[0], vote) > 0) {
         return "the position is too old to be checked";
@@ -136,17 +141,39 @@ static const char *conflict_with(const struct history *history,
                : NULL;
 }
 
+static int is_superseded(const struct history *history,
+                         const struct vt_sign_request *vote)
+{
+    return memcmp(history->chain_id, vote->chain_id, 32) == 0 &&
+           is_obsolete(history->epoch, vote->epoch);
+}
+
+/* Histories that the vote supersedes make room for its own. */
+static int has_room_for(const struct vt_signer_guard *guard,
+                        const struct vt_sign_request *vote)
+{
+    size_t staying = 0;
+
+    for (size_t i = 0; i < guard->count; i++) {
+        staying += !is_superseded(&guard->histories[i], vote);
+    }
+    return staying < VT_SIGNER_GUARD_ROLES;
+}
+
+/* The last history takes its place. */
+static void drop_history(struct vt_signer_guard *guard, struct history *history)
+{
+    guard->kept -= history->count;
+    vt_free(history->votes);
+    *history = guard->histories[--guard->count];
+}
+
 static void forget_old_epochs(struct vt_signer_guard *guard,
                               const struct vt_sign_request *vote)
 {
     for (size_t i = guard->count; i-- > 0;) {
-        struct history *history = &guard->histories[i];
-
-        if (memcmp(history->chain_id, vote->chain_id, 32) == 0 &&
-            is_obsolete(history->epoch, vote->epoch)) {
-            guard->kept -= history->count;
-            vt_free(history->votes);
-            *history = guard->histories[--guard->count];
+        if (is_superseded(&guard->histories[i], vote)) {
+            drop_history(guard, &guard->histories[i]);
         }
     }
 }
@@ -349,16 +376,19 @@ vt_status vt_signer_guard_allow(struct vt_signer_guard *guard,
         const char *conflict = conflict_with(&guard->histories[i], vote);
 
         if (conflict != NULL) {
-            return vt_err_set(
-                err, VT_E_STATE,
-                "the guard refuses the vote of role %" PRIu32 " at %" PRIu64
-                ".%" PRIu64 " in epoch %" PRIu64 ": %s",
-                vote->role, vote->major, vote->minor, vote->epoch, conflict);
+            return vt_err_set(err, VT_E_STATE,
+                              "the guard refuses the vote of role %" PRIu32
+                              " at %" PRIu64 ".%" PRIu64 " in epoch %" PRIu64
+                              ": %s; if the chain was rolled back, read "
+                              "`vtchain help signer forget`",
+                              vote->role, vote->major, vote->minor, vote->epoch,
+                              conflict);
         }
     }
-    if (own == NULL && guard->count >= VT_SIGNER_GUARD_ROLES) {
-        return vt_err_set(err, VT_E_LIMIT,
+    if (own == NULL && !has_room_for(guard, vote)) {
+        return vt_err_set(err, VT_E_STATE,
                           "the guard holds %u roles of all chains at most; "
+                          "drop closed chains with `vtchain signer forget`, or "
                           "spread the chains over several keys",
                           VT_SIGNER_GUARD_ROLES);
     }
@@ -366,6 +396,36 @@ vt_status vt_signer_guard_allow(struct vt_signer_guard *guard,
         return vt_err_set(err, VT_E_NOMEM, "no memory for the guard");
     }
     return persist(guard, history_of(guard, vote), err);
+}
+
+void vt_signer_guard_hand_over(struct vt_signer_guard *guard)
+{
+    for (size_t i = 0; i < guard->count; i++) {
+        struct history *history = &guard->histories[i];
+
+        if (history->count > 0) {
+            history->has_inherited = 1;
+            history->inherited = history->votes[history->count - 1];
+        }
+    }
+}
+
+vt_status vt_signer_guard_forget(struct vt_signer_guard *guard,
+                                 const uint8_t chain_id[32], struct vt_err *err)
+{
+    const size_t before = guard->count;
+
+    for (size_t i = before; i-- > 0;) {
+        if (memcmp(guard->histories[i].chain_id, chain_id, 32) == 0) {
+            drop_history(guard, &guard->histories[i]);
+        }
+    }
+    return guard->count < before
+               ? rewrite(guard, err)
+               : vt_err_set(
+                     err, VT_E_NOTFOUND,
+                     "%s has no vote on this chain; check the chain's id",
+                     guard->path);
 }
 
 static vt_status lock(struct vt_signer_guard *guard, struct vt_err *err)
@@ -407,6 +467,7 @@ vt_status vt_signer_guard_open(const char *path, struct vt_signer_guard **out,
         vt_signer_guard_free(guard);
         return status;
     }
+    vt_signer_guard_hand_over(guard);
     *out = guard;
     return VT_OK;
 }

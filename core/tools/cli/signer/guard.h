@@ -26,10 +26,21 @@ vt_status vt_signer_guard_open(const char *path, struct vt_signer_guard **out,
 void vt_signer_guard_free(struct vt_signer_guard *guard);
 
 /* The vote's digest must be set. Returns VT_OK once the vote is on disk and may
- * be signed; VT_E_STATE if it conflicts; VT_E_LIMIT, VT_E_IO or VT_E_NOMEM if
- * it cannot be recorded, which a later call may cure. */
+ * be signed; VT_E_STATE if it conflicts or the guard is full; VT_E_IO or
+ * VT_E_NOMEM if it cannot be recorded, which a later call may cure. */
 vt_status vt_signer_guard_allow(struct vt_signer_guard *guard,
                                 const struct vt_sign_request *vote,
                                 struct vt_err *err);
+
+/* Another process votes from now on, and may not know of the recorded votes. So
+ * a vote of an exclusive role must come after those of the other such roles.
+ * A guard that was just opened assumes the same. */
+void vt_signer_guard_hand_over(struct vt_signer_guard *guard);
+
+/* Drops all votes of a chain, durably. Returns VT_OK; VT_E_NOTFOUND if there
+ * are none; VT_E_IO. */
+vt_status vt_signer_guard_forget(struct vt_signer_guard *guard,
+                                 const uint8_t chain_id[32],
+                                 struct vt_err *err);
 
 #endif

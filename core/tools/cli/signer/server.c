@@ -130,6 +130,7 @@ static int hold_lease(struct exchange *x)
     const vt_status status = vt_lease_acquire(lease, x->session, &x->err);
 
     if (status == VT_OK && !was_holder) {
+        vt_signer_guard_hand_over(x->key->guard);
         vt_log("signer", VT_LOG_INFO, "%s: a process of %s votes from now on",
                x->key->name, x->client.subject);
     }

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck disable=SC2154,SC2317
 #
-# failover.sh - two nodes share one validator's key, and a Raft leader loses its
+# failover.sh - two nodes share one validator's key, and a leader loses its
 # signer.
 # shellcheck source=plugins/signer/remote/tests/lib.sh
 . "$VT_TEST_SRC_DIR/plugins/signer/remote/tests/lib.sh"
@@ -43,6 +43,36 @@ eventually 60 metric_is 2 signer_refused_votes_total '[1-9][0-9]*'
 expect 0 logged 2 'the guard refuses the vote'
 kill_signer
 
+echo "a chain that begins anew is refused until the signer forgets it"
+make_fast_chain raft 1
+move_key 1
+cp -pR "$net/node1" fresh
+start_signer
+start_all
+ready 1
+for _ in 1 2 3 4; do require pay_bob 1 1; done
+chain_id=$(on_node 1 chain status main --json | jq -r .chain_id)
+stop_node TERM 1
+rm -rf "$net/node1"
+mv fresh "$net/node1"
+start_node 1
+ready 1
+is_refused()
+{
+    on_node 1 tx send "$bob" 2 --key alice --wait received >/dev/null 2>&1
+    status_is 1 'any(.problems[]; .message | test("refusing.*signer forget"))'
+}
+eventually 60 is_refused
+stop_node TERM 1
+kill_signer
+expect 0 vtchain signer forget "$net/signer/v1.key" "$chain_id" \
+    --state "$net/signer/state"
+start_signer
+start_node 1
+ready 1
+expect 0 pay_bob 1 1 carol
+kill_signer
+
 echo "a crashed node gets its key back when its lease ends; a command signs, too"
 make_fast_chain pbft 1
 move_key 1
@@ -58,17 +88,29 @@ require vtchain key link "$net/node1/alice.key" "$(uri_of valice)"
 expect 0 pay_bob 1 1 "$net/node1/alice.key"
 kill_signer
 
-echo "each Raft validator in turn loses its signer, so the leader does too"
-make_fast_chain raft 3
-for n in 1 2 3; do move_key "$n"; done
-start_signer
-start_all
-ready 1 2 3
-for n in 1 2 3; do
-    kill_signer
-    mv "$net/signer/v$n.key" absent.key
+# take_turns ENGINE VALIDATORS: the payment enters at the node without signer.
+take_turns()
+{
+    make_fast_chain "$1" "$2"
+    all=$(seq "$2")
+    for n in $all; do move_key "$n"; done
     start_signer
-    expect 0 pay_bob $((n % 3 + 1)) 1
-    mv absent.key "$net/signer/v$n.key"
-done
+    start_all
+    # shellcheck disable=SC2086
+    ready $all
+    for absent in 1 2 3; do
+        kill_signer
+        mv "$net/signer/v$absent.key" absent.key
+        start_signer
+        expect 0 pay_bob "$absent" 1
+        eventually 60 chain_is "$absent" '.voting_paused // "" | test("signer")'
+        mv absent.key "$net/signer/v$absent.key"
+    done
+    eventually 60 chain_is 1 '.voting_paused == null'
+    kill_signer
+}
+
+echo "each validator in turn loses its signer, so the leader does too"
+take_turns raft 3
+take_turns pbft 4
 finish

@@ -54,6 +54,12 @@ conforms()
         "$2" "tests of $1 that pass: $out"
 }
 
+# forget CHAIN_ID
+forget()
+{
+    vtchain signer forget "$net/signer/v1.key" "$1" --state "$net/signer/state"
+}
+
 serve_again()
 {
     vtchain signer serve "$net/signer/v1.key" --identity "$net/signer" \
@@ -117,12 +123,56 @@ same "$(post_as_client "release/v1?session=$first")" 200 "the release"
 vote 409 1 0 5 b
 vote 200 1 0 6 a
 
+echo "only inherited votes exclude the earlier positions of another role"
+vote 409 2 0 4 a
+vote 200 2 0 9 a
+vote 200 1 0 7 a
+same "$(post_as_client "release/v1?session=$session")" 200 "the release"
+session=$first
+vote 409 1 0 8 a
+vote 200 1 0 7 a
+vote 200 1 0 10 a
+
 echo "an epoch that is forgotten stays closed"
 vote 200 1 4 1 a
 kill_signer
 start_signer
 vote 409 1 0 6 b
 vote 200 1 1 1 a
+
+echo "a stopped signer forgets one chain, and keeps the others"
+chain_c=$(printf '63%.0s' $(seq 32))
+chain_d=$(printf '64%.0s' $(seq 32))
+expect 1 forget "$chain_c"
+has "$err" "stop the other signer"
+kill_signer
+expect 2 forget main
+expect 4 forget "$chain_d"
+has "$err" "no vote on this chain"
+size=$(wc -c <"$guard")
+expect 0 forget "$chain_c"
+expect 0 test "$(wc -c <"$guard")" -gt 0 -a "$(wc -c <"$guard")" -lt "$size"
+start_signer
+vote 200 1 0 6 b
+
+echo "a full guard refuses a new role, but lets an epoch replace an old one"
+kill_signer
+python3 -c 'import hashlib, struct, sys
+tag = hashlib.sha256(b"VTC/signer-guard/1").digest()
+for role in range(8192):
+    chain = b"d" if role else b"c"
+    record = chain * 32 + bytes(64) + struct.pack("<QQQI", 0, 1, 0, role)
+    sys.stdout.buffer.write(record + hashlib.sha256(tag * 2 + record).digest()[:4])' \
+    >"$guard"
+start_signer
+vote 409 1 0 1 a
+has "$(cat answer)" "signer forget"
+vote 200 1 4 1 a
+kill_signer
+expect 0 forget "$chain_d"
+start_signer
+vote 409 1 4 1 b
+vote 200 3 4 1 a
 
 echo "a damaged record stops the signer"
 kill_signer
