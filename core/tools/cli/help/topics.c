@@ -16,7 +16,7 @@ const struct vt_help_topic vt_help_topics[] = {
     {"operate", "set up, run and watch nodes",
      " net node light config status peers doctor monitor backup archive db "},
     {"security", "certificates and access rights",
-     " ca access certificates registrars read-policy "},
+     " ca access certificates registrars read-policy permissions signer "},
     {"modules", "further features of this build", NULL},
     {"general", "global options, exit codes and environment variables",
      " help version completion context "},
