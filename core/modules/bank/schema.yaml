@@ -421,10 +421,7 @@ commands:
     help: show an asset
     args:
       ASSET: {type: asset, help: "a label such as BVC or GLD@gold, an id, or ISSUER/SYMBOL"}
-    fields: {symbol: symbol, name: name, id: id, decimals: decimals, supply: supply, supply limit: supply_max,
-      issuer: issuer, registered by: registered_by, offered to: offered_to, controls: controls, may freeze: freeze_role,
-      may claw back: clawback_role, may allow: allowlist_role, may pause: pause_role, paused: paused,
-      paused because: pause_reason, from chain: origin_name, id of that chain: origin_chain}
+    print: vt_cli_print_asset
     example: BVC
 
 errors:

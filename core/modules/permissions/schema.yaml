@@ -100,7 +100,7 @@ commands:
     details: This is a decision of the governors. `vtchain permissions collect` then moves the funds.
     args:
       ACCOUNT: &account {type: account, help: the account that may not transact}
-      RECIPIENT: {field: to, type: account, help: an address or the name of a key}
+      RECIPIENT: {field: to, type: account, read: vt_cli_read_return_recipient, help: an address or the name of a key}
       --reason: {help: a public note for the statements of both}
     example: vt1qy9mws957qf3qegddpzvkfgwpjdm63t8hc0ug6lp bob --reason 'Account closed' --key alice
   cancel-return:

@@ -227,8 +227,10 @@ int vt_cli_module_call(struct vt_cli *cli, const struct vt_cli_view *view,
     }
     (void)vt_table_fields(answer, view->fields, view->field_count, stdout);
     if (view->column_count > 0) {
-        (void)vt_table_array(vt_json_at(answer, view->rows), view->columns,
-                             view->column_count, view->empty, stdout);
+        /* The pages of a scan have been joined into one array. */
+        (void)vt_table_array(
+            view->is_scan ? answer : vt_json_at(answer, view->rows),
+            view->columns, view->column_count, view->empty, stdout);
     }
     return VT_EXIT_OK;
 }

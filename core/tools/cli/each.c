@@ -100,10 +100,11 @@ int vt_cli_run_on_chains(struct vt_cli *cli, const char *list,
         return VT_EXIT_OK;
     }
     cli->details = made;
-    return vt_cli_fail(
-        cli, VT_EXIT_FAILED, "refused_by_some",
-        "%u of %u chains rejected the transaction; the others accepted it",
-        (unsigned)refused, (unsigned)count);
+    return vt_cli_fail(cli, VT_EXIT_FAILED, "refused_by_some",
+                       "%u of %u chains rejected the transaction; %s",
+                       (unsigned)refused, (unsigned)count,
+                       refused == count ? "none accepted it"
+                                        : "the others accepted it");
 }
 
 static int run_command(struct vt_cli *cli, void *ctx)

@@ -37,6 +37,25 @@ void vt_table_cell(struct vt_table *t, const char *text)
     t->cell_count++;
 }
 
+/* Only such words can be listed without quotes and stay unambiguous. */
+static int is_list_of_words(const struct vt_json *value)
+{
+    const struct vt_json *array = NULL;
+
+    if (vt_json_get_array(value, "", &array, NULL) != VT_OK) {
+        return 0;
+    }
+    VT_JSON_FOR (item, array) {
+        const char *word = vt_json_text_or(item, "", "");
+
+        if (word[0] == '\0' ||
+            word[strspn(word, "abcdefghijklmnopqrstuvwxyz_")] != '\0') {
+            return 0;
+        }
+    }
+    return vt_json_count(array) > 0;
+}
+
 const char *vt_json_shown(const struct vt_json *value, char *out, size_t size)
 {
     SCOPED_BUF printed = VT_BUF_INIT(CELL_MAX);
@@ -47,6 +66,12 @@ const char *vt_json_shown(const struct vt_json *value, char *out, size_t size)
         text = "-";
     } else if (vt_json_get_bool(value, "", &flag, NULL) == VT_OK) {
         text = flag ? "yes" : "no";
+    } else if (is_list_of_words(value)) {
+        VT_JSON_FOR (word, value) {
+            (void)vt_buf_printf(&printed, "%s%s", printed.len > 0 ? ", " : "",
+                                vt_json_text_or(word, "", ""));
+        }
+        text = vt_buf_text(&printed);
     } else if (vt_json_get_text(value, "", &text, NULL) != VT_OK) {
         (void)vt_json_print(value, 0, &printed);
         text = vt_buf_text(&printed);

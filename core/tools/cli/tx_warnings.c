@@ -13,6 +13,7 @@
 #include "cli/request_id.h"
 #include "cli/table.h"
 #include "ledger/module.h"
+#include "modules/bank/schema.h"
 #include "modules/compound/compound.h"
 #include "modules/contracts/contracts.h"
 #include "modules/governance/governance.h"
@@ -247,6 +248,41 @@ void vt_cli_warn_of_closed_origin(const struct vt_json *asset)
     }
 }
 
+static void warn_if_not_frozen(struct vt_cli *cli, const char *chain,
+                               const struct vt_tx *tx)
+{
+    struct vt_tx_asset_control p;
+    SCOPED_JSON holder = NULL;
+
+    if (tx->kind != VT_TX_ASSET_CONTROL ||
+        vt_tx_asset_control_decode(tx->payload, &p) != VT_OK ||
+        p.act != VT_DECISION_UNFREEZE) {
+        return;
+    }
+    if (vt_cli_query(cli, "bank.holder", &holder, AS_TEXT("chain", chain),
+                     AS_HASH("asset", &p.asset),
+                     AS_ADDRESS("address", &p.address)) != 0) {
+        vt_cli_forget_error(cli);
+    } else if (!vt_json_bool_or(holder, "value.frozen", 0)) {
+        (void)fprintf(stderr,
+                      "warning: this account is not frozen on chain %s; "
+                      "`vtchain asset decisions` lists those that are\n",
+                      chain);
+    }
+}
+
+static void warn_of_keyless_role(const struct vt_tx *tx)
+{
+    struct vt_tx_asset_assign p;
+
+    if (tx->kind == VT_TX_ASSET_ASSIGN &&
+        vt_tx_asset_assign_decode(tx->payload, &p) == VT_OK && p.to.b[0] == 0) {
+        (void)fputs("warning: this address has no key, so nobody can sign for "
+                    "these roles until the issuer assigns them again\n",
+                    stderr);
+    }
+}
+
 /* ---- what rule version 3 refuses or settles ------------------------------ */
 
 void vt_cli_warn_of_old_rules(const char *chain, const char *problem)
@@ -346,5 +382,7 @@ int vt_cli_warn_of_loss(struct vt_cli *cli, const char *chain,
         warn_of_endings(cli, chain, tx);
     }
     warn_of_empty_collection(cli, chain, tx);
+    warn_if_not_frozen(cli, chain, tx);
+    warn_of_keyless_role(tx);
     return 0;
 }

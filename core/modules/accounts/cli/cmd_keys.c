@@ -62,6 +62,12 @@ void vt_cli_print_account_keys(const struct vt_json *answer)
                      "{recovery_ms:date}; `vtchain account object` stops it\n");
     }
     VT_JSON_FOR (key, vt_json_at(answer, "limited_keys")) {
+        if (vt_json_u64_or(key, "expires_ms", 0) <
+            (uint64_t)vt_clock_wall_ms()) {
+            vt_json_show(key,
+                         "limited    {key} expired at {expires_ms:date}\n");
+            continue;
+        }
         vt_json_show(key, "limited    {key} until {expires_ms:date}\n");
         VT_JSON_FOR (budget, vt_json_at(key, "budgets")) {
             vt_json_show(budget, has_text(budget, "amount")
@@ -127,6 +133,26 @@ static int read_budget(struct vt_cli *cli, const char *text,
                                &out->amount);
 }
 
+/* Otherwise the key's name would stand for an address that nobody uses. */
+static void link_to_account(struct vt_cli *cli, const char *name)
+{
+    struct vt_address account;
+    struct vt_address key;
+    char text[91] = "";
+
+    if (vt_cli_flag(cli, "dry_run") || vt_cli_given(cli, "unsigned") ||
+        !vt_cli_signer_address(cli, vt_cli_text(cli, "key"), &account)) {
+        return;
+    }
+    if (vt_cli_key_address(cli, name, &key)) {
+        vt_cli_remember_account(cli, name, &key, &account);
+    } else {
+        (void)vt_address_format("vt", &account, text);
+        vt_cli_note(cli, "the key's holder signs with --key NAME --account %s",
+                    text);
+    }
+}
+
 static int vt_cmd_account_limit(struct vt_cli *cli)
 {
     struct vt_tx_key_limit p = {0};
@@ -156,7 +182,11 @@ static int vt_cmd_account_limit(struct vt_cli *cli)
         vt_cli_note(cli, "this key has no budget of the gas asset, so it needs "
                          "a sponsor wherever there are fees");
     }
-    return vt_cli_send(cli, VT_TX_KEY_LIMIT, &p);
+    if (vt_cli_send(cli, VT_TX_KEY_LIMIT, &p) != 0) {
+        return cli->exit_code;
+    }
+    link_to_account(cli, vt_cli_arg(cli, 0));
+    return 0;
 }
 
 const struct vt_cli_command vt_cli_account_keys_commands[] = {

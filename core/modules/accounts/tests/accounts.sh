@@ -67,7 +67,8 @@ carol=$(vtchain key address carol)
 
 # Limited keys.
 example limit
-expect 0 vtchain tx send "$bob" 30 --key till --account alice --json
+same "$(keys_of till .address)" "$alice" "the account that a limited key's name means"
+expect 0 vtchain tx send "$bob" 30 --key till --json
 paid=$(json .id)
 expect 0 vtchain tx show "$paid" --json
 has "$out" "\"$alice\"" '"signer"' "$(own_address till)"
@@ -84,10 +85,14 @@ example keys
 has "$out" "$(own_address till)" "20 BVC left"
 example revoke
 refused not_signer tx send "$bob" 1 --key till --account alice
+expect 0 vtchain account limit "$(own_address till)" BVC=5 --for 5s --key bob
+has "$err" "--account $bob"
 
 example guardians
 example recover
 refused recovery_delay account accept --account alice --key spare
+expect 1 vtchain account accept --account alice --key spare --all-chains
+has "$err" "none accepted it"
 example keys
 has "$out" RECOVERY "$bob approves"
 example object
@@ -146,4 +151,5 @@ expect 0 vtchain account rotate --to "$alice" --key edwards
 same "$(keys_of "$carol" .offered)" "$alice" "an offer to an address"
 expect 0 vtchain account withdraw-offer --key edwards
 same "$(keys_of "$carol" .offered)" null "a withdrawn offer"
+until_true 20 sh -c 'vtchain account keys bob | grep -q "expired at"' || fail "no expiry is shown"
 finish

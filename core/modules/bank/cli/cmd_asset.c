@@ -8,6 +8,7 @@
 #include "cli/commands.h"
 #include "cli/hooks.h"
 #include "cli/send.h"
+#include "cli/table.h"
 #include "cli/tx.h"
 #include "modules/bank/controls.h"
 
@@ -129,6 +130,33 @@ int vt_cli_read_issued_asset(struct vt_cli_form *form, const char *text,
                              "create your own asset with `vtchain asset "
                              "register` and name it as ISSUER/SYMBOL",
                              form->asset.label);
+}
+
+void vt_cli_print_asset(const struct vt_json *answer)
+{
+    const int is_unlimited = vt_json_text_is(answer, "supply_max", "0");
+    /* A field whose path the answer lacks is not printed. */
+    const struct vt_column fields[] = {
+        {"symbol", "symbol", 0},
+        {"name", "name", 0},
+        {"id", "id", 0},
+        {"decimals", "decimals", 0},
+        {"supply", "supply", 0},
+        {"supply limit", is_unlimited ? "none" : "supply_max", 0},
+        {"issuer", "issuer", 0},
+        {"registered by", "registered_by", 0},
+        {"offered to", "offered_to", 0},
+        {"controls", "controls", 0},
+        {"may freeze", "freeze_role", 0},
+        {"may claw back", "clawback_role", 0},
+        {"may allow", "allowlist_role", 0},
+        {"may pause", "pause_role", 0},
+        {"paused", "paused", 0},
+        {"paused because", "pause_reason", 0},
+        {"from chain", "origin_name", 0},
+        {"id of that chain", "origin_chain", 0}};
+
+    (void)vt_table_fields(answer, VT_COLUMNS(fields), stdout);
 }
 
 const struct vt_cli_command vt_cli_asset_commands[] = {

@@ -23,6 +23,9 @@ same "$(json '[.supply, .issuer, .registered_by, .pause_role] + .controls | join
     "80 $carol $alice $carol freeze clawback allowlist pause" "the asset after the manual"
 expect 0 vtchain asset list
 has "$out" CONTROLS clawback
+expect 0 vtchain asset show "$dep"
+has "$out" "freeze, clawback, allowlist, pause"
+same "$(printf %s "$out" | grep -c "supply limit")" 0 "lines about a limit that is not set"
 
 expect 0 vtchain asset pause "$dep" --reason "incident 4" --key carol
 expect 1 vtchain tx send "$alice" 1 "$dep" --key bob
@@ -47,7 +50,12 @@ until_true 60 light_shows '["paused", "incident 4"]' || fail "no pause: $(cat li
 expect 0 vtchain asset resume "$dep" --key carol
 expect 0 vtchain asset freeze bob "$dep" --reason "case 5" --key carol
 until_true 60 light_shows '["frozen", "case 5"]' || fail "no freeze: $(cat light.log)"
+expect 0 vtchain asset decisions "$dep"
+has "$out" "$bob" "case 5"
 expect 0 vtchain asset unfreeze bob "$dep" --key carol
+same "$(printf %s "$err" | grep -c "not frozen")" 0 "warnings about a frozen account"
+expect 0 vtchain asset unfreeze bob "$dep" --key carol --dry-run
+has "$err" "not frozen"
 kill "$light"
 wait "$light"
 

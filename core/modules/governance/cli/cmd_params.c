@@ -300,6 +300,99 @@ static void warn_if_no_governor_stays(struct vt_cli *cli)
     }
 }
 
+/* The roles that a row of permissions.get has after this command. */
+static const char *roles_after(const struct vt_cli *cli,
+                               const struct vt_json *row)
+{
+    char name[VT_TYPED_SIZE];
+    char typed[VT_TYPED_SIZE];
+
+    (void)snprintf(name, sizeof name, "permissions.%s",
+                   vt_json_text_or(row, "name", ""));
+    for (size_t i = 1; i < cli->arg_count; i++) {
+        const char *equals = strchr(cli->args[i], '=');
+
+        if (equals != NULL &&
+            vt_trim_copy(cli->args[i], equals, typed, sizeof typed) &&
+            strcasecmp(typed, name) == 0) {
+            return equals + 1;
+        }
+    }
+    return vt_json_text_or(row, "roles", "anybody");
+}
+
+static int admits(const char *roles, const char *role)
+{
+    char item[VT_VALUE_SIZE];
+
+    while (vt_item_copy(&roles, item, sizeof item) > 0) {
+        if (strcmp(item, role) == 0 || strcmp(item, "anybody") == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static void warn_of_lost_roles(const char *permission, const char *before,
+                               const char *after)
+{
+    char role[VT_VALUE_SIZE];
+
+    while (vt_item_copy(&before, role, sizeof role) > 0) {
+        if (admits(after, role)) {
+            continue;
+        }
+        if (strcmp(role, "anybody") == 0) {
+            (void)fprintf(
+                stderr,
+                "warning: permissions.%s will need one of the roles %s; check "
+                "an account with `vtchain permissions show ACCOUNT`\n",
+                permission, after);
+        } else {
+            (void)fprintf(stderr, "warning: the role %s loses permissions.%s\n",
+                          role, permission);
+        }
+    }
+}
+
+static void warn_of_idle_roles(const char *permission, const char *roles,
+                               const char *transact)
+{
+    char role[VT_VALUE_SIZE];
+
+    while (vt_item_copy(&roles, role, sizeof role) > 0) {
+        if (strcmp(role, "anybody") != 0 && !admits(transact, role)) {
+            (void)fprintf(stderr,
+                          "warning: the role %s is in permissions.%s but not "
+                          "in permissions.transact, so an account with only "
+                          "that role can send nothing\n",
+                          role, permission);
+        }
+    }
+}
+
+/* The ledger cannot list the holders of a role, so this compares the lists. */
+static void warn_of_lockouts(struct vt_cli *cli, struct vt_buf *text)
+{
+    SCOPED_JSON policy = NULL;
+    const struct vt_json *transact;
+
+    if (strstr(vt_buf_text(text), "[permissions]") == NULL) {
+        return;
+    }
+    if ((policy = vt_cli_ask_chain(cli, "permissions.get")) == NULL) {
+        vt_cli_forget_error(cli);
+    }
+    transact = vt_json_at(policy, "permissions[0]");
+    VT_JSON_FOR (row, vt_json_at(policy, "permissions")) {
+        const char *name = vt_json_text_or(row, "name", "");
+        const char *after = roles_after(cli, row);
+
+        warn_of_lost_roles(name, vt_json_text_or(row, "roles", ""), after);
+        warn_of_idle_roles(name, after, roles_after(cli, transact));
+    }
+}
+
 static int amend(struct vt_cli *cli, uint64_t version)
 {
     SCOPED_BUF text = VT_BUF_INIT(VT_SWITCH_OPTIONS_MAX);
@@ -312,6 +405,7 @@ static int amend(struct vt_cli *cli, uint64_t version)
         warn_if_breaking(cli, &text);
     }
     warn_if_no_governor_stays(cli);
+    warn_of_lockouts(cli, &text);
     return propose(cli, status, &text);
 }
 

@@ -57,6 +57,69 @@ void vt_cli_print_permissions(const struct vt_json *answer)
     }
 }
 
+/* ---- return -------------------------------------------------------------- */
+
+static int has_control(const struct vt_json *balance, const char *name)
+{
+    VT_JSON_FOR (control, vt_json_at(balance, "controls")) {
+        if (vt_json_text_is(control, "", name)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+static void warn_if_refused(struct vt_cli *cli, const struct vt_json *balance,
+                            const struct vt_address *to)
+{
+    const char *id = vt_json_text_or(balance, "asset", "");
+    SCOPED_JSON holder = NULL;
+
+    if (vt_json_at(balance, "controls") == NULL ||
+        vt_cli_query(cli, "bank.holder", &holder, AS_TEXT("asset", id),
+                     AS_ADDRESS("address", to)) != 0) {
+        return;
+    }
+    if ((has_control(balance, "freeze") &&
+         vt_json_bool_or(holder, "value.frozen", 0)) ||
+        (has_control(balance, "allowlist") &&
+         !vt_json_text_is(holder, "value.listing", "allowed"))) {
+        (void)fprintf(stderr,
+                      "warning: the issuer of %s does not let the recipient "
+                      "receive it, so it would stay behind\n",
+                      vt_json_label(balance, "symbol"));
+    }
+}
+
+/* Both may change before the funds are collected, so this only warns. */
+int vt_cli_read_return_recipient(struct vt_cli_form *form, const char *text,
+                                 void *out)
+{
+    const struct vt_tx_funds_return *p = form->record;
+    const struct vt_address *to = out;
+    struct vt_cli *cli = form->cli;
+    SCOPED_JSON policy = NULL;
+    SCOPED_JSON account = NULL;
+
+    if (vt_cli_key_or_address(cli, text, out) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_cli_query(cli, "permissions.get", &policy,
+                     AS_ADDRESS("address", to)) == 0 &&
+        !vt_json_bool_or(policy, "permissions[0].granted", 1)) {
+        (void)fputs("warning: the recipient may not transact, so it cannot "
+                    "spend these funds until a registrar enrols it\n",
+                    stderr);
+    }
+    (void)vt_cli_query(cli, "account.get", &account,
+                       AS_ADDRESS("address", &p->account));
+    VT_JSON_FOR (balance, vt_json_at(account, "balances")) {
+        warn_if_refused(cli, balance, to);
+    }
+    vt_cli_forget_error(cli);
+    return 0;
+}
+
 /* ---- collect ------------------------------------------------------------- */
 
 struct collection {
@@ -64,6 +127,7 @@ struct collection {
     struct vt_cli_key key;
     struct vt_address account;
     struct vt_json_maker report;
+    uint32_t left; /* balances and holds that were not returned */
 };
 
 typedef int page_fn(struct collection *c, const struct vt_json *page);
@@ -178,6 +242,7 @@ static int pay_one(struct collection *c, const struct vt_json *balance)
     vt_json_put_text(&c->report, "outcome",
                      code == 0 ? "returned" : c->cli->code);
     vt_json_close(&c->report);
+    c->left += code != 0;
     vt_cli_forget_error(c->cli);
     return 0;
 }
@@ -199,16 +264,43 @@ static int report_holds(struct collection *c, const struct vt_json *page)
         vt_json_put_members(&c->report, hold);
         vt_json_put_text(&c->report, "outcome", "held");
         vt_json_close(&c->report);
+        c->left++;
     }
     return 0;
 }
 
-static int vt_cmd_permissions_collect(struct vt_cli *cli)
+static int finish(struct collection *c, int code)
 {
     static const struct vt_column columns[] = {{"AMOUNT", "amount", 1},
                                                {"ASSET", "symbol", 0},
                                                {"OUTCOME", "outcome", 0},
                                                {"HOLD", "kind", 0}};
+    struct vt_cli *cli = c->cli;
+    SCOPED_JSON rows = NULL;
+    struct vt_json_maker m;
+
+    if (code != 0 || c->left == 0) {
+        return vt_cli_show_rows(cli, code, &c->report, VT_COLUMNS(columns),
+                                "the account has no funds");
+    }
+    if (vt_json_end(&c->report, &rows) != VT_OK) {
+        return vt_cli_no_memory(cli);
+    }
+    if (!cli->json) {
+        (void)vt_table_array(rows, VT_COLUMNS(columns), "", stdout);
+    }
+    vt_json_begin(&m);
+    vt_json_put(&m, "funds", rows);
+    (void)vt_json_end(&m, &cli->details);
+    return vt_cli_fail(
+        cli, VT_EXIT_FAILED, "funds_left",
+        "%u of these %zu amounts stayed with the account; run this again when "
+        "its holds have ended and the issuers permit the transfers",
+        (unsigned)c->left, vt_json_count(rows));
+}
+
+static int vt_cmd_permissions_collect(struct vt_cli *cli)
+{
     struct collection c = {.cli = cli};
     int code;
 
@@ -221,16 +313,16 @@ static int vt_cmd_permissions_collect(struct vt_cli *cli)
     code = code != 0 ? code : for_each_page(&c, "account.get", pay);
     code = code != 0 ? code : for_each_page(&c, "account.holds", report_holds);
     vt_cli_key_free(&c.key);
-    return vt_cli_show_rows(cli, code, &c.report, VT_COLUMNS(columns),
-                            "the account has no funds");
+    return finish(&c, code);
 }
 
 const struct vt_cli_command vt_cli_permissions_commands[] = {
     {.path = "permissions collect",
      .summary = "return all funds of an account, as the governors have decided",
-     .details = "Sign as a governor or as the recipient. It cancels orders and "
-                "waiting withdrawals, starts to unbond stake, sends all "
-                "balances on, and lists what is left. Run it again for that.",
+     .details =
+         "Sign as a governor or as the recipient. It cancels orders and "
+         "waiting withdrawals, starts to unbond stake, sends all "
+         "balances on, and fails if anything is left. Run it again for that.",
      .args = {ARG("ACCOUNT", "the account that may not transact")},
      .options = {CHAIN, KEY, KEYS, PASSWORD_FILE, TIMEOUT, PLUGINS,
                  FLAG("erase_files",

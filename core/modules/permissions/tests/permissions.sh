@@ -13,7 +13,10 @@ run_block()
     awk -v n="$2" '/^```/ { on = /sh$/ && ++seen == n; next } on' \
         "$VT_TEST_SRC_DIR/docs/$1.md" >block
     while read -r example; do
-        expect 0 sh -c "$example"
+        case $example in
+        *" collect "*) expect 1 sh -c "$example" ;; # A frozen balance stays.
+        *) expect 0 sh -c "$example" ;;
+        esac
     done <block
 }
 
@@ -50,8 +53,13 @@ expect 0 vtchain chain add-member gold north --key bob
 echo "== the policy"
 expect 1 vtchain chain set main permissions.deploy=anybody,bank --key alice
 has "$err" "anybody alone"
+expect 0 vtchain chain set main permissions.transact=customer,bnak permissions.register_assets=bank \
+    --key alice --dry-run
+has "$err" "the role bank is in permissions.register_assets but not in permissions.transact"
 run_block permissions 1
 until_true 60 is_closed || { fail "no policy"; finish; }
+expect 0 vtchain chain set main permissions.transact=bank --key alice --dry-run
+has "$err" "the role customer loses permissions.transact"
 run_block permissions 2
 has "$out" "has the roles customer until"
 expect 0 vtchain permissions show bob --json
@@ -87,8 +95,14 @@ expect 1 vtchain tx send "$alice" 1 --key bob
 has "$err" "permissions show"
 expect 1 vtchain permissions collect bob --key alice
 has "$err" "permissions return"
+expect 0 vtchain asset freeze dave "$alice/ICE" --reason court --key alice
+expect 0 vtchain permissions return bob dave --key alice --dry-run
+has "$err" "the recipient may not transact" "the issuer of ICE"
 run_block permissions 4
 has "$out" 1.125 returned sender_frozen
+expect 1 vtchain permissions collect bob --key alice --json
+same "$(json .error.code)" funds_left "a collection that leaves a frozen balance"
+has "$out" sender_frozen
 expect 0 vtchain asset unfreeze bob "$alice/ICE" --key alice
 expect 0 vtchain permissions collect bob --key alice --json
 same "$(json 'map(.symbol + " " + .outcome) | join(",")')" "ICE returned" "the rest"

@@ -204,7 +204,7 @@ static void check_progress(struct vt_doctor *doctor, const char *chain,
 {
     const struct vt_finding stalled = {
         "stalled",
-        "Resolve the other findings, and run `vtchain doctor` on the other "
+        "If nothing else is reported here, run `vtchain doctor` on the other "
         "validators. A transaction also waits if an earlier nonce of its "
         "account is missing (`vtchain account show`).",
         chain, 0};
