@@ -40,7 +40,7 @@ struct vt_hooks {
     /* A block or batch arrived, by whatever way. */
     void (*arrived)(struct vt_chain *chain, const struct vt_candidate *c);
     /* The block has become the tip, and is announced next. */
-    void (*final)(struct vt_chain *chain, const struct vt_block *block);
+    void (*final)(struct vt_chain *chain, struct vt_block *block);
     /* All blocks that could be published are. */
     void (*published)(struct vt_chain *chain);
 };

@@ -88,7 +88,7 @@ static void on_arrived(struct vt_chain *chain, const struct vt_candidate *c)
     vt_fetch_arrived(&chain->sync, c);
 }
 
-static void on_final(struct vt_chain *chain, const struct vt_block *block)
+static void on_final(struct vt_chain *chain, struct vt_block *block)
 {
     vt_moves_note(&chain->duties, block);
     vt_checkpoints_note(&chain->duties, block);

@@ -4,11 +4,13 @@
  */
 #include "base/bytes.h"
 #include "base/status.h"
+#include "chain/attest.h"
 #include "chain/driver/driver.h"
 #include "chain/params.h"
 #include "modules/bank/bank.h"
 #include "modules/bank/changes.h"
 #include "modules/governance/governance.h"
+#include "modules/moves/moves.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -529,6 +531,24 @@ struct vt_state *vt_chain_shown(const struct vt_chain *chain,
     }
     *out_height = newest->height;
     return newest->state == NULL ? NULL : vt_state_reader(newest->state);
+}
+
+struct vt_state *vt_attest_shown_to(const struct vt_chain *chain,
+                                    const struct vt_hash *other,
+                                    uint64_t *out_height)
+{
+    const struct vt_shown *newest = &chain->duties.checkpoints.attested;
+    const struct vt_moves *moves = &chain->duties.moves;
+
+    for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
+        if (moves->shown[i].height > newest->height &&
+            vt_block_asks_vouch(moves->shown_by[i], other)) {
+            newest = &moves->shown[i];
+        }
+    }
+    *out_height = newest->height;
+    return newest->state == NULL ? vt_chain_shown(chain, out_height)
+                                 : vt_state_reader(newest->state);
 }
 
 const struct vt_skewed_proposal *vt_timestamp_skew(const struct vt_chain *chain)

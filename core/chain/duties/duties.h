@@ -51,6 +51,8 @@ struct vt_word {
 };
 struct vt_moves {
     struct vt_shown shown[VT_VOUCHED_MAX]; /* by height */
+    /* The block of each, which tells on which chains it is attested. */
+    struct vt_block *shown_by[VT_VOUCHED_MAX];
     struct vt_word words[VT_VOUCHED_MAX];
     uint64_t count;
     int has_caught_up; /* with its peers, since this chain started */
@@ -132,7 +134,7 @@ void vt_offences_follow(struct vt_duties *duties);
 
 /* ---- moves.c ------------------------------------------------------------- */
 /* The block is the tip: keeps the state below it when it is to be shown. */
-void vt_moves_note(struct vt_duties *duties, const struct vt_block *block);
+void vt_moves_note(struct vt_duties *duties, struct vt_block *block);
 /* Says what this node has to say about other chains. */
 void vt_moves_follow(struct vt_duties *duties);
 void vt_moves_fini(struct vt_duties *duties);

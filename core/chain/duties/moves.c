@@ -15,15 +15,17 @@
 
 /* ---- states that are shown ----------------------------------------------- */
 
-void vt_moves_note(struct vt_duties *duties, const struct vt_block *block)
+void vt_moves_note(struct vt_duties *duties, struct vt_block *block)
 {
-    struct vt_shown *at =
-        &duties->moves.shown[block->header.height % VT_VOUCHED_MAX];
+    const uint64_t slot = block->header.height % VT_VOUCHED_MAX;
+    struct vt_shown *at = &duties->moves.shown[slot];
 
     if (vt_block_asks_vouch(block, NULL)) {
         vt_state_unref(at->state);
         at->state = vt_state_ref(duties->ctx->tip.state);
         at->height = block->header.height;
+        vt_block_unref(duties->moves.shown_by[slot]);
+        duties->moves.shown_by[slot] = vt_block_ref(block);
     }
 }
 
@@ -31,6 +33,7 @@ void vt_moves_fini(struct vt_duties *duties)
 {
     for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
         vt_state_unref(duties->moves.shown[i].state);
+        vt_block_unref(duties->moves.shown_by[i]);
         vt_buf_fini(&duties->moves.words[i].payload);
     }
     vt_buf_fini(&duties->moves.facts);

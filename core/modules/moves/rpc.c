@@ -78,12 +78,15 @@ struct wanted_proof {
     struct vt_hash key;
 };
 
-/* Against the newest state that was shown to other chains. */
+/* Against the newest state that was shown to `other`, or with NULL to any
+ * chain. */
 static void put_proofs(struct vt_answer *a, const struct vt_args *args,
+                       const struct vt_hash *other,
                        const struct wanted_proof *wanted, size_t count)
 {
     uint64_t height = 0;
-    struct vt_state *attested = vt_chain_shown(args->chain->chain, &height);
+    struct vt_state *attested =
+        vt_attest_shown_to(args->chain->chain, other, &height);
     vt_status status = VT_OK;
 
     if (attested == NULL) {
@@ -116,7 +119,7 @@ void vt_compute_move_proof(struct vt_answer *a, const struct vt_args *args)
     } else {
         vt_moved_key(&args->id, args->number, &wanted.key);
     }
-    put_proofs(a, args, &wanted, 1);
+    put_proofs(a, args, &args->id, &wanted, 1);
 }
 
 void vt_compute_move_prove_controls(struct vt_answer *a,
@@ -128,7 +131,7 @@ void vt_compute_move_prove_controls(struct vt_answer *a,
 
     vt_asset_key(&args->id, &wanted[0].key);
     vt_asset_controls_key(&args->id, &wanted[1].key);
-    put_proofs(a, args, wanted, sizeof wanted / sizeof *wanted);
+    put_proofs(a, args, NULL, wanted, sizeof wanted / sizeof *wanted);
 }
 
 /* ---- exits --------------------------------------------------------------- */

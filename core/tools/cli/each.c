@@ -14,9 +14,15 @@
 
 #define NAME_MAX_BYTES 33u
 
+static int finds_its_chains(const struct vt_cli *cli)
+{
+    return vt_cli_find_option(cli->command->options, "--this-chain") != NULL;
+}
+
 int vt_cli_is_for_each(const struct vt_cli *cli)
 {
-    return (cli->command->flags & VT_CLI_FOR_EACH) != 0 &&
+    return ((cli->command->flags & VT_CLI_FOR_EACH) != 0 ||
+            finds_its_chains(cli)) &&
            strchr(vt_cli_text(cli, "chain"), ',') != NULL;
 }
 
@@ -70,14 +76,27 @@ static void run_all(struct vt_cli *cli, const struct work *work,
     cli->json = is_json;
 }
 
+static void print_rows(const struct vt_json *rows)
+{
+    struct vt_column columns[6] = {{"CHAIN", "chain", 0},
+                                   {"STAGE", "stage", 0},
+                                   {"HEIGHT", "height", 1},
+                                   {"TRANSACTION", "id", 0}};
+    size_t count = 4;
+
+    VT_JSON_FOR (row, rows) {
+        if (vt_json_at(row, "amount") != NULL) {
+            columns[count++] = (struct vt_column){"AMOUNT", "amount", 1};
+            break;
+        }
+    }
+    columns[count++] = (struct vt_column){"REFUSED", "error.message", 0};
+    (void)vt_table_array(rows, columns, count, "", stdout);
+}
+
 int vt_cli_run_on_chains(struct vt_cli *cli, const char *list,
                          int (*run)(struct vt_cli *cli, void *ctx), void *ctx)
 {
-    static const struct vt_column columns[] = {{"CHAIN", "chain", 0},
-                                               {"STAGE", "stage", 0},
-                                               {"HEIGHT", "height", 1},
-                                               {"TRANSACTION", "id", 0},
-                                               {"REFUSED", "error.message", 0}};
     struct vt_json_maker m;
     struct vt_json *made = NULL;
     uint32_t refused = 0;
@@ -89,8 +108,7 @@ int vt_cli_run_on_chains(struct vt_cli *cli, const char *list,
         return vt_cli_no_memory(cli);
     }
     if (!cli->json) {
-        (void)vt_table_array(vt_json_at(made, "chains"), VT_COLUMNS(columns),
-                             "", stdout);
+        print_rows(vt_json_at(made, "chains"));
     }
     if (refused == 0) {
         if (cli->json) {
@@ -115,6 +133,11 @@ static int run_command(struct vt_cli *cli, void *ctx)
 
 int vt_cli_run_for_each(struct vt_cli *cli)
 {
+    if (finds_its_chains(cli)) {
+        return vt_cli_usage(cli, "give one --chain, because this command goes "
+                                 "to all chains that have the asset; "
+                                 "--this-chain limits it to that one");
+    }
     return vt_cli_run_on_chains(cli, vt_cli_text(cli, "chain"), run_command,
                                 NULL);
 }

@@ -19,6 +19,7 @@
 #include "modules/compound/compound.h"
 #include "modules/contracts/contracts.h"
 #include "modules/governance/amendment.h"
+#include "modules/moves/moves.h"
 #include "net/loop.h"
 #include "wire/salt.h"
 
@@ -155,11 +156,35 @@ void vt_cli_put_symbol(struct vt_json_maker *m,
     }
 }
 
+/* Tries the voucher of the parent's ISSUER/SYMBOL, or repeats the error. */
+static int ask_voucher(struct vt_cli *cli, const char *name,
+                       struct vt_json **out)
+{
+    SCOPED_JSON status = NULL;
+    const char *parent;
+    struct vt_hash chain;
+    struct vt_hash id;
+
+    vt_cli_forget_error(cli);
+    (void)vt_cli_chain_status(cli, vt_cli_chain(cli), &status);
+    parent = vt_json_text_or(status, "parent", "");
+    if (parent[0] != '\0' && vt_cli_chain_id(cli, parent, &chain) == 0 &&
+        asset_of_issuer(cli, name, &id) == 0) {
+        vt_moved_asset(&chain, &id, &id);
+        if (vt_cli_query(cli, "asset.get", out, AS_HASH("asset", &id)) == 0) {
+            return 0;
+        }
+    }
+    vt_cli_forget_error(cli);
+    (void)asset_of_issuer(cli, name, &id);
+    return vt_cli_query(cli, "asset.get", out, AS_HASH("asset", &id));
+}
+
 static int ask_asset(struct vt_cli *cli, const char *name,
                      struct vt_cli_asset *out)
 {
     struct vt_json_maker m;
-    struct vt_json *answer = NULL;
+    SCOPED_JSON answer = NULL;
     int code;
 
     vt_cli_chain_params(cli, &m);
@@ -168,11 +193,10 @@ static int ask_asset(struct vt_cli *cli, const char *name,
         return vt_cli_report(cli, code, &m);
     }
     code = vt_cli_call(cli, "asset.get", &m, 0, &answer);
-    if (code == 0) {
-        code = read_asset(cli, answer, out);
+    if (code != 0 && strchr(name, '/') && strcmp(cli->code, "not_found") == 0) {
+        code = ask_voucher(cli, name, &answer);
     }
-    vt_json_free(answer);
-    return code;
+    return code != 0 ? code : read_asset(cli, answer, out);
 }
 
 /* A native asset may have any name, so the name as typed is tried first. */

@@ -121,6 +121,9 @@ same "$(json .repeated)" true "a repeat under the new key"
 same "$(keys_of "$carol" .key trade)" "$(vtchain key address carol --subchain)" "the key on trade"
 refused other_key move send "$carol" 1 --to-chain trade --key spare
 expect 0 vtchain move send "$carol" 1 --to-chain trade --key spare --other-key --dry-run
+refused other_key move send "$carol" 1 --to-chain trade --key alice
+has "$out" "the recipient has replaced its key on main"
+expect 0 vtchain move send "$carol" 1 --to-chain trade --key alice --other-key --dry-run
 refused refused_by_some account rotate --to spare --key carol --all-chains
 has "$out" no_fee_funds
 expect 0 vtchain tx send "$carol" 1 TGAS --key alice --chain trade
@@ -129,12 +132,52 @@ same "$(keys_of "$carol" .key trade)" "$(vtchain key show spare --json | jq -r .
     "the key on all chains"
 expect 0 vtchain move send "$carol" 1 --to-chain trade --key spare --dry-run
 
+# Transfers to subchains that were created after that change of key.
+for name in gold silver; do
+    cat >"$name.ini" <<END
+[chain]
+name = $name
+parent = main
+rules = 3
+genesis_time = $(date +%s)000
+consensus = pbft
+signatures = schnorr
+[governors]
+alice = $(vtchain key address alice --subchain)
+END
+    expect 0 vtchain chain create "$name" --genesis "$name.ini" --validators node1 --key alice
+    until_true 60 vtchain move list --to-chain "$name"
+done
+# The sender's new key completes a transfer where it does not rule the account.
+expect 0 vtchain move send "$bob" 1 --to-chain silver --key spare
+
 # A recovery, to a key of another scheme.
 expect 0 vtchain account guardians bob --delay 1s --key spare
 expect 0 vtchain account recover "$carol" edwards --key bob
 until_true 20 vtchain account accept --account "$carol" --key edwards
 refused not_signer tx send "$bob" 1 --key spare
 expect 0 vtchain tx send "$bob" 1 --key edwards
+refused bad_scheme move send "$bob" 1 --to-chain silver --key edwards
+has "$out" "nothing was sent"
+
+# A transfer can be finished after later ones have gone to another subchain.
+# finish_after NUMBER COUNT KEY: that many later transfers come before `move finish`.
+finish_after()
+{
+    expect 0 vtchain move send "$bob" 1 --to-chain silver --key alice --dry-run
+    expect 0 vtchain tx submit "$out"
+    for _ in $(seq "$2"); do
+        expect 0 vtchain move send "$bob" 1 --to-chain gold --key alice
+    done
+    expect 0 vtchain move list --to-chain silver --json
+    same "$(json '[.[-2:][].state] | join(" ")')" "arrived pending" "the states"
+    expect 0 vtchain move finish "$1" --to-chain silver --key "$3" --timeout 60s
+    has "$out" arrived
+}
+# This key has no gas, so it needs the state that was attested already.
+finish_after 1 1 third
+# The node has dropped that state by now.
+finish_after 2 16 alice
 
 # A multisig changes its members.
 expect 0 vtchain key multisig board bob till --threshold 2

@@ -12,6 +12,7 @@
 #include "cli/send.h"
 #include "cli/table.h"
 #include "cli/tx.h"
+#include "cli/tx_warnings.h"
 #include "modules/moves/cli/copies.h"
 #include "modules/moves/cli/journey.h"
 #include "modules/moves/cli/legs.h"
@@ -236,6 +237,80 @@ static int check_own_key(struct vt_cli *cli, const struct vt_move_legs *legs,
     return 0;
 }
 
+/* A key that the recipient has replaced on the way may still rule the account
+ * on the destination. */
+static int check_recipient_key(struct vt_cli *cli,
+                               const struct vt_move_legs *legs,
+                               const struct vt_address *to)
+{
+    const char *end = legs->at[legs->count - 1].to;
+    struct vt_address here;
+    struct vt_address there;
+
+    for (size_t i = 0; i < legs->count && !vt_cli_flag(cli, "other_key"); i++) {
+        if (vt_cli_owner_key(cli, legs->at[i].from, to, &here) != 0 ||
+            vt_cli_owner_key(cli, end, to, &there) != 0) {
+            return cli->exit_code;
+        }
+        if (!vt_address_eq(&here, to) && !vt_address_eq(&here, &there)) {
+            return vt_cli_fail(
+                cli, VT_EXIT_FAILED, "other_key",
+                "nothing was sent, because the recipient has replaced its key "
+                "on %s, but on %s another key rules, which may be lost or "
+                "stolen; ask the recipient for `vtchain account rotate` there "
+                "or for another address, or give --other-key if you trust "
+                "that key",
+                legs->at[i].from, end);
+        }
+    }
+    return 0;
+}
+
+/* --key also signs the claim on the destination, for its account or, as
+ * vt_journey_send does, for its own address. */
+static int check_claim_key(struct vt_cli *cli, const char *chain)
+{
+    const char *name = vt_cli_text(cli, "key");
+    struct vt_address account;
+    struct vt_address of_account;
+    struct vt_address of_key;
+    struct vt_address key;
+
+    if (vt_cli_given(cli, "unsigned") || !vt_cli_key_address(cli, name, &key)) {
+        return 0;
+    }
+    if (vt_cli_judge_recipient(cli, chain, &key) == VT_RECIPIENT_UNLISTED) {
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "bad_scheme",
+                           "nothing was sent, because this key must also sign "
+                           "on %s, which lacks its signature scheme; ask that "
+                           "chain's governors to add it to chain.signatures",
+                           chain);
+    }
+    if (vt_cli_acting_account(cli, name, &key, &account) != 0 ||
+        vt_cli_owner_key(cli, chain, &account, &of_account) != 0 ||
+        vt_cli_owner_key(cli, chain, &key, &of_key) != 0) {
+        return cli->exit_code;
+    }
+    return vt_address_eq(&of_account, &key) || vt_address_eq(&of_key, &key)
+               ? 0
+               : vt_cli_fail(cli, VT_EXIT_FAILED, "not_signer",
+                             "nothing was sent, because this key must also "
+                             "sign on %s, where it has been replaced; give the "
+                             "account one key with `vtchain account rotate`",
+                             chain);
+}
+
+static int check_keys(struct vt_cli *cli, const struct vt_move_legs *legs,
+                      const struct vt_address *to)
+{
+    int code = check_own_key(cli, legs, to);
+
+    for (size_t i = 0; code == 0 && i < legs->count; i++) {
+        code = check_claim_key(cli, legs->at[i].to);
+    }
+    return code != 0 ? code : check_recipient_key(cli, legs, to);
+}
+
 static void advise_sending_on(struct vt_cli *cli, const char *where,
                               const struct vt_move_leg *leg)
 {
@@ -304,7 +379,7 @@ static int vt_cmd_move_send(struct vt_cli *cli)
      */
     if (!vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_MOVE, &first) &&
         (vt_cli_move_check_recipient(cli, j.to, &p.to) != 0 ||
-         check_own_key(cli, &legs, &p.to) != 0 ||
+         check_keys(cli, &legs, &p.to) != 0 ||
          vt_cli_move_check_open(cli, &legs) != 0 ||
          vt_cli_move_check_controls(cli, &legs, &p.to) != 0 ||
          vt_cli_move_check_attesters(cli, &legs.at[legs.count - 1]) != 0)) {
@@ -337,6 +412,31 @@ static int vt_cmd_move_send(struct vt_cli *cli)
 
 /* ---- move list ----------------------------------------------------------- */
 
+/* Only the destination knows what has arrived. Once it has failed to answer,
+ * it is not asked again. */
+static const char *ask_state(struct vt_cli *cli, const struct vt_journey *j,
+                             const struct vt_json *row, int *can_ask)
+{
+    SCOPED_JSON answer = NULL;
+
+    if (vt_json_bool_or(row, "returned", 0)) {
+        return "returned";
+    }
+    if (*can_ask &&
+        vt_cli_query(cli, "move.get", &answer, JOURNEY_ABOUT(j, 1),
+                     AS_NUMBER("number", vt_json_u64_or(row, "number", 0))) !=
+            0) {
+        vt_cli_note(cli, "%s cannot tell what has arrived: %s", j->to,
+                    cli->message);
+        vt_cli_forget_error(cli);
+        *can_ask = 0;
+    }
+    if (!*can_ask) {
+        return "unknown";
+    }
+    return vt_json_bool_or(answer, "arrived", 0) ? "arrived" : "pending";
+}
+
 static int vt_cmd_move_list(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {{"NUMBER", "number", 1},
@@ -344,8 +444,10 @@ static int vt_cmd_move_list(struct vt_cli *cli)
                                                {"TO", "to", 0},
                                                {"AMOUNT", "amount", 1},
                                                {"ASSET", "symbol", 0},
-                                               {"RETURNED", "returned", 0},
-                                               {"UNTIL (MS)", "until_ms", 1}};
+                                               {"STATE", "state", 0},
+                                               {"DEADLINE", "deadline", 0}};
+    SCOPED_JSON rows = NULL;
+    int can_ask = 1;
     struct vt_journey j;
     struct vt_json_maker m;
     int code = vt_journey_open(cli, &j);
@@ -355,7 +457,19 @@ static int vt_cmd_move_list(struct vt_cli *cli)
     }
     vt_cli_chain_params(cli, &m);
     vt_json_put_hash(&m, "id", &j.to_id);
-    return vt_cli_show_list(cli, "move.list", &m, VT_COLUMNS(columns),
+    if (vt_cli_call_all(cli, "move.list", &m, "", &rows) != 0) {
+        return cli->exit_code;
+    }
+    vt_json_begin_array(&m);
+    VT_JSON_FOR (row, rows) {
+        const char *state = ask_state(cli, &j, row, &can_ask);
+        char deadline[32];
+
+        vt_cli_date((int64_t)vt_json_u64_or(row, "until_ms", 0), deadline);
+        vt_json_put_object(&m, NULL, MEMBERS_OF(row), AS_TEXT("state", state),
+                           AS_TEXT("deadline", deadline));
+    }
+    return vt_cli_show_rows(cli, 0, &m, VT_COLUMNS(columns),
                             "nothing left this chain for that one");
 }
 
@@ -378,17 +492,16 @@ const struct vt_cli_command vt_cli_move_commands[] = {
          "registered (`chain create`).",
      .args = {ARG("TO", "recipient's address on the destination chain"),
               ARG("AMOUNT", "in whole units, such as 12.5")},
-     .options =
-         {TX_OPTIONS, TO_CHAIN,
-          TEXT("asset", "BVC", "ASSET", VT_COMPLETE_NONE,
-               "a label such as BVC or GLD@gold, an id, or "
-               "ISSUER/SYMBOL"),
-          DURATION("within", "1h", "1s..720h",
-                   "time after which the transfer is refunded"),
-          FLAG("other_key",
-               "send to your own account although another key rules it there"),
-          FLAG("force", "send although a rollback has reused the "
-                        "transfer's number, and lose the amount")},
+     .options = {TX_OPTIONS, TO_CHAIN,
+                 TEXT("asset", "BVC", "ASSET", VT_COMPLETE_NONE,
+                      "a label such as BVC or GLD@gold, an id, or "
+                      "ISSUER/SYMBOL"),
+                 DURATION("within", "1h", "1s..720h",
+                          "time after which the transfer is refunded"),
+                 FLAG("other_key",
+                      "send although another key rules the account there"),
+                 FLAG("force", "send although a rollback has reused the "
+                               "transfer's number, and lose the amount")},
      .example =
          "vtchain move send " EXAMPLE_ADDRESS " 5 --to-chain gold --key alice",
      .run = vt_cmd_move_send,
@@ -396,7 +509,8 @@ const struct vt_cli_command vt_cli_move_commands[] = {
     {.path = "move finish",
      .summary = "complete a pending cross-chain transfer, or refund it after "
                 "its timeout",
-     .details = "Any account can do this. The remaining steps cost no fee.",
+     .details = "Any account can do this. It pays a fee only if it must ask "
+                "for a new attestation.",
      .args = {ARG("NUMBER", "transfer number from `move list`")},
      .options = {TX_OPTIONS, TO_CHAIN},
      .example = "vtchain move finish 3 --to-chain gold --key alice",

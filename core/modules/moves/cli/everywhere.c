@@ -306,17 +306,33 @@ static int share_out(struct tour *t, const struct vt_tx_asset_clawback *order)
 
 /* ---- one chain's turn ---------------------------------------------------- */
 
+/* Adds the chain's share to its row, also if that is an error. */
+static int send_clawback(struct vt_cli *cli, const struct place *p,
+                         struct vt_tx_asset_clawback order)
+{
+    const struct vt_cli_send send = {.kind = VT_TX_ASSET_CLAWBACK};
+    char amount[64];
+    char text[96];
+
+    order.asset = p->asset;
+    order.amount = p->share;
+    vt_amount_format(p->share, p->decimals, amount);
+    if (vt_cli_send_as(cli, send, &order) != 0) {
+        (void)snprintf(text, sizeof text, "This chain's share is %s", amount);
+        vt_journey_advise(cli, text);
+        return cli->exit_code;
+    }
+    return vt_cli_emit(cli, vt_cli_object(cli, MEMBERS_OF(cli->each->answer),
+                                          AS_TEXT("amount", amount)));
+}
+
 static int send_order(const struct tour *t, const struct place *p)
 {
     const struct vt_cli_send send = {.kind = t->kind};
 
     if (t->kind == VT_TX_ASSET_CLAWBACK) {
-        struct vt_tx_asset_clawback order =
-            *(const struct vt_tx_asset_clawback *)t->record;
-
-        order.asset = p->asset;
-        order.amount = p->share;
-        return vt_cli_send_as(t->cli, send, &order);
+        return send_clawback(t->cli, p,
+                             *(const struct vt_tx_asset_clawback *)t->record);
     }
     if (t->kind == VT_TX_ASSET_CONTROL) {
         struct vt_tx_asset_control order =
@@ -455,7 +471,15 @@ static int run_tour(struct tour *t, const struct vt_hash *asset, int *is_sent)
     if (vt_cli_has_request_id(t->cli)) {
         return refuse_single(t);
     }
-    return share_out(t, t->record) != 0 ? t->cli->exit_code : visit_all(t);
+    if (share_out(t, t->record) != 0) {
+        return t->cli->exit_code;
+    }
+    if (visit_all(t) == 0) {
+        return 0;
+    }
+    vt_journey_advise(t->cli, "Repeat the clawback only for a share that was "
+                              "not taken, with its --chain and --this-chain");
+    return t->cli->exit_code;
 }
 
 static int with_tour(struct vt_cli *cli, uint16_t kind, const void *record,

@@ -18,6 +18,7 @@
 #include <string.h>
 
 #define LOOK_MS 100u
+#define ASK_AGAIN_NS UINT64_C(2000000000)
 
 /* ---- asking -------------------------------------------------------------- */
 
@@ -255,6 +256,22 @@ static int step(struct vt_cli *cli, struct vt_journey *j)
                : code;
 }
 
+/* The node keeps few states, so transfers to other chains may have displaced
+ * the one that was attested for this transfer. Asking costs a fee, and a key
+ * that cannot pay it may still succeed by waiting. */
+static void ask_again(struct vt_cli *cli, struct vt_journey *j)
+{
+    if (j->has_asked_from || j->has_asked_to) {
+        return;
+    }
+    j->has_asked_from = 1;
+    if (show(cli, j, 0) != 0) {
+        vt_cli_note(cli, "a new attestation could not be requested on %s: %s",
+                    j->from, cli->message);
+        vt_cli_forget_error(cli);
+    }
+}
+
 static void put_cargo(struct vt_json_maker *m, const struct vt_cargo *cargo)
 {
     if (cargo != NULL) {
@@ -312,17 +329,20 @@ void vt_journey_advise_finishing(struct vt_cli *cli, const struct vt_journey *j,
                                  const char *number)
 {
     const int can_arrive = strcmp(cli->code, "move_undeliverable") != 0;
+    const int needs_other_key = strcmp(cli->code, "not_signer") == 0 ||
+                                strcmp(cli->code, "bad_scheme") == 0;
     char text[512];
 
     (void)snprintf(
         text, sizeof text,
         "The amount%s%s%s%s has left the account on %s, so do not "
         "send it again; `vtchain move finish %s --chain %s "
-        "--to-chain %s` %srefunds it after its deadline",
+        "--to-chain %s` %s%srefunds it after its deadline",
         j->cargo != NULL ? " of " : "",
         j->cargo != NULL ? j->cargo->amount : "", j->cargo != NULL ? " " : "",
         j->cargo != NULL ? j->cargo->asset.label : "", j->from, number, j->from,
-        j->to, can_arrive ? "completes the transfer, or " : "");
+        j->to, needs_other_key ? "with another account's key " : "",
+        can_arrive ? "completes the transfer, or " : "");
     vt_journey_advise(cli, text);
 }
 
@@ -377,12 +397,16 @@ static int fail_returned(struct vt_cli *cli, const struct vt_journey *j)
 int vt_journey_finish(struct vt_cli *cli, struct vt_journey *j, int must_arrive)
 {
     uint64_t end_ns = vt_clock_mono_ns() + vt_cli_u64(cli, "timeout");
+    const uint64_t ask_ns = vt_clock_mono_ns() + ASK_AGAIN_NS;
     const char *end = NULL;
     int code = look(cli, j, &end);
 
     j->is_sent |= code == 0;
     while (code == 0 && end == NULL && vt_clock_mono_ns() < end_ns) {
         vt_cli_forget_error(cli);
+        if (j->cargo == NULL && vt_clock_mono_ns() >= ask_ns) {
+            ask_again(cli, j);
+        }
         code = step(cli, j);
         vt_sleep_ms(LOOK_MS);
         if (code == 0) {
