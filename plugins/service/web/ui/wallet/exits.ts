@@ -131,13 +131,14 @@ async function proofsOfNode(exit: Exit, address: string, deposits: ApiMoveListRe
 }
 
 function isProof(value: unknown): value is Proof {
-  const { kind, proof, amount, number, entry, asset } = (value ?? {}) as Record<string, unknown>;
+  const fields = (value ?? {}) as Record<string, unknown>;
+  const { kind, proof, holder_proof: holderProof = '', amount, number, entry, asset } = fields;
   const matches = (text: unknown, form: RegExp) => typeof text === 'string' && form.test(text);
   const isId = (text: unknown) => matches(text, /^[0-9a-f]{64}$/);
   const isMove = kind === 'deposit' || number !== undefined;
   return (
     matches(kind, /^\w{1,40}$/) &&
-    matches(proof, /^([0-9a-f]{2})*$/) &&
+    [proof, holderProof].every((text) => matches(text, /^([0-9a-f]{2})*$/)) &&
     matches(amount, /^\d{1,40}(\.\d{1,40})?$/) &&
     (isMove ? matches(String(number), /^\d{1,15}$/) : isId(entry)) &&
     (kind === 'deposit' || isId(asset))
@@ -185,7 +186,8 @@ async function claimOf(exit: Exit, owner: string, found: Proof): Promise<Claim> 
   if (found.number === undefined) {
     const key = { owner, entry: found.entry!, asset: found.asset! };
     const { value } = await node.call('moves.payout', { subchain: id, ...key });
-    const payload = { act: 'claim', chain: id, ...key, proof } as const;
+    const proofs = { proof, holder_proof: fromHex(found.holder_proof ?? '') };
+    const payload = { act: 'claim', chain: id, ...key, ...proofs } as const;
     return claim({ kind: 'exit', payload }, value !== null, key.asset);
   }
   const number = Number(found.number);
