@@ -65,8 +65,10 @@ static inline vt_status scheme_self_test(const struct vt_signature *scheme,
     return VT_E_INTERNAL;
 }
 
-/* Defines the plugin `stem`, which offers the struct vt_signature `table`. */
-#define SCHEME_PLUGIN_DEFINE(stem, table)                                      \
+/* Defines the plugin `stem`, which offers the struct vt_signature `table`.
+ * Hosts take keys and signatures of more than 64 and 256 bytes from the `minor`
+ * version 2 of the ABI on. */
+#define SCHEME_PLUGIN_DEFINE(stem, table, minor)                               \
     static vt_status self_test(const struct vt_host *host, struct vt_err *err) \
     {                                                                          \
         (void)host;                                                            \
@@ -76,7 +78,7 @@ static inline vt_status scheme_self_test(const struct vt_signature *scheme,
     VT_PLUGIN_DEFINE(stem) = {.magic = VT_PLUGIN_MAGIC,                        \
                               .size = VT_UPTO(struct vt_plugin, self_test),    \
                               .abi_major = VT_ABI_MAJOR,                       \
-                              .abi_minor = 0,                                  \
+                              .abi_minor = (minor),                            \
                               .flags = VT_PF_DETERMINISTIC,                    \
                               .protocol = 1,                                   \
                               .id = "org.vtchain." #stem,                      \

@@ -130,4 +130,4 @@ static const struct vt_signature table = {
     .pk_check = pk_check,
 };
 
-SCHEME_PLUGIN_DEFINE(mldsa, table);
+SCHEME_PLUGIN_DEFINE(mldsa, table, 2);

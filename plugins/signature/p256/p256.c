@@ -51,4 +51,4 @@ static const struct vt_signature table = {
     .pk_check = pk_check,
 };
 
-SCHEME_PLUGIN_DEFINE(p256, table);
+SCHEME_PLUGIN_DEFINE(p256, table, 0);

@@ -135,4 +135,4 @@ static const struct vt_signature table = {
     .pk_check = pk_check,
 };
 
-SCHEME_PLUGIN_DEFINE(passkey, table);
+SCHEME_PLUGIN_DEFINE(passkey, table, 2);

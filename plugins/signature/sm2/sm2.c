@@ -50,4 +50,4 @@ static const struct vt_signature table = {
     .pk_check = pk_check,
 };
 
-SCHEME_PLUGIN_DEFINE(sm2, table);
+SCHEME_PLUGIN_DEFINE(sm2, table, 0);
