@@ -87,6 +87,8 @@ for module in $optional; do
     seeds 4 --workload "+$module" --consensus raft
 done
 seeds 2 --workload +keep-timer,+award-payment --txs 10
+seeds 2 --workload +upload --consensus raft --txs 20
+seeds 2 --workload +register-controlled,+move-controlled --consensus raft --txs 20
 
 # kinds_without COUNTER EXCEPTIONS: the kinds for which it is zero over all runs.
 kinds_without()

@@ -156,6 +156,11 @@ uint32_t vt_lsim_relay_controls(struct vt_lsim_chain *from,
         p.controls_proof = vt_buf_view(&controls);
         code = vt_lsim_send(to, VT_GRACE, VT_TX_CONTROLS_SYNC, &p);
     }
+    if (code == VT_TX_DONE &&
+        vt_lsim_send(to, VT_GRACE, VT_TX_CONTROLS_SYNC, &p) == VT_TX_DONE) {
+        vt_lsim_violation(to, "control ignored: %s took one proof twice",
+                          to->name);
+    }
     vt_buf_fini(&controls);
     vt_buf_fini(&entry);
     return code;
