@@ -63,9 +63,10 @@ queries: {q: {help: Q., entry: e}}" "q: " "can only be scanned"
 refuses "$entry
 queries: {q: {help: Q., entry: timer}}" "q: 'timer' is not defined"
 refuses 'commands: {c: {help: c, example: ""}}' "c: give exactly one of"
-refuses 'transactions: {t: {help: T., kind: 1, like: account}}
+payment='transactions: {t: {help: T., kind: 1, fields: {token: {type: amount, help: T.}}}}'
+refuses "$payment"'
 commands: {c: {help: c, example: "", send: t}}' "c: token: an argument has"
-refuses 'transactions: {t: {help: T., kind: 1, like: account}}
+refuses "$payment"'
 commands: {c: {help: c, send: t, args: {TOKEN: {type: asset, help: a}}}}' \
     "c: TOKEN: the type asset is for a field of hash"
 refuses 'commands: {c: {help: c, call: chain.status}}' "c: add " fields columns print

@@ -50,19 +50,19 @@ cp -pR "$net/node1" fresh
 start_signer
 start_all
 ready 1
-for _ in 1 2 3 4; do require pay_bob 1 1; done
+for _ in $(seq 10); do require pay_bob 1 1; done
 chain_id=$(on_node 1 chain status main --json | jq -r .chain_id)
 stop_node TERM 1
 rm -rf "$net/node1"
 mv fresh "$net/node1"
 start_node 1
 ready 1
-is_refused()
-{
-    on_node 1 tx send "$bob" 2 --key alice --wait received >/dev/null 2>&1
-    status_is 1 'any(.problems[]; .message | test("refusing.*signer forget"))'
-}
-eventually 60 is_refused
+# Each block is one refusal, until the chain passes the height that it had.
+for count in 1 2 3; do
+    run on_node 1 tx send "$bob" "$count" --key alice --wait received
+    eventually 60 metric_is 1 signer_refused_votes_total "[$count-9]"
+done
+eventually 60 status_is 1 'any(.problems[]; .message | test("refusing.*signer forget"))'
 stop_node TERM 1
 kill_signer
 expect 0 vtchain signer forget "$net/signer/v1.key" "$chain_id" \
