@@ -93,7 +93,7 @@ struct vt_listed sdk_key_list(const vtc_key *account)
 
 vtc_key *sdk_key_complete(vtc_key *key, vtc_error *error)
 {
-    if (sdk_ok(error) && key->seed != NULL) {
+    if (sdk_ok(error) && key->seed != NULL && key->scheme->keypair != NULL) {
         key->secret = vt_secret_new(key->scheme->sk_len);
         (void)sdk_check(key->secret == NULL
                             ? VT_E_NOMEM
