@@ -84,7 +84,8 @@ def context(schemas: list[Path]) -> Spec:
     named = NamedTypes(api.formats | api.types)
     entries = [entry for module in modules for entry in module.entries]
     # A released record keeps its members, so readers only pass over such a flag.
-    flagged = {name for name, record in api.records.items() if record.members[-1].omit_zero}
+    flagged = {name for name, record in api.records.items()
+               if record.members[-1].omit_zero}
     for name in flagged:
         api.records[name].members.pop()
     return {

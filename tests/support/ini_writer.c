@@ -154,6 +154,11 @@ static const struct {
              {"token_decimals", "8", "8", 0},
              {"gas_decimals", "6", "6", 0},
              {"access", "listed", "listed", 0},
+             {"transact", "customer, bank", "'customer', \"bank\"",
+              VALUE_HAS_CASE | NO_QUOTES},
+             {"deploy", "bank", "bank", VALUE_HAS_CASE},
+             {"register_assets", "bank", "bank", VALUE_HAS_CASE},
+             {"create_chains", "bank", "bank", VALUE_HAS_CASE},
              /* Under rule version 1, the quotes below draw a warning. */
              {"rules", "2", "2", 0},
              {"organisations", "\"Acme Co., Ltd.\", Beta",

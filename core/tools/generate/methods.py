@@ -29,7 +29,7 @@ PARAM_TYPES: dict[str, tuple[str, Spec]] = {
 ENVELOPE = {
     "id": "hash The transaction id.",
     "sender": "address The account that sent it.",
-    "signer?": "address The key that signed it, if that is not the key of the sender's address.",
+    "signer?": "address The key that signed it, unless that is the sender's own.",
     "nonce valid_until gas_limit": "number Its nonce, last height and gas limit.",
     "request_id?": "hash Its request id, if it has one; `nonce` is then 2^53 - 1.",
     "request_expires_ms?": "number With a request id, its last block time.",
