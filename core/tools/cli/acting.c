@@ -104,21 +104,33 @@ static int memory_path(struct vt_cli *cli, const char *name,
     return 1;
 }
 
+/* Reads the address that follows `label` in the text. */
+static int read_labelled(const char *text, const char *label,
+                         struct vt_address *out)
+{
+    const char *at = strstr(text, label);
+    char word[91];
+
+    if (at == NULL) {
+        return 0;
+    }
+    at += strlen(label);
+    (void)snprintf(word, sizeof word, "%.*s", (int)strcspn(at, " \t\r\n"), at);
+    return vt_address_parse(word, out, NULL) == VT_OK;
+}
+
 static struct vt_address recall(struct vt_cli *cli, const char *name,
                                 const struct vt_address *key)
 {
     char path[PATH_MAX + sizeof ENDING];
     char text[200];
-    char words[2][91];
     struct vt_address account;
     struct vt_address signer;
 
     return memory_path(cli, name, path) &&
                    vt_file_head(path, text, sizeof text) > 0 &&
-                   sscanf(text, "key %90s account %90s", words[0], words[1]) ==
-                       2 &&
-                   vt_address_parse(words[0], &signer, NULL) == VT_OK &&
-                   vt_address_parse(words[1], &account, NULL) == VT_OK &&
+                   read_labelled(text, "key ", &signer) &&
+                   read_labelled(text, "account ", &account) &&
                    vt_address_eq(&signer, key)
                ? account
                : *key;

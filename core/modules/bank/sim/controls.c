@@ -125,8 +125,7 @@ static void control_asset(struct vt_lsim_chain *c)
                                     .address = vt_lsim_address(c, "of"),
                                     .reason = vt_view_str("case 1")};
 
-    while (p.act < VT_DECISION_RESUME &&
-           !vt_lsim_is(c, "act", acts[p.act])) {
+    while (p.act < VT_DECISION_RESUME && !vt_lsim_is(c, "act", acts[p.act])) {
         p.act++;
     }
     offer_in_role(c, act_controls[p.act], VT_TX_ASSET_CONTROL, &p);

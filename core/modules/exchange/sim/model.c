@@ -380,8 +380,7 @@ static void predict_controls(struct vt_lsim_chain *c,
     } else if (o->kind == VT_TX_ASSET_CONTROL) {
         const struct vt_tx_asset_control *p = o->payload;
 
-        if (p->act == VT_DECISION_FREEZE ||
-            p->act == VT_DECISION_DISALLOW) {
+        if (p->act == VT_DECISION_FREEZE || p->act == VT_DECISION_DISALLOW) {
             predict_control(c, &p->address, &p->asset, 0);
         }
     }
