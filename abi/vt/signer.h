@@ -104,15 +104,16 @@ struct vt_sign_request {
  *             because the host also uses it to learn whether the signer is
  *             present. Returns VT_OK; VT_E_IO if the signer is absent or the
  *             time ran out; VT_E_NOTFOUND for an unknown key; VT_E_DENIED for
- *             bad credentials; VT_E_UNSUPPORTED; VT_E_NOMEM. A rejected PIN
- * must not be tried again, since that would lock a token. Thread: pool. sign
- * writes the signature or the proof to out, which has room for
+ *             bad credentials; VT_E_UNSUPPORTED; VT_E_NOMEM. A rejected
+ *             PIN must not be tried again, since that would lock a token.
+ *             Thread: pool.
+ * sign        writes the signature or the proof to out, which has room for
  *             VT_SIGNER_OUTPUT_MAX bytes, and sets *out_len. Returns as
  *             public_key; VT_E_STATE for a vote that its guard refuses;
  *             VT_E_UNSUPPORTED for a purpose that it does not know or the key
  *             does not serve; VT_E_LIMIT for a message above
- *             VT_SIGNER_MESSAGE_MAX. A guard accepts a repeated vote, because
- * an answer can be lost. Thread: pool.
+ *             VT_SIGNER_MESSAGE_MAX. A guard accepts a repeated vote,
+ *             because an answer can be lost. Thread: pool.
  */
 struct vt_signer_table {
     uint32_t size;
