@@ -23,7 +23,15 @@ cat >python <<END
 export VT_TEST_BUILD_DIR='$work/mixed'
 exec '${VT_TEST_PYTHON:-python3}' "\$@"
 END
-chmod +x python
+# No release knows the flag that ends a rotated account's entry. Our SDKs pass
+# over it, so that the record keeps its released fields; our scenario checks that.
+# Nor has a release a record with the field `from`, which Python must rename.
+cat >"mixed/$vectors" <<END
+#!/bin/sh
+'$work/mixed/all-vectors' | jq -c 'select(.value.from == null) |
+    if .value.is_rotated == "1n" then .bytes |= .[:-2] else . end | del(.value.is_rotated)'
+END
+chmod +x python "mixed/$vectors"
 
 # java_members BUILD: each public member of the Java SDK after its class.
 java_members()
@@ -40,7 +48,7 @@ for language; do
         target=client-$language
         [ "$language" != c ] || target=all
         require make -s -C "$build" runtimes "$target" "$vectors"
-        ln -sf "$build/$vectors" "mixed/$vectors"
+        ln -sf "$build/$vectors" mixed/all-vectors
         expect 0 env VT_TEST_SRC_DIR="$sources" VT_TEST_BUILD_DIR="$build" \
             VT_TEST_PYTHON="$work/python" "$sources/abi/client/$language/tests/scenario.sh"
     done
