@@ -42,6 +42,7 @@ struct vt_external_key {
     uint64_t refusals;
     char refusal[248];
     _Atomic uint64_t last_call_ns;
+    _Atomic int is_unused;
     /* Set by vt_external_key_watch. Closing the queue stops the watcher. */
     struct vt_queue *stop;
     struct vt_pool *watcher;
@@ -135,6 +136,34 @@ static vt_status report(const struct vt_external_key *key, vt_status status,
                                                    : vt_status_text(status));
 }
 
+struct vt_external_key *vt_external_key_new(
+    const struct vt_signer_table *table, struct vt_signer_key *instance,
+    const struct vt_external_key_args *args)
+{
+    struct vt_external_key *key =
+        args->pk.len > VT_SIGNER_KEY_MAX ? NULL : vt_alloc(sizeof *key);
+
+    if (key == NULL) {
+        return NULL;
+    }
+    (void)pthread_mutex_init(&key->call_lock, NULL);
+    (void)pthread_mutex_init(&key->health_lock, NULL);
+    key->table = table;
+    key->instance = instance;
+    key->scheme = args->scheme;
+    key->pk_len = args->pk.len;
+    if (key->pk_len > 0) {
+        memcpy(key->pk, args->pk.ptr, key->pk_len);
+    }
+    key->timeout_ns =
+        args->timeout_ns > 0 ? args->timeout_ns : DEFAULT_TIMEOUT_NS;
+    key->health.is_available = 1;
+    key->health.has_vrf = (key->table->flags & VT_SIGNER_HAS_VRF) != 0;
+    (void)snprintf(key->health.name, sizeof key->health.name, "%.*s",
+                   shown_len(args->uri), args->uri);
+    return key;
+}
+
 vt_status vt_external_key_open(struct vt_registry *registry,
                                const struct vt_external_key_args *args,
                                struct vt_external_key **out, struct vt_err *err)
@@ -147,24 +176,10 @@ vt_status vt_external_key_open(struct vt_registry *registry,
     if (module == NULL || status != VT_OK) {
         return status;
     }
-    key = args->pk.len > VT_SIGNER_KEY_MAX ? NULL : vt_alloc(sizeof *key);
+    key = vt_external_key_new(module->signer, NULL, args);
     if (key == NULL) {
         return vt_err_set(err, VT_E_NOMEM, "no memory for a signer");
     }
-    (void)pthread_mutex_init(&key->call_lock, NULL);
-    (void)pthread_mutex_init(&key->health_lock, NULL);
-    key->table = module->signer;
-    key->scheme = args->scheme;
-    key->pk_len = args->pk.len;
-    if (key->pk_len > 0) {
-        memcpy(key->pk, args->pk.ptr, key->pk_len);
-    }
-    key->timeout_ns =
-        args->timeout_ns > 0 ? args->timeout_ns : DEFAULT_TIMEOUT_NS;
-    key->health.is_available = 1;
-    key->health.has_vrf = (key->table->flags & VT_SIGNER_HAS_VRF) != 0;
-    (void)snprintf(key->health.name, sizeof key->health.name, "%.*s",
-                   shown_len(args->uri), args->uri);
     status = report(key, open_instance(key, module, args, &cause), &cause, err);
     if (status != VT_OK) {
         key->instance = NULL;
@@ -404,12 +419,19 @@ static void watch(void *arg)
         const uint64_t due_ns =
             atomic_load(&key->last_call_ns) + PROBE_INTERVAL_NS;
 
-        if (mono_ns(NULL) >= due_ns) {
-            (void)vt_external_key_describe(key, &info, NULL);
-        } else {
+        if (mono_ns(NULL) < due_ns) {
             (void)vt_queue_pop(key->stop, &none, 1, due_ns);
+        } else if (atomic_load(&key->is_unused)) {
+            atomic_store(&key->last_call_ns, mono_ns(NULL));
+        } else {
+            (void)vt_external_key_describe(key, &info, NULL);
         }
     }
+}
+
+void vt_external_key_set_unused(struct vt_external_key *key, int is_unused)
+{
+    atomic_store(&key->is_unused, is_unused);
 }
 
 vt_status vt_external_key_watch(struct vt_external_key *key)

@@ -33,6 +33,11 @@ vt_status vt_external_key_open(struct vt_registry *registry,
                                const struct vt_external_key_args *args,
                                struct vt_external_key **out,
                                struct vt_err *err);
+/* The same for a signer that is no plugin and is open already. The table is
+ * borrowed, and close closes the instance. Returns NULL without memory. */
+struct vt_external_key *vt_external_key_new(
+    const struct vt_signer_table *table, struct vt_signer_key *instance,
+    const struct vt_external_key_args *args);
 /* NULL is fine. No call may be running. */
 void vt_external_key_close(struct vt_external_key *key);
 
@@ -53,6 +58,9 @@ vt_status vt_external_key_sign(struct vt_external_key *key,
  * the signer unavailable, and does so at once until it is back. Changes go to
  * the log and the metrics. Returns VT_OK or VT_E_NOMEM. */
 vt_status vt_external_key_watch(struct vt_external_key *key);
+/* The thread does not ask while the key is unused, so that a lease on it ends
+ * and another node can take over. */
+void vt_external_key_set_unused(struct vt_external_key *key, int is_unused);
 
 struct vt_signer_health {
     char name[128]; /* the URI without its query, which may hold a PIN */

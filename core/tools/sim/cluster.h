@@ -86,6 +86,7 @@ struct sim_lot {
     uint32_t garbage;   /* per mille */
     struct vt_sim_group cut_from[VT_SIM_CLASSES]; /* it does not reach them */
     int disk_full, no_fetch, is_unable, silent, is_noisy, says_stale, hoards;
+    int is_signer_down;
     uint32_t selfish;      /* enum vt_sim_selfish + 1; 0: not */
     enum vt_sim_verb twin; /* TWIN to TWO_FACED, or CRASH: none */
 };
@@ -455,6 +456,9 @@ int vt_sim_is_over(const struct sim_cluster *c);
 void vt_sim_tape(struct sim_node *node, const struct sim_event *ev);
 void vt_sim_audit(struct sim_cluster *c);
 void vt_sim_tape_free(struct sim_cluster *c);
+
+/* signers.c: external signers, which vt_sim_free_node closes */
+vt_status vt_sim_signers_new(struct sim_cluster *c);
 
 /* executor.c: speculation, and mistakes in what transactions do to the state */
 void vt_sim_speculate(struct sim_node *node);

@@ -44,6 +44,7 @@ static int breaks_synchrony(enum vt_sim_verb verb)
     case VT_SIM_SYNC_STALL:
     case VT_SIM_CLOCK:
     case VT_SIM_NO_FETCH:
+    case VT_SIM_SIGNER_DOWN:
     case VT_SIM_SILENT:
     case VT_SIM_LATE:
     case VT_SIM_GARBAGE:

@@ -41,6 +41,7 @@ enum vt_sim_verb {
     VT_SIM_PAUSE,
     VT_SIM_EXECUTOR,
     VT_SIM_NO_FETCH,
+    VT_SIM_SIGNER_DOWN,
     VT_SIM_FLOOD,
     VT_SIM_HASHRATE,
     VT_SIM_UNABLE,

@@ -78,6 +78,7 @@ static const struct verb verbs[VT_SIM_VERBS] = {
     {"pause", MEMBERS | MAY_BE_IT, 0, 0, {NULL}},
     {"executor", MEMBERS | BY_COUNT, 1, 100000, {NULL}},
     {"no-fetch", MEMBERS, 0, 0, {NULL}},
+    {"signer-down", MEMBERS, 0, 0, {NULL}},
     {"flood", MEMBERS | BY_COUNT, 1, VT_SIM_FLOOD_MAX, {NULL}},
     {"hashrate", MEMBERS | BY_COUNT, 1, 1000000, {NULL}},
     {"unable", MEMBERS, 0, 0, {NULL}},

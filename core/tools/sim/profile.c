@@ -73,6 +73,12 @@ static const struct profile profiles[] = {
      .menu_count = 5,
      .menu = {VT_SIM_PAUSE, VT_SIM_PAUSE, VT_SIM_SLOW, VT_SIM_EXECUTOR,
               VT_SIM_SYNC_STALL}},
+    {.name = "signer",
+     .usual = {10, 10, 20, 1, 0, 0},
+     .picks_min = 3,
+     .picks_max = 10,
+     .menu_count = 1,
+     .menu = {VT_SIM_SIGNER_DOWN}},
 };
 
 #define PROFILES (sizeof profiles / sizeof profiles[0])
@@ -227,6 +233,9 @@ static void draw_who(struct maker *m, struct vt_sim_fault *f)
         break;
     case VT_SIM_CRASH:
         draw_crash(m, f);
+        break;
+    case VT_SIM_SIGNER_DOWN:
+        f->set[0] = draw_victims(m);
         break;
     default:
         break;

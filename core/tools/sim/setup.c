@@ -11,6 +11,7 @@
 #include "chain/params.h"
 #include "chain/setup.h"
 #include "ledger/request.h"
+#include "plugin/external_key.h"
 #include "sim/cheap_sig.h"
 #include "sim/plot.h"
 
@@ -397,6 +398,9 @@ static vt_status make_cluster(struct sim_cluster *c, struct vt_err *err)
     c->is_taped = vt_sim_is_over(c);
     status = vt_sim_executors_new(c, err);
     if (status == VT_OK) {
+        status = vt_sim_signers_new(c);
+    }
+    if (status == VT_OK) {
         status = vt_sim_clients_new(c);
     }
     if (status == VT_OK && c->args->switches != NULL) {
@@ -461,6 +465,7 @@ void vt_sim_free_node(struct sim_node *node)
 
     vt_sim_node_stop(node);
     vt_sim_turns_free(node);
+    vt_external_key_close(node->signer.external);
     vt_sim_disk_free(node->log);
     vt_sim_disk_free(node->state);
     vt_sim_backup_fini(&node->backup);

@@ -120,6 +120,9 @@ static void add_to_node(struct sim_lot *lot, const struct vt_sim_fault *f)
     case VT_SIM_NO_FETCH:
         lot->no_fetch = 1;
         break;
+    case VT_SIM_SIGNER_DOWN:
+        lot->is_signer_down = 1;
+        break;
     case VT_SIM_UNABLE:
         lot->is_unable = 1;
         break;

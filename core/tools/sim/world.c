@@ -110,7 +110,7 @@ static uint64_t job_ends(struct sim_node *node, enum vt_lane lane)
     struct sim_cluster *c = node->cluster;
     uint64_t span = POOL_NS + vt_rng_below(&c->disk, POOL_NS);
 
-    if (lane == VT_LANE_POOL) {
+    if (lane == VT_LANE_POOL || lane == VT_LANE_SIGNER) {
         return c->now_ns + span * node->lot.executor;
     }
     if (node->store_free_at < c->now_ns) {

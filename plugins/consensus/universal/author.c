@@ -274,14 +274,15 @@ void uni_author_tick(struct vt_cs *cs)
         struct cs_set who;
         int is_wider = 0;
 
-        if (!batch->is_used || batch->lane != cs->self) {
+        if (!batch->is_used) {
             continue;
         }
+        /* A witness's signature can fail as well as an author's. */
         if (batch->is_said && batch->word.len == 0 &&
             cs_is_stale(&cs->box, &batch->sign, SIGN_TICKS * cs->opt.tick_ns)) {
             uni_sign(cs, batch);
         }
-        if (votes == NULL) {
+        if (batch->lane != cs->self || votes == NULL) {
             continue;
         }
         if (votes->level < cs->seats.levels &&

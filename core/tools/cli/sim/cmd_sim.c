@@ -258,7 +258,7 @@ const struct vt_cli_command vt_cli_sim_commands[] =
                   "seed uses all of them; `list` shows them"),
            TEXT("profile", "usual", "NAME", VT_COMPLETE_NONE,
                 "fault profile: calm, usual, network, disk, machine, slow, "
-                "byzantine, twins, storm or restore"),
+                "signer, byzantine, twins, storm or restore"),
            COUNT("loss", "50", "0..900",
                  "rate of lost frames; this and the next five options override "
                  "the profile"),
