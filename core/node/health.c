@@ -155,10 +155,12 @@ static void check_api_address(const char *listen)
 
 /* ---- the signer ---------------------------------------------------------- */
 
-static void check_signer(struct vt_external_key *signer)
+static void check_signer(struct vt_external_key *signer, struct vt_units *units)
 {
     struct vt_signer_health health;
 
+    vt_external_key_set_unused(signer,
+                               units != NULL && vt_units_are_halted(units));
     vt_external_key_health(signer, &health);
     if (health.is_available && health.problem[0] == '\0') {
         (void)vt_problem_resolve(VT_CAUSE_SIGNER, VT_WHOLE_NODE);
@@ -190,7 +192,7 @@ static void on_tick(void *arg)
     check_clock_step(m);
     check_api_address(m->config->api_listen);
     if (m->signer != NULL) {
-        check_signer(m->signer);
+        check_signer(m->signer, m->units);
     }
     if (m->units != NULL) {
         vt_units_check_clocks(m->units);

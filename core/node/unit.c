@@ -60,6 +60,7 @@ struct vt_unit {
     struct vt_fork_watch forks;
     int is_started;
     uint64_t started_at;      /* the executed height then */
+    _Atomic int is_halted;
     _Atomic int wants_reopen; /* halted or closed for a cause that may pass */
     uint64_t reopened_ns, pause_ns;
 };
@@ -236,6 +237,7 @@ static void on_event(void *ctx, const struct vt_chain_event *event)
         await_storage(unit, event->text);
     }
     if (event->type == VT_CHAIN_HALTED) {
+        unit->is_halted = 1;
         vt_fork_watch_update(&unit->forks);
     }
     if (unit->monitor != NULL) { /* not while the chain opens */
@@ -693,6 +695,11 @@ static int is_within_disk_max(struct vt_unit *unit)
            vt_disk_used(unit->dir) <= unit->disk.max_bytes;
 }
 
+int vt_unit_is_halted(const struct vt_unit *unit)
+{
+    return unit->is_halted;
+}
+
 int vt_unit_should_reopen(struct vt_unit *unit)
 {
     if (!unit->wants_reopen ||
@@ -722,6 +729,7 @@ vt_status vt_unit_reopen(struct vt_unit *unit, struct vt_err *err)
     vt_log("node", VT_LOG_INFO, "%s: reopening the chain from its log",
            vt_unit_name(unit));
     close_all(unit);
+    unit->is_halted = 0;
     vt_disk_drop_cache(unit->dir);
     status = open_or_heal(unit, err);
     if (status != VT_OK) {

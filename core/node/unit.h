@@ -65,6 +65,8 @@ void vt_unit_free(struct vt_unit *unit);
 /* Returns 1 if the chain stopped for an I/O error or disk_max, and a probe
  * shows that the cause is gone. */
 int vt_unit_should_reopen(struct vt_unit *unit);
+/* Thread: any. */
+int vt_unit_is_halted(const struct vt_unit *unit);
 /* Replaces chain and runner of a stopped or closed unit with ones recovered
  * from the log. Returns as vt_unit_new; close the unit after a failure. */
 vt_status vt_unit_reopen(struct vt_unit *unit, struct vt_err *err);

@@ -502,6 +502,18 @@ void vt_units_review(struct vt_units *units)
     (void)pthread_mutex_unlock(&units->changing);
 }
 
+int vt_units_are_halted(struct vt_units *units)
+{
+    int are_halted = 1;
+
+    (void)pthread_rwlock_rdlock(&units->lock);
+    for (size_t i = 0; i < units->count; i++) {
+        are_halted &= vt_unit_is_halted(units->list[i]);
+    }
+    (void)pthread_rwlock_unlock(&units->lock);
+    return are_halted;
+}
+
 void vt_units_check_clocks(struct vt_units *units)
 {
     uint64_t drift_ns = UINT64_MAX;

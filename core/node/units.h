@@ -56,6 +56,8 @@ void vt_units_admit_peers(struct vt_units *units, const char *name,
 void vt_units_recover(struct vt_units *units);
 /* Has each running chain reviewed. Thread: as open. */
 void vt_units_review(struct vt_units *units);
+/* Whether no chain runs. Thread: any. */
+int vt_units_are_halted(struct vt_units *units);
 /* Has the chains and the links report wrong clocks. Thread: loop. */
 void vt_units_check_clocks(struct vt_units *units);
 /* Carries anchors between the chains. Thread: the event's chain. */

@@ -12,12 +12,17 @@ is_locked_out()
     status_is "$1" 'any(.problems[]; .message | test("another process votes"))'
 }
 
+make_twins()
+{
+    make_fast_chain pbft 1 2
+    move_key 1
+    wear 2 "$net/node1"
+    cp -p "$net/node1/node.key" "$net/node2"
+    sed -i '/^node[0-9] =/d; s/^name = .*/name = node1/' "$net"/node?/node.ini
+}
+
 echo "node2 is a twin of the only validator, and they cannot see each other"
-make_fast_chain pbft 1 2
-move_key 1
-wear 2 "$net/node1"
-cp -p "$net/node1/node.key" "$net/node2"
-sed -i '/^node[0-9] =/d; s/^name = .*/name = node1/' "$net"/node?/node.ini
+make_twins
 start_signer --lease 1h
 start_node 1
 ready 1
@@ -41,6 +46,23 @@ echo "it takes over, but cannot vote where node1 has voted"
 stop_node TERM 1
 eventually 60 metric_is 2 signer_refused_votes_total '[1-9][0-9]*'
 expect 0 logged 2 'the guard refuses the vote'
+kill_signer
+
+echo "a node whose chain has halted leaves the key to its twin"
+make_twins
+start_signer --lease 2s
+cp "$net/main.ini" "$net/unlimited.ini"
+sed -i 's/main\.ini/unlimited.ini/' "$net/node2/node.ini"
+set_option "$net/main.ini" chain disk_max 4KiB
+start_node 1
+ready 1
+run on_node 1 tx send "$bob" 1 --key alice --wait received
+eventually 60 chain_is 1 .halted
+start_node 2
+ready 2
+expect 0 on_node 2 tx send "$bob" 7 --key carol --wait received
+eventually 60 metric_is 2 signer_refused_votes_total '[1-9][0-9]*'
+expect 0 chain_is 1 .halted
 kill_signer
 
 echo "a chain that begins anew is refused until the signer forgets it"
