@@ -25,10 +25,9 @@ exec '${VT_TEST_PYTHON:-python3}' "\$@"
 END
 # No release knows the flag that ends a rotated account's entry. Our SDKs pass
 # over it, so that the record keeps its released fields; our scenario checks that.
-# Nor has a release a record with the field `from`, which Python must rename.
 cat >"mixed/$vectors" <<END
 #!/bin/sh
-'$work/mixed/all-vectors' | jq -c 'select(.value.from == null) |
+'$work/mixed/all-vectors' | jq -c '
     if .value.is_rotated == "1n" then .bytes |= .[:-2] else . end | del(.value.is_rotated)'
 END
 chmod +x python "mixed/$vectors"

@@ -173,7 +173,7 @@ uint32_t vt_asset_control_execute(struct vt_exec *x, const struct vt_tx *tx,
 static struct vt_undelivered payment_of(const struct vt_tx_asset_clawback *p)
 {
     return (struct vt_undelivered){.contract = p->paid_by,
-                                   .paid_to = p->from,
+                                   .paid_to = p->holder,
                                    .asset = p->asset,
                                    .amount = p->amount};
 }
@@ -198,8 +198,8 @@ uint32_t vt_asset_clawback_admit(struct vt_exec *x, const struct vt_tx *tx,
     }
     vt_controls_load(x, &p->asset, &c);
     /* A module's account holds what the module owes to others. */
-    return vt_address_eq(&p->from, &c.issuer) ||
-                   vt_address_is_module_account(x, &p->from)
+    return vt_address_eq(&p->holder, &c.issuer) ||
+                   vt_address_is_module_account(x, &p->holder)
                ? VT_TX_NO_CLAWBACK_SOURCE
                : VT_TX_DONE;
 }
@@ -219,7 +219,7 @@ uint32_t vt_asset_clawback_execute(struct vt_exec *x, const struct vt_tx *tx,
     }
     vt_controls_load(x, &p->asset, &c);
     return vt_bank_force(
-        x, &p->from, &c.issuer, &p->asset, p->amount,
+        x, &p->holder, &c.issuer, &p->asset, p->amount,
         (struct vt_posting_cause){VT_REASON_CLAWBACK, p->reason});
 }
 

@@ -84,7 +84,7 @@ transactions:
     flags: [action]
     fields:
       asset: *asset
-      from: {type: address, history: address, help: The account.}
+      holder: {type: address, history: address, help: The account.}
       amount: &amount {type: amount, format: asset_amount, value: "p->amount, p->asset", help: The amount; more than zero.}
       reason: {type: text, min: 1, max: VT_CONTROL_REASON_MAX, check: vt_utf8_is_plain, help: A public reason.}
       paid_by: {type: address, format: optional_address, help: "To take an undelivered payment, the contract that made it; otherwise all zero."}
@@ -359,7 +359,7 @@ commands:
     help: move an amount from an account to the issuer
     details: If the balance is too small, the account's open orders are cancelled until it is enough. Needs the role clawback.
     args:
-      ADDRESS: {<<: *account, field: from}
+      ADDRESS: {<<: *account, field: holder}
       AMOUNT: &units {type: amount, help: "in whole units, such as 12.5"}
       ASSET: *asset_name
       --reason: *reason

@@ -134,11 +134,11 @@ static void control_asset(struct vt_lsim_chain *c)
 static void claw_back(struct vt_lsim_chain *c)
 {
     struct vt_tx_asset_clawback p = {.asset = deposit(c),
-                                     .from = vt_lsim_address(c, "from"),
+                                     .holder = vt_lsim_address(c, "from"),
                                      .reason = vt_view_str("case 2")};
 
     p.amount = vt_lsim_is(c, "all", "yes")
-                   ? vt_amount_u64(vt_lsim_funds(c, &p.from, &p.asset))
+                   ? vt_amount_u64(vt_lsim_funds(c, &p.holder, &p.asset))
                    : vt_lsim_amount(c, "amount");
     offer_in_role(c, VT_CONTROL_CLAWBACK, VT_TX_ASSET_CLAWBACK, &p);
 }
@@ -357,7 +357,7 @@ static void predict_issuer(struct vt_lsim_chain *c,
     } else if (o->kind == VT_TX_ASSET_CLAWBACK) {
         const struct vt_tx_asset_clawback *p = o->payload;
 
-        vt_lsim_book(c, &p->from,
+        vt_lsim_book(c, &p->holder,
                      &as_role(c, o, &p->asset, VT_CONTROL_CLAWBACK)->issuer,
                      &p->asset, p->amount.lo);
     } else if (o->kind == VT_TX_ASSET_ASSIGN) {

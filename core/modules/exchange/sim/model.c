@@ -376,7 +376,7 @@ static void predict_controls(struct vt_lsim_chain *c,
     if (o->kind == VT_TX_ASSET_CLAWBACK) {
         const struct vt_tx_asset_clawback *p = o->payload;
 
-        predict_control(c, &p->from, &p->asset, 1);
+        predict_control(c, &p->holder, &p->asset, 1);
     } else if (o->kind == VT_TX_ASSET_CONTROL) {
         const struct vt_tx_asset_control *p = o->payload;
 

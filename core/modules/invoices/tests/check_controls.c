@@ -500,7 +500,7 @@ START_TEST(an_action_pays_for_the_orders_that_it_cancels)
     begin(NOBODY);
     fill_the_book();
     all.asset = dep;
-    all.from = at(PAYER);
+    all.holder = at(PAYER);
     h.box.gas_limit = gas;
     add(VT_TX_ASSET_CLAWBACK, &all);
     EXPECT(send_actions(ISSUER, NULL), VT_TX_NO_FUNDS);
@@ -508,7 +508,7 @@ START_TEST(an_action_pays_for_the_orders_that_it_cancels)
     add(VT_TX_ASSET_CLAWBACK, &all);
     EXPECT(send_actions(ISSUER, NULL), VT_TX_RUN_NO_GAS);
     add(VT_TX_ASSET_CONTROL,
-        &(struct vt_tx_asset_control){VT_DECISION_FREEZE, dep, all.from,
+        &(struct vt_tx_asset_control){VT_DECISION_FREEZE, dep, all.holder,
                                       all.reason});
     EXPECT(send_actions(ISSUER, NULL), VT_TX_RUN_NO_GAS);
     h.box.gas_limit = 2 * gas;
@@ -528,7 +528,7 @@ START_TEST(a_clawback_reaches_an_undelivered_payment)
     begin(NOBODY);
     pay_the_dead();
     p.asset = dep;
-    p.from = at(DEAD);
+    p.holder = at(DEAD);
     p.paid_by = at(TILL);
     EXPECT(submit(ISSUER, VT_TX_ASSET_CLAWBACK, &p), VT_TX_NOT_UNDELIVERED);
     p.amount = lot;

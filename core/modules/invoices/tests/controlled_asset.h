@@ -90,7 +90,7 @@ static inline uint32_t claw_back(enum party by, enum party from, uint64_t units)
     return submit(
         by, VT_TX_ASSET_CLAWBACK,
         &(struct vt_tx_asset_clawback){.asset = dep,
-                                       .from = at(from),
+                                       .holder = at(from),
                                        .amount = {units, 0},
                                        .reason = vt_view_str("case 17")});
 }

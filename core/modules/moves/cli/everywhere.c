@@ -283,7 +283,7 @@ static int share_out(struct tour *t, const struct vt_tx_asset_clawback *order)
         }
         if (vt_cli_controls_get(t->cli, p->name, &p->asset, &controls) != 0 ||
             (controls != NULL &&
-             ask_funds(t->cli, p, &order->from, &p->share) != 0)) {
+             ask_funds(t->cli, p, &order->holder, &p->share) != 0)) {
             if (i < t->count) {
                 return t->cli->exit_code;
             }

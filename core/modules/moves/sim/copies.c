@@ -254,7 +254,7 @@ static void control_copy(struct vt_lsim_chain *c)
 static void claw_back_copy(struct vt_lsim_chain *c)
 {
     const struct vt_tx_asset_clawback p = {.asset = deposit_of(c).here,
-                                           .from = vt_lsim_address(c, "from"),
+                                           .holder = vt_lsim_address(c, "from"),
                                            .amount = vt_amount_u64(5),
                                            .reason = vt_view_str("case")};
 

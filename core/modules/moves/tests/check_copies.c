@@ -62,7 +62,7 @@ static uint32_t claw_back(struct ledger *l, const struct vt_address *from,
 {
     return send(l, ALICE, VT_TX_ASSET_CLAWBACK,
                 &(struct vt_tx_asset_clawback){.asset = *dep_on(l),
-                                               .from = *from,
+                                               .holder = *from,
                                                .amount = vt_amount_u64(amount),
                                                .reason = vt_view_str("case")});
 }

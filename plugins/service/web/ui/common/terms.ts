@@ -124,7 +124,7 @@ export const termLabel = glossary<Term>({
     '管控（1 冻结 + 2 追回 + 4 许可名单 + 8 暂停）',
   ],
   address: ['Account', '账户'],
-  from: ['From', '付款方'],
+  holder: ['Holder', '持有人'],
   freeze: ['Freeze', '冻结'],
   unfreeze: ['Unfreeze', '解冻'],
   allow: ['Allow', '加入许可名单'],
