@@ -334,7 +334,7 @@ methods:
       voting_paused switch_obstacle: text|null Why this node does not vote, and why it was not ready for the last switch.
       awaits_epoch?: bool True while this validator does not vote until the next epoch, and otherwise absent.
       custody_paused_ms?: number Since when custody is paused on this node after a restore. It is absent without a pause.
-      custody_restored_ms?: number When a restore last paused custody on this node. It stays after the pause.
+      custody_restored_ms?: number When a restore of this node last may have undone payouts. It stays after the pause.
       emitted burned: decimal The gas asset minted and the token burned so far.
       token: native_asset The token.
       gas:

@@ -17,8 +17,8 @@ struct vt_restore_mark {
     uint64_t custody_paused_ms; /* Unix time; 0 if custody is not paused */
     struct vt_hash awaited_id;  /* zero if the restore could not read it */
     uint64_t awaited_since_ms;  /* Unix time at which that block existed */
-    /* When the last pause of custody began. It stays after that pause, because
-     * the signatures of an undone payout never expire. */
+    /* When a restore last may have undone payouts; or 0. It stays after the
+     * pause, because their signatures never expire. */
     uint64_t custody_restored_ms;
 };
 

@@ -98,7 +98,7 @@ require vtchain backup verify backups
 require vtchain backup create backups --config "$ini"
 require vtchain backup verify backups --json
 before=$(contents)
-expect 0 vtchain backup restore backups "$ini" --replace
+expect 0 vtchain backup restore backups "$ini" --replace --pause-custody
 expect 0 vtchain db migrate "$ini" --to leveldb --ini-out "$net/own.ini"
 set_option "$ini" chains main ../own.ini
 expect 0 vtchain db check "$ini" --json
@@ -113,4 +113,5 @@ repairs needs_peers
 same "$kept" 0 "the last whole block"
 start_node 1
 eventually 90 bob_owns 1 80
+expect 0 chain_is 1 '.custody_restored_ms > 0'
 finish

@@ -4,8 +4,10 @@
  */
 #include "cli/backup/commands.h"
 
+#include "chain/restored.h"
 #include "cli/backup/report.h"
 #include "cli/backup/stopped.h"
+#include "net/loop.h"
 
 #include <inttypes.h>
 
@@ -73,6 +75,38 @@ static vt_status check_chain(void *ctx, struct vt_stopped_chain *chain,
 
 /* ---- repairing ----------------------------------------------------------- */
 
+static int drops_blocks(const struct vt_audit *audit)
+{
+    return audit->whole_height == 0 || audit->whole_height < audit->height;
+}
+
+/* Such a repair undoes final blocks, as a restore with --accept-loss does. */
+static int is_loss_final(const struct vt_stopped_chain *chain,
+                         const struct vt_audit *audit)
+{
+    return chain->node->config->peer_count == 0 && drops_blocks(audit);
+}
+
+/* The mark of a restore outlives the blocks, if the old log still gives it. */
+static vt_status stage_mark(const struct vt_stopped_chain *chain,
+                            const struct vt_audit *audit,
+                            const struct vt_store *to, struct vt_err *err)
+{
+    const struct vt_store *from = &chain->stores.set.at[VT_STORE_LOG];
+    struct vt_err unused = VT_ERR_INIT;
+    struct vt_restore_mark mark;
+
+    if (from->db == NULL ||
+        vt_restore_mark_read(from, &mark, &unused) != VT_OK) {
+        mark = (struct vt_restore_mark){0};
+    }
+    if (is_loss_final(chain, audit)) {
+        mark.custody_paused_ms = (uint64_t)vt_clock_wall_ms();
+        mark.custody_restored_ms = mark.custody_paused_ms;
+    }
+    return vt_restore_mark_write(to, &mark, err);
+}
+
 static vt_status stage_log(struct vt_stopped_chain *chain,
                            const struct vt_audit *audit, struct vt_err *err)
 {
@@ -89,6 +123,7 @@ static vt_status stage_log(struct vt_stopped_chain *chain,
                      : vt_audit_salvage(&chain->stores.set.at[VT_STORE_LOG],
                                         audit, to, err);
     }
+    status = status == VT_OK ? stage_mark(chain, audit, to, err) : status;
     vt_stores_fini(&staged);
     return status;
 }
@@ -104,8 +139,7 @@ static vt_status save_log(struct vt_stopped_chain *chain,
         audit->whole_height = 0; /* what the blocks stand on is damaged */
         status = stage_log(chain, audit, err);
     }
-    if (status == VT_OK && node->config->peer_count == 0 &&
-        (audit->whole_height == 0 || audit->whole_height < audit->height) &&
+    if (status == VT_OK && is_loss_final(chain, audit) &&
         !vt_cli_flag(node->cli, "force")) {
         return vt_err_set(err, VT_E_STATE,
                           "the blocks after %" PRIu64 " would be lost, and the "
@@ -114,6 +148,40 @@ static vt_status save_log(struct vt_stopped_chain *chain,
                           audit->whole_height);
     }
     return status;
+}
+
+static vt_status note_custody(void *ctx, const struct vt_unit *unit,
+                              struct vt_err *err)
+{
+    (void)err;
+    *(int *)ctx = vt_stopped_has_custody(vt_unit_chain(unit));
+    return VT_OK;
+}
+
+/* Only the replay shows whether the pause of stage_mark is needed. */
+static vt_status replay_after_loss(struct vt_stopped_chain *chain,
+                                   struct vt_err *err)
+{
+    const struct vt_store *log = &chain->stores.set.at[VT_STORE_LOG];
+    struct vt_restore_mark mark;
+    int has_custody = 0;
+    vt_status status =
+        vt_stopped_replay(chain, note_custody, &has_custody, err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    if (has_custody) {
+        vt_cli_note(chain->node->cli,
+                    "custody on %s is paused; start the node and the "
+                    "operators, then run `vtchain settlement reconcile`",
+                    chain->name);
+        return VT_OK;
+    }
+    status = vt_stores_open(&chain->stores, VT_STORE_LOG, VT_STORE_LEDGER, err);
+    status = status == VT_OK ? vt_restore_mark_read(log, &mark, err) : status;
+    mark.custody_paused_ms = 0;
+    return status == VT_OK ? vt_restore_mark_write(log, &mark, err) : status;
 }
 
 /* The state goes first: after a kill, a start or a second repair rebuilds it.
@@ -132,8 +200,7 @@ static vt_status mend(struct vt_stopped_chain *chain, struct vt_audit *audit,
     if (needs_log) {
         status = save_log(chain, audit, err);
     }
-    loses_blocks = needs_log && (audit->whole_height == 0 ||
-                                 audit->whole_height < audit->height);
+    loses_blocks = needs_log && drops_blocks(audit);
     vt_stores_close(&chain->stores);
     if (status == VT_OK && (loses_blocks || audit->state.code != VT_OK)) {
         status = vt_stopped_set_aside(chain, VT_STATE_FOLDERS, err);
@@ -142,6 +209,9 @@ static vt_status mend(struct vt_stopped_chain *chain, struct vt_audit *audit,
         status = vt_stopped_install(chain, err);
     }
     *result = loses_blocks ? "needs_peers" : "repaired";
+    if (status == VT_OK && needs_log && is_loss_final(chain, audit)) {
+        return replay_after_loss(chain, err);
+    }
     return status == VT_OK ? vt_stopped_replay(chain, NULL, NULL, err) : status;
 }
 

@@ -8,7 +8,6 @@
 #include "base/alloc.h"
 #include "cli/backup/report.h"
 #include "cli/backup/restore.h"
-#include "cli/extension.h"
 #include "cli/scoped.h"
 #include "net/loop.h"
 #include "node/restoring.h"
@@ -166,32 +165,36 @@ static enum decision decide(const struct vt_restore *r)
                : decision;
 }
 
-static int has_custody(const struct vt_restore_chain *c)
+/* Only a running node or the node's own log shows that no later block existed.
+ * Backups and archives lag behind. */
+static int is_tip_known(const struct vt_restore_chain *c)
 {
-    uint64_t height;
-    struct vt_state *state = vt_chain_state(c->chain, &height);
-    int result = 0;
-
-    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
-        result |= vt_cli_extensions[i]->has_custody != NULL &&
-                  vt_cli_extensions[i]->has_custody(state);
+    for (const struct vt_block_source *s = c->sources; s != NULL; s = s->next) {
+        if ((s->is_survivor || s->is_replaced) && s->last >= c->height) {
+            return !vt_restore_has_loss(c);
+        }
     }
-    vt_state_unref(state);
-    return result;
+    return 0;
 }
 
-/* With consent it does, because only another node may know of the loss. */
-static int concerns_custody(const struct vt_restore *r,
-                            const struct vt_restore_chain *c)
+/* Consent is enough, because only another node may know of the loss. Peers
+ * probably have the blocks above an unknown tip, but not the pause that a
+ * damaged log may have held. */
+static int needs_pause(const struct vt_restore *r,
+                       const struct vt_restore_chain *c)
 {
     return c->role == VT_RESTORE_STAGED &&
-           (vt_restore_has_loss(c) || vt_cli_flag(r->cli, "accept_loss") ||
-            vt_cli_flag(r->cli, "pause_custody"));
+           (vt_cli_flag(r->cli, "accept_loss") ||
+            vt_cli_flag(r->cli, "pause_custody") ||
+            (!is_tip_known(c) &&
+             (r->node.config->peer_count == 0 || c->has_damaged_log)));
 }
 
 static void set_mark(const struct vt_restore *r, struct vt_restore_chain *c,
                      enum decision decision)
 {
+    const uint64_t now_ms = (uint64_t)vt_clock_wall_ms();
+
     if (decision == AWAIT && c->loss.last > c->height) {
         vt_restore_await(c);
     } else {
@@ -200,10 +203,12 @@ static void set_mark(const struct vt_restore *r, struct vt_restore_chain *c,
             .custody_restored_ms = c->mark.custody_restored_ms};
     }
     c->has_consent = vt_cli_flag(r->cli, "accept_loss");
-    if (concerns_custody(r, c) && has_custody(c) &&
-        (decision == GO_ON || vt_cli_flag(r->cli, "pause_custody"))) {
-        c->mark.custody_paused_ms = (uint64_t)vt_clock_wall_ms();
-        c->mark.custody_restored_ms = c->mark.custody_paused_ms;
+    /* Also without custody, which the lost blocks may have set up. */
+    if (needs_pause(r, c) || !is_tip_known(c)) {
+        c->mark.custody_restored_ms = now_ms;
+    }
+    if (needs_pause(r, c) && vt_stopped_has_custody(c->chain)) {
+        c->mark.custody_paused_ms = now_ms;
     }
     if (decision == AWAIT && c->role == VT_RESTORE_DROPPED) {
         c->role = VT_RESTORE_KEPT;
@@ -371,7 +376,7 @@ static vt_status prepare(struct vt_restore *r, struct vt_err *err)
     status = status == VT_OK ? check_places(r, err) : status;
     status = status == VT_OK ? vt_restore_find_losses(r, err) : status;
     for (size_t i = 0; i < r->count && status == VT_OK; i++) {
-        if (concerns_custody(r, r->chains[i])) {
+        if (needs_pause(r, r->chains[i])) {
             status = vt_restore_open_chain(r, r->chains[i], err);
         }
     }

@@ -57,6 +57,7 @@ struct vt_restore_chain {
     struct vt_chain *chain; /* NULL until vt_restore_open_chain */
     struct vt_restore_loss loss;
     struct vt_restore_mark mark;
+    int has_damaged_log; /* the replaced one, whose mark is therefore unknown */
     int has_consent; /* to give up the histories that differ from this one */
 };
 

@@ -29,6 +29,7 @@ void vt_restore_add_old_data(const struct vt_restore *r,
         link = &(*link)->next;
     }
     if (vt_block_source_of_old_data(&c->files, &old, &why) != VT_OK) {
+        c->has_damaged_log = 1;
         vt_cli_note(r->cli, "chain %s: the replaced data cannot be read: %s",
                     c->name, why.text);
     } else if (old != NULL) {

@@ -31,7 +31,10 @@ void vt_block_sources_free(struct vt_block_source *first)
 static vt_status hand_over(struct vt_block_source *source, vt_status status,
                            struct vt_block_source **out)
 {
-    *out = status == VT_OK && source->last > 0 ? source : NULL;
+    const int has_news =
+        source->last > 0 || source->mark.custody_restored_ms != 0;
+
+    *out = status == VT_OK && has_news ? source : NULL;
     if (*out == NULL) {
         vt_block_sources_free(source);
     }
@@ -145,8 +148,10 @@ vt_status vt_block_source_of_old_data(const struct vt_stopped_chain *chain,
     if (old == NULL) {
         return no_memory(err);
     }
-    old->source = (struct vt_block_source){
-        .label = "the replaced data", .read = read_old, .fini = fini_old};
+    old->source = (struct vt_block_source){.label = "the replaced data",
+                                           .is_replaced = 1,
+                                           .read = read_old,
+                                           .fini = fini_old};
     find_old_log(chain, old);
     return hand_over(&old->source,
                      old->plugin[0] == '\0' ? VT_OK : open_old(chain, old, err),
@@ -195,6 +200,20 @@ static vt_status read_backup(const struct later_backups *b, uint64_t height,
     return vt_backup_view_explain(b->view, status, err);
 }
 
+static vt_status open_backup(struct later_backups *b, uint64_t number,
+                             struct vt_err *err)
+{
+    vt_status status;
+
+    close_backup(b);
+    status = vt_series_open(b->repository, number, &b->series, err);
+    if (status != VT_OK) {
+        return status;
+    }
+    b->view = vt_backup_view_new(&b->series, b->chain->name, &b->stores);
+    return b->view == NULL ? no_memory(err) : VT_OK;
+}
+
 static vt_status read_later(struct vt_block_source *source, uint64_t height,
                             struct vt_block **out, struct vt_buf *seal,
                             struct vt_err *err)
@@ -207,16 +226,31 @@ static vt_status read_later(struct vt_block_source *source, uint64_t height,
         if (list[i].height < height) {
             continue;
         }
-        close_backup(b);
-        status = vt_series_open(b->repository, list[i].number, &b->series, err);
+        status = open_backup(b, list[i].number, err);
         if (status == VT_OK) {
-            b->view =
-                vt_backup_view_new(&b->series, b->chain->name, &b->stores);
-            status = b->view == NULL ? no_memory(err)
-                                     : read_backup(b, height, out, seal, err);
+            status = read_backup(b, height, out, seal, err);
         }
     }
     return status;
+}
+
+/* Takes the mark of the newest backup that can be read. */
+static void read_later_mark(struct later_backups *b)
+{
+    const struct later *list = (const void *)b->list.data;
+    struct vt_err unused = VT_ERR_INIT;
+    struct vt_restore_mark mark;
+
+    for (size_t i = b->list.len / sizeof *list; i-- > 0;) {
+        if (open_backup(b, list[i].number, &unused) == VT_OK &&
+            vt_restore_mark_read(&b->stores.at[VT_STORE_LOG], &mark, &unused) ==
+                VT_OK) {
+            b->source.mark.custody_paused_ms = mark.custody_paused_ms;
+            b->source.mark.custody_restored_ms = mark.custody_restored_ms;
+            break;
+        }
+    }
+    close_backup(b);
 }
 
 static void fini_later(struct vt_block_source *source)
@@ -285,6 +319,7 @@ vt_status vt_block_source_of_later_backups(const struct vt_stopped_chain *chain,
             add_later(b, later);
         }
     }
+    read_later_mark(b);
     return hand_over(&b->source,
                      b->list.failed == VT_OK ? status : no_memory(err), out);
 }

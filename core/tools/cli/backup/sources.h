@@ -20,6 +20,7 @@ struct vt_block_source {
     uint64_t last;                    /* its newest height; there may be gaps */
     int is_remote;                    /* so VT_E_IO may pass */
     int is_survivor;                  /* whose history is the one to restore */
+    int is_replaced;                  /* the node's own log */
     int has_failed;                   /* and the user knows it */
     struct vt_buf genesis;            /* the chain's INI; may be empty */
     struct vt_restore_mark mark;

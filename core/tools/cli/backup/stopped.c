@@ -8,6 +8,7 @@
 #include "base/file.h"
 #include "base/log.h"
 #include "cli/backup/report.h"
+#include "cli/extension.h"
 #include "cli/plugins.h"
 #include "cli/progress.h"
 #include "node/disk.h"
@@ -278,6 +279,20 @@ vt_status vt_stopped_replay(const struct vt_stopped_chain *chain,
     vt_pool_free(pool);
     vt_unit_free(unit);
     return status;
+}
+
+int vt_stopped_has_custody(struct vt_chain *chain)
+{
+    uint64_t height;
+    struct vt_state *state = vt_chain_state(chain, &height);
+    int result = 0;
+
+    for (size_t i = 0; vt_cli_extensions[i] != NULL; i++) {
+        result |= vt_cli_extensions[i]->has_custody != NULL &&
+                  vt_cli_extensions[i]->has_custody(state);
+    }
+    vt_state_unref(state);
+    return result;
 }
 
 /* ---- replacing stores ---------------------------------------------------- */

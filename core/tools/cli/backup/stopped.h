@@ -72,6 +72,8 @@ typedef vt_status vt_stopped_unit_fn(void *ctx, const struct vt_unit *unit,
 vt_status vt_stopped_replay(const struct vt_stopped_chain *chain,
                             vt_stopped_unit_fn *fn, void *ctx,
                             struct vt_err *err);
+/* Whether an open chain holds outside funds. */
+int vt_stopped_has_custody(struct vt_chain *chain);
 /* Also removes what is still staged. */
 void vt_stopped_chain_fini(struct vt_stopped_chain *chain);
 /* Whether a store's plugin keeps nothing on disk. */
