@@ -132,6 +132,10 @@ struct vt_ad_scan {
     uint8_t block[32];     /* the id that block `height` had; zero if unknown */
     struct vt_tab vaults;  /* of struct vt_ad_vault, oldest first */
     struct vt_tab payouts; /* of struct vt_ad_payout: those under way */
+    /* 1 if a restore of the chain may have undone payouts. Their signatures
+     * stay valid, and any later payout may have the number of one of them. Ask
+     * VT_HAS first. Since ABI 1.2. */
+    uint32_t is_after_restore;
 };
 
 struct vt_ad_scanned {

@@ -105,7 +105,8 @@ MEMBER(vt_ad_scan, until, 16, 8, 16, 8, 16, 8, uint64_t);
 MEMBER(vt_ad_scan, block, 24, 32, 24, 32, 24, 32, uint8_t [32]);
 MEMBER(vt_ad_scan, vaults, 56, 16, 56, 12, 56, 12, struct vt_tab);
 MEMBER(vt_ad_scan, payouts, 72, 16, 68, 12, 68, 12, struct vt_tab);
-STRUCT(vt_ad_scan, payouts, 88, 88, 80, 80, 80, 80);
+MEMBER(vt_ad_scan, is_after_restore, 88, 4, 80, 4, 80, 4, uint32_t);
+STRUCT(vt_ad_scan, is_after_restore, 92, 96, 84, 88, 84, 84);
 
 MEMBER(vt_ad_scanned, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_ad_scanned, is_reorganised, 4, 4, 4, 4, 4, 4, uint32_t);

@@ -325,7 +325,7 @@
         <var-decl name='coins' type-id='type-id-41' visibility='default'/>
       </data-member>
     </class-decl>
-    <class-decl name='vt_ad_scan' size-in-bits='704' is-struct='yes' visibility='default' id='type-id-47'>
+    <class-decl name='vt_ad_scan' size-in-bits='768' is-struct='yes' visibility='default' id='type-id-47'>
       <data-member access='public' layout-offset-in-bits='0'>
         <var-decl name='size' type-id='type-id-34' visibility='default'/>
       </data-member>
@@ -346,6 +346,9 @@
       </data-member>
       <data-member access='public' layout-offset-in-bits='576'>
         <var-decl name='payouts' type-id='type-id-41' visibility='default'/>
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='704'>
+        <var-decl name='is_after_restore' type-id='type-id-34' visibility='default'/>
       </data-member>
     </class-decl>
     <class-decl name='vt_ad_scanned' size-in-bits='384' is-struct='yes' visibility='default' id='type-id-48'>

@@ -23,6 +23,7 @@ import sys
 import time
 from decimal import Decimal
 from pathlib import Path
+from typing import Any
 
 processes = []
 ports = itertools.count(int(os.environ["VT_FIRST_PORT"]) + 150)
@@ -204,6 +205,14 @@ class Network:
             "vtchain", "settlement", "operate", self.name, "--key", operator,
             "--ini", self.ini(operator, node), "--every=200ms", "--handover=1s",
             "--audit-every=2s", *self.key_options(operator), *self.options])
+
+    def operate_once(self, operator: str, node: Any = None, *options: str) -> str:
+        """Runs an operator until it has no more work, and returns its troubles."""
+        done = subprocess.run(
+            ["vtchain", "settlement", "operate", self.name, "--once", "--key", operator,
+             "--ini", self.ini(operator, node), *options],
+            text=True, capture_output=True, stdin=subprocess.DEVNULL, timeout=90)
+        return done.stderr if done.returncode != 0 else ""
 
     def kill(self, operator):
         process = self.running.pop(operator)

@@ -19,12 +19,15 @@ int vt_outside_address_is_good(const struct vt_outside_network *network,
 uint32_t vt_operator_index(const struct vt_vault *vault,
                            const struct vt_address *account);
 
+/* From this rule version on, the chain can record a restore. */
+#define VT_RULES_RESTORES 3u
+
 /* A working operator lags by the blocks of one round. */
 #define VT_STALL_BLOCKS 32u
 #define VT_STALL_CURE                                                          \
-    "A stalled operator is catching up, or holds an unproven payout. "         \
-    "Its log and `vtchain settlement operate NETWORK --once` name the "        \
-    "payout. Give it an outside node with traces, or set `relayed`."
+    "A stalled operator is catching up, or holds an unproven or disputed "     \
+    "payout. Its log and `vtchain settlement operate NETWORK --once` name "    \
+    "the payout. Give it an outside node with traces, or set `relayed`."
 
 /* An operator that holds a payout goes on reporting new outside blocks, but its
  * progress stays. Ask only about a network with accounts and open payouts. */

@@ -116,6 +116,27 @@ uint32_t vt_report_audit_execute(struct vt_exec *x, const struct vt_tx *tx,
     return VT_TX_DONE;
 }
 
+/* One sender is enough, because the record only makes operators ask for proof.
+ */
+uint32_t vt_report_restore_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                   const uint32_t *network)
+{
+    struct vt_custody_restore restore;
+    struct vt_custody c;
+    const uint32_t code =
+        vt_require_governor(x, tx) == VT_TX_DONE
+            ? VT_TX_DONE
+            : vt_require_operator(vt_custody_load(x, *network, &c), &c, tx);
+
+    if (code != VT_TX_DONE || vt_custody_restore_load(x->store, &restore)) {
+        return code != VT_TX_DONE ? code : VT_TX_REPORTED;
+    }
+    restore =
+        (struct vt_custody_restore){tx->sender, (uint64_t)x->block.time_ms};
+    vt_custody_restore_save(x->store, &restore);
+    return VT_TX_DONE;
+}
+
 uint32_t vt_custody_cover_execute(struct vt_exec *x, const struct vt_tx *tx,
                                   const struct vt_tx_custody_cover *p)
 {

@@ -279,6 +279,13 @@ transactions:
     fields:
       asset: {type: hash, help: The id of the asset.}
       missing: {type: amount, format: asset_amount, value: "p->missing, p->asset", help: The shortfall; usually 0.}
+  report_restore:
+    help: Record that a restore may have undone payouts, as one operator or one governor. Nothing takes it back.
+    since: 3
+    kind: 76
+    flags: [rehearsed]
+    fields:
+      network: {type: u32, help: The number of an operator's network. It does not matter for a governor.}
 
 state:
   custody_motion: {help: A motion about custody., tag: 67, domain: VTC/custodymotion/1, key: {kind: u16}, like: motion}
@@ -392,6 +399,14 @@ state:
     fields:
       votes: {type: array, of: operator_vote, count: vote_count, length: u8, max: VT_OPERATORS_MAX, help: The latest of each operator.}
   last_resume: {help: The block time at which the last pause of an asset ended., since: 3, tag: 157, domain: VTC/lastresume/1, key: {asset: hash}, like: counter}
+  custody_restore:
+    help: The record that a restore may have undone payouts, whose signatures never expire.
+    since: 3
+    tag: 83
+    domain: VTC/custodyrestore/1
+    fields:
+      sender: {type: address, help: The operator or governor who reported it.}
+      time_ms: {type: u64, help: When it was reported.}
 
 queries:
   networks: {entry: network, scan: [], help: List the outside ledgers.}
@@ -408,6 +423,7 @@ queries:
   payout: {entry: own_payout, help: Look up a withdrawal or a sweep.}
   payouts: {entry: own_payout, scan: [owner], help: "List the withdrawals and sweeps of an account, oldest first."}
   queue: {entry: open_payout, scan: [network], help: List the payouts of a network that have not ended.}
+  restore: {entry: custody_restore, help: Look up whether a restore may have undone payouts.}
 
 commands:
   settlement networks:
@@ -431,6 +447,15 @@ commands:
       ASSET: *asset
       --rescan: {type: count, default: "100", range: 0..10000000, help: outside blocks that the operators read again}
     example: LTC --key alice
+  settlement restored:
+    send: report_restore
+    help: record that a restore may have undone payouts, as a governor
+    details: >-
+      All operators then ask for proof of relayed payouts, for ever. An operator sends this by itself if its node was
+      restored. It needs rule version 3.
+    args:
+      --network: {type: count, default: "0", range: 0..32, help: "for an operator, the number of its network"}
+    example: --key alice
   settlement release:
     send: deposit_release
     help: credit a deposit that a pause or the daily limit has delayed

@@ -33,8 +33,8 @@ static const struct vt_key ethereum_keys[] = {
     {"gas_price_max", VT_T_UINT, 0, "200", "1..1000000",
      "The most that the operator pays for a unit of gas, in gwei.", "0.1"},
     {"after_restore", VT_T_BOOL, 0, "no", NULL,
-     "Whether a restore may have undone payouts. The operator turns it on if "
-     "its node was restored.",
+     "Whether a restore may have undone payouts, although neither the chain "
+     "nor the node says so.",
      "0.3"},
     {"relayed", VT_T_STRING, 0, "", "0..256",
      "The outcomes of relayed payouts that nothing proves, such as `7:paid "

@@ -18,7 +18,13 @@
 #define ETH_PENDING_MAX 16u
 /* After so many failures, a relayed payout is judged without its trace. */
 #define ETH_TRACE_ATTEMPTS 30u
-#define ETH_HELD_MAX 64u
+/* More than the open payouts of a network. */
+#define ETH_UNTRACED_MAX 1024u
+
+struct eth_untraced {
+    uint64_t number;
+    uint32_t failures;
+};
 
 /* What was last sent with a nonce. Forgetting it costs only a fee bump. */
 struct eth_sent {
@@ -32,11 +38,10 @@ struct vt_ad {
     char url[ETH_URL_MAX + 1];
     uint64_t chain_id;
     uint64_t log_blocks;
-    uint64_t price_cap;      /* in wei per gas */
-    uint32_t trace_failures; /* since payouts were last checked to the end */
-    /* A ring of the payouts that have used up their attempts to be traced. */
-    uint64_t held[ETH_HELD_MAX];
-    uint64_t held_count;
+    uint64_t price_cap; /* in wei per gas */
+    /* A ring of the payouts whose trace has failed. */
+    struct eth_untraced untraced[ETH_UNTRACED_MAX];
+    uint64_t untraced_count;
     int is_after_restore;  /* so an undone payout may have any number */
     char relayed[256 + 3]; /* the option, between two spaces */
     struct eth_key key;

@@ -309,24 +309,46 @@ static int is_final_refusal(const struct outside_rpc *rpc, const char *text)
     return result;
 }
 
-static int is_held(const struct vt_ad *ad, uint64_t number)
+/* Counts a failure of this payout's trace, and returns how many it has had. */
+static uint32_t count_failure(struct vt_ad *ad, uint64_t number)
 {
-    int result = 0;
+    for (size_t i = 0; i < ad->untraced_count && i < ETH_UNTRACED_MAX; i++) {
+        struct eth_untraced *one = &ad->untraced[i];
 
-    for (uint64_t i = 0; i < ad->held_count && i < ETH_HELD_MAX; i++) {
-        result |= ad->held[i] == number;
+        if (one->number == number) {
+            one->failures += one->failures < ETH_TRACE_ATTEMPTS;
+            return one->failures;
+        }
     }
-    return result;
+    ad->untraced[ad->untraced_count++ % ETH_UNTRACED_MAX] =
+        (struct eth_untraced){number, 1};
+    return 1;
+}
+
+static int is_listed(const struct vt_ad *ad, uint64_t number,
+                     const char *outcome)
+{
+    char entry[40];
+
+    (void)snprintf(entry, sizeof entry, " %" PRIu64 ":%s ", number, outcome);
+    return strstr(ad->relayed, entry) != NULL;
+}
+
+/* Whether the option `relayed` gives this payout one outcome. */
+static int is_decided(const struct vt_ad *ad, uint64_t number)
+{
+    return is_listed(ad, number, "failed") != is_listed(ad, number, "paid");
 }
 
 /* Anybody may relay a payout in a transaction that is too large to trace, so
- * only throttling holds the scan up without a limit. A held payout is tried for
- * ever, and must not use up the attempts of the others. */
+ * only throttling holds it up without a limit. A restart forgets the attempts,
+ * so `relayed` does not wait for them. */
 static int may_pass(struct vt_ad *ad, uint64_t number, const char *text)
 {
-    return ad->rpc.http_status == 429 ||
-           (!is_final_refusal(&ad->rpc, text) && !is_held(ad, number) &&
-            ++ad->trace_failures < ETH_TRACE_ATTEMPTS);
+    return !is_decided(ad, number) &&
+           (ad->rpc.http_status == 429 ||
+            (!is_final_refusal(&ad->rpc, text) &&
+             count_failure(ad, number) < ETH_TRACE_ATTEMPTS));
 }
 
 static void warn_untraced(const struct vt_ad *ad, const struct eth_log *log,
@@ -514,15 +536,6 @@ static int shows_effect(struct vt_ad *ad, const struct eth_log *log,
            has_more_by(ad, order->to, log->height, log->height - 1, amount);
 }
 
-static int is_listed(const struct vt_ad *ad, uint64_t number,
-                     const char *outcome)
-{
-    char entry[40];
-
-    (void)snprintf(entry, sizeof entry, " %" PRIu64 ":%s ", number, outcome);
-    return strstr(ad->relayed, entry) != NULL;
-}
-
 /* Anybody may relay a payout, so that alone must not hold it. The scan is
  * refused only if an undone payout may have the number, and nothing tells which
  * was paid. The operator then reads on without this payout. */
@@ -535,7 +548,7 @@ static vt_status judge_untraced(struct vt_ad *ad, const struct relay *r,
     struct order undone = {0};
     const int has_undone = find_undone(ad, r, &undone);
 
-    if (!has_undone && !ad->is_after_restore) {
+    if (!has_undone && !ad->is_after_restore && !is_decided(ad, number)) {
         warn_untraced(ad, r->log, why);
         return VT_OK;
     }
@@ -544,7 +557,7 @@ static vt_status judge_untraced(struct vt_ad *ad, const struct relay *r,
         return VT_OK;
     }
     *is_other = is_listed(ad, number, "failed");
-    if (*is_other != is_listed(ad, number, "paid")) {
+    if (is_decided(ad, number)) {
         return VT_OK;
     }
     eth_to_text(r->log->transaction, 32, transaction);
@@ -578,17 +591,14 @@ static vt_status compare_relayed(struct vt_ad *ad, const struct relay *r,
     json_decref(trace);
     if (status != VT_OK && may_pass(ad, log->subject, why.text)) {
         return outside_fail(err, VT_E_IO,
-                            "cannot trace payout %" PRIu64 ": %.200s",
-                            log->subject, why.text);
+                            "cannot trace payout %" PRIu64
+                            "; if that lasts, use another node, or "
+                            "set relayed = %" PRIu64 ":paid or %" PRIu64
+                            ":failed: %.120s",
+                            log->subject, log->subject, log->subject, why.text);
     }
-    if (status != VT_OK) {
-        status = judge_untraced(ad, r, why.text, is_other, err);
-    }
-    if (status == VT_E_DENIED && !is_held(ad, log->subject)) {
-        ad->held[ad->held_count++ % ETH_HELD_MAX] = log->subject;
-        ad->trace_failures = 0;
-    }
-    return status;
+    return status == VT_OK ? VT_OK
+                           : judge_untraced(ad, r, why.text, is_other, err);
 }
 
 /* The log has only the number, so the rest comes from the call. Its gas is no

@@ -207,7 +207,6 @@ static vt_status check_payments(struct vt_ad *ad, const struct reading *reading,
                                 struct vt_err *err)
 {
     vt_status status = VT_OK;
-    int has_payout = 0;
 
     for (size_t i = 0; i < reading->count && status == VT_OK; i++) {
         struct eth_log *log = &reading->logs[i];
@@ -219,17 +218,12 @@ static vt_status check_payments(struct vt_ad *ad, const struct reading *reading,
             (i == 0 || log[-1].height != log->height) &&
             (i + 1 == reading->count || log[1].height != log->height);
         if (payout != NULL) {
-            has_payout = 1;
             status = eth_is_other_payout(ad, payout, log, &is_other, err);
         }
         if (is_other) {
             log->kind = VT_AD_FAILED;
             memset(log->amount_be, 0, sizeof log->amount_be);
         }
-    }
-    /* Scans that leave out a held payout must not prolong its attempts. */
-    if (status == VT_OK && has_payout) {
-        ad->trace_failures = 0;
     }
     return status;
 }
@@ -294,6 +288,8 @@ vt_status eth_scan(struct vt_ad *ad, const struct vt_ad_scan *scan,
                                           "a scan needs at least one block");
 
     out->is_reorganised = 0;
+    ad->is_after_restore |= VT_HAS(struct vt_ad_scan, scan, is_after_restore) &&
+                            scan->is_after_restore != 0;
     if (status == VT_OK) {
         status = fetch_logs(ad, &reading, err);
     }

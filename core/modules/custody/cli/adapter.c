@@ -200,21 +200,22 @@ static vt_status start(struct vt_cli_adapter *a, const struct vt_hash *chain_id,
         {chain_id->b, sizeof chain_id->b},
         has_signer ? vt_view_str("") : vt_secret_view(seed),
         vt_view_str(vt_json_text_or(a->network, "ledger.name", ""))};
+    struct vt_ad_args args = {
+        .size = VT_UPTO(struct vt_ad_args, signer),
+        .network = vt_json_text_or(a->network, "ledger.identity", ""),
+        .signer = has_signer ? &a->signer.table : NULL};
     struct vt_hash secret;
     struct vt_sink sink;
     struct vt_cfg cfg;
     vt_status status;
 
-    a->args = (struct vt_ad_args){
-        .size = VT_UPTO(struct vt_ad_args, signer),
-        .network = vt_json_text_or(a->network, "ledger.identity", ""),
-        .signer = has_signer ? &a->signer.table : NULL};
     vt_hash_tagged(has_signer ? "VTC/custodysalt/1" : "VTC/custodykey/1", parts,
                    3, &secret);
-    memcpy(a->args.secret, secret.b, sizeof a->args.secret);
+    memcpy(args.secret, secret.b, sizeof args.secret);
     vt_options_cfg(a->options, &cfg);
-    status = a->table->open(a->host, &cfg, &a->args, &a->instance, err);
+    status = a->table->open(a->host, &cfg, &args, &a->instance, err);
     vt_wipe(&secret, sizeof secret);
+    vt_wipe(&args, sizeof args);
     vt_buf_sink(&a->public_key, &sink);
     return status == VT_OK ? a->table->public_key(a->instance, &sink, err)
                            : status;
@@ -241,49 +242,8 @@ int vt_cli_adapter_open(struct vt_cli *cli, struct vt_cli_adapter *out)
     return has_failed ? cli->exit_code : 0;
 }
 
-/* The adapter's options, with one of them turned on. */
-struct overlay {
-    struct vt_cfg cfg, plain;
-    uint32_t index;
-};
-
-static uint64_t overlay_u64(const struct vt_cfg *self, uint32_t index)
-{
-    const struct overlay *overlay = (const struct overlay *)self;
-
-    return index == overlay->index ? 1
-                                   : overlay->plain.u64(&overlay->plain, index);
-}
-
-vt_status vt_cli_adapter_note_restore(struct vt_cli_adapter *adapter,
-                                      struct vt_err *err)
-{
-    static const char name[] = "after_restore";
-    const struct vt_key *key = vt_options_key(adapter->options, name);
-    struct overlay overlay;
-    struct vt_ad *instance = NULL;
-    vt_status status;
-
-    if (adapter->knows_restore || key == NULL || key->type != VT_T_BOOL) {
-        return VT_OK;
-    }
-    vt_options_cfg(adapter->options, &overlay.plain);
-    overlay.cfg = overlay.plain;
-    overlay.cfg.u64 = overlay_u64;
-    overlay.index = (uint32_t)vt_options_index(adapter->options, name);
-    status = adapter->table->open(adapter->host, &overlay.cfg, &adapter->args,
-                                  &instance, err);
-    if (status == VT_OK) {
-        adapter->table->close(adapter->instance);
-        adapter->instance = instance;
-        adapter->knows_restore = 1;
-    }
-    return status;
-}
-
 void vt_cli_adapter_close(struct vt_cli_adapter *adapter)
 {
-    vt_wipe(&adapter->args, sizeof adapter->args);
     if (adapter->instance != NULL) {
         adapter->table->close(adapter->instance);
     }

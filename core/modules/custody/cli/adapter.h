@@ -28,19 +28,12 @@ struct vt_cli_adapter {
     const struct vt_host *host;
     struct vt_options *own, *options;
     struct vt_outside outside;
-    struct vt_ad_args args;
     struct vt_cli_payout_signer signer;
-    int knows_restore;
 };
 
 /* Opens the adapter of the network in the command's first argument. Returns 0
  * or an exit code. *out must stay in place, and is closed in both cases. */
 int vt_cli_adapter_open(struct vt_cli *cli, struct vt_cli_adapter *out);
-/* If the adapter has the boolean option `after_restore`, the first successful
- * call replaces the instance with one that has it on, whatever the INI file
- * says. After a failure of `open`, the old instance stays. */
-vt_status vt_cli_adapter_note_restore(struct vt_cli_adapter *adapter,
-                                      struct vt_err *err);
 void vt_cli_adapter_close(struct vt_cli_adapter *adapter);
 
 #define PAYOUT_SIGNER                                                          \

@@ -107,11 +107,34 @@ static int review_payouts(struct review *r, const struct vt_json *network)
     return code;
 }
 
-static int review(struct review *r)
+/* Without a vault, no operator could send the record, and none needs it yet. */
+static int review_record(struct review *r, const struct vt_json *status,
+                         const struct vt_json *networks)
+{
+    enum vt_restore_record record;
+    const int code = vt_cli_restore_record(r->cli, status, &record);
+    int has_vault = 0;
+
+    VT_JSON_FOR (network, networks) {
+        has_vault |= vt_json_u64_or(network, "vault", 0) != 0;
+    }
+    if (record == VT_RECORD_ABSENT && has_vault) {
+        (void)vt_buf_printf(&r->obstacles,
+                            "the chain has no record of the restore yet, so "
+                            "start an operator on this node, or let a governor "
+                            "run `vtchain settlement restored`; ");
+    }
+    return code;
+}
+
+static int review(struct review *r, const struct vt_json *status)
 {
     SCOPED_JSON networks = NULL;
     int code = vt_cli_scan(r->cli, "custody.networks", &networks, NO_MEMBERS);
 
+    if (code == 0) {
+        code = review_record(r, status, networks);
+    }
     if (code == 0 && vt_cli_arg(r->cli, 0) != NULL) {
         code = review_deposits(r);
     }
@@ -156,7 +179,7 @@ static int cmd_reconcile(struct vt_cli *cli)
     r.paused_ms = vt_json_u64_or(status, "custody_paused_ms", 0);
     vt_json_begin(&r.answer);
     if (r.paused_ms != 0) {
-        code = review(&r);
+        code = review(&r, status);
     }
     if (r.paused_ms != 0 && code == 0) {
         code = vt_cli_query(cli, "chain.resume_custody", &resumed, NO_MEMBERS);
@@ -178,7 +201,8 @@ const struct vt_cli_command vt_cli_reconcile_commands[] = {
          "During the pause the operators sign and send nothing. They "
          "read the outside ledgers again, report what was paid, and "
          "count the vaults. This command checks that each asset is whole "
-         "or paused on the chain, and then ends the node's pause. Run it "
+         "or paused on the chain, and from rule version 3 that the chain has a "
+         "record of the restore. It then ends the node's pause. Run it "
          "on every restored node, with the right administer.",
      .args = {OPTIONAL_ARG("NETWORK", "an outside network in which to look for "
                                       "deposits to undone addresses")},

@@ -44,6 +44,22 @@ int vt_cli_outside_asset(struct vt_cli *cli, const char *name,
                                            vt_tx_code_text(VT_TX_NOT_OUTSIDE));
 }
 
+/* A node that lacks the method cannot run a chain of that rule version. */
+int vt_cli_restore_record(struct vt_cli *cli, const struct vt_json *status,
+                          enum vt_restore_record *out)
+{
+    SCOPED_JSON record = NULL;
+    int code;
+
+    *out = VT_RECORD_IMPOSSIBLE;
+    if (vt_json_u64_or(status, "rules", 1) < VT_RULES_RESTORES) {
+        return 0;
+    }
+    code = vt_cli_look_up(cli, "custody.restore", &record, NO_MEMBERS);
+    *out = record != NULL ? VT_RECORD_PRESENT : VT_RECORD_ABSENT;
+    return code;
+}
+
 int vt_cli_number(struct vt_cli *cli, const char *what, const char *text,
                   uint64_t max, uint64_t *out)
 {

@@ -18,6 +18,14 @@ int vt_cli_network(struct vt_cli *cli, const char *name, uint64_t number,
 /* An outside asset by any of its names, and its entry. */
 int vt_cli_outside_asset(struct vt_cli *cli, const char *name,
                          struct vt_cli_asset *asset, struct vt_json **out);
+/* What the chain says about restores. `status` is an answer of chain.status. */
+enum vt_restore_record {
+    VT_RECORD_IMPOSSIBLE, /* under its rule version */
+    VT_RECORD_ABSENT,
+    VT_RECORD_PRESENT
+};
+int vt_cli_restore_record(struct vt_cli *cli, const struct vt_json *status,
+                          enum vt_restore_record *out);
 /* A whole number in an argument. `what` names it in errors. */
 int vt_cli_number(struct vt_cli *cli, const char *what, const char *text,
                   uint64_t max, uint64_t *out);

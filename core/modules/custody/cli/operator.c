@@ -144,6 +144,13 @@ int vt_asset_is_paused(const struct vt_json *asset)
     return !vt_json_text_is(asset, "paused", "no");
 }
 
+int vt_operator_has_waited(const struct vt_operator *op,
+                           const struct vt_json *payout, uint64_t ms)
+{
+    return ms == 0 ||
+           op->time_ms >= vt_json_u64_or(payout, "changed_ms", 0) + ms;
+}
+
 static int has_vault(struct vt_operator *op)
 {
     for (uint32_t i = 0; i < op->now.vault_count; i++) {
@@ -253,16 +260,15 @@ static void work(struct vt_operator *op)
     }
 }
 
-/* Nothing bounds the numbers of undone payouts: the lost blocks may be unknown,
- * and a signed payout leaves no mark on the outside ledger until it is sent. */
-static int pass_on_restore(struct vt_operator *op)
+/* The mark is only in this node's log, and other operators may ask a node that
+ * lacks it. */
+static void record_restore(struct vt_operator *op)
 {
-    struct vt_err err = VT_ERR_INIT;
-
-    return !op->now.is_restored ||
-           vt_operator_check(op,
-                             vt_cli_adapter_note_restore(&op->adapter, &err),
-                             &err, "tell the adapter of the restore");
+    if (op->now.is_restored && op->now.record == VT_RECORD_ABSENT &&
+        vt_operator_own(op, vt_json_at(op->now.network, "progress")) != NULL) {
+        (void)vt_operator_send(op, VT_TX_REPORT_RESTORE, &op->now.number,
+                               "recorded the restore on the chain");
+    }
 }
 
 static int take_snapshot(struct vt_operator *op)
@@ -270,9 +276,8 @@ static int take_snapshot(struct vt_operator *op)
     const uint32_t network =
         (uint32_t)vt_json_u64_or(op->adapter.network, "number", 0);
 
-    return vt_operator_check_node(
-               op, vt_snapshot_take(op->cli, network, &op->now)) &&
-           pass_on_restore(op);
+    return vt_operator_check_node(op,
+                                  vt_snapshot_take(op->cli, network, &op->now));
 }
 
 int vt_operator_survey(struct vt_operator *op)
@@ -294,8 +299,11 @@ void vt_operator_round(struct vt_operator *op)
     op->has_acted = 0;
     op->is_reorganised = 0;
     op->time_ms = (uint64_t)vt_clock_wall_ms();
-    if (take_snapshot(op) && has_vault(op) && ask_tip(op)) {
-        work(op);
+    if (take_snapshot(op) && has_vault(op)) {
+        record_restore(op);
+        if (ask_tip(op)) {
+            work(op);
+        }
     }
     vt_snapshot_free(&op->now);
     if (op->troubles.len == 0 && op->known_troubles.len > 0) {

@@ -72,6 +72,9 @@ const struct vt_json *vt_operator_own(const struct vt_operator *op,
 uint32_t vt_operator_place(const struct vt_operator *op,
                            const struct vt_ad_vault *vault);
 int vt_asset_is_paused(const struct vt_json *asset);
+/* Whether a payout has not changed for this long. */
+int vt_operator_has_waited(const struct vt_operator *op,
+                           const struct vt_json *payout, uint64_t ms);
 
 /* ---- watch.c ------------------------------------------------------------- */
 
@@ -83,6 +86,10 @@ void vt_operator_release(struct vt_operator *op, const struct vt_json *asset);
 
 /* ---- pay.c --------------------------------------------------------------- */
 
+/* With accounts, asks whether the vault has used the payout's number. Returns 0
+ * after a warning if that is unknown. */
+int vt_operator_ask_used(struct vt_operator *op,
+                         const struct vt_ad_payout *payout, int *is_used);
 void vt_operator_approve(struct vt_operator *op);
 enum vt_start {
     VT_START_NONE,     /* no payout can start with the present funds */

@@ -12,13 +12,6 @@ static int is_paused(const struct vt_operator *op, const struct vt_json *payout)
         &op->now, "asset", vt_json_text_or(payout, "asset", "")));
 }
 
-static int has_waited(const struct vt_operator *op,
-                      const struct vt_json *payout, uint64_t ms)
-{
-    return ms == 0 ||
-           op->time_ms >= vt_json_u64_or(payout, "changed_ms", 0) + ms;
-}
-
 static int check(struct vt_operator *op, vt_status status,
                  const struct vt_err *err, const char *verb, uint64_t number)
 {
@@ -68,7 +61,7 @@ static uint32_t approve(struct vt_operator *op, const struct vt_json *json,
     vt_status status;
 
     /* Until the payout is stuck, an operator gives its first opinion only. */
-    if (agreed != 0 && !has_waited(op, json, op->bump_after_ms)) {
+    if (agreed != 0 && !vt_operator_has_waited(op, json, op->bump_after_ms)) {
         if (own != 0) {
             return VT_TX_DONE;
         }
@@ -109,28 +102,45 @@ enum vt_start vt_operator_start_waiting(struct vt_operator *op)
     return start;
 }
 
-/* After a restore, a new payout may get the number of an undone one, and a
- * vault with accounts pays each number once. Sending without signatures
- * succeeds only then. If it started, its owner could not cancel it. */
-static int is_number_used(struct vt_operator *op,
-                          const struct vt_ad_payout *payout)
+/* Sending without signatures succeeds only for a used number. A payout that can
+ * never be made goes on to its quote, which says why. */
+int vt_operator_ask_used(struct vt_operator *op,
+                         const struct vt_ad_payout *payout, int *is_used)
 {
     static const struct vt_view none[VT_AD_KEYS_MAX];
     const struct vt_tab table = {none, payout->vault->keys.count, sizeof *none};
-    struct vt_err unused = VT_ERR_INIT;
+    struct vt_err err = VT_ERR_INIT;
+    const vt_status status =
+        op->adapter.table->send(op->adapter.instance, payout, table, &err);
 
-    if (op->now.has_coins || payout->rate != 0 ||
-        op->adapter.table->send(op->adapter.instance, payout, table, &unused) !=
-            VT_OK) {
+    *is_used = status == VT_OK;
+    return status == VT_E_STATE || status == VT_E_INVALID ||
+           check(op, status, &err, "look up the number of", payout->number);
+}
+
+/* After a restore, a new payout may get the number of an undone one, and a
+ * vault with accounts pays each number once. If it started, its owner could not
+ * cancel it. */
+static int may_be_used(struct vt_operator *op,
+                       const struct vt_ad_payout *payout)
+{
+    int is_used = 0;
+
+    if (op->now.has_coins || payout->rate != 0) {
         return 0;
     }
-    vt_operator_warn(
-        op,
-        "the vault has paid number %" PRIu64
-        " before, so that payout cannot start; unless that was its "
-        "own payment, its owner should cancel it and ask again",
-        payout->number);
-    return 1;
+    if (!vt_operator_ask_used(op, payout, &is_used)) {
+        return 1;
+    }
+    if (is_used) {
+        vt_operator_warn(
+            op,
+            "the vault has paid number %" PRIu64
+            " before, so that payout cannot start; unless that was its "
+            "own payment, its owner should cancel it and ask again",
+            payout->number);
+    }
+    return is_used;
 }
 
 void vt_operator_approve(struct vt_operator *op)
@@ -148,7 +158,7 @@ void vt_operator_approve(struct vt_operator *op)
 
         if (is_paused(op, json) ||
             (is_blocked && payout->rate == 0 && payout->to_vault == NULL) ||
-            is_number_used(op, payout)) {
+            may_be_used(op, payout)) {
             continue;
         }
         /* While change is on its way, later withdrawals do not overtake one
@@ -256,7 +266,7 @@ void vt_operator_pay(struct vt_operator *op)
             sign(op, json, payout);
         }
         if (vt_json_count(signatures) >= payout->vault->threshold &&
-            has_waited(op, json, turn * op->handover_ms)) {
+            vt_operator_has_waited(op, json, turn * op->handover_ms)) {
             submit(op, json, payout);
         }
     }

@@ -156,11 +156,13 @@ static int ask(struct vt_cli *cli, struct vt_custody_snapshot *s)
                     AS_NUMBER("network", s->number)) != 0 ||
         vt_cli_scan(cli, "custody.vaults", &s->vault_list,
                     AS_NUMBER("network", s->number)) != 0 ||
-        vt_cli_chain_status(cli, vt_cli_chain(cli), &status) != 0) {
+        vt_cli_chain_status(cli, vt_cli_chain(cli), &status) != 0 ||
+        vt_cli_restore_record(cli, status, &s->record) != 0) {
         return cli->exit_code;
     }
     s->paused_ms = vt_json_u64_or(status, "custody_paused_ms", 0);
-    s->is_restored = vt_json_u64_or(status, "custody_restored_ms", 0) != 0;
+    s->is_restored = s->record == VT_RECORD_PRESENT ||
+                     vt_json_u64_or(status, "custody_restored_ms", 0) != 0;
     return vt_cli_scan(cli, "custody.assets", &s->assets, NO_MEMBERS);
 }
 

@@ -19,7 +19,8 @@ struct vt_custody_snapshot {
     uint32_t number;
     int has_coins;
     uint64_t paused_ms; /* since when the node pauses custody; or 0 */
-    int is_restored;    /* a restore has paused it, now or earlier */
+    int is_restored;    /* by the node's mark or the chain's record */
+    enum vt_restore_record record;
     struct vt_ad_vault vaults[VT_VAULTS_MAX]; /* vault N is at N - 1 */
     uint32_t vault_count;
     struct vt_ad_payout *payouts; /* one for each item of the queue */

@@ -13,6 +13,17 @@
 
 typedef vt_status (*take_event_fn)(void *ctx, const struct vt_ad_event *event);
 
+/* A payout whose outcome the adapter does not tell, or on which the operators
+ * have not agreed yet. The reading goes on without it, but the stored progress
+ * stays below it, so a restart finds it. The list is in the order of reading.
+ */
+struct held {
+    uint64_t number;
+    struct vt_ad_scan range; /* of a reported one, only the start */
+    int is_reported;
+    struct vt_err why;
+};
+
 static void name_address(struct vt_operator *op, const struct vt_json *slot)
 {
     const struct vt_ad_vault *vault =
@@ -138,6 +149,17 @@ static vt_status report_deposit(struct vt_operator *op,
         amount, vt_json_text_or(asset, "terms.symbol", ""), p.reference));
 }
 
+/* With accounts, an outcome may depend on what an outside node can prove, so
+ * the vote may be split, and have to be taken again. */
+static void hold_reported(struct vt_operator *op, uint64_t number)
+{
+    struct held one = {
+        .number = number, .range.height = op->reading.height, .is_reported = 1};
+
+    memcpy(one.range.block, op->reading.block.b, sizeof one.range.block);
+    (void)vt_buf_put(&op->held, &one, sizeof one);
+}
+
 static vt_status report_payout(struct vt_operator *op,
                                const struct vt_ad_event *event)
 {
@@ -146,17 +168,23 @@ static vt_status report_payout(struct vt_operator *op,
                                     .coin = event->id};
 
     for (size_t i = 0; i < vt_json_count(op->now.queue); i++) {
-        if (op->now.payouts[i].number == event->number &&
-            vt_run_read_amount(event->amount_be, &p.cost)) {
-            p.owner = vt_snapshot_address(
-                &op->now, vt_json_item(op->now.queue, i), "owner");
-            (void)snprintf(p.reference, sizeof p.reference, "%s",
-                           event->reference);
-            return verdict(vt_operator_send(
-                op, VT_TX_REPORT_PAYOUT, &p,
-                "reported payout %" PRIu64 " as %s in %s", p.number,
-                p.is_paid ? "paid" : "failed", p.reference));
+        vt_status status;
+
+        if (op->now.payouts[i].number != event->number ||
+            !vt_run_read_amount(event->amount_be, &p.cost)) {
+            continue;
         }
+        p.owner = vt_snapshot_address(&op->now, vt_json_item(op->now.queue, i),
+                                      "owner");
+        (void)snprintf(p.reference, sizeof p.reference, "%s", event->reference);
+        status = verdict(vt_operator_send(
+            op, VT_TX_REPORT_PAYOUT, &p,
+            "reported payout %" PRIu64 " as %s in %s", p.number,
+            p.is_paid ? "paid" : "failed", p.reference));
+        if (status == VT_OK && !op->now.has_coins) {
+            hold_reported(op, p.number);
+        }
+        return status;
     }
     return VT_OK;
 }
@@ -252,6 +280,8 @@ static vt_status scan_blocks(struct vt_operator *op, struct vt_ad_scan range,
 {
     struct vt_ad_vault vaults[VT_VAULTS_MAX];
 
+    range.size = VT_UPTO(struct vt_ad_scan, is_after_restore);
+    range.is_after_restore = op->now.is_restored != 0;
     range.vaults = watched_vaults(&op->now, vaults);
     range.payouts = payouts;
     *done =
@@ -261,14 +291,6 @@ static vt_status scan_blocks(struct vt_operator *op, struct vt_ad_scan range,
 }
 
 /* ---- held payouts -------------------------------------------------------- */
-
-/* A payout whose outcome the adapter refuses to tell. The reading goes on
- * without it, but the stored progress stays below it, so a restart finds it. */
-struct held {
-    uint64_t number;
-    struct vt_ad_scan range;
-    struct vt_err why;
-};
 
 static size_t held_count(const struct vt_operator *op)
 {
@@ -315,7 +337,7 @@ static int can_read(struct vt_operator *op, const struct vt_ad_payout *payout,
                        &trial->why) == VT_OK;
 }
 
-/* After a refused scan, holds the payouts that are its cause, and returns 1 if
+/* After a failed scan, holds the payouts that are its cause, and returns 1 if
  * there are any. With coins, later events depend on a payout's change. */
 static int hold_payouts(struct vt_operator *op, struct vt_ad_scan range,
                         struct vt_tab started)
@@ -340,19 +362,28 @@ static int hold_payouts(struct vt_operator *op, struct vt_ad_scan range,
     return held_count(op) > before;
 }
 
-static const struct vt_ad_payout *queued(const struct vt_custody_snapshot *now,
-                                         uint64_t number)
+/* Its place in the queue, or the queue's length. */
+static size_t find_queued(const struct vt_custody_snapshot *now,
+                          uint64_t number)
 {
-    for (size_t i = 0; i < vt_json_count(now->queue); i++) {
-        if (now->payouts[i].number == number) {
-            return &now->payouts[i];
-        }
+    size_t at = 0;
+
+    while (at < vt_json_count(now->queue) &&
+           now->payouts[at].number != number) {
+        at++;
     }
-    return NULL;
+    return at;
 }
 
-/* Forgets the payouts that other operators have settled, warns of the rest, and
- * tries one of them again. Returns 1 if that one can be read now. */
+static int is_stuck(const struct vt_operator *op, size_t at)
+{
+    return vt_operator_has_waited(op, vt_json_item(op->now.queue, at),
+                                  op->bump_after_ms);
+}
+
+/* Forgets the payouts that are settled, warns of the rest, and tries one of
+ * them again. Returns 1 if that one can be read now. A report is not repeated,
+ * because the outside node may have lost the trace on which it rests. */
 static int review_held(struct vt_operator *op)
 {
     struct held *next;
@@ -360,10 +391,20 @@ static int review_held(struct vt_operator *op)
 
     for (size_t i = 0; i < held_count(op); i++) {
         const struct held one = *held_at(op, i);
+        const size_t at = find_queued(&op->now, one.number);
 
-        if (queued(&op->now, one.number) != NULL) {
-            *held_at(op, kept++) = one;
+        if (at == vt_json_count(op->now.queue)) {
+            continue;
+        }
+        *held_at(op, kept++) = one;
+        if (!one.is_reported) {
             warn_held(op, &one);
+        } else if (is_stuck(op, at)) {
+            vt_operator_warn(op,
+                             "too few operators agree on the outcome of payout "
+                             "%" PRIu64 "; start the missing ones, or restart "
+                             "one that errs with a better outside node",
+                             one.number);
         }
     }
     op->held.len = kept * sizeof *next;
@@ -371,7 +412,62 @@ static int review_held(struct vt_operator *op)
         return 0;
     }
     next = held_at(op, op->held_turn++ % kept);
-    return can_read(op, queued(&op->now, next->number), next);
+    return !next->is_reported &&
+           can_read(op, &op->now.payouts[find_queued(&op->now, next->number)],
+                    next);
+}
+
+/* ---- payouts that the reading has passed --------------------------------- */
+
+static vt_status stop_at_payout(void *ctx, const struct vt_ad_event *event)
+{
+    (void)ctx;
+    return event->kind == VT_AD_PAID || event->kind == VT_AD_FAILED ? VT_E_STATE
+                                                                    : VT_OK;
+}
+
+/* Whether the blocks that are still to be read, final or not, are known to have
+ * no outcome of this payout. */
+static int has_no_later_outcome(struct vt_operator *op,
+                                const struct vt_ad_payout *payout)
+{
+    const struct vt_tab payouts = {payout, 1, sizeof *payout};
+    struct vt_ad_scan range = {.height = op->reading.height};
+    struct vt_err unused = VT_ERR_INIT;
+    vt_status status =
+        op->adapter.table->tip(op->adapter.instance, &range.until, &unused);
+
+    while (status == VT_OK && range.height < range.until) {
+        struct vt_ad_scanned done;
+
+        status =
+            scan_blocks(op, range, payouts, stop_at_payout, &done, &unused);
+        range.height = done.height;
+    }
+    return status == VT_OK;
+}
+
+/* The pause after a restore starts every payout that waits, also one whose
+ * number was used below the stored progress. No scan would ever end it. */
+static void warn_of_passed(struct vt_operator *op)
+{
+    for (size_t i = 0; i < vt_json_count(op->now.queue); i++) {
+        const struct vt_ad_payout *payout = &op->now.payouts[i];
+        int is_used = 0;
+
+        if (payout->rate != 0 && !is_held(op, payout->number) &&
+            (op->now.paused_ms != 0 || is_stuck(op, i)) &&
+            vt_operator_ask_used(op, payout, &is_used) && is_used &&
+            has_no_later_outcome(op, payout)) {
+            vt_operator_warn(
+                op,
+                "the vault used the number of payout %" PRIu64
+                " in a block that was read before it started; the governors "
+                "must pause its asset, and go back to that block with `vtchain "
+                "settlement resume --rescan`",
+                payout->number);
+        }
+    }
 }
 
 /* ---- reading ------------------------------------------------------------- */
@@ -385,9 +481,7 @@ static int read_blocks(struct vt_operator *op, uint64_t until,
     struct vt_ad_payout *started = vt_arena_alloc(
         &op->now.arena, (vt_json_count(now->queue) + 1) * sizeof *started);
     struct vt_tab payouts = {started, 0, sizeof *started};
-    struct vt_ad_scan range = {.size = VT_UPTO(struct vt_ad_scan, payouts),
-                               .height = op->reading.height,
-                               .until = until};
+    struct vt_ad_scan range = {.height = op->reading.height, .until = until};
     struct vt_ad_scanned done = {0};
     struct vt_err err = VT_ERR_INIT;
     vt_status status = VT_E_NOMEM;
@@ -402,7 +496,8 @@ static int read_blocks(struct vt_operator *op, uint64_t until,
         }
         status = scan_blocks(op, range, payouts, take, &done, &err);
     }
-    if (status == VT_E_DENIED && hold_payouts(op, range, payouts)) {
+    if ((status == VT_E_DENIED || status == VT_E_IO) &&
+        hold_payouts(op, range, payouts)) {
         op->reading.unowned_count = unowned_count;
         return 1;
     }
@@ -440,14 +535,17 @@ int vt_operator_find_unowned(struct vt_operator *op)
     return is_read;
 }
 
-/* It changes when the stored position moves, and during the pause also when a
- * payout starts, a slot is given out, or an asset is added. */
+/* It changes when the stored position moves or a restore becomes known, and
+ * during the pause also when a payout starts, a slot is given out, or an asset
+ * is added. */
 static uint64_t digest_premises(const struct vt_custody_snapshot *now,
                                 const struct vt_tx_report_progress *stored)
 {
     const uint64_t prime = UINT64_C(1099511628211);
     const int is_paused = now->paused_ms != 0;
-    const uint64_t parts[] = {now->paused_ms, stored->resets,
+    const uint64_t parts[] = {now->paused_ms,
+                              now->is_restored != 0,
+                              stored->resets,
                               stored->outside_height,
                               is_paused ? next_slot(now) : 0,
                               is_paused ? vt_json_count(now->assets) : 0};
@@ -462,6 +560,25 @@ static uint64_t digest_premises(const struct vt_custody_snapshot *now,
         }
     }
     return digest;
+}
+
+/* Sets the position up to which nothing is left to report. */
+static void advance(const struct vt_operator *op,
+                    struct vt_tx_report_progress *p)
+{
+    const struct vt_reading *r = &op->reading;
+
+    if (op->now.paused_ms != 0 &&
+        (r->unowned_count > 0 || has_waiting_payout(&op->now))) {
+        return;
+    }
+    if (held_count(op) > 0) {
+        p->outside_height = held_at(op, 0)->range.height;
+        memcpy(p->outside_block.b, held_at(op, 0)->range.block, VT_HASH_LEN);
+    } else {
+        p->outside_height = r->height;
+        p->outside_block = r->block;
+    }
 }
 
 /* After a restore, the blocks may pay a payout that still waits, or a slot that
@@ -495,25 +612,23 @@ void vt_operator_scan(struct vt_operator *op)
                                  .height = stored_height,
                                  .block = p.outside_block};
     }
-    if (until > r->height) {
-        if (!read_blocks(op, until, report_event)) {
-            if (op->is_reorganised) {
-                raise_alarm(op, r->height);
-            }
-            return;
-        }
-        op->has_acted |= op->now.paused_ms != 0;
+    if (until > r->height && read_blocks(op, until, report_event)) {
+        /* The chain does not show how far such a reading is. */
+        op->has_acted |= op->now.paused_ms != 0 || held_count(op) > 0;
     }
-    if (held_count(op) == 0 &&
-        (op->now.paused_ms == 0 ||
-         (r->unowned_count == 0 && !has_waiting_payout(&op->now)))) {
-        p.outside_height = r->height;
-        p.outside_block = r->block;
+    if (op->is_reorganised) {
+        raise_alarm(op, r->height);
+        return;
     }
-    if (p.outside_height != stored_height || op->tip != reported_tip) {
-        (void)vt_operator_send(op, VT_TX_REPORT_PROGRESS, &p,
-                               "recorded that block %" PRIu64 " is read",
-                               p.outside_height);
+    if (!op->now.has_coins && r->height >= until && reported_tip != 0) {
+        warn_of_passed(op);
+    }
+    advance(op, &p);
+    if ((p.outside_height != stored_height || op->tip != reported_tip) &&
+        vt_operator_send(op, VT_TX_REPORT_PROGRESS, &p,
+                         "recorded that block %" PRIu64 " is read",
+                         p.outside_height) == VT_TX_DONE) {
+        r->premises = digest_premises(&op->now, &p);
     }
 }
 

@@ -324,6 +324,19 @@ static void audit(struct vt_lsim_chain *c)
     vt_lsim_operate(c, VT_TX_REPORT_AUDIT, &p, 1);
 }
 
+/* Alice governs, Erin operates, and Dave does neither. */
+static void report_restore(struct vt_lsim_chain *c)
+{
+    const uint32_t network = VT_LSIM_NETWORK;
+    const enum vt_lsim_actor sender = vt_lsim_is(c, "as", "governor") ? VT_ALICE
+                                      : vt_lsim_is(c, "as", "operator")
+                                          ? VT_ERIN
+                                          : VT_DAVE;
+
+    (void)set_up(c);
+    (void)vt_lsim_offer(c, sender, VT_TX_REPORT_RESTORE, &network);
+}
+
 const struct vt_lsim_generator vt_custody_network_generators[] = {
     {"set-outside-depth", "depth:1|6", .run = set_depth, .rarity = 3},
     {"set-bad-custody-terms", "", .run = set_bad_terms, .rarity = 5},
@@ -355,6 +368,10 @@ const struct vt_lsim_generator vt_report_progress_generators[] = {
     {0}};
 const struct vt_lsim_generator vt_report_audit_generators[] = {
     {"report-audit", "missing:0|0|0|7", .run = audit, .rarity = 2}, {0}};
+const struct vt_lsim_generator vt_report_restore_generators[] = {
+    {"report-restore", "as:governor|operator|user", .run = report_restore,
+     .rarity = 2},
+    {0}};
 
 /* ---- the model ----------------------------------------------------------- */
 

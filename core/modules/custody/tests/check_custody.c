@@ -548,9 +548,38 @@ START_TEST(one_governor_cannot_undo_a_resume_for_seven_days)
 }
 END_TEST
 
+static const char *report_restore(uint32_t who, uint32_t network)
+{
+    return send(who, VT_TX_REPORT_RESTORE, &network);
+}
+
+START_TEST(one_operator_or_governor_records_a_restore_for_good)
+{
+    for (uint32_t who = 0; who <= FIRST; who += FIRST) {
+        struct vt_custody_restore record;
+
+        begin(VT_MODEL_ACCOUNTS);
+        EXPECT("unknown_kind", report_restore(who, 1));
+        box.rules->version = 3;
+        EXPECT("not_operator", report_restore(USER, 1));
+        EXPECT("no_network", report_restore(FIRST, 2));
+        ck_assert_int_eq(vt_custody_restore_get(box.state, &record),
+                         VT_E_NOTFOUND);
+        EXPECT("done", report_restore(who, who == FIRST));
+        EXPECT("done", pause_by(0));
+        resume();
+        EXPECT("reported", report_restore(SECOND, 1));
+        ck_assert_int_eq(vt_custody_restore_get(box.state, &record), VT_OK);
+        ck_assert(vt_address_eq(&record.sender, &box.people[who]));
+        vt_box_end(&box);
+    }
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
+        one_operator_or_governor_records_a_restore_for_good,
         proposals_on_two_networks_stand_side_by_side,
         a_vote_to_abandon_a_payout_ends_with_its_pause,
         one_governor_cannot_undo_a_resume_for_seven_days,

@@ -32,6 +32,7 @@ static struct {
 } events;
 
 static uint64_t after_restore;
+static uint32_t host_knows_restore;
 static const char *relayed = "";
 
 static uint64_t option_number(const struct vt_cfg *self, uint32_t index)
@@ -84,7 +85,7 @@ static void set_up(void)
                               .is_mining = 1,
                               .syncing = "false",
                               .logs = json_array()};
-    key_bytes.len = locator.len = after_restore = 0;
+    key_bytes.len = locator.len = after_restore = host_knows_restore = 0;
     relayed = "";
     ck_assert_int_eq(restart_on("eip155:1"), VT_OK);
     ck_assert_int_eq(adapter->public_key(ad, SINK(&key_bytes), &err), VT_OK);
@@ -162,7 +163,10 @@ static vt_status keep_event(void *ctx, const struct vt_ad_event *event)
 /* Reads on from block 100, as it was in a fork. */
 static vt_status scan_from(uint64_t fork)
 {
-    struct vt_ad_scan scan = {.height = 100,
+    struct vt_ad_scan scan = {.size =
+                                  VT_UPTO(struct vt_ad_scan, is_after_restore),
+                              .is_after_restore = host_knows_restore,
+                              .height = 100,
                               .until = 900,
                               .vaults = {&vault, 1, sizeof vault},
                               .payouts = {&payout, 1, sizeof payout}};
@@ -327,6 +331,7 @@ START_TEST(a_payout_fails_only_if_another_one_took_its_number)
     for (uint64_t amount = 0; amount < 2; amount++) {
         const uint32_t kind = amount == 0 ? VT_AD_PAID : VT_AD_FAILED;
 
+        ck_assert_int_eq(restart_on("eip155:1"), VT_OK);
         node.trace = NULL;
         node.transaction = call_of("CALL", amount);
         ck_assert_uint_eq(outcome(), kind);
@@ -430,7 +435,8 @@ START_TEST(an_untraced_payout_needs_proof_if_an_undone_one_may_exist)
     show_payment(RECIPIENT, 7); /* The input was a decoy. */
     ck_assert_uint_eq(outcome(), VT_AD_PAID);
 
-    after_restore = 1;
+    after_restore = _i == 0;
+    host_knows_restore = _i != 0;
     ck_assert_int_eq(restart_on("eip155:1"), VT_OK);
     relay_undone(0);
     ck_assert_uint_eq(outcome(), VT_AD_PAID);
@@ -460,6 +466,37 @@ START_TEST(a_held_payout_leaves_the_next_one_its_attempts)
     relay_undone(0);
     expect_failures(200, "execution timeout", ETH_TRACE_ATTEMPTS - 1);
     expect_untraced();
+    json_decref(node.transaction);
+}
+END_TEST
+
+START_TEST(other_scans_do_not_renew_the_attempts_of_a_payout)
+{
+    add_log(PAID, payout.number, 101, 1, 1);
+    relay_undone(0);
+    expect_failures(200, "execution timeout", ETH_TRACE_ATTEMPTS - 1);
+    json_decref(node.transaction);
+    node.transaction = call_of("CALL", 0);
+    ck_assert_uint_eq(outcome(), VT_AD_PAID);
+    relay_undone(0);
+    expect_untraced();
+    expect_untraced();
+    json_decref(node.transaction);
+}
+END_TEST
+
+START_TEST(a_listed_outcome_does_not_wait_for_a_trace)
+{
+    add_log(PAID, payout.number, 101, 1, 1);
+    relay_undone(0);
+    expect_failures(200, "execution timeout", 1);
+    ck_assert_ptr_nonnull(strstr(err.text, "relayed = 5:paid or 5:failed"));
+    for (int is_paid = 0; is_paid < 2; is_paid++) {
+        relayed = is_paid ? "5:paid" : "5:failed";
+        node.trace_status = is_paid ? 200 : 429;
+        ck_assert_int_eq(restart_on("eip155:1"), VT_OK);
+        ck_assert_uint_eq(outcome(), is_paid ? VT_AD_PAID : VT_AD_FAILED);
+    }
     json_decref(node.transaction);
 }
 END_TEST
@@ -555,6 +592,8 @@ int main(void)
         only_the_vaults_own_slots_and_payouts_count,
         a_payout_fails_only_if_another_one_took_its_number,
         a_held_payout_leaves_the_next_one_its_attempts,
+        other_scans_do_not_renew_the_attempts_of_a_payout,
+        a_listed_outcome_does_not_wait_for_a_trace,
         a_deposit_keeps_its_id_in_another_block,
         a_stuck_payout_is_bumped_up_to_the_cap,
         payouts_take_the_lowest_free_nonce,

@@ -1,16 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """ETH and tokens from anvil through a chain with three operators, and back."""
 
-import json
 import re
 import subprocess
-import threading
 from decimal import Decimal
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, Callable
 
 import contracts
 from contracts import ETHER, NOBODY, Evm
+from gateway import Pruned
 from harness import Chain, Network, wait_until
 from outside import Anvil, Node, Refused
 
@@ -22,40 +20,6 @@ TOKENS = {
     "STUCK": contracts.RETURNS_FALSE,
 }
 UNIT = 10**6  # of each token
-
-
-class Pruned(Node):
-    """anvil behind a gateway that gives neither traces nor old balances."""
-    adapter = "ethereum"
-
-    def __init__(self, evm: Evm) -> None:
-        super().__init__("pruned")
-        self.relayed = ""
-
-        class Gateway(BaseHTTPRequestHandler):
-            def do_POST(self) -> None:
-                call = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-                method, params = call["method"], call.get("params", [])
-                reply = {"jsonrpc": "2.0", "id": call["id"]}
-                try:
-                    if method == "debug_traceTransaction" or (
-                            method == "eth_getBalance" and params[1].startswith("0x")):
-                        raise Refused("missing trie node")
-                    reply["result"] = evm.call(method, *params)
-                except (Refused, OSError) as refusal:
-                    reply["error"] = {"code": -32000, "message": str(refusal)}
-                self.send_response(200)
-                self.end_headers()
-                self.wfile.write(json.dumps(reply, default=float).encode())
-
-            def log_message(self, *_: object) -> None:
-                """The test's output needs no line for each request."""
-
-        server = ThreadingHTTPServer(("127.0.0.1", self.port), Gateway)
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-
-    def options(self) -> dict[str, str]:
-        return {**super().options(), "relayed": self.relayed}
 
 
 class Scenario:
@@ -278,11 +242,13 @@ class Scenario:
             for offer in own.values()])[0]
         network.go_back("backups")
         evm.call("anvil_dropAllTransactions")
+        chain.refused("no record of the restore", "settlement", "reconcile")
         for operator in operators:
             network.start(operator)
         chain.refused("add --unsent", "settlement", "reconcile")
         wait_until("the reconciliation", lambda: chain.attempt(
             "settlement", "reconcile", "--unsent", "--unpaid")[0] == 0, pause=0.4)
+        assert chain.call("custody.restore")["value"]
         payout = chain.withdraw("bob", 1, "ETH", new_to)
         assert payout()["number"] == number
         wait_until("the start", lambda: payout()["state"] == "started")

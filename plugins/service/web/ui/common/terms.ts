@@ -98,6 +98,7 @@ export const kindLabel = glossary<Kind>({
   report_payout: ['Report a payout', '报告付款结果'],
   report_progress: ['Report an operator’s progress', '报告读取进度'],
   report_audit: ['Report a count of the vaults', '报告金库清点'],
+  report_restore: ['Report a restore from a backup', '报告从备份恢复'],
   invoice_create: ['Create an invoice', '创建账单'],
   invoice_cancel: ['Cancel an invoice', '取消账单'],
   invoice_pay: ['Pay an invoice', '支付账单'],
