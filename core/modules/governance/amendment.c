@@ -12,6 +12,7 @@
 #include "modules/governance/internal.h"
 
 #include <string.h>
+#include <strings.h>
 
 /* For a switch's other fields, one more validator, or a short amendment. */
 #define SWITCH_ROOM 256u
@@ -37,28 +38,34 @@ uint32_t vt_amendment_version(const struct vt_tx_switch *p)
     return i < text.len && text.ptr[i] == '\n' ? version : 0;
 }
 
-int vt_amendment_names(const struct vt_tx_switch *p,
-                       const struct vt_address *address)
+struct vt_amendment_reader vt_amendment_read(const struct vt_tx_switch *p)
 {
-    const struct vt_view text = p->options;
-    char word[91];
-    size_t len = 0;
+    return (struct vt_amendment_reader){.rest = vt_amendment_version(p) == 0
+                                                    ? vt_view_of(NULL, 0)
+                                                    : p->options};
+}
 
-    if (vt_amendment_version(p) == 0) {
-        return 0;
-    }
-    for (size_t i = 0; i <= text.len; i++) {
-        struct vt_address named;
+int vt_amendment_next_address(struct vt_amendment_reader *r,
+                              struct vt_address *out)
+{
+    while (r->rest.len > 0) {
+        char word[91];
+        size_t len = 0;
 
-        if (i < text.len && strchr("\n\t =,\"", text.ptr[i]) == NULL) {
-            word[len] = (char)text.ptr[i];
+        while (r->rest.len > 0) {
+            const char c = (char)*r->rest.ptr++;
+
+            r->rest.len--;
+            if (strchr("\n\t =,\"", c) != NULL) {
+                break;
+            }
+            word[len] = c;
             len += len + 1 < sizeof word;
-            continue;
         }
         word[len] = '\0';
-        len = 0;
-        if (vt_address_parse(word, &named, NULL) == VT_OK &&
-            vt_address_eq(&named, address)) {
+        if (word[0] == '[') {
+            r->is_governor = strcasecmp(word, "[governors]") == 0;
+        } else if (vt_address_parse(word, out, NULL) == VT_OK) {
             return 1;
         }
     }

@@ -34,8 +34,15 @@ vt_status vt_amendment_add(struct vt_view assignment, struct vt_buf *out,
 vt_status vt_amendment_check(struct vt_rules_change *change,
                              const struct vt_state *state, struct vt_err *err);
 
-/* Returns 1 for an amendment that contains this address, in any spelling. */
-int vt_amendment_names(const struct vt_tx_switch *p,
-                       const struct vt_address *address);
+/* Goes through the addresses in an amendment, in any spelling. Another switch
+ * has none. The reader borrows the options. */
+struct vt_amendment_reader {
+    struct vt_view rest;
+    int is_governor; /* Whether the last address is in [governors]. */
+};
+struct vt_amendment_reader vt_amendment_read(const struct vt_tx_switch *p);
+/* Returns 0 after the last one. */
+int vt_amendment_next_address(struct vt_amendment_reader *r,
+                              struct vt_address *out);
 
 #endif

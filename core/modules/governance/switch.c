@@ -212,20 +212,33 @@ void vt_switch_show_proposals(struct vt_exec *x, uint64_t preferred)
     }
 }
 
+static int is_rotated(struct vt_exec *x, const struct vt_address *address)
+{
+    struct vt_account account;
+
+    vt_account_load(x->store, address, &account);
+    return account.is_rotated;
+}
+
 /* A replaced key could vote and approve a recovery, but not speak for its
- * account. A validator whose account was recovered may stay. */
+ * account. A validator or governor whose account was recovered may stay. */
 static int adds_replaced_key(struct vt_exec *x, const struct vt_tx_switch *p)
 {
+    const struct vt_electorate *now = &x->block.now;
+    struct vt_amendment_reader reader = vt_amendment_read(p);
     struct vt_view members = p->members;
     struct vt_switch_member member;
+    struct vt_address address;
 
-    while (has_proposals(x) && vt_switch_member_take(&members, &member)) {
-        struct vt_address address;
-        struct vt_account account;
-
-        vt_address_from_key(x->block.now.scheme, member.pk, &address);
-        vt_account_load(x->store, &address, &account);
-        if (account.is_rotated && !vt_is_validator(&x->block.now, &address)) {
+    while (vt_switch_member_take(&members, &member)) {
+        vt_address_from_key(now->scheme, member.pk, &address);
+        if (is_rotated(x, &address) && !vt_is_validator(now, &address)) {
+            return 1;
+        }
+    }
+    while (vt_amendment_next_address(&reader, &address)) {
+        if (reader.is_governor && is_rotated(x, &address) &&
+            vt_governor_index(x->rules, now, &address) == UINT32_MAX) {
             return 1;
         }
     }
@@ -234,14 +247,23 @@ static int adds_replaced_key(struct vt_exec *x, const struct vt_tx_switch *p)
 
 int vt_switch_appoints(struct vt_exec *x, const struct vt_address *account)
 {
+    struct vt_amendment_reader reader;
+    struct vt_address named;
     struct vt_tx_switch spec;
     struct vt_switch sw;
 
     vt_switch_load(x->store, &sw);
-    return sw.phase >= VT_SWITCH_SCHEDULED &&
-           (vt_switch_member(&sw, &x->block.now, account) != UINT32_MAX ||
-            (vt_tx_switch_decode(sw.spec, &spec) == VT_OK &&
-             vt_amendment_names(&spec, account)));
+    if (sw.phase < VT_SWITCH_SCHEDULED ||
+        vt_tx_switch_decode(sw.spec, &spec) != VT_OK) {
+        return 0;
+    }
+    reader = vt_amendment_read(&spec);
+    while (vt_amendment_next_address(&reader, &named)) {
+        if (vt_address_eq(&named, account)) {
+            return 1;
+        }
+    }
+    return vt_switch_member(&sw, &x->block.now, account) != UINT32_MAX;
 }
 
 uint32_t vt_switch_admit(struct vt_exec *x, const struct vt_tx *tx,
@@ -252,9 +274,16 @@ uint32_t vt_switch_admit(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_switch sw;
     const int is_pending = vt_switch_load(x->store, &sw);
 
-    if (code != VT_TX_DONE || vt_view_eq(sw.spec, tx->payload) ||
-        load_proposal(x, tx->payload, VT_PROPOSAL_SCHEDULED, &proposal)) {
+    if (code != VT_TX_DONE) {
         return code;
+    }
+    /* An account can rotate between two approvals, so each one is checked. */
+    if (has_proposals(x) && adds_replaced_key(x, p)) {
+        return VT_TX_REPLACED_KEY;
+    }
+    if (vt_view_eq(sw.spec, tx->payload) ||
+        load_proposal(x, tx->payload, VT_PROPOSAL_SCHEDULED, &proposal)) {
+        return VT_TX_DONE;
     }
     if (sw.phase == VT_SWITCH_SEALING) {
         return VT_TX_SWITCH_BUSY;
@@ -263,9 +292,6 @@ uint32_t vt_switch_admit(struct vt_exec *x, const struct vt_tx *tx,
         return is_pending || next_open(x, CHANGE, 0, &proposal)
                    ? VT_TX_DONE
                    : VT_TX_NO_SWITCH;
-    }
-    if (adds_replaced_key(x, p)) {
-        return VT_TX_REPLACED_KEY;
     }
     if (load_proposal(x, tx->payload, VT_PROPOSAL_OPEN, &proposal)) {
         return VT_TX_DONE;

@@ -232,7 +232,7 @@ static void begin_governed(void)
     box.scheme = 1;
 }
 
-static uint32_t make_owner_validator(void)
+static uint32_t make_owner_validator(enum person governor)
 {
     static const uint8_t key[32] = {OWNER + 1};
     const struct vt_switch_member member = {
@@ -243,10 +243,57 @@ static uint32_t make_owner_validator(void)
 
     (void)vt_switch_member_encode(&member, &list);
     p.members = vt_buf_view(&list);
-    code = vt_box_send(&box, ANN, VT_TX_SWITCH, &p, NULL);
+    code = vt_box_send(&box, governor, VT_TX_SWITCH, &p, NULL);
     vt_buf_fini(&list);
     return code;
 }
+
+static uint32_t list_owner(enum person governor, const char *section)
+{
+    struct vt_tx_switch p = {.at = 2000,
+                             .engine = vt_view_str(VT_AMENDMENT_NAME)};
+    char text[200];
+    char address[91];
+
+    (void)vt_address_format("vs", &who[OWNER], address);
+    (void)snprintf(text, sizeof text, "[chain]\nrules = 3\n[%s]\nowner=%s\n",
+                   section, address);
+    p.options = vt_view_str(text);
+    return vt_box_send(&box, governor, VT_TX_SWITCH, &p, NULL);
+}
+
+static uint32_t make_owner_governor(enum person governor)
+{
+    return list_owner(governor, "Governors");
+}
+
+START_TEST(a_rotation_between_two_approvals_stops_the_appointment)
+{
+    uint32_t (*const appoint[])(enum person) = {make_owner_validator,
+                                                make_owner_governor};
+    const struct vt_tx_proposal_vote vote = {.proposal = 1,
+                                             .choice = VT_VOTE_APPROVE};
+
+    for (size_t i = 0; i < 2; i++) {
+        struct vt_switch sw;
+
+        vt_box_begin(&box, "governors", 2);
+        box.rules->version = 3;
+        box.rules->governors[0] = who[ANN];
+        box.rules->governors[1] = who[BEN];
+        box.scheme = 1;
+        EXPECT(appoint[i](ANN), done);
+        rotate();
+        EXPECT(appoint[i](BEN), replaced_key);
+        EXPECT(vt_box_send(&box, BEN, VT_TX_PROPOSAL_VOTE, &vote, NULL),
+               replaced_key);
+        ck_assert_int_eq(vt_switch_get(box.state, &sw), VT_OK);
+        ck_assert_uint_eq(sw.phase, VT_SWITCH_PROPOSED);
+        EXPECT(list_owner(BEN, "registrars"), done);
+        vt_box_end(&box);
+    }
+}
+END_TEST
 
 START_TEST(a_rotated_account_takes_no_office)
 {
@@ -258,7 +305,7 @@ START_TEST(a_rotated_account_takes_no_office)
 
     begin_governed();
     rotate();
-    EXPECT(make_owner_validator(), replaced_key);
+    EXPECT(make_owner_validator(ANN), replaced_key);
     box.rules->election.every = 1000;
     EXPECT(sign(OWNER, VT_TX_CANDIDATE, &name), not_signer);
     EXPECT(sign(NEW, VT_TX_CANDIDATE, &name), bad_payload);
@@ -278,20 +325,11 @@ END_TEST
 
 START_TEST(a_scheduled_office_keeps_the_key)
 {
-    struct vt_tx_switch p = {.at = 2000,
-                             .engine = vt_view_str(VT_AMENDMENT_NAME)};
-    char text[200];
-    char address[91];
-
     begin_governed();
     EXPECT(sign(OWNER, VT_TX_KEY_OFFER, &who[NEW]), done);
-    EXPECT(make_owner_validator(), done);
+    EXPECT(make_owner_validator(ANN), done);
     EXPECT(take_over(NEW), key_holds_office);
-    (void)vt_address_format("vs", &who[OWNER], address);
-    (void)snprintf(text, sizeof text,
-                   "[chain]\nrules = 3\n[governors]\nowner=%s\n", address);
-    p.options = vt_view_str(text);
-    EXPECT(vt_box_send(&box, ANN, VT_TX_SWITCH, &p, NULL), done);
+    EXPECT(make_owner_governor(ANN), done);
     EXPECT(take_over(NEW), key_holds_office);
     EXPECT(
         vt_box_send(&box, ANN, VT_TX_SWITCH, &(struct vt_tx_switch){0}, NULL),
@@ -493,6 +531,7 @@ int main(void)
         a_governor_keeps_its_key,
         no_other_account_can_list_a_replaced_key,
         a_rotated_account_takes_no_office,
+        a_rotation_between_two_approvals_stops_the_appointment,
         a_scheduled_office_keeps_the_key,
         an_excluded_owner_can_defend_the_account_once,
         a_recovery_does_not_open_an_excluded_account,
