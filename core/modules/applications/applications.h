@@ -31,4 +31,9 @@ enum vt_app_state vt_app_find(struct vt_ledger_store *store,
                               const struct vt_rules *rules, struct vt_view name,
                               int64_t time_ms, struct vt_app *out);
 
+/* Saves the application with this current version, or with 0 as retired, and
+ * updates the index by bundle. The caller authorises that. */
+void vt_app_set_current(struct vt_exec *x, struct vt_application *app,
+                        uint32_t number);
+
 #endif

@@ -3,15 +3,90 @@
  * ownership.c - hands an application over to a new owner.
  *
  * Its contracts and files go with it. The old owner could otherwise still
- * change its code, or suspend it by erasing its bundle.
+ * change its code, or suspend it by erasing its bundle. The current bundle of
+ * another application stays, because the new owner could suspend that one.
  */
 #include "modules/applications/internal.h"
 
+#include "base/bytes.h"
 #include "config/roles.h"
 #include "modules/certificates/certificates.h"
 #include "modules/contracts/contracts.h"
 #include "modules/hosting/hosting.h"
 #include "modules/ownership/ownership.h"
+
+#define INDEX_SINCE 3u
+/* How many older applications a transaction adds to the index by bundle. */
+#define INDEXED_BY_VERSION 2u
+#define INDEXED_BY_STEP 500u
+
+/* ---- the index by bundle ------------------------------------------------- */
+
+static void index_current(struct vt_exec *x, const struct vt_application *app)
+{
+    struct vt_tx_app_publish version;
+
+    if (vt_app_version_load(x->store, app->current, app->name, &version)) {
+        vt_bundle_user_save(x->store, &version.bundle, app->name, app->name);
+    }
+}
+
+/* Returns 1 once the index has all applications. */
+static int index_older(struct vt_exec *x, uint32_t count)
+{
+    struct vt_bundle_indexing indexing;
+    struct vt_application app;
+    struct vt_scan scan;
+
+    vt_bundle_indexing_load(x->store, &indexing);
+    if (indexing.is_complete) {
+        return 1;
+    }
+    vt_application_seek(indexing.last, 0, &scan);
+    scan.has_started = indexing.last.len > 0;
+    for (; count > 0 && vt_application_next(x->store, &scan, &app); count--) {
+        index_current(x, &app);
+        indexing.last = app.name;
+    }
+    indexing.is_complete = count > 0;
+    vt_bundle_indexing_save(x->store, &indexing);
+    return indexing.is_complete;
+}
+
+void vt_app_set_current(struct vt_exec *x, struct vt_application *app,
+                        uint32_t number)
+{
+    const uint32_t before = app->current;
+    struct vt_tx_app_publish old;
+
+    app->current = number;
+    vt_application_save(x->store, app->name, app);
+    if (x->rules->version < INDEX_SINCE) {
+        return;
+    }
+    if (vt_app_version_load(x->store, before, app->name, &old)) {
+        vt_bundle_user_delete(x->store, &old.bundle, app->name);
+    }
+    index_current(x, app);
+    (void)index_older(x, INDEXED_BY_VERSION);
+}
+
+static int serves_another(struct vt_exec *x, const struct vt_hash *file,
+                          const struct vt_application *app)
+{
+    struct vt_scan scan;
+    struct vt_view name;
+
+    vt_bundle_user_seek(file, vt_view_of(NULL, 0), VT_HASH_LEN, &scan);
+    while (vt_bundle_user_next(x->store, &scan, &name)) {
+        if (!vt_view_eq(name, app->name)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* ---- the acceptance ------------------------------------------------------ */
 
 static uint32_t pass_contracts(struct vt_exec *x,
                                const struct vt_application *app,
@@ -23,6 +98,10 @@ static uint32_t pass_contracts(struct vt_exec *x,
 
     vt_app_version_load(x->store, app->current, app->name, &version);
     while (vt_address_item_take(&version.contracts, &address)) {
+        /* A retired contract keeps its owner, and has no code to change. */
+        if (vt_address_standing(x->store, &address) == VT_STANDING_RETIRED) {
+            continue;
+        }
         vt_contract_load(x->store, &address, &contract);
         if (vt_address_eq(&contract.owner, &app->owner)) {
             vt_contract_set_owner(x, &address, to);
@@ -34,14 +113,22 @@ static uint32_t pass_contracts(struct vt_exec *x,
     return VT_TX_DONE;
 }
 
+static void pass_file(struct vt_exec *x, const struct vt_application *app,
+                      const struct vt_hash *file, const struct vt_address *to)
+{
+    if (!serves_another(x, file, app)) {
+        vt_file_hand_over(x, file, &app->owner, to);
+    }
+}
+
 static void pass_files(struct vt_exec *x, const struct vt_application *app,
                        uint32_t number, const struct vt_address *to)
 {
     struct vt_tx_app_publish version;
 
     if (vt_app_version_load(x->store, number, app->name, &version)) {
-        vt_file_hand_over(x, &version.bundle, &app->owner, to);
-        vt_file_hand_over(x, &version.source, &app->owner, to);
+        pass_file(x, app, &version.bundle, to);
+        pass_file(x, app, &version.source, to);
     }
 }
 
@@ -88,6 +175,7 @@ uint32_t vt_app_ownership_execute(struct vt_exec *x, const struct vt_tx *tx,
 {
     struct vt_application app;
     uint32_t code;
+    int is_indexed;
 
     if (!vt_application_load(x->store, p->name, &app)) {
         return VT_TX_NO_APPLICATION;
@@ -96,7 +184,13 @@ uint32_t vt_app_ownership_execute(struct vt_exec *x, const struct vt_tx *tx,
                              &(struct vt_ownership_step){p->act, p->name,
                                                          app.owner, p->to,
                                                          VT_TX_NOT_APP_OWNER});
-    return code == VT_TX_DONE && p->act == VT_OWNERSHIP_ACCEPT
-               ? take_over(x, &app, &tx->sender)
-               : code;
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    is_indexed = index_older(x, INDEXED_BY_STEP);
+    if (p->act != VT_OWNERSHIP_ACCEPT) {
+        return VT_TX_DONE;
+    }
+    return is_indexed ? take_over(x, &app, &tx->sender)
+                      : VT_TX_BUNDLES_NOT_INDEXED;
 }

@@ -143,8 +143,7 @@ static uint32_t make_current(struct vt_exec *x, struct vt_application *app,
     }
     code = check_file(x, &app->owner, &version->bundle);
     code = code == VT_TX_DONE ? switch_contracts(x, app, version) : code;
-    app->current = number;
-    vt_application_save(x->store, app->name, app);
+    vt_app_set_current(x, app, number);
     return code;
 }
 
@@ -195,8 +194,7 @@ uint32_t vt_app_select_execute(struct vt_exec *x, const struct vt_tx *tx,
         return make_current(x, &app, p->version, &version);
     }
     (void)switch_contracts(x, &app, NULL);
-    app.current = 0;
-    vt_application_save(x->store, p->name, &app);
+    vt_app_set_current(x, &app, 0);
     return VT_TX_DONE;
 }
 

@@ -46,7 +46,7 @@ transactions:
       count: {type: u32, min: 1, max: VT_USE_COUNT_MAX, help: The number of calls or periods.}
       fee_max: {type: amount, format: gas, help: The most that the sender will pay for all of them.}
   app_ownership:
-    help: Offer an application to a new owner, withdraw the offer, or accept it. Its contracts and the files of its current and its newest VT_APP_VERSIONS_PASSED versions go with it.
+    help: Offer an application to a new owner, withdraw the offer, or accept it. Its contracts and the files of its current and its newest VT_APP_VERSIONS_PASSED versions go with it, except retired contracts and the current bundles of other applications.
     since: 3
     kind: 134
     flags: [rehearsed]
@@ -89,6 +89,26 @@ state:
     fields:
       calls: {type: u64, help: The calls that are left.}
       until_ms: {type: u64, help: The time until which calls are paid.}
+  bundle_user:
+    help: An application in the index by current bundle.
+    since: 3
+    ledger: application
+    tag: 203
+    domain: VTC/bundleuser/1
+    key: {bundle: hash, name: text}
+    ordered: true
+    fields:
+      name: {type: text, length: u8, min: 1, max: VT_APP_NAME_MAX, help: The application.}
+  bundle_indexing:
+    help: How far the index by bundle covers the applications from before rule version 3. Each change of a version or an owner adds some of them.
+    since: 3
+    ledger: application
+    tag: 204
+    domain: VTC/bundleindexing/1
+    default_zero: true
+    fields:
+      last: {type: text, length: u8, max: VT_APP_NAME_MAX, help: Every application up to this name is in the index.}
+      is_complete: {type: bool, help: Whether all applications are.}
 
 queries:
   get: {entry: application, help: Look up an application.}
@@ -153,4 +173,5 @@ errors:
   exit_removed: {code: 129, text: "the application has an immutable contract, so a version must keep all exit methods and immutable contracts of the current one"}
   use_fee_raised: {code: 238, text: "the application has an immutable contract, so a version can neither raise the use fee nor shorten its period"}
   contract_elsewhere: {code: 314, text: "a third account owns one of the application's contracts; accept the ownership of that contract first"}
-  bundle_elsewhere: {code: 316, text: "the application's bundle is private, is erased or has gone with another application, so it cannot change hands; the owner must first publish a version with a new public bundle"}
+  bundle_elsewhere: {code: 316, text: "the application's bundle is private, is erased, is another account's or also serves another application, so it cannot change hands; the owner must first publish a version with a new public bundle"}
+  bundles_not_indexed: {code: 317, text: "the chain has not yet indexed the bundles of all applications from before rule version 3; the owner repeats the offer, which indexes 500 more"}

@@ -6,6 +6,7 @@
 
 #include "modules/contracts/migration.h"
 #include "modules/governance/governance.h"
+#include "modules/ownership/ownership.h"
 
 enum vt_standing vt_contracts_standing(struct vt_ledger_store *store,
                                        const struct vt_address *address)
@@ -110,6 +111,8 @@ static uint32_t retire(struct vt_exec *x, const struct vt_tx *tx,
     if (vt_contract_is_migrating(x, &p->contract)) {
         vt_contract_migration_delete(x->store, &p->contract);
     }
+    vt_ownership_end_offer(x, VT_TX_CONTRACT_OWNERSHIP,
+                           vt_view_of(p->contract.b, VT_ADDRESS_LEN));
     d->is_retired = 1;
     /* The modules return what they hold before the balances are read. */
     code = change(x, &p->contract, d);

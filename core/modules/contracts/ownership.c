@@ -34,6 +34,11 @@ uint32_t vt_contract_ownership_execute(struct vt_exec *x,
     if (!vt_contract_load(x->store, &p->contract, &c)) {
         return VT_TX_NO_CONTRACT;
     }
+    /* Payments wait there while a control stops its owner, and another owner
+     * could collect them. */
+    if (vt_address_standing(x->store, &p->contract) == VT_STANDING_RETIRED) {
+        return VT_TX_RETIRED;
+    }
     code = vt_ownership_take(
         x, tx,
         &(struct vt_ownership_step){

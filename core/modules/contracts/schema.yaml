@@ -182,7 +182,7 @@ transactions:
       amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: All of the payments or a part.}
       to: {type: address, history: address, help: The recipient.}
   contract_ownership:
-    help: Offer a contract to a new owner, withdraw the offer, or accept it.
+    help: Offer a contract to a new owner, withdraw the offer, or accept it. A retired contract keeps its owner.
     since: 3
     kind: 133
     flags: [rehearsed]

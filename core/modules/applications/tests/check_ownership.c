@@ -81,6 +81,36 @@ START_TEST(sealing_ends_an_offer)
 }
 END_TEST
 
+START_TEST(a_retired_contract_keeps_its_owner)
+{
+    struct vt_address to;
+
+    begin_shop(0);
+    h.box.rules->version = 3;
+    DONE(publish(terms(0)));
+    DONE(contract_step(OWNER, OFFER, HEIR));
+    DONE(manage(OWNER, VT_MANAGE_RETIRE));
+    ck_assert_int_eq(
+        vt_ownership_offer_get(h.box.state, VT_TX_CONTRACT_OWNERSHIP,
+                               vt_view_of(h.contracts, VT_ADDRESS_LEN), &to),
+        VT_E_NOTFOUND);
+    IS(contract_step(HEIR, ACCEPT, 0), RETIRED);
+    IS(contract_step(OWNER, OFFER, HEIR), RETIRED);
+    enroll(HEIR, 9);
+    enroll(USER, 9);
+    DONE(app_step(OWNER, OFFER));
+    DONE(app_step(HEIR, ACCEPT));
+    IS(manage(HEIR, VT_MANAGE_RETIRE), NOT_PUBLISHER);
+    DONE(manage(OWNER, VT_MANAGE_RETIRE));
+    DONE(select_version(HEIR, 1));
+    DONE(submit(HEIR, VT_TX_APP_OWNERSHIP,
+                &(struct vt_tx_app_ownership){OFFER, vt_view_str("shop"),
+                                              h.box.people[USER]}));
+    DONE(app_step(USER, ACCEPT));
+    end();
+}
+END_TEST
+
 START_TEST(the_former_owner_has_no_power_over_an_application)
 {
     uint64_t before;
@@ -145,32 +175,97 @@ START_TEST(an_application_is_not_accepted_without_its_bundle)
 }
 END_TEST
 
-START_TEST(a_shared_bundle_goes_with_the_first_application)
+/* Adds the action to the next compound transaction. */
+static void add_twin(const char *name, struct vt_hash bundle)
 {
-    struct vt_tx_app_publish twin;
-    struct vt_tx_app_ownership step = {OFFER, vt_view_str("twin"), {{0}}};
+    struct vt_tx_app_publish twin = terms(0);
+
+    twin.name = vt_view_str(name);
+    twin.bundle = bundle;
+    twin.contract_count = 0;
+    twin.contracts.len = 0;
+    add(VT_TX_APP_PUBLISH, &twin);
+}
+
+static struct vt_hash store_another(void)
+{
+    root.b[0]++;
+    DONE(store(2, 0));
+    return vt_file_id(&h.box.people[OWNER], &root, SIZE);
+}
+
+START_TEST(the_bundle_of_another_application_stays_behind)
+{
+    for (uint32_t version = 2; version <= 3; version++) {
+        struct vt_tx_app_publish next;
+
+        begin_shop(0);
+        h.box.rules->version = version;
+        DONE(publish(terms(0)));
+        add_twin("twin", file_id);
+        DONE(send_actions(OWNER, NULL));
+        h.box.rules->version = 3;
+        enroll(HEIR, 9);
+        DONE(app_step(OWNER, OFFER));
+        IS(app_step(HEIR, ACCEPT), BUNDLE_ELSEWHERE);
+        next = terms(0);
+        next.bundle = store_another();
+        next.source = file_id;
+        DONE(publish(next));
+        DONE(app_step(HEIR, ACCEPT));
+        IS(submit(HEIR, VT_TX_FILE_ERASE, &file_id), NOT_FILE_OWNER);
+        DONE(submit(HEIR, VT_TX_FILE_ERASE, &next.bundle));
+        end();
+    }
+}
+END_TEST
+
+START_TEST(a_bundle_goes_along_once_no_other_application_uses_it)
+{
+    const struct vt_tx_app_select retire = {vt_view_str("second"), 0};
+    struct vt_hash other;
 
     begin_shop(0);
     h.box.rules->version = 3;
-    twin = terms(0);
-    twin.name = step.name;
-    twin.contract_count = 0;
-    twin.contracts.len = 0;
+    other = store_another();
     DONE(publish(terms(0)));
-    DONE(publish(twin));
+    add_twin("second", file_id);
+    add_twin("third", file_id);
+    add_twin("third", other);
+    DONE(send_actions(OWNER, NULL));
     enroll(HEIR, 9);
-    enroll(USER, 9);
     DONE(app_step(OWNER, OFFER));
+    IS(app_step(HEIR, ACCEPT), BUNDLE_ELSEWHERE);
+    DONE(submit(OWNER, VT_TX_APP_SELECT, &retire));
     DONE(app_step(HEIR, ACCEPT));
-    step.to = h.box.people[USER];
-    DONE(submit(OWNER, VT_TX_APP_OWNERSHIP, &step));
-    step.act = ACCEPT;
-    IS(submit(USER, VT_TX_APP_OWNERSHIP, &step), BUNDLE_ELSEWHERE);
-    root.b[0] ^= 1;
-    DONE(store(2, 0));
-    twin.bundle = vt_file_id(&h.box.people[OWNER], &root, SIZE);
-    DONE(publish(twin));
-    DONE(submit(USER, VT_TX_APP_OWNERSHIP, &step));
+    IS(submit(OWNER, VT_TX_APP_SELECT,
+              &(struct vt_tx_app_select){retire.name, 1}),
+       NOT_FILE_OWNER);
+    end();
+}
+END_TEST
+
+START_TEST(an_acceptance_waits_until_older_applications_are_indexed)
+{
+    struct vt_hash other;
+    char name[16];
+
+    begin_shop(0);
+    other = store_another();
+    DONE(publish(terms(0)));
+    for (uint32_t i = 1; i <= 1000; i++) {
+        (void)snprintf(name, sizeof name, "z%04u", i);
+        add_twin(name, i == 1000 ? file_id : other);
+        if (i % 10 == 0) {
+            DONE(send_actions(OWNER, NULL));
+        }
+    }
+    h.box.rules->version = 3;
+    enroll(HEIR, 9);
+    DONE(app_step(OWNER, OFFER));
+    IS(app_step(HEIR, ACCEPT), BUNDLES_NOT_INDEXED);
+    DONE(app_step(OWNER, OFFER));
+    IS(app_step(HEIR, ACCEPT), BUNDLE_ELSEWHERE);
     end();
 }
 END_TEST
@@ -221,10 +316,13 @@ int main(void)
     const TTest *const tests[] = {
         a_contract_changes_owner_only_when_the_offer_is_accepted,
         sealing_ends_an_offer,
+        a_retired_contract_keeps_its_owner,
         the_former_owner_has_no_power_over_an_application,
         an_application_is_not_accepted_without_its_contracts,
         an_application_is_not_accepted_without_its_bundle,
-        a_shared_bundle_goes_with_the_first_application,
+        the_bundle_of_another_application_stays_behind,
+        a_bundle_goes_along_once_no_other_application_uses_it,
+        an_acceptance_waits_until_older_applications_are_indexed,
         an_application_follows_the_present_certificate_of_its_owner,
         a_policy_restricts_publishers_but_no_data_node};
     Suite *suite = suite_create("ownership");
