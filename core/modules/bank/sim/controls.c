@@ -7,6 +7,8 @@
  */
 #include "modules/bank/sim/part.h"
 
+#include "modules/contracts/sim/part.h"
+
 #include <inttypes.h>
 
 #define FIRST_ISSUE 1000000u
@@ -143,6 +145,39 @@ static void claw_back(struct vt_lsim_chain *c)
     offer_in_role(c, VT_CONTROL_CLAWBACK, VT_TX_ASSET_CLAWBACK, &p);
 }
 
+static void allow(struct vt_lsim_chain *c, struct vt_address address)
+{
+    const struct vt_tx_asset_control p = {
+        .act = VT_DECISION_ALLOW, .asset = deposit_id(c), .address = address};
+    const struct vt_bank_model_asset *a = vt_bank_sim_asset(c, &p.asset);
+
+    if ((a->controls & VT_CONTROL_ALLOWLIST) != 0) {
+        (void)vt_lsim_send(c, user_at(c, role_of(a, VT_CONTROL_ALLOWLIST)),
+                           VT_TX_ASSET_CONTROL, &p);
+    }
+}
+
+static void claw_back_payment(struct vt_lsim_chain *c)
+{
+    struct vt_tx_asset_clawback p = {.asset = deposit(c),
+                                     .holder = vt_till_nobody,
+                                     .reason = vt_view_str("case 3")};
+
+    p.paid_by = vt_till_of(c, VT_BOB);
+    allow(c, p.paid_by);
+    allow(c, p.holder);
+    p.amount.lo = vt_till_pay_nobody(c, &p.asset);
+    if (vt_lsim_is(c, "part", "half")) {
+        p.amount.lo /= 2;
+    } else if (vt_lsim_is(c, "part", "more")) {
+        p.amount.lo++;
+    }
+    if (!vt_lsim_is(c, "payer", "till")) {
+        p.paid_by = vt_lsim_is(c, "payer", "none") ? nobody : c->actors[VT_BOB];
+    }
+    offer_in_role(c, VT_CONTROL_CLAWBACK, VT_TX_ASSET_CLAWBACK, &p);
+}
+
 static void assign(struct vt_lsim_chain *c)
 {
     const struct vt_tx_asset_assign p = {deposit(c),
@@ -210,6 +245,10 @@ const struct vt_lsim_generator vt_asset_control_generators[] = {
 const struct vt_lsim_generator vt_asset_clawback_generators[] = {
     {"claw-back", "from:user all:no|yes amount:amount", claw_back, VT_ON_PARENT,
      1},
+    {"claw-back-payment",
+     "by:user amount:amount part:all|all|half|more "
+     "payer:till|till|till|till|none|bob",
+     claw_back_payment, VT_ON_PARENT, 3},
     {0}};
 const struct vt_lsim_generator vt_asset_assign_generators[] = {
     {"assign-role", CONTROLS " to:user", assign, VT_ON_PARENT, 2}, {0}};

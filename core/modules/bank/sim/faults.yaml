@@ -36,3 +36,8 @@ stranger-controls:
   old: ": VT_TX_NOT_CONTROLLER;"
   new: ": VT_TX_DONE;"
   workload: +control-asset
+clawback-leaves-payment:
+  file: issuer.c
+  old: (void)vt_undelivered_lower(x, &payment);
+  new: (void)payment;
+  workload: +claw-back-payment

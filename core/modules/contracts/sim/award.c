@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
  * award.c - in the ledger simulation, a till pays a deposit to an address that
- * cannot spend, and the governors award it to somebody else.
+ * cannot spend, and the governors award it to somebody else, or its issuer
+ * takes it back.
  */
 #include "modules/contracts/sim/part.h"
 
@@ -9,30 +10,37 @@
 
 #include <inttypes.h>
 
-static const struct vt_address nobody = {{0, 7}};
+const struct vt_address vt_till_nobody = {{0, 7}};
 
-static void pay_nobody(struct vt_lsim_chain *c)
+uint64_t vt_till_pay_nobody(struct vt_lsim_chain *c, const struct vt_hash *id)
 {
     const enum vt_lsim_actor user = vt_lsim_user(c, "by");
     struct vt_tx_invoke p = vt_till_call(c, vt_till_of(c, VT_BOB), "");
     const struct vt_till *till = vt_till_find(c, &p.contract);
-    const struct vt_lsim_asset *asset;
+    const struct vt_lsim_asset *asset = vt_lsim_find_asset(c, id);
 
-    p.asset = vt_lsim_asset(c, "asset");
+    p.asset = *id;
     p.amount = vt_lsim_amount(c, "amount");
-    asset = vt_lsim_find_asset(c, &p.asset);
     vt_lsim_settle(c); /* A withdrawal may be under way. */
     if (vt_lsim_send(c, user, VT_TX_INVOKE, &p) != VT_TX_DONE || till == NULL ||
         asset == NULL) {
-        return;
+        return 0;
     }
     p = vt_till_call(c, till->address,
                      vt_lsim_text(c,
                                   VT_TILL_TRANSFER "['%s','%" PRIu64 "','%s']",
-                                  vt_till_address_text(c, &nobody),
+                                  vt_till_address_text(c, &vt_till_nobody),
                                   till->deposits[user][asset - c->assets],
                                   vt_till_asset_text(c, &asset->id)));
     (void)vt_lsim_send(c, user, VT_TX_INVOKE, &p);
+    return till->undelivered[asset - c->assets];
+}
+
+static void pay_nobody(struct vt_lsim_chain *c)
+{
+    const struct vt_hash id = vt_lsim_asset(c, "asset");
+
+    (void)vt_till_pay_nobody(c, &id);
 }
 
 static struct vt_tx_contract_award whole_award(struct vt_lsim_chain *c,
@@ -41,7 +49,7 @@ static struct vt_tx_contract_award whole_award(struct vt_lsim_chain *c,
 {
     return (struct vt_tx_contract_award){
         .contract = till->address,
-        .paid_to = nobody,
+        .paid_to = vt_till_nobody,
         .asset = c->assets[asset].id,
         .amount = vt_amount_u64(till->undelivered[asset]),
         .to = c->actors[till->owner]};
@@ -94,6 +102,24 @@ void vt_till_predict_award(struct vt_lsim_chain *c, const struct vt_tx *tx,
         till->undelivered[i] -= p->amount.lo;
         till->whole_awards[i] += till->undelivered[i] == 0;
         vt_lsim_book(c, NULL, &p->to, &p->asset, p->amount.lo);
+    }
+}
+
+/* The bank's model books the issuer's side. */
+void vt_till_predict_clawback(struct vt_lsim_chain *c,
+                              const struct vt_tx_asset_clawback *p)
+{
+    const struct vt_lsim_asset *asset = vt_lsim_find_asset(c, &p->asset);
+    struct vt_till *till = vt_till_find(c, &p->paid_by);
+
+    if (!vt_address_eq(&p->holder, &vt_till_nobody)) {
+        return;
+    }
+    if (till == NULL || asset == NULL ||
+        p->amount.lo > till->undelivered[asset - c->assets]) {
+        vt_lsim_violation(c, "excessive clawback: %s accepts one", c->name);
+    } else {
+        till->undelivered[asset - c->assets] -= p->amount.lo;
     }
 }
 

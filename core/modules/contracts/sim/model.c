@@ -233,6 +233,8 @@ void vt_tills_predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         predict_control(c, o->tx, o->payload);
     } else if (o->kind == VT_TX_CONTRACT_AWARD) {
         vt_till_predict_award(c, o->tx, o->payload);
+    } else if (o->kind == VT_TX_ASSET_CLAWBACK) {
+        vt_till_predict_clawback(c, o->payload);
     } else if (o->kind == VT_TX_CONTRACT) {
         predict_contract(c, o->tx, o->payload);
     } else if (o->kind == VT_TX_INVOKE && p->act == VT_INVOKE_DEPLOY) {

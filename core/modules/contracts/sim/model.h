@@ -39,6 +39,8 @@ struct vt_till *vt_till_newest(struct vt_lsim_chain *c,
 /* The model, the check and the drain of payments that nobody can spend. */
 void vt_till_predict_award(struct vt_lsim_chain *c, const struct vt_tx *tx,
                            const struct vt_tx_contract_award *p);
+void vt_till_predict_clawback(struct vt_lsim_chain *c,
+                              const struct vt_tx_asset_clawback *p);
 void vt_till_check_undelivered(struct vt_lsim_chain *c,
                                const struct vt_till *till);
 void vt_till_award_all(struct vt_lsim_chain *c, const struct vt_till *till);

@@ -45,6 +45,12 @@ int vt_till_is_stopped(struct vt_lsim_chain *c,
 int vt_till_is_immutable(struct vt_lsim_chain *c,
                          const struct vt_address *address);
 
+/* award.c: the step's user `by` deposits `amount` in Bob's till, which pays the
+ * deposit to this address. Returns all that is now undelivered there, or 0 if
+ * the deposit has failed. It waits. */
+extern const struct vt_address vt_till_nobody;
+uint64_t vt_till_pay_nobody(struct vt_lsim_chain *c, const struct vt_hash *id);
+
 /* probe.c: generators that check requests and upgrades. */
 void vt_probe_requests(struct vt_lsim_chain *c);
 void vt_probe_upgrade(struct vt_lsim_chain *c);
