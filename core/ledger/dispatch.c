@@ -137,13 +137,14 @@ static uint32_t find_payer(struct vt_exec *x, const struct vt_dispatch *d,
                : code;
 }
 
-static uint32_t screen(struct vt_exec *x, const struct vt_tx *tx)
+static uint32_t screen(struct vt_exec *x, const struct vt_dispatch *d)
 {
+    const void *payload = d->is_decoded ? &d->payload : NULL;
     uint32_t code = VT_TX_DONE;
 
     for (size_t i = 0; i < vt_ledger_module_count && code == VT_TX_DONE; i++) {
         if (vt_ledger_modules[i].screen != NULL) {
-            code = vt_ledger_modules[i].screen(x, tx);
+            code = vt_ledger_modules[i].screen(x, d->tx, payload);
         }
     }
     return code;
@@ -229,7 +230,7 @@ uint32_t vt_dispatch_check_envelope(struct vt_exec *x,
     if (!d->is_decoded && vt_exec_lacks(x, vt_missing_kind(tx->kind))) {
         return VT_TX_NODE_FAILURE;
     }
-    code = screen(x, tx);
+    code = screen(x, d);
     if (code != VT_TX_DONE) {
         return code;
     }

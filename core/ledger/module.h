@@ -158,9 +158,9 @@ typedef uint32_t vt_authorize_hook(struct vt_exec *x, const struct vt_tx *tx);
 typedef uint32_t vt_spend_hook(struct vt_exec *x, const struct vt_tx *tx,
                                struct vt_view postings);
 
-/* Runs before the fee is checked. It writes nothing, and its errors are void.
- */
-typedef vt_envelope_hook vt_screen_hook;
+/* Runs before the fee is checked. The payload is NULL if it is malformed or the
+ * rules lack its kind. It writes nothing, and its errors are void. */
+typedef vt_payload_hook vt_screen_hook;
 
 /* Takes the exit of one hold, as if its owner had sent `as_owner`, which has
  * only a sender. The kind and the id are those of hold.h. Returns VT_TX_DONE

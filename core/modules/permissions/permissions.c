@@ -171,16 +171,15 @@ int vt_may_transact(struct vt_exec *x, const struct vt_address *account)
 
 /* ---- what a transaction needs -------------------------------------------- */
 
-/* Returns NULL for a transaction that can only fail. */
-static const struct vt_tx_type *decode(const struct vt_exec *x,
-                                       const struct vt_tx *tx,
-                                       union vt_any_record *out)
+/* Returns `out`, or NULL for an action that can only fail. */
+static const void *decode(const struct vt_exec *x, const struct vt_tx *action,
+                          union vt_any_record *out)
 {
-    const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
+    const struct vt_tx_type *type = vt_tx_type_find(action->kind);
 
     return type != NULL && type->since <= x->rules->version &&
-                   vt_record_decode(type->record, tx->payload, out) == VT_OK
-               ? type
+                   vt_record_decode(type->record, action->payload, out) == VT_OK
+               ? out
                : NULL;
 }
 
@@ -199,16 +198,23 @@ static uint32_t needs_of_used_modules(uint16_t kind, const void *payload)
                : VT_MAY_TRANSACT;
 }
 
-uint32_t vt_permissions_needed(struct vt_exec *x, const struct vt_tx *tx)
+static uint32_t needs_of(struct vt_exec *x, const struct vt_tx *tx,
+                         const void *payload)
 {
-    union vt_any_record payload;
-    const struct vt_tx_type *type = decode(x, tx, &payload);
+    const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
 
-    if (type == NULL) {
+    if (payload == NULL) {
         return VT_MAY_TRANSACT;
     }
-    return type->needs != NULL ? type->needs(x, tx, &payload)
-                               : needs_of_used_modules(tx->kind, &payload);
+    return type->needs != NULL ? type->needs(x, tx, payload)
+                               : needs_of_used_modules(tx->kind, payload);
+}
+
+uint32_t vt_permissions_needed(struct vt_exec *x, const struct vt_tx *action)
+{
+    union vt_any_record payload;
+
+    return needs_of(x, action, decode(x, action, &payload));
 }
 
 /* An account that may not transact could otherwise spend its gas as the fee of
@@ -221,17 +227,17 @@ static int overpays(const struct vt_exec *x, const struct vt_tx *tx)
 /* The ledger waives the fee of what must never be prevented, such as an
  * attestation or an exit claim, and only while it is valid. A stranger can
  * therefore not repeat it. */
-static int is_essential(struct vt_exec *x, const struct vt_tx *tx)
+static int is_essential(struct vt_exec *x, const struct vt_tx *tx,
+                        const void *payload)
 {
-    union vt_any_record payload;
-    const struct vt_tx_type *type = decode(x, tx, &payload);
-    const struct vt_tx_anchor *anchor = (const void *)&payload;
-    const struct vt_tx_move *move = (const void *)&payload;
+    const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
+    const struct vt_tx_anchor *anchor = payload;
+    const struct vt_tx_move *move = payload;
 
-    if (overpays(x, tx)) {
+    if (payload == NULL || overpays(x, tx)) {
         return 0;
     }
-    if (type != NULL && tx->kind == VT_TX_ANCHOR) {
+    if (tx->kind == VT_TX_ANCHOR) {
         struct vt_anchor last;
 
         vt_anchor_load(x->store, &anchor->chain, &tx->sender, &last);
@@ -240,12 +246,13 @@ static int is_essential(struct vt_exec *x, const struct vt_tx *tx)
     }
     /* A transfer that passes through this chain is free, but it is a payment.
      */
-    return type != NULL && type->waive_fee != NULL &&
+    return type->waive_fee != NULL &&
            (tx->kind != VT_TX_MOVE || move->act != VT_MOVE_SEND) &&
-           type->waive_fee(x, tx, &payload) == VT_TX_DONE;
+           type->waive_fee(x, tx, payload) == VT_TX_DONE;
 }
 
-uint32_t vt_permissions_check(struct vt_exec *x, const struct vt_tx *tx)
+uint32_t vt_permissions_screen(struct vt_exec *x, const struct vt_tx *tx,
+                               const void *payload)
 {
     uint32_t lacking;
 
@@ -254,13 +261,17 @@ uint32_t vt_permissions_check(struct vt_exec *x, const struct vt_tx *tx)
     }
     lacking = vt_permissions_lacking(
         vt_policy_of(x), x->store, x->block.time_ms, &tx->sender,
-        vt_permissions_needed(x, tx) | (overpays(x, tx) ? VT_MAY_TRANSACT : 0));
-    return lacking == 0 || is_essential(x, tx)
+        needs_of(x, tx, payload) | (overpays(x, tx) ? VT_MAY_TRANSACT : 0));
+    return lacking == 0 || is_essential(x, tx, payload)
                ? VT_TX_DONE
                : permissions[__builtin_ctz(lacking)].refusal;
 }
 
-uint32_t vt_permissions_screen(struct vt_exec *x, const struct vt_tx *tx)
+uint32_t vt_permissions_check(struct vt_exec *x, const struct vt_tx *action)
 {
-    return vt_permissions_check(x, tx);
+    union vt_any_record payload;
+
+    return x->rules->permissions.restricted == 0
+               ? VT_TX_DONE
+               : vt_permissions_screen(x, action, decode(x, action, &payload));
 }

@@ -46,10 +46,10 @@ const char *vt_permissions_exemption(struct vt_policy policy,
  * such as a sponsorship, must otherwise not act for it. */
 int vt_may_transact(struct vt_exec *x, const struct vt_address *account);
 
-/* The permissions that the sender of a transaction or an action needs. */
-uint32_t vt_permissions_needed(struct vt_exec *x, const struct vt_tx *tx);
+/* The permissions that the sender of an action needs. */
+uint32_t vt_permissions_needed(struct vt_exec *x, const struct vt_tx *action);
 /* Returns VT_TX_DONE if the sender has them, and otherwise a void code. */
-uint32_t vt_permissions_check(struct vt_exec *x, const struct vt_tx *tx);
+uint32_t vt_permissions_check(struct vt_exec *x, const struct vt_tx *action);
 
 /* Returns 0 unless a decision to return the account's funds is in force. */
 int vt_return_order_find(struct vt_ledger_store *store, int64_t time_ms,
