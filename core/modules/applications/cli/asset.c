@@ -10,6 +10,9 @@
 #include "cli/hooks.h"
 #include "ledger/module.h"
 #include "modules/bank/bank.h"
+#include "modules/bank/controls.h"
+
+#define RECORD_KIND "registration"
 
 static int read_terms(struct vt_release *r)
 {
@@ -69,12 +72,70 @@ static int choose_id(struct vt_release *r)
     return 0;
 }
 
+/* The supply is scaled by the manifest's decimals, and its readers trust its
+ * list of controls. */
+static int check_terms(const struct vt_release *r, const struct vt_json *asset)
+{
+    const struct vt_tx_asset_register_controlled *terms = &r->asset.terms;
+    const uint64_t decimals = vt_json_u64_or(asset, "decimals", 0);
+    SCOPED_BUF names = VT_BUF_INIT(256);
+    uint32_t controls = 0;
+
+    VT_JSON_FOR (item, vt_json_at(asset, "controls")) {
+        for (uint32_t control = 1; control <= VT_CONTROLS_ALL; control *= 2) {
+            if (vt_json_text_is(item, "", vt_control_name(control))) {
+                (void)vt_buf_printf(&names, "%s%s", controls == 0 ? "" : ", ",
+                                    vt_control_name(control));
+                controls |= control;
+            }
+        }
+    }
+    return decimals == terms->decimals && controls == terms->controls
+               ? 0
+               : vt_cli_bad_input(
+                     r->cli,
+                     VT_MANIFEST_FILE
+                     ": [asset]: %s exists with other settings, which it "
+                     "keeps; choose another symbol, or write `decimals = %u` "
+                     "and %s%s%s",
+                     r->manifest.symbol, (unsigned)decimals,
+                     controls == 0 ? "no controls" : "`controls = ",
+                     controls == 0 ? "" : vt_buf_text(&names),
+                     controls == 0 ? "" : "`");
+}
+
+/* A first publication may stop between its transactions. Only its record tells
+ * its asset from that of another application, whose supply may be zero, too. */
+static int resume(struct vt_release *r, const struct vt_json *asset)
+{
+    struct vt_release_asset *a = &r->asset;
+    char recorded[sizeof a->id_text] = "";
+    char path[PATH_MAX];
+
+    if (vt_release_record_path(r, r->manifest.symbol, RECORD_KIND, path) != 0) {
+        return r->cli->exit_code;
+    }
+    (void)vt_file_head(path, recorded, sizeof recorded);
+    if (strcmp(recorded, a->id_text) != 0) {
+        return vt_cli_bad_input(r->cli,
+                                VT_MANIFEST_FILE
+                                ": [asset]: you have registered %s already; "
+                                "choose another symbol, or use that asset with "
+                                "`id = %s`, which issues nothing",
+                                r->manifest.symbol, a->id_text);
+    }
+    a->must_issue =
+        !vt_amount_is_zero(a->supply) && vt_json_text_is(asset, "supply", "0");
+    return 0;
+}
+
 /* Only a first publication creates an asset: a later publisher may be a new
- * owner, who would get a second asset with the same symbol. It may have stopped
- * between its two transactions. */
+ * owner, who would get a second asset with the same symbol. */
 int vt_release_plan_asset(struct vt_release *r)
 {
     const struct vt_app_manifest *m = &r->manifest;
+    const int is_new = vt_json_u64_or(r->app, "application.versions", 0) == 0;
+    const int has_id = m->asset_id[0] != '\0';
     struct vt_release_asset *a = &r->asset;
     SCOPED_JSON found = NULL;
 
@@ -85,34 +146,38 @@ int vt_release_plan_asset(struct vt_release *r)
         return r->cli->exit_code;
     }
     vt_cli_forget_error(r->cli);
-    if (m->asset_id[0] != '\0') {
-        return vt_json_text_is(found, "symbol", m->symbol)
-                   ? 0
-                   : vt_cli_bad_input(r->cli,
-                                      VT_MANIFEST_FILE
-                                      ": [asset] id: the chain has no %s with "
-                                      "this id; see `vtchain asset list`",
-                                      m->symbol);
-    }
-    if (vt_json_u64_or(r->app, "application.versions", 0) > 0) {
-        return found != NULL
-                   ? 0
-                   : vt_cli_bad_input(r->cli,
-                                      VT_MANIFEST_FILE
-                                      ": [asset]: you have not registered %s, "
-                                      "and an upgrade registers nothing; set "
-                                      "[asset] id to the application's asset, "
-                                      "or run `vtchain asset register` first",
-                                      m->symbol);
+    if (has_id && !vt_json_text_is(found, "symbol", m->symbol)) {
+        return vt_cli_bad_input(r->cli,
+                                VT_MANIFEST_FILE
+                                ": [asset] id: the chain has no %s with this "
+                                "id; see `vtchain asset list`",
+                                m->symbol);
     }
     if (found != NULL) {
-        vt_cli_note(r->cli, "%s is registered already, and keeps its settings",
-                    m->symbol);
+        const int code = check_terms(r, found);
+
+        return code == 0 && is_new && !has_id ? resume(r, found) : code;
     }
-    a->must_register = found == NULL;
-    a->must_issue = !vt_amount_is_zero(a->supply) &&
-                    (found == NULL || vt_json_text_is(found, "supply", "0"));
+    if (!is_new) {
+        return vt_cli_bad_input(r->cli,
+                                VT_MANIFEST_FILE
+                                ": [asset]: you have not registered %s, and an "
+                                "upgrade registers nothing; set [asset] id to "
+                                "the application's asset, or run `vtchain "
+                                "asset register` first",
+                                m->symbol);
+    }
+    a->must_register = 1;
+    a->must_issue = !vt_amount_is_zero(a->supply);
     return 0;
+}
+
+static int write_record(const struct vt_release *r)
+{
+    SCOPED_BUF text = VT_BUF_INIT(sizeof r->asset.id_text + 2);
+
+    (void)vt_buf_printf(&text, "%s\n", r->asset.id_text);
+    return vt_release_write_record(r, r->manifest.symbol, RECORD_KIND, &text);
 }
 
 static int send_record(struct vt_release *r, uint16_t kind, const void *record)
@@ -131,6 +196,9 @@ int vt_release_send_asset(struct vt_release *r)
                                                .decimals = a->terms.decimals};
     int code = 0;
 
+    if (a->must_register && write_record(r) != 0) {
+        return r->cli->exit_code;
+    }
     if (a->must_register) {
         code = a->terms.controls == 0
                    ? send_record(r, VT_TX_ASSET_REGISTER, &plain)

@@ -105,7 +105,7 @@ static vt_status add_text(struct plan *p, const char *path, struct vt_buf *text)
 }
 
 /* Follows the section of the contract. The symbol is the application's name, so
- * that a publisher's tokens differ. */
+ * that a publisher's tokens usually differ. Publishing refuses a clash. */
 static void put_asset(const char *name, const char *controls,
                       struct vt_buf *text)
 {

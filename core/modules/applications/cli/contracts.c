@@ -17,6 +17,7 @@
 
 #define HEX_SIZE (2 * VT_HASH_LEN + 1)
 #define RECORD_MAX 256u
+#define RECORD_KIND "deployment"
 
 static size_t count_of(const struct vt_release *r)
 {
@@ -40,36 +41,44 @@ static int ask_contract(struct vt_cli *cli, const struct vt_address *address,
 
 /* ---- records ------------------------------------------------------------- */
 
-static int record_path(const struct vt_release *r,
-                       const struct vt_release_contract *c, char out[PATH_MAX])
+int vt_release_record_path(const struct vt_release *r, const char *subject,
+                           const char *kind, char out[PATH_MAX])
 {
     char name[RECORD_MAX];
 
-    (void)snprintf(name, sizeof name, "build/%.64s.%s.%s.deployment",
+    (void)snprintf(name, sizeof name, "build/%.64s.%s.%s.%s",
                    vt_json_text_or(r->chain, "chain_id", ""), r->manifest.name,
-                   c->row->name);
+                   subject, kind);
     return vt_sdk_path(r->cli, out, r->dir, name);
+}
+
+int vt_release_write_record(const struct vt_release *r, const char *subject,
+                            const char *kind, const struct vt_buf *text)
+{
+    struct vt_err err = VT_ERR_INIT;
+    char path[PATH_MAX];
+
+    if (vt_sdk_path(r->cli, path, r->dir, "build") != 0) {
+        return r->cli->exit_code;
+    }
+    (void)mkdir(path, 0777); /* Writing the record reports a failure. */
+    return vt_release_record_path(r, subject, kind, path) != 0
+               ? r->cli->exit_code
+               : vt_cli_check(r->cli, vt_file_replace(path, text, 0666, &err),
+                              &err);
 }
 
 static int write_record(const struct vt_release *r,
                         const struct vt_release_contract *c)
 {
     SCOPED_BUF text = VT_BUF_INIT(RECORD_MAX);
-    struct vt_err err = VT_ERR_INIT;
     char address[VT_BECH32_TEXT_MAX];
     char package[HEX_SIZE];
-    char path[PATH_MAX];
-    int code = vt_sdk_path(r->cli, path, r->dir, "build");
 
-    (void)mkdir(path, 0777); /* Writing the record reports a failure. */
     (void)vt_address_format("vt", &c->address, address);
     vt_hex_encode(c->package.id.b, VT_HASH_LEN, package);
     (void)vt_buf_printf(&text, "%s %s\n", address, package);
-    if (code == 0 && (code = record_path(r, c, path)) == 0) {
-        code = vt_cli_check(r->cli, vt_file_replace(path, &text, 0666, &err),
-                            &err);
-    }
-    return code;
+    return vt_release_write_record(r, c->row->name, RECORD_KIND, &text);
 }
 
 /* If the deployment was never sent, another contract can have its address. */
@@ -84,7 +93,7 @@ static int read_record(const struct vt_release *r,
     char typed[VT_BECH32_TEXT_MAX];
     char package[HEX_SIZE];
     char path[PATH_MAX];
-    int code = record_path(r, c, path);
+    int code = vt_release_record_path(r, c->row->name, RECORD_KIND, path);
 
     (void)vt_file_head(path, text, sizeof text);
     if (code != 0 || vt_item_copy(&words, typed, sizeof typed) == 0 ||

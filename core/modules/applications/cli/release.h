@@ -91,6 +91,12 @@ int vt_release_send_asset(struct vt_release *r);
 int vt_release_plan_contracts(struct vt_release *r);
 /* Carries out one step for all contracts that need it. */
 int vt_release_send_contracts(struct vt_release *r, enum vt_code_step step);
+/* A record is a file in DIR/build that notes a transaction about a contract or
+ * an asset before it is sent. Each chain and application has its own. */
+int vt_release_record_path(const struct vt_release *r, const char *subject,
+                           const char *kind, char out[PATH_MAX]);
+int vt_release_write_record(const struct vt_release *r, const char *subject,
+                            const char *kind, const struct vt_buf *text);
 
 /* pack.c: makes r->bundle and r->source from the addresses known so far. */
 int vt_release_pack(struct vt_release *r);

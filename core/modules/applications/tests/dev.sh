@@ -80,8 +80,15 @@ holder=$(vtchain key address bob --keys "$net/keys")
 {
     expect 0 vtchain tx send "$holder" 120 "$miles" $signer
     expect 0 vtchain asset clawback "$holder" 120 "$miles" --reason test $signer
+    expect 0 vtchain app new airmiles --template asset
+    refused 4 "\`id = $miles\`" vtchain app publish airmiles
     expect 0 vtchain asset burn 500 "$miles" $signer
 }
+refused 4 "\`id = $miles\`" vtchain app publish airmiles
+sed -i "s/^decimals .*/decimals = 4\nid = $miles/" airmiles/app.ini
+refused 4 "\`decimals = 2\` and \`controls = freeze, clawback, pause\`" vtchain app publish airmiles
+sed -i 's/^decimals .*/decimals = 2/' airmiles/app.ini
+expect 0 vtchain app publish airmiles
 sed -i 's/^version .*/version = 1.0.1/' air-miles/app.ini
 expect 0 vtchain app upgrade air-miles
 expect 0 vtchain asset show "$miles" --json
@@ -96,8 +103,23 @@ sed -i "s/^symbol .*/&\nid = $miles/" air-miles/app.ini
 refused 4 "no POINTS with this id" vtchain app upgrade air-miles
 expect 0 vtchain asset show "$holder/POINTS" --json
 sed -i "s/^id = .*/id = $(json .id)/" air-miles/app.ini
+refused 4 "and no controls" vtchain app upgrade air-miles
+sed -i '/^controls /d' air-miles/app.ini
 expect 0 vtchain app upgrade air-miles
 expect 1 vtchain asset show "$(vtchain key address alice --keys "$net/keys")/POINTS"
+
+echo "== an interrupted publication issues its asset once"
+expect 0 vtchain app new stamps --template asset
+sed -i 's/^supply .*/supply = 7/; s/^decimals .*/decimals = 0/' stamps/app.ini
+cp stamps/contracts/asset/contract.js good.js
+sed -i 's/^  init(.*{$/&\n    throw new Error("interrupted");/' stamps/contracts/asset/contract.js
+refused 1 interrupted vtchain app publish stamps
+cp good.js stamps/contracts/asset/contract.js
+stamps=$(vtchain key address alice --keys "$net/keys")/STAMPS
+expect 0 vtchain asset show "$stamps"
+expect 0 vtchain app publish stamps
+expect 0 vtchain asset show "$stamps" --json
+same "$(json '.supply | tonumber')" 7 "the supply after two attempts"
 
 echo "== a contract gets the address of another"
 rm copy/web/film.mp4
