@@ -89,6 +89,7 @@ done
 seeds 2 --workload +keep-timer,+award-payment --txs 10
 seeds 2 --workload +upload --consensus raft --txs 20
 seeds 2 --workload +register-controlled,+move-controlled --consensus raft --txs 20
+seeds 2 --workload +rotate-key,+move-in,+move-out,close-subchain --consensus raft --txs 30
 
 # kinds_without COUNTER EXCEPTIONS: the kinds for which it is zero over all runs.
 kinds_without()

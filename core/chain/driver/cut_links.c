@@ -275,7 +275,7 @@ static vt_status note_move(struct vt_cut_run *c, struct vt_cut_member *m,
     if (p->act == VT_MOVE_VOUCH) {
         return note_attestation(m, link, attesters_of(m, other), tx, p);
     }
-    if (p->act == VT_MOVE_SEND) {
+    if (vt_move_is_send(p)) {
         link->sends++;
     } else if (outcome == VT_CUT_DONE && p->height > link->attested.height &&
                p->height > other->height) {

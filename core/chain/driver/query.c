@@ -533,6 +533,16 @@ struct vt_state *vt_chain_shown(const struct vt_chain *chain,
     return newest->state == NULL ? NULL : vt_state_reader(newest->state);
 }
 
+static int lists_chain(const struct vt_buf *ids, const struct vt_hash *id)
+{
+    for (size_t at = 0; at < ids->len; at += sizeof *id) {
+        if (memcmp(ids->data + at, id, sizeof *id) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 struct vt_state *vt_attest_shown_to(const struct vt_chain *chain,
                                     const struct vt_hash *other,
                                     uint64_t *out_height)
@@ -542,7 +552,7 @@ struct vt_state *vt_attest_shown_to(const struct vt_chain *chain,
 
     for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
         if (moves->shown[i].height > newest->height &&
-            vt_block_asks_vouch(moves->shown_by[i], other)) {
+            lists_chain(&moves->shown_to[i], other)) {
             newest = &moves->shown[i];
         }
     }

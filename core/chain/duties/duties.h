@@ -51,8 +51,8 @@ struct vt_word {
 };
 struct vt_moves {
     struct vt_shown shown[VT_VOUCHED_MAX]; /* by height */
-    /* The block of each, which tells on which chains it is attested. */
-    struct vt_block *shown_by[VT_VOUCHED_MAX];
+    /* For each, the ids of the chains on which it is attested. */
+    struct vt_buf shown_to[VT_VOUCHED_MAX];
     struct vt_word words[VT_VOUCHED_MAX];
     uint64_t count;
     int has_caught_up; /* with its peers, since this chain started */

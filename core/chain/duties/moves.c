@@ -15,17 +15,35 @@
 
 /* ---- states that are shown ----------------------------------------------- */
 
+/* Only repeats in a row are left out, which needs no search. */
+static void list_destinations(const struct vt_block *block, struct vt_buf *out)
+{
+    struct vt_hash last = {{0}};
+    struct vt_hash chain;
+
+    vt_buf_init(out, (size_t)block->header.tx_count * sizeof chain);
+    for (uint32_t i = 0; i < block->header.tx_count; i++) {
+        if (vt_tx_asks_vouch(&block->txs[i], &chain) &&
+            !vt_hash_eq(&chain, &last)) {
+            (void)vt_buf_put(out, &chain, sizeof chain);
+            last = chain;
+        }
+    }
+}
+
 void vt_moves_note(struct vt_duties *duties, struct vt_block *block)
 {
     const uint64_t slot = block->header.height % VT_VOUCHED_MAX;
     struct vt_shown *at = &duties->moves.shown[slot];
+    struct vt_buf chains;
 
-    if (vt_block_asks_vouch(block, NULL)) {
+    list_destinations(block, &chains);
+    if (chains.len > 0) {
         vt_state_unref(at->state);
         at->state = vt_state_ref(duties->ctx->tip.state);
         at->height = block->header.height;
-        vt_block_unref(duties->moves.shown_by[slot]);
-        duties->moves.shown_by[slot] = vt_block_ref(block);
+        vt_buf_fini(&duties->moves.shown_to[slot]);
+        duties->moves.shown_to[slot] = chains;
     }
 }
 
@@ -33,7 +51,7 @@ void vt_moves_fini(struct vt_duties *duties)
 {
     for (uint32_t i = 0; i < VT_VOUCHED_MAX; i++) {
         vt_state_unref(duties->moves.shown[i].state);
-        vt_block_unref(duties->moves.shown_by[i]);
+        vt_buf_fini(&duties->moves.shown_to[i]);
         vt_buf_fini(&duties->moves.words[i].payload);
     }
     vt_buf_fini(&duties->moves.facts);

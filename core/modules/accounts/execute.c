@@ -6,6 +6,7 @@
 #include "modules/accounts/internal.h"
 
 #include "modules/governance/governance.h"
+#include "modules/moves/moves.h"
 #include "modules/staking/schema.h"
 
 static const struct vt_address none;
@@ -313,5 +314,6 @@ uint32_t vt_key_accept_execute(struct vt_exec *x, const struct vt_tx *tx,
     keys.offered = none;
     vt_account_keys_save(x->store, &tx->sender, &keys);
     vt_exec_mark_rotated(x, &tx->sender, !vt_address_eq(p, &tx->sender));
+    vt_moves_note_key(x, &tx->sender, p);
     return VT_TX_DONE;
 }

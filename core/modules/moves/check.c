@@ -8,6 +8,7 @@
 #include "modules/moves/attesters.h"
 #include "modules/moves/copies.h"
 #include "modules/moves/exit_rules.h"
+#include "modules/moves/keys.h"
 #include "modules/moves/route.h"
 
 /* The validators of the subchain, which run both chains. Their keys must be of
@@ -115,23 +116,6 @@ int vt_move_has_quorum(struct vt_exec *x, const struct vt_tx_move *p,
     return vt_tally_is_quorum(&tally, a.known.quorum);
 }
 
-vt_status vt_moved_claimed(const struct vt_hash *root,
-                           const struct vt_hash *own,
-                           const struct vt_tx_move *claim, struct vt_moved *out)
-{
-    struct vt_view value;
-    struct vt_hash key;
-    int is_present = 0;
-
-    vt_moved_key(own, claim->number, &key);
-    if (vt_state_check_proof(root, VT_LEDGER_LOG, &key, claim->proof,
-                             &is_present, &value) != VT_OK ||
-        !is_present) {
-        return VT_E_CORRUPT;
-    }
-    return vt_moved_decode(value, out);
-}
-
 static uint32_t check_claim(struct vt_exec *x, const struct vt_tx_move *p,
                             const struct vt_vouched *there,
                             struct vt_moved *moved)
@@ -139,11 +123,14 @@ static uint32_t check_claim(struct vt_exec *x, const struct vt_tx_move *p,
     struct vt_moved_arrived arrived;
     uint32_t code;
 
-    /* Older rules cannot enforce controls, and never knew this flag. */
+    /* Older rules cannot enforce controls or replace a key, and never knew
+     * these flags. */
     if (vt_moved_claimed(&there->state, &x->block.chain_id, p, moved) !=
             VT_OK ||
         ((moved->flags & VT_MOVED_CONTROLLED) != 0 &&
-         x->rules->version < VT_RULES_CONTROLS)) {
+         x->rules->version < VT_RULES_CONTROLS) ||
+        ((moved->flags & VT_MOVED_KEYED) != 0 &&
+         x->rules->version < VT_RULES_KEYED_MOVES)) {
         return VT_TX_BAD_PROOF;
     }
     if ((moved->flags & VT_MOVED_RETURNED) != 0 ||
@@ -159,6 +146,9 @@ static uint32_t check_claim(struct vt_exec *x, const struct vt_tx_move *p,
     code = (moved->flags & VT_MOVED_HOME) != 0
                ? VT_TX_DONE
                : vt_move_route_check_source(x, &p->chain);
+    code = code != VT_TX_DONE
+               ? code
+               : vt_key_check_arrival(x, &there->state, p, moved);
     return code != VT_TX_DONE ? code
                               : vt_copy_check_arrival(x, &p->chain, moved);
 }
@@ -213,7 +203,9 @@ uint32_t vt_move_check(struct vt_exec *x, const struct vt_tx *tx,
     struct attesters attesters;
     uint32_t code;
 
-    if (vt_hash_eq(&p->chain, &x->block.chain_id)) {
+    if (vt_hash_eq(&p->chain, &x->block.chain_id) ||
+        (p->act == VT_MOVE_SEND_ANY_KEY &&
+         x->rules->version < VT_RULES_KEYED_MOVES)) {
         return VT_TX_BAD_PAYLOAD;
     }
     if (vt_exit_refuses_move(x, p)) {
@@ -225,24 +217,23 @@ uint32_t vt_move_check(struct vt_exec *x, const struct vt_tx *tx,
     if (p->act != VT_MOVE_SHOW && vt_attesters_have_diverged(x, &p->chain)) {
         return VT_TX_RECOVERY_TOO_LOW;
     }
-    if (p->act == VT_MOVE_SEND && vt_amount_is_zero(p->amount)) {
+    if (vt_move_is_send(p) && vt_amount_is_zero(p->amount)) {
         return VT_TX_BAD_AMOUNT;
     }
-    if (p->act == VT_MOVE_SEND && x->block.time_ms > (int64_t)p->until_ms) {
+    if (vt_move_is_send(p) && x->block.time_ms > (int64_t)p->until_ms) {
         return VT_TX_MOVE_LATE;
     }
     /* Only the other chain knows its contracts and schemes. */
-    if (p->act == VT_MOVE_SEND && x->rules->version >= VT_RULES_ENDINGS &&
+    if (vt_move_is_send(p) && x->rules->version >= VT_RULES_ENDINGS &&
         vt_address_is_void(&p->to)) {
         return VT_TX_DEAD_RECIPIENT;
     }
-    if (p->act == VT_MOVE_SEND &&
-        vt_move_route_check_send(x, p) != VT_TX_DONE) {
+    if (vt_move_is_send(p) && vt_move_route_check_send(x, p) != VT_TX_DONE) {
         return VT_TX_MOVE_ROUTE;
     }
-    if (p->act == VT_MOVE_SEND || p->act == VT_MOVE_SHOW) {
+    if (vt_move_is_send(p) || p->act == VT_MOVE_SHOW) {
         code = find_attesters(x, &p->chain, &attesters);
-        return code == VT_TX_DONE && p->act == VT_MOVE_SEND
+        return code == VT_TX_DONE && vt_move_is_send(p)
                    ? vt_copy_check_send(x, &tx->sender, p)
                    : code;
     }
@@ -263,7 +254,7 @@ uint32_t vt_move_admit(struct vt_exec *x, const struct vt_tx *tx,
 uint32_t vt_move_waive_fee(struct vt_exec *x, const struct vt_tx *tx,
                            const struct vt_tx_move *p)
 {
-    return (p->act == VT_MOVE_SEND && !vt_move_route_is_free(x, tx, p)) ||
+    return (vt_move_is_send(p) && !vt_move_route_is_free(x, tx, p)) ||
                    p->act == VT_MOVE_SHOW
                ? VT_TX_FEE_TOO_LOW
                : vt_move_admit(x, tx, p);

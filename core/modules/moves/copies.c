@@ -6,6 +6,7 @@
 
 #include "base/bytes.h"
 #include "modules/moves/attesters.h"
+#include "modules/moves/keys.h"
 #include "modules/moves/route.h"
 
 #include <stdio.h>
@@ -200,6 +201,7 @@ uint32_t vt_copy_check_exit(struct vt_exec *x, const struct vt_tx_exit *p,
 struct update {
     struct vt_hash id; /* here */
     uint64_t time_ms;
+    struct vt_hash root;
     struct vt_asset asset;
     struct vt_asset_controls controls;
     int is_change;
@@ -231,6 +233,7 @@ static uint32_t read_proofs(struct vt_exec *x,
         return VT_TX_NOT_VOUCHED;
     }
     out->time_ms = there.time_ms;
+    out->root = there.state;
     vt_asset_key(&p->asset, &keys[0]);
     vt_asset_controls_key(&p->asset, &keys[1]);
     return is_proven(&there.state, VT_LEDGER_ASSET, &keys[0], p->asset_proof,
@@ -278,6 +281,32 @@ static void merge(struct vt_exec *x, struct update *u)
     u->is_change = is_first || differs(&before, c);
 }
 
+/* Only an account that gains a role is checked, so that an officer with another
+ * key here cannot keep the issuer from taking its role away. Nor can any key
+ * keep controls in force that were all given up. */
+static uint32_t check_officers(struct vt_exec *x, const struct update *u,
+                               struct vt_view proofs)
+{
+    const struct vt_asset_controls *c = &u->controls;
+    struct vt_asset_controls before;
+    uint32_t code = VT_TX_DONE;
+
+    (void)vt_controls_load(x, &u->id, &before);
+    if (c->controls != 0 && !vt_address_eq(&before.issuer, &c->issuer)) {
+        code = vt_key_check_officer(x, &u->root, &c->issuer, proofs);
+    }
+    for (uint32_t control = 1; control <= VT_CONTROLS_ALL; control *= 2) {
+        const struct vt_address roles[] = {vt_controls_role(&before, control),
+                                           vt_controls_role(c, control)};
+
+        if (code == VT_TX_DONE && (c->controls & control) != 0 &&
+            !vt_address_eq(&roles[0], &roles[1])) {
+            code = vt_key_check_officer(x, &u->root, &roles[1], proofs);
+        }
+    }
+    return code;
+}
+
 /* States are ordered by their times, because a recovery may reuse heights. */
 static uint32_t prepare(struct vt_exec *x, const struct vt_tx_controls_sync *p,
                         struct update *out)
@@ -303,7 +332,7 @@ static uint32_t prepare(struct vt_exec *x, const struct vt_tx_controls_sync *p,
         return VT_TX_CONTROLS_OUTDATED;
     }
     merge(x, out);
-    return VT_TX_DONE;
+    return check_officers(x, out, p->key_proofs);
 }
 
 uint32_t vt_controls_sync_execute(struct vt_exec *x, const struct vt_tx *tx,

@@ -224,7 +224,7 @@ int vt_exit_refuses_move(struct vt_exec *x, const struct vt_tx_move *p)
         return p->act != VT_MOVE_CLAIM && p->act != VT_MOVE_RETURN &&
                !(p->act == VT_MOVE_SHOW && status.keeps_running);
     }
-    return status.phase == VT_EXIT_CLOSING && p->act == VT_MOVE_SEND &&
+    return status.phase == VT_EXIT_CLOSING && vt_move_is_send(p) &&
            !vt_exit_came_from(x->store, &p->chain, &p->asset);
 }
 
@@ -321,7 +321,7 @@ static uint32_t check_phase(struct vt_exec *x, const struct vt_tx_exit *p,
 static int needs_governors(const struct vt_tx_exit *p)
 {
     return p->act != VT_EXIT_REQUEST && p->act != VT_EXIT_EXPIRE &&
-           p->act != VT_EXIT_CLAIM;
+           p->act != VT_EXIT_CLAIM && p->act != VT_EXIT_RETURN_MOVE;
 }
 
 /* A subchain has no registry. Its governors can still close its transfers with
@@ -357,8 +357,8 @@ static uint32_t check(struct vt_exec *x, const struct vt_tx *tx,
     if (needs_governors(p) && vt_require_governor(x, tx) != VT_TX_DONE) {
         return VT_TX_NOT_GOVERNOR;
     }
-    if (p->act == VT_EXIT_AWARD_MOVE) {
-        return vt_exit_check_award_move(x, p);
+    if (p->act == VT_EXIT_AWARD_MOVE || p->act == VT_EXIT_RETURN_MOVE) {
+        return vt_exit_check_redirect(x, p);
     }
     if (p->act == VT_EXIT_RELEASE) {
         const struct vt_exit_status status = status_of(x, &p->chain);
@@ -387,8 +387,9 @@ uint32_t vt_exit_admit(struct vt_exec *x, const struct vt_tx *tx,
 uint32_t vt_exit_waive_fee(struct vt_exec *x, const struct vt_tx *tx,
                            const struct vt_tx_exit *p)
 {
-    return p->act == VT_EXIT_CLAIM || (p->act == VT_EXIT_REQUEST &&
-                                       status_of(x, &p->chain).phase == 0)
+    return p->act == VT_EXIT_CLAIM || p->act == VT_EXIT_RETURN_MOVE ||
+                   (p->act == VT_EXIT_REQUEST &&
+                    status_of(x, &p->chain).phase == 0)
                ? vt_exit_admit(x, tx, p)
                : VT_TX_FEE_TOO_LOW;
 }
@@ -458,7 +459,8 @@ uint32_t vt_exit_execute(struct vt_exec *x, const struct vt_tx *tx,
         defer(x, p);
         break;
     case VT_EXIT_AWARD_MOVE:
-        return vt_exit_award_move(x, p);
+    case VT_EXIT_RETURN_MOVE:
+        return vt_exit_redirect(x, p);
     case VT_EXIT_RELEASE:
         return vt_exit_release(x, p);
     case VT_EXIT_EXPIRE:

@@ -13,14 +13,7 @@
 #include "modules/bank/bank.h"
 #include "modules/moves/copies.h"
 #include "modules/moves/exit_rules.h"
-
-/* Whether nobody can spend here for this account of the subchain. An address of
- * scheme 0 has no key, and names another contract here than there. */
-static int is_keyless(struct vt_exec *x, const struct vt_address *account)
-{
-    return account->b[0] == 0 ||
-           vt_exec_check_recipient(x, account) != VT_TX_DONE;
-}
+#include "modules/moves/keys.h"
 
 /* Nothing tells whose funds a release has paid, so a later proof could pay them
  * again at the expense of others. */
@@ -72,12 +65,15 @@ int vt_exit_settles_move(struct vt_exec *x, const struct vt_tx_move *p)
 
 /* The subchain can no longer refund it, so its deadline does not apply, and the
  * sender is paid here if the recipient could never spend it or may not get it.
+ * That needs `key_proof`, for which a move's claim has no place.
  * Returns VT_TX_EXIT_KEYLESS, with the transfer, if the sender cannot spend. */
 static uint32_t check_withdrawal(struct vt_exec *x, const struct vt_tx_move *p,
                                  const struct vt_exit_root *root,
+                                 struct vt_view key_proof,
                                  struct vt_moved *moved)
 {
     struct vt_moved_arrived arrived;
+    uint32_t code;
 
     if (vt_moved_claimed(&root->state, &x->block.chain_id, p, moved) != VT_OK) {
         return VT_TX_BAD_PROOF;
@@ -90,23 +86,25 @@ static uint32_t check_withdrawal(struct vt_exec *x, const struct vt_tx_move *p,
         return VT_TX_EXIT_RELEASED;
     }
     if (vt_exec_check_recipient(x, &moved->to) == VT_TX_DONE) {
-        const uint32_t code = vt_copy_check_arrival(x, &p->chain, moved);
-
-        if (code != VT_TX_RECIPIENT_NOT_ALLOWED &&
+        code = vt_key_check_arrival(x, &root->state, p, moved);
+        code = code != VT_TX_DONE ? code
+                                  : vt_copy_check_arrival(x, &p->chain, moved);
+        if (code != VT_TX_OTHER_KEY && code != VT_TX_RECIPIENT_NOT_ALLOWED &&
             code != VT_TX_SENDER_FROZEN) {
             return code;
         }
     }
     moved->to = moved->sender;
-    return is_keyless(x, &moved->sender)
-               ? VT_TX_EXIT_KEYLESS
-               : vt_copy_check_arrival(x, &p->chain, moved);
+    code = vt_key_check_exit(x, &root->state, &moved->sender, key_proof);
+    return code != VT_TX_DONE ? code
+                              : vt_copy_check_arrival(x, &p->chain, moved);
 }
 
-/* Gives the claim that the award replaces, and the transfer to its recipient.
- */
-static uint32_t prepare_award(struct vt_exec *x, const struct vt_tx_exit *p,
-                              struct vt_tx_move *claim, struct vt_moved *moved)
+/* Gives the claim that an award or a return replaces, and the transfer to whom
+ * it pays. */
+static uint32_t prepare_redirect(struct vt_exec *x, const struct vt_tx_exit *p,
+                                 struct vt_tx_move *claim,
+                                 struct vt_moved *moved)
 {
     struct vt_exit_root root;
     uint32_t code;
@@ -119,7 +117,10 @@ static uint32_t prepare_award(struct vt_exec *x, const struct vt_tx_exit *p,
                                  .height = root.height,
                                  .number = p->number,
                                  .proof = p->proof};
-    code = check_withdrawal(x, claim, &root, moved);
+    code = check_withdrawal(x, claim, &root, p->key_proof, moved);
+    if (p->act == VT_EXIT_RETURN_MOVE) {
+        return code;
+    }
     if (code != VT_TX_EXIT_KEYLESS) {
         return code == VT_TX_DONE ? VT_TX_EXIT_HAS_KEY : code;
     }
@@ -129,19 +130,19 @@ static uint32_t prepare_award(struct vt_exec *x, const struct vt_tx_exit *p,
                               : vt_copy_check_arrival(x, &p->chain, moved);
 }
 
-uint32_t vt_exit_check_award_move(struct vt_exec *x, const struct vt_tx_exit *p)
+uint32_t vt_exit_check_redirect(struct vt_exec *x, const struct vt_tx_exit *p)
 {
     struct vt_tx_move claim;
     struct vt_moved moved;
 
-    return prepare_award(x, p, &claim, &moved);
+    return prepare_redirect(x, p, &claim, &moved);
 }
 
-uint32_t vt_exit_award_move(struct vt_exec *x, const struct vt_tx_exit *p)
+uint32_t vt_exit_redirect(struct vt_exec *x, const struct vt_tx_exit *p)
 {
     struct vt_tx_move claim;
     struct vt_moved moved;
-    const uint32_t code = prepare_award(x, p, &claim, &moved);
+    const uint32_t code = prepare_redirect(x, p, &claim, &moved);
 
     return code == VT_TX_DONE ? vt_move_deliver(x, &claim, &moved) : code;
 }
@@ -175,8 +176,9 @@ uint32_t vt_exit_check_move(struct vt_exec *x, const struct vt_tx_move *p,
     struct vt_exit_root root;
 
     vt_exit_root_load(x->store, &p->chain, &root);
-    return p->act == VT_MOVE_CLAIM ? check_withdrawal(x, p, &root, moved)
-                                   : check_deposit(x, p, &root, moved);
+    return p->act == VT_MOVE_CLAIM
+               ? check_withdrawal(x, p, &root, vt_view_of(NULL, 0), moved)
+               : check_deposit(x, p, &root, moved);
 }
 
 void vt_exit_note_payout(struct vt_exec *x, const struct vt_hash *chain,
@@ -241,9 +243,10 @@ static int names_an_owner(const struct vt_exec *x, const struct vt_tx_exit *p)
 uint32_t vt_exit_check_claim(struct vt_exec *x, const struct vt_tx_exit *p,
                              struct vt_amount *out)
 {
-    const int needs_award = is_keyless(x, &p->owner);
+    const int is_award = p->act == VT_EXIT_AWARD;
     struct vt_exit_payout payout;
     struct vt_exit_root root;
+    uint32_t code;
 
     if (!vt_exit_is_closed(x, &p->chain, &root)) {
         return VT_TX_EXIT_EARLY;
@@ -256,10 +259,11 @@ uint32_t vt_exit_check_claim(struct vt_exec *x, const struct vt_tx_exit *p,
                             &p->asset, &payout)) {
         return VT_TX_EXIT_PAID;
     }
-    if (needs_award != (p->act == VT_EXIT_AWARD)) {
-        return needs_award ? VT_TX_EXIT_KEYLESS : VT_TX_EXIT_HAS_KEY;
+    code = vt_key_check_exit(x, &root.state, &p->owner, p->key_proof);
+    if (code != (is_award ? VT_TX_EXIT_KEYLESS : VT_TX_DONE)) {
+        return code == VT_TX_DONE ? VT_TX_EXIT_HAS_KEY : code;
     }
-    if (needs_award && vt_exec_check_recipient(x, &p->to) != VT_TX_DONE) {
+    if (is_award && vt_exec_check_recipient(x, &p->to) != VT_TX_DONE) {
         return VT_TX_DEAD_RECIPIENT;
     }
     return is_released(x, &p->chain, &p->asset)

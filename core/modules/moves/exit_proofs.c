@@ -43,6 +43,14 @@ static void open_claim(struct page *page, const char *kind,
     put_proof(page, "proof", ledger, key);
 }
 
+static void put_key_proof(struct page *page, const struct vt_address *account)
+{
+    struct vt_hash key;
+
+    vt_ruling_key_key(account, &key);
+    put_proof(page, "key_proof", VT_LEDGER_LOG, &key);
+}
+
 static void put_hold(struct page *page, const struct vt_hash *key,
                      const struct vt_hold *hold)
 {
@@ -63,6 +71,7 @@ static void put_hold(struct page *page, const struct vt_hash *key,
         vt_asset_holder_key(&hold->asset, &hold->beneficiary, &holder);
         put_proof(page, "holder_proof", VT_LEDGER_LOG, &holder);
     }
+    put_key_proof(page, &hold->beneficiary);
     vt_describe_hash(d, "entry", *key);
     vt_describe_hash(d, "asset", origin.asset);
     vt_describe_decimal(d, "amount", hold->amount, asset.decimals);
@@ -128,8 +137,9 @@ static void put_withdrawal(struct page *page, uint64_t number)
          !vt_address_eq(&moved.sender, &query->owner))) {
         return;
     }
-    vt_moved_key(&query->parent, number, &key);
+    vt_moved_claim_key(d->state, &query->parent, number, &key);
     open_claim(page, "withdrawal", VT_LEDGER_LOG, &key);
+    put_key_proof(page, &moved.sender);
     vt_describe_number(d, "number", number);
     vt_describe_hash(d, "asset", moved.asset);
     vt_describe_bool(d, "issued", (moved.flags & VT_MOVED_HOME) == 0);

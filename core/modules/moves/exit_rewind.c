@@ -22,7 +22,7 @@ void vt_exit_note_step(struct vt_exec *x, const struct vt_tx_move *p)
     int is_saved;
 
     if (x->rules->version < VT_RULES_EXITS || x->rules->is_subchain ||
-        p->act == VT_MOVE_SEND || p->act == VT_MOVE_SHOW) {
+        vt_move_is_send(p) || p->act == VT_MOVE_SHOW) {
         return;
     }
     is_saved = vt_exit_find_settled(x->store, &p->chain, &settled);

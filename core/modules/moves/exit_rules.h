@@ -80,9 +80,8 @@ uint32_t vt_exit_pay(struct vt_exec *x, const struct vt_tx_exit *p,
 /* The same for a release. */
 uint32_t vt_exit_check_release(struct vt_exec *x, const struct vt_tx_exit *p);
 uint32_t vt_exit_release(struct vt_exec *x, const struct vt_tx_exit *p);
-/* The same for the award of a withdrawal. */
-uint32_t vt_exit_check_award_move(struct vt_exec *x,
-                                  const struct vt_tx_exit *p);
-uint32_t vt_exit_award_move(struct vt_exec *x, const struct vt_tx_exit *p);
+/* The same for the award of a withdrawal, or its return to its sender. */
+uint32_t vt_exit_check_redirect(struct vt_exec *x, const struct vt_tx_exit *p);
+uint32_t vt_exit_redirect(struct vt_exec *x, const struct vt_tx_exit *p);
 
 #endif

@@ -9,6 +9,7 @@
 #include "modules/moves/check.h"
 #include "modules/moves/copies.h"
 #include "modules/moves/exit_rules.h"
+#include "modules/moves/keys.h"
 #include "modules/moves/route.h"
 #include "modules/subchains/subchains.h"
 
@@ -40,17 +41,25 @@ int vt_moved_arrived(const struct vt_state *state, const struct vt_hash *chain,
     return status == VT_OK;
 }
 
+int vt_tx_asks_vouch(const struct vt_tx *tx, struct vt_hash *out)
+{
+    struct vt_tx_move p;
+
+    if (tx->kind != VT_TX_MOVE || vt_tx_move_decode(tx->payload, &p) != VT_OK) {
+        return 0;
+    }
+    *out = p.chain;
+    return vt_move_is_send(&p) || p.act == VT_MOVE_SHOW;
+}
+
 int vt_block_asks_vouch(const struct vt_block *block,
                         const struct vt_hash *other)
 {
-    for (uint32_t i = 0; i < block->header.tx_count; i++) {
-        const struct vt_tx *tx = &block->txs[i];
-        struct vt_tx_move p;
+    struct vt_hash chain;
 
-        if (tx->kind == VT_TX_MOVE &&
-            vt_tx_move_decode(tx->payload, &p) == VT_OK &&
-            (p.act == VT_MOVE_SEND || p.act == VT_MOVE_SHOW) &&
-            (other == NULL || vt_hash_eq(&p.chain, other))) {
+    for (uint32_t i = 0; i < block->header.tx_count; i++) {
+        if (vt_tx_asks_vouch(&block->txs[i], &chain) &&
+            vt_hash_eq(&chain, other)) {
             return 1;
         }
     }
@@ -124,10 +133,11 @@ static uint32_t send_out(struct vt_exec *x, const struct vt_tx *tx,
     vt_move_route_note_send(x, tx, p, number);
     vt_exit_note_asset(x, &p->chain, number, &p->asset);
     vt_moved_count_save(x->store, &p->chain, 0, number + 1);
+    vt_key_bind_move(x, p, number, &m);
     vt_moved_save(x->store, &p->chain, number, &m);
     index_by_sender(x, &tx->sender, &p->chain, number);
     vt_moved_escrow(&p->chain, &escrow);
-    return m.flags == VT_MOVED_HOME
+    return (m.flags & VT_MOVED_HOME) != 0
                ? vt_bank_burn(x, &tx->sender, &p->asset, p->amount,
                               VT_CAUSE(MOVE))
                : vt_bank_send(x, &tx->sender, &escrow, &p->asset, p->amount,
@@ -175,6 +185,9 @@ static uint32_t refund(struct vt_exec *x, const struct vt_tx_move *p,
                        struct vt_moved *m)
 {
     vt_move_route_note_refund(x, p, m);
+    if ((m->flags & VT_MOVED_KEYED) != 0) {
+        vt_keyed_move_delete(x->store, &p->chain, p->number);
+    }
     m->flags |= VT_MOVED_RETURNED;
     vt_moved_save(x->store, &p->chain, p->number, m);
     return ((m->flags & VT_MOVED_HOME) != 0 ? mint : unlock)(x, &p->chain, m,
@@ -193,6 +206,7 @@ uint32_t vt_move_execute(struct vt_exec *x, const struct vt_tx *tx,
     vt_exit_note_step(x, p);
     switch (p->act) {
     case VT_MOVE_SEND:
+    case VT_MOVE_SEND_ANY_KEY:
         return send_out(x, tx, p);
     case VT_MOVE_VOUCH:
         return attest(x, tx, p);

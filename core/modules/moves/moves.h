@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * moves.h - cross-chain transfers. All functions are pure. Thread: any.
+ * moves.h - cross-chain transfers. Arguments are borrowed. A function that
+ * takes a struct vt_exec follows ledger/module.h. The others are pure, and
+ * their thread is any.
  */
 #ifndef VT_MODULES_MOVES_MOVES_H
 #define VT_MODULES_MOVES_MOVES_H
@@ -8,12 +10,20 @@
 #include "ledger/ledger.h"
 #include "modules/moves/schema.h"
 
+#define VT_RULES_KEYED_MOVES 3u
+
 /* Bits of vt_moved.flags. */
 #define VT_MOVED_RETURNED 1u
 #define VT_MOVED_HOME 2u
 #define VT_MOVED_CONTROLLED 4u
+#define VT_MOVED_KEYED 8u
 /* A minted asset is named so, with the start of its chain's id. */
 #define VT_MOVED_NAME "from chain "
+
+static inline int vt_move_is_send(const struct vt_tx_move *p)
+{
+    return p->act == VT_MOVE_SEND || p->act == VT_MOVE_SEND_ANY_KEY;
+}
 
 /* The id on this chain of an asset that another chain issues. */
 void vt_moved_asset(const struct vt_hash *chain, const struct vt_hash *asset,
@@ -30,8 +40,25 @@ vt_status vt_moved_claimed(const struct vt_hash *root,
                            const struct vt_hash *own,
                            const struct vt_tx_move *claim,
                            struct vt_moved *out);
-/* Returns 1 if the block asks the validators to attest the state after it on
- * the other chain, or on any chain if `other` is NULL. */
+/* The key of the entry that the claim of a transfer to `chain` must prove. */
+void vt_moved_claim_key(const struct vt_state *state,
+                        const struct vt_hash *chain, uint64_t number,
+                        struct vt_hash *out);
+/* Call it whenever a key takes over an account. */
+void vt_moves_note_key(struct vt_exec *x, const struct vt_address *account,
+                       const struct vt_address *key);
+/* These append the `key_proof` of an exit and the `key_proofs` of a
+ * controls_sync. They return the errors of vt_state_prove. */
+vt_status vt_ruling_key_prove(const struct vt_state *state,
+                              const struct vt_address *account,
+                              struct vt_buf *out);
+vt_status vt_officer_keys_prove(const struct vt_state *state,
+                                const struct vt_hash *asset,
+                                struct vt_buf *out);
+/* Returns 1, with a chain's id, if the transaction asks the validators to
+ * attest the state after its block on that chain. */
+int vt_tx_asks_vouch(const struct vt_tx *tx, struct vt_hash *out);
+/* Returns 1 if a transaction of the block asks that for the other chain. */
 int vt_block_asks_vouch(const struct vt_block *block,
                         const struct vt_hash *other);
 /* Whether the account is a validator of a subchain that is not archived. */

@@ -104,8 +104,7 @@ static uint64_t free_sends(struct vt_exec *x, const struct vt_tx *tx,
 {
     uint64_t count = 0;
 
-    if (has_transit(x) && p->act == VT_MOVE_SEND &&
-        vt_amount_is_zero(tx->fee)) {
+    if (has_transit(x) && vt_move_is_send(p) && vt_amount_is_zero(tx->fee)) {
         vt_transit_load(x->store, &tx->sender, &p->asset, &count);
     }
     return count;

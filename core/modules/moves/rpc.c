@@ -72,66 +72,83 @@ void vt_compute_move_get(struct vt_answer *a, const struct vt_args *args)
     }
 }
 
-struct wanted_proof {
-    const char *name;
-    enum vt_ledger_kind ledger;
-    struct vt_hash key;
-};
-
-/* Against the newest state that was shown to `other`, or with NULL to any
- * chain. */
-static void put_proofs(struct vt_answer *a, const struct vt_args *args,
-                       const struct vt_hash *other,
-                       const struct wanted_proof *wanted, size_t count)
+/* Returns a reference to the newest state that was shown to `other`, or with
+ * NULL to any chain, and adds its height. Returns NULL after a failure. */
+static struct vt_state *find_shown(struct vt_answer *a,
+                                   const struct vt_args *args,
+                                   const struct vt_hash *other)
 {
+    const struct vt_chain *chain = args->chain->chain;
     uint64_t height = 0;
-    struct vt_state *attested =
-        vt_attest_shown_to(args->chain->chain, other, &height);
-    vt_status status = VT_OK;
+    struct vt_state *shown = other == NULL
+                                 ? vt_chain_shown(chain, &height)
+                                 : vt_attest_shown_to(chain, other, &height);
 
-    if (attested == NULL) {
+    if (shown == NULL) {
         vt_answer_fail(a, VT_RPC_NOT_FOUND,
                        "no state was attested to other chains since this node "
                        "started; `vtchain move finish` requests one");
-        return;
+    } else {
+        vt_describe_number(&a->d, "height", height);
     }
-    vt_describe_number(&a->d, "height", height);
-    for (size_t i = 0; i < count && status == VT_OK; i++) {
-        struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
+    return shown;
+}
 
-        status =
-            vt_state_prove(attested, wanted[i].ledger, &wanted[i].key, &proof);
-        vt_describe_hex(&a->d, wanted[i].name, vt_buf_view(&proof));
-        vt_buf_fini(&proof);
-    }
+/* Takes the proof, and the status with which it was built. */
+static void put_built(struct vt_answer *a, const char *name,
+                      struct vt_buf *proof, vt_status status)
+{
+    vt_describe_hex(&a->d, name, vt_buf_view(proof));
+    vt_buf_fini(proof);
     if (status != VT_OK) {
         vt_answer_fail(a, VT_RPC_INTERNAL, "the proof cannot be built");
     }
-    vt_state_unref(attested);
+}
+
+static void put_proof(struct vt_answer *a, const char *name,
+                      const struct vt_state *state, enum vt_ledger_kind ledger,
+                      const struct vt_hash *key)
+{
+    struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
+
+    put_built(a, name, &proof, vt_state_prove(state, ledger, key, &proof));
 }
 
 void vt_compute_move_proof(struct vt_answer *a, const struct vt_args *args)
 {
-    struct wanted_proof wanted = {.name = "proof", .ledger = VT_LEDGER_LOG};
+    struct vt_state *shown = find_shown(a, args, &args->id);
+    struct vt_hash key;
 
-    if (args->arrived) {
-        vt_moved_arrived_key(&args->id, args->number, &wanted.key);
-    } else {
-        vt_moved_key(&args->id, args->number, &wanted.key);
+    if (shown == NULL) {
+        return;
     }
-    put_proofs(a, args, &args->id, &wanted, 1);
+    if (args->arrived) {
+        vt_moved_arrived_key(&args->id, args->number, &key);
+    } else {
+        vt_moved_claim_key(shown, &args->id, args->number, &key);
+    }
+    put_proof(a, "proof", shown, VT_LEDGER_LOG, &key);
+    vt_state_unref(shown);
 }
 
 void vt_compute_move_prove_controls(struct vt_answer *a,
                                     const struct vt_args *args)
 {
-    struct wanted_proof wanted[] = {
-        {.name = "asset_proof", .ledger = VT_LEDGER_ASSET},
-        {.name = "controls_proof", .ledger = VT_LEDGER_LOG}};
+    struct vt_state *shown =
+        find_shown(a, args, args->has_destination ? &args->destination : NULL);
+    struct vt_buf keys = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
+    struct vt_hash key;
 
-    vt_asset_key(&args->id, &wanted[0].key);
-    vt_asset_controls_key(&args->id, &wanted[1].key);
-    put_proofs(a, args, NULL, wanted, sizeof wanted / sizeof *wanted);
+    if (shown == NULL) {
+        return;
+    }
+    vt_asset_key(&args->id, &key);
+    put_proof(a, "asset_proof", shown, VT_LEDGER_ASSET, &key);
+    vt_asset_controls_key(&args->id, &key);
+    put_proof(a, "controls_proof", shown, VT_LEDGER_LOG, &key);
+    put_built(a, "key_proofs", &keys,
+              vt_officer_keys_prove(shown, &args->id, &keys));
+    vt_state_unref(shown);
 }
 
 /* ---- exits --------------------------------------------------------------- */

@@ -8,6 +8,7 @@ help: >-
   An asset from another chain has the id H("VTC/movedasset/1", chain id, id there).
   From rule version 3, an asset with controls goes only to chains that its issuer has approved, and arrives once
   `controls_sync` has proven them there.
+  From rule version 3, a transfer to an account that has replaced its key arrives only where the same key rules it.
   From rule version 3, a subchain that closes or dies has an exit on its main chain.
   From rule version 3 a subchain exchanges assets only with its parent, so an asset has one id on each chain.
   Its validators name the parent, and the issuers of what the parent passes on, in attestations of height 1 whose
@@ -37,16 +38,18 @@ params:
 
 transactions:
   move:
-    help: Take one step of a cross-chain transfer. A valid vouch, claim or return is free.
+    help: >-
+      Take one step of a cross-chain transfer. A valid vouch, claim or return is free. From rule version 3,
+      `send_any_key` is a `send` that arrives whichever key rules the recipient on the other chain.
     kind: 21
     hooks: [admit, waive_fee]
     fields:
-      act: {type: u8, enum: move_act, values: {send: 1, show: 2, vouch: 3, claim: 4, return: 5}, help: The step.}
+      act: {type: u8, enum: move_act, values: {send: 1, show: 2, vouch: 3, claim: 4, return: 5, send_any_key: 6}, help: The step.}
       chain: {type: hash, help: The id of the other chain.}
-      to: {type: address, when: [send], format: remote_address, history: address, help: The recipient on the other chain.}
-      asset: {type: hash, when: [send], history: asset, help: The id of the asset on this chain.}
-      amount: {type: amount, when: [send], format: moved_amount, value: "p->amount, p->asset", help: The amount; more than zero.}
-      until_ms: {type: u64, when: [send], max: INT64_MAX, help: The deadline as Unix time in milliseconds.}
+      to: {type: address, when: [send, send_any_key], format: remote_address, history: address, help: The recipient on the other chain.}
+      asset: {type: hash, when: [send, send_any_key], history: asset, help: The id of the asset on this chain.}
+      amount: {type: amount, when: [send, send_any_key], format: moved_amount, value: "p->amount, p->asset", help: The amount; more than zero.}
+      until_ms: {type: u64, when: [send, send_any_key], max: INT64_MAX, help: The deadline as Unix time in milliseconds.}
       height: {type: u64, when: [vouch, claim, return], help: A final height of the other chain.}
       time_ms: {type: u64, when: [vouch], help: The time of that block.}
       state: {type: hash, when: [vouch], help: The state root after that block.}
@@ -57,7 +60,8 @@ transactions:
   controls_sync:
     help: >-
       Register or update the controls, roles and issuer of an asset that comes from another chain, by proofs against an
-      attested state of that chain. Anybody may send it, and one that changes something is free.
+      attested state of that chain. Anybody may send it, and one that changes something is free. It gives no role to an
+      account that has replaced its key there, unless the same key rules it here.
     kind: 150
     since: 3
     hooks: [admit, waive_fee]
@@ -67,6 +71,7 @@ transactions:
       height: {type: u64, help: An attested height of that chain.}
       asset_proof: {type: bytes, max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of the asset's entry.}
       controls_proof: {type: bytes, max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of its controls.}
+      key_proofs: {type: bytes, max: VT_MOVE_PROOF_MAX, json: false, help: "For the issuer and each officer, a u32 length and a state proof of its `ruling_key` entry, or of its absence."}
   asset_destination:
     help: >-
       Let an asset with controls move from this chain to another, or stop further transfers there. Only its issuer may.
@@ -118,23 +123,25 @@ transactions:
       or `cancel` or `extend` a request.
       A timer sends `expire`. `claim` pays what one entry of the exit root holds for an account, and with `award` the
       governors name who gets that of a keyless account. `award_move` does so for a withdrawal whose recipient and
-      sender are both keyless here. After the claim period the governors may `release` locked funds without a proof,
+      sender are both keyless here, and `return_move` pays the sender of one that its recipient cannot get.
+      After the claim period the governors may `release` locked funds without a proof,
       which ends the claims for that asset. A valid claim is free, and so is a first request.
       The governors of a subchain may likewise close its transfers with any chain to which it has sent funds, except its parent.
     since: 3
     kind: 90
     hooks: [admit, waive_fee]
     fields:
-      act: {type: u8, enum: exit_act, values: {request: 1, close: 2, expire: 3, claim: 4, award: 5, cancel: 6, extend: 7, award_move: 8, release: 9}, help: The step.}
+      act: {type: u8, enum: exit_act, values: {request: 1, close: 2, expire: 3, claim: 4, award: 5, cancel: 6, extend: 7, award_move: 8, release: 9, return_move: 10}, help: The step.}
       chain: {type: hash, help: The id of the subchain.}
       owner: {type: address, when: [claim, award], history: address, help: The account that the entry holds funds for.}
       asset: {type: hash, when: [claim, award, release], history: asset, help: The id of the asset on this chain.}
       amount: {type: amount, when: [release], format: moved_amount, value: "p->amount, p->asset", help: The amount; more than zero.}
       entry: {type: hash, when: [claim, award], help: The key of an entry in the subchain's asset ledger.}
       until_ms: {type: u64, when: [cancel, extend], help: The present deadline of the request.}
-      number: {type: u64, when: [award_move], help: The number of the withdrawal.}
-      proof: {type: bytes, when: [claim, award, award_move], max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of that entry against the exit root.}
+      number: {type: u64, when: [award_move, return_move], help: The number of the withdrawal.}
+      proof: {type: bytes, when: [claim, award, award_move, return_move], max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of that entry against the exit root.}
       holder_proof: {type: bytes, when: [claim, award], max: VT_MOVE_PROOF_MAX, json: false, help: "If the asset can be frozen, a proof of the owner's `asset_holder` entry against the exit root, or of its absence."}
+      key_proof: {type: bytes, when: [claim, award, award_move, return_move], max: VT_MOVE_PROOF_MAX, json: false, help: "A proof of the `ruling_key` entry of the owner or of the withdrawal's sender against the exit root, or of its absence."}
       to: {type: address, when: [award, award_move, release], history: address, help: The recipient.}
 
 state:
@@ -169,7 +176,7 @@ state:
     domain: VTC/moved/1
     key: {chain: hash, number: u64}
     fields:
-      flags: {type: u8, max: 7, help: "The sum of 1 if it was refunded, 2 if the destination issues the asset, and from rule version 3, 4 if the destination must have its controls."}
+      flags: {type: u8, max: 15, help: "The sum of 1 if it was refunded, 2 if the destination issues the asset, and from rule version 3, 4 if the destination must have its controls and 8 if a claim must prove its `keyed_move` entry."}
       sender: {type: address, help: The sender.}
       to: {type: address, format: remote_address, help: The recipient.}
       asset: {type: hash, help: The id of the asset on the chain that issues it.}
@@ -177,6 +184,30 @@ state:
       until_ms: {type: u64, help: The deadline as Unix time in milliseconds.}
       decimals: {type: u8, help: The asset's decimal places.}
       symbol: {type: text, length: u8, max: VT_SYMBOL_MAX, help: The asset's symbol.}
+  keyed_move:
+    help: An outgoing transfer to an account that had replaced its key. Its claim proves this entry, and its refund deletes it.
+    since: 3
+    tag: 225
+    domain: VTC/keyedmove/1
+    key: {chain: hash, number: u64}
+    fields:
+      key: {type: address, help: The key that must rule the recipient on the other chain.}
+      transfer: {type: bytes, max: 256, help: The bytes of its `moved` entry.}
+  ruling_key:
+    help: The key of an account that has ever replaced its key, as other chains see it in proofs.
+    since: 3
+    tag: 226
+    domain: VTC/rulingkey/1
+    key: {account: address}
+    fields:
+      key: {type: address, help: The owner's key.}
+  accepted_key:
+    help: The height at which a key last took over an account. The entry outlasts that key's rule.
+    since: 3
+    tag: 227
+    domain: VTC/acceptedkey/1
+    key: {account: address, signer: address}
+    like: counter
   moved_count:
     help: The number of transfers to a chain.
     tag: 41
@@ -335,9 +366,12 @@ queries:
   destination: {entry: destination, help: Look up whether an asset with controls may move to a chain.}
   destinations: {entry: destination, scan: [asset], help: List the chains that an asset's issuer has ever approved.}
   free_sends: {entry: transit, help: Look up how many sends of an asset an account may make without a fee.}
+  key: {entry: ruling_key, help: Look up the key that must rule an account on another chain before a transfer to it arrives there.}
   payout: {entry: exit_payout, help: Look up to whom an entry of a closed subchain was paid.}
 
 api:
+  params:
+    destination: {type: hash, help: the id of the chain that is to get the proofs}
   methods:
     exit.get:
       help: >-
@@ -395,6 +429,7 @@ api:
           amount?: decimal The amount.
           proof: hex The state proof.
           holder_proof?: hex For a balance or a hold of an asset with controls, the proof of whether the account is frozen.
+          key_proof?: hex Except for a deposit, the proof of which key rules the account, or the sender of a withdrawal.
         next: hex|null The value of `after` for the next page; null on the last.
     move.list:
       help: Lists the cross-chain transfers to the chain `id`, by default the newest 1000.
@@ -424,12 +459,14 @@ api:
         height: number The latest height that this chain's validators attest on other chains.
         proof: hex The state proof.
     move.prove_controls:
-      help: Proves the asset `id` and its controls, for a `controls_sync` on another chain.
-      params: id
+      help: >-
+        Proves the asset `id`, its controls and its officers' keys, for a `controls_sync` on the chain `destination`.
+        Without that, the state may be one that is attested only on another chain.
+      params: id [destination]
       compute: chain
       result:
         height: number As in `move.proof`.
-        asset_proof controls_proof: hex The state proofs.
+        asset_proof controls_proof key_proofs: hex The state proofs.
 
 commands:
   asset approve-chain:
@@ -462,6 +499,10 @@ errors:
   controls_outdated: {code: 341, text: this chain has the asset's controls from that state or a later one}
   controls_from_copy: {code: 342, text: "that chain has the asset from this one; run `vtchain asset sync`, which starts at the issuing chain"}
   exit_frozen: {code: 343, text: "the account was frozen on the subchain; the claim is paid once the issuer has also frozen it here with `vtchain asset freeze`"}
+  other_key: {code: 347, text: "the recipient has replaced its key on the source chain, and another key rules it here; it can run `vtchain account rotate` here, or `vtchain move finish` refunds the transfer after its deadline"}
+  officer_key: {code: 337, text: "the asset's issuer or an officer has replaced its key on the source chain, and another key rules it here; it can run `vtchain account rotate` here, or the issuer can give the role to another address"}
+  exit_other_key: {code: 348, text: "the account had replaced its key on the subchain; the claim is paid once that key has taken it over here too, with `vtchain account rotate`"}
+  exit_key_unproven: {code: 349, text: "the claim lacks a proof of which key ruled the account on the subchain; `vtchain exit claim` sends it"}
   chain_not_approved: {code: 345, text: "the asset has controls, and its issuer has not approved the destination; ask the issuer for `vtchain asset approve-chain`"}
   move_too_long: {code: 346, text: "a transfer of an asset with controls must end within 7 days; give a shorter --within"}
   move_undeliverable: {code: 237, text: "the recipient has no key and no contract, or is a retired contract; after the transfer's deadline, `vtchain move finish` refunds it"}

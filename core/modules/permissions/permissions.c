@@ -247,7 +247,7 @@ static int is_essential(struct vt_exec *x, const struct vt_tx *tx,
     /* A transfer that passes through this chain is free, but it is a payment.
      */
     return type->waive_fee != NULL &&
-           (tx->kind != VT_TX_MOVE || move->act != VT_MOVE_SEND) &&
+           (tx->kind != VT_TX_MOVE || !vt_move_is_send(move)) &&
            type->waive_fee(x, tx, payload) == VT_TX_DONE;
 }
 

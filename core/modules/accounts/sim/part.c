@@ -6,6 +6,7 @@
  */
 #include "modules/accounts/accounts.h"
 
+#include "modules/moves/sim/part.h"
 #include "sim/parts.h"
 
 #define DELAY_MS 2000u
@@ -247,6 +248,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
         owner->offered = *key;
     } else if (o->kind == VT_TX_KEY_ACCEPT) {
         take_over(c, owner, key);
+        vt_moves_sim_note_key(c, o->tx);
     } else if (o->kind == VT_TX_RECOVERY_APPROVE) {
         predict_approval(c, m, o->payload);
     } else if (o->kind == VT_TX_GUARDIANS_SET ||

@@ -18,7 +18,7 @@ struct claimer {
     struct vt_tx_exit terms; /* all but the asset, the entry and the proof */
     struct vt_json_maker rows;
     char rival[128]; /* who was paid before, in place of an award's recipient */
-    uint32_t held;   /* the first refusal by an asset's controls, or 0 */
+    uint32_t held;   /* the first refusal that can end, or 0 */
 };
 
 static int read_proofs(struct vt_cli *cli, const struct claimer *c,
@@ -108,29 +108,46 @@ static int put_row(struct vt_cli *cli, struct claimer *c, const char *kind,
     return cli->exit_code;
 }
 
-static int settle_move(struct vt_cli *cli, struct claimer *c, const char *kind,
-                       const struct vt_json *claim, struct vt_view proof)
+/* The step of the exit for a withdrawal that its recipient cannot get. */
+static struct vt_tx_exit redirect(const struct claimer *c, enum vt_exit_act act,
+                                  const struct vt_json *claim,
+                                  const struct vt_tx_exit *proofs)
 {
+    return (struct vt_tx_exit){.act = act,
+                               .chain = c->info.id,
+                               .number = vt_json_u64_or(claim, "number", 0),
+                               .proof = proofs->proof,
+                               .key_proof = proofs->key_proof,
+                               .to = c->terms.to};
+}
+
+static int settle_move(struct vt_cli *cli, struct claimer *c, const char *kind,
+                       const struct vt_json *claim,
+                       const struct vt_tx_exit *proofs)
+{
+    const struct vt_tx_exit back =
+        redirect(c, VT_EXIT_RETURN_MOVE, claim, proofs);
     const struct vt_tx_move p = {
         .act = strcmp(kind, "deposit") == 0 ? VT_MOVE_RETURN : VT_MOVE_CLAIM,
         .chain = c->info.id,
         .height = c->info.height,
-        .number = vt_json_u64_or(claim, "number", 0),
-        .proof = proof};
+        .number = back.number,
+        .proof = back.proof};
 
-    (void)send_step(cli, VT_TX_MOVE, &p, 1);
+    if (send_step(cli, VT_TX_MOVE, &p, 1) != 0 &&
+        strcmp(cli->code, "exit_key_unproven") == 0) {
+        vt_cli_forget_error(cli);
+        (void)send_step(cli, VT_TX_EXIT, &back, 1);
+    }
     return put_row(cli, c, kind, claim, "paid", NULL);
 }
 
 /* A withdrawal that somebody can receive needs no award, and is claimed. */
 static int award_move(struct vt_cli *cli, struct claimer *c,
-                      const struct vt_json *claim, struct vt_view proof)
+                      const struct vt_json *claim,
+                      const struct vt_tx_exit *proofs)
 {
-    const struct vt_tx_exit p = {.act = VT_EXIT_AWARD_MOVE,
-                                 .chain = c->info.id,
-                                 .number = vt_json_u64_or(claim, "number", 0),
-                                 .proof = proof,
-                                 .to = c->terms.to};
+    const struct vt_tx_exit p = redirect(c, VT_EXIT_AWARD_MOVE, claim, proofs);
     SCOPED_JSON status = NULL;
 
     if (send_step(cli, VT_TX_EXIT, &p, 0) == 0) {
@@ -138,7 +155,7 @@ static int award_move(struct vt_cli *cli, struct claimer *c,
                            AS_NUMBER("number", p.number));
     } else if (strcmp(cli->code, "exit_has_key") == 0) {
         vt_cli_forget_error(cli);
-        return settle_move(cli, c, "withdrawal", claim, proof);
+        return settle_move(cli, c, "withdrawal", claim, proofs);
     }
     return put_row(cli, c, "withdrawal", claim,
                    status != NULL && vt_json_bool_or(status, "arrived", 0)
@@ -182,6 +199,7 @@ static int settle(struct vt_cli *cli, struct claimer *c,
     const char *kind = vt_json_text_or(claim, "kind", "");
     const int is_move = vt_json_at(claim, "number") != NULL;
     SCOPED_BUF proof = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
+    SCOPED_BUF key = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
     SCOPED_BUF holder = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
     struct vt_err err = VT_ERR_INIT;
     struct vt_tx_exit p = c->terms;
@@ -189,6 +207,8 @@ static int settle(struct vt_cli *cli, struct claimer *c,
     if (vt_json_get_hex(claim, "proof", &proof, &err) != VT_OK ||
         (vt_json_at(claim, "holder_proof") != NULL &&
          vt_json_get_hex(claim, "holder_proof", &holder, &err) != VT_OK) ||
+        (vt_json_at(claim, "key_proof") != NULL &&
+         vt_json_get_hex(claim, "key_proof", &key, &err) != VT_OK) ||
         (!is_move &&
          (vt_json_get_hash(claim, "entry", &p.entry, &err) != VT_OK ||
           vt_json_get_hash(claim, "asset", &p.asset, &err) != VT_OK))) {
@@ -196,20 +216,23 @@ static int settle(struct vt_cli *cli, struct claimer *c,
     }
     p.proof = vt_buf_view(&proof);
     p.holder_proof = vt_buf_view(&holder);
+    p.key_proof = vt_buf_view(&key);
     if (is_move) {
         return p.act == VT_EXIT_AWARD && strcmp(kind, "withdrawal") == 0
-                   ? award_move(cli, c, claim, p.proof)
-                   : settle_move(cli, c, kind, claim, p.proof);
+                   ? award_move(cli, c, claim, &p)
+                   : settle_move(cli, c, kind, claim, &p);
     }
     return settle_entry(cli, c, kind, claim, &p);
 }
 
-/* The controls of one asset must not keep an account from its other funds. */
-static int pass_over_controls(struct vt_cli *cli, struct claimer *c, int code)
+/* The controls of one asset, or the key of a withdrawal's sender, must not keep
+ * an account from its other funds. */
+static int pass_over_held(struct vt_cli *cli, struct claimer *c, int code)
 {
     static const uint32_t refusals[] = {
-        VT_TX_SENDER_FROZEN, VT_TX_RECIPIENT_NOT_ALLOWED,
-        VT_TX_TRANSFERS_PAUSED, VT_TX_EXIT_FROZEN, VT_TX_CONTROLS_MISSING};
+        VT_TX_SENDER_FROZEN,    VT_TX_RECIPIENT_NOT_ALLOWED,
+        VT_TX_TRANSFERS_PAUSED, VT_TX_EXIT_FROZEN,
+        VT_TX_CONTROLS_MISSING, VT_TX_EXIT_OTHER_KEY};
 
     for (size_t i = 0; code != 0 && i < sizeof refusals / sizeof *refusals;
          i++) {
@@ -232,7 +255,7 @@ static int settle_all(struct vt_cli *cli, struct claimer *c,
     VT_JSON_FOR (row, deposits) {
         if (code == 0 && vt_cli_exit_is_open_deposit(row, &c->terms.owner) &&
             vt_json_u64_or(row, "number", 0) >= c->info.later_from) {
-            code = settle_move(cli, c, "deposit", row, vt_view_of(NULL, 0));
+            code = settle_move(cli, c, "deposit", row, &c->terms);
         }
     }
     VT_JSON_FOR (account, vt_json_at(file, "accounts")) {
@@ -245,8 +268,7 @@ static int settle_all(struct vt_cli *cli, struct claimer *c,
         }
     }
     VT_JSON_FOR (claim, claims) {
-        code = code != 0 ? code
-                         : pass_over_controls(cli, c, settle(cli, c, claim));
+        code = code != 0 ? code : pass_over_held(cli, c, settle(cli, c, claim));
     }
     if (code == 0 && c->held != 0) {
         return vt_cli_fail(cli, VT_EXIT_FAILED, vt_tx_code_name(c->held),

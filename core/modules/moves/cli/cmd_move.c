@@ -140,6 +140,50 @@ static int fail_number_used(struct vt_cli *cli, const struct vt_journey *j)
                      "the number");
 }
 
+/* Gives the key that must rule the account where a transfer from this chain
+ * arrives. *is_replaced stays 0 if any key may. */
+static int ask_needed_key(struct vt_cli *cli, const char *chain,
+                          const struct vt_address *account, int *is_replaced,
+                          struct vt_address *out)
+{
+    SCOPED_JSON status = NULL;
+    SCOPED_JSON entry = NULL;
+
+    *is_replaced = 0;
+    if (vt_cli_chain_status(cli, chain, &status) != 0 ||
+        (vt_json_u64_or(status, "rules", 1) >= VT_RULES_KEYED_MOVES &&
+         vt_cli_look_up(cli, "moves.key", &entry, AS_TEXT("chain", chain),
+                        AS_ADDRESS("account", account)) != 0)) {
+        return cli->exit_code;
+    }
+    *is_replaced = entry != NULL;
+    return entry == NULL
+               ? 0
+               : vt_cli_address(cli, vt_json_text_or(entry, "key", ""), out);
+}
+
+/* Older rules take no transfer that names a key. Only original keys rule there,
+ * so an account that has returned to that one needs no such protection. */
+static int choose_act(struct vt_cli *cli, const struct vt_move_leg *leg,
+                      struct vt_tx_move *p)
+{
+    SCOPED_JSON there = NULL;
+    struct vt_address key;
+    int is_replaced = 0;
+
+    if (ask_needed_key(cli, leg->from, &p->to, &is_replaced, &key) != 0 ||
+        (is_replaced && vt_cli_chain_status(cli, leg->to, &there) != 0)) {
+        return cli->exit_code;
+    }
+    if (is_replaced &&
+        (vt_cli_flag(cli, "other_key") ||
+         (vt_address_eq(&key, &p->to) &&
+          vt_json_u64_or(there, "rules", 1) < VT_RULES_KEYED_MOVES))) {
+        p->act = VT_MOVE_SEND_ANY_KEY;
+    }
+    return 0;
+}
+
 /* Each leg has the request id on its own chain, so a repeat sends none twice.
  */
 static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
@@ -166,6 +210,9 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
     p.chain = j->to_id;
     p.asset = leg->asset;
     p.to = j->is_midway ? *j->sender : p.to;
+    if (choose_act(cli, leg, &p) != 0) {
+        return cli->exit_code;
+    }
     if (vt_cli_send_as(cli, send, &p) != 0) {
         return explain_refusal(cli, j);
     }
@@ -238,7 +285,8 @@ static int check_own_key(struct vt_cli *cli, const struct vt_move_legs *legs,
 }
 
 /* A key that the recipient has replaced on the way may still rule the account
- * on the destination. */
+ * on the destination. The ledger would refuse the arrival, but only after the
+ * debit, and it sees only one leg of a route. */
 static int check_recipient_key(struct vt_cli *cli,
                                const struct vt_move_legs *legs,
                                const struct vt_address *to)
@@ -246,13 +294,15 @@ static int check_recipient_key(struct vt_cli *cli,
     const char *end = legs->at[legs->count - 1].to;
     struct vt_address here;
     struct vt_address there;
+    int is_replaced = 0;
 
     for (size_t i = 0; i < legs->count && !vt_cli_flag(cli, "other_key"); i++) {
-        if (vt_cli_owner_key(cli, legs->at[i].from, to, &here) != 0 ||
+        if (ask_needed_key(cli, legs->at[i].from, to, &is_replaced, &here) !=
+                0 ||
             vt_cli_owner_key(cli, end, to, &there) != 0) {
             return cli->exit_code;
         }
-        if (!vt_address_eq(&here, to) && !vt_address_eq(&here, &there)) {
+        if (is_replaced && !vt_address_eq(&here, &there)) {
             return vt_cli_fail(
                 cli, VT_EXIT_FAILED, "other_key",
                 "nothing was sent, because the recipient has replaced its key "

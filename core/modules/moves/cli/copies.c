@@ -5,6 +5,7 @@
 #include "modules/moves/cli/copies.h"
 
 #include "base/bytes.h"
+#include "cli/acting.h"
 #include "cli/hooks.h"
 #include "cli/node.h"
 #include "cli/scoped.h"
@@ -72,15 +73,6 @@ int vt_cli_destination_get(struct vt_cli *cli, const char *from,
                           AS_HASH("asset", asset), AS_HASH("id", to));
 }
 
-/* An id also names a chain that the node does not run. */
-int vt_cli_read_destination(struct vt_cli_form *form, const char *text,
-                            void *out)
-{
-    return vt_hex_decode(text, strlen(text), out, VT_HASH_LEN) == 0
-               ? 0
-               : vt_cli_chain_id(form->cli, text, out);
-}
-
 /* Chains write addresses with different prefixes. An absent one is zero. */
 static struct vt_address address_in(const struct vt_json *entry,
                                     const char *key)
@@ -91,6 +83,110 @@ static struct vt_address address_in(const struct vt_json *entry,
                    VT_OK
                ? address
                : (struct vt_address){{0}};
+}
+
+/* ---- the officers' keys -------------------------------------------------- */
+
+static const char *const roles[] = {"issuer", "freeze_role", "clawback_role",
+                                    "allowlist_role", "pause_role"};
+
+/* Fails if an account with a role in `source` has another key on `to` than on
+ * `from`, unless it has that role in `copy` already. */
+static int check_officers(struct vt_cli *cli, const char *from, const char *to,
+                          const struct vt_json *source,
+                          const struct vt_json *copy)
+{
+    const int has_controls = vt_json_count(vt_json_at(source, "controls")) > 0;
+
+    for (size_t i = 0; has_controls && i < sizeof roles / sizeof *roles; i++) {
+        const struct vt_address officer = address_in(source, roles[i]);
+        const struct vt_address known = address_in(copy, roles[i]);
+        struct vt_address here;
+        struct vt_address there;
+
+        if (vt_address_eq(&officer, &known)) {
+            continue;
+        }
+        if (vt_cli_owner_key(cli, from, &officer, &here) != 0 ||
+            vt_cli_owner_key(cli, to, &officer, &there) != 0) {
+            return cli->exit_code;
+        }
+        if (!vt_address_eq(&here, &there)) {
+            return vt_cli_fail(
+                cli, VT_EXIT_FAILED, vt_tx_code_name(VT_TX_OFFICER_KEY),
+                "the asset's %s %.90s has another key on %s than on %s, which "
+                "may be lost or stolen; give it one key with `vtchain account "
+                "rotate`, or choose another address with `vtchain asset %s`",
+                i == 0 ? "issuer" : "officer",
+                vt_json_text_or(source, roles[i], ""), to, from,
+                i == 0 ? "transfer-ownership" : "assign");
+        }
+    }
+    return 0;
+}
+
+/* If the node does not run that chain, its ledger still refuses the roles. */
+static int check_approval(struct vt_cli *cli, const struct vt_hash *asset,
+                          const struct vt_hash *chain)
+{
+    const char *from = vt_cli_chain(cli);
+    SCOPED_JSON source = NULL;
+    SCOPED_JSON chains = NULL;
+    struct vt_json_maker m;
+    struct vt_hash id;
+
+    if (vt_cli_controls_get(cli, from, asset, &source) != 0) {
+        return cli->exit_code;
+    }
+    vt_json_begin(&m);
+    if (vt_cli_call(cli, "chain.list", &m, 0, &chains) != 0) {
+        return cli->exit_code;
+    }
+    VT_JSON_FOR (row, chains) {
+        if (vt_json_get_hash(row, "id", &id, NULL) == VT_OK &&
+            vt_hash_eq(&id, chain)) {
+            return check_officers(cli, from, vt_json_text_or(row, "name", ""),
+                                  source, NULL);
+        }
+    }
+    return 0;
+}
+
+/* An id also names a chain that the node does not run. */
+int vt_cli_read_destination(struct vt_cli_form *form, const char *text,
+                            void *out)
+{
+    const struct vt_tx_asset_destination *p = form->record;
+    const int code = vt_hex_decode(text, strlen(text), out, VT_HASH_LEN) == 0
+                         ? 0
+                         : vt_cli_chain_id(form->cli, text, out);
+
+    return code == 0 && p->act == VT_DESTINATION_APPROVE
+               ? check_approval(form->cli, &p->asset, out)
+               : code;
+}
+
+/* A leg that needs no approval leads home, or is refused anyway. */
+static int check_leg_officers(struct vt_cli *cli, const struct vt_move_leg *leg,
+                              const struct vt_json *source)
+{
+    SCOPED_JSON destination = NULL;
+    SCOPED_JSON copy = NULL;
+    struct vt_hash from;
+    struct vt_hash to;
+    struct vt_hash id;
+
+    if (vt_cli_chain_id(cli, leg->from, &from) != 0 ||
+        vt_cli_chain_id(cli, leg->to, &to) != 0 ||
+        vt_cli_destination_get(cli, leg->from, &leg->asset, &to,
+                               &destination) != 0 ||
+        destination == NULL) {
+        return cli->exit_code;
+    }
+    vt_moved_asset(&from, &leg->asset, &id);
+    return look_up(cli, leg->to, &id, &copy) != 0
+               ? cli->exit_code
+               : check_officers(cli, leg->from, leg->to, source, copy);
 }
 
 /* ---- what a destination would refuse ------------------------------------- */
@@ -226,7 +322,11 @@ int vt_cli_move_check_controls(struct vt_cli *cli,
         code = vt_cli_chain_id(cli, last->from, &id);
         vt_moved_asset(&id, &last->asset, &id);
     }
-    return code != 0 ? code : check_holder(cli, last->to, &id, source, to);
+    code = code != 0 ? code : check_holder(cli, last->to, &id, source, to);
+    for (size_t i = 0; code == 0 && i < legs->count; i++) {
+        code = check_leg_officers(cli, &legs->at[i], source);
+    }
+    return code;
 }
 
 /* ---- following the issuing chain ----------------------------------------- */
@@ -234,9 +334,6 @@ int vt_cli_move_check_controls(struct vt_cli *cli,
 static int compare(struct vt_cli *cli, const struct vt_journey *j,
                    int *is_different)
 {
-    static const char *const roles[] = {"issuer", "freeze_role",
-                                        "clawback_role", "allowlist_role",
-                                        "pause_role"};
     SCOPED_JSON source = NULL;
     SCOPED_JSON copy = NULL;
     struct vt_hash id;
@@ -255,7 +352,7 @@ static int compare(struct vt_cli *cli, const struct vt_journey *j,
 
         *is_different |= !vt_address_eq(&here, &there);
     }
-    return 0;
+    return check_officers(cli, j->from, j->to, source, copy);
 }
 
 /* It is no failure if somebody else was faster. */
@@ -270,17 +367,19 @@ static int prove(struct vt_cli *cli, const struct vt_journey *j, int is_free,
     struct vt_tx_controls_sync p = {.chain = j->from_id, .asset = j->asset};
     SCOPED_BUF controls = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
     SCOPED_BUF asset = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
+    SCOPED_BUF keys = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
     SCOPED_JSON proofs = NULL;
     struct vt_err err = VT_ERR_INIT;
 
     if (vt_cli_query(cli, "move.prove_controls", &proofs,
-                     AS_TEXT("chain", j->from),
-                     AS_HASH("id", &j->asset)) != 0) {
+                     AS_TEXT("chain", j->from), AS_HASH("id", &j->asset),
+                     AS_HASH("destination", &j->to_id)) != 0) {
         return cli->exit_code;
     }
     if (vt_json_get_u64(proofs, "height", &p.height, &err) != VT_OK ||
         vt_json_get_hex(proofs, "asset_proof", &asset, &err) != VT_OK ||
-        vt_json_get_hex(proofs, "controls_proof", &controls, &err) != VT_OK) {
+        vt_json_get_hex(proofs, "controls_proof", &controls, &err) != VT_OK ||
+        vt_json_get_hex(proofs, "key_proofs", &keys, &err) != VT_OK) {
         return vt_cli_bad_answer(cli, "move.prove_controls", &err);
     }
     if (vt_journey_is_attested(cli, j, p.height, is_done) != 0 || !*is_done) {
@@ -288,6 +387,7 @@ static int prove(struct vt_cli *cli, const struct vt_journey *j, int is_free,
     }
     p.asset_proof = vt_buf_view(&asset);
     p.controls_proof = vt_buf_view(&controls);
+    p.key_proofs = vt_buf_view(&keys);
     if (vt_journey_send(cli, send, &p) != 0 &&
         (strcmp(cli->code, "controls_outdated") == 0 ||
          (is_free && strcmp(cli->code, "fee_too_low") == 0))) {

@@ -83,6 +83,16 @@ void vt_lsim_predict_destination(struct vt_lsim_chain *c,
     }
 }
 
+static void check_gain(struct vt_lsim_chain *c, const struct vt_address *before,
+                       const struct vt_address *after)
+{
+    const struct vt_address key = vt_lsim_key_of(c->parent, after);
+
+    vt_lsim_require_key(
+        c, vt_address_eq(before, after) || vt_lsim_key_rules(c, after, &key),
+        after, "a role");
+}
+
 /* The model keeps no history, so it takes the controls from the proof.
  * sync_controls() compares them with those of the source's model. */
 void vt_lsim_predict_sync(struct vt_lsim_chain *c,
@@ -113,7 +123,15 @@ void vt_lsim_predict_sync(struct vt_lsim_chain *c,
     a = vt_bank_sim_asset(c, &key);
     a->controls = proven.controls & (is_present ? a->controls : UINT32_MAX);
     for (uint32_t control = 1; control <= VT_CONTROLS_ALL; control *= 2) {
-        a->roles[control] = vt_controls_role(&proven, control);
+        const struct vt_address role = vt_controls_role(&proven, control);
+
+        if ((a->controls & control) != 0) {
+            check_gain(c, &a->roles[control], &role);
+        }
+        a->roles[control] = role;
+    }
+    if (a->controls != 0) {
+        check_gain(c, &a->issuer, &proven.issuer);
     }
     for (uint32_t user = 0; user < VT_LSIM_USERS; user++) {
         a->holders[user].is_allowed |=

@@ -106,6 +106,34 @@ static void add_holder(const struct census *s, const struct vt_hash *voucher,
     vt_buf_fini(&proof);
 }
 
+static void add_key(const struct census *s, const struct vt_address *account,
+                    struct vt_lsim_due *due)
+{
+    struct vt_buf proof = VT_BUF_INIT(VT_LSIM_PROOF_MAX);
+
+    if (vt_ruling_key_get(s->root, account, &due->key) != VT_OK) {
+        due->key = vt_address_black_hole;
+    }
+    if (vt_ruling_key_prove(s->root, account, &proof) == VT_OK) {
+        due->key_proof_len = proof.len;
+        memcpy(due->key_proof, proof.data, proof.len);
+    }
+    vt_buf_fini(&proof);
+}
+
+static void add_withdrawal_keys(const struct census *s, struct vt_lsim_due *due)
+{
+    const struct vt_hash *parent = &s->chain->parent->id;
+    struct vt_keyed_move keyed;
+
+    vt_moved_claim_key(s->root, parent, due->number, &due->entry);
+    due->recipient_key =
+        vt_keyed_move_get(s->root, parent, due->number, &keyed) == VT_OK
+            ? keyed.key
+            : vt_address_black_hole;
+    add_key(s, &due->sender, due);
+}
+
 static void add_holds(const struct census *s, const struct vt_hash *key,
                       struct vt_view value, const struct vt_address *owner)
 {
@@ -125,6 +153,7 @@ static void add_holds(const struct census *s, const struct vt_hash *key,
                                       .asset = a->origin};
 
             add_holder(s, &h->asset, &due);
+            add_key(s, owner, &due);
             add_due(s, &due);
         }
     }
@@ -159,10 +188,13 @@ static void add_moves(const struct census *s, enum vt_lsim_due_kind kind)
          due.number++) {
         if ((m.flags & VT_MOVED_RETURNED) == 0 &&
             !vt_moved_arrived(target, &from->id, due.number, NULL)) {
-            (is_deposit ? vt_moved_arrived_key : vt_moved_key)(
-                &s->chain->parent->id, due.number, &due.entry);
             due.owner = is_deposit ? m.sender : m.to;
             due.sender = m.sender;
+            if (is_deposit) {
+                vt_moved_arrived_key(&from->id, due.number, &due.entry);
+            } else {
+                add_withdrawal_keys(s, &due);
+            }
             due.amount = m.amount.lo;
             due.asset = vt_lsim_find_asset(
                 (m.flags & VT_MOVED_HOME) != 0 ? to : from, &m.asset);

@@ -25,11 +25,15 @@ struct vt_lsim_due {
     struct vt_address owner;
     struct vt_address sender; /* of a transfer */
     int was_frozen;           /* The exit root has its owner as frozen. */
+    /* As in the exit root: the key of an entry's owner or a withdrawal's
+     * sender, and the one that a withdrawal names for its recipient. */
+    struct vt_address key, recipient_key;
     const struct vt_lsim_asset *asset; /* on the chain that issues it */
     int is_paid;
     int needs_release; /* The claims for its asset have ended. */
-    size_t proof_len, holder_proof_len;
+    size_t proof_len, holder_proof_len, key_proof_len;
     uint8_t proof[VT_LSIM_PROOF_MAX], holder_proof[VT_LSIM_PROOF_MAX];
+    uint8_t key_proof[VT_LSIM_PROOF_MAX];
 };
 
 struct vt_lsim_exit {

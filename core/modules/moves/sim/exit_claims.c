@@ -36,10 +36,16 @@ static void claim(struct vt_lsim_chain *c, const struct vt_lsim_due *due,
         .entry = due->entry,
         .proof = proof,
         .holder_proof = vt_view_of(due->holder_proof, due->holder_proof_len),
+        .key_proof = vt_view_of(due->key_proof, due->key_proof_len),
+        .number = due->number,
         .to = c->actors[VT_CAROL]};
 
-    if (due->kind != VT_DUE_ENTRY) {
+    if (due->kind == VT_DUE_DEPOSIT) {
         vt_lsim_post(c->parent, VT_GRACE, VT_TX_MOVE, &move);
+    } else if (due->kind == VT_DUE_WITHDRAWAL) {
+        vt_lsim_post(c->parent, VT_GRACE, VT_TX_MOVE, &move);
+        p.act = VT_EXIT_RETURN_MOVE;
+        vt_lsim_post(c->parent, VT_GRACE, VT_TX_EXIT, &p);
     } else if (is_keyless(&p.owner)) {
         p.act = VT_EXIT_AWARD;
         (void)vt_lsim_decide(c->parent, VT_TX_EXIT, &p);
@@ -60,6 +66,7 @@ static void award_withdrawal(struct vt_lsim_chain *c)
         if (due->kind == VT_DUE_WITHDRAWAL) {
             p.number = due->number;
             p.proof = vt_view_of(due->proof, due->proof_len);
+            p.key_proof = vt_view_of(due->key_proof, due->key_proof_len);
         }
     }
     vt_lsim_post(c->parent, VT_ALICE, VT_TX_EXIT, &p);
@@ -142,6 +149,32 @@ void vt_lsim_release_some(struct vt_lsim_chain *parent)
     }
 }
 
+/* Whether no claim can pay it until somebody replaces a key on the parent. */
+static int waits_for_key(struct vt_lsim_chain *c, const struct vt_lsim_due *due)
+{
+    if (due->kind == VT_DUE_WITHDRAWAL) {
+        return !vt_lsim_key_rules(c->parent, &due->owner,
+                                  &due->recipient_key) &&
+               !vt_lsim_key_has_ruled(c->parent, &due->sender, &due->key);
+    }
+    return !vt_lsim_key_has_ruled(c->parent, &due->owner, &due->key);
+}
+
+/* An office may keep a user from replacing the key, so the governors pay. */
+static void release_waiting(struct vt_lsim_chain *c)
+{
+    const struct vt_lsim_exit *e = vt_lsim_exit_of(c);
+
+    for (const struct vt_lsim_due *due = e->dues; due < e->dues + e->count;
+         due++) {
+        if (!due->is_paid && due->asset->chain != c && waits_for_key(c, due)) {
+            (void)vt_lsim_wait(c->parent, VT_LSIM_CLAIM_PERIOD_MS);
+            vt_lsim_refresh(c->parent);
+            release(c, due);
+        }
+    }
+}
+
 void vt_lsim_exit_drain(struct vt_lsim_chain *parent)
 {
     struct vt_lsim_chain *c;
@@ -156,6 +189,7 @@ void vt_lsim_exit_drain(struct vt_lsim_chain *parent)
                 claim(c, &e->dues[k], NULL);
             }
         }
+        release_waiting(c);
     }
 }
 
@@ -222,6 +256,42 @@ static void predict_release(struct vt_lsim_chain *c, const struct vt_tx *tx,
     }
 }
 
+static void check_key(struct vt_lsim_chain *c, const struct vt_lsim_due *due,
+                      const struct vt_address *to)
+{
+    vt_lsim_require_key(c->parent,
+                        vt_lsim_key_has_ruled(c->parent, to, &due->key), to,
+                        "an exit claim");
+}
+
+/* A withdrawal that the controls or another key keep from its recipient goes to
+ * its sender. */
+static void pay_move(struct vt_lsim_chain *c, enum vt_lsim_due_kind kind,
+                     uint64_t number)
+{
+    struct vt_lsim_due *due =
+        find_unpaid(c, &(struct vt_lsim_due){.kind = kind, .number = number});
+    const struct vt_address *to;
+    int is_home;
+
+    if (due == NULL) {
+        return;
+    }
+    to = &due->owner;
+    is_home = due->asset->chain != c;
+    if (kind == VT_DUE_WITHDRAWAL &&
+        (!vt_lsim_key_rules(c->parent, to, &due->recipient_key) ||
+         (is_home && !vt_lsim_may_arrive(c->parent, &due->asset->id,
+                                         &due->sender, to, 0)))) {
+        to = &due->sender;
+        check_key(c, due, to);
+        if (is_home) {
+            vt_lsim_check_arrival(c->parent, &due->asset->id, to, to, 0);
+        }
+    }
+    pay(c, due, to);
+}
+
 static void predict_exit(struct vt_lsim_chain *c, const struct vt_tx *tx,
                          const struct vt_tx_exit *p)
 {
@@ -230,6 +300,8 @@ static void predict_exit(struct vt_lsim_chain *c, const struct vt_tx *tx,
 
     if (p->act == VT_EXIT_RELEASE) {
         predict_release(c, tx, p);
+    } else if (p->act == VT_EXIT_RETURN_MOVE) {
+        pay_move(c, VT_DUE_WITHDRAWAL, p->number);
     } else if (p->act == VT_EXIT_AWARD_MOVE) {
         vt_lsim_violation(c, "unauthorised: a withdrawal from %s was awarded",
                           c->name);
@@ -251,22 +323,9 @@ static void predict_exit(struct vt_lsim_chain *c, const struct vt_tx *tx,
 
         vt_lsim_check_arrival(c->parent, &p->asset, &p->owner, to,
                               due->was_frozen);
+        check_key(c, due, &p->owner);
         pay(c, due, to);
     }
-}
-
-/* A withdrawal that the controls keep from its recipient goes to its sender. */
-static void pay_move(struct vt_lsim_chain *c, struct vt_lsim_due *due)
-{
-    const struct vt_hash *asset = &due->asset->id;
-    const struct vt_address *to = &due->owner;
-
-    if (due->kind == VT_DUE_WITHDRAWAL && due->asset->chain != c &&
-        !vt_lsim_may_arrive(c->parent, asset, &due->sender, to, 0)) {
-        to = &due->sender;
-        vt_lsim_check_arrival(c->parent, asset, to, to, 0);
-    }
-    pay(c, due, to);
 }
 
 int vt_lsim_exit_predict(struct vt_lsim_chain *parent,
@@ -283,15 +342,10 @@ int vt_lsim_exit_predict(struct vt_lsim_chain *parent,
         }
         if (o->kind == VT_TX_MOVE && vt_hash_eq(&move->chain, &c->id) &&
             vt_lsim_exit_of(c)->has_root) {
-            struct vt_lsim_due *due = find_unpaid(
-                c, &(struct vt_lsim_due){.kind = move->act == VT_MOVE_CLAIM
-                                                     ? VT_DUE_WITHDRAWAL
-                                                     : VT_DUE_DEPOSIT,
-                                         .number = move->number});
-
-            if (due != NULL) {
-                pay_move(c, due);
-            }
+            pay_move(c,
+                     move->act == VT_MOVE_CLAIM ? VT_DUE_WITHDRAWAL
+                                                : VT_DUE_DEPOSIT,
+                     move->number);
             return 1;
         }
     }
@@ -337,9 +391,13 @@ void vt_lsim_exit_check(struct vt_lsim_chain *c)
     }
     for (const struct vt_lsim_due *due = e->dues; due < e->dues + e->count;
          due++) {
-        vt_lsim_debt(parent, (struct vt_lsim_claim){
-                                 *payee_of(c, due), due->asset->id,
-                                 due->is_paid ? 0 : due->amount, c->fate,
-                                 vt_lsim_text(c, "the exit of %s", c->name)});
+        /* The subchain's own assets have ended with it. */
+        const int is_void = due->asset->chain == c && waits_for_key(c, due);
+
+        vt_lsim_debt(parent,
+                     (struct vt_lsim_claim){
+                         *payee_of(c, due), due->asset->id,
+                         due->is_paid || is_void ? 0 : due->amount, c->fate,
+                         vt_lsim_text(c, "the exit of %s", c->name)});
     }
 }

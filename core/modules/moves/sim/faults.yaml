@@ -31,3 +31,13 @@ send-ignores-approval:
   old: if (!goes_home &&
   new: if (0 && !goes_home &&
   workload: +register-controlled,+move-controlled
+arrival-ignores-key:
+  file: keys.c
+  old: "&keyed.key) ? VT_TX_DONE : VT_TX_OTHER_KEY;"
+  new: "&keyed.key) ? VT_TX_DONE : VT_TX_DONE;"
+  workload: +rotate-key,+move-in
+exit-ignores-key:
+  file: keys.c
+  old: "VT_TX_EXIT_KEYLESS : VT_TX_EXIT_OTHER_KEY;"
+  new: "VT_TX_EXIT_KEYLESS : VT_TX_DONE;"
+  workload: +rotate-key,+move-in,+close-subchain

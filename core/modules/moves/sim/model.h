@@ -16,11 +16,19 @@ struct vt_lsim_move {
     uint64_t number, height, until_ms, amount;
     struct vt_address sender, to;
     const struct vt_lsim_asset *asset; /* on the chain that it leaves */
+    struct vt_address key; /* that must rule the recipient; zero for any */
     int is_open;
     int is_controlled; /* when it was sent */
 };
 
+/* What one chain knows of a user's keys. */
+struct vt_lsim_keys {
+    struct vt_address ruling; /* zero until a key has taken the account over */
+    int has_accepted[VT_LSIM_ACTORS];
+};
+
 struct vt_lsim_moves {
+    struct vt_lsim_keys keys[VT_LSIM_USERS];
     struct vt_lsim_move moves[VT_LSIM_MOVES_MAX];
     uint32_t count;
     /* Of a subchain: the latest time that a validator has attested to it about
@@ -56,5 +64,18 @@ void vt_lsim_predict_destination(struct vt_lsim_chain *c,
 void vt_lsim_check_way(struct vt_lsim_chain *c, const struct vt_lsim_move *v,
                        int goes_home);
 void vt_lsim_copies_drain(struct vt_lsim_chain *c);
+
+/* keys.c. A key of zeros stands for an account that has never replaced its own,
+ * and passes every test. */
+struct vt_address vt_lsim_key_of(struct vt_lsim_chain *c,
+                                 const struct vt_address *account);
+int vt_lsim_key_rules(struct vt_lsim_chain *c, const struct vt_address *account,
+                      const struct vt_address *key);
+int vt_lsim_key_has_ruled(struct vt_lsim_chain *c,
+                          const struct vt_address *account,
+                          const struct vt_address *key);
+/* Reports that the account got `what` unless the right key rules it. */
+void vt_lsim_require_key(struct vt_lsim_chain *c, int is_right,
+                         const struct vt_address *account, const char *what);
 
 #endif

@@ -3,8 +3,9 @@
  * part.c - the model of cross-chain transfers in the ledger simulation, and its
  * invariants.
  */
-#include "modules/bank/bank.h"
+#include "modules/moves/sim/part.h"
 
+#include "modules/bank/bank.h"
 #include "modules/bank/sim/part.h"
 #include "modules/moves/moves.h"
 #include "modules/moves/origin.h"
@@ -71,6 +72,9 @@ static void predict_send(struct vt_lsim_chain *c, struct vt_lsim_chain *other,
     for (uint32_t i = 0; i < m->count; i++) {
         v.number += m->moves[i].to_chain == other;
     }
+    if (p->act == VT_MOVE_SEND) {
+        v.key = vt_lsim_key_of(c, &v.to);
+    }
     v.is_controlled = vt_bank_sim_asset(c, &p->asset)->controls != 0;
     if (v.is_controlled) {
         vt_lsim_check_way(c, &v, goes_home(&v));
@@ -109,6 +113,8 @@ static void predict_arrival(struct vt_lsim_chain *c,
         vt_lsim_violation(c, "late move: it reached %s after its deadline",
                           c->name);
     }
+    vt_lsim_require_key(c, vt_lsim_key_rules(c, &v->to, &v->key), &v->to,
+                        "a move");
     if (goes_home(v)) {
         vt_lsim_check_arrival(c, &v->asset->origin->id, &v->sender, &v->to, 0);
         vt_lsim_book(c, &escrow, &v->to, &v->asset->origin->id, v->amount);
@@ -171,7 +177,7 @@ static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
     if (other == NULL) {
         return;
     }
-    if (p->act == VT_MOVE_SEND) {
+    if (vt_move_is_send(p)) {
         predict_send(c, other, o->tx, p);
     } else if (p->act == VT_MOVE_CLAIM &&
                (v = end_move(other, c, p->number)) != NULL) {

@@ -75,9 +75,11 @@ static void post_proof(const struct need *n, enum vt_move_act act,
     struct vt_buf proof = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
     struct vt_hash key;
 
-    (act == VT_MOVE_CLAIM ? vt_moved_key : vt_moved_arrived_key)(&n->to->id,
-                                                                 number, &key);
+    vt_moved_arrived_key(&n->to->id, number, &key);
     if (state != NULL) {
+        if (act == VT_MOVE_CLAIM) {
+            vt_moved_claim_key(state, &n->to->id, number, &key);
+        }
         (void)vt_state_prove(state, VT_LEDGER_LOG, &key, &proof);
         vt_state_unref(state);
         p.proof = vt_buf_view(&proof);
@@ -137,6 +139,7 @@ uint32_t vt_lsim_relay_controls(struct vt_lsim_chain *from,
     struct vt_tx_controls_sync p = {.chain = from->id, .asset = *asset};
     struct vt_buf controls = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
     struct vt_buf entry = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
+    struct vt_buf keys = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
     uint32_t code = VT_LSIM_NO_OUTCOME;
     struct vt_state *state;
     struct vt_hash key;
@@ -151,9 +154,11 @@ uint32_t vt_lsim_relay_controls(struct vt_lsim_chain *from,
         (void)vt_state_prove(state, VT_LEDGER_ASSET, &key, &entry);
         vt_asset_controls_key(asset, &key);
         (void)vt_state_prove(state, VT_LEDGER_LOG, &key, &controls);
+        (void)vt_officer_keys_prove(state, asset, &keys);
         vt_state_unref(state);
         p.asset_proof = vt_buf_view(&entry);
         p.controls_proof = vt_buf_view(&controls);
+        p.key_proofs = vt_buf_view(&keys);
         code = vt_lsim_send(to, VT_GRACE, VT_TX_CONTROLS_SYNC, &p);
     }
     if (code == VT_TX_DONE &&
@@ -163,6 +168,7 @@ uint32_t vt_lsim_relay_controls(struct vt_lsim_chain *from,
     }
     vt_buf_fini(&controls);
     vt_buf_fini(&entry);
+    vt_buf_fini(&keys);
     return code;
 }
 
@@ -188,9 +194,10 @@ static void refund_all(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
 
 /* ---- generators ---------------------------------------------------------- */
 
-static void move(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
+static void move(struct vt_lsim_chain *from, struct vt_lsim_chain *to,
+                 enum vt_move_act act)
 {
-    const struct vt_tx_move p = {.act = VT_MOVE_SEND,
+    const struct vt_tx_move p = {.act = act,
                                  .chain = to->id,
                                  .to = vt_lsim_address(from, "to"),
                                  .asset = vt_lsim_asset(from, "asset"),
@@ -206,12 +213,17 @@ static void move(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
 
 static void move_in(struct vt_lsim_chain *c)
 {
-    move(c->parent, c);
+    move(c->parent, c, VT_MOVE_SEND);
+}
+
+static void move_to_any_key(struct vt_lsim_chain *c)
+{
+    move(c->parent, c, VT_MOVE_SEND_ANY_KEY);
 }
 
 static void move_out(struct vt_lsim_chain *c)
 {
-    move(c, c->parent);
+    move(c, c->parent, VT_MOVE_SEND);
 }
 
 /* Returns NULL if there is no other subchain. */
@@ -258,7 +270,7 @@ static void move_directly(struct vt_lsim_chain *c)
 
     if (sibling_of(c) != NULL &&
         vt_fact_get(c->store->parent, VT_FACT_PARENT, NULL, &parent)) {
-        move(c, sibling_of(c));
+        move(c, sibling_of(c), VT_MOVE_SEND);
     }
 }
 
@@ -362,6 +374,8 @@ const struct vt_lsim_generator vt_move_generators[] = {
      VT_ON_SUBCHAIN, 1},
     {"move-directly", "by:user to:user asset:asset" TERMS, move_directly,
      VT_ON_SUBCHAIN, 3},
+    {"move-to-any-key", "by:user to:user asset:parent-asset" TERMS,
+     move_to_any_key, VT_ON_SUBCHAIN, 3},
     {"ask-refunds", "", ask_refunds, VT_ON_SUBCHAIN, 3},
     {"claim-again", "", claim_again, VT_ON_SUBCHAIN, 3},
     {"repeat-moves", "ms:0|3000", repeat_moves, VT_ON_SUBCHAIN, 3},
@@ -372,7 +386,7 @@ const struct vt_lsim_generator vt_move_generators[] = {
 
 /* ---- the drain ----------------------------------------------------------- */
 
-/* Returns 1 if there was anything to send. */
+/* Returns 1 if there was anything to send. The users trust all their keys. */
 static int send_home(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
 {
     int has_sent = 0;
@@ -381,7 +395,7 @@ static int send_home(struct vt_lsim_chain *from, struct vt_lsim_chain *to)
         const struct vt_lsim_asset *a = &from->assets[i / VT_LSIM_USERS];
         const enum vt_lsim_actor user = i % VT_LSIM_USERS;
         const struct vt_tx_move p = {
-            .act = VT_MOVE_SEND,
+            .act = VT_MOVE_SEND_ANY_KEY,
             .chain = to->id,
             .to = from->actors[user],
             .asset = a->id,

@@ -7,8 +7,6 @@
 
 #include "modules/bank/controls.h"
 
-#define ck_code(call, code) ck_assert_uint_eq(call, VT_TX_##code)
-
 static struct vt_hash original, copy;
 
 static const struct vt_hash *dep_on(const struct ledger *l)
@@ -80,6 +78,7 @@ static uint32_t prove(struct ledger *l, const struct vt_state *state,
 {
     struct vt_buf controls = VT_BUF_INIT(VT_PROOF_MAX);
     struct vt_buf asset = VT_BUF_INIT(VT_PROOF_MAX);
+    struct vt_buf officers = VT_BUF_INIT(VT_PROOF_MAX);
     struct vt_tx_controls_sync p = {
         .chain = other(l)->id, .asset = *dep_on(other(l)), .height = height};
     struct vt_hash key;
@@ -91,7 +90,10 @@ static uint32_t prove(struct ledger *l, const struct vt_state *state,
     (void)vt_state_prove(state, VT_LEDGER_LOG, &key, &controls);
     p.asset_proof = vt_buf_view(&asset);
     p.controls_proof = vt_buf_view(&controls);
+    (void)vt_officer_keys_prove(state, &p.asset, &officers);
+    p.key_proofs = vt_buf_view(&officers);
     code = send(l, CAROL, VT_TX_CONTROLS_SYNC, &p);
+    vt_buf_fini(&officers);
     vt_buf_fini(&controls);
     vt_buf_fini(&asset);
     return code;
@@ -182,6 +184,50 @@ START_TEST(a_stranger_cannot_bring_a_pause_that_has_ended)
     ck_done(prove(&gold, parent.attested, parent.attested_height));
     decide(&gold, VT_DECISION_ALLOW, BOB);
     ck_done(arrive(&gold, 0));
+}
+END_TEST
+
+static const struct vt_address new_key = {{VT_SCHEME_SCHNORR, 1}};
+
+static void give_freeze_to(enum person who)
+{
+    ck_done(send(&parent, ALICE, VT_TX_ASSET_ASSIGN,
+                 &(struct vt_tx_asset_assign){original, VT_CONTROL_FREEZE,
+                                              people[who]}));
+}
+
+/* Carol becomes an officer, or the issuer with none of the roles. */
+START_TEST(a_replaced_key_gets_no_role_on_a_later_chain)
+{
+    if (_i == 0) {
+        give_freeze_to(CAROL);
+    } else {
+        ck_done(send(&parent, ALICE, VT_TX_ASSET_ASSIGN,
+                     &(struct vt_tx_asset_assign){original, VT_CONTROLS_ALL,
+                                                  people[BOB]}));
+        ck_done(send(&parent, ALICE, VT_TX_ASSET_OFFER,
+                     &(struct vt_tx_asset_offer){original, people[CAROL]}));
+        ck_done(send(&parent, CAROL, VT_TX_ASSET_ACCEPT, &original));
+    }
+    rotate(&parent, &new_key);
+    set_rules(&gold, 3, 0);
+    ck_code(follow(), OFFICER_KEY);
+    ck_code(arrive(&gold, 0), CONTROLS_MISSING);
+    rotate(&gold, &new_key);
+    ck_done(follow());
+}
+END_TEST
+
+START_TEST(an_officer_with_another_key_can_lose_its_role)
+{
+    give_freeze_to(CAROL);
+    ck_done(follow());
+    rotate(&parent, &new_key);
+    give_freeze_to(BOB);
+    ck_done(follow());
+    give_freeze_to(CAROL);
+    ck_code(follow(), OFFICER_KEY);
+    ck_code(decide_as(&gold, CAROL, VT_DECISION_FREEZE, BOB), NOT_CONTROLLER);
 }
 END_TEST
 
@@ -429,7 +475,7 @@ START_TEST(a_stopped_withdrawal_from_a_closed_subchain_goes_to_its_sender)
     ck_done(move(&gold, BOB, CAROL, &copy, 50));
     close_gold();
     decide(&parent, stops[_i].on, stops[_i].at_destination);
-    ck_done(relay(&parent, VT_MOVE_CLAIM, 0));
+    ck_done(redirect(CAROL, 0, NULL));
     ck_assert_uint_eq(has(&parent, BOB), 750);
 }
 END_TEST
@@ -462,7 +508,10 @@ int main(void)
     tcase_add_test(first, older_rules_take_no_controlled_asset);
     tcase_add_test(first, an_asset_arrives_only_after_its_controls);
     tcase_add_test(first, a_stranger_cannot_bring_a_pause_that_has_ended);
+    tcase_add_loop_test(first, a_replaced_key_gets_no_role_on_a_later_chain, 0,
+                        2);
     tcase_add_checked_fixture(tc, spread, end);
+    tcase_add_test(tc, an_officer_with_another_key_can_lose_its_role);
     tcase_add_test(tc, only_the_issuer_chooses_the_chains);
     tcase_add_loop_test(tc, a_transfer_ends_within_a_week, 0, 2);
     tcase_add_test(tc, roles_the_issuer_and_given_up_controls_follow);

@@ -274,7 +274,7 @@ START_TEST(a_withdrawal_to_a_dead_address_goes_to_its_sender)
                                       .until_ms = now_ms + DEADLINE_MS}));
     ck_done(attest(&gold));
     let_die();
-    ck_done(relay(&parent, VT_MOVE_CLAIM, 0));
+    ck_done(redirect(CAROL, 0, NULL));
     ck_assert_uint_eq(tokens(BOB), 9);
 }
 END_TEST
@@ -373,14 +373,14 @@ START_TEST(nothing_is_paid_to_a_key_that_the_parent_cannot_use)
     ck_assert_uint_eq(tokens(CAROL), 60);
 
     ck_assert_uint_eq(relay(&parent, VT_MOVE_CLAIM, 1), VT_TX_EXIT_KEYLESS);
-    ck_assert_uint_eq(award_move(ALICE, 0, &people[CAROL]), VT_TX_EXIT_HAS_KEY);
-    ck_assert_uint_eq(award_move(ALICE, 1, &foreign), VT_TX_DEAD_RECIPIENT);
-    ck_assert_uint_eq(award_move(CAROL, 1, &people[CAROL]), VT_TX_NOT_GOVERNOR);
-    ck_done(award_move(ALICE, 1, &people[CAROL]));
+    ck_assert_uint_eq(redirect(ALICE, 0, &people[CAROL]), VT_TX_EXIT_HAS_KEY);
+    ck_assert_uint_eq(redirect(ALICE, 1, &foreign), VT_TX_DEAD_RECIPIENT);
+    ck_assert_uint_eq(redirect(CAROL, 1, &people[CAROL]), VT_TX_NOT_GOVERNOR);
+    ck_done(redirect(ALICE, 1, &people[CAROL]));
     ck_assert_uint_eq(tokens(CAROL), 60);
-    ck_done(award_move(BOB, 1, &people[CAROL]));
+    ck_done(redirect(BOB, 1, &people[CAROL]));
     ck_assert_uint_eq(tokens(CAROL), 69);
-    ck_assert_uint_eq(award_move(BOB, 1, &people[CAROL]), VT_TX_MOVE_OVER);
+    ck_assert_uint_eq(redirect(BOB, 1, &people[CAROL]), VT_TX_MOVE_OVER);
     ck_assert_uint_eq(relay(&parent, VT_MOVE_CLAIM, 1), VT_TX_MOVE_OVER);
     vt_state_unref(gold.state);
     gold.state = before;

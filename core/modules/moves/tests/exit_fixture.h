@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * exit_fixture.h - the ledgers and the steps of the tests of exits and copies.
+ * exit_fixture.h - the ledgers and the steps of the tests of exits, copies and
+ * keys.
  */
 #ifndef VT_MODULES_MOVES_TESTS_EXIT_FIXTURE_H
 #define VT_MODULES_MOVES_TESTS_EXIT_FIXTURE_H
@@ -12,6 +13,7 @@
 #include "base/status.h"
 #include "ledger/hold.h"
 #include "ledger/module.h"
+#include "modules/accounts/accounts.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/exit.h"
 #include "modules/subchains/subchains.h"
@@ -45,8 +47,9 @@ static uint64_t now_ms;
 /* ---- blocks -------------------------------------------------------------- */
 
 /* Without a record the block is empty. */
-static inline uint32_t send(struct ledger *l, enum person who, uint16_t kind,
-                            const void *record)
+static inline uint32_t send_by(struct ledger *l, enum person who,
+                               const struct vt_address *signer, uint16_t kind,
+                               const void *record)
 {
     static const uint64_t weight = 1;
     const struct vt_exec_block block = {.chain_id = l->id,
@@ -63,6 +66,10 @@ static inline uint32_t send(struct ledger *l, enum person who, uint16_t kind,
                        .scheme = VT_SCHEME_SCHNORR,
                        .kind = kind,
                        .fee = vt_amount_u64(l->fee),
+                       .form = vt_address_eq(signer, &people[who])
+                                   ? VT_FORM_KEY
+                                   : VT_FORM_ACCOUNT,
+                       .signer = *signer,
                        .sender = people[who]};
     struct vt_buf payload = VT_BUF_INIT(VT_TX_MAX);
     const struct vt_receipt *receipts;
@@ -91,7 +98,20 @@ static inline uint32_t send(struct ledger *l, enum person who, uint16_t kind,
     return code;
 }
 
+/* The account's current key signs. */
+static inline uint32_t send(struct ledger *l, enum person who, uint16_t kind,
+                            const void *record)
+{
+    struct vt_address key;
+
+    if (vt_ruling_key_get(l->state, &people[who], &key) != VT_OK) {
+        key = people[who];
+    }
+    return send_by(l, who, &key, kind, record);
+}
+
 #define ck_done(call) ck_assert_uint_eq(call, VT_TX_DONE)
+#define ck_code(call, code) ck_assert_uint_eq(call, VT_TX_##code)
 
 static inline void pass(uint64_t ms)
 {
@@ -203,6 +223,13 @@ static inline uint32_t move(struct ledger *from, enum person sender,
                                      .until_ms = now_ms + DEADLINE_MS});
 }
 
+/* Carol is the one who holds no office, and so may replace her key. */
+static inline void rotate(struct ledger *l, const struct vt_address *key)
+{
+    ck_done(send(l, CAROL, VT_TX_KEY_OFFER, key));
+    ck_done(send_by(l, CAROL, key, VT_TX_KEY_ACCEPT, key));
+}
+
 /* Attests a new block of this ledger on the other. */
 static inline uint32_t attest(struct ledger *l)
 {
@@ -234,9 +261,11 @@ static inline uint32_t relay(struct ledger *l, enum vt_move_act act,
     struct vt_hash key;
     uint32_t code;
 
-    (act == VT_MOVE_CLAIM ? vt_moved_key : vt_moved_arrived_key)(&l->id, number,
-                                                                 &key);
+    vt_moved_arrived_key(&l->id, number, &key);
     if (other(l)->attested != NULL) {
+        if (act == VT_MOVE_CLAIM) {
+            vt_moved_claim_key(other(l)->attested, &l->id, number, &key);
+        }
         (void)vt_state_prove(other(l)->attested, VT_LEDGER_LOG, &key, &proof);
     }
     p.proof = vt_buf_view(&proof);
@@ -280,14 +309,18 @@ static inline uint32_t present(enum person who, const struct vt_state *state,
                                struct vt_tx_exit p)
 {
     struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
+    struct vt_buf key = VT_BUF_INIT(VT_PROOF_MAX);
     uint32_t code;
 
+    (void)vt_ruling_key_prove(state, holder, &key);
+    p.key_proof = vt_buf_view(&key);
     p.chain = gold.id;
     vt_balance_key(holder, &voucher, &p.entry);
     (void)vt_state_prove(state, VT_LEDGER_ASSET, &p.entry, &proof);
     p.proof = vt_buf_view(&proof);
     code = send(&parent, who, VT_TX_EXIT, &p);
     vt_buf_fini(&proof);
+    vt_buf_fini(&key);
     return code;
 }
 
@@ -343,22 +376,32 @@ static inline uint64_t locked(void)
     return balance(&escrow, &vt_asset_token);
 }
 
-static inline uint32_t award_move(enum person who, uint64_t number,
-                                  const struct vt_address *to)
+/* Awards a withdrawal to somebody, or without `to` returns it to its sender. */
+static inline uint32_t redirect(enum person who, uint64_t number,
+                                const struct vt_address *to)
 {
     struct vt_buf proof = VT_BUF_INIT(VT_PROOF_MAX);
-    struct vt_tx_exit p = {.act = VT_EXIT_AWARD_MOVE,
-                           .chain = gold.id,
-                           .number = number,
-                           .to = *to};
+    struct vt_buf sender = VT_BUF_INIT(VT_PROOF_MAX);
+    struct vt_tx_exit p = {
+        .act = VT_EXIT_RETURN_MOVE, .chain = gold.id, .number = number};
+    struct vt_moved moved;
     struct vt_hash key;
     uint32_t code;
 
-    vt_moved_key(&parent.id, number, &key);
+    if (to != NULL) {
+        p.act = VT_EXIT_AWARD_MOVE;
+        p.to = *to;
+    }
+    ck_assert_int_eq(vt_moved_get(gold.attested, &parent.id, number, &moved),
+                     VT_OK);
+    vt_moved_claim_key(gold.attested, &parent.id, number, &key);
     (void)vt_state_prove(gold.attested, VT_LEDGER_LOG, &key, &proof);
+    (void)vt_ruling_key_prove(gold.attested, &moved.sender, &sender);
     p.proof = vt_buf_view(&proof);
+    p.key_proof = vt_buf_view(&sender);
     code = send(&parent, who, VT_TX_EXIT, &p);
     vt_buf_fini(&proof);
+    vt_buf_fini(&sender);
     return code;
 }
 

@@ -51,14 +51,14 @@ function isFree(action: AnyAction, rules: number): boolean {
   return (
     (action.kind === 'switch' && rules >= 2) ||
     action.kind === 'proposal_vote' ||
-    (action.kind === 'exit' && action.payload.act === 'claim') ||
+    (action.kind === 'exit' && ['claim', 'return_move'].includes(action.payload.act)) ||
     (action.kind === 'move' && ['claim', 'return'].includes(action.payload.act))
   );
 }
 
 /** What an account has moved to itself on a main chain, it may send on once without a fee. */
 async function isFreeSend(chain: Chain, { action, sender }: DecodedTransaction): Promise<boolean> {
-  if (chain.parent !== '' || action.kind !== 'move' || action.payload.act !== 'send') return false;
+  if (chain.parent !== '' || action.kind !== 'move' || !('to' in action.payload)) return false;
   const asked = { account: sender, asset: action.payload.asset };
   const sends = await unlessRefused(client(chain.name).call('moves.free_sends', asked));
   return Number(sends?.value?.count ?? 0) > 0;

@@ -48,7 +48,7 @@ export function outflowOf(action: AnyAction): Sum | undefined {
     case 'invoke':
       return { asset: action.payload.asset, units: action.payload.amount };
     case 'move':
-      return action.payload.act !== 'send'
+      return !('to' in action.payload)
         ? undefined
         : { asset: action.payload.asset, units: action.payload.amount };
     case 'contract':

@@ -42,6 +42,8 @@ export interface Claim {
   asset?: string;
   label: string;
   action: Action;
+  /** Pays the sender of a withdrawal that its recipient cannot get. */
+  fallback?: Action;
   state: 'unclaimed' | 'paidNow' | 'paidBefore' | 'notPaid';
   /** Why the parent has refused it. */
   code?: string;
@@ -132,13 +134,14 @@ async function proofsOfNode(exit: Exit, address: string, deposits: ApiMoveListRe
 
 function isProof(value: unknown): value is Proof {
   const fields = (value ?? {}) as Record<string, unknown>;
-  const { kind, proof, holder_proof: holderProof = '', amount, number, entry, asset } = fields;
+  const { kind, amount, number, entry, asset } = fields;
+  const proofs = [fields.proof, fields.holder_proof ?? '', fields.key_proof ?? ''];
   const matches = (text: unknown, form: RegExp) => typeof text === 'string' && form.test(text);
   const isId = (text: unknown) => matches(text, /^[0-9a-f]{64}$/);
   const isMove = kind === 'deposit' || number !== undefined;
   return (
     matches(kind, /^\w{1,40}$/) &&
-    [proof, holderProof].every((text) => matches(text, /^([0-9a-f]{2})*$/)) &&
+    proofs.every((text) => matches(text, /^([0-9a-f]{2})*$/)) &&
     matches(amount, /^\d{1,40}(\.\d{1,40})?$/) &&
     (isMove ? matches(String(number), /^\d{1,15}$/) : isId(entry)) &&
     (kind === 'deposit' || isId(asset))
@@ -179,6 +182,7 @@ async function claimOf(exit: Exit, owner: string, found: Proof): Promise<Claim> 
   const { id } = exit;
   const { kind, amount = '' } = found;
   const proof = fromHex(found.proof);
+  const key_proof = fromHex(found.key_proof ?? '');
   const claim = (action: Action, isPaid: boolean, asset?: string): Claim => {
     const state = isPaid ? 'paidBefore' : 'unclaimed';
     return { kind, amount, asset, label: labelOf(found), action, state };
@@ -186,7 +190,7 @@ async function claimOf(exit: Exit, owner: string, found: Proof): Promise<Claim> 
   if (found.number === undefined) {
     const key = { owner, entry: found.entry!, asset: found.asset! };
     const { value } = await node.call('moves.payout', { subchain: id, ...key });
-    const proofs = { proof, holder_proof: fromHex(found.holder_proof ?? '') };
+    const proofs = { proof, key_proof, holder_proof: fromHex(found.holder_proof ?? '') };
     const payload = { act: 'claim', chain: id, ...key, ...proofs } as const;
     return claim({ kind: 'exit', payload }, value !== null, key.asset);
   }
@@ -199,7 +203,9 @@ async function claimOf(exit: Exit, owner: string, found: Proof): Promise<Claim> 
   }
   const { arrived } = await node.call('move.get', { id, number });
   const asset = found.issued ? voucherOf(exit, found.asset!) : found.asset;
-  return claim({ kind: 'move', payload: { act: 'claim', ...step } }, arrived, asset);
+  const back = { act: 'return_move', chain: id, number: step.number, proof, key_proof } as const;
+  const delivery = claim({ kind: 'move', payload: { act: 'claim', ...step } }, arrived, asset);
+  return { ...delivery, fallback: { kind: 'exit', payload: back } };
 }
 
 /** Without a `file`, the proofs come from the node. `hasProofs` is false if it has none. */
@@ -229,6 +235,9 @@ export async function settle(exit: Exit, claim: Claim, signer: Signer): Promise<
   } catch (error) {
     if (!(error instanceof RejectedError || error instanceof ExecutionError)) throw error;
     const { code } = error;
+    if (code === 'exit_key_unproven' && claim.fallback) {
+      return settle(exit, { ...claim, action: claim.fallback, fallback: undefined }, signer);
+    }
     return { ...claim, state: PAID.includes(code) ? 'paidBefore' : 'notPaid', code };
   }
 }

@@ -2,11 +2,12 @@
 // Refuses a transfer between chains that would lose or strand its amount, as `move send` does.
 import { InputError, type records } from '@vtchain/client';
 import { client } from '../common/index.js';
+import { canonical } from './accounts.js';
 import { isDeadAddress, itemsOf, loadChains, unlessRefused, type Chain } from './chains.js';
 import { loadExit } from './exits.js';
 import { t } from './strings.js';
 
-type Send = Extract<records.TxMove, { act: 'send' }>;
+type Send = Extract<records.TxMove, { to: string }>;
 
 /** During a wind-down, a subchain's own assets may still go home, and everything may leave it. */
 async function checkOpen(from: Chain, to: Chain, asset: string): Promise<void> {
@@ -35,12 +36,26 @@ async function isNumberUsed(from: Chain, to: Chain): Promise<boolean> {
   return arrived && (await nextNumber(from, to)) === number;
 }
 
+async function replacedKey(chain: Chain, account: string): Promise<string | undefined> {
+  const entry = await unlessRefused(client(chain.name).call('moves.key', { account }));
+  return entry?.value ? canonical(entry.value.key) : undefined;
+}
+
+/** The destination would refuse the arrival, but only after the amount has left. */
+async function hasOtherKey(from: Chain, to: Chain, account: string): Promise<boolean> {
+  const needed = await replacedKey(from, account);
+  return needed !== undefined && needed !== ((await replacedKey(to, account)) ?? canonical(account));
+}
+
 /** Throws in the page's language. A node that does not run the destination cannot check it. */
 export async function checkMove(from: Chain, send: Send): Promise<void> {
   const to = (await loadChains()).find(({ id }) => id === send.chain);
   if (!to) return;
   await checkOpen(from, to, send.asset);
   if (await isDeadAddress(to, send.to)) throw new InputError(t('deadRecipient'));
+  if (send.act === 'send' && (await hasOtherKey(from, to, send.to))) {
+    throw new InputError(t('otherKey', { from: from.name, to: to.name }));
+  }
   if (await unlessRefused(isNumberUsed(from, to))) {
     throw new InputError(t('numberUsed', { from: from.name, to: to.name }));
   }

@@ -27,7 +27,7 @@ export async function loadReview(
   await checkPending();
   const drafts = await prepare(chain, account, list, isSentAtOnce);
   for (const action of drafts.flatMap(({ decoded }) => actionsOf(chain, decoded))) {
-    if (action.kind === 'move' && action.payload.act === 'send') {
+    if (action.kind === 'move' && 'to' in action.payload) {
       await checkMove(chain, action.payload);
     }
   }

@@ -93,7 +93,7 @@ export function sentenceOf({ chain, chains, action }: Props): ComponentChildren 
     }
     case 'move': {
       if (action.payload.act === 'show') return t('sayAttest');
-      if (action.payload.act !== 'send') return undefined;
+      if (!('to' in action.payload)) return undefined;
       const { to, asset, amount, chain: id } = action.payload;
       const name = chains.find((known) => known.id === id)?.name;
       return fill(t('sayMove'), {

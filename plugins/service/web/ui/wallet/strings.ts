@@ -281,6 +281,12 @@ export const t = catalogue({
       + 'you can claim.',
     '{parent} 链与 {chain} 链之间的转账已终止。未发送任何交易。可领取的资产见“总览”页。',
   ],
+  otherKey: [
+    'Nothing was sent: the recipient has replaced its key on {from}, but another key rules on '
+      + '{to}. Ask the recipient to replace it there too, or for another address.',
+    '未发送任何交易：收款方已在 {from} 链上更换密钥，但 {to} 链上控制该账户的是另一个密钥。'
+      + '请收款方在该链上也更换密钥，或提供其他地址。',
+  ],
   numberUsed: [
     'The amount would be lost, so nothing was sent: {to} has already paid a transfer with the next '
       + 'number from {from}. Unless the node is behind, {from} was rolled back. Tell its '

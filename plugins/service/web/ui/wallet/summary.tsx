@@ -69,7 +69,7 @@ function factsOf(chain: Chain, action: AnyAction, effects?: Effects): (Fact | fa
     case 'asset_issue':
       return [[t('to'), party(action.payload.to)]];
     case 'move':
-      return action.payload.act !== 'send'
+      return !('to' in action.payload)
         ? []
         : [
             [t('to'), party(action.payload.to)],

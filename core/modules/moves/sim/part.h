@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * part.h - what other parts of the simulation tell the model of transfers.
+ * Ownership and threads are as in sim/ledger/part.h.
+ */
+#ifndef VT_MODULES_MOVES_SIM_PART_H
+#define VT_MODULES_MOVES_SIM_PART_H
+
+#include "sim/ledger/part.h"
+
+/* The signer of this transaction has taken over its sender's account. */
+void vt_moves_sim_note_key(struct vt_lsim_chain *c, const struct vt_tx *tx);
+
+#endif
