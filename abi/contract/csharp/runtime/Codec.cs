@@ -109,6 +109,8 @@ namespace VTChain.Runtime
             var reader = new FieldReader { Json = json.Open('{'), First = json.Position };
             Raw.VisitFields(ref record, ref reader);
             json.Close();
+            if (Raw.HasOrigin<T>())
+                Origins.Set(ref record, json.Origin);
             return record;
         }
 
@@ -163,6 +165,8 @@ namespace VTChain.Runtime
             }
             if (Raw.HasSetters<T>())
                 Copies.Writing(json, record);
+            if (Raw.HasOrigin<T>())
+                Origins.Writing(json, ref record);
             WriteFields(json.Open('{'), record, true);
             json.Close('}');
         }

@@ -11,7 +11,7 @@ namespace VTChain.Runtime
         public const string Escape =
             " To allow such changes, put \"stored_values = copies\" under [contract] in contract.ini.";
 
-        const int Buckets = 64;
+        public const int Buckets = 64;
 
         static Link[] byKey;
         static Copy[] byObject;
@@ -90,7 +90,7 @@ namespace VTChain.Runtime
 
         static int Bucket(object value) => (int)((uint)Raw.Address(value) / 8 % Buckets);
 
-        static int Bucket(JsonWriter key, int length)
+        public static int Bucket(JsonWriter key, int length)
         {
             uint hash = 0;
             for (int i = 0; i < length; i++)
@@ -98,8 +98,8 @@ namespace VTChain.Runtime
             return (int)(hash % Buckets);
         }
 
-        // Turns ["orders",7 into orders[7].
-        static string Describe(JsonWriter key)
+        /// <summary>Turns ["orders",7 into orders[7].</summary>
+        public static string Describe(JsonWriter key)
         {
             var text = new char[key.Length];
             for (int i = 0; i < text.Length; i++)

@@ -70,6 +70,8 @@ namespace VTChain.Runtime
             if (Refusal() != null)
                 throw Refusal();
             Copies.Check();
+            if (Raw.UsesOrigins())
+                Origins.Check();
             TransientField.Check();
         }
 

@@ -79,9 +79,12 @@ namespace VTChain.Runtime
         public static extern object NewInternal<T>(string name);
         public static extern object NewInternal<T1, T2>(string name);
 
-        /// <summary>Constants; see translator/Changes.cs. Both are false if changes are not checked.</summary>
+        /// <summary>Constants; see translator/Changes.cs. All are false if changes are not checked.</summary>
         public static extern bool CanChange<T>();
         public static extern bool HasSetters<T>();
+        public static extern bool HasOrigin<T>();
+        public static extern bool HoldsOrigins<T>();
+        public static extern bool UsesOrigins();
 
         /// <summary>A constant: contract.ini has no stored_values, so some lost changes only give a warning.</summary>
         public static extern bool OnlyWarns();

@@ -28,10 +28,15 @@ namespace VTChain.Runtime
 
         public static bool TryGet<T>(JsonWriter request, out T value)
         {
-            JsonWriter key = Copies.IsWatching<T>() ? new JsonWriter().Values(request) : null;
+            bool isWatching = Copies.IsWatching<T>() || (Raw.HoldsOrigins<T>() && Copies.Watching());
+            JsonWriter key = isWatching ? new JsonWriter().Values(request) : null;
             JsonReader json = Host.Ask(Operation.Get, request);
+            if (Raw.HoldsOrigins<T>() && key != null)
+                json.Origin = Origins.Add(key, Copies.Line());
             bool found = !json.SkipNull();
             value = found ? Codec.Read<T>(json) : default(T);
+            if (Raw.HasOrigin<T>() && !found)
+                Origins.Set(ref value, json.Origin);
             if (Raw.CanChange<T>() && key != null)
                 Copies.Read(value, key, Copies.Line());
             return found;
@@ -80,11 +85,11 @@ namespace VTChain.Runtime
 
         Row<TKey, TValue> ReadRow<TKey, TValue>(JsonReader page, string line)
         {
-            var row = new Row<TKey, TValue>
-            {
-                Exists = true, Key = Codec.ReadKey<TKey>(page.Open('[')), Value = Codec.Read<TValue>(page),
-                Cursor = page.Text(),
-            };
+            var row = new Row<TKey, TValue> { Exists = true, Key = Codec.ReadKey<TKey>(page.Open('[')) };
+            if (Raw.HoldsOrigins<TValue>() && Copies.Watching())
+                page.Origin = Origins.Add(Request(row.Key), line);
+            row.Value = Codec.Read<TValue>(page);
+            row.Cursor = page.Text();
             page.Close();
             lastWrite = null;
             if (Raw.CanChange<TValue>() && Copies.IsWatching<TValue>())
@@ -104,6 +109,8 @@ namespace VTChain.Runtime
             writes++;
             lastWrite = request;
             lastKeyLength = keyLength;
+            if (Raw.UsesOrigins())
+                Origins.Written(request, keyLength);
             return Copies.Written(request, keyLength);
         }
     }

@@ -231,6 +231,14 @@ static inline u64 truncate_u64(f64 number)
 static i32 watching, initializing;
 static ref reading_at;
 
+/* For runtime/Origins.cs. */
+static inline i32 words_differ(const u32 *a, const u32 *b, i32 count)
+{
+    while (count > 0 && a[count - 1] == b[count - 1])
+        count--;
+    return count;
+}
+
 /* A running method that has catch clauses. `probe` evaluates those around
  * `clause`, and sets `catches` if one of them accepts the exception. */
 struct link {

@@ -22,7 +22,11 @@ namespace VTChain
         /// <summary>The value, or the type's default while there is none. Assigning null clears the cell.</summary>
         public T Value
         {
-            get => Table.TryGet(table.Request(), out T value) ? value : default(T);
+            get
+            {
+                Table.TryGet(table.Request(), out T value);
+                return value;
+            }
             set => table.Put(table.Request(), value);
         }
 
@@ -51,7 +55,11 @@ namespace VTChain
         /// <summary>The value, or the type's default if the key is absent. Assigning null removes the key.</summary>
         public TValue this[TKey key]
         {
-            get => TryGetValue(key, out TValue value) ? value : default(TValue);
+            get
+            {
+                TryGetValue(key, out TValue value);
+                return value;
+            }
             set => table.Put(table.Request(key), value);
         }
 

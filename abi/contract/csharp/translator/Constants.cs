@@ -36,8 +36,8 @@ namespace VTChain.Translator
                 return null;
             if (callee.Owner.Is("System.SR") && callee.Definition.IsGetter && callee.Result.Is("System.String"))
                 return Message(callee.Definition);
-            if (callee.Owner.Is("VTChain.Runtime.Raw") && (callee.Name == "CanChange" || callee.Name == "HasSetters"))
-                return linker.ChecksChanges && Changes.Answer(callee.Name, callee.Arguments[0]) ? 1 : 0;
+            if (callee.Owner.Is("VTChain.Runtime.Raw") && Changes.Answer(callee) is bool answer)
+                return linker.ChecksChanges && answer ? 1 : 0;
             if (callee.Owner.Is("VTChain.Runtime.Raw") && callee.Name == "OnlyWarns")
                 return linker.OnlyWarns ? 1 : 0;
             if (callee.Template == "sizeof($T)")

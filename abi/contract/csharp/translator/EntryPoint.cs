@@ -92,7 +92,8 @@ namespace VTChain.Translator
                 FindLostEffects(contract);
         }
 
-        static bool IsStorage(ClosedType type) => type.Is("VTChain.StorageCell`1") || type.Is("VTChain.StorageMap`2");
+        public static bool IsStorage(ClosedType type) =>
+            type.Is("VTChain.StorageCell`1") || type.Is("VTChain.StorageMap`2");
 
         void CreateStorage(Field field)
         {

@@ -16,7 +16,8 @@ namespace VTChain.Translator
 
             // A changed copy is reported with the line that read or stored it.
             if (Location != null && linker.ChecksChanges && callee.Definition.Module == System.Sdk &&
-                callee.Owner.Arguments.Length > 0 && Changes.CanChange(callee.Owner.Arguments.Last()))
+                callee.Owner.Arguments.LastOrDefault() is ClosedType value &&
+                (Changes.CanChange(value) || Changes.HoldsOrigins(value)))
                 Effect($"reading_at = {Data.Literal(Location)};");
         }
 

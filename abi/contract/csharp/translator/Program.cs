@@ -46,6 +46,8 @@ namespace VTChain.Translator
         {
             try
             {
+                if (linker.ChecksChanges)
+                    Changes.FindStoredStructs(linker.System);
                 using (var output = new StreamWriter(codePath))
                     ModuleWriter.Write(linker, output);
                 linker.Schema.AddErrors(linker.Allocated);

@@ -8,8 +8,8 @@ using static VTChain.Translator.ValueFlow;
 namespace VTChain.Translator
 {
     /// <summary>
-    /// Finds changes to structs from storage that may not be stored. A struct has no identity that the runtime could
-    /// watch, so this reads the code. A change counts as stored if the variable is then read and storage that can
+    /// Finds changes to structs from storage that may not be stored, before any call runs. It compares no keys, which
+    /// runtime/Origins.cs does. A change counts as stored if the variable is then read and storage that can
     /// hold its type is then written, or if a key of such storage is removed. ChangePaths demands that of every path.
     /// </summary>
     sealed class StructCopies
@@ -61,7 +61,7 @@ namespace VTChain.Translator
                     foreach (object variable in Changed(flow, change).Where(copies.Contains))
                     {
                         if (IsStruct(variable) && stored.Contains(TypeOf(variable).FullName) &&
-                            !IsWithExpression(flow, change, variable))
+                            !flow.IsWithExpression(change, variable))
                             Judge(flow, change, variable);
                     }
                 }
@@ -191,22 +191,6 @@ namespace VTChain.Translator
         static bool IsWhole(ValueFlow flow, Instruction[] address) =>
             address.All(source => !Is(source, Code.Ldarg) && flow.Variable(source) != null);
 
-        // "a with { B = 1 }" sets a member of a new variable, in the statement that made it.
-        bool IsWithExpression(ValueFlow flow, Instruction change, object variable)
-        {
-            if (!Is(change, Code.Stfld) && Callee(change)?.Name.StartsWith("set_") != true)
-                return false;
-            for (Instruction i = change; i != null && !StartsStatement(flow, i); i = i.Previous)
-            {
-                if (i.Previous != null && Stores(i.Previous) && flow.Variable(i.Previous) == variable)
-                    return true;
-            }
-            return false;
-        }
-
-        bool StartsStatement(ValueFlow flow, Instruction instruction) =>
-            linker.System.Lines.Of(flow.Method, instruction) != null;
-
         void Judge(ValueFlow flow, Instruction change, object variable)
         {
             string type = TypeOf(variable).FullName;
@@ -220,7 +204,7 @@ namespace VTChain.Translator
             // Other methods and references may read the variable, and "b = ++a.B" uses the change at once.
             bool isShared = variable is FieldDefinition || flow.Instructions.Any(
                 i => Is(i, Code.Stloc) && flow.Pointee(flow.Operands(i)[0]) == variable);
-            if (isShared || !(StartsStatement(flow, change.Next) || Is(change.Next, Code.Pop, Code.Br, Code.Leave) ||
+            if (isShared || !(flow.StartsStatement(change.Next) || Is(change.Next, Code.Pop, Code.Br, Code.Leave) ||
                               (Is(change.Next, Code.Ret) && flow.Operands(change.Next).Length == 0)))
                 reads.Add(change);
             string place = linker.System.Lines.Near(flow.Method, change);

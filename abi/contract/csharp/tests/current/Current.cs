@@ -22,6 +22,12 @@ public record struct Account(int Balance)
     public void Add(int amount) => Balance += amount;
 }
 
+public struct Card
+{
+    public Account Account;
+    public long Spent;
+}
+
 static class Registry
 {
     public static readonly List<string> Names = []; // fails: names
@@ -53,6 +59,8 @@ public class Current
     static int calls; // fails: static
     readonly StorageCell<Batch> batch;
     readonly StorageMap<int, Account> accounts;
+    readonly StorageMap<int, Card> cards;
+    readonly StorageMap<int, (int Count, int Sum)> totals;
     [StorageIndex("byNote", nameof(Order.Note), Unique = true)] readonly StorageMap<int, Order> unique;
     readonly IDictionary<int, int> behindInterface = new Dictionary<int, int>(); // fails: interface
     readonly (int, List<Order> Orders) inTuple = (0, [new()]); // fails: tuple
@@ -166,7 +174,7 @@ public class Current
         first.Add(1);
         await Task.Yield();
         await PutAndWait(1, first);
-        accounts[2] = Raised(accounts[1]);
+        accounts[2] = Raised(accounts[1] with { Balance = first.Balance });
         foreach (var (key, account) in accounts.Scan(2))
         {
             Account copy = account;
@@ -176,6 +184,48 @@ public class Current
         var paid = new Paid(1);
         Chain.Emit(paid);
         return accounts[2].Balance + (accounts[1] with { Balance = 5 }).Balance;
+    }
+
+    // The two keys hold equal values, and the build sees a write after each change.
+    public void Send(int payee)
+    {
+        Account from = accounts[5];
+        Account to = accounts[6]; // fails: payee
+        from.Add(-1);
+        to.Balance += payee > 0 ? 1 : 2;
+        accounts[payee] = to;
+        accounts[5] = from;
+    }
+
+    public void Reissue(string how)
+    {
+        Card card = cards[1]; // fails: card
+        if (how == "moved")
+            cards.Remove(1);
+        else if (how == "derived")
+            card = card with { Spent = 0 };
+        else if (how == "early")
+            cards[1] = card;
+        card.Account.Add(1);
+        cards[2] = card;
+    }
+
+    public void Spend(long amount)
+    {
+        Card[] all = [.. cards.Scan(9).Select(row => row.Value)]; // fails: array
+        TrySpend(ref all[0].Spent, amount);
+    }
+
+    static void TrySpend(ref long spent, long amount) => spent += amount < 10 ? amount : 0;
+
+    public bool Carry(bool isNew)
+    {
+        var total = totals[1]; // fails: total
+        if (isNew)
+            total = new(total.Count, 0);
+        total.Count++;
+        totals[2] = total;
+        return totals[2].Equals(total) && totals[2].GetHashCode() == (1, 0).GetHashCode();
     }
 
     [View] public int Forecast() => Raised(accounts[1]).Balance;

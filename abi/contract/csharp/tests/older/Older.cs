@@ -58,4 +58,14 @@ public class Older
         if (copy.Balance >= 0)
             account.Value = copy;
     }
+
+    readonly StorageMap<int, Account> accounts;
+
+    public int Derive()
+    {
+        Account copy = account.Value;
+        copy.Balance += 7;
+        accounts[1] = copy;
+        return accounts[1].Balance;
+    }
 }
