@@ -39,7 +39,7 @@ prepare()
         -v is_strict=$is_strict -v stores_objects="$1" \
         -f "$scripts/tokens.awk" -f "$scripts/async.awk" \
         -f "$scripts/state.awk" -f "$scripts/reach.awk" -f "$scripts/fields.awk" \
-        -f "$scripts/aliases.awk" -f "$scripts/packages.awk" \
+        -f "$scripts/aliases.awk" -f "$scripts/packages.awk" -f "$scripts/effects.awk" \
         -f "$scripts/prepare.awk" <"$work/contract.js" >"$work/prepared.js"
 }
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # awk -f tokens.awk -f async.awk -f state.awk -f reach.awk -f fields.awk -f aliases.awk \
-#     -f packages.awk -f prepare.awk FILE
+#     -f packages.awk -f effects.awk -f prepare.awk FILE
 #
 # Prints the module as it will be published. Writes the names of the files in
 # parts/ that it needs to the file $VT_NEEDS, in their order of loading, and
@@ -101,7 +101,8 @@ function visit(    i, level, until, inside)
         note_use(i)
         add_registrations(i)
         if (has_aliases) add_guards(i)
-        if (has_packages) add_counting(i)
+        if (has_packages) add_package_reports(i)
+        if (has_packages) add_package_calls(i)
         add_reports(i)
         rewrite(i, inside[level])
     }
@@ -113,6 +114,7 @@ END {
     if (!lost && is_strict && is_bundle) find_package_variables()
     if (!lost && is_checked) find_state()
     if (!lost) find_plain_uses()
+    if (!lost && is_strict && is_bundle && is_checked) find_package_effects()
     if (!lost && is_strict) find_escapes()
     if (!lost) visit()
     ending = is_checked && !lost ? state_statement() : ""

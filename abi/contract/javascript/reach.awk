@@ -268,6 +268,7 @@ function add_reports(i)
 {
     if (i in has_scope || i in entries) begin_function(i)
     if (i in reach_end && !blank[i]) report_reach(i, reach_end[i])
+    if (i in lowered_for) surround(i, i, "vt$.lowered(", "," lowered_for[i] ")")
     if (i in is_binding) surround(i + 1, mate[i] - 1, "...vt$.bound(" line[i] ",", ")")
     if (i in deleted_from) surround(i + 1, deleted_from[i], " vt$.deletable(", ")")
 }

@@ -68,7 +68,8 @@ function find_variable(i,    name, may_hold_objects)
     name = text[i]
     may_hold_objects = outer[i] || tok[i + 1] != "=" || !is_constant(i + 2)
     if (name in changed || may_hold_objects) {
-        add_variable(name, line[i], name, name in is_loading ? "if small" : "if reached")
+        add_variable(name, name in lowered_at ? lowered_at[name] : line[i], name,
+                     name in is_loading ? "if small" : "if reached")
     } else {
         is_settled[name] = 1
     }
@@ -134,6 +135,14 @@ function find_fields(body,    i, is_static, readers)
     has_state = 1
 }
 
+# An older esbuild moves the private fields of some classes into WeakMaps.
+function find_lowered_field(i)
+{
+    if (tok[i] != "__privateAdd" || tok[i + 1] != "(" || tok[i + 3] != ",") return
+    lowered_for[i + 4] = text[i + 2]
+    lowered_at[text[i + 4]] = line[i]
+}
+
 function find_state(    i)
 {
     for (i = 1; i <= n; i++) {
@@ -142,6 +151,7 @@ function find_state(    i)
         if (owner[i]) find_change(i)
         if (owner[i] && tok[i] == "delete") find_deletion(i)
         if (i in is_class) find_fields(i)
+        if (is_bundle) find_lowered_field(i)
     }
     find_loading()
     for (i = 1; i <= n; i++) if (!foreign[i]) find_top_level(i)

@@ -14,6 +14,8 @@ const ROOM = isStrict ? Infinity : 256;
 
 // From a class to its rows of [name, line, isStatic, read].
 const classFields = new Map();
+// From the WeakMap in which the bundler keeps a private field to the objects that have it.
+const loweredFields = new Map();
 let variables = [];
 // From the names that the source changes, and those of public fields, to lines.
 let changes;
@@ -90,6 +92,10 @@ const vt$ = Object.assign(globalThis.vt$, {
     vt$.module.add('an argument of bind()', line, () => args, 'always');
     return args;
   },
+  lowered(field, object) {
+    if (vt$.scope && !loweredFields.get(field)?.push(object)) loweredFields.set(field, [object]);
+    return field;
+  },
   deletable(object) {
     if (!(object instanceof Object.getPrototypeOf(loader.StorageMap))) return object;
     throw new TypeError(`the operator delete does not change storage. Use ${object.name}.delete().`);
@@ -123,13 +129,22 @@ function functionLister(code) {
   return () => Object.keys(code).filter((key) => !known.includes(key)).map((key) => code[key]);
 }
 
+// The keys of the settings that Object.keys() omits. An empty hidden property is nearly always a cache.
+export const hiddenKeys = (properties) => Reflect.ownKeys(properties).filter((key) => {
+  const { enumerable, writable, value } = properties[key];
+  return (!enumerable || typeof key === 'symbol') && writable && key !== 'prototype' &&
+    (value ?? null) !== null && typeof value !== 'function' && !/cache|memo/i.test(String(key));
+});
+
 function objectLister(object) {
-  const getters = Object.entries(Object.getOwnPropertyDescriptors(object)).filter(([, { get }]) => get);
+  const properties = Object.getOwnPropertyDescriptors(object);
+  const getters = Object.entries(properties).filter(([, { get }]) => get);
   // Other getters are how a bundle exports the contents of a package.
   if (!getters.every(([, { get }]) => isOwn(get) && get.name.startsWith('get '))) return undefined;
   const fields = privateFields(object);
-  if (getters.length + fields.length === 0) return () => Object.values(object);
-  return () => Object.keys(object).map((key) => Object.getOwnPropertyDescriptor(object, key).value)
+  const hidden = isStrict ? hiddenKeys(properties) : [];
+  if (getters.length + fields.length + hidden.length === 0) return () => Object.values(object);
+  return () => Object.keys(object).concat(hidden).map((key) => Object.getOwnPropertyDescriptor(object, key)?.value)
     .concat(fields.map(([, , , read]) => read(object)));
 }
 
@@ -137,6 +152,9 @@ function objectLister(object) {
 function listerOf(object) {
   if (object instanceof Map) return () => [...object.keys(), ...object.values()];
   if (object instanceof Set) return () => [...object];
+  if (object instanceof WeakMap && loweredFields.has(object)) {
+    return () => loweredFields.get(object).map((owner) => object.get(owner));
+  }
   if (object instanceof Date) return () => [object.getTime()];
   if (object instanceof DataView) return listerOf(new Uint8Array(object.buffer));
   if (ArrayBuffer.isView(object)) return () => Array.from(object);
@@ -237,11 +255,11 @@ function check(snapshot) {
   let i = now.length === contents.length ? 0 : Infinity;
   while (i < now.length && (now[i] === contents[i] || Object.is(now[i], contents[i]))) i++;
   if (i === now.length) return;
+  const { name, cure = 'Declare a cell() or a map(), or use a local variable.', onlyWarns = !isStrict } = snapshot;
   const place = snapshot.at ? loader.origin(snapshot.at) : loader.place(snapshot.line);
-  const message =
-    `${snapshot.name} was changed, but only storage lasts beyond a call. Declare a cell() or a map(), or use a local ` +
-    'variable. "stored_values = copies" under [contract] in contract.ini turns this check off.';
-  if (isStrict) throw Object.assign(new Error(message), { name: 'UnstoredChange', declaredAt: place });
+  const message = `${name} was changed, but only storage lasts beyond a call. ${cure} ` +
+    '"stored_values = copies" under [contract] in contract.ini turns this check off.';
+  if (!onlyWarns) throw Object.assign(new Error(message), { name: 'UnstoredChange', declaredAt: place });
   chain.log(`${place}: warning: ${message}`);
 }
 

@@ -188,10 +188,13 @@ need node esbuild
 expect 0 '' node "$sdk/tests/compare.mjs" "$vtchain" "$sdk/tests/programs"
 marked_project packages
 mv "$tmp/packages/modules" "$tmp/packages/node_modules"
-expect 0 '' "$vtchain" contract test "$tmp/packages"
+expect 0 'warning: the variable members' "$vtchain" contract test "$tmp/packages"
+[ "$(sed -n 's/.*contract.js:\([0-9]*\): warning.*/\1/p' "$tmp/log")" = \
+    "$(sed -n '/fails: used/=' "$tmp/packages/contract.js")" ] || fail "the warnings are at other lines"
 # An older source keeps its results.
 as_old packages
-printf '%s\n' 'deploy it' 'call it use setting => 4' 'call it use tested' >"$tmp/packages/packages.test"
+printf '%s\n' 'deploy it' 'call it use setting => 4' 'call it use tested' 'call it call config' \
+    >"$tmp/packages/packages.test"
 expect 0 '' "$vtchain" contract test "$tmp/packages"
 
 project bundled <<'END'

@@ -34,3 +34,51 @@ export class Schema {
 
   parse(value) { return this.steps.push(value); }
 }
+
+// State that no export leads to.
+const options = {};
+const patterns = new Map();
+const members = [];
+let language = 'en';
+let handler;
+
+export function config(given) {
+  Object.assign(options, given);
+  return options;
+}
+
+export function locale(name) {
+  if (name) language = name;
+  return language;
+}
+
+function install(code) { handler = code; }
+export function onError(code) { install(code); }
+export const enrol = (name) => members.push(name);
+
+function compile(text) {
+  if (!patterns.has(text)) patterns.set(text, new RegExp(text));
+  return patterns.get(text);
+}
+
+export function check(text) {
+  if (!compile(text).test(text)) handler(text);
+}
+
+export function makeTally() {
+  let names = [];
+  return { record(name) { names = [...names, name]; } };
+}
+
+const shared = new Store();
+export const append = shared.append.bind(shared);
+
+export class Rates {
+  static #rate;
+  static #standard;
+
+  static set(rate) { this.#rate = rate; }
+  static standard() { return (Rates.#standard ??= [5])[0]; }
+}
+
+export const limits = Object.defineProperty({}, 'most', { value: 1, writable: true });

@@ -4,4 +4,7 @@ let serial = 0;
 function Money(value) { this.value = value; }
 Money.digits = 2;
 Money.serial = () => (serial += 1);
+var symbol = '$';
+var choose = function (given) { return symbol = given; };
+Money.currency = choose;
 module.exports = Money;
