@@ -125,7 +125,7 @@ const chinese: Record<Code, string> = {
   move_too_long: '受管控资产的跨链转账必须在 7 天内结束；请缩短 --within',
   exit_frozen: '该账户在子链上已被冻结；发行方用 `vtchain asset freeze` 在本链也冻结它之后才可领取',
   other_key: '收款方已在来源链上更换密钥，而本链上控制该账户的是另一个密钥；收款方可在本链运行 `vtchain account rotate`，否则截止时间过后可退回这笔转账',
-  officer_key: '资产的发行方或管控人员已在来源链上更换密钥，而本链上控制该账户的是另一个密钥；该账户可在本链运行 `vtchain account rotate`，或由发行方把角色交给其他地址',
+  officer_key: '发行方或管控人员已在来源链上换了密钥，本链却仍由别的密钥控制；请在本链运行 `vtchain account rotate`，或把角色交给其他地址',
   exit_other_key: '该账户已在子链上更换密钥；用 `vtchain account rotate` 让该密钥在本链也接管账户之后才可领取',
   exit_key_unproven: '缺少子链上由哪个密钥控制该账户的证明；`vtchain exit claim` 会提交该证明',
   exit_has_key: '该账户有密钥，可自行领取资产',

@@ -44,7 +44,8 @@ async function replacedKey(chain: Chain, account: string): Promise<string | unde
 /** The destination would refuse the arrival, but only after the amount has left. */
 async function hasOtherKey(from: Chain, to: Chain, account: string): Promise<boolean> {
   const needed = await replacedKey(from, account);
-  return needed !== undefined && needed !== ((await replacedKey(to, account)) ?? canonical(account));
+  if (needed === undefined) return false;
+  return needed !== ((await replacedKey(to, account)) ?? canonical(account));
 }
 
 /** Throws in the page's language. A node that does not run the destination cannot check it. */
