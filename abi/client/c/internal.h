@@ -163,6 +163,11 @@ struct sdk_signatures {
 vtc_key *sdk_key_new(const char *scheme, vtc_error *error);
 /* Derives what the key still lacks. After an error it frees the key. */
 vtc_key *sdk_key_complete(vtc_key *key, vtc_error *error);
+/* Replaces a key's own address with the account that the command line has
+ * recorded for it beside its file, if there is one. */
+void sdk_recall_account(const char *path, struct vt_address *address,
+                        vtc_error *error);
+struct vt_address sdk_key_own_address(const vtc_key *key);
 /* The result borrows from the account. */
 struct vt_listed sdk_key_list(const vtc_key *account);
 /* The key must not be that of a multisig account. */

@@ -1,43 +1,68 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * key.c - keys and their files. The node's two signature plugins are linked in,
+ * key.c - keys and their files. The node's signature plugins are linked in,
  * and are called through the plugin ABI.
  */
 #include "internal.h"
 
 #include <vt/plugin.h>
 
+#include "base/file.h"
 #include "identity/keyfile.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
 
 extern const struct vt_plugin VT_PLUGIN_SYMBOL(schnorr);
 extern const struct vt_plugin VT_PLUGIN_SYMBOL(ed25519);
+extern const struct vt_plugin VT_PLUGIN_SYMBOL(p256);
+
+#define NOTE_MAX 4096u
+
+/* Returns NULL if the library lacks the scheme. */
+static const struct vt_plugin *plugin_of(const char *scheme)
+{
+    static const struct vt_plugin *const plugins[] = {
+        &VT_PLUGIN_SYMBOL(schnorr), &VT_PLUGIN_SYMBOL(ed25519),
+#ifdef SDK_HAS_P256
+        &VT_PLUGIN_SYMBOL(p256),
+#endif
+        NULL};
+    size_t i = 0;
+
+    while (plugins[i] != NULL && strcmp(plugins[i]->name, scheme) != 0) {
+        i++;
+    }
+    return plugins[i];
+}
+
+static vtc_key *new_key(const struct vt_plugin *plugin, vtc_error *error)
+{
+    const struct vt_iface *interface = plugin->ifaces.ptr;
+    vtc_key *key = sdk_alloc(sizeof *key, error);
+
+    if (key != NULL) {
+        key->scheme = interface->table;
+        key->scheme_name = plugin->name;
+    }
+    return key;
+}
 
 vtc_key *sdk_key_new(const char *scheme, vtc_error *error)
 {
-    static const struct vt_plugin *const plugins[] = {
-        &VT_PLUGIN_SYMBOL(schnorr), &VT_PLUGIN_SYMBOL(ed25519), NULL};
-
     if (!sdk_given(scheme, "the scheme", error)) {
         return NULL;
     }
-    for (size_t i = 0; plugins[i] != NULL; i++) {
-        const struct vt_iface *interface = plugins[i]->ifaces.ptr;
-        vtc_key *key = strcmp(plugins[i]->name, scheme) == 0
-                           ? sdk_alloc(sizeof *key, error)
-                           : NULL;
-
-        if (key != NULL) {
-            key->scheme = interface->table;
-            key->scheme_name = plugins[i]->name;
-            return key;
-        }
+    if (strcmp(scheme, "schnorr") == 0 || strcmp(scheme, "ed25519") == 0) {
+        return new_key(plugin_of(scheme), error);
     }
     sdk_fail(error, VTC_INPUT, "the scheme is schnorr or ed25519, not '%.40s'",
              scheme);
     return NULL;
 }
 
-/* The library has no P-256 of its own, so such a key is always external. */
+/* An external key needs no plugin, which the library may be built without. */
 static vtc_key *new_p256(vtc_error *error)
 {
     static const struct vt_signature sizes = {.code = VT_SCHEME_P256,
@@ -91,6 +116,14 @@ struct vt_listed sdk_key_list(const vtc_key *account)
     return who;
 }
 
+struct vt_address sdk_key_own_address(const vtc_key *key)
+{
+    struct vt_address own;
+
+    vt_address_from_key(code_of(key), public_key_of(key), &own);
+    return own;
+}
+
 vtc_key *sdk_key_complete(vtc_key *key, vtc_error *error)
 {
     if (sdk_ok(error) && key->seed != NULL && key->scheme->keypair != NULL) {
@@ -106,7 +139,7 @@ vtc_key *sdk_key_complete(vtc_key *key, vtc_error *error)
         vtc_key_free(key);
         return NULL;
     }
-    vt_address_from_key(code_of(key), public_key_of(key), &key->address);
+    key->address = sdk_key_own_address(key);
     return key;
 }
 
@@ -140,11 +173,79 @@ static struct vt_view password_view(const char *password)
     return password == NULL ? vt_view_of(NULL, 0) : vt_view_str(password);
 }
 
+/* The label ends with a space. */
+static int read_labelled(const char *text, const char *label,
+                         struct vt_address *out, vtc_error *error)
+{
+    const char *at = strstr(text, label);
+    vtc_text word;
+
+    if (at == NULL) {
+        sdk_fail(error, VTC_INPUT, "it lacks a line '%sADDRESS'", label);
+        return 0;
+    }
+    at += strlen(label);
+    (void)snprintf(word.text, sizeof word.text, "%.*s",
+                   (int)strcspn(at, " \t\r\n"), at);
+    return sdk_parse_address(word.text, out, error);
+}
+
+void sdk_recall_account(const char *path, struct vt_address *address,
+                        vtc_error *error)
+{
+    SDK_BUF text = VT_BUF_INIT(NOTE_MAX);
+    char note[PATH_MAX + sizeof ".acts-for"];
+    struct vt_address key, account;
+    vtc_error why = {0};
+    int failure;
+
+    (void)snprintf(note, sizeof note, "%s.acts-for", path);
+    failure = vt_file_read(note, &text);
+    if (failure == ENOENT) {
+        return;
+    }
+    if (failure != 0 || vt_buf_put_u8(&text, 0) != VT_OK) {
+        sdk_fail(&why, VTC_INPUT, "%s", strerror(failure ? failure : EFBIG));
+    } else if (read_labelled((const char *)text.data, "key ", &key, &why) &&
+               read_labelled((const char *)text.data, "account ", &account,
+                             &why)) {
+        /* An earlier key of this name may have left the file. */
+        *address = vt_address_eq(&key, address) ? account : *address;
+        return;
+    }
+    sdk_fail(error, VTC_INPUT,
+             "%s: %s; restore this file, or delete it to sign for the key's "
+             "own account",
+             note, why.message);
+}
+
+static vtc_key *key_for_file(const struct vt_keyfile *file, vtc_error *error)
+{
+    const struct vt_plugin *plugin = plugin_of(file->scheme);
+
+    if (plugin == NULL) {
+        sdk_fail(error, VTC_INPUT,
+                 "%s: this SDK lacks the scheme %s; sign with the command "
+                 "line, or give the account a schnorr key with `vtchain "
+                 "account rotate`",
+                 file->path, file->scheme);
+        return NULL;
+    }
+    if (file->signer[0] != '\0') {
+        sdk_fail(error, VTC_INPUT,
+                 "%s: it links to a %s key in an external signer; reach that "
+                 "with vtc_key_external",
+                 file->path, file->scheme);
+        return NULL;
+    }
+    return new_key(plugin, error);
+}
+
 vtc_key *vtc_key_load(const char *path, const char *password, vtc_error *error)
 {
     struct vt_err why = VT_ERR_INIT;
     struct vt_keyfile *file = read_file(path, error);
-    vtc_key *key = file == NULL ? NULL : sdk_key_new(file->scheme, error);
+    vtc_key *key = file == NULL ? NULL : key_for_file(file, error);
 
     if (key != NULL && !file->is_plain && password == NULL) {
         sdk_fail(error, VTC_INPUT, "%s is encrypted; give its password", path);
@@ -154,7 +255,15 @@ vtc_key *vtc_key_load(const char *path, const char *password, vtc_error *error)
                         VTC_INPUT, &why, error);
     }
     vt_keyfile_free(file);
-    return key == NULL ? NULL : sdk_key_complete(key, error);
+    key = key == NULL ? NULL : sdk_key_complete(key, error);
+    if (key != NULL) {
+        sdk_recall_account(path, &key->address, error);
+    }
+    if (!sdk_ok(error)) {
+        vtc_key_free(key);
+        return NULL;
+    }
+    return key;
 }
 
 void vtc_key_save(const vtc_key *key, const char *path, const char *password,
@@ -227,6 +336,17 @@ vtc_text vtc_key_address(const vtc_key *key)
     return key == NULL ? (vtc_text){""} : sdk_address_text(&key->address);
 }
 
+vtc_text vtc_key_own_address(const vtc_key *key)
+{
+    struct vt_address own;
+
+    if (key == NULL) {
+        return (vtc_text){""};
+    }
+    own = sdk_key_own_address(key);
+    return sdk_address_text(&own);
+}
+
 vtc_text vtc_key_public(const vtc_key *key)
 {
     vtc_text out = {""};
@@ -240,11 +360,15 @@ vtc_text vtc_key_public(const vtc_key *key)
 vtc_text vtc_key_file_address(const char *path, vtc_error *error)
 {
     struct vt_keyfile *file = read_file(path, error);
-    const vtc_text address =
-        file == NULL ? (vtc_text){""} : sdk_address_text(&file->address);
+    struct vt_address address;
 
+    if (file == NULL) {
+        return (vtc_text){""};
+    }
+    address = file->address;
     vt_keyfile_free(file);
-    return address;
+    sdk_recall_account(path, &address, error);
+    return sdk_ok(error) ? sdk_address_text(&address) : (vtc_text){""};
 }
 
 void sdk_key_describe(const vtc_key *key, struct vt_tx *tx)

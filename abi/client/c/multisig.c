@@ -14,6 +14,8 @@
 #include <stdlib.h>
 
 #define FORMAT "vtchain multisig 1"
+/* This member exists only in memory, because other readers would ignore it. */
+#define ACTS_FOR "acts_for"
 #define FILE_MAX ((size_t)256 << 10)
 
 /* ---- accounts ------------------------------------------------------------ */
@@ -116,8 +118,8 @@ static int has_address(const struct vt_json *account, const vtc_key *key,
     return sdk_ok(error);
 }
 
-/* Takes the account of an account file or of a proposal. */
-static vtc_key *account_of(const vtc_value *file, vtc_error *error)
+/* Takes the list of an account file or of a proposal, with its own address. */
+static vtc_key *list_of(const vtc_value *file, vtc_error *error)
 {
     const struct vt_json *account = vt_json_at(sdk_json(file), "account");
     const struct vt_json *list = vt_json_at(account, "keys");
@@ -144,6 +146,27 @@ static vtc_key *account_of(const vtc_value *file, vtc_error *error)
     return key;
 }
 
+static int is_account(const vtc_value *file)
+{
+    return strcmp(vt_json_text_or(sdk_json(file), "what", ""), "account") == 0;
+}
+
+/* As list_of, with the address that vtc_multisig_for_account has added. */
+static vtc_key *account_of(const vtc_value *file, vtc_error *error)
+{
+    const char *address = is_account(file)
+                              ? vt_json_text_or(sdk_json(file), ACTS_FOR, NULL)
+                              : NULL;
+    vtc_key *key = list_of(file, error);
+
+    if (key != NULL && address != NULL &&
+        !sdk_parse_address(address, &key->address, error)) {
+        vtc_key_free(key);
+        return NULL;
+    }
+    return key;
+}
+
 static void begin_file(struct vt_json_maker *m, const char *what)
 {
     vt_json_begin(m);
@@ -164,8 +187,25 @@ static void put_account(struct vt_json_maker *m, const vtc_key *account)
         vt_json_put_hex(m, NULL, who.key[i]);
     }
     vt_json_close(m);
-    vt_json_put_text(m, "address", vtc_key_address(account).text);
+    vt_json_put_text(m, "address", vtc_key_own_address(account).text);
     vt_json_close(m);
+}
+
+static vtc_value *account_value(const vtc_key *account, vtc_error *error)
+{
+    struct vt_address own;
+    struct vt_json_maker m;
+
+    if (account == NULL) {
+        return NULL;
+    }
+    own = sdk_key_own_address(account);
+    begin_file(&m, "account");
+    put_account(&m, account);
+    if (!vt_address_eq(&own, &account->address)) {
+        vt_json_put_text(&m, ACTS_FOR, vtc_key_address(account).text);
+    }
+    return sdk_owned(sdk_end(&m, error));
 }
 
 vtc_value *vtc_multisig_account(const char *scheme, unsigned threshold,
@@ -173,15 +213,18 @@ vtc_value *vtc_multisig_account(const char *scheme, unsigned threshold,
                                 vtc_error *error)
 {
     VTC_AUTO(vtc_key) account = NULL;
-    struct vt_json_maker m;
 
     account = new_account(scheme, threshold, public_keys, count, error);
-    if (account == NULL) {
-        return NULL;
-    }
-    begin_file(&m, "account");
-    put_account(&m, account);
-    return sdk_owned(sdk_end(&m, error));
+    return account_value(account, error);
+}
+
+vtc_value *vtc_multisig_for_account(const vtc_value *account,
+                                    const char *address, vtc_error *error)
+{
+    VTC_AUTO(vtc_key) key = list_of(account, error);
+
+    vtc_key_set_account(key, address, error);
+    return account_value(key, error);
 }
 
 vtc_text vtc_multisig_address(const vtc_value *account, vtc_error *error)
@@ -250,7 +293,11 @@ vtc_key *vtc_multisig_key(const vtc_value *account,
         key->signers |= 1u << place;
     }
     key->signers = choose(&who, key->signers, error);
-    return sdk_key_complete(key, error);
+    if (!sdk_ok(error)) {
+        vtc_key_free(key);
+        return NULL;
+    }
+    return key;
 }
 
 /* ---- proposals ----------------------------------------------------------- */
@@ -330,7 +377,7 @@ static int open_proposal(const vtc_value *file, struct proposal *p,
     struct vt_err why = VT_ERR_INIT;
 
     (void)check_file(file, "transaction", error);
-    p->account = account_of(file, error);
+    p->account = list_of(file, error);
     if (p->account == NULL || !sdk_parse_hex(vtc_value_text(file, "unsigned"),
                                              "'unsigned'", &p->raw, error)) {
         return 0;
@@ -433,6 +480,20 @@ vtc_value *vtc_multisig_combine(const vtc_value *proposal,
 
 /* ---- files --------------------------------------------------------------- */
 
+/* Only the file beside it can name another account for a list. */
+static vtc_value *load_account(const vtc_value *file, const char *path,
+                               vtc_error *error)
+{
+    VTC_AUTO(vtc_key) key = list_of(file, error);
+
+    if (key == NULL) {
+        sdk_wrap(error, error->kind, "%s", path);
+        return NULL;
+    }
+    sdk_recall_account(path, &key->address, error);
+    return account_value(key, error);
+}
+
 vtc_value *vtc_multisig_load(const char *path, vtc_error *error)
 {
     struct vt_err why = VT_ERR_INIT;
@@ -450,15 +511,20 @@ vtc_value *vtc_multisig_load(const char *path, vtc_error *error)
         sdk_wrap(error, error->kind, "%s", path);
         return NULL;
     }
-    return sdk_owned(vt_json_hold(json));
+    return is_account(sdk_borrowed(json))
+               ? load_account(sdk_borrowed(json), path, error)
+               : sdk_owned(vt_json_hold(json));
 }
 
 void vtc_multisig_save(const vtc_value *file, const char *path,
                        vtc_error *error)
 {
     SDK_BUF text = VT_BUF_INIT(FILE_MAX);
+    VTC_AUTO(vtc_key) list = is_account(file) ? list_of(file, error) : NULL;
+    VTC_AUTO(vtc_value) plain = account_value(list, error);
     int failure;
 
+    file = plain == NULL ? file : plain;
     if (!sdk_given(path, "the path", error) || !check_file(file, NULL, error) ||
         !sdk_check(vt_json_print(sdk_json(file), 1, &text), VTC_INPUT, NULL,
                    error) ||

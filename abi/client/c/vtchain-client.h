@@ -124,7 +124,8 @@ vtc_value *vtc_record_encode(const char *record, vtc_error *error,
 
 /* A scheme is "schnorr" or "ed25519". A NULL password means an unencrypted
  * file. Loading refuses a file that others may read, and saving never
- * overwrites one. */
+ * overwrites one. Loading also opens a file of the scheme "p256", and the key
+ * signs for the account that a file PATH.acts-for records for it. */
 vtc_key *vtc_key_generate(const char *scheme, vtc_error *error);
 vtc_key *vtc_key_load(const char *path, const char *password, vtc_error *error);
 void vtc_key_save(const vtc_key *key, const char *path, const char *password,
@@ -144,9 +145,11 @@ void vtc_key_set_account(vtc_key *key, const char *account, vtc_error *error);
 /* Wipes the secret. */
 void vtc_key_free(vtc_key *key);
 vtc_text vtc_key_address(const vtc_key *key);
+/* The address that follows from the public key. */
+vtc_text vtc_key_own_address(const vtc_key *key);
 /* It is empty for the key of a multisig account. */
 vtc_text vtc_key_public(const vtc_key *key);
-/* Needs no password. */
+/* The account that the loaded key would sign for. It needs no password. */
 vtc_text vtc_key_file_address(const char *path, vtc_error *error);
 
 /* Decodes a signed transaction to {id, sender, version, chain_id, nonce,
@@ -299,7 +302,8 @@ void vtc_submit_many(vtc_client *client, const char *const *raws, size_t count,
 
 /* An account, a proposal and a signature are the JSON of the files that the
  * command line and the wallet use. A file has at most 256 KiB, and saving never
- * overwrites one. Accounts whose keys sign as one (MuSig2) are refused. */
+ * overwrites one. Accounts whose keys sign as one (MuSig2) are refused.
+ * Loading an account honours a file PATH.acts-for, as vtc_key_load does. */
 vtc_value *vtc_multisig_load(const char *path, vtc_error *error);
 void vtc_multisig_save(const vtc_value *file, const char *path,
                        vtc_error *error);
@@ -307,6 +311,10 @@ void vtc_multisig_save(const vtc_value *file, const char *path,
 vtc_value *vtc_multisig_account(const char *scheme, unsigned threshold,
                                 const char *const *public_keys, size_t count,
                                 vtc_error *error);
+/* Returns these members as the keys of the account `address`, which has rotated
+ * to them. Its proposals and its key are for that account; saving omits it. */
+vtc_value *vtc_multisig_for_account(const vtc_value *account,
+                                    const char *address, vtc_error *error);
 vtc_text vtc_multisig_address(const vtc_value *account, vtc_error *error);
 /* Returns a key that signs for the account with enough of its members, which
  * must outlive it. */

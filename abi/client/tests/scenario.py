@@ -1522,15 +1522,104 @@ class Scenario:
         same(self.sdk.ok("verify_account", address=account, proof=found["proof"],
                          root=found["state_root"]), "970000n")
 
+    def sender_with(self, key: str) -> str:
+        signed = self.sdk.ok("sign", key=key, raw=WIRE["transactions"][0]["encoded"])
+        return self.sdk.ok("decode", raw=signed["raw"])[1]
+
+    def a_rotated_key_file_signs_as_in_the_command_line(self) -> None:
+        self.connect()
+        account = vtchain("key", "new", "./first.key", "--no-password")["address"]
+        self.fund(account)
+        old = "./first.key"
+        for scheme in ("ed25519", "p256"):
+            new = f"./heir-{scheme}.key"
+            own = vtchain("key", "new", new, "--scheme", scheme,
+                          "--no-password")["address"]
+            self.cli("account", "rotate", "--to", new, key=old)
+            same(vtchain("key", "address", new)["address"], account)
+            # Half of all ECDSA signatures have the high s that a chain refuses.
+            replies = self.pay(*["1"] * 8, key=new)
+            assert all("result" in reply for reply in replies), replies
+            same(self.sender_with(f"{new}@{own}"), own)
+            old = new
+        same(self.balance(account), 84)
+        same(self.sdk.ok("load_key", file="heir-ed25519.key"), account)
+        # A new key of the same name ignores the file, and none passes over damage.
+        note = Path(shutil.copy(f"{old}.acts-for", "stale.key.acts-for"))
+        shutil.copy(ALICE, "stale.key")
+        same(self.sender_with("stale.key"), self.alice)
+        for damaged in ("", f"key {self.alice}\naccount {account[:-1]}\n"):
+            note.write_text(damaged)
+            self.sdk.fails("InputError", "load_key", note.name, file="stale.key")
+
+    def other_key_files_name_their_scheme_and_the_cure(self) -> None:
+        # These plugins are optional, so the files are made here.
+        for scheme, code, size in [("sm2", 5, 33), ("mldsa", 6, 1952)]:
+            raw = (b"\3" + bytes(34) + bytes([code]) + size.to_bytes(4, "little")
+                   + bytes(size + 51))
+            address = self.sdk.ok("decode", raw=raw.hex())[1]
+            file = Path(shutil.copy(ALICE, f"{scheme}.key"))
+            file.write_text(re.sub(
+                r"scheme = .*\n.*\n.*", f"scheme = {scheme}\npublic_key = {'00' * size}"
+                f"\naddress = {address}", file.read_text()))
+            error = self.sdk.fails("InputError", "load_key", f"scheme {scheme};",
+                                   file=file.name)
+            assert "account rotate" in error["message"], error
+        vtchain("key", "new", "./p256.key", "--scheme", "p256", "--no-password")
+        if sys.argv[2].endswith((".js", ".py")):
+            self.sdk.fails("InputError", "load_key", "p256; open", file="p256.key")
+        file = Path("p256.key")
+        head = file.read_text().partition("protection = ")[0]
+        for protection in ("signer", "signer-with-pin"):
+            file.write_text(f"{head}protection = {protection}\nsigner = pkcs11:\n")
+            self.sdk.fails("InputError", "load_key", file=file.name,
+                           says="p256 key in an external signer; reach that with")
+
+    def new_members_propose_for_their_account(self) -> None:
+        self.connect()
+        account = vtchain("key", "new", "./founder.key", "--no-password")["address"]
+        self.fund(account)
+        Path("member.secret").write_text(signers.ed25519_secret())
+        Path("member.secret").chmod(0o600)
+        vtchain("key", "import", "./member.key", "--scheme", "ed25519",
+                "--secret-file", "member.secret", "--no-password")
+        vtchain("key", "new", "./partner.key", "--scheme", "ed25519", "--no-password")
+        file, keys = "./members.account", ["./member.key", "./partner.key"]
+        own = vtchain("key", "multisig", file, *keys, "--threshold", 1,
+                      "--scheme", "ed25519")["address"]
+        named = f"{file}@{account}"
+
+        def sign_and_send(proposal: str) -> None:
+            key = "pkcs11:ed25519" if "ed25519" in self.token else keys[0]
+            self.sdk.ok("multisig_sign", file=proposal, key=key, out=f"{proposal}.part")
+            self.sdk.ok("multisig_send", files=[proposal, f"{proposal}.part"])
+
+        self.cli("account", "rotate", "--to", own, key="./founder.key")
+        self.cli("account", "accept", "--account", account, "--unsigned", "accept.tx",
+                 key=file)
+        sign_and_send("accept.tx")
+        note = Path(f"{file}.acts-for")
+        for number, source in enumerate((named, file)):
+            note.unlink(missing_ok=True)
+            if source == file:
+                note.write_text(f"key {own}\naccount {account}\n")
+                same(vtchain("key", "address", file)["address"], account)
+            pay = {"account": source, "to": self.carol, "amount": "1"}
+            self.sdk.ok("multisig_propose", **pay, out=f"members-{number}.tx")
+            sign_and_send(f"members-{number}.tx")
+            self.sdk.ok("multisig_pay", **pay, keys=keys[1:])
+        same(self.balance(account), 96)
+
     def a_token_signs(self) -> None:
         self.connect()
-        # The PKCS#11 libraries of the other languages have no Ed25519.
-        has_ed25519 = sys.argv[2].endswith((".c", ".js", ".py"))
         raw = WIRE["transactions"][0]["encoded"]
-        for scheme in ["p256", "ed25519"][:1 + has_ed25519]:
+        for scheme in self.token:
             key = f"pkcs11:{scheme}"
-            signed = self.sdk.ok("sign", key=key, raw=raw)["raw"]
-            address = self.sdk.ok("decode", raw=signed)[1]
+            # A program in C reads the public key itself.
+            if not sys.argv[2].endswith(".c"):
+                self.sdk.fails("InputError", "sign", "not a pair", raw=raw,
+                               key=f"pkcs11:mixed-{scheme}")
+            address = self.sender_with(key)
             same(self.sdk.ok("address", text=address), "0x" + self.token[scheme])
             self.fund(address)
             # Half of a token's ECDSA signatures have the high s that a chain refuses.
@@ -1611,6 +1700,9 @@ class Scenario:
              arguments_are_canonical,
              proofs_are_checked, tls_and_tokens_are_honoured, archives_are_followed,
              a_retired_contract_is_named, a_new_key_signs_for_its_account,
+             a_rotated_key_file_signs_as_in_the_command_line,
+             other_key_files_name_their_scheme_and_the_cure,
+             new_members_propose_for_their_account,
              a_token_signs, a_killed_node_costs_nothing)
 
 
@@ -1636,7 +1728,8 @@ def main():
         configure("net/chains/scratch.ini", "chain", rules=2)
         configure("net/chains/trade.ini", "chain", signatures="schnorr, ed25519, p256")
         network.start()
-        token = signers.make_token()
+        # The PKCS#11 libraries of the other languages have no Ed25519.
+        token = signers.make_token(sys.argv[2].endswith((".c", ".js", ".py")))
         sdk = Adapter(sys.argv[4])
         network.processes.append(sdk.process)
         scenario = Scenario(network, sdk, token)

@@ -107,6 +107,17 @@ static vtc_key *signer_of(const json_t *r, vtc_error *e)
     return key;
 }
 
+static vtc_value *load_account(const json_t *r, vtc_error *e)
+{
+    const char *name = text(r, "account"), *account = strchr(name, '@');
+    char *path = strndup(name, strcspn(name, "@"));
+    VTC_AUTO(vtc_value) found = vtc_multisig_load(path, e);
+
+    free(path);
+    return account == NULL ? vtc_value_copy(found)
+                           : vtc_multisig_for_account(found, account + 1, e);
+}
+
 static json_t *op_load_key(json_t *r, vtc_error *e)
 {
     const char *file = text(r, "file");
@@ -394,14 +405,14 @@ static const char *item(const json_t *r, const char *list, size_t index)
 
 static json_t *op_multisig_address(json_t *r, vtc_error *e)
 {
-    VTC_AUTO(vtc_value) account = vtc_multisig_load(text(r, "account"), e);
+    VTC_AUTO(vtc_value) account = load_account(r, e);
 
     return json_string(vtc_multisig_address(account, e).text);
 }
 
 static json_t *op_multisig_propose(json_t *r, vtc_error *e)
 {
-    VTC_AUTO(vtc_value) account = vtc_multisig_load(text(r, "account"), e);
+    VTC_AUTO(vtc_value) account = load_account(r, e);
     VTC_AUTO(vtc_tx) tx = vtc_tx_new(client, e);
     VTC_AUTO(vtc_value) proposal = NULL;
 
@@ -414,7 +425,7 @@ static json_t *op_multisig_propose(json_t *r, vtc_error *e)
 static json_t *op_multisig_sign(json_t *r, vtc_error *e)
 {
     VTC_AUTO(vtc_value) proposal = vtc_multisig_load(text(r, "file"), e);
-    VTC_AUTO(vtc_key) key = vtc_key_load(text(r, "key"), NULL, e);
+    VTC_AUTO(vtc_key) key = signer_of(r, e);
     VTC_AUTO(vtc_value) signature = vtc_multisig_sign(proposal, key, e);
 
     vtc_multisig_save(signature, text(r, "out"), e);
@@ -443,7 +454,7 @@ static json_t *op_multisig_send(json_t *r, vtc_error *e)
 
 static json_t *op_multisig_pay(json_t *r, vtc_error *e)
 {
-    VTC_AUTO(vtc_value) account = vtc_multisig_load(text(r, "account"), e);
+    VTC_AUTO(vtc_value) account = load_account(r, e);
     VTC_AUTO(vtc_tx) tx = NULL;
     vtc_key *members[MEMBERS_MAX] = {0}, *key;
     size_t count = 0;

@@ -318,6 +318,33 @@ static void damage_is_noticed(const vtc_value *proposal, const vtc_value *part,
     free(text);
 }
 
+/* Files keep the own address, and only PATH.acts-for names another account. */
+static void an_account_is_recorded_beside_its_file(void)
+{
+    VTC_AUTO(vtc_key) one = vtc_key_generate("ed25519", &e);
+    VTC_AUTO(vtc_key) two = vtc_key_generate("ed25519", &e);
+    const vtc_text own = vtc_key_address(one), other = vtc_key_address(two);
+    const vtc_text keys[] = {vtc_key_public(one), vtc_key_public(two)};
+    const char *const list[] = {keys[0].text, keys[1].text};
+    VTC_AUTO(vtc_value) made = vtc_multisig_account("ed25519", 1, list, 2, &e);
+    VTC_AUTO(vtc_value) named = vtc_multisig_for_account(made, other.text, &e);
+    VTC_AUTO(vtc_value) saved = NULL;
+    VTC_AUTO(vtc_key) loaded = NULL;
+    FILE *note = fopen("acting.key.acts-for", "w");
+
+    (void)fprintf(note, "key %s\naccount %s\n", own.text, other.text);
+    (void)fclose(note);
+    vtc_key_save(one, "acting.key", NULL, &e);
+    loaded = vtc_key_load("acting.key", NULL, &e);
+    CHECK(strcmp(vtc_key_own_address(loaded).text, own.text) == 0);
+    CHECK(strcmp(vtc_key_file_address("acting.key", &e).text, other.text) == 0);
+    CHECK(strcmp(vtc_multisig_address(named, &e).text, other.text) == 0);
+    vtc_multisig_save(named, "named.account", &e);
+    saved = vtc_multisig_load("named.account", &e);
+    CHECK(
+        is_text(made, "account.address", vtc_multisig_address(saved, &e).text));
+}
+
 /* Whoever signs, the bytes are the same. */
 static void a_multisig_account_signs_offline(void)
 {
@@ -361,6 +388,7 @@ int main(void)
     formats_keep_their_structure();
     bad_input_is_named();
     an_external_key_signs();
+    an_account_is_recorded_beside_its_file();
     a_multisig_account_signs_offline();
     a_transaction_is_paid_once();
     a_subscription_continues_and_stops();

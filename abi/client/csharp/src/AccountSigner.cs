@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 namespace VTChain.Client;
 
-/// <summary>Signs for an account with the key that has replaced its first one, or with a limited key.</summary>
+/// <summary>
+/// Signs for an account with the key that has replaced its first one, or with a limited key. Wrap your own
+/// <see cref="ISigner"/> in it, not the other way round.
+/// </summary>
 /// <exception cref="InputException">The account is no address.</exception>
 public sealed class AccountSigner(string account, ISigner key) : ISigner
 {
@@ -17,6 +20,6 @@ public sealed class AccountSigner(string account, ISigner key) : ISigner
 
     /// <summary>Returns the account that a transaction must name, or null if it follows from the key.</summary>
     internal static string? NamedBy(ISigner signer) =>
-        signer is AccountSigner named && named.Address != Addresses.Of(named.Scheme, named.PublicKey.Span)
-            ? named.Address : null;
+        Addresses.Of(signer) is var account && account != Addresses.Of(signer.Scheme, signer.PublicKey.Span)
+            ? account : null;
 }

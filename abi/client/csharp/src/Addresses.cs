@@ -58,8 +58,12 @@ public static class Addresses
         return Format([(byte)scheme, .. digest[..(Size - 1)]], prefix);
     }
 
-    internal static string Of(ISigner signer) =>
-        signer is AccountSigner named ? named.Address : Of(signer.Scheme, signer.PublicKey.Span);
+    internal static string Of(ISigner signer) => signer switch
+    {
+        AccountSigner named => named.Address,
+        Key key => key.Address,
+        _ => Of(signer.Scheme, signer.PublicKey.Span),
+    };
 
     /// <summary>Returns the address of the contract that a transaction with a request id has deployed.</summary>
     internal static string OfContract(string transactionId) =>

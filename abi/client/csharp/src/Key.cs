@@ -8,13 +8,23 @@ public enum SignatureScheme
 {
     Schnorr = 1,
     Ed25519 = 2,
-    /// <summary>That of a <see cref="MultisigAccount"/>. No single key has it.</summary>
-    Multisig = 3,
-    /// <summary>ECDSA on the curve P-256, for the keys of an <see cref="ECDsaSigner"/>.</summary>
-    P256 = 4,
 }
 
-/// <summary>What signs for an account: a <see cref="Key"/>, or your bridge to an HSM.</summary>
+/// <summary>Further values of <see cref="SignatureScheme"/>, whose members stay those of release 0.2.0.</summary>
+public static class MoreSchemes
+{
+    /// <summary>That of a <see cref="MultisigAccount"/>. No single key has it.</summary>
+    public const SignatureScheme Multisig = (SignatureScheme)3;
+
+    /// <summary>ECDSA on the curve P-256.</summary>
+    public const SignatureScheme P256 = (SignatureScheme)4;
+}
+
+/// <summary>
+/// What signs for an account: a <see cref="Key"/>, or your bridge to an HSM. A signer of your own signs for the
+/// address of its public key, even if it wraps a <see cref="Key"/> or an <see cref="AccountSigner"/> that has another
+/// account. So wrap it in an <see cref="AccountSigner"/>, not the other way round.
+/// </summary>
 public interface ISigner
 {
     SignatureScheme Scheme { get; }
@@ -43,29 +53,39 @@ public sealed partial class Key : ISigner
         {
             SignatureScheme.Schnorr => Native.SchnorrPair(secret),
             SignatureScheme.Ed25519 => Native.Ed25519Pair(secret),
-            _ => throw new InputException($"the scheme is Schnorr or Ed25519, not {scheme}"),
+            MoreSchemes.P256 => ([], ECDsaSigner.PublicKeyOf(secret.ToArray())),
+            _ => throw new InputException($"the scheme is Schnorr, Ed25519 or P256, not {scheme}"),
         };
         _secret = secret.ToArray();
         Scheme = scheme;
-        Address = Addresses.Of(this);
+        Address = OwnAddress = Addresses.Of(scheme, PublicKey.Span);
     }
 
     public SignatureScheme Scheme { get; }
 
     public ReadOnlyMemory<byte> PublicKey { get; }
 
-    /// <summary>The address in the form <c>vt1...</c>, which subchains accept too.</summary>
-    public string Address { get; }
+    /// <summary>The account that it signs for, in the form <c>vt1...</c>, which subchains accept too.</summary>
+    public string Address { get; private init; }
+
+    /// <summary>The address that follows from the public key.</summary>
+    public string OwnAddress { get; }
+
+    /// <summary>Returns a copy that signs for this account.</summary>
+    public Key ForAccount(string account) =>
+        new(_secret, Scheme) { Address = Addresses.Format(Addresses.Parse(account)) };
 
     public static Key Generate(SignatureScheme scheme = SignatureScheme.Schnorr) =>
         new(RandomNumberGenerator.GetBytes(SecretSize), scheme);
 
-    /// <summary>Signs without randomness, so equal transactions have equal bytes.</summary>
+    /// <summary>Except with P-256, it uses no randomness, so equal transactions have equal bytes.</summary>
     public ValueTask<byte[]> SignAsync(ReadOnlyMemory<byte> digest,
         CancellationToken cancellationToken = default)
     {
         if (digest.Length != Wire.HashSize)
             throw new InputException($"a key signs a hash of {Wire.HashSize} bytes");
+        if (Scheme == MoreSchemes.P256)
+            return new(ECDsaSigner.Sign(_secret, digest));
         return new(Scheme == SignatureScheme.Schnorr
             ? Native.SchnorrSign(_pair, digest.Span) : Native.Ed25519Sign(_pair, digest.Span));
     }

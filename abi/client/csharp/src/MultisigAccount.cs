@@ -17,7 +17,7 @@ public sealed class MultisigAccount
 
     private sealed class Members(MultisigAccount account, SortedDictionary<int, ISigner> signers) : ISigner
     {
-        public SignatureScheme Scheme => SignatureScheme.Multisig;
+        public SignatureScheme Scheme => MoreSchemes.Multisig;
 
         public ReadOnlyMemory<byte> PublicKey => account.PublicKey;
 
@@ -45,7 +45,7 @@ public sealed class MultisigAccount
             throw new InputException($"the threshold is {threshold}, but must be from 1 to {_keys.Length}");
         (Scheme, Threshold) = (scheme, threshold);
         PublicKey = [(byte)scheme, (byte)threshold, (byte)_keys.Length, .. Wire.FromHex(string.Concat(_keys))];
-        Address = Addresses.Of(SignatureScheme.Multisig, PublicKey);
+        Address = OwnAddress = Addresses.Of(MoreSchemes.Multisig, PublicKey);
     }
 
     /// <summary>The scheme of the members' keys.</summary>
@@ -56,14 +56,28 @@ public sealed class MultisigAccount
     /// <summary>The members' public keys in hexadecimal, ascending.</summary>
     public IReadOnlyList<string> Keys => _keys.AsReadOnly();
 
-    /// <summary>The address in the form <c>vt1...</c>, which subchains accept too.</summary>
-    public string Address { get; }
+    /// <summary>The account that the keys sign for, in the form <c>vt1...</c>, which subchains accept too.</summary>
+    public string Address { get; private init; }
+
+    /// <summary>The address that follows from the keys and the threshold.</summary>
+    public string OwnAddress { get; }
 
     /// <summary>The list that stands for a public key in a transaction.</summary>
     internal byte[] PublicKey { get; }
 
-    /// <summary>Reads a file that <c>vtchain key multisig</c>, the wallet or <see cref="Save"/> wrote.</summary>
-    public static MultisigAccount Load(string path) => MultisigFile.Load(path, Parse);
+    /// <summary>
+    /// Reads a file that <c>vtchain key multisig</c>, the wallet or <see cref="Save"/> wrote. Like
+    /// <see cref="Key.Load"/>, it honours a file <c>PATH.acts-for</c>.
+    /// </summary>
+    public static MultisigAccount Load(string path)
+    {
+        var found = MultisigFile.Load(path, Parse);
+        return found.ForAccount(Key.RecordedAccount(path, found.OwnAddress));
+    }
+
+    /// <summary>Returns these members as the keys of an account that has rotated to them.</summary>
+    public MultisigAccount ForAccount(string account) =>
+        new(_keys, Threshold, Scheme) { Address = Addresses.Format(Addresses.Parse(account)) };
 
     public static MultisigAccount Parse(string text) => MultisigFile.Parse(text, "account", ReadFrom);
 
@@ -80,12 +94,12 @@ public sealed class MultisigAccount
         foreach (var member in members)
             signers[IndexOf(Wire.Hex(member.PublicKey.Span))] = member;
         CheckCount(signers.Count);
-        return new Members(this, signers);
+        return new AccountSigner(Address, new Members(this, signers));
     }
 
     /// <summary>Returns how many signatures the fee of a signer's transaction must cover.</summary>
     internal static int SignaturesOf(ISigner signer) =>
-        signer.Scheme == SignatureScheme.Multisig ? signer.PublicKey.Span[1] : 1;
+        signer.Scheme == MoreSchemes.Multisig ? signer.PublicKey.Span[1] : 1;
 
     internal static MultisigAccount ReadFrom(JsonElement file)
     {
@@ -115,7 +129,7 @@ public sealed class MultisigAccount
         ["all"] = false,
         ["threshold"] = Threshold,
         ["keys"] = new JsonArray([.. _keys.Select(key => (JsonNode)key)]),
-        ["address"] = Address,
+        ["address"] = OwnAddress,
     };
 
     internal int IndexOf(string key) => Array.IndexOf(_keys, key) is >= 0 and var index

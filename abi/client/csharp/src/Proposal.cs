@@ -31,7 +31,7 @@ public sealed class Proposal
     {
         (Account, _unsigned) = (account, unsigned);
         Transaction = Transaction.Decode(Transaction.Assemble(unsigned, []).Raw);
-        if ((Transaction.Signer ?? Transaction.Sender) != account.Address)
+        if ((Transaction.Signer ?? Transaction.Sender) != account.OwnAddress)
             throw new InputException("the transaction's sender is not this account");
     }
 
@@ -42,7 +42,8 @@ public sealed class Proposal
 
     /// <summary>Needs no node. <see cref="ChainClient.ProposeAsync"/> finds the envelope for you.</summary>
     public static Proposal Create(MultisigAccount account, Payload payload, Envelope envelope) =>
-        new(account, Transaction.EncodeUnsigned(null, SignatureScheme.Multisig, account.PublicKey, payload, envelope));
+        new(account, Transaction.EncodeUnsigned(account.Address == account.OwnAddress ? null : account.Address,
+            MoreSchemes.Multisig, account.PublicKey, payload, envelope));
 
     public static Proposal Load(string path) => MultisigFile.Load(path, Parse);
 

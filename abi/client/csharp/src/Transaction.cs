@@ -93,7 +93,7 @@ public sealed record Transaction(string Id, string Sender, Envelope Envelope, us
             var account = form == FormAccount ? r.Address() : null;
             var scheme = (SignatureScheme)(byte)r.Number(new(1));
             var (keyMax, signatureMax) =
-                scheme == SignatureScheme.Multisig ? (1027, 4130) : isVersion3 ? (4096, 8192) : (64, 256);
+                scheme == MoreSchemes.Multisig ? (1027, 4130) : isVersion3 ? (4096, 8192) : (64, 256);
             var signer = Addresses.Of(scheme, ReadAtMost(r, keyMax, "public key"), prefix);
             if (account == signer)
                 throw new InputException("the transaction names its key's own account");

@@ -93,7 +93,8 @@ sealed class Adapter
 
     string[] Texts(string name) => [.. _request[name]!.AsArray().Select(item => $"{item}")];
 
-    MultisigAccount Account() => MultisigAccount.Load(Text("account"));
+    MultisigAccount Account() => Text("account").Split('@') is [var file, var account]
+        ? MultisigAccount.Load(file).ForAccount(account) : MultisigAccount.Load(Text("account"));
 
     object? WriteOut(Action<string> save)
     {
@@ -118,14 +119,15 @@ sealed class Adapter
     ISigner Signer() => Text("key").Split('@') is [var name, var account]
         ? new AccountSigner(account, KeyNamed(name)) : KeyNamed(Text("key"));
 
-    // This reads the file from which the token got its key, so it tests the signer but no token.
+    // OpenSSL's engine finds the module in PKCS11_MODULE_PATH.
     static ISigner KeyNamed(string name)
     {
-        if (!name.StartsWith("pkcs11:"))
+        if (name.Split(':') is not ["pkcs11", var label] || !OperatingSystem.IsLinux())
             return Key.Load(name);
-        var key = ECDsa.Create();
-        key.ImportFromPem(File.ReadAllText("token-p256.pem"));
-        return new ECDsaSigner(key);
+        var pin = Environment.GetEnvironmentVariable("VT_PKCS11_PIN");
+        using var handle = SafeEvpPKeyHandle.OpenPrivateKeyFromEngine(
+            "pkcs11", $"pkcs11:token=sdk;object={label};type=private;pin-value={pin}");
+        return new ECDsaSigner(new ECDsaOpenSsl(handle));
     }
 
     static object[] Fields(Transaction tx)

@@ -18,7 +18,7 @@ static class Checks
     public static async Task RunAsync()
     {
         CultureInfo.CurrentCulture = new("") { NumberFormat = { NumberDecimalSeparator = ",", NegativeSign = "−" } };
-        foreach (var check in new[] { AmountsAreExact, FieldsAreChecked, CancellingKeepsTheTransaction,
+        foreach (var check in new[] { AmountsAreExact, FieldsAreChecked, KeysKeepTheirAccounts, CancellingKeepsTheTransaction,
             MalformedAnswersFailOver, EventsResumeAfterAPartialOne, ContractValuesAreTyped })
         {
             await check().WaitAsync(TimeSpan.FromMinutes(2));
@@ -76,6 +76,20 @@ static class Checks
                 Key.Generate(), new TxTransfer { To = Somebody, Asset = asset, Amount = 1 }, both));
         }
         Same(new NodeAddress("https://node1.example", "secret").ToString(), "https://node1.example");
+    }
+
+    static async Task KeysKeepTheirAccounts()
+    {
+        Same(string.Join(' ', Enum.GetValues<SignatureScheme>()), "Schnorr Ed25519");
+        var payment = new TxTransfer { To = Somebody, Asset = ChainClient.TokenAsset, Amount = 1 };
+        foreach (var scheme in Enum.GetValues<SignatureScheme>().Append(MoreSchemes.P256))
+        {
+            var key = Key.Generate(scheme).ForAccount(Somebody);
+            var signed = await Transaction.SignAsync(key, payment, new(ChainClient.TokenAsset, 0, 0, 0, 1));
+            var decoded = Transaction.Decode(signed.Raw);
+            Same((decoded.Sender, decoded.Signer), (Somebody, key.OwnAddress));
+            Same(Key.Parse(key.Export(null)).Address, key.OwnAddress);
+        }
     }
 
     static async Task CancellingKeepsTheTransaction()

@@ -9,7 +9,8 @@
 # shellcheck source=abi/client/csharp/dotnet.sh
 . "$clients/csharp/dotnet.sh"
 
-need dotnet
+need dotnet openssl
+openssl engine pkcs11 >/dev/null 2>&1 || skip "libengine-pkcs11-openssl is not installed"
 [ -f "$built/csharp/stamp" ] || skip "the package is not built; it needs the .NET SDK 10"
 
 mkdir adapter

@@ -237,6 +237,16 @@ func TestArgumentsMayHaveOrdinaryGoTypes(t *testing.T) {
 	}
 }
 
+func TestAWrappedSignerKeepsItsAccount(t *testing.T) {
+	key, account := Must(GenerateKey(P256)), Must(GenerateKey(Ed25519)).Address()
+	if got := senderOf(struct{ *Key }{key.ForAccount(account)}); got != account {
+		t.Errorf("it signs for %v, not for %v", got, account)
+	}
+	if got := Must(ParseKey(key.ForAccount(account).ExportUnencrypted(), "")).Address(); got != key.Address() {
+		t.Errorf("its file has the address %v, not %v", got, key.Address())
+	}
+}
+
 func TestPrintingAKeyHidesItsSecret(t *testing.T) {
 	for _, format := range []string{"%v", "%+v", "%#v", "%x", "%s"} {
 		text := fmt.Sprintf(format, testKey())

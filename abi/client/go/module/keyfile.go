@@ -3,6 +3,7 @@
 package client
 
 import (
+	"cmp"
 	"crypto/aes"
 	"crypto/cipher"
 	"encoding/hex"
@@ -15,6 +16,8 @@ import (
 	"strings"
 
 	"golang.org/x/crypto/scrypt"
+
+	"vtchain/client/records"
 )
 
 // The manual page vtchain-key(5) describes the format.
@@ -25,10 +28,11 @@ const (
 )
 
 var (
-	schemeNames    = map[Scheme]string{Schnorr: "schnorr", Ed25519: "ed25519"}
+	schemeNames    = map[Scheme]string{Schnorr: "schnorr", Ed25519: "ed25519", P256: "p256"}
+	schemePattern  = regexp.MustCompile(`(?m)^scheme = (\w{1,32})$`)
 	keyFilePattern = regexp.MustCompile(`^(?P<clear>;.*\n\[key\]\nversion = 1\n` +
-		`scheme = (?P<scheme>schnorr|ed25519)\n` +
-		`public_key = (?P<public_key>[0-9a-f]{64})\naddress = (?P<address>\w+)\n` +
+		`scheme = (?P<scheme>schnorr|ed25519|p256)\n` +
+		`public_key = (?P<public_key>[0-9a-f]{64,66})\naddress = (?P<address>\w+)\n` +
 		`protection = (?:plain\n|` + encrypted + `\n` +
 		`salt = (?P<salt>[0-9a-f]{32})\nnonce = (?P<nonce>[0-9a-f]{24})\n))` +
 		`secret = (?P<secret>[0-9a-f]{64})(?:\ntag = (?P<tag>[0-9a-f]{32}))?$`)
@@ -40,6 +44,56 @@ func keyCipher(password string, salt []byte) cipher.AEAD {
 	return Must(cipher.NewGCM(Must(aes.NewCipher(key))))
 }
 
+// schemeNamed returns 0 for a scheme that this SDK lacks.
+func schemeNamed(name string) Scheme {
+	for scheme, known := range schemeNames {
+		if known == name {
+			return scheme
+		}
+	}
+	return 0
+}
+
+func whyUnusable(text string) error {
+	scheme := schemePattern.FindStringSubmatch(text)
+	switch {
+	case scheme != nil && schemeNamed(scheme[1]) == 0:
+		return badInput("this SDK lacks the scheme %s; sign with the command line, or give the account "+
+			"a schnorr key with `vtchain account rotate`", scheme[1])
+	case scheme != nil && strings.Contains(text, "\nprotection = signer"):
+		return badInput("it links to a %s key in an external signer; reach that with NewCryptoSigner "+
+			"or a Signer of your own", scheme[1])
+	}
+	return badInput("this is not a key file, or it is damaged")
+}
+
+func labelled(text []byte, label string) (Address, error) {
+	line := regexp.MustCompile(label + ` (\S+)`).FindSubmatch(text)
+	if line == nil {
+		return Address{}, fmt.Errorf("it names no %s", label)
+	}
+	return records.ParseAddress(string(line[1]))
+}
+
+// recordedAccount returns the account that the command line has recorded beside a file, or else own.
+func recordedAccount(path string, own Address) (Address, error) {
+	note := path + ".acts-for"
+	text, err := os.ReadFile(note)
+	if errors.Is(err, os.ErrNotExist) {
+		return own, nil
+	}
+	key, keyErr := labelled(text, "key")
+	account, accountErr := labelled(text, "account")
+	if err = cmp.Or(err, keyErr, accountErr); err != nil {
+		return own, badInput("%s: %w; restore this file, or delete it to sign for the key's own account", note, err)
+	}
+	// An earlier key of this name may have left the file.
+	if key != own {
+		return own, nil
+	}
+	return account, nil
+}
+
 // ParseKey opens the text of a key file. An unencrypted one needs no password.
 func ParseKey(text, password string) (*Key, error) {
 	text = strings.ReplaceAll(strings.TrimPrefix(text, "\ufeff"), "\r\n", "\n")
@@ -47,7 +101,7 @@ func ParseKey(text, password string) (*Key, error) {
 	get := func(name string) string { return match[keyFilePattern.SubexpIndex(name)] }
 	bytesOf := func(name string) []byte { return Must(hex.DecodeString(get(name))) }
 	if match == nil || (get("salt") == "") != (get("tag") == "") {
-		return nil, badInput("this is not a key file of the schemes schnorr and ed25519")
+		return nil, whyUnusable(text)
 	}
 	secret := bytesOf("secret")
 	if get("salt") != "" {
@@ -61,11 +115,7 @@ func ParseKey(text, password string) (*Key, error) {
 			return nil, badInput("the password is wrong, or the key file is damaged")
 		}
 	}
-	scheme := Schnorr
-	if get("scheme") == schemeNames[Ed25519] {
-		scheme = Ed25519
-	}
-	key, err := NewKey(scheme, [32]byte(secret))
+	key, err := NewKey(schemeNamed(get("scheme")), [32]byte(secret))
 	if err != nil {
 		return nil, err
 	}
@@ -76,7 +126,8 @@ func ParseKey(text, password string) (*Key, error) {
 }
 
 // LoadKey opens a file of `vtchain key new` or [Key.Save]. Like vtchain, it refuses one
-// that other users may read.
+// that other users may read, and the key signs for the account that a file PATH.acts-for
+// records for it.
 func LoadKey(path, password string) (*Key, error) {
 	file, err := os.Open(path)
 	if err != nil {
@@ -98,12 +149,16 @@ func LoadKey(path, password string) (*Key, error) {
 	if err != nil {
 		return nil, badInput("%s: %w", path, err)
 	}
-	return key, nil
+	account, err := recordedAccount(path, key.OwnAddress())
+	if err != nil {
+		return nil, err
+	}
+	return key.ForAccount(account), nil
 }
 
 func (k *Key) fileHead() string {
 	return fmt.Sprintf("%s\n[key]\nversion = 1\nscheme = %s\npublic_key = %x\naddress = %v\n",
-		keyFileHeading, schemeNames[k.scheme], k.public, k.Address())
+		keyFileHeading, schemeNames[k.scheme], k.public, k.OwnAddress())
 }
 
 // Export returns the text of an encrypted key file.

@@ -28,6 +28,7 @@ type MultisigAccount struct {
 	scheme    Scheme
 	threshold int
 	keys      [][]byte // in ascending order
+	account   Address
 }
 
 // NewMultisigAccount returns the account for which any threshold of these public keys can sign.
@@ -59,6 +60,7 @@ func NewMultisigAccount(scheme Scheme, threshold int, publicKeys ...[]byte) (*Mu
 		}
 		a.keys = slices.Insert(a.keys, place, slices.Clone(key))
 	}
+	a.account = a.OwnAddress()
 	return a, nil
 }
 
@@ -77,12 +79,24 @@ func isOnEd25519(key []byte) bool {
 	return y.Cmp(p) < 0 && big.Jacobi(square.Mod(square, p), p) == 1
 }
 
-// Address returns the account's address.
-func (a *MultisigAccount) Address() Address { return a.identity().address() }
+// Address returns the account that the keys sign for.
+func (a *MultisigAccount) Address() Address { return a.account }
+
+// OwnAddress returns the address that follows from the keys and the threshold.
+func (a *MultisigAccount) OwnAddress() Address {
+	return AddressOf(multisigScheme, a.identity().publicKey)
+}
+
+// ForAccount returns these members as the keys of an account that has rotated to them.
+func (a *MultisigAccount) ForAccount(account Address) *MultisigAccount {
+	other := *a
+	other.account = account
+	return &other
+}
 
 func (a *MultisigAccount) identity() identity {
 	head := []byte{byte(a.scheme), byte(a.threshold), byte(len(a.keys))}
-	return identity{scheme: multisigScheme, publicKey: append(head, slices.Concat(a.keys...)...)}
+	return identity{scheme: multisigScheme, publicKey: append(head, slices.Concat(a.keys...)...)}.forAccount(a.account)
 }
 
 func (a *MultisigAccount) placeOf(key []byte) (int, error) {
@@ -149,6 +163,8 @@ func (s multisigSigner) Scheme() Scheme { return multisigScheme }
 
 func (s multisigSigner) PublicKey() []byte { return s.account.identity().publicKey }
 
+func (s multisigSigner) Address() Address { return s.account.Address() }
+
 func (s multisigSigner) Sign(id Hash) (_ []byte, err error) {
 	signatures := map[int][]byte{}
 	for place, member := range s.members {
@@ -188,7 +204,7 @@ func decodeProposal(account *MultisigAccount, unsigned []byte) (*Proposal, error
 	if err != nil {
 		return nil, err
 	}
-	if tx.Signer != account.Address() {
+	if tx.Signer != account.OwnAddress() {
 		return nil, badInput("the transaction's sender is not this account")
 	}
 	return &Proposal{tx, account, unsigned}, nil

@@ -41,7 +41,7 @@ type accountFields struct {
 }
 
 func (a *MultisigAccount) fields() multisigFields {
-	address := a.Address()
+	address := a.OwnAddress()
 	account := &accountFields{Scheme: schemeNames[a.scheme], Threshold: a.threshold, Address: &address}
 	for _, key := range a.keys {
 		account.Keys = append(account.Keys, key)
@@ -122,7 +122,8 @@ func ParseMultisig[T MultisigFile](text []byte) (file T, err error) {
 	return file, nil
 }
 
-// LoadMultisig reads a file, as in LoadMultisig[*Proposal]("pay.tx").
+// LoadMultisig reads a file, as in LoadMultisig[*Proposal]("pay.tx"). For an account it
+// honours a file PATH.acts-for, as [LoadKey] does.
 func LoadMultisig[T MultisigFile](path string) (file T, err error) {
 	source, err := os.Open(path)
 	if err != nil {
@@ -135,6 +136,11 @@ func LoadMultisig[T MultisigFile](path string) (file T, err error) {
 	}
 	if err != nil {
 		return file, badInput("%s: %w", path, err)
+	}
+	if a, isAccount := any(file).(*MultisigAccount); isAccount {
+		if a.account, err = recordedAccount(path, a.account); err != nil {
+			return *new(T), err
+		}
 	}
 	return file, nil
 }

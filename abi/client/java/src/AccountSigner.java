@@ -5,9 +5,9 @@ package vtchain.client;
 record AccountSigner(String address, Signer key) implements Signer {
     /** Returns the account that a transaction must name, or null if it follows from the key. */
     static String namedBy(Signer signer) {
-        return signer instanceof AccountSigner named
-                && !named.address.equals(Addresses.of(named.schemeCode(), named.publicKey()))
-                ? named.address : null;
+        String account = signer.address();
+        return Addresses.parse(account).equals(Addresses.parse(signer.ownAddress()))
+                ? null : account;
     }
 
     @Override

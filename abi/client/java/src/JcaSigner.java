@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.client;
 
-import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.Provider;
 import java.security.Signature;
-import org.bouncycastle.util.BigIntegers;
+import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**
  * Signs with a P-256 or Ed25519 key of a security provider, such as SunPKCS11 for a token. Threads
@@ -19,35 +17,48 @@ public final class JcaSigner implements Signer {
     private static final String P256_HEAD =
             "3059301306072a8648ce3d020106082a8648ce3d03010703420004";
     private static final String ED25519_HEAD = "302a300506032b6570032100";
-    private static final BigInteger P256_ORDER = new BigInteger(
-            "ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551", 16);
+    /** Nobody can find a transaction with this id. */
+    private static final Bytes PROBE = Bytes.fromText("VTChain checks this key pair now");
 
     private final PrivateKey key;
     private final Provider provider;
-    private final Scheme scheme;
+    private final boolean isP256;
     private final Bytes publicKey;
 
-    /** The provider is the one that holds the private key. */
+    /** The provider holds the private key. One signature proves that the keys are a pair. */
     public JcaSigner(KeyPair pair, Provider provider) {
         this.key = pair.getPrivate();
         this.provider = provider;
         byte[] encoded = pair.getPublic().getEncoded();
         String hex = new Bytes(encoded).toString();
-        if (hex.startsWith(P256_HEAD)) {
-            scheme = Scheme.P256;
+        isP256 = hex.startsWith(P256_HEAD);
+        if (isP256) {
             publicKey = Bytes.fromHex(((encoded[encoded.length - 1] & 1) == 0 ? "02" : "03")
                     + hex.substring(P256_HEAD.length(), P256_HEAD.length() + 64));
         } else if (hex.startsWith(ED25519_HEAD)) {
-            scheme = Scheme.ED25519;
             publicKey = Bytes.fromHex(hex.substring(ED25519_HEAD.length()));
         } else {
             throw new InputException("the key is neither a P-256 nor an Ed25519 key");
+        }
+        Bytes signature = sign(PROBE);
+        if (!(isP256 ? P256.verify(publicKey, PROBE, signature) : Ed25519.verify(
+                signature.data, 0, publicKey.data, 0, PROBE.data, 0, PROBE.size()))) {
+            throw new InputException("the private and the public key are not a pair, so nobody"
+                    + " could sign for their address; check their labels and ids in the token");
         }
     }
 
     @Override
     public Scheme scheme() {
-        return scheme;
+        if (isP256) {
+            throw P256.hasNoScheme();
+        }
+        return Scheme.ED25519;
+    }
+
+    @Override
+    public int schemeCode() {
+        return isP256 ? Scheme.P256_CODE : Scheme.ED25519.code;
     }
 
     @Override
@@ -57,14 +68,8 @@ public final class JcaSigner implements Signer {
 
     @Override
     public Bytes sign(Bytes digest) {
-        if (scheme == Scheme.ED25519) {
-            return sign("Ed25519", digest);
-        }
-        Bytes signature = sign("NONEwithECDSAinP1363Format", digest);
-        // A chain accepts only the lower of the two values of s.
-        var s = new BigInteger(1, signature.slice(32, 64).data);
-        return new Bytes(ByteBuffer.allocate(64).put(signature.data, 0, 32)
-                .put(BigIntegers.asUnsignedByteArray(32, s.min(P256_ORDER.subtract(s)))).array());
+        return isP256 ? P256.withLowS(sign("NONEwithECDSAinP1363Format", digest))
+                : sign("Ed25519", digest);
     }
 
     private Bytes sign(String algorithm, Bytes digest) {

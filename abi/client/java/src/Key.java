@@ -9,24 +9,39 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519;
 public final class Key implements Signer {
     private static final int SIZE = 32;
 
+    /** Null for a P-256 key. */
     private final Scheme scheme;
     private final Bytes secret;
     private final Bytes publicKey;
+    /** Null for the key's own account. */
+    private final String account;
 
     public Key(Scheme scheme, Bytes secret) {
+        this(scheme, secret, publicKeyOf(scheme, secret), null);
+    }
+
+    private Key(Scheme scheme, Bytes secret, Bytes publicKey, String account) {
+        this.scheme = scheme;
+        this.secret = secret;
+        this.publicKey = publicKey;
+        this.account = account;
+    }
+
+    static Key ofP256(Bytes secret) {
+        return new Key(null, secret, P256.publicKey(secret), null);
+    }
+
+    private static Bytes publicKeyOf(Scheme scheme, Bytes secret) {
         if (secret.size() != SIZE) {
             throw new InputException("a secret key has 32 bytes");
         }
-        this.scheme = scheme;
-        this.secret = secret;
-        this.publicKey = switch (scheme) {
+        return switch (scheme) {
             case SCHNORR -> Schnorr.publicKey(secret);
             case ED25519 -> {
                 var point = new byte[Ed25519.PUBLIC_KEY_SIZE];
                 Ed25519.generatePublicKey(secret.data, 0, point, 0);
                 yield new Bytes(point);
             }
-            case P256 -> throw new InputException("use a JcaSigner for a P-256 key");
         };
     }
 
@@ -40,16 +55,19 @@ public final class Key implements Signer {
     }
 
     /**
-     * Opens a key file. Like {@code vtchain}, it refuses one that other users may read.
+     * Opens a key file. Like {@code vtchain}, it refuses one that other users may read, and
+     * the key signs for the account that a file {@code FILE.acts-for} records for it.
      *
      * @param password Null if the file has none.
      */
     public static Key load(Path file, char[] password) {
+        Key key;
         try {
-            return parse(KeyFile.read(file), password);
+            key = parse(KeyFile.read(file), password);
         } catch (IOException | InputException error) {
             throw InputException.inFile(file, error);
         }
+        return key.forAccount(KeyFile.accountOf(file, key.ownAddress()));
     }
 
     /** Opens the text of a file that {@code vtchain key new} or {@link #save} wrote. */
@@ -73,7 +91,25 @@ public final class Key implements Signer {
 
     @Override
     public Scheme scheme() {
+        if (scheme == null) {
+            throw P256.hasNoScheme();
+        }
         return scheme;
+    }
+
+    @Override
+    public int schemeCode() {
+        return scheme == null ? Scheme.P256_CODE : scheme.code;
+    }
+
+    @Override
+    public String address() {
+        return account == null ? ownAddress() : account;
+    }
+
+    @Override
+    public Key forAccount(String account) {
+        return new Key(scheme, secret, publicKey, Addresses.format(Addresses.parse(account)));
     }
 
     @Override
@@ -86,6 +122,9 @@ public final class Key implements Signer {
     public Bytes sign(Bytes digest) {
         if (digest.size() != Hashes.SIZE) {
             throw new InputException("a key signs a hash of 32 bytes");
+        }
+        if (scheme == null) {
+            return P256.sign(secret, digest);
         }
         if (scheme == Scheme.SCHNORR) {
             return Schnorr.sign(secret, digest);

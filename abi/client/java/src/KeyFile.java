@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -40,14 +41,15 @@ final class KeyFile {
             (?<clear>;.*
             \\[key]
             version = 1
-            scheme = (?<scheme>schnorr|ed25519)
-            public_key = (?<publicKey>[0-9a-f]{64})
+            scheme = (?<scheme>schnorr|ed25519|p256)
+            public_key = (?<publicKey>[0-9a-f]{64,66})
             address = (?<address>\\w+)
             protection = (?:plain|scrypt-aes-256-gcm
             salt = (?<salt>[0-9a-f]{32})
             nonce = (?<nonce>[0-9a-f]{24}))
             )secret = (?<secret>[0-9a-f]{64})(?:
             tag = (?<tag>[0-9a-f]{32}))?""");
+    private static final Pattern SCHEME = Pattern.compile("(?m)^scheme = (\\w{1,32})$");
 
     private KeyFile() {}
 
@@ -58,10 +60,10 @@ final class KeyFile {
     }
 
     static Key parse(String text, char[] password) {
-        Matcher file =
-                FORMAT.matcher(text.replaceFirst("^\uFEFF", "").replace("\r\n", "\n").strip());
+        String lines = text.replaceFirst("^\uFEFF", "").replace("\r\n", "\n").strip();
+        Matcher file = FORMAT.matcher(lines);
         if (!file.matches() || (file.group("salt") == null) != (file.group("tag") == null)) {
-            throw new InputException("this is not a key file of the schemes schnorr and ed25519");
+            throw new InputException(whyUnusable(lines));
         }
         Bytes secret = Bytes.fromHex(file.group("secret"));
         if (file.group("salt") != null) {
@@ -72,7 +74,8 @@ final class KeyFile {
                     Bytes.fromHex(file.group("nonce")), file.group("clear"),
                     Bytes.fromHex(file.group("secret") + file.group("tag")));
         }
-        var key = new Key(Scheme.valueOf(file.group("scheme").toUpperCase(Locale.ROOT)), secret);
+        Key key = file.group("scheme").equals("p256") ? Key.ofP256(secret)
+                : new Key(Scheme.valueOf(file.group("scheme").toUpperCase(Locale.ROOT)), secret);
         if (!key.publicKey().toString().equals(file.group("publicKey"))
                 || !key.address().equals(file.group("address"))) {
             throw new InputException(
@@ -81,9 +84,49 @@ final class KeyFile {
         return key;
     }
 
+    private static String whyUnusable(String lines) {
+        Matcher scheme = SCHEME.matcher(lines);
+        if (scheme.find()) {
+            if (!scheme.group(1).matches("schnorr|ed25519|p256")) {
+                return "this SDK lacks the scheme " + scheme.group(1) + "; sign with the command"
+                        + " line, or give the account a schnorr key with `vtchain account rotate`";
+            }
+            if (lines.contains("\nprotection = signer")) {
+                return "it links to a " + scheme.group(1) + " key in an external signer; reach"
+                        + " that with a JcaSigner or a Signer of your own";
+            }
+        }
+        return "this is not a key file, or it is damaged";
+    }
+
+    /** Returns the account that the command line has recorded beside a file, or else the own. */
+    static String accountOf(Path file, String own) {
+        Path note = file.resolveSibling(file.getFileName() + ".acts-for");
+        try (InputStream in = Files.newInputStream(note)) {
+            String text = new String(in.readNBytes(SIZE_MAX), UTF_8);
+            String account = labelled(text, "account");
+            // An earlier key of this name may have left the file.
+            return labelled(text, "key").equals(own) ? account : own;
+        } catch (NoSuchFileException absent) {
+            return own;
+        } catch (IOException | InputException error) {
+            throw new InputException(InputException.inFile(note, error).getMessage()
+                    + "; restore this file, or delete it to sign for the key's own account", error);
+        }
+    }
+
+    private static String labelled(String text, String label) {
+        Matcher line = Pattern.compile(label + " (\\S+)").matcher(text);
+        if (!line.find()) {
+            throw new InputException("it names no " + label);
+        }
+        return Addresses.format(Addresses.parse(line.group(1)));
+    }
+
     static String format(Key key, Bytes secret, char[] password) {
-        String clear = HEADING.formatted(
-                key.scheme().name().toLowerCase(Locale.ROOT), key.publicKey(), key.address());
+        String scheme = key.schemeCode() == Scheme.P256_CODE
+                ? "p256" : key.scheme().name().toLowerCase(Locale.ROOT);
+        String clear = HEADING.formatted(scheme, key.publicKey(), key.ownAddress());
         if (password == null) {
             return clear + "protection = plain\nsecret = " + secret + "\n";
         }

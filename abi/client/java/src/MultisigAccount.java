@@ -18,8 +18,10 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519;
  * methods throw {@link InputException}.
  *
  * @param keys The members' public keys. The constructor sorts them.
+ * @param address The account that they sign for, in the {@code vt1...} form. The constructor takes
+ *     null for their {@linkplain #ownAddress own}.
  */
-public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys) {
+public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys, String address) {
     /** The scheme code of such an account. */
     static final int SCHEME = 3;
 
@@ -39,6 +41,11 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys) {
         }
 
         @Override
+        public String address() {
+            return account.address();
+        }
+
+        @Override
         public Bytes publicKey() {
             return account.publicKey();
         }
@@ -53,9 +60,6 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys) {
     }
 
     public MultisigAccount {
-        if (scheme == Scheme.P256) {
-            throw new InputException("the scheme must be schnorr or ed25519");
-        }
         keys = keys.stream().sorted().toList();
         if (keys.size() < 2 || keys.size() > KEYS_MAX
                 || keys.stream().distinct().count() < keys.size()) {
@@ -75,11 +79,21 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys) {
             throw new InputException(
                     "the threshold is " + threshold + ", but must be from 1 to " + keys.size());
         }
+        address = address == null ? Addresses.of(SCHEME, encode(scheme, threshold, keys))
+                : Addresses.format(Addresses.parse(address));
     }
 
-    /** Reads a file that {@code vtchain key multisig}, the wallet or {@link #save} wrote. */
+    public MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys) {
+        this(scheme, threshold, keys, null);
+    }
+
+    /**
+     * Reads a file that {@code vtchain key multisig}, the wallet or {@link #save} wrote. Like
+     * {@link Key#load}, it honours a file {@code FILE.acts-for}.
+     */
     public static MultisigAccount load(Path file) {
-        return MultisigFile.load(file, MultisigAccount::parse);
+        MultisigAccount found = MultisigFile.load(file, MultisigAccount::parse);
+        return found.forAccount(KeyFile.accountOf(file, found.ownAddress()));
     }
 
     public static MultisigAccount parse(String text) {
@@ -96,9 +110,14 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys) {
         MultisigFile.save(file, export());
     }
 
-    /** Returns the {@code vt1...} form, which subchains accept too. */
-    public String address() {
+    /** Returns the address that follows from the keys and the threshold. */
+    public String ownAddress() {
         return Addresses.of(SCHEME, publicKey());
+    }
+
+    /** Returns these members as the keys of an account that has rotated to them. */
+    public MultisigAccount forAccount(String account) {
+        return new MultisigAccount(scheme, threshold, keys, String.valueOf(account));
     }
 
     /** Returns a signer for the account, given at least {@code threshold} of its members. */
@@ -147,13 +166,17 @@ public record MultisigAccount(Scheme scheme, int threshold, List<Bytes> keys) {
         account.addProperty("all", false);
         account.addProperty("threshold", threshold);
         account.add("keys", Json.GSON.toJsonTree(keys.stream().map(Bytes::toString).toList()));
-        account.addProperty("address", address());
+        account.addProperty("address", ownAddress());
         file.add("account", account);
         return file;
     }
 
     /** Returns the list that stands for a public key in a transaction. */
     Bytes publicKey() {
+        return encode(scheme, threshold, keys);
+    }
+
+    private static Bytes encode(Scheme scheme, int threshold, List<Bytes> keys) {
         return Writer.encode("account", out -> {
             List.of(scheme.code, threshold, keys.size()).forEach(value -> out.number(value, 1));
             keys.forEach(out::raw);

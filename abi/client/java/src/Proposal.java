@@ -19,17 +19,18 @@ public final class Proposal {
     private Proposal(MultisigAccount account, Bytes unsigned) {
         this.account = account;
         this.unsigned = unsigned;
-        this.transaction =
-                SignedTransaction.decode(SignedTransaction.assemble(unsigned, Bytes.EMPTY).raw());
-        if (!transaction.signer().equals(account.address())) {
+        String raw = SignedTransaction.assemble(unsigned, Bytes.EMPTY).raw();
+        this.transaction = SignedTransaction.decode(raw);
+        if (!SignedTransaction.decodeSigner(raw).equals(account.ownAddress())) {
             throw new InputException("the transaction's sender is not this account");
         }
     }
 
     /** Makes a proposal without a node. {@link Client#propose} finds the envelope for you. */
     public static Proposal of(MultisigAccount account, Payload payload, Envelope envelope) {
+        String named = account.address().equals(account.ownAddress()) ? null : account.address();
         return new Proposal(account, SignedTransaction.unsigned(
-                null, MultisigAccount.SCHEME, account.publicKey(), payload, envelope));
+                named, MultisigAccount.SCHEME, account.publicKey(), payload, envelope));
     }
 
     public static Proposal load(Path file) {

@@ -5,9 +5,10 @@ package vtchain.client;
 public enum Scheme {
     /** BIP 340 on secp256k1, the default of {@code vtchain key new}. */
     SCHNORR(1),
-    ED25519(2),
-    /** ECDSA on the curve P-256, for the keys of a {@link JcaSigner}. */
-    P256(4);
+    ED25519(2);
+
+    /** The {@link Signer#schemeCode} of ECDSA on the curve P-256, which has no constant here. */
+    public static final int P256_CODE = 4;
 
     final int code;
 

@@ -17,18 +17,10 @@ public record SignedTransaction(String id, String raw) implements Serializable {
     private static final int KEY_SIZE_MAX = 256;
     private static final String DOMAIN = "VTC/tx/1";
 
-    /**
-     * The content of a transaction.
-     *
-     * @param signer The address of the key that signs; see {@link Signer#forAccount}.
-     */
-    public record Decoded(
-            String id, String sender, Envelope envelope, Payload payload, String signer) {
-        /** A transaction that the sender's first key signs. */
-        public Decoded(String id, String sender, Envelope envelope, Payload payload) {
-            this(id, sender, envelope, payload, sender);
-        }
-    }
+    /** The content of a transaction. */
+    public record Decoded(String id, String sender, Envelope envelope, Payload payload) {}
+
+    private record Content(Decoded decoded, String signer) {}
 
     /**
      * What protects a transaction of version 3 against replay in place of a nonce.
@@ -130,7 +122,12 @@ public record SignedTransaction(String id, String raw) implements Serializable {
      * {@linkplain #decodeRequestId request id} has the placeholder nonce 2^53 - 1.
      */
     public static Decoded decode(String raw) {
-        return read(Bytes.fromHex(raw));
+        return read(Bytes.fromHex(raw)).decoded();
+    }
+
+    /** Reads the address of the key that signs; see {@link Signer#forAccount}. */
+    public static String decodeSigner(String raw) {
+        return read(Bytes.fromHex(raw)).signer();
     }
 
     /** Reads the request id of a transaction. The result is empty if it has a nonce. */
@@ -138,7 +135,7 @@ public record SignedTransaction(String id, String raw) implements Serializable {
         return Optional.ofNullable(decode(raw).envelope().requestId());
     }
 
-    private static Decoded read(Bytes raw) {
+    private static Content read(Bytes raw) {
         return Reader.decode("transaction", raw, in -> {
             boolean isVersion3 = readVersion(in, raw.size()) == VERSION_3;
             long form = isVersion3 ? in.number(1) : FORM_OWN_KEY;
@@ -164,8 +161,8 @@ public record SignedTransaction(String id, String raw) implements Serializable {
             var payload = new Payload.Raw((int) in.number(2), in.bytes(Limits.SIZED));
             Bytes id = idOf(in.consumed());
             in.at("signature").bytes(signatureLimits);
-            return new Decoded(id.toString(), account == null ? signer : account, envelope,
-                    typed(payload), signer);
+            return new Content(new Decoded(id.toString(), account == null ? signer : account,
+                    envelope, typed(payload)), signer);
         });
     }
 

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package vtchain.client;
 
-/** Whatever can sign for an account: a {@link Key}, or your own bridge to an HSM. */
+/**
+ * Whatever can sign for an account: a {@link Key}, or your own bridge to an HSM. A signer that
+ * wraps another must also forward {@link #address} and {@link #schemeCode}.
+ */
 public interface Signer {
+    /** It throws {@link InputException} for a P-256 key, which only {@link #schemeCode} names. */
     Scheme scheme();
 
     Bytes publicKey();
@@ -10,13 +14,18 @@ public interface Signer {
     /** Signs the 32 bytes of a transaction's id. */
     Bytes sign(Bytes digest);
 
-    /** Returns the code of the account's scheme, which differs for a {@link MultisigAccount}. */
+    /** Returns the scheme's code on the chain, also for P-256 and a {@link MultisigAccount}. */
     default int schemeCode() {
         return scheme().code;
     }
 
-    /** Returns the {@code vt1...} form, which subchains accept too. */
+    /** Returns the account that it signs for in the {@code vt1...} form, as subchains accept it. */
     default String address() {
+        return ownAddress();
+    }
+
+    /** Returns the address that follows from the public key. */
+    default String ownAddress() {
         return Addresses.of(schemeCode(), publicKey());
     }
 

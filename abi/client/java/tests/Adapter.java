@@ -113,7 +113,9 @@ public final class Adapter {
         }
 
         MultisigAccount account() {
-            return MultisigAccount.load(path("account"));
+            String[] parts = text("account").split("@");
+            var account = MultisigAccount.load(Path.of(parts[0]));
+            return parts.length == 1 ? account : account.forAccount(parts[1]);
         }
 
         boolean flag(String name) {
@@ -264,7 +266,8 @@ public final class Adapter {
                 Long.toUnsignedString(tx.envelope().validUntil()), tx.envelope().fee());
         Stream<Object> request = SignedTransaction.decodeRequestId(raw).stream()
                 .flatMap(found -> Stream.of(found.id(), found.isKeyed(), found.expiresMs()));
-        Stream<String> signer = Stream.of(tx.signer()).filter(key -> !key.equals(tx.sender()));
+        Stream<String> signer =
+                Stream.of(SignedTransaction.decodeSigner(raw)).filter(key -> !key.equals(tx.sender()));
         return Stream.concat(Stream.concat(fields, request), signer).toList();
     }
 

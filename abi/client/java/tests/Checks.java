@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
+import vtchain.client.Addresses;
 import vtchain.client.Amounts;
 import vtchain.client.Api;
 import vtchain.client.Bytes;
@@ -41,6 +42,7 @@ import vtchain.client.Proposal;
 import vtchain.client.Scheme;
 import vtchain.client.SendOptions;
 import vtchain.client.SignedTransaction;
+import vtchain.client.Signer;
 import vtchain.client.UnavailableException;
 import vtchain.client.VTChainException;
 
@@ -59,6 +61,23 @@ public final class Checks {
     /** Writes the body of a response. The connection stays open unless it closes the exchange. */
     private interface Reply {
         void write(HttpExchange exchange, JsonObject request) throws IOException;
+    }
+
+    private record Wrapper(Signer key, String address) implements Signer {
+        @Override
+        public Scheme scheme() {
+            return key.scheme();
+        }
+
+        @Override
+        public Bytes publicKey() {
+            return key.publicKey();
+        }
+
+        @Override
+        public Bytes sign(Bytes digest) {
+            return key.sign(digest);
+        }
     }
 
     private static final Key KEY = Key.generate(Scheme.SCHNORR);
@@ -91,6 +110,8 @@ public final class Checks {
             aCancelledFutureHasSentNothing();
             futuresDeliverEvents();
             envelopesSurviveDecoding();
+            releasedTypesKeepTheirShapes();
+            aWrappedSignerKeepsItsAccount();
             damagedMultisigFilesSignNothingElse();
         } finally {
             server.stop(0);
@@ -290,6 +311,30 @@ public final class Checks {
             fails(InputException.class, "replaces the nonce",
                     () -> SignedTransaction.sign(KEY, payment, both));
         }
+    }
+
+    private static void releasedTypesKeepTheirShapes() {
+        for (Scheme scheme : Scheme.values()) {
+            same(Key.generate(scheme).schemeCode(), switch (scheme) {
+                case SCHNORR -> 1;
+                case ED25519 -> 2;
+            });
+        }
+        same(Stream.of(SignedTransaction.Decoded.class.getRecordComponents())
+                .map(component -> component.getName()).toList(),
+                List.of("id", "sender", "envelope", "payload"));
+    }
+
+    private static void aWrappedSignerKeepsItsAccount() {
+        var payment = SignedTransaction.decode(PAYMENT.raw());
+        String account = Key.generate(Scheme.ED25519).address();
+        String raw = SignedTransaction.sign(new Wrapper(KEY.forAccount(account), account),
+                payment.payload(), payment.envelope()).raw();
+        same(SignedTransaction.decode(raw).sender(), account);
+        same(SignedTransaction.decodeSigner(raw), KEY.address());
+        var own = new Wrapper(KEY, Addresses.format(Addresses.parse(KEY.address()), "vs"));
+        same(SignedTransaction.sign(own, payment.payload(), payment.envelope()), PAYMENT);
+        same(Key.parse(KEY.forAccount(account).export(null), null).address(), KEY.address());
     }
 
     private static void damagedMultisigFilesSignNothingElse() {

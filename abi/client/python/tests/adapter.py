@@ -77,7 +77,13 @@ def signer_of(key: str) -> Any:
     if key.startswith("pkcs11:"):
         from vtchain_client.pkcs11 import Pkcs11Signer
         return Pkcs11Signer(token_session()[1], key.removeprefix("pkcs11:"))
-    return vt.Key.load(key)
+    return vt.load_signer(key) if "p256" in key else vt.Key.load(key)
+
+
+def account_of(text: str) -> vt.MultisigAccount:
+    file, _, account = text.partition("@")
+    found = vt.MultisigAccount.load(file)
+    return found.for_account(account) if account else found
 
 
 class Operations:
@@ -167,10 +173,10 @@ class Operations:
                 "opening": found.opening, "closing": found.closing}
 
     def multisig_address(self, account):
-        return vt.MultisigAccount.load(account).address
+        return account_of(account).address
 
     def multisig_propose(self, account, to, amount, out):
-        self.client.propose(vt.MultisigAccount.load(account),
+        self.client.propose(account_of(account),
                             self.client.payment(to, amount)).save(out)
 
     def multisig_sign(self, file, key, out):
@@ -181,8 +187,7 @@ class Operations:
         return self.client.wait(vt.Proposal.load(files[0]).combine(signatures))
 
     def multisig_pay(self, account, keys, to, amount):
-        signer = vt.MultisigSigner(vt.MultisigAccount.load(account),
-                                   map(vt.Key.load, keys))
+        signer = vt.MultisigSigner(account_of(account), map(vt.Key.load, keys))
         return self.client.transfer(signer, to, amount)
 
     def last_signed(self):

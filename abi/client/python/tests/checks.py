@@ -11,8 +11,10 @@ import threading
 from contextlib import suppress
 from datetime import datetime, timedelta, timezone
 from decimal import Decimal
+from types import SimpleNamespace
 
 import vtchain_client as vt
+from vtchain_client.pkcs11 import Pkcs11Signer
 
 NODE, COORDINATOR, CONTRACT = sys.argv[1:]
 ALICE = vt.Key.load("net/keys/alice.key")
@@ -110,6 +112,37 @@ def damaged_multisig_files_are_input_errors() -> None:
                     file.parse(text[:at] + insert + text[at + rng.randrange(3):])
 
 
+def a_wrapped_signer_keeps_its_account() -> None:
+    payment, envelope = client.payment(PAYEE, "1"), vt.Envelope(vt.TOKEN, 0, 0, 0, 1)
+    for address, sender in [(PAYEE, PAYEE), ("hsm.example:1792", ALICE.address)]:
+        wrapper = SimpleNamespace(scheme=ALICE.scheme, public_key=ALICE.public_key,
+                                  sign=ALICE.sign, address=address)
+        raw = vt.sign_transaction(wrapper, payment, envelope).raw
+        assert vt.decode_transaction(raw).sender == sender
+    assert vt.Key.parse(ALICE.for_account(PAYEE).export(None)).address == ALICE.address
+
+
+def a_token_needs_a_whole_point() -> None:
+    key = vt.Key.generate("ed25519")
+
+    def open_token(curve: str, point: bytes) -> str:
+        session = SimpleNamespace(
+            findObjects=lambda _: [1], sign=lambda _, digest, __: key.sign(digest),
+            getAttributeValue=lambda *_: [bytes.fromhex(curve), point])
+        try:
+            return Pkcs11Signer(session, "k").address
+        except vt.InputError as error:
+            return str(error)
+
+    ed25519, p256 = "06032b6570", "06082a8648ce3d030107"
+    for head in (b"", b"\x04\x20"):
+        assert open_token(ed25519, head + key.public_key) == key.address
+    for point in (b"", key.public_key[1:], b"\x04\x21\0" + key.public_key):
+        assert "not a point" in open_token(ed25519, point)
+    assert "not a point" in open_token(p256, b"\x04\x21\x02" + key.public_key)
+    assert "not a pair" in open_token(p256, b"\x04" + bytes(64))
+
+
 async def main() -> None:
     await a_cancelled_payment_is_settled_later(vt.AsyncClient(client))
     await contracts_and_events_are_awaited(vt.AsyncClient(client))
@@ -119,3 +152,5 @@ asyncio.run(main())
 a_blocking_client_refuses_to_skip_a_coroutine()
 a_statement_covers_its_period()
 damaged_multisig_files_are_input_errors()
+a_wrapped_signer_keeps_its_account()
+a_token_needs_a_whole_point()

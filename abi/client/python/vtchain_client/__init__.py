@@ -11,7 +11,7 @@ from .errors import (AccessError, ContractError, ExecutionError, InputError,
                      OutcomeUnknownError, ProofError, RejectedError, RpcError,
                      UnavailableError, VTChainError)
 from .events import Event
-from .key import AccountSigner, Key, Signer
+from .key import AccountSigner, Key, Signer, load_signer
 from .multisig import MultisigAccount, MultisigSigner, Proposal, Signature
 from .proof import Header, decode_header, verify_entry, verify_transaction
 from .salt import random_salt
@@ -28,6 +28,6 @@ __all__ = [
     "Signature", "SignedTransaction", "Signer", "Statement",
     "TOKEN", "UnavailableError", "VTChainError", "address_of", "decode_header",
     "decode_record", "decode_transaction", "encode_record", "entry_key",
-    "format_address", "format_amount", "parse_address", "parse_amount",
+    "format_address", "format_amount", "load_signer", "parse_address", "parse_amount",
     "random_salt", "sign_transaction", "upload", "verify_entry", "verify_transaction",
 ]

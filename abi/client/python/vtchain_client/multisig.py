@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Threshold accounts, with the files that the command line and the wallet use."""
+import copy
 import json
 import os
 from collections.abc import Iterable
@@ -10,9 +11,9 @@ from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
 from . import schnorr
-from .address import parse_address
+from .address import format_address, parse_address
 from .errors import InputError
-from .key import SCHEME_CODES, Scheme, Signer, sender_of
+from .key import SCHEME_CODES, Scheme, Signer, key_address, recorded_account
 from .layout import Payload
 from .transaction import (Envelope, SignedTransaction, decode_transaction,
                           encode_unsigned)
@@ -87,7 +88,10 @@ class _File:
 
 
 class MultisigAccount(_File):
-    """Any `threshold` of 2 to 16 public keys of one scheme can sign for it."""
+    """Any `threshold` of 2 to 16 public keys of one scheme can sign for it.
+
+    `address` is the account that they sign for, and `own_address` follows from them.
+    """
 
     WHAT = "account"
     scheme: Literal["multisig"] = "multisig"
@@ -108,7 +112,19 @@ class MultisigAccount(_File):
                 raise InputError(f"{key[:32].hex()} is not a valid {key_scheme} key")
         head = bytes([SCHEME_CODES[key_scheme], threshold, len(self.keys)])
         self.public_key = head + b"".join(self.keys)
-        self.address = sender_of(self)
+        self.address = self.own_address = key_address(self)
+
+    @classmethod
+    def load(cls, path: str | os.PathLike[str]) -> Self:
+        """Like `Key.load`, it honours a file `PATH.acts-for`."""
+        found = super().load(path)
+        return found.for_account(recorded_account(path, found.own_address))
+
+    def for_account(self, account: str) -> Self:
+        """Returns these members as the keys of an account that has rotated to them."""
+        other = copy.copy(self)
+        other.address = format_address(parse_address(account))
+        return other
 
     @classmethod
     def _from_fields(cls, fields: dict[str, Any]) -> Self:
@@ -128,7 +144,7 @@ class MultisigAccount(_File):
         return {"account": {"scheme": self.key_scheme, "all": False,
                             "threshold": self.threshold,
                             "keys": [key.hex() for key in self.keys],
-                            "address": self.address}}
+                            "address": self.own_address}}
 
     def _require_member(self, key: bytes) -> None:
         if key not in self.keys:
@@ -188,7 +204,7 @@ class Proposal(_File):
     def __init__(self, account: MultisigAccount, unsigned: bytes) -> None:
         self.account, self.unsigned = account, unsigned
         self.transaction = decode_transaction((unsigned + sized(b"")).hex())
-        if (self.transaction.signer or self.transaction.sender) != account.address:
+        if (self.transaction.signer or self.transaction.sender) != account.own_address:
             raise InputError("the transaction's sender is not this account")
 
     @classmethod

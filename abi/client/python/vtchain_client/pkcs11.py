@@ -4,12 +4,16 @@ import threading
 from typing import Any, Literal
 
 import PyKCS11  # type: ignore[import]
+from cryptography.exceptions import InvalidSignature
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
+from . import p256
 from .errors import InputError
 from .key import key_address
 
 _CKM_EDDSA = 0x1057
-_P256_ORDER = 0xFFFFFFFF00000000FFFFFFFFFFFFFFFFBCE6FAADA7179E84F3B9CAC2FC632551
+# Nobody can find a transaction with this id.
+_PROBE = b"VTChain checks this key pair now"
 # Tokens name Ed25519 by its object identifier or in words.
 _CURVES: dict[bytes, Literal["p256", "ed25519"]] = {
     bytes.fromhex("06082a8648ce3d030107"): "p256",
@@ -32,7 +36,7 @@ class Pkcs11Signer:
     """The P-256 or Ed25519 key pair with this label. Threads may share it.
 
     The session must be logged in, and stays the caller's. Errors of the token are
-    those of PyKCS11.
+    those of PyKCS11. The constructor signs once, to prove that the keys are a pair.
     """
 
     def __init__(self, session: Any, label: str) -> None:
@@ -45,18 +49,32 @@ class Pkcs11Signer:
         if curve not in _CURVES:
             raise InputError(f"the key {label!r} is neither a P-256 nor an Ed25519 key")
         self.scheme = _CURVES[curve]
-        # Most tokens wrap the point in an octet string, so it is taken from the end.
-        self.public_key = (point[-32:] if self.scheme == "ed25519"
-                           else bytes([2 + point[-1] % 2]) + point[-64:-32])
+        size = 32 if self.scheme == "ed25519" else 65
+        # Most tokens wrap the point in an octet string.
+        if point[:-size] not in (b"", bytes([4, size])) or len(point) < size:
+            raise InputError(f"the public key {label!r} is not a point of {size} "
+                             "bytes; import it into the token again")
+        point = point[-size:]
+        self._check_pair(point, label)
+        self.public_key = (point if self.scheme == "ed25519"
+                           else bytes([2 + point[-1] % 2]) + point[1:33])
         self.address = key_address(self)
+
+    def _check_pair(self, point: bytes, label: str) -> None:
+        try:
+            signature = self.sign(_PROBE)
+            if self.scheme == "ed25519":
+                Ed25519PublicKey.from_public_bytes(point).verify(signature, _PROBE)
+            else:
+                p256.verify(point, _PROBE, signature)
+        except (InvalidSignature, OverflowError, ValueError):
+            raise InputError(f"the keys with the label {label!r} are not a pair, so "
+                             "nobody could sign for their address; correct the labels "
+                             "in the token") from None
 
     def sign(self, digest: bytes) -> bytes:
         mechanism = PyKCS11.CKM_ECDSA if self.scheme == "p256" else _CKM_EDDSA
         with _lock:
             signature = bytes(
                 self._session.sign(self._key, digest, PyKCS11.Mechanism(mechanism)))
-        if self.scheme == "ed25519":
-            return signature
-        # A chain accepts only the lower of the two values of s.
-        s = int.from_bytes(signature[32:], "big")
-        return signature[:32] + min(s, _P256_ORDER - s).to_bytes(32, "big")
+        return signature if self.scheme == "ed25519" else p256.with_low_s(signature)

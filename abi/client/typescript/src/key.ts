@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-import { gcm } from '@noble/ciphers/aes.js';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { schnorr } from '@noble/curves/secp256k1.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
-import { scryptAsync } from '@noble/hashes/scrypt.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { randomBytes } from '@noble/hashes/utils.js';
 import { addressOf, formatAddress, parseAddress } from './address.js';
-import { concat, fromHex, toHex, utf8 } from './bytes.js';
+import { toHex, utf8 } from './bytes.js';
 import { InputError } from './errors.js';
+import { checkKeyFile, formatKeyFile, parseKeyFile } from './keyfile.js';
 
 export const schemeCodes = { schnorr: 1, ed25519: 2 } as const;
 export type Scheme = keyof typeof schemeCodes;
@@ -19,7 +17,10 @@ export const PASSKEY_SCHEME = 7;
 
 const curves = { schnorr, ed25519 };
 
-/** Whatever can sign for an account: a Key, or your own bridge to a wallet or an HSM. */
+/**
+ * Whatever can sign for an account: a Key, or your own bridge to a wallet or an HSM. If it has an
+ * `address`, it signs for that account. So a signer that wraps another must forward that too.
+ */
 export interface Signer {
   readonly scheme: Scheme;
   readonly publicKey: Uint8Array;
@@ -50,7 +51,14 @@ export type AnySigner = Signer | AccountSigner;
 
 export function senderOf(signer: Omit<Signer, 'sign'> | Pick<AccountSigner, 'sender'>): Sender {
   if (!('scheme' in signer)) return signer.sender;
-  return senderOfKey(schemeCodes[signer.scheme], signer.publicKey);
+  const own = senderOfKey(schemeCodes[signer.scheme], signer.publicKey);
+  if (!('address' in signer) || typeof signer.address !== 'string') return own;
+  try {
+    return senderFor(signer.address, own);
+  } catch {
+    // A signer that was written for release 0.2.0 may have an address of another kind.
+    return own;
+  }
 }
 
 /** Returns the account that has the address of one key. */
@@ -81,27 +89,13 @@ export function verifySignature(
     : ed25519.verify(signature, hash, publicKey, { zip215: false });
 }
 
-const HEADING = '; VTChain key: whoever can open it can spend. Keep a copy elsewhere.';
-const ENCRYPTED = 'scrypt-aes-256-gcm';
-const hexLine = (name: string, size: number) => `${name} = (?<${name}>[0-9a-f]{${2 * size}})\n`;
-// The format is that of the manual page vtchain-key(5).
-const KEY_FILE = new RegExp(
-  `^(?<clear>;.*\n\\[key\\]\nversion = 1\nscheme = (?<scheme>schnorr|ed25519)\n` +
-    `${hexLine('public_key', 32)}address = (?<address>\\w+)\nprotection = ` +
-    `(?:plain\n|${ENCRYPTED}\n${hexLine('salt', 16)}${hexLine('nonce', 12)}))` +
-    `${hexLine('secret', 32)}(?:${hexLine('tag', 16)})?$`,
-);
-
-async function cipher(password: string, salt: Uint8Array, nonce: Uint8Array, clear: string) {
-  const key = await scryptAsync(utf8(password), salt, { N: 32768, r: 8, p: 1, dkLen: 32 });
-  return gcm(key, nonce, utf8(clear));
-}
-
 /** A key pair. Logging or serializing it does not reveal the secret. */
 export class Key implements Signer {
   readonly publicKey: Uint8Array;
-  /** The `vt1...` form, which subchains accept too. */
+  /** The account that it signs for, in the `vt1...` form, which subchains accept too. */
   readonly address: string;
+  /** The address that follows from the public key. */
+  readonly ownAddress: string;
   readonly #secret: Uint8Array;
 
   constructor(secret: Uint8Array, readonly scheme: Scheme = 'schnorr') {
@@ -111,7 +105,7 @@ export class Key implements Signer {
       throw new InputError(`these bytes are not a secret key of the scheme ${scheme}`);
     }
     this.#secret = new Uint8Array(secret);
-    this.address = addressOf(schemeCodes[scheme], this.publicKey);
+    this.address = this.ownAddress = addressOf(schemeCodes[scheme], this.publicKey);
   }
 
   static generate(scheme: Scheme = 'schnorr'): Key {
@@ -120,41 +114,26 @@ export class Key implements Signer {
 
   /** Opens the text of a file that `vtchain key new` or `export` wrote. */
   static async parse(text: string, password?: string): Promise<Key> {
-    const lines = `${text.replaceAll('\r\n', '\n').trim()}\n`;
-    const { clear = '', scheme, public_key, address, salt, nonce = '', secret = '', tag } =
-      KEY_FILE.exec(lines)?.groups ?? {};
-    if (scheme === undefined || (salt === undefined) !== (tag === undefined)) {
-      throw new InputError('this is not a key file of the schemes schnorr and ed25519');
+    const file = await parseKeyFile(text, password);
+    if (file.scheme === 'p256') {
+      throw new InputError('a Key cannot have the scheme p256; open the file with loadSigner');
     }
-    let seed = fromHex(secret);
-    if (salt !== undefined) {
-      if (password === undefined) throw new InputError('the key is encrypted; give its password');
-      const box = await cipher(password, fromHex(salt), fromHex(nonce), clear);
-      try {
-        seed = box.decrypt(concat(seed, fromHex(tag!)));
-      } catch {
-        throw new InputError('the password is wrong, or the key file is damaged');
-      }
-    }
-    const key = new Key(seed, scheme as Scheme);
-    if (toHex(key.publicKey) !== public_key || key.address !== address) {
-      throw new InputError('the key file is damaged: its secret does not match its address');
-    }
+    const key = new Key(file.secret, file.scheme as Scheme);
+    checkKeyFile(file, key);
     return key;
   }
 
   /** Returns the text of a key file, which is encrypted unless the password is null. */
-  async export(password: string | null): Promise<string> {
-    const start =
-      `${HEADING}\n[key]\nversion = 1\nscheme = ${this.scheme}\n` +
-      `public_key = ${toHex(this.publicKey)}\naddress = ${this.address}\n`;
-    if (password === null) return `${start}protection = plain\nsecret = ${toHex(this.#secret)}\n`;
-    if (!password) throw new InputError('give a password, or null for an unencrypted key file');
-    const [salt, nonce] = [randomBytes(16), randomBytes(12)];
-    const clear =
-      `${start}protection = ${ENCRYPTED}\nsalt = ${toHex(salt)}\nnonce = ${toHex(nonce)}\n`;
-    const sealed = toHex((await cipher(password, salt, nonce, clear)).encrypt(this.#secret));
-    return `${clear}secret = ${sealed.slice(0, 64)}\ntag = ${sealed.slice(64)}\n`;
+  export(password: string | null): Promise<string> {
+    const { scheme, publicKey, ownAddress: address } = this;
+    return formatKeyFile(
+      { scheme, publicKey: toHex(publicKey), address, secret: this.#secret }, password);
+  }
+
+  /** Returns a copy that signs for this account. */
+  forAccount(account: string): Key {
+    const address = formatAddress(parseAddress(account));
+    return Object.assign(new Key(this.#secret, this.scheme), { address });
   }
 
   /** Returns the X25519 secret that opens this account's grants for private files. */

@@ -7,7 +7,8 @@ import { addressOf } from './address.js';
 import { concat, fromHex, taggedHash, toHex, uint } from './bytes.js';
 import { messageOf, MultisigError } from './errors.js';
 import {
-  MULTISIG_SCHEME, schemeCodes, type MultisigSigner, type Scheme, type Sender, type Signer,
+  MULTISIG_SCHEME, schemeCodes, senderFor,
+  type MultisigSigner, type Scheme, type Sender, type Signer,
 } from './key.js';
 
 const FORMAT = 'vtchain multisig 1';
@@ -91,15 +92,17 @@ export class MultisigAccount {
   /** Its keys are in ascending order. */
   readonly policy: MultisigPolicy;
   readonly sender: Sender;
-  /** The `vt1...` form, which subchains accept too. */
+  /** The account that the keys sign for, in the `vt1...` form, which subchains accept too. */
   readonly address: string;
+  /** The address that follows from the policy. */
+  readonly ownAddress: string;
 
   constructor(policy: Omit<MultisigPolicy, 'all'> & { all?: boolean }) {
     const { scheme, all, threshold, keys } = this.policy = checked({ all: false, ...policy });
     const code = all ? schemeCodes[scheme] : MULTISIG_SCHEME;
     const publicKey = all ? jointKey(keys)
       : concat(Uint8Array.of(schemeCodes[scheme], threshold, keys.length), fromHex(keys.join('')));
-    const address = this.address = addressOf(code, publicKey);
+    const address = this.address = this.ownAddress = addressOf(code, publicKey);
     this.sender = { scheme: code, publicKey, signatures: all ? 1 : threshold, address };
   }
 
@@ -108,6 +111,12 @@ export class MultisigAccount {
     const file = parseMultisigFile(text);
     if ('account' in file) return file.account;
     throw new MultisigError('WrongFile', `this file holds a ${file.what}, not an account`);
+  }
+
+  /** Returns these members as the keys of an account that has rotated to them. */
+  forAccount(account: string): MultisigAccount {
+    const sender = senderFor(account, this.sender);
+    return Object.assign(new MultisigAccount(this.policy), { sender, address: sender.address });
   }
 
   /** Returns the text of the account file. */
@@ -198,6 +207,6 @@ export function parseMultisigFile(text: string): MultisigFile {
 
 export function formatMultisigFile(file: MultisigFile): string {
   const account =
-    'account' in file ? { ...file.account.policy, address: file.account.address } : undefined;
+    'account' in file ? { ...file.account.policy, address: file.account.ownAddress } : undefined;
   return `${JSON.stringify({ format: FORMAT, ...file, account }, null, 2)}\n`;
 }

@@ -1,23 +1,46 @@
 // SPDX-License-Identifier: Apache-2.0
 // What only Node.js can do: files, tokens, private CAs and client certificates.
 import { webcrypto } from 'node:crypto';
-import { open, writeFile } from 'node:fs/promises';
+import { open, readFile, writeFile } from 'node:fs/promises';
 import { Agent, request, type AgentOptions } from 'node:https';
 import { Readable } from 'node:stream';
+import { formatAddress, parseAddress } from './address.js';
 import type { Fetch } from './connection.js';
 import { InputError, messageOf } from './errors.js';
-import { Key } from './key.js';
+import { Key, senderOf, signerFor, type AccountSigner, type Scheme } from './key.js';
+import { checkKeyFile, parseKeyFile } from './keyfile.js';
+import { MultisigAccount } from './multisig.js';
+import { p256Signer } from './p256.js';
 
 export * from './index.js';
-export { pkcs11Signer, type Pkcs11Module } from './pkcs11.js';
+export { pkcs11Signer, type Pkcs11Module, type TokenSigner } from './pkcs11.js';
 
-const KEY_FILE_MAX = 4096;
+/** A file of the scheme mldsa must fit, so that the error can name that scheme. */
+const KEY_FILE_MAX = 16_384;
 
 // Node.js 18 has no global for the source of random numbers.
 if (!globalThis.crypto) Object.assign(globalThis, { crypto: webcrypto });
 
-/** Opens a key file. Like `vtchain`, it refuses one that other users may read. */
-export async function loadKey(path: string, password?: string): Promise<Key> {
+/** Returns the account that the command line has recorded beside a file, or else `own`. */
+async function recordedAccount(path: string, own: string): Promise<string> {
+  const note = `${path}.acts-for`;
+  try {
+    const text = await readFile(note, 'utf8');
+    const [key, account] = ['key', 'account'].map((label) => {
+      const address = new RegExp(`${label} (\\S+)`).exec(text)?.[1];
+      if (!address) throw new InputError(`it names no ${label}`);
+      return formatAddress(parseAddress(address));
+    });
+    // An earlier key of this name may have left the file.
+    return key === own ? account! : own;
+  } catch (cause) {
+    if ((cause as NodeJS.ErrnoException).code === 'ENOENT') return own;
+    throw new InputError(`${note}: ${messageOf(cause)}; restore this file, or delete it to sign ` +
+      "for the key's own account", { cause });
+  }
+}
+
+async function readPrivate<T>(path: string, parse: (text: string) => Promise<T>): Promise<T> {
   let file;
   try {
     file = await open(path);
@@ -26,12 +49,41 @@ export async function loadKey(path: string, password?: string): Promise<Key> {
     if (process.platform !== 'win32' && (mode & 0o077) !== 0) {
       throw new InputError('other users may read it; run `chmod 600` on it');
     }
-    return await Key.parse(await file.readFile('utf8'), password);
+    return await parse(await file.readFile('utf8'));
   } catch (cause) {
     throw new InputError(`${path}: ${messageOf(cause)}`, { cause });
   } finally {
     await file?.close();
   }
+}
+
+/**
+ * Opens a key file. Like `vtchain`, it refuses one that other users may read, and the key signs for
+ * the account that a file `PATH.acts-for` records for it.
+ */
+export async function loadKey(path: string, password?: string): Promise<Key> {
+  const key = await readPrivate(path, (text) => Key.parse(text, password));
+  return key.forAccount(await recordedAccount(path, key.ownAddress));
+}
+
+/** Like `loadKey`, but it also opens a file of the scheme p256. */
+export async function loadSigner(path: string, password?: string): Promise<AccountSigner> {
+  const key = await readPrivate(path, async (text) => {
+    const file = await parseKeyFile(text, password);
+    const { scheme, secret } = file;
+    const found = scheme === 'p256' ? p256Signer(secret) : new Key(secret, scheme as Scheme);
+    checkKeyFile(file, senderOf(found));
+    return found;
+  });
+  return signerFor(await recordedAccount(path, senderOf(key).address), key);
+}
+
+/** Reads a file of `vtchain key multisig`. Like `loadKey`, it honours a file `PATH.acts-for`. */
+export async function loadMultisigAccount(path: string): Promise<MultisigAccount> {
+  const found = MultisigAccount.parse(await readFile(path, 'utf8').catch((cause: unknown) => {
+    throw new InputError(`${path}: ${messageOf(cause)}`, { cause });
+  }));
+  return found.forAccount(await recordedAccount(path, found.ownAddress));
 }
 
 /** Writes a private key file, unencrypted if the password is null. It never overwrites a file. */

@@ -15,7 +15,7 @@ import type { CallOptions } from './transport.js';
 const PASS_MS = 86_400_000;
 
 export interface ReaderOptions extends CallOptions {
-  /** The account that the key has taken over, if it is not the key's own. */
+  /** The account that the key has taken over, if it is not `key.address`. */
   account?: string;
 }
 const PAGE_GRANTS = 200;
@@ -139,7 +139,7 @@ export class PrivateFileClient extends FileClient {
     const signature = key.sign(taggedHash('VTC/filepass/1', fromHex(id), expiry, utf8(this.chain)));
     const form = Uint8Array.of(schemeCodes[key.scheme], key.publicKey.length);
     const pass = toHex(concat(expiry, form, key.publicKey, signature));
-    const [named, own] = [account, key.address].map((address) => toHex(parseAddress(address)));
+    const [named, own] = [account, key.ownAddress].map((address) => toHex(parseAddress(address)));
     return named === own ? pass : `${pass}.${named}`;
   }
 }

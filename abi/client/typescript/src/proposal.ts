@@ -22,7 +22,7 @@ export class Proposal {
   constructor(readonly account: MultisigAccount, readonly unsigned: Uint8Array) {
     this.transaction = decodeTransaction(withSignature(unsigned, new Uint8Array()));
     this.id = this.transaction.id;
-    if ((this.transaction.signer ?? this.transaction.sender) !== account.address) {
+    if ((this.transaction.signer ?? this.transaction.sender) !== account.ownAddress) {
       throw new MultisigError('OtherSender', `the transaction is not from ${account.address}`);
     }
   }

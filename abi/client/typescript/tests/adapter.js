@@ -21,7 +21,12 @@ function toNeutral(_, value) {
 }
 
 const text = (path) => readFileSync(path, 'utf8');
-const loadAccount = (path) => vt.MultisigAccount.parse(text(path));
+
+async function loadAccount(name) {
+  const [path, account] = name.split('@');
+  const found = await vt.loadMultisigAccount(path);
+  return account ? found.forAccount(account) : found;
+}
 
 async function openToken() {
   const { PKCS11, CKF_SERIAL_SESSION, CKU_USER } = (await import('pkcs11js')).default;
@@ -36,8 +41,13 @@ async function openToken() {
 async function signerOf(key) {
   const [name, account] = key.split('@');
   if (account) return vt.signerFor(account, await signerOf(name));
-  if (!name.startsWith('pkcs11:')) return vt.loadKey(name);
-  return vt.pkcs11Signer(...await (token ??= openToken()), name.slice('pkcs11:'.length));
+  if (name.startsWith('pkcs11:')) {
+    return vt.pkcs11Signer(...await (token ??= openToken()), name.slice('pkcs11:'.length));
+  }
+  if (name.includes('p256')) return vt.loadSigner(name);
+  // A signer that wraps a key must keep its account.
+  const loaded = await vt.loadKey(name);
+  return { ...loaded, sign: (hash) => loaded.sign(hash) };
 }
 
 function sendOptions({ fee, wait, sponsor, ordered, ...request }) {
@@ -122,10 +132,10 @@ const operations = {
     for await (const { amount } of statement) amounts.push(amount);
     return { opening: statement.opening, closing: statement.closing, amounts };
   },
-  multisig_address: ({ account }) => loadAccount(account).address,
+  multisig_address: async ({ account }) => (await loadAccount(account)).address,
   async multisig_propose({ account, to, amount, out, ...rest }) {
     const action = await client.payment({ to, amount });
-    const proposal = await client.propose(loadAccount(account), action, sendOptions(rest));
+    const proposal = await client.propose(await loadAccount(account), action, sendOptions(rest));
     writeFileSync(out, proposal.export());
   },
   async multisig_sign({ file, key, out }) {
@@ -134,7 +144,8 @@ const operations = {
   multisig_send: ({ files }) => client.wait(vt.Proposal.parse(...files.map(text)).signed()),
   async multisig_pay({ account, keys, to, amount, ...rest }) {
     const members = await Promise.all(keys.map((key) => vt.loadKey(key)));
-    return client.transfer(loadAccount(account).signer(members), { to, amount }, sendOptions(rest));
+    const signer = (await loadAccount(account)).signer(members);
+    return client.transfer(signer, { to, amount }, sendOptions(rest));
   },
   last_signed: () => lastSigned,
   wait: ({ id, raw }) => client.wait({ id, raw }),

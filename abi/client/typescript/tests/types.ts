@@ -4,6 +4,7 @@ import {
   Contract, keyedRequest, signTransaction,
   type Client, type Key, type LightClient, type MultisigAccount,
 } from '@vtchain/client';
+import type { TokenSigner } from '@vtchain/client/node';
 
 const shop = {
   name: 'Shop',
@@ -43,6 +44,12 @@ export async function requests(client: Client, key: Key, board: MultisigAccount)
   // @ts-expect-error An account cannot sign without its members' keys.
   await client.send(board, action);
   for await (const { amount } of await client.statement(key.address)) amount satisfies string;
+}
+
+export function members(board: MultisigAccount, token: TokenSigner) {
+  if ('scheme' in token) board.signer([token]);
+  // @ts-expect-error A P-256 key cannot be a member.
+  board.signer([token]);
 }
 
 export async function schemas(client: Client, light: LightClient, key: Key) {

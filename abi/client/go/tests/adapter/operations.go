@@ -81,7 +81,12 @@ func (r request) signer() client.Signer {
 func (r request) contract() *client.Contract { return client.Must(chain.Contract(ctx, r.Contract)) }
 
 func (r request) account() *client.MultisigAccount {
-	return client.Must(client.LoadMultisig[*client.MultisigAccount](r.Account))
+	file, account, isNamed := strings.Cut(r.Account, "@")
+	found := client.Must(client.LoadMultisig[*client.MultisigAccount](file))
+	if isNamed {
+		return found.ForAccount(client.Must(records.ParseAddress(account)))
+	}
+	return found
 }
 
 func (r request) args() []any { return fromNeutral(r.Args).([]any) }
