@@ -119,6 +119,7 @@ test('a new client verifies the whole history, and resumes from its checkpoint',
   const fresh = new vt.LightClient({ nodes, checkpoint: genesis });
   const newest = await fresh.header();
   assert.deepEqual(fresh.checkpoint.epochs, light.checkpoint.epochs);
+  assert.equal(fresh.checkpoint.epochs.at(-1).rules, (await status()).rules);
   const { startHeight } = fresh.checkpoint.epochs[4];
   let parent = await fresh.header(startHeight - 2);
   for await (const header of fresh.headers(startHeight - 1)) {

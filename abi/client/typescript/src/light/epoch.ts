@@ -19,6 +19,8 @@ export interface Epoch {
   consensus: string;
   options: Record<string, string>;
   validators: Validator[];
+  /** The rule version. It is absent until an amendment has named it; the genesis then has it. */
+  rules?: number;
 }
 
 /** All that a light client trusts. It is plain JSON, so it can be stored. */

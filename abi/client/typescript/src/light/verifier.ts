@@ -132,9 +132,13 @@ export class Verifier {
 /** What a switch leaves empty stays as it is. */
 function applySwitch(before: Epoch, { engine, options, members }: TxSwitch): Epoch {
   const after = { ...before };
-  if (engine !== '' && engine !== AMENDMENT) {
+  const text = new TextDecoder().decode(options);
+  if (engine === AMENDMENT) {
+    const [, rules] = /^\[chain\]\nrules = (\d+)\n/.exec(text) ?? [];
+    if (rules) after.rules = Number(rules);
+  } else if (engine !== '') {
     after.consensus = String(engine);
-    after.options = Object.fromEntries(parseIni(new TextDecoder().decode(options)).get('')!);
+    after.options = Object.fromEntries(parseIni(text).get('')!);
   }
   if (members.length > 0) {
     after.validators = members.map(({ name, pk, weight }) =>

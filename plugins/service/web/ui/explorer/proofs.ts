@@ -21,6 +21,9 @@ export type Verdict =
 /** The light client refuses these although the node may be honest. */
 const BEYOND_CLIENT = /^this client cannot verify|^block \d+ claims to be a recovery/;
 
+/** The rule version from which an asset can have controls, and with them another issuer. */
+const CONTROLS_RULES = 3;
+
 /** The next block brings a new attempt, so a proof that is not there yet is not waited for. */
 export function briefly(signal: AbortSignal): CallOptions {
   return { signal, timeoutMs: 500 };
@@ -137,6 +140,12 @@ export async function checkHoldings(
   return Math.min(height, ...await Promise.all(heights));
 }
 
+/** The node could claim an older version, so this comes from the verified epochs. */
+async function provenRules(chain: string): Promise<number> {
+  const { light, parameters } = await anchorOf(chain);
+  return light.checkpoint.epochs.at(-1)!.rules ?? Number(parameters.get('chain.rules') ?? 1);
+}
+
 export async function checkAsset(
   chain: string,
   id: string,
@@ -151,6 +160,8 @@ export async function checkAsset(
   };
   // The asset's entry keeps its first issuer. A node of an earlier release sends no such proof.
   const { header, controls_proof: proof } = answer;
+  checkProof(proof !== undefined || (await provenRules(chain)) < CONTROLS_RULES,
+    t('controlsLeftOut'));
   const later = proof === undefined ? undefined
     : (await provenEntry(chain, 'asset_controls', { asset: id }, { header, proof }, options)).value;
   const proven = { ...value, ...amounts, issuer: later?.issuer ?? value.issuer };

@@ -389,6 +389,10 @@ export const t = catalogue({
     'The node leaves out a balance that the proof shows.',
     '节点遗漏了证明中的一项余额。',
   ],
+  controlsLeftOut: [
+    'The node leaves out the proof of who the issuer is now.',
+    '节点遗漏了关于现任发行方的证明。',
+  ],
   assetDisproven: ['The proof shows that there is no such asset.', '证明显示该资产不存在。'],
   otherBlock: ['The node gave another block.', '节点给出了另一个区块。'],
   trustHelp: [
