@@ -60,6 +60,9 @@ declare global {
       contract: string, method: string, args?: unknown[],
       options?: Sponsored & { amount?: string; asset?: string; check?: boolean },
     ): Promise<Receipt>;
+    transfer(
+      to: string, amount: string, options?: Sponsored & { asset?: string; memo?: string },
+    ): Promise<Sent>;
     balance(address: string, asset?: string): Promise<bigint>;
     format(units: bigint, asset?: string): Promise<string>;
     asset(asset?: string): Promise<AssetInfo>;

@@ -38,6 +38,12 @@ function argumentsOf(value: unknown = []): unknown[] {
   throw new InputError('the arguments must be an array of up to 64 values and 64 KiB');
 }
 
+function refuseRequestId(options: unknown, ending: string): void {
+  const stray = findRequestId(options);
+  if (!stray) return;
+  throw new InputError(`a page cannot give '${stray}', so it would not prevent a second ${ending}`);
+}
+
 function failureOf(error: unknown): Failure {
   const { reason, code, name } = Object(error) as Record<string, unknown>;
   const found = [reason, code, name].find((one) => typeof one === 'string');
@@ -90,11 +96,7 @@ export class Host {
       return (await this.#contract(name)).view(text(method, 'method'), argumentsOf(args), options);
     },
     call: async (name, method, args, options) => {
-      const stray = findRequestId(options);
-      if (stray) {
-        throw new InputError(`a page cannot give '${stray}', so it would not prevent a second ` +
-          'call; leave it out, and let the contract refuse a repeat');
-      }
+      refuseRequestId(options, 'call; leave it out, and let the contract refuse a repeat');
       const { amount, asset, sponsor, check } = Object(options) as Record<string, unknown>;
       const contract = await this.#contract(name);
       return this.signing.call(contract, text(method, 'method'), argumentsOf(args), {
@@ -103,6 +105,16 @@ export class Host {
         sponsor: optional(sponsor, 'sponsor'),
         check: check === true,
       });
+    },
+    transfer: async (to, amount, options) => {
+      refuseRequestId(options, 'payment; leave it out');
+      const { asset, memo, sponsor } = Object(options) as Record<string, unknown>;
+      return this.signing.transfer({
+        to: text(to, 'to'),
+        amount: text(amount, 'amount'),
+        asset: optional(asset, 'asset'),
+        memo: optional(memo, 'memo'),
+      }, optional(sponsor, 'sponsor'));
     },
     balance: async (address, asset) => {
       const id = optional(asset, 'asset');

@@ -40,7 +40,7 @@ export type FileMethodName = (typeof FILE_METHODS)[number];
 export const METHODS = [
   ...FILE_METHODS,
   'connect', 'ask', 'call', 'balance', 'format', 'proof', 'save',
-  'asset', 'quote', 'proveStorage',
+  'asset', 'quote', 'proveStorage', 'transfer',
 ] as const;
 
 export type MethodName = (typeof METHODS)[number];

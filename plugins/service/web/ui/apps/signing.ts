@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import {
-  formatAddress, fromHex, parseAddress, type Action, type Contract,
+  formatAddress, fromHex, parseAddress, type Action, type Contract, type Payment,
 } from '@vtchain/client';
 import { decodeValue } from '@vtchain/client/interface';
 import { client } from '../common/node.js';
@@ -72,6 +72,15 @@ export class Signing {
     const result = declared.returns
       ? decodeValue(contract.description, declared.returns, output()) : null;
     return { id, height, result, events: contract.eventsOf(run) };
+  }
+
+  /** No contract takes part, so it needs no use fee. */
+  async transfer(payment: Payment, sponsor?: string) {
+    const node = client(this.chain);
+    const action = await node.payment(payment);
+    const request = { ...(await this.request()), sponsor, action };
+    const { id, height } = await this.wallet.send(node, request);
+    return { id, height };
   }
 
   async #useFee(account: string, method: string): Promise<Action | undefined> {

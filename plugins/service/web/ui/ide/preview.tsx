@@ -37,6 +37,7 @@ function refuseFiles(): never {
 /** The sandbox sends one call, perhaps after the payment of a use fee. */
 async function send(_: Client, request: { action: Action | Action[]; sponsor?: string }) {
   const actions = [request.action].flat();
+  if (actions.at(-1)!.kind === 'transfer') throw new InputError(t('previewTransfers'));
   if (actions.at(-1)!.kind !== 'invoke') refuseFiles();
   const call = actions.at(-1)!.payload as Extract<records.TxInvoke, { act: 'call' }>;
   const fee = actions.length > 1 ? actions[0]!.payload as records.TxAppPay : undefined;

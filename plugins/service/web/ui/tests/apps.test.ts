@@ -185,6 +185,35 @@ test('apps: every template works through the wallet', async (session) => {
   await checkAccessibility(page);
 });
 
+test('apps: a holder transfers the token of the factory', async (session) => {
+  const { page, network, context } = session;
+  const carol = network.address('carol');
+  await network.cli('app', 'prepare', '--chain', 'trade');
+  await network.cli('app', 'new', 'miles', '--template', 'asset', '--title', 'Air miles');
+  await network.cli('app', 'publish', 'miles', ...ON_TRADE);
+  await setUpWallet(session);
+  await page.goto(`${network.urls.apps}#/trade/miles`);
+  const frame = await sandboxOf(page, 'document.querySelector("h1") !== null');
+  const asset = await frame.evaluate<string>('vtchain.ask("asset", "asset")');
+  await frame.getByRole('button', { name: 'Show my balance' }).click();
+  await approve(context);
+  await frame.getByRole('button', { name: 'Transfer' }).click();
+  await frame.getByLabel('Recipient').fill(carol);
+  await frame.getByLabel('Amount').fill('0');
+  await frame.getByRole('button', { name: 'Continue' }).click();
+  await frame.getByText('Enter an amount above zero').waitFor();
+  await frame.getByLabel('Amount').fill('12.5');
+  await frame.getByLabel('Memo').fill('Upgrade');
+  await screenshots(page, 'apps-asset-form');
+  await frame.getByRole('button', { name: 'Continue' }).click();
+  assert.match(await approve(context), /Pay 12\.5 .*Upgrade/s);
+  await frame.getByText(/Confirmed in block/).waitFor();
+  await frame.locator('.figure').getByText(/987\.5 /).waitFor();
+  assert.equal(await network.client('trade').balance(carol, asset), '12.5');
+  await checkAccessibility(frame as unknown as Page);
+  await screenshots(page, 'apps-asset');
+});
+
 test('apps: a bundle of many files runs, and gets events and files', async ({ page, network }) => {
   const { contracts } = await probe(network);
   const onChain = ['--chain', 'bazaar', '--key', 'alice'];
