@@ -100,7 +100,7 @@ function fieldView(place: Place, field: Field, value: unknown): ComponentChildre
 function integerView(name: string, value: number | bigint): ComponentChildren {
   if (!name.endsWith('_ms')) return formatNumber(value);
   if (Number(value) === 0) return <JsonValue value={null} />;
-  const isDuration = /(period|max|pause)_ms$/.test(name);
+  const isDuration = /(period|max|pause|delay)_ms$/.test(name);
   return isDuration ? formatDuration(Number(value)) : <Time ms={String(value)} />;
 }
 

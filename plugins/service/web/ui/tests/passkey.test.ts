@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Passkeys in Chromium's virtual authenticator.
 import assert from 'node:assert/strict';
+import { encodePayload, kinds, rpcCodes, toHex } from '@vtchain/client';
 import type { Page } from 'playwright-core';
+import { refuse } from './explorer/helpers.js';
 import { test, until, type Network } from './support/index.js';
 import {
-  addAccount, confirm, fundedKey, go, look, openWallet, press, reviewPayment, useKeyFor,
+  addAccount, ask, confirm, createSubchain, decline, fundedKey, go, look, openWallet, press,
+  refuses, reviewMove, reviewPayment, useKeyFor, walletWindow,
 } from './wallet.js';
 
 const PAYMENTS = Number(process.env.VT_PASSKEY_PAYMENTS ?? 0);
@@ -37,6 +40,7 @@ async function expectObstacle(page: Page, text: string): Promise<void> {
 async function allowPasskeys(network: Network): Promise<void> {
   const listed = async () => (await network.client().call('chain.params', {})).parameters
     .find(({ name }) => name === 'chain.signatures')!.value;
+  if ((await listed()).includes('passkey')) return;
   await network.cli('chain', 'set', 'main', `chain.signatures=${await listed()}, passkey`,
     '--at', '+100', '--key', 'alice');
   await until('the chain has passkeys', async () => (await listed()).includes('passkey'));
@@ -106,5 +110,60 @@ if (PAYMENTS === 0) {
     await look(page, 'passkey-keys');
     await until('the passkey owns the account', async () =>
       (await node.call('account.keys', { address: shop })).key === phone);
+  });
+
+  test('passkey: transfers between chains, guardians and a foreign reader key', async (session) => {
+    const { network, page, context } = session;
+    const dialog = page.getByRole('dialog');
+    const nothing = async () => undefined;
+    await allowPasskeys(network);
+    await createSubchain(network, 'branch');
+    await addAuthenticator(page);
+    await openWallet(session);
+    await addAccount(page, 'passkey', 'Tablet', nothing);
+    const tablet = await shownAddress(page);
+    await addAccount(page, 'passkey', 'Phone', nothing);
+    const phone = await shownAddress(page);
+    await network.cli('tx', 'send', phone, '100', '--key', 'alice');
+
+    await go(page, 'Keys');
+    const warning = page.getByText('needs guardians that are passkeys of localhost too');
+    for (const [guardians, state] of [[tablet, 'visible'], ['alice', 'detached']] as const) {
+      await page.getByLabel('Guardians').fill(guardians);
+      await press(page, 'Review the guardians');
+      await confirm(page, 'Let 1 of these guardians');
+      await warning.waitFor({ state });
+    }
+
+    // The subchain accepts no passkeys, and the wallet has no other key left to deliver with.
+    await go(page, 'Accounts');
+    await press(page.getByRole('row').filter({ hasText: 'alice' }), 'Manage');
+    await dialog.getByText('Remove the account').click();
+    await dialog.getByLabel('I have a copy of its key file').check();
+    await press(dialog, 'Remove');
+    const bob = network.address('bob');
+    await reviewMove(page, 'main', 'branch', 'BVC', 'Phone');
+    await refuses(page, 'The chain branch does not accept passkeys');
+    await reviewMove(page, 'main', 'branch', 'BVC', bob);
+    await confirm(page, 'Move 10 BVC', 'It has arrived on branch');
+
+    // This transfer is left undelivered.
+    await refuse(page, /^move\.proof$/, rpcCodes.denied);
+    await reviewMove(page, 'main', 'branch', 'BVC', bob);
+    await confirm(page, 'Move 10 BVC', 'The node refused access');
+    await page.unrouteAll({ behavior: 'wait' });
+    await press(page, 'Complete');
+    await dialog.getByText(phone).first().waitFor();
+    await confirm(page, 'Ask the validators', 'It has arrived on branch');
+    assert.equal(await network.client('branch').balance(bob, 'BVC@main'), '20');
+
+    const payload = toHex(encodePayload({ kind: 'reader_key', payload: { key: '09'.repeat(32) } }));
+    const transactions = [{ kind: kinds.reader_key.code, payload }];
+    const { origin } = new URL(network.urls.wallet);
+    await page.goto(network.urls.explorer);
+    const asked = ask(page, origin, { method: 'sign', chain: 'main', transactions });
+    await (await walletWindow(context)).getByText('Whoever made this key can read').waitFor();
+    await decline(context);
+    await asked;
   });
 }

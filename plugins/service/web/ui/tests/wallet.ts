@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A funded wallet for the tests of any page, and a user who answers its requests.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
 import type { BrowserContext, Locator, Page } from 'playwright-core';
 import {
   checkAccessibility, screenshots, until, type Network, type Session,
@@ -133,6 +135,41 @@ export async function reviewPayment(page: Page, to: string, amount: string): Pro
   await page.getByLabel('Recipient').fill(to);
   await page.getByLabel('Amount').fill(amount);
   await press(page, 'Review');
+}
+
+/** Registers a subchain of rule version 3. */
+export async function createSubchain(network: Network, name: string): Promise<void> {
+  const alice = (await network.cli('key', 'address', 'alice', '--subchain')).address as string;
+  writeFileSync(
+    `${name}.ini`,
+    `[chain]\nname = ${name}\nparent = main\nrules = 3\nconsensus = pbft
+genesis_time = ${Date.now()}\nblock_interval = 100ms\n[exits]\nattest_every = 1s
+[economy]\ntoken = TIN\ntoken_supply = 1000\n[governors]\nalice = ${alice}
+[genesis]\n${alice} = 1000 TIN\n`,
+  );
+  await network.cli('chain', 'create', name, '--genesis', `${name}.ini`, '--key', 'alice',
+    '--validators', 'node1; node2; node3; node4');
+  await until('the subchain runs', () => network.client(name).call('chain.status', {}));
+}
+
+export async function reviewMove(
+  page: Page, from: string, to: string, asset: string, who = 'holder',
+) {
+  await go(page, 'Send');
+  await page.getByLabel('From chain').selectOption(from);
+  await page.getByLabel('To chain').selectOption(to);
+  await page.getByLabel('Asset', { exact: true }).selectOption({ label: asset });
+  await page.getByLabel('Recipient').fill(who);
+  await page.getByLabel('Amount').fill('10');
+  await press(page, 'Review');
+}
+
+/** Expects that the open review cannot be signed for this reason, and closes it. */
+export async function refuses(page: Page, reason: string): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  await dialog.getByText(reason).waitFor();
+  assert.ok(await dialog.getByRole('button', { name: 'Sign and send' }).isDisabled());
+  await press(dialog, 'Cancel');
 }
 
 /** Adds the account with this address, and the key of the account `holder`. */

@@ -2,30 +2,18 @@
 // Subchains that close, as a holder without gas sees them. This changes parameters of the main
 // chain, so its name makes it the last test.
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { formatAddress, Key, parseAmount, TOKEN } from '@vtchain/client';
 import type { Page, Route } from 'playwright-core';
 import { test, until, type Network } from './support/index.js';
-import { addAccount, confirm, fundedKey, go, look, openWallet, press } from './wallet.js';
+import {
+  addAccount, confirm, createSubchain, fundedKey, go, look, openWallet, press, refuses, reviewMove,
+} from './wallet.js';
 
 const HOUR_MS = 3_600_000;
 const COIN = 10n ** 8n;
 
 const exitOf = (network: Network, name: string) => network.client().call('exit.get', { name });
-
-async function createSubchain(network: Network, name: string): Promise<void> {
-  const alice = (await network.cli('key', 'address', 'alice', '--subchain')).address as string;
-  writeFileSync(
-    `${name}.ini`,
-    `[chain]\nname = ${name}\nparent = main\nrules = 3\nconsensus = pbft
-genesis_time = ${Date.now()}\nblock_interval = 100ms\n[exits]\nattest_every = 1s
-[economy]\ntoken = TIN\ntoken_supply = 1000\n[governors]\nalice = ${alice}
-[genesis]\n${alice} = 1000 TIN\n`,
-  );
-  await network.cli('chain', 'create', name, '--genesis', `${name}.ini`, '--key', 'alice',
-    '--validators', 'node1; node2; node3; node4');
-  await until('the subchain runs', () => network.client(name).call('chain.status', {}));
-}
 
 async function setFee(network: Network, fee: string, ...others: string[]): Promise<void> {
   await network.cli('chain', 'set', 'main', `chain.fee_min=${fee}`, ...others, '--key', 'alice');
@@ -43,23 +31,6 @@ async function abandon(network: Network, keyName: string, from: string, toChain:
   const [amount, until_ms] = [tokens * COIN, BigInt(Date.now() + withinMs)];
   const payload = { act: 'send', chain, to, asset: TOKEN, amount, until_ms } as const;
   return network.client(from).send(key, { kind: 'move', payload });
-}
-
-async function reviewMove(page: Page, from: string, to: string, asset: string, who = 'holder') {
-  await go(page, 'Send');
-  await page.getByLabel('From chain').selectOption(from);
-  await page.getByLabel('To chain').selectOption(to);
-  await page.getByLabel('Asset', { exact: true }).selectOption({ label: asset });
-  await page.getByLabel('Recipient').fill(who);
-  await page.getByLabel('Amount').fill('10');
-  await press(page, 'Review');
-}
-
-async function refuses(page: Page, reason: string): Promise<void> {
-  const dialog = page.getByRole('dialog');
-  await dialog.getByText(reason).waitFor();
-  assert.ok(await dialog.getByRole('button', { name: 'Sign and send' }).isDisabled());
-  await press(dialog, 'Cancel');
 }
 
 /** Lets `edit` change the node's answers to one method, until the returned function is called. */

@@ -55,6 +55,18 @@ export function keysOf(account: Exclude<Account, { kind: 'watch' }>): Sender {
   return senderOfKey(PASSKEY_SCHEME, fromHex(account.publicKey));
 }
 
+/** Whether the account's address cannot be derived from its keys, so that no backup has it. */
+export function isLinked(account: Account): boolean {
+  return account.kind !== 'watch' && keysOf(account).address !== account.address;
+}
+
+/** The entry that has the key with this address, and by preference that key's own account. */
+export function holderOf({ accounts }: Contents, key: string): Account | undefined {
+  const wanted = canonical(key);
+  const holders = accounts.filter((one) => one.kind !== 'watch' && keysOf(one).address === wanted);
+  return holders.find(({ address }) => address === wanted) ?? holders[0];
+}
+
 export function passkeyAccount(name: string, passkey: Passkey): Account {
   const { address } = senderOfKey(PASSKEY_SCHEME, fromHex(passkey.publicKey));
   return { kind: 'passkey', name, address, ...passkey };

@@ -74,14 +74,18 @@ export async function loadParameters(chain: string): Promise<Record<string, stri
   return Object.fromEntries(parameters.map(({ name, value }) => [name, value]));
 }
 
+/** The signature schemes that a chain accepts, by name. */
+export async function loadSchemes(chain: Chain): Promise<string[]> {
+  return ((await loadParameters(chain.name))['chain.signatures'] ?? 'schnorr').split(/[\s,]+/);
+}
+
 /** Whether rule version 3 refuses payments to it. Older rules accept and lose them. */
 export async function isDeadAddress(chain: Chain, address: string): Promise<boolean> {
   const bytes = parseAddress(address);
   const scheme = bytes[0]!;
   if (scheme > SCHEME_MAX) return true;
   if (scheme > SCHEME_MULTISIG) {
-    const listed = (await loadParameters(chain.name))['chain.signatures'] ?? '';
-    return listed.split(/[\s,]+/).every((name) => ['schnorr', 'ed25519'].includes(name));
+    return (await loadSchemes(chain)).every((name) => ['schnorr', 'ed25519'].includes(name));
   }
   if (scheme > 0 || !bytes.some(Boolean)) return false;
   try {

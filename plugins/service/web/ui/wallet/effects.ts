@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Works out what transactions do to the signer's balances.
-import { formatAmount, GAS, parseAmount, TOKEN, type DecodedTransaction } from '@vtchain/client';
+import {
+  formatAmount, GAS, parseAmount, TOKEN, type DecodedTransaction, type ReceiptCode,
+} from '@vtchain/client';
 import { assetInfo, client, isNotFound, type AnyAction, type AssetInfo } from '../common/index.js';
 import { canonical, isSomebody } from './accounts.js';
 import { loadParameters, unlessRefused, type Chain } from './chains.js';
 import { actionsOf, type Draft } from './draft.js';
 import { flowsOf, forecastOrder, isTrade, resultOf, type OrderOutcome } from './gateway/flows.js';
+import { signerRefusal } from './signers.js';
 import { simulate, type Trial } from './simulate.js';
 
 const BURN_DENOMINATOR = 10_000_000n;
@@ -38,6 +41,8 @@ export interface Effects {
   changes: Change[];
   /** The part of a payment that does not arrive. */
   burnOf(sum: Sum): bigint;
+  /** Why the signing key may not do this, as when a limited key exceeds its budget. */
+  refusal?: ReceiptCode;
   willFail: boolean;
 }
 
@@ -46,6 +51,9 @@ export function outflowOf(action: AnyAction): Sum | undefined {
   switch (action.kind) {
     case 'transfer':
     case 'invoke':
+    case 'asset_burn':
+    case 'asset_redeem':
+    case 'custody_cover':
       return { asset: action.payload.asset, units: action.payload.amount };
     case 'move':
       return !('to' in action.payload)
@@ -108,10 +116,14 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
   const all = drafts.map(({ decoded }) => decoded);
   const { sender } = all[0]!;
   const [burnOf, trial] = await Promise.all([loadBurn(chain), simulate(chain, all[0]!)]);
-  const spent = new Map<string, bigint>();
-  const spend = (asset: string, units: bigint) =>
+  // A limited key's budget is charged with all that leaves, whatever comes back.
+  const [spent, outflows] = [new Map<string, bigint>(), new Map<string, bigint>()];
+  const spend = (asset: string, units: bigint, leaving = units) => {
     spent.set(asset, (spent.get(asset) ?? 0n) + units);
-  const [first, ...others] = all.flatMap((tx) => actionsOf(chain, tx));
+    if (leaving > 0n) outflows.set(asset, (outflows.get(asset) ?? 0n) + leaving);
+  };
+  const actions = all.flatMap((tx) => actionsOf(chain, tx));
+  const [first, ...others] = actions;
   const result = first && isTrade(first) && others.length === 0 ? resultOf(trial) : undefined;
   const isOrder = result !== undefined && first?.kind === 'order';
   const order = isOrder ? await forecastOrder(chain, trial) : undefined;
@@ -122,13 +134,17 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
       const sum = outflowOf(action);
       const isToSelf =
         action.kind === 'transfer' && canonical(action.payload.to) === canonical(sender);
-      if (sum) spend(sum.asset, isToSelf ? burnOf(sum) : sum.units);
+      if (sum) spend(sum.asset, isToSelf ? burnOf(sum) : sum.units, sum.units);
       for (const { asset, units } of await flowsOf(chain, sender, action, result)) {
         spend(asset, units);
       }
     }
-    if (!sponsorOf(tx)) spend(GAS, tx.fee);
   }
+  const ownFee = all.reduce((sum, tx) => sum + (sponsorOf(tx) ? 0n : tx.fee), 0n);
+  spend(GAS, ownFee);
+  // A node that does not say who may sign must not stop a payment.
+  const refusal = await unlessRefused(
+    signerRefusal(chain, all[0]!, { actions, fee: ownFee, outflows }));
   const changes = await Promise.all(
     [...spent]
       .filter(([, units]) => units !== 0n)
@@ -138,7 +154,8 @@ export async function loadEffects(chain: Chain, drafts: readonly Draft[]): Promi
   const isShort = changes.some(
     ({ asset, after }) => after.startsWith('-') && (asset === GAS || !trial || all.length > 1),
   );
-  const willFail = isShort || (trial !== undefined && trial.code !== 'done');
+  const failsTrial = trial !== undefined && trial.code !== 'done';
+  const willFail = isShort || failsTrial || refusal !== undefined;
   const fee = all.reduce((sum, tx) => sum + tx.fee, 0n);
-  return { trial, result, order, needsOwnOrders, sender, fee, changes, burnOf, willFail };
+  return { trial, result, order, needsOwnOrders, sender, fee, changes, burnOf, refusal, willFail };
 }

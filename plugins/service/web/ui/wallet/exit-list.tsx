@@ -17,12 +17,10 @@ import {
   UserText,
   useTask,
 } from '../common/index.js';
-import { keyAccounts, signerOf } from './accounts.js';
 import { refresh } from './chains.js';
 import { hasEscrow, loadClaims, settle, type Claim, type Exit } from './exits.js';
 import { FileField, fill, Party, Problem } from './parts.js';
 import { t } from './strings.js';
-import { useContents } from './vault.js';
 
 const TONES = {
   unclaimed: 'info',
@@ -67,9 +65,6 @@ function ClaimTable({ exit, claims }: { exit: Exit; claims: Claim[] }) {
 
 function ClaimDialog(props: { exit: Exit; address: string; onClose: () => void }) {
   const { exit, address, onClose } = props;
-  const own = keyAccounts(useContents());
-  // Any key can claim, also for a watched or a multi-signature account.
-  const helper = own.find((account) => account.address === address) ?? own[0];
   const [{ file, round }, setSource] = useState<{ file?: File; round: number }>({ round: 0 });
   const found = useQuery(() => loadClaims(exit, address, file), [round]);
   const [settled, setSettled] = useState<Claim[]>();
@@ -78,7 +73,7 @@ function ClaimDialog(props: { exit: Exit; address: string; onClose: () => void }
     const results = [...claims];
     for (const [index, claim] of claims.entries()) {
       if (!isOpen(claim)) continue;
-      results[index] = await settle(exit, claim, signerOf(helper!));
+      results[index] = await settle(exit, claim, address);
       setSettled([...results]);
     }
     refresh();
@@ -99,14 +94,13 @@ function ClaimDialog(props: { exit: Exit; address: string; onClose: () => void }
         <ClaimTable exit={exit} claims={claims} />
       )}
       {isPaid && <Notice tone="good" title={t('claimsPaid', names)} />}
-      {!helper && <Notice>{t('claimNeedsKey')}</Notice>}
       <Problem error={task.error ?? found.error} />
       {!task.isBusy && <FileField label={t('openProofs')} chosen={file?.name} onFiles={choose} />}
       <div class="row end">
         <Button onClick={onClose}>{t('close')}</Button>
         <Button
           variant="primary"
-          disabled={!helper || !claims.some(isOpen)}
+          disabled={!claims.some(isOpen)}
           isBusy={task.isBusy}
           onClick={task.run}>
           {t('claim')}

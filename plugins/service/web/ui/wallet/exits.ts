@@ -11,13 +11,13 @@ import {
   type ApiExitGetResult,
   type ApiExitProofsResultClaimsItem,
   type ApiMoveListResult1Item,
-  type Signer,
 } from '@vtchain/client';
 import { taggedHash } from '@vtchain/client/bytes';
 import { client, labelOf, loadHolds } from '../common/index.js';
 import { canonical } from './accounts.js';
 import { itemsOf, loadBalances, unlessRefused, type Chain } from './chains.js';
 import { readText } from './input.js';
+import { courierFor } from './signers.js';
 import { t } from './strings.js';
 
 const SUBCHAINS_MAX = 100;
@@ -228,7 +228,8 @@ export async function loadClaims(exit: Exit, address: string, file?: File) {
 }
 
 /** Sends a free transaction, which pays at most once and only the rightful account. */
-export async function settle(exit: Exit, claim: Claim, signer: Signer): Promise<Claim> {
+export async function settle(exit: Exit, claim: Claim, address: string): Promise<Claim> {
+  const signer = await courierFor(exit.parent, address);
   try {
     await client(exit.parent.name).send(signer, claim.action, { fee: '0' });
     return { ...claim, state: 'paidNow' };
@@ -236,7 +237,7 @@ export async function settle(exit: Exit, claim: Claim, signer: Signer): Promise<
     if (!(error instanceof RejectedError || error instanceof ExecutionError)) throw error;
     const { code } = error;
     if (code === 'exit_key_unproven' && claim.fallback) {
-      return settle(exit, { ...claim, action: claim.fallback, fallback: undefined }, signer);
+      return settle(exit, { ...claim, action: claim.fallback, fallback: undefined }, address);
     }
     return { ...claim, state: PAID.includes(code) ? 'paidBefore' : 'notPaid', code };
   }

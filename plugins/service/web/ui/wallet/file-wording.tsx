@@ -39,11 +39,14 @@ function storeWording(chain: Chain, store: records.TxFileStore): Wording {
   };
 }
 
-/** A page can ask to publish any key, and whoever has its secret would get later grants. */
+/**
+ * A page can ask to publish any key, and whoever has its secret would get later grants. A passkey
+ * or a multi-signature account has no reader identity, so no key is its own.
+ */
 function readerKeyWording(key: string, sender?: string): Wording {
   const accounts = contents.value && sender ? keyAccounts(contents.value) : [];
   const account = accounts.find(({ address }) => address === canonical(sender!));
-  const isForeign = account && ownReaderKey(account) !== key;
+  const isForeign = sender !== undefined && (!account || ownReaderKey(account) !== key);
   const warning = <Notice tone="danger">{t('foreignReaderKey')}</Notice>;
   return {
     sentence: t(isForeign ? 'sayOtherReaderKey' : 'sayReaderKey'),

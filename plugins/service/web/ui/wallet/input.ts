@@ -2,9 +2,9 @@
 // Reads what people type and the files that they choose. Errors are in the page's language.
 import { InputError, Key, parseAmount } from '@vtchain/client';
 import { parseWords, WordsError } from '@vtchain/client/recovery';
-import { canonical } from './accounts.js';
+import { canonical, holderOf, keysOf } from './accounts.js';
 import { t } from './strings.js';
-import { contents } from './vault.js';
+import { contents, type Contact } from './vault.js';
 
 const FILE_MAX = 4 << 20;
 const PASSWORD_MIN = 8;
@@ -23,12 +23,36 @@ export function readAddress(text: string): string {
 }
 
 /** An address comes first, so that no name can stand for another one's address. */
-export function readRecipient(text: string): string {
-  if (/^v[ts]1\w{40}$/i.test(fold(text))) return readAddress(text);
+function findNamed(text: string): Contact | undefined {
+  if (/^v[ts]1\w{40}$/i.test(fold(text))) return undefined;
   const { accounts, contacts } = contents.value!;
   const named = [...contacts, ...accounts].filter(({ name }) => fold(name) === fold(text));
   if (new Set(named.map(({ address }) => address)).size > 1) throw new InputError(t('sameName'));
-  return named[0]?.address ?? readAddress(text);
+  return named.at(-1);
+}
+
+export function readRecipient(text: string): string {
+  return findNamed(text)?.address ?? readAddress(text);
+}
+
+/**
+ * Returns the own address of a key. As a key, an account's address means its original key, which
+ * may have been replaced, so a name counts only if the wallet has the key behind it.
+ */
+export function readKey(text: string): string {
+  const wallet = contents.value!;
+  const named = findNamed(text);
+  if (named) {
+    const account = wallet.accounts.find((one) => one === named);
+    if (account && account.kind !== 'watch') return keysOf(account).address;
+    throw new InputError(t('nameIsNoKey', { name: named.name }));
+  }
+  const key = readAddress(text);
+  const linked = wallet.accounts.find(({ kind, address }) => kind !== 'watch' && address === key);
+  if (linked && !holderOf(wallet, key)) {
+    throw new InputError(t('addressIsNoKey', { name: linked.name }));
+  }
+  return key;
 }
 
 /** A comma only groups thousands, as it does in English and in Chinese. */

@@ -7,6 +7,11 @@ export const keyStrings = {
       'a second key under Keys, or the account is lost with the passkey or the domain.',
     '通行密钥只能在 {host} 上使用，且无法用助记词恢复。请在“密钥”页指定监护人或第二把密钥，否则一旦丢失通行密钥或该域名，账户也将丢失。',
   ],
+  passkeyGuardians: [
+    'A recovery of this account needs guardians that are passkeys of {host} too, so the account ' +
+      'is lost with the domain. Name enough guardians with other keys.',
+    '恢复此账户所需的监护人同样是 {host} 的通行密钥，一旦失去该域名，账户也将丢失。请指定足够多使用其他密钥的监护人。',
+  ],
   oldPasskeyHelp: [
     'Choose a passkey of {host}. The browser asks for it twice, and nothing is sent.',
     '请选择 {host} 的通行密钥。浏览器会请求两次，不会发送任何内容。',
@@ -43,8 +48,8 @@ export const keyStrings = {
   keys: ['Keys', '密钥'],
   keysHelp: ["Each chain has its own record of an account's keys.", '每条链各自记录账户的密钥。'],
   noKeyRules: [
-    'Keys cannot be replaced on {chain}. That needs rule version 3 and a full node.',
-    '无法在 {chain} 上更换密钥。此功能需要第 3 版规则和全节点。',
+    'Keys cannot be replaced on {chain}. That needs rule version 3.',
+    '无法在 {chain} 上更换密钥。此功能需要第 3 版规则。',
   ],
   currentKey: ['Key', '当前密钥'],
   offeredTo: ['Offered to', '待接管的密钥'],
@@ -67,10 +72,22 @@ export const keyStrings = {
   replaceKey: ['Replace the key', '更换密钥'],
   newKey: ['New key', '新密钥'],
   newKeyHelp: [
-    "The new key's own address. The present key signs until the new one accepts.",
-    '新密钥自身的地址。在新密钥接受之前，仍由当前密钥签名。',
+    "The new key's own address, or its name in this wallet. The present key signs until the new " +
+      'one accepts.',
+    '新密钥自身的地址，或其在此钱包中的名称。在新密钥接受之前，仍由当前密钥签名。',
   ],
   reviewOffer: ['Review the offer', '核对移交'],
+  withdrawOffer: ['Withdraw the offer', '撤回移交'],
+  nameIsNoKey: [
+    "This wallet has no key for {name}, and that account's original key may have been replaced. " +
+      "Enter the new key's own address.",
+    '此钱包没有 {name} 的密钥，且该账户最初的密钥可能已被更换。请输入新密钥自身的地址。',
+  ],
+  addressIsNoKey: [
+    'This is the address of the account {name}. It would mean its original key, which this ' +
+      "wallet does not have. Enter the new key's own address.",
+    '这是账户 {name} 的地址，代表其最初的密钥，而此钱包没有该密钥。请输入新密钥自身的地址。',
+  ],
   takeOver: ['Take over the account', '接管账户'],
   keyIsOffered: ["The account is on offer to this wallet's key.", '该账户正等待此钱包的密钥接管。'],
   keyIsRecovering: [
@@ -97,6 +114,64 @@ export const keyStrings = {
     '如果这不是您本人的请求，请立即提出异议。目前批准密钥 {key} 的监护人还不够。',
   ],
   object: ['Object', '提出异议'],
+  recoveryUnknown: [
+    'The node does not say whether guardians are recovering your accounts on {chain}. If this ' +
+      'lasts, check with another node, so that you can object in time.',
+    '节点未能告知 {chain} 上是否有监护人正在恢复您的账户。如持续出现，请通过其他节点查询，以便及时提出异议。',
+  ],
+  approveRecovery: ['Approve a recovery', '批准账户恢复'],
+  lostAccount: ['Account to recover', '待恢复的账户'],
+  lostAccountHelp: ['An account that has named you as a guardian.', '已将您指定为监护人的账户。'],
+  approvedKey: ['Key to approve', '要批准的密钥'],
+  approvedKeyHelp: [
+    "The new key's own address. Leave it empty to withdraw your approval.",
+    '新密钥自身的地址。留空则撤回您的批准。',
+  ],
+  reviewApproval: ['Review the approval', '核对批准'],
+  notGuardian: [
+    '{name} is no guardian of that account on {chain}. Choose the account and the chain that its ' +
+      'owner has named.',
+    '{name} 不是该账户在 {chain} 上的监护人。请选择其所有者指定的账户和链。',
+  ],
+  noApproval: [
+    'You have approved no key for that account. Enter its new key.',
+    '您尚未为该账户批准任何密钥。请输入其新密钥。',
+  ],
+
+  // An account whose address is not that of its key
+  linkedTitle: ['Keep these addresses with your backup', '请将以下地址与备份一同保存'],
+  linkedHelp: [
+    'They are not in your recovery words, key files or passkeys. Without its address, the key ' +
+      'cannot find such an account again.',
+    '助记词、密钥文件和通行密钥均不包含这些地址。没有地址，仅凭密钥无法找回相应账户。',
+  ],
+  linkedSure: ['I have a copy of each address above', '我已保存上述每个地址'],
+
+  // Transfers between chains
+  moveOwnKey: [
+    'Your account has another key on {to} than on {from}, and that key would get the funds. ' +
+      'Under Keys, give the account the same key on both chains first.',
+    '您的账户在 {to} 上的密钥与 {from} 上的不同，资金将由那把密钥掌控。请先在“密钥”页为该账户在两条链上设置同一把密钥。',
+  ],
+  moveRecipientKey: [
+    'The recipient has replaced its key on {from}, but on {to} another key rules, which may be ' +
+      'lost or stolen. Ask the recipient to replace it there too, or for another address.',
+    '收款方已在 {from} 上更换密钥，但其在 {to} 上仍由另一把密钥控制，该密钥可能已丢失或被盗。请收款方在该链上也更换密钥，或提供其他地址。',
+  ],
+  moveUnknownKey: [
+    'The recipient has replaced its key on {from}, and this node cannot tell which key rules on ' +
+      'the destination. Use a node that runs both chains.',
+    '收款方已在 {from} 上更换密钥，而此节点无法确定目标链上由哪把密钥控制。请使用同时运行这两条链的节点。',
+  ],
+  otherPayer: [
+    'This account cannot sign alone on {chain}, so {name} signs and pays any fee.',
+    '此账户无法在 {chain} 上独立签名，因此由 {name} 签名并支付手续费（如有）。',
+  ],
+  noPayer: [
+    'No account of this wallet can sign alone on {chain}. Add one with a key, and with gas if ' +
+      'that chain has fees.',
+    '此钱包中没有能在 {chain} 上独立签名的账户。请添加一个带密钥的账户；如该链收取手续费，账户还需持有 Gas 资产。',
+  ],
 
   // The review
   sayOffer: ['Offer this account to another key.', '将此账户移交给另一把密钥。'],
@@ -112,6 +187,13 @@ export const keyStrings = {
     '允许以下监护人中的 {threshold} 位将此账户交给新密钥，除非您在 {delay} 内提出异议。',
   ],
   sayNoGuardians: ['Remove all guardians of this account.', '移除此账户的所有监护人。'],
+  sayApproval: ['As a guardian, approve a new key for an account.', '以监护人身份为某账户批准新密钥。'],
+  approvalWarning: [
+    'With enough approvals, whoever has that key can take the account and all its funds. Make ' +
+      'sure that its owner has asked for this key.',
+    '批准数足够后，持有该密钥的人即可接管账户及其全部资金。请务必确认该密钥由账户所有者本人提供。',
+  ],
+  sayNoApproval: ['Withdraw your approval of a recovery.', '撤回您对账户恢复的批准。'],
   sayObject: ['Stop the recovery of this account.', '终止对此账户的恢复。'],
   sayLimitedKey: ['Let another key spend from this account.', '允许另一把密钥使用此账户的资金。'],
   keyBudget: ['Budget', '额度'],

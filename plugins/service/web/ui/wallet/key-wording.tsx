@@ -10,7 +10,8 @@ import { t } from './strings.js';
 
 export const NOBODY = formatAddress(new Uint8Array(21));
 
-const party = (address: string) => <div><Party address={address} full /></div>;
+export const party = (address: string) => <div><Party address={address} full /></div>;
+export const keyParty = (address: string) => <div><Party address={address} full isKey /></div>;
 
 export function keyWording(chain: Chain, action: AnyAction): Wording | undefined {
   switch (action.kind) {
@@ -18,16 +19,26 @@ export function keyWording(chain: Chain, action: AnyAction): Wording | undefined
       const { key } = action.payload;
       if (!isSomebody(key)) return { sentence: t('sayNoOffer'), facts: [] };
       const warning = <Notice tone="warning">{t('offerWarning')}</Notice>;
-      return { sentence: t('sayOffer'), facts: [[t('newKey'), <>{party(key)}{warning}</>]] };
+      return { sentence: t('sayOffer'), facts: [[t('newKey'), <>{keyParty(key)}{warning}</>]] };
     }
     case 'key_accept':
-      return { sentence: t('sayTakeOver'), facts: [[t('newKey'), party(action.payload.key)]] };
+      return { sentence: t('sayTakeOver'), facts: [[t('newKey'), keyParty(action.payload.key)]] };
     case 'guardians_set': {
       const { guardians, threshold, delay_ms: delayMs } = action.payload;
       if (guardians.length === 0) return { sentence: t('sayNoGuardians'), facts: [] };
       return {
         sentence: t('sayGuardians', { threshold, delay: formatDuration(Number(delayMs)) }),
         facts: [[t('guardians'), guardians.map(party)]],
+      };
+    }
+    case 'recovery_approve': {
+      const { account, key } = action.payload;
+      const whose: Fact = [t('account'), party(account)];
+      if (!isSomebody(key)) return { sentence: t('sayNoApproval'), facts: [whose] };
+      const warning = <Notice tone="warning">{t('approvalWarning')}</Notice>;
+      return {
+        sentence: t('sayApproval'),
+        facts: [whose, [t('newKey'), <>{keyParty(key)}{warning}</>]],
       };
     }
     case 'recovery_cancel':
@@ -38,7 +49,7 @@ export function keyWording(chain: Chain, action: AnyAction): Wording | undefined
         [t('keyBudget'), <Money chain={chain} asset={asset} units={amount} />]);
       return {
         sentence: t('sayLimitedKey'),
-        facts: [[t('newKey'), party(key)], ...sums, [t('keyExpiry'), <Time ms={expiresMs} />]],
+        facts: [[t('newKey'), keyParty(key)], ...sums, [t('keyExpiry'), <Time ms={expiresMs} />]],
       };
     }
     default:

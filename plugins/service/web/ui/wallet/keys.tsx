@@ -1,61 +1,73 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who may sign for an account: its key, its guardians, and a recovery that they have begun.
 import {
-  InputError, parseAddress, toHex, type Action, type ApiAccountKeysResult,
+  InputError, parseAddress, toHex, type Action, type ApiAccountKeys as Keys,
 } from '@vtchain/client';
 import { useState } from 'preact/hooks';
 import {
-  Button, Card, client, Facts, Field, formatDuration, Heading, Loaded, Notice, Time, useQuery,
+  Button, Card, Facts, Field, formatDuration, Heading, isAway, Loaded, Notice, Time, useQuery,
   useStore,
 } from '../common/index.js';
 import { canonical, keysOf } from './accounts.js';
-import { clock, unlessRefused, type Chain } from './chains.js';
+import { clock, type Chain } from './chains.js';
 import type { Spender } from './draft.js';
-import { fold, readRecipient } from './input.js';
-import { NOBODY } from './key-wording.js';
+import { fold, readKey, readRecipient } from './input.js';
+import { keyParty, NOBODY, party } from './key-wording.js';
 import { ChainField, fill, Party, TaskForm, useChain, useFields, type ViewProps } from './parts.js';
 import { ReviewDialog } from './review.js';
+import { loadKeys } from './signers.js';
 import { t } from './strings.js';
 import { useContents } from './vault.js';
 
 const DAY_MS = 86_400_000;
 const DELAYS_MS = [1, 3, 7, 30, 90].map((days) => days * DAY_MS);
 
-type Keys = ApiAccountKeysResult;
 type Ask = (action: Action) => void;
 
-/** Null on a chain or a node that knows no replaced keys. */
-async function loadKeys(chain: Chain, address: string): Promise<Keys | null> {
-  return (await unlessRefused(client(chain.name).call('account.keys', { address }))) ?? null;
+function RecoveryWarning(props: { account: Spender; chain: Chain; keys: Keys; object(): void }) {
+  const { account, chain, keys } = props;
+  const own = keysOf(account).address;
+  const key = [keys.recovery_key, ...keys.guardians.map(({ approves }) => approves)]
+    .find((approved) => approved && canonical(approved) !== own);
+  if (!key) return null;
+  return (
+    <Notice tone="danger" title={t('recoveryTitle', { name: account.name, chain: chain.name })}>
+      <p>
+        {fill(t(key === keys.recovery_key ? 'recoveryAgreed' : 'recoveryBegun'), {
+          key: <Party address={key} full isKey />,
+          time: <Time ms={Number(keys.recovery_ms)} />,
+        })}
+      </p>
+      <Button variant="danger" onClick={props.object}>{t('object')}</Button>
+    </Notice>
+  );
 }
 
-function RecoveryWarning(props: { account: Spender; chain: Chain; chains: Chain[] }) {
-  const { account, chain } = props;
-  // Every account is checked on every chain, so this follows the clock slowly.
-  const query = useQuery(() => loadKeys(chain, account.address), [], useStore(clock) >> 3);
-  const [isObjecting, setObjecting] = useState(false);
-  const { guardians = [], recovery_key: agreed, recovery_ms: dueMs } = query.data ?? {};
-  const key = agreed ?? guardians.find(({ approves }) => approves)?.approves;
-  const isOwn = !key || canonical(key) === keysOf(account).address;
+function ChainWarnings({ chain, chains }: { chain: Chain; chains: Chain[] }) {
+  const spenders = useContents().accounts.filter((account) => account.kind !== 'watch');
+  const addresses = spenders.map(({ address }) => address);
+  // Every account is checked on every chain, so this follows the clock slowly. A failure must not
+  // leave an older answer in place, which could say that nobody is recovering the account.
+  const query = useQuery(() => Promise.allSettled(addresses.map((one) => loadKeys(chain, one))),
+    addresses, useStore(clock) >> 3);
+  const isNodeAway = useStore(isAway);
+  const [objector, setObjector] = useState<Spender>();
+  const answers = query.data ?? [];
   const close = () => {
-    setObjecting(false);
+    setObjector(undefined);
     query.reload();
   };
   return (
     <>
-      {!isOwn && (
-        <Notice tone="danger" title={t('recoveryTitle', { name: account.name, chain: chain.name })}>
-          <p>
-            {fill(t(agreed ? 'recoveryAgreed' : 'recoveryBegun'), {
-              key: <Party address={key} full />,
-              time: <Time ms={Number(dueMs)} />,
-            })}
-          </p>
-          <Button variant="danger" onClick={() => setObjecting(true)}>{t('object')}</Button>
-        </Notice>
+      {!isNodeAway && answers.some(({ status }) => status === 'rejected') && (
+        <Notice tone="warning">{t('recoveryUnknown', { chain: chain.name })}</Notice>
       )}
-      {isObjecting && (
-        <ReviewDialog {...props} onClose={close}
+      {answers.map((answer, i) => answer.status === 'fulfilled' && answer.value && (
+        <RecoveryWarning account={spenders[i]!} chain={chain} keys={answer.value}
+          object={() => setObjector(spenders[i])} />
+      ))}
+      {objector && (
+        <ReviewDialog {...{ chain, chains }} account={objector} onClose={close}
           action={{ kind: 'recovery_cancel', payload: { key: NOBODY } }} />
       )}
     </>
@@ -63,13 +75,7 @@ function RecoveryWarning(props: { account: Spender; chain: Chain; chains: Chain[
 }
 
 export function RecoveryWarnings({ chains }: { chains: Chain[] }) {
-  const spenders = useContents().accounts.filter((account) => account.kind !== 'watch');
-  return (
-    <>
-      {spenders.flatMap((account) => chains.map((chain) =>
-        <RecoveryWarning key={account.address + chain.id} {...{ account, chain, chains }} />))}
-    </>
-  );
+  return <>{chains.map((chain) => <ChainWarnings key={chain.id} {...{ chain, chains }} />)}</>;
 }
 
 function GuardiansForm({ ask }: { ask: Ask }) {
@@ -101,12 +107,15 @@ function GuardiansForm({ ask }: { ask: Ask }) {
   );
 }
 
-function OfferForm({ ask }: { ask: Ask }) {
-  const [{ key }, bind] = useFields({ key: '' });
-  const review = () => ask({ kind: 'key_offer', payload: { key: readRecipient(key) } });
+function OfferForm({ keys, ask }: { keys: Keys; ask: Ask }) {
+  const [typed, bind] = useFields({ key: '' });
+  const offer = (key: string) => ask({ kind: 'key_offer', payload: { key } });
+  const withdraw =
+    keys.offered && <Button onClick={() => offer(NOBODY)}>{t('withdrawOffer')}</Button>;
   return (
     <Card title={t('replaceKey')}>
-      <TaskForm submit={t('reviewOffer')} onSubmit={review}>
+      <TaskForm submit={t('reviewOffer')} onSubmit={() => offer(readKey(typed.key))}
+        others={withdraw}>
         <Field label={t('newKey')} help={t('newKeyHelp')} required maxLength={200}
           {...bind('key')} />
       </TaskForm>
@@ -114,30 +123,71 @@ function OfferForm({ ask }: { ask: Ask }) {
   );
 }
 
+function ApprovalForm({ guardian, chain, ask }: { guardian: Spender; chain: Chain; ask: Ask }) {
+  const [typed, bind] = useFields({ account: '', key: '' });
+  const review = async () => {
+    const account = readRecipient(typed.account);
+    const key = fold(typed.key) ? readKey(typed.key) : NOBODY;
+    const own = (await loadKeys(chain, account))?.guardians
+      .find(({ address }) => canonical(address) === guardian.address);
+    if (!own) throw new InputError(t('notGuardian', { name: guardian.name, chain: chain.name }));
+    if (key === NOBODY && !own.approves) throw new InputError(t('noApproval'));
+    ask({ kind: 'recovery_approve', payload: { account, key } });
+  };
+  return (
+    <Card title={t('approveRecovery')}>
+      <TaskForm submit={t('reviewApproval')} onSubmit={review}>
+        <Field label={t('lostAccount')} help={t('lostAccountHelp')} required maxLength={200}
+          {...bind('account')} />
+        <Field label={t('approvedKey')} help={t('approvedKeyHelp')} maxLength={200}
+          {...bind('key')} />
+      </TaskForm>
+    </Card>
+  );
+}
+
+/** Guardians that are passkeys of this wallet are lost together with its domain. */
+function DomainWarning({ keys: { guardians, threshold } }: { keys: Keys }) {
+  const passkeys = useContents().accounts.flatMap((account) =>
+    account.kind === 'passkey' ? [account.address, keysOf(account).address] : []);
+  const others = guardians.filter(({ address }) => !passkeys.includes(canonical(address)));
+  if (others.length >= Math.max(1, Number(threshold))) return null;
+  const text = guardians.length > 0 ? 'passkeyGuardians' : 'passkeyDomain';
+  return <Notice tone="warning">{t(text, { host: location.hostname })}</Notice>;
+}
+
 function KeyFacts({ keys }: { keys: Keys }) {
   const { key, offered, guardians, threshold, delay_ms: delayMs, limited } = keys;
-  const party = (address: string) => <div><Party address={address} full /></div>;
   return (
     <Card>
       <Facts items={[
-        [t('currentKey'), party(key)],
-        !!offered && [t('offeredTo'), party(offered)],
+        [t('currentKey'), keyParty(key)],
+        !!offered && [t('offeredTo'), keyParty(offered)],
         [t('guardians'),
           guardians.length > 0 ? guardians.map(({ address }) => party(address)) : t('noGuardians')],
         guardians.length > 0 && [t('approvalsNeeded'), threshold],
         guardians.length > 0 && [t('objectionTime'), formatDuration(Number(delayMs))],
-        limited.length > 0 && [t('limitedKeys'), limited.map(party)],
+        limited.length > 0 && [t('limitedKeys'), limited.map(keyParty)],
       ]} />
     </Card>
   );
 }
 
 /** What the wallet's key can do for the account on this chain. */
-function KeyActions({ account, keys, ask }: { account: Spender; keys: Keys; ask: Ask }) {
+function KeyActions(props: { account: Spender; chain: Chain; keys: Keys; ask: Ask }) {
+  const { account, chain, keys, ask } = props;
   const own = keysOf(account).address;
   const isOwn = (key: string | null) => key !== null && canonical(key) === own;
   if (isOwn(keys.key)) {
-    return <div class="grid top"><GuardiansForm ask={ask} /><OfferForm ask={ask} /></div>;
+    return (
+      <div class="grid top">
+        <GuardiansForm ask={ask} />
+        <div class="stack">
+          <OfferForm keys={keys} ask={ask} />
+          <ApprovalForm guardian={account} chain={chain} ask={ask} />
+        </div>
+      </div>
+    );
   }
   if (!isOwn(keys.offered) && !isOwn(keys.recovery_key)) {
     const standing = keys.limited.some(isOwn) ? 'keyIsLimited' : 'keyIsOther';
@@ -165,11 +215,11 @@ export function KeysView({ account, chains }: ViewProps) {
       <Loaded query={query}>
         {(keys) => !keys ? <Notice>{t('noKeyRules', { chain: chain.name })}</Notice> : (
           <>
-            {account.kind === 'passkey' && keys.guardians.length === 0 && (
-              <Notice tone="warning">{t('passkeyDomain', { host: location.hostname })}</Notice>
-            )}
+            {account.kind === 'passkey' && <DomainWarning keys={keys} />}
             <KeyFacts keys={keys} />
-            {account.kind !== 'watch' && <KeyActions {...{ account, keys }} ask={setAction} />}
+            {account.kind !== 'watch' && (
+              <KeyActions {...{ account, chain, keys }} ask={setAction} />
+            )}
           </>
         )}
       </Loaded>

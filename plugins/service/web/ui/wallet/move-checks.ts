@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Refuses a transfer between chains that would lose or strand its amount, as `move send` does.
-import { InputError, type records } from '@vtchain/client';
+import { InputError, parseAddress, PASSKEY_SCHEME, type records } from '@vtchain/client';
 import { client } from '../common/index.js';
 import { canonical } from './accounts.js';
 import { isDeadAddress, itemsOf, loadChains, unlessRefused, type Chain } from './chains.js';
+import { actionsOf, type Draft } from './draft.js';
 import { loadExit } from './exits.js';
+import { acceptsPasskeys } from './passkey.js';
+import { ownerKey } from './signers.js';
 import { t } from './strings.js';
 
 type Send = Extract<records.TxMove, { to: string }>;
@@ -36,28 +39,39 @@ async function isNumberUsed(from: Chain, to: Chain): Promise<boolean> {
   return arrived && (await nextNumber(from, to)) === number;
 }
 
-async function replacedKey(chain: Chain, account: string): Promise<string | undefined> {
-  const entry = await unlessRefused(client(chain.name).call('moves.key', { account }));
-  return entry?.value ? canonical(entry.value.key) : undefined;
+/** A key that was replaced on one chain, perhaps after a theft, may still rule on the other. */
+async function checkKeys(from: Chain, to: Chain, sender: string, recipient: string): Promise<void> {
+  const [here, there] = await Promise.all([ownerKey(from, recipient), ownerKey(to, recipient)]);
+  const names = { from: from.name, to: to.name };
+  if (here !== there && recipient === sender) throw new InputError(t('moveOwnKey', names));
+  if (here !== there && here !== recipient) throw new InputError(t('moveRecipientKey', names));
+  if (parseAddress(there)[0] === PASSKEY_SCHEME && !(await acceptsPasskeys(to))) {
+    throw new InputError(t('passkeyChain', { chain: to.name }));
+  }
 }
 
-/** The destination would refuse the arrival, but only after the amount has left. */
-async function hasOtherKey(from: Chain, to: Chain, account: string): Promise<boolean> {
-  const needed = await replacedKey(from, account);
-  if (needed === undefined) return false;
-  return needed !== ((await replacedKey(to, account)) ?? canonical(account));
+async function checkMove(from: Chain, sender: string, send: Send): Promise<void> {
+  const to = (await loadChains()).find(({ id }) => id === send.chain);
+  const recipient = canonical(send.to);
+  if (!to) {
+    if ((await ownerKey(from, recipient)) === recipient) return;
+    throw new InputError(t('moveUnknownKey', { from: from.name }));
+  }
+  await checkOpen(from, to, send.asset);
+  await checkKeys(from, to, sender, recipient);
+  if (await isDeadAddress(to, send.to)) throw new InputError(t('deadRecipient'));
+  if (await unlessRefused(isNumberUsed(from, to))) {
+    throw new InputError(t('numberUsed', { from: from.name, to: to.name }));
+  }
 }
 
 /** Throws in the page's language. A node that does not run the destination cannot check it. */
-export async function checkMove(from: Chain, send: Send): Promise<void> {
-  const to = (await loadChains()).find(({ id }) => id === send.chain);
-  if (!to) return;
-  await checkOpen(from, to, send.asset);
-  if (await isDeadAddress(to, send.to)) throw new InputError(t('deadRecipient'));
-  if (send.act === 'send' && (await hasOtherKey(from, to, send.to))) {
-    throw new InputError(t('otherKey', { from: from.name, to: to.name }));
-  }
-  if (await unlessRefused(isNumberUsed(from, to))) {
-    throw new InputError(t('numberUsed', { from: from.name, to: to.name }));
+export async function checkMoves(chain: Chain, drafts: readonly Draft[]): Promise<void> {
+  for (const { decoded } of drafts) {
+    for (const action of actionsOf(chain, decoded)) {
+      // This includes `send_any_key`, with which a page could get past the ledger's own check.
+      if (action.kind !== 'move' || !('to' in action.payload)) continue;
+      await checkMove(chain, canonical(decoded.sender), action.payload);
+    }
   }
 }

@@ -7,20 +7,23 @@ import {
   Badge,
   Button,
   Card,
+  Dialog,
   labelOf,
+  Loading,
   Notice,
   Table,
   useQuery,
   useStore,
   useTask,
 } from '../common/index.js';
-import { canonical, keyAccounts, signerOf } from './accounts.js';
+import { canonical, signsAlone } from './accounts.js';
 import { clock, refresh, type Chain } from './chains.js';
 import { attestationRequest, finishMove, loadMoves, type Move } from './moves.js';
 import { Party, Problem } from './parts.js';
 import { ReviewDialog } from './review.js';
+import { maySign } from './signers.js';
 import { t } from './strings.js';
-import { useContents, type KeyAccount } from './vault.js';
+import { useContents, type Account, type SoleAccount } from './vault.js';
 
 const TONES = {
   pending: 'info',
@@ -32,19 +35,20 @@ const TONES = {
 interface SequelProps {
   from: Chain;
   destination: Chain;
-  account: KeyAccount;
+  /** The wallet's account that sends or gets it. */
+  address: string;
   /** The sender and the deadline tell this transfer from others. */
   sender: string;
   deadline: number;
 }
 
 /** Finishes a transfer once the validators have been asked to attest it. */
-export function MoveSequel({ from, destination, account, sender, deadline }: SequelProps) {
+export function MoveSequel({ from, destination, address, sender, deadline }: SequelProps) {
   const task = useTask(async () => {
     const moves = await loadMoves(from, destination, sender);
     const move = moves.find(({ until_ms }) => Number(until_ms) === deadline);
     if (!move) throw new InputError(t('moveSlow'));
-    return finishMove(move, signerOf(account)).finally(refresh);
+    return finishMove(move, address).finally(refresh);
   });
   useEffect(() => void task.run(), []);
   if (task.error) return <Problem error={task.error} />;
@@ -63,24 +67,43 @@ export function MoveSequel({ from, destination, account, sender, deadline }: Seq
   );
 }
 
-function FinishDialog(props: { move: Move; account: KeyAccount; onClose: () => void }) {
-  const { move, account, onClose } = props;
-  const { from, destination, sender, until_ms } = move;
+/** The account pays for its own transfer. Another one steps in only if it cannot sign there. */
+async function findPayer(chain: Chain, accounts: Account[], address: string): Promise<SoleAccount> {
+  const signers = accounts.filter(signsAlone);
+  for (const account of [...signers.filter((own) => own.address === address), ...signers]) {
+    if (await maySign(chain, account)) return account;
+  }
+  throw new InputError(t('noPayer', { chain: chain.name }));
+}
+
+function FinishDialog(props: { move: Move; address: string; onClose: () => void }) {
+  const { move, address, onClose } = props;
+  const { from, destination, sender, until_ms, state } = move;
+  const { accounts } = useContents();
+  const request = attestationRequest(move);
+  const { data: payer, error } = useQuery(() => findPayer(request.chain, accounts, address), []);
+  if (!payer) {
+    return (
+      <Dialog title={t(state === 'overdue' ? 'refund' : 'complete')} onClose={onClose}>
+        {error ? <Problem error={error} /> : <Loading />}
+      </Dialog>
+    );
+  }
   const sequel = (
     <MoveSequel
-      from={from}
-      destination={destination}
-      account={account}
+      {...{ from, destination, address }}
       sender={canonical(sender)}
       deadline={Number(until_ms)}
     />
   );
+  const note = t(state === 'overdue' ? 'refundNote' : 'moveNote');
+  const names = { name: payer.name, chain: request.chain.name };
   return (
     <ReviewDialog
-      {...attestationRequest(move)}
+      {...request}
       chains={[from, destination]}
-      account={account}
-      note={t(move.state === 'overdue' ? 'refundNote' : 'moveNote')}
+      account={payer}
+      note={payer.address === address ? note : `${t('otherPayer', names)} ${note}`}
       sequel={sequel}
       onClose={onClose}
     />
@@ -88,9 +111,6 @@ function FinishDialog(props: { move: Move; account: KeyAccount; onClose: () => v
 }
 
 export function MoveList({ links, address }: { links: [Chain, Chain][]; address: string }) {
-  const own = keyAccounts(useContents());
-  // Any key can complete a transfer, also that of a watched or a multi-signature account.
-  const helper = own.find((account) => account.address === address) ?? own[0];
   const moves =
     useQuery(
       async () => {
@@ -104,7 +124,7 @@ export function MoveList({ links, address }: { links: [Chain, Chain][]; address:
   const state = (move: Move) => (
     <div class="row end">
       <Badge tone={TONES[move.state]}>{t(move.state)}</Badge>
-      {helper && (move.state === 'pending' || move.state === 'overdue') && (
+      {(move.state === 'pending' || move.state === 'overdue') && (
         <Button onClick={() => choose(move)}>
           {t(move.state === 'pending' ? 'complete' : 'refund')}
         </Button>
@@ -114,7 +134,7 @@ export function MoveList({ links, address }: { links: [Chain, Chain][]; address:
   if (moves.length === 0) return null;
   return (
     <Card flush title={t('moves')}>
-      {chosen && <FinishDialog move={chosen} account={helper!} onClose={() => choose(undefined)} />}
+      {chosen && <FinishDialog move={chosen} address={address} onClose={() => choose(undefined)} />}
       <Table
         label={t('moves')}
         rows={moves}

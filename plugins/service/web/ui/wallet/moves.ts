@@ -7,12 +7,12 @@ import {
   RejectedError,
   type Action,
   type ApiMoveListResult1Item,
-  type Signer,
 } from '@vtchain/client';
 import { sleep } from '@vtchain/client/transport';
 import { client, isNotFound } from '../common/index.js';
 import { canonical } from './accounts.js';
 import { itemsOf, type Chain } from './chains.js';
+import { courierFor } from './signers.js';
 import { t } from './strings.js';
 
 export const MOVE_DEADLINE_MS = 3_600_000;
@@ -83,7 +83,7 @@ function endsOf({ from, destination, state }: Move): [Chain, Chain] {
 }
 
 /** Proves one chain's state on the other, if the validators have attested it there. */
-async function carryProof(move: Move, signer: Signer): Promise<void> {
+async function carryProof(move: Move, address: string): Promise<void> {
   const isBack = move.state === 'overdue';
   const [source, target] = endsOf(move);
   const number = Number(move.number);
@@ -105,6 +105,7 @@ async function carryProof(move: Move, signer: Signer): Promise<void> {
     number: BigInt(number),
     proof: fromHex(proof),
   } as const;
+  const signer = await courierFor(target, address);
   await client(target.name).send(signer, { kind: 'move', payload }, { fee: '0' });
 }
 
@@ -117,13 +118,13 @@ export function attestationRequest(move: Move): { chain: Chain; action: Action }
   return { chain: source, action: { kind: 'move', payload: { act: 'show', chain: target.id } } };
 }
 
-/** Delivers a transfer or, after its deadline, refunds it. It signs only free transactions. */
-export async function finishMove(start: Move, signer: Signer): Promise<MoveState> {
+/** Delivers a transfer of `address` or, after its deadline, refunds it. Both are free. */
+export async function finishMove(start: Move, address: string): Promise<MoveState> {
   const deadline = Date.now() + FINISH_TIMEOUT_MS;
   for (let move = await reload(start); Date.now() < deadline; move = await reload(move)) {
     if (move.state === 'arrived' || move.state === 'returned') return move.state;
     try {
-      await carryProof(move, signer);
+      await carryProof(move, address);
     } catch (error) {
       const isRefusal = error instanceof RejectedError || error instanceof ExecutionError;
       if (!isNotFound(error) && !(isRefusal && PASSING.includes(error.code))) throw error;

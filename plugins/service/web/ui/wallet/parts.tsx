@@ -21,7 +21,7 @@ import {
   useTask,
   type Parent,
 } from '../common/index.js';
-import { nameOf } from './accounts.js';
+import { holderOf, nameOf } from './accounts.js';
 import { pagesOrigin, type Chain } from './chains.js';
 import type { Sum } from './effects.js';
 import { reservedAssets } from './gateway/data.js';
@@ -166,9 +166,14 @@ export function ChainField({ chains, label }: { chains: Chain[]; label?: string 
   );
 }
 
-/** An address with the name that the user gave it. `full` is for whatever is signed. */
-export function Party({ address, full }: { address: string; full?: boolean }) {
-  const name = nameOf(useContents(), address);
+/**
+ * An address with the name that the user gave it. `full` is for whatever is signed. With `isKey`,
+ * only an entry that has this key lends its name, and not an account that once had it.
+ */
+export function Party(props: { address: string; full?: boolean; isKey?: boolean }) {
+  const { address, full, isKey } = props;
+  const wallet = useContents();
+  const name = isKey ? holderOf(wallet, address)?.name : nameOf(wallet, address);
   if (name === undefined) return <Address value={address} full={full} />;
   return (
     <span class="party">

@@ -7,7 +7,7 @@ import { fromHex, InputError, toHex } from '@vtchain/client';
 import { concat, uint } from '@vtchain/client/bytes';
 import { messageOf } from '@vtchain/client/errors';
 import { compressedKey, lowSignature } from '@vtchain/client/p256';
-import { loadParameters, type Chain } from './chains.js';
+import { loadSchemes, type Chain } from './chains.js';
 import { t } from './strings.js';
 
 /** ECDSA on P-256 with SHA-256, as COSE numbers it. */
@@ -30,8 +30,7 @@ export function passkeyObstacle(): string | undefined {
 }
 
 export async function acceptsPasskeys(chain: Chain): Promise<boolean> {
-  const listed = (await loadParameters(chain.name))['chain.signatures'] ?? '';
-  return listed.split(/[\s,]+/).includes('passkey');
+  return (await loadSchemes(chain)).includes('passkey');
 }
 
 async function ask<R>(request: () => Promise<Credential | null>) {

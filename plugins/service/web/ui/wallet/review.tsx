@@ -9,9 +9,9 @@ import { signsAlone } from './accounts.js';
 import type { Chain } from './chains.js';
 import { startCosigning } from './cosign-session.js';
 import { checkPending, send } from './delivery.js';
-import { actionsOf, LIFETIME_MS, prepare, sign, type Spender } from './draft.js';
+import { LIFETIME_MS, prepare, sign, type Spender } from './draft.js';
 import { loadEffects } from './effects.js';
-import { checkMove } from './move-checks.js';
+import { checkMoves } from './move-checks.js';
 import { Problem } from './parts.js';
 import { Progress, useConflicts, useSending } from './pending.js';
 import { t } from './strings.js';
@@ -26,11 +26,7 @@ export async function loadReview(
   // The node's next nonce counts only the pending transactions that it has.
   await checkPending();
   const drafts = await prepare(chain, account, list, isSentAtOnce);
-  for (const action of drafts.flatMap(({ decoded }) => actionsOf(chain, decoded))) {
-    if (action.kind === 'move' && 'to' in action.payload) {
-      await checkMove(chain, action.payload);
-    }
-  }
+  await checkMoves(chain, drafts);
   return { drafts, effects: await loadEffects(chain, drafts) };
 }
 

@@ -154,12 +154,11 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
           note={isMove ? t('moveNote') : undefined}
           sequel={
             action.kind === 'move' &&
-            action.payload.act === 'send' &&
-            account.kind === 'key' && (
+            action.payload.act === 'send' && (
               <MoveSequel
                 from={chain}
                 destination={destination}
-                account={account}
+                address={account.address}
                 sender={account.address}
                 deadline={Number(action.payload.until_ms)}
               />

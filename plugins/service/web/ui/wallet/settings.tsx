@@ -18,10 +18,11 @@ import {
   Table,
   UserText,
 } from '../common/index.js';
-import { addAccount, keysOf, secretOf, signsAlone } from './accounts.js';
+import { addAccount, keyAccounts, keysOf, secretOf, signsAlone } from './accounts.js';
 import { AddAccountDialog } from './add-account.js';
 import type { Spender } from './draft.js';
 import { readAddress, readNewPassword } from './input.js';
+import { LinkedNotice, useLinkedConfirmation } from './linked.js';
 import { AccountKind } from './overview.js';
 import {
   NAME_MAX,
@@ -51,7 +52,10 @@ interface DialogProps {
 
 function ExportKey({ account }: { account: KeyAccount }) {
   const [{ password }, bind, reset] = useFields({ password: '' });
+  const sharing = keyAccounts(useContents()).filter((one) => one.publicKey === account.publicKey);
+  const linked = useLinkedConfirmation(sharing);
   const save = async () => {
+    linked.check();
     await checkPassword(password);
     const key = new Key(secretOf(account.address), account.scheme);
     saveFile(`${account.name}.key`, await key.export(password));
@@ -62,6 +66,7 @@ function ExportKey({ account }: { account: KeyAccount }) {
       <summary>{t('exportKey')}</summary>
       <TaskForm submit={t('saveKeyFile')} onSubmit={save}>
         <p class="muted small">{t('exportHelp')}</p>
+        {linked.view}
         <PasswordField {...bind('password')} />
       </TaskForm>
     </details>
@@ -90,7 +95,9 @@ function UseForAccount({ account, onClose }: DialogProps & { account: Spender })
 function RemoveAccount({ account, onClose }: DialogProps & { account: Account }) {
   const needsCopy = account.kind === 'key' && account.index === undefined;
   const [isSure, setSure] = useState(false);
+  const linked = useLinkedConfirmation([account]);
   const remove = () => {
+    linked.check();
     if (needsCopy && !isSure) throw new InputError(t('tickFirst'));
     update(({ accounts }) => {
       if (accounts.length === 1) throw new InputError(t('lastAccount'));
@@ -103,6 +110,7 @@ function RemoveAccount({ account, onClose }: DialogProps & { account: Account })
       <summary>{t('removeAccount')}</summary>
       <TaskForm submit={t('remove')} isDangerous onSubmit={remove}>
         <p class="muted small">{t('removeHelp')}</p>
+        {linked.view}
         {needsCopy && <Checkbox label={t('removeSure')} value={isSure} onValue={setSure} />}
       </TaskForm>
     </details>
@@ -166,14 +174,17 @@ function AccountDialog({ account, onClose }: DialogProps & { account: Account })
 }
 
 function WordsDialog({ onClose }: DialogProps) {
-  const { words } = useContents();
+  const { words, accounts } = useContents();
   const [{ password }, bind] = useFields({ password: '' });
   const [isShown, setShown] = useState(false);
   return (
     <Dialog title={t('words')} onClose={onClose}>
       <Notice tone="warning">{t('wordsWarning')}</Notice>
       {isShown ? (
-        <Words words={words!} />
+        <>
+          <Words words={words!} />
+          <LinkedNotice accounts={accounts} />
+        </>
       ) : (
         <TaskForm
           submit={t('show')}

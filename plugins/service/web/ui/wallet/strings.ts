@@ -108,8 +108,9 @@ export const t = catalogue({
   erase: ['Erase the wallet', '清除钱包'],
   eraseHelp: [
     'This removes all keys and the address book from this browser. Your funds stay on the chains, '
-      + 'and your recovery words or key files restore them with a new password.',
-    '此操作会从本浏览器删除所有密钥和地址簿。资产仍在链上，可凭助记词或密钥文件恢复并重设密码。',
+      + 'and your recovery words or key files restore them with a new password. If you use a key '
+      + 'for another account than its own, you also need that account’s address.',
+    '此操作会从本浏览器删除所有密钥和地址簿。资产仍在链上，可凭助记词或密钥文件恢复并重设密码。如果您将某把密钥用于其他账户，恢复时还需要该账户的地址。',
   ],
   eraseSure: ['I have my recovery words and key files', '我已备份助记词和密钥文件'],
   vaultDamaged: [
@@ -281,12 +282,6 @@ export const t = catalogue({
       + 'you can claim.',
     '{parent} 链与 {chain} 链之间的转账已终止。未发送任何交易。可领取的资产见“总览”页。',
   ],
-  otherKey: [
-    'Nothing was sent: the recipient has replaced its key on {from}, but another key rules on '
-      + '{to}. Ask the recipient to replace it there too, or for another address.',
-    '未发送任何交易：收款方已在 {from} 链上更换密钥，但 {to} 链上控制该账户的是另一个密钥。'
-      + '请收款方在该链上也更换密钥，或提供其他地址。',
-  ],
   numberUsed: [
     'The amount would be lost, so nothing was sent: {to} has already paid a transfer with the next '
       + 'number from {from}. Unless the node is behind, {from} was rolled back. Tell its '
@@ -350,10 +345,6 @@ export const t = catalogue({
   notPaid: ['Not paid', '未支付'],
   claimsPaid: ['These amounts have been paid on {parent}', '以上款项已在 {parent} 链上支付'],
   nothingToClaim: ['This account has nothing to claim.', '该账户没有可领取的资产。'],
-  claimNeedsKey: [
-    'Add an account with a key to sign the claims. It needs no funds.',
-    '请先添加一个带密钥的账户用于签名，该账户无需持有资产。',
-  ],
   openProofs: ['Open a proof file', '打开证明文件'],
   needsProofFile: [
     'This node does not have the last state of {chain}. Open a file of “vtchain exit save”, which '

@@ -146,7 +146,7 @@ function BalanceChange({ chain, change }: { chain: Chain; change: Change }) {
 
 function Prediction(props: { effects: Effects; actions: AnyAction[]; isBatch: boolean }) {
   const { effects, actions, isBatch } = props;
-  const { trial, willFail } = effects;
+  const { trial, refusal, willFail } = effects;
   if (willFail) {
     // This error only says which of the actions failed, and the receipt's code says why.
     const isPlain = trial?.run?.error?.name === 'ActionFailed' && trial.code !== 'run_reverted';
@@ -154,7 +154,9 @@ function Prediction(props: { effects: Effects; actions: AnyAction[]; isBatch: bo
     const isShort = effects.changes.some(({ after }) => after.startsWith('-'));
     return (
       <Notice tone="danger" title={t('willFail')}>
-        {isShort ? (
+        {refusal ? (
+          receiptLabel(refusal)
+        ) : isShort ? (
           t('notEnough')
         ) : (
           <UserText text={error ? `${error.name}: ${error.message}` : receiptLabel(trial!.code)} />

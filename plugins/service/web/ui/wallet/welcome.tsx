@@ -13,9 +13,11 @@ import {
   Icon,
   language,
   Notice,
+  useStore,
 } from '../common/index.js';
 import { discoverAccounts, keyAccount, wordsAccount } from './accounts.js';
 import { fold, readKeyFile, readNewPassword, readWords, stemOf } from './input.js';
+import { useLinkedConfirmation } from './linked.js';
 import {
   FileField,
   NewPasswordFields,
@@ -25,7 +27,7 @@ import {
   Words,
 } from './parts.js';
 import { t } from './strings.js';
-import { create, erase, unlock, type Account } from './vault.js';
+import { contents, create, erase, unlock, type Account } from './vault.js';
 
 const IDLE_MINUTES = 5;
 const THIRDS = ['a', 'b', 'c'] as const;
@@ -200,7 +202,10 @@ export function Welcome() {
 
 export function EraseDialog({ onClose }: { onClose: () => void }) {
   const [isSure, setSure] = useState(false);
+  // A locked wallet does not know its accounts, so the text has the general advice too.
+  const linked = useLinkedConfirmation(useStore(contents)?.accounts ?? []);
   const confirm = () => {
+    linked.check();
     if (!isSure) throw new InputError(t('tickFirst'));
     erase();
   };
@@ -208,6 +213,7 @@ export function EraseDialog({ onClose }: { onClose: () => void }) {
     <Dialog title={t('erase')} onClose={onClose}>
       <TaskForm submit={t('erase')} isDangerous onSubmit={confirm}>
         <p>{t('eraseHelp')}</p>
+        {linked.view}
         <Checkbox label={t('eraseSure')} value={isSure} onValue={setSure} />
       </TaskForm>
     </Dialog>

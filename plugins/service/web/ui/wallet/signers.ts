@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which key may sign for an account. Each chain has its own record of that.
+import {
+  GAS, Key, kinds, parseAmount, type ApiAccountKeys, type DecodedTransaction, type ReceiptCode,
+  type Scheme, type Signer,
+} from '@vtchain/client';
+import { assetInfo, client, type AnyAction } from '../common/index.js';
+import { canonical, keyAccounts, keysOf, signerOf } from './accounts.js';
+import { loadSchemes, type Chain } from './chains.js';
+import { contents, type SoleAccount } from './vault.js';
+
+/** The rule version from which an account's key can be replaced. */
+const ROTATION_RULES = 3;
+
+/** Null only under older rules; a node that does not answer is an error. */
+export async function loadKeys(chain: Chain, account: string): Promise<ApiAccountKeys | null> {
+  const node = client(chain.name);
+  if (Number((await node.call('chain.status', {})).rules ?? 1) < ROTATION_RULES) return null;
+  // Unlike `account.keys`, a light node answers this too.
+  return (await node.call('accounts.get', { account })).value ?? {
+    key: account, offered: null, threshold: 0, delay_ms: 0, guardians: [], recovery_key: null,
+    recovery_ms: 0, limited: [],
+  };
+}
+
+/** The address of the key that owns the account, in its canonical form. */
+export async function ownerKey(chain: Chain, account: string): Promise<string> {
+  return canonical((await loadKeys(chain, account))?.key ?? account);
+}
+
+/** Whether the chain has the scheme of this entry's key, and the key owns `address` there. */
+export async function maySign(chain: Chain, account: SoleAccount, address = account.address) {
+  const [schemes, owner] = await Promise.all([loadSchemes(chain), ownerKey(chain, address)]);
+  const scheme = account.kind === 'key' ? account.scheme : 'passkey';
+  return schemes.includes(scheme) && owner === keysOf(account).address;
+}
+
+const spareKeys: Partial<Record<Scheme, Key>> = {};
+
+/**
+ * Signs a free transaction that anybody may send, and that pays only its rightful recipient. Unless
+ * `address` has a key here that the chain accepts, a key without funds does it. A passkey would ask
+ * its user at every attempt, and another account's key would tie the two accounts together.
+ */
+export async function courierFor(chain: Chain, address: string): Promise<Signer> {
+  const own = contents.value && keyAccounts(contents.value).find((a) => a.address === address);
+  if (own && (await maySign(chain, own, keysOf(own).address))) return signerOf(own);
+  const scheme = (await loadSchemes(chain)).includes('schnorr') ? 'schnorr' : 'ed25519';
+  return (spareKeys[scheme] ??= Key.generate(scheme));
+}
+
+function isDelegable({ kind }: AnyAction): boolean {
+  return typeof kind !== 'number' && (kinds[kind].flags as readonly string[]).includes('delegable');
+}
+
+/** What the transactions of one review do. The fee is the part that the sender pays. */
+interface Spending {
+  actions: readonly AnyAction[];
+  fee: bigint;
+  /** All that leaves the account, by asset and with the fee. What comes back does not count. */
+  outflows: ReadonlyMap<string, bigint>;
+}
+
+/** Why the chain would refuse the signing key. A simulation knows only the account. */
+export async function signerRefusal(
+  chain: Chain,
+  { sender: account, signer = account }: DecodedTransaction,
+  { actions, fee, outflows }: Spending,
+): Promise<ReceiptCode | undefined> {
+  if (actions[0]?.kind === 'key_accept') return undefined;
+  if ((await ownerKey(chain, account)) === canonical(signer)) return undefined;
+  const node = client(chain.name);
+  const { value: terms } = await node.call('accounts.limited', { account, signer });
+  if (!terms) return 'not_signer';
+  if ((await node.time()) > Number(terms.expires_ms)) return 'key_expired';
+  if (!actions.every(isDelegable)) return 'key_limited';
+  const exceeds = async (asset: string, units: bigint) => {
+    const { amount, units: left = 0 } = terms.budgets.find((one) => one.asset === asset) ?? {};
+    if (amount === undefined) return units > BigInt(left);
+    return units > parseAmount(amount, (await assetInfo(chain.name, asset)).decimals);
+  };
+  if (await exceeds(GAS, fee)) return 'fee_over_budget';
+  for (const [asset, units] of outflows) {
+    if (await exceeds(asset, units)) return 'over_budget';
+  }
+  return undefined;
+}
