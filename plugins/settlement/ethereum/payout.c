@@ -220,7 +220,8 @@ static vt_status ask_done(struct vt_ad *ad, const struct vt_ad_payout *payout,
     status = eth_ask_contract(ad, NULL, payout->vault->locator.ptr, &call, word,
                               err);
     *is_done = status == VT_OK && word[31] == 1;
-    return status;
+    /* The vault is verified, so a node that lacks it errs or lags. */
+    return status == VT_E_INVALID ? VT_E_IO : status;
 }
 
 vt_status eth_send(struct vt_ad *ad, const struct vt_ad_payout *payout,

@@ -15,11 +15,10 @@ typedef vt_status (*take_event_fn)(void *ctx, const struct vt_ad_event *event);
 
 /* A payout whose outcome the adapter does not tell, or on which the operators
  * have not agreed yet. The reading goes on without it, but the stored progress
- * stays below it, so a restart finds it. The list is in the order of reading.
- */
+ * stays below it, so a restart finds it. */
 struct held {
     uint64_t number;
-    struct vt_ad_scan range; /* of a reported one, only the start */
+    struct vt_ad_scan range; /* where its own reading goes on */
     int is_reported;
     struct vt_err why;
 };
@@ -381,12 +380,54 @@ static int is_stuck(const struct vt_operator *op, size_t at)
                                   op->bump_after_ms);
 }
 
-/* Forgets the payouts that are settled, warns of the rest, and tries one of
- * them again. Returns 1 if that one can be read now. A report is not repeated,
- * because the outside node may have lost the trace on which it rests. */
-static int review_held(struct vt_operator *op)
+static vt_status report_outcome(void *ctx, const struct vt_ad_event *event)
 {
-    struct held *next;
+    return event->kind == VT_AD_PAID || event->kind == VT_AD_FAILED
+               ? report_payout(ctx, event)
+               : VT_OK;
+}
+
+/* Reads the blocks that were passed without this payout, for it alone, and ends
+ * the hold once it has caught up. A report is not repeated, because the outside
+ * node may have lost the trace on which it rests. */
+static void catch_up(struct vt_operator *op, size_t at)
+{
+    const size_t count = held_count(op);
+    struct held one = *held_at(op, at);
+    const struct vt_ad_payout *payout =
+        &op->now.payouts[find_queued(&op->now, one.number)];
+    struct vt_err why = VT_ERR_INIT;
+    struct vt_ad_scanned done;
+    vt_status status;
+
+    if (one.is_reported || one.range.height >= op->reading.height) {
+        return;
+    }
+    one.range.until = op->reading.height;
+    status =
+        scan_blocks(op, one.range, (struct vt_tab){payout, 1, sizeof *payout},
+                    report_outcome, &done, &why);
+    if (held_count(op) > count) { /* The report has held it anew. */
+        one.is_reported = 1;
+        op->held.len = count * sizeof one;
+    } else if (status == VT_OK && !done.is_reorganised) {
+        one.range.height = done.height;
+        memcpy(one.range.block, done.block, sizeof done.block);
+        op->has_acted = 1;
+    } else if (why.text[0] != '\0') {
+        one.why = why;
+    }
+    if (one.range.height >= op->reading.height) {
+        one = *held_at(op, count - 1);
+        op->held.len -= sizeof one;
+    }
+    *held_at(op, at) = one;
+}
+
+/* Forgets the payouts that are settled, warns of the rest, and tries one of
+ * them again. */
+static void review_held(struct vt_operator *op)
+{
     size_t kept = 0;
 
     for (size_t i = 0; i < held_count(op); i++) {
@@ -407,14 +448,10 @@ static int review_held(struct vt_operator *op)
                              one.number);
         }
     }
-    op->held.len = kept * sizeof *next;
-    if (kept == 0) {
-        return 0;
+    op->held.len = kept * sizeof(struct held);
+    if (kept > 0) {
+        catch_up(op, op->held_turn++ % kept);
     }
-    next = held_at(op, op->held_turn++ % kept);
-    return !next->is_reported &&
-           can_read(op, &op->now.payouts[find_queued(&op->now, next->number)],
-                    next);
 }
 
 /* ---- payouts that the reading has passed --------------------------------- */
@@ -572,12 +609,15 @@ static void advance(const struct vt_operator *op,
         (r->unowned_count > 0 || has_waiting_payout(&op->now))) {
         return;
     }
-    if (held_count(op) > 0) {
-        p->outside_height = held_at(op, 0)->range.height;
-        memcpy(p->outside_block.b, held_at(op, 0)->range.block, VT_HASH_LEN);
-    } else {
-        p->outside_height = r->height;
-        p->outside_block = r->block;
+    p->outside_height = r->height;
+    p->outside_block = r->block;
+    for (size_t i = 0; i < held_count(op); i++) {
+        const struct vt_ad_scan *range = &held_at(op, i)->range;
+
+        if (range->height < p->outside_height) {
+            p->outside_height = range->height;
+            memcpy(p->outside_block.b, range->block, VT_HASH_LEN);
+        }
     }
 }
 
@@ -606,12 +646,13 @@ void vt_operator_scan(struct vt_operator *op)
     struct vt_reading *r = &op->reading;
 
     if ((op->now.paused_ms == 0 && held_count(op) == 0) ||
-        r->premises != premises || review_held(op)) {
+        r->premises != premises) {
         vt_buf_clear(&op->held);
         *r = (struct vt_reading){.premises = premises,
                                  .height = stored_height,
                                  .block = p.outside_block};
     }
+    review_held(op);
     if (until > r->height && read_blocks(op, until, report_event)) {
         /* The chain does not show how far such a reading is. */
         op->has_acted |= op->now.paused_ms != 0 || held_count(op) > 0;

@@ -16,7 +16,7 @@ class Pruned(Node):
     def __init__(self, evm: Evm) -> None:
         super().__init__("pruned")
         self.relayed = ""
-        self.refusal = "missing trie node"
+        self.refusal = "missing trie node"  # "" lets everything through
         self.throttled = ""  # the start of the data of calls that get HTTP 429
         node = self
 
@@ -30,8 +30,8 @@ class Pruned(Node):
                     self.send_error(429)
                     return
                 try:
-                    if method == "debug_traceTransaction" or (
-                            method == "eth_getBalance" and params[1].startswith("0x")):
+                    if node.refusal and (method == "debug_traceTransaction" or (
+                            method == "eth_getBalance" and params[1].startswith("0x"))):
                         raise Refused(node.refusal)
                     reply["result"] = evm.call(method, *params)
                 except (Refused, OSError) as refusal:

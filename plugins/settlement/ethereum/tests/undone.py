@@ -81,6 +81,22 @@ def the_record_reaches_a_node_without_a_mark() -> None:
     assert operate_both() == "" and payout()["state"] == "paid"
 
 
+def a_held_payout_catches_up_in_a_running_operator() -> None:
+    payout, block = relay()
+    pruned.refusal = "execution timeout"
+    before = chain.balance("bob", "ETH")
+    evm.receipt(evm.deposit(target, 5))
+    for operator in ("op1", "op2"):
+        network.start(operator, pruned)
+    network.mine_until("the deposit", lambda: chain.balance("bob", "ETH") == before + 5)
+    assert payout()["state"] == "started" and max(heights()) < block, heights()
+    pruned.refusal = ""
+    network.mine_until("the payout", lambda: payout()["state"] == "paid")
+    network.mine_until("the progress", lambda: min(heights()) > block)
+    for operator in ("op1", "op2"):
+        network.kill(operator)
+
+
 def use_a_number_and_go_back() -> None:
     """The undone payout fails, so the vault stays whole."""
     chain.run("backup", "create", "before")
@@ -130,5 +146,6 @@ with Chain() as chain:
     a_failing_trace_holds_only_its_payout(relayed)
     a_split_vote_is_taken_again(relayed, relayed_at)
     the_record_reaches_a_node_without_a_mark()
+    a_held_payout_catches_up_in_a_running_operator()
     use_a_number_and_go_back()
     a_second_restore_starts_it_and_names_the_cure(a_used_number_does_not_start())
