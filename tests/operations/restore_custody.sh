@@ -82,6 +82,18 @@ stop_node TERM 1
 flip_text "$(grep -laF "soon damaged" "$data"/main/log-segment/*.seg)" "soon damaged"
 leaves paused db repair "$alone" --force
 
+echo "== a damaged mark may have had a pause, too"
+wipe
+require vtchain backup restore backups "$ini"
+start_node 1
+ready 1
+require pay_many 1 800
+stop_node TERM 1
+for file in $(grep -laF restored "$data"/main/log-segment/*.seg); do
+    flip_text "$file" restored
+done
+leaves paused db repair "$ini"
+
 echo "== the undone blocks may have set custody up"
 wipe
 leaves marked backup restore bare "$ini" --accept-loss

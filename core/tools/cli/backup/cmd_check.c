@@ -87,20 +87,22 @@ static int is_loss_final(const struct vt_stopped_chain *chain,
     return chain->node->config->peer_count == 0 && drops_blocks(audit);
 }
 
-/* The mark of a restore outlives the blocks, if the old log still gives it. */
+/* The mark of a restore outlives the blocks. A damaged one may have had a
+ * pause, so it becomes one. */
 static vt_status stage_mark(const struct vt_stopped_chain *chain,
                             const struct vt_audit *audit,
                             const struct vt_store *to, struct vt_err *err)
 {
     const struct vt_store *from = &chain->stores.set.at[VT_STORE_LOG];
     struct vt_err unused = VT_ERR_INIT;
-    struct vt_restore_mark mark;
+    struct vt_restore_mark mark = {0};
+    const int is_damaged =
+        from->db != NULL && vt_restore_mark_read(from, &mark, &unused) != VT_OK;
 
-    if (from->db == NULL ||
-        vt_restore_mark_read(from, &mark, &unused) != VT_OK) {
+    if (is_damaged) {
         mark = (struct vt_restore_mark){0};
     }
-    if (is_loss_final(chain, audit)) {
+    if (is_damaged || is_loss_final(chain, audit)) {
         mark.custody_paused_ms = (uint64_t)vt_clock_wall_ms();
         mark.custody_restored_ms = mark.custody_paused_ms;
     }
