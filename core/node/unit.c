@@ -456,6 +456,7 @@ static vt_status open_all(struct vt_unit *unit, struct vt_err *err)
 {
     vt_status status = vt_dir_make(unit->dir, err);
 
+    unit->is_halted = 0;
     if (status == VT_OK) {
         status = new_runner(unit, err);
     }
@@ -729,7 +730,6 @@ vt_status vt_unit_reopen(struct vt_unit *unit, struct vt_err *err)
     vt_log("node", VT_LOG_INFO, "%s: reopening the chain from its log",
            vt_unit_name(unit));
     close_all(unit);
-    unit->is_halted = 0;
     vt_disk_drop_cache(unit->dir);
     status = open_or_heal(unit, err);
     if (status != VT_OK) {
