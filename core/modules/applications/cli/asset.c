@@ -12,6 +12,8 @@
 #include "modules/bank/bank.h"
 #include "modules/bank/controls.h"
 
+#include <stdio.h>
+
 #define RECORD_KIND "registration"
 
 static int read_terms(struct vt_release *r)
@@ -180,6 +182,16 @@ static int write_record(const struct vt_release *r)
     return vt_release_write_record(r, r->manifest.symbol, RECORD_KIND, &text);
 }
 
+/* Another application could register the symbol before the next attempt. */
+static void remove_record(const struct vt_release *r)
+{
+    char path[PATH_MAX];
+
+    if (vt_release_record_path(r, r->manifest.symbol, RECORD_KIND, path) == 0) {
+        (void)remove(path);
+    }
+}
+
 static int send_record(struct vt_release *r, uint16_t kind, const void *record)
 {
     SCOPED_BUF payload = VT_BUF_INIT(VT_TX_MAX);
@@ -203,6 +215,9 @@ int vt_release_send_asset(struct vt_release *r)
         code = a->terms.controls == 0
                    ? send_record(r, VT_TX_ASSET_REGISTER, &plain)
                    : send_record(r, VT_TX_ASSET_REGISTER_CONTROLLED, &a->terms);
+    }
+    if (code == VT_EXIT_FAILED) {
+        remove_record(r);
     }
     return code != 0 || !a->must_issue
                ? code
