@@ -10,6 +10,7 @@
 #include "cli/tx.h"
 
 #include <string.h>
+#include <unistd.h>
 
 #define ENDING ".acts-for"
 #define ROTATIONS_SINCE 3u
@@ -119,21 +120,34 @@ static int read_labelled(const char *text, const char *label,
     return vt_address_parse(word, out, NULL) == VT_OK;
 }
 
-static struct vt_address recall(struct vt_cli *cli, const char *name,
-                                const struct vt_address *key)
+/* Returns 0 if the file exists but is damaged. *out is then the key. */
+static int read_memory(const char *path, const struct vt_address *key,
+                       struct vt_address *out)
 {
-    char path[PATH_MAX + sizeof ENDING];
     char text[200];
     struct vt_address account;
     struct vt_address signer;
+    const int is_whole = vt_file_head(path, text, sizeof text) > 0 &&
+                         read_labelled(text, "key ", &signer) &&
+                         read_labelled(text, "account ", &account);
 
-    return memory_path(cli, name, path) &&
-                   vt_file_head(path, text, sizeof text) > 0 &&
-                   read_labelled(text, "key ", &signer) &&
-                   read_labelled(text, "account ", &account) &&
-                   vt_address_eq(&signer, key)
-               ? account
-               : *key;
+    *out = is_whole && vt_address_eq(&signer, key) ? account : *key;
+    return is_whole || access(path, F_OK) != 0;
+}
+
+/* Ignoring a damaged file would pay from the key's own account instead. */
+static int recall(struct vt_cli *cli, const char *name,
+                  const struct vt_address *key, struct vt_address *out)
+{
+    char path[PATH_MAX + sizeof ENDING];
+
+    *out = *key;
+    return !memory_path(cli, name, path) || read_memory(path, key, out)
+               ? 0
+               : vt_cli_bad_input(cli,
+                                  "%.200s names no key and account; restore "
+                                  "it, or delete it and sign with --account",
+                                  path);
 }
 
 int vt_cli_acting_account(struct vt_cli *cli, const char *name,
@@ -145,15 +159,13 @@ int vt_cli_acting_account(struct vt_cli *cli, const char *name,
     if (cli->options == NULL || vt_options_index(cli->options, "account") < 0 ||
         !vt_cli_given(cli, "account") ||
         strcmp(name, vt_cli_text(cli, "key")) != 0) {
-        *out = recall(cli, name, key);
-        return 0;
+        return recall(cli, name, key, out);
     }
     text = vt_cli_text(cli, "account");
     if (!vt_cli_key_address(cli, text, &named)) {
         return vt_cli_address(cli, text, out);
     }
-    *out = recall(cli, text, &named);
-    return 0;
+    return recall(cli, text, &named, out);
 }
 
 int vt_cli_signer_address(struct vt_cli *cli, const char *name,
@@ -189,19 +201,22 @@ void vt_cli_remember_account(struct vt_cli *cli, const char *name,
                              const struct vt_address *key,
                              const struct vt_address *account)
 {
-    const struct vt_address known = recall(cli, name, key);
     SCOPED_BUF text = VT_BUF_INIT(256);
     char path[PATH_MAX + sizeof ENDING];
+    const int has_path = memory_path(cli, name, path);
+    struct vt_address known = *key;
     char words[2][91] = {"", ""};
 
+    if (has_path) {
+        (void)read_memory(path, key, &known);
+    }
     if (vt_address_eq(&known, account)) {
         return;
     }
     (void)vt_address_format("vt", key, words[0]);
     (void)vt_address_format("vt", account, words[1]);
     (void)vt_buf_printf(&text, "key %s\naccount %s\n", words[0], words[1]);
-    if (vt_address_eq(&known, key) && is_unused(cli, key) &&
-        memory_path(cli, name, path) &&
+    if (vt_address_eq(&known, key) && is_unused(cli, key) && has_path &&
         vt_file_replace(path, &text, 0600, NULL) == VT_OK) {
         vt_cli_note(cli, "%s now signs for %s, as %s records", name, words[1],
                     path);

@@ -108,6 +108,14 @@ example accept
 expect 1 vtchain tx show "$queued"
 same "$(vtchain key address spare)" "$carol" "the account that the key remembers"
 refused not_signer tx send "$bob" 1 --key carol
+memory=$XDG_DATA_HOME/vtchain/keys/spare.key.acts-for
+mv "$memory" whole
+head -c 60 whole >"$memory"
+for command in "tx send $bob 1 --key spare" "key address spare"; do
+    expect 4 sh -c "vtchain $command"
+    has "$err" "spare.key.acts-for names no key and account"
+done
+mv whole "$memory"
 # As a key, that address means the replaced one.
 for mistake in "rotate --to $carol --key carol --chain trade" "rotate --to $carol --key spare" \
     "recover spare $carol --key bob"; do

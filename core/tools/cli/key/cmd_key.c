@@ -163,7 +163,10 @@ static int vt_cmd_key_address(struct vt_cli *cli)
     if (code != 0) {
         return code;
     }
-    (void)vt_cli_signer_address(cli, vt_cli_arg(cli, 0), &address);
+    if (!vt_cli_signer_address(cli, vt_cli_arg(cli, 0), &address) &&
+        cli->exit_code != 0) {
+        return cli->exit_code;
+    }
     (void)vt_address_format(hrp, &address, text);
     return vt_cli_show_text(cli, "address", text);
 }
