@@ -204,7 +204,7 @@ struct update {
     struct vt_hash root;
     struct vt_asset asset;
     struct vt_asset_controls controls;
-    int is_change;
+    int is_first, is_change;
 };
 
 static int is_proven(const struct vt_hash *root, enum vt_ledger_kind ledger,
@@ -270,15 +270,32 @@ static void merge(struct vt_exec *x, struct update *u)
     struct vt_asset_controls *c = &u->controls;
     struct vt_asset_controls before;
     struct vt_asset existing;
-    const int is_first = !vt_controls_load(x, &u->id, &before);
 
+    u->is_first = !vt_controls_load(x, &u->id, &before);
     c->offered_to = (struct vt_address){{0}};
     if (vt_asset_load(x->store, &u->id, &existing)) {
         c->controls &= before.controls;
     }
     c->is_paused = before.is_paused;
     memcpy(c->pause_reason, before.pause_reason, sizeof c->pause_reason);
-    u->is_change = is_first || differs(&before, c);
+    u->is_change = u->is_first || differs(&before, c);
+}
+
+/* Officers are checked when they gain a role, so a copy from before the
+ * approval would keep keys that they have replaced since. A revoked approval
+ * counts, because the officers must reach funds that were under way. */
+static uint32_t check_approval(struct vt_exec *x, const struct update *u,
+                               const struct vt_tx_controls_sync *p)
+{
+    struct vt_view value;
+    struct vt_hash key;
+
+    vt_destination_key(&p->asset, &x->block.chain_id, &key);
+    return !u->is_first || u->controls.controls == 0 ||
+                   is_proven(&u->root, VT_LEDGER_LOG, &key,
+                             p->destination_proof, &value)
+               ? VT_TX_DONE
+               : VT_TX_CHAIN_NOT_APPROVED;
 }
 
 /* Only an account that gains a role is checked, so that an officer with another
@@ -332,7 +349,8 @@ static uint32_t prepare(struct vt_exec *x, const struct vt_tx_controls_sync *p,
         return VT_TX_CONTROLS_OUTDATED;
     }
     merge(x, out);
-    return check_officers(x, out, p->key_proofs);
+    code = check_approval(x, out, p);
+    return code != VT_TX_DONE ? code : check_officers(x, out, p->key_proofs);
 }
 
 uint32_t vt_controls_sync_execute(struct vt_exec *x, const struct vt_tx *tx,

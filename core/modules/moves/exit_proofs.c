@@ -141,6 +141,7 @@ static void put_withdrawal(struct page *page, uint64_t number)
     open_claim(page, "withdrawal", VT_LEDGER_LOG, &key);
     put_key_proof(page, &moved.sender);
     vt_describe_number(d, "number", number);
+    vt_describe_address(d, "sender", moved.sender);
     vt_describe_hash(d, "asset", moved.asset);
     vt_describe_bool(d, "issued", (moved.flags & VT_MOVED_HOME) == 0);
     vt_describe_decimal(d, "amount", moved.amount, moved.decimals);

@@ -203,7 +203,7 @@ static int is_keyless(struct vt_exec *x, const struct vt_address *address)
 }
 
 /* The exit root never changes, so the owner may have replaced that key here
- * since. It is enough that it has once taken the account over. */
+ * since. It is enough that it has once ruled, as every original key has. */
 uint32_t vt_key_check_exit(struct vt_exec *x, const struct vt_hash *root,
                            const struct vt_address *account,
                            struct vt_view proof)
@@ -219,7 +219,8 @@ uint32_t vt_key_check_exit(struct vt_exec *x, const struct vt_hash *root,
     if (finding == UNPROVEN) {
         return VT_TX_EXIT_KEY_UNPROVEN;
     }
-    if (finding == NEVER_REPLACED || rules_here(x, account, &key) ||
+    if (finding == NEVER_REPLACED || vt_address_eq(&key, account) ||
+        rules_here(x, account, &key) ||
         vt_accepted_key_load(x->store, account, &key, &height)) {
         return VT_TX_DONE;
     }

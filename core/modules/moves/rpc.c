@@ -148,6 +148,10 @@ void vt_compute_move_prove_controls(struct vt_answer *a,
     put_proof(a, "controls_proof", shown, VT_LEDGER_LOG, &key);
     put_built(a, "key_proofs", &keys,
               vt_officer_keys_prove(shown, &args->id, &keys));
+    if (args->has_destination) {
+        vt_destination_key(&args->id, &args->destination, &key);
+        put_proof(a, "destination_proof", shown, VT_LEDGER_LOG, &key);
+    }
     vt_state_unref(shown);
 }
 

@@ -61,7 +61,8 @@ transactions:
     help: >-
       Register or update the controls, roles and issuer of an asset that comes from another chain, by proofs against an
       attested state of that chain. Anybody may send it, and one that changes something is free. It gives no role to an
-      account that has replaced its key there, unless the same key rules it here.
+      account that has replaced its key there, unless the same key rules it here. The first one for an asset with controls
+      must prove that the issuer has approved this chain, even if it has revoked that since.
     kind: 150
     since: 3
     hooks: [admit, waive_fee]
@@ -72,6 +73,7 @@ transactions:
       asset_proof: {type: bytes, max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of the asset's entry.}
       controls_proof: {type: bytes, max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of its controls.}
       key_proofs: {type: bytes, max: VT_MOVE_PROOF_MAX, json: false, help: "For the issuer and each officer, a u32 length and a state proof of its `ruling_key` entry, or of its absence."}
+      destination_proof: {type: bytes, max: VT_MOVE_PROOF_MAX, json: false, help: A state proof of the asset's `destination` entry for this chain. Only the first registration needs it.}
   asset_destination:
     help: >-
       Let an asset with controls move from this chain to another, or stop further transfers there. Only its issuer may.
@@ -424,6 +426,7 @@ api:
           kind: string One of `deposit`, `withdrawal` and `balance`, or the kind of a hold.
           entry?: hash The key of a balance or a hold.
           number?: number The number of a transfer.
+          sender?: address The sender of a withdrawal.
           asset?: hash The id of the asset on the main chain, or on this chain if it issues the asset.
           issued?: bool True if this chain issues the asset of a withdrawal.
           amount?: decimal The amount.
@@ -467,6 +470,7 @@ api:
       result:
         height: number As in `move.proof`.
         asset_proof controls_proof key_proofs: hex The state proofs.
+        destination_proof?: hex With `destination`, the proof of whether the issuer has ever approved that chain.
 
 commands:
   asset approve-chain:
@@ -502,7 +506,7 @@ errors:
   other_key: {code: 347, text: "the recipient has replaced its key on the source chain, and another key rules it here; it can run `vtchain account rotate` here, or `vtchain move finish` refunds the transfer after its deadline"}
   officer_key: {code: 337, text: "the asset's issuer or an officer has replaced its key on the source chain, and another key rules it here; it can run `vtchain account rotate` here, or the issuer can give the role to another address"}
   exit_other_key: {code: 348, text: "the account had replaced its key on the subchain; the claim is paid once that key has taken it over here too, with `vtchain account rotate`"}
-  exit_key_unproven: {code: 349, text: "the claim lacks a proof of which key ruled the account on the subchain; `vtchain exit claim` sends it"}
+  exit_key_unproven: {code: 349, text: "the claim lacks a key proof, or another key or the asset's controls keep this withdrawal from its recipient; the recipient can run `vtchain account rotate` here or ask the issuer, and the sender can take it back with `vtchain exit claim`"}
   chain_not_approved: {code: 345, text: "the asset has controls, and its issuer has not approved the destination; ask the issuer for `vtchain asset approve-chain`"}
   move_too_long: {code: 346, text: "a transfer of an asset with controls must end within 7 days; give a shorter --within"}
   move_undeliverable: {code: 237, text: "the recipient has no key and no contract, or is a retired contract; after the transfer's deadline, `vtchain move finish` refunds it"}

@@ -79,6 +79,8 @@ void vt_lsim_predict_destination(struct vt_lsim_chain *c,
         if (vt_hash_eq(&other->id, &p->chain)) {
             vt_lsim_moves_of(other)->is_approved =
                 p->act == VT_DESTINATION_APPROVE;
+            vt_lsim_moves_of(other)->was_approved |=
+                p->act == VT_DESTINATION_APPROVE;
         }
     }
 }
@@ -122,6 +124,10 @@ void vt_lsim_predict_sync(struct vt_lsim_chain *c,
     vt_lsim_add_asset(c, &key, source->name, source);
     a = vt_bank_sim_asset(c, &key);
     a->controls = proven.controls & (is_present ? a->controls : UINT32_MAX);
+    if (a->controls != 0 && !vt_lsim_moves_of(c)->was_approved) {
+        vt_lsim_violation(c, "unauthorised: %s took controls without approval",
+                          c->name);
+    }
     for (uint32_t control = 1; control <= VT_CONTROLS_ALL; control *= 2) {
         const struct vt_address role = vt_controls_role(&proven, control);
 
@@ -244,11 +250,11 @@ static void move_controlled(struct vt_lsim_chain *c)
                            .asset = is_in ? d.there : d.here,
                            .amount = vt_amount_u64(vt_lsim_number(c, "units"))};
 
-    if (vt_lsim_find_asset(c, &d.here) == NULL) {
-        sync_controls(c);
-    }
     if (vt_lsim_is(c, "approve", "yes") && !vt_lsim_moves_of(c)->is_approved) {
         approve(c, &d.there);
+    }
+    if (vt_lsim_find_asset(c, &d.here) == NULL) {
+        sync_controls(c);
     }
     if (vt_lsim_is(c, "allow", "yes")) {
         decide(c, &d.here, VT_DECISION_ALLOW, p.to);

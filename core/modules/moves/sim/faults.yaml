@@ -31,6 +31,11 @@ send-ignores-approval:
   old: if (!goes_home &&
   new: if (0 && !goes_home &&
   workload: +register-controlled,+move-controlled
+sync-ignores-approval:
+  file: copies.c
+  old: code = check_approval(x, out, p);
+  new: (void)check_approval(x, out, p);
+  workload: +register-controlled,+sync-controls
 arrival-ignores-key:
   file: keys.c
   old: "&keyed.key) ? VT_TX_DONE : VT_TX_OTHER_KEY;"

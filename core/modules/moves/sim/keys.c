@@ -54,7 +54,7 @@ int vt_lsim_key_has_ruled(struct vt_lsim_chain *c,
     const uint32_t actor = vt_address_find(c->actors, VT_LSIM_ACTORS, key);
     const struct vt_lsim_keys *keys = keys_of(c, account);
 
-    return vt_lsim_key_rules(c, account, key) ||
+    return vt_lsim_key_rules(c, account, key) || vt_address_eq(key, account) ||
            (keys != NULL && actor != UINT32_MAX && keys->has_accepted[actor]);
 }
 

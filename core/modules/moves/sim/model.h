@@ -35,8 +35,9 @@ struct vt_lsim_moves {
      * its parent, and to the parent about it. */
     uint64_t parent_attested_ms, own_attested_ms;
     struct vt_lsim_exit exit;
-    /* Of a subchain: whether the parent's asset with controls may come here. */
-    int is_approved;
+    /* Of a subchain: whether the parent's asset with controls may come here,
+     * and whether it ever might. */
+    int is_approved, was_approved;
 };
 
 struct vt_lsim_moves *vt_lsim_moves_of(struct vt_lsim_chain *c);

@@ -140,6 +140,7 @@ uint32_t vt_lsim_relay_controls(struct vt_lsim_chain *from,
     struct vt_buf controls = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
     struct vt_buf entry = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
     struct vt_buf keys = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
+    struct vt_buf approval = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
     uint32_t code = VT_LSIM_NO_OUTCOME;
     struct vt_state *state;
     struct vt_hash key;
@@ -155,10 +156,13 @@ uint32_t vt_lsim_relay_controls(struct vt_lsim_chain *from,
         vt_asset_controls_key(asset, &key);
         (void)vt_state_prove(state, VT_LEDGER_LOG, &key, &controls);
         (void)vt_officer_keys_prove(state, asset, &keys);
+        vt_destination_key(asset, &to->id, &key);
+        (void)vt_state_prove(state, VT_LEDGER_LOG, &key, &approval);
         vt_state_unref(state);
         p.asset_proof = vt_buf_view(&entry);
         p.controls_proof = vt_buf_view(&controls);
         p.key_proofs = vt_buf_view(&keys);
+        p.destination_proof = vt_buf_view(&approval);
         code = vt_lsim_send(to, VT_GRACE, VT_TX_CONTROLS_SYNC, &p);
     }
     if (code == VT_TX_DONE &&
@@ -169,6 +173,7 @@ uint32_t vt_lsim_relay_controls(struct vt_lsim_chain *from,
     vt_buf_fini(&controls);
     vt_buf_fini(&entry);
     vt_buf_fini(&keys);
+    vt_buf_fini(&approval);
     return code;
 }
 

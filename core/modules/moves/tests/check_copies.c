@@ -79,6 +79,7 @@ static uint32_t prove(struct ledger *l, const struct vt_state *state,
     struct vt_buf controls = VT_BUF_INIT(VT_PROOF_MAX);
     struct vt_buf asset = VT_BUF_INIT(VT_PROOF_MAX);
     struct vt_buf officers = VT_BUF_INIT(VT_PROOF_MAX);
+    struct vt_buf approval = VT_BUF_INIT(VT_PROOF_MAX);
     struct vt_tx_controls_sync p = {
         .chain = other(l)->id, .asset = *dep_on(other(l)), .height = height};
     struct vt_hash key;
@@ -92,7 +93,11 @@ static uint32_t prove(struct ledger *l, const struct vt_state *state,
     p.controls_proof = vt_buf_view(&controls);
     (void)vt_officer_keys_prove(state, &p.asset, &officers);
     p.key_proofs = vt_buf_view(&officers);
+    vt_destination_key(&p.asset, &l->id, &key);
+    (void)vt_state_prove(state, VT_LEDGER_LOG, &key, &approval);
+    p.destination_proof = vt_buf_view(&approval);
     code = send(l, CAROL, VT_TX_CONTROLS_SYNC, &p);
+    vt_buf_fini(&approval);
     vt_buf_fini(&officers);
     vt_buf_fini(&controls);
     vt_buf_fini(&asset);
@@ -118,7 +123,7 @@ static void refund(struct ledger *l, uint64_t number)
     ck_done(relay(l, VT_MOVE_RETURN, number));
 }
 
-static void issue(void)
+static void register_deposit(void)
 {
     begin();
     vt_asset_id(&people[ALICE], vt_view_str("DEP"), &original);
@@ -133,6 +138,11 @@ static void issue(void)
     ck_done(send(&parent, ALICE, VT_TX_ASSET_ISSUE,
                  &(struct vt_tx_asset_issue){original, people[BOB],
                                              vt_amount_u64(1000)}));
+}
+
+static void issue(void)
+{
+    register_deposit();
     ck_code(move(&parent, BOB, BOB, &original, 300), CHAIN_NOT_APPROVED);
     ck_done(choose(&parent, ALICE, VT_DESTINATION_APPROVE, &gold.id));
     ck_done(move(&parent, BOB, BOB, &original, 300));
@@ -215,6 +225,47 @@ START_TEST(a_replaced_key_gets_no_role_on_a_later_chain)
     ck_code(arrive(&gold, 0), CONTROLS_MISSING);
     rotate(&gold, &new_key);
     ck_done(follow());
+}
+END_TEST
+
+START_TEST(a_state_from_before_the_approval_gives_no_role)
+{
+    struct vt_state *old;
+    uint64_t old_height;
+
+    set_rules(&gold, 3, 0);
+    give_freeze_to(CAROL);
+    ck_done(
+        choose(&parent, ALICE, VT_DESTINATION_APPROVE, &(struct vt_hash){{7}}));
+    ck_code(follow(), CHAIN_NOT_APPROVED);
+    old = vt_state_ref(parent.attested);
+    old_height = parent.attested_height;
+    rotate(&parent, &new_key);
+    ck_done(choose(&parent, ALICE, VT_DESTINATION_APPROVE, &gold.id));
+    ck_code(follow(), OFFICER_KEY);
+    ck_code(prove(&gold, old, old_height), CHAIN_NOT_APPROVED);
+    vt_state_unref(old);
+    rotate(&gold, &new_key);
+    ck_done(follow());
+}
+END_TEST
+
+START_TEST(an_asset_without_controls_needs_no_approval)
+{
+    set_rules(&gold, 3, 0);
+    ck_done(send(&parent, ALICE, VT_TX_ASSET_RENOUNCE,
+                 &(struct vt_tx_asset_renounce){original, VT_CONTROLS_ALL}));
+    ck_done(follow());
+}
+END_TEST
+
+START_TEST(the_controls_follow_funds_that_left_before_a_revocation)
+{
+    set_rules(&gold, 3, 0);
+    ck_done(choose(&parent, ALICE, VT_DESTINATION_REVOKE, &gold.id));
+    ck_done(follow());
+    decide(&gold, VT_DECISION_ALLOW, BOB);
+    ck_done(arrive(&gold, 0));
 }
 END_TEST
 
@@ -501,10 +552,16 @@ END_TEST
 int main(void)
 {
     Suite *suite = suite_create("copies");
+    TCase *early = tcase_create("before the approval");
     TCase *first = tcase_create("the first transfer");
     TCase *tc = tcase_create("an asset on two chains");
 
+    tcase_add_checked_fixture(early, register_deposit, end);
+    tcase_add_test(early, a_state_from_before_the_approval_gives_no_role);
+    tcase_add_test(early, an_asset_without_controls_needs_no_approval);
     tcase_add_checked_fixture(first, issue, end);
+    tcase_add_test(first,
+                   the_controls_follow_funds_that_left_before_a_revocation);
     tcase_add_test(first, older_rules_take_no_controlled_asset);
     tcase_add_test(first, an_asset_arrives_only_after_its_controls);
     tcase_add_test(first, a_stranger_cannot_bring_a_pause_that_has_ended);
@@ -529,6 +586,7 @@ int main(void)
         tc, a_stopped_withdrawal_from_a_closed_subchain_goes_to_its_sender, 0,
         2);
     tcase_add_test(tc, governors_release_only_to_the_allowlist);
+    suite_add_tcase(suite, early);
     suite_add_tcase(suite, first);
     suite_add_tcase(suite, tc);
     return vt_suite_run(suite);

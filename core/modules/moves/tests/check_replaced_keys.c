@@ -158,6 +158,16 @@ START_TEST(an_exit_claim_waits_until_that_key_has_ruled_the_parent)
 }
 END_TEST
 
+START_TEST(the_original_key_has_always_ruled_the_parent)
+{
+    rotate(&gold, &people[CAROL]);
+    rotate(&parent, &third);
+    close_gold();
+    ck_done(claim(CAROL));
+    ck_assert_uint_eq(tokens(CAROL), 100);
+}
+END_TEST
+
 START_TEST(governors_award_only_for_a_key_that_the_parent_cannot_use)
 {
     const struct vt_tx_exit award = {
@@ -227,6 +237,7 @@ int main(void)
         out, an_exit_claim_waits_until_that_key_has_ruled_the_parent, 0, 2);
     tcase_add_loop_test(
         out, governors_award_only_for_a_key_that_the_parent_cannot_use, 0, 2);
+    tcase_add_test(out, the_original_key_has_always_ruled_the_parent);
     tcase_add_test(out, a_withdrawal_for_another_key_goes_to_its_sender);
     tcase_add_test(out, an_exit_does_not_pay_a_refunded_withdrawal);
     suite_add_tcase(suite, in);

@@ -193,6 +193,7 @@ export const termLabel = glossary<Term>({
   proof: ['Proof', '证明'],
   asset_proof: ['Proof of the asset', '资产证明'],
   controls_proof: ['Proof of the controls', '管控证明'],
+  destination_proof: ['Proof of the approval', '目标链批准证明'],
   holder_proof: ["Proof of the holder's status", '持有人状态证明'],
   key_proof: ['Proof of the key', '密钥证明'],
   key_proofs: ["Proofs of the officers' keys", '管控人员的密钥证明'],
