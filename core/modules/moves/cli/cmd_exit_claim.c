@@ -6,6 +6,7 @@
 #include "cli/commands.h"
 #include "cli/send.h"
 #include "cli/table.h"
+#include "cli/tx_warnings.h"
 #include "modules/bank/schema.h"
 #include "modules/moves/cli/exit_source.h"
 #include "modules/moves/moves.h"
@@ -121,10 +122,25 @@ static struct vt_tx_exit redirect(const struct claimer *c, enum vt_exit_act act,
                                .to = c->terms.to};
 }
 
+/* A return is for good, so the recipient's claim must not cause one while it
+ * could still get the withdrawal. */
+static int may_return(struct vt_cli *cli, const struct claimer *c,
+                      const struct vt_json *claim)
+{
+    struct vt_address sender;
+
+    return (vt_read_account(vt_json_text_or(claim, "sender", ""), &sender,
+                            NULL) == VT_OK &&
+            vt_address_eq(&sender, &c->terms.owner)) ||
+           vt_cli_judge_recipient(cli, vt_cli_chain(cli), &c->terms.owner) !=
+               VT_RECIPIENT_GOOD;
+}
+
 static int settle_move(struct vt_cli *cli, struct claimer *c, const char *kind,
                        const struct vt_json *claim,
                        const struct vt_tx_exit *proofs)
 {
+    const int is_returnable = may_return(cli, c, claim);
     const struct vt_tx_exit back =
         redirect(c, VT_EXIT_RETURN_MOVE, claim, proofs);
     const struct vt_tx_move p = {
@@ -134,7 +150,7 @@ static int settle_move(struct vt_cli *cli, struct claimer *c, const char *kind,
         .number = back.number,
         .proof = back.proof};
 
-    if (send_step(cli, VT_TX_MOVE, &p, 1) != 0 &&
+    if (send_step(cli, VT_TX_MOVE, &p, 1) != 0 && is_returnable &&
         strcmp(cli->code, "exit_key_unproven") == 0) {
         vt_cli_forget_error(cli);
         (void)send_step(cli, VT_TX_EXIT, &back, 1);
@@ -225,14 +241,15 @@ static int settle(struct vt_cli *cli, struct claimer *c,
     return settle_entry(cli, c, kind, claim, &p);
 }
 
-/* The controls of one asset, or the key of a withdrawal's sender, must not keep
+/* The controls of one asset, or the keys of a withdrawal, must not keep
  * an account from its other funds. */
 static int pass_over_held(struct vt_cli *cli, struct claimer *c, int code)
 {
     static const uint32_t refusals[] = {
         VT_TX_SENDER_FROZEN,    VT_TX_RECIPIENT_NOT_ALLOWED,
         VT_TX_TRANSFERS_PAUSED, VT_TX_EXIT_FROZEN,
-        VT_TX_CONTROLS_MISSING, VT_TX_EXIT_OTHER_KEY};
+        VT_TX_CONTROLS_MISSING, VT_TX_EXIT_OTHER_KEY,
+        VT_TX_EXIT_KEY_UNPROVEN};
 
     for (size_t i = 0; code != 0 && i < sizeof refusals / sizeof *refusals;
          i++) {

@@ -140,28 +140,6 @@ static int fail_number_used(struct vt_cli *cli, const struct vt_journey *j)
                      "the number");
 }
 
-/* Gives the key that must rule the account where a transfer from this chain
- * arrives. *is_replaced stays 0 if any key may. */
-static int ask_needed_key(struct vt_cli *cli, const char *chain,
-                          const struct vt_address *account, int *is_replaced,
-                          struct vt_address *out)
-{
-    SCOPED_JSON status = NULL;
-    SCOPED_JSON entry = NULL;
-
-    *is_replaced = 0;
-    if (vt_cli_chain_status(cli, chain, &status) != 0 ||
-        (vt_json_u64_or(status, "rules", 1) >= VT_RULES_KEYED_MOVES &&
-         vt_cli_look_up(cli, "moves.key", &entry, AS_TEXT("chain", chain),
-                        AS_ADDRESS("account", account)) != 0)) {
-        return cli->exit_code;
-    }
-    *is_replaced = entry != NULL;
-    return entry == NULL
-               ? 0
-               : vt_cli_address(cli, vt_json_text_or(entry, "key", ""), out);
-}
-
 /* Older rules take no transfer that names a key. Only original keys rule there,
  * so an account that has returned to that one needs no such protection. */
 static int choose_act(struct vt_cli *cli, const struct vt_move_leg *leg,
@@ -171,7 +149,8 @@ static int choose_act(struct vt_cli *cli, const struct vt_move_leg *leg,
     struct vt_address key;
     int is_replaced = 0;
 
-    if (ask_needed_key(cli, leg->from, &p->to, &is_replaced, &key) != 0 ||
+    if (vt_cli_move_needed_key(cli, leg->from, &p->to, &is_replaced, &key) !=
+            0 ||
         (is_replaced && vt_cli_chain_status(cli, leg->to, &there) != 0)) {
         return cli->exit_code;
     }
@@ -182,6 +161,21 @@ static int choose_act(struct vt_cli *cli, const struct vt_move_leg *leg,
         p->act = VT_MOVE_SEND_ANY_KEY;
     }
     return 0;
+}
+
+/* The act depends on keys and rules, which may have changed since the first
+ * attempt under this request id. The id is spent, so the other act can only
+ * fetch that attempt's outcome. */
+static int send_either_act(struct vt_cli *cli, struct vt_cli_send send,
+                           struct vt_tx_move p)
+{
+    if (vt_cli_send_as(cli, send, &p) == 0 ||
+        strcmp(cli->code, "request_conflict") != 0) {
+        return cli->exit_code;
+    }
+    vt_cli_forget_error(cli);
+    p.act = p.act == VT_MOVE_SEND ? VT_MOVE_SEND_ANY_KEY : VT_MOVE_SEND;
+    return vt_cli_send_as(cli, send, &p);
 }
 
 /* Each leg has the request id on its own chain, so a repeat sends none twice.
@@ -213,7 +207,7 @@ static int send_leg(struct vt_cli *cli, const struct vt_move_leg *leg,
     if (choose_act(cli, leg, &p) != 0) {
         return cli->exit_code;
     }
-    if (vt_cli_send_as(cli, send, &p) != 0) {
+    if (send_either_act(cli, send, p) != 0) {
         return explain_refusal(cli, j);
     }
     if (vt_cli_flag(cli, "dry_run") || vt_cli_given(cli, "unsigned")) {
@@ -297,8 +291,8 @@ static int check_recipient_key(struct vt_cli *cli,
     int is_replaced = 0;
 
     for (size_t i = 0; i < legs->count && !vt_cli_flag(cli, "other_key"); i++) {
-        if (ask_needed_key(cli, legs->at[i].from, to, &is_replaced, &here) !=
-                0 ||
+        if (vt_cli_move_needed_key(cli, legs->at[i].from, to, &is_replaced,
+                                   &here) != 0 ||
             vt_cli_owner_key(cli, end, to, &there) != 0) {
             return cli->exit_code;
         }

@@ -90,8 +90,8 @@ static struct vt_address address_in(const struct vt_json *entry,
 static const char *const roles[] = {"issuer", "freeze_role", "clawback_role",
                                     "allowlist_role", "pause_role"};
 
-/* Fails if an account with a role in `source` has another key on `to` than on
- * `from`, unless it has that role in `copy` already. */
+/* Fails if an account with a role in `source` has replaced its key on `from`
+ * and has another one on `to`, unless it has that role in `copy` already. */
 static int check_officers(struct vt_cli *cli, const char *from, const char *to,
                           const struct vt_json *source,
                           const struct vt_json *copy)
@@ -103,15 +103,17 @@ static int check_officers(struct vt_cli *cli, const char *from, const char *to,
         const struct vt_address known = address_in(copy, roles[i]);
         struct vt_address here;
         struct vt_address there;
+        int is_replaced = 0;
 
         if (vt_address_eq(&officer, &known)) {
             continue;
         }
-        if (vt_cli_owner_key(cli, from, &officer, &here) != 0 ||
+        if (vt_cli_move_needed_key(cli, from, &officer, &is_replaced, &here) !=
+                0 ||
             vt_cli_owner_key(cli, to, &officer, &there) != 0) {
             return cli->exit_code;
         }
-        if (!vt_address_eq(&here, &there)) {
+        if (is_replaced && !vt_address_eq(&here, &there)) {
             return vt_cli_fail(
                 cli, VT_EXIT_FAILED, vt_tx_code_name(VT_TX_OFFICER_KEY),
                 "the asset's %s %.90s has another key on %s than on %s, which "
@@ -368,6 +370,7 @@ static int prove(struct vt_cli *cli, const struct vt_journey *j, int is_free,
     SCOPED_BUF controls = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
     SCOPED_BUF asset = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
     SCOPED_BUF keys = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
+    SCOPED_BUF approval = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
     SCOPED_JSON proofs = NULL;
     struct vt_err err = VT_ERR_INIT;
 
@@ -379,7 +382,9 @@ static int prove(struct vt_cli *cli, const struct vt_journey *j, int is_free,
     if (vt_json_get_u64(proofs, "height", &p.height, &err) != VT_OK ||
         vt_json_get_hex(proofs, "asset_proof", &asset, &err) != VT_OK ||
         vt_json_get_hex(proofs, "controls_proof", &controls, &err) != VT_OK ||
-        vt_json_get_hex(proofs, "key_proofs", &keys, &err) != VT_OK) {
+        vt_json_get_hex(proofs, "key_proofs", &keys, &err) != VT_OK ||
+        vt_json_get_hex(proofs, "destination_proof", &approval, &err) !=
+            VT_OK) {
         return vt_cli_bad_answer(cli, "move.prove_controls", &err);
     }
     if (vt_journey_is_attested(cli, j, p.height, is_done) != 0 || !*is_done) {
@@ -388,6 +393,7 @@ static int prove(struct vt_cli *cli, const struct vt_journey *j, int is_free,
     p.asset_proof = vt_buf_view(&asset);
     p.controls_proof = vt_buf_view(&controls);
     p.key_proofs = vt_buf_view(&keys);
+    p.destination_proof = vt_buf_view(&approval);
     if (vt_journey_send(cli, send, &p) != 0 &&
         (strcmp(cli->code, "controls_outdated") == 0 ||
          (is_free && strcmp(cli->code, "fee_too_low") == 0))) {

@@ -97,7 +97,7 @@ static int ask_balance(struct vt_cli *cli, const struct place *p,
                : vt_cli_bad_answer(cli, "balance.get", &err);
 }
 
-/* Anybody can create a chain and prove the controls there, so only those that
+/* Anybody can create a chain, so only those that
  * the issuer has approved are asked. One that does not answer gets its turn,
  * and so a row with the error.
  *
@@ -548,8 +548,9 @@ const struct vt_cli_command vt_cli_everywhere_commands[] = {
                 "allowlist and a pause are not copied.",
      .args = {ARG("ASSET", "a label, an id, or ISSUER/SYMBOL")},
      .options = {TX_OPTIONS,
-                 TEXT("to_chain", "", "NAME", VT_COMPLETE_CHAIN,
-                      "also this chain, which does not have the asset yet")},
+                 TEXT(
+                     "to_chain", "", "NAME", VT_COMPLETE_CHAIN,
+                     "also this approved chain, which lacks the asset so far")},
      .example = "vtchain asset sync \"$(vtchain key address alice)/DEP\" "
                 "--to-chain gold --key alice",
      .run = vt_cmd_asset_sync,

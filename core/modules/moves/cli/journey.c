@@ -223,7 +223,9 @@ static int look(struct vt_cli *cli, struct vt_journey *j, const char **out)
     return code;
 }
 
-/* One step further. What another one did meanwhile is no failure. */
+/* One step further. What another one did meanwhile is no failure, and neither
+ * is a state that is older than the transfer or the approval of its
+ * destination. */
 static int step(struct vt_cli *cli, struct vt_journey *j)
 {
     int is_back = (uint64_t)vt_clock_wall_ms() > j->until_ms;
@@ -251,6 +253,7 @@ static int step(struct vt_cli *cli, struct vt_journey *j)
                    strcmp(cli->code, "move_late") == 0 ||
                    strcmp(cli->code, "move_early") == 0 ||
                    strcmp(cli->code, "bad_proof") == 0 ||
+                   strcmp(cli->code, "chain_not_approved") == 0 ||
                    strcmp(cli->code, "not_found") == 0
                ? 0
                : code;

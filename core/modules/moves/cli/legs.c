@@ -204,6 +204,26 @@ int vt_cli_move_check_recipient(struct vt_cli *cli, const char *chain,
     return 0;
 }
 
+int vt_cli_move_needed_key(struct vt_cli *cli, const char *chain,
+                           const struct vt_address *account, int *is_replaced,
+                           struct vt_address *out)
+{
+    SCOPED_JSON status = NULL;
+    SCOPED_JSON entry = NULL;
+
+    *is_replaced = 0;
+    if (vt_cli_chain_status(cli, chain, &status) != 0 ||
+        (vt_json_u64_or(status, "rules", 1) >= VT_RULES_KEYED_MOVES &&
+         vt_cli_look_up(cli, "moves.key", &entry, AS_TEXT("chain", chain),
+                        AS_ADDRESS("account", account)) != 0)) {
+        return cli->exit_code;
+    }
+    *is_replaced = entry != NULL;
+    return entry == NULL
+               ? 0
+               : vt_cli_address(cli, vt_json_text_or(entry, "key", ""), out);
+}
+
 /* ---- who could release a deposit ----------------------------------------- */
 
 static int has_attester(const struct vt_json *attesters, const char *key,

@@ -57,5 +57,11 @@ int vt_cli_compare_settled(struct vt_cli *cli, const char *subchain,
  * --timeout for the parent to learn a change. Returns 0 or an exit code. */
 int vt_cli_move_check_attesters(struct vt_cli *cli,
                                 const struct vt_move_leg *leg);
+/* Gives the key that must rule the account where a transfer or a role from this
+ * chain arrives. *is_replaced stays 0 if any key may. Returns 0 or an exit
+ * code. */
+int vt_cli_move_needed_key(struct vt_cli *cli, const char *chain,
+                           const struct vt_address *account, int *is_replaced,
+                           struct vt_address *out);
 
 #endif
