@@ -127,7 +127,9 @@ const chinese: Record<Code, string> = {
   other_key: '收款方已在来源链上更换密钥，而本链上控制该账户的是另一个密钥；收款方可在本链运行 `vtchain account rotate`，否则截止时间过后可退回这笔转账',
   officer_key: '发行方或管控人员已在来源链上换了密钥，本链却仍由别的密钥控制；请在本链运行 `vtchain account rotate`，或把角色交给其他地址',
   exit_other_key: '该账户已在子链上更换密钥；用 `vtchain account rotate` 让该密钥在本链也接管账户之后才可领取',
-  exit_key_unproven: '该领取缺少密钥证明，或收款方因密钥不同或资产管控而无法收到这笔转账；收款方可在本链运行 `vtchain account rotate` 或联系发行方，发送方可用 `vtchain exit claim` 取回',
+  exit_key_unproven:
+    '该领取缺少密钥证明，或收款方因密钥不同或资产管控而无法收到这笔转账；' +
+    '收款方可在本链运行 `vtchain account rotate` 或联系发行方，发送方可用 `vtchain exit claim` 取回',
   exit_has_key: '该账户有密钥，可自行领取资产',
   guests_full: '子链的节点名单已满',
   not_main: '只能在主链上注册链，也只有主链能终止它与子链之间的转账',

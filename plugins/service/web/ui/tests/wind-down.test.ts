@@ -71,6 +71,15 @@ test('wallet: checks, a free send and claims when subchains close', async (sessi
   await refuses(page, 'gone has already paid a transfer with the next number');
   await restore();
 
+  // The holder has returned to its original key, and the destination's rules know no other.
+  await editAnswers<object>(page, 'moves.key', (got) => ({ ...got, value: { key: holder } }));
+  restore = await editAnswers<{ name: string }>(page, 'chain.status',
+    (got) => (got.name === 'gone' ? { ...got, rules: 2 } : got));
+  await reviewMove(page, 'main', 'gone', 'BVC');
+  await dialog.getByText(/whichever key|send_any_key/).first().waitFor({ state: 'attached' });
+  await press(dialog, 'Cancel');
+  await restore();
+
   await until('a transfer leaves before its deadline', () =>
     abandon(network, 'holder', 'main', 'gone', holder, 3n, 3000));
   await press(page, 'Refund');
@@ -95,6 +104,10 @@ test('wallet: checks, a free send and claims when subchains close', async (sessi
   }
 
   await abandon(network, 'holder', 'main', 'gone', holder, 7n);
+  const heir = await fundedKey(network, 'heir', '1');
+  await network.cli('key', 'new', 'heirs-next', '--no-password');
+  await network.cli('account', 'rotate', '--to', 'heirs-next', '--key', 'heir', '--chain', 'gone');
+  await abandon(network, 'alice', 'gone', 'main', heir, 4n);
   const { height } = await abandon(network, 'alice', 'gone', 'main', holder, 2n);
   await until('the parent knows the withdrawal', async () =>
     Number((await exitOf(network, 'gone')).root_height) >= Number(height));
@@ -128,6 +141,17 @@ test('wallet: checks, a free send and claims when subchains close', async (sessi
   await dialog.getByText('TIN@gone can no longer be redeemed').waitFor();
   await look(page, 'unredeemable');
   await confirm(page, 'Pay 7 TIN@gone (not redeemable)');
+
+  // The claim of a recipient with another key here must not pay the sender.
+  await addAccount(page, 'Watch an address', 'heir', (form) =>
+    form.getByLabel('Address', { exact: true }).fill(heir));
+  await go(page, 'Overview');
+  await page.getByText('Closed subchains with unclaimed funds').waitFor();
+  await press(page, 'Claim from gone');
+  await row(/Unfinished transfer.* 4 .* Unclaimed/);
+  await press(dialog, 'Claim');
+  await row(/Not paid.*account rotate/);
+  await page.keyboard.press('Escape');
 
   // A node that has dropped the subchain needs a file, here for an account that is only watched.
   await network.cli('exit', 'save', 'gone', saver, '--out', 'saver.exit');

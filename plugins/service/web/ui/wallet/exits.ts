@@ -42,7 +42,7 @@ export interface Claim {
   asset?: string;
   label: string;
   action: Action;
-  /** Pays the sender of a withdrawal that its recipient cannot get. */
+  /** Takes back a withdrawal that its recipient cannot get. Only the sender's claim has it. */
   fallback?: Action;
   state: 'unclaimed' | 'paidNow' | 'paidBefore' | 'notPaid';
   /** Why the parent has refused it. */
@@ -143,6 +143,7 @@ function isProof(value: unknown): value is Proof {
     matches(kind, /^\w{1,40}$/) &&
     proofs.every((text) => matches(text, /^([0-9a-f]{2})*$/)) &&
     matches(amount, /^\d{1,40}(\.\d{1,40})?$/) &&
+    matches(fields.sender ?? '', /^\w{0,90}$/) &&
     (isMove ? matches(String(number), /^\d{1,15}$/) : isId(entry)) &&
     (kind === 'deposit' || isId(asset))
   );
@@ -205,7 +206,8 @@ async function claimOf(exit: Exit, owner: string, found: Proof): Promise<Claim> 
   const asset = found.issued ? voucherOf(exit, found.asset!) : found.asset;
   const back = { act: 'return_move', chain: id, number: step.number, proof, key_proof } as const;
   const delivery = claim({ kind: 'move', payload: { act: 'claim', ...step } }, arrived, asset);
-  return { ...delivery, fallback: { kind: 'exit', payload: back } };
+  const isSender = found.sender !== undefined && canonical(found.sender) === owner;
+  return isSender ? { ...delivery, fallback: { kind: 'exit', payload: back } } : delivery;
 }
 
 /** Without a `file`, the proofs come from the node. `hasProofs` is false if it has none. */

@@ -12,6 +12,8 @@ import { t } from './strings.js';
 
 type Send = Extract<records.TxMove, { to: string }>;
 
+const KEYED_MOVE_RULES = 3;
+
 /** During a wind-down, a subchain's own assets may still go home, and everything may leave it. */
 async function checkOpen(from: Chain, to: Chain, asset: string): Promise<void> {
   const isDeposit = from.parent === '';
@@ -39,12 +41,32 @@ async function isNumberUsed(from: Chain, to: Chain): Promise<boolean> {
   return arrived && (await nextNumber(from, to)) === number;
 }
 
+async function replacedKey(chain: Chain, account: string): Promise<string | undefined> {
+  const entry = await unlessRefused(client(chain.name).call('moves.key', { account }));
+  return entry?.value ? canonical(entry.value.key) : undefined;
+}
+
+async function takesKeyedMoves(chain: Chain): Promise<boolean> {
+  return Number((await client(chain.name).call('chain.status', {})).rules) >= KEYED_MOVE_RULES;
+}
+
+/**
+ * Older rules take no transfer that names a key. Only original keys rule there, so an account that
+ * has returned to that one needs no such protection.
+ */
+export async function chooseAct(from: Chain, to: Chain, account: string): Promise<Send['act']> {
+  const hasReturned = (await replacedKey(from, account)) === canonical(account);
+  return hasReturned && !(await takesKeyedMoves(to)) ? 'send_any_key' : 'send';
+}
+
 /** A key that was replaced on one chain, perhaps after a theft, may still rule on the other. */
 async function checkKeys(from: Chain, to: Chain, sender: string, recipient: string): Promise<void> {
   const [here, there] = await Promise.all([ownerKey(from, recipient), ownerKey(to, recipient)]);
   const names = { from: from.name, to: to.name };
   if (here !== there && recipient === sender) throw new InputError(t('moveOwnKey', names));
-  if (here !== there && here !== recipient) throw new InputError(t('moveRecipientKey', names));
+  if (here !== there && (here !== recipient || (await replacedKey(from, recipient)))) {
+    throw new InputError(t('moveRecipientKey', names));
+  }
   if (parseAddress(there)[0] === PASSKEY_SCHEME && !(await acceptsPasskeys(to))) {
     throw new InputError(t('passkeyChain', { chain: to.name }));
   }

@@ -20,6 +20,7 @@ import { availableOf } from './gateway/parts.js';
 import { useQuote } from './gateway/quote.js';
 import { t as gateway } from './gateway/strings.js';
 import { readAmount, readRecipient } from './input.js';
+import { chooseAct } from './move-checks.js';
 import { MoveList, MoveSequel } from './move-list.js';
 import { loadLinks, MOVE_DEADLINE_MS } from './moves.js';
 import { ChainField, TaskForm, useChain, useFields, WatchOnly, type ViewProps } from './parts.js';
@@ -37,10 +38,8 @@ async function actionOf(chain: Chain, destination: Chain, typed: Typed): Promise
   const amount = readAmount(typed.amount, (await assetInfo(chain.name, asset)).decimals);
   if (destination.id !== chain.id) {
     const until_ms = BigInt(Date.now() + MOVE_DEADLINE_MS);
-    return {
-      kind: 'move',
-      payload: { act: 'send', chain: destination.id, to, asset, amount, until_ms },
-    };
+    const act = await chooseAct(chain, destination, to);
+    return { kind: 'move', payload: { act, chain: destination.id, to, asset, amount, until_ms } };
   }
   if (await isDeadAddress(chain, to)) throw new InputError(t('deadRecipient'));
   if (utf8(memo).length > MEMO_MAX) throw new InputError(t('memoTooLong', { max: MEMO_MAX }));
@@ -154,7 +153,7 @@ function SendForm({ account, chain, chains, neighbours }: FormProps) {
           note={isMove ? t('moveNote') : undefined}
           sequel={
             action.kind === 'move' &&
-            action.payload.act === 'send' && (
+            'to' in action.payload && (
               <MoveSequel
                 from={chain}
                 destination={destination}
