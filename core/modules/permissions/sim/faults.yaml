@@ -3,6 +3,6 @@
 # Mistakes that the simulation must find; see `make check-ledger-faults`.
 revoked-account-transacts:
   file: permissions.c
-  old: lacking == 0 || is_essential(x, tx)
-  new: lacking == 0 || !is_essential(x, tx)
+  old: lacking == 0 || is_essential(x, tx, payload)
+  new: lacking == 0 || !is_essential(x, tx, payload)
   workload: +return-funds
