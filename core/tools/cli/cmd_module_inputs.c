@@ -197,6 +197,29 @@ static int put_param(struct vt_cli *cli, const struct vt_cli_input *input,
     return code;
 }
 
+/* For a copy, asset.get names the escrow as the issuer. People want to see the
+ * account that has the issuer's rights, which only the controls tell. */
+static void add_copy_issuer(struct vt_cli *cli, struct vt_json **asset)
+{
+    SCOPED_JSON controls = NULL;
+    struct vt_json *both = NULL;
+
+    if (vt_json_at(*asset, "controls") != NULL &&
+        vt_json_text_or(*asset, "origin_chain", NULL) != NULL &&
+        vt_cli_look_up(cli, "bank.controls", &controls,
+                       AS_TEXT("asset", vt_json_text_or(*asset, "id", ""))) ==
+            0) {
+        both = vt_cli_object(
+            cli, MEMBERS_OF(*asset),
+            IF_TEXT("copy_issuer", vt_json_text_or(controls, "issuer", NULL)));
+    }
+    vt_cli_forget_error(cli);
+    if (both != NULL) {
+        vt_json_free(*asset);
+        *asset = both;
+    }
+}
+
 int vt_cli_module_call(struct vt_cli *cli, const struct vt_cli_view *view,
                        const struct vt_cli_input *inputs)
 {
@@ -221,6 +244,9 @@ int vt_cli_module_call(struct vt_cli *cli, const struct vt_cli_view *view,
     }
     code = view->is_scan ? vt_cli_scan_all(cli, view->method, params, &answer)
                          : vt_cli_call(cli, view->method, params, 0, &answer);
+    if (code == 0 && !cli->json && strcmp(view->method, "asset.get") == 0) {
+        add_copy_issuer(cli, &answer);
+    }
     if (code != 0 || cli->json || view->print != NULL) {
         return code != 0 ? code
                          : vt_cli_show(cli, vt_json_hold(answer), view->print);

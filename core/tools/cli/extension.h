@@ -11,7 +11,7 @@
 #include "cli/cli.h"
 
 #define VT_CLI_EXTENSIONS_MAX 16u
-#define VT_CLI_EXTENSION_OPTIONS_MAX 10u
+#define VT_CLI_EXTENSION_OPTIONS_MAX 12u
 
 struct vt_devnet;
 struct vt_devnet_child;

@@ -7,6 +7,7 @@
 #include <vt/signature.h>
 
 #include "base/bytes.h"
+#include "cli/acting.h"
 #include "cli/common.h"
 #include "cli/extension.h"
 #include "cli/node.h"
@@ -17,6 +18,7 @@
 #include "modules/compound/compound.h"
 #include "modules/contracts/contracts.h"
 #include "modules/governance/governance.h"
+#include "modules/moves/moves.h"
 
 #include <string.h>
 
@@ -39,6 +41,106 @@ static void ask_status(struct vt_cli *cli, const char *chain,
 static int has_option(const struct vt_cli *cli, const char *name)
 {
     return vt_options_index(cli->options, name) >= 0 && vt_cli_given(cli, name);
+}
+
+/* ---- replaced keys ------------------------------------------------------- */
+
+void vt_cli_key_advice(struct vt_cli *cli, const char *from, const char *to,
+                       const struct vt_address *account,
+                       const struct vt_address *there,
+                       char out[VT_KEY_ADVICE_SIZE])
+{
+    const int is_original = vt_address_eq(account, there);
+    SCOPED_JSON status = NULL;
+    char upgrade[160] = "";
+
+    (void)vt_cli_chain_status(cli, is_original ? to : from, &status);
+    vt_cli_forget_error(cli);
+    out[0] = '\0';
+    if (is_original) {
+        if (vt_json_u64_or(status, "rules", 1) < VT_RULES_KEYED_MOVES) {
+            (void)snprintf(upgrade, sizeof upgrade,
+                           "the governors there first run `vtchain chain "
+                           "upgrade %.40s --rules %u`, and then ",
+                           to, VT_RULES_KEYED_MOVES);
+        }
+        (void)snprintf(out, VT_KEY_ADVICE_SIZE,
+                       ". Its original key, which may be lost or stolen, still "
+                       "rules on %.40s. To replace it, %sthe owner runs "
+                       "`vtchain account rotate --chain %.40s`; the old key "
+                       "signs that, and the account needs that chain's gas for "
+                       "any fee",
+                       to, upgrade, to);
+    } else if (vt_json_text_or(status, "parent", "")[0] == '\0') {
+        /* A key on a subchain is no reason to doubt the one elsewhere. */
+        (void)snprintf(out, VT_KEY_ADVICE_SIZE,
+                       ". The account has been taken over on %.40s, so "
+                       "somebody else's key rules there, unless the owner "
+                       "holds both",
+                       to);
+    }
+}
+
+int vt_cli_refuse_other_key(struct vt_cli *cli, const char *from,
+                            const char *to, const struct vt_address *account,
+                            const struct vt_address *there)
+{
+    char advice[VT_KEY_ADVICE_SIZE];
+
+    vt_cli_key_advice(cli, from, to, account, there, advice);
+    return vt_cli_fail(cli, VT_EXIT_FAILED, "other_key",
+                       "nothing was sent, because the recipient has another "
+                       "key on %s than on %s%s. Pay another address, or give "
+                       "--other-key if you trust the key on %s",
+                       to, from, advice, to);
+}
+
+/* Whether the account has left its original key on the parent, and has another
+ * key, *there, on the subchain. What the node cannot tell counts as no. */
+static int keys_differ(struct vt_cli *cli, const char *parent,
+                       const char *chain, const struct vt_address *account,
+                       struct vt_address *there)
+{
+    SCOPED_JSON entry = NULL;
+    struct vt_address key;
+    const int differ =
+        vt_cli_look_up(cli, "moves.key", &entry, AS_TEXT("chain", parent),
+                       AS_ADDRESS("account", account)) == 0 &&
+        vt_address_parse(vt_json_text_or(entry, "key", ""), &key, NULL) ==
+            VT_OK &&
+        !vt_address_eq(&key, account) &&
+        vt_cli_owner_key(cli, chain, account, there) == 0 &&
+        !vt_address_eq(&key, there);
+
+    vt_cli_forget_error(cli);
+    return differ;
+}
+
+/* A subchain's ledger cannot know that the parent has replaced a key. Only a
+ * command that has --other-key refuses, since the user could not overrule any
+ * other. A repeat must get the outcome of the first transaction. */
+static int check_key(struct vt_cli *cli, const char *chain,
+                     const struct vt_json *status, const struct vt_address *to)
+{
+    const char *parent = vt_json_text_or(status, "parent", "");
+    const int may_stop = vt_options_index(cli->options, "other_key") >= 0;
+    char advice[VT_KEY_ADVICE_SIZE];
+    struct vt_address there;
+
+    if (parent[0] == '\0' || to->b[0] == 0 ||
+        (may_stop && vt_cli_flag(cli, "other_key")) ||
+        !keys_differ(cli, parent, chain, to, &there) ||
+        vt_cli_request_id_is_used(cli, chain)) {
+        return 0;
+    }
+    if (may_stop && vt_address_eq(&there, to)) {
+        return vt_cli_refuse_other_key(cli, parent, chain, to, &there);
+    }
+    vt_cli_key_advice(cli, parent, chain, to, &there, advice);
+    (void)fprintf(stderr,
+                  "warning: the recipient has another key on %s than on %s%s\n",
+                  chain, parent, advice);
+    return 0;
 }
 
 /* ---- recipients ---------------------------------------------------------- */
@@ -144,7 +246,8 @@ void vt_cli_warn_of_recipient(struct vt_cli *cli, const char *chain,
 /* Every kind that pays on its own chain calls the recipient `to`. A move has
  * the recipient of another chain, which its command checks. */
 static int check_payment(struct vt_cli *cli, const char *chain,
-                         const struct vt_tx *tx, int may_stop)
+                         const struct vt_json *status, const struct vt_tx *tx,
+                         int may_stop)
 {
     const struct vt_tx_type *type = vt_tx_type_find(tx->kind);
     union vt_any_record payload;
@@ -161,6 +264,9 @@ static int check_payment(struct vt_cli *cli, const char *chain,
             continue;
         }
         memcpy(&to, payload.bytes + field->offset, sizeof to);
+        if (check_key(cli, chain, status, &to) != 0) {
+            return cli->exit_code;
+        }
         /* A payment within the sender's scheme needs no further request. */
         if (to.b[0] != tx->sender.b[0]) {
             return check_recipient(cli, chain, &to, may_stop);
@@ -369,13 +475,16 @@ int vt_cli_warn_of_loss(struct vt_cli *cli, const char *chain,
     struct vt_tx_compound compound;
     struct vt_tx action;
 
-    if (check_payment(cli, chain, tx, !is_old && runs_untried(cli, tx)) != 0) {
+    if (check_payment(cli, chain, status, tx,
+                      !is_old && runs_untried(cli, tx)) != 0) {
         return cli->exit_code;
     }
     if (tx->kind == VT_TX_COMPOUND &&
         vt_tx_compound_decode(tx->payload, &compound) == VT_OK) {
         while (vt_compound_take(tx, &compound.actions, &action)) {
-            (void)check_payment(cli, chain, &action, 0);
+            if (check_payment(cli, chain, status, &action, 0) != 0) {
+                return cli->exit_code;
+            }
         }
     }
     if (is_old) {

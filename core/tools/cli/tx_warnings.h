@@ -26,6 +26,26 @@ enum vt_cli_recipient vt_cli_judge_recipient(struct vt_cli *cli,
 const char *vt_cli_recipient_text(enum vt_cli_recipient verdict);
 void vt_cli_warn_of_recipient(struct vt_cli *cli, const char *chain,
                               const struct vt_address *to);
+
+/* With this option, a command refuses to pay an account whose original key the
+ * parent chain has replaced. Other commands warn. */
+#define OTHER_KEY                                                              \
+    FLAG("other_key", "send although the recipient has replaced its key only " \
+                      "on the parent chain")
+
+#define VT_KEY_ADVICE_SIZE 512u
+/* Continues a message that the account has another key on `to`, namely `there`,
+ * than on `from`. The text is empty or begins with a full stop. Call it before
+ * the command fails, because it forgets the error. */
+void vt_cli_key_advice(struct vt_cli *cli, const char *from, const char *to,
+                       const struct vt_address *account,
+                       const struct vt_address *there,
+                       char out[VT_KEY_ADVICE_SIZE]);
+/* Fails with such a message about a recipient, and names --other-key. */
+int vt_cli_refuse_other_key(struct vt_cli *cli, const char *from,
+                            const char *to, const struct vt_address *account,
+                            const struct vt_address *there);
+
 /* `asset` is any object of the node that has a `symbol`. */
 void vt_cli_warn_of_closed_origin(const struct vt_json *asset);
 
@@ -33,7 +53,8 @@ void vt_cli_warn_of_closed_origin(const struct vt_json *asset);
 void vt_cli_warn_of_old_rules(const char *chain, const char *problem);
 /* Gives every warning for a transaction, which has its sender and payload.
  * `status` is the chain's answer to chain.status. Returns 0, or an exit code
- * for a payment that the chain would refuse and charge for. */
+ * for a payment that the chain would refuse and charge for, or that a replaced
+ * key could take. */
 int vt_cli_warn_of_loss(struct vt_cli *cli, const char *chain,
                         const struct vt_json *status, const struct vt_tx *tx);
 /* If the executed transaction has retired a contract, lists what that holds. */

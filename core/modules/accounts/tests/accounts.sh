@@ -130,15 +130,26 @@ same "$(keys_of "$carol" .key trade)" "$(vtchain key address carol --subchain)" 
 refused other_key move send "$carol" 1 --to-chain trade --key spare
 expect 0 vtchain move send "$carol" 1 --to-chain trade --key spare --other-key --dry-run
 refused other_key move send "$carol" 1 --to-chain trade --key alice
-has "$out" "the recipient has replaced its key on main"
+has "$out" "the recipient has another key on trade than on main" "the old key signs" gas
 expect 0 vtchain move send "$carol" 1 --to-chain trade --key alice --other-key --dry-run
 refused refused_by_some account rotate --to spare --key carol --all-chains
 has "$out" no_fee_funds
-expect 0 vtchain tx send "$carol" 1 TGAS --key alice --chain trade
+refused other_key tx send "$carol" 1 TGAS --key alice --chain trade
+has "$out" "account rotate --chain trade" --other-key
+refused other_key tx send "$carol" 1 TGAS --key alice --chain trade --sponsor "$bob"
+refused refused_by_some tx send "$carol" 1 --key alice --chain main,trade
+same "$(json '[.. | .chains? // empty | .[].error.code] | tostring')" '[null,"other_key"]' "the refusals"
+expect 0 vtchain tx send "$carol" 1 TGAS --key alice --chain trade --other-key --request-id gas
+expect 0 vtchain tx send "$carol" 1 TGAS --key alice --chain trade --request-id gas --json
+same "$(json .repeated)$err" true "a repeat without --other-key"
 expect 0 vtchain account rotate --to spare --key carol --all-chains
 same "$(keys_of "$carol" .key trade)" "$(vtchain key show spare --json | jq -r .subchain_address)" \
     "the key on all chains"
 expect 0 vtchain move send "$carol" 1 --to-chain trade --key spare --dry-run
+for to in "$carol" "$bob"; do
+    expect 0 vtchain tx send "$to" 1 TGAS --key alice --chain trade --dry-run
+    same "$err" "" "the warnings for an account with one key"
+done
 
 # Transfers to subchains that were created after that change of key.
 for name in gold silver; do
@@ -186,6 +197,49 @@ finish_after()
 finish_after 1 1 third
 # The node has dropped that state by now.
 finish_after 2 16 alice
+
+# Transfers that were signed before their recipient replaced its key.
+sed 's/= gold/= zinc/; /^rules/d' gold.ini >zinc.ini
+expect 0 vtchain chain create zinc --genesis zinc.ini --validators node1 --key alice
+has "$err" "zinc has rule version 1, but main has 3"
+until_true 60 vtchain move list --to-chain zinc
+for name in client fresh thief; do
+    expect 0 vtchain key new "$name" --no-password
+done
+client=$(vtchain key address client)
+to_zinc=$(vtchain move send "$client" 1 --to-chain zinc --key alice --dry-run)
+to_silver=$(vtchain move send "$client" 1 --to-chain silver --key bob --dry-run)
+expect 0 vtchain account rotate --to fresh --key client
+expect 0 vtchain tx submit "$to_zinc"
+refused other_key move finish 0 --to-chain zinc --key alice
+has "$out" "chain upgrade zinc --rules 3" "account rotate --chain zinc" "refunds it after its deadline"
+expect 0 vtchain move list --to-chain zinc --json
+same "$(json '.[0] | .state + " " + .reason')" "pending other_key" "the transfer to older rules"
+refused other_key move send "$client" 1 --to-chain zinc --key alice
+has "$out" "chain upgrade zinc --rules 3"
+
+# The old key gives the account away on a subchain, so no rotation is advised.
+expect 0 vtchain account rotate --to thief --key client --chain silver
+expect 0 vtchain tx submit "$to_silver"
+for command in "finish 3" "send $client 1"; do
+    expect 1 sh -c "vtchain move $command --to-chain silver --key alice"
+    has "$err" "somebody else's key rules there"
+    same "$(echo "$err" | grep -c 'rotate\|completes')" 0 "the advice of move $command"
+done
+expect 0 vtchain tx send "$client" 1 BVC@main --chain silver --key bob --dry-run
+has "$err" "warning: the recipient has another key on silver than on main"
+refused other_key move send "$client" 1 --asset BVC@main --chain silver --to-chain main --key bob
+has "$out" "another key on main than on silver. Pay another address"
+
+# A copy shows its issuer, and an issue looks at the keys as a payment does.
+expect 0 vtchain asset register DEP --controls freeze --key alice
+expect 0 vtchain asset approve-chain gold "$alice/DEP" --key alice
+expect 0 vtchain asset sync "$alice/DEP" --to-chain gold --key alice
+expect 0 vtchain asset show "$alice/DEP" --chain gold
+same "$(echo "$out" | sed -n 's/^issuer  *//p')" "$(vtchain key address alice --subchain)" "the copy's issuer"
+expect 0 vtchain asset register PTS --chain gold --key alice
+refused other_key asset issue "$client" 1 "$alice/PTS" --chain gold --key alice
+expect 0 vtchain asset issue "$client" 1 "$alice/PTS" --chain gold --key alice --other-key
 
 # A multisig changes its members.
 expect 0 vtchain key multisig board bob till --threshold 2

@@ -135,6 +135,7 @@ int vt_cli_read_issued_asset(struct vt_cli_form *form, const char *text,
 void vt_cli_print_asset(const struct vt_json *answer)
 {
     const int is_unlimited = vt_json_text_is(answer, "supply_max", "0");
+    const int is_copy = vt_json_at(answer, "copy_issuer") != NULL;
     /* A field whose path the answer lacks is not printed. */
     const struct vt_column fields[] = {
         {"symbol", "symbol", 0},
@@ -143,7 +144,8 @@ void vt_cli_print_asset(const struct vt_json *answer)
         {"decimals", "decimals", 0},
         {"supply", "supply", 0},
         {"supply limit", is_unlimited ? "none" : "supply_max", 0},
-        {"issuer", "issuer", 0},
+        {"issuer", "copy_issuer", 0},
+        {is_copy ? "escrow" : "issuer", "issuer", 0},
         {"registered by", "registered_by", 0},
         {"offered to", "offered_to", 0},
         {"controls", "controls", 0},

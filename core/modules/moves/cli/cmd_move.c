@@ -267,12 +267,14 @@ static int check_own_key(struct vt_cli *cli, const struct vt_move_legs *legs,
             return cli->exit_code;
         }
         if (!vt_address_eq(&here, &there)) {
+            char advice[VT_KEY_ADVICE_SIZE];
+
+            vt_cli_key_advice(cli, leg->from, leg->to, &sender, &there, advice);
             return vt_cli_fail(cli, VT_EXIT_FAILED, "other_key",
                                "nothing was sent, because your account has "
-                               "another key on %s than on %s; "
-                               "run `vtchain account rotate` there, or give "
-                               "--other-key if you trust that key",
-                               leg->to, leg->from);
+                               "another key on %s than on %s%s. Give "
+                               "--other-key if you trust the key on %s",
+                               leg->to, leg->from, advice, leg->to);
         }
     }
     return 0;
@@ -297,14 +299,8 @@ static int check_recipient_key(struct vt_cli *cli,
             return cli->exit_code;
         }
         if (is_replaced && !vt_address_eq(&here, &there)) {
-            return vt_cli_fail(
-                cli, VT_EXIT_FAILED, "other_key",
-                "nothing was sent, because the recipient has replaced its key "
-                "on %s, but on %s another key rules, which may be lost or "
-                "stolen; ask the recipient for `vtchain account rotate` there "
-                "or for another address, or give --other-key if you trust "
-                "that key",
-                legs->at[i].from, end);
+            return vt_cli_refuse_other_key(cli, legs->at[i].from, end, to,
+                                           &there);
         }
     }
     return 0;
@@ -339,8 +335,9 @@ static int check_claim_key(struct vt_cli *cli, const char *chain)
                ? 0
                : vt_cli_fail(cli, VT_EXIT_FAILED, "not_signer",
                              "nothing was sent, because this key must also "
-                             "sign on %s, where it has been replaced; give the "
-                             "account one key with `vtchain account rotate`",
+                             "sign on %s, where it has been replaced; unless "
+                             "you hold the key that rules there and rotate "
+                             "with it, send from another account",
                              chain);
 }
 
@@ -481,6 +478,20 @@ static const char *ask_state(struct vt_cli *cli, const struct vt_journey *j,
     return vt_json_bool_or(answer, "arrived", 0) ? "arrived" : "pending";
 }
 
+/* Gives the code with which `move finish` would fail for the recipient's key,
+ * or "", and tells people the reason. */
+static void ask_obstacle(struct vt_cli *cli, struct vt_journey j,
+                         const struct vt_json *row, char out[sizeof cli->code])
+{
+    j.number = vt_json_u64_or(row, "number", 0);
+    if (vt_journey_check_key(cli, &j) != 0) {
+        vt_cli_note(cli, "transfer %" PRIu64 " is pending, because %s",
+                    j.number, cli->message);
+    }
+    memcpy(out, cli->code, sizeof cli->code);
+    vt_cli_forget_error(cli);
+}
+
 static int vt_cmd_move_list(struct vt_cli *cli)
 {
     static const struct vt_column columns[] = {{"NUMBER", "number", 1},
@@ -507,11 +518,17 @@ static int vt_cmd_move_list(struct vt_cli *cli)
     vt_json_begin_array(&m);
     VT_JSON_FOR (row, rows) {
         const char *state = ask_state(cli, &j, row, &can_ask);
+        char reason[sizeof cli->code] = "";
         char deadline[32];
 
+        if (strcmp(state, "pending") == 0) {
+            ask_obstacle(cli, j, row, reason);
+        }
         vt_cli_date((int64_t)vt_json_u64_or(row, "until_ms", 0), deadline);
-        vt_json_put_object(&m, NULL, MEMBERS_OF(row), AS_TEXT("state", state),
-                           AS_TEXT("deadline", deadline));
+        vt_json_put_object(
+            &m, NULL, MEMBERS_OF(row), AS_TEXT("state", state),
+            AS_TEXT("deadline", deadline),
+            IF_TEXT("reason", reason[0] != '\0' ? reason : NULL));
     }
     return vt_cli_show_rows(cli, 0, &m, VT_COLUMNS(columns),
                             "nothing left this chain for that one");

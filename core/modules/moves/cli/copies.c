@@ -9,6 +9,7 @@
 #include "cli/hooks.h"
 #include "cli/node.h"
 #include "cli/scoped.h"
+#include "cli/tx_warnings.h"
 #include "ledger/module.h"
 #include "modules/bank/controls.h"
 #include "modules/moves/moves.h"
@@ -114,13 +115,15 @@ static int check_officers(struct vt_cli *cli, const char *from, const char *to,
             return cli->exit_code;
         }
         if (is_replaced && !vt_address_eq(&here, &there)) {
+            char advice[VT_KEY_ADVICE_SIZE];
+
+            vt_cli_key_advice(cli, from, to, &officer, &there, advice);
             return vt_cli_fail(
                 cli, VT_EXIT_FAILED, vt_tx_code_name(VT_TX_OFFICER_KEY),
-                "the asset's %s %.90s has another key on %s than on %s, which "
-                "may be lost or stolen; give it one key with `vtchain account "
-                "rotate`, or choose another address with `vtchain asset %s`",
+                "the asset's %s %.90s has another key on %s than on %s%s. The "
+                "issuer can choose another address with `vtchain asset %s`",
                 i == 0 ? "issuer" : "officer",
-                vt_json_text_or(source, roles[i], ""), to, from,
+                vt_json_text_or(source, roles[i], ""), to, from, advice,
                 i == 0 ? "transfer-ownership" : "assign");
         }
     }

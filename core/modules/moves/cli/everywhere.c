@@ -9,6 +9,7 @@
 #include "cli/extension.h"
 #include "cli/node.h"
 #include "cli/request_id.h"
+#include "cli/tx_warnings.h"
 #include "ledger/module.h"
 #include "modules/bank/bank.h"
 #include "modules/moves/cli/copies.h"
@@ -570,5 +571,6 @@ const struct vt_cli_extension vt_cli_moves_extension = {
                 {"asset clawback", THIS_CHAIN},
                 {"asset assign", THIS_CHAIN},
                 {"asset renounce", THIS_CHAIN},
-                {"asset accept-ownership", THIS_CHAIN}},
+                {"asset accept-ownership", THIS_CHAIN},
+                {"asset issue", OTHER_KEY}},
     .send = send_everywhere};

@@ -10,6 +10,8 @@
 #include "cli/multisig/multisig.h"
 #include "cli/node.h"
 #include "cli/table.h"
+#include "cli/tx_warnings.h"
+#include "ledger/state.h"
 #include "modules/moves/cli/copies.h"
 #include "modules/moves/moves.h"
 #include "net/loop.h"
@@ -88,6 +90,80 @@ int vt_journey_is_number_used(struct vt_cli *cli, struct vt_journey *j,
         *out = next == j->number;
     }
     return code;
+}
+
+/* ---- the recipient's key ------------------------------------------------- */
+
+/* Only its proof shows which key a transfer names, if any. */
+static int read_needed_key(const struct vt_journey *j, struct vt_view proof,
+                           struct vt_address *account, struct vt_address *out)
+{
+    struct vt_keyed_move keyed;
+    struct vt_moved moved;
+    struct vt_view value;
+    struct vt_hash entry;
+    struct vt_hash root;
+    int is_present = 0;
+
+    vt_keyed_move_key(&j->to_id, j->number, &entry);
+    if (vt_state_proof_root(proof, &root) != VT_OK ||
+        vt_state_check_proof(&root, VT_LEDGER_LOG, &entry, proof, &is_present,
+                             &value) != VT_OK ||
+        !is_present || vt_keyed_move_decode(value, &keyed) != VT_OK ||
+        vt_moved_decode(keyed.transfer, &moved) != VT_OK) {
+        return 0;
+    }
+    *account = moved.to;
+    *out = keyed.key;
+    return 1;
+}
+
+/* Older rules answer such a proof with bad_proof, as they do one that is merely
+ * early, so the refusal alone would not end the wait. */
+static int check_key(struct vt_cli *cli, struct vt_journey *j,
+                     struct vt_view proof)
+{
+    SCOPED_JSON status = NULL;
+    char advice[VT_KEY_ADVICE_SIZE];
+    struct vt_address account;
+    struct vt_address needed;
+    struct vt_address there;
+
+    if (!read_needed_key(j, proof, &account, &needed) ||
+        vt_cli_owner_key(cli, j->to, &account, &there) != 0 ||
+        vt_cli_chain_status(cli, j->to, &status) != 0) {
+        vt_cli_forget_error(cli);
+        return 0;
+    }
+    if (!vt_address_eq(&needed, &there)) {
+        j->is_taken_over = !vt_address_eq(&account, &there);
+        vt_cli_key_advice(cli, j->from, j->to, &account, &there, advice);
+        return vt_cli_fail(cli, VT_EXIT_FAILED, "other_key",
+                           "the recipient has another key on %s than it had on "
+                           "%s when the transfer was sent%s",
+                           j->to, j->from, advice);
+    }
+    return vt_json_u64_or(status, "rules", 1) >= VT_RULES_KEYED_MOVES
+               ? 0
+               : vt_cli_fail(cli, VT_EXIT_FAILED, "needs_upgrade",
+                             "the transfer names the recipient's key, which %s "
+                             "cannot check until its governors run `vtchain "
+                             "chain upgrade %s --rules %u`",
+                             j->to, j->to, VT_RULES_KEYED_MOVES);
+}
+
+int vt_journey_check_key(struct vt_cli *cli, struct vt_journey *j)
+{
+    SCOPED_BUF proof = VT_BUF_INIT(VT_MOVE_PROOF_MAX);
+    SCOPED_JSON answer = NULL;
+
+    if (vt_cli_query(cli, "move.proof", &answer, JOURNEY_ABOUT(j, 0),
+                     AS_NUMBER("number", j->number)) != 0 ||
+        vt_json_get_hex(answer, "proof", &proof, NULL) != VT_OK) {
+        vt_cli_forget_error(cli);
+        return 0;
+    }
+    return check_key(cli, j, vt_buf_view(&proof));
 }
 
 /* ---- saying -------------------------------------------------------------- */
@@ -172,10 +248,11 @@ static int carry_proof(struct vt_cli *cli, struct vt_journey *j, int is_back)
         vt_json_get_hex(answer, "proof", &proof, &err) != VT_OK) {
         return vt_cli_bad_answer(cli, "move.proof", &err);
     }
-    if (ask_flag(cli, j, !is_back, p.height, "vouched", &is_vouched) != 0) {
+    p.proof = vt_buf_view(&proof);
+    if ((!is_back && check_key(cli, j, p.proof) != 0) ||
+        ask_flag(cli, j, !is_back, p.height, "vouched", &is_vouched) != 0) {
         return cli->exit_code;
     }
-    p.proof = vt_buf_view(&proof);
     return is_vouched ? say(cli, is_back ? j->from : j->to, &p) : 0;
 }
 
@@ -331,7 +408,8 @@ int vt_journey_add_details(struct vt_cli *cli, const struct vt_journey *j,
 void vt_journey_advise_finishing(struct vt_cli *cli, const struct vt_journey *j,
                                  const char *number)
 {
-    const int can_arrive = strcmp(cli->code, "move_undeliverable") != 0;
+    const int can_arrive =
+        !j->is_taken_over && strcmp(cli->code, "move_undeliverable") != 0;
     const int needs_other_key = strcmp(cli->code, "not_signer") == 0 ||
                                 strcmp(cli->code, "bad_scheme") == 0;
     char text[512];
@@ -367,7 +445,7 @@ static int fail_unfinished(struct vt_cli *cli, const struct vt_journey *j)
                           number);
     } else {
         (void)vt_cli_fail(cli, cli->exit_code, code,
-                          "transfer %s was not completed: %.300s", number,
+                          "transfer %s was not completed: %.600s", number,
                           cause);
     }
     vt_journey_advise_finishing(cli, j, number);

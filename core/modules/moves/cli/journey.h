@@ -26,6 +26,7 @@ struct vt_journey {
     int is_sent;                      /* The amount has left `from`. */
     struct vt_hash asset;             /* its id on `from`, if it has controls */
     int needs_controls;               /* They may differ on `to`. */
+    int is_taken_over; /* A third key rules the recipient on `to`. */
     /* For a route of several legs: */
     const char *start; /* the first chain, once this leg begins elsewhere */
     const struct vt_address *sender;
@@ -49,6 +50,9 @@ int vt_journey_is_number_used(struct vt_cli *cli, struct vt_journey *j,
 int vt_journey_ask_attestation(struct vt_cli *cli, const struct vt_journey *j);
 int vt_journey_is_attested(struct vt_cli *cli, const struct vt_journey *j,
                            uint64_t height, int *out);
+/* Fails if the transfer names a key that keeps it from arriving. What the node
+ * cannot tell is no failure. */
+int vt_journey_check_key(struct vt_cli *cli, struct vt_journey *j);
 /* Works until the transfer has arrived or is refunded, for up to --timeout, and
  * prints the outcome of a last leg. With `must_arrive`, a refund is a failure.
  */

@@ -167,6 +167,27 @@ static int wait_for_node(struct vt_cli *cli)
     return 0;
 }
 
+/* A genesis file without `rules` means version 1, which is easily overlooked.
+ */
+static void note_older_rules(struct vt_cli *cli, const struct vt_setup *setup)
+{
+    SCOPED_JSON status = vt_cli_ask_chain(cli, "chain.status");
+    const uint64_t of_parent = vt_json_u64_or(status, "rules", 1);
+
+    vt_cli_forget_error(cli); /* Sending reports it. */
+    if (setup->config->rule_version < of_parent) {
+        vt_cli_note(
+            cli,
+            "%s has rule version %u, but %s has %" PRIu64 "; `rules = %" PRIu64
+            "` in [chain] of a genesis file "
+            "avoids that, and `vtchain chain upgrade %s --rules %" PRIu64
+            "` changes it later",
+            setup->config->name, (unsigned)setup->config->rule_version,
+            setup->config->parent, of_parent, of_parent, setup->config->name,
+            of_parent);
+    }
+}
+
 static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
                           const struct vt_buf *ini)
 {
@@ -196,6 +217,7 @@ static int register_chain(struct vt_cli *cli, const struct vt_setup *setup,
                     setup->config->name, setup->config->parent,
                     setup->config->validator_count, p.guest_count,
                     setup->parts->module->desc.id);
+        note_older_rules(cli, setup);
         code = send(cli, &p);
     }
     if (code == 0 && is_awaited(cli)) {
