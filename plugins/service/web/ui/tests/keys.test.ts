@@ -5,8 +5,8 @@ import { encodePayload, kinds, rpcCodes, toHex, type ApiAssetGetResult } from '@
 import { falsify, marked, refuse, shows } from './explorer/helpers.js';
 import { screenshots, test, until } from './support/index.js';
 import {
-  addAccount, ask, confirm, createSubchain, decline, fundedKey, go, look, openWallet, PASSWORD,
-  press, refuses, reviewMove, reviewPayment, save, useKeyFor, walletWindow,
+  addAccount, ask, confirm, createSubchain, decline, editAnswers, fundedKey, go, look, openWallet,
+  PASSWORD, press, refuses, reviewMove, reviewPayment, save, useKeyFor, walletWindow,
 } from './wallet.js';
 
 test('keys: a new key takes over, names a guardian and objects to a recovery', async (session) => {
@@ -167,15 +167,74 @@ test('keys: nothing moves to a chain where a replaced key rules', async (session
     await network.cli('account', 'accept', '--account', mover, '--key', network.keyFile('second'),
       ...chain);
   };
+  const dialog = page.getByRole('dialog');
   await createSubchain(network, 'annex');
+  await network.cli('move', 'send', key, '30', '--to-chain', 'annex', '--key', 'alice');
+  await openWallet(session, 'mover');
+  await go(page, 'Keys');
+  await page.getByLabel('New key').fill(key);
+  await press(page, 'Review the offer');
+  await dialog.getByText(/The old key mover still rules on .*annex/).waitFor();
+  await look(page, 'offer-old-key');
+  await press(dialog, 'Cancel');
   await rotate();
-  await openWallet(session, 'second');
+  await page.getByText(/The original key mover still rules on .*annex/).waitFor();
+
+  await addAccount(page, 'Import a key file', 'second', (form) =>
+    form.getByLabel('Choose a key file').setInputFiles(network.keyFile('second')));
+  const useFor = async (address: string) => {
+    await press(page.getByRole('row').filter({ hasText: 'second' }), 'Manage');
+    await dialog.getByText('Use this key for another account').click();
+    await dialog.getByLabel('Address of that account').fill(address);
+    await press(dialog, 'Add');
+  };
+  await useFor(mover);
+  await dialog.getByText('Then remove “mover” under Manage').waitFor();
+  await page.keyboard.press('Escape');
+  await press(page.getByRole('row').filter({ hasText: 'mover' }), 'Manage');
+  await dialog.locator('summary').last().click();
+  await dialog.getByLabel('I have a copy of its key file').check();
+  await press(dialog, 'Remove');
+  const returner = await fundedKey(network, 'returner', '1');
+  await useFor(returner);
+  await dialog.waitFor({ state: 'detached' });
+  const selector = page.getByRole('combobox', { name: 'Account', exact: true });
+  await until('the entries differ', async () =>
+    (await selector.locator('option').allTextContents()).join() === 'second,Account 2');
+  await selector.selectOption(key);
+
+  await reviewMove(page, 'annex', 'annex', 'BVC@main', mover);
+  await dialog.getByText('on annex its original key still rules').waitFor();
+  await look(page, 'pay-old-key');
+  await press(dialog, 'Cancel');
+  // A node that does not tell the keys does not stop the payment.
+  await refuse(page, /^accounts\.get$/, rpcCodes.method);
+  await reviewMove(page, 'annex', 'annex', 'BVC@main', mover);
+  await confirm(page, 'Pay 10 BVC@main');
+  await page.unrouteAll({ behavior: 'wait' });
+
+  // This recipient is back on its original key on the source, but not on the destination.
+  await network.cli('key', 'new', 'returners-next', '--no-password');
+  await network.cli('account', 'rotate', '--to', 'returners-next', '--chain', 'annex',
+    '--key', network.keyFile('returner'));
+  const restore =
+    await editAnswers<object>(page, 'moves.key', (got) => ({ ...got, value: { key: returner } }));
+  await reviewMove(page, 'main', 'annex', 'BVC', returner);
+  await refuses(page, 'The recipient has replaced its key on main, but on annex another key rules');
+  await restore();
+
   await reviewMove(page, 'main', 'annex', 'BVC', mover);
   await refuses(page, 'The recipient has replaced its key on main, but on annex another key rules');
   await useKeyFor(page, 'second', mover, 'Mover');
   await reviewMove(page, 'main', 'annex', 'BVC', 'Mover');
   await refuses(page, 'Your account has another key on annex than on main');
+  await go(page, 'Keys');
+  await page.getByRole('combobox', { name: 'Chain', exact: true }).selectOption('annex');
+  await page.getByText('it must offer the account to your new key here too').waitFor();
+  await page.getByText(/The original key .* still rules on .*annex/).waitFor();
+  await look(page, 'keys-old-key');
   await rotate('--chain', 'annex');
+  await page.getByText(/still rules on .*annex/).waitFor({ state: 'detached' });
   await reviewMove(page, 'main', 'annex', 'BVC', 'Mover');
   await confirm(page, 'Move 10 BVC', 'It has arrived on annex');
   await network.cli('chain', 'archive', 'annex', '--key', 'alice');

@@ -2,7 +2,7 @@
 // A funded wallet for the tests of any page, and a user who answers its requests.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import type { BrowserContext, Locator, Page } from 'playwright-core';
+import type { BrowserContext, Locator, Page, Route } from 'playwright-core';
 import {
   checkAccessibility, screenshots, until, type Network, type Session,
 } from './support/index.js';
@@ -183,6 +183,17 @@ export async function useKeyFor(page: Page, holder: string, address: string, nam
   await look(page, 'use-key');
   await press(dialog, 'Add');
   await dialog.waitFor({ state: 'detached' });
+}
+
+/** Lets `edit` change the node's answers to one method, until the returned function is called. */
+export async function editAnswers<T>(page: Page, method: string, edit: (result: T) => T) {
+  const handler = async (route: Route) => {
+    if (route.request().postDataJSON().method !== method) return route.fallback();
+    const json = await (await route.fetch()).json();
+    await route.fulfill({ json: { ...json, result: edit(json.result) } });
+  };
+  await page.route('**/rpc', handler);
+  return () => page.unrouteAll({ behavior: 'wait' });
 }
 
 /** Speaks the protocol by hand, so that it can also send what WalletLink never would. */

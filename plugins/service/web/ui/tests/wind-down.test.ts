@@ -4,10 +4,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { formatAddress, Key, parseAmount, TOKEN } from '@vtchain/client';
-import type { Page, Route } from 'playwright-core';
 import { test, until, type Network } from './support/index.js';
 import {
-  addAccount, confirm, createSubchain, fundedKey, go, look, openWallet, press, refuses, reviewMove,
+  addAccount, confirm, createSubchain, editAnswers, fundedKey, go, look, openWallet, press,
+  refuses, reviewMove,
 } from './wallet.js';
 
 const HOUR_MS = 3_600_000;
@@ -31,17 +31,6 @@ async function abandon(network: Network, keyName: string, from: string, toChain:
   const [amount, until_ms] = [tokens * COIN, BigInt(Date.now() + withinMs)];
   const payload = { act: 'send', chain, to, asset: TOKEN, amount, until_ms } as const;
   return network.client(from).send(key, { kind: 'move', payload });
-}
-
-/** Lets `edit` change the node's answers to one method, until the returned function is called. */
-async function editAnswers<T>(page: Page, method: string, edit: (result: T) => T) {
-  const handler = async (route: Route) => {
-    if (route.request().postDataJSON().method !== method) return route.fallback();
-    const json = await (await route.fetch()).json();
-    await route.fulfill({ json: { ...json, result: edit(json.result) } });
-  };
-  await page.route('**/rpc', handler);
-  return () => page.unrouteAll({ behavior: 'wait' });
 }
 
 test('wallet: checks, a free send and claims when subchains close', async (session) => {

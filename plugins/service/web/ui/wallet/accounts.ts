@@ -95,6 +95,14 @@ export function nextIndex(value: Contents): number {
   return index;
 }
 
+/** A name for an account that the user has not named. No other entry has it. */
+export function unusedName({ accounts, contacts }: Contents): string {
+  for (let number = accounts.length + 1; ; number++) {
+    const name = t('accountNumber', { number });
+    if (![...accounts, ...contacts].some((known) => known.name === name)) return name;
+  }
+}
+
 /** A key or a list of signers may replace an account that was only watched. */
 export function addAccount(account: Account, { select = true } = {}): void {
   update(({ accounts, current }) => {

@@ -4,7 +4,7 @@ import { InputError, MultisigAccount, type Scheme } from '@vtchain/client';
 import { useState } from 'preact/hooks';
 import { Checkbox, Dialog, Field, Notice, useQuery } from '../common/index.js';
 import {
-  addAccount, keyAccount, keyAccounts, nextIndex, passkeyAccount, wordsAccount,
+  addAccount, keyAccount, keyAccounts, nextIndex, passkeyAccount, unusedName, wordsAccount,
 } from './accounts.js';
 import { loadChains } from './chains.js';
 import { fold, readAddress, readKeyFile, readText, stemOf } from './input.js';
@@ -66,7 +66,7 @@ async function makeAccount(
   all: boolean,
   file?: File,
 ): Promise<Account> {
-  const name = typed.name.trim() || t('accountNumber', { number: wallet.accounts.length + 1 });
+  const name = typed.name.trim() || unusedName(wallet);
   const fileName = typed.name.trim() || (file ? stemOf(file) : name);
   switch (typed.way) {
     case 'words':

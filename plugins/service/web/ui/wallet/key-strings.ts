@@ -96,9 +96,49 @@ export const keyStrings = {
   ],
   keyIsLimited: ["This wallet's key is a limited key of the account.", '此钱包的密钥是该账户的受限密钥。'],
   keyIsOther: [
-    "This wallet's key cannot sign for the account on this chain. Remove the account under " +
-      "Accounts, and use the right key for it.",
-    '此钱包的密钥无法在该链上为此账户签名。请在“账户管理”中移除该账户，再为其使用正确的密钥。',
+    "This wallet's key cannot sign for the account on this chain, where the key above rules. If " +
+      'that is an old key, it must offer the account to your new key here too. If it is your new ' +
+      'key, use it for this account under Accounts.',
+    '此钱包的密钥无法在该链上为此账户签名，账户在该链上由上方的密钥控制。如果那是旧密钥，须用它在该链上也将账户移交给新密钥；如果那是您的新密钥，请在“账户管理”中将其用于此账户。',
+  ],
+
+  // A key that is not replaced on every chain
+  replacedOnlyHere: ['A new key on {chain} does not change other chains', '在 {chain} 上更换密钥不会影响其他链'],
+  keysDiffer: ['The key has not been replaced on every chain', '密钥尚未在所有链上更换'],
+  oldKeyRules: ['The old key {key} still rules on {chains}.', '旧密钥 {key} 在 {chains} 上仍控制此账户。'],
+  originalKeyRules: [
+    'The original key {key} still rules on {chains}.',
+    '最初的密钥 {key} 在 {chains} 上仍控制此账户。',
+  ],
+  keyRules: ['The key {key} rules on {chains}.', '密钥 {key} 在 {chains} 上控制此账户。'],
+  unknownKeyRules: [
+    'The node does not say which key rules on {chains}.',
+    '节点未能告知此账户在 {chains} 上由哪把密钥控制。',
+  ],
+  replaceEverywhere: [
+    'Keep the old key until it is replaced everywhere. Under Keys, make the offer on every chain ' +
+      'with the old key first, and then take over on each with the new one. With both key files, ' +
+      '{command} does all of this.',
+    '在所有链上完成更换之前，请保留旧密钥。请在“密钥”页先用旧密钥在每条链上发起移交，再用新密钥逐一接管。如持有两个密钥文件，{command} 可一次完成。',
+  ],
+  paysOldKey: [
+    '{recipient} has replaced its key on {parent}, but on {chain} its original key still rules, ' +
+      'which may be lost or stolen. That key would get this payment. Ask the recipient to ' +
+      'replace it there too, or for another address.',
+    '{recipient} 已在 {parent} 上更换密钥，但在 {chain} 上仍由最初的密钥控制，该密钥可能已丢失或被盗。' +
+      '这笔款项将由该密钥掌控。请收款方在该链上也更换密钥，或提供其他地址。',
+  ],
+  accountHasKey: [
+    'The wallet has this account already, as “{name}”, with another key, and it holds one key ' +
+      'for each account. With “{name}”, make the offer under Keys on every chain, and keep a ' +
+      'copy of its key. Then remove “{name}” under Manage, and add the account here again.',
+    '该账户已存在，名称为“{name}”，使用的是另一把密钥，而钱包只为每个账户保存一把密钥。' +
+      '请先用“{name}”在“密钥”页的每条链上发起移交，并备份其密钥；然后在“管理”中移除“{name}”，再回到此处添加。',
+  ],
+  accountHasThisKey: [
+    'The wallet uses this key for that account already, as “{name}”. Choose it at the top of ' +
+      'the page, or enter another address.',
+    '钱包已将此密钥用于该账户，名称为“{name}”。请在页面顶部选择它，或输入其他地址。',
   ],
 
   // A recovery

@@ -13,6 +13,7 @@ import { clock, type Chain } from './chains.js';
 import type { Spender } from './draft.js';
 import { fold, readKey, readRecipient } from './input.js';
 import { keyParty, NOBODY, party } from './key-wording.js';
+import { OldKeyWarning } from './old-keys.js';
 import { ChainField, fill, Party, TaskForm, useChain, useFields, type ViewProps } from './parts.js';
 import { ReviewDialog } from './review.js';
 import { loadKeys } from './signers.js';
@@ -212,6 +213,8 @@ export function KeysView({ account, chains }: ViewProps) {
   return (
     <>
       <Heading title={t('keys')} subtitle={t('keysHelp')}><ChainField chains={chains} /></Heading>
+      <OldKeyWarning {...{ chain, chains }} account={account.address}
+        newKey={query.data?.offered} />
       <Loaded query={query}>
         {(keys) => !keys ? <Notice>{t('noKeyRules', { chain: chain.name })}</Notice> : (
           <>

@@ -72,6 +72,18 @@ async function checkKeys(from: Chain, to: Chain, sender: string, recipient: stri
   }
 }
 
+/**
+ * Those who have replaced their key on the parent, while the original one still rules on the
+ * subchain. A chain that cannot be read must not get in the way of a payment, so this never fails.
+ */
+export async function oldKeyRecipients(parent: Chain, subchain: Chain, recipients: string[]) {
+  const isExposed = async (recipient: string) =>
+    (await ownerKey(parent, recipient)) !== recipient &&
+    (await ownerKey(subchain, recipient)) === recipient;
+  const answers = await Promise.all(recipients.map((one) => isExposed(one).catch(() => false)));
+  return recipients.filter((_, i) => answers[i]);
+}
+
 async function checkMove(from: Chain, sender: string, send: Send): Promise<void> {
   const to = (await loadChains()).find(({ id }) => id === send.chain);
   const recipient = canonical(send.to);

@@ -18,7 +18,7 @@ import {
   Table,
   UserText,
 } from '../common/index.js';
-import { addAccount, keyAccounts, keysOf, secretOf, signsAlone } from './accounts.js';
+import { addAccount, keyAccounts, keysOf, secretOf, signsAlone, unusedName } from './accounts.js';
 import { AddAccountDialog } from './add-account.js';
 import type { Spender } from './draft.js';
 import { readAddress, readNewPassword } from './input.js';
@@ -76,8 +76,16 @@ function ExportKey({ account }: { account: KeyAccount }) {
 /** Adds an account with the same keys and another address. */
 function UseForAccount({ account, onClose }: DialogProps & { account: Spender }) {
   const [{ name, address }, bind] = useFields({ name: '', address: '' });
+  const wallet = useContents();
   const add = () => {
-    addAccount({ ...account, name: name.trim() || account.name, address: readAddress(address) });
+    const other = readAddress(address);
+    const old = wallet.accounts.find((one) => one.address === other);
+    if (old && old.kind !== 'watch') {
+      const isSame = keysOf(old).address === keysOf(account).address;
+      throw new InputError(t(isSame ? 'accountHasThisKey' : 'accountHasKey', { name: old.name }));
+    }
+    const label = name.trim() || old?.name || unusedName(wallet);
+    addAccount({ ...account, name: label, address: other });
     onClose();
   };
   return (

@@ -29,6 +29,7 @@ import { isTrade } from './gateway/flows.js';
 import { OwnOrdersWarning } from './gateway/quote.js';
 import { wordingOf } from './gateway/wording.js';
 import { keyWording } from './key-wording.js';
+import { OldKeyWarnings } from './old-keys.js';
 import { AssetId, fill, Money, Party } from './parts.js';
 import { PendingWarning } from './pending.js';
 import { Arguments, sentenceOf } from './sentence.js';
@@ -225,6 +226,7 @@ export function Summary(props: Place & { drafts: readonly Draft[]; effects: Effe
     <div class="stack summary">
       <PendingWarning chain={chain} drafts={drafts} />
       {effects.changes.map(({ info }) => info && <OriginWarning {...info} />)}
+      <OldKeyWarnings {...{ chain, chains, actions }} sender={effects.sender} />
       {effects.needsOwnOrders && <OwnOrdersWarning />}
       {actions.length > drafts.length && drafts.length === 1 && (
         <p>{t('atomic', { count: actions.length })}</p>
