@@ -116,6 +116,16 @@ static int keys_differ(struct vt_cli *cli, const char *parent,
     return differ;
 }
 
+int vt_cli_replaced_key_rules(struct vt_cli *cli, const char *parent,
+                              const char *chain,
+                              const struct vt_address *account)
+{
+    struct vt_address there;
+
+    return keys_differ(cli, parent, chain, account, &there) &&
+           vt_address_eq(&there, account);
+}
+
 /* A subchain's ledger cannot know that the parent has replaced a key. Only a
  * command that has --other-key refuses, since the user could not overrule any
  * other. A repeat must get the outcome of the first transaction. */

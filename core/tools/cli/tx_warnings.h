@@ -33,6 +33,11 @@ void vt_cli_warn_of_recipient(struct vt_cli *cli, const char *chain,
     FLAG("other_key", "send although the recipient has replaced its key only " \
                       "on the parent chain")
 
+/* Whether that is the case. What the node cannot tell counts as no. */
+int vt_cli_replaced_key_rules(struct vt_cli *cli, const char *parent,
+                              const char *chain,
+                              const struct vt_address *account);
+
 #define VT_KEY_ADVICE_SIZE 512u
 /* Continues a message that the account has another key on `to`, namely `there`,
  * than on `from`. The text is empty or begins with a full stop. Call it before

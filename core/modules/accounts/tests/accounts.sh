@@ -137,6 +137,10 @@ has "$out" no_fee_funds
 refused other_key tx send "$carol" 1 TGAS --key alice --chain trade
 has "$out" "account rotate --chain trade" --other-key
 refused other_key tx send "$carol" 1 TGAS --key alice --chain trade --sponsor "$bob"
+printf 'to,amount,asset\n%s,1,TGAS\n%s,1,TGAS\n' "$bob" "$carol" >wages.csv
+expect 4 vtchain tx import wages.csv --key alice --chain trade --yes
+has "$out$err" "wages.csv:3" "the old key still rules here"
+expect 0 vtchain tx import wages.csv --key alice --chain trade --other-key --dry-run
 refused refused_by_some tx send "$carol" 1 --key alice --chain main,trade
 same "$(json '[.. | .chains? // empty | .[].error.code] | tostring')" '[null,"other_key"]' "the refusals"
 expect 0 vtchain tx send "$carol" 1 TGAS --key alice --chain trade --other-key --request-id gas

@@ -5,10 +5,12 @@
 #include "base/alloc.h"
 #include "base/bytes.h"
 #include "cli/csv/number.h"
+#include "cli/progress.h"
 #include "cli/tx_warnings.h"
 #include "ledger/ending.h"
 #include "modules/bank/bank.h"
 #include "modules/bank/cli/import/import.h"
+#include "modules/moves/moves.h"
 
 #include <inttypes.h>
 
@@ -414,6 +416,39 @@ static int check_row(struct checker *c, const struct vt_csv_record *record)
     return code;
 }
 
+/* It takes a query for each row, so it is done only where it can find one. */
+static void check_keys(struct vt_import *im)
+{
+    const char *parent = vt_json_text_or(im->status, "parent", "");
+    SCOPED_JSON status = NULL;
+    struct vt_progress progress;
+
+    if (parent[0] == '\0' || vt_cli_flag(im->cli, "other_key") ||
+        vt_cli_chain_status(im->cli, parent, &status) != 0 ||
+        vt_json_u64_or(status, "rules", 1) < VT_RULES_KEYED_MOVES) {
+        vt_cli_forget_error(im->cli);
+        return;
+    }
+    vt_progress_begin_logged(&progress, im->cli, "checking keys", im->row_count,
+                             "rows");
+    for (size_t i = 0; i < im->row_count; i++) {
+        const struct vt_import_row *row = &im->rows[i];
+
+        if (row->kind == VT_TX_TRANSFER &&
+            vt_cli_replaced_key_rules(im->cli, parent, vt_cli_chain(im->cli),
+                                      &row->to)) {
+            vt_import_problem(im, row->record, VT_FIELD_TO,
+                              "this account has replaced its key on %.40s, but "
+                              "the old key still rules here; let its owner run "
+                              "`vtchain account rotate` here, or give "
+                              "--other-key",
+                              parent);
+        }
+        vt_progress_update(&progress, i + 1);
+    }
+    vt_progress_end(&progress);
+}
+
 int vt_import_check(struct vt_import *im)
 {
     static const uint8_t seed[16]; /* The keys are hashes already. */
@@ -451,6 +486,7 @@ int vt_import_check(struct vt_import *im)
     }
     if (code == 0) {
         vt_import_check_columns(im);
+        check_keys(im);
     }
     if (code == 0 && im->row_count == 0 && im->problems.count == 0) {
         vt_import_problem(im, NULL, VT_FIELDS, "there is no row to send");

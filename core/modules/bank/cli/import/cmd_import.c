@@ -12,6 +12,7 @@
 #include "cli/csv/number.h"
 #include "cli/csv/workbook.h"
 #include "cli/multisig/multisig.h"
+#include "cli/tx_warnings.h"
 #include "ledger/request.h"
 #include "modules/bank/cli/import/import.h"
 
@@ -461,6 +462,7 @@ const struct vt_cli_command vt_cli_tx_import_commands[] = {
           TEXT("scale", "1", "FACTOR", VT_COMPLETE_NONE,
                "multiplies each amount, whatever unit the file names: 0.01 for "
                "cents"),
+          OTHER_KEY,
           FLAG("ignore_totals",
                "pay the rows although a control total disagrees"),
           STRING("sheet", "NAME", "sheet of a workbook that has several"),
