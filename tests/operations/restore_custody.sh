@@ -89,8 +89,8 @@ start_node 1
 ready 1
 require pay_many 1 800
 stop_node TERM 1
-for file in $(grep -laF restored "$data"/main/log-segment/*.seg); do
-    flip_text "$file" restored
+for file in "$data"/main/log-segment/*.seg; do
+    ! grep -qaF restored "$file" || flip_text "$file" restored
 done
 leaves paused db repair "$ini"
 

@@ -78,6 +78,7 @@ export class Rates {
   static #standard;
 
   static set(rate) { this.#rate = rate; }
+  static get() { return this.#rate; }
   static standard() { return (Rates.#standard ??= [5])[0]; }
 }
 

@@ -7,4 +7,5 @@ Money.serial = () => (serial += 1);
 var symbol = '$';
 var choose = function (given) { return symbol = given; };
 Money.currency = choose;
+Money.symbol = () => symbol;
 module.exports = Money;
