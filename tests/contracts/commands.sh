@@ -307,8 +307,11 @@ refused 1 "so the source differs" vtchain contract verify "$vault" vault
 has "$err" "contract.js: the packaged file differs from line"
 expect 0 vtchain contract deploy counter --json
 spare=$(json .contract)
+expect 0 vtchain contract deploy counter --json
+sold=$(json .contract)
 vtchain help contract --json | jq -r '.commands[] | select(.needs_node) | .example' |
     sed "s/ --chain gold//; s/vs1[a-z0-9]*/counter/; /immutable/s/counter/$spare/" |
+    sed "/ownership/s/counter/$sold/" |
     grep -v -e -timer -e award -e history >examples
 while read -r example; do
     expect 0 sh -c "$example"

@@ -190,7 +190,8 @@ export async function editAnswers<T>(page: Page, method: string, edit: (result: 
   const handler = async (route: Route) => {
     if (route.request().postDataJSON().method !== method) return route.fallback();
     const json = await (await route.fetch()).json();
-    await route.fulfill({ json: { ...json, result: edit(json.result) } });
+    // A request that is under way when the routes are removed goes on without this answer.
+    await route.fulfill({ json: { ...json, result: edit(json.result) } }).catch(() => {});
   };
   await page.route('**/rpc', handler);
   return () => page.unrouteAll({ behavior: 'wait' });
