@@ -119,14 +119,14 @@ uint32_t vt_report_audit_execute(struct vt_exec *x, const struct vt_tx *tx,
 /* One sender is enough, because the record only makes operators ask for proof.
  */
 uint32_t vt_report_restore_execute(struct vt_exec *x, const struct vt_tx *tx,
-                                   const uint32_t *network)
+                                   const uint32_t *p)
 {
     struct vt_custody_restore restore;
     struct vt_custody c;
     const uint32_t code =
         vt_require_governor(x, tx) == VT_TX_DONE
             ? VT_TX_DONE
-            : vt_require_operator(vt_custody_load(x, *network, &c), &c, tx);
+            : vt_require_operator(vt_custody_load(x, *p, &c), &c, tx);
 
     if (code != VT_TX_DONE || vt_custody_restore_load(x->store, &restore)) {
         return code != VT_TX_DONE ? code : VT_TX_REPORTED;

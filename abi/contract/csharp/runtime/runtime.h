@@ -234,8 +234,9 @@ static ref reading_at;
 /* For runtime/Origins.cs. */
 static inline i32 words_differ(const u32 *a, const u32 *b, i32 count)
 {
-    while (count > 0 && a[count - 1] == b[count - 1])
+    while (count > 0 && a[count - 1] == b[count - 1]) {
         count--;
+    }
     return count;
 }
 

@@ -93,9 +93,10 @@ test('wallet: checks, a free send and claims when subchains close', async (sessi
   }
 
   await abandon(network, 'holder', 'main', 'gone', holder, 7n);
-  const heir = await fundedKey(network, 'heir', '1');
+  const heir = await fundedKey(network, 'claimant', '1');
   await network.cli('key', 'new', 'heirs-next', '--no-password');
-  await network.cli('account', 'rotate', '--to', 'heirs-next', '--key', 'heir', '--chain', 'gone');
+  await network.cli('account', 'rotate', '--to', 'heirs-next', '--key', 'claimant',
+    '--chain', 'gone');
   await abandon(network, 'alice', 'gone', 'main', heir, 4n);
   const { height } = await abandon(network, 'alice', 'gone', 'main', holder, 2n);
   await until('the parent knows the withdrawal', async () =>
