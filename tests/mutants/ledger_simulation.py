@@ -140,7 +140,7 @@ def find_fault(fault: Fault, folder: Path) -> bool:
     """A seed counts only if it passes without the fault."""
     plant(fault, folder)
     for seed in range(1, fault.seeds + 1):
-        options = ["--workload", fault.workload, "--seed", str(seed), "--seeds", "1"]
+        options = f"--workload {fault.workload} --seed {seed} --seeds 1".split()
         violation = first_violation(folder / "vtchain", options)
         if violation and not first_violation(BUILD / "vtchain", options):
             print(f"found  {fault.module.name}/{fault.name}, seed {seed}: {violation}")

@@ -62,7 +62,10 @@ void vt_sim_check_border(struct sim_node *node, const struct vt_block *block)
             epoch = e;
         }
     }
-    if (h->epoch != epoch) {
+    if (h->epoch >= VT_SIM_EPOCHS_MAX) {
+        vt_sim_violation(c, "the simulator follows only %u epochs; lower --txs",
+                         VT_SIM_EPOCHS_MAX);
+    } else if (h->epoch != epoch) {
         vt_sim_violation(c,
                          "I18 switch: %s height %" PRIu64
                          " is final in epoch %" PRIu64 ", not in %" PRIu64,

@@ -27,7 +27,7 @@
 #define VT_SIM_POWER 100000u
 #define VT_SIM_HEARD_MAX 16u
 #define VT_SIM_HOARD_MAX 512u
-#define VT_SIM_EPOCHS_MAX 64u /* looked at */
+#define VT_SIM_EPOCHS_MAX 512u /* that the checks can follow */
 
 enum sim_kind {
     SIM_TICK = 1,

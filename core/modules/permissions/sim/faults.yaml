@@ -5,4 +5,4 @@ revoked-account-transacts:
   file: permissions.c
   old: lacking == 0 || is_essential(x, tx, payload)
   new: lacking == 0 || !is_essential(x, tx, payload)
-  workload: +return-funds
+  workload: +return-funds --txs 10
