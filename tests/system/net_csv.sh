@@ -194,6 +194,7 @@ stop_node KILL 1
 # From here on, the node also keeps an index of each account's transactions.
 sed -i 's/^roles .*/&, coordinator/' "$net/node1/node.ini"
 start_node 1
+ready 1
 wait $second
 same "$? $(jq .done second.log)" "0 2000" "the resumed import: $(cat second.log)"
 same "$(held "$cat")" 2.001 "the sum of 2000 payments"
