@@ -39,6 +39,11 @@ VT_BEGIN_DECLS
 
 /* In vt_adapter.flags: `open` accepts a signer. Since ABI 1.2. */
 #define VT_ADF_SIGNER 1u
+/* In vt_adapter.flags, for a ledger with coins: a payout may have `outputs`,
+ * `costs` is not NULL, and `scan` reports VT_AD_SPENT. Since ABI 1.2. */
+#define VT_ADF_BATCH 2u
+#define VT_AD_OUTPUTS_MAX 250u /* recipients of one payout */
+#define VT_AD_CHANGE_MAX 4u    /* coins of one payout's change */
 
 struct vt_ad;
 
@@ -91,6 +96,9 @@ struct vt_ad_address {
     uint32_t reserved;
     char address[VT_AD_TEXT_SIZE];
     char memo[VT_AD_TEXT_SIZE]; /* what the payment must quote, or "" */
+    /* If `address` needs a memo, another address that takes plain transfers,
+     * or "". Ask VT_HAS first. Since ABI 1.2. */
+    char plain[VT_AD_TEXT_SIZE];
 };
 
 /* An unspent output. Ledgers with accounts have none. */
@@ -99,6 +107,14 @@ struct vt_ad_coin {
     uint32_t slot;
     uint8_t amount_be[32];
     struct vt_view id; /* of the event that brought it */
+};
+
+/* One recipient of an outside transaction. Since ABI 1.2. */
+struct vt_ad_output {
+    uint32_t size;
+    uint32_t reserved;
+    uint8_t amount_be[32];
+    const char *address;
 };
 
 /*
@@ -110,6 +126,13 @@ struct vt_ad_coin {
  * fee is at most fee_max, and the rest is change. A sweep's amount is the sum
  * of its coins, and the fee comes out of it. With accounts, the vault pays just
  * the amount, and the operator who sends it pays the fee.
+ *
+ * A batch is a withdrawal with `outputs`, whose sum is its amount, and without
+ * `address`. Its change is split into `change_count` coins that differ by less
+ * than that many units, or into fewer if they would be dust.
+ *
+ * If a payout's fee_max is replaced by the fee that one of its versions paid,
+ * and its rate is not lowered, the result is that version's transaction.
  */
 struct vt_ad_payout {
     uint32_t size;
@@ -122,6 +145,20 @@ struct vt_ad_payout {
     const struct vt_ad_vault *vault;
     const struct vt_ad_vault *to_vault; /* NULL for a withdrawal */
     struct vt_tab coins;                /* of struct vt_ad_coin */
+    /* Only with VT_ADF_BATCH; ask VT_HAS first. Since ABI 1.2. */
+    struct vt_tab outputs; /* of struct vt_ad_output; empty unless a batch */
+    uint32_t change_count;
+};
+
+/* The parts of a fee at one rate, in smallest units. Their sum for a payout is
+ * at least its fee. Since ABI 1.2. */
+struct vt_ad_costs {
+    uint32_t size;
+    uint32_t reserved;
+    uint64_t rate;   /* as `quote` gives it for a payout that has not started */
+    uint64_t base;   /* for a transaction */
+    uint64_t input;  /* for each coin that it spends */
+    uint64_t output; /* for each recipient, and each coin of its change */
 };
 
 /* The blocks after `height`, up to and including `until`. */
@@ -136,6 +173,10 @@ struct vt_ad_scan {
      * stay valid, and any later payout may have the number of one of them. Ask
      * VT_HAS first. Since ABI 1.2. */
     uint32_t is_after_restore;
+    /* Of struct vt_view: the chain's tokens on this network, without the
+     * ledger's own coin. A host without this member gets no VT_AD_STRAY and no
+     * VT_AD_SPENT. Ask VT_HAS first. Since ABI 1.2. */
+    struct vt_tab tokens;
 };
 
 struct vt_ad_scanned {
@@ -148,7 +189,21 @@ struct vt_ad_scanned {
 enum vt_ad_event_kind {
     VT_AD_DEPOSIT = 1, /* into a slot that is not a vault's own */
     VT_AD_PAID = 2,    /* a payout took effect */
-    VT_AD_FAILED = 3   /* it never will, and its funds are still in the vault */
+    VT_AD_FAILED = 3,  /* it never will, and its funds are still in the vault */
+    /* Funds for no account, described like a deposit into the vault's own slot.
+     * What a vault sends to a vault's own slot is no stray. Since ABI 1.2. */
+    VT_AD_STRAY = 4,
+    /* A transaction spent coins of a vault, and is none of the scan's payouts.
+     * `slot` is that vault's own, and the amount is the fee. Since ABI 1.2. */
+    VT_AD_SPENT = 5
+};
+
+/* Why an event of `pending` is in no block. Others may come. Since ABI 1.2. */
+enum vt_ad_wait {
+    VT_AD_IN_MEMPOOL = 1,
+    VT_AD_UNCOLLECTED = 2, /* at a plain address; see `collect` */
+    VT_AD_FEE_TOO_LOW = 3, /* a payout, at the limit of what it may pay */
+    VT_AD_NO_GAS = 4       /* a payout that this operator cannot afford */
 };
 
 struct vt_ad_event {
@@ -165,6 +220,25 @@ struct vt_ad_event {
     /* Names a deposit, also if it is mined again in another block, or a
      * payout's change. Empty for a payout without change. */
     struct vt_view id;
+    /* Ask VT_HAS before reading these. Since ABI 1.2. */
+    uint64_t height; /* of its block, or 0 */
+    /* Of struct vt_ad_coin: the coins that a batch or VT_AD_SPENT has paid to
+     * vaults' own slots, in the transaction's order. `id` is then empty. */
+    struct vt_tab change;
+    /* Of struct vt_ad_coin: the coins of VT_AD_SPENT. Their amounts may be
+     * zero, because a block need not tell them. The fee is then zero too. */
+    struct vt_tab spent;
+    struct vt_tab outputs; /* of struct vt_ad_output: its other recipients */
+    uint32_t wait;         /* enum vt_ad_wait, in `pending`; otherwise 0 */
+};
+
+/* Funds of one asset at the plain addresses of a vault. Since ABI 1.2. */
+struct vt_ad_collection {
+    uint32_t size;
+    uint32_t reserved;
+    const char *token;
+    const struct vt_ad_vault *vault;
+    struct vt_tab slots; /* of uint32_t */
 };
 
 /* What a vault should hold of one asset. */
@@ -216,6 +290,27 @@ struct vt_ad_audit {
  * audit       gives the sum of those coins that no block has spent or, with
  *             accounts, the vault's balance. Returns VT_OK; VT_E_INVALID if
  *             the token is unknown or has other decimals. Thread: pool.
+ *
+ * The remaining functions are those of ABI 1.2. Ask VT_HAS first; each may be
+ * NULL.
+ *
+ * final_height gives the newest block that the ledger itself calls final, or
+ *             UINT64_MAX if it has no such notion. The host waits for both this
+ *             and the network's depth. Returns VT_OK. Thread: pool.
+ * costs       fills *out for the payouts of a vault. Returns VT_OK.
+ *             Thread: pool.
+ * pending     passes what is on its way but in no block to `put`: deposits, and
+ *             the scan's payouts as VT_AD_PAID, each with its `wait`. The
+ *             scan's blocks do not matter. A call does bounded work, so an
+ *             event may show only after some calls, and then in every call
+ *             while it lasts. Operators need not agree on these. Returns VT_OK,
+ *             or the first failure of put. Thread: pool.
+ * collect     submits, at the operator's cost, a transaction that moves the
+ *             funds into the vault, unless one is on its way. `scan` then
+ *             reports a deposit for each slot. Returns VT_OK. Thread: pool.
+ * unspent     passes each coin that the vault's slots hold to `put`, as a
+ *             deposit with its height. It may take minutes. NULL with accounts.
+ *             Returns VT_OK, or the first failure of put. Thread: pool.
  */
 struct vt_adapter {
     uint32_t size;
@@ -247,6 +342,21 @@ struct vt_adapter {
                       struct vt_tab signatures, struct vt_err *err) VT_POOL;
     vt_status (*audit)(struct vt_ad *ad, const struct vt_ad_audit *audit,
                        uint8_t found_be[32], struct vt_err *err) VT_POOL;
+    vt_status (*final_height)(struct vt_ad *ad, uint64_t *height,
+                              struct vt_err *err) VT_POOL;
+    vt_status (*costs)(struct vt_ad *ad, const struct vt_ad_vault *vault,
+                       struct vt_ad_costs *out, struct vt_err *err) VT_POOL;
+    vt_status (*pending)(struct vt_ad *ad, const struct vt_ad_scan *scan,
+                         vt_status (*put)(void *ctx,
+                                          const struct vt_ad_event *event),
+                         void *ctx, struct vt_err *err) VT_POOL;
+    vt_status (*collect)(struct vt_ad *ad,
+                         const struct vt_ad_collection *collection,
+                         struct vt_err *err) VT_POOL;
+    vt_status (*unspent)(struct vt_ad *ad, const struct vt_ad_vault *vault,
+                         vt_status (*put)(void *ctx,
+                                          const struct vt_ad_event *event),
+                         void *ctx, struct vt_err *err) VT_POOL;
 };
 
 VT_END_DECLS
