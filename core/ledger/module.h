@@ -170,6 +170,12 @@ typedef uint32_t vt_take_exit_hook(struct vt_exec *x,
                                    struct vt_view kind, uint64_t number,
                                    const struct vt_hash *hash);
 
+struct vt_arrival;
+/* Runs when a deposit from an outside ledger has become final, or is undone;
+ * see modules/custody/custody.h. It cannot fail. */
+typedef void vt_arrived_hook(struct vt_exec *x,
+                             const struct vt_arrival *arrival);
+
 struct vt_refusal {
     const char *name, *message;
 };
@@ -200,6 +206,7 @@ struct vt_ledger_module {
     vt_list_holds_hook *list_holds;
     vt_end_holds_hook *end_holds;
     vt_take_exit_hook *take_exit;
+    vt_arrived_hook *arrived;
     vt_held_asset_hook *held_asset;
     vt_paid_contracts_hook *paid_contracts;
     vt_invariants_hook *invariants;

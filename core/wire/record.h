@@ -59,7 +59,7 @@ struct vt_record_type {
 /* Space for a decoded record of any type. */
 union vt_any_record {
     max_align_t alignment;
-    uint8_t bytes[2560];
+    uint8_t bytes[4096];
 };
 
 /* Appends the value without validating it. Returns out->failed. */

@@ -59,8 +59,10 @@ static int may_take_undone_slot(const struct vt_intake *in,
 uint32_t vt_custody_pause_check(const struct vt_intake *in,
                                 const struct vt_tx *tx, char text[200])
 {
-    static const char *const refused[] = {"withdraw", "withdraw_cancel",
-                                          "custody_sweep", "payout_sign", NULL};
+    static const char *const refused[] = {
+        "withdraw",    "withdraw_cancel", "custody_sweep",
+        "payout_sign", "batch_start",     "stray_claim",
+        NULL};
     const struct vt_tx_error *error = vt_tx_errors;
 
     if (in->epochs->disk->mark.custody_paused_ms == 0 ||

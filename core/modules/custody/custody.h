@@ -21,6 +21,44 @@ uint32_t vt_operator_index(const struct vt_vault *vault,
 
 /* From this rule version on, the chain can record a restore. */
 #define VT_RULES_RESTORES 3u
+/* From this rule version on, operators check vaults and assets, and the chain
+ * keeps batches, strays, notes and recent transactions. */
+#define VT_RULES_CUSTODY_CHECKS 3u
+
+/* How long a proposal for a later vault can be proven. */
+#define VT_VAULT_PROPOSAL_MS (7 * VT_CUSTODY_DAY_MS)
+/* How long an operator's quote of the outside fees counts. */
+#define VT_COSTS_AGE_MAX_MS UINT64_C(7200000)
+/* After this long, another operator may change an operator's note. */
+#define VT_NOTE_OWNED_MS UINT64_C(600000)
+
+/* What the hook `arrived` gets. It is borrowed for the call. */
+struct vt_arrival {
+    uint32_t network, slot;
+    const struct vt_deposit *deposit; /* perhaps delayed, or undone */
+    uint64_t seen_ms; /* when one operator first saw it; at the latest now */
+};
+
+/* Gives out a new slot for an account, whose own address stays as it is. Its
+ * `slot_address` appears once the operators agree. */
+uint32_t vt_custody_open_slot(struct vt_exec *x, uint32_t network,
+                              const struct vt_address *account, uint32_t *slot);
+/* Asks for a withdrawal in the owner's name. The caller authorises it. */
+uint32_t vt_custody_withdraw(struct vt_exec *x, const struct vt_address *owner,
+                             const struct vt_tx_withdraw *p, uint64_t *number);
+
+/* Gives the outside fees that k of the vault's operators have quoted lately.
+ * Returns 0 if there are none. */
+int vt_custody_costs(struct vt_ledger_store *store, const struct vt_hash *asset,
+                     const struct vt_vault *vault, uint64_t time_ms,
+                     struct vt_outside_costs *out);
+/* How many of a vault's free coins, largest first, reach `units`; 0 if all of
+ * them do not. Beyond 1,024 coins it is a lower bound. */
+uint32_t vt_custody_coins_needed(struct vt_ledger_store *store,
+                                 const struct vt_hash *asset, uint32_t vault,
+                                 uint64_t units);
+/* The fee of one withdrawal that needs this many coins, with its merges. */
+uint64_t vt_custody_fee(const struct vt_outside_costs *costs, uint32_t coins);
 
 /* A working operator lags by the blocks of one round. */
 #define VT_STALL_BLOCKS 32u

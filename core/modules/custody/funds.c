@@ -130,16 +130,33 @@ static int choose_for_withdrawal(struct vt_exec *x, struct vt_payout *payout)
     return 1;
 }
 
+void vt_funds_choose_largest(struct vt_exec *x, struct vt_payout *payout,
+                             uint32_t count)
+{
+    (void)choose_below(x, payout, UINT64_MAX, count,
+                       (struct vt_amount){UINT64_MAX, UINT64_MAX});
+}
+
 static int choose_for_sweep(struct vt_exec *x, const struct vt_custody *c,
                             struct vt_payout *payout)
 {
-    (void)choose_below(x, payout, UINT64_MAX, VT_PAYOUT_COINS_MAX,
-                       (struct vt_amount){UINT64_MAX, UINT64_MAX});
+    vt_funds_choose_largest(x, payout, VT_PAYOUT_COINS_MAX);
     payout->amount = vt_payout_funds(payout);
     return payout->amount.hi == 0 &&
            vt_amount_cmp(payout->amount,
                          vt_amount_add_or_max(payout->fee_max,
                                               c->asset.terms.amount_min)) >= 0;
+}
+
+uint32_t vt_funds_take_coins(struct vt_exec *x, const struct vt_payout *payout)
+{
+    for (uint32_t i = 0; i < payout->coin_count; i++) {
+        if (!delete_coin(x, &payout->asset, payout->vault,
+                         payout->coins[i].units, payout->coins[i].id)) {
+            return VT_TX_VAULT_SHORT;
+        }
+    }
+    return subtract(x, &payout->asset, payout->vault, vt_payout_funds(payout));
 }
 
 uint32_t vt_funds_take(struct vt_exec *x, const struct vt_custody *c,
@@ -152,17 +169,25 @@ uint32_t vt_funds_take(struct vt_exec *x, const struct vt_custody *c,
                        : choose_for_withdrawal(x, payout))) {
             return VT_TX_VAULT_SHORT;
         }
-        for (uint32_t i = 0; i < payout->coin_count; i++) {
-            (void)delete_coin(x, &payout->asset, payout->vault,
-                              payout->coins[i].units, payout->coins[i].id);
-        }
     } else if (is_sweep) {
         struct vt_vault_funds funds;
 
         vt_vault_funds_load(x->store, &payout->asset, payout->vault, &funds);
         payout->amount = funds.available;
     }
-    return subtract(x, &payout->asset, payout->vault, vt_payout_funds(payout));
+    return vt_funds_take_coins(x, payout);
+}
+
+int vt_vault_of_slot(struct vt_exec *x, const struct vt_network *network,
+                     uint32_t slot, struct vt_vault *out)
+{
+    for (uint32_t number = network->vault; number > 0; number--) {
+        vt_vault_load(x->store, network->number, number, out);
+        if (slot - out->first_slot < out->slot_count) {
+            return 1;
+        }
+    }
+    return 0;
 }
 
 uint32_t vt_funds_restore(struct vt_exec *x, const struct vt_custody *c,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * govern.c - the governors' motions about networks, vaults and assets. Each
- * approval is checked as if it were the last, so a mistake shows at once.
+ * govern.c - the governors' motions about networks and pauses. Each approval is
+ * checked as if it were the last, so a mistake shows at once.
  */
 #include "base/bytes.h"
 #include "base/items.h"
@@ -9,7 +9,6 @@
 #include "modules/custody/private.h"
 #include "modules/governance/governance.h"
 
-#include <stdio.h>
 #include <strings.h>
 
 struct vt_view vt_pause_topic(const struct vt_hash *asset, uint32_t pauses,
@@ -72,6 +71,64 @@ static int is_adapter_allowed(const struct vt_rules *rules, const char *adapter)
     return len > 0;
 }
 
+static void note_first_block(struct vt_exec *x, uint32_t network,
+                             uint64_t from_block)
+{
+    struct vt_network_tally tally;
+
+    vt_network_tally_load(x->store, network, &tally);
+    tally.from_block = from_block;
+    vt_network_tally_save(x->store, network, &tally);
+}
+
+/* Reading blocks again is harmless. Skipping some could lose a deposit, unless
+ * no address was ever named. Block 0 stands for no change. */
+static uint32_t move_first_block(struct vt_exec *x, struct vt_custody *c,
+                                 uint64_t from_block)
+{
+    const int is_unused = vt_network_is_unproven(x, &c->network) ||
+                          c->vault.first_slot + c->vault.slot_count == 1;
+    struct vt_network_tally tally;
+
+    vt_network_tally_load(x->store, c->network.number, &tally);
+    if (from_block == 0 || from_block == tally.from_block) {
+        return VT_TX_DONE;
+    }
+    if (from_block > c->network.height && !is_unused) {
+        return VT_TX_CUSTODY_FIXED;
+    }
+    note_first_block(x, c->network.number, from_block);
+    c->network.height = from_block;
+    vt_progress_reset(c);
+    return VT_TX_DONE;
+}
+
+/* The operators' proofs confirm all of a ledger but its address versions. Those
+ * that were given for other terms do not count. */
+static uint32_t correct_network(struct vt_exec *x, struct vt_network *network,
+                                const struct vt_tx_custody_network *p)
+{
+    struct vt_custody c = {.network = *network};
+    uint32_t code;
+
+    vt_vault_load(x->store, network->number, network->vault, &c.vault);
+    c.network.ledger.versions = p->network.versions;
+    if (!is_same_ledger(&c.network.ledger, &p->network)) {
+        if (!vt_network_is_unproven(x, network)) {
+            return VT_TX_CUSTODY_FIXED;
+        }
+        if (!is_adapter_allowed(x->rules, p->network.adapter)) {
+            return VT_TX_ADAPTER_NOT_LISTED;
+        }
+        vt_vault_check_again(x, network->number);
+        vt_assets_check_again(x, network->number);
+    }
+    c.network.ledger = p->network;
+    code = move_first_block(x, &c, p->from_block);
+    vt_network_save(x->store, network->number, &c.network);
+    return code;
+}
+
 static uint32_t set_network(struct vt_exec *x,
                             const struct vt_tx_custody_network *p)
 {
@@ -83,6 +140,9 @@ static uint32_t set_network(struct vt_exec *x,
         vt_network_load(x->store, number, &network);
         if (strcmp(network.ledger.name, p->network.name) != 0) {
             continue;
+        }
+        if (vt_custody_has_checks(x)) {
+            return correct_network(x, &network, p);
         }
         if (!is_same_ledger(&network.ledger, &p->network)) {
             return VT_TX_CUSTODY_FIXED;
@@ -102,6 +162,9 @@ static uint32_t set_network(struct vt_exec *x,
                                   .height = p->from_block};
     vt_network_save(x->store, network.number, &network);
     vt_custody_counts_save(x->store, &counts);
+    if (vt_custody_has_checks(x)) {
+        note_first_block(x, network.number, p->from_block);
+    }
     return VT_TX_DONE;
 }
 
@@ -112,151 +175,6 @@ uint32_t vt_custody_network_execute(struct vt_exec *x, const struct vt_tx *tx,
 
     return vt_custody_approve(x, tx, vt_view_str(p->network.name), savepoint,
                               set_network(x, p));
-}
-
-static int has_duplicates(const struct vt_tx_custody_vault *p)
-{
-    for (uint32_t i = 0; i < p->operator_count; i++) {
-        for (uint32_t k = 0; k < i; k++) {
-            if (vt_address_eq(&p->operators[i].account,
-                              &p->operators[k].account) ||
-                vt_view_eq(p->operators[i].key, p->operators[k].key)) {
-                return 1;
-            }
-        }
-    }
-    return 0;
-}
-
-/* Two vaults in one contract would count each other's funds. */
-static int is_locator_taken(struct vt_exec *x,
-                            const struct vt_tx_custody_vault *p, uint32_t count)
-{
-    struct vt_vault other;
-
-    for (uint32_t number = 1; p->locator.len > 0 && number <= count; number++) {
-        vt_vault_load(x->store, p->network, number, &other);
-        if (vt_view_eq(other.terms.locator, p->locator)) {
-            return 1;
-        }
-    }
-    return 0;
-}
-
-static uint32_t add_vault(struct vt_exec *x,
-                          const struct vt_tx_custody_vault *p)
-{
-    struct vt_custody c;
-    struct vt_vault last;
-
-    if (!vt_network_load(x->store, p->network, &c.network)) {
-        return VT_TX_NO_NETWORK;
-    }
-    if (has_duplicates(p) || is_locator_taken(x, p, c.network.vault)) {
-        return VT_TX_BAD_TERMS;
-    }
-    /* Each operator gets a share of the fees. */
-    for (uint32_t i = 0; i < p->operator_count; i++) {
-        if (vt_exec_check_recipient(x, &p->operators[i].account) !=
-            VT_TX_DONE) {
-            return VT_TX_DEAD_RECIPIENT;
-        }
-    }
-    if (c.network.vault == VT_VAULTS_MAX) {
-        return VT_TX_CUSTODY_FULL;
-    }
-    vt_vault_load(x->store, p->network, c.network.vault, &last);
-    c.vault = (struct vt_vault){.number = ++c.network.vault,
-                                .first_slot = last.first_slot + last.slot_count,
-                                .slot_count = 1,
-                                .terms = *p};
-    vt_progress_reset(&c);
-    vt_vault_save(x->store, p->network, c.vault.number, &c.vault);
-    vt_network_save(x->store, p->network, &c.network);
-    return VT_TX_DONE;
-}
-
-uint32_t vt_custody_vault_execute(struct vt_exec *x, const struct vt_tx *tx,
-                                  const struct vt_tx_custody_vault *p)
-{
-    const size_t savepoint = vt_store_savepoint(x->store);
-    uint8_t network[4];
-
-    vt_put_u32(network, p->network);
-    return vt_custody_approve(x, tx, vt_view_of(network, sizeof network),
-                              savepoint, add_vault(x, p));
-}
-
-/* Operators compare tokens as text, so each has one spelling. */
-static int is_good_token(const struct vt_outside_network *network,
-                         const char *token)
-{
-    return token[0] == '\0' || network->addresses == VT_ADDRESS_ANY ||
-           (network->addresses == VT_ADDRESS_ETHEREUM &&
-            strpbrk(token, "ABCDEF") == NULL &&
-            vt_outside_address_is_good(network, token));
-}
-
-static uint32_t register_asset(struct vt_exec *x, const struct vt_hash *id,
-                               const struct vt_network *network,
-                               const struct vt_tx_custody_asset *p)
-{
-    struct vt_asset asset = {.issuer = vt_address_outside,
-                             .decimals = p->decimals};
-    struct vt_outside_asset other;
-    struct vt_scan scan;
-
-    vt_outside_asset_seek(&(struct vt_hash){{0}}, 0, &scan);
-    while (vt_outside_asset_next(x->store, &scan, &other)) {
-        if (other.terms.network == p->network &&
-            strcmp(other.terms.token, p->token) == 0) {
-            return VT_TX_CUSTODY_FIXED;
-        }
-    }
-    memcpy(asset.symbol, p->symbol.ptr, p->symbol.len);
-    (void)snprintf(asset.name, sizeof asset.name, "%s", network->ledger.name);
-    return vt_bank_register(x, id, &asset);
-}
-
-static uint32_t set_asset(struct vt_exec *x,
-                          const struct vt_tx_custody_asset *p)
-{
-    struct vt_outside_asset asset;
-    struct vt_custody c;
-    struct vt_hash id;
-    uint32_t code = vt_custody_load(x, p->network, &c);
-
-    if (code != VT_TX_DONE) {
-        return code;
-    }
-    if (vt_amount_is_zero(p->amount_min) ||
-        !is_good_token(&c.network.ledger, p->token)) {
-        return VT_TX_BAD_TERMS;
-    }
-    vt_asset_id(&vt_address_outside, p->symbol, &id);
-    if (!vt_outside_asset_load(x->store, &id, &asset)) {
-        code = register_asset(x, &id, &c.network, p);
-    } else if (asset.terms.network != p->network ||
-               asset.terms.decimals != p->decimals ||
-               strcmp(asset.terms.token, p->token) != 0) {
-        code = VT_TX_CUSTODY_FIXED;
-    }
-    asset.asset = id;
-    asset.terms = *p;
-    vt_outside_asset_save(x->store, &id, &asset);
-    return code;
-}
-
-uint32_t vt_custody_asset_execute(struct vt_exec *x, const struct vt_tx *tx,
-                                  const struct vt_tx_custody_asset *p)
-{
-    const size_t savepoint = vt_store_savepoint(x->store);
-
-    /* Only a governor may make the node scan all assets. */
-    return vt_require_governor(x, tx) != VT_TX_DONE
-               ? VT_TX_NOT_GOVERNOR
-               : vt_custody_approve(x, tx, p->symbol, savepoint,
-                                    set_asset(x, p));
 }
 
 static uint32_t resume(struct vt_exec *x, const struct vt_tx_custody_resume *p)

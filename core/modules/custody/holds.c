@@ -29,7 +29,7 @@ static void add_payout(const void *record, struct vt_holds *out)
             vt_amount_add_or_max(vt_payout_principal(payout), payout->fee_max),
         .number = payout->number};
 
-    if (payout->state <= VT_PAYOUT_STARTED) {
+    if (payout->state <= VT_PAYOUT_STARTED && !vt_payout_is_batch(payout)) {
         vt_holds_add(out, hold);
     }
 }

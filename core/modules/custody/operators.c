@@ -6,15 +6,40 @@
 #include "base/bytes.h"
 #include "modules/custody/private.h"
 
-uint32_t vt_operator_index(const struct vt_vault *vault,
-                           const struct vt_address *account)
+static uint32_t index_of(const struct vt_tx_custody_vault *terms,
+                         const struct vt_address *account)
 {
-    for (uint32_t i = 0; i < vault->terms.operator_count; i++) {
-        if (vt_address_eq(&vault->terms.operators[i].account, account)) {
+    for (uint32_t i = 0; i < terms->operator_count; i++) {
+        if (vt_address_eq(&terms->operators[i].account, account)) {
             return i;
         }
     }
     return UINT32_MAX;
+}
+
+uint32_t vt_operator_index(const struct vt_vault *vault,
+                           const struct vt_address *account)
+{
+    return index_of(&vault->terms, account);
+}
+
+uint32_t vt_reports_of_others(void *items, uint32_t count, size_t size,
+                              const struct vt_tx_custody_vault *terms,
+                              const struct vt_address *sender)
+{
+    uint8_t *bytes = items;
+    uint32_t kept = 0;
+
+    for (uint32_t i = 0; i < count; i++) {
+        struct vt_address account;
+
+        memcpy(&account, bytes + i * size, sizeof account);
+        if (!vt_address_eq(&account, sender) &&
+            index_of(terms, &account) != UINT32_MAX) {
+            memmove(bytes + kept++ * size, bytes + i * size, size);
+        }
+    }
+    return kept;
 }
 
 uint32_t vt_custody_load(struct vt_exec *x, uint32_t network,

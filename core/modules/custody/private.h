@@ -22,6 +22,16 @@ static inline int vt_custody_has_coins(const struct vt_custody *c)
     return c->network.ledger.model == VT_MODEL_COINS;
 }
 
+static inline int vt_custody_has_checks(const struct vt_exec *x)
+{
+    return x->rules->version >= VT_RULES_CUSTODY_CHECKS;
+}
+
+static inline int vt_payout_is_batch(const struct vt_payout *payout)
+{
+    return vt_address_eq(&payout->owner, &vt_address_outside);
+}
+
 /* What a withdrawal pays out. The funds of a sweep stay in custody. */
 static inline struct vt_amount vt_payout_principal(
     const struct vt_payout *payout)
@@ -53,6 +63,12 @@ uint32_t vt_ballot_cast(struct vt_exec *x, const struct vt_tx *tx,
  * it takes that many operators to raise it. */
 struct vt_amount vt_quorum_value(const struct vt_amount *values, uint32_t count,
                                  uint32_t threshold);
+/* In a list whose items of `size` bytes begin with an account, keeps those of
+ * the vault's other operators. Returns their number, which is the place for the
+ * sender's new item. */
+uint32_t vt_reports_of_others(void *items, uint32_t count, size_t size,
+                              const struct vt_tx_custody_vault *terms,
+                              const struct vt_address *sender);
 /* Sets every operator of the newest vault to the network's height. */
 void vt_progress_reset(struct vt_custody *c);
 
@@ -73,6 +89,88 @@ uint32_t vt_custody_approve(struct vt_exec *x, const struct vt_tx *tx,
                             struct vt_view topic, size_t savepoint,
                             uint32_t code);
 
+/* ---- vaults.c ------------------------------------------------------------ */
+
+/* Whether the network has no vault, or a first one that is not proven. */
+int vt_network_is_unproven(struct vt_exec *x, const struct vt_network *network);
+/* Drops the proofs that the network's proposed vault has so far. */
+void vt_vault_check_again(struct vt_exec *x, uint32_t network);
+/* Records the sender's finding, and counts those without a problem. Returns
+ * VT_TX_REPORTED for a repetition. */
+uint32_t vt_check_add(struct vt_operator_check *checks, uint32_t *count,
+                      const struct vt_tx_custody_vault *terms,
+                      const struct vt_address *sender, const char *problem,
+                      uint32_t *good_count);
+
+/* ---- assets.c ------------------------------------------------------------ */
+
+/* Makes all assets of a network wait for the operators' checks again. */
+void vt_assets_check_again(struct vt_exec *x, uint32_t network);
+/* Passes a failure on, and otherwise checks that the asset has opened. */
+uint32_t vt_require_open(struct vt_exec *x, uint32_t code,
+                         const struct vt_custody *c);
+/* Finds the network's asset with this token. Returns 0 if there is none. */
+int vt_asset_of_token(struct vt_exec *x, uint32_t network, const char *token,
+                      struct vt_outside_asset *out);
+int vt_token_is_good(const struct vt_outside_network *network,
+                     const char *token);
+
+/* ---- deposits.c ---------------------------------------------------------- */
+
+/* Books funds that have arrived as a deposit of c's asset. */
+uint32_t vt_deposit_book(struct vt_exec *x, struct vt_custody *c,
+                         const struct vt_stray *funds);
+/* Takes such a deposit back. */
+uint32_t vt_deposit_undo(struct vt_exec *x, struct vt_custody *c,
+                         const struct vt_stray *funds);
+/* Gives new funds their number and their time, and marks their coin. */
+void vt_deposit_number(struct vt_exec *x, struct vt_stray *funds);
+
+/* ---- strays.c ------------------------------------------------------------ */
+
+void vt_stray_list(struct vt_exec *x, const struct vt_stray *stray);
+void vt_stray_unlist(struct vt_exec *x, const struct vt_stray *stray);
+
+/* ---- notes.c ------------------------------------------------------------- */
+
+/* Removes the note of funds that are final. Returns when they were first seen.
+ */
+uint64_t vt_note_end_deposit(struct vt_exec *x, const struct vt_stray *funds);
+void vt_note_end_payout(struct vt_exec *x, const struct vt_payout *payout);
+
+/* ---- recent.c ------------------------------------------------------------ */
+
+void vt_recent_keep_deposit(struct vt_exec *x, const struct vt_custody *c,
+                            const struct vt_stray *funds);
+/* Keeps a payout that is paid, and whose `fee` is set, before it ends. */
+void vt_recent_keep_payout(struct vt_exec *x, const struct vt_custody *c,
+                           const struct vt_payout *payout,
+                           const struct vt_outside_coin *change,
+                           uint32_t change_count);
+/* Takes a paid payout with coins out of the books, and refunds its owners. */
+uint32_t vt_recent_revert(struct vt_exec *x, struct vt_custody *c,
+                          const struct vt_recent_payout *recent);
+
+/* ---- batches.c ----------------------------------------------------------- */
+
+/* Whether this open payout is paid by a batch, whose number it then gives. */
+int vt_payout_in_batch(struct vt_ledger_store *store,
+                       const struct vt_payout *payout, uint64_t *batch);
+/* Makes a started batch of these waiting withdrawals. The caller has set its
+ * vault, its rate and the coins that it has taken. */
+uint32_t vt_batch_open(struct vt_exec *x, struct vt_custody *c,
+                       struct vt_payout *batch, const uint64_t *numbers,
+                       uint32_t count, uint32_t change_count);
+/* Lets the batch use what its withdrawals have locked, as far as its coins
+ * cover that. */
+void vt_batch_update_limit(struct vt_exec *x, struct vt_payout *batch);
+/* Ends the withdrawals of a batch, which share its `fee`. */
+uint32_t vt_batch_end(struct vt_exec *x, struct vt_custody *c,
+                      const struct vt_payout *batch,
+                      enum vt_payout_state state);
+/* Deletes what is kept about a batch besides its payout. */
+void vt_batch_forget(struct vt_exec *x, uint64_t number);
+
 /* ---- funds.c ------------------------------------------------------------- */
 
 /* With coins, the amount becomes a coin with this id and slot. */
@@ -86,7 +184,16 @@ uint32_t vt_funds_remove(struct vt_exec *x, const struct vt_custody *c,
 /* Sets funds of its vault aside for a payout. A sweep gets its amount here. */
 uint32_t vt_funds_take(struct vt_exec *x, const struct vt_custody *c,
                        struct vt_payout *payout);
-/* Frees them again. */
+/* Sets aside the coins that the caller has put into the payout. */
+uint32_t vt_funds_take_coins(struct vt_exec *x, const struct vt_payout *payout);
+/* Fills the payout with the largest free coins of its vault, at most `count`.
+ */
+void vt_funds_choose_largest(struct vt_exec *x, struct vt_payout *payout,
+                             uint32_t count);
+/* The vault that has given out this slot. Returns 0 if none has. */
+int vt_vault_of_slot(struct vt_exec *x, const struct vt_network *network,
+                     uint32_t slot, struct vt_vault *out);
+/* Frees a payout's funds again. */
 uint32_t vt_funds_restore(struct vt_exec *x, const struct vt_custody *c,
                           const struct vt_payout *payout);
 /* What a payout that has started holds of its vault's funds. */
@@ -98,6 +205,19 @@ struct vt_amount vt_payout_funds(const struct vt_payout *payout);
 uint32_t vt_payout_open(struct vt_exec *x, const struct vt_address *owner,
                         uint64_t number, struct vt_payout *payout,
                         struct vt_custody *c);
+/* Gives a new payout of c's asset its number, and counts it as open. */
+void vt_payout_begin(struct vt_exec *x, struct vt_custody *c,
+                     const struct vt_address *owner, struct vt_payout *payout);
+/* Checks the destination and the fee limit of a withdrawal of `token`, and
+ * locks its funds. The caller checks the asset's minimum. */
+uint32_t vt_withdrawal_request(struct vt_exec *x, struct vt_custody *c,
+                               const struct vt_address *owner,
+                               const char *token,
+                               const struct vt_tx_withdraw *p,
+                               uint64_t *number);
+/* Whether it pays an unlisted token, which it then gives. */
+int vt_payout_returns_stray(struct vt_exec *x, const struct vt_payout *payout,
+                            struct vt_stray *out);
 void vt_payout_save(struct vt_exec *x, const struct vt_payout *payout);
 /* Starts an attempt that needs new signatures. */
 void vt_payout_next_attempt(const struct vt_exec *x, struct vt_payout *payout);
@@ -107,8 +227,45 @@ uint32_t vt_payout_end(struct vt_exec *x, struct vt_custody *c,
 
 /* ---- reserves.c ---------------------------------------------------------- */
 
+/* Pauses the asset, which the caller saves. */
+void vt_asset_pause(struct vt_exec *x, struct vt_outside_asset *asset,
+                    uint8_t cause);
 /* Adds an amount to one of the asset's daily sums, if the limit allows. */
 VT_MUST_USE int vt_daily_add(const struct vt_outside_asset *asset,
                              struct vt_amount *sum, struct vt_amount amount);
+
+/* ---- fees.c -------------------------------------------------------------- */
+
+#define VT_COINS_READ_MAX 1024u
+
+/* The largest free coins of a vault, which are read as far as they are needed.
+ */
+struct vt_coin_sums {
+    struct vt_ledger_store *store;
+    struct vt_scan scan;
+    uint64_t available;
+    uint32_t count;
+    uint64_t sums[VT_COINS_READ_MAX + 1]; /* of the first 0, 1, 2... coins */
+};
+
+void vt_coin_sums_init(struct vt_coin_sums *s, struct vt_ledger_store *store,
+                       const struct vt_hash *asset, uint32_t vault);
+/* Reads `count` coins, if there are that many. Returns how many it has. */
+uint32_t vt_coin_sums_read(struct vt_coin_sums *s, uint32_t count);
+/* As vt_custody_coins_needed. */
+uint32_t vt_coin_sums_needed(struct vt_coin_sums *s, uint64_t units);
+/* The fee of one outside transaction. */
+uint64_t vt_costs_total(const struct vt_outside_costs *costs, uint32_t inputs,
+                        uint32_t outputs);
+
+static inline uint64_t vt_units_add(uint64_t a, uint64_t b)
+{
+    return a > UINT64_MAX - b ? UINT64_MAX : a + b;
+}
+
+static inline uint64_t vt_units_of(struct vt_amount amount)
+{
+    return amount.hi == 0 ? amount.lo : UINT64_MAX;
+}
 
 #endif

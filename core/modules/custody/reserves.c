@@ -23,8 +23,8 @@ int vt_daily_add(const struct vt_outside_asset *asset, struct vt_amount *sum,
     return 1;
 }
 
-static void pause_asset(struct vt_exec *x, struct vt_outside_asset *asset,
-                        uint8_t cause)
+void vt_asset_pause(struct vt_exec *x, struct vt_outside_asset *asset,
+                    uint8_t cause)
 {
     struct vt_pause_topic topic;
 
@@ -70,7 +70,7 @@ uint32_t vt_custody_pause_execute(struct vt_exec *x, const struct vt_tx *tx,
             &(struct vt_motion){0});
     }
     if (has_passed) {
-        pause_asset(x, &c.asset, (uint8_t)p->cause);
+        vt_asset_pause(x, &c.asset, (uint8_t)p->cause);
         vt_outside_asset_save(x->store, &p->asset, &c.asset);
     }
     return code;
@@ -83,21 +83,16 @@ uint32_t vt_report_audit_execute(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_amount times[VT_OPERATORS_MAX];
     struct vt_custody c;
     struct vt_outside_asset *asset = &c.asset;
-    uint32_t count = 0;
+    uint32_t count;
     const uint32_t code =
         vt_require_operator(vt_custody_load_asset(x, &p->asset, &c), &c, tx);
 
     if (code != VT_TX_DONE) {
         return code;
     }
-    for (uint32_t i = 0; i < asset->audit_count; i++) {
-        const struct vt_address *account = &asset->audits[i].account;
-
-        if (!vt_address_eq(account, &tx->sender) &&
-            vt_operator_index(&c.vault, account) != UINT32_MAX) {
-            asset->audits[count++] = asset->audits[i];
-        }
-    }
+    count = vt_reports_of_others(asset->audits, asset->audit_count,
+                                 sizeof *asset->audits, &c.vault.terms,
+                                 &tx->sender);
     asset->audits[count++] =
         (struct vt_operator_audit){tx->sender, asset->terms.decimals,
                                    p->missing, (uint64_t)x->block.time_ms};
@@ -110,9 +105,43 @@ uint32_t vt_report_audit_execute(struct vt_exec *x, const struct vt_tx *tx,
     asset->audited_ms =
         vt_quorum_value(times, count, c.vault.terms.threshold).lo;
     if (asset->paused == 0 && !vt_amount_is_zero(asset->missing)) {
-        pause_asset(x, asset, VT_PAUSE_SHORTFALL);
+        vt_asset_pause(x, asset, VT_PAUSE_SHORTFALL);
     }
     vt_outside_asset_save(x->store, &p->asset, asset);
+    return VT_TX_DONE;
+}
+
+uint32_t vt_report_balance_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                   const struct vt_tx_report_balance *p)
+{
+    struct vt_amount found[VT_OPERATORS_MAX];
+    struct vt_amount surplus[VT_OPERATORS_MAX];
+    struct vt_amount times[VT_OPERATORS_MAX];
+    struct vt_asset_balance b;
+    struct vt_custody c;
+    uint32_t count;
+    const uint32_t code =
+        vt_require_operator(vt_custody_load_asset(x, &p->asset, &c), &c, tx);
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    vt_asset_balance_load(x->store, &p->asset, &b);
+    count = vt_reports_of_others(b.reports, b.report_count, sizeof *b.reports,
+                                 &c.vault.terms, &tx->sender);
+    b.reports[count++] = (struct vt_operator_balance){
+        tx->sender, p->found, p->surplus, p->outside_height,
+        (uint64_t)x->block.time_ms};
+    b.report_count = count;
+    for (uint32_t i = 0; i < count; i++) {
+        found[i] = b.reports[i].found;
+        surplus[i] = b.reports[i].surplus;
+        times[i] = vt_amount_u64(b.reports[i].time_ms);
+    }
+    b.found = vt_quorum_value(found, count, c.vault.terms.threshold);
+    b.surplus = vt_quorum_value(surplus, count, c.vault.terms.threshold);
+    b.time_ms = vt_quorum_value(times, count, c.vault.terms.threshold).lo;
+    vt_asset_balance_save(x->store, &p->asset, &b);
     return VT_TX_DONE;
 }
 
@@ -164,6 +193,7 @@ static struct vt_amount count_vaults(struct vt_ledger_store *store,
     struct vt_vault_funds funds;
     struct vt_payout payout;
     struct vt_scan scan;
+    uint64_t batch;
 
     vt_vault_funds_seek(&asset->asset, 0, sizeof asset->asset, &scan);
     while (vt_vault_funds_next(store, &scan, &funds)) {
@@ -172,7 +202,8 @@ static struct vt_amount count_vaults(struct vt_ledger_store *store,
     vt_open_payout_seek(asset->terms.network, 0, sizeof(uint32_t), &scan);
     while (vt_open_payout_next(store, &scan, &payout)) {
         if (payout.state == VT_PAYOUT_STARTED &&
-            vt_hash_eq(&payout.asset, &asset->asset)) {
+            vt_hash_eq(&payout.asset, &asset->asset) &&
+            !vt_payout_in_batch(store, &payout, &batch)) {
             sum = vt_amount_add_or_max(sum, vt_payout_funds(&payout));
         }
     }

@@ -18,6 +18,12 @@ limits:
   VT_PAYOUT_SIGNATURE_MAX: 2048
   VT_SLOTS_MAX: 1000000
   VT_PAYOUTS_MAX: 1000
+  VT_BATCH_MAX: 250
+  VT_CHANGE_MAX: 4
+  VT_PROBLEM_MAX: 200
+  VT_STRAYS_MAX: 10000
+  VT_NOTES_MAX: 10000
+  VT_OUTSIDE_COST_MAX: 1000000000000
 
 records:
   outside_network:
@@ -101,17 +107,60 @@ records:
     fields:
       account: {type: address, help: The account that it is for.}
       number: {type: u64, help: Its number on this chain.}
-      state: {type: u8, enum: deposit_state, values: {delayed: 1, credited: 2}, help: A pause or the daily limit delays it.}
+      state: {type: u8, enum: deposit_state, values: {delayed: 1, credited: 2, undone: 3}, help: "A pause or the daily limit delays it, and a reorganisation undoes it."}
       asset: {type: hash, help: The id of the asset.}
       symbol: {type: string, length: u8, max: VT_SYMBOL_MAX, help: Its symbol.}
       decimals: {type: u8, help: Its decimal places.}
       amount: {type: amount, format: decimal, value: "p->amount, p->decimals", help: The amount.}
       reference: {type: string, length: u8, max: VT_OUTSIDE_TEXT_MAX, help: The outside transaction.}
       time_ms: {type: u64, help: When enough operators had reported it.}
+  payout_number:
+    help: An element of a list of payouts.
+    fields:
+      number: {type: u64, help: The number of the payout.}
+  operator_check:
+    help: What an operator found when it checked a vault or an asset.
+    fields:
+      account: &operator {type: address, help: The operator.}
+      problem: &problem {type: string, length: u8, max: VT_PROBLEM_MAX, check: vt_utf8_is_plain, help: What is wrong; empty if nothing is.}
+  outside_costs:
+    help: The parts of an outside fee, in smallest units.
+    fields:
+      rate: {type: u64, help: "The fee rate, in the adapter's unit."}
+      base: {type: u64, max: VT_OUTSIDE_COST_MAX, help: For a transaction.}
+      input: {type: u64, max: VT_OUTSIDE_COST_MAX, help: For each coin that it spends.}
+      output: {type: u64, max: VT_OUTSIDE_COST_MAX, help: For each recipient and each coin of change.}
+  operator_costs:
+    help: An operator's last quote of the outside fees.
+    fields:
+      account: *operator
+      costs: {type: record, of: outside_costs, help: The quote.}
+      time_ms: &said {type: u64, help: When it said so.}
+  operator_balance:
+    help: What an operator last read from the outside ledger, in smallest units.
+    fields:
+      account: *operator
+      found: &found {type: amount, format: decimal, value: "p->found, 0", help: What the vaults hold.}
+      surplus: &surplus {type: amount, format: decimal, value: "p->surplus, 0", help: The part of it that nothing explains.}
+      outside_height: &checked {type: u64, help: The outside block up to which it has made sure that it missed no event.}
+      time_ms: *said
+  stray:
+    help: Funds in a vault that were not credited, because they are too small, of an unlisted token, or for no account.
+    fields:
+      network: &network {type: u32, help: The number of the network.}
+      account: {type: address, format: optional_address, help: "The account that may claim it, if there is one."}
+      number: {type: u64, help: Its number among the deposits.}
+      vault: {type: u32, help: The vault that holds it.}
+      slot: &slot {type: u32, help: The slot that was paid.}
+      token: &token {type: string, length: u8, max: VT_OUTSIDE_TEXT_MAX, check: vt_outside_text_is_good, help: The contract; empty for the network's coin.}
+      units: &units {type: amount, format: decimal, value: "p->units, 0", help: The amount in smallest units.}
+      coin: {type: bytes, length: u8, max: VT_OUTSIDE_ID_MAX, help: The adapter's name for it.}
+      reference: &reference {type: string, length: u8, max: VT_OUTSIDE_TEXT_MAX, check: vt_outside_text_is_good, help: The outside transaction.}
+      time_ms: {type: u64, help: When enough operators had reported it.}
 
 transactions:
   custody_network:
-    help: Approve an outside ledger, as a governor. Only the depth of an existing one can change.
+    help: Approve an outside ledger, as a governor. Once its vault is proven, only its depth and, from rule version 3, its first block and its address versions can change.
     kind: 57
     summary: "set the outside ledger {network}, read from block {from_block}"
     flags: [rehearsed]
@@ -119,7 +168,7 @@ transactions:
       network: {type: record, of: outside_network, help: The ledger.}
       from_block: {type: u64, help: The outside block after which operators start to read.}
   custody_vault:
-    help: Approve a network's next vault, as a governor. Its operators take over.
+    help: Approve a network's next vault, as a governor. Its operators take over, from rule version 3 once all of them have proven their keys.
     kind: 58
     summary: "give network {network} a vault for which {threshold} of these operators sign: {operators}"
     flags: [rehearsed]
@@ -130,7 +179,7 @@ transactions:
       locator: {type: bytes, length: u8, max: VT_OUTSIDE_ID_MAX, help: "The vault's contract, if it has one."}
       operators: {type: array, of: vault_operator, count: operator_count, length: u8, max: VT_OPERATORS_MAX, help: The operators.}
   custody_asset:
-    help: Approve an outside asset, as a governor. Only the fee and the limits of an existing one can change.
+    help: Approve an outside asset, as a governor. From rule version 3, it opens once the operators have checked it. Only the fee and the limits of one that holds funds can change.
     kind: 59
     summary: "set outside asset {symbol} of network {network}, with the minimum {amount_min}, the withdrawal fee {withdrawal_fee} and the daily limit {daily_max}"
     flags: [rehearsed]
@@ -184,7 +233,7 @@ transactions:
       fee_max: {type: amount, format: asset_amount, value: "p->fee_max, p->asset", help: The most that the fee may be.}
       destination: {type: string, length: u8, min: 1, max: VT_OUTSIDE_TEXT_MAX, check: vt_outside_text_is_good, help: The outside address.}
   withdraw_cancel:
-    help: Cancel a withdrawal that has not started, as its owner or a governor.
+    help: Cancel a withdrawal that has not started, as its owner or a governor. During a pause, the governors can end one that can never be mined.
     kind: 65
     summary: "abandon payout {number} of {owner}"
     flags: [action, rehearsed]
@@ -286,6 +335,156 @@ transactions:
     flags: [rehearsed]
     fields:
       network: {type: u32, help: The number of an operator's network. It does not matter for a governor.}
+  report_vault:
+    help: Report that an operator of a proposed vault can sign for it, or why not.
+    since: 3
+    kind: 170
+    flags: [rehearsed]
+    fields:
+      network: *network
+      revision: &revision {type: u32, help: The revision of the proposal that was checked.}
+      destination: {type: string, length: u8, max: VT_OUTSIDE_TEXT_MAX, check: vt_outside_text_is_good, help: "An address of the vault, unless there is a problem."}
+      problem: *problem
+  report_asset:
+    help: Report that the outside ledger confirms the terms of a new asset, or why not, as an operator.
+    since: 3
+    kind: 171
+    flags: [rehearsed]
+    fields:
+      asset: &asset_id {type: hash, help: The id of the asset.}
+      revision: *revision
+      problem: *problem
+  report_addresses:
+    help: Report the deposit address of a slot together with one that takes plain transfers, as an operator.
+    since: 3
+    kind: 172
+    flags: [rehearsed]
+    fields:
+      named: {type: record, of: tx_report_address, help: The slot and its first address.}
+      plain: {type: string, length: u8, min: 1, max: VT_OUTSIDE_TEXT_MAX, check: vt_outside_text_is_good, help: The address that needs no memo.}
+  report_stray:
+    help: Report final funds that cannot be credited, as an operator.
+    since: 3
+    kind: 173
+    flags: [rehearsed]
+    fields:
+      network: *network
+      slot: *slot
+      token: *token
+      units: *units
+      coin: {type: bytes, length: u8, min: 1, max: VT_OUTSIDE_ID_MAX, help: The adapter's name for them.}
+      reference: *reference
+  stray_assign:
+    help: Approve the account that may claim stray funds without an owner, or a vault's surplus, as a governor.
+    since: 3
+    kind: 174
+    summary: "let {account} claim stray deposit {number} of network {network} or, for number 0, {units} units of the surplus of vault {vault}"
+    flags: [rehearsed]
+    fields:
+      network: *network
+      number: {type: u64, help: The number of the stray deposit; 0 for a surplus on a ledger with accounts.}
+      account: {type: address, history: address, help: The account.}
+      vault: {type: u32, help: The vault that holds the surplus.}
+      token: *token
+      units: *units
+  stray_claim:
+    help: Credit one's stray deposit, or return it to an outside address. Anybody may credit one that has become an ordinary deposit.
+    since: 3
+    kind: 175
+    flags: [action, rehearsed]
+    fields:
+      network: *network
+      account: {type: address, history: address, help: The account that may claim it.}
+      number: {type: u64, help: Its number.}
+      destination: {type: string, length: u8, max: VT_OUTSIDE_TEXT_MAX, check: vt_outside_text_is_good, help: The outside address; empty to keep the funds.}
+      units: {type: amount, format: decimal, value: "p->units, 0", help: "What the recipient gets, in smallest units. An unlisted token leaves whole."}
+      fee_max: {type: amount, format: decimal, value: "p->fee_max, 0", help: "The most that the fee may be, in smallest units. For an unlisted token, it is paid in the network's coin."}
+  report_note:
+    help: Say why a deposit or a payout is not final yet, as one operator. It moves no funds.
+    since: 3
+    kind: 176
+    flags: [rehearsed]
+    fields:
+      network: *network
+      account: {type: address, help: "The slot's account, or the payout's owner."}
+      slot: {type: u32, help: The slot of a deposit; 0 for a payout.}
+      name: {type: bytes, length: u8, min: 1, max: VT_OUTSIDE_ID_MAX, help: "The adapter's name for a deposit, or a payout's number in 8 little-endian bytes."}
+      reason: {type: u8, enum: note_reason, values: {ended: 1, in_mempool: 2, confirming: 3, uncollected: 4, fee_too_low: 5, no_gas: 6, unpayable: 7, held: 8, undone: 9}, help: "Why it waits; `ended` removes the note."}
+      token: *token
+      units: *units
+      outside_height: {type: u64, help: The outside block that has it; 0 if none has.}
+      reference: *reference
+      problem: *problem
+  report_costs:
+    help: Quote the present outside fees of an asset with coins, as an operator.
+    since: 3
+    kind: 177
+    flags: [rehearsed]
+    valid: p->costs.rate > 0
+    fields:
+      asset: *asset_id
+      costs: {type: record, of: outside_costs, help: The quote.}
+  batch_start:
+    help: Approve the next batch of withdrawals, or the merges that the first of them needs, as an operator.
+    since: 3
+    kind: 178
+    flags: [rehearsed]
+    fields:
+      asset: *asset_id
+      through: {type: u64, help: The last payout that the operator has checked.}
+      refused: {type: array, of: payout_number, count: refused_count, length: u8, max: VT_BATCH_MAX, help: "Those that can never be made, oldest first."}
+  report_batch:
+    help: Report that a batch is final, as an operator.
+    since: 3
+    kind: 179
+    flags: [rehearsed]
+    fields:
+      number: {type: u64, help: Its number.}
+      cost: &cost {type: u64, help: "The miners' fee, in smallest units."}
+      change: &change {type: array, of: outside_coin, count: change_count, length: u8, max: VT_CHANGE_MAX, help: The coins that it paid to the vaults.}
+      reference: *reference
+  report_spend:
+    help: Report a final transaction that spent free coins, such as a payout that a restore has undone, as an operator. What it does not explain is a shortfall.
+    since: 3
+    kind: 180
+    flags: [rehearsed]
+    valid: p->coin_count > 0
+    fields:
+      asset: *asset_id
+      vault: {type: u32, help: The vault that held the coins.}
+      coins: {type: array, of: outside_coin, count: coin_count, length: u8, max: VT_PAYOUT_COINS_MAX, help: The coins.}
+      paid: {type: array, of: payout_number, count: paid_count, length: u8, max: VT_BATCH_MAX, help: The waiting withdrawals that it has paid.}
+      cost: *cost
+      change: *change
+      reference: *reference
+  payout_boost:
+    help: Add to the fee limit of anybody's payout. What the fee does not take goes to the payout's owner.
+    since: 3
+    kind: 181
+    flags: [action, rehearsed]
+    fields:
+      owner: {type: address, history: address, help: Its owner.}
+      number: {type: u64, help: Its number.}
+      asset: {type: hash, history: asset, help: The id of its asset.}
+      amount: {type: amount, format: asset_amount, value: "p->amount, p->asset", help: What is added.}
+  report_balance:
+    help: Report what the vaults hold of an asset, as an operator.
+    since: 3
+    kind: 182
+    flags: [rehearsed]
+    fields:
+      asset: *asset_id
+      found: *found
+      surplus: *surplus
+      outside_height: *checked
+  report_undone:
+    help: Report that a reorganisation has removed a recent deposit, as an operator. It is taken back if its asset is paused and its account has the funds.
+    since: 3
+    kind: 183
+    flags: [rehearsed]
+    fields:
+      network: *network
+      number: {type: u64, help: The number of the deposit.}
 
 state:
   custody_motion: {help: A motion about custody., tag: 67, domain: VTC/custodymotion/1, key: {kind: u16}, like: motion}
@@ -407,6 +606,129 @@ state:
     fields:
       sender: {type: address, help: The operator or governor who reported it.}
       time_ms: {type: u64, help: When it was reported.}
+  network_tally:
+    help: The counters of a network. Those of number 0 count the proposals of assets.
+    since: 3
+    tag: 84
+    domain: VTC/networktally/1
+    key: {network: u32}
+    default_zero: true
+    fields:
+      from_block: {type: u64, help: The first block that the governors last named.}
+      revisions: {type: u32, help: How many vaults were proposed.}
+      strays: {type: u32, help: How many stray deposits it lists.}
+      notes: {type: u32, help: How many notes it has.}
+  vault_proposal:
+    help: A vault whose operators have not all proven their keys. Unless it is a network's first, it lapses after 7 days.
+    since: 3
+    tag: 85
+    domain: VTC/vaultproposal/1
+    key: {network: u32}
+    fields:
+      number: {type: u32, help: The number that the vault gets.}
+      revision: {type: u32, help: It grows with each proposal.}
+      proposed_ms: &proposed {type: u64, help: When the governors approved it.}
+      terms: {type: record, of: tx_custody_vault, help: What they approved.}
+      checks: &checks {type: array, of: operator_check, count: check_count, length: u8, max: VT_OPERATORS_MAX, help: The operators' findings.}
+  asset_proposal:
+    help: An outside asset that is not open, because too few operators have confirmed its terms.
+    since: 3
+    tag: 86
+    domain: VTC/assetproposal/1
+    key: {asset: hash}
+    ordered: true
+    fields:
+      asset: *asset_id
+      revision: {type: u32, help: It grows with each change of the terms.}
+      proposed_ms: *proposed
+      checks: *checks
+  slot_address:
+    help: The addresses of a slot.
+    since: 3
+    tag: 87
+    domain: VTC/slotaddress/1
+    key: {network: u32, slot: u32}
+    fields:
+      address: {type: string, length: u8, max: VT_OUTSIDE_TEXT_MAX, help: The outside address.}
+      memo: {type: string, length: u8, max: VT_OUTSIDE_TEXT_MAX, help: What a payment to it must quote.}
+      plain: {type: string, length: u8, max: VT_OUTSIDE_TEXT_MAX, help: The address that takes plain transfers; empty if the vault has none.}
+  open_stray: {help: A stray deposit that can be claimed., since: 3, tag: 88, domain: VTC/openstray/1, key: {network: u32, account: address, number: u64}, ordered: true, like: stray}
+  returned_stray: {help: The unlisted token that a payout pays in place of its amount., since: 3, tag: 89, domain: VTC/returnedstray/1, key: {payout: u64}, like: stray}
+  outside_note:
+    help: What one operator sees of a deposit or a payout that is not final.
+    since: 3
+    tag: 90
+    domain: VTC/outsidenote/1
+    key: {network: u32, account: address, slot: u32, name: bytes}
+    ordered: true
+    fields:
+      note: {type: record, of: tx_report_note, help: What it said.}
+      reporter: *operator
+      seen_ms: {type: u64, help: When an operator first saw these funds.}
+      time_ms: *said
+  asset_costs:
+    help: The operators' quotes of an asset's outside fees. Each counts for two hours.
+    since: 3
+    tag: 91
+    domain: VTC/assetcosts/1
+    key: {asset: hash}
+    fields:
+      quotes: {type: array, of: operator_costs, count: quote_count, length: u8, max: VT_OPERATORS_MAX, help: The latest of each operator.}
+  asset_balance:
+    help: What the operators have read from the outside ledger about an asset, in smallest units.
+    since: 3
+    tag: 92
+    domain: VTC/assetbalance/1
+    key: {asset: hash}
+    fields:
+      found: *found
+      surplus: *surplus
+      time_ms: {type: u64, help: The time since which k operators have reported; 0 if they have not.}
+      reports: {type: array, of: operator_balance, count: report_count, length: u8, max: VT_OPERATORS_MAX, help: The latest of each operator.}
+  payout_batch:
+    help: A payout of the issuer's address that pays several withdrawals in one outside transaction.
+    since: 3
+    tag: 93
+    domain: VTC/payoutbatch/1
+    key: {number: u64}
+    fields:
+      count: {type: u32, help: How many withdrawals it pays.}
+      change_count: {type: u32, help: Into how many coins its change is split.}
+      fee_locked: {type: u64, help: "The sum of their fee limits, which applies from the next higher rate on."}
+  batch_item:
+    help: A withdrawal in a batch.
+    since: 3
+    tag: 94
+    domain: VTC/batchitem/1
+    key: {batch: u64, number: u64}
+    ordered: true
+    fields:
+      owner: {type: address, help: Its owner.}
+      number: {type: u64, help: Its number.}
+      units: {type: u64, help: Its amount in smallest units.}
+      to: {type: string, length: u8, max: VT_OUTSIDE_TEXT_MAX, help: The outside address.}
+  batch_of: {help: The batch that a withdrawal is in., since: 3, tag: 95, domain: VTC/batchof/1, key: {number: u64}, like: payout_number}
+  recent_payout:
+    help: A paid payout, kept for at least 7 days so that it can be sent again after a reorganisation.
+    since: 3
+    tag: 96
+    domain: VTC/recentpayout/1
+    key: {network: u32, number: u64}
+    ordered: true
+    fields:
+      payout: {type: record, of: payout, help: "The payout, with the fee that was paid as its limit."}
+      change: *change
+      height: &near {type: u64, help: The outside block that k operators had read when it was reported.}
+  recent_deposit:
+    help: A deposit or a stray one, kept for at least 7 days so that it can be taken back after a reorganisation.
+    since: 3
+    tag: 97
+    domain: VTC/recentdeposit/1
+    key: {network: u32, number: u64}
+    ordered: true
+    fields:
+      deposit: {type: record, of: stray, help: What has arrived.}
+      height: *near
 
 queries:
   networks: {entry: network, scan: [], help: List the outside ledgers.}
@@ -424,6 +746,20 @@ queries:
   payouts: {entry: own_payout, scan: [owner], help: "List the withdrawals and sweeps of an account, oldest first."}
   queue: {entry: open_payout, scan: [network], help: List the payouts of a network that have not ended.}
   restore: {entry: custody_restore, help: Look up whether a restore may have undone payouts.}
+  vault_proposal: {entry: vault_proposal, help: Look up the vault that waits for its operators' proofs.}
+  asset_proposals: {entry: asset_proposal, scan: [], help: List the outside assets that wait for the operators' checks.}
+  slot_address: {entry: slot_address, help: Look up the addresses of a slot.}
+  strays: {entry: open_stray, scan: [network], help: List the stray deposits of a network.}
+  own_strays: {entry: open_stray, scan: [network, account], help: List the stray deposits of an account.}
+  returned_stray: {entry: returned_stray, help: Look up the unlisted token that a payout returns.}
+  notes: {entry: outside_note, scan: [network], help: List what the operators see on its way.}
+  costs: {entry: asset_costs, help: Look up the operators' quotes of an asset's outside fees.}
+  balance: {entry: asset_balance, help: Look up what the operators have found in the vaults.}
+  batch: {entry: payout_batch, help: Look up a batch.}
+  batch_items: {entry: batch_item, scan: [batch], help: List the withdrawals of a batch.}
+  batch_of: {entry: batch_of, help: Look up the batch of a withdrawal.}
+  recent_payouts: {entry: recent_payout, scan: [network], help: List the payouts that were paid lately.}
+  recent_deposits: {entry: recent_deposit, scan: [network], help: List the deposits that arrived lately.}
 
 commands:
   settlement networks:
@@ -491,7 +827,7 @@ errors:
   no_network: {code: 151, text: "there is no such outside network, or it has no vault yet; see `vtchain settlement networks`"}
   not_outside: {code: 152, text: "this is not an asset of an outside ledger; see `vtchain settlement reserves`"}
   not_operator: {code: 153, text: only the vault's operators may send this}
-  custody_fixed: {code: 154, text: "that name or token is in use; only a network's depth and an asset's fee and limits can change"}
+  custody_fixed: {code: 154, text: "that name or token is in use, and these terms can no longer change; an asset without funds can be corrected during a pause"}
   bad_terms: {code: 155, text: "operators and their keys must differ, a token must be an address of its network, and the smallest amount must be above zero"}
   custody_full: {code: 156, text: "a limit of custody is reached: 32 networks, or in one of them 64 vaults, 1,000,000 slots or 1,000 open payouts"}
   asset_paused: {code: 157, text: "deposits and withdrawals of this asset are paused; see `vtchain settlement reserves`"}
@@ -505,3 +841,11 @@ errors:
   reported: {code: 165, text: this is reported or settled already}
   bad_report: {code: 166, text: the report contradicts what the chain knows}
   adapter_not_listed: {code: 167, text: "the network's adapter is not in chain.settlements; governors can add it with `vtchain chain set`"}
+  vault_unproven: {code: 168, text: "the vault's operators have not all proven their keys; see `vtchain settlement networks`"}
+  asset_unchecked: {code: 169, text: "the operators have not confirmed this asset's terms yet; see `vtchain settlement reserves`"}
+  no_stray: {code: 170, text: "there is no such stray deposit or surplus; see `vtchain settlement strays`"}
+  not_claimant: {code: 171, text: only the account of this stray deposit may claim it}
+  no_fee_quote: {code: 172, text: too few operators have quoted the outside fees in the last two hours}
+  fee_below_quote: {code: 173, text: "the fee limit does not pay the outside ledger's present fee; see `vtchain settlement quote`"}
+  small_boost: {code: 174, text: "the amount is zero, or adds less than a quarter to the fee limit of a payout that has started alone"}
+  token_destination: {code: 175, text: "the outside address is the token's own contract, where the funds would be lost"}

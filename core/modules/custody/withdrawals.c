@@ -7,6 +7,8 @@
 #include "modules/custody/private.h"
 #include "modules/governance/governance.h"
 
+#include <strings.h>
+
 static uint32_t move(struct vt_exec *x, const struct vt_address *from,
                      const struct vt_address *to, const struct vt_hash *asset,
                      struct vt_amount amount)
@@ -43,10 +45,13 @@ void vt_payout_next_attempt(const struct vt_exec *x, struct vt_payout *payout)
     payout->changed_ms = (uint64_t)x->block.time_ms;
 }
 
-uint32_t vt_payout_end(struct vt_exec *x, struct vt_custody *c,
-                       struct vt_payout *payout, enum vt_payout_state state)
+/* Returns what the owner gets back. */
+static struct vt_amount unlock(struct vt_exec *x, struct vt_custody *c,
+                               const struct vt_payout *payout,
+                               enum vt_payout_state state)
 {
     struct vt_amount rest = {0, 0};
+    struct vt_stray stray;
 
     (void)!vt_amount_sub(payout->fee_max, payout->fee, &rest);
     if (state != VT_PAYOUT_PAID) {
@@ -57,6 +62,35 @@ uint32_t vt_payout_end(struct vt_exec *x, struct vt_custody *c,
                                  vt_payout_principal(payout),
                                  &c->asset.withdrawn);
         }
+        if (vt_payout_returns_stray(x, payout, &stray)) {
+            vt_returned_stray_delete(x->store, payout->number);
+            vt_stray_list(x, &stray);
+        }
+    }
+    return rest;
+}
+
+int vt_payout_returns_stray(struct vt_exec *x, const struct vt_payout *payout,
+                            struct vt_stray *out)
+{
+    return vt_custody_has_checks(x) && vt_amount_is_zero(payout->amount) &&
+           vt_returned_stray_load(x->store, payout->number, out);
+}
+
+uint32_t vt_payout_end(struct vt_exec *x, struct vt_custody *c,
+                       struct vt_payout *payout, enum vt_payout_state state)
+{
+    const int is_batch = vt_payout_is_batch(payout);
+    const struct vt_amount rest =
+        is_batch ? vt_amount_u64(0) : unlock(x, c, payout, state);
+    const uint32_t code =
+        is_batch ? vt_batch_end(x, c, payout, state) : VT_TX_DONE;
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    if (vt_custody_has_checks(x)) {
+        vt_note_end_payout(x, payout);
     }
     payout->state = (uint8_t)state;
     payout->changed_ms = (uint64_t)x->block.time_ms;
@@ -70,25 +104,14 @@ uint32_t vt_payout_end(struct vt_exec *x, struct vt_custody *c,
     return move(x, &vt_address_outside, &payout->owner, &payout->asset, rest);
 }
 
-/* Completes a new payout, and locks its funds. */
-static uint32_t request(struct vt_exec *x, const struct vt_tx *tx,
-                        struct vt_custody *c, struct vt_payout *payout)
+void vt_payout_begin(struct vt_exec *x, struct vt_custody *c,
+                     const struct vt_address *owner, struct vt_payout *payout)
 {
     const struct vt_view symbol = c->asset.terms.symbol;
     struct vt_custody_counts counts;
-    struct vt_amount locked;
 
-    if (c->asset.paused != 0) {
-        return VT_TX_ASSET_PAUSED;
-    }
-    if (c->network.payouts++ == VT_PAYOUTS_MAX) {
-        return VT_TX_CUSTODY_FULL;
-    }
-    if (!vt_amount_add(payout->amount, payout->fee_max, &locked)) {
-        return VT_TX_NO_FUNDS;
-    }
     vt_custody_counts_load(x->store, &counts);
-    payout->owner = tx->sender;
+    payout->owner = *owner;
     payout->number = ++counts.payouts;
     payout->state = VT_PAYOUT_WAITING;
     payout->network = c->network.number;
@@ -97,40 +120,86 @@ static uint32_t request(struct vt_exec *x, const struct vt_tx *tx,
     payout->decimals = c->asset.terms.decimals;
     payout->requested_ms = (uint64_t)x->block.time_ms;
     payout->changed_ms = payout->requested_ms;
-    vt_payout_save(x, payout);
+    c->network.payouts++;
     vt_custody_counts_save(x->store, &counts);
     vt_network_save(x->store, c->network.number, &c->network);
+}
+
+/* Completes a new payout, and locks its funds. */
+static uint32_t request(struct vt_exec *x, const struct vt_address *owner,
+                        struct vt_custody *c, struct vt_payout *payout)
+{
+    struct vt_amount locked;
+
+    if (c->asset.paused != 0) {
+        return VT_TX_ASSET_PAUSED;
+    }
+    if (c->network.payouts >= VT_PAYOUTS_MAX) {
+        return VT_TX_CUSTODY_FULL;
+    }
+    if (!vt_amount_add(payout->amount, payout->fee_max, &locked)) {
+        return VT_TX_NO_FUNDS;
+    }
+    vt_payout_begin(x, c, owner, payout);
+    vt_payout_save(x, payout);
     vt_outside_asset_save(x->store, &payout->asset, &c->asset);
-    return move(x, &tx->sender, &vt_address_outside, &payout->asset, locked);
+    return move(x, owner, &vt_address_outside, &payout->asset, locked);
+}
+
+uint32_t vt_withdrawal_request(struct vt_exec *x, struct vt_custody *c,
+                               const struct vt_address *owner,
+                               const char *token,
+                               const struct vt_tx_withdraw *p, uint64_t *number)
+{
+    struct vt_payout payout = {.amount = p->amount, .fee_max = p->fee_max};
+    uint32_t code;
+
+    if (!vt_outside_address_is_good(&c->network.ledger, p->destination)) {
+        return VT_TX_BAD_DESTINATION;
+    }
+    if (vt_custody_has_checks(x) && strcasecmp(p->destination, token) == 0) {
+        return VT_TX_TOKEN_DESTINATION;
+    }
+    if (vt_amount_cmp(p->fee_max, c->asset.terms.withdrawal_fee) < 0) {
+        return VT_TX_LOW_OUTSIDE_FEE;
+    }
+    if (!vt_daily_add(&c->asset, &c->asset.withdrawn, p->amount)) {
+        return VT_TX_DAILY_LIMIT;
+    }
+    if (!vt_custody_has_coins(c)) {
+        payout.fee_max = c->asset.terms.withdrawal_fee;
+    }
+    memcpy(payout.to, p->destination, sizeof payout.to);
+    code = request(x, owner, c, &payout);
+    *number = payout.number;
+    return code;
+}
+
+uint32_t vt_custody_withdraw(struct vt_exec *x, const struct vt_address *owner,
+                             const struct vt_tx_withdraw *p, uint64_t *number)
+{
+    struct vt_custody c;
+    const uint32_t code =
+        vt_require_open(x, vt_custody_load_asset(x, &p->asset, &c), &c);
+
+    if (code != VT_TX_DONE) {
+        return code;
+    }
+    if (vt_amount_cmp(p->amount, c.asset.terms.amount_min) < 0) {
+        /* Receipts of rule version 2 name a bad address first. */
+        return vt_outside_address_is_good(&c.network.ledger, p->destination)
+                   ? VT_TX_DUST
+                   : VT_TX_BAD_DESTINATION;
+    }
+    return vt_withdrawal_request(x, &c, owner, c.asset.terms.token, p, number);
 }
 
 uint32_t vt_withdraw_execute(struct vt_exec *x, const struct vt_tx *tx,
                              const struct vt_tx_withdraw *p)
 {
-    struct vt_payout payout = {.amount = p->amount, .fee_max = p->fee_max};
-    struct vt_custody c;
-    const uint32_t code = vt_custody_load_asset(x, &p->asset, &c);
+    uint64_t number;
 
-    if (code != VT_TX_DONE) {
-        return code;
-    }
-    if (!vt_outside_address_is_good(&c.network.ledger, p->destination)) {
-        return VT_TX_BAD_DESTINATION;
-    }
-    if (vt_amount_cmp(p->amount, c.asset.terms.amount_min) < 0) {
-        return VT_TX_DUST;
-    }
-    if (vt_amount_cmp(p->fee_max, c.asset.terms.withdrawal_fee) < 0) {
-        return VT_TX_LOW_OUTSIDE_FEE;
-    }
-    if (!vt_daily_add(&c.asset, &c.asset.withdrawn, p->amount)) {
-        return VT_TX_DAILY_LIMIT;
-    }
-    if (!vt_custody_has_coins(&c)) {
-        payout.fee_max = c.asset.terms.withdrawal_fee;
-    }
-    memcpy(payout.to, p->destination, sizeof payout.to);
-    return request(x, tx, &c, &payout);
+    return vt_custody_withdraw(x, &tx->sender, p, &number);
 }
 
 uint32_t vt_custody_sweep_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -165,7 +234,7 @@ uint32_t vt_custody_sweep_execute(struct vt_exec *x, const struct vt_tx *tx,
         }
     }
     payout.to_vault = c.vault.number;
-    return request(x, tx, &c, &payout);
+    return request(x, &tx->sender, &c, &payout);
 }
 
 /* A payout can never end by itself if a reorganisation took one of its coins.
@@ -177,12 +246,44 @@ static uint32_t abandon(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_pause_topic bytes;
     const struct vt_view topic =
         vt_pause_topic(&payout->asset, c->asset.pauses, payout->number, &bytes);
-    uint32_t code = vt_funds_restore(x, c, payout);
+    struct vt_recent_payout recent;
+    uint32_t code;
 
-    if (code == VT_TX_DONE) {
-        code = vt_payout_end(x, c, payout, VT_PAYOUT_CANCELLED);
+    if (payout->state == VT_PAYOUT_PAID) {
+        code = vt_recent_payout_load(x->store, payout->network, payout->number,
+                                     &recent)
+                   ? vt_recent_revert(x, c, &recent)
+                   : VT_TX_NO_PAYOUT;
+    } else {
+        code = vt_funds_restore(x, c, payout);
+        code = code != VT_TX_DONE
+                   ? code
+                   : vt_payout_end(x, c, payout, VT_PAYOUT_CANCELLED);
     }
     return vt_custody_approve(x, tx, topic, savepoint, code);
+}
+
+/* Loads what a cancellation is about: an open payout or, with coins, a paid one
+ * that may be undone. For a withdrawal in a batch, that is the whole batch. */
+static uint32_t load_cancelled(struct vt_exec *x,
+                               const struct vt_tx_withdraw_cancel *p,
+                               struct vt_payout *payout, struct vt_custody *c)
+{
+    uint32_t code = vt_payout_open(x, &p->owner, p->number, payout, c);
+    uint64_t batch;
+
+    if (!vt_custody_has_checks(x)) {
+        return code;
+    }
+    if (payout->state == VT_PAYOUT_PAID &&
+        vt_custody_load_asset(x, &payout->asset, c) == VT_TX_DONE &&
+        vt_custody_has_coins(c)) {
+        code = VT_TX_DONE;
+    }
+    if (code == VT_TX_DONE && vt_batch_of_load(x->store, p->number, &batch)) {
+        vt_own_payout_load(x->store, &vt_address_outside, batch, payout);
+    }
+    return code;
 }
 
 uint32_t vt_withdraw_cancel_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -190,12 +291,12 @@ uint32_t vt_withdraw_cancel_execute(struct vt_exec *x, const struct vt_tx *tx,
 {
     struct vt_payout payout;
     struct vt_custody c;
-    const uint32_t code = vt_payout_open(x, &p->owner, p->number, &payout, &c);
+    const uint32_t code = load_cancelled(x, p, &payout, &c);
 
     if (code != VT_TX_DONE) {
         return code;
     }
-    if (payout.state == VT_PAYOUT_STARTED) {
+    if (payout.state != VT_PAYOUT_WAITING) {
         return c.asset.paused == 0 ? VT_TX_NO_PAYOUT
                                    : abandon(x, tx, &c, &payout);
     }
@@ -203,6 +304,34 @@ uint32_t vt_withdraw_cancel_execute(struct vt_exec *x, const struct vt_tx *tx,
                    vt_require_governor(x, tx) == VT_TX_DONE
                ? vt_payout_end(x, &c, &payout, VT_PAYOUT_CANCELLED)
                : VT_TX_NOT_GOVERNOR;
+}
+
+/* A batch keeps its signatures, because the operators decide when it uses more.
+ * With accounts, no signature covers the fee. */
+static uint32_t raise_limit(struct vt_exec *x, const struct vt_custody *c,
+                            const struct vt_address *payer,
+                            struct vt_payout *payout, struct vt_amount extra)
+{
+    const struct vt_amount output =
+        payout->to_vault == 0 ? payout->amount : c->asset.terms.amount_min;
+    struct vt_payout_batch terms;
+    uint64_t batch;
+
+    payout->fee_max = vt_amount_add_or_max(payout->fee_max, extra);
+    if (vt_custody_has_checks(x) &&
+        vt_payout_in_batch(x->store, payout, &batch)) {
+        vt_payout_batch_load(x->store, batch, &terms);
+        terms.fee_locked = vt_units_add(terms.fee_locked, vt_units_of(extra));
+        vt_payout_batch_save(x->store, batch, &terms);
+    } else if (payout->state == VT_PAYOUT_STARTED && vt_custody_has_coins(c)) {
+        if (vt_amount_cmp(vt_amount_add_or_max(output, payout->fee_max),
+                          vt_payout_funds(payout)) > 0) {
+            return VT_TX_VAULT_SHORT;
+        }
+        vt_payout_next_attempt(x, payout);
+    }
+    vt_payout_save(x, payout);
+    return move(x, payer, &vt_address_outside, &payout->asset, extra);
 }
 
 uint32_t vt_withdraw_raise_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -220,17 +349,26 @@ uint32_t vt_withdraw_raise_execute(struct vt_exec *x, const struct vt_tx *tx,
         vt_amount_is_zero(extra)) {
         return VT_TX_LOW_OUTSIDE_FEE;
     }
-    payout.fee_max = p->fee_max;
-    if (payout.state == VT_PAYOUT_STARTED) {
-        const struct vt_amount output =
-            payout.to_vault == 0 ? payout.amount : c.asset.terms.amount_min;
+    return raise_limit(x, &c, &tx->sender, &payout, extra);
+}
 
-        if (vt_amount_cmp(vt_amount_add_or_max(output, p->fee_max),
-                          vt_payout_funds(&payout)) > 0) {
-            return VT_TX_VAULT_SHORT;
-        }
-        vt_payout_next_attempt(x, &payout);
+uint32_t vt_payout_boost_execute(struct vt_exec *x, const struct vt_tx *tx,
+                                 const struct vt_tx_payout_boost *p)
+{
+    struct vt_amount least = {0, 0};
+    struct vt_payout payout;
+    struct vt_custody c;
+
+    if (vt_payout_open(x, &p->owner, p->number, &payout, &c) != VT_TX_DONE ||
+        !vt_hash_eq(&payout.asset, &p->asset) || vt_payout_is_batch(&payout)) {
+        return VT_TX_NO_PAYOUT;
     }
-    vt_payout_save(x, &payout);
-    return move(x, &tx->sender, &vt_address_outside, &p->asset, extra);
+    /* Each raise of a payout with coins of its own voids its signatures, so
+     * small ones could keep it from ever being sent. */
+    if (payout.coin_count > 0) {
+        (void)!vt_amount_mul_div(payout.fee_max, 1, 4, &least);
+    }
+    return vt_amount_is_zero(p->amount) || vt_amount_cmp(p->amount, least) < 0
+               ? VT_TX_SMALL_BOOST
+               : raise_limit(x, &c, &tx->sender, &payout, p->amount);
 }

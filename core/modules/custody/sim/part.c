@@ -372,6 +372,20 @@ const struct vt_lsim_generator vt_report_restore_generators[] = {
     {"report-restore", "as:governor|operator|user", .run = report_restore,
      .rarity = 2},
     {0}};
+const struct vt_lsim_generator vt_report_vault_generators[] = {{0}};
+const struct vt_lsim_generator vt_report_asset_generators[] = {{0}};
+const struct vt_lsim_generator vt_report_addresses_generators[] = {{0}};
+const struct vt_lsim_generator vt_report_stray_generators[] = {{0}};
+const struct vt_lsim_generator vt_stray_assign_generators[] = {{0}};
+const struct vt_lsim_generator vt_stray_claim_generators[] = {{0}};
+const struct vt_lsim_generator vt_report_note_generators[] = {{0}};
+const struct vt_lsim_generator vt_report_costs_generators[] = {{0}};
+const struct vt_lsim_generator vt_batch_start_generators[] = {{0}};
+const struct vt_lsim_generator vt_report_batch_generators[] = {{0}};
+const struct vt_lsim_generator vt_report_spend_generators[] = {{0}};
+const struct vt_lsim_generator vt_payout_boost_generators[] = {{0}};
+const struct vt_lsim_generator vt_report_balance_generators[] = {{0}};
+const struct vt_lsim_generator vt_report_undone_generators[] = {{0}};
 
 /* ---- the model ----------------------------------------------------------- */
 
