@@ -125,6 +125,10 @@ class Chain:
         assert "result" in reply, f"{method}: {reply}"
         return reply["result"]
 
+    def has_checks(self) -> bool:
+        """Whether the operators check new vaults and assets."""
+        return bool(self.call("chain.status")["rules"] >= 3)
+
     def account(self, name):
         """The address of a key, which is made if it is new."""
         if name not in self.accounts:
@@ -194,10 +198,18 @@ class Network:
         for operator in operators:
             if operator not in self.running:
                 self.start(operator)
+        if self.chain.has_checks():
+            wait_until("the vault is proven", lambda: not self.chain.call(
+                "custody.vault_proposal", network=self.entry()["number"])["value"])
 
     def add_asset(self, symbol, decimals, *options, minimum, fee):
         self.chain.run("settlement", "asset", symbol, self.name, "--decimals", decimals,
                        "--min", minimum, "--withdrawal-fee", fee, *options, key="alice")
+        if self.chain.has_checks():
+            asset = self.chain.asset(symbol)["asset"]
+            wait_until(f"{symbol} opens", lambda: all(
+                row["asset"] != asset
+                for row in self.chain.call("custody.asset_proposals")["items"]))
 
     def start(self, operator, node=None):
         """Starts an operator, perhaps on another outside node."""

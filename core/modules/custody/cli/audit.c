@@ -12,12 +12,12 @@
 /* Between two counts for one pause, should the clocks differ. */
 #define RECOUNT_MS 2000u
 
-static struct vt_amount excess(struct vt_amount a, struct vt_amount b)
+struct vt_amount vt_amount_excess(struct vt_amount a, struct vt_amount b)
 {
     return vt_amount_sub(a, b, &a) ? a : vt_amount_u64(0);
 }
 
-static struct vt_amount sum_of(struct vt_tab coins)
+struct vt_amount vt_coins_sum(struct vt_tab coins)
 {
     struct vt_amount sum = {0, 0};
     struct vt_amount one;
@@ -31,17 +31,15 @@ static struct vt_amount sum_of(struct vt_tab coins)
     return sum;
 }
 
-static int count(struct vt_operator *op, const struct vt_ad_audit *audit,
-                 struct vt_amount *found)
+int vt_operator_count(struct vt_operator *op, const struct vt_ad_audit *audit,
+                      struct vt_amount *found)
 {
     struct vt_err err = VT_ERR_INIT;
     uint8_t be[32] = {0};
     const vt_status status =
         op->adapter.table->audit(op->adapter.instance, audit, be, &err);
 
-    if (!vt_run_read_amount(be, found)) {
-        *found = (struct vt_amount){UINT64_MAX, UINT64_MAX};
-    }
+    *found = vt_snapshot_units(be);
     return vt_operator_check(op, status, &err, "count a vault");
 }
 
@@ -62,11 +60,11 @@ static void name_loss(struct vt_operator *op, struct vt_ad_audit audit,
         struct vt_amount found;
 
         audit.coins = (struct vt_tab){coin, 1, coins.stride};
-        if (coin->id.len <= VT_AD_ID_MAX && count(op, &audit, &found) &&
-            vt_amount_is_zero(found)) {
+        if (coin->id.len <= VT_AD_ID_MAX &&
+            vt_operator_count(op, &audit, &found) && vt_amount_is_zero(found)) {
             named++;
             vt_hex_encode(coin->id.ptr, coin->id.len, id);
-            vt_amount_format(sum_of(audit.coins), audit.decimals, amount);
+            vt_amount_format(vt_coins_sum(audit.coins), audit.decimals, amount);
             vt_operator_warn(op, "vault %zu lacks coin %s of %s %s", vault, id,
                              amount, symbol);
         }
@@ -100,8 +98,9 @@ static int read_taken(struct vt_operator *op, const struct vt_hash *asset,
     VT_JSON_FOR (after, all) {
         if (vt_json_u64_or(after, "vault", 0) ==
             vt_json_u64_or(before, "vault", 0)) {
-            *out = excess(vt_json_amount_or_zero(after, "taken", decimals),
-                          vt_json_amount_or_zero(before, "taken", decimals));
+            *out = vt_amount_excess(
+                vt_json_amount_or_zero(after, "taken", decimals),
+                vt_json_amount_or_zero(before, "taken", decimals));
         }
     }
     return is_read;
@@ -129,12 +128,12 @@ static int audit_vault(struct vt_operator *op, const struct vt_json *asset,
         (op->now.has_coins &&
          !read_coins(op, &p->asset, vt_json_u64_or(funds, "vault", 0),
                      &audit.coins)) ||
-        !count(op, &audit, &found) ||
+        !vt_operator_count(op, &audit, &found) ||
         !read_taken(op, &p->asset, funds, &taken)) {
         return 0;
     }
-    missing = op->now.has_coins ? sum_of(audit.coins) : missing;
-    missing = excess(excess(missing, found), taken);
+    missing = op->now.has_coins ? vt_coins_sum(audit.coins) : missing;
+    missing = vt_amount_excess(vt_amount_excess(missing, found), taken);
     if (!vt_amount_is_zero(missing)) {
         name_loss(op, audit, vt_json_text_or(asset, "terms.symbol", ""),
                   missing);
@@ -161,8 +160,8 @@ int vt_operator_audit_payouts(struct vt_operator *op,
         if (payout->coins.count > 0 &&
             vt_json_text_is(vt_json_item(op->now.queue, i), "asset",
                             vt_json_text_or(asset, "asset", "")) &&
-            (!count(op, &audit, &found) ||
-             vt_amount_cmp(found, sum_of(payout->coins)) < 0)) {
+            (!vt_operator_count(op, &audit, &found) ||
+             vt_amount_cmp(found, vt_coins_sum(payout->coins)) < 0)) {
             is_whole = 0;
             vt_operator_warn(
                 op,

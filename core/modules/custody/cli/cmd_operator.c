@@ -116,6 +116,7 @@ static int cmd_operate(struct vt_cli *cli)
 
     code = code != 0 ? code : operate(&op);
     vt_cli_adapter_close(&op.adapter);
+    vt_operator_fini(&op);
     vt_buf_fini(&op.known_troubles);
     vt_buf_fini(&op.held);
     vt_buf_fini(&op.troubles);

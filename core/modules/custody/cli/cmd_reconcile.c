@@ -13,6 +13,7 @@
 struct review {
     struct vt_cli *cli;
     uint64_t paused_ms;
+    int has_batches; /* by the rule version */
     struct vt_json *assets;
     struct vt_buf obstacles; /* each ends with "; " */
     struct vt_json_maker answer;
@@ -75,13 +76,35 @@ static int review_deposits(struct review *r)
         (void)vt_buf_printf(&r->obstacles, "%s; ", op.reading.unowned[i]);
     }
     vt_cli_adapter_close(&op.adapter);
+    vt_operator_fini(&op);
     vt_buf_fini(&op.known_troubles);
     vt_buf_fini(&op.held);
     vt_buf_fini(&op.troubles);
     return code;
 }
 
-/* A scan finds only payouts that have started. */
+/* Operators that quote fees pay in batches, and report every transaction that
+ * spends the books' coins. If none is missing, no such withdrawal was paid. */
+static int is_known_unpaid(struct review *r, const struct vt_json *payout)
+{
+    const char *id = vt_json_text_or(payout, "asset", "");
+    SCOPED_JSON costs = NULL;
+    int is_whole = 0;
+
+    VT_JSON_FOR (asset, r->assets) {
+        is_whole |=
+            vt_json_text_is(asset, "asset", id) && !is_with_governors(asset);
+    }
+    if (r->has_batches && is_whole &&
+        vt_json_u64_or(payout, "to_vault", 0) == 0 &&
+        vt_cli_look_up(r->cli, "custody.costs", &costs, AS_TEXT("asset", id)) !=
+            0) {
+        vt_cli_forget_error(r->cli);
+    }
+    return costs != NULL;
+}
+
+/* Otherwise a scan finds only payouts that have started. */
 static int review_payouts(struct review *r, const struct vt_json *network)
 {
     SCOPED_JSON queue = NULL;
@@ -92,7 +115,7 @@ static int review_payouts(struct review *r, const struct vt_json *network)
     VT_JSON_FOR (payout, queue) {
         vt_json_put(&r->answer, NULL, payout);
         if (vt_json_text_is(payout, "state", "waiting") &&
-            !vt_cli_flag(r->cli, "unpaid")) {
+            !vt_cli_flag(r->cli, "unpaid") && !is_known_unpaid(r, payout)) {
             (void)vt_buf_printf(
                 &r->obstacles,
                 "payout %" PRIu64
@@ -115,6 +138,7 @@ static int review_record(struct review *r, const struct vt_json *status,
     const int code = vt_cli_restore_record(r->cli, status, &record);
     int has_vault = 0;
 
+    r->has_batches = code == 0 && record != VT_RECORD_IMPOSSIBLE;
     VT_JSON_FOR (network, networks) {
         has_vault |= vt_json_u64_or(network, "vault", 0) != 0;
     }

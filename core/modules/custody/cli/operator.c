@@ -52,7 +52,7 @@ int vt_operator_check_node(struct vt_operator *op, int exit_code)
 static void log_action(const struct vt_operator *op, uint16_t kind,
                        const char *line)
 {
-    if (kind == VT_TX_REPORT_PROGRESS) {
+    if (kind == VT_TX_REPORT_PROGRESS || kind == VT_TX_REPORT_NOTE) {
         vt_cli_trace(op->cli, "%s", line);
     } else if (op->cli->json) {
         (void)vt_cli_emit_object(op->cli,
@@ -78,7 +78,9 @@ static int is_expected(uint32_t code)
 {
     return code == VT_TX_REPORTED || code == VT_TX_NO_PAYOUT ||
            code == VT_TX_VAULT_SHORT || code == VT_TX_ASSET_PAUSED ||
-           code == VT_TX_DUST;
+           code == VT_TX_DUST || code == VT_TX_NO_FEE_QUOTE ||
+           code == VT_TX_FEE_BELOW_QUOTE || code == VT_TX_NO_STRAY ||
+           code == VT_TX_NOT_PAUSED;
 }
 
 uint32_t vt_operator_send(struct vt_operator *op, uint16_t kind,
@@ -110,6 +112,19 @@ uint32_t vt_operator_send(struct vt_operator *op, uint16_t kind,
     }
     vt_cli_forget_error(op->cli);
     return code;
+}
+
+int vt_operator_has_batches(const struct vt_operator *op)
+{
+    return op->now.has_checks && op->now.has_coins &&
+           (op->adapter.table->flags & VT_ADF_BATCH) != 0;
+}
+
+int vt_operator_starts_alone(const struct vt_operator *op,
+                             const struct vt_ad_payout *payout)
+{
+    return payout->rate == 0 &&
+           (payout->to_vault != NULL || !vt_operator_has_batches(op));
 }
 
 const struct vt_json *vt_operator_own(const struct vt_operator *op,
@@ -151,18 +166,39 @@ int vt_operator_has_waited(const struct vt_operator *op,
            op->time_ms >= vt_json_u64_or(payout, "changed_ms", 0) + ms;
 }
 
-static int has_vault(struct vt_operator *op)
+static int has_vault(struct vt_operator *op, int is_proposed)
 {
     for (uint32_t i = 0; i < op->now.vault_count; i++) {
         if (vt_operator_place(op, &op->now.vaults[i]) != UINT32_MAX) {
             return 1;
         }
     }
+    if (is_proposed) {
+        return 0;
+    }
     vt_operator_warn(
         op, "no vault of this network has this operator's key; give "
             "the governors what `vtchain settlement key` prints, or after "
             "`account rotate` name the old key with --payout-key");
     return 0;
+}
+
+static int ask_final_height(struct vt_operator *op)
+{
+    const struct vt_adapter *table = op->adapter.table;
+    const uint64_t depth =
+        vt_json_u64_or(op->now.network, "ledger.depth", UINT64_MAX);
+    const uint64_t deep = op->tip + 1 < depth ? 0 : op->tip + 1 - depth;
+    struct vt_err err = VT_ERR_INIT;
+    uint64_t own = UINT64_MAX;
+    const int is_known =
+        table->final_height == NULL ||
+        vt_operator_check(op,
+                          table->final_height(op->adapter.instance, &own, &err),
+                          &err, "find the last final block");
+
+    op->final_height = own < deep ? own : deep;
+    return is_known;
 }
 
 static int ask_tip(struct vt_operator *op)
@@ -181,22 +217,59 @@ static int ask_tip(struct vt_operator *op)
                          "block %" PRIu64 ", which it does not have",
                          agreed);
     }
-    return op->tip >= agreed;
+    return op->tip >= agreed && ask_final_height(op);
+}
+
+static int is_own(const struct vt_operator *op, const struct vt_json *asset)
+{
+    return vt_json_u64_or(asset, "terms.network", 0) == op->now.number;
+}
+
+static int is_open(const struct vt_operator *op, const struct vt_json *asset)
+{
+    return is_own(op, asset) && vt_snapshot_proposal(&op->now, asset) == NULL;
+}
+
+static void check_assets(struct vt_operator *op)
+{
+    VT_JSON_FOR (asset, op->now.assets) {
+        if (is_own(op, asset) && !is_open(op, asset)) {
+            vt_operator_check_asset(op, asset);
+        }
+    }
+}
+
+static void serve_asset(struct vt_operator *op, const struct vt_json *asset)
+{
+    vt_operator_audit(op, asset, 0);
+    if (op->is_reorganised) {
+        return;
+    }
+    if (op->now.has_checks) {
+        vt_operator_balance(op, asset);
+    }
+    if (!vt_asset_is_paused(asset)) {
+        vt_operator_release(op, asset);
+        vt_operator_sweep(op, asset);
+    }
+    if (vt_operator_has_batches(op)) {
+        vt_operator_batch(op, asset);
+    }
 }
 
 /* Only the operators of the newest vault report and approve. */
 static void report(struct vt_operator *op)
 {
+    check_assets(op);
     vt_operator_name_addresses(op);
     vt_operator_scan(op);
+    if (op->now.has_checks) {
+        vt_operator_preview(op);
+        vt_operator_reread(op);
+    }
     VT_JSON_FOR (asset, op->now.assets) {
-        if (vt_json_u64_or(asset, "terms.network", 0) != op->now.number) {
-            continue;
-        }
-        vt_operator_audit(op, asset, 0);
-        if (!vt_asset_is_paused(asset) && !op->is_reorganised) {
-            vt_operator_release(op, asset);
-            vt_operator_sweep(op, asset);
+        if (is_open(op, asset)) {
+            serve_asset(op, asset);
         }
     }
     if (!op->is_reorganised) {
@@ -204,17 +277,11 @@ static void report(struct vt_operator *op)
     }
 }
 
-static int has_read_all(const struct vt_operator *op)
-{
-    return op->reading.height +
-               vt_json_u64_or(op->now.network, "ledger.depth", 0) >
-           op->tip;
-}
-
 /* After a restore, a payout that waits may have been paid in the undone blocks.
  * The scan sees only started ones, so they start without a signature, and
- * before later deposits can change their choice of coins. The count comes last.
- * An early shortfall would pause the asset, and keep them from starting. */
+ * before later deposits can change their choice of coins. With batches, the
+ * scan reports the transaction itself instead. The count comes last. An early
+ * shortfall would pause the asset, and keep them from starting. */
 static void reconcile(struct vt_operator *op)
 {
     enum vt_start start;
@@ -229,18 +296,20 @@ static void reconcile(struct vt_operator *op)
     if (op->has_acted || (start == VT_START_FAILED && op->now.has_coins)) {
         return;
     }
+    op->checked_through = 0;
+    check_assets(op);
     vt_operator_name_addresses(op);
     vt_operator_scan(op);
     for (uint32_t i = 0; i < op->reading.unowned_count; i++) {
         vt_operator_warn(op, "%s", op->reading.unowned[i]);
     }
-    if (op->has_acted || op->is_reorganised || !has_read_all(op) ||
+    if (op->has_acted || op->is_reorganised ||
+        op->reading.height < op->final_height ||
         op->reading.unowned_count > 0) {
         return;
     }
     VT_JSON_FOR (asset, op->now.assets) {
-        if (vt_json_u64_or(asset, "terms.network", 0) == op->now.number &&
-            vt_operator_audit_payouts(op, asset)) {
+        if (is_own(op, asset) && vt_operator_audit_payouts(op, asset)) {
             vt_operator_audit(op, asset, start != VT_START_NONE);
         }
     }
@@ -248,15 +317,24 @@ static void reconcile(struct vt_operator *op)
 
 static void work(struct vt_operator *op)
 {
+    const int is_reporter =
+        vt_operator_own(op, vt_json_at(op->now.network, "progress")) != NULL;
+
     if (op->now.paused_ms != 0) {
         reconcile(op);
         return;
     }
-    if (vt_operator_own(op, vt_json_at(op->now.network, "progress")) != NULL) {
+    if (is_reporter) {
         report(op);
     }
     if (!op->is_reorganised) {
         vt_operator_pay(op);
+    }
+    if (op->now.has_checks) {
+        vt_operator_mend(op);
+    }
+    if (op->now.has_checks && is_reporter) {
+        vt_operator_publish(op);
     }
 }
 
@@ -289,23 +367,47 @@ int vt_operator_survey(struct vt_operator *op)
     return is_done;
 }
 
+static void allow(struct vt_buf *buffer)
+{
+    if (buffer->data == NULL) {
+        *buffer = (struct vt_buf)VT_BUF_INIT(VT_SIGHTINGS_BYTES_MAX);
+    }
+}
+
+void vt_operator_fini(struct vt_operator *op)
+{
+    vt_buf_fini(&op->preview.mined);
+    vt_buf_fini(&op->preview.unmined);
+    vt_buf_fini(&op->undoing.payouts);
+    vt_buf_fini(&op->unpayable);
+}
+
 void vt_operator_round(struct vt_operator *op)
 {
     const struct vt_buf spare = op->known_troubles;
 
+    allow(&op->preview.mined);
+    allow(&op->preview.unmined);
+    allow(&op->undoing.payouts);
+    allow(&op->unpayable);
+    vt_buf_clear(&op->preview.unmined);
+    op->preview.is_current = 0;
     op->known_troubles = op->troubles;
     op->troubles = spare;
     vt_buf_clear(&op->troubles);
     op->has_acted = 0;
     op->is_reorganised = 0;
+    op->awaits_others = 0;
     op->time_ms = (uint64_t)vt_clock_wall_ms();
-    if (take_snapshot(op) && has_vault(op)) {
+    if (take_snapshot(op) && has_vault(op, vt_operator_prove(op))) {
         record_restore(op);
         if (ask_tip(op)) {
             work(op);
         }
     }
     vt_snapshot_free(&op->now);
+    vt_json_free(op->free_coins);
+    op->free_coins = NULL;
     if (op->troubles.len == 0 && op->known_troubles.len > 0) {
         vt_log("operator", VT_LOG_INFO, "the troubles are over");
     }

@@ -60,15 +60,22 @@ static uint32_t approve(struct vt_operator *op, const struct vt_json *json,
     struct vt_err err = VT_ERR_INIT;
     vt_status status;
 
-    /* Until the payout is stuck, an operator gives its first opinion only. */
+    /* Until the payout is stuck, an operator gives its first opinion only. A
+     * payout that has started without approvals has the quoted rate. */
     if (agreed != 0 && !vt_operator_has_waited(op, json, op->bump_after_ms)) {
-        if (own != 0) {
+        if (own != 0 || vt_json_count(vt_json_at(json, "rates")) == 0) {
             return VT_TX_DONE;
         }
         payout.rate = 0;
         payout.coins.count = 0;
     }
+    if (payout.outputs.count > 0) {
+        vt_operator_next_limit(op, &payout);
+    }
     status = quote(op, &payout, agreed == 0, &p.rate, &err);
+    if (status == VT_E_INVALID && agreed == 0) {
+        vt_operator_remark(op, p.number, VT_NOTE_UNPAYABLE, err.text);
+    }
     if (!check(op, status, &err, "approve", p.number)) {
         return status == VT_E_INVALID ? VT_TX_DONE : VT_TX_NODE_FAILURE;
     }
@@ -89,7 +96,8 @@ enum vt_start vt_operator_start_waiting(struct vt_operator *op)
     for (size_t i = 0; i < vt_json_count(op->now.queue); i++) {
         const struct vt_json *json = vt_json_item(op->now.queue, i);
 
-        if (op->now.payouts[i].rate == 0 && !is_paused(op, json)) {
+        if (vt_operator_starts_alone(op, &op->now.payouts[i]) &&
+            !is_paused(op, json)) {
             const uint32_t code = approve(op, json, op->now.payouts[i]);
 
             if (code == VT_TX_NODE_FAILURE) {
@@ -139,6 +147,8 @@ static int may_be_used(struct vt_operator *op,
             " before, so that payout cannot start; unless that was its "
             "own payment, its owner should cancel it and ask again",
             payout->number);
+        vt_operator_remark(op, payout->number, VT_NOTE_UNPAYABLE,
+                           "the vault has paid this number before");
     }
     return is_used;
 }
@@ -157,6 +167,7 @@ void vt_operator_approve(struct vt_operator *op)
         const struct vt_ad_payout *payout = &op->now.payouts[i];
 
         if (is_paused(op, json) ||
+            (payout->rate == 0 && !vt_operator_starts_alone(op, payout)) ||
             (is_blocked && payout->rate == 0 && payout->to_vault == NULL) ||
             may_be_used(op, payout)) {
             continue;
@@ -244,30 +255,34 @@ static void warn_of_other_key(struct vt_operator *op,
     }
 }
 
+void vt_operator_pay_one(struct vt_operator *op, const struct vt_json *json,
+                         const struct vt_ad_payout *payout)
+{
+    const struct vt_json *signatures = vt_json_at(json, "signatures");
+    const uint32_t place = vt_operator_place(op, payout->vault);
+    /* Sending may cost a fee, so the operators take turns. */
+    const uint64_t turn = (place + payout->number) % payout->vault->keys.count;
+
+    if (place == UINT32_MAX) {
+        warn_of_other_key(op, json, payout);
+        return;
+    }
+    if (vt_operator_own(op, signatures) == NULL) {
+        sign(op, json, payout);
+    }
+    if (vt_json_count(signatures) >= payout->vault->threshold &&
+        vt_operator_has_waited(op, json, turn * op->handover_ms)) {
+        submit(op, json, payout);
+    }
+}
+
 void vt_operator_pay(struct vt_operator *op)
 {
     for (size_t i = 0; i < vt_json_count(op->now.queue); i++) {
         const struct vt_json *json = vt_json_item(op->now.queue, i);
-        const struct vt_json *signatures = vt_json_at(json, "signatures");
-        const struct vt_ad_payout *payout = &op->now.payouts[i];
-        const uint32_t place = vt_operator_place(op, payout->vault);
-        /* Sending may cost a fee, so the operators take turns. */
-        const uint64_t turn =
-            (place + payout->number) % payout->vault->keys.count;
 
-        if (payout->rate == 0 || is_paused(op, json)) {
-            continue;
-        }
-        if (place == UINT32_MAX) {
-            warn_of_other_key(op, json, payout);
-            continue;
-        }
-        if (vt_operator_own(op, signatures) == NULL) {
-            sign(op, json, payout);
-        }
-        if (vt_json_count(signatures) >= payout->vault->threshold &&
-            vt_operator_has_waited(op, json, turn * op->handover_ms)) {
-            submit(op, json, payout);
+        if (op->now.payouts[i].rate != 0 && !is_paused(op, json)) {
+            vt_operator_pay_one(op, json, &op->now.payouts[i]);
         }
     }
 }
@@ -287,6 +302,26 @@ static int is_being_swept(const struct vt_operator *op, const char *asset,
     return 0;
 }
 
+/* The chain starts no sweep whose limit is below the quoted fee. */
+static struct vt_amount sweep_limit(struct vt_operator *op,
+                                    const struct vt_json *asset, uint32_t vault)
+{
+    const struct vt_amount least =
+        vt_asset_amount(asset, "terms.withdrawal_fee");
+    struct vt_outside_costs costs;
+    struct vt_amount quoted;
+
+    if (!op->now.has_coins) {
+        return vt_amount_u64(0);
+    }
+    if (!vt_operator_has_batches(op) ||
+        !vt_operator_costs(op, &op->now.vaults[vault - 1], &costs)) {
+        return least;
+    }
+    quoted = vt_amount_u64(vt_custody_fee(&costs, VT_PAYOUT_COINS_MAX));
+    return vt_amount_cmp(quoted, least) > 0 ? quoted : least;
+}
+
 void vt_operator_sweep(struct vt_operator *op, const struct vt_json *asset)
 {
     struct vt_tx_custody_sweep p = {
@@ -296,19 +331,15 @@ void vt_operator_sweep(struct vt_operator *op, const struct vt_json *asset)
     if (op->now.vault_count < 2) {
         return;
     }
-    if (op->now.has_coins) {
-        p.fee_max = vt_json_amount_or_zero(
-            asset, "terms.withdrawal_fee",
-            (uint32_t)vt_json_u64_or(asset, "terms.decimals", 0));
-    }
     (void)vt_operator_check_node(op,
                                  vt_cli_scan(op->cli, "custody.funds", &funds,
                                              AS_HASH("asset", &p.asset)));
     VT_JSON_FOR (one, funds) {
         p.vault = (uint32_t)vt_json_u64_or(one, "vault", 0);
-        if (p.vault < op->now.vault_count &&
+        if (p.vault > 0 && p.vault < op->now.vault_count &&
             strcmp(vt_json_text_or(one, "available", "0"), "0") != 0 &&
             !is_being_swept(op, vt_json_text_or(asset, "asset", ""), p.vault)) {
+            p.fee_max = sweep_limit(op, asset, p.vault);
             (void)vt_operator_send(
                 op, VT_TX_CUSTODY_SWEEP, &p,
                 "asked to sweep the %s of vault %" PRIu32 " at its own cost",

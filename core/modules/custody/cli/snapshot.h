@@ -14,8 +14,11 @@
 #include "modules/custody/cli/lookup.h"
 
 struct vt_custody_snapshot {
-    /* Answers of the node. `assets` has those of every network. */
+    /* Answers of the node. `assets` has those of every network. `queue` lacks
+     * the withdrawals that are in a batch. */
     struct vt_json *network, *vault_list, *assets, *queue;
+    struct vt_json *vault_proposal, *asset_proposals; /* may be NULL */
+    int has_checks; /* the rule version is VT_RULES_CUSTODY_CHECKS or later */
     uint32_t number;
     int has_coins;
     uint64_t paused_ms; /* since when the node pauses custody; or 0 */
@@ -24,6 +27,7 @@ struct vt_custody_snapshot {
     struct vt_ad_vault vaults[VT_VAULTS_MAX]; /* vault N is at N - 1 */
     uint32_t vault_count;
     struct vt_ad_payout *payouts; /* one for each item of the queue */
+    struct vt_tab tokens;         /* as in struct vt_ad_scan */
     struct vt_arena arena;
     int is_malformed; /* an answer lacked something, or memory ran out */
 };
@@ -43,6 +47,26 @@ struct vt_address vt_snapshot_address(struct vt_custody_snapshot *s,
                                       const char *path);
 struct vt_hash vt_snapshot_hash(struct vt_custody_snapshot *s,
                                 const struct vt_json *json, const char *path);
+struct vt_amount vt_snapshot_units(const uint8_t amount_be[32]);
+void vt_snapshot_read_vault(struct vt_custody_snapshot *s,
+                            const struct vt_json *json,
+                            struct vt_ad_vault *out);
+/* *out borrows from `json`. Returns 0 or an exit code. */
+int vt_snapshot_read_payout(struct vt_cli *cli, struct vt_custody_snapshot *s,
+                            const struct vt_json *json,
+                            struct vt_ad_payout *out);
+
+/* The place of a payout in the queue, or the queue's length. */
+size_t vt_snapshot_find(const struct vt_custody_snapshot *s, uint64_t number);
+/* The first slot that the network has not given out. */
+uint32_t vt_snapshot_next_slot(const struct vt_custody_snapshot *s);
+/* Whether the network's first vault waits for its operators' proofs. */
+int vt_snapshot_is_unproven(const struct vt_custody_snapshot *s);
+/* The proposal of an asset that has not opened, or NULL. */
+const struct vt_json *vt_snapshot_proposal(const struct vt_custody_snapshot *s,
+                                           const struct vt_json *asset);
+/* An amount at `path` of an asset's entry. */
+struct vt_amount vt_asset_amount(const struct vt_json *asset, const char *path);
 
 /* The network's asset whose member at `path` has this text, or NULL. */
 const struct vt_json *vt_snapshot_asset(const struct vt_custody_snapshot *s,

@@ -1,17 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * watch.c - reports deposit addresses, deposits and the outcome of payouts.
+ * watch.c - reads the final blocks of the outside ledger, and records how far.
  */
 #include "modules/custody/cli/operator.h"
 
 #include <inttypes.h>
 
-/* Of one kind in one round, so that a flood does not hold up the other work. */
-#define REPORTS_MAX 50u
 /* How many slots the undone blocks may have given out. */
 #define UNDONE_SLOTS_MAX 1000u
-
-typedef vt_status (*take_event_fn)(void *ctx, const struct vt_ad_event *event);
 
 /* A payout whose outcome the adapter does not tell, or on which the operators
  * have not agreed yet. The reading goes on without it, but the stored progress
@@ -23,204 +19,15 @@ struct held {
     struct vt_err why;
 };
 
-static void name_address(struct vt_operator *op, const struct vt_json *slot)
-{
-    const struct vt_ad_vault *vault =
-        vt_snapshot_vault(&op->now, slot, "vault");
-    struct vt_ad_address named = {.size = VT_UPTO(struct vt_ad_address, memo)};
-    struct vt_tx_report_address p = {
-        .network = op->now.number,
-        .slot = (uint32_t)vt_json_u64_or(slot, "slot", 0)};
-    struct vt_err err = VT_ERR_INIT;
-
-    /* A slot that is newer than the snapshot waits for the next round. */
-    if (vault != NULL && p.slot - vault->first_slot < vault->slot_count &&
-        vt_operator_check(op,
-                          op->adapter.table->address(op->adapter.instance,
-                                                     vault, p.slot, &named,
-                                                     &err),
-                          &err, "name a deposit address")) {
-        memcpy(p.destination, named.address, VT_OUTSIDE_TEXT_MAX);
-        memcpy(p.memo, named.memo, VT_OUTSIDE_TEXT_MAX);
-        (void)vt_operator_send(op, VT_TX_REPORT_ADDRESS, &p,
-                               "reported address %s for slot %" PRIu32,
-                               p.destination, p.slot);
-    }
-}
-
-void vt_operator_name_addresses(struct vt_operator *op)
-{
-    SCOPED_JSON page = NULL;
-
-    (void)vt_operator_check_node(
-        op, vt_cli_query(op->cli, "custody.new_slots", &page,
-                         AS_NUMBER("network", op->now.number),
-                         AS_NUMBER("count", REPORTS_MAX)));
-    VT_JSON_FOR (item, vt_json_at(page, "items")) {
-        name_address(op, item);
-    }
-}
-
-/* The scan may pass an event once the chain has it, or will never take it. */
-static vt_status verdict(uint32_t code)
-{
-    return code == VT_TX_DONE || code == VT_TX_REPORTED ||
-                   code == VT_TX_NO_PAYOUT || code == VT_TX_DUST ||
-                   code == VT_TX_OVERFLOW || code == VT_TX_BAD_REPORT
-               ? VT_OK
-               : VT_E_STATE;
-}
-
-static uint32_t next_slot(const struct vt_custody_snapshot *now)
-{
-    const struct vt_ad_vault *newest = &now->vaults[now->vault_count - 1];
-
-    return newest->first_slot + newest->slot_count;
-}
-
-static int is_unowned(const struct vt_operator *op,
-                      const struct vt_ad_event *event)
-{
-    return op->now.paused_ms != 0 && event->kind == VT_AD_DEPOSIT &&
-           event->slot >= next_slot(&op->now);
-}
-
-/* Remembers a deposit that would be credited if its slot had an account. */
-static vt_status note_unowned(void *ctx, const struct vt_ad_event *event)
-{
-    struct vt_operator *op = ctx;
-    struct vt_reading *r = &op->reading;
-    const struct vt_json *asset =
-        is_unowned(op, event)
-            ? vt_snapshot_asset(&op->now, "terms.token", event->token)
-            : NULL;
-    const uint32_t decimals =
-        (uint32_t)vt_json_u64_or(asset, "terms.decimals", 0);
-    struct vt_amount amount;
-    char text[64];
-
-    if (asset == NULL || r->unowned_count == VT_UNOWNED_MAX ||
-        !vt_run_read_amount(event->amount_be, &amount) ||
-        vt_amount_cmp(amount, vt_json_amount_or_zero(asset, "terms.amount_min",
-                                                     decimals)) < 0) {
-        return VT_OK;
-    }
-    vt_amount_format(amount, decimals, text);
-    (void)snprintf(r->unowned[r->unowned_count++], sizeof *r->unowned,
-                   "the undone slot %" PRIu32 " got %s %s in %s, so a governor "
-                   "must give it back with `vtchain settlement deposit --for`, "
-                   "which gives out slot %" PRIu32 " next",
-                   event->slot, text,
-                   vt_json_text_or(asset, "terms.symbol", ""), event->reference,
-                   next_slot(&op->now));
-    return VT_OK;
-}
-
-static vt_status report_deposit(struct vt_operator *op,
-                                const struct vt_ad_event *event)
-{
-    const struct vt_json *asset =
-        vt_snapshot_asset(&op->now, "terms.token", event->token);
-    struct vt_tx_report_deposit p = {.slot = event->slot, .coin = event->id};
-    SCOPED_JSON slot = NULL;
-    char amount[64];
-
-    /* Anybody can send any token, and quote any slot. */
-    if (asset == NULL || !vt_run_read_amount(event->amount_be, &p.amount)) {
-        return VT_OK;
-    }
-    if (!vt_operator_check_node(
-            op, vt_cli_look_up(op->cli, "custody.slot", &slot,
-                               AS_NUMBER("network", op->now.number),
-                               AS_NUMBER("slot", event->slot)))) {
-        return VT_E_STATE;
-    }
-    if (slot == NULL) {
-        return VT_OK;
-    }
-    p.asset = vt_snapshot_hash(&op->now, asset, "asset");
-    p.account = vt_snapshot_address(&op->now, slot, "account");
-    (void)snprintf(p.reference, sizeof p.reference, "%s", event->reference);
-    vt_amount_format(
-        p.amount, (uint32_t)vt_json_u64_or(asset, "terms.decimals", 0), amount);
-    return verdict(vt_operator_send(
-        op, VT_TX_REPORT_DEPOSIT, &p, "reported a deposit of %s %s in %s",
-        amount, vt_json_text_or(asset, "terms.symbol", ""), p.reference));
-}
-
 /* With accounts, an outcome may depend on what an outside node can prove, so
  * the vote may be split, and have to be taken again. */
-static void hold_reported(struct vt_operator *op, uint64_t number)
+void vt_operator_hold_reported(struct vt_operator *op, uint64_t number)
 {
     struct held one = {
         .number = number, .range.height = op->reading.height, .is_reported = 1};
 
     memcpy(one.range.block, op->reading.block.b, sizeof one.range.block);
     (void)vt_buf_put(&op->held, &one, sizeof one);
-}
-
-static vt_status report_payout(struct vt_operator *op,
-                               const struct vt_ad_event *event)
-{
-    struct vt_tx_report_payout p = {.number = event->number,
-                                    .is_paid = event->kind == VT_AD_PAID,
-                                    .coin = event->id};
-
-    for (size_t i = 0; i < vt_json_count(op->now.queue); i++) {
-        vt_status status;
-
-        if (op->now.payouts[i].number != event->number ||
-            !vt_run_read_amount(event->amount_be, &p.cost)) {
-            continue;
-        }
-        p.owner = vt_snapshot_address(&op->now, vt_json_item(op->now.queue, i),
-                                      "owner");
-        (void)snprintf(p.reference, sizeof p.reference, "%s", event->reference);
-        status = verdict(vt_operator_send(
-            op, VT_TX_REPORT_PAYOUT, &p,
-            "reported payout %" PRIu64 " as %s in %s", p.number,
-            p.is_paid ? "paid" : "failed", p.reference));
-        if (status == VT_OK && !op->now.has_coins) {
-            hold_reported(op, p.number);
-        }
-        return status;
-    }
-    return VT_OK;
-}
-
-static int has_waiting_payout(const struct vt_custody_snapshot *now)
-{
-    for (size_t i = 0; i < vt_json_count(now->queue); i++) {
-        if (now->payouts[i].rate == 0) {
-            return 1;
-        }
-    }
-    return 0;
-}
-
-/* After a restore, a payout that waits for a coin has to take the one that it
- * took before, so it gets a chance to start after each report. */
-static int must_yield(const struct vt_operator *op)
-{
-    return op->now.paused_ms != 0 && op->now.has_coins && op->has_acted &&
-           has_waiting_payout(&op->now);
-}
-
-static vt_status report_event(void *ctx, const struct vt_ad_event *event)
-{
-    if (must_yield(ctx)) {
-        return VT_E_STATE;
-    }
-    switch (event->kind) {
-    case VT_AD_DEPOSIT:
-        return is_unowned(ctx, event) ? note_unowned(ctx, event)
-                                      : report_deposit(ctx, event);
-    case VT_AD_PAID:
-    case VT_AD_FAILED:
-        return report_payout(ctx, event);
-    default:
-        return VT_OK;
-    }
 }
 
 /* The snapshot's assets are newer than its position. After a resume between the
@@ -272,21 +79,34 @@ static struct vt_tab watched_vaults(const struct vt_custody_snapshot *now,
     return (struct vt_tab){copy, now->vault_count, sizeof *copy};
 }
 
-/* Asks the adapter for the blocks of `range`, with these payouts. */
-static vt_status scan_blocks(struct vt_operator *op, struct vt_ad_scan range,
-                             struct vt_tab payouts, take_event_fn take,
-                             struct vt_ad_scanned *done, struct vt_err *err)
+struct vt_ad_scan vt_operator_range(const struct vt_operator *op,
+                                    struct vt_ad_scan range,
+                                    struct vt_tab payouts,
+                                    struct vt_ad_vault vaults[VT_VAULTS_MAX])
 {
-    struct vt_ad_vault vaults[VT_VAULTS_MAX];
-
-    range.size = VT_UPTO(struct vt_ad_scan, is_after_restore);
+    /* The size tells the adapter whether the chain takes strays. */
+    range.size = op->now.has_checks
+                     ? VT_UPTO(struct vt_ad_scan, tokens)
+                     : VT_UPTO(struct vt_ad_scan, is_after_restore);
     range.is_after_restore = op->now.is_restored != 0;
     range.vaults = watched_vaults(&op->now, vaults);
     range.payouts = payouts;
+    range.tokens = op->now.tokens;
+    return range;
+}
+
+vt_status vt_operator_read(struct vt_operator *op, struct vt_ad_scan range,
+                           struct vt_tab payouts, vt_take_event_fn *take,
+                           void *ctx, struct vt_ad_scanned *done,
+                           struct vt_err *err)
+{
+    struct vt_ad_vault vaults[VT_VAULTS_MAX];
+
+    range = vt_operator_range(op, range, payouts, vaults);
     *done =
         (struct vt_ad_scanned){.size = VT_UPTO(struct vt_ad_scanned, block)};
-    return op->adapter.table->scan(op->adapter.instance, &range, take, op, done,
-                                   err);
+    return op->adapter.table->scan(op->adapter.instance, &range, take, ctx,
+                                   done, err);
 }
 
 /* ---- held payouts -------------------------------------------------------- */
@@ -315,6 +135,7 @@ static void warn_held(struct vt_operator *op, const struct held *one)
 {
     vt_operator_warn(op, "payout %" PRIu64 " is held: %s", one->number,
                      one->why.text);
+    vt_operator_remark(op, one->number, VT_NOTE_HELD, one->why.text);
 }
 
 static vt_status ignore_event(void *ctx, const struct vt_ad_event *event)
@@ -332,8 +153,8 @@ static int can_read(struct vt_operator *op, const struct vt_ad_payout *payout,
     struct vt_ad_scanned unused;
 
     trial->why = (struct vt_err)VT_ERR_INIT;
-    return scan_blocks(op, trial->range, payouts, ignore_event, &unused,
-                       &trial->why) == VT_OK;
+    return vt_operator_read(op, trial->range, payouts, ignore_event, op,
+                            &unused, &trial->why) == VT_OK;
 }
 
 /* After a failed scan, holds the payouts that are its cause, and returns 1 if
@@ -361,30 +182,10 @@ static int hold_payouts(struct vt_operator *op, struct vt_ad_scan range,
     return held_count(op) > before;
 }
 
-/* Its place in the queue, or the queue's length. */
-static size_t find_queued(const struct vt_custody_snapshot *now,
-                          uint64_t number)
-{
-    size_t at = 0;
-
-    while (at < vt_json_count(now->queue) &&
-           now->payouts[at].number != number) {
-        at++;
-    }
-    return at;
-}
-
 static int is_stuck(const struct vt_operator *op, size_t at)
 {
     return vt_operator_has_waited(op, vt_json_item(op->now.queue, at),
                                   op->bump_after_ms);
-}
-
-static vt_status report_outcome(void *ctx, const struct vt_ad_event *event)
-{
-    return event->kind == VT_AD_PAID || event->kind == VT_AD_FAILED
-               ? report_payout(ctx, event)
-               : VT_OK;
 }
 
 /* Reads the blocks that were passed without this payout, for it alone, and ends
@@ -395,7 +196,7 @@ static void catch_up(struct vt_operator *op, size_t at)
     const size_t count = held_count(op);
     struct held one = *held_at(op, at);
     const struct vt_ad_payout *payout =
-        &op->now.payouts[find_queued(&op->now, one.number)];
+        &op->now.payouts[vt_snapshot_find(&op->now, one.number)];
     struct vt_err why = VT_ERR_INIT;
     struct vt_ad_scanned done;
     vt_status status;
@@ -404,9 +205,9 @@ static void catch_up(struct vt_operator *op, size_t at)
         return;
     }
     one.range.until = op->reading.height;
-    status =
-        scan_blocks(op, one.range, (struct vt_tab){payout, 1, sizeof *payout},
-                    report_outcome, &done, &why);
+    status = vt_operator_read(op, one.range,
+                              (struct vt_tab){payout, 1, sizeof *payout},
+                              vt_operator_report_outcome, op, &done, &why);
     if (held_count(op) > count) { /* The report has held it anew. */
         one.is_reported = 1;
         op->held.len = count * sizeof one;
@@ -432,7 +233,7 @@ static void review_held(struct vt_operator *op)
 
     for (size_t i = 0; i < held_count(op); i++) {
         const struct held one = *held_at(op, i);
-        const size_t at = find_queued(&op->now, one.number);
+        const size_t at = vt_snapshot_find(&op->now, one.number);
 
         if (at == vt_json_count(op->now.queue)) {
             continue;
@@ -477,8 +278,8 @@ static int has_no_later_outcome(struct vt_operator *op,
     while (status == VT_OK && range.height < range.until) {
         struct vt_ad_scanned done;
 
-        status =
-            scan_blocks(op, range, payouts, stop_at_payout, &done, &unused);
+        status = vt_operator_read(op, range, payouts, stop_at_payout, op, &done,
+                                  &unused);
         range.height = done.height;
     }
     return status == VT_OK;
@@ -509,36 +310,44 @@ static void warn_of_passed(struct vt_operator *op)
 
 /* ---- reading ------------------------------------------------------------- */
 
+struct vt_tab vt_operator_started(struct vt_operator *op)
+{
+    const size_t count = vt_json_count(op->now.queue);
+    struct vt_ad_payout *started =
+        vt_arena_alloc(&op->now.arena, (count + 1) * sizeof *started);
+    struct vt_tab payouts = {started, 0, sizeof *started};
+
+    op->now.is_malformed |= started == NULL;
+    for (size_t i = 0; started != NULL && i < count; i++) {
+        if (op->now.payouts[i].rate != 0 &&
+            !is_held(op, op->now.payouts[i].number)) {
+            started[payouts.count++] = op->now.payouts[i];
+        }
+    }
+    return payouts;
+}
+
 /* Moves op->reading on, or holds a payout. Returns 0 if it can do neither. */
 static int read_blocks(struct vt_operator *op, uint64_t until,
-                       take_event_fn take)
+                       vt_take_event_fn *take)
 {
-    const struct vt_custody_snapshot *now = &op->now;
     const uint32_t unowned_count = op->reading.unowned_count;
-    struct vt_ad_payout *started = vt_arena_alloc(
-        &op->now.arena, (vt_json_count(now->queue) + 1) * sizeof *started);
-    struct vt_tab payouts = {started, 0, sizeof *started};
+    const struct vt_tab payouts = vt_operator_started(op);
     struct vt_ad_scan range = {.height = op->reading.height, .until = until};
     struct vt_ad_scanned done = {0};
     struct vt_err err = VT_ERR_INIT;
     vt_status status = VT_E_NOMEM;
 
     memcpy(range.block, op->reading.block.b, sizeof range.block);
-    if (started != NULL) {
-        for (size_t i = 0; i < vt_json_count(now->queue); i++) {
-            if (now->payouts[i].rate != 0 &&
-                !is_held(op, now->payouts[i].number)) {
-                started[payouts.count++] = now->payouts[i];
-            }
-        }
-        status = scan_blocks(op, range, payouts, take, &done, &err);
+    if (!op->now.is_malformed) {
+        status = vt_operator_read(op, range, payouts, take, op, &done, &err);
     }
     if ((status == VT_E_DENIED || status == VT_E_IO) &&
         hold_payouts(op, range, payouts)) {
         op->reading.unowned_count = unowned_count;
         return 1;
     }
-    if (must_yield(op) ||
+    if (vt_operator_must_yield(op) || op->awaits_others ||
         !vt_operator_check(op, status, &err, "go on to later blocks")) {
         op->reading.unowned_count = unowned_count;
         return 0;
@@ -551,14 +360,6 @@ static int read_blocks(struct vt_operator *op, uint64_t until,
     return !op->is_reorganised;
 }
 
-static uint64_t final_height(const struct vt_operator *op)
-{
-    const uint64_t depth =
-        vt_json_u64_or(op->now.network, "ledger.depth", UINT64_MAX);
-
-    return op->tip + 1 < depth ? 0 : op->tip + 1 - depth;
-}
-
 int vt_operator_find_unowned(struct vt_operator *op)
 {
     int is_read = 1;
@@ -566,8 +367,8 @@ int vt_operator_find_unowned(struct vt_operator *op)
     op->reading = (struct vt_reading){
         .height = vt_json_u64_or(op->now.network, "height", 0)};
     while (is_read && op->now.vault_count > 0 &&
-           op->reading.height < final_height(op)) {
-        is_read = read_blocks(op, final_height(op), note_unowned);
+           op->reading.height < op->final_height) {
+        is_read = read_blocks(op, op->final_height, vt_operator_note_unowned);
     }
     return is_read;
 }
@@ -575,16 +376,17 @@ int vt_operator_find_unowned(struct vt_operator *op)
 /* It changes when the stored position moves or a restore becomes known, and
  * during the pause also when a payout starts, a slot is given out, or an asset
  * is added. */
-static uint64_t digest_premises(const struct vt_custody_snapshot *now,
+static uint64_t digest_premises(const struct vt_operator *op,
                                 const struct vt_tx_report_progress *stored)
 {
+    const struct vt_custody_snapshot *now = &op->now;
     const uint64_t prime = UINT64_C(1099511628211);
     const int is_paused = now->paused_ms != 0;
     const uint64_t parts[] = {now->paused_ms,
                               now->is_restored != 0,
                               stored->resets,
                               stored->outside_height,
-                              is_paused ? next_slot(now) : 0,
+                              is_paused ? vt_snapshot_next_slot(now) : 0,
                               is_paused ? vt_json_count(now->assets) : 0};
     uint64_t digest = 0;
 
@@ -592,7 +394,7 @@ static uint64_t digest_premises(const struct vt_custody_snapshot *now,
         digest = (digest + parts[i]) * prime;
     }
     for (size_t i = 0; is_paused && i < vt_json_count(now->queue); i++) {
-        if (now->payouts[i].rate == 0) {
+        if (vt_operator_starts_alone(op, &now->payouts[i])) {
             digest = (digest + now->payouts[i].number) * prime;
         }
     }
@@ -606,7 +408,7 @@ static void advance(const struct vt_operator *op,
     const struct vt_reading *r = &op->reading;
 
     if (op->now.paused_ms != 0 &&
-        (r->unowned_count > 0 || has_waiting_payout(&op->now))) {
+        (r->unowned_count > 0 || vt_operator_has_waiting_payout(op))) {
         return;
     }
     p->outside_height = r->height;
@@ -634,7 +436,7 @@ void vt_operator_scan(struct vt_operator *op)
      * VTChain node lags. */
     const uint64_t reported_tip = vt_json_u64_or(mine, "tip", 0);
     const uint64_t until =
-        final_height(op) < reported_tip ? final_height(op) : reported_tip;
+        op->final_height < reported_tip ? op->final_height : reported_tip;
     const uint64_t stored_height = vt_json_u64_or(mine, "height", 0);
     struct vt_tx_report_progress p = {
         .network = op->now.number,
@@ -642,7 +444,7 @@ void vt_operator_scan(struct vt_operator *op)
         .outside_height = stored_height,
         .outside_block = vt_snapshot_hash(&op->now, mine, "block"),
         .tip = op->tip};
-    const uint64_t premises = digest_premises(&op->now, &p);
+    const uint64_t premises = digest_premises(op, &p);
     struct vt_reading *r = &op->reading;
 
     if ((op->now.paused_ms == 0 && held_count(op) == 0) ||
@@ -653,7 +455,7 @@ void vt_operator_scan(struct vt_operator *op)
                                  .block = p.outside_block};
     }
     review_held(op);
-    if (until > r->height && read_blocks(op, until, report_event)) {
+    if (until > r->height && read_blocks(op, until, vt_operator_report_event)) {
         /* The chain does not show how far such a reading is. */
         op->has_acted |= op->now.paused_ms != 0 || held_count(op) > 0;
     }
@@ -669,7 +471,7 @@ void vt_operator_scan(struct vt_operator *op)
         vt_operator_send(op, VT_TX_REPORT_PROGRESS, &p,
                          "recorded that block %" PRIu64 " is read",
                          p.outside_height) == VT_TX_DONE) {
-        r->premises = digest_premises(&op->now, &p);
+        r->premises = digest_premises(op, &p);
     }
 }
 
@@ -710,7 +512,8 @@ void vt_operator_release(struct vt_operator *op, const struct vt_json *asset)
     (void)vt_operator_check_node(op,
                                  vt_cli_scan(op->cli, "custody.delayed",
                                              &delayed, AS_HASH("asset", &id)));
-    for (size_t i = 0; i < vt_json_count(delayed) && count < REPORTS_MAX; i++) {
+    for (size_t i = 0; i < vt_json_count(delayed) && count < VT_REPORTS_MAX;
+         i++) {
         const struct vt_json *deposit = vt_json_item(delayed, i);
         const struct vt_tx_deposit_release p = {
             vt_snapshot_address(&op->now, deposit, "account"),

@@ -1,0 +1,412 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * pending.c - tells the chain of deposits and payouts that are not final, and
+ * collects the funds at plain addresses.
+ */
+#include "base/bytes.h"
+#include "modules/custody/cli/operator.h"
+
+#include <inttypes.h>
+
+#define COLLECTED_MAX 50u
+
+/* Where the events of one call go. */
+struct collector {
+    struct vt_buf *out;
+    uint64_t height; /* for an event that has none; 0 outside of blocks */
+};
+
+static uint8_t reason_of(const struct vt_ad_event *event)
+{
+    switch (VT_HAS(struct vt_ad_event, event, wait) ? event->wait : 0) {
+    case VT_AD_UNCOLLECTED:
+        return VT_NOTE_UNCOLLECTED;
+    case VT_AD_FEE_TOO_LOW:
+        return VT_NOTE_FEE_TOO_LOW;
+    case VT_AD_NO_GAS:
+        return VT_NOTE_NO_GAS;
+    default:
+        return VT_NOTE_IN_MEMPOOL;
+    }
+}
+
+static vt_status add_event(void *ctx, const struct vt_ad_event *event)
+{
+    const struct collector *c = ctx;
+    const int is_payout =
+        event->kind == VT_AD_PAID || event->kind == VT_AD_FAILED;
+    struct vt_sighting one = {.reason = c->height != 0 ? VT_NOTE_CONFIRMING
+                                                       : reason_of(event),
+                              .height = c->height};
+
+    if (!is_payout &&
+        ((event->kind != VT_AD_DEPOSIT && event->kind != VT_AD_STRAY) ||
+         event->id.len == 0 || event->id.len > VT_AD_ID_MAX)) {
+        return VT_OK;
+    }
+    if (c->height != 0 && VT_HAS(struct vt_ad_event, event, height) &&
+        event->height != 0) {
+        one.height = event->height;
+    }
+    if (is_payout) {
+        one.number = event->number;
+        vt_problem_set(one.problem,
+                       event->kind == VT_AD_FAILED
+                           ? "the recipient or the token refused it"
+                           : "");
+    } else {
+        one.reason = event->kind == VT_AD_STRAY ? 0 : one.reason;
+        one.slot = event->slot;
+        one.units = vt_snapshot_units(event->amount_be);
+        one.id_len = (uint32_t)event->id.len;
+        memcpy(one.id, event->id.ptr, event->id.len);
+        (void)snprintf(one.token, sizeof one.token, "%s", event->token);
+    }
+    (void)snprintf(one.reference, sizeof one.reference, "%s",
+                   event->reference != NULL ? event->reference : "");
+    return vt_buf_put(c->out, &one, sizeof one);
+}
+
+void vt_operator_remark(struct vt_operator *op, uint64_t number,
+                        enum vt_note_reason reason, const char *problem)
+{
+    struct vt_sighting one = {.reason = (uint8_t)reason, .number = number};
+
+    vt_problem_set(one.problem, problem);
+    (void)vt_buf_put(&op->preview.unmined, &one, sizeof one);
+}
+
+static void drop_final(struct vt_preview *p, uint64_t height)
+{
+    struct vt_sighting *kept = (struct vt_sighting *)(void *)p->mined.data;
+    size_t count = 0;
+
+    VT_SIGHTINGS_FOR (one, &p->mined) {
+        if (one->height > height) {
+            memmove(&kept[count++], one, sizeof *one);
+        }
+    }
+    p->mined.len = count * sizeof *kept;
+}
+
+static void restart(struct vt_operator *op)
+{
+    vt_buf_clear(&op->preview.mined);
+    op->preview.height = op->reading.height;
+    op->preview.block = (struct vt_hash){{0}};
+}
+
+/* A failure only delays the notes, and the reading meets it again. */
+static void read_ahead(struct vt_operator *op, struct vt_tab payouts,
+                       uint64_t until)
+{
+    struct vt_preview *p = &op->preview;
+    int may_restart = 1;
+
+    if (p->height <= op->reading.height || p->height > until) {
+        restart(op);
+    }
+    drop_final(p, op->reading.height);
+    while (p->height < until) {
+        struct vt_ad_scan range = {.height = p->height, .until = until};
+        struct collector c = {&p->mined, until};
+        struct vt_err unused = VT_ERR_INIT;
+        struct vt_ad_scanned done;
+        const size_t len = p->mined.len;
+
+        memcpy(range.block, p->block.b, sizeof range.block);
+        if (vt_operator_read(op, range, payouts, add_event, &c, &done,
+                             &unused) != VT_OK ||
+            (done.is_reorganised && !may_restart)) {
+            p->mined.len = len;
+            return;
+        }
+        if (done.is_reorganised) {
+            may_restart = 0;
+            restart(op);
+        } else {
+            p->height = done.height;
+            memcpy(p->block.b, done.block, sizeof done.block);
+        }
+    }
+}
+
+/* As in the reading, the snapshot is known to have the slots and payouts of the
+ * blocks up to the reported tip only. */
+void vt_operator_preview(struct vt_operator *op)
+{
+    const struct vt_adapter *table = op->adapter.table;
+    const uint64_t reported_tip = vt_json_u64_or(
+        vt_operator_own(op, vt_json_at(op->now.network, "progress")), "tip", 0);
+    const struct vt_tab payouts = vt_operator_started(op);
+    struct vt_ad_vault vaults[VT_VAULTS_MAX];
+    const struct vt_ad_scan all =
+        vt_operator_range(op, (struct vt_ad_scan){0}, payouts, vaults);
+    struct collector c = {&op->preview.unmined, 0};
+    struct vt_err err = VT_ERR_INIT;
+    uint64_t tip = 0;
+
+    /* An operator that catches up has nothing to say about the newest blocks.
+     */
+    if ((op->reading.height < op->final_height && !op->is_reorganised) ||
+        op->now.is_malformed || vt_snapshot_is_unproven(&op->now)) {
+        return;
+    }
+    read_ahead(op, payouts, reported_tip < op->tip ? reported_tip : op->tip);
+    op->preview.is_current =
+        (table->pending == NULL ||
+         vt_operator_check(
+             op,
+             table->pending(op->adapter.instance, &all, add_event, &c, &err),
+             &err, "look for pending transactions")) &&
+        table->tip(op->adapter.instance, &tip, &err) == VT_OK &&
+        tip == op->preview.height;
+}
+
+/* ---- notes --------------------------------------------------------------- */
+
+struct publisher {
+    struct vt_operator *op;
+    struct vt_json *notes;
+    uint8_t *is_seen; /* for each of them */
+    uint32_t sent_count;
+};
+
+static struct vt_view name_of(const struct vt_sighting *one, uint8_t number[8])
+{
+    vt_put_u64(number, one->number);
+    return one->number != 0 ? vt_view_of(number, 8)
+                            : vt_view_of(one->id, one->id_len);
+}
+
+/* Its place among the notes, or their count. */
+static size_t find_note(const struct publisher *p,
+                        const struct vt_sighting *one)
+{
+    uint8_t number[8];
+    const struct vt_view name = name_of(one, number);
+    char text[2 * VT_AD_ID_MAX + 1];
+    size_t at = 0;
+
+    vt_hex_encode(name.ptr, name.len, text);
+    while (at < vt_json_count(p->notes) &&
+           (vt_json_u64_or(vt_json_item(p->notes, at), "note.slot", 0) !=
+                one->slot ||
+            !vt_json_text_is(vt_json_item(p->notes, at), "note.name", text))) {
+        at++;
+    }
+    return at;
+}
+
+static int may_change(const struct publisher *p, const struct vt_json *note)
+{
+    const struct vt_address reporter =
+        vt_snapshot_address(&p->op->now, note, "reporter");
+
+    return vt_address_eq(&reporter, &p->op->adapter.key.account) ||
+           p->op->time_ms >=
+               vt_json_u64_or(note, "time_ms", 0) + VT_NOTE_OWNED_MS;
+}
+
+static int is_told(const struct vt_json *note, const struct vt_sighting *one)
+{
+    static const char *const reasons[] = {[VT_NOTE_IN_MEMPOOL] = "in_mempool",
+                                          [VT_NOTE_CONFIRMING] = "confirming",
+                                          [VT_NOTE_UNCOLLECTED] = "uncollected",
+                                          [VT_NOTE_FEE_TOO_LOW] = "fee_too_low",
+                                          [VT_NOTE_NO_GAS] = "no_gas",
+                                          [VT_NOTE_UNPAYABLE] = "unpayable",
+                                          [VT_NOTE_HELD] = "held",
+                                          [VT_NOTE_UNDONE] = "undone"};
+
+    return vt_json_text_is(note, "note.reason", reasons[one->reason]) &&
+           vt_json_u64_or(note, "note.outside_height", 0) == one->height &&
+           vt_json_text_is(note, "note.reference", one->reference) &&
+           vt_amount_cmp(vt_json_amount_or_zero(note, "note.units", 0),
+                         one->units) == 0;
+}
+
+/* Returns 0 if the sighting is of nobody's. */
+static int find_account(struct vt_operator *op, const struct vt_sighting *one,
+                        struct vt_address *out)
+{
+    const size_t at = vt_snapshot_find(&op->now, one->number);
+    SCOPED_JSON slot = NULL;
+
+    if (one->reason == VT_NOTE_UNDONE) {
+        memcpy(out, one->id, sizeof *out);
+        return 1;
+    }
+    if (at < vt_json_count(op->now.queue)) {
+        *out = vt_snapshot_address(&op->now, vt_json_item(op->now.queue, at),
+                                   "owner");
+        return 1;
+    }
+    if (one->number != 0 ||
+        !vt_operator_check_node(
+            op, vt_cli_look_up(op->cli, "custody.slot", &slot,
+                               AS_NUMBER("network", op->now.number),
+                               AS_NUMBER("slot", one->slot))) ||
+        slot == NULL) {
+        return 0;
+    }
+    *out = vt_snapshot_address(&op->now, slot, "account");
+    return 1;
+}
+
+static void send_note(struct publisher *p, const struct vt_tx_report_note *note)
+{
+    p->sent_count +=
+        vt_operator_send(p->op, VT_TX_REPORT_NOTE, note,
+                         "noted why a transfer waits") != VT_TX_REPORTED;
+}
+
+/* Of several sightings of one thing, the first counts. */
+static void tell(struct publisher *p, const struct vt_sighting *one)
+{
+    const size_t at = find_note(p, one);
+    const struct vt_json *old = vt_json_item(p->notes, at);
+    uint8_t number[8];
+    struct vt_tx_report_note note = {.network = p->op->now.number,
+                                     .slot = one->slot,
+                                     .name = name_of(one, number),
+                                     .reason = one->reason,
+                                     .units = one->units,
+                                     .outside_height = one->height};
+
+    if (one->reason == 0 || (old != NULL && p->is_seen[at]++ > 0)) {
+        return;
+    }
+    if (old != NULL &&
+        (is_told(old, one) ||
+         (one->height <= vt_json_u64_or(old, "note.outside_height", 0) &&
+          (!may_change(p, old) || !p->op->preview.is_current)))) {
+        return;
+    }
+    if (p->sent_count < VT_REPORTS_MAX &&
+        find_account(p->op, one, &note.account)) {
+        memcpy(note.token, one->token, sizeof note.token);
+        memcpy(note.reference, one->reference, sizeof note.reference);
+        memcpy(note.problem, one->problem, sizeof note.problem);
+        send_note(p, &note);
+    }
+}
+
+/* A note in a block that only some operators have read ends with their reports.
+ */
+static void withdraw_note(struct publisher *p, const struct vt_json *old)
+{
+    struct vt_custody_snapshot *now = &p->op->now;
+    const uint64_t height = vt_json_u64_or(old, "note.outside_height", 0);
+    const struct vt_tx_report_note note = {
+        .network = now->number,
+        .account = vt_snapshot_address(now, old, "note.account"),
+        .slot = (uint32_t)vt_json_u64_or(old, "note.slot", 0),
+        .name = vt_snapshot_bytes(now, old, "note.name"),
+        .reason = VT_NOTE_ENDED};
+    const uint64_t agreed = vt_json_u64_or(now->network, "height", 0);
+
+    if (may_change(p, old) && p->sent_count < VT_REPORTS_MAX &&
+        (height == 0 ? agreed >= p->op->reading.height
+                     : height <= agreed || height > p->op->reading.height)) {
+        send_note(p, &note);
+    }
+}
+
+/* ---- plain addresses ----------------------------------------------------- */
+
+/* Collecting costs a fee, so the operators take turns, and a small amount waits
+ * for more. */
+static int is_to_collect(const struct publisher *p,
+                         const struct vt_sighting *one,
+                         const struct vt_json *asset)
+{
+    const struct vt_operator *op = p->op;
+    const struct vt_ad_vault *newest = &op->now.vaults[op->now.vault_count - 1];
+    const uint64_t turn =
+        (vt_operator_place(op, newest) + one->slot) % newest->keys.count;
+
+    return one->reason == VT_NOTE_UNCOLLECTED &&
+           vt_json_text_is(asset, "terms.token", one->token) &&
+           vt_amount_cmp(one->units,
+                         vt_asset_amount(asset, "terms.amount_min")) >= 0 &&
+           (turn * op->handover_ms == 0 ||
+            op->time_ms >=
+                vt_json_u64_or(vt_json_item(p->notes, find_note(p, one)),
+                               "time_ms", op->time_ms) +
+                    turn * op->handover_ms);
+}
+
+static void collect(const struct publisher *p, const struct vt_json *asset,
+                    const struct vt_ad_vault *vault)
+{
+    struct vt_operator *op = p->op;
+    uint32_t slots[COLLECTED_MAX];
+    struct vt_ad_collection c = {
+        .size = VT_UPTO(struct vt_ad_collection, slots),
+        .token = vt_json_text_or(asset, "terms.token", ""),
+        .vault = vault,
+        .slots = {slots, 0, sizeof *slots}};
+    struct vt_err err = VT_ERR_INIT;
+
+    VT_SIGHTINGS_FOR (one, &op->preview.unmined) {
+        if (c.slots.count < COLLECTED_MAX &&
+            one->slot - vault->first_slot < vault->slot_count &&
+            is_to_collect(p, one, asset)) {
+            slots[c.slots.count++] = one->slot;
+        }
+    }
+    if (c.slots.count > 0) {
+        (void)vt_operator_check(
+            op, op->adapter.table->collect(op->adapter.instance, &c, &err),
+            &err, "collect deposits");
+    }
+}
+
+static void collect_all(const struct publisher *p)
+{
+    const struct vt_custody_snapshot *now = &p->op->now;
+
+    VT_JSON_FOR (asset, now->assets) {
+        if (vt_json_u64_or(asset, "terms.network", 0) != now->number ||
+            vt_snapshot_proposal(now, asset) != NULL) {
+            continue;
+        }
+        for (uint32_t i = 0; i < now->vault_count; i++) {
+            collect(p, asset, &now->vaults[i]);
+        }
+    }
+}
+
+void vt_operator_publish(struct vt_operator *op)
+{
+    SCOPED_JSON notes = NULL;
+    struct publisher p = {.op = op};
+
+    if (!vt_operator_check_node(
+            op, vt_cli_scan(op->cli, "custody.notes", &notes,
+                            AS_NUMBER("network", op->now.number)))) {
+        return;
+    }
+    p.notes = notes;
+    p.is_seen = vt_arena_alloc(&op->now.arena, vt_json_count(notes) + 1);
+    if (p.is_seen == NULL) {
+        return;
+    }
+    memset(p.is_seen, 0, vt_json_count(notes));
+    VT_SIGHTINGS_FOR (one, &op->preview.mined) {
+        tell(&p, one);
+    }
+    VT_SIGHTINGS_FOR (one, &op->preview.unmined) {
+        tell(&p, one);
+    }
+    for (size_t i = 0; op->preview.is_current && i < vt_json_count(notes);
+         i++) {
+        if (p.is_seen[i] == 0) {
+            withdraw_note(&p, vt_json_item(notes, i));
+        }
+    }
+    if (op->adapter.table->collect != NULL) {
+        collect_all(&p);
+    }
+}
