@@ -51,7 +51,8 @@ uint32_t vt_require_open(struct vt_exec *x, uint32_t code,
                : code;
 }
 
-/* The revision is the count of all such proposals, so it never repeats. */
+/* The revision is the count of all such proposals, so it never repeats. A quote
+ * or a surplus under other terms says nothing about these. */
 static void propose(struct vt_exec *x, const struct vt_hash *id)
 {
     struct vt_network_tally all;
@@ -59,6 +60,8 @@ static void propose(struct vt_exec *x, const struct vt_hash *id)
     vt_network_tally_load(x->store, 0, &all);
     all.revisions++;
     vt_network_tally_save(x->store, 0, &all);
+    vt_asset_costs_delete(x->store, id);
+    vt_asset_balance_delete(x->store, id);
     vt_asset_proposal_save(
         x->store, id,
         &(struct vt_asset_proposal){.asset = *id,
@@ -91,11 +94,27 @@ static uint32_t register_asset(struct vt_exec *x, const struct vt_hash *id,
     return vt_bank_register(x, id, &asset);
 }
 
+/* A payout that locks nothing needs its asset too, in order to end. */
+static int has_payouts(struct vt_exec *x, const struct vt_outside_asset *asset)
+{
+    struct vt_payout payout;
+    struct vt_scan scan;
+
+    vt_open_payout_seek(asset->terms.network, 0, sizeof(uint32_t), &scan);
+    while (vt_open_payout_next(x->store, &scan, &payout)) {
+        if (vt_hash_eq(&payout.asset, &asset->asset)) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
 static int is_correctable(struct vt_exec *x,
                           const struct vt_outside_asset *asset)
 {
     return vt_custody_has_checks(x) && vt_amount_is_zero(asset->held) &&
-           (asset->paused != 0 || is_proposed(x, &asset->asset));
+           (asset->paused != 0 || is_proposed(x, &asset->asset)) &&
+           !has_payouts(x, asset);
 }
 
 /* Another symbol for the same token is a mistake, which this one replaces. The

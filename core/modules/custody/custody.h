@@ -31,6 +31,9 @@ uint32_t vt_operator_index(const struct vt_vault *vault,
 #define VT_COSTS_AGE_MAX_MS UINT64_C(7200000)
 /* After this long, another operator may change an operator's note. */
 #define VT_NOTE_OWNED_MS UINT64_C(600000)
+/* A governor's vote to abandon a payout may arrive just after the report that
+ * it was paid. For this long, only an `undone` note allows to revert it. */
+#define VT_REVERT_AFTER_MS UINT64_C(600000)
 
 /* What the hook `arrived` gets. It is borrowed for the call. */
 struct vt_arrival {

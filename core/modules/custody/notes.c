@@ -70,6 +70,17 @@ void vt_note_end_payout(struct vt_exec *x, const struct vt_payout *payout)
                 vt_view_of(name, sizeof name));
 }
 
+int vt_note_says_undone(struct vt_exec *x, const struct vt_payout *payout)
+{
+    struct vt_outside_note note;
+    uint8_t name[8];
+
+    vt_put_u64(name, payout->number);
+    return vt_outside_note_load(x->store, payout->network, &payout->owner, 0,
+                                vt_view_of(name, sizeof name), &note) &&
+           note.note.reason == VT_NOTE_UNDONE;
+}
+
 /* Whether the note is about something that can still be on its way. */
 static uint32_t check_subject(struct vt_exec *x,
                               const struct vt_tx_report_note *p)

@@ -78,45 +78,101 @@ uint32_t vt_require_operator(uint32_t code, const struct vt_custody *c,
                : code;
 }
 
+/* A vote with a reach keeps its `through` in the end of its digest. */
+#define CLAIM_LEN (VT_HASH_LEN - sizeof(uint64_t))
+
+static uint64_t through_of(const struct vt_operator_vote *vote)
+{
+    return vt_get_u64(vote->digest.b + CLAIM_LEN);
+}
+
+static int agree(const struct vt_operator_vote *a,
+                 const struct vt_operator_vote *b,
+                 const struct vt_vote_reach *reach)
+{
+    return vt_hash_eq(&a->digest, &b->digest) ||
+           (reach != NULL && memcmp(a->digest.b, b->digest.b, CLAIM_LEN) == 0 &&
+            through_of(a) >= reach->least && through_of(b) >= reach->least);
+}
+
+static uint32_t cast(struct vt_exec *x, const struct vt_vault *vault,
+                     const struct vt_hash *subject,
+                     struct vt_operator_vote mine, struct vt_vote_reach *reach,
+                     int *has_passed)
+{
+    struct vt_ballot ballot;
+    uint32_t kept = 0;
+    uint32_t agreeing = 1;
+    int is_repeated = 0;
+
+    vt_ballot_load(x->store, subject, &ballot);
+    for (uint32_t i = 0; i < ballot.vote_count; i++) {
+        const struct vt_operator_vote vote = ballot.votes[i];
+        const int agrees = agree(&vote, &mine, reach);
+
+        if (vt_address_eq(&vote.account, &mine.account)) {
+            is_repeated = agrees && through_of(&vote) >= through_of(&mine);
+        } else if (vt_operator_index(vault, &vote.account) != UINT32_MAX) {
+            ballot.votes[kept++] = vote;
+            agreeing += (uint32_t)agrees;
+            if (agrees && reach != NULL && through_of(&vote) < reach->through) {
+                reach->through = through_of(&vote);
+            }
+        }
+    }
+    *has_passed = agreeing >= vault->terms.threshold;
+    if (*has_passed) {
+        vt_ballot_delete(x->store, subject);
+        return VT_TX_DONE;
+    }
+    ballot.votes[kept] = mine;
+    ballot.vote_count = kept + 1;
+    vt_ballot_save(x->store, subject, &ballot);
+    return is_repeated ? VT_TX_REPORTED : VT_TX_DONE;
+}
+
+static struct vt_hash subject_of(const struct vt_tx *tx, uint64_t number,
+                                 struct vt_view name)
+{
+    uint8_t head[2 + 8];
+    const struct vt_view parts[] = {{head, sizeof head}, name};
+    struct vt_hash subject;
+
+    vt_put_u16(head, tx->kind);
+    vt_put_u64(head + 2, number);
+    vt_hash_tagged("VTC/custodysubject/1", parts, 2, &subject);
+    return subject;
+}
+
+static struct vt_operator_vote vote_of(const struct vt_tx *tx,
+                                       struct vt_view claim)
+{
+    struct vt_operator_vote vote = {.account = tx->sender};
+
+    vt_hash_tagged("VTC/custodyclaim/1", &claim, 1, &vote.digest);
+    return vote;
+}
+
 uint32_t vt_ballot_cast(struct vt_exec *x, const struct vt_tx *tx,
                         const struct vt_vault *vault, uint64_t number,
                         struct vt_view name, struct vt_view claim,
                         int *has_passed)
 {
-    uint8_t head[2 + 8];
-    const struct vt_view parts[] = {{head, sizeof head}, name};
-    struct vt_operator_vote mine = {.account = tx->sender};
-    struct vt_ballot ballot;
-    struct vt_hash subject;
-    uint32_t kept = 0;
-    uint32_t agreeing = 1;
-    int is_repeated = 0;
+    const struct vt_hash subject = subject_of(tx, number, name);
 
-    vt_put_u16(head, tx->kind);
-    vt_put_u64(head + 2, number);
-    vt_hash_tagged("VTC/custodysubject/1", parts, 2, &subject);
-    vt_hash_tagged("VTC/custodyclaim/1", &claim, 1, &mine.digest);
-    vt_ballot_load(x->store, &subject, &ballot);
-    for (uint32_t i = 0; i < ballot.vote_count; i++) {
-        const struct vt_operator_vote vote = ballot.votes[i];
-        const int agrees = vt_hash_eq(&vote.digest, &mine.digest);
+    return cast(x, vault, &subject, vote_of(tx, claim), NULL, has_passed);
+}
 
-        if (vt_address_eq(&vote.account, &tx->sender)) {
-            is_repeated = agrees;
-        } else if (vt_operator_index(vault, &vote.account) != UINT32_MAX) {
-            ballot.votes[kept++] = vote;
-            agreeing += (uint32_t)agrees;
-        }
-    }
-    *has_passed = agreeing >= vault->terms.threshold;
-    if (*has_passed) {
-        vt_ballot_delete(x->store, &subject);
-        return VT_TX_DONE;
-    }
-    ballot.votes[kept] = mine;
-    ballot.vote_count = kept + 1;
-    vt_ballot_save(x->store, &subject, &ballot);
-    return is_repeated ? VT_TX_REPORTED : VT_TX_DONE;
+uint32_t vt_ballot_cast_through(struct vt_exec *x, const struct vt_tx *tx,
+                                const struct vt_vault *vault,
+                                struct vt_view name, struct vt_view claim,
+                                struct vt_vote_reach *reach, int *has_passed)
+{
+    const struct vt_hash subject = subject_of(tx, 0, name);
+    struct vt_operator_vote mine = vote_of(tx, claim);
+
+    vt_put_u64(mine.digest.b + CLAIM_LEN, reach->through);
+    return cast(x, vault, &subject, mine, reach, has_passed);
 }
 
 struct vt_amount vt_quorum_value(const struct vt_amount *values, uint32_t count,

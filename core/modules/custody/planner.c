@@ -12,6 +12,10 @@
 /* A payout that has not changed for this long is stuck, so nothing waits for
  * its change. */
 #define CHANGE_AWAITED_MS UINT64_C(21600000)
+/* Every working operator has checked a withdrawal of this age. A vote that
+ * leaves one out could keep all batches small, so it counts only with its
+ * equals. */
+#define CHECKED_MS UINT64_C(60000)
 /* A merge may pay this many times its quoted fee. */
 #define MERGE_MARGIN 4u
 
@@ -27,6 +31,7 @@ struct plan {
     struct candidate waiting[VT_PAYOUTS_MAX];
     uint32_t waiting_count;
     int awaits_change;
+    struct vt_vote_reach reach;
 };
 
 static uint64_t locked_by(const struct candidate *one)
@@ -41,7 +46,12 @@ static int is_refused(const struct vt_tx_batch_start *p, uint64_t number)
             return 1;
         }
     }
-    return number > p->through;
+    return 0;
+}
+
+static void require_checked(struct plan *plan, uint64_t number)
+{
+    plan->reach.least = number > plan->reach.least ? number : plan->reach.least;
 }
 
 static void read_queue(struct plan *plan, const struct vt_tx_batch_start *p)
@@ -58,11 +68,16 @@ static void read_queue(struct plan *plan, const struct vt_tx_batch_start *p)
         if (payout.state == VT_PAYOUT_STARTED) {
             plan->awaits_change |= payout.coin_count > 0 &&
                                    now < payout.changed_ms + CHANGE_AWAITED_MS;
-        } else if (payout.to_vault == 0 && !is_refused(p, payout.number) &&
-                   plan->waiting_count < VT_PAYOUTS_MAX) {
-            plan->waiting[plan->waiting_count++] =
-                (struct candidate){payout.number, vt_units_of(payout.amount),
-                                   vt_units_of(payout.fee_max)};
+        } else if (payout.to_vault == 0 && !is_refused(p, payout.number)) {
+            if (now >= payout.requested_ms + CHECKED_MS) {
+                require_checked(plan, payout.number);
+            }
+            if (payout.number <= plan->reach.through &&
+                plan->waiting_count < VT_PAYOUTS_MAX) {
+                plan->waiting[plan->waiting_count++] = (struct candidate){
+                    payout.number, vt_units_of(payout.amount),
+                    vt_units_of(payout.fee_max)};
+            }
         }
     }
 }
@@ -211,10 +226,12 @@ static uint32_t start(struct plan *plan)
             vt_custody_fee(&plan->costs, needed > 0 ? needed : 1)) {
             code = VT_TX_FEE_BELOW_QUOTE;
         } else if (needed > 0 && needed <= VT_PAYOUT_COINS_MAX) {
+            require_checked(plan, one->number);
             return start_batch(plan, one, needed);
         } else if (plan->awaits_change) {
             return VT_TX_VAULT_SHORT;
         } else if (needed > 0 && start_merges(plan, one, needed)) {
+            require_checked(plan, one->number);
             return VT_TX_DONE;
         } else {
             code = VT_TX_VAULT_SHORT;
@@ -223,15 +240,61 @@ static uint32_t start(struct plan *plan)
     return code;
 }
 
-/* The operators agree on what must not be paid. Each vote is tried out, so one
- * that could start nothing is refused before it costs a fee. */
+/* No vote can reach beyond a full list of refused withdrawals, so these fail.
+ */
+static uint32_t end_refused(struct plan *plan,
+                            const struct vt_tx_batch_start *p)
+{
+    uint32_t ended = 0;
+    uint32_t code = VT_TX_DONE;
+
+    for (uint32_t i = 0; i < p->refused_count && code == VT_TX_DONE; i++) {
+        struct vt_payout payout;
+
+        if (vt_open_payout_load(plan->x->store, plan->c->network.number,
+                                p->refused[i], &payout) &&
+            payout.state == VT_PAYOUT_WAITING && payout.to_vault == 0 &&
+            vt_hash_eq(&payout.asset, &p->asset)) {
+            code = vt_payout_end(plan->x, plan->c, &payout, VT_PAYOUT_FAILED);
+            ended++;
+        }
+    }
+    return ended == 0 ? VT_TX_NO_PAYOUT : code;
+}
+
+/* Acts on the withdrawals within the reach, and sets its `least`. It gets a
+ * copy of the asset and the network, because the caller may roll back. */
+static uint32_t carry_out(struct vt_exec *x, struct vt_custody c,
+                          const struct vt_tx_batch_start *p,
+                          struct vt_vote_reach *reach)
+{
+    struct plan plan = {.x = x, .c = &c, .reach = *reach};
+    uint32_t code;
+
+    if (!vt_custody_costs(x->store, &p->asset, &c.vault,
+                          (uint64_t)x->block.time_ms, &plan.costs)) {
+        return VT_TX_NO_FEE_QUOTE;
+    }
+    if (p->refused_count == VT_BATCH_MAX) {
+        return end_refused(&plan, p);
+    }
+    read_queue(&plan, p);
+    vt_coin_sums_init(&plan.coins, x->store, &p->asset, c.vault.number);
+    code = start(&plan);
+    reach->least = plan.reach.least;
+    return code;
+}
+
+/* The operators agree on what must not be paid, and only what all of them have
+ * checked starts. Each vote is tried out, so one that could start nothing is
+ * refused before it costs a fee. */
 uint32_t vt_batch_start_execute(struct vt_exec *x, const struct vt_tx *tx,
                                 const struct vt_tx_batch_start *p)
 {
     const size_t head = VT_HASH_LEN + sizeof p->through;
+    const size_t savepoint = vt_store_savepoint(x->store);
+    struct vt_vote_reach reach = {.through = p->through};
     struct vt_custody c;
-    struct plan plan = {.x = x, .c = &c};
-    size_t savepoint;
     int has_passed = 0;
     uint32_t code =
         vt_require_operator(vt_custody_load_asset(x, &p->asset, &c), &c, tx);
@@ -239,23 +302,14 @@ uint32_t vt_batch_start_execute(struct vt_exec *x, const struct vt_tx *tx,
     if (code != VT_TX_DONE || c.asset.paused != 0) {
         return code != VT_TX_DONE ? code : VT_TX_ASSET_PAUSED;
     }
-    if (!vt_custody_costs(x->store, &p->asset, &c.vault,
-                          (uint64_t)x->block.time_ms, &plan.costs)) {
-        return VT_TX_NO_FEE_QUOTE;
-    }
-    code = vt_ballot_cast(
-        x, tx, &c.vault, 0, vt_view_of(p->asset.b, sizeof p->asset.b),
-        vt_view_of(tx->payload.ptr + head, tx->payload.len - head),
-        &has_passed);
+    code = carry_out(x, c, p, &reach);
     if (code != VT_TX_DONE) {
         return code;
     }
-    savepoint = vt_store_savepoint(x->store);
-    read_queue(&plan, p);
-    vt_coin_sums_init(&plan.coins, x->store, &p->asset, c.vault.number);
-    code = start(&plan);
-    if (!has_passed) {
-        vt_store_rollback(x->store, savepoint);
-    }
-    return code;
+    vt_store_rollback(x->store, savepoint);
+    code = vt_ballot_cast_through(
+        x, tx, &c.vault, vt_view_of(p->asset.b, sizeof p->asset.b),
+        vt_view_of(tx->payload.ptr + head, tx->payload.len - head), &reach,
+        &has_passed);
+    return has_passed ? carry_out(x, c, p, &reach) : code;
 }

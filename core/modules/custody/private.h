@@ -59,6 +59,16 @@ uint32_t vt_ballot_cast(struct vt_exec *x, const struct vt_tx *tx,
                         const struct vt_vault *vault, uint64_t number,
                         struct vt_view name, struct vt_view claim,
                         int *has_passed);
+/* How much of a queue a vote covers. */
+struct vt_vote_reach {
+    uint64_t through; /* the last number that the sender has checked */
+    uint64_t least;   /* votes that differ in that agree only from here on */
+};
+/* As vt_ballot_cast. Once it passes, `through` is what all the votes cover. */
+uint32_t vt_ballot_cast_through(struct vt_exec *x, const struct vt_tx *tx,
+                                const struct vt_vault *vault,
+                                struct vt_view name, struct vt_view claim,
+                                struct vt_vote_reach *reach, int *has_passed);
 /* The highest value that `threshold` of them reach; zero if there are fewer. So
  * it takes that many operators to raise it. */
 struct vt_amount vt_quorum_value(const struct vt_amount *values, uint32_t count,
@@ -137,6 +147,7 @@ void vt_stray_unlist(struct vt_exec *x, const struct vt_stray *stray);
  */
 uint64_t vt_note_end_deposit(struct vt_exec *x, const struct vt_stray *funds);
 void vt_note_end_payout(struct vt_exec *x, const struct vt_payout *payout);
+int vt_note_says_undone(struct vt_exec *x, const struct vt_payout *payout);
 
 /* ---- recent.c ------------------------------------------------------------ */
 
@@ -147,9 +158,10 @@ void vt_recent_keep_payout(struct vt_exec *x, const struct vt_custody *c,
                            const struct vt_payout *payout,
                            const struct vt_outside_coin *change,
                            uint32_t change_count);
-/* Takes a paid payout with coins out of the books, and refunds its owners. */
+/* Takes a paid payout with coins out of the books, and refunds its owners. It
+ * must have an `undone` note, or have been paid for VT_REVERT_AFTER_MS. */
 uint32_t vt_recent_revert(struct vt_exec *x, struct vt_custody *c,
-                          const struct vt_recent_payout *recent);
+                          const struct vt_payout *paid);
 
 /* ---- batches.c ----------------------------------------------------------- */
 

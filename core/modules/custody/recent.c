@@ -121,23 +121,36 @@ static uint32_t refund(struct vt_exec *x, const struct vt_address *owner,
                               VT_CAUSE(WITHDRAWAL));
 }
 
+static uint32_t remove_change(struct vt_exec *x, const struct vt_custody *c,
+                              const struct vt_outside_coin *coin)
+{
+    struct vt_vault vault;
+
+    (void)vt_vault_of_slot(x, &c->network, coin->slot, &vault);
+    vt_deposit_mark_delete(x->store, c->network.number, coin->id);
+    return vt_funds_remove(x, c, vault.number, vt_amount_u64(coin->units),
+                           coin->id);
+}
+
 /* Its change must be free, so later payouts are reverted first. */
 uint32_t vt_recent_revert(struct vt_exec *x, struct vt_custody *c,
-                          const struct vt_recent_payout *recent)
+                          const struct vt_payout *paid)
 {
-    const struct vt_payout *payout = &recent->payout;
-    const uint32_t vault =
-        payout->to_vault != 0 ? payout->to_vault : payout->vault;
+    struct vt_recent_payout recent;
+    const struct vt_payout *payout = &recent.payout;
     struct vt_batch_item item;
     struct vt_scan scan;
-    uint32_t code = vt_funds_restore(x, c, payout);
+    uint32_t code;
 
-    for (uint32_t i = 0; i < recent->change_count && code == VT_TX_DONE; i++) {
-        const struct vt_outside_coin *coin = &recent->change[i];
-
-        code =
-            vt_funds_remove(x, c, vault, vt_amount_u64(coin->units), coin->id);
-        vt_deposit_mark_delete(x->store, payout->network, coin->id);
+    if (!vt_recent_payout_load(x->store, paid->network, paid->number,
+                               &recent) ||
+        ((uint64_t)x->block.time_ms < paid->changed_ms + VT_REVERT_AFTER_MS &&
+         !vt_note_says_undone(x, paid))) {
+        return VT_TX_NO_PAYOUT;
+    }
+    code = vt_funds_restore(x, c, payout);
+    for (uint32_t i = 0; i < recent.change_count && code == VT_TX_DONE; i++) {
+        code = remove_change(x, c, &recent.change[i]);
     }
     vt_batch_item_seek(payout->number, 0, sizeof payout->number, &scan);
     while (code == VT_TX_DONE && vt_batch_item_next(x->store, &scan, &item)) {

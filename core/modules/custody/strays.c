@@ -32,6 +32,15 @@ void vt_stray_unlist(struct vt_exec *x, const struct vt_stray *stray)
     count_strays(x, stray->network, -1);
 }
 
+/* Anybody can fill the list with dust, which must not keep such funds out. */
+static int is_ordinary(struct vt_exec *x, const struct vt_tx_report_stray *p)
+{
+    struct vt_outside_asset asset;
+
+    return vt_asset_of_token(x, p->network, p->token, &asset) &&
+           vt_amount_cmp(p->units, asset.terms.amount_min) >= 0;
+}
+
 static uint32_t check_report(struct vt_exec *x, const struct vt_custody *c,
                              const struct vt_tx_report_stray *p,
                              struct vt_vault *vault)
@@ -46,12 +55,15 @@ static uint32_t check_report(struct vt_exec *x, const struct vt_custody *c,
         return VT_TX_REPORTED;
     }
     if (vt_amount_is_zero(p->units) ||
+        (vt_custody_has_coins(c) && p->units.hi != 0) ||
         !vt_token_is_good(&c->network.ledger, p->token) ||
         !vt_vault_of_slot(x, &c->network, p->slot, vault)) {
         return VT_TX_BAD_REPORT;
     }
     vt_network_tally_load(x->store, p->network, &tally);
-    return tally.strays >= VT_STRAYS_MAX ? VT_TX_CUSTODY_FULL : VT_TX_DONE;
+    return tally.strays >= VT_STRAYS_MAX && !is_ordinary(x, p)
+               ? VT_TX_CUSTODY_FULL
+               : VT_TX_DONE;
 }
 
 uint32_t vt_report_stray_execute(struct vt_exec *x, const struct vt_tx *tx,
@@ -97,7 +109,7 @@ static uint32_t take_surplus(struct vt_exec *x,
     struct vt_custody c;
 
     if (vt_custody_load(x, p->network, &c) != VT_TX_DONE ||
-        vt_custody_has_coins(&c) ||
+        vt_custody_has_coins(&c) || vt_network_is_unproven(x, &c.network) ||
         !vt_vault_load(x->store, p->network, p->vault, &c.vault) ||
         !vt_asset_of_token(x, p->network, p->token, &c.asset) ||
         !vt_asset_balance_load(x->store, &c.asset.asset, &balance) ||

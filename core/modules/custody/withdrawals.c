@@ -9,6 +9,9 @@
 
 #include <strings.h>
 
+/* The rest of the queue is kept for withdrawals that can start. */
+#define UNDERPAID_QUEUE_MAX (VT_PAYOUTS_MAX / 4 * 3)
+
 static uint32_t move(struct vt_exec *x, const struct vt_address *from,
                      const struct vt_address *to, const struct vt_hash *asset,
                      struct vt_amount amount)
@@ -92,6 +95,14 @@ uint32_t vt_payout_end(struct vt_exec *x, struct vt_custody *c,
     if (vt_custody_has_checks(x)) {
         vt_note_end_payout(x, payout);
     }
+    if (state == VT_PAYOUT_PAID && c->asset.paused != 0) {
+        struct vt_pause_topic topic;
+
+        /* Votes to abandon it must not count as votes to revert it. */
+        vt_motion_end(x, VT_TX_WITHDRAW_CANCEL,
+                      vt_pause_topic(&payout->asset, c->asset.pauses,
+                                     payout->number, &topic));
+    }
     payout->state = (uint8_t)state;
     payout->changed_ms = (uint64_t)x->block.time_ms;
     payout->coin_count = 0;
@@ -146,6 +157,18 @@ static uint32_t request(struct vt_exec *x, const struct vt_address *owner,
     return move(x, owner, &vt_address_outside, &payout->asset, locked);
 }
 
+static int is_crowding_out(struct vt_exec *x, const struct vt_custody *c,
+                           struct vt_amount fee_max)
+{
+    struct vt_outside_costs costs;
+
+    return vt_custody_has_checks(x) && vt_custody_has_coins(c) &&
+           c->network.payouts >= UNDERPAID_QUEUE_MAX &&
+           vt_custody_costs(x->store, &c->asset.asset, &c->vault,
+                            (uint64_t)x->block.time_ms, &costs) &&
+           vt_units_of(fee_max) < vt_custody_fee(&costs, 1);
+}
+
 uint32_t vt_withdrawal_request(struct vt_exec *x, struct vt_custody *c,
                                const struct vt_address *owner,
                                const char *token,
@@ -162,6 +185,9 @@ uint32_t vt_withdrawal_request(struct vt_exec *x, struct vt_custody *c,
     }
     if (vt_amount_cmp(p->fee_max, c->asset.terms.withdrawal_fee) < 0) {
         return VT_TX_LOW_OUTSIDE_FEE;
+    }
+    if (is_crowding_out(x, c, p->fee_max)) {
+        return VT_TX_FEE_BELOW_QUOTE;
     }
     if (!vt_daily_add(&c->asset, &c->asset.withdrawn, p->amount)) {
         return VT_TX_DAILY_LIMIT;
@@ -246,14 +272,13 @@ static uint32_t abandon(struct vt_exec *x, const struct vt_tx *tx,
     struct vt_pause_topic bytes;
     const struct vt_view topic =
         vt_pause_topic(&payout->asset, c->asset.pauses, payout->number, &bytes);
-    struct vt_recent_payout recent;
-    uint32_t code;
+    uint32_t code = vt_require_governor(x, tx);
 
+    if (code != VT_TX_DONE) {
+        return code;
+    }
     if (payout->state == VT_PAYOUT_PAID) {
-        code = vt_recent_payout_load(x->store, payout->network, payout->number,
-                                     &recent)
-                   ? vt_recent_revert(x, c, &recent)
-                   : VT_TX_NO_PAYOUT;
+        code = vt_recent_revert(x, c, payout);
     } else {
         code = vt_funds_restore(x, c, payout);
         code = code != VT_TX_DONE
@@ -277,7 +302,7 @@ static uint32_t load_cancelled(struct vt_exec *x,
     }
     if (payout->state == VT_PAYOUT_PAID &&
         vt_custody_load_asset(x, &payout->asset, c) == VT_TX_DONE &&
-        vt_custody_has_coins(c)) {
+        c->network.number == payout->network && vt_custody_has_coins(c)) {
         code = VT_TX_DONE;
     }
     if (code == VT_TX_DONE && vt_batch_of_load(x->store, p->number, &batch)) {

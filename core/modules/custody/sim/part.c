@@ -1,26 +1,34 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * part.c - custody's terms, deposits and audits in the ledger simulation.
+ * part.c - custody's terms and audits in the ledger simulation.
  */
 #include "modules/custody/sim/part.h"
 
 #include "modules/bank/bank.h"
 
-#define FIRST_DEPOSIT 400u
-
-struct vt_hash vt_lsim_outside_asset(void)
+static struct vt_hash id_of(const char *symbol)
 {
     struct vt_hash id;
 
-    vt_asset_id(&vt_address_outside, vt_view_str("OUT"), &id);
+    vt_asset_id(&vt_address_outside, vt_view_str(symbol), &id);
     return id;
+}
+
+struct vt_hash vt_lsim_outside_asset(void)
+{
+    return id_of("OUT");
+}
+
+struct vt_hash vt_lsim_accounts_asset(void)
+{
+    return id_of("ACC");
 }
 
 struct vt_view vt_lsim_new_coin(struct vt_lsim_chain *c)
 {
     struct vt_lsim_custody *m = vt_lsim_data(c, &vt_custody_sim);
 
-    return vt_view_str(vt_lsim_text(c, "coin %u", ++m->coins));
+    return vt_view_str(vt_lsim_text(c, "coin-%u", ++m->coins));
 }
 
 /* The payload may point to a text that waiting would overwrite, so the first
@@ -57,28 +65,133 @@ static struct vt_tx_custody_vault vault_terms(const struct vt_lsim_chain *c)
 
 static struct vt_tx_custody_asset asset_terms(uint32_t daily_max)
 {
-    return (struct vt_tx_custody_asset){.network = VT_LSIM_NETWORK,
-                                        .symbol = vt_view_str("OUT"),
-                                        .amount_min = {5, 0},
-                                        .withdrawal_fee = {2, 0},
-                                        .daily_max = {daily_max, 0}};
+    return (struct vt_tx_custody_asset){
+        .network = VT_LSIM_NETWORK,
+        .symbol = vt_view_str("OUT"),
+        .amount_min = {VT_LSIM_AMOUNT_MIN, 0},
+        .withdrawal_fee = {VT_LSIM_WITHDRAWAL_FEE, 0},
+        .daily_max = {daily_max, 0}};
 }
 
-/* Returns the id of the asset. */
-static struct vt_hash set_up(struct vt_lsim_chain *c)
+/* Every operator proves its key. */
+static void prove(struct vt_lsim_chain *c, uint32_t network,
+                  const char *address, int is_step)
 {
-    const struct vt_tx_custody_network network = network_terms(2);
-    const struct vt_tx_custody_vault vault = vault_terms(c);
-    const struct vt_tx_custody_asset terms = asset_terms(0);
-    const struct vt_hash id = vt_lsim_outside_asset();
-    struct vt_outside_asset asset;
+    struct vt_tx_report_vault p = {.network = network};
+    struct vt_vault_proposal proposal;
 
-    if (!vt_outside_asset_load(c->store, &id, &asset)) {
-        (void)vt_lsim_decide(c, VT_TX_CUSTODY_NETWORK, &network);
+    if (vt_vault_proposal_load(c->store, network, &proposal) || is_step) {
+        p.revision = proposal.revision;
+        memcpy(p.destination, address, strlen(address));
+        vt_lsim_post(c, VT_GRACE, VT_TX_REPORT_VAULT, &p);
+        vt_lsim_operate(c, VT_TX_REPORT_VAULT, &p, is_step);
+    }
+}
+
+static void confirm(struct vt_lsim_chain *c, const struct vt_hash *id,
+                    const char *problem, int is_step)
+{
+    struct vt_tx_report_asset p = {.asset = *id};
+    struct vt_asset_proposal proposal;
+
+    if (vt_asset_proposal_load(c->store, id, &proposal) || is_step) {
+        p.revision = proposal.revision;
+        memcpy(p.problem, problem, strlen(problem));
+        vt_lsim_operate(c, VT_TX_REPORT_ASSET, &p, is_step);
+    }
+}
+
+/* *out is zero if there is none. */
+static void find_network(struct vt_lsim_chain *c, const char *name,
+                         struct vt_network *out)
+{
+    for (uint32_t number = 1; vt_network_load(c->store, number, out) &&
+                              strcmp(out->ledger.name, name) != 0;
+         number++) {
+    }
+}
+
+/* Does what is missing. `address` is a good one of that network. */
+static struct vt_lsim_outside open_network(
+    struct vt_lsim_chain *c, const struct vt_tx_custody_network *p,
+    const char *symbol, const char *address)
+{
+    struct vt_tx_custody_vault vault = vault_terms(c);
+    struct vt_tx_custody_asset terms = asset_terms(0);
+    const struct vt_hash id = id_of(symbol);
+    struct vt_vault_proposal proposal;
+    struct vt_outside_asset asset;
+    struct vt_network network;
+
+    find_network(c, p->network.name, &network);
+    if (network.number == 0) {
+        (void)vt_lsim_decide(c, VT_TX_CUSTODY_NETWORK, p);
+        find_network(c, p->network.name, &network);
+    }
+    vault.network = terms.network = network.number;
+    terms.symbol = vt_view_str(symbol);
+    if (network.vault == 0) {
         (void)vt_lsim_decide(c, VT_TX_CUSTODY_VAULT, &vault);
+    }
+    vt_vault_proposal_load(c->store, vault.network, &proposal);
+    if (proposal.number == 1) {
+        prove(c, vault.network, address, 0);
+    }
+    if (!vt_outside_asset_load(c->store, &id, &asset)) {
         (void)vt_lsim_decide(c, VT_TX_CUSTODY_ASSET, &terms);
     }
-    return id;
+    confirm(c, &id, "", 0);
+    return (struct vt_lsim_outside){id, vault.network};
+}
+
+/* The network of coins comes first, so that it has its number. */
+struct vt_lsim_outside vt_lsim_set_up_outside(struct vt_lsim_chain *c,
+                                              enum vt_model model)
+{
+    const struct vt_tx_custody_network coins = network_terms(2);
+    const struct vt_tx_custody_network accounts = {
+        .network = {"acc", "toy", "toy:4", VT_MODEL_ACCOUNTS, VT_ADDRESS_ANY,
+                    .depth = 2}};
+    const struct vt_lsim_outside first =
+        open_network(c, &coins, "OUT", "vault");
+
+    return model == VT_MODEL_COINS || first.network == 0
+               ? first
+               : open_network(c, &accounts, "ACC", "vault");
+}
+
+/* Returns the id of OUT. */
+static struct vt_hash set_up(struct vt_lsim_chain *c)
+{
+    return vt_lsim_set_up_outside(c, VT_MODEL_COINS).asset;
+}
+
+static int is_paused(struct vt_lsim_chain *c, const struct vt_hash *id)
+{
+    struct vt_outside_asset asset;
+
+    vt_lsim_settle(c);
+    vt_outside_asset_load(c->store, id, &asset);
+    return asset.paused != 0;
+}
+
+void vt_lsim_pause_outside(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_custody_pause p = {vt_lsim_outside_asset(),
+                                          VT_PAUSE_BY_HAND};
+
+    if (!is_paused(c, &p.asset)) {
+        (void)vt_lsim_decide(c, VT_TX_CUSTODY_PAUSE, &p);
+    }
+}
+
+void vt_lsim_resume_outside(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_custody_resume p = {vt_lsim_outside_asset(), 0};
+
+    if (is_paused(c, &p.asset)) {
+        (void)vt_lsim_decide(c, VT_TX_CUSTODY_RESUME, &p);
+    }
 }
 
 static void set_depth(struct vt_lsim_chain *c)
@@ -94,6 +207,56 @@ static void rotate_vault(struct vt_lsim_chain *c)
     const struct vt_tx_custody_vault p = vault_terms(c);
 
     (void)vt_lsim_propose(c, VT_TX_CUSTODY_VAULT, &p);
+}
+
+static void prove_vault(struct vt_lsim_chain *c)
+{
+    struct vt_tx_custody_vault p = vault_terms(c);
+    struct vt_vault_proposal proposal;
+    struct vt_network network;
+
+    (void)set_up(c);
+    vt_network_load(c->store, p.network, &network);
+    p.locator = vt_view_of(&(uint8_t){(uint8_t)network.vault}, 1);
+    if (!vt_vault_proposal_load(c->store, p.network, &proposal)) {
+        (void)vt_lsim_decide(c, VT_TX_CUSTODY_VAULT, &p);
+    }
+    prove(c, p.network, "vault", 1);
+}
+
+/* Nobody ever has this token, so its terms can be corrected during a pause. */
+static void check_token(struct vt_lsim_chain *c)
+{
+    struct vt_tx_custody_asset terms = asset_terms(0);
+    struct vt_hash id;
+
+    terms.network = vt_lsim_set_up_outside(c, VT_MODEL_ACCOUNTS).network;
+    terms.symbol = vt_view_str(vt_lsim_is(c, "symbol", "TOK") ? "TOK" : "TKN");
+    memcpy(terms.token, "listed", sizeof "listed");
+    vt_asset_id(&vt_address_outside, terms.symbol, &id);
+    (void)vt_lsim_decide(c, VT_TX_CUSTODY_ASSET, &terms);
+    confirm(c, &id, vt_lsim_is(c, "found", "right") ? "" : "wrong decimals", 1);
+}
+
+/* The operators of a network without an asset never prove their keys. */
+static void correct_network(struct vt_lsim_chain *c)
+{
+    struct vt_tx_custody_network p = {
+        {"new", "toy", "toy:5", VT_MODEL_COINS, VT_ADDRESS_ANY, .depth = 1},
+        10};
+    struct vt_tx_custody_vault vault = vault_terms(c);
+    struct vt_network network;
+
+    if (vt_lsim_set_up_outside(c, VT_MODEL_COINS).network == 0) {
+        return;
+    }
+    (void)vt_lsim_decide(c, VT_TX_CUSTODY_NETWORK, &p);
+    find_network(c, p.network.name, &network);
+    vault.network = network.number;
+    (void)vt_lsim_decide(c, VT_TX_CUSTODY_VAULT, &vault);
+    p.network.model = VT_MODEL_ACCOUNTS;
+    p.from_block = vt_lsim_number(c, "from");
+    (void)vt_lsim_propose(c, VT_TX_CUSTODY_NETWORK, &p);
 }
 
 static void set_limit(struct vt_lsim_chain *c)
@@ -127,9 +290,7 @@ static void cover(struct vt_lsim_chain *c)
     struct vt_scan scan;
 
     vt_lsim_provide_outside_funds(c, VT_ALICE);
-    (void)vt_lsim_decide(
-        c, VT_TX_CUSTODY_PAUSE,
-        &(struct vt_tx_custody_pause){p.asset, VT_PAUSE_BY_HAND});
+    vt_lsim_pause_outside(c);
     vt_free_coin_seek(&p.asset, p.vault, 0, &(struct vt_hash){{0}},
                       sizeof p.asset + sizeof p.vault, &scan);
     if (vt_free_coin_next(c->store, &scan, &coin)) {
@@ -141,45 +302,26 @@ static void cover(struct vt_lsim_chain *c)
 
 /* ---- destinations -------------------------------------------------------- */
 
-/* Returns the id of the network's asset, which nobody ever has. */
-static struct vt_hash add_network(struct vt_lsim_chain *c, int is_bitcoin)
-{
-    const struct vt_tx_custody_network networks[] = {
-        {.network = {"ETH", "toy", "toy:2", VT_MODEL_ACCOUNTS,
-                     VT_ADDRESS_ETHEREUM, .depth = 1}},
-        {.network = {"BTC", "toy", "toy:3", VT_MODEL_COINS, VT_ADDRESS_BITCOIN,
-                     "bc", vt_view_of("\0\5", 2), 1}}};
-    struct vt_tx_custody_vault vault = vault_terms(c);
-    struct vt_tx_custody_asset terms = asset_terms(0);
-    struct vt_custody_counts counts;
-    struct vt_outside_asset asset;
-    struct vt_hash id;
-
-    terms.symbol = vt_view_str(is_bitcoin ? "BTC" : "ETH");
-    vt_asset_id(&vt_address_outside, terms.symbol, &id);
-    if (!vt_outside_asset_load(c->store, &id, &asset)) {
-        (void)vt_lsim_decide(c, VT_TX_CUSTODY_NETWORK, &networks[is_bitcoin]);
-        vt_custody_counts_load(c->store, &counts);
-        vault.network = terms.network = counts.networks;
-        (void)vt_lsim_decide(c, VT_TX_CUSTODY_VAULT, &vault);
-        (void)vt_lsim_decide(c, VT_TX_CUSTODY_ASSET, &terms);
-    }
-    return id;
-}
-
 /* The address is checked before the funds, so the code tells the verdict. */
 static void try_destination(struct vt_lsim_chain *c)
 {
     static const char *const addresses[] = {
         "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed",
         "1BoatSLRHtKNngkdXEeobR76b53LETtpyT"};
+    const struct vt_tx_custody_network networks[] = {
+        {.network = {"ETH", "toy", "toy:2", VT_MODEL_ACCOUNTS,
+                     VT_ADDRESS_ETHEREUM, .depth = 1}},
+        {.network = {"BTC", "toy", "toy:3", VT_MODEL_COINS, VT_ADDRESS_BITCOIN,
+                     "bc", vt_view_of("\0\5", 2), 1}}};
     const int is_bitcoin = vt_lsim_is(c, "on", "bitcoin");
     const int is_good = vt_lsim_is(c, "typo", "none");
     struct vt_tx_withdraw p = {.amount = {9, 0}, .fee_max = {4, 0}};
     const char *address = addresses[is_bitcoin];
 
     (void)set_up(c); /* The first network keeps its number. */
-    p.asset = add_network(c, is_bitcoin);
+    p.asset = open_network(c, &networks[is_bitcoin],
+                           networks[is_bitcoin].network.name, address)
+                  .asset;
     memcpy(p.destination, address, strlen(address));
     if (!is_good) {
         p.destination[3] = vt_lsim_is(c, "typo", "letter") ? 'A' : 'O';
@@ -199,10 +341,14 @@ static void set_bad_terms(struct vt_lsim_chain *c)
     struct vt_tx_custody_asset terms[] = {asset_terms(0), asset_terms(0),
                                           asset_terms(0), asset_terms(0)};
     const struct vt_hash id = set_up(c);
-    struct vt_outside_asset asset;
+    struct vt_vault_proposal proposal;
+    struct vt_asset issued;
     int is_accepted;
 
-    if (!vt_outside_asset_load(c->store, &id, &asset)) {
+    /* What is unproven or paused may be corrected. */
+    vt_vault_proposal_load(c->store, VT_LSIM_NETWORK, &proposal);
+    if (proposal.number == 1 || is_paused(c, &id) ||
+        !vt_asset_load(c->store, &id, &issued)) {
         return;
     }
     network.network.model = VT_MODEL_ACCOUNTS;
@@ -226,83 +372,7 @@ static void set_bad_terms(struct vt_lsim_chain *c)
     }
 }
 
-/* ---- deposits ------------------------------------------------------------ */
-
-static void open_address(struct vt_lsim_chain *c)
-{
-    const struct vt_tx_deposit_open p = {VT_LSIM_NETWORK,
-                                         vt_lsim_address(c, "for")};
-
-    (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_DEPOSIT_OPEN, &p);
-}
-
-static uint32_t slot_of(struct vt_lsim_chain *c, enum vt_lsim_actor user)
-{
-    const struct vt_tx_deposit_open p = {VT_LSIM_NETWORK, c->actors[user]};
-    struct vt_deposit_address address;
-
-    (void)set_up(c);
-    if (!vt_deposit_address_load(c->store, p.network, &p.account, &address)) {
-        (void)vt_lsim_send(c, user, VT_TX_DEPOSIT_OPEN, &p);
-        vt_deposit_address_load(c->store, p.network, &p.account, &address);
-    }
-    return address.slot;
-}
-
-static void report_address(struct vt_lsim_chain *c)
-{
-    const struct vt_tx_report_address p = {
-        VT_LSIM_NETWORK, slot_of(c, vt_lsim_user(c, "for")), "address", ""};
-
-    vt_lsim_operate(c, VT_TX_REPORT_ADDRESS, &p, 1);
-}
-
-static void make_deposit(struct vt_lsim_chain *c, enum vt_lsim_actor user,
-                         uint32_t amount, int is_step)
-{
-    struct vt_tx_report_deposit p = {.asset = vt_lsim_outside_asset(),
-                                     .account = c->actors[user],
-                                     .slot = slot_of(c, user),
-                                     .amount = vt_amount_u64(amount)};
-
-    p.coin = vt_lsim_new_coin(c);
-    vt_lsim_operate(c, VT_TX_REPORT_DEPOSIT, &p, is_step);
-}
-
-void vt_lsim_provide_outside_funds(struct vt_lsim_chain *c,
-                                   enum vt_lsim_actor user)
-{
-    const struct vt_hash id = vt_lsim_outside_asset();
-
-    if (vt_lsim_balance(c, &c->actors[user], &id) == 0) {
-        make_deposit(c, user, FIRST_DEPOSIT, 0);
-    }
-}
-
-static void deposit(struct vt_lsim_chain *c)
-{
-    make_deposit(c, vt_lsim_user(c, "for"), vt_lsim_number(c, "amount"), 1);
-}
-
-/* Returns 0 if no deposit with this number or a higher one is delayed. */
-static int find_delayed(struct vt_lsim_chain *c, uint64_t number,
-                        struct vt_deposit *out)
-{
-    const struct vt_hash id = vt_lsim_outside_asset();
-    struct vt_scan scan;
-
-    vt_late_deposit_seek(&id, number, sizeof id, &scan);
-    return vt_late_deposit_next(c->store, &scan, out);
-}
-
-static void release(struct vt_lsim_chain *c)
-{
-    struct vt_deposit d = {0};
-
-    (void)find_delayed(c, 0, &d);
-    (void)vt_lsim_offer(c, vt_lsim_user(c, "by"), VT_TX_DEPOSIT_RELEASE,
-                        &(struct vt_tx_deposit_release){d.account, d.number});
-}
+/* ---- audits -------------------------------------------------------------- */
 
 static void report_progress(struct vt_lsim_chain *c)
 {
@@ -324,6 +394,14 @@ static void audit(struct vt_lsim_chain *c)
     vt_lsim_operate(c, VT_TX_REPORT_AUDIT, &p, 1);
 }
 
+static void report_balance(struct vt_lsim_chain *c)
+{
+    const struct vt_tx_report_balance p = {
+        set_up(c), vt_lsim_amount(c, "found"), {0, 0}, 1};
+
+    vt_lsim_operate(c, VT_TX_REPORT_BALANCE, &p, 1);
+}
+
 /* Alice governs, Erin operates, and Dave does neither. */
 static void report_restore(struct vt_lsim_chain *c)
 {
@@ -340,6 +418,7 @@ static void report_restore(struct vt_lsim_chain *c)
 const struct vt_lsim_generator vt_custody_network_generators[] = {
     {"set-outside-depth", "depth:1|6", .run = set_depth, .rarity = 3},
     {"set-bad-custody-terms", "", .run = set_bad_terms, .rarity = 5},
+    {"correct-network", "from:0|5|20", .run = correct_network, .rarity = 5},
     {"try-destination", "on:bitcoin|ethereum typo:none|letter|foreign",
      .run = try_destination, .rarity = 3},
     {0}};
@@ -353,16 +432,6 @@ const struct vt_lsim_generator vt_custody_resume_generators[] = {
     {"resume-outside-asset", "", .run = resume_asset}, {0}};
 const struct vt_lsim_generator vt_custody_cover_generators[] = {
     {"cover-loss", "", .run = cover, .rarity = 5}, {0}};
-const struct vt_lsim_generator vt_deposit_open_generators[] = {
-    {"open-deposit-address", "by:user for:user", .run = open_address,
-     .rarity = 1},
-    {0}};
-const struct vt_lsim_generator vt_report_address_generators[] = {
-    {"report-address", "for:user", .run = report_address, .rarity = 1}, {0}};
-const struct vt_lsim_generator vt_report_deposit_generators[] = {
-    {"deposit-from-outside", "for:user amount:amount", .run = deposit}, {0}};
-const struct vt_lsim_generator vt_deposit_release_generators[] = {
-    {"release-deposit", "by:user", .run = release, .rarity = 1}, {0}};
 const struct vt_lsim_generator vt_report_progress_generators[] = {
     {"report-progress", "height:amount", .run = report_progress, .rarity = 2},
     {0}};
@@ -372,84 +441,42 @@ const struct vt_lsim_generator vt_report_restore_generators[] = {
     {"report-restore", "as:governor|operator|user", .run = report_restore,
      .rarity = 2},
     {0}};
-const struct vt_lsim_generator vt_report_vault_generators[] = {{0}};
-const struct vt_lsim_generator vt_report_asset_generators[] = {{0}};
-const struct vt_lsim_generator vt_report_addresses_generators[] = {{0}};
-const struct vt_lsim_generator vt_report_stray_generators[] = {{0}};
-const struct vt_lsim_generator vt_stray_assign_generators[] = {{0}};
-const struct vt_lsim_generator vt_stray_claim_generators[] = {{0}};
-const struct vt_lsim_generator vt_report_note_generators[] = {{0}};
-const struct vt_lsim_generator vt_report_costs_generators[] = {{0}};
-const struct vt_lsim_generator vt_batch_start_generators[] = {{0}};
-const struct vt_lsim_generator vt_report_batch_generators[] = {{0}};
-const struct vt_lsim_generator vt_report_spend_generators[] = {{0}};
-const struct vt_lsim_generator vt_payout_boost_generators[] = {{0}};
-const struct vt_lsim_generator vt_report_balance_generators[] = {{0}};
-const struct vt_lsim_generator vt_report_undone_generators[] = {{0}};
+const struct vt_lsim_generator vt_report_vault_generators[] = {
+    {"prove-vault", "", .run = prove_vault, .rarity = 4}, {0}};
+const struct vt_lsim_generator vt_report_asset_generators[] = {
+    {"check-outside-token", "symbol:TOK|TKN found:right|wrong|wrong",
+     .run = check_token, .rarity = 5},
+    {0}};
+const struct vt_lsim_generator vt_report_balance_generators[] = {
+    {"report-balance", "found:amount", .run = report_balance, .rarity = 4},
+    {0}};
 
-/* ---- the model ----------------------------------------------------------- */
-
-static void predict(struct vt_lsim_chain *c, const struct vt_lsim_outcome *o)
-{
-    const struct vt_hash id = vt_lsim_outside_asset();
-
-    if (o->kind == VT_TX_CUSTODY_ASSET) {
-        vt_lsim_add_asset(c, &id, "OUT", NULL);
-    } else if (o->kind == VT_TX_REPORT_DEPOSIT) {
-        const struct vt_tx_report_deposit *p = o->payload;
-        const char *coin = vt_lsim_text(c, "%.*s", (int)p->coin.len,
-                                        (const char *)p->coin.ptr);
-
-        if (vt_lsim_account_name(c, &o->tx->sender) != NULL) {
-            vt_lsim_violation(
-                c, "unauthorised: a user of %s reported a deposit", c->name);
-        } else if (vt_lsim_tally(c, o->tx, coin, VT_LSIM_QUORUM)) {
-            vt_lsim_book(c, NULL, &p->account, &id, p->amount.lo);
-        }
-    } else if (o->kind == VT_TX_CUSTODY_COVER) {
-        const struct vt_tx_custody_cover *p = o->payload;
-
-        vt_lsim_book(c, &o->tx->sender, NULL, &id, p->amount.lo);
-    } else {
-        vt_lsim_predict_payout(c, o);
-    }
-}
+/* ---- the hooks ----------------------------------------------------------- */
 
 static void check(struct vt_lsim_chain *c)
 {
-    struct vt_deposit d = {0};
-
-    while (find_delayed(c, d.number + 1, &d)) {
-        vt_lsim_hold(c, (struct vt_lsim_claim){d.account, d.asset, d.amount.lo,
-                                               "a delayed deposit", "custody"});
-    }
+    vt_lsim_check_deposits(c);
     vt_lsim_check_payouts(c);
 }
 
 /* The governors lift the pause and the daily limit. */
 static void drain(struct vt_lsim_chain *c)
 {
-    const struct vt_tx_custody_resume resume = {vt_lsim_outside_asset(), 0};
     const struct vt_tx_custody_asset terms = asset_terms(0);
+    const struct vt_hash id = vt_lsim_outside_asset();
     struct vt_outside_asset asset;
-    struct vt_deposit d = {0};
 
-    vt_outside_asset_load(c->store, &resume.asset, &asset);
-    if (asset.paused != 0) {
-        (void)vt_lsim_decide(c, VT_TX_CUSTODY_RESUME, &resume);
-    }
+    vt_lsim_resume_outside(c);
+    vt_outside_asset_load(c->store, &id, &asset);
     if (!vt_amount_is_zero(asset.terms.daily_max)) {
         (void)vt_lsim_decide(c, VT_TX_CUSTODY_ASSET, &terms);
     }
-    while (find_delayed(c, d.number + 1, &d)) {
-        vt_lsim_post(c, VT_DAVE, VT_TX_DEPOSIT_RELEASE,
-                     &(struct vt_tx_deposit_release){d.account, d.number});
-    }
+    vt_lsim_end_deposits(c);
     vt_lsim_end_payouts(c);
 }
 
 const struct vt_lsim_part vt_custody_sim = {.data_size =
                                                 sizeof(struct vt_lsim_custody),
-                                            .predict = predict,
+                                            .predict = vt_lsim_predict_custody,
                                             .check = check,
                                             .drain = drain};

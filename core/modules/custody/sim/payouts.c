@@ -6,16 +6,36 @@
 
 #include "modules/custody/sim/part.h"
 
-#include <inttypes.h>
-
-/* Returns 0 if no payout with this number or a higher one is open. */
-static int find_open(struct vt_lsim_chain *c, uint64_t number,
-                     struct vt_payout *out)
+int vt_lsim_next_payout(struct vt_lsim_chain *c, uint64_t number,
+                        struct vt_payout *out)
 {
+    struct vt_custody_counts counts;
+    struct vt_payout payout;
     struct vt_scan scan;
+    int is_found = 0;
 
-    vt_open_payout_seek(VT_LSIM_NETWORK, number, sizeof(uint32_t), &scan);
-    return vt_open_payout_next(c->store, &scan, out);
+    vt_custody_counts_load(c->store, &counts);
+    for (uint32_t network = 1; network <= counts.networks; network++) {
+        vt_open_payout_seek(network, number + 1, sizeof network, &scan);
+        if (vt_open_payout_next(c->store, &scan, &payout) &&
+            (!is_found || payout.number < out->number)) {
+            *out = payout;
+            is_found = 1;
+        }
+    }
+    return is_found;
+}
+
+/* The payout that has the outside transaction: this one, or its batch. */
+static struct vt_payout payer_of(struct vt_lsim_chain *c,
+                                 struct vt_payout payout)
+{
+    uint64_t batch;
+
+    if (vt_batch_of_load(c->store, payout.number, &batch)) {
+        vt_own_payout_load(c->store, &vt_address_outside, batch, &payout);
+    }
+    return payout;
 }
 
 static enum vt_lsim_actor owner_of(const struct vt_lsim_chain *c,
@@ -42,22 +62,36 @@ static void approve(struct vt_lsim_chain *c, const struct vt_payout *payout,
     vt_lsim_operate(c, VT_TX_PAYOUT_APPROVE, &p, is_step);
 }
 
-/* The oldest open payout, after an attempt to bring one to this state. */
+/* The oldest open payout, after an attempt to bring one to this state. The
+ * model needs the earlier steps to be final; see model.c. */
 static struct vt_payout oldest(struct vt_lsim_chain *c,
                                enum vt_payout_state state)
 {
     struct vt_payout payout = {0};
 
-    if (!find_open(c, 0, &payout)) {
+    vt_lsim_settle(c);
+    if (!vt_lsim_next_payout(c, 0, &payout)) {
         const struct vt_tx_withdraw p = withdrawal(c, VT_CAROL, 50);
 
         (void)vt_lsim_send(c, VT_CAROL, VT_TX_WITHDRAW, &p);
     }
-    if (find_open(c, 0, &payout) && payout.state < state) {
+    if (vt_lsim_next_payout(c, 0, &payout) && payout.state < state) {
         approve(c, &payout, 1, 0);
-        (void)find_open(c, 0, &payout);
+        (void)vt_lsim_next_payout(c, 0, &payout);
     }
-    return payout;
+    return state == VT_PAYOUT_STARTED ? payer_of(c, payout) : payout;
+}
+
+static void withdraw_from_accounts(struct vt_lsim_chain *c)
+{
+    const enum vt_lsim_actor user = vt_lsim_user(c, "by");
+    const struct vt_tx_withdraw p = {vt_lsim_accounts_asset(),
+                                     vt_lsim_amount(c, "amount"),
+                                     {4, 0},
+                                     "elsewhere"};
+
+    vt_lsim_deposit(c, VT_MODEL_ACCOUNTS, user, 100, 1);
+    (void)vt_lsim_offer(c, user, VT_TX_WITHDRAW, &p);
 }
 
 static void withdraw(struct vt_lsim_chain *c)
@@ -80,6 +114,50 @@ static void cancel(struct vt_lsim_chain *c)
     }
 }
 
+/* A reorganisation has removed a payout that was paid. */
+static void revert(struct vt_lsim_chain *c)
+{
+    struct vt_tx_report_note note = {.network = VT_LSIM_NETWORK,
+                                     .reason = VT_NOTE_UNDONE};
+    struct vt_recent_payout recent;
+    struct vt_payout last = {0};
+    struct vt_scan scan;
+    uint8_t name[8];
+
+    (void)oldest(c, VT_PAYOUT_STARTED);
+    vt_lsim_finish_payouts(c);
+    vt_lsim_pause_outside(c);
+    vt_recent_payout_seek(note.network, 0, sizeof note.network, &scan);
+    while (vt_recent_payout_next(c->store, &scan, &recent)) {
+        last = recent.payout;
+    }
+    vt_put_u64(name, last.number);
+    note.account = last.owner;
+    note.name = vt_view_of(name, sizeof name);
+    (void)vt_lsim_send(c, VT_ERIN, VT_TX_REPORT_NOTE, &note);
+    (void)vt_lsim_send(c, VT_GRACE, VT_TX_PAYOUT_SIGN,
+                       &(struct vt_tx_payout_sign){last.owner, last.number,
+                                                   last.attempt,
+                                                   vt_view_str("again")});
+    (void)vt_lsim_propose(
+        c, VT_TX_WITHDRAW_CANCEL,
+        &(struct vt_tx_withdraw_cancel){last.owner, last.number});
+    vt_lsim_resume_outside(c);
+}
+
+static void boost(struct vt_lsim_chain *c)
+{
+    const enum vt_lsim_actor user = vt_lsim_user(c, "by");
+    struct vt_payout payout;
+
+    vt_lsim_provide_outside_funds(c, user);
+    payout = oldest(c, VT_PAYOUT_WAITING);
+    (void)vt_lsim_offer(
+        c, user, VT_TX_PAYOUT_BOOST,
+        &(struct vt_tx_payout_boost){payout.owner, payout.number, payout.asset,
+                                     vt_lsim_amount(c, "add")});
+}
+
 static void raise_fee(struct vt_lsim_chain *c)
 {
     const struct vt_payout payout = oldest(c, VT_PAYOUT_WAITING);
@@ -95,12 +173,13 @@ static void sweep(struct vt_lsim_chain *c)
         vt_lsim_outside_asset(), vt_lsim_number(c, "vault"), {4, 0}};
 
     vt_lsim_provide_outside_funds(c, VT_ALICE);
+    vt_lsim_settle(c); /* The model must not take it for a merge. */
     (void)vt_lsim_offer(c, VT_ALICE, VT_TX_CUSTODY_SWEEP, &p);
 }
 
 static void approve_oldest(struct vt_lsim_chain *c)
 {
-    const struct vt_payout payout = oldest(c, VT_PAYOUT_WAITING);
+    const struct vt_payout payout = payer_of(c, oldest(c, VT_PAYOUT_WAITING));
 
     approve(c, &payout, vt_lsim_number(c, "rate"), 1);
 }
@@ -114,16 +193,24 @@ static void sign(struct vt_lsim_chain *c)
     vt_lsim_operate(c, VT_TX_PAYOUT_SIGN, &p, 1);
 }
 
-static void report(struct vt_lsim_chain *c, const struct vt_payout *payout,
-                   int is_step)
+void vt_lsim_report_payout(struct vt_lsim_chain *c,
+                           const struct vt_payout *payout, int is_paid,
+                           int is_step)
 {
-    const struct vt_tx_report_payout p = {
-        .owner = payout->owner,
-        .number = payout->number,
-        .is_paid = !is_step || vt_lsim_is(c, "outcome", "paid"),
-        .cost = vt_amount_u64(is_step ? vt_lsim_number(c, "cost") : 1),
-        .coin = vt_lsim_new_coin(c)};
+    const uint32_t cost = is_step ? vt_lsim_number(c, "cost") : 1;
+    const struct vt_payout payer = payer_of(c, *payout);
+    struct vt_tx_report_payout p = {.owner = payer.owner,
+                                    .number = payer.number,
+                                    .is_paid = (uint8_t)is_paid};
 
+    if (vt_address_eq(&payer.owner, &vt_address_outside)) {
+        vt_lsim_report_batch(c, &payer, cost, is_step);
+        return;
+    }
+    if (payer.coin_count > 0) {
+        p.cost = vt_amount_u64(cost);
+        p.coin = vt_lsim_new_coin(c);
+    }
     vt_lsim_operate(c, VT_TX_REPORT_PAYOUT, &p, is_step);
 }
 
@@ -131,16 +218,22 @@ static void report_oldest(struct vt_lsim_chain *c)
 {
     const struct vt_payout payout = oldest(c, VT_PAYOUT_STARTED);
 
-    report(c, &payout, 1);
+    vt_lsim_report_payout(c, &payout, vt_lsim_is(c, "outcome", "paid"), 1);
 }
 
 const struct vt_lsim_generator vt_withdraw_generators[] = {
-    {"withdraw", "by:user amount:amount", .run = withdraw}, {0}};
+    {"withdraw", "by:user amount:amount", .run = withdraw},
+    {"withdraw-from-accounts", "by:user amount:4|30|98|99",
+     .run = withdraw_from_accounts, .rarity = 2},
+    {0}};
 const struct vt_lsim_generator vt_withdraw_cancel_generators[] = {
     {"cancel-withdrawal", "as:owner|governors", .run = cancel, .rarity = 1},
+    {"revert-payout", "", .run = revert, .rarity = 4},
     {0}};
 const struct vt_lsim_generator vt_withdraw_raise_generators[] = {
     {"raise-outside-fee", "to:3|9|20", .run = raise_fee, .rarity = 1}, {0}};
+const struct vt_lsim_generator vt_payout_boost_generators[] = {
+    {"boost-payout", "by:user add:0|1|3|20", .run = boost, .rarity = 1}, {0}};
 const struct vt_lsim_generator vt_custody_sweep_generators[] = {
     {"sweep", "vault:1|1|2", .run = sweep, .rarity = 1}, {0}};
 const struct vt_lsim_generator vt_payout_approve_generators[] = {
@@ -152,105 +245,39 @@ const struct vt_lsim_generator vt_report_payout_generators[] = {
      .run = report_oldest},
     {0}};
 
-/* Returns an empty entry for a number that nobody has asked for. */
-static struct vt_lsim_payout *signed_terms(struct vt_lsim_chain *c,
-                                           uint64_t number)
+void vt_lsim_finish_payouts(struct vt_lsim_chain *c)
 {
-    struct vt_lsim_custody *m = vt_lsim_data(c, &vt_custody_sim);
-
-    return &m->payouts[number <= m->payout_count ? number : 0];
-}
-
-static void predict_report(struct vt_lsim_chain *c, const struct vt_tx *tx,
-                           const struct vt_tx_report_payout *p)
-{
-    const struct vt_lsim_payout *terms = signed_terms(c, p->number);
-    const struct vt_hash id = vt_lsim_outside_asset();
-
-    if (!vt_lsim_tally(c, tx, vt_lsim_text(c, "payout %" PRIu64, p->number),
-                       VT_LSIM_QUORUM) ||
-        !p->is_paid) {
-        return;
-    }
-    if (p->cost.lo > terms->fee_max) {
-        vt_lsim_violation(c, "beyond the signed outside fee: on %s", c->name);
-    }
-    vt_lsim_book(c, &terms->owner, NULL, &id, terms->amount + p->cost.lo);
-}
-
-void vt_lsim_predict_payout(struct vt_lsim_chain *c,
-                            const struct vt_lsim_outcome *o)
-{
-    struct vt_lsim_custody *m = vt_lsim_data(c, &vt_custody_sim);
-
-    if (o->kind == VT_TX_WITHDRAW) {
-        const struct vt_tx_withdraw *p = o->payload;
-
-        m->payouts[++m->payout_count] =
-            (struct vt_lsim_payout){o->tx->sender, p->amount.lo, p->fee_max.lo};
-    } else if (o->kind == VT_TX_CUSTODY_SWEEP) {
-        const struct vt_tx_custody_sweep *p = o->payload;
-
-        m->payouts[++m->payout_count] =
-            (struct vt_lsim_payout){o->tx->sender, 0, p->fee_max.lo};
-    } else if (o->kind == VT_TX_WITHDRAW_RAISE) {
-        const struct vt_tx_withdraw_raise *p = o->payload;
-        struct vt_lsim_payout *terms = signed_terms(c, p->number);
-
-        if (!vt_address_eq(&terms->owner, &o->tx->sender)) {
-            vt_lsim_violation(
-                c, "unauthorised: a stranger raised an outside fee on %s",
-                c->name);
-        }
-        terms->fee_max = p->fee_max.lo;
-    } else if (o->kind == VT_TX_REPORT_PAYOUT) {
-        predict_report(c, o->tx, o->payload);
-    }
-}
-
-void vt_lsim_check_payouts(struct vt_lsim_chain *c)
-{
-    const struct vt_hash id = vt_lsim_outside_asset();
     struct vt_payout payout = {0};
-    struct vt_amount locked;
 
-    (void)vt_balance_get(c->store->parent, &vt_address_outside, &id, &locked);
-    while (find_open(c, payout.number + 1, &payout)) {
-        const struct vt_lsim_payout *terms = signed_terms(c, payout.number);
-        const uint64_t amount = terms->amount + terms->fee_max;
-
-        if (!vt_address_eq(&payout.owner, &terms->owner) ||
-            payout.fee_max.lo != terms->fee_max ||
-            (terms->amount > 0 && payout.amount.lo != terms->amount)) {
-            vt_lsim_violation(c,
-                              "wrong payout: number %" PRIu64
-                              " on %s is not what was signed",
-                              payout.number, c->name);
+    vt_lsim_settle(c);
+    while (vt_lsim_next_payout(c, payout.number, &payout)) {
+        if (payout.state == VT_PAYOUT_STARTED) {
+            vt_lsim_report_payout(c, &payout, 1, 0);
         }
-        locked.lo -= amount;
-        vt_lsim_hold(c, (struct vt_lsim_claim){
-                            payout.owner, id, amount, "a withdrawal",
-                            vt_lsim_text(c, "payout %" PRIu64, payout.number)});
-    }
-    if (locked.lo != 0) {
-        vt_lsim_violation(c,
-                          "wrong escrow of payouts: the custody account on %s "
-                          "differs from them",
-                          c->name);
     }
 }
 
+/* The return of an unlisted token is paid, or it would be a stray again. */
 void vt_lsim_end_payouts(struct vt_lsim_chain *c)
 {
     struct vt_payout payout = {0};
+    struct vt_stray stray;
 
-    while (find_open(c, payout.number + 1, &payout)) {
+    while (vt_lsim_next_payout(c, payout.number, &payout)) {
+        const struct vt_tx_withdraw_cancel p = {payout.owner, payout.number};
+        const enum vt_lsim_actor owner = owner_of(c, &payout);
+
         if (payout.state == VT_PAYOUT_STARTED) {
-            report(c, &payout, 0);
+            continue;
+        }
+        if (vt_returned_stray_load(c->store, payout.number, &stray)) {
+            approve(c, &payout, 1, 0);
         } else {
-            vt_lsim_post(
-                c, owner_of(c, &payout), VT_TX_WITHDRAW_CANCEL,
-                &(struct vt_tx_withdraw_cancel){payout.owner, payout.number});
+            vt_lsim_post(c,
+                         vt_address_eq(&c->actors[owner], &p.owner) ? owner
+                                                                    : VT_ALICE,
+                         VT_TX_WITHDRAW_CANCEL, &p);
         }
     }
+    vt_lsim_finish_payouts(c);
 }
