@@ -405,7 +405,8 @@ static int adapter_is_incomplete(const struct reader *r, const void *table)
     }
     return t->close == NULL || t->public_key == NULL || t->tip == NULL ||
            t->address == NULL || t->scan == NULL || t->quote == NULL ||
-           t->sign == NULL || t->send == NULL || t->audit == NULL;
+           t->sign == NULL || t->send == NULL || t->audit == NULL ||
+           ((t->flags & VT_ADF_BATCH) != 0 && t->costs == NULL);
 }
 
 static int service_is_incomplete(const struct reader *r, const void *table)

@@ -155,6 +155,9 @@ static vt_status v_sign(struct vt_ad *ad, const struct vt_ad_payout *payout,
 
 struct listener {
     const struct vt_ad *ad;
+    const char *call;
+    /* Checks what depends on the call and on the event's kind. */
+    void (*check)(const struct listener *l, const struct vt_ad_event *event);
     const struct vt_ad_scan *scan;
     vt_status (*put)(void *ctx, const struct vt_ad_event *event);
     void *ctx;
@@ -162,17 +165,130 @@ struct listener {
     int has_events;
 };
 
-static int is_deposit_slot(struct vt_tab vaults, uint32_t slot)
+static void expect(const struct listener *l, int holds, const char *otherwise)
 {
-    for (uint32_t i = 0; i < vaults.count; i++) {
-        const struct vt_ad_vault *vault = VT_AT(struct vt_ad_vault, vaults, i);
+    if (!holds) {
+        vt_violation(l->ad->stem, 0, "R45: %s: %s", l->call, otherwise);
+    }
+}
 
+enum slot_kind { SLOT_NONE, SLOT_OWN, SLOT_DEPOSIT };
+
+static enum slot_kind kind_of_slot(const struct listener *l, uint32_t slot)
+{
+    for (uint32_t i = 0; i < l->scan->vaults.count; i++) {
+        const struct vt_ad_vault *vault =
+            VT_AT(struct vt_ad_vault, l->scan->vaults, i);
+
+        if (slot == vault->first_slot) {
+            return SLOT_OWN;
+        }
         if (slot > vault->first_slot &&
             slot - vault->first_slot < vault->slot_count) {
-            return 1;
+            return SLOT_DEPOSIT;
         }
     }
-    return 0;
+    return SLOT_NONE;
+}
+
+static int is_table(struct vt_tab tab, size_t size)
+{
+    return tab.count == 0 || (tab.ptr != NULL && tab.stride >= size);
+}
+
+static void check_coins(const struct listener *l, struct vt_tab coins,
+                        int is_change)
+{
+    const int is_whole = is_table(coins, VT_UPTO(struct vt_ad_coin, id));
+
+    expect(l, is_whole, "a table of coins is malformed");
+    for (uint32_t i = 0; is_whole && i < coins.count; i++) {
+        const struct vt_ad_coin *coin = VT_AT(struct vt_ad_coin, coins, i);
+        const enum slot_kind kind = kind_of_slot(l, coin->slot);
+
+        expect(l,
+               coin->id.len > 0 && coin->id.len <= VT_AD_ID_MAX &&
+                   is_amount(coin->amount_be),
+               "a coin's id or amount is out of range");
+        expect(l, is_change ? kind == SLOT_OWN : kind != SLOT_NONE,
+               "change outside a vault's own slot, or a coin of no vault");
+    }
+}
+
+static void check_tables(const struct listener *l,
+                         const struct vt_ad_event *event)
+{
+    const int is_whole =
+        is_table(event->outputs, VT_UPTO(struct vt_ad_output, address));
+
+    check_coins(l, event->change, 1);
+    check_coins(l, event->spent, 0);
+    expect(l, event->change.count == 0 || event->id.len == 0,
+           "an event has both an id and change");
+    expect(l, is_whole, "a table of outputs is malformed");
+    for (uint32_t i = 0; is_whole && i < event->outputs.count; i++) {
+        const struct vt_ad_output *output =
+            VT_AT(struct vt_ad_output, event->outputs, i);
+
+        expect(l, is_text(output->address) && is_amount(output->amount_be),
+               "an output's address or amount is out of range");
+    }
+}
+
+static void check_funds(const struct listener *l,
+                        const struct vt_ad_event *event)
+{
+    expect(l, event->id.len > 0 && is_text(event->token),
+           "a deposit lacks its id or its token");
+}
+
+static void check_scanned(const struct listener *l,
+                          const struct vt_ad_event *event)
+{
+    const enum slot_kind slot = kind_of_slot(l, event->slot);
+
+    if (event->kind == VT_AD_DEPOSIT || event->kind == VT_AD_STRAY) {
+        check_funds(l, event);
+    }
+    expect(l, event->kind != VT_AD_DEPOSIT || slot == SLOT_DEPOSIT,
+           "a deposit into a vault's own slot, or into no vault");
+    if (event->kind == VT_AD_STRAY || event->kind == VT_AD_SPENT) {
+        expect(l, VT_HAS(struct vt_ad_scan, l->scan, tokens),
+               "a stray or a spend for a host that has no `tokens`");
+        expect(l, slot == SLOT_OWN,
+               "a stray or a spend does not name a vault's own slot");
+    }
+    expect(l,
+           event->kind != VT_AD_SPENT ||
+               (VT_HAS(struct vt_ad_event, event, outputs) &&
+                event->spent.count > 0),
+           "a spend without coins");
+    expect(l, !VT_HAS(struct vt_ad_event, event, wait) || event->wait == 0,
+           "an event of a block has a `wait`");
+}
+
+/* Funds that are in no transaction yet have no id. */
+static void check_pending(const struct listener *l,
+                          const struct vt_ad_event *event)
+{
+    expect(l, VT_HAS(struct vt_ad_event, event, wait) && event->wait != 0,
+           "an event lacks its `wait`");
+    expect(l,
+           event->kind != VT_AD_DEPOSIT ||
+               (is_text(event->token) &&
+                kind_of_slot(l, event->slot) == SLOT_DEPOSIT),
+           "a deposit lacks its token, or a slot for deposits");
+}
+
+static void check_unspent(const struct listener *l,
+                          const struct vt_ad_event *event)
+{
+    check_funds(l, event);
+    expect(l,
+           event->kind == VT_AD_DEPOSIT &&
+               VT_HAS(struct vt_ad_event, event, height) &&
+               kind_of_slot(l, event->slot) != SLOT_NONE,
+           "an event is not a deposit into this vault, with its height");
 }
 
 static vt_status on_event(void *ctx, const struct vt_ad_event *event)
@@ -180,29 +296,33 @@ static vt_status on_event(void *ctx, const struct vt_ad_event *event)
     struct listener *l = ctx;
 
     if (event->size < VT_UPTO(struct vt_ad_event, id)) {
-        vt_violation(l->ad->stem, 0, "R8: scan: an event of %" PRIu32 " bytes",
-                     event->size);
+        vt_violation(l->ad->stem, 0, "R8: %s: an event of %" PRIu32 " bytes",
+                     l->call, event->size);
         return VT_E_INVALID;
     }
-    require(l->ad, l->refused == VT_OK, "scan: an event after put failed");
-    require(l->ad, event->reserved == 0, "scan: reserved is not 0");
-    require(l->ad, is_amount(event->amount_be),
-            "scan: an amount of 2^128 or more");
-    require(l->ad, event->id.len <= VT_AD_ID_MAX,
-            "scan: an id is longer than VT_AD_ID_MAX");
-    require(l->ad, is_text(event->reference),
-            "scan: a reference is not short, printable ASCII");
-    if (event->kind == VT_AD_DEPOSIT) {
-        require(l->ad, event->id.len > 0 && is_text(event->token),
-                "scan: a deposit lacks its id or its token");
-        require(l->ad, is_deposit_slot(l->scan->vaults, event->slot),
-                "scan: a deposit into a vault's own slot, or into no vault");
+    expect(l, l->refused == VT_OK, "an event after put failed");
+    expect(l, event->reserved == 0, "reserved is not 0");
+    expect(l, is_amount(event->amount_be), "an amount of 2^128 or more");
+    expect(l, event->id.len <= VT_AD_ID_MAX,
+           "an id is longer than VT_AD_ID_MAX");
+    expect(l, is_text(event->reference),
+           "a reference is not short, printable ASCII");
+    if (VT_HAS(struct vt_ad_event, event, outputs)) {
+        check_tables(l, event);
     }
+    l->check(l, event);
     l->has_events = 1;
     if (l->refused == VT_OK) {
         l->refused = l->put(l->ctx, event);
     }
     return l->refused;
+}
+
+static vt_status finish(const struct listener *l, vt_status status)
+{
+    expect(l, l->refused == VT_OK || status == l->refused,
+           "does not return the failure of put");
+    return checked(l->ad, l->call, status);
 }
 
 static vt_status v_scan(struct vt_ad *ad, const struct vt_ad_scan *scan,
@@ -211,19 +331,40 @@ static vt_status v_scan(struct vt_ad *ad, const struct vt_ad_scan *scan,
                         void *ctx, struct vt_ad_scanned *out,
                         struct vt_err *err)
 {
-    struct listener l = {ad, scan, put, ctx, VT_OK, 0};
+    struct listener l = {ad, "scan", check_scanned, scan, put, ctx, VT_OK, 0};
     const vt_status status =
-        ad->table->scan(ad->inner, scan, on_event, &l, out, err);
+        finish(&l, ad->table->scan(ad->inner, scan, on_event, &l, out, err));
 
-    require(ad, l.refused == VT_OK || status == l.refused,
-            "scan: does not return the failure of put");
     if (status == VT_OK && out->is_reorganised != 0) {
         require(ad, !l.has_events, "scan: events beside a reorganisation");
     } else if (status == VT_OK && scan->until > scan->height) {
         require(ad, out->height > scan->height && out->height <= scan->until,
                 "scan: its last block is not among those asked for");
     }
-    return checked(ad, "scan", status);
+    return status;
+}
+
+static vt_status v_pending(struct vt_ad *ad, const struct vt_ad_scan *scan,
+                           vt_status (*put)(void *ctx,
+                                            const struct vt_ad_event *event),
+                           void *ctx, struct vt_err *err)
+{
+    struct listener l = {ad,  "pending", check_pending, scan,
+                         put, ctx,       VT_OK,         0};
+
+    return finish(&l, ad->table->pending(ad->inner, scan, on_event, &l, err));
+}
+
+static vt_status v_unspent(struct vt_ad *ad, const struct vt_ad_vault *vault,
+                           vt_status (*put)(void *ctx,
+                                            const struct vt_ad_event *event),
+                           void *ctx, struct vt_err *err)
+{
+    const struct vt_ad_scan one = {.vaults = {vault, 1, sizeof *vault}};
+    struct listener l = {ad,  "unspent", check_unspent, &one,
+                         put, ctx,       VT_OK,         0};
+
+    return finish(&l, ad->table->unspent(ad->inner, vault, on_event, &l, err));
 }
 
 /* ---- the other calls ----------------------------------------------------- */
@@ -244,6 +385,10 @@ static vt_status v_address(struct vt_ad *ad, const struct vt_ad_vault *vault,
             status != VT_OK || (is_text(out->address) && is_text(out->memo) &&
                                 out->address[0] != '\0'),
             "address: empty, or not printable ASCII with a NUL");
+    require(ad,
+            status != VT_OK || !VT_HAS(struct vt_ad_address, out, plain) ||
+                is_text(out->plain),
+            "address: `plain` is not printable ASCII with a NUL");
     return checked(ad, "address", status);
 }
 
@@ -274,6 +419,30 @@ static vt_status v_audit(struct vt_ad *ad, const struct vt_ad_audit *audit,
     return checked(ad, "audit", status);
 }
 
+static vt_status v_final_height(struct vt_ad *ad, uint64_t *height,
+                                struct vt_err *err)
+{
+    return checked(ad, "final_height",
+                   ad->table->final_height(ad->inner, height, err));
+}
+
+static vt_status v_costs(struct vt_ad *ad, const struct vt_ad_vault *vault,
+                         struct vt_ad_costs *out, struct vt_err *err)
+{
+    const vt_status status = ad->table->costs(ad->inner, vault, out, err);
+
+    require(ad, status != VT_OK || out->rate > 0, "costs: a rate of zero");
+    return checked(ad, "costs", status);
+}
+
+static vt_status v_collect(struct vt_ad *ad,
+                           const struct vt_ad_collection *collection,
+                           struct vt_err *err)
+{
+    return checked(ad, "collect",
+                   ad->table->collect(ad->inner, collection, err));
+}
+
 const struct vt_adapter *vt_validate_adapter(const struct vt_adapter *table,
                                              const char *stem)
 {
@@ -293,5 +462,10 @@ const struct vt_adapter *vt_validate_adapter(const struct vt_adapter *table,
     t->sign = v_sign;
     t->send = v_send;
     t->audit = v_audit;
+    t->final_height = table->final_height == NULL ? NULL : v_final_height;
+    t->costs = table->costs == NULL ? NULL : v_costs;
+    t->pending = table->pending == NULL ? NULL : v_pending;
+    t->collect = table->collect == NULL ? NULL : v_collect;
+    t->unspent = table->unspent == NULL ? NULL : v_unspent;
     return t;
 }

@@ -77,13 +77,20 @@ MEMBER(vt_ad_address, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_ad_address, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
 MEMBER(vt_ad_address, address, 8, 128, 8, 128, 8, 128, char [VT_AD_TEXT_SIZE]);
 MEMBER(vt_ad_address, memo, 136, 128, 136, 128, 136, 128, char [VT_AD_TEXT_SIZE]);
-STRUCT(vt_ad_address, memo, 264, 264, 264, 264, 264, 264);
+MEMBER(vt_ad_address, plain, 264, 128, 264, 128, 264, 128, char [VT_AD_TEXT_SIZE]);
+STRUCT(vt_ad_address, plain, 392, 392, 392, 392, 392, 392);
 
 MEMBER(vt_ad_coin, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_ad_coin, slot, 4, 4, 4, 4, 4, 4, uint32_t);
 MEMBER(vt_ad_coin, amount_be, 8, 32, 8, 32, 8, 32, uint8_t [32]);
 MEMBER(vt_ad_coin, id, 40, 16, 40, 8, 40, 8, struct vt_view);
 STRUCT(vt_ad_coin, id, 56, 56, 48, 48, 48, 48);
+
+MEMBER(vt_ad_output, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_ad_output, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_ad_output, amount_be, 8, 32, 8, 32, 8, 32, uint8_t [32]);
+MEMBER(vt_ad_output, address, 40, 8, 40, 4, 40, 4, const char *);
+STRUCT(vt_ad_output, address, 48, 48, 44, 44, 44, 44);
 
 MEMBER(vt_ad_payout, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_ad_payout, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
@@ -96,7 +103,17 @@ MEMBER(vt_ad_payout, address, 96, 8, 92, 4, 92, 4, const char *);
 MEMBER(vt_ad_payout, vault, 104, 8, 96, 4, 96, 4, const struct vt_ad_vault *);
 MEMBER(vt_ad_payout, to_vault, 112, 8, 100, 4, 100, 4, const struct vt_ad_vault *);
 MEMBER(vt_ad_payout, coins, 120, 16, 104, 12, 104, 12, struct vt_tab);
-STRUCT(vt_ad_payout, coins, 136, 136, 116, 120, 116, 116);
+MEMBER(vt_ad_payout, outputs, 136, 16, 116, 12, 116, 12, struct vt_tab);
+MEMBER(vt_ad_payout, change_count, 152, 4, 128, 4, 128, 4, uint32_t);
+STRUCT(vt_ad_payout, change_count, 156, 160, 132, 136, 132, 132);
+
+MEMBER(vt_ad_costs, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_ad_costs, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_ad_costs, rate, 8, 8, 8, 8, 8, 8, uint64_t);
+MEMBER(vt_ad_costs, base, 16, 8, 16, 8, 16, 8, uint64_t);
+MEMBER(vt_ad_costs, input, 24, 8, 24, 8, 24, 8, uint64_t);
+MEMBER(vt_ad_costs, output, 32, 8, 32, 8, 32, 8, uint64_t);
+STRUCT(vt_ad_costs, output, 40, 40, 40, 40, 40, 40);
 
 MEMBER(vt_ad_scan, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_ad_scan, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
@@ -106,7 +123,8 @@ MEMBER(vt_ad_scan, block, 24, 32, 24, 32, 24, 32, uint8_t [32]);
 MEMBER(vt_ad_scan, vaults, 56, 16, 56, 12, 56, 12, struct vt_tab);
 MEMBER(vt_ad_scan, payouts, 72, 16, 68, 12, 68, 12, struct vt_tab);
 MEMBER(vt_ad_scan, is_after_restore, 88, 4, 80, 4, 80, 4, uint32_t);
-STRUCT(vt_ad_scan, is_after_restore, 92, 96, 84, 88, 84, 84);
+MEMBER(vt_ad_scan, tokens, 96, 16, 84, 12, 84, 12, struct vt_tab);
+STRUCT(vt_ad_scan, tokens, 112, 112, 96, 96, 96, 96);
 
 MEMBER(vt_ad_scanned, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_ad_scanned, is_reorganised, 4, 4, 4, 4, 4, 4, uint32_t);
@@ -123,7 +141,19 @@ MEMBER(vt_ad_event, amount_be, 24, 32, 24, 32, 24, 32, uint8_t [32]);
 MEMBER(vt_ad_event, token, 56, 8, 56, 4, 56, 4, const char *);
 MEMBER(vt_ad_event, reference, 64, 8, 60, 4, 60, 4, const char *);
 MEMBER(vt_ad_event, id, 72, 16, 64, 8, 64, 8, struct vt_view);
-STRUCT(vt_ad_event, id, 88, 88, 72, 72, 72, 72);
+MEMBER(vt_ad_event, height, 88, 8, 72, 8, 72, 8, uint64_t);
+MEMBER(vt_ad_event, change, 96, 16, 80, 12, 80, 12, struct vt_tab);
+MEMBER(vt_ad_event, spent, 112, 16, 92, 12, 92, 12, struct vt_tab);
+MEMBER(vt_ad_event, outputs, 128, 16, 104, 12, 104, 12, struct vt_tab);
+MEMBER(vt_ad_event, wait, 144, 4, 116, 4, 116, 4, uint32_t);
+STRUCT(vt_ad_event, wait, 148, 152, 120, 120, 120, 120);
+
+MEMBER(vt_ad_collection, size, 0, 4, 0, 4, 0, 4, uint32_t);
+MEMBER(vt_ad_collection, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
+MEMBER(vt_ad_collection, token, 8, 8, 8, 4, 8, 4, const char *);
+MEMBER(vt_ad_collection, vault, 16, 8, 12, 4, 12, 4, const struct vt_ad_vault *);
+MEMBER(vt_ad_collection, slots, 24, 16, 16, 12, 16, 12, struct vt_tab);
+STRUCT(vt_ad_collection, slots, 40, 40, 28, 28, 28, 28);
 
 MEMBER(vt_ad_audit, size, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_ad_audit, decimals, 4, 4, 4, 4, 4, 4, uint32_t);
@@ -146,7 +176,12 @@ MEMBER(vt_adapter, quote, 72, 8, 40, 4, 40, 4, vt_status (*)(struct vt_ad *ad, c
 MEMBER(vt_adapter, sign, 80, 8, 44, 4, 44, 4, vt_status (*)(struct vt_ad *ad, const struct vt_ad_payout *payout, struct vt_sink *signature, struct vt_err *err));
 MEMBER(vt_adapter, send, 88, 8, 48, 4, 48, 4, vt_status (*)(struct vt_ad *ad, const struct vt_ad_payout *payout, struct vt_tab signatures, struct vt_err *err));
 MEMBER(vt_adapter, audit, 96, 8, 52, 4, 52, 4, vt_status (*)(struct vt_ad *ad, const struct vt_ad_audit *audit, uint8_t found_be[32], struct vt_err *err));
-STRUCT(vt_adapter, audit, 104, 104, 56, 56, 56, 56);
+MEMBER(vt_adapter, final_height, 104, 8, 56, 4, 56, 4, vt_status (*)(struct vt_ad *ad, uint64_t *height, struct vt_err *err));
+MEMBER(vt_adapter, costs, 112, 8, 60, 4, 60, 4, vt_status (*)(struct vt_ad *ad, const struct vt_ad_vault *vault, struct vt_ad_costs *out, struct vt_err *err));
+MEMBER(vt_adapter, pending, 120, 8, 64, 4, 64, 4, vt_status (*)(struct vt_ad *ad, const struct vt_ad_scan *scan, vt_status (*put)(void *ctx, const struct vt_ad_event *event), void *ctx, struct vt_err *err));
+MEMBER(vt_adapter, collect, 128, 8, 68, 4, 68, 4, vt_status (*)(struct vt_ad *ad, const struct vt_ad_collection *collection, struct vt_err *err));
+MEMBER(vt_adapter, unspent, 136, 8, 72, 4, 72, 4, vt_status (*)(struct vt_ad *ad, const struct vt_ad_vault *vault, vt_status (*put)(void *ctx, const struct vt_ad_event *event), void *ctx, struct vt_err *err));
+STRUCT(vt_adapter, unspent, 144, 144, 76, 76, 76, 76);
 
 MEMBER(vt_member, index, 0, 4, 0, 4, 0, 4, uint32_t);
 MEMBER(vt_member, reserved, 4, 4, 4, 4, 4, 4, uint32_t);
@@ -864,9 +899,18 @@ NUMBER(VT_AD_COINS_MAX, 16);
 NUMBER(VT_AD_SIGNATURE_MAX, 2048);
 NUMBER(VT_AD_TEXT_SIZE, 128);
 NUMBER(VT_ADF_SIGNER, 1);
+NUMBER(VT_ADF_BATCH, 2);
+NUMBER(VT_AD_OUTPUTS_MAX, 250);
+NUMBER(VT_AD_CHANGE_MAX, 4);
 NUMBER(VT_AD_DEPOSIT, 1);
 NUMBER(VT_AD_PAID, 2);
 NUMBER(VT_AD_FAILED, 3);
+NUMBER(VT_AD_STRAY, 4);
+NUMBER(VT_AD_SPENT, 5);
+NUMBER(VT_AD_IN_MEMPOOL, 1);
+NUMBER(VT_AD_UNCOLLECTED, 2);
+NUMBER(VT_AD_FEE_TOO_LOW, 3);
+NUMBER(VT_AD_NO_GAS, 4);
 STRING(VT_IF_CONSENSUS, "vt.consensus/1");
 NUMBER(VT_PEER_ALL, 4294967295u);
 NUMBER(VT_PEER_NONE, 4294967294u);

@@ -105,6 +105,9 @@ START_TEST(a_faulty_table_is_refused)
     table.audit = NULL;
     expect_refused(&table, "its adapter table is incomplete");
     table = custody;
+    table.flags = VT_ADF_BATCH;
+    expect_refused(&table, "its adapter table is incomplete");
+    table = custody;
     table.anchors = &faulty;
     faulty.poll = NULL;
     expect_refused(&table, "its settlement table is incomplete");
@@ -113,6 +116,33 @@ START_TEST(a_faulty_table_is_refused)
     table.anchors = &anchors;
     table.open = NULL;
     expect_refused(&table, "its adapter table is incomplete");
+}
+END_TEST
+
+START_TEST(later_members_are_null_unless_the_table_has_them)
+{
+    static const struct vt_adapter later = {
+        ANY(vt_adapter, final_height), ANY(vt_adapter, costs),
+        ANY(vt_adapter, pending), ANY(vt_adapter, collect),
+        ANY(vt_adapter, unspent)};
+    const size_t old_size = VT_UPTO(struct vt_adapter, audit);
+
+    for (int is_new = 0; is_new < 2; is_new++) {
+        struct vt_adapter table = later;
+        const struct vt_adapter *t;
+
+        memcpy(&table, &custody, old_size);
+        table.size = (uint32_t)(is_new ? sizeof table : old_size);
+        t = vt_validate_adapter(load(&table, 0)->adapter, "test");
+        ck_assert_int_eq((t->final_height != NULL) + (t->costs != NULL) +
+                             (t->pending != NULL) + (t->collect != NULL) +
+                             (t->unspent != NULL),
+                         5 * is_new);
+        /* The inner functions would get the wrapper's instance. */
+        ck_assert(t->final_height != later.final_height &&
+                  t->costs != later.costs && t->pending != later.pending &&
+                  t->collect != later.collect && t->unspent != later.unspent);
+    }
 }
 END_TEST
 
@@ -160,6 +190,7 @@ int main(void)
 {
     const TTest *const all[] = {
         the_anchors_of_either_id_are_copied, a_faulty_table_is_refused,
+        later_members_are_null_unless_the_table_has_them,
         only_adapters_get_the_network_and_the_draft_keeps_its_limit};
     Suite *suite = suite_create("adapter");
 
