@@ -193,6 +193,60 @@ int btc_address_read(const struct btc_network *network, const char *address,
            raw[0] == network->script_versions[1];
 }
 
+static void write_base58(uint8_t version, const uint8_t hash[20], char *out)
+{
+    uint8_t raw[21 + 32] = {version};
+    uint8_t digits[35] = {0}; /* the least significant first */
+    size_t count = sizeof digits;
+
+    memcpy(raw + 1, hash, 20);
+    btc_hash(raw, 21, raw + 21);
+    for (size_t i = 0; i < 25; i++) {
+        size_t carry = raw[i];
+
+        for (size_t j = 0; j < sizeof digits; j++) {
+            carry += (size_t)digits[j] << 8;
+            digits[j] = (uint8_t)(carry % 58);
+            carry /= 58;
+        }
+    }
+    for (size_t i = 0; i < 25 && raw[i] == 0; i++) {
+        *out++ = '1';
+    }
+    while (count > 0 && digits[count - 1] == 0) {
+        count--;
+    }
+    while (count > 0) {
+        *out++ = base58[digits[--count]];
+    }
+    *out = '\0';
+}
+
+/* Guesses the kind from the first byte. Only the right guess reads back. */
+void btc_address_of(const struct btc_network *network, struct vt_view script,
+                    char out[VT_AD_TEXT_SIZE])
+{
+    struct btc_script copy = {script.len, {0}};
+
+    out[0] = '\0';
+    if (script.len < 4 || script.len > sizeof copy.bytes) {
+        return;
+    }
+    memcpy(copy.bytes, script.ptr, script.len);
+    if (copy.bytes[0] == 0x76) {
+        write_base58(network->key_version, copy.bytes + 3, out);
+    } else if (copy.bytes[0] == 0xa9) {
+        write_base58(network->script_versions[0], copy.bytes + 2, out);
+    } else if (copy.bytes[0] == 0 ||
+               (copy.bytes[0] >= OP_1 && copy.bytes[0] < OP_1 + 16)) {
+        btc_address_write(network, &copy, out);
+    }
+    if (!btc_address_read(network, out, &copy) || copy.len != script.len ||
+        memcmp(copy.bytes, script.ptr, script.len) != 0) {
+        out[0] = '\0';
+    }
+}
+
 /* Nodes price the output and a typical input that spends it. */
 uint64_t btc_dust_limit(const struct btc_network *network,
                         const struct btc_script *script)

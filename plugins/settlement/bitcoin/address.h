@@ -25,6 +25,10 @@ void btc_address_write(const struct btc_network *network,
                        const struct btc_script *script,
                        char out[VT_AD_TEXT_SIZE]);
 
+/* Writes the address of any script, or "" if it has none that can be paid. */
+void btc_address_of(const struct btc_network *network, struct vt_view script,
+                    char out[VT_AD_TEXT_SIZE]);
+
 /* Returns the smallest amount that nodes relay to this script. */
 uint64_t btc_dust_limit(const struct btc_network *network,
                         const struct btc_script *script);

@@ -5,8 +5,9 @@
 #include <vt/adapter.h>
 #include <vt/plugin.h>
 
-#include "scan.h"
+#include "pending.h"
 #include "signing.h"
+#include "unspent.h"
 
 #include <openssl/crypto.h>
 
@@ -35,6 +36,7 @@ struct vt_ad {
     struct btc_keys keys;
     struct btc_node node;
     struct btc_slots slots;
+    struct btc_mempool mempool;
 };
 
 /* `out` is zeroed, and has room for `max` characters and a NUL. */
@@ -98,6 +100,7 @@ static void bitcoin_close(struct vt_ad *ad)
     if (ad != NULL) {
         btc_keys_close(&ad->keys);
         btc_slots_clear(&ad->slots);
+        btc_mempool_clear(&ad->mempool);
         OPENSSL_cleanse(ad->node.url, sizeof ad->node.url);
         free(ad);
     }
@@ -162,6 +165,9 @@ static vt_status bitcoin_address(struct vt_ad *ad,
         btc_address_write(ad->node.network, &script, out->address);
         out->memo[0] = '\0';
     }
+    if (VT_HAS(struct vt_ad_address, out, plain)) {
+        out->plain[0] = '\0';
+    }
     return status;
 }
 
@@ -184,28 +190,6 @@ static vt_status read_payout(const struct vt_ad *ad,
     return btc_payout_read(ad->node.network, ad->keys.curve, given, out, err);
 }
 
-static vt_status quote_replacement(struct vt_ad *ad,
-                                   const struct btc_payout *payout,
-                                   uint64_t *rate, struct vt_err *err)
-{
-    uint64_t market = 0;
-    uint64_t increment = 0;
-    int is_unmined = 0;
-    vt_status status =
-        btc_node_has_coin(&ad->node, &payout->coins[0], NULL, &is_unmined, err);
-
-    if (status != VT_OK || !is_unmined) {
-        return status;
-    }
-    status = btc_node_rate(&ad->node, &market, err);
-    if (status == VT_OK) {
-        status = btc_node_increment(&ad->node, &increment, err);
-    }
-    return status != VT_OK
-               ? status
-               : btc_payout_bump(payout, *rate, market, increment, rate, err);
-}
-
 static vt_status bitcoin_quote(struct vt_ad *ad,
                                const struct vt_ad_payout *given, uint64_t *rate,
                                struct vt_err *err)
@@ -219,7 +203,8 @@ static vt_status bitcoin_quote(struct vt_ad *ad,
     }
     return given->rate == 0 || payout.coin_count == 0
                ? btc_node_rate(&ad->node, rate, err)
-               : quote_replacement(ad, &payout, rate, err);
+               : btc_quote_replacement(&ad->mempool, &ad->node, &payout, rate,
+                                       err);
 }
 
 static vt_status bitcoin_sign(struct vt_ad *ad,
@@ -245,9 +230,11 @@ static vt_status bitcoin_send(struct vt_ad *ad,
     if (status == VT_OK) {
         status = btc_assemble(&payout, given->rate, signatures, &tx, err);
     }
-    return status != VT_OK
-               ? status
-               : btc_node_send(&ad->node, &tx, &payout.coins[0], err);
+    if (status != VT_OK) {
+        return status;
+    }
+    btc_note_signed(&ad->mempool, &payout, given->rate);
+    return btc_node_send(&ad->node, &tx, &payout.coins[0], err);
 }
 
 static vt_status count_coin(struct vt_ad *ad, const struct btc_vault *vault,
@@ -294,9 +281,51 @@ static vt_status bitcoin_audit(struct vt_ad *ad,
     return status;
 }
 
+static vt_status bitcoin_costs(struct vt_ad *ad,
+                               const struct vt_ad_vault *given,
+                               struct vt_ad_costs *out, struct vt_err *err)
+{
+    struct btc_vault vault;
+    vt_status status = btc_vault_read(ad->keys.curve, given, &vault, err);
+
+    if (status == VT_OK) {
+        status = btc_node_rate(&ad->node, &out->rate, err);
+    }
+    if (status == VT_OK) {
+        btc_payout_costs(ad->node.network, &vault, out);
+    }
+    return status;
+}
+
+static vt_status bitcoin_pending(
+    struct vt_ad *ad, const struct vt_ad_scan *range,
+    vt_status (*put)(void *ctx, const struct vt_ad_event *event), void *ctx,
+    struct vt_err *err)
+{
+    const struct btc_scan scan = {
+        &ad->node, ad->keys.curve, &ad->slots, range, put, ctx, err};
+
+    return btc_pending(&ad->mempool, &scan);
+}
+
+static vt_status bitcoin_unspent(
+    struct vt_ad *ad, const struct vt_ad_vault *vault,
+    vt_status (*put)(void *ctx, const struct vt_ad_event *event), void *ctx,
+    struct vt_err *err)
+{
+    /* The instance's cache is for the list of all vaults. */
+    struct btc_slots slots = {0};
+    const struct btc_scan scan = {
+        &ad->node, ad->keys.curve, &slots, NULL, put, ctx, err};
+    const vt_status status = btc_unspent(&scan, vault);
+
+    btc_slots_clear(&slots);
+    return status;
+}
+
 static const struct vt_adapter bitcoin_table = {
-    .size = VT_UPTO(struct vt_adapter, audit),
-    .flags = VT_ADF_SIGNER,
+    .size = VT_UPTO(struct vt_adapter, unspent),
+    .flags = VT_ADF_SIGNER | VT_ADF_BATCH,
     .open = bitcoin_open,
     .close = bitcoin_close,
     .public_key = bitcoin_public_key,
@@ -307,6 +336,9 @@ static const struct vt_adapter bitcoin_table = {
     .sign = bitcoin_sign,
     .send = bitcoin_send,
     .audit = bitcoin_audit,
+    .costs = bitcoin_costs,
+    .pending = bitcoin_pending,
+    .unspent = bitcoin_unspent,
 };
 static const struct vt_iface bitcoin_ifaces[] = {
     {VT_IF_ADAPTER, &bitcoin_table}};

@@ -51,26 +51,60 @@ static void take_body(struct btc_reader *reader, struct btc_tx *tx)
     tx->hashed[1] = (struct vt_view){start.at, start.left - reader->left};
 }
 
-static void skip_witnesses(struct btc_reader *reader, size_t input_count)
+struct vt_view btc_take_witness(struct btc_reader *reader)
 {
-    for (size_t i = 0; i < input_count && !reader->is_bad; i++) {
-        for (size_t n = btc_take_count(reader); n > 0 && !reader->is_bad; n--) {
-            (void)take_counted(reader);
-        }
+    struct vt_view last = {NULL, 0};
+
+    for (size_t n = btc_take_count(reader); n > 0 && !reader->is_bad; n--) {
+        last = take_counted(reader);
     }
+    return last;
 }
 
-int btc_take_tx(struct btc_reader *reader, struct btc_tx *out)
+/* Reads up to the witnesses, and returns the flags. */
+static uint64_t take_start(struct btc_reader *reader, struct btc_tx *out)
 {
     uint64_t flags = 0;
 
-    out->hashed[0] = btc_take(reader, 4);
+    *out = (struct btc_tx){.hashed = {btc_take(reader, 4)}};
     if (reader->left > 0 && reader->at[0] == 0) {
         flags = btc_take_number(reader, 2) >> 8;
     }
     take_body(reader, out);
+    return flags;
+}
+
+void btc_tx_id(const struct btc_tx *tx, uint8_t out[32])
+{
+    uint8_t hash[32];
+
+    btc_hash_parts(tx->hashed, 3, hash);
+    btc_reverse(hash, out);
+}
+
+int btc_tx_read(struct vt_view bytes, const uint8_t id[32], struct btc_tx *out)
+{
+    struct btc_reader reader = {bytes.ptr, bytes.len, 0};
+    uint8_t found[32];
+
+    (void)take_start(&reader, out);
+    if (reader.is_bad || reader.left < 4) {
+        return 0;
+    }
+    out->hashed[2] = (struct vt_view){bytes.ptr + bytes.len - 4, 4};
+    btc_tx_id(out, found);
+    return memcmp(found, id, 32) == 0;
+}
+
+int btc_take_tx(struct btc_reader *reader, struct btc_tx *out)
+{
+    const uint64_t flags = take_start(reader, out);
+
     if ((flags & FLAG_WITNESS) != 0) {
-        skip_witnesses(reader, out->input_count);
+        out->witnesses = *reader;
+        for (size_t i = 0; i < out->input_count && !reader->is_bad; i++) {
+            (void)btc_take_witness(reader);
+        }
     }
     /* In a block the MWEB part of a transaction is always absent. */
     out->is_hogex = (flags & FLAG_MWEB) != 0;
@@ -111,6 +145,24 @@ static int take_tree(struct btc_reader *reader, size_t count, size_t width,
     }
     join(root, count > half ? right : root, root);
     return 1;
+}
+
+int btc_block_is_stripped(const struct btc_block *block)
+{
+    static const uint8_t commitment[] = {0x6a, 36, 0xaa, 0x21, 0xa9, 0xed};
+    struct btc_reader txs = block->txs;
+    struct btc_tx coinbase;
+
+    (void)btc_take_tx(&txs, &coinbase);
+    for (size_t i = 0; i < coinbase.output_count; i++) {
+        const struct vt_view script = btc_take_output(&coinbase.outputs).script;
+
+        if (script.len >= sizeof commitment + 32 &&
+            memcmp(script.ptr, commitment, sizeof commitment) == 0) {
+            return coinbase.witnesses.left == 0;
+        }
+    }
+    return 0;
 }
 
 int btc_block_read(struct vt_view bytes, struct btc_block *out)

@@ -15,6 +15,7 @@ struct btc_tx {
     struct vt_view hashed[3];
     size_t input_count, output_count;
     struct btc_reader inputs, outputs;
+    struct btc_reader witnesses; /* empty if no input has one */
     int is_hogex; /* the transaction that settles Litecoin's MWEB */
 };
 
@@ -33,11 +34,22 @@ struct btc_block {
  * header commits to. Then tx_count calls of btc_take_tx succeed. */
 int btc_block_read(struct vt_view bytes, struct btc_block *out);
 
+/* Returns 1 if a block that was read commits to witnesses, but has none. */
+int btc_block_is_stripped(const struct btc_block *block);
+
 /* Returns 1 if a whole transaction was read. Then its inputs and outputs can be
- * taken from its two readers. */
+ * taken from its readers. */
 int btc_take_tx(struct btc_reader *reader, struct btc_tx *out);
 /* Returns the serialised outpoint that the input spends. */
 struct vt_view btc_take_input(struct btc_reader *reader);
 struct btc_output btc_take_output(struct btc_reader *reader);
+/* Returns the last item of an input's witness, or an empty view. */
+struct vt_view btc_take_witness(struct btc_reader *reader);
+
+/* Reads the inputs and outputs of a transaction outside a block, which may have
+ * an MWEB part. Returns 1 if it has this id. */
+int btc_tx_read(struct vt_view bytes, const uint8_t id[32], struct btc_tx *out);
+/* Gives the id as nodes show it. */
+void btc_tx_id(const struct btc_tx *tx, uint8_t out[32]);
 
 #endif

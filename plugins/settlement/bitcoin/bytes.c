@@ -67,12 +67,17 @@ void btc_put_number(struct btc_buffer *buffer, uint64_t number, size_t len)
     }
 }
 
-void btc_put_counted(struct btc_buffer *buffer, const void *bytes, size_t len)
+void btc_put_count(struct btc_buffer *buffer, size_t count)
 {
-    if (len >= 253) {
+    if (count >= 253) {
         btc_put_number(buffer, 253, 1);
     }
-    btc_put_number(buffer, len, len >= 253 ? 2 : 1);
+    btc_put_number(buffer, count, count >= 253 ? 2 : 1);
+}
+
+void btc_put_counted(struct btc_buffer *buffer, const void *bytes, size_t len)
+{
+    btc_put_count(buffer, len);
     btc_put(buffer, bytes, len);
 }
 

@@ -22,8 +22,9 @@ uint64_t btc_take_number(struct btc_reader *reader, size_t len);
 /* Returns a CompactSize, which cannot exceed the bytes that are left. */
 size_t btc_take_count(struct btc_reader *reader);
 
-/* A transaction with 16 inputs of 15 signatures each takes under 27,000. */
-#define BTC_BUFFER_SIZE 32768u
+/* A transaction with 16 inputs of 15 signatures each, and 254 outputs, takes
+ * under 41,000. */
+#define BTC_BUFFER_SIZE 49152u
 
 /* Bytes that do not fit are dropped. */
 struct btc_buffer {
@@ -33,7 +34,9 @@ struct btc_buffer {
 
 void btc_put(struct btc_buffer *buffer, const void *bytes, size_t len);
 void btc_put_number(struct btc_buffer *buffer, uint64_t number, size_t len);
-/* Appends a CompactSize below 65,536 and that many bytes. */
+/* Appends a CompactSize below 65,536. */
+void btc_put_count(struct btc_buffer *buffer, size_t count);
+/* Appends such a count and that many bytes. */
 void btc_put_counted(struct btc_buffer *buffer, const void *bytes, size_t len);
 
 void btc_sha256(const void *bytes, size_t len, uint8_t out[32]);

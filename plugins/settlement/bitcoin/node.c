@@ -21,11 +21,13 @@
 #define RELAY_RATE 1000u
 
 enum {
+    RPC_NOT_FOUND = -5,
     RPC_INVALID_PARAMETER = -8,
     RPC_VERIFY_ERROR = -25,
     RPC_VERIFY_REJECTED = -26,
     RPC_ALREADY_MINED = -27,
-    RPC_IN_WARMUP = -28
+    RPC_IN_WARMUP = -28,
+    RPC_NO_METHOD = -32601
 };
 
 static vt_status read_cookie(const char *path, char cookie[COOKIE_MAX + 1],
@@ -79,8 +81,8 @@ static vt_status login_url(const struct btc_node *node,
     return status;
 }
 
-static vt_status call(struct btc_node *node, const char *method, json_t *params,
-                      json_t **result, struct vt_err *err)
+vt_status btc_node_call(struct btc_node *node, const char *method,
+                        json_t *params, json_t **result, struct vt_err *err)
 {
     const int has_cookie = node->cookie_file[0] != '\0';
     char url[LOGIN_URL_SIZE];
@@ -88,6 +90,7 @@ static vt_status call(struct btc_node *node, const char *method, json_t *params,
 
     *result = NULL;
     node->rpc.code = 0;
+    node->rpc.http_status = 0;
     if (status == VT_OK) {
         node->rpc.url = has_cookie ? url : node->url;
         status = outside_call(&node->rpc, method, params, result, err);
@@ -99,7 +102,12 @@ static vt_status call(struct btc_node *node, const char *method, json_t *params,
     return status;
 }
 
-static vt_status malformed(const char *method, struct vt_err *err)
+int btc_node_lacks_method(const struct btc_node *node)
+{
+    return node->rpc.http_status == 403 || node->rpc.code == RPC_NO_METHOD;
+}
+
+vt_status btc_node_malformed(const char *method, struct vt_err *err)
 {
     return outside_fail(
         err, VT_E_IO,
@@ -112,8 +120,9 @@ vt_status btc_node_block_id(struct btc_node *node, uint64_t height,
                             uint8_t id[32], struct vt_err *err)
 {
     json_t *result;
-    vt_status status = call(node, "getblockhash",
-                            json_pack("[I]", (json_int_t)height), &result, err);
+    vt_status status =
+        btc_node_call(node, "getblockhash",
+                      json_pack("[I]", (json_int_t)height), &result, err);
 
     if (node->rpc.code == RPC_INVALID_PARAMETER) {
         status = outside_fail(err, VT_E_IO,
@@ -122,7 +131,7 @@ vt_status btc_node_block_id(struct btc_node *node, uint64_t height,
                               height);
     } else if (status == VT_OK &&
                !outside_from_hex(json_string_value(result), id, 32)) {
-        status = malformed("getblockhash", err);
+        status = btc_node_malformed("getblockhash", err);
     }
     json_decref(result);
     return status;
@@ -163,13 +172,14 @@ vt_status btc_node_tip(struct btc_node *node, uint64_t *height,
     vt_status status = check_network(node, err);
 
     if (status == VT_OK) {
-        status = call(node, "getblockchaininfo", json_array(), &info, err);
+        status =
+            btc_node_call(node, "getblockchaininfo", json_array(), &info, err);
     }
     if (status == VT_OK &&
         (json_unpack(info, "{s:I, s:I, s:b}", "blocks", &blocks, "headers",
                      &headers, "initialblockdownload", &is_initial) != 0 ||
          blocks < 0)) {
-        status = malformed("getblockchaininfo", err);
+        status = btc_node_malformed("getblockchaininfo", err);
     }
     json_decref(info);
     /* A node calls it an initial download while its newest block is over a day
@@ -181,12 +191,14 @@ vt_status btc_node_tip(struct btc_node *node, uint64_t *height,
                             "%" JSON_INTEGER_FORMAT " of %" JSON_INTEGER_FORMAT,
                             blocks, headers);
     }
-    *height = (uint64_t)blocks;
+    *height = node->tip = (uint64_t)blocks;
     return status;
 }
 
-vt_status btc_node_block(struct btc_node *node, const uint8_t id[32],
-                         uint8_t **bytes, size_t *len, struct vt_err *err)
+/* Asks for a block or a transaction in hexadecimal. */
+static vt_status ask_bytes(struct btc_node *node, const char *method,
+                           const uint8_t id[32], uint8_t **bytes, size_t *len,
+                           struct vt_err *err)
 {
     char hex[65];
     json_t *result;
@@ -194,21 +206,37 @@ vt_status btc_node_block(struct btc_node *node, const uint8_t id[32],
 
     *bytes = NULL;
     outside_to_hex(id, 32, hex);
-    status = call(node, "getblock", json_pack("[s, i]", hex, 0), &result, err);
+    status =
+        btc_node_call(node, method, json_pack("[s, i]", hex, 0), &result, err);
     if (status != VT_OK) {
         return status;
     }
     *len = json_string_length(result) / 2;
     *bytes = malloc(*len + 1);
     if (*bytes == NULL) {
-        status = outside_fail(err, VT_E_NOMEM, "no memory for block %s", hex);
+        status = outside_fail(err, VT_E_NOMEM, "no memory for %s", method);
     } else if (!outside_from_hex(json_string_value(result), *bytes, *len)) {
-        status = malformed("getblock", err);
+        status = btc_node_malformed(method, err);
         free(*bytes);
         *bytes = NULL;
     }
     json_decref(result);
     return status;
+}
+
+vt_status btc_node_block(struct btc_node *node, const uint8_t id[32],
+                         uint8_t **bytes, size_t *len, struct vt_err *err)
+{
+    return ask_bytes(node, "getblock", id, bytes, len, err);
+}
+
+vt_status btc_node_tx(struct btc_node *node, const uint8_t id[32],
+                      uint8_t **bytes, size_t *len, struct vt_err *err)
+{
+    const vt_status status =
+        ask_bytes(node, "getrawtransaction", id, bytes, len, err);
+
+    return node->rpc.code == RPC_NOT_FOUND ? VT_OK : status;
 }
 
 /* Raises *rate to a member of the answer, which is in coins per 1,000 bytes.
@@ -234,11 +262,14 @@ static vt_status ask_floor(struct btc_node *node, const char *method,
                            struct vt_err *err)
 {
     json_t *answer;
-    vt_status status = call(node, method, json_array(), &answer, err);
+    vt_status status = btc_node_call(node, method, json_array(), &answer, err);
 
     *rate = RELAY_RATE;
     if (status == VT_OK) {
         status = raise_rate(answer, member, rate, err);
+    }
+    if (status == VT_OK && json_object_get(answer, "minrelaytxfee") != NULL) {
+        status = raise_rate(answer, "minrelaytxfee", rate, err);
     }
     json_decref(answer);
     return status;
@@ -254,8 +285,9 @@ vt_status btc_node_rate(struct btc_node *node, uint64_t *rate,
     if (status != VT_OK) {
         return status;
     }
-    status = call(node, "estimatesmartfee",
-                  json_pack("[I]", (json_int_t)node->target), &estimate, err);
+    status = btc_node_call(node, "estimatesmartfee",
+                           json_pack("[I]", (json_int_t)node->target),
+                           &estimate, err);
     if (json_object_get(estimate, "feerate") != NULL) {
         status = raise_rate(estimate, "feerate", rate, err);
     } else if (json_is_object(estimate) || node->rpc.code != 0) {
@@ -263,7 +295,7 @@ vt_status btc_node_rate(struct btc_node *node, uint64_t *rate,
         *rate = node->fallback_rate > *rate ? node->fallback_rate : *rate;
         status = VT_OK;
     } else if (status == VT_OK) {
-        status = malformed("estimatesmartfee", err);
+        status = btc_node_malformed("estimatesmartfee", err);
     }
     json_decref(estimate);
     return status;
@@ -276,20 +308,53 @@ vt_status btc_node_increment(struct btc_node *node, uint64_t *rate,
 }
 
 /* The result is JSON's null for an output that is spent or unknown. */
-static vt_status ask_output(struct btc_node *node, const struct btc_coin *coin,
-                            int with_mempool, json_t **result,
+static vt_status ask_output(struct btc_node *node, const uint8_t txid[32],
+                            uint64_t index, int with_mempool, json_t **result,
                             struct vt_err *err)
 {
-    struct btc_reader index = {coin->outpoint + 32, 4, 0};
-    uint8_t txid[32];
     char hex[65];
 
-    btc_reverse(coin->outpoint, txid);
     outside_to_hex(txid, 32, hex);
-    return call(node, "gettxout",
-                json_pack("[s, I, b]", hex,
-                          (json_int_t)btc_take_number(&index, 4), with_mempool),
-                result, err);
+    return btc_node_call(
+        node, "gettxout",
+        json_pack("[s, I, b]", hex, (json_int_t)index, with_mempool), result,
+        err);
+}
+
+/* Gives the id of a coin's transaction, and returns its index there. */
+static uint64_t split_outpoint(const struct btc_coin *coin, uint8_t txid[32])
+{
+    struct btc_reader index = {coin->outpoint + 32, 4, 0};
+
+    btc_reverse(coin->outpoint, txid);
+    return btc_take_number(&index, 4);
+}
+
+vt_status btc_node_output(struct btc_node *node, const uint8_t txid[32],
+                          uint64_t index, struct btc_output_state *out,
+                          struct vt_err *err)
+{
+    json_t *output;
+    const vt_status status = ask_output(node, txid, index, 1, &output, err);
+    const int is_good = json_is_null(output) ||
+                        json_is_number(json_object_get(output, "value"));
+
+    *out = (struct btc_output_state){
+        json_is_object(output),
+        json_integer_value(json_object_get(output, "confirmations")) > 0,
+        json_is_true(json_object_get(output, "coinbase"))};
+    json_decref(output);
+    return status != VT_OK || is_good ? status
+                                      : btc_node_malformed("gettxout", err);
+}
+
+vt_status btc_node_coin(struct btc_node *node, const struct btc_coin *coin,
+                        struct btc_output_state *out, struct vt_err *err)
+{
+    uint8_t txid[32];
+    const uint64_t index = split_outpoint(coin, txid);
+
+    return btc_node_output(node, txid, index, out, err);
 }
 
 vt_status btc_node_has_coin(struct btc_node *node, const struct btc_coin *coin,
@@ -303,13 +368,15 @@ vt_status btc_node_has_coin(struct btc_node *node, const struct btc_coin *coin,
     const char *hex = NULL;
     double value = 0;
     json_t *output;
-    vt_status status = ask_output(node, coin, 0, &output, err);
+    uint8_t txid[32];
+    const uint64_t index = split_outpoint(coin, txid);
+    vt_status status = ask_output(node, txid, index, 0, &output, err);
 
     *has_coin = 0;
     if (status == VT_OK && !json_is_null(output)) {
         if (json_unpack(output, "{s:F, s:{s:s}}", "value", &value,
                         "scriptPubKey", "hex", &hex) != 0) {
-            status = malformed("gettxout", err);
+            status = btc_node_malformed("gettxout", err);
         }
         *has_coin = status == VT_OK && value >= expected && value <= expected &&
                     (script == NULL ||
@@ -332,11 +399,11 @@ vt_status btc_node_send(struct btc_node *node, const struct btc_buffer *tx,
     }
     outside_to_hex(tx->bytes, tx->len, hex);
     /* The payout has its own fee limit, so the 0 lifts the node's. */
-    status = call(node, "sendrawtransaction", json_pack("[s, i]", hex, 0),
-                  &result, err);
+    status = btc_node_call(node, "sendrawtransaction",
+                           json_pack("[s, i]", hex, 0), &result, err);
     free(hex);
     if (status == VT_OK && json_string_length(result) != 64) {
-        status = malformed("sendrawtransaction", err);
+        status = btc_node_malformed("sendrawtransaction", err);
     }
     json_decref(result);
     if (node->rpc.code == RPC_ALREADY_MINED) {
@@ -346,12 +413,12 @@ vt_status btc_node_send(struct btc_node *node, const struct btc_buffer *tx,
     if (node->rpc.code == RPC_VERIFY_ERROR ||
         node->rpc.code == RPC_VERIFY_REJECTED) {
         struct vt_err ignored = {.size = sizeof ignored};
+        struct btc_output_state state;
 
-        if (ask_output(node, coin, 1, &result, &ignored) == VT_OK &&
-            json_is_null(result)) {
+        if (btc_node_coin(node, coin, &state, &ignored) == VT_OK &&
+            !state.is_unspent) {
             status = VT_OK;
         }
-        json_decref(result);
     }
     return status;
 }

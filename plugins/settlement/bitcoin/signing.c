@@ -47,7 +47,7 @@ static void hash_shared(const struct attempt *attempt,
         btc_put_number(buffer, SEQUENCE, 4);
     }
     hash_and_empty(buffer, out->sequences);
-    (void)btc_payout_outputs(payout, attempt->fee, buffer);
+    btc_payout_outputs(payout, attempt->fee, buffer);
     hash_and_empty(buffer, out->outputs);
 }
 
@@ -159,24 +159,42 @@ static void put_witness(const struct attempt *attempt, size_t input,
                     attempt->scripts[input].len);
 }
 
-static void put_transaction(const struct attempt *attempt,
-                            struct btc_buffer *out)
+static void put_body(const struct btc_payout *payout, uint64_t fee,
+                     struct btc_buffer *out)
 {
-    const struct btc_payout *payout = attempt->payout;
-    size_t count_at;
-
-    out->len = 0;
-    btc_put_number(out, TX_VERSION, 4);
-    btc_put(out, "\0\1", 2); /* it has witnesses */
-    btc_put_number(out, payout->coin_count, 1);
+    btc_put_count(out, payout->coin_count);
     for (uint32_t i = 0; i < payout->coin_count; i++) {
         btc_put(out, payout->coins[i].outpoint, BTC_OUTPOINT_SIZE);
         btc_put_counted(out, "", 0);
         btc_put_number(out, SEQUENCE, 4);
     }
-    count_at = out->len++;
-    out->bytes[count_at] =
-        (uint8_t)btc_payout_outputs(payout, attempt->fee, out);
+    btc_put_count(out, btc_payout_output_count(payout, fee));
+    btc_payout_outputs(payout, fee, out);
+}
+
+void btc_payout_txid(const struct btc_payout *payout, uint64_t fee,
+                     uint8_t out[32])
+{
+    struct btc_buffer buffer;
+    uint8_t hash[32];
+
+    buffer.len = 0;
+    btc_put_number(&buffer, TX_VERSION, 4);
+    put_body(payout, fee, &buffer);
+    btc_put_number(&buffer, LOCK_TIME, 4);
+    btc_hash(buffer.bytes, buffer.len, hash);
+    btc_reverse(hash, out);
+}
+
+static void put_transaction(const struct attempt *attempt,
+                            struct btc_buffer *out)
+{
+    const struct btc_payout *payout = attempt->payout;
+
+    out->len = 0;
+    btc_put_number(out, TX_VERSION, 4);
+    btc_put(out, "\0\1", 2); /* it has witnesses */
+    put_body(payout, attempt->fee, out);
     for (uint32_t i = 0; i < payout->coin_count; i++) {
         put_witness(attempt, i, out);
     }

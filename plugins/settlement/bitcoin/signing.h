@@ -14,6 +14,10 @@
 vt_status btc_sign(const struct btc_keys *keys, const struct btc_payout *payout,
                    uint64_t rate, struct vt_sink *out, struct vt_err *err);
 
+/* Gives the id, as nodes show it, at a fee from btc_payout_fee. */
+void btc_payout_txid(const struct btc_payout *payout, uint64_t fee,
+                     uint8_t out[32]);
+
 /* Writes the transaction with the first k valid ones of `signatures`, which has
  * a vt_view for each key. Returns VT_OK; VT_E_STATE if fewer are valid;
  * VT_E_INVALID; VT_E_NOMEM. */

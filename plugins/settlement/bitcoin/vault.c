@@ -15,7 +15,6 @@
 
 #define HARDENED UINT32_C(0x80000000)
 #define OP_NUMBER 0x50u /* plus 1 to 16 */
-#define OP_CHECKMULTISIG 0xaeu
 
 /* Apart from a lack of memory, a derivation fails once in 2^127 times. */
 static vt_status no_key(struct vt_err *err)
@@ -269,7 +268,7 @@ vt_status btc_vault_multisig(const struct btc_vault *vault, uint32_t slot,
         out->len += BTC_POINT_SIZE;
     }
     out->bytes[out->len++] = (uint8_t)(OP_NUMBER + vault->script_key_count);
-    out->bytes[out->len++] = OP_CHECKMULTISIG;
+    out->bytes[out->len++] = BTC_OP_CHECKMULTISIG;
     return VT_OK;
 }
 

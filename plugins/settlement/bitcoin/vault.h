@@ -19,6 +19,7 @@
 #define BTC_POINT_SIZE 33u
 #define BTC_KEY_SIZE 65u /* a compressed point and a BIP32 chain code */
 #define BTC_SIGNATURE_SIZE 64u
+#define BTC_OP_CHECKMULTISIG 0xaeu
 
 /* Set in the first byte of a fixed key. In place of a chain code it has bytes
  * that differ for each chain and network. */

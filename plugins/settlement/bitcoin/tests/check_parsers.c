@@ -10,6 +10,7 @@
 #include "unit/suite.h"
 
 #include <string.h>
+#include <strings.h>
 
 #define BITCOIN "bip122:000000000019d6689c085ae165831e93"
 #define LITECOIN "bip122:12a765e31ffd4059bada1e25190f6e98"
@@ -191,6 +192,7 @@ static const struct {
 START_TEST(an_address_gives_its_script_and_no_typo_does)
 {
     const struct btc_network *network = btc_network_find(BITCOIN);
+    char text[VT_AD_TEXT_SIZE];
     struct btc_script script;
 
     for (size_t i = 0; i < sizeof addresses / sizeof addresses[0]; i++) {
@@ -199,6 +201,12 @@ START_TEST(an_address_gives_its_script_and_no_typo_does)
         ck_assert(btc_address_read(network, addresses[i].address, &script));
         assert_hex(script.bytes, script.len, addresses[i].script);
         ck_assert_uint_eq(btc_dust_limit(network, &script), addresses[i].dust);
+        btc_address_of(network, (struct vt_view){script.bytes, script.len},
+                       text);
+        ck_assert_int_eq(strcasecmp(text, addresses[i].address), 0);
+        btc_address_of(network, (struct vt_view){script.bytes, script.len - 1},
+                       text);
+        ck_assert_str_eq(text, "");
         (void)LLVMFuzzerTestOneInput((const uint8_t *)addresses[i].address,
                                      len);
         for (size_t change = 0; change < 128 * len; change++) {

@@ -55,6 +55,28 @@ static struct vt_ad_payout make_payout(const struct vt_ad_vault *vault,
     return payout;
 }
 
+/* Makes it a batch of `count` equal payments, to addresses that repeat. */
+static void make_batch(struct vt_ad_payout *payout, uint32_t count,
+                       uint32_t change_count)
+{
+    static const char *const addresses[] = {
+        /* The longest script: 40 bytes in witness version 1. */
+        "bc1pw508d6qejxtdg4y5r3zarvary0c5xw7kw508d6qejxtdg4y5r3zarvary0c5xw7kt5"
+        "nd6y",
+        "1A1zP1eP5QGefi2DMPTfTL5SLmv7DivfNa", "BC1SW50QGDZ25J"};
+    static struct vt_ad_output outputs[VT_AD_OUTPUTS_MAX];
+
+    for (uint32_t i = 0; i < count; i++) {
+        outputs[i].address = addresses[count < 10 ? i % 3 : 0];
+        btc_amount_write(1000, outputs[i].amount_be);
+    }
+    payout->size = sizeof *payout;
+    payout->address = "";
+    payout->outputs = (struct vt_tab){outputs, count, sizeof outputs[0]};
+    payout->change_count = change_count;
+    btc_amount_write(1000 * count, payout->amount_be);
+}
+
 static vt_status read_payout(const struct vt_ad_payout *given,
                              struct btc_payout *out)
 {
@@ -87,13 +109,13 @@ static int is_watched(const struct btc_slots *slots,
 {
     struct btc_vault vault;
     struct btc_script script;
-    uint32_t found = 0;
+    const struct btc_slot *found;
 
     ck_assert_int_eq(btc_vault_read(keys[0].curve, given, &vault, &err), VT_OK);
     ck_assert_int_eq(btc_vault_script(&vault, slot, &script, &err), VT_OK);
-    return btc_slots_find(slots, (struct vt_view){script.bytes, script.len},
-                          &found) &&
-           found == slot;
+    found = btc_slots_find(slots, (struct vt_view){script.bytes, script.len});
+    return found != NULL && found->slot == slot &&
+           btc_slots_own(slots, found) == given->first_slot;
 }
 
 START_TEST(the_cache_follows_the_vaults_and_skips_a_bad_one)
@@ -112,7 +134,7 @@ START_TEST(the_cache_follows_the_vaults_and_skips_a_bad_one)
                          VT_OK);
         for (uint32_t slot = 19; slot < 125; slot++) {
             ck_assert_int_eq(is_watched(&slots, good, slot),
-                             slot > 20 && slot < 20 + good->slot_count);
+                             slot >= 20 && slot < 20 + good->slot_count);
         }
     }
     btc_slots_clear(&slots);
@@ -142,6 +164,24 @@ START_TEST(what_cannot_be_paid_is_refused)
 }
 END_TEST
 
+START_TEST(a_faulty_batch_is_refused)
+{
+    const struct vt_ad_vault vault = make_vault(2, 3);
+
+    for (uint32_t i = 0; i < 5; i++) {
+        struct vt_ad_payout given = make_payout(&vault, 0);
+        struct btc_payout payout;
+
+        make_batch(&given, 3, VT_AD_CHANGE_MAX + (i == 1));
+        given.amount_be[31] ^= i == 2;
+        given.to_vault = i == 3 ? &vault : NULL;
+        given.outputs.count = i == 4 ? VT_AD_OUTPUTS_MAX + 1 : 3;
+        ck_assert_int_eq(read_payout(&given, &payout),
+                         i == 0 ? VT_OK : VT_E_INVALID);
+    }
+}
+END_TEST
+
 static void check_fees(const struct btc_payout *payout, uint64_t rest,
                        uint64_t rate)
 {
@@ -159,8 +199,7 @@ static void check_fees(const struct btc_payout *payout, uint64_t rest,
     ck_assert(rest - fee >= DUST || (fee == rest && !payout->is_sweep));
     ck_assert(fee == price || fee == payout->fee_max || rest - fee <= DUST);
     ck_assert(fee < price + DUST);
-    ck_assert_int_eq(btc_payout_bump(payout, rate, 3000, 1000, &next, &err),
-                     VT_OK);
+    next = btc_payout_bump(payout, rate, fee, 3000, 1000);
     ck_assert_int_eq(btc_payout_fee(payout, next == rate ? UINT64_MAX : next,
                                     &next_fee, &err),
                      VT_OK);
@@ -181,10 +220,99 @@ START_TEST(a_fee_keeps_its_limit_leaves_no_dust_and_can_be_replaced)
         const uint64_t rest = below(&seed, 3000);
 
         payout.is_sweep = i % 4 == 0;
+        payout.change_count = !payout.is_sweep;
         payout.amount = payout.is_sweep ? rest : 50000;
         payout.total = payout.is_sweep ? rest : 50000 + rest;
         payout.fee_max = below(&seed, 3000);
         check_fees(&payout, rest, 1 + below(&seed, 15000));
+    }
+}
+END_TEST
+
+/* The change must have as many coins as can be above the dust limit. */
+static void check_change(const struct btc_payout *payout, uint64_t fee)
+{
+    static struct btc_buffer buffer;
+    const size_t count = btc_payout_output_count(payout, fee);
+    const size_t coin_count = count - payout->recipient_count;
+    const uint64_t change = payout->total - payout->amount - fee;
+    struct btc_reader reader;
+    uint64_t sum = fee;
+    int is_even = 1;
+
+    buffer.len = 0;
+    btc_payout_outputs(payout, fee, &buffer);
+    reader = (struct btc_reader){buffer.bytes, buffer.len, 0};
+    for (size_t i = 0; i < count; i++) {
+        const uint64_t amount = btc_take_output(&reader).amount;
+
+        sum += amount;
+        is_even &= i < payout->recipient_count ||
+                   (amount >= DUST && amount - change / coin_count <= 1);
+    }
+    ck_assert(is_even && sum == payout->total && reader.left == 0);
+    ck_assert(coin_count == payout->change_count ||
+              (coin_count < payout->change_count &&
+               change < (coin_count + 1) * DUST));
+}
+
+static void check_rebuilt(struct btc_payout *payout, uint64_t fee,
+                          uint64_t rate)
+{
+    uint8_t paid[32];
+    uint8_t again[32];
+
+    btc_payout_txid(payout, fee, paid);
+    payout->fee_max = fee;
+    ck_assert_int_eq(btc_payout_fee(payout, rate, &fee, &err), VT_OK);
+    btc_payout_txid(payout, fee, again);
+    ck_assert_mem_eq(paid, again, 32);
+}
+
+START_TEST(a_paid_fee_as_the_limit_rebuilds_the_transaction)
+{
+    const struct vt_ad_vault vault = make_vault(2, 3);
+    uint32_t seen[VT_AD_CHANGE_MAX + 1] = {0};
+    struct btc_payout payout;
+    uint64_t seed = 51;
+
+    for (uint32_t i = 0; i < 6000; i++) {
+        struct vt_ad_payout given = make_payout(&vault, 1 + i % 3);
+        struct vt_ad_costs costs = {.rate = 1 + below(&seed, 6000)};
+        const uint64_t kind = below(&seed, 6);
+        const uint64_t rest = below(&seed, 4000);
+        uint64_t fee;
+
+        if (kind == 0) {
+            given.to_vault = &vault;
+            btc_amount_write(100000 * given.coins.count, given.amount_be);
+        } else if (kind > 1) {
+            make_batch(&given, 1 + (uint32_t)below(&seed, 11),
+                       (uint32_t)kind - 1);
+        }
+        ck_assert_int_eq(read_payout(&given, &payout), VT_OK);
+        payout.amount = payout.is_sweep ? rest : payout.amount;
+        payout.total = payout.is_sweep ? rest : payout.amount + rest;
+        payout.fee_max = below(&seed, 4000);
+        check_fees(&payout, rest, costs.rate);
+        if (btc_payout_fee(&payout, costs.rate, &fee, &err) != VT_OK) {
+            continue;
+        }
+        btc_payout_costs(payout.network, &payout.vault, &costs);
+        ck_assert_uint_le(fee, costs.base + costs.input * payout.coin_count +
+                                   costs.output * (payout.recipient_count +
+                                                   payout.change_count));
+        if (!payout.is_sweep) {
+            check_change(&payout, fee);
+        }
+        if (payout.change_count == VT_AD_CHANGE_MAX) {
+            seen[btc_payout_output_count(&payout, fee) -
+                 payout.recipient_count]++;
+        }
+        check_rebuilt(&payout, fee, costs.rate + below(&seed, 3) * 2000);
+    }
+    for (size_t i = 0; i <= VT_AD_CHANGE_MAX; i++) {
+        ck_assert_uint_gt(seen[i], 10);
     }
 }
 END_TEST
@@ -216,13 +344,16 @@ START_TEST(the_largest_transaction_fits_its_size_and_is_recognised)
 {
     static struct btc_buffer buffer;
     const struct vt_ad_vault vault = make_vault(VT_AD_KEYS_MAX, VT_AD_KEYS_MAX);
-    const struct vt_ad_payout given = make_payout(&vault, VT_AD_COINS_MAX);
+    struct vt_ad_payout given = make_payout(&vault, VT_AD_COINS_MAX);
     struct btc_payout payout;
     struct btc_reader reader;
+    uint8_t txid[32];
     struct btc_tx tx;
     uint64_t fee = 0;
     uint64_t weight;
 
+    make_batch(&given, VT_AD_OUTPUTS_MAX, VT_AD_CHANGE_MAX);
+    btc_amount_write(100000, given.fee_max_be);
     ck_assert_int_eq(read_payout(&given, &payout), VT_OK);
     ck_assert_int_eq(
         btc_assemble(&payout, 1000, sign_all(&payout, 1000), &buffer, &err),
@@ -232,6 +363,10 @@ START_TEST(the_largest_transaction_fits_its_size_and_is_recognised)
     ck_assert(btc_payout_matches(&payout, &tx, &fee));
     weight = 3 * (8 + tx.hashed[1].len) + buffer.len;
     ck_assert(4 * fee >= weight && 4 * fee < weight + weight / 100);
+    btc_payout_txid(&payout, fee, txid);
+    ck_assert(
+        btc_tx_read((struct vt_view){buffer.bytes, buffer.len}, txid, &tx));
+    ck_assert_uint_eq(tx.output_count, VT_AD_OUTPUTS_MAX + VT_AD_CHANGE_MAX);
     payout.amount++;
     ck_assert(!btc_payout_matches(&payout, &tx, &fee));
     payout.amount--;
@@ -312,6 +447,8 @@ int main(void)
         the_key_is_that_of_the_fourth_vector_of_bip32,
         the_cache_follows_the_vaults_and_skips_a_bad_one,
         what_cannot_be_paid_is_refused,
+        a_faulty_batch_is_refused,
+        a_paid_fee_as_the_limit_rebuilds_the_transaction,
         a_fee_keeps_its_limit_leaves_no_dust_and_can_be_replaced,
         the_largest_transaction_fits_its_size_and_is_recognised,
         only_valid_signatures_of_this_attempt_count,

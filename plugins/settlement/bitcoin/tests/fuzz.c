@@ -24,6 +24,7 @@ static void walk(struct btc_tx *tx)
 
     for (size_t i = 0; i < tx->input_count; i++) {
         require(btc_take_input(&tx->inputs).len == BTC_OUTPOINT_SIZE);
+        (void)btc_take_witness(&tx->witnesses);
     }
     for (size_t i = 0; i < tx->output_count; i++) {
         (void)btc_take_output(&tx->outputs);
@@ -55,6 +56,7 @@ static void fuzz_address(const uint8_t *data, size_t size)
     char again[VT_AD_TEXT_SIZE];
     struct btc_script script;
 
+    btc_address_of(network, (struct vt_view){data, size}, again);
     if (size > 0 && size < sizeof text) {
         memcpy(text, data, size);
     }
@@ -67,7 +69,10 @@ static void fuzz_address(const uint8_t *data, size_t size)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
+    struct btc_tx tx;
+
     fuzz_block(data, size);
     fuzz_address(data, size);
+    (void)btc_tx_read((struct vt_view){data, size}, (uint8_t[32]){0}, &tx);
     return 0;
 }
