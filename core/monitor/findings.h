@@ -15,7 +15,7 @@
 
 #define VT_FINDINGS_PER_KIND 128u
 #define VT_MODULE_CHECKS_MAX 4u
-#define VT_CHECK_KINDS_MAX 4u
+#define VT_CHECK_KINDS_MAX 12u
 
 enum vt_duty {
     VT_DUTY_TYPES,

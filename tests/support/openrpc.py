@@ -4,6 +4,7 @@
     openrpc.py HOST:PORT TX_ID [RECORD]
     openrpc.py --contract HOST:PORT TX_ID
     openrpc.py --exchange HOST:PORT OWNER
+    openrpc.py --custody HOST:PORT ASSET
     openrpc.py --events HOST:PORT CHAIN NAME...
 
 TX_ID is a final transaction of the chain `main`. Every method must give a valid
@@ -14,7 +15,8 @@ forgets a cursor and leaves a subchain.
 
 The methods in NEEDS_PACKAGE are left to the second form, whose TX_ID is a call to
 the contract in tests/contracts/vault. Those in NEEDS_MARKET are left to the third,
-whose OWNER has open orders on the chain `trade`.
+whose OWNER has open orders on the chain `trade`. Those in NEEDS_CUSTODY are left to the
+fourth, whose ASSET is an outside one. It also checks the pages of what waits.
 
 The last form validates the chain's events from its first block on, until it has seen
 each NAME. A NAME is an event of the stream, or one that a module adds to a `run`.
@@ -35,6 +37,7 @@ contract.check contract.ask events.ack events.forget events.seek exit.get
 exit.proofs move.prove_controls""".split()
 NEEDS_MARKET = ["exchange.ticker", "exchange.depth", "exchange.trades",
                 "exchange.quote"]
+NEEDS_CUSTODY = ["custody.quote"]
 NEEDS_PACKAGE = ["contract.package", "contract.simulate", "contract.storage",
                  "contract.timers", "tx.simulate"]
 # A contract decides what these members of an answer hold.
@@ -219,7 +222,7 @@ def main(address: str, tx_id: str, record: str = "") -> None:
     samples |= ask_recorded(node, Path(record), samples["address"]) if record else {}
     names = [name for name, method in node.methods.items()
              if (method["x-light-node"] or not is_light)
-             and name not in NEEDS_PACKAGE + NEEDS_MARKET
+             and name not in NEEDS_PACKAGE + NEEDS_MARKET + NEEDS_CUSTODY
              and (record or name not in NEEDS_FIXTURE)]
     # The node must leave the subchain before it can join it.
     for name in sorted(names, key=lambda name: name == "subchain.join"):
@@ -302,6 +305,22 @@ def check_exchange(address: str, owner: str) -> None:
         require(result and result.get("items", True), f"{name}: {node.errors}")
 
 
+def check_custody(address: str, asset: str) -> None:
+    node = Node(address)
+    main_chain = {"chain": "main"}
+    quote = main_chain | {"asset": asset, "units": "1000000", "balance_units": "9" * 9}
+    require(node.call("custody.quote", quote), f"custody.quote: {node.errors}")
+    page = node.call("custody.waiting", main_chain | {"count": 1})
+    items = page["items"]
+    while page["next"] is not None:
+        params = main_chain | {"count": 1, "after": page["next"]}
+        page = node.call("custody.waiting", params)
+        items += page["items"]
+    whole = node.call("custody.waiting", main_chain | {"count": 100})["items"]
+    require(items and items == whole, f"the pages give {items}, not {whole}")
+    check_strictness(node)
+
+
 def read_events(node: Node, query: str) -> Iterator[tuple[str, Json]]:
     """Yields the name and data of each event, and of the modules' events in it."""
     connection = http.client.HTTPConnection(node.address, timeout=90)
@@ -351,6 +370,8 @@ if __name__ == "__main__":
         check_app(*sys.argv[2:])
     elif sys.argv[1] == "--exchange":
         check_exchange(*sys.argv[2:])
+    elif sys.argv[1] == "--custody":
+        check_custody(*sys.argv[2:])
     elif sys.argv[1] == "--contract":
         check_contract(*sys.argv[2:])
     else:

@@ -747,6 +747,7 @@ queries:
   queue: {entry: open_payout, scan: [network], help: List the payouts of a network that have not ended.}
   restore: {entry: custody_restore, help: Look up whether a restore may have undone payouts.}
   vault_proposal: {entry: vault_proposal, help: Look up the vault that waits for its operators' proofs.}
+  tally: {entry: network_tally, help: Look up the counters of a network and its first block.}
   asset_proposals: {entry: asset_proposal, scan: [], help: List the outside assets that wait for the operators' checks.}
   slot_address: {entry: slot_address, help: Look up the addresses of a slot.}
   strays: {entry: open_stray, scan: [network], help: List the stray deposits of a network.}
@@ -760,6 +761,61 @@ queries:
   batch_of: {entry: batch_of, help: Look up the batch of a withdrawal.}
   recent_payouts: {entry: recent_payout, scan: [network], help: List the payouts that were paid lately.}
   recent_deposits: {entry: recent_deposit, scan: [network], help: List the deposits that arrived lately.}
+
+api:
+  params:
+    balance_units: {type: string, max: 39, help: "a balance in the asset's smallest units, as a string"}
+    scan_count: {type: integer, wire: count, min: 1, max: 200, default: 50, help: "the size of a page, 1 to 200"}
+  methods:
+    custody.quote:
+      help: Returns what a withdrawal of `units` would cost now, or one of the asset's minimum. With `balance_units`, it keeps within that balance.
+      compute: state
+      params: asset [units] [balance_units]
+      result:
+        asset: hash The id of the asset.
+        symbol: string Its symbol.
+        decimals: number Its decimal places.
+        amount amount_min: decimal The amount that is quoted, and the smallest one.
+        live: bool Whether the operators have quoted the outside fees. Otherwise each fee below is the asset's withdrawal fee, which is exact on a ledger with accounts.
+        fee: decimal The fee of a transaction of its own, with its merges. In a batch it pays less.
+        fee_limit: decimal The suggested `fee_max`. It is twice the fee and at least the asset's withdrawal fee, or less if the balance allows no more.
+        fee_limit_min: decimal The lowest `fee_max` with which it starts now.
+        rate coins merges: number The fee rate in the adapter's unit, the coins that it spends, and the merges that come first. Each is 0 if it does not apply.
+        amount_max? amount_max_fee_limit?: decimal The most that the balance can withdraw today, which may be 0, and the `fee_max` for that.
+        paused: bool Whether the asset is paused.
+        height: &height number The height of the state that was read.
+    custody.waiting:
+      help: >-
+        Lists the deposits and payouts that are not finished, of one account or of all, and why. A page reads at most
+        2,048 entries, so it may be short although `next` is set. An undone batch may make it longer than `count`.
+      compute: state
+      params: "[address] [scan_count] [after]"
+      result:
+        items[]:
+          kind: (address|deposit|stray|withdrawal|merge|sweep) What waits.
+          network: number The number of its network.
+          network_name: string The name of that network.
+          account: optional_address Its account, if it has one.
+          number? slot? batch?: number Its number, which a deposit gets when it is final, the slot that is paid, and the batch that pays it.
+          asset?: hash Its asset, unless it is an unlisted token.
+          symbol?: string The symbol of that asset.
+          decimals?: number Its decimal places.
+          amount?: decimal The amount in whole units.
+          token?: string The token's contract.
+          units?: units The amount in smallest units.
+          to?: string The outside address of a withdrawal.
+          reason: name Why it waits. The page on settlement lists the reasons.
+          text: string The same as a sentence.
+          problem?: string What an operator adds in its own words.
+          forward? back?: string The commands that lead on and back. Words in capitals are to be filled in.
+          reference?: string Its outside transaction.
+          reporter?: address The operator that has seen it on the outside ledger. One operator's word is no proof.
+          confirmations?: number Its confirmations, by that operator's word.
+          confirmations_needed: number The network's depth. Ethereum may also wait for finality.
+          since_ms? late_ms?: number When it was asked for or first seen, and when its present step is late at the latest.
+          late: bool Whether it has waited too long, or cannot go on without the governors or more operators.
+        next: hex|null The next page's `after`.
+        height: *height
 
 commands:
   settlement networks:

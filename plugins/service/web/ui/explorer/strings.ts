@@ -502,5 +502,13 @@ export const findingLabel = glossary({
   reserves_short: ['A vault lacks funds', '金库储备不足'],
   reserves_unchecked: ['The vaults have not been counted lately', '金库近期未经盘点'],
   payout_held: ['An operator may be holding a payout', '运营方可能搁置了一笔付款'],
+  withdrawal_late: ['A withdrawal is late', '有提现已逾期'],
+  deposit_late: ['A deposit is late', '有充值已逾期'],
+  operator_no_gas: ['An operator cannot pay for gas', '运营方的燃料费不足'],
+  operator_silent: ['An operator is silent', '运营方没有响应'],
+  reserves_surplus: ['A vault holds unexplained funds', '金库中有来源不明的资金'],
+  vault_unproven: ['A vault’s keys are not proven', '金库的密钥尚未得到证明'],
+  asset_refused: ['The operators have not confirmed an asset', '运营方尚未确认某项资产'],
+  retired_funds: ['Funds are left in a retired vault', '已停用的金库中仍有资金'],
   custody_paused: ['Deposits and withdrawals are paused', '充值和提现已暂停'],
 });
