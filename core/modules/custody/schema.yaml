@@ -818,10 +818,6 @@ api:
         height: *height
 
 commands:
-  settlement networks:
-    call: custody.networks
-    print: vt_cli_print_networks
-    help: show the outside networks and how far their operators are
   settlement pause:
     send: custody_pause
     set: {cause: by_hand}

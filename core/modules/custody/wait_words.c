@@ -56,19 +56,18 @@ static const struct {
          "day begins at 00:00 UTC, and the governors can raise the limit."},
     [VT_WHY_RELEASING] = {"releasing", VT_CUSTODY_DAY_MS + STEP,
                           "settlement release {account} {number}",
-                          "It was delayed, and can be credited now."},
-    [VT_WHY_BELOW_MINIMUM] =
-        {"below_minimum", 0, CLAIM,
-         "It is below the minimum of {minimum} {symbol}, so it is not "
-         "credited by itself."},
+                          "It was delayed, and can be released now."},
+    [VT_WHY_BELOW_MINIMUM] = {"below_minimum", 0, CLAIM,
+                              "It is below the minimum of {minimum} {symbol}, "
+                              "so its owner must claim it."},
     [VT_WHY_UNLISTED_TOKEN] =
         {"unlisted_token", 0, "",
-         "Its token is not an asset of this chain, so it is not credited."},
+         "Its token is not an asset of this chain, so it stays outside."},
     [VT_WHY_NO_ACCOUNT] =
         {"no_account", 0, "settlement assign {network} {number} ACCOUNT",
          "It was paid to no account. The governors can give it to one."},
     [VT_WHY_UNCLAIMED] = {"unclaimed", 0, CLAIM " --owner {account}",
-                          "It can be credited now."},
+                          "Anybody can claim it for its owner now."},
     [VT_WHY_APPROVING] = {"approving", STEP, "",
                           "The operators have not started it yet."},
     [VT_WHY_FEE_BELOW_QUOTE] =

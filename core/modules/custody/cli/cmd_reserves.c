@@ -33,7 +33,43 @@ static void print_stalled(const struct vt_json *network)
     }
 }
 
-void vt_cli_print_networks(const struct vt_json *networks)
+static void put_age(struct vt_json_maker *m, const char *key, uint64_t time_ms)
+{
+    const uint64_t now_ms = (uint64_t)vt_clock_wall_ms();
+    char text[48] = "never";
+
+    if (time_ms != 0) {
+        (void)snprintf(text, sizeof text, "%" PRIu64 " min ago",
+                       now_ms > time_ms ? (now_ms - time_ms) / 60000 : 0);
+    }
+    vt_json_put_text(m, key, text);
+}
+
+static void print_proposal(const struct vt_json *proposal)
+{
+    vt_json_show(
+        proposal,
+        vt_json_bool_or(proposal, "lapsed", 0)
+            ? "The proposal of vault {number} has lapsed.\n"
+            : "Vault {number} is proposed since {proposed_ms:date}. It "
+              "gets no funds until all its operators have proven "
+              "their keys.\n");
+    VT_JSON_FOR (one, vt_json_at(proposal, "terms.operators")) {
+        const char *account = vt_json_text_or(one, "account", "");
+        const struct vt_json *own = NULL;
+
+        VT_JSON_FOR (check, vt_json_at(proposal, "checks")) {
+            own = vt_json_text_is(check, "account", account) ? check : own;
+        }
+        vt_json_show(own != NULL ? own : one,
+                     own == NULL ? "  {account} has not proven its key.\n"
+                     : vt_json_text_is(own, "problem", "")
+                         ? "  {account} has proven its key.\n"
+                         : "  {account} objects: {problem}\n");
+    }
+}
+
+static void print_networks(const struct vt_json *networks)
 {
     static const struct vt_column fields[] = {
         {"network", "ledger.name", 0},
@@ -45,7 +81,8 @@ void vt_cli_print_networks(const struct vt_json *networks)
         {"open payouts", "payouts", 0}};
     static const struct vt_column operators[] = {{"OPERATOR", "account", 0},
                                                  {"HAS READ", "height", 1},
-                                                 {"HAS SEEN", "tip", 1}};
+                                                 {"HAS SEEN", "tip", 1},
+                                                 {"REPORTED", "reported", 0}};
 
     if (vt_json_count(networks) == 0) {
         (void)puts(
@@ -59,67 +96,214 @@ void vt_cli_print_networks(const struct vt_json *networks)
         (void)vt_table_array(vt_json_at(one, "progress"), VT_COLUMNS(operators),
                              "no vault yet", stdout);
         print_stalled(one);
+        if (vt_json_at(one, "proposal") != NULL) {
+            print_proposal(vt_json_at(one, "proposal"));
+        }
     }
 }
 
-static void put_age(struct vt_json_maker *m, uint64_t time_ms)
+static int put_network(struct vt_cli *cli, const struct vt_json *network,
+                       struct vt_json_maker *m)
 {
-    const uint64_t now_ms = (uint64_t)vt_clock_wall_ms();
-    char text[48] = "never";
+    SCOPED_JSON proposal = NULL;
+    const int code = vt_cli_vault_proposal(
+        cli, vt_json_u64_or(network, "number", 0), &proposal);
+    const char *key = NULL;
 
-    if (time_ms != 0) {
-        (void)snprintf(text, sizeof text, "%" PRIu64 " min ago",
-                       now_ms > time_ms ? (now_ms - time_ms) / 60000 : 0);
+    vt_json_open_object(m, NULL);
+    for (size_t i = 0; i < vt_json_count(network); i++) {
+        const struct vt_json *value = vt_json_member(network, i, &key);
+
+        if (strcmp(key, "progress") != 0) {
+            vt_json_put(m, key, value);
+        }
     }
-    vt_json_put_text(m, "audited", text);
+    vt_json_open_array(m, "progress");
+    VT_JSON_FOR (row, vt_json_at(network, "progress")) {
+        vt_json_open_object(m, NULL);
+        vt_json_put_members(m, row);
+        put_age(m, "reported", vt_json_u64_or(row, "time_ms", 0));
+        vt_json_close(m);
+    }
+    vt_json_close(m);
+    if (proposal != NULL) {
+        vt_json_put_object(m, "proposal", MEMBERS_OF(proposal),
+                           AS_BOOL("lapsed", vt_cli_has_lapsed(proposal)));
+    }
+    vt_json_close(m);
+    return code;
 }
 
-/* The supply comes from the bank, not from the books of custody. */
+static int cmd_networks(struct vt_cli *cli)
+{
+    SCOPED_JSON networks = NULL;
+    struct vt_json_maker m;
+    struct vt_json *rows;
+    int code = vt_cli_scan(cli, "custody.networks", &networks, NO_MEMBERS);
+
+    vt_json_begin_array(&m);
+    for (size_t i = 0; code == 0 && i < vt_json_count(networks); i++) {
+        code = put_network(cli, vt_json_item(networks, i), &m);
+    }
+    rows = vt_cli_made(cli, &m);
+    if (code != 0) {
+        vt_json_free(rows);
+        return code;
+    }
+    return vt_cli_show(cli, rows, print_networks);
+}
+
+/* ---- reserves ------------------------------------------------------------ */
+
+static int put_strays(struct vt_cli *cli, const struct vt_json *asset,
+                      uint32_t decimals, struct vt_json_maker *m)
+{
+    const char *token = vt_json_text_or(asset, "terms.token", "");
+    struct vt_amount sum = {0, 0};
+    SCOPED_JSON strays = NULL;
+    const int code = vt_cli_optional(
+        cli,
+        vt_cli_scan(cli, "custody.strays", &strays,
+                    AS_JSON("network", vt_json_at(asset, "terms.network"))));
+
+    VT_JSON_FOR (one, strays) {
+        if (vt_json_text_is(one, "token", token)) {
+            sum = vt_amount_add_or_max(sum,
+                                       vt_json_amount_or_zero(one, "units", 0));
+        }
+    }
+    if (strays != NULL) {
+        vt_json_put_amount(m, "strays", sum, decimals);
+    }
+    return code;
+}
+
+/* What rule version 3 adds. */
+static int put_findings(struct vt_cli *cli, const struct vt_json *asset,
+                        uint32_t decimals, struct vt_json_maker *m)
+{
+    SCOPED_JSON balance = NULL;
+    SCOPED_JSON proposal = NULL;
+    struct vt_hash id = {{0}};
+
+    (void)vt_json_get_hash(asset, "asset", &id, NULL);
+    if (vt_cli_asset_proposal(cli, &id, &proposal) != 0 ||
+        vt_cli_optional(cli, vt_cli_look_up(cli, "custody.balance", &balance,
+                                            AS_HASH("asset", &id))) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_json_u64_or(balance, "time_ms", 0) != 0) {
+        vt_json_put_amount(m, "outside",
+                           vt_json_amount_or_zero(balance, "found", 0),
+                           decimals);
+        vt_json_put_amount(m, "surplus",
+                           vt_json_amount_or_zero(balance, "surplus", 0),
+                           decimals);
+    }
+    vt_json_put_text(m, "state",
+                     proposal == NULL                     ? "open"
+                     : vt_cli_objection(proposal) == NULL ? "unchecked"
+                                                          : "refused");
+    if (proposal != NULL) {
+        vt_json_put(m, "checks", vt_json_at(proposal, "checks"));
+    }
+    return put_strays(cli, asset, decimals, m);
+}
+
+/* The supply comes from the bank, not from the books of custody. The bank lacks
+ * an asset that has never been open. */
 static int put_reserves(struct vt_cli *cli, const struct vt_json *asset,
-                        struct vt_json_maker *m, int *is_short)
+                        struct vt_json_maker *m)
 {
     const uint32_t decimals =
         (uint32_t)vt_json_u64_or(asset, "terms.decimals", 0);
-    const struct vt_amount missing =
-        vt_json_amount_or_zero(asset, "missing", decimals);
     struct vt_amount found = vt_json_amount_or_zero(asset, "held", decimals);
     SCOPED_JSON issued = NULL;
     int code = vt_cli_query(cli, "asset.get", &issued,
                             AS_JSON("asset", vt_json_at(asset, "asset")));
 
-    *is_short |= !vt_amount_is_zero(missing);
-    if (!vt_amount_sub(found, missing, &found)) {
+    code = vt_amount_is_zero(found) ? vt_cli_optional(cli, code) : code;
+    if (!vt_amount_sub(found,
+                       vt_json_amount_or_zero(asset, "missing", decimals),
+                       &found)) {
         found = vt_amount_u64(0);
     }
     vt_json_open_object(m, NULL);
     vt_json_put_members(m, asset);
     vt_json_put_text(m, "symbol", vt_json_text_or(asset, "terms.symbol", ""));
-    vt_json_put_text(m, "issued", vt_json_text_or(issued, "supply", ""));
+    vt_json_put_text(m, "issued", vt_json_text_or(issued, "supply", "0"));
     vt_json_put_amount(m, "found", found, decimals);
-    put_age(m, vt_json_u64_or(asset, "audited_ms", 0));
+    put_age(m, "audited", vt_json_u64_or(asset, "audited_ms", 0));
+    code = code != 0 ? code : put_findings(cli, asset, decimals, m);
     vt_json_close(m);
     return code;
 }
 
-static int cmd_reserves(struct vt_cli *cli)
+static void explain_row(const struct vt_json *row)
+{
+    if (!vt_json_text_is(row, "state", "open")) {
+        vt_json_show(row, vt_json_text_is(row, "state", "refused")
+                              ? "\nAn operator refuses the terms of {symbol}. "
+                                "The governors can correct them with `vtchain "
+                                "settlement asset`.\n"
+                              : "\nThe operators have not confirmed the terms "
+                                "of {symbol} yet, so it is not open.\n");
+    }
+    VT_JSON_FOR (check, vt_json_at(row, "checks")) {
+        vt_json_show(check, vt_json_text_is(check, "problem", "")
+                                ? "  {account} confirms them.\n"
+                                : "  {account} objects: {problem}\n");
+    }
+    if (strcmp(vt_json_text_or(row, "surplus", "0"), "0") != 0) {
+        vt_json_show(row,
+                     "\nNothing explains {surplus} {symbol} in the vaults; "
+                     "see `vtchain help settlement assign`.\n");
+    }
+}
+
+static void print_reserves(const struct vt_json *rows)
 {
     static const struct vt_column columns[] = {
         {"ASSET", "symbol", 0},    {"ISSUED", "issued", 1},
         {"DELAYED", "delayed", 1}, {"IN VAULTS", "found", 1},
         {"MISSING", "missing", 1}, {"COUNTED", "audited", 0},
-        {"PAUSED", "paused", 0}};
+        {"PAUSED", "paused", 0},   {"OUTSIDE", "outside", 1},
+        {"SURPLUS", "surplus", 1}, {"STRAYS", "strays", 1}};
+
+    (void)vt_table_array(rows, VT_COLUMNS(columns), "no outside assets",
+                         stdout);
+    VT_JSON_FOR (row, rows) {
+        explain_row(row);
+    }
+}
+
+static int cmd_reserves(struct vt_cli *cli)
+{
     SCOPED_JSON assets = NULL;
+    SCOPED_JSON rows = NULL;
     struct vt_json_maker m;
-    int is_short = 0;
     int code = vt_cli_scan(cli, "custody.assets", &assets, NO_MEMBERS);
 
     vt_json_begin_array(&m);
     for (size_t i = 0; code == 0 && i < vt_json_count(assets); i++) {
-        code = put_reserves(cli, vt_json_item(assets, i), &m, &is_short);
+        code = put_reserves(cli, vt_json_item(assets, i), &m);
     }
-    code = vt_cli_show_rows(cli, code, &m, VT_COLUMNS(columns),
-                            "no outside assets");
-    return code == 0 && is_short ? VT_EXIT_FAILED : code;
+    rows = vt_cli_made(cli, &m);
+    if (code != 0 || rows == NULL ||
+        vt_cli_show(cli, vt_json_hold(rows), print_reserves) != 0) {
+        return cli->exit_code;
+    }
+    VT_JSON_FOR (row, rows) {
+        if (!vt_json_text_is(row, "missing", "0")) {
+            return vt_cli_failed(
+                cli,
+                "the vaults lack %s %s; the operators' logs name the loss, and "
+                "`vtchain help settlement cover` says how to make it good",
+                vt_json_text_or(row, "missing", ""),
+                vt_json_text_or(row, "symbol", ""));
+        }
+    }
+    return 0;
 }
 
 /* ---- the readers that the schema names ----------------------------------- */
@@ -166,10 +350,18 @@ int vt_cli_read_fee_limit(struct vt_cli_form *form, const char *text, void *out)
 }
 
 const struct vt_cli_command vt_cli_reserves_commands[] = {
+    {.path = "settlement networks",
+     .summary = "show the outside networks and how far their operators are",
+     .options = {CHAIN},
+     .example = "vtchain settlement networks",
+     .run = cmd_networks,
+     .flags = VT_CLI_NEEDS_NODE},
     {.path = "settlement reserves",
      .summary = "compare what is issued with what the vaults hold",
-     .details = "The vaults' sum is what enough operators last found, with the "
-                "payouts under way. Exits with 1 if anything is missing.",
+     .details = "IN VAULTS is the part of the books that enough operators last "
+                "found, with the payouts under way. OUTSIDE is all that they "
+                "read from the outside ledger. Exits with 1 if anything is "
+                "missing.",
      .options = {CHAIN},
      .example = "vtchain settlement reserves",
      .run = cmd_reserves,

@@ -4,10 +4,14 @@
  */
 #include "base/bytes.h"
 #include "cli/send.h"
+#include "modules/custody/cli/motion.h"
 #include "modules/custody/cli/vault_args.h"
 #include "wire/names.h"
 
 #include <ctype.h>
+#include <inttypes.h>
+
+#define ETHEREUM_ADDRESS_LEN 20u
 
 #define BITCOIN(name, genesis, prefix, versions, depth)                        \
     {                                                                          \
@@ -25,12 +29,16 @@
  * out, because such an address is more likely a mistake. */
 static const struct vt_outside_network known[] = {
     BITCOIN("bitcoin", "000000000019d6689c085ae165831e93", "bc", "\x00\x05", 6),
+    BITCOIN("bitcoin-testnet4", "00000000da84f2bafbbc53dee25a72ae", "tb",
+            "\x6f\xc4", 6),
     BITCOIN("bitcoin-signet", "00000008819873e925422c1ff0f99f7c", "tb",
             "\x6f\xc4", 2),
     BITCOIN("bitcoin-regtest", "0f9188f13cb7b2c71f2a335e3a4fc328", "bcrt",
             "\x6f\xc4", 2),
     BITCOIN("litecoin", "12a765e31ffd4059bada1e25190f6e98", "ltc", "\x30\x32",
             12),
+    BITCOIN("litecoin-testnet", "4966625a4b2851d9fdee139e56211a0d", "tltc",
+            "\x6f\x3a", 12),
     BITCOIN("litecoin-regtest", "530827f38f93b43ed12af0b3ad25a288", "rltc",
             "\x6f\x3a", 2),
     ETHEREUM("ethereum", "1", 64),
@@ -88,6 +96,101 @@ static int read_network(struct vt_cli *cli, uint8_t versions[4],
                : 0;
 }
 
+/* Any other ledger of the two adapters has a long history. */
+static int is_public(const struct vt_outside_network *n)
+{
+    for (size_t i = 0; i < sizeof known / sizeof *known; i++) {
+        if (strcmp(known[i].identity, n->identity) == 0) {
+            return strstr(known[i].name, "-regtest") == NULL &&
+                   strcmp(known[i].name, "anvil") != 0;
+        }
+    }
+    return n->addresses != VT_ADDRESS_ANY &&
+           strcmp(n->identity, "eip155:1337") != 0;
+}
+
+/* The chain passes over block 0, and before rule version 3 over any block. */
+static int check_later_block(struct vt_cli *cli, const struct vt_json *network,
+                             uint64_t from_block)
+{
+    const uint64_t height = vt_json_u64_or(network, "height", 0);
+    SCOPED_JSON status = NULL;
+    SCOPED_JSON tally = NULL;
+
+    if (!vt_cli_given(cli, "from_block") || from_block == height ||
+        vt_cli_request_id_is_used(cli, vt_cli_chain(cli)) ||
+        vt_cli_chain_status(cli, vt_cli_chain(cli), &status) != 0) {
+        return cli->exit_code;
+    }
+    if (vt_json_u64_or(status, "rules", 1) < VT_RULES_CUSTODY_CHECKS) {
+        return vt_cli_fail(
+            cli, VT_EXIT_FAILED, "custody_fixed",
+            "--from-block: the operators are at block %" PRIu64
+            ", and moving them needs rule version 3; leave the option out, or "
+            "go back with `vtchain settlement pause` and `resume --rescan`",
+            height);
+    }
+    if (from_block == 0 &&
+        vt_cli_look_up(cli, "custody.tally", &tally,
+                       AS_JSON("network", vt_json_at(network, "number"))) ==
+            0 &&
+        vt_json_u64_or(tally, "from_block", 0) != 0) {
+        return vt_cli_bad_input(cli, "--from-block: 0 would change nothing; "
+                                     "give 1 to read from the start");
+    }
+    return cli->exit_code;
+}
+
+static int check_first_block(struct vt_cli *cli,
+                             const struct vt_tx_custody_network *p)
+{
+    SCOPED_JSON all = NULL;
+
+    if (vt_cli_optional(
+            cli, vt_cli_scan(cli, "custody.networks", &all, NO_MEMBERS)) != 0) {
+        return cli->exit_code;
+    }
+    VT_JSON_FOR (one, all) {
+        if (vt_json_text_is(one, "ledger.name", p->network.name)) {
+            return check_later_block(cli, one, p->from_block);
+        }
+    }
+    return all == NULL || vt_cli_given(cli, "from_block") ||
+                   !is_public(&p->network)
+               ? 0
+               : vt_cli_usage(cli,
+                              "give --from-block with a recent block of %s; "
+                              "otherwise the operators would read its whole "
+                              "history first",
+                              p->network.name);
+}
+
+static int report_network(struct vt_cli *cli,
+                          const struct vt_cli_motion *motion,
+                          struct vt_buf *text, enum vt_motion_stage *stage)
+{
+    const struct vt_tx_custody_network *p = motion->record;
+    SCOPED_JSON all = NULL;
+    const int code = vt_cli_scan(cli, "custody.networks", &all, NO_MEMBERS);
+
+    VT_JSON_FOR (one, all) {
+        if (vt_json_text_is(one, "ledger.name", p->network.name) &&
+            vt_json_u64_or(one, "ledger.depth", 0) == p->network.depth) {
+            *stage = VT_MOTION_OPEN;
+            vt_json_expand(one,
+                           "The operators read {ledger.name} after block "
+                           "{height}, at a depth of {ledger.depth}.",
+                           text);
+            (void)vt_buf_printf(text, "%s",
+                                vt_json_u64_or(one, "vault", 0) != 0
+                                    ? ""
+                                    : " It needs a vault; see `vtchain help "
+                                      "settlement vault`.");
+        }
+    }
+    return code;
+}
+
 static int cmd_network(struct vt_cli *cli)
 {
     struct vt_tx_custody_network p = {.network = {.addresses = VT_ADDRESS_ANY},
@@ -106,36 +209,166 @@ static int cmd_network(struct vt_cli *cli)
                  "network` lists; name one with --like, or give --adapter, "
                  "--identity, --model and --depth");
     }
-    return vt_cli_send(cli, VT_TX_CUSTODY_NETWORK, &p);
+    return check_first_block(cli, &p) != 0
+               ? cli->exit_code
+               : vt_cli_send_motion(
+                     cli, &(struct vt_cli_motion){.kind = VT_TX_CUSTODY_NETWORK,
+                                                  .record = &p,
+                                                  .report = report_network});
 }
 
-static int read_network_number(struct vt_cli *cli, const char *name,
-                               uint32_t *out)
+static int report_vault(struct vt_cli *cli, const struct vt_cli_motion *motion,
+                        struct vt_buf *text, enum vt_motion_stage *stage)
 {
+    const struct vt_tx_custody_vault *p = motion->record;
+    SCOPED_JSON proposal = NULL;
     SCOPED_JSON network = NULL;
-    const int code = vt_cli_network(cli, name, 0, &network);
 
-    *out = (uint32_t)vt_json_u64_or(network, "number", 0);
-    return code;
+    if (vt_cli_vault_proposal(cli, p->network, &proposal) != 0 ||
+        vt_cli_network(cli, NULL, p->network, &network) != 0) {
+        return cli->exit_code;
+    }
+    if (proposal != NULL) {
+        vt_json_expand(proposal,
+                       "Vault {number} gets no funds until all its operators "
+                       "run `vtchain settlement operate` and so prove their "
+                       "keys; see `vtchain settlement networks`.",
+                       text);
+        *stage = vt_cli_has_lapsed(proposal) ? VT_MOTION_REFUSED
+                                             : vt_cli_stage_of(proposal, text);
+    } else if (motion->has_passed ||
+               !vt_json_equal(vt_json_at(network, "vault"),
+                              vt_json_at(motion->network, "vault"))) {
+        *stage = VT_MOTION_OPEN;
+        vt_json_expand(network, "Vault {vault} of {ledger.name} is in use.",
+                       text);
+    }
+    return 0;
+}
+
+static int read_locator(struct vt_cli *cli, const struct vt_json *network,
+                        uint8_t bytes[VT_OUTSIDE_ID_MAX], struct vt_view *out)
+{
+    const char *hex = vt_cli_text(cli, "locator");
+    const int is_ethereum =
+        vt_json_text_is(network, "ledger.adapter", "ethereum");
+
+    if (hex[0] != '\0' &&
+        vt_json_text_is(network, "ledger.adapter", "bitcoin")) {
+        return vt_cli_usage(cli, "--locator: a vault of this network has no "
+                                 "contract; leave the option out");
+    }
+    if (hex[0] == '\0') {
+        return !is_ethereum
+                   ? 0
+                   : vt_cli_usage(cli, "a vault of this network is a contract; "
+                                       "give --locator with what `vtchain "
+                                       "settlement deploy` printed");
+    }
+    return vt_read_hex(hex, bytes, VT_OUTSIDE_ID_MAX, out) &&
+                   (!is_ethereum || out->len == ETHEREUM_ADDRESS_LEN)
+               ? 0
+               : vt_cli_bad_input(cli, "--locator: give what `vtchain "
+                                       "settlement deploy` printed");
 }
 
 static int cmd_vault(struct vt_cli *cli)
 {
-    const char *hex = vt_cli_text(cli, "locator");
+    SCOPED_JSON network = NULL;
     uint8_t locator[VT_OUTSIDE_ID_MAX];
     struct vt_cli_vault_args args;
 
     if (vt_cli_vault_args(cli, &args) != 0 ||
-        read_network_number(cli, vt_cli_arg(cli, 0), &args.terms.network) !=
-            0) {
+        vt_cli_network(cli, vt_cli_arg(cli, 0), 0, &network) != 0 ||
+        read_locator(cli, network, locator, &args.terms.locator) != 0) {
         return cli->exit_code;
     }
-    if (hex[0] != '\0' &&
-        !vt_read_hex(hex, locator, sizeof locator, &args.terms.locator)) {
-        return vt_cli_bad_input(cli, "--locator: give what `vtchain settlement "
-                                     "deploy` printed");
+    args.terms.network = (uint32_t)vt_json_u64_or(network, "number", 0);
+    return vt_cli_send_motion(
+        cli, &(struct vt_cli_motion){.kind = VT_TX_CUSTODY_VAULT,
+                                     .record = &args.terms,
+                                     .network = network,
+                                     .follows = vt_cli_flag(cli, "follow"),
+                                     .report = report_vault});
+}
+
+static int ask_asset(struct vt_cli *cli, const struct vt_tx_custody_asset *p,
+                     struct vt_hash *id, struct vt_json **out)
+{
+    vt_asset_id(&vt_address_outside, p->symbol, id);
+    return vt_cli_look_up(cli, "custody.asset", out, AS_HASH("asset", id));
+}
+
+static int has_amount(const struct vt_json *entry, const char *path,
+                      struct vt_amount amount, uint32_t decimals)
+{
+    return vt_amount_cmp(vt_json_amount_or_zero(entry, path, decimals),
+                         amount) == 0;
+}
+
+static int report_asset(struct vt_cli *cli, const struct vt_cli_motion *motion,
+                        struct vt_buf *text, enum vt_motion_stage *stage)
+{
+    const struct vt_tx_custody_asset *p = motion->record;
+    SCOPED_JSON proposal = NULL;
+    SCOPED_JSON entry = NULL;
+    struct vt_hash id;
+
+    if (ask_asset(cli, p, &id, &entry) != 0 ||
+        vt_cli_asset_proposal(cli, &id, &proposal) != 0) {
+        return cli->exit_code;
     }
-    return vt_cli_send(cli, VT_TX_CUSTODY_VAULT, &args.terms);
+    if (proposal != NULL) {
+        vt_json_expand(entry,
+                       "{terms.symbol} opens once the operators have checked "
+                       "its terms against their outside nodes; see `vtchain "
+                       "settlement reserves`.",
+                       text);
+        *stage = vt_cli_stage_of(proposal, text);
+    } else if (has_amount(entry, "terms.amount_min", p->amount_min,
+                          p->decimals) &&
+               has_amount(entry, "terms.withdrawal_fee", p->withdrawal_fee,
+                          p->decimals) &&
+               has_amount(entry, "terms.daily_max", p->daily_max,
+                          p->decimals)) {
+        *stage = VT_MOTION_OPEN;
+        vt_json_expand(entry,
+                       vt_json_text_is(entry, "paused", "no")
+                           ? "{terms.symbol} is open on these terms."
+                           : "{terms.symbol} has these terms, and is paused.",
+                       text);
+    }
+    return 0;
+}
+
+/* An asset that was listed with wrong decimals can still get new limits. */
+static int check_terms(struct vt_cli *cli, const struct vt_json *network,
+                       const struct vt_tx_custody_asset *p)
+{
+    const uint32_t decimals =
+        p->token[0] != '\0'                                      ? p->decimals
+        : vt_json_text_is(network, "ledger.adapter", "bitcoin")  ? 8u
+        : vt_json_text_is(network, "ledger.adapter", "ethereum") ? 18u
+                                                                 : p->decimals;
+    SCOPED_JSON entry = NULL;
+    struct vt_hash id;
+
+    if (ask_asset(cli, p, &id, &entry) != 0) {
+        return cli->exit_code;
+    }
+    if (decimals != p->decimals &&
+        vt_json_u64_or(entry, "terms.decimals", decimals) != p->decimals) {
+        return vt_cli_bad_input(cli,
+                                "--decimals: the coin of this network has %u; "
+                                "a token also needs --token",
+                                decimals);
+    }
+    return vt_json_text_is(network, "ledger.model", "coins") &&
+                   vt_amount_is_zero(p->withdrawal_fee)
+               ? vt_cli_bad_input(
+                     cli, "--withdrawal-fee: miners take no transaction "
+                          "without a fee; give what one usually costs")
+               : 0;
 }
 
 static int cmd_asset(struct vt_cli *cli)
@@ -143,6 +376,7 @@ static int cmd_asset(struct vt_cli *cli)
     struct vt_tx_custody_asset p = {.symbol = vt_view_str(vt_cli_arg(cli, 0)),
                                     .decimals =
                                         (uint8_t)vt_cli_u64(cli, "decimals")};
+    SCOPED_JSON network = NULL;
 
     if (!vt_symbol_is_good(p.symbol)) {
         return vt_cli_bad_input(cli,
@@ -156,9 +390,11 @@ static int cmd_asset(struct vt_cli *cli)
         vt_cli_amount_option(cli, "withdrawal_fee", p.decimals,
                              &p.withdrawal_fee) != 0 ||
         vt_cli_amount_option(cli, "daily", p.decimals, &p.daily_max) != 0 ||
-        read_network_number(cli, vt_cli_arg(cli, 1), &p.network) != 0) {
+        vt_cli_network(cli, vt_cli_arg(cli, 1), 0, &network) != 0 ||
+        check_terms(cli, network, &p) != 0) {
         return cli->exit_code;
     }
+    p.network = (uint32_t)vt_json_u64_or(network, "number", 0);
     /* The chain wants an Ethereum address in lower case, which has no checksum.
      */
     if (vt_outside_address_is_good(
@@ -168,10 +404,16 @@ static int cmd_asset(struct vt_cli *cli)
             *c = (char)tolower((unsigned char)*c);
         }
     }
-    return vt_cli_send(cli, VT_TX_CUSTODY_ASSET, &p);
+    return vt_cli_send_motion(
+        cli, &(struct vt_cli_motion){.kind = VT_TX_CUSTODY_ASSET,
+                                     .record = &p,
+                                     .follows = vt_cli_flag(cli, "follow"),
+                                     .report = report_asset});
 }
 
 #define MOTION "It applies once enough governors have sent the same. "
+#define FOLLOW                                                                 \
+    FLAG("follow", "wait for the operators, and exit with 1 unless it opens")
 #define REQUIRED_AMOUNT(name, help)                                            \
     OPTION(name, VT_T_STRING, VT_KF_REQUIRED, NULL, NULL, "AMOUNT",            \
            VT_COMPLETE_NONE, help)
@@ -180,13 +422,16 @@ const struct vt_cli_command vt_cli_custody_setup_commands[] = {
     {.path = "settlement network",
      .summary = "approve an outside network, as a governor",
      .details = MOTION
-     "These networks are known: bitcoin, bitcoin-signet, bitcoin-regtest, "
-     "litecoin, litecoin-regtest, ethereum, ethereum-sepolia and anvil. "
-     "Later, only the depth can change.",
+     "These networks are known: bitcoin, bitcoin-testnet4, bitcoin-signet, "
+     "bitcoin-regtest, litecoin, litecoin-testnet, litecoin-regtest, ethereum, "
+     "ethereum-sepolia and anvil. The depth can change later. From rule "
+     "version 3, so can the first block, and everything else until a vault is "
+     "proven.",
      .args = {NETWORK_ARG},
      .options =
          {COUNT("from_block", "0", NULL,
-                "outside block after which operators read; give a recent one"),
+                "outside block after which operators read; a new public "
+                "network needs a recent one"),
           COUNT("depth", "1", "1..100000",
                 "confirmations that make a transaction final, instead of the "
                 "known network's"),
@@ -205,17 +450,21 @@ const struct vt_cli_command vt_cli_custody_setup_commands[] = {
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "settlement vault",
      .summary = "approve a network's first or next vault, as a governor",
-     .details = MOTION "Its operators take over, and sweep the earlier vaults.",
+     .details =
+         MOTION "Its operators take over, from rule version 3 once all of them "
+                "have proven their keys. They then sweep the earlier vaults.",
      .args = {VAULT_ARGS},
      .options = {STRING("locator", "HEX", "what `settlement deploy` printed"),
-                 TX_OPTIONS},
+                 FOLLOW, TX_OPTIONS},
      .example =
          "vtchain settlement vault litecoin " EXAMPLE_VAULT " --key alice",
      .run = cmd_vault,
      .flags = VT_CLI_NEEDS_NODE},
     {.path = "settlement asset",
      .summary = "approve an outside asset or its new limits, as a governor",
-     .details = MOTION "Later, only the amounts can change.",
+     .details = MOTION
+     "From rule version 3, it opens once the operators have checked it, and "
+     "can be corrected until then. Later, only the amounts can change.",
      .args = {ARG("SYMBOL", "its symbol on this chain"), NETWORK_ARG},
      .options = {OPTION("decimals", VT_T_UINT, VT_KF_REQUIRED, NULL, "0..18",
                         "N", VT_COMPLETE_NONE,
@@ -227,7 +476,7 @@ const struct vt_cli_command vt_cli_custody_setup_commands[] = {
                       "most that comes in, and that goes out, in a day; 0 is "
                       "no limit"),
                  STRING("token", "ADDRESS", "its contract, if it is a token"),
-                 TX_OPTIONS},
+                 FOLLOW, TX_OPTIONS},
      .example =
          "vtchain settlement asset LTC litecoin --decimals 8 --min 0.001 "
          "--withdrawal-fee 0.0005 --key alice",

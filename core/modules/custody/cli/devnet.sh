@@ -146,9 +146,14 @@ quote()
 
 make_market()
 {
+    # An asset has a quote once the operators have opened it.
+    await "check of LTC by the operators" "$program" settlement quote LTC
+    await "check of ETH by the operators" "$program" settlement quote ETH
     deposit provider 1000 50
     deposit alice 100 5
     as alice tx send "$(address provider)" 250000
+    await "credit of LTC" has_litecoin provider
+    await "credit of ETH" has_ether provider
     await "credit of LTC" has_litecoin alice
     await "credit of ETH" has_ether alice
     quote LTC 1000 70 90

@@ -15,9 +15,40 @@
 /* A network by its name or, if that is NULL, by its number. */
 int vt_cli_network(struct vt_cli *cli, const char *name, uint64_t number,
                    struct vt_json **out);
-/* An outside asset by any of its names, and its entry. */
+/* An outside asset by any of its names, and its entry. One that is not open has
+ * only its symbol. */
 int vt_cli_outside_asset(struct vt_cli *cli, const char *name,
                          struct vt_cli_asset *asset, struct vt_json **out);
+/* Takes the result of a query that an older node, an older rule version or a
+ * light node lacks, and forgets such a failure. */
+int vt_cli_optional(struct vt_cli *cli, int code);
+/* Gives an array from custody.waiting, or NULL if the node cannot tell. A NULL
+ * account stands for all. */
+int vt_cli_waits(struct vt_cli *cli, const struct vt_address *account,
+                 struct vt_json **out);
+/* Gives the asset's proposal, or NULL if it is open. */
+int vt_cli_asset_proposal(struct vt_cli *cli, const struct vt_hash *asset,
+                          struct vt_json **out);
+/* Gives the network's proposed vault, or NULL. */
+int vt_cli_vault_proposal(struct vt_cli *cli, uint64_t network,
+                          struct vt_json **out);
+int vt_cli_has_lapsed(const struct vt_json *vault_proposal);
+/* The first objection in a proposal, or NULL. */
+const struct vt_json *vt_cli_objection(const struct vt_json *proposal);
+/* Gives the answer of custody.quote, or NULL if the node has none. `amount` and
+ * `balance` may be NULL. */
+int vt_cli_quote(struct vt_cli *cli, const struct vt_hash *asset,
+                 const struct vt_amount *amount,
+                 const struct vt_amount *balance, struct vt_json **out);
+/* The account that this option names, or else that of --key. */
+int vt_cli_account_option(struct vt_cli *cli, const char *option,
+                          struct vt_address *out);
+/* An argument that is an outside address. The chain checks its form. */
+int vt_cli_destination(struct vt_cli *cli, const char *text,
+                       char out[VT_OUTSIDE_TEXT_MAX + 1]);
+/* Whether the command only prepares its transaction, or does not wait for it.
+ */
+int vt_cli_has_no_outcome(const struct vt_cli *cli);
 /* What the chain says about restores. `status` is an answer of chain.status. */
 enum vt_restore_record {
     VT_RECORD_IMPOSSIBLE, /* under its rule version */
@@ -38,6 +69,9 @@ int vt_cli_fee_limit(struct vt_cli *cli, const struct vt_cli_asset *asset,
 /* A node's amount, or zero if the answer has none. */
 struct vt_amount vt_json_amount_or_zero(const struct vt_json *json,
                                         const char *path, uint32_t decimals);
+
+/* Between two questions of a command that waits. */
+#define VT_CUSTODY_POLL_MS 250u
 
 #define NETWORK_ARG ARG("NETWORK", "name of the outside network")
 #define OUTSIDE_ASSET_ARG ARG("ASSET", "symbol of the outside asset")
