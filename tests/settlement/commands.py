@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The commands that change a payout, the daily limit, an operator's mistakes,
 and a restore that undoes payouts."""
+import subprocess
 from decimal import Decimal
 from pathlib import Path
 
@@ -30,6 +31,8 @@ def delay_a_deposit():
     assert chain.asset("COIN")["delayed"] == "9"
     (kind, amount, command), = holds()
     assert (kind, amount) == ("deposit", "9")
+    wait, = chain.run("settlement", "waiting", "--late")
+    assert (wait["reason"], wait["forward"]) == ("daily_limit", command), wait
     chain.refused("daily_limit", *command.split()[1:], key="bob")
     network.add_asset("COIN", 8, minimum="0.001", fee="0.0005")
     wait_until("the release", lambda: chain.balance("alice", "COIN") == 12)
@@ -163,6 +166,9 @@ def undo_payouts() -> None:
     give_back_an_address(target, reference)
     assert reconcile() == "paused"
     assert chain.asset("COIN")["paused"] == "shortfall"
+    done = subprocess.run(["vtchain", "settlement", "reserves"], text=True,
+                          capture_output=True)
+    assert done.returncode == 1 and "the vaults lack" in done.stderr, done
 
 
 with Chain() as chain:

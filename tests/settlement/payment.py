@@ -5,13 +5,16 @@ Both withdraw, and the outside nodes' own tools confirm the balances.
 """
 import json
 import os
+import re
 import subprocess
 from decimal import Decimal
 from pathlib import Path
 
 from harness import Chain, spawn, wait_until
 from outside import need
+from watching import text_of
 
+PAYER = "0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266"  # anvil's first account
 RECIPIENT = "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed"
 
 
@@ -100,5 +103,14 @@ with Development() as chain:
     issued = {row["symbol"]: Decimal(row["issued"])
               for row in chain.run("settlement", "reserves")}
     assert issued == {"LTC": 1105 - fee, "ETH": Decimal("54.91")}, issued
-    vault = chain.run("settlement", "deposit", "ETH", key="dave")["address"]
-    assert Decimal(chain.cast("balance", "--ether", vault)) == issued["ETH"]
+    target = chain.run("settlement", "deposit", "ETH", key="dave")
+    assert Decimal(chain.cast("balance", "--ether", target["address"])) == issued["ETH"]
+
+    # A plain transfer comes in, and all of it leaves again.
+    chain.cast("send", "--unlocked", "--from", PAYER, "--value", "1ether",
+               target["plain_address"])
+    wait_until("the credit", lambda: chain.balance("dave", "ETH") > 1)
+    shown = text_of("settlement", "withdraw", "all", "ETH", RECIPIENT, "--follow",
+                    "--key", "dave", "--keys", "net/keys", "--node", chain.api)
+    assert re.search(r"confirmations.* Its transaction is 0x", shown), shown
+    assert chain.balance("dave", "ETH") == 0

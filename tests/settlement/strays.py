@@ -1,0 +1,111 @@
+# SPDX-License-Identifier: Apache-2.0
+"""On Ethereum: wrong terms, funds that are not credited, and operators without gas."""
+import os
+import sys
+from decimal import Decimal
+
+from harness import Chain, Network, wait_until
+from watching import Watcher, text_of
+
+sys.path.append(os.environ["VT_TEST_SRC_DIR"] + "/plugins/settlement/ethereum/tests")
+from contracts import ETHER, PLAIN, Evm  # noqa: E402
+
+OUTSIDER = "0x" + "12" * 20
+UNIT = 10**6  # of the tokens
+
+
+def pay(to: str, wei: int) -> None:
+    evm.run(to, "0x", value=wei)
+
+
+def await_stray(name: str) -> dict[str, str]:
+    return dict(network.mine_until(
+        "a stray deposit", lambda: chain.run("settlement", "strays", name))[0])
+
+
+def deposit_plainly() -> None:
+    shown = text_of("settlement", "deposit", "ETH", "--key", "bob")
+    rows = {line[:13].strip(): line[13:].strip() for line in shown.splitlines()}
+    assert rows["pay to"] == target["plain_address"] != target["address"], shown
+    assert (rows["address"], rows["memo"]) == (target["address"], target["memo"])
+    pay(target["plain_address"], ETHER // 1000)
+    assert watcher.reason("bob", "below_minimum")["amount"] == "0.001"
+    pay(target["plain_address"], ETHER - ETHER // 1000)
+    network.mine_until("the credit", lambda: chain.balance("bob", "ETH") == 1)
+    network.mine_until("no wait", lambda: not watcher.waits("bob"))
+
+
+def correct_a_listing(token: str) -> None:
+    terms = ("anvil", "--token", token, "--min", 1, "--withdrawal-fee", 1, "--follow")
+    chain.refused("objects", "settlement", "asset", "USE", *terms, "--decimals", 18,
+                  key="alice")
+    row = watcher.reserves("USE")
+    problem = row["checks"][0]["problem"]
+    assert row["state"] == "refused" and "decimal" in problem, row
+    assert problem in text_of("settlement", "reserves")
+    assert problem in watcher.finds("asset_refused")
+    chain.refused(problem, "settlement", "deposit", "USE", "--timeout=1s", key="bob")
+    done = chain.run("settlement", "asset", "USD", *terms, "--decimals", 6, key="alice")
+    assert done["set_up"] == watcher.reserves("USD")["state"] == "open"
+    watcher.lacks("asset_refused")
+
+
+def return_a_surplus(token: str) -> None:
+    evm.send(token, "transfer(address,uint256)", target["address"], 2500 * UNIT)
+    network.mine_until("the surplus",
+                       lambda: watcher.reserves("USD").get("surplus") == "2500")
+    row = watcher.reserves("USD")
+    assert (row["issued"], row["outside"]) == ("0", "2500"), row
+    assert "2500" in watcher.finds("reserves_surplus")
+    assign = ("settlement", "assign", "anvil", "surplus", "carol", "--asset", "USD")
+    chain.refused("no_stray", *assign, "--amount", 2501, key="alice")
+    chain.run(*assign, "--amount", 2500, key="alice")
+    back = await_stray("carol")["back"]
+    watcher.obey(back.replace("ADDRESS", OUTSIDER), "carol")
+    network.mine_until("the return", lambda: not watcher.waits("carol"))
+    assert evm.balance(OUTSIDER, token) == 2499 * UNIT
+    network.mine_until("no surplus", lambda: "reserves_surplus" not in chain.findings())
+
+
+def return_an_unlisted_token(token: str) -> None:
+    evm.deposit_token(target["address"], token, 7 * UNIT, target["memo"])
+    stray = await_stray("bob")
+    assert (stray["reason"], stray["units"]) == ("unlisted_token", str(7 * UNIT))
+    watcher.obey(stray["back"].replace("ADDRESS", OUTSIDER), "bob")
+    network.mine_until("the return", lambda: not watcher.waits("bob"))
+    assert evm.balance(OUTSIDER, token) == 7 * UNIT
+    assert chain.balance("bob", "ETH") == Decimal("0.997")
+
+
+def run_out_of_gas() -> None:
+    accounts = ["0x" + network.identity(name).split(":")[1] for name in network.running]
+    for account in accounts:
+        evm.call("anvil_setBalance", account, "0x0")
+    entry = chain.withdraw("bob", "0.5", "ETH", OUTSIDER)
+    wait = watcher.reason("bob", "no_gas")
+    assert wait["reporter"] in map(chain.account, network.running)
+    watcher.finds("operator_no_gas")
+    raise_to = ("settlement", "raise", wait["number"])
+    chain.refused("low_outside_fee", *raise_to, "0.003", key="bob")
+    for _ in range(2):
+        chain.run(*raise_to, "0.006", "--request-id", "once", key="bob")
+    assert entry()["fee_max"] == "0.006"
+    for account in accounts:
+        evm.give_gas(account)
+    wait_until("its transaction", lambda: "reference" in watcher.waits("bob")[0])
+    network.mine_until("the payment", lambda: entry()["state"] == "paid")
+    watcher.lacks("operator_no_gas")
+
+
+with Chain() as chain:
+    evm = Evm()
+    network = Network(chain, evm)
+    watcher = Watcher(chain)
+    network.add_asset("ETH", 18, minimum="0.01", fee="0.003")
+    target = chain.run("settlement", "deposit", "ETH", key="bob")
+    dollar, other = (evm.deploy("Token", "uint8", PLAIN) for _ in range(2))
+    deposit_plainly()
+    correct_a_listing(dollar)
+    return_a_surplus(dollar)
+    return_an_unlisted_token(other)
+    run_out_of_gas()
