@@ -123,7 +123,6 @@ def undo_payouts() -> None:
         network.kill(operator)
     to = node.call("getnewaddress")
     chain.run("backup", "create", "before")
-    # The vault has one coin, so the second waits for the change of the first.
     entries = [chain.withdraw("alice", amount, "COIN", to) for amount in (1, 2)]
     chain.run("backup", "create", "waiting")
     start_operators()
@@ -132,7 +131,7 @@ def undo_payouts() -> None:
     paid = [entry()["reference"] for entry in entries], chain.balance("alice", "COIN")
 
     # They wait again, and are found to be paid instead of being paid twice.
-    assert {"payout_sign", "report_payout"} <= set(network.go_back("waiting"))
+    assert {"payout_sign", "report_batch"} <= set(network.go_back("waiting"))
     assert [entry()["state"] for entry in entries] == ["waiting"] * 2
     assert "unreconciled" in str(chain.run("status"))
     assert "settlement reconcile" in str(chain.attempt("doctor", "--watch", "1s"))

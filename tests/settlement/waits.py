@@ -167,7 +167,10 @@ def rotate() -> None:
     # No operator has coins for the fee of a sweep.
     watcher.finds("retired_funds")
     chain.withdraw("alice", "1", "COIN", node.call("getnewaddress"))
-    watcher.obey(watcher.reason("alice", "retired_vault")["forward"], "alice")
+    sweep = watcher.reason("alice", "retired_vault")["forward"]
+    watcher.obey(f"{sweep} --max-fee 0.0005", "alice")
+    watcher.obey(watcher.reason("alice", "fee_below_quote")["back"], "alice")
+    watcher.obey(sweep, "alice")
     await_payment("alice")
     watcher.lacks("retired_funds", "vault_unproven")
 

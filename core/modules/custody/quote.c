@@ -80,7 +80,7 @@ static void quote_live(struct pricing *p, uint64_t amount, uint64_t amount_min,
         last_limit = limit_for(p, all_coins, 1);
     }
     out->is_live = 1;
-    out->rate = p->costs.rate;
+    out->costs = p->costs;
     out->coins = coins_for(p, amount, limit);
     out->merges = count_merges(out->coins);
     out->fee = vt_amount_u64(vt_custody_fee(&p->costs, out->coins));

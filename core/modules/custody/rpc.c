@@ -83,9 +83,12 @@ void vt_compute_custody_quote(struct vt_answer *a, const struct vt_args *args)
     vt_json_put_amount(m, "fee", q.fee, decimals);
     vt_json_put_amount(m, "fee_limit", q.limit, decimals);
     vt_json_put_amount(m, "fee_limit_min", q.limit_min, decimals);
-    vt_json_put_u64(m, "rate", q.rate);
+    vt_json_put_u64(m, "rate", q.costs.rate);
     vt_json_put_u64(m, "coins", q.coins);
     vt_json_put_u64(m, "merges", q.merges);
+    if (q.is_live) {
+        VT_ANSWER_RECORD(a, "costs", outside_costs, &q.costs);
+    }
     if (args->has_balance_units) {
         vt_json_put_amount(m, "amount_max", q.amount_max, decimals);
         vt_json_put_amount(m, "amount_max_fee_limit", q.amount_max_limit,

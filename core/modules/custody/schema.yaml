@@ -781,6 +781,7 @@ api:
         fee_limit: decimal The suggested `fee_max`. It is twice the fee and at least the asset's withdrawal fee, or less if the balance allows no more.
         fee_limit_min: decimal The lowest `fee_max` with which it starts now.
         rate coins merges: number The fee rate in the adapter's unit, the coins that it spends, and the merges that come first. Each is 0 if it does not apply.
+        costs?: outside_costs The parts of a live fee.
         amount_max? amount_max_fee_limit?: decimal The most that the balance can withdraw today, which may be 0, and the `fee_max` for that.
         paused: bool Whether the asset is paused.
         height: &height number The height of the state that was read.
@@ -872,7 +873,7 @@ commands:
       ASSET: *asset
       VAULT: *vault
       --max-fee: {field: fee_max, read: vt_cli_read_fee_limit, value: AMOUNT,
-        help: most that the outside fee may be; the asset's withdrawal fee by default}
+        help: "most that the outside fee may be; by default twice the quoted fee, and at least the asset's withdrawal fee"}
     example: LTC 1 --key alice
 
 errors:

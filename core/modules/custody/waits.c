@@ -298,16 +298,35 @@ static enum vt_wait_reason explain_coins(struct survey *s, struct vt_wait *w)
     return fits || s->has_costs ? VT_WHY_APPROVING : VT_WHY_TOO_MANY_COINS;
 }
 
+static enum vt_wait_reason explain_sweep(struct survey *s, struct vt_wait *w,
+                                         uint32_t vault)
+{
+    struct vt_coin_sums coins;
+    uint64_t fee;
+
+    read_queue(s, &w->asset->asset);
+    if (!s->has_costs) {
+        return VT_WHY_APPROVING;
+    }
+    vt_coin_sums_init(&coins, s->store, &w->asset->asset, vault);
+    fee = vt_costs_total(&s->costs,
+                         vt_coin_sums_read(&coins, VT_PAYOUT_COINS_MAX), 1);
+    w->fee_wanted = vt_amount_u64(fee * VT_FEE_MARGIN);
+    return vt_units_of(w->fee_max) < fee ? VT_WHY_FEE_BELOW_QUOTE
+                                         : VT_WHY_APPROVING;
+}
+
 static enum vt_wait_reason explain_waiting(struct survey *s, struct vt_wait *w,
                                            const struct vt_payout *payout)
 {
     struct vt_vault_funds funds;
 
+    if (s->network.ledger.model == VT_MODEL_COINS) {
+        return payout->to_vault != 0 ? explain_sweep(s, w, payout->vault)
+                                     : explain_coins(s, w);
+    }
     if (payout->to_vault != 0) {
         return VT_WHY_APPROVING;
-    }
-    if (s->network.ledger.model == VT_MODEL_COINS) {
-        return explain_coins(s, w);
     }
     vt_vault_funds_load(s->store, &payout->asset, s->vault.number, &funds);
     return vt_amount_cmp(funds.available, payout->amount) < 0

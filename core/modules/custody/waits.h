@@ -141,7 +141,7 @@ struct vt_withdrawal_quote {
     struct vt_amount limit_min; /* the least with which it starts */
     struct vt_amount limit; /* with a margin, as far as the balance allows */
     uint32_t coins, merges;
-    uint64_t rate;
+    struct vt_outside_costs costs;
     /* The most that the balance can withdraw, and the limit for that. */
     struct vt_amount amount_max, amount_max_limit;
 };

@@ -6,7 +6,7 @@
 #include "modules/custody/cli/vault_args.h"
 
 #include "cli/hooks.h"
-#include "modules/custody/custody.h"
+#include "modules/custody/waits.h"
 #include "net/loop.h"
 
 #include <inttypes.h>
@@ -343,10 +343,40 @@ int vt_cli_read_coin(struct vt_cli_form *form, const char *text, void *out)
                      "--coin: give the coin's id from an operator's log");
 }
 
+/* That of a sweep, whose asset and vault are read already. */
 int vt_cli_read_fee_limit(struct vt_cli_form *form, const char *text, void *out)
 {
+    struct vt_tx_custody_sweep *p = form->record;
+    struct vt_cli *cli = form->cli;
+    struct vt_tx_custody_sweep first;
+    SCOPED_JSON quote = NULL;
+    SCOPED_JSON coins = NULL;
+    struct vt_amount quoted;
+
     (void)text;
-    return vt_cli_fee_limit(form->cli, &form->asset, form->context, out);
+    if (vt_cli_fee_limit(cli, &form->asset, form->context, out) != 0 ||
+        vt_cli_given(cli, "max_fee")) {
+        return cli->exit_code;
+    }
+    if (vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_CUSTODY_SWEEP,
+                             &first)) {
+        p->fee_max = first.fee_max;
+        return 0;
+    }
+    if (vt_cli_quote(cli, &p->asset, NULL, NULL, &quote) != 0 ||
+        !vt_json_bool_or(quote, "live", 0) ||
+        vt_cli_query(cli, "custody.coins", &coins, AS_HASH("asset", &p->asset),
+                     AS_NUMBER("vault", p->vault),
+                     AS_NUMBER("count", VT_PAYOUT_COINS_MAX)) != 0) {
+        return cli->exit_code;
+    }
+    quoted = vt_amount_u64(VT_FEE_MARGIN *
+                           (vt_json_u64_or(quote, "costs.base", 0) +
+                            vt_json_u64_or(quote, "costs.input", 0) *
+                                vt_json_count(vt_json_at(coins, "items")) +
+                            vt_json_u64_or(quote, "costs.output", 0)));
+    p->fee_max = vt_amount_cmp(quoted, p->fee_max) > 0 ? quoted : p->fee_max;
+    return 0;
 }
 
 const struct vt_cli_command vt_cli_reserves_commands[] = {

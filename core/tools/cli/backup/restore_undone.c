@@ -31,7 +31,9 @@ static void list_block(struct listing *l, const struct vt_block *block)
 {
     static const char *const payouts[] = {"withdraw",       "custody_sweep",
                                           "payout_approve", "payout_sign",
-                                          "report_payout",  NULL};
+                                          "report_payout",  "batch_start",
+                                          "report_batch",   "report_spend",
+                                          "stray_claim",    NULL};
 
     l->blocks++;
     for (uint32_t i = 0; i < block->header.tx_count; i++) {
