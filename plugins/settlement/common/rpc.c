@@ -4,12 +4,16 @@
  */
 #include "rpc.h"
 
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define ANSWER_MAX (UINT32_C(64) << 20)
+#define SECOND_NS UINT64_C(1000000000)
+#define PAUSE_FIRST_S 2u
+#define PAUSE_MAX_S 64u
 
 vt_status outside_fail(struct vt_err *err, vt_status status, const char *format,
                        ...)
@@ -102,6 +106,42 @@ static vt_status take_result(struct outside_rpc *rpc, const char *method,
                               method, http_status);
 }
 
+/* Returns 0 if the host has no clock. */
+static uint64_t now_ns(const struct outside_rpc *rpc)
+{
+    const struct vt_svc_clock *clock = rpc->host->service(
+        rpc->host, VT_SVC_CLOCK, VT_UPTO(struct vt_svc_clock, mono_ns));
+
+    return clock == NULL ? 0 : clock->mono_ns(rpc->host);
+}
+
+/* A provider may limit only its costly methods, so the pause grows until the
+ * method that it refused is answered. */
+static void pace(struct outside_rpc *rpc, const char *method)
+{
+    if (rpc->http_status == OUTSIDE_THROTTLED) {
+        const uint64_t now = now_ns(rpc);
+
+        rpc->pause_s = rpc->pause_s == 0            ? PAUSE_FIRST_S
+                       : rpc->pause_s < PAUSE_MAX_S ? 2 * rpc->pause_s
+                                                    : PAUSE_MAX_S;
+        rpc->resume_ns = now == 0 ? 0 : now + rpc->pause_s * SECOND_NS;
+        (void)snprintf(rpc->throttled, sizeof rpc->throttled, "%s", method);
+    } else if (rpc->http_status != 0 && strcmp(method, rpc->throttled) == 0) {
+        rpc->pause_s = 0;
+    }
+}
+
+static vt_status fail_throttled(struct outside_rpc *rpc, struct vt_err *err)
+{
+    rpc->http_status = OUTSIDE_THROTTLED;
+    return outside_fail(err, VT_E_IO,
+                        "the outside node has had too many requests (HTTP 429 "
+                        "for %s), so they pause for %" PRIu64
+                        " s; if that lasts, use a node with a higher limit",
+                        rpc->throttled, rpc->pause_s);
+}
+
 vt_status outside_call(struct outside_rpc *rpc, const char *method,
                        json_t *params, json_t **result, struct vt_err *err)
 {
@@ -109,16 +149,24 @@ vt_status outside_call(struct outside_rpc *rpc, const char *method,
                                 1, "method", method, "params", params);
     char *body = json_dumps(request, JSON_COMPACT);
     json_t *answer = NULL;
-    uint32_t http_status = 0;
-    vt_status status =
-        body == NULL ? outside_fail(err, VT_E_NOMEM, "no memory for %s", method)
-                     : post(rpc, body, &http_status, &answer, err);
+    vt_status status;
 
     *result = NULL;
     rpc->code = 0;
-    rpc->http_status = http_status;
+    rpc->http_status = 0;
+    if (body == NULL) {
+        status = outside_fail(err, VT_E_NOMEM, "no memory for %s", method);
+    } else if (rpc->resume_ns != 0 && now_ns(rpc) < rpc->resume_ns) {
+        status = fail_throttled(rpc, err);
+    } else {
+        status = post(rpc, body, &rpc->http_status, &answer, err);
+        pace(rpc, method);
+    }
     if (status == VT_OK) {
-        status = take_result(rpc, method, http_status, answer, result, err);
+        status = rpc->http_status == OUTSIDE_THROTTLED
+                     ? fail_throttled(rpc, err)
+                     : take_result(rpc, method, rpc->http_status, answer,
+                                   result, err);
     }
     json_decref(answer);
     json_decref(request);

@@ -16,6 +16,8 @@
     "the signer's signature does not fit the operator's public key; put the "  \
     "operator's key back into the signer"
 
+#define OUTSIDE_THROTTLED 429u /* the HTTP status of too many requests */
+
 struct outside_rpc {
     const struct vt_host *host;
     const struct vt_svc_net *net;
@@ -23,6 +25,9 @@ struct outside_rpc {
     /* The node's error code in the last call, or 0 if it gave none. */
     json_int_t code;
     uint32_t http_status; /* of the last call, or 0 if it had no answer */
+    /* The last pause, its end on the host's clock, and the call it began at. */
+    uint64_t pause_s, resume_ns;
+    char throttled[48];
 };
 
 /* The operator's signer, or NULL if its key comes from the secret. */
@@ -39,7 +44,8 @@ vt_status outside_fail(struct vt_err *err, vt_status status, const char *format,
 /*
  * Calls a method, and takes over `params`; NULL means that making them failed.
  * Returns VT_OK and *result, which the caller releases; VT_E_DENIED if the node
- * refuses the call or the credentials; VT_E_IO; or VT_E_NOMEM.
+ * refuses the call or the credentials; VT_E_IO; or VT_E_NOMEM. After
+ * OUTSIDE_THROTTLED, calls fail in the same way for a while, without a request.
  */
 vt_status outside_call(struct outside_rpc *rpc, const char *method,
                        json_t *params, json_t **result, struct vt_err *err);

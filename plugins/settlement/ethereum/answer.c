@@ -47,6 +47,30 @@ int eth_fits(const uint8_t word[32], size_t len)
     return memcmp(word, zeros, 32 - len) == 0;
 }
 
+void eth_limit_amount(uint8_t word[32])
+{
+    if (!eth_fits(word, 16)) {
+        memset(word, 0, 16);
+        memset(word + 16, 0xff, 16);
+    }
+}
+
+uint64_t eth_divide(const uint8_t word[32], uint32_t by)
+{
+    uint64_t quotient = 0;
+    uint64_t rest = 0;
+
+    for (size_t i = 0; i < 32; i++) {
+        if (quotient >> 56 != 0) {
+            return UINT64_MAX;
+        }
+        rest = rest << 8 | word[i];
+        quotient = quotient << 8 | rest / by;
+        rest %= by;
+    }
+    return quotient;
+}
+
 static int word_to_u64(const uint8_t word[32], uint64_t *out)
 {
     *out = 0;
@@ -114,20 +138,50 @@ static int read_event(const json_t *topics, const char *text,
            eth_fits(data, ETH_ADDRESS) && eth_fits(out->amount_be, 16);
 }
 
-int eth_read_log(const json_t *value, struct eth_log *out)
+static int read_place(const json_t *value, uint8_t address[ETH_ADDRESS],
+                      struct eth_log *out)
 {
     if (!eth_read_u64(field(value, "transactionIndex"), &out->place)) {
         out->place = 0;
     }
     return !json_is_true(json_object_get(value, "removed")) &&
-           eth_read_data(field(value, "address"), out->vault, ETH_ADDRESS) &&
+           eth_read_data(field(value, "address"), address, ETH_ADDRESS) &&
            eth_read_data(field(value, "blockHash"), out->block, 32) &&
            eth_read_data(field(value, "transactionHash"), out->transaction,
                          32) &&
            eth_read_u64(field(value, "blockNumber"), &out->height) &&
-           eth_read_u64(field(value, "logIndex"), &out->index) &&
+           eth_read_u64(field(value, "logIndex"), &out->index);
+}
+
+int eth_read_log(const json_t *value, struct eth_log *out)
+{
+    return read_place(value, out->vault, out) &&
            read_event(json_object_get(value, "topics"), field(value, "data"),
                       out);
+}
+
+int eth_read_transfer(const json_t *value, struct eth_log *out)
+{
+    const json_t *topics = json_object_get(value, "topics");
+    uint8_t words[3][32];
+    uint8_t hash[32];
+
+    for (size_t i = 0; i < 3; i++) {
+        if (!eth_read_data(json_string_value(json_array_get(topics, i)),
+                           words[i], 32)) {
+            return 0;
+        }
+    }
+    eth_keccak(ETH_TRANSFER_EVENT, strlen(ETH_TRANSFER_EVENT), hash);
+    out->kind = VT_AD_STRAY;
+    out->subject = 0;
+    memcpy(out->from, words[1] + 32 - ETH_ADDRESS, ETH_ADDRESS);
+    memcpy(out->vault, words[2] + 32 - ETH_ADDRESS, ETH_ADDRESS);
+    return json_array_size(topics) == 3 && memcmp(words[0], hash, 32) == 0 &&
+           eth_fits(words[1], ETH_ADDRESS) && eth_fits(words[2], ETH_ADDRESS) &&
+           read_place(value, out->token, out) &&
+           eth_read_data(field(value, "data"), out->amount_be, 32) &&
+           eth_fits(out->amount_be, 16);
 }
 
 int eth_read_block(const json_t *value, uint64_t height, uint8_t hash[32])
@@ -152,7 +206,7 @@ int eth_read_syncing(const json_t *value, int *is_behind)
         return 0;
     }
     /* Geth also reports progress while it only indexes old transactions. That
-     * takes hours, and the adapter never asks for one by its hash. */
+     * takes hours, and the adapter seldom asks for an old one by its hash. */
     *is_behind = current < highest;
     return 1;
 }
@@ -171,6 +225,11 @@ static const struct {
     {"insufficient funds", ETH_REFUSED_FUNDS},
     {"InsufficientFunds", ETH_REFUSED_FUNDS}, /* Nethermind */
     {"revert", ETH_REFUSED_REVERT},
+    /* This is how old contracts refuse an unknown function. */
+    {"invalid opcode", ETH_REFUSED_REVERT},
+    {"invalid jump", ETH_REFUSED_REVERT},
+    {"InvalidFEOpcode", ETH_REFUSED_REVERT}, /* anvil, Reth */
+    {"InvalidJump", ETH_REFUSED_REVERT},
 };
 
 enum eth_refusal eth_read_refusal(const char *message)

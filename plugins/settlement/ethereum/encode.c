@@ -166,6 +166,25 @@ void eth_created_address(const uint8_t sender[ETH_ADDRESS], uint64_t nonce,
     eth_hash_to_address(list.at, list.len, out);
 }
 
+void eth_write_u32(uint32_t number, uint8_t out_be[4])
+{
+    uint8_t bytes[8];
+
+    to_big_endian(number, bytes);
+    memcpy(out_be, bytes + 4, 4);
+}
+
+void eth_salted_address(const uint8_t creator[ETH_ADDRESS], uint32_t salt,
+                        const uint8_t code_hash[32], uint8_t out[ETH_ADDRESS])
+{
+    uint8_t input[1 + ETH_ADDRESS + 2 * ETH_WORD] = {0xff};
+
+    memcpy(input + 1, creator, ETH_ADDRESS);
+    eth_write_u32(salt, input + sizeof input - ETH_WORD - 4);
+    memcpy(input + sizeof input - ETH_WORD, code_hash, ETH_WORD);
+    eth_hash_to_address(input, sizeof input, out);
+}
+
 void eth_to_text(const uint8_t *bytes, size_t len, char *out)
 {
     out[0] = '0';
@@ -184,6 +203,18 @@ json_t *eth_json_data(const uint8_t *bytes, size_t len)
     }
     free(text);
     return value;
+}
+
+int eth_has_address(const json_t *array, const uint8_t address[ETH_ADDRESS])
+{
+    char text[ETH_ADDRESS_TEXT];
+    int has = 0;
+
+    eth_to_text(address, ETH_ADDRESS, text);
+    for (size_t i = 0; i < json_array_size(array) && !has; i++) {
+        has = strcmp(json_string_value(json_array_get(array, i)), text) == 0;
+    }
+    return has;
 }
 
 json_t *eth_json_quantity(uint64_t number)

@@ -12,7 +12,7 @@
 
 #define ETH_WORD 32u
 #define ETH_ADDRESS_TEXT (2 * ETH_ADDRESS + 3)
-#define ETH_CODE_MAX 7168u /* of each embedded contract */
+#define ETH_CODE_MAX 10240u /* of each embedded contract */
 
 /* It has room for the largest message, the transaction that deploys a vault.
  * Only the number of keys comes from outside, and callers check it first. */
@@ -46,11 +46,17 @@ vt_status eth_put_transaction(struct eth_bytes *out, const struct eth_key *key,
 /* The address of the contract that a transaction creates. */
 void eth_created_address(const uint8_t sender[ETH_ADDRESS], uint64_t nonce,
                          uint8_t out[ETH_ADDRESS]);
+/* The same for CREATE2 (EIP-1014), from the hash of the creation code. */
+void eth_salted_address(const uint8_t creator[ETH_ADDRESS], uint32_t salt,
+                        const uint8_t code_hash[32], uint8_t out[ETH_ADDRESS]);
+void eth_write_u32(uint32_t number, uint8_t out_be[4]);
 
 /* "0x" and lower-case digits. `out` has room for 2 * len + 3 characters. */
 void eth_to_text(const uint8_t *bytes, size_t len, char *out);
 /* These return a new reference, or NULL if there is no memory. */
 json_t *eth_json_data(const uint8_t *bytes, size_t len);
 json_t *eth_json_quantity(uint64_t number);
+/* Whether an array has this address, as eth_json_data writes it. */
+int eth_has_address(const json_t *array, const uint8_t address[ETH_ADDRESS]);
 
 #endif

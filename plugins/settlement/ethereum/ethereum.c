@@ -9,8 +9,11 @@
 #include <vt/plugin.h>
 
 #include "payout.h"
+#include "pending.h"
+#include "plain.h"
 #include "scan.h"
 #include "vault.h"
+#include "watch.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -21,7 +24,8 @@ enum {
     KEY_LOG_BLOCKS,
     KEY_GAS_PRICE_MAX,
     KEY_AFTER_RESTORE,
-    KEY_RELAYED
+    KEY_RELAYED,
+    KEY_FINALITY
 };
 static const struct vt_key ethereum_keys[] = {
     {"url", VT_T_STRING, VT_KF_SECRET, "http://127.0.0.1:8545", "1..512",
@@ -39,6 +43,10 @@ static const struct vt_key ethereum_keys[] = {
     {"relayed", VT_T_STRING, 0, "", "0..256",
      "The outcomes of relayed payouts that nothing proves, such as `7:paid "
      "9:failed`.",
+     "0.3"},
+    {"finality", VT_T_ENUM, 0, "auto", "auto|yes|no",
+     "Whether to wait for the block `finalized`; auto does, except on a "
+     "development chain or another that lacks it.",
      "0.3"},
 };
 
@@ -62,6 +70,7 @@ static void ethereum_close(struct vt_ad *ad)
 {
     if (ad != NULL) {
         eth_key_close(&ad->key);
+        eth_watch_free(ad->watch);
         explicit_bzero(ad->url, sizeof ad->url);
         free(ad);
     }
@@ -116,6 +125,8 @@ static vt_status ethereum_open(const struct vt_host *host,
     ad->rpc = (struct outside_rpc){.host = host, .net = net, .url = ad->url};
     ad->chain_id = chain_id;
     ad->log_blocks = cfg->u64(cfg, KEY_LOG_BLOCKS);
+    ad->span.blocks = ad->log_blocks;
+    ad->finality = (enum eth_finality)cfg->u64(cfg, KEY_FINALITY);
     ad->price_cap = cfg->u64(cfg, KEY_GAS_PRICE_MAX) * ETH_GWEI;
     ad->is_after_restore = cfg->u64(cfg, KEY_AFTER_RESTORE) != 0;
     (void)snprintf(ad->relayed, sizeof ad->relayed, " %.*s ", (int)relayed.len,
@@ -132,7 +143,7 @@ static vt_status ethereum_public_key(struct vt_ad *ad, struct vt_sink *key,
 }
 
 static const struct vt_adapter ethereum_table = {
-    .size = VT_UPTO(struct vt_adapter, audit),
+    .size = VT_UPTO(struct vt_adapter, collect),
     .flags = VT_ADF_SIGNER,
     .open = ethereum_open,
     .close = ethereum_close,
@@ -145,6 +156,9 @@ static const struct vt_adapter ethereum_table = {
     .sign = eth_sign_payout,
     .send = eth_send,
     .audit = eth_audit,
+    .final_height = eth_final_height,
+    .pending = eth_pending,
+    .collect = eth_collect,
 };
 static const struct vt_iface ethereum_ifaces[] = {
     {VT_IF_ADAPTER, &ethereum_table}};

@@ -12,6 +12,8 @@
 #include <string.h>
 
 #define NO_SUCH_METHOD (-32601)
+#define BAD_PARAMETERS (-32602)
+#define UNKNOWN_BLOCK (-39001)
 
 vt_status eth_malformed(struct vt_err *err, const char *method)
 {
@@ -19,6 +21,26 @@ vt_status eth_malformed(struct vt_err *err, const char *method)
                         "the outside node's answer to %s is malformed; check "
                         "that `url` names an Ethereum node",
                         method);
+}
+
+vt_status eth_omitted(struct vt_err *err, uint64_t first, uint64_t last)
+{
+    return outside_fail(err, VT_E_IO,
+                        "the outside node has left out logs of a vault in the "
+                        "blocks %" PRIu64 " to %" PRIu64 ", which will be read "
+                        "again; if that lasts, use another node",
+                        first, last);
+}
+
+void eth_warn(const struct vt_ad *ad, const char *line)
+{
+    const struct vt_host *host = ad->rpc.host;
+    const struct vt_svc_log *out =
+        host->service(host, VT_SVC_LOG, VT_UPTO(struct vt_svc_log, put));
+
+    if (out != NULL) {
+        out->put(host, VT_LOG_WARN, line, strlen(line));
+    }
 }
 
 /* Releases a result that has been parsed. */
@@ -56,10 +78,33 @@ json_t *eth_about(const uint8_t account[ETH_ADDRESS])
     return json_pack("[o, s]", eth_json_data(account, ETH_ADDRESS), "latest");
 }
 
-vt_status eth_ask_contract(struct vt_ad *ad, const uint8_t *from,
-                           const uint8_t to[ETH_ADDRESS],
-                           const struct eth_bytes *call, uint8_t word[32],
-                           struct vt_err *err)
+/* Solidity ignores what follows a result, and some proxies add to it. */
+static int read_words(const char *text, uint8_t *words, size_t count)
+{
+    char word[2 + 2 * ETH_WORD + 1] = "0x";
+    const size_t digits = sizeof word - 3;
+    int is_good = text != NULL && strncmp(text, "0x", 2) == 0 &&
+                  strlen(text) >= 2 + count * digits;
+
+    for (size_t i = 0; i < count && is_good; i++) {
+        memcpy(word + 2, text + 2 + i * digits, digits);
+        is_good = eth_read_data(word, words + i * ETH_WORD, ETH_WORD);
+    }
+    return is_good;
+}
+
+static int is_short(const char *text)
+{
+    uint8_t word[ETH_WORD];
+
+    return text != NULL && strlen(text) < 2 + 2 * ETH_WORD &&
+           strlen(text) >= 2 && eth_read_data(text, word, strlen(text) / 2 - 1);
+}
+
+vt_status eth_ask_words(struct vt_ad *ad, const uint8_t *from,
+                        const uint8_t to[ETH_ADDRESS],
+                        const struct eth_bytes *call, uint8_t *words,
+                        size_t count, struct vt_err *err)
 {
     json_t *result = NULL;
     vt_status status = outside_call(
@@ -70,11 +115,10 @@ vt_status eth_ask_contract(struct vt_ad *ad, const uint8_t *from,
                   eth_json_data(call->at, call->len), "latest"),
         &result, err);
     const char *text = json_string_value(result);
-    char first[2 + 2 * ETH_WORD + 1] = "";
 
     if (status == VT_E_DENIED
             ? eth_read_refusal(err->text) == ETH_REFUSED_REVERT
-            : text != NULL && strcmp(text, "0x") == 0) {
+            : is_short(text)) {
         char address[ETH_ADDRESS_TEXT];
 
         eth_to_text(to, ETH_ADDRESS, address);
@@ -83,12 +127,46 @@ vt_status eth_ask_contract(struct vt_ad *ad, const uint8_t *from,
                               "%s; check the address",
                               address);
     }
-    /* Solidity ignores what follows the result, and some proxies add to it. */
-    if (text != NULL) {
-        memcpy(first, text, strnlen(text, sizeof first - 1));
+    return finish(status, read_words(text, words, count), result, "eth_call",
+                  err);
+}
+
+vt_status eth_ask_contract(struct vt_ad *ad, const uint8_t *from,
+                           const uint8_t to[ETH_ADDRESS],
+                           const struct eth_bytes *call, uint8_t word[32],
+                           struct vt_err *err)
+{
+    return eth_ask_words(ad, from, to, call, word, 1, err);
+}
+
+vt_status eth_ask_logs(struct vt_ad *ad, uint64_t height, uint64_t until,
+                       json_t *filter, json_t **logs, struct vt_err *err)
+{
+    static const char method[] = "eth_getLogs";
+    vt_status status;
+
+    if (json_object_update_new(
+            filter,
+            json_pack("{s:o, s:o}", "fromBlock", eth_json_quantity(height + 1),
+                      "toBlock", eth_json_quantity(until))) != 0) {
+        json_decref(filter);
+        filter = NULL;
     }
-    return finish(status, eth_read_data(first, word, ETH_WORD), result,
-                  "eth_call", err);
+    status =
+        outside_call(&ad->rpc, method, json_pack("[o]", filter), logs, err);
+    if (status == VT_OK && !json_is_array(*logs)) {
+        status = finish(status, 0, *logs, method, err);
+        *logs = NULL;
+    }
+    return status;
+}
+
+json_t *eth_transfer_topic(void)
+{
+    uint8_t hash[32];
+
+    eth_keccak(ETH_TRANSFER_EVENT, strlen(ETH_TRANSFER_EVENT), hash);
+    return eth_json_data(hash, sizeof hash);
 }
 
 vt_status eth_ask_block(struct vt_ad *ad, uint64_t height, uint8_t hash[32],
@@ -155,4 +233,85 @@ vt_status eth_tip(struct vt_ad *ad, uint64_t *height, struct vt_err *err)
     return status == VT_OK
                ? eth_ask_u64(ad, "eth_blockNumber", json_array(), height, err)
                : status;
+}
+
+/* anvil and Hardhat, and the development modes of geth and Ganache. */
+static int is_development(uint64_t chain_id)
+{
+    return chain_id == 31337 || chain_id == 1337;
+}
+
+/* Ethereum, Sepolia and Hoodi. */
+static int has_finality(uint64_t chain_id)
+{
+    return chain_id == 1 || chain_id == 11155111 || chain_id == 560048;
+}
+
+/* Any other failure may pass, and must not shorten the wait meanwhile. */
+static int lacks_tag(const struct vt_ad *ad, vt_status status,
+                     const json_t *result, const struct vt_err *err)
+{
+    return json_is_null(result) ||
+           (status == VT_E_DENIED &&
+            (ad->rpc.code == BAD_PARAMETERS || ad->rpc.code == UNKNOWN_BLOCK ||
+             strstr(err->text, "finalized") != NULL));
+}
+
+static vt_status skip_finality(struct vt_ad *ad, const char *warning,
+                               uint64_t *height)
+{
+    if (warning != NULL && !ad->has_warned_of_finality) {
+        ad->has_warned_of_finality = 1;
+        eth_warn(ad, warning);
+    }
+    *height = UINT64_MAX;
+    return VT_OK;
+}
+
+vt_status eth_final_height(struct vt_ad *ad, uint64_t *height,
+                           struct vt_err *err)
+{
+    static const char method[] = "eth_getBlockByNumber";
+    const int is_auto =
+        ad->finality == ETH_FINALITY_AUTO && !has_finality(ad->chain_id);
+    json_t *result = NULL;
+    vt_status status = eth_check_network(ad, err);
+
+    if (status != VT_OK) {
+        return status;
+    }
+    if (ad->finality == ETH_FINALITY_NO ||
+        (is_auto && is_development(ad->chain_id))) {
+        return skip_finality(ad,
+                             has_finality(ad->chain_id)
+                                 ? "`finality = no` credits blocks that "
+                                   "Ethereum has not finalized; remove it"
+                                 : NULL,
+                             height);
+    }
+    status = outside_call(&ad->rpc, method, json_pack("[s, b]", "finalized", 0),
+                          &result, err);
+    if (lacks_tag(ad, status, result, err)) {
+        json_decref(result);
+        return is_auto
+                   ? skip_finality(ad,
+                                   "the outside node has no block `finalized`, "
+                                   "so only the network's depth counts; set "
+                                   "`finality = yes` to wait for one",
+                                   height)
+                   : outside_fail(err, VT_E_IO,
+                                  "the outside node has no block `finalized`; "
+                                  "check its consensus client, or use another "
+                                  "node");
+    }
+    status = finish(
+        status,
+        eth_read_u64(json_string_value(json_object_get(result, "number")),
+                     height) &&
+            *height != UINT64_MAX,
+        result, method, err);
+    if (status == VT_OK) { /* A node that loses the tag later is at fault. */
+        ad->finality = ETH_FINALITY_YES;
+    }
+    return status;
 }

@@ -31,14 +31,31 @@ struct eth_sent {
     int is_used;
     uint64_t nonce, height;
     uint8_t subject[32];
+    uint8_t hash[32]; /* zero if the pool has one from before a restart */
+    int is_at_cap;    /* its price could not be raised */
 };
+
+/* How many blocks the node gives logs for at once. */
+struct eth_span {
+    uint64_t blocks;
+    uint32_t successes; /* with that many, since the last refusal */
+};
+
+/* The values of the option `finality`. */
+enum eth_finality { ETH_FINALITY_AUTO, ETH_FINALITY_YES, ETH_FINALITY_NO };
+
+struct eth_watch;
 
 struct vt_ad {
     struct outside_rpc rpc;
     char url[ETH_URL_MAX + 1];
     uint64_t chain_id;
     uint64_t log_blocks;
-    uint64_t price_cap; /* in wei per gas */
+    struct eth_span span;
+    enum eth_finality finality;
+    int has_warned_of_finality;
+    struct eth_watch *watch; /* NULL before the first `pending` */
+    uint64_t price_cap;      /* in wei per gas */
     /* A ring of the payouts whose trace has failed. */
     struct eth_untraced untraced[ETH_UNTRACED_MAX];
     uint64_t untraced_count;
@@ -50,6 +67,9 @@ struct vt_ad {
 
 /* Returns VT_E_IO, with a text that names the method. */
 vt_status eth_malformed(struct vt_err *err, const char *method);
+/* Returns VT_E_IO, with a text that names the blocks whose logs are missing. */
+vt_status eth_omitted(struct vt_err *err, uint64_t first, uint64_t last);
+void eth_warn(const struct vt_ad *ad, const char *line);
 
 vt_status eth_ask_u64(struct vt_ad *ad, const char *method, json_t *params,
                       uint64_t *out, struct vt_err *err);
@@ -64,12 +84,25 @@ vt_status eth_ask_contract(struct vt_ad *ad, const uint8_t *from,
                            const uint8_t to[ETH_ADDRESS],
                            const struct eth_bytes *call, uint8_t word[32],
                            struct vt_err *err);
+/* The same for a function that returns `count` words. */
+vt_status eth_ask_words(struct vt_ad *ad, const uint8_t *from,
+                        const uint8_t to[ETH_ADDRESS],
+                        const struct eth_bytes *call, uint8_t *words,
+                        size_t count, struct vt_err *err);
+/* Gives an array of the logs after `height`, up to and including `until`, which
+ * the caller releases. It takes over `filter`. */
+vt_status eth_ask_logs(struct vt_ad *ad, uint64_t height, uint64_t until,
+                       json_t *filter, json_t **logs, struct vt_err *err);
+/* The first topic of a token's transfer, as a new reference, or NULL. */
+json_t *eth_transfer_topic(void);
 vt_status eth_ask_block(struct vt_ad *ad, uint64_t height, uint8_t hash[32],
                         struct vt_err *err);
 /* Returns VT_E_DENIED if the node is on another network. */
 vt_status eth_check_network(struct vt_ad *ad, struct vt_err *err);
 
-/* `tip` of struct vt_adapter. */
+/* `tip` and `final_height` of struct vt_adapter. */
 vt_status eth_tip(struct vt_ad *ad, uint64_t *height, struct vt_err *err);
+vt_status eth_final_height(struct vt_ad *ad, uint64_t *height,
+                           struct vt_err *err);
 
 #endif

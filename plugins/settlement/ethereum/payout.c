@@ -17,6 +17,10 @@
 /* What a recipient or a token may use. It is signed, so all operators of a
  * vault must have the same value. */
 #define TRANSFER_GAS 400000u
+/* What `pay` needs besides, and for each signature, with some to spare. */
+#define PAY_GAS 130000u
+#define SIGNATURE_GAS 10000u
+#define PRICE_MAX (1000000 * ETH_GWEI)
 #define PAYOUT_WORDS 6u
 
 static const char domain_type[] =
@@ -122,6 +126,75 @@ static vt_status make_order(struct vt_ad *ad, const struct vt_ad_payout *payout,
     return VT_OK;
 }
 
+int eth_payout_digest(const struct vt_ad *ad, const struct vt_ad_payout *payout,
+                      uint8_t digest[32])
+{
+    const struct vt_ad_vault *to = payout->to_vault;
+    struct order order = {0};
+
+    if (payout->vault->locator.len != ETH_ADDRESS ||
+        eth_read_token(payout->token, order.token, NULL) != VT_OK ||
+        (to == NULL ? !eth_read_data(payout->address, order.to, ETH_ADDRESS)
+                    : to->locator.len != ETH_ADDRESS)) {
+        return 0;
+    }
+    if (to != NULL) {
+        memcpy(order.to, to->locator.ptr, ETH_ADDRESS);
+    }
+    put_fields(&order.fields, payout, &order, payout->amount_be);
+    set_digest(&order, ad->chain_id, payout->vault->locator.ptr);
+    memcpy(digest, order.digest, sizeof order.digest);
+    return 1;
+}
+
+uint32_t eth_payout_gas(const struct vt_ad_payout *payout)
+{
+    const uint32_t threshold = payout->vault->threshold;
+
+    return TRANSFER_GAS + PAY_GAS +
+           SIGNATURE_GAS *
+               (threshold < VT_AD_KEYS_MAX ? threshold : VT_AD_KEYS_MAX);
+}
+
+/* The operators get a withdrawal's fee. Only that of ETH is in wei, and it must
+ * cover a recipient that uses all its gas. */
+uint64_t eth_payout_cap(const struct vt_ad *ad,
+                        const struct vt_ad_payout *payout)
+{
+    const uint64_t covered =
+        payout->token[0] == '\0' && payout->to_vault == NULL
+            ? eth_divide(payout->fee_max_be, eth_payout_gas(payout))
+            : 0;
+
+    return covered < ad->price_cap ? ad->price_cap
+           : covered < PRICE_MAX   ? covered
+                                   : PRICE_MAX;
+}
+
+/* These would take the tokens, and credit nobody. A withdrawal that has started
+ * goes on, because its owner can no longer cancel it. */
+static vt_status check_recipient(struct vt_ad *ad,
+                                 const struct vt_ad_payout *payout,
+                                 const struct order *order, struct vt_err *err)
+{
+    int is_vault = 0;
+    vt_status status;
+
+    if (memcmp(order->to, order->token, ETH_ADDRESS) == 0) {
+        return outside_fail(err, VT_E_INVALID,
+                            "%s is the token's own contract, where it would be "
+                            "lost; cancel the withdrawal",
+                            payout->address);
+    }
+    status = eth_ask_is_vault(ad, order->to, &is_vault, err);
+    return is_vault ? outside_fail(err, VT_E_INVALID,
+                                   "%s is a vault, which credits nobody for a "
+                                   "plain transfer; cancel the withdrawal, and "
+                                   "pay the account's plain address",
+                                   payout->address)
+                    : status;
+}
+
 /* Operators repeat a failed sweep, so a token that is paused would use up their
  * ETH. A sweep gets its amount when it starts; this tries the whole balance. */
 static vt_status try_sweep(struct vt_ad *ad, const struct vt_ad_payout *payout,
@@ -153,13 +226,16 @@ vt_status eth_quote(struct vt_ad *ad, const struct vt_ad_payout *payout,
 {
     struct order order = {0};
     const vt_status status = make_order(ad, payout, &order, err);
-    const int is_token_sweep =
-        payout->to_vault != NULL && payout->token[0] != '\0';
 
     *rate = payout->rate == 0 ? 1 : payout->rate;
-    return status == VT_OK && is_token_sweep && payout->rate == 0
-               ? try_sweep(ad, payout, &order, err)
-               : status;
+    if (status != VT_OK || payout->rate != 0) {
+        return status;
+    }
+    if (payout->to_vault == NULL) {
+        return check_recipient(ad, payout, &order, err);
+    }
+    return payout->token[0] != '\0' ? try_sweep(ad, payout, &order, err)
+                                    : VT_OK;
 }
 
 vt_status eth_sign_payout(struct vt_ad *ad, const struct vt_ad_payout *payout,
@@ -208,8 +284,8 @@ static vt_status put_call(const struct vt_ad *ad,
     return VT_OK;
 }
 
-static vt_status ask_done(struct vt_ad *ad, const struct vt_ad_payout *payout,
-                          int *is_done, struct vt_err *err)
+vt_status eth_ask_done(struct vt_ad *ad, const struct vt_ad_payout *payout,
+                       int *is_done, struct vt_err *err)
 {
     struct eth_bytes call = {0};
     uint8_t word[32] = {0};
@@ -229,26 +305,29 @@ vt_status eth_send(struct vt_ad *ad, const struct vt_ad_payout *payout,
 {
     struct order order = {0};
     struct eth_bytes call = {0};
+    struct eth_errand errand = {.to = payout->vault->locator,
+                                .data = &call,
+                                .price_cap = eth_payout_cap(ad, payout)};
     uint64_t nonce = 0;
     int is_done = 0;
     vt_status status = make_order(ad, payout, &order, err);
 
     if (status == VT_OK) {
-        status = ask_done(ad, payout, &is_done, err);
+        status = eth_ask_done(ad, payout, &is_done, err);
     }
     if (status != VT_OK || is_done) {
         return status;
     }
     status = put_call(ad, payout->vault, &order, signatures, &call, err);
     if (status == VT_OK) {
-        status = eth_submit(ad, order.digest, payout->vault->locator, &call,
-                            &nonce, err);
+        memcpy(errand.subject, order.digest, sizeof errand.subject);
+        status = eth_submit(ad, &errand, &nonce, err);
     }
     /* A node also refuses a payout that was mined a moment ago. */
     if (status == VT_E_DENIED) {
         struct vt_err ignored = {.size = sizeof ignored};
 
-        (void)ask_done(ad, payout, &is_done, &ignored);
+        (void)eth_ask_done(ad, payout, &is_done, &ignored);
     }
     return is_done ? VT_OK : status;
 }
@@ -347,7 +426,7 @@ static int is_decided(const struct vt_ad *ad, uint64_t number)
 static int may_pass(struct vt_ad *ad, uint64_t number, const char *text)
 {
     return !is_decided(ad, number) &&
-           (ad->rpc.http_status == 429 ||
+           (ad->rpc.http_status == OUTSIDE_THROTTLED ||
             (!is_final_refusal(&ad->rpc, text) &&
              count_failure(ad, number) < ETH_TRACE_ATTEMPTS));
 }
@@ -355,9 +434,6 @@ static int may_pass(struct vt_ad *ad, uint64_t number, const char *text)
 static void warn_untraced(const struct vt_ad *ad, const struct eth_log *log,
                           const char *why)
 {
-    const struct vt_host *host = ad->rpc.host;
-    const struct vt_svc_log *out =
-        host->service(host, VT_SVC_LOG, VT_UPTO(struct vt_svc_log, put));
     char transaction[2 + 2 * 32 + 1];
     char line[512];
 
@@ -367,9 +443,7 @@ static void warn_untraced(const struct vt_ad *ad, const struct eth_log *log,
                    "relayed it and cannot be traced; if a restore has ever "
                    "undone blocks, set after_restore = yes: %.256s",
                    log->subject, transaction, why);
-    if (out != NULL) {
-        out->put(host, VT_LOG_WARN, line, strlen(line));
-    }
+    eth_warn(ad, line);
 }
 
 /* ---- without a trace ----------------------------------------------------- */
@@ -457,7 +531,7 @@ static int has_data(const json_t *value, const uint8_t *expected, size_t len)
 static int shows_transfer(struct vt_ad *ad, const struct eth_log *log,
                           const struct order *order)
 {
-    static const char event[] = "Transfer(address,address,uint256)";
+    static const char event[] = ETH_TRANSFER_EVENT;
     struct vt_err ignored = {.size = sizeof ignored};
     uint8_t from[ETH_WORD] = {0};
     json_t *receipt = NULL;

@@ -9,21 +9,28 @@
 
 #include "answer.h"
 #include "payout.h"
+#include "strays.h"
 #include "vault.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define DEPOSIT_ID (32 + ETH_ADDRESS + 4)
+/* After so many full ranges without a refusal, a longer one is tried. */
+#define PROBE_AFTER 32u
+/* Contracts on some rollups see the block numbers of another chain. */
+#define LAG_MAX 4096u
 
 struct reading {
     const struct vt_ad_scan *scan;
-    json_t *vaults;      /* the addresses of those that are genuine */
-    uint8_t *is_genuine; /* for each vault of the scan */
+    json_t *vaults; /* the addresses of those that are genuine */
+    json_t *topics; /* the same, as the recipients of transfers */
+    json_t *tokens;
+    enum eth_vault_kind *kinds; /* for each vault of the scan */
     uint64_t end;
     uint8_t end_block[32];
-    struct eth_log *logs;
-    size_t count;
+    struct eth_logs logs, transfers;
 };
 
 /* A false vault never got an address or a sweep. Failing because of it would
@@ -33,14 +40,20 @@ static vt_status choose_vaults(struct vt_ad *ad, struct reading *reading,
                                struct vt_err *err)
 {
     reading->vaults = json_array();
-    reading->is_genuine = calloc((size_t)reading->scan->vaults.count + 1, 1);
-    if (reading->vaults == NULL || reading->is_genuine == NULL) {
+    reading->topics = json_array();
+    reading->tokens = eth_scan_tokens(reading->scan);
+    reading->kinds =
+        calloc((size_t)reading->scan->vaults.count + 1, sizeof *reading->kinds);
+    if (reading->vaults == NULL || reading->tokens == NULL ||
+        reading->kinds == NULL) {
         return outside_fail(err, VT_E_NOMEM, "no memory for a scan");
     }
     for (uint32_t i = 0; i < reading->scan->vaults.count; i++) {
         const struct vt_ad_vault *vault =
             VT_AT(struct vt_ad_vault, reading->scan->vaults, i);
-        const vt_status status = eth_verify_vault(ad, vault, err);
+        const vt_status status =
+            eth_identify_vault(ad, vault, &reading->kinds[i], err);
+        uint8_t word[ETH_WORD] = {0};
 
         if (status == VT_E_INVALID) {
             continue;
@@ -48,12 +61,14 @@ static vt_status choose_vaults(struct vt_ad *ad, struct reading *reading,
         if (status != VT_OK) {
             return status;
         }
-        if (json_array_append_new(
+        memcpy(word + ETH_WORD - ETH_ADDRESS, vault->locator.ptr, ETH_ADDRESS);
+        if (json_array_append_new(reading->topics,
+                                  eth_json_data(word, sizeof word)) != 0 ||
+            json_array_append_new(
                 reading->vaults,
                 eth_json_data(vault->locator.ptr, ETH_ADDRESS)) != 0) {
             return outside_fail(err, VT_E_NOMEM, "no memory for a scan");
         }
-        reading->is_genuine[i] = 1;
     }
     return VT_OK;
 }
@@ -80,39 +95,90 @@ static int follows(const struct eth_log *log, const struct eth_log *before)
                      memcmp(log->block, before->block, 32) == 0;
 }
 
+/* Of the transfers, it keeps those that could be strays. */
 static vt_status parse_logs(struct reading *reading, const json_t *result,
-                            struct vt_err *err)
+                            int are_transfers, struct vt_err *err)
 {
-    const size_t count = json_array_size(result);
-    struct eth_log *logs = calloc(count + 1, sizeof *logs);
-    int is_good = json_is_array(result);
+    struct eth_logs *logs =
+        are_transfers ? &reading->transfers : &reading->logs;
+    vt_status status = VT_OK;
 
-    reading->logs = logs;
-    if (logs == NULL) {
-        return outside_fail(err, VT_E_NOMEM, "no memory for a scan");
+    for (size_t i = 0; i < json_array_size(result) && status == VT_OK; i++) {
+        const json_t *item = json_array_get(result, i);
+        struct eth_log log = {0};
+
+        if (are_transfers &&
+            (!eth_read_transfer(item, &log) || eth_fits(log.amount_be, 0))) {
+            continue;
+        }
+        status = (are_transfers || eth_read_log(item, &log)) &&
+                         log.height > reading->scan->height &&
+                         log.height <= reading->end &&
+                         (logs->count == 0 ||
+                          follows(&log, &logs->at[logs->count - 1]))
+                     ? eth_add_log(logs, &log, err)
+                     : eth_malformed(err, "eth_getLogs");
     }
-    for (size_t i = 0; i < count && is_good; i++) {
-        is_good = eth_read_log(json_array_get(result, i), &logs[i]) &&
-                  logs[i].height > reading->scan->height &&
-                  logs[i].height <= reading->end &&
-                  (i == 0 || follows(&logs[i], &logs[i - 1]));
+    return status;
+}
+
+/* Gives the vaults' own logs, and the tokens' transfers to them. */
+static vt_status ask_range(struct vt_ad *ad, const struct reading *reading,
+                           json_t *results[2], struct vt_err *err)
+{
+    const uint64_t height = reading->scan->height;
+    vt_status status = eth_ask_logs(
+        ad, height, reading->end,
+        json_pack("{s:O}", "address", reading->vaults), &results[0], err);
+
+    if (status == VT_OK && json_array_size(reading->tokens) > 0) {
+        status = eth_ask_logs(ad, height, reading->end,
+                              json_pack("{s:O, s:[o, n, O]}", "address",
+                                        reading->tokens, "topics",
+                                        eth_transfer_topic(), reading->topics),
+                              &results[1], err);
     }
-    reading->count = is_good ? count : 0;
-    return is_good ? VT_OK : eth_malformed(err, "eth_getLogs");
+    if (status != VT_OK) {
+        json_decref(results[0]);
+        results[0] = NULL;
+    }
+    return status;
+}
+
+static uint64_t first_span(const struct vt_ad *ad, uint64_t wanted)
+{
+    uint64_t span = ad->span.blocks;
+
+    span *= ad->span.successes >= PROBE_AFTER ? 2 : 1;
+    span = span < ad->log_blocks ? span : ad->log_blocks;
+    return span < wanted ? span : wanted;
+}
+
+/* Once a longer range works, the next scan tries a longer one still. */
+static void remember_span(struct eth_span *known, uint64_t first,
+                          uint64_t worked)
+{
+    if (worked < first) {
+        *known = (struct eth_span){worked, 0};
+    } else if (worked >= known->blocks) {
+        known->blocks = worked;
+        known->successes += known->successes < PROBE_AFTER;
+    }
 }
 
 /* Nodes limit the blocks, the results or the time of a request, and each says
- * so in its own way. So any failure halves the range, down to one block. */
+ * so in its own way. So any failure but throttling halves the range, down to
+ * one block. */
 static vt_status fetch_logs(struct vt_ad *ad, struct reading *reading,
                             struct vt_err *err)
 {
     const uint64_t height = reading->scan->height;
-    const uint64_t wanted = reading->scan->until - height;
-    json_t *result = NULL;
-    vt_status status = VT_OK;
+    const uint64_t first = first_span(ad, reading->scan->until - height);
+    json_t *results[2] = {NULL, NULL};
+    uint64_t span = first;
+    vt_status status;
 
-    for (uint64_t span = wanted < ad->log_blocks ? wanted : ad->log_blocks;
-         span > 0 && result == NULL; span /= 2) {
+    do {
         reading->end = height + span;
         status = eth_ask_block(ad, reading->end, reading->end_block, err);
         /* The node has that block, so it knows every vault with logs in it. */
@@ -123,18 +189,71 @@ static vt_status fetch_logs(struct vt_ad *ad, struct reading *reading,
         if (status != VT_OK || json_array_size(reading->vaults) == 0) {
             return status;
         }
-        status =
-            outside_call(&ad->rpc, "eth_getLogs",
-                         json_pack("[{s:o, s:o, s:O}]", "fromBlock",
-                                   eth_json_quantity(height + 1), "toBlock",
-                                   eth_json_quantity(reading->end), "address",
-                                   reading->vaults),
-                         &result, err);
-    }
+        status = ask_range(ad, reading, results, err);
+        span = span / 2 < ad->span.blocks && span > ad->span.blocks
+                   ? ad->span.blocks
+                   : span / 2;
+    } while (status != VT_OK && span > 0 &&
+             ad->rpc.http_status != OUTSIDE_THROTTLED);
     if (status == VT_OK) {
-        status = parse_logs(reading, result, err);
+        remember_span(&ad->span, first, reading->end - height);
     }
-    json_decref(result);
+    for (int i = 0; i < 2; i++) {
+        if (status == VT_OK) {
+            status = parse_logs(reading, results[i], i, err);
+        }
+        json_decref(results[i]);
+    }
+    return status;
+}
+
+/* The vault knows the block of each of its events, so its newest state tells
+ * how many logs any range has. */
+static vt_status check_count(struct vt_ad *ad, const struct reading *reading,
+                             const uint8_t vault[ETH_ADDRESS],
+                             struct vt_err *err)
+{
+    struct eth_bytes call = {0};
+    uint8_t words[2][ETH_WORD];
+    uint64_t count = 0;
+    uint64_t newest;
+    vt_status status;
+
+    eth_put_selector(&call, "eventCount(uint256,uint256)");
+    eth_put_number(&call, reading->scan->height);
+    eth_put_number(&call, reading->end);
+    status = eth_ask_words(ad, NULL, vault, &call, (uint8_t *)words, 2, err);
+    if (status != VT_OK) {
+        return status == VT_E_INVALID ? VT_E_IO : status;
+    }
+    newest = eth_divide(words[1], 1);
+    if (newest < reading->end && reading->end - newest <= LAG_MAX) {
+        return outside_fail(err, VT_E_IO,
+                            "the outside node's state is behind block %" PRIu64
+                            ", which will be read again",
+                            reading->end);
+    }
+    for (size_t i = 0; i < reading->logs.count; i++) {
+        count += memcmp(reading->logs.at[i].vault, vault, ETH_ADDRESS) == 0;
+    }
+    return count >= eth_divide(words[0], 1)
+               ? VT_OK
+               : eth_omitted(err, reading->scan->height + 1, reading->end);
+}
+
+static vt_status check_counts(struct vt_ad *ad, const struct reading *reading,
+                              struct vt_err *err)
+{
+    const struct vt_tab vaults = reading->scan->vaults;
+    vt_status status = VT_OK;
+
+    for (uint32_t i = 0; i < vaults.count && status == VT_OK; i++) {
+        if (reading->kinds[i] == ETH_VAULT_COLLECTING) {
+            status = check_count(
+                ad, reading, VT_AT(struct vt_ad_vault, vaults, i)->locator.ptr,
+                err);
+        }
+    }
     return status;
 }
 
@@ -144,7 +263,7 @@ static vt_status check_history(struct vt_ad *ad, const struct reading *reading,
                                uint32_t *is_reorganised, struct vt_err *err)
 {
     const struct vt_ad_scan *scan = reading->scan;
-    const struct eth_log *logs = reading->logs;
+    const struct eth_log *logs = reading->logs.at;
     vt_status status = VT_OK;
     uint8_t hash[32];
 
@@ -152,7 +271,7 @@ static vt_status check_history(struct vt_ad *ad, const struct reading *reading,
         status = eth_ask_block(ad, scan->height, hash, err);
         *is_reorganised = status == VT_OK && memcmp(hash, scan->block, 32) != 0;
     }
-    for (size_t i = 0; i < reading->count && status == VT_OK; i++) {
+    for (size_t i = 0; i < reading->logs.count && status == VT_OK; i++) {
         if (i == 0 || logs[i].height != logs[i - 1].height) {
             status = check_block(ad, logs[i].height, logs[i].block, err);
         }
@@ -168,22 +287,31 @@ static int is_at(const struct vt_ad_vault *vault, const struct eth_log *log)
            memcmp(vault->locator.ptr, log->vault, ETH_ADDRESS) == 0;
 }
 
-/* The chain books a deposit on the vault of its slot, so the funds must be in
- * that very vault. */
-static int is_for_account(const struct reading *reading,
+static int is_for_account(const struct vt_ad_vault *vault,
                           const struct eth_log *log)
 {
-    for (uint32_t i = 0; i < reading->scan->vaults.count; i++) {
-        const struct vt_ad_vault *vault =
-            VT_AT(struct vt_ad_vault, reading->scan->vaults, i);
+    return log->kind == VT_AD_DEPOSIT && log->subject > vault->first_slot &&
+           log->subject - vault->first_slot < vault->slot_count;
+}
 
-        if (reading->is_genuine[i] && is_at(vault, log) &&
-            log->subject > vault->first_slot &&
-            log->subject - vault->first_slot < vault->slot_count) {
-            return 1;
+/* The place of the genuine vault that has the funds, or the number of vaults.
+ * The chain books a deposit on the vault of its slot, and may have named one
+ * contract twice, so a vault with that slot comes first. */
+static uint32_t vault_of(const struct reading *reading,
+                         const struct eth_log *log)
+{
+    const struct vt_tab vaults = reading->scan->vaults;
+    uint32_t found = vaults.count;
+
+    for (uint32_t i = 0; i < vaults.count; i++) {
+        const struct vt_ad_vault *vault = VT_AT(struct vt_ad_vault, vaults, i);
+
+        if (reading->kinds[i] != ETH_VAULT_FALSE && is_at(vault, log) &&
+            (found == vaults.count || is_for_account(vault, log))) {
+            found = i;
         }
     }
-    return 0;
+    return found;
 }
 
 /* The signers of a retired vault must not settle another vault's payout. */
@@ -208,15 +336,15 @@ static vt_status check_payments(struct vt_ad *ad, const struct reading *reading,
 {
     vt_status status = VT_OK;
 
-    for (size_t i = 0; i < reading->count && status == VT_OK; i++) {
-        struct eth_log *log = &reading->logs[i];
+    for (size_t i = 0; i < reading->logs.count && status == VT_OK; i++) {
+        struct eth_log *log = &reading->logs.at[i];
         const struct vt_ad_payout *payout =
             log->kind == VT_AD_PAID ? payout_of(reading->scan, log) : NULL;
         int is_other = 0;
 
         log->is_alone =
             (i == 0 || log[-1].height != log->height) &&
-            (i + 1 == reading->count || log[1].height != log->height);
+            (i + 1 == reading->logs.count || log[1].height != log->height);
         if (payout != NULL) {
             status = eth_is_other_payout(ad, payout, log, &is_other, err);
         }
@@ -228,53 +356,92 @@ static vt_status check_payments(struct vt_ad *ad, const struct reading *reading,
     return status;
 }
 
-/* The transaction, the vault, and how many of the vault's deposits came earlier
- * in that transaction. A log's own index would change with its block. */
-static void name_deposit(const struct eth_log *logs, size_t at,
-                         uint8_t id[DEPOSIT_ID])
+static int is_alike(const struct eth_log *a, const struct eth_log *b)
 {
+    return a->subject == b->subject &&
+           memcmp(a->token, b->token, ETH_ADDRESS) == 0 &&
+           memcmp(a->amount_be, b->amount_be, 32) == 0;
+}
+
+/*
+ * The transaction, the vault, and how many of the vault's deposits came earlier
+ * in that transaction. A log's own index would change with its block.
+ *
+ * A collection that is mined again moves whatever is there then. So except for
+ * the deposits of a basic vault, whose ids are stored, a hash of the funds
+ * takes the vault's place, and only deposits of the same funds are counted.
+ */
+static void name_deposit(const struct eth_log *logs, size_t at,
+                         enum eth_vault_kind kind, uint8_t id[DEPOSIT_ID])
+{
+    const struct eth_log *log = &logs[at];
+    const int is_basic = kind == ETH_VAULT_BASIC && log->kind == VT_AD_DEPOSIT;
+    struct {
+        uint8_t kind, slot[4], vault[ETH_ADDRESS], token[ETH_ADDRESS];
+        uint8_t amount_be[32];
+    } funds = {.kind = (uint8_t)log->kind};
+    VT_STATIC_ASSERT(sizeof funds == 77, "no padding is hashed");
     uint32_t earlier = 0;
 
-    for (size_t i = at; i > 0 && memcmp(logs[i - 1].transaction,
-                                        logs[at].transaction, 32) == 0;
+    for (size_t i = at;
+         i > 0 && memcmp(logs[i - 1].transaction, log->transaction, 32) == 0;
          i--) {
-        earlier +=
-            memcmp(logs[i - 1].vault, logs[at].vault, ETH_ADDRESS) == 0 &&
-            logs[i - 1].kind == VT_AD_DEPOSIT;
+        earlier += memcmp(logs[i - 1].vault, log->vault, ETH_ADDRESS) == 0 &&
+                   logs[i - 1].kind == log->kind &&
+                   (is_basic || is_alike(&logs[i - 1], log));
     }
-    memcpy(id, logs[at].transaction, 32);
-    memcpy(id + 32, logs[at].vault, ETH_ADDRESS);
-    for (size_t i = 0; i < 4; i++) {
-        id[32 + ETH_ADDRESS + i] = (uint8_t)(earlier >> (24 - 8 * i));
+    eth_write_u32((uint32_t)log->subject, funds.slot);
+    memcpy(funds.vault, log->vault, ETH_ADDRESS);
+    memcpy(funds.token, log->token, ETH_ADDRESS);
+    memcpy(funds.amount_be, log->amount_be, 32);
+    memcpy(id, log->transaction, 32);
+    if (is_basic) {
+        memcpy(id + 32, log->vault, ETH_ADDRESS);
+    } else {
+        eth_hash_to_address(&funds, sizeof funds, id + 32);
     }
+    eth_write_u32(earlier, id + 32 + ETH_ADDRESS);
 }
 
 static vt_status report(const struct reading *reading, size_t at,
                         eth_put_event put, void *ctx)
 {
     static const uint8_t ether[ETH_ADDRESS];
-    const struct eth_log *log = &reading->logs[at];
+    const struct vt_ad_scan *scan = reading->scan;
+    const struct eth_log *log = &reading->logs.at[at];
+    const uint32_t place = vault_of(reading, log);
+    const struct vt_ad_vault *vault;
     char token[ETH_ADDRESS_TEXT] = "";
     char reference[2 * 32 + 3];
     uint8_t id[DEPOSIT_ID];
-    struct vt_ad_event event = {.size = VT_UPTO(struct vt_ad_event, id),
+    struct vt_ad_event event = {.size = VT_UPTO(struct vt_ad_event, wait),
                                 .kind = log->kind,
                                 .token = token,
-                                .reference = reference};
+                                .reference = reference,
+                                .height = log->height};
 
     memcpy(event.amount_be, log->amount_be, 32);
     eth_to_text(log->transaction, 32, reference);
-    if (log->kind != VT_AD_DEPOSIT) {
+    if (log->kind == VT_AD_PAID || log->kind == VT_AD_FAILED) {
         event.number = log->subject;
-        return payout_of(reading->scan, log) != NULL ? put(ctx, &event) : VT_OK;
+        return payout_of(scan, log) != NULL ? put(ctx, &event) : VT_OK;
+    }
+    if (place == scan->vaults.count) {
+        return VT_OK;
     }
     if (memcmp(log->token, ether, ETH_ADDRESS) != 0) {
         eth_to_text(log->token, ETH_ADDRESS, token);
     }
-    name_deposit(reading->logs, at, id);
-    event.slot = (uint32_t)log->subject;
+    name_deposit(reading->logs.at, at, reading->kinds[place], id);
     event.id = (struct vt_view){id, sizeof id};
-    return is_for_account(reading, log) ? put(ctx, &event) : VT_OK;
+    vault = VT_AT(struct vt_ad_vault, scan->vaults, place);
+    if (is_for_account(vault, log)) {
+        event.slot = (uint32_t)log->subject;
+        return put(ctx, &event);
+    }
+    event.kind = VT_AD_STRAY;
+    event.slot = vault->first_slot;
+    return VT_HAS(struct vt_ad_scan, scan, tokens) ? put(ctx, &event) : VT_OK;
 }
 
 vt_status eth_scan(struct vt_ad *ad, const struct vt_ad_scan *scan,
@@ -294,20 +461,31 @@ vt_status eth_scan(struct vt_ad *ad, const struct vt_ad_scan *scan,
         status = fetch_logs(ad, &reading, err);
     }
     if (status == VT_OK) {
+        status = check_counts(ad, &reading, err);
+    }
+    if (status == VT_OK) {
         status = check_payments(ad, &reading, err);
+    }
+    if (status == VT_OK) {
+        status = eth_add_strays(ad, reading.vaults, reading.tokens,
+                                &reading.transfers, &reading.logs, err);
     }
     if (status == VT_OK) {
         status = check_history(ad, &reading, &out->is_reorganised, err);
     }
     for (size_t i = 0;
-         i < reading.count && status == VT_OK && !out->is_reorganised; i++) {
+         i < reading.logs.count && status == VT_OK && !out->is_reorganised;
+         i++) {
         status = report(&reading, i, put, ctx);
     }
     out->height = out->is_reorganised ? scan->height : reading.end;
     memcpy(out->block, out->is_reorganised ? scan->block : reading.end_block,
            32);
     json_decref(reading.vaults);
-    free(reading.is_genuine);
-    free(reading.logs);
+    json_decref(reading.topics);
+    json_decref(reading.tokens);
+    free(reading.kinds);
+    free(reading.logs.at);
+    free(reading.transfers.at);
     return status;
 }

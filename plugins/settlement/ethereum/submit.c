@@ -53,6 +53,39 @@ static enum place find_place(const struct vt_ad *ad, struct eth_sent *wanted)
     return place;
 }
 
+const struct eth_sent *eth_find_sent(const struct vt_ad *ad,
+                                     const uint8_t subject[32], uint64_t nonce)
+{
+    for (uint64_t i = 0; i < ETH_PENDING_MAX; i++) {
+        const struct eth_sent *sent = &ad->sent[(nonce + i) % ETH_PENDING_MAX];
+
+        if (sent->is_used && sent->nonce == nonce + i &&
+            memcmp(sent->subject, subject, 32) == 0) {
+            return sent;
+        }
+    }
+    return NULL;
+}
+
+/* The state may change before it is mined, and unused gas costs nothing. */
+static uint64_t gas_limit(uint64_t estimate)
+{
+    return least(estimate, UINT32_MAX / 2) / 4 * 5;
+}
+
+/* Twice the price outlasts five full blocks; only the real one is paid. */
+static uint64_t first_offer(uint64_t price, uint64_t cap)
+{
+    return least(2 * least(price, cap), cap);
+}
+
+int eth_can_afford(const uint8_t balance_be[32], uint32_t gas, uint64_t price,
+                   uint64_t cap)
+{
+    return eth_divide(balance_be, (uint32_t)gas_limit(gas)) >=
+           first_offer(price, cap);
+}
+
 static vt_status set_gas(struct vt_ad *ad, struct eth_transaction *transaction,
                          struct vt_err *err)
 {
@@ -66,12 +99,11 @@ static vt_status set_gas(struct vt_ad *ad, struct eth_transaction *transaction,
                   eth_json_data(data->at, data->len), "latest"),
         &transaction->gas, err);
 
-    /* The state may change before it is mined, and unused gas costs nothing. */
-    transaction->gas = least(transaction->gas, UINT32_MAX) / 4 * 5;
+    transaction->gas = gas_limit(transaction->gas);
     return status;
 }
 
-static vt_status set_price(struct vt_ad *ad,
+static vt_status set_price(struct vt_ad *ad, uint64_t cap,
                            struct eth_transaction *transaction,
                            struct vt_err *err)
 {
@@ -84,15 +116,14 @@ static vt_status set_price(struct vt_ad *ad,
         status = eth_ask_u64(ad, "eth_maxPriorityFeePerGas", json_array(), &tip,
                              err);
     }
-    if (status == VT_OK && price > ad->price_cap) {
+    if (status == VT_OK && price > cap) {
         return outside_fail(err, VT_E_DENIED,
                             "gas costs %" PRIu64
                             " gwei, above the cap of %" PRIu64
                             "; wait, or raise the adapter's `gas_price_max`",
-                            price / ETH_GWEI, ad->price_cap / ETH_GWEI);
+                            price / ETH_GWEI, cap / ETH_GWEI);
     }
-    /* Twice the price outlasts five full blocks; only the real one is paid. */
-    transaction->price_max = least(2 * price, ad->price_cap);
+    transaction->price_max = first_offer(price, cap);
     transaction->tip = least(tip, transaction->price_max);
     return status;
 }
@@ -110,7 +141,7 @@ static int raise_price(struct eth_transaction *transaction, uint64_t cap)
 
 static vt_status offer(struct vt_ad *ad,
                        const struct eth_transaction *transaction,
-                       struct vt_err *err)
+                       uint8_t hash[32], struct vt_err *err)
 {
     struct eth_bytes raw = {0};
     json_t *result = NULL;
@@ -119,6 +150,7 @@ static vt_status offer(struct vt_ad *ad,
     if (status != VT_OK) {
         return status;
     }
+    eth_keccak(raw.at, raw.len, hash);
     status = outside_call(&ad->rpc, "eth_sendRawTransaction",
                           json_pack("[o]", eth_json_data(raw.at, raw.len)),
                           &result, err);
@@ -134,16 +166,25 @@ static int is_refused(vt_status status, const struct vt_err *err,
 
 /* No standard method tells what the pool holds, so this raises its offer until
  * the node takes it. That needs fewer than 200 offers for any cap. */
-static vt_status bid(struct vt_ad *ad, struct eth_transaction *transaction,
-                     const struct eth_sent *sent, struct vt_err *err)
+static vt_status bid(struct vt_ad *ad, uint64_t cap,
+                     struct eth_transaction *transaction, struct eth_sent *sent,
+                     struct vt_err *err)
 {
+    const struct eth_sent *earlier =
+        eth_find_sent(ad, sent->subject, sent->nonce);
     vt_status status;
     int is_outbid;
 
     do {
-        status = offer(ad, transaction, err);
+        status = offer(ad, transaction, sent->hash, err);
         is_outbid = is_refused(status, err, ETH_REFUSED_PRICE);
-    } while (is_outbid && raise_price(transaction, ad->price_cap));
+    } while (is_outbid && raise_price(transaction, cap));
+    sent->is_at_cap = is_outbid;
+    if (is_outbid && earlier != NULL) {
+        memcpy(sent->hash, earlier->hash, sizeof sent->hash);
+    } else if (is_outbid) {
+        memset(sent->hash, 0, sizeof sent->hash);
+    }
     /* A bid that was lost at the cap also waits, or every round would repeat
      * it. */
     if (status == VT_OK || is_outbid) {
@@ -154,21 +195,22 @@ static vt_status bid(struct vt_ad *ad, struct eth_transaction *transaction,
                               "a transaction is stuck at the cap of %" PRIu64
                               " gwei; wait, or raise the adapter's "
                               "`gas_price_max`",
-                              ad->price_cap / ETH_GWEI)
+                              cap / ETH_GWEI)
                : status;
 }
 
-static vt_status send_new(struct vt_ad *ad, struct eth_transaction *transaction,
-                          const struct eth_sent *sent, struct vt_err *err)
+static vt_status send_new(struct vt_ad *ad, uint64_t cap,
+                          struct eth_transaction *transaction,
+                          struct eth_sent *sent, struct vt_err *err)
 {
     char account[ETH_ADDRESS_TEXT];
-    vt_status status = set_price(ad, transaction, err);
+    vt_status status = set_price(ad, cap, transaction, err);
 
     if (status == VT_OK) {
         status = set_gas(ad, transaction, err);
     }
     if (status == VT_OK) {
-        status = bid(ad, transaction, sent, err);
+        status = bid(ad, cap, transaction, sent, err);
     }
     if (!is_refused(status, err, ETH_REFUSED_FUNDS)) {
         return status;
@@ -180,12 +222,11 @@ static vt_status send_new(struct vt_ad *ad, struct eth_transaction *transaction,
                         account);
 }
 
-vt_status eth_submit(struct vt_ad *ad, const uint8_t subject[32],
-                     struct vt_view to, const struct eth_bytes *data,
+vt_status eth_submit(struct vt_ad *ad, const struct eth_errand *errand,
                      uint64_t *nonce, struct vt_err *err)
 {
     struct eth_transaction transaction = {
-        .chain_id = ad->chain_id, .to = to, .data = data};
+        .chain_id = ad->chain_id, .to = errand->to, .data = errand->data};
     struct eth_sent wanted = {.is_used = 1};
     enum place place;
     vt_status status =
@@ -197,7 +238,7 @@ vt_status eth_submit(struct vt_ad *ad, const uint8_t subject[32],
     if (status != VT_OK) {
         return status;
     }
-    memcpy(wanted.subject, subject, 32);
+    memcpy(wanted.subject, errand->subject, 32);
     place = find_place(ad, &wanted);
     if (place == PLACE_NONE) {
         return outside_fail(err, VT_E_DENIED,
@@ -206,6 +247,7 @@ vt_status eth_submit(struct vt_ad *ad, const uint8_t subject[32],
                             ETH_PENDING_MAX);
     }
     *nonce = transaction.nonce = wanted.nonce;
-    return place == PLACE_TAKEN ? VT_OK
-                                : send_new(ad, &transaction, &wanted, err);
+    return place == PLACE_TAKEN
+               ? VT_OK
+               : send_new(ad, errand->price_cap, &transaction, &wanted, err);
 }

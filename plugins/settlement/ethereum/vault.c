@@ -8,6 +8,7 @@
 #include "vault.h"
 
 #include "answer.h"
+#include "plain.h"
 #include "submit.h"
 
 #include <inttypes.h>
@@ -17,6 +18,7 @@
 
 #define DEPLOY_POLLS 720u /* three minutes */
 #define DEPLOY_POLL_NS 250000000
+#define DEPLOYED_CODE_MIN 4096u /* of each kind of vault */
 #define ETH_DECIMALS 18u
 /* A memo is the slot and three check digits; see `record` in Vault.sol. */
 #define MEMO_SCALE 1000u
@@ -47,7 +49,7 @@ static int has_good_terms(const struct vt_ad_vault *vault)
 }
 
 /* The vault's code with the arguments of its constructor. */
-static vt_status put_creation(struct eth_bytes *out,
+static vt_status put_creation(struct eth_bytes *out, struct vt_view code,
                               const struct vt_ad_vault *vault,
                               struct vt_err *err)
 {
@@ -57,7 +59,7 @@ static vt_status put_creation(struct eth_bytes *out,
                             "each, and a threshold that they can reach",
                             VT_AD_KEYS_MAX);
     }
-    eth_put(out, eth_vault_code.ptr, eth_vault_code.len);
+    eth_put(out, code.ptr, code.len);
     eth_put_number(out, vault->threshold);
     eth_put_number(out, 2 * ETH_WORD);
     eth_put_number(out, vault->keys.count);
@@ -72,12 +74,20 @@ static void address_of(const uint8_t creator[ETH_ADDRESS],
                        const struct eth_bytes *creation,
                        uint8_t out[ETH_ADDRESS])
 {
-    struct eth_bytes input = {1, {0xff}};
+    uint8_t hash[32];
 
-    eth_put(&input, creator, ETH_ADDRESS);
-    eth_put_number(&input, 0); /* the salt */
-    eth_put_hash(&input, creation->at, creation->len);
-    eth_hash_to_address(input.at, input.len, out);
+    eth_keccak(creation->at, creation->len, hash);
+    eth_salted_address(creator, 0, hash, out);
+}
+
+static int is_made_by(const uint8_t creator[32],
+                      const struct eth_bytes *creation,
+                      const struct vt_ad_vault *vault)
+{
+    uint8_t expected[ETH_ADDRESS];
+
+    address_of(creator + 32 - ETH_ADDRESS, creation, expected);
+    return memcmp(expected, vault->locator.ptr, ETH_ADDRESS) == 0;
 }
 
 static vt_status check_locator(const struct vt_ad_vault *vault,
@@ -91,17 +101,21 @@ static vt_status check_locator(const struct vt_ad_vault *vault,
                      "`vtchain settlement deploy` prints as its locator");
 }
 
-vt_status eth_verify_vault(struct vt_ad *ad, const struct vt_ad_vault *vault,
-                           struct vt_err *err)
+vt_status eth_identify_vault(struct vt_ad *ad, const struct vt_ad_vault *vault,
+                             enum eth_vault_kind *kind, struct vt_err *err)
 {
-    struct eth_bytes creation = {0};
+    struct eth_bytes collecting = {0};
+    struct eth_bytes basic = {0};
     uint8_t creator[32];
-    uint8_t expected[ETH_ADDRESS];
     char text[ETH_ADDRESS_TEXT];
     vt_status status = check_locator(vault, err);
 
+    *kind = ETH_VAULT_FALSE;
     if (status == VT_OK) {
-        status = put_creation(&creation, vault, err);
+        status = put_creation(&collecting, eth_collecting_code, vault, err);
+    }
+    if (status == VT_OK) {
+        status = put_creation(&basic, eth_vault_code, vault, err);
     }
     if (status == VT_OK) {
         status = eth_ask_quantity(
@@ -114,8 +128,10 @@ vt_status eth_verify_vault(struct vt_ad *ad, const struct vt_ad_vault *vault,
     if (status != VT_OK) {
         return status;
     }
-    address_of(creator + 32 - ETH_ADDRESS, &creation, expected);
-    if (memcmp(expected, vault->locator.ptr, ETH_ADDRESS) == 0) {
+    *kind = is_made_by(creator, &collecting, vault) ? ETH_VAULT_COLLECTING
+            : is_made_by(creator, &basic, vault)    ? ETH_VAULT_BASIC
+                                                    : ETH_VAULT_FALSE;
+    if (*kind != ETH_VAULT_FALSE) {
         return VT_OK;
     }
     eth_to_text(vault->locator.ptr, ETH_ADDRESS, text);
@@ -123,6 +139,45 @@ vt_status eth_verify_vault(struct vt_ad *ad, const struct vt_ad_vault *vault,
                         "%s is not a vault contract with these keys and this "
                         "threshold; make one with `vtchain settlement deploy`",
                         text);
+}
+
+vt_status eth_verify_vault(struct vt_ad *ad, const struct vt_ad_vault *vault,
+                           struct vt_err *err)
+{
+    enum eth_vault_kind kind;
+
+    return eth_identify_vault(ad, vault, &kind, err);
+}
+
+static int is_part_of(const struct eth_bytes *part, struct vt_view whole)
+{
+    for (size_t at = 0; at + part->len <= whole.len; at++) {
+        if (memcmp(whole.ptr + at, part->at, part->len) == 0) {
+            return 1;
+        }
+    }
+    return 0;
+}
+
+/* The creation code contains the deployed code, which has no immutables. */
+vt_status eth_ask_is_vault(struct vt_ad *ad, const uint8_t account[ETH_ADDRESS],
+                           int *is_vault, struct vt_err *err)
+{
+    struct eth_bytes code = {0};
+    json_t *result = NULL;
+    vt_status status =
+        outside_call(&ad->rpc, "eth_getCode", eth_about(account), &result, err);
+
+    if (status == VT_OK && json_string_length(result) < 2) {
+        status = eth_malformed(err, "eth_getCode");
+    }
+    code.len = status == VT_OK ? json_string_length(result) / 2 - 1 : 0;
+    *is_vault = code.len >= DEPLOYED_CODE_MIN && code.len <= ETH_CODE_MAX &&
+                eth_read_data(json_string_value(result), code.at, code.len) &&
+                (is_part_of(&code, eth_collecting_code) ||
+                 is_part_of(&code, eth_vault_code));
+    json_decref(result);
+    return status;
 }
 
 static vt_status await_nonce(struct vt_ad *ad, uint64_t nonce, int *is_mined,
@@ -149,7 +204,7 @@ static vt_status create(struct vt_ad *ad, const struct eth_bytes *creation,
                         uint8_t address[ETH_ADDRESS], struct vt_err *err)
 {
     struct eth_bytes data = {0};
-    uint8_t subject[32];
+    struct eth_errand errand = {.data = &data, .price_cap = ad->price_cap};
     uint8_t creator[ETH_ADDRESS];
     uint64_t nonce = 0;
     int is_mined = 0;
@@ -157,9 +212,8 @@ static vt_status create(struct vt_ad *ad, const struct eth_bytes *creation,
 
     eth_put(&data, eth_creator_code.ptr, eth_creator_code.len);
     eth_put_last_bytes(&data, 0, creation);
-    eth_keccak(data.at, data.len, subject);
-    status =
-        eth_submit(ad, subject, (struct vt_view){NULL, 0}, &data, &nonce, err);
+    eth_keccak(data.at, data.len, errand.subject);
+    status = eth_submit(ad, &errand, &nonce, err);
     if (status == VT_OK) {
         status = await_nonce(ad, nonce, &is_mined, err);
     }
@@ -181,7 +235,7 @@ vt_status eth_deploy(struct vt_ad *ad, const struct vt_ad_vault *vault,
                                      .threshold = vault->threshold,
                                      .keys = vault->keys,
                                      .locator = {address, sizeof address}};
-    vt_status status = put_creation(&creation, vault, err);
+    vt_status status = put_creation(&creation, eth_collecting_code, vault, err);
 
     if (status == VT_OK) {
         status = eth_check_network(ad, err);
@@ -213,10 +267,25 @@ static uint32_t memo_of(const uint8_t vault[ETH_ADDRESS], uint32_t slot)
     return base + (wanted + MEMO_PRIME - base % MEMO_PRIME) % MEMO_PRIME;
 }
 
+static void name_plain(const struct vt_ad_vault *vault,
+                       enum eth_vault_kind kind, uint32_t slot, char *out)
+{
+    uint8_t address[ETH_ADDRESS];
+    struct eth_plain plain;
+
+    out[0] = '\0';
+    if (kind == ETH_VAULT_COLLECTING) {
+        eth_plain_init(&plain, vault->locator.ptr);
+        eth_plain_address(&plain, slot, address);
+        eth_to_text(address, sizeof address, out);
+    }
+}
+
 vt_status eth_address(struct vt_ad *ad, const struct vt_ad_vault *vault,
                       uint32_t slot, struct vt_ad_address *out,
                       struct vt_err *err)
 {
+    enum eth_vault_kind kind = ETH_VAULT_FALSE;
     vt_status status;
 
     if (slot >= UINT32_MAX / MEMO_SCALE) {
@@ -225,7 +294,10 @@ vt_status eth_address(struct vt_ad *ad, const struct vt_ad_vault *vault,
     }
     status = eth_check_network(ad, err);
     if (status == VT_OK) {
-        status = eth_verify_vault(ad, vault, err);
+        status = eth_identify_vault(ad, vault, &kind, err);
+    }
+    if (status == VT_OK && VT_HAS(struct vt_ad_address, out, plain)) {
+        name_plain(vault, kind, slot, out->plain);
     }
     if (status == VT_OK) {
         eth_to_text(vault->locator.ptr, ETH_ADDRESS, out->address);
@@ -248,6 +320,15 @@ vt_status eth_read_token(const char *token, uint8_t out[ETH_ADDRESS],
                         token);
 }
 
+static vt_status no_token(const struct vt_ad_audit *audit, const char *function,
+                          struct vt_err *err)
+{
+    return outside_fail(err, VT_E_INVALID,
+                        "%s is no ERC-20 token on this network, because it "
+                        "does not answer `%s`; check the address",
+                        audit->token, function);
+}
+
 static vt_status check_decimals(struct vt_ad *ad,
                                 const struct vt_ad_audit *audit,
                                 const uint8_t token[ETH_ADDRESS],
@@ -261,8 +342,10 @@ static vt_status check_decimals(struct vt_ad *ad,
         eth_put_selector(&call, "decimals()");
         status = eth_ask_contract(ad, NULL, token, &call, found, err);
     }
-    if (status != VT_OK ||
-        (eth_fits(found, 1) && found[31] == audit->decimals)) {
+    if (status == VT_E_INVALID || (status == VT_OK && !eth_fits(found, 1))) {
+        return no_token(audit, "decimals", err);
+    }
+    if (status != VT_OK || found[31] == audit->decimals) {
         return status;
     }
     return outside_fail(err, VT_E_INVALID,
@@ -284,9 +367,8 @@ vt_status eth_ask_balance(struct vt_ad *ad, const uint8_t vault[ETH_ADDRESS],
                  ? eth_ask_quantity(ad, "eth_getBalance", eth_about(vault),
                                     found_be, err)
                  : eth_ask_contract(ad, NULL, token, &call, found_be, err);
-    if (status == VT_OK && !eth_fits(found_be, 16)) {
-        memset(found_be, 0, 16);
-        memset(found_be + 16, 0xff, 16);
+    if (status == VT_OK) {
+        eth_limit_amount(found_be);
     }
     return status;
 }
@@ -294,6 +376,7 @@ vt_status eth_ask_balance(struct vt_ad *ad, const uint8_t vault[ETH_ADDRESS],
 vt_status eth_audit(struct vt_ad *ad, const struct vt_ad_audit *audit,
                     uint8_t found_be[32], struct vt_err *err)
 {
+    enum eth_vault_kind kind = ETH_VAULT_FALSE;
     uint8_t token[ETH_ADDRESS];
     vt_status status = eth_read_token(audit->token, token, err);
 
@@ -304,14 +387,20 @@ vt_status eth_audit(struct vt_ad *ad, const struct vt_ad_audit *audit,
         status = check_decimals(ad, audit, token, err);
     }
     if (status == VT_OK) {
-        status = eth_verify_vault(ad, audit->vault, err);
-        /* Whatever a false vault has, its operators cannot pay it out. */
-        if (status == VT_E_INVALID) {
-            memset(found_be, 0, 32);
-            return VT_OK;
-        }
+        status = eth_identify_vault(ad, audit->vault, &kind, err);
+        status = status == VT_E_INVALID ? VT_OK : status;
     }
-    return status == VT_OK ? eth_ask_balance(ad, audit->vault->locator.ptr,
-                                             token, found_be, err)
-                           : status;
+    if (status != VT_OK) {
+        return status;
+    }
+    /* Whatever a false vault has, its operators cannot pay it out. Another
+     * account then shows whether the token has balances. */
+    status = eth_ask_balance(
+        ad,
+        kind == ETH_VAULT_FALSE ? ad->key.address : audit->vault->locator.ptr,
+        token, found_be, err);
+    if (kind == ETH_VAULT_FALSE) {
+        memset(found_be, 0, 32);
+    }
+    return status == VT_E_INVALID ? no_token(audit, "balanceOf", err) : status;
 }

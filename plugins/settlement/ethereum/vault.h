@@ -7,13 +7,26 @@
 
 #include "node.h"
 
-/* The creation code of the contracts in contract/Vault.sol. */
-extern const struct vt_view eth_creator_code, eth_vault_code;
+/* The creation code of the contracts in contract/. */
+extern const struct vt_view eth_creator_code, eth_vault_code,
+    eth_collecting_code;
 
-/* Returns VT_E_INVALID unless the locator is the address of our contract, made
+enum eth_vault_kind {
+    ETH_VAULT_FALSE,
+    ETH_VAULT_BASIC,     /* Vault.sol, which release 0.2.0 deploys */
+    ETH_VAULT_COLLECTING /* CollectingVault.sol */
+};
+
+/* Returns VT_E_INVALID unless the locator is the address of one of these, made
  * with exactly these keys and this threshold. It checks no network. */
 vt_status eth_verify_vault(struct vt_ad *ad, const struct vt_ad_vault *vault,
                            struct vt_err *err);
+/* The same, and it gives the kind. */
+vt_status eth_identify_vault(struct vt_ad *ad, const struct vt_ad_vault *vault,
+                             enum eth_vault_kind *kind, struct vt_err *err);
+/* Whether an account has the code of a vault, of whichever keys. */
+vt_status eth_ask_is_vault(struct vt_ad *ad, const uint8_t account[ETH_ADDRESS],
+                           int *is_vault, struct vt_err *err);
 /* Reads the ABI's name of a token; ETH is the address zero. */
 vt_status eth_read_token(const char *token, uint8_t out[ETH_ADDRESS],
                          struct vt_err *err);

@@ -40,6 +40,11 @@ contract Vault is ReentrancyGuard {
     event Paid(uint64 indexed number, uint128 lost);
     event Failed(uint64 indexed number);
 
+    /// Marks a function that logs exactly one event. It adds no code to this contract.
+    modifier logsEvent() virtual {
+        _;
+    }
+
     constructor(uint256 threshold_, address[] memory signers_) {
         require(threshold_ > 0 && threshold_ <= signers_.length, "bad threshold");
         for (uint256 i = 0; i < signers_.length; i++) {
@@ -68,7 +73,7 @@ contract Vault is ReentrancyGuard {
     function acceptSweep() external payable {} // solhint-disable-line no-empty-blocks
 
     /// Anybody may send it. `signatures` are `threshold` times r, s and v, in the signers' order.
-    function pay(Payout calldata payout, bytes calldata signatures) external nonReentrant {
+    function pay(Payout calldata payout, bytes calldata signatures) external nonReentrant logsEvent {
         require(!isDone[payout.number], "done already");
         checkSignatures(digestOf(payout), signatures);
         isDone[payout.number] = true;
@@ -112,7 +117,7 @@ contract Vault is ReentrancyGuard {
 
     /// A memo is a slot and three check digits, which depend on the vault. As 997 is prime, a
     /// wrong digit or two swapped digits never pass.
-    function record(uint32 memo, address token, uint256 amount) private {
+    function record(uint32 memo, address token, uint256 amount) private logsEvent {
         require(memo % 997 == uint160(address(this)) % 997, "not a memo of this vault");
         require(amount > 0, "nothing was paid");
         emit Deposited(memo / 1000, token, SafeCast.toUint128(amount));

@@ -31,7 +31,7 @@ static struct {
     uint8_t ids[8][VT_AD_ID_MAX];
 } events;
 
-static uint64_t after_restore;
+static uint64_t after_restore, finality;
 static uint32_t host_knows_restore;
 static const char *relayed = "";
 
@@ -43,6 +43,9 @@ static uint64_t option_number(const struct vt_cfg *self, uint32_t index)
     (void)self;
     if (strcmp(option->name, "after_restore") == 0) {
         return after_restore;
+    }
+    if (strcmp(option->name, "finality") == 0) {
+        return finality;
     }
     return strcmp(option->name, "log_blocks") == 0 ? 64 : CAP_GWEI;
 }
@@ -85,7 +88,8 @@ static void set_up(void)
                               .is_mining = 1,
                               .syncing = "false",
                               .logs = json_array()};
-    key_bytes.len = locator.len = after_restore = host_knows_restore = 0;
+    key_bytes.len = locator.len = after_restore = finality =
+        host_knows_restore = 0;
     relayed = "";
     ck_assert_int_eq(restart_on("eip155:1"), VT_OK);
     ck_assert_int_eq(adapter->public_key(ad, SINK(&key_bytes), &err), VT_OK);

@@ -116,10 +116,32 @@ static json_t *get_balance(const json_t *params)
                      pair, number_of(json_array_get(params, 1)) > 100)));
 }
 
+static int is_call_of(const char *data, const char *function)
+{
+    struct eth_bytes selector = {0};
+    char text[2 + 2 * 4 + 1];
+
+    eth_put_selector(&selector, function);
+    eth_to_text(selector.at, selector.len, text);
+    return strncmp(data, text, strlen(text)) == 0;
+}
+
+static json_t *call_vault(const char *data)
+{
+    struct eth_bytes words = {0};
+
+    if (is_call_of(data, "eventCount(uint256,uint256)")) {
+        eth_put_number(&words, json_array_size(node.logs) + node.omitted);
+        eth_put_number(&words, node.height - node.state_lag);
+    } else {
+        eth_put_number(&words, 0);
+    }
+    return result(eth_json_data(words.at, words.len));
+}
+
 static json_t *answer_to(const char *method, const json_t *params)
 {
     const json_t *first = json_array_get(params, 0);
-    static const uint8_t zero[32];
     const struct {
         const char *method;
         uint64_t value;
@@ -167,7 +189,10 @@ static json_t *answer_to(const char *method, const json_t *params)
         return result(eth_json_data(node.creator, ETH_ADDRESS));
     }
     if (strcmp(method, "eth_call") == 0) {
-        return result(eth_json_data(zero, sizeof zero));
+        return call_vault(json_string_value(json_object_get(first, "data")));
+    }
+    if (strcmp(method, "eth_getCode") == 0) {
+        return result(json_string("0x"));
     }
     return strcmp(method, "eth_sendRawTransaction") == 0
                ? take_transaction(json_string_value(first))

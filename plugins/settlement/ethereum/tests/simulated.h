@@ -12,13 +12,15 @@
 
 struct simulated {
     uint64_t chain_id, height, nonce, price, tip;
-    uint64_t fork;               /* part of the id of every block */
-    uint64_t span_max;           /* of a request for logs */
-    int forks_at_logs;           /* the fork changes during that request */
-    int is_mining;               /* a transaction is mined at once */
-    const char *syncing;         /* JSON; NULL if the method is missing */
-    const char *refusal;         /* of every transaction, or NULL */
-    json_t *logs;                /* the answer to every request for logs */
+    uint64_t fork;       /* part of the id of every block */
+    uint64_t span_max;   /* of a request for logs */
+    uint64_t omitted;    /* events that the vault counts besides `logs` */
+    uint64_t state_lag;  /* of calls, in blocks */
+    int forks_at_logs;   /* the fork changes during that request */
+    int is_mining;       /* a transaction is mined at once */
+    const char *syncing; /* JSON; NULL if the method is missing */
+    const char *refusal; /* of every transaction, or NULL */
+    json_t *logs;        /* the answer to every request for logs */
     json_t *transaction, *trace; /* of every log; NULL if refused */
     json_t *receipt;             /* the same */
     json_t *balances;        /* by address: before block 101, and from it on */
