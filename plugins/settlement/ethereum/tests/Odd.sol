@@ -22,10 +22,26 @@ contract Token {
     Kind private kind;
     mapping(address => uint256) public balanceOf;
     mapping(address => mapping(address => uint256)) public allowance;
+    mapping(address => bool) private isBlocked;
+    address private hook;
+    bytes private hookCall;
+    bool public gotIn;
+
+    event Transfer(address indexed from, address indexed to, uint256 amount);
 
     constructor(Kind kind_) {
         kind = kind_;
         balanceOf[msg.sender] = 1e18;
+    }
+
+    /// A transfer from a blocked account uses up all its gas.
+    function setBlocked(address owner, bool isBlocked_) external {
+        isBlocked[owner] = isBlocked_;
+    }
+
+    /// The next transfer makes this call.
+    function setHook(address hook_, bytes calldata data) external {
+        (hook, hookCall) = (hook_, data);
     }
 
     function approve(address spender, uint256 amount) external returns (bool) {
@@ -48,8 +64,19 @@ contract Token {
     }
 
     function move(address from, address to, uint256 amount) private {
+        if (isBlocked[from]) {
+            assembly {
+                invalid()
+            }
+        }
         balanceOf[from] -= amount;
         balanceOf[to] += kind == Kind.TakesFee ? amount - amount / 100 : amount;
+        emit Transfer(from, to, amount);
+        if (hook != address(0)) {
+            address target = hook;
+            hook = address(0);
+            (gotIn,) = target.call(hookCall);
+        }
         if (kind == Kind.ReturnsNothing) {
             assembly {
                 return(0, 0)
@@ -113,5 +140,26 @@ contract Twice {
     constructor(IVault vault, uint32 memo) payable {
         vault.deposit{value: msg.value / 2}(memo);
         vault.deposit{value: msg.value / 2}(memo);
+    }
+}
+
+/// Pays with the stipend of 2,300 gas, as old wallet contracts do.
+contract Stingy {
+    constructor(address to) payable {
+        bool isPaid;
+        assembly {
+            isPaid := call(0, to, callvalue(), 0, 0, 0, 0)
+        }
+        require(isPaid);
+    }
+}
+
+/// Makes several calls in one transaction.
+contract Batch {
+    function run(address[] calldata targets, bytes[] calldata calls) external {
+        for (uint256 i = 0; i < targets.length; i++) {
+            (bool isDone,) = targets[i].call(calls[i]);
+            require(isDone);
+        }
     }
 }

@@ -14,6 +14,7 @@ from outside import Anvil
 
 HERE = Path(__file__).resolve().parent
 CODE_C = (HERE.parent / "code.c").read_text()
+COLLECTING_CODE_C = (HERE.parent / "collecting_code.c").read_text()
 ETHER = 10**18
 NOBODY = "0x" + "00" * 20
 # The kinds of Odd.sol.
@@ -29,7 +30,16 @@ def cast(*arguments: object) -> str:
     return output_of("cast", *arguments)
 
 
-def compile_contracts(*source: Path) -> str:
+def listed(*values: object) -> str:
+    return "[" + ",".join(map(str, values)) + "]"
+
+
+def embedded(text: str, name: str) -> str:
+    array = text[text.index(f" {name}[]"):]
+    return "".join(re.findall(r"0x(..),", array[:array.index("}")]))
+
+
+def compile_contracts(*source: Path | str) -> str:
     """Runs contract/compile with the tools that anvil came with, or skips the test."""
     for folder in Path(shutil.which("anvil") or "/").resolve().parents:
         if (folder / "node_modules" / "solc").is_dir():
@@ -43,8 +53,9 @@ class Evm(Anvil):
 
     def __init__(self) -> None:
         self.code = json.loads(compile_contracts(HERE / "Odd.sol"))
-        embedded = CODE_C[CODE_C.index("vault[]"):]
-        self.code["Vault"] = "".join(re.findall(r"0x(..),", embedded))
+        self.code["Creator"] = embedded(CODE_C, "creator")
+        self.code["Vault"] = embedded(CODE_C, "vault")
+        self.code["CollectingVault"] = embedded(COLLECTING_CODE_C, "collecting")
         super().__init__()
 
     def transaction(self, to: str | None, data: str, **numbers: int) -> dict[str, Any]:
@@ -75,6 +86,26 @@ class Evm(Anvil):
     def deploy(self, name: str, types: str, *values: object, **numbers: int) -> str:
         data = "0x" + self.code[name] + cast("abi-encode", f"f({types})", *values)[2:]
         return str(self.run(None, data, **numbers)["contractAddress"])
+
+    def deploy_basic_vault(self, threshold: int, *keys: str) -> str:
+        """As release 0.2.0 does."""
+        terms = cast("abi-encode", "f(uint256,address[])", threshold, listed(*keys))
+        code = "0x" + self.code["Vault"] + terms[2:]
+        creator = self.deploy("Creator", "bytes", code)
+        return cast("create2", "--deployer", creator, "--salt", "00" * 32,
+                    "--init-code", code).split()[0].lower()
+
+    def transfer(self, to: str, amount: int, token: str = NOBODY) -> Any:
+        """As an exchange pays."""
+        if token == NOBODY:
+            return self.run(to, "0x", value=amount, gas=21_000)
+        return self.send(token, "transfer(address,uint256)", to, amount)
+
+    def together(self, batch: str, *calls: tuple[str, str]) -> Any:
+        """Has a `Batch` make these calls, each an address and its data."""
+        targets, data = zip(*calls)
+        return self.send(batch, "run(address[],bytes[])", listed(*targets),
+                         listed(*data), gas=5_000_000)
 
     def balance(self, owner: str, token: str = NOBODY) -> int:
         if token == NOBODY:

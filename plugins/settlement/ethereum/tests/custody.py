@@ -7,7 +7,7 @@ from decimal import Decimal
 from typing import Any, Callable
 
 import contracts
-from contracts import ETHER, NOBODY, Evm
+from contracts import ETHER, NOBODY, Evm, cast
 from gateway import Pruned
 from harness import Chain, Network, wait_until
 from outside import Anvil, Node, Refused
@@ -22,14 +22,32 @@ TOKENS = {
 UNIT = 10**6  # of each token
 
 
+class Upgraded(Network):
+    """A network whose first vault is of release 0.2.0."""
+
+    def add_vault(self, threshold: int, *operators: str) -> None:
+        if self.running:
+            super().add_vault(threshold, *operators)
+            return
+        identities = [self.identity(name) for name in operators]
+        keys = ["0x" + identity[-40:] for identity in identities]
+        locator = self.node.deploy_basic_vault(threshold, *keys)
+        self.chain.run("settlement", "vault", self.name, threshold, *identities,
+                       "--locator", locator[2:], key="alice")
+        for operator, key in zip(operators, keys):
+            self.node.give_gas(key)
+            self.start(operator)
+
+
 class Scenario:
     def __init__(self, chain: Chain, evm: Evm) -> None:
         self.chain, self.evm = chain, evm
-        self.network = Network(chain, evm)
+        self.network = Upgraded(chain, evm)
         self.network.add_asset("ETH", 18, minimum="0.01", fee="0.003")
         self.target = self.address()
         self.vaults = [self.target["address"]]
         self.tokens = {"ETH": NOBODY}
+        self.dollar = NOBODY
         self.ether = Decimal(0)  # what bob should have
 
     def address(self) -> Any:
@@ -59,13 +77,125 @@ class Scenario:
         self.evm.receipt(transaction)
         return str(self.evm.call("eth_getRawTransactionByHash", transaction))
 
+    def plain(self) -> str:
+        slot = int(self.target["memo"]) // 1000
+        return str(self.chain.call(
+            "custody.slot_address", network=1, slot=slot)["value"]["plain"])
+
+    def await_dollars(self, amount: int) -> None:
+        self.network.mine_until(
+            f"{amount} USD", lambda: self.chain.balance("bob", "USD") == amount)
+
+    def strays(self) -> list[tuple[str, int]]:
+        rows = self.chain.call("custody.strays", network=1)["items"]
+        return sorted((row["token"], int(row["units"])) for row in rows)
+
+    def await_note(self, reason: str) -> Any:
+        return wait_until(f"the note {reason}", lambda: next((
+            row["note"] for row in self.chain.call("custody.notes", network=1)["items"]
+            if row["note"]["reason"] == reason), None))
+
+    def basic_vault(self) -> None:
+        """It works as before, and is swept into a vault with plain addresses."""
+        evm, old = self.evm, self.target["address"]
+        usd = self.dollar = evm.deploy("Token", "uint8", contracts.PLAIN)
+        self.network.add_asset("USD", 6, "--token", usd, minimum="1", fee="1")
+        assert self.plain() == ""
+        self.deposit(2)
+        evm.deposit_token(old, usd, 20 * UNIT, self.target["memo"])
+        evm.transfer(old, 7, usd)
+        self.await_ether(2)
+        assert self.strays() == [(usd, 7)], self.strays()
+        self.await_state(self.chain.withdraw("bob", 9, "USD", OUTSIDER), "paid")
+        self.network.add_vault(2, *OPERATORS)
+        self.target = self.address()
+        new = self.target["address"]
+        self.vaults.append(new)
+        self.network.mine_until("the sweeps", lambda: (
+            evm.balance(new), evm.balance(new, usd)) == (2 * ETHER, 11 * UNIT))
+        self.await_ether(0)
+        assert self.strays() == [(usd, 7)], self.strays()
+
+    def plain_deposits(self) -> None:
+        evm, usd, plain = self.evm, self.dollar, self.plain()
+        sent = evm.transfer(plain, UNIT // 2, usd)  # too little, so it waits for more
+        note = self.await_note("uncollected")
+        assert (note["token"], int(note["units"])) == (usd, UNIT // 2), note
+        wait_until("the sender's transaction", lambda: (
+            self.await_note("uncollected")["reference"] == sent["transactionHash"]))
+        evm.transfer(plain, 19 * UNIT // 2, usd)
+        self.await_dollars(20)
+        evm.transfer(plain, ETHER)
+        evm.deploy("Stingy", "address", plain, value=2 * ETHER)
+        wait_until("the collection", lambda: evm.balance(plain) == 0)
+        self.await_ether(3)
+        self.await_state(self.chain.withdraw("bob", 5, "USD", plain), "paid")
+        self.await_dollars(19)
+        self.await_state(self.chain.withdraw("bob", 1, "ETH", plain), "paid")
+        wait_until("the collection", lambda: evm.balance(plain) == 0)
+        self.await_ether("-0.003")
+        assert self.strays() == [(usd, 7)], self.strays()
+
+    def blocked_address(self) -> None:
+        evm, usd, plain = self.evm, self.dollar, self.plain()
+        evm.send(usd, "setBlocked(address,bool)", plain, "true")
+        height = evm.transfer(plain, UNIT, usd)["blockNumber"]
+        self.await_log("refuses to leave the address of slot")
+        assert evm.call("eth_blockNumber") == height, "it has cost gas"
+        evm.send(usd, "setBlocked(address,bool)", plain, "false")
+        self.await_dollars(20)
+
+    def stray_deposits(self) -> None:
+        evm, usd = self.evm, self.dollar
+        vault, memo = self.target["address"], int(self.target["memo"])
+        batch = evm.deploy("Batch", "uint8", 0)
+        evm.transfer(batch, 3 * UNIT, usd)
+        gift = (usd, cast("calldata", "transfer(address,uint256)", vault, UNIT))
+        evm.together(
+            batch, (usd, cast("calldata", "approve(address,uint256)", vault, UNIT)),
+            gift, (vault, cast("calldata", "depositToken(address,uint256,uint32)",
+                               usd, UNIT, memo)), gift)
+        evm.send(vault, "deposit(uint32)", memo + 997_000, value=5)
+        unlisted = evm.deploy("Token", "uint8", contracts.PLAIN)
+        evm.transfer(self.plain(), 9, unlisted)
+        wait_until("the unlisted token", lambda: (
+            self.await_note("uncollected")["token"] == unlisted))
+        evm.send(vault, "collect(uint32[],address)", [memo // 1000], unlisted)
+        self.await_ether(0)
+        assert self.chain.balance("bob", "USD") == 21
+        expected = [("", 5), (usd, 7), (usd, UNIT), (usd, UNIT), (unlisted, 9)]
+        assert self.strays() == sorted(expected), self.strays()
+        payout = self.chain.withdraw("bob", 1, "USD", self.vaults[0])
+        self.await_log("is a vault, which credits nobody")
+        assert payout()["state"] == "waiting"
+        self.chain.run("settlement", "cancel", payout()["number"], key="bob")
+
+    def omitted_logs(self) -> None:
+        """The transfer of a deposit whose event is missing is no stray either."""
+        pruned, strays = Pruned(self.evm), self.strays()
+        pruned.refusal, pruned.omits = "", True
+        for operator in OPERATORS:
+            self.restart(operator, pruned)
+        for vault, slot in zip(self.vaults, (1, int(self.target["memo"]) // 1000)):
+            memo = slot * 1000 + (int(vault, 16) - slot * 1000) % 997
+            self.evm.deposit_token(vault, self.dollar, UNIT, memo)
+            self.evm.mine(2)
+            self.await_log("has left out logs of a vault")
+        pruned.omits = False
+        self.await_dollars(23)
+        assert self.strays() == strays, self.strays()
+        for operator in OPERATORS:
+            self.restart(operator)
+        self.network.mine_until("the sweep", lambda: not self.chain.call(
+            "custody.queue", network=1)["items"])
+
     def deposits(self) -> None:
         vault, memo = self.target["address"], self.target["memo"]
         self.deposit(5)
         self.evm.deploy("Twice", "address,uint32", vault, memo, value=2 * ETHER)
         self.evm.call("evm_setAutomine", False)
         nonce = int(self.evm.cast("nonce", self.evm.payer))
-        data = contracts.cast("calldata", "deposit(uint32)", memo)
+        data = cast("calldata", "deposit(uint32)", memo)
         for amount, gwei in ((100, 10), (1, 20)):  # the second replaces the first
             numbers = {"nonce": nonce, "gasPrice": gwei * 10**9, "gas": 100_000}
             offer = self.evm.transaction(vault, data, value=amount * ETHER, **numbers)
@@ -144,11 +274,14 @@ class Scenario:
             self.evm.call("anvil_setBalance", account, "0x0")
         payout = self.chain.withdraw("bob", "1.5", "ETH", OUTSIDER)
         self.await_log(f"too little ETH to pay for gas; send some to {accounts[0]}")
+        self.await_note("no_gas")
         self.evm.call("evm_setAutomine", False)
         for account in accounts:
             self.evm.give_gas(account)
         wait_until("each operator's turn", lambda: len(self.offers()) == 3)
         offers = self.offers()
+        assert self.evm.call(
+            "eth_getTransactionByHash", self.await_note("in_mempool")["reference"])
         self.evm.call("evm_setBlockGasLimit", hex(100_000))  # no payout fits
         self.evm.mine(3)
         self.evm.call("evm_setBlockGasLimit", hex(30_000_000))
@@ -219,8 +352,8 @@ class Scenario:
         self.chain.run("tx", "send", governor, "0.89", "TAXED", key="bob")
         self.chain.run("settlement", "cover", "TAXED", 3, "0.89", key="alice")
         self.resume("TAXED")
-        self.await_state(self.chain.withdraw("bob", 12, "ETH", OUTSIDER), "paid")
-        assert self.evm.balance(OUTSIDER) == 27 * ETHER // 2
+        self.await_state(self.chain.withdraw("bob", 16, "ETH", OUTSIDER), "paid")
+        assert self.evm.balance(OUTSIDER) == 35 * ETHER // 2
         self.network.mine_until("only the refused sweep is left", lambda: {
             (row["symbol"], row["state"])
             for row in self.chain.call("custody.queue", network=1)["items"]
@@ -298,6 +431,7 @@ class Scenario:
     def reserves(self) -> None:
         for symbol, token in self.tokens.items():
             held = sum(self.evm.balance(vault, token) for vault in self.vaults)
+            held -= 5 if token == NOBODY else 0  # the stray
             issued = self.network.check_reserves(symbol)
             assert issued * (ETHER if token == NOBODY else UNIT) == held, symbol
 
@@ -305,6 +439,11 @@ class Scenario:
 with Chain() as chain:
     scenario = Scenario(chain, Evm())
     for step in (
+        scenario.basic_vault,
+        scenario.plain_deposits,
+        scenario.blocked_address,
+        scenario.stray_deposits,
+        scenario.omitted_logs,
         scenario.deposits,
         scenario.shallow_reorganisation,
         scenario.deep_reorganisation,

@@ -18,6 +18,7 @@ class Pruned(Node):
         self.relayed = ""
         self.refusal = "missing trie node"  # "" lets everything through
         self.throttled = ""  # the start of the data of calls that get HTTP 429
+        self.omits = False  # the logs of vaults, but not those of tokens
         node = self
 
         class Gateway(BaseHTTPRequestHandler):
@@ -34,6 +35,9 @@ class Pruned(Node):
                             method == "eth_getBalance" and params[1].startswith("0x"))):
                         raise Refused(node.refusal)
                     reply["result"] = evm.call(method, *params)
+                    if node.omits and method == "eth_getLogs" and (
+                            "topics" not in params[0]):
+                        reply["result"] = []
                 except (Refused, OSError) as refusal:
                     reply["error"] = {"code": -32000, "message": str(refusal)}
                 self.send_response(200)

@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The embedded vault contract on anvil, with signatures that `cast` makes."""
+"""The embedded vault contracts on anvil, with signatures that `cast` makes."""
 
+import hashlib
 import json
 import unittest
 from typing import Any
 
 import contracts
-from contracts import CODE_C, NOBODY, Evm, cast, compile_contracts
+from contracts import NOBODY, Evm, cast, compile_contracts, listed
 from outside import Refused
 
 SECRETS = [f"0x{number:064x}" for number in range(1, 5)]  # the last is a stranger's
@@ -14,6 +15,9 @@ FIELDS = "uint64 number,address token,address to,uint128 amount,bool isSweep,uin
 DOMAIN = "string name,uint256 chainId,address verifyingContract"
 PAY = "pay((uint64,address,address,uint128,bool,uint32),bytes)"
 EVENTS = ["Deposited(uint32,address,uint128)", "Paid(uint64,uint128)", "Failed(uint64)"]
+COLLECT = "collect(uint32[],address)"
+# A hash of the code of release 0.2.0, whose vaults must stay valid.
+RELEASED = "12e8fcc65551403e5fa318525a0c6c3263ccf35e9c18e3a2e7424e35bd6c01cd"
 BOB = "0x" + "b0" * 20
 
 
@@ -26,6 +30,8 @@ def memo_of(vault: str, slot: int) -> int:
 
 
 class Vault(unittest.TestCase):
+    contract = "Vault"
+
     @classmethod
     def setUpClass(cls) -> None:
         cls.signers = [cast("wallet", "address", secret) for secret in SECRETS[:3]]
@@ -39,7 +45,7 @@ class Vault(unittest.TestCase):
 
     def new_vault(self, threshold: int = 2, order: str = "012") -> str:
         signers = ",".join(self.signers[int(digit)] for digit in order)
-        return evm.deploy("Vault", "uint256,address[]", threshold, f"[{signers}]")
+        return evm.deploy(self.contract, "uint256,address[]", threshold, f"[{signers}]")
 
     def payout(self, to: str, token: str = NOBODY, **changes: Any) -> dict[str, Any]:
         self.number += 1
@@ -63,12 +69,12 @@ class Vault(unittest.TestCase):
         return cast("calldata", PAY, f"({values})", "0x" + signatures)
 
     def outcome(self, receipt: Any) -> tuple[str, int]:
-        """The name and the last word of the transaction's only event."""
-        (log,) = receipt["logs"]
+        """The name and the last word of the vault's only event."""
+        (log,) = (log for log in receipt["logs"] if log["address"] == self.vault)
         return self.names[log["topics"][0]], int(log["data"][2:][-64:] or "0", 16)
 
     def pay(self, payout: dict[str, Any]) -> tuple[str, int]:
-        return self.outcome(evm.run(self.vault, self.call(payout), gas=520_000))
+        return self.outcome(evm.run(self.vault, self.call(payout), gas=570_000))
 
     def token(self, kind: int) -> tuple[str, int]:
         token = evm.deploy("Token", "uint8", kind)
@@ -76,7 +82,9 @@ class Vault(unittest.TestCase):
         return token, self.outcome(receipt)[1]
 
     def test_the_embedded_code_is_that_of_the_source(self) -> None:
-        self.assertTrue(compile_contracts() == CODE_C.strip(), "run contract/compile")
+        self.assertTrue(compile_contracts() == contracts.CODE_C.strip(), "compile it")
+        code = bytes.fromhex(evm.code["Creator"] + evm.code["Vault"])
+        self.assertEqual(hashlib.sha256(code).hexdigest(), RELEASED)
 
     def test_bad_terms_make_no_vault(self) -> None:
         self.assertRaisesRegex(Refused, "bad threshold", self.new_vault, 0)
@@ -139,7 +147,7 @@ class Vault(unittest.TestCase):
     def test_no_gas_limit_makes_a_good_payout_fail(self) -> None:
         to = evm.deploy("Recipient", "uint8", contracts.NEEDS_MUCH_GAS)
         data = self.call(self.payout(to))
-        for gas in range(30_000, 520_000, 5000):
+        for gas in range(30_000, 570_000, 5000):
             transaction = evm.transaction(self.vault, data, gas=gas)
             receipt = evm.receipt(evm.call("eth_sendTransaction", transaction))
             if receipt["status"] == "0x1":
@@ -177,6 +185,109 @@ class Vault(unittest.TestCase):
         self.assertEqual((evm.balance(new), evm.balance(new, token)), (1000, 990))
         for payout in (self.payout(BOB, isSweep=True), self.payout(new)):
             self.assertEqual(self.pay(payout), ("Failed", 0))
+
+
+class CollectingVault(Vault):
+    """It passes the tests above, too."""
+    contract = "CollectingVault"
+
+    def plain(self, slot: int) -> str:
+        return f"0x{evm.read(self.vault, 'plainAddress(uint32)', slot):040x}"
+
+    def deposits(self, receipt: Any) -> list[tuple[int, str, int]]:
+        return [
+            (int(log["topics"][1], 16), "0x" + log["data"][26:66],
+             int(log["data"][66:], 16))
+            for log in receipt["logs"]
+            if self.names.get(log["topics"][0]) == "Deposited"
+        ]
+
+    def collect(self, token: str, *slots: int) -> list[tuple[int, str, int]]:
+        """It gets the least gas with which it succeeds."""
+        return self.deposits(evm.send(self.vault, COLLECT, listed(*slots), token))
+
+    def test_the_embedded_code_is_that_of_the_source(self) -> None:
+        code = compile_contracts("collecting_code.c")
+        self.assertTrue(code == contracts.COLLECTING_CODE_C.strip(), "compile it")
+
+    def test_a_plain_address_takes_ether_again_and_again(self) -> None:
+        plain = self.plain(1)
+        for _ in range(2):
+            evm.transfer(plain, 5)
+            evm.deploy("Stingy", "address", plain, value=2)
+            self.assertEqual(self.collect(NOBODY, 2, 1, 1), [(1, NOBODY, 7)])
+            self.assertEqual(evm.call("eth_getCode", plain, "latest"), "0x")
+        self.assertEqual(self.collect(NOBODY, 1), [])
+        self.assertEqual((evm.balance(self.vault), evm.balance(plain)), (10_014, 0))
+
+    def test_what_arrives_is_logged_and_ether_comes_along(self) -> None:
+        plain = self.plain(1)
+        for kind, arrives in ((contracts.PLAIN, 10_000), (contracts.TAKES_FEE, 9801),
+                              (contracts.RETURNS_NOTHING, 10_000)):
+            token = evm.deploy("Token", "uint8", kind)
+            evm.transfer(plain, 10_000, token)
+            evm.transfer(plain, 3)
+            self.assertEqual(self.collect(token, 1),
+                             [(1, token, arrives), (1, NOBODY, 3)])
+            self.assertEqual(evm.balance(self.vault, token), arrives)
+        self.assertEqual(evm.balance(self.vault), 10_009)
+        self.assertEqual(self.collect(BOB, 1), [])
+
+    def test_a_blocked_slot_stops_no_other_and_keeps_its_funds(self) -> None:
+        token = evm.deploy("Token", "uint8", contracts.PLAIN)
+        for slot in (1, 2, 3):
+            evm.transfer(self.plain(slot), slot, token)
+        blocked = self.plain(2)
+        evm.transfer(blocked, 9)
+        evm.send(token, "setBlocked(address,bool)", blocked, "true")
+        self.assertEqual(self.collect(token, 1, 2, 3), [(1, token, 1), (3, token, 3)])
+        self.assertEqual(self.collect(NOBODY, 2), [(2, NOBODY, 9)])
+        evm.send(token, "setBlocked(address,bool)", blocked, "false")
+        self.assertEqual(self.collect(token, 2), [(2, token, 2)])
+
+    def test_a_callback_makes_nothing_count_twice(self) -> None:
+        token = evm.deploy("Token", "uint8", contracts.PLAIN)
+        hook, first = "setHook(address,bytes)", self.plain(1)
+        evm.transfer(self.plain(2), 50, token)
+        evm.transfer(token, 1000, token)
+        again = cast("calldata", "collectSlot(uint32,address)", 2, token)
+        gift = cast("calldata", "transfer(address,uint256)", self.vault, 1000)
+        for target, data, gets_in in ((self.vault, again, 0), (token, gift, 1),
+                                      (first, cast("calldata", "close()"), 0)):
+            evm.transfer(first, 10, token)
+            evm.send(token, hook, target, data)
+            self.assertEqual(self.collect(token, 1), [(1, token, 10)])
+            self.assertEqual(evm.read(token, "gotIn()"), gets_in)
+        evm.send(token, hook, self.vault, again)
+        receipt = evm.deposit_token(self.vault, token, 100, self.memo)
+        self.assertEqual(self.deposits(receipt), [(7, token, 100)])
+
+    def test_no_ether_is_burnt_after_a_collection_in_one_transaction(self) -> None:
+        plain, token = self.plain(1), evm.deploy("Token", "uint8", contracts.PLAIN)
+        evm.transfer(plain, 1)
+        evm.transfer(plain, 4, token)
+        collect = [cast("calldata", COLLECT, "[1]", one) for one in (NOBODY, token)]
+        calls = [(self.vault, data) for data in (*collect, self.call(self.payout(plain)))]
+        receipt = evm.together(evm.deploy("Batch", "uint8", 0), *calls)
+        self.assertEqual(self.deposits(receipt), [(1, NOBODY, 1), (1, token, 4)])
+        self.assertEqual(self.names[receipt["logs"][-1]["topics"][0]], "Failed")
+        self.assertEqual(evm.balance(self.vault), 10_001)
+        self.assertEqual(self.pay(self.payout(plain)), ("Paid", 0))
+        self.assertEqual(self.collect(NOBODY, 1), [(1, NOBODY, 1000)])
+
+    def test_every_event_is_counted_in_its_block(self) -> None:
+        token, _ = self.token(contracts.PLAIN)
+        evm.transfer(self.plain(1), 1)
+        evm.transfer(self.plain(1), 1, token)
+        self.collect(token, 1)
+        self.pay(self.payout(BOB))
+        self.pay(self.payout(token))
+        logs = evm.call("eth_getLogs", {"address": self.vault, "fromBlock": "0x0"})
+        blocks = [int(log["blockNumber"], 16) for log in logs]
+        self.assertEqual(len(blocks), 6)
+        for block in range(blocks[0] - 1, blocks[-1] + 2):
+            count = evm.read(self.vault, "eventCount(uint256,uint256)", block - 1, block)
+            self.assertEqual(count >> 256, blocks.count(block))
 
 
 if __name__ == "__main__":
