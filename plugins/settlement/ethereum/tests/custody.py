@@ -20,6 +20,7 @@ TOKENS = {
     "STUCK": contracts.RETURNS_FALSE,
 }
 UNIT = 10**6  # of each token
+STRAY_WEI = 5
 
 
 class Upgraded(Network):
@@ -29,14 +30,19 @@ class Upgraded(Network):
         if self.running:
             super().add_vault(threshold, *operators)
             return
-        identities = [self.identity(name) for name in operators]
-        keys = ["0x" + identity[-40:] for identity in identities]
+        command = ["settlement", "vault", self.name, threshold,
+                   *map(self.identity, operators), "--locator"]
+        # The proposal tells the order of the keys.
+        self.chain.run(*command, OUTSIDER[2:], key="alice")
+        terms = self.chain.call("custody.vault_proposal", network=1)["value"]["terms"]
+        keys = ["0x" + row["key"] for row in terms["operators"]]
         locator = self.node.deploy_basic_vault(threshold, *keys)
-        self.chain.run("settlement", "vault", self.name, threshold, *identities,
-                       "--locator", locator[2:], key="alice")
+        self.chain.run(*command, locator[2:], key="alice")
         for operator, key in zip(operators, keys):
             self.node.give_gas(key)
             self.start(operator)
+        wait_until("the proof", lambda: not self.chain.call(
+            "custody.vault_proposal", network=1)["value"])
 
 
 class Scenario:
@@ -155,7 +161,7 @@ class Scenario:
             batch, (usd, cast("calldata", "approve(address,uint256)", vault, UNIT)),
             gift, (vault, cast("calldata", "depositToken(address,uint256,uint32)",
                                usd, UNIT, memo)), gift)
-        evm.send(vault, "deposit(uint32)", memo + 997_000, value=5)
+        evm.send(vault, "deposit(uint32)", memo + 997_000, value=STRAY_WEI)
         unlisted = evm.deploy("Token", "uint8", contracts.PLAIN)
         evm.transfer(self.plain(), 9, unlisted)
         wait_until("the unlisted token", lambda: (
@@ -163,7 +169,7 @@ class Scenario:
         evm.send(vault, "collect(uint32[],address)", [memo // 1000], unlisted)
         self.await_ether(0)
         assert self.chain.balance("bob", "USD") == 21
-        expected = [("", 5), (usd, 7), (usd, UNIT), (usd, UNIT), (unlisted, 9)]
+        expected = [("", STRAY_WEI), (usd, 7), (usd, UNIT), (usd, UNIT), (unlisted, 9)]
         assert self.strays() == sorted(expected), self.strays()
         payout = self.chain.withdraw("bob", 1, "USD", self.vaults[0])
         self.await_log("is a vault, which credits nobody")
@@ -343,8 +349,8 @@ class Scenario:
         self.deposit(1)
         self.await_ether(2)
         movable = [self.tokens[name] for name in ("ETH", "MUTE", "TAXED")]
-        self.network.mine_until("the sweeps", lambda: not any(
-            self.evm.balance(old, token) for token in movable))
+        self.network.mine_until("the sweeps", lambda: [
+            self.evm.balance(old, token) for token in movable] == [STRAY_WEI, 0, 0])
         self.await_log("refuses to leave the retired vault", "op2")
         self.network.mine_until(
             "a shortfall", lambda: self.chain.asset("TAXED")["paused"] == "shortfall")
@@ -431,7 +437,7 @@ class Scenario:
     def reserves(self) -> None:
         for symbol, token in self.tokens.items():
             held = sum(self.evm.balance(vault, token) for vault in self.vaults)
-            held -= 5 if token == NOBODY else 0  # the stray
+            held -= STRAY_WEI if token == NOBODY else 0
             issued = self.network.check_reserves(symbol)
             assert issued * (ETHER if token == NOBODY else UNIT) == held, symbol
 

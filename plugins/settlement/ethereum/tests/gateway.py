@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """An Ethereum node that withholds some answers, for the tests."""
 
+import contextlib
 import json
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -42,7 +43,8 @@ class Pruned(Node):
                     reply["error"] = {"code": -32000, "message": str(refusal)}
                 self.send_response(200)
                 self.end_headers()
-                self.wfile.write(json.dumps(reply, default=float).encode())
+                with contextlib.suppress(ConnectionError):  # The operator was ended.
+                    self.wfile.write(json.dumps(reply, default=float).encode())
 
             def log_message(self, *_: object) -> None:
                 """The test's output needs no line for each request."""
