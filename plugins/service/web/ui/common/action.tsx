@@ -10,7 +10,7 @@ import type { ComponentChildren } from 'preact';
 import { AssetName, Units } from './assets.js';
 import { t } from './strings.js';
 import { Facts } from './tables.js';
-import { kindLabel, termLabel } from './terms.js';
+import { fieldLabel, kindLabel, termLabel } from './terms.js';
 import {
   Address, Amount, Bytes, formatDuration, formatNumber, Hash, JsonValue, Time, UserText,
 } from './values.js';
@@ -63,7 +63,7 @@ function recordView(place: Place) {
     .filter(({ name }) => (place.values[name] ?? '') !== '');
   return (
     <Facts items={fields.map((field) =>
-      [termLabel(field.name), fieldView(place, field, place.values[field.name])])} />
+      [fieldLabel(place.record, field.name), fieldView(place, field, place.values[field.name])])} />
   );
 }
 
@@ -73,8 +73,7 @@ function fieldView(place: Place, field: Field, value: unknown): ComponentChildre
     case 'amount':
       return amountView(place, field, value as bigint);
     case 'address':
-      return parseAddress(value as string).some(Boolean) ? <Address value={value as string} full />
-        : <JsonValue value={null} />;
+      return addressView(field.name, value as string);
     case 'hash':
       return ['asset', 'base', 'quote'].includes(field.name)
         ? <AssetName chain={place.chain} asset={value as string} />
@@ -95,6 +94,17 @@ function fieldView(place: Place, field: Field, value: unknown): ComponentChildre
     default:
       return integerView(field.name, value as number | bigint);
   }
+}
+
+/** The issuer of all outside assets. A payout that it owns is a batch of withdrawals. */
+export function isOutsideIssuer(address: string): boolean {
+  return parseAddress(address).every((byte, i, all) => byte === (i === all.length - 1 ? 2 : 0));
+}
+
+function addressView(name: string, address: string): ComponentChildren {
+  if (!parseAddress(address).some(Boolean)) return <JsonValue value={null} />;
+  const isBatch = name === 'owner' && isOutsideIssuer(address);
+  return <><Address value={address} full />{isBatch && <p class="muted">{t('batchOwner')}</p>}</>;
 }
 
 function integerView(name: string, value: number | bigint): ComponentChildren {

@@ -28,6 +28,10 @@ export const t = catalogue({
     '{label} can no longer be redeemed, because the chain that issued it has closed.',
     '发行 {label} 的链已关闭，该资产已无法赎回。',
   ],
+  batchOwner: [
+    'The issuer of outside assets. Its payouts are batches of withdrawals.',
+    '外部资产的发行方，其名下的付款是批量提现。',
+  ],
   unknownKind: ['Unknown kind {code}', '未知类型 {code}'],
 
   errorUnavailable: ['The node did not answer', '节点未应答'],

@@ -99,13 +99,30 @@ export const kindLabel = glossary<Kind>({
   report_progress: ['Report an operator’s progress', '报告读取进度'],
   report_audit: ['Report a count of the vaults', '报告金库清点'],
   report_restore: ['Report a restore from a backup', '报告从备份恢复'],
+  report_vault: ['Report a check of a vault', '报告金库核验'],
+  report_asset: ['Report a check of an asset', '报告资产核验'],
+  report_addresses: ['Report a slot’s deposit addresses', '报告槽位的充值地址'],
+  report_stray: ['Report a stray deposit', '报告待认领充值'],
+  report_note: ['Report why a transfer waits', '报告等待原因'],
+  report_costs: ['Quote the outside fees', '报告外部手续费'],
+  report_batch: ['Report a batch of withdrawals', '报告批量提现结果'],
+  report_spend: ['Report an unknown spend', '报告未知支出'],
+  report_balance: ['Report the vaults’ balance', '报告金库余额'],
+  report_undone: ['Report an undone deposit', '报告被回滚的充值'],
+  stray_assign: ['Assign a stray deposit or a surplus', '指派待认领充值或盈余'],
+  stray_claim: ['Claim or return a stray deposit', '认领或退回充值'],
+  batch_start: ['Approve a batch or a merge', '批准批量提现或零钱合并'],
+  payout_boost: ['Add to a payout’s fee limit', '追加付款的手续费上限'],
   invoice_create: ['Create an invoice', '创建账单'],
   invoice_cancel: ['Cancel an invoice', '取消账单'],
   invoice_pay: ['Pay an invoice', '支付账单'],
 });
 
+/** Fields whose names mean something else in other records. */
+const HOMONYMS = ['outside_costs.base', 'outside_costs.input', 'outside_costs.output'] as const;
+
 /** The label of a field of a transaction, or of a value of an enum. */
-export const termLabel = glossary<Term>({
+export const termLabel = glossary<Term | (typeof HOMONYMS)[number]>({
   to: ['To', '收款方'],
   asset: ['Asset', '资产'],
   amount: ['Amount', '金额'],
@@ -313,6 +330,31 @@ export const termLabel = glossary<Term>({
   outside_block: ['Outside block', '外部区块'],
   tip: ['Newest outside block', '外部最新高度'],
   missing: ['Missing', '缺口'],
+  found: ['Found, in smallest units', '实有金额（最小单位）'],
+  surplus: ['Surplus, in smallest units', '盈余（最小单位）'],
+  units: ['Amount in smallest units', '金额（最小单位）'],
+  revision: ['Revision', '修订号'],
+  problem: ['Problem', '问题'],
+  named: ['Slot and first address', '槽位及首个地址'],
+  plain: ['Address for plain transfers', '普通转账地址'],
+  costs: ['Parts of the fee', '手续费构成'],
+  output: ['Output', '输出'],
+  through: ['Last payout checked', '已核对至付款编号'],
+  refused: ['Refused payouts', '被拒绝的付款'],
+  paid: ['Paid withdrawals', '已支付的提现'],
+  change: ['Change', '找零'],
+  ended: ['No longer waiting', '不再等待'],
+  in_mempool: ['In no block yet', '尚未打包'],
+  confirming: ['Gaining confirmations', '确认中'],
+  uncollected: ['Not in the vault yet', '尚未归集到金库'],
+  fee_too_low: ['Fee too low', '手续费过低'],
+  no_gas: ['An operator lacks gas', '运营方的燃料费不足'],
+  unpayable: ['Cannot be paid', '无法支付'],
+  held: ['Outcome not proven', '结果尚未证实'],
+  undone: ['Undone by a reorganisation', '因区块重组被回滚'],
+  'outside_costs.base': ['Per transaction', '每笔交易'],
+  'outside_costs.input': ['Per coin spent', '每个输入'],
+  'outside_costs.output': ['Per recipient or change', '每个输出'],
   quorum: ['Quorum', '法定人数'],
   majority: ['More than half', '过半数'],
   two_thirds: ['More than two thirds', '超过三分之二'],
@@ -340,6 +382,10 @@ export const termLabel = glossary<Term>({
   minimum: ['Minimum quantity', '最小数量'],
   rows: ['Rows', '行数'],
 });
+
+export function fieldLabel(record: string, name: string): string {
+  return termLabel(HOMONYMS.find((known) => known === `${record}.${name}`) ?? name);
+}
 
 /** The consensus plugins of this release. A switch names them in lower case. */
 export const CONSENSUS_NAMES = ['Universal', 'PBFT', 'Raft', 'DPoS', 'PoS', 'PoW'];
