@@ -78,12 +78,10 @@ uint32_t vt_require_operator(uint32_t code, const struct vt_custody *c,
                : code;
 }
 
-/* A vote with a reach keeps its `through` in the end of its digest. */
-#define CLAIM_LEN (VT_HASH_LEN - sizeof(uint64_t))
-
+/* A vote with a reach has its `through` in place of a digest. */
 static uint64_t through_of(const struct vt_operator_vote *vote)
 {
-    return vt_get_u64(vote->digest.b + CLAIM_LEN);
+    return vt_get_u64(vote->digest.b);
 }
 
 static int agree(const struct vt_operator_vote *a,
@@ -91,8 +89,8 @@ static int agree(const struct vt_operator_vote *a,
                  const struct vt_vote_reach *reach)
 {
     return vt_hash_eq(&a->digest, &b->digest) ||
-           (reach != NULL && memcmp(a->digest.b, b->digest.b, CLAIM_LEN) == 0 &&
-            through_of(a) >= reach->least && through_of(b) >= reach->least);
+           (reach != NULL && through_of(a) >= reach->least &&
+            through_of(b) >= reach->least);
 }
 
 static uint32_t cast(struct vt_exec *x, const struct vt_vault *vault,
@@ -131,26 +129,17 @@ static uint32_t cast(struct vt_exec *x, const struct vt_vault *vault,
     return is_repeated ? VT_TX_REPORTED : VT_TX_DONE;
 }
 
-static struct vt_hash subject_of(const struct vt_tx *tx, uint64_t number,
+static struct vt_hash subject_of(uint16_t kind, uint64_t number,
                                  struct vt_view name)
 {
     uint8_t head[2 + 8];
     const struct vt_view parts[] = {{head, sizeof head}, name};
     struct vt_hash subject;
 
-    vt_put_u16(head, tx->kind);
+    vt_put_u16(head, kind);
     vt_put_u64(head + 2, number);
     vt_hash_tagged("VTC/custodysubject/1", parts, 2, &subject);
     return subject;
-}
-
-static struct vt_operator_vote vote_of(const struct vt_tx *tx,
-                                       struct vt_view claim)
-{
-    struct vt_operator_vote vote = {.account = tx->sender};
-
-    vt_hash_tagged("VTC/custodyclaim/1", &claim, 1, &vote.digest);
-    return vote;
 }
 
 uint32_t vt_ballot_cast(struct vt_exec *x, const struct vt_tx *tx,
@@ -158,21 +147,69 @@ uint32_t vt_ballot_cast(struct vt_exec *x, const struct vt_tx *tx,
                         struct vt_view name, struct vt_view claim,
                         int *has_passed)
 {
-    const struct vt_hash subject = subject_of(tx, number, name);
+    const struct vt_hash subject = subject_of(tx->kind, number, name);
+    struct vt_operator_vote mine = {.account = tx->sender};
 
-    return cast(x, vault, &subject, vote_of(tx, claim), NULL, has_passed);
+    vt_hash_tagged("VTC/custodyclaim/1", &claim, 1, &mine.digest);
+    return cast(x, vault, &subject, mine, NULL, has_passed);
 }
 
 uint32_t vt_ballot_cast_through(struct vt_exec *x, const struct vt_tx *tx,
                                 const struct vt_vault *vault,
-                                struct vt_view name, struct vt_view claim,
+                                struct vt_view name,
                                 struct vt_vote_reach *reach, int *has_passed)
 {
-    const struct vt_hash subject = subject_of(tx, 0, name);
-    struct vt_operator_vote mine = vote_of(tx, claim);
+    const struct vt_hash subject = subject_of(tx->kind, 0, name);
+    struct vt_operator_vote mine = {.account = tx->sender};
 
-    vt_put_u64(mine.digest.b + CLAIM_LEN, reach->through);
+    vt_put_u64(mine.digest.b, reach->through);
     return cast(x, vault, &subject, mine, reach, has_passed);
+}
+
+/* The refusals of a withdrawal are a ballot that stays until it ends. */
+static struct vt_hash refusals_of(uint64_t number)
+{
+    return subject_of(VT_TX_BATCH_START, number, vt_view_str(""));
+}
+
+int vt_is_refused(struct vt_exec *x, const struct vt_vault *vault,
+                  uint64_t number)
+{
+    const struct vt_hash subject = refusals_of(number);
+    struct vt_ballot ballot;
+
+    vt_ballot_load(x->store, &subject, &ballot);
+    return vt_reports_of_others(ballot.votes, ballot.vote_count,
+                                sizeof *ballot.votes, &vault->terms,
+                                &vt_address_outside) >= vault->terms.threshold;
+}
+
+int vt_refusal_add(struct vt_exec *x, const struct vt_vault *vault,
+                   uint64_t number, const struct vt_address *sender)
+{
+    const struct vt_hash subject = refusals_of(number);
+    struct vt_ballot ballot;
+
+    vt_ballot_load(x->store, &subject, &ballot);
+    for (uint32_t i = 0; i < ballot.vote_count; i++) {
+        if (vt_address_eq(&ballot.votes[i].account, sender)) {
+            return 0;
+        }
+    }
+    ballot.vote_count =
+        vt_reports_of_others(ballot.votes, ballot.vote_count,
+                             sizeof *ballot.votes, &vault->terms, sender);
+    ballot.votes[ballot.vote_count++] =
+        (struct vt_operator_vote){.account = *sender};
+    vt_ballot_save(x->store, &subject, &ballot);
+    return 1;
+}
+
+void vt_refusals_forget(struct vt_exec *x, uint64_t number)
+{
+    const struct vt_hash subject = refusals_of(number);
+
+    vt_ballot_delete(x->store, &subject);
 }
 
 struct vt_amount vt_quorum_value(const struct vt_amount *values, uint32_t count,

@@ -39,22 +39,12 @@ static uint64_t locked_by(const struct candidate *one)
     return vt_units_add(one->amount, one->fee_max);
 }
 
-static int is_refused(const struct vt_tx_batch_start *p, uint64_t number)
-{
-    for (uint32_t i = 0; i < p->refused_count; i++) {
-        if (p->refused[i] == number) {
-            return 1;
-        }
-    }
-    return 0;
-}
-
 static void require_checked(struct plan *plan, uint64_t number)
 {
     plan->reach.least = number > plan->reach.least ? number : plan->reach.least;
 }
 
-static void read_queue(struct plan *plan, const struct vt_tx_batch_start *p)
+static void read_queue(struct plan *plan)
 {
     const uint64_t now = (uint64_t)plan->x->block.time_ms;
     struct vt_payout payout;
@@ -62,13 +52,14 @@ static void read_queue(struct plan *plan, const struct vt_tx_batch_start *p)
 
     vt_open_payout_seek(plan->c->network.number, 0, sizeof(uint32_t), &scan);
     while (vt_open_payout_next(plan->x->store, &scan, &payout)) {
-        if (!vt_hash_eq(&payout.asset, &p->asset)) {
+        if (!vt_hash_eq(&payout.asset, &plan->c->asset.asset)) {
             continue;
         }
         if (payout.state == VT_PAYOUT_STARTED) {
             plan->awaits_change |= payout.coin_count > 0 &&
                                    now < payout.changed_ms + CHANGE_AWAITED_MS;
-        } else if (payout.to_vault == 0 && !is_refused(p, payout.number)) {
+        } else if (payout.to_vault == 0 &&
+                   !vt_is_refused(plan->x, &plan->c->vault, payout.number)) {
             if (now >= payout.requested_ms + CHECKED_MS) {
                 require_checked(plan, payout.number);
             }
@@ -240,76 +231,96 @@ static uint32_t start(struct plan *plan)
     return code;
 }
 
-/* No vote can reach beyond a full list of refused withdrawals, so these fail.
- */
-static uint32_t end_refused(struct plan *plan,
-                            const struct vt_tx_batch_start *p)
-{
-    uint32_t ended = 0;
-    uint32_t code = VT_TX_DONE;
-
-    for (uint32_t i = 0; i < p->refused_count && code == VT_TX_DONE; i++) {
-        struct vt_payout payout;
-
-        if (vt_open_payout_load(plan->x->store, plan->c->network.number,
-                                p->refused[i], &payout) &&
-            payout.state == VT_PAYOUT_WAITING && payout.to_vault == 0 &&
-            vt_hash_eq(&payout.asset, &p->asset)) {
-            code = vt_payout_end(plan->x, plan->c, &payout, VT_PAYOUT_FAILED);
-            ended++;
-        }
-    }
-    return ended == 0 ? VT_TX_NO_PAYOUT : code;
-}
-
 /* Acts on the withdrawals within the reach, and sets its `least`. It gets a
  * copy of the asset and the network, because the caller may roll back. */
 static uint32_t carry_out(struct vt_exec *x, struct vt_custody c,
-                          const struct vt_tx_batch_start *p,
                           struct vt_vote_reach *reach)
 {
     struct plan plan = {.x = x, .c = &c, .reach = *reach};
     uint32_t code;
 
-    if (!vt_custody_costs(x->store, &p->asset, &c.vault,
+    if (!vt_custody_costs(x->store, &c.asset.asset, &c.vault,
                           (uint64_t)x->block.time_ms, &plan.costs)) {
         return VT_TX_NO_FEE_QUOTE;
     }
-    if (p->refused_count == VT_BATCH_MAX) {
-        return end_refused(&plan, p);
-    }
-    read_queue(&plan, p);
-    vt_coin_sums_init(&plan.coins, x->store, &p->asset, c.vault.number);
+    read_queue(&plan);
+    vt_coin_sums_init(&plan.coins, x->store, &c.asset.asset, c.vault.number);
     code = start(&plan);
     reach->least = plan.reach.least;
     return code;
 }
 
-/* The operators agree on what must not be paid, and only what all of them have
- * checked starts. Each vote is tried out, so one that could start nothing is
- * refused before it costs a fee. */
+/* Refusals count one by one, because anybody could keep whole lists from ever
+ * agreeing. A vote reaches up to the first one that too few operators share. No
+ * vote can reach beyond a full list, so the withdrawals in it fail. */
+static uint32_t refuse(struct vt_exec *x, struct vt_custody *c,
+                       const struct vt_tx *tx,
+                       const struct vt_tx_batch_start *p,
+                       struct vt_vote_reach *reach, int *has_news)
+{
+    uint32_t code = VT_TX_DONE;
+
+    for (uint32_t i = 0; i < p->refused_count && code == VT_TX_DONE; i++) {
+        const uint64_t number = p->refused[i];
+        struct vt_payout payout;
+
+        if (!vt_open_payout_load(x->store, c->network.number, number,
+                                 &payout) ||
+            payout.state != VT_PAYOUT_WAITING || payout.to_vault != 0 ||
+            !vt_hash_eq(&payout.asset, &p->asset)) {
+            continue;
+        }
+        if (!vt_is_refused(x, &c->vault, number)) {
+            *has_news |= vt_refusal_add(x, &c->vault, number, &tx->sender);
+        }
+        if (!vt_is_refused(x, &c->vault, number)) {
+            reach->through =
+                number <= reach->through ? number - 1 : reach->through;
+        } else if (p->refused_count == VT_BATCH_MAX) {
+            code = vt_payout_end(x, c, &payout, VT_PAYOUT_FAILED);
+            *has_news = 1;
+        }
+    }
+    return code;
+}
+
+/* Only what k operators have checked starts. Each vote is tried out, so one
+ * that could start nothing is refused before it costs a fee. */
+static uint32_t vote(struct vt_exec *x, const struct vt_custody *c,
+                     const struct vt_tx *tx, struct vt_vote_reach *reach,
+                     int has_news)
+{
+    const size_t savepoint = vt_store_savepoint(x->store);
+    uint32_t code = carry_out(x, *c, reach);
+    int has_passed = 0;
+
+    vt_store_rollback(x->store, savepoint);
+    if (code == VT_TX_DONE) {
+        code = vt_ballot_cast_through(x, tx, &c->vault,
+                                      vt_view_of(c->asset.asset.b, VT_HASH_LEN),
+                                      reach, &has_passed);
+    }
+    if (has_passed) {
+        return carry_out(x, *c, reach);
+    }
+    return has_news ? VT_TX_DONE : code;
+}
+
 uint32_t vt_batch_start_execute(struct vt_exec *x, const struct vt_tx *tx,
                                 const struct vt_tx_batch_start *p)
 {
-    const size_t head = VT_HASH_LEN + sizeof p->through;
-    const size_t savepoint = vt_store_savepoint(x->store);
     struct vt_vote_reach reach = {.through = p->through};
     struct vt_custody c;
-    int has_passed = 0;
+    int has_news = 0;
     uint32_t code =
         vt_require_operator(vt_custody_load_asset(x, &p->asset, &c), &c, tx);
 
     if (code != VT_TX_DONE || c.asset.paused != 0) {
         return code != VT_TX_DONE ? code : VT_TX_ASSET_PAUSED;
     }
-    code = carry_out(x, c, p, &reach);
-    if (code != VT_TX_DONE) {
-        return code;
+    if (!vt_custody_has_coins(&c)) {
+        return VT_TX_NO_FEE_QUOTE;
     }
-    vt_store_rollback(x->store, savepoint);
-    code = vt_ballot_cast_through(
-        x, tx, &c.vault, vt_view_of(p->asset.b, sizeof p->asset.b),
-        vt_view_of(tx->payload.ptr + head, tx->payload.len - head), &reach,
-        &has_passed);
-    return has_passed ? carry_out(x, c, p, &reach) : code;
+    code = refuse(x, &c, tx, p, &reach, &has_news);
+    return code != VT_TX_DONE ? code : vote(x, &c, tx, &reach, has_news);
 }

@@ -67,8 +67,15 @@ struct vt_vote_reach {
 /* As vt_ballot_cast. Once it passes, `through` is what all the votes cover. */
 uint32_t vt_ballot_cast_through(struct vt_exec *x, const struct vt_tx *tx,
                                 const struct vt_vault *vault,
-                                struct vt_view name, struct vt_view claim,
+                                struct vt_view name,
                                 struct vt_vote_reach *reach, int *has_passed);
+/* Whether k operators have said that this withdrawal can never be made. */
+int vt_is_refused(struct vt_exec *x, const struct vt_vault *vault,
+                  uint64_t number);
+/* Returns 0 if the sender has said so before. */
+int vt_refusal_add(struct vt_exec *x, const struct vt_vault *vault,
+                   uint64_t number, const struct vt_address *sender);
+void vt_refusals_forget(struct vt_exec *x, uint64_t number);
 /* The highest value that `threshold` of them reach; zero if there are fewer. So
  * it takes that many operators to raise it. */
 struct vt_amount vt_quorum_value(const struct vt_amount *values, uint32_t count,

@@ -94,6 +94,7 @@ uint32_t vt_payout_end(struct vt_exec *x, struct vt_custody *c,
     }
     if (vt_custody_has_checks(x)) {
         vt_note_end_payout(x, payout);
+        vt_refusals_forget(x, payout->number);
     }
     if (state == VT_PAYOUT_PAID && c->asset.paused != 0) {
         struct vt_pause_topic topic;

@@ -11,3 +11,28 @@ cancellation-keeps-principal:
   old: rest = vt_amount_add_or_max(rest, vt_payout_principal(payout));
   new: ""
   workload: +deposit-from-outside,+withdraw,+cancel-withdrawal
+share-beyond-limit:
+  file: batches.c
+  old: const uint64_t part = room < step ? room : step;
+  new: const uint64_t part = step + 0 * room;
+  workload: +report-batch
+merge-fee-locked-twice:
+  file: planner.c
+  old: vt_payout_save(plan->x, &withdrawal);
+  new: ""
+  workload: +merge-coins --txs 4
+stray-stays-after-claim:
+  file: strays.c
+  old: "    vt_stray_unlist(x, &stray);\n    if (code != VT_TX_DONE) {\n        return return_unlisted"
+  new: "    if (code != VT_TX_DONE) {\n        return return_unlisted"
+  workload: +claim-stray --txs 10
+revert-refunds-one-withdrawal:
+  file: recent.c
+  old: code = refund(x, &item.owner, item.number);
+  new: code = refund(x, &item.owner, item.number); break;
+  workload: +start-batch,+revert-payout --txs 20
+owner-pays-the-boost:
+  file: withdrawals.c
+  old: return move(x, payer, &vt_address_outside, &payout->asset, extra);
+  new: (void)payer; return move(x, &payout->owner, &vt_address_outside, &payout->asset, extra);
+  workload: +boost-payout --txs 20

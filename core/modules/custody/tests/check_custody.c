@@ -1,174 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0
  *
- * check_custody.c - the rules of custody. People 0 and 1 govern, 2 to 4 operate
- * the first vault, and 5 is the customer.
+ * check_custody.c - deposits, single payouts and pauses, as they have been
+ * since rule version 2.
  */
-#include "base/bytes.h"
+#include "modules/custody/tests/fixture.h"
+
 #include "base/rng.h"
-#include "ledger/module.h"
-#include "modules/bank/bank.h"
-#include "modules/custody/custody.h"
-#include "support/ledger_box.h"
-#include "unit/suite.h"
 
 #include <stdio.h>
-
-enum { FIRST = 2, SECOND, THIRD, USER };
-enum { FEE = 20, SMALLEST = 10 };
-
-static struct vt_ledger_box box;
-static struct vt_hash toy;
-
-#define SEND(who, KIND, type, ...)                                             \
-    send(who, VT_TX_##KIND, &(struct vt_tx_##type){__VA_ARGS__})
-#define EXPECT(code, sent) ck_assert_str_eq(sent, code)
-
-/* Returns the name of the outcome, and checks the books. */
-static const char *send(uint32_t who, uint16_t kind, const void *record)
-{
-    const uint32_t code = vt_box_send(&box, who, kind, record, NULL);
-
-    if (vt_ledger_violation(box.rules, box.state) != NULL) {
-        ck_abort_msg("%s", vt_ledger_violation(box.rules, box.state));
-    }
-    return vt_tx_code_name(code);
-}
-
-static const char *govern(uint16_t kind, const void *record)
-{
-    const char *first = send(0, kind, record);
-
-    return strcmp(first, "done") == 0 ? send(1, kind, record) : first;
-}
-
-static uint64_t balance(uint32_t who)
-{
-    struct vt_amount amount = {0, 0};
-
-    (void)vt_balance_get(box.state, &box.people[who], &toy, &amount);
-    return amount.lo;
-}
-
-static struct vt_outside_asset asset(void)
-{
-    struct vt_outside_asset entry;
-
-    ck_assert_int_eq(vt_outside_asset_get(box.state, &toy, &entry), VT_OK);
-    return entry;
-}
-
-static struct vt_payout payout(uint32_t owner, uint64_t number)
-{
-    struct vt_payout entry;
-
-    if (vt_own_payout_get(box.state, &box.people[owner], number, &entry) !=
-        VT_OK) {
-        ck_abort_msg("there is no payout %u", (unsigned)number);
-    }
-    return entry;
-}
-
-static const char *add_vault(uint32_t a, uint32_t b, uint32_t c)
-{
-    struct vt_tx_custody_vault p = {
-        .network = 1, .threshold = 2, .operator_count = 3};
-    const uint32_t who[] = {a, b, c};
-
-    for (size_t i = 0; i < 3; i++) {
-        p.operators[i].account = box.people[who[i]];
-        p.operators[i].key = vt_view_of(&box.people[who[i]], VT_ADDRESS_LEN);
-    }
-    return govern(VT_TX_CUSTODY_VAULT, &p);
-}
-
-static const char *set_asset(uint8_t decimals, uint64_t daily_max)
-{
-    return govern(VT_TX_CUSTODY_ASSET,
-                  &(struct vt_tx_custody_asset){.network = 1,
-                                                .symbol = vt_view_str("TOY"),
-                                                .decimals = decimals,
-                                                .amount_min = {SMALLEST, 0},
-                                                .withdrawal_fee = {FEE, 0},
-                                                .daily_max = {daily_max, 0}});
-}
-
-static void begin(uint8_t model)
-{
-    const struct vt_tx_custody_network network = {
-        {"toy", "toy", "toy:1", model, VT_ADDRESS_ANY, .depth = 2}, 500};
-
-    vt_box_begin(&box, "governors", 2);
-    box.rules->version = 2;
-    vt_asset_id(&vt_address_outside, vt_view_str("TOY"), &toy);
-    EXPECT("not_governor", send(USER, VT_TX_CUSTODY_NETWORK, &network));
-    EXPECT("done", send(0, VT_TX_CUSTODY_NETWORK, &network));
-    EXPECT("no_network", add_vault(FIRST, SECOND, THIRD));
-    EXPECT("done", send(1, VT_TX_CUSTODY_NETWORK, &network));
-    EXPECT("bad_terms", add_vault(FIRST, SECOND, SECOND));
-    EXPECT("done", add_vault(FIRST, SECOND, THIRD));
-    EXPECT("done", set_asset(0, 0));
-    EXPECT("custody_fixed", set_asset(1, 0));
-    EXPECT("done", SEND(USER, DEPOSIT_OPEN, deposit_open, 1, box.people[USER]));
-}
-
-static const char *report(uint32_t who, const char *coin, uint64_t amount)
-{
-    return SEND(who, REPORT_DEPOSIT, report_deposit, toy, box.people[USER], 1,
-                {amount, 0}, vt_view_str(coin), "in");
-}
-
-static void deposit(const char *coin, uint64_t amount)
-{
-    EXPECT("done", report(SECOND, coin, amount));
-    EXPECT("done", report(THIRD, coin, amount));
-}
-
-static const char *withdraw(uint64_t amount, uint64_t fee_max)
-{
-    return SEND(USER, WITHDRAW, withdraw, toy, {amount, 0}, {fee_max, 0},
-                "out");
-}
-
-static const char *approve(uint32_t who, uint32_t owner, uint64_t number,
-                           uint64_t rate)
-{
-    return SEND(who, PAYOUT_APPROVE, payout_approve, box.people[owner], number,
-                rate);
-}
-
-static const char *start(uint32_t owner, uint64_t number)
-{
-    (void)approve(SECOND, owner, number, 5);
-    return approve(THIRD, owner, number, 5);
-}
-
-static const char *finish(uint32_t owner, uint64_t number, int is_paid,
-                          uint64_t cost)
-{
-    struct vt_tx_report_payout p = {box.people[owner],
-                                    number,
-                                    (uint8_t)is_paid,
-                                    {cost, 0},
-                                    .reference = "tx"};
-    char change[32];
-
-    (void)snprintf(change, sizeof change, "change %u", (unsigned)number);
-    p.coin = vt_view_str(change);
-    (void)send(SECOND, VT_TX_REPORT_PAYOUT, &p);
-    return send(THIRD, VT_TX_REPORT_PAYOUT, &p);
-}
-
-static const char *sign(uint32_t who, uint64_t number, uint32_t attempt)
-{
-    return SEND(who, PAYOUT_SIGN, payout_sign, box.people[USER], number,
-                attempt, vt_view_str("signature"));
-}
-
-static const char *cancel(uint32_t who, uint64_t number)
-{
-    return SEND(who, WITHDRAW_CANCEL, withdraw_cancel, box.people[USER],
-                number);
-}
 
 START_TEST(one_operator_can_mint_nothing_and_name_no_address)
 {
@@ -285,15 +124,15 @@ START_TEST(the_daily_limit_refuses_withdrawals_and_delays_deposits)
     deposit("a", 1000);
     EXPECT("done", set_asset(0, 500));
     deposit("b", 400);
-    EXPECT("daily_limit", send(FIRST, VT_TX_DEPOSIT_RELEASE, &release));
+    EXPECT("daily_limit", submit(FIRST, VT_TX_DEPOSIT_RELEASE, &release));
     EXPECT("done", withdraw(300, FEE));
     EXPECT("daily_limit", withdraw(201, FEE));
     EXPECT("done", cancel(0, 1));
     EXPECT("done", withdraw(500, FEE));
     ck_assert_uint_eq(balance(USER), 480);
     box.gap_ms = VT_CUSTODY_DAY_MS;
-    EXPECT("done", send(FIRST, VT_TX_DEPOSIT_RELEASE, &release));
-    EXPECT("reported", send(FIRST, VT_TX_DEPOSIT_RELEASE, &release));
+    EXPECT("done", submit(FIRST, VT_TX_DEPOSIT_RELEASE, &release));
+    EXPECT("reported", submit(FIRST, VT_TX_DEPOSIT_RELEASE, &release));
     EXPECT("done", withdraw(500, FEE));
     ck_assert_uint_eq(balance(USER), 360);
     vt_box_end(&box);
@@ -302,8 +141,6 @@ END_TEST
 
 START_TEST(a_shortfall_pauses_until_it_is_covered_and_the_governors_resume)
 {
-    struct vt_network network;
-
     begin(VT_MODEL_COINS);
     deposit("kept", 1000);
     deposit("lost", 300);
@@ -325,10 +162,9 @@ START_TEST(a_shortfall_pauses_until_it_is_covered_and_the_governors_resume)
                         vt_view_str("lost")));
     EXPECT("done", govern(VT_TX_CUSTODY_RESUME,
                           &(struct vt_tx_custody_resume){toy, 20}));
-    (void)vt_network_get(box.state, 1, &network);
-    ck_assert_uint_eq(network.progress[0].height, 480);
+    ck_assert_uint_eq(network().progress[0].height, 480);
     EXPECT("reported", SEND(FIRST, REPORT_PROGRESS, report_progress, 1,
-                            network.resets - 1, 600, {{1}}, 601));
+                            network().resets - 1, 600, {{1}}, 601));
     /* The vote before the last pause does not count for the next one. */
     EXPECT("done", SEND(SECOND, CUSTODY_PAUSE, custody_pause, toy, 2));
     EXPECT("done", start(USER, 1));
@@ -481,9 +317,9 @@ START_TEST(proposals_on_two_networks_stand_side_by_side)
     begin(VT_MODEL_ACCOUNTS);
     box.rules->version = 3;
     memcpy(two.network.name, "two", 4);
-    EXPECT("done", send(0, VT_TX_CUSTODY_NETWORK, &one));
-    EXPECT("done", send(0, VT_TX_CUSTODY_NETWORK, &two));
-    EXPECT("done", send(1, VT_TX_CUSTODY_NETWORK, &one));
+    EXPECT("done", submit(0, VT_TX_CUSTODY_NETWORK, &one));
+    EXPECT("done", submit(0, VT_TX_CUSTODY_NETWORK, &two));
+    EXPECT("done", submit(1, VT_TX_CUSTODY_NETWORK, &one));
     (void)vt_custody_counts_get(box.state, &counts);
     ck_assert_uint_eq(counts.networks, 2);
     EXPECT("done", SEND(1, PROPOSAL_VOTE, proposal_vote, 2, VT_VOTE_APPROVE));
@@ -492,17 +328,6 @@ START_TEST(proposals_on_two_networks_stand_side_by_side)
     vt_box_end(&box);
 }
 END_TEST
-
-static const char *pause_by(uint32_t who)
-{
-    return SEND(who, CUSTODY_PAUSE, custody_pause, toy, VT_PAUSE_BY_HAND);
-}
-
-static void resume(void)
-{
-    EXPECT("done", govern(VT_TX_CUSTODY_RESUME,
-                          &(struct vt_tx_custody_resume){toy, 0}));
-}
 
 START_TEST(a_vote_to_abandon_a_payout_ends_with_its_pause)
 {
@@ -550,7 +375,7 @@ END_TEST
 
 static const char *report_restore(uint32_t who, uint32_t network)
 {
-    return send(who, VT_TX_REPORT_RESTORE, &network);
+    return submit(who, VT_TX_REPORT_RESTORE, &network);
 }
 
 START_TEST(one_operator_or_governor_records_a_restore_for_good)
@@ -576,7 +401,7 @@ START_TEST(one_operator_or_governor_records_a_restore_for_good)
 }
 END_TEST
 
-int main(void)
+static void add_first_rules(Suite *suite)
 {
     const TTest *const tests[] = {
         one_operator_or_governor_records_a_restore_for_good,
@@ -592,7 +417,6 @@ int main(void)
         the_daily_limit_refuses_withdrawals_and_delays_deposits,
         a_shortfall_pauses_until_it_is_covered_and_the_governors_resume,
         a_rotation_moves_the_funds_and_ends_the_votes_of_those_who_left};
-    Suite *suite = suite_create("custody");
     TCase *seeds = tcase_create("seeds");
 
     VT_SUITE_ADD(suite, "custody", tests);
@@ -600,5 +424,16 @@ int main(void)
     tcase_add_loop_test(
         seeds, random_histories_hold_what_came_in_less_what_went_out, 0, 6);
     suite_add_tcase(suite, seeds);
+}
+
+int main(void)
+{
+    Suite *suite = suite_create("custody");
+
+    add_first_rules(suite);
+    add_terms(suite);
+    add_batches(suite);
+    add_strays(suite);
+    add_repairs(suite);
     return vt_suite_run(suite);
 }
