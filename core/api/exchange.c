@@ -166,6 +166,10 @@ static void add_headers(const struct vt_exchange *x,
     } else if (x->authorization != NULL && x->authorization[0] != '\0') {
         (void)evhttp_add_header(headers, "Authorization", x->authorization);
     }
+    for (const char *const *f = x->fields; f != NULL && *f != NULL; f += 2) {
+        (void)evhttp_remove_header(headers, f[0]);
+        (void)evhttp_add_header(headers, f[0], f[1]);
+    }
     if (x->body.len > 0) {
         (void)evhttp_add_header(headers, "Content-Type", x->type);
         (void)evbuffer_add(evhttp_request_get_output_buffer(request),

@@ -22,6 +22,8 @@ struct vt_exchange {
     const char *ca_file;       /* trusted besides the system's CAs; or NULL */
     const char *token;         /* bearer token; NULL or "": none */
     const char *authorization; /* that header, without a token; NULL or "" */
+    const char *const
+        *fields; /* more of them: name, value, ..., NULL; or NULL */
     uint64_t limit_ms;
     uint32_t connect_ms;     /* the part of it for connecting; 0: all */
     const _Atomic int *stop; /* not 0: nobody waits any more; or NULL */

@@ -109,7 +109,15 @@ vt_status vt_outside_ask(void *ctx, const struct vt_net_request *request,
                          uint32_t *http_status, struct vt_sink *answer,
                          struct vt_err *err)
 {
-    const struct vt_outside *outside = ctx;
+    return vt_outside_ask_with(ctx, NULL, request, http_status, answer, err);
+}
+
+vt_status vt_outside_ask_with(const struct vt_outside *outside,
+                              const char *const *fields,
+                              const struct vt_net_request *request,
+                              uint32_t *http_status, struct vt_sink *answer,
+                              struct vt_err *err)
+{
     struct vt_buf body = VT_BUF_INIT(request->answer_max < VT_NET_ANSWER_MAX
                                          ? request->answer_max
                                          : VT_NET_ANSWER_MAX);
@@ -118,6 +126,7 @@ vt_status vt_outside_ask(void *ctx, const struct vt_net_request *request,
                             .name = to.name,
                             .path = to.path,
                             .authorization = to.authorization,
+                            .fields = fields,
                             .type = request->type,
                             .body = request->body,
                             .limit_ms = LIMIT_MS,

@@ -20,7 +20,13 @@ struct vt_outside {
 vt_status vt_outside_ask(void *ctx, const struct vt_net_request *request,
                          uint32_t *http_status, struct vt_sink *answer,
                          struct vt_err *err);
-/* The same, for a caller that is never stopped. */
+/* The same with more header fields: a name, its value, and so on up to NULL. */
+vt_status vt_outside_ask_with(const struct vt_outside *outside,
+                              const char *const *fields,
+                              const struct vt_net_request *request,
+                              uint32_t *http_status, struct vt_sink *answer,
+                              struct vt_err *err);
+/* As vt_outside_ask, for a caller that is never stopped. */
 vt_status vt_outside_ask_hosts(const char *hosts,
                                const struct vt_net_request *request,
                                uint32_t *http_status, struct vt_sink *answer,

@@ -12,6 +12,7 @@
 #include "base/bytes.h"
 #include "base/status.h"
 #include "base/text.h"
+#include "identity/credential.h"
 #include "identity/keyfile_form.h"
 
 #include <errno.h>
@@ -174,6 +175,9 @@ static vt_status read_lines(struct vt_keyfile *file, struct vt_key_seal *seal,
 static vt_status check_access(const char *path, const struct stat *st,
                               struct vt_err *err)
 {
+    if (vt_is_credential(path, st)) {
+        return VT_OK;
+    }
     if ((st->st_mode & 077) != 0) {
         return vt_err_set(err, VT_E_DENIED,
                           "%s: others may use this key (mode %04o): chmod 600 "

@@ -7,6 +7,7 @@
 #include "base/bytes.h"
 #include "base/log.h"
 #include "base/text.h"
+#include "identity/credential.h"
 #include "identity/pem_file.h"
 
 #include <errno.h>
@@ -214,7 +215,8 @@ static vt_status from_file(const struct vt_password_args *args,
         return vt_err_set(err, VT_E_IO, "password file %s: %s", path,
                           strerror(why));
     }
-    if (S_ISREG(st.st_mode) && (st.st_mode & 077) != 0) {
+    if (S_ISREG(st.st_mode) && (st.st_mode & 077) != 0 &&
+        !vt_is_credential(path, &st)) {
         (void)close(fd);
         return vt_err_set(err, VT_E_DENIED,
                           "%s: others may read this password (mode %04o): "

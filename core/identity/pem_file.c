@@ -10,6 +10,7 @@
 #include "base/file.h"
 #include "base/status.h"
 #include "base/text.h"
+#include "identity/credential.h"
 
 #include <openssl/err.h>
 #include <openssl/pem.h>
@@ -42,7 +43,8 @@ static vt_status read_file(const char *path, mode_t forbidden, uint8_t *buf,
     if (fd < 0) {
         return failed(err, path);
     }
-    if (fstat(fd, &st) == 0 && (st.st_mode & forbidden) != 0) {
+    if (fstat(fd, &st) == 0 && (st.st_mode & forbidden) != 0 &&
+        !vt_is_credential(path, &st)) {
         (void)close(fd);
         return vt_err_set(err, VT_E_DENIED,
                           "%.120s: a key that others may read (mode %04o) is "

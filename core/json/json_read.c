@@ -110,7 +110,26 @@ vt_status vt_json_parse(struct vt_view text, size_t max_bytes,
     return VT_OK;
 }
 
-/* One step down: "name" or "[3]". Moves *path behind it and a dot. */
+/* The member of an object in "[a.b]", which may have quotes around its name. */
+static const json_t *bracketed_member(const json_t *object, const char **path)
+{
+    const char *name = *path + 1;
+    const int is_quoted = *name == '"' || *name == '\'';
+    const char closing[] = {*name, ']', '\0'};
+    const char *end = strstr(name + is_quoted, closing + !is_quoted);
+    char key[4 * KEY_MAX];
+
+    name += is_quoted;
+    if (end == NULL || (size_t)(end - name) >= sizeof key) {
+        return NULL;
+    }
+    memcpy(key, name, (size_t)(end - name));
+    key[end - name] = '\0';
+    *path = end + is_quoted + 1;
+    return json_object_get(object, key);
+}
+
+/* One step down: "name", "[3]" or "[a.b]". Moves *path behind it and a dot. */
 static const json_t *step_down(const json_t *node, const char **path)
 {
     const char *p = *path;
@@ -118,7 +137,9 @@ static const json_t *step_down(const json_t *node, const char **path)
     char *end;
     size_t len;
 
-    if (*p == '[') {
+    if (*p == '[' && json_is_object(node)) {
+        node = bracketed_member(node, &p);
+    } else if (*p == '[') {
         unsigned long index = strtoul(p + 1, &end, 10);
 
         node = *end == ']' ? json_array_get(node, index) : NULL;

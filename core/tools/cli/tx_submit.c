@@ -4,6 +4,7 @@
  */
 #include "base/bytes.h"
 #include "cli/run.h"
+#include "cli/service.h"
 #include "cli/tx.h"
 #include "cli/tx_proof.h"
 #include "cli/tx_warnings.h"
@@ -311,7 +312,11 @@ int vt_cli_tx_hand_in(struct vt_cli *cli, const struct vt_cli_send *send,
             vt_json_text_or(answer, "id", "?"));
     }
     vt_json_free(answer);
-    return code == 0 ? 0 : explain_failure(cli, send, raw, goal, 0, code);
+    if (code != 0) {
+        return explain_failure(cli, send, raw, goal, 0, code);
+    }
+    vt_cli_service_count_transaction();
+    return 0;
 }
 
 int vt_cli_tx_await(struct vt_cli *cli, const struct vt_cli_send *send,

@@ -5,11 +5,13 @@
 #include "base/bytes.h"
 #include "cli/common.h"
 #include "cli/send.h"
+#include "cli/service.h"
 #include "cli/table.h"
 #include "cli/tx.h"
-#include "modules/rates/cli/feed.h"
+#include "modules/rates/cli/headers.h"
 #include "modules/rates/cli/prices.h"
 #include "net/loop.h"
+#include "plugin/host.h"
 
 #include <string.h>
 #include <strings.h>
@@ -103,6 +105,17 @@ struct source {
     struct vt_cli_asset asset;
     const char *url; /* NULL for a fixed price */
     struct vt_amount price;
+    uint32_t last_price, errors; /* metrics */
+};
+
+struct feeder {
+    struct vt_cli *cli;
+    struct vt_cli_key key;
+    struct vt_feed_headers headers;
+    struct source sources[VT_REPORT_PRICES_MAX];
+    struct vt_cli_service *service; /* NULL without --every */
+    int keeps_going;                /* A failure is only logged. */
+    uint32_t troubles;              /* of the current report */
 };
 
 static int read_source(struct vt_cli *cli, const char *text, struct source *out)
@@ -122,11 +135,40 @@ static int read_source(struct vt_cli *cli, const char *text, struct source *out)
                : 0;
 }
 
+/* Returns the exit code, or 0 after logging the command's error. */
+static int note_trouble(struct feeder *f)
+{
+    f->troubles++;
+    if (f->keeps_going) {
+        if (!vt_interrupted) {
+            (void)fprintf(stderr, "vtchain: %s\n", f->cli->message);
+        }
+        vt_cli_forget_error(f->cli);
+    }
+    return f->cli->exit_code;
+}
+
+/* Returns 0 and sets the command's error if there is no price. */
+static int fetch(struct feeder *f, struct source *s)
+{
+    struct vt_err err = VT_ERR_INIT;
+
+    if (s->url != NULL &&
+        vt_feed_fetch(s->url, f->headers.rows, f->headers.count, &s->price,
+                      &err) != VT_OK) {
+        vt_metric_add(s->errors, 1);
+        (void)vt_cli_failed(f->cli, "%s: %s", s->asset.label, err.text);
+        return 0;
+    }
+    vt_metric_set(s->last_price, vt_clock_wall_ms() / 1000);
+    return 1;
+}
+
 /* A source that fails is left out, so that its rate goes stale while the others
  * stay live. */
-static int report(struct vt_cli *cli, struct vt_cli_key *key,
-                  struct source *sources, struct vt_json_maker *m)
+static int report(struct feeder *f, struct vt_json_maker *m)
 {
+    struct vt_cli *cli = f->cli;
     struct vt_tx_report p = {.time_ms = (uint64_t)vt_clock_wall_ms()};
     SCOPED_BUF prices = VT_BUF_INIT(VT_TX_MAX);
     struct vt_tx_report first = {.count = 0};
@@ -135,15 +177,13 @@ static int report(struct vt_cli *cli, struct vt_cli_key *key,
     if (vt_cli_request_first(cli, VT_CLI_MAIN_STEP, VT_TX_REPORT, &first)) {
         p.time_ms = first.time_ms;
     }
-    for (struct source *s = sources; s < sources + cli->arg_count; s++) {
-        struct vt_err err = VT_ERR_INIT;
+    for (struct source *s = f->sources; s < f->sources + cli->arg_count; s++) {
         struct vt_asset_price reported;
 
         if (vt_asset_price_take(&first.prices, &reported) && s->url != NULL) {
             s->price = reported.price;
-        } else if (s->url != NULL &&
-                   vt_feed_fetch(s->url, &s->price, &err) != VT_OK) {
-            code = vt_cli_failed(cli, "%s: %s", s->asset.label, err.text);
+        } else if (!fetch(f, s)) {
+            code = note_trouble(f);
             continue;
         }
         (void)vt_asset_price_encode(
@@ -153,11 +193,12 @@ static int report(struct vt_cli *cli, struct vt_cli_key *key,
     }
     p.prices = vt_buf_view(&prices);
     /* Under a request id, a partial report could never be completed. */
-    if (p.count > 0 && (code == 0 || !vt_cli_has_request_id(cli))) {
+    if (p.count > 0 && !vt_interrupted &&
+        (code == 0 || !vt_cli_has_request_id(cli))) {
         vt_cli_name_step(cli, VT_CLI_MAIN_STEP);
-        code = vt_cli_send_step(cli, key, VT_TX_REPORT, &p, 1) != 0
-                   ? cli->exit_code
-                   : code;
+        if (vt_cli_send_step(cli, &f->key, VT_TX_REPORT, &p, 1) != 0) {
+            code = note_trouble(f);
+        }
     }
     return code;
 }
@@ -174,55 +215,94 @@ static void print_report(const struct vt_json *prices)
     (void)putchar('\n');
 }
 
-static int report_and_show(struct vt_cli *cli, struct vt_cli_key *key,
-                           struct source *sources)
+static int report_and_show(struct feeder *f)
 {
     struct vt_json_maker m;
     int code;
 
+    f->troubles = 0;
     vt_json_begin(&m);
-    code = report(cli, key, sources, &m);
-    if (code != 0) {
-        vt_json_free(vt_cli_made(cli, &m));
+    code = report(f, &m);
+    if (f->troubles > 0 || vt_interrupted) {
+        vt_json_free(vt_cli_made(f->cli, &m));
         return code;
     }
-    return vt_cli_show(cli, vt_cli_made(cli, &m), print_report);
+    return vt_cli_show(f->cli, vt_cli_made(f->cli, &m), print_report);
+}
+
+static void declare_metrics(const struct vt_cli *cli, struct source *s)
+{
+    char labels[VT_SERVICE_LABELS_SIZE];
+
+    vt_cli_service_labels(cli, "asset", s->asset.label, labels);
+    s->last_price =
+        vt_metric_gauge("feeder_source_last_price_timestamp_seconds", labels,
+                        "When the source last gave a price; 0 if it has not.");
+    s->errors = vt_metric_counter("feeder_source_errors_total", labels,
+                                  "Requests that gave no price.");
+}
+
+static int keep_reporting(struct feeder *f, uint64_t every_ms)
+{
+    int code;
+
+    for (size_t i = 0; i < f->cli->arg_count; i++) {
+        declare_metrics(f->cli, &f->sources[i]);
+    }
+    vt_catch_interrupts(0);
+    code = vt_cli_service_open(f->cli, "feeder", &f->key.account, &f->service);
+    while (code == 0 && !vt_interrupted && (code = report_and_show(f)) == 0) {
+        vt_cli_service_end_round(f->service, f->troubles);
+        /* From now on a failure is more likely an outage than a mistake. */
+        f->keeps_going = 1;
+        (void)fflush(stdout);
+        if (!vt_interrupted) {
+            vt_sleep_ms(every_ms);
+        }
+    }
+    vt_cli_service_close(f->service);
+    return code;
+}
+
+static int check_options(struct vt_cli *cli, int repeats)
+{
+    if (repeats && vt_cli_has_request_id(cli)) {
+        return vt_cli_usage(
+            cli, "--request-id names one report, so leave out --every");
+    }
+    if (!repeats &&
+        (vt_cli_given(cli, "metrics") || vt_cli_flag(cli, "keep_going"))) {
+        return vt_cli_usage(cli, "--metrics and --keep-going need --every");
+    }
+    return cli->arg_count > VT_REPORT_PRICES_MAX
+               ? vt_cli_usage(cli, "a report has at most %u prices",
+                              VT_REPORT_PRICES_MAX)
+               : 0;
 }
 
 static int cmd_feed(struct vt_cli *cli)
 {
     const uint64_t every_ms = vt_cli_u64(cli, "every") / 1000000;
-    struct source sources[VT_REPORT_PRICES_MAX] = {{.url = NULL}};
-    struct vt_cli_key key = {0};
-    int code = cli->arg_count > VT_REPORT_PRICES_MAX
-                   ? vt_cli_usage(cli, "a report has at most %u prices",
-                                  VT_REPORT_PRICES_MAX)
-                   : 0;
+    struct feeder f = {.cli = cli,
+                       .keeps_going = vt_cli_flag(cli, "keep_going")};
+    int code = check_options(cli, every_ms != 0);
 
-    if (every_ms != 0 && vt_cli_has_request_id(cli)) {
-        return vt_cli_usage(
-            cli, "--request-id names one report, so leave out --every");
-    }
     for (size_t i = 0; i < cli->arg_count && code == 0; i++) {
-        code = read_source(cli, vt_cli_arg(cli, i), &sources[i]);
+        code = read_source(cli, vt_cli_arg(cli, i), &f.sources[i]);
     }
-    code = code != 0 ? code
-                     : vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &key);
-    code = code != 0 ? code : report_and_show(cli, &key, sources);
-    /* Once it has worked, a failure is more likely an outage than a mistake. */
-    vt_catch_interrupts(0);
-    while (code == 0 && every_ms != 0) {
-        (void)fflush(stdout);
-        vt_sleep_ms(every_ms);
-        if (vt_interrupted) {
-            break;
-        }
-        if (report_and_show(cli, &key, sources) != 0) {
-            (void)fprintf(stderr, "vtchain: %s\n", cli->message);
-            vt_cli_forget_error(cli);
-        }
+    if (code == 0) {
+        code =
+            vt_feed_headers_read(cli, vt_cli_text(cli, "headers"), &f.headers);
     }
-    vt_cli_key_free(&key);
+    if (code == 0) {
+        code = vt_cli_key_open(cli, vt_cli_text(cli, "key"), 0, &f.key);
+    }
+    if (code == 0) {
+        code =
+            every_ms != 0 ? keep_reporting(&f, every_ms) : report_and_show(&f);
+    }
+    vt_secret_free(f.headers.text);
+    vt_cli_key_free(&f.key);
     return code;
 }
 
@@ -253,11 +333,18 @@ const struct vt_cli_command vt_cli_rates_commands[] = {
          "A price is that of one whole unit, in the unit of account that "
          "the feeders agree on. A URL must answer with JSON, in which "
          "PATH names a number or a string, as in "
-         "LTC=https://prices.example/ltc#data.rates[0].usd.",
+         "LTC=https://prices.example/ltc#data.rates[0].usd. A key with a dot "
+         "goes in brackets: data[LTC.USD].",
      .args = {ARGS("SOURCE", "ASSET=PRICE or ASSET=URL#PATH")},
      .options = {DURATION("every", "0s", "0s..1d",
                           "report again after this long, until interrupted"),
-                 CHAIN, KEY, KEYS, PASSWORD_FILE, REQUEST_ID, TIMEOUT, PLUGINS},
+                 FLAG("keep_going",
+                      "with --every, go on even if the first report fails"),
+                 PATH("headers", "FILE", VT_COMPLETE_FILE,
+                      "file with lines such as `https://prices.example "
+                      "X-Api-Key: 1234`"),
+                 METRICS, CHAIN, KEY, KEYS, PASSWORD_FILE, REQUEST_ID, TIMEOUT,
+                 PLUGINS},
      .example = "vtchain rates feed BVC=0.5 BVG=0.2 --key alice",
      .run = cmd_feed,
      .flags = VT_CLI_NEEDS_NODE},

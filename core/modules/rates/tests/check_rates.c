@@ -259,9 +259,30 @@ START_TEST(a_feeder_reads_numbers_and_strings)
 }
 END_TEST
 
+START_TEST(a_path_names_any_key_in_brackets)
+{
+    static const char document[] = "{\"LTC.USD\": {\"a\": [7], \"b]\": 8, "
+                                   "\"0\": 9}, \"LTC\": {\"USD\": 5}}";
+    static const char *const cases[][2] = {
+        {"LTC.USD", "5"},           {"[LTC.USD].a[0]", "7"},
+        {"['LTC.USD'][a][0]", "7"}, {"[\"LTC.USD\"][\"b]\"]", "8"},
+        {"[LTC.USD][0]", "9"},      {"[LTC.USD", NULL},
+        {"[\"LTC.USD]", NULL},      {"[", NULL}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct vt_amount price;
+        const vt_status status =
+            vt_feed_parse(vt_view_str(document), cases[i][0], &price, NULL);
+
+        ck_assert_pstr_eq(status == VT_OK ? text_of(price) : NULL, cases[i][1]);
+    }
+}
+END_TEST
+
 int main(void)
 {
     const TTest *const tests[] = {
+        a_path_names_any_key_in_brackets,
         scaling_agrees_with_the_narrower_function_and_with_its_inverse,
         a_price_has_eight_digits,
         one_lying_feeder_cannot_move_the_rate_beyond_the_others,

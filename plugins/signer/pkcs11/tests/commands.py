@@ -37,6 +37,13 @@ def payments() -> None:
     token.insert()
 
 
+def a_feeder() -> None:
+    chain.run("rates", "feeders", chain.run("key", "show", "p256")["address"],
+              key="alice")
+    chain.run("rates", "feed", "BVC=2.5", key="p256")
+    assert chain.run("rates", "list")["rates"][0]["price"] == "2.5"
+
+
 def two_of_two() -> None:
     chain.run("key", "new", "paper", "--scheme=ed25519", "--no-password")
     members = ("ed25519", "paper")
@@ -140,7 +147,7 @@ def start_on_a_token_that_hangs() -> "subprocess.Popen[bytes]":
 need("softhsm2-util", "p11tool", "openssl")
 with start_on_a_token_that_hangs() as waiting, TokenChain() as chain:
     token = Token("bank")
-    for step in (payments, two_of_two, sources_of_the_pin,
+    for step in (payments, a_feeder, two_of_two, sources_of_the_pin,
                  a_password_is_not_tried_as_a_pin, a_wrong_pin, refusals, conformance):
         step()
         print(f"ok: {step.__name__}", flush=True)
