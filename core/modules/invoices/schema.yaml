@@ -69,8 +69,8 @@ queries:
   list: {entry: own_invoice, scan: [merchant], help: "List the invoices of a merchant, newest first."}
 
 commands:
-  show: {query: get, help: show an invoice and its state, example: $(vtchain key address alice) order-17}
-  list: {query: list, help: "list the invoices of a merchant, newest first", example: $(vtchain key address alice)}
+  show: {query: get, help: show an invoice and its state, example: alice order-17}
+  list: {query: list, help: "list the invoices of a merchant, newest first", example: alice}
   cancel: {send: invoice_cancel, help: cancel an open invoice, example: order-18 --key alice}
 
 errors:

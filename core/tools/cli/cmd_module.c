@@ -4,9 +4,11 @@
  */
 #include "cli/cmd_module.h"
 
+#include "base/bech32.h"
 #include "base/bytes.h"
 #include "base/typed.h"
 #include "cli/table.h"
+#include "cli/tx.h"
 #include "cli/tx_proof.h"
 #include "ledger/query.h"
 #include "net/loop.h"
@@ -52,6 +54,23 @@ int vt_cli_module_parse(struct vt_cli *cli, const struct vt_field_type *field,
     return 0;
 }
 
+/* Gives the address of the key that `text` names, or else `text`. */
+static const char *resolve_key_name(struct vt_cli *cli,
+                                    const struct vt_field_type *field,
+                                    const char *text,
+                                    char out[VT_BECH32_TEXT_MAX])
+{
+    struct vt_address address;
+
+    if (field->layout != VT_LAYOUT_FIXED || field->size != sizeof address ||
+        vt_options_index(cli->options, "keys") < 0 ||
+        !vt_cli_signer_address(cli, text, &address)) {
+        return text;
+    }
+    (void)vt_address_format("vt", &address, out);
+    return out;
+}
+
 /* Reads the arguments once, because a file may be large or a pipe. */
 static int read_key(struct vt_cli *cli, const struct vt_query *query,
                     struct vt_json **out)
@@ -61,7 +80,9 @@ static int read_key(struct vt_cli *cli, const struct vt_query *query,
 
     vt_json_begin(&m);
     for (size_t i = 0; query->parts[i].name != NULL && code == 0; i++) {
-        const char *text = vt_cli_arg(cli, i);
+        char address[VT_BECH32_TEXT_MAX];
+        const char *text = resolve_key_name(cli, &query->parts[i],
+                                            vt_cli_arg(cli, i), address);
         struct vt_field_value value;
         char hex[HEX_SIZE];
 

@@ -395,6 +395,7 @@ class Command:
         if self.verify and self.is_scan:
             raise SchemaError("a scan has no proof; name a look-up")
         self.inputs = [Input.of(part, False) for part in query.parts]
+        self.takes_key_name = any(part.type == "address" for part in query.parts)
 
     def shared_options(self) -> list[str]:
         """Names the macros of command_options.h and cmd_module.h that apply."""
@@ -404,9 +405,10 @@ class Command:
             return chain + key + ["ACTION_OPTIONS"] * ("action" in self.tx.flags)
         if self.call:
             return chain + ["KEYS"] * any(i.type == "account" for i in self.inputs)
+        keys = ["KEYS"] * self.takes_key_name
         if self.verify:
-            return ["GENESIS", "RECOVERIES", "PLUGINS"]
-        return ["SCAN_OPTIONS" if self.is_scan else "LOOKUP_OPTIONS"]
+            return ["GENESIS", "RECOVERIES", "PLUGINS"] + keys
+        return ["SCAN_OPTIONS" if self.is_scan else "LOOKUP_OPTIONS"] + keys
 
 
 class Event:

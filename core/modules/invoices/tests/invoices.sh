@@ -54,6 +54,11 @@ while read -r example; do
 done <examples
 expect 0 invoices list "$alice" --json
 same "$(json '[.items[] | .state] | join(" ")')" "paid cancelled expired paid" "the list"
+by_address=$(json .items)
+expect 0 invoices list alice --json
+same "$(json .items)" "$by_address" "the list by a key's name"
+expect 0 invoices show alice order-18 --json
+same "$(json .value.state)" cancelled "an invoice by a key's name"
 
 echo "== workers that create one invoice at the same time"
 invoices create 2 TRD --reference twice --request-id twice --key alice --json >rival.json &
