@@ -191,3 +191,12 @@ tests:
       - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
         eval_time: 20m
         exp_samples: [{labels: '{alertname="VTChainSignerUnavailable",instance="bad"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vtchain_monitor_findings{instance="bad",chain="main",severity="warning"}', values: 1x30}
+      - {series: 'vtchain_monitor_findings{instance="good",chain="main",severity="warning"}', values: 0x17 1x10}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [{labels: '{alertname="VTChainMonitorWarning",instance="bad"}', value: 1}]

@@ -78,6 +78,13 @@ groups:
         annotations:
           summary: The security monitor has a critical finding. Run `vtchain monitor`.
 
+      - alert: VTChainMonitorWarning
+        expr: vtchain_monitor_findings{severity="warning"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The monitor has a warning, such as a late withdrawal or deposit. Run `vtchain monitor`.
+
       - alert: VTChainOutOfResources
         expr: vtchain_problem{cause=~"disk_full|disk_max|storage|chain_closed|file_descriptors"} == 1
         for: 1m

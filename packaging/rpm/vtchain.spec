@@ -185,6 +185,8 @@ build/vtchain --version
 %license COPYING
 %{_sbindir}/vtchaind
 %{_mandir}/man8/*
+%{_unitdir}/vtchain-feeder@.service
+%{_unitdir}/vtchain-operator@.service
 %{_unitdir}/vtchain-signer.service
 %{_unitdir}/vtchaind.service
 %{_unitdir}/vtchaind@.service

@@ -9,12 +9,19 @@
 
 command -v promtool >/dev/null || exit 77
 rules=$VT_TEST_SRC_DIR/packaging/prometheus/vtchain-alerts.yml
-cases=${rules%/*}/alerts-test.yml
 
-expect 0 promtool check rules "$rules"
-expect 0 promtool test rules "$cases"
-same "$(grep -oE 'VTChain\w+' "$cases" | sort -u)" \
-    "$(grep -oE 'VTChain\w+' "$rules" | sort)" "alerts with a test"
+# check_rules RULES CASES
+check_rules()
+{
+    expect 0 promtool check rules "$1"
+    expect 0 promtool test rules "${1%/*}/$2"
+    same "$(grep -oE 'VTChain\w+' "${1%/*}/$2" | sort -u)" \
+        "$(grep -oE 'VTChain\w+' "$1" | sort)" "alerts with a test"
+}
+
+check_rules "$rules" alerts-test.yml
+# tests/settlement/services.py looks for the metrics of these rules.
+check_rules "${rules%/*}/vtchain-service-alerts.yml" service-alerts-test.yml
 
 # The API's certificate has a metric only when the API speaks TLS.
 scrape()

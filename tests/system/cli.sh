@@ -63,7 +63,7 @@ done <rows
 same "$(jq -r '.commands[] | select(.needs_node) | [.options[].name] as $names |
     select(($names | index("--password-file")) and ($names | index("--request-id") | not)) |
     .command' table.json | sort | paste -sd,)" \
-    "app prepare,chain recover,file get,permissions collect,settlement deploy,settlement key,settlement operate,settlement reconcile" \
+    "app prepare,chain recover,file get,permissions collect,settlement collect,settlement deploy,settlement key,settlement operate,settlement reconcile" \
     "commands without --request-id"
 
 # help shows an alias and mentions the original name once; JSON has both
@@ -96,11 +96,12 @@ listen = 127.0.0.1:7201
 END
 # (`tx sign`, `tx combine` and `tx verify` want what a node made:
 # net_multisig.sh and net_proof.sh; contracts need a runtime: tests/contracts;
-# `key link` and `signer forget` need a signer: plugins/signer)
+# `key link` and `signer forget` need a signer: plugins/signer;
+# `settlement recover` needs an outside node: tests/settlement)
 jq -r '.commands[] | select(.needs_node | not) | .example' table.json |
     without_modules | grep -v -e 'tx sign' -e 'tx combine' -e 'tx verify' \
     -e 'contract build' -e 'contract test' -e 'contract verify-proof' \
-    -e 'key link' -e 'signer forget' \
+    -e 'key link' -e 'signer forget' -e 'settlement recover' \
     -e 'contract bindings' -e 'account verify-statement' >examples
 [ "$(wc -l <examples)" -ge 14 ] || fail "few examples: $(cat examples)"
 while read -r example; do

@@ -14,12 +14,15 @@ trap 'rm -rf "$tmp"' EXIT
 trap 'exit 130' INT TERM
 make -s -C "$VT_TEST_BUILD_DIR" packaging/systemd/vtchaind.service \
     packaging/systemd/vtchaind@.service \
+    packaging/systemd/vtchain-operator@.service \
+    packaging/systemd/vtchain-feeder@.service \
     packaging/systemd/vtchain-signer.service MAKEFLAGS= >"$tmp/log" 2>&1 || {
     cat "$tmp/log"
     exit 1
 }
 failed=0
-for name in vtchaind.service vtchaind@.service vtchain-signer.service; do
+for name in vtchaind.service vtchaind@.service vtchain-signer.service \
+    vtchain-operator@.service vtchain-feeder@.service; do
     unit=$tmp/$(echo "$name" | sed 's/@/@one/')
     # the program is not installed here, nor is its manual
     sed 's,^ExecStart=[^ ]*,ExecStart=/bin/true,' \

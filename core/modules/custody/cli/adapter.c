@@ -221,25 +221,66 @@ static vt_status start(struct vt_cli_adapter *a, const struct vt_hash *chain_id,
                            : status;
 }
 
-int vt_cli_adapter_open(struct vt_cli *cli, struct vt_cli_adapter *out)
+/* The key that signs on the chain may be lost with it, so it is opened only if
+ * the outside key comes from it. */
+static int open_seed(struct vt_cli *cli, struct vt_cli_adapter *a,
+                     struct vt_secret **seed)
+{
+    const int has_other = vt_cli_given(cli, "payout_key");
+
+    if (vt_cli_given(cli, "payout_signer")) {
+        return has_other
+                   ? vt_cli_usage(
+                         cli,
+                         "--payout-key and --payout-signer exclude each other")
+                   : 0;
+    }
+    if (!has_other && !vt_cli_given(cli, "key")) {
+        return vt_cli_usage(cli, "give --key, --payout-key or --payout-signer");
+    }
+    return vt_cli_key_open_with_seed(
+        cli, vt_cli_text(cli, has_other ? "payout_key" : "key"), &a->key, seed);
+}
+
+static int open_with(struct vt_cli *cli, const struct vt_hash *chain_id,
+                     int (*open_secrets)(struct vt_cli *cli,
+                                         struct vt_cli_adapter *a,
+                                         struct vt_secret **seed),
+                     struct vt_cli_adapter *a)
 {
     struct vt_err err = VT_ERR_INIT;
     struct vt_secret *seed = NULL;
-    struct vt_hash chain_id;
-    int has_failed;
+    const int has_failed =
+        vt_cli_registry(cli, &a->registry) != 0 ||
+        vt_cli_check(cli, load(a, vt_cli_text(cli, "ini"), &err), &err) != 0 ||
+        open_secrets(cli, a, &seed) != 0 ||
+        open_signer(cli, a, seed != NULL) != 0 ||
+        vt_cli_check(cli, start(a, chain_id, seed, &err), &err) != 0;
 
-    *out = (struct vt_cli_adapter){.public_key = VT_BUF_INIT(VT_AD_KEY_MAX)};
-    has_failed =
-        vt_cli_network(cli, vt_cli_arg(cli, 0), 0, &out->network) != 0 ||
-        vt_cli_chain_id(cli, vt_cli_chain(cli), &chain_id) != 0 ||
-        vt_cli_registry(cli, &out->registry) != 0 ||
-        vt_cli_check(cli, load(out, vt_cli_text(cli, "ini"), &err), &err) !=
-            0 ||
-        open_keys(cli, out, &seed) != 0 ||
-        open_signer(cli, out, seed != NULL) != 0 ||
-        vt_cli_check(cli, start(out, &chain_id, seed, &err), &err) != 0;
     vt_secret_free(seed);
     return has_failed ? cli->exit_code : 0;
+}
+
+int vt_cli_adapter_open(struct vt_cli *cli, struct vt_cli_adapter *out)
+{
+    struct vt_hash chain_id;
+
+    *out = (struct vt_cli_adapter){.public_key = VT_BUF_INIT(VT_AD_KEY_MAX)};
+    if (vt_cli_network(cli, vt_cli_arg(cli, 0), 0, &out->network) != 0 ||
+        vt_cli_chain_id(cli, vt_cli_chain(cli), &chain_id) != 0) {
+        return cli->exit_code;
+    }
+    return open_with(cli, &chain_id, open_keys, out);
+}
+
+int vt_cli_adapter_open_offline(struct vt_cli *cli,
+                                const struct vt_json *network,
+                                const struct vt_hash *chain_id,
+                                struct vt_cli_adapter *out)
+{
+    *out = (struct vt_cli_adapter){.network = vt_json_hold(network),
+                                   .public_key = VT_BUF_INIT(VT_AD_KEY_MAX)};
+    return open_with(cli, chain_id, open_seed, out);
 }
 
 void vt_cli_adapter_close(struct vt_cli_adapter *adapter)

@@ -34,16 +34,30 @@ struct vt_cli_adapter {
 /* Opens the adapter of the network in the command's first argument. Returns 0
  * or an exit code. *out must stay in place, and is closed in both cases. */
 int vt_cli_adapter_open(struct vt_cli *cli, struct vt_cli_adapter *out);
+/* The same without a node, for a command with OFFLINE_ADAPTER_OPTIONS. It opens
+ * only the outside key. `network` is an item of `custody.networks`. */
+int vt_cli_adapter_open_offline(struct vt_cli *cli,
+                                const struct vt_json *network,
+                                const struct vt_hash *chain_id,
+                                struct vt_cli_adapter *out);
+/* Also accepts a zeroed one. */
 void vt_cli_adapter_close(struct vt_cli_adapter *adapter);
 
 #define PAYOUT_SIGNER                                                          \
     STRING("payout_signer", "URI",                                             \
            "the operator's secp256k1 key in a token or a remote signer")
-#define ADAPTER_OPTIONS                                                        \
+#define OUTSIDE_KEY_OPTIONS                                                    \
     PATH("ini", "FILE", VT_COMPLETE_FILE,                                      \
          "file with the adapter's section [settlement.PLUGIN]"),               \
         TEXT("payout_key", "", "NAME", VT_COMPLETE_KEY,                        \
              "key from which the outside key comes, if that is not --key"),    \
-        PAYOUT_SIGNER, CHAIN, KEY, KEYS, PASSWORD_FILE, PLUGINS
+        PAYOUT_SIGNER
+#define ADAPTER_OPTIONS                                                        \
+    OUTSIDE_KEY_OPTIONS, CHAIN, KEY, KEYS, PASSWORD_FILE, PLUGINS
+#define OFFLINE_ADAPTER_OPTIONS                                                \
+    OUTSIDE_KEY_OPTIONS,                                                       \
+        TEXT("key", "", "NAME", VT_COMPLETE_KEY,                               \
+             "name or path of the operator's key"),                            \
+        KEYS, PASSWORD_FILE, PLUGINS
 
 #endif

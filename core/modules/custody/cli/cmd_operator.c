@@ -5,9 +5,13 @@
 #include "base/bech32.h"
 #include "base/bytes.h"
 #include "base/log.h"
+#include "cli/service.h"
 #include "modules/custody/cli/operator.h"
+#include "modules/custody/cli/plain.h"
+#include "modules/custody/cli/recovery_file.h"
 #include "modules/custody/cli/vault_args.h"
 #include "net/loop.h"
+#include "plugin/host.h"
 
 #define TROUBLES_MAX ((size_t)1 << 20)
 
@@ -78,28 +82,196 @@ static int cmd_deploy(struct vt_cli *cli)
     return code;
 }
 
+/* ---- collect ------------------------------------------------------------- */
+
+static int read_slot(struct vt_cli *cli, const struct vt_cli_adapter *adapter,
+                     uint32_t *out)
+{
+    const char *name = vt_cli_arg(cli, 1);
+    SCOPED_JSON address = NULL;
+    struct vt_address account;
+
+    *out = (uint32_t)vt_cli_u64(cli, "slot");
+    if ((name != NULL) == vt_cli_given(cli, "slot")) {
+        return vt_cli_usage(cli, "give either ACCOUNT or --slot");
+    }
+    if (name == NULL) {
+        return 0;
+    }
+    if (vt_cli_key_or_address(cli, name, &account) != 0 ||
+        vt_cli_look_up(
+            cli, "custody.address", &address,
+            AS_NUMBER("network", vt_json_u64_or(adapter->network, "number", 0)),
+            AS_ADDRESS("account", &account)) != 0) {
+        return cli->exit_code;
+    }
+    *out = (uint32_t)vt_json_u64_or(address, "slot", 0);
+    return address != NULL
+               ? 0
+               : vt_cli_bad_input(
+                     cli, "%.90s has no deposit address on this network", name);
+}
+
+static void note_funds(void *ctx, uint32_t slot)
+{
+    (void)slot;
+    *(int *)ctx = 1;
+}
+
+static int collect(struct vt_cli *cli, const struct vt_cli_adapter *adapter,
+                   const struct vt_recovery_file *file, uint32_t slot)
+{
+    int has_funds = 0;
+    const struct vt_plain_search search = {
+        .adapter = adapter,
+        .vault = vt_recovery_file_vault_of(file, slot),
+        .token = vt_cli_text(cli, "token"),
+        .only_slot = slot,
+        .on_slot = note_funds,
+        .ctx = &has_funds,
+        .patience_ns = vt_cli_u64(cli, "wait")};
+    struct vt_err err = VT_ERR_INIT;
+
+    if (file->has_coins) {
+        return vt_cli_failed(
+            cli, "deposits on this network go straight into the vault");
+    }
+    if (search.vault == NULL || slot == search.vault->first_slot) {
+        return vt_cli_bad_input(cli, "no account has slot %u", slot);
+    }
+    if (vt_plain_collect_all(&search, &err) != VT_OK) {
+        return vt_cli_fail_err(cli, &err);
+    }
+    return vt_cli_say(
+        cli,
+        vt_cli_object(cli, AS_NUMBER("slot", slot),
+                      AS_BOOL("collected", has_funds)),
+        has_funds ? "collected from slot {slot}; the operators report it once "
+                    "it is final\n"
+                  : "the plain address of slot {slot} holds none of that\n");
+}
+
+static int cmd_collect(struct vt_cli *cli)
+{
+    const char *network = vt_cli_arg(cli, 0);
+    struct vt_recovery_file file = {.json = NULL};
+    struct vt_cli_adapter adapter;
+    SCOPED_JSON json = NULL;
+    uint32_t slot = 0;
+    const int has_failed =
+        vt_cli_adapter_open(cli, &adapter) != 0 ||
+        read_slot(cli, &adapter, &slot) != 0 ||
+        vt_recovery_file_fetch(cli, network, &json) != 0 ||
+        vt_recovery_file_decode(cli, network, json, &file) != 0;
+    const int code =
+        has_failed ? cli->exit_code : collect(cli, &adapter, &file, slot);
+
+    vt_recovery_file_free(&file);
+    vt_cli_adapter_close(&adapter);
+    return code;
+}
+
+/* ---- operate ------------------------------------------------------------- */
+
+/* What surrounds an operator's rounds. */
+struct shift {
+    struct vt_operator *op;
+    struct vt_cli_service *service;
+    uint32_t tip, read_height; /* metrics */
+    char file_trouble[1100];   /* with --recovery-file; "" if there is none */
+};
+
+static void declare_metrics(struct shift *s)
+{
+    char labels[VT_SERVICE_LABELS_SIZE];
+
+    vt_cli_service_labels(s->op->cli, "network", vt_cli_arg(s->op->cli, 0),
+                          labels);
+    s->tip = vt_metric_gauge("operator_outside_tip", labels,
+                             "The newest block of the outside node.");
+    s->read_height =
+        vt_metric_gauge("operator_read_height", labels,
+                        "The last outside block that it has read.");
+    vt_metric_set(
+        vt_metric_gauge("operator_depth", labels,
+                        "The confirmations that make a block final."),
+        (int64_t)vt_json_u64_or(s->op->adapter.network, "ledger.depth", 0));
+}
+
+static void update_recovery_file(struct shift *s)
+{
+    struct vt_cli *cli = s->op->cli;
+    SCOPED_JSON json = NULL;
+    char trouble[sizeof s->file_trouble] = "";
+
+    if (vt_recovery_file_fetch(cli, vt_cli_arg(cli, 0), &json) != 0 ||
+        vt_recovery_file_save(cli, vt_cli_text(cli, "recovery_file"), json) !=
+            0) {
+        (void)snprintf(trouble, sizeof trouble,
+                       "cannot update the recovery file: %s", cli->message);
+        vt_cli_forget_error(cli);
+    }
+    if (trouble[0] != '\0' && strcmp(trouble, s->file_trouble) != 0) {
+        vt_log("operator", VT_LOG_WARN, "%s", trouble);
+    }
+    memcpy(s->file_trouble, trouble, sizeof trouble);
+}
+
+static void work_round(struct shift *s)
+{
+    struct vt_operator *op = s->op;
+    uint32_t troubles = 0;
+
+    vt_operator_round(op);
+    if (vt_cli_given(op->cli, "recovery_file") && !vt_interrupted) {
+        update_recovery_file(s);
+    }
+    for (size_t i = 0; i < op->troubles.len; i++) {
+        troubles += op->troubles.data[i] == '\n';
+    }
+    vt_metric_set(s->tip, (int64_t)op->tip);
+    vt_metric_set(s->read_height, (int64_t)op->reading.height);
+    vt_cli_service_end_round(s->service,
+                             troubles + (s->file_trouble[0] != '\0'));
+}
+
+static int report_troubles(const struct shift *s)
+{
+    const struct vt_operator *op = s->op;
+
+    if (op->troubles.len > 0) {
+        return vt_cli_failed(op->cli, "%.*s", (int)op->troubles.len - 1,
+                             (const char *)op->troubles.data);
+    }
+    return s->file_trouble[0] == '\0'
+               ? 0
+               : vt_cli_failed(op->cli, "%s", s->file_trouble);
+}
+
 static int operate(struct vt_operator *op)
 {
     const uint64_t every_ms = vt_cli_u64(op->cli, "every") / 1000000;
-    const int is_once = vt_cli_flag(op->cli, "once");
+    struct shift s = {.op = op};
+    int code;
 
     vt_catch_interrupts(0);
     vt_log_set_clock(vt_clock_wall_ms);
-    while (!vt_interrupted) {
-        vt_operator_round(op);
-        if (op->has_acted) {
+    declare_metrics(&s);
+    code = vt_cli_service_open(op->cli, "operator", &op->adapter.key.account,
+                               &s.service);
+    while (code == 0 && !vt_interrupted) {
+        work_round(&s);
+        if (op->has_acted || vt_interrupted) {
             continue;
         }
-        if (is_once) {
-            return op->troubles.len == 0
-                       ? 0
-                       : vt_cli_failed(op->cli, "%.*s",
-                                       (int)op->troubles.len - 1,
-                                       (const char *)op->troubles.data);
+        if (vt_cli_flag(op->cli, "once")) {
+            code = report_troubles(&s);
+            break;
         }
         vt_sleep_ms(every_ms);
     }
-    return 0;
+    vt_cli_service_close(s.service);
+    return code;
 }
 
 static int cmd_operate(struct vt_cli *cli)
@@ -145,7 +317,7 @@ const struct vt_cli_command vt_cli_operator_commands[] = {
      .summary = "run an operator of a network's vaults, until interrupted",
      .details = "Reports deposits, and approves, signs and sends withdrawals. "
                 "It prints each of its transactions, and logs each trouble "
-                "when it begins. It keeps no files.",
+                "when it begins. It needs no files of its own.",
      .args = {NETWORK_ARG},
      .options = {DURATION("every", "10s", "10ms..10m",
                           "pause after a round without work"),
@@ -157,8 +329,27 @@ const struct vt_cli_command vt_cli_operator_commands[] = {
                           "how often to count the vaults"),
                  FLAG("once", "stop when there is no more work, and fail if "
                               "there is a trouble"),
-                 ADAPTER_OPTIONS, TIMEOUT},
+                 PATH("recovery_file", "FILE", VT_COMPLETE_FILE,
+                      "keep this file of `settlement export` up to date"),
+                 METRICS, ADAPTER_OPTIONS, TIMEOUT},
      .example = "vtchain settlement operate litecoin --once --key alice",
      .run = cmd_operate,
+     .flags = VT_CLI_NEEDS_NODE},
+    {.path = "settlement collect",
+     .summary = "move funds from a plain deposit address into its vault",
+     .details = "Operators leave an unlisted token or a too small amount "
+                "there. Once it is in the vault, its account can claim it. The "
+                "operator's outside account pays for the move.",
+     .args = {NETWORK_ARG,
+              OPTIONAL_ARG("ACCOUNT", "an address, or the name of a key")},
+     .options = {STRING("token", "ADDRESS",
+                        "the token's contract; the network's coin by default"),
+                 COUNT("slot", "0", "0..1000000",
+                       "a slot instead of the account's newest"),
+                 DURATION("wait", "10m", "1s..1d",
+                          "how long to wait until it is mined"),
+                 ADAPTER_OPTIONS},
+     .example = "vtchain settlement collect ethereum bob --key alice",
+     .run = cmd_collect,
      .flags = VT_CLI_NEEDS_NODE},
     {0}};

@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: Apache-2.0
+ *
+ * plain.c - see plain.h.
+ */
+#include "modules/custody/cli/plain.h"
+
+#include "base/bytes.h"
+#include "net/loop.h"
+
+#include <strings.h>
+
+/* A call of `pending` does bounded work and never says that it has seen every
+ * slot. It is taken to look at no fewer than these. */
+#define SLOTS_PER_CALL 64u
+#define SLOTS_PER_COLLECTION 32u
+#define PAUSE_MS 1000u
+
+struct survey {
+    const struct vt_plain_search *search;
+    struct vt_buf slots; /* of uint32_t: those of the last call */
+};
+
+static vt_status keep_slot(void *ctx, const struct vt_ad_event *event)
+{
+    struct survey *s = ctx;
+    const struct vt_plain_search *search = s->search;
+
+    if (!VT_HAS(struct vt_ad_event, event, wait) ||
+        event->wait != VT_AD_UNCOLLECTED ||
+        strcasecmp(event->token, search->token) != 0 ||
+        (search->only_slot != 0 && event->slot != search->only_slot)) {
+        return VT_OK;
+    }
+    search->on_slot(search->ctx, event->slot);
+    return vt_buf_put(&s->slots, &event->slot, sizeof event->slot);
+}
+
+static vt_status ask_pending(struct survey *s, struct vt_err *err)
+{
+    const struct vt_cli_adapter *a = s->search->adapter;
+    const struct vt_ad_vault vault = *s->search->vault;
+    const struct vt_view token = vt_view_str(s->search->token);
+    struct vt_ad_scan scan = {.size = VT_UPTO(struct vt_ad_scan, tokens),
+                              .vaults = {&vault, 1, sizeof vault},
+                              .payouts = {NULL, 0, sizeof(struct vt_ad_payout)},
+                              .tokens = {&token, token.len > 0, sizeof token}};
+    const vt_status status = a->table->tip(a->instance, &scan.until, err);
+
+    scan.height = scan.until;
+    vt_buf_clear(&s->slots);
+    return status == VT_OK
+               ? a->table->pending(a->instance, &scan, keep_slot, s, err)
+               : status;
+}
+
+/* Once an event has shown, it shows in every call, so the last one has all. */
+static vt_status survey(struct survey *s, struct vt_err *err)
+{
+    vt_status status = VT_OK;
+
+    for (uint32_t calls = 0;
+         status == VT_OK &&
+         calls < 2 + 2 * s->search->vault->slot_count / SLOTS_PER_CALL;
+         calls++) {
+        status = ask_pending(s, err);
+    }
+    return status;
+}
+
+static vt_status collect(const struct survey *s, struct vt_err *err)
+{
+    const struct vt_cli_adapter *a = s->search->adapter;
+    const uint32_t *slots = (const void *)s->slots.data;
+    size_t left = s->slots.len / sizeof *slots;
+    const size_t count =
+        left < SLOTS_PER_COLLECTION ? left : SLOTS_PER_COLLECTION;
+    const struct vt_ad_collection collection = {
+        .size = VT_UPTO(struct vt_ad_collection, slots),
+        .token = s->search->token,
+        .vault = s->search->vault,
+        .slots = {slots, (uint32_t)count, sizeof *slots}};
+
+    return a->table->collect(a->instance, &collection, err);
+}
+
+vt_status vt_plain_collect_all(const struct vt_plain_search *search,
+                               struct vt_err *err)
+{
+    const struct vt_adapter *table = search->adapter->table;
+    const uint64_t end_ns = vt_clock_mono_ns() + search->patience_ns;
+    struct survey s = {search,
+                       VT_BUF_INIT(2 * sizeof(uint32_t) * VT_SLOTS_MAX)};
+    vt_status status;
+
+    if (!VT_HAS(struct vt_adapter, table, collect) || table->pending == NULL ||
+        table->collect == NULL) {
+        return VT_OK;
+    }
+    while ((status = survey(&s, err)) == VT_OK && s.slots.len > 0) {
+        status = vt_clock_mono_ns() < end_ns
+                     ? collect(&s, err)
+                     : vt_err_set(err, VT_E_IO,
+                                  "%zu plain addresses still hold funds; run "
+                                  "this again, or with a longer --wait",
+                                  s.slots.len / sizeof(uint32_t));
+        if (status != VT_OK) {
+            break;
+        }
+        vt_sleep_ms(PAUSE_MS);
+    }
+    vt_buf_fini(&s.slots);
+    return status;
+}
