@@ -158,6 +158,8 @@ def operator() -> None:
     node = bitcoin_family()
     network = Network(chain, node)
     network.kill("op1")
+    chain.run("tx", "send", chain.account("op1"), "0.25", "BVG", "--wait=executed",
+              key="alice")
     Path("password").touch(0o600)
     Path("password").write_text(SECRET)
     chain.run("key", "password", "op1", "--new-password-file=password")
@@ -169,7 +171,7 @@ def operator() -> None:
         "service_last_good_round_timestamp_seconds") > 0)
     assert unit.metric("operator_outside_tip", network.name) == tip
     wait_until("the scan", lambda: unit.metric("operator_read_height") == tip - 1)
-    assert unit.metric("service_fee_balance") == float(chain.balance("op1", "BVG"))
+    assert unit.metric("service_fee_balance") == 0.25
     chain.run("settlement", "export", network.name, "--out=exported.json")
     assert (json.loads((unit.state / "recovery.json").read_text())
             == json.loads(Path("exported.json").read_text()))

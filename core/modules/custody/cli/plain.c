@@ -12,12 +12,13 @@
 /* A call of `pending` does bounded work and never says that it has seen every
  * slot. It is taken to look at no fewer than these. */
 #define SLOTS_PER_CALL 64u
-#define SLOTS_PER_COLLECTION 32u
 #define PAUSE_MS 1000u
 
 struct survey {
     const struct vt_plain_search *search;
     struct vt_buf slots; /* of uint32_t: those of the last call */
+    uint32_t calls;
+    int is_complete; /* The only slot has shown. */
 };
 
 static vt_status keep_slot(void *ctx, const struct vt_ad_event *event)
@@ -53,32 +54,39 @@ static vt_status ask_pending(struct survey *s, struct vt_err *err)
                : status;
 }
 
-/* Once an event has shown, it shows in every call, so the last one has all. */
+static int has_seen_all(const struct survey *s)
+{
+    return s->calls > 2 * (s->search->vault->slot_count / SLOTS_PER_CALL + 1);
+}
+
+/* Once an event has shown, it shows in every call, so the last one has all.
+ * Added slots start the count again. */
 static vt_status survey(struct survey *s, struct vt_err *err)
 {
-    vt_status status = VT_OK;
+    vt_status status;
 
-    for (uint32_t calls = 0;
-         status == VT_OK &&
-         calls < 2 + 2 * s->search->vault->slot_count / SLOTS_PER_CALL;
-         calls++) {
+    do {
+        const uint32_t slot_count = s->search->vault->slot_count;
+
         status = ask_pending(s, err);
-    }
+        s->calls =
+            slot_count == s->search->vault->slot_count ? s->calls + 1 : 0;
+        if (s->search->only_slot != 0 && s->slots.len > 0) {
+            s->is_complete = 1;
+        }
+    } while (status == VT_OK && !s->is_complete && !has_seen_all(s));
     return status;
 }
 
 static vt_status collect(const struct survey *s, struct vt_err *err)
 {
     const struct vt_cli_adapter *a = s->search->adapter;
-    const uint32_t *slots = (const void *)s->slots.data;
-    size_t left = s->slots.len / sizeof *slots;
-    const size_t count =
-        left < SLOTS_PER_COLLECTION ? left : SLOTS_PER_COLLECTION;
     const struct vt_ad_collection collection = {
         .size = VT_UPTO(struct vt_ad_collection, slots),
         .token = s->search->token,
         .vault = s->search->vault,
-        .slots = {slots, (uint32_t)count, sizeof *slots}};
+        .slots = {s->slots.data, (uint32_t)(s->slots.len / sizeof(uint32_t)),
+                  sizeof(uint32_t)}};
 
     return a->table->collect(a->instance, &collection, err);
 }
@@ -88,8 +96,9 @@ vt_status vt_plain_collect_all(const struct vt_plain_search *search,
 {
     const struct vt_adapter *table = search->adapter->table;
     const uint64_t end_ns = vt_clock_mono_ns() + search->patience_ns;
-    struct survey s = {search,
-                       VT_BUF_INIT(2 * sizeof(uint32_t) * VT_SLOTS_MAX)};
+    struct survey s = {.search = search,
+                       .slots =
+                           VT_BUF_INIT(2 * sizeof(uint32_t) * VT_SLOTS_MAX)};
     vt_status status;
 
     if (!VT_HAS(struct vt_adapter, table, collect) || table->pending == NULL ||
