@@ -129,6 +129,15 @@ class Chain:
         """Whether the operators check new vaults and assets."""
         return bool(self.call("chain.status")["rules"] >= 3)
 
+    def items(self, method: str, **params: Any) -> list[Any]:
+        """All pages of a list."""
+        page = self.call(method, count=200, **params)
+        items = list(page["items"])
+        while page["next"]:
+            page = self.call(method, count=200, after=page["next"], **params)
+            items += page["items"]
+        return items
+
     def account(self, name):
         """The address of a key, which is made if it is new."""
         if name not in self.accounts:
@@ -160,8 +169,9 @@ class Chain:
 class Network:
     """An outside network with a vault of 2 of 3 running operators."""
 
-    def __init__(self, chain, node, *options, depth=2):
-        """`options` are more options of `settlement operate`."""
+    def __init__(self, chain, node, *options, depth=2, provider=None):
+        """`options` are those of `settlement operate`, which may ask a provider."""
+        self.provider = provider
         self.chain, self.node, self.options = chain, node, options
         self.name = node.network
         self.running = {}
@@ -169,7 +179,7 @@ class Network:
         self.add_vault(2, "op1", "op2", "op3")
 
     def ini(self, operator, node=None):
-        node = node or self.node
+        node = node or self.provider or self.node
         path = Path(f"{self.name}-{operator}.ini")
         path.write_text(f"[settlement.{node.adapter}]\n" + "".join(
             f"{key} = {value}\n" for key, value in node.options().items()))
@@ -226,6 +236,19 @@ class Network:
             text=True, capture_output=True, stdin=subprocess.DEVNULL, timeout=90)
         return done.stderr if done.returncode != 0 else ""
 
+    def work(self, times: int = 2) -> None:
+        """Each operator does all that it can, in turn. None may be running."""
+        for operator in ["op1", "op2", "op3"] * times:
+            self.operate_once(operator, None, "--handover=0s", *self.options)
+
+    def stop(self) -> None:
+        for operator in list(self.running):
+            self.kill(operator)
+
+    def start_all(self) -> None:
+        for operator in {"op1", "op2", "op3"} - set(self.running):
+            self.start(operator)
+
     def kill(self, operator):
         process = self.running.pop(operator)
         assert process.poll() is None, f"{operator} has ended by itself"
@@ -234,8 +257,7 @@ class Network:
 
     def go_back(self, backups: str) -> list[str]:
         """Ends the operators, restores, and returns the undone steps of payouts."""
-        for operator in list(self.running):
-            self.kill(operator)
+        self.stop()
         self.chain.stop()
         restore = ("backup", "restore", backups, "net/node1/node.ini", "--replace",
                    "--no-roll-forward")
@@ -256,10 +278,23 @@ class Network:
     def mine_until(self, what, condition):
         return wait_until(what, condition, self.node.mine, pause=0.4)
 
+    def balance(self, symbol: str) -> Any:
+        """What the operators have last found in the vaults, in smallest units."""
+        asset = self.chain.asset(symbol)["asset"]
+        found = self.chain.call("custody.balance", asset=asset)
+        return found["value"] or {"time_ms": 0}
+
+    def undone_count(self) -> int:
+        """How many paid payouts the operators have noted as undone."""
+        notes = self.chain.items("custody.notes", network=self.entry()["number"])
+        return sum(row["note"]["reason"] == "undone" for row in notes)
+
     def check_reserves(self, symbol):
         """Waits for a new count of the vaults. Returns the issued amount."""
         since = time.time() * 1000
         wait_until("an audit", lambda: self.chain.asset(symbol)["audited_ms"] > since)
+        if self.chain.has_checks():
+            wait_until("a balance", lambda: self.balance(symbol)["time_ms"] > since)
         row = next(row for row in self.chain.run("settlement", "reserves")
                    if row["symbol"] == symbol)
         assert (row["missing"], row["paused"]) == ("0", "no"), row

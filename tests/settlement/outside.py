@@ -8,7 +8,10 @@ import json
 import shutil
 import subprocess
 import sys
+import threading
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
+from typing import Any
 
 from harness import next_port, spawn, wait_until
 
@@ -41,13 +44,18 @@ class Node:
         """The rows of an operator's INI file."""
         return {"url": self.url, "hosts": f"127.0.0.1:{self.port}"}
 
-    def call(self, method, *params):
+    def ask(self, method: str, *params: Any) -> dict[str, Any]:
+        """Returns the member `result` or `error` of the reply."""
         request = {"jsonrpc": "2.0", "id": 1, "method": method, "params": params}
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=120)
         with contextlib.closing(connection):
             connection.request("POST", self.path, json.dumps(request, default=str),
                                self.headers())
             reply = json.load(connection.getresponse(), parse_float=decimal.Decimal)
+        return {key: reply[key] for key in ("result", "error") if key in reply}
+
+    def call(self, method, *params):
+        reply = self.ask(method, *params)
         if reply.get("error"):
             raise Refused(f"{method}: {reply['error']}")
         return reply["result"]
@@ -86,7 +94,7 @@ class Coins(Node):
             options += ("-vbparams=mweb:-2:0",)
         self.process = spawn(self.name, [
             f"{self.family}d", *self.common, "-listen=0", "-connect=0", "-dnsseed=0",
-            "-fallbackfee=0.0002", "-keypool=10", "-walletrbf=1", *options])
+            "-fallbackfee=0.0002", "-keypool=10", "-walletrbf=1", "-txindex", *options])
         self.await_answer("getblockcount")
         with contextlib.suppress(Refused):
             self.call("loadwallet", "test")
@@ -108,6 +116,30 @@ class Coins(Node):
     def deposit(self, target, amount):
         """`target` is the answer of `settlement deposit`."""
         return self.call("sendtoaddress", target["address"], amount)
+
+    def restart_empty(self, *options: str) -> None:
+        """Loses the mempool. The wallet then broadcasts nothing by itself."""
+        self.stop()
+        self.start("-persistmempool=0", "-walletbroadcast=0", "-mempoolreplacement=1",
+                   *options)
+
+    def broadcast(self, transaction: str) -> None:
+        """Sends a transaction of the wallet, if the node takes it."""
+        with contextlib.suppress(Refused):
+            raw = self.call("gettransaction", transaction)["hex"]
+            self.call("sendrawtransaction", raw)
+
+    def stranger(self, number: int) -> str:
+        """An address that is in no wallet."""
+        script = self.call("decodescript", f"08{number:016x}")["segwit"]
+        return str(script.get("address") or script["addresses"][0])
+
+    def holdings(self, *descriptors: str) -> Any:
+        """What these hold in the newest block. An operator may be scanning, too."""
+        def scan() -> Any:
+            with contextlib.suppress(Refused):
+                return self.call("scantxoutset", "start", descriptors)
+        return wait_until("the coins are scanned", scan)["total_amount"]
 
 
 def bitcoin_family(name=None):
@@ -145,3 +177,54 @@ class Anvil(Node):
         return self.cast("send", "--async", "--unlocked", "--from", self.payer,
                          "--value", int(decimal.Decimal(amount) * 10**18),
                          target["address"], "deposit(uint32)", target["memo"])
+
+    def transfer(self, to: str, amount: decimal.Decimal) -> str:
+        """A plain transfer, as an exchange sends it."""
+        return str(self.call("eth_sendTransaction", {
+            "from": self.payer, "to": to, "value": hex(int(amount * 10**18)),
+            "gas": hex(21000)}))
+
+    def holdings(self, address: str) -> decimal.Decimal:
+        wei = int(self.call("eth_getBalance", address, "latest"), 16)
+        return decimal.Decimal(wei) / 10**18
+
+
+class Provider(Node):
+    """A hosted Ethereum node, whose `fault` is "omits", "throttles", "narrow" or ""."""
+    adapter = "ethereum"
+
+    def __init__(self, behind: Anvil) -> None:
+        super().__init__("provider")
+        self.behind = behind
+        self.fault = ""
+        provider = self
+
+        class Handler(BaseHTTPRequestHandler):
+            def do_POST(self) -> None:
+                call = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+                status, reply = provider.answer(call["method"], call.get("params", []))
+                with contextlib.suppress(OSError):
+                    self.send_response(status)
+                    self.send_header("Retry-After", "1")
+                    self.end_headers()
+                    reply.update(jsonrpc="2.0", id=call["id"])
+                    self.wfile.write(json.dumps(reply, default=float).encode())
+
+            def log_message(self, *_: object) -> None:
+                """The test's output needs no line for each request."""
+
+        server = ThreadingHTTPServer(("127.0.0.1", self.port), Handler)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+
+    def answer(self, method: str, params: list[Any]) -> tuple[int, dict[str, Any]]:
+        if self.fault == "throttles":
+            return 429, {"error": {"code": 429, "message": "too many requests"}}
+        if method == "eth_getLogs" and self.fault == "omits":
+            return 200, {"result": []}
+        if (method == "eth_getLogs" and self.fault == "narrow"
+                and params[0].get("toBlock") != params[0].get("fromBlock")):
+            return 400, {"error": {"code": -32600, "message": "block range too wide"}}
+        try:
+            return 200, self.behind.ask(method, *params)
+        except OSError as error:
+            return 502, {"error": {"code": -32000, "message": str(error)}}

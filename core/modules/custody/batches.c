@@ -282,10 +282,11 @@ uint32_t vt_report_spend_execute(struct vt_exec *x, const struct vt_tx *tx,
     if (code != VT_TX_DONE) {
         return code;
     }
+    /* A loss has the name of its coin, which would then look free again. */
     vt_hash_tagged("VTC/custodyspend/1", &reference, 1, &name);
     if (vt_deposit_mark_load(x->store, c.network.number,
                              vt_view_of(name.b, sizeof name.b), &number)) {
-        return VT_TX_REPORTED;
+        return VT_TX_VAULT_SHORT;
     }
     code = vt_ballot_cast(x, tx, &c.vault, c.network.number, reference,
                           tx->payload, &has_passed);

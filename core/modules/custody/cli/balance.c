@@ -320,11 +320,14 @@ static void conclude(struct comparison *c, uint64_t checked)
     const int is_blind =
         op->now.has_coins && op->adapter.table->unspent == NULL;
     const int is_doubtful = c->differs || has_unseen_payout(c);
+    /* A reorganisation may have replaced blocks at which the books agreed. */
+    const uint64_t margin = c->differs ? VT_REORGANISED_BLOCKS : 0;
+    const uint64_t from = checked > margin ? checked - margin : 0;
     char amount[64];
 
     if ((is_doubtful || is_blind) &&
-        start_rereading(op, checked < c->suspect_height ? checked
-                                                        : c->suspect_height)) {
+        start_rereading(op,
+                        from < c->suspect_height ? from : c->suspect_height)) {
         op->rereading.next_listing_ms = 0;
         return;
     }

@@ -388,7 +388,7 @@ static vt_status report_spend(struct vt_operator *op,
                          "coins of vault %" PRIu32 "; start the missing ones",
                          p.reference, p.vault);
     }
-    op->awaits_others = code != VT_TX_BAD_REPORT;
+    op->awaits_others = code != VT_TX_BAD_REPORT && code != VT_TX_VAULT_SHORT;
     return op->awaits_others ? VT_E_STATE : VT_OK;
 }
 

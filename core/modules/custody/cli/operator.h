@@ -13,6 +13,8 @@
 
 /* Of one kind in one round, so that a flood does not hold up the other work. */
 #define VT_REPORTS_MAX 50u
+/* How far beyond the depth an operator looks for a reorganisation's effects. */
+#define VT_REORGANISED_BLOCKS 100u
 #define VT_UNOWNED_MAX 10u
 #define VT_HELD_BYTES_MAX ((size_t)64 << 20)
 

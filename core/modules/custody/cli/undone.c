@@ -8,9 +8,6 @@
 
 #include <inttypes.h>
 
-/* How far beyond the depth the search goes back. */
-#define SEARCHED_BLOCKS 100u
-
 /* The recent entries that are searched for, and which of them were found. */
 struct search {
     struct vt_operator *op;
@@ -271,8 +268,8 @@ static void send_again(struct vt_operator *op, const struct vt_json *json,
 void vt_operator_mend(struct vt_operator *op)
 {
     const uint64_t height = vt_json_u64_or(op->now.network, "height", 0);
-    const uint64_t reach =
-        SEARCHED_BLOCKS + vt_json_u64_or(op->now.network, "ledger.depth", 0);
+    const uint64_t reach = VT_REORGANISED_BLOCKS +
+                           vt_json_u64_or(op->now.network, "ledger.depth", 0);
     const struct vt_undoing *u = &op->undoing;
     struct search s = {.op = op,
                        .oldest = height > reach ? height - reach : 0,

@@ -1,0 +1,154 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The operators mend the books after reorganisations, missed events and a restore."""
+from decimal import Decimal
+
+from harness import Chain, Network, wait_until
+from outside import Anvil, bitcoin_family
+
+
+def credit(network, name, symbol, amount):
+    chain = network.chain
+    expected = chain.balance(name, symbol) + amount
+    target = chain.run("settlement", "deposit", symbol, key=name)
+    transaction = network.node.deposit(target, amount)
+    if network.node.adapter == "bitcoin":
+        network.node.broadcast(transaction)
+    network.mine_until("the credit", lambda: chain.balance(name, symbol) == expected)
+    return transaction
+
+
+def pay(network, name, symbol, amount, to):
+    entry = network.chain.withdraw(name, amount, symbol, to)
+    network.mine_until("the payout", lambda: entry()["state"] == "paid")
+    return entry
+
+
+def deposit_states(chain, name, symbol):
+    rows = chain.items("custody.deposits", account=chain.account(name))
+    return [row["state"] for row in rows if row["symbol"] == symbol]
+
+
+def resume(network, symbol):
+    """Goes on without reading any block again, once nothing is missing."""
+    chain = network.chain
+    since = chain.asset(symbol)["audited_ms"]
+    network.mine_until("the vaults are whole", lambda: (
+        chain.asset(symbol)["audited_ms"] > since
+        and chain.asset(symbol)["missing"] == "0"))
+    chain.run("settlement", "resume", symbol, "--rescan", 0, key="alice")
+
+
+def replace_coin_blocks(network, height, then=lambda: None):
+    """Replaces the blocks after `height` with more, and loses their transactions."""
+    node = network.node
+    count = node.call("getblockcount") - height
+    network.stop()
+    node.call("invalidateblock", node.call("getblockhash", height + 1))
+    node.restart_empty()
+    node.miner = node.call("getnewaddress")
+    then()
+    node.mine(count + 1)
+    network.start_all()
+    wait_until("the pause", lambda: network.chain.asset("COIN")["paused"] != "no")
+
+
+def coins_after_reorganisation(network):
+    print("== two payouts in a chain are sent again, and a missed deposit is found")
+    chain, node = network.chain, network.node
+    credit(network, "bob", "COIN", 10)
+    target = chain.run("settlement", "deposit", "COIN", key="dave")
+    height = node.call("getblockcount")
+    for number in (1, 2):
+        pay(network, "bob", "COIN", 4, node.stranger(number))
+    balance = chain.balance("bob", "COIN")
+    replace_coin_blocks(network, height,
+                        lambda: node.broadcast(node.deposit(target, 3)))
+    network.mine_until("the payees have their coins again", lambda: node.holdings(
+        *(f"addr({node.stranger(number)})" for number in (1, 2))) == 8)
+    resume(network, "COIN")
+    network.mine_until("the missed deposit", lambda: chain.balance("dave", "COIN") == 3)
+    assert network.check_reserves("COIN") == balance + 3
+
+
+def coins_gone_for_good(network):
+    print("== a payout whose coin is gone is refunded, and the deposit is taken back")
+    chain, node = network.chain, network.node
+    issued, height = network.check_reserves("COIN"), node.call("getblockcount")
+    transaction = credit(network, "carol", "COIN", 40)
+    entry = pay(network, "carol", "COIN", 30, node.stranger(3))
+    replace_coin_blocks(network, height,
+                        lambda: node.call("abandontransaction", transaction))
+    wait_until("the note", network.undone_count)
+    chain.run("settlement", "cancel", entry()["number"], "--owner",
+              chain.account("carol"), key="alice")
+    network.mine_until("the deposit is undone",
+                       lambda: deposit_states(chain, "carol", "COIN") == ["undone"])
+    assert entry()["state"] == "cancelled" and chain.balance("carol", "COIN") == 0
+    resume(network, "COIN")
+    assert network.check_reserves("COIN") == issued
+
+
+def batch_after_restore(network):
+    print("== a batch that a restore has undone pays nobody twice")
+    chain, node = network.chain, network.node
+    network.stop()
+    before = chain.balance("dave", "COIN")
+    kept = chain.withdraw("dave", 1, "COIN", node.stranger(4))
+    chain.run("backup", "create", "backups")
+    lost = chain.withdraw("dave", Decimal("0.5"), "COIN", node.stranger(5))
+    network.start_all()
+    network.mine_until("the batch", lambda: lost()["state"] == "paid")
+    assert kept()["reference"] == lost()["reference"]
+    network.go_back("backups")
+    assert kept()["state"] == "waiting"
+    network.start_all()
+    network.mine_until("the loss", lambda: chain.asset("COIN")["missing"] == "0.5")
+    assert kept()["state"] == "paid"
+    assert chain.balance("dave", "COIN") == before - 1 - Decimal(kept()["fee"])
+    chain.run("settlement", "reconcile", "--unsent")
+    asset = chain.asset("COIN")["asset"]
+    coin = next(row for row in chain.items("custody.coins", asset=asset, vault=1)
+                if row["units"] == 50_000_000)
+    chain.run("tx", "send", chain.account("alice"), "0.5", "COIN", key="dave")
+    chain.run("settlement", "cover", "COIN", 1, "0.5", "--coin", coin["id"],
+              key="alice")
+    resume(network, "COIN")
+    network.check_reserves("COIN")
+    assert node.holdings(f"addr({node.stranger(4)})") == 1
+    network.stop()
+
+
+def ether_after_reorganisation(network):
+    print("== on Ethereum, a payout is sent again, and deposits are undone and found")
+    chain, node = network.chain, network.node
+    payee = "0x" + "34" * 20
+    credit(network, "bob", "ETH", 10)
+    target = chain.run("settlement", "deposit", "ETH", key="dave")
+    height, state = int(node.call("eth_blockNumber"), 16), node.call("evm_snapshot")
+    credit(network, "carol", "ETH", 2)
+    pay(network, "bob", "ETH", 4, payee)
+    network.stop()
+    count = int(node.call("eth_blockNumber"), 16) - height
+    node.call("evm_revert", state)
+    node.deposit(target, 3)
+    node.mine(count + 1)
+    network.start_all()
+    network.mine_until("the payee has its ETH again", lambda: node.holdings(payee) == 4)
+    network.mine_until("the deposit is undone",
+                       lambda: deposit_states(chain, "carol", "ETH") == ["undone"])
+    resume(network, "ETH")
+    network.mine_until("the missed deposit", lambda: chain.balance("dave", "ETH") == 3)
+    assert network.check_reserves("ETH") == node.holdings(target["address"]) == 9
+    assert node.holdings(payee) == 4
+    network.stop()
+
+
+with Chain() as chain:
+    coins = Network(chain, bitcoin_family())
+    coins.add_asset("COIN", 8, minimum="0.001", fee="0.0005")
+    coins_after_reorganisation(coins)
+    coins_gone_for_good(coins)
+    batch_after_restore(coins)
+    ether = Network(chain, Anvil())
+    ether.add_asset("ETH", 18, minimum="0.001", fee="0.001")
+    ether_after_reorganisation(ether)
