@@ -207,17 +207,6 @@ struct update {
     int is_first, is_change;
 };
 
-static int is_proven(const struct vt_hash *root, enum vt_ledger_kind ledger,
-                     const struct vt_hash *key, struct vt_view proof,
-                     struct vt_view *out)
-{
-    int is_present = 0;
-
-    return vt_state_check_proof(root, ledger, key, proof, &is_present, out) ==
-               VT_OK &&
-           is_present;
-}
-
 static uint32_t read_proofs(struct vt_exec *x,
                             const struct vt_tx_controls_sync *p,
                             struct update *out)
@@ -236,10 +225,10 @@ static uint32_t read_proofs(struct vt_exec *x,
     out->root = there.state;
     vt_asset_key(&p->asset, &keys[0]);
     vt_asset_controls_key(&p->asset, &keys[1]);
-    return is_proven(&there.state, VT_LEDGER_ASSET, &keys[0], p->asset_proof,
-                     &asset) &&
-                   is_proven(&there.state, VT_LEDGER_LOG, &keys[1],
-                             p->controls_proof, &controls) &&
+    return vt_is_proven(&there.state, VT_LEDGER_ASSET, &keys[0], p->asset_proof,
+                        &asset) &&
+                   vt_is_proven(&there.state, VT_LEDGER_LOG, &keys[1],
+                                p->controls_proof, &controls) &&
                    vt_asset_decode(asset, &out->asset) == VT_OK &&
                    vt_asset_controls_decode(controls, &out->controls) == VT_OK
                ? VT_TX_DONE
@@ -292,8 +281,8 @@ static uint32_t check_approval(struct vt_exec *x, const struct update *u,
 
     vt_destination_key(&p->asset, &x->block.chain_id, &key);
     return !u->is_first || u->controls.controls == 0 ||
-                   is_proven(&u->root, VT_LEDGER_LOG, &key,
-                             p->destination_proof, &value)
+                   vt_is_proven(&u->root, VT_LEDGER_LOG, &key,
+                                p->destination_proof, &value)
                ? VT_TX_DONE
                : VT_TX_CHAIN_NOT_APPROVED;
 }

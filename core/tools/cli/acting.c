@@ -226,6 +226,21 @@ void vt_cli_remember_account(struct vt_cli *cli, const char *name,
     }
 }
 
+int vt_cli_ruling_key(struct vt_cli *cli, const char *chain,
+                      const struct vt_address *account, int *is_replaced,
+                      struct vt_address *out)
+{
+    SCOPED_JSON entry = NULL;
+    const int code =
+        vt_cli_look_up(cli, "moves.key", &entry, AS_TEXT("chain", chain),
+                       AS_ADDRESS("account", account));
+
+    *is_replaced = code == 0 && entry != NULL;
+    return *is_replaced
+               ? vt_cli_address(cli, vt_json_text_or(entry, "key", ""), out)
+               : code;
+}
+
 int vt_cli_owner_key(struct vt_cli *cli, const char *chain,
                      const struct vt_address *account, struct vt_address *out)
 {

@@ -30,6 +30,11 @@ void vt_cli_remember_account(struct vt_cli *cli, const char *name,
 /* Asks which key owns the account on a chain. Returns 0 or an exit code. */
 int vt_cli_owner_key(struct vt_cli *cli, const char *chain,
                      const struct vt_address *account, struct vt_address *out);
+/* Asks for the last key that the account has rotated to on a chain.
+ * *is_replaced is 0 if it never has. Returns 0 or an exit code. */
+int vt_cli_ruling_key(struct vt_cli *cli, const char *chain,
+                      const struct vt_address *account, int *is_replaced,
+                      struct vt_address *out);
 /* Whether both keys would read --password-file, and one of them as a PIN.
  * A token might then count a password as a wrong attempt. */
 int vt_cli_password_file_is_ambiguous(struct vt_cli *cli, const char *one,

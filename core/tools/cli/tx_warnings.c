@@ -101,14 +101,11 @@ static int keys_differ(struct vt_cli *cli, const char *parent,
                        const char *chain, const struct vt_address *account,
                        struct vt_address *there)
 {
-    SCOPED_JSON entry = NULL;
     struct vt_address key;
+    int is_replaced;
     const int differ =
-        vt_cli_look_up(cli, "moves.key", &entry, AS_TEXT("chain", parent),
-                       AS_ADDRESS("account", account)) == 0 &&
-        vt_address_parse(vt_json_text_or(entry, "key", ""), &key, NULL) ==
-            VT_OK &&
-        !vt_address_eq(&key, account) &&
+        vt_cli_ruling_key(cli, parent, account, &is_replaced, &key) == 0 &&
+        is_replaced && !vt_address_eq(&key, account) &&
         vt_cli_owner_key(cli, chain, account, there) == 0 &&
         !vt_address_eq(&key, there);
 

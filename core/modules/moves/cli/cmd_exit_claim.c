@@ -123,24 +123,35 @@ static struct vt_tx_exit redirect(const struct claimer *c, enum vt_exit_act act,
 }
 
 /* A return is for good, so the recipient's claim must not cause one while it
- * could still get the withdrawal. */
+ * could still get the withdrawal. It keeps the failure of that claim. */
 static int may_return(struct vt_cli *cli, const struct claimer *c,
                       const struct vt_json *claim)
 {
+    struct vt_json *details = vt_json_hold(cli->details);
+    const int exit_code = cli->exit_code;
+    char message[sizeof cli->message];
+    char code[sizeof cli->code];
     struct vt_address sender;
+    int is_returnable;
 
-    return (vt_read_account(vt_json_text_or(claim, "sender", ""), &sender,
-                            NULL) == VT_OK &&
-            vt_address_eq(&sender, &c->terms.owner)) ||
-           vt_cli_judge_recipient(cli, vt_cli_chain(cli), &c->terms.owner) !=
-               VT_RECIPIENT_GOOD;
+    memcpy(message, cli->message, sizeof message);
+    memcpy(code, cli->code, sizeof code);
+    vt_cli_forget_error(cli);
+    is_returnable =
+        (vt_read_account(vt_json_text_or(claim, "sender", ""), &sender, NULL) ==
+             VT_OK &&
+         vt_address_eq(&sender, &c->terms.owner)) ||
+        vt_cli_judge_recipient(cli, vt_cli_chain(cli), &c->terms.owner) !=
+            VT_RECIPIENT_GOOD;
+    (void)vt_cli_fail(cli, exit_code, code, "%s", message);
+    cli->details = details;
+    return is_returnable;
 }
 
 static int settle_move(struct vt_cli *cli, struct claimer *c, const char *kind,
                        const struct vt_json *claim,
                        const struct vt_tx_exit *proofs)
 {
-    const int is_returnable = may_return(cli, c, claim);
     const struct vt_tx_exit back =
         redirect(c, VT_EXIT_RETURN_MOVE, claim, proofs);
     const struct vt_tx_move p = {
@@ -150,8 +161,9 @@ static int settle_move(struct vt_cli *cli, struct claimer *c, const char *kind,
         .number = back.number,
         .proof = back.proof};
 
-    if (send_step(cli, VT_TX_MOVE, &p, 1) != 0 && is_returnable &&
-        strcmp(cli->code, "exit_key_unproven") == 0) {
+    if (send_step(cli, VT_TX_MOVE, &p, 1) != 0 &&
+        strcmp(cli->code, "exit_key_unproven") == 0 &&
+        may_return(cli, c, claim)) {
         vt_cli_forget_error(cli);
         (void)send_step(cli, VT_TX_EXIT, &back, 1);
     }

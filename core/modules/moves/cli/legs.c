@@ -5,6 +5,7 @@
  */
 #include "modules/moves/cli/legs.h"
 
+#include "cli/acting.h"
 #include "cli/node.h"
 #include "cli/scoped.h"
 #include "cli/tx.h"
@@ -209,19 +210,14 @@ int vt_cli_move_needed_key(struct vt_cli *cli, const char *chain,
                            struct vt_address *out)
 {
     SCOPED_JSON status = NULL;
-    SCOPED_JSON entry = NULL;
 
     *is_replaced = 0;
-    if (vt_cli_chain_status(cli, chain, &status) != 0 ||
-        (vt_json_u64_or(status, "rules", 1) >= VT_RULES_KEYED_MOVES &&
-         vt_cli_look_up(cli, "moves.key", &entry, AS_TEXT("chain", chain),
-                        AS_ADDRESS("account", account)) != 0)) {
+    if (vt_cli_chain_status(cli, chain, &status) != 0) {
         return cli->exit_code;
     }
-    *is_replaced = entry != NULL;
-    return entry == NULL
+    return vt_json_u64_or(status, "rules", 1) < VT_RULES_KEYED_MOVES
                ? 0
-               : vt_cli_address(cli, vt_json_text_or(entry, "key", ""), out);
+               : vt_cli_ruling_key(cli, chain, account, is_replaced, out);
 }
 
 /* ---- who could release a deposit ----------------------------------------- */

@@ -20,8 +20,9 @@
 
 struct checker {
     struct vt_import *im;
-    struct vt_map *equal;   /* the last row with each payload */
-    struct vt_map *similar; /* the last payment of each amount to an address */
+    struct vt_map *equal;    /* the last row with each payload */
+    struct vt_map *similar;  /* the last payment of each amount to an address */
+    struct vt_map *verdicts; /* on the key of each recipient */
     uint8_t is_good_scheme[UINT8_MAX + 1];
     int has_short_rows; /* so rows may leave out their empty last cells */
 };
@@ -416,8 +417,27 @@ static int check_row(struct checker *c, const struct vt_csv_record *record)
     return code;
 }
 
-/* It takes a query for each row, so it is done only where it can find one. */
-static void check_keys(struct vt_import *im)
+/* Asks once for each recipient. The verdicts are the addresses of two bytes. */
+static int pays_replaced_key(struct vt_import *im, struct vt_map *verdicts,
+                             const char *parent, const struct vt_address *to)
+{
+    static char good, replaced;
+    char *verdict = vt_map_get(verdicts, to);
+
+    if (verdict == NULL) {
+        verdict = vt_cli_replaced_key_rules(im->cli, parent,
+                                            vt_cli_chain(im->cli), to)
+                      ? &replaced
+                      : &good;
+        /* Without room, the node is only asked again. */
+        (void)!vt_map_put(verdicts, to, verdict, NULL);
+    }
+    return verdict == &replaced;
+}
+
+/* It takes a query for each recipient, so it is done only where it can find
+ * one. */
+static void check_keys(struct vt_import *im, struct vt_map *verdicts)
 {
     const char *parent = vt_json_text_or(im->status, "parent", "");
     SCOPED_JSON status = NULL;
@@ -435,8 +455,7 @@ static void check_keys(struct vt_import *im)
         const struct vt_import_row *row = &im->rows[i];
 
         if (row->kind == VT_TX_TRANSFER &&
-            vt_cli_replaced_key_rules(im->cli, parent, vt_cli_chain(im->cli),
-                                      &row->to)) {
+            pays_replaced_key(im, verdicts, parent, &row->to)) {
             vt_import_problem(im, row->record, VT_FIELD_TO,
                               "this account has replaced its key on %.40s, but "
                               "the old key still rules here; let its owner run "
@@ -455,13 +474,15 @@ int vt_import_check(struct vt_import *im)
     struct checker c = {
         .im = im,
         .equal = vt_map_new(VT_HASH_LEN, VT_SHEET_ROWS_MAX, seed),
-        .similar = vt_map_new(VT_HASH_LEN, VT_SHEET_ROWS_MAX, seed)};
+        .similar = vt_map_new(VT_HASH_LEN, VT_SHEET_ROWS_MAX, seed),
+        .verdicts =
+            vt_map_new(sizeof(struct vt_address), VT_SHEET_ROWS_MAX, seed)};
     int code = 0;
 
     im->rows = vt_alloc_array(im->sheet.count, sizeof *im->rows);
     im->totals = vt_alloc_array(im->sheet.count, sizeof *im->totals);
     if (im->rows == NULL || im->totals == NULL || c.equal == NULL ||
-        c.similar == NULL) {
+        c.similar == NULL || c.verdicts == NULL) {
         code = vt_cli_no_memory(im->cli);
     }
     if (im->decimal_mark == '\0') {
@@ -486,12 +507,13 @@ int vt_import_check(struct vt_import *im)
     }
     if (code == 0) {
         vt_import_check_columns(im);
-        check_keys(im);
+        check_keys(im, c.verdicts);
     }
     if (code == 0 && im->row_count == 0 && im->problems.count == 0) {
         vt_import_problem(im, NULL, VT_FIELDS, "there is no row to send");
     }
     vt_map_free(c.equal);
     vt_map_free(c.similar);
+    vt_map_free(c.verdicts);
     return code;
 }
