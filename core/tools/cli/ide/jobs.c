@@ -49,6 +49,7 @@ static const struct rule rules[] = {
     {{"app", "publish"}, 1, "chain key", ""},
     {{"app", "upgrade"}, 1, "chain key", ""},
     {{"key", "list"}, 0, "", ""},
+    {{"tx", "send"}, 0, "chain key memo sponsor", ""},
     {{"tx", "trace"}, 0, "chain", ""}};
 
 struct command_line {

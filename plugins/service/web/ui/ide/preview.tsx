@@ -34,10 +34,15 @@ function refuseFiles(): never {
   throw new InputError(t('previewFiles'));
 }
 
-/** The sandbox sends one call, perhaps after the payment of a use fee. */
+async function transfer({ to, amount, asset, memo }: records.TxTransfer, sponsor?: string) {
+  const words = [to, await wholeUnits(amount, asset), asset];
+  return run<Sent>('tx send', words, { ...signing(), sponsor, memo: String(memo) || undefined });
+}
+
+/** The sandbox sends one transfer, or one call, perhaps after the payment of a use fee. */
 async function send(_: Client, request: { action: Action | Action[]; sponsor?: string }) {
   const actions = [request.action].flat();
-  if (actions.at(-1)!.kind === 'transfer') throw new InputError(t('previewTransfers'));
+  if (actions[0]?.kind === 'transfer') return transfer(actions[0].payload, request.sponsor);
   if (actions.at(-1)!.kind !== 'invoke') refuseFiles();
   const call = actions.at(-1)!.payload as Extract<records.TxInvoke, { act: 'call' }>;
   const fee = actions.length > 1 ? actions[0]!.payload as records.TxAppPay : undefined;

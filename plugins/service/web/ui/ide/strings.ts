@@ -90,10 +90,6 @@ export const t = catalogue({
     'The preview cannot store or decrypt files. Open the application in the application client.',
     '预览中无法存储或解密文件，请在应用客户端中打开该应用。',
   ],
-  previewTransfers: [
-    'The preview only calls contracts. To transfer, use the application client.',
-    '预览中只能调用合约。如需转账，请在应用客户端中打开该应用。',
-  ],
   previewHelp: [
     'The page follows your saved files. Its calls are signed as {account} without asking.',
     '页面随已保存的文件实时更新，其调用会直接以 {account} 的身份签名。',

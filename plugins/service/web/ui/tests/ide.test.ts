@@ -255,6 +255,13 @@ ideTest('the factory makes described records on a new subchain', async (session,
     try { parent.sessionStorage.length; } catch { text = 'out of reach'; }
     document.body.append(text);`);
   await app.getByText('out of reach').waitFor();
+  const payee = network.address('bob');
+  writeFileSync(`${dir}/registry/web/app.js`, `vtchain.transfer('${payee}', '1.5', { memo: 'tip' })
+    .then(({ id }) => document.body.append('paid ' + id));`);
+  const paid = (await app.getByText(/paid \w{64}/).innerText()).match(/paid (\w{64})/)![1]!;
+  const found = JSON.stringify(await network.cli('tx', 'show', paid, '--chain=registry'));
+  // A subchain writes the address with another prefix and checksum.
+  for (const part of [payee.slice(3, -6), '"1.5"', '"tip"']) assert.ok(found.includes(part), found);
   await click(page, 'Publish a new version');
   // The editor shows this number too, before anything is published.
   await page.getByRole('heading', { name: /1\.0\.1$/ }).waitFor();

@@ -213,6 +213,13 @@ test('keys: nothing moves to a chain where a replaced key rules', async (session
   await confirm(page, 'Pay 10 BVC@main');
   await page.unrouteAll({ behavior: 'wait' });
 
+  // Nor does one that denies a question which the wallet can do without.
+  await refuse(page, /^moves\.key$/, rpcCodes.denied);
+  await reviewMove(page, 'main', 'annex', 'BVC', returner);
+  await dialog.getByRole('button', { name: 'Sign and send' }).click({ trial: true });
+  await press(dialog, 'Cancel');
+  await page.unrouteAll({ behavior: 'wait' });
+
   // This recipient is back on its original key on the source, but not on the destination.
   await network.cli('key', 'new', 'returners-next', '--no-password');
   await network.cli('account', 'rotate', '--to', 'returners-next', '--chain', 'annex',

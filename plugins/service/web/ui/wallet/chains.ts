@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the wallet asks the node about chains and balances.
 import {
+  AccessError,
   formatAddress,
   GAS,
   parseAddress,
@@ -104,7 +105,9 @@ export async function unlessRefused<T>(answer: Promise<T>): Promise<T | undefine
   } catch (error) {
     const { method, denied, elsewhere, not_found } = rpcCodes;
     const refusals: number[] = [method, denied, elsewhere, not_found];
-    if (error instanceof RpcError && refusals.includes(error.code)) return undefined;
+    // The client reports a denial as an AccessError, whose cause has the code.
+    const cause = error instanceof AccessError ? error.cause : error;
+    if (cause instanceof RpcError && refusals.includes(cause.code)) return undefined;
     throw error;
   }
 }
