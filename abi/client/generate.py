@@ -83,6 +83,7 @@ def context(schemas: list[Path]) -> Spec:
     api = methods.Api(METHODS, modules)
     named = NamedTypes(api.formats | api.types)
     entries = [entry for module in modules for entry in module.entries]
+    transactions = [tx for module in modules for tx in module.transactions]
     # A released record keeps its members, so readers only pass over such a flag.
     flagged = {name for name, record in api.records.items()
                if record.members[-1].omit_zero}
@@ -94,7 +95,11 @@ def context(schemas: list[Path]) -> Spec:
                            "flagged": name in flagged,
                            "fields": [field_layout(f, limits) for f in record.members]}
                     for name, record in api.records.items()},
-        "transactions": [tx for module in modules for tx in module.transactions],
+        "transactions": transactions,
+        # Every action that pays on its own chain calls the recipient `to`.
+        "recipients": {tx.c_name: field for tx in transactions if "action" in tx.flags
+                       for field in tx.members
+                       if (field.name, field.type) == ("to", "address")},
         "entries": entries,
         "keys": {e.name: {"ledger": LEDGERS.index(e.ledger), "domain": e.domain,
                           "ordered": e.ordered, "prefix": e.key_prefix,

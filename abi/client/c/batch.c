@@ -129,6 +129,64 @@ static void settle(vtc_tx *tx, vtc_error *failure, vtc_error *result)
     }
 }
 
+struct many {
+    vtc_tx **txs;
+    size_t count;
+    vtc_error *results;
+};
+
+static void find_refusals(struct sdk_connection *c, void *context,
+                          vtc_error *error)
+{
+    const struct many *m = context;
+    struct sdk_key_check check = {.connection = c};
+
+    if (!sdk_known_parent(c->client, &check.parent)) {
+        SDK_JSON status = sdk_call(c, "chain.status", error, "{}");
+
+        if (sdk_ok(error)) {
+            sdk_learn_parent(c->client, status);
+            (void)sdk_known_parent(c->client, &check.parent);
+        } else if (error->kind == VTC_ACCESS || error->kind == VTC_RPC) {
+            /* The client may have only the right to submit. */
+            *error = (vtc_error){0};
+        }
+    }
+    for (size_t i = 0; i < m->count && sdk_ok(error); i++) {
+        vtc_error verdict = {0};
+
+        sdk_check_signed_keys(&check, m->txs[i], &verdict);
+        m->results[i] = (vtc_error){0};
+        *(verdict.kind == VTC_REJECTED ? &m->results[i] : error) = verdict;
+    }
+    vt_map_free(check.verdicts);
+}
+
+/* Gives each refused transaction its result, and moves the others to the front
+ * of `txs` in their order. Returns how many those are. */
+static size_t set_aside(vtc_client *client, struct many *m)
+{
+    vtc_error failure = {0};
+    size_t passed = 0;
+    vtc_text parent;
+
+    if (!sdk_known_parent(client, &parent) || parent.text[0] != '\0') {
+        sdk_run(client, SDK_SUBMISSION, 0, find_refusals, m, &failure);
+    }
+    for (size_t i = 0; i < m->count; i++) {
+        if (!sdk_ok(&failure)) {
+            m->results[i] = failure;
+        } else if (sdk_ok(&m->results[i])) {
+            vtc_tx *tx = m->txs[i];
+
+            m->txs[i] = m->txs[passed];
+            m->txs[passed++] = tx;
+        }
+    }
+    return passed;
+}
+
+/* It passes over the results that hold an error already. */
 static void deliver_many(vtc_client *client, vtc_tx *const *txs, size_t count,
                          vtc_error *results)
 {
@@ -140,18 +198,21 @@ static void deliver_many(vtc_client *client, vtc_tx *const *txs, size_t count,
         fill(&b, txs + at, count - at, &failure);
         sdk_run(client, SDK_SUBMISSION, 0, offer, &b, &failure);
         vt_buf_fini(&b.body);
-        for (size_t i = 0; i < b.count; i++, at++) {
-            results[at] = (vtc_error){0};
+        for (size_t i = 0; i < b.count; i++, at++, results++) {
+            while (!sdk_ok(results)) {
+                results++;
+            }
             txs[at]->may_be_held = b.may_be_held;
             if (!b.is_taken[i]) {
-                settle(txs[at], &failure, &results[at]);
+                settle(txs[at], &failure, results);
             }
         }
     }
 }
 
-void vtc_submit_many(vtc_client *client, const char *const *raws, size_t count,
-                     vtc_error *results, vtc_error *error)
+static void submit_many(vtc_client *client, const char *const *raws,
+                        size_t count, int is_checked, vtc_error *results,
+                        vtc_error *error)
 {
     vtc_tx **txs;
 
@@ -169,10 +230,27 @@ void vtc_submit_many(vtc_client *client, const char *const *raws, size_t count,
         txs[i] = vtc_tx_restore(client, raws[i], error);
     }
     if (sdk_ok(error)) {
-        deliver_many(client, txs, count, results);
+        struct many m = {txs, count, results};
+
+        memset(results, 0, count * sizeof *results);
+        deliver_many(client, txs, is_checked ? set_aside(client, &m) : count,
+                     results);
     }
     for (size_t i = 0; i < count; i++) {
         vtc_tx_free(txs[i]);
     }
     vt_free((void *)txs);
+}
+
+void vtc_submit_many(vtc_client *client, const char *const *raws, size_t count,
+                     vtc_error *results, vtc_error *error)
+{
+    submit_many(client, raws, count, 1, results, error);
+}
+
+void vtc_submit_many_unchecked(vtc_client *client, const char *const *raws,
+                               size_t count, vtc_error *results,
+                               vtc_error *error)
+{
+    submit_many(client, raws, count, 0, results, error);
 }

@@ -352,6 +352,20 @@ static void ask_nonce(struct sdk_connection *c, struct sdk_draft *d,
                   is_metered(&d->envelope));
 }
 
+static void check_recipients(struct sdk_connection *c,
+                             const struct sdk_draft *d, vtc_error *error)
+{
+    struct sdk_key_check check = {.connection = c};
+    struct vt_tx tx = d->envelope;
+
+    if (d->options->other_key == 0 &&
+        sdk_known_parent(c->client, &check.parent)) {
+        tx.sender = d->key->address;
+        sdk_check_keys(&check, &tx, error);
+        vt_map_free(check.verdicts);
+    }
+}
+
 static void ask_chain(struct sdk_connection *c, void *context, vtc_error *error)
 {
     struct sdk_draft *d = context;
@@ -368,7 +382,9 @@ static void ask_chain(struct sdk_connection *c, void *context, vtc_error *error)
         sdk_fail(error, VTC_ACCESS, "%s serves another chain, whose id is %s",
                  c->node->args.endpoint, sdk_hash_text(id).text);
     } else {
+        sdk_learn_parent(c->client, status);
         choose_request(c, d, status, error);
+        check_recipients(c, d, error);
     }
     if (d->needs_nonce && d->options->request_id == NULL) {
         ask_nonce(c, d, height, sdk_fault_of(status), error);

@@ -265,7 +265,11 @@ typedef struct {
     /* If not 0, it fails if another writer has the nonce first, instead of
      * being sent with a random request id. */
     uintptr_t ordered;
-    void *reserved[5];
+    /* If not 0, it pays even a recipient that has replaced its key only on the
+     * parent chain. Otherwise that is VTC_REJECTED with the code "other_key".
+     */
+    uintptr_t other_key;
+    void *reserved[4];
 } vtc_send_options;
 
 /* Signs the transaction, submits it and waits until it is final. Another call
@@ -297,6 +301,10 @@ const vtc_value *vtc_tx_outcome(const vtc_tx *tx);
  * VTC_OK or VTC_REJECTED. If it sets `error`, nothing was sent or filled. */
 void vtc_submit_many(vtc_client *client, const char *const *raws, size_t count,
                      vtc_error *results, vtc_error *error);
+/* The same, with the effect of the option `other_key`. */
+void vtc_submit_many_unchecked(vtc_client *client, const char *const *raws,
+                               size_t count, vtc_error *results,
+                               vtc_error *error);
 
 /* ---- multisig accounts --------------------------------------------------- */
 

@@ -330,10 +330,10 @@ class Scenario:
              "raw": raw[:start] + nonce.to_bytes(8, "little").hex() + raw[end:]}
             for nonce in range(first, first + count)])]
 
-    def submit_many(self, transactions):
+    def submit_many(self, transactions, **options):
         """Returns the error of each, with its code if it is a rejection."""
         return [reply.get("code") or reply.get("error") for reply in
-                self.sdk.ok("submit_many", transactions=transactions)]
+                self.sdk.ok("submit_many", transactions=transactions, **options)]
 
     def many_are_submitted_at_once(self):
         before, node = self.balance(self.carol), self.nodes[WITNESS]
@@ -1522,6 +1522,66 @@ class Scenario:
         same(self.sdk.ok("verify_account", address=account, proof=found["proof"],
                          root=found["state_root"]), "970000n")
 
+    def signed_payment(self, to: str, request_id: str) -> dict[str, str]:
+        raw = self.dry_run("tx", "send", to, "1", "--request-id", request_id,
+                           "--other-key")["raw"]
+        return self.sdk.ok("sign", key=ALICE, raw=raw)
+
+    def a_key_that_the_parent_replaced_is_not_paid(self) -> None:
+        self.connect()
+        account, _ = (vtchain("key", "new", file, "--no-password")["address"]
+                      for file in ("./stolen.key", "./spare.key"))
+        on_main = ("--chain", "main", "--node", self.nodes[WITNESS])
+        rotate = ("account", "rotate", "--to", "./spare.key")
+
+        def pay(**options: Any) -> dict[str, Any]:
+            [reply] = self.sdk.ok("pay", key=ALICE, to=account, amounts=["1"],
+                                  **options)
+            return reply
+
+        first = pay(request_id="before the theft")["result"]
+        ran = self.sdk.ok("last_signed")
+        pay()
+        ran_with_nonce = self.sdk.ok("last_signed")
+        vtchain(*rotate, "--key", "./stolen.key", *on_main)
+
+        actions = [{"to": to, "amount": "1"} for to in (self.carol, account)]
+        for reply in (pay(), pay(request_id="after the theft"), pay(**WITH_RANDOM_ID),
+                      self.sdk.ask("compound", key=ALICE, actions=actions)):
+            same((reply.get("error"), reply.get("code")),
+                 ("RejectedError", "other_key"))
+            for words in (account, "on main", "account rotate --chain trade"):
+                assert words in reply["message"], reply
+        same(pay(request_id="before the theft")["result"],
+             first | {"repeated": True})
+        # On a subchain with older rules, only original keys rule.
+        self.sdk.ok("connect", nodes=[self.nodes[WITNESS]], chain="scratch")
+        same(pay().get("code"), "other_key")
+        # A new client must find the parent itself, and what has run is no rejection.
+        self.connect()
+        refused = self.signed_payment(account, "row 1")
+        good = self.signed_payment(self.carol, "row 2")
+        same(self.submit_many([refused, good, ran, refused, ran_with_nonce]),
+             ["other_key", None, None, "other_key", None])
+        self.sdk.ok("wait", **good)
+        same(self.balance(account), 2)
+
+        same(self.submit_many([refused], other_key=True), [None])
+        self.sdk.ok("wait", **refused)
+        assert "result" in pay(other_key=True)
+        # Neither a parent that cannot be read nor a main chain stops a payment.
+        for parent in ("absent", ""):
+            gateway = Gateway(self.nodes[WITNESS], parent=parent)
+            self.connect(gateway.url)
+            assert "result" in pay()
+            same(gateway.methods.count("moves.key"), 1 if parent else 0)
+
+        self.connect()
+        self.cli("tx", "send", account, "1", "TGAS", "--other-key")
+        self.cli(*rotate, key="./stolen.key")
+        assert "result" in pay()
+        same(self.balance(account), 7)
+
     def sender_with(self, key: str) -> str:
         signed = self.sdk.ok("sign", key=key, raw=WIRE["transactions"][0]["encoded"])
         return self.sdk.ok("decode", raw=signed["raw"])[1]
@@ -1701,6 +1761,7 @@ class Scenario:
              proofs_are_checked, tls_and_tokens_are_honoured, archives_are_followed,
              a_retired_contract_is_named, a_new_key_signs_for_its_account,
              a_rotated_key_file_signs_as_in_the_command_line,
+             a_key_that_the_parent_replaced_is_not_paid,
              other_key_files_name_their_scheme_and_the_cure,
              new_members_propose_for_their_account,
              a_token_signs, a_killed_node_costs_nothing)

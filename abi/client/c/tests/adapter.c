@@ -307,6 +307,7 @@ static json_t *send_tx(vtc_tx *tx, const json_t *r, vtc_error *e)
         .request_id = text(r, "request_id"),
         .request_expiry_ms = number(r, "request_expiry_ms"),
         .ordered = json_is_true(json_object_get(r, "ordered")),
+        .other_key = json_is_true(json_object_get(r, "other_key")),
         .wait_for_proof = stage != NULL && strcmp(stage, "executed") == 0,
         .on_signed =
             json_is_true(json_object_get(r, "unobserved")) ? NULL : remember};
@@ -387,7 +388,9 @@ static json_t *op_submit_many(json_t *r, vtc_error *e)
     for (size_t i = 0; i < count; i++) {
         raws[i] = text(json_array_get(list, i), "raw");
     }
-    vtc_submit_many(client, raws, count, results, e);
+    (json_is_true(json_object_get(r, "other_key"))
+         ? vtc_submit_many_unchecked
+         : vtc_submit_many)(client, raws, count, results, e);
     for (size_t i = 0; i < count; i++) {
         VTC_AUTO(vtc_tx) tx = vtc_tx_restore(client, raws[i], e);
 

@@ -22,6 +22,8 @@ public sealed partial class ChainClient
     private string? _chainId;
     // According to the node that answered last.
     private volatile bool _hasRequestIds;
+    // The name of the parent chain, or "", once a node has reported it.
+    private volatile string? _parent;
 
     // What a node says about its chain, and the time there.
     private sealed record Chain(ApiChainStatusResult Status, long NowMs);
@@ -32,7 +34,8 @@ public sealed partial class ChainClient
     }
 
     // Everything but the guard.
-    private sealed record Draft(Payload Payload, SendOptions Options, ulong Gas, UInt128 Fee, bool IsRepeat)
+    private sealed record Draft(string Sender, Payload Payload, SendOptions Options, ulong Gas, UInt128 Fee,
+        bool IsRepeat)
     {
         public Envelope WithRequestId(Chain chain)
         {
@@ -94,7 +97,7 @@ public sealed partial class ChainClient
         }
         if (!draft.Options.WantsNonce)
         {
-            var chain = await AskChainAsync(draft.Options, cancellationToken).ConfigureAwait(false);
+            var chain = await AskChainAsync(draft, cancellationToken).ConfigureAwait(false);
             if (chain.Status.Rules >= RulesOfRequestIds)
                 return await SendWithRequestIdAsync(signer, draft, chain, cancellationToken).ConfigureAwait(false);
         }
@@ -121,11 +124,11 @@ public sealed partial class ChainClient
         {
             await CheckExpiryAsync(draft.Options, cancellationToken).ConfigureAwait(false);
             return Proposal.Create(account, draft.Payload,
-                draft.WithRequestId(await AskChainAsync(draft.Options, cancellationToken).ConfigureAwait(false)));
+                draft.WithRequestId(await AskChainAsync(draft, cancellationToken).ConfigureAwait(false)));
         }
         if (draft.Options.RequestExpiry is not null)
             throw new InputException("a proposal without a RequestId has a nonce, so leave out RequestExpiry");
-        var (chain, nonce) = await AskNonceAsync(account.Address, cancellationToken).ConfigureAwait(false);
+        var (chain, nonce) = await AskNonceAsync(draft, cancellationToken).ConfigureAwait(false);
         return Proposal.Create(account, draft.Payload, draft.WithNonce(chain, nonce));
     }
 
@@ -140,7 +143,30 @@ public sealed partial class ChainClient
     /// <see cref="SubmitAsync"/>. Nothing more is sent after one that is no rejection, or after a
     /// cancellation.
     /// </returns>
-    public Task<IReadOnlyList<VTChainException?>> SubmitManyAsync(
+    public async Task<IReadOnlyList<VTChainException?>> SubmitManyAsync(
+        IEnumerable<SignedTransaction> transactions, CancellationToken cancellationToken = default)
+    {
+        List<SignedTransaction> given = [.. transactions];
+        if (_parent is "" || given.Count == 0)
+            return await SubmitManyUncheckedAsync(given, cancellationToken).ConfigureAwait(false);
+        VTChainException?[] refusals;
+        try
+        {
+            refusals = await _transport.SubmitAsync(node => FindRefusalsAsync(node, given, cancellationToken),
+                cancellationToken).ConfigureAwait(false);
+        }
+        catch (Exception error) when (error is VTChainException or OperationCanceledException)
+        {
+            var failure = error as VTChainException ?? new UnavailableException(error.Message, error);
+            return [.. Enumerable.Repeat(failure, given.Count)];
+        }
+        var results = new Queue<VTChainException?>(await SubmitManyUncheckedAsync(
+            given.Where((_, index) => refusals[index] is null), cancellationToken).ConfigureAwait(false));
+        return [.. refusals.Select(refusal => refusal ?? results.Dequeue())];
+    }
+
+    /// <summary>As <see cref="SubmitManyAsync"/>, with the effect of <see cref="SendOptions.OtherKey"/>.</summary>
+    public Task<IReadOnlyList<VTChainException?>> SubmitManyUncheckedAsync(
         IEnumerable<SignedTransaction> transactions, CancellationToken cancellationToken = default) =>
         Batch.DeliverAsync(_transport, transactions, cancellationToken);
 
@@ -196,7 +222,7 @@ public sealed partial class ChainClient
             {
                 // Each expired attempt makes an idle chain produce a block.
                 await Task.Delay(pause, cancellationToken).ConfigureAwait(false);
-                chain = await AskChainAsync(draft.Options, cancellationToken).ConfigureAwait(false);
+                chain = await AskChainAsync(draft, cancellationToken).ConfigureAwait(false);
             }
         }
     }
@@ -265,7 +291,7 @@ public sealed partial class ChainClient
         var gas = options.GasLimit ?? (payload is not (TxCompound or TxInvoke) ? 0
             : await _transport.RunAsync(node => EstimateGasAsync(node, sender, payload, options, cancellationToken),
                 cancellationToken).ConfigureAwait(false));
-        var draft = new Draft(payload, options, gas ?? 0, 0, IsRepeat: gas is null);
+        var draft = new Draft(sender, payload, options, gas ?? 0, 0, IsRepeat: gas is null);
         if (options.Fee is { } fee)
         {
             var (_, units) = await ToUnitsAsync(fee, GasAsset, cancellationToken).ConfigureAwait(false);
@@ -324,8 +350,7 @@ public sealed partial class ChainClient
         await nonces.BeginTurnAsync(_transport.TimeoutMs, cancellationToken).ConfigureAwait(false);
         try
         {
-            var (chain, reported) = await AskNonceAsync(Addresses.Of(signer), cancellationToken)
-                .ConfigureAwait(false);
+            var (chain, reported) = await AskNonceAsync(draft, cancellationToken).ConfigureAwait(false);
             nonce = nonces.Reserve(reported);
             var transaction = await draft.SignAsync(signer, draft.WithNonce(chain, nonce.Value), cancellationToken)
                 .ConfigureAwait(false);
@@ -367,22 +392,55 @@ public sealed partial class ChainClient
         }
     }
 
-    private Task<(Chain, ulong)> AskNonceAsync(string sender, CancellationToken cancellationToken) =>
+    private Task<(Chain, ulong)> AskNonceAsync(Draft draft, CancellationToken cancellationToken) =>
         _transport.RunAsync(async node =>
         {
             var chain = await AskChainAsync(node, cancellationToken).ConfigureAwait(false);
-            var account = await node.AccountGetAsync(sender, count: 1,
+            await CheckRecipientsAsync(node, draft, cancellationToken).ConfigureAwait(false);
+            var account = await node.AccountGetAsync(draft.Sender, count: 1,
                 cancellationToken: cancellationToken).ConfigureAwait(false);
             return (chain, account.NextNonce ?? throw node.Unavailable(
                 Health.FaultOf(chain.Status.Halted, chain.Status.QuorumReachable, hasCaughtUp: false)!));
         }, cancellationToken);
 
-    private async Task<Chain> AskChainAsync(SendOptions options, CancellationToken cancellationToken)
+    private Task<Chain> AskChainAsync(Draft draft, CancellationToken cancellationToken) =>
+        _transport.RunAsync(async node =>
+        {
+            var chain = await AskChainForExpiryAsync(node, cancellationToken).ConfigureAwait(false);
+            CheckRules(chain, draft.Options);
+            await CheckRecipientsAsync(node, draft, cancellationToken).ConfigureAwait(false);
+            return chain;
+        }, cancellationToken);
+
+    private async Task CheckRecipientsAsync(Connection node, Draft draft, CancellationToken cancellationToken)
     {
-        var chain = await _transport.RunAsync(node => AskChainForExpiryAsync(node, cancellationToken),
-            cancellationToken).ConfigureAwait(false);
-        CheckRules(chain, options);
-        return chain;
+        if (_parent is not { Length: > 0 } parent || draft.Options.OtherKey)
+            return;
+        var request = draft.Options.RequestId is { } key ? TransactionRequestId.HashKey(key) : null;
+        var check = new KeyCheck(node, parent, cancellationToken);
+        if (await check.RefusalAsync(draft.Sender, draft.Payload, request).ConfigureAwait(false) is { } refusal)
+            throw refusal;
+    }
+
+    private async Task<VTChainException?[]> FindRefusalsAsync(Connection node,
+        List<SignedTransaction> transactions, CancellationToken cancellationToken)
+    {
+        var refusals = new VTChainException?[transactions.Count];
+        try
+        {
+            _parent ??= (await node.ChainStatusAsync(cancellationToken).ConfigureAwait(false)).Parent ?? "";
+        }
+        // The client may have only the right to submit.
+        catch (VTChainException error) when (error is AccessException or RpcException)
+        {
+            return refusals;
+        }
+        if (_parent is not { Length: > 0 } parent)
+            return refusals;
+        var check = new KeyCheck(node, parent, cancellationToken);
+        for (var i = 0; i < refusals.Length; i++)
+            refusals[i] = await check.RefusalAsync(transactions[i]).ConfigureAwait(false);
+        return refusals;
     }
 
     private async Task<Chain> AskChainForExpiryAsync(Connection node, CancellationToken cancellationToken)
@@ -406,6 +464,7 @@ public sealed partial class ChainClient
         if (status.ChainId != _chainId)
             throw new AccessException($"{node.Url} serves the chain {status.ChainId}, not {_chainId}");
         _hasRequestIds = status.Rules >= RulesOfRequestIds;
+        _parent = status.Parent ?? "";
         return new(status, Math.Max(node.ClockMs, status.FinalTimeMs));
     }
 

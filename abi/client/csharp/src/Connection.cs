@@ -53,12 +53,16 @@ internal sealed partial class Connection : RpcMethods
         }
     }
 
-    public override async Task<T> CallAsync<T>(string method,
-        IReadOnlyDictionary<string, object?> parameters, CancellationToken cancellationToken = default)
+    public override Task<T> CallAsync<T>(string method,
+        IReadOnlyDictionary<string, object?> parameters, CancellationToken cancellationToken = default) =>
+        CallOnAsync<T>(Options.Chain, method, parameters, cancellationToken);
+
+    public async Task<T> CallOnAsync<T>(string chain, string method,
+        IReadOnlyDictionary<string, object?> parameters, CancellationToken cancellationToken)
     {
         var given = parameters.Where(pair => pair.Value is not null).ToDictionary();
         if (!MethodsWithoutChain.Contains(method))
-            given["chain"] = Options.Chain;
+            given["chain"] = chain;
         var body = JsonSerializer.Serialize(
             new { jsonrpc = "2.0", id = 1, method, @params = given }, ApiJson.Options);
         var reply = await ExchangeAsync(body, cancellationToken).ConfigureAwait(false);

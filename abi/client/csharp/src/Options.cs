@@ -86,6 +86,12 @@ public sealed record SendOptions
     /// <summary>Fails if another writer has the nonce first, instead of sending with a random request id.</summary>
     public bool Ordered { get; init; }
 
+    /// <summary>
+    /// Pays even a recipient that has replaced its key only on the parent chain. Otherwise that is a
+    /// <see cref="RejectedException"/> with the code <c>other_key</c>.
+    /// </summary>
+    public bool OtherKey { get; init; }
+
     /// <summary>Unless it is 0, the transaction has a nonce and expires after this many blocks.</summary>
     public uint ValidFor { get; init; }
 

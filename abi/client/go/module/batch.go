@@ -21,6 +21,31 @@ const (
 // returns, in their order, nil for each that a node has received, and otherwise the error
 // of [Client.Submit]. Nothing more is sent after an error other than a [*RejectedError].
 func (c *Client) SubmitMany(ctx context.Context, txs []SignedTransaction) []error {
+	if parent := c.parent.Load(); len(txs) == 0 || parent != nil && *parent == "" {
+		return c.SubmitManyUnchecked(ctx, txs)
+	}
+	results := make([]error, len(txs))
+	err := c.failover.retry(ctx, c.timeout, forSubmission, func(n *node) error {
+		return c.findRefusals(ctx, n, txs, results)
+	})
+	if err != nil {
+		return slices.Repeat([]error{err}, len(txs))
+	}
+	var passed []SignedTransaction
+	var places []int
+	for i, tx := range txs {
+		if results[i] == nil {
+			passed, places = append(passed, tx), append(places, i)
+		}
+	}
+	for i, err := range c.SubmitManyUnchecked(ctx, passed) {
+		results[places[i]] = err
+	}
+	return results
+}
+
+// SubmitManyUnchecked is [Client.SubmitMany] with the effect of [AllowOtherKey].
+func (c *Client) SubmitManyUnchecked(ctx context.Context, txs []SignedTransaction) []error {
 	results := make([]error, 0, len(txs))
 	// Each step after a failure would wait for the timeout again.
 	var failure error

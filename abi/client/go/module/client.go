@@ -77,6 +77,8 @@ type Client struct {
 	assets   sync.Map // string to api.AssetGetResult
 	// hasOldRules tells whether the chain took no request ids when the last envelope was made.
 	hasOldRules atomic.Bool
+	// parent is the name of the parent chain, or "", once a node has reported it.
+	parent atomic.Pointer[string]
 }
 
 // New checks the configuration. It does not connect yet.

@@ -59,14 +59,15 @@ func testAccount() *MultisigAccount {
 
 func TestAProposalAndASignerMakeTheSameBytes(t *testing.T) {
 	account, payload := testAccount(), &records.TxNotarize{}
-	for _, envelope := range []Envelope{
-		{Nonce: 4}, {Nonce: 4, Version3: true},
-		{Nonce: noNonce, Version3: true, RequestID: Must(KeyedRequestID("a", time.UnixMilli(7)))},
+	for _, envelope := range []FullEnvelope{
+		// Release 0.2.0 allowed a literal without field names.
+		{Envelope: Envelope{Hash{}, 4, 0, 0, nil}}, {Envelope: Envelope{Nonce: 4}, Version3: true},
+		{Envelope: Envelope{Nonce: noNonce}, Version3: true, RequestID: Must(KeyedRequestID("a", time.UnixMilli(7)))},
 	} {
 		proposal := Must(NewProposal(account, payload, envelope))
 		combined := Must(proposal.Combine(Must(proposal.Sign(testKey()))))
-		direct := Must(SignTransaction(Must(account.Signer(testKey())), payload, envelope))
-		shown := proposal.Transaction.Envelope
+		direct := Must(SignFullTransaction(Must(account.Signer(testKey())), payload, envelope))
+		shown := proposal.Transaction.FullEnvelope()
 		if shown.Fee = nil; !slices.Equal(combined.Raw, direct.Raw) || !reflect.DeepEqual(shown, envelope) {
 			t.Errorf("%+v gave %+v, %x and %x", envelope, shown, combined.Raw, direct.Raw)
 		}

@@ -83,7 +83,7 @@ func (d *draft) estimateGas(ctx context.Context, n *node, method string, params 
 }
 
 // envelopeFor returns an envelope with a request id, or with the next nonce according to one node.
-func (c *Client) envelopeFor(ctx context.Context, d draft) (envelope Envelope, err error) {
+func (c *Client) envelopeFor(ctx context.Context, d draft) (envelope FullEnvelope, err error) {
 	err = c.failover.run(ctx, c.timeout, func(n *node) (err error) {
 		envelope, err = c.prepare(ctx, n, d)
 		return err
@@ -91,30 +91,35 @@ func (c *Client) envelopeFor(ctx context.Context, d draft) (envelope Envelope, e
 	return envelope, err
 }
 
-func (c *Client) prepare(ctx context.Context, n *node, d draft) (Envelope, error) {
+func (c *Client) prepare(ctx context.Context, n *node, d draft) (FullEnvelope, error) {
 	status, err := n.rpc().ChainStatus(ctx)
 	if err != nil {
-		return Envelope{}, err
+		return FullEnvelope{}, err
 	}
 	id := status.ChainID
 	if c.chainID.CompareAndSwap(nil, &id); id != *c.chainID.Load() {
-		return Envelope{}, &AccessError{n.url, fmt.Sprintf("it serves the chain %v, not %v", id, c.chainID.Load())}
+		return FullEnvelope{}, &AccessError{n.url, fmt.Sprintf("it serves the chain %v, not %v", id, c.chainID.Load())}
 	}
 	c.hasOldRules.Store(status.Rules < requestRules)
-	envelope := Envelope{ChainID: id, GasLimit: *d.gasLimit}
+	envelope := FullEnvelope{Envelope: Envelope{ChainID: id, GasLimit: *d.gasLimit}}
 	if envelope.RequestID, err = d.chooseRequest(n, status); err != nil {
-		return Envelope{}, err
+		return FullEnvelope{}, err
+	}
+	if c.parent.Store(&status.Parent); status.Parent != "" && !d.allowsOtherKey {
+		if err := newKeyCheck(n, status.Parent).check(ctx, d.sender.address(), d.payload, d.keyed); err != nil {
+			return FullEnvelope{}, err
+		}
 	}
 	if envelope.RequestID == nil {
 		if envelope.Nonce, err = n.nextNonce(ctx, d.sender.address(), status); err != nil {
-			return Envelope{}, err
+			return FullEnvelope{}, err
 		}
 		if d.validFor > 0 {
 			envelope.ValidUntil = uint64(status.FinalHeight) + d.validFor
 		}
 		envelope = envelope.salted(d)
 	} else if err := d.checkExpiry(ctx, n); err != nil {
-		return Envelope{}, err
+		return FullEnvelope{}, err
 	} else if envelope.RequestID.Keyed {
 		envelope.saltRequest(d)
 	}
@@ -127,10 +132,10 @@ func (c *Client) prepare(ctx context.Context, n *node, d draft) (Envelope, error
 		Signatures: d.sender.threshold(),
 	})
 	if err != nil {
-		return Envelope{}, err
+		return FullEnvelope{}, err
 	}
 	if envelope.Fee, err = ParseAmount(price.Units, 0); err != nil {
-		return Envelope{}, n.unavailable("its fee is malformed")
+		return FullEnvelope{}, n.unavailable("its fee is malformed")
 	}
 	return envelope, nil
 }

@@ -178,7 +178,7 @@ func (s multisigSigner) Sign(id Hash) (_ []byte, err error) {
 // A Proposal is a transaction of a multisig account that waits for its signatures.
 type Proposal struct {
 	// Transaction is a decoded copy. Show it to each member before it signs.
-	Transaction *DecodedTransaction
+	Transaction *FullTransaction
 
 	account  *MultisigAccount
 	unsigned []byte
@@ -191,7 +191,7 @@ type Signature struct {
 }
 
 // NewProposal needs no node. [Client.Propose] fills in the envelope for you.
-func NewProposal(account *MultisigAccount, payload records.Payload, envelope Envelope) (*Proposal, error) {
+func NewProposal(account *MultisigAccount, payload records.Payload, envelope FullEnvelope) (*Proposal, error) {
 	unsigned, err := encodeUnsigned(account.identity(), payload, envelope)
 	if err != nil {
 		return nil, err
@@ -200,7 +200,7 @@ func NewProposal(account *MultisigAccount, payload records.Payload, envelope Env
 }
 
 func decodeProposal(account *MultisigAccount, unsigned []byte) (*Proposal, error) {
-	tx, err := DecodeTransaction(slices.Concat(unsigned, wire.Sized(nil)))
+	tx, err := DecodeFullTransaction(slices.Concat(unsigned, wire.Sized(nil)))
 	if err != nil {
 		return nil, err
 	}

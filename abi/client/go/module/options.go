@@ -22,6 +22,8 @@ type sendOptions struct {
 	requestKey    *string
 	requestExpiry time.Duration
 	isOrdered     bool
+
+	allowsOtherKey bool
 }
 
 func collect(options []SendOption) sendOptions {
@@ -57,6 +59,10 @@ func RequestExpiry(expiry time.Duration) SendOption {
 
 // Ordered fails if another writer has the nonce first, instead of sending with a random request id.
 func Ordered() SendOption { return func(o *sendOptions) { o.isOrdered = true } }
+
+// AllowOtherKey pays even a recipient that has replaced its key only on the parent chain.
+// Otherwise that is a [*RejectedError] with the code "other_key".
+func AllowOtherKey() SendOption { return func(o *sendOptions) { o.allowsOtherKey = true } }
 
 // ValidFor uses a nonce, and lets the transaction expire after a number of blocks.
 func ValidFor(blocks uint32) SendOption {

@@ -24,7 +24,7 @@ func RandomSalt() uint64 {
 }
 
 // salted gives equal transactions different ids. core/wire/salt.h defines the method.
-func (e Envelope) salted(d draft) Envelope {
+func (e FullEnvelope) salted(d draft) FullEnvelope {
 	switch salt := RandomSalt(); {
 	case e.ValidUntil == 0:
 		e.ValidUntil = salt
@@ -35,7 +35,7 @@ func (e Envelope) salted(d draft) Envelope {
 }
 
 // saltRequest tells attempts with one key apart.
-func (e *Envelope) saltRequest(d draft) {
+func (e *FullEnvelope) saltRequest(d draft) {
 	if !records.IsMetered(d.payload) {
 		e.GasLimit = RandomSalt()
 		return

@@ -166,8 +166,8 @@ func (c *Client) enterMempool(ctx context.Context, account *nonces, signer Signe
 	return tx, envelope.Nonce, err
 }
 
-func (c *Client) signAndSubmit(ctx context.Context, signer Signer, d draft, envelope Envelope) (SignedTransaction, error) {
-	tx, err := SignTransaction(signer, d.payload, envelope)
+func (c *Client) signAndSubmit(ctx context.Context, signer Signer, d draft, envelope FullEnvelope) (SignedTransaction, error) {
+	tx, err := SignFullTransaction(signer, d.payload, envelope)
 	if err == nil && d.onSigned != nil {
 		err = d.onSigned(tx)
 	}

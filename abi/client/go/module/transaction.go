@@ -35,6 +35,11 @@ type Envelope struct {
 	GasLimit   uint64
 	// Fee is in smallest units of the gas asset.
 	Fee *big.Int
+}
+
+// A FullEnvelope is an [Envelope] with what version 3 adds.
+type FullEnvelope struct {
+	Envelope
 	// RequestID replaces Nonce and ValidUntil. It needs rule version 3.
 	RequestID *RequestID
 	// Version3 chooses the encoding of rule version 3 for a transaction with a nonce too.
@@ -56,12 +61,30 @@ type DecodedTransaction struct {
 	// Payload is nil if the kind is newer than this SDK, or if PayloadBytes is malformed.
 	Payload      records.Payload
 	PayloadBytes []byte
+}
+
+// A FullTransaction is a [DecodedTransaction] with what version 3 adds.
+type FullTransaction struct {
+	DecodedTransaction
 	// Signer is the address of the key that signs. It differs from Sender for [SignerFor].
 	Signer Address
+	// RequestID is nil if the transaction has a nonce.
+	RequestID *RequestID
+	Version3  bool
+}
+
+// FullEnvelope returns what it takes to sign the transaction again.
+func (tx *FullTransaction) FullEnvelope() FullEnvelope {
+	return FullEnvelope{tx.Envelope, tx.RequestID, tx.Version3}
 }
 
 // SignTransaction signs without a node. [Client.Send] fills in the envelope for you.
 func SignTransaction(signer Signer, payload records.Payload, envelope Envelope) (SignedTransaction, error) {
+	return SignFullTransaction(signer, payload, FullEnvelope{Envelope: envelope})
+}
+
+// SignFullTransaction signs without a node, and can give the transaction a request id.
+func SignFullTransaction(signer Signer, payload records.Payload, envelope FullEnvelope) (SignedTransaction, error) {
 	body, err := encodeUnsigned(identityOf(signer), payload, envelope)
 	if err != nil {
 		return SignedTransaction{}, err
@@ -74,7 +97,7 @@ func SignTransaction(signer Signer, payload records.Payload, envelope Envelope) 
 	return SignedTransaction{id, append(body, wire.Sized(signature)...)}, nil
 }
 
-func encodeUnsigned(sender identity, payload records.Payload, envelope Envelope) ([]byte, error) {
+func encodeUnsigned(sender identity, payload records.Payload, envelope FullEnvelope) ([]byte, error) {
 	data, err := records.Encode(payload)
 	if err != nil {
 		return nil, err
@@ -101,7 +124,7 @@ func encodeUnsigned(sender identity, payload records.Payload, envelope Envelope)
 		wire.Uint(uint64(records.KindOf(payload)), 2), wire.Sized(data)), nil
 }
 
-func (e Envelope) encodeGuard() ([]byte, error) {
+func (e FullEnvelope) encodeGuard() ([]byte, error) {
 	nonce := slices.Concat(wire.Uint(e.Nonce, 8), wire.Uint(e.ValidUntil, 8))
 	request, guard := e.RequestID, byte(guardRandomID)
 	switch {
@@ -122,39 +145,31 @@ func (e Envelope) encodeGuard() ([]byte, error) {
 // DecodeTransaction decodes the bytes of a transaction. It does not verify the signature.
 // One with a request id has the placeholder Nonce 2^53 - 1.
 func DecodeTransaction(raw []byte) (*DecodedTransaction, error) {
-	tx, _, err := decodeEnvelope(raw)
+	tx, err := DecodeFullTransaction(raw)
 	if err != nil {
 		return nil, err
 	}
-	if payload := records.NewPayload(tx.Kind); payload != nil && records.Decode(tx.PayloadBytes, payload) == nil {
-		tx.Payload = payload
-	}
-	return tx, nil
+	return &tx.DecodedTransaction, nil
 }
 
-// DecodeRequestID returns the request id in the bytes of a transaction, or nil if it has a nonce.
-func DecodeRequestID(raw []byte) (*RequestID, error) {
-	_, request, err := decodeEnvelope(raw)
-	return request, err
-}
-
-func decodeEnvelope(raw []byte) (tx *DecodedTransaction, request *RequestID, err error) {
+// DecodeFullTransaction is [DecodeTransaction] with the signer and the request id.
+func DecodeFullTransaction(raw []byte) (tx *FullTransaction, err error) {
 	r := wire.Reader{Rest: raw}
 	version := r.Uint(2)
 	keyMax, signatureMax, form := 64, 256, uint64(formOwnKey)
 	switch {
 	case version == transactionVersion:
 	case version != transactionVersion3:
-		return nil, nil, badInput("the transaction has an unknown version")
+		return nil, badInput("the transaction has an unknown version")
 	case len(raw) > version3SizeMax:
-		return nil, nil, badInput("the transaction has more than %d bytes", version3SizeMax)
+		return nil, badInput("the transaction has more than %d bytes", version3SizeMax)
 	default:
 		keyMax, signatureMax, form = 4096, 8192, r.Uint(1)
 	}
 	if form > formAccount {
-		return nil, nil, badInput("the transaction has a reserved form")
+		return nil, badInput("the transaction has a reserved form")
 	}
-	tx = new(DecodedTransaction)
+	tx = new(FullTransaction)
 	tx.ChainID = r.Hash()
 	if form == formAccount {
 		r.Fill(tx.Sender[:])
@@ -164,33 +179,36 @@ func decodeEnvelope(raw []byte) (tx *DecodedTransaction, request *RequestID, err
 		keyMax, signatureMax = 1027, 4130
 	}
 	if len(key) > keyMax {
-		return nil, nil, badInput("the public key has more than %d bytes", keyMax)
+		return nil, badInput("the public key has more than %d bytes", keyMax)
 	}
 	tx.Signer = AddressOf(scheme, key)
 	if form == formOwnKey {
 		tx.Sender = tx.Signer
 	} else if tx.Sender == tx.Signer {
-		return nil, nil, badInput("the transaction names its key's own account")
+		return nil, badInput("the transaction names its key's own account")
 	}
-	if version == transactionVersion3 {
-		if request, err = readRequestID(&r); err != nil {
-			return nil, nil, err
+	if tx.Version3 = version == transactionVersion3; tx.Version3 {
+		if tx.RequestID, err = readRequestID(&r); err != nil {
+			return nil, err
 		}
 	}
-	tx.Nonce, tx.RequestID, tx.Version3 = noNonce, request, version == transactionVersion3
-	if request == nil {
+	tx.Nonce = noNonce
+	if tx.RequestID == nil {
 		tx.Nonce, tx.ValidUntil = r.Uint(8), r.Uint(8)
 	}
 	tx.GasLimit, tx.Fee = r.Uint(8), r.Amount()
 	tx.Kind, tx.PayloadBytes = uint16(r.Uint(2)), r.Sized()
 	tx.ID = wire.TaggedHash("VTC/tx/1", raw[:len(raw)-len(r.Rest)])
 	if len(r.Sized()) > signatureMax {
-		return nil, nil, badInput("the signature has more than %d bytes", signatureMax)
+		return nil, badInput("the signature has more than %d bytes", signatureMax)
 	}
 	if err := r.End(); err != nil {
-		return nil, nil, badInput("the transaction is malformed: %w", err)
+		return nil, badInput("the transaction is malformed: %w", err)
 	}
-	return tx, request, nil
+	if payload := records.NewPayload(tx.Kind); payload != nil && records.Decode(tx.PayloadBytes, payload) == nil {
+		tx.Payload = payload
+	}
+	return tx, nil
 }
 
 func readRequestID(r *wire.Reader) (*RequestID, error) {

@@ -112,6 +112,12 @@ public final class Client implements AutoCloseable {
      * Nothing more is sent after one that is no {@link RejectedException}.
      */
     public List<Optional<VTChainException>> submitMany(List<SignedTransaction> transactions) {
+        return sender.submitMany(transactions);
+    }
+
+    /** As {@link #submitMany}, with the effect of {@link SendOptions#withOtherKey}. */
+    public List<Optional<VTChainException>> submitManyUnchecked(
+            List<SignedTransaction> transactions) {
         return Batch.deliver(transport, transactions);
     }
 

@@ -21,6 +21,7 @@ public final class SendOptions implements Cloneable {
     String requestId;
     Duration requestExpiry;
     boolean isOrdered;
+    boolean allowsOtherKey;
     long validFor;
     Api.Stage stage = Api.Stage.FINAL;
     Consumer<SignedTransaction> onSigned;
@@ -72,6 +73,14 @@ public final class SendOptions implements Cloneable {
     /** Fails if another writer has the nonce first, instead of sending with a random request id. */
     public SendOptions withOrdered() {
         return copy(options -> options.isOrdered = true);
+    }
+
+    /**
+     * Pays even a recipient that has replaced its key only on the parent chain. Otherwise that is a
+     * {@link RejectedException} with the code "other_key".
+     */
+    public SendOptions withOtherKey() {
+        return copy(options -> options.allowsOtherKey = true);
     }
 
     /** The transaction has a nonce, and expires after this many blocks. */

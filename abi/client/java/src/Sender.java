@@ -2,9 +2,12 @@
 package vtchain.client;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -30,26 +33,26 @@ final class Sender {
     private record Chain(Api.ChainStatusResult status, long nowMs) {}
 
     /** Everything but the guard. The quote is null if the options have a fee. */
-    private record Draft(Payload payload, SendOptions options, long gas, BigInteger quote,
-            boolean isRepeat) {
+    private record Draft(String sender, Payload payload, SendOptions options, long gas,
+            BigInteger quote, boolean isRepeat) {
         BigInteger fee(Chain chain) {
             return quote != null ? quote
                     : Amounts.toUnits(options.fee, (int) chain.status().gas().decimals());
         }
 
-        Envelope withRequestId(Chain chain) {
+        FullEnvelope withRequestId(Chain chain) {
             long expiryMs = options.expiryMs();
             long expiresMs = chain.nowMs() + expiryMs;
             String chainId = chain.status().chainId();
             if (options.requestId == null) {
-                return new Envelope(chainId, RequestId.random(expiresMs), gas, fee(chain));
+                return new FullEnvelope(chainId, RequestId.random(expiresMs), gas, fee(chain));
             }
             // A salt tells attempts with one key apart.
             boolean isMetered = Ledger.isMetered(payload.transactionKind());
             long salt = Salt.random();
             var request = RequestId.ofKey(
                     options.requestId, expiresMs - (isMetered ? salt % (expiryMs / 10 + 1) : 0));
-            return new Envelope(chainId, request, isMetered ? gas : salt, fee(chain));
+            return new FullEnvelope(chainId, request, isMetered ? gas : salt, fee(chain));
         }
 
         Envelope withNonce(Chain chain, long nonce) {
@@ -75,6 +78,8 @@ final class Sender {
     private final AtomicReference<String> chainId;
     /** The rule version that a node reported last. */
     private volatile long lastRules;
+    /** The name of the parent chain, or ""; null until a node has reported it. */
+    private volatile String parent;
 
     Sender(Transport transport, String chainId) {
         this.transport = transport;
@@ -103,7 +108,7 @@ final class Sender {
                 // The second attempt has a random id.
             }
         }
-        Chain chain = askChain(options);
+        Chain chain = askChain(draft);
         return chain.status().rules() >= RULES_OF_REQUEST_IDS
                 ? sendWithRequestId(signer, draft, chain)
                 : sendWithNonce(signer, draft, () -> false);
@@ -114,13 +119,13 @@ final class Sender {
         Draft draft = draft(account.address(), account.threshold(), action, options);
         if (options.requestId != null) {
             checkExpiry(options);
-            return Proposal.of(account, draft.payload(), draft.withRequestId(askChain(options)));
+            return Proposal.of(account, draft.payload(), draft.withRequestId(askChain(draft)));
         }
         if (options.requestExpiry != null) {
             throw new InputException(
                     "a proposal without a request id has a nonce, so leave out the request expiry");
         }
-        Account found = transport.run(options.timeout, node -> lookUp(node, account.address()));
+        Account found = transport.run(options.timeout, node -> lookUp(node, draft));
         return Proposal.of(
                 account, draft.payload(), draft.withNonce(found.chain(), found.nextNonce()));
     }
@@ -129,12 +134,50 @@ final class Sender {
         return settle(transaction, options, true);
     }
 
+    List<Optional<VTChainException>> submitMany(List<SignedTransaction> transactions) {
+        if ("".equals(parent) || transactions.isEmpty()) {
+            return Batch.deliver(transport, transactions);
+        }
+        List<Optional<VTChainException>> refusals;
+        try {
+            refusals = transport.submit(null, node -> refusals(node, transactions));
+        } catch (VTChainException error) {
+            return Collections.nCopies(transactions.size(), Optional.of(error));
+        }
+        var passed = new ArrayList<SignedTransaction>();
+        var verdicts = refusals.iterator();
+        for (SignedTransaction transaction : transactions) {
+            if (verdicts.next().isEmpty()) {
+                passed.add(transaction);
+            }
+        }
+        var delivered = Batch.deliver(transport, passed).iterator();
+        var results = new ArrayList<>(refusals);
+        results.replaceAll(refusal -> refusal.or(delivered::next));
+        return results;
+    }
+
+    private List<Optional<VTChainException>> refusals(
+            Connection node, List<SignedTransaction> transactions) {
+        try {
+            if (parent == null) {
+                parent = Objects.requireNonNullElse(node.rpc().chainStatus().send().parent(), "");
+            }
+        } catch (AccessException | RpcException error) {
+            // The client may have only the right to submit.
+        }
+        if (parent == null || parent.isEmpty()) {
+            return Collections.nCopies(transactions.size(), Optional.empty());
+        }
+        return transactions.stream().map(new KeyCheck(node, parent)::refusal).toList();
+    }
+
     private Outcome sendWithRequestId(Signer signer, Draft draft, Chain first) {
         SendOptions options = draft.options();
         checkExpiry(options);
         long start = System.nanoTime();
         long pause = RESIGN_PAUSE_FIRST_MS;
-        for (Chain chain = first; ; chain = askChain(options)) {
+        for (Chain chain = first; ; chain = askChain(draft)) {
             var transaction =
                     SignedTransaction.sign(signer, draft.payload(), draft.withRequestId(chain));
             options.reportSigned(transaction);
@@ -240,7 +283,7 @@ final class Sender {
             var request = node.rpc().txFee(payload.transactionKind(), data).gas(gas);
             return (signatures == 1 ? request : request.signatures(signatures)).send().units();
         });
-        return new Draft(payload, options, gas, quote, limit.isEmpty());
+        return new Draft(sender, payload, options, gas, quote, limit.isEmpty());
     }
 
     /**
@@ -286,7 +329,7 @@ final class Sender {
     private Submitted signAndSubmit(
             Signer signer, Draft draft, Nonces nonces, BooleanSupplier mayResend) {
         SendOptions options = draft.options();
-        Account account = transport.run(options.timeout, node -> lookUp(node, signer.address()));
+        Account account = transport.run(options.timeout, node -> lookUp(node, draft));
         long nonce = nonces.reserve(account.nextNonce());
         try {
             var transaction = SignedTransaction.sign(
@@ -326,9 +369,10 @@ final class Sender {
         }
     }
 
-    private Account lookUp(Connection node, String sender) {
+    private Account lookUp(Connection node, Draft draft) {
         Chain chain = askChain(node);
-        Long nonce = node.rpc().accountGet(sender).count(1).send().nextNonce();
+        checkRecipients(node, draft);
+        Long nonce = node.rpc().accountGet(draft.sender()).count(1).send().nextNonce();
         if (nonce == null) {
             Api.ChainStatusResult status = chain.status();
             throw node.unavailable(
@@ -337,10 +381,25 @@ final class Sender {
         return new Account(chain, nonce);
     }
 
-    private Chain askChain(SendOptions options) {
-        Chain chain = transport.run(options.timeout, this::askChainForExpiry);
-        checkRules(chain, options);
-        return chain;
+    private Chain askChain(Draft draft) {
+        return transport.run(draft.options().timeout, node -> {
+            Chain chain = askChainForExpiry(node);
+            checkRules(chain, draft.options());
+            checkRecipients(node, draft);
+            return chain;
+        });
+    }
+
+    private void checkRecipients(Connection node, Draft draft) {
+        if (parent.isEmpty() || draft.options().allowsOtherKey) {
+            return;
+        }
+        String key = draft.options().requestId;
+        var refusal = new KeyCheck(node, parent).refusal(draft.sender(), draft.payload(),
+                key == null ? null : SignedTransaction.hashKey(key));
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
     }
 
     private Chain askChainForExpiry(Connection node) {
@@ -362,6 +421,7 @@ final class Sender {
             throw node.refusal("it serves the chain " + chain.chainId() + ", not " + chainId, null);
         }
         lastRules = chain.rules();
+        parent = Objects.requireNonNullElse(chain.parent(), "");
         return new Chain(chain, Math.max(node.clockMs(), chain.finalTimeMs()));
     }
 

@@ -20,7 +20,7 @@ public record SignedTransaction(String id, String raw) implements Serializable {
     /** The content of a transaction. */
     public record Decoded(String id, String sender, Envelope envelope, Payload payload) {}
 
-    private record Content(Decoded decoded, String signer) {}
+    private record Content(Decoded decoded, String signer, FullEnvelope envelope) {}
 
     /**
      * What protects a transaction of version 3 against replay in place of a nonce.
@@ -44,6 +44,11 @@ public record SignedTransaction(String id, String raw) implements Serializable {
 
     /** Signs without a node. */
     public static SignedTransaction sign(Signer signer, Payload payload, Envelope envelope) {
+        return sign(signer, payload, new FullEnvelope(envelope));
+    }
+
+    /** Signs without a node, and can give the transaction a request id. */
+    public static SignedTransaction sign(Signer signer, Payload payload, FullEnvelope envelope) {
         Bytes body = unsigned(AccountSigner.namedBy(signer), signer.schemeCode(),
                 signer.publicKey(), payload, envelope);
         return assemble(body, signer.sign(idOf(body)));
@@ -51,7 +56,7 @@ public record SignedTransaction(String id, String raw) implements Serializable {
 
     /** Encodes everything before the signature. The account is null if it is the key's own. */
     static Bytes unsigned(
-            String account, int scheme, Bytes publicKey, Payload payload, Envelope envelope) {
+            String account, int scheme, Bytes publicKey, Payload payload, FullEnvelope envelope) {
         Bytes data = payload.encode();
         boolean isVersion3 = envelope.version() == VERSION_3 || account != null;
         if (!isVersion3 && (envelope.version() != VERSION || envelope.requestId() != null)) {
@@ -96,11 +101,11 @@ public record SignedTransaction(String id, String raw) implements Serializable {
         return Hashes.tagged("VTC/requestkey/1", data).toString();
     }
 
-    private static void writeGuard(Writer out, Envelope envelope, boolean isVersion3) {
+    private static void writeGuard(Writer out, FullEnvelope envelope, boolean isVersion3) {
         RequestId request = envelope.requestId();
         if (request != null) {
             if (envelope.validUntil() != 0
-                    || envelope.nonce() != 0 && envelope.nonce() != Envelope.NO_NONCE) {
+                    || envelope.nonce() != 0 && envelope.nonce() != FullEnvelope.NO_NONCE) {
                 throw new InputException(
                         "a request id replaces the nonce and validUntil; leave them 0");
             }
@@ -132,7 +137,12 @@ public record SignedTransaction(String id, String raw) implements Serializable {
 
     /** Reads the request id of a transaction. The result is empty if it has a nonce. */
     public static Optional<RequestId> decodeRequestId(String raw) {
-        return Optional.ofNullable(decode(raw).envelope().requestId());
+        return Optional.ofNullable(decodeEnvelope(raw).requestId());
+    }
+
+    /** Reads the envelope with its version and request id, as it takes to sign it again. */
+    public static FullEnvelope decodeEnvelope(String raw) {
+        return read(Bytes.fromHex(raw)).envelope();
     }
 
     private static Content read(Bytes raw) {
@@ -153,16 +163,16 @@ public record SignedTransaction(String id, String raw) implements Serializable {
                 throw new InputException("it names its key's own account");
             }
             Optional<RequestId> requestId = isVersion3 ? readRequestId(in) : Optional.empty();
-            long nonce = requestId.isPresent() ? Envelope.NO_NONCE : in.number(8);
+            long nonce = requestId.isPresent() ? FullEnvelope.NO_NONCE : in.number(8);
             long validUntil = requestId.isPresent() ? 0 : in.number(8);
-            var envelope = new Envelope(chainId, nonce, validUntil, in.number(8),
+            var envelope = new FullEnvelope(chainId, nonce, validUntil, in.number(8),
                     in.amount(Limits.AMOUNT), isVersion3 ? VERSION_3 : VERSION,
                     requestId.orElse(null));
             var payload = new Payload.Raw((int) in.number(2), in.bytes(Limits.SIZED));
             Bytes id = idOf(in.consumed());
             in.at("signature").bytes(signatureLimits);
             return new Content(new Decoded(id.toString(), account == null ? signer : account,
-                    envelope, typed(payload)), signer);
+                    envelope.basic(), typed(payload)), signer, envelope);
         });
     }
 
@@ -196,7 +206,7 @@ public record SignedTransaction(String id, String raw) implements Serializable {
     }
 
     /** A block may hold a transaction of a newer kind, or one that failed as malformed. */
-    private static Payload typed(Payload.Raw payload) {
+    static Payload typed(Payload.Raw payload) {
         try {
             return Ledger.payload(payload.transactionKind(), payload.data()).orElse(payload);
         } catch (InputException malformed) {

@@ -190,7 +190,7 @@ public final class Adapter {
             case "load_key" -> Key.load(args.path("file"), args.password()).address();
             case "new_key" -> newKey(args);
             case "decode" -> decode(args.text("raw"));
-            case "sign" -> sign(args.key(), args.transaction());
+            case "sign" -> sign(args.key(), args.text("raw"));
             case "connect" -> connect(args);
             case "rpc" -> rpc(args.text("method"), args.json().getAsJsonObject("params"));
             case "balance" -> client.balance(args.text("address"), args.text("asset"));
@@ -271,8 +271,9 @@ public final class Adapter {
         return Stream.concat(Stream.concat(fields, request), signer).toList();
     }
 
-    private static Object sign(Signer key, SignedTransaction.Decoded decoded) {
-        return SignedTransaction.sign(key, decoded.payload(), decoded.envelope());
+    private static Object sign(Signer key, String raw) {
+        return SignedTransaction.sign(key, SignedTransaction.decode(raw).payload(),
+                SignedTransaction.decodeEnvelope(raw));
     }
 
     private Object connect(Args args) {
@@ -330,6 +331,9 @@ public final class Adapter {
         if (args.has("request_expiry_ms")) {
             options =
                     options.withRequestExpiry(Duration.ofMillis(args.number("request_expiry_ms")));
+        }
+        if (args.flag("other_key")) {
+            options = options.withOtherKey();
         }
         if (args.flag("ordered")) {
             options = options.withOrdered();
@@ -403,7 +407,9 @@ public final class Adapter {
     private Object submitMany(Args args) {
         var transactions = args.list("transactions").map(tx -> new Args(tx.getAsJsonObject()))
                 .map(tx -> new SignedTransaction(tx.text("id"), tx.text("raw"))).toList();
-        return client.submitMany(transactions).stream().map(error -> attempt(() -> {
+        var results = args.flag("other_key")
+                ? client.submitManyUnchecked(transactions) : client.submitMany(transactions);
+        return results.stream().map(error -> attempt(() -> {
             if (error.isPresent()) {
                 throw error.get();
             }

@@ -30,6 +30,7 @@ import vtchain.client.Contract;
 import vtchain.client.Envelope;
 import vtchain.client.Event;
 import vtchain.client.EventOptions;
+import vtchain.client.FullEnvelope;
 import vtchain.client.InputException;
 import vtchain.client.Json;
 import vtchain.client.Key;
@@ -299,18 +300,24 @@ public final class Checks {
         Payload payment = SignedTransaction.decode(PAYMENT.raw()).payload();
         var key = SignedTransaction.RequestId.ofKey("order-1001", Long.MAX_VALUE);
         same(key.id(), "9bc187bb457f847b8ff86967689b846ee7e2c08b69282b585ba64323fafa16f3");
-        for (Envelope envelope : List.of(new Envelope(Amounts.TOKEN, key, 5, BigInteger.ONE),
-                new Envelope(Amounts.TOKEN, 7, 90, 5, BigInteger.ONE, 3, null))) {
+        for (FullEnvelope envelope : List.of(
+                new FullEnvelope(Amounts.TOKEN, key, 5, BigInteger.ONE),
+                new FullEnvelope(Amounts.TOKEN, 7, 90, 5, BigInteger.ONE, 3, null))) {
             String raw = SignedTransaction.sign(KEY, payment, envelope).raw();
-            same(SignedTransaction.decode(raw).envelope(), envelope);
+            same(SignedTransaction.decodeEnvelope(raw), envelope);
+            same(SignedTransaction.decode(raw).envelope(), envelope.basic());
         }
         fails(InputException.class, "only 3 has a request id", () -> SignedTransaction.sign(
-                KEY, payment, new Envelope(Amounts.TOKEN, 0, 0, 0, BigInteger.ONE, 1, key)));
-        for (Envelope both : List.of(new Envelope(Amounts.TOKEN, 7, 0, 0, BigInteger.ONE, 3, key),
-                new Envelope(Amounts.TOKEN, 0, 90, 0, BigInteger.ONE, 3, key))) {
+                KEY, payment, new FullEnvelope(Amounts.TOKEN, 0, 0, 0, BigInteger.ONE, 1, key)));
+        for (FullEnvelope both : List.of(
+                new FullEnvelope(Amounts.TOKEN, 7, 0, 0, BigInteger.ONE, 3, key),
+                new FullEnvelope(Amounts.TOKEN, 0, 90, 0, BigInteger.ONE, 3, key))) {
             fails(InputException.class, "replaces the nonce",
                     () -> SignedTransaction.sign(KEY, payment, both));
         }
+        // A record pattern of release 0.2.0 needs exactly these components.
+        same(Arrays.stream(Envelope.class.getRecordComponents()).map(one -> one.getName()).toList(),
+                List.of("chainId", "nonce", "validUntil", "gasLimit", "fee"));
     }
 
     private static void releasedTypesKeepTheirShapes() {

@@ -196,10 +196,10 @@ class Operations:
     def wait(self, id, raw):
         return self.client.wait(vt.SignedTransaction(id, raw))
 
-    def submit_many(self, transactions):
+    def submit_many(self, transactions, **options):
         signed = (vt.SignedTransaction(**fields) for fields in transactions)
         return [describe(error) if error else {"result": None}
-                for error in self.client.submit_many(signed)]
+                for error in self.client.submit_many(signed, **options)]
 
     def deploy(self, key, package, runtime, args, **options):
         return vt.Contract.deploy(

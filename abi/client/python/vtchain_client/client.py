@@ -30,6 +30,7 @@ from .key import AnySigner, Sender, sender_of
 from .layout import Payload
 from .multisig import MultisigAccount, Proposal
 from .nonces import Nonces
+from .recipients import KeyCheck
 from .records import TxCompound, TxTransfer
 from .salt import salted, salted_estimate, salted_request
 from .statement import Statement
@@ -95,6 +96,9 @@ class SendOptions:
     request_expiry: float | timedelta | None = None
     # Fails if another writer has the nonce first, instead of sending with a random id.
     ordered: bool = False
+    # Pays even a recipient that has replaced its key only on the parent chain.
+    # Otherwise that is a RejectedError with the code "other_key".
+    other_key: bool = False
 
     def __post_init__(self) -> None:
         _expiry_ms(self)
@@ -146,6 +150,8 @@ class Client:
         self._chain_id = chain_id and chain_id.lower()
         # The rule version that a node reported last.
         self._rules = REQUEST_RULES
+        # The name of the parent chain, or "", once a node has reported it.
+        self._parent: str | None = None
         self._nonces: dict[str, Nonces] = {}
         self._assets: dict[str, tuple[str, int]] = {}
         self.rpc = Methods(self.call)
@@ -236,13 +242,35 @@ class Client:
         return deliver(self._transport, transaction, stage, False, timeout)
 
     def submit_many(self, transactions: Iterable[SignedTransaction],
-                    timeout: float | None = None) -> list[VTChainError | None]:
+                    timeout: float | None = None, *,
+                    other_key: bool = False) -> list[VTChainError | None]:
         """Submits transactions that no node has seen yet, in binary batches.
 
         Returns, in their order, None for each that a node has received, and otherwise
         the error of `submit`. Nothing more is sent after one that is no rejection.
+        `other_key` is that of `SendOptions`.
         """
-        return deliver_many(self._transport, transactions, timeout)
+        given = list(transactions)
+        if other_key or self._parent == "" or not given:
+            return deliver_many(self._transport, given, timeout)
+        try:
+            refusals = self._transport.run(partial(self._refusals, transactions=given),
+                                           timeout, may_skip_check=True)
+        except VTChainError as error:
+            return [error] * len(given)
+        passed = (one for one, refusal in zip(given, refusals) if refusal is None)
+        results = iter(deliver_many(self._transport, passed, timeout))
+        return [refusal or next(results) for refusal in refusals]
+
+    def _refusals(self, node: Connection, transactions: list[SignedTransaction]
+                  ) -> list[RejectedError | None]:
+        if self._parent is None:
+            # The client may have only the right to submit.
+            with suppress(AccessError, RpcError):
+                self._parent = node.rpc.chain_status().get("parent", "")
+        if not self._parent:
+            return [None] * len(transactions)
+        return [*map(KeyCheck(node, self._parent).refusal_of_signed, transactions)]
 
     def wait(self, transaction: SignedTransaction, stage: Finality = "final",
              timeout: float | None = None) -> Outcome:
@@ -418,6 +446,12 @@ class Client:
                 f"request ids need rule version {REQUEST_RULES}, but the chain "
                 f"{node.chain} has {rules}; leave out the request id, or have the "
                 "governors run `vtchain chain upgrade`")
+        self._parent = parent = status.get("parent", "")
+        if parent and not options.other_key:
+            key = options.request_id
+            if refusal := KeyCheck(node, parent).refusal(
+                    sender_of(sender), payload, key and hash_request_key(key)):
+                raise refusal
         gas_limit = options.gas_limit or 0
         if options.fee is None:
             fee = _minimum_fee(node, sender, payload, gas_limit)

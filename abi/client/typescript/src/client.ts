@@ -3,14 +3,15 @@ import { parseAmount, TOKEN } from './amount.js';
 import { deliverMany } from './batch.js';
 import { toHex } from './bytes.js';
 import { compound } from './compound.js';
+import type { Connection } from './connection.js';
 import { deliver } from './delivery.js';
 import {
   checkSendOptions, Envelopes, ESTIMATE, IS_REPEAT, timeOf, withGasLimit,
   type Plan, type Simulation,
 } from './envelopes.js';
 import {
-  ContractError, ExecutionError, InputError, OutcomeUnknownError, RejectedError, UnavailableError,
-  type VTChainError,
+  AccessError, ContractError, ExecutionError, InputError, messageOf, OutcomeUnknownError,
+  RejectedError, RpcError, UnavailableError, VTChainError,
 } from './errors.js';
 import { subscribe, type ChainEvent, type EventOptions, type EventType } from './events.js';
 import type { ApiReceipt, ApiRun, ApiStage, ApiTxSubmitResult, Methods } from './generated/api.js';
@@ -18,6 +19,7 @@ import { senderOf, type AnySigner, type Sender } from './key.js';
 import type { MultisigAccount } from './multisig.js';
 import { Nonces } from './nonces.js';
 import { Proposal } from './proposal.js';
+import { KeyCheck } from './recipients.js';
 import { refuseStrayRequestId } from './requests.js';
 import { loadStatement, type Statement, type StatementOptions } from './statement.js';
 import {
@@ -58,6 +60,11 @@ export interface SendOptions extends WaitOptions {
   requestExpiry?: number;
   /** Fails if another writer has the nonce first, instead of sending with a random request id. */
   ordered?: boolean;
+  /**
+   * Pays even a recipient that has replaced its key only on the parent chain. Otherwise that is a
+   * RejectedError with the code 'other_key'.
+   */
+  otherKey?: boolean;
   /** Uses a nonce, and expires after this many blocks. Otherwise a nonce never expires. */
   validFor?: number;
   /**
@@ -218,11 +225,40 @@ export class Client {
    * undefined for each that a node has received, and otherwise the error of `submit`. Nothing more
    * is sent after one that is no rejection, or after an abort.
    */
-  submitMany(
+  async submitMany(
     transactions: Iterable<SignedTransaction>,
-    options: CallOptions = {},
+    options: CallOptions & Pick<SendOptions, 'otherKey'> = {},
   ): Promise<(VTChainError | undefined)[]> {
-    return deliverMany(this.#transport, transactions, options);
+    const given = [...transactions];
+    if (options.otherKey || this.#envelopes.parent === '' || given.length === 0) {
+      return deliverMany(this.#transport, given, options);
+    }
+    let refusals: (RejectedError | undefined)[];
+    try {
+      refusals = await this.#transport.submit((node) => this.#refusals(node, given), options);
+    } catch (cause) {
+      const failure =
+        cause instanceof VTChainError ? cause : new UnavailableError(messageOf(cause), { cause });
+      return given.map(() => failure);
+    }
+    const passed = given.filter((_, index) => !refusals[index]);
+    const results = await deliverMany(this.#transport, passed, options);
+    let next = 0;
+    return given.map((_, index) => refusals[index] ?? results[next++]);
+  }
+
+  async #refusals(node: Connection, transactions: SignedTransaction[]) {
+    try {
+      this.#envelopes.parent ??= (await node.call('chain.status', {})).parent ?? '';
+    } catch (error) {
+      // The client may have only the right to submit.
+      if (!(error instanceof AccessError || error instanceof RpcError)) throw error;
+    }
+    const refusals: (RejectedError | undefined)[] = [];
+    if (!this.#envelopes.parent) return refusals;
+    const check = new KeyCheck(node, this.#envelopes.parent);
+    for (const transaction of transactions) refusals.push(await check.refusalOfSigned(transaction));
+    return refusals;
   }
 
   /**

@@ -9,6 +9,7 @@ import type { ApiChainStatusResult, ApiTxSimulateResult } from './generated/api.
 import { kinds } from './generated/records.js';
 import { faultOf } from './health.js';
 import type { Sender } from './key.js';
+import { KeyCheck } from './recipients.js';
 import {
   hashOfKey, keyedRequest, randomRequest, refuseStrayRequestId, REQUEST_ID_RULES,
 } from './requests.js';
@@ -34,8 +35,8 @@ export type Simulation = (node: Connection) => Promise<ApiTxSimulateResult>;
 export type Plan = SendOptions & { [IS_REPEAT]?: boolean };
 
 const OPTION_NAMES = Object.keys({
-  fee: 0, gasLimit: 0, onSigned: 0, ordered: 0, requestExpiry: 0, requestId: 0, signal: 0,
-  sponsor: 0, timeoutMs: 0, validFor: 0, wait: 0,
+  fee: 0, gasLimit: 0, onSigned: 0, ordered: 0, otherKey: 0, requestExpiry: 0, requestId: 0,
+  signal: 0, sponsor: 0, timeoutMs: 0, validFor: 0, wait: 0,
 } satisfies Record<keyof SendOptions, 0>);
 
 /** Other unknown members pass, because programs may keep their own data in the options. */
@@ -126,6 +127,8 @@ export function timeOf(node: Connection, status: ApiChainStatusResult): number {
 export class Envelopes {
   /** Whether a node has said that the chain accepts them. A rule version never goes down. */
   hasRequestIds = false;
+  /** The name of the parent chain, or '', once a node has reported it. */
+  parent?: string;
   #question?: Promise<unknown>;
 
   constructor(private readonly transport: Transport, private chainId?: string) {}
@@ -187,6 +190,7 @@ export class Envelopes {
         `${node.endpoint.url} serves the chain ${status.chain_id}, not ${this.chainId}`);
     }
     this.hasRequestIds ||= Number(status.rules) >= REQUEST_ID_RULES;
+    this.parent = status.parent ?? '';
     return status;
   }
 
@@ -201,6 +205,11 @@ export class Envelopes {
         signatures: sender.signatures > 1 ? sender.signatures : undefined,
       }),
     ]);
+    if (status.parent && !options.otherKey) {
+      const id = options.requestId && hashOfKey(options.requestId);
+      const refusal = await new KeyCheck(node, status.parent).refusal(sender.address, action, id);
+      if (refusal) throw refusal;
+    }
     const fee = typeof price === 'object'
       ? BigInt(price.units) : parseAmount(price, Number(status.gas.decimals));
     return { status, common: { chainId: status.chain_id, gasLimit: BigInt(gasLimit), fee } };

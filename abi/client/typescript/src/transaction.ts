@@ -188,7 +188,8 @@ function readGuard(
   return { nonce: NO_NONCE, validUntil: 0n, requestId };
 }
 
-function decodeAction(code: number, payload: Uint8Array, prefix?: Prefix) {
+/** The kind stays a number if this release cannot decode the payload. */
+export function decodeAction(code: number, payload: Uint8Array, prefix?: Prefix) {
   const kind = (Object.keys(kinds) as Kind[]).find((name) => kinds[name].code === code);
   try {
     if (kind) return { kind, payload: decodeRecord(`tx_${kind}`, payload, prefix) } as Action;

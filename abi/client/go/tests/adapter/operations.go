@@ -41,6 +41,7 @@ type request struct {
 	Keys, Files      []string
 	Ordered          bool
 	Unobserved       bool
+	OtherKey         bool          `json:"other_key"`
 	RequestID        *string       `json:"request_id"`
 	RequestExpiryMs  time.Duration `json:"request_expiry_ms"`
 	PageSize         uint64        `json:"page_size"`
@@ -107,6 +108,9 @@ func (r request) options() []client.SendOption {
 	if r.RequestID != nil {
 		options = append(options, client.WithRequestID(*r.RequestID))
 	}
+	if r.OtherKey {
+		options = append(options, client.AllowOtherKey())
+	}
 	if r.Ordered {
 		options = append(options, client.Ordered())
 	}
@@ -144,9 +148,9 @@ var operations = map[string]func(request) any{
 	"load_key": func(r request) any { return client.Must(client.LoadKey(r.File, r.Password)).Address() },
 	"new_key":  newKey,
 	"decode": func(r request) any {
-		tx := client.Must(client.DecodeTransaction(r.Raw))
+		tx := client.Must(client.DecodeFullTransaction(r.Raw))
 		fields := []any{tx.ID, tx.Sender, tx.Nonce, tx.ValidUntil, tx.Fee}
-		if found := client.Must(client.DecodeRequestID(r.Raw)); found != nil {
+		if found := tx.RequestID; found != nil {
 			fields = append(fields, found.ID, found.Keyed, found.ExpiresMs)
 		}
 		if tx.Signer != tx.Sender {
@@ -155,8 +159,8 @@ var operations = map[string]func(request) any{
 		return fields
 	},
 	"sign": func(r request) any {
-		decoded := client.Must(client.DecodeTransaction(r.Raw))
-		return client.Must(client.SignTransaction(r.signer(), decoded.Payload, decoded.Envelope))
+		decoded := client.Must(client.DecodeFullTransaction(r.Raw))
+		return client.Must(client.SignFullTransaction(r.signer(), decoded.Payload, decoded.FullEnvelope()))
 	},
 	"connect":          connect,
 	"rpc":              callByName,
@@ -187,7 +191,11 @@ var operations = map[string]func(request) any{
 	},
 	"submit_many": func(r request) any {
 		answers := []object{}
-		for _, err := range chain.SubmitMany(ctx, r.Transactions) {
+		submit := chain.SubmitMany
+		if r.OtherKey {
+			submit = chain.SubmitManyUnchecked
+		}
+		for _, err := range submit(ctx, r.Transactions) {
 			answers = append(answers, attempt(func() any { return client.Must[any](nil, err) }))
 		}
 		return answers
