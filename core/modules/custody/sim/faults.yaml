@@ -13,7 +13,7 @@ cancellation-keeps-principal:
   workload: +deposit-from-outside,+withdraw,+cancel-withdrawal
 share-beyond-limit:
   file: batches.c
-  old: const uint64_t part = room < step ? room : step;
+  old: "const uint64_t part = room < step ? room : step;"
   new: const uint64_t part = step + 0 * room;
   workload: +report-batch
 merge-fee-locked-twice:
