@@ -29,10 +29,10 @@ class Unit:
 
     def __init__(self, role: str, name: str, files: dict[str, str],
                  options: dict[str, str]) -> None:
-        self.role, self.port = role, next_port()
+        self.port = next_port()
         self.state = Path(f"state/vtchain-{role}/{name}")
         self.state.mkdir(parents=True)
-        folder = Path(f"credentials-{role}").absolute()
+        folder = Path(f"credentials-{name}").absolute()
         folder.mkdir()
         for file, text in files.items():
             (folder / f"secret_{file}").write_text(text)
@@ -45,9 +45,10 @@ class Unit:
             r"(?m)^Environment=(.*)", unit) for word in line.split())
         env |= {key: value for key, value in os.environ.items()
                 if not key.startswith(("XDG_", "HOME"))}
-        env |= {"OPTIONS": f"--metrics 127.0.0.1:{self.port}", **options,
+        env |= {**options, "OPTIONS": f"--metrics 127.0.0.1:{self.port} "
+                                      + options.get("OPTIONS", ""),
                 "CREDENTIALS_DIRECTORY": str(folder),
-                "NOTIFY_SOCKET": str(Path(f"{role}.socket").absolute())}
+                "NOTIFY_SOCKET": str(Path(f"{name}.socket").absolute())}
         command = re.sub(r"\$\{?(\w+)\}?", lambda found: env[found[1]],
                          re.findall(r"(?m)^ExecStart=(.*)", unit)[0])
         with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
@@ -153,13 +154,25 @@ def feeder() -> None:
     assert "HTTP status 500" in log and SECRET not in log
 
 
+def fees() -> None:
+    """Only the subchain has fees. It refuses the report, as alice is no feeder."""
+    unit = Unit("feeder", "trade", {"account.key": (KEYS / "alice.key").read_text(),
+                                    "headers": "#"},
+                {"SOURCES": "TRD=1", "OPTIONS": "--chain trade"})
+    wait_until("a round", lambda: unit.metric("service_troubles") == 1)
+    gas = chain.call("chain.status", chain="trade")["gas"]
+    balance = chain.call("balance.get", chain="trade", asset=gas["symbol"],
+                         address=chain.account("alice"))["amount"]
+    assert unit.metric("service_fee_balance") == float(balance) > 0
+    assert unit.metric("service_fee_min") == float(gas["fee_min"]) > 0
+    unit.stop()
+
+
 def operator() -> None:
     """Its key has a password."""
     node = bitcoin_family()
     network = Network(chain, node)
     network.kill("op1")
-    chain.run("tx", "send", chain.account("op1"), "0.25", "BVG", "--wait=executed",
-              key="alice")
     Path("password").touch(0o600)
     Path("password").write_text(SECRET)
     chain.run("key", "password", "op1", "--new-password-file=password")
@@ -171,7 +184,6 @@ def operator() -> None:
         "service_last_good_round_timestamp_seconds") > 0)
     assert unit.metric("operator_outside_tip", network.name) == tip
     wait_until("the scan", lambda: unit.metric("operator_read_height") == tip - 1)
-    assert unit.metric("service_fee_balance") == 0.25
     chain.run("settlement", "export", network.name, "--out=exported.json")
     assert (json.loads((unit.state / "recovery.json").read_text())
             == json.loads(Path("exported.json").read_text()))
@@ -182,6 +194,7 @@ def operator() -> None:
 
 with Chain() as chain:
     feeder()
+    fees()
     operator()
     rules = (SOURCE / "packaging/prometheus/vtchain-service-alerts.yml").read_text()
     assert set(re.findall(r"vtchain_\w+", rules)) <= exported, exported
